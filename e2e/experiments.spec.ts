@@ -30,8 +30,9 @@ test('a crashed Marathon is restarted from the caption, and a destroyed app leav
   await expect(row).toContainText('Marathon is down')
   const restart = mesoscope.caption.getByRole('button', { name: 'Restart Marathon' })
   await restart.click()
-  await expect(mesoscope.caption).toContainText('Paused at this result', { timeout: 30_000 })
   await expect(restart).toBeHidden()
+  await new Overview(mesoscope).paused()
+  await expect(mesoscope.caption).not.toContainText('Paused at this result')
   await expect(row).toContainText('1 of 1 running on agent-1')
   await row.locator('[aria-haspopup]').click()
   await mesoscope.menuItem('Destroy /web').click()
@@ -77,7 +78,7 @@ async function takeTour(mesoscope: Mesoscope, press: (button: Locator) => Promis
     expect.soft(await repeatedSentences(page)).toEqual([])
     await counts.expectAgreement(button.toString())
   }
-  await expect(overview.caption).toContainText(/builds and reports: usually \d tasks to \d.*Before.*Now/)
+  await expect(overview.caption).toContainText(/Typically \d tasks for builds, \d for reports.*Before.*After/)
   return diagram.boundingBox()
 }
 

@@ -19,8 +19,7 @@ test('an app that outgrows its memory shows its failures, and more memory as the
   await mesoscope.more('command.toEnd')
   await page.keyboard.press('u')
   await expect(mesoscope.dialog.locator('[data-failures=memory]')).toContainText('Memory limit exceeded')
-  // The fixes are listed once: in the dialog, or in the caption behind it.
-  await expect(page.getByRole('region', { name: TEXTS.en.why.fixes, includeHidden: true })).toContainText('256 MB', {
+  await expect(mesoscope.dialog.getByRole('region', { name: TEXTS.en.why.fixes })).toContainText('256 MB', {
     timeout: 60_000,
   })
 })

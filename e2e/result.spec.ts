@@ -77,7 +77,7 @@ test.describe('in a low window', () => {
     await mesoscope.dialog.getByRole('button', { name: 'Update app' }).click()
     await expectResult('was updated', '/web is down', true)
     await choose('/web', 'Roll back /web')
-    await expectResult('was rolled back', '/web runs again', false)
+    await expectResult('was rolled back', '/web is running again', false)
     await choose('/web', 'Upgrade to version 4')
     await expectResult('was updated', 'Version 4 of /web is running', false)
 

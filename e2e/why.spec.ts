@@ -68,14 +68,16 @@ for (const lang of ['en', 'zh'] as const) {
     await page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
     await mesoscope.goto((await mesoscope.state()).records - 1)
     const { caption, dialog } = mesoscope
-    const fixes = caption.getByRole('region', { name: word('fixes') }).getByRole('listitem')
+    const fixes = caption.getByRole('group').getByRole('listitem')
     await expect(fixes.first()).toContainText('1', { timeout: 20_000 })
     await page.keyboard.press('u')
     await expect(dialog).toContainText(word('waits').replace('{name}', '/big'), { timeout: 20_000 })
     expect(await faults(mesoscope)).toEqual([])
     await expect(dialog.locator('h3 + p').first()).toContainText(/CPU/)
-    // The dialog says why, but repeats neither the caption's fixes, nor the app as its framework.
-    await expect(dialog.locator('[data-next], output')).toHaveCount(0)
+    // Only the dialog has the forecast that nothing will change. It does not list the app again as its framework.
+    await expect(dialog.locator('[data-next=nothing]')).toBeVisible({ timeout: 20_000 })
+    await expect(dialog.getByRole('region', { name: word('fixes') })).toBeVisible({ timeout: 20_000 })
+    await expect(page.locator('[data-caption] [data-next]')).toHaveCount(0)
     await expect(dialog.getByRole('radio', { name: word('subject.framework') })).toHaveCount(0)
     await page.keyboard.press('Escape')
     await fixes.first().getByRole('button').click()

@@ -58,8 +58,7 @@ export class Overview {
 
   /** Waits until the run has paused by itself at the outcome of an action. */
   async paused(): Promise<void> {
-    const note = (key: 'paused.outcome' | 'paused.end'): Locator => this.caption.getByText(this.word(key))
-    await expect(note('paused.outcome').or(note('paused.end'))).toBeAttached({ timeout: 50_000 })
+    await expect(this.caption.locator('[data-paused]')).toBeAttached({ timeout: 50_000 })
   }
 
   /** Opens the short form, unless it stands in the left column. */

@@ -15,6 +15,7 @@ import { historyOf } from './history/history.ts'
 import { stepAt } from './history/steps.ts'
 import { findOutcomeRecord } from './outcome.ts'
 import { scenarioOf } from './overview/overview.fixture.ts'
+import { resultAt } from './result/result.ts'
 
 const submit = (id, cpus, instances) => ({
   do: 'submitApp',
@@ -75,7 +76,7 @@ describe('the experiments', () => {
     const repaired = choose(choose(masterDown, 'restartMaster'), 'restartAgent')
     expect(countsOf(repaired)).toMatchObject({ running: 3, unconfirmed: 0 })
     const weighted = choose(choose(repaired, 'compete'), 'weight')
-    expect(weighted.chapter.result).toMatch(/^\d tasks to \d → \d tasks to \d$/)
+    expect(weighted.chapter.result).toMatch(/^\d vs\. \d tasks → \d vs\. \d tasks$/)
   })
 
   it('end a change of weight without open offers, although the framework is offered something every second', () => {
@@ -87,14 +88,25 @@ describe('the experiments', () => {
     const { trace, ordinal, chapter } = weighted
     expect(drfOrderAfter(trace, ordinal).entries[0]).toMatchObject({ framework: 'batch', share: 0.5, weight: 2 })
     expect(pageOverviewOf(trace, weighted.scenario, WORDS).captionAt(chapter.id, ordinal).sentences[0]).toContain(
-      'no two frameworks wait',
+      'no two frameworks are waiting',
     )
   })
 
-  it('come with fixes in the chapter of an outage only if an app waits', () => {
-    const waiting = { ...act(launched, submit('/big', 6, 1)), at: 30_000 }
-    const crashes = [launched, waiting].map((moment) => act(moment, { do: 'crashMaster' }))
-    expect(crashes.map((moment) => subjectToFix(moment, moment.chapter))).toEqual([null, { app: '/big' }])
+  it('come with fixes only for the app in the headline', () => {
+    const waiting = act(launched, submit('/big', 6, 1))
+    const moments = [waiting, act({ ...waiting, at: 30_000 }, { do: 'crashMaster' })]
+    const subjects = moments.map((moment) => subjectToFix({ ...moment, result: resultAt(moment, WORDS) }))
+    expect(subjects).toEqual([{ app: '/big' }, null])
+  })
+
+  it('are aimed at the app in the headline, and ship a broken version only if it can launch', () => {
+    const full = act(launched, submit('/big', 4, 2))
+    const aimedAt = (id: string) => experimentsAt(full, historyOf(full).workload(id))
+    expect(aimedAt('/web').slice(0, 2)).toMatchObject([
+      { kind: 'brokenVersion', name: '/web' },
+      { action: { do: 'powerOff', agent: 'agent-1' } },
+    ])
+    expect(aimedAt('/big').map(nameOf)).not.toContain('brokenVersion')
   })
 
   it('offer nothing while nothing runs', () => {

@@ -20,15 +20,17 @@ import { drfOrderAfter } from './drf/order.ts'
 import { quotaAt } from './drf/quota.ts'
 import { roleSettingAction, canHaveQuota } from './drf/settings.ts'
 import { historyOf } from './history/history.ts'
-import { workloadOwner, stepAt, stepsUntil, workloadsUntil } from './history/steps.ts'
+import { stepAt, stepsUntil, workloadsUntil } from './history/steps.ts'
 import type { ComponentState, Workload } from './history/types.ts'
-import { waitsOf } from './waits/waits.ts'
 import type { Chapter } from './overview/chapter.ts'
 import { scanOf } from './overview/overview.ts'
 import { type UntimedAction, repairsAt, rollbacksAt } from './repairs.ts'
+import { isApp } from './result/impacts.ts'
+import { isStuck, workloadOfChapter } from './result/subject.ts'
 import type { Result } from './result/types.ts'
 import type { TraceMoment } from './trace/moment.ts'
 import { appAt } from './trace/seriesIndex.ts'
+import { upgradeFits } from './why/upgradeFits.ts'
 
 export const MAX_EXPERIMENTS = 3
 const TILT_FACTOR = 3
@@ -57,36 +59,50 @@ function isInState(moment: TraceMoment, component: string, state: ComponentState
   return stepAt(historyOf(moment).component(component)?.steps ?? [], moment.ordinal)?.states.includes(state) ?? false
 }
 
-export function experimentsAt(moment: TraceMoment): readonly Experiment[] {
+/** Repairs of the cluster, and then rollbacks, which need a working Marathon. With `app`, only its own rollback. */
+function repairsFor(moment: TraceMoment, app: Workload | null): readonly Experiment[] {
   // The master turns a framework away once it has removed it.
   const isFutile = (repair: UntimedAction): boolean =>
     repair.do === 'restartScheduler' && isInState(moment, repair.framework, 'removed')
-  const [repairs, rollbacks] = [repairsAt(moment).filter((repair) => !isFutile(repair)), rollbacksAt(moment)]
-  // A rollback needs a working Marathon, so restarts and reconnections come before it.
-  const repairExperiments = [...repairs, ...rollbacks].map((action): Experiment => ({ kind: 'repair', action }))
-  const needsRestart = repairs.some((repair) => repair.do === 'restartMaster' || repair.do === 'restartScheduler')
+  const repairs = repairsAt(moment).filter((repair) => !isFutile(repair))
+  const all = [...repairs, ...rollbacksAt(moment, app ? [app] : undefined)]
+  return all.slice(0, MAX_EXPERIMENTS).map((action) => ({ kind: 'repair', action }))
+}
+
+/** `app` is the subject of the result. No experiment is then aimed at another app. */
+export function experimentsAt(moment: TraceMoment, app: Workload | null = null): readonly Experiment[] {
+  const repairs = repairsFor(moment, app)
+  const has = (...names: string[]): boolean => repairs.some((one) => 'action' in one && names.includes(one.action.do))
   const latestAction = stepAt(historyOf(moment).actions, moment.ordinal)?.action
   // Right after an update, its rollback is the only thing to try.
-  const awaitsRollback = rollbacks.length > 0 && latestAction?.do === 'updateApp'
-  const others = needsRestart || awaitsRollback ? [] : possibleExperiments(moment, repairExperiments.length > 0)
-  return [...repairExperiments, ...others.filter((other) => !wasTried(moment, other))].slice(0, MAX_EXPERIMENTS)
+  const awaitsRollback = has('cancelDeployment', 'updateApp') && latestAction?.do === 'updateApp'
+  if (awaitsRollback || has('restartMaster', 'restartScheduler')) return repairs
+  const others = possibleExperiments(moment, app, repairs.length > 0)
+  return [...repairs, ...others.filter((other) => !wasTried(moment, other))].slice(0, MAX_EXPERIMENTS)
 }
 
 /** The experiments for a cluster whose master and schedulers work, best first. */
-function possibleExperiments(moment: TraceMoment, needsRepair: boolean): readonly Experiment[] {
+function possibleExperiments(
+  moment: TraceMoment,
+  subject: Workload | null,
+  needsRepair: boolean,
+): readonly Experiment[] {
   const { ordinal, scenario } = moment
-  const workloads = workloadsUntil(historyOf(moment), ordinal).toReversed()
+  const newestFirst = workloadsUntil(historyOf(moment), ordinal).toReversed()
+  if (agentOfRunningTask(newestFirst, ordinal) === undefined) return [] // Nothing runs that an experiment could disturb.
+  const workloads = subject ? [subject] : newestFirst
   const agent = agentOfRunningTask(workloads, ordinal)
-  if (agent === undefined) return [] // Nothing runs that an experiment could disturb.
   const crashMaster: Experiment = { kind: 'crash', action: { do: 'crashMaster' } }
   const compete: Experiment[] = scenario.frameworks.length === 1 && teamSizes(moment) ? [{ kind: 'compete' }] : []
   // While an earlier fault is in effect, we suggest no further change to agents, apps or roles.
-  if (needsRepair) return [crashMaster, ...compete]
+  if (needsRepair || agent === undefined) return [crashMaster, ...compete]
 
-  const experiments = contestExperiments(moment)
+  const experiments = subject ? [] : contestExperiments(moment)
   const app = workloads.find((workload) => isStableApp(workload, ordinal))
   const wasRolledBack = app && stepsUntil(app.versions, ordinal).some(({ cause }) => cause === 'rollback')
-  if (app && !wasRolledBack && !isInState(moment, app.framework, 'down')) experiments.push(brokenVersion(moment, app))
+  // A broken version that cannot launch would only wait for resources.
+  if (app && !wasRolledBack && !isInState(moment, app.framework, 'down') && upgradeFits(moment, app))
+    experiments.push(brokenVersion(moment, app))
   const powerOff: Experiment = { kind: 'crash', action: { do: 'powerOff', agent } }
   const cutLink: Experiment = { kind: 'cutLink', name: agent, action: { do: 'cutLink', between: ['master', agent] } }
   return [...experiments, powerOff, ...compete, crashMaster, cutLink]
@@ -161,21 +177,25 @@ function wasTried(moment: TraceMoment, experiment: Experiment): boolean {
   return stepsUntil(historyOf(moment).actions, moment.ordinal).some(({ action }) => action.do === experiment.action.do)
 }
 
-/**
- * Returns the app or framework to search fixes for: the one that waits or fails in a chapter (an episode of the run).
- * For a chapter about an outage, which has no owner, it is the newest app that waits.
- */
-export function subjectToFix(moment: TraceMoment, { owner, outcome }: Chapter): Subject | null {
-  if (owner) {
-    if (outcome !== 'waiting' && outcome !== 'failing') return null
-    return owner.app ? { app: owner.app } : { framework: owner.framework }
-  }
-  const hasOutage = repairsAt(moment).length > 0
-  if (!hasOutage) return null
-  const isWaiting = (workload: Workload): boolean =>
-    workloadOwner(workload).app !== null && waitsOf(moment, workload).at(-1)?.open === true
-  const app = workloadsUntil(historyOf(moment), moment.ordinal).findLast(isWaiting)
-  return app ? { app: app.id } : null
+/** What the caption describes: a result, or else a chapter that the user has opened. */
+export interface Described {
+  readonly chapter: Chapter
+  readonly result: Result | null
+}
+
+/** The app in the caption's headline. Null for a component, a batch job or a contest. */
+export function describedApp({ trace, scenario }: TraceMoment, { chapter, result }: Described): Workload | null {
+  const workload = result ? result.subject : workloadOfChapter(scanOf(trace, scenario), chapter)
+  return workload && isApp(workload) ? workload : null
+}
+
+/** The app or framework in the caption's headline, if it is waiting or keeps failing. */
+export function subjectToFix({ chapter: open, result }: Described): Subject | null {
+  if (result?.waiting) return result.waiting
+  const chapter = result?.chapter ?? open
+  const { owner } = chapter
+  if (!owner || !isStuck(chapter)) return null
+  return owner.app ? { app: owner.app } : { framework: owner.framework }
 }
 
 interface Suggestions {
@@ -193,18 +213,18 @@ interface Suggestions {
  */
 export function suggestionsAt(
   moment: TraceMoment,
-  { chapter, result }: { readonly chapter: Chapter; readonly result: Result | null },
+  described: Described,
   isAtRow: boolean,
   tested: readonly Experiment[] | null,
 ): Suggestions {
-  const all = experimentsAt(moment)
+  if (isAtRow) return { experiments: repairsFor(moment, null) }
+  const all = experimentsAt(moment, describedApp(moment, described))
   const repairs = all.filter(({ kind }) => kind === 'repair')
   const others = tested ? [...tested, ...all.slice(repairs.length)].slice(0, MAX_EXPERIMENTS - repairs.length) : []
-  if (isAtRow) return { experiments: repairs }
-  const waiting = result?.waiting ?? subjectToFix(moment, chapter)
+  const waiting = subjectToFix(described)
   if (waiting === null) return { experiments: [...repairs, ...others], mayCompare: tested !== null }
-  // A waiting app with nothing to repair gets only fixes. For a batch framework waiting is normal, so it gets both.
-  if ('app' in waiting && repairs.length === 0) return { experiments: [], fixesFor: waiting }
-  // Beside the fixes there is room for only one more experiment.
-  return { experiments: [...repairs, ...others.slice(0, 1)], fixesFor: waiting }
+  // A waiting app gets only what helps it. For a batch framework waiting is normal, so it also gets an experiment.
+  const extra = 'app' in waiting ? (tested ?? []) : others.slice(0, 1)
+  // The last place is kept for the best fix.
+  return { experiments: [...repairs, ...extra].slice(0, MAX_EXPERIMENTS - 1), fixesFor: waiting }
 }

@@ -8,8 +8,8 @@ import type { Workload } from './history/types.ts'
 import { impactsSince } from './result/impacts.ts'
 import type { TraceMoment } from './trace/moment.ts'
 
-/** Null in a large cluster, in which the trial would take too long. */
-export function appDownWithItsHost(moment: TraceMoment): string | null {
+/** With `subject`, only that app counts. Null in a large cluster, in which the trial would take too long. */
+export function appDownWithItsHost(moment: TraceMoment, subject: Workload | null = null): string | null {
   const fault = stepAt(historyOf(moment).actions, moment.ordinal)
   if (!fault || isLargeCluster(moment.scenario)) return null
   const { action, ordinal, atMs } = fault
@@ -20,7 +20,11 @@ export function appDownWithItsHost(moment: TraceMoment): string | null {
       .filter(({ steps }) => stepAt(steps, ordinal - 1)?.state === 'running')
       .every(({ agent }) => 'agent' in action && agent === action.agent)
   const workload = impactsSince(moment, atMs).find(
-    (impact) => impact.downMs > 0 && ['app', 'pod'].includes(impact.workload.kind) && wasOnThatHost(impact.workload),
+    (impact) =>
+      impact.workload === (subject ?? impact.workload) &&
+      impact.downMs > 0 &&
+      ['app', 'pod'].includes(impact.workload.kind) &&
+      wasOnThatHost(impact.workload),
   )?.workload
   return workload?.id ?? null
 }

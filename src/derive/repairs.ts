@@ -131,10 +131,13 @@ export function updateToDefinition(framework: string, app: Fields, instances: nu
 }
 
 /** Rollbacks of updates that are being deployed or have led to a crash loop, the newest first. */
-export function rollbacksAt(moment: TraceMoment): readonly UntimedAction[] {
+export function rollbacksAt(
+  moment: TraceMoment,
+  workloads = workloadsUntil(historyOf(moment), moment.ordinal),
+): readonly UntimedAction[] {
   const { ordinal } = moment
   const updateOrdinalOf = ({ versions }: Workload): number => stepAt(versions, ordinal)?.ordinal ?? -1
-  return workloadsUntil(historyOf(moment), ordinal)
+  return workloads
     .filter(({ versions }) => stepAt(versions, ordinal)?.cause === 'update')
     .sort((a, b) => updateOrdinalOf(b) - updateOrdinalOf(a))
     .filter((workload) => canRollBack(workload, ordinal) || keepsFailing(moment, workload))

@@ -105,7 +105,7 @@ describe('a lost message of BCS', () => {
   it('is not repaired by the offer timeout, if it is the launch', () => {
     const { ask } = launchIn({ ...LAUNCHES.process, master: { offerTimeoutMs: 30_000 } })
     expect(ask('ACCEPT').reason).toMatch(
-      /takes the offer back, 20 s after the loss\. The lost ACCEPT has not been sent again\./,
+      /rescinds the offer, 20 s after the loss\. The lost ACCEPT has not been sent again\./,
     )
   })
 })

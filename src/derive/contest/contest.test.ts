@@ -52,14 +52,14 @@ describe('two teams', () => {
 
   it('follow the suggested limit', () => {
     const limit = experimentsAt(even).find((experiment) => experiment.kind === 'limit')
-    expect('action' in limit && act(even, limit.action).chapter.result).toContain(`${even.chapter.result} → 2 tasks to`)
+    expect('action' in limit && act(even, limit.action).chapter.result).toContain(`${even.chapter.result} → 2 vs.`)
   })
 
   it('are held by that limit, whatever their weight', () => {
     const limited = act(even, experimentsAt(even).find(({ kind }) => kind === 'limit').action)
     const { chapter, text } = act(limited, { do: 'setWeight', role: 'builds', weight: 3 })
     expect(chapter.result).not.toContain('→')
-    expect(text).toMatch(/The limit of 2.CPUs holds builds.*No weight overrides a limit/)
+    expect(text).toMatch(/builds is limited by its quota of 2.CPUs.*A weight cannot override/)
   })
 
   it('step back while an app recovers from a fault', () => {
@@ -70,8 +70,8 @@ describe('two teams', () => {
 })
 
 it.each([
-  ['two-frameworks', 'memory-hungry and cpu-hungry compete: 3 tasks to 2'],
-  ['weighted-roles', 'fwB and fwA compete: 4 tasks to 2'],
+  ['two-frameworks', 'memory-hungry and cpu-hungry compete: 3 vs. 2 tasks'],
+  ['weighted-roles', 'fwB and fwA compete: 4 vs. 2 tasks'],
 ])('%s ends on its split', (id, line) => {
   const { diagram, end } = runOf(id)
   const [_start, ...others] = diagram({ figure: 'overview' }).chaptersAt(end)
@@ -80,10 +80,10 @@ it.each([
 
 it.each([
   ['B', 'No task has ended since'],
-  ['C', 'None of them is in role C'],
+  ['C', 'None of these frameworks is in role C'],
 ])('says why a weight for role %s moves nothing', (role, reason) => {
   const paper = { document: { ...TWO_FRAMEWORKS, untilMs: 60_000 }, at: 8200 }
   const { chapter, text } = act(paper, { do: 'setWeight', role, weight: 3 }, 10_000)
-  expect(chapter.result).toBe('still 3 tasks to 2')
+  expect(chapter.result).toBe('still 3 vs. 2 tasks')
   expect(text).toContain(reason)
 })

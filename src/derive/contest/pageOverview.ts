@@ -85,7 +85,8 @@ function chapterOfPhase(
   const line = once(() => {
     const { result, caption } = describeSplit(scan, phrases, phase, cursor)
     const names = phrases.words.list(teams.map(({ workload }) => phrases.nameOf(workload)))
-    const headline = caption.headline.includes(names) ? caption.headline : phrases.withDetail(names, caption.headline)
+    const hasNames = teams.every(({ workload }) => caption.headline.includes(phrases.nameOf(workload)))
+    const headline = hasNames ? caption.headline : phrases.withDetail(names, caption.headline)
     const outcome = cursor >= (phase.plan().resultOrdinal ?? Infinity) ? ('running' as const) : null
     const toMs = scan.timeOf(Math.min(cursor, end))
     return {

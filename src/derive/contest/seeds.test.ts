@@ -17,7 +17,7 @@ const MAX_ROWS = 17
 function checkedMean({ trace, scenario, at: toMs, chapter, result, rowsPlayed, isResult }): number {
   expect([isResult, rowsPlayed <= MAX_ROWS]).toEqual([true, true])
   const [builds, reports] = result.headline
-    .match(/usually (\d+) tasks? to (\d+)/)
+    .match(/Typically (\d+) tasks? for builds, (\d+)/)
     .slice(1)
     .map(Number)
   const phase = contestOf(scanOf(trace, scenario)).phases.find(({ id }) => id === chapter.id)

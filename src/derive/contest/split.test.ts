@@ -27,25 +27,27 @@ const WEIGHTED = { roles: { red: { weight: 3 } } }
 
 it('blames the one offer from which a team took the whole agent', () => {
   const [text] = told([team('blue', { mem: 4096, perOffer: null }), team('red', { cpus: 2, perOffer: null })])
-  expect(text).toMatch(/6 tasks to 0 .* 100 % of the memory for blue .* blue was offered an agent’s whole free room/)
+  expect(text).toMatch(
+    /6 tasks for \w+, 0 .* 100 % of the memory for blue .* blue was offered all of an agent’s free resources/,
+  )
 })
 
 it('blames the filter that defeats a weight', () => {
   const [text] = told([team('red', {}), team('blue', {})], WEIGHTED)
   expect(text).toMatch(
-    /6 tasks to 6 .* weights 3 and 1, they are 17 % and 50 %.* red filters the rest of the offer for 5 s/,
+    /6 tasks for \w+, 6 .* weights 3 and 1, they are 17 % and 50 %.* red filters the rest of the offer for 5 s/,
   )
 })
 
 it('blames nothing if the weighted shares are equal', () => {
   const [text] = told([team('red', {}, { refuseMs: 0 }), team('blue', {}, { refuseMs: 0 })], WEIGHTED)
-  expect(text).toMatch(/9 tasks to 3 .* they are 25 % and 25 %\.$/)
+  expect(text).toMatch(/9 tasks for \w+, 3 .* they are 25 % and 25 %\.$/)
 })
 
 it.each([
   [{ startAtMs: 20_000 }, {}, 'red launched its tasks earlier'],
   [{}, { red: { quota: { guarantees: 'cpus:10;mem:1024' } } }, 'red has a quota guarantee'],
-  [{}, { blue: { quota: { limits: 'cpus:2' } } }, 'The limit of 2 CPUs holds blue'],
+  [{}, { blue: { quota: { limits: 'cpus:2' } } }, 'blue is limited by its quota of 2 CPUs'],
 ])('with %j and %j says that %s', (blue, roles, reason) => {
   expect(told([team('red', {}, { refuseMs: 0 }), team('blue', {}, blue)], { roles }).at(-1)).toContain(reason)
 })
@@ -53,13 +55,13 @@ it.each([
 it('names the resource for whose lack a weight gains little', () => {
   const even = compete([4, 4, 4].map((cpus) => [cpus, 4096]))
   expect(act(even, { do: 'setWeight', role: 'reports', weight: 3 }).text).toMatch(
-    /A task of reports needs 1.5.GB on one agent/,
+    /Each reports task needs 1.5.GB on one agent/,
   )
 })
 
 it('says so if no more tasks of a team would fit anyway', () => {
   const [text] = told([team('red', { mem: 13_000 }), team('blue', {})], WEIGHTED)
-  expect(text).toContain('No more tasks of red would fit even without a rival')
+  expect(text).toContain('No more red tasks would fit even without competition')
 })
 
 const SHORT_TASKS = [
@@ -70,12 +72,12 @@ const agents = [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;disk:20000;
 
 it('does not count the tasks that have ended behind a cut link', () => {
   const actions = [{ atMs: 20_000, do: 'cutLink', between: ['master', 'agent-3'] }]
-  expect(told(SHORT_TASKS, { agents, actions, untilMs: 85_000 }).at(-1)).toContain('usually 4 tasks to 4')
+  expect(told(SHORT_TASKS, { agents, actions, untilMs: 85_000 }).at(-1)).toMatch(/Typically 4 tasks for \w+, 4/)
 })
 
 it('states the usual split of a phase that an action ends between two tasks', () => {
   const actions = [{ atMs: 40_000, do: 'drainAgent', agent: 'agent-2' }]
-  const [, builds, reports] = /usually (\d+) tasks to (\d+)/.exec(told(SHORT_TASKS, { agents, actions })[0])
+  const [, builds, reports] = /Typically (\d+) tasks for \w+, (\d+)/.exec(told(SHORT_TASKS, { agents, actions })[0])
   expect(Number(builds) + Number(reports)).toBe(12)
 })
 
@@ -85,5 +87,5 @@ it('bridges a gap in a young phase, and gives the shares of the tasks that it st
     [team('red', short, { refuseMs: 0 }), team('blue', { ...short, runMs: 20_000 }, { refuseMs: 0 })],
     { untilMs: 17_900 },
   )
-  expect(text).toMatch(/1 task to 1 .* 50 % of the CPUs for red and 50 % of the CPUs for blue/)
+  expect(text).toMatch(/1 task for \w+, 1 .* 50 % of the CPUs for red and 50 % of the CPUs for blue/)
 })

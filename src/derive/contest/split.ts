@@ -14,7 +14,7 @@ import { limitText, unevenSplit } from './unevenSplit.ts'
 
 /** How many tasks each team of a contest runs. */
 export interface SplitBar {
-  /** `Before` or `Now`; empty if it is the only bar. */
+  /** `Before` or `After`; empty if it is the only bar. */
   readonly label: string
   readonly parts: readonly { readonly name: string; readonly owner: Owner; readonly tasks: number }[]
 }
@@ -50,8 +50,17 @@ function splitAt(scan: Scan, { teams, plan, firstOrdinal, end }: Phase, ordinal:
 }
 
 function ratioText(phrases: Phrases, { tasks }: Split): string {
-  const [count = 0, ...others] = tasks
-  return others.reduce((a: string, b) => phrases.t('split.to', { a, b }), phrases.t('tasks', { count }))
+  const counts = tasks.map((count) => phrases.words.number(count))
+  return phrases.t('split.tasks', { counts: counts.reduce((a, b) => phrases.t('split.to', { a, b })) })
+}
+
+/** "Typically 7 tasks for builds, 2 for reports" */
+function splitHeadline(phrases: Phrases, { teams }: Phase, { tasks, isUsual }: Split): string {
+  const parts = teams.map(({ workload }, k) =>
+    phrases.t(k === 0 ? 'split.first' : 'split.next', { name: phrases.nameOf(workload), count: tasks[k] ?? 0 }),
+  )
+  const split = phrases.words.series(parts)
+  return isUsual ? phrases.t('split.typical', { split }) : split
 }
 
 /** The split before a new weight or quota: the one that the phase before has stated, or else the last it had. */
@@ -97,7 +106,9 @@ export function splitBarsOf(scan: Scan, phrases: Phrases, phase: Phase, cursor: 
   const split = splitAt(scan, phase, Math.min(cursor, phase.end - 1))
   const before = splitBefore(scan, phase)
   if (split.tasks.every((n) => n === 0)) return []
-  return before ? [barOf(phrases.t('split.before'), before), barOf(phrases.t('split.now'), split)] : [barOf('', split)]
+  return before
+    ? [barOf(phrases.t('split.before'), before), barOf(phrases.t('split.after'), split)]
+    : [barOf('', split)]
 }
 
 /** The short result and the caption of a phase at the cursor. */
@@ -107,14 +118,13 @@ export function describeSplit(
   phase: Phase,
   cursor: number,
 ): { result: string; caption: Caption } {
-  const { t, words } = phrases
+  const { t } = phrases
   const ordinal = Math.min(cursor, phase.end - 1)
   const split = splitAt(scan, phase, ordinal)
   const now = ratioText(phrases, split)
   if (split.tasks.every((n) => n === 0) && phase.teams.every((team) => queuedAt(team, ordinal) === 0))
     return { result: t('split.over'), caption: phrases.caption(t('split.over')) }
-  const names = words.list(phase.teams.map(({ workload }) => phrases.nameOf(workload)))
-  const headline = t(split.isUsual ? 'split.headline.usual' : 'split.headline', { names, split: now })
+  const headline = splitHeadline(phrases, phase, split)
   if (ordinal < (phase.plan().resultOrdinal ?? Infinity)) {
     const caption = { ...phrases.caption(headline), rule: t(phase.roleChange ? 'split.noKill' : 'tell.drf') }
     return { result: cursor < phase.end ? t('split.soFar', { split: now }) : now, caption }

@@ -16,7 +16,7 @@ import type { TraceMoment } from '../trace/moment.ts'
 import { type Owner, ownerKey } from '../trace/owners.ts'
 import type { ViewOptions } from '../view.ts'
 import { isPauseAfterChange } from './result.ts'
-import { chapterAtResult, matchesResult } from './resultChapter.ts'
+import { chapterAtResult, isIntermediateStop, matchesResult } from './resultChapter.ts'
 import { findSelectedRow, type RowReference, type SelectedRow } from './selectedRow.ts'
 
 /** Beyond so many records, a detailed view does without the Overview's rows, which would slow each step. */
@@ -77,7 +77,7 @@ export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords
   const isChosen = focusedChapterId(overview.chaptersAt(now.ordinal), focus) !== undefined
   const atCursor = isChosen ? momentInChapter(now, view, words, {}) : moment
   const { result } = atCursor
-  if (!result || !atCursor.chapter) return moment
+  if (!result || !atCursor.chapter || isIntermediateStop(overview, now, atCursor.row)) return moment
   const chapter = chapterAtResult(result, atCursor.chapter, view)
   if (isChosen && moment.chapter.id !== chapter.id)
     return matchesResult(moment.chapter, result) ? moment : { ...moment, result: null }
@@ -138,7 +138,10 @@ function momentInChapter(now: TraceMoment, view: ViewOptions, words: MomentWords
   )
   const overviewRow = once(() => (row && !isSummary() ? overviewRowOf(overview, chapter, row, ordinal, view) : null))
   const caption = once(() => overviewRow()?.caption ?? overview.captionAt(chapter.id, ordinal))
-  const result = once(() => (isSummary() && chapter.id === defaultId() ? resultAt(now, words, chapter) : null))
+  const result = once(() => {
+    const found = isSummary() && chapter.id === defaultId() ? resultAt(now, words, chapter) : null
+    return found && !matchesResult(chapter, found) && isIntermediateStop(overview, now, row) ? null : found
+  })
   return {
     now,
     reached: now,

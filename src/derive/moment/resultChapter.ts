@@ -1,7 +1,10 @@
-import type { Chapter } from '../overview/chapter.ts'
+import type { DiagramRow } from '../diagram/types.ts'
+import type { Chapter, Overview } from '../overview/chapter.ts'
 import type { Result } from '../result/types.ts'
+import type { TraceMoment } from '../trace/moment.ts'
 import { ownerKey } from '../trace/owners.ts'
 import type { ViewOptions } from '../view.ts'
+import { isPauseAfterChange } from './result.ts'
 
 /** Whether a chapter can be open beside a result: it is not about another app than the headline. */
 export function matchesResult({ id, owner }: Chapter, result: Result): boolean {
@@ -13,4 +16,10 @@ export function matchesResult({ id, owner }: Chapter, result: Result): boolean {
 /** Below the Overview, a chapter has all messages of its period, so the one at the cursor stays open if it matches. */
 export function chapterAtResult(result: Result, atCursor: Chapter, { figure }: ViewOptions): Chapter {
   return figure !== 'overview' && matchesResult(atCursor, result) ? atCursor : result.chapter
+}
+
+/** Whether Next stops at this row on its way to the action's result. The row's own chapter then stays open. */
+export function isIntermediateStop(overview: Overview, now: TraceMoment, row: DiagramRow | null): boolean {
+  const { trace, ordinal } = now
+  return row?.completeOrdinal === ordinal && trace.typeOf(ordinal) !== 'halted' && !isPauseAfterChange(overview, now)
 }

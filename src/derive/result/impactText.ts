@@ -1,8 +1,8 @@
 /** Words an impact as a headline, as the sentence below it, and as the line of another app. */
 import { durationOf, serviceAt } from '../history/service.ts'
 import { stepAt, stepsUntil } from '../history/steps.ts'
+import type { Task, Workload } from '../history/types.ts'
 import { nonEmptyTexts, type OptionalTexts, type Phrases } from '../overview/phrases.ts'
-import { keepsFailing } from '../why/relaunching.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type Impact, outagesIn } from './impacts.ts'
 
@@ -38,12 +38,12 @@ function figuresOf(phrases: Phrases, impact: Impact, now: TraceMoment) {
 }
 
 export function impactHeadline(phrases: Phrases, impact: Impact, now: TraceMoment): string {
-  const { name, down } = figuresOf(phrases, impact, now)
+  const { name, down, current } = figuresOf(phrases, impact, now)
   switch (impact.severity) {
     case 'isDown':
       return phrases.t('impact.isDown', { name })
     case 'isShort':
-      return phrases.t('impact.isShort', { name })
+      return phrases.t('impact.isShort', { name, ...current })
     case 'wasDown':
       return phrases.t(down.count > 1 ? 'impact.wasDownOften' : 'impact.wasDown', { name, ...down })
     case 'wasShort':
@@ -60,16 +60,19 @@ function recoveryText(
 ): string {
   if (serviceAt(workload, now.ordinal) === 0) return phrases.t('impact.unwanted')
   const steps = stepsUntil(workload.service, now.ordinal)
-  const serving = new Map<string, string>()
+  const serving = new Map<string, Task>()
   for (const [index, { atMs, instances, task }] of steps.entries()) {
     const before = steps[index - 1]
     if (!task || !before || atMs < fromMs) continue
     if (instances < before.instances) serving.delete(task.instance)
-    else if (severity === 'wasDown' || before.instances < before.expected) serving.set(task.instance, task.agent)
+    else if (severity === 'wasDown' || before.instances < before.expected) serving.set(task.instance, task)
   }
   if (serving.size === 0) return ''
-  const params = { agents: phrases.agents([...serving.values()]), count: serving.size }
-  if (severity !== 'wasDown') return phrases.t('impact.backInFull', params)
+  const tasks = [...serving.values()]
+  // An unhealthy task can recover, and BCS can restart a process in place.
+  const areNew = tasks.every((task) => (task.steps[0]?.atMs ?? 0) >= fromMs)
+  const params = { agents: phrases.agents(tasks.map(({ agent }) => agent)), count: serving.size }
+  if (severity !== 'wasDown') return phrases.t(areNew ? 'impact.replaced' : 'impact.backInFull', params)
   return phrases.t(isRepaired ? 'impact.runsOn' : 'impact.runsAgain', params)
 }
 
@@ -87,6 +90,12 @@ function outageText(phrases: Phrases, impact: Impact, now: TraceMoment): string 
   return phrases.t(durationOf(outages) < JUST_NOW_MS ? 'impact.downJustNow' : 'impact.downSince', down)
 }
 
+/** A result counts the instances that really serve, and the timeline those that the master knows. Empty if they agree. */
+export function masterCountText(phrases: Phrases, workload: Workload, { ordinal }: TraceMoment): string {
+  const [count, serving] = [stepAt(workload.counts, ordinal)?.serving ?? 0, serviceAt(workload, ordinal)]
+  return count === serving ? '' : phrases.t(count > serving ? 'impact.believed' : 'impact.believedFewer', { count })
+}
+
 export function impactDetail(phrases: Phrases, impact: Impact, now: TraceMoment, isRepaired: boolean): string {
   const { workload, severity, isOpen, downMs } = impact
   const { current } = figuresOf(phrases, impact, now)
@@ -99,13 +108,9 @@ export function impactDetail(phrases: Phrases, impact: Impact, now: TraceMoment,
         : recoveryText(phrases, impact, now, isRepaired),
     ])
   }
-  const believed = stepAt(workload.counts, now.ordinal)?.serving ?? 0
   return joinSentences(phrases, [
-    severity === 'isDown'
-      ? outageText(phrases, impact, now)
-      : phrases.t(downMs > 0 && !keepsFailing(now, workload) ? 'impact.backInPart' : 'impact.onlyServe', current),
-    severity === 'isShort' && downMs > 0 && costText(phrases, impact, now),
-    believed > current.count && phrases.t('impact.believed', { count: believed }),
+    severity === 'isDown' ? outageText(phrases, impact, now) : downMs > 0 && costText(phrases, impact, now),
+    masterCountText(phrases, workload, now),
   ])
 }
 

@@ -7,6 +7,7 @@ import { IN_FLIGHT_MS, stepAt, tasksUntil, workloadOwner } from '../history/step
 import type { Task, TaskStep, Workload } from '../history/types.ts'
 import type { Chapter } from '../overview/chapter.ts'
 import { instanceCount, versionCreatedBy } from '../overview/facts.ts'
+import { launchPeriod } from '../overview/lines/launchTime.ts'
 import { nonEmptyTexts, type Phrases } from '../overview/phrases.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import { keepsFailing } from '../why/relaunching.ts'
@@ -14,7 +15,7 @@ import type { TraceMoment } from '../trace/moment.ts'
 import { momentBefore } from './change.ts'
 import type { Context, Lead } from './context.ts'
 import { gapsOf, type Impact, isApp, isRepaired, mainImpact } from './impacts.ts'
-import { costText, impactDetail, impactHeadline, joinSentences } from './impactText.ts'
+import { costText, impactDetail, impactHeadline, joinSentences, masterCountText } from './impactText.ts'
 import { causeText, faultRule, impactNotes } from './notes.ts'
 import { type Phase, phasesOfGaps, phasesOfLaunch } from './phases.ts'
 import { stayedUpLead } from './stayedUp.ts'
@@ -61,7 +62,7 @@ function impactLead(context: Context, impact: Impact, open: Chapter): Lead {
 /** Empty unless the chapter has brought new tasks to run. */
 function launchPhases({ now, scan }: Context, { id, outcome, toMs }: Chapter, workload: Workload): readonly Phase[] {
   const log = scan.chaptersById.get(id)
-  if (!log || outcome !== 'running' || log.root.origin === 'loss') return []
+  if (!log?.workload || outcome !== 'running' || log.root.origin === 'loss') return []
   const { firstOrdinal } = log.root
   const runningSince = (task: Task): number => {
     const step = stepAt(task.steps, now.ordinal)
@@ -71,7 +72,8 @@ function launchPhases({ now, scan }: Context, { id, outcome, toMs }: Chapter, wo
     (task) => task.acceptOrdinal >= firstOrdinal && runningSince(task) >= 0,
   )
   const latest = launched.sort((a, b) => runningSince(b) - runningSince(a)).slice(0, MAX_LAUNCHES_READ)
-  return phasesOfLaunch(now, latest, { fromMs: scan.timeOf(firstOrdinal), toMs })
+  const moment = log.endAt(now.ordinal) ?? scan.momentOfRecord(now.ordinal)
+  return phasesOfLaunch(now, latest, launchPeriod({ scan, workload: log.workload, chapter: log, moment }))
 }
 
 /** For an app that was stopped, but whose process has outlived its task. */
@@ -104,7 +106,10 @@ function partlyRunningText({ now, phrases }: Context, workload: Workload): strin
   const { wanted = 0, old = 0 } = stepAt(workload.counts, now.ordinal) ?? {}
   const count = serviceAt(workload, now.ordinal)
   return isApp(workload) && old === 0 && count > 0 && count < wanted
-    ? phrases.t('impact.onlyServe', { count, expected: wanted })
+    ? joinSentences(phrases, [
+        phrases.t('impact.onlyServe', { count, expected: wanted }),
+        masterCountText(phrases, workload, now),
+      ])
     : ''
 }
 

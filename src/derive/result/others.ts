@@ -104,10 +104,7 @@ export function otherApps(
       rest: established.length === 0 ? '' : phrases.t(isAllWell ? 'other.noneAffected' : 'other.noneInterrupted'),
     }
   }
-  const well = serving.filter(({ id }) => id !== main?.id && !lines.some(({ name }) => name === id))
-  if (lines.length + well.length > MAX_LINES)
-    return { others: lines, rest: phrases.t('other.moreWell', { count: well.length }) }
-  return { others: [...lines, ...well.map((workload) => lineOf(workload, phrases.t('other.well'), false))], rest: '' }
+  return { others: lines, rest: '' }
 }
 
 /** A crash of the master or of the apps' scheduler before the change that still lasts, and keeps any repair from working. */

@@ -35,9 +35,9 @@ describe.each([
   it('is good news, with the cost since the update', () => {
     expect(repaired.result).toMatchObject({
       after: 'After /web was rolled back',
-      headline: '/web runs again',
+      headline: '/web is running again',
       isTrouble: false,
-      detail: expect.stringMatching(/^It was down \d times/),
+      detail: expect.stringMatching(/it has been down \d times/),
       period: { fromMs: lastActionMs(failing) },
     })
   })
@@ -55,7 +55,10 @@ describe('an app with one instance on each host', () => {
 
   it('is not told of an old outage after a new fault', () => {
     const { result } = after(short, powerOff(2), powerOff(3), restart(1), restart(2), powerOff(2))
-    expect(result).toMatchObject({ headline: '/web is short of instances', affected: { downMs: 0 } })
+    expect(result).toMatchObject({
+      headline: expect.stringMatching(/^\/web has only \d of \d/),
+      affected: { downMs: 0 },
+    })
   })
 
   it('gets its instance back with a new agent, and was blocked until then', () => {
@@ -66,7 +69,7 @@ describe('an app with one instance on each host', () => {
 
   it('has a duration for each count', () => {
     const { lines } = after(short, powerOff(2), restart(2), ADD_AGENT)
-    expect(lines[2]).toMatch(/^It was short of instances for 3(?:\.\d)? min\. At worst, 1 of 3 served for 9\d s\./)
+    expect(lines[2]).toMatch(/^It was degraded for 3(?:\.\d)? min\. For 9\d s, only 1 of 3 instances was serving\./)
   })
 })
 
@@ -74,7 +77,10 @@ it('a shortage that lasts comes before an outage that is over', () => {
   const pinned = { constraints: [['hostname', 'UNIQUE']], instances: 3 }
   const both = after(web, submit('/api', pinned))
   const { headline, others } = after(both, { do: 'drainAgent', agent: 'agent-1' }).result
-  expect([headline, others[0].text]).toEqual(['/api is short of instances', expect.stringMatching(/^was down for/)])
+  expect([headline, others[0].text]).toEqual([
+    expect.stringMatching(/^\/api has only \d of \d/),
+    expect.stringMatching(/^was down for/),
+  ])
 })
 
 it('freed room is used before playback pauses', () => {
@@ -101,19 +107,19 @@ it('an unhealthy process is an outage while Marathon is down, and its recovery a
   const sick = after(START, submit('/one'), { do: 'crashScheduler', ...MARATHON }, health(false))
   expect([sick, after(sick, health(true))].map(({ result }) => result.headline)).toEqual([
     '/one is down',
-    '/one runs again',
+    '/one is running again',
   ])
 })
 
 it.each([
   ['crash-loop', /\d+ launches had failed, and the backoff/],
-  ['short-partition', /stayed up, but 3 instances ran twice.*6 instances instead of 3.*another 50 s to return/],
+  ['short-partition', /stayed up, but had 3 duplicate instances.*6 instances instead of 3.*another 50 s to return/],
   ['scheduler-crash', /stayed up.*failover timeout/],
   ['spread-out', /stayed up.*spread over several hosts/],
   ['held-offers', /holding its offer.*no offer timeout/],
-  ['declined-offers', /\d+ s until its decline filter ended/],
+  ['declined-offers', /\d+ s until its decline filter expired/],
   ['slow-start', /needs 58 s.*grace period/],
-  ['rolling-upgrade', /Version 2 of \/web is running.*3 of 4 instances served/],
+  ['rolling-upgrade', /Version 2 of \/web is running.*3 of 4 instances were serving/],
 ])('the result of the example %s names its cause', (name, cause) => {
   const { trace, scenario, end } = read(EXAMPLES.find(({ id }) => id === name).document)
   expect(resultOf({ trace, scenario, ordinal: end, at: trace.at[end] }).lines.join(' ')).toMatch(cause)

@@ -79,7 +79,7 @@ const MAX_SMALL_MS = 2000
 const MAX_LOSSES = 100
 /** If all that follows the notice of a loss has a smaller part, it is one phase. */
 const MIN_RELAUNCH_SHARE = 0.1
-/** If there are more phases, the small ones are left out. */
+/** If there are more phases, the small ones are counted with the longest. */
 const USUAL_PHASES = 3
 
 const KIND_BY_CAUSE: Readonly<Partial<Record<Why, PhaseKind>>> = {
@@ -239,7 +239,10 @@ function joined(pieces: readonly Phase[]): readonly Phase[] {
   }
   const phases = totalsBy(exact, countedAs)
   const isShown = ({ ms }: Phase): boolean => phases.length <= USUAL_PHASES || ms >= Math.min(minMs, IN_FLIGHT_MS)
-  return phases.filter(isShown).sort((a, b) => rankOf(a) - rankOf(b))
+  const longest = greatest(phases, ({ ms }) => ms)
+  return totalsBy(phases, (phase) => (isShown(phase) ? phase : (longest ?? phase)).kind).toSorted(
+    (a, b) => rankOf(a) - rankOf(b),
+  )
 }
 
 /** The task that has ended a gap in the service, or else the newest that is being launched to end it. */
@@ -281,13 +284,17 @@ export function phasesOfGaps(
   return joined(gaps.flatMap(piecesOfGap))
 }
 
-/** The phases of a launch or an upgrade, by the task whose launch ended last. */
+/** The phases of a launch or an upgrade, by the task whose launch ended last. They add up to `period`. */
 export function phasesOfLaunch(now: TraceMoment, tasks: readonly Task[], period: Period): readonly Phase[] {
   const launches = tasks.map((task) => launchParts(now, task))
   const launch = greatest(launches, (parts) => parts.at(-1)?.toMs ?? 0)
   if (!launch || !tasks[0]) return []
-  const toMs = launch.at(-1)?.toMs ?? period.toMs
-  return joined(
-    piecesOf({ fromMs: period.fromMs, toMs }, withWaits(launch, waitParts(now, tasks[0].workload, period.fromMs))),
-  )
+  const { kind = 'starting', toMs: launchedMs = period.toMs } = launch.at(-1) ?? {}
+  // An upgrade goes on until the last old instance has stopped.
+  const rest: Part = {
+    kind: period.toMs - launchedMs < IN_FLIGHT_MS ? kind : 'stopping',
+    fromMs: launchedMs,
+    toMs: Infinity,
+  }
+  return joined(piecesOf(period, [...withWaits(launch, waitParts(now, tasks[0].workload, period.fromMs)), rest]))
 }

@@ -1,13 +1,18 @@
 import { BCS_LAUNCH, BCS_ORPHAN } from '#content/scenarios/bcs.ts'
 import { dataCentre } from '#content/scenarios/large.ts'
+import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
+import { withAction } from '#model/scenario/edit.ts'
 import { startRun } from '#sim/simulate.ts'
 import { sum } from 'd3'
 import { describe, expect, it } from 'vitest'
 import { withTeams } from '../contest/teams.ts'
 import { WORDS } from '../diagram/diagram.fixture.ts'
+import { momentAt } from '../moment/moment.ts'
+import { DEFAULT_VIEW } from '../view.ts'
 import { appStateAt } from '../why/appState.ts'
 import { read } from '../overview/chapters.fixture.ts'
 import { scenarioOf } from '../overview/overview.fixture.ts'
+import { Phrases } from '../overview/phrases.ts'
 import { appAt } from '../trace/seriesIndex.ts'
 import { after, nextActionMs, pauseAfter, resultOf, START, submit } from './result.fixture.ts'
 
@@ -40,6 +45,20 @@ describe('the result of a launch', () => {
     `)
   })
 
+  it('has a bar that adds up to the time in its chapter', () => {
+    const { result } = pauseAfter(
+      withAction(web.document, { ...submit('/api', { instances: 4 }), atMs: 20_990 }),
+      20_990,
+    )
+    const slowStop = after(START, submit('/slow', { env: { [BEHAVIOUR_VARIABLES.shutdown]: '2' } }), {
+      do: 'restartApp',
+      ...MARATHON,
+      app: '/slow',
+    })
+    for (const { chapter, phases } of [result, slowStop.result])
+      expect(chapter.result).toBe(`running after ${new Phrases(WORDS).duration(sum(phases, ({ ms }) => ms))}`)
+  })
+
   it('names the grace period and the polls of BCS', () => {
     const { result } = atEnd(BCS_LAUNCH)
     expect(kindsOf({ result })).toEqual(['offer', 'starting', 'grace', 'polling'])
@@ -61,7 +80,7 @@ describe('the result of a power-off', () => {
       [
         "After agent-1 lost power",
         "/web was down for 86 s",
-        "It runs again, on agent-2.",
+        "It is running again, on agent-2.",
         "[85.9 s until the master noticed] [49 ms to relaunch]",
         "A dead host closes no connection, so the master notices only when its pings go unanswered.",
       ]
@@ -72,7 +91,7 @@ describe('the result of a power-off', () => {
   it('names the belief of the master while the outage lasts', () => {
     expect(atTime(replaced, 60_000).lines.slice(1, 3)).toEqual([
       '/web is down',
-      'No instance has served for 40 s. The master still counts 3.',
+      'No instance has been serving for 40 s. The master still counts 3 as running.',
     ])
   })
 
@@ -104,15 +123,16 @@ describe('among several apps', () => {
 
   it('a fault is judged by what it has changed', () => {
     expect(bothDown.result.headline).toBe('/db is down')
-    expect(bothDown.result.others.map(({ name, affected }) => [name, affected !== null])).toEqual([
-      ['/api', true],
-      ['/web', false],
-    ])
+    expect(bothDown.result.others.map(({ name, affected }) => [name, affected !== null])).toEqual([['/api', true]])
   })
 
-  it('a repair is judged by the app that is worst off', () => {
+  it('a repair is judged by the app that is worst off, whose chapter opens unless the user picks another', () => {
     const agent = { id: 'agent-4', resources: 'cpus:2;mem:4096;ports:[31000-32000]' }
-    const { result } = after(bothDown, { do: 'addAgent', agent })
+    const { result, ...now } = after(bothDown, { do: 'addAgent', agent })
+    const shown = (focus = {}) => momentAt(now, { ...DEFAULT_VIEW, figure: 'overview' }, WORDS, focus)
+    expect(shown().chapter).toMatchObject({ subject: '/db', outcome: 'waiting' })
+    const picked = shown({ owner: { ...MARATHON, app: '/api' } })
+    expect([picked.chapter.subject, picked.result]).toEqual(['/api', null])
     expect(result).toMatchObject({ headline: '/db is down', waiting: { app: '/db' }, others: [{ name: '/api' }] })
     expect(kindsOf({ result })).toEqual(['notice', 'room'])
   })
@@ -161,7 +181,7 @@ describe('a fault that interrupts no service', () => {
   })
 
   it.each([
-    [CRASH_MASTER, 'No master leads'],
+    [CRASH_MASTER, 'no leading master'],
     [{ do: 'crashScheduler', ...MARATHON }, 'Marathon is still down'],
   ])('is named by a later repair of something else: %o', (fault, text) => {
     expect(after(replaced, fault, RESTART).result.notes[0]).toContain(text)
@@ -178,8 +198,8 @@ it('a restarted Marathon gives no count that leaves out the old instance of a wa
 
 it('a restarted Marathon is awaited until it has replaced what was lost meanwhile', () => {
   const down = after(web, { do: 'crashScheduler', ...MARATHON }, powerOff(1))
-  expect(down.result.notes).toEqual(['Marathon is still down, so it launches nothing.'])
-  expect(after(down, { do: 'restartScheduler', ...MARATHON }).result.headline).toBe('/web runs again')
+  expect(down.result.notes).toEqual(['Marathon is still down, so it cannot launch anything.'])
+  expect(after(down, { do: 'restartScheduler', ...MARATHON }).result.headline).toBe('/web is running again')
 })
 
 it('a drain is a shortfall, not an outage', () => {
@@ -303,7 +323,10 @@ it('a new agent is judged by the app that it has made room for, until the end of
 })
 
 it('a process that outlives its task is not called gone', () => {
-  expect(atEnd(BCS_ORPHAN).result).toMatchObject({ headline: 'game was stopped, but still runs', isTrouble: true })
+  expect(atEnd(BCS_ORPHAN).result).toMatchObject({
+    headline: 'game was stopped, but is still running',
+    isTrouble: true,
+  })
 })
 
 it('an app has all its tasks, however many', () => {
@@ -316,7 +339,7 @@ it('an app has all its tasks, however many', () => {
 it('a run of many frameworks ends on its largest round', () => {
   expect(atEnd(dataCentre(48, 12, 2)).lines).toMatchInlineSnapshot(`
     [
-      "One round dealt out 48 agents to 12 frameworks",
+      "One allocation round offered 48 agents to 12 frameworks",
       "Each framework got 4 of them.",
       "Under Dominant Resource Fairness (DRF), the lowest dominant share gets the offer.",
     ]

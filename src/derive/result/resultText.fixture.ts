@@ -1,7 +1,7 @@
 import { nonEmptyTexts } from '../overview/phrases.ts'
 import type { Result } from './types.ts'
 
-/** A result as lines of plain text, in the order in which the page shows them. */
+/** A result as lines of plain text. */
 export function resultLines({
   after,
   headline,

@@ -1,10 +1,12 @@
-/** Checks that the views beside a result are about the app in its headline. */
+/** Checks that the views beside a result agree with it: in their app, and in the time of a launch. */
 import { chainAt } from '#derive/charts/chain.ts'
 import { stepAt } from '#derive/history/steps.ts'
 import { momentAt } from '#derive/moment/moment.ts'
+import { Phrases } from '#derive/overview/phrases.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { DEFAULT_VIEW, type ViewOptions } from '#derive/view.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
+import { sum } from 'd3'
 
 const VIEWS: readonly ViewOptions[] = [
   { ...DEFAULT_VIEW, figure: 'overview' },
@@ -19,7 +21,11 @@ function problemsIn(now: TraceMoment, view: ViewOptions): readonly string[] {
   const { owner, task } = chainAt(moment, view)
   const named: readonly string[] = result.headline.match(/\/[a-z]+/g) ?? []
   const hasEnded = task !== undefined && stepAt(task.steps, now.ordinal)?.state === 'ended'
+  const total = new Phrases(WORDS).duration(sum(result.phases, ({ ms }) => ms))
+  const launchTime =
+    result.affected || result.phases.length === 0 ? null : /^running after (.*)/.exec(result.chapter.result)
   const problems = [
+    launchTime && launchTime[1] !== total && `the bar adds up to ${total}, not ${launchTime[1]}`,
     app !== null && named.length > 0 && !named.includes(app) && `the subject is ${app}`,
     chapter.owner?.app && chapter.owner.app !== app && `the open chapter is about ${chapter.owner.app}`,
     result.subject?.tasks.length && (owner?.app ?? null) !== app && `the state machines are about ${owner?.app}`,

@@ -1,7 +1,7 @@
 /** A user who reads the caption and follows its suggestions, below the browser. */
 import { forBothSides } from '#derive/compare/chapters.ts'
 import { compareOutcomes } from '#derive/compare/outcomes.ts'
-import { suggestionsAt } from '#derive/experiments.ts'
+import { describedApp, suggestionsAt } from '#derive/experiments.ts'
 import { appDownWithItsHost } from '#derive/hostOutage.ts'
 import { resultLines } from '#derive/result/resultText.fixture.ts'
 import { spreadExperiments } from '#features/whatIf/ui/spreadOut.ts'
@@ -60,7 +60,7 @@ export async function userOf(scenarioId = 'playground') {
     async suggestions() {
       const { now, chapter, result, isSummary } = moment()
       if (isComparing() || !chapter || chapter.kind === 'start') return []
-      const down = isSummary ? appDownWithItsHost(now) : null
+      const down = isSummary ? appDownWithItsHost(now, describedApp(now, { chapter, result })) : null
       const tested = down ? await spreadExperiments(app, down, new AbortController().signal) : []
       const { experiments, mayCompare = false } = suggestionsAt(now, { chapter, result }, !isSummary, tested)
       return experimentEntries(app, WORDS, now, experiments, { mayCompare })

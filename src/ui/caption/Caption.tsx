@@ -3,6 +3,7 @@
  * (an episode of the run). While playback rests, it suggests experiments, such as "crash an agent".
  */
 import { PLAYGROUND as PLAYGROUND_DOCUMENT } from '#content/scenarios/playground.ts'
+import type { Moment } from '#derive/moment/moment.ts'
 import { exampleOf, initialCursorOf, PLAYGROUND } from '#store/links/builtIn.ts'
 import { sameDocument } from '#store/links/opening.ts'
 import { lossBranchOf } from '#store/loss/lossBranch.ts'
@@ -17,7 +18,7 @@ import { MomentText } from './MomentText.tsx'
 import { WhatIfLink } from './ResultWhatIf.tsx'
 import { StepFields } from './Step.tsx'
 import { PremiseText, Premise } from './Premise.tsx'
-import { AnsweredQuestion, exampleAtStart, ExampleLesson, ExampleQuestion } from './Example.tsx'
+import { answeredExample, AnsweredQuestion, exampleAtStart, ExampleLesson, ExampleQuestion } from './Example.tsx'
 import { Experiments } from './Experiments.tsx'
 import { IfLost } from '../panels/explain/loss/IfLost.tsx'
 
@@ -37,6 +38,10 @@ function isAtPlaygroundStart(session: Session): boolean {
   return sameDocument(currentBranch(session).document, PLAYGROUND_DOCUMENT)
 }
 
+function isOfFirstChange({ now, result }: Moment): boolean {
+  return result !== null && now.scenario.actions.every(({ atMs }) => atMs >= result.period.change.atMs)
+}
+
 function Text(): ReactNode {
   const { t } = useWords('overview')
   const moment = useMoment()
@@ -53,22 +58,36 @@ function Text(): ReactNode {
       (chapter?.kind === 'launch' && !exampleOf(session) && !watchedRowOf(currentBranch(session))),
   )
   const hasExperiments = isAtRest && chapter && chapter.kind !== 'start'
+  const experiments = hasExperiments ? (
+    <Experiments chapter={chapter} result={moment.result} isAtRow={!isSummary} />
+  ) : null
+  const isPaused = isResult && !isPlaying
+  // An example plays through its earlier actions, so its answer is the first result that the user sees.
+  const isFirstResult = useSession((session) => answeredExample(session) !== null) || isOfFirstChange(moment)
   return (
     <>
-      <div className={styles.text} aria-live="polite" aria-atomic="true" data-trouble={isTrouble || undefined}>
+      <div
+        className={styles.text}
+        aria-live="polite"
+        aria-atomic="true"
+        data-trouble={isTrouble || undefined}
+        data-paused={isPaused || undefined}
+      >
         {!isPlaying && moment.result ? <AnsweredQuestion /> : null}
         <MomentText moment={moment} />
         {endsWithPremise ? <PremiseText /> : null}
-        {isResult && !isPlaying ? (
-          <small data-not-exported>{t(isAtEnd ? 'paused.end' : 'paused.outcome')}</small>
-        ) : null}
       </div>
       {isAtRest && !isSummary ? <StepFields moment={moment} /> : null}
+      {isSummary ? experiments : null}
       {isLossFirst ? null : <WhatIfLink moment={moment} />}
       {isAtRest ? <IfLost moment={moment} /> : null}
       {isLossFirst ? <WhatIfLink moment={moment} /> : null}
       {isAtRest && isSummary ? <ExampleLesson /> : null}
-      {hasExperiments ? <Experiments chapter={chapter} result={moment.result} isAtRow={!isSummary} /> : null}
+      {isSummary ? null : experiments}
+      {isAtRest && isSummary && moment.isSelected ? <StepFields moment={moment} /> : null}
+      {isPaused && (isAtEnd || isFirstResult) ? (
+        <small className={styles.paused}>{t(isAtEnd ? 'paused.end' : 'paused.outcome')}</small>
+      ) : null}
     </>
   )
 }

@@ -8,10 +8,12 @@ interface CaptionTextProps {
   readonly text: string
   /** Whether the text says why the protocol needs a step. */
   readonly isWhy?: boolean
+  /** Ends the text. */
+  readonly link?: ReactNode
 }
 
 /** During playback there is time to read a headline only, so the text appears at rest. */
-export function CaptionText({ headline, text, isWhy = false }: CaptionTextProps): ReactNode {
+export function CaptionText({ headline, text, isWhy = false, link }: CaptionTextProps): ReactNode {
   const isPlaying = useSession(({ playing }) => playing)
   return (
     <>
@@ -22,6 +24,7 @@ export function CaptionText({ headline, text, isWhy = false }: CaptionTextProps)
       {isPlaying ? null : (
         <p key={headline + text} data-why={isWhy || undefined}>
           <WithTerms text={text} />
+          {link}
         </p>
       )}
     </>

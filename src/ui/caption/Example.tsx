@@ -46,7 +46,7 @@ export function ExampleQuestion({ example }: { readonly example: Example }): Rea
   )
 }
 
-function answeredExample(session: Session): Example | null {
+export function answeredExample(session: Session): Example | null {
   const example = exampleOf(session)
   return example && hasReachedAnswer(session, example) ? example : null
 }

@@ -10,6 +10,7 @@ import { CaptionText } from './CaptionText.tsx'
 import { ResultView } from './ResultView.tsx'
 import { EarlierFigures } from './ResultWhatIf.tsx'
 import { StepText } from './Step.tsx'
+import { WhyLink } from './WhyLink.tsx'
 
 const Conclusion = lazily(async () => (await import('./Conclusion.tsx')).Conclusion)
 
@@ -28,10 +29,13 @@ function isBareLoss({ isResult, row, caption }: Moment): boolean {
 function OverviewText({ moment }: { readonly moment: Moment }): ReactNode {
   const { t, gap } = useWords('overview')
   const isPlaying = useSession(({ playing }) => playing)
+  const link = <WhyLink moment={moment} />
   if (moment.result)
-    return <ResultView result={moment.result} isBrief={isPlaying} earlier={<EarlierFigures moment={moment} />} />
+    return (
+      <ResultView result={moment.result} isBrief={isPlaying} link={link} earlier={<EarlierFigures moment={moment} />} />
+    )
   const { headline, sentences, rule } = moment.caption ?? { headline: t('before'), sentences: [t('before.how')] }
-  return <CaptionText headline={headline} text={(rule ? [...sentences, rule] : sentences).join(gap)} />
+  return <CaptionText headline={headline} text={(rule ? [...sentences, rule] : sentences).join(gap)} link={link} />
 }
 
 export function MomentText({ moment }: { readonly moment: Moment }): ReactNode {

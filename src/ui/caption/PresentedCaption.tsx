@@ -17,10 +17,10 @@ export function PresentedCaption(): ReactNode {
   return (
     <section className={styles.presented} aria-label={t('caption')}>
       <div aria-live="polite">{example ? <ExampleQuestion example={example} /> : <MomentText moment={moment} />}</div>
-      {example ? null : <WhatIfLink moment={moment} />}
       {!example && isSummary && !isPlaying && chapter && chapter.kind !== 'start' ? (
         <Experiments chapter={chapter} result={moment.result} isAtRow={false} />
       ) : null}
+      {example ? null : <WhatIfLink moment={moment} />}
     </section>
   )
 }

@@ -1,4 +1,4 @@
-/** Draws a result: the worst news, where the time went, and the other apps. */
+/** Draws a result: its headline and explanation, where the time went, and the other apps. */
 import type { SplitBar } from '#derive/contest/split.ts'
 import { isStarting, isWaiting } from '#derive/result/phases.ts'
 import type { AffectedApp, Result, ResultLine, ResultPhase } from '#derive/result/types.ts'
@@ -18,7 +18,7 @@ function impactAttributes(affected: AffectedApp | null) {
 function phaseColors({ phases, isTrouble }: Result, ownerColor: string): readonly string[] {
   const baseOf = ({ kind }: ResultPhase): string => {
     if (isStarting(kind)) return ownerColor
-    if (!isTrouble) return 'var(--control-edge)'
+    if (!isTrouble) return 'color-mix(in srgb, var(--control-edge) 65%, var(--panel))'
     return isWaiting(kind) ? 'var(--late)' : 'var(--trouble)'
   }
   return phases.map((phase, index) => {
@@ -32,6 +32,8 @@ function Phases({ result }: { readonly result: Result }): ReactNode {
   const colors = phaseColors(result, useOwnerColor()(owner))
   const totalMs = sum(phases, ({ ms }) => ms)
   if (phases.length === 0) return null
+  // Two labels stand at the two ends of the bar.
+  const needsKey = phases.length > 2
   return (
     <div className={styles.phases} data-phases>
       <div className={styles.bar} aria-hidden>
@@ -42,9 +44,9 @@ function Phases({ result }: { readonly result: Result }): ReactNode {
       <ul>
         {phases.map(({ kind, time, label }, index) => (
           <li key={kind}>
-            <i className={styles.swatch} style={{ background: colors[index] }} />
+            {needsKey ? <i className={styles.swatch} style={{ background: colors[index] }} /> : null}
             <span>
-              <b>{time}</b> {label}
+              {time} {label}
             </span>
           </li>
         ))}
@@ -95,25 +97,20 @@ function OtherApps({ others }: { readonly others: readonly ResultLine[] }): Reac
   )
 }
 
-function ResultBody({ result }: { readonly result: Result }): ReactNode {
+function ResultBody({ result, link }: Pick<ResultViewProps, 'result' | 'link'>): ReactNode {
   const { gap } = useWords()
   const { detail, splits, others, rest, notes } = result
+  const explanation = [detail, ...notes].filter(Boolean).join(gap)
   return (
     <>
-      {detail ? (
-        <p key={detail} className={styles.detail}>
-          <WithTerms text={detail} />
-        </p>
-      ) : null}
+      <p key={explanation} className={styles.explanation}>
+        {explanation ? <WithTerms text={explanation} /> : null}
+        {link}
+      </p>
       <Phases result={result} />
       <Splits splits={splits} />
       <OtherApps others={others} />
       {rest ? <p className={styles.rest}>{rest}</p> : null}
-      {notes.length === 0 ? null : (
-        <p key={notes.join(gap)} className={styles.notes}>
-          <WithTerms text={notes.join(gap)} />
-        </p>
-      )}
     </>
   )
 }
@@ -124,9 +121,11 @@ interface ResultViewProps {
   readonly isBrief?: boolean
   /** Stands below the headline: what the same fault cost in another branch. */
   readonly earlier: ReactNode
+  /** Ends the explanation. */
+  readonly link?: ReactNode
 }
 
-export function ResultView({ result, isBrief = false, earlier }: ResultViewProps): ReactNode {
+export function ResultView({ result, isBrief = false, earlier, link }: ResultViewProps): ReactNode {
   const { after, headline, affected, isTrouble } = result
   return (
     <div className={styles.result} data-result>
@@ -135,7 +134,7 @@ export function ResultView({ result, isBrief = false, earlier }: ResultViewProps
         <Unbroken text={headline} />
       </h2>
       {isBrief ? null : earlier}
-      {isBrief ? null : <ResultBody result={result} />}
+      {isBrief ? null : <ResultBody result={result} link={link} />}
     </div>
   )
 }

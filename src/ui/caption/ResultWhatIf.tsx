@@ -1,5 +1,6 @@
 /** What a result shows of What if. Each part loads when it is first needed. */
 import type { Experiment } from '#derive/experiments.ts'
+import type { Workload } from '#derive/history/types.ts'
 import { appDownWithItsHost } from '#derive/hostOutage.ts'
 import type { Moment } from '#derive/moment/moment.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
@@ -33,9 +34,13 @@ export function EarlierFigures({ moment: { now } }: { readonly moment: Moment })
 }
 
 /** The replay with an app spread out, if its trial shows that it helps. Null while the trial runs. */
-export function useTestedExperiments(now: TraceMoment, isAtRow: boolean): readonly Experiment[] | null {
+export function useTestedExperiments(
+  now: TraceMoment,
+  workload: Workload | null,
+  isAtRow: boolean,
+): readonly Experiment[] | null {
   const app = useApp()
-  const subject = isAtRow || isLive(app.store.getState()) ? null : appDownWithItsHost(now)
+  const subject = isAtRow || isLive(app.store.getState()) ? null : appDownWithItsHost(now, workload)
   const run = useBranch(({ id, epoch }) => `${id} ${epoch}`)
   const [tested = null, setTested] = useKeyedState<readonly Experiment[]>(`${run} ${now.ordinal}`)
   useEffect(() => {

@@ -29,20 +29,20 @@ export default {
   'happens.executorRegistered': '{agent} admits the executor',
   'purpose.executorRegistered':
     'The executor learns about its framework and its agent. It takes no task before this answer.',
-  'happens.executorReregistered': '{agent} takes the executor back',
+  'happens.executorReregistered': '{agent} re-registers the executor',
   'purpose.executorReregistered':
-    'The executor would end itself if its agent stayed away. Now its tasks carry on without a restart.',
+    'The executor would shut down if its agent did not return. Now its tasks carry on without a restart.',
   'happens.reconnectExecutor': '{agent} calls an executor from before its restart',
   'purpose.reconnectExecutor':
     'The agent has found the executor’s address on its disk. An executor that does not answer in time is destroyed.',
   'happens.launch': '{agent} hands {task} to the executor',
   'purpose.launch':
-    'The executor is registered, and its container has room for the task. Only the executor knows how to start this kind of task.',
+    'The executor is registered, and its container has the resources for the task. Only the executor knows how to start this kind of task.',
   'happens.launchDocker': '{agent} hands {task} to the executor',
   'purpose.launchDocker': 'The Docker executor is registered. It creates the task’s container itself, with docker run.',
   'happens.launchGroup': '{agent} hands the task group to the executor',
   'purpose.launchGroup':
-    'The executor is registered, and its container has room for the tasks. It gets them together, as they belong together.',
+    'The executor is registered, and its container has the resources for the tasks. It gets them together, as they belong together.',
   'happens.killOnExecutor': '{agent} asks the executor to kill {task}',
   'purpose.killOnExecutor':
     'Only the executor knows how to stop its task cleanly. The agent sets no deadline, and waits for a status update.',
@@ -81,7 +81,7 @@ export default {
     'The agent started the executor’s process, but does not know its address. It holds the task back until the executor calls.',
   'happens.reregisterExecutor': 'The executor registers again with {agent}',
   'purpose.reregisterExecutor':
-    'The agent may have missed something while it was away. So the call has room for all tasks and updates that it never acknowledged.',
+    'The agent may have missed something while it was down. So the call can include all tasks and updates that it never acknowledged.',
   'happens.updateToAgent': 'The executor reports {state} to {agent}',
   'purpose.updateToAgent':
     'The agent watches the container, not the task in it. It stores the update, which is “pending” until the scheduler acknowledges it.',

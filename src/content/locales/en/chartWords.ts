@@ -90,7 +90,7 @@ export default {
   'chartEvent.stop': 'told to stop',
   'chartEvent.ExecutorRegisteredMessage': 'registered',
   'chartEvent.ExecutorReregisteredMessage': 'registered again',
-  'chartEvent.recoveryTimeout': 'agent stays away',
+  'chartEvent.recoveryTimeout': 'agent does not return',
   'chartEvent.connected': 'connected',
   'chartEvent.refused': 'refused',
   'chartEvent.SUBSCRIBED': 'subscribed',

@@ -13,7 +13,7 @@ export default {
   'repair.executorGivesUp':
     'The old executor ignores that launch: it waits {time} for the lost update’s acknowledgement before it exits.',
   'repair.revive': '{by} repeats its revive after {time}, asking for offers again.',
-  'repair.offerTimeout': 'The master’s offer timeout takes the offer back, {time} after the loss.',
+  'repair.offerTimeout': 'The master’s offer timeout rescinds the offer, {time} after the loss.',
   'repair.registrationRetry': 'The registration gets no answer, and is repeated after {time}.',
   'repair.nextCheck': 'The next check follows after {time}.',
   'repair.nextReport': 'The executor reports the state again after {time}.',

@@ -117,7 +117,7 @@ export default {
   'happens.checkChanged': 'A health check has a new result',
   'purpose.checkChanged':
     'A running task need not be a working one. Load balancers use this to send traffic only to healthy instances.',
-  'happens.unhealthyKill': '{scheduler} gives up on an unhealthy instance',
+  'happens.unhealthyKill': '{scheduler} kills an unhealthy instance',
   'purpose.unhealthyKill':
     'It has failed too many checks in a row. Marathon’s kill gives Mesos no reason, so listeners learn it from this event.',
   'happens.appTerminated': '{scheduler} announces that {app} is gone',

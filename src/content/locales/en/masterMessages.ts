@@ -41,7 +41,7 @@ export default {
   'happens.updateAvailable': 'The allocator applies an operator’s change on {agent}',
   'purpose.updateAvailable':
     'An operator holds no offer, so a reservation can change only on resources that the allocator has free.',
-  'happens.allocated': 'The allocator books resources on {agent} as used',
+  'happens.allocated': 'The allocator records resources on {agent} as used',
   'purpose.allocated':
     'Until now they were only on offer. They stay in the framework’s share, and count as consumed quota, until the task ends.',
   'happens.suppressOffers': 'The allocator takes {scheduler} out of line',
@@ -83,7 +83,7 @@ export default {
   'purpose.inverseOfferCallback':
     'The framework holds resources on a machine with planned maintenance, and should get time to move its tasks.',
   // The observer, which pings one agent
-  'happens.markUnreachable': 'The observer gives up on {agent}',
+  'happens.markUnreachable': 'The observer reports {agent} as unreachable',
   'purpose.markUnreachable':
     'Too many pings in a row had no answer. The master cannot tell a dead host from a cut link, so it says “unreachable”.',
   'happens.ponged': 'The observer has heard from {agent} after all',
@@ -113,7 +113,7 @@ export default {
   'purpose.shutdownAgent':
     'The master refuses to have this agent. It must end its tasks, since schedulers may replace them elsewhere.',
   'happens.drain': 'The master tells {agent} to drain',
-  'purpose.drain': 'The agent kills its tasks itself, so a machine can be emptied without the help of each scheduler.',
+  'purpose.drain': 'The agent kills its tasks itself, so it can be drained without the help of each scheduler.',
   'happens.applyOperation': 'The master has {agent} change a reservation or volume',
   'purpose.applyOperation':
     'These are stored on the agent’s disk, not in the master’s registry. That is how they survive restarts of either.',
@@ -150,7 +150,7 @@ export default {
   // From an agent to the master
   'happens.registerAgent': '{agent} registers with the master',
   'purpose.registerAgent':
-    'The master does not search for machines. Each agent reports what it has, and repeats that until it gets an answer.',
+    'The master does not search for agents. Each agent reports what it has, and repeats that until it gets an answer.',
   'happens.reregisterAgent': '{agent} registers again, and lists what it runs',
   'purpose.reregisterAgent':
     'The master keeps tasks only in memory. After a restart or a break in contact, only the agent knows what really runs.',

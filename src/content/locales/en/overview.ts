@@ -14,7 +14,6 @@ export default {
   'paused.outcome': 'Paused at this result. Play continues the run.',
   continued: '{label} (continued)',
   'paused.quiet': 'Nothing changes from here on, so the run is paused.',
-  evidence: 'All evidence',
   'lane.client': 'You',
   'lane.client.detail': 'the client',
   'lane.scheduler': 'scheduler',

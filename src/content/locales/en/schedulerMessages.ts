@@ -167,7 +167,7 @@ export default {
   'happens.offersMatched': 'The master offers {agent} to {scheduler}',
   'purpose.offersMatched':
     'The master shows what is free without knowing what waits to run. An instance that fits is then “provisioned”: assigned to an agent.',
-  'happens.rescind': 'The master takes back the offer of {agent}',
+  'happens.rescind': 'The master rescinds the offer of {agent}',
   'purpose.rescind':
     'An offer is not a grant. The master withdraws it if it times out, the agent is unavailable, or resources must be shared anew.',
   'happens.inverseOffers': 'The master asks {scheduler} to vacate {agent}',
@@ -181,7 +181,7 @@ export default {
     'Only the scheduler can act on it. The master does not repeat it: the agent does, until the scheduler acknowledges its ID, the uuid.',
   'happens.updateOfMaster': 'The master itself reports {state} to {scheduler}',
   'purpose.updateOfMaster':
-    'This is the master’s own conclusion, not news from the executor. It is sent only once, and needs no acknowledgement.',
+    'This is the master’s own conclusion, not a report from the executor. It is sent only once, and needs no acknowledgement.',
   'happens.updateOfReturn': 'The master has found {task} again, as {state}',
   'purpose.updateOfReturn':
     'The scheduler may have given this task up. The master reports the state that the agent listed when it registered again.',
@@ -197,7 +197,7 @@ export default {
   'happens.messageFromMaster': 'The master relays an executor’s message to {scheduler}',
   'purpose.messageFromMaster':
     'A scheduler on the HTTP API has no address that an agent could write to, only its connection to the master.',
-  'happens.frameworkError': 'The master turns {scheduler} away',
+  'happens.frameworkError': 'The master rejects {scheduler}',
   'purpose.frameworkError':
     'A scheduler that was replaced, removed or refused must learn it, or it would go on acting for the framework.',
   'happens.schedulerHeartbeat': 'The master sends {scheduler} a heartbeat',

@@ -32,13 +32,13 @@ export default {
   'wait.idle': 'Each program acts only on a message or a timer, and none that is shown here is due.',
   'broken.headline': '{from} loses its connection to {to}',
   'broken.why':
-    'A connection closes when the process at its other end dies, or the network resets it. That is noticed before any timeout, but does not tell which it was.',
+    'A connection closes when the process at its other end dies, or the network resets it. That is noticed before any timeout, but does not reveal which of the two happened.',
   'broken.agent':
     'The agent may only be restarting. So the master stops offering it, but keeps the tasks of frameworks that use checkpointing.',
   'broken.scheduler':
-    'The master takes its offers back, but lets its tasks run for the failover timeout, so that a new scheduler can take over.',
+    'The master rescinds the framework’s offers, but lets its tasks run for the failover timeout, so that a new scheduler can take over.',
   'broken.master':
-    'A closed connection does not say who leads next, so that has to be found out first. Running tasks do not need the master.',
+    'A closed connection does not say which master is the next leader, so that has to be detected first. Running tasks do not need the master.',
   'broken.executor':
     'With checkpointing, it keeps its tasks running and waits for the agent to return. Without, it shuts down.',
   'callback.headline': '{from} has finished a slow callback',
@@ -46,22 +46,22 @@ export default {
   'start.headline': '{from} starts',
   'start.why':
     'A new process has nothing in memory. It knows only what was stored, and has to make contact with the others.',
-  'happens.foldHeartbeats': 'Signs of life go back and forth',
+  'happens.foldHeartbeats': 'Pings and heartbeats are exchanged',
   'purpose.foldHeartbeats':
     'A dead host or a cut link closes no connection. Pings and heartbeats change nothing while they arrive; they matter when they stop.',
   'happens.foldEvents': 'The scheduler keeps you informed',
   'purpose.foldEvents':
-    'Its answer to a request does not wait for the work. Events tell listeners how instances and deployments get on; Mesos needs none of them.',
-  'happens.foldAllocator': 'The allocator keeps its books',
+    'Its answer to a request does not wait for the work. Events tell listeners how instances and deployments progress; Mesos needs none of them.',
+  'happens.foldAllocator': 'The allocator updates its records',
   'purpose.foldAllocator':
     'The allocator sees no messages itself. The master tells it what is used, what is free and who wants offers, so that its next round is fair.',
-  'happens.foldDeclines': 'Unused offers go back',
+  'happens.foldDeclines': 'Unused offers are declined',
   'purpose.foldDeclines':
     'The master offers what is free without knowing what is needed. A scheduler returns what it cannot use, so that others can have it.',
   'fold.again': '{headline}, repeatedly',
   'fold.more': '{headline}, and more',
   'effect.request':
-    'The scheduler holds what should run. Mesos learns of a change only through the launches and kills that follow from it.',
+    'The scheduler stores the desired state. Mesos learns of a change only through the launches and kills that follow from it.',
   'effect.process':
     'This happens inside the task. The scheduler knows nothing until it is noticed on the host, and a status update gets through.',
   'effect.health': 'The process keeps running either way. Only a health check can tell the difference.',
@@ -72,13 +72,13 @@ export default {
     'An agent first looks on its disk for executors from before. The master offers its resources only once it has registered.',
   'effect.agentEnd':
     'Unlike silence, this is deliberate. Schedulers can replace the agent’s tasks without waiting for it to return.',
-  'effect.agentService': 'Mesos never moves running tasks back. The machine gets work only through new offers.',
+  'effect.agentService': 'Mesos never moves running tasks back. The agent gets work only through new offers.',
   'effect.maintenance':
-    'A plan stops nothing by itself. It appears in offers, so that schedulers can avoid the machine.',
+    'A maintenance schedule stops nothing by itself. It appears in offers, so that schedulers can avoid the machine.',
   'effect.executor':
     'A dead executor cannot report. Its agent has to notice, and report the end of its tasks in its place.',
   'effect.daemon':
-    'The processes run on without the daemon, but executors can neither poll nor stop them. A new daemon finds them in its files.',
+    'The processes keep running without the daemon, but executors can neither poll nor stop them. A new daemon finds them in its files.',
   'effect.scheduler':
     'The master only offers and reports. Which offers to use, and what to ask, is the scheduler’s choice.',
   'effect.network':

@@ -18,10 +18,10 @@ export default {
   'happens.pingDue': 'The next ping of {agent} is due',
   'purpose.pingDue':
     'If the last one has no answer by then, it counts as missed. Only several misses in a row make an agent unreachable.',
-  'happens.lastPing': 'The master gives up on {agent}',
+  'happens.lastPing': '{agent} reaches the missed ping limit',
   'purpose.lastPing':
     'Too many pings in a row had no answer. The master cannot tell a dead host from a cut link, so it says “unreachable”.',
-  'happens.removalPermit': 'The master may give up on one more agent',
+  'happens.removalPermit': 'The master may mark one more agent unreachable',
   'purpose.removalPermit':
     'A network fault can silence many agents at once. The rate limit keeps all their tasks from being replaced together.',
   'happens.agentReregisterTimeout': 'The time for agents to return is over',
@@ -61,7 +61,7 @@ export default {
     'Each agent waits a random time, with a higher limit after each try, so that thousands do not call a new master at once.',
   'happens.pingWatchdog': '{agent} has had no ping for {span}',
   'purpose.pingWatchdog':
-    'After so long, the master may have given up on it. The agent then looks for the leader and registers again; its tasks run on.',
+    'After so long, the master may have marked it unreachable. The agent then looks for the leader and registers again; its tasks keep running.',
   'happens.executorRegistration': 'The executor’s time to register is over',
   'purpose.executorRegistration':
     'An executor that never calls would hold its resources for ever. After {span}, the agent destroys the container and fails its tasks.',
@@ -109,7 +109,7 @@ export default {
     'This executor is a process of the host. The task’s container does not exist yet: the executor creates it later.',
   'happens.memoryGrowth': 'A task reaches its memory limit',
   'purpose.memoryGrowth':
-    'A process that wants too much CPU is slowed down. Memory cannot be taken back, so the container is killed.',
+    'A process that wants too much CPU is slowed down. Memory cannot be reclaimed, so the container is killed.',
   'happens.containerUpdate': '{agent} has resized the container',
   'purpose.containerUpdate': 'Its limits must cover the executor and all its tasks before a new task is handed over.',
   'happens.dockerUpdate': '{agent} has noted the task’s resources',
@@ -160,7 +160,7 @@ export default {
   'happens.connectDelay': 'The driver of {scheduler} connects',
   'purpose.connectDelay': 'It waits a random time first, so that not all schedulers call a new master at once.',
   'happens.stopAt': '{scheduler} reaches the end of its run',
-  'purpose.stopAt': 'The scenario sets this time. A framework that leaves makes room for the others.',
+  'purpose.stopAt': 'The scenario sets this time. A framework that leaves frees resources for the others.',
   'happens.taskDue': '{scheduler} has new work',
   'purpose.taskDue': 'The scenario sets this time. The scheduler cannot launch by itself: it needs an offer that fits.',
   'happens.schedulerExit': 'The process of {scheduler} exits',
@@ -192,10 +192,10 @@ export default {
     'Mesos does not repeat a lost launch. So Marathon kills a task that takes too long to run, in order to launch another.',
   'happens.expunge': '{scheduler} reviews its unreachable instances',
   'purpose.expunge':
-    'It has given up on them, but they may still come back. After the app’s expungeAfterSeconds, it forgets them.',
+    'It no longer counts them, but they may still come back. After the app’s expungeAfterSeconds, it forgets them.',
   'happens.reconciliation': '{scheduler} is due to check its tasks',
   'purpose.reconciliation':
-    'Some news from the master is sent only once. Regular reconciliation repairs what a lost message has left wrong.',
+    'Some status updates from the master are sent only once. Regular reconciliation repairs what a lost message has left wrong.',
   'happens.scaleApps': '{scheduler} counts the instances of all apps',
   'purpose.scaleApps':
     'This is a safety net: an app with too few or too many instances is put right, unless a deployment locks it.',

@@ -299,7 +299,6 @@ export default {
   nothing: 'nothing',
   fixes: 'What would help',
   fixesHidden: 'Suggested fixes are hidden during a challenge.',
-  fixesNote: 'each tested on this run',
   searching: 'Trying changes on this run…',
   searchingOn: 'Trying change {n} of {count}…',
   none: {

@@ -86,7 +86,7 @@ export default {
   'purpose.checkFailed': '一次失败可能只是偶然。连续失败达到一定次数，实例才会被终止。',
   'happens.checkChanged': '健康检查的结果变了',
   'purpose.checkChanged': '任务在运行不代表工作正常。负载均衡器据此只把流量发给健康的实例。',
-  'happens.unhealthyKill': '{scheduler} 放弃一个不健康的实例',
+  'happens.unhealthyKill': '{scheduler} 终止一个不健康的实例',
   'purpose.unhealthyKill': '它连续失败的次数太多。Marathon 的终止请求不带原因，监听者要从这个事件得知。',
   'happens.appTerminated': '{scheduler} 通告 {app} 已删除',
   'purpose.appTerminated': '部署已等到最后一个实例消失，监听者可以清除与它有关的数据。',

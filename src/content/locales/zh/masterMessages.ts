@@ -55,7 +55,7 @@ export default {
   'purpose.offerCallback': '先满足保证配额，再按主导份额最低者优先：先选角色（份额除以其权重），再选其中的框架。',
   'happens.inverseOfferCallback': '分配器想从 {scheduler} 收回 {agent}',
   'purpose.inverseOfferCallback': '该框架在计划维护的机器上占有资源，应当给它时间迁移任务。',
-  'happens.markUnreachable': '观察器放弃 {agent}',
+  'happens.markUnreachable': '观察器报告 {agent} 不可达',
   'purpose.markUnreachable': '连续多次探测没有回应。管理节点分不清是主机宕机还是链路中断，所以称之为“不可达”。',
   'happens.ponged': '观察器终于收到 {agent} 的回应',
   'purpose.ponged': '限速可能推迟把代理节点标为不可达。等待期间收到回应，就取消这次标记。',

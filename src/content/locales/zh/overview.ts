@@ -13,7 +13,6 @@ export default {
   'paused.outcome': '已在这个结果处暂停。点“播放”继续运行。',
   continued: '{label}（续）',
   'paused.quiet': '之后不会再有变化，所以已暂停。',
-  evidence: '全部依据',
   'lane.client': '你',
   'lane.client.detail': '客户端',
   'lane.scheduler': '调度器',

@@ -235,7 +235,6 @@ export default {
   nothing: '无',
   fixes: '怎么改才能跑',
   fixesHidden: '挑战期间不显示建议的解决办法。',
-  fixesNote: '每种都在这次运行里试过',
   searching: '正在本次运行中尝试改动…',
   searchingOn: '正在尝试第 {n} 项改动，共 {count} 项…',
   none: '试过的 {count} 项改动都不能让缺少的实例运行。',

@@ -11,8 +11,6 @@ import { Observer } from './service.fixture.ts'
 import { schedulerIn } from './world.fixture.ts'
 
 const PHRASES = new Phrases(WORDS)
-/** A bar leaves out a few phases, each shorter than half a second. */
-const MAX_UNSHOWN_MS = 1500
 
 /** By app: each change of how many instances serve, are expected and are wanted. */
 export function trueService({ trace, scenario }, untilMs: number) {
@@ -67,13 +65,14 @@ function figuresOf(changes, fromMs: number, toMs: number, knownMs: number) {
 /** Every wording with a figure, and the figure that it must have. */
 const CLAIMS = [
   'down (?:for|again;) {downMs}',
-  'No instance has served for {downMs}',
-  'down {outages} times, for {downMs} in all',
-  'short (?:of instances )?for {shortMs}',
-  '{fewest} of {ofFewest} (?:instances )?(?:served )?for {fewestMs}',
-  '(?:[Oo]nly|now) {serving} of {wanted}',
-  '(?:waiting|still waits), with {serving} of {wanted}',
-  '{serving} serve, {wanted} wanted',
+  'No instance has been serving for {downMs}',
+  'down {outages} times, for {downMs} in total',
+  'degraded for {shortMs}',
+  '{fewest} of {ofFewest} (?:serving )?for {fewestMs}',
+  'For {fewestMs}, only {fewest} of {ofFewest}',
+  '(?<!, )(?:[Oo]nly|now) {serving} of {wanted}',
+  'waiting(?:, with|;) {serving} of {wanted}',
+  '{serving} serving instead of {wanted}',
   'has {serving} instances instead of {wanted}',
   'For {mostMs}, \\S+ had duplicates: {most} instances',
 ].map(
@@ -84,16 +83,17 @@ const CLAIMS = [
 )
 
 function falseClaims(text: string, affected, figures): readonly string[] {
-  const { serving, expected, downMs, shortMs } = figures
+  const { serving, expected, downMs } = figures
   const told = CLAIMS.flatMap((claim) => Object.entries(claim.exec(text)?.groups ?? {}))
   const textOf = (name: string) => (name.endsWith('Ms') ? roundedTime(PHRASES, figures[name]) : String(figures[name]))
   return [
     ...told.map(([name, value]) => value !== textOf(name) && `${name} is ${textOf(name)}`),
     affected && affected.downMs !== downMs && `it was down for ${downMs} ms, not ${affected.downMs}`,
     affected && /^\S+ is down|still down|so far/.test(text) !== isDown(figures) && `${serving} serve`,
-    /^\/\w+ (?:runs again|has its|stayed up|was down)/.test(text) && serving < expected && 'it is still short',
+    (/^\/\w+ (?:has its|stayed up|was down)/.test(text) || (affected && /^\/\w+ is running again/.test(text))) &&
+      serving < expected &&
+      'it is still short',
     text.includes('stayed up') && downMs > 0 && 'it was down',
-    text.includes('not affected') && shortMs > 0 && 'it was affected',
   ].filter(Boolean)
 }
 
@@ -113,7 +113,7 @@ function problemsOfApp(id: string, changes, { result, actionMs, at }, knownMs: n
   if (affected?.id === id) {
     const isAboutOutage = isDown(figures) || (figures.downMs > 0 && figures.serving >= figures.expected)
     const unshownMs = (isAboutOutage ? figures.downMs : figures.shortMs) - lengthOf(phases)
-    if (unshownMs < 0 || unshownMs > MAX_UNSHOWN_MS) problems.push(`its phases lack ${unshownMs} ms`)
+    if (unshownMs !== 0) problems.push(`its phases lack ${unshownMs} ms`)
   }
   return problems.map((problem) => `${id}: ${problem}`)
 }

@@ -31,7 +31,8 @@ export function describeLaunchTime(context: WorkloadContext): LaunchTime | null 
   const { phrases, chapter } = context
   const lastToRun = newRunningTasks(context).at(-1)
   if (!lastToRun || chapter.isSequel) return null
-  const durationMs = launchDurationMs(context, lastToRun)
+  const { fromMs, toMs } = launchPeriod(context)
+  const durationMs = toMs - fromMs
   const time = phrases.duration(durationMs)
   const mostly = durationMs >= NOTABLE_DELAY_MS && dominantPhaseText(context, lastToRun, durationMs)
   return { time, remark: mostly ? phrases.t('remark.mostly', { time, mostly }) : phrases.t('remark.took', { time }) }
@@ -67,15 +68,17 @@ export function ownRunningTasks(context: WorkloadContext): readonly Task[] {
   return newRunningTasks(context).filter((task) => launched.has(task))
 }
 
-/** The time from the beginning of the root chapter until `moment`, at which all instances run. */
-function launchDurationMs({ scan, workload, chapter, moment }: WorkloadContext, lastToRun: Task): number {
-  const durationMs = moment.atMs - scan.timeOf(chapter.root.firstOrdinal)
+/** From the beginning of the root chapter until `moment`, at which all instances run. A result's bar shows it too. */
+export function launchPeriod(context: Pick<WorkloadContext, 'scan' | 'workload' | 'chapter' | 'moment'>) {
+  const { scan, workload, chapter, moment } = context
+  const period = { fromMs: scan.timeOf(chapter.root.firstOrdinal), toMs: moment.atMs }
+  const durationMs = period.toMs - period.fromMs
   // The cluster panel shows this launch too, timed without the request's latency. Two figures for a short launch would
   // confuse, so we adopt the panel's figure if it is close to ours and cheap to compute.
-  if (durationMs >= NOTABLE_DELAY_MS || isSampledCoarsely(scan.scenario)) return durationMs
+  if (durationMs >= NOTABLE_DELAY_MS || isSampledCoarsely(scan.scenario)) return period
   // The panel times the task that was launched last, which need not be the last to run.
-  const lastLaunched = workload.tasks.findLast(({ acceptOrdinal }) => acceptOrdinal <= moment.ordinal) ?? lastToRun
-  const { phases = [] } = launchOfTask(scan.traceMomentAt(moment), workload.framework, lastLaunched.id) ?? {}
-  const panelMs = (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0)
-  return Math.abs(panelMs - durationMs) < SAME_LAUNCH_TOLERANCE_MS ? panelMs : durationMs
+  const last = workload.tasks.findLast(({ acceptOrdinal }) => acceptOrdinal <= moment.ordinal)
+  const { phases = [] } = (last && launchOfTask(scan.traceMomentAt(moment), workload.framework, last.id)) ?? {}
+  const inPanel = { fromMs: phases[0]?.fromMs ?? 0, toMs: phases.at(-1)?.toMs ?? 0 }
+  return Math.abs(inPanel.toMs - inPanel.fromMs - durationMs) < SAME_LAUNCH_TOLERANCE_MS ? inPanel : period
 }

@@ -57,13 +57,7 @@ function List({ title, rows }: { readonly title: string | null; readonly rows: r
   )
 }
 
-export function Checks({
-  explanation,
-  isOpen,
-}: {
-  readonly explanation: Explanation
-  readonly isOpen: boolean
-}): ReactNode {
+export function Checks({ explanation }: { readonly explanation: Explanation }): ReactNode {
   const words = useWords('why')
   const { t, colon, seconds, duration } = words
   const { funnel, offers, refusals, filters, at: nowMs } = explanation
@@ -78,7 +72,7 @@ export function Checks({
     t('why.filter', { agent, s: seconds(untilMs), left: duration(untilMs - nowMs) }),
   )
   return (
-    <details className={styles.checks} open={isOpen}>
+    <details className={styles.checks}>
       <summary>{offerCount > 0 ? t('checks', { count: offerCount }) : t('refusals')}</summary>
       {offerCount > 0 ? <Funnel steps={funnel} /> : null}
       <List title={t('why.last')} rows={declineRows} />

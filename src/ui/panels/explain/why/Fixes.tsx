@@ -6,164 +6,61 @@
  * `next` if nothing is changed, which we show above the list.
  */
 import type { Words } from '#content/locales/words.ts'
-import { effectText, priceText } from '#derive/text/fixText.ts'
-import { hasForecast, loopOf, nextText, toldChange, withoutFixText } from '#derive/text/nextText.ts'
+import { hasForecast, nextText, toldChange, withoutFixText } from '#derive/text/nextText.ts'
 import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
-import { isCrashLooping } from '#derive/why/failures.ts'
-import type { Fix, Remedies } from '#model/fixes.ts'
-import type { Subject } from '#model/explanation.ts'
-import { applyPatch } from '#model/patch.ts'
-import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { printScenario } from '#model/scenario/print.ts'
-import { openBranch } from '#store/session/openBranch.ts'
-import { currentBranch, type Cursor } from '#store/session/session.ts'
+import type { Remedies } from '#model/fixes.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { waitUntil } from '#store/session/waitUntil.ts'
-import { type ReactNode, useId, useMemo } from 'react'
+import type { ReactNode } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
+import { ChoiceList } from '../../../widgets/ChoiceList.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
-import { useKeyedState } from '../../../widgets/useKeyedState.ts'
 import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { Unbroken } from '../../../widgets/Unbroken.tsx'
-import { useWorkerAnswer } from '../../../widgets/useWorkerAnswer.ts'
-import { fixText } from './displayText.ts'
-import styles from './why.module.css'
+import { fixChoice, type FixQuestion, useFixSearch } from './fixSearch.ts'
 
-/** Virtual ms that a new branch continues after the waiting task has launched. */
-const RUN_PAST_LAUNCH_MS = 30_000
-
-interface FixesProps {
-  readonly subject: Subject
-  /** The scenario and the moment that the changes are tried on. */
-  readonly document: ScenarioDocument
-  readonly cursor: Cursor
-  /** Whether the page already has a button for a fix, which is then left out of the list. */
-  readonly isShownElsewhere?: (fix: Fix) => boolean
-}
-
-export function Fixes(props: FixesProps): ReactNode {
+export function Fixes(props: FixQuestion): ReactNode {
   const { t } = useWords('why')
   const isLessonChallenge = useOpenPanels(({ lesson, part }) => lesson?.parts[part]?.goal !== undefined)
   return isLessonChallenge ? <p className="muted">{t('fixesHidden')}</p> : <FixSearch {...props} />
 }
 
-/** Runs the search in a worker, and returns its results as they come in. Stopping it keeps the fixes found so far. */
-function useFixSearch({ subject, cursor, document }: FixesProps) {
-  const scenarioJson = useMemo(() => printScenario(document), [document])
-  // The ordinal is the index of a trace record; it is negative before the first record.
-  const record = cursor.ordinal < 0 ? {} : { record: cursor.ordinal }
-  const question = { kind: 'fixes', text: scenarioJson, subject, at: Math.floor(cursor.at), ...record } as const
-  // This state is reset when its key changes, so that another question starts a new search.
-  const [fixesAtStop, setFixesAtStop] = useKeyedState<readonly Fix[]>(JSON.stringify([subject, cursor]) + scenarioJson)
-  const isStopped = fixesAtStop !== undefined
-  const request = useWorkerAnswer(isStopped ? null : question)
-  const partialResult = request.state === 'asking' ? request.part : undefined
-  const remedies = request.state === 'answered' ? request.answer : partialResult
-  const fixes = fixesAtStop ?? remedies?.fixes ?? []
-  return { request, remedies, fixes, isStopped, stop: () => setFixesAtStop(fixes) }
-}
-
-function FixSearch(props: FixesProps): ReactNode {
-  const { subject, cursor } = props
+function FixSearch(question: FixQuestion): ReactNode {
+  const { subject, cursor } = question
+  const app = useApp()
   const words = useWords('why')
-  const { trace, scenario } = currentBranch(useApp().store.getState())
-  const { request, remedies, fixes, isStopped, stop } = useFixSearch(props)
+  const { trace, scenario } = currentBranch(app.store.getState())
+  const { request, remedies, fixes, isStopped, stop } = useFixSearch(question)
   if (request.state === 'failed') return <output className="muted">{words.t('failed', { why: request.why })}</output>
-  const moment = { trace, scenario, ...cursor }
-  const waitCause = diagnose(moment, subject).why
-  const { serving = 0, framework = '', appState } = pendingWorkloadOf(moment, subject) ?? {}
-  // Of an app in a crash loop, the caption says already that it keeps failing.
-  const isLoopToldAbove =
-    props.isShownElsewhere &&
-    remedies &&
-    loopOf(remedies) &&
-    appState &&
-    isCrashLooping(moment, { framework, point: appState })
   // The explanation of a launch backoff, above this list, already quotes the message with which the tasks fail.
-  const isFailureQuotedAbove = waitCause === 'Backoff'
+  const isFailureQuotedAbove = diagnose({ trace, scenario, ...cursor }, subject).why === 'Backoff'
   const note = request.state === 'answered' ? resultNote(words, request.answer, isFailureQuotedAbove) : ''
   return (
     <>
-      {waitCause !== null && remedies && hasForecast(remedies) && !isLoopToldAbove ? (
-        <NextEvent remedies={remedies} atMs={cursor.at} running={serving} />
-      ) : null}
-      <FixList {...props} found={fixes} />
+      {remedies ? <Forecast {...question} remedies={remedies} /> : null}
+      {fixes.length === 0 ? null : (
+        <section className="stack" aria-label={words.t('fixes')}>
+          <h3 className="subheading">{words.t('fixes')}</h3>
+          <ChoiceList choices={fixes.map((fix) => fixChoice(app, words, question, fix))} />
+        </section>
+      )}
       {request.state === 'asking' && !isStopped ? <Progress {...remedies} onStop={stop} /> : null}
       {isStopped || note ? <output className="muted">{note || words.t('stopped')}</output> : null}
     </>
   )
 }
 
-function extendPastLaunch(document: ScenarioDocument, launchesAtMs: number): ScenarioDocument {
-  const { untilMs } = document
-  if (typeof untilMs !== 'number' || untilMs > launchesAtMs) return document
-  return { ...document, untilMs: launchesAtMs + RUN_PAST_LAUNCH_MS }
-}
-
-function FixButton({ document, cursor, fix }: FixesProps & { readonly fix: Fix }): ReactNode {
-  const app = useApp()
-  const words = useWords('why')
-  const text = fixText(words, fix)
-  const price = priceText(words, fix)
-  const open = (): void => {
-    const patched = applyPatch(document, fix.change)
-    if (!patched.ok) return
-    closeDialog(app.panels)
-    const atMs = fix.observed?.atMs ?? fix.launchesAtMs
-    const changed = extendPastLaunch(patched.value as ScenarioDocument, atMs)
-    // The branch is named after the fix. We keep what `fixText` needs, to write the name again in another language.
-    const textInputs = { is: 'fix', does: fix.does, facts: fix.facts, ...(fix.also && { also: fix.also }) } as const
-    const branchName = { text, lang: words.lang, from: textInputs }
-    openBranch(app, changed, branchName, { atMs })
-  }
-  const descriptionId = useId()
-  return (
-    <li>
-      <button
-        type="button"
-        className={styles.fix}
-        onClick={open}
-        aria-label={words.t('openOf', { fix: text })}
-        aria-describedby={descriptionId}
-      >
-        <b>{text}</b>
-        <span id={descriptionId}>
-          {effectText(words, fix, cursor.at)} {price === null ? null : <strong>{price}</strong>}
-        </span>
-      </button>
-    </li>
-  )
-}
-
-function FixList({ found, ...props }: FixesProps & { readonly found: readonly Fix[] }): ReactNode {
-  const { t } = useWords('why')
-  const fixes = found.filter((fix) => !props.isShownElsewhere?.(fix))
-  if (fixes.length === 0) return null
-  return (
-    <section className="stack" aria-label={t('fixes')}>
-      <h3 className="subheading">
-        {t('fixes')} <small>· {t('fixesNote')}</small>
-      </h3>
-      <ul className="stack">
-        {fixes.map((fix) => (
-          <FixButton key={JSON.stringify(fix.change)} {...props} fix={fix} />
-        ))}
-      </ul>
-    </section>
-  )
-}
-
-interface NextEventProps {
-  readonly remedies: Remedies
-  readonly atMs: number
-  readonly running: number
-}
-
-/** What happens next after `atMs` if nobody acts, with a button that jumps to its time. */
-function NextEvent({ remedies, atMs, running }: NextEventProps): ReactNode {
+/** What happens next if nobody acts, with a button that jumps to its time. */
+export function Forecast({ subject, cursor, remedies }: FixQuestion & { readonly remedies: Remedies }): ReactNode {
+  const atMs = cursor.at
   const next = toldChange(remedies)
   const app = useApp()
   const words = useWords('fixes')
+  const { trace, scenario } = currentBranch(app.store.getState())
+  const moment = { trace, scenario, ...cursor }
+  if (!hasForecast(remedies) || diagnose(moment, subject).why === null) return null
+  const running = pendingWorkloadOf(moment, subject)?.serving ?? 0
   const seconds = (ms: number): string => words.number(ms / 1000, 1)
   const goTo = (toMs: number): void => {
     closeDialog(app.panels)
@@ -172,12 +69,14 @@ function NextEvent({ remedies, atMs, running }: NextEventProps): ReactNode {
     waitUntil(app, atMs, toMs, branchName)
   }
   return (
-    <div className="stack" data-next={remedies.next?.event ?? 'nothing'}>
-      <p>
-        <Unbroken text={nextText(words, remedies, running)} />
-      </p>
-      {next ? <Button onClick={() => goTo(next.atMs)}>{words.t('next.go', { at: seconds(next.atMs) })}</Button> : null}
-    </div>
+    <p data-next={remedies.next?.event ?? 'nothing'}>
+      <Unbroken text={nextText(words, remedies, running)} />{' '}
+      {next ? (
+        <Button variant="link" onClick={() => goTo(next.atMs)}>
+          {words.t('next.go', { at: seconds(next.atMs) })}
+        </Button>
+      ) : null}
+    </p>
   )
 }
 
@@ -197,7 +96,7 @@ function resultNote(words: Words, remedies: Remedies, isFailureQuotedAbove: bool
 }
 
 /** Progress of the search, with a button that ends it. */
-function Progress(props: Partial<Remedies> & { readonly onStop: () => void }): ReactNode {
+export function Progress(props: Partial<Remedies> & { readonly onStop: () => void }): ReactNode {
   const { changesTried = 0, changesPlanned = 0, onStop } = props
   const hasMore = changesTried < changesPlanned
   const { t } = useWords('why')

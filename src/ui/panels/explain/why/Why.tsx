@@ -1,7 +1,6 @@
 /**
  * Dialog that explains why an app or framework waits: the main cause, a picture, changes that help, the failed checks;
  * or how an offer was allocated. An `Owner` of tasks is an app, or a framework if its `app` is null.
- * The fixes are left out if the caption shows them already.
  */
 import { warningSentence } from '#content/locales/warningText.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
@@ -22,7 +21,6 @@ import { Segmented } from '../../../widgets/Segmented.tsx'
 import { SelectField } from '../../../widgets/Field.tsx'
 import { FitPicture } from '../../inspect/cluster/FitPicture.tsx'
 import { ownerName } from '../../inspect/cluster/clusterText.ts'
-import { useCaptionSubject } from './captionSubject.ts'
 import { Checks } from './Checks.tsx'
 import { Fixes } from './Fixes.tsx'
 import { OfferWhy, selectedOfferId } from './OfferWhy.tsx'
@@ -107,8 +105,6 @@ function useMomentAtOpening(): TraceMoment {
 /** Converts an owner to the form that `explain` takes. */
 const subjectOf = ({ framework, app }: Owner): Subject => (app === null ? { framework } : { app })
 
-const useIsInCaption = ({ framework, app }: Owner): boolean => useCaptionSubject((id) => id === (app ?? framework))
-
 function WaitSummary({ explanation, owner }: { readonly explanation: Explanation; readonly owner: Owner }): ReactNode {
   const name = ownerName(owner)
   const words = useWords('why')
@@ -171,8 +167,7 @@ function OwnerDetails({ owner, moment }: { readonly owner: Owner; readonly momen
   const subject = subjectOf(owner)
   const explanation = explain(moment, subject)
   const words = useWords('why')
-  const isInCaption = useIsInCaption(owner)
-  const showsFixes = !isInCaption && mayHaveFixes(explanation)
+  const showsFixes = mayHaveFixes(explanation)
   const cursor = { ordinal: moment.ordinal, at: moment.at }
   return (
     <>
@@ -195,7 +190,7 @@ function OwnerDetails({ owner, moment }: { readonly owner: Owner; readonly momen
           <FitPicture moment={moment} owner={owner} fit={explanation} />
         )}
       </div>
-      <Checks explanation={explanation} isOpen={isInCaption} />
+      <Checks explanation={explanation} />
     </>
   )
 }

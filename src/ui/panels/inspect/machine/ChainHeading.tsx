@@ -16,19 +16,19 @@ export function ChainHeading({ chain, ordinal }: { readonly chain: Chain; readon
   if (instance === null || owner === null)
     return (
       <h3 className={styles.heading} data-machines-of="cluster">
-        <b>{t('whose.cluster')}</b> <span>{t('whose.components')}</span>
+        {t('whose.cluster')}
       </h3>
     )
   const id = task?.id ?? instance
-  const name = ownerName(owner)
+  const params = { id: shortName(id), name: ownerName(owner) }
   const hasVersions =
     task !== undefined && countStepsUntil(task.workload.versions, ordinal) >= Math.max(2, task.version)
   const description = hasVersions
-    ? t('whose.version', { name, version: task.version })
-    : t(owner.app === null ? 'whose.task' : 'whose.instance', { name })
+    ? t('whose.version', { ...params, version: task.version })
+    : t(owner.app === null ? 'whose.task' : 'whose.instance', params)
   return (
     <h3 className={styles.heading} data-machines-of={id}>
-      <b>{shortName(id)}</b> <span>{description}</span>
+      {description}
     </h3>
   )
 }

@@ -9,7 +9,7 @@ import { useWords } from '../../../widgets/context.ts'
 import { componentName, stateText } from '../../../widgets/names.ts'
 import styles from './strips.module.css'
 
-const STOP_WIDTH = 22
+const STOP_WIDTH = 20
 
 type NamedStop = StripStop & { readonly name: string; readonly meaning: string }
 
@@ -60,7 +60,7 @@ function Stops({ stops }: { readonly stops: readonly NamedStop[] }): ReactNode {
           key={`${n} ${state}`}
           cx={xOf(n)}
           cy="50%"
-          r={phase === 'current' ? 5.5 : 3.5}
+          r={phase === 'current' && state !== NOT_BEGUN ? 4.5 : 2.5}
           data-tip={name + colon + meaning}
           {...looks[n]}
         />

@@ -9,7 +9,7 @@ import { subjectTaskStore } from '#store/session/lessonStores.ts'
 import { shownMoment } from '#store/session/session.ts'
 import { type CSSProperties, type ReactNode, useState } from 'react'
 import { useStore } from 'zustand'
-import { useApp, useSession, useWords } from '../../../widgets/context.ts'
+import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
 import { useMoment } from '../../../widgets/useMoment.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import { ChainHeading } from './ChainHeading.tsx'
@@ -17,7 +17,18 @@ import { MachineList } from './MachineList.tsx'
 import { StripButton } from './StripButton.tsx'
 import styles from './strips.module.css'
 
-function ChainStrips({ chain, moment }: { readonly chain: Chain; readonly moment: Moment }): ReactNode {
+interface ChainStripsProps {
+  readonly chain: Chain
+  readonly moment: Moment
+  /** Stands beside the heading. */
+  readonly children?: ReactNode
+}
+
+function ChainStrips({ chain, moment, children }: ChainStripsProps): ReactNode {
+  const isPlaying = useSession(({ playing }) => playing)
+  const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
+  // The machines that a launch has yet to reach would give away the answer.
+  const isPredicting = useOpenPanels(({ lesson, part }) => Boolean(lesson?.parts[part]?.question?.predicts))
   const { store } = useApp()
   const view = useSession((session) => session.view)
   const color = useOwnerColor()(chain.owner)
@@ -31,25 +42,31 @@ function ChainStrips({ chain, moment }: { readonly chain: Chain; readonly moment
   const changed = chain.machines.map(
     (machine) => row !== null && isChangedBy(isArriving ? moment.now : now, machine, row, view),
   )
-  // One line is always open, so that the list keeps its height: the last that changed, else the scheduler's.
-  const open = Math.max(0, changed.lastIndexOf(true))
+  const isAtResult = !isPlaying && !isInLesson && moment.isResult
+  // At a step one line is open, so that the list keeps its height: the last that changed, else the scheduler's.
+  const open = isAtResult ? -1 : Math.max(0, changed.lastIndexOf(true))
   const strips = chain.machines.map((machine) => stripAt(now, machine))
   const hasNoProcess = strips.some(
     ({ kind, stops }) => kind === 'task' && stops.some(({ state }) => [NOT_BEGUN, 'ended', 'reaped'].includes(state)),
   )
   return (
     <div className={styles.strips} style={{ '--color': color } as CSSProperties}>
-      <ChainHeading chain={chain} ordinal={moment.now.ordinal} />
-      {strips.map((strip, n) => (
-        <StripButton
-          key={`${strip.kind} ${strip.keeper.role === 'scheduler' ? strip.keeper.component : ''}`}
-          strip={strip}
-          isIdleExecutor={hasNoProcess && strip.subject === 'executor' && strip.state === 'running'}
-          isOfInstance={chain.instance !== null}
-          isChanged={changed[n] === true}
-          isOpen={n === open}
-        />
-      ))}
+      <div className={styles.head}>
+        <ChainHeading chain={chain} ordinal={moment.now.ordinal} />
+        {children}
+      </div>
+      {strips.map((strip, n) =>
+        isPredicting && strip.stops[0]?.state === NOT_BEGUN ? null : (
+          <StripButton
+            key={`${strip.kind} ${strip.keeper.role === 'scheduler' ? strip.keeper.component : ''}`}
+            strip={strip}
+            isIdleExecutor={hasNoProcess && strip.subject === 'executor' && strip.state === 'running'}
+            isOfInstance={chain.instance !== null}
+            isChanged={!isAtResult && changed[n] === true}
+            isOpen={n === open}
+          />
+        ),
+      )}
     </div>
   )
 }
@@ -60,6 +77,9 @@ export function TaskStrips({ framework, id }: { readonly framework: string; read
   const chain = task && chainOfTask(moment.now, task)
   return chain ? <ChainStrips chain={chain} moment={moment} /> : null
 }
+
+const scrollIntoView = (list: HTMLElement | null): void =>
+  void list?.firstElementChild?.scrollIntoView({ block: 'nearest' })
 
 export function Strips(): ReactNode {
   const { t } = useWords('machine')
@@ -73,11 +93,22 @@ export function Strips(): ReactNode {
   const [isListOpen, setListOpen] = useState(false)
   return (
     <>
-      <ChainStrips chain={chain} moment={moment} />
-      <details className={styles.list} onToggle={({ currentTarget }) => setListOpen(currentTarget.open)}>
-        <summary className="muted">{t('machine.list')}</summary>
-        {isListOpen ? <MachineList now={moment.now} /> : null}
-      </details>
+      <ChainStrips chain={chain} moment={moment}>
+        <button
+          type="button"
+          className={styles.all}
+          aria-label={t('machine.list')}
+          aria-expanded={isListOpen}
+          onClick={() => setListOpen(!isListOpen)}
+        >
+          {t('machine.listShort')}
+        </button>
+      </ChainStrips>
+      {isListOpen ? (
+        <div ref={scrollIntoView} className={styles.list}>
+          <MachineList now={now} />
+        </div>
+      ) : null}
     </>
   )
 }

@@ -1,0 +1,71 @@
+/** Try next for a waiting app or framework. Its best fixes join the list as the search finds them; Why? has them all. */
+import { asObject, sameJson } from '#base/json.ts'
+import type { Experiment } from '#derive/experiments.ts'
+import type { UntimedAction } from '#derive/repairs.ts'
+import { priceText } from '#derive/text/fixText.ts'
+import { toldChange, withoutFixText } from '#derive/text/nextText.ts'
+import type { Fix, Remedies } from '#model/fixes.ts'
+import type { ReactNode } from 'react'
+import { Forecast, Progress } from '../panels/explain/why/Fixes.tsx'
+import { fixChoice, type FixQuestion, useFixSearch } from '../panels/explain/why/fixSearch.ts'
+import type { Choice } from '../widgets/ChoiceList.tsx'
+import { useApp, useOpenPanels, useWords } from '../widgets/context.ts'
+import styles from './caption.module.css'
+import { TryNext } from './TryNext.tsx'
+
+/** A fix takes several lines. Beside other entries, only the best one is listed. */
+const MAX_FIXES = 2
+
+/** Whether a fix, which is a JSON Patch of the scenario, does nothing but add the same action as a repair. */
+function duplicatesRepair({ change: patch }: Fix, repair: UntimedAction): boolean {
+  const [operation] = patch
+  const addedAction = patch.length === 1 && operation && 'value' in operation && asObject(operation.value)
+  if (!addedAction) return false
+  // Arrays, such as the two ends of a link, match in any order.
+  const sorted = (value: unknown): unknown => (Array.isArray(value) ? value.toSorted() : value)
+  return Object.entries(repair).every(([key, value]) => sameJson(sorted(addedAction[key]), sorted(value)))
+}
+
+const isSameAs = (experiment: Experiment | undefined, fix: Fix): boolean =>
+  experiment?.kind === 'repair' && duplicatesRepair(fix, experiment.action)
+
+function waitWillEnd(remedies: Remedies): boolean {
+  const next = toldChange(remedies)
+  return next ? next.outcome !== 'cause' : remedies.tasksAtOnce !== undefined
+}
+
+interface Props {
+  readonly question: FixQuestion
+  readonly experiments: readonly Experiment[]
+  /** One for each experiment. */
+  readonly choices: readonly Choice[]
+}
+
+export function TryNextWithFixes({ question, experiments, choices }: Props): ReactNode {
+  const app = useApp()
+  const words = useWords('why')
+  // The dialog runs the same search.
+  const isWhyOpen = useOpenPanels(({ dialog }) => dialog?.name === 'why')
+  const { request, remedies, fixes, isStopped, stop } = useFixSearch(question, isWhyOpen)
+  const priced = choices.map((choice, k) => {
+    const fix = fixes.find((one) => isSameAs(experiments[k], one))
+    return fix ? { ...choice, price: priceText(words, fix) } : choice
+  })
+  const best = fixes
+    .filter((fix) => !experiments.some((experiment) => isSameAs(experiment, fix)))
+    .slice(0, choices.length > 0 ? 1 : MAX_FIXES)
+  const outlook = request.state === 'answered' ? withoutFixText(words, request.answer) : null
+  return (
+    <>
+      <TryNext choices={[...priced, ...best.map((fix) => fixChoice(app, words, question, fix))]} />
+      <div className={styles.outlook}>
+        {remedies && waitWillEnd(remedies) ? <Forecast {...question} remedies={remedies} /> : null}
+        {outlook ? <output>{outlook}</output> : null}
+        {request.state === 'asking' && !isStopped && best.length === 0 ? (
+          <Progress {...remedies} onStop={stop} />
+        ) : null}
+        {request.state === 'failed' ? <output>{words.t('failed', { why: request.why })}</output> : null}
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,23 @@
+import { subjectToFix } from '#derive/experiments.ts'
+import type { Moment } from '#derive/moment/moment.ts'
+import { openDialog } from '#store/session/openPanels.ts'
+import type { ReactNode } from 'react'
+import { Button } from '../widgets/Button.tsx'
+import { useApp, useSession, useWords } from '../widgets/context.ts'
+import { useHidesCauses } from '../widgets/useHidesCauses.ts'
+import styles from './caption.module.css'
+
+/** Ends the explanation of a wait. It opens all the evidence, the fixes and the forecast. */
+export function WhyLink({ moment: { chapter, result } }: { readonly moment: Moment }): ReactNode {
+  const { panels } = useApp()
+  const { t } = useWords()
+  const [isEmbedded, hidesCauses] = [useSession(({ embed }) => embed), useHidesCauses()]
+  const subject = chapter && subjectToFix({ chapter, result })
+  if (!subject || isEmbedded || hidesCauses) return null
+  const open = (): void => openDialog(panels, 'why', 'app' in subject ? subject.app : subject.framework)
+  return (
+    <Button variant="link" className={styles.why} data-not-exported onClick={open}>
+      {t('apps.why')}
+    </Button>
+  )
+}

@@ -1,0 +1,67 @@
+/** The search for fixes, which the caption and the Why? dialog share. A worker simulates one change after another. */
+import type { Words } from '#content/locales/words.ts'
+import { effectText, priceText } from '#derive/text/fixText.ts'
+import type { Subject } from '#model/explanation.ts'
+import type { Fix } from '#model/fixes.ts'
+import { applyPatch } from '#model/patch.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { printScenario } from '#model/scenario/print.ts'
+import type { App } from '#store/app.ts'
+import { openBranch } from '#store/session/openBranch.ts'
+import { closeDialog } from '#store/session/openPanels.ts'
+import type { Cursor } from '#store/session/session.ts'
+import { useMemo } from 'react'
+import type { Choice } from '../../../widgets/ChoiceList.tsx'
+import { useKeyedState } from '../../../widgets/useKeyedState.ts'
+import { useWorkerAnswer } from '../../../widgets/useWorkerAnswer.ts'
+import { fixText } from './displayText.ts'
+
+/** Virtual ms that a new branch continues after the waiting task has launched. */
+const RUN_PAST_LAUNCH_MS = 30_000
+
+export interface FixQuestion {
+  readonly subject: Subject
+  /** The scenario and the moment that the changes are tried on. */
+  readonly document: ScenarioDocument
+  readonly cursor: Cursor
+}
+
+/** Runs the search in a worker, and returns its results as they come in. Stopping it keeps the fixes found so far. */
+export function useFixSearch({ subject, cursor, document }: FixQuestion, isPaused = false) {
+  const scenarioJson = useMemo(() => printScenario(document), [document])
+  // The ordinal is the index of a trace record; it is negative before the first record.
+  const record = cursor.ordinal < 0 ? {} : { record: cursor.ordinal }
+  const question = { kind: 'fixes', text: scenarioJson, subject, at: Math.floor(cursor.at), ...record } as const
+  // This state is reset when its key changes, so that another question starts a new search.
+  const [fixesAtStop, setFixesAtStop] = useKeyedState<readonly Fix[]>(JSON.stringify([subject, cursor]) + scenarioJson)
+  const isStopped = fixesAtStop !== undefined
+  const request = useWorkerAnswer(isStopped ? null : question, { isPaused })
+  const partialResult = request.state === 'asking' ? request.part : undefined
+  const remedies = request.state === 'answered' ? request.answer : partialResult
+  const fixes = fixesAtStop ?? remedies?.fixes ?? []
+  return { request, remedies, fixes, isStopped, stop: () => setFixesAtStop(fixes) }
+}
+
+function extendPastLaunch(document: ScenarioDocument, launchesAtMs: number): ScenarioDocument {
+  const { untilMs } = document
+  if (typeof untilMs !== 'number' || untilMs > launchesAtMs) return document
+  return { ...document, untilMs: launchesAtMs + RUN_PAST_LAUNCH_MS }
+}
+
+/** A list entry that opens the fixed run as a new branch. */
+export function fixChoice(app: App, words: Words, { document, cursor }: FixQuestion, fix: Fix): Choice {
+  const text = fixText(words, fix)
+  const open = (): void => {
+    const patched = applyPatch(document, fix.change)
+    if (!patched.ok) return
+    closeDialog(app.panels)
+    const atMs = fix.observed?.atMs ?? fix.launchesAtMs
+    const changed = extendPastLaunch(patched.value as ScenarioDocument, atMs)
+    // The branch is named after the fix. We keep what `fixText` needs, to write the name again in another language.
+    const textInputs = { is: 'fix', does: fix.does, facts: fix.facts, ...(fix.also && { also: fix.also }) } as const
+    const branchName = { text, lang: words.lang, from: textInputs }
+    openBranch(app, changed, branchName, { atMs })
+  }
+  const name = words.with('why').t('openOf', { fix: text })
+  return { label: text, name, effect: effectText(words, fix, cursor.at), price: priceText(words, fix), run: open }
+}

@@ -1,0 +1,51 @@
+/** A framed list of things to do next, one button in each row. */
+import { type ReactNode, useId } from 'react'
+import styles from './choiceList.module.css'
+import { Icon } from './Icon.tsx'
+import { Unbroken } from './Unbroken.tsx'
+
+export interface Choice {
+  readonly label: string
+  /** For screen readers, if it says more than the label. */
+  readonly name?: string
+  /** What the choice achieved in a trial, and what it cost. */
+  readonly effect?: string
+  readonly price?: string | null
+  readonly run?: (() => void) | undefined
+}
+
+function ChoiceButton({ label, name = label, effect, price, run }: Choice): ReactNode {
+  const descriptionId = useId()
+  const hasDescription = Boolean(effect ?? price)
+  return (
+    <button
+      type="button"
+      aria-label={name}
+      aria-describedby={hasDescription ? descriptionId : undefined}
+      // The second click of a double click may land on the list of the next result.
+      onClick={({ detail: clickCount }) => (clickCount > 1 ? undefined : run?.())}
+    >
+      <span>
+        <Unbroken text={label} />
+        {hasDescription ? (
+          <small id={descriptionId}>
+            {effect} {price ? <strong>{price}</strong> : null}
+          </small>
+        ) : null}
+      </span>
+      <Icon name="right" />
+    </button>
+  )
+}
+
+export function ChoiceList({ choices }: { readonly choices: readonly Choice[] }): ReactNode {
+  return (
+    <ul className={styles.list}>
+      {choices.map((choice) => (
+        <li key={`${choice.label} ${choice.effect}`}>
+          <ChoiceButton {...choice} />
+        </li>
+      ))}
+    </ul>
+  )
+}
