@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { nearApp } from '../nearApp.fixture.ts'
 import { currentBranch } from './session.ts'
 import { withDeferredUpdates } from './deferredUpdates.ts'
+import { revise } from './revise.ts'
 
 const DOCUMENT = {
   version: 1,
@@ -13,7 +14,7 @@ const DOCUMENT = {
 
 /** A simulated run with the cursor at its tenth record, and a panel that listens. */
 function watched(part?: 'diagram') {
-  const { app, work } = nearApp()
+  const { app, work, workOneSlice } = nearApp()
   app.intents.openDocument(DOCUMENT, { name: 'x', base: null })
   work()
   const seek = (ordinal: number) =>
@@ -23,7 +24,7 @@ function watched(part?: 'diagram') {
   const listener = vi.fn()
   panels.subscribe(listener)
   const edit = () => expect(app.intents.act({ do: 'crashMaster' }, 'Crash')).toEqual([])
-  return { app, work, seek, edit, panels, listener }
+  return { app, work, workOneSlice, seek, edit, panels, listener }
 }
 
 describe('the session of the panels around the diagram', () => {
@@ -62,6 +63,34 @@ describe('the session of the panels around the diagram', () => {
     expect(listener).not.toHaveBeenCalled()
     vi.advanceTimersByTime(1)
     expect(listener).toHaveBeenCalledTimes(1)
+  })
+
+  function slowReplay() {
+    const user = watched('diagram')
+    user.app.playback.toEnd()
+    user.listener.mockClear()
+    const goals = vi.spyOn(user.app.client, 'setGoal')
+    const agents = [{ id: 'node', count: 200, resources: 'cpus:8;mem:4096' }]
+    revise(user.app.opener.writer, { ...DOCUMENT, agents })
+    user.workOneSlice(/* tickMs */ 50)
+    vi.advanceTimersByTime(1500)
+    return { ...user, goals }
+  }
+
+  it('reports only the progress of a slow replay until it is complete', () => {
+    const { app, work, listener, goals } = slowReplay()
+    expect(app.client.heldProgress.getState().records).toBeGreaterThan(0)
+    expect(listener).not.toHaveBeenCalled()
+    expect(goals.mock.calls).toEqual([[expect.anything(), 68_000, expect.anything()]])
+    work()
+    expect(currentBranch(listener.mock.lastCall[0]).halted).toBe('until')
+  })
+
+  it('shows a slow replay as far as it has come when the user stops it', () => {
+    const { app, listener } = slowReplay()
+    const { records } = app.client.heldProgress.getState()
+    app.intents.stopReplaying()
+    expect(listener.mock.lastCall[0].cursor.ordinal).toBe(records - 1)
   })
 
   it('does not wait when another document is opened', () => {

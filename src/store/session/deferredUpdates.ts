@@ -9,8 +9,10 @@
  * A workspace is an open scenario, its branches are the user's variants of it, and `current` is the id of the shown
  * one. The cursor is the moment that the panels show: a record's index (`ordinal`) and a time (`at`).
  */
+import { shallow } from 'zustand/vanilla/shallow'
 import { isLive } from '../live/live.ts'
 import type { Session, SessionStore } from './session.ts'
+import { isCatchingUpTo } from './simulated.ts'
 
 const SETTLING_MS = 100
 const MAX_AWAITING_RECORDS_MS = 600
@@ -35,6 +37,13 @@ function haveRecordsArrived({ branches, current, cursor }: Session, before: Sess
   return branch.halted !== null || branch.simulatedUntilMs > cursor.at
 }
 
+/** Whether the edited past is still being replayed, and the user has changed nothing else. */
+function isOnlyReplaying(session: Session, before: Session): boolean {
+  const { branches, notices, current, cursor } = session
+  const branch = branches[current]
+  return branch !== undefined && isCatchingUpTo(branch, cursor.at) && shallow(session, { ...before, branches, notices })
+}
+
 /** The `diagram` itself skips only the updates before the new records, which would draw the same rows again. */
 export function withDeferredUpdates(store: SessionStore, part: 'panels' | 'diagram' = 'panels'): SessionStore {
   const listeners = new Set<(session: Session, before: Session) => void>()
@@ -51,7 +60,10 @@ export function withDeferredUpdates(store: SessionStore, part: 'panels' | 'diagr
   const defer = (nextPhase: typeof phase, delayMs: number): void => {
     phase = nextPhase
     clearTimeout(timer)
-    timer = setTimeout(notify, delayMs)
+    timer = setTimeout(
+      () => (isOnlyReplaying(store.getState(), lastNotified) ? defer(phase, delayMs) : notify()),
+      delayMs,
+    )
   }
   store.subscribe((session, before) => {
     const belongsToEdit = phase !== 'idle' || isEdit(session, before)

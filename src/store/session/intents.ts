@@ -81,6 +81,7 @@ function seek(writer: SessionWriter, cursor: Cursor): void {
 
 /** Gives up waiting for the moment of a link or a jump, and shows the newest record. */
 function stopWaiting(writer: SessionWriter): void {
+  writer.releaseReplay()
   const { trace, simulatedUntilMs } = currentBranch(writer.session)
   writer.lifetimes.beginJump()
   seek(writer, cursorAtRecord(trace, trace.ordinalAt(simulatedUntilMs)))

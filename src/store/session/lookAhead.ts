@@ -36,10 +36,14 @@ interface Request {
   readonly branchId: string
 }
 
+function usualGoal({ at, ordinal }: Cursor): Goal {
+  return { untilMs: at + LOOK_AHEAD_MS, records: Math.max(0, ordinal) + LOOK_AHEAD_RECORDS }
+}
+
 /** One goal cannot express a time and a record, so times are served first. */
 function goalFor(branch: Branch, cursor: Cursor, needs: readonly Need[]): Goal {
   if (isCatchingUpTo(branch, cursor.at)) return { untilMs: cursor.at + SLACK_MS, records: UNLIMITED }
-  const usual = { untilMs: cursor.at + LOOK_AHEAD_MS, records: Math.max(0, cursor.ordinal) + LOOK_AHEAD_RECORDS }
+  const usual = usualGoal(cursor)
   if (needs.length === 0) return usual
   const isUsualReached = branch.simulatedUntilMs >= usual.untilMs || branch.trace.count >= usual.records
   const atMs = Math.max(...needs.map((need) => need.atMs ?? -1))
@@ -72,7 +76,8 @@ export class LookAhead {
       .getState()
       .filter((request) => request.lifetime === lifetime && request.branchId === current)
     const needs = own.map(({ need }) => need).filter((need) => !meetsNeed(branch, need))
-    const goal = goalFor(branch, cursor, needs)
+    // A replay goes all the way in one request. The cursor's ordinal in the former run is a good enough estimate.
+    const goal = this.client().isHeldUntilGoal(current) ? usualGoal(cursor) : goalFor(branch, cursor, needs)
     const [slackMs, slackRecords] = needs.length === 0 ? [SLACK_MS, SLACK_RECORDS] : [1, 1]
     const { sent } = this
     const isNear =

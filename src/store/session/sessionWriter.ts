@@ -7,6 +7,8 @@ import type { Branch, Cursor, Notice, Session, SessionStore } from './session.ts
 import type { SimClient } from '../simulator/simClient.ts'
 
 const MAX_OLDER_NOTICES = 3
+/** These only confirm what the user has just done, so the next notice replaces them. */
+const CONFIRMATION = /^notice\.(branched|closed\.\w+|onlyBranch|until|copied)$/
 
 /** The position before the first trace record. */
 export const START_CURSOR: Cursor = { ordinal: -1, at: 0 }
@@ -62,10 +64,17 @@ export class SessionWriter {
   sendToWorker(branch: Branch, { resumeFrom, validRecords = 0 }: ReusableWork = {}): void {
     this.client().open(branch.id, branch.epoch, printScenario(branch.document), resumeFrom ?? null, validRecords)
     const { cursor } = this.session
-    if (resumeFrom === branch.id && validRecords <= cursor.ordinal) this.client().holdReplay(branch.id, cursor.at)
+    if (resumeFrom === branch.id && validRecords < cursor.ordinal) this.client().holdReplay(branch.id, 'goal')
+    // Only the record at the cursor is replaced, as when a run that has ended goes on.
+    else if (resumeFrom === branch.id && validRecords === cursor.ordinal) this.client().holdReplay(branch.id, cursor.at)
     // The cut and the first new records come together, so that the page draws once.
     else if (validRecords > 0) this.client().holdReplay(branch.id, 0)
     this.lookAhead.update()
+  }
+
+  /** Shows the current branch as far as the worker has replayed it. */
+  releaseReplay(): void {
+    this.client().release(this.session.current)
   }
 
   closeInWorker(id: string): void {
@@ -76,7 +85,7 @@ export class SessionWriter {
   notify(notice: Omit<Notice, 'n'>): void {
     this.lastNoticeId += 1
     const others = this.session.notices.filter(
-      ({ key, params }) => key !== notice.key || !sameJson(params, notice.params),
+      ({ key, params }) => !CONFIRMATION.test(key) && (key !== notice.key || !sameJson(params, notice.params)),
     )
     this.set({ notices: [...others.slice(-MAX_OLDER_NOTICES), { ...notice, n: this.lastNoticeId }] })
   }

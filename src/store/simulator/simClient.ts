@@ -15,6 +15,7 @@
 import type { FromWorker, Halt, ToWorker } from '#model/protocol.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
+import { createStore } from 'zustand/vanilla'
 import { createWatchdog } from './watchdog.ts'
 
 export interface SimHandlers {
@@ -36,29 +37,34 @@ type RunMessage = Extract<FromWorker, { run: string }>
 /** Number of restarts at the same record after which the run is not started again. */
 const MAX_RESTARTS_PER_RECORD = 2
 
-/** A replay that takes longer than this is shown as it proceeds, wall ms. */
-const MAX_HOLD_MS = 300
+type Goal = Extract<ToWorker, { type: 'goal' }>
+type Progress = Extract<RunMessage, { type: 'progress' }>
+/** A virtual time that the run must pass, or its goal. */
+type HoldEnd = number | 'goal'
 
 interface OpenRun {
   readonly epoch: number
   readonly text: string
   /** How many of the run's records the page has. The worker need not send these again. */
   receivedRecords: number
-  goalMessage: ToWorker | null
+  goalMessage: Goal | null
   /** The worker hangs at the run's next event, so the run gets no further goals. */
   isStuck?: boolean
-  /** Messages that wait until the run has passed a virtual time. */
-  held?: { readonly untilMs: number; readonly messages: RunMessage[] } | undefined
+  /** Messages that wait for the end of a replay. */
+  held?: { readonly until: HoldEnd; readonly messages: RunMessage[] } | undefined
 }
 
 const recordCountAfter = ({ first, count }: TraceChunk): number => first + count
 
-function endsReplay(message: RunMessage, untilMs: number): boolean {
-  if (message.type === 'progress') return message.halted !== null || message.aheadMs > untilMs
-  return message.type === 'issues' || message.type === 'crashed'
+function endsReplay(message: RunMessage, until: HoldEnd, goal: Goal | null): boolean {
+  if (message.type !== 'progress') return message.type === 'issues' || message.type === 'crashed'
+  const isAtGoal = goal !== null && (message.aheadMs >= goal.untilMs || message.records >= goal.records)
+  return message.halted !== null || isAtGoal || (until !== 'goal' && message.aheadMs > until)
 }
 
 export class SimClient {
+  /** How far a held replay has come. It is not in the session, so that only the progress bar is drawn meanwhile. */
+  readonly heldProgress = createStore<Progress | null>(() => null)
   private worker: Worker | null = null
   /** Messages that wait for the worker's start. */
   private readonly unsent: ToWorker[] = []
@@ -113,18 +119,26 @@ export class SimClient {
     this.post({ type: 'open', run, epoch, text, from: resumeFrom, have: receivedRecords })
   }
 
-  /** Delivers a replay up to a virtual time in one go, so that the page does not flash an empty run in between. */
-  holdReplay(run: string, untilMs: number): void {
+  /** Delivers a replay in one go, so that the page draws once and does not flash an empty run in between. */
+  holdReplay(run: string, until: HoldEnd): void {
     const openRun = this.runs.get(run)
-    if (!openRun) return
-    openRun.held = { untilMs, messages: [] }
-    setTimeout(() => this.release(openRun), MAX_HOLD_MS)
+    if (openRun) openRun.held = { until, messages: [] }
   }
 
-  private release(openRun: OpenRun): void {
-    const messages = openRun.held?.messages ?? []
+  isHeldUntilGoal(run: string): boolean {
+    return this.runs.get(run)?.held?.until === 'goal'
+  }
+
+  /** Delivers what has been replayed so far. */
+  release(run: string): void {
+    const openRun = this.runs.get(run)
+    if (!openRun?.held) return
+    const { messages } = openRun.held
     openRun.held = undefined
-    for (const message of messages) this.onRunMessage(message)
+    this.heldProgress.setState(null, /* replace */ true)
+    const lastProgress = messages.findLast(({ type }) => type === 'progress')
+    for (const message of messages)
+      if (message.type !== 'progress' || message === lastProgress) this.onRunMessage(message)
   }
 
   /** Opens a run that is only compared with the shown run. */
@@ -178,7 +192,8 @@ export class SimClient {
     if (openRun?.epoch !== message.epoch) return
     if (openRun.held) {
       openRun.held.messages.push(message)
-      return endsReplay(message, openRun.held.untilMs) ? this.release(openRun) : undefined
+      if (message.type === 'progress') this.heldProgress.setState(message, /* replace */ true)
+      return endsReplay(message, openRun.held.until, openRun.goalMessage) ? this.release(message.run) : undefined
     }
     switch (message.type) {
       case 'reset':
@@ -201,6 +216,7 @@ export class SimClient {
   private lastHang: { readonly openRun: OpenRun; readonly atRecord: number; readonly timesInRow: number } | null = null
 
   restart(): void {
+    for (const run of this.runs.keys()) this.release(run)
     const hasGivenUpRun = this.giveUpShownRunIfStuck()
     if (!hasGivenUpRun) this.handlers.onRestart()
     this.start()

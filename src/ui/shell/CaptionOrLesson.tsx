@@ -11,6 +11,7 @@ import { useSize } from '../widgets/useSize.ts'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { PreviewBar } from './lazyComponents.tsx'
 import styles from './words.module.css'
+import { DeferUntilRecordsArrive } from './DeferUntilDiagramDrawn.tsx'
 
 /** In a lower box the caption is set more densely. */
 const LOW_PX = 410
@@ -31,7 +32,9 @@ function CaptionBox(): ReactNode {
       <div ref={view} className={styles.captionView} data-low={(height > 0 && height < LOW_PX) || undefined}>
         <div ref={text} className={styles.captionText}>
           <ErrorBoundary>
-            <Caption />
+            <DeferUntilRecordsArrive>
+              <Caption />
+            </DeferUntilRecordsArrive>
           </ErrorBoundary>
           <EditRemarkSlot />
         </div>

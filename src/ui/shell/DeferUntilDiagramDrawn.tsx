@@ -13,7 +13,7 @@ export function DeferUntilDiagramDrawn({ children }: { readonly children: ReactN
   return <SessionContext value={getOrAdd(STORES, store, () => withDeferredUpdates(store))}>{children}</SessionContext>
 }
 
-/** Keeps the diagram from rendering between an edit and its first new records. */
+/** Keeps the diagram or its caption from rendering between an edit and its first new records. */
 export function DeferUntilRecordsArrive({ children }: { readonly children: ReactNode }): ReactNode {
   const { store } = useApp()
   const deferred = getOrAdd(DIAGRAM_STORES, store, () => withDeferredUpdates(store, 'diagram'))

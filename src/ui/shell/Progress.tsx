@@ -33,15 +33,19 @@ function useStatus(isLoading: boolean): { readonly text: string; readonly part?:
   const { t, number } = useWords()
   const session = useSession((state) => state)
   const { opening, cursor, awaitedLinkOrdinal } = session
-  const { trace, simulatedUntilMs } = currentBranch(session)
+  const branch = currentBranch(session)
+  const held = useStore(useApp().client.heldProgress, (progress) =>
+    progress?.epoch === branch.epoch ? progress : null,
+  )
+  const simulatedUntilMs = held?.aheadMs ?? branch.simulatedUntilMs
   if (isLoading || opening) return { text: t('shell.opening') }
-  const n = trace.ordinalAt(simulatedUntilMs) + 1
+  const n = held?.records ?? branch.trace.ordinalAt(simulatedUntilMs) + 1
   if (typeof awaitedLinkOrdinal === 'number') {
     const count = awaitedLinkOrdinal + 1
     return { text: t('replay.progress', { n: Math.min(n, count), count }), part: n / Math.max(1, count) }
   }
   const s = number(simulatedUntilMs / 1000, 1)
-  if (!isBehindCursor(session)) return { text: t('progress.ahead', { s, n }) }
+  if (!isBehindCursor(session) || simulatedUntilMs > cursor.at) return { text: t('progress.ahead', { s, n }) }
   return { text: t('progress.time', { s, n, end: number(cursor.at / 1000, 1) }), part: simulatedUntilMs / cursor.at }
 }
 
