@@ -1,7 +1,6 @@
 /** Builds the timeline's bars for the outages of the master, an agent or a scheduler, noticed by the master or not. */
-import { stepsToSpans, troubledComponentsUntil } from '../history/steps.ts'
+import { stepsToSpans } from '../history/steps.ts'
 import type { Component, ComponentState, ComponentStep } from '../history/types.ts'
-import type { Period } from './axis.ts'
 import { lengthText } from './times.ts'
 import type { Bar, BarVariant, ItemText, SeenRun } from './types.ts'
 
@@ -43,19 +42,4 @@ export function componentBars(run: SeenRun, component: Component): readonly Bar[
     const text = (durationMs: number): ItemText => textOf(run, step, variant, durationMs)
     return [{ variant, fromMs, toMs: isOngoing ? Infinity : toMs, ordinal: step.ordinal, text }]
   })
-}
-
-/** The periods in which any component had an outage that was not planned, in order and without overlaps. */
-export function outagePeriods(run: SeenRun): readonly Period[] {
-  const bars = troubledComponentsUntil(run.history, run.ordinal)
-    .flatMap((component) => componentBars(run, component))
-    .filter(({ variant }) => variant !== 'planned')
-    .sort((a, b) => a.fromMs - b.fromMs)
-  const periods: [fromMs: number, toMs: number][] = []
-  for (const { fromMs, toMs } of bars) {
-    const last = periods.at(-1)
-    if (last && fromMs <= last[1]) last[1] = Math.max(last[1], toMs)
-    else periods.push([fromMs, toMs])
-  }
-  return periods
 }

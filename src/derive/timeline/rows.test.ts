@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { userRun } from '../history/userRuns.fixture.ts'
 import { timeAxis } from './axis.ts'
-import { outagePeriods } from './componentBars.ts'
 import { actionsRow, FOLDED, buildTimelineRows } from './rows.ts'
 import { bottomOfRows, placeRows, rowScene, rowsBetween, type RowScene } from './scene.ts'
 import { CUT_OFF, FAILED_UPGRADE, submit, threeAgents } from './stories.fixture.ts'
@@ -79,14 +78,14 @@ describe('the rows of the timeline', () => {
     expect(read(cutOff)).toMatchInlineSnapshot(`
       "Your actions: submitApp | cutLink | healLink
       agent-1: cut off; the master has not noticed · 76 s | cut off, marked unreachable · 64 s
-      /shop: 3 of 3 serving; 1 out of contact | 3 instances alive; 2 counted as serving
-        agent-1: was out of contact; the master still counted it | was marked unreachable, but kept running | killed on its return: already written off
+      /shop: 3 of 3 serving; 1 cut off | 3 instances alive; the master counts 2
+        agent-1: was cut off; the master still counted it | was marked unreachable, but kept running | killed on its return: already considered lost
         agent-2: serving
         agent-3: serving
         agent-1: serving
-      /cache: 2 of 2 serving; 2 out of contact | 4 instances alive; 2 counted as serving
-        agent-1: was out of contact; the master still counted it | was marked unreachable, but kept running | killed on its return: already written off
-        agent-1: was out of contact; the master still counted it | was marked unreachable, but kept running | killed on its return: already written off
+      /cache: 2 of 2 serving; 2 cut off | 4 instances alive; the master counts 2
+        agent-1: was cut off; the master still counted it | was marked unreachable, but kept running | killed on its return: already considered lost
+        agent-1: was cut off; the master still counted it | was marked unreachable, but kept running | killed on its return: already considered lost
         agent-2: serving
         agent-2: serving"
     `)
@@ -125,9 +124,8 @@ describe('the rows of the timeline', () => {
     expect(tracks(cutOff)).toEqual(['agent-1', '/shop', '/cache'])
   })
 
-  it('join overlapping outages for the ruler, and label one that has just begun', () => {
+  it('label an outage that has just begun', () => {
     const run = seenRun({ ...CUT_OFF, actions: [...CUT_OFF.actions, { atMs: 160_000, do: 'crashMaster' }] })
-    expect(outagePeriods(run).map(([, toMs]) => toMs)).toEqual([Infinity])
     expect(read(seenUntil(run, 160_000))).toMatch(/^master: down$/m)
   })
 

@@ -28,7 +28,7 @@ const REACH_PX = 20
 /** Space above the line of the highest DRF share. */
 const SHARE_HEADROOM_PX = 4
 /** The height of a workload's row, and of the line with its name, state and menu. */
-export const WORKLOAD_PX = 30
+export const WORKLOAD_PX = 24
 /** Below the name of a BCS process there is a line of buttons. */
 const PROCESS_BUTTONS_PX = 26
 /** A row of actions has its labels in a line of this height, and its marks below them. */
@@ -41,8 +41,8 @@ const HEIGHTS_PX: Readonly<Record<TrackRow['kind'], { readonly head: number; rea
   side: { head: ACTIONS_PX, bars: GLYPH_PX },
   component: { head: 22, bars: 18 },
   shares: { head: 22, bars: 36 },
-  workload: { head: WORKLOAD_PX, bars: 24 },
-  rest: { head: WORKLOAD_PX, bars: 24 },
+  workload: { head: WORKLOAD_PX, bars: 18 },
+  rest: { head: WORKLOAD_PX, bars: 18 },
   framework: { head: WORKLOAD_PX, bars: 0 },
   details: { head: 20, bars: 0 },
   instance: { head: 24, bars: 16 },

@@ -33,7 +33,7 @@ it('moves the label of the last action left, so that it stays on the ruler', () 
   expect(rulerLabels(200, [190, 'action', 'Restart agent-1'])).toEqual([['Restart agent-1', 118]])
 })
 
-it('labels a partly filled bar in its higher part, and a serving one not at all', () => {
+it('labels a partly filled bar as trouble, and a serving one not at all', () => {
   const band = { y: 0, height: 24 }
   const labelsOf = (variant, level) => {
     const bar = { variant, level, fromMs: 0, toMs: 100, text: () => ({ labels: ['text'] }) }
@@ -42,8 +42,8 @@ it('labels a partly filled bar in its higher part, and a serving one not at all'
     const row = { kind: 'workload', content: () => ({ bars: [bar] }) }
     return rowLabels(row, shapes, context).map(({ y, background }) => [y, background])
   }
-  expect(labelsOf('missing', 1 / 4)).toEqual([[9, 'trouble']])
-  expect(labelsOf('missing', 3 / 4)).toEqual([[15, 'solid']])
+  expect(labelsOf('missing', 1 / 4)).toEqual([[12, 'trouble']])
+  expect(labelsOf('missing', 3 / 4)).toEqual([[12, 'trouble']])
   expect(labelsOf('serving', 0)).toEqual([])
 })
 

@@ -53,7 +53,6 @@ const TROUBLE: ReadonlySet<BarVariant> = new Set(['missing', 'unhealthy', 'uncon
 const ROUTINE: ReadonlySet<BarVariant> = new Set(['serving', 'starting', 'stopping'])
 
 const BACKGROUNDS: Readonly<Partial<Record<BarVariant, Label['background']>>> = {
-  serving: 'solid',
   outage: 'solid',
   unconfirmed: 'dots',
   missing: 'trouble',
@@ -101,12 +100,17 @@ function taskEndLabel(glyph: Glyph, next: Glyph | undefined, boxes: readonly Box
 
 const isFault = ({ variant }: Pick<Mark, 'variant'>): boolean => variant === 'fault'
 
+/** The only fault that is drawn in red. */
+export const latestFaultOf = (glyphs: readonly Glyph[]): Glyph | undefined =>
+  glyphs.findLast(({ mark }) => isFault(mark))
+
 /**
  * A label stands above its glyph, and ends before the next one. Faults are named first, the newest of them first, and
  * their labels may pass other glyphs. The label of a fault or of the last action moves left if it lacks room.
  */
 function actionLabels(glyphs: readonly Glyph[], context: SceneContext): Label[] {
   const labels: Label[] = []
+  const latestFault = latestFaultOf(glyphs)
   const rightEdge = context.axis.width + OVERHANG_PX.mark
   for (const glyph of sort(glyphs.toReversed(), ({ mark }) => !isFault(mark))) {
     const hasFault = isFault(glyph.mark)
@@ -117,7 +121,11 @@ function actionLabels(glyphs: readonly Glyph[], context: SceneContext): Label[] 
     const right = Math.min(gap.right, next ? next.x - PADDING_PX.normal : Infinity)
     const texts = actionTexts(hasFault ? glyph.marks.filter(isFault) : glyph.marks, context.words)
     const place = { x: glyph.x, y: glyph.y - LINE_HEIGHT_PX / 2, freePx: right - (next ? glyph.x : gap.left) }
-    const [label] = firstFittingLabel(texts, { ...place, background: hasFault ? 'trouble' : 'plain' }, context)
+    const [label] = firstFittingLabel(
+      texts,
+      { ...place, background: glyph === latestFault ? 'trouble' : 'plain' },
+      context,
+    )
     if (label) labels.push({ ...label, glyphX: glyph.x, x: Math.min(glyph.x, right - label.width) })
   }
   return labels
@@ -153,19 +161,12 @@ function barLabels(boxes: readonly Box[], obstacles: readonly Extent[], context:
     if (box.width < MIN_LABELLED_PX) return []
     const { fromMs, toMs } = box.bar
     const { labels } = box.bar.text(Math.min(toMs, context.seenMs) - fromMs)
-    const { y, background } = labelLine(box)
+    const [y, background] = [middleOf(box), BACKGROUNDS[box.bar.variant] ?? 'plain']
     const { left, right } = widestGap(box, obstacles)
     // On a dotted bar, indent the label so that some dots show where the bar begins.
     const x = left + (background === 'dots' ? PADDING_PX.afterDots : PADDING_PX.normal)
     return firstFittingLabel(labels, { x, y, background, freePx: right - x - PADDING_PX.tight }, context)
   })
-}
-
-/** A bar that is partly filled has its label in the higher of its two parts, so that the level stays visible. */
-function labelLine({ y, height, bar: { variant, level = 0 } }: Box): Pick<Label, 'y' | 'background'> {
-  const emptyPx = (1 - level) * height
-  if (level > 0.5) return { y: y + (emptyPx + height) / 2, background: 'solid' }
-  return { y: y + emptyPx / 2, background: BACKGROUNDS[variant] ?? 'plain' }
 }
 
 function gapsBetween({ x, width }: Extent, obstacles: readonly Extent[]): readonly Gap[] {

@@ -11,13 +11,16 @@ import type { Segment } from './servingBars.ts'
 import { whoCountsAsRunning } from './taskBars.ts'
 import { lengthText } from './times.ts'
 import type { Bar, BarVariant, SeenRun } from './types.ts'
+import { isUndercountedByMaster } from './servingSteps.ts'
 
 /** `workload` is null for a bar that sums up several workloads. */
 export function barTextOf(run: SeenRun, segment: Segment, variant: BarVariant, workload: Workload | null): Bar['text'] {
   return (durationMs) => {
     const causes = causeTexts(run, segment.wait, workload)
     const isJob = workload?.kind === 'job' || workload?.kind === 'tasks' // `tasks` is an external scheduler's job.
-    const labels = isJob ? jobLabels(run, segment, causes) : appLabels(run, segment, variant, causes, durationMs)
+    const facts = isJob ? jobLabels(run, segment, causes) : appLabels(run, segment, variant, causes, durationMs)
+    const labels =
+      segment.believed === segment.serving ? facts : [withBelief(run, segment, workload, facts[0] ?? ''), ...facts]
     return { labels, detail: labels[0] ?? '' }
   }
 }
@@ -32,10 +35,20 @@ function causeTexts({ names, words }: SeenRun, wait: Wait | null, workload: Work
 }
 
 /** “down; the master still counts 3” */
-function withBelief(run: SeenRun, { serving, believed, toMs }: Segment, fact: string): string {
+function withBelief(
+  run: SeenRun,
+  { serving, believed, toMs, ordinal }: Segment,
+  workload: Workload | null,
+  fact: string,
+): string {
   const params = { fact, believed, who: whoCountsAsRunning(run, toMs) }
   // A lower count may be the master's, which has given a task up, or the scheduler's, whose check has not passed.
-  if (believed < serving) return run.words.t('count.fewer', params)
+  if (believed < serving) {
+    const who = run.words.t(
+      workload && isUndercountedByMaster(workload, ordinal) ? 'counter.master' : 'counter.scheduler',
+    )
+    return run.words.t('count.fewer', { ...params, who })
+  }
   return run.words.t(toMs < Infinity ? 'count.believedMore' : 'count.believesMore', params)
 }
 
@@ -44,7 +57,7 @@ function jobLabels(run: SeenRun, segment: Segment, causes: readonly string[]) {
   const { t, colon } = run.words
   const { serving, wanted, believed } = segment
   const servingText = t('count.running', { serving }) // For a job, the text calls serving tasks “running”.
-  if (believed !== serving) return [withBelief(run, segment, servingText), servingText, String(serving)]
+  if (believed !== serving) return [servingText, String(serving)]
   const counts = serving < wanted ? t('count.job', { serving, waiting: wanted - serving }) : servingText
   return [...causes.map((cause) => counts + colon + cause), counts, servingText, String(serving)]
 }
@@ -54,10 +67,7 @@ function appLabels(run: SeenRun, segment: Segment, variant: BarVariant, causes: 
   const { t } = run.words
   const { serving, expected, wanted, believed, unconfirmed, outgoing, upgraded } = segment
   const counts = serving === 0 && expected > 0 ? t('count.down') : t('count.short', { serving, wanted }) // “2 of 4”
-  if (believed !== serving) {
-    const fact = serving < wanted ? counts : t('count.alive', { count: serving })
-    return [withBelief(run, segment, fact), fact]
-  }
+  if (believed !== serving) return [serving < wanted ? counts : t('count.alive', { count: serving })]
   if (unconfirmed > 0)
     return [t('count.doubted', { counts, count: unconfirmed }), t('count.doubtedShort', { count: unconfirmed })]
   if (upgraded !== null) {

@@ -9,7 +9,6 @@ import { buildDrawing } from '#derive/charts/drawing.ts'
 import { machineSteps } from '#derive/charts/transitions.ts'
 import { timeAxis } from '#derive/timeline/axis.ts'
 import { extentOf } from '#derive/timeline/extent.ts'
-import { outagePeriods } from '#derive/timeline/componentBars.ts'
 import { actionsRow, FOLDED, matchesTargets, buildTimelineRows } from '#derive/timeline/rows.ts'
 import { bottomOfRows, legendVariants, placeRow, placeRows, rowScene, rowsBetween } from '#derive/timeline/scene.ts'
 import type { App } from '#store/app.ts'
@@ -120,7 +119,7 @@ function TimelineShot({ shot }: { readonly shot: Shot }): ReactNode {
       <div className={styles.timeline}>
         <TimelinePicture {...frame} scenes={scenes} height={tracksPx} scrollTop={0} selectedTask={null} />
         <Heads rows={rows} width={ROW_NAMES_PX} fullWidth={WIDTH_PX} isPlain />
-        <RulerPicture {...frame} actions={actions} outages={outagePeriods(run)} height={RULER_PX.full} />
+        <RulerPicture {...frame} actions={actions} height={RULER_PX.full} />
         <CursorLine axis={axis} left={ROW_NAMES_PX} tracksPx={tracksPx} at={run.at} />
       </div>
       <div style={{ marginLeft: ROW_NAMES_PX }}>

@@ -7,7 +7,7 @@ import { cumsum } from 'd3'
 import { type ReactNode, useId } from 'react'
 import { textWidth } from '../widgets/textWidth.ts'
 import { useWords } from '../widgets/context.ts'
-import { barRectangles, type StyledRect, SYMBOLS } from './draw.ts'
+import { barRectangles, type StyledRect, SYMBOLS, outlinesOf } from './draw.ts'
 import { Patterns } from './Picture.tsx'
 import pictureStyles from './picture.module.css'
 import styles from './timeline.module.css'
@@ -38,7 +38,8 @@ const isMark = (variant: LegendVariant): variant is MarkVariant => MARK_VARIANTS
 
 function swatchRectangles(variant: Exclude<LegendVariant, MarkVariant>, patternIdPrefix: string): StyledRect[] {
   if (variant === 'fold') return [{ ...SWATCH, variant }]
-  if (variant !== 'versions') return barRectangles(SWATCH, { variant }, patternIdPrefix)
+  if (variant !== 'versions')
+    return [...barRectangles(SWATCH, { variant }, patternIdPrefix), ...outlinesOf([{ ...SWATCH, bar: { variant } }])]
   // Three stripes, in the shades of three successive app versions.
   return [1, 2, 3].flatMap((version, index) => {
     const stripe = { ...SWATCH, x: index * STRIPE_PX, width: STRIPE_PX }

@@ -3,14 +3,13 @@
  * each `<svg>`, and D3 everything inside it. A scene is one row with its bars laid out as `boxes`. A target is what a
  * lesson points at: a task, or a whole row by its `track` name. It gets a frame.
  */
-import type { Period } from '#derive/timeline/axis.ts'
 import { type Area, bottomOfRows, type PlacedRow, type RowScene, type SceneContext } from '#derive/timeline/scene.ts'
 import type { TimelineTarget } from '#derive/timeline/types.ts'
 import { max, min } from 'd3'
 import { memo, type ReactNode, useId, useLayoutEffect, useRef } from 'react'
 import { useOwnerColor } from '../widgets/useOwnerColor.ts'
 import { type Drawing, drawRows } from './draw.ts'
-import { drawGrid, drawRuler } from './drawRuler.ts'
+import { drawFolds, drawRuler } from './drawRuler.ts'
 import styles from './picture.module.css'
 
 /** The dots of a bar that is out of contact, with `id` as the prefix of their id. All rows share them. */
@@ -18,7 +17,7 @@ export function Patterns({ id }: { readonly id: string }): ReactNode {
   return (
     <defs>
       <pattern id={`${id}dots`} width="6" height="6" patternUnits="userSpaceOnUse">
-        <circle cx="3" cy="3" r="1.2" data-variant="dot" />
+        <circle cx="3" cy="3" r="0.9" data-variant="dot" />
       </pattern>
     </defs>
   )
@@ -57,11 +56,11 @@ interface PictureProps {
 
 export const Picture = memo(function Picture(props: PictureProps): ReactNode {
   const { scenes, context, namesWidth, width, height, scrollTop, selectedTask, targets } = props
-  const grid = useRef<SVGGElement>(null)
+  const folds = useRef<SVGGElement>(null)
   const rowsGroup = useRef<SVGGElement>(null)
   const patternIdPrefix = useId()
   const color = useOwnerColor()
-  useLayoutEffect(() => void (grid.current && drawGrid(grid.current, context.axis, height)), [context.axis, height])
+  useLayoutEffect(() => void (folds.current && drawFolds(folds.current, context.axis, height)), [context.axis, height])
   useLayoutEffect(() => {
     const drawing = { ...context, scenes, namesWidth, patternIdPrefix, color, selectedTask }
     const targetAreas = targets.flatMap((target) => targetArea(target, drawing) ?? [])
@@ -70,7 +69,7 @@ export const Picture = memo(function Picture(props: PictureProps): ReactNode {
   return (
     <svg className={styles.picture} width={width} height={height} aria-hidden="true" data-picture>
       <Patterns id={patternIdPrefix} />
-      <g ref={grid} transform={`translate(${namesWidth},0)`} />
+      <g ref={folds} transform={`translate(${namesWidth},0)`} />
       <g ref={rowsGroup} data-rows transform={`translate(${namesWidth},${-scrollTop})`} />
     </svg>
   )
@@ -79,20 +78,19 @@ export const Picture = memo(function Picture(props: PictureProps): ReactNode {
 interface RulerProps extends Omit<PictureProps, 'scenes' | 'scrollTop' | 'selectedTask'> {
   /** The row of the user's actions. */
   readonly actions: RowScene
-  readonly outages: readonly Period[]
 }
 
 export const RulerPicture = memo(function RulerPicture(props: RulerProps): ReactNode {
-  const { actions, outages, context, namesWidth, width, height, targets } = props
+  const { actions, context, namesWidth, width, height, targets } = props
   const scale = useRef<SVGGElement>(null)
   const marks = useRef<SVGGElement>(null)
   const color = useOwnerColor()
   useLayoutEffect(() => {
     const drawing = { ...context, scenes: [actions], namesWidth: 0, patternIdPrefix: '', color, selectedTask: null }
     const targetAreas = targets.flatMap((target) => targetArea(target, drawing) ?? [])
-    if (scale.current) drawRuler(scale.current, context, outages, height)
+    if (scale.current) drawRuler(scale.current, context, height)
     if (marks.current) drawRows(marks.current, drawing, targetAreas)
-  }, [actions, outages, context, height, color, targets])
+  }, [actions, context, height, color, targets])
   return (
     <svg className={styles.picture} width={width} height={height} aria-hidden="true" data-picture data-ruler>
       <g ref={scale} transform={`translate(${namesWidth},0)`} />

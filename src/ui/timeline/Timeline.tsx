@@ -1,15 +1,14 @@
 /** The timeline: a Gantt chart of the run so far (or of two variants, `branches`), above the ruler of the play bar. */
 import { clamp } from '#base/clamp.ts'
 import { timeAxis } from '#derive/timeline/axis.ts'
-import { outagePeriods } from '#derive/timeline/componentBars.ts'
 import { type Extent, extentOf } from '#derive/timeline/extent.ts'
 import { actionsRow } from '#derive/timeline/rows.ts'
 import { bottomOfRows, placeRow, rowScene, type SceneContext } from '#derive/timeline/scene.ts'
 import { timelineView } from '#store/session/timelineView.ts'
+import { shownCursor } from '#store/playback/selectedRow.ts'
 import { type ReactNode, useMemo, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { textWidth } from '../widgets/textWidth.ts'
-import { useApp } from '../widgets/context.ts'
 import { useIsLive } from '../widgets/useIsLive.ts'
 import type { ScreenSize } from '../widgets/media.ts'
 import { useSize } from '../widgets/useSize.ts'
@@ -24,6 +23,7 @@ import { Tracks } from './Tracks.tsx'
 import { useRows } from './useRows.ts'
 import { useTimelineBranches } from './useSeenRun.ts'
 import { useWheelZoom } from './useZoom.ts'
+import { useSession } from '../widgets/context.ts'
 
 /** The line above the tracks. */
 const BORDER_PX = 1
@@ -39,9 +39,8 @@ function useSceneContext(branches: ReturnType<typeof useTimelineBranches>, plotW
     return extentOf(runs, isLiveRun)
   }, [branches, isLiveRun])
   const extent = frozenExtent ?? currentExtent
-  // The axis omits the run's idle beginning, unless the cursor is in it. `useTimelineBranches` follows the cursor.
-  const { cursor } = useApp().store.getState()
-  const startMs = cursor.at < extent.startMs ? 0 : extent.startMs
+  // The axis omits the run's idle beginning, unless the cursor is in it.
+  const startMs = useSession((session) => (shownCursor(session).at < extent.startMs ? 0 : extent.startMs))
   const { words, at: seenMs } = branches[0].run // The chart ends at the furthest time that the user has seen.
   const context = useMemo((): SceneContext => {
     // `folds` are long quiet periods, which the axis collapses.
@@ -75,7 +74,6 @@ export function Timeline({ screenSize, onEdit, isEditing = false }: TimelineProp
   const { axis } = context
   useWheelZoom(element, axis, left)
   const actions = useMemo(() => rowScene(placeRow(actionsRow(run), 0), context), [run, context])
-  const outages = useMemo(() => outagePeriods(run), [run])
   const isPhone = screenSize === 'phone'
   const rulerPx = isPhone ? RULER_PX.compact : RULER_PX.full
   const marginTop = `calc(${height + rulerPx}px * (var(--grown, 1) - 1))`
@@ -90,7 +88,7 @@ export function Timeline({ screenSize, onEdit, isEditing = false }: TimelineProp
       <div ref={beforePlot} className={styles.before} />
       <div ref={plot} className={styles.plot} />
       <div className={styles.ruler} style={{ height: rulerPx }}>
-        <RulerPicture {...{ actions, outages, context, width, targets }} namesWidth={left} height={rulerPx} />
+        <RulerPicture {...{ actions, context, width, targets }} namesWidth={left} height={rulerPx} />
         <Slider {...{ axis, left, run, actions, onHold, onEdit, isEditing }} />
       </div>
       <WholeRunButton />

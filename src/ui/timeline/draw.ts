@@ -10,7 +10,7 @@
 import { clamp } from '#base/clamp.ts'
 import type { Task } from '#derive/history/types.ts'
 import { type Area, type RowScene, type SceneContext } from '#derive/timeline/scene.ts'
-import type { Label } from '#derive/timeline/sceneLabels.ts'
+import { type Label, latestFaultOf } from '#derive/timeline/sceneLabels.ts'
 import type { BarVariant, MarkVariant } from '#derive/timeline/types.ts'
 import { renderSvgNodes, type SvgNode, svgNode } from '../diagram/nodes.ts'
 import type { OwnerColor } from '../widgets/useOwnerColor.ts'
@@ -21,21 +21,19 @@ const MIN_PART_PX = { filled: 2, empty: 3 }
 /** Successive versions of an app cycle through this many shades. */
 const VERSION_SHADES = 3
 
-const DIAMOND = 'M0,-5.5l5.5,5.5l-5.5,5.5l-5.5,-5.5z'
-
 /** SVG paths, centred on the origin. */
 export const SYMBOLS: Readonly<Record<MarkVariant, string>> = {
   finished: 'M-3.5,0a3.5,3.5 0 1 0 7,0a3.5,3.5 0 1 0-7,0z',
   stopped: 'M-3.5,-3.5h7v7h-7z',
   failed: 'M-5,-3.2l1.8,-1.8l3.2,3.2l3.2,-3.2l1.8,1.8l-3.2,3.2l3.2,3.2l-1.8,1.8l-3.2,-3.2l-3.2,3.2l-1.8,-1.8l3.2,-3.2z',
-  action: DIAMOND,
-  fault: DIAMOND,
+  action: 'M0,-4.5l4.5,4.5l-4.5,4.5l-4.5,-4.5z',
+  fault: 'M0,-5.5l5.5,5.5l-5.5,5.5l-5.5,-5.5z',
   marker: 'M-1,7v-14h9l-2.5,3.5l2.5,3.5h-7.5v7z',
 }
 
-/** These need a plate, or the grid would show through them. */
-const TRANSLUCENT: ReadonlySet<BarVariant> = new Set(['starting', 'unnoticed', 'missing', 'unhealthy'])
-/** These have the full colour of their app, shaded by the task's version. */
+/** These have an outline, which adjacent bars share. */
+const OUTLINED: readonly BarVariant[] = ['starting', 'missing']
+/** These have the colour of their app, shaded by the task's version. */
 const SHADED: ReadonlySet<BarVariant> = new Set(['serving', 'unconfirmed'])
 
 /** A rectangle, and how it is painted. */
@@ -117,6 +115,30 @@ export function pathNode({ variant, path, at, color }: StyledPath): SvgNode {
   return svgNode('path', { 'data-variant': variant, d: path, ...transform, ...(color && { color }) })
 }
 
+/** Fills are translucent, so each covers what is behind it first. */
+const onPlate = (area: Area, variant: string): StyledRect[] => [
+  { ...area, variant: 'plate' },
+  { ...area, variant },
+]
+
+/** One outline for each stretch of waiting or of trouble, however often its count changes. */
+export function outlinesOf(
+  boxes: readonly (Area & { readonly bar: { readonly variant: BarVariant } })[],
+): StyledRect[] {
+  return OUTLINED.flatMap((variant) => {
+    const outlines: StyledRect[] = []
+    for (const { x, y, width, height } of boxes
+      .filter(({ bar }) => bar.variant === variant)
+      .sort((a, b) => a.x - b.x)) {
+      const last = outlines.at(-1)
+      if (last && x <= last.x + last.width + 1)
+        outlines[outlines.length - 1] = { ...last, width: Math.max(last.width, x + width - last.x) }
+      else outlines.push({ x, y: y + 0.5, width, height: height - 1, variant: `${variant}Outline` })
+    }
+    return outlines
+  })
+}
+
 /** A bar's rectangles, back to front. `level` fills it from below: 2/3 if two of three instances are serving. */
 export function barRectangles(
   area: Area,
@@ -126,11 +148,10 @@ export function barRectangles(
   const { variant, level = 0, task } = bar
   const shade = SHADED.has(variant) ? ((task?.version ?? 1) - 1) % VERSION_SHADES : 0
   const servingPx = clamp(level * area.height, MIN_PART_PX.filled, area.height - MIN_PART_PX.empty)
-  const rects: StyledRect[] = [{ ...area, variant }]
-  if (TRANSLUCENT.has(variant)) rects.unshift({ ...area, variant: 'plate' })
+  const rects = onPlate(area, variant)
   if (shade > 0) rects.push({ ...area, variant: `shade${shade}` })
   if (variant === 'unconfirmed') rects.push({ ...area, variant: 'pattern', fill: `url(#${patternIdPrefix}dots)` })
-  if (level > 0) rects.push({ ...area, variant: 'serving', y: area.y + area.height - servingPx, height: servingPx })
+  if (level > 0) rects.push(...onPlate({ ...area, y: area.y + area.height - servingPx, height: servingPx }, 'serving'))
   return rects
 }
 
@@ -138,26 +159,27 @@ function rowRectangles({ row, boxes, labels }: RowScene, { patternIdPrefix, sele
   // An app's bars touch where its number of instances changes. Round corners would look like a gap in its service.
   const radius = row.kind === 'workload' || row.kind === 'rest' ? 0 : 2
   const bars = boxes.flatMap(({ bar, ...area }) => barRectangles(area, bar, patternIdPrefix))
-  const plates = labels.flatMap((label) => plateBehind(label, boxes[0]?.height ?? 0) ?? [])
+  const plates = labels.flatMap((label) => plateBehind(label, boxes[0]?.height ?? 0))
   const outlines = boxes
     .filter(({ bar }) => bar.task?.id === selectedTask)
     .map((box) => ({ ...box, variant: 'selected' }))
-  return [...bars.map((bar) => ({ ...bar, radius })), ...plates, ...outlines]
+  return [...bars.map((bar) => ({ ...bar, radius })), ...plates, ...outlinesOf(boxes), ...outlines]
 }
 
-/** Covers the pattern behind a label, so that the label is legible. Null if there is no pattern. */
-function plateBehind({ x, y, width, background }: Label, barHeight: number): StyledRect | null {
+/** Covers the pattern behind a label, so that the label is legible. */
+function plateBehind({ x, y, width, background }: Label, barHeight: number): StyledRect[] {
   const span = { x: x - PLATE_PX.padding, width: width + 2 * PLATE_PX.padding }
-  const cover = (variant: string, height: number) => ({ ...span, y: y - height / 2, height, variant })
+  const cover = (variant: string, height: number) => ({ ...span, y: y - height / 2, height, variant, radius: 0 })
   // Dots above and below a text would blur it, so they are covered at full height, in the bar's own colour.
-  if (background === 'dots') return cover('serving', barHeight)
-  return background === 'busy' ? cover('plate', PLATE_PX.height) : null
+  if (background === 'dots') return [cover('plate', barHeight), cover('serving', barHeight)]
+  return background === 'busy' ? [cover('plate', PLATE_PX.height)] : []
 }
 
 function symbolPaths({ glyphs }: RowScene): readonly StyledPath[] {
+  const latestFault = latestFaultOf(glyphs)
   return glyphs.map(({ mark: { variant }, x, y, width, height }) => ({
     path: SYMBOLS[variant],
-    variant,
+    variant: variant === 'fault' && x !== latestFault?.x ? 'earlierFault' : variant,
     at: [x + width / 2, y + height / 2],
   }))
 }

@@ -1,4 +1,4 @@
-/** Draws the ruler's line and times, and the grid behind the tracks. A fold is a quiet period that the axis compresses. */
+/** Draws the ruler's line and times, and the folds behind the tracks. A fold is a quiet period that the axis compresses. */
 import { clamp } from '#base/clamp.ts'
 import { type Period, ticksOf, type TimeAxis } from '#derive/timeline/axis.ts'
 import { ACTION_LABELS_PX, ACTIONS_PX, type SceneContext } from '#derive/timeline/scene.ts'
@@ -9,7 +9,7 @@ import { layer, pathNode, rectNode, textNode } from './draw.ts'
 
 /** The middle of the ruler's line, on which the marks of actions and the cursor sit. */
 export const RAIL_Y = ACTION_LABELS_PX + 6
-const RAIL_PX = 4
+const RAIL_PX = 3
 const TIMES_Y = ACTIONS_PX + 8
 const LABEL_GAP_PX = 6
 const ZIGZAG_PX = 8
@@ -31,9 +31,8 @@ function foldNodes(axis: TimeAxis, y: number, height: number) {
   ]
 }
 
-export function drawGrid(group: Element, axis: TimeAxis, height: number): void {
-  const lines = ticksOf(axis).map(([ms]) => pathNode({ path: `M${axis.x(ms)},0v${height}`, variant: 'grid' }))
-  renderSvgNodes(group, [layer('grid', lines), layer('folds', foldNodes(axis, 0, height))])
+export function drawFolds(group: Element, axis: TimeAxis, height: number): void {
+  renderSvgNodes(group, [layer('folds', foldNodes(axis, 0, height))])
 }
 
 function timeLabels({ axis, words, seenMs }: SceneContext) {
@@ -51,17 +50,13 @@ function timeLabels({ axis, words, seenMs }: SceneContext) {
 }
 
 /** A ruler that is too low for the times has only its line. */
-export function drawRuler(group: Element, context: SceneContext, outages: readonly Period[], height: number): void {
+export function drawRuler(group: Element, context: SceneContext, height: number): void {
   const { axis, seenMs } = context
   const stretch = (variant: string, period: Period) =>
     rectNode({ ...extentOf(axis, period), y: RAIL_Y - RAIL_PX / 2, height: RAIL_PX, variant })
   renderSvgNodes(group, [
     layer('folds', foldNodes(axis, RAIL_Y - ZIGZAG_PX, 2 * ZIGZAG_PX)),
-    layer('rail', [
-      stretch('rail', axis.window),
-      stretch('seen', [0, seenMs]),
-      ...outages.map(([fromMs, toMs]) => stretch('outage', [fromMs, Math.min(toMs, seenMs)])),
-    ]),
+    layer('rail', [stretch('rail', axis.window), stretch('seen', [0, seenMs])]),
     layer('times', height > TIMES_Y ? timeLabels(context) : []),
   ])
 }

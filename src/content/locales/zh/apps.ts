@@ -23,6 +23,7 @@ export default {
   'tip.reloadProcess': '执行 reloadCmd，进程继续运行',
   'tip.restartProcess': '停止进程，并在同一台主机上重新启动',
   'tip.stopProcess': '停止进程，并将其从 BCS 中删除',
+  byMaster: '管理节点所见：{status}',
   and: '{first}；{rest}',
   waits: '等待中',
   waitsFor: '等待中：{cause}',

@@ -19,7 +19,7 @@ import { useHasOpenQuestion } from '../../../widgets/useHidesCauses.ts'
 import { causeText } from './causeText.ts'
 import styles from './heads.module.css'
 import { Details, type HeadItem, HeadMenu, OwnerHead, useShowsCause } from './OwnerHead.tsx'
-import { appStatusLine, countText } from './statusLine.ts'
+import { appStatusLine, countText, withCountOwner } from './statusLine.ts'
 
 const PROCESS_ACTIONS = ['reloadProcess', 'restartProcess', 'stopProcess'] as const
 
@@ -77,7 +77,9 @@ function useAppAtCursor({ moment, workload, snapshot }: AppProps) {
   const short = state.counts.wanted > 0 ? countText(words, state) : full
   // A health or readiness check may never pass, so an app that waits for one has “Why?” too.
   const isWaiting = status === 'waits' || status === 'unhealthy' || countInstancesInState(state, 'checking') > 0
-  const facts = { name, status, state: { full, short }, hasWhy: isWaiting && !isLessonAsking }
+  const { instances = 0, expected = 0 } = stepAt(workload.service, moment.ordinal) ?? {}
+  const text = withCountOwner(words, { full, short }, workload, moment.ordinal)
+  const facts = { name, status, state: text, isDegraded: instances < expected, hasWhy: isWaiting && !isLessonAsking }
   return { app: { snapshot, state }, facts }
 }
 

@@ -11,6 +11,7 @@ import { useApp, useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { causeText } from './causeText.ts'
 import { Details, type HeadFacts, type HeadItem, HeadMenu, OwnerHead, useShowsCause } from './OwnerHead.tsx'
+import { withCountOwner } from './statusLine.ts'
 
 interface FrameworkProps {
   readonly item: HeadItem
@@ -51,7 +52,8 @@ function useFrameworkState(props: FrameworkProps): { status: AppStatus; full: st
 }
 
 function useFacts(props: FrameworkProps): HeadFacts {
-  const { status, ...state } = useFrameworkState(props)
+  const { status, ...text } = useFrameworkState(props)
+  const state = withCountOwner(useWords(), text, props.workload, props.moment.ordinal)
   const hasWhy = specOf(props)?.kind === 'batch' && (status === 'waits' || status === 'unhealthy')
   return { name: props.name, status, state, hasWhy }
 }

@@ -26,19 +26,19 @@ export interface HeadItem {
 /** A name is bold and a little larger, so it is this much wider than `textWidth` measures. */
 const NAME_SCALE = 1.24
 /** The room that is not text: toggle, icon, menu and gaps; and the padding of “Why?”. */
-const CHROME_PX = { head: 84, why: 24, gap: 8 }
+const CHROME_PX = { head: 84, why: 16, gap: 8 }
 const LINE_PX = 20
 /** Lines break between words, so a wrapped text cannot fill them. */
 const WRAPPED_FILL = 0.8
 
-/** Dashed ring: waiting. Triangle: in trouble (`unhealthy`). Disc: running. Ring: starting or stopped. */
+/** Dashed: waiting. Triangle: in trouble (`unhealthy`). Filled: running. Outline: starting or stopped. */
 function StatusIcon({ status }: { readonly status: AppStatus }): ReactNode {
   return (
     <svg className={styles.mark} data-status={status} viewBox="2 2 16 16" aria-hidden="true" data-picture>
       {status === 'unhealthy' ? (
         <path d="M10 3.5l7 12.5H3zM10 8.5v3.5M10 14.2v.2" />
       ) : (
-        <circle cx="10" cy="10" r={status === 'runs' ? 5 : 5.5} />
+        <rect x="5" y="5" width="10" height="10" rx="3" />
       )}
     </svg>
   )
@@ -77,6 +77,7 @@ function WhyButton({ id, name }: { readonly id: string; readonly name: string })
   const open = (): void => openDialog(panels, 'why', id)
   return (
     <Button
+      variant="link"
       className={styles.why}
       aria-label={label}
       data-tip={label}
@@ -113,13 +114,14 @@ export interface HeadFacts {
   /** The whole state in words, and the count with which it begins. */
   readonly state: { readonly full: string; readonly short: string }
   readonly hasWhy: boolean
+  readonly isDegraded?: boolean
 }
 
 /**
  * The state stands beside the name, for which a long id is cut to its last part. Only if that is still too long does
- * the state go below it. Trouble may take two lines beside a short name.
+ * the state go below it.
  */
-function useTextRoom({ headWidth }: HeadItem, { name, status, state, hasWhy }: HeadFacts) {
+function useTextRoom({ headWidth }: HeadItem, { name, state, hasWhy }: HeadFacts) {
   const { t } = useWords()
   const textPx = headWidth - CHROME_PX.head - (hasWhy ? textWidth(t('apps.why')) + CHROME_PX.why : 0)
   const shortName = name.includes('/', 1) ? `…${name.slice(name.lastIndexOf('/'))}` : name
@@ -127,8 +129,7 @@ function useTextRoom({ headWidth }: HeadItem, { name, status, state, hasWhy }: H
     .map((text) => textPx - CHROME_PX.gap - Math.ceil(NAME_SCALE * textWidth(text)))
     .find((px) => px >= textWidth(state.short))
   if (besidePx === undefined) return { shortName, namePx: textPx, isBelow: true, statePx: textPx }
-  const statePx = status === 'unhealthy' ? 2 * WRAPPED_FILL * besidePx : besidePx
-  return { shortName, namePx: textPx - CHROME_PX.gap - besidePx, isBelow: false, statePx }
+  return { shortName, namePx: textPx - CHROME_PX.gap - besidePx, isBelow: false, statePx: besidePx }
 }
 
 /** Whether a head says why its owner waits: not if the learner is to find that out, or the caption says it. */
@@ -168,7 +169,7 @@ export function OwnerHead({ item, owner, facts, children, ...head }: OwnerHeadPr
         >
           <ShortenedText text={name} short={shortName} width={namePx} isStrong />
         </button>
-        <p>
+        <p data-trouble={status === 'unhealthy' || facts.isDegraded || undefined}>
           <ShortenedText text={state.full} short={state.short} width={statePx} />
         </p>
       </div>

@@ -7,7 +7,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { expect, it } from 'vitest'
 import { causeText } from './causeText.ts'
-import { appStatusLine } from './statusLine.ts'
+import { appStatusLine, withCountOwner } from './statusLine.ts'
 
 const words = makeWords('en', en)
 const framework = 'marathon'
@@ -31,7 +31,10 @@ function rowAfter(action, afterMs, app = {}) {
   const moment = { trace, scenario: parsed.value, at, ordinal: trace.ordinalAt(at) }
   const state = appStateAt(moment, appsAt(trace, moment.ordinal)[0])
   const cause = causeText(words, moment, historyOf(moment).workload('/web'))
-  return state && `${classifyAppStatus(state)}: ${appStatusLine(words, state, { framework: 'Marathon', cause })}`
+  if (!state) return null
+  const full = appStatusLine(words, state, { framework: 'Marathon', cause })
+  const text = withCountOwner(words, { full, short: '' }, historyOf(moment).workload('/web'), moment.ordinal)
+  return `${classifyAppStatus(state)}: ${text.full}`
 }
 
 const scale = (instances) => ({ do: 'scaleApp', framework, app: '/web', instances })
@@ -51,10 +54,15 @@ it.each([
   expect(rowAfter(action, afterMs)).toBe(text)
 })
 
+it('names the master when it counts fewer instances than are serving', () => {
+  expect(rowAfter(CUT, 120_000)).toContain(': master: 1 of 2 running')
+  expect(rowAfter({ do: 'powerOff', agent: 'agent-1' }, 120_000)).not.toContain('master:')
+})
+
 it('says that a deployment hangs although all instances run', () => {
   const slow = { cpus: 0.1, env: { MESOSCOPE_SHUTDOWN: '90' }, taskKillGracePeriodSeconds: 90 }
   expect(rowAfter(update({ mem: 32 }), 30_000, slow)).toBe(
-    'waits: 2 of 2 running; its deployment hangs: an old instance does not stop',
+    'waits: 2 of 2 running; deployment stuck: an old instance is not stopping',
   )
 })
 

@@ -11,7 +11,9 @@
  * A serving instance that will not stay is called outgoing.
  */
 import type { Words } from '#content/locales/words.ts'
+import type { Workload } from '#derive/history/types.ts'
 import { type AppState, countInstancesInState, type LiveTask } from '#derive/why/appState.ts'
+import { isUndercountedByMaster } from '#derive/timeline/servingSteps.ts'
 
 interface StatusTexts {
   /** Display name of the app's framework. */
@@ -32,6 +34,20 @@ export function appStatusLine(words: Words, app: AppState, texts: StatusTexts): 
   if (agents[0] === undefined) return countText(words, app)
   if (agents.length === 1) return t('runningOn', { running, wanted, agent: agents[0] })
   return t('runningOnSeveral', { running, wanted, agents: agents.length })
+}
+
+type StatusText = Readonly<Record<'full' | 'short', string>>
+
+/** Says that a count is the master's, if the track beside it shows more instances serving. */
+export function withCountOwner(
+  words: Words,
+  text: StatusText,
+  workload: Workload | undefined,
+  ordinal: number,
+): StatusText {
+  if (!workload || !isUndercountedByMaster(workload, ordinal)) return text
+  const { t } = words.with('apps')
+  return { full: t('byMaster', { status: text.full }), short: t('byMaster', { status: text.short }) }
 }
 
 const isUpgrading = ({ counts }: AppState): boolean => counts.old > 0
