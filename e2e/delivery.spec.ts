@@ -23,6 +23,7 @@ test.describe('a delivery', () => {
     const { sentAt, arrivedAt } = await behindLaunch(mesoscope)
     await mesoscope.diagram.focus()
     await page.keyboard.press('ArrowUp')
+    await page.keyboard.press('i')
     await expect(mesoscope.inspector).toContainText(mesoscope.word('message.launchTask'))
     await page.keyboard.press('L')
     await expect(delivery.dialog).toBeVisible()

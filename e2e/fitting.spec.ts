@@ -69,7 +69,7 @@ for (const { lang, viewport, prefersDetails } of CASES) {
       }
       await mesoscope.goto((await mesoscope.state()).records - 1)
       await look('an app without room')
-      await page.keyboard.press('k')
+      await page.keyboard.type('ki')
       await look('a selected message')
       await page.keyboard.press('P')
       await look('the next depth')

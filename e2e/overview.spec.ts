@@ -106,6 +106,7 @@ test.describe('without motion', () => {
     await overview.open()
     await overview.example('plain')
     await overview.rows.first().press('Enter')
+    await page.keyboard.press('i')
     await expect(mesoscope.inspector).toContainText('POST /v2/apps')
     const { record } = await mesoscope.state()
     await page.getByRole('radio', { name: mesoscope.word('depth.2') }).check()

@@ -89,7 +89,7 @@ const PAGE: readonly View[] = [
   depth(2),
   depth(3),
   depth(1),
-  { name: 'a selected message', open: (mesoscope) => mesoscope.page.keyboard.press('k') },
+  { name: 'a selected message', open: (mesoscope) => mesoscope.page.keyboard.type('ki') },
   {
     name: 'search',
     open: async (mesoscope) => {

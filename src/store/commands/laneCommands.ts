@@ -69,5 +69,9 @@ function toggleSolo({ store, intents }: App, { id }: Lane, chapter: DiagramBody)
 function selectLatestRow({ intents }: App, { id, component }: Lane, chapter: DiagramBody): void {
   const row = recentRows(chapter).findLast(({ hops }) => hops.some(({ from, to }) => from === id || to === id))
   const ordinal = row?.records[0] // The message's index in the run's trace.
-  intents.select(ordinal === undefined ? { kind: 'component', id: component ?? id } : { kind: 'record', ordinal })
+  intents.select(
+    ordinal === undefined
+      ? { kind: 'component', id: component ?? id }
+      : { kind: 'record', ordinal, showsDetails: true },
+  )
 }

@@ -93,7 +93,9 @@ function nextOf<T>(list: readonly T[], value: T): T {
 /** Switches between the architecture diagram (`concept`) and the kind of diagram that the user last chose. */
 function toggleArchitecture({ intents, store, opener: { storage } }: App): void {
   const { view, embed: isEmbedded } = store.getState()
-  intents.setView({ figure: view.figure === 'concept' ? preferredFigure(storage, isEmbedded) : 'concept' })
+  if (view.figure === 'concept') return intents.setView({ figure: preferredFigure(storage, isEmbedded) })
+  // The figure draws single messages. The Overview has no depth, so it leads to the least detailed one.
+  intents.setView({ figure: 'concept', depth: view.figure === 'overview' ? 1 : view.depth })
 }
 
 /** The link to the current moment of the run; null if it is too large. */

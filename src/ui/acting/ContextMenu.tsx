@@ -8,6 +8,7 @@ import type { ContextMenuState } from '#store/session/openPanels.ts'
 import { rowsOfOpenChapter, makeHasRowPredicate } from '#store/session/shownDiagram.ts'
 import { findShownCause, findShownEffect } from '#store/playback/causeAndEffect.ts'
 import { currentBranch } from '#store/session/session.ts'
+import { showDetails } from '#store/session/sidePanels.ts'
 import type { ReactNode } from 'react'
 import { useApp, useOpenPanels, useWords } from '../widgets/context.ts'
 import { MenuAt, type MenuGroup, type MenuAction } from '../widgets/Menu.tsx'
@@ -42,7 +43,7 @@ function followMessageMenu(app: App, { t }: Words, ordinal: number): readonly Me
   const selectEntry = (label: string, record: number, whyMissing: string): MenuAction => ({
     label,
     disabledReason: record < 0 ? whyMissing : null,
-    run: () => app.intents.select({ kind: 'record', ordinal: record }),
+    run: () => showDetails(app, { ordinal: record }),
   })
   const items = [
     { label: t('inspector.goTo'), run: () => app.playback.jumpToRecord(ordinal) },

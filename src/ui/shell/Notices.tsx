@@ -57,12 +57,19 @@ function Card({ notice }: { readonly notice: Notice }): ReactNode {
 export function Notices(): ReactNode {
   const { t } = useWords()
   const { store } = useApp()
+  const hasFooter = useSession(({ view }) => view.figure !== 'overview')
   const isSharing = useOpenPanels(({ dialog }) => dialog?.name === 'share' || dialog?.name === 'shareLesson')
   // Earlier notices would cover the link, so they wait until its dialog closes.
   const postponed = useMemo(() => (isSharing ? store.getState().notices : []), [store, isSharing])
   const notices = useSession((session) => session.notices).filter((notice) => !postponed.includes(notice))
   return (
-    <section className={styles.notices} aria-label={t('notice.title')} aria-live="polite" aria-relevant="additions">
+    <section
+      className={styles.notices}
+      data-above-footer={hasFooter || undefined}
+      aria-label={t('notice.title')}
+      aria-live="polite"
+      aria-relevant="additions"
+    >
       <ul>
         {notices.map((notice) => (
           <Card key={notice.n} notice={notice} />

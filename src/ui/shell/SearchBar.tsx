@@ -5,6 +5,7 @@ import { IconButton } from '../widgets/Button.tsx'
 import { useApp, useSession, useOpenPanels, useWords } from '../widgets/context.ts'
 import { useFocusWhileOpen } from '../widgets/focus.ts'
 import { searchResultsStore } from '#store/search/searchResults.ts'
+import { showDetails } from '#store/session/sidePanels.ts'
 import { useStore } from 'zustand'
 import { useSearching } from './useSearching.ts'
 import { SearchFilters } from './SearchFilters.tsx'
@@ -46,7 +47,7 @@ export function SearchBar(): ReactNode {
     const wrappedAround = direction === 1 ? matches[0] : matches.at(-1)
     const next = (matchIndex >= 0 ? matches[matchIndex + direction] : nearCursor) ?? wrappedAround
     if (next === undefined) return
-    intents.select({ kind: 'record', ordinal: next })
+    showDetails({ intents }, { ordinal: next })
     playback.pauseAt(cursorAtRecord(currentBranch(store.getState()).trace, next))
   })
   const onKeyDown = (event: KeyboardEvent): void => {

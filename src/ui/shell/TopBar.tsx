@@ -5,6 +5,7 @@ import { DOCK_TABS, dockStore } from '#store/session/dock.ts'
 import { isPanelOpen, SIDE_PANELS } from '#store/session/sidePanels.ts'
 import { chooseLevel, levelOf, LEVELS } from '#store/session/level.ts'
 import { openDialog } from '#store/session/openPanels.ts'
+import type { Session } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { Button, CommandButton, IconButton } from '../widgets/Button.tsx'
 import { useApp, useSession, useOpenPanels, useWords } from '../widgets/context.ts'
@@ -17,6 +18,10 @@ import { commandEntry } from './commandEntry.ts'
 import { ScenarioMenu } from './ScenarioMenu.tsx'
 import { SearchBar } from './SearchBar.tsx'
 import styles from './topbar.module.css'
+
+/** What if shows no diagram. */
+const hasDepths = ({ selection, comparedWith }: Session): boolean =>
+  selection?.kind !== 'whatIf' || comparedWith !== null
 
 /** The menu “View”: all panels and views of the run, with check marks for the open ones. */
 function viewMenuGroups(app: App, words: Words): readonly MenuGroup[] {
@@ -48,7 +53,7 @@ function overflowMenuGroups(app: App, words: Words, { showsDepths }: { showsDept
     run: () => chooseLevel(app, level),
   }))
   return [
-    ...(showsDepths ? [] : [{ label: t('depth.label'), items: levelEntries }]),
+    ...(showsDepths || !hasDepths(app.store.getState()) ? [] : [{ label: t('depth.label'), items: levelEntries }]),
     { items: entries(['search', 'learn', 'redo']) },
     // Skip the first group, which toggles side panels: a narrow screen has those as tabs of its bottom sheet.
     ...viewMenuGroups(app, words).slice(1),
@@ -60,12 +65,14 @@ function DepthSwitch(): ReactNode {
   const app = useApp()
   const { t } = useWords()
   const level = useSession(levelOf)
+  if (!useSession(hasDepths)) return <span className={styles.space} />
   return (
     <Segmented
       label={t('depth.label')}
       value={level}
       options={LEVELS}
       nameOf={(value) => t(`depth.${value}`)}
+      tipOf={(value) => t(`depth.tip.${value}`)}
       onChange={(value) => chooseLevel(app, value)}
     />
   )

@@ -10,14 +10,23 @@ export interface ChoiceProps<T extends string | number> {
   readonly onChange: (value: T) => void
 }
 
-export function Segmented<T extends string | number>(props: ChoiceProps<T>): ReactNode {
-  const { label, value, options, nameOf, onChange } = props
+export function Segmented<T extends string | number>(
+  props: ChoiceProps<T> & { readonly tipOf?: (option: T) => string },
+): ReactNode {
+  const { label, value, options, nameOf, tipOf, onChange } = props
   const name = useId()
   return (
     <div role="radiogroup" aria-label={label} className={styles.segmented}>
       {options.map((option) => (
-        <label key={option} className={styles.choice}>
-          <input type="radio" name={name} value={option} checked={option === value} onChange={() => onChange(option)} />
+        <label key={option} className={styles.choice} data-tip={tipOf?.(option)}>
+          <input
+            type="radio"
+            aria-description={tipOf?.(option)}
+            name={name}
+            value={option}
+            checked={option === value}
+            onChange={() => onChange(option)}
+          />
           {nameOf(option)}
         </label>
       ))}

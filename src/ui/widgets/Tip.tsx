@@ -47,7 +47,7 @@ export function Tips(): ReactNode {
       const element = event.target instanceof Element ? event.target.closest<HTMLElement>('[data-tip]') : null
       if (element === anchor) return
       hide()
-      const wanted = event.type === 'pointerover' || element?.matches(':focus-visible')
+      const wanted = event.type === 'pointerover' || element?.matches(':focus-visible, label:has(:focus-visible)')
       if (!element || !wanted) return
       anchor = element
       // Hides the tooltip if the element's text changes under the pointer.

@@ -19,6 +19,7 @@ import { frameworkName } from '../../../widgets/names.ts'
 import { offerText } from '../cluster/clusterText.ts'
 import { useKeyedState } from '../../../widgets/useKeyedState.ts'
 import styles from './drf.module.css'
+import { useScrollIntoView } from '../../../widgets/useScrollIntoView.ts'
 
 const MAX_ROWS = 60
 
@@ -78,8 +79,13 @@ function AllocationRunBrowser({ trace, scenario, ordinal }: TraceMoment): ReactN
 export function Decisions(moment: TraceMoment): ReactNode {
   const { t } = useWords()
   const isOpen = useStore(decisionsShownStore)
+  const details = useScrollIntoView<HTMLDetailsElement>(isOpen)
   return (
-    <details open={isOpen} onToggle={({ currentTarget }) => decisionsShownStore.setState(currentTarget.open)}>
+    <details
+      ref={details}
+      open={isOpen}
+      onToggle={({ currentTarget }) => decisionsShownStore.setState(currentTarget.open)}
+    >
       <summary className="muted">{t('command.allocation')}</summary>
       {isOpen ? <AllocationRunBrowser {...moment} /> : null}
     </details>

@@ -2,6 +2,7 @@
 import type { Condition } from '#derive/search/until.ts'
 import { searchAhead, type SearchOutcome, type SearchProgress } from '#store/playback/until.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
+import { showDetails } from '#store/session/sidePanels.ts'
 import { useEffect, useRef, useState } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
 
@@ -29,7 +30,7 @@ export function useUntil() {
     setProgress(null)
     if (result.how !== 'found') return setLastResult(result)
     app.playback.jumpToRecord(result.ordinal)
-    app.intents.select({ kind: 'record', ordinal: result.ordinal })
+    showDetails(app, { ordinal: result.ordinal })
     closeDialog(app.panels)
     const params = { what: t(`until.${condition.kind}`), s: seconds(app.store.getState().cursor.at) }
     app.intents.notify({ key: 'notice.until', params, tone: 'info' })
