@@ -101,8 +101,8 @@ describe('the rows of the timeline', () => {
     }
   })
 
-  it('are one row of 30 px for one app, whatever happens to it', () => {
-    expect(bottomOfRows(placeRows(buildTimelineRows(upgrade, FOLDED)))).toBe(30)
+  it('are one row of 24 px for one app, whatever happens to it', () => {
+    expect(bottomOfRows(placeRows(buildTimelineRows(upgrade, FOLDED)))).toBe(24)
   })
 
   it('have the head above the bars if they are stacked', () => {
@@ -139,7 +139,7 @@ describe('the rows of the timeline', () => {
     expect(names({ maxWorkloads: 6 })).toHaveLength(7)
     expect(names({ isPointedAt: (id) => id === '/app-3' })).toContain('/app-3')
     const unfolded = placeRows(buildTimelineRows(run, { ...FOLDED, chosen: { 'rest rest': true } }))
-    expect([unfolded.length, rowsBetween(unfolded, 300, 400).length]).toEqual([31, 4])
+    expect([unfolded.length, rowsBetween(unfolded, 300, 400).length]).toEqual([31, 5])
   })
 
   it('draw a crash loop with a bounded number of shapes, none under 3 px, and its failures on top', () => {

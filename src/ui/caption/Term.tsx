@@ -8,6 +8,9 @@ import { Definition } from './Definition.tsx'
 
 /** Loaded on demand: the diagram's column headings are terms, and its first paint must not wait for the glossary. */
 
+/** The columns clip their contents, but not the top layer. */
+const showAboveColumns = (tooltip: HTMLElement | null): void => tooltip?.showPopover()
+
 /** Half of the tooltip's maximum width, plus a margin: its centre stays this far from the window's edges. */
 const HALF_PX = 136
 
@@ -44,7 +47,14 @@ export function Term({ id, children, onClick }: TermProps): ReactNode {
         {children}
       </button>
       {box ? (
-        <span id={tooltipId} role="tooltip" className={styles.definition} style={{ left, top: box.bottom + 4 }}>
+        <span
+          id={tooltipId}
+          role="tooltip"
+          popover="manual"
+          ref={showAboveColumns}
+          className={styles.definition}
+          style={{ left, top: box.bottom + 4 }}
+        >
           <Definition id={id} />
         </span>
       ) : null}

@@ -66,7 +66,7 @@ describe('the timeline', () => {
     await cutOffAt(200_000)
     await waitFor(() => expect(tracks('workload')).toHaveLength(2))
     expect(tracks('component')).toEqual([])
-    expect(document.querySelectorAll('[data-ruler] [data-variant=outage]')).toHaveLength(1)
+    expect(document.querySelectorAll('[data-ruler] [data-variant=fault]')).toHaveLength(1)
     act(() => pointAtTimeline([{ track: 'agent-1' }]))
     expect(tracks('component')).toEqual(['agent-1'])
     act(() => pointAtTimeline([]))

@@ -21,7 +21,7 @@ export function Segmented<T extends string | number>(
         <label key={option} className={styles.choice} data-tip={tipOf?.(option)}>
           <input
             type="radio"
-            aria-description={tipOf?.(option)}
+            aria-describedby={tipOf && `${name}-${option}`}
             name={name}
             value={option}
             checked={option === value}
@@ -30,6 +30,13 @@ export function Segmented<T extends string | number>(
           {nameOf(option)}
         </label>
       ))}
+      {tipOf
+        ? options.map((option) => (
+            <span key={option} id={`${name}-${option}`} hidden>
+              {tipOf(option)}
+            </span>
+          ))
+        : null}
     </div>
   )
 }
