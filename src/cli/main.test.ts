@@ -89,7 +89,7 @@ describe('run', () => {
     shell.out = ''
     expect(await shell.run('state', shell.file('state.json', STATE_1_11), '--at', '5')).toBe(0)
     expect(shell.out).toContain('"name": "prod/kafka"')
-    expect(shell.problems.join()).toContain('Not connected in the dump')
+    expect(shell.problems.join()).toContain('disconnected in the dump')
     shell.problems = []
     expect(await shell.run('run', shell.file('pod.json', { id: '/pod', containers: [] }))).toBe(2)
     expect(shell.problems).toEqual([expect.stringMatching(/^pod\.json: This is a Marathon pod/)])

@@ -60,7 +60,7 @@ it.each([
   [[pod({}, { instances: 5 })], /move it into scaling$/],
   [[submit(zero('MESOS_TCP'))], /^\/healthChecks\/0\/maxConsecutiveFailures: in a check that Mesos runs, 0 kills/],
   [[submit(zero('mesos_tcp'))], /0 kills the task/],
-  [[submit({ dependencies: ['/b'] })], /a dependency on nothing$/],
+  [[submit({ dependencies: ['/b'] })], /ignores this dependency$/],
   [[submit({ id: '/storage/db' }), submit({ dependencies: ['db'] })], /did you mean "\/storage\/db"/],
   [[submit(), update(zero('MESOS_HTTP'))], /0 kills the task/],
   [[pod({ healthCheck: { exec: { command: { shell: 'x' } }, maxConsecutiveFailures: 0 } })], /0 kills the task/],

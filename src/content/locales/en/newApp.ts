@@ -24,7 +24,7 @@ export default {
   fitsPart: 'Only {fit} of {wanted} will fit.',
   waits: 'This app would have to wait. {why}',
   nothing: 'With 0 instances nothing is launched.',
-  'error.name': 'A name has lowercase letters, digits and dashes, such as /web.',
+  'error.name': 'Use lowercase letters, digits and dashes in the name, such as /web.',
   'error.taken': '{name} already exists. Choose another name.',
   'error.cpus': 'CPUs must be a number, such as 0.5.',
   'error.mem': 'Memory must be a size, such as 512 or 2 GB.',
@@ -39,7 +39,7 @@ export default {
   'spread.agents': 'evenly over the agents',
   'spread.zones': 'evenly over the zones',
   'spread.attribute': 'evenly by {name}',
-  'spread.note': 'GROUP_BY: if one of them is lost, its instances may have to wait for it.',
+  'spread.note': 'GROUP_BY: if a whole group fails, its instances may have to wait until it is back.',
   'spread.noRacks': 'by rack: set it in each agent’s Attributes',
   'spread.setRacks': 'To balance by rack, click an agent’s name and enter rack:a or rack:b under Attributes.',
 } as const

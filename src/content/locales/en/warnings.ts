@@ -4,7 +4,7 @@ export default {
   'warning.needs': 'has no effect without {key}',
   'warning.notWith': 'has no effect with {key}',
   'warning.afterEnd': 'never happens: it is due at {at} s, and the run ends at {end} s; raise untilMs',
-  'warning.sharedAgentId': 'several agents have the id "{id}", so the master takes them for one',
+  'warning.sharedAgentId': 'several agents have the id "{id}", so the master treats them as one agent',
   'warning.addedStart': 'has no effect: an added agent starts at the atMs of its action',
   'warning.unknownAgent': 'there is no agent "{id}"',
   'warning.unknownMessage': 'no message is named "{name}", so the action has no effect',
@@ -22,7 +22,7 @@ export default {
     'host port {port} is mapped twice, so the master rejects every task; for both protocols write one mapping with "protocol": "udp,tcp"',
   'warning.mappingsDropped':
     'Marathon deletes port mappings with host networking; to keep them, replace the host network by "networks": [{"mode": "container/bridge"}]',
-  'warning.unknownDependency': 'no app or group here has the id "{id}", and Marathon ignores a dependency on nothing',
+  'warning.unknownDependency': 'no app or group here has the id "{id}", so Marathon ignores this dependency',
   'warning.dependencyOnApp':
     'Marathon ignores this dependency: "{id}" is an app, and a group can depend only on groups',
   'warning.checkWithoutPort':
@@ -33,7 +33,7 @@ export default {
   'warning.groupRole':
     'by default, DC/OS 2 refuses this: a new app or pod in /{group} gets the role {group}, and cannot use {role}. It works here and on DC/OS 1.x; move it out of the group, or set the group’s "enforceRole" to false',
   'warning.limitNotInherited':
-    'the limit of {parent} does not bind {role}: Mesos charges its resources to {parent}, but does not cut its offers',
+    'the limit of {parent} does not apply to {role}: Mesos counts its resources toward {parent}, but does not restrict its offers',
   'warning.killsAtOnce':
     'in a check that Mesos runs, 0 kills the task at its first failure; it means "never kill" only for HTTP, HTTPS and TCP',
   'warning.unusedRole': 'has no effect: no framework has the role "{role}"',
