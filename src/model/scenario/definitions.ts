@@ -1,5 +1,5 @@
 /** Finds the objects in a scenario's JSON that define an app, a pod or a batch job. Refused actions define nothing. */
-import { type Fields, isPlainObject, listOf } from '#base/json.ts'
+import { fieldOf, type Fields, isPlainObject, listOf } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { podOfAction } from '../marathon/podDocument.ts'
 import type { ScenarioDocument } from './document.ts'
@@ -10,6 +10,8 @@ type Path = readonly (string | number)[]
 export interface Definition {
   readonly path: Path
   readonly values: Fields
+  /** Whether it is an update that keeps the keys that it omits. */
+  readonly isPartial?: boolean
 }
 
 /** The entries of the list under a key of `parent`, which is at `path`. */
@@ -21,40 +23,65 @@ const idOf = ({ values }: Definition, parentId = '/'): string => canonicalPath(S
 
 /** The definitions of `app` in a group and its subgroups. Relative ids are resolved against `parentId`. */
 function definitionsInGroup(group: Fields, path: Path, parentId: string, app: string): readonly Definition[] {
-  const groupId = canonicalPath(String(group['id'] ?? '/'), parentId)
+  const groupId = canonicalPath(String(group['id'] ?? ''), parentId)
   return [
     ...definitionsAt(group, path, 'apps').filter((member) => idOf(member, groupId) === app),
     ...definitionsAt(group, path, 'groups').flatMap((sub) => definitionsInGroup(sub.values, sub.path, groupId, app)),
   ]
 }
 
-function definitionsInAction(action: Fields, index: number, app: string): readonly Definition[] {
-  const group = action['group'] as Fields | undefined
-  if (group) return definitionsInGroup(group, ['actions', index, 'group'], '/', app)
-  const values = action['app'] as Fields | undefined
-  const hasDefinition = action['do'] === 'submitApp' || action['do'] === 'updateApp'
-  if (!hasDefinition || !values) return []
-  return [{ path: ['actions', index, 'app'], values }].filter((definition) => idOf(definition) === app)
+/** A raw request may define one app, a list of apps or a group. */
+function definitionsInRequest(action: Fields, path: Path, app: string): readonly Definition[] {
+  const { method, body, query } = action
+  const [, resource, id] = /^\/v2\/(apps|groups)(\/.+?)?\/?$/.exec(String(action['path'])) ?? []
+  if (!resource || method === 'GET' || method === 'DELETE') return []
+  const bodies = isPlainObject(body) ? [{ path: [...path, 'body'], values: body }] : definitionsAt(action, path, 'list')
+  if (resource === 'groups')
+    return bodies.flatMap((group) => definitionsInGroup(group.values, group.path, id ?? '/', app))
+  const isPartial = method !== 'POST' && fieldOf(query, 'partialUpdate') !== 'false'
+  return bodies.filter((one) => (id ? canonicalPath(id) : idOf(one)) === app).map((one) => ({ ...one, isPartial }))
 }
 
-/** The app's last submission up to a time, and the updates since then. */
-export function appDefinitions(
-  document: ScenarioDocument,
+function definitionsInAction(action: Fields, path: Path, app: string): readonly Definition[] {
+  if (action['do'] === 'request') return definitionsInRequest(action, path, app)
+  const group = action['group'] as Fields | undefined
+  if (group) return definitionsInGroup(group, [...path, 'group'], '/', app)
+  const values = action['app'] as Fields | undefined
+  const isPartial = action['do'] === 'updateApp'
+  if (!values || !(isPartial || action['do'] === 'submitApp')) return []
+  return [{ path: [...path, 'app'], values, isPartial }].filter((definition) => idOf(definition) === app)
+}
+
+/** An update with only a `version` asks for a rollback, and defines nothing itself. */
+const isRollbackRequest = ({ values: { id: _id, version, ...others } }: Definition): boolean =>
+  typeof version === 'string' && Object.values(others).every((value) => value === null)
+
+/** Every definition of the app up to a time, the oldest first. */
+export function allAppDefinitions(
+  { frameworks, actions = [] }: ScenarioDocument,
   app: string,
   untilMs: number,
   refusedActionIndexes: readonly number[],
 ): readonly Definition[] {
   // A Marathon may have the app in its store before any action.
-  let definitions = document.frameworks
-    .flatMap((framework, index) => definitionsAt(framework, ['frameworks', index], 'apps'))
-    .filter((stored) => idOf(stored) === app)
-  for (const [index, action] of (document.actions ?? []).entries()) {
-    if (action.atMs > untilMs || refusedActionIndexes.includes(index)) continue
-    // A submission replaces all earlier definitions, while an update adds to them.
-    for (const definition of definitionsInAction(action, index, app))
-      definitions = action.do === 'updateApp' ? [...definitions, definition] : [definition]
-  }
-  return definitions
+  const stored = frameworks.flatMap((framework, index) => definitionsAt(framework, ['frameworks', index], 'apps'))
+  const sent = actions.flatMap((action, index) =>
+    action.atMs > untilMs || refusedActionIndexes.includes(index)
+      ? []
+      : definitionsInAction(action, ['actions', index], app),
+  )
+  return [...stored.filter((one) => idOf(one) === app), ...sent.filter((one) => !isRollbackRequest(one))]
+}
+
+/** The app's last submission up to a time, and the updates since then. */
+export function appDefinitions(...query: Parameters<typeof allAppDefinitions>): readonly Definition[] {
+  const all = allAppDefinitions(...query)
+  return all.slice(
+    Math.max(
+      0,
+      all.findLastIndex(({ isPartial }) => !isPartial),
+    ),
+  )
 }
 
 /** The oldest first. Each replaces the whole pod. */

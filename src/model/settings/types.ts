@@ -1,3 +1,4 @@
+import type { Fields } from '#base/json.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import type { MasterFlags } from '../scenario/types.ts'
 import type { FlagSyntax } from './flagSyntax.ts'
@@ -12,8 +13,14 @@ export interface SettingTarget {
   readonly workload?: { readonly kind: 'app' | 'pod' | 'process' | 'job' | 'tasks'; readonly id: string }
   /** Whether Marathon has had a status of the launch that it waits for. Another timeout applies then. */
   readonly isStaging?: boolean
-  /** The indexes of the document's actions that were refused, and so have set nothing. */
+  /** The indexes of the document's actions that were refused or never arrived, and so have set nothing. */
   readonly refused?: readonly number[]
+  /** The actions that created the workload. An update can do that too, and then inherits nothing. */
+  readonly creations?: readonly number[]
+  /** Each `action` brought back the definition that the action `restores` had made; -1 is the stored definition. */
+  readonly rollbacks?: readonly { readonly action: number; readonly restores: number }[]
+  /** The version that is meant, as its scheduler reports it. Default: the last one in the document. */
+  readonly version?: { readonly action: number; readonly definition?: Fields | undefined } | undefined
 }
 
 export interface SettingDefault {
@@ -31,6 +38,8 @@ export interface Place {
   readonly defaults: readonly SettingDefault[]
   /** The document with another value: from the start, or from the action that last set it. */
   readonly withValue: (value: SettingValue) => ScenarioDocument
+  /** For a workload's setting: reads it from a definition. */
+  readonly valueIn?: (definition: Fields) => SettingValue | undefined
 }
 
 /** Null if the target has no such setting. */

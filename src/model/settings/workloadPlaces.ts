@@ -4,11 +4,13 @@
  *
  *     submit {cpus: 1}   update {cpus: 2}   update {cmd: …}   update {cpus: 2, mem: …}
  *                               ^ changed                            ^ changed
+ *
+ * After a rollback, that is the definition which set the value of the restored version.
  */
 import { type Fields, sameJson, withMemberAt } from '#base/json.ts'
 import { processIdOf } from '../bcs/processIds.ts'
 import { withProcessKeys } from '../bcs/process.ts'
-import { appDefinitions, type Definition, jobDefinitions, podDefinitions } from '../scenario/definitions.ts'
+import { allAppDefinitions, type Definition, jobDefinitions, podDefinitions } from '../scenario/definitions.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { appOfId } from '../taskOwner.ts'
 import type { Place, PlaceFinder, SettingDefault, SettingTarget, SettingValue } from './types.ts'
@@ -24,12 +26,15 @@ export interface Field extends Pick<Place, 'key' | 'syntax'> {
 type Workload = NonNullable<SettingTarget['workload']>
 export type FieldsByKind = Partial<Record<Workload['kind'], Field>>
 
+/** -1 for a definition that the framework starts with. */
+const actionIndexOf = ({ path: [list, index] }: Definition): number => (list === 'actions' ? Number(index) : -1)
+
 function definitionsOf(
   document: ScenarioDocument,
   { kind, id }: Workload,
   { framework = '', refused = [] }: SettingTarget,
 ): readonly Definition[] {
-  if (kind === 'job') return jobDefinitions(document, framework)
+  if (kind === 'job') return jobDefinitions(document, framework).filter((one) => !refused.includes(actionIndexOf(one)))
   const { actions = [], frameworks } = document
   const ignored = [...refused, ...actions.flatMap((action, index) => (action['framework'] === framework ? [] : index))]
   if (kind === 'process')
@@ -40,18 +45,57 @@ function definitionsOf(
         ? { path: ['actions', index, 'process'], values: withProcessKeys(action.process) }
         : [],
     )
-  return (kind === 'pod' ? podDefinitions : appDefinitions)(document, id, Infinity, ignored).filter(
+  return (kind === 'pod' ? podDefinitions : allAppDefinitions)(document, id, Infinity, ignored).filter(
     ({ path: [list, index] }) => list === 'actions' || frameworks[Number(index)]?.id === framework,
   )
 }
 
-/** `whole` is all that holds after a definition: the update of an app keeps the keys that it leaves out. */
-function versionsOf(definitions: readonly Definition[], { kind }: Workload) {
-  let whole: Fields = {}
-  return definitions.map((definition) => {
-    whole = kind === 'app' ? { ...whole, ...definition.values } : definition.values
-    return { ...definition, whole }
-  })
+/** The workload after one action. */
+interface Revision {
+  readonly action: number
+  /** Null for a rollback. */
+  readonly definition: Definition | null
+  /** Includes the keys that a partial update inherits. */
+  readonly whole: Fields
+  /** The definition that set the field's value. */
+  readonly origin: Definition
+}
+
+function revisionsOf(definitions: readonly Definition[], field: Field, target: SettingTarget): readonly Revision[] {
+  const { workload, creations = [], rollbacks = [] } = target
+  const steps = [...definitions.map((definition) => ({ action: actionIndexOf(definition), definition })), ...rollbacks]
+  const revisions: Revision[] = []
+  for (const step of steps.sort((a, b) => a.action - b.action)) {
+    if ('restores' in step) {
+      const restored = revisions.findLast(({ action }) => action <= step.restores)
+      if (restored) revisions.push({ ...restored, action: step.action, definition: null })
+      continue
+    }
+    const { values, isPartial } = step.definition
+    const startsAnew = creations.includes(step.action) || (workload?.kind === 'app' && !isPartial)
+    const before = startsAnew ? undefined : revisions.at(-1)
+    const given = Object.fromEntries(Object.entries(values).filter(([, member]) => member !== null))
+    const whole = isPartial ? { ...before?.whole, ...given } : values
+    const keepsValue = before && field.read(before.whole) === field.read(whole)
+    revisions.push({ ...step, whole, origin: keepsValue ? before.origin : step.definition })
+  }
+  return revisions
+}
+
+function withField(
+  document: ScenarioDocument,
+  revision: Revision,
+  field: Field,
+  value: SettingValue,
+): ScenarioDocument {
+  const { definition, whole, origin } = revision
+  if (!definition) return document
+  const { path, values, isPartial } = definition
+  const isInherited = (key: string): boolean => isPartial === true && definition !== origin && !(key in values)
+  const written = Object.entries(field.write(whole, value)).filter(
+    ([key, member]) => !sameJson(member, whole[key]) && !isInherited(key),
+  )
+  return withMemberAt(document, path, { ...values, ...Object.fromEntries(written) })
 }
 
 /** Without the tasks that an app has when the scenario begins, so that Marathon launches them anew. */
@@ -69,32 +113,22 @@ function withoutRunningTasks(document: ScenarioDocument, { framework, workload }
 /** `decidesPlacement`: the running tasks of an imported app cannot stay as they are with another value. */
 export function workloadField(fields: FieldsByKind, { decidesPlacement = false } = {}): PlaceFinder {
   return (document, target = {}) => {
-    const { workload } = target
+    const { workload, version } = target
     const field = workload && fields[workload.kind]
     if (!workload || !field) return null
-    const versions = versionsOf(definitionsOf(document, workload, target), workload)
-    const newest = versions.at(-1)?.whole
-    const value = newest && field.read(newest)
-    if (!newest || value === undefined) return null
-    const sinceLastChange = versions.slice(versions.findLastIndex(({ whole }) => field.read(whole) !== value) + 1)
-    const launchesAnew = decidesPlacement && sinceLastChange[0]?.path[0] === 'frameworks'
+    const revisions = revisionsOf(definitionsOf(document, workload, target), field, target)
+    const current = revisions.findLast(({ action }) => action <= (version?.action ?? Infinity))
+    const value = current && field.read(version?.definition ?? current.whole)
+    if (!current || value === undefined) return null
+    const launchesAnew = decidesPlacement && actionIndexOf(current.origin) < 0
     const withValue = (other: SettingValue): ScenarioDocument =>
-      sinceLastChange.reduce(
-        (changed, { path, values, whole }, index) => {
-          const isInherited = (key: string): boolean => workload.kind === 'app' && index > 0 && !(key in values)
-          const written = Object.entries(field.write(whole, other)).filter(
-            ([key, member]) => !sameJson(member, whole[key]) && !isInherited(key),
-          )
-          return withMemberAt(changed, path, { ...values, ...Object.fromEntries(written) })
-        },
-        launchesAnew ? withoutRunningTasks(document, target) : document,
-      )
-    return {
-      key: field.key,
-      syntax: field.syntax,
-      value,
-      defaults: field.default ? [field.default(newest)] : [],
-      withValue,
-    }
+      revisions
+        .filter(({ origin }) => origin === current.origin)
+        .reduce(
+          (changed, revision) => withField(changed, revision, field, other),
+          launchesAnew ? withoutRunningTasks(document, target) : document,
+        )
+    const defaults = field.default ? [field.default(current.whole)] : []
+    return { key: field.key, syntax: field.syntax, value, defaults, withValue, valueIn: field.read }
   }
 }

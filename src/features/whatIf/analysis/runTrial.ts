@@ -3,12 +3,12 @@ import { Replay } from '#analysis/why/replay.ts'
 import { must } from '#base/assert.ts'
 import { refusalsOf } from '#derive/actionRefusal.ts'
 import { outcomeAt } from '#features/whatIf/derive/outcome.ts'
-import type { Trial, TrialAnswer } from '#features/whatIf/model/trial.ts'
+import { wasApplied } from '#features/whatIf/derive/versions.ts'
+import { MAX_TRIAL_RECORDS, type Trial, type TrialAnswer } from '#features/whatIf/model/trial.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
 
-const MAX_RECORDS = 2_000_000
 /** A stale trial stops only between two steps, and a whole small run would fit into one of the usual size. */
 const EVENTS_PER_STEP = 100
 /** Progress is reported after so many records, which a small run never reaches. */
@@ -19,7 +19,7 @@ const INVALID: ReadonlySet<number | null> = new Set([400, 422])
 export function* runWhatIf(
   original: ScenarioDocument,
   trial: Trial,
-  maxRecords = MAX_RECORDS,
+  maxRecords = MAX_TRIAL_RECORDS,
 ): Generator<TrialAnswer | void, TrialAnswer> {
   const { setting, target, value, toMs } = trial
   const place = must(SETTINGS[setting].place(original, target), 'the subject has the setting')
@@ -41,5 +41,7 @@ export function* runWhatIf(
   const [, refusal] =
     [...refusalsOf(trace, document)].find(([index, { status }]) => isChanged(index) && INVALID.has(status)) ?? []
   if (refusal) return { state: 'refused', reason: refusal.reasons.filter((one) => typeof one === 'string').join('; ') }
-  return { state: 'done', outcome: outcomeAt(run.momentAt(toMs), document, trial), records: trace.count }
+  const end = run.momentAt(toMs)
+  if (value !== place.value && !wasApplied(end, target, place, value)) return { state: 'notApplied' }
+  return { state: 'done', outcome: outcomeAt(end, document, trial), records: trace.count }
 }

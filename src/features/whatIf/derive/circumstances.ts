@@ -4,13 +4,13 @@ import { agentViews } from '#derive/cluster/agents.ts'
 import { MEASURES, parseAmounts } from '#derive/cluster/amounts.ts'
 import { declinedBy } from '#derive/cluster/declines.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { serviceIn, serviceSince } from '#derive/history/service.ts'
+import { durationOf, type Level, serviceIn, summarize } from '#derive/history/service.ts'
 import { isProcessRunning, stepAt, stepsUntil, workloadsUntil } from '#derive/history/steps.ts'
 import type { Workload } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import type { Circumstances, Trial } from '#features/whatIf/model/trial.ts'
+import type { Circumstances, ServiceTimes, Trial } from '#features/whatIf/model/trial.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
-import { sum } from 'd3'
+import { greatest, max, min, sum } from 'd3'
 import { isTeam, launchKeyOf, workloadsOf } from './subjects.ts'
 import { hostHitBy } from './suggestion.ts'
 
@@ -20,10 +20,27 @@ const NOISE_MS = 6000
 export type Note = Readonly<
   | { kind: 'hit'; agent: string; count: number }
   | { kind: 'lacked'; count: number }
+  | { kind: 'earlier'; measure: keyof ServiceTimes; ms: number; ownMs: number }
   | { kind: 'worse'; apps: readonly string[] }
   | { kind: 'starved'; team: string; rival: string }
   | { kind: 'idle'; action: number }
 >
+
+/** The most serious first. */
+const SERVICE_TIMES = ['downMs', 'shortMs', 'incompleteMs', 'surplusMs'] as const
+
+function serviceTimes(levels: readonly Level[]): ServiceTimes {
+  const { downMs, shortMs } = summarize(levels)
+  const incompleteMs = durationOf(levels.filter(({ serving, wanted }) => serving < wanted))
+  const surplusMs = durationOf(levels.filter(({ serving, wanted }) => wanted > 0 && serving > wanted))
+  return { downMs, shortMs, incompleteMs, surplusMs }
+}
+
+/** Any outage counts if the other run has none. */
+function differs(measure: keyof ServiceTimes, a: number, b: number): boolean {
+  const isLoss = measure === 'downMs' || measure === 'shortMs'
+  return Math.abs(a - b) > (isLoss && Math.min(a, b) === 0 ? 0 : NOISE_MS)
+}
 
 function hasLostNothing({ trace, ordinal }: TraceMoment, action: Action): boolean {
   if (action.do !== 'loseMessage' && action.do !== 'loseNext') return false
@@ -63,14 +80,17 @@ export function circumstancesAt(
   })
   const others = workloadsUntil(history, now.ordinal).flatMap((workload) => {
     if (isTeam(workload) || own.includes(workload)) return []
-    const [{ downMs, shortMs }, lacking] = [serviceSince(workload, fromMs, now), lackingAt([workload], now.at)]
-    return shortMs + lacking > 0 ? { id: workload.id, downMs, shortMs, lacking } : []
+    const times = serviceTimes(serviceIn([workload], fromMs, now.at, now.ordinal))
+    return times.incompleteMs + times.surplusMs > 0
+      ? { id: workload.id, ...times, lacking: lackingAt([workload], now.at) }
+      : []
   })
   const refusals = refusalsOf(now.trace, document)
   const idleActions = (document.actions ?? []).flatMap((action, index) =>
     refusals.has(index) || hasLostNothing(now, action) ? index : [],
   )
-  return { hits, lackedBefore: lackingAt(own, fromMs - 1), others, starved: starvedTeam(now), idleActions }
+  const earlier = serviceTimes(serviceIn(own, 0, fromMs, now.ordinal))
+  return { hits, earlier, lackedBefore: lackingAt(own, fromMs - 1), others, starved: starvedTeam(now), idleActions }
 }
 
 /** How a row's circumstances differ from those of the run itself. */
@@ -84,7 +104,11 @@ export function notesOf(row: Circumstances, own: Circumstances): readonly Note[]
   })
   const hit = row.hits.find(({ instances }, index) => instances !== own.hits[index]?.instances)
   const idle = row.idleActions.find((index) => !own.idleActions.includes(index))
+  const measure = SERVICE_TIMES.find((one) => differs(one, row.earlier[one], own.earlier[one]))
+  const isStillMissing = measure === 'incompleteMs' && row.lackedBefore > own.lackedBefore
   const notes: readonly (Note | false)[] = [
+    measure !== undefined &&
+      !isStillMissing && { kind: 'earlier', measure, ms: row.earlier[measure], ownMs: own.earlier[measure] },
     hit !== undefined && { kind: 'hit', agent: hit.agent, count: hit.instances },
     row.lackedBefore > 0 && { kind: 'lacked', count: row.lackedBefore },
     worse.length > 0 && { kind: 'worse', apps: worse.map(({ id }) => id) },
@@ -92,4 +116,17 @@ export function notesOf(row: Circumstances, own: Circumstances): readonly Note[]
     idle !== undefined && { kind: 'idle', action: idle },
   ]
   return notes.filter((note) => note !== false)
+}
+
+/** The other app whose service differs most between some rows. */
+export function mostVariedApp(rows: readonly Circumstances[]): string | undefined {
+  const byId = rows.map(({ others }) => new Map(others.map((other) => [other.id, other])))
+  const spreadOf = (id: string): number =>
+    sum(SERVICE_TIMES, (measure) => {
+      const times = byId.map((others) => others.get(id)?.[measure] ?? 0)
+      const [least = 0, most = 0] = [min(times), max(times)]
+      return differs(measure, least, most) ? most - least : 0
+    })
+  const app = greatest(new Set(byId.flatMap((others) => [...others.keys()])), spreadOf)
+  return app !== undefined && spreadOf(app) > 0 ? app : undefined
 }

@@ -1,7 +1,9 @@
 /** Measures a run for one row. */
+import { isRollback } from '#derive/history/changes.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { serviceIn, summarize } from '#derive/history/service.ts'
 import { stepAt, stepsUntil, workloadsUntil } from '#derive/history/steps.ts'
+import type { Workload } from '#derive/history/types.ts'
 import { measureUpgrade } from '#derive/history/upgradeMetrics.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { appAt } from '#derive/trace/seriesIndex.ts'
@@ -79,6 +81,16 @@ function completionOfJobs(now: TraceMoment, { target, fromMs, steadyFromMs, sett
   return { runsAtMs, reportedAtMs: runsAtMs, isUnderWay: steadyFromMs === null && mostIn(now.at) > mostIn(middleMs) }
 }
 
+function upgradeOf(now: TraceMoment, workload: Workload, fromMs: number): Outcome['upgrade'] {
+  const [first, ...later] = stepsUntil(workload.versions, now.ordinal).filter(
+    ({ cause, atMs }) => cause !== 'created' && atMs >= fromMs,
+  )
+  const upgrade = first && measureUpgrade(workload, fromMs)
+  if (!upgrade) return null
+  const endMs = fromMs + (upgrade.tookMs ?? Infinity)
+  return { tookMs: upgrade.tookMs, isRolledBack: later.some((version) => isRollback(version) && version.atMs <= endMs) }
+}
+
 /** Counts from the trial's start to the moment. */
 export function outcomeAt(now: TraceMoment, document: ScenarioDocument, trial: Trial): Outcome {
   const { setting, target, fromMs } = trial
@@ -87,7 +99,6 @@ export function outcomeAt(now: TraceMoment, document: ScenarioDocument, trial: T
   const track = trackOf(now, target, fromMs)
   const marks = markKind ? MARKS[markKind](now, fromMs, target) : []
   const doubled = track.filter(({ duplicates }) => duplicates > 0)
-  const upgrade = workloads[0] && measureUpgrade(workloads[0], fromMs)
   return {
     track: thinned(track, ({ atMs }) => atMs, now.at - fromMs),
     marks: thinned(marks, (atMs) => atMs, now.at - fromMs),
@@ -96,7 +107,7 @@ export function outcomeAt(now: TraceMoment, document: ScenarioDocument, trial: T
     wanted: track.at(-1)?.wanted ?? 0,
     ...(isTeam(target.workload) ? completionOfJobs(now, trial) : completionOfApp(now, trial, track)),
     duplicates: doubled[0] ? { count: max(doubled, (step) => step.duplicates) ?? 0, fromMs: doubled[0].atMs } : null,
-    upgrade: upgrade ? { tookMs: upgrade.tookMs } : null,
+    upgrade: workloads[0] ? upgradeOf(now, workloads[0], fromMs) : null,
     placement: picture === 'agents' ? placementAt(now, trial) : null,
     circumstances: circumstancesAt(now, document, trial),
   }

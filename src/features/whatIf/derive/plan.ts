@@ -1,41 +1,45 @@
-/** Plans the trials of one setting at a moment: their document, their values and their common period. */
+/** Plans the trials of one setting on its event: their document, their values and their common period. */
 import { asObjects, memberAt } from '#base/json.ts'
 import { err, ok, type Result as OrError } from '#base/result.ts'
-import { refusalsOf } from '#derive/actionRefusal.ts'
 import { agentViews } from '#derive/cluster/agents.ts'
 import { contestOf } from '#derive/contest/contest.ts'
 import { historyOf } from '#derive/history/history.ts'
+import { serviceSince } from '#derive/history/service.ts'
 import { stepAt, stepsUntil, tasksUntil } from '#derive/history/steps.ts'
 import { scanOf } from '#derive/overview/overview.ts'
-import { periodAt } from '#derive/result/period.ts'
+import { resultAt } from '#derive/result/result.ts'
 import type { Result } from '#derive/result/types.ts'
+import type { Formats } from '#derive/text/whyText.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { appAt } from '#derive/trace/seriesIndex.ts'
 import type { Subject, Trial } from '#features/whatIf/model/trial.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import type { Question } from '#model/questions.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
-import { withoutOrphans } from '#model/scenario/orphans.ts'
-import { startsLate } from '#model/scenario/timedEntries.ts'
 import { isSettingId, SETTING_IDS, type SettingId } from '#model/settings/ids.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
 import type { Place, RunFacts, SettingValue, Situation } from '#model/settings/types.ts'
 import { max, sort } from 'd3'
-import { isTeam, subjectsAt, workloadsOf } from './subjects.ts'
+import { settingsAt } from './choices.ts'
+import { currentEvent, documentUntil, eventsOf, type RunEvent } from './events.ts'
+import { belongsTo, isTeam, subjectOf, subjectsAt, subjectsNamed, workloadsOf } from './subjects.ts'
 import { awaitedLaunch, mainSubject, situationsAt, suggestedSetting } from './suggestion.ts'
+import { concerns, triggersOf } from './triggers.ts'
+import { ineffectiveActions, versionHistory } from './versions.ts'
 
 /** No trial waits for a longer timer. */
 export const MAX_WAIT_MS = 3_600_000
 /** For the offers, the launch and the reports that follow a timer. */
 const AFTERMATH_MS = 25_000
 const ROUND_TO_MS = 10_000
-const MAX_CHECKED_SUBJECTS = 200
 /** What may never end by itself gets this long. */
 const OPEN_ENDED_MS = 300_000
 const OPEN_ENDED: ReadonlySet<Situation> = new Set(['upgrade', 'crashLoop', 'checkKills'])
+/** These act on the version that is being deployed, even if it is then rolled back. */
+const GOVERNS_DEPLOYMENT: ReadonlySet<SettingId> = new Set(['minimumHealthCapacity', 'gracePeriod', 'backoffFactor'])
 
 export interface Plan extends Omit<Trial, 'value'> {
-  /** Without what happens after the cursor. */
+  /** Without what happens after the event. */
   readonly document: ScenarioDocument
   readonly text: string
   readonly place: Place
@@ -49,15 +53,17 @@ export interface Plan extends Omit<Trial, 'value'> {
   readonly lastChangeMs: number
   /** The end of the period that a value needs. `toMs` is enough for all stops. */
   readonly endFor: (value: SettingValue) => number
-  /** The choices that the view offers. Each is computed when it is called. */
-  readonly settings: () => readonly SettingId[]
-  readonly subjects: () => readonly Subject[]
+  /** Without an event that the setting governs, this is the period of the result at the cursor. */
+  readonly event: RunEvent
+  readonly hasEvent: boolean
 }
 
 /** `subject` is the id of a workload, a framework or a role. An empty setting stands for the suggested one. */
 export interface Choice {
   readonly setting: string
   readonly subject?: string | undefined
+  /** The start of a watched row's period, which its branch keeps. */
+  readonly fromMs?: number | undefined
 }
 
 export type PlanProblem = 'unknownSetting' | 'nothingRuns' | 'unknownSubject' | 'noSubject'
@@ -71,15 +77,6 @@ export function questionOf(
   value: SettingValue,
 ): Question<'whatIf'> {
   return { kind: 'whatIf', text, setting, target, value, fromMs, toMs, steadyFromMs }
-}
-
-function documentUntil(now: TraceMoment, document: ScenarioDocument): ScenarioDocument {
-  // The cursor may stand before an action of its own millisecond.
-  const lastActionMs = stepAt(historyOf(now).actions, now.ordinal)?.atMs
-  const actions = document.actions?.filter(({ atMs = 0 }) => atMs < now.at || atMs === lastActionMs)
-  const frameworks = document.frameworks.filter((one) => !startsLate(one) || (one.startAtMs ?? 0) <= now.at)
-  const past = { ...document, frameworks, ...(actions && { actions: sort(actions, ({ atMs = 0 }) => atMs) }) }
-  return frameworks.length < document.frameworks.length ? withoutOrphans(past).document : past
 }
 
 function factsAt(now: TraceMoment, subject: Subject, own: SettingValue, actions: readonly Action[]): RunFacts {
@@ -121,9 +118,10 @@ function steadyPeriod({ trace, scenario, ordinal, at }: TraceMoment) {
   return { fromMs, toMs: Math.floor(isStated ? at : Math.max(at, fromMs + AFTERMATH_MS)) }
 }
 
-function trialsOf(now: TraceMoment, result: Result | null, setting: SettingId, subject: Subject, place: Place) {
-  const { usual, stops: stopsOf, needsMs, picture, range } = SETTINGS[setting]
-  const { fromMs } = periodAt(now)
+function trialsOf(plan: Pick<Plan, 'setting' | 'target' | 'place' | 'event' | 'hasEvent'>, result: Result | null) {
+  const { setting, target: subject, place, event, hasEvent } = plan
+  const { usual, stops: stopsOf, needsMs, picture, range, suggestedAfter } = SETTINGS[setting]
+  const [now, fromMs] = [event.end, event.opening.atMs]
   const pastActions = stepsUntil(historyOf(now).actions, now.ordinal).map(({ action, atMs }) => ({ ...action, atMs }))
   const actions = pastActions.filter((action) => action.atMs >= fromMs && action.do !== 'call')
   const facts = factsAt(now, subject, place.value, actions)
@@ -134,7 +132,8 @@ function trialsOf(now: TraceMoment, result: Result | null, setting: SettingId, s
   const dueMs = isTeam(subject.workload) ? workloadsOf(now, subject).at(-1)?.counts[0]?.atMs : 0
   const lastChangeMs = Math.max(fromMs, actions.at(-1)?.atMs ?? 0, dueMs ?? 0)
   const aftermathMs = AFTERMATH_MS + startupMsOf(now, subject)
-  const isOpenEnded = situationsAt(now, subject, result).some((situation) => OPEN_ENDED.has(situation))
+  const situations = [...situationsAt(now, subject, result), ...(hasEvent ? suggestedAfter : [])]
+  const isOpenEnded = situations.some((situation) => OPEN_ENDED.has(situation))
   const steady = picture === 'agents' && (isTeam(subject.workload) || setting === 'weight') ? steadyPeriod(now) : null
   const endFor = (value: SettingValue): number => {
     const timerMs = needsMs(value, facts)
@@ -146,56 +145,77 @@ function trialsOf(now: TraceMoment, result: Result | null, setting: SettingId, s
   return { facts, values, stops, actions, fromMs, toMs, lastChangeMs, endFor, steadyFromMs: steady?.fromMs ?? null }
 }
 
-/** The subjects that a name may mean, the likeliest first. */
-function subjectsNamed(now: TraceMoment, subjects: readonly Subject[], name: string): readonly Subject[] {
-  const job = historyOf(now).workload(name)
+/** The subjects to try for an event, the most affected first. */
+function candidatesOf({ opening, end, workloads }: RunEvent, result: Result | null): readonly Subject[] {
+  const main = mainSubject(end, result)
+  const existing = workloads.filter(({ counts }) => stepAt(counts, end.ordinal)?.presence === 'present')
+  const affected = sort(
+    existing.map((workload) => ({ workload, ...serviceSince(workload, opening.atMs, end) })),
+    ({ downMs }) => -downMs,
+    ({ shortMs }) => -shortMs,
+    ({ workload }) => !(main && belongsTo(workload, main)),
+  )
   return [
-    ...subjects.filter(({ workload: { id } }) => id === name || id === `/${name}`),
-    ...subjects.filter(({ framework, role }) => framework === name || role === name),
-    ...subjects.filter(({ framework, workload }) => isTeam(workload) && framework === job?.framework),
+    ...affected.map(({ workload }) => subjectOf(end, workload)),
+    ...(main ? [main] : []),
+    ...subjectsAt(end).toReversed(),
   ]
+}
+
+interface PlanRequest {
+  readonly whole: ScenarioDocument
+  readonly words: Formats
+  readonly setting: SettingId
+  readonly name: string | undefined
+}
+
+/** Null if no subject has the setting at that event. */
+function planEvent({ whole, words, setting, name }: PlanRequest, event: RunEvent, hasEvent: boolean): Plan | null {
+  const { end, opening } = event
+  const [document, result] = [documentUntil(end, whole), resultAt(end, words)]
+  const refused = ineffectiveActions(end.trace, document)
+  const rolledBackSinceMs = hasEvent && GOVERNS_DEPLOYMENT.has(setting) ? opening.atMs : Infinity
+  const candidates = candidatesOf(event, result)
+  for (const subject of name === undefined ? candidates : subjectsNamed(end, candidates, name)) {
+    const isStaging = setting === 'launchTimeout' && awaitedLaunch(end, subject, opening.atMs) === 'staging'
+    const target = { ...subject, refused, isStaging, ...versionHistory(end, document, subject, rolledBackSinceMs) }
+    const place = SETTINGS[setting].place(document, target)
+    if (!place) continue
+    const plan = { setting, target, place, event, hasEvent }
+    return { ...plan, document, text: JSON.stringify(document), ...trialsOf(plan, result) }
+  }
+  return null
+}
+
+/** The setting that the result at the cursor links to. */
+export function suggestionAt(now: TraceMoment, whole: ScenarioDocument, words: Formats): SettingId | null {
+  return suggestedSetting(now, documentUntil(now, whole), resultAt(now, words))
 }
 
 export function planAt(
   now: TraceMoment,
   whole: ScenarioDocument,
-  result: Result | null,
+  words: Formats,
   choice: Choice,
 ): OrError<Plan, PlanProblem> {
-  const document = documentUntil(now, whole)
-  const refused = [...refusalsOf(now.trace, document).keys()]
-  const all = subjectsAt(now)
-  const has = (id: SettingId) => (subject: Subject) => SETTINGS[id].place(document, { ...subject, refused }) !== null
-  const hasRivals = all.some(({ role }) => role !== all[0]?.role)
-  const settings = () =>
-    SETTING_IDS.filter(
-      (id) =>
-        (id !== 'weight' || hasRivals || id === setting) &&
-        (id === setting || all.slice(-MAX_CHECKED_SUBJECTS).some(has(id))),
-    )
-
-  const setting = choice.setting || (suggestedSetting(now, document, result) ?? SETTING_IDS[0])
+  const suggested = suggestionAt(now, whole, words)
+  const setting = choice.setting || (suggested ?? settingsAt(now, whole, []).withEvent[0] ?? SETTING_IDS[0])
   if (!isSettingId(setting)) return err('unknownSetting')
-  const main = mainSubject(now, result)
-  if (!main) return err('nothingRuns')
-  const preferred = [main, ...all.toReversed()]
-  const candidates = choice.subject === undefined ? preferred : subjectsNamed(now, preferred, choice.subject)
-  if (candidates.length === 0) return err('unknownSubject')
-  const subject = candidates.find(has(setting))
-  const target = subject && { ...subject, refused, isStaging: awaitedLaunch(now, subject) === 'staging' }
-  const place = target && SETTINGS[setting].place(document, target)
-  if (!target || !place) return err('noSubject')
-  // Searching the document once for each of thousands of imported apps would take seconds.
-  const subjects = () => (all.length > MAX_CHECKED_SUBJECTS ? all : all.filter(has(setting)))
-  const text = JSON.stringify(document)
-  return ok({
-    setting,
-    target,
-    document,
-    text,
-    place,
-    settings,
-    subjects,
-    ...trialsOf(now, result, setting, target, place),
-  })
+  const all = subjectsAt(now, { includeGone: true })
+  if (all.length === 0) return err('nothingRuns')
+  const named = choice.subject === undefined ? null : subjectsNamed(now, all, choice.subject)
+  if (named?.length === 0) return err('unknownSubject')
+
+  const request = { whole, words, setting, name: choice.subject }
+  const triggers = triggersOf(now, setting).filter((trigger) => named?.some((one) => concerns(trigger, one)) ?? true)
+  const current = currentEvent(now, triggers, choice.fromMs)
+  const isSuggestedFor = (subject: Subject): boolean =>
+    situationsAt(now, subject, resultAt(now, words)).some((one) => SETTINGS[setting].suggestedAfter.includes(one))
+  const keepsPeriod = choice.fromMs !== undefined || (setting === suggested && (named?.some(isSuggestedFor) ?? true))
+  for (const event of keepsPeriod ? [current] : eventsOf(now, triggers, words)) {
+    const plan = planEvent(request, event, /* hasEvent */ true)
+    if (plan) return ok(plan)
+  }
+  const plan = planEvent(request, current, /* hasEvent */ false)
+  return plan ? ok(plan) : err('noSubject')
 }

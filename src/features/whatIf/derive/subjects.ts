@@ -23,17 +23,28 @@ export function subjectOf({ trace, scenario, ordinal }: TraceMoment, workload: W
 }
 
 /** The oldest first. */
-export function subjectsAt(now: TraceMoment): readonly Subject[] {
+export function subjectsAt(now: TraceMoment, { includeGone = false } = {}): readonly Subject[] {
   const subjects = workloadsUntil(historyOf(now), now.ordinal)
-    .filter((workload) => isTeam(workload) || stepAt(workload.counts, now.ordinal)?.presence !== 'gone')
+    .filter((workload) => includeGone || isTeam(workload) || stepAt(workload.counts, now.ordinal)?.presence !== 'gone')
     .map((workload) => subjectOf(now, workload))
   return [...new Map(subjects.map((one) => [`${one.framework} ${one.workload.id}`, one])).values()]
 }
 
-export function workloadsOf(now: TraceMoment, { framework, workload }: Subject): readonly Workload[] {
-  return workloadsUntil(historyOf(now), now.ordinal).filter(
-    (one) => one.framework === framework && (isTeam(workload) || one.id === workload.id),
-  )
+export const belongsTo = (one: Workload, { framework, workload }: Subject): boolean =>
+  one.framework === framework && (isTeam(workload) || one.id === workload.id)
+
+export function workloadsOf(now: TraceMoment, subject: Subject): readonly Workload[] {
+  return workloadsUntil(historyOf(now), now.ordinal).filter((one) => belongsTo(one, subject))
+}
+
+/** The subjects that a name may mean, the likeliest first. */
+export function subjectsNamed(now: TraceMoment, subjects: readonly Subject[], name: string): readonly Subject[] {
+  const job = historyOf(now).workload(name)
+  return [
+    ...subjects.filter(({ workload: { id } }) => id === name || id === `/${name}`),
+    ...subjects.filter(({ framework, role }) => framework === name || role === name),
+    ...subjects.filter(({ framework, workload }) => isTeam(workload) && framework === job?.framework),
+  ]
 }
 
 /** The same for the containers that a pod's instance was launched with. */
@@ -57,4 +68,6 @@ export function endTimes(
   return [...times.values()].sort((a, b) => a - b)
 }
 
-export const FAILURES: readonly EndCause[] = ['failed', 'memory', 'health', 'overdue', 'invalid', 'finished']
+/** The ends after which Marathon backs off. It does not after a kill. Source: NotifyRateLimiterStepImpl.scala. */
+export const CRASHES: readonly EndCause[] = ['failed', 'memory', 'invalid', 'finished']
+export const FAILURES: readonly EndCause[] = [...CRASHES, 'health', 'overdue']

@@ -1,7 +1,8 @@
 /** Chooses the setting that a result depends on most. */
 import { historyOf } from '#derive/history/history.ts'
-import { isProcessRunning, stepAt, workloadsUntil } from '#derive/history/steps.ts'
-import type { Span, Wait } from '#derive/history/types.ts'
+import { serviceAt } from '#derive/history/service.ts'
+import { isProcessRunning, stepAt, stepsUntil, workloadsUntil } from '#derive/history/steps.ts'
+import type { Span, Task, Version, Wait, Workload } from '#derive/history/types.ts'
 import { periodAt } from '#derive/result/period.ts'
 import type { Result } from '#derive/result/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
@@ -15,7 +16,7 @@ import { SETTING_IDS, type SettingId } from '#model/settings/ids.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
 import type { Situation } from '#model/settings/types.ts'
 import { greatest } from 'd3'
-import { endTimes, FAILURES, isTeam, subjectOf, workloadsOf } from './subjects.ts'
+import { CRASHES, endTimes, isTeam, subjectOf, workloadsOf } from './subjects.ts'
 
 const SITUATION_OF_WAIT: Partial<Record<Why, Situation>> = {
   HeldByOthers: 'heldOffer',
@@ -63,23 +64,46 @@ function longestWait(now: TraceMoment, subject: Subject, fromMs: number): Span<W
   )
 }
 
-/** The launch during the subject's longest wait: `unconfirmed` if Marathon has had no status of it. */
-export function awaitedLaunch(now: TraceMoment, subject: Subject): 'unconfirmed' | 'staging' | null {
-  const wait = longestWait(now, subject, periodAt(now).fromMs)
+type Launch = 'unconfirmed' | 'staging' | null
+
+/** The launch in the middle of a wait, or else at the cursor: `unconfirmed` if Marathon has had no status of it. */
+export function launchDuring(
+  now: TraceMoment,
+  { framework, id }: Pick<Workload, 'framework' | 'id'>,
+  wait?: Span<Wait>,
+): Launch {
   const ordinal = wait ? now.trace.ordinalAt((wait.fromMs + wait.toMs) / 2) : now.ordinal
-  const { tasks = [] } = appAt(now.trace, subject.framework, subject.workload.id, ordinal)?.point ?? {}
+  const { tasks = [] } = appAt(now.trace, framework, id, ordinal)?.point ?? {}
   if (tasks.some(({ condition }) => condition === 'Provisioned')) return 'unconfirmed'
   return tasks.some(({ condition }) => condition === 'Staging' || condition === 'Starting') ? 'staging' : null
 }
 
-function situationOfWait(now: TraceMoment, subject: Subject, fromMs: number): Situation | undefined {
-  const newest = workloadsOf(now, subject).at(-1)
-  const { why, facts } = longestWait(now, subject, fromMs)?.step ?? (newest && waitCauseAt(now, newest)) ?? {}
+export function awaitedLaunch(now: TraceMoment, subject: Subject, fromMs: number): Launch {
+  return launchDuring(now, { framework: subject.framework, id: subject.workload.id }, longestWait(now, subject, fromMs))
+}
+
+export function situationOfCause({ why, facts }: Partial<Pick<Wait, 'why' | 'facts'>>): Situation | undefined {
   if (why === 'ClusterFull') return facts?.resource === 'mem' ? 'lacksMemory' : 'lacksCpus'
   return why ? SITUATION_OF_WAIT[why] : undefined
 }
 
-function situationOfFault(now: TraceMoment, action: Action): Situation | false {
+function situationOfWait(now: TraceMoment, subject: Subject, fromMs: number): Situation | undefined {
+  const newest = workloadsOf(now, subject).at(-1)
+  return situationOfCause(longestWait(now, subject, fromMs)?.step ?? (newest && waitCauseAt(now, newest)) ?? {})
+}
+
+/** A new version with no instances to replace is only a launch. */
+export const isUpgrade = (workload: Workload, { cause, ordinal }: Version): boolean =>
+  cause !== 'created' && serviceAt(workload, ordinal - 1) > 0
+
+/** The grace period ends when a check first passes, so it has no effect on later kills. */
+function wasKilledWhileStarting({ steps }: Task, fromMs: number, ordinal: number): boolean {
+  const last = stepAt(steps, ordinal)
+  const isKilled = last?.state === 'ended' && last.end.cause === 'health' && last.atMs >= fromMs
+  return isKilled && !steps.some(({ state }) => state === 'running')
+}
+
+export function situationOfFault(now: TraceMoment, action: Action): Situation | false {
   if (hostHitBy(now, action) !== null) return TRAITS[action.do].fault ? 'silentHost' : 'lostHost'
   if (action.do === 'crashScheduler') return 'schedulerCrash'
   return actsOn(action, 'message') && /offers/i.test(String(action['name'])) && 'heldOffer'
@@ -89,16 +113,17 @@ function situationOfFault(now: TraceMoment, action: Action): Situation | false {
 export function situationsAt(now: TraceMoment, subject: Subject, result: Result | null): readonly Situation[] {
   const { fromMs, actions } = periodAt(now)
   const kinds = actions.map(({ action }) => TRAITS[action.do].kind)
-  const version = stepAt(workloadsOf(now, subject)[0]?.versions ?? [], now.ordinal)
+  const [workload] = workloadsOf(now, subject)
+  const versions = stepsUntil(workload?.versions ?? [], now.ordinal).filter(({ atMs }) => atMs >= fromMs)
   const isLaunch = kinds.length === 0 || kinds.includes('launch') || kinds.includes('change')
   const situations: readonly (Situation | false | null | undefined)[] = [
     ...actions.map(({ action }) => action.impossible === undefined && situationOfFault(now, action)),
     result !== null && result.splits.length > 0 && 'contest',
-    endTimes(now, subject, fromMs, ['health']).length > 0 && 'checkKills',
-    actions.some(({ action }) => isNetworkFault(action)) && awaitedLaunch(now, subject) && 'lostLaunch',
+    workload?.tasks.some((task) => wasKilledWhileStarting(task, fromMs, now.ordinal)) && 'checkKills',
+    actions.some(({ action }) => isNetworkFault(action)) && awaitedLaunch(now, subject, fromMs) && 'lostLaunch',
     endTimes(now, subject, fromMs, ['overdue']).length > 0 && 'lostLaunch',
-    !isTeam(subject.workload) && endTimes(now, subject, fromMs, FAILURES).length > 1 && 'crashLoop',
-    version && version.cause !== 'created' && version.atMs >= fromMs && 'upgrade',
+    !isTeam(subject.workload) && endTimes(now, subject, fromMs, CRASHES).length > 1 && 'crashLoop',
+    workload && versions.some((version) => isUpgrade(workload, version)) && 'upgrade',
     situationOfWait(now, subject, fromMs),
     isLaunch && subject.workload.kind === 'process' && 'processLaunch',
     isLaunch && 'launch',

@@ -2,6 +2,8 @@
 import type { SettingId } from '#model/settings/ids.ts'
 import type { SettingTarget, SettingValue } from '#model/settings/types.ts'
 
+export const MAX_TRIAL_RECORDS = 2_000_000
+
 /** The app, pod or process that the rows are about, or all jobs of a batch framework, which then gives the id. */
 export type Subject = Required<Pick<SettingTarget, 'framework' | 'role' | 'workload'>>
 
@@ -48,14 +50,19 @@ export interface Placement {
   readonly teams: readonly { readonly framework: string; readonly tasks: number; readonly share: number }[]
 }
 
+/** For how long an app was down, degraded, below its instance count for any reason, and above it. */
+export type ServiceTimes = Readonly<Record<'downMs' | 'shortMs' | 'incompleteMs' | 'surplusMs', number>>
+
 /** What could make a row look better than its value is. */
 export interface Circumstances {
   /** How many of the subject's instances each broken host held. */
   readonly hits: readonly { readonly agent: string; readonly instances: number }[]
   /** The instances that it lacked before the period. */
   readonly lackedBefore: number
-  /** The other apps that had too few instances. `lacking` is counted at the end. */
-  readonly others: readonly Readonly<{ id: string; downMs: number; shortMs: number; lacking: number }>[]
+  /** The subject's service from the start of the run to the period. */
+  readonly earlier: ServiceTimes
+  /** The other apps that had too few or too many instances. `lacking` is counted at the end. */
+  readonly others: readonly (ServiceTimes & Readonly<{ id: string; lacking: number }>)[]
   /** A team whose next task would fit into room that a rival is offered and declines. */
   readonly starved: { readonly team: string; readonly rival: string } | null
   /** Indexes of the document's actions that had no effect. */
@@ -78,7 +85,7 @@ export interface Outcome {
   readonly reportedAtMs: number | null
   readonly duplicates: { readonly count: number; readonly fromMs: number } | null
   /** Null without a deployment. */
-  readonly upgrade: { readonly tookMs: number | null } | null
+  readonly upgrade: { readonly tookMs: number | null; readonly isRolledBack: boolean } | null
   /** Whether an upgrade or a job was still advancing at the end, so that a longer period would see it finish. */
   readonly isUnderWay: boolean
   readonly placement: Placement | null
@@ -91,3 +98,5 @@ export type TrialAnswer =
   /** The scenario or the scheduler does not accept the value. */
   | { readonly state: 'refused'; readonly reason: string }
   | { readonly state: 'overBudget' }
+  /** The scheduler never ran a version with the value. */
+  | { readonly state: 'notApplied' }

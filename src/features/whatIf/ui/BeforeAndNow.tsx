@@ -29,16 +29,21 @@ function cutLike(parent: ScenarioDocument, watched: ScenarioDocument): ScenarioD
 function comparisonAt(session: Session, now: TraceMoment) {
   const branch = currentBranch(session)
   const [row, parent] = [watchedRowOf(branch), session.branches[branch.parent ?? '']]
-  const planned = row && planAt(now, branch.document, null, row)
+  const planned = row && planAt(now, branch.document, session.words, row)
   if (!row || !parent || !planned?.ok) return null
-  const { setting, target, place, toMs, document } = planned.value
-  const plan = { ...planned.value, fromMs: row.fromMs, toMs: row.toMs ?? toMs }
+  const { setting, place, toMs, document } = planned.value
+  const plan = { ...planned.value, toMs: row.toMs ?? toMs }
+  // The scheduler's definition is that of this branch, not of its parent.
+  const { version } = plan.target
+  const target = { ...plan.target, version: version && { action: version.action } }
   const original = cutLike(parent.document, document)
   const earlier = SETTINGS[setting].place(original, target)
   if (!earlier || earlier.value === place.value) return null
   const isOnlyChange =
     identicalUntilMs({ ...earlier.withValue(place.value), untilMs: null }, { ...document, untilMs: null }) === Infinity
-  return isOnlyChange ? { plan, earlier: questionOf({ ...plan, text: JSON.stringify(original) }, earlier.value) } : null
+  return isOnlyChange
+    ? { plan, earlier: questionOf({ ...plan, target, text: JSON.stringify(original) }, earlier.value) }
+    : null
 }
 
 function Side({

@@ -12,7 +12,7 @@ import { outcomeOf, type RowState, type Trials } from './useTrials.ts'
 import { noteText, valueText, type WhatIfWords } from './wording.ts'
 
 function problemText({ t }: WhatIfWords, row: RowState): string | null {
-  if (row.state === 'overBudget') return t('row.overBudget')
+  if (row.state === 'overBudget' || row.state === 'notApplied') return t(`row.${row.state}`)
   return row.state === 'failed' || row.state === 'refused' ? t(`row.${row.state}`, { reason: row.reason }) : null
 }
 

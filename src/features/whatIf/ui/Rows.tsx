@@ -1,14 +1,16 @@
 /** The table: the chosen value, and below it the usual ones. */
 import { amountText } from '#derive/text/amounts.ts'
-import { notesOf } from '#features/whatIf/derive/circumstances.ts'
+import { mostVariedApp } from '#features/whatIf/derive/circumstances.ts'
 import type { Plan } from '#features/whatIf/derive/plan.ts'
 import { isTeam, ownerOf } from '#features/whatIf/derive/subjects.ts'
 import type { Outcome } from '#features/whatIf/model/trial.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
 import type { SettingValue } from '#model/settings/types.ts'
+import { openWhatIf } from '#store/session/openWhatIf.ts'
 import { max, sum } from 'd3'
 import { type CSSProperties, type ReactNode, useState } from 'react'
-import { useWords } from '#ui/widgets/context.ts'
+import { Button } from '#ui/widgets/Button.tsx'
+import { useApp, useWords } from '#ui/widgets/context.ts'
 import { useOwnerColor } from '#ui/widgets/useOwnerColor.ts'
 import { Agents } from './Agents.tsx'
 import { ActionLines, Axis, rangeOf, shownEndMs } from './Axis.tsx'
@@ -18,7 +20,7 @@ import { Row } from './Row.tsx'
 import styles from './rows.module.css'
 import { Track } from './Track.tsx'
 import { outcomeOf, type Trials } from './useTrials.ts'
-import { valueText, type WhatIfWords } from './wording.ts'
+import { timeText, valueText, type WhatIfWords } from './wording.ts'
 
 /** Says what the pictures show, and explains only the signs that occur in them. */
 function legendText(words: WhatIfWords, plan: Plan, outcomes: readonly Outcome[]): string {
@@ -44,11 +46,28 @@ function legendText(words: WhatIfWords, plan: Plan, outcomes: readonly Outcome[]
   return [subject, ...signs.map((sign) => t(`legend.${sign}`))].join(' · ')
 }
 
-/** The figures are those of the subject alone. */
-function noDifferenceText({ t }: WhatIfWords, { target }: Plan, outcomes: readonly Outcome[]): string {
-  const all = outcomes.map(({ circumstances }) => circumstances)
-  const affectsOthers = all.some((a) => all.some((b) => notesOf(a, b).some(({ kind }) => kind === 'worse')))
-  return affectsOthers ? t('noDifference.subject', { name: target.workload.id }) : t('noDifference')
+/** The figures are those of the subject alone, so another app may still differ. */
+function NoDifference({
+  plan,
+  outcomes,
+  subjects,
+}: Readonly<{ plan: Plan; outcomes: readonly Outcome[]; subjects: readonly string[] }>): ReactNode {
+  const app = useApp()
+  const words = useWords('whatIf')
+  const { setting, target, fromMs, toMs } = plan
+  const other = mostVariedApp(outcomes.map(({ circumstances }) => circumstances))
+  const params = { name: target.workload.id, from: timeText(words, fromMs), to: timeText(words, toMs) }
+  if (other === undefined) return words.t('noDifference', params)
+  return (
+    <>
+      {words.t('noDifference.other', { ...params, other })}{' '}
+      {subjects.includes(other) ? (
+        <Button variant="link" onClick={() => openWhatIf(app, setting, other)}>
+          {words.t('showSubject', { name: other })}
+        </Button>
+      ) : null}
+    </>
+  )
 }
 
 /** A team's queue may be far longer than what can run, so it does not count. */
@@ -97,10 +116,11 @@ function Head({
 interface RowsProps {
   readonly trials: Trials
   readonly chosen: SettingValue
+  readonly subjects: readonly string[]
   readonly onWatch: (value: SettingValue) => void
 }
 
-export function Rows({ trials, chosen, onWatch }: RowsProps): ReactNode {
+export function Rows({ trials, chosen, subjects, onWatch }: RowsProps): ReactNode {
   const words = useWords('whatIf')
   const { plan, stateOf } = trials
   const { picture, marks } = SETTINGS[plan.setting]
@@ -153,7 +173,7 @@ export function Rows({ trials, chosen, onWatch }: RowsProps): ReactNode {
       </table>
       <div className={styles.foot} style={style as CSSProperties}>
         {picture === 'track' ? <Axis plan={plan} shown={shown} /> : null}
-        <output>{isAllEqual ? noDifferenceText(words, plan, outcomes) : null}</output>
+        <output>{isAllEqual ? <NoDifference plan={plan} outcomes={outcomes} subjects={subjects} /> : null}</output>
       </div>
     </>
   )

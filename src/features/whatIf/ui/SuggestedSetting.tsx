@@ -1,11 +1,13 @@
 import type { Result } from '#derive/result/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
+import { exceedsBudget } from '#features/whatIf/derive/budget.ts'
+import { MAX_WAIT_MS, planAt } from '#features/whatIf/derive/plan.ts'
 import { suggestedSetting } from '#features/whatIf/derive/suggestion.ts'
 import { isSettingId } from '#model/settings/ids.ts'
 import { exampleOf } from '#store/links/builtIn.ts'
 import { watchedRowAt } from '#store/session/watchedRow.ts'
 import { currentBranch } from '#store/session/session.ts'
-import type { ReactNode } from 'react'
+import { type ReactNode, useMemo } from 'react'
 import { WhatIfButton } from '#ui/caption/WhatIfButton.tsx'
 import { useApp } from '#ui/widgets/context.ts'
 
@@ -16,5 +18,12 @@ export function SuggestedSetting({ now, result }: { readonly now: TraceMoment; r
   const isAfterLastAction = (now.scenario.actions.at(-1)?.atMs ?? 0) <= now.at
   const given = watchedRowAt(branch, now.at) ?? (isAfterLastAction ? exampleOf(session) : null)
   const setting = given?.setting ?? suggestedSetting(now, branch.document, result) ?? ''
-  return isSettingId(setting) ? <WhatIfButton setting={setting} subject={given?.subject} /> : null
+  const [{ document }, { words }, subject] = [branch, session, given?.subject]
+  const isTooLarge = useMemo(() => {
+    // Planning takes time, and a small run fits whatever its period is.
+    if (!setting || !exceedsBudget(now, now.at + MAX_WAIT_MS)) return false
+    const planned = planAt(now, document, words, { setting, subject })
+    return planned.ok && exceedsBudget(planned.value.event.end, planned.value.toMs)
+  }, [now, document, words, setting, subject])
+  return isSettingId(setting) && !isTooLarge ? <WhatIfButton setting={setting} subject={subject} /> : null
 }

@@ -123,17 +123,28 @@ it('leaves out the actions after the cursor, and says if the setting makes no di
     actions: [web(), { ...DEAD_HOST.actions[1], atMs: 31_000 }],
   })
   await answerAll()
-  expect(screen.getByRole('status').textContent).toBe('This setting makes no difference in this run.')
+  expect(screen.getByRole('status').textContent).toBe('No difference for /web from 10 s to 350 s.')
+  expect(screen.getByRole('heading', { name: 'This setting needs a dead or cut-off host' })).toBeTruthy()
+  expect(screen.getByRole('link').textContent).toMatch(/^Example/)
+  expect(
+    screen
+      .getAllByRole('option')
+      .slice(0, 3)
+      .map(({ value }) => value),
+  ).toEqual(['cpus', 'mem', 'missedPings'])
 })
 
-it('does not say that of a setting that matters to another app', async () => {
+it('offers to switch to another app whose rows differ', async () => {
   const api = web({ id: '/api', instances: 1, constraints: [['hostname', 'IS', 'agent-3']] })
-  const { answerAll } = await open('what-if:missedPings:/api', {
+  const { answerAll, user } = await open('what-if:missedPings:/api', {
     actions: [...DEAD_HOST.actions, { ...api, atMs: 12_000 }],
   })
   await answerAll()
-  expect(screen.getByRole('status').textContent).toContain('no difference to /api, but')
+  expect(screen.getByRole('status').textContent).toContain('No difference for /api from 20 s to 360 s, but /web')
   expect(screen.getAllByText('/web is worse off')).toHaveLength(2)
+  await user.click(screen.getByRole('button', { name: 'Show /web' }))
+  await answerAll()
+  expect(firstRow().textContent).toContain('86 s')
 })
 
 it('waits for an upgrade that is slow but not stuck', async () => {

@@ -2,13 +2,12 @@
 import { sameJson } from '#base/json.ts'
 import { documentText } from '#content/locales/documentText.ts'
 import { EXAMPLES } from '#content/scenarios/examples.ts'
-import { resultAt } from '#derive/result/result.ts'
-import { type Plan, planAt } from '#features/whatIf/derive/plan.ts'
+import type { Plan } from '#features/whatIf/derive/plan.ts'
 import { watchRow } from '#features/whatIf/store/watch.ts'
 import { SETTING_IDS } from '#model/settings/ids.ts'
 import type { SettingValue } from '#model/settings/types.ts'
 import { isLive } from '#store/live/live.ts'
-import { currentBranch, type Cursor, type Session, shownMoment, type WhatIfSelection } from '#store/session/session.ts'
+import { currentBranch, type Cursor, type Session, type WhatIfSelection } from '#store/session/session.ts'
 import { isCatchingUpTo, meetsNeed } from '#store/session/simulated.ts'
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { Button } from '#ui/widgets/Button.tsx'
@@ -24,33 +23,55 @@ import { Chooser } from './Chooser.tsx'
 import { Rows } from './Rows.tsx'
 import { useTrials } from './useTrials.ts'
 import { ValueInput } from './ValueInput.tsx'
+import { type ViewModel, viewModelAt } from './viewModel.ts'
 import styles from './whatIf.module.css'
-import { aboutText, branchNameOf, flagText, openingText, valueText } from './wording.ts'
+import { aboutText, branchNameOf, eventText, flagText, valueText } from './wording.ts'
 
 const MAX_QUOTED_LENGTH = 60
 
-/** The two sentences, and an example that shows the setting from another side. */
-function About({ plan }: { readonly plan: Plan }): ReactNode {
-  const words = useWords('whatIf')
+/** An example that shows the setting from another side. */
+function ExampleLink({ plan }: { readonly plan: Plan }): ReactNode {
+  const { t, lang } = useWords('whatIf')
   const base = useSession((session) => session.base)
   const isEmbedded = useSession(({ embed }) => embed)
   const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
   const example = EXAMPLES.findLast(({ id, setting }) => setting === plan.setting && id !== base)
+  if (!example || isEmbedded || isInLesson) return null
+  return <a href={`#/s/${example.id}?v=1`}>{t('example', { title: documentText(example.document.title, lang) })}</a>
+}
+
+function About({ plan }: { readonly plan: Plan }): ReactNode {
   return (
     <div className={styles.about}>
       <p>
-        <Unbroken text={aboutText(words, plan)} />
+        <Unbroken text={aboutText(useWords('whatIf'), plan)} />
       </p>
-      {example && !isEmbedded && !isInLesson ? (
-        <a href={`#/s/${example.id}?v=1`}>
-          {words.t('example', { title: documentText(example.document.title, words.lang) })}
-        </a>
-      ) : null}
+      {plan.hasEvent ? <ExampleLink plan={plan} /> : null}
     </div>
   )
 }
 
-function View({ planned, after }: { readonly planned: Plan; readonly after: string }): ReactNode {
+/** Names the event, or the kind of event that the setting needs. */
+function Heading({ plan, settings }: ViewModel): ReactNode {
+  const { t } = useWords('whatIf')
+  const words = useWords()
+  const isPhone = useScreenSize() === 'phone'
+  const after = useMemo(() => eventText(words, plan.event), [words, plan])
+  if (plan.hasEvent) return <h2>{isPhone ? after : t('title.after', { after })}</h2>
+  const othersHaveEvent = settings.withEvent.includes(plan.setting)
+  return (
+    <div className={styles.noEvent}>
+      <h2>{t('title.needs', { event: t(`needs.${plan.setting}`) })}</h2>
+      <p>
+        {othersHaveEvent ? t('noEvent.subject', { name: plan.target.workload.id }) : t('noEvent')}{' '}
+        <ExampleLink plan={plan} />
+      </p>
+    </div>
+  )
+}
+
+function View(model: ViewModel): ReactNode {
+  const { plan: planned, subjects } = model
   const app = useApp()
   const words = useWords('whatIf')
   const { t } = words
@@ -76,7 +97,7 @@ function View({ planned, after }: { readonly planned: Plan; readonly after: stri
   const planKey = `${setting} ${target.workload.id} ${planned.toMs} ${place.value}`
   return (
     <div ref={element} className={styles.view} data-what-if={setting} aria-busy={isBusy}>
-      <Chooser plan={planned} />
+      <Chooser {...model} />
       <div className={styles.setting}>
         <h2>{t(`name.${setting}`)}</h2>
         <code>{flagText(words, place, chosen)}</code>
@@ -91,14 +112,14 @@ function View({ planned, after }: { readonly planned: Plan; readonly after: stri
       </div>
       <div className={styles.results} data-drawing>
         <header>
-          <h2>{after ? (isPhone ? after : t('title.after', { after })) : t('title')}</h2>
+          <Heading {...model} />
           {request ? (
             <Button aria-disabled={!isBusy} data-tip={t('large')} onClick={() => request.set(!request.isMade)}>
               {t(request.isMade ? 'stop' : 'compute')}
             </Button>
           ) : null}
         </header>
-        <Rows key={planKey} trials={trials} chosen={chosen} onWatch={watch} />
+        <Rows key={planKey} trials={trials} chosen={chosen} subjects={subjects} onWatch={watch} />
         {isPhone ? <About plan={plan} /> : null}
       </div>
     </div>
@@ -120,21 +141,14 @@ function useSimulatedCursor(selection: WhatIfSelection): Cursor | null {
 
 export function WhatIf({ selection }: { readonly selection: WhatIfSelection }): ReactNode {
   const { store, intents } = useApp()
-  const words = useWords()
   const isHidden = useHidesCauses()
   const cursor = useSimulatedCursor(selection)
   // A live cluster's document keeps growing, so the view works on the one that it has opened with.
-  const edited = useSession((session) => (isLive(session) ? null : currentBranch(session).document))
+  const edited = useSession((session) => (isLive(session) ? undefined : currentBranch(session).document))
   useCloseOnLeaving(cursor === null)
-  const planned = useMemo(() => {
-    if (!cursor) return null
-    const session = store.getState()
-    const now = shownMoment(session, cursor)
-    return planAt(now, edited ?? currentBranch(session).document, resultAt(now, session.words), selection)
-  }, [store, cursor, edited, selection])
-  const after = useMemo(
-    () => cursor && openingText(words, shownMoment(store.getState(), cursor)),
-    [store, cursor, words],
+  const planned = useMemo(
+    () => cursor && viewModelAt(store.getState(), cursor, selection, edited),
+    [store, cursor, edited, selection],
   )
   const problem = isHidden ? 'hidden' : planned?.ok === false && planned.error
   useEffect(() => {
@@ -149,5 +163,5 @@ export function WhatIf({ selection }: { readonly selection: WhatIfSelection }): 
       tone: 'warning',
     })
   }, [store, intents, problem, selection])
-  return planned?.ok && !isHidden ? <View planned={planned.value} after={after ?? ''} /> : null
+  return planned?.ok && !isHidden ? <View {...planned.value} /> : null
 }

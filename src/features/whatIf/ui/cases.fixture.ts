@@ -85,7 +85,7 @@ export async function atResult({ document, pause, setting, subject }, seed = doc
   await user.watch()
   const { now } = user.moment()
   const result = resultAt(now, WORDS)
-  const planned = planAt(now, user.branch().document, result, { setting, subject })
+  const planned = planAt(now, user.branch().document, WORDS, { setting, subject })
   expect(planned.error).toBeUndefined()
   const plan = planned.value
   const rowOf = async (value, toMs = plan.toMs) => {

@@ -80,9 +80,12 @@ const FIGURES: Readonly<Record<Exclude<FigureId, 'teams'>, Figure>> = {
     isShown: (_, outcomes) => outcomes.some(({ service }) => service.shortMs > service.downMs + TOGETHER_MS),
   },
   duplicates: {
-    cell: ({ duplicates }, words) => {
+    cell: ({ duplicates }, words, { fromMs }) => {
       if (!duplicates) return inWords(words.t('noDuplicates'))
-      const detail = words.t('from', { time: timeText(words, duplicates.fromMs) })
+      const detail =
+        duplicates.fromMs < fromMs
+          ? words.t('fromEarlier')
+          : words.t('from', { time: timeText(words, duplicates.fromMs) })
       return { text: words.number(duplicates.count), detail, tone: 'warning' }
     },
     isShown: ({ actions }, outcomes) =>
@@ -96,6 +99,7 @@ const FIGURES: Readonly<Record<Exclude<FigureId, 'teams'>, Figure>> = {
   doneAfter: {
     cell: ({ upgrade }, words, { fromMs, toMs }) => {
       if (!upgrade) return inWords(words.t('noUpgrade'))
+      if (upgrade.isRolledBack) return inWords(words.t('rolledBack'))
       return upgrade.tookMs === null ? notBy(words, toMs - fromMs) : { text: timeText(words, upgrade.tookMs) }
     },
   },

@@ -1,5 +1,6 @@
 // @module-tag long
 import { makeRng, nextInt } from '#base/rng.ts'
+import { resultAt } from '#derive/result/result.ts'
 import { notesOf } from '#features/whatIf/derive/circumstances.ts'
 import { outcomeAt } from '#features/whatIf/derive/outcome.ts'
 import { suggestedSetting } from '#features/whatIf/derive/suggestion.ts'
@@ -57,7 +58,9 @@ it('has the stored rows for every setting, and plays one of them to a result', {
 describe.each(SEEDS)('with seed %i', (seed) => {
   it.each(CASES)('the rows of $id agree with the result and with the watched branch', async (one) => {
     const user = await atResult(one, seed)
-    const { plan, now, result, rowOf } = user
+    const { plan, rowOf } = user
+    const now = plan.event.end
+    const result = resultAt(now, WORDS)
     const { id } = plan.target.workload
 
     const own = await rowOf(plan.place.value, Math.floor(now.at))

@@ -15,7 +15,10 @@ export async function spreadExperiments(
   signal: AbortSignal,
 ): Promise<readonly Experiment[]> {
   const session = app.store.getState()
-  const planned = planAt(shownMoment(session), currentBranch(session).document, null, { setting: 'perHost', subject })
+  const planned = planAt(shownMoment(session), currentBranch(session).document, session.words, {
+    setting: 'perHost',
+    subject,
+  })
   if (!planned.ok) return []
   const plan = planned.value
   const outcomeWith = async (value: SettingValue) => {

@@ -3,10 +3,9 @@ import type { FeatureWords, Words } from '#content/locales/words.ts'
 import { scanOf } from '#derive/overview/overview.ts'
 import { Phrases } from '#derive/overview/phrases.ts'
 import { afterText } from '#derive/result/change.ts'
-import { periodAt } from '#derive/result/period.ts'
 import { sizeText } from '#derive/text/amounts.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Note } from '#features/whatIf/derive/circumstances.ts'
+import type { RunEvent } from '#features/whatIf/derive/events.ts'
 import type { Plan } from '#features/whatIf/derive/plan.ts'
 import type { SettingId } from '#model/settings/ids.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
@@ -59,9 +58,10 @@ export function namedValueText(words: WhatIfWords, setting: SettingId, value: Se
   return value === null ? plain : words.maybe(`named.${setting}`, { count: value }, plain)
 }
 
-/** "After agent-1 lost power": what the period begins with. Empty for the start of the run. */
-export function openingText(words: Words, now: TraceMoment): string {
-  return afterText(scanOf(now.trace, now.scenario), new Phrases(words), periodAt(now).opening, now.ordinal, '')
+/** "After agent-1 lost power": the event that the period begins with. */
+export function eventText(words: Words, { opening, end }: RunEvent): string {
+  const after = afterText(scanOf(end.trace, end.scenario), new Phrases(words), opening, end.ordinal, '')
+  return after || words.with('whatIf').t('fromStart')
 }
 
 /** What the setting does, and what it costs. */
@@ -89,6 +89,10 @@ export function noteText(words: WhatIfWords, { document }: Plan, note: Note): st
       return note.count === 0 ? t('note.heldNone', note) : t('note.held', note)
     case 'lacked':
       return t('note.lacked', note)
+    case 'earlier': {
+      const text = t(`note.earlier.${note.measure}`, { time: timeText(words, note.ms) })
+      return note.ownMs === 0 ? text : t('note.insteadOf', { note: text, time: timeText(words, note.ownMs) })
+    }
     case 'worse':
       return t('note.worse', { count: note.apps.length, name: note.apps[0] ?? '' })
     case 'starved':

@@ -1,0 +1,100 @@
+// @module-tag long
+/** Opens every setting at the end of a seeded session. `SEEDS=100` runs more seeds, and `PRINT=1` prints the events. */
+import { makeRng } from '#base/rng.ts'
+import { isRollback } from '#derive/history/changes.ts'
+import { stepsUntil } from '#derive/history/steps.ts'
+import { pick } from '#derive/history/userRuns.fixture.ts'
+import { appAt } from '#derive/trace/seriesIndex.ts'
+import { outcomeAt } from '#features/whatIf/derive/outcome.ts'
+import { questionOf } from '#features/whatIf/derive/plan.ts'
+import { isTeam, workloadsOf } from '#features/whatIf/derive/subjects.ts'
+import { watchRow } from '#features/whatIf/store/watch.ts'
+import { SETTINGS } from '#model/settings/settings.ts'
+import { openScenarioInput } from '#store/links/opening.ts'
+import { WORDS, watching } from '#store/playback/watching.fixture.ts'
+import { MAX_SPEED } from '#store/session/intents.ts'
+import { randomSession } from '#ui/acting/randomSession.fixture.ts'
+import { range } from 'd3'
+import { expect, it } from 'vitest'
+import { viewModelAt } from './viewModel.ts'
+import { branchNameOf, eventText } from './wording.ts'
+
+const FIRST = Number(process.env['FIRST_SEED'] ?? 1)
+const SEEDS = range(FIRST, FIRST + Number(process.env['SEEDS'] ?? 3))
+const ACTIONS = 8
+
+/** The value with which the master or the scheduler ran at the plan's event. */
+function trueValue({ setting, target, event: { end }, fromMs, hasEvent }) {
+  const { master, frameworks } = end.scenario
+  const { flags, tasks, ...batch } = frameworks.find(({ id }) => id === target.framework)
+  const definitionAt = (ordinal) => appAt(end.trace, target.framework, target.workload.id, ordinal)?.point.app
+  const [newest, previous] = stepsUntil(workloadsOf(end, target)[0].versions, end.ordinal).toReversed()
+  const app = isTeam(target.workload) ? tasks.at(-1) : definitionAt(end.ordinal)
+  const deployed = hasEvent && isRollback(newest) && previous.atMs >= fromMs ? definitionAt(newest.ordinal - 1) : app
+  return {
+    missedPings: master.maxAgentPingTimeouts,
+    offerTimeout: master.offerTimeoutMs,
+    failoverTimeout: (flags ?? batch).failoverTimeoutMs,
+    launchTimeout: target.isStaging ? flags?.taskLaunchTimeoutMs : flags?.taskLaunchConfirmTimeoutMs,
+    declineFor: flags?.declineOfferDurationMs ?? batch.refuseMs,
+    perHost: app.constraints?.some(([, operator]) => operator === 'UNIQUE') ? 1 : null,
+    minimumHealthCapacity: deployed.upgradeStrategy?.minimumHealthCapacity,
+    gracePeriod: deployed.healthChecks?.[0]?.gracePeriodSeconds,
+    backoffFactor: deployed.backoffFactor,
+    cpus: app.cpus,
+    mem: app.mem,
+    weight: end.scenario.roles[target.role]?.weight ?? 1,
+  }[setting]
+}
+
+it.each(SEEDS)(
+  'each setting has the true value, and a row equals its branch: seed %i',
+  { timeout: 300_000 },
+  async (seed) => {
+    const { document, pauses } = await randomSession(seed, ACTIONS)
+    const { app, work, watch, branch } = await watching()
+    expect(openScenarioInput(app.opener, document)).toEqual([])
+    work()
+    app.playback.seekTime(pauses.at(-1).at)
+    work()
+    const open = (setting) => {
+      const session = app.store.getState()
+      const { value, error } = viewModelAt(session, session.cursor, { setting })
+      expect(error, setting).toBeUndefined()
+      return value
+    }
+    const { withEvent, withoutEvent } = open('').settings
+    const plans = [...withEvent, ...withoutEvent].map((setting) => open(setting).plan)
+    const withEvents = plans.filter(({ hasEvent }) => hasEvent)
+    if (process.env['PRINT']) {
+      const actions = pauses.map(({ actionMs, label }) => `${actionMs} ${label}`).join('; ')
+      const events = withEvents.map(
+        ({ setting, target, event }) =>
+          `${setting} ${target.workload.id}: ${eventText(WORDS, event)}, ${event.opening.atMs} to ${event.end.at}`,
+      )
+      process.stdout.write(`\n## Seed ${seed}: ${actions}\n${events.join('\n')}\n`)
+    }
+    expect(withEvents.map(({ setting }) => setting)).toEqual(withEvent)
+    for (const plan of plans) {
+      const { setting, target, place } = plan
+      expect(place.value, setting).toBe(trueValue(plan))
+      // The definition that a row changes has that value too.
+      const inDocument = { ...target, version: target.version && { action: target.version.action } }
+      expect(SETTINGS[setting].place(plan.document, inDocument).value, setting).toBe(place.value)
+    }
+
+    const rng = makeRng(seed, 'row')
+    const plan = pick(rng, withEvents)
+    const value = pick(
+      rng,
+      plan.values.filter((one) => one !== plan.place.value),
+    )
+    const { answer } = await app.workers.ask(questionOf(plan, value))
+    app.intents.setSpeed(MAX_SPEED)
+    void watchRow(app, plan, value, branchNameOf(WORDS.with('whatIf'), plan, value))
+    await watch()
+    const { trace, scenario, document: watched } = branch()
+    const outcome = outcomeAt({ trace, scenario, at: plan.toMs, ordinal: trace.ordinalAt(plan.toMs) }, watched, plan)
+    expect(answer, `${plan.setting} ${value}`).toMatchObject({ state: 'done', outcome })
+  },
+)
