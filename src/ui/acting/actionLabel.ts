@@ -43,6 +43,7 @@ export function actionLabel(words: Words, draft: ActionDraft, scenario: WithActi
   const name = pod ? String(pod['id'] ?? '') : subjectOf(words, draft, scenario)
   if (pod && draft.do === 'request')
     return formatActionLabel(words, draft.method === 'POST' ? 'submitApp' : 'updateApp', { name })
+  if (draft.do === 'request') return `${draft.method} ${draft.path}`
   if (draft.do === 'restartScheduler' && draft.takeover === true) return words.t('act.takeover', { name })
   if (draft.do === 'healLink' && draft.between.includes('master')) {
     const peer = draft.between.find((end) => end !== 'master')

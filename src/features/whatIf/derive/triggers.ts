@@ -6,7 +6,7 @@ import type { RecordStamp, Span, Task, Wait, Workload } from '#derive/history/ty
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { waitsOf } from '#derive/waits/waits.ts'
 import type { Subject } from '#features/whatIf/model/trial.ts'
-import { actsOn } from '#model/actions/traits.ts'
+import { actsOn, TRAITS } from '#model/actions/traits.ts'
 import { GRACE_PERIOD } from '#model/settings/fields.ts'
 import type { SettingId } from '#model/settings/ids.ts'
 import type { Situation } from '#model/settings/types.ts'
@@ -73,9 +73,17 @@ function waits(matches: (wait: Span<Wait>, now: TraceMoment, workload: Workload)
 const waitsFor = (situation: Situation, minMs = 0): Finder =>
   waits(({ step, fromMs, toMs, open }) => situationOfCause(step) === situation && (open || toMs - fromMs >= minMs))
 
-const slowLaunches = waits(
+const waitsForLaunch = waits(
   (wait, now, workload) => wait.toMs - wait.fromMs >= MIN_SLOW_LAUNCH_MS && launchDuring(now, workload, wait) !== null,
 )
+
+/** The wait begins with the request, but the fault that holds up the launch may come a moment later. */
+const slowLaunches: Finder = (now) =>
+  waitsForLaunch(now).map((trigger) => {
+    const byMs = (now.trace.at[trigger.ordinal] ?? 0) + MIN_TIMED_WAIT_MS
+    const fault = pastActions(now).findLast(({ action, atMs }) => atMs < byMs && TRAITS[action.do].kind === 'fault')
+    return { ...trigger, ordinal: Math.max(trigger.ordinal, fault?.ordinal ?? 0) }
+  })
 
 /** A submission or a scale-up. For a job, the start of its work. */
 function demands({ ordinal }: TraceMoment, workload: Workload): readonly RecordStamp[] {

@@ -83,7 +83,7 @@ export function versionHistory(
 /** False if Marathon never stored a version of the subject with this value. */
 export function wasApplied(now: TraceMoment, subject: Subject, { valueIn }: Place, value: SettingValue): boolean {
   const definitions = workloadsOf(now, subject).flatMap((workload) =>
-    workload.versions.flatMap((version) => definitionOf(now.trace, workload, version) ?? []),
+    workload.versions.map((version) => definitionOf(now.trace, workload, version)).filter((one) => one !== undefined),
   )
   return !valueIn || definitions.length === 0 || definitions.some((definition) => valueIn(definition) === value)
 }
