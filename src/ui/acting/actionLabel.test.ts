@@ -5,6 +5,7 @@ import { actionLabel } from './actionLabel.ts'
 
 it.each([
   ['Submit /shop', { do: 'submitGroup', framework: 'marathon', group: { id: '/shop' } }],
+  ['PATCH /v2/apps/web', { do: 'request', framework: 'marathon', method: 'PATCH', path: '/v2/apps/web' }],
   ['Add agent-4', { do: 'addAgent', agent: { id: 'agent-4' } }],
 ])('names the subject in “%s”', (label, action) => {
   expect(actionLabel(makeWords('en', en), action)).toBe(label)

@@ -104,7 +104,9 @@ export function notesOf(row: Circumstances, own: Circumstances): readonly Note[]
   })
   const hit = row.hits.find(({ instances }, index) => instances !== own.hits[index]?.instances)
   const idle = row.idleActions.find((index) => !own.idleActions.includes(index))
-  const measure = SERVICE_TIMES.find((one) => differs(one, row.earlier[one], own.earlier[one]))
+  const changed = SERVICE_TIMES.filter((one) => differs(one, row.earlier[one], own.earlier[one]))
+  // An app that never starts is never degraded either, so what has got worse comes first.
+  const measure = changed.find((one) => row.earlier[one] > own.earlier[one]) ?? changed[0]
   const isStillMissing = measure === 'incompleteMs' && row.lackedBefore > own.lackedBefore
   const notes: readonly (Note | false)[] = [
     measure !== undefined &&

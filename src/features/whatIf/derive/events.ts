@@ -96,8 +96,7 @@ export function currentEvent(now: TraceMoment, triggers: readonly Trigger[], fro
     fromMs === undefined
       ? periodAt(now).opening
       : { ...lastChangeAt(scanOf(trace, scenario), trace.ordinalAt(fromMs)), atMs: fromMs }
-  const shared = triggers.filter(({ isShared }) => isShared)
-  return { opening, end: now, workloads: workloadsSince(shared, opening.ordinal) }
+  return { opening, end: now, workloads: workloadsSince(triggers, opening.ordinal) }
 }
 
 /** Without the actions and frameworks that come after a moment. */

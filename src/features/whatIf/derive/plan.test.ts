@@ -1,6 +1,7 @@
 import { PLAYGROUND } from '#content/scenarios/playground.ts'
 import { LARGE } from '#content/scenarios/large.ts'
 import { runWhatIf } from '#features/whatIf/analysis/runTrial.ts'
+import { eventText } from '#features/whatIf/ui/wording.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
@@ -73,6 +74,10 @@ describe('after a broken version, its rollback and a dead host', () => {
   ])('tries %s from %i ms, with %i actions', (setting, fromMs, length) => {
     expect(plan(setting)).toMatchObject({ hasEvent: true, fromMs })
     expect(plan(setting).document.actions).toHaveLength(length)
+  })
+
+  it('names the update, not its rollback', () => {
+    expect(eventText(WORDS, plan('minimumHealthCapacity').event)).toMatch(/updat/)
   })
 
   it('shows the outage that no minimum capacity causes', () => {

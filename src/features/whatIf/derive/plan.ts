@@ -207,12 +207,15 @@ export function planAt(
   if (named?.length === 0) return err('unknownSubject')
 
   const request = { whole, words, setting, name: choice.subject }
-  const triggers = triggersOf(now, setting).filter((trigger) => named?.some((one) => concerns(trigger, one)) ?? true)
-  const current = currentEvent(now, triggers, choice.fromMs)
+  const findTriggers = () =>
+    triggersOf(now, setting).filter((trigger) => named?.some((one) => concerns(trigger, one)) ?? true)
+  // The result names its own subject, but that need not be an app of the failed host.
+  const isAboutHost = setting === 'missedPings' || setting === 'perHost'
+  const current = currentEvent(now, isAboutHost ? findTriggers() : [], choice.fromMs)
   const isSuggestedFor = (subject: Subject): boolean =>
     situationsAt(now, subject, resultAt(now, words)).some((one) => SETTINGS[setting].suggestedAfter.includes(one))
   const keepsPeriod = choice.fromMs !== undefined || (setting === suggested && (named?.some(isSuggestedFor) ?? true))
-  for (const event of keepsPeriod ? [current] : eventsOf(now, triggers, words)) {
+  for (const event of keepsPeriod ? [current] : eventsOf(now, findTriggers(), words)) {
     const plan = planEvent(request, event, /* hasEvent */ true)
     if (plan) return ok(plan)
   }

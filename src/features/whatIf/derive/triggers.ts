@@ -7,6 +7,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { waitsOf } from '#derive/waits/waits.ts'
 import type { Subject } from '#features/whatIf/model/trial.ts'
 import { actsOn, TRAITS } from '#model/actions/traits.ts'
+import { WAIT_CAUSES } from '#model/explanation.ts'
 import { GRACE_PERIOD } from '#model/settings/fields.ts'
 import type { SettingId } from '#model/settings/ids.ts'
 import type { Situation } from '#model/settings/types.ts'
@@ -72,6 +73,12 @@ function waits(matches: (wait: Span<Wait>, now: TraceMoment, workload: Workload)
 
 const waitsFor = (situation: Situation, minMs = 0): Finder =>
   waits(({ step, fromMs, toMs, open }) => situationOfCause(step) === situation && (open || toMs - fromMs >= minMs))
+
+/** A cause outside `WAIT_CAUSES` is the scheduler's reason to decline its offers. */
+const waitsWhileDeclining = waits(
+  ({ step: { why }, fromMs, toMs }) =>
+    why !== null && !WAIT_CAUSES.some((cause) => cause === why) && toMs - fromMs >= MIN_TIMED_WAIT_MS,
+)
 
 const waitsForLaunch = waits(
   (wait, now, workload) => wait.toMs - wait.fromMs >= MIN_SLOW_LAUNCH_MS && launchDuring(now, workload, wait) !== null,
@@ -158,7 +165,7 @@ const FINDERS: Readonly<Record<SettingId, readonly Finder[]>> = {
   failoverTimeout: [faults('schedulerCrash')],
   launchTimeout: [slowLaunches],
   offerTimeout: [faults('heldOffer'), waitsFor('heldOffer', MIN_TIMED_WAIT_MS)],
-  declineFor: [waitsFor('filter', MIN_TIMED_WAIT_MS)],
+  declineFor: [waitsFor('filter', MIN_TIMED_WAIT_MS), waitsWhileDeclining],
   minimumHealthCapacity: [upgrades],
   gracePeriod: [checkedLaunches],
   backoffFactor: [crashLoops],

@@ -7,6 +7,7 @@ import { sizeText } from '#derive/text/amounts.ts'
 import type { Note } from '#features/whatIf/derive/circumstances.ts'
 import type { RunEvent } from '#features/whatIf/derive/events.ts'
 import type { Plan } from '#features/whatIf/derive/plan.ts'
+import { TRAITS } from '#model/actions/traits.ts'
 import type { SettingId } from '#model/settings/ids.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
 import type { Place, SettingValue } from '#model/settings/types.ts'
@@ -60,7 +61,12 @@ export function namedValueText(words: WhatIfWords, setting: SettingId, value: Se
 
 /** "After agent-1 lost power": the event that the period begins with. */
 export function eventText(words: Words, { opening, end }: RunEvent): string {
-  const after = afterText(scanOf(end.trace, end.scenario), new Phrases(words), opening, end.ordinal, '')
+  const scan = scanOf(end.trace, end.scenario)
+  // Seen from after its rollback, an update would be named as that rollback.
+  const next = scan.history.actions.find(
+    ({ action, atMs }) => atMs > opening.atMs && TRAITS[action.do].kind === 'change',
+  )
+  const after = afterText(scan, new Phrases(words), opening, Math.min(end.ordinal, next?.ordinal ?? Infinity), '')
   return after || words.with('whatIf').t('fromStart')
 }
 
@@ -90,7 +96,10 @@ export function noteText(words: WhatIfWords, { document }: Plan, note: Note): st
     case 'lacked':
       return t('note.lacked', note)
     case 'earlier': {
-      const text = t(`note.earlier.${note.measure}`, { time: timeText(words, note.ms) })
+      const text =
+        note.ms === 0
+          ? t(`note.notEarlier.${note.measure}`)
+          : t(`note.earlier.${note.measure}`, { time: timeText(words, note.ms) })
       return note.ownMs === 0 ? text : t('note.insteadOf', { note: text, time: timeText(words, note.ownMs) })
     }
     case 'worse':
