@@ -46,6 +46,7 @@ for (const lang of ['en', 'zh'] as const) {
       await expect(handout.getByText(withValues(TEXTS[lang].handout.checkPrediction))).toHaveCount(predictions.length)
       for (const takeaway of SAYING_NO.takeaways)
         await expect(handout.getByText(withValues(takeaway[lang]))).toBeVisible()
+      await expect(handout.getByRole('heading').last()).toHaveText(TEXTS[lang].handout.takeaways)
       const questions = SAYING_NO.review
       for (const { text: ask } of questions) await expect(handout.getByText(ask[lang])).toBeVisible()
       await expect(handout.getByText(questions[0]?.explanation[lang] ?? '')).toHaveCount(0)

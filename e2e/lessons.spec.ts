@@ -39,7 +39,7 @@ function essentials({ region, lesson, mesoscope }: LessonPage, n: number): Locat
   const { lang } = mesoscope
   return [
     region.getByText(withAnyValues(text[lang])),
-    region.getByRole('button').last(),
+    region.locator('[data-lesson-buttons] button').last(),
     ...(predictionsJudgedAt(lesson, n).length > 0 ? [region.locator('[data-verdict=wrong]').first()] : []),
     ...(task && !question ? [region.locator('[data-state]').filter({ hasText: mesoscope.word('lesson.goal') })] : []),
     ...(question ? [region.locator('legend, [data-question] button')] : []),
@@ -70,11 +70,16 @@ for (const { lang, ...screen } of SCREENS) {
         const check = new ScreenCheck(page, { wantsScrollSigns: true })
         const last = lesson.parts.length - 1
         await mesoscope.open('', `?lesson=${lesson.id}`)
+        const placesOfNext = new Set<string>()
         for (const [n, part] of lesson.parts.entries()) {
           await expect(shown.headline(n)).toBeVisible({ timeout: 20_000 })
           await expectSubjects(page, isPhone && part.question ? outsideDiagram(part) : part, `part ${n + 1}`)
           await check.look(`part ${n + 1}`, essentials(shown, n))
+          const { x, y, height } = await shown.next.or(shown.doIt).boundingBox()
+          placesOfNext.add([x, y + height / 2].map(Math.round).join())
           if (!isPhone) expect((await page.locator('main').boundingBox()).height).toBeGreaterThanOrEqual(390)
+          for (const asked of predictionsJudgedAt(lesson, n).filter((earlier) => earlier < n - 1))
+            await expect(shown.region).toContainText(lesson.parts[asked].question.text[lang])
           if (part.question?.predicts) {
             await shown.answer(n, { isRight: false }).click()
             await expect(shown.region.locator('[data-question] [data-verdict]')).toHaveCount(0)
@@ -83,6 +88,7 @@ for (const { lang, ...screen } of SCREENS) {
           if (part.task) await shown.doByHand(n)
           else if (n < last) await page.keyboard.press('PageDown')
         }
+        expect.soft([...placesOfNext], 'the places of Next').toHaveLength(1)
         const { answers, explanation } = lesson.parts[last].question
         const answer = answers.find(({ correct }) => !correct)
         await shown.region.getByRole('button', { name: answer.text[lang], exact: true }).click()
@@ -106,6 +112,7 @@ for (const { lang, ...screen } of SCREENS) {
           await page.keyboard.press('PageUp')
           await expect(shown.headline(n)).toBeVisible({ timeout: 20_000 })
           await expectSubjects(page, lesson.parts[n], `part ${n + 1} in a presentation`)
+          if (lesson.id === 'who-is-next' && n > 0) await expect(page.locator('[data-share]').first()).toBeVisible()
           for (const essential of essentials(shown, n))
             expect.soft(await notWhole(essential), `part ${n + 1} in a presentation`).toEqual([])
         }

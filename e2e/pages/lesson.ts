@@ -85,6 +85,7 @@ export class LessonPage {
 
   private async fillForm(solution: LessonAction): Promise<void> {
     const { dialog, lang } = this.mesoscope
+    await expect(dialog).toContainText(this.mesoscope.word('lesson.goal'))
     const { newApp, operate, work, submit } = TEXTS[lang]
     if (solution.do === 'updateApp') {
       const { env, cmd, cpus, acceptedResourceRoles } = solution.app

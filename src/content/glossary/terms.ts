@@ -13,7 +13,7 @@ export interface Term extends Translated {
 
 /** Source: docs/glossary.md. Kubernetes has no offers, so nothing there matches their terms. */
 const KUBERNETES: Readonly<Record<string, string>> = {
-  agent: 'node, kubelet',
+  agent: 'kubelet',
   app: 'Deployment',
   attribute: 'node label',
   backoff: 'CrashLoopBackOff',
@@ -28,6 +28,7 @@ const KUBERNETES: Readonly<Record<string, string>> = {
   grace: 'terminationGracePeriodSeconds, startup probe',
   health: 'liveness probe',
   heartbeat: 'node Lease',
+  host: 'node',
   instance: 'replica',
   kill: 'Pod termination',
   marathon: 'Deployment controller, kube-scheduler',

@@ -12,7 +12,7 @@ export default {
   turn: 'Your turn.',
   saw: 'What did you see?',
   predict: 'Predict before you read on.',
-  checkPrediction: 'Was your prediction in part {n} right?',
+  checkPrediction: 'Was your prediction right?',
   takeaways: 'Takeaways',
   noQr: 'Too long for a QR code. Ask your trainer for the link.',
   local: 'This link works only on the computer that printed it.',

@@ -11,7 +11,7 @@ export default {
   turn: '轮到你了。',
   saw: '你看到了什么？',
   predict: '先预测，再往下读。',
-  checkPrediction: '你在第 {n} 部分的预测对吗？',
+  checkPrediction: '你的预测对吗？',
   takeaways: '要点',
   noQr: '链接太长，无法生成二维码。请向讲师索取链接。',
   local: '此链接只能在打印它的电脑上打开。',

@@ -3,7 +3,7 @@
  * as "3 instances of /web run" against them.
  */
 import { historyOf } from '#derive/history/history.ts'
-import { isProcessRunning } from '#derive/history/steps.ts'
+import { isProcessRunning, stepAt } from '#derive/history/steps.ts'
 import type { InstanceCounts, Task } from '#derive/history/types.ts'
 import type { JudgedRun } from './judgedRun.ts'
 
@@ -27,6 +27,31 @@ export function appCounts(
   const { counts = [] } = historyOf(run).workload(app) ?? {}
   const steps = counts.map((step) => ({ atMs: step.atMs, count: step.presence === 'gone' ? null : select(step) }))
   return lastPerMillisecond([{ atMs: 0, count: null }, ...steps])
+}
+
+/**
+ * The running instances of an app's newest version, without those that have died unnoticed by the master. An instance
+ * behind a cut link counts until the master marks it unreachable.
+ */
+export function liveInstanceCounts(run: JudgedRun, app: string): readonly CountStep[] {
+  const history = historyOf(run)
+  const workload = history.workload(app)
+  const deadTasks = new Set<Task>()
+  const steps: CountStep[] = [{ atMs: 0, count: null }]
+  for (const event of history.events) {
+    if (event.kind === 'task' && event.task.workload === workload) {
+      const { step, task } = event
+      if (step.state === 'running' && step.stopping === null && step.discrepancy === 'dead') deadTasks.add(task)
+      else deadTasks.delete(task)
+    } else if (event.kind !== 'counts' || event.workload !== workload) continue
+    const { ordinal, atMs } = event.step
+    const { running = 0, confirmedRunning = 0, presence = 'gone' } = stepAt(workload.counts, ordinal) ?? {}
+    const newest = stepAt(workload.versions, ordinal)?.number ?? 1
+    const dead = new Set([...deadTasks].filter(({ version }) => version === newest).map(({ instance }) => instance))
+    // A pod that died while it was starting has a dead task, but is not among the `running` instances.
+    steps.push({ atMs, count: presence === 'gone' ? null : Math.max(confirmedRunning, running - dead.size) })
+  }
+  return lastPerMillisecond(steps)
 }
 
 /** Number of tasks whose processes run, also behind a partition. */

@@ -134,3 +134,21 @@ describe('availability counts what really serves', () => {
     expect(unmet(goal, CLUSTER, [act(20_000, 'cutLink', { between: ['master', 'node-1'] })])).toBe('')
   })
 })
+
+describe.each<GoalCondition>([RUNS, { kind: 'tasks', framework: 'marathon', count: 2 }])(
+  'before the master notices a fault, $kind',
+  (condition) => {
+    const patient: ScenarioDocument = { ...CLUSTER, master: { maxAgentPingTimeouts: 20 } }
+    const cut = act(20_000, 'cutLink', { between: ['master', 'node-1'] })
+    const powerOff = act(30_000, 'powerOff', { agent: 'node-1' })
+
+    it('does not count a dead process', () => {
+      for (const faults of [[powerOff], [cut, powerOff], [act(20_000, 'crashMaster'), powerOff]])
+        expect(unmet(only(condition), patient, faults)).toBe(`${condition.kind}:count`)
+    })
+
+    it('counts a process behind a cut link', () => {
+      expect(unmet(only(condition), patient, [cut])).toBe('')
+    })
+  },
+)

@@ -10,7 +10,7 @@ import { assertNever } from '#base/assert.ts'
 import { lastAtMost } from '#base/search.ts'
 import { type GoalCondition, HOLD_MS, type ItemVerdict, SETTLE_MS } from '#model/lesson/goal.ts'
 import { agentSeries } from '#model/trace/series.ts'
-import { appCounts, type CountStep, taskCounts } from './counts.ts'
+import { appCounts, type CountStep, liveInstanceCounts, taskCounts } from './counts.ts'
 import type { JudgedRun } from './judgedRun.ts'
 import { lessonOwnTasks } from './ownTasks.ts'
 
@@ -63,8 +63,7 @@ function measureTasks(condition: StateCondition & { kind: 'tasks' }, run: Judged
 function measure(condition: StateCondition, run: JudgedRun, original: JudgedRun): Measurement {
   switch (condition.kind) {
     case 'instances': {
-      // `running` counts only the newest version, and `old` the earlier ones.
-      const steps = appCounts(run, condition.app, ({ running }) => running)
+      const steps = liveInstanceCounts(run, condition.app)
       const oldInstancesAtEnd = appCounts(run, condition.app, ({ old }) => old).at(-1)?.count ?? 0
       const countKind = oldInstancesAtEnd > 0 ? 'newCount' : 'count'
       return { name: condition.app, steps, holds: (count) => count >= condition.count, countKind }

@@ -57,7 +57,7 @@ function shareText(
   const entry = order?.entries.find((ranked) => ranked.framework === framework)
   if (!entry) return undefined
   const percent = words.number((entry.share * 100) / (isWeighted ? entry.weight : 1), 0)
-  return words.documentLang === 'en' ? `${percent} %` : `${percent}%`
+  return `${percent}%`
 }
 
 /** Time since the part with the number `since` (from 1), or since the previous part if `since` is empty. */

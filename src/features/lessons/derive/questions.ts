@@ -1,5 +1,6 @@
 /** The questions of a lesson: where each is judged, and how the learner did. Parts are given by their index. */
-import type { Lesson, Question } from '#model/lesson/document.ts'
+import { makeRng, shuffle } from '#base/rng.ts'
+import type { Answer, Lesson, Question } from '#model/lesson/document.ts'
 import type { GivenAnswers } from '#model/lesson/givenAnswers.ts'
 
 /**
@@ -26,6 +27,18 @@ export function scoredParts({ parts }: Lesson): readonly number[] {
   return parts.flatMap(({ question }, part) => (hasRightAnswer(question) ? part : []))
 }
 
+/** Any seed will do that spreads the right answers evenly, which `predictions.test.ts` checks. */
+const ANSWER_ORDER_SEED = 27
+
+/**
+ * A part's answers in display order, each with its index in the document, which stored progress refers to. Built-in
+ * lessons are shuffled, the same way for everyone. Other lessons keep their author's order.
+ */
+export function displayedAnswers({ id, parts }: Lesson, part: number): readonly (readonly [number, Answer])[] {
+  const answers = [...(parts[part]?.question?.answers ?? []).entries()]
+  return id === undefined ? answers : shuffle(makeRng(ANSWER_ORDER_SEED, `${id}/${part}`), answers)
+}
+
 export interface Score {
   readonly total: number
   readonly right: number
@@ -37,7 +50,7 @@ export function scoreOf(lesson: Lesson, given: GivenAnswers): Score {
   const chosen = (part: number) => lesson.parts[part]?.question?.answers?.[given[part]?.index ?? -1]
   return {
     total: parts.length,
-    right: parts.filter((part) => chosen(part)?.correct).length,
+    right: parts.filter((part) => chosen(part)?.correct && !given[part]?.isLate).length,
     skippedParts: parts.filter((part) => !chosen(part)),
   }
 }

@@ -6,8 +6,8 @@ import { matchesValue } from '#derive/subjects/recordPattern.ts'
 import type { Subject } from '#model/lesson/document.ts'
 
 /**
- * The task whose state machines go with a part: one that it points at, or else the newest of its app or on its agent.
- * Null if the machines follow the marked row, as they do outside a lesson.
+ * The task whose state machines go with a part: one that it points at, one whose status update it stops at, or else
+ * the newest of its app or on its agent. Null if the machines are chosen as they are outside a lesson.
  */
 export function taskOfSubjects(run: DisplayedRun, subjects: readonly Subject[]): Task | null {
   const tasks = tasksUntil(historyOf(run), run.cursor)
@@ -18,7 +18,10 @@ export function taskOfSubjects(run: DisplayedRun, subjects: readonly Subject[]):
     )
   }
   const named = newest(['task', 'bar'], ({ id }) => id)
-  if (named || subjects.some(({ kind }) => kind === 'row')) return named ?? null
+  if (named) return named
+  const rows = subjects.filter((subject) => subject.kind === 'row')
+  const pointsAtCursor = rows.some(({ match, ordinal }) => !match && ordinal === undefined)
+  if (rows.length > 0) return (pointsAtCursor && tasks.findLast(({ records }) => records.includes(run.cursor))) || null
   const ofApp = newest(['app', 'track'], ({ workload }) => workload.id)
   return ofApp ?? newest(['agent'], (task) => (isProcessRunning(task, run.cursor) ? task.agent : null)) ?? null
 }

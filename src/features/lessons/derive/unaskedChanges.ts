@@ -48,5 +48,6 @@ export function hasUnaskedChanges(trace: TraceStore, ordinal: number, solution: 
   if (solution.do !== 'updateApp') return false
   // The form sends the app's whole definition, so we compare it with the stored one.
   const stored = asObject(appAt(trace, solution.framework, String(app['id']), ordinal - 1)?.point.app) ?? {}
+  if (isTooLarge(trace, ordinal, { ...stored, ...app })) return true
   return Object.keys(app).some((key) => !(key in solution.app) && !sameJson(app[key], stored[key]))
 }

@@ -75,8 +75,8 @@ export const BCS_PROCESS = lesson({
         explanation: both('Every call goes from the executor to the daemon.', '所有调用都由执行器发往常驻进程。'),
       }),
       notes: both(
-        'Select the arrow to show the fields of ProcessInfo: the packages, the working directory, the pid file and the commands. Argv, the field for arguments, stays empty in BCS’ code.',
-        '选中这条箭头，展示 ProcessInfo 的字段：软件包、工作目录、pid 文件和各条命令。用于参数的 Argv 字段在 BCS 的代码中始终为空。',
+        'Select the arrow and press i to show the fields of ProcessInfo: the packages, the working directory, the pid file and the commands. Argv, the field for arguments, stays empty in BCS’ code.',
+        '选中这条箭头并按 i，展示 ProcessInfo 的字段：软件包、工作目录、pid 文件和各条命令。用于参数的 Argv 字段在 BCS 的代码中始终为空。',
       ),
     },
     {

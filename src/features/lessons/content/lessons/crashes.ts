@@ -48,8 +48,8 @@ export const CRASHES = lesson({
       subjects: [highlight('agent', 'agent-1')],
       title: both('Both are running', '两者都在运行'),
       text: both(
-        'All messages between schedulers and agents pass through the master.',
-        '调度器与代理节点之间的所有消息都经过管理节点。',
+        'Launches, kills and status updates all pass through the master.',
+        '启动、终止和状态更新都要经过管理节点。',
       ),
       question: prediction({
         text: both('The master crashes. What else stops?', '管理节点崩溃，还有什么会停止？'),

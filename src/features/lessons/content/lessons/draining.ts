@@ -36,7 +36,7 @@ export const DRAINING = lesson({
       subjects: [CURRENT_ROW, highlight('agent', 'node-1')],
       title: both('Both instances are on one agent', '两个实例在同一个代理节点上'),
       text: both(
-        '{app} is up. The first offer had room for both instances, so Marathon put both on node-1.',
+        '{app} is running. The first offer was large enough for both instances, so Marathon put both on node-1.',
         '{app} 已上线。第一份邀约放得下两个实例，所以 Marathon 把它们都放在了 node-1 上。',
       ),
       question: prediction({
@@ -77,7 +77,7 @@ export const DRAINING = lesson({
       subjects: [CURRENT_ROW, highlight('track', '/shop')],
       title: both('The shop is down', '商店中断服务'),
       text: both(
-        'Both tasks are killed at the same moment, and {running:/shop} of 2 instances are running. Two instances only protect you if they run on different machines.',
+        'Both tasks are killed at the same moment, and {running:/shop} of 2 instances are running. Two instances only protect you if they run on different hosts.',
         '两个任务在同一时刻被终止，2 个实例中有 {running:/shop} 个在运行。两个实例只有分布在不同机器上才有保护作用。',
       ),
       notes: both('Count the seconds until the shop is back.', '数一数过了几秒商店才重新开张。'),
@@ -121,7 +121,7 @@ export const DRAINING = lesson({
       '排空是先终止任务，没有人会事先启动替代实例。',
     ),
     both(
-      'Two instances protect you only on different machines, and that takes a constraint.',
+      'Two instances protect you only on different hosts, and that takes a constraint.',
       '两个实例只有在不同机器上才有保护作用，而这需要约束。',
     ),
   ],

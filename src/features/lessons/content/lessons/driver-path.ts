@@ -92,15 +92,17 @@ export const DRIVER_PATH = lesson({
       ),
     },
     {
-      moment: arrived('ACCEPT'),
+      // The master sends itself `resume` once it has handled the ACCEPT.
+      moment: sent('resume'),
+      subjects: [lastRowOf(arrived('ACCEPT'))],
       title: both('5. ACCEPT, formerly LaunchTasksMessage', '5. ACCEPT，旧称 LaunchTasksMessage'),
       text: both(
         'Early drivers sent the master a LaunchTasksMessage. Today MesosSchedulerDriver sends the call ACCEPT instead, which can also reserve resources and create volumes. Both are encoded with Protocol Buffers. The master checks the task against the offer.',
         '早期的驱动向管理节点发送 LaunchTasksMessage。如今的 MesosSchedulerDriver 改发 ACCEPT 调用，它还能预留资源和创建卷。两者都用 Protocol Buffers 编码。管理节点会对照邀约校验任务。',
       ),
       notes: both(
-        'Select the arrow and show the LAUNCH operation in its body.',
-        '选中这条箭头，展示消息体中的 LAUNCH 操作。',
+        'Select the arrow, press i, and show the LAUNCH operation in its body.',
+        '选中这条箭头并按 i，展示消息体中的 LAUNCH 操作。',
       ),
     },
     {

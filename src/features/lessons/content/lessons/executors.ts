@@ -2,6 +2,8 @@ import { gameProcess } from '#content/scenarios/bcs.ts'
 import { arrived, nthSincePreviousPart, sent, taskStateSeenBy, userAction } from './events.ts'
 import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
+const UNUSED_LANES = ['client', 'command', 'driver:command', 'custom', 'driver:custom', 'registry', 'task']
+
 /** Command executor, custom executor, BCS process-executor with its daemon, and a stop with grace. Source: docs/reference/bcs.md#shutdown-grace, #timelines. */
 export const EXECUTORS = lesson({
   id: 'executors',
@@ -153,7 +155,8 @@ export const EXECUTORS = lesson({
       moment: arrived('LAUNCH_GROUP'),
       view: {
         figure: 'sequence',
-        hidden: ['client', 'command', 'driver:command', 'custom', 'driver:custom', 'registry', 'task'],
+        // The daemon's lanes would give away the answer.
+        hidden: [...UNUSED_LANES, 'daemon', 'process'],
         folded: { bcs: true, master: true },
         depth: 2,
       },
@@ -180,10 +183,11 @@ export const EXECUTORS = lesson({
     },
     {
       moment: arrived('POST /process'),
+      view: { hidden: UNUSED_LANES },
       title: both('The executor calls a daemon', '执行器调用常驻进程'),
       text: both(
-        'process-executor starts nothing itself. It asks process-daemon, which runs on every machine next to the agent. That way the process survives a crash of its executor.',
-        'process-executor 自己不启动任何东西，而是请求 process-daemon，后者与代理节点一起运行在每台机器上。这样即使执行器崩溃，进程也不受影响。',
+        'process-executor starts nothing itself. It asks process-daemon, which runs on every host next to the agent. That way the process survives a crash of its executor.',
+        'process-executor 自己不启动任何东西，而是请求 process-daemon，后者与代理节点一起运行在每台主机上。这样即使执行器崩溃，进程也不受影响。',
       ),
       notes: both(
         'Ask who is now the parent of the process. Not the executor: that is why it survives.',

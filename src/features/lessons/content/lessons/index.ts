@@ -36,6 +36,13 @@ export const FIRST_COURSE: readonly string[] = [
   'why-waiting',
 ]
 
+/** The ids of the lessons that follow a built-in one: in the full list, and in the first course. */
+export function lessonsAfter(id = ''): Readonly<Record<'inList' | 'inCourse', string | undefined>> {
+  const nextIn = (ids: readonly string[]): string | undefined =>
+    ids.includes(id) ? ids[ids.indexOf(id) + 1] : undefined
+  return { inList: nextIn(LESSONS.map((lesson) => lesson.id)), inCourse: nextIn(FIRST_COURSE) }
+}
+
 export function loadLessons(): Promise<readonly BuiltInLesson[]> {
   return Promise.all(LESSONS.map(({ load }) => load() as Promise<BuiltInLesson>))
 }

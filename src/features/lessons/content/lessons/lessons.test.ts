@@ -4,7 +4,7 @@ import { loadDictionary } from '#content/locales/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { troubledComponentsUntil, workloadsUntil } from '#derive/history/steps.ts'
+import { stepAt, troubledComponentsUntil, workloadsUntil } from '#derive/history/steps.ts'
 import { lessonProgress } from '#features/lessons/derive/lessonProgress.ts'
 import {
   diagramSubjects,
@@ -13,6 +13,7 @@ import {
   rowAt,
   timelineTargets,
 } from '#derive/subjects/lessonSubject.ts'
+import { taskOfSubjects } from '#features/lessons/derive/subjectTask.ts'
 import { termsOfParts } from '#features/lessons/derive/lessonTerms.ts'
 import { laneFacts } from '#derive/panels/laneFacts.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
@@ -125,6 +126,22 @@ describe.each(lessons)('lesson $id', (lesson) => {
     }
   })
 
+  it('never stops after a message has reached the master, but before the master has updated the task', () => {
+    const { trace, partPositions } = run
+    const isUnapplied = (ordinal: number): boolean => {
+      for (let i = ordinal + 1; trace.cause[i] === ordinal; i += 1)
+        if (trace.typeOf(i) === 'task' && trace.seenBy(i) === 'master') return true
+      return false
+    }
+    expect(partPositions.flatMap(({ stop }, n) => (isUnapplied(stop.ordinal) ? n + 1 : []))).toEqual([])
+  })
+
+  it('names DC/OS wherever it teaches the number of missed pings', () => {
+    const texts = textsOf(lesson).filter((text) => !lesson.parts.some(({ notes }) => notes === text))
+    for (const { en, zh } of texts.filter((text) => /\bpings?\b/.test(text.en) && /\bfive\b/i.test(text.en)))
+      expect([en, zh]).toEqual([expect.stringContaining('DC/OS'), expect.stringContaining('DC/OS')])
+  })
+
   it('ends with a prediction that can be wrong, whose answers each have their outcome in the run', () => {
     const { task, question } = lesson.parts.at(-1)
     expect(task).toBeUndefined()
@@ -209,6 +226,7 @@ it.each([
   ['twelve-steps', 4, { app: { id: '/short', cmd: 'exit 1' } }],
   ['twelve-steps', 4, { app: { id: '/short', cmd: 'serve', env: { MESOSCOPE_EXIT: '1' } } }],
   ['twelve-steps', 4, { app: { id: '/large', cmd: 'serve', mem: 256 } }],
+  ['why-waiting', 3, { app: { id: '/web', cpus: 5 } }],
   ['quota', 3, { limits: 'cpus:40' }],
   ['two-acknowledgements', 7, { count: 2 }],
   ['crashes', 6, { forgets: true }],
@@ -292,6 +310,21 @@ it('the answer of lesson 16 counts no running task from the exit of its process 
   const exit = records.findLast((i) => trace.typeOf(i) === 'delivered' && trace.nameAt(i) === 'exit')
   const signal = records.findLast((i) => trace.typeOf(i) === 'sent' && trace.nameAt(i) === 'SIGTERM')
   expect([signal, exit, cursor].map((i) => laneFacts(shown, i).runningTasks)).toEqual([1, 0, 0])
+})
+
+it('the answer of lesson 8 shows the lane of the torn-down Marathon as removed', async () => {
+  const shown = await shownAtAnswer('crashes')
+  expect(laneFacts(shown, shown.cursor).removed).toContain('framework:marathon')
+})
+
+it('lesson 9 shows the state machines of a killed instance, and stops after the repeated failures', async () => {
+  const lesson = lessons.find(({ id }) => id === 'rolling-upgrades')
+  const run = await played(lesson)
+  const [atKill, atRetry] = [5, 9].map((part) => shownAt(lesson, run, part))
+  const { steps } = taskOfSubjects(atKill, subjectsOf(lesson.parts[5]))
+  expect(stepAt(steps, atKill.cursor).end.status).toBe('TASK_KILLED')
+  const ends = historyOf(atRetry).tasks.map((task) => stepAt(task.steps, atRetry.cursor)?.end?.status)
+  expect(ends.filter((status) => status === 'TASK_FAILED')).toHaveLength(4)
 })
 
 describe('lesson bcs-process', () => {

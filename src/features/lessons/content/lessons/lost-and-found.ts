@@ -41,7 +41,7 @@ export const LOST_AND_FOUND = lesson({
       subjects: [...BOTH_UPDATES, highlight('task', 'new'), highlight('task', 'old')],
       title: both('Two frameworks, one agent', '两个框架，一个代理节点'),
       text: both(
-        'The framework “aware” has told the master that it is partition-aware: it can handle a task that is out of reach for a while. The framework “unaware” has not. They run one task each: “new” and “old”, after the new and the old way of handling a partition.',
+        'The framework “aware” has told the master that it is partition-aware: it can handle a task that is temporarily unreachable. The framework “unaware” has not. They run one task each: “new” and “old”, named after the two ways of handling a partition.',
         '框架 aware 向管理节点声明自己能感知网络分区，即能处理暂时联系不上的任务。框架 unaware 则没有声明。它们各运行一个任务，按处理分区的新旧方式分别叫 new 和 old。',
       ),
       notes: both(
@@ -55,8 +55,8 @@ export const LOST_AND_FOUND = lesson({
       text: both('The master pings the agent every 15 seconds.', '管理节点每 15 秒 ping 一次代理节点。'),
       question: prediction({
         text: both(
-          'The network between them fails, until the master gives up. What happens to the two processes?',
-          '两者之间的网络中断，直到管理节点放弃。那两个进程会怎样？',
+          'The master and agent are cut off for minutes. What happens to the two tasks?',
+          '管理节点与代理节点断网几分钟。两个任务会怎样？',
         ),
         answers: [
           both('The agent kills both', '代理节点终止两者'),
@@ -65,7 +65,7 @@ export const LOST_AND_FOUND = lesson({
         ],
         correct: 2,
         judgedAt: 5,
-        explanation: both('An agent kills nothing when it loses its master.', '代理节点与管理节点失联时不会终止任务。'),
+        explanation: both('Tasks need no master.', '任务不依赖管理节点。'),
       }),
       task: {
         text: both('Cut the link between master and agent.', '断开管理节点与代理节点之间的链路。'),
@@ -82,8 +82,8 @@ export const LOST_AND_FOUND = lesson({
       subjects: [CURRENT_ROW, highlight('track', 'agent-1')],
       title: both('A ping goes unanswered', '一次 ping 没有回应'),
       text: both(
-        'The agent’s track shows the cut, but the master has not noticed: one missed ping means nothing. It waits for five in a row, 15 seconds each, so it will not act for another 75 seconds.',
-        '代理节点的轨道显示链路已断，但管理节点还没察觉：丢一次 ping 说明不了什么。它要等连续五次无回应，每次 15 秒，所以再过 75 秒才会采取行动。',
+        'The agent’s track shows the cut, but the master has not noticed: one missed ping means nothing. By default, Mesos waits for five in a row, which takes 75 seconds. DC/OS waits for 20.',
+        '代理节点的轨道显示链路已断，但管理节点还没察觉：丢一次 ping 说明不了什么。Mesos 默认要等连续五次无回应，共 75 秒；DC/OS 要等 20 次。',
       ),
       notes: both(
         'The lost ping is drawn with a cross. Nothing happens until four more are missed.',
@@ -108,8 +108,8 @@ export const LOST_AND_FOUND = lesson({
       subjects: [...BOTH_UPDATES, highlight('agent', 'agent-1')],
       title: both('Lost does not mean dead', '丢失不等于已终止'),
       text: both(
-        '{elapsed:2} after the cut, the master gives up on the agent. aware is told TASK_UNREACHABLE, and unaware TASK_LOST. Both only mean “I cannot see it”. Look at the agent: both processes are still alive.',
-        '断网 {elapsed:2}后，管理节点放弃了这个代理节点。aware 收到 TASK_UNREACHABLE，unaware 收到 TASK_LOST。两者都只表示“我看不到它”。看看代理节点：两个进程其实都还活着。',
+        '{elapsed:2} after the cut, the master marks the agent unreachable. aware gets TASK_UNREACHABLE, and unaware TASK_LOST. Yet both processes are still alive.',
+        '断网 {elapsed:2}后，管理节点把代理节点标记为不可达。aware 收到 TASK_UNREACHABLE，unaware 收到 TASK_LOST。但两个进程其实都还活着。',
       ),
       notes: both(
         'Misconception 9: “lost means dead”. Nothing has changed on the agent.',
@@ -121,7 +121,7 @@ export const LOST_AND_FOUND = lesson({
       subjects: [highlight('bar', 'new')],
       title: both('Wait or replace?', '等待还是替换？'),
       text: both(
-        'A scheduler that starts replacements now may end up with two copies of each task. The right choice depends on the app, so Marathon lets you configure the wait. Here, just repair the network.',
+        'A scheduler that starts replacements now may end up with duplicate tasks. The right choice depends on the app, so Marathon lets you configure the wait. Here, just repair the network.',
         '调度器若现在启动替代任务，每个任务最后可能有两份。怎么选取决于应用，所以 Marathon 允许配置等待时间。这里我们直接修复网络。',
       ),
       task: {
@@ -137,14 +137,14 @@ export const LOST_AND_FOUND = lesson({
     {
       moment: taskStateSeenBy('TASK_RUNNING', 'scheduler', { task: 'old', reason: 'REASON_SLAVE_REREGISTERED' }),
       subjects: [...BOTH_UPDATES, highlight('bar', 'old')],
-      title: both('The lost task is running', '丢失的任务仍在运行'),
+      title: both('Both tasks are still running', '两个任务都还在运行'),
       text: both(
-        'The agent’s next attempt to register gets through, and it reports both tasks as running. For unaware, TASK_RUNNING follows TASK_LOST.',
-        '代理节点的下一次注册成功了，并报告两个任务都在运行。对 unaware 来说，TASK_LOST 之后又来了 TASK_RUNNING。',
+        'The agent registers again and reports its tasks. Both frameworks get TASK_RUNNING, even unaware.',
+        '代理节点重新注册并上报任务。两个框架都收到 TASK_RUNNING，unaware 也不例外。',
       ),
       question: prediction({
         text: both(
-          'Now agent-1 really loses power. What will unaware be told?',
+          'Now agent-1 really loses power. Which update will unaware get?',
           '现在 agent-1 真的断电了。unaware 会收到什么？',
         ),
         answers: [
@@ -171,14 +171,14 @@ export const LOST_AND_FOUND = lesson({
   ],
   takeaways: [
     both(
-      'Lost and unreachable only mean that the master cannot see a task. It may still run.',
+      'Lost and unreachable only mean that the master cannot see a task. It may still be running.',
       '“丢失”和“不可达”只表示管理节点看不到任务，它可能还在运行。',
     ),
     both(
-      'The master gives up after five missed pings, 75 to 90 seconds after the fault.',
-      '连续五次 ping 无回应，即故障后 75 到 90 秒，管理节点才会放弃。',
+      'By default, Mesos marks an agent unreachable after five missed pings (75 to 90 s). DC/OS waits for 20, about five minutes.',
+      'Mesos 默认在五次 ping 无回应（75 到 90 秒）后把节点标记为不可达；DC/OS 要等 20 次，约五分钟。',
     ),
-    both('Whoever replaces a lost task may end up with two copies.', '替换丢失的任务，最后可能得到两份。'),
+    both('Replacing a lost task can create a duplicate.', '替换丢失的任务，最后可能得到两份。'),
   ],
   next: { challenge: 'two-of-the-same' },
   review: [
@@ -191,12 +191,12 @@ export const LOST_AND_FOUND = lesson({
     },
     {
       text: both(
-        'How long after the first missed ping does the master give up on an agent? Which two flags decide that?',
-        '从第一次未应答的 ping 到管理节点放弃代理节点要多久？由哪两个参数决定？',
+        'How long after the first missed ping does the master mark an agent unreachable? Which two flags decide that?',
+        '从第一次未应答的 ping 到代理节点被标记为不可达要多久？由哪两个参数决定？',
       ),
       explanation: both(
-        'Five pings of 15 seconds each, 75 seconds: agent_ping_timeout and max_agent_ping_timeouts.',
-        '五次，每次 15 秒，共 75 秒：agent_ping_timeout 与 max_agent_ping_timeouts。',
+        '75 seconds with Mesos’ defaults: agent_ping_timeout is 15 seconds, and max_agent_ping_timeouts is 5. DC/OS sets 20, which makes five minutes.',
+        'Mesos 默认是 75 秒：agent_ping_timeout 为 15 秒，max_agent_ping_timeouts 为 5。DC/OS 设为 20，即五分钟。',
       ),
     },
     {
@@ -205,8 +205,8 @@ export const LOST_AND_FOUND = lesson({
         '调度器一收到 TASK_LOST 就启动替代任务。一分钟后可能出现什么情况？',
       ),
       explanation: both(
-        'Two copies: the replacement, and the original, which comes back with its agent.',
-        '两个副本：替代任务，以及随代理节点一起回来的原任务。',
+        'Two tasks: the replacement, and the original, which comes back with its agent.',
+        '两个任务：替代任务，以及随代理节点一起回来的原任务。',
       ),
     },
   ],

@@ -26,7 +26,7 @@ export const OUTSIDE_MARATHON = lesson({
   parts: [
     {
       moment: { atMs: 2000 },
-      subjects: [highlight('agent', 'agent-1')],
+      subjects: [highlight('agent', 'agent-1'), highlight('share', 'marathon')],
       title: both('Eight CPUs are free, three are needed', '八个 CPU 空闲，需要三个'),
       text: both(
         'Marathon runs in the role dev, which an operator has limited to 2 CPUs. An app with three instances of 1 CPU is coming.',
@@ -98,7 +98,10 @@ export const OUTSIDE_MARATHON = lesson({
           both('After over a minute', '一分多钟之后'),
         ],
         correct: 2,
-        explanation: both('The master waits for five pings.', '管理节点要等五次 ping。'),
+        explanation: both(
+          'Mesos waits for five pings by default, DC/OS for 20.',
+          'Mesos 默认等五次 ping，DC/OS 等 20 次。',
+        ),
       }),
       task: {
         text: both('Cut the link between agent-1 and the master.', '切断 agent-1 与管理节点之间的连接。'),
@@ -115,12 +118,12 @@ export const OUTSIDE_MARATHON = lesson({
       subjects: [CURRENT_ROW, lastRowOf(sent('LostSlaveMessage')), highlight('track', '/web')],
       title: both('Marathon is the last to know', 'Marathon 最后才知道'),
       text: both(
-        'For {elapsed}, Marathon showed the app as running, because nobody had told it otherwise. Only now does the master give up on the agent, and the news is still on its way.',
-        '在 {elapsed}里，Marathon 一直显示应用正在运行，因为没有人告诉它出了事。直到现在管理节点才放弃这个代理节点，而消息还在路上。',
+        'For {elapsed}, Marathon showed the app as running. The master has only now marked the agent unreachable, and its updates are still on their way.',
+        '在 {elapsed}里，Marathon 一直显示应用正在运行。直到现在管理节点才把代理节点标记为不可达，而消息还在路上。',
       ),
       notes: both(
-        'The master waits for five pings of 15 seconds each. A shorter timeout reacts faster, but gives more false alarms.',
-        '管理节点要等五次间隔 15 秒的 ping。缩短会更快，误报也更多。',
+        'By default, the master waits for five pings of 15 seconds each. A shorter timeout reacts faster, but gives more false alarms.',
+        '管理节点默认要等五次间隔 15 秒的 ping。缩短会更快，误报也更多。',
       ),
     },
     {
@@ -128,7 +131,7 @@ export const OUTSIDE_MARATHON = lesson({
       subjects: [CURRENT_ROW, highlight('agent', 'agent-2')],
       title: both('Replaced on the other agent', '已在另一个代理节点上替换'),
       text: both(
-        'Resources on the unreachable agent no longer count toward the limit, so there is room for three new instances on agent-2.',
+        'Resources on the unreachable agent no longer count toward the limit, so three new instances can start on agent-2.',
         '不可达节点上的资源不再计入上限，所以 agent-2 上可以启动三个新实例。',
       ),
       question: prediction({
@@ -138,7 +141,7 @@ export const OUTSIDE_MARATHON = lesson({
         ),
         answers: [
           both('Marathon has them killed', 'Marathon 把它们终止'),
-          both('They stay as spare copies', '它们作为多余的副本留下'),
+          both('They stay as spare instances', '它们作为多余的实例留下'),
           both('The master evicts them', '管理节点把它们驱逐'),
         ],
         correct: 0,
@@ -186,8 +189,8 @@ export const OUTSIDE_MARATHON = lesson({
         '一个节点宕机。为什么 Marathon 在一分多钟里仍说它的实例在运行？',
       ),
       explanation: both(
-        'Marathon only hears about tasks from the master, and the master gives up on an agent after five unanswered pings.',
-        'Marathon 只从管理节点得知任务状态，而管理节点要在五次 ping 都没有回应之后才放弃代理节点。',
+        'Marathon only hears about tasks from the master, which marks an agent unreachable after five missed pings by default, or 20 on DC/OS.',
+        'Marathon 只从管理节点得知任务状态，而管理节点默认要在五次（DC/OS 为 20 次）ping 无回应后才把代理节点标记为不可达。',
       ),
     },
     {

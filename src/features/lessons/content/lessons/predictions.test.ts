@@ -8,7 +8,7 @@ import { workloadsUntil } from '#derive/history/steps.ts'
 import { matchesRecord } from '#derive/subjects/recordPattern.ts'
 import { tasksAt } from '#derive/trace/seriesIndex.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
-import { judgingPart, scoredParts } from '#features/lessons/derive/questions.ts'
+import { displayedAnswers, judgingPart, scoredParts } from '#features/lessons/derive/questions.ts'
 import type { LessonRun } from '#features/lessons/store/learning/lessonRun.ts'
 import type { Lesson, RecordPattern } from '#model/lesson/document.ts'
 import { isTerminal } from '#model/taskState.ts'
@@ -67,7 +67,7 @@ const lost = (where): RecordPattern => ({ type: 'lost', where })
 const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>) => unknown, unknown][]> = {
   'twelve-steps': [
     [
-      'It waits to be sent some',
+      'It waits to be offered some',
       (r) => [r.way('ResourceOffersMessage'), r.count(sent('REQUEST'))],
       ['master > driver', 0],
     ],
@@ -86,8 +86,8 @@ const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>) => un
       (r) => r.values(sent('ResourceOffersMessage', { 'body.offers.0.resources': 'cpus:5;*' }), 'to'),
       'driver:memory-hungry',
     ],
-    ['They all stay', (r) => [r.tasks('memory-hungry'), r.states('master')], [3, '']],
-    ['9 of the 9 CPUs', (r) => 3 * r.agents('cpu-hungry').filter((id) => id === 'agent-2').length, 9],
+    ['They all keep running', (r) => [r.tasks('memory-hungry'), r.states('master')], [3, '']],
+    ['3 for A, 5 for B', (r) => [r.tasks('memory-hungry'), r.tasks('cpu-hungry')], [3, 5]],
   ],
   quota: [
     ['They stay idle, while dev waits', (r) => [r.agents('dev'), r.tasks('prod')], [['node-2', 'node-2'], 0]],
@@ -142,13 +142,13 @@ const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>) => un
   ],
   'rolling-upgrades': [
     ['4: all old and all new', (r) => r.tasks('marathon'), 4],
-    ['Both instances serve on', (r) => r.service().fewest, 2],
+    ['Both keep serving', (r) => r.service().fewest, 2],
     ['It keeps on launching it', (r) => [r.count(sent('ACCEPT')) > 5, r.count(sent('deployment_*'))], [true, 0]],
   ],
   'why-waiting': [
-    ['It is left waiting', (r) => [r.count(sent('201')), r.tasks('marathon')], [1, 0]],
+    ['Store it, but use neither offer', (r) => [r.count(sent('201')), r.tasks('marathon')], [1, 0]],
     ['None of the idle CPUs', (r) => [r.count(OFFER), r.tasks('marathon')], [0, 1]],
-    ['Four: it adds one of the two', (r) => r.tasks('marathon'), 4],
+    ['Four: the fifth has to wait', (r) => r.tasks('marathon'), 4],
   ],
   'outside-marathon': [
     ['Two: the third one waits', (r) => r.tasks('marathon'), 2],
@@ -249,4 +249,20 @@ it.each(['en', 'zh'])('no rule of thumb finds the right answers much more often 
     [0, 1, -1].map((n) => questions.filter(({ answers }) => order(answers).at(n).correct).length / questions.length),
   )
   expect(Math.max(...hitRates), hitRates.join(' ')).toBeLessThan(0.42)
+})
+
+it('the position of a right answer on the screen follows no pattern', () => {
+  const positions = lessons.flatMap((lesson) =>
+    scoredParts(lesson).map((part) => displayedAnswers(lesson, part).findIndex(([, { correct }]) => correct)),
+  )
+  const steps = positions.slice(1).map((position, n) => (position - positions[n] + 3) % 3)
+  for (const values of [positions, steps])
+    for (const guess of [0, 1, 2])
+      expect(values.filter((value) => value === guess).length / values.length).toBeLessThan(0.42)
+})
+
+it('keeps the released indexes of the right answers, which stored progress refers to', () => {
+  const rightIndexes = ({ parts }: Lesson) =>
+    parts.map(({ question }) => question?.answers.findIndex(({ correct }) => correct) ?? '').join('')
+  expect(lessons.map(rightIndexes).join(' ')).toBe('1201 20 1022 01 2011 120 21 012 201 201 120 10 2010 201 201 021')
 })

@@ -8,7 +8,7 @@ import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './p
 export const QUOTA = lesson({
   id: 'quota',
   title: both('Quota and roles', '配额与角色'),
-  subtitle: both('How does a team get what it was promised?', '承诺给一个团队的资源怎样兑现？'),
+  subtitle: both('How does a role get what it was promised?', '承诺给一个角色的资源怎样兑现？'),
   summary: both('Guarantees, headroom and limits.', '保证量、余量与上限。'),
   scenario: {
     version: 1,
@@ -125,14 +125,15 @@ export const QUOTA = lesson({
     {
       moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_RUNNING', 'scheduler', { framework: 'prod' })),
       subjects: [
+        lastRowOf(sent('StatusUpdateMessage', { to: 'driver:dev', 'body.update.status.state': 'TASK_FINISHED' })),
         lastRowOf(arrived('StatusUpdateMessage', { to: 'driver:prod' })),
         highlight('task', 'p-0'),
         highlight('task', 'p-1'),
       ],
       title: both('prod launches without waiting', 'prod 无需等待即可启动'),
       text: both(
-        'prod’s tasks have arrived, and {tasks:prod} of them start right away. No task was killed for them: Mesos does not preempt for quota. It waits until resources are free, then holds them back.',
-        'prod 的任务来了，其中 {tasks:prod} 个立即启动。没有任务因此被终止：Mesos 不会为配额抢占资源，而是等资源空出来再留住。',
+        'prod’s tasks have arrived, and {tasks:prod} of them start right away. Nothing was killed: dev’s four-second tasks had finished, and its new ones are on the other agent. A guarantee holds back an amount, not a particular agent.',
+        'prod 的任务来了，其中 {tasks:prod} 个立即启动。没有任务被终止：dev 的四秒任务已自行结束，新任务在另一个节点上。保证量留出的是数量，而不是某个节点。',
       ),
       notes: both(
         'Count how long prod had to wait, and what was killed for it: nothing.',

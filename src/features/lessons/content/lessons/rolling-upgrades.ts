@@ -1,5 +1,5 @@
 import { submitApp } from '#content/appActions.ts'
-import { arrived, nthSincePreviousPart, sent, taskStateSeenBy, userAction } from './events.ts'
+import { arrived, nthSincePreviousPart, taskStateSeenBy, userAction } from './events.ts'
 import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
 /** Health, a rolling upgrade, and backoff. Source: docs/reference/marathon.md#apps, #backoff. */
@@ -57,8 +57,8 @@ export const ROLLING_UPGRADES = lesson({
       subjects: [highlight('track', '/web')],
       title: both('The deployment begins', '部署开始'),
       text: both(
-        'The track of {app} is pale: no instance serves yet. Until this deployment has brought up both, Marathon rejects any other change to the app unless you force it.',
-        '{app} 的轨道是浅色的：还没有实例在提供服务。在这次部署启动两个实例之前，除非强制执行，Marathon 会拒绝对该应用的任何其他变更。',
+        'The {app} track is a dashed outline: no instance is serving yet. Until this deployment finishes, Marathon rejects any other change to the app unless you force it.',
+        '{app} 的轨道是虚线框：还没有实例在提供服务。在这次部署完成之前，除非强制执行，Marathon 会拒绝对该应用的任何其他变更。',
       ),
       notes: both(
         'Ask what a second change would get now: 409, the app is locked by one or more deployments.',
@@ -115,8 +115,8 @@ export const ROLLING_UPGRADES = lesson({
       subjects: [highlight('track', '/web')],
       title: both('Old and new side by side', '新旧版本并存'),
       text: both(
-        'Two new bars have begun beside the old ones. minimumHealthCapacity is 1, so all old instances stay until new ones are healthy. On a full cluster, this upgrade would wait forever.',
-        '旧时间条旁边出现了两条新的。minimumHealthCapacity 为 1，所以新实例健康之前，旧实例全部保留。集群满载时，这样的升级会一直等下去。',
+        'Two new instances have started beside the old ones. minimumHealthCapacity is 1, so all old instances stay until new ones are healthy. On a full cluster, this upgrade would wait forever.',
+        '旧实例旁边启动了两个新实例。minimumHealthCapacity 为 1，所以新实例健康之前，旧实例全部保留。集群满载时，这样的升级会一直等下去。',
       ),
       notes: both(
         'Four at most. On a full cluster, this is where an upgrade gets stuck: see minimumHealthCapacity.',
@@ -124,12 +124,12 @@ export const ROLLING_UPGRADES = lesson({
       ),
     },
     {
-      moment: nthSincePreviousPart(2, sent('killTask', { to: 'executor:*' })),
+      moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_KILLED', 'scheduler')),
       subjects: [CURRENT_ROW, highlight('track', '/web')],
       title: both('The old instances are killed', '终止旧实例'),
       text: both(
-        'For each new instance that becomes healthy, Marathon kills an old one. Like everything else, the kill goes through the master.',
-        '每有一个新实例变为健康，Marathon 就终止一个旧实例。和其他操作一样，终止指令也要经过管理节点。',
+        'For each new instance that becomes healthy, Marathon kills an old one. Like a launch, the kill goes through the master.',
+        '每有一个新实例变为健康，Marathon 就终止一个旧实例。和启动一样，终止指令也要经过管理节点。',
       ),
       notes: both('The old task gets its grace period.', '旧任务仍有自己的宽限期。'),
     },
@@ -137,19 +137,19 @@ export const ROLLING_UPGRADES = lesson({
       moment: arrived('deployment_success'),
       subjects: [highlight('track', '/web')],
       title: both('Upgrade complete', '升级完成'),
-      text: both('At least two instances served at every moment.', '任何时刻都至少有两个实例在提供服务。'),
+      text: both('At least two instances were always serving.', '任何时刻都至少有两个实例在提供服务。'),
       question: prediction({
         text: both(
           'The next release exits as soon as it starts. What happens to /web?',
           '下一个版本一启动就退出。/web 会怎样？',
         ),
         answers: [
-          both('Both instances serve on', '两个实例继续服务'),
+          both('Both keep serving', '两个实例继续服务'),
           both('One instance is lost', '损失一个实例'),
           both('It goes down altogether', '整个应用中断服务'),
         ],
         correct: 0,
-        explanation: both('No new one becomes healthy.', '没有新实例变得健康。'),
+        explanation: both('No new instance becomes healthy.', '没有新实例变得健康。'),
       }),
       task: {
         text: both('Change the command of /web to “exit 1”.', '把 /web 的命令改为“exit 1”。'),
@@ -166,8 +166,8 @@ export const ROLLING_UPGRADES = lesson({
       subjects: [CURRENT_ROW, highlight('track', '/web')],
       title: both('The new release fails', '新版本启动失败'),
       text: both(
-        'Both new processes exited with code 1. The track of {app} stays solid: Marathon kills no old instance.',
-        '两个新进程都以退出码 1 结束。{app} 的轨道仍是实色：Marathon 没有终止任何旧实例。',
+        'Both new processes exited with code 1. The {app} track stays filled, because the old instances keep serving.',
+        '两个新进程都以退出码 1 结束。{app} 的轨道仍是填满的，因为旧实例还在提供服务。',
       ),
       notes: both(
         'The safety net is the old release: it stays until a new instance is healthy.',
@@ -188,15 +188,15 @@ export const ROLLING_UPGRADES = lesson({
       ),
     },
     {
-      moment: taskStateSeenBy('TASK_FAILED', 'client'),
-      subjects: [CURRENT_ROW],
+      moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_FAILED', 'client')),
+      subjects: [highlight('track', '/web')],
       title: both('It fails again', '再次失败'),
       text: both(
-        '{elapsed} later, the same release has failed again. That is longer than the backoff, because Marathon asks for a new offer at most every 5 seconds.',
-        '{elapsed}后，同一个版本再次失败。这比退避时间长，因为 Marathon 最多每 5 秒才请求一次新的邀约。',
+        'Two more launches have failed. The gaps exceed the backoff, as Marathon revives offers at most every 5 seconds.',
+        '又有两次启动失败。间隔比退避长，因为 Marathon 最多每 5 秒才重新接收邀约。',
       ),
       question: prediction({
-        text: both('Nobody steps in for two minutes. What does Marathon do?', '两分钟内无人干预。Marathon 会怎么做？'),
+        text: both('What will Marathon do if you wait?', '如果无人干预，Marathon 会怎么做？'),
         answers: [
           both('It rolls the release back', '回滚到上一个版本'),
           both('It keeps on launching it', '继续启动这个版本'),
@@ -221,11 +221,11 @@ export const ROLLING_UPGRADES = lesson({
       '部署等待的是健康的实例，而不只是运行中的实例。',
     ),
     both(
-      'minimumHealthCapacity trades spare room against service during an upgrade.',
+      'minimumHealthCapacity trades spare resources for availability during an upgrade.',
       'minimumHealthCapacity 在空闲容量和升级期间的服务能力之间取舍。',
     ),
     both(
-      'Marathon retries a broken release ever more slowly. Rolling back is up to you.',
+      'Marathon retries a broken release with growing delays. Rolling back is up to you.',
       'Marathon 会越来越慢地重试有问题的版本，回滚要靠你自己。',
     ),
   ],

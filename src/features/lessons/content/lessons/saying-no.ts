@@ -180,7 +180,7 @@ export const SAYING_NO = lesson({
       ),
       question: prediction({
         text: both(
-          'Now batch gets a task. It does nothing but wait for offers. What becomes of the task?',
+          'Now batch gets a task. It does nothing but wait for offers. What happens to the task?',
           '现在 batch 有了一个任务。它只是等待邀约，别的什么都不做。这个任务会怎样？',
         ),
         answers: [
@@ -212,7 +212,7 @@ export const SAYING_NO = lesson({
     ),
     both(
       'SUPPRESS stops all offers. REVIVE brings them back and clears the filters.',
-      'SUPPRESS 停止所有邀约；REVIVE 恢复邀约并清除过滤器。',
+      'SUPPRESS 停止所有邀约；REVIVE 重新接收邀约并清除过滤器。',
     ),
   ],
   next: { setting: 'declineFor', challenge: 'endless-no' },

@@ -80,7 +80,7 @@ export const STATE_MACHINES = lesson({
     {
       moment: sent('RunTaskMessage'),
       subjects: [highlight('chart', IN_MASTER), highlight('state', IN_MARATHON), highlight('state', IN_MASTER)],
-      title: both('The master has its own machine', '管理节点有自己的状态机'),
+      title: both('The master has its own state machine', '管理节点有自己的状态机'),
       text: both(
         'This is another chart: the same task, as the master sees it. It calls the task “staging” as soon as it passes the launch on. From now on it only repeats what the agent reports.',
         '这是另一张图：管理节点眼中的同一个任务。它一转发启动请求，就把任务记为“待启动”。此后它只是转述代理节点的报告。',
@@ -92,8 +92,8 @@ export const STATE_MACHINES = lesson({
       subjects: [highlight('chart', ON_AGENT), ...THREE_VIEWS],
       title: both('The agent does the work', '干活的是代理节点'),
       text: both(
-        'The agent has a machine for the executor, the program that runs the task. Follow the blue path: it started a container, and waited until the executor had registered. Nobody else sees these states.',
-        '代理节点为执行器（运行任务的程序）维护一个状态机。沿蓝色路径看：它启动了容器，再等待执行器注册。这些状态别人都看不到。',
+        'The agent has a state machine for the executor, the program that runs the task. Follow the highlighted path: it started a container, and waited until the executor had registered. Nobody else sees these states.',
+        '代理节点为执行器（运行任务的程序）维护一个状态机。沿高亮路径看：它启动了容器，再等待执行器注册。这些状态别人都看不到。',
       ),
       notes: both(
         'Open the group “container”: pulling an image and fetching files happen here, while the master still says staging.',
@@ -136,7 +136,7 @@ export const STATE_MACHINES = lesson({
         event: userAction('cutLink', { 'between.*': 'agent-1' }),
         solution: { do: 'cutLink', between: ['master', 'agent-1'] },
       },
-      notes: both('Ask which of the three machines will change first.', '提问：三个状态机中哪个会先变化？'),
+      notes: both('Ask which of the three state machines will change first.', '提问：三个状态机中哪个会先变化？'),
     },
     {
       moment: { type: 'lost', where: { name: 'PingSlaveMessage' }, nth: 3 },
@@ -153,8 +153,8 @@ export const STATE_MACHINES = lesson({
       subjects: [highlight('chart', IN_MARATHON), ...THREE_VIEWS],
       title: both('Marathon is told: unreachable', 'Marathon 得知：不可达'),
       text: both(
-        'Five pings have timed out. As it sends the sixth, the master gives up on the agent and sends TASK_UNREACHABLE. Marathon’s instance moves into the group “out of reach”. This app is set to wait five minutes before it is replaced.',
-        '连续五次 ping 超时。发出第六次的同时，管理节点放弃了代理节点，发出 TASK_UNREACHABLE。Marathon 的实例进入“失去联系”分组。这个应用设定为等待五分钟再替换实例。',
+        'After five missed pings (Mesos’ default; 20 on DC/OS), the master sends TASK_UNREACHABLE. Marathon’s instance moves into the group “out of reach”. This app is set to wait five minutes before it is replaced.',
+        '五次 ping 无回应（Mesos 的默认值，DC/OS 为 20 次）后，管理节点发出 TASK_UNREACHABLE。Marathon 的实例进入“失去联系”分组。这个应用设定为等待五分钟再替换实例。',
       ),
       notes: both(
         'The wait is the app’s unreachableStrategy. This status update comes from the master, not from the executor.',
@@ -190,7 +190,7 @@ export const STATE_MACHINES = lesson({
       ),
       question: prediction({
         text: both(
-          'You destroy the app. Whose machine is the first to say “killed”?',
+          'You destroy the app. Whose state machine is the first to say “killed”?',
           '你销毁这个应用。谁的状态机最先显示“已终止”？',
         ),
         answers: [
@@ -210,7 +210,7 @@ export const STATE_MACHINES = lesson({
         ),
       }),
       notes: both(
-        'Afterwards, click the head of any lane to see its machine.',
+        'Afterwards, click the head of any lane to see its state machine.',
         '之后可以点击任意一列的标题，查看它的状态机。',
       ),
     },
@@ -243,8 +243,8 @@ export const STATE_MACHINES = lesson({
         '管理节点说任务正在运行。它真正知道的是什么？',
       ),
       explanation: both(
-        'That the last report said so, and that it has not given up on the agent since.',
-        '最近一次报告是这样说的，而且此后它还没有放弃那个代理节点。',
+        'That the last report said so, and that it has not marked the agent unreachable since.',
+        '最近一次报告是这样说的，而且此后它还没有把那个代理节点标记为不可达。',
       ),
     },
     {
@@ -253,8 +253,8 @@ export const STATE_MACHINES = lesson({
         'TASK_UNREACHABLE 由谁发出？代理节点上有什么变化？',
       ),
       explanation: both(
-        'The master, after five unanswered pings. On the agent the task keeps running.',
-        '由管理节点在连续五次 ping 无回应后发出。代理节点上的任务照常运行。',
+        'The master, after five missed pings by default (20 on DC/OS). On the agent the task keeps running.',
+        '由管理节点在连续五次（默认值，DC/OS 为 20 次）ping 无回应后发出。代理节点上的任务照常运行。',
       ),
     },
   ],

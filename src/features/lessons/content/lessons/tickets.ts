@@ -102,10 +102,7 @@ export const TICKETS = lesson({
       ),
       task: {
         text: both('Let /proxy accept the role slave_public.', '让 /proxy 接受角色 slave_public。'),
-        hint: both(
-          'Enter it under “Accepted resource roles”. The app is still deploying, so force the change.',
-          '把它填入“接受的资源角色”。部署还在进行，需要强制执行。',
-        ),
+        hint: both('Enter it under “Accepted resource roles”.', '把它填入“接受的资源角色”。'),
         event: userAction('updateApp', {
           'app.id': '/proxy',
           'app.acceptedResourceRoles.*': 'slave_public',
@@ -136,7 +133,7 @@ export const TICKETS = lesson({
         answers: [
           both('A kill to be confirmed', '等终止得到确认'),
           both('A health check to fail', '等健康检查失败'),
-          both('An agent with room', '等有空间的节点'),
+          both('An agent with free CPUs', '等有空间的节点'),
         ],
         correct: 0,
         explanation: both('Until then, the instance still counts.', '在此之前，这个实例仍然算数。'),
@@ -161,10 +158,10 @@ export const TICKETS = lesson({
     {
       moment: sent('LostSlaveMessage'),
       subjects: [CURRENT_ROW, highlight('track', '/proxy')],
-      title: both('The master gives up on the node', '管理节点放弃这个节点'),
+      title: both('The node is marked unreachable', '节点被标记为不可达'),
       text: both(
-        'Only now, {elapsed} after the kill, can Marathon start a replacement. A health check detects a failure quickly, but cannot prove that a task is dead.',
-        '直到现在，即发出终止指令 {elapsed}后，Marathon 才能启动替代实例。健康检查能很快发现故障，却不能证明任务已经结束。',
+        'Only now, {elapsed} after the kill, can Marathon start a replacement. That is with Mesos’ defaults; DC/OS takes about five minutes. A health check detects a failure quickly, but cannot prove that a task is dead.',
+        '直到现在，即发出终止指令 {elapsed}后，Marathon 才能启动替代实例。这是 Mesos 的默认设置，DC/OS 约需五分钟。健康检查能很快发现故障，却不能证明任务已经结束。',
       ),
       notes: both(
         'Compare the times: the check failed within seconds, but the master took more than a minute.',
@@ -253,7 +250,7 @@ export const TICKETS = lesson({
   review: [
     {
       text: both(
-        'An app is waiting, and an agent with the role slave_public has room. What do you check first?',
+        'An app is waiting, and an agent with the role slave_public has free resources. What do you check first?',
         '应用在等待，而角色为 slave_public 的代理节点有空间。你先看什么？',
       ),
       explanation: both(
@@ -267,8 +264,8 @@ export const TICKETS = lesson({
         '节点断电，健康检查十秒后失败。为什么应用一分多钟后才被替换？',
       ),
       explanation: both(
-        'Marathon has killed the task and waits for confirmation. The dead node cannot send it, and the master only gives up after five pings.',
-        'Marathon 已终止任务，正在等它结束。宕机的节点无法上报，管理节点要等五次 ping 无回应才会放弃它。',
+        'Marathon has killed the task and waits for confirmation. The dead node cannot send it, and the master marks it unreachable only after five missed pings (Mesos’ default; 20 on DC/OS).',
+        'Marathon 已终止任务，正在等它结束。宕机的节点无法上报，管理节点要等五次 ping 无回应（Mesos 的默认值，DC/OS 为 20 次）才把它标记为不可达。',
       ),
     },
     {

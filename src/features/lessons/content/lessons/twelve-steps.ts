@@ -9,7 +9,7 @@ export const TWELVE_STEPS = lesson({
   id: 'twelve-steps',
   title: both('The 12 steps', '十二个步骤'),
   subtitle: both('How does a process get started?', '一个进程是怎样启动的？'),
-  summary: both('The launch of a process, message by message.', '一个进程如何一步步启动：逐条消息地看。'),
+  summary: both('How a process is launched, message by message.', '一个进程如何一步步启动：逐条消息地看。'),
   scenario: { ...cluster, title: both('Lesson 1: the 12 steps', '第 1 课：十二个步骤') },
   // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
@@ -36,7 +36,7 @@ export const TWELVE_STEPS = lesson({
         text: both('How will Marathon get resources for its apps?', 'Marathon 会怎样为应用获得资源？'),
         answers: [
           both('It asks the master for them', '它向管理节点申请'),
-          both('It waits to be sent some', '不用申请就有邀约'),
+          both('It waits to be offered some', '不用申请就有邀约'),
           both('It asks each of the agents in turn', '它逐个询问节点'),
         ],
         correct: 1,
@@ -88,7 +88,7 @@ export const TWELVE_STEPS = lesson({
       subjects: [lastRowOf(filterInstalled('marathon')), CURRENT_ROW],
       title: both('4 · You submit an app', '4 · 你提交应用'),
       text: both(
-        'Marathon stores {app} and answers right away, but nothing is running yet: “scheduled” means waiting, not placed. It needs an offer that fits, and its own filter is in the way.',
+        'Marathon stores {app} and answers right away, but nothing is running yet: “scheduled” means waiting, not placed. Marathon needs an offer that fits, but its own filter blocks new offers.',
         'Marathon 保存 {app} 并立即应答，但此时还没有任何东西在运行：“已计划”表示在等待，而不是已放置。它需要一份合适的邀约，而它自己的过滤器挡住了邀约。',
       ),
       notes: both(
@@ -101,12 +101,12 @@ export const TWELVE_STEPS = lesson({
       subjects: [lastRowOf(sent('REVIVE')), CURRENT_ROW],
       title: both('5 · The master offers resources again', '5 · 管理节点再次发出资源邀约'),
       text: both(
-        'Marathon has asked for offers again: its call REVIVE clears the filter. It still cannot say what it needs. The offer comes only after {elapsed}, because Marathon throttles such calls.',
+        'Marathon has asked for offers again: its REVIVE call clears the filter. It still cannot say what it needs. The offer comes only after {elapsed}, because Marathon throttles such calls.',
         'Marathon 发出了 REVIVE（重新接收邀约），过滤器随之清除，但它仍然不能说出自己需要什么。邀约在 {elapsed}后才到，因为 Marathon 会限制这类调用的频率。',
       ),
       notes: both(
         'The filter ended early, because Marathon revived its offers. Lesson 2 is about that.',
-        '过滤器提前结束，因为 Marathon 恢复了邀约。第 2 课专门讲这个。',
+        '过滤器提前结束，因为 Marathon 重新接收邀约。第 2 课专门讲这个。',
       ),
     },
     {
@@ -184,7 +184,8 @@ export const TWELVE_STEPS = lesson({
       ),
     },
     {
-      moment: arrived('StatusUpdateMessage', { to: 'master' }),
+      moment: sent('StatusUpdateMessage', { from: 'master' }),
+      subjects: [lastRowOf(arrived('StatusUpdateMessage', { to: 'master' }))],
       title: both('10 · The agent forwards it to the master', '10 · 代理节点转发给管理节点'),
       text: both(
         'The agent forwards the update and keeps resending it until the scheduler acknowledges it. A lost message can delay an update, but cannot lose it.',
@@ -222,7 +223,7 @@ export const TWELVE_STEPS = lesson({
       subjects: [CURRENT_ROW, highlight('agent', 'agent-1')],
       title: both('Your app is running', '你的应用已在运行'),
       text: both(
-        '{app} is running on {agent}, and you hear of it last.',
+        '{app} is running on {agent}, and you are the last to know.',
         '{app} 已在 {agent} 上运行，你是最后一个知道的。',
       ),
       question: prediction({
@@ -249,7 +250,7 @@ export const TWELVE_STEPS = lesson({
           subjects: [CURRENT_ROW, highlight('app', '/another'), highlight('agent', 'agent-1')],
         },
         explanation: both(
-          'Marathon stores it, but no offer has a whole CPU. Mesos never stops a running task to make room.',
+          'Marathon stores it, but no offer has a whole CPU. Mesos never stops a running task to free resources.',
           'Marathon 保存了它，但没有哪份邀约含有一整个 CPU。Mesos 不会为了腾地方而终止运行中的任务。',
         ),
       }),
@@ -265,10 +266,13 @@ export const TWELVE_STEPS = lesson({
       '管理节点发出资源邀约，调度器接受或拒绝。',
     ),
     both(
-      'A launch goes from the scheduler through master and agent to an executor. Its status takes the same way back.',
+      'A launch goes from the scheduler through the master and agent to an executor. Status updates take the same path back.',
       '启动请求从调度器经管理节点、代理节点到达执行器，状态沿原路返回。',
     ),
-    both('A submitted app is only stored. It runs once an offer fits.', '提交只是保存了应用，有合适的邀约它才会运行。'),
+    both(
+      'Submitting an app only stores it. It runs once an offer fits.',
+      '提交只是保存了应用，有合适的邀约它才会运行。',
+    ),
   ],
   next: { setting: 'cpus', challenge: 'half-the-cluster-free' },
   review: [

@@ -93,7 +93,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       ),
     },
     {
-      moment: arrived('StatusUpdateMessage', { from: 'agent-1' }),
+      moment: taskStateSeenBy('TASK_RUNNING', 'master'),
       subjects: [
         lastRowOf(arrived('StatusUpdateMessage', { to: 'agent-1' })),
         lastRowOf(sent('StatusUpdateAcknowledgementMessage', { from: 'master' })),
@@ -162,8 +162,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       moment: { type: 'lost', where: { name: 'StatusUpdateMessage', from: 'agent-1' } },
       title: both('Lost on the way', '消息中途丢失'),
       text: both(
-        'The second task has started, but only the agent knows. There is no error and no callback.',
-        '第二个任务已经启动，但只有代理节点知道。没有报错，也没有回调。',
+        'The second task has started, but its status update is lost. There is no error and no callback.',
+        '第二个任务已经启动，但它的状态更新丢了。没有报错，也没有回调。',
       ),
       question: prediction({
         text: both('How will the scheduler find out?', '调度器会怎样得知？'),
@@ -181,7 +181,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       ),
     },
     {
-      moment: arrived('StatusUpdateMessage', { from: 'agent-1', to: 'master' }),
+      moment: taskStateSeenBy('TASK_RUNNING', 'master', { task: 'second' }),
       subjects: [lastRowOf(sent('RunTaskMessage', { from: 'master' })), CURRENT_ROW],
       title: both('Late, but not lost', '迟到，但没有丢'),
       text: both(

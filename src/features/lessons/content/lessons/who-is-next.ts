@@ -19,11 +19,11 @@ export const WHO_IS_NEXT = lesson({
       subjects: [highlight('agent', 'agent-1')],
       title: both('9 CPUs, 18 GB, two frameworks', '9 个 CPU、18 GB、两个框架'),
       text: both(
-        'The example from the paper on Dominant Resource Fairness (DRF). memory-hungry (role A) runs tasks of 1 CPU and 4 GB, cpu-hungry (role B) of 3 CPUs and 1 GB. Both want more than fits.',
-        '这是主导资源公平（DRF）论文中的例子。memory-hungry（角色 A）每个任务要 1 个 CPU 和 4 GB；cpu-hungry（角色 B）要 3 个 CPU 和 1 GB。两者的任务都多得放不下。',
+        'Mesos divides resources among roles, by default with Dominant Resource Fairness (DRF). Each task of memory-hungry (role A) needs 1 CPU and 4 GB; each of cpu-hungry (role B), 3 CPUs and 1 GB.',
+        'Mesos 默认按主导资源公平（DRF）在角色之间分配资源。memory-hungry（角色 A）每个任务要 1 个 CPU 和 4 GB；cpu-hungry（角色 B）要 3 个 CPU 和 1 GB。',
       ),
       question: prediction({
-        text: both('How many tasks will each get?', '它们各能运行几个任务？'),
+        text: both('How many tasks will each role get?', '两个角色各能运行几个任务？'),
         answers: [
           both('2 for A, 2 for B', 'A 两个，B 两个'),
           both('3 for A, 2 for B', 'A 三个，B 两个'),
@@ -34,8 +34,8 @@ export const WHO_IS_NEXT = lesson({
         explanation: both('DRF evens out shares, not tasks.', 'DRF 拉平的是份额，不是任务数。'),
       }),
       notes: both(
-        'This is the example of the DRF paper. Let everybody write down how many tasks each framework should get.',
-        '这是 DRF 论文中的例子。请每个人写下两个框架各应得到多少任务。',
+        'This is the example from the DRF paper. Both frameworks have more tasks than fit. Let everybody write down how many tasks each framework should get.',
+        '这是 DRF 论文中的例子，两个框架的任务都多得放不下。请每个人写下两个框架各应得到多少任务。',
       ),
     },
     {
@@ -56,7 +56,7 @@ export const WHO_IS_NEXT = lesson({
       subjects: [CURRENT_ROW, ...BOTH_SHARES],
       title: both('The lower share goes next', '份额低的先得到邀约'),
       text: both(
-        'memory-hungry uses {mem:memory-hungry} of 18 GB and {cpus:memory-hungry} of 9 CPUs. The larger part, {share:memory-hungry}, is its dominant share. cpu-hungry is at {share:cpu-hungry}, so it gets this offer.',
+        'memory-hungry uses {mem:memory-hungry} of 18 GB and {cpus:memory-hungry} of 9 CPUs. The larger fraction, {share:memory-hungry}, is its dominant share. cpu-hungry is at {share:cpu-hungry}, so it gets this offer.',
         'memory-hungry 用了 18 GB 中的 {mem:memory-hungry} GB、9 个 CPU 中的 {cpus:memory-hungry} 个。占比较大的 {share:memory-hungry} 就是它的主导份额。cpu-hungry 是 {share:cpu-hungry}，所以这份邀约归它。',
       ),
       question: prediction({
@@ -109,8 +109,8 @@ export const WHO_IS_NEXT = lesson({
       subjects: [highlight('track', 'shares')],
       title: both('The shares meet at two thirds', '份额在三分之二处相遇'),
       text: both(
-        'memory-hungry has {mem:memory-hungry} of 18 GB, and cpu-hungry {cpus:cpu-hungry} of 9 CPUs, as in the paper. No CPU is left.',
-        'memory-hungry 占 18 GB 中的 {mem:memory-hungry} GB，cpu-hungry 占 9 个 CPU 中的 {cpus:cpu-hungry} 个，与论文一致。CPU 已用完。',
+        'memory-hungry has {mem:memory-hungry} of 18 GB, and cpu-hungry {cpus:cpu-hungry} of 9 CPUs. No CPU is left.',
+        'memory-hungry 占 18 GB 中的 {mem:memory-hungry} GB，cpu-hungry 占 9 个 CPU 中的 {cpus:cpu-hungry} 个。CPU 已用完。',
       ),
       showsResult: true,
       notes: both(
@@ -127,17 +127,17 @@ export const WHO_IS_NEXT = lesson({
         '比较之前，角色的份额要先除以它的权重。默认权重是 1。',
       ),
       question: prediction({
-        text: both('B gets the weight 2. What happens to A’s tasks?', 'B 的权重改为 2。A 的任务会怎样？'),
+        text: both('You set B’s weight to 2. What happens to A’s tasks?', 'B 的权重改为 2。A 的任务会怎样？'),
         answers: [
           both('One of them is killed', '其中一个被终止'),
           both('They get less CPU', '分到的 CPU 变少'),
-          both('They all stay', '全都保持不变'),
+          both('They all keep running', '全都保持不变'),
         ],
         correct: 2,
         explanation: both('Mesos does not preempt.', 'Mesos 不会抢占。'),
       }),
       task: {
-        text: both('Give B, the role of cpu-hungry, the weight 2.', '把 cpu-hungry 的角色 B 的权重设为 2。'),
+        text: both('Set the weight of cpu-hungry’s role, B, to 2.', '把 cpu-hungry 的角色 B 的权重设为 2。'),
         event: userAction('setWeight', { role: 'B', weight: 2 }),
         solution: { do: 'setWeight', role: 'B', weight: 2 },
       },
@@ -149,10 +149,10 @@ export const WHO_IS_NEXT = lesson({
     {
       moment: periodicAllocation(),
       subjects: [lastRowOf(userAction('setWeight')), highlight('share', 'cpu-hungry'), highlight('agent', 'agent-1')],
-      title: both('A weight takes nothing away', '权重不会收回资源'),
+      title: both('A new weight kills no tasks', '修改权重不会终止任务'),
       text: both(
-        'cpu-hungry’s {share:cpu-hungry} now counts as {weighted:cpu-hungry}. That matters once there is free room.',
-        'cpu-hungry 的 {share:cpu-hungry} 现在按 {weighted:cpu-hungry} 计算。有了空闲资源，这才起作用。',
+        'The master only rescinds open offers. For the next ones, cpu-hungry’s {share:cpu-hungry} counts as {weighted:cpu-hungry}.',
+        '管理节点只撤回未答复的邀约。此后 cpu-hungry 的 {share:cpu-hungry} 按 {weighted:cpu-hungry} 计算。',
       ),
       task: {
         text: both('Add a second agent like the first.', '再增加一个同样的代理节点。'),
@@ -160,8 +160,8 @@ export const WHO_IS_NEXT = lesson({
         solution: { do: 'addAgent', agent: { id: 'agent-2', resources: 'cpus:9;mem:18432' } },
       },
       notes: both(
-        'Pause here: nothing happens, and that is the point. Mesos does not preempt.',
-        '这里值得停顿：什么都没有发生，这正是要点。Mesos 不会收回资源。',
+        'Pause here: every task keeps running. The weight only matters once resources are free.',
+        '这里值得停顿：所有任务都继续运行。有了空闲资源，权重才起作用。',
       ),
     },
     {
@@ -173,18 +173,18 @@ export const WHO_IS_NEXT = lesson({
       ],
       title: both('Role B goes first', '角色 B 排在前面'),
       text: both(
-        'The cluster has doubled, so both shares drop to {share:cpu-hungry}. Divided by its weight, cpu-hungry is at {weighted:cpu-hungry} and is offered the whole new agent.',
-        '集群扩大了一倍，双方的份额都降到 {share:cpu-hungry}。除以权重后，cpu-hungry 只有 {weighted:cpu-hungry}，于是整个新代理节点都邀约给了它。',
+        'The cluster has doubled, so both shares drop to {share:cpu-hungry}. Divided by its weight, cpu-hungry is at {weighted:cpu-hungry} and gets the first offer.',
+        '集群扩大了一倍，双方的份额都降到 {share:cpu-hungry}。除以权重后，cpu-hungry 只有 {weighted:cpu-hungry}，于是先得到邀约。',
       ),
       question: prediction({
         text: both(
-          'You raise B’s weight to 4. How many of the new agent’s 9 CPUs will cpu-hungry get?',
-          '你把 B 的权重提高到 4。新代理节点的 9 个 CPU 中，cpu-hungry 会得到几个？',
+          'You raise B’s weight to 4. How many tasks will each role end up with?',
+          '你把 B 的权重提高到 4。两个角色最终各有几个任务？',
         ),
         answers: [
-          both('3 of the 9 CPUs', '9 个中的 3 个'),
-          both('6 of the 9 CPUs', '9 个中的 6 个'),
-          both('9 of the 9 CPUs', '9 个中的 9 个'),
+          both('7 for A, 3 for B', 'A 七个，B 三个'),
+          both('6 for A, 4 for B', 'A 六个，B 四个'),
+          both('3 for A, 5 for B', 'A 三个，B 五个'),
         ],
         correct: 2,
         experiment: {
@@ -193,23 +193,26 @@ export const WHO_IS_NEXT = lesson({
           subjects: [highlight('agent', 'agent-2'), ...BOTH_SHARES],
         },
         explanation: both(
-          'Divided by 4, its share stays below memory-hungry’s after each task. So it gets every offer until the CPUs are gone. One launch fails, because a new weight rescinds open offers.',
-          '除以 4 之后，它每启动一个任务，份额仍然低于 memory-hungry，所以在 CPU 用完之前，邀约都先归它。有一次启动失败，因为修改权重会收回未答复的邀约。',
+          'Divided by 4, B’s share stays below A’s after each task. So B gets every offer until no CPUs are left.',
+          '除以 4 之后，B 每启动一个任务，份额仍然低于 A，所以在 CPU 用完之前，邀约都先归它。',
         ),
       }),
       notes: both(
-        'One sixth against one third. Afterwards, give A the weight 4 and ask again.',
+        'One sixth against one third. Afterwards, set A’s weight to 4 and ask again.',
         '六分之一对三分之一。自由操作时把 A 的权重改为 4，再问一次。',
       ),
     },
   ],
   takeaways: [
-    both('The framework with the lowest dominant share gets the next offer.', '主导份额最低的框架得到下一份邀约。'),
     both(
-      'An offer has all that is free on an agent. Fairness emerges over many offers.',
+      'By default, Mesos serves the lowest dominant share first. DC/OS 1.13 and later use a weighted shuffle.',
+      'Mesos 默认先邀约主导份额最低的一方；DC/OS 1.13 起改用加权随机排序。',
+    ),
+    both(
+      'An offer contains an agent’s free resources. Fairness emerges over many offers.',
       '邀约包含代理节点上的全部空闲资源，公平是在多次邀约中形成的。',
     ),
-    both('A weight changes who is next. It takes nothing away.', '权重改变的是先后次序，不会收回资源。'),
+    both('A weight changes who is next. It never kills a task.', '权重改变的是先后次序，不会终止任务。'),
   ],
   next: { setting: 'weight:B', challenge: 'many-idle-one-hungry' },
   review: [
@@ -235,12 +238,12 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       text: both(
-        'Role B gets the weight 2 while the cluster is full. What changes right away, and what later?',
+        'You set role B’s weight to 2 while the cluster is full. What changes right away, and what later?',
         '资源全部占用时，角色 B 的权重改为 2。什么立即改变？什么以后才改变？',
       ),
       explanation: both(
-        'Right away, only the comparison: its share counts half. Nothing is taken from A, but B goes first when resources become free.',
-        '立即改变的只有比较方式：它的份额按一半计算。A 不会失去任何东西；等有资源空闲时，B 优先。',
+        'Right away, B’s share counts half, and open offers are rescinded. A keeps its tasks, but B goes first when resources become free.',
+        'B 的份额立即按一半计算，未答复的邀约被撤回。A 的任务不受影响；等有资源空闲时，B 优先。',
       ),
     },
   ],

@@ -1,8 +1,16 @@
 import { submitApp } from '#content/appActions.ts'
-import { arrived, filterInstalled, nthSincePreviousPart, sent, taskStateSeenBy, userAction } from './events.ts'
+import { arrived, filterInstalled, sent, taskStateSeenBy, userAction } from './events.ts'
 import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
 const AGENT_RESOURCES = 'cpus:4;mem:4096;disk:10240;ports:[31000-32000]'
+
+/** Stops the old instances first, so the outcome does not depend on the size that the learner has chosen for them. */
+const FIVE_INSTANCES = {
+  id: '/web',
+  cpus: 2,
+  instances: 5,
+  upgradeStrategy: { minimumHealthCapacity: 0, maximumOverCapacity: 0 },
+}
 
 /**
  * An app that is too big for any single agent, then a framework that hoards offers. Source:
@@ -41,15 +49,15 @@ export const WHY_WAITING = lesson({
         '两个代理节点各有 4 个 CPU，一个应用即将申请 6 个。',
       ),
       question: prediction({
-        text: both('What will happen to the app?', '这个应用会怎样？'),
+        text: both('What will Marathon do with the app?', 'Marathon 会怎样处理这个应用？'),
         answers: [
-          both('It runs on both agents', '跨两个节点运行'),
-          both('Marathon rejects it', '被 Marathon 拒收'),
-          both('It is left waiting', '一直处于等待状态'),
+          both('Wait for two offers, and use both', '等到两份邀约，合起来用'),
+          both('Reject it until a larger agent joins', '拒收，直到有更大的节点'),
+          both('Store it, but use neither offer', '保存它，但两份邀约都不用'),
         ],
         correct: 2,
         judgedAt: 3,
-        explanation: both('No single agent has 6 CPUs.', '没有哪个节点有 6 个 CPU。'),
+        explanation: both('Neither has 6 CPUs.', '哪份都没有 6 个 CPU。'),
       }),
       notes: both(
         'Eight are free and six are needed. Take a vote: will it run?',
@@ -73,18 +81,17 @@ export const WHY_WAITING = lesson({
       subjects: [lastRowOf(sent('DECLINE')), highlight('app', '/web')],
       title: both('An offer covers one agent', '一份邀约只含一个代理节点'),
       text: both(
-        'A task cannot span two agents, so Marathon declines both offers for 120 seconds. Press “Why?” beside /web to see the check that failed.',
+        'A task cannot span two agents, so Marathon declines both offers for 120 seconds. “Why?” beside /web has the details.',
         '任务不能跨两个代理节点，所以 Marathon 把两份邀约都拒绝了 120 秒。点击 /web 旁的“为什么？”，看看哪项检查没通过。',
       ),
       task: {
-        text: both('Reduce the app to 2 CPUs.', '让应用只请求 2 个 CPU。'),
-        hint: both('The app is still deploying, so force the change.', '部署还在进行，修改必须强制执行。'),
-        event: userAction('updateApp', { 'app.cpus': 2, force: true }),
+        text: both('Reduce /web to 4 CPUs or fewer.', '把 /web 降到 4 个 CPU 或更少。'),
+        event: userAction('updateApp', { 'app.id': '/web', force: true }),
         solution: { do: 'updateApp', framework: 'marathon', force: true, app: { id: '/web', cpus: 2 } },
       },
       notes: both(
-        'Open “Why?” here: it shows the first check that failed, and tested fixes. Let the class choose one.',
-        '在这里打开“为什么”：先看最先拒绝的原因，再看建议的改动。让大家选一个。',
+        'Open “Why?” here: it shows the first check that failed, and tested fixes. Choose the one that requests fewer CPUs.',
+        '在这里打开“为什么”：先看最先拒绝的原因，再看建议的改动。请选择减少 CPU 的那一个。',
       ),
     },
     {
@@ -154,26 +161,30 @@ export const WHY_WAITING = lesson({
       ),
     },
     {
-      moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_RUNNING', 'client')),
-      subjects: [CURRENT_ROW, highlight('agent', 'agent-1'), highlight('agent', 'agent-2')],
+      moment: { afterMs: 2000 },
+      subjects: [
+        lastRowOf(arrived('StatusUpdateMessage', { to: 'driver:marathon' })),
+        highlight('agent', 'agent-1'),
+        highlight('agent', 'agent-2'),
+      ],
       title: both('Released, and used right away', '资源一释放就被用上'),
       text: both(
-        'Removing hoarder returned its offers to the pool, and Marathon launched the missing instances. An offer timeout on the master would have prevented the wait.',
-        '移除 hoarder 后，它的邀约退回资源池，Marathon 随即启动了缺少的实例。若管理节点设置了邀约超时，就不会有这段等待。',
+        'Removing hoarder returned its offers to the pool, and {running:/web} instances are now running. An offer timeout on the master would have prevented the wait.',
+        '移除 hoarder 后，它的邀约退回资源池，现在有 {running:/web} 个实例在运行。若管理节点设置了邀约超时，就不会有这段等待。',
       ),
       question: prediction({
         text: both(
-          'Three instances of 2 CPUs each are running, and you scale to five. How many will run?',
-          '三个实例在运行，每个 2 个 CPU。你把它扩到五个，最终会运行几个？',
+          'You replace them with five instances of 2 CPUs each. How many will run?',
+          '你把它们换成五个实例，每个 2 个 CPU。最终会运行几个？',
         ),
         answers: [
-          both('Three: it adds both or none', '三个：放不全就不扩容'),
-          both('Four: it adds one of the two', '四个：只增加其中一个'),
+          both('None: it needs all five to fit', '零个：放不全就不启动'),
+          both('Four: the fifth has to wait', '四个：第五个只能等待'),
           both('Five: they share the CPUs', '五个：它们共用 CPU'),
         ],
         correct: 1,
         experiment: {
-          actions: [{ do: 'scaleApp', framework: 'marathon', app: '/web', instances: 5, force: true }],
+          actions: [{ do: 'updateApp', framework: 'marathon', force: true, app: FIVE_INSTANCES }],
           moment: { afterMs: 15_000 },
           subjects: [highlight('app', '/web'), highlight('agent', 'agent-1'), highlight('agent', 'agent-2')],
         },
@@ -198,7 +209,7 @@ export const WHY_WAITING = lesson({
       '未答复的邀约会锁住资源，除非管理节点设置了邀约超时。',
     ),
     both(
-      'First ask: does the app get no offers, or decline them? “Why?” tells you.',
+      'Is Marathon getting no offers, or declining them? “Why?” tells you.',
       '先问：是收不到邀约，还是拒绝了邀约？“为什么？”会告诉你。',
     ),
   ],

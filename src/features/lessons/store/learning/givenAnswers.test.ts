@@ -2,7 +2,7 @@ import { DRAINING } from '#features/lessons/content/lessons/draining.ts'
 import { scoreOf } from '#features/lessons/derive/questions.ts'
 import { expect, it } from 'vitest'
 import { ImpatientUser } from './impatience.fixture.ts'
-import { learnerProgressStore, NOTHING_LEARNT, parseLearning, printLearning } from './learning.ts'
+import { learnerProgressStore, NOTHING_LEARNT, parseLearning, printLearning, sanitizeAnswers } from './learning.ts'
 import { mergedLearning } from './learningMerge.ts'
 import { chooseAnswer } from './lessonAnswer.ts'
 import { beginLesson } from './lessonOpening.ts'
@@ -46,6 +46,26 @@ it('reaches the ending by one key, goes back from it, and gives way to the lab w
   await next(1)
   user.act({ do: 'crashMaster' }, false)
   expect(app.panels.getState().lesson).toBeNull()
+})
+
+it('scores no point for an answer that is given after its outcome, also after a reload', async () => {
+  const { user, app, next, given } = await learner()
+  await next(3)
+  app.panels.setState({ givenAnswers: sanitizeAnswers(given()) })
+  await Promise.all([goToPart(app, 1), user.watch()])
+  await chooseAnswer(app, 1)
+  expect(scoreOf(DRAINING, sanitizeAnswers(given()))).toEqual({ total: 2, right: 0, skippedParts: [4] })
+})
+
+it('reveals the last answer of a presented lesson before its ending, without scoring it', async () => {
+  const { app, next, given } = await learner()
+  app.panels.setState({ presenting: true })
+  await next(5)
+  const { answer, isAtEnding } = app.panels.getState()
+  expect([DRAINING.parts[4].question.answers[answer.index].correct, isAtEnding]).toEqual([true, false])
+  expect(app.store.getState().cursor).toEqual(answer.stop)
+  await next(1)
+  expect([app.panels.getState().isAtEnding, scoreOf(DRAINING, given()).right]).toEqual([true, 0])
 })
 
 const ANSWER = { index: 0, isJudged: true }

@@ -4,10 +4,13 @@ import type { Lesson } from '#model/lesson/document.ts'
 import type { GivenAnswer } from '#model/lesson/givenAnswers.ts'
 import type { App } from '#store/app.ts'
 
-/** Does nothing once an answer to that question has been judged. */
+/** Does nothing once an answer to that question has been judged. A skipped question can be answered late. */
 export function giveAnswer({ panels }: App, part: number, answer: GivenAnswer): void {
   const { givenAnswers } = panels.getState()
-  if (!givenAnswers[part]?.isJudged) panels.setState({ givenAnswers: { ...givenAnswers, [part]: answer } })
+  const before = givenAnswers[part]
+  if (before?.isJudged && (before.index !== null || answer.index === null)) return
+  const counted: GivenAnswer = before?.isJudged ? { ...answer, isJudged: true, isLate: true } : answer
+  panels.setState({ givenAnswers: { ...givenAnswers, [part]: counted } })
 }
 
 /** Passes over a part's question, if it is unanswered. It can still be answered later. */
@@ -16,10 +19,13 @@ export function skipQuestion(app: App, part: number): void {
   if (lesson?.parts[part]?.question && !givenAnswers[part]) giveAnswer(app, part, { index: null, isJudged: false })
 }
 
-/** Makes the guesses final whose outcome the run has shown by the part `reached`. */
+/** Marks the predictions whose outcome the run has shown by the part `reached`, whether they were answered or not. */
 export function judgeGuesses(app: App, lesson: Lesson, reached: number): void {
-  for (const [part, { index }] of Object.entries(app.panels.getState().givenAnswers)) {
-    const isShown = (judgingPart(lesson, Number(part)) ?? Infinity) <= reached
-    if (isShown && index !== null) giveAnswer(app, Number(part), { index, isJudged: true })
+  const { givenAnswers } = app.panels.getState()
+  for (const part of lesson.parts.keys()) {
+    const [given, outcomePart] = [givenAnswers[part], judgingPart(lesson, part) ?? Infinity]
+    // A learner who has jumped over both the question and its outcome can still guess.
+    const isShown = given ? outcomePart <= reached : outcomePart === reached
+    if (isShown) giveAnswer(app, part, { index: given?.index ?? null, isJudged: true })
   }
 }

@@ -75,9 +75,11 @@ function sanitizeMissed(value: unknown): Record<string, readonly string[]> {
 }
 
 export function sanitizeAnswers(value: unknown): GivenAnswers {
-  return sanitizeEntries(value, ({ index, isJudged }) =>
-    Number.isInteger(index) ? { index: toCount(index), isJudged: isJudged === true } : { index: null, isJudged: false },
-  )
+  return sanitizeEntries(value, ({ index, isJudged, isLate }) => ({
+    index: Number.isInteger(index) ? toCount(index) : null,
+    isJudged: isJudged === true,
+    ...(isLate === true && { isLate }),
+  }))
 }
 
 function sanitizeLearning(value: Readonly<Record<string, unknown>>): Learning {

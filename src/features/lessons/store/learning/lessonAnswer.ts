@@ -11,26 +11,48 @@ import { documentText } from '#content/locales/documentText.ts'
 import { giveAnswer } from './givenAnswers.ts'
 import { uncoverWhatIsPointedAt } from './uncover.ts'
 import { type MomentSearch, searchMoment } from '#derive/subjects/momentSearch.ts'
-import { judgingPart } from '#features/lessons/derive/questions.ts'
+import { hasRightAnswer, judgingPart } from '#features/lessons/derive/questions.ts'
 import type { Answer, LessonAction, Question } from '#model/lesson/document.ts'
 import { lessonText, type LessonText } from '#model/lesson/text.ts'
 import type { Action } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
 import type { BranchName } from '#store/session/branchName.ts'
-import type { ChosenAnswer } from '#store/session/openPanels.ts'
+import type { ChosenAnswer, OpenPanels } from '#store/session/openPanels.ts'
 import { currentBranch, type Cursor } from '#store/session/session.ts'
 import { playTo, simulateUntil } from './lessonSearch.ts'
 
+/** Virtual ms that an answer's run continues after its outcome. */
+const AFTER_OUTCOME_MS = 30_000
 const AFTER_FIRST_SENTENCE = /(\.\s|。).*/s
 
 export async function chooseAnswer(app: App, index: number): Promise<void> {
+  const { lesson, part } = app.panels.getState()
+  const isGuess = lesson !== null && judgingPart(lesson, part) !== null
+  giveAnswer(app, part, { index, isJudged: !isGuess })
+  if (!isGuess) await showAnswer(app, index)
+}
+
+/** Whether the current part has an answer that is not shown yet, and that no later part will show. */
+export function hasHiddenAnswer({ lesson, part, answer, isAtEnding }: OpenPanels): boolean {
+  const question = lesson?.parts[part]?.question
+  if (!lesson || !question || answer !== null || isAtEnding || judgingPart(lesson, part) !== null) return false
+  return hasRightAnswer(question) || Boolean(question.explanation)
+}
+
+/** Shows the right answer with its outcome, or an open question's explanation, without scoring a point. */
+export function revealAnswer(app: App): Promise<void> {
+  const { lesson, part, givenAnswers } = app.panels.getState()
+  const { answers = [] } = lesson?.parts[part]?.question ?? {}
+  giveAnswer(app, part, { index: null, isJudged: true })
+  return showAnswer(app, givenAnswers[part]?.index ?? answers.findIndex(({ correct }) => correct))
+}
+
+/** `index` is -1 to show only the question's explanation. */
+async function showAnswer(app: App, index: number): Promise<void> {
   const { panels, store, intents } = app
-  const { lesson, part: partIndex } = panels.getState()
-  const question = lesson?.parts[partIndex]?.question
+  const { lesson, part } = panels.getState()
+  const question = lesson?.parts[part]?.question
   const answer = question?.answers?.[index]
-  const isGuess = lesson !== null && judgingPart(lesson, partIndex) !== null
-  giveAnswer(app, partIndex, { index, isJudged: !isGuess })
-  if (isGuess) return
   undoAnswer(app) // The learner may have tried another answer before.
   const isTextOnly = !answer?.actions && !answer?.moment
   if (!question || !answer || isTextOnly) return panels.setState({ answer: { index, from: null, stop: null } })
@@ -89,7 +111,7 @@ export function performAction({ intents }: App, action: LessonAction, name: Bran
 }
 
 /** Makes a new branch and performs the answer's actions on it. Returns false if one was refused. */
-function performAnswerActions(app: App, question: Question, { text, actions = [] }: Answer): boolean {
+function performAnswerActions(app: App, question: Question, { text, actions = [], moment }: Answer): boolean {
   const { text: prompt, answers = [] } = question
   if (actions.length === 0) return true
   const { intents, store } = app
@@ -100,6 +122,11 @@ function performAnswerActions(app: App, question: Question, { text, actions = []
   intents.branchHere(name)
   // A new branch comes with a notice that offers to go back. It is needless here, because `undoAnswer` goes back.
   for (const { n: id, key } of store.getState().notices) if (key === 'notice.branched') intents.dismiss(id)
+  // A run without an end time stops once it is quiet, which would cut short a wait in which nothing is meant to happen.
+  const { current, cursor } = store.getState()
+  const { document } = currentBranch(store.getState())
+  if (moment && 'afterMs' in moment && typeof document.untilMs !== 'number')
+    intents.edit({ ...document, untilMs: Math.floor(cursor.at) + moment.afterMs + AFTER_OUTCOME_MS }, name, current)
   // `every` stops at the first action that is refused.
   return actions.every((action) => performAction(app, action, name))
 }

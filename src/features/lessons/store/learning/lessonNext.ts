@@ -4,6 +4,7 @@
  * - normally, it plays the run to the next part's stop;
  * - while the run is playing there, it skips the rest of the way;
  * - at an unsolved (`open`) exercise, it performs the solution;
+ * - in a presentation, it first reveals an answer that no later part shows;
  * - at the last part, it shows the closing page;
  * - during a jump to a part (`isSeekingPart`), it waits for the jump first.
  *
@@ -17,7 +18,7 @@ import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
 import { failedNextCount } from '#store/session/lessonStores.ts'
 import { currentBranch, type Cursor, cursorAtRecord } from '#store/session/session.ts'
-import { undoAnswer } from './lessonAnswer.ts'
+import { hasHiddenAnswer, revealAnswer, undoAnswer } from './lessonAnswer.ts'
 import { currentLessonProgress, goToPart } from './lessonPlay.ts'
 import { playTo, simulateUntil } from './lessonSearch.ts'
 import { performSolution, simulateToPart } from './reachPart.ts'
@@ -27,6 +28,11 @@ import { uncoverWhatIsPointedAt } from './uncover.ts'
 export type NextResult = 'handled' | 'openExercise' | 'missing'
 
 export async function pressNext(app: App): Promise<NextResult> {
+  const panels = app.panels.getState()
+  if (panels.presenting && !panels.isSeekingPart && !isPlayingToStop(app) && hasHiddenAnswer(panels)) {
+    await revealAnswer(app)
+    return 'handled'
+  }
   if (isBeforeEnding(app)) return showEnding(app)
   const result = await playToNextPart(app)
   const { lesson } = app.panels.getState()

@@ -10,7 +10,8 @@ import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
 import { isSimulatedPastCursor, playToNextPart } from './lessonNext.ts'
-import { currentLessonProgress, showPart } from './lessonPlay.ts'
+import { currentLessonProgress, goToPart, showPart } from './lessonPlay.ts'
+import { dropFailedAttempts } from './reachPart.ts'
 
 /** Calls `onPlayBlocked` on an attempt to play past an unsolved exercise. Returns a function that unsubscribes. */
 export function syncLessonWithPlayback(app: App, lesson: Lesson, onPlayBlocked: () => void): () => void {
@@ -21,7 +22,7 @@ export function syncLessonWithPlayback(app: App, lesson: Lesson, onPlayBlocked: 
   const update = (): void => {
     if (isSyncSuspended(app, lesson)) {
       lastUnsolved = null
-      return
+      return completeAnswerWait(app)
     }
     const { current: branch, cursor, playing, playUntil } = store.getState()
     const progress = currentLessonProgress(app, lesson)
@@ -38,12 +39,23 @@ export function syncLessonWithPlayback(app: App, lesson: Lesson, onPlayBlocked: 
     const isShortOfStop = stop?.ordinal === cursor.ordinal && cursor.at < stop.at
     const isPlayingWithoutEnd = playing && playUntil === null
     if (isNewPart && isShortOfStop) intents.seek(stop)
-    else if (isJustSolved) void playToNextPart(app)
+    else if (isJustSolved) void continueAfterTask(app, lesson, partIndex)
     else if (isPlayingWithoutEnd && !allowsFreePlay(lesson, partIndex))
       limitPlayback(app, progress, cursor.ordinal, onPlayBlocked)
   }
   update()
   return combineCallbacks(store.subscribe(update), panels.subscribe(update))
+}
+
+/** Like a part's stop, an answer's outcome may lie some time after the last record that playback can pause at. */
+function completeAnswerWait({ panels, store, intents }: App): void {
+  const stop = panels.getState().answer?.stop
+  const { cursor, playing } = store.getState()
+  if (!playing && stop?.ordinal === cursor.ordinal && cursor.at < stop.at) intents.seek(stop)
+}
+
+function continueAfterTask(app: App, lesson: Lesson, part: number): Promise<unknown> {
+  return dropFailedAttempts(app, lesson, part) ? goToPart(app, part + 1) : playToNextPart(app)
 }
 
 function isSyncSuspended({ panels }: App, lesson: Lesson): boolean {

@@ -32,7 +32,8 @@ export function showPart(app: App, lesson: Lesson, partIndex: number): void {
   if (previousIndex === partIndex) return
   panels.setState({ part: partIndex, answer: null })
   if (partIndex === previousIndex + 1) skipQuestion(app, previousIndex)
-  judgeGuesses(app, lesson, partIndex)
+  // A link may have opened the lesson at the previous part, without passing through here.
+  for (const seen of [previousIndex, partIndex]) judgeGuesses(app, lesson, seen)
   const view = viewOfPart(lesson, partIndex)
   // The kind of diagram (`figure`) stays unless the lesson names one.
   if (!sameJson(view, viewOfPart(lesson, previousIndex)))

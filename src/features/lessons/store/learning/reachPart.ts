@@ -5,10 +5,11 @@
  * we perform the exercise's `solution`, a scenario action. Actions go to a branch, a named variant of the run.
  */
 import { findPartPositions, isScripted, TASK_EFFECT_MS } from '#features/lessons/derive/lessonProgress.ts'
-import type { Lesson, Task } from '#model/lesson/document.ts'
+import type { Lesson, LessonAction, Task } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
 import { currentBranch, type Cursor } from '#store/session/session.ts'
+import { editInNewBranch } from '#store/session/userEdits.ts'
 import { branchNameFromText, performAction } from './lessonAnswer.ts'
 import { type SearchResult, simulateUntil } from './lessonSearch.ts'
 
@@ -31,7 +32,7 @@ export async function reachStopOfPart(app: App, lesson: Lesson, targetPart: numb
     } else if (mustVerifyAttempts(lesson)) {
       if ((await simulateAttempt(app, lesson, part, attempt)) === 'cancelled') return 'cancelled'
       const wasEditedMeanwhile = branchOf(app).document !== document // A second jump may have added the solution.
-      if (!isSolved(app, lesson, part) && !wasEditedMeanwhile) solveOnNewBranch(app, lesson, part, attempt)
+      if (!isSolved(app, lesson, part) && !wasEditedMeanwhile) solveOnNewBranch(app, lesson, attempt, exercise.solution)
     }
   }
   return simulateToPart(app, lesson, targetPart)
@@ -87,12 +88,29 @@ function simulateAttempt(app: App, lesson: Lesson, part: number, { atMs, stop }:
 }
 
 /** Keeps the user's failed attempt, and solves the exercise on a copy without the user's actions after `stop`. */
-function solveOnNewBranch(app: App, lesson: Lesson, part: number, { exercise, stop }: Attempt): void {
+function solveOnNewBranch(app: App, lesson: Lesson, { exercise, stop }: Attempt, solution: LessonAction): void {
   app.playback.pauseAt(stop)
   const { document } = branchOf(app)
   const actions = (document.actions ?? []).filter((action) => action.atMs <= stop.at || isScripted(lesson, action))
   const name = branchNameFor(app, exercise)
-  app.intents.branchHere(name)
-  app.intents.edit({ ...document, actions }, name)
-  performSolution(app, lesson, part)
+  editInNewBranch(app.opener.writer, { ...document, actions }, name)
+  performAction(app, solution, name)
+}
+
+/**
+ * If the learner has solved an exercise of a built-in lesson only after failed attempts, repeats the successful action
+ * on a branch without them, because the next parts describe that action alone. Returns whether it did.
+ */
+export function dropFailedAttempts(app: App, lesson: Lesson, part: number): boolean {
+  const { document, trace } = branchOf(app)
+  const exercise = lesson.parts[part]?.task
+  const { stop, done = null } = findPartPositions(lesson, trace)[part] ?? {}
+  if (lesson.id === undefined || !exercise || !stop || done === null) return false
+  const attempts = (document.actions ?? []).filter((action) => action.atMs > stop.at && !isScripted(lesson, action))
+  const last = attempts.at(-1)
+  if (!last || attempts.length === 1 || attempts.some((action) => action.do !== exercise.solution.do)) return false
+  const { atMs, ...solution } = last
+  app.panels.setState({ isSeekingPart: true }) // Keeps the lesson from reacting to each of the edits.
+  solveOnNewBranch(app, lesson, { exercise, stop, atMs }, solution as LessonAction)
+  return true
 }

@@ -48,16 +48,17 @@ function solutionOf({ answers = [], explanation }: Question, format: LessonTextF
 
 interface AnswersProps {
   readonly lesson: Lesson
+  readonly headings: readonly string[]
   /** Returns the function that translates a part's texts and fills in their placeholders. */
   readonly formatOf: (part: number) => LessonTextFormatter
 }
 
-export function Answers({ lesson, formatOf }: AnswersProps): ReactNode {
+export function Answers({ lesson, headings, formatOf }: AnswersProps): ReactNode {
   const { t } = useWords('handout')
   const ofParts = lesson.parts.map(({ question, goal }, n) => {
     const format = formatOf(n)
     const lines = [...(question ? solutionOf(question, format) : []), format(goal?.cause), format(goal?.solution?.text)]
-    return { label: t('part', { n: n + 1 }), lines }
+    return { label: headings[n], lines }
   })
   const ofReview = (lesson.review ?? []).map((question, n) => ({
     label: t('question', { n: n + 1 }),
@@ -66,9 +67,9 @@ export function Answers({ lesson, formatOf }: AnswersProps): ReactNode {
   return (
     <section className={styles.answers}>
       <h2>{t('answersTitle')}</h2>
-      {[...ofParts, ...ofReview].map(({ label, lines }) =>
+      {[...ofParts, ...ofReview].map(({ label, lines }, n) =>
         lines.some(Boolean) ? (
-          <p key={label} className={styles.written}>
+          <p key={n} className={styles.written}>
             <strong>{label}</strong>
             {`\n${lines.filter(Boolean).join('\n')}`}
           </p>

@@ -1,10 +1,10 @@
-/** Content of a handout: head with link, parts with pictures, questions with room for answers, glossary, answers. */
+/** Content of a handout: head with link, parts with pictures, review questions, glossary, takeaways, answers. */
 import { TERMS } from '#content/glossary/terms.ts'
 import { resultAt } from '#derive/result/result.ts'
 import type { Result } from '#derive/result/types.ts'
 import { termsOfParts } from '#features/lessons/derive/lessonTerms.ts'
 import { partTextFormatter, type LessonTextFormatter } from '#features/lessons/derive/placeholders.ts'
-import { predictionsJudgedAt } from '#features/lessons/derive/questions.ts'
+import { displayedAnswers, predictionsJudgedAt } from '#features/lessons/derive/questions.ts'
 import { stopOfPart } from '#features/lessons/store/authoring/editorRun.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
 import { goalItems } from '#model/lesson/goal.ts'
@@ -16,6 +16,7 @@ import { useWords } from '#ui/widgets/context.ts'
 import { itemText } from '../challenge/goalText.ts'
 import styles from './handout.module.css'
 import { Head, type HeadProps } from './Head.tsx'
+import { numberedTitles } from './numberedTitles.ts'
 import { Answers, PrintedQuestion, Lines } from './Questions.tsx'
 import { imageUrl } from './sheetPicture.ts'
 import type { usePictures } from './usePictures.tsx'
@@ -50,9 +51,9 @@ function Exercise({ part: { task, goal, question }, format }: Pick<PartProps, 'p
 
 interface PartProps {
   readonly part: Part
-  readonly index: number
-  /** The indexes of the parts whose predictions this part answers. */
-  readonly answered: readonly number[]
+  readonly heading: string
+  /** The questions of earlier predictions that this part answers. */
+  readonly answered: readonly string[]
   readonly picture: Picture | null
   readonly stop: Cursor | null
   readonly result: Result | null
@@ -70,16 +71,19 @@ function PrintedResult({ result: { headline, phases } }: { readonly result: Resu
   )
 }
 
-function PartSheet({ part, index, answered, picture, stop, result, format, hasWritingLines }: PartProps): ReactNode {
+function PartSheet({ part, heading, answered, picture, stop, result, format, hasWritingLines }: PartProps): ReactNode {
   const { t, seconds } = useWords('handout')
-  const title = format(part.title)
-  const name = t('part', { n: index + 1 })
   return (
     <section className={styles.step} data-predicts={part.question?.predicts || undefined}>
-      <h2>{title === '' ? name : `${index + 1}. ${title}`}</h2>
+      <h2>{heading}</h2>
       {picture ? (
         <figure>
-          <img alt={title || name} width={picture.width} height={picture.height} src={imageUrl(picture)} />
+          <img
+            alt={format(part.title) || heading}
+            width={picture.width}
+            height={picture.height}
+            src={imageUrl(picture)}
+          />
           {stop ? (
             <figcaption className="muted">{t('moment', { s: seconds(stop.at), event: stop.ordinal + 1 })}</figcaption>
           ) : null}
@@ -89,7 +93,7 @@ function PartSheet({ part, index, answered, picture, stop, result, format, hasWr
       {result ? <PrintedResult result={result} /> : null}
       {answered.map((asked) => (
         <p key={asked}>
-          <strong>{t('checkPrediction', { n: asked + 1 })}</strong>
+          <strong>{t('checkPrediction')}</strong> {asked}
         </p>
       ))}
       <Exercise part={part} format={format} />
@@ -110,6 +114,14 @@ function Glossary({ lesson }: { readonly lesson: Lesson }): ReactNode {
   )
 }
 
+/** The parts with their answers in the same order as on the screen. */
+function partsAsDisplayed(lesson: Lesson): Part[] {
+  return lesson.parts.map((part, index) => {
+    const answers = displayedAnswers(lesson, index).map(([, answer]) => answer)
+    return part.question ? { ...part, question: { ...part.question, answers } } : part
+  })
+}
+
 interface SheetsProps extends HeadProps, Pick<ReturnType<typeof usePictures>, 'trace' | 'scenario' | 'pictures'> {
   readonly printsAnswers: boolean
   readonly hasWritingLines: boolean
@@ -123,30 +135,24 @@ export function Sheets({ trace, scenario, pictures, printsAnswers, hasWritingLin
     const stop = stopOfPart(lesson, trace, index)
     return scenario && stop && resultAt({ trace, scenario, ...stop }, words)
   }
+  const titles = lesson.parts.map(({ title }, index) => formatOf(index)(title))
+  const headings = numberedTitles(titles).map((heading, n) => (titles[n] ? heading : words.t('part', { n: n + 1 })))
+  const parts = partsAsDisplayed(lesson)
   return (
     <article className={styles.paper} lang={words.locale}>
       <Head {...head} />
-      {lesson.parts.map((part, index) => (
+      {parts.map((part, index) => (
         <PartSheet
           key={index}
-          {...{ part, index, hasWritingLines }}
-          answered={predictionsJudgedAt(lesson, index)}
+          {...{ part, hasWritingLines }}
+          heading={headings[index] ?? ''}
+          answered={predictionsJudgedAt(lesson, index).map((asked) => formatOf(asked)(parts[asked]?.question?.text))}
           picture={pictures[index] ?? null}
           stop={stopOfPart(lesson, trace, index)}
           result={part.showsResult ? resultOf(index) : null}
           format={formatOf(index)}
         />
       ))}
-      {lesson.takeaways?.length ? (
-        <section className={styles.step}>
-          <h2>{words.t('takeaways')}</h2>
-          <ul className="bullets">
-            {lesson.takeaways.map((text, index) => (
-              <li key={index}>{formatOf(lesson.parts.length - 1)(text)}</li>
-            ))}
-          </ul>
-        </section>
-      ) : null}
       {lesson.review?.length ? (
         <section>
           <h2>{words.t('questions')}</h2>
@@ -160,7 +166,17 @@ export function Sheets({ trace, scenario, pictures, printsAnswers, hasWritingLin
         </section>
       ) : null}
       <Glossary lesson={lesson} />
-      {printsAnswers ? <Answers lesson={lesson} formatOf={formatOf} /> : null}
+      {lesson.takeaways?.length ? (
+        <section className={styles.takeaways}>
+          <h2>{words.t('takeaways')}</h2>
+          <ul className="bullets">
+            {lesson.takeaways.map((text, index) => (
+              <li key={index}>{formatOf(lesson.parts.length - 1)(text)}</li>
+            ))}
+          </ul>
+        </section>
+      ) : null}
+      {printsAnswers ? <Answers lesson={{ ...lesson, parts }} headings={headings} formatOf={formatOf} /> : null}
     </article>
   )
 }

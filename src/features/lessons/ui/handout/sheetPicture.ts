@@ -2,6 +2,7 @@
 import { wrap } from '#ui/diagram/wrap.ts'
 import type { Picture } from '#ui/pictures/picture.ts'
 import { estimatedWidth } from '#ui/widgets/textWidth.ts'
+import { numberedTitles } from './numberedTitles.ts'
 
 export interface CaptionedPicture {
   readonly picture: Picture
@@ -37,8 +38,9 @@ export function sheetPicture(frames: readonly CaptionedPicture[]): Picture {
   const inner = Math.max(0, ...frames.map(({ picture }) => picture.width))
   const width = inner + 2 * GAP
   let y = GAP
-  const parts = frames.map(({ picture, caption, isUntrusted }, n) => {
-    const lines = wrapCaption(`${n + 1}. ${caption}`, inner)
+  const captions = numberedTitles(frames.map(({ caption }) => caption))
+  const parts = frames.map(({ picture, isUntrusted }, n) => {
+    const lines = wrapCaption(captions[n] ?? '', inner)
     const spans = lines.map((line, k) => `<tspan x="${GAP}" y="${y + 16 + k * LINE}">${escapeXml(line)}</tspan>`)
     const title = `<text font-family="system-ui, sans-serif" font-size="16" fill="#1b2230">${spans.join('')}</text>`
     y += lines.length * LINE + GAP / 2

@@ -1,6 +1,6 @@
 /** A lesson's closing page: its takeaways, how the learner did, and where to go further. */
 import { documentText } from '#content/locales/documentText.ts'
-import { FIRST_COURSE, LESSONS } from '#features/lessons/content/lessons/index.ts'
+import { FIRST_COURSE, LESSONS, lessonsAfter } from '#features/lessons/content/lessons/index.ts'
 import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
 import { scoreOf } from '#features/lessons/derive/questions.ts'
 import { beginLesson, endLesson } from '#features/lessons/store/learning/lessonOpening.ts'
@@ -32,6 +32,7 @@ function Score({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const [firstSkipped] = skippedParts
   return (
     <div className={styles.score}>
+      {lesson.id === FIRST_COURSE.at(-1) ? <p>{t('ending.courseEnd')}</p> : null}
       {skippedParts.length === total ? null : (
         <p data-all-right={right === total || undefined}>
           {right === total ? <Icon name="check" /> : null}
@@ -60,19 +61,15 @@ function WhatIfLink({ lesson: { next }, progress }: EndingProps): ReactNode {
   return <Button onClick={open}>{t('question', { ask: t(`ask.${setting.id}`) })}</Button>
 }
 
-function LessonLink({ id, kind }: { readonly id: string; readonly kind: 'challenge' | 'course' }): ReactNode {
+function LessonLink({ id }: { readonly id: string }): ReactNode {
   const app = useApp()
   const { t, lang } = useWords('lessons')
   const target = useBuiltInLesson(id)
   if (!target) return target === null ? <p>{t('ending.noChallenge', { id })}</p> : null
   const title = documentText(target.title, lang)
-  return <Button onClick={() => beginLesson(app, target)}>{t(`ending.${kind}`, { title })}</Button>
-}
-
-/** The lesson that follows in the first course, unless it is the next lesson anyway. */
-function nextInFirstCourse({ id = '' }: Lesson): string | undefined {
-  const next = FIRST_COURSE.includes(id) ? FIRST_COURSE[FIRST_COURSE.indexOf(id) + 1] : undefined
-  return LESSONS[LESSONS.findIndex((entry) => entry.id === id) + 1]?.id === next ? undefined : next
+  const n = LESSONS.findIndex((entry) => entry.id === id) + 1
+  const label = n > 0 ? t('lesson.name', { n, title }) : t('ending.challenge', { title })
+  return <Button onClick={() => beginLesson(app, target)}>{label}</Button>
 }
 
 export function Ending({ lesson, progress }: EndingProps): ReactNode {
@@ -80,22 +77,26 @@ export function Ending({ lesson, progress }: EndingProps): ReactNode {
   const { t } = useWords('lessons')
   const formatText = usePartTexts(lesson, progress.part)
   const { takeaways = [], next = {} } = lesson
-  const inCourse = nextInFirstCourse(lesson)
+  const texts = [...new Set(takeaways.map(formatText))].filter(Boolean)
+  // The main button continues the first course, which may pass over the next lesson in the list.
+  const { inList, inCourse = inList } = lessonsAfter(lesson.id)
   return (
     <div className={styles.ending} data-lesson-ending>
-      <h3>{t('ending.title')}</h3>
-      <ul>
-        {[...new Set(takeaways.map(formatText))].filter(Boolean).map((text) => (
-          <li key={text}>{text}</li>
-        ))}
-      </ul>
+      <h3>{t(texts.length > 0 ? 'ending.title' : 'ending.noTakeaways')}</h3>
+      {texts.length > 0 ? (
+        <ul>
+          {texts.map((text) => (
+            <li key={text}>{text}</li>
+          ))}
+        </ul>
+      ) : null}
       <Score lesson={lesson} />
       <div className={styles.further}>
         <h4>{t('ending.further')}</h4>
         <WhatIfLink lesson={lesson} progress={progress} />
         {lesson.id === 'two-acknowledgements' ? <MapOfFirstLaunch beforeOpen={() => endLesson(app)} /> : null}
-        {next.challenge ? <LessonLink id={next.challenge} kind="challenge" /> : null}
-        {inCourse ? <LessonLink id={inCourse} kind="course" /> : null}
+        {next.challenge ? <LessonLink id={next.challenge} /> : null}
+        {inList && inList !== inCourse ? <LessonLink id={inList} /> : null}
       </div>
     </div>
   )

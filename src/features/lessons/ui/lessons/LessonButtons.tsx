@@ -1,9 +1,10 @@
 /** A lesson's Back and Next. At a task, a link that solves it takes Next's place; at the end, the way out does. */
 import { documentText } from '#content/locales/documentText.ts'
-import { LESSONS } from '#features/lessons/content/lessons/index.ts'
+import { LESSONS, lessonsAfter } from '#features/lessons/content/lessons/index.ts'
 import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
 import { hasEnding } from '#features/lessons/derive/questions.ts'
 import { skipQuestion } from '#features/lessons/store/learning/givenAnswers.ts'
+import { hasHiddenAnswer } from '#features/lessons/store/learning/lessonAnswer.ts'
 import { pressNext, playToNextPart } from '#features/lessons/store/learning/lessonNext.ts'
 import { beginLesson, endLesson } from '#features/lessons/store/learning/lessonOpening.ts'
 import { pressBack } from '#features/lessons/store/learning/lessonPlay.ts'
@@ -34,12 +35,13 @@ function usePageKeys(): void {
   useListener(window, 'keydown', onKeyDown, { capture: true })
 }
 
-/** Closes a user's lesson, or opens the next built-in one, or after the last one the challenges. */
+/** Closes a user's lesson, or opens the next built-in one (staying in the first course), or else the challenges. */
 function ExitButton({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const app = useApp()
   const { t, lang, colon } = useWords('lessons')
   const index = LESSONS.findIndex(({ id }) => id === lesson.id)
-  const nextId = index < 0 ? undefined : LESSONS[index + 1]?.id
+  const { inList, inCourse } = lessonsAfter(lesson.id)
+  const nextId = inCourse ?? inList
   const next = useBuiltInLesson(nextId)
   const leave = ({ detail }: MouseEvent): void => {
     if (isRepeatedClick(detail)) return
@@ -67,6 +69,7 @@ interface ButtonsProps {
 function ForwardButton({ progress: { part, task }, awaited }: ButtonsProps): ReactNode {
   const app = useApp()
   const { t } = useWords('lessons')
+  const revealsAnswer = useOpenPanels((panels) => panels.presenting && hasHiddenAnswer(panels))
   const advance = ({ detail }: MouseEvent): void => {
     if (isRepeatedClick(detail)) {
       if (awaited === 'next') void playToNextPart(app)
@@ -83,7 +86,7 @@ function ForwardButton({ progress: { part, task }, awaited }: ButtonsProps): Rea
       key="next"
       variant={awaited === 'answer' ? 'outline' : 'primary'}
       className={styles.next}
-      aria-description={awaited === 'answer' ? t('skips') : undefined}
+      aria-description={awaited === 'answer' ? t(revealsAnswer ? 'showAnswer' : 'skips') : undefined}
       data-lesson-next
       onClick={advance}
     >
@@ -101,7 +104,7 @@ export function LessonButtons(props: ButtonsProps): ReactNode {
   const endsHere = !hasEnding(lesson) && progress.part === lesson.parts.length - 1 && progress.task !== 'open'
   if (lesson.parts.length === 1 && endsHere) return null
   return (
-    <div className={styles.actions}>
+    <div className={styles.actions} data-lesson-buttons>
       <Button onClick={() => pressBack(app)}>{t('narration.back')}</Button>
       {isAtEnding || endsHere ? <ExitButton lesson={lesson} /> : <ForwardButton {...props} />}
     </div>

@@ -18,6 +18,7 @@ import { memo, type ReactNode, useCallback, useEffect, useState } from 'react'
 import { TermList } from '#ui/widgets/TermList.tsx'
 import { useApp, useBranch, useOpenPanels, useWords } from '#ui/widgets/context.ts'
 import { lazily } from '#ui/widgets/lazily.tsx'
+import { useScreenSize } from '#ui/widgets/media.ts'
 import { Ending } from './Ending.tsx'
 import { OffScriptNotice } from './OffScriptNotice.tsx'
 import styles from './lesson.module.css'
@@ -105,6 +106,10 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
   const page = `${lesson.id} ${isAtEnding ? 'ending' : partIndex}`
   const card = useLessonFocus(lesson, page, awaited)
   useSlideText(card)
+  const screenSize = useScreenSize()
+  const isBesideDiagram = useOpenPanels(({ presenting }) =>
+    presenting ? screenSize === 'desktop' : screenSize !== 'phone',
+  )
   const isTaskHidden = awaited === 'answer' && progress.task === 'open'
   const content = isAtEnding ? (
     <Ending lesson={lesson} progress={progress} />
@@ -116,6 +121,7 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
       ref={card}
       className={styles.lesson}
       aria-label={t('lesson.title')}
+      data-beside={isBesideDiagram || undefined}
       data-steps={!goal && lesson.parts.length > 1 ? '' : undefined}
     >
       <LessonHead lesson={lesson} part={partIndex} />

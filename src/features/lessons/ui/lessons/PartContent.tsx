@@ -2,7 +2,7 @@
 import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
 import { resultAt } from '#derive/result/result.ts'
 import type { Cursor } from '#derive/view.ts'
-import { judgingPart, predictionsJudgedAt } from '#features/lessons/derive/questions.ts'
+import { displayedAnswers, judgingPart, predictionsJudgedAt } from '#features/lessons/derive/questions.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
 import { type ReactNode, useMemo } from 'react'
 import { ResultView } from '#ui/caption/ResultView.tsx'
@@ -56,7 +56,7 @@ export function PartContent({ lesson, progress, isTaskHidden, route, isPlayBlock
       {isAnswerPlayed ? null : (
         <>
           {predictionsJudgedAt(lesson, part).map((askedAt) => (
-            <GuessVerdict key={askedAt} lesson={lesson} askedAt={askedAt} />
+            <GuessVerdict key={askedAt} lesson={lesson} askedAt={askedAt} repeatsQuestion={askedAt < part - 1} />
           ))}
           {formatText(title) === '' ? null : <h3 className={styles.headline}>{formatText(title)}</h3>}
           {formatText(text) === '' ? null : <p className={styles.text}>{formatText(text)}</p>}
@@ -64,7 +64,9 @@ export function PartContent({ lesson, progress, isTaskHidden, route, isPlayBlock
         </>
       )}
       {followsGuess ? null : taskBox}
-      {question ? <QuestionBox {...{ question, isPrediction, formatText }} /> : null}
+      {question ? (
+        <QuestionBox choices={displayedAnswers(lesson, part)} {...{ question, isPrediction, formatText }} />
+      ) : null}
       {followsGuess ? taskBox : null}
     </>
   )

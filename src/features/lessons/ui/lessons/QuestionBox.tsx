@@ -1,9 +1,9 @@
 /** A lesson's question. An answer is judged once the run has shown its outcome, or at once if it has none to show. */
 import type { LessonTextFormatter } from '#features/lessons/derive/placeholders.ts'
-import { hasRightAnswer } from '#features/lessons/derive/questions.ts'
-import { chooseAnswer } from '#features/lessons/store/learning/lessonAnswer.ts'
+import { type displayedAnswers, hasRightAnswer } from '#features/lessons/derive/questions.ts'
+import { chooseAnswer, revealAnswer, undoAnswer } from '#features/lessons/store/learning/lessonAnswer.ts'
 import type { Question } from '#model/lesson/document.ts'
-import { type ReactNode, useState } from 'react'
+import type { ReactNode } from 'react'
 import { Button } from '#ui/widgets/Button.tsx'
 import { Icon } from '#ui/widgets/Icon.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '#ui/widgets/context.ts'
@@ -14,6 +14,7 @@ import { Verdict } from './Verdict.tsx'
 
 interface QuestionProps {
   readonly question: Question
+  readonly choices: ReturnType<typeof displayedAnswers>
   /** Whether a later part judges it. */
   readonly isPrediction: boolean
   readonly formatText: LessonTextFormatter
@@ -28,19 +29,19 @@ function useChoice({ question, isPrediction }: QuestionProps) {
     if (!question.answers?.[answer.index]?.moment) return true
     return answer.stop !== null && (!playing || cursor.ordinal >= answer.stop.ordinal)
   })
-  if (isPrediction) return guess ?? { index: null, isJudged: false }
-  return { index: answer?.index ?? null, isJudged: isOutcomeShown }
+  // Nothing is pressed if the question was skipped, or its answer revealed.
+  if (!guess || guess.index === null) return { index: null, isJudged: isOutcomeShown }
+  return isPrediction ? guess : { index: answer?.index ?? null, isJudged: isOutcomeShown }
 }
 
 export function QuestionBox(props: QuestionProps): ReactNode {
-  const { question, isPrediction, formatText } = props
+  const { question, choices, isPrediction, formatText } = props
   const { text, answers = [], explanation } = question
   const app = useApp()
   const { t } = useWords('lessons')
   const { index, isJudged } = useChoice(props)
   const isPlayed = usePlayedAnswer() !== null
-  const [isRevealed, setRevealed] = useState(false)
-  const box = useScrollIntoView<HTMLDivElement>(isJudged || isRevealed, index)
+  const box = useScrollIntoView<HTMLDivElement>(isJudged, index)
   const markOf = (n: number): 'guess' | 'right' | 'wrong' | undefined => {
     if (!isJudged) return n === index ? 'guess' : undefined
     if (answers[n]?.correct) return 'right'
@@ -50,11 +51,10 @@ export function QuestionBox(props: QuestionProps): ReactNode {
     <fieldset className={styles.question} data-question={isPlayed ? 'played' : 'open'}>
       <legend>{formatText(text)}</legend>
       <div className={styles.answers}>
-        {answers.map((answer, n) => {
+        {choices.map(([n, answer]) => {
           const mark = markOf(n)
           return (
             <Button
-              // oxlint-disable-next-line react/no-array-index-key -- answers have no ids, and their texts may repeat
               key={n}
               aria-pressed={n === index}
               aria-description={mark && t(`mark.${mark}`)}
@@ -68,13 +68,13 @@ export function QuestionBox(props: QuestionProps): ReactNode {
           )
         })}
         {answers.length === 0 && !isPrediction && formatText(explanation) !== '' ? (
-          <Button aria-expanded={isRevealed} onClick={() => setRevealed(!isRevealed)}>
+          <Button aria-expanded={isJudged} onClick={() => void (isJudged ? undoAnswer(app) : revealAnswer(app))}>
             {t('showAnswer')}
           </Button>
         ) : null}
       </div>
       <div ref={box} aria-live="polite">
-        {isJudged || isRevealed ? <Verdict question={question} index={index} formatText={formatText} /> : null}
+        {isJudged ? <Verdict question={question} index={index} formatText={formatText} /> : null}
       </div>
     </fieldset>
   )

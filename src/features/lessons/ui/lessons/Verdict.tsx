@@ -13,9 +13,10 @@ interface VerdictProps {
   readonly formatText: LessonTextFormatter
   /** Whether it stands in a later part than its question. It then begins by quoting the answer. */
   readonly isLater?: boolean
+  readonly repeatsQuestion?: boolean
 }
 
-export function Verdict({ question, index, formatText, isLater = false }: VerdictProps): ReactNode {
+export function Verdict({ question, index, formatText, isLater, repeatsQuestion }: VerdictProps): ReactNode {
   const { t, gap } = useWords('lessons')
   const { answers = [], explanation } = question
   const chosen = answers[index ?? -1]
@@ -27,24 +28,39 @@ export function Verdict({ question, index, formatText, isLater = false }: Verdic
     : []
   const reasons = [formatText(chosen?.explanation), formatText(explanation)]
   const guess = chosen && !missed ? t('guessed', { answer: formatText(chosen.text) }) : ''
-  const sentences = (isLater ? [guess, ...correction, ...reasons] : [...reasons, ...correction]).filter(Boolean)
+  const sentences = (isLater || !chosen ? [guess, ...correction, ...reasons] : [...reasons, ...correction]).filter(
+    Boolean,
+  )
   return (
     <p className={styles.verdict} data-verdict={verdict}>
+      {repeatsQuestion ? <span className="secondary">{`${formatText(question.text)}${gap}`}</span> : null}
       {verdict ? <strong>{`${t(verdict)}${gap}`}</strong> : null}
       {sentences.join(gap)}
     </p>
   )
 }
 
-/** The verdict on the prediction of an earlier part. There is none for a learner who has not seen that question. */
-export function GuessVerdict({ lesson, askedAt }: { readonly lesson: Lesson; readonly askedAt: number }): ReactNode {
+interface GuessVerdictProps {
+  readonly lesson: Lesson
+  readonly askedAt: number
+  readonly repeatsQuestion: boolean
+}
+
+/** The verdict on the prediction of an earlier part. There is none in a part that a link has just opened. */
+export function GuessVerdict({ lesson, askedAt, repeatsQuestion }: GuessVerdictProps): ReactNode {
   const given = useOpenPanels(({ givenAnswers, isSeekingPart }) => (isSeekingPart ? null : givenAnswers[askedAt]))
   const formatText = usePartTexts(lesson, askedAt)
   const question = lesson.parts[askedAt]?.question
   if (!given || !question) return null
   return (
     <div className={styles.guess}>
-      <Verdict question={question} index={given.index} formatText={formatText} isLater />
+      <Verdict
+        question={question}
+        index={given.index}
+        formatText={formatText}
+        isLater
+        repeatsQuestion={repeatsQuestion}
+      />
     </div>
   )
 }

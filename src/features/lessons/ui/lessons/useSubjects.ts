@@ -18,12 +18,14 @@ export function useShowSubjectPanels(
   taskPanel: TaskRoute['panel'],
 ): void {
   const { panels } = useApp()
-  const keepsWholePage = useOpenPanels(({ presenting }) => goal !== undefined && !presenting)
+  const isPresenting = useOpenPanels(({ presenting }) => presenting)
+  const keepsWholePage = goal !== undefined && !isPresenting
   useLayoutEffect(() => {
     const has = (...kinds: Subject['kind'][]): boolean => hasSubjectKind({ subjects }, ...kinds)
     // `order` is the panel with the DRF order, which shows the frameworks' shares.
+    const hasSharesTrack = subjects.some((subject) => subject.kind === 'track' && subject.id === 'shares')
     const used = {
-      order: has('share'),
+      order: has('share') || (isPresenting && hasSharesTrack),
       cluster: has('agent', 'task') || taskPanel === 'cluster',
       timeline: has('track', 'bar', 'app') || taskPanel === 'timeline',
     }
@@ -34,7 +36,7 @@ export function useShowSubjectPanels(
     const tab = used.order || taskPanel === 'shares' ? 'shares' : mayShowShares || columnTab ? null : 'machines'
     if (tab) panels.setState({ columnTab: tab })
     return () => panels.setState((now) => ({ lessonPanels: null, ...(now.columnTab === tab && { columnTab }) }))
-  }, [panels, lesson, keepsWholePage, subjects, taskPanel])
+  }, [panels, lesson, isPresenting, keepsWholePage, subjects, taskPanel])
 }
 
 /** Marks the subjects of the part, or of the chosen answer's outcome, while the run stands there. Returns them. */
