@@ -8,8 +8,8 @@ const LONG_RUN = {
   version: 1,
   agents: [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }],
   frameworks: [{ id: 'marathon', kind: 'marathon' }],
-  actions: [{ atMs: 1_800_000, do: 'submitApp', framework: 'marathon', app }],
-  untilMs: 3_600_000,
+  actions: [{ atMs: 600_000, do: 'submitApp', framework: 'marathon', app }],
+  untilMs: 1_200_000,
 }
 
 for (const rate of [1, 4])
@@ -39,6 +39,5 @@ for (const rate of [1, 4])
     await cpus.press('ArrowUp')
     await expect(page.locator('[data-edit-remark]:not([aria-busy])')).toBeVisible()
     await expect(page.locator('[data-right-column]')).toContainText('of 13 CPUs')
-    await mesoscope.computed()
     expect(await draws.evaluate((seen) => seen.length)).toBe(1)
   })

@@ -18,7 +18,7 @@ async function launch(mesoscope: Mesoscope) {
 const labelOf = ({ rows }: Mesoscope, hasText: RegExp): Locator =>
   rows.locator('[data-row-label]').filter({ hasText }).first()
 const headlineOf = ({ caption }: Mesoscope): Locator => caption.getByRole('heading').first()
-const selectedIn = ({ rows, page }: Mesoscope): Locator => rows.and(page.locator('[aria-pressed=true]'))
+const selectedIn = ({ rows, page }: Mesoscope): Locator => rows.and(page.locator('.selected'))
 
 test('Next leads from a selected row to the result at every depth, and the cursor stays', async ({
   mesoscope,

@@ -1,5 +1,5 @@
 /** The box with the caption or the lesson. On a phone it is low, and More opens the rest of a caption that it cuts. */
-import { type ReactNode, useRef, useState } from 'react'
+import { type ReactNode, useRef, useState, memo } from 'react'
 import { LessonSlot } from '#features/lessons/ui/lessons/LessonSlot.tsx'
 import { Caption } from '../caption/Caption.tsx'
 import { EditRemarkSlot } from '../editing/EditRemarkSlot.tsx'
@@ -15,6 +15,15 @@ import { DeferUntilRecordsArrive } from './DeferUntilDiagramDrawn.tsx'
 
 /** In a lower box the caption is set more densely. */
 const LOW_PX = 410
+
+/** An edit's remark resizes the box, which must not render the caption before the edited run has arrived. */
+const DeferredCaption = memo(function DeferredCaption(): ReactNode {
+  return (
+    <DeferUntilRecordsArrive>
+      <Caption />
+    </DeferUntilRecordsArrive>
+  )
+})
 
 function CaptionBox(): ReactNode {
   const { t } = useWords()
@@ -32,9 +41,7 @@ function CaptionBox(): ReactNode {
       <div ref={view} className={styles.captionView} data-low={(height > 0 && height < LOW_PX) || undefined}>
         <div ref={text} className={styles.captionText}>
           <ErrorBoundary>
-            <DeferUntilRecordsArrive>
-              <Caption />
-            </DeferUntilRecordsArrive>
+            <DeferredCaption />
           </ErrorBoundary>
           <EditRemarkSlot />
         </div>

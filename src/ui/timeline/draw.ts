@@ -18,6 +18,7 @@ import type { OwnerColor } from '../widgets/useOwnerColor.ts'
 const PLATE_PX = { height: 15, padding: 3 }
 /** In a bar that is partly filled, both parts keep a visible height. */
 const MIN_PART_PX = { filled: 2, empty: 3 }
+const MIN_DASHED_PX = 6
 /** Successive versions of an app cycle through this many shades. */
 const VERSION_SHADES = 3
 
@@ -135,7 +136,10 @@ export function outlinesOf(
         outlines[outlines.length - 1] = { ...last, width: Math.max(last.width, x + width - last.x) }
       else outlines.push({ x, y: y + 0.5, width, height: height - 1, variant: `${variant}Outline` })
     }
-    return outlines
+    // Every launch waits briefly, and dashes around so few pixels would only be noise.
+    const isPastSliver = ({ x, width }: Area): boolean =>
+      width < MIN_DASHED_PX && boxes.some((box) => box.x > x && box.bar.variant !== variant)
+    return variant === 'starting' ? outlines.filter((outline) => !isPastSliver(outline)) : outlines
   })
 }
 
