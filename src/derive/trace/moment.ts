@@ -15,15 +15,15 @@ export interface TraceMoment {
 export function memoizePerMoment<A extends readonly (string | null)[], T>(
   compute: (moment: TraceMoment, ...args: A) => T,
 ): (moment: TraceMoment, ...args: A) => T {
-  const newest = new WeakMap<TraceStore, { readonly key: string; readonly scenario: Scenario; readonly result: T }>()
+  const newest = new WeakMap<TraceStore, { readonly key: readonly unknown[]; readonly result: T }>()
   return (moment, ...args) => {
     const { trace, scenario, ordinal, at } = moment
     // `trace.truncationCount` counts how often an edit has truncated the trace.
-    const key = JSON.stringify([trace.truncationCount, Math.min(ordinal, trace.count - 1), at, args])
+    const key = [scenario, trace.truncationCount, Math.min(ordinal, trace.count - 1), at, ...args]
     const cached = newest.get(trace)
-    if (cached?.key === key && cached.scenario === scenario) return cached.result
+    if (cached?.key.length === key.length && cached.key.every((part, k) => part === key[k])) return cached.result
     const result = compute(moment, ...args)
-    newest.set(trace, { key, scenario, result })
+    newest.set(trace, { key, result })
     return result
   }
 }

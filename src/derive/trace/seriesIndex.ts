@@ -36,6 +36,8 @@ const cachesOf = memoizePerTrace(() => ({
   /** Each app at the point that was read last. */
   apps: new Map<Series, { readonly pointIndex: number; readonly app: AppSnapshot | null }>(),
   taskPoints: new Map<Series, TaskPoint[]>(),
+  /** The agents' points that were decoded last, by their id in the trace. */
+  agentPoints: new Map<number, AgentPoint | null>(),
 }))
 
 /** Value and body of a series at a record, or null before its first point. */
@@ -146,6 +148,16 @@ export function tasksAt(trace: TraceStore, ordinal: number): readonly TaskPoint[
     const pointIndex = trace.pointIndexAt(series, ordinal)
     return pointIndex < 0 ? [] : taskPoint(trace, series, pointIndex)
   })
+}
+
+/** Successive diagnoses look back over the same ten seconds of an agent's offers. */
+const MAX_CACHED_AGENT_POINTS = 500
+
+export function agentPoint(trace: TraceStore, series: Series, pointIndex: number): AgentPoint | null {
+  const { agentPoints } = cachesOf(trace)
+  if (agentPoints.size > MAX_CACHED_AGENT_POINTS) agentPoints.clear()
+  const decode = () => trace.pointBody(series, pointIndex) as AgentPoint | null
+  return getOrAdd(agentPoints, series.points[pointIndex] as number, decode)
 }
 
 export interface RegisteredAgentSnapshot {

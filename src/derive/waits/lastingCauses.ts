@@ -6,10 +6,12 @@
  *     waits       |B-----------------|E----------|f------------|H---------|
  *
  * Where brief causes alternate for long, they get a wait of their own, named after the one that held longest.
+ *
+ * The chapters ask once per simulated second, so what has been joined is kept, and only new stretches are added.
  */
 import type { Why } from '#model/explanation.ts'
 import { isObstacle } from './causeClasses.ts'
-import { hasSameCause } from './stretches.ts'
+import { hasSameCause, spansOf, type Stretch } from './stretches.ts'
 import { LASTING_MS } from '../history/thresholds.ts'
 import type { RecordStamp, Span, Wait } from '../history/types.ts'
 
@@ -22,42 +24,78 @@ export interface JoinedWait extends Span<Wait> {
   readonly isLasting: boolean
 }
 
-/** `isLastKept`: the cause that still holds gets a wait, however new it is. */
+interface BriefCause {
+  readonly span: Span<Wait>
+  /** Includes the earlier spans with this cause that it has replaced in the list. */
+  readonly heldMs: number
+}
+
+/** The waits so far, and the brief causes after them that belong to no wait yet. */
+interface Joined {
+  readonly waits: readonly JoinedWait[]
+  readonly brief: readonly BriefCause[]
+}
+
+const NOTHING_JOINED: Joined = { waits: [], brief: [] }
+/** All that precedes a change of the cause, by the `start` of the stretch that begins there. */
+const joinedBefore = new WeakMap<RecordStamp, Joined>()
+
+/** The waits of a period that ends in the stretch `last`. `isLastKept`: a cause that still holds gets a wait, however new. */
 export function joinIntoWaits(
-  stretches: readonly Span<Wait>[],
+  last: Stretch,
+  period: Span<unknown>,
   actions: readonly RecordStamp[],
   isLastKept: boolean,
 ): JoinedWait[] {
-  const waits: JoinedWait[] = []
-  let brief: Span<Wait>[] = []
-  const endBriefCauses = (count = brief.length): void => {
-    if (count === 0) return
-    const [last, joined] = [waits.at(-1), underLongestCause(brief.splice(0, count))]
-    if (last && lengthOf(joined) < MAX_BRIEF_CAUSES_MS)
-      waits[waits.length - 1] = { ...last, toMs: joined.toMs, open: joined.open }
-    else waits.push({ ...joined, isLasting: false })
-  }
-  for (const cause of joinEqualCauses(stretches)) {
-    const { why, diagnosedAt } = cause.step
+  let first = last
+  const laterChanges: RecordStamp[] = []
+  for (; first.previous && !joinedBefore.has(first.start); first = first.previous)
+    if (first.previous.sample.why !== first.sample.why) laterChanges.push(first.start)
+  let joined = joinedBefore.get(first.start) ?? NOTHING_JOINED
+  for (const cause of joinEqualCauses(spansOf(last, period, first))) {
     // A cause that seems to go on is known to have held only until its last sample.
-    const heldMs = cause.open ? diagnosedAt.atMs - cause.fromMs : lengthOf(cause)
-    if (heldMs < LASTING_MS && !(isLastKept && cause.open)) {
-      brief.push(cause)
-      continue
-    }
-    // The last cause may have come back briefly. Its wait then lasts until it was gone for good.
-    const returnCount = brief.findLastIndex(({ step }) => step.why === waits.at(-1)?.step.why) + 1
-    if (cause.fromMs - (brief[0] ?? cause).fromMs < MAX_BRIEF_CAUSES_MS) endBriefCauses(returnCount)
-    const briefMs = cause.fromMs - (brief[0] ?? cause).fromMs
-    const isLateObstacle = waits.length === 0 && why !== null && isObstacle(why) && briefMs >= LATE_OBSTACLE_MS
-    const isDueToAction = actions.some(({ atMs }) => atMs === cause.fromMs)
-    const beginsExactly = briefMs >= MAX_BRIEF_CAUSES_MS || isLateObstacle || isDueToAction || why === null
-    if (beginsExactly && brief.some(({ step }) => step.why !== null)) endBriefCauses()
-    waits.push({ ...startingWith(brief[0] ?? cause, cause), isLasting: true })
-    brief = []
+    const heldMs = cause.open ? cause.step.diagnosedAt.atMs - cause.fromMs : lengthOf(cause)
+    const getsWait = heldMs >= LASTING_MS || (isLastKept && cause.open)
+    joined = getsWait ? withLastingCause(joined, cause, actions) : withBriefCause(joined, cause)
+    const nextChange = laterChanges.pop()
+    if (nextChange) joinedBefore.set(nextChange, joined)
   }
-  endBriefCauses()
-  return joinEqualCauses(waits, (a, b) => a.isLasting === b.isLasting)
+  return joinEqualCauses(endBriefCauses(joined).waits, (a, b) => a.isLasting === b.isLasting)
+}
+
+function withBriefCause({ waits, brief }: Joined, span: Span<Wait>): Joined {
+  // A long series becomes one wait, for which its first span and the total of each cause are enough.
+  const isLongSeries = span.toMs - (brief[0]?.span ?? span).fromMs >= MAX_BRIEF_CAUSES_MS
+  const replaced = isLongSeries ? brief.slice(1).filter((earlier) => earlier.span.step.why === span.step.why) : []
+  const heldMs = replaced.reduce((sum, earlier) => sum + earlier.heldMs, lengthOf(span))
+  return { waits, brief: [...brief.filter((earlier) => !replaced.includes(earlier)), { span, heldMs }] }
+}
+
+function withLastingCause(before: Joined, cause: Span<Wait>, actions: readonly RecordStamp[]): Joined {
+  const { why } = cause.step
+  const firstOf = ({ brief }: Joined): Span<Wait> => brief[0]?.span ?? cause
+  // The last cause may have come back briefly. Its wait then lasts until it was gone for good.
+  const returnCount = before.brief.findLastIndex(({ span }) => span.step.why === before.waits.at(-1)?.step.why) + 1
+  let joined = cause.fromMs - firstOf(before).fromMs < MAX_BRIEF_CAUSES_MS ? endBriefCauses(before, returnCount) : before
+  const briefMs = cause.fromMs - firstOf(joined).fromMs
+  const isLateObstacle = joined.waits.length === 0 && why !== null && isObstacle(why) && briefMs >= LATE_OBSTACLE_MS
+  const isDueToAction = actions.some(({ atMs }) => atMs === cause.fromMs)
+  const beginsExactly = briefMs >= MAX_BRIEF_CAUSES_MS || isLateObstacle || isDueToAction || why === null
+  if (beginsExactly && joined.brief.some(({ span }) => span.step.why !== null)) joined = endBriefCauses(joined)
+  return { waits: [...joined.waits, { ...startingWith(firstOf(joined), cause), isLasting: true }], brief: [] }
+}
+
+/** Adds the first `count` brief causes to the last wait, or gives them a wait of their own. */
+function endBriefCauses({ waits, brief }: Joined, count = brief.length): Joined {
+  if (count === 0) return { waits, brief }
+  const [last, ended] = [waits.at(-1), underLongestCause(brief.slice(0, count))]
+  return {
+    waits:
+      last && lengthOf(ended) < MAX_BRIEF_CAUSES_MS
+        ? waits.with(-1, { ...last, toMs: ended.toMs, open: ended.open })
+        : [...waits, { ...ended, isLasting: false }],
+    brief: brief.slice(count),
+  }
 }
 
 const lengthOf = ({ fromMs, toMs }: Span<Wait>): number => toMs - fromMs
@@ -80,11 +118,12 @@ export function joinEqualCauses<S extends Span<Wait>>(spans: readonly S[], mayJo
   return joined
 }
 
-/** `spans` must not be empty. */
-function underLongestCause(spans: readonly Span<Wait>[]): Span<Wait> {
+/** `causes` must not be empty. */
+function underLongestCause(causes: readonly BriefCause[]): Span<Wait> {
+  const spans = causes.map(({ span }) => span)
   const totalsMs = new Map<Why | null, number>()
   const totalOf = ({ step }: Span<Wait>): number => totalsMs.get(step.why) ?? 0
-  for (const span of spans) if (span.step.why) totalsMs.set(span.step.why, totalOf(span) + lengthOf(span))
+  for (const { span, heldMs } of causes) if (span.step.why) totalsMs.set(span.step.why, totalOf(span) + heldMs)
   const { step } = spans.reduce((longest, span) => (totalOf(span) >= totalOf(longest) ? span : longest))
   return startingWith(spans[0] as Span<Wait>, { ...(spans.at(-1) as Span<Wait>), step })
 }

@@ -10,7 +10,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import type { Diagnosis } from '../why/explain.ts'
 import { isObstacle } from './causeClasses.ts'
 import { LASTING_MS } from '../history/thresholds.ts'
-import type { RecordStamp } from '../history/types.ts'
+import type { RecordStamp, Span, Wait } from '../history/types.ts'
 
 /** A diagnosis with its time, and the last record up to that time. */
 export interface CauseSample extends RecordStamp, Diagnosis {}
@@ -118,3 +118,18 @@ export function causeStartMs(stretch: Stretch): number {
   while (first.previous?.sample.why === stretch.sample.why) first = first.previous
   return first.start.atMs
 }
+
+/** The stretches of a period from `first`, or from its start, up to `last`. */
+export function spansOf(last: Stretch, { toMs, open }: Span<unknown>, first?: Stretch): readonly Span<Wait>[] {
+  const spans: Span<Wait>[] = []
+  for (let stretch: Stretch | null = last; stretch; stretch = stretch === first ? null : stretch.previous) {
+    const {
+      start,
+      sample: { ordinal, atMs, why, facts },
+    } = stretch
+    const step = { ordinal: start.ordinal, atMs: start.atMs, why, facts, diagnosedAt: { ordinal, atMs } }
+    spans.push({ step, fromMs: start.atMs, toMs: spans.at(-1)?.fromMs ?? toMs, open: open && stretch === last })
+  }
+  return spans.reverse()
+}
+

@@ -15,7 +15,7 @@ import { CauseSampler, sampleCause } from './causeSampler.ts'
 import { historyOf } from '../history/history.ts'
 import { joinEqualCauses, joinIntoWaits } from './lastingCauses.ts'
 import { stepAt } from '../history/steps.ts'
-import type { CauseSample, Stretch } from './stretches.ts'
+import { type CauseSample, spansOf, type Stretch } from './stretches.ts'
 import { isSampledCoarsely, minWaitMs } from '../history/thresholds.ts'
 import type { Span, Wait, Workload } from '../history/types.ts'
 import { type WaitPeriod, waitPeriodsUntil } from '../history/waitPeriods.ts'
@@ -58,8 +58,8 @@ export function stretchesSince(cursor: TraceMoment, workload: Workload, sinceMs:
 export function waitsOf(cursor: TraceMoment, workload: Workload): readonly Span<Wait>[] {
   return waitPeriodsUntil(cursor, workload).flatMap((period) => {
     if (!needsCause(cursor, period)) return withoutCause(period)
-    const stretches = stretchesIn(roundedCursor(cursor, workload, period), workload, period)
-    return joinEqualCauses(joinIntoWaits(stretches, historyOf(cursor).actions, /* isLastKept */ true))
+    const last = lastStretchOf(roundedCursor(cursor, workload, period), workload, period)
+    return joinEqualCauses(joinIntoWaits(last, period, historyOf(cursor).actions, /* isLastKept */ true))
   })
 }
 
@@ -67,10 +67,11 @@ export function waitsOf(cursor: TraceMoment, workload: Workload): readonly Span<
 export function lastingWaitsOf(cursor: TraceMoment, workload: Workload, sinceMs: number): readonly Span<Wait>[] {
   return waitPeriodsUntil(cursor, workload).flatMap((period) => {
     if (period.toMs < sinceMs || !needsCause(cursor, period)) return []
-    const stretches = period.open
-      ? spansOf(samplerOf(cursor, workload, period).stretchBefore(cursor, workload), period)
-      : stretchesIn(cursor, workload, period)
-    return joinIntoWaits(stretches, historyOf(cursor).actions, /* isLastKept */ false).filter(
+    const last = period.open
+      ? samplerOf(cursor, workload, period).stretchBefore(cursor, workload)
+      : lastStretchOf(cursor, workload, period)
+    if (!last) return []
+    return joinIntoWaits(last, period, historyOf(cursor).actions, /* isLastKept */ false).filter(
       ({ isLasting }) => isLasting,
     )
   })
@@ -107,23 +108,14 @@ function samplerOf({ trace }: TraceMoment, { framework, id }: Workload, { step }
 }
 
 function stretchesIn(cursor: TraceMoment, workload: Workload, period: WaitPeriod): readonly Span<Wait>[] {
+  return spansOf(lastStretchOf(cursor, workload, period), period)
+}
+
+function lastStretchOf(cursor: TraceMoment, workload: Workload, period: WaitPeriod): Stretch {
   const { trace, scenario } = cursor
   const at = period.toMs - 1
   const lastMoment = period.open ? cursor : { trace, scenario, ordinal: trace.ordinalAt(at), at }
-  return spansOf(samplerOf(cursor, workload, period).stretchAt(lastMoment, workload), period)
-}
-
-function spansOf(last: Stretch | null, { toMs, open }: WaitPeriod): readonly Span<Wait>[] {
-  const spans: Span<Wait>[] = []
-  for (let stretch = last; stretch; stretch = stretch.previous) {
-    const {
-      start,
-      sample: { ordinal, atMs, why, facts },
-    } = stretch
-    const step = { ordinal: start.ordinal, atMs: start.atMs, why, facts, diagnosedAt: { ordinal, atMs } }
-    spans.push({ step, fromMs: start.atMs, toMs: spans.at(-1)?.fromMs ?? toMs, open: open && stretch === last })
-  }
-  return spans.reverse()
+  return samplerOf(cursor, workload, period).stretchAt(lastMoment, workload)
 }
 
 /**

@@ -15,6 +15,7 @@ import { isAvoidedForMaintenance, maintenanceOf } from './maintenance.ts'
 import { frameworksNotAnswering, offerHoardingFrameworks } from './offerHistory.ts'
 import { stateInMaster, hasExited, unreachableSince } from './connections.ts'
 import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
+import { agentPoint } from '../trace/seriesIndex.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
 
@@ -136,7 +137,7 @@ function newestPointOf({ trace, ordinal }: TraceMoment, agent: string) {
   if (!series || index < 0) return { point: null, isActive: false }
   const pointId = series.points[index] as number // A series lists only ids; the trace stores the points' bodies.
   const cached = lastParsedPoints.get(series)
-  const point = cached?.pointId === pointId ? cached.point : (trace.pointBody(series, index) as AgentPoint | null)
+  const point = cached?.pointId === pointId ? cached.point : agentPoint(trace, series, index)
   if (cached?.pointId !== pointId) lastParsedPoints.set(series, { pointId, point })
   return { point, isActive: point !== null && series.values[index] === ACTIVE }
 }

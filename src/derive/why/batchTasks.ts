@@ -10,7 +10,7 @@ import { recordedStateAt, unreachableSince } from './connections.ts'
 import { restartsWithoutData } from './forgetting.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { PlacedInstance } from './instances.ts'
-import { type Launch, launchedTasks } from './launchedTasks.ts'
+import { type Launch, launchedTasks, type Lookup } from './launchedTasks.ts'
 import { masterTaskLookup, isDeadUnnoticed } from './taskReality.ts'
 
 export interface LostAccept {
@@ -21,7 +21,8 @@ export interface LostAccept {
 
 /** A job is one `TaskSpec`. If 1 of its 5 tasks has ended and 2 are `placed`, 2 are `missing` and 4 are `wanted`. */
 export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, onlyJobId?: string) {
-  const { byJob, others } = launchedTasks(moment, spec.id, dueJobs(moment, spec), launchLookup(moment, spec.id))
+  const taskInMaster = launchLookup(moment, spec.id)
+  const { byJob, others } = launchedTasks(moment, spec.id, dueJobs(moment, spec), taskInMaster)
   const launchedByJob = byJob.filter(({ job }) => onlyJobId === undefined || job.id === onlyJobId)
   const launched = [...launchedByJob.flatMap(({ tasks }) => tasks), ...(onlyJobId === undefined ? others : [])]
   const hasLaunched = launched.length > 0 || launchedByJob.some(({ skipped }) => skipped > 0)
@@ -32,12 +33,12 @@ export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, onlyJo
   const placed = launched.filter(({ state }) => !isTerminal(state)).map(placedTask)
   const wanted = placed.length + missing.reduce((sum, { count }) => sum + count, 0)
   const isDone = wanted === 0 && hasLaunched && launched.every(({ state }) => state === 'TASK_FINISHED')
-  const lostAccept = lostAcceptOf(moment, spec, missing)
+  const lostAccept = lostAcceptOf(moment, spec, missing, taskInMaster)
   return { wanted, ...countRunning(moment, spec, placed), placed, missing, isDone, lostAccept }
 }
 
 /** The master's view of the tasks, with those that it has rejected: it keeps no entry for them, but they have ended. */
-function launchLookup(moment: TraceMoment, framework: string): (id: string) => Launch | null {
+function launchLookup(moment: TraceMoment, framework: string): Lookup {
   const taskInMaster = masterTaskLookup(moment, framework)
   const history = historyOf(moment)
   // A scheduler that restarts without its stored data launches its tasks anew.
@@ -51,9 +52,8 @@ function launchLookup(moment: TraceMoment, framework: string): (id: string) => L
 }
 
 /** Set if every missing task was in an ACCEPT that the master never got. An agent that is still on offer is preferred. */
-function lostAcceptOf(moment: TraceMoment, spec: BatchSpec, missing: readonly { readonly task: TaskSpec }[]) {
+function lostAcceptOf(moment: TraceMoment, spec: BatchSpec, missing: readonly { readonly task: TaskSpec }[], taskInMaster: Lookup) {
   const { trace, ordinal } = moment
-  const taskInMaster = launchLookup(moment, spec.id)
   let found: LostAccept | undefined
   for (const { task: job } of missing)
     // Tasks launch in order, so a long queue shows at its end.

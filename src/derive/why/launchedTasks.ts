@@ -16,7 +16,7 @@ import { restartsWithoutData } from './forgetting.ts'
 import { registrationAt, registrationStartOrdinal } from './registrations.ts'
 
 export type Launch = Pick<TaskPoint, 'task' | 'agent' | 'state'>
-type Lookup = (id: string) => Launch | null
+export type Lookup = (id: string) => Launch | null
 
 interface JobLaunches {
   readonly job: TaskSpec

@@ -2,13 +2,14 @@
 import { type Resources, resourcesOf } from '#model/resources.ts'
 import { agentSeries, type AgentPoint } from '#model/trace/series.ts'
 import type { TraceMoment } from '../trace/moment.ts'
+import { agentPoint } from '../trace/seriesIndex.ts'
 
 /** Yields the agent's outstanding offers (resources by framework) after each change of the agent, newest first. */
 function* offersBackFrom({ trace, ordinal }: TraceMoment, agent: string) {
   const series = trace.series.get(agentSeries(agent))
   if (!series) return
   for (let index = trace.pointIndexAt(series, ordinal); index >= 0; index -= 1) {
-    const point = trace.pointBody(series, index) as AgentPoint | null
+    const point = agentPoint(trace, series, index)
     yield { atMs: series.timesMs[index] as number, offers: point?.offered ?? {} }
   }
 }
