@@ -140,6 +140,8 @@ type GeneralFacts = {
   gaveUp?: true
   /** For `Unreachable`: the host of `agent` has registered as a new agent since the instance was launched. */
   returned?: true
+  /** The master has marked the agent unreachable. That lasts until it registers again, even if its link works. */
+  markedUnreachable?: true
 }
 
 /** For causes such as `InsufficientCpus`, `UnfulfilledConstraint` and `ClusterFull`: why no agent fits. */
@@ -176,8 +178,9 @@ type FitFacts = {
   unaccepted?: string
   /** For `UnfulfilledRole` and `OtherRole`: the fixed host ports that exist only in a role that the app cannot use. */
   port?: string
-  /** An agent that has room, but violates a constraint. */
+  /** An agent that has room, but violates the constraints `excludedBy`. */
   excluded?: string
+  excludedBy?: string
   /** An agent that satisfies the constraints, and what it does not have free: like `together`, but `ports:80` too. */
   eligible?: string
   lacks?: string

@@ -26,7 +26,7 @@ import { forkedTestRuns, runTo } from './forks.ts'
 import { MAX_TEST_RUN_MS } from './trialDurations.ts'
 import { hasActionsAfter, withoutActionsAfter } from './laterActions.ts'
 import { searchNext } from './next.ts'
-import { firstGainMs, observeRise } from './observe.ts'
+import { firstGainMs, gainSinceMs, observeRise } from './observe.ts'
 import { type Plan, planSearch } from './plan.ts'
 import type { RunAtQuestion, Replay } from './replay.ts'
 import { Trial } from './trial.ts'
@@ -115,8 +115,9 @@ function* outlookWithoutFix(plan: Plan, unchanged: Trial): Generator<void, Parti
   const { goal, problem, isMovingQueue, budget } = plan
   const { replay, moment } = unchanged
   // The trial of a moving queue looks for more than its usual number of tasks, but fewer may run at the question.
-  const launchesAtMs = isMovingQueue ? firstGainMs(plan, replay, goal.questionMs, moment.at) : unchanged.launchesAtMs
-  if (launchesAtMs === null) return {}
+  const foundMs = isMovingQueue ? firstGainMs(plan, replay, goal.questionMs, moment.at) : unchanged.launchesAtMs
+  if (foundMs === null) return {}
+  const launchesAtMs = unchanged.hasOutlastedFailure ? gainSinceMs(plan, replay, goal.questionMs, foundMs) : foundMs
   const then = 'app' in goal.subject ? pendingWorkloadOf(replay.momentAt(launchesAtMs), goal.subject) : null
   const isScaledDown = then && then.wanted < goal.workload.wanted && then.serving <= goal.workload.serving
   const followsActions = problem.moment.scenario.actions.some(

@@ -31,12 +31,12 @@ describe('the forecast for an app', () => {
     expect(en).toContain('If nobody acts, Marathon gives up the launch, and ')
   })
 
-  it('says that a later time is due to later actions', () => {
+  it('does not credit later actions in its text', () => {
     const actions = [submit(3000, { id: '/web' }), powerOff, act(60_000, 'restartAgent', { agent: 'agent-1' })]
     const document = cluster([AGENT], actions, { untilMs: 100_000 })
-    expect(answerAt(document, 40, WEB, FULL_BUDGET).en).toContain(
-      'But the scenario has later actions. With them, 1 of 1 is running at',
-    )
+    const { followsActions, en } = answerAt(document, 40, WEB, FULL_BUDGET)
+    expect(followsActions).toBe(true)
+    expect(en).not.toMatch(/later actions|Without a change/)
   })
 })
 

@@ -79,7 +79,7 @@ describe('a change that harms another app', () => {
       ['anyPort', '/db'],
       ['offerPort', '/db'],
     ])
-    expect(text).toContain('if done now, 1 of 1 is running at 15.1 s; /db loses instances')
+    expect(text).toContain('if done now, 1 of 1 is running at 15.1 s; /db gets fewer instances')
   })
 
   it('is not one that lets the upgrade of another app finish', () => {

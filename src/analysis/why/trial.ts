@@ -9,6 +9,7 @@
  * The methods are generators only so that the caller can pause a long simulation.
  */
 import { historyOf } from '#derive/history/history.ts'
+import type { Task, Version } from '#derive/history/types.ts'
 import { appAt } from '#derive/trace/seriesIndex.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
@@ -53,6 +54,11 @@ export class Trial {
   /** The end of what has been simulated. */
   get moment(): TraceMoment {
     return this.replay.momentAt(this.simulatedUntilMs)
+  }
+
+  /** Whether the new instances stayed up while another one failed. `launchesAtMs` is then the time of that failure. */
+  get hasOutlastedFailure(): boolean {
+    return this.launchesAtMs === this.failureAfterLaunch?.atMs
   }
 
   private get isDecided(): boolean {
@@ -127,10 +133,23 @@ export class Trial {
       // A new version starts without failures, and so may hide one of the version before.
       const versions = historyOf(this.replay).workload(app, framework)?.versions
       const update = versions?.findLast(({ atMs }) => atMs > afterMs && atMs <= untilMs)
-      return update ? this.lastFailureBetween(app, afterMs, update.atMs - 1) : null
+      if (!update) return null
+      return this.lastFailureBetween(app, afterMs, update.atMs - 1) ?? this.failureHiddenBy(update, app)
     }
     // A lost task is not the app's own failure, but may hide an earlier one.
     return failure.kind === 'lost' ? this.lastFailureBetween(app, afterMs, failure.atMs - 1) : failure
+  }
+
+  /** Marathon counts no failures of a replaced version, but its last attempt may be as doomed as those before. */
+  private failureHiddenBy({ number, atMs }: Version, app: string): AppFailures | null {
+    const { replay, goal } = this
+    const { framework } = goal.workload
+    const failures = appAt(replay.trace, framework, app, replay.trace.ordinalAt(atMs - 1))?.point.failures
+    const failsLater = ({ version, steps }: Task): boolean =>
+      version === number - 1 && steps.some((step) => step.atMs >= atMs && step.state === 'ended' && step.end.status === 'TASK_FAILED')
+    if (!failures) return null
+    const isDoomed = this.isBrokenAt(atMs - 1) || historyOf(replay).workload(app, framework)?.tasks.some(failsLater)
+    return isDoomed ? { ...failures, atMs } : null
   }
 
   /** Treats a failure as the start of a new wait, as if the user had asked about that one. */

@@ -20,7 +20,6 @@ import type { Candidate, Plan } from './plan.ts'
 import { withoutActionsAfter } from './laterActions.ts'
 import { beforeRefills, gainSinceMs, observeRise } from './observe.ts'
 import { priceOf } from './price.ts'
-import type { Replay } from './replay.ts'
 import type { TestRuns } from './testRuns.ts'
 import { Trial, type TrialGoal } from './trial.ts'
 import { recordsNamed } from '../recordsNamed.ts'
@@ -60,7 +59,7 @@ export function* fixOf(
 
   // A side effect is a lost instance of an app other than those that the change is meant to help (`helped`).
   const { divergedAtMs } = candidate
-  const launchesAtMs = launchTime(plan, changed.replay, changed.launchesAtMs, divergedAtMs)
+  const launchesAtMs = launchTime(plan, changed, changed.launchesAtMs, divergedAtMs)
   const compareAtMs = comparisonTime(plan, launchesAtMs)
   const confirmMs = budget.horizonMs // The runs may go on for this long, to confirm that a loss lasts.
   const comparison = { changed, unchanged, helped, divergedAtMs, atMs: compareAtMs, confirmMs }
@@ -102,9 +101,10 @@ function* observeFix(plan: Plan, changed: Trial, { divergedAtMs, launchesAtMs, s
 }
 
 /** A trial looks back only to the start of the wait. If the change prevents the wait, the instances came up before. */
-function launchTime(plan: Plan, run: Replay, improvedMs: number, divergedAtMs: number): number {
+function launchTime(plan: Plan, changed: Trial, improvedMs: number, divergedAtMs: number): number {
   const preventsWait = improvedMs === plan.goal.waitStartMs && !plan.problem.workload.isStuck
-  return Math.max(divergedAtMs, preventsWait ? gainSinceMs(plan, run, divergedAtMs, improvedMs) : improvedMs)
+  const cameUpBefore = preventsWait || changed.hasOutlastedFailure
+  return Math.max(divergedAtMs, cameUpBefore ? gainSinceMs(plan, changed.replay, divergedAtMs, improvedMs) : improvedMs)
 }
 
 function helps(plan: Plan, candidate: Candidate, changed: Trial, unchanged: Trial): Generator<void, boolean> {

@@ -7,7 +7,7 @@
  */
 import { appSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
-import { stepAt } from '../history/steps.ts'
+import { stepAt, stepsUntil } from '../history/steps.ts'
 import type { EndCause, InstanceCounts, RecordStamp, Task, TaskStep, Version } from '../history/types.ts'
 import { appAt } from '../trace/seriesIndex.ts'
 import type { Scan } from './scan/scan.ts'
@@ -125,6 +125,16 @@ export function runningTasks(workload: WorkloadLog, ordinal: number): readonly T
     (task) => taskStepAt(task, ordinal)?.state === 'running' && task.version >= newestVersion,
   )
   return hasTooFewRunning(workload, ordinal) ? all : all.filter((task) => isServing(taskStepAt(task, ordinal)))
+}
+
+/** Those of a workload's `tasks` whose instances count towards its service, whatever the master believes. */
+export function tasksInService({ history }: WorkloadLog, tasks: readonly Task[], ordinal: number): readonly Task[] {
+  if (!history || tasks.length === 0) return []
+  const steps = stepsUntil(history.service, ordinal)
+  const serves = new Map<string, boolean>()
+  for (const [k, { task, instances }] of steps.entries())
+    if (task) serves.set(launchKey(task), instances > (steps[k - 1]?.instances ?? 0))
+  return tasks.filter((task) => serves.get(launchKey(task)))
 }
 
 /** Leaves out the containers of a pod's instance unless all of them are among `tasks` or have finished. */

@@ -6,7 +6,7 @@ import { appAt } from '../trace/seriesIndex.ts'
 import { diagnose, explain } from '../why/explain.ts'
 import type { Chapter, Overview } from './chapter.ts'
 import { eventsUntil } from './context.ts'
-import { oneTaskPerInstance } from './facts.ts'
+import { isServing, oneTaskPerInstance, taskStepAt } from './facts.ts'
 import { minServingCount, oldInstances } from './lines/versions.ts'
 import { runningInstances, workloadContext } from './lines/workloadStatus.ts'
 import { scanOf } from './overview.ts'
@@ -79,7 +79,8 @@ function factsOf({ trace, scenario }: Run, { id }: Chapter) {
   return {
     wanted: counts.wanted,
     agents: oneTaskPerInstance(runningInstances(context).tasks).map(({ agent }) => agent),
-    oldServing: oldInstances(context).tasks.length,
+    // `explain` counts in the scheduler's view, which lacks instances that are unreachable or being killed.
+    oldServing: oldInstances(context).tasks.filter((task) => isServing(taskStepAt(task, cursor))).length,
     leastServing: minServingCount(context),
     setbacks: eventsUntil(chapter.failures, cursor).length + eventsUntil(chapter.losses, cursor).length,
   }

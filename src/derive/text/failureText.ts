@@ -33,10 +33,11 @@ export function failureSentences(
   const say = (key: Key, params: Params = {}): string => words.say(words.sentencesOf('why')[key], params)
   const { count, kind, state, message, broken } = failures
   const timeoutSeconds = Number(facts['timeoutMs'] ?? 0) / 1000 // Only the texts about a time limit use it.
-  const how = say(`failure.${failures.wasHealthy ? 'turnedUnhealthy' : kind}`, {
+  const cause = say(`failure.${failures.wasHealthy ? 'turnedUnhealthy' : kind}`, {
     s: timeoutSeconds,
     ran: words.number(failures.ranMs / 1000, 1),
   })
+  const how = kind === 'health' && state === 'TASK_KILLED' ? say('failure.killed', { cause }) : cause
   // After a failed health check, the message is Marathon's own note, or names only the signal.
   const quotesStatus = message !== '' && (kind !== 'health' || failures.reported)
   return [

@@ -7,7 +7,7 @@ import { frameworkName } from './names.ts'
 
 type Forecast = Pick<Remedies, 'next' | 'endlessLoop' | 'tasksAtOnce'>
 
-/** Says when the wait gets better without any fix. Null if it does not, or if `nextText` has told that already. */
+/** Says when the wait gets better without any fix. Null if it does not, if later actions come first, or if `nextText` says it. */
 export function withoutFixText(words: NamingFormats, remedies: Remedies): string | null {
   const { launchesAnywayAtMs: atMs, observedAnyway, followsActions, scaledDown } = remedies
   const texts = words.sentencesOf('fixes')
@@ -16,11 +16,11 @@ export function withoutFixText(words: NamingFormats, remedies: Remedies): string
       wanted: scaledDown.wanted,
       at: words.number(scaledDown.waitEndsAtMs / 1000, 1),
     })
-  if (atMs === null || (loopOf(remedies) && !followsActions)) return null
+  if (atMs === null || followsActions || loopOf(remedies)) return null
   const told = toldChange(remedies)
   if (told && Math.abs(atMs - told.atMs) <= SAME_EVENT_MS) return null
   const result = resultText(words, observedAnyway, atMs)
-  return words.say(followsActions ? texts['anyway.actions'] : texts.anyway, { result })
+  return words.say(texts.anyway, { result })
 }
 
 /** False if the search ended before it had a result. */

@@ -28,7 +28,8 @@ export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, waiting
   // If no agent fits, `facts.near` may be the code of what rules out the agent that comes closest.
   const resource = insufficientResource(facts.near ?? why)
   // The cause may name another framework, such as one that holds an offer. Side facts always mean the waiting one.
-  const params = factsToParams(words, { framework: waitingFramework, ...(resource && { resource }), ...facts })
+  const params = { ...factsToParams(words, { framework: waitingFramework, ...(resource && { resource }), ...facts }),
+ standing: say(`standing.${facts.markedUnreachable ? 'markedUnreachable' : (facts.standing ?? 'unreachable')}`) }
   const sideParams = {
     ...params,
     framework: frameworkName(waitingFramework),
@@ -71,9 +72,8 @@ function causeText(words: NamingFormats, why: Why, facts: WhyFacts, params: Para
 
   // Every other cause has its own texts. Some embed a phrase: "3 instances", or "that agent is deactivated".
   const instances = say('instances', { count: facts.count ?? 1 })
-  const agentStateText = facts.standing ? say(`standing.${facts.standing}`) : ''
   const stopping = say(facts.deleting ? 'stopping.deleted' : 'stopping.old')
-  return say(key, { count: 1, ...params, instances, stopping, standing: agentStateText })
+  return say(key, { count: 1, ...params, instances, stopping })
 }
 
 /** "agent-1 comes closest, but port 80 is not free there." `reason` is the code of a cause. */

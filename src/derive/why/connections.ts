@@ -114,3 +114,9 @@ export function unreachableSince(moment: TraceMoment, agent: string): number | n
   const inMaster = stateInMaster(moment, 'agent', agent)
   return inMaster.state !== null && OUT_OF_REACH_STATES.test(inMaster.state) ? inMaster.since : null
 }
+
+/** Whether a cause names an agent as out of reach that the master has already marked unreachable. */
+export function blamesMarkedAgent(moment: TraceMoment, { facts }: Cause): boolean {
+  const agent = facts.standing === 'unreachable' || facts.check === 'cutOff' ? facts.agent : facts.unreachable
+  return agent !== undefined && stateInMaster(moment, 'agent', agent).state === 'unreachable'
+}

@@ -17,7 +17,7 @@ import { failureFacts, failuresAt } from './failures.ts'
 import { forgottenAppFacts } from './forgetting.ts'
 import { isRunning, isWaiting } from './instances.ts'
 import { leftoverFacts, oldInstanceFacts, turnoverFacts } from './leftovers.ts'
-import { hasStarted } from './connections.ts'
+import { blamesMarkedAgent, hasStarted } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { bestFittingAgents, obstaclesOnClosestAgent } from './nearest.ts'
 import { filtersOn, allocatorRefusals } from './refusals.ts'
@@ -99,6 +99,7 @@ function findCause(moment: TraceMoment, pending: PendingWorkload) {
   const facts: WhyFacts = {
     ...(appState && failureFacts(moment, framework, appState)),
     ...cause?.facts,
+    ...(cause && blamesMarkedAgent(moment, cause) && { markedUnreachable: true }),
     ...(cause && appState?.deleting && { deleting: true }),
     ...(search && { ...leftoverFacts(search), ...turnoverFacts(search), ...oldInstanceFacts(search) }), // Occupants.
     ...(search && appState?.outdated && { outdated: true }), // The instance was queued with an old definition.

@@ -4,6 +4,7 @@ import type { WhyFacts } from '#model/whyFacts.ts'
 import { type AppFailures, type AppPoint, appSeries } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
+import type { TaskStep } from '../history/types.ts'
 import { type AppSnapshot, servingConditionSince } from '../trace/seriesIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { importedFacts, importedFailure } from './reported.ts'
@@ -52,13 +53,24 @@ function hasReplacementFailed(moment: TraceMoment, { framework, point }: AppSnap
   return false
 }
 
+/** Marathon notes TASK_KILLED as soon as it decides on a kill, which may never arrive. This is the state in Mesos. */
+function stateAfterHealthKill(moment: TraceMoment, framework: string, { id, failures }: AppPoint): string | undefined {
+  if (failures?.kind !== 'health') return undefined
+  const isDecision = (step: TaskStep): boolean => step.atMs === failures.atMs && step.state !== 'ended' && step.stopping === 'health'
+  const task = historyOf(moment).workload(id, framework)?.tasks.findLast(({ agent, steps }) => agent === failures.agent && steps.some(isDecision))
+  const step = task && stepAt(task.steps, moment.ordinal)
+  if (step?.state === 'ended') return step.end.status
+  return step && (step.state === 'unreachable' ? 'TASK_UNREACHABLE' : 'TASK_RUNNING')
+}
+
 /** The failures in this run, or the one that a real Marathon `reported` in the imported app (`lastTaskFailure`). */
 export function failuresAt(moment: TraceMoment, framework: string, appState: AppPoint): Failures | null {
   const failures = appState.failures ?? importedFailure(moment, appState.id)
   if (!failures) return null
   // An app is broken if its program, image or files are at fault, so that no setting can cure it.
   const broken = !failures.reported && !failures.wasHealthy && isScripted(failures, instanceBehavior(moment, appState))
-  return { ...failures, looping: isCrashLooping(moment, { framework, point: appState }), broken }
+  const state = stateAfterHealthKill(moment, framework, appState) ?? failures.state
+  return { ...failures, state, looping: isCrashLooping(moment, { framework, point: appState }), broken }
 }
 
 export function registrationTimeoutFacts(moment: TraceMoment, agent: string): WhyFacts {

@@ -82,13 +82,14 @@ function agentsUnavailable(search: FitSearch): Cause | null {
   const active = agentFits.filter(isActive)
   const unmetOnActive = unmetNeedsFacts(active) // Names the resources and constraints that rule them out.
   const { constraint = '' } = unmetOnActive
-  const excludedAgent = active.find((fit) => failsOnly(fit, 'UnfulfilledConstraint'))?.snapshot.agent
+  const excluded = active.find((fit) => failsOnly(fit, 'UnfulfilledConstraint'))
+  const excludedAgent = excluded?.snapshot.agent
   if (excludedAgent && availability === 'unreachable' && SPREAD_CONSTRAINT.test(constraint))
     return { why: 'UnfulfilledConstraint', facts: { agent: excludedAgent, needed: constraint, unreachable: agent } }
   const facts = { agent, standing: availability, framework: workload.framework }
   const maintenance = availability === 'maintenance' ? windowFacts(moment, agent) : {}
   const variant = availability === 'ignored' ? ({ how: 'domain' } as const) : {}
-  const exclusion = excludedAgent ? { excluded: excludedAgent } : {}
+  const exclusion = excludedAgent ? { excluded: excludedAgent, excludedBy: excluded.misfits[0]?.needed ?? '' } : {}
   return { why: 'AgentsUnavailable', facts: { ...facts, ...unmetOnActive, ...maintenance, ...variant, ...exclusion } }
 }
 

@@ -284,6 +284,11 @@ export const ROOM_FACTS = {
     (agent, { world }) => reasonsOn(world, agent)?.some(({ reason }) => reason === 'UnfulfilledConstraint') === true,
     other,
   ),
+  excludedBy: check(
+    'excludedBy',
+    (text, { world, facts: { excluded = '' } }) => reasonsOn(world, excluded)?.some(({ needed }) => needed === text) === true,
+    other,
+  ),
   eligible: check(
     'eligible',
     (agent, { world }) =>

@@ -14,7 +14,7 @@ import type { Params } from '#content/locales/words.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { isRollback } from '../../history/changes.ts'
 import { changesAgentResources } from '../../history/agentRestarts.ts'
-import { changedFields, simulatedFailureOf } from '../../history/changes.ts'
+import { simulatedFailureOf } from '../../history/changes.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Version } from '../../history/types.ts'
 import { cpusAndMemoryText } from '../../text/amounts.ts'
@@ -22,7 +22,7 @@ import type { OverviewContext } from '../context.ts'
 import { countsAt, versionCreatedBy } from '../facts.ts'
 import type { ActionBody, ChapterLog } from '../scan/types.ts'
 import { actionTextParams } from './actionParams.ts'
-import { changesText } from './versions.ts'
+import { changesText, rescalingOf, updatedFields } from './versions.ts'
 
 /** A brief text shortens a list of changed fields that has more characters than this. */
 const MAX_CHANGES_LENGTH = 46
@@ -56,9 +56,9 @@ export function killOptionOf({ action, workload }: ChapterLog): 'wipe' | 'scale'
 /** "Update /web: mem 128 → 256", or in brief "Update /web: mem and 3 more changed". */
 function updateText(context: OverviewContext, version: Version, params: Params, isBrief: boolean): string {
   const { phrases } = context
-  const [first, ...others] = changedFields(version)
+  const [first, ...others] = updatedFields(context, version)
   if (!first) return phrases.tUnchecked('do.updateApp', params)
-  const failure = phrases.words.hidesCauses ? undefined : simulatedFailureOf(version)
+  const failure = phrases.words.hidesCauses || rescalingOf(context, version) ? undefined : simulatedFailureOf(version)
   if (failure) return phrases.tUnchecked(`do.updateApp.${failure}`, params)
   const changes = changesText(context, version)
   return isBrief && others.length > 0 && changes.length > MAX_CHANGES_LENGTH

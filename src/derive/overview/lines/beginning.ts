@@ -11,6 +11,7 @@
  * An ordinal is the index of a trace record, and `cursor` is the ordinal of that moment.
  */
 
+import { stepAt } from '../../history/steps.ts'
 import type { TaskStep } from '../../history/types.ts'
 import { acceptedTasks, eventsUntil, groupBy } from '../context.ts'
 import { endReasonText } from '../endWording.ts'
@@ -96,6 +97,16 @@ export function stepExplainingLoss({ cursor }: WorkloadContext, { task, ordinal 
   const continues = (step: TaskStep): boolean =>
     step.ordinal >= ordinal && step.state !== 'unreachable' && (endCauseOfStep(step) === cause || cause === 'killed')
   return eventsUntil(task.steps, cursor).findLast(continues) ?? stepAtLoss
+}
+
+/** An action that makes a task unhealthy or exceed its memory limit does not itself say that the task is killed. */
+export function resultingKillText(context: WorkloadContext): string | null {
+  const { phrases, chapter, cursor } = context
+  const target = chapter.action && !phrases.words.hidesCauses ? chapter.events[0]?.task : undefined
+  const step = target && taskStepAt(target, cursor)
+  if (step?.state !== 'ended' || (step.end.cause !== 'health' && step.end.cause !== 'memory')) return null
+  const exitMs = stepAt(target?.processChanges ?? [], cursor)?.atMs ?? step.atMs
+  return phrases.t(`line.killed.${step.end.cause}`, { at: phrases.timestamp(exitMs) })
 }
 
 /** The first sentence of the chapter's long title: the action or the loss. Null if the title has only the outcome. */

@@ -85,6 +85,6 @@ export function frameworkParams(phrases: Phrases, items: readonly (Task | OfferR
 }
 
 /** Whether this kind of scheduler may hold offers instead of answering them at once. */
-export function mayHoldOffers({ frameworks }: Scan, { framework }: OfferRound): boolean {
+export function mayHoldOffers({ frameworks }: Scan, { framework }: Pick<OfferRound, 'framework'>): boolean {
   return ['hoarder', 'bcs', 'external'].includes(frameworks.get(framework)?.kind ?? '')
 }

@@ -9,13 +9,13 @@
 import type { Task } from '../../history/types.ts'
 import { whyText } from '../../text/whyText.ts'
 import { endCauseOf, instanceCount, taskStepAt } from '../facts.ts'
-
+import { nonEmptyTexts } from '../phrases.ts'
 import { currentObstacle, diagnoseAt } from '../waits.ts'
 import { datedCount } from './laterFacts.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { progressText } from './versions.ts'
-import { waitingWords } from './wording.ts'
-import { progressOf, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
+import { stoppingWords, waitingWords } from './wording.ts'
+import { progressOf, stoppingInstances, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
 /** Returns the same news in several lengths: `result` is a few words, and `statement` is a whole sentence. */
 export function describeLaunching(context: WorkloadContext): WorkloadLineParts {
@@ -24,12 +24,14 @@ export function describeLaunching(context: WorkloadContext): WorkloadLineParts {
   const fact = progressOf(context)
   const isCounted = context.state !== 'requested'
   const progress = isCounted ? progressText(context, fact) : '' // "2 of 5 running", or empty if there is nothing to count yet.
+  const stopping = stoppingInstances(context)
+  const withStopping = (count: string): string => count && phrases.words.series(nonEmptyTexts([count, stoppingWords(phrases, stopping)]))
   const parts: WorkloadLineParts = {
-    result: progress || phrases.t(`brief.${situation}`),
+    result: withStopping(progress) || phrases.t(`brief.${situation}`),
     statement: (name) => phrases.t(`line.${situation}`, { name }),
-    remark: datedCount(context, progress),
+    remark: withStopping(datedCount(context, progress)),
     sentences: () => [pendingCheckText(context)],
-    facts: () => (isCounted ? [fact] : []),
+    facts: () => (isCounted ? [fact, stopping] : []),
   }
   // If it is already clear that no offer will fit, we say why.
   const obstacle = situation === 'awaitsOffer' ? currentObstacle(scan, workload, moment) : null

@@ -15,7 +15,7 @@ import { partitionPoint } from '#base/search.ts'
 import { seriesIndex } from '../../trace/seriesIndex.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { GrantOrder } from '../../drf/order.ts'
-import { stepAt } from '../../history/steps.ts'
+import { IN_FLIGHT_MS, stepAt } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
 import { acceptedTasks, type LineContext, type OverviewContext } from '../context.ts'
 import { nonEmptyTexts } from '../phrases.ts'
@@ -51,7 +51,7 @@ function contestLine(
   // `clause` says in a few words why the winner came first, and `sentences` say it in full.
   const { clause = '', sentences = [] } = order ? explainOrder(context, order) : {}
 
-  const allTasks = acceptedTasks(chapter, cursor)
+  const allTasks = promptLaunches(context)
   const winnerTasks = allTasks.filter(({ framework }) => framework === winner)
   const hasLaunched = winnerTasks.length > 0
   const outcome = hasLaunched ? launchOutcome(context, winnerTasks) : unusedOfferOutcome(context, round)
@@ -88,9 +88,17 @@ function contestLine(
   }
 }
 
+/** Leaves out launches on offers that were held: the shares have changed since, and such a launch has its own line. */
+function promptLaunches({ scan, chapter, cursor }: OverviewContext): readonly Task[] {
+  const wasHeld = (task: Task): boolean =>
+    mayHoldOffers(scan, task) && scan.timeOf(task.acceptOrdinal) - scan.timeOf(chapter.firstOrdinal) > IN_FLIGHT_MS
+  return acceptedTasks(chapter, cursor).filter((task) => !wasHeld(task))
+}
+
 /** "b starts 2 tasks too", if frameworks other than the winner launch tasks. */
-function othersStartText({ phrases, chapter, cursor }: OverviewContext, round: OfferRound): string | null {
-  const launched = acceptedTasks(chapter, cursor).filter(({ framework }) => framework !== round.framework)
+function othersStartText(context: OverviewContext, round: OfferRound): string | null {
+  const { phrases } = context
+  const launched = promptLaunches(context).filter(({ framework }) => framework !== round.framework)
   const tasks = phrases.t('tasks', { count: launched.length })
   return launched.length > 0 ? phrases.t('line.alsoStart', { ...frameworkParams(phrases, launched), tasks }) : null
 }

@@ -22,17 +22,15 @@ import { serviceAt } from '../../history/service.ts'
 import { schedulerDisconnectionCause } from '../../why/connections.ts'
 import { eventsUntil, tasksOf } from '../context.ts'
 import { endReasonText } from '../endWording.ts'
-import { endCauseOfStep, instanceCount, taskStepAt, versionCreatedBy } from '../facts.ts'
+import { instanceCount, taskStepAt, versionCreatedBy } from '../facts.ts'
 import type { ChapterLog } from '../scan/types.ts'
-import { stepExplainingLoss } from './beginning.ts'
-
 import { failedTasks } from './failures.ts'
 import { describeLaunchTime, type LaunchTime, newRunningTasks, ownRunningTasks } from './launchTime.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { processEventSentences } from './stopped.ts'
 import { upgradeSentences } from './versions.ts'
 
-import { endCountsText, relaunchWords, replacementWords, type RunningManner, runningWords } from './wording.ts'
+import { endCountsText, replacementWords, type RunningManner, runningWords } from './wording.ts'
 import { endsOfJob, runningInstances, type WorkloadContext } from './workloadStatus.ts'
 
 export function describeRunning(context: WorkloadContext): WorkloadLineParts {
@@ -44,7 +42,8 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
   const { headline, statement, sentence } = runningWords(phrases, running, manner)
   const timing = describeLaunchTime(context)
   // A launch that has succeeded may have failed first. A loss that began the chapter is in its label.
-  const failed = chapter.origin !== 'loss' && eventsUntil(chapter.failures, cursor).length > 0 && failedTasks(context)
+  const hasFailed = chapter.origin === 'loss' ? chapter.hasFailedRepeatedly(cursor) : eventsUntil(chapter.failures, cursor).length > 0
+  const failed = hasFailed && failedTasks(context)
   const parts: WorkloadLineParts = {
     outcome: 'running',
     result: launchResult(context, { running, launched }, manner, timing),
@@ -63,11 +62,7 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
     ],
     facts: () => [running, launched, ...ends, ...[spared, failed].flatMap((fact) => fact || [])],
   }
-  // Repeated failures, instances that cannot be killed, or a replaced instance are bigger news than the launch.
-  if (manner === 'relaunched') {
-    const failures = failedTasks(context)
-    return { ...parts, ...relaunchWords(phrases, failures), facts: () => [running, failures] }
-  }
+  // Instances that cannot be killed, or a replaced instance, are bigger news than the launch.
   const notKilled = spared && phrases.t('remark.notKilled', { count: instanceCount(spared.tasks) })
   return {
     ...parts,
@@ -93,14 +88,14 @@ function sparedInstances({ scan, workload, moment, events, playbackOrdinal }: Wo
 function chooseManner(context: WorkloadContext): RunningManner {
   const { chapter, workload, cursor } = context
   const { root } = chapter
-  if (chapter.hasFailedRepeatedly(cursor)) return 'relaunched'
   if (root.action?.do === 'reloadProcess') return 'keepsRunning'
   const hasLaunched = newRunningTasks(context).length > 0
   // BCS restarts a process through a daemon on the agent, without launching a new task.
   if (!hasLaunched && root.action?.do === 'restartProcess')
     return hasDaemonStartedProcess(context) ? 'restarted' : 'keepsRunning'
   // If the user acted on a task and nothing was launched, the task has survived: a kill was lost, for example.
-  if (!hasLaunched && root.action && beginsWithTaskEvent(root)) return 'keepsRunning'
+  const target = root.action && root.events[0]?.task
+  if (!hasLaunched && target && taskStepAt(target, root.firstOrdinal)?.state === 'running') return 'keepsRunning'
   // A new version does not run "again" because an instance of the old one was lost.
   const version = versionCreatedBy(chapter, cursor)?.number ?? 0
   const hasLostTask =
@@ -144,14 +139,10 @@ function reloadText({ phrases, chapter, events }: WorkloadContext): string | fal
 
 /** "replaced on agent-2". Returns null unless the chapter is about replacing a lost or killed instance. */
 function describeReplacement(context: WorkloadContext, launched: Instances) {
-  const { phrases, chapter, workload, cursor } = context
-  const losses = eventsUntil(chapter.losses, cursor)
+  const { phrases, chapter, workload } = context
   const isAboutLostTask = chapter.origin === 'loss' || beginsWithTaskEvent(chapter)
   if (!isAboutLostTask || chapter.isSequel || !workload.isAppOrBcsProcess || launched.tasks.length === 0) return null
-  // If the user made a task exceed its memory limit, the chapter's label names only that action, so we add the kill.
-  const hasUserCausedOomKill =
-    chapter.action !== null && losses.some((loss) => endCauseOfStep(stepExplainingLoss(context, loss)) === 'memory')
-  return replacementWords(phrases, launched, hasUserCausedOomKill ? 'killedForMemory' : 'replaced')
+  return replacementWords(phrases, launched)
 }
 
 /** "running on agent-1", "running after 7.1 s", "restarted in place" or "3 running". Only a launch has a `timing`. */

@@ -8,7 +8,7 @@ import { endedTasksAt } from '../../history/endedTasks.ts'
 import type { EndStep } from '../../history/types.ts'
 import { tasksOf } from '../context.ts'
 import { quoteMesosStatus } from '../endWording.ts'
-import { isServing, taskStepAt } from '../facts.ts'
+import { countsAt, isServing, taskStepAt, versionAt } from '../facts.ts'
 import { lostTask } from '../lostTasks.ts'
 
 import type { WorkloadLineParts } from './line.ts'
@@ -17,7 +17,8 @@ import { endsOfJob, tasksInStates, type WorkloadContext } from './workloadStatus
 
 type Wording =
   | 'stopping' // "/web is stopping instances"
-  | 'stopped' // "/web has no instances left": it was scaled to zero.
+  | 'stopped' // "/web has no instances": it was scaled to zero.
+  | 'empty' // "/web was created with 0 instances"
   | 'gone' // "/web is gone": it was destroyed.
   | 'leftRunning' // "/web still has instances whose end is not confirmed"
   | 'forgotten' // "/web is unknown to its scheduler now, but its tasks keep running"
@@ -49,9 +50,16 @@ export function describeStoppingApp(context: WorkloadContext): WorkloadLineParts
   return textsFor(context, isForgotten(context) ? 'forgotten' : 'stopping')
 }
 
+function wasCreatedEmpty({ workload, cursor, counts }: WorkloadContext): boolean {
+  const version = versionAt(workload, cursor)
+  return counts.presence === 'present' && version?.cause === 'created' && countsAt(workload, version.ordinal)?.wanted === 0
+}
+
 export function describeStoppedApp(context: WorkloadContext): WorkloadLineParts {
   const { phrases, scan, chapter, counts: app, moment, workload } = context
   if (isForgotten(context)) return { ...textsFor(context, 'forgotten'), outcome: 'stopped' }
+  if (chapter.kind === 'launch' && wasCreatedEmpty(context))
+    return { ...textsFor(context, 'empty'), outcome: 'stopped', sentences: () => [phrases.t('tell.empty')] }
   const ends = taskEnds(context)
   const hasTasksLeft = ends.length < workload.tasks.filter((task) => taskStepAt(task, moment.ordinal)).length
   const last = ends.findLast(({ step }) => step.ordinal >= chapter.firstOrdinal)

@@ -1,4 +1,4 @@
-/** Says why a stalled upgrade has killed or spared the old instances, by the reason that Marathon recorded. */
+/** Says why an upgrade has killed or spared the old instances, by the reason that Marathon recorded. */
 import { listOf } from '#base/json.ts'
 import type { CausePoint, UpgradeTrigger } from '#model/trace/causes.ts'
 import { causesSeries } from '#model/trace/series.ts'
@@ -6,16 +6,18 @@ import { isAlive } from '../../history/instances.ts'
 import { stepsUntil } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
 import { groupBy, tasksOf } from '../context.ts'
-import { endCauseOfStep, instanceCount, versionAt } from '../facts.ts'
+import { endCauseOfStep, instanceCount, versionAt, versionCreatedBy } from '../facts.ts'
 import type { OptionalTexts } from '../phrases.ts'
 import { definitionOf } from '../rows/rules.ts'
 import type { Scan } from '../scan/scan.ts'
-import { oldInstances } from './versions.ts'
+import { oldInstances, rescalingOf } from './versions.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 export function upgradeKillSentences(context: WorkloadContext): OptionalTexts {
   const { phrases, counts, state, diagnosis } = context
-  if (phrases.words.hidesCauses || (state !== 'failing' && state !== 'waiting')) return []
+  if (phrases.words.hidesCauses) return []
+  const scaleDown = scaleDownText(context)
+  if (scaleDown || (state !== 'failing' && state !== 'waiting')) return [scaleDown]
   if (counts.running >= counts.wanted) return []
   const isChecked = hasChecks(context)
   // An old instance that made way for a new one which had passed its checks is what everybody expects.
@@ -30,6 +32,16 @@ export function upgradeKillSentences(context: WorkloadContext): OptionalTexts {
   const awaitsCheck = state === 'failing' || diagnosis?.why === 'Unhealthy' || diagnosis?.why === 'NotReady'
   const doOldServe = counts.deploying && oldInstances(context).tasks.length > 0
   return [awaitsCheck && doOldServe && isChecked && phrases.t('tell.oldProtected')]
+}
+
+/** An update that also scales down kills old instances before it launches any. Source: TaskReplaceActor.scala. */
+function scaleDownText(context: WorkloadContext): string | false {
+  const { phrases, chapter, cursor } = context
+  const version = versionCreatedBy(chapter, cursor)
+  const [from, to] = (version && rescalingOf(context, version)) ?? [0, 0]
+  if (to === 0 || to > from || chapter.isSequel) return false
+  const early = upgradeKills(context).filter(({ task, trigger }) => trigger && trigger !== 'ready' && !isAlive(task, cursor))
+  return early.length > 0 && phrases.t('tell.oldGone.scaledDown', { count: instanceCount(tasksOf(early)) })
 }
 
 /** The running tasks that the chapter's upgrade has decided to kill. */

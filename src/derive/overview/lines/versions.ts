@@ -8,27 +8,37 @@
  *
  * The request is the user's API call that creates the new version. The texts describe the app (`workload`) at `cursor`,
  * the index (ordinal) of the current trace record. A text is empty if there is nothing to say.
- *
- * An instance "serves" if it runs and has passed its checks, as far as the master knows. It is "confirmed" if the
- * master is right, that is, if the instance is not in fact cut off or dead.
  */
 
-import { changedFields } from '../../history/changes.ts'
+import { type ChangedField, changedFields } from '../../history/changes.ts'
 import { type Instances, instancesOnHosts, type Progress } from '../../history/instances.ts'
 import { serviceAt, serviceSince } from '../../history/service.ts'
 import type { Task, Version } from '../../history/types.ts'
 
 import type { OverviewContext } from '../context.ts'
-import { instanceCount, isServing, taskStepAt, versionAt, versionCreatedBy, wholeInstances } from '../facts.ts'
+import { countsAt, instanceCount, tasksInService, taskStepAt, versionAt, versionCreatedBy } from '../facts.ts'
 import type { OptionalTexts } from '../phrases.ts'
 import type { WorkloadLog } from '../scan/types.ts'
 
 import { oldInstancesText, progressWords } from './wording.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
+/** The wanted instances before and after the update that made a version; null if it left them alone. */
+export function rescalingOf({ chapter: { workload } }: OverviewContext, { ordinal }: Version): readonly [from: number, to: number] | null {
+  const [from, to] = [ordinal - 1, ordinal].map((at) => (workload ? countsAt(workload, at)?.wanted : undefined))
+  return from === undefined || to === undefined || from === to ? null : [from, to]
+}
+
+/** Includes `instances`, which is no part of a version. */
+export function updatedFields(context: OverviewContext, version: Version): readonly ChangedField[] {
+  const values = rescalingOf(context, version)
+  return [...(values ? [{ name: 'instances', values }] : []), ...changedFields(version)]
+}
+
 /** `mem 128 → 256, MODE changed`. Only numeric fields come with `values`, because other values may be secrets. */
-export function changesText({ phrases }: OverviewContext, version: Version): string {
-  const fields = changedFields(version)
+export function changesText(context: OverviewContext, version: Version): string {
+  const { phrases } = context
+  const fields = updatedFields(context, version)
   const amounts = fields.flatMap(({ name, values }) => (values ? `${name} ${values.join(' → ')}` : []))
   const others = fields.flatMap(({ name, values }) => (values ? [] : name))
   const othersText = others.length > 0 ? [phrases.t('changed', { fields: phrases.truncatedList(others) })] : []
@@ -77,13 +87,9 @@ export function oldVersionServesText(context: WorkloadContext): string {
   return oldInstancesText(context.phrases, old, isWholeVersion)
 }
 
-/** The instances of older versions that serve, where the master is right about that. */
+/** The instances of older versions that serve, also behind a cut link. */
 export function oldInstances({ workload, moment }: WorkloadContext): Instances {
-  const serving = oldTasks(workload, moment.ordinal).filter((task) => {
-    const step = taskStepAt(task, moment.ordinal)
-    return isServing(step) && !step?.discrepancy
-  })
-  return instancesOnHosts(wholeInstances(workload, serving, moment.ordinal), moment, {
+  return instancesOnHosts(tasksInService(workload, oldTasks(workload, moment.ordinal), moment.ordinal), moment, {
     versions: 'old',
     scope: 'workload',
   })

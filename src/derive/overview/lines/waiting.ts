@@ -9,13 +9,15 @@ import { healthCheckRuleText } from '../rows/rules.ts'
 import { datedCount, laterCauseMs } from './laterFacts.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { progressText } from './versions.ts'
-import { endCountsText, waitingWords } from './wording.ts'
-import { endsOfJob, progressOf, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
+import { endCountsText, stoppingWords, waitingWords } from './wording.ts'
+import { endsOfJob, progressOf, stoppingInstances, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
 export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis): WorkloadLineParts {
   const { phrases, chapter, workload, cursor, isChapterOver, isCauseGone } = context
-  const { why, facts } = diagnosis
-  const [progress, ends] = [progressOf(context), endsOfJob(context)]
+  const { why } = diagnosis
+  // The line already names the constraints that exclude agents.
+  const { excluded: _excluded, ...facts } = diagnosis.facts
+  const [progress, stopping, ends] = [progressOf(context), stoppingInstances(context), endsOfJob(context)]
   // The label of these chapters already says that the workload waits.
   const isInLabel = chapter.isSequel || chapter.events[0]?.kind === 'longWait'
   const tense = isChapterOver || isCauseGone ? 'waited' : 'waiting'
@@ -24,7 +26,7 @@ export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis):
   const causeFromMs = phrases.words.hidesCauses ? null : laterCauseMs(context, diagnosis)
   const from = causeFromMs !== null && phrases.t('remark.from', { at: phrases.timestamp(causeFromMs) })
   const count = hasCount && datedCount(context, progressText(context, progress), causeFromMs ?? undefined)
-  const counts = phrases.words.series(nonEmptyTexts([count, endCountsText(phrases, ends)]))
+  const counts = phrases.words.series(nonEmptyTexts([count, stoppingWords(phrases, stopping), endCountsText(phrases, ends)]))
   return {
     ...waitingWords(phrases, progress, diagnosis, isInLabel ? null : tense),
     outcome: 'waiting',
@@ -35,7 +37,7 @@ export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis):
       why && whyText(phrases.words, why, facts, workload.framework),
       unhealthy.length > 0 && healthCheckRuleText(context, unhealthy, cursor),
     ],
-    facts: () => [progress, ...ends],
+    facts: () => [progress, stopping, ...ends],
   }
 }
 

@@ -15,7 +15,7 @@ import type { Phrases } from '../phrases.ts'
 import { episodesOf } from './service.ts'
 import { shortCauseText } from './why.ts'
 
-export type RunningManner = 'running' | 'runningAgain' | 'keepsRunning' | 'restarted' | 'relaunched'
+export type RunningManner = 'running' | 'runningAgain' | 'keepsRunning' | 'restarted'
 
 /** "/web is running", "/web is running: 2 on agent-1, 1 on agent-2", "3 instances: 2 on agent-1, 1 on agent-2." */
 export function runningWords(phrases: Phrases, { tasks }: Instances, manner: RunningManner) {
@@ -28,9 +28,9 @@ export function runningWords(phrases: Phrases, { tasks }: Instances, manner: Run
 }
 
 /** "A new instance is running on agent-2", "replaced on agent-2". */
-export function replacementWords(phrases: Phrases, { tasks }: Instances, key: 'replaced' | 'killedForMemory') {
+export function replacementWords(phrases: Phrases, { tasks }: Instances) {
   const params = { agents: phrases.agentsOf(tasks), count: instanceCount(tasks) }
-  return { statement: () => phrases.t(`line.${key}`, params), result: phrases.t('brief.replaced', params) }
+  return { statement: () => phrases.t('line.replaced', params), result: phrases.t('brief.replaced', params) }
 }
 
 /** "2 of 5 replaced", or else "2 of 5 running"; empty if there is nothing to count. */
@@ -38,6 +38,11 @@ export function progressWords(phrases: Phrases, { tasks, goal: { wanted } }: Pro
   const params = { running: instanceCount(tasks), wanted }
   if (isUpgrade && wanted > 0) return phrases.t('remark.replaced', params)
   return params.running > 0 ? phrases.t('remark.running', params) : ''
+}
+
+/** "2 stopping", or empty. */
+export function stoppingWords(phrases: Phrases, { tasks }: Instances): string {
+  return tasks.length > 0 ? phrases.t('counted', { count: instanceCount(tasks), state: phrases.t('brief.stopping') }) : ''
 }
 
 /** "waiting: no agent has 3 CPUs free", "/web is waiting". Without a `tense`, the result is the cause alone. */
@@ -81,11 +86,6 @@ export function failingWords(phrases: Phrases, { tasks: { length: count }, why }
     headline,
     remark: phrases.t('repeat.failures', { count }),
   }
-}
-
-/** "relaunched 3 times", for an app that runs between two of its ends. */
-export function relaunchWords(phrases: Phrases, { tasks: { length: count } }: LostTasks) {
-  return { result: phrases.t('brief.relaunched', { count }), remark: phrases.t('remark.times', { count }) }
 }
 
 /** "/web loses 2 instances on agent-1", and the same with its cause. */

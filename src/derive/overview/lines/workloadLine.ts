@@ -22,7 +22,7 @@ import type { Caption } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
 import { versionCreatedBy } from '../facts.ts'
 import { nonEmptyTexts } from '../phrases.ts'
-import { chapterLabel, lossFacts, openingSentence } from './beginning.ts'
+import { chapterLabel, lossFacts, openingSentence, resultingKillText } from './beginning.ts'
 import { describeFailing } from './failures.ts'
 import { describeLaunching, failsHealthCheck } from './launching.ts'
 import type { ChapterLine, WorkloadLineParts } from './line.ts'
@@ -91,7 +91,8 @@ function titleOf(context: WorkloadContext, opening: string | null, { statement }
   // We leave out the statement if it would repeat the failure in the opening, or if nothing has happened since.
   const wouldRepeatFailure = chapter.origin === 'loss' && state === 'failing'
   if (wouldRepeatFailure || state === 'requested' || isUnhealthyButNotKilled(context)) return opening
-  return phrases.paragraph([opening, statement(nameAfterOpening(context)), service])
+  const kill = resultingKillText(context)
+  return phrases.paragraph([opening, kill, statement(kill ? nameWithVersion(context) : nameAfterOpening(context)), service])
 }
 
 function captionOf(context: WorkloadContext, parts: WorkloadLineParts): Caption {
@@ -102,8 +103,10 @@ function captionOf(context: WorkloadContext, parts: WorkloadLineParts): Caption 
   const [mainSentence, nextSentence] = [...captionIntro(), ...nonEmptyTexts(sentences()).map(shortenQuotation)]
   const oldVersionText = oldVersionServesText(context)
   const rule = nonEmptyTexts(upgradeKillSentences(context)).join(phrases.words.gap) || rollbackRule(context)
+  const kill = resultingKillText(context)
   const caption = phrases.caption(
     isUnhealthyButNotKilled(context) ? phrases.t('head.notServing', { name }) : headline(name),
+    kill && phrases.sentence(kill),
     mainSentence,
     oldVersionText ? phrases.sentence(oldVersionText) : nextSentence,
   )

@@ -5,12 +5,12 @@
  * the user is. The reported moment is what the summary describes. They differ once the chapter is over: if /web was
  * running after 7 s, its chapter still says so when playback is at 60 s, even if /web has failed since.
  */
-import { type Instances, instancesInMaster, masterStateOf, type Progress } from '../../history/instances.ts'
+import { type Instances, instancesInMaster, instancesOnHosts, masterStateOf, type Progress } from '../../history/instances.ts'
 import type { Task, TaskStep } from '../../history/types.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import { acceptedTasks, eventsUntil, groupBy, type LineContext, type OverviewContext } from '../context.ts'
-import { type Counts, countsAt, isServing, NO_COUNTS, runningTasks, taskStepAt, wholeInstances } from '../facts.ts'
+import { type Counts, countsAt, isServing, NO_COUNTS, runningTasks, tasksInService, taskStepAt, versionAt, wholeInstances } from '../facts.ts'
 
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog, Moment, WorkloadLog } from '../scan/types.ts'
@@ -132,6 +132,17 @@ export function progressOf({ workload, moment, counts }: WorkloadContext): Progr
   const running = runningTasks(workload, moment.ordinal).filter((task) => isConfirmed(taskStepAt(task, moment.ordinal)))
   const tasks = wholeInstances(workload, running, moment.ordinal)
   return { ...instancesInMaster(tasks, 'TASK_RUNNING', moment.atMs, NEWEST), goal: { workload, wanted: counts.wanted } }
+}
+
+/** The instances that `progressOf` leaves out because they are being stopped, but that still serve. */
+export function stoppingInstances({ workload, moment, counts }: WorkloadContext): Instances {
+  const newest = versionAt(workload, moment.ordinal)?.number ?? 0
+  const isStopping = (task: Task): boolean => {
+    const step = task.version >= newest ? taskStepAt(task, moment.ordinal) : undefined
+    return step?.discrepancy === null && masterStateOf(step) === 'TASK_KILLING'
+  }
+  const stopping = counts.running < counts.wanted ? workload.tasks.filter(isStopping) : []
+  return instancesOnHosts(tasksInService(workload, stopping, moment.ordinal), moment)
 }
 
 /** The ended tasks of a job by their state. Empty for a long-running workload, such as an app. */

@@ -12,9 +12,11 @@
  * an end only afterwards. So `chapter.close` takes the record being read (`scanOrdinal`) and the moment of the end.
  * A `ProgressCheck` has both: `scanOrdinal`, and the `moment` (an ordinal and a time) whose state is being checked.
  */
+import { LASTING_MS } from '../../history/thresholds.ts'
 import type { Task } from '../../history/types.ts'
 import { servingConditionSince } from '../../trace/seriesIndex.ts'
 import { appSnapshotsOf, countsAt, taskStepAt, unplacedCountAt } from '../facts.ts'
+import { explainAt } from '../waits.ts'
 import { beginNextChapter, minStableRunMs } from './chapters.ts'
 import { waitsInSchedulerView } from './schedulerView.ts'
 import { beginChapterAtIncident } from './incidentStart.ts'
@@ -36,6 +38,19 @@ export function endIfOutcomeReached(check: ProgressCheck, chapter: WorkloadChapt
     if (reportsTrouble) return addRecoverySequel(check, chapter)
   }
   chapter.close(check.scanOrdinal, { ...check.moment, state: outcome })
+}
+
+/**
+ * Called just before an action, which may begin another incident before a recovery has lasted long enough to be trusted.
+ * So here it is enough that all instances have served for clearly longer than the last failed one ran.
+ */
+export function endCrashLoopBeforeAction(check: ProgressCheck, chapter: WorkloadChapter): void {
+  const { scan, moment } = check
+  const lastFailure = chapter.failures.at(-1)
+  if (!lastFailure || outcomeOf(check, chapter) !== 'crashLoop') return
+  const { failures } = explainAt(scan, chapter.workload, moment)
+  const uptimeMs = moment.atMs - momentOfRecovery(check, chapter.workload, lastFailure.ordinal).atMs
+  if (failures && !failures.broken && uptimeMs > failures.ranMs + LASTING_MS) addRecoverySequel(check, chapter)
 }
 
 /**

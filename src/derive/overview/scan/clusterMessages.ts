@@ -11,6 +11,8 @@ import { pushTo } from '#base/collections.ts'
 import { listOf } from '#base/json.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import { isSuppressedInAnyRole } from '../../drf/current.ts'
+import { LASTING_MS } from '../../history/thresholds.ts'
+import { stateInMaster } from '../../why/connections.ts'
 import {
   chapterOfSameInstant,
   ensureRegistrationChapter,
@@ -47,9 +49,21 @@ function addToAgent(scan: Scan, ordinal: number, kind: ClusterEventKind, chapter
   addEventToChapter(scan, chapter, { ordinal, kind, subject: scan.receiverOf(ordinal) })
 }
 
+/**
+ * With a limit of one missed ping, a slightly late ping makes a healthy agent register again. It has never left, and no
+ * fault or repair is waiting for it. Source: slave.cpp, pingTimeout.
+ */
+function isRoutineReregistration(scan: Scan, ordinal: number, agent: string): boolean {
+  const { state, since } = stateInMaster(scan.traceMomentAt(ordinal), 'agent', agent)
+  if (!state?.startsWith('registered.connected')) return false
+  const cause = scan.latest.chapterAboutMasterOrMember('agent', agent)
+  return !cause || (scan.timeOf(cause.firstOrdinal) < since && scan.timeOf(ordinal) - since > LASTING_MS)
+}
+
 function scanAgentRegistration(scan: Scan, ordinal: number, kind: 'register' | 'reregister' | 'unregister'): void {
   const agent = scan.senderOf(ordinal)
   if (ignoredAgents(scan.scenario).has(agent)) return // It keeps trying, and never joins.
+  if (kind === 'reregister' && isRoutineReregistration(scan, ordinal, agent)) return
   // Noted so that the end of the agent's tasks can be explained later.
   if (kind === 'unregister') pushTo(scan.unregisterOrdinals, agent, ordinal)
   addEventToChapter(scan, ensureRegistrationChapter(scan, ordinal, 'agent', agent), { ordinal, kind, subject: agent })

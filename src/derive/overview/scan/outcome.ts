@@ -12,7 +12,7 @@ import { stepAt } from '../../history/steps.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import { isCrashLooping } from '../../why/failures.ts'
 import { type Counts, countsAt, isServing, taskStepAt } from '../facts.ts'
-import { deploymentHangsSinceMs, waitsInSchedulerView } from './schedulerView.ts'
+import { deploymentHangsSinceMs, schedulerCountsAt, waitsInSchedulerView } from './schedulerView.ts'
 import type { ProgressCheck, WorkloadChapter } from './types.ts'
 
 /**
@@ -55,7 +55,10 @@ function hasEnoughInstances({ isEndOfRun }: ProgressCheck, chapter: WorkloadChap
 function awaitsStops({ scan, moment }: ProgressCheck, chapter: WorkloadChapter, counts: Counts): boolean {
   const { workload, action, losses } = chapter
   const isDeletion = action?.do === 'destroyApp' || action?.do === 'stopProcess'
-  if (isDeletion || counts.running > counts.wanted) return true
+  if (isDeletion) return true
+  // A surplus instance that has come back with its agent may stay for long. It is awaited only until its scheduler knows.
+  if (counts.running > counts.wanted)
+    return (counts.deploying && !chapter.recordedWait) || schedulerCountsAt(scan, workload, moment.ordinal)?.serving !== counts.running
   // Right after the user kills a task, the counts still look complete. We wait until the app has lost a task.
   const hasLostTask = losses.length > 0
   if (hasLostTask) return false

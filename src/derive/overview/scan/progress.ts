@@ -15,7 +15,7 @@ import { pushTo } from '#base/collections.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { HistoryEvent, Task, TaskStep, Workload } from '../../history/types.ts'
 import { appSnapshotsOf } from '../facts.ts'
-import { beginSequelIfJobEnded, beginSequelIfWaitEnded, endIfOutcomeReached } from './chapterEnds.ts'
+import { beginSequelIfJobEnded, beginSequelIfWaitEnded, endCrashLoopBeforeAction, endIfOutcomeReached } from './chapterEnds.ts'
 import { canDiagnoseAll, diagnosisDelayMs } from './diagnosisBudget.ts'
 import { FinishedWorkloads } from './finishedWorkloads.ts'
 import type { Scan } from './scan.ts'
@@ -51,6 +51,7 @@ export class ChapterProgress {
   }
 
   beforeRecord(ordinal: number): void {
+    if (this.scan.trace.type[ordinal] === RECORD.action) this.beforeAction(ordinal)
     // The first record in each simulated second triggers a tick.
     const atMs = this.scan.timeOf(ordinal)
     if (atMs < this.nextTickMs) return
@@ -77,6 +78,14 @@ export class ChapterProgress {
   /** `scanOrdinal` is the record being scanned. To check the state before that record, pass an earlier `moment`. */
   private newCheck(scanOrdinal: number, moment = this.scan.momentOfRecord(scanOrdinal)): ProgressCheck {
     return { scan: this.scan, scanOrdinal, moment, isEndOfRun: false }
+  }
+
+  private beforeAction(ordinal: number): void {
+    const check = this.newCheck(ordinal, { ordinal: ordinal - 1, atMs: this.scan.timeOf(ordinal) })
+    for (const workload of this.unfinished) {
+      const chapter = unfinishedChapterOf(workload)
+      if (chapter?.hadCrashLoop) endCrashLoopBeforeAction(check, chapter)
+    }
   }
 
   private onTick(check: ProgressCheck): void {

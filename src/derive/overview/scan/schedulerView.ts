@@ -26,7 +26,7 @@ export function deploymentHangsSinceMs(scan: Scan, workload: WorkloadLog, moment
 }
 
 /** The instance counts in the scheduler's newest snapshot, read without parsing the instances; null without one. */
-function schedulerCountsAt(scan: Scan, workload: WorkloadLog, ordinal: number) {
+export function schedulerCountsAt(scan: Scan, workload: WorkloadLog, ordinal: number) {
   const snapshots = appSnapshotsOf(scan, workload)
   if (!snapshots) return null
   const index = scan.trace.pointIndexAt(snapshots, ordinal)
