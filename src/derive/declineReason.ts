@@ -5,12 +5,14 @@
  */
 import { once } from '#base/once.ts'
 import { resourcesOf } from '#model/resources.ts'
+import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import type { BatchSpec, MarathonSpec } from '#model/scenario/types.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import type { AppPoint, NoMatch } from '#model/trace/series.ts'
 import { appAt, appsAt } from './trace/seriesIndex.ts'
 import { type Demand, demandOfApp, demandOfTask, misfitsOf } from '#model/demand.ts'
 import type { TraceMoment } from './trace/moment.ts'
+import { agentsStartedBy, siteOf, sitesOfAgents } from './why/agentSnapshots.ts'
 import { summarizeBatchTasks } from './why/batchTasks.ts'
 import { diagnoseAtDecline, mainMisfit } from './why/mainMisfit.ts'
 
@@ -28,6 +30,7 @@ export type DeclineReason =
 
 export interface DeclinedOffer {
   readonly id: string
+  readonly agent: string
   readonly resources: string
 }
 
@@ -66,11 +69,14 @@ function finderForMarathon(moment: TraceMoment, spec: MarathonSpec, candidate?: 
   const apps = candidateApp
     ? [candidateApp]
     : appsAt(trace, ordinal).filter((app) => app.framework === spec.id && waitsForOffer(app.point))
-  if (apps.length === 0) return ALWAYS_IDLE
+  const justPlaced = (candidateApp ? apps : appsAt(trace, ordinal)).filter(
+    (app) => app.framework === spec.id && isJustPlaced(app.point),
+  )
+  const constraintFinders = justPlaced.map(({ point }) => finderForConstraints(moment, spec, point.id))
   const finders = apps.map(({ point }) => finderForApp(point, spec, moment))
   return (offer) => {
-    const reasons = finders.flatMap((find) => find(offer) ?? [])
-    return reasons.find(({ kind }) => kind === 'misfit') ?? reasons[0] ?? null
+    const reasons = [...finders, ...constraintFinders].flatMap((find) => find(offer) ?? [])
+    return reasons.find(({ kind }) => kind === 'misfit') ?? reasons[0] ?? (apps.length === 0 ? { kind: 'idle' } : null)
   }
 }
 
@@ -95,6 +101,30 @@ function finderForApp(snapshot: AppPoint, spec: MarathonSpec, moment: TraceMomen
     const computed = firstMisfitOf(offer)
     if (computed) return reasonFor(offer, computed)
     return waitsForOffer(snapshot) ? null : { kind: 'idle' }
+  }
+}
+
+function isJustPlaced(snapshot: AppPoint): boolean {
+  return !waitsForOffer(snapshot) && snapshot.tasks.some(({ condition }) => condition === 'Provisioned')
+}
+
+/** Marathon drops its reasons when an app's last instance is placed, so we test the constraints as they stood before. */
+function finderForConstraints(moment: TraceMoment, spec: MarathonSpec, subject: string): ReasonFinder {
+  const { trace, scenario, at } = moment
+  const before = appAt(trace, spec.id, subject, trace.ordinalAt(at - 1))?.point
+  const demand = before && waitsForOffer(before) && demandOfApp(before.app, spec.flags)
+  if (!demand || demand.constraints.length === 0) return ALWAYS_UNKNOWN
+  const agents = new Map(agentsStartedBy(moment).map((agent) => [agent.id, agent]))
+  const placement = {
+    ...NO_PLACEMENT_INFO,
+    placed: sitesOfAgents(moment, before.placedOn),
+    hosts: hostnamesAt(scenario, at),
+  }
+  return (offer) => {
+    const agent = agents.get(offer.agent)
+    const misfits = agent ? misfitsOf(demand, resourcesOf(offer.resources), { ...placement, site: siteOf(agent) }) : []
+    const unmet = misfits.find(({ reason }) => reason === 'UnfulfilledConstraint') as NoMatch | undefined
+    return unmet ? { ...unmet, kind: 'misfit', subject } : null
   }
 }
 

@@ -146,7 +146,8 @@ export class Trial {
     const { framework } = goal.workload
     const failures = appAt(replay.trace, framework, app, replay.trace.ordinalAt(atMs - 1))?.point.failures
     const failsLater = ({ version, steps }: Task): boolean =>
-      version === number - 1 && steps.some((step) => step.atMs >= atMs && step.state === 'ended' && step.end.status === 'TASK_FAILED')
+      version === number - 1 &&
+      steps.some((step) => step.atMs >= atMs && step.state === 'ended' && step.end.status === 'TASK_FAILED')
     if (!failures) return null
     const isDoomed = this.isBrokenAt(atMs - 1) || historyOf(replay).workload(app, framework)?.tasks.some(failsLater)
     return isDoomed ? { ...failures, atMs } : null

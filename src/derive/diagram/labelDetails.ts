@@ -96,7 +96,7 @@ function answerDetails(context: LabelContext, sent: number, offerId: string): st
   // Causes are hidden during an exercise in which the user is to find them.
   if (words.hidesCauses) return [agent, ...filterDetails(context, sent)]
   const findReason = declineReasonFinder({ trace, scenario, ordinal: sent, at: run.timeOf(sent) }, framework)
-  const reason = findReason({ id: offerId, resources })
+  const reason = findReason({ id: offerId, agent, resources })
   return [agent, ...(reason ? [declineReasonText(words, reason)] : []), ...filterDetails(context, sent)]
 }
 

@@ -82,6 +82,8 @@ export interface Chapter {
   /** Unique in the run, and the same at every cursor. */
   readonly id: string
   readonly kind: ChapterKind
+  /** For a batch job that no user has submitted: whether the chapter is its first or a later one. */
+  readonly jobPart?: 'first' | 'later' | undefined
   /** Its first record, and that record's time. */
   readonly firstOrdinal: number
   readonly fromMs: number

@@ -28,8 +28,10 @@ export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, waiting
   // If no agent fits, `facts.near` may be the code of what rules out the agent that comes closest.
   const resource = insufficientResource(facts.near ?? why)
   // The cause may name another framework, such as one that holds an offer. Side facts always mean the waiting one.
-  const params = { ...factsToParams(words, { framework: waitingFramework, ...(resource && { resource }), ...facts }),
- standing: say(`standing.${facts.markedUnreachable ? 'markedUnreachable' : (facts.standing ?? 'unreachable')}`) }
+  const params = {
+    ...factsToParams(words, { framework: waitingFramework, ...(resource && { resource }), ...facts }),
+    standing: say(`standing.${facts.markedUnreachable ? 'markedUnreachable' : (facts.standing ?? 'unreachable')}`),
+  }
   const sideParams = {
     ...params,
     framework: frameworkName(waitingFramework),

@@ -76,7 +76,8 @@ function withLastingCause(before: Joined, cause: Span<Wait>, actions: readonly R
   const firstOf = ({ brief }: Joined): Span<Wait> => brief[0]?.span ?? cause
   // The last cause may have come back briefly. Its wait then lasts until it was gone for good.
   const returnCount = before.brief.findLastIndex(({ span }) => span.step.why === before.waits.at(-1)?.step.why) + 1
-  let joined = cause.fromMs - firstOf(before).fromMs < MAX_BRIEF_CAUSES_MS ? endBriefCauses(before, returnCount) : before
+  let joined =
+    cause.fromMs - firstOf(before).fromMs < MAX_BRIEF_CAUSES_MS ? endBriefCauses(before, returnCount) : before
   const briefMs = cause.fromMs - firstOf(joined).fromMs
   const isLateObstacle = joined.waits.length === 0 && why !== null && isObstacle(why) && briefMs >= LATE_OBSTACLE_MS
   const isDueToAction = actions.some(({ atMs }) => atMs === cause.fromMs)

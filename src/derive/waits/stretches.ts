@@ -132,4 +132,3 @@ export function spansOf(last: Stretch, { toMs, open }: Span<unknown>, first?: St
   }
   return spans.reverse()
 }
-

@@ -52,7 +52,12 @@ function launchLookup(moment: TraceMoment, framework: string): Lookup {
 }
 
 /** Set if every missing task was in an ACCEPT that the master never got. An agent that is still on offer is preferred. */
-function lostAcceptOf(moment: TraceMoment, spec: BatchSpec, missing: readonly { readonly task: TaskSpec }[], taskInMaster: Lookup) {
+function lostAcceptOf(
+  moment: TraceMoment,
+  spec: BatchSpec,
+  missing: readonly { readonly task: TaskSpec }[],
+  taskInMaster: Lookup,
+) {
   const { trace, ordinal } = moment
   let found: LostAccept | undefined
   for (const { task: job } of missing)

@@ -56,8 +56,11 @@ function hasReplacementFailed(moment: TraceMoment, { framework, point }: AppSnap
 /** Marathon notes TASK_KILLED as soon as it decides on a kill, which may never arrive. This is the state in Mesos. */
 function stateAfterHealthKill(moment: TraceMoment, framework: string, { id, failures }: AppPoint): string | undefined {
   if (failures?.kind !== 'health') return undefined
-  const isDecision = (step: TaskStep): boolean => step.atMs === failures.atMs && step.state !== 'ended' && step.stopping === 'health'
-  const task = historyOf(moment).workload(id, framework)?.tasks.findLast(({ agent, steps }) => agent === failures.agent && steps.some(isDecision))
+  const isDecision = (step: TaskStep): boolean =>
+    step.atMs === failures.atMs && step.state !== 'ended' && step.stopping === 'health'
+  const task = historyOf(moment)
+    .workload(id, framework)
+    ?.tasks.findLast(({ agent, steps }) => agent === failures.agent && steps.some(isDecision))
   const step = task && stepAt(task.steps, moment.ordinal)
   if (step?.state === 'ended') return step.end.status
   return step && (step.state === 'unreachable' ? 'TASK_UNREACHABLE' : 'TASK_RUNNING')

@@ -34,7 +34,22 @@ export interface PendingWorkload extends InstanceSummary {
 export const isBeingDeleted = ({ appState }: PendingWorkload): boolean => appState?.deleting === true
 
 export function emptyWorkloadOf(spec: FrameworkSpec): PendingWorkload {
-  return { framework: spec.id, spec, kind: spec.kind, roles: spec.roles, appState: null, wanted: 0, serving: 0, running: 0, runningNewest: 0, runningOld: 0, placed: [], awaitingOfferCount: 0, demand: null, firstJobId: null }
+  return {
+    framework: spec.id,
+    spec,
+    kind: spec.kind,
+    roles: spec.roles,
+    appState: null,
+    wanted: 0,
+    serving: 0,
+    running: 0,
+    runningNewest: 0,
+    runningOld: 0,
+    placed: [],
+    awaitingOfferCount: 0,
+    demand: null,
+    firstJobId: null,
+  }
 }
 
 function marathonNeeds({ flags, roles }: MarathonSpec, { outdated, app }: AppPoint) {
@@ -81,7 +96,11 @@ export function batchPendingWorkload(moment: TraceMoment, spec: BatchSpec, job?:
   const { missing, ...instances } = summarizeBatchTasks(moment, spec, job)
   const [firstJob] = missing
   return {
-    framework: spec.id, spec, kind: spec.kind, roles: spec.roles, appState: null,
+    framework: spec.id,
+    spec,
+    kind: spec.kind,
+    roles: spec.roles,
+    appState: null,
     awaitingOfferCount: missing.reduce((sum, { count }) => sum + count, 0),
     demand: firstJob ? demandOfTask(firstJob.task, firstJob.count) : null,
     firstJobId: firstJob?.task.id ?? null,

@@ -15,11 +15,20 @@ export const PLAYGROUND = 'playground'
 /** Virtual ms by which the playground's agents have joined and Marathon is idle. */
 const PLAYGROUND_READY_MS = 10_000
 
+/** Scenarios for newcomers open on a cluster that has something to show. The data centre takes long to start in full. */
+export const OPENS_AT_MS: ReadonlyMap<string | null, number> = new Map([
+  ['bcs-launch', 3999],
+  ['large', 100],
+])
+
 const findExample = (id: string | null): Example | undefined => EXAMPLES.find((example) => example.id === id)
 
-/** Where a scenario opens: the playground and the examples on a started cluster, others before their first record. */
+/** Where a scenario opens: the playground, the examples and those above on a started cluster, others before their first record. */
 export function initialCursorOf(id: string | null): Cursor {
-  return { ordinal: -1, at: id === PLAYGROUND ? PLAYGROUND_READY_MS : (findExample(id)?.opensAtMs ?? 0) }
+  return {
+    ordinal: -1,
+    at: id === PLAYGROUND ? PLAYGROUND_READY_MS : (findExample(id)?.opensAtMs ?? OPENS_AT_MS.get(id) ?? 0),
+  }
 }
 
 /** An unchanged example opens at its question again. Null for other stored work, which opens where it was left. */

@@ -6,12 +6,13 @@
  * The cursor is the user's place in the run: a virtual time (`at`), and the index (`ordinal`) of the last record
  * played, which is -1 at the start. The session is `opening` until its first records arrive.
  */
+import { scanOf } from '#derive/overview/overview.ts'
 import type { Halt } from '#model/protocol.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 import { type Branch, type Cursor, isAwaitingLink } from './session.ts'
 import type { SimHandlers } from '../simulator/simClient.ts'
-import { isSimulatedPast } from './simulated.ts'
+import { isCatchingUpTo, isSimulatedPast } from './simulated.ts'
 
 export function makeWorkerHandlers(writer: SessionWriter): SimHandlers {
   const markFailed = (id: string): void =>
@@ -59,6 +60,9 @@ function onProgress(writer: SessionWriter, branchId: string, simulatedUntilMs: n
   if (!before) return
   const branch = { ...before, simulatedUntilMs, halted, revision: before.revision + 1 }
   if (branchId !== current) return writer.setBranch(branchId, branch)
+  // Drawing reads all new records into chapters. During a long jump little is drawn, so we read each chunk as it comes.
+  const isJumping = isCatchingUpTo(branch, cursor.at) || writer.lookAhead.requests.getState().length > 0
+  if (isJumping) scanOf(branch.trace, branch.scenario)
   const opening = writer.session.opening && branch.trace.count === 0
   // A shared link may give the cursor an ordinal but no time, so it is left alone while the run replays up to there.
   const aligned = isAwaitingLink(writer.session) ? cursor : alignCursor(branch, cursor)

@@ -17,7 +17,7 @@ import styles from './caption.module.css'
 import { MomentText } from './MomentText.tsx'
 import { WhatIfLink } from './ResultWhatIf.tsx'
 import { StepFields } from './Step.tsx'
-import { PremiseText, Premise } from './Premise.tsx'
+import { isAtPremise, PremiseText, Premise } from './Premise.tsx'
 import { answeredExample, AnsweredQuestion, exampleAtStart, ExampleLesson, ExampleQuestion } from './Example.tsx'
 import { Experiments } from './Experiments.tsx'
 import { IfLost } from '../panels/explain/loss/IfLost.tsx'
@@ -95,7 +95,7 @@ function Text(): ReactNode {
 export function Caption(): ReactNode {
   const { t } = useWords('overview')
   const lossMap = useSession(({ selection }) => (selection?.kind === 'losses' ? selection : null))
-  const hasPremise = useSession(({ base, cursor }) => base !== null && cursor.ordinal < 0 && cursor.at === 0)
+  const hasPremise = useSession(isAtPremise)
   const example = useSession(exampleAtStart)
   const isRunLoading = useSession((session) => session.opening || isAwaitingLink(session))
   return (

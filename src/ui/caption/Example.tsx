@@ -2,15 +2,14 @@
 import type { Example } from '#content/scenarios/examples.ts'
 import type { App } from '#store/app.ts'
 import { exampleOf, titleOf } from '#store/links/builtIn.ts'
-import { hasReachedAnswer, play } from '#store/playback/example.ts'
+import { hasReachedAnswer } from '#store/playback/example.ts'
 import { isAwaitingLink, type Session } from '#store/session/session.ts'
-import { type ReactNode, useRef } from 'react'
+import type { ReactNode } from 'react'
 import { Button } from '../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
-import { useRefocusOnRemoval } from '../widgets/focus.ts'
-import { Icon } from '../widgets/Icon.tsx'
 import styles from './caption.module.css'
 import { PremiseText } from './Premise.tsx'
+import { WatchButton } from './WatchButton.tsx'
 
 /** The example that rests where it opens, or before its first record. */
 export function exampleAtStart(session: Session): Example | null {
@@ -20,10 +19,7 @@ export function exampleAtStart(session: Session): Example | null {
 }
 
 export function ExampleQuestion({ example }: { readonly example: Example }): ReactNode {
-  const app = useApp()
   const { t, lang } = useWords('examples')
-  const button = useRef<HTMLButtonElement>(null)
-  useRefocusOnRemoval(button)
   return (
     <>
       <div className={styles.text}>
@@ -31,17 +27,7 @@ export function ExampleQuestion({ example }: { readonly example: Example }): Rea
         <h2>{t(`question.${example.id}`)}</h2>
         <PremiseText />
       </div>
-      <Button
-        ref={button}
-        variant="primary"
-        className={styles.watch}
-        data-watch
-        data-not-exported
-        onClick={() => play(app)}
-      >
-        <Icon name="play" />
-        {t('watch')}
-      </Button>
+      <WatchButton />
     </>
   )
 }

@@ -1,10 +1,20 @@
 /** What the open built-in scenario is, and what to watch: in the caption at its start, and in a dialog at any time. */
-import { builtIn, titleOf } from '#store/links/builtIn.ts'
+import { builtIn, OPENS_AT_MS, titleOf } from '#store/links/builtIn.ts'
 import { sameDocument } from '#store/links/opening.ts'
+import { isAwaitingLink, type Session } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { useBranch, useSession, useWords } from '../widgets/context.ts'
 import styles from './caption.module.css'
+import { WatchButton } from './WatchButton.tsx'
 import { WithTerms } from './WithTerms.tsx'
+
+/** Whether a built-in scenario rests where it opens, or before its first record. */
+export function isAtPremise(session: Session): boolean {
+  const { base, cursor, playing, selection } = session
+  if (base === null) return false
+  const isResting = !playing && selection === null && !isAwaitingLink(session)
+  return (cursor.ordinal < 0 && cursor.at === 0) || (isResting && cursor.at === OPENS_AT_MS.get(base))
+}
 
 export function PremiseText(): ReactNode {
   const { t, maybe } = useWords('premises')
@@ -24,9 +34,12 @@ export function Premise(): ReactNode {
   const { lang } = useWords()
   const title = useBranch(({ document }) => titleOf(document, lang))
   return (
-    <div className={styles.text}>
-      <h2>{title}</h2>
-      <PremiseText />
-    </div>
+    <>
+      <div className={styles.text}>
+        <h2>{title}</h2>
+        <PremiseText />
+      </div>
+      <WatchButton />
+    </>
   )
 }

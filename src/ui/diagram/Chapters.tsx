@@ -1,11 +1,13 @@
 /** An accordion of the run's chapters (episodes, such as a launch). The open one holds the sequence diagram's rows. */
 import type { Chapter } from '#derive/overview/chapter.ts'
+import { jobGroupsOf } from '#derive/overview/jobGroups.ts'
 import type { Owner } from '#derive/trace/owners.ts'
-import { memo, type ReactNode, useEffect, useState } from 'react'
+import { Fragment, memo, type ReactNode, useEffect, useState } from 'react'
 import { Button } from '../widgets/Button.tsx'
 import { useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
 import styles from './diagram.module.css'
+import { JobGroupLine } from './JobGroupLine.tsx'
 
 /** Number of chapters listed on each side of the open one; a button triples it. */
 const INITIAL_PER_SIDE = 25
@@ -22,8 +24,8 @@ export interface ChaptersProps<C> {
   readonly onOpenChapter?: ((chapter: C) => void) | undefined
   /** If given, a click on the triangle, or Shift+Enter, calls this instead. */
   readonly onToggleChapter?: ((chapter: C) => void) | undefined
-  /** Whether the open chapter is listed below later ones. */
-  readonly isContinued?: boolean | undefined
+  /** If the open chapter is listed below later ones: the time at which it continues. */
+  readonly continuesAtMs?: number | undefined
   /** By default the chapter's start in virtual time. */
   readonly timeOf?: (chapter: C) => string
   /** The text at the right of a line; by default what came of the chapter. */
@@ -40,12 +42,19 @@ export function Chapters<C extends Chapter>(props: ListProps<C>): ReactNode {
   const { chapters, open, linesInView, children } = props
   const { t } = useWords('overview')
   const [countPerSide, setCountPerSide] = useState(INITIAL_PER_SIDE)
-  const openIndex = chapters.findIndex(({ id }) => id === open)
-  const middle = openIndex < 0 ? chapters.length : openIndex
-  const [from, to] = [Math.max(0, middle - countPerSide), Math.min(chapters.length, middle + countPerSide + 1)]
+  const [expandedGroups, setExpandedGroups] = useState<readonly string[]>([])
+  const groups = jobGroupsOf(chapters)
+  const isListed = (chapter: C): boolean => {
+    const first = groups.get(chapter)?.[0]
+    return !first || chapter.id === open || expandedGroups.includes(first.id)
+  }
+  const lines = chapters.filter((chapter) => isListed(chapter) || groups.get(chapter)?.[0] === chapter)
+  const openIndex = lines.findIndex(({ id }) => id === open)
+  const middle = openIndex < 0 ? lines.length : openIndex
+  const [from, to] = [Math.max(0, middle - countPerSide), Math.min(lines.length, middle + countPerSide + 1)]
 
   const [restedOn, setRestedOn] = useState(chapters)
-  const isMoving = chapters.length > MAX_EAGER_LINES && restedOn !== chapters
+  const isMoving = lines.length > MAX_EAGER_LINES && restedOn !== chapters
   useEffect(() => {
     const timer = isMoving ? setTimeout(() => setRestedOn(chapters), REST_MS) : undefined
     return () => clearTimeout(timer)
@@ -59,21 +68,40 @@ export function Chapters<C extends Chapter>(props: ListProps<C>): ReactNode {
       </Button>
     </li>
   )
+  const groupLineAbove = (chapter: C): ReactNode => {
+    const group = groups.get(chapter)
+    if (group?.[0] !== chapter) return null
+    const isExpanded = expandedGroups.includes(chapter.id)
+    const onToggle = (): void => {
+      setExpandedGroups(isExpanded ? expandedGroups.filter((id) => id !== chapter.id) : [...expandedGroups, chapter.id])
+      setCountPerSide(countPerSide + (isExpanded ? 0 : group.length))
+    }
+    return (
+      <li>
+        <JobGroupLine {...{ group, isExpanded, onToggle }} color={props.colorOf(null)} />
+      </li>
+    )
+  }
   return (
     <ol className={styles.chapters} aria-label={t('chapters')} onWheel={catchUp} onTouchMove={catchUp}>
       {from > 0 ? moreButton(t('earlier', { count: from })) : null}
-      {chapters.slice(from, to).map((chapter, index) => (
-        <li key={chapter.id} data-chapter={chapter.id}>
-          <Deferrable
-            isOpen={chapter.id === open}
-            isDeferred={isMoving && Math.abs(from + index - middle) > linesInView}
-          >
-            <Line list={props} chapter={chapter} />
-          </Deferrable>
-          {chapter.id === open ? children : null}
-        </li>
+      {lines.slice(from, to).map((chapter, index) => (
+        <Fragment key={chapter.id}>
+          {groupLineAbove(chapter)}
+          {isListed(chapter) ? (
+            <li data-chapter={chapter.id}>
+              <Deferrable
+                isOpen={chapter.id === open}
+                isDeferred={isMoving && Math.abs(from + index - middle) > linesInView}
+              >
+                <Line list={props} chapter={chapter} />
+              </Deferrable>
+              {chapter.id === open ? children : null}
+            </li>
+          ) : null}
+        </Fragment>
       ))}
-      {to < chapters.length ? moreButton(t('later', { count: chapters.length - to })) : null}
+      {to < lines.length ? moreButton(t('later', { count: lines.length - to })) : null}
     </ol>
   )
 }
@@ -92,10 +120,11 @@ const Deferrable = memo(
 )
 
 function Line<C extends Chapter>({ list, chapter }: { readonly list: ChaptersProps<C>; readonly chapter: C }) {
-  const { colorOf, isDimmed, isContinued, onOpenChapter, onToggleChapter = onOpenChapter, timeOf, remarkOf } = list
+  const { colorOf, isDimmed, onOpenChapter, onToggleChapter = onOpenChapter, timeOf, remarkOf } = list
   const { t, number } = useWords('overview')
   const { label, kind, owner } = chapter
   const isOpen = chapter.id === list.open
+  const continuesAtMs = isOpen ? list.continuesAtMs : undefined
   return (
     <button
       type="button"
@@ -111,9 +140,9 @@ function Line<C extends Chapter>({ list, chapter }: { readonly list: ChaptersPro
       }}
     >
       <Icon name={isOpen ? 'down' : 'right'} />
-      <time>{timeOf?.(chapter) ?? t('time.s', { s: number(chapter.fromMs / 1000, 1) })}</time>
+      <time>{timeOf?.(chapter) ?? t('time.s', { s: number((continuesAtMs ?? chapter.fromMs) / 1000, 1) })}</time>
       <i style={{ background: kind === 'fault' && chapter.isTrouble ? 'var(--trouble)' : colorOf(owner) }} />
-      <span>{isContinued && isOpen ? t('continued', { label }) : label}</span>
+      <span>{continuesAtMs === undefined ? label : t('continued', { label })}</span>
       <small>{remarkOf?.(chapter) ?? chapter.result}</small>
     </button>
   )

@@ -10,6 +10,7 @@
  */
 import type { DiagramBody, DiagramModel, DiagramRow, Fold, Lane, StateMark } from '#derive/diagram/types.ts'
 import { withChapterBelow } from '#derive/moment/chapterPlaces.ts'
+import { continuationMs } from '#derive/moment/continuation.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import { type Owner, ownerColorIndex } from '#derive/trace/owners.ts'
 import type { ViewOptions } from '#derive/view.ts'
@@ -73,14 +74,14 @@ export function Diagram(props: DiagramProps): ReactNode {
   const colorOf = (owner: Owner | null): string => `var(--owner-${owner ? ownerColorIndex(scenario, owner) : 'none'})`
   const { records: lessonRecords = [], states: lessonStates = [], lanes: lessonLanes } = subjects ?? {}
   const listed = withChapterBelow(chapters, openChapterId, props.continuedBelow ?? null)
-  const openChapter = chapters.find(({ id }) => id === openChapterId)
+  const [openChapter, above] = [openChapterId, props.continuedBelow].map((id) => chapters.find((one) => one.id === id))
   const shown = withResultAtSelection(listed, openChapterId, model, props)
   const emphasis = body && emphasisAndContents(props, body, openChapter, isSelectionNew)
   return (
     <Sequence
       name={props.name ?? (isOverview ? words.t('title') : words.t('diagram.title'))}
       chapters={image ? chapters.filter(({ id }) => id === openChapterId) : withPlaceholders(shown, props)}
-      isContinued={listed !== chapters}
+      continuesAtMs={body && above ? continuationMs(props.trace, ordinal, body, above) : undefined}
       open={openChapterId}
       lanes={lanes}
       folded={view.folded}

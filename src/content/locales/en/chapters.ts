@@ -233,7 +233,11 @@ export default {
     one: 'The upgrade strategy let Marathon kill {count} old instance before a new one was ready.',
     other: 'The upgrade strategy let Marathon kill {count} old instances before a new one was ready.',
   },
-  'tell.oldGone.scaledDown': { one: 'Marathon killed {count} old instance right away, because minimumHealthCapacity applies to the new instance count.', other: 'Marathon killed {count} old instances right away, because minimumHealthCapacity applies to the new instance count.' },
+  'tell.oldGone.scaledDown': {
+    one: 'Marathon killed {count} old instance right away, because minimumHealthCapacity applies to the new instance count.',
+    other:
+      'Marathon killed {count} old instances right away, because minimumHealthCapacity applies to the new instance count.',
+  },
   'tell.empty': 'Nothing is launched until you scale it up.',
   'tell.unchecked':
     'Marathon checks readiness only during a deployment, so it counts an instance that is not ready as running.',

@@ -286,7 +286,8 @@ export const ROOM_FACTS = {
   ),
   excludedBy: check(
     'excludedBy',
-    (text, { world, facts: { excluded = '' } }) => reasonsOn(world, excluded)?.some(({ needed }) => needed === text) === true,
+    (text, { world, facts: { excluded = '' } }) =>
+      reasonsOn(world, excluded)?.some(({ needed }) => needed === text) === true,
     other,
   ),
   eligible: check(

@@ -237,6 +237,12 @@ export const WAIT_FACTS: FieldChecks<WhyFacts, Situation> = {
     ({ world }) => world.bcs?.store.apps.get(world.workload.id)?.gaveUp === true,
     ({ world }) => world.bcs === null,
   ),
+  markedUnreachable: flag(
+    'markedUnreachable',
+    ({ world, facts }) =>
+      [...world.master.unreachable.values()].some(({ name }) => name === (facts.unreachable ?? facts.agent)),
+    ({ world, facts }) => world.isReachable(facts.unreachable ?? facts.agent),
+  ),
   returned: flag(
     'returned',
     ({ world, facts: { agent, task } }) =>

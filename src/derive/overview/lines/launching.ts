@@ -25,7 +25,8 @@ export function describeLaunching(context: WorkloadContext): WorkloadLineParts {
   const isCounted = context.state !== 'requested'
   const progress = isCounted ? progressText(context, fact) : '' // "2 of 5 running", or empty if there is nothing to count yet.
   const stopping = stoppingInstances(context)
-  const withStopping = (count: string): string => count && phrases.words.series(nonEmptyTexts([count, stoppingWords(phrases, stopping)]))
+  const withStopping = (count: string): string =>
+    count && phrases.words.series(nonEmptyTexts([count, stoppingWords(phrases, stopping)]))
   const parts: WorkloadLineParts = {
     result: withStopping(progress) || phrases.t(`brief.${situation}`),
     statement: (name) => phrases.t(`line.${situation}`, { name }),

@@ -62,7 +62,17 @@ export class ChapterLineCache {
     if (entry.chapter) return entry.chapter
     const { id, kind, firstOrdinal, subject } = log
     const fromMs = this.scan.timeOf(firstOrdinal)
-    const fixedFields = { id, kind, firstOrdinal, fromMs, subject, owner: ownerOfChapter(log) }
+    const isScriptedJob = log.workload?.kind === 'job' && log.root.origin === 'demand'
+    const part = log.isSequel ? ('later' as const) : ('first' as const)
+    const fixedFields = {
+      id,
+      kind,
+      jobPart: isScriptedJob ? part : undefined,
+      firstOrdinal,
+      fromMs,
+      subject,
+      owner: ownerOfChapter(log),
+    }
     const chapter = lazyChapter(fixedFields, () => this.lineOf(log, entry))
     // The comparison forces the line to be written, which a large run cannot afford for every chapter.
     const isUnchanged = previous && !this.isLargeRunAt(cursor) && haveSameLine(previous, chapter)

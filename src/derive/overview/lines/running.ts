@@ -42,7 +42,8 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
   const { headline, statement, sentence } = runningWords(phrases, running, manner)
   const timing = describeLaunchTime(context)
   // A launch that has succeeded may have failed first. A loss that began the chapter is in its label.
-  const hasFailed = chapter.origin === 'loss' ? chapter.hasFailedRepeatedly(cursor) : eventsUntil(chapter.failures, cursor).length > 0
+  const hasFailed =
+    chapter.origin === 'loss' ? chapter.hasFailedRepeatedly(cursor) : eventsUntil(chapter.failures, cursor).length > 0
   const failed = hasFailed && failedTasks(context)
   const parts: WorkloadLineParts = {
     outcome: 'running',

@@ -52,7 +52,9 @@ export function describeStoppingApp(context: WorkloadContext): WorkloadLineParts
 
 function wasCreatedEmpty({ workload, cursor, counts }: WorkloadContext): boolean {
   const version = versionAt(workload, cursor)
-  return counts.presence === 'present' && version?.cause === 'created' && countsAt(workload, version.ordinal)?.wanted === 0
+  return (
+    counts.presence === 'present' && version?.cause === 'created' && countsAt(workload, version.ordinal)?.wanted === 0
+  )
 }
 
 export function describeStoppedApp(context: WorkloadContext): WorkloadLineParts {

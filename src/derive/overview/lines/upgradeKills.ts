@@ -40,7 +40,9 @@ function scaleDownText(context: WorkloadContext): string | false {
   const version = versionCreatedBy(chapter, cursor)
   const [from, to] = (version && rescalingOf(context, version)) ?? [0, 0]
   if (to === 0 || to > from || chapter.isSequel) return false
-  const early = upgradeKills(context).filter(({ task, trigger }) => trigger && trigger !== 'ready' && !isAlive(task, cursor))
+  const early = upgradeKills(context).filter(
+    ({ task, trigger }) => trigger && trigger !== 'ready' && !isAlive(task, cursor),
+  )
   return early.length > 0 && phrases.t('tell.oldGone.scaledDown', { count: instanceCount(tasksOf(early)) })
 }
 

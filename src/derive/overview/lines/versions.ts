@@ -24,7 +24,10 @@ import { oldInstancesText, progressWords } from './wording.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** The wanted instances before and after the update that made a version; null if it left them alone. */
-export function rescalingOf({ chapter: { workload } }: OverviewContext, { ordinal }: Version): readonly [from: number, to: number] | null {
+export function rescalingOf(
+  { chapter: { workload } }: OverviewContext,
+  { ordinal }: Version,
+): readonly [from: number, to: number] | null {
   const [from, to] = [ordinal - 1, ordinal].map((at) => (workload ? countsAt(workload, at)?.wanted : undefined))
   return from === undefined || to === undefined || from === to ? null : [from, to]
 }

@@ -26,7 +26,9 @@ export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis):
   const causeFromMs = phrases.words.hidesCauses ? null : laterCauseMs(context, diagnosis)
   const from = causeFromMs !== null && phrases.t('remark.from', { at: phrases.timestamp(causeFromMs) })
   const count = hasCount && datedCount(context, progressText(context, progress), causeFromMs ?? undefined)
-  const counts = phrases.words.series(nonEmptyTexts([count, stoppingWords(phrases, stopping), endCountsText(phrases, ends)]))
+  const counts = phrases.words.series(
+    nonEmptyTexts([count, stoppingWords(phrases, stopping), endCountsText(phrases, ends)]),
+  )
   return {
     ...waitingWords(phrases, progress, diagnosis, isInLabel ? null : tense),
     outcome: 'waiting',

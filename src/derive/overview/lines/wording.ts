@@ -42,7 +42,9 @@ export function progressWords(phrases: Phrases, { tasks, goal: { wanted } }: Pro
 
 /** "2 stopping", or empty. */
 export function stoppingWords(phrases: Phrases, { tasks }: Instances): string {
-  return tasks.length > 0 ? phrases.t('counted', { count: instanceCount(tasks), state: phrases.t('brief.stopping') }) : ''
+  return tasks.length > 0
+    ? phrases.t('counted', { count: instanceCount(tasks), state: phrases.t('brief.stopping') })
+    : ''
 }
 
 /** "waiting: no agent has 3 CPUs free", "/web is waiting". Without a `tense`, the result is the cause alone. */

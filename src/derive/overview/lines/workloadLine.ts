@@ -92,7 +92,12 @@ function titleOf(context: WorkloadContext, opening: string | null, { statement }
   const wouldRepeatFailure = chapter.origin === 'loss' && state === 'failing'
   if (wouldRepeatFailure || state === 'requested' || isUnhealthyButNotKilled(context)) return opening
   const kill = resultingKillText(context)
-  return phrases.paragraph([opening, kill, statement(kill ? nameWithVersion(context) : nameAfterOpening(context)), service])
+  return phrases.paragraph([
+    opening,
+    kill,
+    statement(kill ? nameWithVersion(context) : nameAfterOpening(context)),
+    service,
+  ])
 }
 
 function captionOf(context: WorkloadContext, parts: WorkloadLineParts): Caption {

@@ -5,12 +5,28 @@
  * the user is. The reported moment is what the summary describes. They differ once the chapter is over: if /web was
  * running after 7 s, its chapter still says so when playback is at 60 s, even if /web has failed since.
  */
-import { type Instances, instancesInMaster, instancesOnHosts, masterStateOf, type Progress } from '../../history/instances.ts'
+import {
+  type Instances,
+  instancesInMaster,
+  instancesOnHosts,
+  masterStateOf,
+  type Progress,
+} from '../../history/instances.ts'
 import type { Task, TaskStep } from '../../history/types.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import { acceptedTasks, eventsUntil, groupBy, type LineContext, type OverviewContext } from '../context.ts'
-import { type Counts, countsAt, isServing, NO_COUNTS, runningTasks, tasksInService, taskStepAt, versionAt, wholeInstances } from '../facts.ts'
+import {
+  type Counts,
+  countsAt,
+  isServing,
+  NO_COUNTS,
+  runningTasks,
+  tasksInService,
+  taskStepAt,
+  versionAt,
+  wholeInstances,
+} from '../facts.ts'
 
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog, Moment, WorkloadLog } from '../scan/types.ts'

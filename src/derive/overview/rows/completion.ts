@@ -111,9 +111,10 @@ function awaitedOrdinal(scan: Scan, sentOrdinal: number): number {
 function lastImmediateEffect(scan: Scan, ordinal: number): number {
   const { trace } = scan
   const type = trace.typeOf(ordinal)
-  if (type !== 'delivered' && type !== 'action' && type !== 'state') return ordinal
+  const isEffect = type === 'state' || type === 'task'
+  if (type !== 'delivered' && type !== 'action' && !isEffect) return ordinal
   // `trace.cause` links each effect to its trigger. A change of state is itself an effect, so we take its trigger.
-  const triggerOrdinal = type === 'state' ? trace.cause[ordinal] : ordinal
+  const triggerOrdinal = isEffect ? trace.cause[ordinal] : ordinal
   const atMs = scan.timeOf(ordinal)
   let last = ordinal
   while (last + 1 < trace.count && trace.cause[last + 1] === triggerOrdinal && scan.timeOf(last + 1) === atMs) last += 1

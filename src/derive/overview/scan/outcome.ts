@@ -58,7 +58,10 @@ function awaitsStops({ scan, moment }: ProgressCheck, chapter: WorkloadChapter, 
   if (isDeletion) return true
   // A surplus instance that has come back with its agent may stay for long. It is awaited only until its scheduler knows.
   if (counts.running > counts.wanted)
-    return (counts.deploying && !chapter.recordedWait) || schedulerCountsAt(scan, workload, moment.ordinal)?.serving !== counts.running
+    return (
+      (counts.deploying && !chapter.recordedWait) ||
+      schedulerCountsAt(scan, workload, moment.ordinal)?.serving !== counts.running
+    )
   // Right after the user kills a task, the counts still look complete. We wait until the app has lost a task.
   const hasLostTask = losses.length > 0
   if (hasLostTask) return false

@@ -15,7 +15,12 @@ import { pushTo } from '#base/collections.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { HistoryEvent, Task, TaskStep, Workload } from '../../history/types.ts'
 import { appSnapshotsOf } from '../facts.ts'
-import { beginSequelIfJobEnded, beginSequelIfWaitEnded, endCrashLoopBeforeAction, endIfOutcomeReached } from './chapterEnds.ts'
+import {
+  beginSequelIfJobEnded,
+  beginSequelIfWaitEnded,
+  endCrashLoopBeforeAction,
+  endIfOutcomeReached,
+} from './chapterEnds.ts'
 import { canDiagnoseAll, diagnosisDelayMs } from './diagnosisBudget.ts'
 import { FinishedWorkloads } from './finishedWorkloads.ts'
 import type { Scan } from './scan.ts'
