@@ -67,14 +67,14 @@ describe('explain --format text', () => {
     const [standing, cause, next, heading, fix] = shell.out.split('\n')
     expect(standing).toBe('/db has been waiting since 7 s: 0 of 1 running at 15 s.')
     expect(cause).toContain('3 CPUs')
-    expect(next).toBe('If nobody acts, nothing changes within an hour that would end this wait.')
+    expect(next).toBe('If you do nothing, it will still be waiting in an hour.')
     expect(heading).toContain('tried on this run')
     expect(fix).toMatch(/^- .*: if done .*, \d+ of \d+ (?:is|are) running at [\d.]+ s$/)
   })
 
   it('says that an app runs, or how it has failed', async () => {
     await shell.run('explain', shell.file('well.json', withApp({})), '--app', '/db', '--format', 'text')
-    expect(shell.out).toBe('/db does not wait: 1 of 1 running at 15 s.\n')
+    expect(shell.out).toBe('/db is not waiting: 1 of 1 running at 15 s.\n')
     await shell.run('explain', shell.file('exit.json', withApp({ cmd: 'exit 3' })), '--app', '/db', '--format', 'text')
     expect(shell.out).toMatch(/It failed .*TASK_FAILED: “Command exited with status 3”/)
   })

@@ -46,7 +46,9 @@ describe('what happens next', () => {
     const { since, facts, next, text } = answerAt(cluster([agents(2)], [...cut, healed]), 400)
     expect([since, facts.how]).toEqual([20_000, 'overdue'])
     expect(next).toMatchObject({ why: null, event: 'reconciliation', eventAtMs: 615_000 })
-    expect(text).toContain('If nobody acts, Marathon reacts at its next reconciliation, and 2 of 2 are running at 616')
+    expect(text).toContain(
+      'If you do nothing, Marathon reacts at its next reconciliation, and 2 of 2 are running at 616',
+    )
   })
 
   it('is absent if the budget ends first', () => {

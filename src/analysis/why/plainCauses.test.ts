@@ -60,7 +60,7 @@ describe('a crashed daemon of BCS', () => {
   it('leaves executors behind, which are no tasks', () => {
     const { facts, en } = answer(crash(2000))
     expect([facts.busy, facts.executorsOn]).toEqual([undefined, 'a'])
-    expect(en).toContain('a has no task, but executors there hold the room.')
+    expect(en).toContain('a has no task, but executors there are using the resources.')
   })
 })
 
@@ -81,7 +81,7 @@ describe('an app that is too large', () => {
 it('names the role for which the ports are reserved', () => {
   const agent = { id: 'a', resources: 'cpus:4;mem:4096;ports(search):[31000-31500]' }
   const { en } = answerAt(cluster([agent], [web({})], frameworks(marathon({ role: 'books' }))), 60, WEB)
-  expect(en).toContain('a has room, but only for role search. Marathon has role books.')
+  expect(en).toContain('a has enough resources, but only for role search. Marathon has role books.')
 })
 
 it('counts instances that fail their checks as running', () => {
@@ -100,7 +100,7 @@ describe('an agent with a fault domain, if the master has none', () => {
 
   it.each([{}, { constraints: [['@region', 'IS', 'north']] }])('is ignored until the master gets one: %o', (more) => {
     const { en, fixes } = answerAt(document(more), 60, WEB, FULL_BUDGET)
-    expect(en).toContain('a has room, but the master ignores it')
+    expect(en).toContain('a has enough resources, but the master ignores it')
     expect(fixes[0]).toMatchObject({ does: 'masterDomain', facts: { region: 'north', zone: 'n1' } })
   })
 

@@ -41,9 +41,9 @@ function pod(cpus: number, shell: string) {
 
 describe('a cause', () => {
   it.each([
-    ['always-first', 'builds', 'agent-1 has room, but its offer has not come yet.'],
+    ['always-first', 'builds', 'agent-1 has enough resources, but its offer has not come yet.'],
     ['dead-old', '/web', 'The old instance on agent-1 has died, but Marathon does not know'],
-    ['kill-unsent', '/api', 'the kill was dropped while no master led'],
+    ['kill-unsent', '/api', 'the kill was dropped while there was no leading master'],
     ['invented-status', '/web', 'timeout of 300 s. TASK_DROPPED: “Cannot find executor”'],
     ['was-healthy', '/auth', 'it had been healthy, then failed its health check'],
     ['hidden-port', '/lb', 'agent-1 would be allowed, but does not have port 31080 free.'],
@@ -111,7 +111,7 @@ describe('a forecast', () => {
     ['fix-time', 17.1],
   ])('tells the loop in %s without a time, and has the next attempt as data', (name, seconds) => {
     const { en, next } = answer(read(name), '/api', ONLY_NEXT)
-    expect(en).toContain('\nIf nobody acts, it is killed and launched again and again.\n')
+    expect(en).toContain('\nIf you do nothing, it is killed and launched again and again.\n')
     expect(next.outcome).toBe('retries')
     expect(next.atMs / 1000).toBeCloseTo(seconds, 1)
   })

@@ -28,20 +28,20 @@ const WEIGHTED = { roles: { red: { weight: 3 } } }
 it('blames the one offer from which a team took the whole agent', () => {
   const [text] = told([team('blue', { mem: 4096, perOffer: null }), team('red', { cpus: 2, perOffer: null })])
   expect(text).toMatch(
-    /6 tasks for \w+, 0 .* 100 % of the memory for blue .* blue was offered all of an agent’s free resources/,
+    /6 tasks for \w+, 0 .* 100% of the memory for blue .* blue was offered all of an agent’s free resources/,
   )
 })
 
 it('blames the filter that defeats a weight', () => {
   const [text] = told([team('red', {}), team('blue', {})], WEIGHTED)
   expect(text).toMatch(
-    /6 tasks for \w+, 6 .* weights 3 and 1, they are 17 % and 50 %.* red filters the rest of the offer for 5 s/,
+    /6 tasks for \w+, 6 .* weights 3 and 1, they are 17% and 50%.* red filters the rest of the offer for 5 s/,
   )
 })
 
 it('blames nothing if the weighted shares are equal', () => {
   const [text] = told([team('red', {}, { refuseMs: 0 }), team('blue', {}, { refuseMs: 0 })], WEIGHTED)
-  expect(text).toMatch(/9 tasks for \w+, 3 .* they are 25 % and 25 %\.$/)
+  expect(text).toMatch(/9 tasks for \w+, 3 .* they are 25% and 25%\.$/)
 })
 
 it.each([
@@ -87,5 +87,5 @@ it('bridges a gap in a young phase, and gives the shares of the tasks that it st
     [team('red', short, { refuseMs: 0 }), team('blue', { ...short, runMs: 20_000 }, { refuseMs: 0 })],
     { untilMs: 17_900 },
   )
-  expect(text).toMatch(/1 task for \w+, 1 .* 50 % of the CPUs for red and 50 % of the CPUs for blue/)
+  expect(text).toMatch(/1 task for \w+, 1 .* 50% of the CPUs for red and 50% of the CPUs for blue/)
 })

@@ -72,7 +72,7 @@ it('an agent that returns says that its tasks ran twice, and why they are killed
   expect(lines[2]).toMatch(
     /^\/cache loses 1 instance on agent-1: the master marked the agent unreachable\. A new instance is/,
   )
-  expect(lines[3]).toMatch(/Marathon kills 1 instance that it had written off\.$/)
+  expect(lines[3]).toMatch(/Marathon kills 1 instance that it had already expunged\.$/)
   expect(details(chapters[3])[1]).toBe('For T, /cache had 3 processes instead of 2.')
   expect(lines).toHaveLength(4)
 })
@@ -153,7 +153,7 @@ it('a request for offers that a cut link swallowed is told as lost, not as missi
     ],
     60_000,
   )
-  expect(lines.at(-1)).toBe('/api is waiting: the request of Marathon for offers was lost')
+  expect(lines.at(-1)).toBe('/api is waiting: Marathon’s request for offers was lost')
 })
 
 it('a scaling whose kills cannot be delivered says that the surplus still runs', () => {

@@ -13,7 +13,7 @@ it('tells a round among many frameworks with one row for each step', () => {
   ]).toMatchInlineSnapshot(`
     [
       "10 frameworks get 300 offers. 9 frameworks launch 27 tasks.",
-      ": compares shares: 0 % = 0 % | framework-3 wins a tie",
+      ": compares shares: 0% = 0% | framework-3 wins a tie",
       "schedulers: offers 300 agents to 10 frameworks | The master offers 300 agents to 10 frameworks",
       "master: accept 27 agents for 27 tasks | 9 frameworks accept 27 agents",
       "master: decline 273 agents | 10 frameworks decline 273 agents",

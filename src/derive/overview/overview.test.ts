@@ -234,11 +234,11 @@ describe('offers among competing frameworks', () => {
 
   it('have a chapter for each launch, and one for the rounds that change nothing', () => {
     expect(offers.map(({ title }) => title)).toEqual([
-      'memory-hungry wins a tie (0 % = 0 %) by the name of its role and starts task a-0 on agent-1',
-      'cpu-hungry has the lower share (0 % < 22 %) and starts task b-0 on agent-1',
-      'memory-hungry has the lower share (22 % < 33 %) and starts task a-1 on agent-1',
-      'cpu-hungry has the lower share (33 % < 44 %) and starts task b-1 on agent-1',
-      'memory-hungry has the lower share (44 % < 67 %) and starts task a-2 on agent-1',
+      'memory-hungry wins a tie (0% = 0%) by the name of its role and starts task a-0 on agent-1',
+      'cpu-hungry has the lower share (0% < 22%) and starts task b-0 on agent-1',
+      'memory-hungry has the lower share (22% < 33%) and starts task a-1 on agent-1',
+      'cpu-hungry has the lower share (33% < 44%) and starts task b-1 on agent-1',
+      'memory-hungry has the lower share (44% < 67%) and starts task a-2 on agent-1',
       'cpu-hungry and memory-hungry decline 2 offers',
     ])
   })

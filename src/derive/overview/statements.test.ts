@@ -23,7 +23,7 @@ function summary(actions, untilMs, keys = {}) {
 describe('an outage', () => {
   it('of a crash loop is told from its first time, with their number', () => {
     const text = summary([web({ instances: 1 }), update(20_000, { cmd: 'sleep 2; exit 1' })], 119_000)
-    expect(text).toContain('/web went out of service 14 times, first at 23.1 s, for 69.9 s in all.')
+    expect(text).toContain('/web went down 14 times, first at 23.1 s, for 69.9 s in all.')
   })
 
   it('is told once if the host dies at the moment of the launch’s result', () => {
@@ -34,13 +34,13 @@ describe('an outage', () => {
   it('that nobody has noticed stands below its fault', () => {
     const { overview, trace, of } = read(cluster([web(), onAgent(20_000, 'powerOff')], 60_000))
     const details = overview.detailsAt(of('agent-1')[0].id, trace.ordinalAt(30_000))
-    expect(details[0]).toMatch(/^\/web went out of service at 20\ss\./)
+    expect(details[0]).toMatch(/^\/web went down at 20\ss\./)
   })
 
   it('of some instances is told with their number', () => {
     const spread = web({ constraints: [['hostname', 'UNIQUE']], instances: 3 })
     expect(summary([spread, onAgent(20_000, 'powerOff')], 50_000, QUICK_PINGS)).toContain(
-      '/web has been short of instances since 20 s, down to 2 of 3.',
+      '/web has been degraded since 20 s, down to 2 of 3.',
     )
   })
 })

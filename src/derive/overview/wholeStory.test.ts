@@ -136,9 +136,7 @@ it('a share says so if agents have yet to register', () => {
     { id: 'marathon', kind: 'marathon', role: 'web' },
     { id: 'ci', kind: 'batch', role: 'ci', tasks: [{ id: 'job', count: 4, cpus: 1 }] },
   ]
-  expect(summary({ ...cluster([], 10_000), seed: 2, frameworks })).toMatch(
-    /100\s% of the one agent that had registered/,
-  )
+  expect(summary({ ...cluster([], 10_000), seed: 2, frameworks })).toMatch(/100% of the one agent that had registered/)
 })
 
 it('an agent that returns from maintenance is a new agent', () => {
@@ -173,13 +171,13 @@ describe('an app that goes out of service', () => {
   ])('in an upgrade is told with the reason: %s (%#)', (reason, actions) => {
     const document = cluster([web(), ...actions], 110_000)
 
-    expect(summary(document)).toContain('/web went out of service')
+    expect(summary(document)).toContain('/web went down')
     expect(lastCaption(document)).toContain(reason)
   })
 
   it('is told if its host dies, but not if only the agent does', () => {
     const after = (name) => summary(cluster([web(), fault(20_000, name, AGENT)], 130_000))
-    expect(after('powerOff')).toMatch(/was out of service for [78]\d/)
+    expect(after('powerOff')).toMatch(/was down for [78]\d/)
     expect(after('crashAgent')).not.toContain('out of service')
   })
 })

@@ -22,7 +22,7 @@ export interface NamingFormats extends Formats {
   readonly names?: { readonly agent: (id: string) => string; readonly component: (id: string) => string }
 }
 
-/** The cause, followed by a sentence for each secondary (side) fact: "agent-2 has room, but is ruled out". */
+/** The cause, followed by a sentence for each secondary (side) fact: "agent-2 has enough resources, but is ruled out". */
 export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, waitingFramework: string): string {
   const say = whyTranslator(words)
   // If no agent fits, `facts.near` may be the code of what rules out the agent that comes closest.
@@ -53,7 +53,7 @@ function causeSentences(words: NamingFormats, why: Why, facts: WhyFacts, params:
 
   const suffix = constraint === undefined ? '' : '.constraint'
   const withNeeds = { ...params, needs: togetherText(words, combinedNeeds) }
-  // "agent-1 has room, but is deactivated. No other agent offers 2 CPUs and 2 GB together."
+  // "agent-1 has enough resources, but is deactivated. No other agent offers 2 CPUs and 2 GB together."
   if (why === 'AgentsUnavailable') return [cause, say(`why.together.others${suffix}`, withNeeds)]
   // "No agent offers 2 CPUs and 2 GB together", and then which agent comes closest, if that is known.
   const noAgentHasAll = say(`why.together${suffix}`, withNeeds)

@@ -68,8 +68,8 @@ const OTHER_SIDE_FACTS = [
   'eligible', // An agent satisfies the constraints, but has no room.
   'allowed', // A quota limit leaves room for only some of the missing instances.
   'unaccepted', // An agent has room in a role that the app does not accept.
-  'excluded', // An agent has room, but violates a constraint.
-  'unreachable', // An agent has room, but is out of reach.
+  'excluded', // An agent has enough resources, but violates a constraint.
+  'unreachable', // An agent has enough resources, but is out of reach.
   'reservedFor', // Stopped instances of these apps keep reservations.
   'outdated', // The waiting instance has an older definition.
   'factor', // Each failure lengthens the backoff by this factor.

@@ -31,7 +31,7 @@ describe('the cause of a wait', () => {
       count: 2,
       actions: [web(UNIQUE), { atMs: 20_000, do: 'drainAgent', agent: 'agent-1' }],
       why: 'AgentsUnavailable',
-      text: 'agent-2 has room, but is ruled out by the constraint',
+      text: 'agent-2 has enough resources, but is ruled out by the constraint',
     },
     {
       actions: [{ atMs: 0, do: 'cutOneWay', from: 'master', to: framework }, web()],
@@ -48,7 +48,7 @@ describe('the cause of a wait', () => {
     {
       actions: [web({ cpus: 3 }), update(20_000, { mem: 64 })],
       why: 'InsufficientCpus',
-      text: 'On agent-1, its own old instances hold the room that it needs.',
+      text: 'On agent-1, the app’s old instances are using the resources it needs.',
     },
     {
       actions: [web({ instances: 2 }), update(20_000, NEVER_HEALTHY), update(30_000, { instances: 1 })],

@@ -1,13 +1,12 @@
 /** An accordion of the run's chapters (episodes, such as a launch). The open one holds the sequence diagram's rows. */
 import type { Chapter } from '#derive/overview/chapter.ts'
-import { jobGroupsOf } from '#derive/overview/jobGroups.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import { Fragment, memo, type ReactNode, useEffect, useState } from 'react'
 import { Button } from '../widgets/Button.tsx'
 import { useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
 import styles from './diagram.module.css'
-import { JobGroupLine } from './JobGroupLine.tsx'
+import { useJobGroups } from './useJobGroups.tsx'
 
 /** Number of chapters listed on each side of the open one; a button triples it. */
 const INITIAL_PER_SIDE = 25
@@ -42,16 +41,11 @@ export function Chapters<C extends Chapter>(props: ListProps<C>): ReactNode {
   const { chapters, open, linesInView, children } = props
   const { t } = useWords('overview')
   const [countPerSide, setCountPerSide] = useState(INITIAL_PER_SIDE)
-  const [expandedGroups, setExpandedGroups] = useState<readonly string[]>([])
-  const groups = jobGroupsOf(chapters)
-  const isListed = (chapter: C): boolean => {
-    const first = groups.get(chapter)?.[0]
-    return !first || chapter.id === open || expandedGroups.includes(first.id)
-  }
-  const lines = chapters.filter((chapter) => isListed(chapter) || groups.get(chapter)?.[0] === chapter)
+  const { lines, expandedCount, isListed, groupLineAbove } = useJobGroups(chapters, open, props.colorOf(null))
   const openIndex = lines.findIndex(({ id }) => id === open)
   const middle = openIndex < 0 ? lines.length : openIndex
-  const [from, to] = [Math.max(0, middle - countPerSide), Math.min(lines.length, middle + countPerSide + 1)]
+  const reach = countPerSide + expandedCount
+  const [from, to] = [Math.max(0, middle - reach), Math.min(lines.length, middle + reach + 1)]
 
   const [restedOn, setRestedOn] = useState(chapters)
   const isMoving = lines.length > MAX_EAGER_LINES && restedOn !== chapters
@@ -68,20 +62,6 @@ export function Chapters<C extends Chapter>(props: ListProps<C>): ReactNode {
       </Button>
     </li>
   )
-  const groupLineAbove = (chapter: C): ReactNode => {
-    const group = groups.get(chapter)
-    if (group?.[0] !== chapter) return null
-    const isExpanded = expandedGroups.includes(chapter.id)
-    const onToggle = (): void => {
-      setExpandedGroups(isExpanded ? expandedGroups.filter((id) => id !== chapter.id) : [...expandedGroups, chapter.id])
-      setCountPerSide(countPerSide + (isExpanded ? 0 : group.length))
-    }
-    return (
-      <li>
-        <JobGroupLine {...{ group, isExpanded, onToggle }} color={props.colorOf(null)} />
-      </li>
-    )
-  }
   return (
     <ol className={styles.chapters} aria-label={t('chapters')} onWheel={catchUp} onTouchMove={catchUp}>
       {from > 0 ? moreButton(t('earlier', { count: from })) : null}

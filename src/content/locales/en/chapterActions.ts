@@ -1,9 +1,9 @@
 /** Actions in the Overview: `do.` names an action, and `about.` explains it. */
 export default {
   'step.pull': 'Image pulls',
-  'step.fetch': 'Fetches of files',
+  'step.fetch': 'File fetches',
   'step.start': 'Container starts',
-  'step.register': 'Registrations of executors',
+  'step.register': 'Executor registrations',
   'step.exit': 'Processes',
   'step.memory': 'Memory limits',
   'asked.one': '{name} ({amount})',
@@ -84,24 +84,24 @@ export default {
   'do.delayNext': 'The next {what} from {one} to {other} will be {time} late',
   'do.loseMessage': 'Lose one {what} from {one}',
   'do.deliverAt': 'A message of {one} is held back until {at}',
-  'about.submitApp': 'Nothing runs yet: “scheduled” only means that {scheduler} waits for an offer.',
+  'about.submitApp': 'Nothing is running yet: “scheduled” only means that {scheduler} is waiting for an offer.',
   'about.updateApp': '{scheduler} replaces the instances as the app’s upgrade strategy allows.',
   'about.restartApp': '{scheduler} replaces the instances as the app’s upgrade strategy allows.',
   'about.scaleApp': '{scheduler} launches or kills instances until it has the right number.',
   'about.cancelDeployment':
-    'Unless the request is forced, {scheduler} starts a new deployment that goes back to the definition before.',
+    'Unless the request is forced, {scheduler} starts a new deployment that restores the previous definition.',
   'about.suppress': 'The master sends it no offers until it revives them.',
-  'about.revive': 'This also clears the filters of its earlier declines.',
+  'about.revive': 'This also clears its decline filters.',
   'about.teardown': 'The master removes the framework and kills all its tasks.',
   'about.crashScheduler':
     'Its tasks keep running until the framework’s failover timeout ends; then the master kills them.',
   'about.crashMaster':
-    'Running tasks do not need the master, but nothing is offered or launched until one leads again.',
+    'Running tasks do not need the master, but nothing is offered or launched until there is a leader again.',
   'about.restartMaster':
     'A new master gets agents, quotas, weights and maintenance from its registry. It learns about tasks only as the agents register again.',
   'about.powerOff': 'A dead host closes no connection, so the master notices only when its pings go unanswered.',
   'about.crashAgent': 'Tasks survive the agent process if their framework uses checkpointing.',
-  'about.cutLink': 'Neither end is told. Each notices only when the responses stop.',
+  'about.cutLink': 'Neither side is notified. Each notices only when the responses stop.',
   'about.deactivateAgent': 'Its tasks keep running, but its resources are no longer offered.',
   'about.drainAgent': 'The agent is told to kill its tasks, and its resources are no longer offered.',
   'about.setWeight':

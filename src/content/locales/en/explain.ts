@@ -1,6 +1,6 @@
 /** The output of the command `explain`. The causes themselves are in `why.ts`. */
 export default {
-  running: '{name} does not wait: {running} of {wanted} running at {at}.',
+  running: '{name} is not waiting: {running} of {wanted} running at {at}.',
   waiting: '{name} has been waiting since {since}: {running} of {wanted} running at {at}.',
   waitingUnready:
     '{name} has been waiting since {since}: {all} of {wanted} running at {at}, {running} of them healthy and ready.',

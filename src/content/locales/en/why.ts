@@ -16,8 +16,8 @@ export default {
   'why.SchedulerGone.removed': 'The master has removed {framework} and killed its tasks.',
   'why.MasterGone': 'There is no leading master, so {framework} gets neither offers nor status updates.',
   'why.MasterUnreachable.cut': 'The link between {framework} and the master is cut.',
-  'why.MasterUnreachable.toMaster': 'The messages of {framework} do not reach the master.',
-  'why.MasterUnreachable.fromMaster': 'The messages of the master do not reach {framework}.',
+  'why.MasterUnreachable.toMaster': 'Messages from {framework} are not reaching the master.',
+  'why.MasterUnreachable.fromMaster': 'Messages from the master are not reaching {framework}.',
   'why.MasterUnreachable.missed':
     'A task on {agent} has ended, but the master’s status update has not reached {framework}.',
   'why.MasterUnreachable.unheard': 'The master has lost contact with {framework}, which must register again.',
@@ -44,26 +44,26 @@ export default {
   'why.OffersSuppressed': '{framework} has suppressed offers, so the master sends it none.',
   'why.OffersSuppressed.revives': '{framework} has suppressed offers, and asks for them again only at {revives} s.',
   'why.OffersSuppressed.lost':
-    '{framework} asked for offers again, but that message was lost: the master still has them as suppressed.',
-  'why.HeldByOthers': '{agent} has room, but {framework} is holding its offer without responding.',
-  'why.HeldByOthers.passed': '{agent} has room, but it keeps being offered to others first: {framework}.',
+    '{framework} asked for offers again, but that message was lost: its offers are still suppressed.',
+  'why.HeldByOthers': '{agent} has enough resources, but {framework} is holding its offer without responding.',
+  'why.HeldByOthers.passed': '{agent} has enough resources, but it keeps being offered to others first: {framework}.',
   'why.Filtered':
-    '{agent} has room, but {framework} declined an earlier offer. The master does not offer that agent again until {until} s, unless {framework} asks for offers.',
+    '{agent} has enough resources, but {framework} declined an earlier offer. The master does not offer that agent again until {until} s, unless {framework} asks for offers.',
   'why.Filtered.revives':
-    '{agent} has room, but {framework} declined an earlier offer. The master does not offer that agent again until {framework} asks for offers, at {revives} s.',
-  'why.AgentsUnavailable.deactivated': '{agent} has room, but is deactivated.',
-  'why.AgentsUnavailable.draining': '{agent} has room, but was deactivated for draining.',
+    '{agent} has enough resources, but {framework} declined an earlier offer. The master does not offer that agent again until {framework} asks for offers, at {revives} s.',
+  'why.AgentsUnavailable.deactivated': '{agent} has enough resources, but is deactivated.',
+  'why.AgentsUnavailable.draining': '{agent} has enough resources, but was deactivated for draining.',
   'why.AgentsUnavailable.unreachable': 'An instance would fit on {agent}, but {standing}.',
-  'why.AgentsUnavailable.unlisted': '{agent} has room, but is not on the master’s whitelist.',
+  'why.AgentsUnavailable.unlisted': '{agent} has enough resources, but is not on the master’s whitelist.',
   'why.AgentsUnavailable.ignored':
-    '{agent} has room, but the master ignores it: the agent has a fault domain, and the master has none.',
+    '{agent} has enough resources, but the master ignores it: the agent has a fault domain, and the master has none.',
   'why.AgentsUnavailable.maintenance':
-    '{agent} has room, but {framework} avoids that agent during its maintenance, which began at {from} s.',
+    '{agent} has enough resources, but {framework} avoids that agent during its maintenance, which began at {from} s.',
   'why.AgentsUnavailable.soon':
-    '{agent} has room, but its maintenance begins at {from} s, and {framework} avoids an agent beforehand (draining_seconds).',
+    '{agent} has enough resources, but its maintenance begins at {from} s, and {framework} avoids an agent beforehand (draining_seconds).',
   'why.maintenanceEnds': 'The maintenance ends at {until} s.',
   'why.AgentsUnavailable.avoided':
-    '{agent} has room, but {framework} does not use an agent for three minutes after it was lost.',
+    '{agent} has enough resources, but {framework} does not use an agent for three minutes after it was lost.',
   'why.AgentsUnavailable.volume': 'An instance has its volume on {agent} and can run nowhere else, but {standing}.',
   'standing.deactivated': 'that agent is deactivated',
   'standing.draining': 'that agent was deactivated for draining',
@@ -73,9 +73,10 @@ export default {
   'standing.markedUnreachable': 'that agent is marked unreachable',
   'standing.unlisted': 'that agent is not on the master’s whitelist',
   'standing.ignored': 'the master ignores that agent',
-  'why.AgentsUnavailable.down': '{agent} has room, but was shut down for maintenance.',
-  'why.OtherRole': '{agent} has room, but only for role {others}. {framework} has role {role}.',
-  'why.OtherRole.plain': '{agent} has room, but only for role {others}, and {framework} has no role of its own.',
+  'why.AgentsUnavailable.down': '{agent} has enough resources, but was shut down for maintenance.',
+  'why.OtherRole': '{agent} has enough resources, but only for role {others}. {framework} has role {role}.',
+  'why.OtherRole.plain':
+    '{agent} has enough resources, but only for role {others}, and {framework} has no role of its own.',
   'why.OtherRole.port':
     'It needs port {port}, which the agents that it can use do not offer. {agent} has the port, but it is reserved for role {others}.',
   'why.ClusterFull': 'The cluster is full: one task needs {needed}, and no agent has more than {offered} free.',
@@ -93,7 +94,8 @@ export default {
     'The allocator holds back free resources for the guarantee of role {others}, which still lacks {kept}.',
   'why.Gpus':
     '{agent} has GPUs, and {framework} is not offered such agents, because it lacks the capability GPU_RESOURCES.',
-  'why.Region': '{agent} has room, but is in region {region}, and {framework} only uses the master’s region.',
+  'why.Region':
+    '{agent} has enough resources, but is in region {region}, and {framework} only uses the master’s region.',
   'why.OfferConstraints': '{agent} is excluded by the offer constraints of {framework}.',
   'why.MinAllocatable': 'The free resources on {agent} are below the master’s minimum offer size.',
   'why.AgentCapability': '{agent} is too old to support the role of {framework}.',
@@ -102,15 +104,15 @@ export default {
   'why.UnfulfilledRole.plain': 'It accepts only unreserved resources, and no suitable agent offers any.',
   'why.UnfulfilledRole.port':
     'It needs port {port}, which the agents that it can use do not offer. {agent} has the port, but only for role {offered}, which the app does not accept.',
-  'why.UnfulfilledConstraint': 'No agent with room satisfies the constraint {needed}.',
-  'why.UnfulfilledConstraint.several': 'No agent with room satisfies all of the constraints {needed}.',
+  'why.UnfulfilledConstraint': 'No agent with enough resources satisfies the constraint {needed}.',
+  'why.UnfulfilledConstraint.several': 'No agent with enough resources satisfies all of the constraints {needed}.',
   'why.UnfulfilledConstraint.volume':
     'An instance is bound to its reservation on {agent}, where it would violate the constraint {needed}.',
   'why.values': 'The agents’ values of {field} are: {values}.',
   'why.noValues': 'No agent has a value for {field}.',
   'why.NoCorrespondingReservationFound':
     'An instance is bound to its reservation on {agent}, and no offer includes that reservation.',
-  'why.AgentMaintenance': 'The agents with room are about to go into maintenance.',
+  'why.AgentMaintenance': 'The agents that fit are about to go into maintenance.',
   'why.Insufficient': 'It needs {needed} on one agent, and none has more than {offered} free.',
   'why.InsufficientNothing': 'It needs {needed} on one agent, and none has any free.',
   'why.InsufficientWithheld': 'It needs {needed} on one agent, and no agent offers that much that it can use.',
@@ -124,8 +126,8 @@ export default {
   'needs.disk': 'a {disk} disk of {size}',
   'why.orphaned':
     'On {leftOn}, unused resources are still reserved for role {orphaned}, which no running framework has.',
-  'why.abandoned': 'On {leftOn}, tasks of {abandoned} take the room, although its scheduler is down.',
-  'why.executorsOn': '{executorsOn} has no task, but executors there hold the room.',
+  'why.abandoned': 'On {leftOn}, tasks of {abandoned} are using the resources, although its scheduler is down.',
+  'why.executorsOn': '{executorsOn} has no task, but executors there are using the resources.',
   'why.InsufficientDisk.typed': 'Its volume needs a {disk} disk of {size}, and no agent offers a suitable one.',
   failing: '{name} keeps failing',
   failures: { one: 'It failed once: {how}.', other: 'It failed {count} times. The last time, {how}.' },
@@ -164,22 +166,23 @@ export default {
   'failure.finished': 'its process finished after {ran} s',
   'failure.lost': 'its task was lost',
   'failure.other': 'its task ended unexpectedly',
-  broken: 'The program itself is broken. No setting of the app or the cluster cures that.',
-  'broken.pull': 'No setting of the cluster cures that. Check the image’s name, tag and credentials.',
-  'broken.fetch': 'No setting of the cluster cures that. Check the URIs under fetch.',
+  broken: 'The program itself is broken. No setting of the app or the cluster can fix that.',
+  'broken.pull': 'No setting of the cluster can fix that. Check the image’s name, tag and credentials.',
+  'broken.fetch': 'No setting of the cluster can fix that. Check the URIs under fetch.',
   'broken.health': 'It never becomes healthy, so a longer grace period does not help. Fix the program or its check.',
   'broken.finished': 'Marathon restarts every process that ends. The command must keep running in the foreground.',
   'why.reported': 'The real Marathon reported: {reported}.',
-  'why.turnover': 'Tasks of {turnover} hold the room, and as they end it is offered to the lowest share first.',
-  'why.oldOn': 'On {oldOn}, its own old instances hold the room that it needs.',
+  'why.turnover':
+    'Tasks of {turnover} are using the resources. As they end, the role with the lowest share gets the first offer.',
+  'why.oldOn': 'On {oldOn}, the app’s old instances are using the resources it needs.',
   'why.outdated': 'The waiting instance was queued before the last change, and still has the older definition.',
-  'why.unaccepted': '{unaccepted} has room, but only in a role that the app does not accept.',
-  'why.excluded': '{excluded} has room, but is ruled out by the constraint {excludedBy}.',
+  'why.unaccepted': '{unaccepted} has enough resources, but only in a role that the app does not accept.',
+  'why.excluded': '{excluded} has enough resources, but is ruled out by the constraint {excludedBy}.',
   'why.forExecutor': 'What it needs includes {forExecutor} for its executor.',
   'why.groups': 'The instances are spread as {groups}, and {fullGroup} may take no more.',
   'why.eligible': '{eligible} would be allowed, but does not have {lacks} free.',
   'why.unreachable': 'An instance would fit on {unreachable}, but {standing}.',
-  'why.reservedOn': '{reservedOn} has more unused, but that is reserved for a volume or for another role.',
+  'why.reservedOn': '{reservedOn} has more unused resources, but they are reserved for a volume or for another role.',
   'why.InsufficientPorts': 'It needs port {needed}, and {agent} has {offered}.',
   'why.InsufficientPorts.taken': 'It needs port {needed}, which is in use on {agent}.',
   'why.InsufficientPorts.any': {
@@ -208,34 +211,35 @@ export default {
     other: '{count} instances are running, but failing their health checks (on {agent}, for example).',
   },
   'why.Unhealthy.cutOff':
-    '{framework} does not have it as healthy, and the master cannot reach {agent}: the node may be down.',
+    '{framework} does not consider it healthy, and the master cannot reach {agent}: the host may be down.',
   'why.Unhealthy.unseen': 'Its health check is failing: {framework} cannot reach {agent}, where it is running.',
   'why.Unhealthy.silent': {
     one: 'An instance on {agent} is running, but has not passed a health check yet.',
     other: '{count} instances are running, but have not passed a health check yet (on {agent}, for example).',
   },
   'why.Unhealthy.ended':
-    'Its process on {agent} has ended. {framework} does not know yet, and waits for its health check.',
+    'Its process on {agent} has ended. {framework} does not know yet, and is waiting for its health check.',
   'why.NotReady': {
     one: 'An instance on {agent} is running, but has not passed its readiness check.',
     other: '{count} instances are running, but have not passed their readiness checks (on {agent}, for example).',
   },
   'why.NotReady.unseen': 'Its readiness check gets no answer: {framework} cannot reach {agent}, where it is running.',
   'why.NotReady.cutOff':
-    'It has not passed its readiness check, and the master cannot reach {agent}: the node may be down.',
+    'It has not passed its readiness check, and the master cannot reach {agent}: the host may be down.',
   'why.NotReady.ended':
-    'Its process on {agent} has ended. {framework} does not know yet, and waits for its readiness check.',
+    'Its process on {agent} has ended. {framework} does not know yet, and is waiting for its readiness check.',
   'why.Unreachable':
-    'The master cannot reach {agent}, which has {instances}. The master has not given up on the agent yet, so {framework} has not been told.',
+    'The master cannot reach {agent}, which has {instances}. The master has not marked the agent unreachable yet, so {framework} has not been told.',
   'why.Unreachable.poweredOff':
-    'When {agent} lost power, {instances} died. The master has not given up on the agent yet, so {framework} does not know.',
-  'why.Unreachable.justLost': 'The master has just given up on {agent}, where {framework} still counts {instances}.',
+    'When {agent} lost power, {instances} died. The master has not marked the agent unreachable yet, so {framework} does not know.',
+  'why.Unreachable.justLost':
+    'The master has just marked {agent} unreachable, where {framework} still counts {instances}.',
   'why.Unreachable.unreported':
-    'The master gave up on {agent} at {from} s, but {framework} has not been told, and still counts {instances} there.',
+    'The master marked {agent} unreachable at {from} s, but {framework} has not been told, and still counts {instances} there.',
   'why.Unreachable.strategy':
     '{framework} counts {instances} on {agent} as unreachable, and by the app’s unreachable strategy starts no replacement before {until} s.',
   'why.Unreachable.overdue':
-    '{framework} counts {instances} on {agent} as unreachable. The time of the app’s unreachable strategy ran out at {until} s, but {framework} checks that only from time to time.',
+    '{framework} counts {instances} on {agent} as unreachable. The delay in the app’s unreachable strategy expired at {until} s, but {framework} checks it only periodically.',
   'why.Unreachable.expunge':
     '{framework} counts {instances} on {agent} as unreachable. During a deployment, it starts no replacement before {until} s (expungeAfterSeconds).',
   'why.Unreachable.forever':
@@ -243,17 +247,16 @@ export default {
   'why.Unreachable.volume':
     '{framework} counts {instances} on {agent} as unreachable. The volume is there too, so {framework} starts no replacement elsewhere.',
   'why.Unreachable.launching': 'A task was assigned to {agent}, which the master cannot reach.',
-  'why.Unreachable.missed':
-    'A process on {agent} has ended, but that news has not yet come through the master to {framework}.',
+  'why.Unreachable.missed': 'A process on {agent} has ended, but its status update has not yet reached {framework}.',
   'why.Unreachable.lost': '{framework} counts {instances} on {agent} as unreachable, and does not launch a task again.',
   instances: { one: 'one instance', other: '{count} instances' },
   'why.KillUnanswered': '{stopping} on {agent} must stop, and has not ended yet.',
   'why.KillUnanswered.cutOff': '{stopping} on {agent} must stop, but {standing}.',
   'why.KillUnanswered.ended':
-    '{stopping} on {agent} has died, but {framework} does not know, and still waits for it to stop.',
+    '{stopping} on {agent} has died, but {framework} does not know, and is still waiting for it to stop.',
   'why.KillUnanswered.undelivered': '{stopping} on {agent} must stop, but the kill has not reached it.',
   'why.KillUnanswered.dropped':
-    '{stopping} on {agent} must stop, but the kill was dropped while no master led, and no retry has reached it yet.',
+    '{stopping} on {agent} must stop, but the kill was dropped while there was no leading master, and no retry has reached it yet.',
   'stopping.old': 'An old instance',
   'stopping.deleted': 'An instance',
   'why.deploymentHangs':
@@ -263,7 +266,7 @@ export default {
   'why.OldVersion':
     'Its update was interrupted. Old instances keep running, and nothing replaces them until it is restarted.',
   'why.OldVersion.stalled':
-    'Its upgrade has stalled: the upgrade strategy allows no extra instance, and {framework} has stopped no old one to make room.',
+    'Its upgrade has stalled: the upgrade strategy allows no extra instance, and {framework} has not stopped an old one.',
   'why.OldVersion.unchecked':
     'Its upgrade has stalled: the upgrade strategy allows no extra instance, and {framework} stops no old one. Marathon 1.11 counts an old instance as healthy only if it has passed a check that Mesos runs.',
   'why.NoOffers.recovers': 'The master has restarted, and makes no offers until enough agents are back.',
@@ -275,7 +278,7 @@ export default {
     'The master offered {agent} to {framework} and has had no response, so it does not offer those resources again.',
   'why.NoOffers.acceptLost':
     '{framework} accepted an offer of {agent}, but the ACCEPT never reached the master. It does not launch those tasks again.',
-  'why.NoOffers.agent': '{agent} has room, but its offer has not come yet.',
+  'why.NoOffers.agent': '{agent} has enough resources, but its offer has not come yet.',
   'why.NoOffers': 'There is no agent to offer.',
   subject: 'Subject',
   'subject.app': 'An app',
@@ -322,7 +325,7 @@ export default {
   'picture.used': 'in use: {amount}',
   checks: { one: 'All checks: {count} offer evaluated', other: 'All checks: {count} offers evaluated' },
   refusals: 'The allocator’s latest decision for each agent',
-  'forecast.part': 'There is room for {fit} of {wanted}: the rest will wait.',
+  'forecast.part': 'There are enough resources for {fit} of {wanted}: the rest will wait.',
   'forecast.between': 'Between {fit} and {most} of {wanted} will run, depending on the order of the offers.',
   'forecast.rest': 'For the next one: {why}',
   'forecast.waits': 'It will wait. {why}',

@@ -42,7 +42,7 @@ export default {
   'do.setHealth.yes': '让 {task} 恢复健康',
   'do.answerOffer': '由你替 {scheduler} 答复 {agent} 的下一份邀约',
   'do.suppress': '{scheduler} 暂停接收邀约',
-  'do.revive': '{scheduler} 重新请求邀约',
+  'do.revive': '{scheduler} 重新接收邀约',
   'do.reconcile': '{scheduler} 核对任务状态',
   'do.teardown': '{scheduler} 被关闭',
   'do.crashScheduler': '{scheduler} 崩溃',

@@ -23,13 +23,13 @@ describe('the text of a cause', () => {
     [
       'InsufficientCpus',
       { needed: '2', offered: '1', executorsOn: 'agent-1' },
-      'It needs 2 CPUs on one agent, and none has more than 1 free. agent-1 has no task, but executors there hold the room.',
+      'It needs 2 CPUs on one agent, and none has more than 1 free. agent-1 has no task, but executors there are using the resources.',
     ],
     ['InsufficientMemory', { needed: '256', offered: '0' }, 'It needs 256 MB on one agent, and none has any free.'],
     [
       'HeldByOthers',
       { agent: 'agent-1', framework: 'hoarder' },
-      'agent-1 has room, but hoarder is holding its offer without responding.',
+      'agent-1 has enough resources, but hoarder is holding its offer without responding.',
     ],
     [
       'SchedulerGone',

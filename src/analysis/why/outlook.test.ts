@@ -1,0 +1,47 @@
+// @module-tag long
+/** Answers whose text and keys easily disagree with what the run goes on to do. */
+import { readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import { answerAt } from './answer.fixture.ts'
+import { FULL_BUDGET } from './budget.ts'
+
+const WEB = { app: '/web' }
+const read = (name: string, folder = '.') =>
+  JSON.parse(readFileSync(new URL(`${folder}/statements/${name}.json`, import.meta.url), 'utf8'))
+
+it.each([
+  ['early-end', 40, '/web', 57_400, 2],
+  ['doomed-attempt', 53, '/api', 91_800, 2],
+  ['idle-action', 100, '/web', 121_200, 3],
+])('%s: the launch without a fix is one that lasts', (name, seconds, app, atMs, running) => {
+  const { launchesAnywayAtMs, observedAnyway, en } = answerAt(read(name), seconds, { app })
+  expect(launchesAnywayAtMs).toBeCloseTo(atMs, -2)
+  expect(observedAnyway?.running).toBe(running)
+  expect(en).not.toMatch(/later actions|Without a change/)
+})
+
+it('a task on a dead host was not killed', () => {
+  const { en, failures } = answerAt(read('dead-killed'), 70, { app: '/auth' })
+  expect(en).toContain('then failed its health check too often.')
+  expect(failures?.state).toBe('TASK_RUNNING')
+})
+
+it('a fix takes no running instance away', () => {
+  expect(answerAt(read('no-loss'), 40, { framework: 'builds' }, { ...FULL_BUDGET, maxRuns: 4 }).en).toContain('/web gets fewer instances')
+})
+
+it('a wait for the master outlasts the restart of Marathon, and ends with the master’s', () => {
+  const document = read('masterless-end')
+  expect(answerAt(document, 37, WEB)).toMatchObject({ why: 'MasterGone', next: null, launchesAnywayAtMs: null })
+  document.actions.push({ atMs: 50_000, do: 'restartMaster' })
+  expect(answerAt(document, 100, WEB).waiting).toBe(false)
+})
+
+it('an agent behind a repaired link is only marked unreachable', () => {
+  expect(answerAt(read('healed-link'), 210, WEB).en).toContain('agent-3, but that agent is marked unreachable.')
+})
+
+it('an agent is ruled out by its own constraint', () => {
+  const { en } = answerAt(read('both-constraints', '../../derive/overview'), 40, { app: '/pin' })
+  expect(en).toContain('is ruled out by the constraint zone:LIKE:b|c.')
+})
