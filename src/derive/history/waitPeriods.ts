@@ -113,10 +113,10 @@ function lacksInSchedulerView(trace: TraceStore, snapshots: Series | undefined, 
  * The time from which the stop that a deployment waits for counts as stuck, according to one of the snapshots that
  * Marathon records of an app. Null if the deployment waits for no stop.
  */
-function stuckFromMs(trace: TraceStore, workload: Workload, snapshots: Series, index: number): number | null {
+function stuckFromMs(trace: TraceStore, workload: Workload, snapshots: Series, index: number, wasAwaited: boolean): number | null {
   const counts = stepAt(workload.counts, snapshots.ordinals[index] as number)
-  // Parsing is costly, so we parse the snapshot only during a deletion, or a deployment whose new instances all run.
-  if (!(counts?.deploying || counts?.presence === 'deleted') || counts.running < counts.wanted) return null
+  // Parsing is costly, so we parse the snapshot only if a stop can be awaited, and the new instances all run.
+  if (!counts || !(wasAwaited || counts.deploying || counts.presence === 'deleted') || counts.running < counts.wanted) return null
   const snapshot = readAppSummary(trace, snapshots, index)
   return snapshot?.stopSinceMs === undefined ? null : snapshot.stopSinceMs + STUCK_MS
 }
@@ -167,8 +167,8 @@ class WaitPeriods {
     const snapshots = trace.series.get(appSeries(workload.framework, workload.id))
     for (; snapshots && this.snapshotsRead < snapshots.ordinals.length; this.snapshotsRead += 1) {
       const snapshotMs = snapshots.timesMs[this.snapshotsRead] as number
-      const fromMs = stuckFromMs(trace, workload, snapshots, this.snapshotsRead)
       const lastPeriod = this.stuckStops.at(-1)
+      const fromMs = stuckFromMs(trace, workload, snapshots, this.snapshotsRead, lastPeriod?.toMs === Infinity)
       if (lastPeriod?.toMs === Infinity) {
         const isSameStop = lastPeriod.fromMs === fromMs
         if (isSameStop) continue

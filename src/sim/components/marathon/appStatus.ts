@@ -49,10 +49,11 @@ export function isGone(data: MarathonData, id: string): boolean {
 
 /** Whether the deployment of an app waits for an instance that was told to stop. */
 export function awaitsStop(data: MarathonData, app: string): boolean {
-  if (!isInDeployment(data, app)) return false
-  const awaitsResumption = data.deploymentActions.size === 0 && data.store.stopAwaitedSince.has(app)
-  if (awaitsResumption || !data.store.apps.has(app)) {
-    // A deletion waits for all instances. A restarted Marathon resumes no deployment before it has a master.
+  // A resumed deployment does not await earlier kills. But without a master they cannot be sent, so the wait goes on.
+  const outlastsRestart = !data.hasRegistered && data.store.stopAwaitedSince.has(app)
+  if (!outlastsRestart && !isInDeployment(data, app)) return false
+  if (outlastsRestart || !data.store.apps.has(app)) {
+    // A deletion waits for all instances.
     for (const instance of eachInstanceOf(data, app)) if (instance.goal !== 'Running' && isLive(instance)) return true
     return false
   }

@@ -24,6 +24,8 @@ export class MarathonData {
   driver = ''
   store: MarathonStore
   startedAt: SimTime = 0
+  /** Whether this process has reached a master since its start. */
+  hasRegistered = false
   /** Clients with an open event stream. */
   readonly streams = new Set<string>()
 

@@ -80,6 +80,11 @@ function markAppsChanged(data: MarathonData, { apps, instances }: MarathonStore)
   for (const { spec } of instances.values()) markAppChanged(data, spec.app.id)
 }
 
+function noteRegistered(data: MarathonData): void {
+  data.hasRegistered = true
+  for (const id of data.store.stopAwaitedSince.keys()) markAppChanged(data, id)
+}
+
 /** Schedules the instances that were missing when the scenario began. */
 function scheduleMissing(api: MarathonApi, spec: RunSpec): void {
   markAppChanged(api.data, spec.app.id)
@@ -109,10 +114,12 @@ const LEADER_EFFECTS = {
   start: on('start', start),
   registered: onDriverCallback('registered', (api, { body: { frameworkId, masterInfo } }) => {
     api.data.store.frameworkId = frameworkId
+    noteRegistered(api.data)
     publish(api, 'scheduler_registered_event', { frameworkId, master: masterInfo.hostname })
     catchUpOnTeardown(api)
   }),
   reregistered: onDriverCallback('reregistered', (api, { body }) => {
+    noteRegistered(api.data)
     publish(api, 'scheduler_reregistered_event', { master: body.masterInfo.hostname })
     catchUpOnTeardown(api)
   }),
