@@ -55,12 +55,12 @@ describe('a batch queue', () => {
     const { tasksAtOnce, en } = answerAt(queue(40, [limit(1000)]), seconds, BUILDS)
     expect(tasksAtOnce).toBe(2)
     expect(en).toContain('The queue moves: its tasks start as others end, 2 at a time.')
-    expect(en).not.toContain('If nobody acts')
+    expect(en).not.toContain('If you do nothing')
   })
 
   it('gets a forecast if it stands still', () => {
     const { tasksAtOnce, en } = answerAt(queue(40, [], { runMs: 7_200_000 }), 28, BUILDS)
-    expect([tasksAtOnce, en.includes('nothing changes within an hour')]).toEqual([undefined, true])
+    expect([tasksAtOnce, en.includes('will still be waiting in an hour')]).toEqual([undefined, true])
   })
 
   it.each([80, 24])('is helped by undoing a quota that came later: %i tasks', (count) => {

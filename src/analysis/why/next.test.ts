@@ -100,14 +100,14 @@ describe('the scheduler’s own reason', () => {
       failures: { count: 2 },
       next: null,
     })
-    expect(answer.text).toContain('nothing changes within an hour')
+    expect(answer.text).toContain('will still be waiting in an hour')
   })
 
   it('is a process of BCS that the order to stop does not reach', () => {
     const cut = act(20_000, 'cutLink', { between: ['n', 'master'] })
     const stop = act(30_000, 'stopProcess', { framework: 'bcs', process: 'game' })
     const { text } = answerAt(bcs({ policy: 'Never' }, {}, cut, stop), 50, 'game')
-    expect(text).toContain('Its instance on n must stop, but the master cannot reach that agent')
+    expect(text).toContain('An instance on n must stop, but the master cannot reach that agent')
   })
 
   it('is an old instance that does not stop, although the new one serves', () => {

@@ -177,7 +177,7 @@ it('failed pulls are told with their image', () => {
 
 it('an instance over its memory limit is killed and replaced', () => {
   const { lines } = told([submit(2000, { id: '/api' }), { atMs: 30_000, do: 'exceedMemory', task: '/api' }])
-  expect(lines[1]).toMatch(/It is killed for using too much memory, and replaced on agent-\d/)
+  expect(lines[1]).toMatch(/for using too much memory\. A new instance is running on agent-\d/)
 })
 
 it.each([

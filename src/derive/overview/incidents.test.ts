@@ -60,7 +60,14 @@ it('a decline names the constraint, although the last instance was placed in the
 it('a teardown stands above the kills that it causes', () => {
   const { chapters, body } = read(cluster([submit(3000, { id: '/web' }), act(20_000, 'teardown')], 25_000))
   const { rows } = body(chapters.find(({ label }) => label === 'Marathon is torn down'))
-  expect(rows.map(({ label }) => label)).toMatchInlineSnapshot()
+  expect(rows.map(({ label }) => label)).toMatchInlineSnapshot(`
+    [
+      "Marathon is torn down",
+      "the master removes Marathon",
+      "/web killed with the framework",
+      "/web killed: the framework was removed",
+    ]
+  `)
 })
 
 it('a repair continues at the time of the recovery that is listed above it', () => {

@@ -28,7 +28,7 @@ describe('an outage', () => {
 
   it('is told once if the host dies at the moment of the launch’s result', () => {
     const text = summary([web(), onAgent(7101, 'powerOff')], 40_000, QUICK_PINGS)
-    expect(text.match(/out of service.*/g)).toEqual([expect.stringMatching(/for 1\d(\.\d)? s, from 7.1 s on/)])
+    expect(text.match(/(?:was|went) down.*/g)).toEqual([expect.stringMatching(/for 1\d(\.\d)? s, from 7.1 s on/)])
   })
 
   it('that nobody has noticed stands below its fault', () => {

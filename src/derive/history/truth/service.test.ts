@@ -24,7 +24,7 @@ function untoldOutages({ trace, scenario }): readonly string[] {
       const { affected, others, period } = resultAt({ trace, scenario, ordinal: trace.ordinalAt(at), at }, WORDS)
       const told = [affected, ...others.map((line) => line.affected)].find((app) => app?.id === workload.id)
       // A chapter with several outages of an app gives the time of the first.
-      const sentences = [...summary.matchAll(new RegExp(`${workload.id} (?:was|went) out of service.*`, 'g'))]
+      const sentences = [...summary.matchAll(new RegExp(`${workload.id} (?:was|went) down.*`, 'g'))]
       const isInSummary = sentences.some(([text]) => {
         const toldMs = 1000 * Number(/(?:from|at) ([\d,.]+)\ss/.exec(text)?.[1].replaceAll(',', ''))
         return text.includes('times') ? toldMs <= fromMs + 50 : Math.abs(toldMs - fromMs) <= 50
