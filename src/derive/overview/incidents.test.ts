@@ -51,8 +51,8 @@ it('a decline names the constraint, although the last instance was placed in the
     resources: 'cpus:4;mem:4096',
     attributes: { rack },
   }))
-  const app = submit(3000, { id: '/web', instances: 2, constraints: [['rack', 'GROUP_BY', '2']] })
-  const { of, body } = read({ ...cluster([app, { atMs: 20_000, do: 'failTask', task: '/web' }], 40_000), agents })
+  const app = submit(3000, { id: '/web', instances: 1, constraints: [['rack', 'GROUP_BY', '2']] })
+  const { of, body } = read({ ...cluster([app, act(20_000, 'scaleApp', { app: '/web', instances: 2 })], 40_000), agents })
   const decline = body(of('/web').at(-1)).rows.findLast(({ shape }) => shape === 'decline')
   expect(decline.label).toMatchInlineSnapshot()
 })
