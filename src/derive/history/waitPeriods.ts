@@ -113,10 +113,17 @@ function lacksInSchedulerView(trace: TraceStore, snapshots: Series | undefined, 
  * The time from which the stop that a deployment waits for counts as stuck, according to one of the snapshots that
  * Marathon records of an app. Null if the deployment waits for no stop.
  */
-function stuckFromMs(trace: TraceStore, workload: Workload, snapshots: Series, index: number, wasAwaited: boolean): number | null {
+function stuckFromMs(
+  trace: TraceStore,
+  workload: Workload,
+  snapshots: Series,
+  index: number,
+  wasAwaited: boolean,
+): number | null {
   const counts = stepAt(workload.counts, snapshots.ordinals[index] as number)
   // Parsing is costly, so we parse the snapshot only if a stop can be awaited, and the new instances all run.
-  if (!counts || !(wasAwaited || counts.deploying || counts.presence === 'deleted') || counts.running < counts.wanted) return null
+  if (!counts || !(wasAwaited || counts.deploying || counts.presence === 'deleted') || counts.running < counts.wanted)
+    return null
   const snapshot = readAppSummary(trace, snapshots, index)
   return snapshot?.stopSinceMs === undefined ? null : snapshot.stopSinceMs + STUCK_MS
 }

@@ -52,9 +52,12 @@ it('a decline names the constraint, although the last instance was placed in the
     attributes: { rack },
   }))
   const app = submit(3000, { id: '/web', instances: 1, constraints: [['rack', 'GROUP_BY', '2']] })
-  const { of, body } = read({ ...cluster([app, act(20_000, 'scaleApp', { app: '/web', instances: 2 })], 40_000), agents })
+  const { of, body } = read({
+    ...cluster([app, act(20_000, 'scaleApp', { app: '/web', instances: 2 })], 40_000),
+    agents,
+  })
   const decline = body(of('/web').at(-1)).rows.findLast(({ shape }) => shape === 'decline')
-  expect(decline.label).toMatchInlineSnapshot()
+  expect(decline.label).toMatchInlineSnapshot(`"declines agent-1 and agent-2 (unmet constraint), agent-4 (not needed)"`)
 })
 
 it('a teardown stands above the kills that it causes', () => {
