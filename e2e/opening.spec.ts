@@ -28,6 +28,8 @@ for (const lang of ['en', 'zh'] as const) {
         await opening.button('next').click()
       }
       await expect(opening.thought).toBeVisible()
+      // A text that is still fading in has less contrast.
+      await page.waitForFunction(() => document.getAnimations().every(({ playState }) => playState === 'finished'))
       const { violations } = await axeOn(page).analyze()
       expect(violations.map(({ id }) => id)).toEqual([])
     })

@@ -95,12 +95,12 @@ export function Cluster({ agentEditor, room = Infinity }: ClusterProps): ReactNo
   const openAgent = agents.find(({ id }) => id === sceneContext.highlight.agent)
   const openCard = (
     <>
+      {agentEditor}
       {(openAgent ? agentCardNotes(words, model, openAgent) : []).map(({ text }) => (
         <p key={text} className={styles.note}>
           {text}
         </p>
       ))}
-      {agentEditor}
     </>
   )
   const usage =

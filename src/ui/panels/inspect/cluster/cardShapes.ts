@@ -90,7 +90,7 @@ export function cardLayout(view: ClusterView, shape: CardShape): CardLayout {
     const reach = (limit - from) / Math.max(1, to - from)
     const scale = barScale(Math.max(largestAgent * reach, shownNeed), [from, limit])
     const height = hasAmounts ? THIN_BAR_HEIGHT : thin - Math.ceil(thin / 4)
-    const y = cpus + (hasAmounts ? Math.floor((thin - height) / 2) : thin - height)
+    const y = cpus + (hasAmounts ? Math.ceil((thin - height) / 2) : thin - height)
     return { measure, scale, amountX, ...(measure === 'cpus' ? { y: 0, height: cpus } : { y, height }) }
   }
   const thinBars = (third: Measure | undefined) => {

@@ -1,4 +1,5 @@
 import { wordsFor } from '#content/locales/allLanguages.ts'
+import { EXAMPLES } from '#content/scenarios/examples.ts'
 import { declinesIn } from '#derive/cluster/declines.ts'
 import { declineReasonFinder } from '#derive/declineReason.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
@@ -128,6 +129,13 @@ it('mentions a harmless decline only while it is being shown', () => {
   const declines = declinesIn(run.trace, sentDeclines(run).slice(-1))
   expect(textsOf(sceneAt(run, 12_000))).not.toContain('declined by Marathon')
   expect(textsOf(sceneAt(run, 12_000, { declines }))).toContain('declined by Marathon')
+})
+
+it('mentions a decline while its filter keeps a task waiting', () => {
+  const { value: scenario } = parseScenario(EXAMPLES.find(({ id }) => id === 'declined-offers').document)
+  const run = { scenario, trace: simulate(scenario).trace }
+  expect(textsOf(sceneAt(run, 5000))).not.toContain('declined by reports')
+  expect(textsOf(sceneAt(run, 20_000))).toContain('declined by reports')
 })
 
 it('says that a task is stopping only once its agent has the kill', () => {

@@ -38,7 +38,6 @@ export function fitNote(words: ClusterWords, fit: Fit | null, agent: AgentView):
     return {
       ...declineNote(words, owner.framework),
       text: words.t('fit.filtered', { name: ownerName(owner) }),
-      isMinor,
     }
   return { ...fitTexts(words, fit, candidate, agent), isMinor }
 }
@@ -90,9 +89,8 @@ function missingAmounts(words: ClusterWords, misfits: readonly Misfit[]): string
 
 const hasRoom = ({ standing, misfits }: AgentCapacity): boolean => standing === 'active' && misfits.length === 0
 
-/** True if the instance fits nowhere. For an app, unlike a framework's plain task, one unusable agent is enough. */
+/** True if the instance fits nowhere or a filter keeps it waiting. For an app, one unusable agent is enough. */
 function needsFitNotes({ owner, candidates, filtered = [] }: Fit): boolean {
-  if (!candidates.some(hasRoom)) return true
-  const isAnyRuledOut = filtered.length > 0 || candidates.some(({ misfits }) => misfits.length > 0)
-  return owner.app !== null && isAnyRuledOut
+  if (filtered.length > 0 || !candidates.some(hasRoom)) return true
+  return owner.app !== null && candidates.some(({ misfits }) => misfits.length > 0)
 }

@@ -96,7 +96,7 @@ function taskBox(view: ClusterView, bar: bars.Bar, task: TaskView, from: number)
   return {
     key: `${bar.key} ${ownerKey(owner)} ${id}`,
     ...rect,
-    variant: variantOf(state, marks),
+    variant: variantOf(bar, state, marks),
     color: view.color(owner),
     label: bars.firstTextThatFits([...namesWithRemarks, ...shortForms(name)], rect),
     tip: description,
@@ -123,7 +123,7 @@ function mergedBox(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[],
   return {
     key: `${bar.key} ${ownerKey(owner)} ${marks.version}`,
     ...rect,
-    variant: variantOf(representative.state, marks),
+    variant: variantOf(bar, representative.state, marks),
     color: view.color(owner),
     label: bars.firstTextThatFits(
       [...withVersion, nameWithCount, instanceCount > 1 ? `× ${instanceCount}` : ownerName(owner)],
@@ -152,7 +152,8 @@ function shortForms(name: string): string[] {
 }
 
 /** Only a serving task, which has passed its checks and really runs, is drawn solid. */
-function variantOf(state: string, { isServing }: TaskMarks): Box['variant'] {
-  if (state === 'TASK_STAGING' || state === 'TASK_STARTING') return 'pending'
+function variantOf(bar: bars.Bar, state: string, { isServing }: TaskMarks): Box['variant'] {
+  const isLaunching = state === 'TASK_STAGING' || state === 'TASK_STARTING'
+  if (isLaunching && bar.height >= bars.MIN_LABELLED_HEIGHT) return 'pending' // Dashes would blur a thin bar.
   return isServing ? 'solid' : 'faded'
 }

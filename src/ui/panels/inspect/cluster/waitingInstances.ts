@@ -10,6 +10,9 @@ import { type Box, type Label, paragraph, type Scene, stackVertically } from './
 
 const BLOCK_HEIGHT = 22
 const GAP = 2
+/** A row with a thin bar is as high as one without. */
+const LOW_BLOCK = { y: 1, height: 18 }
+const THIN_BAR = { y: 20, height: 4 }
 
 export const waitingHeight = (count: number): number => count * (GAP + BLOCK_HEIGHT)
 
@@ -33,8 +36,11 @@ function instanceScene(view: ClusterView, layout: CardLayout, waiting: Waiting, 
     const x = Math.max(rect.x, Math.min(left, width - rect.width))
     return { key: waitingKey(owner, bar.measure), ...rect, x, ...look, target: { kind: 'owner', owner } }
   }
-  const block = boxOf({ ...layout.bars[0], y: GAP, height: BLOCK_HEIGHT })
-  const thin = scarceBars(view, layout, waiting).map((bar) => boxOf({ ...bar, y: 2 * GAP + BLOCK_HEIGHT }))
+  const thin = scarceBars(view, layout, waiting).map((bar): Box => ({
+    ...boxOf({ ...bar, ...THIN_BAR }),
+    variant: 'faded',
+  }))
+  const block = boxOf({ ...layout.bars[0], ...(thin.length > 0 ? LOW_BLOCK : { y: GAP, height: BLOCK_HEIGHT }) })
   const sizes = [amountsText(words, need, CPUS_AND_MEM), amountText(words, 'cpus', need.cpus)].map((amount) =>
     count > 1 ? words.t('waiting.each', { amount }) : amount,
   )
@@ -48,7 +54,7 @@ function instanceScene(view: ClusterView, layout: CardLayout, waiting: Waiting, 
   const text = label ? size : (titles.find(fitsBeside) ?? truncate(name, width - x))
   const boxes = [{ ...block, label, ariaLabel: tip }, ...thin]
   const labels = text ? [{ key: block.key, x, y: GAP + BLOCK_HEIGHT / 2, text }] : []
-  return { height: Math.max(...boxes.map(({ y, height }) => y + height)), boxes, labels }
+  return { height: waitingHeight(1), boxes, labels }
 }
 
 export function waitingScene(view: ClusterView, layout: CardLayout): Scene {
