@@ -46,7 +46,7 @@ for (const [lang, other] of [
     const atOnce = [...scripts]
     release()
     await expect(page.locator('[data-why]')).toBeVisible()
-    // "If it were lost" is simulated by the worker's analysis, which loads with the first question.
+    // The loss of a message is simulated by the worker's analysis, which loads with the first question.
     const later = [...scripts].filter((name) => !atOnce.includes(name))
     expect(later.filter((name) => /^[A-Z]/.test(name) || name === other)).toEqual([])
     expect(atOnce).not.toContain(other)

@@ -16,7 +16,7 @@ import type { TraceMoment } from '../trace/moment.ts'
 import { type Owner, ownerKey } from '../trace/owners.ts'
 import type { ViewOptions } from '../view.ts'
 import { isPauseAfterChange } from './result.ts'
-import { chapterAtResult, isIntermediateStop, matchesResult } from './resultChapter.ts'
+import { chapterAtResult, isIntermediateStop, matchesResult, viewFollowing } from './resultChapter.ts'
 import { findSelectedRow, type RowReference, type SelectedRow } from './selectedRow.ts'
 
 /** Beyond so many records, a detailed view does without the Overview's rows, which would slow each step. */
@@ -82,8 +82,9 @@ export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords
   if (isChosen && moment.chapter.id !== chapter.id)
     return matchesResult(moment.chapter, result) ? moment : { ...moment, result: null }
   if (chapter.id === atCursor.chapter.id) return atCursor
-  const row = newestRow(diagramModelOf(now.trace, now.scenario, view, words), chapter, now.ordinal)
-  return { ...atCursor, chapter, row, caption: overview.captionAt(chapter.id, now.ordinal) }
+  const shown = viewFollowing(chapter, view)
+  const row = newestRow(diagramModelOf(now.trace, now.scenario, shown, words), chapter, now.ordinal)
+  return { ...atCursor, view: shown, chapter, row, caption: overview.captionAt(chapter.id, now.ordinal) }
 }
 
 /** What stepping to the row shows. A row at which Next does not stop is explained, and has no result. */

@@ -13,9 +13,18 @@ export function matchesResult({ id, owner }: Chapter, result: Result): boolean {
   return owner.app === null ? owner.framework === result.owner.framework : ownerKey(owner) === ownerKey(result.owner)
 }
 
-/** Below the Overview, a chapter has all messages of its period, so the one at the cursor stays open if it matches. */
-export function chapterAtResult(result: Result, atCursor: Chapter, { figure }: ViewOptions): Chapter {
-  return figure !== 'overview' && matchesResult(atCursor, result) ? atCursor : result.chapter
+/**
+ * Below the Overview, a chapter has all messages of its period, so the one at the cursor stays open if it matches. It
+ * also does if the user has chosen what to follow.
+ */
+export function chapterAtResult(result: Result, atCursor: Chapter, { figure, follow }: ViewOptions): Chapter {
+  const isFollowed = follow?.kind === 'instance' ? follow.chapter === undefined : Boolean(follow)
+  return figure !== 'overview' && (isFollowed || matchesResult(atCursor, result)) ? atCursor : result.chapter
+}
+
+/** Below the Overview, a chapter's rows end where another app's chapter begins, unless its own app is followed. */
+export function viewFollowing({ owner }: Chapter, view: ViewOptions): ViewOptions {
+  return view.figure === 'overview' || !owner ? view : { ...view, follow: { kind: 'app', owner } }
 }
 
 /** Whether Next stops at this row on its way to the action's result. The row's own chapter then stays open. */

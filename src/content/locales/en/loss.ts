@@ -1,6 +1,6 @@
 /** The question “what if this message were lost?”, in the caption and as a map. */
 export default {
-  ifLost: 'If it were lost',
+  ifLost: 'If this message were lost',
   which: '{name}, {from} → {to}',
   'which.instance': '{name} for {instance}, {from} → {to}',
   onTime: 'on time',

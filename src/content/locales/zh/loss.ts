@@ -1,5 +1,5 @@
 export default {
-  ifLost: '如果它丢失了',
+  ifLost: '如果这条消息丢失',
   which: '{name}，{from} → {to}',
   'which.instance': '{instance} 的 {name}，{from} → {to}',
   onTime: '准时',

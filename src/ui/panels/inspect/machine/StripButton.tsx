@@ -37,9 +37,8 @@ function placeText(words: Words, { role, component }: Strip['keeper']): string {
 function Stops({ stops }: { readonly stops: readonly NamedStop[] }): ReactNode {
   const { colon } = useWords()
   const xOf = (n: number): string => `${(100 * (n + 0.5)) / stops.length}%`
-  const looks = stops.map(({ phase, state, isTrouble }) => ({
+  const looks = stops.map(({ phase, isTrouble }) => ({
     'data-stop': phase,
-    'data-begun': state !== NOT_BEGUN,
     'data-failure': isTrouble || undefined,
   }))
   return (
@@ -60,7 +59,7 @@ function Stops({ stops }: { readonly stops: readonly NamedStop[] }): ReactNode {
           key={`${n} ${state}`}
           cx={xOf(n)}
           cy="50%"
-          r={phase === 'current' && state !== NOT_BEGUN ? 4.5 : 2.5}
+          r={phase === 'current' ? 4.5 : 2.5}
           data-tip={name + colon + meaning}
           {...looks[n]}
         />
@@ -100,7 +99,7 @@ function UnmemoizedStrip({ strip, isOfInstance, isIdleExecutor, isChanged, isOpe
       <span className={styles.keeper}>
         {isOfInstance ? placeText(words, keeper) : componentName(words, keeper.component ?? '')}
       </span>{' '}
-      <Stops stops={stops} />
+      <Stops stops={stops.filter(({ state }) => state !== NOT_BEGUN)} />
       <span
         className={styles.state}
         data-begun={current.state !== NOT_BEGUN}
