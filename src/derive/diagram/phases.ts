@@ -36,7 +36,7 @@ function styleOf(run: RunIndex, { events, records, shape, hops, owner }: Diagram
   const kind = events?.kind ?? (cargo && KIND_BY_CARGO[cargo])
   if (kind === undefined && shape === 'note') return { phase: 'other' }
   // A wait belongs to the phase that it interrupts.
-  if (kind === undefined || kind === 'longWait' || shape === 'pause') return {}
+  if (kind === undefined || kind === 'longWait' || kind === 'backoff' || shape === 'pause') return {}
   const isRequest = kind === 'action' && cargo === 'request' && run.to(sent as number).framework !== null
   const phase = isRequest ? 'request' : (PHASE_BY_KIND.get(kind) ?? 'other')
   if (sent === undefined) return { phase }

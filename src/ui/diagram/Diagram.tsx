@@ -151,8 +151,9 @@ function emphasisAndContents(
   const emphasis = emphasize(body, props, isSelectionNew)
   const ordinal = typeof props.selection === 'number' ? (props.statusOrdinal ?? props.ordinal) : props.ordinal
   const contents = chooseContents({ ...props, ...emphasis, ordinal, body, owner: chapter?.owner })
-  const isFinished = contents?.room === 'none' && !props.flight
-  return { ...(isFinished ? emphasize(body, { ...props, isFinished }, isSelectionNew) : emphasis), contents }
+  if (!props.contentsCursor?.isPastRow || props.flight) return { ...emphasis, contents }
+  // At a result no message is under way. Only a row that shows what is being waited for stays bold.
+  return { ...emphasize(body, { ...props, isFinished: !contents?.own }, isSelectionNew), activeLanes: [], contents }
 }
 
 function withPlaceholders(chapters: readonly Chapter[], { placeholders = [] }: DiagramProps): readonly Chapter[] {

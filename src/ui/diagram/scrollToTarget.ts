@@ -53,7 +53,8 @@ export function scrollToTarget(
   const max = top - headerPx
   const current = area.scrollTop - svgOffset + movedPx
   const isInView = current >= min && current <= max
-  if (isClicked || (target.align === 'nearest' && isInView))
+  const isRowVisible = top < current + area.clientHeight && rowsBottom > current + headerPx
+  if ((isClicked && isRowVisible) || (target.align === 'nearest' && isInView))
     return movedPx === 0 ? undefined : glideTo(area, svgOffset + current, glideMs)
   const byAlignment = { bottom: min, middle: (min + max) / 2, nearest: Math.max(min, current) }
   const wanted = Math.min(max, byAlignment[target.align]) // A target that is taller than the view shows its start.
