@@ -1,5 +1,5 @@
 /** A link to copy, with its QR code and its code for embedding. */
-import { type FocusEvent, type ReactNode, useState } from 'react'
+import { type FocusEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { MAX_QR_LENGTH, Qr } from '../../../widgets/Qr.tsx'
 import { CheckField, TextField } from '../../../widgets/Field.tsx'
@@ -8,11 +8,11 @@ import { PublicAddress, useAddress } from './PublicAddress.tsx'
 import styles from './share.module.css'
 
 /** Selects backwards, so that the field shows the address and not the end of the encoded scenario. */
-function selectAll({ target }: FocusEvent<HTMLInputElement>): void {
-  target.setSelectionRange(0, target.value.length, 'backward')
+function selectAll(field: HTMLInputElement): void {
+  field.setSelectionRange(0, field.value.length, 'backward')
 }
 
-const COPY_FIELD = { readOnly: true, onFocus: selectAll }
+const COPY_FIELD = { readOnly: true, onFocus: ({ target }: FocusEvent<HTMLInputElement>) => selectAll(target) }
 
 interface LinkProps {
   readonly label: string
@@ -20,17 +20,25 @@ interface LinkProps {
   /** What the link contains. */
   readonly note: string
   readonly preview?: ReactNode
+  /** A button below the note. */
+  readonly action?: ReactNode
   /** What to know before sending the link. */
   readonly children?: ReactNode
 }
 
-export function Link({ label, fragment, note, preview, children }: LinkProps): ReactNode {
+export function Link({ label, fragment, note, preview, action, children }: LinkProps): ReactNode {
   const { t } = useWords('share')
   const address = useAddress()
   const [isBare, setBare] = useState(false)
   const embedUrl = `${address.pageUrl}?embed=1${fragment}`
   const link = fragment === undefined ? '' : isBare ? embedUrl : `${address.pageUrl}${fragment}`
   const embed = link && `<iframe src="${embedUrl}" width="800" height="600" title="Mesoscope"></iframe>`
+  const linkRow = useRef<HTMLDivElement>(null)
+  // The field may get the focus before the link is ready.
+  useEffect(() => {
+    const field = linkRow.current?.querySelector<HTMLInputElement>('input:focus')
+    if (field && link) selectAll(field)
+  }, [link])
   return (
     <>
       <div className={styles.summary}>
@@ -38,9 +46,10 @@ export function Link({ label, fragment, note, preview, children }: LinkProps): R
         <div className="stack">
           <p className="secondary">{note}</p>
           <CheckField label={t('share.bare')} checked={isBare} onChange={setBare} />
+          {action}
         </div>
       </div>
-      <div className={styles.link}>
+      <div className={styles.link} ref={linkRow}>
         <TextField {...COPY_FIELD} data-first label={label} hidesLabel placeholder={t('share.none')} value={link} />
         <CopyButton text={link} label={t('share.copy')} variant="primary" />
       </div>

@@ -15,11 +15,10 @@ import { Privacy, useSharing } from './Privacy.tsx'
 import styles from './share.module.css'
 
 /** The other ways to show a run to people. */
-function TeachingCommands({ isInLesson }: { readonly isInLesson: boolean }): ReactNode {
+function TeachingCommands(): ReactNode {
   const app = useApp()
-  const { t } = useWords('share')
   const isEditing = Boolean(app.panels.getState().editor)
-  const ids = ['present', 'presentMoments', 'handout', 'editLesson', ...(isEditing ? [] : ['storyboard'])]
+  const ids = ['present', 'presentMoments', 'handout', ...(isEditing ? [] : ['storyboard', 'editLesson'])]
   return (
     <div className={styles.commands}>
       {ids
@@ -27,11 +26,6 @@ function TeachingCommands({ isInLesson }: { readonly isInLesson: boolean }): Rea
         .map((id) => (
           <CommandButton key={id} id={id} variant="outline" />
         ))}
-      {isInLesson || isEditing ? null : (
-        <CommandButton id="addMoment" variant="link">
-          {t('share.explain')}
-        </CommandButton>
-      )}
     </div>
   )
 }
@@ -48,6 +42,14 @@ export function Share(): ReactNode {
     useCallback(() => linkOf(session, lesson, includesSecrets), [session, lesson, includesSecrets]),
   )
   const privacy = sharing.isSensitive ? <Privacy {...sharing} /> : null
+  const addNote =
+    lesson || panels.getState().editor ? null : (
+      <p>
+        <CommandButton id="addMoment" variant="link">
+          {t('share.explain')}
+        </CommandButton>
+      </p>
+    )
   return (
     <DialogFrame isStack title={t('share.title')}>
       {fragment === null ? (
@@ -61,6 +63,7 @@ export function Share(): ReactNode {
           fragment={fragment}
           note={t(lesson ? 'share.holdsLesson' : 'share.holds')}
           preview={<Preview />}
+          action={addNote}
         >
           {privacy}
         </Link>
@@ -72,7 +75,7 @@ export function Share(): ReactNode {
           <Curl includesSecrets={includesSecrets} />
         </div>
       </details>
-      <TeachingCommands isInLesson={Boolean(lesson)} />
+      <TeachingCommands />
     </DialogFrame>
   )
 }
