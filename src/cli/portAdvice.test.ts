@@ -61,6 +61,8 @@ it('says which cluster it assumes for a bare app, and which ports depend on that
   expect(await explain(onMesos(bridged(6379)))).not.toContain('DC/OS')
   const { assumedCluster } = JSON.parse(await output('explain --app /ledger', bridged(6379)))
   expect(assumedCluster).toEqual({ name: 'DC/OS', nonDefaultPorts: [6379] })
+  await output('run --format summary', bridged(6379))
+  expect(shell.problems).toEqual([expect.stringMatching(/assumes a default DC\/OS cluster.* Port 6379/)])
 })
 
 it('offers the port on the host to which the app is pinned, and adds no second host of that name', async () => {

@@ -5,6 +5,8 @@
  *     summary, chapters, timeline   the Overview, which condenses the whole run into episodes (chapters)
  *     mermaid, plantuml             a sequence diagram of the records, or with `--view overview` of the Overview
  */
+import { wordsFor } from '#content/locales/allLanguages.ts'
+import { assumedPortsText } from '#derive/text/assumedPorts.ts'
 import { MERMAID_MAX_TEXT_SIZE } from '#derive/text/diagramSyntax.ts'
 import { sequenceDiagram } from '#derive/text/sequence.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -83,6 +85,8 @@ async function printRun(args: Args, context: CliContext): Promise<number> {
     await printWithSizeHint(diagram, format, 'a lower --depth')
   }
   printWarnings(given.document, scenario, runWarnings.found)
+  const portsNote = format === 'summary' && assumedPortsText(wordsFor(lang, 'chapters'), scenario)
+  if (portsNote) printNote(portsNote)
   const pendingCheck = pendingChecks.note(DEFAULT_END_MS)
   if (pendingCheck) printNote(`note: ${pendingCheck}`)
   return 0

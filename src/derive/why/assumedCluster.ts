@@ -5,7 +5,7 @@ import { containsRanges, equalResources, portRanges, resourcesOf } from '#model/
 import { DEFAULT_AGENT_RESOURCES, expandAgent } from '#model/scenario/agent.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 
-function isDefaultDcosCluster({ title, agents }: Scenario): boolean {
+export function isDefaultDcosCluster({ title, agents }: Scenario): boolean {
   if (title !== DCOS_CLUSTER.title) return false
   const defaults = DCOS_CLUSTER.agents.flatMap(expandAgent).map(({ resources }) => resourcesOf(String(resources)))
   return (

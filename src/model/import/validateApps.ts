@@ -136,3 +136,12 @@ export function isRepairable(text: string): boolean {
   const { commas, comments } = findJsonDeviations(text)
   return commas.length + comments.length > 0 && parseJsonLikeMarathon(blankOutDeviations(text)).ok
 }
+
+/** Removes the quotes where Marathon expects a number or a boolean, as after filling in `"mem": "{{ram}}"`. */
+export function withoutWrongQuotes(text: string, cluster: ClusterView): string {
+  const errors = validateAppsText(text, cluster).apps.flatMap(({ problems }) => problems)
+  const offsets = new Set(errors.filter((error) => error.advice?.key === 'unquote').map(({ offset }) => offset))
+  return text.replace(/"(-?[\d.]+|true|false)"/g, (quoted, value: string, at: number) =>
+    offsets.has(at) ? value : quoted,
+  )
+}

@@ -32,7 +32,7 @@ export function* hostWarnings(document: JsonDocument, hosts: Hosts): Generator<W
   }
 }
 
-function documentsOf(action: Action): readonly JsonDocument[] {
+export function documentsOf(action: Action): readonly JsonDocument[] {
   if (action.do === 'submitApp' || action.do === 'updateApp') return [action.app]
   if (action.do === 'submitGroup') return appsInGroup(action.group)
   const pod = podOfAction(action)

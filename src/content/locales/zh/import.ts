@@ -32,6 +32,7 @@ export default {
   'note.appLeftOut': 'Marathon 拒绝这些保存的应用，已略去：{names}',
   'note.appRepeated': '定义了多次，使用最后一个版本：{names}',
   'note.marathonGuessed': '这些应用没有任务，所属的 Marathon 是推测的：{names}',
+  sentence: '{text}。',
   'unread.tooLarge': '{name} 超过 {limit} MB，未读取。',
   'unread.noRoom': '{name} 未读取：加上它，文件总量会超过 {limit} MB。',
   'unread.yamlTooLarge': '{name} 超过了 YAML 的上限 {limit} MB。请转换为 JSON。',

@@ -1,7 +1,7 @@
 /** The problems of an app document in the submit dialog: errors by line with their corrections, and warnings. */
 import { warningText } from '#content/locales/warningText.ts'
 import { settingsToAccept } from '#model/import/neededSettings.ts'
-import { isRepairable, validateAppsText, type AppError } from '#model/import/validateApps.ts'
+import { isRepairable, validateAppsText, withoutWrongQuotes, type AppError } from '#model/import/validateApps.ts'
 import { fillPlaceholders, findJsonDeviations, repairJson, placeholderNames } from '#model/import/jsonDeviations.ts'
 import { withMarathonSettings } from '#model/scenario/edit.ts'
 import { listDefinitions } from '#model/import/members.ts'
@@ -86,7 +86,9 @@ export function Corrections({ draft, listsErrors }: { draft: AppDraft; listsErro
     <div className={styles.corrections}>
       {listsErrors || doc === null ? <ErrorList errors={errorLines} /> : null}
       {isRepairable(text) ? <Button onClick={() => setText(repairJson(text))}>{words.t('mend.clean')}</Button> : null}
-      {isTemplate ? <Placeholders text={text} setText={setText} /> : null}
+      {isTemplate ? (
+        <Placeholders text={text} setText={(filled) => setText(withoutWrongQuotes(filled, cluster))} />
+      ) : null}
       {acceptingSettings === null ? null : <Button onClick={applySettings}>{words.t('mend.settings')}</Button>}
     </div>
   )

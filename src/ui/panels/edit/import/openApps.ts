@@ -3,16 +3,13 @@
  * the result in a notice (a toast) or a dialog. The type `App` is the page's context, not a Marathon app.
  */
 import type { Words } from '#content/locales/words.ts'
-import { assumedClusterText } from '#derive/text/whyText.ts'
-import { assumedClusterOf } from '#derive/why/assumedCluster.ts'
-import { appsOfSubmit, type Submit, withSubmits } from '#model/import/submits.ts'
+import { assumedPortsText } from '#derive/text/assumedPorts.ts'
+import { withSubmits } from '#model/import/submits.ts'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
 import { processIdOf } from '#model/bcs/processIds.ts'
 import { BCS_CLUSTER, processesIn, withProcesses } from '#model/import/processes.ts'
 import type { ReadFile } from '#model/import/files.ts'
 import type { Notes } from '#model/import/note.ts'
-import { parseRunSpec } from '#model/marathon/pod.ts'
-import { hostPorts } from '#model/marathon/task.ts'
 import type { App } from '#store/app.ts'
 import { openScenarioInput } from '#store/links/opening.ts'
 import { importPlanStore, type ImportPlan } from '#store/links/importPlan.ts'
@@ -20,7 +17,6 @@ import { markImported } from '#store/session/branches.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch, type Notice } from '#store/session/session.ts'
 import { sessionForAction } from '#store/playback/selectedRow.ts'
-import { emptyMarathonView } from '../../act/submit/predictResponse.ts'
 import { notifyOfWarnings } from './warnings.ts'
 import { mayHaveApps, submitAll, prepareSubmissions, type ValidatedImport } from './submitting.ts'
 
@@ -89,21 +85,10 @@ function openInDcos(page: App, words: Words, files: readonly ReadFile[], notes?:
   // Notices that offer to open a DC/OS cluster are now out of date.
   for (const { n: noticeId, key } of page.store.getState().notices)
     if (NOTICES_WITH_DCOS_BUTTON.has(key)) page.intents.dismiss(noticeId)
-  notifyOfAssumedPorts(page, words, submits)
+  const portsNote = assumedPortsText(words, currentBranch(page.store.getState()).scenario)
+  if (portsNote) showNotice(page, portsNote, 'info')
   notifyOfWarnings(page, words)
   showImportResult(page, submissions, { openInNewCluster: null, changedAtMs: 0 })
-}
-
-/** An app with a fixed host port may run here, and yet wait on the user's own cluster. */
-function notifyOfAssumedPorts(page: App, words: Words, submits: readonly Submit[]): void {
-  const session = page.store.getState()
-  const marathon = emptyMarathonView(session, 'marathon')
-  const fixedPorts = submits.flatMap(appsOfSubmit).flatMap((definition) => {
-    const parsed = parseRunSpec(definition, marathon)
-    return parsed.ok ? hostPorts(parsed.value).flatMap((port) => port || []) : []
-  })
-  const assumed = assumedClusterOf(currentBranch(session).scenario, [...new Set(fixedPorts)])
-  if (assumed && assumed.nonDefaultPorts.length > 0) showNotice(page, assumedClusterText(words, assumed), 'info')
 }
 
 /** `openInNewCluster` is offered to the user as a button. It is null if the apps are in a new cluster already. */

@@ -102,7 +102,10 @@ function reportImport(app: App, words: Words, { files, unreadable, unneeded }: R
   const allNotes = notes.all(MAX_NAMES)
   const isHarmless = files.length > 0 && allNotes.every(({ key }) => ['unneeded', 'posted', 'fragments'].includes(key))
   const noteTexts = allNotes.map(({ key, params }) => translateOr(`note.${key}`, params, key))
-  if (noteTexts.length > 0) showNotice(app, noteTexts.join(gap), isHarmless ? 'info' : 'warning')
+  // A note that ends with a list of names has no full stop, and would run into the next one.
+  const asSentence = (text: string): string =>
+    /[.。]$/.test(text) ? text : words.with('import').t('sentence', { text })
+  if (noteTexts.length > 0) showNotice(app, noteTexts.map(asSentence).join(gap), isHarmless ? 'info' : 'warning')
   const errors = unreadable.map(({ name, reason }) => translateOr(`unread.${reason.why}`, { name, ...reason }, name))
   if (errors.length > 0) showNotice(app, abbreviateNames(errors, MAX_NAMES, gap), 'error')
 }
