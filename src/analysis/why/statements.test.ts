@@ -149,8 +149,8 @@ describe('the first fix', () => {
     ['spread', '/ledger', /^Add an agent with zone east, .*: if done now, 8 of 8 are running at 60.6 s$/],
     ['bothroles', '/ledger', /^Also accept resources of role edge: if done now, 6 of 6 are running at 61.1 s$/],
     ['idle', 'blue', /^Have red suppress offers while idle: if done now, 9 of 9 are running at 65.1 s$/],
-    ['bcsfit', 'ledger', /^Request 1.99 CPUs, and delete and resubmit it: if done now, 2 of 2 .* out of service for/],
-    ['bcs-quota', 'arena', /^Raise the limit .* delete and resubmit it: if done now, 4 of 4 .* out of service for/],
+    ['bcsfit', 'ledger', /^Request 1.99 CPUs, and delete and resubmit it: if done now, 2 of 2 .* the app is down for/],
+    ['bcs-quota', 'arena', /^Raise the limit .* delete and resubmit it: if done now, 4 of 4 .* the app is down for/],
   ])('in %s', (name, id, text) => expect(firstFix(read(name), id)).toMatch(text))
 
   it('adds an agent to the smallest group of a GROUP_BY without a number', () => {
@@ -178,7 +178,7 @@ describe('the first fix', () => {
 it('stops the running instances for a smaller request, whose update would hang behind them', () => {
   const document = cluster([agents(1)], [submit(2000, { id: '/web', cpus: 1, instances: 6 })])
   expect(answer(document, '/web', ONLY_FIXES).en).toMatch(
-    /Request 0.6 CPUs, and let upgrades stop all old instances first: if done now, 6 of 6 .* out of service/,
+    /Request 0.6 CPUs, and let upgrades stop all old instances first: if done now, 6 of 6 .* the app is down/,
   )
 })
 

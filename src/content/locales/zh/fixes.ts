@@ -41,7 +41,7 @@ export default {
   'event.expunged': '{framework} 放弃不可达的实例',
   'event.updateRepeated': '代理节点重发状态更新',
   'event.filterEnds': '拒绝过滤器到期',
-  'event.revive': '{framework} 重新请求邀约',
+  'event.revive': '{framework} 重新接收邀约',
   'event.offerEnds': '未答复的邀约到期',
   'event.backoffEnds': '启动延迟结束',
   'event.tokensRefilled': '{framework} 得到新的启动令牌',
