@@ -54,7 +54,7 @@ it('the tasks of a dead host are marked as failed when it died, not when it retu
 
 it('a wait is timed from its start, also if its cause has changed', () => {
   const run = seenRun(threeAgents(20_000, [submit(3000, { id: '/big', cpus: 6 })]))
-  expect(lastBarOf(run)).toEqual(['missing', '0 of 1 for 17 s: InsufficientCpus'])
+  expect(lastBarOf(run)).toEqual(['starting', '0 of 1 for 17 s: InsufficientCpus'])
 })
 
 describe('the rows of the timeline', () => {

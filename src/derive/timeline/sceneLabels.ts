@@ -48,7 +48,7 @@ const LINE_HEIGHT_PX = 16
 const MAX_NAMED_ACTIONS = 3
 const MAX_WORKLOAD_LABELS = 3
 
-/** A workload's head says how it is, so only these of its bars get a label. */
+/** A workload's head says how it is, so only these of its bars, and blocked ones, get a label. */
 const TROUBLE: ReadonlySet<BarVariant> = new Set(['missing', 'unhealthy', 'unconfirmed'])
 const ROUTINE: ReadonlySet<BarVariant> = new Set(['serving', 'starting', 'stopping'])
 
@@ -74,7 +74,8 @@ export function rowLabels(row: TrackRow, shapes: RowShapes, context: SceneContex
     const inRow = [...ends, ...barLabels(boxes, [...glyphs, ...endExtents, ...slivers], context)]
     return [...inRow, ...growingBarLabel(bars, band, inRow, context)]
   }
-  const isLabelled = ({ variant }: Bar): boolean => row.kind === 'component' || TROUBLE.has(variant)
+  const isLabelled = ({ variant, isBlocked = false }: Bar): boolean =>
+    row.kind === 'component' || isBlocked || TROUBLE.has(variant)
   const widestFirst = sort(boxes, ({ width }) => -width).filter(({ bar }) => isLabelled(bar))
   const fitting = barLabels(widestFirst, [...glyphs, ...slivers], context)
   // A crash loop would repeat its label for every launch.

@@ -7,7 +7,7 @@
  *
  *     counts   | 0 of 2                          | 2 of 2  |
  *     waits    | InsufficientCpus   | Pulling    |
- *     bars     | missing            | starting   | serving |
+ *     bars     | starting, blocked  | starting   | serving |
  */
 import { partitionPoint } from '#base/search.ts'
 import type { Why } from '#model/explanation.ts'
@@ -29,7 +29,7 @@ export interface Segment extends ServingStep {
   readonly wait: Wait | null
 }
 
-/** Causes of waiting that occur in a normal launch, and do not mark instances as missing. */
+/** Causes of waiting that occur in a normal launch, and need no label. */
 const NORMAL_LAUNCH_CAUSES = new Set<Why>(['OffersSuppressed', 'Starting', 'Pulling', 'Unhealthy', 'NotReady'])
 
 /** A span is the period in which one entry (`step`) of the counts or waits holds. An open span has not ended yet. */
@@ -104,7 +104,7 @@ function failureNotes({ words: { t }, ordinal }: SeenRun, workload: Workload, fa
 }
 
 /**
- * A shortage is drawn as missing if instances were lost, have failed or cannot be placed. Otherwise they are only
+ * A shortage is drawn as missing if instances were lost or have failed. Otherwise they are only waiting or
  * starting, which is no trouble.
  */
 function barsOf(
@@ -131,13 +131,13 @@ function barsOf(
       bars.push({
         ...barOf(run, segment, believed > serving ? 'missing' : 'starting', workload),
         level: serving / mostServing,
+        isBlocked: false, // A queue waits as a matter of course.
       })
       shortageStartMs = toMs
       continue
     }
     const failuresInShortage = countFailuresBefore(toMs) - countFailuresBefore(shortageStartMs)
-    const isTrouble =
-      serving < Math.max(expected, believed) || failuresInShortage > 0 || (wait !== null && isStuck(wait))
+    const isTrouble = serving < Math.max(expected, believed) || failuresInShortage > 0
     const bar = barOf(run, segment, isTrouble ? 'missing' : 'starting', workload)
     const last = bars.at(-1)
     // Until its first instance serves, the label of a starting app names no cause, so one bar covers all of them.
@@ -149,7 +149,7 @@ function barsOf(
   return bars
 }
 
-const isBareStart = ({ variant, level }: Bar): boolean => variant === 'starting' && level === 0
+const isBareStart = ({ variant, level, isBlocked }: Bar): boolean => variant === 'starting' && level === 0 && !isBlocked
 
 function isStuck({ why, atMs, diagnosedAt }: Wait): boolean {
   if (why === null || NORMAL_LAUNCH_CAUSES.has(why)) return false
@@ -157,11 +157,12 @@ function isStuck({ why, atMs, diagnosedAt }: Wait): boolean {
 }
 
 function barOf(run: SeenRun, segment: Segment, variant: BarVariant, workload: Workload | null): Bar {
-  const { atMs, toMs, ordinal, serving, wanted } = segment
-  const text = barTextOf(run, segment, variant, workload)
+  const { atMs, toMs, ordinal, serving, wanted, wait } = segment
+  const isBlocked = variant === 'starting' && wait !== null && isStuck(wait)
+  const text = barTextOf(run, segment, variant === 'starting' && !isBlocked, workload)
   // The bar of a shortage is partly filled, to show the fraction that serves. Other bars need no such filling.
   const level = serving < wanted ? serving / wanted : 0
-  return { variant, fromMs: atMs, toMs, ordinal, text, level }
+  return { variant, fromMs: atMs, toMs, ordinal, text, level, isBlocked }
 }
 
 /** The row that sums up several workloads. */

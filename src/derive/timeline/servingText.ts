@@ -10,15 +10,15 @@ import type { Wait, Workload } from '../history/types.ts'
 import type { Segment } from './servingBars.ts'
 import { whoCountsAsRunning } from './taskBars.ts'
 import { lengthText } from './times.ts'
-import type { Bar, BarVariant, SeenRun } from './types.ts'
+import type { Bar, SeenRun } from './types.ts'
 import { isUndercountedByMaster } from './servingSteps.ts'
 
 /** `workload` is null for a bar that sums up several workloads. */
-export function barTextOf(run: SeenRun, segment: Segment, variant: BarVariant, workload: Workload | null): Bar['text'] {
+export function barTextOf(run: SeenRun, segment: Segment, isStarting: boolean, workload: Workload | null): Bar['text'] {
   return (durationMs) => {
     const causes = causeTexts(run, segment.wait, workload)
     const isJob = workload?.kind === 'job' || workload?.kind === 'tasks' // `tasks` is an external scheduler's job.
-    const facts = isJob ? jobLabels(run, segment, causes) : appLabels(run, segment, variant, causes, durationMs)
+    const facts = isJob ? jobLabels(run, segment, causes) : appLabels(run, segment, isStarting, causes, durationMs)
     const labels =
       segment.believed === segment.serving ? facts : [withBelief(run, segment, workload, facts[0] ?? ''), ...facts]
     return { labels, detail: labels[0] ?? '' }
@@ -63,7 +63,7 @@ function jobLabels(run: SeenRun, segment: Segment, causes: readonly string[]) {
 }
 
 /** The alternative labels of an app's bar, longest first. */
-function appLabels(run: SeenRun, segment: Segment, variant: BarVariant, causes: readonly string[], durationMs: number) {
+function appLabels(run: SeenRun, segment: Segment, isStarting: boolean, causes: readonly string[], durationMs: number) {
   const { t } = run.words
   const { serving, expected, wanted, believed, unconfirmed, outgoing, upgraded } = segment
   const counts = serving === 0 && expected > 0 ? t('count.down') : t('count.short', { serving, wanted }) // “2 of 4”
@@ -77,7 +77,7 @@ function appLabels(run: SeenRun, segment: Segment, variant: BarVariant, causes: 
   if (serving > wanted) return [t('count.surplus', { serving, wanted })] // “5 serving, 4 wanted”
   if (serving === wanted) return [t('count.serving', { serving, wanted }), counts]
   // The bar stays visible after the app has started, when “0 of 4” could be mistaken for the current count.
-  if (serving === 0 && variant === 'starting') return [t('count.starting')] // “not serving yet”
+  if (serving === 0 && isStarting) return [t('count.starting')] // “not serving yet”
   return shortageLabels(run, counts, causes, segment.atMs - segment.sinceMs + durationMs)
 }
 

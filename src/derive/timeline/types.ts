@@ -17,7 +17,7 @@ export const BAR_VARIANTS = [
   'stopping',
   'planned', // A component is in maintenance, or was shut down on purpose.
   'unconfirmed', // A task counts as running, but is cut off or dead.
-  'missing', // Instances were lost, have failed or cannot be placed.
+  'missing', // Instances were lost or have failed.
   'unnoticed', // A component is down or cut off, and the master does not know yet.
   'unreachable',
   'unhealthy',
@@ -49,6 +49,8 @@ export interface Bar extends Item {
   readonly toMs: number
   /** If only some instances serve: the part of the bar's height, 0 to 1, that gets the `serving` pattern. */
   readonly level?: number
+  /** Whether the instances of a `starting` bar cannot be placed. Its label then names the cause. */
+  readonly isBlocked?: boolean
   /** A function, because most bars of a long run are too narrow for a text. */
   readonly text: (durationMs: number) => ItemText
 }

@@ -15,6 +15,8 @@ export default {
   'apps.edit': 'Edit…',
   'apps.upgrade': 'Upgrade to version {version}',
   running: '{running} of {wanted} running',
+  numbers: '{running} of {wanted}',
+  newNumbers: 'new: {running} of {wanted}',
   ready: '{running} of {wanted} ready',
   runningOn: '{running} of {wanted} running on {agent}',
   runningOnSeveral: '{running} of {wanted} running on {agents} agents',

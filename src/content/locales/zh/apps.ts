@@ -14,6 +14,8 @@ export default {
   'apps.edit': '编辑…',
   'apps.upgrade': '升级到版本 {version}',
   running: '{running}/{wanted} 个运行中',
+  numbers: '{running}/{wanted}',
+  newNumbers: '新版 {running}/{wanted}',
   ready: '{running}/{wanted} 个已就绪',
   runningOn: '{running}/{wanted} 个运行中，位于{agent}',
   runningOnSeveral: '{running}/{wanted} 个运行中，分布在 {agents} 个代理节点',

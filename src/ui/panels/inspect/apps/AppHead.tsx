@@ -19,7 +19,7 @@ import { useHasOpenQuestion } from '../../../widgets/useHidesCauses.ts'
 import { causeText } from './causeText.ts'
 import styles from './heads.module.css'
 import { Details, type HeadItem, HeadMenu, OwnerHead, useShowsCause } from './OwnerHead.tsx'
-import { appStatusLine, countText, withCountOwner } from './statusLine.ts'
+import { appStatusLine, countText, withCountOwner, shownCounts } from './statusLine.ts'
 
 const PROCESS_ACTIONS = ['reloadProcess', 'restartProcess', 'stopProcess'] as const
 
@@ -78,7 +78,8 @@ function useAppAtCursor({ moment, workload, snapshot }: AppProps) {
   // A health or readiness check may never pass, so an app that waits for one has “Why?” too.
   const isWaiting = status === 'waits' || status === 'unhealthy' || countInstancesInState(state, 'checking') > 0
   const { instances = 0, expected = 0 } = stepAt(workload.service, moment.ordinal) ?? {}
-  const text = withCountOwner(words, { full, short }, workload, moment.ordinal)
+  const numbers = words.t(state.counts.old > 0 ? 'newNumbers' : 'numbers', shownCounts(state))
+  const text = withCountOwner(words, { full, short, numbers }, workload, moment.ordinal)
   const facts = { name, status, state: text, isDegraded: instances < expected, hasWhy: isWaiting && !isLessonAsking }
   return { app: { snapshot, state }, facts }
 }

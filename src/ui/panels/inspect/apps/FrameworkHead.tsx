@@ -11,7 +11,7 @@ import { useApp, useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { causeText } from './causeText.ts'
 import { Details, type HeadFacts, type HeadItem, HeadMenu, OwnerHead, useShowsCause } from './OwnerHead.tsx'
-import { withCountOwner } from './statusLine.ts'
+import { withCountOwner, type StatusText } from './statusLine.ts'
 
 interface FrameworkProps {
   readonly item: HeadItem
@@ -23,7 +23,7 @@ interface FrameworkProps {
 
 const specOf = ({ moment, framework }: FrameworkProps) => moment.scenario.frameworks.find(({ id }) => id === framework)
 
-function useFrameworkState(props: FrameworkProps): { status: AppStatus; full: string; short: string } {
+function useFrameworkState(props: FrameworkProps): StatusText & { status: AppStatus } {
   const { moment, framework, workload } = props
   const words = useWords('apps')
   const { t } = words
@@ -33,8 +33,9 @@ function useFrameworkState(props: FrameworkProps): { status: AppStatus; full: st
   const running = workload && unconfirmed > 0 ? Math.min(serving, serviceAt(workload, moment.ordinal)) : serving
   const total = Math.max(running, wanted)
   const count = total === 0 ? t('noTasks') : t('tasksRunning', { running, wanted: total })
+  const numbers = total === 0 ? t('queueShort', { running }) : t('numbers', { running, wanted: total })
   const stated = (status: AppStatus, remark: string | null) => {
-    return { status, short: count, full: remark === null ? count : t('and', { first: count, rest: remark }) }
+    return { status, numbers, short: count, full: remark === null ? count : t('and', { first: count, rest: remark }) }
   }
   const outage = schedulerOutageAt(moment, framework)
   // A batch framework leaves by itself once its tasks are done, which is no outage.

@@ -11,6 +11,7 @@ import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
+import type { StatusText } from './statusLine.ts'
 import styles from './heads.module.css'
 
 /** What the timeline gives each head: its place, and the button that unfolds its row. */
@@ -27,6 +28,7 @@ export interface HeadItem {
 const NAME_SCALE = 1.24
 /** The room that is not text: toggle, icon, menu and gaps; and the padding of “Why?”. */
 const CHROME_PX = { head: 84, why: 16, gap: 8 }
+const MAX_STATE_SHARE = 0.6
 const LINE_PX = 20
 /** Lines break between words, so a wrapped text cannot fill them. */
 const WRAPPED_FILL = 0.8
@@ -111,16 +113,13 @@ function forwardClicks(head: HTMLElement | null): () => void {
 export interface HeadFacts {
   readonly name: string
   readonly status: AppStatus
-  /** The whole state in words, and the count with which it begins. */
-  readonly state: { readonly full: string; readonly short: string }
+  /** The whole state in words, the count with which it begins, and that count's bare numbers. */
+  readonly state: StatusText
   readonly hasWhy: boolean
   readonly isDegraded?: boolean
 }
 
-/**
- * The state stands beside the name, for which a long id is cut to its last part. Only if that is still too long does
- * the state go below it.
- */
+/** Name and state share one line. To fit, a long id is cut to its last part, then the state to its numbers, then the name. */
 function useTextRoom({ headWidth }: HeadItem, { name, state, hasWhy }: HeadFacts) {
   const { t } = useWords()
   const textPx = headWidth - CHROME_PX.head - (hasWhy ? textWidth(t('apps.why')) + CHROME_PX.why : 0)
@@ -128,8 +127,9 @@ function useTextRoom({ headWidth }: HeadItem, { name, state, hasWhy }: HeadFacts
   const besidePx = [name, shortName]
     .map((text) => textPx - CHROME_PX.gap - Math.ceil(NAME_SCALE * textWidth(text)))
     .find((px) => px >= textWidth(state.short))
-  if (besidePx === undefined) return { shortName, namePx: textPx, isBelow: true, statePx: textPx }
-  return { shortName, namePx: textPx - CHROME_PX.gap - besidePx, isBelow: false, statePx: besidePx }
+  const shortState = besidePx === undefined ? (state.numbers ?? state.short) : state.short
+  const statePx = besidePx ?? Math.min(Math.ceil(textWidth(shortState)), MAX_STATE_SHARE * textPx)
+  return { shortName, shortState, namePx: textPx - CHROME_PX.gap - statePx, statePx }
 }
 
 /** Whether a head says why its owner waits: not if the learner is to find that out, or the caption says it. */
@@ -149,7 +149,7 @@ export function OwnerHead({ item, owner, facts, children, ...head }: OwnerHeadPr
   const { name, status, state, hasWhy } = facts
   const { highlight } = useApp()
   const isSelected = isHighlighted(useHighlight().owner, owner)
-  const { shortName, namePx, isBelow, statePx } = useTextRoom(item, facts)
+  const { shortName, shortState, namePx, statePx } = useTextRoom(item, facts)
   return (
     <li
       {...head}
@@ -160,7 +160,7 @@ export function OwnerHead({ item, owner, facts, children, ...head }: OwnerHeadPr
     >
       {item.toggle}
       <StatusIcon status={status} />
-      <div className={styles.text} data-below={isBelow || undefined}>
+      <div className={styles.text}>
         <button
           type="button"
           className={styles.name}
@@ -170,7 +170,7 @@ export function OwnerHead({ item, owner, facts, children, ...head }: OwnerHeadPr
           <ShortenedText text={name} short={shortName} width={namePx} isStrong />
         </button>
         <p data-trouble={status === 'unhealthy' || facts.isDegraded || undefined}>
-          <ShortenedText text={state.full} short={state.short} width={statePx} />
+          <ShortenedText text={state.full} short={shortState} width={statePx} />
         </p>
       </div>
       {hasWhy ? <WhyButton id={owner.app ?? owner.framework} name={name} /> : null}

@@ -36,7 +36,11 @@ export function appStatusLine(words: Words, app: AppState, texts: StatusTexts): 
   return t('runningOnSeveral', { running, wanted, agents: agents.length })
 }
 
-type StatusText = Readonly<Record<'full' | 'short', string>>
+export interface StatusText {
+  readonly full: string
+  readonly short: string
+  readonly numbers?: string
+}
 
 /** Says that a count is the master's, if the track beside it shows more instances serving. */
 export function withCountOwner(
@@ -47,7 +51,8 @@ export function withCountOwner(
 ): StatusText {
   if (!workload || !isUndercountedByMaster(workload, ordinal)) return text
   const { t } = words.with('apps')
-  return { full: t('byMaster', { status: text.full }), short: t('byMaster', { status: text.short }) }
+  const byMaster = (status: string): string => t('byMaster', { status })
+  return { full: byMaster(text.full), short: byMaster(text.short), numbers: byMaster(text.numbers ?? text.short) }
 }
 
 const isUpgrading = ({ counts }: AppState): boolean => counts.old > 0
@@ -59,12 +64,15 @@ function countDead(tasks: readonly LiveTask[]): number {
   return new Set(tasks.filter(({ discrepancy }) => discrepancy === 'dead').map(({ instance }) => instance)).size
 }
 
+export function shownCounts({ tasks, counts }: AppState): { readonly running: number; readonly wanted: number } {
+  const counted = tasks.filter(({ isCurrent, state }) => isCurrent && state === 'running')
+  return { running: Math.max(0, counts.running - countDead(counted)), wanted: counts.wanted }
+}
+
 /** “new version: 1 of 3 ready” in an upgrade, “1 of 3 ready” if more run but are not ready, else “1 of 3 running”. */
 export function countText(words: Words, app: AppState): string {
   const { t } = words.with('apps')
-  const { wanted } = app.counts
-  const counted = app.tasks.filter(({ isCurrent, state }) => isCurrent && state === 'running')
-  const running = Math.max(0, app.counts.running - countDead(counted))
+  const { running, wanted } = shownCounts(app)
   if (isUpgrading(app) && outgoingCount(app) > 0) return t('newReady', { running, wanted })
   const notReady = countInstancesInState(app, 'checking') + countInstancesInState(app, 'unhealthy')
   return t(notReady > 0 ? 'ready' : 'running', { running, wanted })
