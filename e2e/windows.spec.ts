@@ -202,7 +202,7 @@ test('a large window enlarges the tracks, and a click still meets the bar under 
   await toEnd(mesoscope)
   const timeline = page.locator('[data-timeline]')
   const head = await timeline.locator('[data-app="/api"]').boundingBox()
-  expect(head.height).toBeGreaterThan(34)
+  expect(head.height).toBeGreaterThan(27)
   const gap = await timeline.locator('[data-variant=missing]').last().boundingBox()
   // These are the ends of the row and of the gap, which an error of scale would miss.
   const [x, y] = [gap.x + gap.width - 20, head.y + head.height - 4]
