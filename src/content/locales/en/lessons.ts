@@ -3,7 +3,7 @@ export default {
   done: 'Done.',
   held: 'The run is paused until you do this.',
   strayActions: 'You also did this: {list}. Undo it to continue with the lesson.',
-  nearMiss: 'That is not quite what the task asks for. Undo it and try again, without changing anything else.',
+  nearMiss: 'That is not quite what was asked. Undo it and try again, without changing anything else.',
   nextPartMissing: 'This run never reaches the next part of the lesson.',
   otherCluster: 'This run uses a different cluster than the lesson.',
   takeBack: 'Undo',

@@ -92,7 +92,7 @@ export default {
   'fix.resetDelay': '重置 {app} 的退避延迟',
   'fix.moreTokens': '给 {framework} {count} 个启动令牌',
   'fix.neverSuppress': '让 {framework} 一直接收邀约',
-  'fix.revive': '让 {framework} 重新请求所有邀约',
+  'fix.revive': '让 {framework} 重新接收邀约',
   'fix.restartApp': '重启 {app}',
   'fix.shorterDecline': '让 {framework} 只拒绝 {s} 秒',
   'fix.offerTimeout': '{s} 秒后撤回邀约',

@@ -2,8 +2,12 @@ import { historyOf } from '#derive/history/history.ts'
 import { isProcessRunning, tasksUntil } from '#derive/history/steps.ts'
 import type { Task } from '#derive/history/types.ts'
 import type { DisplayedRun } from '#derive/subjects/lessonSubject.ts'
-import { matchesValue } from '#derive/subjects/recordPattern.ts'
+import { matchesRecord, matchesValue } from '#derive/subjects/recordPattern.ts'
 import type { Subject } from '#model/lesson/document.ts'
+
+function isUpdatedAtCursor({ trace, cursor }: DisplayedRun, { id }: Task): boolean {
+  return matchesRecord(trace, cursor, { type: 'task', where: { task: id } })
+}
 
 /**
  * The task whose state machines go with a part: one that it points at, one whose status update it stops at, or else
@@ -21,7 +25,7 @@ export function taskOfSubjects(run: DisplayedRun, subjects: readonly Subject[]):
   if (named) return named
   const rows = subjects.filter((subject) => subject.kind === 'row')
   const pointsAtCursor = rows.some(({ match, ordinal }) => !match && ordinal === undefined)
-  if (rows.length > 0) return (pointsAtCursor && tasks.findLast(({ records }) => records.includes(run.cursor))) || null
+  if (rows.length > 0) return (pointsAtCursor && tasks.findLast((task) => isUpdatedAtCursor(run, task))) || null
   const ofApp = newest(['app', 'track'], ({ workload }) => workload.id)
   return ofApp ?? newest(['agent'], (task) => (isProcessRunning(task, run.cursor) ? task.agent : null)) ?? null
 }

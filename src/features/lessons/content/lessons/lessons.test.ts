@@ -129,7 +129,8 @@ describe.each(lessons)('lesson $id', (lesson) => {
   it('never stops after a message has reached the master, but before the master has updated the task', () => {
     const { trace, partPositions } = run
     const isUnapplied = (ordinal: number): boolean => {
-      for (let i = ordinal + 1; trace.cause[i] === ordinal; i += 1)
+      const arrival = trace.typeOf(ordinal) === 'sent' ? trace.cause[ordinal] : ordinal
+      for (let i = ordinal + 1; trace.cause[i] === arrival; i += 1)
         if (trace.typeOf(i) === 'task' && trace.seenBy(i) === 'master') return true
       return false
     }

@@ -55,8 +55,8 @@ export const LOST_AND_FOUND = lesson({
       text: both('The master pings the agent every 15 seconds.', '管理节点每 15 秒 ping 一次代理节点。'),
       question: prediction({
         text: both(
-          'The master and agent are cut off for minutes. What happens to the two tasks?',
-          '管理节点与代理节点断网几分钟。两个任务会怎样？',
+          'The agent is cut off until the master times out. What happens to the two tasks?',
+          '代理节点断网，直到管理节点超时。两个任务会怎样？',
         ),
         answers: [
           both('The agent kills both', '代理节点终止两者'),
@@ -105,7 +105,7 @@ export const LOST_AND_FOUND = lesson({
     },
     {
       moment: nthSincePreviousPart(2, sent('slaveLost')),
-      subjects: [...BOTH_UPDATES, highlight('agent', 'agent-1')],
+      subjects: [...BOTH_UPDATES, highlight('task', 'new'), highlight('task', 'old')],
       title: both('Lost does not mean dead', '丢失不等于已终止'),
       text: both(
         '{elapsed:2} after the cut, the master marks the agent unreachable. aware gets TASK_UNREACHABLE, and unaware TASK_LOST. Yet both processes are still alive.',

@@ -124,7 +124,7 @@ export const ROLLING_UPGRADES = lesson({
       ),
     },
     {
-      moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_KILLED', 'scheduler')),
+      moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_KILLED', 'client')),
       subjects: [CURRENT_ROW, highlight('track', '/web')],
       title: both('The old instances are killed', '终止旧实例'),
       text: both(

@@ -184,7 +184,7 @@ export const TWELVE_STEPS = lesson({
       ),
     },
     {
-      moment: sent('StatusUpdateMessage', { from: 'master' }),
+      moment: taskStateSeenBy('TASK_*', 'master'),
       subjects: [lastRowOf(arrived('StatusUpdateMessage', { to: 'master' }))],
       title: both('10 · The agent forwards it to the master', '10 · 代理节点转发给管理节点'),
       text: both(

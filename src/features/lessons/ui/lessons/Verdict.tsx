@@ -33,7 +33,7 @@ export function Verdict({ question, index, formatText, isLater, repeatsQuestion 
   )
   return (
     <p className={styles.verdict} data-verdict={verdict}>
-      {repeatsQuestion ? <span className="secondary">{`${formatText(question.text)}${gap}`}</span> : null}
+      {repeatsQuestion ? <span className="secondary">{`${formatText(question.text)}\n`}</span> : null}
       {verdict ? <strong>{`${t(verdict)}${gap}`}</strong> : null}
       {sentences.join(gap)}
     </p>
