@@ -65,13 +65,17 @@ type WindowProps = RowsProps & { readonly rowWindow: RowWindow }
 
 /** The open chapter's line, which covers the top of the view. */
 const CHAPTER_LINE_PX = 31
+const OUTLINE_PX = 2
 
 const labelPxOf = ({ isOverview, columns }: RowsProps): number => (isOverview && columns.width >= NARROW_PX ? 14 : 13)
 
 function layoutWindow(words: DiagramWords, props: WindowProps): RowLayout {
   const { body, columns, markers = [], rowWindow, times, fromMs } = props
   const { first, end } = rowWindow
-  const drawnRows = body.slice(first, end)
+  // A lesson may be about the numbered steps of an older status row.
+  const drawnRows = body
+    .slice(first, end)
+    .map((row, i) => (row.hidesSteps && props.emphasisOf(row, first + i).subject ? { ...row, hidesSteps: false } : row))
   const hasRowsBelow = end < body.count
   const stackRows = first > 0 || hasRowsBelow ? layoutRows : (props.stackRows ?? layoutRows)
   return stackRows(drawnRows, {
@@ -91,6 +95,14 @@ function layoutWindow(words: DiagramWords, props: WindowProps): RowLayout {
 }
 
 const spaceFor = (card: Drawing | null): number => (card ? POINTER_PX + card.scene.height + DROP_PX : 0)
+
+/** The view scrolls no further than the card needs, so that the start of a launch stays in view. */
+function withRoomFor(card: Drawing | null, target: TargetWithRoom): TargetWithRoom {
+  if (!card || !target.room) return target
+  const isDropped = card.row.hops.some(({ hop }) => hop.fate === 'lost')
+  const px = POINTER_PX + card.scene.height + OUTLINE_PX + (isDropped ? DROP_PX : 0)
+  return { ...target, room: { ...target.room, px } }
+}
 
 /** Whether a card would push one of a lesson's subjects out of the view. */
 function displacesSubject(card: Drawing, { rows }: RowLayout, props: WindowProps): boolean {
@@ -143,7 +155,15 @@ function RowsInWindow(props: WindowProps): ReactNode {
     if (hasBegun) holder.current?.animate({ opacity: [0, 0, 1], offset: [0, 0.7, 1] }, SLIDE_MS)
   })
   const events = useRowEvents(props)
-  useScrolling({ area, svg, layout, rows: rowWindow, target, isSliding, flightMs: props.flight?.durationMs ?? 0 })
+  useScrolling({
+    area,
+    svg,
+    layout,
+    rows: rowWindow,
+    target: withRoomFor(card, target),
+    isSliding,
+    flightMs: props.flight?.durationMs ?? 0,
+  })
   return (
     <>
       {props.overlayOf ? (

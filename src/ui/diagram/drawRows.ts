@@ -69,7 +69,9 @@ export function drawRows(svg: SVGSVGElement, scene: Scene): (positions: RowLayou
     .each((placed, i, elements) => {
       const [element, emphasis = {}] = [elements[i] as SVGGElement, emphases[i]]
       setAttributes(element, { ...attributesOf(placed, emphasis, scene), tabindex: i === tabbableIndex ? 0 : -1 })
-      const painted = { ...placed, isBold: isBold(emphasis), name: scene.nameOf(placed.row) }
+      // A lesson's frame also encloses the pause beside its row.
+      const right = emphasis.subject ? undefined : placed.right
+      const painted = { ...placed, right, isBold: isBold(emphasis), name: scene.nameOf(placed.row) }
       const isAnimated = flight && placed.row.id === flight.stop.rowId
       if (isAnimated) animateRow(element, painted, scene, flight)
       else paintStaticRow(element, painted, scene)

@@ -22,7 +22,7 @@ export interface PlacedRow extends RowParts {
   readonly hasSeparator?: boolean
   /** Set if the row shares its line with another: where its own part begins or ends. */
   readonly left?: number
-  readonly right?: number
+  readonly right?: number | undefined
 }
 
 /** A labelled rectangle: the frame of a repeated exchange, or a marker's line, for which `top` equals `bottom`. */

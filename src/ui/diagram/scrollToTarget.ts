@@ -56,7 +56,9 @@ export function scrollToTarget(
   const isRowVisible = top < current + area.clientHeight && rowsBottom > current + headerPx
   if ((isClicked && isRowVisible) || (target.align === 'nearest' && isInView))
     return movedPx === 0 ? undefined : glideTo(area, svgOffset + current, glideMs)
-  const byAlignment = { bottom: min, middle: (min + max) / 2, nearest: Math.max(min, current) }
+  // Centring the last rows would leave half of the view empty.
+  const middle = Math.min((min + max) / 2, Math.max(min, drawn.layout.height + drawn.rows.below - area.clientHeight))
+  const byAlignment = { bottom: min, middle, nearest: Math.max(min, current) }
   const wanted = Math.min(max, byAlignment[target.align]) // A target that is taller than the view shows its start.
 
   // Scroll a little further, so that the view does not begin with half a header or half a row.

@@ -7,7 +7,7 @@ import { easeQuadIn } from 'd3'
 import { ARROW_PHASE, DRAWN_FRACTION } from '../rowShapes.ts'
 import type { PlacedRow, RowLayout } from '../rowStack.ts'
 
-/** What the diagram keeps free below the strong row. Most cards get the same, so that the rows move evenly. */
+/** What the diagram keeps free below the strong row. Most cards get the same, so that later chapters stay put. */
 export const ROOM_PX = { none: 0, oneLine: 38, usual: 98, tall: 134 }
 /** In a lower diagram, the contents are one line. */
 export const LOW_DIAGRAM_PX = 300
