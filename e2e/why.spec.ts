@@ -74,12 +74,13 @@ for (const lang of ['en', 'zh'] as const) {
     await expect(dialog).toContainText(word('waits').replace('{name}', '/big'), { timeout: 20_000 })
     expect(await faults(mesoscope)).toEqual([])
     await expect(dialog.locator('h3 + p').first()).toContainText(/CPU/)
-    // Only the dialog has the forecast that nothing will change. It does not list the app again as its framework.
-    await expect(dialog.locator('[data-next=nothing]')).toBeVisible({ timeout: 20_000 })
+    // The dialog has the forecast and all fixes, but does not list the app again as its framework.
+    await expect(dialog.locator('[data-next]')).toBeVisible({ timeout: 20_000 })
     await expect(dialog.getByRole('region', { name: word('fixes') })).toBeVisible({ timeout: 20_000 })
-    await expect(page.locator('[data-caption] [data-next]')).toHaveCount(0)
     await expect(dialog.getByRole('radio', { name: word('subject.framework') })).toHaveCount(0)
     await page.keyboard.press('Escape')
+    // This wait will end, so its forecast is in the caption too.
+    await expect(caption.locator('[data-next]')).toBeVisible({ timeout: 20_000 })
     await fixes.first().getByRole('button').click()
     await expect
       .poll(async () => JSON.stringify((await mesoscope.state()).scenario))

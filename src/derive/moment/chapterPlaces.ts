@@ -14,9 +14,11 @@ import type { Moment, MomentWords } from './moment.ts'
  * Chapters overlap: a launch goes on after a later chapter has begun. So that Next never goes up, such a chapter is
  * continued below the lowest one that Next has been in. Returns the id of that one, or null if it keeps its place.
  */
-export function continuedBelow({ now, chapter, row, isSelected }: Moment, view: ViewOptions): string | null {
+export function continuedBelow(moment: Moment, view: ViewOptions): string | null {
+  const { now, chapter, row, isSelected } = moment
   // A click on a row must not move its chapter.
-  if (!chapter || isSelected || !row || row.completeOrdinal < now.ordinal) return null
+  if (!chapter || isSelected || !row) return null
+  if (row.completeOrdinal < now.ordinal && !moment.isStopOfOtherChapter) return null
   const scan = scanOf(now.trace, now.scenario)
   const firstStopOf = (log: ChapterLog | Phase): number =>
     view.figure === 'overview'

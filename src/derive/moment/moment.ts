@@ -36,8 +36,8 @@ export interface Focus {
   readonly chapterId?: string | null
   /** Whether the row at the cursor is still being animated, so that its result is not due yet. */
   readonly isArriving?: boolean
-  /** During playback the chapter at the cursor stays open, so that the diagram does not jump between rows. */
-  readonly isPlaying?: boolean
+  /** During playback and scrubbing the chapter at the cursor stays open, so that the diagram does not jump between rows. */
+  readonly isMoving?: boolean
 }
 
 export interface Moment {
@@ -59,6 +59,8 @@ export interface Moment {
   readonly isResult: boolean
   /** What a summary says. Null at a row, and if another chapter than the current one has been opened. */
   readonly result: Result | null
+  /** Set if Next stops here for a row of another chapter, and the result has opened its own instead. */
+  readonly isStopOfOtherChapter?: boolean
   /** The Overview's row that `row` is, or is a part of. Null for a summary. */
   readonly overviewRow: OverviewRow | null
   /** The caption of `overviewRow`, or else the chapter's summary. */
@@ -72,7 +74,7 @@ export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords
   const selected = focus.selection && findSelectedRow(now, view, words, focus.selection)
   if (selected) return momentAtSelection(now, view, words, selected)
   const moment = momentInChapter(now, view, words, focus)
-  if (!moment.chapter || focus.isArriving || focus.isPlaying) return moment
+  if (!moment.chapter || focus.isArriving || focus.isMoving) return moment
   const overview = pageOverviewOf(now.trace, now.scenario, words)
   const isChosen = focusedChapterId(overview.chaptersAt(now.ordinal), focus) !== undefined
   const atCursor = isChosen ? momentInChapter(now, view, words, {}) : moment
@@ -84,7 +86,15 @@ export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords
   if (chapter.id === atCursor.chapter.id) return atCursor
   const shown = viewFollowing(chapter, view)
   const row = newestRow(diagramModelOf(now.trace, now.scenario, shown, words), chapter, now.ordinal)
-  return { ...atCursor, view: shown, chapter, row, caption: overview.captionAt(chapter.id, now.ordinal) }
+  const isStopOfOtherChapter = atCursor.row?.completeOrdinal === now.ordinal
+  return {
+    ...atCursor,
+    view: shown,
+    chapter,
+    row,
+    isStopOfOtherChapter,
+    caption: overview.captionAt(chapter.id, now.ordinal),
+  }
 }
 
 /** What stepping to the row shows. A row at which Next does not stop is explained, and has no result. */

@@ -7,15 +7,16 @@ const LAST = new WeakMap<TraceStore, { readonly inputs: readonly unknown[]; read
 
 /** `focus` adds what is not in the session. While a link's record is awaited, the moment is the run's start. */
 export function momentOf(session: Session, words: MomentWords, cursor: Cursor = session.cursor, focus: Focus = {}) {
-  const { view, selection, playing: isPlaying } = session
+  const { view, selection, playing } = session
+  const isMoving = playing || focus.isMoving === true
   const now = shownMoment(session, isAwaitingLink(session) ? { ordinal: -1, at: 0 } : cursor)
   const { trace, scenario, ordinal, at } = now
   const record = selection?.kind === 'record' ? selection : null
-  const key = JSON.stringify([trace.count, trace.truncationCount, ordinal, at, record, isPlaying, focus])
+  const key = JSON.stringify([trace.count, trace.truncationCount, ordinal, at, record, isMoving, focus])
   const inputs = [key, scenario, view, words.lang, words.hidesCauses]
   const last = LAST.get(trace)
   if (last?.inputs.every((input, index) => input === inputs[index])) return last.moment
-  const moment = momentAt(now, view, words, { selection: record, isPlaying, ...focus })
+  const moment = momentAt(now, view, words, { selection: record, ...focus, isMoving })
   LAST.set(trace, { inputs, moment })
   return moment
 }

@@ -38,7 +38,8 @@ it.each(BUILT_IN.map(({ id }) => id).filter((id) => id !== 'large'))('Next shows
     let [lowestPlace, verdicts] = [0, 0]
     for (const moment of momentsOfNext(run, view)) {
       const { now, chapter, row } = moment
-      expect(row.completeOrdinal, `the cursor is ahead of ${row.label}`).toBeGreaterThanOrEqual(now.ordinal)
+      if (moment.isStopOfOtherChapter) expect(chapter.id).toBe(moment.result.chapter.id)
+      else expect(row.completeOrdinal, `the cursor is ahead of ${row.label}`).toBeGreaterThanOrEqual(now.ordinal)
       const chapters = run.diagram(view).chaptersAt(now.ordinal)
       const listed = withChapterBelow(chapters, chapter.id, continuedBelow(moment, moment.view))
       const place = listed.findIndex((other) => other.id === chapter.id)

@@ -6,7 +6,7 @@ import { diagramSubjectsStore } from '#store/session/lessonStores.ts'
 import { LOOK_AHEAD_MS } from '#store/session/lookAhead.ts'
 import { currentBranch, type Cursor, cursorAtRecord, isAwaitingLink } from '#store/session/session.ts'
 import { useStore } from 'zustand'
-import { useApp, useSession, useSessionShallow, useWords } from './context.ts'
+import { useApp, useOpenPanels, useSession, useSessionShallow, useWords } from './context.ts'
 import { useRerenderOnRecordsUpTo, useThrottledCursor } from './moment.ts'
 import { useHidesCauses } from './useHidesCauses.ts'
 
@@ -59,6 +59,7 @@ function useMomentAt(cursor: Cursor, flight: Flight | null, isHeld = false): Mom
     owner: useStore(highlight, ({ owner, ordinal }) => (ordinal === shown.ordinal ? owner : null)),
     chapterId: useStore(diagramSubjectsStore, ({ chapter }) => visitedId ?? chapter),
     isArriving: flight !== null || isHeld,
+    isMoving: useOpenPanels(({ scrubbing }) => scrubbing),
   }
   return momentOf(session, hidesCauses ? { ...words, hidesCauses } : words, shown, focus)
 }
