@@ -35,8 +35,8 @@ export const LOST_REPORT = lesson({
       subjects: [CURRENT_ROW, highlight('app', '/my-app'), highlight('track', '/my-app')],
       title: { en: 'Late, but not lost', zh: '报告迟到了，但没有丢' },
       text: {
-        en: 'The agent sent its reports again, and at {time} Marathon knows that /my-app is running. The process never stopped: the timeline shows it as missing only while no master knew of it.',
-        zh: '代理节点重发了报告，到 {time}，Marathon 得知 /my-app 正在运行。进程从未中断：时间线把它标为“缺少”，只是因为那段时间没有管理节点知道它。',
+        en: 'The agent sent its reports again, and at {time} Marathon knows that /my-app is running. The process never stopped.',
+        zh: '代理节点重发了报告，到 {time}，Marathon 得知 /my-app 正在运行。进程从未中断。',
       },
     },
   ],
