@@ -60,8 +60,11 @@ export function joinIntoWaits(
     const nextChange = laterChanges.pop()
     if (nextChange) joinedBefore.set(nextChange, joined)
   }
-  return joinEqualCauses(endBriefCauses(joined).waits, (a, b) => a.isLasting === b.isLasting)
+  return joinEqualWaits(endBriefCauses(joined))
 }
+
+const joinEqualWaits = ({ waits }: Joined): JoinedWait[] =>
+  joinEqualCauses(waits, (a, b) => a.isLasting === b.isLasting)
 
 function withBriefCause({ waits, brief }: Joined, span: Span<Wait>): Joined {
   // A long series becomes one wait, for which its first span and the total of each cause are enough.
@@ -83,7 +86,7 @@ function withLastingCause(before: Joined, cause: Span<Wait>, actions: readonly R
   const isDueToAction = actions.some(({ atMs }) => atMs === cause.fromMs)
   const beginsExactly = briefMs >= MAX_BRIEF_CAUSES_MS || isLateObstacle || isDueToAction || why === null
   if (beginsExactly && joined.brief.some(({ span }) => span.step.why !== null)) joined = endBriefCauses(joined)
-  return { waits: [...joined.waits, { ...startingWith(firstOf(joined), cause), isLasting: true }], brief: [] }
+  return { waits: [...joinEqualWaits(joined), { ...startingWith(firstOf(joined), cause), isLasting: true }], brief: [] }
 }
 
 /** Adds the first `count` brief causes to the last wait, or gives them a wait of their own. */

@@ -66,11 +66,13 @@ const amountsByText = new Map<string, AgentFacts['amounts']>()
 
 /** The agents in the scenario's order. Those still registering are omitted, or active with 'alsoRegistering'. */
 export const agentSnapshots = memoizePerMoment((moment, framework: string, scope: 'registered' | 'alsoRegistering') =>
-  agentFactsAt(moment).flatMap((facts) => {
-    const availability = availabilityOf(moment, facts, framework)
-    if (availability !== 'registering') return snapshotOf(facts, framework, availability)
-    return scope === 'alsoRegistering' ? snapshotOf(facts, framework, 'active') : []
-  }),
+  agentFactsAt(moment)
+    .map((facts) => {
+      const availability = availabilityOf(moment, facts, framework)
+      if (availability !== 'registering') return snapshotOf(facts, framework, availability)
+      return scope === 'alsoRegistering' ? snapshotOf(facts, framework, 'active') : null
+    })
+    .filter((snapshot) => snapshot !== null),
 )
 
 const agentFactsAt = memoizePerMoment((moment): readonly AgentFacts[] => {
@@ -78,19 +80,21 @@ const agentFactsAt = memoizePerMoment((moment): readonly AgentFacts[] => {
   const history = historyOf(moment)
   const masterOutageStates = stepAt(history.component('master')?.steps ?? [], moment.ordinal)?.states
   const isMasterBack = masterOutageStates !== undefined && masterOutageStates.length === 0
-  return agentsStartedBy(moment).flatMap((spec) => {
-    const hadOutage = history.component(spec.id) !== undefined
-    // We omit an agent that has left, unless it left for maintenance: that one is to be reported as 'down'.
-    if (hadOutage && hasLeftCluster(moment, spec.id) && !maintenanceOf(moment, spec.id).isDown) return []
-    const mustReregister =
-      isMasterBack &&
-      !isIgnoredByMaster(moment.scenario, spec) &&
-      !stateInMaster(moment, 'agent', spec.id).state?.startsWith('registered')
-    const { point, isActive } = newestPointOf(moment, spec.id)
-    const isActiveInMaster = isActive && !mustReregister // The point may date from before the master's outage.
-    const heldOffers = heldOffersOf(moment, spec.id, point)
-    return { spec, point, isActiveInMaster, hadOutage, mustReregister, heldOffers, amounts: amountsOf(spec, point) }
-  })
+  return agentsStartedBy(moment)
+    .map((spec) => {
+      const hadOutage = history.component(spec.id) !== undefined
+      // We omit an agent that has left, unless it left for maintenance: that one is to be reported as 'down'.
+      if (hadOutage && hasLeftCluster(moment, spec.id) && !maintenanceOf(moment, spec.id).isDown) return null
+      const mustReregister =
+        isMasterBack &&
+        !isIgnoredByMaster(moment.scenario, spec) &&
+        !stateInMaster(moment, 'agent', spec.id).state?.startsWith('registered')
+      const { point, isActive } = newestPointOf(moment, spec.id)
+      const isActiveInMaster = isActive && !mustReregister // The point may date from before the master's outage.
+      const heldOffers = heldOffersOf(moment, spec.id, point)
+      return { spec, point, isActiveInMaster, hadOutage, mustReregister, heldOffers, amounts: amountsOf(spec, point) }
+    })
+    .filter((facts) => facts !== null)
 })
 
 function snapshotOf(facts: AgentFacts, framework: string, availability: AgentAvailability): AgentSnapshot {

@@ -1,4 +1,5 @@
 /** Counts the tasks of a batch framework: those that the scenario asks for, against those that the master knows. */
+import { getOrAdd } from '#base/collections.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { BatchSpec, TaskSpec } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
@@ -24,7 +25,10 @@ export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, onlyJo
   const taskInMaster = launchLookup(moment, spec.id)
   const { byJob, others } = launchedTasks(moment, spec.id, dueJobs(moment, spec), taskInMaster)
   const launchedByJob = byJob.filter(({ job }) => onlyJobId === undefined || job.id === onlyJobId)
-  const launched = [...launchedByJob.flatMap(({ tasks }) => tasks), ...(onlyJobId === undefined ? others : [])]
+  const launched = ([] as Launch[]).concat(
+    ...launchedByJob.map(({ tasks }) => tasks),
+    onlyJobId === undefined ? others : [],
+  )
   const hasLaunched = launched.length > 0 || launchedByJob.some(({ skipped }) => skipped > 0)
 
   const missing = launchedByJob
@@ -34,7 +38,7 @@ export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, onlyJo
   const wanted = placed.length + missing.reduce((sum, { count }) => sum + count, 0)
   const isDone = wanted === 0 && hasLaunched && launched.every(({ state }) => state === 'TASK_FINISHED')
   const lostAccept = lostAcceptOf(moment, spec, missing, taskInMaster)
-  return { wanted, ...countRunning(moment, spec, placed), placed, missing, isDone, lostAccept }
+  return { wanted, placed, missing, isDone, lostAccept, ...countRunning(moment, spec, placed) }
 }
 
 /** The master's view of the tasks, with those that it has rejected: it keeps no entry for them, but they have ended. */
@@ -86,7 +90,10 @@ function isStillOffered(moment: TraceMoment, acceptOrdinal: number): boolean {
 /** `running` is what the master believes, and `serving` what is true. One dead task is returned as an example. */
 function countRunning(moment: TraceMoment, spec: BatchSpec, placed: readonly PlacedInstance[]) {
   const running = placed.filter(({ stage }) => stage === 'running')
-  const reachable = running.filter(({ agent }) => unreachableSince(moment, agent) === null)
+  const reachability = new Map<string, boolean>()
+  const reachable = running.filter(({ agent }) =>
+    getOrAdd(reachability, agent, () => unreachableSince(moment, agent) === null),
+  )
   const dead = reachable.filter((task) => isDeadUnnoticed(moment, spec.id, task))
   const serving = reachable.length - dead.length
   // These fields are shared with apps. A job is never upgraded, so all its tasks have the newest version.

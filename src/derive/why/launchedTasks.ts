@@ -71,7 +71,7 @@ export function launchedTasks(moment: TraceMoment, framework: string, jobs: read
   for (const job of jobs) getOrAdd(jobsById, job.id, () => []).push(job)
   const generation = generationAt(moment, framework)
   const skippedByJob = new Map<string, number>()
-  const idsByJob = new Map<TaskSpec, Set<string>>(jobs.map((job) => [job, new Set()]))
+  const idsByJob = new Map<TaskSpec, Map<number, string>>(jobs.map((job) => [job, new Map()]))
   const others: Launch[] = []
   for (const workload of historyOf(moment).workloads) {
     if (workload.framework !== framework) continue
@@ -82,16 +82,20 @@ export function launchedTasks(moment: TraceMoment, framework: string, jobs: read
     const { skipped, ids } = splitTasks(moment, workload, key, isFinished)
     skippedByJob.set(workload.id, skipped)
     for (const id of ids) {
-      const candidates = [id, id.slice(0, id.lastIndexOf('-'))].flatMap((jobId) => jobsById.get(jobId) ?? [])
-      const owners = candidates.filter((job) => numberIn(job, id) >= 0)
-      for (const job of owners) idsByJob.get(job)?.add(id)
-      const other = owners.length === 0 && lookup(id)
+      let hasOwner = false
+      for (const jobId of [id, id.slice(0, id.lastIndexOf('-'))])
+        for (const job of jobsById.get(jobId) ?? []) {
+          const number = numberIn(job, id)
+          if (number >= 0) idsByJob.get(job)?.set(number, id)
+          hasOwner ||= number >= 0
+        }
+      const other = !hasOwner && lookup(id)
       if (other) others.push(other)
     }
   }
   const byJob = [...idsByJob].map(([job, ids]): JobLaunches => {
-    const inOrder = [...ids].sort((a, b) => numberIn(job, a) - numberIn(job, b))
-    return { job, skipped: skippedByJob.get(job.id) ?? 0, tasks: inOrder.flatMap((id) => lookup(id) ?? []) }
+    const inOrder = [...ids].sort((a, b) => a[0] - b[0]).map(([, id]) => lookup(id))
+    return { job, skipped: skippedByJob.get(job.id) ?? 0, tasks: inOrder.filter((task) => task !== null) }
   })
   return { byJob, others }
 }

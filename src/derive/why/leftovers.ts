@@ -45,6 +45,8 @@ export function leftoversOf(search: FitSearch): readonly Leftover[] {
   const downFrameworks = frameworks
     .map(({ id }) => id)
     .filter((id) => id !== workload.framework && hasStarted(moment, id) && isSchedulerGone(moment, id))
+  const hasReservations = ({ snapshot }: AgentFit): boolean => snapshot.freeInAnyRole.some(({ role }) => role !== '*')
+  if (downFrameworks.length === 0 && !agentFits.some(hasReservations)) return []
   const liveRoles = frameworks.flatMap(({ id, roles }) => (downFrameworks.includes(id) ? [] : roles))
   const staticByAgent = new Map(agentsStartedBy(moment).map(({ id, resources }) => [id, resources]))
 

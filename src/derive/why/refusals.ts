@@ -8,22 +8,31 @@ import { type FilterPoint, filterSeries, reviveSeries, suppressedSeries } from '
 import { baseComponentOf } from '#model/roles.ts'
 import { recordedStateAt } from './connections.ts'
 import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { Findings } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 
 /** How many allocation runs we search for the last periodic (batch) one, which considers every agent. */
 const MAX_RUNS = 30
 
-/** The newest runs, back to the last batch. Cached, because their records may be megabytes long. */
+interface AllocationRun extends Pick<AllocationRecord, 'refusals' | 'trigger'> {
+  readonly ordinal: number
+  readonly at: number
+}
+
+const lastReadOf = memoizePerTrace(() => ({ runs: [] as readonly AllocationRun[] }))
+
+/** The newest runs, back to the last batch. Those of the last moment are reused: a record may be megabytes long. */
 const recentAllocationRuns = memoizePerMoment(({ trace, ordinal }) => {
-  const runs: { readonly at: number; readonly refusals: AllocationRecord['refusals'] }[] = []
+  const lastRead = lastReadOf(trace)
+  const runs: AllocationRun[] = []
   for (let i = ordinal; i >= 0 && runs.length < MAX_RUNS; i -= 1) {
     if (trace.type[i] !== RECORD.allocation) continue
-    const { refusals, trigger } = trace.body(i) as AllocationRecord
-    runs.push({ at: trace.at[i] as number, refusals })
+    const { refusals, trigger } = lastRead.runs.find((run) => run.ordinal === i) ?? (trace.body(i) as AllocationRecord)
+    runs.push({ ordinal: i, at: trace.at[i] as number, refusals, trigger })
     if (trigger.includes('batch')) break
   }
-  return runs
+  return (lastRead.runs = runs)
 })
 
 /** The newest refusal for each agent since the last batch, sorted by agent. */

@@ -8,20 +8,20 @@ import { type StateChange, stateIndex } from '../trace/stateIndex.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 
 type Kind = 'framework' | 'agent'
-const BASE_ID = /^master\/(?:framework|agent):[^~]+/
+const BASE_ID = /^master\/(framework|agent):([^~]+)/
 
-/** The ids of the state machines, by base id. `memoizePerTrace` calls `grow` at each use, to read the new ids. */
+/** The ids of the state machines, by kind and name. `memoizePerTrace` calls `grow` at each use, to read the new ids. */
 const registrationIndex = memoizePerTrace((trace) => {
-  const machinesByBaseId = new Map<string, string[]>()
+  const machines = { framework: new Map<string, string[]>(), agent: new Map<string, string[]>() }
   let idsRead = 0
   const grow = (): void => {
-    for (const id of stateIndex(trace).ids.slice(idsRead)) {
-      const [baseId] = BASE_ID.exec(id) ?? []
-      if (baseId !== undefined) pushTo(machinesByBaseId, baseId, id)
-      idsRead += 1
+    for (const { ids } = stateIndex(trace); idsRead < ids.length; idsRead += 1) {
+      const id = ids[idsRead] as string
+      const [, kind, name] = BASE_ID.exec(id) ?? []
+      if (name !== undefined) pushTo(machines[kind as Kind], name, id)
     }
   }
-  return { machinesByBaseId, grow }
+  return { machines, grow }
 })
 
 export interface Registration {
@@ -35,12 +35,11 @@ const CONNECTED = /^(?:registered\.)?connected/
 
 /** The connected registration, else the newest; null if there was none. */
 export function registrationAt(trace: TraceStore, kind: Kind, name: string, ordinal: number): Registration | null {
-  const prefix = `master/${kind}:`
   let newest: Registration | null = null
-  for (const machine of registrationIndex(trace).machinesByBaseId.get(prefix + name) ?? []) {
+  for (const machine of registrationIndex(trace).machines[kind].get(name) ?? []) {
     const lastChange = stateIndex(trace).at(machine, ordinal)
     if (!lastChange) continue
-    newest = { key: machine.slice(prefix.length), machine, lastChange }
+    newest = { key: machine.slice(machine.indexOf(':') + 1), machine, lastChange }
     if (CONNECTED.test(lastChange.state)) return newest
   }
   return newest

@@ -7,7 +7,7 @@ import { getOrAdd } from '#base/collections.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { taskSeries, type TaskPoint } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
-import { IN_FLIGHT_MS, stepAt, stepsUntil, taskAt } from '../history/steps.ts'
+import { countStepsUntil, IN_FLIGHT_MS, stepAt, taskAt } from '../history/steps.ts'
 import type { EndCause, TaskStep } from '../history/types.ts'
 import { taskPoint } from '../trace/seriesIndex.ts'
 import { registrationStartOrdinal, registrationAt } from './registrations.ts'
@@ -80,7 +80,8 @@ export function representativeTask(moment: TraceMoment, framework: string, taskI
 export function isDeadUnnoticed(moment: TraceMoment, framework: string, listed: PlacedInstance): boolean {
   const task = historyOf(moment).task(representativeTask(moment, framework, listed.task), framework)
   if (!task) return false
-  const [last, previous] = stepsUntil(task.steps, moment.ordinal).toReversed()
+  const count = countStepsUntil(task.steps, moment.ordinal)
+  const [last, previous] = [task.steps[count - 1], task.steps[count - 2]]
   // The master has caught up with a death that it had missed. The scheduler, which still lists the task, has not.
   if (last?.state === 'ended') return previous?.discrepancy === 'dead'
   if (last?.discrepancy !== 'dead') return false
