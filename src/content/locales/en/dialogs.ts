@@ -19,7 +19,7 @@ export default {
   'help.mouse': 'Mouse and touch',
   'help.mouse.click': 'Click a message to inspect it; double-click to go to its moment.',
   'help.mouse.menu': 'Right-click a message, or touch and hold it, to lose it, to delay it or to find its cause.',
-  'help.mouse.state': 'Click a state on a lifeline to open that machine’s chart.',
+  'help.mouse.state': 'Click a state on a lifeline to open its state chart.',
   'help.lanes': '{name}: {n}, and so on up to 9',
   'help.mouse.lane': 'Click the line under a lane’s name to collapse or hide the lane, or to inject a fault.',
   'help.mouse.scrub': 'Drag the timeline at the bottom to move through time.',

@@ -3,9 +3,9 @@ export default {
   eachDot: 'Each dot is an agent.',
   'dot.unavailable': 'out of service',
   'dot.joining': 'not registered yet',
-  'dot.offeredToSubject': 'on offer to {name}',
-  'dot.offeredToOthers': 'on offer to others',
-  'dot.offered': 'on offer',
+  'dot.offeredToSubject': 'offered to {name}',
+  'dot.offeredToOthers': 'offered to others',
+  'dot.offered': 'offered',
   'dot.used': 'in use; bluer if fuller',
   'dot.free': 'free',
 } as const

@@ -43,7 +43,7 @@ export default {
     'An operator holds no offer, so a reservation can change only on resources that the allocator has free.',
   'happens.allocated': 'The allocator records resources on {agent} as used',
   'purpose.allocated':
-    'Until now they were only on offer. They stay in the framework’s share, and count as consumed quota, until the task ends.',
+    'Until now they were only offered. They stay in the framework’s share, and count as consumed quota, until the task ends.',
   'happens.suppressOffers': 'The allocator takes {scheduler} out of line',
   'purpose.suppressOffers':
     'Unlike a filter, this covers all agents and never expires. The framework has to revive offers to get any.',
