@@ -122,6 +122,13 @@ it('finds the event of the chosen app, and the start of a crash loop', () => {
   expect([plan('mem').fromMs, plan('mem', '/web').fromMs]).toEqual([210_000, 10_000])
 })
 
+it('tries a weight on the agent that the roles divide after it was set', () => {
+  const setWeight = { do: 'setWeight', role: 'shop', weight: 2 }
+  const addAgent = { do: 'addAgent', agent: { id: 'agent-4' } }
+  const { plan } = runOf(submit(), submit({ id: '/shop/api', role: 'shop' }), setWeight, addAgent)
+  expect(plan('weight', 'shop')).toMatchObject({ hasEvent: true, fromMs: 310_000, place: { value: 2 } })
+})
+
 it('suggests the size, not the upgrade strategy, for an update of an app that never ran', () => {
   expect(runOf(submit({ cpus: 6 }), update({ cpus: 4 }, true)).plan().setting).toBe('cpus')
 })

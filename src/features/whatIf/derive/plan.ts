@@ -30,7 +30,7 @@ import { ineffectiveActions, versionHistory } from './versions.ts'
 /** No trial waits for a longer timer. */
 export const MAX_WAIT_MS = 3_600_000
 /** For the offers, the launch and the reports that follow a timer. */
-const AFTERMATH_MS = 25_000
+export const AFTERMATH_MS = 25_000
 const ROUND_TO_MS = 10_000
 /** What may never end by itself gets this long. */
 const OPEN_ENDED_MS = 300_000

@@ -141,7 +141,7 @@ const crashLoops = perWorkload((now, workload) => {
   return [...loops]
 })
 
-/** A further role starts its work, or a weight or quota changes while several roles have work. */
+/** A further role starts its work. From then on, also a new weight or quota, and a new agent to divide. */
 const competition: Finder = (now) => {
   const firstOfRole = new Map(
     allWorkloads(now)
@@ -150,7 +150,7 @@ const competition: Finder = (now) => {
   )
   const starts = [...firstOfRole.values()].sort((a, b) => a - b).slice(1)
   const changes = pastActions(now).filter(
-    ({ action, ordinal }) => actsOn(action, 'role') && ordinal > (starts[0] ?? Infinity),
+    ({ action, ordinal }) => (actsOn(action, 'role') || action.do === 'addAgent') && ordinal > (starts[0] ?? Infinity),
   )
   return [...starts, ...changes.map(({ ordinal }) => ordinal)].map((ordinal) => ({
     ordinal,

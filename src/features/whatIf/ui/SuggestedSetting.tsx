@@ -1,7 +1,7 @@
 import type { Result } from '#derive/result/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { exceedsBudget } from '#features/whatIf/derive/budget.ts'
-import { MAX_WAIT_MS, planAt } from '#features/whatIf/derive/plan.ts'
+import { AFTERMATH_MS, MAX_WAIT_MS, planAt } from '#features/whatIf/derive/plan.ts'
 import { suggestedSetting } from '#features/whatIf/derive/suggestion.ts'
 import { isSettingId } from '#model/settings/ids.ts'
 import { exampleOf } from '#store/links/builtIn.ts'
@@ -20,8 +20,9 @@ export function SuggestedSetting({ now, result }: { readonly now: TraceMoment; r
   const setting = given?.setting ?? suggestedSetting(now, branch.document, result) ?? ''
   const [{ document }, { words }, subject] = [branch, session, given?.subject]
   const isTooLarge = useMemo(() => {
-    // Planning takes time, and a small run fits whatever its period is.
+    // Planning takes time, so the longest and the shortest period are checked first.
     if (!setting || !exceedsBudget(now, now.at + MAX_WAIT_MS)) return false
+    if (exceedsBudget(now, now.at + AFTERMATH_MS)) return true
     const planned = planAt(now, document, words, { setting, subject })
     return planned.ok && exceedsBudget(planned.value.event.end, planned.value.toMs)
   }, [now, document, words, setting, subject])
