@@ -26,7 +26,7 @@ export function withoutFixText(words: NamingFormats, remedies: Remedies): string
 /** False if the search ended before it had a result. */
 export const hasForecast = ({ next, tasksAtOnce }: Forecast): boolean => next !== undefined || tasksAtOnce !== undefined
 
-export const loopOf = ({ next, endlessLoop }: Forecast) => next?.loop ?? endlessLoop
+const loopOf = ({ next, endlessLoop }: Forecast) => next?.loop ?? endlessLoop
 
 /** The change whose time `nextText` names, or null. */
 export function toldChange({ next, tasksAtOnce }: Forecast): Next | null {
