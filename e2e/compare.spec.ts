@@ -94,6 +94,9 @@ test.describe('comparing two branches', () => {
       await expect(compare.region.locator('[data-marked]').first()).toBeInViewport()
       expect(await lanesOf(sides[0])).toEqual(await lanesOf(sides[1]))
     }
+    // The diagrams stay at their marked rows until the user scrolls one of them.
+    await sides[1].hover()
+    await page.mouse.wheel(0, -10_000)
     await sides[1].locator('[data-chapter] > button').first().click()
     for (const side of sides)
       await expect(side.locator('[data-chapter] > button').first()).toHaveAttribute('aria-expanded', 'true')
