@@ -150,7 +150,7 @@ describe('two teams', () => {
   it('compete in one line of the summary, and in many chapters', () => {
     const { trace, scenario, end, chapters } = read(document)
     const lines = summaryLines(summaryOverviewOf(trace, scenario, wordsFor('en', 'chapters')), end, ' ')
-    expect(lines.filter((line) => /builds and reports: /.test(line))).toHaveLength(1)
+    expect(lines.filter((line) => /\d tasks? for builds, \d+ for reports/.test(line))).toHaveLength(1)
     expect(lines.length).toBeLessThan(10)
     expect(lines.join('\n')).toMatch(/reports is waiting: .* \(\d+ of \d+ running since [\d.]+\ss, \d+ finished\)/)
     expect(chapters.filter(({ kind }) => kind === 'offer').length).toBeGreaterThan(8)
