@@ -21,7 +21,7 @@ export default {
   'note.run': '这些是运行记录，无法打开：{names}',
   'note.notJson': '不是有效的 JSON，已略去：{names}',
   'note.besideScenario': '场景或链接只能单独打开，因此未读取：{names}',
-  'note.posted': '已从正文中取出文档，位置：{names}',
+  'note.posted': '已从正文中取出 {count} 个文档，位置：{names}',
   'note.fragments': '已跳过没有定义应用的片段（如空列表或部分更新）：{names}',
   'note.unneeded': '不含应用、集群或场景，已跳过：{names}',
   'note.noState': '缺少管理节点的 GET /state，因此未使用：{names}',

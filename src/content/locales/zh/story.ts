@@ -77,7 +77,7 @@ export default {
   'tell.reports.executor': '{app} {state}，执行器先告诉代理节点。',
   'tell.reports.agent': '代理节点报给管理节点，没收到确认就一直重发。',
   'tell.reports.master': '管理节点再转给 Marathon，因为 {app} 归它管。',
-  'tell.reports.scheduler': '你最后才知道：先是启动中，再是运行中。{app} 跑起来了！',
+  'tell.reports.scheduler': '你最后才知道：先是启动中，再是运行中。',
   'state.starting': '正在启动',
   'state.running': '跑起来了',
   'means.finds': '找到 Marathon',
