@@ -25,7 +25,7 @@ describe('the cause of a wait', () => {
       actions: [web(UNIQUE), { atMs: 20_000, do: 'crashAgent', agent: 'agent-1' }],
       atMs: 150_000,
       why: 'UnfulfilledConstraint',
-      text: 'An instance would fit on agent-1, which the master cannot reach.',
+      text: 'An instance would fit on agent-1, but that agent is marked unreachable.',
     },
     {
       count: 2,
@@ -36,12 +36,12 @@ describe('the cause of a wait', () => {
     {
       actions: [{ atMs: 0, do: 'cutOneWay', from: 'master', to: framework }, web()],
       why: 'MasterUnreachable',
-      text: 'The messages of the master do not reach Marathon.',
+      text: 'Messages from the master are not reaching Marathon.',
     },
     {
       actions: [{ atMs: 0, do: 'cutOneWay', from: framework, to: 'master' }, web()],
       why: 'MasterUnreachable',
-      text: 'The messages of Marathon do not reach the master.',
+      text: 'Messages from Marathon are not reaching the master.',
     },
     { actions: [web({}, 1000)], atMs: 5000, why: 'Filtered', text: 'until Marathon asks for offers, at 11.2' },
     { actions: [web({}, 2000)], atMs: 5000, why: 'OffersSuppressed', text: 'asks for them again only at 6.2' },
