@@ -37,7 +37,7 @@ describe('going to a lane', () => {
     const at = declines[2] as number
     app.intents.seek({ ordinal: at, at: trace.at[at] as number })
     runCommand(app, 'goLane2')
-    expect(app.store.getState().selection).toEqual({ kind: 'record', ordinal: at })
+    expect(app.store.getState().selection).toEqual({ kind: 'record', ordinal: at, showsDetails: true })
   })
 
   it('selects the lane itself if it has no message yet', () => {
@@ -95,7 +95,7 @@ describe('selecting along a lane', () => {
     app.intents.select({ kind: 'record', ordinal: offer })
     runCommand(app, 'effect')
     const { selection, cursor } = app.store.getState()
-    expect(selection).toEqual({ kind: 'record', ordinal: cursor.ordinal })
+    expect(selection).toEqual({ kind: 'record', ordinal: cursor.ordinal, showsDetails: true })
     expect(cursor.ordinal).toBeGreaterThan(offer)
   })
 })
