@@ -95,7 +95,7 @@ describe('selecting along a lane', () => {
     app.intents.select({ kind: 'record', ordinal: offer })
     runCommand(app, 'effect')
     const { selection, cursor } = app.store.getState()
-    expect(selection).toEqual({ kind: 'record', ordinal: cursor.ordinal, showsDetails: true })
+    expect(selection).toEqual({ kind: 'record', ordinal: cursor.ordinal })
     expect(cursor.ordinal).toBeGreaterThan(offer)
   })
 })
