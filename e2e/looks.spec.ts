@@ -28,7 +28,7 @@ test.describe('before the script is loaded', () => {
     await expect(page.getByText('Mesoscope')).toBeHidden()
     await page.unrouteAll()
     await firstPaint(page)
-    await expect(page.getByText('Mesoscope')).toBeVisible()
+    await expect(page.getByRole('link', { name: 'Mesoscope' })).toBeVisible()
   })
 })
 
