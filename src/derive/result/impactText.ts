@@ -125,6 +125,6 @@ export function impactLineText(phrases: Phrases, impact: Impact, now: TraceMomen
     case 'wasDown':
       return phrases.t('other.wasDown', down)
     case 'wasShort':
-      return phrases.t(worst.time === worst.short ? 'other.served' : 'other.wasShort', worst)
+      return phrases.t('other.wasShort', worst)
   }
 }

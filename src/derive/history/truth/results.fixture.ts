@@ -68,7 +68,6 @@ const CLAIMS = [
   'No instance has been serving for {downMs}',
   'down {outages} times, for {downMs} in total',
   'degraded for {shortMs}',
-  '{fewest} of {ofFewest} (?:serving )?for {fewestMs}',
   'For {fewestMs}, only {fewest} of {ofFewest}',
   '(?<!, )(?:[Oo]nly|now) {serving} of {wanted}',
   'waiting(?:, with|;) {serving} of {wanted}',
