@@ -1,14 +1,16 @@
+import { range } from 'd3'
 import { expect, it } from 'vitest'
 import { agentSeries } from '#model/trace/series.ts'
+import { TraceStore } from '#model/trace/store.ts'
 import { frameworksServedFirst } from './offerHistory.ts'
 
 /** The answer for an agent with ten recorded changes, at which another framework has an offer or not. */
 function servedFirst(hasOffer: (change: number) => boolean) {
-  const trace = {
-    series: new Map([[agentSeries('a'), { timesMs: Array.from({ length: 10 }, (_, k) => k) }]]),
+  const trace = Object.assign(new TraceStore(), {
+    series: new Map([[agentSeries('a'), { timesMs: range(10), points: range(10) }]]),
     pointIndexAt: () => 9,
     pointBody: (_, k) => ({ offered: hasOffer(k) ? { other: 'cpus:1' } : {} }),
-  }
+  })
   return frameworksServedFirst({ trace, ordinal: 0, at: 10 }, 'a', 'marathon', () => true)
 }
 
