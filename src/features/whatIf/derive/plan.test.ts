@@ -129,6 +129,13 @@ it('tries a weight on the agent that the roles divide after it was set', () => {
   expect(plan('weight', 'shop')).toMatchObject({ hasEvent: true, fromMs: 310_000, place: { value: 2 } })
 })
 
+it('counts a host fault only if an app existed at that time', () => {
+  const destroy = { do: 'destroyApp', framework, app: '/web' }
+  expect(runOf(submit(), destroy, POWER_OFF).plan()).toMatchObject({ setting: 'cpus', fromMs: 10_000 })
+  const { plan } = runOf(submit(), POWER_OFF, destroy, { ...POWER_OFF, do: 'restartAgent' })
+  expect(plan('perHost')).toMatchObject({ hasEvent: true, fromMs: 110_000 })
+})
+
 it('suggests the size, not the upgrade strategy, for an update of an app that never ran', () => {
   expect(runOf(submit({ cpus: 6 }), update({ cpus: 4 }, true)).plan().setting).toBe('cpus')
 })

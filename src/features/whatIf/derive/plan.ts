@@ -159,6 +159,8 @@ function candidatesOf({ opening, end, workloads }: RunEvent, result: Result | nu
     ...affected.map(({ workload }) => subjectOf(end, workload)),
     ...(main ? [main] : []),
     ...subjectsAt(end).toReversed(),
+    // An app may be destroyed between a fault and its repair.
+    ...subjectsAt({ ...end, ordinal: opening.ordinal }),
   ]
 }
 

@@ -11,7 +11,7 @@ import { WAIT_CAUSES } from '#model/explanation.ts'
 import { GRACE_PERIOD } from '#model/settings/fields.ts'
 import type { SettingId } from '#model/settings/ids.ts'
 import type { Situation } from '#model/settings/types.ts'
-import { belongsTo, CRASHES, isTeam, subjectOf } from './subjects.ts'
+import { belongsTo, CRASHES, isTeam, subjectOf, subjectsAt, workloadsOf } from './subjects.ts'
 import { hostHitBy, isUpgrade, launchDuring, situationOfCause, situationOfFault } from './suggestion.ts'
 import { definitionOf } from './versions.ts'
 
@@ -47,14 +47,12 @@ function faults(...situations: readonly Situation[]): Finder {
     pastActions(now).flatMap(({ action, ordinal }): Trigger | [] => {
       const situation = situationOfFault(now, action)
       if (!situation || !situations.includes(situation)) return []
-      if (situation !== 'heldOffer' && workloadsUntil(historyOf(now), ordinal).length === 0) return []
-      if (situation === 'schedulerCrash')
-        return {
-          ordinal,
-          workloads: workloadsUntil(historyOf(now), ordinal).filter(
-            ({ framework }) => framework === action['framework'],
-          ),
-        }
+      const subjects = subjectsAt({ ...now, ordinal })
+      if (situation !== 'heldOffer' && subjects.length === 0) return []
+      if (situation === 'schedulerCrash') {
+        const own = subjects.filter(({ framework }) => framework === action['framework'])
+        return { ordinal, workloads: own.flatMap((subject) => workloadsOf(now, subject)) }
+      }
       const tasks = historyOf(now).tasksOn(hostHitBy(now, action) ?? '')
       const workloads = tasks.filter((task) => isProcessRunning(task, ordinal - 1)).map(({ workload }) => workload)
       return { ordinal, workloads, isShared: true }
@@ -69,6 +67,13 @@ function waits(matches: (wait: Span<Wait>, now: TraceMoment, workload: Workload)
       .filter(({ fromMs }, index, all) => all[index - 1]?.toMs !== fromMs)
       .map(({ step }) => step),
   )
+}
+
+/** Batch jobs have no limit per host. */
+const hostFaultsWithApps: Finder = (now) => {
+  const hasApps = ({ ordinal }: Trigger): boolean =>
+    subjectsAt({ ...now, ordinal }).some((one) => !isTeam(one.workload))
+  return faults('silentHost', 'lostHost')(now).filter(hasApps)
 }
 
 const waitsFor = (situation: Situation, minMs = 0): Finder =>
@@ -161,7 +166,7 @@ const competition: Finder = (now) => {
 
 const FINDERS: Readonly<Record<SettingId, readonly Finder[]>> = {
   missedPings: [faults('silentHost')],
-  perHost: [faults('silentHost', 'lostHost')],
+  perHost: [hostFaultsWithApps],
   failoverTimeout: [faults('schedulerCrash')],
   launchTimeout: [slowLaunches],
   offerTimeout: [faults('heldOffer'), waitsFor('heldOffer', MIN_TIMED_WAIT_MS)],
