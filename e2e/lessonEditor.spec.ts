@@ -33,10 +33,10 @@ async function writeLesson(mesoscope: Mesoscope): Promise<LessonEditor> {
   await editor.tab('tab.run').click()
   await overview.example('plain')
   const { record } = await mesoscope.state()
-  await overview.rows.filter({ hasText: /^offers/ }).click()
+  await overview.rows.filter({ has: page.getByText(/^offers/) }).click()
   await editor.addPart(PART_TEXTS[1])
   // The part ends with the clicked row, and Shift adds a second subject.
-  await expect(overview.rows.filter({ hasText: /^accepts/ })).toHaveCount(0)
+  await expect(overview.rows.filter({ has: page.getByText(/^accepts/) })).toHaveCount(0)
   await page.locator('[data-agent="agent-1"]').click({ position: { x: 8, y: 8 }, modifiers: ['Shift'] })
   await expect(editor.region.getByRole('combobox', { name: editor.word('subject.nth', { n: 2 }) })).toHaveValue(
     'agent agent-1',
@@ -104,7 +104,7 @@ test('a trainer writes a lesson, and its link plays in a fresh browser', async (
   await expect(subject).toHaveAttribute('data-agent', 'agent-2')
   await lesson.next()
   await expect(lesson.player).toContainText(PART_TEXTS[1])
-  await expect(subject.first()).toContainText(/^offers/)
+  await expect(subject.first().getByText(/^offers/)).toBeVisible()
   await expect(subject.last()).toHaveAttribute('data-agent', 'agent-1')
   await lesson.next()
   await expect(subject).toHaveAttribute('data-task', /hello/)
