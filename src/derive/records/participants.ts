@@ -18,7 +18,7 @@ import { baseComponentOf, ownerOf, type Role, roleOf } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
 import { DEPTH } from './depths.ts'
 
-/** Colour groups, as in the DC/OS documentation's launch figure. Source: docs/reference/launch-steps.md. */
+/** The lanes of the DC/OS documentation's launch figure. Source: docs/reference/launch-steps.md. */
 export type LaneGroup = 'client' | 'scheduler' | 'master' | 'agent' | 'executor'
 
 /** The part of the cluster that each role belongs to. */
