@@ -146,7 +146,7 @@ test.describe('a live cluster', () => {
     await events
     await page.keyboard.press('Shift')
     await server.post('v2/apps', WEB)
-    await page.getByRole('button', { name: 'Watch', exact: true }).click()
+    await page.getByRole('region', { name: 'Notices' }).getByRole('button', { name: 'Watch' }).click()
     const live = page.getByRole('region', { name: 'Live cluster' })
     await expect(live).toBeVisible()
     await page.getByRole('button', { name: 'Pause' }).click()
