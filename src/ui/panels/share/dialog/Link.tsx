@@ -53,8 +53,8 @@ export function Link({ label, fragment, note, preview, action, children }: LinkP
         <TextField {...COPY_FIELD} data-first label={label} hidesLabel placeholder={t('share.none')} value={link} />
         <CopyButton text={link} label={t('share.copy')} variant="primary" />
       </div>
-      {children}
       <PublicAddress {...address} />
+      {children}
       <details className={styles.section}>
         <summary>{t('share.qrAndEmbed')}</summary>
         <div className="stack">
