@@ -228,3 +228,16 @@ it.each([OVERVIEW, { depth: 2 }])('shows the tasks that an agent reports to a ne
   const texts = textsOf(playground([submit(WEB), ...failover], 40_000), 'report', depth)
   expect([...new Set(texts)]).toEqual(['Reported tasks: /web × 3; TASK_RUNNING; on agent-1'])
 })
+
+it('says on a decline which app got the other offer', () => {
+  const run = playground([submit({ ...WEB, id: '/big', cpus: 6 }), submit(WEB)])
+  const request = { ...run, ordinal: run.trace.ordinalAt(12_000), at: 12_000 }
+  const { id, owner } = run
+    .diagram(OVERVIEW)
+    .chaptersAt(request.ordinal)
+    .find(({ subject }) => subject === '/big')
+  const row = run.rows(OVERVIEW, request.ordinal, id).find(({ shape }) => shape === 'decline')
+  expect(textAt(run, { request: { ...request, owner }, row }, 12_000)).toContain(
+    '2 CPUs short; the offer of agent-1 went to /web',
+  )
+})

@@ -65,7 +65,7 @@ function cargoContents(context: ContentsContext, row: DiagramRow, records: reado
     case 'accept':
       return acceptContents(context, messages)
     case 'decline':
-      return declineContents(context, messages)
+      return declineContents(context, messages, row.accepts)
     case 'launch':
     case 'kill':
       return taskContents(cargo, tasksOfRow(context, row, messages), ordinal)

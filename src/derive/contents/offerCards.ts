@@ -155,6 +155,24 @@ function ruleText(words: CardWords, { reason, name, needed }: Unmet): string | n
 }
 
 export function declineCard(words: CardWords, decline: DeclineContents): Card {
+  const reason = declineReasonCard(words, decline)
+  const { taken } = decline
+  if (!taken[0]) return reason
+  const apps = [...new Set(taken.flatMap(({ groups }) => groups.map(({ name }) => name)))]
+  const params = {
+    count: taken.length,
+    agent: taken[0].agent,
+    apps: apps.length > 2 ? words.t('otherApps') : words.list(apps),
+  }
+  const name = words.t(taken.length === 1 ? 'offerTaken' : 'offersTaken', params)
+  return {
+    ...reason,
+    lines: [...reason.lines, { name, style: 'quiet' }],
+    text: card.sentence(words, [reason.text, name]),
+  }
+}
+
+function declineReasonCard(words: CardWords, decline: DeclineContents): Card {
   const unmet = decline.unmet?.isOldVersion
     ? { ...decline.unmet, name: words.t('oldVersion', { name: decline.unmet.name }) }
     : decline.unmet

@@ -168,6 +168,7 @@ function unmetNeedOf(
 export function declineContents(
   context: ContentsContext,
   messages: readonly [number, ...number[]],
+  accepts: readonly number[] = [],
 ): DeclineContents | null {
   const framework = frameworkOf(context.run, messages[0]) ?? ''
   const answers = messages
@@ -176,5 +177,9 @@ export function declineContents(
   const offers = byAgent(answers.flatMap((answer) => answer.offers))
   if (offers.length === 0) return null
   const unmet = context.hidesCauses ? null : unmetNeedOf(context, framework, answers)
-  return { kind: 'decline', framework, offers, unread: messages.length - answers.length, unmet }
+  const [first, ...more] = accepts.filter((sent) => sent <= context.ordinal)
+  const accepted = unmet?.owner.app && first !== undefined ? acceptContents(context, [first, ...more]) : null
+  const all = accepted?.unread === 0 ? accepted.offers : []
+  const taken = all.filter(({ groups }) => groups.every(({ owner }) => owner.app !== unmet?.owner.app))
+  return { kind: 'decline', framework, offers, unread: messages.length - answers.length, unmet, taken }
 }

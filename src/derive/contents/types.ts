@@ -93,6 +93,8 @@ export interface DeclineContents extends Omit<OfferContents, 'kind'> {
   readonly kind: 'decline'
   readonly unread: number
   readonly unmet: Unmet | null
+  /** The offers of the same message that went to other apps than the one with the unmet need. */
+  readonly taken: AcceptContents['offers']
 }
 
 export interface TaskContents {

@@ -61,7 +61,7 @@ export interface Fold {
 export type Phase = 'connect' | 'request' | 'offer' | 'decision' | 'launch' | 'status' | 'other'
 
 /** What only the Overview's rows know of themselves. */
-type OverviewFacts = Partial<Pick<OverviewRow, 'drawnLabel' | 'events' | 'tasks' | 'decision'>>
+type OverviewFacts = Partial<Pick<OverviewRow, 'drawnLabel' | 'events' | 'tasks' | 'decision' | 'accepts'>>
 
 export interface DiagramRow extends Pick<OverviewRow, 'id' | 'label' | 'owner' | 'isTrouble'>, OverviewFacts {
   /** The records that the row stands for; of a message, its `sent` record. */

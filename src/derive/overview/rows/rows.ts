@@ -69,6 +69,7 @@ export function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], co
       records: ownRecords,
       ...(chapter.isLargeRound && { isLargeRound: chapter.isLargeRound }),
     },
+    ...(plan.kind === 'decline' && round && { accepts: round.accepts.filter((sent) => sent <= cursor) }),
     repeat: loopFrameOf(context, allPlans), // A frame around the row that counts the folded events: "3 more".
   }
   const id = `${chapter.id}/${plan.id}`
