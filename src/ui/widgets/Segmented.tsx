@@ -31,11 +31,7 @@ export function Segmented<T extends string | number>(
         </label>
       ))}
       {tipOf
-        ? options.map((option) => (
-            <span key={option} id={`${name}-${option}`} hidden>
-              {tipOf(option)}
-            </span>
-          ))
+        ? options.map((option) => <span key={option} id={`${name}-${option}`} aria-label={tipOf(option)} hidden />)
         : null}
     </div>
   )
