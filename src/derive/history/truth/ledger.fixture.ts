@@ -30,6 +30,8 @@ export interface TaskState {
   readonly isUnhealthy: boolean
   /** Marathon's last record of the instance; null for other schedulers. */
   readonly marathon: {
+    readonly appId: string
+    readonly configVersion: unknown
     readonly isNewest: boolean
     readonly isWanted: boolean
     readonly hasChecks: boolean
@@ -71,6 +73,8 @@ function marathonRecords(view: WorldView, marathon: MarathonData | null) {
     const isWanted = goal === 'Running' && view.stateOf(`${schedulerIn(view, 'marathon')}/kill:${task?.id}`) === null
     if (task)
       records.set(task.id, {
+        appId: spec.app.id,
+        configVersion: spec.configVersion,
         isNewest,
         isWanted,
         hasChecks,
@@ -109,7 +113,7 @@ export function runWithLedger(scenario: Scenario): { readonly trace: TraceStore;
         agent: master ? outageOf(master, agent) : null,
         reason: record ? record.reason : (last?.reason ?? null),
         isUnhealthy: record?.statuses.at(-1)?.healthy === false || instances.get(id)?.isUnhealthy === true,
-        marathon: instances.get(id) ?? (marathon ? writtenOff(last) : last?.marathon) ?? null,
+        marathon: instances.get(id) ?? (marathon ? writtenOff(marathon, last) : last?.marathon) ?? null,
       }
       if (!isSame(now, last)) states.push({ ...now, atMs: view.now })
     }
@@ -133,8 +137,13 @@ export function runWithLedger(scenario: Scenario): { readonly trace: TraceStore;
   }
 }
 
-/** The last record of an instance that Marathon has dropped since. */
-const writtenOff = (last?: TaskState) => last?.marathon && { ...last.marathon, isWanted: false }
+/** The last record of an instance that Marathon has dropped since. A later update makes its version an old one. */
+function writtenOff({ store }: MarathonData, last?: TaskState): TaskState['marathon'] {
+  if (!last?.marathon) return null
+  const { appId, configVersion, isNewest } = last.marathon
+  const app = store.apps.get(appId)
+  return { ...last.marathon, isWanted: false, isNewest: app ? app.configVersion === configVersion : isNewest }
+}
 
 function isStoppedBy({ store }: BcsData, task: string): boolean {
   return [...store.groups.values()].some(({ tasks, app }) => tasks.has(task) && store.apps.get(app)?.stopping !== false)
