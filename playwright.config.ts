@@ -41,7 +41,10 @@ export default defineConfig({
   timeout: 60_000,
   // Generous timeouts for busy machines: speed is measured by `npm run bench`.
   expect: { timeout: 15_000 * PATIENCE },
-  reporter: [[process.stdout.isTTY ? 'line' : 'dot'], ['json', { outputFile: process.env['E2E_DIST'] ? `${results}.json` : 'test-results/e2e.json' }]],
+  reporter: [
+    [process.stdout.isTTY ? 'line' : 'dot'],
+    ['json', { outputFile: process.env['E2E_DIST'] ? `${results}.json` : 'test-results/e2e.json' }],
+  ],
   use: {
     baseURL: `http://localhost:${port}`,
     viewport: LAPTOP,
