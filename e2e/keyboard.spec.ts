@@ -7,7 +7,8 @@ test.describe('by keyboard alone', () => {
   test('steps, selects, follows causes, changes depth @smoke @everywhere', async ({ mesoscope, page }) => {
     await mesoscope.open()
     await page.keyboard.press('ArrowRight')
-    expect((await mesoscope.state()).record).toBeGreaterThanOrEqual(0)
+    // Firefox ignores the request for reduced motion, and animates the step.
+    await expect.poll(async () => (await mesoscope.state()).record).toBeGreaterThanOrEqual(0)
     await page.keyboard.press('Shift+ArrowRight')
     await page.keyboard.press('Shift+ArrowRight')
     await page.keyboard.press('j')

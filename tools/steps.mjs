@@ -78,7 +78,8 @@ export function playwrightReport(report) {
         .map(({ file, line, title, tests }) => {
           // After a timeout, only the second error names the step that was waiting.
           const testErrors = tests.flatMap(({ results }) => results).flatMap((result) => result.errors)
-          return [`e2e/${file}:${line} › ${title}`, ...testErrors.map(({ message }) => brief(message))].join('\n')
+          const name = `e2e/${file}:${line} › ${title} (${tests.map(({ projectName }) => projectName).join(', ')})`
+          return [name, ...testErrors.map(({ message }) => brief(message))].join('\n')
         }),
       ...inner.flatMap(testsWith(outcome)),
     ]

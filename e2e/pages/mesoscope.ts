@@ -209,7 +209,9 @@ export class Mesoscope {
   async run(key: Key): Promise<void> {
     await this.page.keyboard.press('ControlOrMeta+k')
     const search = this.dialog.getByRole('searchbox', { name: this.word('palette.label') })
-    await search.fill(this.word(key))
+    // In Firefox, `fill` sets the value without an event that React notices, so the last character is typed.
+    await search.fill(this.word(key).slice(0, -1))
+    await search.pressSequentially(this.word(key).slice(-1))
     await search.press('Enter')
     await expect(search).toHaveCount(0)
   }
