@@ -1,5 +1,7 @@
 /** Opens the run of one row as a branch, and plays its period to the result. */
 import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { lacksInstances } from '#derive/history/service.ts'
 import { pauseOrdinal } from '#derive/loss/pause.ts'
 import { findOutcomeRecord } from '#derive/outcome.ts'
 import { isLooping } from '#features/whatIf/derive/outcome.ts'
@@ -20,9 +22,12 @@ import { waitForRecords } from '#store/session/waitForRecords.ts'
 /** A result is recognised only from the records that follow it. */
 const LOOK_AHEAD_MS = 10_000
 
-function documentOfRow({ document, place, toMs }: Plan, value: SettingValue): ScenarioDocument {
+const extended = (document: ScenarioDocument, { toMs }: Plan): ScenarioDocument => ({ ...document, untilMs: toMs })
+
+function documentOfRow(plan: Plan, value: SettingValue): ScenarioDocument {
+  const { document, place, toMs } = plan
   const changed = value === place.value ? document : place.withValue(value)
-  return (changed.untilMs ?? Infinity) < toMs ? { ...changed, untilMs: toMs } : changed
+  return (changed.untilMs ?? Infinity) < toMs ? extended(changed, plan) : changed
 }
 
 /** The result of the last change, unless a timer of the setting changes the subject's service after that. */
@@ -47,7 +52,8 @@ export async function watchRow(app: App, plan: Plan, value: SettingValue, name: 
   const { store, intents, playback } = app
   const document = documentOfRow(plan, value)
   const startMs = Math.max(0, plan.fromMs - 1)
-  const existing = isLive(store.getState()) ? null : findBranchByDocument(store.getState(), document)
+  const find = (one: ScenarioDocument) => findBranchByDocument(store.getState(), one)
+  const existing = isLive(store.getState()) ? null : (find(document) ?? find(extended(document, plan)))
   if (existing === null) {
     const details = openBranch(app, document, name, { pausedAtMs: startMs })
     if (details.length > 0) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
@@ -56,16 +62,32 @@ export async function watchRow(app: App, plan: Plan, value: SettingValue, name: 
     intents.switchBranch(existing)
     playback.seekTime(startMs)
   }
-  await playToResult(app, plan)
+  await playToResult(app, plan, name)
+}
+
+/** A run without an end stops when only periodic timers are left, but one of them may still replace an instance. */
+function stopsTooEarly(branch: Branch, { toMs }: Plan): boolean {
+  const last = branch.trace.count - 1
+  if (branch.halted !== 'quiet' || (branch.trace.at[last] as number) >= toMs) return false
+  return historyOf(branch).workloads.some((workload) => lacksInstances(workload, last))
+}
+
+/** Null if the user has meanwhile edited the branch or left it. */
+async function simulatePeriod({ store, intents, opener }: App, plan: Plan, name: BranchName): Promise<Branch | null> {
+  const simulate = () => waitForRecords(opener.writer, { atMs: plan.toMs + LOOK_AHEAD_MS }, { endsOnEdit: true })
+  const branch = await simulate()
+  if (!branch || !stopsTooEarly(branch, plan)) return branch
+  intents.edit(extended(branch.document, plan), name, store.getState().current)
+  return simulate()
 }
 
 /** Playback starts at once, and learns where to pause when the period is simulated. */
-async function playToResult(app: App, plan: Plan): Promise<void> {
-  const { store, intents, playback, opener } = app
+async function playToResult(app: App, plan: Plan, name: BranchName): Promise<void> {
+  const { store, intents, playback } = app
   const change = { atMs: plan.lastChangeMs }
   playback.outcomeSearches.add(change)
   intents.setPlaying(true)
-  const branch = await waitForRecords(opener.writer, { atMs: plan.toMs + LOOK_AHEAD_MS }, { endsOnEdit: true })
+  const branch = await simulatePeriod(app, plan, name)
   playback.outcomeSearches.delete(change)
   if (!branch || !store.getState().playing) return
   const ordinal = resultOrdinal(app, branch, plan)

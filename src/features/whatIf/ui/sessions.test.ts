@@ -20,7 +20,8 @@ import { viewModelAt } from './viewModel.ts'
 import { branchNameOf, eventText } from './wording.ts'
 
 const FIRST = Number(process.env['FIRST_SEED'] ?? 1)
-const SEEDS = range(FIRST, FIRST + Number(process.env['SEEDS'] ?? 3))
+/** In seed 51, a periodic timer replaces instances after the run has become quiet. */
+const SEEDS = process.env['SEEDS'] ? range(FIRST, FIRST + Number(process.env['SEEDS'])) : [1, 2, 3, 51]
 const ACTIONS = 8
 
 /** The value with which the master or the scheduler ran at the plan's event. */
