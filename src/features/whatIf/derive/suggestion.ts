@@ -116,6 +116,8 @@ export function situationsAt(now: TraceMoment, subject: Subject, result: Result 
   const [workload] = workloadsOf(now, subject)
   const versions = stepsUntil(workload?.versions ?? [], now.ordinal).filter(({ atMs }) => atMs >= fromMs)
   const isLaunch = kinds.length === 0 || kinds.includes('launch') || kinds.includes('change')
+  // A smaller request does not help an app that is waiting for a port or for the master.
+  const isStuck = Boolean(result?.waiting) && result?.subject === workload
   const situations: readonly (Situation | false | null | undefined)[] = [
     ...actions.map(({ action }) => action.impossible === undefined && situationOfFault(now, action)),
     result !== null && result.splits.length > 0 && 'contest',
@@ -126,7 +128,7 @@ export function situationsAt(now: TraceMoment, subject: Subject, result: Result 
     workload && versions.some((version) => isUpgrade(workload, version)) && 'upgrade',
     situationOfWait(now, subject, fromMs),
     isLaunch && subject.workload.kind === 'process' && 'processLaunch',
-    isLaunch && 'launch',
+    isLaunch && !isStuck && 'launch',
   ]
   return situations.filter((situation) => typeof situation === 'string')
 }
