@@ -96,3 +96,25 @@ test.describe('on a phone', () => {
     expect(await mesoscope.state()).toMatchObject(cursor)
   })
 })
+
+/** Four apps. A dead host has cost /web and /api one instance each, and only that of /api is replaced. */
+const TWO_APPS_AFFECTED =
+  '#/s/playground?v=1&at=9404&t=395132&n=TASK_RUNNING&k=e400d847&view=overview&x=3VTfb9owEP5XJj-HkZ9sDU8MsnVaaRB0kxCKkEkMWCR25Di0qOJ_3zkQ4tFN69K3PSX-fHff3fm7WyxMA3VxLClnBTIWzwjLcYF8yzRNy0AJRz4qylVG5SDPkYHWAmfkkYsd4BkWWG45AxjDpf-MaAJwF-cUoDhThyIlJH9H2ZoyKg8KzksV3kAZyZDvWbaBKCskZjEB3DkejToFG1IwW6YgOe-s6ObPaVTstterE-rpxJZp1cRlnmBJWhFXcd0j-HERE-RLUZKGxNGq-1eSU4MJ2ytoFEzuwnkwWv4IprOv4T0Y2OioleO-gakp58w2DmbhbBhOguVtMLh7uJ0vB58fginYMrInAkG5W4JTuR1uSbwDdlBULrjkMU_BaBiOx4P7kWoPzzLMEhVzj9MS-oPed0-uBxUlISk-zEjMWXLSC2WSCDC9YKAcSTPCS6mbbQSOyYQIypML_AGkdIz0ljhNS2IlvXRE8pQfMsLkXzrT9EQL17Otelhwkgw2pzC4-ta9rE4dF3BBCl6KSu-VSny3D3KEd7rp9RNa7E7K7-dcyMJfOGoUO47CIqTV4HlNDTl_JCJcrxvSM52jZWm5mkcscLEd40JWb3Yx8TStQJoSC_nS6ONLo6uSf8d-84ZxfiSr1htFSQ2OAoOAlB4XaMsLyYAUfL9Mw--T5ac5_Looiq63T9t82Yayp0rkTAIvtA-u5CFXKh-Fw28wMCpyvDvd0Az6pUaocoMkrmqq9pRWk_3LstJetYhx-orprjeIFtLVItpe-4VRV_5frQvHdLz2--L8qk00y3zF5MIOj6LoJw'
+
+test('a selection stays in the chapter of a result, although another app’s chapter has the same offer', async ({
+  mesoscope,
+  page,
+}) => {
+  await mesoscope.open(TWO_APPS_AFFECTED)
+  const openChapter = page.locator('[data-diagram]').getByRole('button', { name: /loses 1 instance/, expanded: true })
+  for (const depth of [0, 1] as const) {
+    await page.getByRole('radio', { name: mesoscope.word(`depth.${depth}`) }).check()
+    await labelOf(mesoscope, /^offers|^ResourceOffers/).click()
+    await expect(headlineOf(mesoscope)).toContainText('offers 3 agents')
+    do {
+      await expect(openChapter).toContainText('/web')
+      await mesoscope.button('narration.next').click()
+    } while ((await selectedIn(mesoscope).count()) > 0)
+    await expect(headlineOf(mesoscope)).toHaveText('/web has only 2 of 3 instances')
+  }
+})

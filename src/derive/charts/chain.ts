@@ -1,6 +1,6 @@
 /** Chooses the machines that get a strip: those that one instance passes through, from its scheduler to its process. */
 import { actsOn } from '#model/actions/traits.ts'
-import { baseComponentOf, ownerOf } from '#model/roles.ts'
+import { agentOf, baseComponentOf, ownerOf } from '#model/roles.ts'
 import { appOfId } from '#model/taskOwner.ts'
 import { greatest, least } from 'd3'
 import { instancesOfRecord, knownInstances, ownerIncludes } from '../records/instances.ts'
@@ -87,6 +87,8 @@ function componentsOfChapter({ trace, scenario }: TraceMoment, chapter: Chapter)
   const contest = contestOf(scan)?.phases.find((phase) => phase.id === id)
   if (contest) return contest.teams.map(({ workload }) => workload.framework)
   const action = scan.chaptersById.get(id)?.action
+  // An executor with a live task would have made its app the result's subject.
+  if (action?.do === 'crashExecutor') return [agentOf(String(action['executor'])) ?? '']
   const isAboutTasks = action ? actsOn(action, 'request', 'workload', 'task', 'message') : kind === 'offer'
   if (isAboutTasks && outcome !== 'refused') return null
   return [subject, owner?.framework, action?.['between']].flat().filter((name) => typeof name === 'string')
@@ -109,11 +111,14 @@ function instanceAt({ now, row, chapter }: Pick<Moment, 'now' | 'row' | 'chapter
   if (followed) return followed
 
   const run = runIndex(trace, scenario)
+  // An offer can concern several apps.
+  const app = follow?.kind === 'app' ? follow.owner : view.figure === 'overview' && chapter?.owner?.app && chapter.owner
+  const isShown = (id: string): boolean => {
+    const instance = instanceIndex(trace).byId.get(id)
+    return !app || !instance || ownerIncludes(app, ownerOfInstance(now, instance))
+  }
   const slowestIn = (records: readonly number[] = []) =>
-    slowestOf(
-      now,
-      records.flatMap((record) => instancesOfRecord(run, record)),
-    )
+    slowestOf(now, records.flatMap((record) => instancesOfRecord(run, record)).filter(isShown))
   const inRow = slowestIn(row?.records.slice(-MAX_SEARCHED))
   if (inRow) return inRow
 

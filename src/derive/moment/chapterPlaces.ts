@@ -15,9 +15,11 @@ import type { Moment, MomentWords } from './moment.ts'
  * continued below the lowest one that Next has been in. Returns the id of that one, or null if it keeps its place.
  */
 export function continuedBelow(moment: Moment, view: ViewOptions): string | null {
-  const { now, chapter, row, isSelected } = moment
+  const { now, chapter, row } = moment
+  if (!chapter || !row) return null
   // A click on a row must not move its chapter.
-  if (!chapter || isSelected || !row) return null
+  const unselected = moment.unselected?.()
+  if (unselected) return unselected.chapter?.id === chapter.id ? continuedBelow(unselected, view) : null
   if (row.completeOrdinal < now.ordinal && !moment.isStopOfOtherChapter) return null
   const scan = scanOf(now.trace, now.scenario)
   const firstStopOf = (log: ChapterLog | Phase): number =>

@@ -52,7 +52,11 @@ export interface Moment {
   /** The marked row at the view's depth: the selected one, or else the last that has arrived. */
   readonly row: DiagramRow | null
   readonly isSelected: boolean
+  /** If a row is selected, the moment that the page returns to without it. */
+  readonly unselected?: () => Moment
   readonly isArriving: boolean
+  /** Whether the row that is arriving completes a launch. */
+  readonly completesLaunch?: boolean
   /** Whether the caption sums up the chapter instead of explaining `row`. */
   readonly isSummary: boolean
   /** Whether that summary is a result, at which playback pauses after a change. */
@@ -100,8 +104,9 @@ export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords
 /** What stepping to the row shows. A row at which Next does not stop is explained, and has no result. */
 function momentAtSelection(reached: TraceMoment, view: ViewOptions, words: MomentWords, selected: SelectedRow): Moment {
   const { now, row, chapterId } = selected
-  const common = { now, reached, view: selected.view, isSelected: true }
-  const stepped = momentInChapter(now, view, words, {})
+  const unselected = once(() => momentAt(reached, view, words))
+  const common = { now, reached, view: selected.view, isSelected: true, unselected }
+  const stepped = momentInChapter(now, { ...view, follow: selected.view.follow ?? null }, words, {})
   const isStop =
     stepped.row?.id === row.id && stepped.row.shape === row.shape && stepped.row.completeOrdinal === now.ordinal
   if (isStop && stepped.chapter?.id === chapterId) return { ...stepped, ...common }
@@ -109,7 +114,7 @@ function momentAtSelection(reached: TraceMoment, view: ViewOptions, words: Momen
   // A chapter that was recognized late has rows from before it was listed.
   const earliest = <T>(findAt: (ordinal: number) => T): T => findAt(now.ordinal) ?? findAt(reached.ordinal)
   const chapter = earliest((ordinal) => overview.chaptersAt(ordinal).find(({ id }) => id === chapterId))
-  if (!chapter) return { ...stepped, reached }
+  if (!chapter) return { ...stepped, reached, view }
   const overviewRow = earliest((ordinal) => overviewRowOf(overview, chapter, row, ordinal, view))
   const caption = overviewRow?.caption ?? overview.captionAt(chapterId, now.ordinal)
   const decision = decisionOf(overviewRow)
@@ -160,6 +165,7 @@ function momentInChapter(now: TraceMoment, view: ViewOptions, words: MomentWords
     row,
     isSelected: false,
     isArriving: focus.isArriving ?? false,
+    completesLaunch: isHeldAtRow && chapter.outcome === 'running' && overview.settledAt(chapter.id) === ordinal,
     view,
     get isSummary() {
       return isSummary()

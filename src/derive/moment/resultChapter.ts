@@ -23,7 +23,7 @@ export function chapterAtResult(result: Result, atCursor: Chapter, { figure, fol
 }
 
 /** Below the Overview, a chapter's rows end where another app's chapter begins, unless its own app is followed. */
-export function viewFollowing({ owner }: Chapter, view: ViewOptions): ViewOptions {
+export function viewFollowing({ owner }: Pick<Chapter, 'owner'>, view: ViewOptions): ViewOptions {
   return view.figure === 'overview' || !owner ? view : { ...view, follow: { kind: 'app', owner } }
 }
 

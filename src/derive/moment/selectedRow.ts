@@ -1,15 +1,20 @@
 /** Finds the row that a selection means, and the position that Next would have at that row. */
 import type { Words } from '#content/locales/words.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { pageChapterStarts } from '../contest/pageOverview.ts'
 import { diagramModelOf } from '../diagram/diagram.ts'
 import type { DiagramModel, DiagramRow } from '../diagram/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { ViewOptions } from '../view.ts'
+import { viewFollowing } from './resultChapter.ts'
 
 export interface RowReference {
   /** A record that the row shows. */
   readonly ordinal: number
-  /** Needed if several rows show that record, or the row is a group of collapsed repetitions. */
+  /**
+   * Needed if several rows show that record, or the row is a group of collapsed repetitions. Below the Overview,
+   * `CHAPTER/ROW` means a row that the chapter has while its own app is followed, as it is beside a result.
+   */
   readonly rowId?: string | undefined
 }
 
@@ -53,14 +58,21 @@ export function findSelectedRow(
 ): SelectedRow | null {
   const { trace, scenario, ordinal: cursor } = reached
   if (reference.ordinal > cursor) return null
-  const findIn = (options: ViewOptions): SelectedRow | null => {
+  const findIn = (options: ViewOptions, rowId: string | undefined): SelectedRow | null => {
     const model = diagramModelOf(trace, scenario, options, words)
-    const named = view.figure === 'overview' && reference.rowId ? overviewRowById(model, reference.rowId, cursor) : null
-    const found = named ?? rowOfRecord(model, reference, cursor)
+    const named = view.figure === 'overview' && rowId ? overviewRowById(model, rowId, cursor) : null
+    const found = named ?? rowOfRecord(model, { ...reference, rowId }, cursor)
     if (!found) return null
     const ordinal = found.row.completeOrdinal
     const now = ordinal >= 0 && ordinal <= cursor ? { ...reached, ordinal, at: trace.at[ordinal] ?? 0 } : reached
     return { ...found, view: options, now }
   }
-  return findIn(view) ?? findIn({ ...view, revealed: [...(view.revealed ?? []), reference.ordinal] })
+  const [chapterId, rowId] = reference.rowId?.split('/') ?? []
+  if (view.figure !== 'overview' && rowId !== undefined) {
+    const chapter = pageChapterStarts(trace, scenario).find(({ id }) => id === chapterId)
+    const inChapter = chapter && findIn(viewFollowing(chapter, view), rowId)
+    if (inChapter && inChapter.chapterId === chapterId) return inChapter
+  }
+  const revealing = { ...view, revealed: [...(view.revealed ?? []), reference.ordinal] }
+  return findIn(view, reference.rowId) ?? findIn(revealing, reference.rowId)
 }

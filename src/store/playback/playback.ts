@@ -16,6 +16,7 @@ import type { PlaybackStatus } from './status.ts'
 import { type Host, RowPlayer } from './rowPlayer.ts'
 import {
   adjacentRow,
+  inFollowedChapter,
   selectedCursor,
   sessionAsShown,
   shortestReference,
@@ -74,13 +75,14 @@ export class Playback {
     return true
   }
 
-  /** Shows the run at a row, without moving the cursor. An open inspector stays open. */
-  selectRow(reference: RowReference): void {
+  /** Shows the run at a row, without moving the cursor. An open inspector stays open. `chapterId`: where it was clicked. */
+  selectRow(reference: RowReference, chapterId?: string | null): void {
     const { store, intents } = this.host
     if (!isLive(store.getState()) && store.getState().comparedWith === null) this.player.pause()
     const session = store.getState()
     const showsDetails = session.selection?.kind === 'record' && session.selection.showsDetails
-    intents.select({ kind: 'record', ...shortestReference(session, reference), ...(showsDetails && { showsDetails }) })
+    const row = inFollowedChapter(session, reference, chapterId) ?? shortestReference(session, reference)
+    intents.select({ kind: 'record', ...row, ...(showsDetails && { showsDetails }) })
   }
 
   /** Moves the cursor back to the selected row, if there is one. */

@@ -2,6 +2,7 @@ import { makeRng } from '#base/rng.ts'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { runCommand } from '../commands/commands.ts'
 import { liveStore } from '../live/live.ts'
+import { openWhatIf } from '../session/openWhatIf.ts'
 import { cursorAtRecord } from '../session/session.ts'
 import { stopsIn } from '../session/shownDiagram.ts'
 import { isPanelOpen } from '../session/sidePanels.ts'
@@ -66,6 +67,12 @@ it('plays from the selected row, also at the end of a run', async () => {
   app.store.subscribe(({ playing, cursor }) => playing && cursors.push(cursor))
   runCommand(app, 'play')
   expect([cursors[0], session().selection]).toEqual([row, null])
+})
+
+it('opens What if at the selected row', async () => {
+  const { app, session, row } = await withAcceptSelected()
+  openWhatIf(app)
+  expect(session()).toMatchObject({ cursor: row, selection: { kind: 'whatIf' } })
 })
 
 it.each(['toStart', 'toEnd', 'escape'])('deselects at the command %s', async (command) => {

@@ -8,6 +8,7 @@ import { Sections } from '#derive/diagram/sections.ts'
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
 import { type Cursor, isAwaitingLink, type Session, shownMoment } from '../session/session.ts'
+import { momentOf } from './moment.ts'
 
 const LAST = new WeakMap<TraceStore, { readonly inputs: readonly unknown[]; readonly cursor: Cursor | null }>()
 
@@ -55,6 +56,18 @@ export function sessionForAction(app: Pick<App, 'store' | 'panels'>): Session {
   return cursor ? { ...session, cursor } : session
 }
 
+/** The row of a record in the open chapter, if that follows its own app for a result. */
+export function inFollowedChapter(
+  session: Session,
+  { ordinal, rowId = '' }: RowReference,
+  clickedIn?: string | null,
+): RowReference | null {
+  const { view, chapter } = momentOf(session, session.words)
+  if (!chapter || view.follow === session.view.follow || (clickedIn ?? chapter.id) !== chapter.id) return null
+  const reference = { ordinal, rowId: `${chapter.id}/${rowId}` }
+  return rowOf(session, reference)?.chapterId === chapter.id ? reference : null
+}
+
 /** Leaves out the row's id if the record alone finds the row, which keeps links short. */
 export function shortestReference(session: Session, { ordinal, rowId }: RowReference): RowReference {
   if (rowId === undefined) return { ordinal }
@@ -74,8 +87,31 @@ function referenceOfStop(session: Session, { ordinal, chapterId, rowId }: Playba
   return reference && rowOf(session, reference)?.now.ordinal === ordinal ? reference : null
 }
 
-/** The row that Next (1) or Back (-1) reaches from a record. Null at the start, and on reaching the cursor. */
+/**
+ * The row that Next (1) or Back (-1) reaches from a record. Null at the start, and on reaching the cursor.
+ *
+ * Where chapters overlap, playback stops in only one of them. A selection in another one stays in its own chapter.
+ */
 export function adjacentRow(session: Session, from: number, direction: 1 | -1): RowReference | null {
+  const { reached, view, chapter, row, unselected } = momentOf(session, session.words)
+  if (!unselected || !chapter || !row) return adjacentStop(session, from, direction)
+  if (view.figure !== 'overview')
+    return adjacentStop({ ...session, view: { ...session.view, follow: view.follow ?? null } }, from, direction)
+
+  const { trace, scenario, ordinal: cursor } = reached
+  const model = diagramModelOf(trace, scenario, session.view, session.words)
+  const isOpenedByResult = model.defaultChapterAt(cursor) !== chapter.id && unselected().chapter?.id === chapter.id
+  const isStop = model.previousStop(from + 1)?.rowId === row.id
+  if (isStop && !isOpenedByResult) return adjacentStop(session, from, direction)
+  const body = model.bodyAt(chapter.id, cursor)
+  const rows = body.slice(0, body.count).filter((one) => one.records.length > 0 && one.completeOrdinal < cursor)
+  const index = rows.findIndex(({ id }) => id === row.id)
+  const neighbour = index < 0 ? undefined : rows[index + direction]
+  if (neighbour) return { ordinal: mainRecordOf(trace, neighbour), rowId: neighbour.id }
+  return isOpenedByResult && index >= 0 && direction === 1 ? null : adjacentStop(session, from, direction)
+}
+
+function adjacentStop(session: Session, from: number, direction: 1 | -1): RowReference | null {
   const { trace, scenario, ordinal, at } = shownMoment(session)
   const { nextStop, previousStop } = diagramModelOf(trace, scenario, session.view, session.words)
   const stopFrom = direction === 1 ? nextStop : previousStop

@@ -31,23 +31,29 @@ export function problemsOfSelecting({ app }: { readonly app: App }, rng): string
   intents.setView(depth < 1 ? { figure: 'overview' } : { figure: 'sequence', depth })
   const session = store.getState()
   const { trace, scenario, ordinal } = shownMoment(session)
-  const model = diagramModelOf(trace, scenario, session.view, session.words)
-  const rows = model
+  const open = momentOf(session, session.words)
+  const rows = diagramModelOf(trace, scenario, session.view, session.words)
     .chaptersAt(ordinal)
     .slice(-4)
     .flatMap(({ id }) => {
+      // The chapter of a result may follow its app.
+      const view = id === open.chapter?.id ? open.view : session.view
+      const model = diagramModelOf(trace, scenario, view, session.words)
       const body = model.bodyAt(id, ordinal)
       const from = nextInt(rng, 0, Math.max(0, body.newest))
-      return body.slice(from, Math.min(from + 5, body.newest + 1)).filter((row) => {
-        const stop = model.nextStop(row.completeOrdinal - 1)
-        return stop?.rowId === row.id && stop.ordinal === row.completeOrdinal
-      })
+      return body
+        .slice(from, Math.min(from + 5, body.newest + 1))
+        .filter((row) => {
+          const stop = model.nextStop(row.completeOrdinal - 1)
+          return stop?.rowId === row.id && stop.ordinal === row.completeOrdinal
+        })
+        .map((row) => ({ row, view, chapterId: id }))
     })
-  const row = rows[nextInt(rng, 0, Math.max(0, rows.length - 1))]
+  const { row, view, chapterId } = rows[nextInt(rng, 0, Math.max(0, rows.length - 1))] ?? {}
   const problems: string[] = []
   if (row) {
-    const stepped = screenOf({ ...session, cursor: cursorAtRecord(trace, row.completeOrdinal) })
-    playback.selectRow({ ordinal: mainRecordOf(trace, row), rowId: row.id })
+    const stepped = screenOf({ ...session, view, cursor: cursorAtRecord(trace, row.completeOrdinal) })
+    playback.selectRow({ ordinal: mainRecordOf(trace, row), rowId: row.id }, chapterId)
     if (store.getState().cursor !== before.cursor) problems.push(`Selecting "${row.label}" moves the cursor`)
     // By way of a link, which must keep the selection.
     const selected = screenOf({ ...session, selection: parseSelection(selectionText(store.getState().selection)) })

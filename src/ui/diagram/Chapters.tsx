@@ -104,7 +104,8 @@ function Line<C extends Chapter>({ list, chapter }: { readonly list: ChaptersPro
   const { t, number } = useWords('overview')
   const { label, kind, owner } = chapter
   const isOpen = chapter.id === list.open
-  const continuesAtMs = isOpen ? list.continuesAtMs : undefined
+  const timeText = (ms: number): string => t('time.s', { s: number(ms / 1000, 1) })
+  const time = timeText((isOpen ? list.continuesAtMs : undefined) ?? chapter.fromMs)
   return (
     <button
       type="button"
@@ -120,9 +121,9 @@ function Line<C extends Chapter>({ list, chapter }: { readonly list: ChaptersPro
       }}
     >
       <Icon name={isOpen ? 'down' : 'right'} />
-      <time>{timeOf?.(chapter) ?? t('time.s', { s: number((continuesAtMs ?? chapter.fromMs) / 1000, 1) })}</time>
+      <time>{timeOf?.(chapter) ?? time}</time>
       <i style={{ background: kind === 'fault' && chapter.isTrouble ? 'var(--trouble)' : colorOf(owner) }} />
-      <span>{continuesAtMs === undefined ? label : t('continued', { label })}</span>
+      <span>{time === timeText(chapter.fromMs) ? label : t('continued', { label })}</span>
       <small>{remarkOf?.(chapter) ?? chapter.result}</small>
     </button>
   )

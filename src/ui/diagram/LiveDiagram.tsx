@@ -74,7 +74,7 @@ export function LiveDiagram(): ReactNode {
           if (id !== chapter?.id) playback.visitChapter(id, recordOfChapter(reached, view, words, id))
         }}
         onSelect={(record, { id }) =>
-          record === null ? intents.select(null) : playback.selectRow({ ordinal: record, rowId: id })
+          record === null ? intents.select(null) : playback.selectRow({ ordinal: record, rowId: id }, openId)
         }
         onSeek={(targetOrdinal) => playback.jumpToRecord(targetOrdinal)}
         onState={(stateChange) => openStateChart(stateChange.machine, stateChange.ordinal)}
@@ -91,6 +91,7 @@ function useContentsCursor(moment: Moment, hasSubjects: boolean): ContentsCursor
   const before = useSession(({ cursor }) => cursor)
   // Whether a scrubbed cursor is at a result takes long to find out, and contents that come and go would flicker.
   const isScrubbing = useOpenPanels(({ scrubbing }) => scrubbing)
-  const isPastRow = !moment.isSelected && !hasSubjects && (isScrubbing || moment.isSummary)
+  // A card on the last row of a launch would scroll the diagram up, and its result would scroll it back.
+  const isPastRow = !moment.isSelected && !hasSubjects && (isScrubbing || moment.completesLaunch || moment.isSummary)
   return { atMs: moment.now.at, isPastRow, before }
 }

@@ -12,6 +12,7 @@ import type { ReactNode } from 'react'
 import { actionLabel } from '../../../acting/actionLabel.ts'
 import { performUserAction } from '../../../acting/perform.ts'
 import { appMenuEntries } from '../../../acting/workMenus.ts'
+import { useBranchNote } from '../../../widgets/BranchNote.tsx'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
@@ -27,13 +28,19 @@ const PROCESS_ACTIONS = ['reloadProcess', 'restartProcess', 'stopProcess'] as co
 function ProcessButtons({ framework, process }: Readonly<{ framework: string; process: string }>): ReactNode {
   const page = useApp() // The web application, not a Marathon app.
   const words = useWords('apps')
+  const branchNote = useBranchNote()
   return (
     <div className={styles.buttons} data-not-exported>
       {PROCESS_ACTIONS.map((name) => {
         const action = { do: name, framework, process }
         const run = (): void => void performUserAction(page, words, action)
         return (
-          <Button key={name} aria-label={actionLabel(words, action)} data-tip={words.t(`tip.${name}`)} onClick={run}>
+          <Button
+            key={name}
+            aria-label={actionLabel(words, action)}
+            data-tip={branchNote ?? words.t(`tip.${name}`)}
+            onClick={run}
+          >
             {words.t(name)}
           </Button>
         )

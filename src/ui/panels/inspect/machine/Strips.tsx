@@ -84,9 +84,8 @@ const scrollIntoView = (list: HTMLElement | null): void =>
 export function Strips(): ReactNode {
   const { t } = useWords('machine')
   const moment = useMoment()
-  const view = useSession((session) => session.view)
   const { task } = useStore(subjectTaskStore)
-  const { now, row, chapter } = moment
+  const { now, row, chapter, view } = moment
   // During playback the strips stay with the rows, as the diagram does.
   const result = useSession(({ playing }) => playing) ? null : moment.result
   const chain = (task && !moment.isSelected && chainOfTask(now, task)) || chainAt({ now, row, chapter, result }, view)
