@@ -1,5 +1,6 @@
 import { historyOf } from '#derive/history/history.ts'
-import { isProcessRunning, tasksUntil } from '#derive/history/steps.ts'
+import { lacksInstances } from '#derive/history/service.ts'
+import { isProcessRunning, stepAt, tasksUntil } from '#derive/history/steps.ts'
 import type { Task } from '#derive/history/types.ts'
 import type { DisplayedRun } from '#derive/subjects/lessonSubject.ts'
 import { matchesRecord, matchesValue } from '#derive/subjects/recordPattern.ts'
@@ -27,5 +28,8 @@ export function taskOfSubjects(run: DisplayedRun, subjects: readonly Subject[]):
   const pointsAtCursor = rows.some(({ match, ordinal }) => !match && ordinal === undefined)
   if (rows.length > 0) return (pointsAtCursor && tasks.findLast((task) => isUpdatedAtCursor(run, task))) || null
   const ofApp = newest(['app', 'track'], ({ workload }) => workload.id)
+  // A running task does not explain why another instance of its app is missing.
+  if (ofApp && stepAt(ofApp.steps, run.cursor)?.state === 'running' && lacksInstances(ofApp.workload, run.cursor))
+    return null
   return ofApp ?? newest(['agent'], (task) => (isProcessRunning(task, run.cursor) ? task.agent : null)) ?? null
 }

@@ -328,6 +328,11 @@ it('lesson 9 shows the state machines of a killed instance, and stops after the 
   expect(ends.filter((status) => status === 'TASK_FAILED')).toHaveLength(4)
 })
 
+it('lesson 10 does not pin the state machines to a running instance while others are waiting', async () => {
+  const lesson = lessons.find(({ id }) => id === 'why-waiting')
+  expect(taskOfSubjects(shownAt(lesson, await played(lesson), 5), subjectsOf(lesson.parts[5]))).toBeNull()
+})
+
 describe('lesson bcs-process', () => {
   it('names the relaunches of its failing process, instead of counting them as instances', async () => {
     const { trace, scenario, cursor } = await shownAtAnswer('bcs-process')
