@@ -7,6 +7,7 @@ import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
 import type { Workload } from '../history/types.ts'
 import { waitPeriodsUntil } from '../history/waitPeriods.ts'
 import { waitCauseAt } from '../waits/waits.ts'
+import type { Chapter } from '../overview/chapter.ts'
 import type { Phrases } from '../overview/phrases.ts'
 import { isFault } from '../overview/scan/actions.ts'
 import { keepsFailing } from '../why/relaunching.ts'
@@ -107,11 +108,22 @@ export function otherApps(
   return { others: lines, rest: '' }
 }
 
-/** A crash of the master or of the apps' scheduler before the change that still lasts, and keeps any repair from working. */
-export function standingOutageTexts(phrases: Phrases, now: TraceMoment, change: Change): readonly string[] {
+/**
+ * A crash of the master or of the apps' scheduler before the change that still lasts, and keeps any repair from working.
+ * It is left out if the `quoted` chapter already names it as the cause of its wait.
+ */
+export function standingOutageTexts(
+  phrases: Phrases,
+  now: TraceMoment,
+  change: Change,
+  quoted?: Chapter,
+): readonly string[] {
   if (phrases.words.hidesCauses) return []
   const history = historyOf(now)
+  const cause = quoted?.outcome === 'waiting' ? quoted.why : null
+  const named = cause === 'MasterGone' ? 'master' : cause === 'SchedulerGone' && quoted?.owner?.framework
   const isStillDown = (id: string): boolean => {
+    if (id === named) return false
     const steps = history.component(id)?.steps ?? []
     const hasCrashed = (ordinal: number): boolean => stepAt(steps, ordinal)?.down === 'crash'
     return (

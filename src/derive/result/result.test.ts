@@ -345,3 +345,19 @@ it('a run of many frameworks ends on its largest round', () => {
     ]
   `)
 })
+
+it('says only once that there is no leading master', () => {
+  const app = { id: '/web', cmd: './serve', cpus: 1, mem: 256, instances: 3 }
+  const { lines } = atEnd({
+    version: 1,
+    agents: [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096' }],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }],
+    actions: [
+      { atMs: 3000, do: 'submitApp', ...MARATHON, app },
+      { atMs: 20_000, ...CRASH_MASTER },
+      { atMs: 25_000, do: 'scaleApp', ...MARATHON, app: '/web', instances: 2 },
+    ],
+    untilMs: 37_000,
+  })
+  expect(lines.join(' ').match(/no leading master/g)).toHaveLength(1)
+})

@@ -37,7 +37,8 @@ export function resultAt(now: TraceMoment, words: Formats, chapter?: Chapter): R
   const others = once(() => otherApps(phrases, now, change, impacts, main))
   const phases = once(() => (words.hidesCauses ? [] : lead.phases()))
   const detail = once(lead.detail)
-  const notes = once(() => [...standingOutageTexts(phrases, now, change), ...lead.notes()])
+  const quoted = lead.waiting && !lead.affected ? open : undefined
+  const notes = once(() => [...standingOutageTexts(phrases, now, change, quoted), ...lead.notes()])
   const contestPhase = lead.subject ? undefined : contestOf(scan)?.phases.find(({ id }) => id === open.id)
   return {
     ...lead,
