@@ -2,6 +2,7 @@
 import { safePath } from '#model/marathon/ids.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { serviceAt } from '../history/service.ts'
 import { appAt } from '../trace/seriesIndex.ts'
 import { diagnose, explain } from '../why/explain.ts'
 import type { Chapter, Overview } from './chapter.ts'
@@ -81,6 +82,9 @@ function factsOf({ trace, scenario }: Run, { id }: Chapter) {
     agents: oneTaskPerInstance(runningInstances(context).tasks).map(({ agent }) => agent),
     // `explain` counts in the scheduler's view, which lacks instances that are unreachable or being killed.
     oldServing: oldInstances(context).tasks.filter((task) => isServing(taskStepAt(task, cursor))).length,
+    oldBeyondService:
+      oneTaskPerInstance(oldInstances(context).tasks).length -
+      serviceAt(context.workload.history, context.moment.ordinal),
     leastServing: minServingCount(context),
     setbacks: eventsUntil(chapter.failures, cursor).length + eventsUntil(chapter.losses, cursor).length,
   }
@@ -97,6 +101,7 @@ function falseFacts(run: Run, chapter: Chapter): readonly string[] {
     isRunning && facts.agents.toSorted().join() !== agents && `runs on ${agents}, not ${facts.agents.join()}`,
     facts.wanted !== instances.wanted && `wants ${instances.wanted}`,
     !isRunning && outcome !== 'stopped' && facts.oldServing > 0 && !instances.old && 'has no old instance',
+    facts.oldBeyondService > 0 && 'has fewer instances serving',
     isRunning && fewestRunning(run, subject as string, fromMs, toMs) < (facts.leastServing ?? 0) && 'had fewer',
   ].filter((problem) => problem !== false)
 }

@@ -13,6 +13,8 @@ import { isAlive, schedulerIn } from './world.fixture.ts'
 export interface TaskState {
   readonly atMs: number
   readonly isAlive: boolean
+  /** The process would fail a health check, whether or not one has noticed. */
+  readonly isSick: boolean
   /** The state in the master's last record of the task. */
   readonly master: string
   /** The master has crashed, or dropped the record, since. */
@@ -105,6 +107,7 @@ export function runWithLedger(scenario: Scenario): { readonly trace: TraceStore;
       const now = {
         atMs: last?.atMs ?? -1,
         isAlive: isAlive(view, id),
+        isSick: view.contextOf(`task:${id}`)?.healthy === false,
         master: record?.state ?? last?.master ?? '',
         isForgotten: !record,
         isKilled: record ? hasKill === true || master?.draining.has(record.slaveId) === true : last?.isKilled === true,

@@ -42,14 +42,11 @@ const isSound = (fact: Instances, ledger: Ledger): boolean => fact.tasks.every((
 
 /** The tasks that belong into the list beyond doubt, whatever a check or a message in flight might say. */
 function plainMembers({ tasks, scope, versions, fromMs, goal }: Instances, ledger: Ledger): readonly Task[] {
-  // Old instances are listed by their real service, which a sick one leaves before any check has noticed.
-  const mayBeSick =
-    versions === 'old' && ledger.scenario.actions.some((one) => one.do === 'setHealth' && one.atMs <= fromMs)
-  const isPlain = ({ isAlive, master, isKilled, isForgotten, isAgentAway, marathon }: TaskState): boolean => {
+  const isPlain = ({ isAlive, isSick, master, isKilled, isForgotten, isAgentAway, marathon }: TaskState): boolean => {
+    // Old instances are listed by their real service, which a sick one leaves before any check has noticed.
+    if (versions === 'old' && isSick) return false
     const isOnPlan =
-      marathon?.isWanted &&
-      (!marathon.hasChecks || (marathon.isHealthy && !mayBeSick)) &&
-      marathon.isNewest === (versions !== 'old')
+      marathon?.isWanted && (!marathon.hasChecks || marathon.isHealthy) && marathon.isNewest === (versions !== 'old')
     const isKnown = isAlive && master === 'TASK_RUNNING' && !isForgotten
     return isKnown && (scope === 'agent' || (isOnPlan === true && !isKilled && !isAgentAway))
   }
