@@ -46,7 +46,7 @@ test('a scenario about the protocol ends with what it showed, and returns to tha
   await mesoscope.more('command.toEnd')
   await expect(caption).toContainText('The task waited 4 s')
   await caption.getByRole('button', { name: 'Show me where' }).click()
-  await expect(caption).toContainText('batch gives agent-1 back')
+  await expect(caption).toContainText('batch declines the offer from agent-1')
 })
 
 test('an embedded example opens in the Overview, and a script plays it to its answer', async ({ mesoscope, page }) => {

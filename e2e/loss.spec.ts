@@ -21,7 +21,7 @@ test('the caption answers before the click, and the branch keeps its promise', a
   await openAt(mesoscope, 'ACCEPT')
   const answer = mesoscope.caption.locator('[data-if-lost]')
   await expect(answer).toHaveAttribute('data-delay-ms', /^305\d{3}$/, SLOW)
-  await expect(answer).toContainText('agent-1 stays on offer')
+  await expect(answer).toContainText('agent-1 stays open')
   const before = await mesoscope.state()
   await button(mesoscope, 'Lose this message').click()
   await expect.poll(async () => (await mesoscope.state()).playing, SLOW).toBe(true)

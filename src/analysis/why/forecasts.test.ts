@@ -28,7 +28,7 @@ describe('the forecast for an app', () => {
     const document = cluster([AGENT], [lose, submit(3000, { id: '/web', instances: 2, ...IMAGE })])
     const { next, en } = answerAt(document, 40, WEB)
     expect(next).toMatchObject({ event: 'launchTimeout', eventAtMs: 310_000 })
-    expect(en).toContain('If you do nothing, Marathon gives up the launch, and ')
+    expect(en).toContain('If you do nothing, Marathon abandons the launch, and ')
   })
 
   it('does not credit later actions in its text', () => {

@@ -116,9 +116,9 @@ export function makeWords(lang: Lang, dictionary: Dictionary, featureTexts: Text
     Object.fromEntries(Object.entries(params).map(([k, v]) => [k, typeof v === 'number' ? number(v) : v]))
   const fill = isWide ? filledChinese : filled
   const say = (sentence: Sentence, params: Params): string => {
-    if (typeof sentence === 'string') return fill(sentence, formatNumbers(params))
     const isOne = Number(params['count'] ?? 0) === 1
-    return fill((isOne ? sentence.one : undefined) ?? sentence.other, formatNumbers(params))
+    const text = typeof sentence === 'string' ? sentence : ((isOne ? sentence.one : undefined) ?? sentence.other)
+    return text.includes('{') ? fill(text, formatNumbers(params)) : text
   }
   const withFeature = new Map<Feature, Words>()
   return {

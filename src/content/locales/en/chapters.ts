@@ -286,7 +286,7 @@ export default {
   'why.DeploymentWaits': 'an earlier step of its deployment is not done',
   'why.NotRescheduled.policy': 'its restart policy {policy} does not replace the taskgroup',
   'why.NotRescheduled.maxtimes': 'its restart policy is used up',
-  'why.NotRescheduled': '{framework} has given up the launch',
+  'why.NotRescheduled': '{framework} has abandoned the launch',
   'why.Backoff': 'its launch is delayed after a failure',
   'why.LaunchTokens': '{framework} has no launch tokens left',
   'why.OffersSuppressed': '{framework} has not asked for offers again yet',

@@ -17,7 +17,7 @@ export default {
   'help.reset': 'Reset all shortcuts',
   'help.none': 'no key',
   'help.mouse': 'Mouse and touch',
-  'help.mouse.click': 'Click a message to inspect it; double-click to go to its moment.',
+  'help.mouse.click': 'Click a message to see the run at that moment; double-click to rewind the run to it.',
   'help.mouse.menu': 'Right-click a message, or touch and hold it, to lose it, to delay it or to find its cause.',
   'help.mouse.state': 'Click a state on a lifeline to open its state chart.',
   'help.lanes': '{name}: {n}, and so on up to 9',

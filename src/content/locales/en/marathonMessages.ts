@@ -69,7 +69,7 @@ export default {
     'It checks its rules before it stores anything, so that a mistake shows now instead of in failing tasks.',
   'happens.serverError': '{scheduler} fails on your request',
   'purpose.serverError': 'It has no specific status for this error. Only the message tells what went wrong.',
-  'happens.statusEvent': '{scheduler} tells you of {state}',
+  'happens.statusEvent': '{scheduler} reports {state} to you',
   'purpose.statusEvent':
     'You are last in the chain of updates. Load balancers use the same event to learn where an app can be reached.',
   'happens.streamAttached': '{scheduler} announces a new listener',

@@ -29,7 +29,7 @@ export default {
   'happens.deactivateAgent': 'The allocator stops offering {agent}',
   'purpose.deactivateAgent':
     'No new task should go to an agent that is disconnected or out of service. What runs there still counts as used.',
-  'happens.recoverOffered': 'The allocator gets unused resources of {agent} back',
+  'happens.recoverOffered': 'The allocator recovers unused resources on {agent}',
   'purpose.recoverOffered':
     'An offer counts towards a framework’s share as if it were used. What comes back can be offered again in a later round.',
   'happens.recoverUsed': 'The allocator frees resources on {agent}',
@@ -44,13 +44,13 @@ export default {
   'happens.allocated': 'The allocator records resources on {agent} as used',
   'purpose.allocated':
     'Until now they were only offered. They stay in the framework’s share, and count as consumed quota, until the task ends.',
-  'happens.suppressOffers': 'The allocator takes {scheduler} out of line',
+  'happens.suppressOffers': 'The allocator suppresses offers to {scheduler}',
   'purpose.suppressOffers':
     'Unlike a filter, this covers all agents and never expires. The framework has to revive offers to get any.',
-  'happens.reviveOffers': 'The allocator puts {scheduler} back in line',
+  'happens.reviveOffers': 'The allocator revives offers to {scheduler}',
   'purpose.reviveOffers':
     'What the framework declined earlier may suit its new work. So its filters go, and an allocation round runs at once.',
-  'happens.requestResources': 'The allocator ignores the wish of {scheduler}',
+  'happens.requestResources': 'The allocator ignores the request from {scheduler}',
   'purpose.requestResources':
     'The built-in allocator only logs such requests. It goes by shares and quota, not by demand.',
   'happens.updateQuota': 'The allocator gets a new quota',
@@ -71,7 +71,7 @@ export default {
   'happens.pauseAllocator': 'The master pauses the allocator',
   'purpose.pauseAllocator':
     'The next calls belong together. An allocation round between them would make offers from a half-finished change.',
-  'happens.resumeAllocator': 'The master lets the allocator go on',
+  'happens.resumeAllocator': 'The master resumes the allocator',
   'purpose.resumeAllocator': 'The change is complete, so the next allocation round sees consistent figures.',
   'happens.recoverAllocator': 'The allocator learns how many agents to expect',
   'purpose.recoverAllocator':
@@ -103,7 +103,7 @@ export default {
   'happens.agentRegistered': 'The master admits {agent}',
   'purpose.agentRegistered':
     'The agent gets an ID, which it saves to be recognised after a restart. It also learns how long to wait for pings.',
-  'happens.agentReregistered': 'The master takes {agent} back',
+  'happens.agentReregistered': 'The master re-registers {agent}',
   'purpose.agentReregistered':
     'The agent can send status updates again. If the master knows tasks that the agent did not list, it asks about them here.',
   'happens.frameworkToAgent': 'The master updates {agent} on {scheduler}',
@@ -157,7 +157,7 @@ export default {
   'happens.agentTotals': '{agent} brings the master up to date',
   'purpose.agentTotals':
     'Its registration does not list operations on reservations or volumes. From this list the master can tell if one was lost.',
-  'happens.unregisterAgent': '{agent} signs off',
+  'happens.unregisterAgent': '{agent} unregisters',
   'purpose.unregisterAgent':
     'The master can remove it and tell the schedulers at once, instead of waiting for pings to go unanswered.',
   'happens.updateToMaster': '{agent} reports {state} to the master',

@@ -34,7 +34,7 @@ export default {
   'happens.callReconcileAll': '{scheduler} looks for tasks that it may have missed',
   'purpose.callReconcileAll':
     'It cannot name a task that it does not know, so it hands the driver an empty list, which means all tasks.',
-  'happens.callRequest': '{scheduler} states what it would like',
+  'happens.callRequest': '{scheduler} requests resources',
   'purpose.callRequest': 'The API allows such a hint for custom allocators. Resources still come only as offers.',
   'happens.callAcknowledge': '{scheduler} acknowledges the update of {task}',
   'purpose.callAcknowledge':
@@ -60,18 +60,18 @@ export default {
     'Until it is registered again, it cannot launch or kill, and its offers are void. Running tasks do not need this connection.',
   'happens.onOffers': '{scheduler} looks at what is offered',
   'purpose.onOffers':
-    'Only the scheduler knows what waits to run. It can use an offer, decline it, or keep it for later.',
+    'Only the scheduler knows what is waiting to run. It can use an offer, decline it, or keep it for later.',
   'happens.onOffersMatched': '{scheduler} finds an offer that fits',
   'purpose.onOffersMatched':
     'It stores the instance as “provisioned”, meaning assigned to an agent, before it answers. So a crash cannot make it forget the launch.',
-  'happens.onRescinded': '{scheduler} learns that an offer is void',
+  'happens.onRescinded': '{scheduler} learns that an offer was rescinded',
   'purpose.onRescinded': 'A scheduler that keeps offers has to forget this one: a launch on it would fail.',
-  'happens.onUpdate': '{scheduler} hears of {state} for {task}',
+  'happens.onUpdate': '{scheduler} receives {state} for {task}',
   'purpose.onUpdate':
     'A scheduler does not see the process. It knows the task’s state only from these updates, so it is always a little behind.',
-  'happens.onEnded': '{scheduler} hears of {state} for {task}',
+  'happens.onEnded': '{scheduler} receives {state} for {task}',
   'purpose.onEnded': 'Mesos never restarts a task. Whether another one takes its place is up to the scheduler.',
-  'happens.onOutOfContact': '{scheduler} hears of {state} for {task}',
+  'happens.onOutOfContact': '{scheduler} receives {state} for {task}',
   'purpose.onOutOfContact':
     'This state does not prove that the process is dead. The scheduler can wait, or replace the task and risk having two.',
   'happens.onAgentLost': '{scheduler} learns that {agent} is lost',
@@ -97,7 +97,7 @@ export default {
   'happens.resubscribe': '{scheduler} registers with its old framework ID',
   'purpose.resubscribe':
     'The ID tells the master that this is the same framework, so its running tasks still belong to it.',
-  'happens.teardown': '{scheduler} leaves for good',
+  'happens.teardown': '{scheduler} tears down its framework',
   'purpose.teardown':
     'Merely disconnecting would keep its tasks until the failover timeout. This ends them at once, and retires the framework ID.',
   'happens.deactivate': '{scheduler} tells the master that it has aborted',
@@ -108,7 +108,7 @@ export default {
   'happens.acceptOperations': '{scheduler} accepts {agent} without a task',
   'purpose.acceptOperations':
     'The master applies any changes to reservations and volumes. The resources then come back in a later offer.',
-  'happens.decline': '{scheduler} gives {agent} back',
+  'happens.decline': '{scheduler} declines the offer from {agent}',
   'purpose.decline':
     'Other frameworks can now have these resources. A filter keeps the same offer from coming back for refuseSeconds.',
   'happens.acceptInverse': '{scheduler} agrees to vacate an agent',
@@ -119,7 +119,7 @@ export default {
   'happens.revive': '{scheduler} asks the master for offers',
   'purpose.revive':
     'The master does not know that work is waiting. This ends suppression, and clears the filters of earlier declines.',
-  'happens.suppress': '{scheduler} turns its offers off',
+  'happens.suppress': '{scheduler} suppresses offers',
   'purpose.suppress':
     'An idle framework often has the lowest share, and would be asked first again and again while others wait.',
   'happens.kill': '{scheduler} asks the master to kill {task}',
@@ -140,11 +140,11 @@ export default {
   'happens.messageViaMaster': '{scheduler} writes to its executor through the master',
   'purpose.messageViaMaster':
     'The scheduler has no connection to the agent, so the master relays the bytes. Nobody confirms or repeats them.',
-  'happens.request': '{scheduler} sends the master a wish for resources',
+  'happens.request': '{scheduler} sends the master a resource request',
   'purpose.request': 'The master only passes it to the allocator. It promises nothing, and no offer has to follow.',
   'happens.update': '{scheduler} tells the master which roles want offers',
   'purpose.update': 'It need not register again for that. A role that is no longer suppressed also loses its filters.',
-  'happens.updateWants': '{scheduler} turns its offers on',
+  'happens.updateWants': '{scheduler} stops suppressing offers',
   'purpose.updateWants':
     'The master does not know that work is waiting. A role that is taken off the suppressed list gets offers again, and loses its filters.',
   // Past the master
@@ -158,15 +158,15 @@ export default {
   'happens.subscribed': 'The master admits {scheduler}',
   'purpose.subscribed':
     'The answer has the framework ID, which every later call must name. Until it arrives, the registration is repeated.',
-  'happens.resubscribed': 'The master takes {scheduler} back',
+  'happens.resubscribed': 'The master re-registers {scheduler}',
   'purpose.resubscribed':
     'The framework keeps its ID and its tasks. The driver can stop repeating the registration, and send calls again.',
   'happens.offers': 'The master offers {agent} to {scheduler}',
   'purpose.offers':
-    'The master does not know what waits to run. It shows what is free, and holds that for this framework while the offer is open.',
+    'The master does not know what is waiting to run. It shows what is free, and holds that for this framework while the offer is open.',
   'happens.offersMatched': 'The master offers {agent} to {scheduler}',
   'purpose.offersMatched':
-    'The master shows what is free without knowing what waits to run. An instance that fits is then “provisioned”: assigned to an agent.',
+    'The master shows what is free without knowing what is waiting to run. An instance that fits is then “provisioned”: assigned to an agent.',
   'happens.rescind': 'The master rescinds the offer of {agent}',
   'purpose.rescind':
     'An offer is not a grant. The master withdraws it if it times out, the agent is unavailable, or resources must be shared anew.',
@@ -191,7 +191,7 @@ export default {
   'happens.agentLost': 'The master tells {scheduler} that {agent} is lost',
   'purpose.agentLost':
     'Schedulers do not watch agents themselves. Every connected framework is told, whether or not it had tasks there.',
-  'happens.executorLost': 'The master tells {scheduler} of an executor’s end',
+  'happens.executorLost': 'The master tells {scheduler} that an executor has exited',
   'purpose.executorLost':
     'The framework brought this executor, and may want its exit status. The fate of its tasks comes in separate updates.',
   'happens.messageFromMaster': 'The master relays an executor’s message to {scheduler}',

@@ -33,7 +33,7 @@ export default {
     one: 'One more launch was sent there afterwards.',
     other: '{count} more launches were sent there afterwards.',
   },
-  'why.gaveUp': '{framework} has given up the launch and does not try again.',
+  'why.gaveUp': '{framework} has abandoned the launch and will not try again.',
   'why.Backoff': 'It lost an instance, and the next launch is delayed until {until} s.',
   'why.Backoff.message': 'It failed: “{message}”. The next launch is delayed until {until} s.',
   'why.Backoff.over': 'It lost an instance, and will relaunch it with the next offer.',

@@ -13,7 +13,7 @@ export default {
   'help.reset': '重置全部快捷键',
   'help.none': '无按键',
   'help.mouse': '鼠标与触摸',
-  'help.mouse.click': '单击消息查看详情；双击转到它的时刻。',
+  'help.mouse.click': '单击消息，查看那一刻的运行状态；双击则把运行回退到那一刻。',
   'help.mouse.menu': '右键单击或长按消息，可以丢弃它、延迟它或查找它的起因。',
   'help.mouse.state': '单击生命线上的状态，可以打开该状态机的状态图。',
   'help.lanes': '{name}：{n}，依此类推到 9',
