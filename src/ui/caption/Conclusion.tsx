@@ -23,6 +23,7 @@ export function Conclusion({ id }: { readonly id: string }): ReactNode {
         ref={button}
         variant="link"
         className={styles.link}
+        data-conclusion
         data-not-exported
         onClick={() => returnToRow(app, conclusion.row)}
       >

@@ -47,8 +47,10 @@ function agentCell(view: ClusterView, agent: AgentView): Scene {
   const labels: Label[] = [{ key, x: 0, y: TEXT_Y, text: name, tone: statusTone(agent.status) ?? 'strong' }]
   const note = agentCardNotes(words, view, agent).find(({ isMinor, offeredTo }) => !isMinor || offeredTo !== undefined)
   const forms = note ? note.short : sizeTexts(view, agent)
-  const text = forms?.find((form) => textWidth(name) + GAP + textWidth(form) <= width)
-  if (text) labels.push({ key: `${key} state`, x: width, y: TEXT_Y, text, anchor: 'end', tone: note?.tone })
+  // At the end of the cell, the text would seem to belong to the next agent's name.
+  const x = textWidth(name) + GAP
+  const text = forms?.find((form) => x + textWidth(form) <= width)
+  if (text) labels.push({ key: `${key} state`, x, y: TEXT_Y, text, tone: note?.tone })
   const ariaLabel = `${agent.id}${words.colon}${agentSummary(view, agent)}`
   const target = { kind: 'agent', agent: agent.id } as const
   const area: Box = { key, x: 0, y: 0, width, height: HEIGHT, variant: 'area', ariaLabel, target }
