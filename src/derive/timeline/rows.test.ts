@@ -42,6 +42,24 @@ it('the track of a job draws the tasks that really run', () => {
   expect(lastBarOf(run)).toEqual(['missing', '2 running; the master still counts 3'])
 })
 
+it('the label of an outage includes the short relaunch that ends it', () => {
+  const update = (atMs: number, cpus: number) => ({
+    atMs,
+    do: 'updateApp',
+    framework: 'marathon',
+    app: { id: '/web', cpus },
+    force: true,
+  })
+  const app = submit(3000, { id: '/web', instances: 1, upgradeStrategy: { minimumHealthCapacity: 0 } })
+  const run = seenRun(threeAgents(90_000, [app, update(20_000, 50), update(70_000, 1)]))
+  const down = buildTimelineRows(run, FOLDED)[0]
+    .content()
+    .bars.filter(({ variant }) => variant === 'missing')
+  const seconds = Math.round((down.at(-1).toMs - down[0].fromMs) / 1000)
+  expect(seconds).toBeGreaterThan(50)
+  expect(read(run)).toMatch(new RegExp(`down for ${seconds}\\ss`))
+})
+
 it('the tasks of a dead host are marked as failed when it died, not when it returns', () => {
   const app = submit(3000, { id: '/web', constraints: [['hostname', 'CLUSTER', 'agent-1']] })
   const faults = [

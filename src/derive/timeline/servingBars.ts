@@ -27,6 +27,8 @@ export interface Segment extends ServingStep {
   /** Since when so many instances serve and are wanted. */
   readonly sinceMs: number
   readonly wait: Wait | null
+  /** How much longer the count lasted, if that is too short for a label of its own. */
+  readonly tailMs?: number
 }
 
 /** Causes of waiting that occur in a normal launch, and need no label. */
@@ -70,7 +72,11 @@ function splitIntoSegments(run: SeenRun, countSteps: readonly ServingStep[], wai
       atMs = segment.toMs
     }
   }
-  return segments
+  const endOfCount = new Map(segments.map(({ sinceMs, toMs }) => [sinceMs, toMs]))
+  return segments.map((segment) => {
+    const tailMs = (endOfCount.get(segment.sinceMs) ?? Infinity) - segment.toMs
+    return tailMs < LASTING_MS ? { ...segment, tailMs } : segment
+  })
 }
 
 /** Why instances wait at a time (null if that is not known), and until when this answer holds. */

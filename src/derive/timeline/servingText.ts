@@ -78,7 +78,7 @@ function appLabels(run: SeenRun, segment: Segment, isStarting: boolean, causes: 
   if (serving === wanted) return [t('count.serving', { serving, wanted }), counts]
   // The bar stays visible after the app has started, when “0 of 4” could be mistaken for the current count.
   if (serving === 0 && isStarting) return [t('count.starting')] // “not serving yet”
-  return shortageLabels(run, counts, causes, segment.atMs - segment.sinceMs + durationMs)
+  return shortageLabels(run, counts, causes, segment.atMs - segment.sinceMs + durationMs + (segment.tailMs ?? 0))
 }
 
 /** “2 of 4 for 30 s: CAUSE”. The duration is that of the count, whatever causes it had before. */
