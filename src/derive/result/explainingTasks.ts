@@ -22,13 +22,15 @@ export function explainingTasks({ ordinal }: TraceMoment, subject: Workload, res
   const isNew: Test = (step, task) => task.acceptOrdinal >= period.ordinal && isLive(step, task)
   const isNewVersion: Test = (step, task) => task.version === version && isNew(step, task)
   const isRestored: Test = (step, task) => isRollback(stepAt(subject.versions, ordinal)) && isLive(step, task)
+  const isNewlyLost: Test = (step, task) => step.ordinal >= period.ordinal && isLost(step, task)
+  const hasJustStopped: Test = (step, task) => step.ordinal >= period.ordinal && !isLive(step, task)
   const tasks = tasksUntil(subject, ordinal)
   const passing = (test: Test): readonly Task[] =>
     tasks.filter((task) => test(stepAt(task.steps, ordinal) as TaskStep, task))
   const lastFailure = chapter.outcome === 'failing' ? passing(hasFailed).slice(-1) : []
   if (lastFailure.length > 0) return lastFailure
   const bestFirst = [
-    ...(waiting ? [isNotServing, isLost] : []),
+    ...(waiting ? [isNotServing, isNewlyLost, hasJustStopped, isLost] : []),
     ...(isTrouble && !result.affected ? [isUntracked] : []),
     isNewVersion,
     isNew,

@@ -14,6 +14,7 @@ import { read } from '../overview/chapters.fixture.ts'
 import { scenarioOf } from '../overview/overview.fixture.ts'
 import { Phrases } from '../overview/phrases.ts'
 import { appAt } from '../trace/seriesIndex.ts'
+import { explainingTasks } from './explainingTasks.ts'
 import { after, nextActionMs, pauseAfter, resultOf, START, submit } from './result.fixture.ts'
 
 const MARATHON = { framework: 'marathon' }
@@ -360,4 +361,11 @@ it('says only once that there is no leading master', () => {
     untilMs: 37_000,
   })
   expect(lines.join(' ').match(/no leading master/g)).toHaveLength(1)
+})
+
+it('explains a wait after a drain with the drained task, not with one that was lost earlier', () => {
+  const moved = after(after(START, submit('/web', { cpus: 3, instances: 2 })), powerOff(1))
+  const now = after(moved, { do: 'drainAgent', agent: 'agent-2' })
+  const { result } = now
+  expect(explainingTasks(now, result.subject, result).map(({ agent }) => agent)).toEqual(['agent-2'])
 })
