@@ -50,7 +50,11 @@ it('the label of an outage includes the short relaunch that ends it', () => {
     app: { id: '/web', cpus },
     force: true,
   })
-  const app = submit(3000, { id: '/web', instances: 1, upgradeStrategy: { minimumHealthCapacity: 0 } })
+  const app = submit(3000, {
+    id: '/web',
+    instances: 1,
+    upgradeStrategy: { minimumHealthCapacity: 0, maximumOverCapacity: 0 },
+  })
   const run = seenRun(threeAgents(90_000, [app, update(20_000, 50), update(70_000, 1)]))
   const down = buildTimelineRows(run, FOLDED)[0]
     .content()
