@@ -77,7 +77,6 @@ export function appPendingWorkload(moment: TraceMoment, app: AppSnapshot): Pendi
   const awaitingOfferCount = countAwaitingOffer(appState)
   const awaitingReservation = appState.tasks.filter(({ hold }) => hold === 'reservation')
   return {
-    ...summarizeInstances(moment, app),
     framework,
     spec,
     kind: spec?.kind ?? 'marathon',
@@ -88,6 +87,7 @@ export function appPendingWorkload(moment: TraceMoment, app: AppSnapshot): Pendi
     firstJobId: null,
     placedOn: appState.placedOn,
     appState,
+    ...summarizeInstances(moment, app),
   }
 }
 
