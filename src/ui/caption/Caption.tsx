@@ -71,6 +71,7 @@ function Text(): ReactNode {
         aria-live="polite"
         aria-atomic="true"
         data-trouble={isTrouble || undefined}
+        data-at-row={!isSummary || undefined}
         data-paused={isPaused || undefined}
       >
         {!isPlaying && moment.result ? <AnsweredQuestion /> : null}

@@ -13,19 +13,26 @@ export function WithTerms({ text }: { readonly text: string }): ReactNode {
       const end = match.index + match[0].length
       // If the pattern has a group, the term is only that last part of the match.
       const start = end - (match[1] ?? match[0]).length
+      const punctuation = /^[.,;:?)”，。；：、）]*/.exec(text.slice(end))?.[0] ?? ''
       // A part of a name such as /executor-test is no term.
-      return /[/-]/.test(`${text[start - 1] ?? ''}${text[end] ?? ''}`) ? [] : [{ id, start, end }]
+      return /[/-]/.test(`${text[start - 1] ?? ''}${text[end] ?? ''}`)
+        ? []
+        : [{ id, start, end, next: end + punctuation.length }]
     })
     .sort((a, b) => a.start - b.start)
   return (
     <>
-      {found.map(({ id, start, end }, k) => (
+      {found.map(({ id, start, end, next }, k) => (
         <Fragment key={id}>
-          <Unbroken text={text.slice(found[k - 1]?.end ?? 0, start)} />
-          <Term id={id}>{text.slice(start, end)}</Term>
+          <Unbroken text={text.slice(found[k - 1]?.next ?? 0, start)} />
+          {/* A line could otherwise break between the term's button and its comma. */}
+          <span style={{ whiteSpace: 'nowrap' }}>
+            <Term id={id}>{text.slice(start, end)}</Term>
+            {text.slice(end, next)}
+          </span>
         </Fragment>
       ))}
-      <Unbroken text={text.slice(found.at(-1)?.end ?? 0)} />
+      <Unbroken text={text.slice(found.at(-1)?.next ?? 0)} />
     </>
   )
 }

@@ -48,7 +48,7 @@ export interface RowScene {
 
 /** `progress`: 0 when the message leaves, 1 when it has arrived and its state is shown. */
 export function rowShapes(painted: PaintedRow, progress: number, scene: RowScene): readonly SvgNode[] {
-  const { label, height, y, hops, marks } = painted
+  const { label, height, hops, marks } = painted
   const { width } = scene.columns
   const { left = 3, right = width - 3 } = painted
   const clickTarget = { key: 'target', class: 'target', x: left, width: Math.max(0, right - left), height, rx: 6 }
@@ -59,7 +59,7 @@ export function rowShapes(painted: PaintedRow, progress: number, scene: RowScene
     ...labelShapes(label, { isBold: painted.isBold, attributes: { 'data-row-label': '' } }),
     ...arrowShapes(painted, progress),
     ...symbolShapes(painted),
-    ...marks.map((mark) => markShape(mark, y, markOpacity(mark, hops, progress), scene)),
+    ...marks.map((mark) => markShape(mark, painted, markOpacity(mark, hops, progress), scene)),
   ]
   // Screen readers get one sentence instead of the scattered texts.
   return [
@@ -192,12 +192,13 @@ function badgeShape(x: number, y: number, step: number): SvgNode {
 }
 
 /** A ring with its new state, such as "task staging". A text that was shortened is whole in the tooltip. */
-function markShape(placedMark: PlacedMark, y: number, opacity: number, scene: RowScene) {
+function markShape(placedMark: PlacedMark, { y, row }: PaintedRow, opacity: number, scene: RowScene) {
   const { mark, ringX, left, width, height, text, side } = placedMark
   const isInStateChart = mark.ordinal === scene.transition
   const isPointedAt = scene.subjects?.includes(mark.ordinal)
+  const isAfterRow = mark.ordinal > row.completeOrdinal
   const attributes = {
-    class: `mark${mark.isTrouble ? ' bad' : ''}${isInStateChart ? ' open' : ''}`,
+    class: `mark${mark.isTrouble ? ' bad' : ''}${isInStateChart ? ' open' : ''}${isAfterRow ? ' afterRow' : ''}`,
     'data-transition': mark.ordinal,
     ...(opacity < 1 ? { opacity } : {}),
     // A mark that a lesson points at gets the same attributes as an arrived row that it points at.
