@@ -117,7 +117,7 @@ export function situationsAt(now: TraceMoment, subject: Subject, result: Result 
   const versions = stepsUntil(workload?.versions ?? [], now.ordinal).filter(({ atMs }) => atMs >= fromMs)
   const isLaunch = kinds.length === 0 || kinds.includes('launch') || kinds.includes('change')
   // A smaller request does not help an app that is waiting for a port or for the master.
-  const isStuck = Boolean(result?.waiting) && result?.subject === workload
+  const obstacle = workload && result?.waiting && result.subject === workload ? waitCauseAt(now, workload) : null
   const situations: readonly (Situation | false | null | undefined)[] = [
     ...actions.map(({ action }) => action.impossible === undefined && situationOfFault(now, action)),
     result !== null && result.splits.length > 0 && 'contest',
@@ -128,7 +128,7 @@ export function situationsAt(now: TraceMoment, subject: Subject, result: Result 
     workload && versions.some((version) => isUpgrade(workload, version)) && 'upgrade',
     situationOfWait(now, subject, fromMs),
     isLaunch && subject.workload.kind === 'process' && 'processLaunch',
-    isLaunch && !isStuck && 'launch',
+    isLaunch && (obstacle ? situationOfCause(obstacle) : 'launch'),
   ]
   return situations.filter((situation) => typeof situation === 'string')
 }

@@ -1,0 +1,22 @@
+import { read } from '#derive/overview/chapters.fixture.ts'
+import { resultOf } from '#derive/result/result.fixture.ts'
+import { expect, it } from 'vitest'
+import { suggestedSetting } from './suggestion.ts'
+
+it.each([
+  ['CPUs', { cpus: 6 }, 'cpus'],
+  ['memory', { mem: 8192 }, 'mem'],
+  ['a port', { requirePorts: true, portDefinitions: [{ port: 80 }] }, null],
+])('suggests a request only if it can end a wait for %s', (_, needs, setting) => {
+  const app = { id: '/web', cmd: './serve', cpus: 1, mem: 128, ...needs }
+  const document = {
+    version: 1,
+    agents: [{ id: 'agent', resources: 'cpus:4;mem:4096;ports:[31000-32000]' }],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }],
+    actions: [{ atMs: 2000, do: 'submitApp', framework: 'marathon', app }],
+    untilMs: 10_000,
+  }
+  const { trace, scenario, end } = read(document)
+  const now = { trace, scenario, ordinal: end, at: trace.at[end] }
+  expect(suggestedSetting(now, document, resultOf(now).result)).toBe(setting)
+})
