@@ -27,7 +27,7 @@ import { laneStatuses } from './laneStatus.ts'
 import type { NamedMarker, RowsProps } from './Rows.tsx'
 import { Sequence } from './Sequence.tsx'
 
-export interface DiagramProps extends ContentRequest, Highlights, Pick<RowsProps, 'stackRows'> {
+export interface DiagramProps extends ContentRequest, Highlights, Pick<RowsProps, 'stackRows' | 'isAnimated'> {
   /** Replaces the name that a screen reader says. */
   readonly name?: string | undefined
   /** In a comparison: the chapters that only the other run has. They are listed without rows. */
@@ -106,6 +106,7 @@ export function Diagram(props: DiagramProps): ReactNode {
           body,
           flight,
           stackRows: props.stackRows,
+          isAnimated: props.isAnimated,
           markers: markersIn(openChapterId, model, props),
           fromMs: openChapter?.fromMs,
           times: isOverview ? 'gaps' : 'all', // With `gaps`, only a row after a pause shows its time.

@@ -23,7 +23,7 @@ const NOT_EMPTY_SPACE = '[data-row], [data-contents], [popover], button, a, summ
 export function LiveDiagram(): ReactNode {
   const element = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(element)
-  const { playback, intents, panels } = useApp()
+  const { playback, intents, panels, reducedMotion } = useApp()
   const [trace, scenario] = [useBranch((branch) => branch.trace), useBranch((branch) => branch.scenario)]
   const view = useSession((session) => session.view)
   const isOverview = view.figure === 'overview'
@@ -68,6 +68,7 @@ export function LiveDiagram(): ReactNode {
         rowsInView={(height - HEIGHT_PX.frame) / (width < NARROW_PX ? HEIGHT_PX.narrowRow : HEIGHT_PX.row)}
         hidesCauses={useHidesCauses()}
         isBusy={isLoadingRun}
+        isAnimated={!reducedMotion()}
         onToggleChapter={({ id }) => setUnfolded({ id: id === openId ? null : id, momentKey })}
         onOpenChapter={({ id }) => {
           setUnfolded(null)

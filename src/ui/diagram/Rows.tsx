@@ -5,7 +5,7 @@
  */
 import type { DiagramBody, DiagramRow, Lane } from '#derive/diagram/types.ts'
 import { type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react'
-import { useApp, useWords } from '../widgets/context.ts'
+import { useWords } from '../widgets/context.ts'
 import { textMeasurer } from '../widgets/textWidth.ts'
 import { NARROW_PX } from './columns.ts'
 import { SLIDE_MS, slideSpaces, type Spaces, withSpaces } from './contents/cardSpace.ts'
@@ -51,6 +51,8 @@ export interface RowsProps extends Appearance, RowHandlers, Pick<RowLayoutContex
   readonly isLow: boolean
   /** Whether these are the Overview's rows, which have phases and larger labels. */
   readonly isOverview?: boolean
+  /** Whether rows may slide to their new positions. */
+  readonly isAnimated?: boolean | undefined
   /** The element that scrolls, and its height. */
   readonly area: RefObject<HTMLElement | null>
   readonly height: number
@@ -137,12 +139,11 @@ function RowsInWindow(props: WindowProps): ReactNode {
   const holder = useRef<HTMLDivElement>(null)
   const words = useWords('overview')
   const { first, above: marginTop, below: marginBottom } = rowWindow
-  const { reducedMotion } = useApp()
   const plain = layoutWindow(words, props)
   const { setting, card, strong, spaces } = layoutContents(words, plain, props)
   const layout = withSpaces(plain, spaces)
   // Rows slide for a step and for a selection, but not after a jump.
-  const isSliding = (Boolean(props.contents?.flight) || target.align === 'nearest') && !reducedMotion()
+  const isSliding = Boolean(props.isAnimated && (props.contents?.flight || target.align === 'nearest'))
   useLayoutEffect(() => {
     // A column of the diagram may hold several lanes.
     const lanes = columns.all.flatMap((column) => column.lanes)

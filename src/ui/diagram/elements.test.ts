@@ -1,6 +1,11 @@
 // @vitest-environment happy-dom
-import { renderHook } from '@testing-library/react'
+import { runOf, WORDS } from '#derive/diagram/diagram.fixture.ts'
+import { DEFAULT_VIEW } from '#derive/view.ts'
+import { render, renderHook } from '@testing-library/react'
+import { createElement } from 'react'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { WordsContext } from '../widgets/context.ts'
+import { Diagram } from './Diagram.tsx'
 import { renderSvgNodes, svgNode } from './nodes.ts'
 import { useRowEvents } from './useRowEvents.ts'
 
@@ -22,4 +27,13 @@ it('times no long press after two fingers are lifted', () => {
   expect(vi.getTimerCount()).toBe(1)
   events.onPointerUp()
   expect(vi.getTimerCount()).toBe(0)
+})
+
+it('draws a launch from its props, without the stores of the page', () => {
+  const { trace, scenario } = runOf('first-app')
+  const image = { width: 800, maxRows: 20 }
+  const diagram = createElement(Diagram, { trace, scenario, image, ordinal: trace.count - 1, view: DEFAULT_VIEW })
+  const { container, unmount } = render(createElement(WordsContext, { value: WORDS }, diagram))
+  onTestFinished(unmount)
+  expect(container.querySelectorAll('[data-records]').length).toBeGreaterThan(5)
 })
