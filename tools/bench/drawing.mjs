@@ -3,7 +3,19 @@
 import { benchContest } from './contest.mjs'
 import { withCpuTime } from './cpuTime.mjs'
 import { benchEdit } from './edit.mjs'
-import { arrowsDrawn, busyCluster, frames, idleFrames, jumps, load, open, row, spread, wheel } from './inPage.mjs'
+import {
+  arrowsDrawn,
+  busyCluster,
+  frames,
+  idleFrames,
+  jumps,
+  launch,
+  load,
+  open,
+  row,
+  spread,
+  wheel,
+} from './inPage.mjs'
 import { benchLarge } from './large.mjs'
 import { benchResize } from './resize.mjs'
 
@@ -55,12 +67,14 @@ async function long(browser, url) {
   return rows
 }
 
-/** The depth Wire on a tall screen. */
+/** A large launch at the depth Wire, on a tall screen. */
 async function dense(browser, url) {
   const { context, page } = await open(browser, url, 4200)
-  await load(page, busyCluster(60_000), 20_000)
+  await load(page, launch(300), 20_000)
   await page.evaluate(() => window.mesoscope.goto(10_000))
   await page.getByRole('radio', { name: 'Wire' }).click()
+  await page.getByRole('button', { name: /^Follow:/ }).click()
+  await page.getByRole('menu').getByText('everything').click()
   const rows = [
     row('tall screen: arrows in view', 'arrows', await arrowsDrawn(page)),
     row('tall screen, playing: frames over 17.5 ms', '%', await playing(page)),

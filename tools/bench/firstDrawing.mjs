@@ -1,25 +1,9 @@
 // Measures the first draw of the diagram in a separate page, for runs of any length and in comparison with other
 // libraries.
 import path from 'node:path'
-import { busyCluster, quantile, row } from './inPage.mjs'
+import { busyCluster, launch, quantile, row } from './inPage.mjs'
 
 const DOCUMENT = busyCluster(3_600_000)
-
-/** One app on so many agents that its launch does not wait. */
-const launch = (instances) => ({
-  version: 1,
-  agents: [{ id: 'node', count: 50, resources: 'cpus:64;mem:65536;disk:65536;ports:[31000-32000]' }],
-  frameworks: [{ id: 'marathon', kind: 'marathon' }],
-  actions: [
-    {
-      atMs: 10_000,
-      do: 'submitApp',
-      framework: 'marathon',
-      app: { id: '/web', cmd: 'sleep infinity', cpus: 0.1, mem: 32, instances },
-    },
-  ],
-  untilMs: 600_000,
-})
 
 export async function buildDrawings(checkout, outDir) {
   const { build } = await import('vite')
@@ -72,7 +56,7 @@ async function sideBySide(page) {
   const [one, two, three] = [ours, join, mermaid].map(({ times }) => quantile(times, 0.5))
   return [
     row('all in view: messages', 'messages', messages),
-    row('all in view: arrows that are in the DOM', 'arrows', ours.arrows),
+    row('all in view: arrows that are in the DOM', 'arrows', ours.arrows.length),
     row('all in view, Mesoscope: median until in the DOM', 'ms', one),
     row('all in view, plain D3 join: median until in the DOM', 'ms', two),
     row('all in view, mermaid: median until in the DOM', 'ms', three),

@@ -39,6 +39,22 @@ export const busyCluster = (untilMs) => ({
   untilMs,
 })
 
+/** One app on so many agents that its launch does not wait. */
+export const launch = (instances) => ({
+  version: 1,
+  agents: [{ id: 'node', count: 50, resources: 'cpus:64;mem:65536;disk:65536;ports:[31000-32000]' }],
+  frameworks: [{ id: 'marathon', kind: 'marathon' }],
+  actions: [
+    {
+      atMs: 10_000,
+      do: 'submitApp',
+      framework: 'marathon',
+      app: { id: '/web', cmd: 'sleep infinity', cpus: 0.1, mem: 32, instances },
+    },
+  ],
+  untilMs: 600_000,
+})
+
 /** Opens the depth Messages in a new browser context, as for a returning user. `height`: px of a window 1440 wide. */
 export async function open(browser, url, height = 900) {
   // A returning user's browser does not store the whole page for offline use in the middle of a measurement.

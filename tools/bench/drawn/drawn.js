@@ -20,7 +20,7 @@ const words = makeWords('en', await loadDictionary('en'))
 const MESSAGES = { ...DEFAULT_VIEW, figure: 'sequence', depth: 1 }
 const WIRE = { ...MESSAGES, depth: 3, follow: { kind: 'all' } }
 
-/** Mounts the diagram, draws and unmounts it. Returns the ms until it is in the DOM, and the number of its messages. */
+/** Mounts the diagram, draws and unmounts it. Returns the ms until it is in the DOM, and its messages' ordinals. */
 async function drawn({ trace, scenario }, { height, ...props }) {
   place.style.height = `${height}px`
   const root = createRoot(place)
@@ -30,7 +30,7 @@ async function drawn({ trace, scenario }, { height, ...props }) {
   const ms = performance.now() - started
   const rows = [...place.querySelectorAll('[data-records]')]
   if (rows.length === 0) throw new Error('the diagram has not drawn at once')
-  const arrows = rows.filter(({ dataset }) => trace.typeOf(Number.parseInt(dataset.records)) === 'sent').length
+  const arrows = rows.map(({ dataset }) => Number.parseInt(dataset.records)).filter((at) => trace.typeOf(at) === 'sent')
   root.unmount()
   place.replaceChildren()
   await breath()
@@ -76,12 +76,13 @@ async function opening(document_, messages) {
   return { rows: model.bodyAt(chapter.id, ordinal).count, ...drawing }
 }
 
-/** Measures a diagram of a thousand visible messages: ours, mermaid's, and a D3 join. */
+/** Measures a launch whose messages are all visible: ours, mermaid's, and a D3 join. */
 async function whole(document_) {
   const { run, ordinal, chapter } = launchOf(document_, 1000)
   const ours = await repeated(7, () => drawn(run, { ordinal, height: 60_000, view: WIRE, chapter: chapter.id }))
-  const options = { components: run.components, from: chapter.firstOrdinal }
-  const text = sequenceDiagram('mermaid', run.trace, options)
+  // The export leaves out messages beyond its depth, so the other libraries get only those that we have drawn.
+  const depthOf = (sent) => (ours.arrows.includes(sent) ? WIRE.depth : Infinity)
+  const text = sequenceDiagram('mermaid', run.trace, { components: run.components, depthOf })
   const arrows = [...text.matchAll(/(p\d+)-[^p]+(p\d+): (.*)/g)]
   const messages = arrows.map(([, from, to, label], ordinal) => ({ ordinal, from, to, label }))
   const parts = { messages, lanes: [...new Set(messages.flatMap(({ from, to }) => [from, to]))] }
@@ -102,7 +103,7 @@ async function timed(draw) {
   const ms = performance.now() - started
   place.replaceChildren()
   await breath()
-  return { ms, arrows: 0 }
+  return { ms }
 }
 
 window.drawings = { first, opening, whole }
