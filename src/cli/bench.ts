@@ -21,6 +21,12 @@ export function rowMaker(bench: string): (name: string, unit: string, value: num
 
 export const nowMs = (): number => performance.now()
 
+/** The processor time that this process has used in all its threads, in ms. */
+export function processorMs(): number {
+  const { user, system } = process.cpuUsage()
+  return (user + system) / 1000
+}
+
 /** The duration of some work, in ms: the median of five repetitions. */
 export function medianMs(work: () => void): number {
   const once = (): number => {

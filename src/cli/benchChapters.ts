@@ -8,7 +8,7 @@ import { dataCentre } from '#content/scenarios/large.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { simulate } from '#sim/simulate.ts'
-import { type BenchRow, rowMaker } from './bench.ts'
+import { type BenchRow, processorMs, rowMaker } from './bench.ts'
 import { parseScenarioOrFail } from './scenario.ts'
 import { historyOf } from '#derive/history/history.ts'
 
@@ -39,10 +39,9 @@ function busyMarathon(agents: number, apps: number): ScenarioDocument {
 }
 
 function cpuMs<T>(work: () => T): readonly [ms: number, result: T] {
-  const before = process.cpuUsage()
+  const before = processorMs()
   const result = work()
-  const { user, system } = process.cpuUsage(before)
-  return [(user + system) / 1000, result]
+  return [processorMs() - before, result]
 }
 
 function measureScenario(document: ScenarioDocument) {

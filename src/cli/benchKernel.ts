@@ -10,7 +10,7 @@ import { CLUSTER } from '#sim/components/index.ts'
 import { Run } from '#sim/kernel/run.ts'
 import { streamTraceChunks } from './chunks.ts'
 import { parseScenarioOrFail } from './scenario.ts'
-import { type BenchRow, medianMs, nowMs, rowMaker } from './bench.ts'
+import { type BenchRow, medianMs, nowMs, processorMs, rowMaker } from './bench.ts'
 
 const row = rowMaker('kernel')
 /** Number of events after which the records are taken from the run. */
@@ -44,6 +44,12 @@ function benchBuiltIn(): BenchRow[] {
 
 const LARGE_NAME = '10,000 agents × 50 frameworks, 60 s'
 
+/** Returns a function that gives two rows: the elapsed time and the processor time since this call. */
+function startTiming(): (name: string) => BenchRow[] {
+  const [startedMs, usedMs] = [nowMs(), processorMs()]
+  return (name) => [row(name, 'ms', nowMs() - startedMs), row(`${name}, processor time`, 'ms', processorMs() - usedMs)]
+}
+
 /** Appends the time of a fixed loop, which shows the machine's speed. Cases are named `scenario: measurement`. */
 function withCalibration(rows: readonly BenchRow[]): BenchRow[] {
   const [name = ''] = rows[0]?.case.split(':') ?? []
@@ -56,7 +62,7 @@ function withCalibration(rows: readonly BenchRow[]): BenchRow[] {
  */
 async function benchTextOutput(name: string, document: ScenarioDocument): Promise<BenchRow[]> {
   const scenario = parseScenarioOrFail(document)
-  const started = nowMs()
+  const stop = startTiming()
   const log = new TextLog({ ordinals: true, components: componentsOf(scenario) })
   let records = 0
   let bytes = 0
@@ -67,11 +73,10 @@ async function benchTextOutput(name: string, document: ScenarioDocument): Promis
     for (const block of log.add(chunk)) bytes += block.length
   }
   for (const block of log.end()) bytes += block.length
-  const ended = nowMs()
   assert(bytes > records, 'the text has more bytes than the run has records')
   return withCalibration([
     row(`${name}: records`, 'records', records),
-    row(`${name}: whole run, as text`, 'ms', ended - started),
+    ...stop(`${name}: whole run, as text`),
     row(`${name}: most memory of the process`, 'MiB', memory / 2 ** 20),
   ])
 }
@@ -90,24 +95,24 @@ const LARGE_WITH_SHORT_FILTERS = {
 /** Measures the large run with all bodies, as JSON lines need them; bodies are released after printing. */
 function benchWithBodies(): BenchRow[] {
   const scenario = parseScenarioOrFail(LARGE)
-  const started = nowMs()
+  const stop = startTiming()
   const run = Run.start(scenario, CLUSTER, { recordsSeries: false })
   while (run.advance({ events: EVENTS_PER_CHUNK })) run.takeChunk()
-  return withCalibration([row(`${LARGE_NAME}, with bodies: whole run`, 'ms', nowMs() - started)])
+  return withCalibration(stop(`${LARGE_NAME}, with bodies: whole run`))
 }
 
 /** Measures the large built-in scenario as the page's worker runs it: with series and bodies. */
 function benchAsInWorker(): BenchRow[] {
   const document = BUILT_IN.find(({ id }) => id === 'large')?.document
   assert(document, 'the large scenario is built in')
-  const started = nowMs()
+  const stop = startTiming()
   const run = Run.start(parseScenarioOrFail(document), CLUSTER)
   const trace = new TraceStore()
   while (run.advance({ events: EVENTS_PER_CHUNK })) trace.append(run.takeChunk())
   trace.append(run.takeChunk())
   return withCalibration([
     row('large, with timelines: records', 'records', trace.count),
-    row('large, with timelines: whole run', 'ms', nowMs() - started),
+    ...stop('large, with timelines: whole run'),
   ])
 }
 

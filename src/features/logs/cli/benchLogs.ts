@@ -1,5 +1,5 @@
-/** Speed of reading logs, against splitting the same text into lines and matching one pattern. */
-import { type BenchRow, nowMs, rowMaker } from '#cli/bench.ts'
+/** Processor time of reading logs, against splitting the same text into lines and matching one pattern. */
+import { type BenchRow, processorMs, rowMaker } from '#cli/bench.ts'
 import { readLogs } from '#features/logs/model/readLogs.ts'
 
 const MB = 1024 * 1024
@@ -36,9 +36,9 @@ export async function benchLogs(): Promise<readonly BenchRow[]> {
   const fastestOfThreeMs = async (work: () => unknown): Promise<number> => {
     let fastestMs = Infinity
     for (let k = 0; k < 3; k += 1) {
-      const started = nowMs()
+      const started = processorMs()
       await work()
-      fastestMs = Math.min(fastestMs, nowMs() - started)
+      fastestMs = Math.min(fastestMs, processorMs() - started)
     }
     return fastestMs
   }
@@ -52,10 +52,14 @@ export async function benchLogs(): Promise<readonly BenchRow[]> {
   const [largeMs, smallMs] = [await fastestOfThreeMs(read(large)), await fastestOfThreeMs(read(small))]
   const row = rowMaker('logs')
   return [
-    row('64 MB: reading', 'ms', largeMs),
-    row('64 MB: splitting and one pattern', 'ms', baselineMs),
+    row('64 MB: reading, processor time', 'ms', largeMs),
+    row('64 MB: splitting and one pattern, processor time', 'ms', baselineMs),
     row('64 MB: ratio to splitting and one pattern', '×', largeMs / baselineMs),
     row('64 MB: ratio to 16 MB', '×', largeMs / smallMs),
-    row('one line of 10 MB', 'ms', await fastestOfThreeMs(read(Buffer.from(PHRASE.repeat((10 * MB) / PHRASE.length))))),
+    row(
+      'one line of 10 MB, processor time',
+      'ms',
+      await fastestOfThreeMs(read(Buffer.from(PHRASE.repeat((10 * MB) / PHRASE.length)))),
+    ),
   ]
 }
