@@ -24,7 +24,7 @@ import {
   summedBar,
   sumOfTaskAmounts,
 } from './bars.ts'
-import { agentBar } from './taskBlocks.ts'
+import { agentBar, tasksBar } from './taskBlocks.ts'
 import { agentSummary, sizeTexts } from './cards.ts'
 import { CPUS_AND_MEM } from './clusterText.ts'
 import { agentCardNotes, statusTone } from './notes.ts'
@@ -74,13 +74,17 @@ function unusableBox(view: ClusterView, bar: Bar, agent: AgentView, texts: reado
 
 function totalCell(view: ClusterView, measure: (typeof CPUS_AND_MEM)[number]): Scene {
   const { agents, words, width } = view
-  const usage = sumUsage(reachableAgents(agents))
-  const [used, total] = [usage.used, usage.total].map((amounts) => amountText(words, measure, amounts[measure]))
-  const text = words.t('strip.used', { used: used ?? '', total: total ?? '' })
+  const reachable = reachableAgents(agents)
+  const usage = sumUsage(reachable)
+  // Memory needs both of its units, which may differ.
+  const used = measure === 'cpus' ? words.number(usage.used.cpus, 1) : amountText(words, measure, usage.used[measure])
+  const text = words.t('strip.used', { used, total: amountText(words, measure, usage.total[measure]) })
   const area: Box = { key: measure, x: 0, y: 0, width, height: HEIGHT, variant: 'area', ariaLabel: text }
   const bar = { key: measure, measure, scale: barScale(usage.total[measure], [0, width]), ...BAR }
   const label: Label = { key: measure, x: 0, y: TEXT_Y, text: truncate(text, width) }
-  return { height: HEIGHT, boxes: [area, ...summedBar(view, bar, usage)], labels: [label] }
+  const isSmall = agents.length < MIN_AGENTS_FOR_TILES
+  const blocks = isSmall ? tasksBar(view, bar, usage, reachable.flatMap(view.tasksOf)) : summedBar(view, bar, usage)
+  return { height: HEIGHT, boxes: [area, ...blocks], labels: [label] }
 }
 
 function stripScene(view: ClusterView): Scene {

@@ -4,7 +4,7 @@
  * (old or new during an upgrade, else none), and any discrepancy with the master's view. Each part of the bar is a
  * `Box`, a labelled rectangle. Its start, `from`, is the amount of the resource to its left, not a number of pixels.
  */
-import type { AgentView } from '#derive/cluster/agents.ts'
+import type { AgentView, Usage } from '#derive/cluster/agents.ts'
 import { taskMarksAt, type TaskMarks, type TaskView } from '#derive/cluster/tasks.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
 import { amountText } from '#derive/text/amounts.ts'
@@ -21,22 +21,27 @@ const OVERLAY_HEIGHT = 14
 /** A small task is drawn this wide, so that it can be counted, while all such take at most a fraction of the bar. */
 const COUNTABLE = { px: 7, maxFraction: 0.4 }
 
-export function agentBar(view: ClusterView, evenBar: bars.Bar, agent: AgentView): Box[] {
-  const tasks = inExecutorOrder(view.tasksOf(agent)).filter(({ amounts }) => amounts[evenBar.measure] > 0)
+export function agentBar(view: ClusterView, bar: bars.Bar, agent: AgentView): Box[] {
+  return tasksBar(view, bar, agent, view.tasksOf(agent))
+}
+
+/** The bar of one agent, or of several together. */
+export function tasksBar(view: ClusterView, evenBar: bars.Bar, usage: Usage, allTasks: readonly TaskView[]): Box[] {
+  const tasks = inExecutorOrder(allTasks).filter(({ amounts }) => amounts[evenBar.measure] > 0)
   const taskGroups = groups(tasks, (task) => `${ownerKey(task.owner)} ${taskMarksAt(view.moment, task).version}`)
   const inOrder = taskGroups.flatMap(([, group]) => group)
-  const total = agent.total[evenBar.measure]
+  const total = usage.total[evenBar.measure]
   const bar = withSmallTasksWidened(bars.withCpuCells(evenBar, total), inOrder, total)
   const placed = bars.endToEnd(taskGroups, ([, group]) => bars.sumOfTaskAmounts(group, bar))
   const usedBoxes = placed.flatMap(({ item: [, group], from }) => groupBoxes(view, bar, group, from))
   const taskAmount = placed.at(-1)?.to ?? 0
-  const executorAmount = agent.used[bar.measure] - taskAmount
+  const executorAmount = usage.used[bar.measure] - taskAmount
   if (executorAmount > bars.ROUNDING_ERROR) {
     const tip = view.words.t('executors', { amount: amountText(view.words, bar.measure, executorAmount) })
     const rect = bars.barSegment(bar, taskAmount, executorAmount)
     usedBoxes.push({ key: `${bar.key} executors`, ...rect, variant: 'faded', color: view.color(null), tip })
   }
-  return [...bars.backgroundTrack(bar, agent), ...usedBoxes, ...bars.unusedBoxes(view, bar, agent, taskAmount)]
+  return [...bars.backgroundTrack(bar, usage), ...usedBoxes, ...bars.unusedBoxes(view, bar, usage, taskAmount)]
 }
 
 /** Stretches the bar's scale along its small tasks, and shrinks the rest, so that the bar keeps its length. */
