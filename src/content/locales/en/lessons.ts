@@ -48,7 +48,7 @@ export default {
   menu: 'Lesson menu',
   handout: 'Handout',
   findOut: 'Now find out.',
-  'route.path': 'Choose {path}',
+  'route.path': 'Choose: {path}',
   'route.agent': 'Click {agent} in the cluster, and choose {button}.',
   'route.trackMenu': 'the menu beside {name}',
   skips: 'Skips the question',
