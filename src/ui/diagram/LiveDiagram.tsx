@@ -42,12 +42,7 @@ export function LiveDiagram(): ReactNode {
   const pause = useStore(playback.status, (status) => status.pause)
   const isQuiet = useSession(({ cursor }) => pause?.reason === 'quiet' && pause.cursor === cursor)
 
-  const { framework, app = null } = chapter?.owner ?? {}
-  useEffect(() => {
-    playback.status.setState({ owner: framework === undefined ? null : { framework, app } })
-    return () => playback.status.setState({ owner: null })
-  }, [playback, framework, app])
-
+  usePublishedOwner(moment)
   useListener(element, 'click', ({ target }) => {
     if (target instanceof Element && !target.closest(NOT_EMPTY_SPACE)) playback.deselectRow()
   })
@@ -85,6 +80,16 @@ export function LiveDiagram(): ReactNode {
       />
     </div>
   )
+}
+
+/** Tells the other panels which app or framework the open chapter is about. */
+function usePublishedOwner({ chapter }: Moment): void {
+  const { playback } = useApp()
+  const { framework, app = null } = chapter?.owner ?? {}
+  useEffect(() => {
+    playback.status.setState({ owner: framework === undefined ? null : { framework, app } })
+    return () => playback.status.setState({ owner: null })
+  }, [playback, framework, app])
 }
 
 /** `hasSubjects`: whether a lesson points at rows, of which the last is then the strong one. */

@@ -17,9 +17,8 @@ import { drawRows, type Scene } from './drawRows.ts'
 import type { DiagramWords } from './lanes.ts'
 import { layoutRows, type PlacedRow, type RowLayout, type RowLayoutContext } from './rowStack.ts'
 import styles from './rows.module.css'
-import type { TargetWithRoom } from './scrollToTarget.ts'
 import { type RowHandlers, useRowEvents } from './useRowEvents.ts'
-import { type RowWindow, useRowWindow } from './useRowWindow.ts'
+import { type RowWindow, type ScrollTarget, useRowWindow } from './useRowWindow.ts'
 import { useScrolling } from './useScrolling.ts'
 
 /** A user's bookmark at the trace record with the index `ordinal`. It is drawn as a line between two rows. */
@@ -40,7 +39,7 @@ export interface RowsProps extends Appearance, RowHandlers, Pick<RowLayoutContex
   /** Which rows show their time. If not `all` do, the times are rounded to whole seconds. */
   readonly times: RowLayoutContext['times']
   /** The rows to scroll into view. */
-  readonly target: TargetWithRoom
+  readonly target: ScrollTarget
   readonly markers?: readonly NamedMarker[] | undefined
   /** Replaces the usual stacking of the rows, if all of them are drawn. */
   readonly stackRows?: typeof layoutRows | undefined
@@ -99,7 +98,7 @@ function layoutWindow(words: DiagramWords, props: WindowProps): RowLayout {
 const spaceFor = (card: Drawing | null): number => (card ? POINTER_PX + card.scene.height + DROP_PX : 0)
 
 /** The view scrolls no further than the card needs, so that the start of a launch stays in view. */
-function withRoomFor(card: Drawing | null, target: TargetWithRoom): TargetWithRoom {
+function withRoomFor(card: Drawing | null, target: ScrollTarget): ScrollTarget {
   if (!card || !target.room) return target
   const isDropped = card.row.hops.some(({ hop }) => hop.fate === 'lost')
   const px = POINTER_PX + card.scene.height + OUTLINE_PX + (isDropped ? DROP_PX : 0)

@@ -22,11 +22,6 @@ const ROUNDING_PX = 1
 /** Of a longer way only the end is animated, so that the target is in view from the start. */
 const MAX_GLIDE_PX = { up: ROOM_PX.tall + 10, down: ROOM_PX.usual }
 
-export interface TargetWithRoom extends ScrollTarget {
-  /** Room to keep in view below the row with this index, for its contents. */
-  readonly room?: { readonly index: number; readonly px: number } | undefined
-}
-
 interface ScrollOptions {
   /** With 0, the target is in view at once. */
   readonly glideMs: number
@@ -39,7 +34,7 @@ interface ScrollOptions {
 export function scrollToTarget(
   area: HTMLElement,
   svg: SVGSVGElement,
-  target: TargetWithRoom,
+  target: ScrollTarget,
   drawn: DrawnRows,
   { glideMs, movedPx, isClicked }: ScrollOptions,
 ): void {
@@ -101,7 +96,7 @@ function extentOfTarget(svg: SVGSVGElement, { from, to }: ScrollTarget, { layout
 }
 
 /** The end of the room for a row's contents; 0 unless that row is part of the target. */
-function bottomOfRoom({ from, to, room }: TargetWithRoom, { layout, rows: rowWindow }: DrawnRows): number {
+function bottomOfRoom({ from, to, room }: ScrollTarget, { layout, rows: rowWindow }: DrawnRows): number {
   const row = room && room.index >= from && room.index <= to ? layout.rows[room.index - rowWindow.first] : undefined
   return room && row ? hangingY(layout, row) + room.px : 0
 }

@@ -20,6 +20,8 @@ export interface ScrollTarget {
   readonly to: number
   /** `nearest` scrolls only if they are out of view. */
   readonly align: 'bottom' | 'middle' | 'nearest'
+  /** Room to keep in view below the row with this index, for its contents. */
+  readonly room?: { readonly index: number; readonly px: number } | undefined
 }
 
 export interface RowWindow {
@@ -47,12 +49,15 @@ export function useRowWindow(count: number, viewHeight: number, target: ScrollTa
   let state = stored
   // A new target moves the window in this same render, unless its rows are drawn already.
   if (state.key !== target.key) {
-    const { key, from, to, align } = target
+    const { key, from, to, align, room } = target
     const drawn = windowAt(state.topRow, state.spare)
     const centredTop = Math.floor((from + to - rowsInView) / 2)
-    const bottomAlignedTop = to + 2 - rowsInView // The view ends one row after the target.
+    // The view ends one row after the target, or after its room.
+    const rowsBelow = Math.max(1, Math.ceil((room?.px ?? 0) / ROW_PX.least))
+    const bottomAlignedTop = to + 1 + rowsBelow - rowsInView
+    const isDrawn = from >= drawn.first && Math.min(to + rowsBelow + SPARE_ROWS.following, count - 1) < drawn.end
     const topRow = Math.min(from, align === 'middle' ? centredTop : bottomAlignedTop)
-    state = from >= drawn.first && to < drawn.end ? { ...state, key } : { key, topRow, spare: SPARE_ROWS.following }
+    state = isDrawn ? { ...state, key } : { key, topRow, spare: SPARE_ROWS.following }
     setState(state)
   }
   const { first, end } = windowAt(state.topRow, state.spare)

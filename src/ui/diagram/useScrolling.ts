@@ -9,9 +9,9 @@
 import { type RefObject, useEffectEvent, useLayoutEffect, useRef } from 'react'
 import { SLIDE_MS } from './contents/cardSpace.ts'
 import type { RowLayout } from './rowStack.ts'
-import { estimatedRowPx, type RowWindow } from './useRowWindow.ts'
+import { estimatedRowPx, type RowWindow, type ScrollTarget } from './useRowWindow.ts'
 import { useListener } from '../widgets/useListener.ts'
-import { scrollToTarget, type TargetWithRoom, topIn } from './scrollToTarget.ts'
+import { scrollToTarget, topIn } from './scrollToTarget.ts'
 
 interface ScrollingOptions {
   readonly area: RefObject<HTMLElement | null>
@@ -21,7 +21,7 @@ interface ScrollingOptions {
   /** The window: of `count` rows, those from `first` up to `end` are drawn, below a margin of `above` px. */
   readonly rows: RowWindow
   /** The place to scroll into view. We scroll only when its `key` changes. */
-  readonly target: TargetWithRoom
+  readonly target: ScrollTarget
   /** Duration of the row that is being animated; 0 if none is. */
   readonly flightMs: number
   /** Whether rows slide to make way for a card, instead of jumping. */
