@@ -17,7 +17,6 @@ import type { Box } from './scene.ts'
 import { executorFrames, inExecutorOrder } from './sharedExecutors.ts'
 
 const MAX_ABBREVIATION_LENGTH = 16
-const OVERLAY_HEIGHT = 14
 /** A small task is drawn this wide, so that it can be counted, while all such take at most a fraction of the bar. */
 const COUNTABLE = { px: 7, maxFraction: 0.4 }
 
@@ -144,7 +143,7 @@ function mergedBox(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[],
 function withOverlayLabel(boxes: Box[], { tip: _tip, target: _target, ...merged }: Box): Box[] {
   // A mere count would hide blocks that are wide enough to be counted.
   if (merged.label === undefined || merged.label.startsWith('×')) return boxes
-  const [width, height] = [bars.labelWidth(merged.label), OVERLAY_HEIGHT]
+  const [width, height] = [bars.labelWidth(merged.label), bars.MIN_LABELLED_HEIGHT]
   const rect = { x: merged.x + (merged.width - width) / 2, y: merged.y + (merged.height - height) / 2, width, height }
   return [...boxes.map((box) => ({ ...box, label: undefined })), { ...merged, ...rect, isOverlay: true }]
 }
