@@ -13,15 +13,17 @@ const failover = (backAtMs, ...actions) =>
 const waits = ({ of }) => of('/web').flatMap(({ why, fromMs }) => (why ? `${why} ${Math.floor(fromMs / 1000)}` : []))
 
 it('tells that Marathon exits in the chapter of the newest action on the master', () => {
-  const sentence = 'Marathon exits on purpose, and is restarted'
+  const sentence = 'Marathon exits on purpose after losing the master, and is restarted'
   const told = (run) => run.of('master').map(({ title }) => title.includes(sentence))
   expect(told(failover(21_000))).toEqual([false, true])
   expect(told(failover(50_000))).toEqual([true, false])
 })
 
 it('plays a restart of the master until Marathon is connected again', () => {
-  const { of, settled } = failover(21_000)
+  const { of, settled, overview, trace } = failover(21_000)
   expect(settled(of('master')[1]).title).toMatch(/Marathon is connected again\.$/)
+  const end = overview.settledAt(of('master')[1].id)
+  expect([trace.machineAt(end), trace.oldStateAt(end)]).toEqual(['marathon', 'leading.starting'])
 })
 
 it('says why a request fails while Marathon waits for its restart', () => {

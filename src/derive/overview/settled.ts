@@ -15,6 +15,7 @@ import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
 import { isQueue, keepsFailing } from '../why/relaunching.ts'
 import { eventsUntil } from './context.ts'
 import { isComplete } from './rows/completion.ts'
+import { NEGLIGIBLE_WAIT_MS } from './rows/derivedEvents.ts'
 import type { Scan } from './scan/scan.ts'
 import type { ChapterLog } from './scan/types.ts'
 import { maxSilenceMs } from './silence.ts'
@@ -68,7 +69,20 @@ function findClusterSettledOrdinal(scan: Scan, chapter: ChapterLog): number | nu
   const reactionEnds = awaited.map((workloadChapter) =>
     findReactionEndOrdinal(scan, workloadChapter, chapter.firstOrdinal),
   )
-  return reactionEnds.every((ordinal) => ordinal !== null) ? Math.max(lastOrdinal, ...reactionEnds) : null
+  return reactionEnds.every((ordinal) => ordinal !== null)
+    ? Math.max(afterSubscriptionReply(scan, chapter, lastOrdinal), ...reactionEnds)
+    : null
+}
+
+/** The row of a subscription ends at the master. The scheduler is connected only when the reply has reached it. */
+function afterSubscriptionReply(scan: Scan, chapter: ChapterLog, lastOrdinal: number): number {
+  const { trace } = scan
+  const last = eventsUntil(chapter.events, lastOrdinal).at(-1)
+  if (last?.kind !== 'frameworkBack') return lastOrdinal
+  const untilMs = scan.timeOf(lastOrdinal) + NEGLIGIBLE_WAIT_MS
+  for (let i = lastOrdinal; i < trace.count && scan.timeOf(i) <= untilMs; i += 1)
+    if (trace.typeOf(i) === 'state' && trace.machineAt(i) === last.subject) return i
+  return lastOrdinal
 }
 
 /**

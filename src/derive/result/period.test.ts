@@ -113,7 +113,7 @@ it('an unhealthy process is an outage while Marathon is down, and its recovery a
 
 it.each([
   ['crash-loop', /\d+ launches had failed, and the backoff/],
-  ['short-partition', /stayed up, but had 3 duplicate instances.*6 instances instead of 3.*another 50 s to return/],
+  ['short-partition', /stayed up, but had 3 duplicate instances.*6 instances instead of 3.*returned 50 s after the repair/],
   ['scheduler-crash', /stayed up.*failover timeout/],
   ['spread-out', /stayed up.*spread over several hosts/],
   ['held-offers', /holding its offer.*no offer timeout/],

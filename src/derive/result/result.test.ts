@@ -174,9 +174,9 @@ describe('a fault that interrupts no service', () => {
       [
         "After the master restarted",
         "The cluster has a leader again",
-        "Marathon exits on purpose, and is restarted. Marathon is connected again.",
+        "Marathon exits on purpose after losing the master, and is restarted. Marathon is connected again.",
         "Every app has all its instances.",
-        "A new master gets agents, quotas, weights and maintenance from its registry. It learns about tasks only as the agents register again.",
+        "The master’s registry stores agents, quotas, weights and maintenance schedules. The master learns about tasks only when the agents register again.",
       ]
     `)
   })
@@ -228,7 +228,7 @@ it('a rollback says why it replaces the healthy instances', () => {
       "3 instances: 2 on agent-1, 1 on agent-2.",
       "[63 ms until the old task was gone] [0.4 s waiting for an offer] [0.1 s starting]",
       "At least 3 instances of /web kept serving throughout.",
-      "Marathon stores a rollback as a new version, so it also replaces the healthy instances of the version that returns.",
+      "Marathon stores a rollback as a new version, so it also replaces healthy instances that already run the restored definition.",
     ]
   `)
 })

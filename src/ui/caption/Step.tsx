@@ -32,7 +32,7 @@ interface StepProps {
 /** "Submit /web · step 6 of 12", or only the step if the chapter's name would not fit into the line. */
 function placeLine({ chapter, place }: Step, headline: string): string {
   const line = [chapter !== headline && chapter, place].filter(Boolean).join(' · ')
-  return line.length <= MAX_PLACE_LENGTH ? line : place
+  return line.length <= MAX_PLACE_LENGTH ? line : place.charAt(0).toUpperCase() + place.slice(1)
 }
 
 /** Where we are, what happens, and why. */

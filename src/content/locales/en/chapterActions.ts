@@ -98,7 +98,7 @@ export default {
   'about.crashMaster':
     'Running tasks do not need the master, but nothing is offered or launched until there is a leader again.',
   'about.restartMaster':
-    'A new master gets agents, quotas, weights and maintenance from its registry. It learns about tasks only as the agents register again.',
+    'The master’s registry stores agents, quotas, weights and maintenance schedules. The master learns about tasks only when the agents register again.',
   'about.powerOff': 'A dead host closes no connection, so the master notices only when its pings go unanswered.',
   'about.crashAgent': 'Tasks survive the agent process if their framework uses checkpointing.',
   'about.cutLink': 'Neither side is notified. Each notices only when the responses stop.',

@@ -153,7 +153,7 @@ export default {
   'after.setQuota': 'Role {role} has a new quota',
   // Sentences that only the page needs
   'tell.rollback':
-    'Marathon stores a rollback as a new version, so it also replaces the healthy instances of the version that returns.',
+    'Marathon stores a rollback as a new version, so it also replaces healthy instances that already run the restored definition.',
   'tell.kill.unknown': 'The master has not heard of this launch, so there is nothing to kill.',
   'tell.kill.unstarted': 'No executor has reported the task yet.',
 } as const

@@ -157,7 +157,7 @@ export default {
     other: '{count} launches had failed, and the backoff ran for another {time} after the repair.',
   },
   'cause.delays': 'Marathon tried again with the first offer after each delay: {delays}.',
-  'cause.lateReturn': '{agent} took another {time} to return, because it backs off between attempts to register.',
+  'cause.lateReturn': '{agent} returned {time} after the repair, because it backs off between attempts to register.',
   'cause.spread': 'It survived because it was spread over several hosts.',
   'cause.noOfferTimeout': 'The master has no offer timeout, so it does not rescind the offer.',
   'cause.finished': 'Its process finished without an error, and {scheduler} launched it again.',

@@ -82,7 +82,7 @@ function contestLine(
     // The shares that decided the offer belong to its row. The summary stands beside the current ones.
     caption: () => {
       const told = outcome === 'starts' ? phrases.t('tell.starts', { ...params, who }) : phrases.withDetail(who, brief)
-      const texts = [told, shares && phrases.t('remark.share', shares), othersStartText(context, round)]
+      const texts = [told, shares && phrases.t('tell.shareChange', shares), othersStartText(context, round)]
       return phrases.caption(label, ...nonEmptyTexts(texts).map((text) => phrases.sentence(text)))
     },
   }
