@@ -113,7 +113,10 @@ it('an unhealthy process is an outage while Marathon is down, and its recovery a
 
 it.each([
   ['crash-loop', /\d+ launches had failed, and the backoff/],
-  ['short-partition', /stayed up, but had 3 duplicate instances.*6 instances instead of 3.*returned 50 s after the repair/],
+  [
+    'short-partition',
+    /stayed up, but had 3 duplicate instances.*6 instances instead of 3.*returned 50 s after the repair/,
+  ],
   ['scheduler-crash', /stayed up.*failover timeout/],
   ['spread-out', /stayed up.*spread over several hosts/],
   ['held-offers', /holding its offer.*no offer timeout/],
@@ -123,4 +126,19 @@ it.each([
 ])('the result of the example %s names its cause', (name, cause) => {
   const { trace, scenario, end } = read(EXAMPLES.find(({ id }) => id === name).document)
   expect(resultOf({ trace, scenario, ordinal: end, at: trace.at[end] }).lines.join(' ')).toMatch(cause)
+})
+
+it('lists the wait for a master before the longer wait for the scheduler that follows it', () => {
+  const submitMs = lastActionMs(web)
+  const failover = [
+    { atMs: submitMs + 10, do: 'crashMaster' },
+    { atMs: submitMs + 1000, do: 'restartMaster' },
+  ]
+  const { trace, scenario, end } = read({
+    ...web.document,
+    actions: [...web.document.actions, ...failover],
+    untilMs: 60_000,
+  })
+  const told = resultOf({ trace, scenario, ordinal: end, at: trace.at[end] })
+  expect(kindsOf(told)).toEqual(['master', 'scheduler', 'starting'])
 })

@@ -240,8 +240,9 @@ function joined(pieces: readonly Phase[]): readonly Phase[] {
   const phases = totalsBy(exact, countedAs)
   const isShown = ({ ms }: Phase): boolean => phases.length <= USUAL_PHASES || ms >= Math.min(minMs, IN_FLIGHT_MS)
   const longest = greatest(phases, ({ ms }) => ms)
+  const firstIndexOf = ({ kind }: Phase): number => exact.findIndex((phase) => phase.kind === kind)
   return totalsBy(phases, (phase) => (isShown(phase) ? phase : (longest ?? phase)).kind).toSorted(
-    (a, b) => rankOf(a) - rankOf(b),
+    (a, b) => rankOf(a) - rankOf(b) || firstIndexOf(a) - firstIndexOf(b),
   )
 }
 
