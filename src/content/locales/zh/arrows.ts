@@ -135,6 +135,6 @@ export default {
   'fired.reloadCmd': '重载命令结束，用时 {span}',
   'fired.filter': '{span} 的过滤结束',
   queuedFor: '排队了 {span}',
-  restarts: '常驻进程重新启动了它',
+  restarts: '监管进程重新启动了它',
   foldTimers: '{what} × {count}',
 }
