@@ -18,3 +18,12 @@ it.each([
     expect([end - first, end - 1 - index]).toEqual([22, rowsBelow])
   }
 })
+
+it('keeps the window when its last row is selected', () => {
+  const { result, rerender } = renderHook((target) => useRowWindow(1000, 600, target), {
+    initialProps: { key: 'step', from: 100, to: 100, align: 'bottom' },
+  })
+  const { first, end } = result.current
+  rerender({ key: 'click', from: end - 1, to: end - 1, align: 'nearest', room: { index: end - 1, px: 98 } })
+  expect(result.current).toMatchObject({ first, end })
+})

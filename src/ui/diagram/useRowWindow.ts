@@ -55,7 +55,9 @@ export function useRowWindow(count: number, viewHeight: number, target: ScrollTa
     // The view ends one row after the target, or after its room.
     const rowsBelow = Math.max(1, Math.ceil((room?.px ?? 0) / ROW_PX.least))
     const bottomAlignedTop = to + 1 + rowsBelow - rowsInView
-    const isDrawn = from >= drawn.first && Math.min(to + rowsBelow + SPARE_ROWS.following, count - 1) < drawn.end
+    // A clicked row stays where it is, so it needs no more rows below it.
+    const lastNeeded = align === 'nearest' ? to : Math.min(to + rowsBelow + SPARE_ROWS.following, count - 1)
+    const isDrawn = from >= drawn.first && lastNeeded < drawn.end
     const topRow = Math.min(from, align === 'middle' ? centredTop : bottomAlignedTop)
     state = isDrawn ? { ...state, key } : { key, topRow, spare: SPARE_ROWS.following }
     setState(state)
