@@ -62,7 +62,7 @@ describe('the arguments of the library', () => {
   it.each([
     [() => simulate(SCENARIO, null), 'options: expected an object with seed or untilMs, found null'],
     [() => simulate(SCENARIO, { until: 5000 }), 'until: there is no such option; did you mean untilMs?'],
-    [() => simulate(SCENARIO, { seed: '1' }), 'seed: expected a number, found a text'],
+    [() => simulate(SCENARIO, { seed: '1' }), 'seed: expected a number, found a string'],
     [() => simulate(), '/: '],
     [() => run.explain(), 'app: expected the id of an app, found undefined'],
     [() => run.explain('/web', { at: 1 }), 'at: there is no such option; did you mean atMs?'],

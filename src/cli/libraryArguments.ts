@@ -29,7 +29,9 @@ export function checkOptions(options: unknown, known: readonly string[]): void {
   for (const [key, value] of Object.entries(options)) {
     if (!known.includes(key)) throw new TypeError(`${formatArg(key)}: there is no such option; ${hint(key, known)}`)
     if (value !== undefined && value !== null && typeof value !== 'number')
-      throw new TypeError(`${key}: expected a number, found ${typeof value === 'string' ? 'a text' : formatArg(value)}`)
+      throw new TypeError(
+        `${key}: expected a number, found ${typeof value === 'string' ? 'a string' : formatArg(value)}`,
+      )
   }
 }
 

@@ -59,7 +59,7 @@ function unusableFileError({ name, found }: RecognisedFile): string {
     case 'cluster':
       return say('note.noState', { names: name })
     default:
-      return `${name}: neither an answer of Mesos or Marathon, nor an app, nor a scenario`
+      return `${name}: neither a response from Mesos or Marathon, nor an app, nor a scenario`
   }
 }
 

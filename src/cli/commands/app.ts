@@ -39,7 +39,7 @@ async function answerApps(args: Args, context: CliContext): Promise<number> {
 }
 
 export const APP: Command = {
-  purpose: 'prints Marathon’s answer to each app document, as if it were posted to an empty cluster',
+  purpose: 'prints Marathon’s response to each app document, as if it were posted to an empty cluster',
   values: 'FILE…',
   options: {
     check: { about: 'one line per error, with its correction; also reads pods, groups, lists and folders' },

@@ -18,11 +18,11 @@ async function importFiles(args: Args, context: CliContext): Promise<number> {
 }
 
 export const IMPORT: Command = {
-  purpose: 'prints a scenario for the answers of a real cluster, with its running tasks',
+  purpose: 'prints a scenario for the API responses of a real cluster, with its running tasks',
   values: 'FILE…',
   options: { redact: REDACT },
   examples: [
-    ['import state.json > cluster.json', 'the answer of GET /state of a Mesos master, from version 0.22 on'],
+    ['import state.json > cluster.json', 'the response to GET /state of a Mesos master, from version 0.22 on'],
     ['import bundle.zip', 'a diagnostics bundle, a folder or several files are one cluster'],
   ],
   run: importFiles,

@@ -35,7 +35,7 @@ async function printState(args: Args, context: CliContext): Promise<number> {
 }
 
 export const STATE: Command = {
-  purpose: 'prints the simulated master’s answer to GET /state',
+  purpose: 'prints the simulated master’s response to GET /state',
   values: 'SCENARIO',
   options: { at: { value: 'S', about: 'the moment, in seconds of virtual time; default: the end of the run' } },
   examples: [['state first-app --at 5', 'the JSON that a real master gives: agents, frameworks, tasks']],

@@ -22,7 +22,7 @@ export const ENGLISH_ERRORS = {
   'error.notLesson': 'expected a lesson: an object with "kind": "lesson"',
   'error.badMoment':
     'a moment has exactly one of "type", "ordinal", "atMs" and "afterMs", and only the keys of that form',
-  'error.notScalar': 'expected a text, a number, true, false or null',
+  'error.notScalar': 'expected a string, a number, true, false or null',
   'error.noSuchPart': 'the lesson has no part {part}',
   'error.badJudgedAt': 'judgedAt needs "predicts": true, and the number of a later part',
   'error.taskAndGoal': 'a part has either a task or a goal',
@@ -129,7 +129,7 @@ export const ENGLISH_ERRORS = {
   'error.noun.boolean': 'true or false',
   'error.noun.list': 'a list',
   'error.noun.object': 'an object',
-  'error.noun.text': 'a text',
+  'error.noun.text': 'a string',
   'error.noun.regex': 'a regular expression',
   'error.noun.id': 'an id',
   'error.noun.taskId': "a task's id",

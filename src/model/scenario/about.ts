@@ -73,7 +73,7 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'agent.fetchMs': 'Time to download a URI.',
   'agent.agentId':
     'Agent id from an earlier master, stored in the registry; null: a generated id if the agent starts with tasks, executors or `reserved`, otherwise none. Do not combine it with `count`: the agents would share the id.',
-  'agent.hostname': "Host name in the answers of the master and for Marathon's constraints; null: the agent's id.",
+  'agent.hostname': "Host name in API responses and for Marathon's constraints; null: the agent's id.",
   'agent.reserved': 'Resources that were reserved at run time, such as "cpus(prod):1".',
   'agent.executors': 'Executors that run on the agent from the start.',
   'agent.executors.id': 'Id of the executor.',
@@ -132,7 +132,7 @@ export const ABOUT: Readonly<Record<string, string>> = {
     'Failed tasks in the dump that the scenario was made from: a `count` for each `app`. Only `explain` reads them.',
   'framework.failedTasks.app': 'Id of an app or a pod; absent for other tasks.',
   'framework.failedTasks.count': 'Number of failed tasks.',
-  'framework.name': "Name in the answers of the master; null: the framework's id.",
+  'framework.name': "Name in API responses; null: the framework's id.",
   'framework.apps': 'App documents that Marathon had stored before the scenario.',
   'framework.pods': 'Pod documents that Marathon had stored before the scenario.',
   'framework.api': 'The driver of v0, or the HTTP API of v1.',
@@ -153,7 +153,7 @@ export const ABOUT: Readonly<Record<string, string>> = {
     'By role: only agents that satisfy all constraints of at least one group are offered. Other roles are not affected.',
   'framework.offerConstraints.attribute': 'Name of an attribute, or @hostname, @region, @zone.',
   'framework.offerConstraints.predicate': 'Condition for the attribute.',
-  'framework.offerConstraints.value': 'A text, or a regular expression that must match the whole value.',
+  'framework.offerConstraints.value': 'A string, or a regular expression that must match the whole value.',
   'framework.tasks': 'Tasks that the framework launches.',
   'framework.asImplemented': 'Follows the code instead of the design (bk-bcs) or the documentation (Marathon).',
   'framework.restartDelayMs':

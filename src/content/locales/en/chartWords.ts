@@ -233,7 +233,7 @@ export default {
   'chartGuard.nothingScheduled': 'nothing is scheduled',
   'chartGuard.nothingLaunchable': 'all must wait',
   'chartGuard.isDone': 'it is done',
-  'chartGuard.isOutOfAttempts': 'it is too late',
+  'chartGuard.isOutOfAttempts': 'no attempts left',
   'chartGuard.isShutdownRequested': 'it was asked to',
   'chartGuard.exitedWithZero': 'it ended well',
   'chartGuard.needsRegistry': 'it has a package',

@@ -9,7 +9,7 @@ export default {
   'meaning.acknowledgement': 'confirms one status update by its uuid',
   'term.agent': 'agent',
   'meaning.agent': 'Mesos process that runs tasks on a host and reports the host’s resources',
-  'term.allocation': 'allocation run',
+  'term.allocation': 'allocation round',
   'meaning.allocation': 'one run of the allocator',
   'term.allocator': 'allocator',
   'meaning.allocator': 'part of the master that decides which framework gets each offer',

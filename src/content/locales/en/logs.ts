@@ -65,7 +65,7 @@ export default {
   'log.master': 'the leading master’s log',
   'log.masters': 'the other masters’ logs, and ZooKeeper’s',
   'log.flags': 'the program’s --ip, --port and --hostname, or LIBPROCESS_IP',
-  'log.check': 'the body of Marathon’s answer, or `mesoscope app --check`',
+  'log.check': 'the body of Marathon’s response, or `mesoscope app --check`',
   'log.agent': 'the agent’s log',
   'log.marathon': 'the scheduler’s log',
   'log.sandbox': 'stderr and stdout in the task’s sandbox',

@@ -36,7 +36,7 @@ export default {
   'stall.kill': '{scheduler} kills the task, but {name} to {to} gets no answer.',
   'stall.killAtExecutor': '{scheduler} kills the task, but the executor on {to} does not answer {name}.',
   'stall.cause': '{name} is waiting: {cause}.',
-  'client.answer': 'Your client gets no answer to its request.',
+  'client.answer': 'Your client gets no response to its request.',
   'client.event': 'Your client misses this event.',
   complete: '{scheduler} sees {name} running at {at}',
   'complete.change': 'The change of {name} is finished at {at}',

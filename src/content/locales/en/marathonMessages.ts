@@ -48,9 +48,9 @@ export default {
   // Responses and events
   'happens.accepted': '{scheduler} accepts your request',
   'purpose.accepted':
-    'The answer does not wait for Mesos. It means that the request is recorded, not that any task has started or stopped.',
+    'The response does not wait for Mesos. It means that the request is recorded, not that any task has started or stopped.',
   'happens.infoAnswer': '{scheduler} says who it is',
-  'purpose.infoAnswer': 'The answer names its version and its leader. Your client now knows where to send apps.',
+  'purpose.infoAnswer': 'The response names its version and its leader. Your client now knows where to send apps.',
   'happens.eventsAnswer': '{scheduler} opens your event stream',
   'purpose.eventsAnswer': 'This response does not end: each event is added to it. Events from before are not repeated.',
   'happens.done': '{scheduler} has done what you asked',

@@ -67,7 +67,7 @@ export default {
     'It knows which frameworks hold resources there, and so whom to ask to leave while maintenance is planned.',
   'happens.updateInverseOffer': 'The allocator closes a request to vacate {agent}',
   'purpose.updateInverseOffer':
-    'It keeps any answer for the operator. While maintenance is planned it asks again, once a filter allows.',
+    'It keeps any answer for the operator. While maintenance is planned it asks again when the framework’s filter expires.',
   'happens.pauseAllocator': 'The master pauses the allocator',
   'purpose.pauseAllocator':
     'The next calls belong together. An allocation round between them would make offers from a half-finished change.',

@@ -208,7 +208,7 @@ export default {
     'The master cannot call an HTTP scheduler. So this response stays open, and carries all offers and updates.',
   'happens.updateApplied': 'The master has updated {scheduler}',
   'purpose.updateApplied':
-    'Most calls are only confirmed as received. This answer says that the change was valid and is applied.',
+    'Most calls are only confirmed as received. This response says that the change was valid and is applied.',
   'happens.callTaken': 'The master has received the call',
   'purpose.callTaken': 'This says only that the call was well formed. Its result, if any, comes later as an event.',
   'happens.redirect': 'This master is not the leader',

@@ -51,7 +51,7 @@ export default {
     'A dead host or a cut link closes no connection. Pings and heartbeats change nothing while they arrive; they matter when they stop.',
   'happens.foldEvents': 'The scheduler keeps you informed',
   'purpose.foldEvents':
-    'Its answer to a request does not wait for the work. Events tell listeners how instances and deployments progress; Mesos needs none of them.',
+    'Its response to a request does not wait for the work. Events tell listeners how instances and deployments progress; Mesos needs none of them.',
   'happens.foldAllocator': 'The allocator updates its records',
   'purpose.foldAllocator':
     'The allocator sees no messages itself. The master tells it what is used, what is free and who wants offers, so that its next round is fair.',

@@ -15,7 +15,7 @@ export default {
     'A user creates an app in the Services tab or posts an app definition to the scheduler’s HTTP API. The scheduler stores the request and responds immediately; nothing is running yet. From now on it waits for a matching offer.',
   'step.5.headline': 'The master offers resources again.',
   'step.5.text':
-    'In a later allocation run the scheduler is offered resources again, for example one CPU, 128 MB of memory and port 21452. If it had suppressed offers or still has active filters, it first asks the master to revive offers.',
+    'In a later allocation round the scheduler is offered resources again, for example one CPU, 128 MB of memory and port 21452. If it had suppressed offers or still has active filters, it first asks the master to revive offers.',
   'step.6.headline': 'The offer fits: the scheduler accepts it.',
   'step.6.text':
     'The scheduler checks the offer against the resource requirements and placement constraints of the process. If everything matches, it accepts the offer and describes the task to launch on it. Unused resources return to the master.',

@@ -6,7 +6,7 @@ export default {
   'why.NotDeployed': 'It does not exist: it has not been submitted yet, or it was deleted.',
   'why.NotDeployed.deleted': 'It was deleted.',
   'why.NotDeployed.onlyInDump':
-    'It has no running task in the dump: it is between two attempts, or was deleted. If GET /v2/apps or /v2/pods lists it, import that answer with the dump.',
+    'It has no running task in the dump: it is between two attempts, or was deleted. If GET /v2/apps or /v2/pods lists it, import that response with the dump.',
   'why.NotDeployed.forgotten': '{framework} no longer knows it: it was restarted without its stored data.',
   'why.NotDeployed.refused': '{framework} rejected it: {message}',
   'why.NotDeployed.unheard': 'It does not exist: {framework} was not running when it was submitted.',
@@ -332,7 +332,7 @@ export default {
   offer: 'Offer',
   noOffer: 'No offer has been made yet.',
   offerOf: '{offer}: {agent} to {framework}',
-  granted: 'Allocation run {run} ({trigger}) granted {what} on {agent} to {framework}, role {role}.',
+  granted: 'Allocation round {run} ({trigger}) granted {what} on {agent} to {framework}, role {role}.',
   stage1: 'It came from the first stage, where roles with a quota get their guarantees.',
   stage2: 'It came from the second stage, where the remaining resources are shared fairly.',
   whyFramework: 'Why {framework}?',

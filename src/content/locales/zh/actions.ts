@@ -18,7 +18,7 @@ export default {
   'action.finishTask': '任务完成',
   'action.failTask': '任务失败',
   'action.exceedMemory': '超出内存上限',
-  'action.failLaunches': '启动开始失败',
+  'action.failLaunches': '让后续启动失败',
   'action.repairLaunches': '启动恢复正常',
   'action.setHealth': '健康状况改变',
   'action.answerOffer': '答复邀约',

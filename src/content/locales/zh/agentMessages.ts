@@ -87,7 +87,7 @@ export default {
   'happens.sendHealth': '执行器宣布健康检查的结果',
   'purpose.sendHealth': 'Mesos 没有专门表示健康状况的消息。结果作为状态更新的一个字段传递，状态本身不变。',
   'happens.sendEnd': '执行器宣布 {state}',
-  'purpose.sendEnd': '任务的结束被报告之前，它的资源一直被占用。调度器从这个状态得知它是如何结束的。',
+  'purpose.sendEnd': '上报任务结束后，资源才会释放。调度器从这个状态得知任务是如何结束的。',
   'happens.sendMessage': '执行器有消息要发给调度器',
   'purpose.sendMessage': '与任务状态变化无关的数据走这条路。Mesos 不保证送达。',
   'happens.stopExecutorDriver': '执行器停止自己的驱动',

@@ -158,7 +158,7 @@ export default {
   'phase.readiness': '等待就绪检查',
   'phase.process': '安装并启动进程',
   'phase.grace': '等待常驻进程的宽限期',
-  'remark.running': '{wanted} 个中有 {running} 个在运行',
+  'remark.running': '{running}/{wanted} 个实例在运行',
   'remark.replaced': '{wanted} 个中已替换 {running} 个',
   'remark.from': '从 {at}起',
   'remark.since': '自 {at}起 {what}',

@@ -233,7 +233,7 @@ export default {
   'chartGuard.nothingScheduled': '没有待启动实例',
   'chartGuard.nothingLaunchable': '全部须等待',
   'chartGuard.isDone': '已完成',
-  'chartGuard.isOutOfAttempts': '为时已晚',
+  'chartGuard.isOutOfAttempts': '重试次数已用完',
   'chartGuard.isShutdownRequested': '是被要求的',
   'chartGuard.exitedWithZero': '正常结束',
   'chartGuard.needsRegistry': '它有程序包',

@@ -1,8 +1,7 @@
 export default {
-  running: '{name} 没有在等待：在 {at}，{wanted} 个中有 {running} 个在运行。',
-  waiting: '{name} 从 {since}起一直在等待：在 {at}，{wanted} 个中有 {running} 个在运行。',
-  waitingUnready:
-    '{name} 从 {since}起一直在等待：在 {at}，{wanted} 个中有 {all} 个在运行，其中 {running} 个健康且就绪。',
+  running: '{name} 没有在等待：在 {at}，{running}/{wanted} 个实例在运行。',
+  waiting: '{name} 从 {since}起一直在等待：在 {at}，{running}/{wanted} 个实例在运行。',
+  waitingUnready: '{name} 从 {since}起一直在等待：在 {at}，{all}/{wanted} 个实例在运行，其中 {running} 个健康且就绪。',
   old: '另有 {count} 个旧实例仍在运行。',
   missing: '在 {at}，{name} 没有运行。',
   deleting: '在 {at}，{name} 仍在删除中。',

@@ -1,7 +1,7 @@
 /** Chinese translation of `../en/fixes.ts`, which explains the keys. */
 export default {
-  runs: '第 {at} 秒时 {wanted} 个中有 {count} 个在运行',
-  'runs.app': '第 {at} 秒时 {app} 的 {wanted} 个实例中有 {count} 个在运行',
+  runs: '第 {at} 秒时 {count}/{wanted} 个实例在运行',
+  'runs.app': '第 {at} 秒时 {app} 有 {count}/{wanted} 个实例在运行',
   waitEnds: '等待在第 {at} 秒结束',
   tasksLost: '{count} 个任务在第 {at} 秒丢失，不会重新启动',
   causeChanges: '等待的原因在第 {at} 秒改变',
@@ -35,7 +35,7 @@ export default {
   'next.cause': '此后：{cause}',
   'next.go': '等到 {at} 秒',
   'next.branch': '{at} 秒后无人干预',
-  'event.reconciliation': '{framework} 在下一次对账时作出反应',
+  'event.reconciliation': '{framework} 在下一次状态核对时作出反应',
   'event.scaleCheck': '{framework} 再次核对实例数量',
   'event.markedUnreachable': '管理节点把该代理节点标记为不可达',
   'event.expunged': '{framework} 放弃不可达的实例',

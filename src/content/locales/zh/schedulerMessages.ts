@@ -146,7 +146,7 @@ export default {
   'purpose.updateApplied': '多数调用只会得到“已收到”的答复。这个答复表示变更有效，并且已经生效。',
   'happens.callTaken': '管理节点已收到调用',
   'purpose.callTaken': '这只表示调用格式正确。如果有结果，稍后会以事件的形式送达。',
-  'happens.redirect': '这个管理节点不是主节点',
+  'happens.redirect': '该节点不是主管理节点',
   'purpose.redirect': '只有当选的管理节点才能改变集群，其余的会把调度器重定向过去。',
   'happens.badCall': '管理节点拒绝无效的调用',
   'purpose.badCall': '调用格式有误，或其中的框架、事件流不为管理节点所知。原样重试没有用。',

@@ -24,7 +24,7 @@ export default {
   bcsDelete: '设计连同文件一并删除；代码保留文件，重新启动的常驻进程会读到它',
   containerStatus: '容器的状态立即查得',
   messageTime: '耗时与一条消息相同',
-  sandboxSize: '沙盒没有大小，因此只看其存在时间',
+  sandboxSize: '沙箱没有大小，因此只看其存在时间',
   bcsHeartbeat: '出自设计：代码有此函数，却没有路由与调用者；我们每 30 秒发送一次，有效期 600 秒',
   bcsNeverRuns: '出自设计：代码中从不执行',
   lostOperation:

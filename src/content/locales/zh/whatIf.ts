@@ -165,7 +165,7 @@ export default {
   neverServed: '从未提供服务',
   neverDown: '从未中断',
   stillShort: '仍然不足',
-  neverShort: '从未不足',
+  neverShort: '实例始终充足',
   noDuplicates: '没有重复',
   noUpgrade: '没有升级',
   rolledBack: '已回滚',

@@ -197,7 +197,7 @@ export const QUOTA = lesson({
     },
     {
       text: both(
-        'Which roles take part in the first stage of an allocation run, and how much do they get?',
+        'Which roles take part in the first stage of an allocation round, and how much do they get?',
         '分配周期的第一阶段有哪些角色参加？得到多少？',
       ),
       explanation: both(
