@@ -1,5 +1,6 @@
 /** The routes under `/live`, with which the page and tests inject actions, set the clock and reset the simulation. */
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
+import { crashes } from '#model/actions/traits.ts'
 import type { Cluster } from './cluster.ts'
 import { type HttpRequest, messageReply, type Reply, type Response, jsonReply } from './http.ts'
 import {
@@ -54,7 +55,7 @@ function isActionRequest(value: unknown): value is ActionRequest {
 
 /** Delays a restart: the master's last message to the crashed scheduler would abort a new one at the same address. */
 function delayRestart(session: Session, { framework }: ActionRequest): void {
-  const crash = session.actions.findLast((action) => action.do === 'crashScheduler' && action.framework === framework)
+  const crash = session.actions.findLast((action) => crashes(action, 'scheduler') && action['framework'] === framework)
   if (crash) session.advance(Math.max(session.now, crash.atMs + RESTART_MS))
 }
 

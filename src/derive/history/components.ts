@@ -6,6 +6,7 @@
  * and `atMs` are the index and the time of the current trace record.
  */
 import { getOrAdd, pushTo } from '#base/collections.ts'
+import { crashes, killsHost } from '#model/actions/traits.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import type { Appendable, HistoryLog } from './log.ts'
 import type { Component, ComponentState, ComponentStep, UserAction } from './types.ts'
@@ -163,9 +164,9 @@ export class ComponentWriter {
     if (action.do === 'cutLink' || action.do === 'healLink') this.onLinkChange(userAction, ...action.between)
     if (action.do === 'cutOneWay') this.onLinkChange(userAction, action.from, action.to)
     // A scheduler that waits for its restart has no process whose exit would show the crash, so we record it here.
-    if (action.do === 'crashScheduler' && this.entries.get(action.framework)?.downReason === 'restarting')
-      this.onProcessDown(action.framework, 'scheduler', 'crash')
-    if (action.do === 'powerOff') this.onProcessDown(action.agent, 'agent', 'powerOff')
+    if (crashes(action, 'scheduler') && this.entries.get(String(action['framework']))?.downReason === 'restarting')
+      this.onProcessDown(String(action['framework']), 'scheduler', 'crash')
+    if (killsHost(action)) this.onProcessDown(String(action['agent']), 'agent', 'powerOff')
     if (action.do === 'startMaintenance' || action.do === 'stopMaintenance') {
       const entry = this.ensureEntry(action.agent, 'agent')
       entry.isInMaintenance = action.do === 'startMaintenance'

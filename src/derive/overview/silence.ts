@@ -1,5 +1,5 @@
 /** Estimates how long playback should wait for the next consequence of an action, such as a timeout after a crash. */
-import { TRAITS } from '#model/actions/traits.ts'
+import { crashes, TRAITS } from '#model/actions/traits.ts'
 import { isKind } from './scan/eventKinds.ts'
 import type { Scan } from './scan/scan.ts'
 import type { ChapterEvent, ChapterLog } from './scan/types.ts'
@@ -23,16 +23,14 @@ export function maxSilenceMs(scan: Scan, chapter: ChapterLog, events: readonly C
   const isAboutAgent = target !== null && target !== 'master' && !framework
 
   const awaitsPingTimeouts =
-    isAboutAgent &&
-    (action.do === 'crashAgent' || action.do === 'powerOff' || fault === 'cut') &&
-    !seen.has('agentUnreachable')
+    isAboutAgent && (crashes(action, 'agent') || fault === 'cut') && !seen.has('agentUnreachable')
   if (awaitsPingTimeouts) return master.agentPingTimeoutMs * (master.maxAgentPingTimeouts + 1) + DEFAULT_SILENCE_MS
 
   const awaitsAgent = isAboutAgent && action.do === 'healLink' && !seen.has('agentBack') && !seen.has('shutdown')
   if (awaitsAgent && wasMarkedUnreachableBefore(scan, chapter))
     return master.agentPingTimeoutMs * master.maxAgentPingTimeouts + AGENT_BACKOFF_MS
 
-  const awaitsFailover = action.do === 'crashScheduler' && framework?.kind === 'batch' && !seen.has('frameworkRemoved')
+  const awaitsFailover = crashes(action, 'scheduler') && framework?.kind === 'batch' && !seen.has('frameworkRemoved')
   if (awaitsFailover && framework.failoverTimeoutMs <= MAX_AWAITED_FAILOVER_MS)
     return framework.failoverTimeoutMs + DEFAULT_SILENCE_MS
 

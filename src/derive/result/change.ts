@@ -1,4 +1,5 @@
 /** Finds the change that a result is about, and says what it was: "After agent-1 lost power". */
+import { losesMessage } from '#model/actions/traits.ts'
 import { isRollback } from '../history/changes.ts'
 import type { RecordStamp } from '../history/types.ts'
 import { eventsUntil } from '../overview/context.ts'
@@ -55,8 +56,7 @@ function deedOf(chapter: ChapterLog, cursor: number): string | null {
   const events = eventsUntil(chapter.events, cursor)
   if (!action || action.impossible !== undefined || events.some(({ kind }) => kind === 'refusal')) return null
   if (isRollback(versionCreatedBy(chapter, cursor))) return 'rollBack'
-  if (action.do === 'loseMessage' || action.do === 'loseNext')
-    return events.some(({ kind }) => kind === 'lost') ? 'lost' : null
+  if (losesMessage(action)) return events.some(({ kind }) => kind === 'lost') ? 'lost' : null
   if (action.do === 'setHealth') return action['healthy'] ? 'recover' : 'sicken'
   if (action.do === 'cutLink' && action['between'] === undefined) return null
   return action.do === 'restartScheduler' && action['takeover'] === true ? null : action.do

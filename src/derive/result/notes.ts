@@ -1,5 +1,6 @@
 /** The last sentences of a result, which name its cause. */
 import { asObject, asObjects } from '#base/json.ts'
+import { killsHost, losesMessage } from '#model/actions/traits.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
 import { behaviourInEnvironment } from '#model/process.ts'
 import { greatest } from 'd3'
@@ -44,7 +45,7 @@ export function impactNotes(context: Context, { workload, isOpen, severity }: Im
     return nonEmptyTexts([!isOpen && backoffText(context, workload), lateReturnText(context)])
   if (!isOpen && hasFinished(context, workload))
     return [phrases.t('cause.finished', { scheduler: phrases.framework(workload.framework) })]
-  if (severity === 'wasShort' && change.actions.some(({ action }) => action?.do === 'powerOff'))
+  if (severity === 'wasShort' && change.actions.some(({ action }) => killsHost(action)))
     return [phrases.t('cause.spread'), ...faultRule(context)]
   return hasLostMessage(context) ? lossStory(context, workload) : faultRule(context)
 }
@@ -57,7 +58,7 @@ function hasFinished({ now }: Context, { service }: Workload): boolean {
 }
 
 function hasLostMessage({ change }: Context): boolean {
-  return change.actions.some(({ action }) => action?.do === 'loseMessage' || action?.do === 'loseNext')
+  return change.actions.some(({ action }) => losesMessage(action))
 }
 
 /** How a lost message has led to a shortfall is told by the launch that it belonged to. */

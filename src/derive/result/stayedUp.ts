@@ -1,5 +1,5 @@
 /** The result of a repair whose fault has cost no app an instance. */
-import { actsOn } from '#model/actions/traits.ts'
+import { actsOn, crashes } from '#model/actions/traits.ts'
 import { sum } from 'd3'
 import { durationOf, lacksInstances, serviceIn, serviceSince, summarize } from '../history/service.ts'
 import { stepAt, stepsUntil, workloadOwner, workloadsUntil } from '../history/steps.ts'
@@ -94,7 +94,7 @@ export function stayedUpLead(context: Context): Lead | null {
     phases: () => [],
     notes: () => {
       if (duplicates.length > 0) return nonEmptyTexts([phrases.t('cause.duplicates'), lateReturnText(context)])
-      if (fault.action.do === 'crashScheduler') return [phrases.t('cause.failoverTimeout')]
+      if (crashes(fault.action, 'scheduler')) return [phrases.t('cause.failoverTimeout')]
       return [
         phrases.sentence(overview.captionAt(repair.id, now.ordinal).headline),
         ...faultRule(context, lastChangeAt(scan, fault.ordinal)),

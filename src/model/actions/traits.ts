@@ -37,6 +37,10 @@ export interface ActionTraits {
   readonly subject: ActionSubject
   /** Present only for an accident: `crashAgent` has it, and the planned `drainAgent` does not. */
   readonly fault?: 'crash' | 'cut' | 'failure'
+  /** The agent's host dies with all its processes. It closes no connection, so only missed pings reveal it. */
+  readonly killsHost?: true
+  /** A message never reaches its receiver. */
+  readonly losesMessage?: true
   /** The action that undoes this one when applied to the same agent, framework or link. */
   readonly repair?: ActionName
   /** Effects can appear after several idle seconds, so playback waits longer for them. */
@@ -88,7 +92,7 @@ export const TRAITS: Readonly<Record<ActionName, ActionTraits>> = {
   restartMaster: { kind: 'recovery', subject: 'master', hasLateEffects: true },
   addAgent: { kind: 'other', subject: 'agent' },
   unregisterAgent: { kind: 'fault', subject: 'agent', repair: 'restartAgent' },
-  powerOff: { kind: 'fault', subject: 'agent', fault: 'crash', repair: 'restartAgent' },
+  powerOff: { kind: 'fault', subject: 'agent', fault: 'crash', killsHost: true, repair: 'restartAgent' },
   crashAgent: { kind: 'fault', subject: 'agent', fault: 'crash', repair: 'restartAgent' },
   restartAgent: { kind: 'recovery', subject: 'agent', hasLateEffects: true },
   markAgentGone: { kind: 'fault', subject: 'machine' },
@@ -111,10 +115,10 @@ export const TRAITS: Readonly<Record<ActionName, ActionTraits>> = {
   healLink: { kind: 'recovery', subject: 'link', hasLateEffects: true },
   closeConnection: { kind: 'fault', subject: 'link', fault: 'failure' },
   setLatency: { kind: 'other', subject: 'latency', fault: 'failure', repair: 'setLatency' },
-  loseNext: { kind: 'fault', subject: 'message', fault: 'failure' },
+  loseNext: { kind: 'fault', subject: 'message', fault: 'failure', losesMessage: true },
   duplicateNext: { kind: 'fault', subject: 'message', fault: 'failure' },
   delayNext: { kind: 'fault', subject: 'message', fault: 'failure' },
-  loseMessage: { kind: 'fault', subject: 'message', fault: 'failure' },
+  loseMessage: { kind: 'fault', subject: 'message', fault: 'failure', losesMessage: true },
   deliverAt: { kind: 'fault', subject: 'message', fault: 'failure' },
 }
 
@@ -126,6 +130,25 @@ export function actsOn(action: { readonly do: ActionName }, ...subjects: readonl
 export function takesDown(action: { readonly do: ActionName }): boolean {
   const { kind } = TRAITS[action.do]
   return kind === 'fault' || kind === 'kill'
+}
+
+type OptionalAction = { readonly do: ActionName } | null | undefined
+
+export function crashes(action: OptionalAction, subject: ActionSubject): boolean {
+  return !!action && TRAITS[action.do].fault === 'crash' && actsOn(action, subject)
+}
+
+export function killsHost(action: OptionalAction): boolean {
+  return !!action && TRAITS[action.do].killsHost === true
+}
+
+export function losesMessage(action: OptionalAction): boolean {
+  return !!action && TRAITS[action.do].losesMessage === true
+}
+
+/** Whether the fault closes no connection, so that the other side notices it only by a timeout. */
+export function isSilentFault(action: { readonly do: ActionName }): boolean {
+  return killsHost(action) || TRAITS[action.do].fault === 'cut'
 }
 
 export function isNetworkFault(action: { readonly do: ActionName }): boolean {

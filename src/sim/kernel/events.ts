@@ -4,7 +4,7 @@
  * entries are all but periodic timers. `sim.cause` is the index of the trace record that is being handled, or -1.
  */
 import { assert } from '#base/assert.ts'
-import { TRAITS } from '#model/actions/traits.ts'
+import { isSilentFault, TRAITS } from '#model/actions/traits.ts'
 import type { Action, Scenario } from '#model/scenario/types.ts'
 import { performAction } from './actions.ts'
 import type { Definition } from './definition.ts'
@@ -100,9 +100,7 @@ function awaitsTimeoutAfterLoss(sim: Sim): boolean {
 
 /** Pings are periodic, but they are how master and agent learn that their link was cut or repaired, or a host died. */
 function awaitsPings({ actions, master }: Scenario, at: number): boolean {
-  const linkChange = actions.findLast(
-    (action) => TRAITS[action.do].fault === 'cut' || action.do === 'healLink' || action.do === 'powerOff',
-  )
+  const linkChange = actions.findLast((action) => isSilentFault(action) || action.do === 'healLink')
   const detectionMs = master.agentPingTimeoutMs * (master.maxAgentPingTimeouts + 1)
   return linkChange !== undefined && at - linkChange.atMs <= detectionMs
 }

@@ -8,7 +8,7 @@ import { stepsUntil } from '#derive/history/steps.ts'
 import type { Component, ComponentState } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { blockedDirections } from '#model/actions/cutWays.ts'
-import { actsOn } from '#model/actions/traits.ts'
+import { actsOn, killsHost, takesDown } from '#model/actions/traits.ts'
 import { agentOf } from '#model/roles.ts'
 import type { ActionKeys } from '#model/actions/actions.ts'
 import type { ActionName } from '#model/scenario/types.ts'
@@ -83,14 +83,14 @@ function agentNoEffectReason(draft: ActionDraft, status: ClusterStatus): NoEffec
   const { agent } = draft
   if (draft.do === 'restartAgent') return down.has(agent) ? null : 'isUp'
   if (gone.has(agent)) return 'isGone'
-  if (draft.do === 'powerOff' || actsOn(draft, 'daemon')) return status.poweredOff.has(agent) ? 'isDown' : null
+  if (killsHost(draft) || actsOn(draft, 'daemon')) return status.poweredOff.has(agent) ? 'isDown' : null
   // The master refuses these calls for an agent that has unregistered.
   if (status.removed.has(agent) && ['drainAgent', 'deactivateAgent', 'reactivateAgent'].includes(draft.do))
     return 'isDown'
   if (draft.do === 'reactivateAgent') return deactivated.has(agent) ? null : 'isActive'
   if (draft.do === 'drainAgent' && draining.has(agent)) return 'isDraining'
   if (draft.do === 'deactivateAgent' && deactivated.has(agent)) return 'isInactive'
-  if (draft.do === 'crashAgent' || draft.do === 'unregisterAgent') return down.has(agent) ? 'isDown' : null
+  if (actsOn(draft, 'agent') && takesDown(draft)) return down.has(agent) ? 'isDown' : null
   return null
 }
 

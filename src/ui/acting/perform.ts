@@ -7,7 +7,7 @@ import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { translatedRefusal } from '#content/locales/refusalText.ts'
 import type { Words } from '#content/locales/words.ts'
 import { refusalOfAction, RESPONDS_WITHIN_MS } from '#derive/actionRefusal.ts'
-import { TRAITS } from '#model/actions/traits.ts'
+import { isSilentFault, TRAITS } from '#model/actions/traits.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { Action, ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '#store/app.ts'
@@ -37,8 +37,7 @@ export function performOrReturnErrors(app: App, words: Words, draft: ActionDraft
 
 /** Only missed pings reveal a dead host or a cut link. A lesson decides itself how long its run lasts. */
 function unnoticedMs({ store, panels }: App, draft: ActionDraft): number {
-  const isSilent = draft.do === 'powerOff' || TRAITS[draft.do].fault === 'cut'
-  if (!isSilent || panels.getState().lesson !== null) return 0
+  if (!isSilentFault(draft) || panels.getState().lesson !== null) return 0
   const { agentPingTimeoutMs, maxAgentPingTimeouts } = currentBranch(store.getState()).scenario.master
   return agentPingTimeoutMs * (maxAgentPingTimeouts + 1)
 }

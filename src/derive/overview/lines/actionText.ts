@@ -11,7 +11,7 @@
 import { fieldInAnyCase } from '#model/bcs/keyCase.ts'
 import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
-import { TRAITS } from '#model/actions/traits.ts'
+import { killsHost, TRAITS } from '#model/actions/traits.ts'
 import { isRollback } from '../../history/changes.ts'
 import { changesAgentResources } from '../../history/agentRestarts.ts'
 import { simulatedFailureOf } from '../../history/changes.ts'
@@ -112,7 +112,7 @@ export function actionRowLabel(context: OverviewContext): string {
   // "run version 2 of /web". An app's restart creates a version too, but its definition is the same as before.
   if (version && version.cause !== 'restart')
     return context.phrases.tUnchecked('row.do.version', { ...params, number: version.number })
-  if (action.do === 'powerOff') return context.phrases.t('row.do.powerOff')
+  if (killsHost(action)) return context.phrases.t('row.do.powerOff')
   // All crashes share one text ("the process dies"), and so do all cuts of links and all restarts of components.
   const { fault } = TRAITS[action.do]
   if (fault === 'crash' || fault === 'cut') return context.phrases.tOrEmpty(`row.do.${fault}`, params)

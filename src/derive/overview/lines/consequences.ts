@@ -3,6 +3,7 @@
  * its chapter: the Overview's entry for the action and all that follows from it. An event's `subject` is the agent,
  * framework or message that it is about, and its `ordinal` is the index of its trace record.
  */
+import { losesMessage } from '#model/actions/traits.ts'
 import { type LineContext, subjectsOf, tasksOf } from '../context.ts'
 import { clusterEventParams, eventExplanation } from '../rows/clusterRows.ts'
 import { type ClusterEventKind, EVENT_TRAITS, isKind } from '../scan/eventKinds.ts'
@@ -30,7 +31,7 @@ export function clusterConsequences(context: LineContext): readonly Consequence[
   // In a chapter such as a 'fault', the scheduler has crashed and cannot receive the master's error, so we omit it.
   const canReceiveError = chapter.kind === 'recovery' || chapter.kind === 'other'
   const reported = canReceiveError ? events : events.filter(({ kind }) => kind !== 'frameworkError')
-  const isLoss = chapter.action?.do === 'loseNext' || chapter.action?.do === 'loseMessage'
+  const isLoss = losesMessage(chapter.action)
   return CONSEQUENCE_GROUPS.flatMap((kinds) => {
     const newest = reported.findLast(({ kind }) => isKind(kind, ...kinds))
     // Every fault loses messages, so we report a loss only if the action was to lose one.

@@ -10,7 +10,7 @@
  * the task is `dead` although it counts as running, or `stillRunning` although it counts as unreachable or lost.
  * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  */
-import { TRAITS } from '#model/actions/traits.ts'
+import { killsHost, TRAITS } from '#model/actions/traits.ts'
 import { isKind } from '../scan/eventKinds.ts'
 import { type EndedTasks, endedTasksAt } from '../../history/endedTasks.ts'
 import { type Instances, instancesOnHosts, isAlive, periodOfSameProcesses } from '../../history/instances.ts'
@@ -27,7 +27,7 @@ const MAX_APPS_WITH_DUPLICATES = 2
 /** `its 2 tasks keep running`, `its task dies`: the fate of the tasks on the agent that the chapter's fault has hit. */
 export function taskFateConsequences({ phrases, cursor, scan, chapter }: LineContext): readonly Consequence[] {
   const { action, firstOrdinal } = chapter
-  const isPowerOff = action?.do === 'powerOff'
+  const isPowerOff = killsHost(action)
   const ordinal = isPowerOff ? firstOrdinal : eventsUntil(chapter.losses, cursor)[0]?.ordinal
   if (ordinal === undefined) return []
   // A fault hits all its tasks within `SAME_FAULT_MS`. We look at them then, because later changes have other causes.

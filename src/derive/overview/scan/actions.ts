@@ -8,7 +8,7 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { fieldOf } from '#base/json.ts'
-import { actsOn, TRAITS } from '#model/actions/traits.ts'
+import { actsOn, losesMessage, TRAITS } from '#model/actions/traits.ts'
 import type { Task } from '../../history/types.ts'
 import { agentIdOf, endpointsOfAction, ensureWorkloadOfAction, idOfTarget, tasksNamedBy } from './actionTargets.ts'
 import { createChapter, hasWorkload, makeCurrentChapter } from './chapters.ts'
@@ -87,7 +87,7 @@ function routeClusterEvents(scan: Scan, chapter: ChapterLog, action: ActionBody)
   if (actsOn(action, 'agent', 'machine', 'daemon')) latest.setChapterAbout('agent', agentIdOf(action), chapter)
   if (actsOn(action, 'message'))
     latest.messageFaults.push({ chapter, action, messagesLeft: Number(action['count'] ?? 1) })
-  if (action.do === 'loseNext' || action.do === 'loseMessage') latest.lossChapters.push(chapter)
+  if (losesMessage(action)) latest.lossChapters.push(chapter)
   if (actsOn(action, 'link')) routeLinkEvents(scan, chapter, action)
 }
 

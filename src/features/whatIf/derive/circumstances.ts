@@ -9,6 +9,7 @@ import { isProcessRunning, stepAt, stepsUntil, workloadsUntil } from '#derive/hi
 import type { Workload } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Circumstances, ServiceTimes, Trial } from '#features/whatIf/model/trial.ts'
+import { losesMessage } from '#model/actions/traits.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { greatest, max, min, sum } from 'd3'
 import { isTeam, launchKeyOf, workloadsOf } from './subjects.ts'
@@ -43,7 +44,7 @@ function differs(measure: keyof ServiceTimes, a: number, b: number): boolean {
 }
 
 function hasLostNothing({ trace, ordinal }: TraceMoment, action: Action): boolean {
-  if (action.do !== 'loseMessage' && action.do !== 'loseNext') return false
+  if (!losesMessage(action)) return false
   for (let i = trace.ordinalAt((action.atMs ?? 0) - 1) + 1; i <= ordinal; i += 1)
     if (trace.typeOf(i) === 'lost' && (action.name ?? trace.nameAt(i)) === trace.nameAt(i)) return false
   return true

@@ -9,7 +9,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { appAt } from '#derive/trace/seriesIndex.ts'
 import { waitCauseAt, waitsOf } from '#derive/waits/waits.ts'
 import type { Subject } from '#features/whatIf/model/trial.ts'
-import { actsOn, isNetworkFault, TRAITS } from '#model/actions/traits.ts'
+import { actsOn, crashes, isNetworkFault, TRAITS } from '#model/actions/traits.ts'
 import type { Why } from '#model/explanation.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { SETTING_IDS, type SettingId } from '#model/settings/ids.ts'
@@ -105,7 +105,7 @@ function wasKilledWhileStarting({ steps }: Task, fromMs: number, ordinal: number
 
 export function situationOfFault(now: TraceMoment, action: Action): Situation | false {
   if (hostHitBy(now, action) !== null) return TRAITS[action.do].fault ? 'silentHost' : 'lostHost'
-  if (action.do === 'crashScheduler') return 'schedulerCrash'
+  if (crashes(action, 'scheduler')) return 'schedulerCrash'
   return actsOn(action, 'message') && /offers/i.test(String(action['name'])) && 'heldOffer'
 }
 
