@@ -199,7 +199,10 @@ describe('the package, installed in an empty folder', () => {
         whileServing('npx mesoscope serve --port 0', folder, async (url) => {
           for (const { line, shown } of requests.filter(({ document }) => document === name)) {
             const request = `${line.replace('localhost:4173', url.host)} --fail --noproxy localhost`
-            expect(start('sh', ['-c', request])).toMatch(abridged(shown || '{…}'))
+            const printed = start('sh', ['-c', request])
+            const [, savedAs] = / -o (\S+)/.exec(line) ?? []
+            const response = savedAs ? readFileSync(path.join(folder, savedAs), 'utf8') : printed
+            expect(response).toMatch(abridged(shown || '{…}'))
             // A user needs some seconds to type the next request.
             const headers = { 'content-type': 'application/json' }
             await fetch(new URL('live/clock', url), { method: 'POST', headers, body: '{"advanceMs":10000}' })

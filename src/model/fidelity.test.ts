@@ -9,11 +9,11 @@ import { MARATHON_FLAGS } from './scenario/framework.ts'
 import { MASTER } from './scenario/master.ts'
 import { TASK_REASONS } from './taskReasons.ts'
 
-const PAGE = readFileSync(path.join(import.meta.dirname, '../../docs/fidelity.md'), 'utf8')
+const PAGE = readFileSync(path.join(import.meta.dirname, '../../docs/reference/differences.md'), 'utf8')
 
 /** Text between a heading and the next one. */
-function under(heading: string): string {
-  const [, rest = ''] = PAGE.split(`\n${heading}\n`)
+function under(heading: string, page = PAGE): string {
+  const [, rest = ''] = page.split(`\n${heading}\n`)
   return rest.split('\n#')[0] ?? ''
 }
 
@@ -57,9 +57,10 @@ function firstColumn(text: string): readonly string[] {
 }
 
 const REFERENCE = readFileSync(path.join(import.meta.dirname, '../../docs/reference/mesos.md'), 'utf8')
+const SIM_README = readFileSync(path.join(SIM, 'README.md'), 'utf8')
 
 /** Rows of the table "Read against the source": our files and the source files of Mesos. */
-const READ = rows(under('## Read against the source')).map((row) => {
+const READ = rows(under('## Read against the source', SIM_README)).map((row) => {
   const [, files = '', follows = ''] = row.split('|').map((cell) => cell.trim())
   const named = [...files.matchAll(/`([^`]+)`/g)].map(([, file = '']) => file)
   const folder = path.posix.dirname(named[0] ?? '')
@@ -78,7 +79,7 @@ function followers(): readonly string[] {
     .filter((file) => /Source: [^/]*?\.[ch]pp/.test(readFileSync(path.join(SIM, file), 'utf8')))
 }
 
-describe('docs/fidelity.md', () => {
+describe('docs/reference/differences.md', () => {
   it('lists exactly the flags that the simulator never reads', () => {
     const flags = [MASTER, AGENT_FLAGS, MARATHON_FLAGS].flatMap(({ keys }) => Object.keys(keys))
     // The first flag is renamed before use, the second is read before the run begins.

@@ -51,7 +51,7 @@ export const SIMPLIFIED = {
   pollDelay: 'a random delay within the interval stands for the polling',
   nestedContainer: 'a nested container is started directly, without the agent',
   commandEnd:
-    'a command reports its end with a message; a SIGKILL is answered, whereas the code checks /proc; in the design the process reports its exit code',
+    'a simulated command reports its end with a message, and the simulated process confirms a SIGKILL. The real daemon checks /proc. In the design, the process reports its exit code',
 } as const
 
 export type Simplification = keyof typeof SIMPLIFIED

@@ -1,7 +1,7 @@
 /**
  * Explains why an offer went to its framework, and why it is for its agent. Each run of the allocator (an allocation)
  * records its grants, which become offers, and its refusals: the reasons for which it skipped an agent for a framework.
- * An offer's `origin` describes its grant. Source: docs/reference/mesos.md#allocation-run, #fair-shares.
+ * An offer's `origin` describes its grant. Source: docs/reference/mesos.md#allocation-round, #fair-shares.
  */
 import { drfOrderForGrant } from '#derive/drf/order.ts'
 import { agentsAt } from '#derive/trace/seriesIndex.ts'

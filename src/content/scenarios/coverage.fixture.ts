@@ -111,7 +111,7 @@ export const MESSAGES: Readonly<Record<string, readonly string[]>> = {
 }
 
 /**
- * Simulated timers of docs/reference/mesos.md#timers by heading, as `OWNER NAME`; docs/fidelity.md lists the others.
+ * Simulated timers of docs/reference/mesos.md#timers by heading, as `OWNER NAME`; docs/reference/differences.md lists the others.
  */
 export const TIMERS: Readonly<Record<string, readonly string[]>> = {
   'Master timers': [

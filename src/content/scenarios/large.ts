@@ -2,7 +2,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 
 /**
  * A data centre: 10,000 agents, 50 frameworks with twenty tasks each, about a million records. In every batch each
- * agent is offered to the poorest framework that has not declined it yet (docs/reference/mesos.md#allocation-run).
+ * agent is offered to the poorest framework that has not declined it yet (docs/reference/mesos.md#allocation-round).
  */
 export function dataCentre(agents: number, frameworks: number, tasksEach: number): ScenarioDocument {
   return {

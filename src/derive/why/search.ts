@@ -128,7 +128,7 @@ function onlyConstraintsOf(demand: Demand): Demand {
   return { ...acceptingAnyRole(demand), scalars, disks: [], fixedPorts: [], anyPorts: 0, avoidsGpuAgents: false }
 }
 
-/** Roles may use unreserved, own and ancestors' resources. Source: docs/reference/mesos.md#allocation-run. */
+/** Roles may use unreserved, own and ancestors' resources. Source: docs/reference/mesos.md#allocation-round. */
 export function isOpenToRoles(roles: readonly string[], reservedFor: string): boolean {
   return reservedFor === '*' || roles.some((role) => role === reservedFor || role.startsWith(`${reservedFor}/`))
 }

@@ -1,6 +1,6 @@
 /**
  * Finds the bugs of Marathon's last release that a valid app would trigger. The simulated Marathon has them with
- * `asImplemented` (docs/fidelity.md#marathon-as-documented-and-as-implemented).
+ * `asImplemented` (docs/reference/differences.md#marathon-as-documented-and-as-implemented).
  */
 import { hasVolumes, isMesosLevel } from './migrate.ts'
 import type { App } from './shape.ts'

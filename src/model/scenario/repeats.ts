@@ -1,5 +1,5 @@
 /**
- * The compact form of a scheduler's repeated calls: the key `repeats` of the action `call` (docs/live.md).
+ * The compact form of a scheduler's repeated calls: the key `repeats` of the action `call` (src/live/README.md).
  * Example: a DECLINE of offer O7 at 1000 ms with the repeats [[5000, 1], [5000, 2, 1]] also declines O8 at 6000 ms,
  * and O10 and O11 at 11000 ms.
  */

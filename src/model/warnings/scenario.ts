@@ -1,5 +1,5 @@
 /**
- * Finds the keys of a valid scenario that have no effect, without running it (docs/import.md#warnings). The warning
+ * Finds the keys of a valid scenario that have no effect, without running it (docs/reference/warnings.md). The warning
  * `needs` says that a value has no effect without `key`, and `notWith` that it has none together with `key`.
  */
 import { MESSAGE_ENTRIES } from '../messages/index.ts'

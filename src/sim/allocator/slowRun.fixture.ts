@@ -1,4 +1,4 @@
-/** The run of the slow allocator, step by step as in docs/reference/mesos.md#allocation-run. */
+/** The run of the slow allocator, step by step as in docs/reference/mesos.md#allocation-round. */
 import { type RngState, shuffle } from '#base/rng.ts'
 import {
   type Resources,

@@ -40,5 +40,6 @@ export default {
   reapDelay: '进程结束后 0 到 100 毫秒才被察觉，每次重新抽取',
   pollDelay: '以间隔内的一次随机抽取代替轮询',
   nestedContainer: '嵌套容器也是一次 fork，中间不经过代理节点',
-  commandEnd: '命令以消息告知其结束；对 SIGKILL 直接作答，而不查看 /proc；设计中进程会告知退出码',
+  commandEnd:
+    '模拟的命令用消息上报结束，模拟的进程会确认 SIGKILL。真实的常驻进程则查看 /proc。按照设计，进程会上报退出码',
 }

@@ -3,7 +3,7 @@ import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './p
 
 /**
  * Quota: guarantees are served first, resources are held back for them, and limits are enforced. Source:
- * docs/reference/mesos.md#allocation-run, #quota-and-reservations.
+ * docs/reference/mesos.md#allocation-round, #quota-and-reservations.
  */
 export const QUOTA = lesson({
   id: 'quota',
