@@ -81,6 +81,8 @@ const MAX_LOSSES = 100
 const MIN_RELAUNCH_SHARE = 0.1
 /** If there are more phases, the small ones are counted with the longest. */
 const USUAL_PHASES = 3
+/** Of the small phases that are shorter than this, only the final launch is named. */
+const MIN_NAMED_MS = 100
 
 const KIND_BY_CAUSE: Readonly<Partial<Record<Why, PhaseKind>>> = {
   Backoff: 'backoff',
@@ -229,16 +231,19 @@ function joined(pieces: readonly Phase[]): readonly Phase[] {
   // Beside a long wait for the master, the parts of a quick relaunch are of no interest.
   const isQuick = sum(afterLoss, ({ ms }) => ms) < MIN_RELAUNCH_SHARE * totalMs
   const isPlain = afterLoss.every(({ kind, ms }) => ms < IN_FLIGHT_MS || kind === 'offer' || kind === 'starting')
-  if (isQuick && isPlain && afterLoss.some(({ kind }) => isStarting(kind)))
-    return totalsBy(exact, (phase) => (afterLoss.includes(phase) ? 'relaunch' : phase.kind))
+  const isRelaunch = isQuick && isPlain && afterLoss.some(({ kind }) => isStarting(kind))
   const countedAs = ({ kind, ms }: Phase): PhaseKind => {
+    if (isRelaunch) return isWaiting(kind) || isStarting(kind) ? 'relaunch' : kind
     const isInGroup = [isWaiting, isStarting].find((isIn) => isIn(kind))
     const group = exact.filter((other) => isInGroup?.(other.kind))
     const largest = greatest(group, (other) => other.ms)
     return largest && ms < Math.min(minMs, Math.max(IN_FLIGHT_MS, MIN_SHARE * largest.ms)) ? largest.kind : kind
   }
   const phases = totalsBy(exact, countedAs)
-  const isShown = ({ ms }: Phase): boolean => phases.length <= USUAL_PHASES || ms >= Math.min(minMs, IN_FLIGHT_MS)
+  const isShown = ({ kind, ms }: Phase): boolean =>
+    phases.length <= USUAL_PHASES
+      ? isStarting(kind) || ms >= Math.min(minMs, MIN_NAMED_MS)
+      : ms >= Math.min(minMs, IN_FLIGHT_MS)
   const longest = greatest(phases, ({ ms }) => ms)
   const firstIndexOf = ({ kind }: Phase): number => exact.findIndex((phase) => phase.kind === kind)
   return totalsBy(phases, (phase) => (isShown(phase) ? phase : (longest ?? phase)).kind).toSorted(
