@@ -46,3 +46,27 @@ it('a BCS launch shows the daemon, and the polls of the executor', () => {
     'daemons > executors: answers: running',
   ])
 })
+
+const rowsOfKind = (run, chapter, kind) => run.body(chapter).rows.filter(({ events }) => events?.kind === kind)
+
+it('draws the offer that a new framework holds', () => {
+  const run = read('held-offers')
+  expect(run.body(run.of('analytics')[0]).rows.map(drawn)).toEqual(['analytics subscribes', 'offers 3 agents'])
+})
+
+it.each([1, 2, 3, 4, 5, 6])('counts as many missed pings as the master does: seed %i', (seed) => {
+  for (const fault of [
+    { do: 'powerOff', agent: 'agent-1' },
+    { do: 'cutLink', between: ['master', 'agent-1'] },
+  ]) {
+    const run = read({ ...cluster([{ atMs: 5000, ...fault }], 100_000), seed })
+    expect(rowsOfKind(run, run.of('agent-1')[0], 'ping')).toMatchObject([{ repeat: { count: 5 } }])
+  }
+})
+
+it.each(['checkFails', 'healthyUpdate'])('gives each round of an upgrade its own routine %s row', (kind) => {
+  const run = read('rolling-upgrade')
+  const rows = rowsOfKind(run, run.of('/web')[1], kind)
+  expect(rows).toHaveLength(4)
+  for (const row of rows) expect(row).toMatchObject({ isTrouble: false, repeat: null })
+})

@@ -42,13 +42,13 @@ const TASK_EVENTS = {
   /** The master repeats a known state, as in a reconciliation. */
   confirm: { onRepeat: 'merge' },
   /** A status update with a passed or a failed check of Mesos. */
-  healthyUpdate: { onRepeat: 'fold' },
+  healthyUpdate: {},
   unhealthyUpdate: { onRepeat: 'fold', explainsPause: true, isTrouble: true },
   /** Marathon's event for a passed or a failed health check. */
   healthy: { lane: 'scheduler' },
   unhealthy: { onRepeat: 'fold', explainsPause: true, isTrouble: true, lane: 'scheduler' },
-  /** A health check fails for the first time, in its grace period. No message says so. */
-  checkFails: { onRepeat: 'fold', explainsPause: true, isTrouble: true, lane: 'executors' },
+  /** A health check fails for the first time, in its grace period. That is routine, and no message reports it. */
+  checkFails: { explainsPause: true, lane: 'executors' },
   /** A status update is stuck on its way to the scheduler. */
   unheard: { isTrouble: true, lane: 'agents' },
   kill: {},

@@ -49,8 +49,18 @@ function scanChosenLoss(scan: Scan, ordinal: number): boolean {
 
 function scanLostPing(scan: Scan, ordinal: number, agent: string): void {
   // The master sends one more ping in the instant in which it gives up, and does not count it. Neither do we.
-  if (scan.isAgentInState(agent, 'unreachable', ordinal)) return
+  if (scan.isAgentInState(agent, 'unreachable', ordinal) || isSentWithVerdict(scan, ordinal)) return
   addIfFaultChapter(scan, scan.latest.chapterAbout('agent', agent), { ordinal, kind: 'ping', subject: agent })
+}
+
+/** Whether the timeout that sent a lost ping, or the ping of a lost pong, also reached the missed ping limit. */
+function isSentWithVerdict({ trace, causes }: Scan, lossOrdinal: number): boolean {
+  const sent = trace.sentRecordOf(lossOrdinal)
+  const ping = trace.nameAt(sent) === 'PongSlaveMessage' ? trace.sentRecordOf(causes.causeOf(sent)) : sent
+  for (let i = ping + 1; i < trace.count && trace.at[i] === trace.at[ping]; i += 1) {
+    if (trace.typeOf(i) === 'sent') return trace.cause[i] === trace.cause[ping] && trace.nameAt(i) === 'markUnreachable'
+  }
+  return false
 }
 
 /** The latest chapter about a link or an agent may be its repair, which is not to blame for a loss. */

@@ -69,11 +69,15 @@ export class OfferScan {
     if (!isNeeded) this.showUnneededRound(round)
   }
 
-  /** Offers that nobody needs are shown only if they result from the latest action, or from the cluster's start. */
+  /** Offers that nobody needs are shown only if they result from the latest action, a join or the cluster's start. */
   private showUnneededRound(round: OfferRound): void {
     const { scan } = this
     const { actionChapter } = scan.latest
     if (actionChapter && this.isFirstResultOf(actionChapter, round)) return addRoundToChapter(actionChapter, round)
+    const ownChapter = scan.latest.chapterAbout('framework', round.framework)
+    const isFirstRound = scan.roundsByFramework.get(round.framework)?.[0] === round
+    // A framework that joins may hold these offers for good, and so keep all others waiting.
+    if (ownChapter?.origin === 'join' && isFirstRound) return addRoundToChapter(ownChapter, round)
     if (!isClusterStarting(scan, round.sentOrdinal)) return
     const hasHadWorkload = scan.chapters.some(({ workload }) => workload?.framework === round.framework)
     // Once the framework has had a workload, its offers are no longer part of the cluster's start.
