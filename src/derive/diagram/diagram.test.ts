@@ -135,10 +135,21 @@ describe('a late launch and a lost update', () => {
     expect(run.text(view)).toMatch(/queued (for 10 s|behind)/)
   })
 
-  it("says in the Overview why the master's mark is ahead of the repeated update", () => {
-    expect(run.text({ figure: 'overview' })).toMatch(
-      /starting \(latest state running\) \[task running\] \[instance starting\]/,
-    )
+  it("hides the text of the master's mark in the Overview if it is ahead of the repeated update", () => {
+    const row = run.rows({ figure: 'overview' }).find(({ marks }) => marks?.some(({ hidesText }) => hidesText))
+    expect(row.label).toMatch(/starting$/)
+    expect(row.marks.map(({ state, hidesText = false }) => [state, hidesText])).toEqual([
+      ['running', true],
+      ['starting', false],
+    ])
+  })
+
+  it('does not repeat a note of the Overview in its mark', () => {
+    const dead = runOf('dead-host')
+    const diagram = dead.diagram({ figure: 'overview' })
+    const fault = diagram.chaptersAt(dead.end).find(({ kind }) => kind === 'fault')
+    const rows = diagram.bodyAt(fault.id, dead.end).slice(0, Infinity)
+    expect(rows.find(({ events }) => events?.kind === 'agentUnreachable').marks).toMatchObject([{ hidesText: true }])
   })
 
   it('lets two messages slope that cross, unless one only acknowledges to an executor', () => {

@@ -10,6 +10,7 @@ import { appOfId } from '#model/taskOwner.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { LaneId } from '../overview/chapter.ts'
 import { isDaemonRole } from '../overview/lanes.ts'
+import { isClusterKind } from '../overview/scan/eventKinds.ts'
 import { DEPTH } from '../records/depths.ts'
 import { effectsOf, rowEventOf } from '../records/effects.ts'
 import type { LabelContext } from './labels.ts'
@@ -30,10 +31,17 @@ const SAMPLE_SIZE = 40
 
 export function withMarks(context: OverviewDiagramContext, row: DiagramRow): DiagramRow {
   const stateRecords = stateChangesOf(context, row).filter((record) => record <= context.cursor)
-  if (row.shape !== 'status') return { ...row, marks: marksOf(context, row, stateRecords) }
+  // A note such as "marks agent-1 unreachable" already names the state change in its records.
+  const namedRecords = row.lane && row.events && isClusterKind(row.events.kind) ? row.records : []
   // A status update can cause a newer state than the one in its label, so we make label and marks agree.
-  const { labels, recordsToMark } = reconcileStatusRow(context, row, sampledMessages(context, row), stateRecords)
-  return { ...row, ...labels, marks: marksOf(context, row, recordsToMark) }
+  const { recordsToMark, recordsWithoutText } =
+    row.shape === 'status'
+      ? reconcileStatusRow(context, row, sampledMessages(context, row), stateRecords)
+      : { recordsToMark: stateRecords, recordsWithoutText: namedRecords }
+  const marks = marksOf(context, row, recordsToMark).map((mark) =>
+    recordsWithoutText?.includes(mark.ordinal) ? { ...mark, hidesText: true } : mark,
+  )
+  return { ...row, marks }
 }
 
 /** The `state` records that a row may mark. */

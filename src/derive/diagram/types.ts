@@ -48,6 +48,8 @@ export interface StateMark {
   readonly of: string
   readonly state: string
   readonly isTrouble: boolean
+  /** Only the ring is drawn, because the text would repeat or contradict the row's label. */
+  readonly hidesText?: boolean
 }
 
 /** Repetitions in one row. If the fold is open, that row is a heading without records, and the repetitions follow. */

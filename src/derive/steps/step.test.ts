@@ -89,9 +89,14 @@ describe('the caption of a step', () => {
     ])
   })
 
-  it('explains the latest state of an update in the Overview', () => {
-    const stops = stepThrough(runOf('first-app'), DEPTHS.overview, WORDS)
-    expect(stops.find(({ row }) => row.label.includes('latest state')).step.why).toContain('TASK_RUNNING waits behind')
+  it('explains the latest state of an update only in the deeper views', () => {
+    const run = runOf('first-app')
+    const textAt = (view) =>
+      stepThrough(run, view, WORDS)
+        .map(({ row, step }) => `${row.label} ${step.why}`)
+        .join()
+    expect(textAt(DEPTHS.inside)).toContain('latest state')
+    expect(textAt(DEPTHS.overview)).not.toContain('latest state')
   })
 
   it('does not take a slow callback for a restart', () => {

@@ -5,7 +5,7 @@ import type { DiagramRow } from '../diagram/types.ts'
 import type { Moment } from '../moment/moment.ts'
 import type { OverviewRow } from '../overview/chapter.ts'
 import type { ViewOptions } from '../view.ts'
-import { explainRecord, type RecordExplanation } from './explainRecord.ts'
+import type { RecordExplanation } from './explainRecord.ts'
 import { explainEvent, explainRow, type StepContext } from './explainRow.ts'
 import type { Field } from './fields.ts'
 import { placeInLaunch } from './place.ts'
@@ -30,19 +30,12 @@ function explainOverviewRow(
   row: DiagramRow,
   { caption, label, drawnSentences }: OverviewRow,
 ): RecordExplanation {
-  const { run, words, cursor } = context
+  const { run, words } = context
   const first = row.records.find((record) => run.isSent(record)) ?? row.records[0]
   const isOneMessage = row.hops.length > 0 && row.records.filter((i) => run.isSent(i)).length <= row.hops.length
   const own = (drawnSentences ?? caption.sentences).join(words.gap)
   const fromTable = first !== undefined && (isOneMessage || own === '') ? explainEvent(context, first, label) : null
-  // The diagram adds to the label of an update that carries a newer state.
-  const update =
-    row.shape === 'status' && row.label !== label ? row.records.find((i) => run.from(i).role === 'agent') : undefined
-  const outdated = update === undefined ? null : explainRecord(run, words, update, cursor)
-  return {
-    headline: caption.headline,
-    why: outdated?.id === 'updateWithLatest' ? outdated.why : own || (fromTable?.why ?? ''),
-  }
+  return { headline: caption.headline, why: own || (fromTable?.why ?? '') }
 }
 
 /** Null if no row is marked. */

@@ -218,7 +218,7 @@ function rowName(words: DiagramWords, lanes: readonly Lane[], row: DiagramRow): 
       from && to ? words.t('row', { from: laneName(from), to: laneName(to), label }) : label,
       remark ?? '',
       isInFlight ? words.t('row.inFlight') : '',
-      ...marks.map(({ of: machineName, state }) => `${machineName} ${state}`),
+      ...marks.filter(({ hidesText }) => !hidesText).map(({ of: machineName, state }) => `${machineName} ${state}`),
       repeat?.label ?? '',
     ].filter((part) => part !== ''),
   )

@@ -105,7 +105,8 @@ export function placeMarks(row: DiagramRow, minX: number, context: LayoutContext
       const ringX = x - (arrowWithBadgeAt(arrows, x)?.direction ?? 0) * (BADGE_CLEARANCE_PX + RING_RADIUS)
       // The outer side comes first: in a row without arrows, the label takes the inner one.
       const sides = x < columns.width / 2 ? [-1, 1] : [1, -1]
-      const choices = [`${mark.of} ${mark.state}`.trim(), mark.state].flatMap((text) =>
+      const texts = mark.hidesText ? [] : [`${mark.of} ${mark.state}`.trim(), mark.state]
+      const choices = texts.flatMap((text) =>
         sides.map((side) => ({ text, side, length: MARK_TEXT_PX + smallWidthOf(text) })),
       )
       const fitting = choices.find(({ side, length }) => (ringX - x) * side + length <= reach(x, side))
