@@ -18,6 +18,7 @@ import type { ViewOptions } from '../view.ts'
 import { isPauseAfterChange } from './result.ts'
 import { chapterAtResult, isIntermediateStop, matchesResult, viewFollowing } from './resultChapter.ts'
 import { findSelectedRow, type RowReference, type SelectedRow } from './selectedRow.ts'
+import { type ChapterReference, runAtChapter } from './selectedChapter.ts'
 
 /** Beyond so many records, a detailed view does without the Overview's rows, which would slow each step. */
 const MAX_CHAPTER_RECORDS = 20_000
@@ -30,9 +31,10 @@ export type MomentWords = Words & Pick<Formats, 'hidesCauses'>
 /** What takes the place of the chapter and the row at the cursor. */
 export interface Focus {
   readonly selection?: RowReference | null
+  readonly selectedChapter?: ChapterReference | null
   /** An app or framework, whose newest chapter opens. */
   readonly owner?: Owner | null
-  /** The chapter that a lesson points at, or that the user has just gone to. */
+  /** The chapter that a lesson points at. */
   readonly chapterId?: string | null
   /** Whether the row at the cursor is still being animated, so that its result is not due yet. */
   readonly isArriving?: boolean
@@ -41,7 +43,7 @@ export interface Focus {
 }
 
 export interface Moment {
-  /** The run at the selected row, or else at the cursor. */
+  /** The run at the selected row or chapter, or else at the cursor. */
   readonly now: TraceMoment
   /** The run at the cursor, up to which the diagram has rows. */
   readonly reached: TraceMoment
@@ -52,7 +54,7 @@ export interface Moment {
   /** The marked row at the view's depth: the selected one, or else the last that has arrived. */
   readonly row: DiagramRow | null
   readonly isSelected: boolean
-  /** If a row is selected, the moment that the page returns to without it. */
+  /** If a row or a chapter is selected, the moment that the page returns to without it. */
   readonly unselected?: () => Moment
   readonly isArriving: boolean
   /** Whether the row that is arriving completes a launch. */
@@ -77,6 +79,8 @@ export interface Moment {
 export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords, focus: Focus = {}): Moment {
   const selected = focus.selection && findSelectedRow(now, view, words, focus.selection)
   if (selected) return momentAtSelection(now, view, words, selected)
+  const atChapter = focus.selectedChapter && momentAtChapter(now, view, words, focus.selectedChapter)
+  if (atChapter) return atChapter
   const moment = momentInChapter(now, view, words, focus)
   if (!moment.chapter || focus.isArriving || focus.isMoving) return moment
   const overview = pageOverviewOf(now.trace, now.scenario, words)
@@ -99,6 +103,19 @@ export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords
     isStopOfOtherChapter,
     caption: overview.captionAt(chapter.id, now.ordinal),
   }
+}
+
+/** What pausing at the chapter's outcome shows. */
+function momentAtChapter(
+  reached: TraceMoment,
+  view: ViewOptions,
+  words: MomentWords,
+  selected: ChapterReference,
+): Moment | null {
+  const now = runAtChapter(reached, selected)
+  if (!now) return null
+  const paused = momentAt(now, view, words, { chapterId: selected.chapterId ?? null })
+  return { ...paused, reached, unselected: once(() => momentAt(reached, view, words)) }
 }
 
 /** What stepping to the row shows. A row at which Next does not stop is explained, and has no result. */

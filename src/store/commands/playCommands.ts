@@ -122,7 +122,11 @@ export const PLAY_COMMANDS: readonly Command[] = [
     selectPrevious: { keys: ['ArrowUp', 'k'], when: hasRun, run: (app) => selectNeighbour(app, -1) },
     effect: { keys: ['l'], when: hasSelectedRecord, run: (app) => selectCauseOrEffect(app, 'effect') },
     cause: { keys: ['h'], when: hasSelectedRecord, run: (app) => selectCauseOrEffect(app, 'cause') },
-    focus: { keys: ['f'], when: hasSelectedRecord, run: goToSelection },
+    focus: {
+      keys: ['f'],
+      when: (app) => hasSelectedRecord(app) || selectedCursor(app.store.getState()) !== null,
+      run: goToSelection,
+    },
   }),
 ]
 

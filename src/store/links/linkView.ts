@@ -13,13 +13,16 @@ import type { Selection, Session } from '../session/session.ts'
 
 /**
  * `ev:37` selects the event (trace record) with index 37, `of:master` a component, and `lost:action-302.0` a map.
- * An event may be followed by `.details`, and by `:` and the id of its row.
+ * An event may be followed by `.details`, and by `:` and the id of its row. `ch:90:action-37` selects a chapter, whose
+ * outcome is event 90.
  */
 export function selectionText(selection: Selection | null): string | undefined {
   if (selection === null) return undefined
   if (selection.kind === 'losses') return `lost:${selection.chapter}.${selection.instance}`
   if (selection.kind === 'whatIf') return ['what-if', selection.setting, selection.subject].filter(Boolean).join(':')
   if (selection.kind === 'component') return `of:${selection.id}`
+  if (selection.kind === 'chapter')
+    return `ch:${selection.ordinal}${selection.chapterId ? `:${selection.chapterId}` : ''}`
   const { ordinal, showsDetails, rowId } = selection
   return `ev:${ordinal}${showsDetails ? '.details' : ''}${rowId ? `:${rowId}` : ''}`
 }
@@ -29,6 +32,8 @@ export function parseSelection(text: string | undefined): Selection | null {
   if (chapter !== undefined) return { kind: 'losses', chapter, instance: Number(instance) }
   const [whatIf, setting = '', subject] = /^what-if(?::([^:]*)(?::(.*))?)?$/.exec(text ?? '') ?? []
   if (whatIf) return { kind: 'whatIf', setting, ...(subject && { subject }) }
+  const [, outcome, chapterId] = /^ch:(\d{1,9})(?::(.+))?$/.exec(text ?? '') ?? []
+  if (outcome !== undefined) return { kind: 'chapter', ordinal: Number(outcome), ...(chapterId && { chapterId }) }
   const match = /^(ev|of):(.+)$/.exec(text ?? '')
   if (!match) return null
   const [, kind, rest = ''] = match

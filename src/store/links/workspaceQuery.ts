@@ -40,7 +40,7 @@ export function workspaceAddressOf(session: Session): string {
   const { hidden: _hidden, markers: _markers, selection, ...publicOptions } = linkViewOf(session)
   const publicSelection =
     selection && !selection.startsWith('of:')
-      ? { selection: selection.replace(/^(what-if:\w*|ev:[^:]*):.*/, '$1') }
+      ? { selection: selection.replace(/^(what-if:\w*|(?:ev|ch):[^:]*):.*/, '$1') }
       : {}
   const compared = branchInComparison(session)
   const query = new URLSearchParams({

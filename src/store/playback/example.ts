@@ -6,12 +6,13 @@ import type { App } from '../app.ts'
 import { exampleOf } from '../links/builtIn.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 import { playToOutcome } from './outcome.ts'
+import { shownCursor } from './selectedRow.ts'
 
 export function hasReachedAnswer(session: Session, { pause }: Example): boolean {
   const { trace, scenario, halted, simulatedUntilMs } = currentBranch(session)
   const run = { trace, scenario, at: halted === null ? simulatedUntilMs : Infinity }
   const answer = findOutcomeRecord(pageOverviewOf(trace, scenario, session.words), run, pause)
-  return answer !== null && answer <= session.cursor.ordinal
+  return answer !== null && answer <= shownCursor(session).ordinal
 }
 
 /** Plays from the moment that is shown, and pauses at an example's answer if that lies ahead. */

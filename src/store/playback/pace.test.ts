@@ -2,7 +2,7 @@ import { dataCentre } from '#content/scenarios/large.ts'
 import { withTeams } from '#derive/contest/teams.ts'
 import { drfOrderForGrant } from '#derive/drf/order.ts'
 import { expect, it, vi } from 'vitest'
-import { cursorAtRecord, shownMoment } from '../session/session.ts'
+import { cursorAtRecord, playbackMoment } from '../session/session.ts'
 import { stopsIn } from '../session/shownDiagram.ts'
 import { momentOf } from './moment.ts'
 import { playToOutcome } from './outcome.ts'
@@ -68,7 +68,7 @@ it.each([1, 2, 3] as const)('passes quickly over a second launch at depth %i too
 it('does not change the caption for an instant because of a single repeated row', async () => {
   const { app, launch, watch, branch, work } = await playground()
   await launch('/web', { mem: 512, instances: 3 })
-  app.intents.edit(withTeams(branch().document, shownMoment(app.store.getState())), 'teams')
+  app.intents.edit(withTeams(branch().document, playbackMoment(app.store.getState())), 'teams')
   work()
   const flights = flightsOf(app)
   playToOutcome(app)
@@ -131,7 +131,7 @@ it('plays a round in one step although the worker is only a few of its rows ahea
 it('plays only decisions that follow the plain rule when two teams begin to compete', async () => {
   const { app, launch, watch, branch, work } = await playground()
   await launch('/web', { mem: 512, instances: 3 })
-  app.intents.edit(withTeams(branch().document, shownMoment(app.store.getState())), 'teams')
+  app.intents.edit(withTeams(branch().document, playbackMoment(app.store.getState())), 'teams')
   work()
   const flights = flightsOf(app)
   playToOutcome(app)

@@ -10,8 +10,9 @@
 import type { RowReference } from '#derive/moment/selectedRow.ts'
 import type { Change } from '#derive/outcome.ts'
 import { plannedEndMs } from '#derive/timeline/runEnd.ts'
+import { recordOfChapter } from '#derive/moment/chapterPlaces.ts'
 import { findLaunchStep, followInstanceAtCursor } from '../session/shownDiagram.ts'
-import { currentBranch, type Cursor, cursorAtRecord } from '../session/session.ts'
+import { currentBranch, type Cursor, cursorAtRecord, selectsMoment, playbackMoment } from '../session/session.ts'
 import type { PlaybackStatus } from './status.ts'
 import { type Host, RowPlayer } from './rowPlayer.ts'
 import {
@@ -24,6 +25,7 @@ import {
   adjacentLaunchStep,
 } from './selectedRow.ts'
 import { isLive } from '../live/live.ts'
+import { momentOf } from './moment.ts'
 import { createStore } from 'zustand/vanilla'
 
 export class Playback {
@@ -33,7 +35,6 @@ export class Playback {
     isRepeating: false,
     isInLastWait: false,
     pause: null,
-    visited: null,
     owner: null,
   }))
   /** The changes to whose outcome playback is on its way (`outcome.ts`). */
@@ -78,14 +79,30 @@ export class Playback {
   /** Shows the run at a row, without moving the cursor. An open inspector stays open. `chapterId`: where it was clicked. */
   selectRow(reference: RowReference, chapterId?: string | null): void {
     const { store, intents } = this.host
-    if (!isLive(store.getState()) && store.getState().comparedWith === null) this.player.pause()
+    this.pauseForSelection()
     const session = store.getState()
     const showsDetails = session.selection?.kind === 'record' && session.selection.showsDetails
     const row = inFollowedChapter(session, reference, chapterId) ?? shortestReference(session, reference)
     intents.select({ kind: 'record', ...row, ...(showsDetails && { showsDetails }) })
   }
 
-  /** Moves the cursor back to the selected row, if there is one. */
+  /** Shows the run at a chapter's outcome, without moving the cursor. */
+  selectChapter(chapterId: string): void {
+    this.pauseForSelection()
+    const session = this.host.store.getState()
+    const { view, words } = session
+    const isCurrent = momentOf({ ...session, selection: null }, words).chapter?.id === chapterId
+    if (isCurrent) return this.deselectRow()
+    const ordinal = recordOfChapter(playbackMoment(session), view, words, chapterId)
+    this.host.intents.select({ kind: 'chapter', chapterId, ordinal })
+  }
+
+  private pauseForSelection(): void {
+    const session = this.host.store.getState()
+    if (!isLive(session) && session.comparedWith === null) this.player.pause()
+  }
+
+  /** Moves the cursor back to the selected row or chapter, if there is one. */
   rewindToSelection(): void {
     const cursor = selectedCursor(this.host.store.getState())
     if (cursor) this.pauseAt(cursor)
@@ -104,7 +121,7 @@ export class Playback {
     intents.setPlaying(false)
     intents.seek(cursor)
     const session = store.getState()
-    if (session.selection?.kind !== 'record' || session.comparedWith !== null) return
+    if (!selectsMoment(session.selection) || session.comparedWith !== null) return
     if (session.selection.ordinal > cursor.ordinal || selectedCursor(session)) this.deselectRow()
   }
 
@@ -169,16 +186,9 @@ export class Playback {
     followInstanceAtCursor(this.host.store.getState(), this.host.intents)
   }
 
-  /** Takes all views to a record of a chapter. */
-  visitChapter(chapterId: string, ordinal: number): void {
-    this.deselectRow()
-    this.jumpToRecord(ordinal)
-    this.status.setState({ visited: { chapterId, cursor: this.host.store.getState().cursor } })
-  }
-
-  /** A selected row takes the place of the current one, so it must go when the user moves on. */
+  /** A selected row or chapter takes the place of the current one, so it must go when the user moves on. */
   deselectRow(): void {
-    if (this.host.store.getState().selection?.kind === 'record') this.host.intents.select(null)
+    if (selectsMoment(this.host.store.getState().selection)) this.host.intents.select(null)
   }
 
   /** Returns to the start if the cursor is at the end of a finished run, so that Play replays it. */

@@ -13,7 +13,7 @@ import type { PlaybackStop } from '#derive/overview/chapter.ts'
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
 import { followInstanceAtCursor, stopsIn } from '../session/shownDiagram.ts'
-import { currentBranch, type Cursor, type Session, shownMoment } from '../session/session.ts'
+import { currentBranch, type Cursor, type Session, playbackMoment } from '../session/session.ts'
 import { type Move, nextMove } from './nextMove.ts'
 import { type Beat, EVEN, Pace } from './pace.ts'
 import { isRecordSimulated, type Need } from '../session/simulated.ts'
@@ -175,7 +175,7 @@ export class RowPlayer {
     const stops = { previousStop, nextStop: (ordinal: number) => ifSimulated(nextStop(ordinal)) }
     const { playUntil: target } = session
     const awaitsTarget = target === null && this.app.playback.outcomeSearches.size > 0
-    const course = { now: shownMoment(session), stops, target, awaitsTarget }
+    const course = { now: playbackMoment(session), stops, target, awaitsTarget }
     this.pace ??= new Pace(course, speedOfDepth(session))
     return this.pace.next(stop, course)
   }

@@ -1,32 +1,35 @@
-/** A selected row is the moment that the page shows, while the cursor stays where it is (../README.md). */
+/** A selected row or chapter is the moment that the page shows, while the cursor stays where it is (../README.md). */
 import { sameJson } from '#base/json.ts'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
+import { runAtChapter } from '#derive/moment/selectedChapter.ts'
 import { findSelectedRow, mainRecordOf, overviewRowById, type RowReference } from '#derive/moment/selectedRow.ts'
 import type { PlaybackStop } from '#derive/overview/chapter.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { Sections } from '#derive/diagram/sections.ts'
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
-import { type Cursor, isAwaitingLink, type Session, shownMoment } from '../session/session.ts'
+import { type Cursor, isAwaitingLink, type Session, playbackMoment, runAt, selectsMoment } from '../session/session.ts'
 import { momentOf } from './moment.ts'
 
 const LAST = new WeakMap<TraceStore, { readonly inputs: readonly unknown[]; readonly cursor: Cursor | null }>()
 
 const rowOf = (session: Session, reference: RowReference) =>
-  findSelectedRow(shownMoment(session), session.view, session.words, reference)
+  findSelectedRow(playbackMoment(session), session.view, session.words, reference)
 
 /**
- * The position of the selected row, if it is before the cursor. An unchanged position is the same object, so this can
- * be a selector. In a comparison, a selection only opens the inspector.
+ * The position of the selected row or chapter, if it is before the cursor. An unchanged position is the same object,
+ * so this can be a selector. In a comparison, a selection only opens the inspector.
  */
 export function selectedCursor(session: Session): Cursor | null {
   const { selection, view, comparedWith } = session
-  if (selection?.kind !== 'record' || comparedWith !== null || isAwaitingLink(session)) return null
-  const { trace, scenario, ordinal, at } = shownMoment(session)
+  if (!selectsMoment(selection) || comparedWith !== null || isAwaitingLink(session)) return null
+  const { trace, scenario, ordinal, at } = playbackMoment(session)
   const inputs = [selection, view, scenario, ordinal, at, trace.count, trace.truncationCount]
   const last = LAST.get(trace)
   if (last?.inputs.every((input, index) => input === inputs[index])) return last.cursor
-  const now = rowOf(session, selection)?.now
+  const now =
+    selection.kind === 'record' ? rowOf(session, selection)?.now : runAtChapter(playbackMoment(session), selection)
   const found = now && (now.ordinal < ordinal || now.at < at) ? { ordinal: now.ordinal, at: now.at } : null
   const cursor = last && sameJson(last.cursor, found) ? last.cursor : found
   LAST.set(trace, { inputs, cursor })
@@ -36,6 +39,11 @@ export function selectedCursor(session: Session): Cursor | null {
 /** The position that the page shows. */
 export function shownCursor(session: Session): Cursor {
   return selectedCursor(session) ?? session.cursor
+}
+
+/** The run as the page shows it. */
+export function shownMoment(session: Session): TraceMoment {
+  return runAt(session, shownCursor(session))
 }
 
 /** The session as if the user had stepped to the selected row. */
@@ -54,6 +62,11 @@ export function rewindForAction({ store, panels }: Pick<App, 'store' | 'panels'>
 export function sessionForAction(app: Pick<App, 'store' | 'panels'>): Session {
   const [session, cursor] = [app.store.getState(), rewindForAction(app)]
   return cursor ? { ...session, cursor } : session
+}
+
+/** The run where an action would happen. */
+export function actionMoment(app: Pick<App, 'store' | 'panels'>): TraceMoment {
+  return playbackMoment(sessionForAction(app))
 }
 
 /** The row of a record in the open chapter, if that follows its own app for a result. */
@@ -78,7 +91,7 @@ export function shortestReference(session: Session, { ordinal, rowId }: RowRefer
 
 /** Null if the stop's row is no longer drawn, because later repetitions have absorbed it. */
 function referenceOfStop(session: Session, { ordinal, chapterId, rowId }: PlaybackStop): RowReference | null {
-  const { trace, scenario } = shownMoment(session)
+  const { trace, scenario } = playbackMoment(session)
   const model = diagramModelOf(trace, scenario, session.view, session.words)
   const body = model.bodyAt(chapterId, ordinal)
   const named = session.view.figure === 'overview' ? overviewRowById(model, rowId, ordinal) : null
@@ -112,7 +125,7 @@ export function adjacentRow(session: Session, from: number, direction: 1 | -1): 
 }
 
 function adjacentStop(session: Session, from: number, direction: 1 | -1): RowReference | null {
-  const { trace, scenario, ordinal, at } = shownMoment(session)
+  const { trace, scenario, ordinal, at } = playbackMoment(session)
   const { nextStop, previousStop } = diagramModelOf(trace, scenario, session.view, session.words)
   const stopFrom = direction === 1 ? nextStop : previousStop
   for (let stop = stopFrom(from); stop && stop.ordinal <= ordinal; stop = stopFrom(stop.ordinal)) {
@@ -125,7 +138,7 @@ function adjacentStop(session: Session, from: number, direction: 1 | -1): RowRef
 
 /** Like `adjacentRow`, for the twelve numbered steps of a launch. */
 export function adjacentLaunchStep(session: Session, from: number, direction: 1 | -1): RowReference | null {
-  const { trace, scenario, ordinal: cursor } = shownMoment(session)
+  const { trace, scenario, ordinal: cursor } = playbackMoment(session)
   const sections = new Sections(trace, scenario, session.view)
   for (let i = from; i >= 0 && i <= cursor; i += direction) {
     if (trace.typeOf(i) !== 'delivered' || trace.stepOf(i) === 0 || !sections.rowListAt(i)?.hasOwnRow(i)) continue

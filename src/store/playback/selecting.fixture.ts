@@ -7,9 +7,9 @@ import { resultLines } from '#derive/result/resultText.fixture.ts'
 import { stepAt } from '#derive/steps/step.ts'
 import type { App } from '../app.ts'
 import { parseSelection, selectionText } from '../links/linkView.ts'
-import { cursorAtRecord, type Session, shownMoment } from '../session/session.ts'
+import { cursorAtRecord, type Session, playbackMoment } from '../session/session.ts'
 import { momentOf } from './moment.ts'
-import { shownCursor } from './selectedRow.ts'
+import { shownCursor, shownMoment } from './selectedRow.ts'
 
 /** The caption, the cluster and the clock. */
 export function screenOf(session: Session): Record<string, unknown> {
@@ -18,7 +18,7 @@ export function screenOf(session: Session): Record<string, unknown> {
   const cursor = shownCursor(session)
   return {
     caption: result ? resultLines(result) : isSummary ? caption : stepAt(moment, session.view.figure, session.words),
-    cluster: JSON.stringify(agentViews(shownMoment(session, cursor))),
+    cluster: JSON.stringify(agentViews(shownMoment(session))),
     clock: cursor.at,
   }
 }
@@ -30,7 +30,7 @@ export function problemsOfSelecting({ app }: { readonly app: App }, rng): string
   const depth = nextInt(rng, -1, 3)
   intents.setView(depth < 1 ? { figure: 'overview' } : { figure: 'sequence', depth })
   const session = store.getState()
-  const { trace, scenario, ordinal } = shownMoment(session)
+  const { trace, scenario, ordinal } = playbackMoment(session)
   const open = momentOf(session, session.words)
   const rows = diagramModelOf(trace, scenario, session.view, session.words)
     .chaptersAt(ordinal)

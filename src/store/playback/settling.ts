@@ -6,7 +6,7 @@ import { actsOn } from '#model/actions/traits.ts'
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
 import type { ActionDraft } from '../session/possible.ts'
-import { currentBranch, type Session, shownMoment } from '../session/session.ts'
+import { currentBranch, type Session, playbackMoment, selectsMoment } from '../session/session.ts'
 import { rewindForAction } from './selectedRow.ts'
 
 /** The task, offer or message that the user has picked may be gone a few seconds later. */
@@ -15,7 +15,7 @@ function hasFleetingTarget(draft: ActionDraft): boolean {
 }
 
 function isAtResult(session: Session, words: Words): boolean {
-  const now = shownMoment(session)
+  const now = playbackMoment(session)
   const { isResult, chapter } = momentAt(now, session.view, words)
   if (!chapter || chapter.kind === 'start' || chapter.kind === 'import') return false
   return isResult || now.trace.typeOf(now.ordinal) === 'halted'
@@ -28,7 +28,7 @@ function settledTimeMs({ store, panels }: App, words: Words, draft?: ActionDraft
   if (session.playing || isLive(session) || lesson !== null || editor !== null) return null
   if ((draft && hasFleetingTarget(draft)) || !isAtResult(session, words)) return null
   const { at } = session.cursor
-  const settledMs = nextActionMs(shownMoment(session))
+  const settledMs = nextActionMs(playbackMoment(session))
   const { actions, frameworks } = currentBranch(session).scenario
   const ownTimes = [...actions.map(({ atMs }) => atMs), ...frameworks.map(({ startAtMs }) => startAtMs)]
   return ownTimes.some((atMs) => atMs > at && atMs <= settledMs) ? null : settledMs
@@ -40,7 +40,7 @@ function settledTimeMs({ store, panels }: App, words: Words, draft?: ActionDraft
  */
 export function afterSettling(app: App, words: Words, change: (atMs: number) => boolean, draft?: ActionDraft): boolean {
   const { cursor, selection, comparedWith } = app.store.getState()
-  if (selection?.kind !== 'record' || comparedWith !== null) return settleAndChange(app, words, change, draft)
+  if (!selectsMoment(selection) || comparedWith !== null) return settleAndChange(app, words, change, draft)
   if (rewindForAction(app)) app.playback.rewindToSelection()
   app.playback.deselectRow()
   if (settleAndChange(app, words, change, draft)) return true

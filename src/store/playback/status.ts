@@ -17,8 +17,6 @@ export interface PlaybackStatus {
   readonly isInLastWait: boolean
   /** Why playback paused by itself. Valid only while the session's cursor is still this `cursor`. */
   readonly pause: { readonly reason: 'outcome' | 'quiet'; readonly cursor: Cursor } | null
-  /** The chapter that the user went to. It is open at that cursor, even if another has a row there too. */
-  readonly visited: { readonly chapterId: string; readonly cursor: Cursor } | null
   /** The app or framework of the open chapter. */
   readonly owner: Owner | null
 }

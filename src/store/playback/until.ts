@@ -7,7 +7,8 @@ import type { Halt } from '#model/protocol.ts'
 import type { App } from '../app.ts'
 import { waitForRecords } from '../session/waitForRecords.ts'
 import { isRecordSimulated } from '../session/simulated.ts'
-import { type Branch, currentBranch } from '../session/session.ts'
+import { type Branch, currentBranch, type Session } from '../session/session.ts'
+import { shownCursor } from './selectedRow.ts'
 
 /** Upper limit of the records that one search checks; the user can continue it. */
 export const MAX_SEARCHED_RECORDS = 200_000
@@ -33,16 +34,18 @@ export type SearchOutcome =
 
 export interface Search {
   readonly condition: Condition
-  /** Ordinal to begin at. */
-  readonly from: number
+  /** Ordinal to begin at; by default, the record after the shown moment. */
+  readonly from?: number | undefined
   readonly signal: AbortSignal
   readonly onProgress: (progress: SearchProgress) => void
 }
 
+export const searchStart = (session: Session): number => shownCursor(session).ordinal + 1
+
 /** Searches the run ahead. Returns how the search ended and the position to continue from. */
 export async function searchAhead(
   app: App,
-  { condition, from, signal, onProgress }: Search,
+  { condition, from = searchStart(app.store.getState()), signal, onProgress }: Search,
 ): Promise<SearchOutcome & SearchProgress> {
   const { store } = app
   const { current: branchId, lifetime } = store.getState()

@@ -16,6 +16,7 @@ import { queryMatcher } from '#derive/search/select.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { SearchMatches } from './searchResults.ts'
 import { currentBranch, type Session } from '../session/session.ts'
+import { shownCursor } from '../playback/selectedRow.ts'
 
 /** The depth that shows all messages. */
 const FULL_DEPTH = 3
@@ -47,7 +48,7 @@ export class Search {
     this.depth = session.view.depth
     const { words, query: filters, presets } = parseSearchText(text)
     this.computePresetMatches = () =>
-      presets.map((preset) => new Set(presetRecords(trace, preset, session.cursor.ordinal)))
+      presets.map((preset) => new Set(presetRecords(trace, preset, shownCursor(session).ordinal)))
     if (Object.keys(filters).length > 0) this.tests.push(queryMatcher({ trace, scenario }, filters))
     if (words.length > 0) this.tests.push(wordTest(this.run, words, label))
     this.isEmpty = this.tests.length === 0 && presets.length === 0

@@ -14,7 +14,7 @@ import { TraceStore } from '#model/trace/store.ts'
 import { type BranchName, branchNameFields } from './branchName.ts'
 import { LOOK_AHEAD_MS } from './lookAhead.ts'
 import { START_CURSOR, type SessionWriter } from './sessionWriter.ts'
-import { currentBranch, type Branch, type Cursor, type Restart, type Session } from './session.ts'
+import { currentBranch, type Branch, type Cursor, type Restart, type Session, selectsMoment } from './session.ts'
 
 type ParsedDocument = Pick<Branch, 'document' | 'scenario'>
 
@@ -124,7 +124,7 @@ function settledAfterEdit(session: Session, { untilMs }: ScenarioDocument, valid
   const { cursor, selection, playUntil, notices } = session
   // A selection and a goal of playback are indexes of records, which the replay gives to other ones.
   const keepsPast = cursor.ordinal < validRecords
-  const keepsSelection = selection?.kind === 'record' ? selection.ordinal < validRecords : keepsPast
+  const keepsSelection = selectsMoment(selection) ? selection.ordinal < validRecords : keepsPast
   const keepsPlaying = keepsPast && (playUntil ?? -1) < validRecords
   return {
     ...(!keepsSelection && { selection: null }),

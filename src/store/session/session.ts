@@ -6,6 +6,7 @@
 import type { GeneratedName } from './branchName.ts'
 import type { Lang, Words, Key } from '#content/locales/words.ts'
 import type { Cursor, ViewOptions } from '#derive/view.ts'
+import type { ChapterReference } from '#derive/moment/selectedChapter.ts'
 import type { RowReference } from '#derive/moment/selectedRow.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { CodedError } from '#model/errors/coded.ts'
@@ -161,6 +162,7 @@ export interface Session {
 
 export type Selection =
   | RecordSelection
+  | ChapterSelection
   | { readonly kind: 'component'; readonly id: string }
   | LossesSelection
   | WhatIfSelection
@@ -170,6 +172,15 @@ export interface RecordSelection extends RowReference {
   readonly kind: 'record'
   /** Whether the inspector is open for it. */
   readonly showsDetails?: boolean
+}
+
+export interface ChapterSelection extends ChapterReference {
+  readonly kind: 'chapter'
+}
+
+/** Whether the selection is a row or a chapter, whose moment the page shows instead of the playback position. */
+export function selectsMoment(selection: Selection | null): selection is RecordSelection | ChapterSelection {
+  return selection?.kind === 'record' || selection?.kind === 'chapter'
 }
 
 /** The view What if. A link may name any setting and subject, so the view checks both. */
@@ -208,7 +219,12 @@ export function cursorAtRecord(trace: TraceStore, ordinal: number): Cursor {
 }
 
 /** The current branch at a cursor. A cursor that is ahead of the simulation gets the last record that exists. */
-export function shownMoment(session: Session, { ordinal, at }: Cursor = session.cursor): TraceMoment {
+export function runAt(session: Session, { ordinal, at }: Cursor): TraceMoment {
   const { trace, scenario } = currentBranch(session)
   return { trace, scenario, ordinal: Math.min(ordinal, trace.count - 1), at }
+}
+
+/** The run at the playback position. Views use `shownMoment`, which follows a selected row or chapter. */
+export function playbackMoment(session: Session): TraceMoment {
+  return runAt(session, session.cursor)
 }

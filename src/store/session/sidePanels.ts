@@ -4,7 +4,7 @@ import type { App } from '../app.ts'
 import { openDockTab } from './dock.ts'
 import type { ColumnTab } from './openPanels.ts'
 import { hasRivals } from './scenarioFacts.ts'
-import type { Session } from './session.ts'
+import { type Session, selectsMoment } from './session.ts'
 
 /**
  * `inspector` shows the selection, and `capacity` the cluster with the tabs below it. Users' stored key
@@ -56,7 +56,7 @@ export function columnTabOf(chosen: ColumnTab | null, session: Session): ColumnT
 export function showColumnTab(app: App, tab: ColumnTab, sheetSize = app.panels.getState().sheet.size): void {
   const { task, agent } = app.highlight.getState()
   if (task !== null || agent !== null) app.highlight.clear()
-  if (app.store.getState().selection?.kind !== 'record') app.intents.select(null)
+  if (!selectsMoment(app.store.getState().selection)) app.intents.select(null)
   openDockTab(null)
   if (isPanelOpen('inspector', app.store.getState())) togglePanel(app, 'inspector')
   if (!isPanelOpen('capacity', app.store.getState())) togglePanel(app, 'capacity')

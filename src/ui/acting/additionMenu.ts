@@ -4,8 +4,9 @@ import { ADDED_KINDS, type AddedKind, nextAgent, withFramework } from '#derive/a
 import { withTeams } from '#derive/contest/teams.ts'
 import type { App } from '#store/app.ts'
 import { afterSettling } from '#store/playback/settling.ts'
-import { currentBranch, shownMoment } from '#store/session/session.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { showColumnTab } from '#store/session/sidePanels.ts'
+import { actionMoment } from '#store/playback/selectedRow.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
 import { editScenario } from './editScenario.ts'
 import { performUserAction, showOutcome } from './perform.ts'
@@ -19,7 +20,7 @@ export function addAgentEntry(app: App, words: Words): MenuAction {
 export function addTeams(app: App, words: Words): void {
   afterSettling(app, words, (atMs) => {
     const session = app.store.getState()
-    const document = withTeams(currentBranch(session).document, shownMoment(session))
+    const document = withTeams(currentBranch(session).document, actionMoment(app))
     if (!document || !editScenario(app, words, document)) return false
     showColumnTab(app, 'shares')
     showOutcome(app, atMs)

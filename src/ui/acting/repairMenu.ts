@@ -3,8 +3,7 @@ import type { Words } from '#content/locales/words.ts'
 import { type UntimedAction, repairsAt } from '#derive/repairs.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { App } from '#store/app.ts'
-import { shownMoment } from '#store/session/session.ts'
-import { sessionForAction } from '#store/playback/selectedRow.ts'
+import { actionMoment } from '#store/playback/selectedRow.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
 import { actionMenuEntry } from './perform.ts'
 
@@ -16,6 +15,6 @@ export function repairEntry(app: App, words: Words, repair: UntimedAction): Menu
 
 /** No group if nothing is broken. */
 export function repairsMenu(app: App, words: Words): readonly MenuGroup[] {
-  const items = repairsAt(shownMoment(sessionForAction(app))).map((repair) => repairEntry(app, words, repair))
+  const items = repairsAt(actionMoment(app)).map((repair) => repairEntry(app, words, repair))
   return items.length === 0 ? [] : [{ label: words.t('act.repair'), items }]
 }

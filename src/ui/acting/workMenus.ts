@@ -9,11 +9,11 @@ import { embeddedPod, podRequest } from '#model/marathon/podDocument.ts'
 import type { App } from '#store/app.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
-import { currentBranch, shownMoment } from '#store/session/session.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { countStepsUntil } from '#derive/history/steps.ts'
 import { rollbackOf } from '#derive/repairs.ts'
-import { sessionForAction } from '#store/playback/selectedRow.ts'
+import { actionMoment } from '#store/playback/selectedRow.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
 import { shortTaskId } from '../widgets/names.ts'
 import { formatActionLabel } from './actionLabel.ts'
@@ -59,7 +59,7 @@ function versionEntries(page: App, words: Words, app: AppSnapshot): readonly Men
     framework,
     point: { id, deployments },
   } = app
-  const moment = shownMoment(sessionForAction(page))
+  const moment = actionMoment(page)
   const workload = historyOf(moment).workload(id, framework)
   const rollback = workload && rollbackOf(moment, workload)
   const rollbackEntries = rollback ? [repairEntry(page, words, rollback)] : []

@@ -9,6 +9,7 @@ import { sameDocument } from '#store/links/opening.ts'
 import { lossBranchOf } from '#store/loss/lossBranch.ts'
 import { watchedRowOf } from '#store/session/watchedRow.ts'
 import { currentBranch, isAwaitingLink, type Session } from '#store/session/session.ts'
+import { isPlayingRows } from '#store/playback/moment.ts'
 import type { ReactNode } from 'react'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { lazily } from '../widgets/lazily.tsx'
@@ -24,9 +25,9 @@ import { IfLost } from '../panels/explain/loss/IfLost.tsx'
 
 const MapCaption = lazily(async () => (await import('../panels/explain/loss/MapCaption.tsx')).MapCaption)
 
-/** Whether playback is paused on the normal page: not embedded, not presenting, and not dragging the timeline. */
+/** Whether the caption is at rest on the normal page: not embedded, not presenting, and not dragging the timeline. */
 function useIsAtRest(): boolean {
-  const isPlayingOrEmbedded = useSession(({ playing, embed }) => playing || embed)
+  const isPlayingOrEmbedded = useSession((session) => isPlayingRows(session) || session.embed)
   const isScrubbingOrPresenting = useOpenPanels(({ scrubbing, presenting }) => scrubbing || presenting)
   return !isPlayingOrEmbedded && !isScrubbingOrPresenting
 }
@@ -49,7 +50,7 @@ function Text(): ReactNode {
   const isAtEnd = now.ordinal >= 0 && now.trace.typeOf(now.ordinal) === 'halted'
   const isTrouble = !isSummary && row?.isTrouble
   const endsWithPremise = useSession(isAtPlaygroundStart) && isSummary
-  const isPlaying = useSession(({ playing }) => playing)
+  const isPlaying = useSession(isPlayingRows)
   const isAtRest = useIsAtRest() && !isArriving
   // A phone's folded caption has room for only the first link.
   const isLossFirst = useSession(
@@ -61,7 +62,7 @@ function Text(): ReactNode {
   const experiments = hasExperiments ? (
     <Experiments chapter={chapter} result={moment.result} isAtRow={!isSummary} />
   ) : null
-  const isPaused = isResult && !isPlaying
+  const isPaused = useSession(({ playing }) => !playing) && isResult
   // An example plays through its earlier actions, so its answer is the first result that the user sees.
   const isFirstResult = useSession((session) => answeredExample(session) !== null) || isOfFirstChange(moment)
   return (

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { useSession } from '../widgets/context.ts'
 import { Unbroken } from '../widgets/Unbroken.tsx'
 import { WithTerms } from './WithTerms.tsx'
+import { isPlayingRows } from '#store/playback/moment.ts'
 
 interface CaptionTextProps {
   readonly headline: string
@@ -14,7 +15,7 @@ interface CaptionTextProps {
 
 /** During playback there is time to read a headline only, so the text appears at rest. */
 export function CaptionText({ headline, text, isWhy = false, link }: CaptionTextProps): ReactNode {
-  const isPlaying = useSession(({ playing }) => playing)
+  const isPlaying = useSession(isPlayingRows)
   return (
     <>
       <h2>

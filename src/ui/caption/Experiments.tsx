@@ -6,7 +6,7 @@ import { BranchNote } from '../widgets/BranchNote.tsx'
 import { useApp, useBranch, useOpenPanels, useWords } from '../widgets/context.ts'
 import { useRefocusOnRemoval } from '../widgets/focus.ts'
 import { lazily } from '../widgets/lazily.tsx'
-import { useCursorMoment } from '../widgets/moment.ts'
+import { useActionMoment } from '../widgets/moment.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 import styles from './caption.module.css'
 import { useTestedExperiments } from './ResultWhatIf.tsx'
@@ -22,7 +22,7 @@ interface ExperimentsProps extends Described {
 export function Experiments(props: ExperimentsProps): ReactNode {
   const app = useApp()
   const words = useWords('caption')
-  const moment = useCursorMoment()
+  const moment = useActionMoment()
   const document = useBranch((branch) => branch.document)
   const isChallenge = useOpenPanels(({ lesson, part }) => lesson?.parts[part]?.goal !== undefined)
   const hidesFixes = useHidesCauses() || isChallenge

@@ -3,6 +3,8 @@ import type { Moment } from '#derive/moment/moment.ts'
 import { concludedScenarioOf } from '#store/links/builtIn.ts'
 import { msPerRow } from '#store/playback/rowPlayer.ts'
 import type { Session } from '#store/session/session.ts'
+import { sessionAsShown } from '#store/playback/selectedRow.ts'
+import { isPlayingRows } from '#store/playback/moment.ts'
 import type { ReactNode } from 'react'
 import { useSession, useWords } from '../widgets/context.ts'
 import { lazily } from '../widgets/lazily.tsx'
@@ -18,7 +20,7 @@ const MIN_READING_MS = 2000
 
 /** The caption then tells the Overview's step, which lasts for several detailed rows. */
 function isTooFastToRead(session: Session): boolean {
-  return session.playing && session.view.figure !== 'overview' && msPerRow(session) < MIN_READING_MS
+  return isPlayingRows(session) && session.view.figure !== 'overview' && msPerRow(session) < MIN_READING_MS
 }
 
 /** Playback pauses at a lost message, whose chapter may have nothing to sum up yet. */
@@ -28,7 +30,7 @@ function isBareLoss({ isResult, row, caption }: Moment): boolean {
 
 function OverviewText({ moment }: { readonly moment: Moment }): ReactNode {
   const { t, gap } = useWords('overview')
-  const isPlaying = useSession(({ playing }) => playing)
+  const isPlaying = useSession(isPlayingRows)
   const link = <WhyLink moment={moment} />
   if (moment.result)
     return (
@@ -40,7 +42,7 @@ function OverviewText({ moment }: { readonly moment: Moment }): ReactNode {
 
 export function MomentText({ moment }: { readonly moment: Moment }): ReactNode {
   const isTooFast = useSession(isTooFastToRead)
-  const concluded = useSession(concludedScenarioOf)
+  const concluded = useSession((session) => concludedScenarioOf(sessionAsShown(session)))
   if (concluded !== null && moment.result) return <Conclusion id={concluded} />
   if (moment.isSummary && !isBareLoss(moment)) return <OverviewText moment={moment} />
   return <StepText moment={moment} headline={isTooFast ? moment.caption?.headline : undefined} />

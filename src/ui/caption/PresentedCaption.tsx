@@ -7,12 +7,13 @@ import { exampleAtStart, ExampleQuestion } from './Example.tsx'
 import { Experiments } from './Experiments.tsx'
 import { MomentText } from './MomentText.tsx'
 import { WhatIfLink } from './ResultWhatIf.tsx'
+import { isPlayingRows } from '#store/playback/moment.ts'
 
 export function PresentedCaption(): ReactNode {
   const { t } = useWords('overview')
   const moment = useMoment()
   const { chapter, isSummary } = moment
-  const isPlaying = useSession(({ playing }) => playing)
+  const isPlaying = useSession(isPlayingRows)
   const example = useSession(exampleAtStart)
   return (
     <section className={styles.presented} aria-label={t('caption')}>

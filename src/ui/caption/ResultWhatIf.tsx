@@ -6,6 +6,7 @@ import type { Moment } from '#derive/moment/moment.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { isLive } from '#store/live/live.ts'
 import { watchedRowAt } from '#store/session/watchedRow.ts'
+import { isPlayingRows } from '#store/playback/moment.ts'
 import { type ReactNode, useEffect } from 'react'
 import { useApp, useBranch, useOpenPanels, useSession } from '../widgets/context.ts'
 import { lazily } from '../widgets/lazily.tsx'
@@ -18,7 +19,7 @@ const BeforeAndNow = lazily(async () => (await import('#features/whatIf/ui/Befor
 
 /** The link to the setting that the result depends on most. While it loads, its line is kept free. */
 export function WhatIfLink({ moment }: { readonly moment: Moment }): ReactNode {
-  const isPlaying = useSession(({ playing }) => playing)
+  const isPlaying = useSession(isPlayingRows)
   const isScrubbing = useOpenPanels(({ scrubbing }) => scrubbing)
   const isHidden = useHidesCauses() || isPlaying || isScrubbing || moment.isArriving || moment.chapter?.kind === 'start'
   if (isHidden || !moment.result) return null

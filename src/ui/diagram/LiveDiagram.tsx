@@ -1,11 +1,11 @@
 /** Connects `Diagram` to the page's state. */
-import { continuedBelow, recordOfChapter } from '#derive/moment/chapterPlaces.ts'
+import { continuedBelow } from '#derive/moment/chapterPlaces.ts'
 import type { Moment } from '#derive/moment/moment.ts'
 import { openStateChart } from '#store/session/machineChoice.ts'
 import { isAwaitingLink } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
-import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
+import { useApp, useBranch, useOpenPanels, useSession } from '../widgets/context.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 import { useFlight, useUnthrottledMoment } from '../widgets/useMoment.ts'
 import { useSize } from '../widgets/useSize.ts'
@@ -29,7 +29,6 @@ export function LiveDiagram(): ReactNode {
   const isOverview = view.figure === 'overview'
 
   const flight = useFlight()
-  const words = useWords()
   const moment = useUnthrottledMoment()
   const { now, reached, chapter, row, isSelected } = moment
   const { ordinal } = reached
@@ -67,7 +66,7 @@ export function LiveDiagram(): ReactNode {
         onToggleChapter={({ id }) => setUnfolded({ id: id === openId ? null : id, momentKey })}
         onOpenChapter={({ id }) => {
           setUnfolded(null)
-          if (id !== chapter?.id) playback.visitChapter(id, recordOfChapter(reached, view, words, id))
+          if (id !== chapter?.id) playback.selectChapter(id)
         }}
         onSelect={(record, { id }) =>
           record === null ? intents.select(null) : playback.selectRow({ ordinal: record, rowId: id }, openId)

@@ -1,6 +1,7 @@
 /** The box with the caption or the lesson. On a phone it is low, and More opens the rest of a caption that it cuts. */
 import { type ReactNode, useRef, useState, memo } from 'react'
 import { LessonSlot } from '#features/lessons/ui/lessons/LessonSlot.tsx'
+import { isPlayingRows } from '#store/playback/moment.ts'
 import { Caption } from '../caption/Caption.tsx'
 import { EditRemarkSlot } from '../editing/EditRemarkSlot.tsx'
 import { Button } from '../widgets/Button.tsx'
@@ -34,7 +35,7 @@ function CaptionBox(): ReactNode {
   const isPhone = useScreenSize() === 'phone'
   const [isOpen, setOpen] = useState(false)
   // An open caption takes the diagram's room, so it closes when there is something to watch.
-  const isPlaying = useSession(({ playing }) => playing)
+  const isPlaying = useSession(isPlayingRows)
   if (isOpen && (isPlaying || !isPhone)) setOpen(false)
   return (
     <div className={styles.words} data-words="caption" data-open={isOpen || undefined}>

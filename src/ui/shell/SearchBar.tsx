@@ -6,6 +6,7 @@ import { useApp, useSession, useOpenPanels, useWords } from '../widgets/context.
 import { useFocusWhileOpen } from '../widgets/focus.ts'
 import { searchResultsStore } from '#store/search/searchResults.ts'
 import { showDetails } from '#store/session/sidePanels.ts'
+import { shownCursor } from '#store/playback/selectedRow.ts'
 import { useStore } from 'zustand'
 import { useSearching } from './useSearching.ts'
 import { SearchFilters } from './SearchFilters.tsx'
@@ -42,7 +43,7 @@ export function SearchBar(): ReactNode {
   useFocusWhileOpen(input)
   const close = (): void => panels.setState({ find: { open: false, text: '' } })
   const goToMatch = useDeferredStep(text, canStep, (direction) => {
-    const { ordinal } = store.getState().cursor
+    const { ordinal } = shownCursor(store.getState())
     const nearCursor = direction === 1 ? matches.find((i) => i > ordinal) : matches.findLast((i) => i <= ordinal)
     const wrappedAround = direction === 1 ? matches[0] : matches.at(-1)
     const next = (matchIndex >= 0 ? matches[matchIndex + direction] : nearCursor) ?? wrappedAround

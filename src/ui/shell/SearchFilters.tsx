@@ -3,6 +3,7 @@ import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { PRESETS, toggleSearchFilter } from '#derive/search/query.ts'
 import { MESSAGE_KINDS } from '#model/messages/catalogue.ts'
 import { currentBranch } from '#store/session/session.ts'
+import { shownCursor } from '#store/playback/selectedRow.ts'
 import type { ReactNode } from 'react'
 import { useApp, useWords } from '../widgets/context.ts'
 import { Dropdown, type MenuAction, type MenuGroup } from '../widgets/Menu.tsx'
@@ -28,7 +29,7 @@ export function SearchFilters(): ReactNode {
     const session = store.getState()
     const { frameworks, agents } = currentBranch(session).scenario
     const lanes = ['client', 'master', 'allocator', 'executor', ...[...frameworks, ...agents].map(({ id }) => id)]
-    const apps = appsAt(currentBranch(session).trace, session.cursor.ordinal).slice(0, MAX_MENU_ITEMS)
+    const apps = appsAt(currentBranch(session).trace, shownCursor(session).ordinal).slice(0, MAX_MENU_ITEMS)
     return [
       {
         label: t('search.presets'),

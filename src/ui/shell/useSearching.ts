@@ -3,6 +3,7 @@ import { getOrAdd } from '#base/collections.ts'
 import { clearSearchResults, searchResultsStore } from '#store/search/searchResults.ts'
 import { Search } from '#store/search/search.ts'
 import { currentBranch } from '#store/session/session.ts'
+import { shownCursor } from '#store/playback/selectedRow.ts'
 import { useEffect } from 'react'
 import { useApp, useBranch, useSessionShallow, useOpenPanels, useWords } from '../widgets/context.ts'
 import { messageText } from '../widgets/names.ts'
@@ -45,7 +46,7 @@ export function useSearching(): void {
   const inputs = useSessionShallow((session) => {
     const { trace } = currentBranch(session)
     // The result of `is:` filters, such as unanswered offers, depends on the cursor.
-    const ordinal = text.includes('is:') ? session.cursor.ordinal : -1
+    const ordinal = text.includes('is:') ? shownCursor(session).ordinal : -1
     return { text, words, view: session.view, trace, truncationCount: trace.truncationCount, ordinal }
   })
   useEffect(() => {

@@ -3,6 +3,7 @@ import { momentText } from '#derive/timeline/times.ts'
 import { documentIndexes, type TimedEntry, timedEntries, timeOfEntry } from '#model/scenario/timedEntries.ts'
 import { isLive } from '#store/live/live.ts'
 import { currentBranch } from '#store/session/session.ts'
+import { shownCursor } from '#store/playback/selectedRow.ts'
 import { type RefObject, useState } from 'react'
 import type { PointedEntries } from '../editing/ActionCard.tsx'
 import { entryLabel } from '../editing/entries.ts'
@@ -56,7 +57,7 @@ export function useActionEditing(anchor: RefObject<HTMLElement | null>) {
     const listsUntilMs = panels.getState().lesson ? advanceFurthestPosition(session).at : Infinity
     const entries = timedEntries(document).filter((entry) => timeOfEntry(document, entry) <= listsUntilMs)
     const submenu = (): readonly MenuGroup[] => {
-      const past = entries.filter((entry) => timeOfEntry(document, entry) <= session.cursor.at)
+      const past = entries.filter((entry) => timeOfEntry(document, entry) <= shownCursor(session).at)
       const from = Math.max(0, Math.min(past.length - MAX_LISTED / 2, entries.length - MAX_LISTED))
       const items = entries.slice(from, from + MAX_LISTED).map((entry) => ({
         label: entryLabel(words, document, entry, names.action),

@@ -18,7 +18,7 @@ import { useMemo } from 'react'
 import { actionLabel } from '../acting/actionLabel.ts'
 import { useBranchName } from '../shell/BranchMenu.tsx'
 import { useApp, useSession, useSessionShallow, useWords } from '../widgets/context.ts'
-import { useThrottledCursor, useRerenderOnRecordsUpTo } from '../widgets/moment.ts'
+import { usePlaybackCursor, useRerenderOnRecordsUpTo } from '../widgets/moment.ts'
 import { componentName, markerName, shortTaskId } from '../widgets/names.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 
@@ -78,7 +78,7 @@ export function useSeenRun(branchId: string, furthest: Cursor): SeenRun {
 function useFurthestPosition(): Cursor {
   const { store } = useApp()
   // The values of these hooks are not needed. They re-render when an input of `advanceFurthestPosition` changes.
-  useThrottledCursor()
+  usePlaybackCursor()
   useSession((session) => session.current)
   useSession((session) => session.awaitedLinkOrdinal)
   const { ordinal, at } = advanceFurthestPosition(store.getState())

@@ -3,10 +3,10 @@ import { act, screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { Cluster } from '../panels/inspect/cluster/Cluster.tsx'
 import { renderInApp } from '../render.fixture.tsx'
-import { useCursorMoment, useShownMoment } from './moment.ts'
+import { useActionMoment, useShownMoment } from './moment.ts'
 
 function Times() {
-  return <output>{`${useShownMoment().at} ${useCursorMoment().at}`}</output>
+  return <output>{`${useShownMoment().at} ${useActionMoment().at}`}</output>
 }
 
 it.each(['overview', 'sequence'])(

@@ -5,7 +5,7 @@
  * and during a series of seeks, as when the user drags the slider (scrubbing) or holds a key.
  */
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { type Cursor, shownMoment } from '#store/session/session.ts'
+import { type Cursor, runAt } from '#store/session/session.ts'
 import { rewindForAction, selectedCursor } from '#store/playback/selectedRow.ts'
 import { useEffect, useLayoutEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
@@ -13,7 +13,7 @@ import { useApp, useBranch, useSessionStore, useSession } from './context.ts'
 import { SeekTracker, UpdateThrottle } from './pacing.ts'
 
 /** With `atOnce`, only playback is throttled and every seek shows immediately, as the slider itself needs. */
-export function useThrottledCursor(seekMode: 'throttled' | 'atOnce' = 'throttled'): Cursor {
+export function usePlaybackCursor(seekMode: 'throttled' | 'atOnce' = 'throttled'): Cursor {
   const { panels } = useApp()
   const store = useSessionStore()
   const [shownCursor, setShownCursor] = useState(() => store.getState().cursor)
@@ -66,24 +66,24 @@ export function useRerenderOnRecordsUpTo(ordinal: number): void {
 
 /** The position of the selected row, or else the throttled cursor. */
 export function useShownCursor(seekMode: 'throttled' | 'atOnce' = 'throttled'): Cursor {
-  const cursor = useThrottledCursor(seekMode)
+  const cursor = usePlaybackCursor(seekMode)
   return useSession(selectedCursor) ?? cursor
 }
 
 /** Where an action would happen. */
 export function useActionCursor(): Cursor {
   const app = useApp()
-  const cursor = useThrottledCursor()
+  const cursor = usePlaybackCursor()
   return useSession(() => rewindForAction(app)) ?? cursor
 }
 
 function useRunAt(cursor: Cursor): TraceMoment {
   useRerenderOnRecordsUpTo(cursor.ordinal)
-  return shownMoment(useApp().store.getState(), cursor)
+  return runAt(useApp().store.getState(), cursor)
 }
 
 /** The run where an action would happen. */
-export function useCursorMoment(): TraceMoment {
+export function useActionMoment(): TraceMoment {
   return useRunAt(useActionCursor())
 }
 

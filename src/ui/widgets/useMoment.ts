@@ -7,7 +7,7 @@ import { LOOK_AHEAD_MS } from '#store/session/lookAhead.ts'
 import { currentBranch, type Cursor, cursorAtRecord, isAwaitingLink } from '#store/session/session.ts'
 import { useStore } from 'zustand'
 import { useApp, useOpenPanels, useSession, useSessionShallow, useWords } from './context.ts'
-import { useRerenderOnRecordsUpTo, useThrottledCursor } from './moment.ts'
+import { useRerenderOnRecordsUpTo, usePlaybackCursor } from './moment.ts'
 import { useHidesCauses } from './useHidesCauses.ts'
 
 /** Rows that take less time pass too quickly to be read, so only the diagram follows each of them. */
@@ -31,7 +31,7 @@ export function useMoment(): Moment {
     status.flight && status.flight.durationMs >= MIN_READABLE_FLIGHT_MS ? status.flight : null,
   )
   // The throttle only decides when to render. Its cursor would be a row behind when a flight has just ended.
-  useThrottledCursor()
+  usePlaybackCursor()
   // The caption stays with the last row until the result is due, since the summaries in between pass too quickly.
   const isHeld = useStore(playback.status, ({ isInLastWait }) => isInLastWait)
   return useMomentAt(store.getState().cursor, flight, isHeld)
@@ -39,11 +39,11 @@ export function useMoment(): Moment {
 
 /** For a panel that changes only when a message has arrived, such as the cluster. It ignores the row in flight. */
 export function useArrivedMoment(): Moment {
-  return useMomentAt(useThrottledCursor(), null)
+  return useMomentAt(usePlaybackCursor(), null)
 }
 
 function useMomentAt(cursor: Cursor, flight: Flight | null, isHeld = false): Moment {
-  const { store, playback, highlight } = useApp()
+  const { store, highlight } = useApp()
   const [words, hidesCauses] = [useWords(), useHidesCauses()]
   const session = store.getState()
   const shown = flight ? cursorAtRecord(currentBranch(session).trace, flight.stop.ordinal) : cursor
@@ -54,10 +54,9 @@ function useMomentAt(cursor: Cursor, flight: Flight | null, isHeld = false): Mom
     const { simulatedUntilMs, halted } = currentBranch(state)
     return state.playing || (halted ?? Math.min(simulatedUntilMs, shown.at + LOOK_AHEAD_MS))
   })
-  const visitedId = useStore(playback.status, ({ visited }) => (visited?.cursor === shown ? visited.chapterId : null))
   const focus = {
     owner: useStore(highlight, ({ owner, ordinal }) => (ordinal === shown.ordinal ? owner : null)),
-    chapterId: useStore(diagramSubjectsStore, ({ chapter }) => visitedId ?? chapter),
+    chapterId: useStore(diagramSubjectsStore, ({ chapter }) => chapter),
     isArriving: flight !== null || isHeld,
     isMoving: useOpenPanels(({ scrubbing }) => scrubbing),
   }

@@ -7,6 +7,9 @@ import { type Participant, SHOWN_AGENTS } from '#derive/text/participants.ts'
 import { sequenceDiagram } from '#derive/text/sequence.ts'
 import { componentsOf } from '#derive/trace/components.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
+import { overviewDiagram } from '#derive/overview/diagramText.ts'
+import { overviewOf } from '#derive/overview/overview.ts'
+import { sessionAsShown } from '#store/playback/selectedRow.ts'
 
 /** Exports the messages before the trace index `to` as Mermaid or PlantUML, in the view's level of detail. */
 export function sequenceText(format: ExportFormat, session: Session, { t, maybe }: Words, to: number): string {
@@ -25,4 +28,13 @@ export function sequenceText(format: ExportFormat, session: Session, { t, maybe 
   const messageLabel = (figure: string): string => maybe(`message.${figure}`, {}, figure)
   const depthOf = (sent: number): number => run.messageTypeOf(sent).depth
   return sequenceDiagram(format, trace, { components, depth, depthOf, dialect, to, words: messageLabel, laneName })
+}
+
+/** The messages up to the shown moment, at the level of detail and with the labels that the user sees. */
+export function diagramText(format: ExportFormat, session: Session, words: Words): string {
+  const { view, cursor } = sessionAsShown(session)
+  const { trace, scenario } = currentBranch(session)
+  if (view.figure === 'overview')
+    return overviewDiagram(format, overviewOf(trace, scenario, words), cursor.ordinal, words)
+  return sequenceText(format, session, words, cursor.ordinal + 1)
 }

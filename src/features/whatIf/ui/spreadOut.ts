@@ -4,11 +4,12 @@ import { planAt, questionOf } from '#features/whatIf/derive/plan.ts'
 import { watchRow } from '#features/whatIf/store/watch.ts'
 import type { SettingValue } from '#model/settings/types.ts'
 import type { App } from '#store/app.ts'
-import { currentBranch, shownMoment } from '#store/session/session.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { branchNameFromFeatureText } from '#ui/acting/branchName.ts'
+import { shownMoment } from '#store/playback/selectedRow.ts'
 import { rowParts } from './wording.ts'
 
-/** The experiment at the cursor, if the app is then down for less time and gets all its instances back. */
+/** The experiment at the shown moment, if the app is then down for less time and gets all its instances back. */
 export async function spreadExperiments(
   app: App,
   subject: string,

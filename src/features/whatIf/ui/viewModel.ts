@@ -3,7 +3,7 @@ import { ok, type Result } from '#base/result.ts'
 import { settingsAt, subjectNamesAt } from '#features/whatIf/derive/choices.ts'
 import { type Choice, type Plan, planAt, type PlanProblem, suggestionAt } from '#features/whatIf/derive/plan.ts'
 import type { SettingId } from '#model/settings/ids.ts'
-import { currentBranch, type Cursor, type Session, shownMoment } from '#store/session/session.ts'
+import { currentBranch, type Cursor, type Session, runAt } from '#store/session/session.ts'
 import { watchedRowAt } from '#store/session/watchedRow.ts'
 
 export interface ViewModel {
@@ -21,7 +21,7 @@ export function viewModelAt(
   document = currentBranch(session).document,
 ): Result<ViewModel, PlanProblem> {
   const { words } = session
-  const now = shownMoment(session, cursor)
+  const now = runAt(session, cursor)
   const row = watchedRowAt(currentBranch(session), now.at)
   const isWatched = row?.setting === choice.setting && row.subject === choice.subject
   const planned = planAt(now, document, words, isWatched ? row : choice)

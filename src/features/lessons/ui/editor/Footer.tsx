@@ -9,7 +9,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { Button, useShortcut } from '#ui/widgets/Button.tsx'
 import { Icon } from '#ui/widgets/Icon.tsx'
 import { useApp, useOpenPanels } from '#ui/widgets/context.ts'
-import { useCursorMoment } from '#ui/widgets/moment.ts'
+import { useActionMoment } from '#ui/widgets/moment.ts'
 import styles from './editor.module.css'
 import { addPartHere } from './newParts.ts'
 import { findDraftProblems } from './problems.ts'
@@ -26,7 +26,7 @@ function AddPart({ lesson: { parts }, onShowForm }: FooterProps): ReactNode {
   const app = useApp()
   const words = useEditorWords()
   const { t } = words
-  const moment = useCursorMoment()
+  const moment = useActionMoment()
   // What the author last clicked on the page; the new part will highlight it.
   const pickedSubject = useEditor((state) => state.pickedSubject)
   const nameOf = (subject: Subject): string =>

@@ -4,12 +4,12 @@ import { partTextFormatter, type LessonTextFormatter } from '#features/lessons/d
 import { currentLessonProgress } from '#features/lessons/store/learning/lessonPlay.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { useApp, useGrowingBranch, useOpenPanels, useWords } from '#ui/widgets/context.ts'
-import { useThrottledCursor } from '#ui/widgets/moment.ts'
+import { usePlaybackCursor } from '#ui/widgets/moment.ts'
 
 /** Progress of the open lesson at the cursor; updated as the run grows. */
 export function useProgress(lesson: Lesson): LessonProgress {
   // These three hooks are called only to render again when an input of the progress changes.
-  useThrottledCursor()
+  usePlaybackCursor()
   useGrowingBranch()
   useOpenPanels((panels) => panels)
   return currentLessonProgress(useApp(), lesson)

@@ -5,9 +5,9 @@ import type { ActionName } from '#model/actions/actions.ts'
 import { parseProcess } from '#model/bcs/process.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
-import { currentBranch, shownMoment } from '#store/session/session.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
-import { sessionForAction } from '#store/playback/selectedRow.ts'
+import { actionMoment } from '#store/playback/selectedRow.ts'
 import { type ReactNode, useMemo, useState } from 'react'
 import { type ActionContext, actionContextAt } from '../../../acting/actionContext.ts'
 import { performOrReturnErrors } from '../../../acting/perform.ts'
@@ -174,7 +174,7 @@ function AnyActionDialog({ preselected }: { readonly preselected: string | null 
   const words = useWords()
   const { t } = useWords('operate')
   // Read once, so that the choices stay the same while the dialog is open.
-  const [cluster] = useState(() => actionContextAt(shownMoment(sessionForAction({ store, panels }))))
+  const [cluster] = useState(() => actionContextAt(actionMoment({ store, panels })))
   const groups = supportedActionGroups(cluster.scenario)
   const supported = groups.flatMap(({ names }) => names)
   const possibleNow = supported.filter((action) => validActionTargets(action, cluster).length > 0)

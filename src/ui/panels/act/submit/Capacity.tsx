@@ -2,7 +2,7 @@
 import { type Forecast, forecast, forecastCandidates } from '#derive/why/forecast.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { appJson } from '#model/marathon/write.ts'
-import { currentBranch, shownMoment } from '#store/session/session.ts'
+import { currentBranch, runAt } from '#store/session/session.ts'
 import { type ReactNode, useMemo } from 'react'
 import { performUserAction } from '../../../acting/perform.ts'
 import { useEditedAction } from '../../../editing/editedAction.ts'
@@ -21,7 +21,7 @@ export function useForecast(app: App | null, framework: string): Forecast | null
   const revision = useBranch((branch) => branch.revision) // The trace grows in place; this changes when it does.
   const clusterAtCursor = useMemo(() => {
     const { document } = currentBranch(store.getState())
-    const moment = shownMoment(store.getState(), cursor)
+    const moment = runAt(store.getState(), cursor)
     return { moment, document, candidates: forecastCandidates(moment, framework), revision }
   }, [store, cursor, revision, framework])
   return useMemo(() => {

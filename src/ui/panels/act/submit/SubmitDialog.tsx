@@ -13,7 +13,7 @@ import { CheckField, SelectField, TextField } from '../../../widgets/Field.tsx'
 import { DraftNote } from '../../../widgets/DraftNote.tsx'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { Tabs } from '../../../widgets/Tabs.tsx'
-import { useCursorMoment } from '../../../widgets/moment.ts'
+import { useActionMoment } from '../../../widgets/moment.ts'
 import { FitPicture } from '../../inspect/cluster/FitPicture.tsx'
 import { type AppJson, keysWithoutField } from './appForm.ts'
 import { AppFields } from './AppFields.tsx'
@@ -150,7 +150,7 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   // An import opens a refused app here by saving it as a draft. The user typed nothing, so omit "draft restored".
   const isImported = importPlanStore.getState().refused.some((app) => app.text === text)
   const forecast = useForecast(isNew ? response.app : null, framework)
-  const moment = useCursorMoment()
+  const moment = useActionMoment()
   const owner = { framework, app: response.app?.id ?? '' }
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()

@@ -5,7 +5,7 @@ import { existingApps } from '#derive/cluster/apps.ts'
 import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { closeDialog, openDialog } from '#store/session/openPanels.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
-import { currentBranch, type Session, shownMoment } from '#store/session/session.ts'
+import { currentBranch, type Session, playbackMoment } from '#store/session/session.ts'
 import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { performUserAction } from '../../../acting/perform.ts'
 import { useEditedAction } from '../../../editing/editedAction.ts'
@@ -32,7 +32,7 @@ const MAX_IN_FLIGHT_MS = 1000
 /** Ids of the apps at the playback cursor, and of submitted apps that have yet to reach Marathon. */
 function takenNames(session: Session, { countsLater = true } = {}): ReadonlySet<string> {
   const { document } = currentBranch(session)
-  const { trace, ordinal, at } = shownMoment(session)
+  const { trace, ordinal, at } = playbackMoment(session)
   const inFlight = (document.actions ?? []).flatMap((action) =>
     action.do === 'submitApp' && countsLater && (action.atMs ?? 0) > at - MAX_IN_FLIGHT_MS
       ? [String(action.app['id'])]
@@ -74,7 +74,7 @@ export function useNewApp() {
   const framework = earlier?.framework ?? frameworksOf(scenario, 'marathon')[0] ?? ''
   // Needs no subscription to the store, as `useForecast` below rerenders the form when the cursor moves.
   const taken = takenNames(edited?.session ?? sessionForAction(page), { countsLater: !edited })
-  const agents = agentsStartedBy(shownMoment(edited?.session ?? sessionForAction(page)))
+  const agents = agentsStartedBy(playbackMoment(edited?.session ?? sessionForAction(page)))
   const spreads = new Map(spreadChoices(agents.length > 0 ? agents : scenario.agents))
   // An edit of another field keeps the app's constraint as it is.
   const earlierSpread = spreadOf(earlier?.app['constraints'])

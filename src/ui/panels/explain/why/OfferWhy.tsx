@@ -55,7 +55,7 @@ function listOffers(session: Session) {
   const offerOf = (series: Series) => trace.pointBody(series, 0) as OfferPoint | null
   const newestFirst = seriesIndex(trace)
     .withTopic('offer')
-    .filter((series) => firstOrdinal(series) <= session.cursor.ordinal)
+    .filter((series) => firstOrdinal(series) <= shownCursor(session).ordinal)
     .sort((a, b) => firstOrdinal(b) - firstOrdinal(a))
   const id = selectedOfferId(session, trace)
   // A message has the offer's full id, `MASTER_ID-O3`, of which the series may have only the end.

@@ -13,6 +13,7 @@ import type { Owner } from '#derive/trace/owners.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
 import { hostWarningsAt } from '#model/warnings/hosts.ts'
 import { currentBranch, type Cursor, type Session } from '#store/session/session.ts'
+import { shownMoment } from '#store/playback/selectedRow.ts'
 import { type ReactNode, useState } from 'react'
 import { useApp, useGrowingBranch, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
@@ -52,8 +53,8 @@ export function Why({ about }: { readonly about: string | null }): ReactNode {
 
 /** Initial tab: that of the requested id, else the offer if one is selected, else apps. */
 function initialTab(session: Session, requestedId: string | null): Tab {
-  const { trace, scenario } = currentBranch(session)
-  const frameworks = ownersInTab({ trace, scenario, ...session.cursor }, 'framework')
+  const { trace } = currentBranch(session)
+  const frameworks = ownersInTab(shownMoment(session), 'framework')
   if (requestedId !== null) return frameworks.some(({ framework }) => framework === requestedId) ? 'framework' : 'app'
   return selectedOfferId(session, trace) === null ? 'app' : 'offer'
 }

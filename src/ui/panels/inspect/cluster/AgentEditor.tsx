@@ -43,7 +43,7 @@ function AgentNow({ id }: { readonly id: string }): ReactNode {
   ]
   return (
     <>
-      <h3 data-now>{words.with('editing').t('now', { s: words.number(moment.at / 1000, 1) })}</h3>
+      <h3 data-now>{words.with('editing').t('now')}</h3>
       <Actions
         actions={actions.filter((action) => noEffectReason(action, status) === null)}
         menu={() => componentActionMenu(app, words, id)}

@@ -10,8 +10,8 @@ import {
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { openDialog } from '#store/session/openPanels.ts'
-import { currentBranch, shownMoment } from '#store/session/session.ts'
-import { sessionForAction } from '#store/playback/selectedRow.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { sessionForAction, actionMoment } from '#store/playback/selectedRow.ts'
 import type { ReactNode } from 'react'
 import { editScenario } from '../../../acting/editScenario.ts'
 import { performUserAction } from '../../../acting/perform.ts'
@@ -43,7 +43,7 @@ export function FrameworkSetting({ spec: { id, roles }, setting, value }: Settin
   const onChange = (next: number | null): void => {
     const session = sessionForAction(app)
     if (!isTaskSetting(setting))
-      performUserAction(app, words, roleSettingAction(shownMoment(session), roles[0] ?? '*', setting, next))
+      performUserAction(app, words, roleSettingAction(actionMoment(app), roles[0] ?? '*', setting, next))
     else if (next !== null)
       editScenario(app, words, withTaskSetting(currentBranch(session).document, id, setting, next))
   }

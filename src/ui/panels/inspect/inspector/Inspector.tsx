@@ -9,7 +9,7 @@ import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { CommandButton, IconButton, Button } from '../../../widgets/Button.tsx'
 import { useApp, useGrowingBranch, useSession, useWords } from '../../../widgets/context.ts'
-import { useThrottledCursor } from '../../../widgets/moment.ts'
+import { useShownCursor } from '../../../widgets/moment.ts'
 import { componentName, stateText } from '../../../widgets/names.ts'
 import { recordSentence, recordTitle } from '../../../wording/sentence.ts'
 import { machineName } from '../machine/choices.ts'
@@ -180,7 +180,7 @@ export function Inspector({ closes: hasCloseButton = false }: { readonly closes?
   const words = useWords('inspector')
   const { t } = words
   const closeLabel = useWords('lab').t('close', { name: t('command.inspector') })
-  const ordinal = Math.min(useThrottledCursor().ordinal, useGrowingBranch().trace.count - 1)
+  const ordinal = Math.min(useShownCursor().ordinal, useGrowingBranch().trace.count - 1)
   const selection = useSession((session) => session.selection)
   useSession((session) => session.view) // Subscribes to the view's options, because `inspectRecord` reads them.
   if (selection?.kind === 'component') return <ComponentDetails id={selection.id} ordinal={ordinal} />

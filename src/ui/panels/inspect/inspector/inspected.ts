@@ -29,7 +29,7 @@ export type InspectedRecord = NonNullable<ReturnType<typeof inspectRecord>>
 /** A row of the Overview (the least detailed diagram) may stand for thousands of messages. */
 const MAX_ROW_MESSAGES = 24
 
-/** Inspects the selected record, or else the newest row at the playback cursor. */
+/** Inspects the selected record, or else the newest row at the shown moment. */
 export function inspectRecord(session: Session, words: Words, cursorOrdinal: number) {
   const subject = recordToInspect(session, words, cursorOrdinal)
   if (!subject) return null
@@ -77,7 +77,7 @@ function recordToInspect(session: Session, words: Words, cursorOrdinal: number) 
   if (selection?.kind === 'record' && selection.ordinal >= trace.count) return null
   // A delivery or loss is shown as its `sent` record.
   const selected = selection?.kind === 'record' ? trace.sentRecordOf(selection.ordinal) : null
-  const { row, isSelected } = momentOf(session, words, { ...session.cursor, ordinal: cursorOrdinal })
+  const { row, isSelected } = momentOf(session, words)
   const rowRecords = row && (isSelected || selected === null) ? row.records : []
   const rowMessages = rowRecords.filter((i) => trace.typeOf(i) === 'sent').slice(0, MAX_ROW_MESSAGES)
   if (selected !== null) return { ordinal: selected, rowMessages }

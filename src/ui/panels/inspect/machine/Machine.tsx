@@ -99,11 +99,11 @@ function ChartOrTable({ chart, machineId, ordinal, isTable }: ShownMachine & { c
 /** Says that the chart shows an earlier moment than the sequence diagram, and offers to move playback there. */
 function GoToShownMomentButton({ ordinal }: Pick<ShownMachine, 'ordinal'>): ReactNode {
   const { t, seconds } = useWords('machine')
-  const { intents } = useApp()
+  const { playback } = useApp()
   const trace = useBranch((branch) => branch.trace)
   const at = trace.at[ordinal] as number
   return (
-    <Button variant="bare" onClick={() => intents.seek({ ordinal: endOfEvent(trace, ordinal), at })}>
+    <Button variant="bare" onClick={() => playback.pauseAt({ ordinal: endOfEvent(trace, ordinal), at })}>
       {t('machine.goBack', { s: seconds(at) })}
     </Button>
   )

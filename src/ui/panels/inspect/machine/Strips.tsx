@@ -6,7 +6,8 @@ import { historyOf } from '#derive/history/history.ts'
 import { taskAt } from '#derive/history/steps.ts'
 import type { Moment } from '#derive/moment/moment.ts'
 import { subjectTaskStore } from '#store/session/lessonStores.ts'
-import { shownMoment } from '#store/session/session.ts'
+import { shownMoment } from '#store/playback/selectedRow.ts'
+import { isPlayingRows } from '#store/playback/moment.ts'
 import { type CSSProperties, type ReactNode, useState } from 'react'
 import { useStore } from 'zustand'
 import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
@@ -25,7 +26,7 @@ interface ChainStripsProps {
 }
 
 function ChainStrips({ chain, moment, children }: ChainStripsProps): ReactNode {
-  const isPlaying = useSession(({ playing }) => playing)
+  const isPlaying = useSession(isPlayingRows)
   const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
   // The machines that a launch has yet to reach would give away the answer.
   const isPredicting = useOpenPanels(({ lesson, part }) => Boolean(lesson?.parts[part]?.question?.predicts))
@@ -87,7 +88,7 @@ export function Strips(): ReactNode {
   const { task } = useStore(subjectTaskStore)
   const { now, row, chapter, view } = moment
   // During playback the strips stay with the rows, as the diagram does.
-  const result = useSession(({ playing }) => playing) ? null : moment.result
+  const result = useSession(isPlayingRows) ? null : moment.result
   const chain = (task && !moment.isSelected && chainOfTask(now, task)) || chainAt({ now, row, chapter, result }, view)
   const [isListOpen, setListOpen] = useState(false)
   return (

@@ -26,7 +26,7 @@ import type { Session } from '#store/session/session.ts'
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { useApp, useGrowingBranch, useSession } from '../../../widgets/context.ts'
-import { useThrottledCursor, useShownMoment } from '../../../widgets/moment.ts'
+import { usePlaybackCursor, useShownMoment } from '../../../widgets/moment.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 
 /** The choice that shows whichever machine the run changed last. No machine has this id. */
@@ -42,7 +42,7 @@ export interface ShownMachine {
 
 export function useShownMachine(): ShownMachine {
   const cursor = useShownMoment()
-  const atCursor = useThrottledCursor()
+  const atCursor = usePlaybackCursor()
   const { id: chosenId, pinned: pinnedOrdinal } = useChoice()
   const highlight = useHighlight()
   const selection = useSession((session) => session.selection)

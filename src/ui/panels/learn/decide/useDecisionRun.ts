@@ -6,6 +6,7 @@ import type { App } from '#store/app.ts'
 import { isSimulatedPast } from '#store/session/simulated.ts'
 import { waitForRecords, waitUntilOpen } from '#store/session/waitForRecords.ts'
 import { type Branch, currentBranch } from '#store/session/session.ts'
+import { shownCursor } from '#store/playback/selectedRow.ts'
 import { useEffect, useState } from 'react'
 import { useApp, useBranch } from '../../../widgets/context.ts'
 
@@ -15,7 +16,7 @@ const AHEAD_MS = 60_000
 async function decisionsOf({ store, workers }: App, signal: AbortSignal): Promise<readonly Decision[]> {
   const session = store.getState()
   const text = printScenario(currentBranch(session).document)
-  const at = Math.floor(session.cursor.at) + AHEAD_MS
+  const at = Math.floor(shownCursor(session).at) + AHEAD_MS
   const reply = await workers.ask({ kind: 'decisions', text, at }, { signal })
   return reply.ok ? reply.answer : []
 }

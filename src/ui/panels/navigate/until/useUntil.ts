@@ -3,6 +3,7 @@ import type { Condition } from '#derive/search/until.ts'
 import { searchAhead, type SearchOutcome, type SearchProgress } from '#store/playback/until.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { showDetails } from '#store/session/sidePanels.ts'
+import { shownCursor } from '#store/playback/selectedRow.ts'
 import { useEffect, useRef, useState } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
 
@@ -18,7 +19,7 @@ export function useUntil() {
   const [lastResult, setLastResult] = useState<(SearchOutcome & SearchProgress) | null>(null)
   useEffect(() => () => activeSearch.current?.abort(), [])
 
-  const search = async (condition: Condition, from: number): Promise<void> => {
+  const search = async (condition: Condition, from?: number): Promise<void> => {
     const controller = new AbortController()
     activeSearch.current?.abort()
     activeSearch.current = controller
@@ -32,7 +33,7 @@ export function useUntil() {
     app.playback.jumpToRecord(result.ordinal)
     showDetails(app, { ordinal: result.ordinal })
     closeDialog(app.panels)
-    const params = { what: t(`until.${condition.kind}`), s: seconds(app.store.getState().cursor.at) }
+    const params = { what: t(`until.${condition.kind}`), s: seconds(shownCursor(app.store.getState()).at) }
     app.intents.notify({ key: 'notice.until', params, tone: 'info' })
   }
   const stop = (): void => {
@@ -44,7 +45,7 @@ export function useUntil() {
     progress,
     running: progress !== null,
     lastResult,
-    start: (condition: Condition) => void search(condition, app.store.getState().cursor.ordinal + 1),
+    start: (condition: Condition) => void search(condition),
     /** Continues after the end of the last search; extends the run if it has reached its scenario's end. */
     goOn: (condition: Condition) => {
       if (lastResult?.how === 'halted') app.intents.extendRun()

@@ -1,33 +1,21 @@
 /** Exports of the current moment: pictures, files and commands. */
-import type { Words } from '#content/locales/words.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { MERMAID_MAX_TEXT_SIZE } from '#derive/text/diagramSyntax.ts'
-import { currentBranch, type Session } from '#store/session/session.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
 import type { App } from '#store/app.ts'
-import { overviewDiagram } from '#derive/overview/diagramText.ts'
-import { overviewOf } from '#derive/overview/overview.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { traceAsJsonLines } from '#store/api/jsonLines.ts'
 import { type ReactNode, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
-import { sequenceText } from '../../../wording/sequenceText.ts'
+import { diagramText } from '../../../wording/sequenceText.ts'
 import { SelectField, TextField } from '../../../widgets/Field.tsx'
 import { CopyButton } from '../../../widgets/CopyButton.tsx'
 import { sharedApps } from './curl.ts'
 import { runFileName, savePicture } from './savePicture.ts'
 import { saveText } from './files.ts'
 import { slideOfPage } from '../../../pictures/slide.ts'
-
-/** The messages up to the cursor, at the level of detail and with the labels that the user sees. */
-function diagramText(format: 'mermaid' | 'plantuml', session: Session, words: Words): string {
-  const { view, cursor } = session
-  const { trace, scenario } = currentBranch(session)
-  if (view.figure === 'overview')
-    return overviewDiagram(format, overviewOf(trace, scenario, words), cursor.ordinal, words)
-  return sequenceText(format, session, words, cursor.ordinal + 1)
-}
 
 interface ExportProps {
   readonly includesSecrets: boolean
