@@ -69,6 +69,7 @@ export class AddressBar {
       app.panels.subscribe((now, before) => {
         const [lesson, former] = [lessonForAddressBar(now), lessonForAddressBar(before)]
         if (lesson?.source !== former?.source || lesson?.part !== former?.part) this.scheduleUrlWrite()
+        if ((now.dialog?.name === 'decide') !== (before.dialog?.name === 'decide')) this.scheduleUrlWrite()
         if (now.lesson !== before.lesson) this.writer.writeTitle()
       }),
       () => listening.abort(),

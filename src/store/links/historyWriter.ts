@@ -9,6 +9,7 @@
 import type { App } from '../app.ts'
 import { currentBranch, isAwaitingLink, type Session } from '../session/session.ts'
 import { lessonForAddressBar } from './playingLesson.ts'
+import { DECIDE_ADDRESS } from './storyAddress.ts'
 import { tabTitle } from './tabTitle.ts'
 import { workspaceIdInFragment, workspaceIdInHistory } from './workspaceAddress.ts'
 import { addressBarFragment, hasPrivateData } from './writeLink.ts'
@@ -101,11 +102,13 @@ export class HistoryWriter {
 
   private write(session: Session, kind: WriteKind): void {
     const lesson = lessonForAddressBar(this.app.panels.getState())
+    const isDeciding = this.app.panels.getState().dialog?.name === 'decide'
     const { trace } = currentBranch(session)
     const { ordinal } = session.cursor
     const recordMs = trace.at[ordinal]
     this.lastWriteMs = this.page.performance.now()
     const encode = async (): Promise<string | null> => {
+      if (isDeciding) return DECIDE_ADDRESS
       // The trace changes in place. If an edit has since replaced the cursor's record, the older address is better.
       const isOutdated = kind === 'rewrite' && trace.at[ordinal] !== recordMs
       return isOutdated ? null : addressBarFragment(session, lesson)

@@ -1,5 +1,8 @@
 /** URLs of the story, the introductory tour: `#/story` its opening, `#/story/7` a step, `#/story/end` the whole run. */
-const NAMED_PAGES = ['end', 'submit', 'learn', 'examples', 'waiting'] as const
+const NAMED_PAGES = ['end', 'submit', 'learn', 'examples', 'waiting', 'decide'] as const
+
+/** The lab keeps this address for as long as it shows “Now you decide”. */
+export const DECIDE_ADDRESS = '#/story/decide'
 
 export type StoryAddress =
   | { readonly is: 'opening' | (typeof NAMED_PAGES)[number] }
@@ -59,6 +62,8 @@ export function writeStoryAddress(part: string, isNewEntry: boolean): void {
 /** Adds the lab's entry to the history. */
 export function leaveStoryAddress(labAddress: string): void {
   writePlanned()
+  // The lab takes over this entry, so that a reload does not add another one.
+  if (parseStoryAddress(location.hash).is === 'decide' && tryWrite(labAddress, false)) return
   // Back must find the opening, and from now on the lab opens at an address without a fragment, as it does at these.
   const opensLab = ['submit', 'learn', 'waiting'].includes(parseStoryAddress(location.hash).is)
   if (opensLab || !isStoryAddress(location.hash)) tryWrite('#/story', false)

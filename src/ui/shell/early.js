@@ -29,7 +29,8 @@ if (query.get('embed') === '1') dataset.embed = ''
 const hasUsedLab = readStored('mesoscope.lab') ?? readStored('mesoscope.branches') ?? invited
 const isStory = /^#\/story(\/|$)/.test(location.hash)
 const isPlain = /^#?\/?$/.test(location.hash)
-const opens = query.has('embed') || query.has('lesson') || !(isStory || (isPlain && !hasUsedLab)) ? 'lab' : 'story'
+const isFirstVisit = isPlain && !hasUsedLab && !query.has('lesson')
+const opens = !query.has('embed') && (isStory || isFirstVisit) ? 'story' : 'lab'
 dataset.opens = opens
 const preload = ([rel, href]) => {
   const link = Object.assign(document.createElement('link'), { rel, href, crossOrigin: '' })

@@ -10,7 +10,7 @@ import { savePendingDrop } from '#store/links/pendingFiles.ts'
 import { isStoryAddress, parseStoryAddress, writeStoryAddress } from '#store/links/storyAddress.ts'
 import { hasSingleKeys, saveSetting, toggleTheme } from './settings.ts'
 import { find } from './controls.ts'
-import { LAB_LINKS, WAITING_APP } from './labLinks.ts'
+import { LAB_LINKS, NOW_YOU_DECIDE, WAITING_APP } from './labLinks.ts'
 import { scrollToGallery, writeCards } from './opening/gallery.ts'
 import type { StoryEvent } from './player.ts'
 import type { StoryPage } from './storyPage.ts'
@@ -117,6 +117,7 @@ export function showAddressedPage(story: StoryPage, openLab: OpenLab): boolean {
   if (address.is === 'submit') openLab(OPEN_APP_FORM)
   else if (address.is === 'learn') openLab(OPEN_LESSON_LIST)
   else if (address.is === 'waiting') openLab(WAITING_APP)
+  else if (address.is === 'decide') openLab(NOW_YOU_DECIDE)
   else if (address.is === 'end') story.send(SKIP_TO_END)
   else if (address.is === 'step') story.send({ do: 'go', n: address.n })
   else story.send(BACK_TO_OPENING)

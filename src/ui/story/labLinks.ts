@@ -22,6 +22,8 @@ export const WAITING_APP: LabHandover = {
   actionAtMs: OPENING_SUBMIT_MS,
 }
 
+export const NOW_YOU_DECIDE: LabHandover = { document: YOU_DECIDE, dialog: { name: 'decide', about: null } }
+
 const TOO_MANY_CPUS = 4
 
 /** The story's scenario with an app that fits nowhere. It has no end, so that the run continues while it is watched. */
@@ -52,6 +54,6 @@ export const LAB_LINKS: readonly LabLink[] = [
     id: 'decide',
     picture:
       '<rect class="free" x="2" y="6" width="68" height="36" rx="3"/><rect class="want" x="9" y="20" width="18" height="15" rx="2"/><path class="asked" d="M45.5 19.5a5 5 0 119 3c-1.5 1.8-4 2.3-4 5M50.5 32.5v.2"/>',
-    leadsTo: () => ({ document: YOU_DECIDE, dialog: { name: 'decide', about: null } }),
+    leadsTo: () => NOW_YOU_DECIDE,
   },
 ]
