@@ -22,9 +22,12 @@ async function beside(now = 3000) {
     'EventSource',
     class {
       addEventListener = addEventListener
+      close = () => heard.clear()
     },
   )
-  vi.stubGlobal('document', { hidden: false, querySelector: () => null })
+  const tab = Object.assign(new EventTarget(), { hidden: false, querySelector: () => null })
+  const setHidden = (hidden: boolean) => Object.assign(tab, { hidden }).dispatchEvent(new Event('visibilitychange'))
+  vi.stubGlobal('document', tab)
   vi.stubGlobal('window', { addEventListener: () => undefined })
   const document = { ...CLUSTER, actions: [submitted(2000, '/first')], untilMs: now }
   vi.stubGlobal('fetch', async () => ({ ok: true, json: async () => document }))
@@ -37,7 +40,7 @@ async function beside(now = 3000) {
   await vi.waitFor(() => expect(liveStore.getState().shownIn).not.toBeNull())
   opened.mockClear()
   const branch = () => currentBranch(near.app.store.getState())
-  return { ...near, tell, opened, branch }
+  return { ...near, tell, opened, branch, setHidden, isListening: () => heard.size > 0 }
 }
 
 describe('a page that follows a live cluster', () => {
@@ -96,6 +99,24 @@ describe('a page that follows a live cluster', () => {
     vi.stubGlobal('fetch', fetch)
     liveStore.getState().send(submitted(0, '/second'))
     await vi.waitFor(() => expect(app.store.getState().notices.at(-1)?.key).toBe(key))
+  })
+
+  it.each([
+    ['an edit', 70_000, [submitted(2000, '/first'), submitted(65_000, '/second')]],
+    ['a reset', 3000, [submitted(2500, '/other')]],
+  ])('closes its stream while hidden, and then catches up with %s', async (_, now, actions) => {
+    const { work, branch, tell, setHidden, isListening } = await beside(60_000)
+    work()
+    vi.advanceTimersByTime(1000)
+    work()
+    setHidden(true)
+    expect(isListening()).toBe(false)
+    vi.stubGlobal('fetch', async () => ({ ok: true, json: async () => ({ ...CLUSTER, actions, untilMs: now }) }))
+    setHidden(false)
+    tell('session', { now, speed: 1, paused: false, edits: actions.length, talks: [] })
+    await new Promise((resolve) => setTimeout(resolve))
+    vi.advanceTimersByTime(1000)
+    expect(branch().document.actions).toEqual(actions)
   })
 
   it('loads the document again after a failed download', async () => {

@@ -13,6 +13,7 @@ import { DocumentMirror } from './documentMirror.ts'
 import { isLive, liveStore, type LiveClusterState, type LoggedApiRequest } from './live.ts'
 import { playFrom } from './playFrom.ts'
 import { createRunExtender } from './runExtender.ts'
+import { listenWhileVisible } from './serverEvents.ts'
 
 /** Interval at which the document is extended to the present. */
 const EXTEND_INTERVAL_MS = 1000
@@ -60,6 +61,7 @@ export class LiveLink {
   private readonly extender: ReturnType<typeof createRunExtender>
   private wasShownOrOffered = false
   private hasUserInteracted = false
+  private serverVersion: string | undefined
   private clockReceivedWallMs = 0
 
   constructor(app: App) {
@@ -75,7 +77,7 @@ export class LiveLink {
   }
 
   connect(): void {
-    this.listenToServer()
+    listenWhileVisible((source) => this.listenTo(source))
     // The UI calls these through the store: `watch` opens the live cluster, and `send` performs an action on it.
     liveStore.setState({ watch: () => void this.showCluster(), send: (action) => void this.send(action) })
     setInterval(() => {
@@ -90,8 +92,8 @@ export class LiveLink {
     })
   }
 
-  private listenToServer(): void {
-    const source = new EventSource('live/events')
+  private listenTo(source: EventSource): void {
+    this.mirror.invalidate() // A hidden tab has missed edits, so the run must not grow from its copy.
     const onEvent = <T>(name: string, handler: (data: T) => void) =>
       source.addEventListener(name, (event) => handler(JSON.parse((event as MessageEvent<string>).data) as T))
     onEvent<ServerState>('session', (state) => this.onConnected(state))
@@ -100,16 +102,22 @@ export class LiveLink {
     onEvent<LoggedApiRequest>('talk', (request) =>
       liveStore.setState({ requests: [...liveStore.getState().requests, request].slice(-MAX_REQUESTS) }),
     )
-    onEvent('reset', () => {
-      this.mirror.invalidate()
-      if (this.isClusterShown) void this.showCluster()
-    })
+    onEvent('reset', () => this.onReset())
+  }
+
+  private onReset(): void {
+    this.mirror.invalidate()
+    this.extender.restart()
+    if (this.isClusterShown) void this.showCluster()
   }
 
   private onConnected({ edits: editCount, talks: requests, shown, version, ...clock }: ServerState): void {
-    warnOfOtherVersion(this.app, version)
+    if (version !== this.serverVersion) warnOfOtherVersion(this.app, version)
+    this.serverVersion = version
+    const hasMissedReset = clock.now < liveStore.getState().now
     this.setClock(clock)
     liveStore.setState({ requests: requests.slice(-MAX_REQUESTS) })
+    if (hasMissedReset && this.isClusterShown) return this.onReset()
     // The document may have grown during a reload or a lost connection.
     this.mirror.invalidate()
     if (this.isClusterShown) this.mirror.loadInBackground()

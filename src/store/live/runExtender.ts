@@ -53,5 +53,9 @@ export function createRunExtender({ store, opener }: App, { visibleDocument, pre
   store.subscribe((session) => {
     if (isWaitingForWorker && hasWorkerFinished(session)) extendIfDue()
   })
-  return { extendNow, extendIfDue }
+  /** After a reset, the cluster's present is earlier than the end of the page's run. */
+  const restart = (): void => {
+    extendedToMs = 0
+  }
+  return { extendNow, extendIfDue, restart }
 }
