@@ -9,5 +9,12 @@ ensureDeps()
 buildPage()
 const { main } = await import(pathToFileURL(builtCli()).href)
 const { PORT, HOST } = process.env
-const where = [...(PORT ? ['--port', PORT] : []), ...(HOST ? ['--host', HOST] : [])]
-process.exitCode = await main(['serve', ...where, ...process.argv.slice(2)], { cwd: root, root, startedMs })
+const options = process.argv.slice(2)
+// Conda's compilers and some shells export HOST, so the user may not know that it is set.
+const usesHost = HOST && !options.some((option) => /^--host(=|$)/.test(option))
+if (usesHost)
+  console.error(
+    `Using the address ${HOST} from the environment variable HOST. To ignore it, run: npm start -- --host localhost`,
+  )
+const where = [...(PORT ? ['--port', PORT] : []), ...(usesHost ? ['--host', HOST] : [])]
+process.exitCode = await main(['serve', ...where, ...options], { cwd: root, root, startedMs })

@@ -40,7 +40,7 @@ export function step(name, script, args, { show = 'ended', env = process.env } =
 export const statics = () => [
   step('types', 'tools/types.mjs', [], { show: 'failed' }),
   step('lint', 'node_modules/oxlint/bin/oxlint', [], { show: 'failed' }),
-  step('unused', 'node_modules/knip/bin/knip.js', ['--no-progress'], { show: 'failed' }),
+  step('unused', 'tools/unused.mjs', ['--no-progress'], { show: 'failed' }),
   step('format', 'node_modules/oxfmt/bin/oxfmt', ['--check', 'src', 'e2e', 'tools', 'playwright.config.ts'], {
     show: 'failed',
   }),

@@ -35,6 +35,8 @@ jobs:
   short:
     name: ${{ matrix.os }}, Node ${{ matrix.node }}
     runs-on: ${{ matrix.os }}
+    # The tests have not run on these systems yet, so only Linux decides whether the page is published.
+    continue-on-error: true
     timeout-minutes: 45
     strategy:
       fail-fast: false

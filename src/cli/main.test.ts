@@ -186,7 +186,7 @@ describe('app', () => {
     for (const folder of ['apps', 'apps/.git']) mkdirSync(path.join(shell.folder, folder))
     for (const name of ['apps/bad.json', 'apps/.git/HEAD']) shell.file(name, { id: '/web', cmd: 'x', cpus: 'one' })
     expect(await shell.run('app', '--check', 'apps')).toBe(1)
-    expect(shell.out).toMatch(/^apps\/bad\.json:1: [^\n]+\n$/)
+    expect(shell.out).toMatch(/^apps[/\\]bad\.json:1: [^\n]+\n$/)
   })
 })
 

@@ -53,7 +53,7 @@ const SCENARIO: ScenarioDocument = {
 }
 
 describe('an app as a command', () => {
-  it('passes the unchanged document to a POSIX shell', () => {
+  it.skipIf(process.platform === 'win32')('passes the unchanged document to a POSIX shell', () => {
     const [submit] = sharedApps(SCENARIO)
     const words = (submit?.command ?? '').replace(/^curl /, '')
     const said = execFileSync('sh', ['-c', `printf '%s\\0' ${words}`], { encoding: 'utf8' }).split('\0')
@@ -110,7 +110,7 @@ describe('an app as a command', () => {
     ])
   })
 
-  it('quotes a word that starts and ends with quotes', () => {
+  it.skipIf(process.platform === 'win32')('quotes a word that starts and ends with quotes', () => {
     expect(execFileSync('sh', ['-c', `printf %s ${shellWord("'a'")}`], { encoding: 'utf8' })).toBe("'a'")
   })
 })
