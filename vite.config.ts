@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
 import { licenses } from './tools/licenses.mjs'
+import { manual } from './tools/manual/plugin.mjs'
 import { offline } from './tools/offline.mjs'
 import { contentPolicy } from './tools/policy.mjs'
 import { CHUNKS, compileHints, preloadsOf, sharedWorker } from './tools/chunks.mjs'
@@ -14,7 +15,7 @@ const bundled = licenses({ serviceWorker: true })
 export default defineConfig({
   base: './',
   define: { 'import.meta.env.VERSION': JSON.stringify(version) },
-  plugins: [react(), sharedWorker(), compileHints(), firstPaint(), contentPolicy(), offline(), bundled.write],
+  plugins: [react(), sharedWorker(), compileHints(), firstPaint(), contentPolicy(), offline(), bundled.write, manual()],
   worker: { format: 'es', plugins: () => [bundled.collect] },
   build: {
     target: 'es2023',

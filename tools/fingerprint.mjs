@@ -4,15 +4,15 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSy
 import path from 'node:path'
 import { root } from './ensure.mjs'
 
-/** Tests and documents are part of no build. */
-const NOT_BUILT = /\.(test|fixture)\.tsx?$|README\.md$|[\\/]__\w+__[\\/]/
+/** Tests and the READMEs beside the code are part of no build. */
+const NOT_BUILT = /\.(test|fixture)\.tsx?$|^src.*README\.md$|[\\/]__\w+__[\\/]/
 
 function filesBelow(name) {
   const whole = path.join(root, name)
   if (!existsSync(whole)) return []
   if (!statSync(whole).isDirectory()) return [whole]
   return readdirSync(whole, { recursive: true })
-    .filter((file) => !NOT_BUILT.test(file))
+    .filter((file) => !NOT_BUILT.test(path.join(name, file)))
     .map((file) => path.join(whole, file))
 }
 

@@ -1,5 +1,5 @@
-// Makes the page installable and usable without a network: a service worker stores all built files. A new version waits
-// until the user reloads (registerType prompt); the page reports it (src/store/persistence/offline.ts).
+// Makes the page installable and usable without a network: a service worker stores the page, but not the manual.
+// A new version waits until the user reloads (registerType prompt); the page reports it (src/store/persistence/offline.ts).
 import { VitePWA } from 'vite-plugin-pwa'
 
 export function offline() {
@@ -25,6 +25,7 @@ export function offline() {
     workbox: {
       sourcemap: false,
       globPatterns: ['**/*.{js,css,html,svg,png,txt}'],
+      globIgnores: ['docs/**'],
       cleanupOutdatedCaches: true,
       // The stored index.html also answers for its own folder, with any query. Every other address is left to the
       // server, which may host other pages or the live cluster.

@@ -20,7 +20,14 @@ describe.skipIf(process.platform === 'win32')('a documented command in a checkou
     await whileServing('PORT=0 HOST=localhost npm start', root, async (url) => {
       expect(await textAt(url)).toContain('name="mesoscope-live"')
       expect(JSON.parse(await textAt(new URL('v2/apps', url)))).toEqual({ apps: [] })
+      expect(await textAt(new URL('docs/', url))).toContain('href="guide.html"')
     })
+  })
+
+  // The invalid port ends the command before it listens.
+  it('npm start says when HOST chose the address', async () => {
+    await expect(run('HOST=localhost PORT=70000 npm start')).rejects.toThrow('from the environment variable HOST')
+    await expect(run('HOST=localhost PORT=70000 npm start -- --host localhost')).rejects.not.toThrow('variable HOST')
   })
 
   it('npm run dev serves the page from its source', async () => {

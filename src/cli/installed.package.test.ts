@@ -90,8 +90,12 @@ describe('the package, installed in an empty folder', () => {
     expect(readdirSync(path.join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual([
       'mesoscope',
     ])
-    const manual = spawnSync('tar', ['-czf', '-', 'docs'], { cwd: root, maxBuffer: 1 << 26 }).stdout.length
-    expect(manual).toBeLessThan(2_500_000)
+    // The manual is in the package twice: as Markdown, and rendered.
+    const copies = ['docs', 'dist/docs'].map(
+      (name) => spawnSync('tar', ['-czf', '-', name], { cwd: root, maxBuffer: 1 << 26 }).stdout.length,
+    )
+    expect(Math.max(...copies)).toBeLessThan(2_500_000)
+    const manual = copies.reduce((sum, bytes) => sum + bytes)
     expect(statSync(tarball).size - manual).toBeLessThan(3_000_000)
     const files = readdirSync(path.join(folder, 'node_modules/mesoscope'), { recursive: true }).map(String)
     expect(files.filter((file) => /\.map$|\.test\./.test(file))).toEqual([])

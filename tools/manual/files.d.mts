@@ -1,0 +1,1 @@
+export function manualFiles(): Map<string, () => string | Buffer>
