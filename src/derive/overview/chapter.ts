@@ -63,6 +63,8 @@ export interface OverviewRow {
   readonly records: readonly number[]
   /** The kind of the row's events, and their records without those of repetitions. Absent for a note that sums up. */
   readonly events?: { readonly kind: EventKind; readonly records: readonly number[]; readonly isLargeRound?: true }
+  /** Only for a status update: the Mesos state that it reports. */
+  readonly taskState?: string
   /** Only for a decline: the ACCEPT calls that answered other offers of the same message. */
   readonly accepts?: readonly number[]
   /** The record at which the row is complete, where playback stops; Infinity while a message is under way. */

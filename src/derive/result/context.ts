@@ -20,5 +20,6 @@ export interface Context {
 export interface Lead extends Pick<Result, 'headline' | 'subject' | 'affected' | 'isTrouble' | 'owner' | 'waiting'> {
   readonly detail: () => string
   readonly phases: () => readonly Phase[]
+  readonly measure?: () => Result['measure']
   readonly notes: () => readonly string[]
 }

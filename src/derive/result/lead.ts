@@ -16,6 +16,7 @@ import { momentBefore } from './change.ts'
 import type { Context, Lead } from './context.ts'
 import { gapsOf, type Impact, isApp, isRepaired, mainImpact } from './impacts.ts'
 import { costText, impactDetail, impactHeadline, joinSentences, masterCountText } from './impactText.ts'
+import { measureOfImpact, measureOfLaunch } from './measure.ts'
 import { causeText, faultRule, impactNotes } from './notes.ts'
 import { type Phase, phasesOfGaps, phasesOfLaunch } from './phases.ts'
 import { stayedUpLead } from './stayedUp.ts'
@@ -44,6 +45,7 @@ function impactLead(context: Context, impact: Impact, open: Chapter): Lead {
     waiting: isOpen ? { app: workload.id } : null,
     detail: () => impactDetail(phrases, impact, now, hasWorked),
     phases: () => phasesOfGaps(now, workload, gapsOf(impact, now)),
+    measure: () => measureOfImpact(impact, now),
     notes: () => impactNotes(context, impact),
   }
   const isUpgrade = change.actions.some(
@@ -131,6 +133,7 @@ function chapterLead(context: Context, chapter: Chapter): Lead {
     waiting: isStuck(chapter) && chapter.owner?.app ? { app: chapter.owner.app } : null,
     detail: () => givenUp?.detail ?? joinSentences(phrases, [waits && partlyRunningText(context, subject), first]),
     phases,
+    measure: () => measureOfLaunch(phases(), chapter.toMs),
     notes: () => {
       if (givenUp?.detail) return waits ? [first] : faultRule(context)
       return nonEmptyTexts([...others, subject && causeText(context, subject, chapter, phases())])

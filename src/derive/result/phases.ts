@@ -81,6 +81,8 @@ const MAX_LOSSES = 100
 const MIN_RELAUNCH_SHARE = 0.1
 /** If there are more phases, the small ones are counted with the longest. */
 const USUAL_PHASES = 3
+/** A cause describes a period only if it lasted for this part of it. */
+const MIN_COVERED_SHARE = 0.8
 /** Of the small phases that are shorter than this, only the final launch is named. */
 const MIN_NAMED_MS = 100
 
@@ -303,4 +305,17 @@ export function phasesOfLaunch(now: TraceMoment, tasks: readonly Task[], period:
     toMs: Infinity,
   }
   return joined(piecesOf(period, [...withWaits(launch, waitParts(now, tasks[0].workload, period.fromMs)), rest]))
+}
+
+/** What a workload was waiting for during nearly all of a period. Null if the history has no such cause. */
+export function phaseDuring(now: TraceMoment, workload: Workload, period: Period): PhaseKind | null {
+  const { fromMs, toMs } = period
+  const newest = tasksUntil(workload, Math.min(now.ordinal, now.trace.ordinalAt(fromMs))).at(-1)
+  const launch = launchParts(now, newest).filter(({ kind }) => isStarting(kind))
+  const covers = (part: Part): boolean =>
+    Math.min(toMs, part.toMs) - Math.max(fromMs, part.fromMs) >= MIN_COVERED_SHARE * (toMs - fromMs)
+  const part =
+    [...launch, ...recentLossParts(now, workload), ...removedParts(now, workload)].find(covers) ??
+    waitParts(now, workload, fromMs).find(covers)
+  return part?.kind ?? null
 }

@@ -56,6 +56,9 @@ export function resultAt(now: TraceMoment, words: Formats, chapter?: Chapter): R
         label: phrases.t(`spent.${kind}`),
       }))
     },
+    get measure() {
+      return lead.measure?.() ?? null
+    },
     get splits() {
       return contestPhase ? splitBarsOf(scan, phrases, contestPhase, ordinal) : []
     },

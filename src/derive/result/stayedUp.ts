@@ -41,6 +41,8 @@ function duplicatesOf({ now, phrases, period }: Context, app: Workload) {
   const wanted = highest[0]?.wanted ?? 0
   return {
     count: Math.min(instanceCount(givenUp), most - wanted),
+    app,
+    measure: { kind: 'surplus' as const, periods: highest, ms: durationOf(highest), count: most, expected: wanted },
     text: phrases.t('cost.duplicates', { name: app.id, time, count: most, wanted }),
   }
 }
@@ -92,6 +94,7 @@ export function stayedUpLead(context: Context): Lead | null {
         duplicates.slice(0, 2).map(({ text }) => text),
       ) || phrases.t('cost.none', { time }),
     phases: () => [],
+    measure: () => duplicates.find(({ app }) => app === first)?.measure ?? null,
     notes: () => {
       if (duplicates.length > 0) return nonEmptyTexts([phrases.t('cause.duplicates'), lateReturnText(context)])
       if (crashes(fault.action, 'scheduler')) return [phrases.t('cause.failoverTimeout')]

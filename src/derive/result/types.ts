@@ -3,6 +3,7 @@ import type { SplitBar } from '../contest/split.ts'
 import type { Workload } from '../history/types.ts'
 import type { Chapter } from '../overview/chapter.ts'
 import type { Owner } from '../trace/owners.ts'
+import type { Measure } from './measure.ts'
 import type { Period } from './period.ts'
 import type { PhaseKind } from './phases.ts'
 
@@ -46,6 +47,7 @@ export interface Result {
   /** Where the time went, in the order of time, and whose time it was. */
   readonly phases: readonly ResultPhase[]
   readonly owner: Owner | null
+  readonly measure: Measure | null
   readonly splits: readonly SplitBar[]
   /** The worst first. */
   readonly others: readonly ResultLine[]

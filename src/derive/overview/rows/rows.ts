@@ -51,7 +51,7 @@ function completeOrdinalsByPlanId({ scan, chapter }: OverviewContext, plans: rea
 /** Usually one row. An offer may be split into a row per agent, of which the last keeps the plan's id. */
 export function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], completeOrdinal: number): OverviewRow[] {
   const { phrases, cursor, chapter, plan, tasks } = context
-  const { round } = context.firstEvent
+  const { round, update } = context.firstEvent
   const arrows = arrowsOf(context)
   const hasLostMessage = arrows.some(({ fate }) => fate === 'lost')
   // The row also stands for the `folded` events, which repeat its own and get no rows.
@@ -69,6 +69,7 @@ export function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], co
       records: ownRecords,
       ...(chapter.isLargeRound && { isLargeRound: chapter.isLargeRound }),
     },
+    ...(update && { taskState: update.state }),
     ...(plan.kind === 'decline' && round && { accepts: round.accepts.filter((sent) => sent <= cursor) }),
     repeat: loopFrameOf(context, allPlans), // A frame around the row that counts the folded events: "3 more".
   }
