@@ -10,12 +10,12 @@ import { useSize } from '#ui/widgets/useSize.ts'
 import styles from './pictures.module.css'
 import { timeText } from './wording.ts'
 
-const TICK_SECONDS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1800, 3600]
+const TICK_SECONDS = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1800, 3600]
 const TICK_PX = 64
 const MAX_ACTIONS = 12
 /** Parts of the axis before the period, and after the last event. */
 const [LEAD_IN, LEAD_OUT] = [0.03, 0.15]
-const MIN_SHOWN_MS = 5000
+const MIN_SHOWN_MS = 50
 
 export interface TimeRange {
   readonly startMs: number
@@ -67,11 +67,13 @@ export function Axis({ plan, shown }: AxisProps): ReactNode {
   const leastGapS = ((endMs - startMs) / 1000) * (TICK_PX / (useSize(element).width || TICK_PX))
   const gapMs = 1000 * (TICK_SECONDS.find((seconds) => seconds >= leastGapS) ?? 3600 * Math.ceil(leastGapS / 3600))
   const actions = actionsOf(plan)
+  const labelOf = (ms: number): string =>
+    gapMs < 1000 ? words.t('unit.s', { n: words.number(ms / 1000, 2) }) : timeText(words, ms)
   return (
     <div ref={element} className={styles.axis}>
       {range(Math.ceil(startMs / gapMs) * gapMs, endMs + 1, gapMs).map((ms) => (
         <span key={ms} style={placedAt(shown, ms)} aria-hidden>
-          {timeText(words, ms)}
+          {labelOf(ms)}
         </span>
       ))}
       {actions.map((action, index) => (
@@ -82,7 +84,7 @@ export function Axis({ plan, shown }: AxisProps): ReactNode {
           style={placedAt(shown, action.atMs)}
         >
           {index === 0 || index === actions.length - 1
-            ? timeText(words, action.atMs) + words.colon + actionLabel(words, action)
+            ? labelOf(action.atMs) + words.colon + actionLabel(words, action)
             : null}
         </p>
       ))}
