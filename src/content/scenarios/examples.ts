@@ -119,7 +119,7 @@ export const EXAMPLES: readonly Example[] = [
     },
     opensAtMs: justBefore(60_000),
     pause: { atMs: 60_000 },
-    setting: 'minimumHealthCapacity',
+    setting: 'maximumOverCapacity',
     lesson: 'rolling-upgrades',
   },
   {

@@ -28,9 +28,10 @@ export function changedFields({ changes }: Version): readonly ChangedField[] {
   return [...new Map(changes.flatMap(fieldsOf).map((field) => [field.name, field])).values()]
 }
 
-/** The check that a version never passes, if that and the checks are all that has changed. */
+/** The check that a version never passes, if that, the checks and the upgrade strategy are all that has changed. */
 export function simulatedFailureOf(version: Version): 'healthyAfter' | 'readyAfter' | undefined {
-  if (changedFields(version).filter(({ name }) => !name.endsWith('Checks')).length > 1) return undefined
+  if (changedFields(version).filter(({ name }) => !name.endsWith('Checks') && name !== 'upgradeStrategy').length > 1)
+    return undefined
   return (['healthyAfter', 'readyAfter'] as const).find((key) => {
     const variable = BEHAVIOUR_VARIABLES[key]
     return version.changes.some(

@@ -86,28 +86,35 @@ export const MEMORY: FieldsByKind = {
   process: sumOf(processes, 'resources.limits.memory', 64),
 }
 
+type CapacityKey = keyof ReturnType<typeof defaultUpgrade>
+
 /** Marathon needs both numbers of an upgrade strategy, and has other defaults for a workload with a volume. */
-function healthCapacity(path: Path, volumesPath: Path): Field {
-  const defaultOf = (definition: Fields) =>
-    defaultUpgrade(
-      asObjects(memberAt(definition, volumesPath)).some(({ persistent, external }) => persistent ?? external),
-    )
+function capacity(key: CapacityKey, path: Path, volumesPath: Path): Field {
+  const hasVolume = (definition: Fields): boolean =>
+    asObjects(memberAt(definition, volumesPath)).some(({ persistent, external }) => persistent ?? external)
+  const defaultOf = (definition: Fields) => defaultUpgrade(hasVolume(definition))
   const strategyOf = (definition: Fields): Fields =>
     asObject(memberAt(definition, path)) ?? { ...defaultOf(definition) }
   return {
-    key: 'minimumHealthCapacity',
+    key,
     syntax: numberField,
-    default: (definition) => ({ of: 'Marathon', value: defaultOf(definition).minimumHealthCapacity }),
-    read: (definition) => Number(strategyOf(definition)['minimumHealthCapacity'] ?? 1),
-    write: (definition, value) =>
-      withMemberAt(definition, path, { ...strategyOf(definition), minimumHealthCapacity: value }),
+    isPerUpgrade: true,
+    isFixed: (definition) =>
+      memberAt(definition, ['labels', 'MARATHON_SINGLE_INSTANCE_APP']) === 'true' ||
+      (key === 'maximumOverCapacity' && hasVolume(definition)),
+    default: (definition) => ({ of: 'Marathon', value: defaultOf(definition)[key] }),
+    read: (definition) => Number(strategyOf(definition)[key] ?? 1),
+    write: (definition, value) => withMemberAt(definition, path, { ...strategyOf(definition), [key]: value }),
   }
 }
 
-export const HEALTH_CAPACITY: FieldsByKind = {
-  app: healthCapacity(['upgradeStrategy'], ['container', 'volumes']),
-  pod: healthCapacity(['scheduling', 'upgrade'], ['volumes']),
-}
+const capacityFields = (key: CapacityKey): FieldsByKind => ({
+  app: capacity(key, ['upgradeStrategy'], ['container', 'volumes']),
+  pod: capacity(key, ['scheduling', 'upgrade'], ['volumes']),
+})
+
+export const HEALTH_CAPACITY = capacityFields('minimumHealthCapacity')
+export const OVER_CAPACITY = capacityFields('maximumOverCapacity')
 
 interface ConstraintSyntax {
   readonly path: (definition: Fields) => Path

@@ -7,6 +7,7 @@ export const SETTING_IDS = [
   'offerTimeout',
   'declineFor',
   'minimumHealthCapacity',
+  'maximumOverCapacity',
   'gracePeriod',
   'backoffFactor',
   'cpus',

@@ -1,11 +1,11 @@
 /** The settings that What if varies and the scenario's form shows. `types.ts` explains the keys of an entry. */
 import { MAX_MS } from '../scenario/shape.ts'
 import { anyOf, batchKey, marathonFlag, masterFlag, roleWeight } from './clusterPlaces.ts'
-import { BACKOFF_FACTOR, CPUS, GRACE_PERIOD, HEALTH_CAPACITY, MEMORY, PER_HOST } from './fields.ts'
+import { BACKOFF_FACTOR, CPUS, GRACE_PERIOD, HEALTH_CAPACITY, MEMORY, OVER_CAPACITY, PER_HOST } from './fields.ts'
 import { marathonMillis, marathonSeconds, mesosDuration, mesosNumber, secondsField } from './flagSyntax.ts'
 import type { SettingId } from './ids.ts'
 import type { RunFacts, Setting, SettingValue } from './types.ts'
-import { workloadField } from './workloadPlaces.ts'
+import { type FieldsByKind, workloadField } from './workloadPlaces.ts'
 
 const SECOND = 1000
 const MINUTE = 60 * SECOND
@@ -38,6 +38,21 @@ function sizes(resource: 'cpus' | 'mem'): Pick<Setting, 'usual' | 'stops'> {
       const step = 2 ** Math.floor(Math.log2(agent / 16))
       return steps(step, agent, step).map(round)
     },
+  }
+}
+
+function upgradeCapacity(fields: FieldsByKind): Setting {
+  return {
+    place: workloadField(fields),
+    unit: 'share',
+    range: { min: 0, max: 1 },
+    usual: () => steps(0, 1, 0.25),
+    stops: () => steps(0, 1, 0.05),
+    needsMs: () => 0,
+    suggestedAfter: ['upgrade'],
+    governsDeployment: true,
+    picture: 'track',
+    figures: ['worst', 'most', 'doneAfter'],
   }
 }
 
@@ -91,6 +106,7 @@ export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
     stops: () => [...steps(10 * SECOND, MINUTE, 10 * SECOND), ...steps(2 * MINUTE, 30 * MINUTE, MINUTE)],
     needsMs: theTimer,
     suggestedAfter: ['lostLaunch'],
+    hasStagingFlag: true,
     picture: 'track',
     marks: 'failure',
     figures: ['runsAt'],
@@ -122,17 +138,8 @@ export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
     marks: 'decline',
     figures: ['runsAt', 'declines'],
   },
-  minimumHealthCapacity: {
-    place: workloadField(HEALTH_CAPACITY),
-    unit: 'share',
-    range: { min: 0, max: 1 },
-    usual: () => steps(0, 1, 0.25),
-    stops: () => steps(0, 1, 0.05),
-    needsMs: () => 0,
-    suggestedAfter: ['upgrade'],
-    picture: 'track',
-    figures: ['worst', 'most', 'doneAfter'],
-  },
+  minimumHealthCapacity: { ...upgradeCapacity(HEALTH_CAPACITY), pairedWith: 'maximumOverCapacity' },
+  maximumOverCapacity: { ...upgradeCapacity(OVER_CAPACITY), pairedWith: 'minimumHealthCapacity' },
   gracePeriod: {
     place: workloadField(GRACE_PERIOD),
     unit: 'seconds',
@@ -141,6 +148,8 @@ export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
     stops: () => [...steps(0, 90, 5), ...steps(120, 300, 30)],
     needsMs: (seconds) => Number(seconds) * SECOND,
     suggestedAfter: ['checkKills', 'processLaunch'],
+    governsDeployment: true,
+    isOptional: true,
     picture: 'track',
     marks: 'kill',
     figures: ['killed', 'runsAt', 'reportedAt'],
@@ -153,6 +162,7 @@ export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
     stops: () => steps(1, 2, 0.05),
     needsMs: (_, { isRepaired, maxBackoffMs }) => (isRepaired ? maxBackoffMs : 0),
     suggestedAfter: ['crashLoop'],
+    governsDeployment: true,
     picture: 'track',
     marks: 'failure',
     figures: ['failures', 'runsAt'],
@@ -185,6 +195,7 @@ export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
     stops: () => steps(0.25, 5, 0.25),
     needsMs: () => 0,
     suggestedAfter: ['contest'],
+    dividesCluster: true,
     picture: 'agents',
     figures: ['teams'],
   },

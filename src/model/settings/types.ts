@@ -2,6 +2,7 @@ import type { Fields } from '#base/json.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import type { MasterFlags } from '../scenario/types.ts'
 import type { FlagSyntax } from './flagSyntax.ts'
+import type { SettingId } from './ids.ts'
 
 /** In the unit of the document. Null: no limit. */
 export type SettingValue = number | null
@@ -17,6 +18,8 @@ export interface SettingTarget {
   readonly refused?: readonly number[]
   /** The actions that created the workload. An update can do that too, and then inherits nothing. */
   readonly creations?: readonly number[]
+  /** The updates that each began a separate upgrade. Scaling begins none. */
+  readonly upgrades?: readonly number[]
   /** Each `action` brought back the definition that the action `restores` had made; -1 is the stored definition. */
   readonly rollbacks?: readonly { readonly action: number; readonly restores: number }[]
   /** The version that is meant, as its scheduler reports it. Default: the last one in the document. */
@@ -36,7 +39,9 @@ export interface Place {
   readonly syntax?: FlagSyntax | undefined
   readonly value: SettingValue
   readonly defaults: readonly SettingDefault[]
-  /** The document with another value: from the start, or from the action that last set it. */
+  /** Whether the scheduler refuses every other value. */
+  readonly isFixed?: boolean
+  /** The document with another value. `workloadPlaces.ts` explains from when it applies to a workload. */
   readonly withValue: (value: SettingValue) => ScenarioDocument
   /** For a workload's setting: reads it from a definition. */
   readonly valueIn?: (definition: Fields) => SettingValue | undefined
@@ -112,6 +117,16 @@ export interface Setting {
   /** How long after the last action a value may take to show its effect. */
   readonly needsMs: (value: SettingValue, facts: RunFacts) => number
   readonly suggestedAfter: readonly Situation[]
+  /** The setting that works together with this one. It is suggested after the user has watched a row. */
+  readonly pairedWith?: SettingId
+  /** It acts on the version that is being deployed, even if that version is then rolled back. */
+  readonly governsDeployment?: true
+  /** Some versions of a workload may lack it. */
+  readonly isOptional?: true
+  /** It has another flag for a task that is already staging. */
+  readonly hasStagingFlag?: true
+  /** It divides the cluster among roles, and means nothing with only one role. */
+  readonly dividesCluster?: true
   readonly picture: 'track' | 'agents'
   readonly marks?: MarkKind
   readonly figures: readonly FigureId[]

@@ -6,6 +6,9 @@
  *                               ^ changed                            ^ changed
  *
  * After a rollback, that is the definition which set the value of the restored version.
+ *
+ * Marathon reads an upgrade strategy from the new version. It therefore goes into the upgrade's own update, which
+ * leaves earlier upgrades unchanged.
  */
 import { type Fields, sameJson, withMemberAt } from '#base/json.ts'
 import { processIdOf } from '../bcs/processIds.ts'
@@ -17,6 +20,9 @@ import type { Place, PlaceFinder, SettingDefault, SettingTarget, SettingValue } 
 
 /** A setting in the definition of one kind of workload. */
 export interface Field extends Pick<Place, 'key' | 'syntax'> {
+  /** Each upgrade counts as setting the value anew. */
+  readonly isPerUpgrade?: true
+  readonly isFixed?: (definition: Fields) => boolean
   readonly default?: (definition: Fields) => SettingDefault
   /** Undefined if this definition has no such setting, as an app without health checks has no grace period. */
   readonly read: (definition: Fields) => SettingValue | undefined
@@ -62,7 +68,7 @@ interface Revision {
 }
 
 function revisionsOf(definitions: readonly Definition[], field: Field, target: SettingTarget): readonly Revision[] {
-  const { workload, creations = [], rollbacks = [] } = target
+  const { workload, creations = [], upgrades = [], rollbacks = [] } = target
   const steps = [...definitions.map((definition) => ({ action: actionIndexOf(definition), definition })), ...rollbacks]
   const revisions: Revision[] = []
   for (const step of steps.sort((a, b) => a.action - b.action)) {
@@ -76,7 +82,8 @@ function revisionsOf(definitions: readonly Definition[], field: Field, target: S
     const before = startsAnew ? undefined : revisions.at(-1)
     const given = Object.fromEntries(Object.entries(values).filter(([, member]) => member !== null))
     const whole = isPartial ? { ...before?.whole, ...given } : values
-    const keepsValue = before && field.read(before.whole) === field.read(whole)
+    const setsAnew = field.isPerUpgrade && upgrades.includes(step.action)
+    const keepsValue = before && !setsAnew && field.read(before.whole) === field.read(whole)
     revisions.push({ ...step, whole, origin: keepsValue ? before.origin : step.definition })
   }
   return revisions
@@ -129,6 +136,7 @@ export function workloadField(fields: FieldsByKind, { decidesPlacement = false }
           launchesAnew ? withoutRunningTasks(document, target) : document,
         )
     const defaults = field.default ? [field.default(current.whole)] : []
-    return { key: field.key, syntax: field.syntax, value, defaults, withValue, valueIn: field.read }
+    const isFixed = field.isFixed?.(current.whole) ?? false
+    return { key: field.key, syntax: field.syntax, value, defaults, isFixed, withValue, valueIn: field.read }
   }
 }

@@ -2,6 +2,10 @@
  * What if. Each setting has a question (`ask`), a list entry (`option`), the event that it `needs`, a `name`, a `column`
  * heading, and an explanation (`about`).
  */
+import type { SettingId } from '#model/settings/ids.ts'
+
+type SettingText = `${'ask' | 'option' | 'needs' | 'name' | 'column' | 'about'}.${SettingId}`
+
 export default {
   question: 'What if {ask}',
   'ask.missedPings': 'the missed ping limit changed?',
@@ -11,6 +15,7 @@ export default {
   'ask.offerTimeout': 'the offer timeout changed?',
   'ask.declineFor': 'the decline filter duration changed?',
   'ask.minimumHealthCapacity': 'the minimum health capacity changed?',
+  'ask.maximumOverCapacity': 'the maximum over capacity changed?',
   'ask.gracePeriod': 'the startup grace period changed?',
   'ask.backoffFactor': 'the backoff factor changed?',
   'ask.cpus': 'the CPU request changed?',
@@ -23,6 +28,7 @@ export default {
   'option.offerTimeout': 'Offer timeout',
   'option.declineFor': 'Decline filter duration',
   'option.minimumHealthCapacity': 'Minimum health capacity',
+  'option.maximumOverCapacity': 'Maximum over capacity',
   'option.gracePeriod': 'Startup grace period',
   'option.backoffFactor': 'Backoff factor',
   'option.cpus': 'CPU request',
@@ -37,6 +43,7 @@ export default {
   'needs.offerTimeout': 'an unanswered offer',
   'needs.declineFor': 'a wait after a declined offer',
   'needs.minimumHealthCapacity': 'an upgrade of running instances',
+  'needs.maximumOverCapacity': 'an upgrade of running instances',
   'needs.gracePeriod': 'a launch with health checks',
   'needs.backoffFactor': 'a crash loop',
   'needs.cpus': 'a launch',
@@ -49,6 +56,7 @@ export default {
   'name.offerTimeout': 'Offer timeout',
   'name.declineFor': 'Decline filter duration',
   'name.minimumHealthCapacity': 'Minimum percentage healthy during upgrades',
+  'name.maximumOverCapacity': 'Extra instances allowed during upgrades',
   'name.gracePeriod': 'Startup grace period',
   'name.backoffFactor': 'Launch backoff factor',
   'name.cpus': 'CPUs per instance or task',
@@ -61,6 +69,7 @@ export default {
   'column.offerTimeout': 'Offer timeout',
   'column.declineFor': 'Filter',
   'column.minimumHealthCapacity': 'Minimum capacity',
+  'column.maximumOverCapacity': 'Over capacity',
   'column.gracePeriod': 'Grace period',
   'column.backoffFactor': 'Backoff factor',
   'column.cpus': 'CPUs',
@@ -84,6 +93,10 @@ export default {
     'An upgrade stops old instances of {name} only while this percentage stays healthy. A higher value keeps more instances serving, but can take more rounds. If no instance may stop, Marathon starts an extra one, which needs free resources.',
   'about.minimumHealthCapacity.resident':
     '{name} has a persistent volume, so an upgrade cannot start extra instances. If this percentage allows no instance to stop, Marathon stops one anyway. A single instance therefore goes down even at 100%.',
+  'about.maximumOverCapacity':
+    'An upgrade may run this percentage of extra instances of {name}, rounded down. A higher value can save rounds, but needs free resources. The minimum health capacity decides how many instances keep serving.',
+  'about.maximumOverCapacity.resident':
+    '{name} has a persistent volume, so Marathon accepts only 0%. A new instance needs the volume of the old one, and cannot start beside it.',
   'about.gracePeriod':
     'After an instance of {name} starts, failed health checks are ignored for this long, or until a check first passes. Too short a period kills a slow starter repeatedly; a long one delays replacing an instance that never becomes healthy.',
   'about.gracePeriod.process':
@@ -193,4 +206,4 @@ export default {
   'note.worse': { one: '{name} is worse off', other: '{count} other apps are worse off, such as {name}' },
   'note.starved': '{team} would fit, but the resources are offered to {rival}, which declines them',
   'note.idle': '“{action}” had no effect',
-} as const
+} as const satisfies Record<SettingText, string> & Record<string, unknown>

@@ -7,6 +7,7 @@ export default {
   'ask.offerTimeout': '改变邀约超时呢？',
   'ask.declineFor': '改变拒绝后的过滤时长呢？',
   'ask.minimumHealthCapacity': '改变最低健康容量呢？',
+  'ask.maximumOverCapacity': '改变最大超额容量呢？',
   'ask.gracePeriod': '改变启动宽限期呢？',
   'ask.backoffFactor': '改变退避倍数呢？',
   'ask.cpus': '改变申请的 CPU 呢？',
@@ -19,6 +20,7 @@ export default {
   'option.offerTimeout': '邀约超时',
   'option.declineFor': '拒绝后的过滤时长',
   'option.minimumHealthCapacity': '最低健康容量',
+  'option.maximumOverCapacity': '最大超额容量',
   'option.gracePeriod': '启动宽限期',
   'option.backoffFactor': '退避倍数',
   'option.cpus': '申请的 CPU',
@@ -33,6 +35,7 @@ export default {
   'needs.offerTimeout': '邀约得不到答复',
   'needs.declineFor': '拒绝邀约后等待资源',
   'needs.minimumHealthCapacity': '升级运行中的实例',
+  'needs.maximumOverCapacity': '升级运行中的实例',
   'needs.gracePeriod': '启动带健康检查的实例',
   'needs.backoffFactor': '应用反复崩溃',
   'needs.cpus': '启动任务',
@@ -45,6 +48,7 @@ export default {
   'name.offerTimeout': '邀约超时',
   'name.declineFor': '拒绝后的过滤时长',
   'name.minimumHealthCapacity': '升级时必须保持健康的比例',
+  'name.maximumOverCapacity': '升级时允许额外运行的实例比例',
   'name.gracePeriod': '启动后的宽限期',
   'name.backoffFactor': '启动退避倍数',
   'name.cpus': '每个实例或任务的 CPU',
@@ -57,6 +61,7 @@ export default {
   'column.offerTimeout': '邀约超时',
   'column.declineFor': '过滤时长',
   'column.minimumHealthCapacity': '最低健康容量',
+  'column.maximumOverCapacity': '超额容量',
   'column.gracePeriod': '宽限期',
   'column.backoffFactor': '退避倍数',
   'column.cpus': 'CPU',
@@ -79,6 +84,10 @@ export default {
     '只有 {name} 仍有这一比例的实例健康，升级才会停掉旧实例。比例越高，保持服务的实例越多，但需要更多轮次；一个都不能停时，Marathon 总会多启动一个，这需要空余资源。',
   'about.minimumHealthCapacity.resident':
     '{name} 有持久卷，升级时不能多启动实例。即使这一比例不允许停掉任何实例，Marathon 也会停掉一个。因此只有一个实例时，设为 100% 也会中断服务。',
+  'about.maximumOverCapacity':
+    '升级时，{name} 最多可以按这一比例额外运行实例（向下取整）。比例越高，所需轮次可能越少，但需要空余资源。有多少实例保持服务，由最低健康容量决定。',
+  'about.maximumOverCapacity.resident':
+    '{name} 有持久卷，因此 Marathon 只接受 0%。新实例需要旧实例的卷，两者不能同时运行。',
   'about.gracePeriod':
     '{name} 的实例启动后，这段时间内的健康检查失败不计数；检查一旦通过，宽限期即告结束。太短，启动慢的实例会被反复终止；太长，从未健康过的实例会留得更久。',
   'about.gracePeriod.process':

@@ -17,8 +17,7 @@ function settingTest(now: TraceMoment, whole: ScenarioDocument) {
   const document = documentUntil(now, whole)
   const refused = ineffectiveActions(now.trace, document)
   return (id: SettingId, subject: Subject, triggers: readonly Trigger[]): boolean => {
-    // Only health checks come and go with an app's versions.
-    if (id !== 'gracePeriod') return SETTINGS[id].place(document, { ...subject, refused }) !== null
+    if (!SETTINGS[id].isOptional) return SETTINGS[id].place(document, { ...subject, refused }) !== null
     const target = { ...subject, refused, ...versionHistory(now, document, subject) }
     return triggers.some((one) => concerns(one, subject)) || SETTINGS[id].place(document, target) !== null
   }
@@ -38,7 +37,7 @@ export function settingsAt(
     return all.some((subject) => triggers.some((one) => concerns(one, subject)) && has(id, subject, triggers))
   })
   // A weight means nothing without a second role, and with one it has an event.
-  const others = SETTING_IDS.filter((id) => !withEvent.includes(id) && id !== 'weight')
+  const others = SETTING_IDS.filter((id) => !withEvent.includes(id) && !SETTINGS[id].dividesCluster)
   return { withEvent, withoutEvent: others.filter((id) => present.some((subject) => has(id, subject, []))) }
 }
 

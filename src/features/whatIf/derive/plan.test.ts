@@ -11,6 +11,7 @@ import { exceedsBudget } from './budget.ts'
 import { settingsAt } from './choices.ts'
 import { notesOf } from './circumstances.ts'
 import { planAt } from './plan.ts'
+import { settingAfterRow } from './suggestion.ts'
 
 const framework = 'marathon'
 const WEB = { id: '/web', cmd: './serve', cpus: 1, mem: 256, instances: 3 }
@@ -69,6 +70,7 @@ describe('after a broken version, its rollback and a dead host', () => {
   it.each([
     ['missedPings', 310_000, 4],
     ['minimumHealthCapacity', 110_000, 3],
+    ['maximumOverCapacity', 110_000, 3],
     ['gracePeriod', 110_000, 3],
     ['mem', 10_000, 1],
   ])('tries %s from %i ms, with %i actions', (setting, fromMs, length) => {
@@ -98,10 +100,54 @@ describe('after a broken version, its rollback and a dead host', () => {
   })
 })
 
-it('notes an outage that a value causes before the period', () => {
-  const plan = runOf(submit(), BROKEN, ROLL_BACK, update({ cmd: './v2' })).plan('minimumHealthCapacity')
-  const notes = notesOf(rowOf(plan, 0).circumstances, rowOf(plan, 1).circumstances)
-  expect(notes).toMatchObject([{ kind: 'earlier', measure: 'downMs', ownMs: 0 }])
+it('notes an outage that a flag of the master changes before the period', () => {
+  const pinned = submit({ constraints: [['hostname', 'LIKE', 'agent-[12]']] })
+  const plan = runOf(pinned, POWER_OFF, { ...POWER_OFF, agent: 'agent-2' }).plan('missedPings')
+  const notes = notesOf(rowOf(plan, 1).circumstances, rowOf(plan, 5).circumstances)
+  expect(notes).toMatchObject([{ kind: 'earlier', measure: 'downMs' }])
+})
+
+describe.each(['minimumHealthCapacity', 'maximumOverCapacity'])('%s', (setting) => {
+  const group = (cmd) => request('PUT', '/v2/groups/shop', { apps: [{ ...WEB, id: 'web', cmd }] })
+  const restart = { do: 'restartApp', framework, app: '/web' }
+
+  it.each([
+    ['an app', [submit(), BROKEN, ROLL_BACK, update({ cmd: './v2' })], 3],
+    ['a pod', [pod(1), pod(2, '/web'), pod(0.5, '/web')], 2],
+    ['a group', [group('./v1'), group('./v2'), group('./v3')], 2],
+    ['a restart after scaling', [submit(), update({ instances: 2 }), restart], 0],
+  ])('changes only the deployed definition for %s', (_, actions, index) => {
+    const plan = runOf(...actions).plan(setting)
+    const [before, after] = [plan.document.actions, plan.place.withValue(0).actions]
+    expect(after.toSpliced(index, 1)).toEqual(before.toSpliced(index, 1))
+    expect(JSON.stringify(after[index])).toContain(`"${setting}":0`)
+    expect(notesOf(rowOf(plan, 0).circumstances, rowOf(plan, 1).circumstances)).toEqual([])
+  })
+})
+
+it.each([
+  ['maximumOverCapacity', {}, 'minimumHealthCapacity'],
+  ['minimumHealthCapacity', {}, 'maximumOverCapacity'],
+  [
+    'minimumHealthCapacity',
+    { container: { type: 'MESOS', volumes: [{ containerPath: 'data', mode: 'RW', persistent: { size: 10 } }] } },
+    'minimumHealthCapacity',
+  ],
+  ['cpus', {}, 'cpus'],
+])('after a watched row of %s for an app with %j, suggests %s', (setting, app, next) => {
+  const { now, document } = runOf(submit(app))
+  expect(settingAfterRow(now, document, { setting, subject: '/web' })).toBe(next)
+})
+
+it.each(['missedPings', 'perHost'])('tries %s on the app’s outage, not on a later empty host', (setting) => {
+  const emptyHost = [
+    { do: 'addAgent', agent: { id: 'spare' } },
+    { ...POWER_OFF, agent: 'spare' },
+  ]
+  const { plan } = runOf(submit(), POWER_OFF, ...emptyHost, scale(4))
+  expect([plan(setting).fromMs, plan(setting, '/web').fromMs]).toEqual([110_000, 110_000])
+  expect(runOf(submit(), POWER_OFF, ...emptyHost).plan(setting, '/web').fromMs).toBe(110_000)
+  expect(runOf(submit(), ...emptyHost, scale(4)).plan(setting, '/web').fromMs).toBe(210_000)
 })
 
 it('dates duplicates from the cut link, not from a later action', () => {

@@ -24,7 +24,7 @@ import { settingsAt } from './choices.ts'
 import { currentEvent, documentUntil, eventsOf, type RunEvent } from './events.ts'
 import { belongsTo, isTeam, subjectOf, subjectsAt, subjectsNamed, workloadsOf } from './subjects.ts'
 import { awaitedLaunch, mainSubject, situationsAt, suggestedSetting } from './suggestion.ts'
-import { concerns, triggersOf } from './triggers.ts'
+import { affects, concerns, triggersOf } from './triggers.ts'
 import { ineffectiveActions, versionHistory } from './versions.ts'
 
 /** No trial waits for a longer timer. */
@@ -35,8 +35,7 @@ const ROUND_TO_MS = 10_000
 /** What may never end by itself gets this long. */
 const OPEN_ENDED_MS = 300_000
 const OPEN_ENDED: ReadonlySet<Situation> = new Set(['upgrade', 'crashLoop', 'checkKills'])
-/** These act on the version that is being deployed, even if it is then rolled back. */
-const GOVERNS_DEPLOYMENT: ReadonlySet<SettingId> = new Set(['minimumHealthCapacity', 'gracePeriod', 'backoffFactor'])
+const HOST_FAULTS: ReadonlySet<Situation> = new Set(['silentHost', 'lostHost'])
 
 export interface Plan extends Omit<Trial, 'value'> {
   /** Without what happens after the event. */
@@ -120,7 +119,7 @@ function steadyPeriod({ trace, scenario, ordinal, at }: TraceMoment) {
 
 function trialsOf(plan: Pick<Plan, 'setting' | 'target' | 'place' | 'event' | 'hasEvent'>, result: Result | null) {
   const { setting, target: subject, place, event, hasEvent } = plan
-  const { usual, stops: stopsOf, needsMs, picture, range, suggestedAfter } = SETTINGS[setting]
+  const { usual, stops: stopsOf, needsMs, picture, range, suggestedAfter, dividesCluster } = SETTINGS[setting]
   const [now, fromMs] = [event.end, event.opening.atMs]
   const pastActions = stepsUntil(historyOf(now).actions, now.ordinal).map(({ action, atMs }) => ({ ...action, atMs }))
   const actions = pastActions.filter((action) => action.atMs >= fromMs && action.do !== 'call')
@@ -134,7 +133,7 @@ function trialsOf(plan: Pick<Plan, 'setting' | 'target' | 'place' | 'event' | 'h
   const aftermathMs = AFTERMATH_MS + startupMsOf(now, subject)
   const situations = [...situationsAt(now, subject, result), ...(hasEvent ? suggestedAfter : [])]
   const isOpenEnded = situations.some((situation) => OPEN_ENDED.has(situation))
-  const steady = picture === 'agents' && (isTeam(subject.workload) || setting === 'weight') ? steadyPeriod(now) : null
+  const steady = picture === 'agents' && (isTeam(subject.workload) || dividesCluster) ? steadyPeriod(now) : null
   const endFor = (value: SettingValue): number => {
     const timerMs = needsMs(value, facts)
     const lastEventMs = Math.max(now.at, lastChangeMs + (timerMs > MAX_WAIT_MS ? 0 : timerMs))
@@ -176,11 +175,12 @@ function planEvent({ whole, words, setting, name }: PlanRequest, event: RunEvent
   const { end, opening } = event
   const [document, result] = [documentUntil(end, whole), resultAt(end, words)]
   const refused = ineffectiveActions(end.trace, document)
-  const rolledBackSinceMs = hasEvent && GOVERNS_DEPLOYMENT.has(setting) ? opening.atMs : Infinity
+  const { governsDeployment, hasStagingFlag = false } = SETTINGS[setting]
+  const deployedSinceMs = hasEvent && governsDeployment ? opening.atMs : Infinity
   const candidates = candidatesOf(event, result)
   for (const subject of name === undefined ? candidates : subjectsNamed(end, candidates, name)) {
-    const isStaging = setting === 'launchTimeout' && awaitedLaunch(end, subject, opening.atMs) === 'staging'
-    const target = { ...subject, refused, isStaging, ...versionHistory(end, document, subject, rolledBackSinceMs) }
+    const isStaging = hasStagingFlag && awaitedLaunch(end, subject, opening.atMs) === 'staging'
+    const target = { ...subject, refused, isStaging, ...versionHistory(end, document, subject, deployedSinceMs) }
     const place = SETTINGS[setting].place(document, target)
     if (!place) continue
     const plan = { setting, target, place, event, hasEvent }
@@ -192,6 +192,31 @@ function planEvent({ whole, words, setting, name }: PlanRequest, event: RunEvent
 /** The setting that the result at the cursor links to. */
 export function suggestionAt(now: TraceMoment, whole: ScenarioDocument, words: Formats): SettingId | null {
   return suggestedSetting(now, documentUntil(now, whole), resultAt(now, words))
+}
+
+interface EventSearch extends Pick<Choice, 'fromMs'> {
+  readonly setting: SettingId
+  /** Null if the user has chosen no subject. */
+  readonly named: readonly Subject[] | null
+  readonly isSuggested: boolean
+}
+
+/** The best first. A host fault that hit the subject's instances comes before a later one that missed them. */
+function* eventsToTry(now: TraceMoment, words: Formats, search: EventSearch): Generator<RunEvent> {
+  const { setting, named, isSuggested, fromMs } = search
+  const { suggestedAfter } = SETTINGS[setting]
+  const findTriggers = () =>
+    triggersOf(now, setting).filter((trigger) => named?.some((one) => concerns(trigger, one)) ?? true)
+  const hostFaults = suggestedAfter.some((one) => HOST_FAULTS.has(one)) ? findTriggers() : []
+  const hits = hostFaults.filter((fault) => named?.some((one) => affects(fault, one)) ?? fault.workloads.length > 0)
+  // The result names its own subject, but that need not be an app of the failed host.
+  const current = currentEvent(now, hits, fromMs)
+  const isSuggestedFor = (subject: Subject): boolean =>
+    (hits.length === 0 || affects(current, subject)) &&
+    situationsAt(now, subject, resultAt(now, words)).some((one) => suggestedAfter.includes(one))
+  if (fromMs !== undefined || (isSuggested && (named?.some(isSuggestedFor) ?? true))) return yield current
+  yield* eventsOf(now, hits, words)
+  yield* eventsOf(now, findTriggers(), words)
 }
 
 export function planAt(
@@ -209,18 +234,11 @@ export function planAt(
   if (named?.length === 0) return err('unknownSubject')
 
   const request = { whole, words, setting, name: choice.subject }
-  const findTriggers = () =>
-    triggersOf(now, setting).filter((trigger) => named?.some((one) => concerns(trigger, one)) ?? true)
-  // The result names its own subject, but that need not be an app of the failed host.
-  const isAboutHost = setting === 'missedPings' || setting === 'perHost'
-  const current = currentEvent(now, isAboutHost ? findTriggers() : [], choice.fromMs)
-  const isSuggestedFor = (subject: Subject): boolean =>
-    situationsAt(now, subject, resultAt(now, words)).some((one) => SETTINGS[setting].suggestedAfter.includes(one))
-  const keepsPeriod = choice.fromMs !== undefined || (setting === suggested && (named?.some(isSuggestedFor) ?? true))
-  for (const event of keepsPeriod ? [current] : eventsOf(now, findTriggers(), words)) {
+  const search = { setting, named, isSuggested: setting === suggested, fromMs: choice.fromMs }
+  for (const event of eventsToTry(now, words, search)) {
     const plan = planEvent(request, event, /* hasEvent */ true)
     if (plan) return ok(plan)
   }
-  const plan = planEvent(request, current, /* hasEvent */ false)
+  const plan = planEvent(request, currentEvent(now, [], choice.fromMs), /* hasEvent */ false)
   return plan ? ok(plan) : err('noSubject')
 }

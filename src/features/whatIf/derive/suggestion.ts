@@ -9,14 +9,15 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { appAt } from '#derive/trace/seriesIndex.ts'
 import { waitCauseAt, waitsOf } from '#derive/waits/waits.ts'
 import type { Subject } from '#features/whatIf/model/trial.ts'
+import { blockedDirections } from '#model/actions/cutWays.ts'
 import { actsOn, crashes, isNetworkFault, TRAITS } from '#model/actions/traits.ts'
 import type { Why } from '#model/explanation.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
-import { SETTING_IDS, type SettingId } from '#model/settings/ids.ts'
+import { isSettingId, SETTING_IDS, type SettingId } from '#model/settings/ids.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
 import type { Situation } from '#model/settings/types.ts'
 import { greatest } from 'd3'
-import { CRASHES, endTimes, isTeam, subjectOf, workloadsOf } from './subjects.ts'
+import { CRASHES, endTimes, isTeam, subjectOf, subjectsAt, subjectsNamed, workloadsOf } from './subjects.ts'
 
 const SITUATION_OF_WAIT: Partial<Record<Why, Situation>> = {
   HeldByOthers: 'heldOffer',
@@ -29,8 +30,7 @@ const SITUATION_OF_WAIT: Partial<Record<Why, Situation>> = {
 export function hostHitBy(now: TraceMoment, action: Action): string | null {
   if (TRAITS[action.do].kind !== 'fault' || action.do === 'deactivateAgent') return null
   if (actsOn(action, 'agent', 'agentUse', 'machine')) return String(action['agent'])
-  const ends: readonly string[] =
-    action.do === 'cutLink' ? action.between : action.do === 'cutOneWay' ? [action.from, action.to] : []
+  const ends: readonly string[] = blockedDirections(action)[0] ?? []
   const peer = ends.includes('master') ? ends.find((end) => end !== 'master') : undefined
   return peer !== undefined && historyOf(now).component(peer)?.kind === 'agent' ? peer : null
 }
@@ -131,6 +131,18 @@ export function situationsAt(now: TraceMoment, subject: Subject, result: Result 
     isLaunch && (obstacle ? situationOfCause(obstacle) : 'launch'),
   ]
   return situations.filter((situation) => typeof situation === 'string')
+}
+
+/** After a watched row: the setting that is paired with the row's, if the subject can change it; else the row's own. */
+export function settingAfterRow(
+  now: TraceMoment,
+  document: ScenarioDocument,
+  { setting, subject }: Readonly<{ setting: string; subject: string }>,
+): string {
+  const paired = isSettingId(setting) && SETTINGS[setting].pairedWith
+  if (!paired) return setting
+  const places = subjectsNamed(now, subjectsAt(now), subject).map((one) => SETTINGS[paired].place(document, one))
+  return places.some((place) => place && !place.isFixed) ? paired : setting
 }
 
 /** Null if the result depends on none of the settings, as after a crash of the master. */

@@ -6,7 +6,7 @@ import type { RecordStamp, Span, Task, Wait, Workload } from '#derive/history/ty
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { waitsOf } from '#derive/waits/waits.ts'
 import type { Subject } from '#features/whatIf/model/trial.ts'
-import { actsOn, TRAITS } from '#model/actions/traits.ts'
+import { actsOn, takesDown, TRAITS } from '#model/actions/traits.ts'
 import { WAIT_CAUSES } from '#model/explanation.ts'
 import { GRACE_PERIOD } from '#model/settings/fields.ts'
 import type { SettingId } from '#model/settings/ids.ts'
@@ -27,8 +27,10 @@ export interface Trigger {
   readonly isShared?: boolean
 }
 
-export const concerns = ({ isShared = false, workloads }: Trigger, subject: Subject): boolean =>
-  isShared || workloads.some((one) => belongsTo(one, subject))
+export const affects = ({ workloads }: Pick<Trigger, 'workloads'>, subject: Subject): boolean =>
+  workloads.some((one) => belongsTo(one, subject))
+
+export const concerns = (trigger: Trigger, subject: Subject): boolean => trigger.isShared || affects(trigger, subject)
 
 type Finder = (now: TraceMoment) => readonly Trigger[]
 
@@ -129,7 +131,7 @@ const checkedLaunches = perWorkload((now, workload) => {
 const crashLoops = perWorkload((now, workload) => {
   if (isTeam(workload)) return []
   const actions = pastActions(now)
-  const launchFaults = actions.filter(({ action }) => action.do === 'failLaunches')
+  const launchFaults = actions.filter(({ action }) => actsOn(action, 'launches') && takesDown(action))
   const crashedByUser = new Set(
     actions.filter(({ action }) => actsOn(action, 'task')).map(({ action }) => action['task']),
   )
@@ -172,6 +174,7 @@ const FINDERS: Readonly<Record<SettingId, readonly Finder[]>> = {
   offerTimeout: [faults('heldOffer'), waitsFor('heldOffer', MIN_TIMED_WAIT_MS)],
   declineFor: [waitsFor('filter', MIN_TIMED_WAIT_MS), waitsWhileDeclining],
   minimumHealthCapacity: [upgrades],
+  maximumOverCapacity: [upgrades],
   gracePeriod: [checkedLaunches],
   backoffFactor: [crashLoops],
   cpus: [launches, resizes, waitsFor('lacksCpus')],

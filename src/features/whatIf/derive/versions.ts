@@ -52,13 +52,16 @@ export function ineffectiveActions(trace: TraceStore, document: ScenarioDocument
   )
 }
 
-/** The newest version is meant, unless it rolls back one that was deployed at `rolledBackSinceMs` or later. */
+/**
+ * The newest version is meant, unless it rolls back one that was deployed at `deployedSinceMs` or later. The updates
+ * from that time on count as one upgrade.
+ */
 export function versionHistory(
   now: TraceMoment,
   document: ScenarioDocument,
   subject: Subject,
-  rolledBackSinceMs = Infinity,
-): Pick<SettingTarget, 'creations' | 'rollbacks' | 'version'> {
+  deployedSinceMs = Infinity,
+): Pick<SettingTarget, 'creations' | 'upgrades' | 'rollbacks' | 'version'> {
   const [workload] = workloadsOf(now, subject)
   if (!workload || isTeam(workload)) return {}
   const actionOf = actionFinder(now.trace, document)
@@ -67,9 +70,12 @@ export function versionHistory(
     .map((version) => ({ ...version, action: actionOf(version.ordinal) }))
     .filter(({ ordinal, action }) => ordinal <= now.ordinal || action >= 0)
   const [previous, newest] = [versions.at(-2), versions.at(-1)]
-  const meant = isRollback(newest) && previous && previous.atMs >= rolledBackSinceMs ? previous : newest
+  const meant = isRollback(newest) && previous && previous.atMs >= deployedSinceMs ? previous : newest
+  const updates = versions.filter(({ cause }) => cause === 'update')
+  const followUps = updates.filter((one) => one.atMs >= deployedSinceMs && !isRollback(one)).slice(1)
   return {
     creations: versions.filter(({ cause }) => cause === 'created').map(({ action }) => action),
+    upgrades: updates.filter((one) => !followUps.includes(one)).map(({ action }) => action),
     rollbacks: versions.flatMap(({ cause, action, restores }) =>
       cause === 'rollback' && restores ? { action, restores: versions[restores - 1]?.action ?? -1 } : [],
     ),

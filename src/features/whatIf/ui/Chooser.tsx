@@ -1,19 +1,27 @@
 /** The list of the settings, those with an event first, and the list of the subjects. */
 import { openWhatIf } from '#store/session/openWhatIf.ts'
 import { useApp, useWords } from '#ui/widgets/context.ts'
-import { type ReactNode, useId } from 'react'
+import { type ReactNode, useId, useState } from 'react'
 import type { ViewModel } from './viewModel.ts'
 import styles from './whatIf.module.css'
 
-export function Chooser({ plan: { setting, target }, settings, subjects, subjectFor }: ViewModel): ReactNode {
+export function Chooser({ plan: { setting, target }, settings, subjects, named, subjectFor }: ViewModel): ReactNode {
   const app = useApp()
   const { t } = useWords('whatIf')
   const id = useId()
   const groups = (['withEvent', 'withoutEvent'] as const).filter((group) => settings[group].length > 0)
+  // The user's choice outlasts a setting that shows another subject, and a subject that was only kept is no choice.
+  const [last, setLast] = useState({ named, chosen: named })
+  if (named !== last.named) setLast({ named, chosen: named })
+  const changeSetting = (next: string): void => {
+    const subject = subjectFor(next, last.chosen)
+    setLast({ ...last, named: subject })
+    openWhatIf(app, next, subject)
+  }
   return (
     <div className={styles.chooser}>
       <label htmlFor={id}>{t('command.whatIf')}</label>
-      <select id={id} value={setting} onChange={({ target: { value } }) => openWhatIf(app, value, subjectFor(value))}>
+      <select id={id} value={setting} onChange={(event) => changeSetting(event.target.value)}>
         {groups.map((group) => (
           <optgroup key={group} label={t(`group.${group}`)}>
             {settings[group].map((one) => (

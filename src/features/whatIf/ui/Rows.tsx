@@ -6,11 +6,9 @@ import { isTeam, ownerOf } from '#features/whatIf/derive/subjects.ts'
 import type { Outcome } from '#features/whatIf/model/trial.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
 import type { SettingValue } from '#model/settings/types.ts'
-import { openWhatIf } from '#store/session/openWhatIf.ts'
 import { max, sum } from 'd3'
 import { type CSSProperties, type ReactNode, useState } from 'react'
-import { Button } from '#ui/widgets/Button.tsx'
-import { useApp, useWords } from '#ui/widgets/context.ts'
+import { useWords } from '#ui/widgets/context.ts'
 import { useOwnerColor } from '#ui/widgets/useOwnerColor.ts'
 import { Agents } from './Agents.tsx'
 import { ActionLines, Axis, rangeOf, shownEndMs } from './Axis.tsx'
@@ -18,6 +16,7 @@ import { type Column, columnsOf, differsIn, resourceOf, showsTeams } from './fig
 import pictureStyles from './pictures.module.css'
 import { Row } from './Row.tsx'
 import styles from './rows.module.css'
+import { ShowSubject } from './ShowSubject.tsx'
 import { Track } from './Track.tsx'
 import { outcomeOf, type Trials } from './useTrials.ts'
 import { timeText, valueText, type WhatIfWords } from './wording.ts'
@@ -52,7 +51,6 @@ function NoDifference({
   outcomes,
   subjects,
 }: Readonly<{ plan: Plan; outcomes: readonly Outcome[]; subjects: readonly string[] }>): ReactNode {
-  const app = useApp()
   const words = useWords('whatIf')
   const { setting, target, fromMs, toMs } = plan
   const other = mostVariedApp(outcomes.map(({ circumstances }) => circumstances))
@@ -61,11 +59,7 @@ function NoDifference({
   return (
     <>
       {words.t('noDifference.other', { ...params, other })}{' '}
-      {subjects.includes(other) ? (
-        <Button variant="link" onClick={() => openWhatIf(app, setting, other)}>
-          {words.t('showSubject', { name: other })}
-        </Button>
-      ) : null}
+      {subjects.includes(other) ? <ShowSubject setting={setting} name={other} /> : null}
     </>
   )
 }

@@ -147,6 +147,35 @@ it('offers to switch to another app whose rows differ', async () => {
   expect(firstRow().textContent).toContain('86 s')
 })
 
+const UPGRADE = { atMs: 20_000, do: 'updateApp', framework: 'marathon', app: { id: '/web', cmd: './v2' } }
+
+it('keeps the chosen app for another setting, and the shown one if it has an event', async () => {
+  const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 0 }]
+  const { user } = await open('what-if', {
+    actions: [web({ healthChecks }), UPGRADE, { ...web({ id: '/api' }), atMs: 25_000 }],
+  })
+  const subjectAfter = async (setting) => {
+    await user.selectOptions(screen.getAllByRole('combobox')[0], setting)
+    return /\/\w+/.exec(screen.getAllByRole('columnheader')[1].textContent)[0]
+  }
+  expect(await subjectAfter('mem')).toBe('/api')
+  expect(await subjectAfter('maximumOverCapacity')).toBe('/web')
+  expect(await subjectAfter('cpus')).toBe('/web')
+  await user.selectOptions(screen.getByRole('combobox', { name: 'App or framework' }), '/api')
+  expect(await subjectAfter('gracePeriod')).toBe('/web')
+  expect(await subjectAfter('maximumOverCapacity')).toBe('/api')
+  await user.click(screen.getByRole('button', { name: 'Show /web' }))
+  expect(await subjectAfter('mem')).toBe('/web')
+})
+
+it('fits the axis to a short upgrade', async () => {
+  const { answerAll } = await open('what-if:maximumOverCapacity', { actions: [web(), UPGRADE] })
+  await answerAll()
+  const paths = [...document.querySelectorAll('[data-layer=serving]')].map((path) => path.getAttribute('d'))
+  const lastChanges = paths.map((path) => Number([...path.matchAll(/H([\d.]+)/g)].at(-2)[1]))
+  expect(Math.max(...lastChanges)).toBeGreaterThan(800)
+})
+
 it('waits for an upgrade that is slow but not stuck', async () => {
   const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 0, intervalSeconds: 30 }]
   const app = { id: '/web', env: { MESOSCOPE_HEALTHY_AFTER: '110' }, healthChecks }

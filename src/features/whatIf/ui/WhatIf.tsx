@@ -5,6 +5,7 @@ import { EXAMPLES } from '#content/scenarios/examples.ts'
 import type { Plan } from '#features/whatIf/derive/plan.ts'
 import { watchRow } from '#features/whatIf/store/watch.ts'
 import { SETTING_IDS } from '#model/settings/ids.ts'
+import { SETTINGS } from '#model/settings/settings.ts'
 import type { SettingValue } from '#model/settings/types.ts'
 import { isLive } from '#store/live/live.ts'
 import { currentBranch, type Cursor, type Session, type WhatIfSelection } from '#store/session/session.ts'
@@ -21,6 +22,7 @@ import { useKeyedState } from '#ui/widgets/useKeyedState.ts'
 import { useListener } from '#ui/widgets/useListener.ts'
 import { Chooser } from './Chooser.tsx'
 import { Rows } from './Rows.tsx'
+import { ShowSubject } from './ShowSubject.tsx'
 import { useTrials } from './useTrials.ts'
 import { ValueInput } from './ValueInput.tsx'
 import { type ViewModel, viewModelAt } from './viewModel.ts'
@@ -35,7 +37,8 @@ function ExampleLink({ plan }: { readonly plan: Plan }): ReactNode {
   const base = useSession((session) => session.base)
   const isEmbedded = useSession(({ embed }) => embed)
   const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
-  const example = EXAMPLES.findLast(({ id, setting }) => setting === plan.setting && id !== base)
+  const related = [plan.setting, SETTINGS[plan.setting].pairedWith]
+  const example = EXAMPLES.findLast(({ id, setting }) => related.includes(setting) && id !== base)
   if (!example || isEmbedded || isInLesson) return null
   return <a href={`#/s/${example.id}?v=1`}>{t('example', { title: documentText(example.document.title, lang) })}</a>
 }
@@ -52,19 +55,22 @@ function About({ plan }: { readonly plan: Plan }): ReactNode {
 }
 
 /** Names the event, or the kind of event that the setting needs. */
-function Heading({ plan, settings }: ViewModel): ReactNode {
+function Heading({ plan, subjectWithEvent }: ViewModel): ReactNode {
   const { t } = useWords('whatIf')
   const words = useWords()
   const isPhone = useScreenSize() === 'phone'
   const after = useMemo(() => eventText(words, plan.event), [words, plan])
   if (plan.hasEvent) return <h2>{isPhone ? after : t('title.after', { after })}</h2>
-  const othersHaveEvent = settings.withEvent.includes(plan.setting)
   return (
     <div className={styles.noEvent}>
       <h2>{t('title.needs', { event: t(`needs.${plan.setting}`) })}</h2>
       <p>
-        {othersHaveEvent ? t('noEvent.subject', { name: plan.target.workload.id }) : t('noEvent')}{' '}
-        <ExampleLink plan={plan} />
+        {subjectWithEvent ? t('noEvent.subject', { name: plan.target.workload.id }) : t('noEvent')}{' '}
+        {subjectWithEvent ? (
+          <ShowSubject setting={plan.setting} name={subjectWithEvent} />
+        ) : (
+          <ExampleLink plan={plan} />
+        )}
       </p>
     </div>
   )

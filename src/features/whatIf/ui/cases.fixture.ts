@@ -49,6 +49,7 @@ function after(id, actions, { cluster = PLAYGROUND, setting = '', subject = unde
 
 export const CASES = [
   ...EXAMPLES,
+  { ...EXAMPLES.find(({ id }) => id === 'rolling-upgrade'), id: 'a slow upgrade', setting: '' },
   after('a launch', [app('/web')]),
   after('too little memory', [app('/web', { mem: 3000, instances: 4 })]),
   after('a lost launch', [app('/web', { instances: 1 }), lose('ACCEPT', 'driver:marathon', 'master')]),

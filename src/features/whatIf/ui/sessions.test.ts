@@ -40,6 +40,7 @@ function trueValue({ setting, target, event: { end }, fromMs, hasEvent }) {
     declineFor: flags?.declineOfferDurationMs ?? batch.refuseMs,
     perHost: app.constraints?.some(([, operator]) => operator === 'UNIQUE') ? 1 : null,
     minimumHealthCapacity: deployed.upgradeStrategy?.minimumHealthCapacity,
+    maximumOverCapacity: deployed.upgradeStrategy?.maximumOverCapacity,
     gracePeriod: deployed.healthChecks?.[0]?.gracePeriodSeconds,
     backoffFactor: deployed.backoffFactor,
     cpus: app.cpus,

@@ -2,6 +2,7 @@
 import { ok, type Result } from '#base/result.ts'
 import { settingsAt, subjectNamesAt } from '#features/whatIf/derive/choices.ts'
 import { type Choice, type Plan, planAt, type PlanProblem, suggestionAt } from '#features/whatIf/derive/plan.ts'
+import { affects, triggersOf } from '#features/whatIf/derive/triggers.ts'
 import type { SettingId } from '#model/settings/ids.ts'
 import { currentBranch, type Cursor, type Session, runAt } from '#store/session/session.ts'
 import { watchedRowAt } from '#store/session/watchedRow.ts'
@@ -10,8 +11,15 @@ export interface ViewModel {
   readonly plan: Plan
   readonly settings: ReturnType<typeof settingsAt>
   readonly subjects: readonly string[]
-  /** The subject that the user has chosen, to keep for another setting unless only other subjects have its event. */
-  readonly subjectFor: (setting: string) => string | undefined
+  /** The subject that the selection names. */
+  readonly named: string | undefined
+  /** If the shown subject has no event for the setting: a subject that has one. */
+  readonly subjectWithEvent: string | undefined
+  /**
+   * The subject to keep for another setting. The one that the user has `chosen` stays if it has the setting. The shown
+   * one stays unless the setting's events have affected only other subjects.
+   */
+  readonly subjectFor: (setting: string, chosen: string | undefined) => string | undefined
 }
 
 export function viewModelAt(
@@ -33,14 +41,24 @@ export function viewModelAt(
     plan.hasEvent ? plan.setting : null,
   ])
   const unlisted: readonly SettingId[] = [...withEvent, ...withoutEvent].includes(plan.setting) ? [] : [plan.setting]
+  const planOf = (setting: string, subject?: string): Plan | null => {
+    const other = planAt(now, document, words, { setting, subject })
+    return other.ok ? other.value : null
+  }
+  const alternative = !plan.hasEvent && withEvent.includes(plan.setting) ? planOf(plan.setting) : null
   return ok({
     plan,
     settings: { withEvent, withoutEvent: [...withoutEvent, ...unlisted] },
     subjects: [...new Set([...subjectNamesAt(now, document, plan.setting), name])],
-    subjectFor: (setting) => {
-      if (choice.subject === undefined) return undefined
-      const other = planAt(now, document, words, { setting, subject: name })
-      return other.ok && other.value.hasEvent === withEvent.includes(other.value.setting) ? name : undefined
+    named: choice.subject,
+    subjectWithEvent: alternative?.hasEvent ? alternative.target.workload.id : undefined,
+    subjectFor: (setting, chosen) => {
+      if (chosen !== undefined && planOf(setting, chosen)) return chosen
+      const own = planOf(setting, name)
+      if (!own) return undefined
+      if (!own.hasEvent) return withEvent.includes(own.setting) ? undefined : name
+      const direct = triggersOf(now, own.setting).filter(({ workloads }) => workloads.length > 0)
+      return direct.length === 0 || direct.some((trigger) => affects(trigger, own.target)) ? name : undefined
     },
   })
 }
