@@ -1,5 +1,5 @@
 // Makes the page installable and usable without a network: a service worker stores the page, but not the manual.
-// A new version waits until the user reloads (registerType prompt); the page reports it (src/store/persistence/offline.ts).
+// A new version waits until the user reloads (registerType prompt); see src/store/persistence/updates.ts.
 import { VitePWA } from 'vite-plugin-pwa'
 
 export function offline() {

@@ -32,14 +32,13 @@ function firstScripts(dist, opens) {
 export function benchSize(dist) {
   const opening = firstScripts(dist, 'story')
   const first = firstScripts(dist, 'lab')
-  const all = readdirSync(dist, { recursive: true })
-    .map((file) => path.join(dist, String(file)))
-    .filter((file) => file.endsWith('.js'))
+  const pageFiles = readdirSync(dist, { recursive: true })
+    .filter((file) => !file.startsWith('docs'))
+    .map((file) => path.join(dist, file))
+  const all = pageFiles.filter((file) => file.endsWith('.js'))
   const worker = filesOf(dist).worker.map(([, href]) => path.join(dist, href))
   const later = all.filter((file) => !first.includes(file) && !worker.includes(file))
-  const styles = readdirSync(dist, { recursive: true })
-    .map((file) => path.join(dist, String(file)))
-    .filter((file) => file.endsWith('.css'))
+  const styles = pageFiles.filter((file) => file.endsWith('.css'))
   const row = (name, files) => ({ bench: 'size', case: name, unit: 'kB gzip', value: kilobytes(files) })
   return [
     row('script until the first message moves', opening),

@@ -3,6 +3,7 @@
  * reloads by itself.
  */
 import type { Intents } from '../session/intents.ts'
+import { watchUpdates } from './updates.ts'
 
 /** Delay of the registration, ms, so that it does not slow down the first render. */
 const REGISTER_DELAY_MS = 5000
@@ -23,6 +24,8 @@ export function enableOfflineUse({ navigator }: Window, intents: Intents, activi
   const { serviceWorker } = navigator
   let tries = 0
   let isWatchingUpdates = false
+  const offerUpdate = (run: () => void): void =>
+    intents.notify({ key: 'notice.fresh', params: {}, tone: 'info', button: { label: 'notice.fresh.use', run } })
   const retry = (): void => {
     if (tries < MAX_TRIES) setTimeout(register, RETRY_MS)
   }
@@ -31,7 +34,7 @@ export function enableOfflineUse({ navigator }: Window, intents: Intents, activi
     serviceWorker.register('./sw.js', { scope: './' }).then((registration?: ServiceWorkerRegistration) => {
       // A browser under automation may block service workers by registering nothing.
       if (!registration) return
-      if (!isWatchingUpdates) watchUpdates(registration, serviceWorker, intents)
+      if (!isWatchingUpdates) watchUpdates(registration, serviceWorker, offerUpdate)
       isWatchingUpdates = true
       whenInstallFails(registration, retry)
     }, retry)
@@ -50,33 +53,5 @@ function whenInstallFails({ installing, active }: ServiceWorkerRegistration, ret
   if (active) return
   installing?.addEventListener('statechange', () => {
     if (installing.state === 'redundant') retry()
-  })
-}
-
-/** We reload after this time anyway, because a tab without a service worker gets no `controllerchange` event. */
-const TAKEOVER_TIMEOUT_MS = 3000
-
-/**
- * Activates a new version. A plain reload would still be served by the old service worker while one of its pages is
- * open; so the new worker is told to take over, and the page reloads afterwards.
- */
-function activateNewVersion(registration: ServiceWorkerRegistration, container: ServiceWorkerContainer): void {
-  // Another tab has already activated the new worker, so no event will follow.
-  if (!registration.waiting) return location.reload()
-  container.addEventListener('controllerchange', () => location.reload(), { once: true })
-  registration.waiting.postMessage({ type: 'SKIP_WAITING' })
-  setTimeout(() => location.reload(), TAKEOVER_TIMEOUT_MS)
-}
-
-function watchUpdates(registration: ServiceWorkerRegistration, container: ServiceWorkerContainer, intents: Intents) {
-  const button = { label: 'notice.fresh.use', run: () => activateNewVersion(registration, container) } as const
-  const announceUpdate = (): void => intents.notify({ key: 'notice.fresh', params: {}, tone: 'info', button })
-  if (registration.waiting && container.controller) announceUpdate()
-  registration.addEventListener('updatefound', () => {
-    const newWorker = registration.installing
-    newWorker?.addEventListener('statechange', () => {
-      // The very first version is no update and causes no notice.
-      if (newWorker.state === 'installed' && container.controller) announceUpdate()
-    })
   })
 }

@@ -25,6 +25,8 @@ export default {
   'help.mouse.scrub': 'Drag the timeline at the bottom to move through time.',
   'help.about': 'About',
   'help.version': 'Mesoscope {version}',
+  'help.tutorial': 'Ten-minute tutorial',
+  'help.manual': 'Manual',
   'help.licenses': 'Open-source licences',
   'help.aboutText':
     'Everything you see is computed here, from a scenario and a seed; nothing is sent anywhere. The same link shows the same moment everywhere. Mesoscope is not affiliated with the Apache Software Foundation or D2iQ.',

@@ -117,6 +117,8 @@ export default {
   'layer.service': 'Service layer',
   'layer.core': 'Core layer',
   failed: 'The simulator stopped with an error. Reload the page to try again.',
+  manual: 'Manual',
+  useNewVersion: 'Use the new version',
   licenses: 'Open-source licences',
   affiliation: 'Mesoscope is not affiliated with the Apache Software Foundation or D2iQ.',
 } as const

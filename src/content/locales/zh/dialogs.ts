@@ -21,6 +21,8 @@ export default {
   'help.mouse.scrub': '拖动底部的时间轴可以前后跳转。',
   'help.about': '关于',
   'help.version': 'Mesoscope 版本 {version}',
+  'help.tutorial': '十分钟教程',
+  'help.manual': '手册',
   'help.licenses': '开源许可证',
   'help.aboutText':
     '你看到的一切都由场景和种子在本机算出，不会发送到任何地方。同一个链接在任何机器上显示同一时刻。Mesoscope 与 Apache 软件基金会及 D2iQ 没有隶属关系。',

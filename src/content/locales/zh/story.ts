@@ -113,6 +113,8 @@ export default {
   'layer.service': '服务层',
   'layer.core': '核心层',
   failed: '模拟器出错，已停止运行。请刷新页面重试。',
+  manual: '手册',
+  useNewVersion: '使用新版本',
   licenses: '开源许可证',
   affiliation: 'Mesoscope 与 Apache 软件基金会及 D2iQ 没有隶属关系。',
 }

@@ -1,8 +1,10 @@
 /** Dialog with the first steps, and the keyboard shortcuts, which can be switched off, changed and reset here. */
+import { documentLang } from '#content/locales/languages.ts'
 import type { Command } from '#store/commands/command.ts'
 import { COMMAND_GROUPS } from '#store/commands/command.ts'
 import { COMMANDS, keysOf } from '#store/commands/commands.ts'
 import { chordsOf } from '#store/commands/keys.ts'
+import { IS_STANDALONE } from '#store/standalone.ts'
 import { type KeyboardEvent, type ReactNode, useState } from 'react'
 import { DiagramKey } from '../../../diagram/DiagramKey.tsx'
 import { Button, Kbd } from '../../../widgets/Button.tsx'
@@ -93,6 +95,22 @@ function Shortcuts(): ReactNode {
   )
 }
 
+const TUTORIALS = { en: './docs/guide.html', zh: './docs/guide.zh-CN.html' }
+
+function ManualLinks(): ReactNode {
+  const { t, lang } = useWords('dialogs')
+  return (
+    <p className={styles.links}>
+      <a href={TUTORIALS[documentLang(lang)]} target="_blank" rel="noreferrer">
+        {t('help.tutorial')}
+      </a>
+      <a href="./docs/index.html" target="_blank" rel="help noreferrer">
+        {t('help.manual')}
+      </a>
+    </p>
+  )
+}
+
 function GettingStarted(): ReactNode {
   const { t } = useWords('dialogs')
   return (
@@ -102,6 +120,7 @@ function GettingStarted(): ReactNode {
           <li key={step}>{t(`help.start.${step}`)}</li>
         ))}
       </ol>
+      {IS_STANDALONE ? null : <ManualLinks />}
       <div className={styles.group}>
         <DiagramKey headingClass="subheading" />
       </div>
