@@ -25,6 +25,7 @@ import {
   prefixPaths,
   definitionWarnings,
   dependencyWarnings,
+  enforceRoleFilter,
   keyWarnings,
   type KnownIds,
   knownIds,
@@ -44,13 +45,15 @@ const UNCHECKED_KINDS = ['scenario', 'cluster', 'run']
 export async function checkApps(args: Args, cluster: ClusterView, context: CliContext): Promise<number> {
   const input = await readNamedFiles(args.values, context)
   const errors = input.unreadable.map(unreadFileError)
-  const idsInAllFiles = knownIds(input.files.flatMap(definitionsIn))
+  const definitions = input.files.flatMap(definitionsIn)
+  const idsInAllFiles = knownIds(definitions)
+  const isRelevant = enforceRoleFilter(definitions)
   let appCount = processesIn(input.files).length
   for (const file of input.files) {
     const { name, found } = file
     const { apps, errorLines } = validateFile(file, cluster)
     for (const line of errorLines) errors.push(line)
-    printWarnings(file, apps, idsInAllFiles)
+    printWarnings(file, apps, idsInAllFiles, isRelevant)
     if (UNCHECKED_KINDS.includes(found.kind))
       printNote(`${name}: note: not checked for errors, since it is no app or group`)
     appCount += apps.length
@@ -96,8 +99,8 @@ function validateFile(file: ReadFile, cluster: ClusterView) {
   if (found.kind === 'processes') return { apps: [], errorLines: processErrorLines(file) }
   // A `foreign` file has another format than apps, such as Kubernetes or Compose. That is an error, except for pods.
   const formatErrors = found.kind === 'foreign' && !found.pods ? [`${name}:1: ${say(`foreign.${found.what}`)}`] : []
-  const { apps, problems: syntaxErrors } = validateAppsText(text, cluster)
-  const problems = [...syntaxErrors, ...apps.flatMap((app) => app.problems)].sort((a, b) => a.line - b.line)
+  const { apps, problems: fileErrors } = validateAppsText(text, cluster)
+  const problems = [...fileErrors, ...apps.flatMap((app) => app.problems)].sort((a, b) => a.line - b.line)
   const lines = problems.map((problem) => errorLine(file, problem))
   return { apps, errorLines: new Set([...formatErrors, ...lines, ...placeholderErrors(file, apps, problems)]) }
 }
@@ -144,12 +147,18 @@ function groupKeyWarnings({ kind, path, document }: LocatedDefinition): readonly
 }
 
 /** Warns of values that Marathon accepts but that are probably mistakes: in each app, then in the file as a whole. */
-function printWarnings(file: ReadFile, apps: readonly ValidatedApp[], idsInAllFiles: KnownIds): void {
+function printWarnings(
+  file: ReadFile,
+  apps: readonly ValidatedApp[],
+  idsInAllFiles: KnownIds,
+  isRelevant: (warning: Warning) => boolean,
+): void {
   const printWarning = warningPrinter(file)
   for (const validated of apps) {
     const { id, app, definition } = validated
     for (const warning of keyWarnings(definition.document, definition.kind)) printWarning(warning, validated)
-    for (const warning of definitionWarnings(definition.document, app)) printWarning(warning, validated)
+    for (const warning of definitionWarnings(definition.document, app).filter(isRelevant))
+      printWarning(warning, validated)
     for (const bug of app ? releaseBugs(app) : []) printNote(`${file.name}: note: ${id}: ${say(`release.${bug}`)}`)
   }
   const definitions = definitionsIn(file)

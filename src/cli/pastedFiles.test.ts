@@ -126,7 +126,7 @@ it.each([
 
 it.each([
   ['/prod/web', ['*', 'prod'], 'prod', /^$/],
-  ['/prod/web', ['slave_public'], 'slave_public', /warning: .*acceptedResourceRoles: .*DC\/OS 2 refuses/],
+  ['/prod/web', ['slave_public'], 'slave_public', /warning: .*acceptedResourceRoles: .*DC\/OS 2.1 and later refuse/],
   ['/prod/web', ['*'], 'slave_public', /^$/],
   ['/web', ['slave_public'], 'slave_public', /^$/],
 ])('on DC/OS, %s that accepts %j runs in the role %s', async (id, acceptedResourceRoles, role, warning) => {

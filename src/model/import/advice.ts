@@ -3,7 +3,8 @@
  * `error.expected.jsnumber`. `AdviceKey` is a key of the texts in `content/locales/en/import.ts`.
  */
 import { isPlainObject } from '#base/json.ts'
-import { findJsonDeviations, type JsonDeviations } from './jsonDeviations.ts'
+import { type JsonDeviations, unquotedJson } from './jsonDeviations.ts'
+import { findPlaceholders } from './placeholders.ts'
 
 export type AdviceKey =
   | 'placeholder'
@@ -11,6 +12,7 @@ export type AdviceKey =
   | 'noBreakSpace'
   | 'comment'
   | 'id'
+  | 'child'
   | 'name'
   | 'unquote'
   | 'quote'
@@ -97,11 +99,12 @@ export function adviceFor(path: string, error: string, value: unknown): Advice |
 
 function adviceForString(value: string, path: string, error: string): Advice | null {
   // A placeholder is a template's variable that was never filled in.
-  const [placeholder] = findJsonDeviations(JSON.stringify(value)).placeholders
-  if (placeholder) return advice('placeholder', { name: placeholder.text.replaceAll('\\"', '"') })
+  const [placeholder] = findPlaceholders(value)
+  if (placeholder) return advice('placeholder', { name: placeholder.text })
   const isNumeric = value.trim() !== '' && Number.isFinite(Number(value))
   const expectsOtherType = error.startsWith('error.expected.') && !error.endsWith('jsstring')
-  if (expectsOtherType && (isNumeric || value === 'true' || value === 'false')) return advice('unquote', { value })
+  if (expectsOtherType && (isNumeric || value === 'true' || value === 'false'))
+    return advice('unquote', { value: unquotedJson(value) ?? value })
   if (error !== 'error.pattern' && !error.includes('regular expression')) return null
   const validId = nearestId(value)
   // Suggest the corrected value, or a fixed example if the correction does not help.

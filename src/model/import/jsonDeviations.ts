@@ -3,12 +3,9 @@
  * placeholders. One pass over the text.
  */
 import { parseOrUndefined } from '#base/json.ts'
+import { findPlaceholders, type Placeholder, PLACEHOLDER } from './placeholders.ts'
 
-export interface Placeholder {
-  /** Text of the placeholder: `$STAGE`, `${STAGE}`, `{{ stage }}`. */
-  readonly text: string
-  readonly name: string
-  readonly from: number
+interface JsonPlaceholder extends Placeholder {
   /** Whether the placeholder is inside a string, and is replaced by text. Elsewhere any JSON value replaces it. */
   readonly isQuoted: boolean
 }
@@ -18,22 +15,21 @@ export interface JsonDeviations {
   /** Offsets of commas before a closing brace or bracket. */
   readonly commas: readonly number[]
   readonly comments: readonly { readonly from: number; readonly to: number }[]
-  readonly placeholders: readonly Placeholder[]
+  readonly placeholders: readonly JsonPlaceholder[]
 }
 
 const STRING = /"(?:[^"\\]|\\[\s\S])*"?/
 const COMMENT = /\/\/[^\n]*|\/\*[\s\S]*?(?:\*\/|$)|#[^\n]*/
-const UNQUOTED_PLACEHOLDER = /\$\{[^{}"\n]*\}|\{\{[^{}"\n]*\}\}|<%[^"\n]*?%>|\$[A-Za-z_]\w*/
+/** `{{"id": 1}}` is an object with doubled braces, and no placeholder. */
+const UNQUOTED_PLACEHOLDER = new RegExp(`(?!\\$?\\{{1,3}\\s*")(?:${PLACEHOLDER.source})`)
 /** A number or a word, or any single character except white space. */
 const OTHER = /[^"/#${<,\]}\s]+|\S/
 const TOKEN = new RegExp(`(${STRING.source})|(${COMMENT.source})|(${UNQUOTED_PLACEHOLDER.source})|${OTHER.source}`, 'g')
-/** Captures the name in `${name}`, `{{name}}`, `<%= name %>` or `$name`. */
-const PLACEHOLDER = /\$\{([^{}\n]*)\}|\{\{([^{}\n]*)\}\}|<%=?([^\n]*?)%>|\$([A-Za-z_]\w*)/g
 
 export function findJsonDeviations(text: string): JsonDeviations {
   const commas: number[] = []
   const comments: { from: number; to: number }[] = []
-  const placeholders: Placeholder[] = []
+  const placeholders: JsonPlaceholder[] = []
   let precedingCommaAt: number | null = null
   let hasObjectBegun = false
   for (const match of text.matchAll(TOKEN)) {
@@ -49,11 +45,8 @@ export function findJsonDeviations(text: string): JsonDeviations {
     // Outside an object, `$PORT0` is a word of some other text, unless it stands for the whole document.
     const replacesValue = unquotedPlaceholder && (hasObjectBegun || token === text.trim())
     if (!string && !replacesValue) continue
-    for (const found of token.matchAll(PLACEHOLDER)) {
-      const [written, shell, mustache, erb, bare] = found
-      const name = (shell ?? mustache ?? erb ?? bare ?? '').trim()
-      placeholders.push({ text: written, name, from: from + found.index, isQuoted: string !== undefined })
-    }
+    for (const found of findPlaceholders(token))
+      placeholders.push({ ...found, from: from + found.from, isQuoted: string !== undefined })
   }
   return { commas, comments, placeholders }
 }
@@ -97,3 +90,21 @@ export function fillPlaceholders(text: string, values: Readonly<Record<string, s
 }
 
 const asJsonValue = (value: string): string => (parseOrUndefined(value) === undefined ? JSON.stringify(value) : value)
+
+/** The JSON that a string contains, or null. Numbers that only YAML allows are converted: `.5` gives `0.5`. */
+export function unquotedJson(value: string): string | null {
+  if (parseOrUndefined(value) !== undefined) return value
+  return value.trim() !== '' && Number.isFinite(Number(value)) ? String(Number(value)) : null
+}
+
+/** Replaces the strings that begin at the offsets, with their quotes. A string stays if `replace` returns null. */
+export function replaceStringsAt(
+  text: string,
+  offsets: ReadonlySet<number>,
+  replace: (value: string) => string | null,
+): string {
+  return text.replace(new RegExp(`${STRING.source}|${COMMENT.source}`, 'g'), (token, offset: number) => {
+    const value = offsets.has(offset) && parseOrUndefined(token)
+    return typeof value === 'string' ? (replace(value) ?? token) : token
+  })
+}

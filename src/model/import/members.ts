@@ -5,7 +5,7 @@
 import { asList, isPlainObject } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { isPodDocument } from '../marathon/podDocument.ts'
-import type { JsonDocument } from '../scenario/document.ts'
+import type { JsonDocument, ScenarioDocument } from '../scenario/document.ts'
 
 export interface LocatedDefinition {
   readonly kind: 'app' | 'pod' | 'group'
@@ -64,4 +64,19 @@ function absoluteId({ id }: JsonDocument, parentId: string): string {
   if (typeof id !== 'string' || id === '') return parentId
   if (id.startsWith('/')) return id
   return parentId === '/' ? `/${id}` : `${parentId}/${id}`
+}
+
+/** The apps, pods and groups that a scenario's actions send to one Marathon. */
+export function submittedDefinitions(
+  { actions = [] }: ScenarioDocument,
+  framework: string,
+): readonly LocatedDefinition[] {
+  return actions.flatMap((action, i) =>
+    action['framework'] === framework
+      ? [
+          ...listGroupDefinitions(action['group'], `/actions/${i}/group`),
+          ...['app', 'body'].flatMap((key) => listDefinitions(action[key], `/actions/${i}/${key}`)),
+        ]
+      : [],
+  )
 }

@@ -1,10 +1,12 @@
 /** Finds the documents in an imported text, which may be JSON, YAML, a log, or a mail or issue (a "post"). */
 import { looksLikeLog } from '#features/logs/model/looksLikeLog.ts'
+import { firstTooDeep } from '../marathon/jsonText.ts'
+import { MAX_DEPTH } from '../scenario/plain.ts'
 import { withoutFragments } from './fragments.ts'
 import { UnreadableFileError } from './input.ts'
 import { lineNumberAt } from './places.ts'
 import { documentsInPost, isOversizedPost, MAX_POST_LENGTH, type PostedDocument } from './post.ts'
-import { type Recognised, recogniseText } from './recognise.ts'
+import { hasAppsOrPods, type Recognised, recogniseText } from './recognise.ts'
 import type { YamlPlaceholder } from './yaml.ts'
 
 export interface ReadFile {
@@ -30,7 +32,7 @@ const MAX_YAML_MB = 4
 /** Tries JSON, a post, a log and YAML, in this order. Only a post can have several documents. */
 export async function readText(name: string, text: string): Promise<readonly ReadFile[]> {
   if (text.trim() === '') throw new UnreadableFileError({ why: 'empty' })
-  const found = recogniseText(text)
+  const found = recogniseWithinDepth(text)
   if (found.kind !== 'unknown' && found.kind !== 'notJson') return [{ name, text, found }]
   const posted = documentsInPost(text)
   const isLog = looksLikeLog(text, { mayFollowDocument: posted.length > 0 })
@@ -45,6 +47,14 @@ export async function readText(name: string, text: string): Promise<readonly Rea
   return [{ name, text, found }]
 }
 
+/** Definitions are walked recursively before the scenario parser can check their depth. */
+function recogniseWithinDepth(text: string): Recognised {
+  const found = recogniseText(text)
+  if ((hasAppsOrPods(found) || found.kind === 'processes') && firstTooDeep(text, MAX_DEPTH) !== null)
+    throw new UnreadableFileError({ why: 'tooDeep', limit: MAX_DEPTH })
+  return found
+}
+
 async function readPosted(name: string, { text, line, isYaml }: PostedDocument, log: string | null): Promise<ReadFile> {
   const post = { line, log }
   // Empty lines before the YAML give its errors the post's line numbers.
@@ -52,7 +62,7 @@ async function readPosted(name: string, { text, line, isYaml }: PostedDocument, 
   return {
     name,
     text,
-    found: recogniseText(text),
+    found: recogniseWithinDepth(text),
     sourceLineAt: (offset) => line - 1 + lineNumberAt(text, offset),
     post,
   }
@@ -68,7 +78,7 @@ function beginsLikeYaml(text: string): boolean {
 async function readYaml(name: string, text: string): Promise<ReadFile> {
   if (text.length > MAX_YAML_MB * MB) throw new UnreadableFileError({ why: 'yamlTooLarge', limit: MAX_YAML_MB })
   const converted = (await import('./yaml.ts')).yamlAsJson(text.replace(/\r\n?/g, '\n'))
-  const inner = recogniseText(converted.text)
+  const inner = recogniseWithinDepth(converted.text)
   // Many configuration files say `version: 1`, which alone makes them look like a scenario.
   const isOtherConfig = inner.kind === 'scenario' && !('agents' in inner.value || 'frameworks' in inner.value)
   return { name, ...converted, found: isOtherConfig ? { kind: 'unknown' } : inner }

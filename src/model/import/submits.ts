@@ -65,7 +65,7 @@ export function lastVersions(submits: readonly Submit[], notes: Notes): readonly
 }
 
 /** Requests for a group. The root group always exists and cannot be submitted, so each member gets a request. */
-export function groupSubmits(group: JsonDocument): readonly Submit[] {
+function groupSubmits(group: JsonDocument): readonly Submit[] {
   const id = canonicalPath(textAt(group, 'id') || '/')
   if (id !== '/') return [{ do: 'submitGroup', group }]
   const groups = objectsAt(group, 'groups').map((inner): Submit => ({ do: 'submitGroup', group: inner }))

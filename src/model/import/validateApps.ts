@@ -3,21 +3,34 @@
  * `mesoscope app --check` and the page use it. `advice(key)` names a hint for the user, which is translated later.
  */
 import { asText } from '#base/json.ts'
+import { coded } from '../errors/coded.ts'
 import { type ClusterView, EMPTY_CLUSTER } from '../marathon/answer.ts'
 import type { MarathonError } from '../marathon/errors.ts'
-import { describeJsonError, parseJson as parseJsonLikeMarathon } from '../marathon/jsonText.ts'
+import { changeGroup, notChildError } from '../marathon/group.ts'
+import { canonicalPath, segments } from '../marathon/ids.ts'
+import { withinInstanceLimits } from '../marathon/instanceLimits.ts'
+import { describeJsonError, firstTooDeep, parseJson as parseJsonLikeMarathon } from '../marathon/jsonText.ts'
 import { parseRunSpec } from '../marathon/pod.ts'
 import { isPodDocument } from '../marathon/podDocument.ts'
 import type { App } from '../marathon/shape.ts'
 import { pointerParts, valueAt } from '../pointer.ts'
 import type { JsonDocument } from '../scenario/document.ts'
-import { type Advice, advice, adviceFor, adviceForDeviations } from './advice.ts'
+import { MAX_DEPTH } from '../scenario/plain.ts'
+import { issueAt } from '../scenario/read.ts'
+import { type Advice, advice, adviceFor, adviceForDeviations, type AdviceKey } from './advice.ts'
 import { withoutStatusFields } from './apps.ts'
-import { findJsonDeviations, blankOutDeviations, type JsonDeviations } from './jsonDeviations.ts'
+import {
+  findJsonDeviations,
+  blankOutDeviations,
+  type JsonDeviations,
+  replaceStringsAt,
+  unquotedJson,
+} from './jsonDeviations.ts'
 import { type LocatedDefinition, listDefinitions } from './members.ts'
 import { settingsToAccept } from './neededSettings.ts'
 import { lineNumberAt, createOffsetFinder, pathParts } from './places.ts'
 import { hasAppsOrPods, type Recognised, recogniseText } from './recognise.ts'
+import { groupWithoutStatusFields } from './submits.ts'
 
 export interface AppError {
   /** Line number, from 1. */
@@ -41,7 +54,7 @@ export interface ValidatedApp {
 export interface ValidatedText {
   /** The kind of document that the text is, such as a list of apps or a group. */
   readonly found: Recognised
-  /** Errors of the text itself if it is not JSON. */
+  /** Errors that belong to no single app: those of the JSON syntax, and those of a group. */
   readonly problems: readonly AppError[]
   readonly apps: readonly ValidatedApp[]
 }
@@ -50,12 +63,26 @@ export interface ValidatedText {
 export function validateAppsText(given: string, cluster: ClusterView = EMPTY_CLUSTER): ValidatedText {
   const text = given.replace(/^\uFEFF/, '') // Removes a byte order mark.
   const found = recogniseText(text)
-  if (found.kind !== 'notJson')
-    return { found, problems: [], apps: hasAppsOrPods(found) ? validateApps(text, cluster) : [] }
+  if (found.kind !== 'notJson') return { found, ...validateJson(text, found, cluster) }
   // The text may be nearly JSON. Replacing its comments and stray commas with spaces keeps the line numbers right.
   const repaired = blankOutDeviations(text)
-  const apps = hasAppsOrPods(recogniseText(repaired)) ? validateApps(repaired, cluster) : []
-  return { found, problems: syntaxErrors(text, found.deviations, found.fault), apps }
+  const { apps, problems } = validateJson(repaired, recogniseText(repaired), cluster)
+  return { found, problems: [...syntaxErrors(text, found.deviations, found.fault), ...problems], apps }
+}
+
+function validateJson(text: string, found: Recognised, cluster: ClusterView): Omit<ValidatedText, 'found'> {
+  if (!hasAppsOrPods(found)) return { problems: [], apps: [] }
+  const offset = firstTooDeep(text, MAX_DEPTH)
+  if (offset !== null) {
+    const { message } = issueAt('', coded('tooDeep', { max: MAX_DEPTH }))
+    return { problems: [{ line: lineNumberAt(text, offset), offset, path: '', message, advice: null }], apps: [] }
+  }
+  const definitions = listDefinitions(JSON.parse(text))
+  const locate = errorLocator(text)
+  const apps = validateApps(definitions, locate, cluster)
+  // A group would only repeat the error of an invalid app.
+  const groups = apps.every(({ app }) => app) ? submittedGroups(definitions) : []
+  return { apps, problems: groups.flatMap((group) => locate(group, groupErrors(group.document, cluster))) }
 }
 
 /**
@@ -74,28 +101,56 @@ function syntaxErrors(text: string, deviations: JsonDeviations, fallbackMessage:
   return [errorAt(stoppedAt, text[stoppedAt] === '\u00A0' ? advice('noBreakSpace') : null)]
 }
 
-function validateApps(text: string, cluster: ClusterView): readonly ValidatedApp[] {
-  const acceptedApps: App[] = [...cluster.apps]
-  const podIds = [...cluster.pods]
+type ErrorLocator = (definition: LocatedDefinition, errors: readonly ErrorAtPath[]) => readonly AppError[]
+
+/** The app at `/apps/2` with an error at `/ports(0)` has that error at the keys apps, 2, ports, 0 of the file. */
+function errorLocator(text: string): ErrorLocator {
   const offsetOf = createOffsetFinder(text)
-  const definitions = listDefinitions(JSON.parse(text)).filter(({ kind }) => kind !== 'group')
-  return definitions.map((definition): ValidatedApp => {
-    const { document } = definition
-    const clusterSoFar = { ...cluster, apps: acceptedApps, pods: podIds }
-    const parsed = parseRunSpec(withoutStatusFields(document), clusterSoFar)
-    if (parsed.ok) {
-      if (parsed.value.pod) podIds.push(parsed.value.id)
-      else acceptedApps.push(parsed.value)
-      return { id: parsed.value.id, app: parsed.value, problems: [], definition }
-    }
-    // The app at `/apps/2` with an error at `/ports(0)` has that error at the keys apps, 2, ports, 0 of the file.
-    const keysToApp = pointerParts(definition.path) ?? []
-    const problems = appErrorsOf(parsed.error, document, clusterSoFar).map(({ parts: keysInApp, ...error }) => {
-      const offset = offsetOf([...keysToApp, ...keysInApp])
+  return ({ path }, errors) =>
+    errors.map(({ parts, ...error }) => {
+      const offset = offsetOf([...(pointerParts(path) ?? []), ...parts])
       return { ...error, offset, line: lineNumberAt(text, offset) }
     })
-    return { id: asText(document['id']) ?? '', app: null, problems, definition }
-  })
+}
+
+function validateApps(
+  definitions: readonly LocatedDefinition[],
+  locate: ErrorLocator,
+  cluster: ClusterView,
+): readonly ValidatedApp[] {
+  const clusterSoFar = { ...cluster, apps: [...cluster.apps], pods: [...cluster.pods] }
+  let instances = 0
+  return definitions
+    .filter(({ kind }) => kind !== 'group')
+    .map((definition): ValidatedApp => {
+      const { document } = definition
+      const parsed = withinInstanceLimits(parseRunSpec(withoutStatusFields(document), clusterSoFar), instances)
+      const errors = parsed.ok ? misplacedAppErrors(definition) : appErrorsOf(parsed.error, document, clusterSoFar)
+      if (!parsed.ok || errors.length > 0)
+        return { id: asText(document['id']) ?? '', app: null, problems: locate(definition, errors), definition }
+      if (parsed.value.pod) clusterSoFar.pods.push(parsed.value.id)
+      else clusterSoFar.apps.push(parsed.value)
+      instances += parsed.value.instances
+      return { id: parsed.value.id, app: parsed.value, problems: [], definition }
+    })
+}
+
+/** Pods, and the apps of the root group, are submitted on their own, so their ids may point anywhere. */
+export function misplacedAppErrors({ kind, id, base }: LocatedDefinition): readonly ErrorAtPath[] {
+  const group = canonicalPath(base)
+  const error = kind === 'app' && group !== '/' && notChildError(id, group)
+  return error ? errorsAtPaths(error, {}, advice('child', { id, value: `${group}/${segments(id).at(-1)}` })) : []
+}
+
+/** The groups that get a request of their own: the outermost one or, if that is the root, its subgroups. */
+function submittedGroups(definitions: readonly LocatedDefinition[]): readonly LocatedDefinition[] {
+  const groups = definitions.filter(({ kind }) => kind === 'group')
+  return groups[0]?.id === '/' ? groups.filter(({ path }) => pointerParts(path)?.length === 2) : groups.slice(0, 1)
+}
+
+function groupErrors(group: JsonDocument, cluster: ClusterView): readonly ErrorAtPath[] {
+  const change = changeGroup(groupWithoutStatusFields(group), cluster)
+  return change.ok ? [] : errorsAtPaths(change.error, group, null)
 }
 
 /** `parts`: the keys and indexes of `path`. */
@@ -111,11 +166,16 @@ function withoutQuotedObject(error: string): string {
 
 /** Marathon's errors about an app, with advice. If other Marathon settings would accept it, the advice says so. */
 export function appErrorsOf(error: MarathonError, app: JsonDocument, cluster: ClusterView): readonly ErrorAtPath[] {
+  // An app that is valid on its own has exceeded the total instance limit, which no setting raises.
+  const setting = parseRunSpec(app, cluster).ok ? null : settingsToAccept(app, cluster)
+  return errorsAtPaths(error, app, setting && advice('setting', setting.role ? { role: setting.role } : {}))
+}
+
+/** `commonAdvice` replaces the advice for each single error. */
+function errorsAtPaths(error: MarathonError, app: JsonDocument, commonAdvice: Advice | null): readonly ErrorAtPath[] {
   const { details, message } = error.body
-  const setting = settingsToAccept(app, cluster)
-  const settingAdvice = setting && advice('setting', setting.role ? { role: setting.role } : {})
   if (!Array.isArray(details)) {
-    return [{ path: '', parts: [], message: typeof details === 'string' ? details : message, advice: settingAdvice }]
+    return [{ path: '', parts: [], message: typeof details === 'string' ? details : message, advice: commonAdvice }]
   }
   return details.flatMap(({ path, errors }: { readonly path: string; readonly errors: readonly string[] }) => {
     // Marathon reports a pod's roles under the path that they have in an app.
@@ -126,7 +186,7 @@ export function appErrorsOf(error: MarathonError, app: JsonDocument, cluster: Cl
       path,
       parts,
       message: withoutQuotedObject(text),
-      advice: settingAdvice ?? adviceFor(path, text, value),
+      advice: commonAdvice ?? adviceFor(path, text, value),
     }))
   })
 }
@@ -137,11 +197,13 @@ export function isRepairable(text: string): boolean {
   return commas.length + comments.length > 0 && parseJsonLikeMarathon(blankOutDeviations(text)).ok
 }
 
-/** Removes the quotes where Marathon expects a number or a boolean, as after filling in `"mem": "{{ram}}"`. */
+const WRONG_TYPE: ReadonlySet<AdviceKey> = new Set(['unquote', 'list', 'object'])
+
+/** Removes the quotes where Marathon expects no string, as after filling in `"mem": "{{ram}}"`. */
 export function withoutWrongQuotes(text: string, cluster: ClusterView): string {
   const errors = validateAppsText(text, cluster).apps.flatMap(({ problems }) => problems)
-  const offsets = new Set(errors.filter((error) => error.advice?.key === 'unquote').map(({ offset }) => offset))
-  return text.replace(/"(-?[\d.]+|true|false)"/g, (quoted, value: string, at: number) =>
-    offsets.has(at) ? value : quoted,
+  const offsets = new Set(
+    errors.flatMap((error) => (error.advice && WRONG_TYPE.has(error.advice.key) ? error.offset : [])),
   )
+  return replaceStringsAt(text, offsets, unquotedJson)
 }

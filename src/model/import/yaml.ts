@@ -3,6 +3,7 @@ import { type Document, isNode, Lexer, parseAllDocuments, Parser, visit, type YA
 import { MAX_DEPTH } from '../scenario/plain.ts'
 import { UnreadableFileError } from './input.ts'
 import { lineNumberAt, pathAt } from './places.ts'
+import { PLACEHOLDER } from './placeholders.ts'
 
 /** Allows every app of a large file to use shared defaults, but no aliases of aliases that fill the memory. */
 const MAX_ALIASES = 20_000
@@ -23,12 +24,11 @@ export interface Converted {
 // YAML would read `mem: {{ram}}` as nested mappings. During parsing, two Unicode noncharacters therefore stand in for
 // the braces of placeholders, which keeps all offsets valid.
 const [OPEN, CLOSE] = ['\uFDD0', '\uFDD1']
-const BRACED_PLACEHOLDER = /\{\{\{[^{}\n]*\}\}\}|\{\{[^{}\n]*\}\}|\$\{[^{}\n]*\}/g
 /** A line of a template's logic, such as `{{#if debug}}` or `{% endfor %}`. */
 const TEMPLATE_LINE = /^[ \t]*(\{\{.*\}\}|\{%.*%\})[ \t]*$/
 
 function hideBraces(yaml: string): string {
-  return yaml.replace(BRACED_PLACEHOLDER, (found) => found.replaceAll('{', OPEN).replaceAll('}', CLOSE))
+  return yaml.replace(PLACEHOLDER, (found) => found.replaceAll('{', OPEN).replaceAll('}', CLOSE))
 }
 
 const restoreBraces = (text: string): string => text.replaceAll(OPEN, '{').replaceAll(CLOSE, '}')
@@ -39,7 +39,9 @@ function placeholdersIn(document: Document, yaml: string): readonly YamlPlacehol
     Scalar(_key, { type, source, range }) {
       if (type !== 'PLAIN' || !source?.startsWith(OPEN) || !range) return
       const line = lineNumberAt(yaml, range[0])
-      for (const [text] of restoreBraces(source).matchAll(BRACED_PLACEHOLDER)) found.push({ text, line })
+      // `$PORT0` in `{{program}} $PORT0` is for the shell.
+      for (const [text] of restoreBraces(source).matchAll(PLACEHOLDER))
+        if (text.includes('{')) found.push({ text, line })
     },
   })
   return found
@@ -49,8 +51,7 @@ function placeholdersIn(document: Document, yaml: string): readonly YamlPlacehol
 function syntaxError(yaml: string, { pos, message }: YAMLError): UnreadableFileError {
   const line = lineNumberAt(yaml, pos[0])
   const source = restoreBraces(yaml.split('\n')[line - 1] ?? '')
-  const placeholder =
-    TEMPLATE_LINE.exec(source)?.[1] ?? source.match(BRACED_PLACEHOLDER)?.find((text) => text.includes(': '))
+  const placeholder = TEMPLATE_LINE.exec(source)?.[1] ?? source.match(PLACEHOLDER)?.find((text) => text.includes(': '))
   return new UnreadableFileError(
     placeholder ? { why: 'template', line, placeholder } : { why: 'yaml', line, error: restoreBraces(message) },
   )

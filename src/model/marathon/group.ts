@@ -81,10 +81,16 @@ function updatedDependencies(listed: readonly ListedGroup[], old: GroupDependenc
   return updated
 }
 
+/** An app must be directly inside the group that lists it. Source: PathId.scala, validPathWithBase. */
+export function notChildError(id: string, group: string): MarathonError | null {
+  return parentGroup(id) === group ? null : notValidAt('/id', `Identifier is not child of '${group}'`)
+}
+
 /** Resolves the app's id and dependencies relative to its group. */
 function withAbsoluteIds(app: RawApp, group: string): RawApp {
   const id = canonicalPath(app.id, group)
-  if (parentGroup(id) !== group) throw new Rejection(notValidAt('/id', `Identifier is not child of '${group}'`))
+  const error = notChildError(id, group)
+  if (error) throw new Rejection(error)
   return { ...app, id, dependencies: app.dependencies.map((path) => canonicalPath(path, group)) }
 }
 

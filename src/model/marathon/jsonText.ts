@@ -21,7 +21,7 @@ export function isObject(value: Json | undefined): value is JsonObject {
 }
 
 export function parseJson(text: string): Result<Json, JsonParseError> {
-  const tooDeepAt = firstTooDeep(text)
+  const tooDeepAt = firstTooDeep(text, MAX_DEPTH)
   if (tooDeepAt !== null) return failure(text, { offset: tooDeepAt, what: `nested deeper than ${MAX_DEPTH} levels` })
   try {
     return ok(JSON.parse(text) as Json)
@@ -40,7 +40,8 @@ function failure(text: string, { offset, what }: ErrorAtOffset): Result<never, J
   return err({ offset, line: before.split('\n').length, column: offset - before.lastIndexOf('\n'), what })
 }
 
-function firstTooDeep(text: string): number | null {
+/** The offset of the first bracket beyond `maxDepth`, or null. */
+export function firstTooDeep(text: string, maxDepth: number): number | null {
   let depth = 0
   let isInString = false
   for (let i = 0; i < text.length; i += 1) {
@@ -51,7 +52,7 @@ function firstTooDeep(text: string): number | null {
     } else if (character === '"') isInString = true
     else if (character === '{' || character === '[') {
       depth += 1
-      if (depth > MAX_DEPTH) return i
+      if (depth > maxDepth) return i
     } else if (character === '}' || character === ']') depth -= 1
   }
   return null

@@ -14,10 +14,11 @@ import { checkPod, checkPodUpdate, checkResidentRole, asAppConstraint, isResiden
 import { checkPodInTree } from './rulesTree.ts'
 import type { App, Container, Volume } from './shape.ts'
 import { commandText, healthCheckOf } from './writePod.ts'
+import { withinInstanceLimits } from './instanceLimits.ts'
 
-/** Parses a new pod or app, whichever the document is. */
+/** Parses a new pod or app, whichever the document is, and applies the simulator's instance limit. */
 export function parseRunSpec(document: unknown, cluster: ClusterView): Result<App, MarathonError> {
-  return isPodDocument(document) ? parsePod(document, cluster) : parseApp(document, cluster)
+  return withinInstanceLimits(isPodDocument(document) ? parsePod(document, cluster) : parseApp(document, cluster))
 }
 
 /**

@@ -207,6 +207,7 @@ export interface GroupUpdate {
   readonly groups: readonly GroupUpdate[] | null
   readonly dependencies: readonly string[] | null
   readonly scaleBy: number | null
+  readonly enforceRole: boolean | null
 }
 
 export const groupDocument: Reader<GroupUpdate> = object({
@@ -215,6 +216,7 @@ export const groupDocument: Reader<GroupUpdate> = object({
   groups: optional(list((value, at, errors) => groupDocument(value, at, errors))),
   dependencies: optional(set(anyText)),
   scaleBy: optional(amount),
+  enforceRole: optional(bool),
 })
 
 /** Fills in the defaults of app.raml; 300 s of launch delay is the default of Marathon's flag. */

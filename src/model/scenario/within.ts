@@ -6,6 +6,7 @@ import { checkInitialResources } from './preexistingState.ts'
 import { parseQuantities } from './leaves.ts'
 import { childPath, type Issues, report } from './read.ts'
 import { MAX_REPEAT_NUMBERS, countRepeatNumbers, repeatsError } from './repeats.ts'
+import { MAX_INSTANCES } from '../marathon/instanceLimits.ts'
 
 /** The schema already refuses longer lists of roles, so the quadratic comparisons below skip them. */
 const MAX_ROLES = 100
@@ -100,9 +101,6 @@ function checkQuota(role: string, guarantees: unknown, limits: unknown, path: st
   )
   if (aboveLimit) report(issues, `${path}/guarantees`, coded('guaranteeAboveLimit', { name: aboveLimit.name }))
 }
-
-/** Maximum number of instances of one app. Creating more would block the worker longer than the page tolerates. */
-const MAX_INSTANCES = 100_000
 
 function checkInstances(holder: Fields, path: string, issues: Issues): void {
   const { instances } = holder

@@ -11,11 +11,17 @@
  */
 import { asList, asText } from '#base/json.ts'
 import { objectAt, objectsAt } from '../import/dump/values.ts'
-import { appErrorsOf } from '../import/validateApps.ts'
-import { listGroupDefinitions, listDefinitions } from '../import/members.ts'
+import { type AppError, appErrorsOf, misplacedAppErrors } from '../import/validateApps.ts'
+import {
+  listGroupDefinitions,
+  listDefinitions,
+  type LocatedDefinition,
+  submittedDefinitions,
+} from '../import/members.ts'
 import { type ClusterView, EMPTY_CLUSTER, mergeAppUpdate } from '../marathon/answer.ts'
 import { type Hosts, hostnamesAt } from '../marathon/hostnames.ts'
 import { canonicalPath } from '../marathon/ids.ts'
+import { withinInstanceLimits } from '../marathon/instanceLimits.ts'
 import { parseRunSpec } from '../marathon/pod.ts'
 import { podOfAction } from '../marathon/podDocument.ts'
 import type { App } from '../marathon/shape.ts'
@@ -25,6 +31,7 @@ import {
   prefixPaths,
   definitionWarnings,
   dependencyWarnings,
+  enforceRoleFilter,
   forExistingApp,
   keyWarnings,
   knownIds,
@@ -40,6 +47,9 @@ interface Marathon {
   readonly hosts: Hosts
   /** The valid apps that it has been sent so far, by id. An update is checked together with the app that it changes. */
   readonly apps: Map<string, App>
+  /** Counts the instances of definitions that arrive together, such as the initial apps. */
+  readonly batch?: { instances: number }
+  readonly isRelevant: (warning: Warning) => boolean
 }
 
 type Warnings = Iterable<Warning>
@@ -52,14 +62,15 @@ export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Wa
     if (spec.kind !== 'marathon') continue
     const features = new Set(spec.flags.enableFeatures)
     const settings = { ...EMPTY_CLUSTER, defaultRole: spec.roles[0] ?? '*', features }
-    const marathon: Marathon = { settings, hosts, apps: new Map() }
+    const submitted = submittedDefinitions(document, spec.id)
+    const marathon: Marathon = { settings, hosts, apps: new Map(), isRelevant: enforceRoleFilter(submitted) }
     marathons.set(spec.id, marathon)
-    yield* prefixPaths(`/frameworks/${i}`, initialWarnings(spec, marathon))
-    yield* missingDependencyWarnings(document, spec, `/frameworks/${i}`)
+    yield* prefixPaths(`/frameworks/${i}`, initialWarnings(spec, { ...marathon, batch: { instances: 0 } }))
+    yield* missingDependencyWarnings(submitted, spec, `/frameworks/${i}`)
   }
   for (const [i, action] of (document.actions ?? []).entries()) {
     const marathon = marathons.get(action['framework'])
-    if (marathon) yield* prefixPaths(`/actions/${i}`, actionWarnings(action, marathon))
+    if (marathon) yield* prefixPaths(`/actions/${i}`, actionWarnings(action, marathon)).filter(marathon.isRelevant)
   }
 }
 
@@ -81,23 +92,27 @@ function* initialWarnings(spec: MarathonSpec, marathon: Marathon): Warnings {
 function actionWarnings(action: Action, marathon: Marathon): Warnings {
   if (action.do === 'submitApp') return prefixPaths('/app', newAppWarnings(action.app, marathon))
   if (action.do === 'updateApp') return prefixPaths('/app', updateWarnings(action.app, marathon))
-  if (action.do === 'submitGroup') return prefixPaths('/group', groupWarnings(action.group, marathon))
+  if (action.do === 'submitGroup')
+    return prefixPaths('/group', groupWarnings(action.group, { ...marathon, batch: { instances: 0 } }))
   const pod = podOfAction(action) // Pods have no action of their own: they are the body of a REST request.
   return pod ? prefixPaths('/body', podWarnings(pod, marathon)) : []
 }
 
 /** Validates a new app or pod by Marathon's rules. A valid app is added to `apps`, for the check of its updates. */
-function validationWarnings(definition: JsonDocument, { settings, apps }: Marathon): Warnings {
-  const parsed = parseRunSpec(definition, settings)
+function validationWarnings(definition: JsonDocument, { settings, apps, batch }: Marathon): Warnings {
+  const parsed = withinInstanceLimits(parseRunSpec(definition, settings), batch?.instances)
   if (parsed.ok) {
     if (!parsed.value.pod) apps.set(parsed.value.id, parsed.value)
+    if (batch) batch.instances += parsed.value.instances
     return definitionWarnings(definition, parsed.value)
   }
-  const texts = appErrorsOf(parsed.error, definition, settings).map(({ path, message }) =>
-    path ? `${path}: ${message}` : message,
-  )
-  const refusal = warning('appRefused', '', { id: asText(definition['id']) ?? '', errors: texts.join('; ') })
+  const refusal = refusalWarning(definition, appErrorsOf(parsed.error, definition, settings))
   return [...definitionWarnings(definition, null), refusal]
+}
+
+function refusalWarning(definition: JsonDocument, errors: readonly Pick<AppError, 'path' | 'message'>[]): Warning {
+  const texts = errors.map(({ path, message }) => (path ? `${path}: ${message}` : message))
+  return warning('appRefused', '', { id: asText(definition['id']) ?? '', errors: texts.join('; ') })
 }
 
 function* newAppWarnings(app: JsonDocument, marathon: Marathon): Warnings {
@@ -130,12 +145,15 @@ function* updateWarnings(update: JsonDocument, { settings, hosts, apps }: Marath
 }
 
 function* groupWarnings(group: JsonDocument, marathon: Marathon): Warnings {
-  for (const { kind, id, document, path } of listGroupDefinitions(group, '')) {
+  for (const member of listGroupDefinitions(group, '')) {
+    const { kind, id, document, path } = member
     if (kind === 'group') yield* prefixPaths(path, keyWarnings(document, kind))
     if (kind !== 'app') continue
     // An id is relative to its group. A missing id stays missing, so that it is reported.
     const withAbsoluteId = 'id' in document ? { ...document, id } : document
     // One invalid app makes Marathon refuse the whole group, so a refusal points at the group.
+    const misplaced = 'id' in document ? misplacedAppErrors(member) : []
+    if (misplaced.length > 0) yield refusalWarning(withAbsoluteId, misplaced)
     for (const appWarning of newAppWarnings(withAbsoluteId, marathon))
       yield appWarning.code === 'appRefused' ? appWarning : { ...appWarning, path: path + appWarning.path }
   }
@@ -169,12 +187,11 @@ function* unsimulatedPaths(pod: JsonDocument): Iterable<string> {
  * Warns of dependencies on ids that this Marathon never has, neither at its start nor through an action. It searches
  * the whole scenario, so its warnings have complete paths; `path` is that of the Marathon's own entry.
  */
-function missingDependencyWarnings({ actions = [] }: ScenarioDocument, spec: MarathonSpec, path: string): Warnings {
-  const submitted = actions.flatMap((action, i) =>
-    action['framework'] === spec.id
-      ? ['app', 'group', 'body'].flatMap((key) => listDefinitions(action[key], `/actions/${i}/${key}`))
-      : [],
-  )
+function missingDependencyWarnings(
+  submitted: readonly LocatedDefinition[],
+  spec: MarathonSpec,
+  path: string,
+): Warnings {
   const definitions = [...listDefinitions(spec.apps, `${path}/apps`), ...submitted]
   return dependencyWarnings(definitions, knownIds(definitions))
 }

@@ -6,6 +6,7 @@ import { asList, asObjects, asText, asTexts, fieldOf, listOf } from '#base/json.
 import { withoutStatusFields } from '../import/apps.ts'
 import { DCOS_ROLE } from '../import/dcos.ts'
 import type { LocatedDefinition } from '../import/members.ts'
+import { IMAGE_PLACEHOLDER } from '../import/placeholders.ts'
 import { canonicalPath, groupsAbove, topLevelGroup } from '../marathon/ids.ts'
 import { isHostMode, isMesosLevel, lacksPort } from '../marathon/migrate.ts'
 import { servicePortOnly } from '../marathon/servicePorts.ts'
@@ -20,9 +21,12 @@ import { suggestionParam, warning, type Warning } from './warning.ts'
 /** Warns of misspelt keys, and of those that belong in another object. A group's apps and subgroups are skipped. */
 export function keyWarnings(document: JsonDocument, kind: LocatedDefinition['kind']): readonly Warning[] {
   const checked = kind === 'group' ? { ...document, apps: [], groups: [] } : document
-  return unknownKeysOf(withoutStatusFields(checked), kind).map(({ path, belongs, meant: similarKey }) =>
+  const unknown = unknownKeysOf(withoutStatusFields(checked), kind).map(({ path, belongs, meant: similarKey }) =>
     warning('unknownKey', pointer(...path), belongs === null ? suggestionParam(similarKey) : { belongs }),
   )
+  return kind === 'group' && document['enforceRole'] === true
+    ? [...unknown, warning('notSimulated', '/enforceRole')]
+    : unknown
 }
 
 const PORT_MAPPING_PATHS = [
@@ -86,9 +90,6 @@ function* unmappedCheckWarnings(document: JsonDocument, app: App): Generator<War
   }
 }
 
-/** `{{x}}`, `${X}`, `#{x}`, `{x}`, `$(X)`, `$X`, `<X>` and `%X%`. No image name can have these characters. */
-const IMAGE_PLACEHOLDER = /[$#%]?\{{1,3}[^{}]*\}{1,3}|\$\([^()]*\)|\$\w+|<[^<>]*>|%{1,2}[\w.]+%{1,2}/g
-
 function* imageWarnings(document: JsonDocument): Generator<Warning> {
   const podImages = listOf(document, 'containers').map((_, k) => ['containers', String(k), 'image', 'id'])
   for (const keys of [['container', 'docker', 'image'], ...podImages])
@@ -103,6 +104,12 @@ function* groupRoleWarnings(document: JsonDocument, { id, role, pod }: App): Gen
   const keys = [...(pod ? ['scheduling', 'placement'] : []), 'acceptedResourceRoles']
   if (asList(valueAt(document, keys)).includes(role)) yield warning('groupRole', pointer(...keys), { group, role })
   else if (document['role'] === role) yield warning('groupRole', '/role', { group, role })
+}
+
+/** Returns a filter that drops the role warnings below the groups that set `enforceRole` to false. */
+export function enforceRoleFilter(definitions: readonly LocatedDefinition[]): (warning: Warning) => boolean {
+  const exempt = definitions.filter(({ kind, document }) => kind === 'group' && document['enforceRole'] === false)
+  return ({ code, params }) => code !== 'groupRole' || !exempt.some(({ id }) => id === `/${params['group']}`)
 }
 
 /** An app or pod that exists already keeps its role. */

@@ -6,10 +6,12 @@ import { markImported } from '../session/branches.ts'
 import { currentBranch } from '../session/session.ts'
 import { scenarioFromFiles } from '#model/import/gather.ts'
 import { recognise, recogniseText } from '#model/import/recognise.ts'
+import { plainDataError } from '#model/scenario/plain.ts'
 
 /** Builds a scenario from apps, pods or a dump. Other input is left for the scenario parser to check. */
 export function documentOf(given: unknown): unknown {
   const found = typeof given === 'string' ? recogniseText(given) : recognise(given)
+  if (found.kind === 'group' && plainDataError(found.group)) return given
   const isImported = found.kind === 'apps' || found.kind === 'group' || found.kind === 'cluster' || 'pods' in found
   return isImported ? (scenarioFromFiles([{ name: 'document', found }])?.document ?? given) : given
 }

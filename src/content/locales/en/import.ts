@@ -55,7 +55,7 @@ export default {
   'unread.postTooLarge':
     '{name} is larger than {limit} MB, the limit for a post. Import the JSON or YAML without the text around it.',
   'unread.empty': '{name} is empty.',
-  'unread.tooDeep': '{name} is nested deeper than the limit of {limit} levels.',
+  'unread.tooDeep': '{name}: the document is nested deeper than {limit} levels.',
   'unread.yaml': '{name}:{line}: invalid YAML: {error}',
   'unread.template': '{name}:{line}: {placeholder} is a placeholder of a template: fill it in',
   'unread.binary': '{name} is not a text file. Scenarios, app documents and links are text.',
@@ -93,6 +93,7 @@ export default {
   'advice.comma': 'remove the comma before the closing bracket',
   'advice.comment': 'JSON has no comments: remove it',
   'advice.id': 'lower-case letters, digits, dashes and dots, as in "{value}"',
+  'advice.child': 'write "{value}", or move {id} to the group that its id names',
   'advice.name': 'lower-case letters, digits and dashes, as in "{value}"',
   'advice.unquote': 'write {value} without quotes',
   'advice.quote': 'write {value}, in quotes',

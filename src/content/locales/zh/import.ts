@@ -69,6 +69,7 @@ export default {
   'advice.comma': '去掉右括号前的逗号',
   'advice.comment': 'JSON 没有注释：请去掉',
   'advice.id': '小写字母、数字、短横线和点，例如 "{value}"',
+  'advice.child': '请写成 "{value}"，或把 {id} 移到其 ID 所指的组中',
   'advice.name': '小写字母、数字和短横线，例如 "{value}"',
   'advice.unquote': '写 {value}，不加引号',
   'advice.quote': '写 {value}，加引号',

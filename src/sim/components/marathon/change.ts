@@ -2,7 +2,9 @@
  * A change of the store's apps: checks whether it can be deployed now, and plans its deployment. Source:
  * GroupManagerImpl.scala, updateRootEither; docs/reference/marathon.md#deployments.
  */
+import type { MarathonError } from '#model/marathon/errors.ts'
 import { parentGroup } from '#model/marathon/ids.ts'
+import { instanceLimitError } from '#model/marathon/instanceLimits.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { isConfigChange } from '#model/marathon/update.ts'
 import { type MarathonApi, type MarathonData, storeAppVersion, markAppChanged, deploymentsOf } from './data.ts'
@@ -44,6 +46,8 @@ export function deploy(
   const { data } = api
   const { store } = data
   const { target, version, groups = store.groups, requestedVictims = [] } = change
+  const tooMany = exceededInstanceLimit(data, change)
+  if (tooMany) return answer(api, change.request, tooMany.status, tooMany.body)
   const original = currentAppsInScope(data, change)
   const planInput = { original, target, groups, requestedVictims }
   const affected = affectedApps(planInput)
@@ -62,6 +66,17 @@ export function deploy(
   publishGroupChange(api, change.group, version)
   reply(plan)
   startDeployment(api, plan)
+}
+
+function exceededInstanceLimit({ store }: MarathonData, { onlyApp, target }: AppsChange): MarathonError | null {
+  let total = 0
+  if (onlyApp !== undefined) for (const { app } of store.apps.values()) if (app.id !== onlyApp) total += app.instances
+  for (const { app } of target.values()) {
+    const error = instanceLimitError(app, total)
+    if (error) return error
+    total += app.instances
+  }
+  return null
 }
 
 function currentAppsInScope({ store }: MarathonData, { onlyApp }: AppsChange): Apps {

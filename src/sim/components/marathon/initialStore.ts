@@ -4,6 +4,7 @@
  */
 import { parseApp } from '#model/marathon/answer.ts'
 import { parsePodTaskId, parseTaskId, podTaskId, type TaskName } from '#model/marathon/ids.ts'
+import { instanceLimitError } from '#model/marathon/instanceLimits.ts'
 import { servicePorts } from '#model/marathon/normalise.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { hostPorts } from '#model/marathon/task.ts'
@@ -35,8 +36,12 @@ export function initialMarathonStore(
   store.frameworkId = marathon.frameworkId
   if (marathon.apps.length + marathon.pods.length === 0) return store
   store.lastVersion = 0
-  for (const app of storedApps(marathon, podCode))
-    if (!store.apps.has(app.id)) store.apps.set(app.id, { app, version: 0, lastScalingAt: 0, configVersion: 0 })
+  let instances = 0
+  for (const app of storedApps(marathon, podCode)) {
+    if (store.apps.has(app.id) || instanceLimitError(app, instances)) continue
+    store.apps.set(app.id, { app, version: 0, lastScalingAt: 0, configVersion: 0 })
+    instances += app.instances
+  }
   for (const [id, { app }] of store.apps) if (app.pod) store.podIds.add(id)
   for (const agent of scenario.agents) {
     const tasks = agent.tasks.filter((task) => task.framework === marathon.id && !isTerminal(task.state))

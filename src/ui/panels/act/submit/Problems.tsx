@@ -4,12 +4,13 @@ import { settingsToAccept } from '#model/import/neededSettings.ts'
 import { isRepairable, validateAppsText, withoutWrongQuotes, type AppError } from '#model/import/validateApps.ts'
 import { fillPlaceholders, findJsonDeviations, repairJson, placeholderNames } from '#model/import/jsonDeviations.ts'
 import { withMarathonSettings } from '#model/scenario/edit.ts'
-import { listDefinitions } from '#model/import/members.ts'
+import { listDefinitions, submittedDefinitions } from '#model/import/members.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import { releaseBugs } from '#model/marathon/releaseBugs.ts'
 import {
   definitionWarnings,
   dependencyWarnings,
+  enforceRoleFilter,
   forExistingApp,
   keyWarnings,
   knownIds,
@@ -96,20 +97,21 @@ export function Corrections({ draft, listsErrors }: { draft: AppDraft; listsErro
 
 /** Warns of settings that Marathon accepts but that are probably mistakes, and of Marathon bugs that affect the app. */
 export function Warnings({
-  draft: { text: source, parsed, response, cluster },
+  draft: { text: source, parsed, response, cluster, framework },
 }: {
   readonly draft: AppDraft
 }): ReactNode {
   const words = useWords('import')
   const { t } = words
   const scenario = useBranch((branch) => branch.scenario)
+  const document = useBranch((branch) => branch.document)
   // `doc` is the app as typed; `app` is what Marathon would store.
   const [doc, app] = [parsed.doc, response.app]
   if (!doc || !app) return null
   const finalHostnames = hostnamesAt(scenario, /* atMs */ Infinity)
   const warnings = [
     ...repeatedKeyWarnings(source),
-    ...definitionWarnings(doc, app),
+    ...definitionWarnings(doc, app).filter(enforceRoleFilter(submittedDefinitions(document, framework))),
     ...dependencyWarnings(listDefinitions(doc), knownIds([...cluster.apps, app])),
     ...hostWarnings(doc, finalHostnames),
     ...keyWarnings(doc, app.pod ? 'pod' : 'app'),

@@ -4,6 +4,7 @@ import { pushTo } from '#base/collections.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { EMPTY_CLUSTER, mergeAppUpdate, parseApp, type ClusterView } from '#model/marathon/answer.ts'
 import { type MarathonError, refusal } from '#model/marathon/errors.ts'
+import { withinInstanceLimits } from '#model/marathon/instanceLimits.ts'
 import { describeJsonError, isObject, parseJson } from '#model/marathon/jsonText.ts'
 import { parsePod } from '#model/marathon/pod.ts'
 import { isPodDocument, embeddedPod } from '#model/marathon/podDocument.ts'
@@ -100,7 +101,7 @@ export function predictResponse(text: string, cluster: MarathonClusterView, oldI
   const old = [...cluster.apps, ...(cluster.podSpecs ?? [])].find(({ id }) => id === oldId)
   const isPod = old ? old.pod !== undefined : isPodDocument(parseAppJson(text).doc)
   const validateApp = () => (old ? mergeAppUpdate(old, text, cluster) : parseApp(text, cluster))
-  const parsed = isPod ? validatePod(text, cluster, old ?? null) : validateApp()
+  const parsed = withinInstanceLimits(isPod ? validatePod(text, cluster, old ?? null) : validateApp())
   if (parsed.ok) return { status: old ? 200 : 201, message: '', errors: new Map(), errorTexts: [], app: parsed.value }
   return {
     status: parsed.error.status,

@@ -37,3 +37,31 @@ it('submits only the last version of an app in a post, and none of its fragments
     refused: [],
   })
 })
+
+const pod = (cpus: number) => ({ id: '/new', containers: [{ name: 'a', resources: { cpus, mem: 64 } }] })
+
+it.each([
+  ['an app', (cpus) => app('/new', cpus)],
+  ['a pod', pod],
+  ['a group', (cpus) => ({ id: '/shop', apps: [app('new', cpus)] })],
+])('judges only the last version of %s', async (_, define) => {
+  const counts = async (...cpus: number[]) => {
+    const { files } = await readPasted('post', cpus.map((n) => `And then\n${JSON.stringify(define(n))}`).join('\n'))
+    const { accepted, refused } = prepareSubmissions(session, 'marathon', files)
+    return { accepted: accepted.length, refused: refused.length }
+  }
+  expect(await counts(1, -1)).toEqual({ accepted: 0, refused: 1 })
+  expect(await counts(-1, 1)).toEqual({ accepted: 1, refused: 0 })
+})
+
+it.each([
+  [{ id: '/shop', apps: [app('/cache')] }, "not child of '/shop'"],
+  [{ id: '/shop', dependencies: '/db', apps: [app('web')] }, 'error.expected.jsarray'],
+  [{ apps: [{ ...app('/web'), instances: 1e6 }] }, 'at most 100000 instances'],
+  [{ pods: [{ ...pod(1), scaling: { kind: 'fixed', instances: 1e6 } }] }, 'at most 100000 instances'],
+])('refuses what the run would refuse: %#', async (group, message) => {
+  expect(await importGroup(group)).toMatchObject({
+    accepted: [],
+    refused: [{ problems: [{ message: expect.stringContaining(message) }] }],
+  })
+})

@@ -4,17 +4,9 @@
  * A file's `found` is its parsed content, and `framework` is the id of the Marathon.
  */
 import type { Words } from '#content/locales/words.ts'
-import { appsInGroup, withoutStatusFields, podsInGroup } from '#model/import/apps.ts'
+import { appsInGroup } from '#model/import/apps.ts'
 import type { ReadFile } from '#model/import/files.ts'
-import {
-  appsOfSubmit,
-  groupSubmits,
-  lastVersions,
-  podsOf,
-  type Submit,
-  withCapacityForDeployments,
-  groupWithoutStatusFields,
-} from '#model/import/submits.ts'
+import { lastVersions, submitsOf, type Submit, withCapacityForDeployments } from '#model/import/submits.ts'
 import { processNameOf } from '#model/bcs/keyCase.ts'
 import { Notes } from '#model/import/note.ts'
 import { processesIn } from '#model/import/processes.ts'
@@ -23,6 +15,7 @@ import { repairJson } from '#model/import/jsonDeviations.ts'
 import { recogniseText } from '#model/import/recognise.ts'
 import { mergeAppUpdate, type ClusterView } from '#model/marathon/answer.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
+import { withinInstanceLimits } from '#model/marathon/instanceLimits.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import type { JsonDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
@@ -62,17 +55,16 @@ export function prepareSubmissions(
   notes = new Notes(),
 ): ValidatedImport {
   const cluster = marathonViewAtCursor(session, framework)
-  const podOutcomes = (file: ReadFile) => podsOf(file.found).map((pod) => podOutcome(file, pod, cluster))
-  const outcomes = files.filter(mayHaveApps).flatMap((file) => [...appOutcomes(file, cluster), ...podOutcomes(file)])
-  const valid = outcomes.filter((outcome) => 'request' in outcome)
-  const requests = new Set(
-    lastVersions(
-      valid.map(({ request }) => request),
-      notes,
-    ),
+  const sources = files.map((file) => ({ file, submits: submitsOf([file], new Notes()) }))
+  const allSubmits = sources.flatMap(({ submits }) => submits)
+  const latest = new Set(lastVersions(allSubmits, notes))
+  const outcomes = sources.flatMap(({ file, submits }) =>
+    file.found.kind === 'notJson'
+      ? refusalOfBrokenJson(file, cluster)
+      : submits.filter((submit) => latest.has(submit)).flatMap((submit) => outcomesOf(file, submit, cluster)),
   )
   return {
-    accepted: valid.filter(({ request }) => requests.has(request)),
+    accepted: outcomes.filter((outcome) => 'request' in outcome),
     refused: outcomes.filter((outcome) => 'problems' in outcome),
     processes: processesIn(files),
     unknownFiles: files.filter((file) => !mayHaveApps(file)).map(unknownFile),
@@ -93,12 +85,10 @@ function unknownFile({ name, found }: ReadFile): UnknownFile {
   return { name, what: found.kind === 'run' ? 'run' : 'unknown' }
 }
 
-function appOutcomes(file: ReadFile, cluster: ClusterView): readonly Outcome[] {
-  const { found } = file
-  if (found.kind === 'notJson') return [refusalOfBrokenJson(file, cluster)]
-  if (found.kind === 'group') return groupOutcomes(file, found.group, cluster)
-  if (found.kind !== 'apps') return []
-  return found.apps.map((app) => appOutcome(file, withoutStatusFields(app), found.single, cluster))
+function outcomesOf(file: ReadFile, submit: Submit, cluster: ClusterView): readonly Outcome[] {
+  if (submit.do === 'submitGroup') return groupOutcomes(file, submit.group, cluster)
+  if (submit.do === 'request') return [podOutcome(file, submit.body, cluster)]
+  return [appOutcome(file, submit.app, file.found.kind === 'apps' && file.found.single, cluster)]
 }
 
 /** The JSON is repaired only to find the app's id. The user gets the original text, to correct it in a dialog. */
@@ -120,13 +110,19 @@ function findRefusal(id: string, fileName: string, text: string, cluster: Cluste
 
 function isValidUpdate(app: JsonDocument, cluster: ClusterView): boolean {
   const existing = cluster.apps.find(({ id }) => id === idOf(app))
-  return existing !== undefined && mergeAppUpdate(existing, app, cluster).ok
+  return existing !== undefined && withinInstanceLimits(mergeAppUpdate(existing, app, cluster)).ok
 }
 
 function appOutcome({ name, text }: ReadFile, app: JsonDocument, isOnlyApp: boolean, cluster: ClusterView): Outcome {
   if (isValidUpdate(app, cluster)) return appSubmission(app, { isUpdate: true })
   const appText = isOnlyApp ? text : toIndentedJson(app)
-  return findRefusal(idOf(app), name, appText, cluster) ?? appSubmission(app, { isUpdate: false })
+  // The errors of an invalid update say more than that the app exists.
+  const withoutApp = { ...cluster, apps: cluster.apps.filter(({ id }) => id !== idOf(app)) }
+  return (
+    findRefusal(idOf(app), name, appText, withoutApp) ??
+    findRefusal(idOf(app), name, appText, cluster) ??
+    appSubmission(app, { isUpdate: false })
+  )
 }
 
 function podOutcome({ name }: ReadFile, pod: JsonDocument, cluster: ClusterView): Outcome {
@@ -141,14 +137,14 @@ function podOutcome({ name }: ReadFile, pod: JsonDocument, cluster: ClusterView)
  * its own. The group's pods are ignored here, because `podOutcome` handles them.
  */
 function groupOutcomes(file: ReadFile, group: JsonDocument, cluster: ClusterView): readonly Outcome[] {
-  const podIds = new Set(podsInGroup(group).map(idOf))
-  const verdicts = validateAppsText(file.text, cluster).apps
-  const notCreatable = verdicts.filter(({ id, problems }) => problems.length > 0 && !podIds.has(id))
-  if (notCreatable.length === 0) {
-    const requests = groupSubmits(groupWithoutStatusFields(group))
-    return requests.map((request) => ({ ids: appsOfSubmit(request).map(idOf), request, isUpdate: false }))
-  }
-  const apps = appsInGroup(group).map((app) => withoutStatusFields(app))
+  const isWholeFile = file.found.kind === 'group' && idOf(file.found.group) === idOf(group)
+  const text = isWholeFile ? file.text : toIndentedJson({ apps: [], ...group })
+  const { apps: verdicts, problems } = validateAppsText(text, cluster)
+  if (problems.length > 0) return [{ id: idOf(group), name: file.name, text, problems }]
+  const notCreatable = verdicts.filter(({ app, definition }) => !app && definition.kind === 'app')
+  const apps = appsInGroup(group)
+  if (notCreatable.length === 0)
+    return [{ ids: apps.map(idOf), request: { do: 'submitGroup', group }, isUpdate: false }]
   const refused: RefusedApp[] = []
   for (const verdict of notCreatable) {
     const id = canonicalPath(verdict.id)
