@@ -18,6 +18,7 @@ import { PLAYGROUND } from './links/builtIn.ts'
 import { isStoryAddress } from './links/storyAddress.ts'
 import type { LocalStorage } from './persistence/versioned.ts'
 import { reportCursorStops } from './simulator/cursorStops.ts'
+import { offerLatestRun, reportUndoneActions } from './links/navigationNotices.ts'
 
 /** `continueFromStory` moves to where the user left the story; null if the user does not come from there. */
 export async function startApp(
@@ -27,6 +28,7 @@ export async function startApp(
 ): Promise<void> {
   const { store, client: workerClient } = app
   const isEmbedded = store.getState().embed
+  const isPlainAddress = !window.location.hash && !new URLSearchParams(window.location.search).has('lesson')
   if (!isEmbedded) recordVisits(store, storage)
   reportCursorStops(store, workerClient) // The simulation's worker saves its state wherever playback pauses.
   const addressBar = new AddressBar(app, window, (hash, workspace) => navigate(app, window, hash, workspace))
@@ -38,6 +40,7 @@ export async function startApp(
   })
   saveSettingsOnChange(app) // Only now, because the language of a link is not the user's choice.
   if (continueFromStory) addressBar.scheduleUrlWrite() // The story's address does not name the run.
+  if (isPlainAddress && !isEmbedded) void offerLatestRun(app.opener)
   await app.page.ready
   startAutosave(store, await app.opener.persistence.workspaceStore(), window)
   keepLessonThroughReload(app, window)
@@ -82,8 +85,13 @@ function saveSettingsOnChange({ store, opener }: App): void {
 
 /** After Back or Forward, `workspace` is that of the history entry. It is null for a newly entered URL. */
 async function navigate(app: App, window: Window, hash: string, workspace: string | null): Promise<OpeningResult> {
-  if (!isStoryAddress(hash))
-    return openLink(app.opener, hash, { restore: true, workspace, autoplay: workspace === null && mayAutoplay(app) })
+  if (!isStoryAddress(hash)) {
+    const before = app.store.getState()
+    const autoplay = workspace === null && mayAutoplay(app)
+    const result = await openLink(app.opener, hash, { restore: true, workspace, autoplay })
+    if (result === 'opened') reportUndoneActions(app.opener, before)
+    return result
+  }
   window.location.reload() // The story is a separate page.
   return new Promise(() => undefined) // Until this page is gone, the address must not be written.
 }

@@ -4,6 +4,7 @@
  * - Opening another run, or changing the screen within it, adds a history entry, so that Back reverts the change.
  * - Smaller changes, such as the playback position or the current part of a lesson, rewrite the current entry.
  * - Changes that come from the URL itself, at page load or through Back and Forward, are not written.
+ * - While an overlay is open, Back only closes it, and the browser returns to the current entry.
  */
 import { combineCallbacks } from '#base/collections.ts'
 import type { App } from '../app.ts'
@@ -15,13 +16,15 @@ import { HistoryWriter } from './historyWriter.ts'
 import type { OpeningResult } from './opening.ts'
 import { lessonForAddressBar } from './playingLesson.ts'
 import { workspaceIdInHistory } from './workspaceAddress.ts'
+import { closeTopOverlay } from './overlays.ts'
 
 /** The values whose change adds an entry. */
 function screenOf(session: Session): readonly unknown[] {
-  const { lifetime, current, comparedWith, view } = session
+  const { lifetime, current, comparedWith, view, selection } = session
   // One entry for each step of Undo: none for the growth of a live cluster's document, or each press of a series.
   const undoStep = currentBranch(session).undo.at(-1)
-  return [lifetime, current, undoStep, comparedWith, view.depth, view.figure, view.hidden.join()]
+  const fullPageView = selection?.kind === 'whatIf' || selection?.kind === 'losses' ? selection.kind : null
+  return [lifetime, current, undoStep, comparedWith, fullPageView, view.depth, view.figure, view.hidden.join()]
 }
 
 /** The values whose change rewrites the entry. An address has the cursor only once its record is simulated. */
@@ -62,7 +65,13 @@ export class AddressBar {
     this.lastSession = app.store.getState()
     const listening = new AbortController()
     // One navigation can fire both events.
-    const onEvent = (): void => void (this.writer.isAtOtherEntry() && this.openEntry(onNavigate))
+    const onEvent = ({ type }: Event): void => {
+      if (!this.writer.isAtOtherEntry()) return
+      const isBack = this.writer.isAtPreviousEntry()
+      if (isBack && type === 'hashchange') return // Its `popstate` has closed an overlay.
+      if (isBack && closeTopOverlay()) page.history.forward()
+      else void this.openEntry(onNavigate)
+    }
     for (const name of ['popstate', 'hashchange']) page.addEventListener(name, onEvent, { signal: listening.signal })
     this.stop = combineCallbacks(
       app.store.subscribe((session) => this.onSessionChange(session)),

@@ -6,6 +6,7 @@
  * A write is first *planned*: all changes until it is due go into it. Then its state is fixed and *queued*, because
  * encoding is asynchronous, and its code, which also keeps secrets out, loads after the first drawing.
  */
+import { isPlainObject } from '#base/json.ts'
 import type { App } from '../app.ts'
 import { currentBranch, isAwaitingLink, type Session } from '../session/session.ts'
 import { lessonForAddressBar } from './playingLesson.ts'
@@ -24,6 +25,8 @@ type WriteKind = 'add' | 'rewrite'
 export class HistoryWriter {
   /** The entry that the browser shows. A typed address has no workspace. */
   private entry: { readonly fragment: string; readonly workspace: string | null } = { fragment: '', workspace: null }
+  /** Entries are numbered in their state, because the browser does not say whether the user went back or forward. */
+  private index = 0
   private planned: { readonly kind: WriteKind; readonly timer: ReturnType<typeof setTimeout> } | null = null
   private queue: Promise<unknown> = Promise.resolve()
   private queued = new AbortController()
@@ -59,14 +62,24 @@ export class HistoryWriter {
 
   isAtOtherEntry(): boolean {
     const { fragment, workspace } = this.entry
+    const { state } = this.page.history
     return (
-      this.page.location.hash !== fragment || (workspaceIdInHistory(this.page.history.state) ?? workspace) !== workspace
+      this.page.location.hash !== fragment ||
+      (workspaceIdInHistory(state) ?? workspace) !== workspace ||
+      (indexInHistory(state) ?? this.index) !== this.index
     )
+  }
+
+  /** Whether the browser has gone back by one entry, within the open run. */
+  isAtPreviousEntry(): boolean {
+    const { state } = this.page.history
+    return indexInHistory(state) === this.index - 1 && workspaceIdInHistory(state) === this.entry.workspace
   }
 
   /** Writes that are under way were meant for the entry that the browser has left. */
   adoptBrowserEntry(): void {
     this.dropWrites()
+    this.index = indexInHistory(this.page.history.state) ?? this.index + 1
     this.entry = { fragment: this.page.location.hash, workspace: workspaceIdInHistory(this.page.history.state) }
   }
 
@@ -76,7 +89,7 @@ export class HistoryWriter {
     const { workspace } = session
     if (session.branchIds.length === 0 || this.isAtOtherEntry()) return
     this.entry = { ...this.entry, workspace }
-    this.page.history.replaceState({ workspace }, '')
+    this.page.history.replaceState({ workspace, index: this.index }, '')
     this.writeTitle()
     if (workspaceIdInFragment(this.entry.fragment) !== null) return
     this.enqueue(async () => (hasPrivateData(session, null) ? addressBarFragment(session) : null), workspace, 'rewrite')
@@ -129,14 +142,21 @@ export class HistoryWriter {
 
   private commit(fragment: string, workspace: string, kind: WriteKind): void {
     const { history, location } = this.page
+    // Back has closed an overlay, and the browser has yet to return to this entry.
+    if (this.isAtPreviousEntry()) return this.plan(kind, RETRY_MS)
     const isSameFragment = fragment === this.entry.fragment
     if (isSameFragment && workspace === this.entry.workspace) return
     // `?lesson=ID` without a fragment stands for the lesson's run, not for the one that is open while the lesson loads.
     const standsForLesson = this.entry.fragment === '' && new URLSearchParams(location.search).has('lesson')
-    if (kind === 'add' && !isSameFragment && !standsForLesson) history.pushState({ workspace }, '', fragment)
-    else history.replaceState({ workspace }, '', fragment)
+    if (kind === 'add' && !isSameFragment && !standsForLesson)
+      history.pushState({ workspace, index: ++this.index }, '', fragment)
+    else history.replaceState({ workspace, index: this.index }, '', fragment)
     this.entry = { fragment, workspace }
   }
+}
+
+function indexInHistory(state: unknown): number | null {
+  return isPlainObject(state) && typeof state['index'] === 'number' ? state['index'] : null
 }
 
 /** A run gets its entry with its first records. The position of a link stays in the address until it is reached. */

@@ -82,7 +82,7 @@ function viewForNewScenario({ view }: Session): Session['view'] {
 }
 
 /** Notices about an event, an action or a branch of the open run. */
-const RUN_NOTICE = /^notice\.(moved|lost|until|branched|closed|action|edit|stuck|crashed)/
+const RUN_NOTICE = /^notice\.(moved|lost|until|branched|closed|action|edit|stuck|crashed|undone|leftBranch|latestRun)/
 
 /** Ends the open run, loads the state of a new or saved workspace, and starts to simulate its branch `shown`. */
 export function replaceBranches(writer: SessionWriter, shown: Branch, workspaceState: Partial<Session>): void {
@@ -116,8 +116,8 @@ export function countUnchangedRecords(trace: TraceStore, sameUntilMs: number): n
   return includesHalted ? count - 1 : count
 }
 
-/** Notices about the effects of a document's actions and edits. */
-const DOCUMENT_NOTICE = /^notice\.(action|edit)/
+/** Notices that the next edit outdates. */
+const DOCUMENT_NOTICE = /^notice\.(action|edit|undone|latestRun)/
 
 /** What becomes of the cursor, the selection and the notices when records from `validRecords` on are replaced. */
 function settledAfterEdit(session: Session, { untilMs }: ScenarioDocument, validRecords: number): Partial<Session> {

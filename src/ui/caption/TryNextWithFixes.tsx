@@ -9,12 +9,15 @@ import type { ReactNode } from 'react'
 import { Forecast, Progress } from '../panels/explain/why/Fixes.tsx'
 import { fixChoice, type FixQuestion, useFixSearch } from '../panels/explain/why/fixSearch.ts'
 import type { Choice } from '../widgets/ChoiceList.tsx'
-import { useApp, useOpenPanels, useWords } from '../widgets/context.ts'
+import { useApp, useOpenPanels, useWords, useSession } from '../widgets/context.ts'
 import styles from './caption.module.css'
 import { TryNext } from './TryNext.tsx'
+import { useSteadyQuestion } from '../widgets/useSteadyQuestion.ts'
 
 /** A fix takes several lines. Beside other entries, only the best one is listed. */
 const MAX_FIXES = 2
+/** How often the fixes and the forecast are renewed while a live session's clock is running. */
+const LIVE_REFRESH_MS = 30_000
 
 /** Whether a fix, which is a JSON Patch of the scenario, does nothing but add the same action as a repair. */
 function duplicatesRepair({ change: patch }: Fix, repair: UntimedAction): boolean {
@@ -41,7 +44,10 @@ interface Props {
   readonly choices: readonly Choice[]
 }
 
-export function TryNextWithFixes({ question, experiments, choices }: Props): ReactNode {
+export function TryNextWithFixes({ question: latest, experiments, choices }: Props): ReactNode {
+  const isPlaying = useSession(({ playing }) => playing)
+  const time = isPlaying ? Math.floor(latest.cursor.at / LIVE_REFRESH_MS) : latest.cursor
+  const question = useSteadyQuestion(latest, JSON.stringify([latest.subject, time]))
   const app = useApp()
   const words = useWords('why')
   // The dialog runs the same search.

@@ -3,11 +3,11 @@
  * the right, and the tracks above the play bar. Smaller windows have the cluster as a strip, and the panels in a sheet.
  * Three modes show less: `embed` (inside another site), `presenting` (a lesson as slides), and comparing two runs.
  */
-import { dockStore } from '#store/session/dock.ts'
+import { dockStore, openDockTab } from '#store/session/dock.ts'
 import type { WhatIfSelection } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
-import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
+import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { useIsLive } from '../widgets/useIsLive.ts'
 import { useScreenSize } from '../widgets/media.ts'
 import { CaptionOrLesson } from './CaptionOrLesson.tsx'
@@ -34,6 +34,7 @@ import { SkipLinks } from './SkipLinks.tsx'
 import stageStyles from './stage.module.css'
 import { TopBar } from './TopBar.tsx'
 import { Transport } from './Transport.tsx'
+import { useCloseOnBack } from '../widgets/useCloseOnBack.ts'
 
 /** While a lesson is being written, wraps the children in the lesson editor, which shows them in a tab. */
 function LessonEditorOr({ children }: { readonly children: ReactNode }): ReactNode {
@@ -43,6 +44,9 @@ function LessonEditorOr({ children }: { readonly children: ReactNode }): ReactNo
 
 function BottomSheet(): ReactNode {
   const isHidden = useOpenPanels(({ sheet, editor }) => sheet.size === 'closed' && editor !== 'writing')
+  const { panels } = useApp()
+  const isHigh = useOpenPanels(({ sheet }) => sheet.size === 'high')
+  useCloseOnBack(isHigh, () => panels.setState(({ sheet }) => ({ sheet: { ...sheet, size: 'closed' } })))
   return <LessonEditorOr>{isHidden ? null : <Sheet />}</LessonEditorOr>
 }
 
@@ -89,6 +93,7 @@ function Centre({ comparedId, hasRightColumn }: CentreProps): ReactNode {
   const dockedTab = useStore(dockStore, (state) => state.tab)
   const { t } = useWords()
   const coveringTab = hasRightColumn || comparedId !== null ? null : dockedTab
+  useCloseOnBack(coveringTab !== null, () => openDockTab(null))
   return (
     <main className={styles.main} aria-label={t('diagram.title')}>
       <div className={stageStyles.view} data-covered-view={coveringTab !== null || undefined}>

@@ -18,6 +18,7 @@ import { commandEntry } from './commandEntry.ts'
 import { ScenarioMenu } from './ScenarioMenu.tsx'
 import { SearchBar } from './SearchBar.tsx'
 import styles from './topbar.module.css'
+import { RedoButton } from './UndoButtons.tsx'
 
 /** What if shows no diagram. */
 const hasDepths = ({ selection, comparedWith }: Session): boolean =>
@@ -54,7 +55,7 @@ function overflowMenuGroups(app: App, words: Words, { showsDepths }: { showsDept
   }))
   return [
     ...(showsDepths || !hasDepths(app.store.getState()) ? [] : [{ label: t('depth.label'), items: levelEntries }]),
-    { items: entries(['search', 'learn', 'redo']) },
+    { items: entries(['search', 'learn']) },
     // Skip the first group, which toggles side panels: a narrow screen has those as tabs of its bottom sheet.
     ...viewMenuGroups(app, words).slice(1),
     { items: entries(['language', 'theme', 'help']) },
@@ -123,6 +124,7 @@ function NarrowControls({ screenSize }: { readonly screenSize: ScreenSize }): Re
   return (
     <>
       {showsDepths ? <DepthSwitch /> : <span className={styles.space} />}
+      <RedoButton isCompact />
       <ShareButton isCompact={screenSize === 'phone'} />
       {screenSize === 'tablet' ? <CommandButton id="theme" icon="theme" /> : null}
       <MenuButton

@@ -7,7 +7,7 @@ import { currentBranch } from '#store/session/session.ts'
 import { shownTimeMs } from '#store/session/simulated.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { openSubmitForm } from '#store/session/work.ts'
-import { shownCursor } from '#store/playback/selectedRow.ts'
+import { shownCursor, selectedCursor } from '#store/playback/selectedRow.ts'
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
 import { useSubmittableWork } from '../panels/act/buttons/SubmitButton.tsx'
 import { useTracksRoom } from '../timeline/height.ts'
@@ -23,6 +23,8 @@ import { useSize } from '../widgets/useSize.ts'
 import { DeferUntilDiagramDrawn } from './DeferUntilDiagramDrawn.tsx'
 import { commandEntry } from './commandEntry.ts'
 import styles from './transport.module.css'
+import { ReturnButton } from './ReturnButton.tsx'
+import { UndoButtons } from './UndoButtons.tsx'
 
 const SPEEDS = [1 / 16, 1 / 8, 1 / 4, 1 / 2, 1, 2, 4, 8, 16] as const
 
@@ -99,20 +101,6 @@ function ExtendRunButton(): ReactNode {
     <Button aria-label={t('command.goOn')} data-tip={t('command.goOn')} onClick={() => intents.extendRun()}>
       {t('transport.goOnShort')}
     </Button>
-  )
-}
-
-function UndoAndRestart(): ReactNode {
-  const app = useApp()
-  const { t } = useWords()
-  const canUndo = useSession(() => commandById('undo').when?.(app) ?? true)
-  return (
-    <>
-      <CommandButton id="undo" variant="bare" isOff={!canUndo}>
-        {t('transport.undo')}
-      </CommandButton>
-      <CommandButton id="startAgain" variant="bare" />
-    </>
   )
 }
 
@@ -216,9 +204,10 @@ export function Transport({ screenSize, hasSheet }: TransportProps): ReactNode {
     if (height > 0) document.documentElement.style.setProperty('--size-transport', `${height}px`)
   }, [height])
   const { onEdit, menuEntries, card } = useActionEditing(footer)
+  const isPast = useSession((session) => selectedCursor(session) !== null)
   const isWide = screenSize === 'desktop'
   return (
-    <footer ref={footer} className={styles.transport} data-room={screenSize}>
+    <footer ref={footer} className={styles.transport} data-room={screenSize} data-past={isPast || undefined}>
       <div className={styles.controls} role="toolbar" aria-label={t('transport.title')}>
         <StepButton id="back" label={t('narration.back')} />
         <PlayButton />
@@ -227,10 +216,13 @@ export function Transport({ screenSize, hasSheet }: TransportProps): ReactNode {
         <MoreMenu screenSize={screenSize} actionEntries={menuEntries} />
       </div>
       <div className={styles.status}>
-        <Clock />
+        <div className={styles.time}>
+          <Clock />
+          {isPast ? <ReturnButton isCompact={!isWide} /> : null}
+        </div>
         <div className={styles.buttons}>
-          {isWide ? <ExtendRunButton /> : null}
-          {isWide && !embed ? <UndoAndRestart /> : null}
+          {isWide && !isPast ? <ExtendRunButton /> : null}
+          {isWide && !embed ? <UndoButtons isCompact={isPast} /> : null}
           {hasSheet ? <SheetButton size={screenSize === 'phone' ? 'high' : 'low'} /> : null}
           {hasSheet ? <SubmitWorkButton /> : null}
         </div>

@@ -48,7 +48,7 @@ export function Kbd({ chord }: { readonly chord: string | undefined }): ReactNod
   )
 }
 
-interface CommandProps {
+interface CommandProps extends Pick<ButtonProps, 'ref'> {
   readonly id: string
   readonly icon?: IconName
   readonly variant?: Variant
@@ -59,13 +59,13 @@ interface CommandProps {
 }
 
 /** A button that runs a command, like the command's key. */
-export function CommandButton({ id, icon, variant = 'icon', children, isOff = false }: CommandProps): ReactNode {
+export function CommandButton({ id, icon, variant = 'icon', children, isOff = false, ref }: CommandProps): ReactNode {
   const app = useApp()
   const { t } = useWords()
   const chord = useShortcut(id)
   const name = t(commandById(id).name)
   const run = (): void => (isOff ? undefined : runCommand(app, id))
-  const commandProps = { onClick: run, 'data-command': id, 'aria-disabled': isOff || undefined }
+  const commandProps = { ref, onClick: run, 'data-command': id, 'aria-disabled': isOff || undefined }
   if (variant === 'icon' && icon) return <IconButton icon={icon} label={name} chord={chord} {...commandProps} />
   return (
     <Button variant={variant} {...commandProps}>

@@ -42,6 +42,13 @@ export default {
   'notice.stuck':
     'The simulator hung at event {event}, after {seconds} s, and was stopped. Undo your last change, or open another scenario.',
   'notice.notCopied': 'The browser blocked access to the clipboard. Use Share instead.',
+  'notice.undone': {
+    one: 'Undid your last action. Redo restores it.',
+    other: 'Undid your last {count} actions. Redo restores them one by one.',
+  },
+  'notice.leftBranch': 'Left the branch “{name}”. You can reopen it from the branch menu.',
+  'notice.latestRun': 'Your latest run, “{name}”, is saved in this browser.',
+  'notice.latestRun.open': 'Continue that run',
   'notice.closed.undo': 'Closed the branch “{name}”. Undo brings it back.',
   'notice.closed.redo': 'Undone: {name}. Redo brings its branch back.',
   'notice.copiedRedacted': 'Copied, without values that might contain secrets. Open Share to see which.',

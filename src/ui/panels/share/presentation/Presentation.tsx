@@ -8,6 +8,7 @@ import { LessonRunner } from '#features/lessons/ui/lessons/LessonSlot.tsx'
 import { hasSubjectKind } from '#model/lesson/document.ts'
 import { runCommand } from '#store/commands/commands.ts'
 import { dockStore } from '#store/session/dock.ts'
+import type { App } from '#store/app.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { useStore } from 'zustand'
@@ -22,6 +23,7 @@ import { type NotesWindow, useNotesWindow } from './notesWindow.ts'
 import styles from './presentation.module.css'
 import { useEnlarged } from './useEnlarged.ts'
 import { type PresenterCommand, usePresenterKeys } from './usePresenterKeys.ts'
+import { useCloseOnBack } from '../../../widgets/useCloseOnBack.ts'
 
 /** Time within which a browser leaves full screen after it opened a window, ms. */
 const FULL_SCREEN_EXIT_MS = 1500
@@ -70,6 +72,11 @@ function useProjectorSize(): void {
   useEnlarged({ leavesRoomForChart, hasLargeRows: !hasChart && screenSize !== 'phone' })
 }
 
+function endPresentation(app: App): void {
+  app.panels.setState({ presenting: false })
+  if (document.fullscreenElement) void document.exitFullscreen().catch(() => undefined)
+}
+
 export function Presentation(): ReactNode {
   const app = useApp()
   const { t } = useWords('presentation')
@@ -82,10 +89,8 @@ export function Presentation(): ReactNode {
   const [startedAtMs] = useState(() => Date.now())
   const notesWindow = useNotesWindow()
   const notesOpenedAt = useRef(0)
-  const end = (): void => {
-    app.panels.setState({ presenting: false })
-    if (document.fullscreenElement) void document.exitFullscreen().catch(() => undefined)
-  }
+  const end = (): void => endPresentation(app)
+  useCloseOnBack(!isWhatIf, end)
   useProjectorSize()
   // Moves the focus away from the diagram, as its focus ring would be projected.
   const ref = useRef<HTMLElement>(null)

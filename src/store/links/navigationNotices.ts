@@ -1,0 +1,27 @@
+/** Notices that say where the user's work is, after a navigation has taken it off the screen. */
+import { translatedText } from '#content/locales/documentText.ts'
+import { currentBranch, type Session } from '../session/session.ts'
+import { type Opener, openStoredWorkspace } from './opening.ts'
+
+/** `before` is the session before the browser's Back or Forward. */
+export function reportUndoneActions({ writer }: Opener, before: Session): void {
+  if (before.lifetime.aborted || before.branchIds.length === 0) return
+  const [left, shown] = [currentBranch(before), currentBranch(writer.session)]
+  const count = (before.branches[shown.id]?.undo.length ?? 0) - shown.undo.length
+  if (count > 0) writer.notify({ key: 'notice.undone', params: { count }, tone: 'info' })
+  else if (left.parent === shown.id)
+    writer.notify({ key: 'notice.leftBranch', params: { name: left.name }, tone: 'info' })
+}
+
+/** For an address that names no run. */
+export async function offerLatestRun(opener: Opener): Promise<void> {
+  const { writer, persistence } = opener
+  if (!persistence.mayHaveWorkspaces()) return
+  const { lifetime } = writer.session
+  const [latest] = await (await persistence.workspaceStore()).list()
+  const { workspace, words } = writer.session
+  if (!latest || lifetime.aborted || latest.id === workspace) return
+  const name = translatedText(latest.title ?? undefined, words.lang) || words.t('scenario.untitled')
+  const button = { label: 'notice.latestRun.open', run: () => void openStoredWorkspace(opener, latest.id) } as const
+  writer.notify({ key: 'notice.latestRun', params: { name }, tone: 'info', button })
+}
