@@ -62,6 +62,7 @@ export default {
   'strip.changed': 'changed in this step',
   'machine.list': 'All state machines',
   'machine.listShort': 'All',
+  'machine.listCount': { one: '({count} state machine)', other: '({count} state machines)' },
   'machine.listLimit':
     'At most {components} components are listed, each with the {machines} state machines that changed last.',
   'machine.toChart': 'Back to the chart',

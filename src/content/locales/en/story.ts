@@ -3,7 +3,7 @@
  * translated.
  */
 export default {
-  simulated: 'A DC/OS cluster, simulated in your browser. Launch an app, watch every message, then break something.',
+  simulated: 'Mesos and DC/OS, simulated in your browser. Launch an app, watch every message, then break something.',
   question: 'You want to run\na program.\nWho decides where?',
   follow: 'Follow a launch',
   submit: 'Submit your own app',

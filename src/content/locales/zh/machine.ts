@@ -61,6 +61,7 @@ export default {
   'strip.changed': '在这一步发生了变化',
   'machine.list': '全部状态机',
   'machine.listShort': '全部',
+  'machine.listCount': '（{count} 个状态机）',
   'machine.listLimit': '最多列出 {components} 个组件，每个组件列出最近变化的 {machines} 个状态机。',
   'machine.toChart': '返回状态图',
   'machine.means': '当前',

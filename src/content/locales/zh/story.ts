@@ -1,5 +1,5 @@
 export default {
-  simulated: '在浏览器里模拟的 DC/OS 集群。启动一个应用，看清每条消息，再弄点故障试试。',
+  simulated: '在浏览器里模拟 Mesos 和 DC/OS。启动一个应用，看清每条消息，再弄点故障试试。',
   question: '你想跑一个程序。\n在哪台机器上跑，\n谁说了算？',
   follow: '跟着看一次启动',
   submit: '提交自己的应用',

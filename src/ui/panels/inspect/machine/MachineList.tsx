@@ -19,7 +19,7 @@ export function MachineList({ now: { trace, ordinal } }: { readonly now: TraceMo
       {groups.map((group) => (
         <details key={group.name}>
           <summary>
-            <b>{group.name}</b> {group.choices.length}
+            <b>{group.name}</b> {words.t('machine.listCount', { count: group.choices.length })}
           </summary>
           {group.choices.map(({ id, name }) => (
             <button key={id} type="button" onClick={() => openStateChart(id)}>
