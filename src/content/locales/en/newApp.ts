@@ -41,5 +41,5 @@ export default {
   'spread.attribute': 'evenly by {name}',
   'spread.note': 'GROUP_BY: if a whole group fails, its instances may have to wait until it is back.',
   'spread.noRacks': 'by rack: set it in each agent’s Attributes',
-  'spread.setRacks': 'To balance by rack, click an agent’s name and enter rack:a or rack:b under Attributes.',
+  'spread.addRacks': 'by rack: put the agents into two racks',
 } as const

@@ -40,5 +40,5 @@ export default {
   'spread.attribute': '按 {name} 均分',
   'spread.note': 'GROUP_BY：其中一个失效后，它的实例可能要等它恢复。',
   'spread.noRacks': '按机架：先在各代理节点的“属性”中设置',
-  'spread.setRacks': '要按机架均分，请点击代理节点的名称，在“属性”中填写 rack:a 或 rack:b。',
+  'spread.addRacks': '按机架：把代理节点分到两个机架',
 } as const

@@ -12,7 +12,7 @@ import { whyText } from '../../explain/why/displayText.ts'
 import { APP_EXAMPLES } from './examples.ts'
 import styles from './newApp.module.css'
 import { type Amount, AMOUNTS, stepAmountField } from './shortForm.ts'
-import { HOSTNAME, ZONE } from './spread.ts'
+import { SpreadField } from './SpreadField.tsx'
 import { type NewAppForm, useNewApp } from './useNewApp.ts'
 
 /** Says how many of the instances fit in the cluster, or why they would wait. */
@@ -38,32 +38,6 @@ function ForecastOrError({ form, id }: { form: NewAppForm; id: string }): ReactN
       {text === '' ? null : <Icon name={isValidAndFits ? 'check' : 'warning'} />}
       {text}
     </p>
-  )
-}
-
-function SpreadField({ form }: { form: NewAppForm }): ReactNode {
-  const { t } = useWords('newApp')
-  const id = useId()
-  const hasNoRacks = !form.spreadFields.some((field) => /rack/i.test(field))
-  const nameOf = (field: string): string => {
-    if (field === HOSTNAME) return t('spread.agents')
-    return field === ZONE ? t('spread.zones') : t('spread.attribute', { name: field })
-  }
-  return (
-    <>
-      <label htmlFor={id}>{t('spread')}</label>
-      <select id={id} value={form.fields.spread} onChange={({ target }) => form.change({ spread: target.value })}>
-        <option value="">{t('spread.none')}</option>
-        {form.spreadFields.map((field) => (
-          <option key={field} value={field}>
-            {nameOf(field)}
-          </option>
-        ))}
-        {hasNoRacks ? <option disabled>{t('spread.noRacks')}</option> : null}
-      </select>
-      {form.fields.spread ? <p className={styles.outlook}>{t('spread.note')}</p> : null}
-      {hasNoRacks && form.fields.spread === HOSTNAME ? <p className={styles.outlook}>{t('spread.setRacks')}</p> : null}
-    </>
   )
 }
 

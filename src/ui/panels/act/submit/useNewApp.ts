@@ -74,8 +74,9 @@ export function useNewApp() {
   const framework = earlier?.framework ?? frameworksOf(scenario, 'marathon')[0] ?? ''
   // Needs no subscription to the store, as `useForecast` below rerenders the form when the cursor moves.
   const taken = takenNames(edited?.session ?? sessionForAction(page), { countsLater: !edited })
-  const agents = agentsStartedBy(playbackMoment(edited?.session ?? sessionForAction(page)))
-  const spreads = new Map(spreadChoices(agents.length > 0 ? agents : scenario.agents))
+  const started = agentsStartedBy(playbackMoment(edited?.session ?? sessionForAction(page)))
+  const agents = started.length > 0 ? started : scenario.agents
+  const spreads = new Map(spreadChoices(agents))
   // An edit of another field keeps the app's constraint as it is.
   const earlierSpread = spreadOf(earlier?.app['constraints'])
   if (earlierSpread) spreads.set(earlierSpread.field, earlierSpread.valueCount)
@@ -97,6 +98,7 @@ export function useNewApp() {
   }
   return {
     fields,
+    agents,
     spreadFields: [...spreads.keys()],
     change,
     error,
