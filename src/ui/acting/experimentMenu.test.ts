@@ -22,3 +22,14 @@ it('compares with the run before the last action, which is the parent only at fi
   await act({ do: 'addAgent', agent: { id: 'agent-4', resources: 'cpus:4;mem:4096' } })
   expect(compareWithBefore()).toEqual([false, 'addAgent'])
 })
+
+it('suggests a run without faults only if something happens in it', async () => {
+  const { app, act, moment } = await userOf('playground')
+  const labels = () => experimentEntries(app, WORDS, moment().now, [], { mayCompare: true }).map(({ label }) => label)
+  await act({ do: 'submitApp', framework: 'marathon', app: { id: '/web', cmd: 'serve' } })
+  await act({ do: 'cutLink', between: ['master', 'agent-1'] })
+  await act({ do: 'healLink', between: ['master', 'agent-1'] })
+  expect(labels()).toEqual([])
+  await act({ do: 'scaleApp', framework: 'marathon', app: '/web', instances: 2 })
+  expect(labels()).toEqual(['Compare with a run without faults'])
+})

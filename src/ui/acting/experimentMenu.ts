@@ -1,11 +1,11 @@
 /** Buttons for experiments: suggested next actions, such as crashing an agent. A branch is a fork of the run. */
 import type { Words } from '#content/locales/words.ts'
 import { editsBetween, isOneChange } from '#derive/compare/edits.ts'
+import { hasWorkWithoutFaults, isFaultOrRepair } from '#derive/compare/withoutFaults.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { type Experiment, MAX_EXPERIMENTS } from '#derive/experiments.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { TRAITS } from '#model/actions/traits.ts'
 import type { App } from '#store/app.ts'
 import { comparedBranch, startComparison } from '#store/compare/comparing.ts'
 import { compareWithout } from '#store/compare/without.ts'
@@ -50,7 +50,7 @@ function entryOf(app: App, words: Words, moment: TraceMoment, experiment: Experi
 
 /**
  * Compares a branch with the run before its last change, which is its parent only until the next action. The first
- * branch is compared with the run without the faults and their repairs.
+ * branch is compared with the run without the faults and their repairs, unless nothing happens in that run.
  */
 function comparisonEntries(app: App, words: Words, moment: TraceMoment): readonly MenuAction[] {
   const { t } = words.with('caption')
@@ -67,8 +67,8 @@ function comparisonEntries(app: App, words: Words, moment: TraceMoment): readonl
       : () => compareWithout(app, last, t('withoutLast'))
     return [{ label: t('compare'), run }]
   }
-  const faults = (document.actions ?? []).filter((action) => ['fault', 'recovery'].includes(TRAITS[action.do].kind))
-  if (!faults.some(({ atMs = 0 }) => atMs <= moment.at) || isLive(session)) return []
+  const faults = (document.actions ?? []).filter(isFaultOrRepair)
+  if (faults.length === 0 || isLive(session) || !hasWorkWithoutFaults(moment)) return []
   return [{ label: t('compareWithout'), run: () => compareWithout(app, faults, t('withoutFaults')) }]
 }
 
