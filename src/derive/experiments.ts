@@ -10,10 +10,9 @@
  * A repair undoes a fault that the user caused. A fix is different: it changes the scenario so that a waiting app runs.
  * Fixes are searched elsewhere, and `subjectToFix` only picks the app or framework for them.
  */
-import { asList, asObject } from '#base/json.ts'
-import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
 import type { Subject } from '#model/explanation.ts'
 import { nextAgent } from './additions.ts'
+import { brokenVersionOf } from './brokenVersion.ts'
 import { contestOf, queuedAt, type Team } from './contest/contest.ts'
 import { teamSizes } from './contest/teams.ts'
 import { drfOrderAfter } from './drf/order.ts'
@@ -29,7 +28,6 @@ import { isApp } from './result/impacts.ts'
 import { isStuck, workloadOfChapter } from './result/subject.ts'
 import type { Result } from './result/types.ts'
 import type { TraceMoment } from './trace/moment.ts'
-import { appAt } from './trace/seriesIndex.ts'
 import { upgradeFits } from './why/upgradeFits.ts'
 
 export const MAX_EXPERIMENTS = 3
@@ -44,16 +42,6 @@ export type Experiment = Readonly<
   | { kind: 'spread'; app: string; replay: () => void }
   | { kind: 'compete' }
 >
-
-/** For a broken version of an app without checks. It needs no port, and its grace period keeps the upgrade stuck. */
-const FALLBACK_HEALTH_CHECK = {
-  protocol: 'COMMAND',
-  command: { value: './healthy' },
-  delaySeconds: 1,
-  intervalSeconds: 2,
-  timeoutSeconds: 1,
-  gracePeriodSeconds: 7200,
-}
 
 function isInState(moment: TraceMoment, component: string, state: ComponentState): boolean {
   return stepAt(historyOf(moment).component(component)?.steps ?? [], moment.ordinal)?.states.includes(state) ?? false
@@ -102,21 +90,10 @@ function possibleExperiments(
   const wasRolledBack = app && stepsUntil(app.versions, ordinal).some(({ cause }) => cause === 'rollback')
   // A broken version that cannot launch would only wait for resources.
   if (app && !wasRolledBack && !isInState(moment, app.framework, 'down') && upgradeFits(moment, app))
-    experiments.push(brokenVersion(moment, app))
+    experiments.push({ kind: 'brokenVersion', name: app.id, action: brokenVersionOf(moment, app) })
   const powerOff: Experiment = { kind: 'crash', action: { do: 'powerOff', agent } }
   const cutLink: Experiment = { kind: 'cutLink', name: agent, action: { do: 'cutLink', between: ['master', agent] } }
   return [...experiments, powerOff, ...compete, crashMaster, cutLink]
-}
-
-/** An update of the app whose instances start but never turn healthy. Simulated tasks read that from their `env`. */
-function brokenVersion({ trace, ordinal }: TraceMoment, { id, framework }: Workload): Experiment {
-  const { env, healthChecks } = asObject(appAt(trace, framework, id, ordinal)?.point.app) ?? {}
-  const app = {
-    id,
-    env: { ...asObject(env), [BEHAVIOUR_VARIABLES.healthyAfter]: 'never' },
-    ...(asList(healthChecks).length === 0 && { healthChecks: [FALLBACK_HEALTH_CHECK] }),
-  }
-  return { kind: 'brokenVersion', name: id, action: { do: 'updateApp', framework, app } }
 }
 
 /** Mesos shares out only what is free, so a weight or a limit moves the split only while tasks end and others wait. */

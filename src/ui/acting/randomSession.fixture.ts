@@ -43,8 +43,9 @@ function menusAt({ app, moment }, rng) {
   if (now.scenario.actions.length === 0) return [submit]
   const tasks = actionContextAt(now).tasks.filter((task) => task.framework === framework)
   const [crashes, repairs] = [itemsOf(crashMenu), itemsOf(repairsMenu)]
-  const ofApps = apps.flatMap((one) => appMenuEntries(app, WORDS, one)).filter(({ label }) => !label.endsWith('…'))
-  const rollbacks = ofApps.filter(({ label }) => label.startsWith('Roll back'))
+  // Entries with dots open a form. The forms below include a broken update.
+  const ofApps = apps.flatMap((one) => appMenuEntries(app, WORDS, one)).filter(({ label }) => !/…$|^Ship/.test(label))
+  const rollbacks = ofApps.filter(({ label }) => label.startsWith('Roll back /'))
   // Teams make a run ten times as costly, so they join late.
   const { frameworks, actions } = now.scenario
   const hasRoomForTeams = frameworks.length === 1 && actions.length >= 4 && teamSizes(now) && chance(rng, 30)

@@ -9,7 +9,7 @@ import { actionMenuEntry } from './perform.ts'
 
 export function repairEntry(app: App, words: Words, repair: UntimedAction): MenuAction {
   const definition = repair.do === 'updateApp' ? repair.app : podOfAction(repair)
-  const name = repair.do === 'cancelDeployment' ? repair.app : definition && String(definition['id'])
+  const name = definition && String(definition['id'])
   return actionMenuEntry(app, words, repair, name ? words.t('act.rollBack', { name }) : undefined)
 }
 

@@ -10,6 +10,7 @@ import type { App } from '#store/app.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
+import { brokenVersionOf } from '#derive/brokenVersion.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { countStepsUntil } from '#derive/history/steps.ts'
 import { rollbackOf } from '#derive/repairs.ts'
@@ -53,7 +54,7 @@ function upgradeOf({ framework, point: { id, app } }: AppSnapshot, version: numb
   return { do: 'updateApp', framework, app: { id, env: withVersion(asObject(app)?.['env']) } }
 }
 
-/** Marathon refuses an upgrade during a deployment. Cancelling the deployment of an update is called “Roll back”. */
+/** Marathon refuses an upgrade during a deployment. The deployment of a launch or a scaling can be rolled back too. */
 function versionEntries(page: App, words: Words, app: AppSnapshot): readonly MenuAction[] {
   const {
     framework,
@@ -64,11 +65,15 @@ function versionEntries(page: App, words: Words, app: AppSnapshot): readonly Men
   const rollback = workload && rollbackOf(moment, workload)
   const rollbackEntries = rollback ? [repairEntry(page, words, rollback)] : []
   if (rollback?.do === 'cancelDeployment') return rollbackEntries
-  if (deployments.length > 0)
-    return [...rollbackEntries, actionMenuEntry(page, words, { do: 'cancelDeployment', framework, app: id })]
+  if (deployments.length > 0) {
+    const cancel = { do: 'cancelDeployment', framework, app: id } as const
+    return [...rollbackEntries, actionMenuEntry(page, words, cancel, words.t('act.rollBackDeployment', { name: id }))]
+  }
   const version = countStepsUntil(workload?.versions ?? [], moment.ordinal) + 1
   const label = words.with('apps').t('apps.upgrade', { version })
-  return [actionMenuEntry(page, words, upgradeOf(app, version), label), ...rollbackEntries]
+  const brokenLabel = words.with('caption').t('brokenVersion')
+  const broken = workload ? [actionMenuEntry(page, words, brokenVersionOf(moment, workload), brokenLabel)] : []
+  return [actionMenuEntry(page, words, upgradeOf(app, version), label), ...broken, ...rollbackEntries]
 }
 
 interface MenuTask {

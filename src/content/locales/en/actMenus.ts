@@ -28,6 +28,7 @@ export default {
   'act.submit.process': 'Submit process',
   'act.repair': 'Repair',
   'act.reconnect': 'Reconnect {name}',
+  'act.rollBackDeployment': 'Roll back the current deployment of {name}',
   'act.rollBack': 'Roll back {name}',
   'act.killAndScale': 'Kill {name} and scale down',
   'act.killAndWipe': 'Kill {name} and wipe its volume',

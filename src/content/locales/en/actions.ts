@@ -15,7 +15,7 @@ export default {
   'action.resetDelay': 'reset delay',
   'action.request': 'request',
   'action.call': 'scheduler call',
-  'action.cancelDeployment': 'cancel deployment',
+  'action.cancelDeployment': 'roll back or cancel deployment',
   'action.submitTasks': 'submit tasks',
   'action.submitProcess': 'submit process',
   'action.stopProcess': 'stop process',

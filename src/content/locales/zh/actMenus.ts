@@ -27,6 +27,7 @@ export default {
   'act.submit.process': '提交进程',
   'act.repair': '修复',
   'act.reconnect': '重新连接 {name}',
+  'act.rollBackDeployment': '回滚 {name} 当前的部署',
   'act.rollBack': '回滚 {name}',
   'act.killAndScale': '终止 {name} 并缩容',
   'act.killAndWipe': '终止 {name} 并清除其卷',

@@ -8,7 +8,7 @@ export default {
   'action.resetDelay': '重置退避延迟',
   'action.request': '请求',
   'action.call': '调度器调用',
-  'action.cancelDeployment': '取消部署',
+  'action.cancelDeployment': '回滚或取消部署',
   'action.submitTasks': '提交任务',
   'action.submitProcess': '提交进程',
   'action.stopProcess': '停止进程',

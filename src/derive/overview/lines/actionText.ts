@@ -84,6 +84,8 @@ function variantTextKey({ scan, chapter }: OverviewContext, action: ActionBody) 
       const isResized = changesAgentResources(scan.history, scan.scenario, chapter.firstOrdinal)
       return isResized ? 'do.restartAgent.new' : 'do.restartAgent.rebooted'
     }
+    case 'cancelDeployment':
+      return action['force'] ? null : 'do.rollBack'
     case 'setHealth':
       return action['healthy'] ? 'do.setHealth.yes' : null // "Make … healthy"
     case 'restartScheduler':
