@@ -22,6 +22,7 @@ import {
 import { canTakeInstance, type FitSearch } from './search.ts'
 import { slowSchedulerCause } from './slow.ts'
 import { noRoomCause, tightLimitOfBcs } from './roomCauses.ts'
+import { withUnlistedInstances } from './unlistedInstances.ts'
 import type { Cause } from './cause.ts'
 
 /** `fitSearch` tells for each agent whether it has room for an instance. Null if no instance awaits an offer. */
@@ -44,7 +45,7 @@ export function waitCause(moment: TraceMoment, workload: PendingWorkload, fitSea
     (serving >= wanted ? stuckStopCause(moment, workload) : null) ?? // None is missing, but an old one does not stop.
     lostAcceptCause(workload) ?? // A batch scheduler believes that it has launched the tasks.
     (fitSearch && offerCause(fitSearch)) ?? // The scheduler gets no offer that it can use.
-    placedCause(moment, workload) ?? // An instance has an agent, but does not serve.
+    placedCause(moment, withUnlistedInstances(moment, workload)) ?? // An instance has an agent, but does not serve.
     (fitSearch && unusedRoomCause(fitSearch)) // An agent has room, but nothing is launched on it.
   // If no stage is blocked, the scheduler has yet to queue the instances ('unscheduled'), or no agent can be offered.
   return cause ?? { why: 'NoOffers', facts: awaitingOfferCount === 0 ? { framework, how: 'unscheduled' } : {} }
