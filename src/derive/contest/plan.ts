@@ -2,6 +2,7 @@
 import { getOrAdd } from '#base/collections.ts'
 import { max } from 'd3'
 import { drfOrderForGrant } from '../drf/order.ts'
+import { serviceIn } from '../history/service.ts'
 import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
 import type { Task } from '../history/types.ts'
 import type { PlaybackStop } from '../overview/chapter.ts'
@@ -15,10 +16,13 @@ import type { Scan } from '../overview/scan/scan.ts'
 import { isStartingOrRunning } from '../overview/scan/taskEvents.ts'
 import type { ChapterEvent, ChapterLog } from '../overview/scan/types.ts'
 import type { Phase } from './contest.ts'
+import { jobsOfTeam, usualCount } from './usualTasks.ts'
 
 /** Tasks that run for at most this long are replaced often enough for an average. */
 const MAX_SHORT_TASK_MS = 30_000
 const AVERAGED_MS = 25_000
+/** The result waits at most this much longer for a moment with the typical split. */
+const MAX_TYPICAL_WAIT_MS = 15_000
 /** Playback to the result shows so many rows one by one, and gets through the rest in so many hops. */
 const [ROWS_PLAYED, HOPS] = [6, 6]
 
@@ -139,12 +143,30 @@ function findResult(
       if (scan.timeOf(completeOrdinal) < dueMs + patienceMs)
         dueMs = Math.max(dueMs, scan.timeOf(completeOrdinal) + roundMs)
   // Halfway between two rounds, the offers are answered and the new tasks run.
-  const atMs = (Math.floor(dueMs / roundMs) + 0.5) * roundMs
+  const firstMs = (Math.floor(dueMs / roundMs) + 0.5) * roundMs
   const last = trace.count - 1
-  if (scan.timeOf(last) <= atMs + roundMs + patienceMs && !scan.isEndOfRun(last)) return null
-  // An action that the user takes at the result comes before that time, and must not take the result away.
-  const endsEarlier = end <= last && scan.timeOf(end) <= atMs - roundMs / 2
-  return endsEarlier ? null : Math.min(trace.ordinalAt(atMs), end - 1)
+  let firstOrdinal: number | null = null
+  for (let atMs = firstMs; atMs <= firstMs + MAX_TYPICAL_WAIT_MS; atMs += roundMs) {
+    // An action that the user takes at the result comes before that time, and must not take the result away.
+    if (end <= last && scan.timeOf(end) <= atMs - roundMs / 2) break
+    if (scan.timeOf(last) <= atMs + roundMs + patienceMs && !scan.isEndOfRun(last)) return null
+    const ordinal = Math.min(trace.ordinalAt(atMs), end - 1)
+    if (steadyFromMs === null || isTypicalAt(scan, teams, steadyFromMs, ordinal)) return ordinal
+    firstOrdinal ??= ordinal
+  }
+  return firstOrdinal
+}
+
+/** Whether the cluster shows the split that a result would state. Once a queue is empty, that is the current split. */
+function isTypicalAt(scan: Scan, teams: Bounds['teams'], fromMs: number, ordinal: number): boolean {
+  const counts = teams.map((team) => {
+    const levels = serviceIn(jobsOfTeam(team), fromMs, scan.timeOf(ordinal), ordinal)
+    const { serving = 0, wanted = 0 } = levels.at(-1) ?? {}
+    return { serving, wanted, usual: usualCount(levels) }
+  })
+  return (
+    counts.some(({ serving, wanted }) => serving >= wanted) || counts.every(({ serving, usual }) => serving === usual)
+  )
 }
 
 /** A phase is planned again whenever the trace grows, and ranking the frameworks is the costly part. */

@@ -1,6 +1,5 @@
 /** Measures how the teams split the cluster in a phase, and puts that into words. */
-import { cumsum, sort } from 'd3'
-import { durationOf, type Level, serviceIn } from '../history/service.ts'
+import { serviceIn } from '../history/service.ts'
 import { stepAt } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
 import type { Caption } from '../overview/chapter.ts'
@@ -11,6 +10,7 @@ import type { Owner } from '../trace/owners.ts'
 import { type Phase, queuedAt, type Team } from './contest.ts'
 import { sharesText, type Split, standingsOf } from './standings.ts'
 import { limitText, unevenSplit } from './unevenSplit.ts'
+import { jobsOfTeam, usualCount } from './usualTasks.ts'
 
 /** How many tasks each team of a contest runs. */
 export interface SplitBar {
@@ -24,13 +24,6 @@ const MIN_MEDIAN_MS = 2500
 /** The median of a shorter period still bridges a gap, but does not show what is usual. */
 const MIN_USUAL_MS = 5000
 
-/** The median over time. */
-export function usualCount(levels: readonly Level[]): number {
-  const ascending = sort(levels, ({ serving }) => serving)
-  const halfMs = durationOf(levels) / 2
-  return ascending[cumsum(ascending, ({ fromMs, toMs }) => toMs - fromMs).findIndex((ms) => ms >= halfMs)]?.serving ?? 0
-}
-
 /**
  * Short tasks make the split wobble, and any one moment may fall into a gap between two of them. So a phase that has its
  * result, or is over, states its usual split, for as long as all teams wait.
@@ -42,10 +35,7 @@ function splitAt(scan: Scan, { teams, plan, firstOrdinal, end }: Phase, ordinal:
   const isSteady = isFinal && teams.every((team) => queuedAt(team, ordinal) > 0)
   const latestFromMs = Math.min(toMs, Math.max(scan.timeOf(firstOrdinal), toMs - MIN_MEDIAN_MS))
   const fromMs = isSteady && steadyFromMs !== null ? Math.min(steadyFromMs, latestFromMs) : toMs
-  const tasks = teams.map(({ workload }) => {
-    const jobs = workload.jobParts.flatMap(({ received }) => received?.history ?? [])
-    return usualCount(serviceIn(jobs, fromMs, toMs, ordinal))
-  })
+  const tasks = teams.map((team) => usualCount(serviceIn(jobsOfTeam(team), fromMs, toMs, ordinal)))
   return { tasks, isMedian: fromMs < toMs, isUsual: toMs - fromMs >= MIN_USUAL_MS }
 }
 
