@@ -1,6 +1,8 @@
 /** Measures what each app has lost in a result's period, and picks the one that the result is about. */
+import { greatest, rollups } from 'd3'
 import { historyOf } from '../history/history.ts'
 import {
+  durationOf,
   isShort,
   serviceAt,
   serviceIn,
@@ -21,7 +23,10 @@ import type { Period } from './period.ts'
 const SEVERITIES = ['isDown', 'isShort', 'wasDown', 'wasShort'] as const
 
 /** The figures are those of the levels at which the app was short. */
-export interface Impact extends Pick<ServiceSummary, 'downMs' | 'shortMs' | 'fewest' | 'fewestMs' | 'expected'> {
+export interface Impact extends Pick<ServiceSummary, 'downMs' | 'shortMs' | 'fewest'> {
+  /** For how long the fewest served, and how many were wanted. If the app was scaled meanwhile, the longest part. */
+  readonly fewestMs: number
+  readonly expected: number
   readonly workload: Workload
   readonly severity: (typeof SEVERITIES)[number]
   /** The start of the period. */
@@ -38,7 +43,10 @@ function impactOn(workload: Workload, now: TraceMoment, fromMs: number): Impact 
   if (!last || (last.atMs < fromMs && last.instances >= last.expected)) return null
   const levels = serviceIn([workload], fromMs, now.at, now.ordinal).filter(isShort)
   if (levels.length === 0) return null
-  const { downMs, shortMs, fewest, fewestMs, expected } = summarize(levels)
+  const { downMs, shortMs, fewest } = summarize(levels)
+  const lowest = levels.filter(({ serving }) => serving === fewest)
+  const msByWanted = rollups(lowest, durationOf, ({ wanted }) => wanted)
+  const [expected = 0, fewestMs = 0] = greatest(msByWanted, ([, ms]) => ms) ?? []
   const isOpen = last.instances < last.expected
   const lasting = last.instances === 0 ? 'isDown' : 'isShort'
   const past = downMs > 0 ? 'wasDown' : 'wasShort'

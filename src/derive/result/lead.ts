@@ -1,9 +1,11 @@
 /** The lead of a result: its headline, and the sentences and phases that belong to that. */
+import { getOrAdd } from '#base/collections.ts'
 import { once } from '#base/once.ts'
 import type { AllocationRecord, Grant } from '#model/trace/records.ts'
 import { extent, rollup } from 'd3'
 import { serviceAt } from '../history/service.ts'
 import { IN_FLIGHT_MS, stepAt, tasksUntil, workloadOwner } from '../history/steps.ts'
+import { LASTING_MS } from '../history/thresholds.ts'
 import type { Task, TaskStep, Workload } from '../history/types.ts'
 import type { Chapter } from '../overview/chapter.ts'
 import { instanceCount, versionCreatedBy } from '../overview/facts.ts'
@@ -12,10 +14,11 @@ import { nonEmptyTexts, type Phrases } from '../overview/phrases.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import { keepsFailing } from '../why/relaunching.ts'
 import type { TraceMoment } from '../trace/moment.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
 import { momentBefore } from './change.ts'
 import type { Context, Lead } from './context.ts'
 import { gapsOf, type Impact, isApp, isRepaired, mainImpact } from './impacts.ts'
-import { costText, impactDetail, impactHeadline, joinSentences, masterCountText } from './impactText.ts'
+import { costText, impactDetail, impactHeadline, joinSentences, masterCountText, roundedTime } from './impactText.ts'
 import { measureOfImpact, measureOfLaunch } from './measure.ts'
 import { causeText, faultRule, impactNotes } from './notes.ts'
 import { type Phase, phasesOfGaps, phasesOfLaunch } from './phases.ts'
@@ -115,6 +118,17 @@ function partlyRunningText({ now, phrases }: Context, workload: Workload): strin
     : ''
 }
 
+/** Playback shows the headline at every frame, and the phases are costly. */
+const waitsOf = memoizePerTrace(() => new WeakMap<Chapter, number>())
+
+/** A launch that had to wait for a reason says for how long. */
+function withWait({ scan, phrases }: Context, chapter: Chapter, outcome: string, phases: Lead['phases']): string {
+  const root = scan.chaptersById.get(chapter.id)?.root
+  if (!root || phrases.words.hidesCauses || chapter.toMs - scan.timeOf(root.firstOrdinal) < LASTING_MS) return outcome
+  const ms = getOrAdd(waitsOf(scan.trace), chapter, () => measureOfLaunch(phases(), chapter.toMs)?.ms ?? 0)
+  return ms > 0 ? phrases.t('waited.headline', { outcome, time: roundedTime(phrases, ms) }) : outcome
+}
+
 function chapterLead(context: Context, chapter: Chapter): Lead {
   const { now, scan, overview, phrases } = context
   const { headline, sentences, rule } = overview.captionAt(chapter.id, now.ordinal)
@@ -125,7 +139,7 @@ function chapterLead(context: Context, chapter: Chapter): Lead {
   const phases = once(() => (subject ? launchPhases(context, chapter, subject) : []))
   const waits = subject !== null && chapter.outcome === 'waiting'
   return {
-    headline: givenUp?.headline ?? headline,
+    headline: givenUp?.headline ?? withWait(context, chapter, headline, phases),
     subject,
     affected: null,
     isTrouble: chapter.isResultTrouble || givenUp !== null,

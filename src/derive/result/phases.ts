@@ -52,6 +52,7 @@ const STARTING_KINDS = [
 export type PhaseKind =
   | 'notice'
   | 'unnoticed'
+  | 'undetected'
   | 'unhealthy'
   | 'relaunch'
   | (typeof WAITING_KINDS)[number]
@@ -195,6 +196,12 @@ function recentLossParts(now: TraceMoment, { service }: Workload): readonly Part
   return losses.slice(-MAX_LOSSES).flatMap((step) => lossPart(now, step))
 }
 
+/** If a gap ends before the master notices the loss, its length says nothing about how long the master took. */
+function withinGap(loss: Part, { open, toMs }: Span<ServiceStep>): Part {
+  const isUndetected = loss.kind === 'unnoticed' || (loss.kind === 'notice' && loss.toMs > toMs)
+  return isUndetected && !open ? { ...loss, kind: 'undetected' } : loss
+}
+
 /** A task that counts as running may not serve yet: outside a deployment, Marathon does not check its readiness. */
 function warmUpPart(now: TraceMoment, task: Task | null): readonly Part[] {
   const running = task && stepsUntil(task.steps, now.ordinal).find(({ state }) => state === 'running')
@@ -214,7 +221,7 @@ function piecesOf({ fromMs, toMs }: Period, allParts: readonly Part[]): readonly
 
 /** The loss comes first, then the waits in the order in which they first occur, and then the start. */
 function rankOf({ kind }: Phase): number {
-  if (kind === 'notice' || kind === 'unnoticed' || kind === 'unhealthy') return -3
+  if (kind === 'notice' || kind === 'unnoticed' || kind === 'undetected' || kind === 'unhealthy') return -3
   if (kind === 'relaunch') return STARTING_KINDS.length
   return kind === 'stopping' ? -2 : STARTING_KINDS.findIndex((one) => one === kind)
 }
@@ -283,8 +290,7 @@ export function phasesOfGaps(
     // A replacement that is under way before the master has noticed decides how long the gap lasts.
     return piecesOf(gap, [
       ...launch.filter(({ kind }) => isStarting(kind)),
-      ...lossPart(now, gap.step),
-      ...losses,
+      ...[...lossPart(now, gap.step), ...losses].map((loss) => withinGap(loss, gap)),
       ...withWaits(launch, waits),
       ...warmUpPart(now, replacement),
     ])

@@ -70,6 +70,7 @@ export default {
     one: 'One instance is still running on {agents}, but the master no longer counts it.',
     other: '{count} instances are still running on {agents}, but the master no longer counts them.',
   },
+  'waited.headline': '{outcome} after waiting {time}',
   'round.headline': 'One allocation round offered {agents} to {frameworks} frameworks',
   'round.each': 'Each framework got {offers} of them.',
   'impact.downJustNow': 'Its last instance has just stopped serving.',
@@ -106,6 +107,7 @@ export default {
   // Where the time went. Each follows a duration.
   'spent.notice': 'until the master noticed',
   'spent.unnoticed': 'so far, and the master has not noticed',
+  'spent.undetected': 'with the failure undetected by the master',
   'spent.reporting': 'until its scheduler got the status update',
   'spent.unhealthy': 'with an unhealthy process',
   'spent.offer': 'waiting for an offer',

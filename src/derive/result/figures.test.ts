@@ -1,0 +1,77 @@
+import { describe, expect, it } from 'vitest'
+import { act, cluster, read, submit } from '../overview/chapters.fixture.ts'
+import { diagnose } from '../why/explain.ts'
+import { resultOf } from './result.fixture.ts'
+
+function ended(document) {
+  const run = read(document)
+  const { trace, scenario, end } = run
+  const labelsOf = (chapter) => run.body(chapter).rows.map(({ label }) => label)
+  return { ...run, labelsOf, ...resultOf({ trace, scenario, ordinal: end, at: trace.at[end] }) }
+}
+
+const web = (app = {}) => submit(10_000, { id: '/web', cpus: 1, instances: 3, ...app })
+const upgrade = (atMs) => act(atMs, 'updateApp', { app: { id: '/web', cmd: 'v2' } })
+const powerOff = (atMs) => ({ atMs, do: 'powerOff', agent: 'agent-1' })
+
+describe('a launch that had to wait', () => {
+  it('gives the time of a lost launch in its headline', () => {
+    const loss = { atMs: 10_500, do: 'loseNext', from: 'master', to: 'agent-1', name: 'RunTaskMessage' }
+    const run = ended(cluster([web(), loss], 330_000))
+    expect(run.lines[1]).toBe('/web is running after waiting 5.1 min')
+  })
+
+  it('gives no time if it only waited for its health check', () => {
+    const healthChecks = [{ protocol: 'MESOS_HTTP', portIndex: 0, intervalSeconds: 5, timeoutSeconds: 3 }]
+    expect(ended(cluster([web({ healthChecks })])).lines[1]).toBe('/web is running')
+  })
+})
+
+describe('an upgrade that ends an outage before the master notices it', () => {
+  const run = ended(cluster([web(), powerOff(12_000), upgrade(30_000)], 120_000))
+
+  it('does not date the notice by the end of the outage', () => {
+    expect(run.result.phases.map(({ kind }) => kind)).toEqual(['undetected', 'relaunch'])
+  })
+})
+
+it('counts a shortfall against the instances that were wanted then', () => {
+  const actions = [web({ cpus: 4, instances: 2 }), act(20_000, 'scaleApp', { app: '/web', instances: 5 })]
+  const agent = { id: 'large', resources: 'cpus:16;mem:4096;ports:[31000-32000]' }
+  const run = ended(cluster([...actions, powerOff(40_000), { atMs: 150_000, do: 'addAgent', agent }], 160_000))
+  expect(run.lines.join()).toContain('only 2 of 5 instances were serving')
+})
+
+it('names no phase of a few milliseconds beside a long one', () => {
+  const { trace, scenario, overview, of } = read(cluster([web({ cpus: 4 }), powerOff(20_000)], 120_000))
+  const ordinal = overview.settledAt(of('agent-1')[0].id)
+  const { result } = resultOf({ trace, scenario, ordinal, at: trace.at[ordinal] })
+  expect(result.phases.map(({ kind }) => kind)).toEqual(['notice'])
+})
+
+const CHECK = { intervalSeconds: 5, timeoutSeconds: 3 }
+
+it.each([
+  [
+    'health',
+    'Unhealthy',
+    'HEALTHY',
+    { healthChecks: [{ ...CHECK, protocol: 'MESOS_HTTP', portIndex: 0, delaySeconds: 0 }] },
+  ],
+  ['readiness', 'NotReady', 'READY', { readinessChecks: [{ ...CHECK, portName: 'http' }] }],
+])('an upgrade of over 100 instances waits for their %s checks', { timeout: 60_000 }, (kind, why, variable, checks) => {
+  const app = web({
+    ...checks,
+    cpus: 0.05,
+    mem: 32,
+    instances: 140,
+    portDefinitions: [{ port: 0, name: 'http' }],
+    env: { [`MESOSCOPE_${variable}_AFTER`]: '18' },
+    upgradeStrategy: { minimumHealthCapacity: 0.75, maximumOverCapacity: 0 },
+  })
+  const { trace, scenario, of, result } = ended(cluster([app, upgrade(70_000)], 200_000))
+  const during = { trace, scenario, at: 85_000, ordinal: trace.ordinalAt(85_000) }
+  expect(diagnose(during, { app: '/web' })).toMatchObject({ why, facts: { count: 35 } })
+  expect(of('/web').at(-1)).toMatchObject({ fromMs: 70_000, outcome: 'running', isTrouble: false })
+  expect(result.phases.find((phase) => phase.kind === kind).ms).toBeGreaterThan(70_000)
+})
