@@ -1,3 +1,5 @@
+import AGENT_TEXTS from '#content/locales/en/agentMessages.ts'
+import MASTER_TEXTS from '#content/locales/en/masterMessages.ts'
 import { describe, expect, it } from 'vitest'
 import { runOf, WORDS } from '../diagram/diagram.fixture.ts'
 import { DEPTHS, stepThrough } from './steps.fixture.ts'
@@ -41,7 +43,15 @@ describe('the caption of a step', () => {
     const reasons = steps.filter(({ chapter }) => chapter.includes('/nginx')).map(({ why }) => why)
     const patterns = [/as a process of the host/, /does not exist yet/, /executor’s process/, /docker run/, /to resize/]
     for (const pattern of patterns) expect(reasons).toContainEqual(expect.stringMatching(pattern))
-    expect(reasons.join()).not.toMatch(/started the container|container has room|one in a container/)
+    const withoutDocker = steps.filter(({ chapter }) => chapter.includes('/web')).map(({ why }) => why)
+    for (const text of [
+      AGENT_TEXTS['purpose.registerExecutor'],
+      AGENT_TEXTS['purpose.launch'],
+      MASTER_TEXTS['purpose.runTask'],
+    ]) {
+      expect(withoutDocker.join()).toContain(text)
+      expect(reasons.join()).not.toContain(text)
+    }
   })
 
   it('says that an executor aborts if it is to kill a task that it never got', () => {

@@ -1,12 +1,13 @@
 /** Compares each duration and count of a result with the simulator's own state at every millisecond. */
 import { TRAITS } from '#model/actions/traits.ts'
 import { startRun } from '#sim/simulate.ts'
-import { max, min, sum } from 'd3'
+import { greatest, max, min, sum } from 'd3'
 import { WORDS } from '../../diagram/diagram.fixture.ts'
 import { Phrases } from '../../overview/phrases.ts'
 import { roundedTime } from '../../result/impactText.ts'
 import { LASTING_MS } from '../thresholds.ts'
 import { historyOf } from '../history.ts'
+import { claimsIn, usesOf } from './claims.fixture.ts'
 import { Observer } from './service.fixture.ts'
 import { schedulerIn } from './world.fixture.ts'
 
@@ -49,64 +50,46 @@ function figuresOf(changes, fromMs: number, toMs: number, knownMs: number) {
   const lastingSurplus = parts.filter(({ serving, wanted, ms }) => serving > wanted && ms >= LASTING_MS)
   const most = max(lastingSurplus.length > 0 ? lastingSurplus : parts, ({ serving }) => serving)
   const lowest = short.filter(({ serving }) => serving === fewest)
+  const msWith = (part): number => lengthOf(lowest.filter(({ wanted }) => wanted === part.wanted))
   return {
     ...parts.at(-1),
     fewest,
     most,
-    ofFewest: max(lowest, ({ expected }) => expected),
+    ofFewest: greatest(lowest, msWith)?.wanted,
     outages: parts.filter((part, k) => isDown(part) && !isDown(parts[k - 1])).length,
     downMs: lengthOf(parts.filter(isDown)),
     shortMs: lengthOf(short),
-    fewestMs: lengthOf(lowest),
+    fewestMs: max(lowest, msWith) ?? 0,
     mostMs: lengthOf(parts.filter(({ serving, wanted }) => serving === most && serving > wanted)),
   }
 }
 
-/** Every wording with a figure, and the figure that it must have. */
-const CLAIMS = [
-  'down (?:for|again;) {downMs}',
-  'No instance has been serving for {downMs}',
-  'down {outages} times, for {downMs} in total',
-  'degraded for {shortMs}',
-  'For {fewestMs}, only {fewest} of {ofFewest}',
-  '(?<!, )(?:[Oo]nly|now) {serving} of {wanted}',
-  'waiting(?:, with|;) {serving} of {wanted}',
-  '{serving} serving instead of {wanted}',
-  'has {serving} instances instead of {wanted}',
-  'For {mostMs}, \\S+ had duplicates: {most} instances',
-].map(
-  (claim) =>
-    new RegExp(
-      claim.replace(/\{(\w+)\}/g, (_, name) => `(?<${name}>${name.endsWith('Ms') ? '[\\d.]+\\s\\w+' : '\\d+'})`),
-    ),
-)
-
-function falseClaims(text: string, affected, figures): readonly string[] {
+function falseClaims(id: string, { text, affected }, figures): readonly string[] {
   const { serving, expected, downMs } = figures
-  const told = CLAIMS.flatMap((claim) => Object.entries(claim.exec(text)?.groups ?? {}))
+  const told = claimsIn(text, id)
+  const says = (...keys): boolean => keys.some((key) => usesOf(key, text).length > 0)
+  const saysStayedUp = says('impact.stayedUp', 'impact.ranTwice')
+  const saysDown = says('impact.isDown', 'other.isDown', 'other.isDownAgain', 'other.stillDown')
+  const saysOver =
+    says('impact.complete', 'impact.wasDown', 'impact.wasDownOften') || (affected && says('impact.repaired'))
   const textOf = (name: string) => (name.endsWith('Ms') ? roundedTime(PHRASES, figures[name]) : String(figures[name]))
   return [
     ...told.map(([name, value]) => value !== textOf(name) && `${name} is ${textOf(name)}`),
     affected && affected.downMs !== downMs && `it was down for ${downMs} ms, not ${affected.downMs}`,
-    affected && /^\S+ is down|still down|so far/.test(text) !== isDown(figures) && `${serving} serve`,
-    (/^\/\w+ (?:has its|stayed up|was down)/.test(text) || (affected && /^\/\w+ is running again/.test(text))) &&
-      serving < expected &&
-      'it is still short',
-    text.includes('stayed up') && downMs > 0 && 'it was down',
+    affected && saysDown !== isDown(figures) && `${serving} serve`,
+    (saysOver || saysStayedUp) && serving < expected && 'it is still short',
+    saysStayedUp && downMs > 0 && 'it was down',
   ].filter(Boolean)
 }
 
 function problemsOfApp(id: string, changes, { result, actionMs, at }, knownMs: number): readonly string[] {
   const { period, subject, headline, detail, affected, others, phases } = result
   const figures = figuresOf(changes, period.fromMs, at, knownMs)
-  const ownDetail = detail.replace(/For [^,]+, (\S+) had duplicates.*?of \d+\./g, (text, name) =>
-    name === id ? text : '',
-  )
   const statements = [
-    ...(subject?.id === id ? [{ text: `${headline}. ${ownDetail}`, affected }] : []),
+    ...(subject?.id === id ? [{ text: `${headline}. ${detail}`, affected }] : []),
     ...others.filter(({ name }) => name === id),
   ]
-  const problems = statements.flatMap((one) => falseClaims(one.text, one.affected, figures))
+  const problems = statements.flatMap((one) => falseClaims(id, one, figures))
   const isAffected = figuresOf(changes, actionMs, at, knownMs).fewest !== undefined
   if (isAffected && !statements.some((one) => one.affected)) problems.push('it is left out')
   if (affected?.id === id) {

@@ -1,0 +1,62 @@
+/** Finds the claims in a result. The patterns come from the dictionary, so rewording a text keeps its check. */
+import TEXTS from '#content/locales/en/result.ts'
+
+const DOWNTIME = { time: 'downMs' }
+const OUTAGES = { ...DOWNTIME, count: 'outages' }
+const CURRENT = { count: 'serving', expected: 'wanted', wanted: 'wanted' }
+const WORST = { short: 'shortMs', time: 'fewestMs', count: 'fewest', expected: 'ofFewest' }
+
+/** For each text, the figure that each placeholder must have. */
+export const FIGURES = {
+  'impact.wasDown': DOWNTIME,
+  'impact.wasDownOften': OUTAGES,
+  'impact.isShort': CURRENT,
+  'impact.doubled': CURRENT,
+  'impact.downSince': DOWNTIME,
+  'impact.downAgain': OUTAGES,
+  'impact.onlyServe': CURRENT,
+  'impact.stillWaits': CURRENT,
+  'cost.down': DOWNTIME,
+  'cost.downOften': OUTAGES,
+  'cost.served': WORST,
+  'cost.short': WORST,
+  'cost.duplicates': { time: 'mostMs', count: 'most' },
+  'other.isDown': DOWNTIME,
+  'other.isDownAgain': DOWNTIME,
+  'other.wasShort': WORST,
+  'other.wasDown': DOWNTIME,
+  'other.wasDownIsShort': { ...DOWNTIME, ...CURRENT },
+  'other.isShort': CURRENT,
+  'other.waits': CURRENT,
+  'other.surplus': CURRENT,
+}
+
+const DURATION = String.raw`[\d.,]+\s\w+`
+const PLACEHOLDERS = { time: DURATION, short: DURATION, since: DURATION, name: String.raw`/[\w/-]+|\d+\sapps` }
+
+function patternOf(template: string): RegExp {
+  const escaped = template.replace(/[.*+?^$()|[\]\\]/g, '\\$&').replaceAll(' ', '\\s')
+  return new RegExp(
+    escaped.replace(/\{(\w+)\}/g, (_, name) => `(?<${name}>${PLACEHOLDERS[name] ?? '\\d+'})`),
+    'g',
+  )
+}
+
+/** The placeholder values of each use of a text. The line of another app is one whole text. */
+export function usesOf(key: keyof typeof TEXTS, text: string): readonly Record<string, string>[] {
+  const entry = TEXTS[key]
+  return (typeof entry === 'string' ? [entry] : Object.values(entry))
+    .flatMap((template) => [...text.matchAll(patternOf(template))])
+    .filter(([match]) => !key.startsWith('other.') || match === text)
+    .map(({ groups = {} }) => groups)
+}
+
+/** Each figure that a text states about an app, with the stated value. */
+export function claimsIn(text: string, app: string): readonly (readonly [figure: string, value: string])[] {
+  return Object.entries(FIGURES).flatMap(([key, figures]) =>
+    usesOf(key, text)
+      .filter(({ name = app }) => name === app)
+      .flatMap((values) => Object.entries(values))
+      .flatMap(([placeholder, value]) => (placeholder in figures ? [[figures[placeholder], value]] : [])),
+  )
+}
