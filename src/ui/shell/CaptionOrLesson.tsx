@@ -38,7 +38,7 @@ function CaptionBox(): ReactNode {
   const isPlaying = useSession(isPlayingRows)
   if (isOpen && (isPlaying || !isPhone)) setOpen(false)
   return (
-    <div className={styles.words} data-words="caption" data-open={isOpen || undefined}>
+    <div className={styles.words} data-words="caption" data-open={isOpen || undefined} data-cut={isCut || undefined}>
       <div ref={view} className={styles.captionView} data-low={(height > 0 && height < LOW_PX) || undefined}>
         <div ref={text} className={styles.captionText}>
           <ErrorBoundary>
@@ -47,7 +47,7 @@ function CaptionBox(): ReactNode {
           <EditRemarkSlot />
         </div>
       </div>
-      {isPhone && !isPlaying && (isCut || isOpen) ? (
+      {isPhone && !isPlaying ? (
         <Button variant="link" className={styles.more} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {t(isOpen ? 'shell.less' : 'shell.more')}
           <Icon name={isOpen ? 'down' : 'up'} />
