@@ -1,5 +1,5 @@
 /** Starts the lab, the full simulator page. (The "story" is the introductory page.) */
-import { loadWords } from '#content/locales/index.ts'
+import { loadInitialWords } from '#content/locales/index.ts'
 import type { Lang, Words } from '#content/locales/words.ts'
 import { serveParent } from '#store/api/embed.ts'
 import type { PageApi } from '#store/api/pageApi.ts'
@@ -61,5 +61,5 @@ export function openLab(words: Words, handover: LabHandover | null): PageApi {
 
 /** Opens the lab as the first page of a visit. `ui/shell/early.js` has chosen the language and requested its texts. */
 export async function openLabFirst(): Promise<PageApi> {
-  return openLab(await loadWords(document.documentElement.dataset['dictionary'] as Lang), null)
+  return openLab(await loadInitialWords(document.documentElement.dataset['dictionary'] as Lang), null)
 }

@@ -2,7 +2,7 @@
  * Starts the story, the introductory page that shows the launch of one app step by step. On request it hands over to
  * the lab, the full simulator page. A `LabHandover` says where the lab continues.
  */
-import { loadWords } from '#content/locales/index.ts'
+import { loadInitialWords } from '#content/locales/index.ts'
 import type { PageApi } from '#store/api/pageApi.ts'
 import type { LabHandover } from '#store/session/handover.ts'
 import { giveSimulator, takeSimulator } from './simulator.ts'
@@ -30,7 +30,7 @@ function labAddress({ builtInId, record, actionAtMs, lesson }: LabHandover): str
 /** Opens the lab. Its address is a new entry in the browser's history, so that Back returns to the story. */
 async function leave(story: StoryPage, removeListeners: () => void, handover: LabHandover): Promise<PageApi> {
   story.stopTimers()
-  const [{ openLab }, words] = await Promise.all([import('./main.tsx'), loadWords(currentLang())])
+  const [{ openLab }, words] = await Promise.all([import('./main.tsx'), loadInitialWords(currentLang())])
   removeListeners()
   leaveStoryAddress(labAddress(handover))
   const worker = story.run.release()

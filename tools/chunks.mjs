@@ -5,7 +5,7 @@ import path from 'node:path'
 
 const STORY = /\/src\/story\.ts$/
 const LAB = /\/src\/main\.tsx$/
-const LAB_AND_TEXTS = /\/src\/main\.tsx$|\/locales\/\w+\/index\.ts$/
+const LAB_AND_TEXTS = /\/src\/main\.tsx$|\/locales\/\w+\/initial\.ts$/
 const PAGE = /\/src\/start\.ts$/
 const SIMULATOR = /\/src\/worker\/host\.ts$/
 /** Small modules that are kept separate from the page's chunks: those of start.ts. */

@@ -1,32 +1,63 @@
 // Writes the files of src/content/locales that list languages and features: dictionaries.ts, storyTexts.ts, the loaders
-// of index.ts and each language's features.ts. Updates the documents.ts of each language besides English and Chinese.
-// Run it after adding a feature, a lesson or a language.
+// of index.ts and each language's features.ts and lazyFeatures.ts. Updates the documents.ts of each language besides
+// English and Chinese. Run it after adding a feature, a lesson or a language.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 
 const root = path.resolve(import.meta.dirname, '..')
 const locales = path.join(root, 'src/content/locales')
 const languages = readdirSync(locales).filter((name) => existsSync(path.join(locales, name, 'index.ts')))
-const shared = readFileSync(path.join(locales, 'en/index.ts'), 'utf8')
+const shared = readFileSync(path.join(locales, 'en/initial.ts'), 'utf8')
 const HEAD = '// Written by `npm run texts`.'
 const write = (file, lines) => writeFileSync(path.join(locales, file), [HEAD, ...lines, ''].join('\n'))
 
 /** The story shows these texts in every language, without the lab's dictionaries. */
 const STORY_FEATURES = ['steps', 'story', 'units']
+/** Only lazily loaded code uses these texts, which src/repository/lazyTexts.test.ts checks. */
+const LAZY_FEATURES = [
+  'challenge',
+  'chartWords',
+  'compare',
+  'decide',
+  'delivery',
+  'dialogs',
+  'editor',
+  'explain',
+  'gallery',
+  'handout',
+  'import',
+  'inspector',
+  'lessonEditor',
+  'lessons',
+  'loadErrors',
+  'logs',
+  'operate',
+  'presentation',
+  'privacy',
+  'scale',
+  'share',
+  'simplifications',
+  'submit',
+  'sweep',
+  'warnings',
+  'whatIf',
+  'work',
+]
 const features = readdirSync(path.join(locales, 'en'))
   .map((file) => path.basename(file, '.ts'))
-  .filter((name) => name !== 'index' && name !== 'features')
+  .filter((name) => !['index', 'initial', 'features', 'lazyFeatures'].includes(name))
   .filter((name) => STORY_FEATURES.includes(name) || !shared.includes(`...${name},`))
 
 /** `import` is a feature, and a reserved word. */
 const variableOf = (name) => (name === 'import' ? 'importing' : name)
 
-function featureList() {
+function featureList({ isLazy }) {
+  const names = features.filter((name) => LAZY_FEATURES.includes(name) === isLazy)
   return [
-    ...features.map((name) => `import ${variableOf(name)} from './${name}.ts'`),
+    ...names.map((name) => `import ${variableOf(name)} from './${name}.ts'`),
     '',
     'export default {',
-    ...features.map((name) => (variableOf(name) === name ? `  ${name},` : `  ${name}: ${variableOf(name)},`)),
+    ...names.map((name) => (variableOf(name) === name ? `  ${name},` : `  ${name}: ${variableOf(name)},`)),
     '}',
   ]
 }
@@ -58,10 +89,14 @@ function storyList() {
 const isInDocuments = (lang) => lang === 'en' || lang === 'zh'
 
 function loader(lang) {
-  const texts = `(await import('./${lang}/index.ts')).${lang}`
-  if (isInDocuments(lang)) return `  ${lang}: async () => ${texts},`
-  const documents = `documents: (await import('./${lang}/documents.ts')).default`
-  return [`  ${lang}: async () => ({`, `    ...${texts},`, `    ${documents},`, '  }),'].join('\n')
+  const entry = (key, file, name) => `    ${key}: async () => (await import('./${lang}/${file}.ts')).${name},`
+  return [
+    `  ${lang}: {`,
+    entry('initial', 'initial', 'initial'),
+    entry('lazy', 'lazyFeatures', 'default'),
+    ...(isInDocuments(lang) ? [] : [entry('documents', 'documents', 'default')]),
+    '  },',
+  ].join('\n')
 }
 
 async function load(file) {
@@ -90,12 +125,15 @@ if (others.length > 0) {
   for (const lang of others) await writeDocuments(lang, BUILT_IN_TEXTS)
 }
 
-for (const lang of languages) write(`${lang}/features.ts`, featureList())
+for (const lang of languages) {
+  write(`${lang}/features.ts`, featureList({ isLazy: false }))
+  write(`${lang}/lazyFeatures.ts`, featureList({ isLazy: true }))
+}
 write('dictionaries.ts', dictionaryList())
 write('storyTexts.ts', storyList())
 
 const index = path.join(locales, 'index.ts')
 writeFileSync(
   index,
-  readFileSync(index, 'utf8').replace(/^ {2}en: async [^]*?^\}/m, `${languages.map(loader).join('\n')}\n}`),
+  readFileSync(index, 'utf8').replace(/^ {2}en: \{[^]*?^\}/m, `${languages.map(loader).join('\n')}\n}`),
 )

@@ -4,10 +4,13 @@ import { beforeAll, describe, expect, it } from 'vitest'
 
 const src = path.resolve(import.meta.dirname, '..')
 /** The story is left out: its keys also stand in story.html, and are made from two variable parts. */
-const FILES = import.meta.glob<object>(['../content/locales/en/*.ts', '!**/{index,features}.ts', '!**/story.ts'], {
-  eager: true,
-  import: 'default',
-})
+const FILES = import.meta.glob<object>(
+  ['../content/locales/en/*.ts', '!**/{index,initial,features,lazyFeatures}.ts', '!**/story.ts'],
+  {
+    eager: true,
+    import: 'default',
+  },
+)
 
 /** Text of all source files of the page and the command, without translations and tests. */
 function sources(folder: string): readonly string[] {

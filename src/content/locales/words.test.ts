@@ -7,10 +7,13 @@ import { LANGS, makeWords, type Sentence, type Texts, filledChinese } from './wo
 import { zh } from './zh/index.ts'
 
 const IDENTIFIERS = import.meta.glob<Texts>('./*/identifiers.ts', { eager: true, import: 'default' })
-const FILES = import.meta.glob<Texts>(['./*/*.ts', '!./*/{index,documents,identifiers,features}.ts'], {
-  eager: true,
-  import: 'default',
-})
+const FILES = import.meta.glob<Texts>(
+  ['./*/*.ts', '!./*/{index,documents,identifiers,initial,features,lazyFeatures}.ts'],
+  {
+    eager: true,
+    import: 'default',
+  },
+)
 const featuresOf = (lang: string): string[] =>
   Object.keys(FILES)
     .filter((file) => file.startsWith(`./${lang}/`))

@@ -5,8 +5,9 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { ParamsOf } from '#model/errors/coded.ts'
-import type { shared } from './en/index.ts'
-import type enFeatures from './en/features.ts'
+import type { shared } from './en/initial.ts'
+import type initialFeatures from './en/features.ts'
+import type lazyFeatures from './en/lazyFeatures.ts'
 import { type DocumentLang, documentLang, type Lang, LANGUAGES } from './languages.ts'
 import { filled, filledChinese, joinedChinese, type Params, type Value } from './placeholders.ts'
 
@@ -17,18 +18,24 @@ export { filled, filledChinese, type Params, type Value }
 /** A sentence, or its plural and, where the language has one, its form for a `count` of 1. */
 export type Sentence = string | { readonly one?: string; readonly other: string }
 
+type EnglishFeatures = typeof initialFeatures & typeof lazyFeatures
+
 /** Keys of the shared texts. */
 export type Key = keyof typeof shared
 /** The name of a file of texts that is not shared, such as `share` for `en/share.ts`. */
-export type Feature = keyof typeof enFeatures
+export type Feature = keyof EnglishFeatures
 /** The English texts of a feature. */
-export type TextsOf<F extends Feature> = (typeof enFeatures)[F]
+export type TextsOf<F extends Feature> = EnglishFeatures[F]
 /** The texts of all features in one language. */
 export type Features = { readonly [F in Feature]: Translation<TextsOf<F>> }
 /** The key under which a dictionary has the texts of the features. */
 export const FEATURES = Symbol('features')
 /** All texts of a language: the shared ones by their keys, and those of the features. */
 export type Dictionary = Translation<typeof shared> & { readonly [FEATURES]: Features }
+/** A dictionary without the texts that only lazily loaded code uses. */
+export type InitialDictionary = Translation<typeof shared> & {
+  readonly [FEATURES]: Pick<Features, keyof typeof initialFeatures>
+}
 
 /** The text of a sentence, or those of its singular and plural. */
 type TextOf<S> = S extends string ? S : S[keyof S]

@@ -7,6 +7,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { isLive } from '#store/live/live.ts'
 import { watchedRowAt } from '#store/session/watchedRow.ts'
 import { isPlayingRows } from '#store/playback/moment.ts'
+import { withLazyTexts } from '#content/locales/index.ts'
 import { type ReactNode, useEffect } from 'react'
 import { useApp, useBranch, useOpenPanels, useSession } from '../widgets/context.ts'
 import { lazily } from '../widgets/lazily.tsx'
@@ -47,7 +48,7 @@ export function useTestedExperiments(
   useEffect(() => {
     if (subject === null) return undefined
     const controller = new AbortController()
-    void import('#features/whatIf/ui/spreadOut.ts')
+    void withLazyTexts(import('#features/whatIf/ui/spreadOut.ts'))
       .then(
         ({ spreadExperiments }) => spreadExperiments(app, subject, controller.signal),
         () => [],

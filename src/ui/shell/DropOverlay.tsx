@@ -1,5 +1,6 @@
 /** Imports files and texts that are dropped or pasted on the page, and shows an overlay during the drag. */
 import { type DroppedData, readDroppedData, takePendingDrop } from '#store/links/pendingFiles.ts'
+import { withLazyTexts } from '#content/locales/index.ts'
 import { type ReactNode, useLayoutEffect, useState } from 'react'
 import { useApp, useWords } from '../widgets/context.ts'
 import { useListener } from '../widgets/useListener.ts'
@@ -14,7 +15,7 @@ export function DropOverlay(): ReactNode {
   const words = useWords()
   const [isDragging, setDragging] = useState(false)
   const importData = async ({ sources, text }: DroppedData, inNewCluster = false): Promise<void> => {
-    const { openSources, openText } = await import('../panels/edit/import/openFiles.ts')
+    const { openSources, openText } = await withLazyTexts(import('../panels/edit/import/openFiles.ts'))
     if (sources) await openSources(app, words, await sources, inNewCluster)
     else if (text !== '') await openText(app, words, text, inNewCluster)
   }

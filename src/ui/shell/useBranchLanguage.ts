@@ -1,4 +1,5 @@
 /** Translates generated branch names after a language switch. A branch's `made` has its name's origin and language. */
+import { loadLazyTexts } from '#content/locales/index.ts'
 import { useEffect } from 'react'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
 import { derivedBranchName } from './derivedBranchName.ts'
@@ -11,10 +12,13 @@ export function useBranchLanguage(): void {
     Object.values(branches).some(({ made }) => made !== undefined && made.lang !== lang),
   )
   useEffect(() => {
-    if (!needsTranslation || store.getState().lang !== lang) return
-    const names = Object.values(store.getState().branches).flatMap(({ id, made }) =>
-      made && made.lang !== lang ? [[id, derivedBranchName(words, made.from)] as const] : [],
-    )
-    intents.translateBranches(Object.fromEntries(names), lang)
+    if (!needsTranslation) return
+    void loadLazyTexts().then(() => {
+      if (store.getState().lang !== lang) return
+      const names = Object.values(store.getState().branches).flatMap(({ id, made }) =>
+        made && made.lang !== lang ? [[id, derivedBranchName(words, made.from)] as const] : [],
+      )
+      intents.translateBranches(Object.fromEntries(names), lang)
+    })
   }, [needsTranslation, store, intents, words, lang])
 }

@@ -1,4 +1,5 @@
 /** Loads a component on first render. React's `lazy` would show its fallback for at least 300 ms, even if cached. */
+import { withLazyTexts } from '#content/locales/index.ts'
 import { type ComponentType, type ReactNode, useLayoutEffect } from 'react'
 import { createStore, useStore } from 'zustand'
 
@@ -14,7 +15,7 @@ export function lazily<P extends object>(load: () => Promise<ComponentType<P>>):
   const loading = createStore<Loading<P>>(() => ({}))
   let started: Promise<void> | null = null
   const start = (): void => {
-    started ??= load().then(
+    started ??= withLazyTexts(load()).then(
       (Loaded) => loading.setState({ Loaded }),
       (error: Error) => loading.setState({ error }),
     )

@@ -1,30 +1,5 @@
 import { type Dictionary, FEATURES } from '../words.ts'
-import actions from './actions.ts'
-import actMenus from './actMenus.ts'
-import commands from './commands.ts'
-import diagram from './diagram.ts'
-import errors from './errors.ts'
-import features from './features.ts'
-import identifiers from './identifiers.ts'
-import notices from './notices.ts'
-import sentences from './sentences.ts'
-import shell from './shell.ts'
-import states from './states.ts'
-import steps from './steps.ts'
-import units from './units.ts'
+import { initial } from './initial.ts'
+import lazyFeatures from './lazyFeatures.ts'
 
-export const zh: Dictionary = {
-  [FEATURES]: features,
-  ...actions,
-  ...actMenus,
-  ...commands,
-  ...diagram,
-  ...errors,
-  ...identifiers,
-  ...notices,
-  ...sentences,
-  ...shell,
-  ...states,
-  ...steps,
-  ...units,
-}
+export const zh: Dictionary = { ...initial, [FEATURES]: { ...initial[FEATURES], ...lazyFeatures } }
