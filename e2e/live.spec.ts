@@ -302,3 +302,29 @@ test.describe('jsonp', () => {
       for (const policy of ['', 'no-referrer', 'unsafe-url']) expect(await read(host, policy)).toBeNull()
   })
 })
+
+test('eight tabs load, and a hidden tab catches up when it is shown', async ({ context, page }) => {
+  test.slow()
+  // A headless browser treats every tab as visible.
+  const setHidden = (tab: Page, isHidden: boolean) =>
+    tab.evaluate((value) => {
+      Object.defineProperty(document, 'hidden', { value, configurable: true })
+      document.dispatchEvent(new Event('visibilitychange'))
+    }, isHidden)
+  const server = await LiveServer.start()
+  try {
+    for (let n = 0; n < 8; n += 1) {
+      const tab = n === 0 ? page : await context.newPage()
+      await Promise.all([
+        tab.waitForResponse('**/live/events', { timeout: 60_000 }),
+        tab.goto(`${server.url}#/s/playground`),
+      ])
+      await setHidden(tab, true)
+    }
+    await server.post('v2/apps', { ...WEB, id: '/while-hidden' })
+    await setHidden(page, false)
+    await expect(page.locator('#root')).toContainText('/while-hidden', { timeout: 30_000 })
+  } finally {
+    await server.stop()
+  }
+})

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import path from 'node:path'
+import { Mesoscope } from './pages/mesoscope.ts'
 import { Opening } from './pages/opening.ts'
 import { expect, test } from './test.ts'
 
@@ -61,6 +62,33 @@ test('below a sub-path the story, the lab, links, licences and offline use work'
     const link = mesoscope.dialog.getByRole('textbox', { name: /^Link/ })
     await expect.poll(() => link.inputValue()).toContain(`${host.url}#/s/first-app`)
     expect(host.missing).toEqual([])
+  } finally {
+    host.close()
+  }
+})
+
+test('below a sub-path the opening page and Help lead to the manual, which is not stored offline', async ({ page }) => {
+  const host = await staticHost('/tools/mesoscope/')
+  try {
+    await page.goto(host.url)
+    await page.getByRole('banner').getByRole('link', { name: 'Manual' }).click()
+    await page.getByRole('navigation', { name: 'All pages' }).getByRole('link', { name: 'Warnings' }).click()
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Warnings')
+    await page.getByRole('link', { name: 'Open Mesoscope' }).click()
+    await expect(new Opening(page).question).toBeVisible()
+
+    const mesoscope = new Mesoscope(page, 'zh')
+    await page.goto('about:blank')
+    await page.goto(`${host.url}#/s/first-app?v=1&at=240&lang=zh`)
+    await mesoscope.ready()
+    await mesoscope.run('command.help')
+    const [tutorial] = await Promise.all([
+      page.context().waitForEvent('page'),
+      mesoscope.dialog.getByRole('link', { name: '十分钟教程' }).click(),
+    ])
+    await expect(tutorial.getByRole('heading', { level: 1 })).toHaveText('入门教程')
+    expect(host.missing).toEqual([])
+    expect(await readFile(path.join(DIST, 'sw.js'), 'utf8')).not.toContain('docs/')
   } finally {
     host.close()
   }

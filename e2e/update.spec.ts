@@ -113,6 +113,24 @@ test('a new version is reported, never reloads by itself, and is activated on re
   }
 })
 
+test('the opening page offers a new version', async ({ page }) => {
+  const { server, url, from } = await serve()
+  const next = nextVersion()
+  try {
+    await page.goto(url)
+    await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
+    from(next)
+    await page.reload()
+    await expect(page.locator('meta[name=version]')).toHaveCount(0)
+    await page.locator('#story').getByRole('button', { name: 'Use the new version' }).click({ timeout: 30_000 })
+    await expect(page.locator('meta[name=version]')).toHaveCount(1)
+  } finally {
+    server.closeAllConnections()
+    server.close()
+    rmSync(next, { recursive: true, force: true })
+  }
+})
+
 test('if the files of an open page are gone, a card explains that and reloads the page at the same moment', async ({
   browser,
 }) => {
