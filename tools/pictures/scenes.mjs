@@ -1,0 +1,176 @@
+// What the manual's pictures show. Nothing is tested here, so fixed waits are good enough.
+
+/**
+ * A scene operates one page, and saves its pictures. `options` are those of Playwright's `newPage`. A translated scene
+ * is played in each language.
+ */
+export const SCENES = {
+  tutorial: { play: tutorial, isTranslated: true },
+  launch: {
+    play: launch,
+    isTranslated: true,
+    options: { viewport: { width: 1120, height: 540 }, reducedMotion: 'no-preference' },
+  },
+  lesson: { play: lesson, isTranslated: true },
+  presentation: {
+    play: presentation,
+    isTranslated: true,
+    options: { viewport: { width: 1280, height: 720 }, colorScheme: 'dark' },
+  },
+  inside: { play: inside },
+  why: { play: why },
+}
+
+async function take(page, options) {
+  await page.mouse.move(0, 0)
+  // Slow panels follow the cursor once a second.
+  await page.waitForTimeout(1500)
+  await page.waitForFunction(() => !document.querySelector('[aria-busy="true"], [data-if-lost]:not([data-delay-ms])'))
+  return { still: await page.screenshot({ animations: 'disabled', ...options }) }
+}
+
+async function openLab(page, url) {
+  await page.addInitScript(() => {
+    localStorage.setItem('mesoscope.lab', '1')
+    localStorage.setItem('mesoscope.view', 'sequence')
+  })
+  await page.goto(url)
+  await page.waitForFunction(() => window.mesoscope)
+  await page.evaluate(() => window.mesoscope.ready)
+  // Waits for the parts that are loaded after the first picture.
+  await page.waitForLoadState('networkidle')
+  await page.keyboard.press('Escape')
+}
+
+async function nextParts(page, count) {
+  for (let n = 0; n < count; n += 1) {
+    await page.keyboard.press('PageDown')
+    await page.waitForTimeout(1000)
+  }
+}
+
+async function lesson({ page, url, labels, save }) {
+  await openLab(page, `${url}?lesson=who-is-next`)
+  await page.getByRole('region', { name: labels.lesson, exact: true }).waitFor()
+  await nextParts(page, 3)
+  save('lesson', await take(page))
+}
+
+async function presentation({ page, url, labels, save }) {
+  await openLab(page, `${url}?lesson=twelve-steps`)
+  await page.getByRole('region', { name: labels.lesson, exact: true }).waitFor()
+  await page.keyboard.press('Control+k')
+  await page.getByRole('dialog').getByRole('searchbox').fill(labels.present)
+  await page.keyboard.press('Enter')
+  await page.getByRole('toolbar', { name: labels.presentation }).waitFor()
+  await nextParts(page, 2)
+  await page.keyboard.press('s')
+  save('presentation', await take(page))
+}
+
+async function inside({ page, url, save }) {
+  await openLab(page, `${url}#/s/first-app?v=1&at=0`)
+  await jump(page, 'RunTaskMessage', 'p')
+  save('inside', await take(page))
+}
+
+const app = (id, cpus, more) => ({ id, cmd: 'sleep infinity', cpus, mem: 128, ...more })
+/** Three agents with one free CPU each, so that an app with two CPUs has to wait. */
+const HALF_FREE = {
+  version: 1,
+  title: 'Half free',
+  agents: [{ id: 'node', count: 3, resources: 'cpus:2;mem:2048;ports:[31000-32000]' }],
+  frameworks: [{ id: 'marathon', kind: 'marathon' }],
+  actions: [
+    {
+      atMs: 2000,
+      do: 'submitApp',
+      framework: 'marathon',
+      app: app('/small', 1, { instances: 3, constraints: [['hostname', 'UNIQUE']] }),
+    },
+    { atMs: 12_000, do: 'submitApp', framework: 'marathon', app: app('/big', 2) },
+  ],
+  untilMs: 20_000,
+}
+
+/** Shows the caption of a waiting app, with its fixes. */
+async function why({ page, url, save }) {
+  await openLab(page, url)
+  await page.getByRole('radio', { name: 'Overview' }).click()
+  await page.evaluate(async (scenario) => {
+    await window.mesoscope.load(scenario)
+    await window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER)
+    await window.mesoscope.goto(window.mesoscope.getState().records - 1)
+  }, HALF_FREE)
+  // Waits for the first suggested change.
+  await page
+    .getByRole('button', { name: /^Request .*CPU/ })
+    .first()
+    .waitFor()
+  save('why', await take(page))
+}
+
+/** Moves the cursor to the first message with a name, presses `keys`, and lets the message arrive. */
+async function jump(page, name, keys = '') {
+  await page.evaluate(async (wanted) => {
+    const lines = (await window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER)).trim().split('\n')
+    const found = lines.findIndex((line) => line.includes(`"name":"${wanted}"`) && line.includes('"type":"sent"'))
+    await window.mesoscope.goto(Math.max(0, found))
+  }, name)
+  for (const key of [...keys, 'ArrowRight']) await page.keyboard.press(key === 'p' ? 'Shift+P' : key)
+}
+
+const press = (page, name) => page.getByRole('button', { name }).first().click()
+
+/** Presses a button, and waits until playback has paused at the result. */
+async function playTo(page, name) {
+  await press(page, name)
+  await page.waitForFunction(() => window.mesoscope.getState().playing)
+  await page.waitForFunction(() => !window.mesoscope.getState().playing, null, { timeout: 120_000 })
+}
+
+const clickRow = (page, label) => page.locator('[data-diagram]').getByText(label, { exact: true }).click()
+
+const FRAME_MS = 170
+
+/** The launch of the playground's app as it plays, on a clock that moves only between two frames. */
+async function launch({ page, url, labels, save }) {
+  await page.clock.install()
+  await page.goto(`${url}#/s/playground`)
+  const submitButton = page.getByRole('button', { name: labels.submit })
+  await submitButton.waitFor()
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 2000)
+  await submitButton.dispatchEvent('click')
+  const frames = []
+  do {
+    await page.clock.runFor(FRAME_MS)
+    frames.push({ png: await page.screenshot({ animations: 'disabled' }), ms: FRAME_MS })
+  } while (frames.length < 10 || (await page.evaluate(() => window.mesoscope.getState().playing)))
+  await page.clock.resume()
+  await page.getByRole('button', { name: labels.powerOff }).waitFor()
+  frames.push({ png: await page.screenshot({ animations: 'disabled' }), ms: 4000 })
+  await clickRow(page, labels.accept)
+  save('launch', { ...(await take(page)), frames })
+}
+
+/** Follows docs/guide.md. The README shows the picture `result` too. */
+async function tutorial({ page, url, lang, labels, save }) {
+  await page.goto(url, { waitUntil: 'networkidle' })
+  await page.getByRole('link', { name: labels.ownApp }).click()
+  await page.getByRole('button', { name: labels.submit }).waitFor()
+  save('submit', await take(page))
+  await playTo(page, labels.submit)
+  await clickRow(page, labels.accept)
+  save('step', await take(page))
+  await page.keyboard.press('Escape')
+  await playTo(page, labels.powerOff)
+  save('result', await take(page))
+  const clip = { ...(await page.getByRole('contentinfo').boundingBox()), width: 1050 }
+  if (lang === 'en') save('timeline', await take(page, { clip }))
+  await press(page, labels.whatIf)
+  await page.getByLabel(labels.value, { exact: true }).fill('3')
+  await page.keyboard.press('Tab')
+  await page.locator('[data-what-if]:not([aria-busy="true"]) [data-chosen][data-value="3"]').waitFor()
+  await page.evaluate(() => document.activeElement.blur())
+  save('what-if', await take(page))
+}
