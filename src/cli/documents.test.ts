@@ -1,5 +1,6 @@
 // @module-tag long
 import { execSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { argumentsOf, DOCUMENTED, isServer, PROGRAM, writeDumps, writeInputs } from './documents.fixture.ts'
 import { shellForEach } from './shell.fixture.ts'
@@ -29,6 +30,12 @@ describe('a command in a document', () => {
     expect(calls).not.toEqual([])
     const kinds = [PROGRAM, SUM, OF_PACKAGE, OF_CHECKOUT, NOT_RUN]
     expect(DOCUMENTED.filter(({ line }) => !kinds.some((kind) => kind.test(line)))).toEqual([])
+  })
+
+  it('names the tarball of this version, because Windows shells do not expand a wildcard', () => {
+    const { version } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'))
+    const tarballs = DOCUMENTED.flatMap(({ line }) => line.match(/mesoscope-\S+\.tgz/g) ?? [])
+    expect([...new Set(tarballs)]).toEqual([`mesoscope-${version}.tgz`])
   })
 
   it.each(calls)('$document: $line', async ({ line }) => {
