@@ -138,6 +138,17 @@ test.describe('a live cluster', () => {
     await expect(page.getByText('/web', { exact: true }).first()).toBeVisible()
   })
 
+  test('explains a result and a selected row while its clock is running', async ({ page, mesoscope }) => {
+    const events = page.waitForResponse((response) => response.url().endsWith('/live/events'))
+    await page.goto(server.url)
+    await events
+    await server.post('v2/apps', { id: '/big', cmd: 'sleep 600', cpus: 9 })
+    await expect(mesoscope.caption).toContainText(/is waiting.*9.CPUs/, { timeout: 30_000 })
+    await mesoscope.rows.locator('[data-row-label]').filter({ hasText: 'run /big' }).click()
+    await expect(mesoscope.caption.locator('[data-why]')).toBeVisible()
+    await expect(mesoscope.button('transport.pause')).toBeVisible()
+  })
+
   test('is offered to a user who is busy, continues while the user looks back, and returns to the present', async ({
     page,
   }) => {

@@ -3,7 +3,7 @@ import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('a click on a chapter takes the page there, and its triangle only unfolds it', async ({ mesoscope, page }) => {
+test('a click on a chapter shows its outcome, and its triangle only unfolds it', async ({ mesoscope, page }) => {
   const overview = new Overview(mesoscope)
   await overview.open()
   await overview.example('plain')
@@ -19,7 +19,9 @@ test('a click on a chapter takes the page there, and its triangle only unfolds i
   await expect(overview.caption.getByRole('heading').first()).toHaveText(headline)
   expect((await mesoscope.state()).record).toBe(added.record)
   await launch.click()
-  await expect(overview.rows.last()).toContainText('running')
+  await expect(overview.caption.getByRole('heading').first()).toContainText('is running')
+  expect((await mesoscope.state()).record).toBe(added.record)
+  await launch.dblclick()
   expect((await mesoscope.state()).record).toBe(launched.record)
 })
 
@@ -39,7 +41,7 @@ test('a reload shows the caption of a pause, and that of a step at Messages', as
   await expect(overview.region).toContainText('4 active')
   await overview.paused()
   await expectSameAfterReload()
-  await overview.chapters.filter({ hasText: 'Submit' }).click()
+  await overview.chapters.filter({ hasText: 'Submit' }).dblclick()
   await page.getByRole('radio', { name: mesoscope.word('depth.1') }).check()
   await mesoscope.button('narration.back').click()
   await expect(overview.caption.locator('[data-why]')).toBeVisible()

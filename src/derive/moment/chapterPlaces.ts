@@ -44,7 +44,7 @@ export function withChapterBelow(chapters: readonly Chapter[], openId: string | 
   return chapters.filter((one) => one !== open).flatMap((one) => (one.id === belowId ? [one, open] : [one]))
 }
 
-/** The record to go to for a chapter: its result, or else its last row so far. At best, the chapter opens there anyway. */
+/** The record to show for a chapter: its result, or else its last row so far. */
 export function recordOfChapter(now: TraceMoment, view: ViewOptions, words: MomentWords, id: string): number {
   const { trace, scenario, ordinal } = now
   const overview = pageOverviewOf(trace, scenario, words)
@@ -55,5 +55,5 @@ export function recordOfChapter(now: TraceMoment, view: ViewOptions, words: Mome
   const candidates = [overview.settledAt(id) ?? Infinity, lastRow ?? Infinity].filter(
     (record) => record >= visibleFrom && record <= ordinal,
   )
-  return candidates.find((record) => model.defaultChapterAt(record) === id) ?? candidates[0] ?? ordinal
+  return candidates[0] ?? ordinal
 }

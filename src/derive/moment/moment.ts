@@ -115,7 +115,11 @@ function momentAtChapter(
   const now = runAtChapter(reached, selected)
   if (!now) return null
   const paused = momentAt(now, view, words, { chapterId: selected.chapterId ?? null })
-  return { ...paused, reached, unselected: once(() => momentAt(reached, view, words)) }
+  const common = { reached, unselected: once(() => momentAt(reached, view, words)) }
+  // The result of a fault belongs to a later chapter, such as the one in which the lost instances are replaced.
+  const result = paused.result ?? momentAt(now, view, words).result
+  const isOwnResult = result !== null && result.period.change.atMs === paused.chapter?.fromMs
+  return { ...paused, ...common, ...(isOwnResult && paused.isSummary && { result }) }
 }
 
 /** What stepping to the row shows. A row at which Next does not stop is explained, and has no result. */

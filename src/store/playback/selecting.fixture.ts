@@ -5,26 +5,30 @@ import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { mainRecordOf } from '#derive/moment/selectedRow.ts'
 import { resultLines } from '#derive/result/resultText.fixture.ts'
 import { stepAt } from '#derive/steps/step.ts'
+import { suggestionsAt } from '#derive/experiments.ts'
 import type { App } from '../app.ts'
 import { parseSelection, selectionText } from '../links/linkView.ts'
 import { cursorAtRecord, type Session, playbackMoment } from '../session/session.ts'
 import { momentOf } from './moment.ts'
 import { shownCursor, shownMoment } from './selectedRow.ts'
+import { searchStart } from './until.ts'
 
-/** The caption, the cluster and the clock. */
+/** The caption, the cluster, the clock, the suggestions, and where Run until starts. */
 export function screenOf(session: Session): Record<string, unknown> {
   const moment = momentOf(session, session.words)
-  const { result, isSummary, caption } = moment
+  const { result, isSummary, caption, chapter } = moment
   const cursor = shownCursor(session)
   return {
     caption: result ? resultLines(result) : isSummary ? caption : stepAt(moment, session.view.figure, session.words),
     cluster: JSON.stringify(agentViews(shownMoment(session))),
     clock: cursor.at,
+    suggestions: chapter && suggestionsAt(shownMoment(session), { chapter, result }, !isSummary, []),
+    searchStart: searchStart(session),
   }
 }
 
 /** Selects a random row at a random depth, among those at which Next stops. Leaves the session as it was. */
-export function problemsOfSelecting({ app }: { readonly app: App }, rng): string[] {
+export function problemsOfSelecting({ app }: { readonly app: App }, rng, read = screenOf): string[] {
   const { store, intents, playback } = app
   const before = store.getState()
   const depth = nextInt(rng, -1, 3)
@@ -52,11 +56,11 @@ export function problemsOfSelecting({ app }: { readonly app: App }, rng): string
   const { row, view, chapterId } = rows[nextInt(rng, 0, Math.max(0, rows.length - 1))] ?? {}
   const problems: string[] = []
   if (row) {
-    const stepped = screenOf({ ...session, view, cursor: cursorAtRecord(trace, row.completeOrdinal) })
+    const stepped = read({ ...session, view, cursor: cursorAtRecord(trace, row.completeOrdinal) })
     playback.selectRow({ ordinal: mainRecordOf(trace, row), rowId: row.id }, chapterId)
     if (store.getState().cursor !== before.cursor) problems.push(`Selecting "${row.label}" moves the cursor`)
     // By way of a link, which must keep the selection.
-    const selected = screenOf({ ...session, selection: parseSelection(selectionText(store.getState().selection)) })
+    const selected = read({ ...session, selection: parseSelection(selectionText(store.getState().selection)) })
     for (const part of Object.keys(stepped)) {
       const [expected, actual] = [stepped, selected].map((screen) => JSON.stringify(screen[part]))
       if (actual !== expected) problems.push(`The ${part} of ${row.id} "${row.label}" is ${actual}, not ${expected}`)

@@ -64,17 +64,21 @@ export function findLaunchStep(session: Session, direction: 1 | -1): { ordinal: 
 /**
  * Keeps the cursor's record visible after a jump or a change of depth. At depths 2 and 3, the filter `view.follow`
  * limits the diagram to one app instance. If it shows instance A and the user jumps to a message of instance B, this
- * function sets the filter to B. A filter that the user has chosen is never changed.
+ * function sets the filter to B. A selected row takes precedence. A filter that the user has chosen is never changed.
  * Next and Back must not call this function, so that they stay with their instance.
  */
 export function followInstanceAtCursor(session: Session, intents: Intents): void {
-  const { view, cursor, branchIds } = session
+  const { view, cursor, selection, branchIds } = session
   const isScenarioOpen = branchIds.length > 0
   // The filters that we set here name the chapter for which they hold. The user's filters name none.
   const isAutomaticFilter = view.follow?.kind === 'instance' && view.follow.chapter !== undefined
   const isUsersFilter = Boolean(view.follow) && !isAutomaticFilter
   if (!isScenarioOpen || isUsersFilter) return
   const { trace, scenario } = currentBranch(session)
-  const follow = instanceToFollowAt(trace, scenario, view, cursor.ordinal)
+  const atCursor = instanceToFollowAt(trace, scenario, view, cursor.ordinal)
+  const isRowSelected = selection?.kind === 'record' && selection.ordinal <= cursor.ordinal
+  const follow = isRowSelected
+    ? instanceToFollowAt(trace, scenario, { ...view, follow: atCursor }, selection.ordinal)
+    : atCursor
   if (!sameJson(follow, view.follow ?? null)) intents.setView({ follow })
 }

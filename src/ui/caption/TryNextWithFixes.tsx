@@ -63,7 +63,9 @@ export function TryNextWithFixes({ question: latest, experiments, choices }: Pro
   const outlook = request.state === 'answered' ? withoutFixText(words, request.answer) : null
   return (
     <>
-      <TryNext choices={[...priced, ...best.map((fix) => fixChoice(app, words, question, fix))]} />
+      <TryNext
+        choices={[...priced, ...best.map((fix) => fixChoice(app, words, { ...question, cursor: latest.cursor }, fix))]}
+      />
       <div className={styles.outlook}>
         {remedies && waitWillEnd(remedies) ? <Forecast {...question} remedies={remedies} /> : null}
         {outlook ? <output>{outlook}</output> : null}

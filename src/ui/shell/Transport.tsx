@@ -146,7 +146,9 @@ function MoreMenu({ screenSize, actionEntries }: MoreMenuProps): ReactNode {
       },
     ]
     const label = n <= count ? t('transport.event', { n, count }) : t('dialog.loading')
-    return [{ label, items: screenSize === 'desktop' ? moves : [speed, ...moves, ...edits] }, { items: timeline }]
+    // While the page shows the past, Return takes the place of some buttons.
+    const wideItems = selectedCursor(session) ? [...moves, ...edits] : moves
+    return [{ label, items: screenSize === 'desktop' ? wideItems : [speed, ...moves, ...edits] }, { items: timeline }]
   }
   return <MenuButton groups={groups} trigger={<IconButton icon="more" label={t('transport.more')} />} />
 }
@@ -222,7 +224,8 @@ export function Transport({ screenSize, hasSheet }: TransportProps): ReactNode {
         </div>
         <div className={styles.buttons}>
           {isWide && !isPast ? <ExtendRunButton /> : null}
-          {isWide && !embed ? <UndoButtons isCompact={isPast} /> : null}
+          {isWide && !embed ? <UndoButtons /> : null}
+          {isWide && !embed && !isPast ? <CommandButton id="startAgain" variant="bare" /> : null}
           {hasSheet ? <SheetButton size={screenSize === 'phone' ? 'high' : 'low'} /> : null}
           {hasSheet ? <SubmitWorkButton /> : null}
         </div>

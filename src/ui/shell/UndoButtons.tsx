@@ -5,8 +5,8 @@ import { useSession, useWords } from '../widgets/context.ts'
 import { useRefocusOnRemoval } from '../widgets/focus.ts'
 
 interface Props {
-  /** Whether to show icons instead of labels. */
-  readonly isCompact: boolean
+  /** Whether to show an icon instead of a label. */
+  readonly isCompact?: boolean
 }
 
 function Redo({ isCompact }: Props): ReactNode {
@@ -22,22 +22,21 @@ function Redo({ isCompact }: Props): ReactNode {
 }
 
 /** Shown only while there is something to redo. */
-export function RedoButton({ isCompact }: Props): ReactNode {
+export function RedoButton({ isCompact = false }: Props): ReactNode {
   const canRedo = useSession((session) => canUndoOrRedo(session, 'redo'))
-  return canRedo ? <Redo key={String(isCompact)} isCompact={isCompact} /> : null
+  return canRedo ? <Redo isCompact={isCompact} /> : null
 }
 
 /** Redo comes first, so that Undo stays under the pointer when Redo appears. */
-export function UndoButtons({ isCompact }: Props): ReactNode {
+export function UndoButtons(): ReactNode {
   const { t } = useWords()
   const canUndo = useSession((session) => canUndoOrRedo(session, 'undo'))
   return (
     <>
-      <RedoButton isCompact={isCompact} />
-      <CommandButton id="undo" isOff={!canUndo} {...(isCompact ? { icon: 'undo' } : { variant: 'bare' })}>
+      <RedoButton />
+      <CommandButton id="undo" isOff={!canUndo} variant="bare">
         {t('transport.undo')}
       </CommandButton>
-      <CommandButton id="startAgain" {...(isCompact ? { icon: 'restart' } : { variant: 'bare' })} />
     </>
   )
 }
