@@ -77,3 +77,20 @@ export function sharesCard(words: CardWords, { agent, by, rivals, others }: Shar
   const pieces = winner ? piecesOf(winner, full) : []
   return { lines, brief: { pieces, note: standings.join(' · ') }, text: card.sentence(words, [...told, more]) }
 }
+
+/** The card's verdict in a few words, for the offer's arrow. */
+export function offerReason(words: CardWords, { by, rivals }: SharesContents): string {
+  const place = rivals.findIndex(({ isWinner }) => isWinner)
+  const [skipped, winner, next] = [rivals[place - 1], rivals[place], rivals[place + 1]]
+  if (by === 'quota') return words.t('reason.quota')
+  if (skipped) {
+    const reason = SKIP_REASONS.find((one) => one === skipped.skipReason) ?? 'other'
+    return words.t(`reason.${reason}`, { name: rivalName(words, skipped) })
+  }
+  if (!winner || !next) return ''
+  const valueOf = ({ share, weight }: Rival): string => percent(words, share / weight)
+  const [own, other] = [valueOf(winner), valueOf(next)]
+  const kind = winner.weight === 1 && next.weight === 1 ? 'dominant' : 'weighted'
+  const outcome = by === 'tie' ? 'tie' : own === other ? 'close' : 'share'
+  return words.t(`reason.${outcome}.${kind}`, { own, other })
+}

@@ -119,7 +119,7 @@ export interface ReportContents {
 
 export interface WaitContents {
   readonly kind: 'wait'
-  readonly timer: 'pings' | 'launchTimeout' | 'registrationTimeout' | 'backoff' | 'gracePeriod'
+  readonly timer: 'pings' | 'launchTimeout' | 'registrationTimeout' | 'backoff' | 'gracePeriod' | 'filter'
   readonly fromMs: number
   readonly dueMs: number
   /** The number of pings; 1 for any other timer. */

@@ -12,8 +12,8 @@ import type { Phase } from './contest.ts'
 import type { PlannedRow } from './plan.ts'
 import { describeSplit } from './split.ts'
 
-/** A contest need never end, so only its newest rows are drawn. */
-const MAX_ROWS = 48
+/** A contest need never end, so only its newest rows are drawn: as many rounds as fit a window once they are collapsed. */
+const MAX_ROWS = 78
 
 /** A complete row is the same at every later cursor. */
 const COMPLETE_ROWS = new WeakMap<Phrases, WeakMap<PlannedRow, readonly OverviewRow[]>>()

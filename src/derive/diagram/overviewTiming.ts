@@ -87,14 +87,17 @@ export function withPauses(context: OverviewDiagramContext, rows: readonly Diagr
   for (const [index, row] of rows.entries()) {
     if (isOfferWait(row)) {
       // This note already names its duration, so it becomes the pause.
-      result.push({ ...row, shape: 'pause', marks: [] })
       offerWaitEndMs = row.atMs ?? 0
+      const span = { fromMs: rows[index - 1]?.atMs ?? offerWaitEndMs, toMs: offerWaitEndMs }
+      result.push({ ...row, shape: 'pause', marks: [], span })
       continue
     }
     const pauseMs = pauseMsBetween(context, rows[index - 1], row, offerWaitEndMs)
     if (pauseMs >= MIN_PAUSE_MS) {
       const label = context.words.duration(Math.round(pauseMs / 100) * 100)
-      result.push(labelledPause(`pause-${row.id}`, label, row.completeOrdinal))
+      const fromMs = Math.max(rows[index - 1]?.atMs ?? 0, offerWaitEndMs)
+      const span = { fromMs, toMs: fromMs + pauseMs }
+      result.push({ ...labelledPause(`pause-${row.id}`, label, row.completeOrdinal), span })
     }
     result.push(row)
   }

@@ -57,13 +57,17 @@ export interface Fold {
   /** The fold's first record, by which the view's settings list the open folds. */
   readonly ordinal: Ordinal
   readonly isOpen: boolean
+  /** Set for a launch in the Overview: the first and the last lane of its steps, and the text of its button. */
+  readonly launch?: { readonly from: string; readonly to: string; readonly action: string }
 }
 
 /** The part of a launch that a row of the Overview belongs to. `other` has no name in the diagram. */
 export type Phase = 'connect' | 'request' | 'offer' | 'decision' | 'launch' | 'status' | 'other'
 
 /** What only the Overview's rows know of themselves. */
-type OverviewFacts = Partial<Pick<OverviewRow, 'drawnLabel' | 'events' | 'tasks' | 'decision' | 'accepts'>>
+type OverviewFacts = Partial<
+  Pick<OverviewRow, 'drawnLabel' | 'events' | 'tasks' | 'taskState' | 'agents' | 'decision' | 'accepts'>
+>
 
 export interface DiagramRow extends Pick<OverviewRow, 'id' | 'label' | 'owner' | 'isTrouble'>, OverviewFacts {
   /** The records that the row stands for; of a message, its `sent` record. */
@@ -84,6 +88,14 @@ export interface DiagramRow extends Pick<OverviewRow, 'id' | 'label' | 'owner' |
   /** The most important state change on each lane. */
   readonly marks?: readonly StateMark[]
   readonly fold?: Fold
+  /** The rows that are collapsed into this one. It has their records too. */
+  readonly members?: readonly DiagramRow[]
+  /** Only in the Overview: the time that a pause or a collapsed launch covers. */
+  readonly span?: { readonly fromMs: number; readonly toMs: number }
+  /** What a long pause waits for. */
+  readonly cause?: string
+  /** A fact beside the arrow, such as the reason why this framework got the offer. */
+  readonly reason?: string
   /** The app or framework in whose colour the row is drawn. Without one it is grey. */
   readonly colorOwner?: Owner | null
   /** Set on all rows of the Overview, and on no others. */

@@ -320,8 +320,8 @@ export function phaseDuring(now: TraceMoment, workload: Workload, period: Period
   const launch = launchParts(now, newest).filter(({ kind }) => isStarting(kind))
   const covers = (part: Part): boolean =>
     Math.min(toMs, part.toMs) - Math.max(fromMs, part.fromMs) >= MIN_COVERED_SHARE * (toMs - fromMs)
-  const part =
-    [...launch, ...recentLossParts(now, workload), ...removedParts(now, workload)].find(covers) ??
-    waitParts(now, workload, fromMs).find(covers)
+  const known = [...launch, ...recentLossParts(now, workload), ...removedParts(now, workload)].find(covers)
+  // A launch that was lost also looks like one that is starting.
+  const part = known && known.kind !== 'starting' ? known : (waitParts(now, workload, fromMs).find(covers) ?? known)
   return part?.kind ?? null
 }

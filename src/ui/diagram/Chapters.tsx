@@ -1,4 +1,4 @@
-/** An accordion of the run's chapters (episodes, such as a launch). The open one holds the sequence diagram's rows. */
+/** An accordion of the run's chapters (episodes, such as a launch). An open one holds the sequence diagram's rows. */
 import type { Chapter } from '#derive/overview/chapter.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import { Fragment, memo, type ReactNode, useEffect, useState } from 'react'
@@ -16,15 +16,17 @@ const REST_MS = 250
 
 export interface ChaptersProps<C> {
   readonly chapters: readonly C[]
-  /** Id of the expanded chapter. */
+  /** Id of the expanded chapter; of several, the one with the current row. */
   readonly open: string | null
   readonly colorOf: (owner: Owner | null) => string
   readonly isDimmed?: ((owner: Owner | null) => boolean) | undefined
   readonly onOpenChapter?: ((chapter: C) => void) | undefined
   /** If given, a click on the triangle, or Shift+Enter, calls this instead. */
   readonly onToggleChapter?: ((chapter: C) => void) | undefined
-  /** If the open chapter is listed below later ones: the time at which it continues. */
-  readonly continuesAtMs?: number | undefined
+  /** The chapter that is listed below later ones, and the time at which it continues. */
+  readonly continued?: { readonly id: string | null; readonly atMs: number } | undefined
+  /** Whether a closed chapter's bad news is no longer shown in red. */
+  readonly isTroubleOver?: ((chapter: C) => boolean) | undefined
   /** By default the chapter's start in virtual time. */
   readonly timeOf?: (chapter: C) => string
   /** The text at the right of a line; by default what came of the chapter. */
@@ -34,16 +36,20 @@ export interface ChaptersProps<C> {
 interface ListProps<C> extends ChaptersProps<C> {
   /** How many lines on each side of the open chapter can be in view. */
   readonly linesInView: number
-  readonly children: ReactNode
+  readonly openIds: readonly string[]
+  readonly renderRows: (chapter: C) => ReactNode
+  /** The chapters in which the process bars begin and end. */
+  readonly barEnds: readonly (string | undefined)[]
 }
 
 export function Chapters<C extends Chapter>(props: ListProps<C>): ReactNode {
-  const { chapters, open, linesInView, children } = props
+  const { chapters, open, openIds, linesInView, renderRows } = props
   const { t } = useWords('overview')
   const [countPerSide, setCountPerSide] = useState(INITIAL_PER_SIDE)
-  const { lines, expandedCount, isListed, groupLineAbove } = useJobGroups(chapters, open, props.colorOf(null))
+  const { lines, expandedCount, isListed, groupLineAbove } = useJobGroups(chapters, openIds, props.colorOf(null))
   const openIndex = lines.findIndex(({ id }) => id === open)
   const middle = openIndex < 0 ? lines.length : openIndex
+  const [barsFrom = -1, barsTo = -1] = props.barEnds.map((end) => lines.findIndex(({ id }) => id === end))
   const reach = countPerSide + expandedCount
   const [from, to] = [Math.max(0, middle - reach), Math.min(lines.length, middle + reach + 1)]
 
@@ -69,14 +75,18 @@ export function Chapters<C extends Chapter>(props: ListProps<C>): ReactNode {
         <Fragment key={chapter.id}>
           {groupLineAbove(chapter)}
           {isListed(chapter) ? (
-            <li data-chapter={chapter.id}>
+            <li
+              data-chapter={chapter.id}
+              data-crossed={(from + index > barsFrom && from + index <= barsTo) || undefined}
+              data-bars-end={from + index === barsTo || undefined}
+            >
               <Deferrable
-                isOpen={chapter.id === open}
-                isDeferred={isMoving && Math.abs(from + index - middle) > linesInView}
+                isOpen={openIds.includes(chapter.id)}
+                isDeferred={isMoving && !openIds.includes(chapter.id) && Math.abs(from + index - middle) > linesInView}
               >
                 <Line list={props} chapter={chapter} />
               </Deferrable>
-              {chapter.id === open ? children : null}
+              {renderRows(chapter)}
             </li>
           ) : null}
         </Fragment>
@@ -99,19 +109,19 @@ const Deferrable = memo(
   (shown, next) => next.isDeferred && !shown.isOpen,
 )
 
-function Line<C extends Chapter>({ list, chapter }: { readonly list: ChaptersProps<C>; readonly chapter: C }) {
+function Line<C extends Chapter>({ list, chapter }: { readonly list: ListProps<C>; readonly chapter: C }) {
   const { colorOf, isDimmed, onOpenChapter, onToggleChapter = onOpenChapter, timeOf, remarkOf } = list
   const { t, number } = useWords('overview')
   const { label, kind, owner } = chapter
-  const isOpen = chapter.id === list.open
+  const isOpen = list.openIds.includes(chapter.id)
   const timeText = (ms: number): string => t('time.s', { s: number(ms / 1000, 1) })
-  const time = timeText((isOpen ? list.continuesAtMs : undefined) ?? chapter.fromMs)
+  const time = timeText(list.continued?.id === chapter.id ? list.continued.atMs : chapter.fromMs)
   return (
     <button
       type="button"
       className={styles.chapter}
       aria-expanded={isOpen}
-      data-trouble={chapter.isResultTrouble || undefined}
+      data-trouble={(chapter.isResultTrouble && (isOpen || !list.isTroubleOver?.(chapter))) || undefined}
       data-dimmed={isDimmed?.(owner) || undefined}
       onClick={({ target }) => ((target as Element).closest('svg') ? onToggleChapter : onOpenChapter)?.(chapter)}
       onKeyDown={(event) => {

@@ -1,6 +1,6 @@
 /**
- * The sequence diagram of a run, driven only by its props. It lists chapters (episodes, such as a launch), and the open
- * one shows its rows (`body`). This file chooses the content and handles clicks; `Sequence` draws.
+ * The sequence diagram of a run, driven only by its props. It lists chapters (episodes, such as a launch), and an open
+ * one shows its rows (`body`). This file chooses the content; `Sequence` draws.
  *
  * Trace records are given by their index, the ordinal. The main inherited props are:
  * - `ordinal`: the last record to show (the playback cursor), and `selection`: the selected record;
@@ -8,7 +8,8 @@
  * - `subjects`: the records, lanes and state changes that a lesson points at;
  * - `image`: set for a static picture, which has only the open chapter and no controls.
  */
-import type { DiagramBody, DiagramModel, DiagramRow, Fold, Lane, StateMark } from '#derive/diagram/types.ts'
+import type { DiagramModel, DiagramRow, Lane, StateMark } from '#derive/diagram/types.ts'
+import { isTroubleOver } from '#derive/incident/outages.ts'
 import { withChapterBelow } from '#derive/moment/chapterPlaces.ts'
 import { continuationMs } from '#derive/moment/continuation.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
@@ -16,12 +17,13 @@ import { type Owner, ownerColorIndex } from '#derive/trace/owners.ts'
 import type { ViewOptions } from '#derive/view.ts'
 import type { Flight } from '#store/playback/status.ts'
 import type { ContextMenuState } from '#store/session/openPanels.ts'
-import { type ReactNode, useState } from 'react'
+import { type ReactNode, type RefObject, useState } from 'react'
 import { useWords } from '../widgets/context.ts'
-import { chooseContents, type ContentsCursor } from './contents/chooseContents.ts'
+import { chapterRows } from './chapterRows.ts'
+import type { ContentsCursor } from './contents/chooseContents.ts'
 import styles from './diagram.module.css'
 import { type ContentRequest, diagramContent } from './diagramContent.ts'
-import { emphasize, type Highlights } from './emphasis.ts'
+import type { Highlights } from './emphasis.ts'
 import { Footer } from './Footer.tsx'
 import { laneStatuses } from './laneStatus.ts'
 import type { NamedMarker, RowsProps } from './Rows.tsx'
@@ -50,6 +52,8 @@ export interface DiagramProps extends ContentRequest, Highlights, Pick<RowsProps
   readonly continuedBelow?: string | null | undefined
   /** Whether playback has paused because nothing more happens. */
   readonly isQuiet?: boolean | undefined
+  /** Gets the element that scrolls. */
+  readonly area?: RefObject<HTMLDivElement | null>
   readonly isBusy?: boolean | undefined
   readonly onOpenChapter?: ((chapter: Chapter) => void) | undefined
   /** A click on a chapter's triangle. */
@@ -66,23 +70,28 @@ export interface DiagramProps extends ContentRequest, Highlights, Pick<RowsProps
 }
 
 export function Diagram(props: DiagramProps): ReactNode {
-  const { scenario, ordinal, view, image, subjects, flight, transition, onLane, onView } = props
+  const { scenario, ordinal, view, image, subjects, incident, onLane, onView } = props
   const words = useWords('overview')
   const { model, chapters, openId: openChapterId, body, lanes } = diagramContent(props, words)
   const isOverview = view.figure === 'overview'
   const isSelectionNew = useIsSelectionNew(props.selection ?? null, ordinal)
   const colorOf = (owner: Owner | null): string => `var(--owner-${owner ? ownerColorIndex(scenario, owner) : 'none'})`
-  const { records: lessonRecords = [], states: lessonStates = [], lanes: lessonLanes } = subjects ?? {}
-  const listed = withChapterBelow(chapters, openChapterId, props.continuedBelow ?? null)
+  const { states: lessonStates = [], lanes: lessonLanes } = subjects ?? {}
+  const continuedId = incident?.plan.context.current.id ?? openChapterId
+  const listed = withChapterBelow(chapters, continuedId, props.continuedBelow ?? null)
   const [openChapter, above] = [openChapterId, props.continuedBelow].map((id) => chapters.find((one) => one.id === id))
   const shown = withResultAtSelection(listed, openChapterId, model, props)
-  const emphasis = body && emphasisAndContents(props, body, openChapter, isSelectionNew)
+  const open = incident?.open ?? (body && openChapter ? [{ chapter: openChapter, body }] : [])
+  const { byChapter, activeId, active } = chapterRows(props, { model, open, openId: openChapterId }, isSelectionNew)
+  const continued = open.find(({ chapter }) => chapter.id === continuedId)?.body
   return (
     <Sequence
       name={props.name ?? (isOverview ? words.t('title') : words.t('diagram.title'))}
       chapters={image ? chapters.filter(({ id }) => id === openChapterId) : withPlaceholders(shown, props)}
-      continuesAtMs={body && above ? continuationMs(props.trace, ordinal, body, above) : undefined}
-      open={openChapterId}
+      continued={
+        continued && above && { id: continuedId, atMs: continuationMs(props.trace, ordinal, continued, above) }
+      }
+      open={activeId}
       lanes={lanes}
       folded={view.folded}
       isDetailed={!isOverview}
@@ -92,26 +101,18 @@ export function Diagram(props: DiagramProps): ReactNode {
         ...(isOverview ? {} : headerHandlers(props)),
         statusOf: laneStatuses(words, props, props.statusOrdinal ?? ordinal),
         subjects: lessonLanes,
-        activeLanes: emphasis?.activeLanes,
+        activeLanes: active?.activeLanes,
         states: body ? lessonStates.map(body.markOf) : [],
         onLane,
       }}
-      rows={
-        body &&
-        emphasis && {
-          ...emphasis,
-          ...rowHandlers(props),
-          subjects: [...lessonRecords, ...lessonStates],
-          transition,
-          body,
-          flight,
-          stackRows: props.stackRows,
-          isAnimated: props.isAnimated,
-          markers: markersIn(openChapterId, model, props),
-          fromMs: openChapter?.fromMs,
-          times: isOverview ? 'gaps' : 'all', // With `gaps`, only a row after a pause shows its time.
-        }
+      rows={active}
+      rowsByChapter={incident ? byChapter : undefined}
+      bars={incident?.bars}
+      isTroubleOver={
+        incident ? (chapter) => isTroubleOver({ ...incident.plan.context.now, ordinal }, chapter) : undefined
       }
+      position={ordinal}
+      area={props.area}
       colorOf={props.colorOf ?? colorOf}
       isDimmed={props.isDimmed}
       remarkOf={props.remarkOf}
@@ -140,52 +141,11 @@ function withResultAtSelection(
   return chapters.map((chapter) => (chapter.id === openId ? { ...chapter, result, isResultTrouble } : chapter))
 }
 
-const markersIn = (chapterId: string | null, model: DiagramModel, { markers, ordinal }: DiagramProps) =>
-  markers?.filter((marker) => marker.ordinal <= ordinal && model.defaultChapterAt(marker.ordinal) === chapterId)
-
-function emphasisAndContents(
-  props: DiagramProps,
-  body: DiagramBody,
-  chapter: Chapter | undefined,
-  isSelectionNew: boolean,
-) {
-  const emphasis = emphasize(body, props, isSelectionNew)
-  const ordinal = typeof props.selection === 'number' ? (props.statusOrdinal ?? props.ordinal) : props.ordinal
-  const contents = chooseContents({ ...props, ...emphasis, ordinal, body, owner: chapter?.owner })
-  if (!props.contentsCursor?.isPastRow || props.flight) return { ...emphasis, contents }
-  // At a result no message is under way. Only a row that shows what is being waited for stays bold.
-  return { ...emphasize(body, { ...props, isFinished: !contents?.own }, isSelectionNew), activeLanes: [], contents }
-}
-
 function withPlaceholders(chapters: readonly Chapter[], { placeholders = [] }: DiagramProps): readonly Chapter[] {
   return placeholders.length === 0 ? chapters : [...chapters, ...placeholders].sort((a, b) => a.fromMs - b.fromMs)
 }
 
 type MenuPosition = Omit<ContextMenuState, 'what'>
-
-function rowHandlers({ trace, view, selection, selectedRow, onSelect, onSeek, onState, onView, onMenu }: DiagramProps) {
-  // A row can stand for several records, such as a message's sending and its delivery. We prefer the sending.
-  const mainOrdinalOf = ({ records }: DiagramRow) =>
-    records.find((record) => trace.typeOf(record) === 'sent') ?? records[0]
-  const select = (row: DiagramRow): void => onSelect?.(mainOrdinalOf(row) ?? null, row)
-  // A `Fold` is a row of collapsed repetitions; `view.open` lists the ordinals of the expanded ones.
-  const toggleRepetitions = ({ ordinal, isOpen }: Fold): void => {
-    const others = view.open.filter((other) => other !== ordinal)
-    onView?.({ open: isOpen ? others : [...others, ordinal] })
-  }
-  const handleClick = (row: DiagramRow): void => {
-    // Several rows may show the selected record. `selectedRow` then has the id of the one that is meant.
-    const isSelected = selectedRow ? row.id === selectedRow : row.records.includes(selection ?? -1)
-    if (row.fold) toggleRepetitions(row.fold)
-    else if (isSelected) onSelect?.(null, row)
-    else select(row)
-  }
-  const openMenu = (row: DiagramRow, position: MenuPosition): void => {
-    select(row)
-    onMenu?.({ what: { kind: 'message', ordinal: mainOrdinalOf(row) ?? -1 }, ...position })
-  }
-  return { onRow: handleClick, onSelectRow: select, onRowMenu: onMenu && openMenu, onSeek, onState }
-}
 
 function headerHandlers({ view, onView, onMenu }: DiagramProps) {
   const openMenu = ({ id }: Lane, position: MenuPosition): void => onMenu?.({ what: { kind: 'lane', id }, ...position })

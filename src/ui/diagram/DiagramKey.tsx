@@ -2,11 +2,12 @@
 import type { DiagramHop, DiagramRow } from '#derive/diagram/types.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../widgets/context.ts'
+import { barParts } from './incident/barShapes.ts'
 import styles from './key.module.css'
 import { RING_RADIUS } from './markLayout.ts'
 import { renderSvgNodes, type SvgNode, svgNode } from './nodes.ts'
 import rowStyles from './rows.module.css'
-import { hopShapes } from './rowShapes.ts'
+import { hopShapes, pillShape } from './rowShapes.ts'
 
 const [WIDTH_PX, HEIGHT_PX] = [64, 22]
 
@@ -20,6 +21,15 @@ function arrowSample(token: string, { shape = 'message', block, fate = 'arrived'
   return svgNode('g', { class: `sample ${shape}`, style: `--color: var(${token})` }, shapes)
 }
 
+const APP_COLOR = '--color: var(--owner-1)'
+
+function barSample(x: number, isServing: boolean, isOld = false, end: 'failed' | null = null): readonly SvgNode[] {
+  const to = HEIGHT_PX - 4
+  return barParts({ parts: [{ from: 1, to, isServing }], to, isOld, end }, x, 6, (y) => y)
+}
+
+const BARS = [barSample(8, false), barSample(22, true), barSample(36, true, true), barSample(50, true, false, 'failed')]
+
 const SAMPLES = [
   ['offer', arrowSample('--owner-7', { block: 'offer' })],
   ['launch', arrowSample('--owner-1', { block: 'task' })],
@@ -32,6 +42,8 @@ const SAMPLES = [
     'state',
     svgNode('g', { class: 'mark' }, [svgNode('circle', { cx: WIDTH_PX / 2, cy: HEIGHT_PX / 2, r: RING_RADIUS })]),
   ],
+  ['fold', svgNode('g', { class: 'sample', style: APP_COLOR }, [pillShape([1, WIDTH_PX - 1], HEIGHT_PX)])],
+  ['bars', svgNode('g', { class: 'bar', style: APP_COLOR }, BARS.flat())],
 ] as const
 
 export function DiagramKey({ headingClass }: { readonly headingClass?: string }): ReactNode {

@@ -118,6 +118,7 @@ function ProgramHead(props: HeadProps): ReactNode {
       {...(isUnfolded ? {} : laneAttributes(head.columns[0] as Column, lessonLanes))}
       data-down={status.outage}
     >
+      {hasColorMark(head, columns) ? <i className={styles.colorMark} /> : null}
       <div className={styles.program}>
         <Term id={role} onClick={() => onLane?.(lane)}>
           <b>
@@ -137,6 +138,10 @@ function ProgramHead(props: HeadProps): ReactNode {
     </li>
   )
 }
+
+/** All schedulers have the same box. If there are several, a stripe links each to the colour of its arrows. */
+const hasColorMark = ({ lane, kind }: Head, { heads }: Columns): boolean =>
+  lane.framework !== null && kind !== 'shared' && heads.filter((head) => head.lane.role === 'scheduler').length > 1
 
 /** Tags the element that stands for a column: its label in an unfolded head, and otherwise the whole head. */
 function laneAttributes({ lanes }: Column, lessonLanes: readonly string[] = []) {

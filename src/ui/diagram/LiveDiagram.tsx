@@ -13,6 +13,7 @@ import { NARROW_PX } from './columns.ts'
 import type { ContentsCursor } from './contents/chooseContents.ts'
 import { Diagram } from './Diagram.tsx'
 import styles from './diagram.module.css'
+import { useIncident } from './incident/useIncident.ts'
 import { useHighlights } from './useHighlights.ts'
 import { useListener } from '../widgets/useListener.ts'
 
@@ -33,13 +34,12 @@ export function LiveDiagram(): ReactNode {
   const { now, reached, chapter, row, isSelected } = moment
   const { ordinal } = reached
   const highlights = useHighlights(ordinal, isOverview)
-  // A chapter that the user has unfolded stays open until the moment changes.
+  // Outside an incident, a chapter that the user has unfolded stays open until the moment changes.
   const [unfolded, setUnfolded] = useState<{ id: string | null; momentKey: string } | null>(null)
-  const momentKey = `${now.ordinal} ${chapter?.id}`
+  const momentKey = `${now.ordinal} ${chapter?.id} ${isOverview}`
   if (unfolded && unfolded.momentKey !== momentKey) setUnfolded(null)
   const openId = unfolded ? unfolded.id : chapter?.id
-  const pause = useStore(playback.status, (status) => status.pause)
-  const isQuiet = useSession(({ cursor }) => pause?.reason === 'quiet' && pause.cursor === cursor)
+  const isQuiet = useIsQuiet()
 
   usePublishedOwner(moment)
   useListener(element, 'click', ({ target }) => {
@@ -47,26 +47,31 @@ export function LiveDiagram(): ReactNode {
   })
 
   const contentsCursor = useContentsCursor(moment, (highlights.subjects?.records.length ?? 0) > 0)
+  const area = useRef<HTMLDivElement>(null)
+  const incident = useIncident(moment, useSize(area), highlights, contentsCursor.before?.ordinal ?? ordinal)
   const isLoadingRun = useSession((session) => session.opening || isAwaitingLink(session))
   return (
     <div ref={element} className={styles.live} data-drawing>
       <Diagram
-        {...{ trace, scenario, ordinal, flight, isQuiet, contentsCursor }}
+        {...{ trace, scenario, ordinal, flight, isQuiet, contentsCursor, incident, area }}
         view={moment.view}
         statusOrdinal={now.ordinal}
         {...highlights}
         chapter={openId}
         isAside={openId !== chapter?.id}
-        continuedBelow={unfolded ? null : continuedBelow(moment, view)}
+        continuedBelow={incident ? incident.plan.continuedBelow : unfolded ? null : continuedBelow(moment, view)}
         selectedRow={isSelected ? row?.id : null}
         rowsInView={(height - HEIGHT_PX.frame) / (width < NARROW_PX ? HEIGHT_PX.narrowRow : HEIGHT_PX.row)}
         hidesCauses={useHidesCauses()}
         isBusy={isLoadingRun}
         isAnimated={!reducedMotion()}
-        onToggleChapter={({ id }) => setUnfolded({ id: id === openId ? null : id, momentKey })}
+        onToggleChapter={({ id }) =>
+          incident ? incident.toggle(id) : setUnfolded({ id: id === openId ? null : id, momentKey })
+        }
         onOpenChapter={({ id }) => {
           setUnfolded(null)
           if (id !== chapter?.id) playback.selectChapter(id)
+          else if (incident?.open.every((open) => open.chapter.id !== id)) incident.toggle(id)
         }}
         onSelect={(record, { id }) =>
           record === null ? intents.select(null) : playback.selectRow({ ordinal: record, rowId: id }, openId)
@@ -79,6 +84,11 @@ export function LiveDiagram(): ReactNode {
       />
     </div>
   )
+}
+
+function useIsQuiet(): boolean {
+  const pause = useStore(useApp().playback.status, (status) => status.pause)
+  return useSession(({ cursor }) => pause?.reason === 'quiet' && pause.cursor === cursor)
 }
 
 /** Tells the other panels which app or framework the open chapter is about. */

@@ -6,8 +6,6 @@
 import type { DiagramBody, DiagramRow, Lane } from '#derive/diagram/types.ts'
 import { type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react'
 import { useWords } from '../widgets/context.ts'
-import { textMeasurer } from '../widgets/textWidth.ts'
-import { NARROW_PX } from './columns.ts'
 import { SLIDE_MS, slideSpaces, type Spaces, withSpaces } from './contents/cardSpace.ts'
 import type { ShownContents } from './contents/chooseContents.ts'
 import { type Drawing, drawingOf } from './contents/drawCard.ts'
@@ -15,8 +13,10 @@ import { HangingContents } from './contents/HangingContents.tsx'
 import { DROP_PX, POINTER_PX } from './contents/placeCard.ts'
 import { drawRows, type Scene } from './drawRows.ts'
 import type { DiagramWords } from './lanes.ts'
+import { labelPxOf, rowContextOf } from './rowContext.ts'
 import { layoutRows, type PlacedRow, type RowLayout, type RowLayoutContext } from './rowStack.ts'
 import styles from './rows.module.css'
+import type { ClickAnchor } from './useClickAnchor.ts'
 import { type RowHandlers, useRowEvents } from './useRowEvents.ts'
 import { type RowWindow, type ScrollTarget, useRowWindow } from './useRowWindow.ts'
 import { useScrolling } from './useScrolling.ts'
@@ -30,7 +30,8 @@ export interface NamedMarker {
 /** What the caller decides about the drawing: the columns, colours, highlights and the animated message. */
 type Appearance = Omit<Scene, 'layout' | 'first' | 'nameOf' | 'waitPart'>
 
-export interface RowsProps extends Appearance, RowHandlers, Pick<RowLayoutContext, 'heightOf'> {
+export interface RowsProps
+  extends Appearance, RowHandlers, Pick<RowLayoutContext, 'heightOf' | 'isCompact' | 'sparePxPerRow'> {
   readonly title: string
   /** The chapter's rows. `slice` builds them on demand. */
   readonly body: Pick<DiagramBody, 'count' | 'slice'>
@@ -55,6 +56,11 @@ export interface RowsProps extends Appearance, RowHandlers, Pick<RowLayoutContex
   /** The element that scrolls, and its height. */
   readonly area: RefObject<HTMLElement | null>
   readonly height: number
+  readonly anchor: ClickAnchor
+  /** Called in each frame in which rows slide. */
+  readonly onMove: () => void
+  /** Whether another open chapter scrolls the view. */
+  readonly isPassive?: boolean
 }
 
 /** The window moves during a render, which React then repeats. As a child, the rows are laid out only once. */
@@ -68,10 +74,8 @@ type WindowProps = RowsProps & { readonly rowWindow: RowWindow }
 const CHAPTER_LINE_PX = 31
 const OUTLINE_PX = 2
 
-const labelPxOf = ({ isOverview, columns }: RowsProps): number => (isOverview && columns.width >= NARROW_PX ? 14 : 13)
-
 function layoutWindow(words: DiagramWords, props: WindowProps): RowLayout {
-  const { body, columns, markers = [], rowWindow, times, fromMs } = props
+  const { body, markers = [], rowWindow } = props
   const { first, end } = rowWindow
   // A lesson may be about the numbered steps of an older status row.
   const drawnRows = body
@@ -80,16 +84,7 @@ function layoutWindow(words: DiagramWords, props: WindowProps): RowLayout {
   const hasRowsBelow = end < body.count
   const stackRows = first > 0 || hasRowsBelow ? layoutRows : (props.stackRows ?? layoutRows)
   return stackRows(drawnRows, {
-    columns,
-    times,
-    fromMs,
-    heightOf: props.heightOf,
-    widthOf: textMeasurer(`600 ${labelPxOf(props)}px`),
-    plainWidthOf: textMeasurer(`400 ${labelPxOf(props)}px`),
-    smallWidthOf: textMeasurer('600 12px'),
-    timeText: (ms) => words.t('time.s', { s: times === 'all' ? words.seconds(ms) : words.number(ms / 1000, 0) }),
-    phaseText: (phase) => words.t(`gutter.${phase}`),
-    pauseText: (label) => words.t('row.then', { label }),
+    ...rowContextOf(words, props),
     markersAfter: (row) =>
       markers.filter((marker) => rowAboveMarker(marker, drawnRows, hasRowsBelow) === row).map(({ name }) => name),
   })
@@ -121,19 +116,21 @@ function displacesSubject(card: Drawing, { rows }: RowLayout, props: WindowProps
 /** Lays out the card, and finds the space that the rows below it must leave. */
 function layoutContents(words: DiagramWords, layout: RowLayout, props: WindowProps) {
   const { contents, columns, isLow, colorOf, rowWindow } = props
-  const setting = { words, layout, width: columns.width, isOneLine: isLow, colorOf }
+  const setting = { words, layout, width: columns.right, isOneLine: isLow, colorOf }
   const own = contents ? drawingOf(setting, contents.own, contents.atMs) : null
   const card = own && !displacesSubject(own, layout, props) ? own : null
   const strong = contents ? layout.rows[contents.index - rowWindow.first] : undefined
   const isLast = !strong || strong.top === layout.rows.at(-1)?.top
   const px =
-    contents && !isLast ? Math.max(spaceFor(card), spaceFor(drawingOf(setting, contents.awaited, contents.atMs))) : 0
+    contents && (!isLast || contents.isPast)
+      ? Math.max(spaceFor(card), spaceFor(drawingOf(setting, contents.awaited, contents.atMs)))
+      : 0
   const spaces: Spaces = new Map(strong && px > 0 ? [[strong.row.id, px]] : [])
   return { setting, card, strong, spaces }
 }
 
 function RowsInWindow(props: WindowProps): ReactNode {
-  const { title, columns, target, area, rowWindow } = props
+  const { title, columns, target, rowWindow } = props
   const svg = useRef<SVGSVGElement>(null)
   const holder = useRef<HTMLDivElement>(null)
   const words = useWords('overview')
@@ -150,13 +147,16 @@ function RowsInWindow(props: WindowProps): ReactNode {
     if (!svg.current) return
     const waitPart = props.contents?.awaited?.part ?? 0
     const position = drawRows(svg.current, { ...props, layout, first, nameOf, waitPart })
-    const hasBegun = slideSpaces(svg.current, spaces, isSliding, (shown) => position(withSpaces(plain, shown)))
+    const hasBegun = slideSpaces(svg.current, spaces, isSliding, (shown, isFrame) => {
+      position(withSpaces(plain, shown))
+      if (isFrame) props.onMove()
+    })
     // The card appears when the rows have made way.
     if (hasBegun) holder.current?.animate({ opacity: [0, 0, 1], offset: [0, 0.7, 1] }, SLIDE_MS)
   })
   const events = useRowEvents(props)
   useScrolling({
-    area,
+    ...props,
     svg,
     layout,
     rows: rowWindow,
@@ -178,6 +178,7 @@ function RowsInWindow(props: WindowProps): ReactNode {
         style={{ marginTop, marginBottom, fontSize: labelPxOf(props) }}
         // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a drawing cannot be a fieldset
         role="group"
+        data-first={first}
         aria-label={words.t('messages', { title })}
       />
       {props.contents ? (
@@ -217,6 +218,8 @@ function rowName(words: DiagramWords, lanes: readonly Lane[], row: DiagramRow): 
     [
       from && to ? words.t('row', { from: laneName(from), to: laneName(to), label }) : label,
       remark ?? '',
+      row.reason ?? '',
+      row.members ? words.t('row.collapsed', { count: row.members.length }) : '',
       isInFlight ? words.t('row.inFlight') : '',
       ...marks.filter(({ hidesText }) => !hidesText).map(({ of: machineName, state }) => `${machineName} ${state}`),
       repeat?.label ?? '',

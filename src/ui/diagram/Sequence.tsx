@@ -1,13 +1,14 @@
 /**
  * The frame of a sequence diagram, for a simulated run or an imported log. It has the lane headers on top, and under
- * them a scrolling list of chapters (episodes, such as a launch), of which the open one shows its messages.
+ * them a scrolling list of chapters (episodes, such as a launch), of which the open ones show their messages.
  *
  * A program (the master, an agent, a scheduler) has one lane for each of its components. A column is a lifeline on the
  * screen; where the width is short, several lanes or even several programs share one.
  */
 import type { Lane } from '#derive/diagram/types.ts'
+import type { Bars } from '#derive/incident/bars.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
-import { type CSSProperties, type ReactNode, useMemo, useRef } from 'react'
+import { type CSSProperties, type ReactNode, type RefObject, useLayoutEffect, useMemo, useRef } from 'react'
 import { useWords } from '../widgets/context.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { Chapters, type ChaptersProps } from './Chapters.tsx'
@@ -15,8 +16,13 @@ import { type Column, fitColumns, lifelineLeft, NARROW_PX } from './columns.ts'
 import { LOW_DIAGRAM_PX, ROOM_PX, roomPxOf } from './contents/placeCard.ts'
 import styles from './diagram.module.css'
 import headStyles from './heads.module.css'
+import { TAIL_PX } from './incident/barShapes.ts'
+import { ProcessBars } from './incident/ProcessBars.tsx'
+import { Rearrangement } from './incident/Rearrangement.tsx'
 import { LaneHeaders, type LaneHeadersProps } from './LaneHeaders.tsx'
+import { beforePaint } from './listElements.ts'
 import { Rows, type RowsProps } from './Rows.tsx'
+import { useClickAnchor } from './useClickAnchor.ts'
 import { focusRowsOnArrowKey } from './useRowEvents.ts'
 
 // Constant defaults, so that `useMemo` does not see a new object on each render.
@@ -24,6 +30,9 @@ const NO_LANES = [] as const
 const NOT_FOLDED = {}
 /** Neither a chapter's line nor a row is lower. */
 const MIN_LINE_PX = 26
+
+type FrameProps = 'title' | 'columns' | 'colorOf' | 'downSince' | 'area' | 'anchor' | 'onMove' | 'height' | 'isLow'
+export type ChapterRows = Omit<RowsProps, FrameProps>
 
 interface SequenceProps<C> extends ChaptersProps<C> {
   /** What a screen reader calls the diagram. */
@@ -33,7 +42,13 @@ interface SequenceProps<C> extends ChaptersProps<C> {
   readonly folded?: Readonly<Record<string, boolean>>
   readonly headers: Omit<LaneHeadersProps, 'columns' | 'colorOf'>
   /** Null if no chapter is open. */
-  readonly rows: Omit<RowsProps, 'title' | 'columns' | 'colorOf' | 'downSince' | 'area' | 'height' | 'isLow'> | null
+  readonly rows: ChapterRows | null
+  /** For an incident: the rows of all open chapters, and their bars. With null, the bars' room stays empty. */
+  readonly rowsByChapter?: ReadonlyMap<string, ChapterRows> | undefined
+  readonly bars?: Bars | null | undefined
+  /** The playback position. When it moves, the view no longer keeps a clicked row in place. */
+  readonly position?: number
+  readonly area?: RefObject<HTMLDivElement | null> | undefined
   /** Whether single messages are shown, with a column of times (the gutter), rather than a summary (the Overview). */
   readonly isDetailed?: boolean
   /** Whether the rows have phases, which the gutter names. */
@@ -48,34 +63,21 @@ interface SequenceProps<C> extends ChaptersProps<C> {
 }
 
 export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode {
-  const { name, lanes, folded = NOT_FOLDED, headers, rows, isDetailed = false, fixedWidth, isBusy, children } = props
-  const { isOverview = false } = props
-  const { t } = useWords('overview')
-  const area = useRef<HTMLDivElement>(null)
+  const { name, lanes, folded = NOT_FOLDED, headers, isDetailed = false, fixedWidth, isBusy, children } = props
+  const ownArea = useRef<HTMLDivElement>(null)
+  const area = props.area ?? ownArea
   const size = useSize(area)
   const section = useRef<HTMLElement>(null)
   const isLow = useSize(section).height < LOW_DIAGRAM_PX && fixedWidth === undefined
-  const room = rows?.contents ? { index: rows.contents.index, px: roomPxOf(rows.contents.room, isLow) } : undefined
-  // The list's end keeps the greatest room, or its scroll position would jump when less is needed.
-  const areaStyle = { '--room': `${room ? ROOM_PX.tall : 0}px` } as CSSProperties
   const width = fixedWidth ?? Math.max(0, size.width - (props.asidePx ?? 0))
   // `subjects` are the lanes that a lesson points at. They keep a column of their own.
   const highlighted = headers.subjects ?? NO_LANES
-  const hasGutter = isDetailed || isOverview
-  const layout = useMemo(
-    () => fitColumns(lanes, { width, hasGutter, folded, highlighted }),
-    [lanes, width, hasGutter, folded, highlighted],
+  const hasGutter = isDetailed || props.isOverview === true
+  const hasBars = props.bars !== undefined
+  const columns = useMemo(
+    () => fitColumns(lanes, { width, hasGutter, hasBars, folded, highlighted }),
+    [lanes, width, hasGutter, hasBars, folded, highlighted],
   )
-  const { colorOf } = props
-  const title = props.chapters.find(({ id }) => id === props.open)?.label ?? t('title')
-  /** The index of the trace record at which the column's program went down; undefined if it is up. */
-  const downSince = (column: Column): number | undefined => {
-    const header = layout.heads.find((candidate) => candidate.columns.includes(column))
-    return header && headers.statusOf(header.lane, header.kind).downSince
-  }
-  const linesInView = Math.max(1, Math.ceil(size.height / MIN_LINE_PX) - (rows?.target.from ?? 0))
-  // `Rows` scrolls to its `target` rows whenever their key changes. Another chapter or size must scroll again too.
-  const scrollKey = `${props.open} ${rows?.target.key} ${rows?.contents?.key} ${width} ${size.height}`
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrow keys focus the rows
     <section
@@ -93,23 +95,70 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
       data-narrow={width < NARROW_PX || undefined}
       data-export={fixedWidth === undefined ? undefined : ''}
     >
-      <LaneHeaders {...headers} columns={layout} colorOf={colorOf} />
-      <div className={styles.area} style={{ ...areaStyle, background: lifelinesBehind(layout.all) }} ref={area}>
-        <Chapters {...props} linesInView={linesInView}>
-          {rows && width > 0 ? (
-            <Rows
-              {...rows}
-              {...{ title, columns: layout, colorOf, downSince, area, isLow, isOverview }}
-              target={{ ...rows.target, key: scrollKey, room }}
-              height={size.height}
-            />
-          ) : null}
-          {isDetailed && rows?.body.count === 0 ? <p className={styles.quiet}>{t('diagram.noRows')}</p> : null}
-        </Chapters>
-      </div>
+      <LaneHeaders {...headers} columns={columns} colorOf={props.colorOf} />
+      <ScrollingList {...props} {...{ area, columns, isLow }} height={size.height} />
       {props.chapters.length === 0 && !isBusy && fixedWidth === undefined ? <HowToBegin /> : null}
       {children}
     </section>
+  )
+}
+
+interface ListProps<C> extends SequenceProps<C>, Pick<RowsProps, 'columns' | 'height' | 'isLow'> {
+  readonly area: RefObject<HTMLDivElement | null>
+}
+
+function ScrollingList<C extends Chapter>(props: ListProps<C>): ReactNode {
+  const { rows, open, area, columns, height, isLow, colorOf, isOverview = false } = props
+  const { t } = useWords('overview')
+  const rowsByChapter = props.rowsByChapter ?? new Map(open !== null && rows ? [[open, rows]] : [])
+  const openIds = props.rowsByChapter || open === null ? [...rowsByChapter.keys()] : [open]
+  const bars = columns.right < columns.width ? props.bars : null
+  const anchor = useClickAnchor(area, `${props.position} ${columns.width}`)
+  const drawBars = useRef<() => void>(null)
+  const onMove = (): void => {
+    anchor.keep()
+    drawBars.current?.()
+  }
+  useLayoutEffect(() => (area.current ? beforePaint(area.current, 'follow', onMove) : undefined))
+  /** The index of the trace record at which the column's program went down; undefined if it is up. */
+  const downSince = (column: Column): number | undefined => {
+    const header = columns.heads.find((candidate) => candidate.columns.includes(column))
+    return header && props.headers.statusOf(header.lane, header.kind).downSince
+  }
+  const foldsKey = [...rowsByChapter].flatMap(([id, own]) => (own.isCompact ? `${id} ${own.body.count}` : [])).join()
+  const renderRows = ({ id, label: title }: C): ReactNode => {
+    const own = rowsByChapter.get(id)
+    if (!own || columns.width === 0) return null
+    const { contents, target } = own
+    const room = contents ? { index: contents.index, px: roomPxOf(contents.room, isLow) } : undefined
+    // `Rows` scrolls to its `target` rows whenever their key changes. Another chapter or size must scroll again too.
+    const key = [open, openIds, foldsKey, target.key, contents?.key, columns.width, height].join()
+    const frame = { title, columns, colorOf, downSince, area, anchor, onMove, isLow, isOverview, height }
+    return (
+      <>
+        <Rows {...own} {...frame} target={{ ...target, key, room }} />
+        {props.isDetailed && own.body.count === 0 ? <p className={styles.quiet}>{t('diagram.noRows')}</p> : null}
+      </>
+    )
+  }
+  const style = {
+    // The list's end keeps the greatest room, or its scroll position would jump when less is needed.
+    '--room': `${rows?.contents ? ROOM_PX.tall : 0}px`,
+    '--bars-left': `${(bars && columns.x(bars.lane)) ?? 0}px`,
+    '--bars-tail': `${TAIL_PX}px`,
+    background: lifelinesBehind(columns.all),
+  } as CSSProperties
+  const linesInView = Math.max(1, Math.ceil(height / MIN_LINE_PX) - (rows?.target.from ?? 0))
+  const barEnds = bars ? [bars.anchors[0]?.chapterId, bars.anchors.at(-1)?.chapterId] : []
+  const isAnimated = Boolean(props.rowsByChapter && rows?.isAnimated && !props.isBusy && columns.width > 0)
+  return (
+    <div className={styles.area} style={style} ref={area}>
+      {bars && (bars.bars.length > 0 || bars.bracket) ? (
+        <ProcessBars ref={drawBars} {...{ bars, columns, colorOf }} />
+      ) : null}
+      <Chapters {...props} {...{ linesInView, openIds, renderRows, barEnds }} />
+      <Rearrangement {...{ area, openIds, foldsKey, isAnimated }} />
+    </div>
   )
 }
 

@@ -3,6 +3,7 @@
  * an arrow, and a mark a state label on a lifeline. `row.records` are the indexes of the row's trace records.
  */
 import type { DiagramRow } from '#derive/diagram/types.ts'
+import { SHORT_TIMER_MS } from '#derive/records/runIndex.ts'
 import { lifelineLeft } from './columns.ts'
 import { type SvgNode, svgNode } from './nodes.ts'
 import { EDGE_PX } from './rowLayout.ts'
@@ -13,7 +14,7 @@ import type { Emphasis, Scene } from './drawRows.ts'
 export function backgroundShapes(scene: Scene, emphases: readonly Emphasis[]): readonly SvgNode[] {
   const { layout, columns } = scene
   const bands = layout.rows.flatMap(({ top, height, hops, left }, i) => {
-    const box = { x: 3, y: top, width: Math.max(0, columns.width - 6), height, rx: 6 }
+    const box = { x: 3, y: top, width: Math.max(0, columns.right - 6), height, rx: 6 }
     // A current row with arrows has a glow along them instead.
     const { current, selected, marked } = emphases[i] ?? {}
     if (left !== undefined || (!marked && !((current || selected) && hops.length === 0))) return []
@@ -21,7 +22,7 @@ export function backgroundShapes(scene: Scene, emphases: readonly Emphasis[]): r
   })
   const separators = layout.rows
     .filter(({ hasSeparator }) => hasSeparator)
-    .map(({ top }) => svgNode('path', { class: 'separator', d: `M${EDGE_PX},${top - 0.5}H${columns.width - EDGE_PX}` }))
+    .map(({ top }) => svgNode('path', { class: 'separator', d: `M${EDGE_PX},${top - 0.5}H${columns.right - EDGE_PX}` }))
   const frames = layout.frames.map(({ left, right, top, bottom, label }) =>
     svgNode('g', { class: 'frame' }, [
       // A bookmark's line is a frame of height 0, which SVG would not draw.
@@ -34,15 +35,24 @@ export function backgroundShapes(scene: Scene, emphases: readonly Emphasis[]): r
   )
 }
 
-/** The lifeline of a component turns red at the first row after it went down. */
-function lifelines({ columns, layout, downSince }: Scene): readonly SvgNode[] {
+/** The lifeline of a component turns red at the first row after it went down, and stays red until it is back. */
+function lifelines({ columns, layout, downSince, pastOutages = [] }: Scene): readonly SvgNode[] {
+  const timed = layout.rows.filter(({ row }) => row.atMs !== undefined)
+  const yAt = (ms: number): number => {
+    const placed = timed.find(({ row }) => (row.atMs as number) >= ms - SHORT_TIMER_MS)
+    if (!placed) return layout.height
+    return placed === timed[0] && (placed.row.atMs as number) > ms ? 0 : placed.top + placed.y
+  }
   return columns.all.flatMap((column) => {
     const since = downSince(column) ?? Infinity
     const end = layout.rows.find(({ row }) => (row.records[0] ?? -1) >= since)?.top ?? layout.height
     const x = lifelineLeft(column) + 0.5
     const alive = svgNode('path', { class: 'lifeline', d: `M${x},0V${end}` })
     const down = svgNode('path', { class: 'lifeline down', d: `M${x},${end}V${layout.height}` })
-    return end < layout.height ? [alive, down] : [alive]
+    const past = pastOutages
+      .filter(({ lane, fromMs, toMs }) => column.lanes.every(({ id }) => id === lane) && yAt(fromMs) < yAt(toMs))
+      .map(({ fromMs, toMs }) => svgNode('path', { class: 'lifeline down', d: `M${x},${yAt(fromMs)}V${yAt(toMs)}` }))
+    return [alive, ...past, ...(end < layout.height ? [down] : [])]
   })
 }
 

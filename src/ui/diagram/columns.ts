@@ -35,12 +35,15 @@ export interface Columns {
   readonly columnWidth: number
   /** Width of the gutter at the left, which holds times and phases, px. */
   readonly gutter: number
+  /** Where the rows end. The rest of the width is for the process bars. */
+  readonly right: number
   readonly width: number
 }
 
 export interface ColumnOptions {
   readonly width: number
   readonly hasGutter: boolean
+  readonly hasBars?: boolean
   /** By program id, in the order of the user's clicks: true if the user has folded it, false if unfolded. */
   readonly folded: Readonly<Record<string, boolean>>
   /** Ids of the lanes, or of their components, that need a column of their own because a lesson points at them. */
@@ -50,6 +53,8 @@ export interface ColumnOptions {
 /** Below this width there is no gutter, and columns stand closer. */
 export const NARROW_PX = 560
 const GUTTER_PX = 62
+/** The bars take the right half of the last column, and a margin. They are left out beside narrower columns. */
+const BARS_PX = { margin: 40, fromLifeline: 12, minColumn: 76 }
 
 export function fitColumns(lanes: readonly Lane[], options: ColumnOptions): Columns {
   const { width, folded } = options
@@ -64,7 +69,9 @@ export function fitColumns(lanes: readonly Lane[], options: ColumnOptions): Colu
   // A head has either one program with its own columns, or a single shared column.
   const columnCountOf = (headPrograms: readonly Program[]): number =>
     ownColumnCounts.get(headPrograms[0] as Program) ?? 1
-  const columnWidth = (width - gutter) / Math.max(1, sum(programsByHead, columnCountOf))
+  const count = Math.max(1, sum(programsByHead, columnCountOf))
+  const hasBars = options.hasBars && !isNarrow && width - gutter - BARS_PX.margin >= count * BARS_PX.minColumn
+  const columnWidth = (width - gutter - (hasBars ? BARS_PX.margin : 0)) / count
   const centreOf = (index: number): number => Math.round(gutter + columnWidth * (index + 0.5))
   const heads: Head[] = []
   const all: Column[] = []
@@ -81,7 +88,17 @@ export function fitColumns(lanes: readonly Lane[], options: ColumnOptions): Colu
   const sharedNames = new Map(
     sharingPrograms.flatMap((program) => program.lanes.map(({ id }) => [id, program.name] as const)),
   )
-  return { heads, all, x: (id) => xByLane.get(id), sharedName: (id) => sharedNames.get(id), columnWidth, gutter, width }
+  const right = hasBars ? centreOf(count - 1) + BARS_PX.fromLifeline : width
+  return {
+    heads,
+    all,
+    right,
+    x: (id) => xByLane.get(id),
+    sharedName: (id) => sharedNames.get(id),
+    columnWidth,
+    gutter,
+    width,
+  }
 }
 
 function programsOf(lanes: readonly Lane[]): readonly Program[] {

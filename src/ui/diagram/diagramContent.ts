@@ -1,6 +1,6 @@
 /**
  * Chooses what the sequence diagram shows. The diagram is an accordion of chapters (episodes of the run, such as a
- * launch). At most one chapter is open, and its rows of arrows (the `body`) are drawn between lanes (lifelines).
+ * launch). An open chapter's rows of arrows (the `body`) are drawn between lanes (lifelines).
  *
  * A `record` is an index into the trace, and `body.indexOf(record)` is the index of its row. Some records must be
  * visible: the user's `selection`, those that a lesson points at (`subjects`), and those at which two compared runs
@@ -12,6 +12,7 @@ import type { Chapter } from '#derive/overview/chapter.ts'
 import type { ViewOptions } from '#derive/view.ts'
 import type { Highlights } from './emphasis.ts'
 import { gatheredRows } from './gatheredRows.ts'
+import type { Incident } from './incident/useIncident.ts'
 import { type DiagramWords, mergedLanes, overviewLanes, type Run } from './lanes.ts'
 
 export interface ContentRequest extends Run, Pick<Highlights, 'selection' | 'subjects' | 'marked'> {
@@ -20,6 +21,8 @@ export interface ContentRequest extends Run, Pick<Highlights, 'selection' | 'sub
   readonly view: ViewOptions
   /** Id of the chapter that the user opened, or null if they closed all. If undefined, we choose one. */
   readonly chapter?: string | null | undefined
+  /** In the lab's Overview: the open chapters and their rows. Otherwise at most one chapter is open. */
+  readonly incident?: Incident | null | undefined
   /** The other run of a comparison, so that both diagrams have the same lanes. */
   readonly alongside?: (Run & { readonly ordinal?: number; readonly chapter?: string | null }) | undefined
   /** For a static image: only the open chapter, with the rows up to the subjects or the newest one, and no controls. */
@@ -33,7 +36,22 @@ export interface ContentRequest extends Run, Pick<Highlights, 'selection' | 'sub
 /** An image may have this many times its `maxRows` in order to show all highlighted rows. */
 const MAX_STRETCH = 3
 
+function incidentContent(request: ContentRequest, { open }: Incident, words: DiagramWords) {
+  const { trace, scenario, view, ordinal, chapter: openId = null } = request
+  const model = diagramModelOf(trace, scenario, view, words)
+  const rows = open.flatMap(({ plain }) => plain.slice(0, plain.count))
+  const body = open.find(({ chapter }) => chapter.id === openId)?.body ?? null
+  return {
+    model,
+    openId,
+    chapters: model.chaptersAt(ordinal),
+    body,
+    lanes: overviewLanes(words, scenario.frameworks, rows),
+  }
+}
+
 export function diagramContent(request: ContentRequest, words: DiagramWords) {
+  if (request.incident) return incidentContent(request, request.incident, words)
   const model = modelOf(request, words)
   const { chapters, openId, body } = openChapterOf(model, request, words)
   // In an exercise, a chapter's heading (`label`, `result`) conceals a fault. Once open, its `title` tells it.

@@ -4,6 +4,7 @@
  * row (a stop) to the next, and animates that row's arrows; this animation is the `flight`.
  */
 import type { DiagramRow } from '#derive/diagram/types.ts'
+import type { PastOutage } from '#derive/incident/outages.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Flight } from '#store/playback/status.ts'
 import { select } from 'd3'
@@ -42,6 +43,9 @@ export interface Scene extends RowScene {
   readonly waitPart: number
   /** Index of the trace record since which a column's component is down. */
   readonly downSince: (column: Column) => number | undefined
+  readonly pastOutages?: readonly PastOutage[] | undefined
+  /** False if the Tab key reaches a row of another open chapter instead. */
+  readonly isTabStop?: boolean
   readonly emphasisOf: (row: DiagramRow, index: number) => Emphasis
   readonly colorOf: (owner: Owner | null) => string
   /** Name of a row for screen readers. */
@@ -62,13 +66,16 @@ export function drawRows(svg: SVGSVGElement, scene: Scene): (positions: RowLayou
   const oldRows = ensureLayer(svg, 'rows').selectChildren<SVGGElement, PlacedRow>()
   const ids = new Set(layout.rows.map(({ row }) => row.id))
   // After a jump no row stays. Rewriting the old elements in order is then faster than making new ones.
-  const isJump = !oldRows.data().some(({ row }) => ids.has(row.id))
+  const isJump = !oldRows.data().some(({ row }) => ids.has(row.id)) && !layout.rows.some(({ row }) => row.members)
   const drawn = oldRows
     .data(layout.rows, ({ row }, i) => (isJump ? i : row.id))
     .join('g')
     .each((placed, i, elements) => {
       const [element, emphasis = {}] = [elements[i] as SVGGElement, emphases[i]]
-      setAttributes(element, { ...attributesOf(placed, emphasis, scene), tabindex: i === tabbableIndex ? 0 : -1 })
+      setAttributes(element, {
+        ...attributesOf(placed, emphasis, scene),
+        tabindex: i === tabbableIndex && scene.isTabStop !== false ? 0 : -1,
+      })
       // A lesson's frame also encloses the pause beside its row.
       const right = emphasis.subject ? undefined : placed.right
       const painted = { ...placed, right, isBold: isBold(emphasis), name: scene.nameOf(placed.row) }
@@ -93,6 +100,8 @@ function attributesOf({ row, hops, left }: PlacedRow, emphasis: Emphasis, scene:
     brief: row.phase,
     grey: !row.colorOwner,
     beside: left,
+    explained: row.cause && left === undefined,
+    launch: row.fold?.launch,
   })
   return {
     role: 'button',
@@ -125,7 +134,7 @@ function paintStaticRow(element: SVGGElement, painted: PaintedRow, scene: Scene)
 /** Everything that a row's shapes depend on. It omits `top`, because a row that only moves needs no repaint. */
 function paintKeyOf(painted: PaintedRow, scene: Scene): string {
   const { row, top: _, ...geometryAndTexts } = painted
-  const { width, gutter } = scene.columns
+  const { width, gutter, right } = scene.columns
   // The geometry includes all arrows between columns. A loop within one column is drawn from the first hop.
   const [loopHop] = row.hops
   const highlightedStateChanges = [scene.transition, scene.subjects]
@@ -134,6 +143,8 @@ function paintKeyOf(painted: PaintedRow, scene: Scene): string {
     row.shape,
     row.phase,
     row.block,
+    row.members?.length,
+    right,
     loopHop,
     width,
     gutter,

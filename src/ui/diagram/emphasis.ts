@@ -24,6 +24,8 @@ export interface Highlights {
   readonly isAside?: boolean | undefined
   /** Whether the page shows a result that waits for nothing. No row is the current one then either. */
   readonly isFinished?: boolean | undefined
+  /** Whether the selected row is in a chapter above. */
+  readonly isLater?: boolean | undefined
   /** Matches of the search. */
   readonly matches?: ReadonlySet<number> | undefined
   /** Causes and effects of the selection. */
@@ -58,7 +60,7 @@ export function emphasize(rows: DiagramBody, highlights: Highlights, isSelection
       marked: differenceIndexes.includes(index),
       subject: lessonIndexes.includes(index),
       match: showsAnyOf(row, matches),
-      later: !isComparison && index > (selectedIndex ?? Infinity),
+      later: highlights.isLater ?? (!isComparison && index > (selectedIndex ?? Infinity)),
       related: !isSelected && isRelated,
       dimmed: !isSelected && (isUnrelated || isDimmed?.(row.owner) === true),
     }

@@ -15,7 +15,7 @@ export const BADGE_RADIUS = 10
 export const RING_RADIUS = 3
 /** From the middle of a ring to its text. */
 export const MARK_TEXT_PX = RING_RADIUS + 7
-const MARK_HEIGHT_PX = 16
+const MARK_HEIGHT_PX = { usual: 16, compact: 12 }
 /** From the middle of a badge to whatever stands next to it. */
 const BADGE_CLEARANCE_PX = BADGE_RADIUS + 1
 /** An arrow gets its badge only if its lifelines are this far apart. */
@@ -29,6 +29,8 @@ export interface LayoutContext {
   readonly widthOf: WidthOf
   readonly plainWidthOf: WidthOf
   readonly smallWidthOf: WidthOf
+  /** Among collapsed rows: they stand closer, without step numbers, and the margin has times instead of phases. */
+  readonly isCompact?: boolean | undefined
 }
 
 export interface PlacedMark {
@@ -112,7 +114,16 @@ export function placeMarks(row: DiagramRow, minX: number, context: LayoutContext
       const fitting = choices.find(({ side, length }) => (ringX - x) * side + length <= reach(x, side))
       const { text, side, length } = fitting ?? { text: '', side: 1, length: RING_RADIUS }
       const left = ringX - (side > 0 ? RING_RADIUS : length)
-      return { mark, x, ringX, text, side, left, width: length + RING_RADIUS, height: MARK_HEIGHT_PX }
+      return {
+        mark,
+        x,
+        ringX,
+        text,
+        side,
+        left,
+        width: length + RING_RADIUS,
+        height: MARK_HEIGHT_PX[context.isCompact ? 'compact' : 'usual'],
+      }
     })
 }
 

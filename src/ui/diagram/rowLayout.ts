@@ -11,7 +11,7 @@
  * the column of times and phases at the left. Where there is no gutter (its width is 0), the time stands on the label's line.
  */
 import { clamp } from '#base/clamp.ts'
-import type { DiagramRow } from '#derive/diagram/types.ts'
+import type { DiagramRow, Fold } from '#derive/diagram/types.ts'
 import { extent, max } from 'd3'
 import { BADGE_RADIUS, placeHops, placeMarks } from './markLayout.ts'
 import type { LayoutContext, PlacedHop, PlacedMark } from './markLayout.ts'
@@ -31,6 +31,7 @@ export const BLOCK_PX = { width: 22, height: 12 }
 const GAP_PX = { tight: 2, normal: 4, besideSymbol: 7, besideText: 6, aroundText: 10 }
 /** A label that is longer than this many widths of the diagram is replaced by its short form. */
 const MAX_LABEL_TO_DIAGRAM_RATIO = 2.8
+const PILL_PADDING_PX = 10
 const MAX_ADDED_NAMES = 2
 /** How far a symbol may extend from its lifeline, as a fraction of the distance to the next. */
 const MAX_SYMBOL_REACH = 0.75
@@ -55,6 +56,10 @@ export interface RowParts {
   readonly hops: readonly PlacedHop[]
   /** A timer's clock, or the loop of a call within one column. It extends from `x` to the right (1) or left (-1). */
   readonly symbol?: { readonly x: number; readonly direction: number; readonly y?: number }
+  /** A small text on the line of the arrows: an offer's reason, or the button of a collapsed launch. */
+  readonly aside?: { readonly text: string; readonly left: number; readonly width: number }
+  /** The outline of a collapsed launch. */
+  readonly pill?: Range
 }
 
 type Range = readonly [left: number, right: number]
@@ -75,22 +80,24 @@ const unwrappedWidth = ({ text, remark = '' }: LabelText, ctx: LayoutContext) =>
 
 export function layoutRow(row: DiagramRow, time: string, ctx: LayoutContext): RowParts {
   const { columns } = ctx
-  const { gutter, width } = columns
+  const { gutter, right: width } = columns
   const timeWidth = time === '' ? 0 : ctx.smallWidthOf(time) + GAP_PX.normal
   const [minX, maxX] = [Math.max(gutter, timeWidth) + EDGE_PX, width - EDGE_PX]
   // Without a gutter, marks may reach the left edge, because they can go on the line below the time.
   const marksMinX = gutter > 0 ? minX - GAP_PX.normal : GAP_PX.tight
-  const marks = placeMarks(row, marksMinX, ctx)
-  const hops = placeHops(row, marks, columns)
+  const drawn = ctx.isCompact ? { ...row, hidesSteps: true } : row
+  const marks = placeMarks(drawn, marksMinX, ctx)
+  const hops = placeHops(drawn, marks, columns)
   const input: RowInput = { row, time, marks, hops, texts: labelTextOf(row, ctx), range: [minX, maxX] }
-  if (hops.length > 0) return layoutArrowRow(input, ctx)
+  if (row.fold?.launch) return layoutLaunchRow(input, row.fold.launch, ctx)
+  if (hops.length > 0) return row.reason ? layoutWithReason(input, row.reason, ctx) : layoutArrowRow(input, ctx)
   const x = lifelineXOf(row, ctx)
   // A pause says that time passes, a fold stands for collapsed rows, and a note is an event without a message.
   const isTextOnly = row.shape === 'pause' || row.shape === 'fold' || (row.shape === 'note' && marks.length === 0)
   if (x !== undefined && !isTextOnly) return layoutSingleLaneRow(input, x, ctx)
   const range: Range = [minX + GAP_PX.besideText, maxX - GAP_PX.besideText]
   const label = placeLabel(range, x ?? (gutter + width) / 2, input.texts, ctx)
-  return { marks: [], hops, ...centreOnOneLine(label) }
+  return { marks: [], hops, ...centreOnOneLine(label, ctx) }
 }
 
 /**
@@ -99,6 +106,39 @@ export function layoutRow(row: DiagramRow, time: string, ctx: LayoutContext): Ro
  */
 function lifelineXOf({ lane, hops: [hop] }: DiagramRow, { columns }: LayoutContext): number | undefined {
   return columns.x(lane ?? hop?.to ?? '') ?? columns.x(hop?.from ?? '')
+}
+
+/** A pill across the lanes that a launch passes, or wider if its label needs that. */
+function layoutLaunchRow(
+  { row, range: [minX, maxX] }: RowInput,
+  launch: NonNullable<Fold['launch']>,
+  ctx: LayoutContext,
+) {
+  const text = `${ctx.columns.gutter > 0 ? launch.action : ''} ${row.fold?.isOpen ? '▾' : '▸'}`.trim()
+  const width = ctx.smallWidthOf(text)
+  const neededPx = ctx.widthOf(row.label) + width + 3 * PILL_PADDING_PX + 1
+  const [fromX = minX, toX = maxX] = [launch.from, launch.to].map(ctx.columns.x)
+  const left = Math.max(minX, Math.min(fromX - PILL_PADDING_PX, maxX - neededPx))
+  const right = Math.min(maxX, Math.max(toX + PILL_PADDING_PX, left + neededPx))
+  const aside = { text, width, left: right - PILL_PADDING_PX - width }
+  const label = placeLabel([left + PILL_PADDING_PX, aside.left - PILL_PADDING_PX], left, { text: row.label }, ctx)
+  const pill: Range = [left, right]
+  return { marks: [], hops: [], aside, pill, ...centreOnOneLine(label, ctx, textHeight(label) + GAP_PX.besideText) }
+}
+
+/** The reason stands right of the arrow. Where it does not fit, it continues the label. */
+function layoutWithReason(input: RowInput, text: string, ctx: LayoutContext): RowParts {
+  const { hops, marks, texts, range } = input
+  const ends = [
+    ...hops.flatMap(({ senderX, receiverX }) => [senderX, receiverX]),
+    ...marks.map((m) => m.left + m.width),
+  ]
+  const aside = { text, left: Math.max(...ends) + BADGE_RADIUS + GAP_PX.normal, width: ctx.smallWidthOf(text) }
+  const parts = layoutArrowRow(input, ctx)
+  const isClear = parts.label.left + parts.label.width <= aside.left
+  const withRoom = isClear ? parts : layoutArrowRow({ ...input, range: [range[0], aside.left] }, ctx)
+  if (aside.left + aside.width <= range[1] && withRoom.height === parts.height) return { ...withRoom, aside }
+  return layoutArrowRow({ ...input, texts: { ...texts, text: `${texts.text} · ${text}` } }, ctx)
 }
 
 function layoutArrowRow({ row, texts, range, marks, hops }: RowInput, ctx: LayoutContext): RowParts {
@@ -110,6 +150,8 @@ function layoutArrowRow({ row, texts, range, marks, hops }: RowInput, ctx: Layou
   const lateHop = hops.find(({ hop }) => hop.sentAfter !== undefined)
   const lateLabelMiddle = lateHop && lateHop.tipX + (lateHop.direction * unwrappedWidth(texts, ctx)) / 2
   const label = placeLabel(range, lateLabelMiddle ?? (left + right) / 2, texts, ctx)
+  if (ctx.isCompact)
+    return { marks, hops, ...stackLabelAbove({ ...label, top: GAP_PX.tight }, marks, BLOCK_PX.height / 2) }
   // A row keeps its height when a newer one takes over its numbers.
   const hasBadge = row.hidesSteps || hops.some(({ step }) => step !== null)
   const halfHeight = hasBadge
@@ -144,7 +186,7 @@ function layoutSingleLaneRow(input: RowInput, x: number, ctx: LayoutContext): Ro
     // `labelX` is an end of the range, so the label is pushed against that end, next to the symbol.
     const label = placeLabel([from, to], labelX, texts, ctx)
     const minHeight = Math.max(SYMBOL_PX, ...marks.map(({ height }) => height - GAP_PX.normal))
-    if (label.lines.length <= MAX_SIDE_LABEL_LINES) return { ...parts, ...centreOnOneLine(label, minHeight) }
+    if (label.lines.length <= MAX_SIDE_LABEL_LINES) return { ...parts, ...centreOnOneLine(label, ctx, minHeight) }
   }
   return { ...parts, ...stackLabelAbove(placeLabel(range, x, texts, ctx), marks, SYMBOL_PX / 2) }
 }
@@ -218,7 +260,7 @@ function stackLabelAbove(label: Label, marks: readonly PlacedMark[], minHalfHeig
 }
 
 /** The vertical layout of a row in which the label and all else are centred on one line. */
-function centreOnOneLine(label: Label, minHeight = 0) {
-  const height = Math.max(minHeight, textHeight(label)) + GAP_PX.aroundText
+function centreOnOneLine(label: Label, { isCompact }: LayoutContext, minHeight = 0) {
+  const height = Math.max(minHeight, textHeight(label)) + (isCompact ? GAP_PX.besideText : GAP_PX.aroundText)
   return { label: { ...label, top: (height - textHeight(label)) / 2 }, y: height / 2, height }
 }

@@ -49,17 +49,22 @@ export interface RowScene {
 /** `progress`: 0 when the message leaves, 1 when it has arrived and its state is shown. */
 export function rowShapes(painted: PaintedRow, progress: number, scene: RowScene): readonly SvgNode[] {
   const { label, height, hops, marks } = painted
-  const { width } = scene.columns
-  const { left = 3, right = width - 3 } = painted
+  const { left = 3, right = scene.columns.right - 3 } = painted
   const clickTarget = { key: 'target', class: 'target', x: left, width: Math.max(0, right - left), height, rx: 6 }
   const shapes = [
     ...dottedLineShapes(painted, scene.columns),
+    ...(painted.pill ? [pillShape(painted.pill, height)] : []),
+    ...asideShapes(painted),
     ...phaseShapes(painted),
     ...timeShapes(painted, scene.columns),
-    ...labelShapes(label, { isBold: painted.isBold, attributes: { 'data-row-label': '' } }),
+    ...labelShapes(label, {
+      isBold: painted.isBold || painted.row.cause !== undefined,
+      attributes: { 'data-row-label': '' },
+    }),
     ...arrowShapes(painted, progress),
     ...symbolShapes(painted),
     ...marks.map((mark) => markShape(mark, painted, markOpacity(mark, hops, progress), scene)),
+    ...collapsedMarks(painted),
   ]
   // Screen readers get one sentence instead of the scattered texts.
   return [
@@ -69,10 +74,27 @@ export function rowShapes(painted: PaintedRow, progress: number, scene: RowScene
 }
 
 /** A pause, or a row of collapsed repetitions (a fold), is a dotted line across the diagram, right of the time. */
-function dottedLineShapes({ row, time, y, left }: PlacedRow, { width, gutter }: Columns): readonly SvgNode[] {
-  if ((row.shape !== 'pause' && row.shape !== 'fold') || left !== undefined) return []
+function dottedLineShapes(
+  { row, time, y, left, pill }: PlacedRow,
+  { right: width, gutter }: Columns,
+): readonly SvgNode[] {
+  if ((row.shape !== 'pause' && row.shape !== 'fold') || left !== undefined || pill) return []
   const timeWidth = time === '' ? gutter : Math.max(gutter, TIME_WIDTH_PX)
   return [svgNode('path', { key: 'rule', class: 'rule', d: `M${timeWidth + EDGE_PX},${y}H${width - EDGE_PX}` })]
+}
+
+export const pillShape = ([x, right]: readonly [number, number], height: number): SvgNode =>
+  svgNode('rect', { key: 'pill', class: 'pill', x, y: 2.5, width: right - x, height: height - 5, rx: 11.5 })
+
+function asideShapes({ aside, y }: PlacedRow): readonly SvgNode[] {
+  if (!aside) return []
+  return [svgNode('text', { key: 'aside', class: 'aside', x: aside.left, y: y + BASELINE_PX.belowArrow }, aside.text)]
+}
+
+/** Scripts find a state change by `data-transition`, also while its row is collapsed. */
+function collapsedMarks({ row, label }: PlacedRow): readonly SvgNode[] {
+  const marks = row.members?.flatMap((member) => (member.id === row.id ? [] : (member.marks ?? []))) ?? []
+  return marks.map(({ ordinal }) => svgNode('rect', { 'data-transition': ordinal, x: label.left }))
 }
 
 function phaseShapes({ row, phaseName }: PlacedRow): readonly SvgNode[] {

@@ -11,6 +11,7 @@ const GAP_PX = { tight: 2, normal: 4, aroundFrame: 8, inFrame: 14, besideArrow: 
 /** With `times: 'gaps'`, a row shows its time only if it comes this long after the row above it. */
 const LONG_GAP_MS = 5000
 const TWO_LINES_PX = 38
+const MAX_COMPACT_GAP_PX = 9
 
 export interface PlacedRow extends RowParts {
   readonly row: DiagramRow
@@ -51,6 +52,8 @@ export interface RowLayoutContext extends LayoutContext {
   readonly pauseText: (label: string) => string
   /** Gives a row more height than its drawing needs. */
   readonly heightOf?: ((row: DiagramRow, ownPx: number) => number) | undefined
+  /** Space that compact rows may leave between them. */
+  readonly sparePxPerRow?: number | undefined
   /** Empty space above some rows. */
   readonly gaps?: ReadonlyMap<DiagramRow, number>
   /** Names of the markers that follow a row. */
@@ -60,7 +63,9 @@ export interface RowLayoutContext extends LayoutContext {
 export function layoutRows(rows: readonly DiagramRow[], ctx: RowLayoutContext): RowLayout {
   const placed: PlacedRow[] = []
   const frames: Decoration[] = []
-  let top = GAP_PX.normal
+  const marginPx = ctx.isCompact ? GAP_PX.tight : GAP_PX.normal
+  const gapPx = ctx.isCompact ? Math.min(MAX_COMPACT_GAP_PX, Math.floor(ctx.sparePxPerRow ?? 0)) : 0
+  let top = marginPx
   const addDecorationAndAdvance = (frame: Decoration): void => {
     frames.push(frame)
     top = bottomOf(frame.label) + GAP_PX.aroundFrame
@@ -76,14 +81,14 @@ export function layoutRows(rows: readonly DiagramRow[], ctx: RowLayoutContext): 
         continue
       }
       const previousMs = placed.findLast((one) => one.row.atMs !== undefined && one.left === undefined)?.row.atMs
-      const time = timeLabel(row, previousMs, ctx)
+      const time = ctx.isCompact ? compactTimeLabel(row, placed, ctx) : timeLabel(row, previousMs, ctx)
       const phaseName = phaseNameOf(row, above?.row, ctx)
       // A frame sets its rows apart already.
       const hasSeparator = above !== undefined && phaseName !== undefined && !repeat
       const parts = layoutRow(row, time, ctx)
       // The time stands below the phase's name.
       const height = phaseName && time ? Math.max(parts.height, TWO_LINES_PX) : parts.height
-      top += (ctx.gaps?.get(row) ?? 0) + (hasSeparator ? GAP_PX.normal : 0)
+      top += gapPx + (ctx.gaps?.get(row) ?? 0) + (hasSeparator ? GAP_PX.normal : 0)
       placed.push({ ...parts, height, row, top, time, phaseName, hasSeparator })
       top += ctx.heightOf?.(row, height) ?? height
     }
@@ -91,11 +96,11 @@ export function layoutRows(rows: readonly DiagramRow[], ctx: RowLayoutContext): 
     for (const name of group.flatMap((row) => ctx.markersAfter?.(row) ?? []))
       addDecorationAndAdvance(markerLine(name, top + GAP_PX.tight, ctx))
   }
-  return { rows: placed, frames, height: top + GAP_PX.normal }
+  return { rows: placed, frames, height: top + gapPx + marginPx }
 }
 
 function phaseNameOf({ phase }: DiagramRow, above: DiagramRow | undefined, ctx: RowLayoutContext): string | undefined {
-  if (phase === undefined || phase === above?.phase) return undefined
+  if (ctx.isCompact || phase === undefined || phase === above?.phase) return undefined
   return phase === 'other' || ctx.columns.gutter === 0 ? '' : ctx.phaseText(phase)
 }
 
@@ -103,12 +108,13 @@ function phaseNameOf({ phase }: DiagramRow, above: DiagramRow | undefined, ctx: 
 function pauseBeside(above: PlacedRow, row: DiagramRow, ctx: RowLayoutContext): (PlacedRow & { left: number }) | null {
   const { hops, marks, top, height, y } = above
   if (row.shape !== 'pause' || !row.phase || hops.length === 0 || row.repeat || above.row.repeat) return null
+  if (above.aside || ctx.isCompact) return null
   const left = Math.max(
     ...hops.map(({ senderX, receiverX }) => Math.max(senderX + BADGE_RADIUS, receiverX)),
     ...[above.label, ...marks].map((box) => box.left + box.width),
   )
   const text = ctx.pauseText(row.drawnLabel ?? row.label)
-  const [from, to] = [left + GAP_PX.besideArrow, ctx.columns.width - EDGE_PX]
+  const [from, to] = [left + GAP_PX.besideArrow, ctx.columns.right - EDGE_PX]
   if (ctx.smallWidthOf(text) > to - from) return null
   const small = { ...ctx, widthOf: ctx.smallWidthOf, plainWidthOf: ctx.smallWidthOf }
   const label = { ...placeLabel([from, to], from, { text }, small), top: y - LINE_PX / 2 }
@@ -122,10 +128,20 @@ function timeLabel({ atMs }: DiagramRow, previousMs: number | undefined, ctx: Ro
   return ctx.times === 'all' || gapMs >= LONG_GAP_MS ? ctx.timeText(atMs) : ''
 }
 
+/** Among collapsed rows, a time is shown whenever it reads differently from the one above. A launch shows its start. */
+function compactTimeLabel(row: DiagramRow, above: readonly PlacedRow[], ctx: RowLayoutContext): string {
+  const atMs = row.span?.fromMs ?? (row.members?.find(({ id }) => id === row.id) ?? row).atMs
+  const isSum = row.members !== undefined && row.events?.kind === 'failedAgain'
+  if (atMs === undefined || row.shape === 'pause' || isSum) return ''
+  const previous = above.findLast(({ time }) => time)?.time ?? ctx.timeText(ctx.fromMs ?? 0)
+  return ctx.timeText(atMs) === previous ? '' : ctx.timeText(atMs)
+}
+
 /** A frame around everything that the rows draw, with `text` centred below them, inside the frame. */
 function frameAround(rows: readonly PlacedRow[], text: string, ctx: LayoutContext): Decoration {
-  const { width, gutter } = ctx.columns
-  const contentXs = rows.flatMap(({ label, hops, marks }) => [
+  const { right: width, gutter } = ctx.columns
+  const contentXs = rows.flatMap(({ label, hops, marks, pill = [] }) => [
+    ...pill,
     ...[label, ...marks].flatMap((box) => [box.left, box.left + box.width]),
     ...hops.flatMap(({ senderX, receiverX }) => [senderX, receiverX]),
   ])
@@ -145,7 +161,7 @@ function frameAround(rows: readonly PlacedRow[], text: string, ctx: LayoutContex
 
 /** A line across the diagram, with the marker's name at its right end. */
 function markerLine(name: string, top: number, ctx: LayoutContext): Decoration {
-  const { width } = ctx.columns
+  const { right: width } = ctx.columns
   const centreX = width // `placeLabel` keeps the label within the range, so this aligns it to the right.
   const label = { ...placeLabel([EDGE_PX, width - EDGE_PX], centreX, { text: `⚑ ${name}` }, ctx), top }
   const y = top + LINE_PX / 2

@@ -12,6 +12,7 @@ import { clamp } from '#base/clamp.ts'
 import { easeCubicOut } from 'd3'
 import { stopTween, tween } from '../widgets/tween.ts'
 import { hangingY, ROOM_PX } from './contents/placeCard.ts'
+import { chapterElement, rowTopIn, topIn } from './listElements.ts'
 import type { ScrollTarget } from './useRowWindow.ts'
 import type { DrawnRows } from './useScrolling.ts'
 
@@ -19,6 +20,8 @@ import type { DrawnRows } from './useScrolling.ts'
 const HEADER_GAP_PX = 3
 /** Browsers round scroll positions. */
 const ROUNDING_PX = 1
+/** A chapter ends with some empty space, which need not be in view. */
+const OVERFLOW_PX = 10
 /** Of a longer way only the end is animated, so that the target is in view from the start. */
 const MAX_GLIDE_PX = { up: ROOM_PX.tall + 10, down: ROOM_PX.usual }
 
@@ -27,8 +30,6 @@ interface ScrollOptions {
   readonly glideMs: number
   /** How far the target's first row has just moved down, because the card has changed its place. */
   readonly movedPx: number
-  /** Whether that row must stay under the pointer, even if its card is then not in view. */
-  readonly isClicked: boolean
 }
 
 export function scrollToTarget(
@@ -36,10 +37,12 @@ export function scrollToTarget(
   svg: SVGSVGElement,
   target: ScrollTarget,
   drawn: DrawnRows,
-  { glideMs, movedPx, isClicked }: ScrollOptions,
+  { glideMs, movedPx }: ScrollOptions,
 ): void {
+  const whole = target.chapterIds ? positionShowing(area, target.chapterIds) : null
+  if (whole !== null) return glideTo(area, whole, glideMs)
   const svgOffset = topIn(area, svg)
-  const headerPx = headerHeightOf(area)
+  const headerPx = headerHeightOf(svg.parentElement ?? area)
   const { top, bottom: rowsBottom } = extentOfTarget(svg, target, drawn)
   const bottom = Math.max(rowsBottom, bottomOfRoom(target, drawn))
 
@@ -48,8 +51,7 @@ export function scrollToTarget(
   const max = top - headerPx
   const current = area.scrollTop - svgOffset + movedPx
   const isInView = current >= min && current <= max
-  const isRowVisible = top < current + area.clientHeight && rowsBottom > current + headerPx
-  if ((isClicked && isRowVisible) || (target.align === 'nearest' && isInView))
+  if (target.align === 'nearest' && isInView)
     return movedPx === 0 ? undefined : glideTo(area, svgOffset + current, glideMs)
   // Centring the last rows would leave half of the view empty.
   const middle = Math.min((min + max) / 2, Math.max(min, drawn.layout.height + drawn.rows.below - area.clientHeight))
@@ -60,9 +62,21 @@ export function scrollToTarget(
   const listStart = -svgOffset
   const headerStarts = [...area.querySelectorAll('[data-chapter]')].map((header) => topIn(area, header) - svgOffset)
   const rowStarts = drawn.layout.rows.map((row) => row.top - headerPx)
-  const snapPositions = [listStart, ...headerStarts.filter((y) => y < 0), ...rowStarts]
+  const otherRows = [...area.querySelectorAll<SVGGElement>('[data-row]')].filter((row) => row.ownerSVGElement !== svg)
+  const above = [...headerStarts, ...otherRows.map((row) => rowTopIn(area, row) - svgOffset - headerPx)]
+  const snapPositions = [listStart, ...above.filter((y) => y < 0).sort((a, b) => a - b), ...rowStarts]
   const snapped = snapPositions.find((y) => y >= wanted - ROUNDING_PX) ?? wanted
   glideTo(area, svgOffset + Math.min(max, snapped), glideMs)
+}
+
+/** The topmost scroll position that begins with a chapter's line and shows these chapters whole; null if none does. */
+function positionShowing(area: HTMLElement, chapterIds: readonly string[]): number | null {
+  const chapters = chapterIds.flatMap((id) => chapterElement(area, id) ?? [])
+  const top = Math.min(...chapters.map((chapter) => topIn(area, chapter)))
+  const min = Math.max(...chapters.map((chapter) => topIn(area, chapter) + chapter.offsetHeight)) - area.clientHeight
+  if (min > top + OVERFLOW_PX) return null
+  const starts = [...area.querySelectorAll('[data-chapter]')].map((chapter) => topIn(area, chapter))
+  return Math.min(top, starts.find((y) => y >= min - ROUNDING_PX) ?? top)
 }
 
 /** Scrolls by differences, so that the user and a moving window of rows may scroll meanwhile. */
@@ -91,21 +105,17 @@ function extentOfTarget(svg: SVGSVGElement, { from, to }: ScrollTarget, { layout
   const top = firstRow?.top ?? layout.height
   if (lastRow && lastRow !== layout.rows.at(-1)) return { top, bottom: lastRow.top + lastRow.height }
   // At the end of the svg, the next chapter's header comes into view too.
-  const nextChapter = svg.parentElement?.nextElementSibling
-  return { top, bottom: layout.height + (nextChapter?.clientHeight ?? 0) }
+  const nextChapter = svg.parentElement?.nextElementSibling?.firstElementChild
+  return {
+    top,
+    bottom: layout.height + (nextChapter instanceof HTMLElement ? nextChapter.offsetHeight + HEADER_GAP_PX : 0),
+  }
 }
 
 /** The end of the room for a row's contents; 0 unless that row is part of the target. */
 function bottomOfRoom({ from, to, room }: ScrollTarget, { layout, rows: rowWindow }: DrawnRows): number {
   const row = room && room.index >= from && room.index <= to ? layout.rows[room.index - rowWindow.first] : undefined
   return room && row ? hangingY(layout, row) + room.px : 0
-}
-
-/** Position of an element within what the area scrolls. Divides out the zoom of a presentation. */
-export function topIn(area: HTMLElement, element: Element): number {
-  const view = area.getBoundingClientRect()
-  const scale = view.height / area.offsetHeight || 1
-  return (element.getBoundingClientRect().top - view.top) / scale - area.clientTop + area.scrollTop
 }
 
 /** Height of the open chapter's sticky header, which stays above its rows. */

@@ -15,12 +15,12 @@ interface Props {
 
 const OUTCOMES = ['running', 'waiting', 'failing', 'finished', 'stopped'] as const
 
-/** `lines` are the chapters that are listed, or that begin a group. The open chapter is always listed. */
-export function useJobGroups<C extends Chapter>(chapters: readonly C[], openId: string | null, color: string) {
+/** `lines` are the chapters that are listed, or that begin a group. An open chapter is always listed. */
+export function useJobGroups<C extends Chapter>(chapters: readonly C[], openIds: readonly string[], color: string) {
   const [expandedIds, setExpandedIds] = useState<readonly string[]>([])
   const groups = jobGroupsOf(chapters)
   const isExpanded = (chapter: C): boolean => expandedIds.includes(groups.get(chapter)?.[0]?.id ?? '')
-  const isListed = (chapter: C): boolean => !groups.has(chapter) || chapter.id === openId || isExpanded(chapter)
+  const isListed = (chapter: C): boolean => !groups.has(chapter) || openIds.includes(chapter.id) || isExpanded(chapter)
   const groupLineAbove = (chapter: C): ReactNode => {
     const group = groups.get(chapter)
     if (group?.[0] !== chapter) return null

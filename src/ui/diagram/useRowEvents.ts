@@ -3,7 +3,6 @@
  * mark labels a state change. To seek is to move playback to the trace record with a given index (ordinal).
  */
 import type { DiagramRow, StateMark } from '#derive/diagram/types.ts'
-import { select } from 'd3'
 import {
   type DOMAttributes,
   type KeyboardEvent,
@@ -12,7 +11,7 @@ import {
   useRef,
   type RefObject,
 } from 'react'
-import type { PlacedRow } from './rowStack.ts'
+import { placedRowOf } from './listElements.ts'
 import { useListener } from '../widgets/useListener.ts'
 
 /** Safari on a touch screen has no `contextmenu` event, so a long press is timed here. */
@@ -33,8 +32,7 @@ export interface RowHandlers {
 /** `completeOrdinal` is the record at which the row's message arrives, or Infinity if it has not yet. */
 const hasArrived = (row: DiagramRow): boolean => row.completeOrdinal < Infinity
 const rowElementOf = ({ target }: SyntheticEvent): SVGGElement | null => (target as Element).closest('[data-row]')
-const rowOf = (element: Element | null): DiagramRow | undefined =>
-  element ? select<Element, PlacedRow>(element).datum().row : undefined
+const rowOf = (element: Element | null): DiagramRow | undefined => (element ? placedRowOf(element).row : undefined)
 
 /** While the diagram itself has the focus, ↑ or ↓ moves it to the selected row, or else selects the last row. */
 export function focusRowsOnArrowKey(event: KeyboardEvent<HTMLElement>): void {
@@ -55,7 +53,8 @@ function onKey(event: KeyboardEvent, { onRow, onSelectRow, onSeek, onState }: Ro
   const { key, shiftKey } = event
   const mark = row.marks?.at(-1)
   if (key === 'ArrowUp' || key === 'ArrowDown') {
-    const neighbour = (key === 'ArrowUp' ? element.previousSibling : element.nextSibling) as SVGGElement | null
+    const all = [...(element.closest('[data-diagram]')?.querySelectorAll<SVGGElement>('[data-row]') ?? [])]
+    const neighbour = all[all.indexOf(element) + (key === 'ArrowUp' ? -1 : 1)]
     neighbour?.focus()
     if (neighbour) onSelectRow?.(rowOf(neighbour) as DiagramRow)
   } else if (key === 'Enter' && shiftKey && mark) onState?.(mark)
@@ -102,7 +101,8 @@ export function useRowEvents(handlers: RowHandlers): DOMAttributes<SVGSVGElement
     onClick: (event) => {
       const row = rowOf(rowElementOf(event))
       const markOrdinal = (event.target as Element).closest('[data-transition]')?.getAttribute('data-transition')
-      const mark = row?.marks?.find((candidate) => String(candidate.ordinal) === markOrdinal)
+      const marks = [row, ...(row?.members ?? [])].flatMap((one) => one?.marks ?? [])
+      const mark = marks.find((candidate) => String(candidate.ordinal) === markOrdinal)
       if (mark && onState) return onState(mark)
       firstRowRef.current = row
       if (row) onRow?.(row)

@@ -20,6 +20,8 @@ export interface ScrollTarget {
   readonly to: number
   /** `nearest` scrolls only if they are out of view. */
   readonly align: 'bottom' | 'middle' | 'nearest'
+  /** The chapters of an incident. If they fit into the view together, they are the target instead. */
+  readonly chapterIds?: readonly string[] | undefined
   /** Room to keep in view below the row with this index, for its contents. */
   readonly room?: { readonly index: number; readonly px: number } | undefined
 }

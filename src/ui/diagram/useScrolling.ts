@@ -11,7 +11,9 @@ import { SLIDE_MS } from './contents/cardSpace.ts'
 import type { RowLayout } from './rowStack.ts'
 import { estimatedRowPx, type RowWindow, type ScrollTarget } from './useRowWindow.ts'
 import { useListener } from '../widgets/useListener.ts'
-import { scrollToTarget, topIn } from './scrollToTarget.ts'
+import { beforePaint, topIn } from './listElements.ts'
+import { scrollToTarget } from './scrollToTarget.ts'
+import type { ClickAnchor } from './useClickAnchor.ts'
 
 interface ScrollingOptions {
   readonly area: RefObject<HTMLElement | null>
@@ -26,24 +28,20 @@ interface ScrollingOptions {
   readonly flightMs: number
   /** Whether rows slide to make way for a card, instead of jumping. */
   readonly isSliding: boolean
+  readonly anchor: ClickAnchor
+  readonly isPassive?: boolean
 }
 
 export type DrawnRows = Pick<ScrollingOptions, 'layout' | 'rows'>
 
-export function useScrolling({ area, svg, layout, rows, target, flightMs, isSliding }: ScrollingOptions): void {
+export function useScrolling(options: ScrollingOptions): void {
+  const { area, svg, layout, rows, target, flightMs, isSliding, anchor, isPassive } = options
   const drawn = { layout, rows }
   // The rows and the target for which the scroll position was last correct. The null key forces a first scroll.
   const lastCorrected = useRef<{ drawn: DrawnRows; targetKey: string | null }>({ drawn, targetKey: null })
   const hasWindowMoved = (): boolean => lastCorrected.current.drawn.rows.first !== rows.first
   const hasNewTarget = (): boolean => lastCorrected.current.targetKey !== target.key
   const isScrollStale = (): boolean => hasWindowMoved() || hasNewTarget()
-
-  // A row that the mouse has clicked stays under the pointer, until the target moves on to another row.
-  const clickedId = useRef<string | null>(null)
-  useListener(svg, 'pointerdown', ({ target: element, pointerType }) => {
-    const row = pointerType === 'mouse' ? (element as Element).closest('[data-row]') : null
-    clickedId.current = row?.getAttribute('data-row') ?? null
-  })
 
   // The list glides for an animated row, and again if that row turns out to be a result, which needs less room.
   const lastScroll = useRef({ row: -1, flightMs: 0 })
@@ -54,11 +52,10 @@ export function useScrolling({ area, svg, layout, rows, target, flightMs, isSlid
     const wantedMs = isSelection && isSliding ? SLIDE_MS : flightMs || (row === target.from ? lastFlightMs : 0)
     const placed = layout.rows[target.from - rows.first]
     const before = lastCorrected.current.drawn.layout.rows.find((old) => old.row.id === placed?.row.id)
-    if (placed?.row.id !== clickedId.current) clickedId.current = null
+    anchor.removeMargins()
     scrollToTarget(areaElement, svgElement, target, drawn, {
-      glideMs: isFirst ? 0 : Math.min(SLIDE_MS, wantedMs),
+      glideMs: isFirst || target.chapterIds ? 0 : Math.min(SLIDE_MS, wantedMs),
       movedPx: placed && before && !hasWindowMoved() ? placed.top - before.top : 0,
-      isClicked: isSelection && clickedId.current !== null,
     })
     lastScroll.current = { row: target.from, flightMs }
   }
@@ -72,17 +69,18 @@ export function useScrolling({ area, svg, layout, rows, target, flightMs, isSlid
   }
 
   const correctScroll = useEffectEvent((): void => {
-    if (area.current && svg.current) {
+    if (anchor.isHolding) anchor.keep()
+    else if (area.current && svg.current) {
       const jumpPx = hasWindowMoved() ? jumpBetween(lastCorrected.current.drawn, drawn) : 0
       if (jumpPx !== 0) area.current.scrollBy(0, jumpPx)
-      if (hasNewTarget()) scrollToNewTarget(area.current, svg.current)
+      if (hasNewTarget() && !isPassive) scrollToNewTarget(area.current, svg.current)
     }
     lastCorrected.current = { drawn, targetKey: target.key }
     onScroll()
   })
 
   useLayoutEffect(() => {
-    if (isScrollStale()) return area.current ? beforePaint(area.current, () => correctScroll()) : undefined
+    if (isScrollStale()) return area.current ? beforePaint(area.current, 'scroll', () => correctScroll()) : undefined
     lastCorrected.current.drawn = drawn // Any render may change row heights, from which the next jump is measured.
     return undefined
   })
@@ -104,14 +102,4 @@ function jumpBetween(before: DrawnRows, now: DrawnRows): number {
   const newRow = now.layout.rows[index - now.rows.first]
   if (!oldRow || oldRow.row.id !== newRow?.row.id) return 0
   return now.rows.above + newRow.top - (before.rows.above + oldRow.top)
-}
-
-/** Calls `run` between the next layout and its paint. Reading positions earlier would cost a layout of its own. */
-function beforePaint(element: Element, run: () => void): () => void {
-  const observer = new ResizeObserver(() => {
-    observer.disconnect()
-    run()
-  })
-  observer.observe(element) // A new observer reports once after the next layout, even if nothing is resized.
-  return () => observer.disconnect()
 }

@@ -140,7 +140,7 @@ function misfitText({ phrases }: RowContext, name: string, misfits: readonly Mis
   return phrases.t('no.short', { ...params, offered: phrases.amount(resource, largestOffer) })
 }
 
-export function refuseMs({ scan }: OverviewContext, declineOrdinal: number): number {
+export function refuseMs({ scan }: Pick<OverviewContext, 'scan'>, declineOrdinal: number): number {
   const { filters } = scan.trace.body(declineOrdinal) as MessageBodies['DECLINE']
   return (filters?.refuseSeconds ?? DEFAULT_REFUSE_S) * 1000
 }

@@ -29,7 +29,7 @@ export function HangingContents(props: HangingContentsProps): ReactNode {
   const svg = useRef<SVGSVGElement>(null)
   const setting = { ...props, sceneId: useId().replaceAll(/\W/g, '') }
   useLayoutEffect(() => (svg.current ? drawCard(svg.current, setting, shown, atRest) : undefined))
-  const overhangPx = Math.max(0, (atRest?.bottom ?? 0) + MARGIN_PX - layout.height)
+  const overhangPx = shown.isPast ? 0 : Math.max(0, (atRest?.bottom ?? 0) + MARGIN_PX - layout.height)
   // A later chapter stays below the room also of a row without contents, or it would move up and down as rows arrive.
   const roomPx = roomPxOf(shown.room, props.isOneLine)
   const keptPx = strong ? Math.max(0, hangingY(layout, strong) + roomPx - layout.height) : 0

@@ -51,13 +51,18 @@ function spacesNow({ from, to, endMs }: Slide): Spaces {
  * Calls `move` at once, and in each frame until the spaces are `to`. A redraw continues the slide. Returns whether a new
  * one has begun.
  */
-export function slideSpaces(svg: Element, to: Spaces, isAnimated: boolean, move: (spaces: Spaces) => void): boolean {
+export function slideSpaces(
+  svg: Element,
+  to: Spaces,
+  isAnimated: boolean,
+  move: (spaces: Spaces, isFrame: boolean) => void,
+): boolean {
   const last = slides.get(svg) ?? { from: to, to, endMs: 0 }
   const hasChanged = [...last.to].join() !== [...to].join()
   const slide = hasChanged ? { from: spacesNow(last), to, endMs: isAnimated ? now() + SLIDE_MS : 0 } : last
   slides.set(svg, slide)
   stopTween(svg)
-  move(spacesNow(slide))
-  if (slide.endMs > now()) tween(svg, slide.endMs - now(), (part) => move(part < 1 ? spacesNow(slide) : to))
+  move(spacesNow(slide), false)
+  if (slide.endMs > now()) tween(svg, slide.endMs - now(), (part) => move(part < 1 ? spacesNow(slide) : to, true))
   return hasChanged && isAnimated
 }

@@ -35,6 +35,8 @@ export interface ShownContents {
   readonly room: 'none' | 'usual' | 'tall'
   /** Those of the strong row; null if it has none. */
   readonly own: RowContents | null
+  /** Set for the card of a wait that is over, which belongs to no current row. */
+  readonly isPast?: true
   /** The time up to which a wait has filled, and from which it fills during the flight. */
   readonly atMs: number
   readonly fromMs: number

@@ -64,7 +64,7 @@ function moveCard(svg: SVGSVGElement, { width, height }: CardScene, place: CardP
 export function drawCard(
   svg: SVGSVGElement,
   setting: CardSetting & { readonly sceneId: string },
-  { own, awaited, flight, fromMs, atMs }: ShownContents,
+  { own, awaited, flight, fromMs, atMs, isPast }: ShownContents,
   atRest: Drawing | null,
 ): () => void {
   const waitPart = awaited?.part ?? 0
@@ -85,7 +85,10 @@ export function drawCard(
       ? drawingOf(setting, isWaiting ? awaited : own, fromMs + (atMs - fromMs) * filled)
       : atRest
     svg.style.display = drawing ? '' : 'none'
-    setAttributes(svg, { 'data-contents': drawing?.kind ?? null, 'aria-label': drawing?.text ?? null })
+    setAttributes(svg, {
+      'data-contents': drawing && !isPast ? drawing.kind : null,
+      'aria-label': drawing?.text ?? null,
+    })
     if (!drawing) return
     if (drawn !== drawing.scene) drawScene(svg, drawing.scene, setting.sceneId, 0)
     drawn = drawing.scene

@@ -1,6 +1,7 @@
 /** Keeps the two diagrams of a comparison in line: equal heights for their headers and chapters, and shared scrolling. */
 import { zip } from 'd3'
-import { headerHeightOf, topIn } from '../../../diagram/scrollToTarget.ts'
+import { topIn } from '../../../diagram/listElements.ts'
+import { headerHeightOf } from '../../../diagram/scrollToTarget.ts'
 
 /** A diagram follows the other's scrolling by at most this part of its height. */
 const SPARE_HEIGHT = 1 / 3

@@ -1,0 +1,71 @@
+/** Adds to a chapter's rows what explains them: the cause of a pause, the reason for an offer, and a count of repeats. */
+import { getOrAdd } from '#base/collections.ts'
+import { contentsOf } from '../contents/contents.ts'
+import { offerReason } from '../contents/sharesCard.ts'
+import type { DiagramRow } from '../diagram/types.ts'
+import type { Chapter } from '../overview/chapter.ts'
+import { refuseMs } from '../overview/rows/declines.ts'
+import { phaseDuring } from '../result/phases.ts'
+import { workloadOfChapter } from '../result/subject.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
+import { hasKind, isLongPause, pauseLabel, relabelled } from './rowFacts.ts'
+import type { IncidentContext } from './types.ts'
+
+/** An offer's reason never changes, and a contest asks for it at every step. */
+const reasonsOf = memoizePerTrace(() => new Map<string, string>())
+
+/** Empty if the history has no cause. A result's bar says "until" of a whole phase, but a pause may be only a part. */
+export function causeDuring(context: IncidentContext, chapter: Chapter, span: NonNullable<DiagramRow['span']>): string {
+  const { now, scan, words, phrases } = context
+  const workload = workloadOfChapter(scan, chapter)
+  const kind = workload && phaseDuring(now, workload, span)
+  return !kind || kind === 'unnoticed' ? '' : words.maybe(`pause.${kind}`, {}, phrases.t(`spent.${kind}`))
+}
+
+function retryCause({ scan, words }: IncidentContext, next: DiagramRow | undefined): string {
+  const [record, agent] = [next?.records[0], next?.agents?.[0]]
+  if (record === undefined || agent === undefined || next?.events?.kind !== 'reregister') return ''
+  return scan.trace.nameAt(scan.causes.causeOf(record)) === 'registrationBackoff'
+    ? words.t('pause.retry', { agent })
+    : ''
+}
+
+function reasonFor(context: IncidentContext, row: DiagramRow): string {
+  const { now, words, blocking } = context
+  const kind = row.events?.kind
+  if (blocking?.wait.why === 'Filtered' && kind === 'decline') {
+    const decline = blocking.round.declines.find((sent) => row.records.includes(sent))
+    return decline === undefined ? '' : words.t('row.filter', { time: words.duration(refuseMs(context, decline)) })
+  }
+  if (kind !== 'offer') return ''
+  if (blocking?.wait.why === 'HeldByOthers' && row.records.includes(blocking.round.sentOrdinal))
+    return words.t('row.held')
+  if (!row.decision || row.repeat) return ''
+  return getOrAdd(reasonsOf(now.trace), `${words.lang} ${row.id} ${row.decision.grant}`, () => {
+    const contents = contentsOf(now, row)
+    return contents?.kind === 'shares' ? offerReason(words.with('contents'), contents) : ''
+  })
+}
+
+function withCount({ words }: IncidentContext, row: DiagramRow, count: number): DiagramRow {
+  const [agent, other] = hasKind(row, 'ping') ? (row.agents ?? []) : []
+  const counted = (label: string) =>
+    agent && !other ? words.t('row.pings', { agent, count }) : words.t('row.times', { label, count })
+  return { ...relabelled(row, counted), repeat: null }
+}
+
+export function annotateRows(context: IncidentContext, chapter: Chapter, rows: readonly DiagramRow[]): DiagramRow[] {
+  return rows.map((row, index) => {
+    const { repeat, span, events } = row
+    if (span && !events && isLongPause(row)) {
+      const cause = retryCause(context, rows[index + 1]) || causeDuring(context, chapter, span)
+      if (!cause) return row
+      const isNamedAbove = hasKind(rows[index - 1], 'pull', 'fetch', 'download')
+      return { ...(isNamedAbove ? row : relabelled(row, () => pauseLabel(context, span, cause))), cause }
+    }
+    // An offer shares its frame with its decline.
+    if (repeat?.id === row.id && !hasKind(row, 'offer', 'decline')) return withCount(context, row, repeat.count)
+    const reason = reasonFor(context, row)
+    return reason ? { ...row, reason, marks: (row.marks ?? []).map((mark) => ({ ...mark, hidesText: true })) } : row
+  })
+}

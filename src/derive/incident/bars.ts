@@ -1,0 +1,215 @@
+/**
+ * Places the processes of an incident's workloads beside its rows. An *anchor* is a place at which a bar can change: a
+ * chapter's line or a row. Positions are indexes of anchors, and `anchors.length` is the end of the incident.
+ */
+import { clamp } from '#base/clamp.ts'
+import { partitionPoint } from '#base/search.ts'
+import { pairs, sum } from 'd3'
+import type { DiagramRow } from '../diagram/types.ts'
+import { isAlive } from '../history/instances.ts'
+import { serviceAt } from '../history/service.ts'
+import { IN_FLIGHT_MS, stepAt, stepsUntil, tasksUntil, workloadOwner } from '../history/steps.ts'
+import type { Task, Workload } from '../history/types.ts'
+import type { LaneId } from '../overview/chapter.ts'
+import { groupBy } from '../overview/context.ts'
+import type { Scan } from '../overview/scan/scan.ts'
+import { roundedTime } from '../result/impactText.ts'
+import type { Measure } from '../result/measure.ts'
+import { shortTaskId } from '../text/names.ts'
+import type { Owner } from '../trace/owners.ts'
+import { subjectsOf } from './chapters.ts'
+import type { IncidentPlan } from './incident.ts'
+import { hasKind, LONG_PAUSE_MS } from './rowFacts.ts'
+import type { OpenChapter, Wording } from './types.ts'
+
+const MAX_BARS = 12
+
+export interface Anchor {
+  readonly chapterId: string
+  /** Null for the chapter's line. */
+  readonly rowId: string | null
+  /** The row's index in its chapter. */
+  readonly index: number
+  /** The bars show the processes as of this time. It never decreases. */
+  readonly atMs: number
+}
+
+interface Stretch {
+  readonly from: number
+  readonly to: number
+}
+
+export interface Bar extends Stretch {
+  /** A pod's instance has several. */
+  readonly tasks: readonly [Task, ...Task[]]
+  readonly name: string
+  readonly owner: Owner
+  readonly column: number
+  readonly isOld: boolean
+  readonly parts: readonly (Stretch & { readonly isServing: boolean })[]
+  /** Null while the process is alive. */
+  readonly end: 'planned' | 'failed' | null
+}
+
+export interface Bars {
+  readonly lane: LaneId
+  readonly anchors: readonly Anchor[]
+  readonly bars: readonly Bar[]
+  /** The processes that are alive at the end, by workload. */
+  readonly totals: readonly { readonly owner: Owner; readonly count: number; readonly name: string }[]
+  readonly bracket: {
+    readonly stretches: readonly Stretch[]
+    readonly lines: readonly string[]
+    readonly isTrouble: boolean
+  } | null
+}
+
+/** An upgrade can kill an old instance before the launch's last status update. Its cross belongs to the kill's row. */
+function timeOfRow(scan: Scan, { atMs, members }: DiagramRow, next: DiagramRow | undefined): number | undefined {
+  const startMs = members?.findLast((member) => hasKind(member, 'start'))?.atMs
+  if (atMs === undefined || startMs === undefined || !hasKind(next, 'kill')) return atMs
+  return clamp(scan.timeOf(next?.records[0] ?? 0), startMs, atMs)
+}
+
+/** Also returns the periods that are shown twice, because a row is earlier than one above it. */
+function anchorsOf(scan: Scan, open: readonly OpenChapter[]) {
+  const anchors: Anchor[] = []
+  const overlaps: { readonly fromMs: number; readonly toMs: number }[] = []
+  for (const { chapter, rows } of open) {
+    const aboveMs = anchors.at(-1)?.atMs ?? -Infinity
+    let latestMs = Math.max(aboveMs, Math.min(chapter.fromMs, rows[0]?.atMs ?? Infinity) - 1)
+    anchors.push({ chapterId: chapter.id, rowId: null, index: -1, atMs: latestMs })
+    for (const [index, row] of rows.entries()) {
+      const atMs = timeOfRow(scan, row, rows[index + 1])
+      if (atMs === undefined) continue
+      // A collapsed launch may end a moment after the next row of its own chapter.
+      if (atMs < aboveMs || atMs < latestMs - LONG_PAUSE_MS) overlaps.push({ fromMs: atMs, toMs: latestMs })
+      latestMs = Math.max(latestMs, atMs)
+      anchors.push({ chapterId: chapter.id, rowId: row.id, index, atMs: latestMs })
+    }
+  }
+  return { anchors, overlaps }
+}
+
+function endOf(tasks: readonly Task[], ordinal: number): Bar['end'] {
+  const wasPlanned = ({ steps, processChanges }: Task): boolean => {
+    const atExit = stepAt(steps, stepAt(processChanges, ordinal)?.ordinal ?? ordinal)
+    const next = steps[stepsUntil(steps, atExit?.ordinal ?? ordinal).length]
+    const step = atExit?.state === 'ended' || !next || next.ordinal > ordinal ? atExit : next
+    return step?.state === 'ended' ? step.end.planned : step?.state === 'stopping'
+  }
+  return tasks.every(wasPlanned) ? 'planned' : 'failed'
+}
+
+/** `ordinals` has the last record for each anchor, and then for the end. BCS can restart a process: that is a new bar. */
+function barsOfWorkload({ words }: Wording, workload: Workload, ordinals: readonly number[]): readonly Bar[] {
+  const [first = 0, last = 0] = [ordinals[0], ordinals.at(-1)]
+  const keyOf = ({ instance, acceptOrdinal }: Task): string => `${instance} ${acceptOrdinal}`
+  const isShown = (task: Task): boolean => isAlive(task, first) || (task.processChanges.at(-1)?.ordinal ?? -1) > first
+  const serviceChanges = pairs(stepsUntil(workload.service, last)).flatMap(([before, step]) =>
+    step.task && step.instances !== before.instances
+      ? { ...step, key: keyOf(step.task), isServing: step.instances > before.instances }
+      : [],
+  )
+  const serviceByKey = groupBy(serviceChanges, ({ key }) => key)
+  const newest = stepAt(workload.versions, last)
+  return [...groupBy(tasksUntil(workload, last).filter(isShown), keyOf)].flatMap(([key, tasks]) => {
+    const [{ id, agent, version }] = tasks
+    const name = words.t('bar.name', { instance: shortTaskId(id), agent })
+    const isOld = version !== newest?.number && version !== newest?.restores
+    const bars: Bar[] = []
+    let parts: { from: number; to: number; isServing: boolean }[] = []
+    const close = (end: Bar['end']): void => {
+      const [from = 0, to = 0] = [parts[0]?.from, parts.at(-1)?.to]
+      bars.push({ tasks, name, owner: workloadOwner(workload), column: 0, isOld, from, to, parts, end })
+      parts = []
+    }
+    for (const [position, ordinal] of ordinals.entries()) {
+      const part = parts.at(-1)
+      if (part) part.to = position
+      const isServing = stepAt(serviceByKey.get(key) ?? [], ordinal)?.isServing ?? false
+      if (tasks.some((task) => isAlive(task, ordinal))) {
+        if (part?.isServing !== isServing) parts.push({ from: position, to: position, isServing })
+      } else if (part) close(endOf(tasks, ordinal))
+    }
+    if (parts.length > 0) close(null)
+    return bars
+  })
+}
+
+/** Gives each bar the first free column, from `offset` on. */
+function inColumns(bars: readonly Bar[], offset = 0): readonly Bar[] {
+  const ends: number[] = []
+  return bars
+    .toSorted((a, b) => a.from - b.from)
+    .map((bar) => {
+      const free = ends.findIndex((end) => end < bar.from)
+      const column = free < 0 ? ends.length : free
+      ends[column] = bar.end ? bar.to : Infinity
+      return { ...bar, column: offset + column }
+    })
+}
+
+export const columnCount = (bars: readonly Bar[]): number => Math.max(0, ...bars.map(({ column }) => column + 1))
+
+/** At a result, each workload's bars stand together. Before, a new bar would then push the others aside. */
+function placed(byWorkload: readonly (readonly Bar[])[], isResult: boolean): readonly Bar[] {
+  const grouped: Bar[] = []
+  for (const bars of byWorkload) grouped.push(...inColumns(bars, columnCount(grouped)))
+  return isResult && columnCount(grouped) <= MAX_BARS ? grouped : inColumns(byWorkload.flat())
+}
+
+/** The rounds of an upgrade are a few milliseconds apart, and get one bracket. */
+function joinedPeriods(periods: Measure['periods']): Measure['periods'] {
+  const joined: Measure['periods'][number][] = []
+  for (const period of periods) {
+    const last = joined.at(-1)
+    if (last && period.fromMs - last.toMs < IN_FLIGHT_MS) joined.splice(-1, 1, { ...period, fromMs: last.fromMs })
+    else joined.push(period)
+  }
+  return joined
+}
+
+function bracketOf({ words, phrases }: Wording, measure: Measure, anchors: readonly Anchor[]): Bars['bracket'] {
+  const { kind, ms, count = 0, expected = 0 } = measure
+  const periods = joinedPeriods(measure.periods)
+  const positionOf = (atMs: number) => partitionPoint(0, anchors.length, (k) => (anchors[k] as Anchor).atMs < atMs)
+  const stretches = periods
+    .map(({ fromMs, toMs, open }) => ({ from: positionOf(fromMs), to: open ? anchors.length : positionOf(toMs) }))
+    .filter(({ from, to }) => from < to)
+  const lines = words.t(`bracket.${kind}`, { count, expected }).split('\n')
+  if (ms) lines.push(roundedTime(phrases, ms), ...(periods.length > 1 ? [words.t('bracket.total')] : []))
+  const isTrouble = kind === 'down' || kind === 'surplus' || periods.some(({ open }) => open)
+  return stretches.length > 0 ? { stretches, lines, isTrouble } : null
+}
+
+/** `ordinal` is the last record that the bars show. Null where they would be false or too many. */
+export function barsOf(plan: IncidentPlan, shown: readonly OpenChapter[], ordinal: number): Bars | null {
+  const { context, situation, ids } = plan
+  const isInIncident = ({ chapter }: OpenChapter): boolean => ids.includes(chapter.id)
+  const open = shown.slice(shown.findIndex(isInIncident), shown.findLastIndex(isInIncident) + 1)
+  const subjects = subjectsOf(
+    situation,
+    open.map(({ chapter }) => chapter),
+  )
+  const isLarge = (workload: Workload): boolean => (stepAt(workload.service, ordinal)?.wanted ?? 0) > MAX_BARS
+  if (subjects.length === 0 || !open.some(({ chapter }) => chapter.id === context.current.id)) return null
+  if (subjects.some(isLarge) || sum(subjects, (workload) => serviceAt(workload, ordinal)) > MAX_BARS) return null
+  const { anchors, overlaps } = anchorsOf(context.scan, open)
+  const isShownTwice = ({ processChanges }: Task): boolean =>
+    overlaps.some(({ fromMs, toMs }) => processChanges.some(({ atMs }) => atMs > fromMs && atMs <= toMs))
+  if (subjects.some(({ tasks }) => tasks.some(isShownTwice))) return null
+  const ordinals = [...anchors.map(({ atMs }) => Math.min(ordinal, context.now.trace.ordinalAt(atMs))), ordinal]
+  const byWorkload = subjects.map((workload) => barsOfWorkload(context, workload, ordinals))
+  const bars = placed(byWorkload, situation.result !== null)
+  if (columnCount(bars) > MAX_BARS) return null
+  const totals = byWorkload.flatMap((own) => {
+    const alive = own.filter(({ end }) => end === null)
+    const name = context.phrases.tasks(alive.flatMap(({ tasks }) => tasks))
+    return alive[0] ? { owner: alive[0].owner, count: alive.length, name } : []
+  })
+  const measure = situation.result?.measure
+  const bracket = measure ? bracketOf(context, measure, anchors) : null
+  if (situation.result && bars.length === 0 && !bracket) return null
+  return { lane: subjects[0]?.kind === 'process' ? 'daemons' : 'executors', anchors, bars, totals, bracket }
+}

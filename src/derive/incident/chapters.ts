@@ -1,0 +1,118 @@
+/** Chooses the chapters of an incident, and the workloads whose processes it shows. */
+import { contestOf } from '../contest/contest.ts'
+import { isAlive } from '../history/instances.ts'
+import { workloadsUntil } from '../history/steps.ts'
+import type { Workload } from '../history/types.ts'
+import type { Chapter } from '../overview/chapter.ts'
+import { unique } from '../overview/context.ts'
+import type { OfferRound } from '../overview/scan/offers.ts'
+import type { Scan } from '../overview/scan/scan.ts'
+import type { ChapterLog, RecordedWait } from '../overview/scan/types.ts'
+import { lastChangeAt } from '../result/change.ts'
+import type { Period } from '../result/period.ts'
+import { workloadOfChapter } from '../result/subject.ts'
+import type { Result } from '../result/types.ts'
+
+const MAX_OPEN = 3
+
+export interface Situation {
+  readonly scan: Scan
+  readonly ordinal: number
+  /** The listed chapters, from top to bottom. */
+  readonly chapters: readonly Chapter[]
+  readonly current: Chapter
+  readonly period: Period
+  /** Null while the run is on its way to a result. */
+  readonly result: Result | null
+}
+
+/** The offer that keeps a workload waiting, because its framework declined it or another framework holds it. */
+export interface BlockingOffer {
+  readonly chapter: ChapterLog
+  readonly round: OfferRound
+  readonly wait: RecordedWait
+}
+
+export function blockingOffer({ scan, ordinal, current }: Situation): BlockingOffer | null {
+  const log = scan.chaptersById.get(current.id)
+  const previous = log?.isSequel ? scan.chapters.findLast(({ next }) => next === log) : undefined
+  const wait = [log?.recordedWait, previous?.recordedWait].find((one) => one && one.visibleFromOrdinal <= ordinal)
+  const isHeld = wait?.why === 'HeldByOthers' && wait.facts.how === undefined
+  if (!wait || (wait.why !== 'Filtered' && !isHeld)) return null
+  const framework = scan.history.frameworkIdOfName(wait.facts.framework?.split(', ')[0] ?? '')
+  const round = scan.roundsByFramework
+    .get(framework)
+    ?.findLast(
+      (one) =>
+        one.sentOrdinal <= wait.diagnosedAt.ordinal && one.offers.some(({ agent }) => agent === wait.facts.agent),
+    )
+  const chapter = round && scan.chapters.findLast(({ events }) => events.some((event) => event.round === round))
+  return round && chapter ? { chapter, round, wait } : null
+}
+
+/** Of several actions at one time, the one that led to the current chapter. */
+function mainAction(actions: readonly ChapterLog[], log: ChapterLog | undefined): ChapterLog | undefined {
+  return (
+    actions.find(({ affectedChapters }) => log && affectedChapters.includes(log.root)) ??
+    actions.find(({ workload }) => workload !== null && workload === log?.workload) ??
+    actions.find(({ workload }) => workload === null) ??
+    actions[0]
+  )
+}
+
+/** For a repair: the chapter in which the trouble began. */
+function repairedChapter({ scan, current, period, result }: Situation): ChapterLog | undefined {
+  const { opening, change, fault, helped } = period
+  const log = scan.chaptersById.get(current.id)
+  const workload = workloadOfChapter(scan, current)
+  const isRepair = log && change.actions.includes(log.root)
+  if (!result && !isRepair && !(workload && helped.includes(workload))) return undefined
+  const start = fault && helped.length === 0 ? lastChangeAt(scan, fault.ordinal) : opening
+  return start.ordinal < change.ordinal ? mainAction(start.actions, log) : undefined
+}
+
+function lastAction({ scan, current, period, result }: Situation): ChapterLog | undefined {
+  const action = mainAction(period.change.actions, scan.chaptersById.get(current.id))
+  const [target, subject] = [action?.workload?.history, result?.subject]
+  const isAboutOtherApp = target && target !== subject && !(subject && period.helped.includes(subject))
+  return isAboutOtherApp ? undefined : action
+}
+
+/** The ids of the incident's chapters, the most important first: the current one, the cause, and one more. */
+export function incidentChapterIds(situation: Situation, blocking: BlockingOffer | null): readonly string[] {
+  const { scan, ordinal, chapters, current, period, result } = situation
+  const log = scan.chaptersById.get(current.id)
+  const root = log?.root
+  const fault = scan.chapters.findLast(
+    ({ affectedChapters, visibleFromOrdinal }) =>
+      visibleFromOrdinal <= ordinal && affectedChapters.some((one) => one === log || one === root),
+  )
+  const listedIds = (candidates: readonly ({ readonly id: string } | undefined)[]): readonly string[] =>
+    unique(candidates.flatMap((one) => (one && chapters.some(({ id }) => id === one.id) ? one.id : [])))
+  const withCause = listedIds([current, repairedChapter(situation), blocking?.chapter, fault, root]).slice(0, 2)
+  if (!result) return withCause
+  const own = chapters.findLast(
+    (one) =>
+      one.firstOrdinal >= period.ordinal &&
+      one.firstOrdinal <= ordinal &&
+      result.subject &&
+      workloadOfChapter(scan, one) === result.subject,
+  )
+  return unique([...withCause, ...listedIds([lastAction(situation), own, root])]).slice(0, MAX_OPEN)
+}
+
+/** Until a result names its subject, a fault shows the first workload that had a process on its target. */
+function exposedWorkload({ history }: Scan, { firstOrdinal, subject }: Chapter): Workload | undefined {
+  return workloadsUntil(history, firstOrdinal).find(({ framework, tasks }) =>
+    tasks.some((task) => ['master', framework, task.agent].includes(subject ?? '') && isAlive(task, firstOrdinal - 1)),
+  )
+}
+
+export function subjectsOf({ scan, current, result }: Situation, open: readonly Chapter[]): readonly Workload[] {
+  const teams = contestOf(scan)?.phases.find(({ id }) => id === current.id)?.teams
+  if (teams && !result?.subject)
+    return unique(teams.flatMap(({ workload }) => workload.jobParts.flatMap(({ received }) => received?.history ?? [])))
+  const fault = open.find(({ kind }) => kind === 'fault')
+  const subject = result?.subject ?? workloadOfChapter(scan, current) ?? (fault && exposedWorkload(scan, fault))
+  return subject ? [subject] : []
+}

@@ -1,0 +1,147 @@
+/**
+ * Collapses the routine rows of a chapter, without losing a record. One round of an upgrade:
+ *
+ *     kill old /web                          kill old /web
+ *     old /web killed
+ *     offer, accept, launch, … running   →   ( launch new /web on agent-1 in 1 s )
+ *     20 s                                   20 s until the health check passes
+ *     new /web passes its health check
+ */
+import { max } from 'd3'
+import type { DiagramRow } from '../diagram/types.ts'
+import { unique } from '../overview/context.ts'
+import { foldOrdinalOf, isPassedCheck, launchesIn, launchRow } from './launches.ts'
+import { hasKind, isLongPause, isRoutine, isShortPause, pauseLabel, relabelled, withSlopesKept } from './rowFacts.ts'
+import type { Wording } from './types.ts'
+
+export interface FoldOptions extends Wording {
+  /** Whether a launch in a contest collapses into its offer. */
+  readonly foldsRounds: boolean
+  /** The launches that the user has expanded, by `Fold.ordinal`. */
+  readonly expanded: readonly number[]
+  /** Whether a row must stay in sight, as the selected one does. */
+  readonly isRevealed: (row: DiagramRow) => boolean
+  /** Whether a decline is the reason for a wait. */
+  readonly keepsWaiting: (decline: DiagramRow) => boolean
+}
+
+interface Group {
+  /** The row whose place the group takes. */
+  readonly head: DiagramRow
+  readonly members: DiagramRow[]
+  readonly isLaunch?: true
+  /** What is drawn for the collapsed group, if not its head. */
+  summary?: DiagramRow
+}
+
+class Groups {
+  readonly byRow = new Map<DiagramRow, Group>()
+
+  add(group: Group): Group {
+    for (const row of group.members) this.byRow.set(row, group)
+    return group
+  }
+
+  /** Collapses rows into `head`, or into the group that it belongs to. */
+  join(head: DiagramRow, rows: readonly DiagramRow[]): Group {
+    const group = this.byRow.get(head) ?? { head, members: [head] }
+    group.members.push(...rows.filter((row) => row !== head && !this.byRow.has(row)))
+    return this.add(group)
+  }
+}
+
+function groupLaunches(groups: Groups, rows: readonly DiagramRow[], options: FoldOptions): void {
+  for (const { head, rows: steps } of launchesIn(rows, options.keepsWaiting)) {
+    const offers = steps.filter(({ reason }) => reason)
+    const lastOffer = offers.at(-1)
+    const start = lastOffer ? steps.indexOf(lastOffer) + 1 : 0
+    const [leadIn, members] = [steps.slice(0, start), steps.slice(start)]
+    const hidden = leadIn.filter(({ reason, records }) => !reason && records.length > 0)
+    if (offers[0] && hidden.length > 0) groups.join(offers[0], hidden)
+    const ownOffer = offers.findLast(({ hops }) => hops[0]?.to === `framework:${head.owner?.framework}`)
+    if (ownOffer && options.foldsRounds) groups.join(ownOffer, members)
+    else if (members.length > 1) groups.add({ head, members, isLaunch: true })
+  }
+}
+
+/** The earlier row that a row only confirms or passes on. */
+function confirmedRow(row: DiagramRow, above: readonly DiagramRow[]): DiagramRow | undefined {
+  const isPrompt = (earlier: DiagramRow | undefined) =>
+    earlier && !above.slice(above.indexOf(earlier)).some(isLongPause)
+  let confirmed: DiagramRow | undefined
+  if (hasKind(row, 'agentLost') && row.hops.every(({ fate }) => fate === 'arrived') && !row.remark)
+    confirmed = above.findLast((one) => hasKind(one, 'agentUnreachable'))
+  if (hasKind(row, 'status') && isRoutine(row) && /KILL|FINISHED/.test(row.taskState ?? ''))
+    confirmed = above.findLast((one) => hasKind(one, 'kill') && one.tasks?.includes(row.tasks?.[0] ?? ''))
+  return isPrompt(confirmed) ? confirmed : undefined
+}
+
+/** A long pause takes in the check that ends it, and a note that only says that the same wait goes on. */
+function groupPause(groups: Groups, pause: DiagramRow, below: readonly DiagramRow[], wording: Wording): void {
+  const members: DiagramRow[] = []
+  let { span = { fromMs: 0, toMs: 0 }, cause } = pause
+  for (const [index, row] of below.entries()) {
+    const next = below[index + 1]
+    if (groups.byRow.has(row)) break
+    if (isPassedCheck(row)) cause = wording.words.t('pause.passed')
+    else if (cause && row.cause === cause && row.span) span = { ...span, toMs: row.span.toMs }
+    else if (!(cause && hasKind(row, 'longWait') && next && (next.cause === cause || isPassedCheck(next)))) break
+    members.push(row)
+  }
+  if (members.length === 0 || !cause) return
+  const label = pauseLabel(wording, span, cause)
+  groups.join(pause, members).summary = { ...relabelled(pause, () => label), span, cause }
+}
+
+/** The retries of a crash loop become one row, which replaces the loop's frame. Returns that frame's id. */
+function groupRetries(groups: Groups, rows: readonly DiagramRow[]): string | undefined {
+  const retries = rows.filter((row) => hasKind(row, 'failedAgain'))
+  const [first, last] = [retries[0], retries.at(-1)]
+  const frame = rows.find(({ repeat }) => repeat?.id.endsWith('/retries'))?.repeat
+  if (!first || !last || !frame) return undefined
+  const alike = retries.filter(({ label }) => label === last.label)
+  const pauses = rows.filter(
+    (row, index) =>
+      row.shape === 'pause' &&
+      index < rows.indexOf(last) &&
+      alike.some((retry) => retry === rows[index - 1] || retry === rows[index + 1]),
+  )
+  groups.join(last, [...alike, ...pauses]).summary = relabelled(last, () => frame.label)
+  return frame.id
+}
+
+function collapsed({ head, members, isLaunch, summary }: Group, wording: Wording): DiagramRow {
+  const row = isLaunch ? launchRow(wording, head, members, false) : (summary ?? head)
+  const atMs = max(members, (one) => one.atMs ?? one.span?.toMs)
+  const records = unique([row, ...members].flatMap((one) => one.records))
+  return { ...row, members, records, ...(atMs !== undefined && { atMs }) }
+}
+
+export function foldRows(rows: readonly DiagramRow[], options: FoldOptions): readonly DiagramRow[] {
+  const groups = new Groups()
+  groupLaunches(groups, rows, options)
+  const retriesId = groupRetries(groups, rows)
+  for (const [index, row] of rows.entries()) {
+    if (groups.byRow.has(row)) continue
+    const confirmed = confirmedRow(row, rows.slice(0, index))
+    const isLeftover = options.foldsRounds && row.id.includes('/unused-')
+    const next = rows.find((one, k) => k > index && !isShortPause(one))
+    if (confirmed) groups.join(confirmed, [row])
+    else if (next && (isLeftover || (hasKind(row, 'offerWait') && isShortPause(row)))) groups.join(next, [row])
+    else if (isLongPause(row)) groupPause(groups, row, rows.slice(index + 1), options)
+  }
+  for (const { members } of new Set(groups.byRow.values())) members.sort((a, b) => rows.indexOf(a) - rows.indexOf(b))
+  const isOpen = ({ head, members, isLaunch }: Group): boolean =>
+    members.some(options.isRevealed) || (isLaunch === true && options.expanded.includes(foldOrdinalOf(head)))
+  const open = new Set(unique([...groups.byRow.values()]).filter(isOpen))
+  const folded = rows.flatMap((row) => {
+    const group = groups.byRow.get(row)
+    if (!group) return isShortPause(row) && row.records.length === 0 ? [] : row
+    if (!open.has(group)) return row === group.head ? collapsed(group, options) : []
+    return group.isLaunch && row === group.members[0] ? [launchRow(options, group.head, group.members, true), row] : row
+  })
+  return withSlopesKept(
+    rows,
+    folded.map((row) => (row.repeat && row.repeat.id === retriesId ? { ...row, repeat: null } : row)),
+  )
+}

@@ -1,0 +1,141 @@
+/** Finds the routine launches among a chapter's rows, and writes the row that stands for one. */
+import { greatest } from 'd3'
+import type { DiagramRow } from '../diagram/types.ts'
+import type { EventKind } from '../overview/scan/eventKinds.ts'
+import { hasKind, isLongPause, isRoutine, isShortPause, spanMs } from './rowFacts.ts'
+import type { Wording } from './types.ts'
+
+export interface Launch {
+  /** The accept, or the launch message if that arrived first. The collapsed launch takes its place. */
+  readonly head: DiagramRow
+  readonly rows: DiagramRow[]
+  /** The steps since a download or a long pause. They join `rows` only if the launch goes on. */
+  pending: DiagramRow[]
+  state: 'starting' | 'running' | 'over'
+}
+
+const BEFORE_ACCEPT: readonly EventKind[] = ['revive', 'offer', 'shareComparison', 'heldOffer', 'reserve']
+const DOWNLOADS: readonly EventKind[] = ['pull', 'fetch', 'download']
+const STEPS: readonly EventKind[] = ['accept', 'launch', 'start', 'handOver', 'daemonStarts', 'poll', 'pollAnswer']
+const STARTING_STATES: ReadonlySet<string | undefined> = new Set(['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING'])
+
+/** In a quicker launch, the way of the last status update would make its time disagree with the result’s. */
+const MIN_SHOWN_MS = 500
+
+export const isPassedCheck = (row: DiagramRow): boolean => hasKind(row, 'healthy', 'healthyUpdate') && isRoutine(row)
+const isRunning = (row: DiagramRow): boolean => hasKind(row, 'status') && row.taskState === 'TASK_RUNNING'
+
+class LaunchFinder {
+  readonly launches: Launch[] = []
+  private readonly byTask = new Map<string, Launch>()
+  /** The rows that lead to the next accept. */
+  private leadIn: DiagramRow[] = []
+  private readonly healthyTasks: ReadonlySet<string>
+
+  constructor(rows: readonly DiagramRow[]) {
+    this.healthyTasks = new Set(rows.filter(isPassedCheck).flatMap(({ tasks = [] }) => tasks))
+  }
+
+  read(row: DiagramRow): void {
+    if (row.shape === 'pause' || hasKind(row, 'longWait')) return this.readWait(row)
+    const { tasks = [] } = row
+    const launch = this.byTask.get(tasks.find((task) => this.byTask.has(task)) ?? '')
+    if (!isRoutine(row) || hasKind(row, 'kill')) {
+      if (launch) launch.state = 'over'
+      if (hasKind(row, 'accept', ...BEFORE_ACCEPT)) this.leadIn = []
+    } else if (hasKind(row, ...BEFORE_ACCEPT)) this.leadIn.push(row)
+    else if (hasKind(row, 'decline') && !row.accepts?.length) this.leadIn = []
+    else if (hasKind(row, 'accept', 'launch') && !launch) this.begin(row)
+    else if (launch && launch.state !== 'over') this.addStep(launch, row)
+  }
+
+  private readWait(row: DiagramRow): void {
+    const last = this.launches.at(-1)
+    if (last?.state === 'starting' && !hasKind(row, 'offerWait')) last.pending.push(row)
+    else if (isShortPause(row)) this.leadIn.push(row)
+    if (isShortPause(row)) return
+    this.leadIn = []
+    for (const launch of this.launches) if (launch.state === 'running') launch.state = 'over'
+  }
+
+  private begin(head: DiagramRow): void {
+    const launch: Launch = { head, rows: [...this.leadIn, head], pending: [], state: 'starting' }
+    for (const task of head.tasks ?? []) this.byTask.set(task, launch)
+    this.launches.push(launch)
+    this.leadIn = []
+  }
+
+  private addStep(launch: Launch, row: DiagramRow): void {
+    const isUpdate = hasKind(row, 'status', 'report') && STARTING_STATES.has(row.taskState)
+    const passesLater = hasKind(row, 'checkFails') && row.tasks?.every((task) => this.healthyTasks.has(task))
+    if (hasKind(row, ...DOWNLOADS)) launch.pending.push(row)
+    if (!hasKind(row, ...STEPS) && !isUpdate && !passesLater && !isPassedCheck(row)) return
+    launch.rows.push(...launch.pending, row)
+    launch.pending = []
+    if (hasKind(row, 'accept')) for (const task of row.tasks ?? []) this.byTask.set(task, launch)
+    if (isRunning(row)) launch.state = 'running'
+  }
+}
+
+/** `keepsWaiting`: whether a decline is the reason for a wait. Other declines join the launch on the same offers. */
+export function launchesIn(rows: readonly DiagramRow[], keepsWaiting: (decline: DiagramRow) => boolean): Launch[] {
+  const finder = new LaunchFinder(rows)
+  for (const row of rows) finder.read(row)
+  for (const row of rows) {
+    const { accepts = [] } = row
+    if (accepts.length === 0 || !isRoutine(row) || keepsWaiting(row)) continue
+    const sameOffers = new Set(accepts)
+    const isItsAccept = (one: DiagramRow) => hasKind(one, 'accept') && one.records.some((sent) => sameOffers.has(sent))
+    finder.launches.find((launch) => launch.rows.some(isItsAccept))?.rows.push(row)
+  }
+  return finder.launches
+}
+
+const drawnLabelOf = ({ drawnLabel, label }: DiagramRow): string => drawnLabel ?? label
+
+function launchLabels({ words, phrases }: Wording, head: DiagramRow, rows: readonly DiagramRow[], fromMs: number) {
+  const messages = rows.filter((row) => hasKind(row, 'launch'))
+  const [message] = messages
+  if (!message || messages.length > 1) return { label: head.label, shortLabel: head.shortLabel }
+  const shortLabel = drawnLabelOf(message)
+  const placed = words.t('launch.on', { launch: shortLabel, agents: phrases.agentOrCount(message.agents ?? []) })
+  const ms = Math.round(((rows.findLast(isRunning)?.atMs ?? fromMs) - fromMs) / 100) * 100
+  const timed = ms < MIN_SHOWN_MS ? placed : words.t('launch.took', { launch: placed, time: phrases.duration(ms) })
+  const pause = greatest(rows.filter(isLongPause), spanMs)
+  const label = pause?.cause ? words.t('launch.mostly', { launch: timed, pause: pause.cause }) : timed
+  return { label, shortLabel }
+}
+
+export function launchRow(
+  wording: Wording,
+  head: DiagramRow,
+  rows: readonly DiagramRow[],
+  isOpen: boolean,
+): DiagramRow {
+  const { owner, completeOrdinal, repeat } = head
+  const fromMs = rows.find(({ events }) => events)?.span?.fromMs ?? rows.find(({ atMs }) => atMs)?.atMs ?? 0
+  const reached = new Set(rows.flatMap(({ hops }) => hops.map(({ to }) => to)))
+  const launch = {
+    from: owner ? `framework:${owner.framework}` : 'schedulers',
+    to: ['daemons', 'executors', 'agents'].find((lane) => reached.has(lane)) ?? 'master',
+    action: wording.words.t(isOpen ? 'launch.collapse' : 'launch.expand'),
+  }
+  return {
+    ...launchLabels(wording, head, rows, fromMs),
+    id: `fold-${head.id}`,
+    shape: 'fold',
+    phase: 'launch',
+    fold: { ordinal: foldOrdinalOf(head), isOpen, launch },
+    span: { fromMs, toMs: fromMs },
+    owner,
+    colorOwner: owner,
+    completeOrdinal,
+    repeat,
+    records: [],
+    hops: [],
+    lane: null,
+    isTrouble: false,
+  }
+}
+
+export const foldOrdinalOf = ({ records, completeOrdinal }: DiagramRow): number => records[0] ?? completeOrdinal

@@ -1,0 +1,106 @@
+/** Builds the rows of several open chapters, so that they read as one sequence. */
+import { getOrAdd } from '#base/collections.ts'
+import { max, sum } from 'd3'
+import { diagramModelOf } from '../diagram/diagram.ts'
+import { labelledPause } from '../diagram/rows.ts'
+import type { DiagramRow } from '../diagram/types.ts'
+import { countStepsUntil } from '../history/steps.ts'
+import type { Chapter } from '../overview/chapter.ts'
+import { lastValueCache } from '../overview/overview.ts'
+import { rowsAndStopsOf } from '../overview/stops.ts'
+import { roundedTime } from '../result/impactText.ts'
+import { componentName } from '../text/names.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
+import { annotateRows, causeDuring } from './annotations.ts'
+import { pastOutages } from './outages.ts'
+import { LONG_PAUSE_MS, pauseLabel, withSlopesKept } from './rowFacts.ts'
+import type { IncidentContext, OpenChapter } from './types.ts'
+
+const MAX_CACHED_CHAPTERS = 30
+const cacheOf = memoizePerTrace(() => new Map<string, ReturnType<typeof lastValueCache<OpenChapter>>>())
+
+/** What a chapter's rows depend on. Those of a cause rarely change while playback is in a later chapter. */
+function progressOf({ scan, now, current }: IncidentContext, { id }: Chapter): readonly number[] {
+  const log = scan.chaptersById.get(id)
+  if (!log || id === current.id) return [now.ordinal, now.trace.count]
+  const count = countStepsUntil(log.events, now.ordinal)
+  const isSettled = now.at - scan.timeOf(log.events[count - 1]?.ordinal ?? 0) > LONG_PAUSE_MS
+  const completeCount = sum(rowsAndStopsOf(scan, log).rows, (row) => Number(row.completeOrdinal <= now.ordinal))
+  return [count, completeCount, Number(isSettled)]
+}
+
+function ownRows(context: IncidentContext, chapter: Chapter): OpenChapter {
+  const { now, view, words, blocking } = context
+  const cache = cacheOf(now.trace)
+  if (cache.size > MAX_CACHED_CHAPTERS) cache.clear()
+  const inputs = [
+    chapter,
+    words.lang,
+    view.dialect,
+    view.revealed?.join(),
+    blocking?.wait,
+    ...progressOf(context, chapter),
+  ]
+  return getOrAdd(
+    cache,
+    chapter.id,
+    lastValueCache<OpenChapter>,
+  )(inputs, () => {
+    const plain = diagramModelOf(now.trace, now.scenario, view, words).bodyAt(chapter.id, now.ordinal)
+    return { chapter, plain, rows: annotateRows(context, chapter, plain.slice(0, plain.count)) }
+  })
+}
+
+/**
+ * Leaves out the rows that a lower chapter shows too. One that also covers another app's messages stays, without the
+ * shared records, or that app's loss would be missing.
+ */
+function withoutShared(rows: readonly DiagramRow[], lower: readonly DiagramRow[]): readonly DiagramRow[] {
+  const keyOf = ({ events }: DiagramRow, record: number): string => `${events?.kind} ${record}`
+  const shown = new Set(lower.flatMap((row) => row.records.map((record) => keyOf(row, record))))
+  const own = rows.flatMap((row) => {
+    const records = row.records.filter((record) => !shown.has(keyOf(row, record)))
+    return records.length === row.records.length ? row : records.length === 0 ? [] : { ...row, records }
+  })
+  const ids = new Set(own.map(({ id }) => `pause-${id}`))
+  return withSlopesKept(
+    rows,
+    own.filter(({ id, shape, events }) => shape !== 'pause' || events || ids.has(id)),
+  )
+}
+
+/** The pause between a chapter's last record and the next open chapter, if its cause is known. */
+function pauseBetween(context: IncidentContext, { chapter, rows }: OpenChapter, next: Chapter): readonly DiagramRow[] {
+  const { scan, now, words, phrases } = context
+  const last = rows.at(-1)
+  if (last?.atMs === undefined) return []
+  const fromMs = Math.max(last.atMs, scan.timeOf(max(rows, ({ records }) => records.at(-1)) ?? 0))
+  const span = { fromMs, toMs: next.fromMs }
+  if (span.toMs - fromMs < LONG_PAUSE_MS) return []
+  const pause = (label: string): DiagramRow => ({
+    ...labelledPause(`pause-after-${chapter.id}`, label, last.completeOrdinal),
+    phase: last.phase ?? 'other',
+    span,
+  })
+  const outage = pastOutages(scan, now).find((one) => one.fromMs === chapter.fromMs && one.toMs >= span.toMs)
+  if (outage) {
+    const [name, time] = [componentName(words, outage.component), roundedTime(phrases, span.toMs - outage.fromMs)]
+    return [{ ...pause(words.t('pause.down', { name, time })), isTrouble: true }]
+  }
+  const cause = causeDuring(context, next, span)
+  return cause ? [{ ...pause(pauseLabel(context, span, cause)), cause }] : []
+}
+
+/** `chapters` are the open ones, from top to bottom. `markedId` is a row that keeps its place even if it is shared. */
+export function openRows(context: IncidentContext, chapters: readonly Chapter[], markedId?: string): OpenChapter[] {
+  const all = chapters.map((chapter) => ownRows(context, chapter))
+  return all.map((open, index) => {
+    const lower = all.slice(index + 1)
+    if (!lower[0] || open.rows.some(({ id }) => id === markedId)) return open
+    const rows = withoutShared(
+      open.rows,
+      lower.flatMap((one) => one.rows),
+    )
+    return { ...open, rows: [...rows, ...pauseBetween(context, open, lower[0].chapter)] }
+  })
+}

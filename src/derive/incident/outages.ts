@@ -1,0 +1,43 @@
+/** Trouble that is over: past outages of the master and the schedulers, and chapters that are no longer bad news. */
+import { lacksInstances } from '../history/service.ts'
+import { outagesOf, stepAt, stepsUntil, troubledComponentsUntil } from '../history/steps.ts'
+import type { Chapter, LaneId } from '../overview/chapter.ts'
+import { scanOf } from '../overview/overview.ts'
+import type { Scan } from '../overview/scan/scan.ts'
+import { faultRepairedBy } from '../repairs.ts'
+import { isStuck, workloadOfChapter } from '../result/subject.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+
+export interface PastOutage {
+  readonly component: string
+  readonly lane: LaneId
+  readonly fromMs: number
+  readonly toMs: number
+}
+
+export function pastOutages({ history }: Scan, now: TraceMoment): readonly PastOutage[] {
+  return troubledComponentsUntil(history, now.ordinal).flatMap((component) => {
+    if (component.kind === 'agent') return []
+    const lane: LaneId = component.kind === 'master' ? 'master' : `framework:${component.id}`
+    return outagesOf(component, now)
+      .filter(({ state, open }) => state === 'down' && !open)
+      .map(({ fromMs, toMs }) => ({ component: component.id, lane, fromMs, toMs }))
+  })
+}
+
+export function isTroubleOver({ trace, scenario, ordinal }: TraceMoment, chapter: Chapter): boolean {
+  const scan = scanOf(trace, scenario)
+  const workload = workloadOfChapter(scan, chapter)
+  if (workload && chapter.outcome !== 'refused') {
+    const isSuperseded = Boolean(scan.chaptersById.get(chapter.id)?.nextChapterAt(ordinal))
+    return isSuperseded || (!isStuck(chapter) && !lacksInstances(workload, ordinal))
+  }
+  const isLater = (step: { readonly ordinal: number }): boolean => step.ordinal > chapter.firstOrdinal
+  const actions = stepsUntil(scan.history.actions, ordinal)
+  const steps = scan.history.component(chapter.subject ?? '')?.steps ?? []
+  if (!stepAt(steps, ordinal)?.states.length) return steps.some(isLater) || actions.some(isLater)
+  return (
+    stepsUntil(steps, ordinal).some((step) => isLater(step) && step.states.length === 0) ||
+    actions.some((action) => isLater(action) && faultRepairedBy(actions, action)?.ordinal === chapter.firstOrdinal)
+  )
+}

@@ -1,0 +1,28 @@
+import type { FeatureWords } from '#content/locales/words.ts'
+import type { DiagramBody, DiagramRow } from '../diagram/types.ts'
+import type { Chapter } from '../overview/chapter.ts'
+import type { Phrases } from '../overview/phrases.ts'
+import type { Scan } from '../overview/scan/scan.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import type { ViewOptions } from '../view.ts'
+import type { BlockingOffer } from './chapters.ts'
+
+export interface Wording {
+  readonly words: FeatureWords<'overview'>
+  readonly phrases: Phrases
+}
+
+export interface IncidentContext extends Wording {
+  readonly now: TraceMoment
+  readonly scan: Scan
+  readonly view: ViewOptions
+  readonly current: Chapter
+  readonly blocking: BlockingOffer | null
+}
+
+export interface OpenChapter {
+  readonly chapter: Chapter
+  /** The chapter's rows as every other view has them. */
+  readonly plain: DiagramBody
+  readonly rows: readonly DiagramRow[]
+}

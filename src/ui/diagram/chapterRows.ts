@@ -1,0 +1,124 @@
+/** The props of each open chapter's rows: what is emphasized, which card is shown, and what a click does. */
+import type { DiagramBody, DiagramModel, DiagramRow, Fold } from '#derive/diagram/types.ts'
+import { indexOfRow } from '#derive/incident/rowFacts.ts'
+import type { Chapter } from '#derive/overview/chapter.ts'
+import type { ContextMenuState } from '#store/session/openPanels.ts'
+import { chooseContents, type ShownContents } from './contents/chooseContents.ts'
+import type { DiagramProps } from './Diagram.tsx'
+import { emphasize } from './emphasis.ts'
+import type { ChapterRows } from './Sequence.tsx'
+
+interface Open {
+  readonly chapter: Chapter
+  readonly body: DiagramBody
+  readonly isCompact?: boolean
+}
+
+function activeEmphasis(props: DiagramProps, { body, chapter }: Open, isSelectionNew: boolean) {
+  const emphasis = emphasize(body, props, isSelectionNew)
+  const ordinal = props.statusOrdinal ?? props.ordinal
+  const contents = chooseContents({ ...props, ...emphasis, ordinal, body, owner: chapter.owner })
+  if (!props.contentsCursor?.isPastRow || props.flight) return { ...emphasis, contents }
+  // At a result no message is under way. Only a row that shows what is being waited for stays bold.
+  return { ...emphasize(body, { ...props, isFinished: !contents?.own }, isSelectionNew), activeLanes: [], contents }
+}
+
+function passiveEmphasis(props: DiagramProps, { body }: Open, isLater: boolean) {
+  const emphasis = emphasize(body, { ...props, selection: null, selectedRow: null, isAside: true, isLater }, false)
+  return { ...emphasis, contents: null, isPassive: true }
+}
+
+function pastWaitIn({ incident, selection }: DiagramProps, body: DiagramBody): ShownContents | null {
+  const wait = typeof selection === 'number' ? null : incident?.plan.pastWait
+  if (!wait) return null
+  const rows = body.slice(0, body.count)
+  const index = indexOfRow(rows, wait.rowId)
+  const [rowId, { contents, atMs }] = [rows[index]?.id, wait]
+  if (rowId === undefined) return null
+  const own = { rowId, contents }
+  return { index, key: rowId, room: 'none', own, atMs, fromMs: atMs, flight: null, awaited: null, isPast: true }
+}
+
+function rowHandlers(props: DiagramProps) {
+  const { trace, view, selection, selectedRow, onSelect, onSeek, onState, onView, onMenu } = props
+  // A row can stand for several records, such as a message's sending and its delivery. We prefer the sending.
+  const mainOrdinalOf = (row: DiagramRow) => {
+    const { records } = row.members?.find((member) => member.id === row.id && member.records.length > 0) ?? row
+    return records.find((record) => trace.typeOf(record) === 'sent') ?? records[0]
+  }
+  const select = (row: DiagramRow): void => onSelect?.(mainOrdinalOf(row) ?? null, row)
+  const toggle = (row: DiagramRow, { ordinal, isOpen, launch }: Fold): void => {
+    const others = view.open.filter((other) => other !== ordinal)
+    // A selected step would keep its launch open.
+    if (launch && isOpen && typeof selection === 'number') onSelect?.(null, row)
+    onView?.({ open: isOpen ? others : [...others, ordinal] })
+  }
+  const onRow = (row: DiagramRow): void => {
+    // Several rows may show the selected record. `selectedRow` then has the id of the one that is meant.
+    const isSelected = selectedRow ? row.id === selectedRow : row.records.includes(selection ?? -1)
+    if (row.fold) toggle(row, row.fold)
+    else if (isSelected) onSelect?.(null, row)
+    else select(row)
+  }
+  // Clearing the selection could collapse the row that has just got the focus.
+  const onSelectRow = (row: DiagramRow): void =>
+    props.incident && (row.fold || row.records.length === 0) ? undefined : select(row)
+  const openMenu = (row: DiagramRow, position: Omit<ContextMenuState, 'what'>): void => {
+    select(row)
+    onMenu?.({ what: { kind: 'message', ordinal: mainOrdinalOf(row) ?? -1 }, ...position })
+  }
+  return { onRow, onSelectRow, onRowMenu: onMenu && openMenu, onSeek, onState }
+}
+
+/** A selected row that two open chapters share is drawn in the lower one, under that chapter's id. */
+function withDrawnSelection(props: DiagramProps, open: readonly Open[], openId: string | null) {
+  const { incident, selection, selectedRow } = props
+  if (!incident || typeof selection !== 'number') return { props, activeId: openId }
+  const own = incident.open.find(({ rows }) => rows.some(({ id }) => id === selectedRow))
+  if (own) return { props, activeId: own.chapter.id }
+  const other = open.findLast(({ body }) => body.indexOf(selection) >= 0)
+  return { props: { ...props, selectedRow: null }, activeId: other?.chapter.id ?? openId }
+}
+
+/** The *active* chapter has the current or selected row. Only it scrolls the view and takes the Tab key. */
+export function chapterRows(
+  given: DiagramProps,
+  { model, open, openId }: { model: DiagramModel; open: readonly Open[]; openId: string | null },
+  isSelectionNew: boolean,
+) {
+  const { props, activeId } = withDrawnSelection(given, open, openId)
+  const { incident, selection, subjects, markers, ordinal } = props
+  const activeIndex = open.findIndex(({ chapter }) => chapter.id === activeId)
+  const entries = open.map((one, index) => {
+    const { chapter, body, isCompact } = one
+    const isLater = typeof selection === 'number' && activeIndex >= 0 && index > activeIndex
+    const emphasis =
+      index === activeIndex ? activeEmphasis(props, one, isSelectionNew) : passiveEmphasis(props, one, isLater)
+    const isResult = incident?.plan.situation.result && typeof (selection ?? props.anchor) !== 'number'
+    const whole = isResult && (isCompact || incident.plan.ids.length > 1) ? incident.plan.ids : undefined
+    const rows = {
+      ...emphasis,
+      ...rowHandlers(props),
+      target: { ...emphasis.target, chapterIds: whole },
+      contents: pastWaitIn(props, body) ?? emphasis.contents,
+      subjects: [...(subjects?.records ?? []), ...(subjects?.states ?? [])],
+      transition: props.transition,
+      body,
+      isCompact,
+      sparePxPerRow: incident?.plan.sparePxPerRow,
+      isTabStop: index === Math.max(0, activeIndex),
+      flight: props.flight,
+      stackRows: props.stackRows,
+      isAnimated: props.isAnimated,
+      pastOutages: incident?.outages,
+      markers: markers?.filter(
+        (marker) => marker.ordinal <= ordinal && model.defaultChapterAt(marker.ordinal) === chapter.id,
+      ),
+      fromMs: chapter.fromMs,
+      times: props.view.figure === 'overview' ? 'gaps' : 'all',
+    } satisfies ChapterRows
+    return [chapter.id, rows] as const
+  })
+  const byChapter = new Map(entries)
+  return { byChapter, activeId: activeIndex < 0 ? null : activeId, active: byChapter.get(activeId ?? '') ?? null }
+}

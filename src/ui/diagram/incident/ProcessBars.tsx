@@ -1,0 +1,56 @@
+/** One drawing behind all open chapters, so that a bar does not break at a chapter's line. It follows the drawn rows. */
+import type { Bars } from '#derive/incident/bars.ts'
+import { getOrAdd } from '#base/collections.ts'
+import { type ReactNode, type Ref, useImperativeHandle, useRef } from 'react'
+import { useWords } from '../../widgets/context.ts'
+import { chapterElement, placedRowOf, rowElement, rowTopIn, topIn } from '../listElements.ts'
+import { renderSvgNodes, setAttributes } from '../nodes.ts'
+import styles from '../rows.module.css'
+import { type BarScene, barShapes, TAIL_PX } from './barShapes.ts'
+
+interface Props extends Pick<BarScene, 'columns' | 'colorOf'> {
+  readonly bars: Bars
+  /** Gets the function that draws the bars. Call it whenever rows have moved. */
+  readonly ref: Ref<() => void>
+}
+
+function yOfPosition(area: HTMLElement, { anchors }: Bars, position: number): number {
+  const anchor = anchors[position] ?? anchors.at(-1)
+  const chapter = anchor && chapterElement(area, anchor.chapterId)
+  const svg = chapter?.querySelector<SVGSVGElement>('svg[role=group]')
+  if (!anchor || !chapter || !svg) return 0
+  const isEnd = position === anchors.length
+  if (!isEnd && anchor.rowId === null) return topIn(area, position === 0 ? svg : chapter)
+  const row = isEnd ? null : rowElement(svg, anchor.rowId ?? '')
+  if (row) return rowTopIn(area, row) + placedRowOf(row).y
+  // A long chapter draws only a window of its rows. The others are out of sight, above it or below.
+  const isAbove = !isEnd && anchor.index < Number(svg.dataset['first'])
+  return topIn(area, svg) + (isAbove ? 0 : svg.height.baseVal.value + Number.parseFloat(svg.style.marginBottom))
+}
+
+export function ProcessBars({ bars, columns, colorOf, ref }: Props): ReactNode {
+  const { t, list, series } = useWords('overview')
+  const svg = useRef<SVGSVGElement>(null)
+  useImperativeHandle(ref, () => () => {
+    const area = svg.current?.parentElement
+    if (!svg.current || !area) return
+    const ys = new Map<number, number>()
+    const yOf = (position: number) => getOrAdd(ys, position, () => Math.round(yOfPosition(area, bars, position)))
+    renderSvgNodes(svg.current, barShapes({ ...bars, columns, colorOf, yOf }))
+    setAttributes(svg.current, { height: yOf(bars.anchors.length) + TAIL_PX })
+  })
+  const names = bars.totals.map(({ name }) => name)
+  const alive = names.length > 0 ? t('bars.label', { names: list(names) }) : t('bars.none')
+  return (
+    <svg
+      ref={svg}
+      className={`${styles.rows} ${styles.bars}`}
+      width={columns.width}
+      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a drawing
+      role="img"
+      aria-label={series([alive, ...(bars.bracket ? [bars.bracket.lines.join(' ')] : [])])}
+      data-picture
+      data-bars
+    />
+  )
+}

@@ -1,0 +1,88 @@
+/** The shapes of the process bars and the bracket. They stand right of their lifeline, clear of arrows and badges. */
+import { clamp } from '#base/clamp.ts'
+import { type Bar, type Bars, columnCount } from '#derive/incident/bars.ts'
+import type { Owner } from '#derive/trace/owners.ts'
+import { greatest, max } from 'd3'
+import { textMeasurer } from '../../widgets/textWidth.ts'
+import type { Columns } from '../columns.ts'
+import { type SvgNode, svgNode } from '../nodes.ts'
+
+/** Below the last row: room for the names of the bars that are still alive. */
+export const TAIL_PX = 18
+const OFFSET_PX = 12
+const PITCH_PX = { least: 5, most: 9 }
+const BRACKET_PX = { tick: 4, toText: 4, line: 14 }
+const CROSS_PX = 6
+
+export interface BarScene extends Bars {
+  readonly columns: Columns
+  readonly colorOf: (owner: Owner | null) => string
+  /** The y of an anchor's position. */
+  readonly yOf: (position: number) => number
+}
+
+type BarLook = Pick<Bar, 'parts' | 'to' | 'end' | 'isOld'>
+
+export function barParts(
+  { parts, to, end, isOld }: BarLook,
+  x: number,
+  width: number,
+  yOf: BarScene['yOf'],
+): SvgNode[] {
+  const shapes = parts.map((part) => {
+    const bottom = yOf(part.to) - (end && part.to === to ? CROSS_PX - 1 : 0)
+    const y = Math.min(yOf(part.from), bottom - 2)
+    const look = `${part.isServing ? 'serving' : 'starting'}${isOld ? ' old' : ''}`
+    return svgNode('rect', { class: look, x: x + 0.5, y, width: width - 1, height: bottom - y, rx: 1.5 })
+  })
+  const cross = `M${x},${yOf(to) - CROSS_PX / 2}l${width},${CROSS_PX}m0,${-CROSS_PX}l${-width},${CROSS_PX}`
+  return end ? [...shapes, svgNode('path', { class: `end ${end}`, d: cross })] : shapes
+}
+
+const widthOf = (text: string): number => textMeasurer('600 12px')(text)
+
+/** A bracket has no tick at an end that lies outside the open chapters. Beside many bars, its text runs along it. */
+function bracketShape({ bracket, anchors, columns, yOf }: BarScene, x: number): SvgNode[] {
+  const longest = bracket && greatest(bracket.stretches, ({ from, to }) => yOf(to) - yOf(from))
+  if (!longest) return []
+  const { tick, toText, line } = BRACKET_PX
+  const d = bracket.stretches.map(
+    ({ from, to }) => `M${from > 0 ? x - tick : x},${yOf(from)}H${x}V${yOf(to)}h${to < anchors.length ? -tick : 0}`,
+  )
+  const [left, middle] = [x + toText, (yOf(longest.from) + yOf(longest.to)) / 2]
+  if (left + line > columns.width) return []
+  const top = middle + 4 - ((bracket.lines.length - 1) * line) / 2
+  const spans = bracket.lines.map((text, i) => svgNode('tspan', { x: left, y: top + i * line }, `${text} `))
+  const sideways = { 'text-anchor': 'middle', transform: `translate(${left + 2} ${middle}) rotate(90)` }
+  const text = bracket.lines.every((one) => left + widthOf(one) <= columns.width)
+    ? svgNode('text', {}, spans)
+    : svgNode('text', sideways, bracket.lines.join(' '))
+  const attributes = { key: 'bracket', class: `bracket${bracket.isTrouble ? ' failed' : ''}` }
+  return [svgNode('g', attributes, [svgNode('path', { d: d.join('') }), text])]
+}
+
+function totalsShape({ totals, anchors, columns, colorOf, yOf }: BarScene, middle: number): SvgNode {
+  const texts = totals.map(({ name, count }) =>
+    totals.length > 1 || widthOf(name) > columns.columnWidth ? String(count) : name,
+  )
+  const x = Math.min(middle, columns.width - 2 - widthOf(texts.join('  ')) / 2)
+  const spans = totals.map(({ owner }, i) => svgNode('tspan', { fill: colorOf(owner), dx: i && 10 }, texts[i]))
+  return svgNode('text', { key: 'totals', class: 'totals', x, y: yOf(anchors.length) + TAIL_PX - 5 }, spans)
+}
+
+export function barShapes(scene: BarScene): readonly SvgNode[] {
+  const { bars, bracket, columns, lane, colorOf, yOf } = scene
+  const left = (columns.x(lane) ?? 0) + OFFSET_PX
+  const count = columnCount(bars)
+  const bracketPx = bracket ? BRACKET_PX.tick + BRACKET_PX.toText + (max(bracket.lines, widthOf) ?? 0) : 0
+  const pitch = clamp(Math.floor((columns.width - left - bracketPx - 1) / count), PITCH_PX.least, PITCH_PX.most)
+  const right = left + count * pitch
+  const shapes = bars.map((bar) =>
+    svgNode('g', { class: 'bar', style: `--color: ${colorOf(bar.owner)}` }, [
+      svgNode('title', {}, bar.name),
+      ...barParts(bar, left + bar.column * pitch, Math.min(6, pitch - 1.5), yOf),
+    ]),
+  )
+  const bracketX = Math.max(right, columns.right) + BRACKET_PX.tick + 0.5
+  return [...shapes, ...bracketShape(scene, bracketX), totalsShape(scene, (left + right) / 2)]
+}

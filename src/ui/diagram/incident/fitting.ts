@@ -1,0 +1,48 @@
+/** Measures whether an incident fits into the diagram, with the layout that would draw it. */
+import { cardOf } from '#derive/contents/cardOf.ts'
+import type { SpareHeight } from '#derive/incident/incident.ts'
+import type { Chapter } from '#derive/overview/chapter.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import { sum } from 'd3'
+import { textMeasurer } from '../../widgets/textWidth.ts'
+import type { Size } from '../../widgets/useSize.ts'
+import { type Columns, fitColumns, NARROW_PX } from '../columns.ts'
+import { layoutCard } from '../contents/cardLayout.ts'
+import { DROP_PX, LOW_DIAGRAM_PX, maxCardWidth, POINTER_PX } from '../contents/placeCard.ts'
+import { type DiagramWords, overviewLanes } from '../lanes.ts'
+import { rowContextOf } from '../rowContext.ts'
+import { layoutRows } from '../rowStack.ts'
+import { TAIL_PX } from './barShapes.ts'
+
+const MIN_ROW_PX = 20
+const LANE_HEADS_PX = 52
+/** A chapter's line: its height with one and with two lines of text, and the width of all but its two texts. */
+const LINE_PX = { single: 31, wrapped: 45, fixedWidth: 125 }
+
+function lineHeight({ label, result }: Chapter, width: number): number {
+  const textPx = textMeasurer(`600 ${width < NARROW_PX ? 13 : 15}px`)(label) + textMeasurer('400 13px')(result)
+  return textPx + LINE_PX.fixedWidth > width ? LINE_PX.wrapped : LINE_PX.single
+}
+
+const tailOf = ({ right, width }: Columns): number => (right < width ? TAIL_PX : 0)
+
+export function spareHeightIn({ width, height }: Size, words: DiagramWords, { frameworks }: Scenario): SpareHeight {
+  return (lines, open, card) => {
+    const allRows = open.flatMap(({ rows }) => rows)
+    if ((allRows.length + lines.length) * MIN_ROW_PX > height) return -Infinity
+    const options = { width, hasGutter: true, hasBars: true, folded: {}, highlighted: [] }
+    const columns = fitColumns(overviewLanes(words, frameworks, allRows), options)
+    const rowsPx = sum(open, ({ rows, isCompact, chapter: { fromMs } }) => {
+      const context = rowContextOf(words, { columns, fromMs, isCompact, isOverview: true, times: 'gaps' })
+      return layoutRows(rows, context).height
+    })
+    const room = {
+      maxWidth: maxCardWidth(width),
+      isOneLine: height + LANE_HEADS_PX < LOW_DIAGRAM_PX,
+      colorOf: () => '',
+    }
+    const cardPx = card ? layoutCard(cardOf(words, card, Infinity), room).height + POINTER_PX + DROP_PX : 0
+    const linesPx = sum(lines, (line, index) => lineHeight(line, index === 0 ? width : columns.right))
+    return height - rowsPx - cardPx - linesPx - tailOf(columns)
+  }
+}

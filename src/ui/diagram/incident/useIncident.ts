@@ -1,0 +1,93 @@
+/** Connects `derive/incident` to the page: which moment it is planned for, and what the user has expanded. */
+import { type Bars, barsOf } from '#derive/incident/bars.ts'
+import { type IncidentPlan, planIncident, showIncident, type ShownChapter } from '#derive/incident/incident.ts'
+import { type PastOutage, pastOutages } from '#derive/incident/outages.ts'
+import type { Moment } from '#derive/moment/moment.ts'
+import { lastValueCache } from '#derive/overview/overview.ts'
+import { isLive } from '#store/live/live.ts'
+import { useState } from 'react'
+import { useOpenPanels, useSession, useWords } from '../../widgets/context.ts'
+import type { Size } from '../../widgets/useSize.ts'
+import type { Highlights } from '../emphasis.ts'
+import { spareHeightIn } from './fitting.ts'
+
+export interface Incident {
+  readonly plan: IncidentPlan
+  readonly open: readonly ShownChapter[]
+  readonly bars: Bars | null
+  readonly outages: readonly PastOutage[]
+  readonly toggle: (chapterId: string) => void
+}
+
+const keyOf = (moment: Moment | null): string => `${moment?.now.ordinal} ${moment?.chapter?.id}`
+
+/** Selecting a row must not rearrange the chapters around it, so the incident is that of the moment before the click. */
+function useIncidentMoment(moment: Moment): () => Moment {
+  const [atChapter, setAtChapter] = useState<Moment | null>(null)
+  const { isSelected, unselected, now } = moment
+  const isWithin = atChapter?.now.trace === now.trace && now.ordinal <= atChapter.now.ordinal
+  const wanted = isSelected ? (isWithin ? atChapter : null) : unselected ? moment : null
+  if (keyOf(wanted) !== keyOf(atChapter)) setAtChapter(wanted)
+  return () => wanted ?? unselected?.() ?? moment
+}
+
+/** Playback passes many summaries. Only the one at which it has paused counts, until the next row arrives. */
+function useIsAtResult(moment: Moment | null): boolean {
+  const [isPlaying, isLiveSession] = [useSession(({ playing }) => playing), useSession(isLive)]
+  const isScrubbing = useOpenPanels(({ scrubbing }) => scrubbing)
+  const [pausedAt, setPausedAt] = useState('')
+  if (!moment || isScrubbing || moment.isArriving) return false
+  if (isLiveSession) return moment.isResult && moment.result !== null
+  const place = `${moment.chapter?.id} ${moment.row?.id}`
+  const isAtResult = (!isPlaying || pausedAt === place) && moment.result !== null
+  if (pausedAt !== (isAtResult ? place : '')) setPausedAt(isAtResult ? place : '')
+  return isAtResult
+}
+
+/** A chapter that the user has expanded stays open in its run. One that they have collapsed does until the moment changes. */
+function useToggledChapters(moment: Moment) {
+  const [trace, key] = [moment.now.trace, keyOf(moment)]
+  const [state, setState] = useState({ trace, key, toggled: new Map<string, boolean>() })
+  const isValid = ([, isOpen]: [string, boolean]): boolean => state.trace === trace && (isOpen || state.key === key)
+  const toggled = new Map([...state.toggled].filter(isValid))
+  if (toggled.size < state.toggled.size) setState({ trace, key, toggled })
+  const set = (id: string, isOpen: boolean) => setState({ trace, key, toggled: new Map(toggled).set(id, isOpen) })
+  return [toggled, set] as const
+}
+
+/** Null where the diagram has only one open chapter. `arrivedOrdinal` is behind the moment while a row is animated. */
+export function useIncident(moment: Moment, area: Size, highlights: Highlights, arrivedOrdinal: number) {
+  const words = useWords('overview')
+  const isLab = useOpenPanels(({ lesson, editor }) => lesson === null && editor === null)
+  const isPlaying = useSession(({ playing }) => playing)
+  const incidentMoment = useIncidentMoment(moment)
+  const base = isLab && moment.view.figure === 'overview' ? incidentMoment() : null
+  const isAtResult = useIsAtResult(base)
+  const [toggled, setToggled] = useToggledChapters(moment)
+  const [memoize] = useState(lastValueCache<IncidentPlan | null>)
+  if (!base) return null
+
+  const { trace, scenario, ordinal, at } = base.now
+  const resultKey = isAtResult && `${isPlaying ? Math.floor(at / 1000) : at} ${area.width} ${area.height}`
+  const inputs = [trace, trace.count, trace.truncationCount, scenario, keyOf(base), words.lang, resultKey]
+  const plan = memoize(inputs, () =>
+    planIncident(base, words, isAtResult ? spareHeightIn(area, words, scenario) : null),
+  )
+  if (!plan) return null
+  const { selection, anchor, matches } = highlights
+  const selectedChapter = moment.isSelected && moment.chapter ? [[moment.chapter.id, true] as const] : []
+  const open = showIncident(plan, {
+    view: moment.view,
+    toggled: new Map([...selectedChapter, ...toggled]),
+    revealed: [selection, anchor].filter((record) => typeof record === 'number'),
+    markedId: isAtResult ? undefined : base.row?.id,
+    matches,
+  })
+  return {
+    plan,
+    open,
+    bars: barsOf(plan, open, Math.min(ordinal, arrivedOrdinal)),
+    outages: pastOutages(plan.context.scan, base.now),
+    toggle: (id) => setToggled(id, !open.some(({ chapter }) => chapter.id === id)),
+  } satisfies Incident
+}
