@@ -52,7 +52,7 @@ function upgradeCapacity(fields: FieldsByKind): Setting {
     suggestedAfter: ['upgrade'],
     governsDeployment: true,
     picture: 'track',
-    figures: ['worst', 'most', 'doneAfter'],
+    figures: ['worst', 'peak', 'doneAfter'],
   }
 }
 

@@ -72,7 +72,7 @@ export type FigureId =
   | 'short'
   | 'duplicates'
   | 'worst'
-  | 'most'
+  | 'peak'
   | 'completeAt'
   | 'runsAt'
   | 'reportedAt'

@@ -166,7 +166,7 @@ export default {
   'figure.short': 'Degraded for',
   'figure.duplicates': 'Duplicates',
   'figure.worst': 'At worst',
-  'figure.most': 'Most at once',
+  'figure.peak': 'Peak instances',
   'figure.completeAt': 'Recovered at',
   'figure.runsAt': 'All serving at',
   'figure.startedAt': 'Started at',

@@ -157,7 +157,7 @@ export default {
   'figure.short': '实例不足',
   'figure.duplicates': '重复实例',
   'figure.worst': '最少时',
-  'figure.most': '最多时',
+  'figure.peak': '实例数峰值',
   'figure.completeAt': '补齐于',
   'figure.runsAt': '全部就绪于',
   'figure.startedAt': '启动于',

@@ -14,6 +14,7 @@ import { SETTINGS } from '#model/settings/settings.ts'
 import { max, sum } from 'd3'
 import { circumstancesAt } from './circumstances.ts'
 import { MARKS } from './marks.ts'
+import { peakInstances } from './peak.ts'
 import { placementAt } from './placement.ts'
 import { isTeam, workloadsOf } from './subjects.ts'
 import { trackOf } from './track.ts'
@@ -94,7 +95,7 @@ function upgradeOf(now: TraceMoment, workload: Workload, fromMs: number): Outcom
 /** Counts from the trial's start to the moment. */
 export function outcomeAt(now: TraceMoment, document: ScenarioDocument, trial: Trial): Outcome {
   const { setting, target, fromMs } = trial
-  const { marks: markKind, picture } = SETTINGS[setting]
+  const { marks: markKind, picture, figures } = SETTINGS[setting]
   const workloads = workloadsOf(now, target)
   const track = trackOf(now, target, fromMs)
   const marks = markKind ? MARKS[markKind](now, fromMs, target) : []
@@ -107,6 +108,7 @@ export function outcomeAt(now: TraceMoment, document: ScenarioDocument, trial: T
     wanted: track.at(-1)?.wanted ?? 0,
     ...(isTeam(target.workload) ? completionOfJobs(now, trial) : completionOfApp(now, trial, track)),
     duplicates: doubled[0] ? { count: max(doubled, (step) => step.duplicates) ?? 0, fromMs: doubled[0].atMs } : null,
+    peak: workloads[0] && figures.includes('peak') ? peakInstances(workloads[0], fromMs, now.ordinal) : null,
     upgrade: workloads[0] ? upgradeOf(now, workloads[0], fromMs) : null,
     placement: picture === 'agents' ? placementAt(now, trial) : null,
     circumstances: circumstancesAt(now, document, trial),

@@ -84,6 +84,8 @@ export interface Outcome {
   readonly runsAtMs: number | null
   readonly reportedAtMs: number | null
   readonly duplicates: { readonly count: number; readonly fromMs: number } | null
+  /** The most instances that were starting or running at once. Null if the setting does not show it. */
+  readonly peak: number | null
   /** Null without a deployment. */
   readonly upgrade: { readonly tookMs: number | null; readonly isRolledBack: boolean } | null
   /** Whether an upgrade or a job was still advancing at the end, so that a longer period would see it finish. */

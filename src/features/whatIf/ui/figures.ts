@@ -92,7 +92,7 @@ const FIGURES: Readonly<Record<Exclude<FigureId, 'teams'>, Figure>> = {
       actions.some((one) => actsOn(one, 'link')) || outcomes.some((one) => one.duplicates),
   },
   worst: { cell: ({ service, wanted }, words) => partOf(service.fewest, Math.max(wanted, service.fewest), words) },
-  most: { cell: ({ service }, { number }) => ({ text: number(service.most) }) },
+  peak: { cell: ({ peak }, { number }) => ({ text: number(peak ?? 0) }) },
   completeAt: { cell: ({ runsAtMs }, words, plan) => moment(runsAtMs, words, plan) },
   runsAt: { cell: ({ runsAtMs }, words, plan) => moment(runsAtMs, words, plan) },
   reportedAt: { cell: ({ reportedAtMs }, words, plan) => moment(reportedAtMs, words, plan), isShown: isProcess },
