@@ -7,7 +7,7 @@ export default {
   'machine.chart': 'State chart of {name}, {count} states, {now}',
   'machine.viewOf': 'as seen by {owner}',
   'machine.ownView': 'its own view',
-  'machine.goBack': 'Go back to {s} s',
+  'machine.goBack': 'Go to {s} s',
   'machine.follow': 'Follow the run',
   'machine.numbered': '{name} ({n})',
   'machine.keptBy': '{name}, in {owner}',

@@ -6,7 +6,7 @@ export default {
   'machine.chart': '{name} 的状态图，{count} 个状态，{now}',
   'machine.viewOf': '{owner}所见',
   'machine.ownView': '它自己所见',
-  'machine.goBack': '回到 {s} 秒',
+  'machine.goBack': '转到 {s} 秒',
   'machine.follow': '跟随运行',
   'machine.numbered': '{name}（{n}）',
   'machine.keptBy': '{name}，在{owner}中',

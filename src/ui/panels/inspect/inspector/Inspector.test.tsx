@@ -59,10 +59,10 @@ it.each([
 
 it('explains the selected offer, however many newer ones there are', async () => {
   await renderSelected(<OfferWhy />, 'DECLINE', {
-    agents: [{ id: 'node', count: 4 }],
-    frameworks: [{ id: 'b', kind: 'batch', refuseMs: 0 }],
+    agents: [{ id: 'node', count: 70 }],
+    frameworks: [{ id: 'b', kind: 'batch', startAtMs: 5000 }],
     actions: [],
-    untilMs: 20_000,
+    untilMs: 8000,
   })
   expect(screen.getByRole<HTMLSelectElement>('combobox').selectedIndex).toBe(60)
 })

@@ -96,7 +96,7 @@ function ChartOrTable({ chart, machineId, ordinal, isTable }: ShownMachine & { c
   )
 }
 
-/** Says that the chart shows an earlier moment than the sequence diagram, and offers to move playback there. */
+/** Says that the chart shows a different moment than the sequence diagram, and offers to move playback there. */
 function GoToShownMomentButton({ ordinal }: Pick<ShownMachine, 'ordinal'>): ReactNode {
   const { t, seconds } = useWords('machine')
   const { playback } = useApp()

@@ -36,7 +36,7 @@ export interface ShownMachine {
   readonly machineId: string
   /** The record at which its state is shown. */
   readonly ordinal: number
-  /** Whether the chart shows a clicked transition, and the machine is in another state at the cursor. */
+  /** Whether the chart shows a clicked transition, and the machine is in another state at the shown moment. */
   readonly isPast?: boolean
 }
 
@@ -54,7 +54,7 @@ export function useShownMachine(): ShownMachine {
   const initialMachineId = useInitialMachine(trace, ordinal)
 
   if (chosenId !== null && pinnedOrdinal !== null && pinnedOrdinal < trace.count) {
-    const latestTransition = stateIndex(trace).at(chosenId, cursorOrdinal)
+    const latestTransition = stateIndex(trace).at(chosenId, ordinal)
     return { machineId: chosenId, ordinal: pinnedOrdinal, isPast: pinnedOrdinal !== latestTransition?.ordinal }
   }
   if (chosenId === FOLLOW) return followedMachine(trace, selection, ordinal) ?? { machineId: initialMachineId, ordinal }
