@@ -117,7 +117,7 @@ test('a state mark opens its chart beside the diagram at that transition, until 
   await expect(current).toHaveAttribute('data-chart-state', 'Provisioned')
   await expect(mark).toBeInViewport()
   expect(await page.locator('[data-chart]').evaluate(flawsOf)).toEqual([])
-  await page.getByRole('button', { name: /^Go back to/ }).click()
+  await page.getByRole('button', { name: /^Go to \d/ }).click()
   const next = page.getByRole('button', { name: 'Next', exact: true })
   for (let step = 0; step < 4; step += 1) await next.click()
   await expect(current).toHaveAttribute('data-chart-state', 'Starting')

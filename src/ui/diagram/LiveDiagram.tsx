@@ -3,7 +3,7 @@ import { continuedBelow } from '#derive/moment/chapterPlaces.ts'
 import type { Moment } from '#derive/moment/moment.ts'
 import { openStateChart } from '#store/session/machineChoice.ts'
 import { isAwaitingLink } from '#store/session/session.ts'
-import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { type ReactNode, type RefObject, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { useApp, useBranch, useOpenPanels, useSession } from '../widgets/context.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
@@ -42,9 +42,7 @@ export function LiveDiagram(): ReactNode {
   const isQuiet = useIsQuiet()
 
   usePublishedOwner(moment)
-  useListener(element, 'click', ({ target }) => {
-    if (target instanceof Element && !target.closest(NOT_EMPTY_SPACE)) playback.deselectRow()
-  })
+  useSelectionClicks(element)
 
   const contentsCursor = useContentsCursor(moment, (highlights.subjects?.records.length ?? 0) > 0)
   const area = useRef<HTMLDivElement>(null)
@@ -84,6 +82,17 @@ export function LiveDiagram(): ReactNode {
       />
     </div>
   )
+}
+
+/** A click on empty space ends the selection. A double click on a chapter line, except on its arrow, moves playback. */
+function useSelectionClicks(element: RefObject<HTMLElement | null>): void {
+  const { playback } = useApp()
+  useListener(element, 'click', ({ target }) => {
+    if (target instanceof Element && !target.closest(NOT_EMPTY_SPACE)) playback.deselectRow()
+  })
+  useListener(element, 'dblclick', ({ target }) => {
+    if (target instanceof HTMLElement && target.closest('[data-chapter] > button')) playback.rewindToSelection()
+  })
 }
 
 function useIsQuiet(): boolean {
