@@ -7,6 +7,7 @@ import { offline } from './tools/offline.mjs'
 import { contentPolicy } from './tools/policy.mjs'
 import { CHUNKS, compileHints, preloadsOf, sharedWorker } from './tools/chunks.mjs'
 import { firstPaint } from './tools/firstPaint.mjs'
+import { standaloneOnDemand } from './tools/standalone/build.mjs'
 
 const { version } = JSON.parse(readFileSync(new URL('package.json', import.meta.url), 'utf8')) as { version: string }
 const bundled = licenses({ serviceWorker: true })
@@ -15,7 +16,17 @@ const bundled = licenses({ serviceWorker: true })
 export default defineConfig({
   base: './',
   define: { 'import.meta.env.VERSION': JSON.stringify(version) },
-  plugins: [react(), sharedWorker(), compileHints(), firstPaint(), contentPolicy(), offline(), bundled.write, manual()],
+  plugins: [
+    react(),
+    sharedWorker(),
+    compileHints(),
+    firstPaint(),
+    contentPolicy(),
+    offline(),
+    bundled.write,
+    manual(),
+    standaloneOnDemand(),
+  ],
   worker: { format: 'es', plugins: () => [bundled.collect] },
   build: {
     target: 'es2023',

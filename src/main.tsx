@@ -8,6 +8,8 @@ import { startApp } from '#store/startApp.ts'
 import { enableOfflineUse } from '#store/persistence/offline.ts'
 import type { LocalStorage } from '#store/persistence/versioned.ts'
 import { applyHandover, type LabHandover } from '#store/session/handover.ts'
+import { HAS_SERVICE_WORKER, pageStorage, STORES_WORK } from '#store/standalone.ts'
+import { warnOfUnsavedWork } from '#store/persistence/unsavedWork.ts'
 import { createRoot } from 'react-dom/client'
 import { takeSimulator } from './simulator.ts'
 import './ui/shell/base.css'
@@ -39,15 +41,16 @@ async function showPage(app: App, browser: BrowserEnvironment, handover: LabHand
   ignoreDoubleClicksBehindButtons()
   if (root) createRoot(root).render(<Root app={app} />)
   await started
+  if (!STORES_WORK && !embed) warnOfUnsavedWork(app.store, window)
   if (document.querySelector('meta[name="mesoscope-live"]') && !embed)
     void import('#store/live/liveLink.ts').then(({ LiveLink }) => new LiveLink(app).connect())
   if (embed) serveParent(window, app.page)
-  else if (import.meta.env.PROD) enableOfflineUse(window, app.intents, () => activityKey(app))
+  else if (HAS_SERVICE_WORKER) enableOfflineUse(window, app.intents, () => activityKey(app))
 }
 
 /** `handover`: where the user left the story, if they come from there. */
 export function openLab(words: Words, handover: LabHandover | null): PageApi {
-  const browser: BrowserEnvironment = { makeWorker: takeSimulator, storage: storage(), window, words }
+  const browser: BrowserEnvironment = { makeWorker: takeSimulator, ...pageStorage(storage()), window, words }
   const app = makeApp(browser)
   // In a task of its own, so that programs see the page after all its own reactions to the first records.
   const ready = app.page.ready.then(() => new Promise<void>((resolve) => setTimeout(resolve)))

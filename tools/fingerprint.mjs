@@ -7,12 +7,15 @@ import { root } from './ensure.mjs'
 /** Tests and the READMEs beside the code are part of no build. */
 const NOT_BUILT = /\.(test|fixture)\.tsx?$|^src.*README\.md$|[\\/]__\w+__[\\/]/
 
+/** It lies in dist, but has its own build, which must not outdate that of the page. */
+const STANDALONE_PAGE = 'mesoscope.html'
+
 function filesBelow(name) {
   const whole = path.join(root, name)
   if (!existsSync(whole)) return []
   if (!statSync(whole).isDirectory()) return [whole]
   return readdirSync(whole, { recursive: true })
-    .filter((file) => !NOT_BUILT.test(path.join(name, file)))
+    .filter((file) => !NOT_BUILT.test(path.join(name, file)) && file !== STANDALONE_PAGE)
     .map((file) => path.join(whole, file))
 }
 

@@ -27,7 +27,7 @@ function inlineStyle() {
 }
 
 /** A script inlined into the page, without comments and indentation. */
-function inlined(file) {
+export function inlined(file) {
   const text = readFileSync(path.join(root, file), 'utf8')
   return text
     .replace(/^ *\/\/.*$/gm, '')
@@ -91,7 +91,8 @@ function withIcon(html) {
   return html.replace('href="./icon.svg"', `href="data:image/svg+xml;base64,${icon}"`)
 }
 
-const evaluate = async (file) => (await runnerImport(path.resolve(root, file), { configFile: false, root })).module
+export const evaluate = async (file) =>
+  (await runnerImport(path.resolve(root, file), { configFile: false, root })).module
 
 export function firstPaint() {
   return {

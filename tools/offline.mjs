@@ -25,7 +25,9 @@ export function offline() {
     workbox: {
       sourcemap: false,
       globPatterns: ['**/*.{js,css,html,svg,png,txt}'],
-      globIgnores: ['docs/**'],
+      // Most visitors never save a web page, so its large template is stored only once it has been used.
+      globIgnores: ['docs/**', 'mesoscope.html'],
+      runtimeCaching: [{ urlPattern: /\/mesoscope\.html$/, handler: 'NetworkFirst' }],
       cleanupOutdatedCaches: true,
       // The stored index.html also answers for its own folder, with any query. Every other address is left to the
       // server, which may host other pages or the live cluster.

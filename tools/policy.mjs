@@ -17,29 +17,36 @@ const POLICY = {
   'form-action': "'none'",
 }
 
-/** Hashes of the page's inline scripts; other inline scripts do not run. */
-function hashes(html) {
-  const scripts = [...html.matchAll(/<script>([\s\S]*?)<\/script>/g)].map(([, text]) => text)
-  return scripts.map((text) => ` 'sha256-${createHash('sha256').update(text).digest('base64')}'`).join('')
+/** The standalone page makes no request. Its workers start from a blob of its own script. */
+export const STANDALONE_POLICY = {
+  'default-src': "'none'",
+  'script-src': '',
+  'worker-src': 'blob:',
+  'style-src': "'unsafe-inline'",
+  'img-src': 'data: blob:',
+  'base-uri': "'none'",
+  'form-action': "'none'",
 }
 
-function policyFor(html) {
-  return Object.entries(POLICY)
-    .map(([name, value]) => `${name} ${value}${name === 'script-src' ? hashes(html) : ''}`)
+const hashOf = (script) => ` 'sha256-${createHash('sha256').update(script).digest('base64')}'`
+
+/** Adds a policy to a page. Of inline scripts, it allows those in the page, and `laterScripts`, which they insert. */
+export function withPolicy(html, policy, laterScripts = []) {
+  const scripts = [...html.matchAll(/<script>([\s\S]*?)<\/script>/g)].map(([, text]) => text)
+  const hashes = [...scripts, ...laterScripts].map(hashOf).join('')
+  const content = Object.entries(policy)
+    .map(([name, value]) => `${name} ${value}${name === 'script-src' ? hashes : ''}`)
     .join('; ')
+  return html.replace(
+    /<meta charset="utf-8"\s*\/?>/,
+    (charset) => `${charset}\n    <meta http-equiv="Content-Security-Policy" content="${content}" />`,
+  )
 }
 
 export function contentPolicy() {
   return {
     name: 'content-policy',
     apply: 'build',
-    transformIndexHtml: {
-      order: 'post',
-      handler: (html) =>
-        html.replace(
-          /<meta charset="utf-8"\s*\/?>/,
-          (charset) => `${charset}\n    <meta http-equiv="Content-Security-Policy" content="${policyFor(html)}" />`,
-        ),
-    },
+    transformIndexHtml: { order: 'post', handler: (html) => withPolicy(html, POLICY) },
   }
 }

@@ -3,6 +3,7 @@ import { pathToFileURL } from 'node:url'
 import { builtCli } from './cli.mjs'
 import { ensureDeps, root } from './ensure.mjs'
 import { buildPage } from './page.mjs'
+import { buildTemplate } from './standalone/build.mjs'
 
 const startedMs = Date.now()
 ensureDeps()
@@ -17,4 +18,4 @@ if (usesHost)
     `Using the address ${HOST} from the environment variable HOST. To ignore it, run: npm start -- --host localhost`,
   )
 const where = [...(PORT ? ['--port', PORT] : []), ...(usesHost ? ['--host', HOST] : [])]
-process.exitCode = await main(['serve', ...where, ...options], { cwd: root, root, startedMs })
+process.exitCode = await main(['serve', ...where, ...options], { cwd: root, root, startedMs, buildTemplate })

@@ -1,8 +1,13 @@
 /** Base64url without padding (RFC 4648, section 5). */
 import { platform } from './platform.ts'
 
+/** Well below the number of arguments that a call may have. */
+const CHUNK_BYTES = 8192
+
 export function toBase64url(bytes: Uint8Array): string {
-  const binary = bytes.reduce((text, byte) => text + String.fromCharCode(byte), '')
+  let binary = ''
+  for (let at = 0; at < bytes.length; at += CHUNK_BYTES)
+    binary += String.fromCharCode(...bytes.subarray(at, at + CHUNK_BYTES))
   return platform.btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
 }
 

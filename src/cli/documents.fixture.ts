@@ -55,9 +55,16 @@ const SCENARIO = {
   untilMs: 10_000,
 }
 
+/** Stands in for the built standalone page, where the folder is the program's root. */
+export function writeTemplate(folder: string): void {
+  mkdirSync(path.join(folder, 'dist'), { recursive: true })
+  writeFileSync(path.join(folder, 'dist/mesoscope.html'), '<html><meta name="mesoscope-link" content="" /></html>')
+}
+
 /** Writes the scenarios, apps, recording and conformance cases that the documents name. */
 export function writeInputs(folder: string): void {
   const at = (name: string): string => path.join(folder, name)
+  writeTemplate(folder)
   mkdirSync(at('apps'), { recursive: true })
   for (const name of ['my.json', 'scenario.json', 'cluster.json']) writeFileSync(at(name), JSON.stringify(SCENARIO))
   for (const name of ['web.json', 'apps/web.json']) writeFileSync(at(name), JSON.stringify(APP))

@@ -14,11 +14,15 @@ export interface CliContext {
   readonly page?: string
   /** Builds the page if it is missing or outdated; only a checkout can. */
   readonly buildPage?: () => void
+  /** The same for the standalone page, which is built only when it is first needed. */
+  readonly buildTemplate?: () => Promise<unknown>
   /** Command with which the user starts the program: `mesoscope` if it is installed. */
   readonly program?: string
   /** Start time as of `Date.now()`, if the page was built first; `serve` prints the time since then. */
   readonly startedMs?: number
 }
+
+export const pageFolder = ({ page, root }: CliContext): string => page ?? path.join(root, 'dist')
 
 /** Limit for a command's input: a cluster of ten thousand agents with a hundred thousand tasks needs about half. */
 export const MAX_MIB = 256

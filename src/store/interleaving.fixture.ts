@@ -16,7 +16,7 @@ import { branchInComparison, closeComparison, defaultComparedBranch, startCompar
 import * as compression from './links/deflate.ts'
 import { resumeOrOpenBuiltIn } from './links/opening.ts'
 import { playLoss } from './loss/playLoss.ts'
-import { memoryStorage } from './persistence/storage.fixture.ts'
+import { memoryStorage } from './persistence/memoryStorage.ts'
 import { momentOf } from './playback/moment.ts'
 import { playToOutcome } from './playback/outcome.ts'
 import { revise } from './session/revise.ts'

@@ -6,7 +6,7 @@ import { CLUSTER } from '#sim/components/index.ts'
 import { RunManager } from '#worker/runManager.ts'
 import { onTestFinished } from 'vitest'
 import { makeApp, type App, type BrowserEnvironment } from './app.ts'
-import { memoryStorage } from './persistence/storage.fixture.ts'
+import { memoryStorage } from './persistence/memoryStorage.ts'
 
 export interface NearApp {
   readonly app: App

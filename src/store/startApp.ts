@@ -8,6 +8,7 @@ import { keepLessonThroughReload } from '#features/lessons/store/authoring/leavi
 import { type App, type BrowserEnvironment, mayAutoplay } from './app.ts'
 import { saveLabVisit, savePlaygroundVisit } from './links/preferredView.ts'
 import { startAutosave } from './persistence/autosave.ts'
+import { confirmReload } from './persistence/unsavedWork.ts'
 import { writeSettings } from './persistence/settings.ts'
 import type { SessionStore } from './session/session.ts'
 import { clearSavedPosition, readSavedPosition, savePosition } from './links/reloadPosition.ts'
@@ -92,6 +93,7 @@ async function navigate(app: App, window: Window, hash: string, workspace: strin
     if (result === 'opened') reportUndoneActions(app.opener, before)
     return result
   }
+  if (!confirmReload(app.store, window)) return 'superseded' // The open run gets its address back.
   window.location.reload() // The story is a separate page.
   return new Promise(() => undefined) // Until this page is gone, the address must not be written.
 }

@@ -1,7 +1,7 @@
 /** A browser tab with a history, in which the whole store starts as it does in the page. */
 import { onTestFinished } from 'vitest'
 import { type Browser, nearApp } from './nearApp.fixture.ts'
-import { memoryStorage } from './persistence/storage.fixture.ts'
+import { memoryStorage } from './persistence/memoryStorage.ts'
 import { startApp } from './startApp.ts'
 
 function webStorage(): Browser['storage'] {

@@ -1,4 +1,4 @@
-/** `link`: prints the URL fragment that opens a scenario in the web page, optionally at a given trace record. */
+/** `link`: prints the URL fragment of a scenario, optionally at a given trace record, or saves it as a web page. */
 import { encodeLink } from '#model/link/encode.ts'
 import { positionOf } from '#model/link/moment.ts'
 import type { LinkParts, LinkPosition } from '#model/link/types.ts'
@@ -10,6 +10,7 @@ import { deflate } from '../deflate.ts'
 import type { Command } from '../command.ts'
 import { CliError } from '../cliError.ts'
 import { loadScenarioArg, parseScenarioOrFail } from '../scenario.ts'
+import { writeWebPage } from '../webPage.ts'
 import { documentToShare, REDACT } from '../secrets.ts'
 import { printWarnings } from '../warnings.ts'
 import { print, type CliContext } from '../io.ts'
@@ -20,6 +21,12 @@ function position(document: ScenarioDocument, ordinal: number): LinkPosition {
   return positionOf(trace, ordinal)
 }
 
+async function printLink(parts: LinkParts): Promise<void> {
+  const link = await encodeLink(parts, deflate)
+  if (!link.ok) throw new CliError(`link: ${link.error.message} with --html FILE`)
+  await print(`${link.value}\n`)
+}
+
 async function link(args: Args, context: CliContext): Promise<number> {
   const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO'), context)
   // Unlike the CLI, the page has no default end, so late actions need no warning.
@@ -27,19 +34,23 @@ async function link(args: Args, context: CliContext): Promise<number> {
   const at = integerOption(args, 'at', 0, null)
   const document = documentToShare(given.document, args)
   const parts: LinkParts = { document, base: given.base, position: at === null ? null : position(document, at) }
-  const link = await encodeLink(parts, deflate)
-  if (!link.ok) throw new CliError(`link: ${link.error.message}`)
-  await print(`${link.value}\n`)
+  const file = args.options.get('html')
+  await (file === undefined ? printLink(parts) : writeWebPage(file, parts, context))
   return 0
 }
 
 export const LINK: Command = {
   purpose: 'prints the link that opens a scenario in the page',
   values: 'SCENARIO',
-  options: { at: { value: 'N', about: 'ordinal of the record at which the page opens' }, redact: REDACT },
+  options: {
+    at: { value: 'N', about: 'ordinal of the record at which the page opens' },
+    redact: REDACT,
+    html: { value: 'FILE', about: 'write a web page instead: one file that opens without a server' },
+  },
   examples: [
     ['link first-app --at 120', 'the fragment, `#…`, to append to the address of the page'],
     ['link web.json --redact', 'a link without the app’s passwords, for a bug report'],
+    ['link web.json --redact --html run.html', 'a file for someone who has installed nothing'],
   ],
   run: link,
 }

@@ -4,17 +4,18 @@ import { hostname } from 'node:os'
 import path from 'node:path'
 import { isClusterPath } from '#live/cluster.ts'
 import { hostNames } from '#live/guard.ts'
+import { TEMPLATE_FILE } from '#model/link/webPage.ts'
 import { integerOption, type Args } from '../args.ts'
 import type { Command } from '../command.ts'
 import { CliError } from '../cliError.ts'
 import { isScenario } from '../scenario.ts'
 import { openBrowser } from '../serve/browser.ts'
-import { serveFiles } from '../serve/files.ts'
+import { type RequestHandler, serveFiles } from '../serve/files.ts'
 import { type ServedSession, sessionInFile, sessionInMemory } from '../serve/servedSession.ts'
 import { listen, type Listening, type ListenOptions } from '../serve/listen.ts'
 import { LiveServer } from '../serve/live.ts'
 import { requestUrl } from '../serve/target.ts'
-import { print, type CliContext } from '../io.ts'
+import { pageFolder, print, type CliContext } from '../io.ts'
 import { versionIn } from '../version.ts'
 
 export const DEFAULT_PORT = 4173
@@ -31,7 +32,7 @@ interface Options extends ListenOptions {
 
 /** Folder of the built page. A checkout builds it first. */
 function builtPage(context: CliContext): string {
-  const page = context.page ?? path.join(context.root, 'dist')
+  const page = pageFolder(context)
   context.buildPage?.()
   if (!existsSync(path.join(page, 'index.html'))) throw new CliError('The page is not built: `npm run build` does it')
   return page
@@ -45,7 +46,11 @@ async function startServer(context: CliContext, settings: Options, served: Serve
   const live = new LiveServer(cluster, { names: hostNames(host, hostname()), host, jsonp, save, warn: console.error })
   // The tag tells the page that the server also has a live cluster. The service worker stores the page with
   // its tag, so the tag holds nothing of this session, only the version of that page.
-  const files = serveFiles(page, `<meta name="mesoscope-live" content="${version}" />`)
+  const builtFiles = serveFiles(page, `<meta name="mesoscope-live" content="${version}" />`)
+  const files: RequestHandler = async (request, response) => {
+    if (requestUrl(request).pathname === `/${TEMPLATE_FILE}`) await context.buildTemplate?.()
+    await builtFiles(request, response)
+  }
   const listening = await listen((request, response) => {
     const answer = isClusterPath(requestUrl(request).pathname) ? live.answer : files
     answer(request, response).catch((error: unknown) => {

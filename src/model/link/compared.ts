@@ -8,10 +8,8 @@ import { readScenario } from '../scenario/parse.ts'
 import { minimalDocument } from '../scenario/print.ts'
 import { pack, linkProblem, unpack } from './pack.ts'
 import { compactPatch, applyCompactPatch } from './operations.ts'
-import type { Deflate, Inflate, LinkCompared, LinkProblem } from './types.ts'
+import type { Deflate, Inflate, LinkCompared, LinkLimits, LinkProblem } from './types.ts'
 
-/** Maximum length of the packed comparison; a longer one is left out, so that the link can still be pasted. */
-const MAX_PACKED_LENGTH = 4000
 const MAX_NAME_LENGTH = 200
 const UNREADABLE = 'the branch that this link compares with cannot be read'
 
@@ -20,10 +18,11 @@ export async function packedCompared(
   document: ScenarioDocument,
   { document: other, names }: LinkCompared,
   deflate: Deflate,
+  limits: LinkLimits,
 ): Promise<string> {
   const operations = compactPatch(document, minimalDocument(other))
-  const packed = await pack([...names, ...operations], deflate)
-  return packed.ok && packed.value.length <= MAX_PACKED_LENGTH ? packed.value : ''
+  const packed = await pack([...names, ...operations], deflate, limits)
+  return packed.ok && packed.value.length <= limits.compared ? packed.value : ''
 }
 
 function nameIn(value: unknown): string | null {
@@ -35,10 +34,11 @@ export async function readCompared(
   document: ScenarioDocument,
   packed: string,
   inflate: Inflate,
+  limits: LinkLimits,
 ): Promise<Result<LinkCompared, LinkProblem>> {
   const fail = (about: string, more: Pick<LinkProblem, 'cause'> = {}): Result<LinkCompared, LinkProblem> =>
     err({ ...linkProblem('compared', about, `${UNREADABLE}: ${about}`), ...more })
-  const unpacked = packed.length > MAX_PACKED_LENGTH ? null : await unpack(packed, 'changes', inflate)
+  const unpacked = packed.length > limits.compared ? null : await unpack(packed, 'changes', inflate, limits)
   if (!unpacked?.ok) return fail(unpacked?.error.message ?? 'it is too long')
   if (!Array.isArray(unpacked.value)) return fail('it is no list')
   const [ownName, otherName, ...operations] = unpacked.value as readonly unknown[]

@@ -13,7 +13,7 @@ import { readPosition, readView } from './keys.ts'
 import { readLesson } from './lesson.ts'
 import { applyCompactPatch } from './operations.ts'
 import { linkProblem, unpack } from './pack.ts'
-import { type Inflate, LINK_VERSION, type LinkProblem, type DecodedLink } from './types.ts'
+import { type Inflate, LINK_VERSION, type LinkLimits, type LinkProblem, type DecodedLink, URL_LIMITS } from './types.ts'
 
 /** Returns the document of the built-in scenario with this id, if there is one. */
 export type BuiltInLookup = (id: string) => ScenarioDocument | null | undefined
@@ -23,7 +23,12 @@ function unreadableLink(code: LinkProblem['code'], about: string, message: strin
 }
 
 /** Decodes a fragment, with or without its `#`, or a whole address. */
-export async function decodeLink(link: string, inflate: Inflate, builtIn: BuiltInLookup): Promise<DecodedLink> {
+export async function decodeLink(
+  link: string,
+  inflate: Inflate,
+  builtIn: BuiltInLookup,
+  limits = URL_LIMITS,
+): Promise<DecodedLink> {
   if (/^\s*#?\s*$/.test(link)) return unreadableLink('empty', '', 'this link names no scenario')
   const rawLink = parseFragment(link)
   if (!rawLink) return unreadableLink('shape', '', 'this is not a link of ours: expected #/s/NAME or #/d/DATA')
@@ -33,7 +38,7 @@ export async function decodeLink(link: string, inflate: Inflate, builtIn: BuiltI
     const message = `this link is of version "${about}"; this page reads links up to version ${LINK_VERSION}`
     return unreadableLink('version', about, message)
   }
-  return decodeParts(rawLink, inflate, builtIn)
+  return decodeParts(rawLink, inflate, limits, builtIn)
 }
 
 /** The value of one part of a link. Undefined if the part is absent or has an error, which is added to `problems`. */
@@ -42,19 +47,24 @@ function valueOrReport<T>(part: Result<T, LinkProblem> | null | undefined, probl
   return part?.ok ? part.value : undefined
 }
 
-async function decodeParts(link: RawLink, inflate: Inflate, builtIn: BuiltInLookup): Promise<DecodedLink> {
+async function decodeParts(
+  link: RawLink,
+  inflate: Inflate,
+  limits: LinkLimits,
+  builtIn: BuiltInLookup,
+): Promise<DecodedLink> {
   const { params } = link
   const problems: LinkProblem[] = []
   const view = readView(params, problems)
   const position = readPosition(params, problems)
   const briefing = readBriefing(params) // The author's title, note and question.
   const plainParts = { ...(briefing && { briefing }), ...(position && { position }), view }
-  const scenario = await scenarioOrReport(link, inflate, builtIn, problems)
+  const scenario = await scenarioOrReport(link, inflate, limits, builtIn, problems)
   if (!scenario) return { ...plainParts, problems }
   const packedCompared = params['c'] // A variant of the scenario, to compare it with.
-  const comparedResult = packedCompared ? await readCompared(scenario.document, packedCompared, inflate) : null
+  const comparedResult = packedCompared ? await readCompared(scenario.document, packedCompared, inflate, limits) : null
   const compared = valueOrReport(comparedResult, problems)
-  const lesson = valueOrReport(await readLesson(scenario.document, params, inflate), problems)
+  const lesson = valueOrReport(await readLesson(scenario.document, params, inflate, limits), problems)
   return { scenario, ...(lesson && { lesson }), ...(compared && { compared }), ...plainParts, problems }
 }
 
@@ -68,10 +78,16 @@ function parseDocument(document: Result<unknown, LinkProblem>, base: string | nu
   return err({ ...linkProblem('scenario', String(parsed.error.length), message), issues: parsed.error })
 }
 
-async function scenarioOrReport(link: RawLink, inflate: Inflate, builtIn: BuiltInLookup, problems: LinkProblem[]) {
+async function scenarioOrReport(
+  link: RawLink,
+  inflate: Inflate,
+  limits: LinkLimits,
+  builtIn: BuiltInLookup,
+  problems: LinkProblem[],
+) {
   const { source, params } = link
   if (source.kind !== 'builtIn') {
-    const unpacked = await unpack(source.data, 'scenario', inflate)
+    const unpacked = await unpack(source.data, 'scenario', inflate, limits)
     return valueOrReport(parseDocument(unpacked, /* base */ null), problems)
   }
   const original = builtIn(source.id)
@@ -80,19 +96,24 @@ async function scenarioOrReport(link: RawLink, inflate: Inflate, builtIn: BuiltI
     problems.push(linkProblem('unknownScenario', shortId, `there is no built-in scenario "${shortId}"`))
     return undefined
   }
-  const changed = parseDocument(await withChanges(original, params, inflate), source.id)
+  const changed = parseDocument(await withChanges(original, params, inflate, limits), source.id)
   // If the link's changes are faulty, the user still gets the unchanged scenario.
   return valueOrReport(changed, problems) ?? valueOrReport(parseDocument(ok(original), source.id), problems)
 }
 
 /** Applies the parameters `seed` and `x` (a compressed JSON Patch) to the built-in scenario. */
-async function withChanges(document: unknown, params: Params, inflate: Inflate): Promise<Result<unknown, LinkProblem>> {
+async function withChanges(
+  document: unknown,
+  params: Params,
+  inflate: Inflate,
+  limits: LinkLimits,
+): Promise<Result<unknown, LinkProblem>> {
   const { seed, x: packedPatch } = params
   // A malformed seed stays a string, so that the scenario's parser reports it.
   const seedValue = /^\d{1,10}$/.test(seed ?? '') ? Number(seed) : seed
   const seeded = seed === undefined ? document : { ...(document as object), seed: seedValue }
   if (packedPatch === undefined) return ok(seeded)
-  const patch = await unpack(packedPatch, 'changes', inflate)
+  const patch = await unpack(packedPatch, 'changes', inflate, limits)
   if (!patch.ok) return patch
   const patched = applyCompactPatch(seeded as ScenarioDocument, patch.value)
   if (patched.ok) return patched

@@ -6,7 +6,7 @@ import type { ScenarioDocument } from '../scenario/document.ts'
 import type { Params } from './fragment.ts'
 import { compactPatch, applyCompactPatch } from './operations.ts'
 import { pack, linkProblem, unpack } from './pack.ts'
-import type { Deflate, Inflate, LinkLesson, LinkProblem } from './types.ts'
+import type { Deflate, Inflate, LinkLesson, LinkLimits, LinkProblem } from './types.ts'
 
 /** Stores the lesson's scenario as a patch against `base`, the link's own scenario. The patch is usually empty. */
 function packedLesson(base: ScenarioDocument, { id: _id, kind: _kind, scenario, parts, ...rest }: Lesson): object {
@@ -19,10 +19,11 @@ export async function lessonParams(
   base: ScenarioDocument,
   { source, part }: LinkLesson<Lesson>,
   deflate: Deflate,
+  limits: LinkLimits,
 ): Promise<Result<Params, LinkProblem>> {
   const partParam = part > 0 ? { p: String(part + 1) } : {}
   if (typeof source === 'string') return ok({ lesson: source, ...partParam })
-  const packed = await pack(packedLesson(base, source), deflate)
+  const packed = await pack(packedLesson(base, source), deflate, limits)
   if (!packed.ok)
     return err(linkProblem('lessonTooLarge', '', 'this lesson is too large for a link; save it as a file'))
   return ok({ ...partParam, l: packed.value })
@@ -33,11 +34,12 @@ export async function readLesson(
   base: ScenarioDocument,
   { l, lesson, p = '' }: Params,
   inflate: Inflate,
+  limits: LinkLimits,
 ): Promise<Result<LinkLesson<object>, LinkProblem> | null> {
   const part = /^[1-9]\d{0,2}$/.test(p) ? Number(p) - 1 : 0
   if (l === undefined) return lesson ? ok({ source: lesson.slice(0, 100), part }) : null
   const damaged = err(linkProblem('lessonDamaged', '', 'the lesson in this link is damaged or cut off'))
-  const unpacked = await unpack(l, 'changes', inflate)
+  const unpacked = await unpack(l, 'changes', inflate, limits)
   if (!unpacked.ok && unpacked.error.code === 'tooLarge')
     return err(linkProblem('lessonTooLarge', '', 'the lesson in this link exceeds 64 KiB packed or 2 MiB unpacked'))
   if (!unpacked.ok || !isPlainObject(unpacked.value)) return damaged

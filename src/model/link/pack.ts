@@ -3,18 +3,18 @@ import { fromBase64url, toBase64url } from '#base/base64url.ts'
 import { bytesOfText } from '#base/platform.ts'
 import { type Result, err, ok } from '#base/result.ts'
 import { readUtf8 } from '#base/utf8.ts'
-import { type Deflate, type Inflate, type LinkProblem, MAX_PACKED, MAX_UNPACKED } from './types.ts'
+import type { Deflate, Inflate, LinkLimits, LinkProblem } from './types.ts'
 
 export function linkProblem(code: LinkProblem['code'], about: string, message: string): LinkProblem {
   return { code, about, message }
 }
 
-export async function pack(value: unknown, deflate: Deflate): Promise<Result<string, LinkProblem>> {
+export async function pack(value: unknown, deflate: Deflate, limits: LinkLimits): Promise<Result<string, LinkProblem>> {
   const tooLarge = 'this scenario is too large for a link; save it as a file'
   const text = bytesOfText(JSON.stringify(value))
-  if (text.length > MAX_UNPACKED) return err(linkProblem('tooLarge', 'scenario', tooLarge))
+  if (text.length > limits.unpacked) return err(linkProblem('tooLarge', 'scenario', tooLarge))
   const packed = await deflate(text)
-  return packed.length > MAX_PACKED ? err(linkProblem('tooLarge', 'scenario', tooLarge)) : ok(toBase64url(packed))
+  return packed.length > limits.packed ? err(linkProblem('tooLarge', 'scenario', tooLarge)) : ok(toBase64url(packed))
 }
 
 /** Unpacks a JSON value. `what` names the part of the link in errors. `inflate` throws a RangeError at its limit. */
@@ -22,18 +22,20 @@ export async function unpack(
   data: string,
   what: 'scenario' | 'changes',
   inflate: Inflate,
+  limits: LinkLimits,
 ): Promise<Result<unknown, LinkProblem>> {
   const part = what === 'scenario' ? 'the scenario in this link is' : 'the changes in this link are'
-  const maxBase64Length = (MAX_PACKED / 3) * 4 + 4
+  const maxBase64Length = (limits.packed / 3) * 4 + 4
   if (data.length > maxBase64Length) return err(linkProblem('tooLarge', what, `${part} longer than 64 kB`))
   const packed = fromBase64url(data)
   if (packed === null)
     return err(linkProblem('letters', what, `${part} not base64url: cut short or changed on the way`))
   try {
-    const text = await inflate(packed, MAX_UNPACKED)
+    const text = await inflate(packed, limits.unpacked)
     return ok(JSON.parse(readUtf8(text, 0, text.length)))
   } catch (caught) {
-    if (caught instanceof RangeError) return err(linkProblem('tooLarge', what, `${part} more than 2 MB when unpacked`))
+    if (caught instanceof RangeError)
+      return err(linkProblem('tooLarge', what, `${part} more than ${limits.unpacked / 2 ** 20} MB when unpacked`))
     return err(linkProblem('damaged', what, `${part} damaged and cannot be unpacked`))
   }
 }

@@ -135,5 +135,20 @@ export type Deflate = (bytes: Uint8Array) => Promise<Uint8Array>
 export type Inflate = (bytes: Uint8Array, limit: number) => Promise<Uint8Array>
 
 /** Maximum size of packed data in a link, and of the unpacked data, in bytes. */
-export const MAX_PACKED = 64 * 1024
+const MAX_PACKED = 64 * 1024
 export const MAX_UNPACKED = 2 * 1024 * 1024
+
+export interface LinkLimits {
+  /** Bytes of each document. */
+  readonly packed: number
+  readonly unpacked: number
+  /** Characters of the packed comparison; a longer one is left out. */
+  readonly compared: number
+}
+
+/** For a link that people paste. */
+export const URL_LIMITS: LinkLimits = { packed: MAX_PACKED, unpacked: MAX_UNPACKED, compared: 4000 }
+
+export const MAX_WEB_PAGE_MB = 32
+/** For the link inside a saved web page, which is never part of an address. */
+export const WEB_PAGE_LIMITS: LinkLimits = { packed: Infinity, unpacked: MAX_WEB_PAGE_MB * 2 ** 20, compared: Infinity }

@@ -99,22 +99,24 @@ function toggleArchitecture({ intents, store, opener: { storage } }: App): void 
 }
 
 /** The link to the current moment of the run; null if it is too large. */
-async function currentLink({ store, panels, opener: { storage, writer } }: App) {
+async function currentLink({ store, panels, opener: { writer } }: App, pageUrl: string) {
   // Just after an edit or a new branch, the link would lack its moment.
   await waitForRecords(writer, { ordinal: store.getState().cursor.ordinal })
   const [session, openPanels] = [store.getState(), panels.getState()]
   const lesson = lessonForSharedLink(openPanels)
   const fragment = await linkOf(session, lesson)
-  const pageUrl = sharedAddress(readPublicAddress(storage), globalThis.location)
   if (fragment === null) return null
   return { url: `${pageUrl}${fragment}`, isRedacted: isRedacted(session, lesson), isLocal: isLocalAddress(pageUrl) }
 }
 
 async function copyLink(app: App): Promise<void> {
   const { intents } = app
-  const pending = currentLink(app)
+  const pageUrl = sharedAddress(readPublicAddress(app.opener.storage), globalThis.location)
+  if (pageUrl === null) return dialogOpener('share')(app)
+  const pending = currentLink(app, pageUrl)
   const [link, isCopied] = await Promise.all([pending, copyPendingText(pending.then((made) => made?.url ?? null))])
-  if (!link || !isCopied) return intents.notify({ key: 'notice.notCopied', params: {}, tone: 'warning' })
+  if (!link) return intents.notify({ key: 'notice.noRoom', params: {}, tone: 'warning' })
+  if (!isCopied) return intents.notify({ key: 'notice.notCopied', params: {}, tone: 'warning' })
   // The notices say if secrets were left out of the link, and if its address is a local one.
   const key = link.isRedacted ? 'notice.copiedRedacted' : 'notice.copied'
   intents.notify({ key, params: {}, tone: 'info' })

@@ -1,9 +1,10 @@
 /** Decodes the fragment of a shared URL, with the browser's decompression and the loaded built-in scenarios. */
 import { decodeLink } from '#model/link/decode.ts'
-import type { DecodedLink } from '#model/link/types.ts'
+import { type DecodedLink, URL_LIMITS, WEB_PAGE_LIMITS } from '#model/link/types.ts'
+import { embeddedLink } from '../standalone.ts'
 import { builtIn } from './builtIn.ts'
 import { inflate } from './deflate.ts'
 
 export function decodeFragment(fragment: string): Promise<DecodedLink> {
-  return decodeLink(fragment, inflate, builtIn)
+  return decodeLink(fragment, inflate, builtIn, fragment === embeddedLink() ? WEB_PAGE_LIMITS : URL_LIMITS)
 }

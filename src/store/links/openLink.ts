@@ -1,6 +1,6 @@
 /**
  * Opens the fragment of a URL, and reports the parts that could not be opened. There are three kinds:
- * - an empty fragment opens the default scenario;
+ * - an empty fragment opens the link inside a saved web page, or else the default scenario;
  * - `#/kept/ID` names a workspace: a scenario with the user's variants of it (branches), stored in this browser;
  * - any other fragment is a link that names or contains a scenario (`applyLink.ts`).
  *
@@ -10,6 +10,7 @@
 import { workspaceIdInFragment } from './workspaceAddress.ts'
 import { FIRST_APP_ID, PLAYGROUND } from './builtIn.ts'
 import { decodeFragment } from './link.ts'
+import { embeddedLink, STORES_WORK } from '../standalone.ts'
 import { START_CURSOR } from '../session/sessionWriter.ts'
 import { switchBranch, undoOrRedoTo } from '../session/branches.ts'
 import { currentBranch } from '../session/session.ts'
@@ -22,6 +23,8 @@ import { parseWorkspaceQuery, type WorkspaceQuery } from './workspaceQuery.ts'
 /** If the fragment cannot be opened and the page is still empty, opens the default scenario. */
 export async function openLink(opener: Opener, fragment: string, options: OpenLinkOptions): Promise<OpeningResult> {
   if (['', '#', '/', '#/'].includes(fragment)) {
+    const embedded = embeddedLink()
+    if (embedded) return openLink(opener, embedded, options)
     const result = await openDefaultScenario(opener)
     if (result === 'opened' && options.autoplay) playFromStart(opener)
     return result
@@ -67,11 +70,33 @@ async function currentIdOf({ persistence }: Opener, id: string): Promise<string>
 async function openWorkspace(opener: Opener, id: string, fragment: string, options: OpenLinkOptions) {
   const loaded = await opener.writer.lifetimes.loadForOpening(currentIdOf(opener, id))
   const result = loaded === 'superseded' ? loaded : await openStoredWorkspace(opener, loaded)
+  if (result === 'missing' && !STORES_WORK) return openEmbeddedInstead(opener, parseWorkspaceQuery(fragment), options)
   if (result === 'missing') opener.writer.notify({ key: 'notice.keep.elsewhere', params: {}, tone: 'error' })
   if (result !== 'opened') return result
   const query = parseWorkspaceQuery(fragment)
   if (options.isPageLoad) resumeAfterPageLoad(opener, query, options)
   else returnToHistoryEntry(opener, query)
+  return result
+}
+
+/** A reload has emptied the memory of a saved web page. If the address named its unchanged run, the position stays. */
+async function openEmbeddedInstead(
+  opener: Opener,
+  query: WorkspaceQuery,
+  options: OpenLinkOptions,
+): Promise<OpeningResult> {
+  const link = await opener.writer.lifetimes.loadForOpening(decodeFragment(embeddedLink() ?? ''))
+  if (link === 'superseded') return link
+  const isSameRun = query.view !== null && link.scenario !== undefined && query.matchesDocument(link.scenario.document)
+  const result = await applyLink(opener, link, {
+    ...options,
+    workspace: null,
+    savedPosition: isSameRun ? query.position : null,
+  })
+  if (result === 'superseded') return result
+  // The ids of branches do not survive a reload, so the comparison is that of the link.
+  if (isSameRun) applyViewAndSelection(opener, { ...query, comparedWith: opener.writer.session.comparedWith })
+  else opener.writer.notify({ key: 'notice.keep.gone', params: {}, tone: 'warning' })
   return result
 }
 

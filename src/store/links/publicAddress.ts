@@ -1,5 +1,6 @@
 /** The address of the page in links for other people. A trainer who works on localhost sets the public one. */
 import { readVersioned, type LocalStorage, writeVersioned } from '../persistence/versioned.ts'
+import { HAS_SHAREABLE_ADDRESS } from '../standalone.ts'
 
 const KEY = 'mesoscope.address'
 const VERSION = 1
@@ -35,8 +36,15 @@ export function savePublicAddress(storage: LocalStorage, address: string): void 
   writeVersioned(storage, KEY, VERSION, { address: address.slice(0, MAX_LENGTH) })
 }
 
-/** The URL before a shared link's fragment. Only a page on localhost uses the public address instead of its own. */
-export function sharedAddress(typed: string, { origin, pathname }: Pick<Location, 'origin' | 'pathname'>): string {
+/**
+ * The URL before a shared link's fragment. A page on localhost uses the public address instead of its own. The
+ * standalone page has no other, so it gets null until the user enters one.
+ */
+export function sharedAddress(
+  typed: string,
+  { origin, pathname }: Pick<Location, 'origin' | 'pathname'>,
+): string | null {
+  if (!HAS_SHAREABLE_ADDRESS) return parseAddress(typed)
   const own = `${origin}${pathname}`
   return (isLocalAddress(own) ? parseAddress(typed) : null) ?? own
 }

@@ -4,6 +4,7 @@
  */
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import type { LinkPosition } from '#model/link/types.ts'
+import { STORES_WORK } from '../standalone.ts'
 import { cursorPosition } from './linkPosition.ts'
 import type { Session } from '../session/session.ts'
 import { tryStorage } from '../persistence/failure.ts'
@@ -12,6 +13,7 @@ const KEY = 'mesoscope.lastPlace'
 
 /** Does nothing while the scenario is still loading, so that two quick reloads keep the position. */
 export function savePosition(page: Window, session: Session): void {
+  if (!STORES_WORK) return // The entry has the address, which may contain the scenario.
   if (session.branchIds.length === 0 || session.opening) return
   const position = cursorPosition(session)
   if (!position) return

@@ -17,7 +17,7 @@ import { TraceChecksums } from '#model/link/checksum.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import { positionOf } from '#model/link/moment.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import type { LinkLesson, LinkParts } from '#model/link/types.ts'
+import type { LinkLesson, LinkLimits, LinkParts } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { branchInComparison } from '../compare/comparing.ts'
 import { currentBranch, type Branch, type Session } from '../session/session.ts'
@@ -106,20 +106,24 @@ export function sharedDocuments(session: Session, lesson: PlayingLesson): readon
   return [...documentsOnScreen(session), ...(isCustomLesson(lesson) ? lessonDocuments(lesson.source) : [])]
 }
 
-async function encodeFragment(parts: LinkParts, skipsRedaction: boolean): Promise<string | null> {
-  const link = await encodeLink(skipsRedaction ? parts : redactedParts(parts), deflate)
+async function encodeFragment(parts: LinkParts, skipsRedaction: boolean, limits?: LinkLimits): Promise<string | null> {
+  const link = await encodeLink(skipsRedaction ? parts : redactedParts(parts), deflate, limits)
   return link.ok ? link.value : null
 }
 
 /** The fragment that opens a lesson at its start, or null if it is too large. Redacted unless `skipsRedaction`. */
-export async function linkOfLesson(lesson: Lesson, skipsRedaction: boolean): Promise<string | null> {
+export async function linkOfLesson(
+  lesson: Lesson,
+  skipsRedaction: boolean,
+  limits?: LinkLimits,
+): Promise<string | null> {
   const { scenario: document } = lesson
   const base = findBuiltInOrigin(document)
   const firstPart = 0 // A lesson is a sequence of parts, which have nothing to do with `LinkParts`.
   const { figure: diagramKind } = viewOfPart(lesson, firstPart)
   const viewParams = diagramKind ? { view: diagramKind } : {}
   const parts = { document, base, view: viewParams, lesson: { source: lesson, part: firstPart } }
-  return encodeFragment(parts, skipsRedaction)
+  return encodeFragment(parts, skipsRedaction, limits)
 }
 
 /** The fragment for the current position, or null if the scenario is too large for a link. */
@@ -127,9 +131,10 @@ export async function linkOf(
   session: Session,
   lesson: PlayingLesson = null,
   skipsRedaction = false,
+  limits?: LinkLimits,
 ): Promise<string | null> {
   await prepareChecksums(session)
-  return encodeFragment(linkPartsOf(session, lesson), skipsRedaction)
+  return encodeFragment(linkPartsOf(session, lesson), skipsRedaction, limits)
 }
 
 /**

@@ -3,6 +3,7 @@
  * `store` holds the page's state (the session), in which `workspace` is an id. `workspaceStore` writes to storage.
  */
 import { combineCallbacks } from '#base/collections.ts'
+import { STORES_WORK } from '../standalone.ts'
 import type { Session, SessionStore } from '../session/session.ts'
 import type { WorkspaceStore } from './workspaceStore.ts'
 import { isSameWork, isWorthKeeping, userWork } from './userWork.ts'
@@ -30,7 +31,7 @@ export interface Autosave {
 function createEvictionGuard(page: Window): (session: Session) => void {
   let hasAsked = false
   return (session) => {
-    if (hasAsked || session.embed || !isWorthKeeping(session)) return
+    if (hasAsked || !STORES_WORK || session.embed || !isWorthKeeping(session)) return
     hasAsked = true
     // Pages without HTTPS lack the API. Without the grant the work is stored all the same.
     void page.navigator?.storage?.persist?.().catch(() => false)

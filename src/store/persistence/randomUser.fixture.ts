@@ -12,7 +12,7 @@ import { withMarker } from '../session/markers.ts'
 import { currentBranch, type SavedFrame } from '../session/session.ts'
 import { WorkspaceStore } from './workspaceStore.ts'
 import { startAutosave, type Autosave } from './autosave.ts'
-import { memoryStorage } from './storage.fixture.ts'
+import { memoryStorage } from './memoryStorage.ts'
 import type { KeyValueStorage } from './storage.ts'
 
 const MAX_TABS = 3

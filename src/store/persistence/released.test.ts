@@ -11,7 +11,7 @@ import { startAgain } from '../session/startAgain.ts'
 import V05 from './released-0.5.fixture.json' with { type: 'json' }
 import RELEASED from './released.fixture.json' with { type: 'json' }
 import { restoreWorkspace } from './restore.ts'
-import { memoryStorage } from './storage.fixture.ts'
+import { memoryStorage } from './memoryStorage.ts'
 import { parseWorkspace, savedWork } from './workspace.ts'
 
 function releasedBrowser() {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { openBuiltIn } from '../links/opening.ts'
 import { nearApp } from '../nearApp.fixture.ts'
-import { memoryStorage } from './storage.fixture.ts'
+import { memoryStorage } from './memoryStorage.ts'
 import { UnloadBackups } from './unloadBackups.ts'
 import { entriesOf, savedWork } from './workspace.ts'
 

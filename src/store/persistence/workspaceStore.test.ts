@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { nearApp } from '../nearApp.fixture.ts'
 import { WorkspaceStore } from './workspaceStore.ts'
-import { memoryStorage } from './storage.fixture.ts'
+import { memoryStorage } from './memoryStorage.ts'
 
 const DOCUMENT = { version: 1, agents: [{ id: 'a' }], frameworks: [] } as const
 

@@ -1,5 +1,6 @@
 /** Renders the open dialog, if there is one. Each dialog is loaded on demand. */
 import { closeDialog, type DialogName } from '#store/session/openPanels.ts'
+import { loadLazyTexts } from '#content/locales/index.ts'
 import { type ReactNode, Suspense, useEffect } from 'react'
 import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { type Lazy, lazily } from '../widgets/lazily.tsx'
@@ -58,7 +59,7 @@ function usePreloadDialogs(): void {
   useEffect(() => {
     if (!isWanted) return
     const timer = setTimeout(() => {
-      if (navigator.onLine) void Promise.allSettled([loadNewApp(), loadSubmit(), loadPalette()])
+      if (navigator.onLine) void Promise.allSettled([loadNewApp(), loadSubmit(), loadPalette(), loadLazyTexts()])
     }, PRELOAD_DELAY_MS)
     return () => clearTimeout(timer)
   }, [isWanted])

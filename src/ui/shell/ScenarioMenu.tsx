@@ -6,6 +6,7 @@ import type { App } from '#store/app.ts'
 import { resumeOrOpenBuiltIn, openStoredWorkspace } from '#store/links/opening.ts'
 import type { WorkspaceSummary } from '#store/persistence/workspace.ts'
 import { openDialog } from '#store/session/openPanels.ts'
+import { STORES_WORK } from '#store/standalone.ts'
 import { type ReactNode, useState } from 'react'
 import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
 import { lazily } from '../widgets/lazily.tsx'
@@ -50,7 +51,7 @@ function recentGroup(app: App, words: Words, runs: readonly WorkspaceSummary[]):
     run: () => void openStoredWorkspace(app.opener, run.id),
   }))
   const all = { label: words.t('runs.all'), run: () => openDialog(app.panels, 'runs') }
-  return { label: words.t('command.runs'), items: [...items, all] }
+  return { label: words.t(STORES_WORK ? 'command.runs' : 'runs.untilClosed'), items: [...items, all] }
 }
 
 export function ScenarioMenu(): ReactNode {

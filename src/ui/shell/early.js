@@ -27,8 +27,10 @@ const query = new URLSearchParams(location.search)
 if (query.get('embed') === '1') dataset.embed = ''
 // Links, embedded pages and lessons open the lab, and so do later visits of users who used it before.
 const hasUsedLab = readStored('mesoscope.lab') ?? readStored('mesoscope.branches') ?? invited
-const isStory = /^#\/story(\/|$)/.test(location.hash)
-const isPlain = /^#?\/?$/.test(location.hash)
+// In a saved web page, the link inside the file stands in for an empty address.
+const fragment = /^#?\/?$/.test(location.hash) ? (window.mesoscopeFile?.link ?? '') : location.hash
+const isStory = /^#\/story(\/|$)/.test(fragment)
+const isPlain = fragment === ''
 const isFirstVisit = isPlain && !hasUsedLab && !query.has('lesson')
 const opens = !query.has('embed') && (isStory || isFirstVisit) ? 'story' : 'lab'
 dataset.opens = opens
@@ -44,7 +46,7 @@ const prefetch = ([, href]) =>
     .then((response) => response.blob())
     .catch(() => null)
 // A link's language replaces the user's.
-const linked = /[?&]lang=(\w+)/.exec(location.hash)?.[1]
+const linked = /[?&]lang=(\w+)/.exec(fragment)?.[1]
 dataset.dictionary = Object.hasOwn(TAGS, linked) ? linked : language
 const pageFiles = opens === 'lab' ? [...FILES.lab, ...FILES.dictionaries[dataset.dictionary]] : FILES.story
 const workerFiles = FILES.worker.filter(([, file]) => !pageFiles.some(([, href]) => href === file))

@@ -22,10 +22,13 @@ const showCard = (key) => {
   }
   card.firstChild.textContent = words()[key]
   card.lastChild.textContent = words().reload
-  card.lastChild.hidden = key === 'file' || key === 'old'
+  card.lastChild.hidden = ['file', 'blocked', 'old'].includes(key)
 }
-const showLoadError = async () =>
-  showCard(location.protocol === 'file:' ? 'file' : (await isServed()) ? 'fresh' : 'away')
+const showLoadError = async () => {
+  // The standalone page loads no files, so a viewer must have blocked its worker.
+  if (window.mesoscopeFile) showCard('blocked')
+  else showCard(location.protocol === 'file:' ? 'file' : (await isServed()) ? 'fresh' : 'away')
+}
 // Without a server, a reload works only if a service worker has the page; otherwise the browser would show its error
 // page.
 const reload = async () => {

@@ -8,6 +8,7 @@ import type { LabHandover } from '#store/session/handover.ts'
 import { copyText } from '#store/session/clipboard.ts'
 import { savePendingDrop } from '#store/links/pendingFiles.ts'
 import { isStoryAddress, parseStoryAddress, writeStoryAddress } from '#store/links/storyAddress.ts'
+import { embeddedLink, HAS_SHAREABLE_ADDRESS } from '#store/standalone.ts'
 import { hasSingleKeys, saveSetting, toggleTheme } from './settings.ts'
 import { find } from './controls.ts'
 import { LAB_LINKS, NOW_YOU_DECIDE, WAITING_APP } from './labLinks.ts'
@@ -66,7 +67,7 @@ function dispatch(story: StoryPage, event: StoryEvent): void {
 
 /** Copies a link to the story's scenario. If the clipboard is not available, the lab's share dialog opens instead. */
 async function share(button: HTMLElement, story: StoryPage, openLab: OpenLab): Promise<void> {
-  const isCopied = await copyText(new URL('#/s/first-app', location.href).href)
+  const isCopied = HAS_SHAREABLE_ADDRESS && (await copyText(new URL('#/s/first-app', location.href).href))
   if (!isCopied) return void openLab({ dialog: { name: 'share', about: null } })
   button.textContent = story.words.say('shared')
   setTimeout(() => (button.textContent = story.words.say('share')), COPIED_LABEL_MS)
@@ -113,7 +114,7 @@ function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<str
 /** Shows what the URL names. Returns false if the URL does not belong to the story. */
 export function showAddressedPage(story: StoryPage, openLab: OpenLab): boolean {
   const address = parseStoryAddress(location.hash)
-  if (location.hash !== '' && !isStoryAddress(location.hash)) return false
+  if ((location.hash || embeddedLink()) && !isStoryAddress(location.hash)) return false
   if (address.is === 'submit') openLab(OPEN_APP_FORM)
   else if (address.is === 'learn') openLab(OPEN_LESSON_LIST)
   else if (address.is === 'waiting') openLab(WAITING_APP)

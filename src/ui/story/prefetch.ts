@@ -1,4 +1,5 @@
 import { watchUpdates } from '#store/persistence/updates.ts'
+import { HAS_SERVICE_WORKER } from '#store/standalone.ts'
 import { element } from './controls.ts'
 import { currentLang } from './settings.ts'
 import { storyWords } from './storyWords.ts'
@@ -13,7 +14,7 @@ function offerUpdate(activate: () => void): void {
 
 /** Loads the lab's files while the user is in the story, so that the lab opens quickly. */
 export function prefetchLab(): void {
-  if (!import.meta.env.PROD || !('serviceWorker' in navigator)) return
+  if (!HAS_SERVICE_WORKER || !('serviceWorker' in navigator)) return
   // The service worker stores the whole page, which also makes it available offline.
   navigator.serviceWorker
     .register('./sw.js', { scope: './' })

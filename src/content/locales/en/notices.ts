@@ -53,9 +53,9 @@ export default {
   'notice.closed.redo': 'Undone: {name}. Redo brings its branch back.',
   'notice.copiedRedacted': 'Copied, without values that might contain secrets. Open Share to see which.',
   'notice.copiedLocal':
-    'Copied. The recipient needs Mesoscope running at this local address. You can set a public address in Share.',
+    'Copied. The recipient needs Mesoscope running at this local address. For anyone else, use Share › Save as a web page.',
   'notice.copied': 'Copied.',
-  'notice.noRoom': 'This scenario is too large for a link. Save it as a file.',
+  'notice.noRoom': 'This scenario or lesson is too large for a link. Save it as a web page.',
   'notice.import.unknown': '{name} is neither a scenario, an app definition, nor a Mesoscope link.',
   'notice.import.errors': 'The scenario {name} has errors and was not opened:',
   'notice.import.lesson': 'The lesson {name} has errors and was not opened:',
@@ -82,6 +82,9 @@ export default {
   'notice.keep.aside': 'Some saved data could not be read. It was set aside in browser storage; nothing was deleted.',
   'notice.keep.elsewhere':
     'This address works only in the browser that made it, because its scenario is private or too large for a link. Ask for a link from Share, or for the scenario file.',
+  'notice.keep.gone':
+    'The run at this address is gone, because this file keeps changes only until you close or reload it. Showing the file’s original run.',
+  'notice.keep.leave': 'Leave and lose your changes? To keep them, cancel and use Share › Save as a web page.',
   'notice.keep.runs': 'Recent runs',
   'notice.keep.share': 'Share',
   'notice.live': 'A client is sending requests to the live cluster.',

@@ -3,6 +3,8 @@ export default {
   'runs.none':
     'No runs yet. A run is saved here when you change something, mark a moment, or open a scenario of your own.',
   'runs.note': 'These runs are saved in this browser, each with its branches, markers and drafts.',
+  'runs.inMemory':
+    'This file keeps your runs only until you close or reload it. To keep a run, use Share › Save as a web page.',
   'runs.size': { one: '{count} branch', other: '{count} branches' },
   'runs.markers': { one: '{count} marker', other: '{count} markers' },
   'runs.open': 'currently open',

@@ -12,10 +12,22 @@ export default {
   'share.bare': 'Only the diagram, without panels',
   'share.explain': 'Add a note or a question to this moment',
   'address.label': 'Public address of Mesoscope',
-  'address.local': 'The recipient needs Mesoscope running at {host}. If you host a public copy, enter its address.',
+  'address.local':
+    'The recipient needs Mesoscope running at {host} to open the link. A saved web page opens anywhere, with nothing to install.',
+  'address.none': 'To create a link, enter the address of a hosted copy of Mesoscope.',
   'address.public': 'Links point to {host}.',
   'address.invalid': 'Enter a web address, such as https://example.org/mesoscope/.',
   'share.copy': 'Copy link',
+  'share.webPage': 'Save as a web page',
+  'webPage.holds':
+    'A saved web page is one HTML file with your changes. It opens in a browser, with nothing to install and no network.',
+  'webPage.saving': 'Preparing the web page…',
+  'webPage.saved': 'Saved {name}. Send it to anyone: it opens with a double click.',
+  'webPage.tooLarge': 'A web page can contain at most {max} MB of JSON. Save the scenario or lesson as a file instead.',
+  'webPage.unreachable':
+    'The template for the web page could not be downloaded. Check the network and the Mesoscope server, then try again.',
+  'webPage.noTemplate':
+    'The template mesoscope.html is missing or incomplete on this server. Run “npm run build” and publish the whole dist folder.',
   'share.qrAndEmbed': 'QR code and embed',
   'share.exports': 'Images, files and commands',
   'share.embed': 'Embed',

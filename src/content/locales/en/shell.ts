@@ -42,6 +42,7 @@ export default {
   'progress.ahead': 'Simulating ahead: {s} s, event {n}',
   'replay.stop': 'Stop here',
   'runs.all': 'All recent runs…',
+  'runs.untilClosed': 'Recent runs (until you close this page)',
   'scenario.menu': 'Scenario: {title}',
   'scenario.untitled': 'Untitled scenario',
   'share.copied': 'Copied',

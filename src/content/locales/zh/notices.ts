@@ -44,9 +44,9 @@ export default {
   'notice.closed.undo': '已关闭分支“{name}”。撤销可以恢复它。',
   'notice.closed.redo': '已撤销：{name}。重做可以恢复该分支。',
   'notice.copiedRedacted': '已复制，不含可能带有敏感信息的值。详情见“分享”。',
-  'notice.copiedLocal': '已复制。接收者需要在这个本地地址上运行 Mesoscope。可以在“分享”中设置公开地址。',
+  'notice.copiedLocal': '已复制。接收者需要在这个本地地址上运行 Mesoscope。要发给其他人，请使用“分享 › 保存为网页”。',
   'notice.copied': '已复制。',
-  'notice.noRoom': '此场景太大，放不进链接。请保存为文件。',
+  'notice.noRoom': '此场景或课程太大，放不进链接。请保存为网页。',
   'notice.import.unknown': '{name} 既不是场景，也不是应用文档或 Mesoscope 链接。',
   'notice.import.errors': '场景 {name} 有错误，未打开：',
   'notice.import.lesson': '课程 {name} 有错误，未打开：',
@@ -68,6 +68,9 @@ export default {
   'notice.keep.aside': '部分已保存的数据无法读取，已在浏览器中另行备份，没有删除任何内容。',
   'notice.keep.elsewhere':
     '此地址只在创建它的浏览器中有效：它的场景是私有的，或太大而无法放进链接。请索取“分享”中的链接或场景文件。',
+  'notice.keep.gone':
+    '此地址对应的运行已不存在：本文件中的修改只保留到关闭或重新加载为止。现在显示的是文件原有的运行。',
+  'notice.keep.leave': '要离开并放弃修改吗？如需保留，请取消，然后使用“分享 › 保存为网页”。',
   'notice.keep.runs': '最近的运行',
   'notice.keep.share': '分享',
   'notice.live': '有程序正在与实时集群通信。',

@@ -41,6 +41,7 @@ export default {
   'progress.ahead': '正在提前模拟：{s} 秒，第 {n} 个事件',
   'replay.stop': '停在这里',
   'runs.all': '所有最近的运行…',
+  'runs.untilClosed': '最近的运行（关闭页面后不保留）',
   'scenario.menu': '场景：{title}',
   'scenario.untitled': '未命名的场景',
   'share.copied': '已复制',

@@ -4,7 +4,7 @@ import type { ReadLogsResult } from './readLogs.ts'
 export interface LogFileRef {
   readonly name: string
   readonly isInside: boolean
-  /** A `Blob`, which the model's types do not know. */
+  /** A `Blob`, which the model's types do not know. The worker also accepts an `ArrayBuffer`. */
   readonly blob: unknown
 }
 

@@ -13,6 +13,7 @@ import { TextField } from '#ui/widgets/Field.tsx'
 import { askForFiles } from '#ui/widgets/askForFiles.ts'
 import { useApp, useWords } from '#ui/widgets/context.ts'
 import { useKeyedState } from '#ui/widgets/useKeyedState.ts'
+import { readableInWorker } from '#store/standalone.ts'
 import { Launches } from './Launches.tsx'
 import styles from './logs.module.css'
 import { openedLogs, openLogs } from './openLogs.ts'
@@ -27,7 +28,9 @@ function useParsedLogs(files: readonly LogFileRef[]): LogAnswer {
       if (!message) dispatchEvent(new Event('vite:preloadError')) // Its script is missing: `gone.js` offers a reload.
       setAnswer({ state: 'failed', why: message })
     }
-    worker.postMessage(files)
+    void readableInWorker(files.map(({ blob }) => blob as Blob)).then((blobs) =>
+      worker.postMessage(files.map((file, i) => ({ ...file, blob: blobs[i] }))),
+    )
     return () => worker.terminate()
   }, [files, setAnswer])
   return answer ?? { state: 'reading', part: 0 }

@@ -6,6 +6,10 @@ const answer = (message: LogAnswer): void => postMessage(message)
 
 onmessage = ({ data }: MessageEvent<readonly LogFileRef[]>) => {
   const inputs = data.map(({ name, isInside, blob }) => {
+    if (blob instanceof ArrayBuffer) {
+      const bytes = async (from: number, to: number) => new Uint8Array(blob.slice(from, to))
+      return { name, isInside, size: blob.byteLength, bytes }
+    }
     const file = blob as Blob
     const bytes = async (from: number, to: number) => new Uint8Array(await file.slice(from, to).arrayBuffer())
     return { name, isInside, size: file.size, bytes }

@@ -29,6 +29,8 @@ function CopyLink({ run, seed }: { readonly run: ShownRun; readonly seed: number
   const { t } = useWords('sweep')
   const { storage } = useApp().opener
   const [isTooLarge, setTooLarge] = useState(false)
+  const pageUrl = sharedAddress(readPublicAddress(storage), location)
+  if (pageUrl === null) return null
   const createLink = async (): Promise<string | null> => {
     // The link holds only the differences from the built-in scenario (`base`) that the search started from, if any.
     const { base: id } = searchStore.getState()
@@ -37,7 +39,7 @@ function CopyLink({ run, seed }: { readonly run: ShownRun; readonly seed: number
     const { document } = redactForSharing(run.document)
     const link = await encodeLink({ document, base, position: run.hit.position }, deflate)
     setTooLarge(!link.ok)
-    return link.ok ? sharedAddress(readPublicAddress(storage), location) + link.value : null
+    return link.ok ? pageUrl + link.value : null
   }
   if (isTooLarge) return <span role="alert">{t('noLink')}</span>
   return <CopyButton label={t('link')} aria-label={t('linkOf', { seed: String(seed) })} text={createLink} />

@@ -10,7 +10,7 @@ import { openBuiltIn } from '#store/links/opening.ts'
 import { linkOfLesson } from '#store/links/writeLink.ts'
 import RELEASED from '#store/persistence/released.fixture.json' with { type: 'json' }
 import { nearApp } from '#store/nearApp.fixture.ts'
-import { memoryStorage } from '#store/persistence/storage.fixture.ts'
+import { memoryStorage } from '#store/persistence/memoryStorage.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { deleteDraft, listDrafts } from './draftStorage.ts'
 import { closeEditor, editLesson, openDraft, previewLesson, openLessonEditor } from './editorOpening.ts'

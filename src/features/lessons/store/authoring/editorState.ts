@@ -12,6 +12,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { App } from '#store/app.ts'
 import { failureOf } from '#store/persistence/failure.ts'
 import { randomStorageId } from '#store/session/branches.ts'
+import { markUnsaved } from '#store/persistence/unsavedWork.ts'
 import { type Draft, saveDraft } from './draftStorage.ts'
 
 const MAX_UNDO = 200
@@ -105,6 +106,7 @@ export function saveOpenDraft(app: App): void {
     setSaveStatus('saved')
   }
   setSaveStatus('pending')
+  markUnsaved(app.store, draft.id)
   editor.allSaved = editor.allSaved.then(save).catch((error: unknown) => {
     setSaveStatus('failed')
     reportProblem(failureOf(error))

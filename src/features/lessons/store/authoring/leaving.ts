@@ -5,6 +5,7 @@ import { storedDraft } from './draftStorage.ts'
 import { withStoredEdition, lessonEditorStore } from './editorState.ts'
 import { workspaceIdInFragment } from '#store/links/workspaceAddress.ts'
 import { tryStorage } from '#store/persistence/failure.ts'
+import { STORES_WORK } from '#store/standalone.ts'
 
 const KEY = 'mesoscope.lesson'
 /** Matches the URL parameters that carry a lesson, which then survives a reload without a snapshot. */
@@ -26,6 +27,7 @@ function playingSnapshot(app: App, { hash }: Location): object | null {
 
 /** Restores the saved draft or lesson if this page load is a reload, and saves it again on `pagehide`. */
 export function keepLessonThroughReload(app: App, page: Window): void {
+  if (!STORES_WORK) return
   page.addEventListener('pagehide', () => {
     const snapshot = draftSnapshot(app) ?? playingSnapshot(app, page.location)
     // If `sessionStorage` is full, the draft is still in the list of the user's lessons.

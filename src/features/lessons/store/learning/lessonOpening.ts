@@ -14,6 +14,7 @@ import type { App } from '#store/app.ts'
 import { builtIn as builtInScenario } from '#store/links/builtIn.ts'
 import { openStoredWorkspace } from '#store/links/opening.ts'
 import { currentBranch } from '#store/session/session.ts'
+import { STORES_WORK } from '#store/standalone.ts'
 import { learnerProgressStore } from './learning.ts'
 import { saveLessonWorkspace } from './saveProgress.ts'
 import { goToPart } from './lessonPlay.ts'
@@ -59,7 +60,9 @@ function earlierAnswers(app: App, lesson: Lesson): GivenAnswers {
   if (open === lesson) return givenAnswers
   if (!LESSONS.some(({ id }) => id === lesson.id)) return editor === null ? answersInTab(lesson) : {}
   const saved = learnerProgressStore(app).getState().lessons[lesson.id ?? '']
-  return (saved?.run === app.store.getState().workspace && saved.answers) || {}
+  // A run that is not stored has a new id after each reload.
+  const isSameRun = !STORES_WORK || saved?.run === app.store.getState().workspace
+  return (isSameRun && saved?.answers) || {}
 }
 
 /** Shows a part, and remembers the lesson for a reload. `isSeekingPart`: playback is not yet at the part's moment. */

@@ -8,6 +8,7 @@ import { randomStorageId } from '#store/session/branches.ts'
 import { type ReactNode, useCallback, useEffect, useState } from 'react'
 import { Button } from '#ui/widgets/Button.tsx'
 import { useApp } from '#ui/widgets/context.ts'
+import { STORES_WORK } from '#store/standalone.ts'
 import { chooseLessonFile } from './lessonFiles.ts'
 import styles from './own.module.css'
 import { useEditorWords } from './useEditor.ts'
@@ -46,6 +47,7 @@ export function OwnLessons(): ReactNode {
     <section className={styles.own} aria-label={t('own')}>
       <h3>{t('own')}</h3>
       <p>{t('own.text')}</p>
+      {STORES_WORK ? null : <p>{t('own.inMemory')}</p>}
       <ul>
         {drafts.map((draft) => (
           <li key={draft.id}>

@@ -17,6 +17,8 @@ import { DialogFrame } from '#ui/widgets/DialogFrame.tsx'
 import { CheckField } from '#ui/widgets/Field.tsx'
 import { useApp, useSession } from '#ui/widgets/context.ts'
 import { useResolved } from '#ui/widgets/useResolved.ts'
+import { branchKey, markSaved } from '#store/persistence/unsavedWork.ts'
+import type { LinkLimits } from '#model/link/types.ts'
 import { sheetPicture } from '../handout/sheetPicture.ts'
 import { usePictures } from '../handout/usePictures.tsx'
 import { lessonFileName, saveLessonFile } from './lessonFiles.ts'
@@ -52,14 +54,18 @@ function SavePicture({ lesson, format, onDone }: SaveProps): ReactNode {
   return createPortal(offscreenRenderer, document.body)
 }
 
-function ShareDialog({ lesson }: { readonly lesson: Lesson }): ReactNode {
+function ShareDialog({ lesson, onSaved }: { readonly lesson: Lesson; readonly onSaved: () => void }): ReactNode {
   const { t } = useEditorWords()
   // Finds secrets in the lesson's scenario documents. The link redacts them unless the author includes them.
   const sharing = useSharing(lessonDocuments(lesson), useSession(isPrivate))
   const { includesSecrets } = sharing
   const [includesNotes, setIncludesNotes] = useState(false)
   const shared = useMemo(() => (includesNotes ? lesson : withoutNotes(lesson)), [lesson, includesNotes])
-  const fragment = useResolved(useCallback(() => linkOfLesson(shared, includesSecrets), [shared, includesSecrets]))
+  const createFragment = useCallback(
+    (limits?: LinkLimits) => linkOfLesson(shared, includesSecrets, limits),
+    [shared, includesSecrets],
+  )
+  const fragment = useResolved(createFragment)
   const [savingFormat, setSavingFormat] = useState<Format | null>(null)
   const pictureButton = (format: Format): ReactNode => (
     <Button aria-disabled={savingFormat !== null} onClick={() => setSavingFormat(savingFormat ?? format)}>
@@ -72,7 +78,7 @@ function ShareDialog({ lesson }: { readonly lesson: Lesson }): ReactNode {
       title={t('share.title')}
       actions={
         <>
-          <Button onClick={() => void saveLessonFile(lesson)}>{t('saveFile')}</Button>
+          <Button onClick={() => void saveLessonFile(lesson).then(onSaved)}>{t('saveFile')}</Button>
           <CommandButton id="handout" variant="outline" />
           <CommandButton id="presentMoments" variant="outline">
             {t('share.present')}
@@ -81,11 +87,12 @@ function ShareDialog({ lesson }: { readonly lesson: Lesson }): ReactNode {
       }
     >
       {sharing.isSensitive ? <Privacy {...sharing} /> : null}
-      {fragment === null ? (
-        <p role="alert">{t('share.tooLarge')}</p>
-      ) : (
-        <Link label={t('share.link')} fragment={fragment} note={t('share.holds')} />
-      )}
+      <Link
+        label={t('share.link')}
+        fragment={fragment}
+        webPage={{ fileName: `${lessonFileName(lesson)}.html`, createFragment, onSaved }}
+        note={t('share.holds')}
+      />
       {lesson.parts.some(({ notes }) => notes) ? (
         <CheckField label={t('share.notes')} checked={includesNotes} onChange={setIncludesNotes} />
       ) : null}
@@ -102,9 +109,12 @@ function ShareDialog({ lesson }: { readonly lesson: Lesson }): ReactNode {
 
 export function ShareLesson(): ReactNode {
   const app = useApp()
-  const [lesson] = useState(() => {
-    const draft = lessonEditorStore(app).getState().draft
-    return draft && playableLesson(draft.lesson)
-  })
-  return lesson ? <ShareDialog lesson={lesson} /> : null
+  const [{ draft }] = useState(() => lessonEditorStore(app).getState())
+  const [lesson] = useState(() => draft && playableLesson(draft.lesson))
+  if (!draft || !lesson) return null
+  const onSaved = (): void => {
+    markSaved(app.store, draft.id)
+    markSaved(app.store, branchKey(app.store.getState()))
+  }
+  return <ShareDialog lesson={lesson} onSaved={onSaved} />
 }

@@ -14,7 +14,7 @@ import { shortLinkForTyping } from './typedLink.ts'
 
 export interface HeadProps {
   readonly lesson: Lesson
-  readonly pageUrl: string
+  readonly pageUrl: string | null
   /** Whether the link includes values that can hold secrets. */
   readonly includesSecrets: boolean
 }
@@ -29,7 +29,7 @@ function Link({ lesson, pageUrl, includesSecrets }: HeadProps): ReactNode {
     [id, lesson, includesSecrets],
   )
   const suffix = useResolved(createLinkSuffix)
-  if (!suffix) return null
+  if (!suffix || pageUrl === null) return null
   const link = `${pageUrl}${suffix}`
   // Only built-in lessons have an id. Any other link contains the whole lesson, and needs a larger code.
   const isBuiltIn = id !== undefined

@@ -4,7 +4,7 @@ import type { Command } from '#store/commands/command.ts'
 import { COMMAND_GROUPS } from '#store/commands/command.ts'
 import { COMMANDS, keysOf } from '#store/commands/commands.ts'
 import { chordsOf } from '#store/commands/keys.ts'
-import { IS_STANDALONE } from '#store/standalone.ts'
+import { IS_STANDALONE, licensesUrl } from '#store/standalone.ts'
 import { type KeyboardEvent, type ReactNode, useState } from 'react'
 import { DiagramKey } from '../../../diagram/DiagramKey.tsx'
 import { Button, Kbd } from '../../../widgets/Button.tsx'
@@ -134,7 +134,7 @@ function GettingStarted(): ReactNode {
         <h3 className="subheading">{t('help.about')}</h3>
         <p>{t('help.version', { version: String(import.meta.env['VERSION']) })}</p>
         <p className="secondary">{t('help.aboutText')}</p>
-        <a href="./third-party-licenses.txt" target="_blank" rel="license noreferrer">
+        <a href={licensesUrl()} target="_blank" rel="license noreferrer">
           {t('help.licenses')}
         </a>
       </section>

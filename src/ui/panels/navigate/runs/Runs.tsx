@@ -2,6 +2,7 @@
 import { openStoredWorkspace } from '#store/links/opening.ts'
 import type { WorkspaceSummary } from '#store/persistence/workspace.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
+import { STORES_WORK } from '#store/standalone.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
@@ -42,9 +43,10 @@ export function Runs(): ReactNode {
     setRuns((before) => before?.filter((run) => run.id !== id) ?? null)
     void opener.persistence.workspaceStore().then((workspaceStore) => workspaceStore.forget(id))
   }
+  const storedNote = runs?.length === 0 ? 'runs.none' : 'runs.note'
   return (
     <DialogFrame title={t('command.runs')}>
-      <p className="secondary">{t(runs?.length === 0 ? 'runs.none' : 'runs.note')}</p>
+      <p className="secondary">{t(STORES_WORK ? storedNote : 'runs.inMemory')}</p>
       <ol aria-label={t('command.runs')} aria-busy={runs === null}>
         {(runs ?? []).map((run) => (
           <Row key={run.id} run={run} forget={forget} />

@@ -6,6 +6,7 @@ import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
 import type { App } from '#store/app.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { traceAsJsonLines } from '#store/api/jsonLines.ts'
+import { branchKey, markSaved } from '#store/persistence/unsavedWork.ts'
 import { type ReactNode, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
@@ -56,8 +57,10 @@ export function Downloads({ includesSecrets }: ExportProps): ReactNode {
     if (text !== null) saveText(runFileName(app, 'jsonl'), 'application/x-ndjson', text)
     else app.intents.notify({ key: 'notice.import.said', params: { text: privacyText('linesFailed') }, tone: 'error' })
   }
-  const saveScenario = (): void =>
+  const saveScenario = (): void => {
     saveText(runFileName(app, 'json'), 'application/json', `${printScenario(branch().document, 2)}\n`)
+    markSaved(app.store, branchKey(app.store.getState()))
+  }
   const savePlantUml = (): void => saveText(runFileName(app, 'puml'), 'text/plain', diagram('plantuml'))
   return (
     <>

@@ -1,10 +1,11 @@
-/** A link to copy, with its QR code and its code for embedding. */
+/** A link to copy, with its QR code and its code for embedding, and the same content as a web page. */
 import { type FocusEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { MAX_QR_LENGTH, Qr } from '../../../widgets/Qr.tsx'
 import { CheckField, TextField } from '../../../widgets/Field.tsx'
 import { CopyButton } from '../../../widgets/CopyButton.tsx'
 import { PublicAddress, useAddress } from './PublicAddress.tsx'
+import { SaveWebPage, type WebPage } from './SaveWebPage.tsx'
 import styles from './share.module.css'
 
 /** Selects backwards, so that the field shows the address and not the end of the encoded scenario. */
@@ -16,7 +17,9 @@ const COPY_FIELD = { readOnly: true, onFocus: ({ target }: FocusEvent<HTMLInputE
 
 interface LinkProps {
   readonly label: string
-  readonly fragment: string | undefined
+  /** Undefined while it is being created; null if it is too large. */
+  readonly fragment: string | null | undefined
+  readonly webPage: WebPage
   /** What the link contains. */
   readonly note: string
   readonly preview?: ReactNode
@@ -26,48 +29,69 @@ interface LinkProps {
   readonly children?: ReactNode
 }
 
-export function Link({ label, fragment, note, preview, action, children }: LinkProps): ReactNode {
+function LinkField({ label, link }: { readonly label: string; readonly link: string }): ReactNode {
+  const { t } = useWords('share')
+  const wrapper = useRef<HTMLDivElement>(null)
+  // The field may get the focus before the link is ready.
+  useEffect(() => {
+    const field = wrapper.current?.querySelector<HTMLInputElement>('input:focus')
+    if (field && link) selectAll(field)
+  }, [link])
+  return (
+    <>
+      <div className={styles.linkField} ref={wrapper}>
+        <TextField {...COPY_FIELD} data-first label={label} hidesLabel placeholder={t('share.none')} value={link} />
+      </div>
+      <CopyButton text={link} label={t('share.copy')} variant="primary" />
+    </>
+  )
+}
+
+function QrAndEmbed({ link, embedUrl }: { readonly link: string; readonly embedUrl: string }): ReactNode {
+  const { t } = useWords('share')
+  const embed = link && `<iframe src="${embedUrl}" width="800" height="600" title="Mesoscope"></iframe>`
+  return (
+    <details className={styles.section}>
+      <summary>{t('share.qrAndEmbed')}</summary>
+      <div className="stack">
+        {link && link.length <= MAX_QR_LENGTH ? (
+          <figure className="muted stack">
+            <Qr text={link} sizePx={184} />
+            <figcaption>{t('share.qr')}</figcaption>
+          </figure>
+        ) : null}
+        <TextField {...COPY_FIELD} rows={3} label={t('share.embed')} value={embed} />
+        <CopyButton text={embed} label={t('share.copyEmbed')} />
+      </div>
+    </details>
+  )
+}
+
+export function Link({ label, fragment, webPage, note, preview, action, children }: LinkProps): ReactNode {
   const { t } = useWords('share')
   const address = useAddress()
   const [isBare, setBare] = useState(false)
+  const hasLink = fragment !== null && address.pageUrl !== null
   const embedUrl = `${address.pageUrl}?embed=1${fragment}`
   const link = fragment === undefined ? '' : isBare ? embedUrl : `${address.pageUrl}${fragment}`
-  const embed = link && `<iframe src="${embedUrl}" width="800" height="600" title="Mesoscope"></iframe>`
-  const linkRow = useRef<HTMLDivElement>(null)
-  // The field may get the focus before the link is ready.
-  useEffect(() => {
-    const field = linkRow.current?.querySelector<HTMLInputElement>('input:focus')
-    if (field && link) selectAll(field)
-  }, [link])
   return (
     <>
       <div className={styles.summary}>
         {preview}
         <div className="stack">
-          <p className="secondary">{note}</p>
-          <CheckField label={t('share.bare')} checked={isBare} onChange={setBare} />
+          {fragment === null ? <p role="alert">{t('notice.noRoom')}</p> : null}
+          <p className="secondary">{hasLink ? note : t('webPage.holds')}</p>
+          {hasLink ? <CheckField label={t('share.bare')} checked={isBare} onChange={setBare} /> : null}
           {action}
         </div>
       </div>
-      <div className={styles.link} ref={linkRow}>
-        <TextField {...COPY_FIELD} data-first label={label} hidesLabel placeholder={t('share.none')} value={link} />
-        <CopyButton text={link} label={t('share.copy')} variant="primary" />
+      <div className={styles.link}>
+        {hasLink ? <LinkField label={label} link={link} /> : null}
+        <SaveWebPage page={webPage} isPrimary={!hasLink} />
       </div>
-      <PublicAddress {...address} />
+      {fragment === null ? null : <PublicAddress {...address} />}
       {children}
-      <details className={styles.section}>
-        <summary>{t('share.qrAndEmbed')}</summary>
-        <div className="stack">
-          {link && link.length <= MAX_QR_LENGTH ? (
-            <figure className="muted stack">
-              <Qr text={link} sizePx={184} />
-              <figcaption>{t('share.qr')}</figcaption>
-            </figure>
-          ) : null}
-          <TextField {...COPY_FIELD} rows={3} label={t('share.embed')} value={embed} />
-          <CopyButton text={embed} label={t('share.copyEmbed')} />
-        </div>
-      </details>
+      {hasLink ? <QrAndEmbed link={link} embedUrl={embedUrl} /> : null}
     </>
   )
 }

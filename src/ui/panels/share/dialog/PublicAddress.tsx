@@ -6,12 +6,13 @@ import {
   savePublicAddress,
   sharedAddress,
 } from '#store/links/publicAddress.ts'
+import { HAS_SHAREABLE_ADDRESS } from '#store/standalone.ts'
 import { type ReactNode, useId, useState } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { TextField } from '../../../widgets/Field.tsx'
 import styles from './share.module.css'
 
-/** `pageUrl` is what links begin with. */
+/** `pageUrl` is what links begin with; null if there can be none. */
 export function useAddress() {
   const { storage } = useApp().opener
   const [typed, setTyped] = useState(() => readPublicAddress(storage))
@@ -25,15 +26,17 @@ export function useAddress() {
 export function PublicAddress({ pageUrl, typed, onType }: ReturnType<typeof useAddress>): ReactNode {
   const { t } = useWords('share')
   const id = useId()
-  if (!isLocalAddress(location.href)) return null
+  if (HAS_SHAREABLE_ADDRESS && !isLocalAddress(location.href)) return null
   const isInvalid = typed.trim() !== '' && parseAddress(typed) === null
-  const isLocal = isLocalAddress(pageUrl)
+  const isLocal = pageUrl === null || isLocalAddress(pageUrl)
+  const note =
+    pageUrl === null
+      ? t('address.none')
+      : t(isLocal ? 'address.local' : 'address.public', { host: new URL(pageUrl).host })
   return (
     <div className={styles.address} data-local={isLocal}>
       <p id={id} aria-live="polite">
-        {isInvalid
-          ? t('address.invalid')
-          : t(isLocal ? 'address.local' : 'address.public', { host: new URL(pageUrl).host })}
+        {isInvalid ? t('address.invalid') : note}
       </p>
       <TextField
         label={t('address.label')}

@@ -1,8 +1,10 @@
-/** Dialog for sharing the current moment: a link, a QR code, an embed, pictures, files, and an app as a command. */
+/** Shares the current moment: a link, a web page, a QR code, an embed, pictures, files, and an app as a command. */
 import { commandById } from '#store/commands/commands.ts'
 import { lessonForSharedLink } from '#store/links/playingLesson.ts'
 import { isPrivate } from '#store/links/privacy.ts'
 import { linkOf, sharedDocuments } from '#store/links/writeLink.ts'
+import { branchKey, markSaved } from '#store/persistence/unsavedWork.ts'
+import type { LinkLimits } from '#model/link/types.ts'
 import { type ReactNode, useCallback, useState } from 'react'
 import { CommandButton } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
@@ -12,6 +14,7 @@ import { Curl, Downloads } from './Exports.tsx'
 import { Link } from './Link.tsx'
 import { Preview } from './Preview.tsx'
 import { Privacy, useSharing } from './Privacy.tsx'
+import { runFileName } from './savePicture.ts'
 import styles from './share.module.css'
 
 /** The other ways to show a run to people. */
@@ -31,16 +34,19 @@ function TeachingCommands(): ReactNode {
 }
 
 export function Share(): ReactNode {
-  const { store, panels } = useApp()
+  const app = useApp()
+  const { store, panels } = app
   const { t } = useWords('share')
   // The moment at which the dialog was opened, even if the run continues playing.
   const [session] = useState(() => store.getState())
   const [lesson] = useState(() => lessonForSharedLink(panels.getState()))
   const sharing = useSharing(sharedDocuments(session, lesson), isPrivate(session))
   const { includesSecrets } = sharing
-  const fragment = useResolved(
-    useCallback(() => linkOf(session, lesson, includesSecrets), [session, lesson, includesSecrets]),
+  const createFragment = useCallback(
+    (limits?: LinkLimits) => linkOf(session, lesson, includesSecrets, limits),
+    [session, lesson, includesSecrets],
   )
+  const fragment = useResolved(createFragment)
   const privacy = sharing.isSensitive ? <Privacy {...sharing} /> : null
   const addNote =
     lesson || panels.getState().editor ? null : (
@@ -52,22 +58,20 @@ export function Share(): ReactNode {
     )
   return (
     <DialogFrame isStack title={t('share.title')}>
-      {fragment === null ? (
-        <>
-          <p>{t('notice.noRoom')}</p>
-          {privacy}
-        </>
-      ) : (
-        <Link
-          label={t('share.link')}
-          fragment={fragment}
-          note={t(lesson ? 'share.holdsLesson' : 'share.holds')}
-          preview={<Preview />}
-          action={addNote}
-        >
-          {privacy}
-        </Link>
-      )}
+      <Link
+        label={t('share.link')}
+        fragment={fragment}
+        webPage={{
+          fileName: runFileName(app, 'html'),
+          createFragment,
+          onSaved: () => markSaved(store, branchKey(session)),
+        }}
+        note={t(lesson ? 'share.holdsLesson' : 'share.holds')}
+        preview={<Preview />}
+        action={addNote}
+      >
+        {privacy}
+      </Link>
       <details className={styles.section} open={fragment === null}>
         <summary>{t('share.exports')}</summary>
         <div className="stack">

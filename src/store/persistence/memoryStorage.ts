@@ -1,4 +1,4 @@
-/** Storage of workspaces in memory, for tests. */
+/** Storage of workspaces in memory, for the standalone page and for tests. */
 import type { KeyValueStorage } from './storage.ts'
 
 export function memoryStorage(entries = new Map<string, unknown>()): KeyValueStorage {

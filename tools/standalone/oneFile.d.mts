@@ -1,0 +1,3 @@
+import type { Plugin } from 'vite'
+
+export declare function oneFile(): Plugin
