@@ -49,6 +49,8 @@ export interface Next {
   readonly event: NextEvent
   /** Time of `event`, which may be a few seconds before its effect. */
   readonly eventAtMs: number
+  /** With `markedUnreachable`: the agents that the master marks. */
+  readonly eventAgents?: readonly string[]
   /**
    * `ends`: the wait is over. `more`: more instances run, but the wait goes on. `retries`: an app that keeps failing
    * starts another instance, perhaps after it has lost one. `cause`: only the cause of the wait changes.

@@ -102,7 +102,13 @@ type GeneralFacts = {
   /** One task for each instance that the cause applies to, and their number. `agent` and `task` name one of them. */
   tasks?: readonly string[]
   count?: number
-  /** For `Unreachable`: the launches that were sent to `agent` after it had lost power. */
+  /** The agents of `tasks`, if there are several. */
+  agents?: readonly string[]
+  /** For `Unreachable` and `KillUnanswered`: the agent of each further instance that is awaited, in another variant. */
+  alsoOn?: readonly string[]
+  /** For `NotDeployed`: the agent of each instance that is still running. */
+  stillOn?: readonly string[]
+  /** For `Unreachable`: the launches that were sent to the agents of `tasks` after they had lost power. */
   sentLater?: readonly string[]
   /** For `DeploymentWaits`: the app that must be deployed first. */
   app?: string

@@ -12,7 +12,7 @@ import { isServing, taskHistoryStepAt } from '#derive/why/taskReality.ts'
 import type { Next, NextEvent } from '#model/next.ts'
 import type { Explanation } from '#model/explanation.ts'
 
-type TimedEvent = Pick<Next, 'event' | 'eventAtMs'>
+type TimedEvent = Pick<Next, 'event' | 'eventAtMs' | 'eventAgents'>
 
 /** The event that each of the simulator's timers stands for, by the first word of the timer's name. */
 const EVENT_BY_TIMER: Readonly<Record<string, NextEvent>> = {
@@ -125,10 +125,11 @@ function timerThatLedTo(moment: TraceMoment, record: number, askedAtMs: number):
   return null
 }
 
-function hasMarkedAgentUnreachable(moment: TraceMoment, fromMs: number): boolean {
-  return agentsStartedBy(moment)
-    .map(({ id }) => stateInMaster(moment, 'agent', id))
-    .some(({ state, since }) => since >= fromMs && /unreachable/i.test(state ?? ''))
+function agentsMarkedSince(moment: TraceMoment, fromMs: number): readonly string[] {
+  return agentsStartedBy(moment).flatMap(({ id }) => {
+    const { state, since } = stateInMaster(moment, 'agent', id)
+    return since >= fromMs && /unreachable/i.test(state ?? '') ? id : []
+  })
 }
 
 /** The event for a trace record, if that record fires a timer of `EVENT_BY_TIMER`. */
@@ -137,7 +138,8 @@ function timerEventAt(moment: TraceMoment, ordinal: number): TimedEvent | null {
   if (trace.typeOf(ordinal) !== 'timer' || trace.timerEventOf(ordinal) !== 'fired') return null
   const event = EVENT_BY_TIMER[/^\w+/.exec(trace.nameAt(ordinal))?.[0] ?? '']
   const eventAtMs = trace.at[ordinal] as number
+  if (event !== 'markedUnreachable') return event ? { event, eventAtMs } : null
   // The ping timer fires for every ping, so we check that the master has really given up on an agent.
-  if (event === 'markedUnreachable' && !hasMarkedAgentUnreachable(moment, eventAtMs)) return null
-  return event ? { event, eventAtMs } : null
+  const eventAgents = agentsMarkedSince(moment, eventAtMs)
+  return eventAgents.length > 0 ? { event, eventAtMs, eventAgents } : null
 }

@@ -42,7 +42,7 @@ function pod(cpus: number, shell: string) {
 describe('a cause', () => {
   it.each([
     ['always-first', 'builds', 'agent-1 has enough resources, but its offer has not come yet.'],
-    ['dead-old', '/web', 'An old instance on agent-1 has died, but Marathon does not know'],
+    ['dead-old', '/web', 'An instance on agent-1 has died, but Marathon does not know'],
     ['kill-unsent', '/api', 'the kill was dropped while there was no leading master'],
     ['invented-status', '/web', 'timeout of 300 s. TASK_DROPPED: “Cannot find executor”'],
     ['was-healthy', '/auth', 'it had been healthy, then failed its health check'],

@@ -1,6 +1,7 @@
 /** Which instances there are, in whose view, and when. A count that a chapter prints is the length of such a list. */
+import type { TraceStore } from '#model/trace/store.ts'
 import { stepAt } from './steps.ts'
-import type { RecordStamp, Task, TaskStep, Workload } from './types.ts'
+import type { RecordStamp, Task, Workload } from './types.ts'
 
 export interface Instances {
   readonly kind: 'instances'
@@ -8,7 +9,7 @@ export interface Instances {
   readonly tasks: readonly Task[]
   /** `master`: it has the tasks in `state`. `host`: their processes run, whatever the master believes. */
   readonly view: 'master' | 'host'
-  /** A Mesos state. TASK_STARTING includes staging, and TASK_KILLING every task whose kill has been decided. */
+  /** A Mesos state. */
   readonly state: string
   /** Which versions of their app they have. */
   readonly versions: 'newest' | 'old' | 'any'
@@ -33,12 +34,14 @@ type Selection = Pick<Instances, 'versions' | 'scope'>
 
 const SOME: Selection = { versions: 'any', scope: 'some' }
 
-/** The master's view of a task, as `Instances.state` has it. */
-export function masterStateOf(step: TaskStep): string {
-  if (step.state === 'ended') return step.end.status
-  if (step.state === 'unreachable') return 'TASK_UNREACHABLE'
-  if (step.state === 'stopping' || step.stopping !== null) return 'TASK_KILLING'
-  return step.state === 'launching' ? 'TASK_STARTING' : 'TASK_RUNNING'
+/** The state that the master has recorded for a task. A kill that was only requested does not change it. */
+export function masterStateAt(trace: TraceStore, { steps, records }: Task, ordinal: number): string {
+  const step = stepAt(steps, ordinal)
+  // A restarted master has no record of the tasks that it loses with their agent.
+  if (step?.state === 'ended') return step.end.status
+  if (step?.state === 'unreachable') return 'TASK_UNREACHABLE'
+  const last = records.findLast((record) => record <= ordinal && trace.seenBy(record) === 'master')
+  return last === undefined ? 'TASK_UNKNOWN' : trace.nameAt(last)
 }
 
 /** `tasks` must be in that state at that time. */

@@ -52,9 +52,8 @@ export class ProcessTracker {
       this.unclaimedTaskIds.add(id.taskId)
       return
     }
-    const { agent, workload } = tracked.task
     // A pod's executor ignores kills while it launches containers, so one that starts during a drain keeps running.
-    tracked.known.hasIgnoredDrain = workload.kind === 'pod' && this.components.statesOf(agent).includes('draining')
+    if (tracked.task.workload.kind === 'pod') tracked.known.isDrainBegun = false
     this.recentExitMsByTask.delete(tracked)
     this.setProcess(tracked, ALIVE)
   }

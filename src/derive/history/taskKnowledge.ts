@@ -23,8 +23,8 @@ export interface TaskKnowledge {
   status: string
   reason: string | null
   process: TaskProcess
-  /** Whether the executor ignored the kill of a drain, because it was still launching the pod's containers. */
-  hasIgnoredDrain: boolean
+  /** Whether its agent has begun to kill it for a drain. */
+  isDrainBegun: boolean
   /** The results of health and readiness checks, by who runs them; `passed` if there is no check. */
   readonly checks: Record<'executor' | 'scheduler', CheckResult>
   /** Whether the user's program runs. It may outlive the end that the master reports, and excludes a start script. */
@@ -41,7 +41,7 @@ export interface TaskKnowledge {
   serves: boolean
   /** Why somebody decided to kill the task; the first decision counts. */
   killCause: EndCause | null
-  /** Whether the master has received a KILL for the task. Draining the task's agent counts as one. */
+  /** Whether the master has received a KILL for the task. */
   isKillReceived: boolean
   /** Whether the master received such a kill before the task had ended on its agent. */
   wasKillBeforeExit: boolean
@@ -56,7 +56,7 @@ export function initialKnowledge(process: TaskProcess): TaskKnowledge {
     status: '',
     reason: null,
     process,
-    hasIgnoredDrain: false,
+    isDrainBegun: false,
     checks: { executor: 'passed', scheduler: 'passed' },
     isUp: false,
     hasFinished: false,
@@ -86,6 +86,7 @@ export function applyNote(known: TaskKnowledge, note: Note): void {
   if (note.note === 'check') known.checks[note.by] = note.result
   if (note.note === 'kill') known.killCause ??= note.reason
   if (note.note === 'killAbandoned' && known.process.state !== 'dead') known.killCause = null
+  if (note.note === 'drain' && known.process.state !== 'dead') known.isDrainBegun = true
   if (note.note === 'end') known.endNote ??= note
   if (note.note === 'killReceived') {
     known.isKillReceived = true

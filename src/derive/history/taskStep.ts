@@ -86,16 +86,7 @@ function liveStateOf({ status, checks, isKillReceived }: TaskKnowledge): TaskSta
   return checks.executor === 'pending' || checks.scheduler === 'pending' ? 'checking' : 'running'
 }
 
-function isStoppedByDrain(situation: Situation): boolean {
-  const { task, known, agentStates } = situation
-  if (!agentStates.includes('draining') || known.status === 'TASK_UNREACHABLE' || known.hasIgnoredDrain) return false
+function isStoppedByDrain({ task, known }: Situation): boolean {
   // The executor of a process of Tencent's BCS does not handle KILL. Source: docs/reference/bcs.md#executor.
-  if (task.workload.kind === 'process') return false
-  // The order to drain does not reach an absent agent, but an order that arrived earlier stays in force.
-  const lastStep = task.steps.at(-1)
-  // Nor does it stop a process that has died while the agent was down.
-  const hasDied = known.process.state === 'dead' && known.process.wasAgentDown
-  return (
-    (!isAgentDownOrCutOff(situation) && !hasDied) || (lastStep?.state === 'stopping' && lastStep.stopping === 'drain')
-  )
+  return known.isDrainBegun && known.status !== 'TASK_UNREACHABLE' && task.workload.kind !== 'process'
 }

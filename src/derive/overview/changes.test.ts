@@ -163,9 +163,10 @@ it('a scaling whose kills cannot be delivered says that the surplus still runs',
       { atMs: 20_000, do: 'cutLink', between: ['marathon', 'master'] },
       act(30_000, 'scaleApp', { app: '/api', instances: 1 }),
     ],
-    40_000,
+    50_000,
   )
-  expect(lines.at(-1)).toMatch(/\(2 instances are not killed yet\)$/)
+  expect(lines.at(-1)).toContain('its scheduler cannot reach the master')
+  expect(lines.join()).not.toContain('killed')
 })
 
 it('failed pulls are told with their image', () => {

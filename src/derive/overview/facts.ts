@@ -37,6 +37,13 @@ export function endCauseOf(task: Task, ordinal: number): EndCause | null {
   return endCauseOfStep(taskStepAt(task, ordinal))
 }
 
+/** The master records all tasks of a removed framework as killed, also those that keep running out of its reach. */
+export function hasMissedTeardown(task: Task, ordinal: number): boolean {
+  if (endCauseOf(task, ordinal) !== 'teardown') return false
+  const discrepancy = stepsUntil(task.steps, ordinal).at(-2)?.discrepancy
+  return discrepancy === 'cutOff' || discrepancy === 'stillRunning'
+}
+
 /** Whether a task is killed because it came back after it had been given up or replaced. */
 export function isKilledOnReturn(task: Task, ordinal: number): boolean {
   const cause = endCauseOf(task, ordinal)

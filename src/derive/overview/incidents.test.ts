@@ -19,7 +19,7 @@ it.each([
   ['old-serving', 'Version 1 keeps serving', /2 old instances/],
   ['late-recovery', '110.5 s  /web is running again', /200.0 s {2}/],
   ['drain-count', '(4 of 7 running, 2 stopping)', /4 of 7 running\)/],
-  ['one-dead', 'An old instance on agent-1 has died', /the old instance/i],
+  ['one-dead', '2 instances on agent-1 have died', /the old instance/i],
   ['hidden-kill', 'The instance is killed at 62.1 s for failing its health check. /jvm is waiting', /keeps running/],
   ['untold-recovery', 'is running again: 1 on agent-1, 1 on agent-2, 1 on agent-3 [68.0–80.0 s]', /32.0–195.0/],
   ['both-constraints', 'zone:LIKE:b|c, hostname:UNIQUE', /agent-1 has/],

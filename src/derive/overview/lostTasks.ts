@@ -1,5 +1,5 @@
 /** Which tasks have stopped serving in the master's view, when, and why. `endWording.ts` puts the reason into words. */
-import { masterStateOf } from '../history/instances.ts'
+import { masterStateAt } from '../history/instances.ts'
 import { stepAt, stepsUntil } from '../history/steps.ts'
 import type { EndCause, Task, TaskStep } from '../history/types.ts'
 import { ordinalsUntil } from './context.ts'
@@ -53,7 +53,7 @@ export function endReasonOf(scan: Scan, task: Task, step: TaskStep): EndReason {
   const { reason = null, message = '' } = step.state === 'ended' ? step.end : {}
   const cause = step.state === 'unreachable' ? step.state : (endCauseOfStep(step) ?? 'unhealthy')
   const agent = cause === 'lost' ? agentOutageAt(scan, task.agent, step.ordinal) : null
-  return { task, atMs: step.atMs, state: masterStateOf(step), cause, reason, message, agent }
+  return { task, atMs: step.atMs, state: masterStateAt(scan.trace, task, step.ordinal), cause, reason, message, agent }
 }
 
 export function agentOutageAt(scan: Scan, agent: string, ordinal: number): AgentOutage | null {

@@ -15,7 +15,7 @@ describe('the lines and rows of chapters', () => {
     const kill = run.body(run.of('/web').at(-1)).rows.find(({ label }) => label.includes('kill'))
     const killMs = run.trace.at[kill.records[0]]
     expect(titlesAt(run, 25_000).at(-1)).toBe('/web fails its health check on agent-1')
-    expect(titlesAt(run, killMs + 1000).at(-1)).toMatch(/It is waiting for a killed instance to end\.$/)
+    expect(titlesAt(run, killMs + 1000).at(-1)).toMatch(/It is waiting for an instance to stop\.$/)
   })
 
   it('say that an offer is too small for the old version only', () => {

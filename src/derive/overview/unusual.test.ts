@@ -77,7 +77,7 @@ it('the apps of a cancelled group end with the cancellation, and are not called 
     act(2000, 'submitGroup', { group: { id: '/site', apps } }),
     act(20_000, 'cancelDeployment', { app: '/site/db' }),
   ])
-  expect(of('/site')[0].result).toContain('2 stopped or removed')
+  expect(of('/site')[0].result).toBe('Its deployment was cancelled')
   expect(of('/site/ui')[0].toMs).toBeLessThan(22_000)
 })
 
@@ -205,7 +205,7 @@ it.each([
     { from: 'marathon', to: 'master', name: 'KILL' },
     { from: 'master', to: agent, name: 'KillTaskMessage' },
   ].map((hop) => [
-    '1 instance is not killed yet',
+    'must stop, but the kill has not reached it',
     [{ atMs: 15_000, do: 'loseNext', ...hop }, act(20_000, 'scaleApp', { app: '/web', instances: 1 })],
   ]),
 ])('tasks that run on are not told as stopping or gone: %s', (text, actions) => {

@@ -1,4 +1,5 @@
 /** Formats facts, the details of why a task waits or of a suggested remedy, for the placeholders of sentences. */
+import { naturalOrder } from '#base/naturalOrder.ts'
 import type { Params, Sentence } from '#content/locales/words.ts'
 import type { FixFacts } from '#model/fixes.ts'
 import { SCALARS } from '#model/shortages.ts'
@@ -58,6 +59,13 @@ function placeholderOf(formats: NamingFormats, [name, value]: [string, unknown],
       if (resource !== undefined) return [name, factAmountText(formats, name, String(resource), Number(value))]
   }
   return [name, typeof value === 'number' ? value : text]
+}
+
+/** `agent-1 and agent-2`, or `3 agents`. */
+export function agentsText(formats: NamingFormats, ids: readonly string[]): string {
+  const all = [...new Set(ids)].sort(naturalOrder)
+  if (all.length > 2) return whyTranslator(formats)('agents', { count: all.length })
+  return formats.list(all.map((id) => formats.names?.agent(id) ?? id))
 }
 
 /** In English, the second number of CPUs in a sentence has no unit: “may use 2 CPUs, and 2 are in use”. */

@@ -2,6 +2,7 @@
 import { type Next, SAME_EVENT_MS } from '#model/next.ts'
 import type { Remedies } from '#model/fixes.ts'
 import { type NamingFormats, whyText } from './whyText.ts'
+import { agentsText } from './factText.ts'
 import { resultText } from './fixText.ts'
 import { frameworkName } from './names.ts'
 
@@ -63,7 +64,10 @@ function changeText(words: NamingFormats, next: Next, runningNow: number): strin
     event === 'other' || event === 'downloadEnds' || event === 'checkPasses' || event === 'taskEnds'
       ? words.say(texts.next, { result })
       : words.say(texts['next.event'], {
-          event: words.say(texts[`event.${event}`], { framework: frameworkName(framework) }),
+          event: words.say(texts[`event.${event}`], {
+            framework: frameworkName(framework),
+            agents: agentsText(words, next.eventAgents ?? []),
+          }),
           result,
         })
   if (why === null || (outcome !== 'cause' && !next.hasNewCause)) return sentence

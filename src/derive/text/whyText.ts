@@ -8,7 +8,7 @@ import type { AssumedCluster, Findings, Misfit, Why } from '#model/explanation.t
 import { insufficientResource } from '#model/shortages.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { frameworkName } from './names.ts'
-import { factsToParams, capacityText, exactSizeText, whyTranslator } from './factText.ts'
+import { agentsText, factsToParams, capacityText, exactSizeText, whyTranslator } from './factText.ts'
 import { causeTextKey, sideFactNames } from './whyTextKeys.ts'
 
 /** A language's formatters of numbers, times and lists: its `Words` without the lookup of texts. */
@@ -30,7 +30,10 @@ export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, waiting
   // The cause may name another framework, such as one that holds an offer. Side facts always mean the waiting one.
   const params = {
     ...factsToParams(words, { framework: waitingFramework, ...(resource && { resource }), ...facts }),
-    standing: say(`standing.${facts.markedUnreachable ? 'markedUnreachable' : (facts.standing ?? 'unreachable')}`),
+    standing: say(`standing.${facts.markedUnreachable ? 'markedUnreachable' : (facts.standing ?? 'unreachable')}`, {
+      count: facts.agents?.length ?? 1,
+    }),
+    ...(facts.agents && { agent: agentsText(words, facts.agents) }),
   }
   const sideParams = {
     ...params,
@@ -38,7 +41,10 @@ export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, waiting
     count: facts.sentLater?.length ?? 1,
     ...(facts.lacks && { lacks: words.list(needTexts(words, facts.lacks)) }),
   }
-  const sideSentences = sideFactNames(facts).map((name) => say(`why.${name}`, sideParams))
+  const sideSentences = sideFactNames(facts).map((name) => {
+    const agents = (name === 'alsoOn' || name === 'stillOn') && facts[name]
+    return say(`why.${name}`, agents ? { count: agents.length, agents: agentsText(words, agents) } : sideParams)
+  })
   return [...causeSentences(words, why, facts, params), ...sideSentences].join(words.gap) // A space in English.
 }
 
@@ -74,8 +80,9 @@ function causeText(words: NamingFormats, why: Why, facts: WhyFacts, params: Para
 
   // Every other cause has its own texts. Some embed a phrase: "3 instances", or "that agent is deactivated".
   const instances = say('instances', { count: facts.count ?? 1 })
-  const stopping = say(facts.deleting ? 'stopping.deleted' : 'stopping.old')
-  return say(key, { count: 1, ...params, instances, stopping })
+  // These texts have the agents as their subject, so the number of agents selects the plural form.
+  const isAboutAgents = why === 'Pulling' || (why === 'Unreachable' && (facts.how ?? 'poweredOff') === 'poweredOff')
+  return say(key, { count: 1, ...params, instances, ...(isAboutAgents && { count: facts.agents?.length ?? 1 }) })
 }
 
 /** "agent-1 comes closest, but port 80 is not free there." `reason` is the code of a cause. */

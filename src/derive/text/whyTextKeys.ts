@@ -76,6 +76,8 @@ const OTHER_SIDE_FACTS = [
   'gaveUp', // Tencent's scheduler BCS has stopped looking for offers.
   'sentLater', // Launches went to the agent after it had lost power.
   'returned', // The agent is back with a new id.
+  'alsoOn', // Further instances are awaited.
+  'stillOn', // Instances of an app that no scheduler has are running.
   'reported', // In an imported cluster, the real Marathon gave these reasons.
 ] as const
 

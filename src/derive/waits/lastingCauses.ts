@@ -12,6 +12,7 @@
 import type { Why } from '#model/explanation.ts'
 import { isObstacle } from './causeClasses.ts'
 import { hasSameCause, spansOf, type Stretch } from './stretches.ts'
+import { IN_FLIGHT_MS } from '../history/steps.ts'
 import { LASTING_MS } from '../history/thresholds.ts'
 import type { RecordStamp, Span, Wait } from '../history/types.ts'
 
@@ -108,14 +109,15 @@ function startingWith<S extends Span<Wait>>({ fromMs, step: { ordinal, atMs } }:
   return { ...span, fromMs, step: { ...span.step, ordinal, atMs } }
 }
 
-/** Joins neighbours with the same code. The newest details win, unless they only say that an offer is about to come. */
+/** Joins neighbours with the same code. The newest details win, unless they were fleeting, or only say that an offer is due. */
 export function joinEqualCauses<S extends Span<Wait>>(spans: readonly S[], mayJoin = (_a: S, _b: S) => true): S[] {
   const joined: S[] = []
   for (const span of spans) {
     const last = joined.at(-1)
     if (last?.step.why !== span.step.why || last.toMs !== span.fromMs || !mayJoin(last, span)) joined.push(span)
     else {
-      const { step } = span.open || hasSameCause(last.step, span.step) ? span : last
+      const isFleeting = lengthOf(span) <= IN_FLIGHT_MS && lengthOf(last) > IN_FLIGHT_MS
+      const { step } = span.open || (hasSameCause(last.step, span.step) && !isFleeting) ? span : last
       joined[joined.length - 1] = startingWith(last, { ...span, step })
     }
   }

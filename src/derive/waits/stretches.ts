@@ -45,9 +45,10 @@ export function hasSameCause(earlier: Diagnosis, later: Diagnosis): boolean {
   return earlier.why === later.why && (isOfferDue(earlier) || !isOfferDue(later))
 }
 
+export const variantOf = ({ facts }: Diagnosis) => facts.returned ?? facts.direction ?? facts.check ?? facts.how
+
 /** The variants of a cause have texts of their own, so each gets its own stretch. */
-function isSameVariant(a: Diagnosis, b: Diagnosis): boolean {
-  const variantOf = ({ facts }: Diagnosis) => facts.returned ?? facts.direction ?? facts.check ?? facts.how
+export function isSameVariant(a: Diagnosis, b: Diagnosis): boolean {
   return (
     a.why === b.why &&
     variantOf(a) === variantOf(b) &&
@@ -58,14 +59,15 @@ function isSameVariant(a: Diagnosis, b: Diagnosis): boolean {
 
 /** The facts that the short text of an obstacle states. A stretch is labelled with its last sample, so they must not change within it. */
 function obstacleOf({ why, facts }: Diagnosis): string {
-  if (why === null || !isObstacle(why)) return ''
+  if (why === null || !(isObstacle(why) || facts.how === 'stuck')) return ''
   const { needed, together, constraint, oldOn, turnover, unaccepted, withheld } = facts
   const agent = why === 'AgentsUnavailable' || why === 'Unreachable' || facts.how ? facts.agent : ''
   return [
     needed,
     together,
     constraint,
-    agent,
+    facts.agents ?? agent,
+    facts.count,
     Boolean(oldOn && !turnover),
     Boolean(unaccepted),
     Boolean(withheld),

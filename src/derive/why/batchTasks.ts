@@ -97,7 +97,7 @@ function countRunning(moment: TraceMoment, spec: BatchSpec, placed: readonly Pla
   const dead = reachable.filter((task) => isDeadUnnoticed(moment, spec.id, task))
   const serving = reachable.length - dead.length
   // These fields are shared with apps. A job is never upgraded, so all its tasks have the newest version.
-  return { serving, running: running.length, runningNewest: serving, runningOld: 0, endMissedByMaster: dead[0] }
+  return { serving, running: running.length, runningNewest: serving, runningOld: 0, endsMissedByMaster: dead }
 }
 
 function dueJobs({ scenario, at }: TraceMoment, spec: BatchSpec): readonly TaskSpec[] {

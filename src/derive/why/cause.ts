@@ -10,9 +10,24 @@ export interface Cause {
   readonly since?: number
 }
 
-/** The only source of `count`, so that it is always the length of a list of tasks. */
-export function countedTasks(instances: readonly { readonly task: string }[]): Pick<WhyFacts, 'tasks' | 'count'> {
-  return { count: instances.length, tasks: instances.map(({ task }) => task) }
+interface Instance {
+  readonly task: string
+  readonly agent: string
+}
+
+/**
+ * The only source of `count`, so that it is always the length of a list of tasks. The cause describes `instances`, and
+ * only counts the rest of `awaited`.
+ */
+export function countedTasks(instances: readonly Instance[], awaited: readonly Instance[] = []): WhyFacts {
+  const agents = [...new Set(instances.map(({ agent }) => agent))].sort()
+  const alsoOn = awaited.filter((one) => !instances.includes(one)).map(({ agent }) => agent)
+  return {
+    count: instances.length,
+    tasks: instances.map(({ task }) => task),
+    ...(agents.length > 1 && { agents }),
+    ...(alsoOn.length > 0 && { alsoOn }),
+  }
 }
 
 /** The result of the first check that finds a cause. */

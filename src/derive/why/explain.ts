@@ -15,7 +15,7 @@ import { assumedClusterOf } from './assumedCluster.ts'
 import { hasUnsimulatedCommand } from './behavior.ts'
 import { failureFacts, failuresAt } from './failures.ts'
 import { forgottenAppFacts } from './forgetting.ts'
-import { isRunning, isWaiting } from './instances.ts'
+import { isWaiting } from './instances.ts'
 import { leftoverFacts, oldInstanceFacts, turnoverFacts } from './leftovers.ts'
 import { blamesMarkedAgent, hasStarted } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -27,7 +27,7 @@ import { agentsStartedBy } from './agentSnapshots.ts'
 import { makeFitSearch } from './search.ts'
 import { waitCause } from './waitCause.ts'
 import { taskFailuresAt } from './taskFailures.ts'
-import { isDeadUnnoticed } from './taskReality.ts'
+import { countOld, stillRunningFacts } from './runningInstances.ts'
 import {
   appPendingWorkload,
   batchPendingWorkload,
@@ -50,7 +50,7 @@ export function explain<S extends Subject>(moment: TraceMoment, subject: S): Exp
   const assumedCluster = assumedClusterOf(moment.scenario, pending?.demand?.fixedPorts ?? [])
   const fromImport = { ...(failedInDump > 0 && { failedInDump }), ...(assumedCluster && { assumedCluster }) }
   if (!pending) return { ...subject, ...explainMissing(moment, subject), ...fromImport }
-  const findings = explainExisting(moment, pending)
+  const findings = explainExisting(moment, subject, pending)
   const { appState, kind, serving } = pending
   const isWell = 'app' in subject && kind === 'marathon' && serving > 0 && !findings.waiting && !findings.failures
   return {
@@ -127,15 +127,9 @@ function estimatedWaitStart({ trace, ordinal, at }: TraceMoment, pending: Pendin
   return Math.min(tooFewSinceMs ?? at, cause.since ?? at)
 }
 
-/** The old instances that run, without those whose process has ended unnoticed, as on a host without power. */
-function countLiveOld(moment: TraceMoment, { framework, placed, runningOld }: PendingWorkload): number {
-  const old = placed.filter((instance) => instance.isOutgoing && isRunning(instance))
-  return runningOld - old.filter((instance) => isDeadUnnoticed(moment, framework, instance)).length
-}
-
-function explainExisting(moment: TraceMoment, pending: PendingWorkload): Findings {
+function explainExisting(moment: TraceMoment, subject: Subject, pending: PendingWorkload): Findings {
   const { wanted, serving, runningNewest, framework, roles, appState, kind, demand } = pending
-  const old = countLiveOld(moment, pending)
+  const old = countOld(moment, subject, framework)
   const { cause, fitSearch, diagnosis } = findCause(moment, pending)
   const offers = appState?.offers ?? []
   // Marathon counts an app's failures itself (`failuresAt`). For other schedulers, we count the failed tasks.
@@ -192,7 +186,7 @@ function explainMissing(moment: TraceMoment, subject: Subject): Findings {
     since: null,
     instances: { wanted: 0, running: 0 },
     why: 'NotDeployed',
-    facts: 'app' in subject ? absenceFacts(moment, subject.app) : {},
+    facts: 'app' in subject ? { ...absenceFacts(moment, subject.app), ...stillRunningFacts(moment, subject.app) } : {},
     obstacles: [],
     closest: null,
     failures: null,

@@ -44,10 +44,10 @@ export interface InstanceSummary {
   readonly isStuck?: boolean
   /** Whether all tasks of a batch framework have finished successfully. */
   readonly isDone?: boolean
-  /** An instance that the scheduler counts as serving, because the news of its end did not reach the scheduler. */
-  readonly endMissedByScheduler?: PlacedInstance | undefined
-  /** An instance that the scheduler counts as serving, because not even the master has heard of its end. */
-  readonly endMissedByMaster?: PlacedInstance | undefined
+  /** Instances that the scheduler counts as serving, because the news of their end did not reach the scheduler. */
+  readonly endsMissedByScheduler?: readonly PlacedInstance[]
+  /** Instances that the scheduler counts as serving, because not even the master has heard of their end. */
+  readonly endsMissedByMaster?: readonly PlacedInstance[]
 }
 
 /** The stage for each condition of a task; a task in any other condition is not placed. */
@@ -95,8 +95,8 @@ export function summarizeInstances(moment: TraceMoment, { framework, point: reco
     // A connected scheduler applies its constraints to the instances that it believes in, so ended ones stay listed.
     placed: isSchedulerConnected ? listed : liveInMaster,
     // A disconnected scheduler misses all news, so its disconnection is reported instead.
-    endMissedByScheduler: isSchedulerConnected ? endedInMaster[0] : undefined,
-    endMissedByMaster: withReality('endUnknownToMaster')[0],
+    endsMissedByScheduler: isSchedulerConnected ? endedInMaster : [],
+    endsMissedByMaster: withReality('endUnknownToMaster'),
   }
 }
 

@@ -14,7 +14,7 @@ import { isExecutorIdle, isLaunchUndelivered, isStartUnreported, launchedTask } 
 import type { PendingWorkload } from './pendingWorkload.ts'
 import { slowestContainer } from './nested.ts'
 import { slowSchedulerCause } from './slow.ts'
-import type { Cause } from './cause.ts'
+import { type Cause, countedTasks } from './cause.ts'
 
 export function launchCause(moment: TraceMoment, workload: PendingWorkload): Cause | null {
   const { placed: instances, framework, kind } = workload
@@ -22,15 +22,33 @@ export function launchCause(moment: TraceMoment, workload: PendingWorkload): Cau
   const starting = instances.filter(
     ({ stage, isOutgoing, agent }) => stage === 'launching' && !isOutgoing && unreachableSince(moment, agent) === null,
   )
-  const inDaemon = kind === 'bcs' ? daemonCause(moment, starting) : null
-  if (inDaemon) return inDaemon
-  const downloading = starting.find((instance) => isDownloading(moment, instance))
-  const instance = downloading ?? starting[0]
-  if (!instance) return null
+  const inDaemon = kind === 'bcs' ? sharedCause(starting, (instance) => daemonCause(moment, instance)) : null
+  return (
+    inDaemon ??
+    sharedCause(starting, (instance) => downloadCause(moment, instance)) ??
+    sharedCause(starting, (instance) => startCause(moment, framework, instance))
+  )
+}
+
+/** The cause of the first instance that has one, with all instances that have the same. */
+function sharedCause(instances: readonly PlacedInstance[], causeOf: (instance: PlacedInstance) => Cause | null) {
+  const causes = instances.map(causeOf)
+  const first = causes.find(Boolean) ?? null
+  if (!first?.facts.task) return first
+  const alike = instances.filter((_, k) => causes[k]?.why === first.why && causes[k].facts.how === first.facts.how)
+  return { ...first, facts: { ...first.facts, ...countedTasks(alike) } }
+}
+
+function downloadCause(moment: TraceMoment, instance: PlacedInstance): Cause | null {
+  if (!isDownloading(moment, instance)) return null
   const { agent, task } = instance
   if (timesOutDuringDownload(moment, instance))
     return { why: 'Pulling', facts: { agent, task, how: 'aborts', ...registrationTimeoutFacts(moment, agent) } }
-  if (downloading) return { why: 'Pulling', facts: { agent, task } }
+  return { why: 'Pulling', facts: { agent, task } }
+}
+
+function startCause(moment: TraceMoment, framework: string, instance: PlacedInstance): Cause {
+  const { agent, task } = instance
   const launched = launchedTask(moment, framework, task)
   const executorChange = lastExecutorChange(moment, instance)
   if (launched && isExecutorIdle(moment, launched, executorChange))
@@ -95,12 +113,10 @@ function stateInDaemon(moment: TraceMoment, { agent, task }: PlacedInstance): st
 }
 
 /** Cause for a launch of BCS whose daemon is down, or has crashed while it prepared the process. */
-function daemonCause(moment: TraceMoment, starting: readonly PlacedInstance[]): Cause | null {
-  for (const instance of starting) {
-    const { agent, task } = instance
-    if (hasExited(moment, `daemon:${agent}`)) return { why: 'Starting', facts: { agent, task, how: 'daemonDown' } }
-    if (stateInDaemon(moment, instance) === 'staging.lost')
-      return { why: 'Starting', facts: { agent, task, how: 'daemonLost' } }
-  }
+function daemonCause(moment: TraceMoment, instance: PlacedInstance): Cause | null {
+  const { agent, task } = instance
+  if (hasExited(moment, `daemon:${agent}`)) return { why: 'Starting', facts: { agent, task, how: 'daemonDown' } }
+  if (stateInDaemon(moment, instance) === 'staging.lost')
+    return { why: 'Starting', facts: { agent, task, how: 'daemonLost' } }
   return null
 }

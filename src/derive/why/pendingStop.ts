@@ -4,7 +4,8 @@ import { historyOf } from '../history/history.ts'
 import { stepAt, stepsUntil } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { recordedStateAt, unreachableSince } from './connections.ts'
+import { countedTasks } from './cause.ts'
+import { recordedStateAt, stateInMaster, unreachableSince } from './connections.ts'
 import type { PlacedInstance } from './instances.ts'
 import { isOverdue, launchedTask } from './launchHops.ts'
 import { isDeadUnnoticed, representativeTask } from './taskReality.ts'
@@ -15,8 +16,23 @@ function hasGotSigterm({ trace, ordinal }: TraceMoment, { id, acceptOrdinal }: T
   return false
 }
 
+/** Describes `instance`, together with those of `awaited` that have not stopped for the same reason. */
+export function pendingStopFacts(
+  moment: TraceMoment,
+  framework: string,
+  instance: PlacedInstance,
+  awaited: readonly PlacedInstance[],
+): WhyFacts {
+  const reason = reasonOf(moment, framework, instance)
+  const isMarked = ({ agent }: PlacedInstance): boolean => stateInMaster(moment, 'agent', agent).state === 'unreachable'
+  const isAlike = (peer: PlacedInstance): boolean =>
+    peer === instance ||
+    (reasonOf(moment, framework, peer).check === reason.check && isMarked(peer) === isMarked(instance))
+  return { ...countedTasks(awaited.filter(isAlike), awaited), ...reason }
+}
+
 /** No facts if the kill is on its way, or the process is just slow to end. */
-export function pendingStopFacts(moment: TraceMoment, framework: string, instance: PlacedInstance): WhyFacts {
+function reasonOf(moment: TraceMoment, framework: string, instance: PlacedInstance): WhyFacts {
   if (isDeadUnnoticed(moment, framework, instance)) return { check: 'ended' }
   if (unreachableSince(moment, instance.agent) !== null) return { check: 'cutOff' }
   const task = launchedTask(moment, framework, representativeTask(moment, framework, instance.task))

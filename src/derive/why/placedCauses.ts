@@ -43,13 +43,18 @@ export function placedCause(moment: TraceMoment, workload: PendingWorkload): Cau
 
 /** BCS stops the process of a task to restart it, or to end the task. */
 function bcsStop(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
-  const instance = placed.find(({ stage }) => stage === 'stopping')
-  if (!instance || unreachableSince(moment, instance.agent) !== null) return null
-  const { agent, task } = instance
-  const actual = taskHistoryStepAt(moment, framework, task)
-  const isRestart = actual?.state !== 'ended' && !actual?.stopping // The task lives on, and nobody is killing it.
-  if (isRestart) return { why: 'Starting', facts: { agent, task, how: 'restarts' } }
-  return { why: 'KillUnanswered', facts: { agent, task, how: 'slow' } }
+  const stopping = placed.filter(({ stage, agent }) => stage === 'stopping' && unreachableSince(moment, agent) === null)
+  const [instance] = stopping
+  if (!instance) return null
+  // In a restart the task lives on, and nobody is killing it.
+  const isRestart = ({ task }: PlacedInstance): boolean => {
+    const actual = taskHistoryStepAt(moment, framework, task)
+    return actual?.state !== 'ended' && !actual?.stopping
+  }
+  const alike = stopping.filter((peer) => isRestart(peer) === isRestart(instance))
+  const facts = { agent: instance.agent, task: instance.task, ...countedTasks(alike) }
+  if (isRestart(instance)) return { why: 'Starting', facts: { ...facts, how: 'restarts' } }
+  return { why: 'KillUnanswered', facts: { ...facts, how: 'slow' } }
 }
 
 /** Why an instance has not passed the check that it `lacks`. Undefined if it is merely not ready yet. */
@@ -83,7 +88,15 @@ export function pendingCheck(moment: TraceMoment, { placed, framework }: Pending
 export function notRescheduled({ appState }: PendingWorkload): Cause | null {
   const { hold, agent, id: task, condition: state } = appState?.tasks.find((entry) => entry.hold !== undefined) ?? {}
   if ((hold !== 'policy' && hold !== 'maxtimes') || !agent || !task || !state) return null
-  return { why: 'NotRescheduled', facts: { how: hold, agent, task, state, ...appState?.restartPolicy } }
+  // BCS lists each task of a taskgroup.
+  const alike = (appState?.tasks ?? [])
+    .filter((entry) => entry.hold === hold && entry.condition === state)
+    .filter((entry, index, all) => all.findIndex(({ instance }) => instance === entry.instance) === index)
+    .map((entry) => ({ task: entry.id, agent: entry.agent ?? agent }))
+  return {
+    why: 'NotRescheduled',
+    facts: { how: hold, agent, task, ...countedTasks(alike), state, ...appState?.restartPolicy },
+  }
 }
 
 /** All wanted instances serve, and the deployment waits for another one to stop. */
@@ -96,31 +109,36 @@ export function stuckStopCause(
   const outgoing = appState?.deleting ? placed : placed.filter(({ isOutgoing }) => isOutgoing)
   const instance = outgoing.find(({ stage }) => stage !== 'lost') ?? outgoing[0]
   const { agent = '', task = '' } = instance ?? {}
-  const reason = instance && pendingStopFacts(moment, framework, instance)
+  const reason = instance && pendingStopFacts(moment, framework, instance, outgoing)
   return { why: 'KillUnanswered', facts: { agent, task, how: 'stuck', fromMs, ...reason } }
 }
 
 /** Cause for a KILL without an update that the task has ended. */
 function killUnanswered(moment: TraceMoment, workload: PendingWorkload): Cause | null {
-  const { placed, framework, awaitingOfferCount, endMissedByScheduler } = workload
+  const { placed, framework, awaitingOfferCount, endsMissedByScheduler = [] } = workload
   // An upgrade does not wait for the kill of a lost instance, so we blame that last, and only if no launch is queued.
   const notLost = placed.filter(({ stage }) => stage !== 'lost')
   const lost = awaitingOfferCount > 0 ? [] : placed.filter(({ stage }) => stage === 'lost')
-  for (const instance of [...notLost, ...lost]) {
-    const { agent, task } = instance
-    const kill = recordedStateAt(moment, `${framework}/kill:${task}`) // Marathon has a state machine for each kill.
-    if (kill.state !== 'issued') continue
-    // If the kill has worked and only its status update is missing, `missedUpdate` reports that.
-    if (endMissedByScheduler && hasDied(taskHistoryStepAt(moment, framework, task))) continue
-    const isReachable = unreachableSince(moment, agent) === null
-    const reason = pendingStopFacts(moment, framework, instance)
-    return {
-      why: 'KillUnanswered',
-      facts: { agent, task, ...(isReachable && { how: 'slow' }), ...reason },
-      since: kill.since,
-    }
+  // Marathon has a state machine for each kill.
+  const killOf = ({ task }: PlacedInstance) => recordedStateAt(moment, `${framework}/kill:${task}`)
+  // If the kill has worked and only its status update is missing, `missedUpdate` reports that.
+  const hasWorked = ({ task }: PlacedInstance): boolean =>
+    endsMissedByScheduler.length > 0 && hasDied(taskHistoryStepAt(moment, framework, task))
+  const awaited = [...notLost, ...lost].filter((one) => killOf(one).state === 'issued' && !hasWorked(one))
+  const [instance] = awaited
+  if (!instance) return null
+  const { agent, task } = instance
+  const isReachable = unreachableSince(moment, agent) === null
+  return {
+    why: 'KillUnanswered',
+    facts: {
+      agent,
+      task,
+      ...(isReachable && { how: 'slow' }),
+      ...pendingStopFacts(moment, framework, instance, awaited),
+    },
+    since: killOf(instance).since,
   }
-  return null
 }
 
 /** A forced request can cancel an upgrade halfway. The old instances then fill the count, and nobody replaces them. */
@@ -131,12 +149,13 @@ function oldVersion(_moment: TraceMoment, { appState, runningOld, awaitingOfferC
 
 /** Cause while a task's last update is lost or late: the scheduler replaces no instance that it believes to run. */
 function missedUpdate(_moment: TraceMoment, workload: PendingWorkload): Cause | null {
-  const { endMissedByScheduler, endMissedByMaster, framework, awaitingOfferCount } = workload
-  const { agent, task } = endMissedByScheduler ?? endMissedByMaster ?? {}
+  const { endsMissedByScheduler = [], endsMissedByMaster = [], framework, awaitingOfferCount } = workload
+  const missed = endsMissedByScheduler.length > 0 ? endsMissedByScheduler : endsMissedByMaster
+  const { agent, task } = missed[0] ?? {}
   if (!agent || !task || awaitingOfferCount > 0) return null
   // The code names the link that lost the update: from the master to the scheduler, or from the agent to the master.
-  const why = endMissedByScheduler ? 'MasterUnreachable' : 'Unreachable'
-  return { why, facts: { framework, agent, task, how: 'missed' } }
+  const why = endsMissedByScheduler.length > 0 ? 'MasterUnreachable' : 'Unreachable'
+  return { why, facts: { framework, agent, task, ...countedTasks(missed), how: 'missed' } }
 }
 
 /**

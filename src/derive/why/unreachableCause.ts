@@ -12,8 +12,11 @@ import type { PendingWorkload } from './pendingWorkload.ts'
 import { hasNewAgentId } from './registrations.ts'
 import { representativeTask } from './taskReality.ts'
 
+/** Sentences round times to tenths of a second. */
+const SAME_TIME_MS = 50
+
 export function unreachableCause(moment: TraceMoment, workload: PendingWorkload): Cause | null {
-  const { placed, appState } = workload
+  const { placed, appState, framework } = workload
   const isDeploying = appState !== null && appState.deployments.length > 0
   // An old instance does not count, unless it has a volume: its successor needs that.
   const isAwaited = ({ isOutgoing, hold }: PlacedInstance): boolean => !isOutgoing || (isDeploying && hold === 'volume')
@@ -21,27 +24,51 @@ export function unreachableCause(moment: TraceMoment, workload: PendingWorkload)
     (one) => isAwaited(one) && (one.stage === 'lost' || unreachableSince(moment, one.agent) !== null),
   )
   // An instance that only waits to be expunged has a replacement already, so it matters only during a deployment.
-  const instance = unreachable.find(({ hold }) => hold !== 'expunge') ?? (isDeploying ? unreachable[0] : undefined)
+  const unreplaced = unreachable.filter(({ hold }) => hold !== 'expunge')
+  const awaited = isDeploying ? unreachable : unreplaced
+  const instance = unreplaced[0] ?? awaited[0]
   if (!instance) return null
   const { agent, task, hold } = instance
   const { unreachableStrategy } = (appState?.app ?? {}) as { unreachableStrategy?: { inactiveAfterSeconds?: number } }
-  const launchOrdinal = historyOf(moment).tasksWithId(task, moment.ordinal).at(-1)?.steps[0]?.ordinal ?? Infinity
-  const situation = situationOf(moment, instance)
-  const alike = unreachable.filter((peer) => peer.agent === agent && situationOf(moment, peer).how === situation.how)
+  const situation = situationOf(moment, framework, instance)
+  const returned = hasAgentReturned(moment, instance)
+  const isAlike = (peer: PlacedInstance): boolean => {
+    const other = situationOf(moment, framework, peer)
+    if (other.how !== situation.how) return false
+    return peer.agent === agent || (!returned && !hasAgentReturned(moment, peer) && hasSameTime(situation, other))
+  }
+  // A loss of power has also killed the old instances.
+  const isPowerLoss = situation.how === 'poweredOff'
+  const alike = (isPowerLoss ? placed : awaited).filter(isAlike)
+  const sentLater = isPowerLoss ? launchedAfterPowerLoss(moment, workload, alike) : []
   const facts: WhyFacts = {
     agent,
     task,
-    ...countedTasks(alike),
+    ...countedTasks(
+      alike,
+      awaited.filter((one) => !sentLater.includes(one.task)),
+    ),
     ...situation,
-    ...(situation.how === undefined && powerLossFacts(moment, workload, instance)),
-    ...(hasNewAgentId(moment.trace, agent, launchOrdinal, moment.ordinal) && { returned: true }),
+    ...(sentLater.length > 0 && { sentLater }),
+    ...(returned && { returned }),
     ...(hold === 'strategy' && { ms: (unreachableStrategy?.inactiveAfterSeconds ?? 0) * 1000 }),
   }
   return { why: 'Unreachable', facts, since: unreachableSince(moment, agent) ?? moment.at }
 }
 
+function hasAgentReturned(moment: TraceMoment, { agent, task }: PlacedInstance): boolean {
+  const launchOrdinal = historyOf(moment).tasksWithId(task, moment.ordinal).at(-1)?.steps[0]?.ordinal ?? Infinity
+  return hasNewAgentId(moment.trace, agent, launchOrdinal, moment.ordinal)
+}
+
+/** Two agents share a sentence only if the time that it prints is right for both. That of a power loss has no time. */
+function hasSameTime(a: WhyFacts, b: WhyFacts): boolean {
+  const timeOf = ({ untilMs, fromMs }: WhyFacts): number => untilMs ?? fromMs ?? 0
+  return a.how === 'poweredOff' || Math.abs(timeOf(a) - timeOf(b)) < SAME_TIME_MS
+}
+
 /** Has no `how` for a running instance whose agent the master has not given up yet. */
-function situationOf(moment: TraceMoment, instance: PlacedInstance): WhyFacts {
+function situationOf(moment: TraceMoment, framework: string, instance: PlacedInstance): WhyFacts {
   const { agent, stage, hold, holdUntilMs: untilMs = 0 } = instance
   // Marathon waits for the end of `inactiveAfterSeconds` ('strategy') or of `expungeAfterSeconds` ('expunge').
   if (hold === 'strategy' || hold === 'expunge') return { how: untilMs > moment.at ? hold : 'overdue', untilMs }
@@ -52,27 +79,29 @@ function situationOf(moment: TraceMoment, instance: PlacedInstance): WhyFacts {
   const { state, since } = stateInMaster(moment, 'agent', agent)
   if (state === 'unreachable' || state === 'gone' || state === 'removed')
     return { how: moment.at - since <= IN_FLIGHT_MS ? 'justLost' : 'unreported', fromMs: since }
+  const fromMs = diedWithHostMs(moment, framework, instance)
+  if (fromMs !== undefined) return { how: 'poweredOff', fromMs }
   return stage === 'launching' ? { how: 'launching' } : {}
 }
 
-/** The instances that died when the host of `instance` lost power; null unless it is one of them. */
-function powerLossFacts(moment: TraceMoment, workload: PendingWorkload, instance: PlacedInstance): WhyFacts | null {
-  const { framework, placed } = workload
+/** When an instance died with its host; undefined if it did not, or if the host has power again. */
+function diedWithHostMs(moment: TraceMoment, framework: string, instance: PlacedInstance): number | undefined {
   const outage = stepAt(historyOf(moment).component(instance.agent)?.steps ?? [], moment.ordinal)
-  if (outage?.down !== 'powerOff') return null
-  const onAgent = placed.flatMap((one) => {
-    const task =
-      one.agent === instance.agent && launchedTask(moment, framework, representativeTask(moment, framework, one.task))
-    return task ? [{ one, task }] : []
+  if (outage?.down !== 'powerOff') return undefined
+  const task = launchedTask(moment, framework, representativeTask(moment, framework, instance.task))
+  return task && endedTasksAt(moment, [task]).find(({ cause, hadStarted }) => cause === 'powerOff' && hadStarted)?.toMs
+}
+
+/** The tasks that were sent to the hosts of the `dead` instances afterwards. */
+function launchedAfterPowerLoss(
+  moment: TraceMoment,
+  { framework, placed }: PendingWorkload,
+  dead: readonly PlacedInstance[],
+) {
+  return placed.flatMap((one) => {
+    const victim = !dead.includes(one) && dead.find(({ agent }) => agent === one.agent)
+    if (!victim) return []
+    const launchMs = moment.trace.at[launchedTask(moment, framework, one.task)?.acceptOrdinal ?? -1] ?? 0
+    return launchMs > (diedWithHostMs(moment, framework, victim) ?? Infinity) ? one.task : []
   })
-  const died = endedTasksAt(
-    moment,
-    onAgent.map(({ task }) => task),
-  ).find(({ cause, hadStarted }) => cause === 'powerOff' && hadStarted)
-  const dead = onAgent.filter(({ task }) => died?.tasks.includes(task)).map(({ one }) => one)
-  if (!died || !dead.includes(instance)) return null
-  const sentLater = onAgent.flatMap(({ one, task }) =>
-    (moment.trace.at[task.acceptOrdinal] ?? 0) > died.toMs ? one.task : [],
-  )
-  return { how: 'poweredOff', fromMs: died.toMs, ...countedTasks(dead), ...(sentLater.length > 0 && { sentLater }) }
 }

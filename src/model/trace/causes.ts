@@ -118,6 +118,8 @@ export type Note =
   | { readonly note: 'killAbandoned'; readonly task: string }
   /** The master receives the kill of a task. */
   | { readonly note: 'killReceived'; readonly task: string }
+  /** An agent has received the order to drain, and tells the task's executor to kill it. */
+  | { readonly note: 'drain'; readonly task: string }
   /** The master drops an unreachable task without a status: its agent returned without it, or was pruned. */
   | { readonly note: 'dropped'; readonly task: string }
   | EndNote

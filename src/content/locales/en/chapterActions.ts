@@ -79,9 +79,18 @@ export default {
   'do.healLink': 'The link between {one} and {other} is repaired',
   'do.closeConnection': '{one} closes its end of the connection to {other}',
   'do.setLatency': 'Set the latency to {latency} ms',
-  'do.loseNext': 'The next {what} from {one} to {other} will be lost',
-  'do.duplicateNext': 'The next {what} from {one} to {other} will arrive twice',
-  'do.delayNext': 'The next {what} from {one} to {other} will be {time} late',
+  'do.loseNext': {
+    one: 'The next {what} from {one} to {other} will be lost',
+    other: 'The next {what} from {one} to {other} will be lost, {count} times in a row',
+  },
+  'do.duplicateNext': {
+    one: 'The next {what} from {one} to {other} will arrive twice',
+    other: 'The next {what} from {one} to {other} will arrive twice, {count} times in a row',
+  },
+  'do.delayNext': {
+    one: 'The next {what} from {one} to {other} will be {time} late',
+    other: 'The next {what} from {one} to {other} will be {time} late, {count} times in a row',
+  },
   'do.loseMessage': 'Lose one {what} from {one}',
   'do.deliverAt': 'A message of {one} is held back until {at}',
   'about.submitApp': 'Nothing is running yet: “scheduled” only means that {scheduler} is waiting for an offer.',

@@ -43,6 +43,7 @@ export default {
   'brief.failures': { one: 'failed: {cause}', other: '{count} failures: {cause}' },
   'brief.finishes': { one: 'finished once', other: 'finished {count} times' },
   'brief.stopping': 'stopping',
+  'brief.toStop': 'to be stopped',
   'brief.stopped': 'stopped',
   'brief.empty': '0 instances',
   'brief.forgotten': 'forgotten',
@@ -92,6 +93,7 @@ export default {
   'brief.keepRunning': { one: 'its task keeps running', other: 'its {count} tasks keep running' },
   'brief.dead': { one: 'its task dies', other: 'its {count} tasks die' },
   'brief.lateKills': { one: '{count} leftover instance killed', other: '{count} leftover instances killed' },
+  'brief.killsRequested': { one: '{count} leftover instance to kill', other: '{count} leftover instances to kill' },
   'brief.tasks': '{tasks} {state}',
   // Headlines
   'head.cluster': 'The cluster is ready',

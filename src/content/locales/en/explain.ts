@@ -5,7 +5,7 @@ export default {
   waitingUnready:
     '{name} has been waiting since {since}: {all} of {wanted} running at {at}, {running} of them healthy and ready.',
   old: { one: '{count} old instance is still running.', other: '{count} old instances are still running.' },
-  missing: '{name} is not running at {at}.',
+  missing: '{name} is not deployed at {at}.',
   deleting: '{name} is still being deleted at {at}.',
   ofBlocker: 'The changes below are for {name}.',
   fixes: {

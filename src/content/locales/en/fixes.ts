@@ -40,7 +40,7 @@ export default {
   'next.branch': 'Nobody acts after {at} s',
   'event.reconciliation': '{framework} reacts at its next reconciliation',
   'event.scaleCheck': '{framework} next compares the running instances with the wanted ones',
-  'event.markedUnreachable': 'the master marks the agent unreachable',
+  'event.markedUnreachable': 'the master marks {agents} unreachable',
   'event.expunged': '{framework} expunges the unreachable instance',
   'event.updateRepeated': 'the agent repeats its status update',
   'event.filterEnds': 'the decline filter expires',

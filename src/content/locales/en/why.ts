@@ -13,25 +13,41 @@ export default {
   'why.SchedulerGone.ended': '{framework} is not running. Its tasks may still be, but nothing is managing them.',
   'why.SchedulerGone.restarting':
     '{framework} exited on purpose when the leading master changed. Its supervisor restarts it at {until} s.',
-  'why.SchedulerGone.removed': 'The master has removed {framework} and killed its tasks.',
+  'why.SchedulerGone.removed': 'The master has removed {framework}.',
   'why.MasterGone': 'There is no leading master, so {framework} gets neither offers nor status updates.',
   'why.MasterUnreachable.cut': 'The link between {framework} and the master is cut.',
   'why.MasterUnreachable.toMaster': 'Messages from {framework} are not reaching the master.',
   'why.MasterUnreachable.fromMaster': 'Messages from the master are not reaching {framework}.',
-  'why.MasterUnreachable.missed':
-    'A task on {agent} has ended, but the master’s status update has not reached {framework}.',
+  'why.MasterUnreachable.missed': {
+    one: 'A task on {agent} has ended, but the master’s status update has not reached {framework}.',
+    other: '{count} tasks on {agent} have ended, but the master’s status updates have not reached {framework}.',
+  },
   'why.MasterUnreachable.unheard': 'The master has lost contact with {framework}, which must register again.',
   'why.DeploymentWaits.app': 'Its deployment starts {app} first, and that has not finished.',
   'why.DeploymentWaits': 'An earlier step of its deployment has not finished.',
-  'why.NotRescheduled.policy':
-    'The taskgroup on {agent} has the status “{state}”, and with the restart policy {policy}, {framework} does not replace it.',
-  'why.NotRescheduled.maxtimes':
-    'The restart policy is used up (maxtimes: {maxtimes}), so {framework} does not replace the taskgroup on {agent}.',
+  'why.NotRescheduled.policy': {
+    one: 'The taskgroup on {agent} has the status “{state}”, and with the restart policy {policy}, {framework} does not replace it.',
+    other:
+      '{count} taskgroups on {agent} have the status “{state}”, and with the restart policy {policy}, {framework} does not replace them.',
+  },
+  'why.NotRescheduled.maxtimes': {
+    one: 'The restart policy is used up (maxtimes: {maxtimes}), so {framework} does not replace the taskgroup on {agent}.',
+    other:
+      'The restart policy is used up (maxtimes: {maxtimes}), so {framework} does not replace the {count} taskgroups on {agent}.',
+  },
   'why.NotRescheduled': 'One more instance would fit now, but no offer for it came in time.',
   'why.returned': '{agent} is back as a new agent, with a new id: the instance belongs to the old one.',
   'why.sentLater': {
     one: 'One more launch was sent there afterwards.',
     other: '{count} more launches were sent there afterwards.',
+  },
+  'why.alsoOn': {
+    one: 'It is also waiting for another instance on {agents}.',
+    other: 'It is also waiting for {count} other instances on {agents}.',
+  },
+  'why.stillOn': {
+    one: 'One instance is still running on {agents}.',
+    other: '{count} instances are still running on {agents}.',
   },
   'why.gaveUp': '{framework} has abandoned the launch and will not try again.',
   'why.Backoff': 'It lost an instance, and the next launch is delayed until {until} s.',
@@ -69,8 +85,11 @@ export default {
   'standing.draining': 'that agent was deactivated for draining',
   'standing.maintenance': 'Marathon avoids that agent because of its maintenance',
   'standing.down': 'that agent was shut down for maintenance',
-  'standing.unreachable': 'the master cannot reach that agent',
-  'standing.markedUnreachable': 'that agent is marked unreachable',
+  'standing.unreachable': { one: 'the master cannot reach that agent', other: 'the master cannot reach those agents' },
+  'standing.markedUnreachable': {
+    one: 'that agent is marked unreachable',
+    other: 'those agents are marked unreachable',
+  },
   'standing.unlisted': 'that agent is not on the master’s whitelist',
   'standing.ignored': 'the master ignores that agent',
   'why.AgentsUnavailable.down': '{agent} has enough resources, but was shut down for maintenance.',
@@ -195,43 +214,90 @@ export default {
   'near.InsufficientPorts.any': '{agent} comes closest, but has too few free ports.',
   'near.UnfulfilledConstraint': '{agent} comes closest, but does not satisfy the constraint {needed}.',
   'why.DeclinedScarceResources': '{agent} has GPUs and is kept for apps that need them.',
-  'why.Pulling': '{agent} is downloading the image or the files.',
-  'why.Pulling.aborts':
-    '{agent} is downloading the image or the files, but its executor registration timeout of {timeout} s will abort this attempt first.',
-  'why.Starting': 'An offer was accepted, and it is starting on {agent}.',
-  'why.Starting.unheard': 'An offer was accepted, but the launch has not reached {agent}.',
-  'why.Starting.idle': 'An offer was accepted, but the executor on {agent} has not begun the task.',
+  'why.Pulling': {
+    one: '{agent} is downloading the image or the files.',
+    other: '{agent} are downloading the image or the files.',
+  },
+  'why.Pulling.aborts': {
+    one: '{agent} is downloading the image or the files, but its executor registration timeout of {timeout} s will abort this attempt first.',
+    other:
+      '{agent} are downloading the image or the files, but the executor registration timeout of {timeout} s will abort these attempts first.',
+  },
+  'why.Starting': {
+    one: 'An offer was accepted, and it is starting on {agent}.',
+    other: '{count} instances are starting on {agent}.',
+  },
+  'why.Starting.unheard': {
+    one: 'An offer was accepted, but the launch has not reached {agent}.',
+    other: 'The launches of {count} instances have not reached {agent}.',
+  },
+  'why.Starting.idle': {
+    one: 'An offer was accepted, but the executor on {agent} has not begun the task.',
+    other: 'The executors of {count} instances on {agent} have not begun their tasks.',
+  },
   'why.Starting.daemonDown': 'An offer was accepted, but the process daemon on {agent} is down.',
   'why.Starting.daemonLost':
     'The process daemon on {agent} crashed while it prepared the process, and does not continue that launch after its restart.',
-  'why.Starting.started': 'It has started on {agent}, but {framework} does not know that yet.',
-  'why.Starting.restarts': 'Its process on {agent} is being stopped and started again.',
+  'why.Starting.started': {
+    one: 'It has started on {agent}, but {framework} does not know that yet.',
+    other: '{count} instances have started on {agent}, but {framework} does not know that yet.',
+  },
+  'why.Starting.restarts': {
+    one: 'Its process on {agent} is being stopped and started again.',
+    other: '{count} instances on {agent} are being stopped and started again.',
+  },
   'why.Unhealthy.fails': {
     one: 'An instance on {agent} is running, but failing its health check.',
-    other: '{count} instances are running, but failing their health checks (on {agent}, for example).',
+    other: '{count} instances on {agent} are running, but failing their health checks.',
   },
-  'why.Unhealthy.cutOff':
-    '{framework} does not consider it healthy, and the master cannot reach {agent}: the host may be down.',
-  'why.Unhealthy.unseen': 'Its health check is failing: {framework} cannot reach {agent}, where it is running.',
+  'why.Unhealthy.cutOff': {
+    one: '{framework} does not consider it healthy, and the master cannot reach {agent}: the host may be down.',
+    other:
+      '{framework} does not consider {count} instances healthy. They are on {agent}, which the master cannot reach.',
+  },
+  'why.Unhealthy.unseen': {
+    one: 'Its health check is failing: {framework} cannot reach {agent}, where it is running.',
+    other:
+      'The health checks of {count} instances are failing: {framework} cannot reach {agent}, where they are running.',
+  },
   'why.Unhealthy.silent': {
     one: 'An instance on {agent} is running, but has not passed a health check yet.',
-    other: '{count} instances are running, but have not passed a health check yet (on {agent}, for example).',
+    other: '{count} instances on {agent} are running, but have not passed a health check yet.',
   },
-  'why.Unhealthy.ended':
-    'Its process on {agent} has ended. {framework} does not know yet, and is waiting for its health check.',
+  'why.Unhealthy.ended': {
+    one: 'Its process on {agent} has ended. {framework} does not know yet, and is waiting for its health check.',
+    other:
+      '{count} instances on {agent} have ended. {framework} does not know yet, and is waiting for their health checks.',
+  },
   'why.NotReady': {
     one: 'An instance on {agent} is running, but has not passed its readiness check.',
-    other: '{count} instances are running, but have not passed their readiness checks (on {agent}, for example).',
+    other: '{count} instances on {agent} are running, but have not passed their readiness checks.',
   },
-  'why.NotReady.unseen': 'Its readiness check gets no answer: {framework} cannot reach {agent}, where it is running.',
-  'why.NotReady.cutOff':
-    'It has not passed its readiness check, and the master cannot reach {agent}: the host may be down.',
-  'why.NotReady.ended':
-    'Its process on {agent} has ended. {framework} does not know yet, and is waiting for its readiness check.',
-  'why.Unreachable':
-    'The master cannot reach {agent}, which has {instances}. The master has not marked the agent unreachable yet, so {framework} has not been told.',
-  'why.Unreachable.poweredOff':
-    'When {agent} lost power, {instances} died. The master has not marked the agent unreachable yet, so {framework} does not know.',
+  'why.NotReady.unseen': {
+    one: 'Its readiness check gets no answer: {framework} cannot reach {agent}, where it is running.',
+    other:
+      'The readiness checks of {count} instances get no answer: {framework} cannot reach {agent}, where they are running.',
+  },
+  'why.NotReady.cutOff': {
+    one: 'It has not passed its readiness check, and the master cannot reach {agent}: the host may be down.',
+    other:
+      '{count} instances have not passed their readiness checks. They are on {agent}, which the master cannot reach.',
+  },
+  'why.NotReady.ended': {
+    one: 'Its process on {agent} has ended. {framework} does not know yet, and is waiting for its readiness check.',
+    other:
+      '{count} instances on {agent} have ended. {framework} does not know yet, and is waiting for their readiness checks.',
+  },
+  'why.Unreachable': {
+    one: 'The master cannot reach {agent}, which has {instances}. The master has not marked the agent unreachable yet, so {framework} has not been told.',
+    other:
+      'The master cannot reach {agent}, which have {instances}. The master has not marked the agents unreachable yet, so {framework} has not been told.',
+  },
+  'why.Unreachable.poweredOff': {
+    one: 'When {agent} lost power, {instances} died. The master has not marked the agent unreachable yet, so {framework} does not know.',
+    other:
+      'When {agent} lost power, {instances} died. The master has not marked the agents unreachable yet, so {framework} does not know.',
+  },
   'why.Unreachable.justLost':
     'The master has just marked {agent} unreachable, where {framework} still counts {instances}.',
   'why.Unreachable.unreported':
@@ -246,19 +312,39 @@ export default {
     '{framework} counts {instances} on {agent} as unreachable. The app’s unreachable strategy is disabled, so {framework} never starts a replacement.',
   'why.Unreachable.volume':
     '{framework} counts {instances} on {agent} as unreachable. The volume is there too, so {framework} starts no replacement elsewhere.',
-  'why.Unreachable.launching': 'A task was assigned to {agent}, which the master cannot reach.',
-  'why.Unreachable.missed': 'A process on {agent} has ended, but its status update has not yet reached {framework}.',
+  'why.Unreachable.launching': {
+    one: 'A task was assigned to {agent}, which the master cannot reach.',
+    other: '{count} instances were assigned to {agent}, which the master cannot reach.',
+  },
+  'why.Unreachable.missed': {
+    one: 'A process on {agent} has ended, but its status update has not yet reached {framework}.',
+    other: '{count} instances on {agent} have ended, but their status updates have not yet reached {framework}.',
+  },
   'why.Unreachable.lost': '{framework} counts {instances} on {agent} as unreachable, and does not launch a task again.',
   instances: { one: 'one instance', other: '{count} instances' },
-  'why.KillUnanswered': '{stopping} on {agent} must stop, and has not ended yet.',
-  'why.KillUnanswered.cutOff': '{stopping} on {agent} must stop, but {standing}.',
-  'why.KillUnanswered.ended':
-    '{stopping} on {agent} has died, but {framework} does not know, and is still waiting for it to stop.',
-  'why.KillUnanswered.undelivered': '{stopping} on {agent} must stop, but the kill has not reached it.',
-  'why.KillUnanswered.dropped':
-    '{stopping} on {agent} must stop, but the kill was dropped while there was no leading master, and no retry has reached it yet.',
-  'stopping.old': 'An old instance',
-  'stopping.deleted': 'An instance',
+  agents: '{count} agents',
+  'why.KillUnanswered': {
+    one: 'An instance on {agent} must stop, and has not ended yet.',
+    other: '{count} instances on {agent} must stop, and have not ended yet.',
+  },
+  'why.KillUnanswered.cutOff': {
+    one: 'An instance on {agent} must stop, but {standing}.',
+    other: '{count} instances on {agent} must stop, but {standing}.',
+  },
+  'why.KillUnanswered.ended': {
+    one: 'An instance on {agent} has died, but {framework} does not know, and is still waiting for it to stop.',
+    other:
+      '{count} instances on {agent} have died, but {framework} does not know, and is still waiting for them to stop.',
+  },
+  'why.KillUnanswered.undelivered': {
+    one: 'An instance on {agent} must stop, but the kill has not reached it.',
+    other: '{count} instances on {agent} must stop, but the kills have not reached them.',
+  },
+  'why.KillUnanswered.dropped': {
+    one: 'An instance on {agent} must stop, but the kill was dropped while there was no leading master, and no retry has reached it yet.',
+    other:
+      '{count} instances on {agent} must stop, but the kills were dropped while there was no leading master, and no retry has reached them yet.',
+  },
   'why.deploymentHangs':
     'So the deployment has been hanging since {from} s. Until it ends, the app is locked against changes.',
   'why.deletionHangs':

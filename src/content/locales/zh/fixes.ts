@@ -37,7 +37,7 @@ export default {
   'next.branch': '{at} 秒后无人干预',
   'event.reconciliation': '{framework} 在下一次状态核对时作出反应',
   'event.scaleCheck': '{framework} 再次核对实例数量',
-  'event.markedUnreachable': '管理节点把该代理节点标记为不可达',
+  'event.markedUnreachable': '管理节点把 {agents} 标记为不可达',
   'event.expunged': '{framework} 放弃不可达的实例',
   'event.updateRepeated': '代理节点重发状态更新',
   'event.filterEnds': '拒绝过滤器到期',

@@ -152,6 +152,18 @@ export const FORECAST_FACTS: FieldChecks<Next, Future> = {
     holds: ({ event, eventAtMs }, future) => EVENTS[event](eventAtMs, future),
     corrupt: ({ event, eventAtMs }) => (event === 'other' || event === 'checkPasses' ? undefined : eventAtMs + 777),
   },
+  eventAgents: {
+    holds: ({ event, eventAtMs, eventAgents }, { worldAt }) => {
+      if (event !== 'markedUnreachable') return eventAgents === undefined
+      const isMarked = (agent: string, ms: number): boolean =>
+        [...worldAt(ms).master.unreachable.values()].some(({ name, atMs }) => name === agent && atMs >= eventAtMs)
+      return eventAgents?.every((agent) => isMarked(agent, eventAtMs + IN_FLIGHT_MS)) === true
+    },
+    corrupt: ({ eventAgents = [] }, { asked, worldAt }) =>
+      worldAt(asked.at)
+        .specs.map(({ id }) => [id])
+        .find(([id]) => !eventAgents.includes(id)),
+  },
   outcome: {
     holds: (next, future) => {
       const { outcome, why, facts, running, loop } = next

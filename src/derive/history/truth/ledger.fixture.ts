@@ -19,10 +19,8 @@ export interface TaskState {
   readonly master: string
   /** The master has crashed, or dropped the record, since. */
   readonly isForgotten: boolean
-  /** The master has received a kill, or drains the agent. */
+  /** The master has received a kill, or the agent has stored the order to drain. */
   readonly isKilled: boolean
-  /** BCS has been told to stop the task's application. */
-  readonly isStoppedByBcs: boolean
   readonly isAgentAway: boolean
   /** Why the master does not have the task's agent. */
   readonly agent: 'maintenance' | 'unreachable' | 'shutdown' | null
@@ -98,6 +96,7 @@ export function runWithLedger(scenario: Scenario): { readonly trace: TraceStore;
     const bcs = view.dataOf(schedulerIn(view, 'bcs')) as BcsData | null
     const instances = marathonRecords(view, marathon)
     const cuts = run['sim'].world.faults.cuts
+    const isDraining = (agent: string): boolean => Boolean(run['sim'].world.disks.get(agent)?.['agent']?.draining)
     for (const id of ids) getOrAdd(tasks, id, () => [])
     for (const [id, states] of tasks) {
       const [last, record] = [states.at(-1), recordOf(id)]
@@ -110,8 +109,7 @@ export function runWithLedger(scenario: Scenario): { readonly trace: TraceStore;
         isSick: view.contextOf(`task:${id}`)?.healthy === false,
         master: record?.state ?? last?.master ?? '',
         isForgotten: !record,
-        isKilled: record ? hasKill === true || master?.draining.has(record.slaveId) === true : last?.isKilled === true,
-        isStoppedByBcs: last?.isStoppedByBcs === true || (bcs !== null && isStoppedBy(bcs, id)),
+        isKilled: isDraining(agent) || (record ? hasKill === true : last?.isKilled === true),
         isAgentAway: view.stateOf(agent) === null || cuts.has(`${agent}>master`) || cuts.has(`master>${agent}`),
         agent: master ? outageOf(master, agent) : null,
         reason: record ? record.reason : (last?.reason ?? null),
@@ -146,10 +144,6 @@ function writtenOff({ store }: MarathonData, last?: TaskState): TaskState['marat
   const { appId, configVersion, isNewest } = last.marathon
   const app = store.apps.get(appId)
   return { ...last.marathon, isWanted: false, isNewest: app ? app.configVersion === configVersion : isNewest }
-}
-
-function isStoppedBy({ store }: BcsData, task: string): boolean {
-  return [...store.groups.values()].some(({ tasks, app }) => tasks.has(task) && store.apps.get(app)?.stopping !== false)
 }
 
 function wantedByBcs({ store }: BcsData, id: string): number {

@@ -29,7 +29,7 @@ function hasCause(why: EndReason, ledger: Ledger): boolean {
     return cause === 'unreachable' && state === 'TASK_UNREACHABLE'
   if (cause === 'unhealthy') return statesThen(why, ledger).some(({ isUnhealthy }) => isUnhealthy)
   if (isTerminal(state)) return CAUSES[cause](endOf(task, { asOfMs: atMs }, ledger))
-  return state === 'TASK_KILLING' && !/^(?:failed|finished|memory|invalid|lost)$/.test(cause)
+  return !/^(?:failed|finished|memory|invalid|lost)$/.test(cause)
 }
 
 const sentStatuses = ({ task }: EndReason, { statuses }: Ledger) =>

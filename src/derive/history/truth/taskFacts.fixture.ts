@@ -15,16 +15,9 @@ export const siblingsOf = (tasks: readonly Task[]): Task[] => [
 ]
 const isDistinct = (tasks: readonly Task[]): boolean => new Set(tasks).size === tasks.length
 
-export function hasMasterState(
-  { master, isForgotten, isKilled, isStoppedByBcs, marathon }: TaskState,
-  state: string,
-): boolean {
+export function hasMasterState({ master, isForgotten }: TaskState, state: string): boolean {
   // What became of a task that a new master has never heard of is inferred from its agent.
   if (isForgotten && !isTerminal(master)) return true
-  if (state === 'TASK_STARTING') return master === 'TASK_STAGING' || master === state
-  // Marathon also kills an instance that it still wants, as for a failed check, before the master knows.
-  if (state === 'TASK_KILLING')
-    return !isTerminal(master) && (master === state || isKilled || isStoppedByBcs || marathon !== null)
   return master === state
 }
 

@@ -34,6 +34,7 @@ function flag(field: Field, holds: (context: Context) => boolean, isSurelyFalse:
 
 const RESPONSE_MS = 100
 
+const occurrences = <T>(list: readonly T[], item: T): number => list.filter((one) => one === item).length
 const later = (ms: number): number => ms + 1001
 const appOf = ({ marathon, workload }: World) => marathon?.store.apps.get(workload.id)?.app
 const policyOf = ({ bcs, workload }: World) => bcs?.store.apps.get(workload.id)?.spec.restartPolicy
@@ -54,14 +55,15 @@ function isAlike(task: string, { world, why, facts }: Context): boolean {
   const instance = instanceWith(world, task)
   const agent = agentOfTask(world, task)
   if (agent === undefined) return false
+  if (why === 'KillUnanswered' || facts.how === 'missed') return isTrueCause(world, why, { ...facts, task, agent })
   if (why !== 'Unreachable') return isTrueCause(world, why, { ...facts, task, agent }) && instance?.goal !== 'Stopped'
-  if (agent !== facts.agent) return false
   // A process that died with its host has run before, and a launch that came later never did.
   if (facts.how === 'poweredOff') return world.diedInPowerLoss(agent, task)
   // The updates of one agent's tasks arrive one by one, so their deadlines differ by milliseconds.
   const lagMs = (instance?.unreachableSinceMs ?? 0) - (instanceWith(world, facts.task)?.unreachableSinceMs ?? 0)
   return (
-    Math.abs(lagMs) < RESPONSE_MS && isTrueCause(world, why, { ...facts, task, untilMs: (facts.untilMs ?? 0) + lagMs })
+    Math.abs(lagMs) < RESPONSE_MS &&
+    isTrueCause(world, why, { ...facts, task, agent, untilMs: (facts.untilMs ?? 0) + lagMs })
   )
 }
 
@@ -150,6 +152,9 @@ export const WAIT_FACTS: FieldChecks<WhyFacts, Situation> = {
     (tasks, context) =>
       new Set(tasks).size === tasks.length &&
       tasks.includes(context.facts.task ?? '') &&
+      tasks.every((task) =>
+        (context.facts.agents ?? [context.facts.agent]).includes(agentOfTask(context.world, task)),
+      ) &&
       tasks.every((task) => isAlike(task, context)),
     (tasks, { facts }) => [...tasks, facts.sentLater?.[0] ?? other()],
   ),
@@ -158,15 +163,45 @@ export const WAIT_FACTS: FieldChecks<WhyFacts, Situation> = {
     (count, { facts }) => count === facts.tasks?.length,
     (count) => count + 1,
   ),
+  agents: check(
+    'agents',
+    (agents, { world, facts: { tasks = [] } }) =>
+      agents.join() === [...new Set(tasks.map((task) => agentOfTask(world, task)))].sort().join(),
+    (agents) => agents.slice(1),
+  ),
+  alsoOn: check(
+    'alsoOn',
+    (agents, { world, facts: { tasks = [] } }) => {
+      const known = [
+        ...world.instances.flatMap(({ task }) => task?.id ?? []),
+        ...world.groups.flatMap((group) => [...group.tasks.keys()]),
+        ...(world.batch?.store.tasks.keys() ?? []),
+      ]
+      const others = known.filter((task) => !tasks.includes(task)).map((task) => agentOfTask(world, task))
+      return agents.every((agent) => occurrences(agents, agent) <= occurrences(others, agent))
+    },
+    (agents) => [...agents, other()],
+  ),
+  stillOn: check(
+    'stillOn',
+    (agents, { world: { view, workload } }) => {
+      const alive = workload.tasks.filter(({ id }) => isAlive(view, id))
+      const byInstance = new Map(alive.map(({ instance, agent }) => [instance, agent]))
+      return agents.toSorted().join() === [...byInstance.values()].sort().join()
+    },
+    (agents) => agents.slice(1),
+  ),
   sentLater: check(
     'sentLater',
-    (tasks, { world, facts: { agent = '' } }) =>
-      tasks.every(
-        (task) =>
-          agentOfTask(world, task) === agent &&
+    (tasks, { world, facts }) =>
+      tasks.every((task) => {
+        const agent = agentOfTask(world, task) ?? ''
+        return (
+          (facts.agents ?? [facts.agent]).includes(agent) &&
           !world.diedInPowerLoss(agent, task) &&
-          (launchMsOf(world, task) ?? Infinity) >= (world.powerOffMs(agent) ?? Infinity),
-      ),
+          (launchMsOf(world, task) ?? Infinity) >= (world.powerOffMs(agent) ?? Infinity)
+        )
+      }),
     (_, { facts }) => facts.tasks,
   ),
   app: check('app', (_, { world, why, facts }) => isTrueCause(world, why, facts), other),

@@ -26,7 +26,7 @@ function situationOf({ title, document: given, subject, at }: Retold) {
   const asked = explain(moment, subject)
   const pending = pendingWorkloadOf(moment, subject)
   const id = 'app' in subject ? subject.app : (pending?.appState?.id ?? pending?.firstJobId ?? '')
-  const framework = pending?.framework ?? 'marathon'
+  const framework = pending?.framework ?? historyOf(moment).workload(id)?.framework ?? 'marathon'
   const { workloads } = historyOf(moment)
   const own = workloads.filter((one) => one.framework === framework)
   const workload =
@@ -37,8 +37,19 @@ function situationOf({ title, document: given, subject, at }: Retold) {
   return { title, document, moment, asked, future, ...diagnose(moment, subject) }
 }
 
+function storedCase([title, app]: readonly string[]): Retold {
+  const document = JSON.parse(readFileSync(new URL(`../../overview/statements/${title}.json`, import.meta.url), 'utf8'))
+  return { title, document, subject: { app }, at: document.untilMs / 1000 } as Retold
+}
+
+const SEVERAL_INSTANCES = [
+  ['second-host', '/web'],
+  ['wrong-agent', '/web'],
+  ['deleted-runs', 'lobby'],
+].map(storedCase)
+
 const situations = once(() =>
-  [...ROOM, ...OFFERS, ...LIFE, ...AWAY, ...SHAPES, ...MIXED, ...RARE_FACTS].map(situationOf),
+  [...SEVERAL_INSTANCES, ...ROOM, ...OFFERS, ...LIFE, ...AWAY, ...SHAPES, ...MIXED, ...RARE_FACTS].map(situationOf),
 )
 
 describe('the facts of a wait', () => {

@@ -18,7 +18,7 @@ import { isKind } from '../scan/eventKinds.ts'
 import { SAME_FAULT_MS } from '../scan/incidentStart.ts'
 import { actionTextParams } from './actionParams.ts'
 import { actionText } from './actionText.ts'
-import { clusterConsequences } from './consequences.ts'
+import { clusterConsequences, lostDrainConsequences } from './consequences.ts'
 import type { ChapterLine, Consequence } from './line.ts'
 import {
   duplicateProcesses,
@@ -54,7 +54,13 @@ const GENERAL_TEXT_PREFIXES = { result: 'brief', headline: 'after', explanation:
 
 export function actionLine(context: LineContext): ChapterLine {
   const { phrases, scan, chapter } = context
-  const consequences = [taskFateConsequences, clusterConsequences, statusConsequences, returnedTaskConsequences]
+  const consequences = [
+    taskFateConsequences,
+    clusterConsequences,
+    lostDrainConsequences,
+    statusConsequences,
+    returnedTaskConsequences,
+  ]
     .flatMap((find) => find(context))
     .sort((a, b) => a.ordinal - b.ordinal)
   const whatWasDone = whatWasDoneText(context)
@@ -146,6 +152,7 @@ function generalExplanation(context: LineContext): string {
   const { phrases, scan, chapter } = context
   // The explanation of a teardown would only repeat its consequences.
   if (chapter.action?.do === 'teardown') return ''
+  if (lostDrainConsequences(context).length > 0) return phrases.t('tell.drainLost')
   // A drain usually kills the agent's tasks, but the 'process' workloads of BCS (Tencent's framework) ignore that.
   const isServingBcsTask = (task: Task): boolean =>
     task.workload.kind === 'process' && isServing(taskStepAt(task, chapter.firstOrdinal))

@@ -11,11 +11,12 @@
  * An ordinal is the index of a trace record, and `cursor` is the ordinal of that moment.
  */
 
+import { isAlive } from '../../history/instances.ts'
 import { stepAt } from '../../history/steps.ts'
-import type { TaskStep } from '../../history/types.ts'
+import type { Task, TaskStep } from '../../history/types.ts'
 import { acceptedTasks, eventsUntil, groupBy } from '../context.ts'
 import { endReasonText } from '../endWording.ts'
-import { endCauseOfStep, instanceCount, taskStepAt } from '../facts.ts'
+import { endCauseOfStep, hasEnded, hasMissedTeardown, instanceCount, taskStepAt } from '../facts.ts'
 import { endReasonOf, type LostTasks, lostTasks } from '../lostTasks.ts'
 import type { TaskIncident } from '../scan/types.ts'
 import { actionText } from './actionText.ts'
@@ -60,7 +61,8 @@ function mainLoss(context: WorkloadContext): LostTasks | null {
   const incidents = eventsUntil(chapter.losses, cursor).filter(({ task }) => task.acceptOrdinal < chapter.firstOrdinal)
   // A task may come back, and be lost again.
   const firstOfEach = [...groupBy(incidents, ({ task }) => task).values()].map(([first]) => first)
-  const losses = firstOfEach.map((one) => ({
+  const reached = firstOfEach.filter(({ task, ordinal }) => !hasMissedTeardown(task, ordinal))
+  const losses = (reached.length > 0 ? reached : firstOfEach).map((one) => ({
     ...one,
     why: endReasonOf(scan, one.task, stepExplainingLoss(context, one)),
   }))
@@ -81,8 +83,15 @@ export function lossFacts(context: WorkloadContext): readonly LostTasks[] {
 }
 
 function describeLoss(context: WorkloadContext) {
+  const { phrases, workload, cursor } = context
   const loss = mainLoss(context)
-  return loss && lossWords(context.phrases, context.phrases.nameOf(context.workload), loss)
+  if (!loss) return null
+  const isRunning = (task: Task): boolean =>
+    hasMissedTeardown(task, cursor) || (!hasEnded(task, cursor) && isAlive(task, cursor))
+  // A task that the master has given up counts as lost, even if it runs or returns.
+  const isGivenUp = loss.why.cause === 'unreachable' || loss.why.cause === 'lost'
+  const areRunning = !isGivenUp && loss.tasks.some(isRunning)
+  return lossWords(phrases, phrases.nameOf(workload), loss, areRunning)
 }
 
 /**

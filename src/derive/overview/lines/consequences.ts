@@ -45,6 +45,17 @@ export function clusterConsequences(context: LineContext): readonly Consequence[
   })
 }
 
+/** The master repeats the order to drain only when the agent registers again. */
+export function lostDrainConsequences({ scan, phrases, events, cursor }: LineContext): readonly Consequence[] {
+  const orders = events.filter(({ kind }) => kind === 'drain')
+  const [first] = orders
+  if (!first || orders.some(({ ordinal }) => scan.deliveryAt(ordinal, cursor) !== 'lost')) return []
+  const text = phrases.t('result.drainLost', { agent: first.subject ?? '' })
+  return [
+    { kind: 'drain', text, headline: text, brief: phrases.t('requestLost'), isTrouble: true, ordinal: first.ordinal },
+  ]
+}
+
 /** Describes all events of one kind together. `event` is the one whose time is reported. */
 function describeEvents(context: LineContext, event: ChapterEvent, sameKind: readonly ChapterEvent[]): Consequence {
   const { phrases, scan, chapter } = context
@@ -61,10 +72,13 @@ function describeEvents(context: LineContext, event: ChapterEvent, sameKind: rea
   const textFor = (key: string): string => laterVariant(key) || phrases.tOrEmpty(key, params)
   // After a restart of the master, an unreachable agent is reported as one that has not come back.
   const hasNotReturned = kind === 'agentUnreachable' && chapter.action?.do === 'restartMaster'
+  const lastOrdinal = sameKind.at(-1)?.ordinal ?? event.ordinal
+  const last = phrases.timestamp(scan.timeOf(lastOrdinal))
+  const several = sameKind.length > 1 && phrases.tOrEmpty(`result.${kind}.several`, { messages: sameKind.length, last })
   return {
     kind,
     // A kind without a sentence of its own uses the label of its row in the diagram.
-    text: textFor(`result.${kind}`) || phrases.tOrEmpty(`row.${kind}`, params),
+    text: several || textFor(`result.${kind}`) || phrases.tOrEmpty(`row.${kind}`, params),
     brief: textFor(hasNotReturned ? 'brief.agentMissed' : `brief.${kind}`),
     headline: phrases.tOrEmpty(`head.${kind}`, params),
     explanation: eventExplanation(context, event, params),

@@ -4,6 +4,7 @@
  * we combine the members' lines. `cursor` is the playback position.
  */
 import type { LineContext } from '../context.ts'
+import { countsAt } from '../facts.ts'
 import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 import { actionText } from './actionText.ts'
 import type { ChapterLine } from './line.ts'
@@ -12,14 +13,21 @@ const MAX_TROUBLED_APPS_IN_CAPTION = 3
 
 /** Null if the chapter has no members so far. The chapter of a member begins with a `member` event. */
 export function groupLine(context: LineContext, lineOf: (member: ChapterLog) => ChapterLine): ChapterLine | null {
-  const { phrases, cursor, chapter } = context
+  const { scan, phrases, cursor, chapter } = context
   const isRequestedHere = (first?: ChapterEvent) =>
     first?.kind === 'member' && first.sinceOrdinal === chapter.firstOrdinal
   const members = chapter.affectedChapters
     .filter(({ visibleFromOrdinal, events }) => visibleFromOrdinal <= cursor && isRequestedHere(events[0]))
     .map((member) => chapterWithOutcome(member, cursor))
   if (!chapter.action || members.length === 0) return null
-  const lines = members.map(lineOf)
+  const ownLines = members.map(lineOf)
+  const toMs = ownLines.reduce((latestMs, line) => Math.max(latestMs, line.toMs ?? 0), 0)
+  // An app that was done early may have been removed before the last one had its outcome.
+  const lines = ownLines.map((line, k): ChapterLine => {
+    const workload = line.outcome === 'running' && members[k]?.workload
+    const isRemoved = workload && countsAt(workload, Math.min(cursor, scan.trace.ordinalAt(toMs)))?.wanted === 0
+    return isRemoved ? { ...line, outcome: 'stopped' } : line
+  })
   const running = lines.filter(({ outcome }) => outcome === 'running').length
   const stopped = lines.filter(({ outcome }) => outcome === 'stopped').length
   const troubled = lines.filter(({ isTrouble }) => isTrouble).slice(0, MAX_TROUBLED_APPS_IN_CAPTION)
@@ -34,17 +42,21 @@ export function groupLine(context: LineContext, lineOf: (member: ChapterLog) => 
     result,
     isResultTrouble: troubled.length > 0,
     title: phrases.paragraph([label, result]),
-    toMs: lines.reduce((latestMs, { toMs = 0 }) => Math.max(latestMs, toMs), 0),
+    toMs,
     ...combinedOutcome(lines),
     // The members' lines change without any event in this chapter, so the line must not be cached.
     dependsOnTime: true,
-    caption: () => phrases.caption(phrases.t(headlineKey), ...troubled.map((line) => phrases.sentence(line.title))),
+    caption: () =>
+      phrases.caption(
+        isCancelled ? result : phrases.t(headlineKey),
+        ...troubled.map((line) => phrases.sentence(line.title)),
+      ),
   }
 }
 
 function resultKey(stoppedCount: number, isCancelled: boolean) {
-  if (stoppedCount > 0) return 'line.group.stopped'
-  return isCancelled ? 'line.group.cancelled' : 'line.group'
+  if (isCancelled) return 'line.group.cancelled'
+  return stoppedCount > 0 ? 'line.group.stopped' : 'line.group'
 }
 
 /** The chapter that has an app's outcome: a continuation (sequel) or a later request may have taken over. */

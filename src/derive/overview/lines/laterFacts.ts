@@ -5,12 +5,13 @@
  *      0.0 s  red is waiting: no agent has 2 CPUs free (from 5 s on; 3 of 20 running)
  *     40.0 s  /api loses 1 instance on agent-2 … (2 of 3 running since 101.1 s)
  */
-import { isObstacle } from '../../waits/causeClasses.ts'
-import { joinEqualCauses } from '../../waits/lastingCauses.ts'
+import { isLaunchPhase, isObstacle } from '../../waits/causeClasses.ts'
+import { variantOf } from '../../waits/stretches.ts'
 import { stepsUntil } from '../../history/steps.ts'
-import { isSampledCoarsely, LASTING_MS } from '../../history/thresholds.ts'
+import { isSampledCoarsely, LASTING_MS, NORMAL_WAIT_MS } from '../../history/thresholds.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import { stretchesBetween } from '../waits.ts'
+import { shortCauseText } from './why.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** A request, a kill or a plain launch takes effect within this time. */
@@ -18,15 +19,62 @@ const SAME_MOMENT_MS = 1000
 
 const startOf = ({ scan, chapter }: WorkloadContext): number => scan.timeOf(chapter.firstOrdinal)
 
-/** When an obstacle arose; null if the chapter began with it, or if the samples of a large run are too few to tell. */
-export function laterCauseMs(context: WorkloadContext, { why }: Diagnosis): number | null {
-  const { scan, workload, moment } = context
-  if (why === null || !isObstacle(why) || isSampledCoarsely(scan.scenario)) return null
-  const causes = joinEqualCauses(stretchesBetween(scan, workload, startOf(context), moment))
-  const own = causes.filter(({ step }) => step.why === why)
-  const first = own.find(({ fromMs, toMs }) => toMs - fromMs >= LASTING_MS) ?? own.at(-1)
-  const isLater = first && first.fromMs - startOf(context) > SAME_MOMENT_MS
-  return isLater && hasClusterChangedBy(context, first.fromMs) ? first.fromMs : null
+/** A time in which a line would give one and the same `text` for the cause. */
+interface CausePeriod extends Diagnosis {
+  readonly text: string
+  readonly fromMs: number
+  toMs: number
+}
+
+const lengthOf = ({ fromMs, toMs }: CausePeriod): number => toMs - fromMs
+
+function causePeriods(context: WorkloadContext): readonly CausePeriod[] {
+  const { scan, phrases, workload, moment } = context
+  const periods: CausePeriod[] = []
+  for (const { step, fromMs, toMs } of stretchesBetween(scan, workload, startOf(context), moment)) {
+    const [text, last] = [step.why ? shortCauseText(phrases, step, workload) : '', periods.at(-1)]
+    if (last?.text === text && last.toMs === fromMs) last.toMs = toMs
+    else periods.push({ why: step.why, facts: step.facts, text, fromMs: Math.max(fromMs, startOf(context)), toMs })
+  }
+  return periods
+}
+
+interface CauseDate {
+  /** When the cause arose, and "from 5 s on". */
+  readonly fromMs?: number
+  readonly remark?: string
+  /** A sentence about the variant of the cause that had lasted longest before. */
+  readonly earlier?: string | undefined
+}
+
+/** Empty if the chapter began with the cause, or if the samples of a large run are too few to tell. */
+export function causeDate(context: WorkloadContext, diagnosis: Diagnosis): CauseDate {
+  const { scan, phrases, workload } = context
+  const { why } = diagnosis
+  if (why === null || phrases.words.hidesCauses || isSampledCoarsely(scan.scenario)) return {}
+  const [periods, text] = [causePeriods(context), shortCauseText(phrases, diagnosis, workload)]
+  const others = periods.filter(
+    (one) => one.why && one.text !== text && lengthOf(one) >= (one.why === why ? LASTING_MS : NORMAL_WAIT_MS),
+  )
+  const own = periods.filter((one) => one.text === text && one.fromMs >= (others.at(-1)?.toMs ?? 0))
+  const { fromMs = 0 } = own.find((one) => lengthOf(one) >= LASTING_MS) ?? own.at(-1) ?? {}
+  if (fromMs - startOf(context) <= SAME_MOMENT_MS) return {}
+  const isDueToAction = scan.history.actions.some(({ atMs }) => atMs === fromMs)
+  const isNew = others.length > 0 || isDueToAction || (isObstacle(why) && hasClusterChangedBy(context, fromMs))
+  if (!isNew) return {}
+  const isOtherVariant = (one: CausePeriod): boolean =>
+    variantOf(one) !== variantOf(diagnosis) ||
+    (variantOf(one) !== undefined && one.facts.agent !== diagnosis.facts.agent)
+  const variants = isLaunchPhase(why) ? [] : others.filter((one) => one.why === why && isOtherVariant(one))
+  const remark = phrases.t('remark.from', { at: phrases.timestamp(fromMs) })
+  return { fromMs, remark, earlier: longestCauseText(context, variants) }
+}
+
+function longestCauseText({ phrases }: WorkloadContext, periods: readonly CausePeriod[]): string | undefined {
+  const [longest] = periods.toSorted((a, b) => lengthOf(b) - lengthOf(a))
+  if (!longest) return undefined
+  const { fromMs, toMs, text } = longest
+  return phrases.t('tell.earlierCause', { from: phrases.timestamp(fromMs), to: phrases.timestamp(toMs), why: text })
 }
 
 /** Without a launch or an action, the obstacle was there before, and only hidden by another cause such as a filter. */

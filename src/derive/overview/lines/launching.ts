@@ -10,10 +10,11 @@ import type { Task } from '../../history/types.ts'
 import { whyText } from '../../text/whyText.ts'
 import { endCauseOf, instanceCount, taskStepAt } from '../facts.ts'
 import { nonEmptyTexts } from '../phrases.ts'
-import { currentObstacle, diagnoseAt } from '../waits.ts'
-import { datedCount } from './laterFacts.ts'
+import { currentObstacle, diagnoseAt, sampledWaitsInChapter } from '../waits.ts'
+import { causeDate, datedCount } from './laterFacts.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { progressText } from './versions.ts'
+import { shortCauseText } from './why.ts'
 import { stoppingWords, waitingWords } from './wording.ts'
 import { progressOf, stoppingInstances, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
@@ -26,17 +27,35 @@ export function describeLaunching(context: WorkloadContext): WorkloadLineParts {
   const progress = isCounted ? progressText(context, fact) : '' // "2 of 5 running", or empty if there is nothing to count yet.
   const stopping = stoppingInstances(context)
   const withStopping = (count: string): string =>
-    count && phrases.words.series(nonEmptyTexts([count, stoppingWords(phrases, stopping)]))
+    count && phrases.words.series(nonEmptyTexts([count, stoppingWords(phrases, stopping, moment.ordinal)]))
   const parts: WorkloadLineParts = {
     result: withStopping(progress) || phrases.t(`brief.${situation}`),
-    statement: (name) => phrases.t(`line.${situation}`, { name }),
+    statement: (name) => phrases.t(`line.${situation}`, { name, count: instanceCount(tasksToStop(context)) }),
     remark: withStopping(datedCount(context, progress)),
     sentences: () => [pendingCheckText(context)],
     facts: () => (isCounted ? [fact, stopping] : []),
   }
+  if (situation === 'unfinished') return { ...parts, ...lastCauseParts(context, parts) }
   // If it is already clear that no offer will fit, we say why.
   const obstacle = situation === 'awaitsOffer' ? currentObstacle(scan, workload, moment) : null
   return obstacle ? { ...parts, ...waitingWords(phrases, fact, obstacle, 'waiting') } : parts
+}
+
+/** What had been holding up a launch when it was interrupted; null if no cause had lasted. */
+function lastCauseParts(context: WorkloadContext, parts: WorkloadLineParts): Partial<WorkloadLineParts> | null {
+  const { scan, phrases, chapter, workload, moment } = context
+  const wait = sampledWaitsInChapter(scan, chapter, moment).at(-1)
+  if (!wait?.isOpen || phrases.words.hidesCauses) return null
+  const diagnosis = diagnoseAt(scan, workload, moment)
+  if (diagnosis.why !== wait.why) return null
+  const why = shortCauseText(phrases, diagnosis, workload)
+  return {
+    result: phrases.t('brief.waited', { why }),
+    headline: parts.statement,
+    statement: (name) => phrases.withDetail(parts.statement(name), why),
+    remark: nonEmptyTexts([causeDate(context, diagnosis).remark, parts.remark]).join(phrases.t('semicolon')),
+    sentences: () => [whyText(phrases.words, wait.why, diagnosis.facts, workload.framework)],
+  }
 }
 
 /** Names how far the launch has got. The name is the last part of a text key. */
@@ -45,7 +64,7 @@ function situationOf(context: WorkloadContext) {
   // A task is `checking` while it runs but has not passed its first health or readiness check.
   const isStarting = tasksInStates(context, 'launching', 'checking').length > 0
   // A chapter that ended during its launch was interrupted, for example by another request. Its texts are in the past
-  // tense: "/web was still waiting for the killed instances to end", "/web was not fully running".
+  // tense: "/web was still waiting for an instance to stop", "/web was not fully running".
   if (isChapterOver) return !isStarting && awaitsKill(context) ? 'notKilled' : 'unfinished'
   // If the chapter continues an earlier one, the action is in the first of the series, the root.
   const originalAction = chapter.root.action
@@ -57,10 +76,14 @@ function situationOf(context: WorkloadContext) {
 
 /** Instances that are being killed may still fill the wanted count, so that nothing is launched until they end. */
 function awaitsKill(context: WorkloadContext): boolean {
-  // The cause of a task's end is known from the moment that its kill begins.
-  const isBeingKilled = (task: Task): boolean => endCauseOf(task, context.moment.ordinal) !== null
-  const live = tasksInStates(context, 'running', 'unhealthy', 'stopping')
-  return live.some(isBeingKilled) && instanceCount(live) === context.counts.wanted
+  return tasksToStop(context).length > 0 && instanceCount(startedTasks(context)) === context.counts.wanted
+}
+
+const startedTasks = (context: WorkloadContext) => tasksInStates(context, 'running', 'unhealthy', 'stopping')
+
+/** The cause of a task's end is known from the moment that its kill is decided. */
+function tasksToStop(context: WorkloadContext): readonly Task[] {
+  return startedTasks(context).filter((task) => endCauseOf(task, context.moment.ordinal) !== null)
 }
 
 /** Whether the scheduler has launched a task in this chapter of which the master has not heard yet. */

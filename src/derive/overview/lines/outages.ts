@@ -66,7 +66,7 @@ export function killsOfReturnedTasks(events: readonly ChapterEvent[]): readonly 
 }
 
 /** `Marathon kills 2 instances that it had already replaced`, or nothing. */
-export function returnedTaskConsequences({ phrases, events }: LineContext): readonly Consequence[] {
+export function returnedTaskConsequences({ phrases, events, cursor }: LineContext): readonly Consequence[] {
   const kills = killsOfReturnedTasks(events)
   const lastKill = kills.at(-1)
   if (!lastKill?.task) return []
@@ -74,8 +74,9 @@ export function returnedTaskConsequences({ phrases, events }: LineContext): read
   // The scheduler has either written the task off ('givenUp'), or still knows it but has a replacement ('surplus').
   const causes = unique(kills.map(({ task, ordinal }) => task && endCauseOf(task, ordinal)))
   const cause = (['givenUp', 'surplus'] as const).find((one) => causes.length === 1 && causes[0] === one)
-  const text = phrases.t(`result.${cause ?? 'leftOver'}`, params)
-  const brief = phrases.t('brief.lateKills', params)
+  const isDone = tasksOf(kills).every((task) => !isAlive(task, cursor))
+  const text = phrases.t(`result.${isDone ? (cause ?? 'leftOver') : 'killsRequested'}`, params)
+  const brief = phrases.t(isDone ? 'brief.lateKills' : 'brief.killsRequested', params)
   return [{ kind: 'returnedTasksKilled', text, headline: text, brief, ordinal: lastKill.ordinal }]
 }
 

@@ -17,10 +17,9 @@
 import { fieldOf, listOf } from '#base/json.ts'
 import { definitionOf } from '../rows/rules.ts'
 import { killOptionOf } from './actionText.ts'
-import { type Instances, instancesInMaster, instancesOnHosts } from '../../history/instances.ts'
+import { type Instances, instancesInMaster } from '../../history/instances.ts'
 import { serviceAt } from '../../history/service.ts'
-import { schedulerDisconnectionCause } from '../../why/connections.ts'
-import { eventsUntil, tasksOf } from '../context.ts'
+import { eventsUntil } from '../context.ts'
 import { endReasonText } from '../endWording.ts'
 import { instanceCount, taskStepAt, versionCreatedBy } from '../facts.ts'
 import type { ChapterLog } from '../scan/types.ts'
@@ -37,7 +36,6 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
   const { phrases, chapter, cursor, moment } = context
   const running = runningInstances(context)
   const launched = instancesInMaster(ownRunningTasks(context), 'TASK_RUNNING', moment.atMs)
-  const spared = sparedInstances(context)
   const [manner, ends] = [chooseManner(context), endsOfJob(context)]
   const { headline, statement, sentence } = runningWords(phrases, running, manner)
   const timing = describeLaunchTime(context)
@@ -61,29 +59,10 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
 
       ...upgradeSentences(context),
     ],
-    facts: () => [running, launched, ...ends, ...[spared, failed].flatMap((fact) => fact || [])],
+    facts: () => [running, launched, ...ends, ...(failed ? [failed] : [])],
   }
-  // Instances that cannot be killed, or a replaced instance, are bigger news than the launch.
-  const notKilled = spared && phrases.t('remark.notKilled', { count: instanceCount(spared.tasks) })
-  return {
-    ...parts,
-    ...(notKilled && { result: notKilled, remark: notKilled }),
-    ...describeReplacement(context, launched),
-  }
-}
-
-/** The instances that run on because their kill is lost, or because their scheduler cannot reach the master. */
-function sparedInstances({ scan, workload, moment, events, playbackOrdinal }: WorkloadContext): Instances | null {
-  const doomed = workload.tasks.filter((task) => {
-    const step = taskStepAt(task, moment.ordinal)
-    return step?.state === 'running' && step.stopping !== null
-  })
-  const isCutOff = doomed.length > 0 && schedulerDisconnectionCause(scan.traceMomentAt(moment), workload.framework)
-  // The delay of a dropped message is NaN. A kill has three hops, any of which may be dropped.
-  const isDropped = (hop: number): boolean => hop <= playbackOrdinal && Number.isNaN(scan.delayMs(hop))
-  const lostKills = tasksOf(events.filter(({ kind, messages }) => kind === 'kill' && messages?.some(isDropped)))
-  const fact = instancesOnHosts(isCutOff ? doomed : doomed.filter((task) => lostKills.includes(task)), moment)
-  return fact.tasks.length > 0 ? fact : null
+  // A replaced instance is bigger news than the launch.
+  return { ...parts, ...describeReplacement(context, launched) }
 }
 
 function chooseManner(context: WorkloadContext): RunningManner {

@@ -4,7 +4,6 @@ import { durationOf, serviceOutagesOf, type Shortfall, shortfallsOf } from '../.
 import type { Workload } from '../../history/types.ts'
 import type { Cursor } from '../../view.ts'
 import { groupBy } from '../context.ts'
-import { endCauseOf } from '../facts.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog } from '../scan/types.ts'
 
@@ -36,23 +35,20 @@ export function shortfallsByChapter(scan: Scan, ordinal: number): ShortfallsByCh
 
 type Episode = [Shortfall, ...Shortfall[]]
 
-/** Joins the shortfalls that a scale-down parts only for a moment, because it goes on to stop a sound instance. */
+/** Joins the shortfalls that are only a moment apart, as when an upgrade stops the next instance. Outages stay apart. */
 export function episodesOf(shortfalls: readonly Shortfall[]): readonly Episode[] {
   const episodes: Episode[] = []
   for (const [index, one] of shortfalls.entries()) {
     const previous = shortfalls[index - 1]
-    const continues =
-      previous && one.step.wanted < previous.step.wanted && one.fromMs - previous.toMs < MIN_SHORTFALL_MS
+    const continues = previous && one.fewest > 0 && one.fromMs - previous.toMs < MIN_SHORTFALL_MS
     if (continues) episodes.at(-1)?.push(one)
     else episodes.push([one])
   }
   return episodes
 }
 
-/** An upgrade that stops some instances first is told by what kept serving, unless it stays so. */
 function partialShortfallsOf(app: Workload, cursor: Cursor): readonly Episode[] {
-  const isUpgrade = ({ step: { task, ordinal } }: Shortfall) => task !== null && endCauseOf(task, ordinal) === 'upgrade'
-  const partial = shortfallsOf(app, cursor).filter((one) => one.fewest > 0 && (one.open || !isUpgrade(one)))
+  const partial = shortfallsOf(app, cursor).filter(({ fewest }) => fewest > 0)
   return episodesOf(partial).filter((episode) => durationOf(episode) >= MIN_SHORTFALL_MS)
 }
 

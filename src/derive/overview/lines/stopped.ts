@@ -5,10 +5,10 @@
  * `moment` is the point of the run that is described, and an ordinal is the index of a trace record.
  */
 import { endedTasksAt } from '../../history/endedTasks.ts'
-import type { EndStep } from '../../history/types.ts'
+import type { EndStep, Task } from '../../history/types.ts'
 import { tasksOf } from '../context.ts'
 import { quoteMesosStatus } from '../endWording.ts'
-import { countsAt, isServing, taskStepAt, versionAt } from '../facts.ts'
+import { countsAt, hasEnded, instanceCount, isServing, taskStepAt, versionAt } from '../facts.ts'
 import { lostTask } from '../lostTasks.ts'
 
 import type { WorkloadLineParts } from './line.ts'
@@ -20,7 +20,7 @@ type Wording =
   | 'stopped' // "/web has no instances": it was scaled to zero.
   | 'empty' // "/web was created with 0 instances"
   | 'gone' // "/web is gone": it was destroyed.
-  | 'leftRunning' // "/web still has instances whose end is not confirmed"
+  | 'leftRunning' // "/web still has 2 instances on agent-1 whose end is not confirmed"
   | 'forgotten' // "/web is unknown to its scheduler now, but its tasks keep running"
 
 /** Whether the scheduler has restarted without its stored state, so that nobody stops the app's tasks. */
@@ -42,8 +42,12 @@ function taskEnds(context: WorkloadContext) {
   return tasksInStates(context, 'ended').map((task) => ({ task, step: taskStepAt(task, context.cursor) as EndStep }))
 }
 
-function textsFor({ phrases }: WorkloadContext, wording: Wording) {
-  return { result: phrases.t(`brief.${wording}`), statement: (name: string) => phrases.t(`line.${wording}`, { name }) }
+function textsFor({ phrases }: WorkloadContext, wording: Wording, tasks: readonly Task[] = []) {
+  const params = { what: phrases.t('instances', { count: instanceCount(tasks) }), agents: phrases.agentsOf(tasks) }
+  return {
+    result: phrases.t(`brief.${wording}`),
+    statement: (name: string) => phrases.t(`line.${wording}`, { name, ...params }),
+  }
 }
 
 export function describeStoppingApp(context: WorkloadContext): WorkloadLineParts {
@@ -63,13 +67,14 @@ export function describeStoppedApp(context: WorkloadContext): WorkloadLineParts 
   if (chapter.kind === 'launch' && wasCreatedEmpty(context))
     return { ...textsFor(context, 'empty'), outcome: 'stopped', sentences: () => [phrases.t('tell.empty')] }
   const ends = taskEnds(context)
-  const hasTasksLeft = ends.length < workload.tasks.filter((task) => taskStepAt(task, moment.ordinal)).length
+  const left = workload.tasks.filter((task) => taskStepAt(task, moment.ordinal) && !hasEnded(task, moment.ordinal))
+  const hasTasksLeft = left.length > 0
   const last = ends.findLast(({ step }) => step.ordinal >= chapter.firstOrdinal)
   const failed = last?.step.end.status === 'TASK_FAILED' ? [lostTask(scan, last.task, last.step)] : []
   const time = phrases.duration(moment.atMs - scan.timeOf(chapter.root.firstOrdinal))
   const wordingIfAllEnded = app.presence === 'present' ? 'stopped' : 'gone'
   return {
-    ...textsFor(context, hasTasksLeft ? 'leftRunning' : wordingIfAllEnded),
+    ...textsFor(context, hasTasksLeft ? 'leftRunning' : wordingIfAllEnded, left),
     outcome: 'stopped',
     remark: last && !hasTasksLeft ? phrases.t('remark.took', { time }) : '',
     sentences: () => [...failed.map(({ why }) => quoteMesosStatus(phrases, why)), ...processEventSentences(context)],

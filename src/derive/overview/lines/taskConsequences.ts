@@ -4,11 +4,11 @@
  */
 import { isTerminal } from '#model/taskState.ts'
 import { type EndedTasks, endedTasksAt } from '../../history/endedTasks.ts'
-import { type Instances, instancesInMaster, masterStateOf } from '../../history/instances.ts'
+import { type Instances, instancesInMaster, masterStateAt } from '../../history/instances.ts'
 import type { Task } from '../../history/types.ts'
 import { groupBy, type LineContext, ordinalsUntil, type OverviewContext, tasksOf, unique } from '../context.ts'
 import { endReasonText } from '../endWording.ts'
-import { taskStepAt } from '../facts.ts'
+import { hasMissedTeardown, taskStepAt } from '../facts.ts'
 import { lostTask } from '../lostTasks.ts'
 import type { ChapterEvent } from '../scan/types.ts'
 import type { Consequence } from './line.ts'
@@ -34,8 +34,7 @@ export function statusConsequences(context: LineContext): readonly Consequence[]
     // The master may still have a task as running that has died. The line already calls the agent unreachable.
     const isStale = step?.discrepancy === 'dead' && step.state !== 'unreachable'
     if (!step || isStale || (step.state === 'unreachable' && chapter.losses.length > 0)) return ''
-    const state = masterStateOf(step)
-    return state === 'TASK_STARTING' && isStaging(context, task, ordinal) ? 'TASK_STAGING' : state
+    return hasMissedTeardown(task, ordinal) ? '' : masterStateAt(scan.trace, task, ordinal)
   }
   const tasks = unique(tasksOf(reports)).filter((task) => stateOf(task) !== '')
   const earlier = earlierEnds(
@@ -62,12 +61,6 @@ export function statusConsequences(context: LineContext): readonly Consequence[]
       facts: [fact],
     })),
   ]
-}
-
-/** The history has one state for a whole launch, but the line must agree with the update in its rows. */
-function isStaging({ scan: { trace } }: OverviewContext, { records }: Task, ordinal: number): boolean {
-  const inMaster = records.findLast((record) => record <= ordinal && trace.seenBy(record) === 'master')
-  return inMaster !== undefined && trace.nameAt(inMaster) === 'TASK_STAGING'
 }
 
 /** Whether an event tells the scheduler something about a task. */

@@ -6,7 +6,7 @@ import { whyText } from '../../text/whyText.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import { nonEmptyTexts } from '../phrases.ts'
 import { healthCheckRuleText } from '../rows/rules.ts'
-import { datedCount, laterCauseMs } from './laterFacts.ts'
+import { causeDate, datedCount } from './laterFacts.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { progressText } from './versions.ts'
 import { endCountsText, stoppingWords, waitingWords } from './wording.ts'
@@ -23,21 +23,21 @@ export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis):
   const tense = isChapterOver || isCauseGone ? 'waited' : 'waiting'
   const hasCount = progress.goal.wanted > 0 && !isDeploymentHanging(context)
   const unhealthy = why === 'Unhealthy' && !phrases.words.hidesCauses ? tasksInStates(context, 'unhealthy') : []
-  const causeFromMs = phrases.words.hidesCauses ? null : laterCauseMs(context, diagnosis)
-  const from = causeFromMs !== null && phrases.t('remark.from', { at: phrases.timestamp(causeFromMs) })
-  const count = hasCount && datedCount(context, progressText(context, progress), causeFromMs ?? undefined)
+  const date = causeDate(context, diagnosis)
+  const count = hasCount && datedCount(context, progressText(context, progress), date.fromMs)
   const counts = phrases.words.series(
-    nonEmptyTexts([count, stoppingWords(phrases, stopping), endCountsText(phrases, ends)]),
+    nonEmptyTexts([count, stoppingWords(phrases, stopping, cursor), endCountsText(phrases, ends)]),
   )
   return {
     ...waitingWords(phrases, progress, diagnosis, isInLabel ? null : tense),
     outcome: 'waiting',
     why: () => why,
     isTrouble: true,
-    remark: nonEmptyTexts([from, counts]).join(phrases.t('semicolon')),
+    remark: nonEmptyTexts([date.remark, counts]).join(phrases.t('semicolon')),
     sentences: () => [
       why && whyText(phrases.words, why, facts, workload.framework),
       unhealthy.length > 0 && healthCheckRuleText(context, unhealthy, cursor),
+      date.earlier,
     ],
     facts: () => [progress, stopping, ...ends],
   }

@@ -81,11 +81,12 @@ function shortageText(phrases: Phrases, why: Shortage, facts: WhyFacts): string 
 
 /** The text `why.CAUSE.VARIANT` if there is one, and otherwise `why.CAUSE`. The facts fill its placeholders. */
 function generalText(phrases: Phrases, why: Exclude<Why, Shortage>, facts: WhyFacts, ownFramework: string): string {
-  const { agent = '', role = '', others = '', needed = '', policy = '', how = '' } = facts
+  const agent = facts.agents ? phrases.agents(facts.agents) : (facts.agent ?? '')
+  const { role = '', others = '', needed = '', policy = '', how = '' } = facts
   // The cause may name other frameworks, such as those that hold the offers.
   const frameworks = (facts.framework ?? ownFramework).split(', ')
-  // `count` selects the plural form: it counts unreachable instances, or else frameworks.
-  const count = why === 'Unreachable' ? (facts.count ?? 1) : frameworks.length
+  // `count` selects the plural form: it counts the agents that download, or instances, or else frameworks.
+  const count = why === 'Pulling' ? (facts.agents?.length ?? 1) : (facts.count ?? frameworks.length)
   const framework = phrases.namesOrCount(frameworks, 'frameworks')
   const params = { agent, role, others, needed, policy, count, framework }
   // In these variants the scheduler knows that the instance is unreachable, but has not replaced it.

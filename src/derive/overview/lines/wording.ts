@@ -9,7 +9,7 @@ import { durationOf, type Shortfall } from '../../history/service.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import { unique } from '../context.ts'
 import { endReasonText, mesosStateText } from '../endWording.ts'
-import { instanceCount } from '../facts.ts'
+import { instanceCount, taskStepAt } from '../facts.ts'
 import type { LostTasks } from '../lostTasks.ts'
 import type { Phrases } from '../phrases.ts'
 import { episodesOf } from './service.ts'
@@ -40,11 +40,14 @@ export function progressWords(phrases: Phrases, { tasks, goal: { wanted } }: Pro
   return params.running > 0 ? phrases.t('remark.running', params) : ''
 }
 
-/** "2 stopping", or empty. */
-export function stoppingWords(phrases: Phrases, { tasks }: Instances): string {
-  return tasks.length > 0
-    ? phrases.t('counted', { count: instanceCount(tasks), state: phrases.t('brief.stopping') })
-    : ''
+/** "2 stopping", or "2 to be stopped" until the master has the kills; empty for none. */
+export function stoppingWords(phrases: Phrases, { tasks }: Instances, ordinal: number): string {
+  if (tasks.length === 0) return ''
+  const hasBegun = tasks.every((task) => taskStepAt(task, ordinal)?.state === 'stopping')
+  return phrases.t('counted', {
+    count: instanceCount(tasks),
+    state: phrases.t(hasBegun ? 'brief.stopping' : 'brief.toStop'),
+  })
 }
 
 /** "waiting: no agent has 3 CPUs free", "/web is waiting". Without a `tense`, the result is the cause alone. */
@@ -90,12 +93,13 @@ export function failingWords(phrases: Phrases, { tasks: { length: count }, why }
   }
 }
 
-/** "/web loses 2 instances on agent-1", and the same with its cause. */
-export function lossWords(phrases: Phrases, name: string, { tasks, why }: LostTasks) {
+/** "/web loses 2 instances on agent-1", and the same with its cause. Instances that `areRunning` are not lost yet. */
+export function lossWords(phrases: Phrases, name: string, { tasks, why }: LostTasks, areRunning: boolean) {
   const what = phrases.t(why.task.app ? 'instances' : 'tasks', { count: instanceCount(tasks) })
-  const isLost = why.cause !== 'unhealthy'
-  const label = phrases.t(isLost ? 'line.loss' : 'line.unhealthy', { name, what, agents: phrases.agentsOf(tasks) })
-  return { label, sentence: isLost ? phrases.withDetail(label, endReasonText(phrases, why)) : label }
+  const params = { name, what, agents: phrases.agentsOf(tasks) }
+  const isUnhealthy = why.cause === 'unhealthy' || (areRunning && why.cause === 'health')
+  const label = phrases.t(isUnhealthy ? 'line.unhealthy' : areRunning ? 'line.mustStop' : 'line.loss', params)
+  return { label, sentence: isUnhealthy ? label : phrases.withDetail(label, endReasonText(phrases, why)) }
 }
 
 /** "2 finished, 1 killed", or "all finished" if `areAll` and they have one state. */

@@ -9,7 +9,7 @@ import {
   type Instances,
   instancesInMaster,
   instancesOnHosts,
-  masterStateOf,
+  masterStateAt,
   type Progress,
 } from '../../history/instances.ts'
 import type { Task, TaskStep } from '../../history/types.ts'
@@ -150,12 +150,12 @@ export function progressOf({ workload, moment, counts }: WorkloadContext): Progr
   return { ...instancesInMaster(tasks, 'TASK_RUNNING', moment.atMs, NEWEST), goal: { workload, wanted: counts.wanted } }
 }
 
-/** The instances that `progressOf` leaves out because they are being stopped, but that still serve. */
+/** The instances that `progressOf` leaves out because they have to stop, but that still serve. */
 export function stoppingInstances({ workload, moment, counts }: WorkloadContext): Instances {
   const newest = versionAt(workload, moment.ordinal)?.number ?? 0
   const isStopping = (task: Task): boolean => {
     const step = task.version >= newest ? taskStepAt(task, moment.ordinal) : undefined
-    return step?.discrepancy === null && masterStateOf(step) === 'TASK_KILLING'
+    return step?.discrepancy === null && step.state !== 'ended' && (step.state === 'stopping' || step.stopping !== null)
   }
   const stopping = counts.running < counts.wanted ? workload.tasks.filter(isStopping) : []
   return instancesOnHosts(tasksInService(workload, stopping, moment.ordinal), moment)
@@ -164,6 +164,6 @@ export function stoppingInstances({ workload, moment, counts }: WorkloadContext)
 /** The ended tasks of a job by their state. Empty for a long-running workload, such as an app. */
 export function endsOfJob(context: WorkloadContext): readonly Instances[] {
   const ended = context.workload.isAppOrBcsProcess ? [] : tasksInStates(context, 'ended')
-  const byState = groupBy(ended, (task) => masterStateOf(taskStepAt(task, context.cursor) as TaskStep))
+  const byState = groupBy(ended, (task) => masterStateAt(context.scan.trace, task, context.cursor))
   return [...byState].map(([state, tasks]) => instancesInMaster(tasks, state, context.moment.atMs))
 }

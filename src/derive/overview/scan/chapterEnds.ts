@@ -41,16 +41,23 @@ export function endIfOutcomeReached(check: ProgressCheck, chapter: WorkloadChapt
 }
 
 /**
- * Called just before an action, which may begin another incident before a recovery has lasted long enough to be trusted.
- * So here it is enough that all instances have served for clearly longer than the last failed one ran.
+ * Called before an action and at the end of the run, which may come before a recovery has lasted long enough to be trusted.
+ * So here it is enough that all instances have served for clearly longer than the last failed one did, or for a
+ * few seconds if something has been repaired since.
  */
-export function endCrashLoopBeforeAction(check: ProgressCheck, chapter: WorkloadChapter): void {
+export function endCrashLoopEarly(check: ProgressCheck, chapter: WorkloadChapter): void {
   const { scan, moment } = check
   const lastFailure = chapter.failures.at(-1)
   if (!lastFailure || outcomeOf(check, chapter) !== 'crashLoop') return
   const { failures } = explainAt(scan, chapter.workload, moment)
   const uptimeMs = moment.atMs - momentOfRecovery(check, chapter.workload, lastFailure.ordinal).atMs
-  if (failures && !failures.broken && uptimeMs > failures.ranMs + LASTING_MS) addRecoverySequel(check, chapter)
+  if (!failures || failures.broken) return
+  const hasNeverServed = failures.kind === 'health' && !failures.wasHealthy
+  const isRepaired = scan.chapters.some(
+    ({ kind, action, workload, firstOrdinal }) =>
+      kind === 'recovery' && action && !workload && firstOrdinal > lastFailure.ordinal,
+  )
+  if (uptimeMs > (hasNeverServed || isRepaired ? 0 : failures.ranMs) + LASTING_MS) addRecoverySequel(check, chapter)
 }
 
 /**

@@ -15,12 +15,7 @@ import { pushTo } from '#base/collections.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { HistoryEvent, Task, TaskStep, Workload } from '../../history/types.ts'
 import { appSnapshotsOf } from '../facts.ts'
-import {
-  beginSequelIfJobEnded,
-  beginSequelIfWaitEnded,
-  endCrashLoopBeforeAction,
-  endIfOutcomeReached,
-} from './chapterEnds.ts'
+import { beginSequelIfJobEnded, beginSequelIfWaitEnded, endCrashLoopEarly, endIfOutcomeReached } from './chapterEnds.ts'
 import { canDiagnoseAll, diagnosisDelayMs } from './diagnosisBudget.ts'
 import { FinishedWorkloads } from './finishedWorkloads.ts'
 import type { Scan } from './scan.ts'
@@ -89,7 +84,7 @@ export class ChapterProgress {
     const check = this.newCheck(ordinal, { ordinal: ordinal - 1, atMs: this.scan.timeOf(ordinal) })
     for (const workload of this.unfinished) {
       const chapter = unfinishedChapterOf(workload)
-      if (chapter?.hadCrashLoop) endCrashLoopBeforeAction(check, chapter)
+      if (chapter?.hadCrashLoop) endCrashLoopEarly(check, chapter)
     }
   }
 
@@ -124,7 +119,9 @@ export class ChapterProgress {
     const check = { ...this.newCheck(ordinal), isEndOfRun: true }
     this.finishedWatcher.beginChapters(check)
     for (const workload of scan.workloads.all()) {
-      if (unfinishedChapterOf(workload)) this.finishIfDone(check, workload)
+      const chapter = unfinishedChapterOf(workload)
+      if (chapter?.hadCrashLoop) endCrashLoopEarly(check, chapter)
+      if (chapter) this.finishIfDone(check, workload)
       if (workload.currentChapter) recordFinalWait(check, workload.currentChapter)
     }
   }

@@ -6,6 +6,7 @@ import type { KillPolicy } from '#model/messages/executorBodies.ts'
 import type { StatusUpdate } from '#model/messages/objects.ts'
 import type { Effects } from '../../kernel/definition.ts'
 import { receiver } from '../../kernel/handlers.ts'
+import { recordCause } from '../causes.ts'
 import {
   type AgentApi,
   agentId,
@@ -152,13 +153,14 @@ export function drainAll(api: AgentApi): void {
   for (const framework of api.data.frameworks.values()) {
     if (framework.terminating) continue
     for (const launch of new Set(framework.pending.values())) killPending(api, framework, launch)
-    for (const executor of framework.executors.values()) drainExecutor(api, executor)
+    for (const executor of framework.executors.values()) drainExecutor(api, framework, executor)
   }
 }
 
 /** Kills an executor's tasks. A queued task may already have been removed with its group. */
-function drainExecutor(api: AgentApi, executor: ExecutorEntry): void {
+function drainExecutor(api: AgentApi, framework: FrameworkEntry, executor: ExecutorEntry): void {
   const { queued, launched } = executor
+  for (const task of launched.keys()) recordCause(api, { note: 'drain', framework: framework.info.name, task })
   for (const taskId of [...launched.keys(), ...queued.keys()])
     if (queued.has(taskId) || launched.has(taskId))
       killOnExecutor(api, executor, taskId, drainPolicy(api, executor, taskId))

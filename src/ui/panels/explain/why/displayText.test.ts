@@ -31,11 +31,7 @@ describe('the text of a cause', () => {
       { agent: 'agent-1', framework: 'hoarder' },
       'agent-1 has enough resources, but hoarder is holding its offer without responding.',
     ],
-    [
-      'SchedulerGone',
-      { framework: 'marathon', how: 'removed' },
-      'The master has removed Marathon and killed its tasks.',
-    ],
+    ['SchedulerGone', { framework: 'marathon', how: 'removed' }, 'The master has removed Marathon.'],
     ['Starting', { agent: 'agent-1' }, 'An offer was accepted, and it is starting on agent-1.'],
   ])('%s', (why, facts, text) => expect(whyText(english, why, facts, 'marathon')).toBe(text))
 
