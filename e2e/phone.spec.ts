@@ -39,3 +39,16 @@ test.describe('at 320 px', () => {
     await expect(mesoscope.button('narration.next')).toBeInViewport()
   })
 })
+
+test('on a phone, fixes leave room for the explanation, and More shows them', async ({ mesoscope, page }) => {
+  await page.setViewportSize(PHONE)
+  await mesoscope.open('#/s/no-room?v=1')
+  await mesoscope.scrubber.press('End')
+  const fixes = mesoscope.caption.locator('[data-controls] li:has(small)')
+  await expect(fixes).toHaveCount(2, { timeout: 30_000 })
+  await expect(fixes.first()).toBeInViewport({ ratio: 1 })
+  await expect(fixes.last()).toBeHidden()
+  await expect(page.locator('[data-result]')).toBeInViewport({ ratio: 1 })
+  await page.locator('[data-words] > [aria-expanded]').click()
+  await expect(fixes.last()).toBeInViewport({ ratio: 1 })
+})

@@ -6,7 +6,6 @@
  */
 import { once } from '#base/once.ts'
 import { TRAITS } from '#model/actions/traits.ts'
-import { sum } from 'd3'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { Task } from '../history/types.ts'
 import { hasWorkload } from '../overview/scan/chapters.ts'
@@ -14,6 +13,7 @@ import type { Scan } from '../overview/scan/scan.ts'
 import type { ChapterLog, WorkloadChapter } from '../overview/scan/types.ts'
 import { settledAt } from '../overview/settled.ts'
 import { type PhasePlan, planPhase } from './plan.ts'
+import { queuedAt } from './taskCounts.ts'
 
 const MIN_QUEUE_LENGTH = 4
 const LONG_QUEUE_LENGTH = 100
@@ -48,10 +48,6 @@ export interface Contest {
   readonly kept: readonly ChapterLog[]
   /** Whether a kept chapter began before the contest, which then tells the rest of it. */
   readonly isTakenOver: (chapter: ChapterLog) => boolean
-}
-
-export function queuedAt({ workload: { jobParts, tasks } }: Team, ordinal: number): number {
-  return sum(jobParts, ({ spec }) => spec.count ?? 1) - sum(tasks, ({ acceptOrdinal }) => +(acceptOrdinal <= ordinal))
 }
 
 /** Whether the chapter is that of a team with so many tasks waiting that the start of its last one is of no interest. */

@@ -16,7 +16,7 @@ import type { Scan } from '../overview/scan/scan.ts'
 import { isStartingOrRunning } from '../overview/scan/taskEvents.ts'
 import type { ChapterEvent, ChapterLog } from '../overview/scan/types.ts'
 import type { Phase } from './contest.ts'
-import { jobsOfTeam, usualCount } from './usualTasks.ts'
+import { jobsOfTeam, queuedAt, usualCount } from './taskCounts.ts'
 
 /** Tasks that run for at most this long are replaced often enough for an average. */
 const MAX_SHORT_TASK_MS = 30_000
@@ -159,14 +159,11 @@ function findResult(
 
 /** Whether the cluster shows the split that a result would state. Once a queue is empty, that is the current split. */
 function isTypicalAt(scan: Scan, teams: Bounds['teams'], fromMs: number, ordinal: number): boolean {
-  const counts = teams.map((team) => {
+  if (teams.some((team) => queuedAt(team, ordinal) <= 0)) return true
+  return teams.every((team) => {
     const levels = serviceIn(jobsOfTeam(team), fromMs, scan.timeOf(ordinal), ordinal)
-    const { serving = 0, wanted = 0 } = levels.at(-1) ?? {}
-    return { serving, wanted, usual: usualCount(levels) }
+    return levels.at(-1)?.serving === usualCount(levels)
   })
-  return (
-    counts.some(({ serving, wanted }) => serving >= wanted) || counts.every(({ serving, usual }) => serving === usual)
-  )
 }
 
 /** A phase is planned again whenever the trace grows, and ranking the frameworks is the costly part. */

@@ -7,10 +7,10 @@ import { ownerOfWorkload } from '../overview/context.ts'
 import type { Phrases } from '../overview/phrases.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import type { Owner } from '../trace/owners.ts'
-import { type Phase, queuedAt, type Team } from './contest.ts'
+import type { Phase, Team } from './contest.ts'
 import { sharesText, type Split, standingsOf } from './standings.ts'
 import { limitText, unevenSplit } from './unevenSplit.ts'
-import { jobsOfTeam, usualCount } from './usualTasks.ts'
+import { jobsOfTeam, queuedAt, usualCount } from './taskCounts.ts'
 
 /** How many tasks each team of a contest runs. */
 export interface SplitBar {

@@ -18,7 +18,8 @@ import type { Task } from '../history/types.ts'
 import type { Phrases } from '../overview/phrases.ts'
 import { decisionOfRound, QUOTA_STAGE } from '../overview/rows/shares.ts'
 import type { Scan } from '../overview/scan/scan.ts'
-import { type Phase, queuedAt } from './contest.ts'
+import type { Phase } from './contest.ts'
+import { queuedAt } from './taskCounts.ts'
 import { type Standing, weightedShare } from './standings.ts'
 
 const ROUNDING_ERROR = 1e-9

@@ -61,6 +61,8 @@ export type PhaseKind =
 export interface Phase {
   readonly kind: PhaseKind
   readonly ms: number
+  /** Without the short phases that are counted with it. Set where a chapter states the same duration. */
+  readonly exactMs?: number
 }
 
 interface Period {
@@ -255,9 +257,10 @@ function joined(pieces: readonly Phase[]): readonly Phase[] {
       : ms >= Math.min(minMs, IN_FLIGHT_MS)
   const longest = greatest(phases, ({ ms }) => ms)
   const firstIndexOf = ({ kind }: Phase): number => exact.findIndex((phase) => phase.kind === kind)
-  return totalsBy(phases, (phase) => (isShown(phase) ? phase : (longest ?? phase)).kind).toSorted(
-    (a, b) => rankOf(a) - rankOf(b) || firstIndexOf(a) - firstIndexOf(b),
-  )
+  const noticeMs = exact.find(({ kind }) => kind === 'notice')?.ms ?? 0
+  return totalsBy(phases, (phase) => (isShown(phase) ? phase : (longest ?? phase)).kind)
+    .map((phase) => (phase.kind === 'notice' ? { ...phase, exactMs: noticeMs } : phase))
+    .toSorted((a, b) => rankOf(a) - rankOf(b) || firstIndexOf(a) - firstIndexOf(b))
 }
 
 /** The task that has ended a gap in the service, or else the newest that is being launched to end it. */

@@ -49,10 +49,10 @@ export function resultAt(now: TraceMoment, words: Formats, chapter?: Chapter): R
       return detail()
     },
     get phases() {
-      return phases().map(({ kind, ms }) => ({
+      return phases().map(({ kind, ms, exactMs = ms }) => ({
         kind,
         ms,
-        time: phrases.duration(ms),
+        time: phrases.duration(exactMs),
         label: phrases.t(`spent.${kind}`),
       }))
     },

@@ -1,7 +1,7 @@
 /** The agents with their tasks at the end of a trial, and how the teams have split them. */
 import { agentViews, reachableAgents, sumUsage } from '#derive/cluster/agents.ts'
 import { type Amounts, parseAmounts, sumAmounts } from '#derive/cluster/amounts.ts'
-import { usualCount } from '#derive/contest/usualTasks.ts'
+import { usualCount } from '#derive/contest/taskCounts.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { serviceAt, serviceIn } from '#derive/history/service.ts'
 import { stepAt, tasksUntil, workloadOwner, workloadsUntil } from '#derive/history/steps.ts'

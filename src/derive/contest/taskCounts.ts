@@ -1,5 +1,5 @@
-/** The typical number of tasks of a framework in a contest. */
-import { cumsum, sort } from 'd3'
+/** How many tasks a framework in a contest typically runs, and how many it has queued. */
+import { cumsum, sort, sum } from 'd3'
 import { durationOf, type Level } from '../history/service.ts'
 import type { Workload } from '../history/types.ts'
 import type { WorkloadChapter } from '../overview/scan/types.ts'
@@ -12,4 +12,8 @@ export function usualCount(levels: readonly Level[]): number {
   const ascending = sort(levels, ({ serving }) => serving)
   const halfMs = durationOf(levels) / 2
   return ascending[cumsum(ascending, ({ fromMs, toMs }) => toMs - fromMs).findIndex((ms) => ms >= halfMs)]?.serving ?? 0
+}
+
+export function queuedAt({ workload: { jobParts, tasks } }: WorkloadChapter, ordinal: number): number {
+  return sum(jobParts, ({ spec }) => spec.count ?? 1) - sum(tasks, ({ acceptOrdinal }) => +(acceptOrdinal <= ordinal))
 }
