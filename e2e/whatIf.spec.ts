@@ -13,8 +13,8 @@ const rowsOf = (page: Page) => viewOf(page).locator('[data-value]')
 const wayIn = (page: Page) => page.getByRole('button', { name: 'What if the missed ping limit changed?' })
 const complete = (page: Page) => expect(viewOf(page)).toHaveAttribute('aria-busy', 'false', { timeout: 50_000 })
 
-async function watchDeadHost(overview: Overview): Promise<void> {
-  await overview.open('#/s/dead-host?v=1')
+async function watchExample(overview: Overview, id: string): Promise<void> {
+  await overview.open(`#/s/${id}?v=1`)
   await overview.mesoscope.setSpeed('16×')
   await overview.caption.getByRole('button', { name: 'Watch' }).click()
   await overview.paused()
@@ -27,7 +27,7 @@ for (const [name, viewport] of Object.entries({ 'laptop @smoke': LAPTOP, phone: 
     test('open from a result, drag, and watch', async ({ mesoscope, page }) => {
       test.setTimeout(150_000)
       const [overview, screen] = [new Overview(mesoscope), new ScreenCheck(page)]
-      await watchDeadHost(overview)
+      await watchExample(overview, 'dead-host')
       await expect(wayIn(page)).toBeInViewport({ ratio: 1 })
       await screen.look('the result', [overview.caption.getByRole('heading')])
       await wayIn(page).click()
@@ -63,7 +63,7 @@ for (const [name, viewport] of Object.entries({ 'laptop @smoke': LAPTOP, phone: 
 test('works by keyboard, in a presentation, and from its link in an embedded page', async ({ mesoscope, page }) => {
   test.setTimeout(150_000)
   const overview = new Overview(mesoscope)
-  await watchDeadHost(overview)
+  await watchExample(overview, 'dead-host')
   await wayIn(page).press('Enter')
   await expect(page.getByRole('slider')).toBeFocused()
   await page.keyboard.press('ArrowRight')
@@ -85,4 +85,23 @@ test('works by keyboard, in a presentation, and from its link in an embedded pag
   await page.goto(`/?embed=1${hash}`)
   await complete(page)
   await expect(rowsOf(page).last()).toContainText('311 s')
+})
+
+test('the upgrade example leads through both capacities to a fast and safe upgrade', async ({ mesoscope, page }) => {
+  test.setTimeout(150_000)
+  const overview = new Overview(mesoscope)
+  await watchExample(overview, 'rolling-upgrade')
+  for (const [setting, fewest] of [
+    ['maximum over capacity', 3],
+    ['minimum health capacity', 4],
+  ]) {
+    await page.getByRole('button', { name: `What if the ${setting} changed?` }).click()
+    await complete(page)
+    const row = viewOf(page).locator('[data-value="1"]')
+    await expect(row).toHaveAttribute('data-least', String(fewest))
+    await expect(row).toContainText(/2[01] s/)
+    await row.getByRole('button', { name: 'Watch 100%' }).click()
+    await overview.paused()
+  }
+  await expect(page.locator('[data-watched]')).toContainText('at worst 4 of 4')
 })
