@@ -32,7 +32,8 @@ const SECRET_VALUE_PATTERNS = [
 
 /** A long run of letters and digits, as generated keys have. */
 function hasRandomWord(text: string): boolean {
-  return (text.match(/[A-Za-z\d+]{20,}/g) ?? []).some((word) => /\d/.test(word) && /[A-Za-z]/.test(word))
+  // The quantifier `{20,}` would overflow the stack on a word of many megabytes.
+  return (text.match(/[A-Za-z\d+]{20}[A-Za-z\d+]*/g) ?? []).some((word) => /\d/.test(word) && /[A-Za-z]/.test(word))
 }
 
 /** `name`: of the variable, label or parameter; empty if the value has none. */
