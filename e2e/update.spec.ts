@@ -180,7 +180,9 @@ test('without a network, the palette and the submit form open, and other parts e
     await mesoscope.ready()
     await page.waitForLoadState('networkidle')
     await page.waitForFunction(() =>
-      performance.getEntriesByType('resource').some(({ name }) => name.includes('/Palette')),
+      ['/Palette', '/lazyFeatures'].every((file) =>
+        performance.getEntriesByType('resource').some(({ name }) => name.includes(file)),
+      ),
     )
     await page.waitForLoadState('networkidle')
     await page.context().setOffline(true)
