@@ -22,7 +22,7 @@ export default {
   'webPage.holds':
     'A saved web page is one HTML file with your changes. It opens in a browser, with nothing to install and no network.',
   'webPage.saving': 'Preparing the web page…',
-  'webPage.saved': 'Saved {name}. Send it to anyone: it opens with a double click.',
+  'webPage.saved': 'Saved {name}. The recipient opens it with a double click.',
   'webPage.tooLarge': 'A web page can contain at most {max} MB of JSON. Save the scenario or lesson as a file instead.',
   'webPage.unreachable':
     'The template for the web page could not be downloaded. Check the network and the Mesoscope server, then try again.',

@@ -17,7 +17,7 @@ export default {
   'share.webPage': '保存为网页',
   'webPage.holds': '保存的网页是一个包含你的修改的 HTML 文件，用浏览器即可打开，无需安装，也无需联网。',
   'webPage.saving': '正在生成网页…',
-  'webPage.saved': '已保存 {name}。可以发给任何人，双击即可打开。',
+  'webPage.saved': '已保存 {name}。接收者双击即可打开。',
   'webPage.tooLarge': '网页最多包含 {max} MB 的 JSON。请改为把场景或课程保存为文件。',
   'webPage.unreachable': '无法下载网页模板。请检查网络和 Mesoscope 服务器，然后重试。',
   'webPage.noTemplate': '服务器上的模板 mesoscope.html 缺失或不完整。请运行“npm run build”，并发布整个 dist 文件夹。',
