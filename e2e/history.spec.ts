@@ -9,6 +9,7 @@ test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: 'reduce' } })
 
 const SEEDS = Number(process.env['HISTORY_SEEDS'] ?? 2)
 const MOVES = 24
+const RECORD_AFTER_LAUNCH = 1200
 
 const actionsIn = (page: Page) => page.evaluate(() => window.mesoscope.getState().scenario.actions ?? [])
 const entryIn = (page: Page): Promise<number> => page.evaluate(() => history.state.index)
@@ -98,10 +99,10 @@ class User {
       ...(this.index > 0 && { back: () => this.go(-1) }),
       ...(this.index < this.entries.length - 1 && { forward: () => this.go(1) }),
       ...(isWhatIf
-        ? { close: () => this.change({ isWhatIf: false }, () => mesoscope.page.keyboard.press('Escape')) }
+        ? { close: () => this.closeWhatIf() }
         : {
             chapter: () => new Overview(mesoscope).chapters.first().click(),
-            whatIf: () => this.change({ isWhatIf: true }, () => mesoscope.run('command.whatIf')),
+            ...(actionCount > 0 && { whatIf: () => this.openWhatIf() }),
             ...(actionCount > 0 && {
               undo: () => this.change({ actionCount: actionCount - 1 }, click('transport.undo')),
             }),
@@ -116,6 +117,21 @@ class User {
     await addEntry(this.mesoscope.page, perform)
     this.entries = [...this.entries.slice(0, this.index + 1), { ...this.expected, ...change }]
     this.index += 1
+  }
+
+  /** What if needs an app, so the user opens it from the chapter of the launch. */
+  private async openWhatIf(): Promise<void> {
+    const { mesoscope } = this
+    await mesoscope.page.evaluate((record) => window.mesoscope.goto(record), RECORD_AFTER_LAUNCH)
+    await new Overview(mesoscope).chapters.filter({ hasText: 'Submit' }).click()
+    await this.change({ isWhatIf: true }, () => mesoscope.run('command.whatIf'))
+  }
+
+  private async closeWhatIf(): Promise<void> {
+    const { page } = this.mesoscope
+    await page.keyboard.press('Escape')
+    await expect(page).not.toHaveURL(/what-if/)
+    this.entries[this.index] = { ...this.expected, isWhatIf: false }
   }
 
   private async go(by: 1 | -1): Promise<void> {

@@ -13,7 +13,7 @@ const OUTCOMES = [
   ['Submit /cache', '/cache is running'],
   ['agent-1 loses power', '/api was down'],
   ['Roll back /api', 'Version 4 of /api'],
-  ['Submit /api', '/api is running'],
+  ['Submit /big', '/big is waiting'],
 ] as const
 
 const INPUTS = {
@@ -33,7 +33,7 @@ for (const [input, activate] of Object.entries(INPUTS)) {
       await overview.open(LONG_SESSION)
       const headline = mesoscope.caption.getByRole('heading').first()
       await expect(headline).toContainText('4 of 8')
-      const [{ record }, count] = [await mesoscope.state(), await overview.chapters.count()]
+      const { record } = await mesoscope.state()
       for (const [hasText, outcome] of OUTCOMES) {
         const line = overview.chapters.filter({ hasText }).first()
         await line.evaluate((element) => element.scrollIntoView({ block: 'center' }))
@@ -42,7 +42,7 @@ for (const [input, activate] of Object.entries(INPUTS)) {
         await activate(line)
         await expect(headline).toContainText(outcome)
         await expect(line).toHaveAttribute('aria-expanded', 'true')
-        await expect(overview.chapters).toHaveCount(count)
+        await expect(overview.chapters.last()).toContainText('/cache loses 4 instances')
         await expect.poll(async () => Math.abs((await top()) - before), hasText).toBeLessThan(3)
         expect((await mesoscope.state()).record).toBe(record)
       }

@@ -118,8 +118,12 @@ function momentAtChapter(
   const common = { reached, unselected: once(() => momentAt(reached, view, words)) }
   // The result of a fault belongs to a later chapter, such as the one in which the lost instances are replaced.
   const result = paused.result ?? momentAt(now, view, words).result
-  const isOwnResult = result !== null && result.period.change.atMs === paused.chapter?.fromMs
-  return { ...paused, ...common, ...(isOwnResult && paused.isSummary && { result }) }
+  const { chapter, isSummary } = paused
+  if (!result || !chapter || !isSummary) return { ...paused, ...common }
+  const changeMs = result.period.change.atMs
+  // A later action has cut the chapter short, and the result is about that action.
+  const isSuperseded = changeMs > chapter.fromMs && chapter.outcome !== 'running'
+  return { ...paused, ...common, result: changeMs === chapter.fromMs ? result : isSuperseded ? null : paused.result }
 }
 
 /** What stepping to the row shows. A row at which Next does not stop is explained, and has no result. */

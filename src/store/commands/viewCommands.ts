@@ -16,7 +16,7 @@ import { isRedacted, linkOf } from '../links/writeLink.ts'
 import { copyPendingText } from '../session/clipboard.ts'
 import { chooseLevel, type Level, levelOf } from '../session/level.ts'
 import { closeDialog, openDialog } from '../session/openPanels.ts'
-import { openWhatIf } from '../session/openWhatIf.ts'
+import { openWhatIf, closeWhatIf } from '../session/openWhatIf.ts'
 import { openDockTab } from '../session/dock.ts'
 import { showColumnTab, togglePanel } from '../session/sidePanels.ts'
 import { waitForRecords } from '../session/waitForRecords.ts'
@@ -137,6 +137,7 @@ function closeTopmost(app: App): void {
   else if (menu) panels.setState({ menu: null })
   else if (messageSearch.open) panels.setState({ find: { open: false, text: '' } })
   else if (comparisonSelection) comparisonStore.setState({ selection: null })
+  else if (store.getState().selection?.kind === 'whatIf') closeWhatIf(app)
   else if (store.getState().selection) intents.select(null)
   else if (agent !== null || task !== null) app.highlight.clear()
   else if (store.getState().comparedWith !== null) closeComparison(app)

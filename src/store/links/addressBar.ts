@@ -20,11 +20,15 @@ import { closeTopOverlay } from './overlays.ts'
 
 /** The values whose change adds an entry. */
 function screenOf(session: Session): readonly unknown[] {
-  const { lifetime, current, comparedWith, view, selection } = session
+  const { lifetime, current, comparedWith, view } = session
   // One entry for each step of Undo: none for the growth of a live cluster's document, or each press of a series.
   const undoStep = currentBranch(session).undo.at(-1)
-  const fullPageView = selection?.kind === 'whatIf' || selection?.kind === 'losses' ? selection.kind : null
-  return [lifetime, current, undoStep, comparedWith, fullPageView, view.depth, view.figure, view.hidden.join()]
+  return [lifetime, current, undoStep, comparedWith, view.depth, view.figure, view.hidden.join()]
+}
+
+/** Closing such a view adds no entry: What if closes by itself if it has nothing to show, which would trap Back. */
+function opensFullPageView({ selection }: Session, before: Session): boolean {
+  return (selection?.kind === 'whatIf' || selection?.kind === 'losses') && selection.kind !== before.selection?.kind
 }
 
 /** The values whose change rewrites the entry. An address has the cursor only once its record is simulated. */
@@ -112,7 +116,7 @@ export class AddressBar {
     const before = this.lastSession
     this.lastSession = session
     if (this.navigation || before.branchIds.length === 0) return
-    if (differ(screenOf(session), screenOf(before))) this.writer.addEntry(before)
+    if (differ(screenOf(session), screenOf(before)) || opensFullPageView(session, before)) this.writer.addEntry(before)
     else if (differ(detailsOf(session), detailsOf(before))) this.writer.rewriteEntry()
     if (session.words !== before.words) this.writer.writeTitle()
   }

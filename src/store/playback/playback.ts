@@ -35,6 +35,7 @@ export class Playback {
     isRepeating: false,
     isInLastWait: false,
     pause: null,
+    rewound: null,
     owner: null,
   }))
   /** The changes to whose outcome playback is on its way (`outcome.ts`). */

@@ -69,10 +69,12 @@ it('plays from the selected row, also at the end of a run', async () => {
   expect([cursors[0], session().selection]).toEqual([row, null])
 })
 
-it('opens What if at the selected row', async () => {
-  const { app, session, row } = await withAcceptSelected()
+it('opens What if at the selected row, and returns to the playback position', async () => {
+  const { app, session, row, end } = await withAcceptSelected()
   openWhatIf(app)
   expect(session()).toMatchObject({ cursor: row, selection: { kind: 'whatIf' } })
+  runCommand(app, 'escape')
+  expect([session().cursor, selectedCursor(session())]).toEqual([end, row])
 })
 
 it.each(['toStart', 'toEnd', 'escape'])('deselects at the command %s', async (command) => {

@@ -1,7 +1,7 @@
 /** Transient state of playback, which the diagram, the caption and the cluster picture read. */
 import type { PlaybackStop } from '#derive/overview/chapter.ts'
 import type { Owner } from '#derive/trace/owners.ts'
-import type { Cursor } from '../session/session.ts'
+import type { Cursor, Session } from '../session/session.ts'
 
 /** The animation of one diagram row's arrow. When it ends, the cursor moves to the trace record of `stop`. */
 export interface Flight {
@@ -17,6 +17,8 @@ export interface PlaybackStatus {
   readonly isInLastWait: boolean
   /** Why playback paused by itself. Valid only while the session's cursor is still this `cursor`. */
   readonly pause: { readonly reason: 'outcome' | 'quiet'; readonly cursor: Cursor } | null
+  /** What if has moved playback back to a selection. Valid only while the session's cursor is still `to`. */
+  readonly rewound: { readonly from: Pick<Session, 'cursor' | 'selection'>; readonly to: Cursor } | null
   /** The app or framework of the open chapter. */
   readonly owner: Owner | null
 }

@@ -20,6 +20,7 @@ import { isLoading, useCloseOnLeaving } from '#ui/widgets/useCloseOnLeaving.ts'
 import { useHidesCauses } from '#ui/widgets/useHidesCauses.ts'
 import { useKeyedState } from '#ui/widgets/useKeyedState.ts'
 import { useListener } from '#ui/widgets/useListener.ts'
+import { closeWhatIf } from '#store/session/openWhatIf.ts'
 import { Chooser } from './Chooser.tsx'
 import { Rows } from './Rows.tsx'
 import { ShowSubject } from './ShowSubject.tsx'
@@ -87,7 +88,7 @@ function View(model: ViewModel): ReactNode {
   const { plan, isBusy, request, stateOf } = trials
   const { setting, target, place } = plan
   const element = useRef<HTMLDivElement>(null)
-  const close = (): void => app.intents.select(null)
+  const close = (): void => closeWhatIf(app)
   const watch = (value: SettingValue): void => void watchRow(app, plan, value, branchNameOf(words, plan, value))
   useRefocusOnRemoval(element)
   // An embedded page must not take the focus from its host.
@@ -146,7 +147,8 @@ function useSimulatedCursor(selection: WhatIfSelection): Cursor | null {
 }
 
 export function WhatIf({ selection }: { readonly selection: WhatIfSelection }): ReactNode {
-  const { store, intents } = useApp()
+  const app = useApp()
+  const { store, intents } = app
   const isHidden = useHidesCauses()
   const cursor = useSimulatedCursor(selection)
   // A live cluster's document keeps growing, so the view works on the one that it has opened with.
@@ -162,12 +164,12 @@ export function WhatIf({ selection }: { readonly selection: WhatIfSelection }): 
     const [setting = '', subject = ''] = [selection.setting, selection.subject].map((text) =>
       text?.slice(0, MAX_QUOTED_LENGTH),
     )
-    intents.select(null)
+    closeWhatIf(app)
     intents.notify({
       key: `notice.whatIf.${problem}`,
       params: { setting, subject, known: SETTING_IDS.join(', ') },
       tone: 'warning',
     })
-  }, [store, intents, problem, selection])
+  }, [app, store, intents, problem, selection])
   return planned?.ok && !isHidden ? <View {...planned.value} /> : null
 }

@@ -9,6 +9,7 @@ import { hasSubjectKind } from '#model/lesson/document.ts'
 import { runCommand } from '#store/commands/commands.ts'
 import { dockStore } from '#store/session/dock.ts'
 import type { App } from '#store/app.ts'
+import { closeWhatIf } from '#store/session/openWhatIf.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { useStore } from 'zustand'
@@ -101,7 +102,7 @@ export function Presentation(): ReactNode {
   })
   const onPress = (command: PresenterCommand): void => {
     // On a blank screen, every command except `end` only brings the picture back.
-    if (command === 'end') return isWhatIf ? app.intents.select(null) : end()
+    if (command === 'end') return isWhatIf ? closeWhatIf(app) : end()
     if (command === 'blank' || isBlank) setBlank(!isBlank)
     else if (command === 'notes') setShowsNotesOverlay(!showsNotesOverlay)
     else if (lesson) void (command === 'forward' ? pressNext(app) : pressBack(app))
