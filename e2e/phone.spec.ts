@@ -41,8 +41,7 @@ test.describe('at 320 px', () => {
 })
 
 test('on a phone, fixes leave room for the explanation, and More shows them', async ({ mesoscope, page }) => {
-  await page.setViewportSize(PHONE)
-  await mesoscope.open('#/s/no-room?v=1')
+  await mesoscope.open('#/s/no-room?v=1&view=overview')
   await mesoscope.scrubber.press('End')
   const fixes = mesoscope.caption.locator('[data-controls] li:has(small)')
   await expect(fixes).toHaveCount(2, { timeout: 30_000 })

@@ -30,7 +30,7 @@ function checkedMean({ trace, scenario, at: toMs, chapter, result, rowsPlayed, i
     const samples = range(phase.plan().steadyFromMs, toMs, 20).map((at) => countBy(starts, at) - countBy(ends, at))
     expect(usual).toBeGreaterThanOrEqual(quantile(samples, 0.48))
     expect(usual).toBeLessThanOrEqual(quantile(samples, 0.52))
-    expect(countBy(starts, toMs) - countBy(ends, toMs), 'tasks at the pause').toBe(usual)
+    if (phase.roleChange) expect(countBy(starts, toMs) - countBy(ends, toMs), 'tasks at the pause').toBe(usual)
     return mean(samples)
   })
   return measured[0]

@@ -19,6 +19,7 @@ describe('a launch that had to wait', () => {
     const loss = { atMs: 10_500, do: 'loseNext', from: 'master', to: 'agent-1', name: 'RunTaskMessage' }
     const run = ended(cluster([web(), loss], 330_000))
     expect(run.lines[1]).toBe('/web is running after waiting 5.1 min')
+    expect(run.of('/web').flatMap(run.labelsOf)).toContain('/web dropped: its agent had no record of it')
   })
 
   it('gives no time if it only waited for its health check', () => {
@@ -33,6 +34,11 @@ describe('an upgrade that ends an outage before the master notices it', () => {
   it('does not date the notice by the end of the outage', () => {
     expect(run.result.phases.map(({ kind }) => kind)).toEqual(['undetected', 'relaunch'])
   })
+
+  it('counts as many lost instances in the chapter as in its row', () => {
+    const loss = run.of('/web').at(-1)
+    expect([loss.label, run.labelsOf(loss)[0]]).toEqual(['/web loses 4 instances on agent-1', '/web × 4 unreachable'])
+  })
 })
 
 it('counts a shortfall against the instances that were wanted then', () => {
@@ -40,6 +46,7 @@ it('counts a shortfall against the instances that were wanted then', () => {
   const agent = { id: 'large', resources: 'cpus:16;mem:4096;ports:[31000-32000]' }
   const run = ended(cluster([...actions, powerOff(40_000), { atMs: 150_000, do: 'addAgent', agent }], 160_000))
   expect(run.lines.join()).toContain('only 2 of 5 instances were serving')
+  expect(run.chapters.flatMap(({ id }) => run.overview.detailsAt(id, run.end)).join()).toContain('down to 2 of 5')
 })
 
 it('names no phase of a few milliseconds beside a long one', () => {

@@ -170,6 +170,7 @@ export default {
   'tell.TASK_UNREACHABLE': 'Unreachable does not mean dead: the master simply cannot tell.',
   'tell.TASK_LOST': 'Lost does not mean dead: the task may still be running.',
   'tell.back': 'The task has been reported again, so the master notifies {scheduler}.',
+  'end.unknownToAgent': 'its agent had no record of it',
   'tell.ended': 'The resources are free again as soon as the master knows.',
   'tell.neverArrives': 'This message never arrives, and its sender is not told.',
   'row.report': 'the executor reports again: {what} {state}',

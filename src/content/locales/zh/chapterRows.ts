@@ -150,6 +150,7 @@ export default {
   'tell.TASK_UNREACHABLE': '不可达不等于已终止：管理节点只是无从得知。',
   'tell.TASK_LOST': '丢失不等于已终止：任务可能仍在运行。',
   'tell.back': '管理节点重新得知了该任务的状态，并告诉 {scheduler}。',
+  'end.unknownToAgent': '代理节点上没有该任务的记录',
   'tell.ended': '管理节点一得知，它的资源就重新空闲。',
   'tell.neverArrives': '这条消息没有送达，发送方也不会得到通知。',
   'row.report': '执行器再次报告：{what} {state}',

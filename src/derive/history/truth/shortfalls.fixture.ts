@@ -101,12 +101,10 @@ export const SHORTFALL_CHECKS: FieldChecks<Shortfall, ServiceBounds> = {
     holds: (fact, bounds) => !isExact(bounds) || fact.fewestMs === timeWith(fact.fewest, fact, bounds, 'least'),
     corrupt: ({ fewestMs }, bounds) => (isExact(bounds) ? fewestMs + 1 : undefined),
   },
-  expected: {
+  wanted: {
     holds: (fact, bounds) =>
-      fact.expected > fact.fewest &&
-      fact.expected <= mostBefore(bounds, fact.toMs + 1) &&
-      during(fact, bounds).some(({ wanted = Infinity }) => wanted >= fact.expected),
-    corrupt: (_fact, bounds) => mostBefore(bounds, Infinity) + 1,
+      fact.wanted > fact.fewest && during(fact, bounds).some(({ wanted = fact.wanted }) => wanted === fact.wanted),
+    corrupt: ({ fewest }) => fewest,
   },
   downMs: {
     holds: (fact, bounds) =>

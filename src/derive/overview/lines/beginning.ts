@@ -17,7 +17,7 @@ import type { Task, TaskStep } from '../../history/types.ts'
 import { acceptedTasks, eventsUntil, groupBy } from '../context.ts'
 import { endReasonText } from '../endWording.ts'
 import { endCauseOfStep, hasEnded, hasMissedTeardown, instanceCount, taskStepAt } from '../facts.ts'
-import { endReasonOf, type LostTasks, lostTasks } from '../lostTasks.ts'
+import { type EndReason, endReasonOf, type LostTasks, lostTasks } from '../lostTasks.ts'
 import type { TaskIncident } from '../scan/types.ts'
 import { actionText } from './actionText.ts'
 import { ownRunningTasks } from './launchTime.ts'
@@ -70,11 +70,21 @@ function mainLoss(context: WorkloadContext): LostTasks | null {
   const main = losses.find(({ why }) => why.cause !== 'sibling') ?? losses[0]
   if (!main) return null
   const text = endReasonText(phrases, main.why)
-  return lostTasks(
-    scan,
-    losses.filter(({ why }) => endReasonText(phrases, why) === text),
-    main.why,
-  )
+  const alike = losses.filter(({ why }) => endReasonText(phrases, why) === text)
+  return lostTasks(scan, withAgentPeers(context, alike, main.why), main.why)
+}
+
+/** Adds the tasks that were starting or stopping on a lost agent, because the chapter's row of updates counts them. */
+function withAgentPeers({ workload, cursor }: WorkloadContext, losses: readonly TaskIncident[], why: EndReason) {
+  if (why.cause !== 'unreachable' && why.cause !== 'lost') return losses
+  const counted = new Set(losses.map(({ task }) => task))
+  const lossMsByAgent = new Map(losses.map(({ task, ordinal }) => [task.agent, taskStepAt(task, ordinal)?.atMs]))
+  const peers = workload.tasks.flatMap((task) => {
+    if (counted.has(task) || !lossMsByAgent.has(task.agent)) return []
+    const step = eventsUntil(task.steps, cursor).find(({ state }) => state === 'unreachable' || state === 'ended')
+    return step && step.atMs === lossMsByAgent.get(task.agent) ? { task, ordinal: step.ordinal } : []
+  })
+  return [...losses, ...peers].sort((a, b) => a.ordinal - b.ordinal)
 }
 
 export function lossFacts(context: WorkloadContext): readonly LostTasks[] {

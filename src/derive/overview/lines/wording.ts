@@ -155,7 +155,7 @@ export function earlierEndWords(phrases: Phrases, fact: EndedTasks, hasScheduler
 /** One sentence for all outages of a chapter, or else for all its times with too few instances. Never an empty list. */
 export function shortfallsText(phrases: Phrases, name: string, shortfalls: readonly Shortfall[]): string {
   const [first] = shortfalls as [Shortfall]
-  const { fewest, expected } = shortfalls.reduce((a, b) => (b.fewest < a.fewest ? b : a))
+  const { fewest, wanted: expected } = shortfalls.reduce((a, b) => (b.fewest < a.fewest ? b : a))
   const time = phrases.duration(durationOf(shortfalls))
   const count = episodesOf(shortfalls).length
   const params = { name, time, fewest, expected, count, at: phrases.timestamp(first.fromMs) }
