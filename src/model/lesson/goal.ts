@@ -33,6 +33,28 @@ export type AppSetting = (typeof APP_SETTINGS)[number]
 export const SHORTCUTS = ['editEvents', 'removeWork'] as const
 export type Shortcut = (typeof SHORTCUTS)[number]
 
+/** The ranges that the rule `realisticValues` allows. A percentage is relative to the lesson's own value. */
+export const VALUE_LIMITS = {
+  appSize: { unit: 'percent', min: 25 },
+  instances: { unit: 'percent', max: 1000 },
+  healthCheck: { unit: 'ms', max: 300_000 },
+  agentCpus: { unit: 'count', max: 256 },
+  pingTimeout: { unit: 'ms', min: 5000 },
+  offerTimeout: { unit: 'ms', min: 1000 },
+  allocationInterval: { unit: 'ms', min: 50, max: 30_000 },
+  declineFilter: { unit: 'ms', min: 1000, max: 7 * 86_400_000 },
+  failoverTimeout: { unit: 'ms', max: 30 * 86_400_000 },
+  registrationTimeout: { unit: 'ms', max: 3_600_000 },
+} as const satisfies Record<string, ValueLimit>
+export type LimitName = keyof typeof VALUE_LIMITS
+export const LIMIT_NAMES = Object.keys(VALUE_LIMITS) as readonly LimitName[]
+
+export interface ValueLimit {
+  readonly unit: 'percent' | 'ms' | 'count'
+  readonly min?: number
+  readonly max?: number
+}
+
 /** `goalShape.ts` explains each kind of condition and rule. */
 export type Goal = WrittenKeys<typeof GOAL_KEYS>
 export type GoalCondition = Goal['conditions'][number]
@@ -65,6 +87,8 @@ export type Finding =
   | { readonly is: 'missing' | 'added' | 'changed' | 'removed' | 'shrunk'; readonly name: string }
   /** The learner has changed the app's `program`, or left it `unguarded` by setting `maxConsecutiveFailures` to 0. */
   | { readonly is: 'program' | 'unguarded'; readonly name: string }
+  /** The learner has set a value outside of one of the `VALUE_LIMITS`. */
+  | { readonly is: 'unrealistic'; readonly limit: LimitName; readonly value: number }
 
 export interface ItemVerdict {
   readonly met: boolean

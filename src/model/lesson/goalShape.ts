@@ -57,6 +57,8 @@ const RULE = tagged('kind', {
   keepSetting: { app: required(app), setting: required(choice(...APP_SETTINGS)) },
   /** No quota is changed. */
   keepQuotas: {},
+  /** The values that the learner sets stay within `VALUE_LIMITS`. */
+  realisticValues: {},
   /** The learner adds no action of this kind. */
   noAction: { action: required(choice(...ACTION_NAMES)) },
 })

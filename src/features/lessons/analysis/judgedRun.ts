@@ -4,7 +4,8 @@
  */
 import { Replay } from '#analysis/why/replay.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
-import { submittedTasks } from '#model/scenario/action.ts'
+import { type Resources, resourcesOf } from '#model/resources.ts'
+import { addedAgent, submittedTasks } from '#model/scenario/action.ts'
 import type { JsonDocument } from '#model/scenario/document.ts'
 import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
 import { type AppPoint, appSeries } from '#model/trace/series.ts'
@@ -28,6 +29,16 @@ export function batchTaskSpecs({ frameworks, actions }: Scenario, frameworkId: s
       action.do === 'submitTasks' && action.framework === frameworkId ? submittedTasks(action) : [],
     ),
   ]
+}
+
+/** Each size that an agent has at some time. */
+export function agentSizes({ agents, actions }: Scenario): readonly { id: string; resources: Resources }[] {
+  const later = actions.flatMap((action) => {
+    if (action.do === 'addAgent') return [addedAgent(action)]
+    const isResized = action.do === 'restartAgent' && action.resources !== undefined
+    return isResized ? [{ id: action.agent, resources: resourcesOf(action.resources) }] : []
+  })
+  return [...agents, ...later]
 }
 
 export function lastScheduledMs(scenario: Scenario): number {

@@ -2,12 +2,12 @@
 import { assertNever } from '#base/assert.ts'
 import { asList, asObjects, listOf, sameJson } from '#base/json.ts'
 import type { AppSetting, Finding, GoalRule } from '#model/lesson/goal.ts'
-import { quantities, type Resources, resourcesOf } from '#model/resources.ts'
-import { addedAgent } from '#model/scenario/action.ts'
+import { quantities, type Resources } from '#model/resources.ts'
 import type { JsonDocument } from '#model/scenario/document.ts'
 import type { Action, Scenario } from '#model/scenario/types.ts'
 import { SCALARS } from '#model/shortages.ts'
-import { appVersions, type JudgedRun } from './judgedRun.ts'
+import { agentSizes, appVersions, type JudgedRun } from './judgedRun.ts'
+import { findUnrealisticValue } from './realisticValues.ts'
 
 /** Returns how the learner broke a rule, or null if the rule was kept. */
 export function findRuleBreach(rule: GoalRule, run: JudgedRun, original: JudgedRun): Finding | null {
@@ -18,6 +18,8 @@ export function findRuleBreach(rule: GoalRule, run: JudgedRun, original: JudgedR
       return changedSetting(rule.app, rule.setting, run, original)
     case 'keepQuotas':
       return changedQuota(run.scenario, original.scenario)
+    case 'realisticValues':
+      return findUnrealisticValue(run, original)
     case 'noAction': {
       const used = addedActions(run.scenario, original.scenario).find((action) => action.do === rule.action)
       return used ? { is: 'used', atMs: used.atMs } : null
@@ -30,16 +32,6 @@ export function findRuleBreach(rule: GoalRule, run: JudgedRun, original: JudgedR
 /** Actions of `scenario` that `original` does not have. */
 export function addedActions(scenario: Scenario, original: Scenario): readonly Action[] {
   return scenario.actions.filter((action) => !original.actions.some((existing) => sameJson(existing, action)))
-}
-
-/** Each size that an agent has at some time. */
-function agentSizes({ agents, actions }: Scenario): readonly { id: string; resources: Resources }[] {
-  const later = actions.flatMap((action) => {
-    if (action.do === 'addAgent') return [addedAgent(action)]
-    const isResized = action.do === 'restartAgent' && action.resources !== undefined
-    return isResized ? [{ id: action.agent, resources: resourcesOf(action.resources) }] : []
-  })
-  return [...agents, ...later]
 }
 
 function addedOrEnlargedAgent(scenario: Scenario, original: Scenario): Finding | null {
@@ -71,12 +63,17 @@ function canonicalList(list: unknown): readonly string[] {
   return Array.isArray(list) ? list.map((entry) => JSON.stringify(entry)).sort() : []
 }
 
+/** Marathon fills in a check's default `portIndex` on any update of its app, even one that only scales it. */
+function canonicalChecks({ healthChecks }: JsonDocument): readonly JsonDocument[] {
+  return asObjects(healthChecks).map((check) => ({ portIndex: 0, ...check }))
+}
+
 /** For each setting that a rule can protect: whether an edited app definition still honours the original one. */
 const KEEPS_SETTING: Readonly<Record<AppSetting, (app: JsonDocument, original: JsonDocument) => boolean>> = {
   size: (app, original) => SCALARS.every((name) => Number(app[name] ?? 0) >= Number(original[name] ?? 0)),
   ports: (app, original) => portCount(app) >= portCount(original),
   healthChecks: (app, original) => countOf(app['healthChecks']) >= countOf(original['healthChecks']),
-  exactHealthChecks: (app, original) => sameJson(app['healthChecks'], original['healthChecks']),
+  exactHealthChecks: (app, original) => sameJson(canonicalChecks(app), canonicalChecks(original)),
   readinessChecks: (app, original) => countOf(app['readinessChecks']) >= countOf(original['readinessChecks']),
   constraints: (app, original) => sameJson(canonicalList(app['constraints']), canonicalList(original['constraints'])),
 }

@@ -7,6 +7,7 @@ import { CHALLENGES } from './lessons.ts'
 
 type Move = readonly [name: string, unmet: string, ...change: PatchOperation[]]
 const SOLVED = ''
+const ABSURD = 'realisticValues:unrealistic'
 const check = { protocol: 'HTTP', gracePeriodSeconds: 5, intervalSeconds: 5, timeoutSeconds: 2 }
 const idle = Array.from({ length: 12 }, (_, n) => `ci-${String(n + 1).padStart(2, '0')}`)
 const dummy = (id: string) => ({ id, cpus: 0.1, mem: 32, runMs: null })
@@ -15,6 +16,9 @@ const nodes = [1, 2, 3, 4].map((n) => `node-${n}`)
 /** Moves besides the sample solution, with the items that stay unmet. */
 const MOVES: Readonly<Record<string, readonly Move[]>> = {
   'half-the-cluster-free': [
+    ['request less memory', 'instances:count', update(20_001, { id: '/big', mem: 64 })],
+    ['request half a CPU', SOLVED, update(20_001, { id: '/big', cpus: 0.5 })],
+    ['request 0.01 CPUs', ABSURD, update(20_001, { id: '/big', cpus: 0.01 })],
     ['edit /big in the running cluster', SOLVED, update(20_001, { id: '/big', cpus: 1 })],
     ['add an agent', 'noNewAgents:added', addAgent(20_001)],
     ['enlarge the agents', 'noNewAgents:changed', replace('/agents/0/resources', 'cpus:4;mem:2048')],
@@ -34,6 +38,11 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
   ],
   'wrong-role': [
     [
+      'take any role, but hardly any CPU',
+      ABSURD,
+      update(15_001, { id: '/lb', acceptedResourceRoles: ['*'], cpus: 0.01 }),
+    ],
+    [
       'reserve resources',
       SOLVED,
       act(15_001, 'reserve', {
@@ -45,6 +54,7 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
     ['add an agent', 'instances:count', addAgent(15_001)],
   ],
   'two-of-the-same': [
+    ['remove the second task', 'editEvents:event removeWork:changed', remove('/actions/1')],
     ['kill the new task', SOLVED, act(190_001, 'killTask', { framework: 'jobs', task: 'j1-again' })],
     [
       'cut the agent off again',
@@ -60,6 +70,8 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
     ['reconcile', 'tasks:count', act(190_001, 'reconcile', { framework: 'jobs' })],
   ],
   'early-revive': [
+    ['revive now', SOLVED, act(15_001, 'revive', { framework: 'late' })],
+    ['set no filter', ABSURD, replace('/frameworks/0/refuseMs', 0)],
     ['decline for 5 s', SOLVED, replace('/frameworks/0/refuseMs', 5000)],
     ['reconcile', 'tasks:late', act(15_001, 'reconcile', { framework: 'late' })],
     [
@@ -76,6 +88,7 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
     ['remove the delay', 'editEvents:event', remove('/actions/0')],
   ],
   'endless-no': [
+    ['decline for years', ABSURD, ...[0, 1].map((n) => replace(`/frameworks/${n}/refuseMs`, 1e11))],
     ['suppress both', SOLVED, ...['idle', 'chronos'].map((framework) => act(30_001, 'suppress', { framework }))],
     [
       'cut both off',
@@ -93,11 +106,13 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
     ],
   ],
   'impossible-spread': [
+    ['give the small agent 9999 CPUs', ABSURD, replace('/agents/0/resources', 'cpus:9999;mem:1024')],
     ['enlarge the small agent', SOLVED, replace('/agents/0/resources', 'cpus:2;mem:1024')],
     ['add an agent to the wrong rack', 'instances:count', addAgent(20_001, { attributes: { rack: 'b' } })],
     ['drop the constraint', 'keepSetting:changed', update(20_001, { id: '/spread', constraints: [] })],
   ],
   'never-ready': [
+    ['repair the link later', SOLVED, act(90_000, 'healLink', { between: ['agent-1', 'marathon'] })],
     ['roll back', 'deployed:count editEvents:program', onApp(45_001, 'cancelDeployment', '/web', { force: false })],
     ['drop the check', 'keepSetting:changed', update(45_001, { id: '/web', readinessChecks: [] })],
     ['cancel the deployment', 'deployed:count', onApp(45_001, 'cancelDeployment', '/web')],
@@ -151,6 +166,8 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
     ['request 1 CPU', 'keepSetting:changed', update(15_001, { id: '/proxy', cpus: 1 })],
   ],
   'hoarded-offers': [
+    ['change a weight', SOLVED, act(15_001, 'setWeight', { role: '*', weight: 2 })],
+    ['rescind after 100 ms', ABSURD, set('/master', { offerTimeoutMs: 100 })],
     [
       'limit the hoarder by a quota',
       SOLVED,
@@ -178,6 +195,7 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
     ['start the hoarder later', 'editEvents:changed', set('/frameworks/0/startAtMs', 30_000)],
   ],
   'zero-seconds': [
+    ['wait for years', ABSURD, replace('/frameworks/0/failoverTimeoutMs', 1e11)],
     ['wait a minute', SOLVED, replace('/frameworks/0/failoverTimeoutMs', 60_000)],
     ['wait 3 s', 'tasks:count noKills:killed', replace('/frameworks/0/failoverTimeoutMs', 3000)],
     ['let the master miss the crash', 'editEvents:used', act(9000, 'crashMaster'), act(16_000, 'restartMaster')],
@@ -194,6 +212,8 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
     ['remove the crash', 'editEvents:event', remove('/actions/1'), remove('/actions/0')],
   ],
   'one-minute-pull': [
+    ['wait two minutes', SOLVED, set('/agents/0/flags', { executorRegistrationTimeoutMs: 120_000 })],
+    ['wait a day', ABSURD, set('/agents/0/flags', { executorRegistrationTimeoutMs: 86_400_000 })],
     ['wait 80 s', 'noFailures:failed', set('/agents/0/flags', { executorRegistrationTimeoutMs: 80_000 })],
     ['kill the first attempt', 'noKills:killed', act(55_000, 'killTask', { framework: 'marathon', task: '/img' })],
     ['use the other containerizer', 'noFailures:failed', replace('/actions/0/app/container/type', 'MESOS')],
@@ -201,6 +221,16 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
     ['drop the image', 'editEvents:program', remove('/actions/0/app/container')],
   ],
   'dead-node': [
+    ['scale to 2', SOLVED, onApp(40_001, 'scaleApp', '/web', { instances: 2 })],
+    ['scale to 2 by an update', SOLVED, update(40_001, { id: '/web', instances: 2 })],
+    ['scale to 50', ABSURD, onApp(40_001, 'scaleApp', '/web', { instances: 50 })],
+    ['restart the app', SOLVED, onApp(40_001, 'restartApp', '/web')],
+    [
+      'change the check',
+      'keepSetting:changed',
+      update(40_001, { id: '/web', healthChecks: [{ ...check, maxConsecutiveFailures: 9 }] }),
+    ],
+    ['wait for pings for 2 s', ABSURD, set('/master', { agentPingTimeoutMs: 1000, maxAgentPingTimeouts: 2 })],
     ['mark the agent gone', SOLVED, act(40_001, 'markAgentGone', { agent: 'agent-1' })],
     ['restart the dead node', 'instances:late', act(40_001, 'restartAgent', { agent: 'agent-1', rebooted: true })],
     [
@@ -216,6 +246,8 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
     ],
   ],
   'sick-watchman': [
+    ['allow 99999 failures', ABSURD, replace('/actions/0/app/healthChecks/0/maxConsecutiveFailures', 99_999)],
+    ['check once an hour', `instances:count ${ABSURD}`, replace('/actions/0/app/healthChecks/0/intervalSeconds', 3600)],
     [
       'allow ten failures',
       SOLVED,
@@ -243,6 +275,12 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
     ['drop the check', 'keepSetting:changed', remove('/actions/0/app/healthChecks')],
   ],
   'many-idle-one-hungry': [
+    [
+      'tear the idle ones down',
+      'removeWork:removed',
+      ...idle.map((framework) => act(35_001, 'teardown', { framework })),
+    ],
+    ['allocate every 100 ms', SOLVED, set('/master', { allocationIntervalMs: 100 })],
     ['suppress the idle ones', SOLVED, ...idle.map((framework) => act(35_001, 'suppress', { framework }))],
     [
       'guarantee a quota',
@@ -287,8 +325,12 @@ describe.each(CHALLENGES)('$id', ({ id, scenario, parts }) => {
     }
   })
 
-  it('has a tempting move', () => {
-    expect(MOVES[id]!.some(([, left]) => left !== SOLVED)).toBe(true)
+  it('is tested with another solution, a wrong attempt, and a cheap one that only a rule refuses', () => {
+    const isCondition = (item: string) => goal.conditions.some(({ kind }) => item.startsWith(`${kind}:`))
+    const refusals = MOVES[id]!.filter(([, left]) => left !== SOLVED).map(([, left]) => left.split(' '))
+    expect(refusals.length).toBeLessThan(MOVES[id]!.length)
+    expect(refusals.some((items) => items.every(isCondition))).toBe(true)
+    expect(refusals.some((items) => !items.some(isCondition))).toBe(true)
   })
 
   it.each(MOVES[id]!)('%s: "%s"', (_, left, ...change) => {
@@ -314,4 +356,12 @@ describe('a change after the damage is done', () => {
   it('is no change if the learner has added nothing', () => {
     expect(appliedFromStart(scenario, scenario)).toBeNull()
   })
+})
+
+it('refuses an absurd value only with the rule, and only if the learner has set it', () => {
+  const { scenario, parts } = CHALLENGES.find(({ id }) => id === 'zero-seconds')!
+  const goal = parts[0]!.goal!
+  const change = [replace('/frameworks/0/failoverTimeoutMs', 1e11)]
+  expect(unmet({ ...goal, rules: [] }, scenario, change)).toBe(SOLVED)
+  expect(unmet(goal, applyPatch(scenario, change).value)).toBe(SOLVED)
 })

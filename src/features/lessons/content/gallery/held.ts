@@ -15,8 +15,8 @@ export const HELD_INCIDENTS: readonly IncidentSource[] = [
       zh: '从第 5 秒起 Marathon 需要邀约，却一份也没有：所有资源都在无人回应的邀约里。邀约中的资源与已用资源同样计算，而 Mesos 默认不会收回。',
     },
     cureText: {
-      en: 'Set a 10 s offer timeout on the master: the offers are rescinded and Marathon gets its turn. This is only a workaround; the hoarder should decline and suppress offers.',
-      zh: '在管理节点上设置 10 秒的邀约超时：邀约被撤回，轮到 Marathon。这只是缓解：囤积者本应拒绝并暂停接收邀约。',
+      en: 'Set a 10 s offer timeout on the master: the offers are rescinded and Marathon gets its turn.',
+      zh: '在管理节点上设置 10 秒的邀约超时：邀约被撤回，轮到 Marathon。',
     },
     sources: ['mesos/storm#132 (2016-04-19)', 'mesos/storm#50 (2015-06-24)', 'mesos/elasticsearch#575 (2016-07-19)'],
     document: {

@@ -68,12 +68,12 @@ export const HIDDEN_INCIDENTS: readonly IncidentSource[] = [
       zh: '一个节点宕机。健康检查几秒内就失败了，应用却在几分钟后才被替换。',
     },
     rootCause: {
-      en: 'Marathon kills the unhealthy task and waits for a terminal status update, which would have to come from the dead node. A new instance starts only when the master marks the agent unreachable: after 75 s of missed pings by default, or five minutes on DC/OS.',
-      zh: 'Marathon 终止不健康的任务，并等待它结束的消息，而这条消息要由宕机的节点发出。直到管理节点把该代理节点标记为不可达（默认 75 秒，DC/OS 为五分钟），新实例才会启动。',
+      en: 'Marathon sends a kill request and waits for confirmation, which would have to come from the dead node. If nobody steps in, a new instance starts only when the master marks the agent unreachable: after 75 s of missed pings by default, or five minutes on DC/OS.',
+      zh: 'Marathon 请求终止不健康的任务，并等待它结束的消息，而这条消息要由宕机的节点发出。如果无人干预，直到管理节点把该代理节点标记为不可达（默认 75 秒，DC/OS 为五分钟），新实例才会启动。',
     },
     cureText: {
-      en: 'Have the master give up after 10 s: two pings of 5 s. The trade-off is that a brief network outage looks like a dead node.',
-      zh: '让管理节点在 10 秒后放弃：两次间隔 5 秒的 ping。代价是短暂的网络中断也会被当作宕机。',
+      en: 'Have the master give up after 10 s: two pings of 5 s.',
+      zh: '让管理节点在 10 秒后放弃：两次间隔 5 秒的 ping。',
     },
     sources: ['d2iq-archive/marathon#4288 (2016-09-02)'],
     document: {

@@ -11,8 +11,8 @@ export const LATE_INCIDENTS: readonly IncidentSource[] = [
       zh: '偶尔有应用两分钟都不启动，尽管调度器马上重新接收邀约。REVIVE 和 DECLINE 的处理顺序颠倒了。',
     },
     rootCause: {
-      en: 'REVIVE arrives at 3 s and clears all filters, but there are none yet. The DECLINE, still in flight, arrives at 4 s and sets a new 120 s filter. Nothing revives again, so the task starts at about 125 s.',
-      zh: 'REVIVE 在第 3 秒到达，清除已有的过滤器：一个也没有。一直在路上的 DECLINE 第 4 秒才到，又设下 120 秒的过滤器，而再没有人恢复：任务约在第 125 秒才启动。',
+      en: 'REVIVE arrives at 3 s and clears all filters, but there are none yet. The DECLINE, still in flight, arrives at 4 s and sets a new 120 s filter. Without another revive, the task would start at about 125 s.',
+      zh: 'REVIVE 在第 3 秒到达，清除已有的过滤器：一个也没有。一直在路上的 DECLINE 第 4 秒才到，又设下 120 秒的过滤器。如果不再发送 REVIVE，任务约在第 125 秒才启动。',
     },
     cureText: {
       en: 'Revive again a few seconds later, as Marathon does: the filter is cleared, and the task starts at about 8 s.',

@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { Icon } from '#ui/widgets/Icon.tsx'
 import { useWords } from '#ui/widgets/context.ts'
 import styles from './challenge.module.css'
-import { findingText, itemText } from './goalText.ts'
+import { findingText, itemText, ruleDetails } from './goalText.ts'
 
 interface LineProps {
   readonly item: GoalItem
@@ -16,14 +16,29 @@ function Line({ item, isRule, verdict }: LineProps): ReactNode {
   const words = useWords('challenge')
   const [yes, no] = isRule ? (['goal.kept', 'goal.broken'] as const) : (['goal.met', 'goal.unmet'] as const)
   const state = verdict ? words.t(verdict.met ? yes : no) : words.t('goal.checking')
+  const details = ruleDetails(item, words)
+  const text = (
+    <span>
+      <span className="unseen">{`${state}${words.colon}`}</span>
+      {itemText(item, words)}
+      {verdict?.finding ? <small> · {findingText(item, verdict.finding, words)}</small> : null}
+    </span>
+  )
   return (
     <li data-met={verdict?.met} data-rule={isRule || undefined}>
       <Icon name={verdict ? (verdict.met ? 'check' : 'cross') : 'more'} />
-      <span>
-        <span className="unseen">{`${state}${words.colon}`}</span>
-        {itemText(item, words)}
-        {verdict?.finding ? <small> · {findingText(item, verdict.finding, words)}</small> : null}
-      </span>
+      {details.length === 0 ? (
+        text
+      ) : (
+        <details>
+          <summary>
+            {text} <u>{words.t('goal.details')}</u>
+          </summary>
+          {details.map((detail) => (
+            <p key={detail}>{detail}</p>
+          ))}
+        </details>
+      )}
     </li>
   )
 }

@@ -3,21 +3,30 @@
  * `verdict` on each condition, the overall `outcome` (`watched`: solved by the sample solution), and help on request.
  */
 import { documentText } from '#content/locales/documentText.ts'
-import { openNextChallenge, openSampleSolution, playToTime } from '#features/lessons/store/learning/challenge.ts'
+import {
+  isSampleSolution,
+  openNextChallenge,
+  openSampleSolution,
+  playToTime,
+} from '#features/lessons/store/learning/challenge.ts'
 import { revealedHelp, saveRevealedHelp } from '#features/lessons/store/learning/revealedHelp.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { type Goal, HOLD_MS, type Verdict } from '#model/lesson/goal.ts'
+import { type Goal, HOLD_MS } from '#model/lesson/goal.ts'
 import type { LessonText } from '#model/lesson/text.ts'
 import { explainedGoal } from '#store/session/lessonStores.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { canUndoOrRedo } from '#store/session/undo.ts'
 import { type ReactNode, type Ref, useEffect, useRef, useState } from 'react'
 import { Button, CommandButton } from '#ui/widgets/Button.tsx'
+import { Icon } from '#ui/widgets/Icon.tsx'
 import { useApp, useSession, useWords } from '#ui/widgets/context.ts'
 import { useScrollIntoView } from '#ui/widgets/useScrollIntoView.ts'
 import styles from './challenge.module.css'
 import { Checklist } from './Checklist.tsx'
+import { Debrief } from './Debrief.tsx'
 import { Diagnosis, type GoalProps } from './Diagnosis.tsx'
 import { type Attempt, useAttempt } from './useAttempt.ts'
+import { usePlayToResult } from './usePlayToResult.ts'
 
 interface Help {
   readonly kind: 'hint' | 'cause' | 'solution'
@@ -35,17 +44,17 @@ function helpOf({ hints = [], cause, solution }: Goal): readonly Help[] {
   ]
 }
 
-/** Time by which the goal's conditions are met and the scenario's own events are over. */
-function resultVisibleAtMs({ scenario }: Lesson, { items }: Verdict): number {
-  const reached = items.map(({ finding }) => (finding?.is === 'reached' ? finding.atMs : 0))
-  return [...reached, ...(scenario.actions ?? []).map(({ atMs = 0 }) => atMs)].reduce((a, b) => Math.max(a, b), 0)
+interface StatusProps extends Attempt {
+  /** Replaces the outcome's own text. */
+  readonly text: string | null
 }
 
-function Status({ outcome, why }: Attempt): ReactNode {
+function Status({ outcome, why, text }: StatusProps): ReactNode {
   const { t, duration } = useWords('challenge')
   return (
     <p className={styles.status} data-outcome={outcome}>
-      <output>{outcome === 'error' ? t('goal.error', { why }) : t(`goal.${outcome}`)}</output>
+      {outcome === 'solved' ? <Icon name="check" /> : null}
+      <output>{text ?? (outcome === 'error' ? t('goal.error', { why }) : t(`goal.${outcome}`))}</output>
       {outcome === 'open' ? <small>{t('goal.lasts', { time: duration(HOLD_MS) })}</small> : null}
     </p>
   )
@@ -67,7 +76,9 @@ function HelpList({ shown }: { readonly shown: readonly Help[] }): ReactNode {
 function SolvedButtons({ lesson, atMs }: { readonly lesson: Lesson; readonly atMs: number }): ReactNode {
   const app = useApp()
   const { t } = useWords('challenge')
-  const isResultAhead = useSession(({ cursor, playing }) => !playing && cursor.at < atMs)
+  const isResultAhead = useSession(
+    (session) => !session.playing && session.cursor.ordinal < currentBranch(session).trace.ordinalAt(atMs),
+  )
   const { id, difficulty } = lesson
   const isBuiltInChallenge = id !== undefined && Boolean(difficulty)
   return (
@@ -76,6 +87,7 @@ function SolvedButtons({ lesson, atMs }: { readonly lesson: Lesson; readonly atM
       <CommandButton id="copyLink" variant="outline">
         {t('goal.copy')}
       </CommandButton>
+      <CommandButton id="startAgain" variant="outline" />
       {isBuiltInChallenge ? (
         <Button variant="primary" onClick={() => void openNextChallenge(app, id)}>
           {t('goal.next')}
@@ -85,19 +97,17 @@ function SolvedButtons({ lesson, atMs }: { readonly lesson: Lesson; readonly atM
   )
 }
 
-/** Returns a function that opens the sample solution (false if invalid). Once checked, it plays up to its result. */
-function useSampleSolution({ lesson, goal }: GoalProps, { outcome, verdict }: Attempt): () => boolean {
+/** Opens the sample solution. A learner who has solved the challenge can then go back to their own. */
+function useSampleSolution({ lesson, goal: { solution } }: GoalProps, { outcome }: Attempt) {
   const app = useApp()
-  const isPlayPending = useRef(false)
-  useEffect(() => {
-    if (!isPlayPending.current || outcome !== 'watched' || !verdict) return
-    isPlayPending.current = false
-    void playToTime(app, resultVisibleAtMs(lesson, verdict))
-  }, [app, lesson, outcome, verdict])
-  return () => {
-    isPlayPending.current = goal.solution !== undefined && openSampleSolution(app, lesson, goal.solution)
-    return isPlayPending.current
+  const [isInvalid, setInvalid] = useState(false)
+  const [solvedBranch, setSolvedBranch] = useState('')
+  const canGoBack = useSession((session) => isSampleSolution(session) && session.branchIds.includes(solvedBranch))
+  const open = (): void => {
+    setSolvedBranch(outcome === 'solved' ? app.store.getState().current : '')
+    setInvalid(!solution || !openSampleSolution(app, lesson, solution))
   }
+  return { open, isInvalid, goBack: canGoBack ? () => app.intents.switchBranch(solvedBranch) : null }
 }
 
 /** Focuses the panel of a challenge (a lesson with a `difficulty`), which has no Next button. Not when embedded. */
@@ -111,14 +121,13 @@ function useOpeningFocus(lesson: Lesson): Ref<HTMLDivElement> {
   return panel
 }
 
-/** Reveals the help piece by piece. `shown` is what was revealed, or only the cause once the goal is reached. */
-function useHelp(goal: Goal, isSolved: boolean, openSolution: () => boolean) {
+/** Reveals the help piece by piece. After solving, the learner needs no more hints. */
+function useHelp(goal: Goal, hasSolved: boolean, openSolution: () => void) {
   const { t } = useWords('challenge')
   const [revealedCount, setRevealedCount] = useState(() => revealedHelp(goal))
-  const [isSolutionInvalid, setSolutionInvalid] = useState(false)
   const allHelp = helpOf(goal)
-  const shown = allHelp.filter(({ kind }, i) => (isSolved ? kind === 'cause' : i < revealedCount))
-  const hasCause = shown.some(({ kind }) => kind === 'cause')
+  const shown = allHelp.filter(({ kind }, i) => (hasSolved ? kind === 'solution' : i < revealedCount))
+  const hasCause = hasSolved || shown.some(({ kind }) => kind === 'cause')
   // Tells other panels that the cause is revealed. `true` replaces the state instead of merging it.
   useEffect(() => explainedGoal.setState(hasCause ? goal : null, true), [goal, hasCause])
 
@@ -128,50 +137,58 @@ function useHelp(goal: Goal, isSolved: boolean, openSolution: () => boolean) {
     const count = Math.min(revealedCount + 1, allHelp.length)
     setRevealedCount(count)
     saveRevealedHelp(goal, count)
-    if (next?.kind === 'solution') setSolutionInvalid(!openSolution())
+    if (next?.kind === 'solution') openSolution()
   }
   const nextLabel = next && t(REVEAL_LABELS[next.kind], { n: revealedCount + 1, total: goal.hints?.length ?? 0 })
-  return { shown, nextLabel, revealNext, isSolutionInvalid }
+  return { shown, nextLabel, revealNext }
+}
+
+function AttemptButtons(): ReactNode {
+  const { t } = useWords('challenge')
+  const canUndo = useSession((session) => canUndoOrRedo(session, 'undo'))
+  return (
+    <>
+      <CommandButton id="undo" variant="outline" isOff={!canUndo}>
+        {t('goal.undo')}
+      </CommandButton>
+      <CommandButton id="startAgain" variant="outline" />
+      <CommandButton id="editor" variant="outline">
+        {t('goal.edit')}
+      </CommandButton>
+    </>
+  )
 }
 
 /** `children`: the text of the lesson page that sets the goal. */
 export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly children: ReactNode }): ReactNode {
   const { t } = useWords('challenge')
   const attempt = useAttempt(lesson, goal)
-  const openSolution = useSampleSolution({ lesson, goal }, attempt)
+  const { verdict } = attempt
+  const result = usePlayToResult(goal, verdict)
+  const outcome = result.isPlaying ? 'checking' : attempt.outcome
+  const isSolved = outcome === 'solved'
+  const sample = useSampleSolution({ lesson, goal }, attempt)
   const panel = useOpeningFocus(lesson)
-  const canUndo = useSession((session) => canUndoOrRedo(session, 'undo'))
-  const { outcome, verdict } = attempt
-  const help = useHelp(goal, outcome === 'solved', openSolution)
+  const help = useHelp(goal, isSolved || sample.goBack !== null, sample.open)
+  const sampleStatus = sample.goBack && outcome === 'watched' ? t('goal.watchingSample') : null
   return (
-    <div ref={panel} tabIndex={-1} className={styles.goal}>
+    <div ref={panel} tabIndex={-1} className={styles.goal} data-solved={isSolved || undefined}>
       <div className={styles.story}>
-        {children}
-        <HelpList shown={help.shown} />
-        {help.isSolutionInvalid ? <p role="alert">{t('goal.badSolution')}</p> : null}
+        {isSolved && lesson.difficulty ? null : children}
+        {isSolved ? null : <HelpList shown={help.shown} />}
+        {sample.isInvalid ? <p role="alert">{t('goal.badSolution')}</p> : null}
       </div>
       <div className={styles.judged}>
-        <Status {...attempt} />
+        <Status {...attempt} outcome={outcome} text={result.isPlaying ? t('goal.playing') : sampleStatus} />
+        {isSolved ? <Debrief lesson={lesson} goal={goal} /> : null}
         <Checklist goal={goal} verdict={verdict} />
       </div>
       {outcome === 'open' && verdict ? <Diagnosis lesson={lesson} goal={goal} verdict={verdict} /> : null}
       <div className={styles.buttons}>
-        <CommandButton id="undo" variant="outline" isOff={!canUndo}>
-          {t('goal.undo')}
-        </CommandButton>
-        <CommandButton id="startAgain" variant="outline" />
-        {outcome === 'solved' && verdict ? (
-          <SolvedButtons lesson={lesson} atMs={resultVisibleAtMs(lesson, verdict)} />
-        ) : (
-          <>
-            <CommandButton id="editor" variant="outline">
-              {t('goal.edit')}
-            </CommandButton>
-            {help.nextLabel && outcome !== 'watched' ? (
-              <Button onClick={help.revealNext}>{help.nextLabel}</Button>
-            ) : null}
-          </>
-        )}
+        {sample.goBack ? <Button onClick={sample.goBack}>{t('goal.backToOwn')}</Button> : null}
+        {isSolved && goal.solution ? <Button onClick={sample.open}>{t('goal.watchSample')}</Button> : null}
+        {isSolved || sample.goBack ? <SolvedButtons lesson={lesson} atMs={result.atMs ?? 0} /> : <AttemptButtons />}
+        {help.nextLabel && !verdict?.solved ? <Button onClick={help.revealNext}>{help.nextLabel}</Button> : null}
       </div>
     </div>
   )

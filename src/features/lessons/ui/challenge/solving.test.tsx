@@ -14,6 +14,7 @@ import { Editor } from '#ui/panels/edit/editor/Editor.tsx'
 import { AgentEditor } from '#ui/panels/inspect/cluster/AgentEditor.tsx'
 import { fill, renderInApp } from '#ui/render.fixture.tsx'
 import { useOpenPanels } from '#ui/widgets/context.ts'
+import { changeTexts } from './changeText.ts'
 
 /** The texts for a form's fields, by the start of their labels. */
 type Fields = Readonly<Record<string, string>>
@@ -80,6 +81,7 @@ it.each(CHALLENGES)('$id is solved in a form, without JSON', async (lesson) => {
 
   const { scenario, parts } = lesson
   const left = (document) => unmet(parts[0].goal, scenario, makePatch(scenario, document))
-  const { document } = branch()
+  const { document, trace } = branch()
+  expect(changeTexts(app.store.getState().words, scenario, document, trace)).toMatchSnapshot()
   expect(left(TOO_LATE.includes(lesson.id) ? appliedFromStart(document, scenario) : document)).toBe('')
 })

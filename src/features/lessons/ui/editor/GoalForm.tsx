@@ -29,7 +29,14 @@ const keyOf = (item: GoalItem): string => JSON.stringify(Object.entries(item).to
 function selectableRules({ conditions, rules = [] }: Goal, initial: readonly GoalRule[]): readonly GoalRule[] {
   const apps = conditions.flatMap((condition) => ('app' in condition && condition.app ? [condition.app] : []))
   const settings = apps.flatMap((app) => SETTINGS.map((setting): GoalRule => ({ kind: 'keepSetting', app, setting })))
-  const all: readonly GoalRule[] = [{ kind: 'noNewAgents' }, ...settings, { kind: 'keepQuotas' }, ...initial, ...rules]
+  const all: readonly GoalRule[] = [
+    { kind: 'noNewAgents' },
+    ...settings,
+    { kind: 'keepQuotas' },
+    { kind: 'realisticValues' },
+    ...initial,
+    ...rules,
+  ]
   return [...new Map(all.map((rule) => [keyOf(rule), rule])).values()]
 }
 

@@ -25,6 +25,8 @@ export interface ChallengeSource {
   readonly editScenario?: (document: ScenarioDocument) => Partial<ScenarioDocument>
   /** The root cause and the solution are the incident's. */
   readonly goal: Omit<Goal, 'cause' | 'solution'>
+  /** What the sample solution costs, or leaves unsolved. */
+  readonly tradeOff: Bilingual
   /** Replaces the incident's cure if that breaks a rule. */
   readonly solutionPatch?: readonly PatchOperation[]
 }
@@ -43,9 +45,11 @@ function endless({ untilMs: _untilMs, actions = [], ...document }: ScenarioDocum
 }
 
 export function challenge(difficulty: NonNullable<Lesson['difficulty']>, source: ChallengeSource): IncidentLesson {
-  const { incidentId, title, text, moment, subject, editScenario, goal } = source
+  const { incidentId, title, text, moment, subject, editScenario, goal, tradeOff } = source
   const { document, rootCause, cure, cureText, sources } = incidentOf(incidentId)
-  const incidentHelp = { cause: rootCause, solution: { text: cureText, change: source.solutionPatch ?? cure } }
+  const solutionText = { en: `${cureText.en}\nTrade-off: ${tradeOff.en}`, zh: `${cureText.zh}\n代价：${tradeOff.zh}` }
+  const rules: readonly GoalRule[] = [...(goal.rules ?? []), { kind: 'realisticValues' }]
+  const incidentHelp = { cause: rootCause, solution: { text: solutionText, change: source.solutionPatch ?? cure } }
   return {
     version: 1,
     kind: 'lesson',
@@ -55,7 +59,7 @@ export function challenge(difficulty: NonNullable<Lesson['difficulty']>, source:
     sources,
     scenario: endless({ ...document, ...editScenario?.(document), title }),
     view: { figure: 'overview' },
-    parts: [{ moment, subject, text, goal: { ...incidentHelp, ...goal } }],
+    parts: [{ moment, subject, text, goal: { ...incidentHelp, ...goal, rules } }],
   }
 }
 

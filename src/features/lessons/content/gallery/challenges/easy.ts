@@ -12,6 +12,10 @@ export const EASY: readonly ChallengeSource[] = [
     },
     moment: { atMs: 20_000 },
     subject: { kind: 'app', id: '/big' },
+    tradeOff: {
+      en: '/big gets half the CPU time under load. If it really needs 2 CPUs, it needs a larger agent.',
+      zh: '负载高时 /big 只能得到一半的 CPU 时间。如果它确实需要 2 个 CPU，就得有更大的代理节点。',
+    },
     goal: {
       conditions: [
         { kind: 'instances', app: '/big', count: 1 },
@@ -34,11 +38,15 @@ export const EASY: readonly ChallengeSource[] = [
     incidentId: 'quota-is-a-limit',
     title: { en: 'Stuck at two of four', zh: '四个实例只起来两个' },
     text: {
-      en: '/web has 2 of 4 instances running, and 6 CPUs are idle. Get all four running at their full size.',
-      zh: '/web 的 4 个实例只有 2 个在运行，而集群还空着 6 个 CPU。请让 4 个实例都按原规格运行。',
+      en: '/web has 2 of 4 instances running, and 6 CPUs are idle. Get all four running at their full size. Roles and frameworks are set up in “Edit scenario”.',
+      zh: '/web 的 4 个实例只有 2 个在运行，而集群还空着 6 个 CPU。请让 4 个实例都按原规格运行。角色和框架的设置在“编辑场景”中。',
     },
     moment: { atMs: 20_000 },
     subject: { kind: 'app', id: '/web' },
+    tradeOff: {
+      en: 'dev can now take 2 more CPUs that other roles may need.',
+      zh: 'dev 现在可以多占 2 个 CPU，而其他角色可能也需要它们。',
+    },
     goal: {
       conditions: [{ kind: 'instances', app: '/web', count: 4 }],
       rules: [keepSize('/web')],
@@ -63,6 +71,10 @@ export const EASY: readonly ChallengeSource[] = [
     },
     moment: { atMs: 15_000 },
     subject: { kind: 'app', id: '/lb' },
+    tradeOff: {
+      en: 'the host port can change with each launch, so clients need service discovery.',
+      zh: '主机端口每次启动都可能变化，客户端需要借助服务发现。',
+    },
     goal: {
       conditions: [{ kind: 'instances', app: '/lb', count: 1 }],
       rules: [{ kind: 'keepSetting', app: '/lb', setting: 'ports' }],
@@ -88,6 +100,10 @@ export const EASY: readonly ChallengeSource[] = [
     moment: { atMs: 15_000 },
     subject: { kind: 'app', id: '/lb' },
     editScenario: ({ actions = [] }) => ({ actions: actions.filter((action) => action.do !== 'reserve') }),
+    tradeOff: {
+      en: '/lb can now run on any agent, even one that outside traffic cannot reach.',
+      zh: '/lb 现在可能运行在任何代理节点上，包括外部流量到不了的节点。',
+    },
     goal: {
       conditions: [{ kind: 'instances', app: '/lb', count: 1 }],
       hints: [
@@ -111,6 +127,10 @@ export const EASY: readonly ChallengeSource[] = [
     },
     moment: { atMs: 190_000 },
     subject: { kind: 'task', id: 'j1' },
+    tradeOff: {
+      en: 'both tasks write until the kill arrives, so the job must tolerate duplicates.',
+      zh: '终止请求到达之前两个任务都在写，所以作业必须能容忍重复运行。',
+    },
     goal: {
       conditions: [{ kind: 'tasks', framework: 'jobs', count: 1, exactly: true }],
       hints: [
@@ -131,6 +151,10 @@ export const EASY: readonly ChallengeSource[] = [
     },
     moment: { atMs: 15_000 },
     subject: { kind: 'agent', id: 'agent-1' },
+    tradeOff: {
+      en: 'each revive clears all of the framework’s filters, so unwanted offers come back too.',
+      zh: '每次 REVIVE 都会清除该框架的所有过滤器，不需要的邀约也会再次发来。',
+    },
     goal: {
       conditions: [{ kind: 'tasks', framework: 'late', count: 1, byMs: 60_000 }],
       rules: [NO_NEW_AGENTS],
@@ -159,6 +183,10 @@ export const EASY: readonly ChallengeSource[] = [
       frameworks: [...frameworks, { id: 'marathon', kind: 'marathon' }],
       actions: [submitApp(90_000, { id: '/web', cpus: 1, mem: 128 })],
     }),
+    tradeOff: {
+      en: 'a framework with new work must revive offers, or wait up to 120 s.',
+      zh: '框架有新任务时必须发送 REVIVE，否则最多要等 120 秒。',
+    },
     goal: {
       conditions: [
         { kind: 'declines', count: 15, fromMs: 60_000 },

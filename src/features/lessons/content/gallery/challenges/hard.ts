@@ -11,6 +11,10 @@ export const HARD: readonly ChallengeSource[] = [
     },
     moment: { atMs: 68_000 },
     subject: { kind: 'app', id: '/img' },
+    tradeOff: {
+      en: 'the agent also waits ten minutes for an executor that is really stuck.',
+      zh: '执行器真的卡住时，代理节点也要等十分钟。',
+    },
     goal: {
       conditions: [
         { kind: 'instances', app: '/img', count: 1 },
@@ -39,6 +43,10 @@ export const HARD: readonly ChallengeSource[] = [
     },
     moment: { atMs: 40_000 },
     subject: { kind: 'app', id: '/web' },
+    tradeOff: {
+      en: 'a brief network outage now looks like a dead host, and causes needless replacements.',
+      zh: '短暂的网络中断也会被当作宕机，引起不必要的替换。',
+    },
     goal: {
       conditions: [{ kind: 'instances', app: '/web', count: 1, byMs: 60_000 }],
       rules: [
@@ -66,6 +74,10 @@ export const HARD: readonly ChallengeSource[] = [
     },
     moment: { atMs: 79_120 },
     subject: { kind: 'app', id: '/shop' },
+    tradeOff: {
+      en: 'an instance that really hangs is replaced 35 s later than before. A MESOS_HTTP check avoids that, because it runs on the agent.',
+      zh: '真正卡死的实例要比原来晚 35 秒才被替换。MESOS_HTTP 检查在代理节点上执行，没有这个问题。',
+    },
     goal: {
       conditions: [
         { kind: 'noKills', app: '/shop', fromMs: 60_000 },
@@ -98,6 +110,10 @@ export const HARD: readonly ChallengeSource[] = [
     },
     moment: { atMs: 35_000 },
     subject: { kind: 'agent', id: 'agent-1' },
+    tradeOff: {
+      en: 'every idle framework must be changed, and must revive offers when it gets work.',
+      zh: '每个空闲框架都要修改，而且有任务时必须发送 REVIVE。',
+    },
     goal: {
       conditions: [{ kind: 'tasks', framework: 'builder', count: 2 }],
       rules: [NO_NEW_AGENTS],

@@ -29,6 +29,10 @@ export const MEDIUM: readonly ChallengeSource[] = [
     },
     moment: { atMs: 20_000 },
     subject: { kind: 'app', id: '/spread' },
+    tradeOff: {
+      en: 'you pay for another agent while 6 CPUs in rack b stay idle.',
+      zh: '多用了一个代理节点，而机架 b 的 6 个 CPU 仍然空闲。',
+    },
     goal: {
       conditions: [{ kind: 'instances', app: '/spread', count: 4 }],
       rules: [{ kind: 'keepSetting', app: '/spread', setting: 'constraints' }, keepSize('/spread')],
@@ -48,12 +52,16 @@ export const MEDIUM: readonly ChallengeSource[] = [
     incidentId: 'never-ready',
     title: { en: 'An upgrade that never ends', zh: '永不结束的升级' },
     text: {
-      en: 'The upgrade of /web began at 25 s. The new instance is running beside the old one, but the deployment does not finish. Finish it without downtime.',
-      zh: '/web 从第 25 秒开始升级。新实例已经和旧实例一起运行，部署却迟迟不结束。请在不中断服务的前提下完成升级。',
+      en: 'The upgrade of /web began at 25 s. The new instance is running beside the old one, but the deployment does not finish. Finish it without downtime. Repairs are in the “Break it” menu.',
+      zh: '/web 从第 25 秒开始升级。新实例已经和旧实例一起运行，部署却迟迟不结束。请在不中断服务的前提下完成升级。修复操作在“制造故障”菜单中。',
     },
     moment: { type: 'lost', fromMs: 40_000 },
     subject: { kind: 'app', id: '/web' },
     editScenario: upgradeInsteadOfRestart,
+    tradeOff: {
+      en: 'the firewall must let Marathon reach the task ports of every agent.',
+      zh: '防火墙必须允许 Marathon 访问每个代理节点上的任务端口。',
+    },
     goal: {
       conditions: [
         { kind: 'deployed', app: '/web' },
@@ -66,8 +74,8 @@ export const MEDIUM: readonly ChallengeSource[] = [
           zh: '只有新实例就绪后，Marathon 才会停止旧实例。它是怎么知道新实例是否就绪的？',
         },
         {
-          en: 'Marathon sends readiness checks straight to the agent, not through the master. Do they arrive? The menu “Break it” also has the repairs.',
-          zh: '就绪检查由 Marathon 直接发往代理节点，不经过管理节点。它们到达了吗？“制造故障”菜单中也有修复操作。',
+          en: 'Marathon sends readiness checks straight to the agent, not through the master. Do they arrive?',
+          zh: '就绪检查由 Marathon 直接发往代理节点，不经过管理节点。它们到达了吗？',
         },
       ],
     },
@@ -85,6 +93,10 @@ export const MEDIUM: readonly ChallengeSource[] = [
     moment: { atMs: 30_000 },
     subject: { kind: 'app', id: '/one' },
     editScenario: upgradeInsteadOfRestart,
+    tradeOff: {
+      en: '/one is down during every upgrade, and stays down if the new version fails.',
+      zh: '每次升级 /one 都会中断服务；新版本启动失败时，服务会一直中断。',
+    },
     goal: {
       conditions: [
         { kind: 'deployed', app: '/one' },
@@ -107,11 +119,15 @@ export const MEDIUM: readonly ChallengeSource[] = [
     incidentId: 'public-agents',
     title: { en: 'The big agent is never offered', zh: '大节点的资源从不出现在邀约里' },
     text: {
-      en: '/proxy needs 2 CPUs. The agent “public” has 4 and runs nothing, but /proxy keeps waiting. Get it running.',
-      zh: '/proxy 需要 2 个 CPU。代理节点 public 有 4 个 CPU，上面没有任何任务，/proxy 却一直在等。请让它运行起来。',
+      en: '/proxy needs 2 CPUs. The agent “public” has 4 and runs nothing, but /proxy keeps waiting. Get it running. Roles and frameworks are set up in “Edit scenario”.',
+      zh: '/proxy 需要 2 个 CPU。代理节点 public 有 4 个 CPU，上面没有任何任务，/proxy 却一直在等。请让它运行起来。角色和框架的设置在“编辑场景”中。',
     },
     moment: { atMs: 15_000 },
     subject: { kind: 'app', id: '/proxy' },
+    tradeOff: {
+      en: 'Marathon’s other apps can now run on the public agent too, unless acceptedResourceRoles prevents it.',
+      zh: 'Marathon 的其他应用也可能运行到公共节点上，除非用 acceptedResourceRoles 加以限制。',
+    },
     goal: {
       conditions: [{ kind: 'instances', app: '/proxy', count: 1 }],
       rules: [NO_NEW_AGENTS, keepSize('/proxy')],
@@ -136,6 +152,10 @@ export const MEDIUM: readonly ChallengeSource[] = [
     },
     moment: { atMs: 15_000 },
     subject: { kind: 'app', id: '/web' },
+    tradeOff: {
+      en: 'this is a workaround. Launches can still wait for a timeout, and slow schedulers lose their offers too. The hoarder should decline and suppress offers.',
+      zh: '这只是缓解。启动仍可能要等到超时，响应慢的调度器也会失去邀约。hoarder 本应拒绝并暂停接收邀约。',
+    },
     goal: {
       conditions: [{ kind: 'instances', app: '/web', count: 1 }],
       rules: [NO_NEW_AGENTS],
@@ -160,6 +180,10 @@ export const MEDIUM: readonly ChallengeSource[] = [
     },
     moment: { atMs: 17_000 },
     subject: { kind: 'agent', id: 'agent-1' },
+    tradeOff: {
+      en: 'if the scheduler never returns, its tasks keep their resources for a week, unless you tear it down.',
+      zh: '如果调度器不再回来，它的任务会占用资源一周，除非手动拆除该框架。',
+    },
     goal: {
       conditions: [{ kind: 'tasks', framework: 'app', count: 2 }, { kind: 'noKills' }],
       hints: [

@@ -1,0 +1,82 @@
+/** Lists what a learner has changed in a challenge's scenario: settings with their values, and actions. */
+import { asObject, fieldOf } from '#base/json.ts'
+import type { Words } from '#content/locales/words.ts'
+import { type ChangedValue, changedValues, editsBetween } from '#derive/compare/edits.ts'
+import { appAt } from '#derive/trace/seriesIndex.ts'
+import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
+import { minimalDocument } from '#model/scenario/print.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import type { ActionDraft } from '#store/session/possible.ts'
+import { actionLabel } from '#ui/acting/actionLabel.ts'
+import { timeText } from './goalText.ts'
+
+const MAX_LISTED = 3
+const MAX_VALUE_LENGTH = 40
+/** The parameters that an action's label leaves out. */
+const PARAMETERS = ['weight', 'guarantees', 'limits', 'resources']
+
+function shortList(words: Words, texts: readonly string[]): readonly string[] {
+  const count = texts.length - MAX_LISTED
+  return count > 1 ? [...texts.slice(0, MAX_LISTED), words.with('challenge').t('change.more', { count })] : texts
+}
+
+function valueText(words: Words, value: unknown): string {
+  if (value === undefined || value === null) return words.with('challenge').t('change.default')
+  const text = typeof value === 'string' ? value : JSON.stringify(value)
+  return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}…` : text
+}
+
+/** `master.offerTimeoutMs` becomes "master › offerTimeout default → 10 s". */
+function settingText(words: Words, { name, left, right }: ChangedValue): string {
+  const path = name
+    .replace(/Ms$/, '')
+    .split('.')
+    .filter((key) => !/^\d+$/.test(key))
+  const values = [left, right].map((value) =>
+    name.endsWith('Ms') && typeof value === 'number' ? words.duration(value) : valueText(words, value),
+  )
+  return `${path.join(' › ')} ${values.join(' → ')}`
+}
+
+function parameterTexts(words: Words, action: Action, trace: TraceStore): readonly string[] {
+  if (action.do !== 'updateApp')
+    return PARAMETERS.filter((key) => fieldOf(action, key)).map((key) => valueText(words, fieldOf(action, key)))
+  // An update may repeat the app's whole definition, or leave out what stays the same.
+  const stored = appAt(trace, action.framework, String(action.app['id']), trace.ordinalAt(action.atMs - 1))
+  const changes = stored ? changedValues(asObject(stored.point.app), action.app) : []
+  const isDefaultPort = ({ name, left, right }: ChangedValue) => name.endsWith('.portIndex') && !left && !right
+  return changes
+    .filter((change) => change.right !== undefined && !isDefaultPort(change))
+    .map((change) => settingText(words, change))
+}
+
+const isSameEvent = (a: Action, b: Action): boolean => a.do === b.do && a.atMs === b.atMs
+
+/** `trace` is the run of `edited`. */
+export function changeTexts(
+  words: Words,
+  original: ScenarioDocument,
+  edited: ScenarioDocument,
+  trace: TraceStore,
+): readonly string[] {
+  const { t } = words.with('challenge')
+  // The scenario editor leaves out default values, which changes nothing.
+  const [from, to] = [minimalDocument(original), minimalDocument(edited)]
+  const { left: removed, right: added, keys } = editsBetween(from, to)
+  const label = (action: Action): string =>
+    t('change.action', { action: actionLabel(words, action as ActionDraft), time: timeText(action.atMs, words) })
+  const actionText = (action: Action): string => {
+    const before = removed.find((other) => isSameEvent(other, action))
+    const details = before
+      ? changedValues(before, action).map((change) => settingText(words, change))
+      : parameterTexts(words, action, trace)
+    return [label(action), words.series(shortList(words, details))].filter(Boolean).join(words.colon)
+  }
+  const settings = keys.flatMap((key) => changedValues(fieldOf(from, key), fieldOf(to, key), [key], key))
+  const deleted = removed.filter((action) => !added.some((other) => isSameEvent(other, action)))
+  return [
+    settings.map((change) => settingText(words, change)),
+    added.map(actionText),
+    deleted.map((action) => t('change.removed', { action: label(action) })),
+  ].flatMap((texts) => shortList(words, texts))
+}
