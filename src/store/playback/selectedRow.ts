@@ -52,10 +52,14 @@ export function sessionAsShown(session: Session): Session {
   return cursor ? { ...session, cursor } : session
 }
 
-/** Where an action would take the cursor back to. Actions on a live cluster, or for a lesson's exercise, do not. */
+/**
+ * Where an action would take the cursor back to. Actions on a live cluster, or for a lesson's exercise or goal, do not:
+ * a learner selects earlier rows to look for clues.
+ */
 export function rewindForAction({ store, panels }: Pick<App, 'store' | 'panels'>): Cursor | null {
   const session = store.getState()
-  return isLive(session) || panels.getState().isTaskOpen ? null : selectedCursor(session)
+  const { isTaskOpen, lesson, part } = panels.getState()
+  return isLive(session) || isTaskOpen || lesson?.parts[part]?.goal ? null : selectedCursor(session)
 }
 
 /** For menus and forms: the session with its cursor where an action would happen. */
