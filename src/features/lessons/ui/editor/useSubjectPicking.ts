@@ -79,10 +79,11 @@ function setSubjectsOfPart(app: App, part: number, subjects: readonly Subject[],
  * - apps, agents and tasks by the page's highlight (`pickHighlighted`);
  * - other components by the page's selection.
  */
-export function useSubjectPicking(): void {
+export function useSubjectPicking(isEnabled: boolean): void {
   const app = useApp()
   const words = useWords()
   useEffect(() => {
+    if (!isEnabled) return undefined
     const { store, highlight } = app
     const pickedSubject = selectedSubject(store.getState().selection) ?? highlightedSubject(highlight.getState())
     lessonEditorStore(app).setState({ pickedSubject })
@@ -127,5 +128,5 @@ export function useSubjectPicking(): void {
       if (selection !== before.selection && !isRow) pick(app, selectedSubject(selection), press)
     })
     return combineCallbacks(highlight.subscribe(pickHighlighted), unsubscribe, () => listening.abort())
-  }, [app, words])
+  }, [app, words, isEnabled])
 }
