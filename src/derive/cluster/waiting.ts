@@ -19,6 +19,8 @@ import { taskHistoryStepAt } from '../why/taskReality.ts'
 export interface Waiting {
   readonly owner: Owner
   readonly count: number
+  /** How many of them belong to an older version, if the newest one is waiting too. `need` is the newest one's. */
+  readonly oldCount?: number
   /** Resources of one instance. */
   readonly need: Amounts
 }
@@ -78,7 +80,8 @@ function waitingOfApp(moment: TraceMoment, series: Series): Waiting[] {
   const snapshot = appPointOf(moment, owner)
   if (!snapshot) return []
   // Only Marathon records a definition. Without one, the app is a "process" of Tencent's scheduler BCS.
-  const { app: definition, tasks } = snapshot
+  const { tasks, outdated } = snapshot
+  const definition = outdated?.document ?? snapshot.app
   const demand = definition ? demandOfApp(definition, /* flags */ null) : demandOfProcess(moment, framework, owner.app)
   if (!demand) return []
   // Only Marathon counts the queued instances that still lack an offer (`unmatched`).
@@ -87,7 +90,9 @@ function waitingOfApp(moment: TraceMoment, series: Series): Waiting[] {
   const isKnownToMaster = (taskId: string) => taskHistoryStepAt(moment, framework, taskId) !== undefined
   const inTransit = tasks.filter(({ id, condition }) => condition === 'Provisioned' && !isKnownToMaster(id))
   const count = withoutOffer + inTransit.length
-  return count > 0 ? [{ owner, count, need: needOf(demand) }] : []
+  const oldCount = tasks.filter(({ condition, leaves }) => condition === 'Scheduled' && leaves).length
+  const hasBothVersions = snapshot.tasksOmitted === 0 && oldCount > 0 && oldCount < count
+  return count > 0 ? [{ owner, count, ...(hasBothVersions && { oldCount }), need: needOf(demand) }] : []
 }
 
 /** Counts all tasks that the framework lacks. They may differ in size, so the need shown is that of the first. */

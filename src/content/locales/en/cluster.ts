@@ -72,6 +72,7 @@ export default {
   'fit.maintenance': 'Maintenance is due, so {name} avoids it',
   'waiting.title': 'Waiting',
   'waiting.each': '{amount} each',
+  'waiting.withOld': '{text} (+{count} old)',
   'waiting.more': { one: 'and {count} more app', other: 'and {count} more apps' },
   'waiting.described': '{name}: {count} waiting, with {need} each',
   'tiles.key': 'Bars: CPUs above memory. Hatched: offered.',

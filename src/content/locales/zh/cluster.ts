@@ -67,6 +67,7 @@ export default {
   'fit.maintenance': '即将维护，{name} 会避开它',
   'waiting.title': '等待中',
   'waiting.each': '每个 {amount}',
+  'waiting.withOld': '{text}（另有 {count} 个旧版）',
   'waiting.more': '另有 {count} 个应用',
   'waiting.described': '{name}：{count} 个等待放置，每个需要 {need}',
   'tiles.key': '上条：CPU。下条：内存。斜线：邀约中。',

@@ -27,9 +27,14 @@ function scarceBars({ agents }: ClusterView, layout: CardLayout, { owner, need }
 /** The CPU block stands for one instance. Its name is inside if it fits, and its size follows. */
 function instanceScene(view: ClusterView, layout: CardLayout, waiting: Waiting, left: number): Scene {
   const { words, width } = view
-  const { owner, count, need } = waiting
+  const { owner, need, oldCount = 0 } = waiting
+  const count = waiting.count - oldCount
+  const withOld = (text: string): string =>
+    oldCount > 0 ? words.t('waiting.withOld', { text, count: oldCount }) : text
   const name = count > 1 ? `${ownerName(owner)} × ${words.number(count)}` : ownerName(owner)
-  const tip = words.t('waiting.described', { name: ownerName(owner), count, need: nonZeroAmountsText(words, need) })
+  const tip = withOld(
+    words.t('waiting.described', { name: ownerName(owner), count, need: nonZeroAmountsText(words, need) }),
+  )
   const look = { variant: 'pending', color: view.color(owner), isDimmed: isDimmed(view, owner), tip } as const
   const boxOf = (bar: CardBar): Box => {
     const rect = barSegment(bar, 0, need[bar.measure])
@@ -42,7 +47,7 @@ function instanceScene(view: ClusterView, layout: CardLayout, waiting: Waiting, 
   }))
   const block = boxOf({ ...layout.bars[0], ...(thin.length > 0 ? LOW_BLOCK : { y: GAP, height: BLOCK_HEIGHT }) })
   const sizes = [amountsText(words, need, CPUS_AND_MEM), amountText(words, 'cpus', need.cpus)].map((amount) =>
-    count > 1 ? words.t('waiting.each', { amount }) : amount,
+    withOld(count > 1 ? words.t('waiting.each', { amount }) : amount),
   )
   const titles = [...sizes.map((size) => words.series([name, size])), name]
   const x = block.x + block.width + LABEL_GAP
