@@ -142,13 +142,9 @@ function actionTexts(marks: readonly Mark[], { t }: TimelineWords): readonly str
   const longTexts = textsByMark.map((texts) => texts[0] ?? '')
   const shortTexts = textsByMark.map((texts) => texts.at(-1) ?? '')
   if (count === 1) return [...longTexts, ...shortTexts, ...longTexts.flatMap(truncations)]
-  return [
-    longTexts.join(t('mark.separator')),
-    new Set(shortTexts).size === 1
-      ? t('times', { what: shortTexts[0] ?? '', count })
-      : shortTexts.join(t('mark.separator')),
-    t('actions', { count }),
-  ]
+  const joined = (texts: readonly string[]): string =>
+    new Set(texts).size === 1 ? t('times', { what: texts[0] ?? '', count }) : texts.join(t('mark.separator'))
+  return [joined(longTexts), joined(shortTexts), t('actions', { count })]
 }
 
 /** `Crash the master` gives `Crash the…` and `Crash…`. */
