@@ -13,7 +13,7 @@ import { type MomentSearch, searchMoment, searchPattern, RUN_START } from '#deri
 import type { Cursor } from '#derive/view.ts'
 import type { Lesson, Task } from '#model/lesson/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { hasUnaskedChanges } from './unaskedChanges.ts'
+import { findUnaskedChange } from './unaskedChanges.ts'
 
 export interface PartPosition {
   /** Null if the simulated run does not contain the part's moment. */
@@ -182,7 +182,7 @@ class PartScanner {
     if (actionOrdinal < 0 || this.trace.nameAt(actionOrdinal) !== solution.do) return false
     // Built-in lessons are stricter: the action must change nothing beyond what the task asks for.
     const isBuiltIn = this.lesson.id !== undefined
-    return !isBuiltIn || !hasUnaskedChanges(this.trace, actionOrdinal, solution)
+    return !isBuiltIn || !findUnaskedChange(this.trace, actionOrdinal, solution)
   }
 }
 

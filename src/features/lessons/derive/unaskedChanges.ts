@@ -3,11 +3,11 @@
  * describe one particular run: "Marathon subscribed with its stored framework id" is false if the learner restarted
  * Marathon without its stored data. Such an action must not complete the exercise.
  */
-import { asObject, asText, type Fields, sameJson } from '#base/json.ts'
+import { asObject, asText, type Fields, memberAt, sameJson } from '#base/json.ts'
 import { parseAmounts } from '#derive/cluster/amounts.ts'
 import { agentsAt, appAt } from '#derive/trace/seriesIndex.ts'
 import { FAILURE_VARIABLES } from '#model/launchFailures.ts'
-import type { LessonAction } from '#model/lesson/document.ts'
+import type { LessonAction, Task } from '#model/lesson/document.ts'
 import { BEHAVIOUR_VARIABLES, parseCommand } from '#model/process.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { ActionRecord } from '#model/trace/records.ts'
@@ -32,22 +32,51 @@ function isTooLarge(trace: TraceStore, ordinal: number, app: Fields): boolean {
   return sizes.every(({ cpus, mem }) => Number(app['cpus']) > cpus || Number(app['mem']) > mem)
 }
 
+/** How an action differs from the one that an exercise asks for. */
+export type Difference =
+  | { readonly is: 'value'; readonly key: string; readonly given: string; readonly asked: string }
+  | { readonly is: 'unasked'; readonly key: string }
+  | { readonly is: 'tooLarge' | 'notRunning' }
+
+const unasked = (key: string | undefined): Difference | null => (key === undefined ? null : { is: 'unasked', key })
+
+function otherValue(key: string, given: unknown, asked: unknown): Difference {
+  return { is: 'value', key, given: JSON.stringify(given ?? ''), asked: JSON.stringify(asked) }
+}
+
 /** `ordinal` is the index of the action's record. `solution` is the lesson's own action of the same kind. */
-export function hasUnaskedChanges(trace: TraceStore, ordinal: number, solution: LessonAction): boolean {
+export function findUnaskedChange(trace: TraceStore, ordinal: number, solution: LessonAction): Difference | null {
   const action = recordAt(trace, ordinal) as ActionRecord
-  if (OPTIONS.some((option) => action[option] && !(option in solution))) return true
-  if (solution.do === 'setQuota')
-    return !isSameQuota(action['guarantees'], solution.guarantees) || !isSameQuota(action['limits'], solution.limits)
+  const option = OPTIONS.find((key) => action[key] && !(key in solution))
+  if (option) return unasked(option)
+  if (solution.do === 'setQuota') {
+    const key = (['guarantees', 'limits'] as const).find((one) => !isSameQuota(action[one], solution[one]))
+    return key ? otherValue(key, action[key], solution[key]) : null
+  }
   const app = asObject(action['app']) ?? {}
   const env = asObject(app['env']) ?? {}
-  if (SIMULATION_VARIABLES.some((name) => name in env)) return true
+  const variable = SIMULATION_VARIABLES.find((name) => name in env)
+  if (variable) return unasked(variable)
   if (solution.do === 'submitApp') {
     const { runMs } = parseCommand(asText(app['cmd']) ?? 'sleep infinity')
-    return app['instances'] === 0 || (runMs !== null && runMs < MIN_RUN_MS) || isTooLarge(trace, ordinal, app)
+    if (app['instances'] === 0 || (runMs !== null && runMs < MIN_RUN_MS)) return { is: 'notRunning' }
+    return isTooLarge(trace, ordinal, app) ? { is: 'tooLarge' } : null
   }
-  if (solution.do !== 'updateApp') return false
+  if (solution.do !== 'updateApp') return null
   // The form sends the app's whole definition, so we compare it with the stored one.
   const stored = asObject(appAt(trace, solution.framework, String(app['id']), ordinal - 1)?.point.app) ?? {}
-  if (isTooLarge(trace, ordinal, { ...stored, ...app })) return true
-  return Object.keys(app).some((key) => !(key in solution.app) && !sameJson(app[key], stored[key]))
+  if (isTooLarge(trace, ordinal, { ...stored, ...app })) return { is: 'tooLarge' }
+  return unasked(Object.keys(app).find((key) => !(key in solution.app) && !sameJson(app[key], stored[key])))
+}
+
+/** Why an action of the right kind did not complete an exercise; null if that cannot be told. */
+export function findDifference(trace: TraceStore, ordinal: number, { event, solution }: Task): Difference | null {
+  const action = recordAt(trace, ordinal) as ActionRecord
+  if (action['impossible']) return null // A notice has given the reason.
+  for (const [key, asked] of Object.entries((event.type === 'action' && event.where) || {})) {
+    const given = memberAt(action, key.split('.')) ?? (asked === true ? false : undefined)
+    const hasWildcard = `${key}${String(asked)}`.includes('*')
+    if (!hasWildcard && !sameJson(given, asked)) return otherValue(key, given, asked)
+  }
+  return findUnaskedChange(trace, ordinal, solution)
 }

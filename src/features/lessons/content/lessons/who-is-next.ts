@@ -193,8 +193,8 @@ export const WHO_IS_NEXT = lesson({
           subjects: [highlight('agent', 'agent-2'), ...BOTH_SHARES],
         },
         explanation: both(
-          'Divided by 4, B’s share stays below A’s after each task. So B gets every offer until no CPUs are left.',
-          '除以 4 之后，B 每启动一个任务，份额仍然低于 A，所以在 CPU 用完之前，邀约都先归它。',
+          'Divided by 4, B’s share stays below A’s after each task. So B gets every offer until no CPUs are left. One of its tasks is lost, because the weight change rescinds the offer that B was accepting.',
+          '除以 4 之后，B 每启动一个任务，份额仍然低于 A，所以在 CPU 用完之前，邀约都先归它。修改权重撤回了 B 正要接受的邀约，因此它丢失了一个任务。',
         ),
       }),
       notes: both(

@@ -161,7 +161,8 @@ export const WHY_WAITING = lesson({
       ),
     },
     {
-      moment: { afterMs: 2000 },
+      // If an instance keeps waiting, the Overview needs some seconds to begin its chapter after the teardown.
+      moment: { afterMs: 7000 },
       subjects: [
         lastRowOf(arrived('StatusUpdateMessage', { to: 'driver:marathon' })),
         highlight('agent', 'agent-1'),

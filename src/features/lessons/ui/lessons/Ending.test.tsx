@@ -1,14 +1,16 @@
 // @vitest-environment happy-dom
 import { act, screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
+import { FIRST_COURSE } from '#features/lessons/content/lessons/index.ts'
 import { WHO_IS_NEXT } from '#features/lessons/content/lessons/who-is-next.ts'
 import { WHY_WAITING } from '#features/lessons/content/lessons/why-waiting.ts'
+import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { renderInApp } from '#ui/render.fixture.tsx'
 import { Ending } from './Ending.tsx'
 import { LessonButtons } from './LessonButtons.tsx'
 
-async function showEnding(lesson: Lesson): Promise<void> {
+async function showEnding(lesson: Lesson) {
   const progress = { part: 0, partPositions: [], task: 'none', next: null, strayActions: [] } as const
   const { app } = await renderInApp(
     <>
@@ -17,6 +19,7 @@ async function showEnding(lesson: Lesson): Promise<void> {
     </>,
   )
   act(() => app.panels.setState({ isAtEnding: true }))
+  return app
 }
 
 it('continues the first course with the main button, and offers the next lesson in the list too', async () => {
@@ -26,8 +29,11 @@ it('continues the first course with the main button, and offers the next lesson 
   expect(screen.queryByText(/first course/)).toBeNull()
 })
 
-it('says when the first course is finished', async () => {
-  await showEnding(WHY_WAITING)
+it('names the lessons left in the first course, until it is finished', async () => {
+  const app = await showEnding(WHY_WAITING)
+  expect((await screen.findByText(/first course/)).textContent).toContain('1, 3, 7, and 9')
+  const lessons = Object.fromEntries(FIRST_COURSE.map((id) => [id, { reached: 1, done: true }]))
+  act(() => learnerProgressStore(app).setState({ lessons }))
   expect((await screen.findByText(/first course/)).textContent).toContain('finished')
 })
 
@@ -35,4 +41,11 @@ it('announces no takeaways in a lesson without any', async () => {
   await showEnding({ ...WHO_IS_NEXT, id: undefined, takeaways: [] })
   expect((await screen.findByRole('heading', { level: 3 })).textContent).toBe('End of the lesson')
   expect(screen.queryByRole('list')).toBeNull()
+})
+
+it('calls no question skipped in a presentation', async () => {
+  const app = await showEnding(WHO_IS_NEXT)
+  await screen.findByText(/skipped/)
+  act(() => app.panels.setState({ presenting: true }))
+  expect(screen.queryByText(/skipped/)).toBeNull()
 })

@@ -3,12 +3,14 @@ import { documentText } from '#content/locales/documentText.ts'
 import { FIRST_COURSE, LESSONS, lessonsAfter } from '#features/lessons/content/lessons/index.ts'
 import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
 import { scoreOf } from '#features/lessons/derive/questions.ts'
+import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'
 import { beginLesson, endLesson } from '#features/lessons/store/learning/lessonOpening.ts'
 import { goToPart } from '#features/lessons/store/learning/lessonPlay.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { parseNextSetting } from '#model/lesson/nextSetting.ts'
 import { openWhatIf } from '#store/session/openWhatIf.ts'
 import type { ReactNode } from 'react'
+import { useStore } from 'zustand'
 import { Button } from '#ui/widgets/Button.tsx'
 import { Icon } from '#ui/widgets/Icon.tsx'
 import { useApp, useOpenPanels, useWords } from '#ui/widgets/context.ts'
@@ -24,6 +26,15 @@ interface EndingProps {
   readonly progress: LessonProgress
 }
 
+/** The lesson that is ending counts as taken: its skipped questions have their own link. */
+function CourseProgress(): ReactNode {
+  const { t, list } = useWords('lessons')
+  const saved = useStore(learnerProgressStore(useApp()), ({ lessons }) => lessons)
+  const earlier = FIRST_COURSE.slice(0, -1)
+  const left = LESSONS.flatMap(({ id }, i) => (earlier.includes(id) && !saved[id]?.done ? String(i + 1) : []))
+  return <p>{left.length === 0 ? t('ending.courseEnd') : t('ending.courseLeft', { list: list(left) })}</p>
+}
+
 function Score({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const app = useApp()
   const { t } = useWords('lessons')
@@ -32,7 +43,7 @@ function Score({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const [firstSkipped] = skippedParts
   return (
     <div className={styles.score}>
-      {lesson.id === FIRST_COURSE.at(-1) ? <p>{t('ending.courseEnd')}</p> : null}
+      {lesson.id === FIRST_COURSE.at(-1) ? <CourseProgress /> : null}
       {skippedParts.length === total ? null : (
         <p data-all-right={right === total || undefined}>
           {right === total ? <Icon name="check" /> : null}
@@ -76,6 +87,8 @@ export function Ending({ lesson, progress }: EndingProps): ReactNode {
   const app = useApp()
   const { t } = useWords('lessons')
   const formatText = usePartTexts(lesson, progress.part)
+  // A presenter reveals the answers instead of giving them, so there is nothing to score.
+  const isPresenting = useOpenPanels(({ presenting }) => presenting)
   const { takeaways = [], next = {} } = lesson
   const texts = [...new Set(takeaways.map(formatText))].filter(Boolean)
   // The main button continues the first course, which may pass over the next lesson in the list.
@@ -90,7 +103,7 @@ export function Ending({ lesson, progress }: EndingProps): ReactNode {
           ))}
         </ul>
       ) : null}
-      <Score lesson={lesson} />
+      {isPresenting ? null : <Score lesson={lesson} />}
       <div className={styles.further}>
         <h4>{t('ending.further')}</h4>
         <WhatIfLink lesson={lesson} progress={progress} />

@@ -5,6 +5,7 @@ import type { App } from '#store/app.ts'
 import { type ReactNode, useEffect } from 'react'
 import { useApp, useOpenPanels } from '#ui/widgets/context.ts'
 import { lazily } from '#ui/widgets/lazily.tsx'
+import { rememberClosedLessons } from './ClosedLesson.tsx'
 
 export const LessonRunner = lazily<{ readonly lesson: Lesson }>(
   async () => (await import('./LessonRunner.tsx')).LessonRunner,
@@ -31,8 +32,10 @@ export function LessonSlot(): ReactNode {
   const app = useApp()
   const lesson = useOpenPanels(({ lesson: open, presenting }) => (presenting ? null : open))
   useEffect(() => {
-    if (!STARTED.has(app)) void openAtStart(app)
+    if (STARTED.has(app)) return
     STARTED.add(app)
+    if (app.store.getState().embed) rememberClosedLessons(app)
+    void openAtStart(app)
   }, [app])
   return lesson ? <LessonRunner lesson={lesson} /> : null
 }

@@ -14,11 +14,13 @@ import {
 import { withProgress } from '#features/lessons/store/learning/learningMerge.ts'
 import { beginLesson, continueLesson } from '#features/lessons/store/learning/lessonOpening.ts'
 import { clearLearning, type ProgressState, progressStateOf } from '#features/lessons/store/learning/saveProgress.ts'
+import { applyHandover } from '#store/session/handover.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { sum } from 'd3'
 import { type ReactNode, use, useState } from 'react'
 import { useStore } from 'zustand'
 import { saveText } from '#ui/panels/share/dialog/files.ts'
+import { NOW_YOU_DECIDE } from '#ui/story/labLinks.ts'
 import { Button } from '#ui/widgets/Button.tsx'
 import { Icon } from '#ui/widgets/Icon.tsx'
 import { askForFiles } from '#ui/widgets/askForFiles.ts'
@@ -135,6 +137,17 @@ function TopicChallenges({ ids }: { readonly ids: readonly string[] }): ReactNod
   )
 }
 
+function DecideEntry(): ReactNode {
+  const app = useApp()
+  const { t } = useWords('lessons')
+  return (
+    <div className={styles.challenges}>
+      <Button onClick={() => void applyHandover(app, NOW_YOU_DECIDE)}>{t('learn.decide')}</Button>
+      <span>{t('learn.decide.text')}</span>
+    </div>
+  )
+}
+
 export function Lessons(): ReactNode {
   const { t, list } = useWords('lessons')
   const saved = useStore(learnerProgressStore(useApp()), (state) => state.lessons)
@@ -164,6 +177,7 @@ export function Lessons(): ReactNode {
               />
             ))}
           </ol>
+          {topic.id === 'offers' ? <DecideEntry /> : null}
           <TopicChallenges ids={topic.challenges} />
         </section>
       ))}

@@ -1,5 +1,7 @@
 /** Shown when the user's own actions have changed the lesson's run: lists them and offers the way back. */
+import type { FeatureWords } from '#content/locales/words.ts'
 import { isFreePlay, type LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
+import { type Difference, findDifference } from '#features/lessons/derive/unaskedChanges.ts'
 import { usesLessonScenario, returnToLesson } from '#features/lessons/store/learning/lessonUndo.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { recordAt } from '#model/trace/decode.ts'
@@ -21,6 +23,12 @@ interface NoticeProps {
   readonly isNextPartMissing: boolean
 }
 
+function nearMissText({ t }: FeatureWords<'lessons'>, difference: Difference | null): string {
+  if (!difference) return t('nearMiss')
+  if (difference.is === 'value') return t('nearMiss.value', difference)
+  return difference.is === 'unasked' ? t('nearMiss.unasked', difference) : t(`nearMiss.${difference.is}`)
+}
+
 export function OffScriptNotice({ lesson, progress, isNextPartMissing }: NoticeProps): ReactNode {
   const app = useApp()
   const words = useWords('lessons')
@@ -36,11 +44,15 @@ export function OffScriptNotice({ lesson, progress, isNextPartMissing }: NoticeP
   const { trace } = currentBranch(app.store.getState())
   const list = words.list(strayActions.map((i) => actionLabel(words, recordAt(trace, i) as unknown as ActionDraft)))
   // A near miss is the kind of action that the open exercise asks for, with the wrong arguments.
-  const expectedAction = lesson.parts[part]?.task?.solution.do
-  const isNearMiss = progress.task === 'open' && strayActions.every((i) => trace.nameAt(i) === expectedAction)
+  const task = lesson.parts[part]?.task
+  const isNearMiss = progress.task === 'open' && strayActions.every((i) => trace.nameAt(i) === task?.solution.do)
+  const attempt = strayActions.at(-1)
+  const difference = isNearMiss && task && attempt !== undefined ? findDifference(trace, attempt, task) : null
   const deviations = (
     <>
-      {strayActions.length > 0 ? <p>{isNearMiss ? words.t('nearMiss') : words.t('strayActions', { list })}</p> : null}
+      {strayActions.length > 0 ? (
+        <p>{isNearMiss ? nearMissText(words, difference) : words.t('strayActions', { list })}</p>
+      ) : null}
       {isNextPartMissing ? <p>{words.t('nextPartMissing')}</p> : null}
     </>
   )

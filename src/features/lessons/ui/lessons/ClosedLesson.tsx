@@ -1,0 +1,54 @@
+/** An embedded page has no Learn menu, so it offers to reopen the lesson that was closed. */
+import type { Lesson } from '#model/lesson/document.ts'
+import type { App } from '#store/app.ts'
+import type { ReactNode } from 'react'
+import { createStore, useStore } from 'zustand'
+import { Button } from '#ui/widgets/Button.tsx'
+import { useApp, useSession, useWords } from '#ui/widgets/context.ts'
+import styles from './closed.module.css'
+
+interface Closed {
+  readonly lesson: Lesson
+  /** Identifies the run on which the lesson played. */
+  readonly lifetime: AbortSignal
+  readonly fullPageUrl: string
+}
+
+const closedLessonStore = createStore<Closed | null>(() => null)
+
+export function rememberClosedLessons({ panels, store }: App): void {
+  let { lifetime } = store.getState()
+  panels.subscribe((now, { lesson }) => {
+    if (now.lesson) lifetime = store.getState().lifetime
+    if (now.lesson || !lesson) return
+    const url = new URL(location.href) // The address still names the lesson.
+    url.searchParams.delete('embed')
+    closedLessonStore.setState({ lesson, lifetime, fullPageUrl: url.href }, /* replace */ true)
+  })
+}
+
+/** Null once the embedding site has loaded another run. */
+export function useClosedLesson(): Closed | null {
+  const closed = useStore(closedLessonStore)
+  return useSession(({ lifetime }) => lifetime === closed?.lifetime) ? closed : null
+}
+
+function Links({ lesson, fullPageUrl }: Closed): ReactNode {
+  const app = useApp()
+  const { t } = useWords('lessons')
+  const restart = async () =>
+    (await import('#features/lessons/store/learning/lessonOpening.ts')).beginLesson(app, lesson)
+  return (
+    <div className={styles.closed}>
+      <Button onClick={() => void restart()}>{t('embed.again')}</Button>
+      <a href={fullPageUrl} target="_blank" rel="noreferrer">
+        {t('embed.fullPage')}
+      </a>
+    </div>
+  )
+}
+
+export function ClosedLesson(): ReactNode {
+  const closed = useClosedLesson()
+  return closed ? <Links {...closed} /> : null
+}
