@@ -66,6 +66,21 @@ async function writeLesson(mesoscope: Mesoscope): Promise<LessonEditor> {
   return editor
 }
 
+test('on the run’s tab, a click opens an agent’s card and leaves the part alone', async ({ mesoscope, page }) => {
+  const editor = new LessonEditor(mesoscope)
+  const clickAgent = (id: string) => page.locator(`[data-agent="${id}"]`).click({ position: { x: 8, y: 8 } })
+  await page.goto('/#/s/playground?v=1')
+  await mesoscope.ready()
+  await editor.open()
+  await clickAgent('agent-3')
+  await editor.addPart(PART_TEXTS[0])
+  await editor.tab('tab.run').click()
+  await clickAgent('agent-2')
+  await expect(page.getByRole('button', { name: /^Power off/ })).toBeVisible()
+  await editor.tab('tab.lesson').click()
+  await expect(editor.subject).toHaveValue('agent agent-3')
+})
+
 test('a trainer writes a lesson, and its link plays in a fresh browser', async ({
   mesoscope,
   page,

@@ -63,7 +63,7 @@ function Editor({ lesson, children }: { readonly lesson: Lesson; readonly childr
   // While the author records a sample solution for the open part's goal, the tab with the run's controls stays open.
   const goalBeingSolved = runMode === 'solution' && partIndex !== null ? lesson.parts[partIndex]?.goal : undefined
   const tab = goalBeingSolved ? 'run' : chosenTab
-  useSubjectPicking(tab === 'lesson') // On the other tab, a click opens an agent's or a task's card as usual.
+  useSubjectPicking(tab === 'lesson') // A click in the run picks what a part highlights.
   useMarkedSubject(lesson, partIndex)
   // The first matching selector wins: `:focus` keeps the focus in a part that was added as the editor opened.
   useEffect(() => focusAfterRender(':focus', '[data-part][aria-expanded=true]', '[name=addPart]'), [])

@@ -13,7 +13,7 @@ import type { App } from '#store/app.ts'
 import type { Highlight } from '#store/session/highlight.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { useApp, useWords } from '#ui/widgets/context.ts'
-import { useEffect } from 'react'
+import { useEffect, useEffectEvent } from 'react'
 import { displayedRun } from '../lessons/markSubject.ts'
 import { clickedSubject, highlightedSubject, rowSubject, selectedSubject, trackAt } from './clickedSubjects.ts'
 import { subjectKey } from './subjects.ts'
@@ -25,6 +25,8 @@ const MAX_CLICK_MOVE_PX = 4
 interface Press {
   readonly isInTimeline: boolean
   readonly isShiftClick: boolean
+  /** If false, the subject is only kept for the next new part, and the click opens its card as usual. */
+  readonly editsOpenPart: boolean
   readonly x: number
 }
 
@@ -46,7 +48,7 @@ function pick(app: App, subject: Subject | null, press: Press, rowStop?: number)
   const { trace } = currentBranch(app.store.getState())
   const rewindTo = rowStop !== undefined && rowStop < cursor.ordinal ? rowStop : null
   const isCursorAtOpenPart = part !== null && stopOfPart(draft.lesson, trace, part)?.ordinal === cursor.ordinal
-  if (subject && isCursorAtOpenPart) {
+  if (subject && isCursorAtOpenPart && press.editsOpenPart) {
     const kept = subjectsToKeep(subjectsOf(draft.lesson.parts[part]), press)
     const others = kept.filter((other) => subjectKey(other) !== subjectKey(subject))
     // A part that keeps subjects stays at its moment, because they may not exist earlier.
@@ -79,19 +81,24 @@ function setSubjectsOfPart(app: App, part: number, subjects: readonly Subject[],
  * - apps, agents and tasks by the page's highlight (`pickHighlighted`);
  * - other components by the page's selection.
  */
-export function useSubjectPicking(isEnabled: boolean): void {
+export function useSubjectPicking(editsOpenPart: boolean): void {
   const app = useApp()
   const words = useWords()
+  const mayEditPart = useEffectEvent(() => editsOpenPart)
   useEffect(() => {
-    if (!isEnabled) return undefined
     const { store, highlight } = app
     const pickedSubject = selectedSubject(store.getState().selection) ?? highlightedSubject(highlight.getState())
     lessonEditorStore(app).setState({ pickedSubject })
-    let press: Press = { isInTimeline: false, isShiftClick: false, x: 0 }
+    let press: Press = { isInTimeline: false, isShiftClick: false, editsOpenPart: mayEditPart(), x: 0 }
     const rememberPress = (event: Event): void => {
       const isInTimeline = event.target instanceof Element && event.target.closest('[data-timeline]') !== null
       const isPointer = event instanceof PointerEvent
-      press = { isInTimeline, isShiftClick: isPointer && event.shiftKey, x: isPointer ? event.clientX : press.x }
+      press = {
+        isInTimeline,
+        isShiftClick: isPointer && event.shiftKey,
+        editsOpenPart: mayEditPart(),
+        x: isPointer ? event.clientX : press.x,
+      }
     }
     const pickElement = (event: Event): void => {
       if (event instanceof KeyboardEvent && event.key !== 'Enter' && event.key !== ' ') return
@@ -128,5 +135,5 @@ export function useSubjectPicking(isEnabled: boolean): void {
       if (selection !== before.selection && !isRow) pick(app, selectedSubject(selection), press)
     })
     return combineCallbacks(highlight.subscribe(pickHighlighted), unsubscribe, () => listening.abort())
-  }, [app, words, isEnabled])
+  }, [app, words])
 }
