@@ -1,5 +1,6 @@
 /** The box with the caption or the lesson. On a phone it is low, and More opens the rest of a caption that it cuts. */
 import { type ReactNode, useRef, useState, memo } from 'react'
+import { ClosedLesson, useClosedLesson } from '#features/lessons/ui/lessons/ClosedLesson.tsx'
 import { LessonSlot } from '#features/lessons/ui/lessons/LessonSlot.tsx'
 import { isPlayingRows } from '#store/playback/moment.ts'
 import { Caption } from '../caption/Caption.tsx'
@@ -39,6 +40,7 @@ function CaptionBox(): ReactNode {
   if (isOpen && (isPlaying || !isPhone)) setOpen(false)
   return (
     <div className={styles.words} data-words="caption" data-open={isOpen || undefined} data-cut={isCut || undefined}>
+      <ClosedLesson />
       <div ref={view} className={styles.captionView} data-low={(height > 0 && height < LOW_PX) || undefined}>
         <div ref={text} className={styles.captionText}>
           <ErrorBoundary>
@@ -62,7 +64,8 @@ export function CaptionOrLesson(): ReactNode {
   const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
   const isPreview = useOpenPanels(({ editor }) => editor === 'preview')
   const isPhone = useScreenSize() === 'phone'
-  const hasCaption = useSession(({ embed, view }) => !embed || !isPhone || view.figure === 'overview') && !isInLesson
+  const fitsCaption = useSession(({ embed, view }) => !embed || !isPhone || view.figure === 'overview')
+  const hasCaption = (useClosedLesson() !== null || fitsCaption) && !isInLesson
   // The slot is empty then, but it is what opens the lesson of the address.
   if (hasCaption)
     return (

@@ -5,4 +5,6 @@ export default {
   views: 'Other views',
   close: 'Close: {name}',
   break: 'Break it',
+  'embed.again': 'Start the lesson again',
+  'embed.fullPage': 'Open the full page',
 } as const

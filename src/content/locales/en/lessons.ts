@@ -72,8 +72,6 @@ export default {
   'ending.challenge': 'Challenge: {title}',
   'ending.courseEnd': 'You have finished the first course.',
   'ending.courseLeft': 'Lessons left in the first course: {list}.',
-  'embed.again': 'Start the lesson again',
-  'embed.fullPage': 'Open the full page',
   'learn.decide': 'Now you decide',
   'learn.decide.text': 'Answer an offer as the scheduler, then be the allocator.',
   'ending.noTakeaways': 'End of the lesson',

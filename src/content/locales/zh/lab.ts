@@ -4,4 +4,6 @@ export default {
   views: '其他视图',
   close: '关闭：{name}',
   break: '制造故障',
+  'embed.again': '重新开始本课',
+  'embed.fullPage': '打开完整页面',
 }

@@ -67,8 +67,6 @@ export default {
   'ending.challenge': '挑战：{title}',
   'ending.courseEnd': '你已学完入门课程。',
   'ending.courseLeft': '入门课程还剩第 {list} 课。',
-  'embed.again': '重新开始本课',
-  'embed.fullPage': '打开完整页面',
   'learn.decide': '这回你说了算',
   'learn.decide.text': '先以调度器的身份回应一份邀约，再扮演分配器。',
   'ending.noTakeaways': '本课结束',

@@ -35,7 +35,7 @@ export function useClosedLesson(): Closed | null {
 
 function Links({ lesson, fullPageUrl }: Closed): ReactNode {
   const app = useApp()
-  const { t } = useWords('lessons')
+  const { t } = useWords('lab')
   const restart = async () =>
     (await import('#features/lessons/store/learning/lessonOpening.ts')).beginLesson(app, lesson)
   return (
