@@ -35,10 +35,10 @@ function updateDetails({ run, words }: LabelContext, sent: number, arrival: numb
   const [latest] = isFromAgent ? textsIn(trace, sent, 'latestState') : []
   // Causes are hidden during an exercise in which the user is to find them.
   const reason = words.hidesCauses ? undefined : trace.bodyString(sent, 'reason')
-  const reasonWords = reason?.replace(/^REASON_/, '').replaceAll('_', ' ')
+  const reasonName = reason?.replace(/^REASON_/, '')
   const health = trace.bodyBoolean(sent, 'healthy')
   return [
-    reasonWords !== undefined && reasonWords.toLowerCase(),
+    reasonName !== undefined && words.maybe(`reason.${reasonName}`, {}, reasonName.replaceAll('_', ' ').toLowerCase()),
     health !== undefined && words.t(health ? 'healthy' : 'unhealthy'),
     isFromAgent && isRetried(run, sent) && words.t('retry'),
     latest !== undefined && latest !== reportedState(trace, sent) && words.t('latestState', { state: latest }),

@@ -39,7 +39,7 @@ export default {
   'start.headline': '{from}启动',
   'start.why': '新进程的内存是空的。它只知道保存下来的内容，还需要与其他组件建立联系。',
   'happens.foldHeartbeats': '各组件互报平安',
-  'purpose.foldHeartbeats': '主机宕机或链路中断不会关闭连接。探测和心跳正常到达时什么也不改变，中断时才起作用。',
+  'purpose.foldHeartbeats': '主机宕机或链路中断不会关闭连接。ping 和心跳正常到达时什么也不改变，中断时才起作用。',
   'happens.foldEvents': '调度器向你通报进展',
   'purpose.foldEvents': '它答复请求时不等工作完成。事件告诉监听者实例和部署的进展，Mesos 并不需要它们。',
   'happens.foldAllocator': '分配器更新账目',
