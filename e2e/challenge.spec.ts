@@ -45,6 +45,8 @@ test('a challenge is solved with the page’s controls, and stays marked in the 
   await mesoscope.dialog.getByLabel(mesoscope.word('submit.cpus'), { exact: true }).fill('1')
   await mesoscope.dialog.getByRole('button', { name: mesoscope.word('submit.update') }).click()
   await expect(status).toHaveText(mesoscope.word('goal.solved'))
+  await expect(card).toContainText('cpus 2 → 1')
+  await expect(page.locator('[data-app="/big"]')).toContainText('1 of 1 running')
 
   // Another user sees the link's solution judged, but has not solved anything.
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
@@ -83,8 +85,8 @@ test('on a phone, help comes step by step, and the sample solution does not coun
   await expect(card.getByText('Role dev is limited')).toBeInViewport()
   const lines = card.getByRole('listitem').and(page.locator('[data-met]'))
   await expect(lines).toHaveCount(1)
-  await press(mesoscope.word('goal.rules', { count: 3 }))
-  await expect(lines).toHaveCount(4)
+  await press(mesoscope.word('goal.rules', { count: 4 }))
+  await expect(lines).toHaveCount(5)
   for (const line of await lines.all()) await expect(line).toBeInViewport({ ratio: 1 })
   await press(mesoscope.word('goal.watch'))
   await expect(card.getByRole('status')).toHaveText(mesoscope.word('goal.watched'))
@@ -107,4 +109,42 @@ test('a link that the scenario has cut is named only once the learner has looked
   await mesoscope.page.locator('[data-command=break]').click()
   await mesoscope.menuItem(/^(Heal|Reconnect)/).click()
   await expect(card.getByRole('status')).toHaveText(mesoscope.word('goal.solved'))
+})
+
+test('opening a clue does not move the time of the fix', async ({ mesoscope, page }) => {
+  const card = await open(mesoscope, 'early-revive')
+  await page
+    .getByRole('button', { name: /Something happens/ })
+    .first()
+    .click()
+  await page.locator('[data-timeline] [aria-haspopup=menu][aria-label*=late]').click()
+  await mesoscope.menuItem('late revives offers').click()
+  await expect(card.getByRole('status')).toHaveText(mesoscope.word('goal.solved'))
+  await expect(card).toContainText('late revives offers at 15 s')
+})
+
+test('a workaround is explained, and can be compared with the sample solution', async ({ mesoscope, page }) => {
+  const card = await open(mesoscope, 'dead-node')
+  const status = card.getByRole('status')
+  await page
+    .getByRole('button', { name: /Something happens/ })
+    .first()
+    .click()
+  await page.locator('[data-app="/web"] [aria-haspopup=menu]').click()
+  await mesoscope.menuItem(/^Restart/).click()
+  await expect(status).toHaveText(mesoscope.word('goal.solved'))
+  await expect(card).toContainText(/Restart \/web at 40.*only a workaround.*Sample solution.*Trade-off/s)
+  await card.getByRole('button', { name: mesoscope.word('goal.watchSample') }).click()
+  await expect(status).toHaveText(mesoscope.word('goal.watchingSample'))
+  await card.getByRole('button', { name: mesoscope.word('goal.backToOwn') }).click()
+  await expect(status).toHaveText(mesoscope.word('goal.solved'))
+})
+
+test('an embedded challenge can be started again after it was closed', async ({ mesoscope, page }) => {
+  const card = await open(mesoscope, 'wrong-role&embed=1')
+  await card.getByRole('button', { name: mesoscope.word('lesson.close') }).click()
+  const link = page.getByRole('link', { name: 'Open the full page' })
+  await expect(link).toHaveAttribute('href', /\?lesson=wrong-role(#|$)/)
+  await page.getByRole('button', { name: 'Start the lesson again' }).click()
+  await expect(card.getByRole('status')).toHaveText(mesoscope.word('goal.open'))
 })

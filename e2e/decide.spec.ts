@@ -45,3 +45,18 @@ test('by keyboard, with different decisions: the run continues from the answer',
   await keyboard.use(deciding.button('seeRunInLab'))
   await expect(page.locator('[data-chapter]').first()).toBeVisible()
 })
+
+test('opens from Learn, keeps its address through a reload, and fits a laptop', async ({ mesoscope, page }) => {
+  const deciding = new Deciding(page)
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await page.goto('/#/story/learn')
+  await page.getByRole('button', { name: mesoscope.word('learn.decide'), exact: true }).click()
+  await deciding.button('decline').click()
+  await expect(page).toHaveURL(/#\/story\/decide$/)
+  await page.reload()
+  await expect(deciding.title('scheduler.title')).toBeVisible({ timeout: 30_000 })
+  await expect(page.getByText(deciding.word('master.awaitsAnswer'))).toBeInViewport({ ratio: 1 })
+  await expect(page).toHaveURL(/#\/story\/decide$/)
+  await deciding.button('closeToLab').click()
+  await expect(page).not.toHaveURL(/story/)
+})
