@@ -10,6 +10,7 @@ const args = [
   'src/content/scenarios/large.fuzz.test.ts',
   'src/ui/acting/results.test.ts',
   'src/ui/examples',
+  'src/derive/incident',
   'src/model/scenario/keys.test.ts',
   'src/model/lesson/parse.test.ts',
   'src/cli/manual.test.ts',

@@ -116,7 +116,7 @@ function barsOfWorkload({ words }: Wording, workload: Workload, ordinals: readon
   return [...groupBy(tasksUntil(workload, last).filter(isShown), keyOf)].flatMap(([key, tasks]) => {
     const [{ id, agent, version }] = tasks
     const name = words.t('bar.name', { instance: shortTaskId(id), agent })
-    const isOld = version !== newest?.number && version !== newest?.restores
+    const isOld = version !== newest?.number
     const bars: Bar[] = []
     let parts: { from: number; to: number; isServing: boolean }[] = []
     const close = (end: Bar['end']): void => {

@@ -1,7 +1,7 @@
 /** Plans an incident for the room that the view has, and then applies what the user has expanded or selected. */
 import type { Words } from '#content/locales/words.ts'
 import { sum } from 'd3'
-import { contentsOf, openWaitAfter } from '../contents/contents.ts'
+import { openWaitAfter } from '../contents/contents.ts'
 import type { Contents } from '../contents/types.ts'
 import { pageOverviewOf } from '../contest/pageOverview.ts'
 import type { DiagramBody, DiagramRow } from '../diagram/types.ts'
@@ -12,6 +12,7 @@ import { scanOf } from '../overview/overview.ts'
 import { Phrases } from '../overview/phrases.ts'
 import { periodAt } from '../result/period.ts'
 import { isStuck } from '../result/subject.ts'
+import { appAt } from '../trace/seriesIndex.ts'
 import type { ViewOptions } from '../view.ts'
 import { blockingOffer, incidentChapterIds, type Situation } from './chapters.ts'
 import { foldRows } from './fold.ts'
@@ -82,9 +83,10 @@ export function showIncident(plan: IncidentPlan, choices: Choices): readonly Sho
     const revealedIds = revealed.map((record) => plain.slice(0, plain.count)[plain.indexOf(record)]?.id)
     const isRevealed = ({ id, records }: DiagramRow): boolean =>
       revealedIds.includes(id) || records.some((record) => matches?.has(record))
-    const keepsWaiting = (decline: DiagramRow): boolean => {
-      const contents = chapter.why === null ? null : contentsOf({ ...context.now, owner: chapter.owner }, decline)
-      return decline.reason !== undefined || (contents?.kind === 'decline' && Boolean(contents.unmet))
+    const keepsWaiting = ({ reason, completeOrdinal }: DiagramRow): boolean => {
+      const { framework = '', app } = chapter.owner ?? {}
+      const queued = app ? appAt(context.now.trace, framework, app, completeOrdinal)?.point.queued : 0
+      return reason !== undefined || (chapter.why !== null && Boolean(queued))
     }
     const options = { ...context, foldsRounds: folding === 'rounds', expanded: view.open, isRevealed, keepsWaiting }
     const rows = folding === 'none' ? unfolded : foldRows(unfolded, options)

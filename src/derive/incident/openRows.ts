@@ -7,6 +7,7 @@ import type { DiagramRow } from '../diagram/types.ts'
 import { countStepsUntil } from '../history/steps.ts'
 import type { Chapter } from '../overview/chapter.ts'
 import { lastValueCache } from '../overview/overview.ts'
+import type { ChapterLog } from '../overview/scan/types.ts'
 import { rowsAndStopsOf } from '../overview/stops.ts'
 import { roundedTime } from '../result/impactText.ts'
 import { componentName } from '../text/names.ts'
@@ -51,17 +52,11 @@ function ownRows(context: IncidentContext, chapter: Chapter): OpenChapter {
   })
 }
 
-/**
- * Leaves out the rows that a lower chapter shows too. One that also covers another app's messages stays, without the
- * shared records, or that app's loss would be missing.
- */
+/** Leaves out the rows that a lower chapter shows too. A fault's copy may also cover other apps, which have their own chapters. */
 function withoutShared(rows: readonly DiagramRow[], lower: readonly DiagramRow[]): readonly DiagramRow[] {
   const keyOf = ({ events }: DiagramRow, record: number): string => `${events?.kind} ${record}`
   const shown = new Set(lower.flatMap((row) => row.records.map((record) => keyOf(row, record))))
-  const own = rows.flatMap((row) => {
-    const records = row.records.filter((record) => !shown.has(keyOf(row, record)))
-    return records.length === row.records.length ? row : records.length === 0 ? [] : { ...row, records }
-  })
+  const own = rows.filter((row) => !row.records.some((record) => shown.has(keyOf(row, record))))
   const ids = new Set(own.map(({ id }) => `pause-${id}`))
   return withSlopesKept(
     rows,
@@ -87,7 +82,8 @@ function pauseBetween(context: IncidentContext, { chapter, rows }: OpenChapter, 
     const [name, time] = [componentName(words, outage.component), roundedTime(phrases, span.toMs - outage.fromMs)]
     return [{ ...pause(words.t('pause.down', { name, time })), isTrouble: true }]
   }
-  const cause = causeDuring(context, next, span)
+  const isBetween = ({ firstOrdinal }: ChapterLog): boolean => firstOrdinal > chapter.firstOrdinal && firstOrdinal < next.firstOrdinal
+  const cause = scan.chapters.some(isBetween) ? '' : causeDuring(context, next, span)
   return cause ? [{ ...pause(pauseLabel(context, span, cause)), cause }] : []
 }
 

@@ -3,6 +3,7 @@ import { makeRng, nextInt } from '#base/rng.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { teamSizes } from '#derive/contest/teams.ts'
 import { chance, pick } from '#derive/history/userRuns.fixture.ts'
+import { incidentProblems } from '#derive/incident/incident.fixture.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { MAX_SPEED } from '#store/session/intents.ts'
 import { problemsOfSelecting } from '#store/playback/selecting.fixture.ts'
@@ -89,7 +90,7 @@ export async function randomSession(seed: number, actionCount: number) {
     const action = user.branch().scenario.actions.findLast(({ atMs }) => atMs === actionMs)
     await user.watch()
     const { now, result } = user.moment()
-    const problems = [...subjectProblems(now), ...problemsOfSelecting(user, makeRng(seed, `row ${pauses.length}`))]
+    const problems = [...incidentProblems(user.moment()), ...subjectProblems(now), ...problemsOfSelecting(user, makeRng(seed, `row ${pauses.length}`))]
     // A result computes its parts on demand, from a trace that the next action changes.
     pauses.push({
       label,

@@ -12,6 +12,7 @@ import { clamp } from '#base/clamp.ts'
 import { easeCubicOut } from 'd3'
 import { stopTween, tween } from '../widgets/tween.ts'
 import { hangingY, ROOM_PX } from './contents/placeCard.ts'
+import { TAIL_PX } from './incident/barShapes.ts'
 import { chapterElement, rowTopIn, topIn } from './listElements.ts'
 import type { ScrollTarget } from './useRowWindow.ts'
 import type { DrawnRows } from './useScrolling.ts'
@@ -20,8 +21,6 @@ import type { DrawnRows } from './useScrolling.ts'
 const HEADER_GAP_PX = 3
 /** Browsers round scroll positions. */
 const ROUNDING_PX = 1
-/** A chapter ends with some empty space, which need not be in view. */
-const OVERFLOW_PX = 10
 /** Of a longer way only the end is animated, so that the target is in view from the start. */
 const MAX_GLIDE_PX = { up: ROOM_PX.tall + 10, down: ROOM_PX.usual }
 
@@ -63,7 +62,7 @@ export function scrollToTarget(
   const headerStarts = [...area.querySelectorAll('[data-chapter]')].map((header) => topIn(area, header) - svgOffset)
   const rowStarts = drawn.layout.rows.map((row) => row.top - headerPx)
   const otherRows = [...area.querySelectorAll<SVGGElement>('[data-row]')].filter((row) => row.ownerSVGElement !== svg)
-  const above = [...headerStarts, ...otherRows.map((row) => rowTopIn(area, row) - svgOffset - headerPx)]
+  const above = [...headerStarts, ...otherRows.map((row) => rowTopIn(area, row) - svgOffset - headerHeightOf(row.closest('li') ?? area))]
   const snapPositions = [listStart, ...above.filter((y) => y < 0).sort((a, b) => a - b), ...rowStarts]
   const snapped = snapPositions.find((y) => y >= wanted - ROUNDING_PX) ?? wanted
   glideTo(area, svgOffset + Math.min(max, snapped), glideMs)
@@ -73,8 +72,11 @@ export function scrollToTarget(
 function positionShowing(area: HTMLElement, chapterIds: readonly string[]): number | null {
   const chapters = chapterIds.flatMap((id) => chapterElement(area, id) ?? [])
   const top = Math.min(...chapters.map((chapter) => topIn(area, chapter)))
-  const min = Math.max(...chapters.map((chapter) => topIn(area, chapter) + chapter.offsetHeight)) - area.clientHeight
-  if (min > top + OVERFLOW_PX) return null
+  const drawings = chapters.flatMap((chapter) => [...chapter.querySelectorAll('[role=group], [data-picture]')])
+  const tailPx = area.querySelector('[data-bars]') ? TAIL_PX : 0
+  const bottomOf = (svg: Element) => topIn(area, svg) + svg.clientHeight + (svg.matches('[role=group]') ? tailPx : 0)
+  const min = Math.max(...drawings.map(bottomOf)) - area.clientHeight
+  if (min > top + tailPx + ROUNDING_PX) return null
   const starts = [...area.querySelectorAll('[data-chapter]')].map((chapter) => topIn(area, chapter))
   return Math.min(top, starts.find((y) => y >= min - ROUNDING_PX) ?? top)
 }

@@ -53,7 +53,8 @@ function bracketShape({ bracket, anchors, columns, yOf }: BarScene, x: number): 
   if (left + line > columns.width) return []
   const top = middle + 4 - ((bracket.lines.length - 1) * line) / 2
   const spans = bracket.lines.map((text, i) => svgNode('tspan', { x: left, y: top + i * line }, `${text} `))
-  const sideways = { 'text-anchor': 'middle', transform: `translate(${left + 2} ${middle}) rotate(90)` }
+  const lowest = yOf(anchors.length) - widthOf(bracket.lines.join(' ')) / 2
+  const sideways = { 'text-anchor': 'middle', transform: `translate(${left + 2} ${Math.min(middle, lowest)}) rotate(90)` }
   const text = bracket.lines.every((one) => left + widthOf(one) <= columns.width)
     ? svgNode('text', {}, spans)
     : svgNode('text', sideways, bracket.lines.join(' '))

@@ -1,0 +1,72 @@
+import type { Locator, Page } from '@playwright/test'
+import { axeOn, violationsOf } from './pages/axe.ts'
+import type { Mesoscope } from './pages/mesoscope.ts'
+import { Overview } from './pages/overview.ts'
+import { expect, test } from './test.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+async function watch(mesoscope: Mesoscope, id: string): Promise<Overview> {
+  const overview = new Overview(mesoscope)
+  await overview.open(`#/s/${id}?v=1`)
+  await mesoscope.setSpeed('16×')
+  await overview.caption.getByRole('button', { name: 'Watch', exact: true }).click()
+  await overview.paused()
+  return overview
+}
+
+const row = (page: Page, text: RegExp): Locator => page.locator('[data-row]').filter({ hasText: text })
+const topOf = async (element: Locator): Promise<number> => (await element.locator('.target').boundingBox()).y
+
+for (const [id, cause, outcome, bars] of [
+  ['dead-host', /the host dies/, /launch \/web × 3 on agent-2/, /× 3, down 86\ss/],
+  ['short-partition', /misses 2 pings/, /kill \/web × 3/, /6 alive 69\ss/],
+  ['rolling-upgrade', /run version 2/, /20\ss until the health check passes/, /3 of 4 serving 84\ss/],
+  ['weights', /equal share ÷ weight: 0%/, /the split/, /builds × 8 and reports × 4/],
+  ['declined-offers', /filter of 30\ss/, /launch report/, /waiting 18\ss/],
+] as const)
+  test(`the result of ${id} has its cause and its outcome in view${id === 'dead-host' ? ' @smoke @everywhere' : ''}`, async ({ mesoscope, page }) => {
+    await watch(mesoscope, id)
+    await expect(row(page, cause).first()).toBeInViewport({ ratio: 0.95 })
+    await expect(row(page, outcome).last()).toBeInViewport({ ratio: 0.95 })
+    await expect(page.locator('[data-bars]')).toHaveAccessibleName(bars)
+    await expect(page.locator('[data-contents]')).toHaveCount(0)
+  })
+
+test('a launch expands under the pointer, and keeps its records and marks while collapsed', async ({ mesoscope, page }) => {
+  await watch(mesoscope, 'dead-host')
+  const values = (name: string) =>
+    page.locator(`[data-diagram] [${name}]`).evaluateAll((all, key) => [...new Set(all.flatMap((one) => one.getAttribute(key).match(/\d+/g) ?? []))].sort(), name)
+  const [launch, accept] = [page.locator('.fold'), row(page, /accepts agent-2/)]
+  const [top, records, marks] = [await topOf(launch), await values('data-records'), await values('data-transition')]
+  await launch.click()
+  await expect(accept).toBeVisible()
+  await expect.poll(() => topOf(launch)).toBe(top)
+  expect([await values('data-records'), await values('data-transition')]).toEqual([records, marks])
+  // Selecting a row removes the card of the pings above it.
+  const revive = row(page, /asks for offers again/)
+  const reviveTop = await topOf(revive)
+  await revive.locator('[data-row-label]').click()
+  await expect(page.getByRole('img', { name: /pings missed/ })).toHaveCount(0)
+  await expect.poll(() => topOf(revive)).toBe(reviveTop)
+  await expect(page).toHaveURL(/sel=ev/)
+  await page.reload()
+  await expect(revive).toHaveAttribute('aria-pressed', 'true')
+  await launch.click()
+  await expect(accept).toHaveCount(0)
+})
+
+test('the keyboard moves across the open chapters, and expands a launch', async ({ mesoscope, page }) => {
+  await watch(mesoscope, 'dead-host')
+  expect(await violationsOf(axeOn(page))).toEqual([])
+  const tabStop = page.locator('[data-row][tabindex="0"]')
+  await expect(tabStop).toHaveAccessibleName(/launch \/web × 3 on agent-2, \d+ collapsed steps/)
+  await tabStop.press('Enter')
+  await expect(row(page, /accepts agent-2/)).toBeVisible()
+  for (const text of [/× 3 unreachable/, /marks agent-1 unreachable/, /misses 5 pings/]) {
+    await page.keyboard.press('ArrowUp')
+    await expect(row(page, text)).toBeFocused()
+    await expect(tabStop).toHaveText(text)
+  }
+  await expect(page.locator('[data-chapter] > [aria-expanded=true]')).toHaveCount(2)
+})

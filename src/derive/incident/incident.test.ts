@@ -1,0 +1,100 @@
+import { wordsFor } from '#content/locales/allLanguages.ts'
+import { EXAMPLES } from '#content/scenarios/examples.ts'
+import { expect, it } from 'vitest'
+import { cardOf } from '../contents/cardOf.ts'
+import { pageOverviewOf } from '../contest/pageOverview.ts'
+import { momentAt } from '../moment/moment.ts'
+import { findOutcomeRecord } from '../outcome.ts'
+import { overviewOfRun } from '../overview/overview.fixture.ts'
+import { DEFAULT_VIEW } from '../view.ts'
+import { barsAt, incidentAt, incidentProblems } from './incident.fixture.ts'
+import { planIncident, showIncident } from './incident.ts'
+import { isTroubleOver } from './outages.ts'
+
+const WORDS = wordsFor('en', 'overview')
+const view = { ...DEFAULT_VIEW, figure: 'overview' }
+const LAPTOP_ROWS = 15
+const example = (id: string) => EXAMPLES.find((one) => one.id === id)
+
+function resultOf({ document, pause }) {
+  const { trace, scenario } = overviewOfRun(document)
+  const ordinal = findOutcomeRecord(pageOverviewOf(trace, scenario, WORDS), { trace, scenario, at: Infinity }, pause)
+  return momentAt({ trace, scenario, ordinal, at: trace.at[ordinal] }, view, WORDS)
+}
+
+/** The dead host's result, with another submission. */
+function deadHostWith(submission) {
+  const { document, pause } = example('dead-host')
+  const [{ atMs, framework }, ...rest] = document.actions
+  return resultOf({ document: { ...document, actions: [{ atMs, framework, ...submission }, ...rest] }, pause })
+}
+
+function textOf({ plan: { pastWait }, open, bars }): string {
+  const rowText = ({ id, label, drawnLabel = label, reason, members }) => {
+    const position = bars?.anchors.findIndex(({ rowId }) => rowId === id) ?? -1
+    const alive = position < 0 ? '' : '|'.repeat(barsAt(bars, position).length)
+    return `  ${[members && '▸', drawnLabel, reason && `(${reason})`, alive].filter(Boolean).join(' ')}`
+  }
+  return [
+    ...open.flatMap(({ chapter, rows }) => [chapter.label, ...rows.map(rowText)]),
+    ...(pastWait ? [`card: ${cardOf(WORDS, pastWait.contents, pastWait.atMs).text}`] : []),
+    ...(bars?.bracket ? [`bracket: ${bars.bracket.lines.join(' ')}`] : []),
+  ].join('\n')
+}
+
+it('shows each example from its cause to its outcome', async () => {
+  const texts = EXAMPLES.map((one) => {
+    const moment = resultOf(one)
+    expect(incidentProblems(moment), one.id).toEqual([])
+    return `# ${one.id}\n${textOf(incidentAt(moment, LAPTOP_ROWS))}\n`
+  })
+  await expect(texts.join('\n')).toMatchFileSnapshot('__golden__/examples.txt', '`npm run golden` writes it')
+})
+
+it('collapses first, then drops the card, then closes the middle chapter, and the cause last', () => {
+  const moment = resultOf(example('short-partition'))
+  const outlines = Array.from({ length: 40 }, (_, k) => {
+    const { plan, open } = incidentAt(moment, 40 - k)
+    const starts = open.map(({ chapter }) => Math.round(chapter.fromMs / 1000))
+    return `${starts}${open[0].isCompact ? ' collapsed' : ''}${plan.pastWait ? ' card' : ''}`
+  })
+  expect([...new Set(outlines)]).toEqual(['20,61,80 card', '20,61,80 collapsed card', '20,61,80 collapsed', '20,80 collapsed', '80 collapsed'])
+})
+
+it('collapses nothing before the result, or in a submission that succeeds', () => {
+  const playing = showIncident(planIncident(resultOf(example('dead-host')), WORDS, null), { view })
+  expect(playing.map(({ isCompact }) => isCompact)).toEqual([false, false])
+  const submitted = resultOf({ ...example('dead-host'), pause: { atMs: 10_000 } })
+  expect(incidentAt(submitted, 3).open.map(({ isCompact }) => isCompact)).toEqual([false])
+})
+
+it('expands only the launch that is clicked, selected or found', () => {
+  const { plan, open } = incidentAt(resultOf(example('rolling-upgrade')), LAPTOP_ROWS)
+  const { fold, members } = open[0].rows.filter((row) => row.fold)[1]
+  const { ordinal } = fold
+  for (const choice of [{ view: { ...view, open: [ordinal] } }, { revealed: [ordinal] }, { matches: new Set([ordinal]) }]) {
+    const [{ rows }] = showIncident(plan, { view, ...choice })
+    expect(rows.flatMap((row) => row.fold?.isOpen ?? [])).toEqual([false, true, false, false])
+    expect(rows).toEqual(expect.arrayContaining(members))
+  }
+})
+
+it('draws one bar for each instance of a pod', () => {
+  const containers = ['a', 'b'].map((name) => ({ name, resources: { cpus: 0.5, mem: 64 }, exec: { command: { shell: './serve' } } }))
+  const body = { id: '/pod', scaling: { kind: 'fixed', instances: 2 }, containers }
+  const moment = deadHostWith({ do: 'request', method: 'POST', path: '/v2/pods', body })
+  expect(incidentAt(moment, LAPTOP_ROWS).bars.bars.map(({ end }) => end)).toEqual(['failed', 'failed', null, null])
+})
+
+it('draws no bars for more than twelve instances', () => {
+  const app = { id: '/many', cmd: './serve', cpus: 0.1, mem: 32, instances: 13 }
+  expect(incidentAt(deadHostWith({ do: 'submitApp', app }), LAPTOP_ROWS).bars).toBeNull()
+})
+
+it.each([
+  ['dead-host', false],
+  ['short-partition', true],
+])('knows whether the fault of %s is over', (id, isOver) => {
+  const moment = resultOf(example(id))
+  expect(isTroubleOver(moment.now, incidentAt(moment, LAPTOP_ROWS).open[0].chapter)).toBe(isOver)
+})
