@@ -25,7 +25,10 @@ for (const [id, cause, outcome, bars] of [
   ['weights', /equal share ÷ weight: 0%/, /the split/, /builds × 8 and reports × 4/],
   ['declined-offers', /filter of 30\ss/, /launch report/, /waiting 18\ss/],
 ] as const)
-  test(`the result of ${id} has its cause and its outcome in view${id === 'dead-host' ? ' @smoke @everywhere' : ''}`, async ({ mesoscope, page }) => {
+  test(`the result of ${id} has its cause and its outcome in view${id === 'dead-host' ? ' @smoke @everywhere' : ''}`, async ({
+    mesoscope,
+    page,
+  }) => {
     await watch(mesoscope, id)
     await expect(row(page, cause).first()).toBeInViewport({ ratio: 0.95 })
     await expect(row(page, outcome).last()).toBeInViewport({ ratio: 0.95 })
@@ -33,10 +36,18 @@ for (const [id, cause, outcome, bars] of [
     await expect(page.locator('[data-contents]')).toHaveCount(0)
   })
 
-test('a launch expands under the pointer, and keeps its records and marks while collapsed', async ({ mesoscope, page }) => {
+test('a launch expands under the pointer, and keeps its records and marks while collapsed', async ({
+  mesoscope,
+  page,
+}) => {
   await watch(mesoscope, 'dead-host')
   const values = (name: string) =>
-    page.locator(`[data-diagram] [${name}]`).evaluateAll((all, key) => [...new Set(all.flatMap((one) => one.getAttribute(key).match(/\d+/g) ?? []))].sort(), name)
+    page
+      .locator(`[data-diagram] [${name}]`)
+      .evaluateAll(
+        (all, key) => [...new Set(all.flatMap((one) => one.getAttribute(key).match(/\d+/g) ?? []))].sort(),
+        name,
+      )
   const [launch, accept] = [page.locator('.fold'), row(page, /accepts agent-2/)]
   const [top, records, marks] = [await topOf(launch), await values('data-records'), await values('data-transition')]
   await launch.click()

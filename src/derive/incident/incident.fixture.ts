@@ -1,13 +1,12 @@
 /** Plans incidents without a browser, and checks them against the trace. */
-import { wordsFor } from '#content/locales/allLanguages.ts'
 import { sum } from 'd3'
+import { WORDS } from '../diagram/diagram.fixture.ts'
 import type { Moment } from '../moment/moment.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import { barsOf } from './bars.ts'
 import { subjectsOf } from './chapters.ts'
 import { planIncident, showIncident } from './incident.ts'
 
-const WORDS = wordsFor('en', 'overview')
 const ALIVE_STATES: ReadonlySet<string> = new Set(['running', 'launching', 'foreground'])
 
 /** The incident in a view with room for so many lines and rows, of which a card takes two. */
@@ -24,12 +23,21 @@ export const barsAt = ({ bars }, position: number) =>
 function problemsOfBars({ plan, open, bars }): readonly string[] {
   if (!bars) return []
   const { trace, ordinal, at } = plan.context.now
-  const subjects = subjectsOf(plan.situation, open.map(({ chapter }) => chapter))
+  const subjects = subjectsOf(
+    plan.situation,
+    open.map(({ chapter }) => chapter),
+  )
   return [...bars.anchors, { rowId: 'the end', atMs: at }].flatMap(({ rowId, atMs }, position) => {
     const record = Math.min(ordinal, trace.ordinalAt(atMs))
     const isAlive = ({ id }) => ALIVE_STATES.has(stateIndex(trace).at(`task:${id}`, record)?.state)
-    const [alive, drawn] = [subjects.flatMap(({ tasks }) => tasks.filter(isAlive)), barsAt(bars, position).flatMap(({ tasks }) => tasks)].map(
-      (tasks) => tasks.map(({ id }) => id).sort().join(),
+    const [alive, drawn] = [
+      subjects.flatMap(({ tasks }) => tasks.filter(isAlive)),
+      barsAt(bars, position).flatMap(({ tasks }) => tasks),
+    ].map((tasks) =>
+      tasks
+        .map(({ id }) => id)
+        .sort()
+        .join(),
     )
     return alive === drawn ? [] : `at ${rowId} (${atMs} ms), the bars are [${drawn}], but [${alive}] are alive`
   })
@@ -42,7 +50,9 @@ function problemsOfRows({ plan, open }): readonly string[] {
   const ids = rows.flatMap((row) => row.members ?? row).map(({ id }) => id)
   const inLaunches = rows.flatMap(({ fold, members }) => (fold ? members : []))
   return [
-    ...plain.filter((row) => row.records.some((record) => !records.has(record))).map(({ id }) => `${id} has lost a record`),
+    ...plain
+      .filter((row) => row.records.some((record) => !records.has(record)))
+      .map(({ id }) => `${id} has lost a record`),
     ...ids.filter((id, index) => ids.indexOf(id) < index).map((id) => `${id} is there twice`),
     ...inLaunches.filter(({ isTrouble, remark }) => isTrouble || remark).map(({ id }) => `a launch hides ${id}`),
     ...(plan.ids.includes(plan.context.current.id) && plan.ids.length <= 3 ? [] : [`${plan.ids} are open`]),

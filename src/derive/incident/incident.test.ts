@@ -1,8 +1,8 @@
-import { wordsFor } from '#content/locales/allLanguages.ts'
 import { EXAMPLES } from '#content/scenarios/examples.ts'
 import { expect, it } from 'vitest'
 import { cardOf } from '../contents/cardOf.ts'
 import { pageOverviewOf } from '../contest/pageOverview.ts'
+import { WORDS } from '../diagram/diagram.fixture.ts'
 import { momentAt } from '../moment/moment.ts'
 import { findOutcomeRecord } from '../outcome.ts'
 import { overviewOfRun } from '../overview/overview.fixture.ts'
@@ -11,7 +11,6 @@ import { barsAt, incidentAt, incidentProblems } from './incident.fixture.ts'
 import { planIncident, showIncident } from './incident.ts'
 import { isTroubleOver } from './outages.ts'
 
-const WORDS = wordsFor('en', 'overview')
 const view = { ...DEFAULT_VIEW, figure: 'overview' }
 const LAPTOP_ROWS = 15
 const example = (id: string) => EXAMPLES.find((one) => one.id === id)
@@ -58,7 +57,13 @@ it('collapses first, then drops the card, then closes the middle chapter, and th
     const starts = open.map(({ chapter }) => Math.round(chapter.fromMs / 1000))
     return `${starts}${open[0].isCompact ? ' collapsed' : ''}${plan.pastWait ? ' card' : ''}`
   })
-  expect([...new Set(outlines)]).toEqual(['20,61,80 card', '20,61,80 collapsed card', '20,61,80 collapsed', '20,80 collapsed', '80 collapsed'])
+  expect([...new Set(outlines)]).toEqual([
+    '20,61,80 card',
+    '20,61,80 collapsed card',
+    '20,61,80 collapsed',
+    '20,80 collapsed',
+    '80 collapsed',
+  ])
 })
 
 it('collapses nothing before the result, or in a submission that succeeds', () => {
@@ -72,7 +77,11 @@ it('expands only the launch that is clicked, selected or found', () => {
   const { plan, open } = incidentAt(resultOf(example('rolling-upgrade')), LAPTOP_ROWS)
   const { fold, members } = open[0].rows.filter((row) => row.fold)[1]
   const { ordinal } = fold
-  for (const choice of [{ view: { ...view, open: [ordinal] } }, { revealed: [ordinal] }, { matches: new Set([ordinal]) }]) {
+  for (const choice of [
+    { view: { ...view, open: [ordinal] } },
+    { revealed: [ordinal] },
+    { matches: new Set([ordinal]) },
+  ]) {
     const [{ rows }] = showIncident(plan, { view, ...choice })
     expect(rows.flatMap((row) => row.fold?.isOpen ?? [])).toEqual([false, true, false, false])
     expect(rows).toEqual(expect.arrayContaining(members))
@@ -80,7 +89,11 @@ it('expands only the launch that is clicked, selected or found', () => {
 })
 
 it('draws one bar for each instance of a pod', () => {
-  const containers = ['a', 'b'].map((name) => ({ name, resources: { cpus: 0.5, mem: 64 }, exec: { command: { shell: './serve' } } }))
+  const containers = ['a', 'b'].map((name) => ({
+    name,
+    resources: { cpus: 0.5, mem: 64 },
+    exec: { command: { shell: './serve' } },
+  }))
   const body = { id: '/pod', scaling: { kind: 'fixed', instances: 2 }, containers }
   const moment = deadHostWith({ do: 'request', method: 'POST', path: '/v2/pods', body })
   expect(incidentAt(moment, LAPTOP_ROWS).bars.bars.map(({ end }) => end)).toEqual(['failed', 'failed', null, null])

@@ -82,7 +82,8 @@ function pauseBetween(context: IncidentContext, { chapter, rows }: OpenChapter, 
     const [name, time] = [componentName(words, outage.component), roundedTime(phrases, span.toMs - outage.fromMs)]
     return [{ ...pause(words.t('pause.down', { name, time })), isTrouble: true }]
   }
-  const isBetween = ({ firstOrdinal }: ChapterLog): boolean => firstOrdinal > chapter.firstOrdinal && firstOrdinal < next.firstOrdinal
+  const isBetween = ({ firstOrdinal }: ChapterLog): boolean =>
+    firstOrdinal > chapter.firstOrdinal && firstOrdinal < next.firstOrdinal
   const cause = scan.chapters.some(isBetween) ? '' : causeDuring(context, next, span)
   return cause ? [{ ...pause(pauseLabel(context, span, cause)), cause }] : []
 }

@@ -90,7 +90,11 @@ export async function randomSession(seed: number, actionCount: number) {
     const action = user.branch().scenario.actions.findLast(({ atMs }) => atMs === actionMs)
     await user.watch()
     const { now, result } = user.moment()
-    const problems = [...incidentProblems(user.moment()), ...subjectProblems(now), ...problemsOfSelecting(user, makeRng(seed, `row ${pauses.length}`))]
+    const problems = [
+      ...incidentProblems(user.moment()),
+      ...subjectProblems(now),
+      ...problemsOfSelecting(user, makeRng(seed, `row ${pauses.length}`)),
+    ]
     // A result computes its parts on demand, from a trace that the next action changes.
     pauses.push({
       label,

@@ -95,7 +95,10 @@ export function chapterRows(
     const emphasis =
       index === activeIndex ? activeEmphasis(props, one, isSelectionNew) : passiveEmphasis(props, one, isLater)
     const isResult = incident?.plan.situation.result && typeof (selection ?? props.anchor) !== 'number'
-    const whole = isResult && (isCompact || props.statusOrdinal !== ordinal || incident.plan.ids.length > 1) ? incident.plan.ids : undefined
+    const whole =
+      isResult && (isCompact || props.statusOrdinal !== ordinal || incident.plan.ids.length > 1)
+        ? incident.plan.ids
+        : undefined
     const rows = {
       ...emphasis,
       ...rowHandlers(props),

@@ -62,7 +62,10 @@ export function scrollToTarget(
   const headerStarts = [...area.querySelectorAll('[data-chapter]')].map((header) => topIn(area, header) - svgOffset)
   const rowStarts = drawn.layout.rows.map((row) => row.top - headerPx)
   const otherRows = [...area.querySelectorAll<SVGGElement>('[data-row]')].filter((row) => row.ownerSVGElement !== svg)
-  const above = [...headerStarts, ...otherRows.map((row) => rowTopIn(area, row) - svgOffset - headerHeightOf(row.closest('li') ?? area))]
+  const above = [
+    ...headerStarts,
+    ...otherRows.map((row) => rowTopIn(area, row) - svgOffset - headerHeightOf(row.closest('li') ?? area)),
+  ]
   const snapPositions = [listStart, ...above.filter((y) => y < 0).sort((a, b) => a - b), ...rowStarts]
   const snapped = snapPositions.find((y) => y >= wanted - ROUNDING_PX) ?? wanted
   glideTo(area, svgOffset + Math.min(max, snapped), glideMs)

@@ -54,7 +54,10 @@ function bracketShape({ bracket, anchors, columns, yOf }: BarScene, x: number): 
   const top = middle + 4 - ((bracket.lines.length - 1) * line) / 2
   const spans = bracket.lines.map((text, i) => svgNode('tspan', { x: left, y: top + i * line }, `${text} `))
   const lowest = yOf(anchors.length) - widthOf(bracket.lines.join(' ')) / 2
-  const sideways = { 'text-anchor': 'middle', transform: `translate(${left + 2} ${Math.min(middle, lowest)}) rotate(90)` }
+  const sideways = {
+    'text-anchor': 'middle',
+    transform: `translate(${left + 2} ${Math.min(middle, lowest)}) rotate(90)`,
+  }
   const text = bracket.lines.every((one) => left + widthOf(one) <= columns.width)
     ? svgNode('text', {}, spans)
     : svgNode('text', sideways, bracket.lines.join(' '))
