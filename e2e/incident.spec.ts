@@ -16,11 +16,11 @@ async function watch(mesoscope: Mesoscope, id: string): Promise<Overview> {
 }
 
 const row = (page: Page, text: RegExp): Locator => page.locator('[data-row]').filter({ hasText: text })
-const topOf = async (element: Locator): Promise<number> => (await element.locator('.target').boundingBox()).y
+const topOf = (element: Locator): Promise<number> => element.evaluate((own: SVGGElement) => own.getScreenCTM().f)
 
 for (const [id, cause, outcome, bars] of [
   ['dead-host', /the host dies/, /launch \/web × 3 on agent-2/, /× 3, down 86\ss/],
-  ['short-partition', /misses 2 pings/, /kill \/web × 3/, /6 alive 69\ss/],
+  ['short-partition', /2 pings to agent-1/, /kill \/web × 3/, /6 alive 69\ss/],
   ['rolling-upgrade', /run version 2/, /20\ss until the health check passes/, /3 of 4 serving 84\ss/],
   ['weights', /equal share ÷ weight: 0%/, /the split/, /builds × 8 and reports × 4/],
   ['declined-offers', /filter of 30\ss/, /launch report/, /waiting 18\ss/],
@@ -74,7 +74,7 @@ test('the keyboard moves across the open chapters, and expands a launch', async 
   await expect(tabStop).toHaveAccessibleName(/launch \/web × 3 on agent-2, \d+ collapsed steps/)
   await tabStop.press('Enter')
   await expect(row(page, /accepts agent-2/)).toBeVisible()
-  for (const text of [/× 3 unreachable/, /marks agent-1 unreachable/, /misses 5 pings/]) {
+  for (const text of [/× 3 unreachable/, /marks agent-1 unreachable/, /5 pings to agent-1/]) {
     await page.keyboard.press('ArrowUp')
     await expect(row(page, text)).toBeFocused()
     await expect(tabStop).toHaveText(text)

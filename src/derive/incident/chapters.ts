@@ -1,4 +1,5 @@
 /** Chooses the chapters of an incident, and the workloads whose processes it shows. */
+import { losesMessage } from '#model/actions/traits.ts'
 import { contestOf } from '../contest/contest.ts'
 import { isAlive } from '../history/instances.ts'
 import { workloadsUntil } from '../history/steps.ts'
@@ -71,8 +72,16 @@ function repairedChapter({ scan, current, period, result }: Situation): ChapterL
   return start.ordinal < change.ordinal ? mainAction(start.actions, log) : undefined
 }
 
+/** A launch draws its own lost message, so the chapter of the action that lost it would add nothing. */
+function showsLostMessage({ events }: ChapterLog, action: ChapterLog): boolean {
+  const lost = action.action && losesMessage(action.action) && action.events.find(({ kind }) => kind === 'lost')
+  return lost ? events.some(({ messages }) => messages.some((sent) => lost.messages.includes(sent))) : false
+}
+
 function lastAction({ scan, current, period, result }: Situation): ChapterLog | undefined {
-  const action = mainAction(period.change.actions, scan.chaptersById.get(current.id))
+  const log = scan.chaptersById.get(current.id)
+  const action = mainAction(period.change.actions, log)
+  if (action && log && showsLostMessage(log.root, action)) return undefined
   const [target, subject] = [action?.workload?.history, result?.subject]
   const isAboutOtherApp = target && target !== subject && !(subject && period.helped.includes(subject))
   return isAboutOtherApp ? undefined : action

@@ -120,14 +120,14 @@ function collapsed({ head, members, isLaunch, summary }: Group, wording: Wording
 export function foldRows(rows: readonly DiagramRow[], options: FoldOptions): readonly DiagramRow[] {
   const groups = new Groups()
   groupLaunches(groups, rows, options)
+  const isLeftover = ({ id }: DiagramRow): boolean => options.foldsRounds && id.includes('/unused-')
   const retriesId = groupRetries(groups, rows)
   for (const [index, row] of rows.entries()) {
     if (groups.byRow.has(row)) continue
     const confirmed = confirmedRow(row, rows.slice(0, index))
-    const isLeftover = options.foldsRounds && row.id.includes('/unused-')
-    const next = rows.find((one, k) => k > index && !isShortPause(one))
+    const next = rows.find((one, k) => k > index && one.shape !== 'pause' && !isLeftover(one))
     if (confirmed) groups.join(confirmed, [row])
-    else if (next && (isLeftover || (hasKind(row, 'offerWait') && isShortPause(row)))) groups.join(next, [row])
+    else if (next && (isLeftover(row) || (hasKind(row, 'offerWait') && isShortPause(row)))) groups.join(next, [row])
     else if (isLongPause(row)) groupPause(groups, row, rows.slice(index + 1), options)
   }
   for (const { members } of new Set(groups.byRow.values())) members.sort((a, b) => rows.indexOf(a) - rows.indexOf(b))

@@ -25,7 +25,11 @@ function resultOf({ document, pause }) {
 function deadHostWith(submission) {
   const { document, pause } = example('dead-host')
   const [{ atMs, framework }, ...rest] = document.actions
-  return resultOf({ document: { ...document, actions: [{ atMs, framework, ...submission }, ...rest] }, pause })
+  const agents = document.agents.map((agent) => ({
+    ...agent,
+    resources: 'cpus:4;mem:4096;disk:1000;ports:[31000-32000]',
+  }))
+  return resultOf({ document: { ...document, agents, actions: [{ atMs, framework, ...submission }, ...rest] }, pause })
 }
 
 function textOf({ plan: { pastWait }, open, bars }): string {

@@ -1,7 +1,8 @@
 /** Plans an incident for the room that the view has, and then applies what the user has expanded or selected. */
 import type { Words } from '#content/locales/words.ts'
+import type { Why } from '#model/explanation.ts'
 import { sum } from 'd3'
-import { openWaitAfter } from '../contents/contents.ts'
+import { contentsOf, openWaitAfter } from '../contents/contents.ts'
 import type { Contents } from '../contents/types.ts'
 import { pageOverviewOf } from '../contest/pageOverview.ts'
 import type { DiagramBody, DiagramRow } from '../diagram/types.ts'
@@ -12,8 +13,8 @@ import { scanOf } from '../overview/overview.ts'
 import { Phrases } from '../overview/phrases.ts'
 import { periodAt } from '../result/period.ts'
 import { isStuck } from '../result/subject.ts'
-import { appAt } from '../trace/seriesIndex.ts'
 import type { ViewOptions } from '../view.ts'
+import { isObstacle } from '../waits/causeClasses.ts'
 import { blockingOffer, incidentChapterIds, type Situation } from './chapters.ts'
 import { foldRows } from './fold.ts'
 import { openRows } from './openRows.ts'
@@ -83,10 +84,10 @@ export function showIncident(plan: IncidentPlan, choices: Choices): readonly Sho
     const revealedIds = revealed.map((record) => plain.slice(0, plain.count)[plain.indexOf(record)]?.id)
     const isRevealed = ({ id, records }: DiagramRow): boolean =>
       revealedIds.includes(id) || records.some((record) => matches?.has(record))
-    const keepsWaiting = ({ reason, completeOrdinal }: DiagramRow): boolean => {
-      const { framework = '', app } = chapter.owner ?? {}
-      const queued = app ? appAt(context.now.trace, framework, app, completeOrdinal)?.point.queued : 0
-      return reason !== undefined || (chapter.why !== null && Boolean(queued))
+    const keepsWaiting = (decline: DiagramRow): boolean => {
+      const isBlocked = chapter.why !== null && isObstacle(chapter.why as Why)
+      const contents = isBlocked ? contentsOf({ ...context.now, owner: chapter.owner }, decline) : null
+      return decline.reason !== undefined || (contents?.kind === 'decline' && Boolean(contents.unmet))
     }
     const options = { ...context, foldsRounds: folding === 'rounds', expanded: view.open, isRevealed, keepsWaiting }
     const rows = folding === 'none' ? unfolded : foldRows(unfolded, options)

@@ -53,8 +53,8 @@ export default {
   // Shares
   percent: '{n}%',
   role: 'role {name}',
-  'reason.share.dominant': 'lower dominant share: {own} < {other}',
-  'reason.share.weighted': 'lower share ÷ weight: {own} < {other}',
+  'reason.share.dominant': 'lower dominant share: {own}\u00a0<\u00a0{other}',
+  'reason.share.weighted': 'lower share ÷ weight: {own}\u00a0<\u00a0{other}',
   'reason.close.dominant': 'slightly lower dominant share: {own}',
   'reason.close.weighted': 'slightly lower share ÷ weight: {own}',
   'reason.tie.dominant': 'equal dominant shares: {own}',

@@ -51,7 +51,7 @@ export default {
   'gutter.decision': 'Decision',
   'gutter.launch': 'Launch',
   'gutter.status': 'Status',
-  'row.pings': '{agent} misses {count} pings',
+  'row.pings': '{count} pings to {agent}: no answer',
   'row.times': '{label}, {count} times',
   'row.filter': 'filter of {time}',
   'row.held': 'not answered',

@@ -25,9 +25,12 @@ function placesIn(area: HTMLElement): Places {
   const rows = [...area.querySelectorAll('[data-row]')].map(
     (element) => [placedRowOf(element).row.id, { element, y: yOf(element.firstElementChild ?? element) }] as const,
   )
-  const lines = [...area.querySelectorAll('[data-chapter] > button')].map(
-    (element) => [element.parentElement?.dataset['chapter'] ?? '', { element, y: yOf(element) }] as const,
-  )
+  const lines = [...area.querySelectorAll('[data-chapter] > button')].map((element) => {
+    const chapter = element.parentElement as HTMLElement
+    // Above the view, a sticky line rests at the end of its chapter.
+    const y = yOf(element) < 0 ? yOf(chapter) : yOf(element)
+    return [chapter.dataset['chapter'] ?? '', { element, y }] as const
+  })
   return new Map([...rows, ...lines])
 }
 
