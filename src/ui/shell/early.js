@@ -31,7 +31,7 @@ const hasUsedLab = readStored('mesoscope.lab') ?? readStored('mesoscope.branches
 const fragment = /^#?\/?$/.test(location.hash) ? (window.mesoscopeFile?.link ?? '') : location.hash
 const isStory = /^#\/story(\/|$)/.test(fragment)
 const isPlain = fragment === ''
-const isFirstVisit = isPlain && !hasUsedLab && !query.has('lesson')
+const isFirstVisit = isPlain && (window.mesoscopeFile || !hasUsedLab) && !query.has('lesson')
 const opens = !query.has('embed') && (isStory || isFirstVisit) ? 'story' : 'lab'
 dataset.opens = opens
 const preload = ([rel, href]) => {

@@ -156,7 +156,7 @@ export default {
 
   'share.title': 'Share this lesson',
   'share.link': 'Link to the lesson',
-  'share.notes': 'Include the speaker notes in the link',
+  'share.notes': 'Include the speaker notes in the link or web page',
   'share.holds': 'The link contains the whole lesson and its scenario. Nothing is sent to a server.',
   'share.pictures': 'Only the lesson file includes stored pictures. A link or a web page draws them again.',
   'share.fileWarning': 'The lesson file contains the original values, including any passwords.',

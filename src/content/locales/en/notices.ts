@@ -83,7 +83,7 @@ export default {
   'notice.keep.elsewhere':
     'This address works only in the browser that made it, because its scenario is private or too large for a link. Ask for a link from Share, or for the scenario file.',
   'notice.keep.gone':
-    'The run at this address is gone, because this file keeps changes only until you close or reload it. Showing the file’s original run.',
+    'The run at this address is gone, because this file keeps changes only until you close or reload it. Showing the file’s default run instead.',
   'notice.keep.leave': 'Leave and lose your changes? To keep them, cancel and use Share › Save as a web page.',
   'notice.keep.runs': 'Recent runs',
   'notice.keep.share': 'Share',

@@ -155,7 +155,7 @@ export default {
 
   'share.title': '分享这门课程',
   'share.link': '课程链接',
-  'share.notes': '在链接中包含演讲者备注',
+  'share.notes': '在链接或网页中包含演讲者备注',
   'share.holds': '链接包含整门课程及其场景，不会向服务器发送任何内容。',
   'share.pictures': '已保存的图片只包含在课程文件中；通过链接或网页打开时会重新绘制。',
   'share.fileWarning': '课程文件包含原始值，其中可能有密码。',

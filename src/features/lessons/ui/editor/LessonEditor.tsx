@@ -5,6 +5,7 @@ import type { Lesson } from '#model/lesson/document.ts'
 import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react'
 import { Tabs } from '#ui/widgets/Tabs.tsx'
 import { useApp } from '#ui/widgets/context.ts'
+import { STORES_WORK } from '#store/standalone.ts'
 import styles from './editor.module.css'
 import { EndingForm } from './EndingForm.tsx'
 import { Folded, TextField } from './fields.tsx'
@@ -28,7 +29,9 @@ function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
     <>
       <div className={styles.title}>
         <TextField of={lesson} field="title" onChange={change} name="lessonTitle" label={t('title')} isBare />
-        <small data-saving={saveStatus}>{saveStatus === 'new' ? '' : t(`saving.${saveStatus}`)}</small>
+        <small data-saving={saveStatus}>
+          {saveStatus === 'new' ? '' : t(`saving.${STORES_WORK ? saveStatus : 'inMemory'}`)}
+        </small>
       </div>
       {isBilingual ? <p className="muted">{t('bilingual')}</p> : null}
       {lesson.parts.length === 0 ? (

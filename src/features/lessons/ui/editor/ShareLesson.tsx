@@ -66,6 +66,9 @@ function ShareDialog({ lesson, onSaved }: { readonly lesson: Lesson; readonly on
     [shared, includesSecrets],
   )
   const fragment = useResolved(createFragment)
+  const hasNotes = lesson.parts.some(({ notes }) => notes)
+  // A web page without the notes does not save all of the author's work.
+  const onPageSaved = hasNotes && !includesNotes ? () => undefined : onSaved
   const [savingFormat, setSavingFormat] = useState<Format | null>(null)
   const pictureButton = (format: Format): ReactNode => (
     <Button aria-disabled={savingFormat !== null} onClick={() => setSavingFormat(savingFormat ?? format)}>
@@ -90,12 +93,10 @@ function ShareDialog({ lesson, onSaved }: { readonly lesson: Lesson; readonly on
       <Link
         label={t('share.link')}
         fragment={fragment}
-        webPage={{ fileName: `${lessonFileName(lesson)}.html`, createFragment, onSaved }}
+        webPage={{ fileName: `${lessonFileName(lesson)}.html`, createFragment, onSaved: onPageSaved }}
         note={t('share.holds')}
       />
-      {lesson.parts.some(({ notes }) => notes) ? (
-        <CheckField label={t('share.notes')} checked={includesNotes} onChange={setIncludesNotes} />
-      ) : null}
+      {hasNotes ? <CheckField label={t('share.notes')} checked={includesNotes} onChange={setIncludesNotes} /> : null}
       {lesson.parts.some(({ picture }) => picture) ? <p className="muted">{t('share.pictures')}</p> : null}
       {sharing.redacted.some(({ replaced }) => replaced.length > 0) ? <p>{t('share.fileWarning')}</p> : null}
       <p className="flex-wrap">
