@@ -46,7 +46,7 @@ describe('a launch that has reached its agent', () => {
       why: 'Starting',
       facts: { how: 'idle' },
       en: expect.stringMatching(/the executor on \S+ has not begun the task/),
-      zh: expect.stringContaining('执行器尚未开始执行该任务'),
+      zh: expect.stringContaining('执行器尚未开始执行任务'),
     })
   })
 

@@ -117,8 +117,10 @@ function isUnreachable(world: World, { agent = '', how, task, untilMs = 0 }: Why
       (id) => world.master.agentNames.get(id) === agent,
     ) && !recordOf(world, agent)
   if (how === 'missed') return !isAlive(world.view, task)
+  // A restarted master has no record of an agent for which it is still waiting.
+  const isAwaited = [...world.master.recovered.values()].some(({ name }) => name === agent)
   if (how === 'unreported' || how === 'justLost')
-    return !world.isReachable(agent) && !recordOf(world, agent) && unreachableSinceMs === null
+    return !world.isReachable(agent) && !isAwaited && !recordOf(world, agent) && unreachableSinceMs === null
   if (how === 'poweredOff' && isAlive(world.view, task)) return false
   if (how === undefined || how === 'launching' || how === 'poweredOff')
     return !world.isReachable(agent) && !isGivenUp && unreachableSinceMs === null
