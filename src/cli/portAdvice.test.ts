@@ -46,7 +46,9 @@ it.each([
   expect(text).toMatch(
     new RegExp(`It needs port ${port}, which .* public has the port, but only for role slave_public`),
   )
-  expect(text).toContain(`Offer port ${port} on private-1 (add it to --resources and restart the agent)`)
+  expect(text).toMatch(
+    new RegExp(`Offer port ${port} on private-1 .set ports:.*-32000. in --resources and restart the agent`),
+  )
   expect(await output('run --format summary', app)).toContain(`port ${port} is offered only for role slave_public`)
 })
 

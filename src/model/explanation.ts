@@ -88,10 +88,12 @@ export interface Failures extends AppFailures {
 }
 
 export interface AssumedCluster {
-  readonly name: 'DC/OS'
+  readonly name: 'DC/OS' | 'BCS'
   /** The app's fixed host ports that are outside the default range of a Mesos agent. */
   readonly nonDefaultPorts: readonly number[]
 }
+
+export type AssumedCheck = 'health' | 'readiness' | 'bcsHealth'
 
 export interface Findings {
   /** The time that is explained. */
@@ -123,6 +125,8 @@ export interface Findings {
   readonly failedInDump?: number
   /** Set if the app counts as running on the assumption that its command, which is not simulated, does not end. */
   readonly assumesRunning?: true
+  /** The checks of a running app that are assumed to pass, because the scenario does not say when they do. */
+  readonly assumedChecks?: readonly AssumedCheck[]
   /** Set if the agents are the default ones, which an app gets when it is imported without a cluster. */
   readonly assumedCluster?: AssumedCluster
   /** How many offers each of Marathon's checks has processed and declined since the launch began. */

@@ -81,7 +81,7 @@ describe('an app that is too large', () => {
 it('names the role for which the ports are reserved', () => {
   const agent = { id: 'a', resources: 'cpus:4;mem:4096;ports(search):[31000-31500]' }
   const { en } = answerAt(cluster([agent], [web({})], frameworks(marathon({ role: 'books' }))), 60, WEB)
-  expect(en).toContain('a has enough resources, but only for role search. Marathon has role books.')
+  expect(en).toContain('It has role books. a has enough resources, but only for role search.')
 })
 
 it('counts instances that fail their checks as running', () => {

@@ -24,7 +24,7 @@ const SAFEGUARD_BY_KIND: Readonly<Partial<Record<FixKind, Safeguard>>> = {
 
 function safeguardOf({ does, facts }: FixLabel): Safeguard | undefined {
   if (facts['loses'] === 'volumes') return 'volumes'
-  if (does === 'dropConstraint' && /^\S+ (?:UNIQUE|GROUP_BY|MAX_PER)\b/i.test(String(facts['constraint'])))
+  if (does === 'dropConstraint' && /^\S+ (?:UNIQUE|GROUP_?BY|MAX_?PER)\b/i.test(String(facts['constraint'])))
     return 'spread'
   if (does === 'leaveOut' && facts['key'] === 'healthChecks') return 'healthCheck'
   if (does === 'leaveOut' && facts['key'] === 'readinessChecks') return 'readinessCheck'

@@ -2,7 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
 import { TestCluster } from '#live/cluster.fixture.ts'
-import { DCOS_CLUSTER } from '#model/import/dcos.ts'
+import { BCS_CLUSTER, DCOS_CLUSTER } from '#model/import/dcos.ts'
+import { withProcesses } from '#model/import/processes.ts'
 import { submitOf, withSubmits } from '#model/import/submits.ts'
 import { shellForEach } from '../shell.fixture.ts'
 import { isSameScenario } from './sameScenario.ts'
@@ -30,4 +31,10 @@ it('matches a stored post with its fragments and earlier versions, but not one w
   const imported = (...apps) => withSubmits(DCOS_CLUSTER, apps.map(submitOf))
   expect(isSameScenario(imported(APP), imported({ ...APP, cpus: 1 }, APP, { instances: 4 }))).toBe(true)
   expect(isSameScenario(imported(APP), imported(APP, { ...APP, id: '/db' }))).toBe(false)
+})
+
+it.each([BCS_CLUSTER, DCOS_CLUSTER])('matches a stored $title cluster whose agents have no InnerIP', (cluster) => {
+  const imported = (name) => withProcesses(cluster, [{ kind: 'process', metadata: { name } }])
+  const stored = { ...imported('lobby'), agents: cluster.agents }
+  expect([isSameScenario(imported('lobby'), stored), isSameScenario(imported('other'), stored)]).toEqual([true, false])
 })

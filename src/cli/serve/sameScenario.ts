@@ -1,11 +1,17 @@
 /** Decides whether a state file belongs to the scenario or the apps that `serve` is given. */
 import { sameJson } from '#base/json.ts'
-import { DCOS_FLAGS } from '#model/import/dcos.ts'
+import { BCS_CLUSTER, DCOS_FLAGS } from '#model/import/dcos.ts'
 import { listDefinitions } from '#model/import/members.ts'
+import { expandAgent } from '#model/scenario/agent.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
 
-const agentsWithoutFlags = ({ agents }: ScenarioDocument) => agents.map(({ flags: _flags, ...agent }) => agent)
+/** Leaves out what releases differ in: the agents' flags, and the `InnerIP` that they get for BCS processes. */
+function comparableAgents({ agents }: ScenarioDocument) {
+  return agents
+    .flatMap(expandAgent)
+    .map(({ flags: _flags, attributes, ...agent }) => ({ ...agent, attributes: { ...attributes, InnerIP: '' } }))
+}
 
 const processesOf = ({ actions = [] }: ScenarioDocument) => actions.flatMap((action) => action['process'] ?? [])
 
@@ -22,7 +28,7 @@ function hasSameApps(requested: ScenarioDocument, stored: ScenarioDocument): boo
   const [wanted, present] = [definitionsOf(requested), definitionsOf(stored)]
   const wantedIds = new Set(wanted.map(({ id }) => id))
   return (
-    sameJson(agentsWithoutFlags(requested), agentsWithoutFlags(stored)) &&
+    sameJson(comparableAgents(requested), comparableAgents(stored)) &&
     sameJson(processesOf(requested), processesOf(stored)) &&
     present.every(({ id }) => wantedIds.has(id)) &&
     wanted.every(({ id, document }) => present.some((one) => one.id === id && sameJson(one.document, document)))
@@ -30,6 +36,6 @@ function hasSameApps(requested: ScenarioDocument, stored: ScenarioDocument): boo
 }
 
 export function isSameScenario(requested: ScenarioDocument, stored: ScenarioDocument): boolean {
-  const isMadeFromApps = requested.master === DCOS_FLAGS.master
+  const isMadeFromApps = requested.master === DCOS_FLAGS.master || requested.frameworks === BCS_CLUSTER.frameworks
   return printScenario(requested) === printScenario(stored) || (isMadeFromApps && hasSameApps(requested, stored))
 }

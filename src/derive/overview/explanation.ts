@@ -22,6 +22,7 @@ import { frameworkName } from '../text/names.ts'
 import { hasForecast, nextText, withoutFixText } from '../text/nextText.ts'
 import {
   assumedClusterText,
+  assumptionTexts,
   type Formats,
   obstaclesText,
   whyText,
@@ -40,7 +41,7 @@ export function explanationLines(
   const hasWaitBegun = findings.since !== null
   return nonEmptyTexts([
     statusText(words, subject, name, findings),
-    findings.assumesRunning && words.say(words.sentencesOf('why').assumesRunning, {}),
+    ...assumptionTexts(words, findings),
     // The cause leaves out Mesos' failure message, because the sentences about the failures quote it.
     findings.why && whyText(words, findings.why, factsWithoutFailureMessage(findings), framework),
     obstaclesText(words, findings), // All unmet needs on the agent that comes closest.

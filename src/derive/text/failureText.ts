@@ -7,9 +7,16 @@ import type { Formats } from './whyText.ts'
 type Key = keyof TextsOf<'why'>
 
 /** The conclusion for an app that no setting can cure. */
-export function brokenText(words: Formats, { kind }: Failures): string {
+export function brokenText(words: Formats, { kind, container }: Failures): string {
+  if (kind === 'fetch' && container) return words.say(words.sentencesOf('why')['broken.artifacts'], { container })
   const hasOwnText = kind === 'pull' || kind === 'fetch' || kind === 'health' || kind === 'finished'
   return words.say(words.sentencesOf('why')[hasOwnText ? (`broken.${kind}` as const) : 'broken'], {})
+}
+
+function causeKey(words: Formats, { kind, wasHealthy, container }: Failures): Key {
+  const key = `failure.${wasHealthy ? 'turnedUnhealthy' : kind}` as const
+  const forContainer = `${key}.container`
+  return container && forContainer in words.sentencesOf('why') ? (forContainer as Key) : key
 }
 
 function failureCountKey({ reported, launched, count }: Failures): Key {
@@ -33,7 +40,8 @@ export function failureSentences(
   const say = (key: Key, params: Params = {}): string => words.say(words.sentencesOf('why')[key], params)
   const { count, kind, state, message, broken } = failures
   const timeoutSeconds = Number(facts['timeoutMs'] ?? 0) / 1000 // Only the texts about a time limit use it.
-  const cause = say(`failure.${failures.wasHealthy ? 'turnedUnhealthy' : kind}`, {
+  const cause = say(causeKey(words, failures), {
+    container: failures.container ?? '',
     s: timeoutSeconds,
     ran: words.number(failures.ranMs / 1000, 1),
   })

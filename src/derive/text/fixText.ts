@@ -56,9 +56,18 @@ function addedAgentText(words: NamingFormats, facts: FixFacts): string {
   })
 }
 
+/** `front=mem:512, search=mem:1024` becomes "Request 512 MB for front and 1 GB for search". */
+function requestsText(words: NamingFormats, parts: string): string {
+  const requests = Array.from(parts.matchAll(/(.*?)=([\w:;.]+)(?:, |$)/g), ([, name = '', resources = '']) =>
+    say(words, 'requestOf', { name, amount: capacityText(words, resources) }),
+  )
+  return say(words, 'fix.ask', { amount: words.list(requests) })
+}
+
 function partText(words: NamingFormats, { does, facts }: FixLabel): string {
   // "Add an empty agent like agent-1" is an ordinary text. Any other new agent is described by a list of features.
   if (does.startsWith('addAgent') && does !== 'addAgentLike') return addedAgentText(words, facts)
+  if (does === 'ask' && facts['parts']) return requestsText(words, String(facts['parts']))
   const texts: Readonly<Record<string, Sentence>> = words.sentencesOf('fixes')
   const variant = facts['how']
   const template = texts[`fix.${does}.${variant}`] ?? texts[`fix.${does}`] ?? does

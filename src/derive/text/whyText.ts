@@ -150,8 +150,17 @@ export function obstaclesText(words: NamingFormats, { closest }: Pick<Findings, 
   return whyTranslator(words)('obstacles', { agent, count: misfits.length, all })
 }
 
-export function assumedClusterText(words: Formats, { nonDefaultPorts }: AssumedCluster): string {
+export function assumptionTexts(words: Formats, { assumesRunning, assumedChecks = [] }: Findings): readonly string[] {
   const say = whyTranslator(words)
+  return [
+    ...(assumesRunning ? [say('assumesRunning')] : []),
+    ...assumedChecks.map((check) => say(`assumedCheck.${check}`)),
+  ]
+}
+
+export function assumedClusterText(words: Formats, { name, nonDefaultPorts }: AssumedCluster): string {
+  const say = whyTranslator(words)
+  if (name === 'BCS') return say('assumedCluster.bcs')
   const ports = { count: nonDefaultPorts.length, ports: words.list(nonDefaultPorts.map(String)) }
   return [say('assumedCluster'), ...(ports.count > 0 ? [say('assumedCluster.ports', ports)] : [])].join(words.gap)
 }

@@ -7,17 +7,22 @@ import { UNKNOWN_COMMAND } from '#model/secrets/placeholders.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
-export interface AppDocument {
+interface AppDocument {
+  /** Set for a pod's container. */
+  readonly name?: string
   readonly cmd?: string | null
   readonly args?: readonly string[]
   readonly env?: Readonly<Record<string, unknown>>
   readonly healthChecks?: readonly { readonly gracePeriodSeconds?: number }[]
+  readonly readinessChecks?: readonly object[]
 }
 
 interface PodDocument {
   readonly environment?: AppDocument['env']
   readonly containers: readonly {
     readonly environment?: AppDocument['env']
+    readonly name: string
+    readonly healthCheck?: { readonly gracePeriodSeconds?: number }
     readonly image?: object
     readonly exec?: {
       readonly command: { readonly shell?: string; readonly argv?: readonly string[] }
@@ -64,19 +69,30 @@ export function hasUnsimulatedCommand(appState: AppPoint): boolean {
     .some((command) => command !== UNKNOWN_COMMAND && isAssumedEndless(command))
 }
 
-function processesOf({ app: definition }: AppPoint): readonly AppDocument[] {
+/** The app, or the container that caused a pod's last failure. Undefined if the pod failed as a whole. */
+export function failedProcess(appState: AppPoint): AppDocument | undefined {
+  return processesOf(appState).find(({ name }) => name === appState.failures?.container)
+}
+
+export function processesOf({ app: definition }: AppPoint): readonly AppDocument[] {
   const pod = embeddedPod(definition) as PodDocument | null
   if (!pod) return [definition ?? {}]
-  return pod.containers.map(({ environment, exec, image }) => {
+  return pod.containers.map(({ name, environment, exec, image, healthCheck }) => {
     const { shell = null, argv = [] } = exec?.command ?? {}
     // Without an image, Mesos runs `argv` only with `overrideEntrypoint`. Otherwise the task fails, like `exit 1`.
     const cmd = shell ?? (image || exec?.overrideEntrypoint ? null : 'exit 1')
-    return { cmd, args: argv, env: { ...pod.environment, ...environment } }
+    return {
+      name,
+      healthChecks: healthCheck ? [healthCheck] : [],
+      cmd,
+      args: argv,
+      env: { ...pod.environment, ...environment },
+    }
   })
 }
 
 /** Reads the command, the environment variables that script a simulated process, and `failLaunches` actions. */
-function behaviorOf({ scenario, at }: TraceMoment, id: string, process: AppDocument): Behavior {
+export function behaviorOf({ scenario, at }: TraceMoment, id: string, process: AppDocument): Behavior {
   const textVariables = Object.entries(process.env ?? {}).filter(
     (entry): entry is [string, string] => typeof entry[1] === 'string',
   )

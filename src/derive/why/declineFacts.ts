@@ -6,6 +6,8 @@
  * not meet. `agents` are those that the sentence is about, usually the active ones; `search.agentFits` has them all.
  */
 import { rollups } from 'd3'
+import { alternativesText } from '#model/bcs/constraintEntry.ts'
+import type { ConstraintEntry } from '#model/bcs/process.ts'
 import { fieldAttribute } from '#model/marathon/constraints.ts'
 import { acceptedResources, constraintText, ordinaryMilli, insufficientScalars } from '#model/demand.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
@@ -20,6 +22,7 @@ import { stepAt } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
 import { sitesOfAgents } from './agentSnapshots.ts'
 import { executorShare } from './processDemand.ts'
+import { processSubmission } from './processSubmission.ts'
 import {
   acceptingAnyRole,
   allocatableToRoles,
@@ -156,10 +159,10 @@ function bestAgentFacts(reason: NoMatchReason, agents: readonly AgentFit[]): Why
   return { agent: best.snapshot.agent, needed, offered, ...(disk && { disk }) }
 }
 
-/** The closest agent among those that have enough of the missing resource. `near` is what that agent lacks instead. */
+/** The closest agent that has enough of the missing resource, and only one other obstacle: `near`. */
 function nearMissFacts(shortage: NoMatchReason, agents: readonly AgentFit[]): WhyFacts | null {
   const [closest] = agents
-    .filter((fit) => !misfitFor(fit, shortage) && !misfitFor(fit, 'UnfulfilledRole'))
+    .filter((fit) => hasOneMisfit(fit) && !misfitFor(fit, shortage) && !misfitFor(fit, 'UnfulfilledRole'))
     .sort(byShortfall)
   const misfit = closest && misfitsOf(closest)[0]
   if (!misfit) return null
@@ -193,7 +196,7 @@ function occupantFacts(search: FitSearch, agents: readonly AgentFit[]): WhyFacts
 }
 
 /** `unaccepted`: an agent on which the instance would fit if the app accepted the role of its resources. */
-function unacceptedRoleFacts({ misfitsOn, demand }: FitSearch, agents: readonly AgentFit[]): WhyFacts {
+export function unacceptedRoleFacts({ misfitsOn, demand }: FitSearch, agents: readonly AgentFit[]): WhyFacts {
   const found = agents.find(({ snapshot, ifOffersReturn: { free } }) => {
     const hasUnacceptedRole = free.some(({ role }) => demand.acceptedRoles?.includes(role) === false)
     return hasUnacceptedRole && misfitsOn(snapshot, free, acceptingAnyRole(demand)).length === 0
@@ -209,10 +212,14 @@ export function unmetNeedsFacts(agents: readonly AgentFit[]): WhyFacts {
   const shortages = new Map<string, Misfit>()
   const constraints = new Set<string>()
   // Greedy: agents with few misfits leave the least choice, so they come first.
-  for (const fit of agents.toSorted((a, b) => misfitsOf(a).length - misfitsOf(b).length)) {
+  const isExcluded = (fit: AgentFit): number => Number(unmetConstraintsOf(fit) !== '')
+  for (const fit of agents.toSorted(
+    (a, b) => misfitsOf(a).length - misfitsOf(b).length || isExcluded(a) - isExcluded(b),
+  )) {
     const isRuledOut = misfitsOf(fit).some(({ reason }) => shortages.has(reason))
     if (isRuledOut) continue
-    const shortage = misfitsOf(fit).find(isShortage)
+    // An agent that a constraint rules out adds no further resource to the list.
+    const shortage = (shortages.size === 0 || unmetConstraintsOf(fit) === '') && misfitsOf(fit).find(isShortage)
     if (shortage) shortages.set(shortage.reason, shortage)
     else for (const constraint of unmetConstraintsOf(fit).split(', ').filter(Boolean)) constraints.add(constraint)
   }
@@ -237,13 +244,29 @@ export function withheldFacts(search: FitSearch, resource: ScalarName, bestOffer
   return { withheld: agent, ...(isReserved && { reservedOn: agent }) }
 }
 
-/** If a constraint asks for a value that no agent has: its field, and the values that the agents do have. */
-function missingValueFacts({ demand, moment, agentFits }: FitSearch): WhyFacts {
-  const unmetByAll = demand.constraints
+/** The field of a constraint that asks for a value that no agent has. */
+function unmetMarathonField({ demand, agentFits }: FitSearch): string | undefined {
+  return demand.constraints
     .filter(({ operator, value }) => value && ['CLUSTER', 'IS', 'LIKE'].includes(operator))
-    .find((rule) => agentFits.every((fit) => listsConstraint(unmetConstraintsOf(fit), constraintText(rule))))
-  if (!unmetByAll) return {}
+    .find((rule) => agentFits.every((fit) => listsConstraint(unmetConstraintsOf(fit), constraintText(rule))))?.field
+}
+
+/** The attribute of a constraint that rules out every agent. BCS reports only the first that an agent fails. */
+function unmetBcsField({ moment, workload, agentFits }: FitSearch): string | undefined {
+  const constraints = processSubmission(moment.scenario, workload.appState?.id ?? '', moment.at)?.spec.constraint
+  const unmet = constraints?.find((entries) =>
+    agentFits.every((fit) => unmetConstraintsOf(fit) === alternativesText(entries)),
+  )
+  const dependsOnValue = ({ name, operate }: ConstraintEntry): boolean =>
+    name === 'hostname' ? operate === 'CLUSTER' || operate === 'LIKE' : operate !== 'EXCLUDE'
+  return unmet?.find(dependsOnValue)?.name
+}
+
+/** If no agent has a value that a constraint allows: its field, and the values that the agents do have. */
+function missingValueFacts(search: FitSearch): WhyFacts {
+  const { moment, workload, agentFits } = search
+  const field = workload.kind === 'bcs' ? unmetBcsField(search) : unmetMarathonField(search)
+  if (field === undefined) return {}
   const sites = agentFits.map(({ snapshot }) => snapshot.site)
-  const values = distinctFieldValues(unmetByAll.field, sites, hostnamesAt(moment.scenario, moment.at))
-  return { field: unmetByAll.field, values: shortList(values) }
+  return { field, values: shortList(distinctFieldValues(field, sites, hostnamesAt(moment.scenario, moment.at))) }
 }

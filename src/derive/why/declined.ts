@@ -14,6 +14,7 @@ import {
   preferActiveAgents,
   fitsIfOffersReturn,
   fitsWhenEmpty,
+  isOpenToRoles,
   type FitSearch,
   type AgentFit,
 } from './search.ts'
@@ -51,7 +52,10 @@ function isOnlyTooSmallOrBusy(search: FitSearch, fit: AgentFit): boolean {
  * stay if there are no others, or if accepting their role would help and more room on the others would not.
  */
 function relevantAgents(search: FitSearch, fits: readonly AgentFit[]): readonly AgentFit[] {
-  const inAcceptedRole = fits.filter((fit) => !roleMisfitOf(fit))
+  // An agent that is wholly reserved for another role offers nothing, and so has no role misfit.
+  const isOffered = ({ snapshot }: AgentFit) =>
+    snapshot.total.some(({ role }) => isOpenToRoles(search.workload.roles, role))
+  const inAcceptedRole = fits.filter((fit) => !roleMisfitOf(fit) && isOffered(fit))
   if (inAcceptedRole.length === 0) return fits
   const hasOnlyRoleMisfit = (fit: AgentFit) => roleMisfitOf(fit) && independentMisfits(search, fit).length === 1
   if (!fits.some(hasOnlyRoleMisfit)) return inAcceptedRole

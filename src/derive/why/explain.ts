@@ -12,7 +12,7 @@ import { STUCK_MS } from '../history/thresholds.ts'
 import { appAt, servingConditionSince } from '../trace/seriesIndex.ts'
 import { formatDemand } from '#model/demand.ts'
 import { assumedClusterOf } from './assumedCluster.ts'
-import { hasUnsimulatedCommand } from './behavior.ts'
+import { assumptionsOf } from './assumptions.ts'
 import { failureFacts, failuresAt } from './failures.ts'
 import { forgottenAppFacts } from './forgetting.ts'
 import { isWaiting } from './instances.ts'
@@ -51,13 +51,12 @@ export function explain<S extends Subject>(moment: TraceMoment, subject: S): Exp
   const fromImport = { ...(failedInDump > 0 && { failedInDump }), ...(assumedCluster && { assumedCluster }) }
   if (!pending) return { ...subject, ...explainMissing(moment, subject), ...fromImport }
   const findings = explainExisting(moment, subject, pending)
-  const { appState, kind, serving } = pending
-  const isWell = 'app' in subject && kind === 'marathon' && serving > 0 && !findings.waiting && !findings.failures
+  const isWell = 'app' in subject && pending.serving > 0 && !findings.waiting && !findings.failures
   return {
     ...subject,
     ...findings,
     ...fromImport,
-    ...(isWell && appState && hasUnsimulatedCommand(appState) && { assumesRunning: true }),
+    ...(isWell && assumptionsOf(moment, pending)),
   }
 }
 

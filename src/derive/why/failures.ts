@@ -9,7 +9,7 @@ import { type AppSnapshot, servingConditionSince } from '../trace/seriesIndex.ts
 import type { TraceMoment } from '../trace/moment.ts'
 import { importedFacts, importedFailure } from './reported.ts'
 import { agentsStartedBy } from './agentSnapshots.ts'
-import { type AppDocument, type Behavior, instanceBehavior } from './behavior.ts'
+import { type Behavior, behaviorOf, failedProcess, processesOf, instanceBehavior } from './behavior.ts'
 
 const OOM_KILL_EXIT_CODE = 137
 /** Marathon measures a task's run time between two status updates, and the first may be late. */
@@ -70,8 +70,10 @@ function stateAfterHealthKill(moment: TraceMoment, framework: string, { id, fail
 export function failuresAt(moment: TraceMoment, framework: string, appState: AppPoint): Failures | null {
   const failures = appState.failures ?? importedFailure(moment, appState.id)
   if (!failures) return null
+  const process = failedProcess(appState)
+  const behavior = process ? behaviorOf(moment, appState.id, process) : instanceBehavior(moment, appState)
   // An app is broken if its program, image or files are at fault, so that no setting can cure it.
-  const broken = !failures.reported && !failures.wasHealthy && isScripted(failures, instanceBehavior(moment, appState))
+  const broken = !failures.reported && !failures.wasHealthy && isScripted(failures, behavior)
   const state = stateAfterHealthKill(moment, framework, appState) ?? failures.state
   return { ...failures, state, looping: isCrashLooping(moment, { framework, point: appState }), broken }
 }
@@ -86,7 +88,8 @@ function timeoutFacts(moment: TraceMoment, framework: string, appState: AppPoint
   const { kind, agent, wasHealthy, timeoutMs } = failures
   if (kind === 'register') return registrationTimeoutFacts(moment, agent)
   if (kind === 'health' && !wasHealthy) {
-    const [check] = ((appState.app ?? {}) as AppDocument).healthChecks ?? []
+    const [check] =
+      failedProcess(appState)?.healthChecks ?? processesOf(appState).flatMap((one) => one.healthChecks ?? [])
     return { timeout: 'gracePeriodSeconds', timeoutMs: (check?.gracePeriodSeconds ?? 0) * 1000 }
   }
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)

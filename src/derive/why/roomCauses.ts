@@ -9,7 +9,7 @@ import { withoutLabels } from '#model/reservations.ts'
 import { withoutVolumes, addResources, formatMilli, type Resource, type Resources } from '#model/resources.ts'
 import { SCALARS, type ScalarName } from '#model/shortages.ts'
 import { declinedOffersCause } from './declined.ts'
-import { missingPortFacts, unmetNeedsFacts, withheldFacts } from './declineFacts.ts'
+import { missingPortFacts, unacceptedRoleFacts, unmetNeedsFacts, withheldFacts } from './declineFacts.ts'
 import { windowFacts } from './maintenance.ts'
 import { demandOfMany } from './packing.ts'
 import {
@@ -97,7 +97,8 @@ function agentsUnavailable(search: FitSearch): Cause | null {
 function otherRole(search: FitSearch): Cause | null {
   if (search.agentFits.some(canTakeInstance)) return null
   const snapshot = search.agentFits.find((fit) => isActive(fit) && needsOtherRoles(search, fit))?.snapshot
-  if (!snapshot) return null
+  // If the app declines resources that it is offered, its accepted roles are the nearer cause.
+  if (!snapshot || unacceptedRoleFacts(search, search.agentFits.filter(isActive)).unaccepted) return null
   const { roles } = search.workload
   const { agent, freeInAnyRole, held: offeredToOthers } = snapshot
   const unused = addResources(freeInAnyRole, offeredToOthers)

@@ -36,6 +36,14 @@ describe('/v2/pods', () => {
     expect(live.ask('GET', '/v2/pods/pair').status).toBe(404)
   })
 
+  it('refuses too many instances, and goes on', () => {
+    const huge = { ...POD, scaling: { kind: 'fixed', instances: 1_000_000 } }
+    expect(live.ask('POST', '/v2/pods', { ...huge, id: '/huge' }).status).toBe(422)
+    expect(live.json('PUT', '/v2/pods/pair', huge).details[0].errors[0]).toContain('at most 100000 instances')
+    wait()
+    expect(get('/v2/pods/::status')).toMatchObject([{ id: '/pair', status: 'STABLE' }])
+  })
+
   it('lists no instance that was never launched', () => {
     live.ask('POST', '/v2/pods', { id: '/big', containers: [{ ...containers[0], resources: { cpus: 999, mem: 32 } }] })
     wait()

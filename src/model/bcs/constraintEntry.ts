@@ -39,3 +39,17 @@ export function canCompare({ name, operate }: ConstraintEntry, value: string): b
   const type = name !== 'hostname' && isScalarAttribute(value) ? 'scalar' : 'text'
   return (OPERATORS[operate].attribute ?? type) === type
 }
+
+export function operandsOf({ type, set, text }: ConstraintEntry): readonly string[] {
+  return text && (type === OPERAND_TYPES.text || !set) ? [text.value] : (set?.item ?? [])
+}
+
+function entryText(entry: ConstraintEntry, separator: string): string {
+  const values = entry.scalar ? [entry.scalar.value] : operandsOf(entry)
+  return [entry.name, entry.operate, ...(values.length > 0 ? [values.join('|')] : [])].join(separator)
+}
+
+/** `rack:CLUSTER:a|b or zone:UNIQUE` */
+export function alternativesText(entries: readonly ConstraintEntry[], separator = ':'): string {
+  return entries.map((entry) => entryText(entry, separator)).join(' or ')
+}

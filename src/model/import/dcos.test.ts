@@ -2,8 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { nextAgent } from '#derive/additions.ts'
 import { cluster, read, submit } from '#derive/overview/chapters.fixture.ts'
 import { scenarioOf } from '#derive/overview/overview.fixture.ts'
-import { DCOS_CLUSTER, DCOS_FLAGS, dcosClusterOf } from './dcos.ts'
-import { BCS_CLUSTER } from './processes.ts'
+import { BCS_CLUSTER, DCOS_CLUSTER, DCOS_FLAGS, dcosClusterOf } from './dcos.ts'
 
 const AGENT = { id: 'a', resources: 'cpus:4;mem:4096' }
 const onDcos = (actions, untilMs, agent = AGENT) => read({ ...dcosClusterOf([agent]), actions, untilMs })

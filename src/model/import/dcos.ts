@@ -39,7 +39,7 @@ export const DCOS_FLAGS = {
   } satisfies MarathonDocument['flags'],
 } as const
 
-export const PRIVATE_AGENTS: AgentDocument = {
+const PRIVATE_AGENTS: AgentDocument = {
   id: 'private',
   count: 5,
   resources: 'cpus:4;mem:16384;disk:40000;ports:[1025-2180,2182-3887,3889-5049,5052-8079,8082-8180,8182-32000]',
@@ -64,3 +64,11 @@ export function dcosClusterOf(agents: readonly AgentDocument[]): ScenarioDocumen
 }
 
 export const DCOS_CLUSTER = dcosClusterOf([PRIVATE_AGENTS, PUBLIC_AGENT])
+
+/** The default cluster for processes without apps: agents of the size of DC/OS' private ones, with Mesos' defaults. */
+export const BCS_CLUSTER: ScenarioDocument = {
+  version: 1,
+  title: 'BCS',
+  agents: [{ ...PRIVATE_AGENTS, id: 'agent' }],
+  frameworks: [{ id: 'bcs', kind: 'bcs' }],
+}

@@ -1,15 +1,22 @@
 /** Submits imported Process documents to a scenario's BCS scheduler. */
+import { sameJson } from '#base/json.ts'
+import { expandAgent } from '../scenario/agent.ts'
 import type { Action, JsonDocument, ScenarioDocument } from '../scenario/document.ts'
-import { PRIVATE_AGENTS } from './dcos.ts'
+import { BCS_CLUSTER, DCOS_CLUSTER } from './dcos.ts'
 import type { RecognisedFile } from './recognise.ts'
 import { FIRST_SUBMIT_MS } from './submits.ts'
 
-/** The default cluster for processes without apps: agents of the size of DC/OS' private ones, with Mesos' defaults. */
-export const BCS_CLUSTER: ScenarioDocument = {
-  version: 1,
-  title: 'BCS',
-  agents: [{ ...PRIVATE_AGENTS, id: 'agent' }],
-  frameworks: [{ id: 'bcs', kind: 'bcs' }],
+/**
+ * Gives each agent of a default cluster its own `InnerIP`. Every BCS agent has this attribute, and constraints often
+ * use it. Source: offerpool.go, which declines the offers of an agent without it.
+ */
+function withInnerIps(document: ScenarioDocument): ScenarioDocument {
+  const isDefault = [BCS_CLUSTER, DCOS_CLUSTER].some(({ agents }) => sameJson(agents, document.agents))
+  if (!isDefault) return document
+  const agents = document.agents
+    .flatMap(expandAgent)
+    .map((agent, k) => ({ ...agent, attributes: { ...agent.attributes, InnerIP: `192.0.2.${k + 1}` } }))
+  return { ...document, agents }
 }
 
 export function processesIn(files: readonly RecognisedFile[]): readonly JsonDocument[] {
@@ -29,7 +36,7 @@ export function withProcesses(document: ScenarioDocument, processes: readonly Js
     process,
   }))
   return {
-    ...document,
+    ...withInnerIps(document),
     frameworks: existing ? frameworks : [...frameworks, { id: framework, kind: 'bcs' }],
     actions: [...submits, ...actions],
   }

@@ -244,6 +244,8 @@ export interface AppFailures {
   readonly ranMs: number
   /** Set if the task was killed for its health checks after it had passed them. */
   readonly wasHealthy?: true
+  /** For a pod: the container that failed. Absent if the instance failed as a whole. */
+  readonly container?: string
   /** For an overdue launch: the timeout after which Marathon gave it up. */
   readonly timeoutMs?: number
   /** Set if a real Marathon reported the failure, and it did not happen in the run. */

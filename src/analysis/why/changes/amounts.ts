@@ -4,8 +4,10 @@
  * A misfit is a need that an agent does not meet. `settings` has the app's values and their paths in the scenario, and
  * `podPath` is set only for a pod. Amounts named `…Milli` are in thousandths of a CPU or of a MB.
  */
+import { pushTo } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
 import { executorShare } from '#derive/why/processDemand.ts'
+import type { FixFacts } from '#model/fixes.ts'
 import type { DiskNeed } from '#model/marathon/disks.ts'
 import { formatMilli, quantities, resourcesOf, toMilli } from '#model/resources.ts'
 import { SCALARS, type ScalarName, insufficientResource } from '#model/shortages.ts'
@@ -14,7 +16,7 @@ import { type WaitProblem, type Change, combineChanges, makeChange } from './cha
 import type { AppSettings } from './settings.ts'
 import { largestRequestForAll } from './largestRequest.ts'
 import { shrinkContainers } from './pod.ts'
-import { setValueOp } from './patchOps.ts'
+import { type LoweredRequest, setValueOp } from './patchOps.ts'
 import { stopFirst } from './upgrades.ts'
 
 /** No demand is lowered below this fraction. Few CPUs only slow a program down, but too little memory kills it. */
@@ -60,23 +62,33 @@ export function lowerDemandToFit(problem: WaitProblem, freeText: string): readon
   if (shortages.length === 1 && firstShortage.name === 'disk' && settings && volumesOf(settings).length > 0)
     return shrinkLargestVolume(problem, settings, (firstShortage.neededMilli - firstShortage.freeMilli) / 1000)
   if (shortages.some(({ name, neededMilli, freeMilli }) => freeMilli < neededMilli * MIN_FRACTIONS[name])) return []
-  const operations = shortages.map(({ name, neededMilli, freeMilli }) =>
-    lowerAmount(problem, name, neededMilli, freeMilli),
+  const requests = shortages.map(({ name, neededMilli, freeMilli }) =>
+    lowerAmount(problem, name, neededMilli, freeMilli).map((request) => ({ ...request, name })),
   )
-  if (operations.some(({ length }) => length === 0)) return []
+  if (requests.some(({ length }) => length === 0)) return []
   const cost = shortages.reduce((sum, { neededMilli, freeMilli }) => sum + 1 - freeMilli / neededMilli, 0)
   // The label has what the user writes, which leaves out the executor's part.
   const resources = shortages
     .map(({ name, freeMilli }) => `${name}:${formatMilli(freeMilli - toMilli(executorShare(workload, name)))}`)
     .join(';')
-  return [makeChange(operations.flat(), 'ask', { resources }, { cost })]
+  const operations = requests.flat().map(({ operation }) => operation)
+  return [makeChange(operations, 'ask', { resources, ...partsFact(requests.flat()) }, { cost })]
+}
+
+/** `front=cpus:1;mem:512, search=cpus:2;mem:1024` if several containers or processes share the request. */
+function partsFact(requests: readonly (LoweredRequest & { readonly name: ScalarName })[]): FixFacts {
+  const byPart = new Map<string, string[]>()
+  for (const { part, name, amount } of requests) pushTo(byPart, part, `${name}:${amount}`)
+  const parts = [...byPart].map(([part, amounts]) => `${part}=${amounts.join(';')}`)
+  return parts.length > 1 ? { parts: parts.join(', ') } : {}
 }
 
 function lowerAmount(problem: WaitProblem, name: ScalarName, neededMilli: number, freeMilli: number) {
   const { document, settings, workload } = problem
   if (workload.kind === 'bcs') return shrinkProcesses(problem, name, freeMilli / 1000)
   if (settings?.podPath) return shrinkContainers(document, settings, name, (neededMilli - freeMilli) / 1000)
-  return settings ? [setValueOp(document, settings.pathOf(name), freeMilli / 1000)] : []
+  const amount = freeMilli / 1000
+  return settings ? [{ part: '', amount, operation: setValueOp(document, settings.pathOf(name), amount) }] : []
 }
 
 /** Shrinks the largest volume until all fit, unless too little of it would be left. */

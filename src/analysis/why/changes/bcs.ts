@@ -1,29 +1,12 @@
 /** Proposes changes for a process of Tencent's BCS. It cannot be updated here, and gives up a launch that finds no room. */
-import { isPlainObject } from '#base/json.ts'
 import { executorShare } from '#derive/why/processDemand.ts'
-import { fieldInAnyCase, keyInAnyCase } from '#model/bcs/keyCase.ts'
-import { parseProcess } from '#model/bcs/process.ts'
-import { processIdOf } from '#model/bcs/processIds.ts'
-import type { PatchOperation } from '#model/patch.ts'
-import { valueAt } from '#model/pointer.ts'
+import { fieldInAnyCase } from '#model/bcs/keyCase.ts'
 import type { ScalarName } from '#model/shortages.ts'
-import { appIdOf, type Change, combineChanges, type WaitProblem } from './change.ts'
+import { type Change, combineChanges, type WaitProblem } from './change.ts'
 import { rewritesPast } from './order.ts'
-import { type Path, setValueOp } from './patchOps.ts'
+import { type LoweredRequest, setValueOp } from './patchOps.ts'
 import { deleteAndSubmit } from './refused.ts'
-
-function submissionOf({ document: { actions = [] }, moment, workload }: WaitProblem) {
-  const index = actions.findLastIndex(
-    (action) =>
-      action.do === 'submitProcess' &&
-      action.atMs <= moment.at &&
-      processIdOf({ actions }, action.framework, action.process) === appIdOf(workload),
-  )
-  const action = actions[index]
-  if (action?.do !== 'submitProcess') return null
-  const parsed = parseProcess(action.process)
-  return parsed.ok ? { index, process: action.process, spec: { ...parsed.value, id: appIdOf(workload) ?? '' } } : null
-}
+import { pathAsWritten, submissionOf } from './bcsDocument.ts'
 
 /** Deletes the process, and submits it as the problem's document has it. */
 export function resubmitProcess(problem: WaitProblem): Change | null {
@@ -51,18 +34,8 @@ export function withResubmissions(problem: WaitProblem, changes: readonly Change
     : [...changes, ...combined.map((change): Change => ({ ...change, isLastResort: true }))]
 }
 
-/** The path with each key in the letter case that the document has. */
-function pathAsWritten(document: unknown, path: Path): Path {
-  const written: string[] = []
-  for (const key of path.map(String)) {
-    const parent = valueAt(document, written)
-    written.push((isPlainObject(parent) && keyInAnyCase(Object.keys(parent), key)) || key)
-  }
-  return written
-}
-
 /** Lowers the processes' limits in proportion, so that a taskgroup with its executor takes `amount`. */
-export function shrinkProcesses(problem: WaitProblem, name: ScalarName, amount: number): readonly PatchOperation[] {
+export function shrinkProcesses(problem: WaitProblem, name: ScalarName, amount: number): readonly LoweredRequest[] {
   const submission = submissionOf(problem)
   const available = amount - executorShare(problem.workload, name)
   if (!submission || available <= 0 || (name !== 'cpus' && name !== 'mem')) return []
@@ -74,10 +47,7 @@ export function shrinkProcesses(problem: WaitProblem, name: ScalarName, amount: 
     const place = hasTemplate ? ['spec', 'template', 'spec', 'processes', k] : ['spec']
     const path = ['actions', index, 'process', ...pathAsWritten(process, [...place, 'resources', 'limits', key])]
     // 1e-6 absorbs floating-point error.
-    return setValueOp(
-      problem.document,
-      path,
-      String(Math.floor((one[name] * available * scale) / total + 1e-6) / scale),
-    )
+    const lowered = Math.floor((one[name] * available * scale) / total + 1e-6) / scale
+    return { part: one.procName, amount: lowered, operation: setValueOp(problem.document, path, String(lowered)) }
   })
 }

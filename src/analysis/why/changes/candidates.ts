@@ -4,6 +4,7 @@
  * A proposer is a function that returns the changes of one kind, or none if they do not apply to the problem.
  */
 import { withResubmissions } from './bcs.ts'
+import { relaxBcsConstraints } from './bcsConstraints.ts'
 import type { WaitProblem, Change } from './change.ts'
 import { anotherAgent, CLUSTER_CHANGES, stopHolders, withAddedAgent } from './cluster.ts'
 import { longerTimeouts, repairLaunches } from './failures.ts'
@@ -52,6 +53,7 @@ const CAPACITY_PROPOSERS = [
   lowerDemands,
   removeOneObstacle, // An obstacle is anything but a lack of scalar resources, such as a constraint.
   removeAllObstacles,
+  relaxBcsConstraints,
   offerPorts,
   recreateStuckApp,
   anotherAgent,

@@ -24,6 +24,8 @@ import {
   type ChangesByCause,
 } from './change.ts'
 import { setValueOp } from './patchOps.ts'
+import { bcsPlacement } from './bcsConstraints.ts'
+import { needsSystemPort } from './ports.ts'
 
 /** Costs of the changes that are more drastic than an ordinary one. */
 const COSTS = { suppress: 1.1, fasterScheduler: 1.2, anotherAgent: 1.5, stopHolders: 2 }
@@ -40,11 +42,16 @@ export function anotherAgent(problem: WaitProblem): readonly Change[] {
   const allLaunches = Math.ceil(missingTasks / tasksPerGroup)
   // A batch queue need not run all at once, so it gets no more than another agent of the usual size.
   const missingLaunches = kind === 'batch' ? Math.min(allLaunches, mostLaunchesPerAgent(moment, demand)) : allLaunches
+  const { constraints, placed } =
+    kind === 'bcs'
+      ? bcsPlacement(problem)
+      : { constraints: demand.constraints, placed: sitesOfAgents(moment, workload.placedOn) }
   const { agents, does, facts } = designAgent(
-    { demand, missing: missingLaunches, placed: sitesOfAgents(moment, workload.placedOn), roles: workload.roles },
+    { demand: { ...demand, constraints }, missing: missingLaunches, placed, roles: workload.roles },
     moment.scenario,
     document,
   )
+  if (facts['port'] && needsSystemPort(problem)) return []
   if (does === 'addAgentNamed' && isHostnameInUse(problem, String(facts['name']))) return []
   const operations = agents.map((agent) => addActionOp(problem, { do: 'addAgent', agent }))
   return [makeChange(operations, does, facts, { cost: COSTS.anotherAgent })]

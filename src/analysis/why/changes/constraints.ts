@@ -13,8 +13,8 @@ import { type WaitProblem, type Change, makeChange } from './change.ts'
 import type { AppSettings } from './settings.ts'
 import { removeValueOp, setValueOp } from './patchOps.ts'
 
-const MAX_CORRECTIONS = 2
-const CORRECTION_COST = 0.1
+export const MAX_CORRECTIONS = 2
+export const CORRECTION_COST = 0.1
 const APP_VALUE_INDEX = 2
 
 /** The constraints in an app's form, to which `values` has already converted those of a pod. */

@@ -6,6 +6,8 @@
 import { fieldOf } from '#base/json.ts'
 import type { FixKind } from '#model/fixes.ts'
 import type { Misfit } from '#model/explanation.ts'
+import { DCOS_ROLE } from '#model/import/dcos.ts'
+import { topLevelGroup } from '#model/marathon/ids.ts'
 import { resourcesOf } from '#model/resources.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import { type WaitProblem, type Change, appIdOf, makeChange, combineChanges } from './change.ts'
@@ -16,19 +18,21 @@ import { removeValueOp, setValueOp } from './patchOps.ts'
 import { stopOldInstancesFirst } from './upgrades.ts'
 import { lowerDemandToFit, volumesOf } from './amounts.ts'
 import { dropConstraints, dropUnmetConstraints, correctConstraints, allowOtherRegion } from './constraints.ts'
+import { needsSystemPort } from './ports.ts'
 
 /** Alternative changes, each of which removes one obstacle on some agent. `amounts.ts` handles a lack of scalars. */
 export function removeOneObstacle(problem: WaitProblem): readonly Change[] {
   const { settings, workload, explanation } = problem
   if (!settings || workload.kind !== 'marathon') return []
   const reasons = new Set(explanation.agents.flatMap(({ misfits }) => misfits.map(({ reason }) => reason)))
-  const hasRoomInOtherRole = Boolean(explanation.facts.unaccepted)
+  const { unaccepted, port } = explanation.facts
+  const mayOtherRoleHelp = (reasons.has('UnfulfilledRole') || unaccepted) && !(port && needsSystemPort(problem))
   return [
     ...(reasons.has('InsufficientDisk') ? moveToRootDisk(problem, settings) : []),
     ...(reasons.has('InsufficientPorts') ? relaxPorts(problem, settings) : []),
     ...(reasons.has('UnfulfilledConstraint') ? correctConstraints(problem, settings) : []),
     ...(reasons.has('UnfulfilledConstraint') ? dropConstraints(settings) : []),
-    ...(reasons.has('UnfulfilledRole') || hasRoomInOtherRole ? acceptOtherRoles(problem, settings) : []),
+    ...(mayOtherRoleHelp ? acceptOtherRoles(problem, settings) : []),
     ...(reasons.has('DeclinedScarceResources') ? allowGpuAgents(problem, settings) : []),
     ...(reasons.has('Region') ? allowOtherRegion(problem, settings, explanation.facts.region ?? '') : []),
     ...stopOldInstancesFirst(problem, settings),
@@ -122,9 +126,12 @@ function acceptOtherRoles({ document, explanation, workload }: WaitProblem, sett
     )
     .flatMap(({ free }) => resourcesOf(free).map(({ role }) => role))
   const added = [...new Set(offered)].filter((role) => !accepted.includes(role))
+  const group = topLevelGroup(appIdOf(workload))
   const acceptOffered = added.map((role): Change => {
     const operations = [setValueOp(document, settings.pathOf('acceptedResourceRoles'), [...accepted, role])]
-    return makeChange(operations, 'takeRole', { role }, { supersededBy: ['anyRole'] })
+    // DC/OS 2 gives an app the role of its top-level group. Source: RoleSettings.scala.
+    const variant = role === DCOS_ROLE && group !== null && group !== role && { how: 'group', group }
+    return makeChange(operations, 'takeRole', { role, ...variant }, { supersededBy: ['anyRole'] })
   })
   return [...dropKey(settings, 'acceptedResourceRoles', 'anyRole'), ...acceptOffered]
 }

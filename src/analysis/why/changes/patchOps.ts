@@ -44,3 +44,10 @@ export function createActionListOnce(operations: readonly PatchOperation[]): rea
       : operation,
   )
 }
+
+/** A smaller request for one resource. `part` names the pod's container or the BCS process, and is empty for an app. */
+export interface LoweredRequest {
+  readonly part: string
+  readonly amount: number
+  readonly operation: PatchOperation
+}

@@ -5,11 +5,10 @@
 import type { Fields } from '#base/json.ts'
 import type { ScalarName } from '#model/shortages.ts'
 import { objectAt, objectsAt, numberOf, textAt } from '#model/import/dump/values.ts'
-import type { PatchOperation } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { type Definition, definitionsAt, podDefinitions } from '#model/scenario/definitions.ts'
 import type { AppSettings } from './settings.ts'
-import { type Path, setValueOp } from './patchOps.ts'
+import { type LoweredRequest, type Path, setValueOp } from './patchOps.ts'
 
 /** Keys of an app that a pod has in another place. */
 const POD_KEYS: Readonly<Record<string, Path>> = {
@@ -58,13 +57,15 @@ export function shrinkContainers(
   settings: AppSettings,
   name: ScalarName,
   shortfall: number,
-): readonly PatchOperation[] {
+): readonly LoweredRequest[] {
   const containers = containersOf(settings).filter((container) => amountOf(container, name) > 0)
   const total = containers.reduce((sum, container) => sum + amountOf(container, name), 0)
   // Rounds down to 0.001 CPUs or to whole units of the others; 1e-6 absorbs floating-point error.
   const scale = name === 'cpus' ? 1000 : 1
   return containers.map((container) => {
     const exact = (amountOf(container, name) * (total - shortfall)) / total
-    return setValueOp(document, [...container.path, 'resources', name], Math.floor(exact * scale + 1e-6) / scale)
+    const amount = Math.floor(exact * scale + 1e-6) / scale
+    const operation = setValueOp(document, [...container.path, 'resources', name], amount)
+    return { part: textAt(container.values, 'name'), amount, operation }
   })
 }

@@ -100,6 +100,7 @@ export default {
   'head.registering': 'The agents are registering',
   'head.noAgents': 'No agent has registered yet',
   'head.import': 'The cluster has {free} free',
+  'head.import.reserved': 'The cluster has {free} free ({reserved} of that reserved)',
   'head.asked': 'Nothing has changed for {name} yet',
   'head.waiting': '{name} is waiting',
   'head.Unhealthy': '{name} is not healthy yet',

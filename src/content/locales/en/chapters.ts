@@ -102,6 +102,7 @@ export default {
   'line.join': { one: '{who} joins', other: '{who} join' },
   'line.nothingToRun': '{scheduler} has nothing to run and declines the offers',
   'line.import': 'Imported cluster: {contents}; {free} free',
+  'line.import.reserved': 'Imported cluster: {contents}; {free} free ({reserved} of that reserved)',
   'line.launching': '{name} is launching',
   'line.restarting': '{name} is restarting',
   'line.awaitsOffer': '{name} is waiting for an offer',

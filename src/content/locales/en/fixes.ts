@@ -67,22 +67,25 @@ export default {
   'fix.moreMemory.limit.container': 'Raise the memory limit of the container {container} to {amount}',
   'fix.smallerOffers.own': 'Drop the minimum offer size of {framework}',
   'fix.ask': 'Request {amount}',
+  requestOf: '{amount} for {name}',
   'fix.smallerVolume': 'Use a volume of {amount}',
   'fix.anyPort': 'Use any free host port',
   'fix.noPorts': 'Request no ports',
   'fix.offerPort': {
-    one: 'Offer port {port} on {agent} (add it to --resources and restart the agent)',
-    other: 'Offer port {port} on {count} agents (add it to --resources and restart them)',
+    one: 'Offer port {port} on {agent} (set {value} in --resources and restart the agent)',
+    other: 'Offer port {port} on {count} agents (add it to --resources, as in {value} on {agent}, and restart them)',
   },
   'fix.offerPort.newId': {
-    one: 'Offer port {port} on {agent} (add it to --resources and restart with a new agent ID, which ends any tasks there)',
+    one: 'Offer port {port} on {agent} (set {value} in --resources and restart with a new agent ID, which ends any tasks there)',
     other:
-      'Offer port {port} on {count} agents (add it to --resources and restart with new agent IDs, which ends any tasks there)',
+      'Offer port {port} on {count} agents (add it to --resources, as in {value} on {agent}, and restart with new agent IDs, which ends any tasks there)',
   },
   'fix.dropConstraint': 'Drop the constraint {constraint}',
   'fix.correctConstraint': 'Change the constraint to {constraint}',
   'fix.anyRole': 'Accept resources of any role',
   'fix.takeRole': 'Also accept resources of role {role}',
+  'fix.takeRole.group':
+    'Also accept resources of role {role} (on DC/OS 2, also give the app that role and set enforceRole to false on /{group}, or move the app to /{role})',
   'fix.joinRole': 'Give {framework} the role {role}',
   'fix.joinRole.volumes':
     'Give {framework} the role {role} (a real Marathon also needs --mesos_authentication_principal to reserve)',

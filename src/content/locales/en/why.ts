@@ -93,7 +93,7 @@ export default {
   'standing.unlisted': 'that agent is not on the master’s whitelist',
   'standing.ignored': 'the master ignores that agent',
   'why.AgentsUnavailable.down': '{agent} has enough resources, but was shut down for maintenance.',
-  'why.OtherRole': '{agent} has enough resources, but only for role {others}. {framework} has role {role}.',
+  'why.OtherRole': 'It has role {role}. {agent} has enough resources, but only for role {others}.',
   'why.OtherRole.plain':
     '{agent} has enough resources, but only for role {others}, and {framework} has no role of its own.',
   'why.OtherRole.port':
@@ -172,6 +172,7 @@ export default {
     other: '{count} of its tasks failed before the dump (completed_tasks). This run does not repeat that.',
   },
   'failures.message': '{state}: “{message}”',
+  'failures.container': 'The container {container} failed.',
   'failure.pull': 'its image could not be pulled',
   'failure.fetch': 'its files could not be fetched',
   'failure.start': 'its container did not start',
@@ -185,9 +186,20 @@ export default {
   'failure.finished': 'its process finished after {ran} s',
   'failure.lost': 'its task was lost',
   'failure.other': 'its task ended unexpectedly',
+  'failure.pull.container': 'the image of the container {container} could not be pulled',
+  'failure.fetch.container': 'the files of the container {container} could not be fetched',
+  'failure.start.container': 'the container {container} did not start',
+  'failure.exit.container': 'the container {container} exited with an error',
+  'failure.memory.container': 'the container {container} exceeded its memory limit',
+  'failure.health.container': 'the container {container} did not pass its health check within a grace period of {s} s',
+  'failure.turnedUnhealthy.container':
+    'the container {container} had been healthy, then failed its health check too often',
+  'failure.other.container': 'the container {container} ended unexpectedly',
   broken: 'The program itself is broken. No setting of the app or the cluster can fix that.',
   'broken.pull': 'No setting of the cluster can fix that. Check the image’s name, tag and credentials.',
   'broken.fetch': 'No setting of the cluster can fix that. Check the URIs under fetch.',
+  'broken.artifacts':
+    'No setting of the cluster can fix that. Check the URIs under artifacts in the container {container}.',
   'broken.health': 'It never becomes healthy, so a longer grace period does not help. Fix the program or its check.',
   'broken.finished': 'Marathon restarts every process that ends. The command must keep running in the foreground.',
   'why.reported': 'The real Marathon reported: {reported}.',
@@ -374,8 +386,14 @@ export default {
   isWell: '{name} is not waiting: {running} of {wanted} running.',
   assumesRunning:
     'Its command is not simulated, and is assumed to keep running. If it ends, Marathon launches it again.',
+  'assumedCheck.health':
+    'Its health check is not executed, and is assumed to pass. To simulate a slow or failing check, set the environment variable MESOSCOPE_HEALTHY_AFTER to a number of seconds or to “never”.',
+  'assumedCheck.readiness':
+    'Its readiness check is not executed, and is assumed to pass. To delay it, set the environment variable MESOSCOPE_READY_AFTER.',
+  'assumedCheck.bcsHealth': 'Its health check is not executed, and is assumed to pass.',
   assumedCluster:
     'This assumes a default DC/OS cluster: five private agents and a public one, each with 4 CPUs and 16 GB.',
+  'assumedCluster.bcs': 'This assumes a BCS cluster of five agents, each with 4 CPUs and 16 GB.',
   'assumedCluster.ports': {
     one: 'Port {ports} is outside Mesos’ default range, 31000–32000. On agents with that range, the app would never start.',
     other:

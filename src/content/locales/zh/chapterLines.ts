@@ -92,6 +92,7 @@ export default {
   'head.registering': '代理节点正在注册',
   'head.noAgents': '还没有代理节点注册',
   'head.import': '集群空闲 {free}',
+  'head.import.reserved': '集群空闲 {free}（其中 {reserved} 已预留）',
   'head.asked': '{name} 暂时还没有变化',
   'head.waiting': '{name} 在等待',
   'head.Unhealthy': '{name} 还没有通过健康检查',

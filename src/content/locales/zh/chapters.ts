@@ -100,6 +100,7 @@ export default {
   'line.join': '{who} 加入集群',
   'line.nothingToRun': '{scheduler} 没有要运行的任务，拒绝了邀约',
   'line.import': '导入的集群：{contents}，空闲 {free}',
+  'line.import.reserved': '导入的集群：{contents}，空闲 {free}（其中 {reserved} 已预留）',
   'line.launching': '{name} 正在启动',
   'line.restarting': '{name} 正在重启',
   'line.awaitsOffer': '{name} 正在等待邀约',

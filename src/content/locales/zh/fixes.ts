@@ -64,16 +64,19 @@ export default {
   'fix.moreMemory.limit.container': '把容器 {container} 的内存上限提高到 {amount}',
   'fix.smallerOffers.own': '去掉 {framework} 的邀约大小下限',
   'fix.ask': '只申请 {amount}',
+  requestOf: '{amount}（{name}）',
   'fix.smallerVolume': '卷改为 {amount}',
   'fix.anyPort': '使用任意空闲的主机端口',
   'fix.noPorts': '不申请端口',
-  'fix.offerPort': '让 {count} 个代理节点（如 {agent}）提供端口 {port}（加入 --resources 后重启）',
+  'fix.offerPort': '让 {count} 个代理节点（如 {agent}）提供端口 {port}（加入 --resources，如 {value}，然后重启）',
   'fix.offerPort.newId':
-    '让 {count} 个代理节点（如 {agent}）提供端口 {port}（加入 --resources 后以新的 ID 重启，其上的任务会终止）',
+    '让 {count} 个代理节点（如 {agent}）提供端口 {port}（加入 --resources，如 {value}，然后以新的 ID 重启，其上的任务会终止）',
   'fix.dropConstraint': '去掉约束 {constraint}',
   'fix.correctConstraint': '把约束改为 {constraint}',
   'fix.anyRole': '接受所有角色的资源',
   'fix.takeRole': '同时接受角色 {role} 的资源',
+  'fix.takeRole.group':
+    '同时接受角色 {role} 的资源（在 DC/OS 2 上，还要让应用使用该角色并把 /{group} 的 enforceRole 设为 false，或把应用移到 /{role}）',
   'fix.joinRole': '让 {framework} 使用角色 {role}',
   'fix.joinRole.volumes':
     '让 {framework} 使用角色 {role}（真实的 Marathon 还需要 --mesos_authentication_principal 才能预留）',

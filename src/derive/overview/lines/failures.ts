@@ -44,9 +44,11 @@ function lastFailureSentences({ phrases, scan, workload, moment }: WorkloadConte
   const analysis = explainAt(scan, workload, moment).failures
   // The message of a kill names only the signal, so we do not quote it.
   const isWorthQuoting = isTerminal(why.state) && why.state !== 'TASK_KILLED'
+  const { words } = phrases
   return [
+    analysis?.container && words.say(words.sentencesOf('why')['failures.container'], { container: analysis.container }),
     isWorthQuoting && quoteMesosStatus(phrases, { ...why, message: why.message || analysis?.message }),
-    analysis?.broken && brokenText(phrases.words, analysis),
+    analysis?.broken && brokenText(words, analysis),
   ]
 }
 

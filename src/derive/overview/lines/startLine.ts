@@ -6,7 +6,7 @@
  *     page           label: result   The cluster starts: Marathon declines the offers: nothing to run
  *     command line   title           3 agents and Marathon join. Marathon has nothing to run and declines the offers.
  */
-import { formatResources, quantities } from '#model/resources.ts'
+import { formatResources, type Resource } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { cpusAndMemoryText } from '../../text/amounts.ts'
 import type { Caption } from '../chapter.ts'
@@ -44,10 +44,21 @@ function importLine({ phrases, scan: { scenario } }: OverviewContext): ChapterLi
   const agents = scenario.agents.filter(({ startAtMs }) => startAtMs === 0)
   const tasks = agents.flatMap((agent) => agent.tasks.filter(({ state }) => !isTerminal(state)))
   const consumers = [...tasks, ...agents.flatMap(({ executors }) => executors)]
-  const sumMilli = (holders: typeof consumers | typeof agents, name: string): number =>
-    holders.reduce((milli, { resources }) => milli + (quantities(resources).get(name) ?? 0), 0)
-  const unused = (name: string): number => Math.max(0, sumMilli(agents, name) - sumMilli(consumers, name)) / 1000
+  const all = agents.flatMap(({ resources }) => resources)
+  const used = consumers.flatMap(({ resources }) => resources)
+  const unused = (name: string, isReservedOnly = false): number => {
+    const sumMilli = (entries: readonly Resource[]): number =>
+      entries.reduce(
+        (sum, entry) => sum + (entry.name === name && !(isReservedOnly && entry.role === '*') ? entry.milli : 0),
+        0,
+      )
+    return Math.max(0, sumMilli(all) - sumMilli(used)) / 1000
+  }
+  const unusedReserved = (name: string): number => Math.min(unused(name), unused(name, /* isReservedOnly */ true))
+  const [reservedCpus, reservedMem] = [unusedReserved('cpus'), unusedReserved('mem')]
   const free = cpusAndMemoryText(phrases.words, unused('cpus'), unused('mem'))
+  const reserved = cpusAndMemoryText(phrases.words, reservedCpus, reservedMem)
+  const variant = reservedCpus + reservedMem > 0 ? '.reserved' : ''
   const result = phrases.words.series([
     phrases.t('agents', { count: agents.length }),
     phrases.t('tasks', { count: tasks.length }),
@@ -58,11 +69,11 @@ function importLine({ phrases, scan: { scenario } }: OverviewContext): ChapterLi
   return {
     label: phrases.t('label.import'),
     result,
-    title: phrases.t('line.import', { contents: result, free }),
+    title: phrases.t(`line.import${variant}`, { contents: result, free, reserved }),
     remark: phrases.t('remark.simulated'),
     caption: () =>
       phrases.caption(
-        phrases.t('head.import', { free }),
+        phrases.t(`head.import${variant}`, { free, reserved }),
         phrases.t('tell.simulated'),
         phrases.t('tell.total', { total, frameworks }),
       ),

@@ -4,6 +4,7 @@ import { type MarathonApi, type MarathonData, eachInstanceOf, instancesOf, isInD
 import type { InstanceRecord } from './store.ts'
 import { isHealthy, isLive, isEndedOrUnreachable } from './conditions.ts'
 import { isBecomingReady } from './readiness.ts'
+import { awaitsContainerCheck } from './podState.ts'
 
 /** The task counts of `GET /v2/apps`. */
 export function appTaskCounts(data: MarathonData, app: string) {
@@ -34,7 +35,7 @@ export function queuedInstances(data: MarathonData, app: string): readonly Insta
 /** The check that a running instance has not passed yet. */
 export function unpassedCheck(api: MarathonApi, instance: InstanceRecord): AppTask['lacks'] {
   if (instance.condition !== 'Running') return undefined
-  if (!isHealthy(instance)) return 'health'
+  if (!isHealthy(instance) || awaitsContainerCheck(instance)) return 'health'
   const hasCheck = instance.spec.app.readinessChecks.length > 0
   return hasCheck && isBecomingReady(api, instance.task?.id ?? '') ? 'readiness' : undefined
 }

@@ -9,6 +9,7 @@ import { isTerminal } from '#model/taskState.ts'
 import type { AppFailures } from '#model/trace/series.ts'
 import { type MarathonApi, type MarathonData, markAppChanged } from './data.ts'
 import type { InstanceRecord } from './store.ts'
+import { containerName, failedContainer } from './podState.ts'
 
 const FAILED_STATES: ReadonlySet<string> = new Set([
   'TASK_ERROR',
@@ -85,7 +86,8 @@ function countFailure(
   if (!task || task.isCountedAsFailure || !isCurrent) return
   task.isCountedAsFailure = true
   const before = countedFailures(data, id)
-  const wasHealthy = kind === 'health' && task.hasBeenHealthy
+  const container = failedContainer(task, kind)
+  const wasHealthy = kind === 'health' && (container ? container.check?.hasPassed : task.hasBeenHealthy)
   const failures: AppFailures = {
     count: (before?.count ?? 0) + 1,
     state: status.state,
@@ -96,6 +98,7 @@ function countFailure(
     atMs: now,
     ranMs: task.startedAt === null ? 0 : now - task.startedAt,
     ...(wasHealthy ? { wasHealthy } : {}),
+    ...(container && { container: containerName(container) }),
     ...details,
   }
   data.store.failureCounts.set(id, { configVersion: spec.configVersion, taskId: task.id, failures })

@@ -11,6 +11,7 @@ import { isHealthy } from './conditions.ts'
 import { eachInstanceOf, type MarathonApi, type MarathonData } from './data.ts'
 import { isBecomingReady } from './readiness.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
+import { awaitsContainerCheck } from './podState.ts'
 
 /** `upToDate`: healthy and wanted, with the app's current configuration. */
 const KINDS = ['staged', 'running', 'healthy', 'unhealthy', 'upToDate'] as const
@@ -66,7 +67,11 @@ function kindsOf(instance: InstanceRecord, configVersion: SimTime | undefined): 
     running,
     healthy: running && healthy === true,
     unhealthy: running && healthy === false,
-    upToDate: goal === 'Running' && spec.configVersion === configVersion && isHealthy(instance),
+    upToDate:
+      goal === 'Running' &&
+      spec.configVersion === configVersion &&
+      isHealthy(instance) &&
+      !awaitsContainerCheck(instance),
   }
   return KINDS.filter((kind) => is[kind])
 }

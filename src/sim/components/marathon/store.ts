@@ -32,6 +32,8 @@ export interface ContainerRecord {
   readonly id: string
   /** Newest status from Mesos; null before the first. */
   status: TaskStatus | null
+  /** For the trace: the last result of its own health check, and whether it has ever passed. */
+  check?: { readonly isPassing: boolean; readonly hasPassed: boolean }
 }
 
 /** One task of an instance. Each relaunch creates a new one. */

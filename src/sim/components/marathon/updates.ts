@@ -6,12 +6,13 @@ import { parsePodTaskId, parseTaskId } from '#model/marathon/ids.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import { type MarathonApi, instanceMachineId } from './data.ts'
+import { type MarathonApi, instanceMachineId, markAppChanged } from './data.ts'
 import type { ContainerRecord, InstanceRecord } from './store.ts'
 import { conditionNamed, isLaunchingOrRunning, isTerminalCondition, unreachableSince } from './conditions.ts'
 import { publish, publishStatusUpdate } from './events.ts'
 import { killUnknown, finishKill } from './kills.ts'
 import { combinedStatus, hasEnded } from './podState.ts'
+import { markInstanceChanged } from './instanceCounts.ts'
 
 export function statusUpdate(api: MarathonApi, event: Received<'scheduler', 'statusUpdate'>): void {
   const { status } = event.body
@@ -78,7 +79,13 @@ function updateOfContainer(
   if (hasEnded(container)) return
   const isChanged = container.status?.state !== state || container.status.healthy !== healthy
   container.status = healthy === undefined ? status : { ...status, healthy }
-  if (isChanged) publishStatusUpdate(api, instance, status)
+  if (state === 'TASK_RUNNING' && healthy !== undefined)
+    container.check = { isPassing: healthy, hasPassed: healthy || container.check?.hasPassed === true }
+  if (isChanged) {
+    markInstanceChanged(api.data, instance)
+    markAppChanged(api.data, instance.spec.app.id)
+    publishStatusUpdate(api, instance, status)
+  }
   const combined = combinedStatus(instance.task?.containers ?? [])
   if (combined) applyStatus(api, instance, combined)
 }

@@ -2,7 +2,7 @@
  * Placement constraints of a BCS taskgroup (an application's instance). `[[a, b], [c]]` means "(a or b) and c", where
  * each `ConstraintEntry` has an attribute, an operator and values. Source: docs/reference/bcs.md#process-documents.
  */
-import { canCompare, hasUsableOperand, OPERAND_TYPES, OPERATORS } from '#model/bcs/constraintEntry.ts'
+import { alternativesText, canCompare, hasUsableOperand, operandsOf, OPERATORS } from '#model/bcs/constraintEntry.ts'
 import type { ProcessSpec, ConstraintEntry } from '#model/bcs/process.ts'
 import type { Hosts } from '#model/marathon/hostnames.ts'
 import type { Offer } from '#model/messages/objects.ts'
@@ -34,7 +34,7 @@ export function unmetConstraint(
       ? holds(entry, spec.id, withHostname(agent), placed.map(withHostname))
       : holds(entry, spec.id, agent, placed)
   const unmet = spec.constraint.find((entries) => !entries.some(isMet))
-  return unmet?.map(entryText).join(' or ') ?? null
+  return unmet ? alternativesText(unmet) : null
 }
 
 /**
@@ -100,17 +100,8 @@ function globAsExpression(glob: string): string {
   })
 }
 
-function operandsOf({ type, set, text }: ConstraintEntry): readonly string[] {
-  return text && (type === OPERAND_TYPES.text || !set) ? [text.value] : (set?.item ?? [])
-}
-
 /** `label` is `key:value`. */
 function hasLabel({ labels }: Placed, label: string): boolean {
   const colon = label.indexOf(':')
   return colon > 0 && labels[label.slice(0, colon)] === label.slice(colon + 1)
-}
-
-function entryText(entry: ConstraintEntry): string {
-  const values = entry.scalar ? [entry.scalar.value] : operandsOf(entry)
-  return [entry.name, entry.operate, ...(values.length > 0 ? [values.join('|')] : [])].join(':')
 }

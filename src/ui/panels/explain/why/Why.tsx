@@ -5,7 +5,7 @@
 import { warningSentence } from '#content/locales/warningText.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { failureSentences, hasNoTasksLeft } from '#derive/text/failureText.ts'
-import { assumedClusterText, obstaclesText, factsWithoutFailureMessage } from '#derive/text/whyText.ts'
+import { assumedClusterText, assumptionTexts, obstaclesText, factsWithoutFailureMessage } from '#derive/text/whyText.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { explain } from '#derive/why/explain.ts'
 import { appsOnlyInDump } from '#derive/why/reported.ts'
@@ -121,8 +121,7 @@ function WaitSummary({ explanation, owner }: { readonly explanation: Explanation
       headline
     ) : (
       <p className={styles.first}>
-        {words.t('isWell', { name, ...counts })}
-        {explanation.assumesRunning ? words.gap + words.t('assumesRunning') : null}
+        {[words.t('isWell', { name, ...counts }), ...assumptionTexts(words, explanation)].join(words.gap)}
       </p>
     )
   const sinceKey = `since${unready === 0 ? '' : 'Unready'}${old === 0 ? '' : 'Old'}` as const

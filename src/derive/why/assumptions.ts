@@ -1,0 +1,36 @@
+/** The simulator executes neither commands nor checks, so "it is running" rests on assumptions that we must state. */
+import type { AssumedCheck, Findings } from '#model/explanation.ts'
+import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
+import type { AppPoint } from '#model/trace/series.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import { hasUnsimulatedCommand, processesOf } from './behavior.ts'
+import type { PendingWorkload } from './pendingWorkload.ts'
+import { processSubmission } from './processSubmission.ts'
+
+function assumedMarathonChecks(appState: AppPoint): readonly AssumedCheck[] {
+  const { healthyAfter, readyAfter } = BEHAVIOUR_VARIABLES
+  const checks = new Set<AssumedCheck>()
+  for (const { env = {}, healthChecks = [], readinessChecks = [] } of processesOf(appState)) {
+    if (healthyAfter in env) continue // It is also the default for readiness.
+    if (healthChecks.length > 0) checks.add('health')
+    if (readinessChecks.length > 0 && !(readyAfter in env)) checks.add('readiness')
+  }
+  return [...checks]
+}
+
+function assumedBcsChecks({ scenario, at }: TraceMoment, { id }: AppPoint): readonly AssumedCheck[] {
+  const processes = processSubmission(scenario, id, at)?.spec.processes ?? []
+  return processes.some(({ healthChecks }) => healthChecks.length > 0) ? ['bcsHealth'] : []
+}
+
+export function assumptionsOf(
+  moment: TraceMoment,
+  { appState, kind }: PendingWorkload,
+): Pick<Findings, 'assumesRunning' | 'assumedChecks'> {
+  if (!appState) return {}
+  const assumedChecks = kind === 'bcs' ? assumedBcsChecks(moment, appState) : assumedMarathonChecks(appState)
+  return {
+    ...(kind === 'marathon' && hasUnsimulatedCommand(appState) && { assumesRunning: true }),
+    ...(assumedChecks.length > 0 && { assumedChecks }),
+  }
+}
