@@ -42,8 +42,8 @@ function pod(cpus: number, shell: string) {
 describe('a cause', () => {
   it.each([
     ['always-first', 'builds', 'agent-1 has enough resources, but its offer has not come yet.'],
-    ['dead-old', '/web', 'An instance on agent-1 has died, but Marathon does not know'],
-    ['kill-unsent', '/api', 'the kill was dropped while there was no leading master'],
+    ['dead-old', '/web', '2 instances on agent-1 have died, but Marathon does not know'],
+    ['kill-unsent', '/api', 'the kills were dropped while there was no leading master'],
     ['invented-status', '/web', 'timeout of 300 s. TASK_DROPPED: “Cannot find executor”'],
     ['was-healthy', '/auth', 'it had been healthy, then failed its health check'],
     ['hidden-port', '/lb', 'agent-1 would be allowed, but does not have port 31080 free.'],
