@@ -136,6 +136,12 @@ it.each([
   ])
 })
 
+it('says that an added agent is in a new rack, without its made-up name', () => {
+  const oneRack = { agents: [agents(1, 'cpus:8;mem:4096', { attributes: { rack: 'a' } })] }
+  const { text } = answerAt(30, [web({ instances: 2, constraints: [['rack', 'UNIQUE']] })], oneRack)
+  expect(text).toContain('Add an agent in a new rack with 8 CPUs')
+})
+
 it('lists a fix last that leaves instances missing, and says so', () => {
   const { kinds, text } = answerAt(30, [web({ cpus: 5, instances: 13 })])
   expect(kinds).toEqual(['addAgent', 'ask'])

@@ -48,7 +48,11 @@ describe('a cause', () => {
     ['was-healthy', '/auth', 'it had been healthy, then failed its health check'],
     ['hidden-port', '/lb', 'agent-1 would be allowed, but does not have port 31080 free.'],
     ['bcs-quota', 'arena', 'That quota allows only 1 of the 3 missing instances.'],
-    ['spread', '/ledger', 'west: 4, east: 1, and west may take no more. tiny would be allowed'],
+    [
+      'spread',
+      '/ledger',
+      '4 instances in “west”, 1 instance in “east”. GROUP_BY allows no more in “west”. tiny would be allowed',
+    ],
     ['soon', '/ledger', 'its process finished after 25 s'],
     ['bcsfit', 'ledger', 'includes 0.01 CPUs for its executor'],
   ])('in %s, of %s: %s', (name, id, text) => expect(answer(read(name), id).en).toContain(text))

@@ -39,11 +39,15 @@ function say(words: NamingFormats, key: Key, params: Params = {}): string {
 
 /** The text of a fix that adds agents: their number, name, role and resources. */
 function addedAgentText(words: NamingFormats, facts: FixFacts): string {
-  const { count = 1, name, role, what: requiredByConstraint, disk, mb: diskMb, port, resources } = facts
+  const { count = 1, name, role, what = '', newField, disk, mb: diskMb, port, resources } = facts
   const { field, values = count } = facts // The agents differ in `field`, which takes this many values.
+  // The value of `newField` is made up, so the text only says that it is new.
+  const requiredByConstraint = String(what)
+    .split(', ')
+    .filter((one) => !newField || !one.startsWith(`${newField} `))
   const features = [
     field && say(words, values === count ? 'agent.own' : 'agent.oneOf', { field, count: values }),
-    requiredByConstraint,
+    ...requiredByConstraint,
     disk && say(words, 'agent.disk', { disk, amount: exactSizeText(words, diskMb) }),
     port && say(words, 'agent.port', { port }),
     resources && capacityText(words, String(resources)),
@@ -51,6 +55,7 @@ function addedAgentText(words: NamingFormats, facts: FixFacts): string {
   return say(words, 'agent', {
     count,
     name: name ? say(words, 'agent.name', { name }) : '',
+    place: newField ? say(words, 'agent.place', { field: newField }) : '',
     role: role ? say(words, 'agent.role', { role }) : '',
     all: words.series(features.filter(Boolean).map(String)),
   })

@@ -39,6 +39,7 @@ export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, waiting
     ...params,
     framework: frameworkName(waitingFramework),
     count: facts.sentLater?.length ?? 1,
+    ...(facts.groups && { groups: groupsText(words, facts.groups) }),
     ...(facts.lacks && { lacks: words.list(needTexts(words, facts.lacks)) }),
   }
   const sideSentences = sideFactNames(facts).map((name) => {
@@ -106,6 +107,15 @@ export function parsePortDemand(needed: string): { readonly port: string; readon
 function portText(words: NamingFormats, key: string, params: Params): string {
   const { port, count } = parsePortDemand(String(params['needed'] ?? ''))
   return whyTranslator(words)(port === '' ? `${key}.any` : key, { ...params, needed: port, count })
+}
+
+/** `a: 4, b: 2` becomes `4 instances in “a”, 2 instances in “b”`. A long list ends in an ellipsis. */
+function groupsText(words: NamingFormats, groups: string): string {
+  const texts = groups.split(', ').map((entry) => {
+    const [, group, count] = /^(.+): (\d+)$/.exec(entry) ?? []
+    return group ? whyTranslator(words)('inGroup', { group, count: Number(count) }) : entry
+  })
+  return words.series(texts)
 }
 
 function needTexts(words: NamingFormats, needs: string): readonly string[] {

@@ -184,6 +184,8 @@ interface Traits {
   readonly hostname: string | null
   /** If the app accepts no unreserved resources, the agent's resources are reserved for this role. */
   readonly role: string | null
+  /** A field, such as `rack`, whose value is made up because it only has to differ from those in use. */
+  readonly newField: string | undefined
   readonly attributes: Readonly<Record<string, string>>
   readonly domain: { readonly region: string; readonly zone: string } | null
 }
@@ -198,7 +200,12 @@ function traitsFor(shortage: Shortage, { master }: Scenario, given?: ReadonlyMap
   const [region, zone] = [required.get('@region'), required.get('@zone')]
   const fallback = master.domain ?? { region: NEW_VALUE, zone: NEW_VALUE }
   const needsDomain = master.domain !== null || region !== undefined || zone !== undefined
+  const isMadeUp = ({ field, operator }: PreparedConstraint): boolean =>
+    ['UNIQUE', 'MAX_PER', 'GROUP_BY'].includes(operator) &&
+    !isHostField(field) &&
+    required.get(field) === unusedValues(field, shortage.placed, 1)[0]
   return {
+    newField: demand.constraints.find(isMadeUp)?.field.replace('@', ''),
     hostname: hostnames.find((name) => name !== undefined && name !== NEW_VALUE) ?? null,
     role: demand.acceptedRoles?.includes('*') === false ? (demand.acceptedRoles[0] ?? null) : null,
     attributes: Object.fromEntries([...required].filter(([field]) => !field.startsWith('@') && field !== 'hostname')),
@@ -247,7 +254,7 @@ function identityOf(scenario: Scenario, count: number, name: string | null): Pic
 }
 
 /** The fix's label mentions the first special feature of the agent, but the facts describe all of them. */
-function describeAgent(demand: Demand, { attributes, domain, hostname, role }: Traits, sizeFacts: FixFacts) {
+function describeAgent(demand: Demand, { attributes, domain, hostname, role, newField }: Traits, sizeFacts: FixFacts) {
   const places = demand.constraints.flatMap(({ field }): readonly string[] => {
     if (field === '@region') return [`region ${domain?.region ?? ''}`]
     return field === '@zone' ? [`zone ${domain?.zone ?? ''}`] : []
@@ -257,7 +264,8 @@ function describeAgent(demand: Demand, { attributes, domain, hostname, role }: T
   const portsText = [...new Set(demand.fixedPorts)].join(', ')
   const features: Pick<NewAgent, 'does' | 'facts'>[] = []
   if (hostname !== null) features.push({ does: 'addAgentNamed', facts: { name: hostname } })
-  if (traitsText !== '') features.push({ does: 'addAgentWith', facts: { what: traitsText } })
+  if (traitsText !== '')
+    features.push({ does: 'addAgentWith', facts: { what: traitsText, ...(newField && { newField }) } })
   if (disk) features.push({ does: 'addAgentWithDisk', facts: { disk: disk.type, mb: disk.size } })
   if (role !== null) features.push({ does: 'addAgentFor', facts: { role } })
   if (portsText !== '') features.push({ does: 'addAgentWithPort', facts: { port: portsText } })
