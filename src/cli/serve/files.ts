@@ -75,6 +75,11 @@ export function serveFiles(folder: string, headTag = ''): RequestHandler {
     }
     const file = fileOf(folder, request.url ?? '/')
     const entry = file === null ? null : await loadFile(file)
+    // The relative links of a folder's index page work only if its address ends with a slash.
+    if (file !== null && entry === null && (await loadFile(path.join(file, 'index.html')))) {
+      response.writeHead(302, { location: `${encodeURIComponent(path.basename(file))}/` }).end()
+      return
+    }
     if (file === null || entry === null) {
       response.writeHead(404, { 'content-type': 'text/plain; charset=utf-8' }).end('There is no such page here.\n')
       return
