@@ -75,7 +75,7 @@ export const HELD_INCIDENTS: readonly IncidentSource[] = [
       zh: '空闲的集群上日志不停增长：管理节点发出邀约，两个框架一再拒绝。这正常吗？',
     },
     rootCause: {
-      en: 'The cycle takes six seconds per framework and agent. A decline only sets a 5 s filter. Its expiry triggers nothing, so the agent is offered again in the next allocation run after it.',
+      en: 'The cycle takes six seconds per framework and agent. A decline only sets a 5 s filter. Its expiry triggers nothing, so the agent is offered again in the next allocation round after it.',
       zh: '对每个框架和代理节点，这个循环每六秒重复一次。拒绝只会设置 5 秒的过滤器；过滤器到期不会触发分配，该节点要到下一轮分配才会再次被提供。',
     },
     cureText: {
@@ -104,11 +104,11 @@ export const HELD_INCIDENTS: readonly IncidentSource[] = [
       zh: '有数百个小框架时，真正干活的那个份额最大，于是再也收不到邀约。',
     },
     rootCause: {
-      en: 'Each allocation run gives the agent to the framework with the lowest share. The idle ones have a share of zero, decline immediately and are back in six seconds. The builder, with a share of 0.5, is never reached, although 4 CPUs are idle.',
+      en: 'Each allocation round gives the agent to the framework with the lowest share. The idle ones have a share of zero, decline immediately and are back in six seconds. The builder, with a share of 0.5, is never reached, although 4 CPUs are idle.',
       zh: '分配器每次都把代理节点给份额最小的框架。空闲框架份额为零，立刻拒绝，六秒后又回来：份额 0.5 的 builder 永远轮不到，尽管还有 4 个 CPU 空闲。',
     },
     cureText: {
-      en: 'Have the idle frameworks decline for 120 s: after at most twelve allocation runs all of them are filtered, and the builder is offered what it needs.',
+      en: 'Have the idle frameworks decline for 120 s: after at most twelve allocation rounds all of them are filtered, and the builder is offered what it needs.',
       zh: '空闲框架拒绝 120 秒：最多十二轮分配之后它们都被过滤，builder 得到所需的邀约。',
     },
     sources: ['d2iq-archive/marathon#1931 (2015-08-04)', 'apache/spark#10924 and #8639 (2015-09, 2016-05)'],
