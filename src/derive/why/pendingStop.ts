@@ -10,10 +10,20 @@ import type { PlacedInstance } from './instances.ts'
 import { isOverdue, launchedTask } from './launchHops.ts'
 import { isDeadUnnoticed, representativeTask } from './taskReality.ts'
 
-function hasGotSigterm({ trace, ordinal }: TraceMoment, { id, acceptOrdinal }: Task): boolean {
-  for (let record = ordinal; record > acceptOrdinal; record -= 1)
-    if (trace.nameAt(record) === 'SIGTERM' && trace.toAt(record) === `task:${id}`) return true
-  return false
+/** Returns a test of whether a task has got SIGTERM. Its calls share one backward pass over the trace. */
+function makeSigtermCheck({ trace, ordinal }: TraceMoment): (task: Task) => boolean {
+  const lastSignals = new Map<string, number>()
+  let record = ordinal
+  return ({ id, acceptOrdinal }) => {
+    const process = `task:${id}`
+    for (let isFound = lastSignals.has(process); !isFound && record > acceptOrdinal; record -= 1) {
+      if (trace.nameAt(record) !== 'SIGTERM') continue
+      const target = trace.toAt(record)
+      if (!lastSignals.has(target)) lastSignals.set(target, record)
+      isFound = target === process
+    }
+    return (lastSignals.get(process) ?? -1) > acceptOrdinal
+  }
 }
 
 /** Describes `instance`, together with those of `awaited` that have not stopped for the same reason. */
@@ -23,22 +33,28 @@ export function pendingStopFacts(
   instance: PlacedInstance,
   awaited: readonly PlacedInstance[],
 ): WhyFacts {
-  const reason = reasonOf(moment, framework, instance)
+  const hasGotSigterm = makeSigtermCheck(moment)
+  const reason = reasonOf(moment, framework, instance, hasGotSigterm)
   const isMarked = ({ agent }: PlacedInstance): boolean => stateInMaster(moment, 'agent', agent).state === 'unreachable'
   const isAlike = (peer: PlacedInstance): boolean =>
     peer === instance ||
-    (reasonOf(moment, framework, peer).check === reason.check && isMarked(peer) === isMarked(instance))
+    (reasonOf(moment, framework, peer, hasGotSigterm).check === reason.check && isMarked(peer) === isMarked(instance))
   return { ...countedTasks(awaited.filter(isAlike), awaited), ...reason }
 }
 
 /** No facts if the kill is on its way, or the process is just slow to end. */
-function reasonOf(moment: TraceMoment, framework: string, instance: PlacedInstance): WhyFacts {
+function reasonOf(
+  moment: TraceMoment,
+  framework: string,
+  instance: PlacedInstance,
+  hasGotSigterm: (task: Task) => boolean,
+): WhyFacts {
   if (isDeadUnnoticed(moment, framework, instance)) return { check: 'ended' }
   if (unreachableSince(moment, instance.agent) !== null) return { check: 'cutOff' }
   const task = launchedTask(moment, framework, representativeTask(moment, framework, instance.task))
   if (!task || recordedStateAt(moment, `task:${task.id}`).state !== 'running') return {}
   const decision = stepsUntil(task.steps, moment.ordinal).find((step) => step.state !== 'ended' && step.stopping)
-  if (!decision || !isOverdue(moment, decision.ordinal) || hasGotSigterm(moment, task)) return {}
+  if (!decision || !isOverdue(moment, decision.ordinal) || hasGotSigterm(task)) return {}
   const masterSteps = historyOf(moment).component('master')?.steps ?? []
   return { check: stepAt(masterSteps, decision.ordinal)?.states.includes('down') ? 'dropped' : 'undelivered' }
 }

@@ -28,11 +28,12 @@ interface CausePeriod extends Diagnosis {
 
 const lengthOf = ({ fromMs, toMs }: CausePeriod): number => toMs - fromMs
 
-function causePeriods(context: WorkloadContext): readonly CausePeriod[] {
+/** Only the cause `why` is put into words. For the others, their code is enough. */
+function causePeriods(context: WorkloadContext, why: Diagnosis['why']): readonly CausePeriod[] {
   const { scan, phrases, workload, moment } = context
   const periods: CausePeriod[] = []
   for (const { step, fromMs, toMs } of stretchesBetween(scan, workload, startOf(context), moment)) {
-    const [text, last] = [step.why ? shortCauseText(phrases, step, workload) : '', periods.at(-1)]
+    const [text, last] = [step.why === why ? shortCauseText(phrases, step, workload) : (step.why ?? ''), periods.at(-1)]
     if (last?.text === text && last.toMs === fromMs) last.toMs = toMs
     else periods.push({ why: step.why, facts: step.facts, text, fromMs: Math.max(fromMs, startOf(context)), toMs })
   }
@@ -52,7 +53,7 @@ export function causeDate(context: WorkloadContext, diagnosis: Diagnosis): Cause
   const { scan, phrases, workload } = context
   const { why } = diagnosis
   if (why === null || phrases.words.hidesCauses || isSampledCoarsely(scan.scenario)) return {}
-  const [periods, text] = [causePeriods(context), shortCauseText(phrases, diagnosis, workload)]
+  const [periods, text] = [causePeriods(context, why), shortCauseText(phrases, diagnosis, workload)]
   const others = periods.filter(
     (one) => one.why && one.text !== text && lengthOf(one) >= (one.why === why ? LASTING_MS : NORMAL_WAIT_MS),
   )
