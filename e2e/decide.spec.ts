@@ -52,6 +52,8 @@ test('opens from Learn, keeps its address through a reload, and fits a laptop', 
   await page.goto('/#/story/learn')
   await page.getByRole('button', { name: mesoscope.word('learn.decide'), exact: true }).click()
   await deciding.button('decline').click()
+  await expect(page.getByText(deciding.word('later.revived'))).toBeVisible()
+  await expect(page.getByText(deciding.word('master.hasAnswer'))).toBeInViewport({ ratio: 1 })
   await expect(page).toHaveURL(/#\/story\/decide$/)
   await page.reload()
   await expect(deciding.title('scheduler.title')).toBeVisible({ timeout: 30_000 })

@@ -73,7 +73,7 @@ export default {
   'item.removeWork': 'Don’t remove or scale down apps, jobs or frameworks',
   'item.realisticValues': 'Use realistic values',
   'forbidden.faults':
-    'Don’t cut links, tamper with messages or make tasks fail. If you stop a component, restart it before the next event.',
+    'Don’t break links, tamper with messages or make tasks fail. If you stop a component, restart it before the next event.',
   'forbidden.events': 'Don’t remove, move or change the scenario’s events. You may edit an app’s settings.',
   'forbidden.cluster':
     'Don’t delete agents, slow down schedulers, or change the seed, the network, start times or launch times.',

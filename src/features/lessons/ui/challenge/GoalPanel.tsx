@@ -51,8 +51,9 @@ interface StatusProps extends Attempt {
 
 function Status({ outcome, why, text }: StatusProps): ReactNode {
   const { t, duration } = useWords('challenge')
+  const line = useScrollIntoView<HTMLParagraphElement>(outcome === 'solved')
   return (
-    <p className={styles.status} data-outcome={outcome}>
+    <p ref={line} className={styles.status} data-outcome={outcome}>
       {outcome === 'solved' ? <Icon name="check" /> : null}
       <output>{text ?? (outcome === 'error' ? t('goal.error', { why }) : t(`goal.${outcome}`))}</output>
       {outcome === 'open' ? <small>{t('goal.lasts', { time: duration(HOLD_MS) })}</small> : null}

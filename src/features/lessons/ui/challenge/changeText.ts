@@ -3,6 +3,8 @@ import { asObject, fieldOf } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
 import { type ChangedValue, changedValues, editsBetween } from '#derive/compare/edits.ts'
 import { appAt } from '#derive/trace/seriesIndex.ts'
+import { parseApp } from '#model/marathon/answer.ts'
+import { appJson } from '#model/marathon/write.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -38,16 +40,31 @@ function settingText(words: Words, { name, left, right }: ChangedValue): string 
   return `${path.join(' › ')} ${values.join(' → ')}`
 }
 
+/** Marathon fills in a check's default port by itself. */
+function settingTexts(words: Words, changes: readonly ChangedValue[]): readonly string[] {
+  const isDefaultPort = ({ name, left, right }: ChangedValue) => name.endsWith('.portIndex') && !left && !right
+  return changes.filter((change) => !isDefaultPort(change)).map((change) => settingText(words, change))
+}
+
 function parameterTexts(words: Words, action: Action, trace: TraceStore): readonly string[] {
   if (action.do !== 'updateApp')
-    return PARAMETERS.filter((key) => fieldOf(action, key)).map((key) => valueText(words, fieldOf(action, key)))
+    return PARAMETERS.filter((key) => fieldOf(action, key)).map(
+      (key) => `${key} ${valueText(words, fieldOf(action, key))}`,
+    )
   // An update may repeat the app's whole definition, or leave out what stays the same.
   const stored = appAt(trace, action.framework, String(action.app['id']), trace.ordinalAt(action.atMs - 1))
   const changes = stored ? changedValues(asObject(stored.point.app), action.app) : []
-  const isDefaultPort = ({ name, left, right }: ChangedValue) => name.endsWith('.portIndex') && !left && !right
-  return changes
-    .filter((change) => change.right !== undefined && !isDefaultPort(change))
-    .map((change) => settingText(words, change))
+  return settingTexts(
+    words,
+    changes.filter(({ right }) => right !== undefined),
+  )
+}
+
+/** Apps are compared as Marathon stores them, because a form spells out defaults that the lesson leaves out. */
+function changesOfEvent(before: Action, after: Action): readonly ChangedValue[] {
+  if (before.do !== 'submitApp' || after.do !== 'submitApp') return changedValues(before, after)
+  const [a, b] = [parseApp(before.app), parseApp(after.app)]
+  return a.ok && b.ok ? changedValues(appJson(a.value), appJson(b.value)) : changedValues(before.app, after.app)
 }
 
 const isSameEvent = (a: Action, b: Action): boolean => a.do === b.do && a.atMs === b.atMs
@@ -67,15 +84,13 @@ export function changeTexts(
     t('change.action', { action: actionLabel(words, action as ActionDraft), time: timeText(action.atMs, words) })
   const actionText = (action: Action): string => {
     const before = removed.find((other) => isSameEvent(other, action))
-    const details = before
-      ? changedValues(before, action).map((change) => settingText(words, change))
-      : parameterTexts(words, action, trace)
+    const details = before ? settingTexts(words, changesOfEvent(before, action)) : parameterTexts(words, action, trace)
     return [label(action), words.series(shortList(words, details))].filter(Boolean).join(words.colon)
   }
   const settings = keys.flatMap((key) => changedValues(fieldOf(from, key), fieldOf(to, key), [key], key))
   const deleted = removed.filter((action) => !added.some((other) => isSameEvent(other, action)))
   return [
-    settings.map((change) => settingText(words, change)),
+    settingTexts(words, settings),
     added.map(actionText),
     deleted.map((action) => t('change.removed', { action: label(action) })),
   ].flatMap((texts) => shortList(words, texts))

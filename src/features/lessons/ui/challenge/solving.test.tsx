@@ -82,6 +82,7 @@ it.each(CHALLENGES)('$id is solved in a form, without JSON', async (lesson) => {
   const { scenario, parts } = lesson
   const left = (document) => unmet(parts[0].goal, scenario, makePatch(scenario, document))
   const { document, trace } = branch()
-  expect(changeTexts(app.store.getState().words, scenario, document, trace)).toMatchSnapshot()
-  expect(left(TOO_LATE.includes(lesson.id) ? appliedFromStart(document, scenario) : document)).toBe('')
+  const solved = TOO_LATE.includes(lesson.id) ? appliedFromStart(document, scenario) : document
+  expect(changeTexts(app.store.getState().words, scenario, solved, trace)).toMatchSnapshot()
+  expect(left(solved)).toBe('')
 })

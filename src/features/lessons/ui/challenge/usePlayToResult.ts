@@ -5,10 +5,13 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { useEffect, useState } from 'react'
 import { useApp, useBranch, useOpenPanels, useSession } from '#ui/widgets/context.ts'
 
+/** A goal holds as soon as a process runs. Its status updates should arrive too before playback pauses. */
+const REPORT_MS = 200
+
 /** Time by which the goal's conditions are met and the run's events are over. */
 function resultTimeMs({ actions = [] }: ScenarioDocument, { conditions }: Goal, { items }: Verdict): number {
   return [
-    ...items.map(({ finding }) => (finding?.is === 'reached' ? finding.atMs : 0)),
+    ...items.map(({ finding }) => (finding?.is === 'reached' ? finding.atMs + REPORT_MS : 0)),
     ...conditions.map((condition) => ('fromMs' in condition ? (condition.fromMs ?? 0) : 0)),
     ...actions.map(({ atMs = 0 }) => atMs),
   ].reduce((a, b) => Math.max(a, b), 0)
