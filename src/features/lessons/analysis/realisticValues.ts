@@ -4,18 +4,21 @@ import { type Finding, LIMIT_NAMES, type LimitName, VALUE_LIMITS, type ValueLimi
 import { quantities } from '#model/resources.ts'
 import { agentSizes, appVersions, finalApps, type JudgedRun } from './judgedRun.ts'
 
-/** A setting of every version of the lesson's apps, as a percentage of its final value in the unedited lesson. */
+/** Only an app's last version counts, so that the learner can correct a refused value with another update. */
+function finalSetting(run: JudgedRun, app: string, key: string): unknown {
+  return appVersions(run, app).at(-1)?.definition[key]
+}
+
+/** A setting of each of the lesson's apps, as a percentage of its value in the unedited lesson. */
 function percentagesOf(key: string, run: JudgedRun, original: JudgedRun): readonly number[] {
-  return [...finalApps(original).keys()].flatMap((app) => {
-    const given = Number(appVersions(original, app).at(-1)?.definition[key])
-    return given > 0 ? appVersions(run, app).map(({ definition }) => (Number(definition[key]) / given) * 100) : []
-  })
+  return [...finalApps(original).keys()]
+    .map((app) => (Number(finalSetting(run, app, key)) / Number(finalSetting(original, app, key))) * 100)
+    .filter(Number.isFinite)
 }
 
 function toleratedFailureMs(run: JudgedRun): readonly number[] {
   return [...finalApps(run).keys()]
-    .flatMap((app) => appVersions(run, app))
-    .flatMap(({ definition }) => asObjects(definition['healthChecks']))
+    .flatMap((app) => asObjects(finalSetting(run, app, 'healthChecks')))
     .map((check) => {
       const secondsPerFailure = Math.max(Number(check['intervalSeconds']), Number(check['timeoutSeconds']))
       return secondsPerFailure * Number(check['maxConsecutiveFailures']) * 1000

@@ -17,6 +17,7 @@ const nodes = [1, 2, 3, 4].map((n) => `node-${n}`)
 const MOVES: Readonly<Record<string, readonly Move[]>> = {
   'half-the-cluster-free': [
     ['request less memory', 'instances:count', update(20_001, { id: '/big', mem: 64 })],
+    ['correct 0.01 CPUs', SOLVED, update(20_001, { id: '/big', cpus: 0.01 }), update(30_000, { id: '/big', cpus: 1 })],
     ['request half a CPU', SOLVED, update(20_001, { id: '/big', cpus: 0.5 })],
     ['request 0.01 CPUs', ABSURD, update(20_001, { id: '/big', cpus: 0.01 })],
     ['edit /big in the running cluster', SOLVED, update(20_001, { id: '/big', cpus: 1 })],
