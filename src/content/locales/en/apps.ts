@@ -32,7 +32,7 @@ export default {
   waitsFor: 'waiting: {cause}',
   stopping: 'stopping',
   stopHangs: 'an instance is not stopping',
-  hanging: 'deployment stuck: an old instance is not stopping',
+  hanging: 'deployment stuck: waiting for instances to stop',
   'scheduler.down': '{framework} is down',
   'scheduler.removed': 'the master has removed {framework}',
   'scheduler.cutOff': '{framework} is cut off from the master',

@@ -8,7 +8,7 @@ export default {
   'label.launch': '{scheduler} launches {name}',
   'label.change': '{scheduler} changes {name}',
   'label.job': '{name} has tasks to run',
-  'label.trouble': 'Tasks of {name} end',
+  'label.trouble': '{name} is affected',
   'label.ends': 'The last tasks of {name} end',
   'label.stillWaits': '{name} is still waiting',
   'label.hangs': '{name} is still deploying',

@@ -24,7 +24,7 @@ export default {
   'status.deactivated': 'deactivated',
   'status.deactivated.note': 'Its tasks keep running; it gets no new ones',
   'status.draining': 'draining',
-  'status.draining.note': 'Its tasks are being killed; it gets no new ones',
+  'status.draining.note': 'Its tasks must stop; it gets no new ones',
   'status.drained': 'drained',
   'status.drained.note': 'Empty, and not offered until it is reactivated',
   'status.cutOff': 'cut off',

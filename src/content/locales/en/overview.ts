@@ -65,7 +65,7 @@ export default {
   'pause.notice': 'before the master noticed',
   'pause.filter': 'waiting for its decline filter to expire',
   'pause.reporting': 'waiting for a status update',
-  'pause.stopping': 'waiting for the old task to stop',
+  'pause.stopping': 'waiting for tasks to stop',
   'pause.grace': 'waiting for the daemon’s check',
   'pause.passed': 'until the health check passes',
   'pause.retry': 'until {agent} tries to register',

@@ -14,7 +14,7 @@ export default {
   'master/agent reregistering': 'Its return is being written to the registry.',
   'master/agent active': 'Its free resources can be offered.',
   'master/agent deactivated': 'An operator has stopped its offers. Its tasks keep running.',
-  'master/agent draining': 'Its tasks are being killed, and it is not offered.',
+  'master/agent draining': 'Its tasks must stop, and it is not offered.',
   'master/agent drained': 'It is empty, and not offered until it is reactivated.',
   'master/agent disconnected':
     'Its connection broke. The master waits, and keeps the tasks of checkpointing frameworks.',

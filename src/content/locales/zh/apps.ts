@@ -31,7 +31,7 @@ export default {
   waitsFor: '等待中：{cause}',
   stopping: '正在停止',
   stopHangs: '有实例没有停止',
-  hanging: '部署卡住：有旧实例没有停止',
+  hanging: '部署卡住：正在等待实例停止',
   'scheduler.down': '{framework} 已宕机',
   'scheduler.removed': '管理节点已移除 {framework}',
   'scheduler.cutOff': '{framework} 与管理节点断开了',

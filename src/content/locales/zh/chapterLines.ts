@@ -4,7 +4,7 @@ export default {
   'label.launch': '{scheduler} 启动 {name}',
   'label.change': '{scheduler} 变更 {name}',
   'label.job': '{name} 有任务要运行',
-  'label.trouble': '{name} 有任务结束',
+  'label.trouble': '{name} 受到影响',
   'label.ends': '{name} 最后的任务结束',
   'label.stillWaits': '{name} 仍在等待',
   'label.hangs': '{name} 的部署仍未结束',

@@ -22,7 +22,7 @@ export default {
   'status.deactivated': '已停用',
   'status.deactivated.note': '任务继续运行，但不再接收新任务',
   'status.draining': '正在排空',
-  'status.draining.note': '任务正被终止，不再接收新任务',
+  'status.draining.note': '任务必须停止，不再接收新任务',
   'status.drained': '已排空',
   'status.drained.note': '已清空，重新启用前不再发出邀约',
   'status.cutOff': '已断开',

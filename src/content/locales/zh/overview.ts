@@ -64,7 +64,7 @@ export default {
   'pause.notice': '管理节点尚未察觉',
   'pause.filter': '等待拒绝过滤器到期',
   'pause.reporting': '等待状态更新',
-  'pause.stopping': '等待旧任务停止',
+  'pause.stopping': '等待任务停止',
   'pause.grace': '等待常驻进程检查',
   'pause.passed': '直到通过健康检查',
   'pause.retry': '直到 {agent} 尝试注册',

@@ -13,7 +13,7 @@ export default {
   'master/agent reregistering': '正在把它的回归写入注册表。',
   'master/agent active': '它的空闲资源可以用于邀约。',
   'master/agent deactivated': '运维人员停止了它的邀约，任务照常运行。',
-  'master/agent draining': '正在终止它的任务，也不再发出它的邀约。',
+  'master/agent draining': '它的任务必须停止，也不再发出它的邀约。',
   'master/agent drained': '已经排空，重新启用之前不会用于邀约。',
   'master/agent disconnected': '连接已断开。管理节点等待它，并保留启用了检查点的框架的任务。',
   'master/agent recovered': '新的管理节点从注册表中读到了它，正等它回来。',

@@ -62,7 +62,7 @@ it('names the master when it counts fewer instances than are serving', () => {
 it('says that a deployment hangs although all instances run', () => {
   const slow = { cpus: 0.1, env: { MESOSCOPE_SHUTDOWN: '90' }, taskKillGracePeriodSeconds: 90 }
   expect(rowAfter(update({ mem: 32 }), 30_000, slow)).toBe(
-    'waits: 2 of 2 running; deployment stuck: an old instance is not stopping',
+    'waits: 2 of 2 running; deployment stuck: waiting for instances to stop',
   )
 })
 
