@@ -7,6 +7,7 @@ import { writeDeclarations } from './declarations.mjs'
 import { ensureDeps, root } from './ensure.mjs'
 import { buildIfChanged } from './fingerprint.mjs'
 import { buildPage, PAGE_SOURCES } from './page.mjs'
+import { buildStandalone } from './standalone/build.mjs'
 
 // npm 10 and 11 would report success, and leave a link to their temporary clone, which they then delete.
 const { _PACOTE_NO_PREPARE_: gitUrl, npm_config_global: isGlobal, npm_config_install_links: copiesLinks } = process.env
@@ -17,6 +18,7 @@ if (gitUrl && isGlobal === 'true' && copiesLinks !== 'true') {
 
 ensureDeps()
 buildPage()
+buildStandalone()
 buildIfChanged('lib', { sources: [...PAGE_SOURCES, 'vite.cli.config.ts'], outputs: ['lib'] }, () => {
   const lib = path.join(root, 'lib')
   rmSync(lib, { recursive: true, force: true })

@@ -2,6 +2,7 @@ import { spawn, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { DOCUMENTED, isServer, PROGRAM, writeInputs } from './documents.fixture.ts'
 import { clean, whileServing } from './userShell.fixture.ts'
@@ -96,7 +97,8 @@ describe('the package, installed in an empty folder', () => {
     )
     expect(Math.max(...copies)).toBeLessThan(2_500_000)
     const manual = copies.reduce((sum, bytes) => sum + bytes)
-    expect(statSync(tarball).size - manual).toBeLessThan(3_000_000)
+    const standalone = gzipSync(readFileSync(path.join(root, 'dist/mesoscope.html'))).length
+    expect(statSync(tarball).size - manual - standalone).toBeLessThan(3_000_000)
     const files = readdirSync(path.join(folder, 'node_modules/mesoscope'), { recursive: true }).map(String)
     expect(files.filter((file) => /\.map$|\.test\./.test(file))).toEqual([])
   })
@@ -142,6 +144,13 @@ describe('the package, installed in an empty folder', () => {
     expect(start(command(), ['--version'], below)).toBe(`${version}\n`)
     expect(start(command(), ['run', 'mine.json', '--format', 'jsonl'], below)).toContain('"why":"until"')
     expect(start(command(), ['run', '--help'], below)).toContain('mesoscope run first-app')
+  })
+
+  it('saves an example as a web page of at most 2.6 MB', () => {
+    start(command(), ['link', 'dead-host', '--html', 'example.html'])
+    const html = readFileSync(path.join(folder, 'example.html'))
+    expect(html.includes('content="#/s/dead-host?v=1"')).toBe(true)
+    expect(html.length).toBeLessThan(2_600_000)
   })
 
   it('runs a large scenario in a thread', () => {
