@@ -60,7 +60,7 @@ test.describe('in a low window', () => {
       await page.locator(`[data-app="${app}"] [aria-haspopup]`).click()
       await mesoscope.menuItem(entry).click()
     }
-    const expectResult = async (after: string, text: string, isTrouble: boolean): Promise<void> => {
+    const expectResult = async (after: string, text: string | RegExp, isTrouble: boolean): Promise<void> => {
       await expect(caption).toContainText(after, { timeout: 50_000 })
       await expect(headline).toHaveText(text, { timeout: 50_000 })
       await overview.paused()
@@ -86,6 +86,6 @@ test.describe('in a low window', () => {
     await overview.formButton('submit').click()
     await expectResult('was submitted', '/api is waiting', true)
     await choose('/web', 'Destroy /web')
-    await expectResult('was destroyed', '/api is running', false)
+    await expectResult('request to destroy', /^\/api is running after waiting [\d.]+\ss$/, false)
   })
 })
