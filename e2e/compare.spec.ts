@@ -178,7 +178,7 @@ test.describe('comparing two branches', () => {
     await mesoscope.goto(accept)
     await page.keyboard.press('ArrowRight')
     await expect(mesoscope.caption.getByRole('heading')).toContainText('agent-1')
-    await lose('/web is running')
+    await lose('/web is running after waiting 5.1 min')
     await page.getByRole('button', { name: 'Back to the run with it' }).click()
     await page.keyboard.press('ArrowLeft')
     await expect(mesoscope.caption.getByRole('heading')).toContainText('offers')
