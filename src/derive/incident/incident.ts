@@ -139,7 +139,7 @@ export function planIncident(moment: Moment, sharedWords: Words, spareHeight: Sp
   const result = spareHeight && moment.result
   const situation = { scan, ordinal, chapters, current, result, period: result?.period ?? periodAt(now) }
   const blocking = blockingOffer(situation)
-  const context = { now, scan, view, current, blocking, words, phrases: new Phrases(words) }
+  const context = { now, reached, scan, view, current, blocking, words, phrases: new Phrases(words) }
   const ids = incidentChapterIds(situation, blocking)
   const whole: IncidentPlan = { context, situation, ids, continuedBelow: belowId, folding: 'none', pastWait: null }
   return spareHeight && result ? fitted(whole, spareHeight) : whole

@@ -90,7 +90,8 @@ function pauseBetween(context: IncidentContext, { chapter, rows }: OpenChapter, 
 
 /** `chapters` are the open ones, from top to bottom. `markedId` is a row that keeps its place even if it is shared. */
 export function openRows(context: IncidentContext, chapters: readonly Chapter[], markedId?: string): OpenChapter[] {
-  const all = chapters.map((chapter) => ownRows(context, chapter))
+  const later = { ...context, now: context.reached }
+  const all = chapters.map((chapter) => ownRows(chapter.firstOrdinal > context.now.ordinal ? later : context, chapter))
   return all.map((open, index) => {
     const lower = all.slice(index + 1)
     if (!lower[0] || open.rows.some(({ id }) => id === markedId)) return open

@@ -14,6 +14,8 @@ export interface Wording {
 
 export interface IncidentContext extends Wording {
   readonly now: TraceMoment
+  /** The playback position, which is later than `now` while an earlier chapter is selected. */
+  readonly reached: TraceMoment
   readonly scan: Scan
   readonly view: ViewOptions
   readonly current: Chapter

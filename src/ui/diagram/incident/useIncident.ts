@@ -69,7 +69,16 @@ export function useIncident(moment: Moment, area: Size, highlights: Highlights, 
 
   const { trace, scenario, ordinal, at } = base.now
   const resultKey = isAtResult && `${isPlaying ? Math.floor(at / 1000) : at} ${area.width} ${area.height}`
-  const inputs = [trace, trace.count, trace.truncationCount, scenario, keyOf(base), words.lang, resultKey]
+  const inputs = [
+    trace,
+    trace.count,
+    trace.truncationCount,
+    scenario,
+    keyOf(base),
+    base.reached.ordinal,
+    words.lang,
+    resultKey,
+  ]
   const plan = memoize(inputs, () =>
     planIncident(base, words, isAtResult ? spareHeightIn(area, words, scenario) : null),
   )
