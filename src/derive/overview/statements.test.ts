@@ -75,7 +75,7 @@ describe('a host that loses power', () => {
     const actions = [web({ instances: 1, cpus: 0.5 }), onAgent(20_000, 'powerOff')]
     const text = summary([...actions, act(21_000, 'scaleApp', { app: '/web', instances: 6 })], 50_000, QUICK_PINGS)
     expect(text).toContain('agent-1 loses power. 1 task dies with the agent.')
-    expect(text).toContain('/web loses 1 instance on agent-1')
+    expect(text).toContain('/web loses 1 instance on agent-1, and 5 that had not started')
   })
 
   it('is first missed by the health check, not by the master', () => {

@@ -37,7 +37,10 @@ describe('an upgrade that ends an outage before the master notices it', () => {
 
   it('counts as many lost instances in the chapter as in its row', () => {
     const loss = run.of('/web').at(-1)
-    expect([loss.label, run.labelsOf(loss)[0]]).toEqual(['/web loses 4 instances on agent-1', '/web × 4 unreachable'])
+    expect([loss.label, run.labelsOf(loss)[0]]).toEqual([
+      '/web loses 3 instances on agent-1, and 1 that had not started',
+      '/web × 4 unreachable',
+    ])
   })
 })
 

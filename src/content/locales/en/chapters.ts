@@ -140,6 +140,7 @@ export default {
   'line.leftRunning': '{name} still has {what} on {agents} whose end is not confirmed',
   'line.forgotten': '{name} is unknown to its scheduler now, but its tasks keep running',
   'line.gone': '{name} is gone',
+  'line.lossAndLaunches': '{loss}, and {count} that had not started',
   'line.loss': '{name} loses {what} on {agents}',
   'line.mustStop': '{name} must stop {what} on {agents}',
   'line.unhealthy': '{name} fails its health check on {agents}',

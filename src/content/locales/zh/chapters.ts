@@ -129,6 +129,7 @@ export default {
   'line.leftRunning': '{name} 在 {agents} 上仍有 {what}未确认结束',
   'line.forgotten': '{name} 已不在调度器的记录中，但它的任务仍在运行',
   'line.gone': '{name} 已被删除',
+  'line.lossAndLaunches': '{loss}，另有 {count} 个尚未启动',
   'line.loss': '{name} 在 {agents} 上失去 {what}',
   'line.mustStop': '{name} 必须停止 {agents} 上的 {what}',
   'line.unhealthy': '{name} 在 {agents} 上未通过健康检查',

@@ -95,10 +95,15 @@ export function failingWords(phrases: Phrases, { tasks: { length: count }, why }
 
 /** "/web loses 2 instances on agent-1", and the same with its cause. Instances that `areRunning` are not lost yet. */
 export function lossWords(phrases: Phrases, name: string, { tasks, why }: LostTasks, areRunning: boolean) {
-  const what = phrases.t(why.task.app ? 'instances' : 'tasks', { count: instanceCount(tasks) })
+  // Launches that were sent to a dead host are lost with it, although they never ran.
+  const started = tasks.filter(({ processChanges: [start] }) => start && start.atMs <= why.atMs)
+  const hasLaunches = started.length > 0 && (why.cause === 'unreachable' || why.cause === 'lost')
+  const launches = hasLaunches ? instanceCount(tasks) - instanceCount(started) : 0
+  const what = phrases.t(why.task.app ? 'instances' : 'tasks', { count: instanceCount(tasks) - launches })
   const params = { name, what, agents: phrases.agentsOf(tasks) }
   const isUnhealthy = why.cause === 'unhealthy' || (areRunning && why.cause === 'health')
-  const label = phrases.t(isUnhealthy ? 'line.unhealthy' : areRunning ? 'line.mustStop' : 'line.loss', params)
+  const loss = phrases.t(isUnhealthy ? 'line.unhealthy' : areRunning ? 'line.mustStop' : 'line.loss', params)
+  const label = launches > 0 ? phrases.t('line.lossAndLaunches', { loss, count: launches }) : loss
   return { label, sentence: isUnhealthy ? label : phrases.withDetail(label, endReasonText(phrases, why)) }
 }
 
