@@ -30,7 +30,7 @@ it.each([
   [
     'bcsfix',
     'lobby',
-    /InnerIP are: 192.0.2.1, 192.0.2.2.*Add an agent with InnerIP.*resubmit it.*3 of 3.*Drop the constraint InnerIP UNIQUE/s,
+    /InnerIP are: 192.0.2.1, 192.0.2.2.*Add an agent with a new InnerIP value.*resubmit it.*3 of 3.*Drop the constraint InnerIP UNIQUE/s,
   ],
   ['closest', '/store', /No agent that satisfies hostname:UNIQUE offers 1 CPU\.\nOn small, which fits best/],
   ['default-ports', '/web', /set ports:\[8080-8080,31000-32000\] in --resources/],
@@ -55,8 +55,10 @@ describe('a pod', () => {
     'has its failing container named in either position: %j',
     async (environment) => {
       const pod = input('podcheck')
-      // A quick relaunch can collide with the old executor, which is no container's fault.
-      pod.scheduling = { backoff: { backoff: 5 } }
+      // With other ports, a quick relaunch could collide with the old executor, which is no container's fault.
+      pod.containers
+        .flatMap(({ endpoints = [] }) => endpoints)
+        .forEach((endpoint, k) => (endpoint.hostPort = 31_000 + k))
       Object.assign(pod.containers[1], { environment, image: { kind: 'DOCKER', id: 'example/search:1' } })
       for (const containers of [pod.containers, pod.containers.toReversed()])
         expect(await summary({ ...pod, containers })).toContain('The container search failed.')

@@ -37,6 +37,9 @@ function say(words: NamingFormats, key: Key, params: Params = {}): string {
   return words.say(words.sentencesOf('fixes')[key], params)
 }
 
+/** An agent is "in" a rack, but not in an IP address. */
+const PLACE_FIELD = /^(?:rack|zone|region)$/
+
 /** The text of a fix that adds agents: their number, name, role and resources. */
 function addedAgentText(words: NamingFormats, facts: FixFacts): string {
   const { count = 1, name, role, what = '', newField, disk, mb: diskMb, port, resources } = facts
@@ -45,7 +48,9 @@ function addedAgentText(words: NamingFormats, facts: FixFacts): string {
   const requiredByConstraint = String(what)
     .split(', ')
     .filter((one) => !newField || !one.startsWith(`${newField} `))
+  const place = PLACE_FIELD.test(String(newField)) && newField
   const features = [
+    newField && !place && say(words, 'agent.unused', { field: newField }),
     field && say(words, values === count ? 'agent.own' : 'agent.oneOf', { field, count: values }),
     ...requiredByConstraint,
     disk && say(words, 'agent.disk', { disk, amount: exactSizeText(words, diskMb) }),
@@ -55,7 +60,7 @@ function addedAgentText(words: NamingFormats, facts: FixFacts): string {
   return say(words, 'agent', {
     count,
     name: name ? say(words, 'agent.name', { name }) : '',
-    place: newField ? say(words, 'agent.place', { field: newField }) : '',
+    place: place ? say(words, 'agent.place', { field: place }) : '',
     role: role ? say(words, 'agent.role', { role }) : '',
     all: words.series(features.filter(Boolean).map(String)),
   })

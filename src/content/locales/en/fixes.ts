@@ -62,6 +62,7 @@ export default {
   'agent.own': 'a new {field} of its own',
   'agent.oneOf': 'one of {count} new values of {field}',
   'agent.name': ' named {name}',
+  'agent.unused': 'a new {field} value',
   'agent.place': ' in a new {field}',
   'agent.role': ' for role {role}',
   'agent.port': 'port {port}',

@@ -56,6 +56,7 @@ export default {
   'agent.own': '各有一个新的 {field}',
   'agent.oneOf': '分属 {count} 个新的 {field}',
   'agent.name': '名为 {name} 的',
+  'agent.unused': '新的 {field} 值',
   'agent.place': '在新的 {field} 中',
   'agent.role': '为角色 {role} ',
   'agent.port': '端口 {port}',
