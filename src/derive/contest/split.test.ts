@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import { runOf, WORDS } from '../diagram/diagram.fixture.ts'
-import { act, compete } from './contest.fixture.ts'
 import { pageOverviewOf } from './pageOverview.ts'
 
 const team = (id: string, task: object, more: object = {}) => ({
@@ -53,10 +52,8 @@ it.each([
 })
 
 it('names the resource for whose lack a weight gains little', () => {
-  const even = compete([4, 4, 4].map((cpus) => [cpus, 4096]))
-  expect(act(even, { do: 'setWeight', role: 'reports', weight: 3 }).text).toMatch(
-    /Each reports task needs 1.5.GB on one agent/,
-  )
+  const [text] = told([team('red', { mem: 8192 }, { refuseMs: 0 }), team('blue', {}, { refuseMs: 0 })], WEIGHTED)
+  expect(text).toContain('Each red task needs 8 GB on one agent')
 })
 
 it('says so if no more tasks of a team would fit anyway', () => {
