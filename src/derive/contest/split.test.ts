@@ -52,8 +52,8 @@ it.each([
 })
 
 it('names the resource for whose lack a weight gains little', () => {
-  const [text] = told([team('red', { mem: 8192 }, { refuseMs: 0 }), team('blue', {}, { refuseMs: 0 })], WEIGHTED)
-  expect(text).toContain('Each red task needs 8 GB on one agent')
+  const [text] = told([team('red', { mem: 12_288 }), team('blue', {}, { refuseMs: 0 })], WEIGHTED)
+  expect(text).toContain('Each red task needs 12 GB on one agent')
 })
 
 it('says so if no more tasks of a team would fit anyway', () => {
