@@ -136,7 +136,7 @@ test('the caption of a crash loop has its fix, and no forecast that it fails aga
 for (const [name, ...texts] of [
   ['podcheck', 'the container search did not pass', 'grace period of 300'],
   ['checkassumed', 'MESOSCOPE_HEALTHY_AFTER'],
-  ['bcsfix', 'Add an agent with InnerIP'],
+  ['bcsfix', 'Add an agent with a new InnerIP value'],
 ])
   test(`the dialog gives the same advice as the command: ${name}`, async ({ mesoscope, page }) => {
     await mesoscope.open('#/s/playground?v=1')

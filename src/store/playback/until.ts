@@ -40,7 +40,12 @@ export interface Search {
   readonly onProgress: (progress: SearchProgress) => void
 }
 
-export const searchStart = (session: Session): number => shownCursor(session).ordinal + 1
+export function searchStart(session: Session): number {
+  const { selection, cursor } = session
+  // The last search selected its match. A row that counts repetitions is complete before that record.
+  const isAtMatch = selection?.kind === 'record' && selection.ordinal === cursor.ordinal
+  return (isAtMatch ? cursor : shownCursor(session)).ordinal + 1
+}
 
 /** Searches the run ahead. Returns how the search ended and the position to continue from. */
 export async function searchAhead(
