@@ -5,7 +5,7 @@ import { licenses } from './tools/licenses.mjs'
 import { manual } from './tools/manual/plugin.mjs'
 import { offline } from './tools/offline.mjs'
 import { contentPolicy } from './tools/policy.mjs'
-import { CHUNKS, compileHints, preloadsOf, sharedWorker } from './tools/chunks.mjs'
+import { chunkName, CHUNKS, compileHints, preloadsOf, sharedWorker } from './tools/chunks.mjs'
 import { firstPaint } from './tools/firstPaint.mjs'
 import { standaloneOnDemand } from './tools/standalone/build.mjs'
 
@@ -34,6 +34,9 @@ export default defineConfig({
     modulePreload: { resolveDependencies: preloadsOf },
     // Few large files are intended (tools/chunks.mjs); `bench size` measures them.
     chunkSizeWarningLimit: 1000,
-    rollupOptions: { output: { codeSplitting: { groups: CHUNKS } }, checks: { pluginTimings: false } },
+    rollupOptions: {
+      output: { chunkFileNames: (chunk) => `assets/${chunkName(chunk)}-[hash].js`, codeSplitting: { groups: CHUNKS } },
+      checks: { pluginTimings: false },
+    },
   },
 })

@@ -7,3 +7,4 @@ export declare const preloadsOf: ResolveModulePreloadDependenciesFn
 export declare function compileHints(): Plugin
 
 export declare function sharedWorker(): Plugin
+export function chunkName(chunk: { name: string; facadeModuleId?: string | null | undefined }): string

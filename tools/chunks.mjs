@@ -58,6 +58,10 @@ export const CHUNKS = [
   chunk('lab', neededBy(LAB)),
 ].map((group, place, all) => ({ ...group, priority: all.length - place }))
 
+/** The initial texts of each language are named after its code. */
+export const chunkName = ({ name, facadeModuleId }) =>
+  /\/locales\/(\w+)\/initial\.ts$/.exec(facadeModuleId)?.[1] ?? name
+
 /** The large scripts of the lab's first screen. */
 const COMPILED_EARLY = new Set(['model', 'simulator', 'history', 'react', 'overview', 'derive', 'store', 'lab'])
 

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { runnerImport } from 'vite'
+import { chunkName } from './chunks.mjs'
 
 const root = path.resolve(import.meta.dirname, '..')
 
@@ -35,12 +36,11 @@ export function inlined(file) {
     .trim()
 }
 
-/** The name of a chunk. The initial texts of each language go by its code. */
-const nameOf = ({ name, facadeModuleId }) => /\/locales\/(\w+)\/initial\.ts$/.exec(facadeModuleId)?.[1] ?? name
-
 /** The chunks with these names, and all chunks that they import statically. */
 function withImports(bundle, names) {
-  const found = new Set(Object.values(bundle).filter((file) => file.type === 'chunk' && names.includes(nameOf(file))))
+  const found = new Set(
+    Object.values(bundle).filter((file) => file.type === 'chunk' && names.includes(chunkName(file))),
+  )
   for (const chunk of found) for (const file of chunk.imports) found.add(bundle[file])
   return [...found]
 }
