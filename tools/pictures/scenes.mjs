@@ -45,6 +45,7 @@ async function openLab(page, url) {
 async function nextParts(page, count) {
   for (let n = 0; n < count; n += 1) {
     await page.keyboard.press('PageDown')
+    // A part plays to its moment before the next key press. This only paces a picture, and checks nothing.
     await page.waitForTimeout(1000)
   }
 }

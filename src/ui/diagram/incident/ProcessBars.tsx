@@ -46,7 +46,7 @@ export function ProcessBars({ bars, columns, colorOf, ref }: Props): ReactNode {
       ref={svg}
       className={`${styles.rows} ${styles.bars}`}
       width={columns.width}
-      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a drawing
+      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- an inline SVG cannot be an img element
       role="img"
       aria-label={series([alive, ...(bars.bracket ? [bars.bracket.lines.join(' ')] : [])])}
       data-picture
