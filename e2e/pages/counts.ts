@@ -18,6 +18,7 @@ function readScreen() {
   const blocks = all('aside [data-layer=boxes] > :is([data-task], [data-kind=owner][data-variant=solid])')
   return {
     state: window.mesoscope.getState(),
+    selection: new URLSearchParams(location.hash.split('?')[1]).get('sel') ?? '',
     apps: all('[data-app]').map((row) => [row.getAttribute('data-app'), row.querySelector('p')?.textContent] as const),
     executors: all('[data-diagram] [data-lane=executors]').map((head) => head.textContent),
     // Narrow tasks share a block, and many agents are tiles without blocks.
@@ -70,16 +71,18 @@ export class CountCheck {
   /** The places whose numbers differ from the history. A comparison shows two runs, and is not checked. */
   private async disagreements(): Promise<readonly string[]> {
     if ((await this.mesoscope.page.locator('[data-compare]').count()) > 0) return []
-    const { state, apps, executors, solid } = await this.mesoscope.page.evaluate(readScreen)
+    const { state, selection, apps, executors, solid } = await this.mesoscope.page.evaluate(readScreen)
     const history = this.historyAt(state)
-    const workloads = workloadsUntil(history, state.record)
-    const steps = history.tasks.flatMap((task) => stepAt(task.steps, state.record) ?? [])
+    // The API reports the playback position, but the page shows the outcome of a selected chapter.
+    const record = Number(/^ch:(\d+)/.exec(selection)?.[1] ?? state.record)
+    const workloads = workloadsUntil(history, record)
+    const steps = history.tasks.flatMap((task) => stepAt(task.steps, record) ?? [])
     const serving = steps.filter((step) => step.state === 'running' && !hasDied(step)).length
     const alive = steps.filter((step) => !hasDied(step)).length
     const found: string[] = []
     for (const [id, text] of apps) {
       const shown = ratioIn(text)
-      const ratios = workloads.filter((workload) => workload.id === id).map((one) => ratioOf(one, state.record))
+      const ratios = workloads.filter((workload) => workload.id === id).map((one) => ratioOf(one, record))
       if (shown && !ratios.some((ratio) => ratio.join() === shown.join()))
         found.push(`head: “${text}” for ${id}, but ${JSON.stringify(ratios)}`)
     }
