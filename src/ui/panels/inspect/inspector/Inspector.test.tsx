@@ -79,5 +79,8 @@ it('does not take the state machine of a process with a longer name', async () =
     untilMs: 5000,
   })
   act(() => app.highlight.toggleOwner({ framework: 'bcs', app: 'game' }))
+  // The process does not exist yet at the selected row.
+  expect(screen.getByRole('status').textContent).toBe('bcs')
+  act(() => app.intents.select({ kind: 'record', ordinal: app.store.getState().cursor.ordinal }))
   expect(screen.getByRole('status').textContent).toBe('bcs/app:game')
 })

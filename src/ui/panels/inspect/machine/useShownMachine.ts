@@ -26,7 +26,7 @@ import type { Session } from '#store/session/session.ts'
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { useApp, useGrowingBranch, useSession } from '../../../widgets/context.ts'
-import { usePlaybackCursor, useShownMoment } from '../../../widgets/moment.ts'
+import { useShownMoment } from '../../../widgets/moment.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 
 /** The choice that shows whichever machine the run changed last. No machine has this id. */
@@ -42,15 +42,12 @@ export interface ShownMachine {
 
 export function useShownMachine(): ShownMachine {
   const cursor = useShownMoment()
-  const atCursor = usePlaybackCursor()
   const { id: chosenId, pinned: pinnedOrdinal } = useChoice()
   const highlight = useHighlight()
   const selection = useSession((session) => session.selection)
   const { trace, scenario } = useGrowingBranch()
   // The cursor stops at a message's arrival. The state changes that it causes are later records, which we include.
   const ordinal = endOfEvent(trace, Math.min(cursor.ordinal, trace.count - 1))
-  // A selected row sets the time of the state that is shown, but the user picks among the machines at the cursor.
-  const cursorOrdinal = endOfEvent(trace, Math.min(atCursor.ordinal, trace.count - 1))
   const initialMachineId = useInitialMachine(trace, ordinal)
 
   if (chosenId !== null && pinnedOrdinal !== null && pinnedOrdinal < trace.count) {
@@ -60,8 +57,7 @@ export function useShownMachine(): ShownMachine {
   if (chosenId === FOLLOW) return followedMachine(trace, selection, ordinal) ?? { machineId: initialMachineId, ordinal }
 
   const selectedId = selection?.kind === 'component' ? selection.id : null
-  const machineOrLaneId =
-    chosenId ?? selectedId ?? highlightedMachineId(trace, highlight, cursorOrdinal) ?? initialMachineId
+  const machineOrLaneId = chosenId ?? selectedId ?? highlightedMachineId(trace, highlight, ordinal) ?? initialMachineId
   // The id may name a whole lane (column) of the diagram, such as `agents`. We then show its machine that changed last.
   const agents = new Set([...scenario.agents.map((agent) => agent.id), ...addedAgents(scenario, cursor.at)])
   return { machineId: resolveLaneToMachine(trace, machineOrLaneId, ordinal, agents), ordinal }

@@ -9,7 +9,7 @@ import { showDetails } from '#store/session/sidePanels.ts'
 import { range } from 'd3'
 import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef, useState } from 'react'
 import { useApp, useGrowingBranch, useSession, useWords } from '../../../widgets/context.ts'
-import { usePlaybackCursor } from '../../../widgets/moment.ts'
+import { useShownCursor } from '../../../widgets/moment.ts'
 import { useSize } from '../../../widgets/useSize.ts'
 import { CopyRun } from './CopyRun.tsx'
 import { COLUMNS, cellsOf } from './cells.ts'
@@ -114,9 +114,9 @@ export function Transcript(): ReactNode {
   const view = useSession((session) => session.view)
   const selected = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : null))
   const table = transcriptOf(trace, scenario, view)
-  // Indices of the selected row and of the cursor's row; -1 if there is none. A message's row is that of its sending.
+  // Indices of the selected row and of the shown moment's row; -1 if there is none. A message's row is that of its sending.
   const selectedRow = selected !== null && selected < trace.count ? table.rowAt(trace.sentRecordOf(selected)) : -1
-  const cursorRow = table.rowAt(usePlaybackCursor().ordinal)
+  const cursorRow = table.rowAt(useShownCursor().ordinal)
   const rowCount = table.length
   const activeRow = Math.max(0, selectedRow >= 0 ? selectedRow : cursorRow)
   useScrollToActiveRow(list, activeRow, rowCount)
