@@ -19,10 +19,10 @@ it('counts a surplus from the scale-down', () => {
   expect(text).toContain('For 2 min, /web had 4 processes instead of 2.')
 })
 
-it('dates a cause and its count that came later than their line', () => {
+it('gives each drain and the repair a line with its own count', () => {
   const drains = [onAgent(20_000, 'drainAgent'), onAgent(40_000, 'drainAgent', 'agent-2')]
   const text = summary([web(), ...drains, onAgent(100_000, 'reactivateAgent')], 120_000)
-  expect(text.match(/\([^(]*\d of 3.*?\)/g)).toEqual(['(2 of 3 running)', '(from 101 s on; 2 of 3 running)'])
+  expect(text.match(/\([^(]*\d of 3.*?\)/g)).toEqual(['(2 of 3 running)', '(1 of 3 running)', '(2 of 3 running)'])
 })
 
 it('dates an obstacle that came later than its line', () => {

@@ -109,10 +109,16 @@ function lastLaunchSince({ events }: WorkloadChapter, minOrdinal: number): numbe
   return offerOrdinal !== undefined && offerOrdinal >= minOrdinal ? offerOrdinal : accept.ordinal
 }
 
-/** Called at each launch: the wait that a chapter has recorded is over once the last missing instance is placed. */
+/**
+ * Called at each launch: the wait that a chapter has recorded is over once the last missing instance is placed. After
+ * an action, an app's next launch already ends it, or that launch would be drawn above its cause.
+ */
 export function beginSequelIfWaitEnded(scan: Scan, workload: WorkloadLog, scanOrdinal: number): void {
   const chapter = workload.currentChapter
-  if (!chapter?.recordedWait || chapter.hasEnded || unplacedCountAt(scan, workload, scanOrdinal) > 0) return
+  if (!chapter?.recordedWait || chapter.hasEnded) return
+  const lastAction = scan.chapters.findLast(({ action }) => action)
+  const followsAction = (lastAction?.firstOrdinal ?? -1) > chapter.recordedWait.diagnosedAt.ordinal
+  if (unplacedCountAt(scan, workload, scanOrdinal) > 0 && !(followsAction && workload.isAppOrBcsProcess)) return
   // The sequel begins with this launch, but not before the record at which the chapter first reports the wait.
   const firstOrdinal = lastLaunchSince(chapter, chapter.recordedWait.visibleFromOrdinal) ?? scanOrdinal
   beginNextChapter(scan, workload, scanOrdinal, { origin: 'sequel', firstOrdinal })

@@ -161,8 +161,7 @@ export const WHY_WAITING = lesson({
       ),
     },
     {
-      // If an instance keeps waiting, the Overview needs some seconds to begin its chapter after the teardown.
-      moment: { afterMs: 7000 },
+      moment: { afterMs: 2000 },
       subjects: [
         lastRowOf(arrived('StatusUpdateMessage', { to: 'driver:marathon' })),
         highlight('agent', 'agent-1'),
