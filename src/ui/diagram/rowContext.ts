@@ -16,7 +16,8 @@ export const labelPxOf = ({ isOverview, columns }: Setting): number =>
 
 export function rowContextOf(words: DiagramWords, setting: Setting): RowLayoutContext {
   const { columns, times, fromMs, isCompact, sparePxPerRow, heightOf } = setting
-  const rounded = (ms: number): string => words.number(ms / 1000, ms < 1000 ? 1 : 0)
+  // As exact as the time on a chapter's line, or a row could seem later than the chapter below it.
+  const rounded = (ms: number): string => words.number(ms / 1000, 1)
   return {
     columns,
     times,
