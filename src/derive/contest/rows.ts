@@ -105,10 +105,11 @@ export function phaseRows(scan: Scan, phrases: Phrases, phase: Phase, cursor: nu
     rows.unshift(note(phrases, `${phase.id}/earlier`, caption, lastOmitted, []))
   }
   if (resultOrdinal !== null && resultOrdinal <= cursor && resultOrdinal > lastOmitted) {
-    const { caption, result } = describeSplit(scan, phrases, phase, resultOrdinal)
+    const { caption, result, weights } = describeSplit(scan, phrases, phase, resultOrdinal)
     const label = phrases.t('split.row', { result })
     rows.push({
       ...note(phrases, `${phase.id}/split`, phrases.caption(label), resultOrdinal, [resultOrdinal]),
+      ...(weights && { drawnLabel: phrases.t('split.row.weighted', { result, weights }) }),
       caption,
     })
   }

@@ -8,7 +8,7 @@ import type { Phrases } from '../overview/phrases.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { Phase, Team } from './contest.ts'
-import { sharesText, type Split, standingsOf } from './standings.ts'
+import { sharesText, type Split, standingsOf, weightsText } from './standings.ts'
 import { limitText, unevenSplit } from './unevenSplit.ts'
 import { jobsOfTeam, queuedAt, usualCount } from './taskCounts.ts'
 
@@ -107,7 +107,7 @@ export function describeSplit(
   phrases: Phrases,
   phase: Phase,
   cursor: number,
-): { result: string; caption: Caption } {
+): { result: string; caption: Caption; weights?: string } {
   const { t } = phrases
   const ordinal = Math.min(cursor, phase.end - 1)
   const split = splitAt(scan, phase, ordinal)
@@ -125,7 +125,8 @@ export function describeSplit(
   const uneven = unevenSplit(context, standings)
   if (!earlier) {
     const caption = phrases.caption(headline, sharesText(phrases, standings), uneven?.reason)
-    return { result: now, caption: uneven ? caption : { ...caption, rule: t('split.fair') } }
+    const weights = weightsText(phrases, standings)
+    return { result: now, weights, caption: uneven ? caption : { ...caption, rule: t('split.fair') } }
   }
   const before = ratioText(phrases, earlier)
   const changed = standings.filter(({ team }) => isInChangedRole(scan, phase, team))

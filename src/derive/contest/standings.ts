@@ -50,6 +50,12 @@ export function standingsOf(scan: Scan, teams: readonly Team[], split: Split, or
 
 export const weightedShare = ({ share, weight }: Standing): number => share / weight
 
+/** Empty if all weights are equal. */
+export function weightsText({ words }: Phrases, standings: readonly Standing[]): string {
+  const weights = standings.map(({ weight }) => weight)
+  return new Set(weights).size === 1 ? '' : words.list(weights.map((weight) => words.number(weight)))
+}
+
 /** Names each dominant resource, and divides by the weights if they differ. */
 export function sharesText(phrases: Phrases, standings: readonly Standing[]): string {
   const { t, words } = phrases
@@ -60,8 +66,8 @@ export function sharesText(phrases: Phrases, standings: readonly Standing[]): st
     }),
   )
   const shares = t('split.shares', { parts: words.list(parts) })
-  if (new Set(standings.map(({ weight }) => weight)).size === 1) return shares
-  const weights = words.list(standings.map(({ weight }) => words.number(weight)))
+  const weights = weightsText(phrases, standings)
+  if (!weights) return shares
   const divided = words.list(standings.map((one) => phrases.percent(weightedShare(one))))
   return shares + words.gap + t('split.weighted', { weights, divided })
 }

@@ -6,6 +6,7 @@ import type { DiagramRow } from '../diagram/types.ts'
 import type { Chapter } from '../overview/chapter.ts'
 import { refuseMs } from '../overview/rows/declines.ts'
 import { phaseDuring } from '../result/phases.ts'
+import { slowStartTimes } from '../result/slowStart.ts'
 import { workloadOfChapter } from '../result/subject.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import { hasKind, isLongPause, pauseLabel, relabelled } from './rowFacts.ts'
@@ -54,6 +55,25 @@ function withCount({ words }: IncidentContext, row: DiagramRow, count: number): 
   return { ...relabelled(row, counted), repeat: null }
 }
 
+/** A failed check in the grace period is routine, unless its task is killed before it has had the time to start. */
+function withSlowStart(context: IncidentContext, chapter: Chapter, row: DiagramRow, rows: readonly DiagramRow[]) {
+  const { now, scan, words, phrases } = context
+  const workload = workloadOfChapter(scan, chapter)
+  const kill = rows.find(({ taskState, tasks }) => taskState === 'TASK_KILLED' && tasks?.includes(row.tasks?.[0] ?? ''))
+  if (!workload || !kill || kill.completeOrdinal > now.ordinal) return row
+  const times = slowStartTimes({ ...now, ordinal: kill.completeOrdinal }, phrases, workload)
+  return times ? relabelled(row, () => words.t('row.slowStart', times)) : row
+}
+
+/** A row's arrow is crossed out if any of its messages is lost, so it must say if the others arrived. */
+function withLostCount({ now, scan, words }: IncidentContext, row: DiagramRow): DiagramRow {
+  const messages = row.records.filter((record) => scan.trace.typeOf(record) === 'sent')
+  const count = messages.filter((sent) => scan.deliveryAt(sent, now.ordinal) === 'lost').length
+  return count < messages.length
+    ? { ...row, remark: words.t('row.partlyLost', { count, total: messages.length }) }
+    : row
+}
+
 export function annotateRows(context: IncidentContext, chapter: Chapter, rows: readonly DiagramRow[]): DiagramRow[] {
   return rows.map((row, index) => {
     const { repeat, span, events } = row
@@ -65,6 +85,8 @@ export function annotateRows(context: IncidentContext, chapter: Chapter, rows: r
     }
     // An offer shares its frame with its decline.
     if (repeat?.id === row.id && !hasKind(row, 'offer', 'decline')) return withCount(context, row, repeat.count)
+    if (hasKind(row, 'checkFails')) return withSlowStart(context, chapter, row, rows)
+    if (row.hops.length === 1 && row.hops[0]?.fate === 'lost') return withLostCount(context, row)
     const reason = reasonFor(context, row)
     return reason ? { ...row, reason, marks: (row.marks ?? []).map((mark) => ({ ...mark, hidesText: true })) } : row
   })

@@ -115,3 +115,45 @@ it.each([
   const moment = resultOf(example(id))
   expect(isTroubleOver(moment.now, incidentAt(moment, LAPTOP_ROWS).open[0].chapter)).toBe(isOver)
 })
+
+it('says how many of a row’s messages were lost, unless all were', () => {
+  const { document } = example('dead-host')
+  const remarks = [1, 3].map((count) => {
+    const lose = { atMs: 5000, do: 'loseNext', from: 'master', to: 'agent-1', name: 'RunTaskMessage', count }
+    const moment = resultOf({
+      document: { ...document, actions: [lose, document.actions[0]] },
+      pause: { atMs: 10_000 },
+    })
+    const rows = incidentAt(moment, LAPTOP_ROWS).open.flatMap((one) => one.rows)
+    return rows.find(({ events }) => events?.kind === 'launch').remark
+  })
+  expect(remarks).toEqual(['1 of 3 lost', undefined])
+})
+
+const resources = 'cpus:4;mem:4096'
+
+it.each([
+  [
+    'hoarder is torn down',
+    { do: 'teardown', framework: 'hoarder' },
+    [{ id: 'hoarder', kind: 'hoarder', startAtMs: 3000 }],
+  ],
+  ['agent-2 is added', { do: 'addAgent', agent: { id: 'agent-2', resources } }, []],
+])('draws a launch below “%s”, although another instance keeps waiting', (label, action, rivals) => {
+  const app = { id: '/web', cmd: './serve', cpus: 4, mem: 64, instances: 3 }
+  const { trace, scenario } = overviewOfRun({
+    version: 1,
+    agents: [{ id: 'agent-1', resources }],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }, ...rivals],
+    actions: [
+      { atMs: 10_000, do: 'submitApp', framework: 'marathon', app },
+      { atMs: 30_000, ...action },
+    ],
+    untilMs: 60_000,
+  })
+  for (const at of [32_000, 34_000, 50_000]) {
+    const { open } = incidentAt(momentAt({ trace, scenario, ordinal: trace.ordinalAt(at), at }, view, WORDS), 100)
+    expect(open.at(-2).chapter.label).toBe(label)
+    expect(open.at(-1).rows.some(({ events, atMs }) => events?.kind === 'launch' && atMs >= 30_000)).toBe(true)
+  }
+})

@@ -1,8 +1,5 @@
 /** The last sentences of a result, which name its cause. */
-import { asObject, asObjects } from '#base/json.ts'
 import { killsHost, losesMessage } from '#model/actions/traits.ts'
-import { embeddedPod } from '#model/marathon/podDocument.ts'
-import { behaviourInEnvironment } from '#model/process.ts'
 import { greatest } from 'd3'
 import { stepAt, stepsUntil, tasksUntil } from '../history/steps.ts'
 import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
@@ -20,6 +17,7 @@ import type { Context } from './context.ts'
 import type { Impact } from './impacts.ts'
 import { joinSentences, roundedTime } from './impactText.ts'
 import { standingOutageTexts } from './others.ts'
+import { slowStartTimes } from './slowStart.ts'
 import type { Phase } from './phases.ts'
 
 /** Why the app still lacks instances; else what a fault of this kind does. */
@@ -77,27 +75,9 @@ export function faultRule({ now, scan, phrases, change }: Context, { actions } =
   return nonEmptyTexts([phrases.tOrEmpty(`about.${chapter.action.do}`, params)])
 }
 
-/** For an app whose health check kills it before its process has had the time to start. */
-function slowStartText({ now, phrases }: Context, { framework, id }: Workload): string {
-  const { app, failures } = appAt(now.trace, framework, id, now.ordinal)?.point ?? {}
-  if (failures?.kind !== 'health' || failures.wasHealthy) return ''
-  const pod = embeddedPod(app)
-  const checked = pod
-    ? asObjects(pod['containers']).map(({ healthCheck, environment }) => ({
-        check: asObject(healthCheck),
-        env: { ...asObject(pod['environment']), ...asObject(environment) },
-      }))
-    : asObjects(asObject(app)?.['healthChecks']).map((check) => ({
-        check,
-        env: asObject(asObject(app)?.['env']) ?? {},
-      }))
-  for (const { check, env } of checked) {
-    const startMs = behaviourInEnvironment(env as Record<string, string>).healthyAfterMs ?? 0
-    const graceMs = 1000 * Number(check?.['gracePeriodSeconds'])
-    if (startMs > graceMs)
-      return phrases.t('cause.slowStart', { start: phrases.duration(startMs), grace: phrases.duration(graceMs) })
-  }
-  return ''
+function slowStartText({ now, phrases }: Context, workload: Workload): string {
+  const times = slowStartTimes(now, phrases, workload)
+  return times ? phrases.t('cause.slowStart', times) : ''
 }
 
 /** For an agent that was waiting between two attempts to register when its link was repaired. */

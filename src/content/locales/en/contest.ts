@@ -50,4 +50,5 @@ export default {
   'unmoved.small':
     'The change is worth less than one task here: a task starts only where it fits, and a role with no resources always goes first.',
   'split.row': 'the split: {result}',
+  'split.row.weighted': 'the split: {result}, at weights {weights}',
 } as const

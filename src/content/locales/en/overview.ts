@@ -54,6 +54,8 @@ export default {
   'row.pings': '{count} pings to {agent}: no answer',
   'row.times': '{label}, {count} times',
   'row.filter': 'filter of {time}',
+  'row.slowStart': 'needs {start} to become healthy, but the grace period is {grace}',
+  'row.partlyLost': '{count} of {total} lost',
   'row.held': 'not answered',
   'row.collapsed': '{count} collapsed steps',
   'launch.on': '{launch} on {agents}',

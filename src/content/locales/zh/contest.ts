@@ -43,4 +43,5 @@ export default {
   'unmoved.limit': '权重无法突破上限。',
   'unmoved.small': '这次改动的效果不足一个任务：任务只能在放得下的地方启动，而未占用资源的一方总是优先。',
   'split.row': '比例：{result}',
+  'split.row.weighted': '比例：{result}，权重为 {weights}',
 }
