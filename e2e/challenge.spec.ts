@@ -121,6 +121,9 @@ test('opening a clue does not move the time of the fix', async ({ mesoscope, pag
   await mesoscope.menuItem('late revives offers').click()
   await expect(card.getByRole('status')).toHaveText(mesoscope.word('goal.solved'))
   await expect(card).toContainText('late revives offers at 15 s')
+  await page.setViewportSize(PHONE)
+  const cardHeight = async () => (await card.boundingBox())?.height
+  await expect.poll(cardHeight, 'the card leaves room for the result').toBeLessThan(PHONE.height * 0.43)
 })
 
 test('a workaround is explained, and can be compared with the sample solution', async ({ mesoscope, page }) => {

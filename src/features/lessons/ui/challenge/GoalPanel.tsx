@@ -173,7 +173,13 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
   const help = useHelp(goal, isSolved || sample.goBack !== null, sample.open)
   const sampleStatus = sample.goBack && outcome === 'watched' ? t('goal.watchingSample') : null
   return (
-    <div ref={panel} tabIndex={-1} className={styles.goal} data-solved={isSolved || undefined}>
+    <div
+      ref={panel}
+      tabIndex={-1}
+      className={styles.goal}
+      data-challenge={lesson.difficulty}
+      data-solved={isSolved || undefined}
+    >
       <div className={styles.story}>
         {isSolved && lesson.difficulty ? null : children}
         {isSolved ? null : <HelpList shown={help.shown} />}
