@@ -2,7 +2,7 @@
 import { type LinkLimits, MAX_WEB_PAGE_MB, WEB_PAGE_LIMITS } from '#model/link/types.ts'
 import { TEMPLATE_FILE, webPageWithLink } from '#model/link/webPage.ts'
 import { loadTemplate } from '#store/standalone.ts'
-import { type ReactNode, useState } from 'react'
+import { type MouseEvent, type ReactNode, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
 import { saveText } from './files.ts'
@@ -32,8 +32,9 @@ async function save({ fileName, createFragment, onSaved }: WebPage): Promise<Sta
 export function SaveWebPage({ page, isPrimary }: { readonly page: WebPage; readonly isPrimary: boolean }): ReactNode {
   const { t, maybe } = useWords('share')
   const [status, setStatus] = useState<Status | null>(null)
-  const onClick = (): void => {
-    if (status === 'saving') return
+  const onClick = ({ detail: clickCount }: MouseEvent): void => {
+    // Saving can finish between the two clicks of a double click.
+    if (status === 'saving' || (status === 'saved' && clickCount > 1)) return
     setStatus('saving')
     void save(page).then(setStatus)
   }
