@@ -3,6 +3,7 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import { MARKER } from '#model/secrets/secrets.fixture.ts'
+import type { Route } from '@playwright/test'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { PART_TEXTS, SECRET_LESSON, SECRET_RUN, TEMPLATE, withApp, writeWebPage } from './pages/webPage.ts'
 import { expect, test } from './test.ts'
@@ -19,6 +20,10 @@ const lessonOf = (mesoscope: Mesoscope) =>
 /** Returns the file's URL. */
 async function save(mesoscope: Mesoscope, name: string): Promise<string> {
   await mesoscope.command('command.share')
+  return saveFromDialog(mesoscope, name)
+}
+
+async function saveFromDialog(mesoscope: Mesoscope, name: string): Promise<string> {
   const download = mesoscope.page.waitForEvent('download')
   await mesoscope.button('share.webPage').click()
   await (await download).saveAs(output(name))
@@ -107,10 +112,19 @@ test('a lesson with a password continues after a reload @everywhere', async ({ m
   await expect(lessonOf(mesoscope)).toContainText(PART_TEXTS[1])
 })
 
-test('a built-in lesson is saved', async ({ mesoscope }) => {
-  await mesoscope.open('', '?lesson=quota')
+test('a built-in lesson is saved, even if Share opens before it has loaded', async ({ mesoscope, page }) => {
+  const held: Route[] = []
+  await page.route('**/assets/quota-*.js', (route) => void held.push(route))
+  await page.goto('/?lesson=quota', { waitUntil: 'commit' })
+  await mesoscope.button('top.share').click()
+  await expect(mesoscope.dialog).toContainText(mesoscope.word('share.holds'))
+  await expect.poll(() => held.length).toBe(1)
+  await held[0]?.continue()
+  await expect(mesoscope.dialog).toContainText(mesoscope.word('share.holdsLesson'))
+  const url = await saveFromDialog(mesoscope, 'lesson.html')
+  await page.keyboard.press('Escape')
   const title = await lessonOf(mesoscope).getByRole('heading').last().innerText()
-  await open(mesoscope, await save(mesoscope, 'lesson.html'))
+  await open(mesoscope, url)
   await expect(lessonOf(mesoscope)).toContainText(title)
   await reload(mesoscope)
   await expect(lessonOf(mesoscope)).toContainText(title)

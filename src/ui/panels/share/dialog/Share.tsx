@@ -4,10 +4,11 @@ import { lessonForSharedLink } from '#store/links/playingLesson.ts'
 import { isPrivate } from '#store/links/privacy.ts'
 import { linkOf, sharedDocuments } from '#store/links/writeLink.ts'
 import { branchKey, markSaved } from '#store/persistence/unsavedWork.ts'
+import { isAwaitingLink } from '#store/session/session.ts'
 import type { LinkLimits } from '#model/link/types.ts'
 import { type ReactNode, useCallback, useState } from 'react'
 import { CommandButton } from '../../../widgets/Button.tsx'
-import { useApp, useWords } from '../../../widgets/context.ts'
+import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { useResolved } from '../../../widgets/useResolved.ts'
 import { Curl, Downloads } from './Exports.tsx'
@@ -33,13 +34,30 @@ function TeachingCommands(): ReactNode {
   )
 }
 
+/**
+ * The moment at which the dialog was opened, even if the run continues playing. If the page was still loading, the
+ * moment is taken again when its position or its lesson arrives.
+ */
+function useSharedMoment() {
+  const { store, panels } = useApp()
+  const isAwaiting = useSession(isAwaitingLink)
+  const part = useOpenPanels((open) => (open.lesson ? open.part : null))
+  const capture = () => ({
+    session: store.getState(),
+    lesson: lessonForSharedLink(panels.getState()),
+    isAwaiting,
+    part,
+  })
+  const [moment, setMoment] = useState(capture)
+  if (!moment.session.playing && (moment.isAwaiting !== isAwaiting || moment.part !== part)) setMoment(capture())
+  return moment
+}
+
 export function Share(): ReactNode {
   const app = useApp()
   const { store, panels } = app
   const { t } = useWords('share')
-  // The moment at which the dialog was opened, even if the run continues playing.
-  const [session] = useState(() => store.getState())
-  const [lesson] = useState(() => lessonForSharedLink(panels.getState()))
+  const { session, lesson } = useSharedMoment()
   const sharing = useSharing(sharedDocuments(session, lesson), isPrivate(session))
   const { includesSecrets } = sharing
   const createFragment = useCallback(
