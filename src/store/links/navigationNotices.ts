@@ -6,6 +6,8 @@ import { type Opener, openStoredWorkspace } from './opening.ts'
 /** `before` is the session before the browser's Back or Forward. */
 export function reportUndoneActions({ writer }: Opener, before: Session): void {
   if (before.lifetime.aborted || before.branchIds.length === 0) return
+  // Forward may have returned to that branch.
+  writer.set({ notices: writer.session.notices.filter(({ key }) => key !== 'notice.leftBranch') })
   const [left, shown] = [currentBranch(before), currentBranch(writer.session)]
   const count = (before.branches[shown.id]?.undo.length ?? 0) - shown.undo.length
   if (count > 0) writer.notify({ key: 'notice.undone', params: { count }, tone: 'info' })
