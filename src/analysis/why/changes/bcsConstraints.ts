@@ -86,11 +86,12 @@ export function bcsPlacement(problem: WaitProblem) {
     problem.moment,
     problem.workload.placed.map(({ agent }) => agent),
   )
-  const constraints = (submissionOf(problem)?.spec.constraint ?? []).map(
-    ([first]) => first && constraintForNewAgent(first, placed),
-  )
+  const entries = (submissionOf(problem)?.spec.constraint ?? []).flatMap(([first]) => first ?? [])
+  const constraints = entries.map((entry) => constraintForNewAgent(entry, placed))
   return {
     placed,
+    /** An attribute whose value is made up, so that the fix does not quote it. */
+    newField: entries.find(({ operate }, k) => operate === 'UNLIKE' && constraints[k])?.name,
     constraints: prepareConstraints(constraints.flatMap((constraint) => (constraint ? [constraint] : []))),
   }
 }

@@ -42,10 +42,10 @@ export function anotherAgent(problem: WaitProblem): readonly Change[] {
   const allLaunches = Math.ceil(missingTasks / tasksPerGroup)
   // A batch queue need not run all at once, so it gets no more than another agent of the usual size.
   const missingLaunches = kind === 'batch' ? Math.min(allLaunches, mostLaunchesPerAgent(moment, demand)) : allLaunches
-  const { constraints, placed } =
+  const { constraints, placed, newField } =
     kind === 'bcs'
       ? bcsPlacement(problem)
-      : { constraints: demand.constraints, placed: sitesOfAgents(moment, workload.placedOn) }
+      : { constraints: demand.constraints, placed: sitesOfAgents(moment, workload.placedOn), newField: undefined }
   const { agents, does, facts } = designAgent(
     { demand: { ...demand, constraints }, missing: missingLaunches, placed, roles: workload.roles },
     moment.scenario,
@@ -54,7 +54,8 @@ export function anotherAgent(problem: WaitProblem): readonly Change[] {
   if (facts['port'] && needsSystemPort(problem)) return []
   if (does === 'addAgentNamed' && isHostnameInUse(problem, String(facts['name']))) return []
   const operations = agents.map((agent) => addActionOp(problem, { do: 'addAgent', agent }))
-  return [makeChange(operations, does, facts, { cost: COSTS.anotherAgent })]
+  const madeUp = newField && facts['what'] ? { newField } : {}
+  return [makeChange(operations, does, { ...madeUp, ...facts }, { cost: COSTS.anotherAgent })]
 }
 
 /** A new host may replace a lost one, but cannot share the name of one that is still in the cluster. */
