@@ -1,0 +1,73 @@
+// @vitest-environment happy-dom
+// @module-tag long
+/** The page's answers for the inputs of cli/workloadAdvice.test.ts, from pasting a file to the Why? dialog. */
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
+import { en } from '#content/locales/en/index.ts'
+import { makeWords } from '#content/locales/words.ts'
+import { Questions } from '#worker/questions.ts'
+import { act, render, waitFor } from '@testing-library/react'
+import { expect, it, vi } from 'vitest'
+import { renderInApp } from '../../../render.fixture.tsx'
+import { AppContext, WordsContext } from '../../../widgets/context.ts'
+import { openText } from '../../edit/import/openFiles.ts'
+import { Why } from './Why.tsx'
+
+const INPUTS = path.join(import.meta.dirname, '../../../../cli/__files__/advice')
+const words = makeWords('en', en)
+
+/** Does a worker's job in this thread. */
+function answer(question) {
+  return new Promise((resolve) => {
+    const questions = new Questions(
+      () => 0,
+      (message) => message.type === 'answer' && resolve(message),
+    )
+    questions.ask(0, question)
+    while (questions.busy) questions.work(1)
+  })
+}
+
+async function paste(text: string) {
+  const page = await renderInApp(null)
+  await openText(page.app, words, text, true)
+  page.app.intents.setPlaying(false)
+  return page
+}
+
+it.each([
+  ['checkassumed', /health check is not executed, and is assumed to pass.*MESOSCOPE_HEALTHY_AFTER/],
+  ['podname', /the container seeder exited with an error/],
+  ['podfetch', /files of the container seeder could not be fetched.*under artifacts/],
+  ['podsize', /Request 5,450 MB for front and 10,901 MB for search/],
+  ['podcheck', /container search did not pass .* 20 s.*grace period of 300 s/],
+  ['innerip', /2 of 2.*assumes a BCS cluster/],
+  ['bcsfix', /InnerIP are: 192.0.2.1, 192.0.2.2.*Add an agent with a new InnerIP value.*Drop the constraint/],
+  ['closest', /No agent that satisfies hostname:UNIQUE offers 1 CPU\.On small, which fits best/],
+  ['default-ports', /set ports:\[8080-8080,31000-32000\] in --resources/],
+  ['group-fix', /role slave_public \(on DC\/OS 2, .*enforceRole to false on \/prod/],
+  ['own-role', /It accepts only resources of role prod, and no suitable agent offers any/],
+  ['system-port', /^(?!.*(?:Offer|agent with) port 53).*Use any free host port/],
+])('explains %s', async (name, expected) => {
+  const { app, work } = await paste(readFileSync(path.join(INPUTS, `${name}.json`), 'utf8'))
+  vi.spyOn(app.workers, 'ask').mockImplementation(answer)
+  app.playback.seekTime(60_000)
+  work()
+  const dialog = (
+    <AppContext value={app}>
+      <WordsContext value={words}>
+        <Why about={null} />
+      </WordsContext>
+    </AppContext>
+  )
+  await act(async () => render(dialog))
+  await waitFor(() => expect(document.body.textContent).not.toContain(words.with('why').t('searching')))
+  expect(document.body.textContent.replaceAll('\u00a0', ' ')).toMatch(expected)
+})
+
+it.each([true, false])('warns of slave_public in a group only if enforceRole is on: %s', async (isEnforced) => {
+  const apps = [{ id: '/prod/lb', cmd: 'sleep 1000', acceptedResourceRoles: ['slave_public'] }]
+  const { app } = await paste(JSON.stringify({ id: '/prod', apps, ...(!isEnforced && { enforceRole: false }) }))
+  const warnings = app.store.getState().notices.flatMap(({ details = [] }) => details.map(({ message }) => message))
+  expect(warnings).toEqual(isEnforced ? [expect.stringContaining('DC/OS 2.1 and later refuse this')] : [])
+})
