@@ -55,10 +55,6 @@ describe('a pod', () => {
     'has its failing container named in either position: %j',
     async (environment) => {
       const pod = input('podcheck')
-      // With other ports, a quick relaunch could collide with the old executor, which is no container's fault.
-      pod.containers
-        .flatMap(({ endpoints = [] }) => endpoints)
-        .forEach((endpoint, k) => (endpoint.hostPort = 31_000 + k))
       Object.assign(pod.containers[1], { environment, image: { kind: 'DOCKER', id: 'example/search:1' } })
       for (const containers of [pod.containers, pod.containers.toReversed()])
         expect(await summary({ ...pod, containers })).toContain('The container search failed.')
@@ -78,7 +74,7 @@ describe('a BCS process', () => {
       { name: 'rack', operate: 'CLUSTER', type: 4, set: { item: ['b'] } },
       /constraint to rack CLUSTER a.*agent with rack b/s,
     ],
-    [{ name: 'rack', operate: 'UNLIKE', type: 3, text: { value: 'a' } }, /agent with rack other.*3 of 3/],
+    [{ name: 'rack', operate: 'UNLIKE', type: 3, text: { value: 'a' } }, /agent in a new rack.*3 of 3/],
     [{ name: 'rack', operate: 'MAXPER', type: 3, text: { value: '1' } }, /2 agents, each with a new rack.*3 of 3/],
     [{ name: 'speed', operate: 'GREATER', type: 1, scalar: { value: 5 } }, /speed are: 2.*agent with speed 6/s],
   ])('gets fixes for %j', async (entry, expected) => {

@@ -34,6 +34,7 @@ interface VariantsByCause {
     | 'cut' // The link is cut.
     | 'unheard' // The master has lost contact, and the scheduler must register again.
     | 'missed' // The status update of an ended task has not reached the scheduler.
+  DeploymentWaits: 'locked' // Its own step is done, but the deployment locks the app until it ends.
   NotRescheduled:
     | 'policy' // The restart policy of BCS forbids it.
     | 'maxtimes' // The policy's restarts are used up.

@@ -170,3 +170,42 @@ describe('two teams', () => {
     }
   })
 })
+
+describe('overlapping faults', () => {
+  const UNIQUE = { instances: 3, constraints: [['hostname', 'UNIQUE']] }
+  const CHECKED = {
+    env: { MESOSCOPE_HEALTHY_AFTER: '8' },
+    healthChecks: [{ protocol: 'MESOS_HTTP', portIndex: 0, delaySeconds: 0, intervalSeconds: 3, timeoutSeconds: 1 }],
+  }
+
+  it('give an outage its own start and length inside a longer shortfall', () => {
+    const losses = [1, 2, 3].map((k) => onAgent(k * 20_000, 'powerOff', `agent-${k}`))
+    const text = summary([web(UNIQUE), ...losses, onAgent(80_000, 'restartAgent')], 100_000, QUICK_PINGS)
+    expect(text).toMatch(/was down for 2\d(\.\d)? s, from 60 s on/)
+    expect(text).toContain('1 of 3 running since 40 s')
+  })
+
+  it('do not call an agent marked during a wait that ends when it is marked', () => {
+    const cut = { atMs: 20_000, do: 'cutLink', between: ['master', 'agent-1'] }
+    const text = summary([web({ instances: 6 }), cut, act(22_000, 'scaleApp', { app: '/web', instances: 1 })], 120_000)
+    expect(text).toContain('4 instances on agent-1 must stop, but the master cannot reach that agent.')
+  })
+
+  it('do not count an instance as replaced while it waits for its check', () => {
+    const upgradeStrategy = { minimumHealthCapacity: 0.5, maximumOverCapacity: 0 }
+    const slowStop = { cmd: "trap '' TERM; sleep 9999", taskKillGracePeriodSeconds: 20 }
+    const app = web({ ...UNIQUE, ...CHECKED, ...slowStop, upgradeStrategy })
+    expect(summary([app, update(30_000, { mem: 64 })], 90_000)).toContain('it has not passed its health check [')
+  })
+
+  it('do not call a later step of a deployment an earlier one', () => {
+    const apps = [
+      { id: '/s/db', cmd: 'serve' },
+      { id: '/s/api', cmd: 'serve', cpus: 9, dependencies: ['/s/db'] },
+    ]
+    const actions = [act(3000, 'submitGroup', { group: { id: '/s', apps } }), onAgent(20_000, 'powerOff')]
+    const text = summary(actions, 80_000, QUICK_PINGS)
+    expect(text).toContain('Its deployment is still waiting for /s/api.')
+    expect(text).not.toContain('starts /s/api first')
+  })
+})

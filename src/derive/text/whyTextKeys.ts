@@ -44,7 +44,7 @@ function variantsOf(why: Why, facts: WhyFacts): readonly (string | undefined)[] 
     case 'AgentsUnavailable': // `standing` is the agent's state, such as 'draining'.
       return [subcase, facts.standing]
     case 'DeploymentWaits': // `app` is the dependency that must be deployed first.
-      return facts.app ? ['app'] : []
+      return facts.app ? [subcase, 'app'] : []
     case 'NoOffers': // `agent` is one that has room.
       return facts.agent ? [subcase, 'agent'] : [subcase]
     default:

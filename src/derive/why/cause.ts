@@ -21,7 +21,8 @@ interface Instance {
  */
 export function countedTasks(instances: readonly Instance[], awaited: readonly Instance[] = []): WhyFacts {
   const agents = [...new Set(instances.map(({ agent }) => agent))].sort()
-  const alsoOn = awaited.filter((one) => !instances.includes(one)).map(({ agent }) => agent)
+  const described = new Set(instances)
+  const alsoOn = awaited.filter((one) => !described.has(one)).map(({ agent }) => agent)
   return {
     count: instances.length,
     tasks: instances.map(({ task }) => task),

@@ -10,6 +10,7 @@ import type { AppSnapshot } from '../trace/seriesIndex.ts'
 import { isSchedulerGone, schedulerDisconnectionCause } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { isServing, makeRealityCheck, type Reality } from './taskReality.ts'
+import { countUnlistedLosses } from './unlistedInstances.ts'
 
 /** An instance that has an agent. `hold` is the scheduler's reason for not replacing it, if it is unreachable. */
 export interface PlacedInstance extends Pick<AppTask, 'hold' | 'holdUntilMs'> {
@@ -69,7 +70,8 @@ const STAGES: Readonly<Record<string, PlacedInstance['stage']>> = {
 }
 
 /** An `AppPoint` lists at most 100 instances, so we cannot count anew. We subtract the wrong ones from its totals. */
-export function summarizeInstances(moment: TraceMoment, { framework, point: recorded }: AppSnapshot): InstanceSummary {
+export function summarizeInstances(moment: TraceMoment, app: AppSnapshot): InstanceSummary {
+  const { framework, point: recorded } = app
   const listed = getOrAdd(instancesByPoint, recorded, () => listedInstances(recorded))
   const isSchedulerConnected = schedulerDisconnectionCause(moment, framework) === null
   const realityOf = makeRealityCheck(moment, framework, isSchedulerConnected)
@@ -85,11 +87,13 @@ export function summarizeInstances(moment: TraceMoment, { framework, point: reco
   const runningOld = liveInMaster.filter((instance) => isRunning(instance) && instance.isOutgoing).length
   const newestDeadOrCutOff = deadOrCutOff.filter((instance) => isRunning(instance) && !instance.isOutgoing).length
   const wronglyServing = [...endedInMaster, ...deadOrCutOff].filter(isServing).length
+  const serving = Math.max(0, (recorded.serving ?? recorded.running) - wronglyServing)
+  const unlistedLosses = countUnlistedLosses(moment, app, serving)
   return {
     wanted: recorded.wanted,
-    serving: Math.max(0, (recorded.serving ?? recorded.running) - wronglyServing),
+    serving: serving - unlistedLosses,
     running,
-    runningNewest: Math.max(0, running - runningOld - newestDeadOrCutOff),
+    runningNewest: Math.max(0, running - runningOld - newestDeadOrCutOff - unlistedLosses),
     runningOld,
     isStuck: recorded.stopSinceMs !== undefined && moment.at >= recorded.stopSinceMs + STUCK_MS,
     // A connected scheduler applies its constraints to the instances that it believes in, so ended ones stay listed.

@@ -4,10 +4,11 @@
  * `appState` is what the scheduler, Marathon or Tencent's BCS, recorded about the app. It is null for a batch job.
  */
 import type { Resources } from '#model/resources.ts'
+import type { AppPoint } from '#model/trace/series.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { appsAt } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
-import { runningScheduler, schedulerDisconnectionCause } from './connections.ts'
+import { recordedStateAt, runningScheduler, schedulerDisconnectionCause } from './connections.ts'
 import { offerCause } from './offerCauses.ts'
 import { frameworksNotAnswering, frameworksServedFirst } from './offerHistory.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
@@ -38,14 +39,15 @@ export function waitCause(moment: TraceMoment, workload: PendingWorkload, fitSea
       tightLimitOfBcs(fitSearch) ?? { why: 'NotRescheduled', facts: { how: 'gaveUp' } }
     return { ...cause, facts: { ...cause.facts, gaveUp: true } }
   }
+  const complete = () => withUnlistedInstances(moment, workload)
   // We follow the stages of a launch, and report the first one that is blocked.
   const cause =
     deploymentCause(moment, workload) ?? // The deployment has not reached this app.
     (serving < wanted ? notRescheduled(workload) : null) ?? // BCS' restart policy forbids a replacement.
-    (serving >= wanted ? stuckStopCause(moment, workload) : null) ?? // None is missing, but an old one does not stop.
+    (serving >= wanted ? stuckStopCause(moment, complete()) : null) ?? // None is missing, but one does not stop.
     lostAcceptCause(workload) ?? // A batch scheduler believes that it has launched the tasks.
     (fitSearch && offerCause(fitSearch)) ?? // The scheduler gets no offer that it can use.
-    placedCause(moment, withUnlistedInstances(moment, workload)) ?? // An instance has an agent, but does not serve.
+    placedCause(moment, complete()) ?? // An instance has an agent, but does not serve.
     (fitSearch && unusedRoomCause(fitSearch)) // An agent has room, but nothing is launched on it.
   // If no stage is blocked, the scheduler has yet to queue the instances ('unscheduled'), or no agent can be offered.
   return cause ?? { why: 'NoOffers', facts: awaitingOfferCount === 0 ? { framework, how: 'unscheduled' } : {} }
@@ -64,7 +66,15 @@ function isBeingDeployed({ trace, ordinal }: TraceMoment, framework: string, app
     .some((state) => state && !['planned', 'scaled', 'replaced', 'stopped', 'cancelled'].includes(state))
 }
 
-/** Cause for missing instances that are not scheduled, because the deployment has not reached their app. */
+/** Whether the current deployment has already scaled or upgraded the app. */
+function isOwnStepDone(moment: TraceMoment, framework: string, { id, deployments }: AppPoint): boolean {
+  const deployment = recordedStateAt(moment, `${framework}/deployment:${deployments[0]}`)
+  return ['scale', 'replace']
+    .map((action) => recordedStateAt(moment, `${framework}/${action}:${id}`))
+    .some(({ state, since }) => (state === 'scaled' || state === 'replaced') && since >= deployment.since)
+}
+
+/** Cause for missing instances that are not scheduled, because the deployment is busy with another app. */
 function deploymentCause(moment: TraceMoment, workload: PendingWorkload): Cause | null {
   const { framework, appState, wanted, placed, awaitingOfferCount } = workload
   if (!appState || appState.deployments.length === 0 || awaitingOfferCount > 0) return null
@@ -75,14 +85,15 @@ function deploymentCause(moment: TraceMoment, workload: PendingWorkload): Cause 
     .flatMap(({ framework: owner, point: otherAppState }) => (owner === framework ? [otherAppState] : []))
     .filter(({ deployments }) => deployments.some((id) => appState.deployments.includes(id)))
     .find(({ id }) => isBeingDeployed(moment, framework, id))
-  return { why: 'DeploymentWaits', facts: { app: blockingApp?.id ?? '' } }
+  const isLocked = blockingApp && isOwnStepDone(moment, framework, appState)
+  return { why: 'DeploymentWaits', facts: { app: blockingApp?.id ?? '', ...(isLocked && { how: 'locked' }) } }
 }
 
 /** Cause if every missing instance runs and lacks only a check that Marathon makes itself, without the master. */
 function marathonCheckCause(moment: TraceMoment, workload: PendingWorkload): Cause | null {
   const { framework, appState, runningNewest, wanted } = workload
   if (runningNewest < wanted || runningScheduler(moment, framework) === null) return null
-  const cause = pendingCheck(moment, workload)
+  const cause = pendingCheck(moment, withUnlistedInstances(moment, workload))
   if (!cause || !canStillPassCheck(cause.facts)) return null
   if (cause.why === 'NotReady') return cause // Marathon makes all readiness checks itself.
   const { healthChecks = [] } = (appState?.app ?? {}) as { readonly healthChecks?: readonly { protocol: string }[] }

@@ -264,6 +264,7 @@ export default {
     other: '{share} of the {count} agents that had registered',
   },
   'share.ofAgents.brief': { one: '{share} of {count} agent', other: '{share} of {count} agents' },
+  'tell.executorCollision': 'The master then rejected a relaunch, because the old executor had not exited yet.',
   'tell.outage': '{name} was down for {time}, from {at} on.',
   'tell.outage.open': '{name} went down at {at}.',
   'tell.outage.many': '{name} went down {count} times, first at {at}, for {time} in all.',
@@ -303,6 +304,7 @@ export default {
     other: 'its scheduler missed the end of {count} tasks',
   },
   'why.MasterUnreachable.fromMaster': 'the master cannot reach its scheduler',
+  'why.DeploymentWaits.locked': 'it is locked by a deployment that is waiting for another app',
   'why.DeploymentWaits': 'an earlier step of its deployment is not done',
   'why.NotRescheduled.policy': {
     one: 'its restart policy {policy} does not replace the taskgroup',

@@ -24,6 +24,8 @@ export default {
   },
   'why.MasterUnreachable.unheard': 'The master has lost contact with {framework}, which must register again.',
   'why.DeploymentWaits.app': 'Its deployment starts {app} first, and that has not finished.',
+  'why.DeploymentWaits.locked':
+    'Its deployment is still waiting for {app}. Until it ends, the app is locked, and Marathon does not scale it back up.',
   'why.DeploymentWaits': 'An earlier step of its deployment has not finished.',
   'why.NotRescheduled.policy': {
     one: 'The taskgroup on {agent} has the status “{state}”, and with the restart policy {policy}, {framework} does not replace it.',

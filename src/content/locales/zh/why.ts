@@ -17,6 +17,7 @@ export default {
   'why.MasterUnreachable.missed': '{agent} 上的 {count} 个任务已经结束，但管理节点的状态更新还没有送达 {framework}。',
   'why.MasterUnreachable.unheard': '管理节点与 {framework} 失去联系，它必须重新注册。',
   'why.DeploymentWaits.app': '它的部署要先启动 {app}，而这一步尚未完成。',
+  'why.DeploymentWaits.locked': '它的部署仍在等待 {app}。部署结束前，该应用处于锁定状态，Marathon 不会为它补足实例。',
   'why.DeploymentWaits': '它的部署中较早的一步尚未完成。',
   'why.NotRescheduled.policy':
     '{agent} 上 {count} 个任务组的状态为“{state}”，按重启策略 {policy}，{framework} 不会进行替换。',

@@ -34,14 +34,29 @@ export function describeFailing(context: WorkloadContext): WorkloadLineParts {
   }
 }
 
+/** The master rejects a pod's relaunch with other ports while the executor of the failed launch is still there. */
+function isExecutorCollision({ task, ordinal }: TaskIncident): boolean {
+  const step = taskStepAt(task, ordinal)
+  return step?.state === 'ended' && task.workload.kind === 'pod' && step.end.reason === 'REASON_TASK_GROUP_INVALID'
+}
+
+/** The collisions at the end of a list of failures. They only follow from the failure before them, if there is one. */
+function trailingCollisions(failures: readonly TaskIncident[]): readonly TaskIncident[] {
+  const last = failures.findLastIndex((failure) => !isExecutorCollision(failure))
+  return last < 0 ? [] : failures.slice(last + 1)
+}
+
 export function failedTasks({ scan, chapter, cursor }: WorkloadContext): LostTasks {
-  const failures = eventsUntil(chapter.failures, cursor)
+  const all = eventsUntil(chapter.failures, cursor)
+  const failures = all.slice(0, all.length - trailingCollisions(all).length)
   const { task, ordinal } = failures.at(-1) as TaskIncident
   return lostTasks(scan, failures, endReasonOf(scan, task, taskStepAt(task, ordinal) as TaskStep))
 }
 
-function lastFailureSentences({ phrases, scan, workload, moment }: WorkloadContext, why: EndReason): OptionalTexts {
-  const analysis = explainAt(scan, workload, moment).failures
+function lastFailureSentences(context: WorkloadContext, why: EndReason): OptionalTexts {
+  const { phrases, scan, workload, moment, chapter, cursor } = context
+  const [collision] = trailingCollisions(eventsUntil(chapter.failures, cursor))
+  const analysis = explainAt(scan, workload, collision ? scan.momentOfRecord(collision.ordinal) : moment).failures
   // The message of a kill names only the signal, so we do not quote it.
   const isWorthQuoting = isTerminal(why.state) && why.state !== 'TASK_KILLED'
   const { words } = phrases
@@ -49,6 +64,7 @@ function lastFailureSentences({ phrases, scan, workload, moment }: WorkloadConte
     analysis?.container && words.say(words.sentencesOf('why')['failures.container'], { container: analysis.container }),
     isWorthQuoting && quoteMesosStatus(phrases, { ...why, message: why.message || analysis?.message }),
     analysis?.broken && brokenText(words, analysis),
+    collision && phrases.t('tell.executorCollision'),
   ]
 }
 

@@ -14,6 +14,7 @@ import { isLaunchPhase, isObstacle } from '../../waits/causeClasses.ts'
 import { LASTING_MS, NORMAL_WAIT_MS } from '../../history/thresholds.ts'
 import { hasSameCause, isSameVariant } from '../../waits/stretches.ts'
 import { IN_FLIGHT_MS, stepAt, stepsUntil } from '../../history/steps.ts'
+import { stateInMaster } from '../../why/connections.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog, Moment, RecordedWait, WorkloadLog } from '../scan/types.ts'
@@ -43,7 +44,8 @@ export function reportedWait(query: ChapterQuery, playbackOrdinal: number): Wait
   if (wait && wait.visibleFromOrdinal <= playbackOrdinal) {
     if (!query.isChapterOver) return reportForOngoingChapter(query, wait)
     const report = reportForEndedChapter(query, wait)
-    return report && beforeLastCountChange(query, wait, beforeFleetingVariant(query, wait, report))
+    const lasting = report && beforeAgentWasMarked(query, wait, beforeFleetingVariant(query, wait, report))
+    return lasting && beforeLastCountChange(query, wait, lasting)
   }
   // Some waits are evident before they are recorded, as when all offers are declined for a lack of CPUs.
   return isWaitReportedEarly(query) ? reportAt(query, query.now) : reportForStuckPhase(query)
@@ -95,6 +97,16 @@ function beforeFleetingVariant(query: ChapterQuery, wait: RecordedWait, report: 
     stretches.findLast(({ step, fromMs, toMs }) => hasSameCause(wait, step) && toMs - fromMs > minMs)
   const lasting = lastOver(LASTING_MS) ?? lastOver(IN_FLIGHT_MS)
   return lasting && lasting !== stretches.at(-1) ? movedTo(query, wait, report, lasting.step.diagnosedAt) : report
+}
+
+/** If the wait ends because the master marks an agent unreachable, the agent was not marked during the wait. */
+function beforeAgentWasMarked(query: ChapterQuery, wait: RecordedWait, report: WaitReport): WaitReport {
+  const { markedUnreachable, agent } = report.diagnosis.facts
+  if (!markedUnreachable || !agent) return report
+  const { since } = stateInMaster(query.scan.traceMomentAt(report.moment.ordinal), 'agent', agent)
+  return report.moment.atMs - since > IN_FLIGHT_MS
+    ? report
+    : movedTo(query, wait, report, query.scan.momentAtTime(since - 1))
 }
 
 /** Instances start, return or stop a moment before that ends a wait. We report the counts from before. */
