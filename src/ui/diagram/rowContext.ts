@@ -16,8 +16,8 @@ export const labelPxOf = ({ isOverview, columns }: Setting): number =>
 
 export function rowContextOf(words: DiagramWords, setting: Setting): RowLayoutContext {
   const { columns, times, fromMs, isCompact, sparePxPerRow, heightOf } = setting
-  // As exact as the time on a chapter's line, or a row could seem later than the chapter below it.
-  const rounded = (ms: number): string => words.number(ms / 1000, 1)
+  // A row must not seem later than the chapter below it, whose line has tenths. Without a gutter, tenths do not fit.
+  const rounded = (ms: number): string => words.number(columns.gutter > 0 ? ms / 1000 : Math.floor(ms / 1000), 1)
   return {
     columns,
     times,

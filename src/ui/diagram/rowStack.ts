@@ -10,6 +10,8 @@ import { bottomOf, EDGE_PX, type Label, layoutRow, LINE_PX, placeLabel, type Row
 const GAP_PX = { tight: 2, normal: 4, aroundFrame: 8, inFrame: 14, besideArrow: 8 }
 /** With `times: 'gaps'`, a row shows its time only if it comes this long after the row above it. */
 const LONG_GAP_MS = 5000
+/** The same among collapsed rows, where each allocation round gets its time. */
+const COMPACT_GAP_MS = 800
 const TWO_LINES_PX = 38
 const MAX_COMPACT_GAP_PX = 9
 
@@ -128,13 +130,19 @@ function timeLabel({ atMs }: DiagramRow, previousMs: number | undefined, ctx: Ro
   return ctx.times === 'all' || gapMs >= LONG_GAP_MS ? ctx.timeText(atMs) : ''
 }
 
-/** Among collapsed rows, a time is shown whenever it reads differently from the one above. A launch shows its start. */
+/** A collapsed launch has the time of its start. */
+function startMsOf(row: DiagramRow): number | undefined {
+  return row.span?.fromMs ?? (row.members?.find(({ id }) => id === row.id) ?? row).atMs
+}
+
+/** Times only go forward, although a collapsed launch can begin before the decline above it. */
 function compactTimeLabel(row: DiagramRow, above: readonly PlacedRow[], ctx: RowLayoutContext): string {
-  const atMs = row.span?.fromMs ?? (row.members?.find(({ id }) => id === row.id) ?? row).atMs
+  const atMs = startMsOf(row)
   const isSum = row.members !== undefined && row.events?.kind === 'failedAgain'
   if (atMs === undefined || row.shape === 'pause' || isSum) return ''
-  const previous = above.findLast(({ time }) => time)?.time ?? ctx.timeText(ctx.fromMs ?? 0)
-  return ctx.timeText(atMs) === previous ? '' : ctx.timeText(atMs)
+  const previous = above.findLast(({ time }) => time)
+  const previousMs = (previous && startMsOf(previous.row)) ?? ctx.fromMs ?? 0
+  return atMs - previousMs < COMPACT_GAP_MS ? '' : ctx.timeText(atMs)
 }
 
 /** A frame around everything that the rows draw, with `text` centred below them, inside the frame. */
