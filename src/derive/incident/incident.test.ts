@@ -157,3 +157,12 @@ it.each([
     expect(open.at(-1).rows.some(({ events, atMs }) => events?.kind === 'launch' && atMs >= 30_000)).toBe(true)
   }
 })
+
+it('draws a launch below the removal of another app, even after a short wait', () => {
+  const action = (atMs, name, app) => ({ atMs, do: name, framework: 'marathon', app })
+  const submit = (atMs, id) => action(atMs, 'submitApp', { id, cmd: './serve', cpus: 4, mem: 64 })
+  const actions = [submit(10_000, '/old'), submit(20_000, '/new'), action(22_000, 'destroyApp', '/old')]
+  const document = { ...example('dead-host').document, agents: [{ id: 'agent-1', resources }], actions }
+  const { open } = incidentAt(resultOf({ document, pause: { atMs: 22_000 } }), 100)
+  expect(open.map(({ chapter }) => chapter.label)).toEqual(['Submit /new', 'Destroy /old', 'A new instance of /new'])
+})

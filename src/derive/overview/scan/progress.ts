@@ -165,9 +165,9 @@ export class ChapterProgress {
   private onAction(ordinal: number): void {
     const { scan } = this
     const { actionChapter } = scan.latest
-    // The action has begun a chapter, and is about the cluster rather than one workload.
-    const isNewClusterAction = actionChapter?.firstOrdinal === ordinal && actionChapter.workload === null
-    if (!isNewClusterAction || !canDiagnoseAll(scan, this.unfinished.size)) return
+    // A change of another workload can free resources too, but a submission cannot.
+    const mayEndWait = actionChapter?.firstOrdinal === ordinal && actionChapter.kind !== 'launch'
+    if (!mayEndWait || !canDiagnoseAll(scan, this.unfinished.size)) return
     const justBefore = scan.momentAtTime(scan.timeOf(ordinal) - 1)
     const check = this.newCheck(ordinal, justBefore)
     for (const { currentChapter } of this.unfinished)

@@ -94,7 +94,7 @@ function setRecordedWait(
 }
 
 /**
- * Called when the user changes the cluster, with a `moment` just before that. Adding an agent, for example, may remove
+ * Called at an action of the user, with a `moment` just before that action. Adding an agent, for example, may remove
  * an obstacle that `recordLastingWait` has not seen yet. We record it if the chapter has done nothing but wait for it.
  */
 export function recordObstacleBeforeAction(check: ProgressCheck, chapter: WorkloadChapter): void {
