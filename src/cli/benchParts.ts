@@ -73,7 +73,7 @@ export const BENCH_PARTS: Readonly<Record<string, BenchPart>> = {
   live: { run: benchLive, headlines: matching(/^GET \/v2\/apps/, /× 100,/) },
   drawing: {
     measure: (context, name, checkouts) => benchPage(context, name, checkouts, JSON.stringify(CONTEST)),
-    groups: ['frames', 'edit', 'steps', 'contest', 'resize', 'tall', 'large', 'first'],
+    groups: ['frames', 'edit', 'steps', 'result', 'contest', 'resize', 'tall', 'large', 'first'],
     headlines: matching(
       /^(playing|scrolling|large, playing): frames/,
       /^(edit at the cursor.*median|scrub.*95th|large: until all|large, scrub,.*median)/,

@@ -18,6 +18,7 @@ import {
 } from './inPage.mjs'
 import { benchLarge } from './large.mjs'
 import { benchResize } from './resize.mjs'
+import { benchResultStep } from './resultStep.mjs'
 
 const SECONDS = 8
 const JUMPS = 120
@@ -111,6 +112,7 @@ export const DRAWING = {
   'drawing/frames': slowFrames,
   'drawing/edit': edit,
   'drawing/steps': long,
+  'drawing/result': benchResultStep,
   'drawing/contest': benchContest,
   'drawing/resize': benchResize,
   'drawing/tall': dense,
