@@ -49,7 +49,7 @@ it.each([
   ['no-cause', 'health check (from 22.2 s on)', 'waited: it has not passed its health check', /not fully running \[/],
   [
     'false-constraint',
-    'from 8 s to 30 s: its reservation on agent-1 violates',
+    'on agent-1 violates its constraint hostname:UNIQUE (from 8 s on; 1 of 3 running) [5.0–29.9 s]',
     'bound to its reservation',
     /No agent with/,
   ],
