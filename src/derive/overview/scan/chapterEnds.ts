@@ -43,7 +43,7 @@ export function endIfOutcomeReached(check: ProgressCheck, chapter: WorkloadChapt
 /**
  * Called before an action and at the end of the run, which may come before a recovery has lasted long enough to be trusted.
  * So here it is enough that all instances have served for clearly longer than the last failed one did, or for a
- * few seconds if something has been repaired since.
+ * few seconds if the app, its scheduler or the failed task's agent has been repaired since.
  */
 export function endCrashLoopEarly(check: ProgressCheck, chapter: WorkloadChapter): void {
   const { scan, moment } = check
@@ -53,9 +53,14 @@ export function endCrashLoopEarly(check: ProgressCheck, chapter: WorkloadChapter
   const uptimeMs = moment.atMs - momentOfRecovery(check, chapter.workload, lastFailure.ordinal).atMs
   if (!failures || failures.broken) return
   const hasNeverServed = failures.kind === 'health' && !failures.wasHealthy
+  const { app, framework, agent } = lastFailure.task
   const isRepaired = scan.chapters.some(
-    ({ kind, action, workload, firstOrdinal }) =>
-      kind === 'recovery' && action && !workload && firstOrdinal > lastFailure.ordinal,
+    ({ kind, action, workload, subject, firstOrdinal }) =>
+      kind === 'recovery' &&
+      action &&
+      !workload &&
+      firstOrdinal > lastFailure.ordinal &&
+      (subject === null || [app, framework, agent].includes(subject)),
   )
   if (uptimeMs > (hasNeverServed || isRepaired ? 0 : failures.ranMs) + LASTING_MS) addRecoverySequel(check, chapter)
 }
