@@ -17,7 +17,7 @@ import type { ServiceStep, Span, Workload } from './types.ts'
 type ServiceSpan = Span<ServiceStep>
 
 /** A period in which fewer instances serve than before. `step` is its first. */
-export interface Shortfall extends ServiceSpan, Pick<ServiceSummary, 'fewest' | 'fewestMs' | 'wanted' | 'downMs'> {}
+export interface Shortfall extends ServiceSpan, Pick<ServiceSummary, 'fewest' | 'wanted' | 'downMs'> {}
 
 /** A part of a period in which the service does not change. */
 export interface Level {
@@ -36,8 +36,7 @@ export interface ServiceSummary {
   readonly shortMs: number
   readonly fewest: number
   readonly most: number
-  /** For how long the fewest served, and how many were wanted then. */
-  readonly fewestMs: number
+  /** How many were wanted while the fewest served. */
   readonly wanted: number
   /** At the period's end. An app that is down is also short. */
   readonly serving: number
@@ -106,7 +105,6 @@ export function summarize(levels: readonly Level[]): ServiceSummary {
     shortMs: durationOf(levels.filter(isShort)),
     fewest,
     most: levels.reduce((most, { serving }) => Math.max(most, serving), 0),
-    fewestMs: durationOf(lowest),
     wanted: lowest.reduce((most, { wanted }) => Math.max(most, wanted), 0),
     serving: last.serving,
     isDown: isDown(last),
@@ -137,8 +135,8 @@ export function periodsOf(workload: Workload, cursor: Cursor, holds: (level: Lev
   }
   return groups.map((group) => {
     const { toMs, open } = group.at(-1) as ServiceSpan
-    const { fewest, fewestMs, wanted, downMs } = summarize(group.map(levelOf))
-    return { ...(group[0] as ServiceSpan), toMs, open, fewest, fewestMs, wanted, downMs }
+    const { fewest, wanted, downMs } = summarize(group.map(levelOf))
+    return { ...(group[0] as ServiceSpan), toMs, open, fewest, wanted, downMs }
   })
 }
 

@@ -97,10 +97,6 @@ export const SHORTFALL_CHECKS: FieldChecks<Shortfall, ServiceBounds> = {
       fact.fewest >= lowest(during(fact, bounds), 'least') && fact.fewest <= lowest(during(fact, bounds), 'most'),
     corrupt: ({ fewest }, bounds) => (isExact(bounds) ? fewest + 1 : undefined),
   },
-  fewestMs: {
-    holds: (fact, bounds) => !isExact(bounds) || fact.fewestMs === timeWith(fact.fewest, fact, bounds, 'least'),
-    corrupt: ({ fewestMs }, bounds) => (isExact(bounds) ? fewestMs + 1 : undefined),
-  },
   wanted: {
     holds: (fact, bounds) =>
       fact.wanted > fact.fewest && during(fact, bounds).some(({ wanted = fact.wanted }) => wanted === fact.wanted),
