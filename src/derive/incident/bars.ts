@@ -12,6 +12,7 @@ import { IN_FLIGHT_MS, stepAt, stepsUntil, tasksUntil, workloadOwner } from '../
 import type { Task, Workload } from '../history/types.ts'
 import type { LaneId } from '../overview/chapter.ts'
 import { groupBy } from '../overview/context.ts'
+import { launchKey } from '../overview/facts.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import { roundedTime } from '../result/impactText.ts'
 import type { Measure } from '../result/measure.ts'
@@ -104,16 +105,15 @@ function endOf(tasks: readonly Task[], ordinal: number): Bar['end'] {
 /** `ordinals` has the last record for each anchor, and then for the end. BCS can restart a process: that is a new bar. */
 function barsOfWorkload({ words }: Wording, workload: Workload, ordinals: readonly number[]): readonly Bar[] {
   const [first = 0, last = 0] = [ordinals[0], ordinals.at(-1)]
-  const keyOf = ({ instance, acceptOrdinal }: Task): string => `${instance} ${acceptOrdinal}`
   const isShown = (task: Task): boolean => isAlive(task, first) || (task.processChanges.at(-1)?.ordinal ?? -1) > first
   const serviceChanges = pairs(stepsUntil(workload.service, last)).flatMap(([before, step]) =>
     step.task && step.instances !== before.instances
-      ? { ...step, key: keyOf(step.task), isServing: step.instances > before.instances }
+      ? { ...step, key: launchKey(step.task), isServing: step.instances > before.instances }
       : [],
   )
   const serviceByKey = groupBy(serviceChanges, ({ key }) => key)
   const newest = stepAt(workload.versions, last)
-  return [...groupBy(tasksUntil(workload, last).filter(isShown), keyOf)].flatMap(([key, tasks]) => {
+  return [...groupBy(tasksUntil(workload, last).filter(isShown), launchKey)].flatMap(([key, tasks]) => {
     const [{ id, agent, version }] = tasks
     const name = words.t('bar.name', { instance: shortTaskId(id), agent })
     const isOld = version !== newest?.number

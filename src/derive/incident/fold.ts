@@ -32,6 +32,8 @@ interface Group {
   readonly isLaunch?: true
   /** What is drawn for the collapsed group, if not its head. */
   summary?: DiagramRow
+  /** The loop's frame that the collapsed group replaces. */
+  frameId?: string
 }
 
 class Groups {
@@ -93,12 +95,12 @@ function groupPause(groups: Groups, pause: DiagramRow, below: readonly DiagramRo
   groups.join(pause, members).summary = { ...relabelled(pause, () => label), span, cause }
 }
 
-/** The retries of a crash loop become one row, which replaces the loop's frame. Returns that frame's id. */
-function groupRetries(groups: Groups, rows: readonly DiagramRow[]): string | undefined {
+/** The retries of a crash loop become one row, which replaces the loop's frame. */
+function groupRetries(groups: Groups, rows: readonly DiagramRow[]): void {
   const retries = rows.filter((row) => hasKind(row, 'failedAgain'))
   const [first, last] = [retries[0], retries.at(-1)]
   const frame = rows.find(({ repeat }) => repeat?.id.endsWith('/retries'))?.repeat
-  if (!first || !last || !frame) return undefined
+  if (!first || !last || !frame) return
   const alike = retries.filter(({ label }) => label === last.label)
   const pauses = rows.filter(
     (row, index) =>
@@ -106,8 +108,9 @@ function groupRetries(groups: Groups, rows: readonly DiagramRow[]): string | und
       index < rows.indexOf(last) &&
       alike.some((retry) => retry === rows[index - 1] || retry === rows[index + 1]),
   )
-  groups.join(last, [...alike, ...pauses]).summary = relabelled(last, () => frame.label)
-  return frame.id
+  const group = groups.join(last, [...alike, ...pauses])
+  group.summary = relabelled(last, () => frame.label)
+  group.frameId = frame.id
 }
 
 function collapsed({ head, members, isLaunch, summary }: Group, wording: Wording): DiagramRow {
@@ -121,7 +124,7 @@ export function foldRows(rows: readonly DiagramRow[], options: FoldOptions): rea
   const groups = new Groups()
   groupLaunches(groups, rows, options)
   const isLeftover = ({ id }: DiagramRow): boolean => options.foldsRounds && id.includes('/unused-')
-  const retriesId = groupRetries(groups, rows)
+  groupRetries(groups, rows)
   for (const [index, row] of rows.entries()) {
     if (groups.byRow.has(row)) continue
     const confirmed = confirmedRow(row, rows.slice(0, index))
@@ -140,8 +143,9 @@ export function foldRows(rows: readonly DiagramRow[], options: FoldOptions): rea
     if (!open.has(group)) return row === group.head ? collapsed(group, options) : []
     return group.isLaunch && row === group.members[0] ? [launchRow(options, group.head, group.members, true), row] : row
   })
+  const retries = [...groups.byRow.values()].find((group) => group.frameId && !open.has(group))
   return withSlopesKept(
     rows,
-    folded.map((row) => (row.repeat && row.repeat.id === retriesId ? { ...row, repeat: null } : row)),
+    folded.map((row) => (row.repeat && row.repeat.id === retries?.frameId ? { ...row, repeat: null } : row)),
   )
 }

@@ -166,3 +166,10 @@ it('draws a launch below the removal of another app, even after a short wait', (
   const { open } = incidentAt(resultOf({ document, pause: { atMs: 22_000 } }), 100)
   expect(open.map(({ chapter }) => chapter.label)).toEqual(['Submit /new', 'Destroy /old', 'A new instance of /new'])
 })
+
+it('keeps the count of repeated failures when their row expands', () => {
+  const { plan, open } = incidentAt(resultOf(example('crash-loop')), LAPTOP_ROWS)
+  const { label, records } = open[0].rows.find(({ events }) => events?.kind === 'failedAgain')
+  const [{ rows }] = showIncident(plan, { view, matches: new Set(records) })
+  expect(rows.map(({ repeat }) => repeat?.label)).toContain(label)
+})
