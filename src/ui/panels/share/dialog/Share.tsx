@@ -65,6 +65,8 @@ export function Share(): ReactNode {
     [session, lesson, includesSecrets],
   )
   const fragment = useResolved(createFragment)
+  // Secrets that a file leaves out are still unsaved work.
+  const isComplete = includesSecrets || sharing.redacted.every(({ replaced }) => replaced.length === 0)
   const privacy = sharing.isSensitive ? <Privacy {...sharing} /> : null
   const addNote =
     lesson || panels.getState().editor ? null : (
@@ -82,7 +84,9 @@ export function Share(): ReactNode {
         webPage={{
           fileName: runFileName(app, 'html'),
           createFragment,
-          onSaved: () => markSaved(store, branchKey(session)),
+          onSaved: () => {
+            if (isComplete) markSaved(store, branchKey(session))
+          },
         }}
         note={t(lesson ? 'share.holdsLesson' : 'share.holds')}
         preview={<Preview />}
