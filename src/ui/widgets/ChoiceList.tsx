@@ -1,6 +1,7 @@
 /** A framed list of things to do next, one button in each row. */
-import { type ReactNode, useId } from 'react'
+import { type ReactNode, useId, useRef } from 'react'
 import styles from './choiceList.module.css'
+import { useRefocusOnRemoval } from './focus.ts'
 import { Icon } from './Icon.tsx'
 import { Unbroken } from './Unbroken.tsx'
 
@@ -14,11 +15,21 @@ export interface Choice {
   readonly run?: (() => void) | undefined
 }
 
-function ChoiceButton({ label, name = label, effect, price, run }: Choice): ReactNode {
+interface ListProps {
+  readonly choices: readonly Choice[]
+  /** A dialog restores the focus by itself when the focused choice is removed. */
+  readonly isInDialog?: boolean | undefined
+}
+
+function ChoiceButton(props: Choice & Pick<ListProps, 'isInDialog'>): ReactNode {
+  const { label, name = label, effect, price, run, isInDialog } = props
+  const button = useRef<HTMLButtonElement>(null)
+  useRefocusOnRemoval(button)
   const descriptionId = useId()
   const hasDescription = Boolean(effect ?? price)
   return (
     <button
+      ref={isInDialog ? null : button}
       type="button"
       aria-label={name}
       aria-describedby={hasDescription ? descriptionId : undefined}
@@ -38,12 +49,12 @@ function ChoiceButton({ label, name = label, effect, price, run }: Choice): Reac
   )
 }
 
-export function ChoiceList({ choices }: { readonly choices: readonly Choice[] }): ReactNode {
+export function ChoiceList({ choices, isInDialog }: ListProps): ReactNode {
   return (
     <ul className={styles.list}>
       {choices.map((choice) => (
         <li key={`${choice.label} ${choice.effect}`}>
-          <ChoiceButton {...choice} />
+          <ChoiceButton {...choice} isInDialog={isInDialog} />
         </li>
       ))}
     </ul>
