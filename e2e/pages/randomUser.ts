@@ -140,10 +140,24 @@ export class RandomUser {
     await this.counts.expectAgreement(steps)
   }
 
+  /** While the page shows the past, Next moves the selection instead of the run. Checks that, and then returns. */
+  private async stepInThePast(): Promise<void> {
+    const { page } = this.mesoscope
+    const returnButton = page.locator('[data-past]').getByRole('button', { name: /^Return to/ })
+    if (!(await returnButton.isVisible())) return
+    await expect(page).toHaveURL(/sel=/)
+    const before = page.url()
+    await this.transport('Next').click()
+    await expect(page, this.steps.join('\n')).not.toHaveURL(before)
+    // The step may have reached the playback position.
+    if (await returnButton.isVisible()) await returnButton.click()
+  }
+
   /** Next moves the run, unless it is at its end. */
   async expectRunToMove(): Promise<void> {
     const { mesoscope } = this
     await mesoscope.page.evaluate(() => window.mesoscope.pause())
+    await this.stepInThePast()
     const before = await mesoscope.state()
     await expect(async () => {
       await this.closeOverlays()
