@@ -103,6 +103,10 @@ export class RandomUser {
     const before = await record()
     if (before >= branchedAt) return
     await this.transport('Next').click()
+    // Where no row is left, the first Next says so, and the second skips ahead.
+    const quiet = mesoscope.page.getByRole('status').filter({ hasText: 'Nothing changes from here on' })
+    await expect.poll(async () => (await record()) > before || quiet.isVisible(), this.steps.join('\n')).toBe(true)
+    if ((await record()) === before) await this.transport('Next').click()
     await expect.poll(record, this.steps.join('\n')).toBeGreaterThan(before)
   }
 
