@@ -2,7 +2,6 @@
 import { open, quantile, row } from './inPage.mjs'
 
 const STEPS = 15
-/** A reader's pause. In a quick series of steps, the side panels would put off their updates. */
 const PAUSE_MS = 500
 
 export async function benchResultStep(browser, url) {
@@ -13,6 +12,7 @@ export async function benchResultStep(browser, url) {
   })
   const button = (name) => page.getByRole('button', { name, exact: true })
   const press = async (name) => {
+    // Pauses as a reader would. In a quick series of steps, the side panels would put off their updates.
     await page.waitForTimeout(PAUSE_MS)
     return button(name).evaluate(async (element) => {
       const started = performance.now()
