@@ -6,10 +6,9 @@
  * Everything is described as it was at one record of the run's trace. An ordinal is the index of a record, and
  * `moment.ordinal` is that of the described one.
  */
-import { IN_FLIGHT_MS } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
 import { whyText } from '../../text/whyText.ts'
-import { countsAt, endCauseOf, instanceCount, taskStepAt } from '../facts.ts'
+import { endCauseOf, instanceCount, taskStepAt } from '../facts.ts'
 import { nonEmptyTexts } from '../phrases.ts'
 import { currentObstacle, diagnoseAt, sampledWaitsInChapter } from '../waits.ts'
 import { causeDate, datedCount } from './laterFacts.ts'
@@ -54,17 +53,11 @@ function lastCauseParts(context: WorkloadContext, parts: WorkloadLineParts): Par
     result: phrases.t('brief.waited', { why }),
     headline: parts.statement,
     statement: (name) => phrases.withDetail(parts.statement(name), why),
-    remark: nonEmptyTexts([causeDate(context, diagnosis).remark, !hasJustGained(context) && parts.remark]).join(
+    remark: nonEmptyTexts([causeDate(context, diagnosis).remark, parts.remark]).join(
       phrases.t('semicolon'),
     ),
     sentences: () => [whyText(phrases.words, wait.why, diagnosis.facts, workload.framework)],
   }
-}
-
-/** A count that has just risen describes the end of the wait, and would contradict its cause. */
-function hasJustGained({ scan, workload, moment, counts }: WorkloadContext): boolean {
-  const before = countsAt(workload, scan.trace.ordinalAt(moment.atMs - IN_FLIGHT_MS))
-  return counts.running > (before?.running ?? 0)
 }
 
 /** Names how far the launch has got. The name is the last part of a text key. */

@@ -11,15 +11,15 @@
  */
 import type { Why } from '#model/explanation.ts'
 import { isLaunchPhase, isObstacle } from '../../waits/causeClasses.ts'
-import { LASTING_MS, NORMAL_WAIT_MS } from '../../history/thresholds.ts'
-import { hasSameCause, isSameVariant } from '../../waits/stretches.ts'
-import { IN_FLIGHT_MS, stepAt, stepsUntil } from '../../history/steps.ts'
-import { stateInMaster } from '../../why/connections.ts'
+import { NORMAL_WAIT_MS } from '../../history/thresholds.ts'
+import { hasSameCause } from '../../waits/stretches.ts'
+import { IN_FLIGHT_MS, stepAt } from '../../history/steps.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog, Moment, RecordedWait, WorkloadLog } from '../scan/types.ts'
 import { diagnoseAt, sampledWaitsInChapter, stretchesBetween } from '../waits.ts'
 import { isWaitReportedEarly, stuckPhaseOf } from './earlyWait.ts'
+import { lastSteadyMoment } from './steadyMoment.ts'
 
 export interface ChapterQuery {
   readonly scan: Scan
@@ -44,8 +44,7 @@ export function reportedWait(query: ChapterQuery, playbackOrdinal: number): Wait
   if (wait && wait.visibleFromOrdinal <= playbackOrdinal) {
     if (!query.isChapterOver) return reportForOngoingChapter(query, wait)
     const report = reportForEndedChapter(query, wait)
-    const lasting = report && beforeAgentWasMarked(query, wait, beforeFleetingVariant(query, wait, report))
-    return lasting && beforeLastCountChange(query, wait, lasting)
+    return report && { ...report, ...reportAt(query, lastSteadyMoment(query, report.moment)) }
   }
   // Some waits are evident before they are recorded, as when all offers are declined for a lack of CPUs.
   return isWaitReportedEarly(query) ? reportAt(query, query.now) : reportForStuckPhase(query)
@@ -87,43 +86,6 @@ function reportForEndedChapter(query: ChapterQuery, wait: RecordedWait): WaitRep
     if (hasChanged && hasSameCause(wait, before.diagnosis)) return before
   }
   return causeHoldsAt(query, wait, now) ? reportAt(query, now) : reportForPastCause(query, wait)
-}
-
-/** What ends a wait often changes its variant for a moment. We report the variant that lasted. */
-function beforeFleetingVariant(query: ChapterQuery, wait: RecordedWait, report: WaitReport): WaitReport {
-  if (isSameVariant(wait, report.diagnosis)) return report
-  const stretches = stretchesBetween(query.scan, query.workload, wait.diagnosedAt.atMs, report.moment)
-  const lastOver = (minMs: number) =>
-    stretches.findLast(({ step, fromMs, toMs }) => hasSameCause(wait, step) && toMs - fromMs > minMs)
-  const lasting = lastOver(LASTING_MS) ?? lastOver(IN_FLIGHT_MS)
-  return lasting && lasting !== stretches.at(-1) ? movedTo(query, wait, report, lasting.step.diagnosedAt) : report
-}
-
-/** If the wait ends because the master marks an agent unreachable, the agent was not marked during the wait. */
-function beforeAgentWasMarked(query: ChapterQuery, wait: RecordedWait, report: WaitReport): WaitReport {
-  const { markedUnreachable, agent } = report.diagnosis.facts
-  if (!markedUnreachable || !agent) return report
-  const { since } = stateInMaster(query.scan.traceMomentAt(report.moment.ordinal), 'agent', agent)
-  return report.moment.atMs - since > IN_FLIGHT_MS
-    ? report
-    : movedTo(query, wait, report, query.scan.momentAtTime(since - 1))
-}
-
-/** Instances start, return or stop a moment before that ends a wait. We report the counts from before. */
-function beforeLastCountChange(query: ChapterQuery, wait: RecordedWait, report: WaitReport): WaitReport {
-  const { ordinal, atMs } = report.moment
-  const { counts = [], service = [] } = query.workload.history ?? {}
-  const changeMs = <Step extends Moment>(steps: readonly Step[], count: keyof Step): number =>
-    stepsUntil(steps, ordinal).find(
-      (step, k) => atMs - step.atMs <= IN_FLIGHT_MS && step[count] !== steps[k - 1]?.[count],
-    )?.atMs ?? Infinity
-  const firstMs = Math.min(changeMs(counts, 'confirmedRunning'), changeMs(service, 'instances'))
-  return firstMs === Infinity ? report : movedTo(query, wait, report, query.scan.momentAtTime(firstMs - 1))
-}
-
-function movedTo(query: ChapterQuery, wait: RecordedWait, report: WaitReport, moment: Moment): WaitReport {
-  const isInWait = moment.atMs >= wait.diagnosedAt.atMs && causeHoldsAt(query, wait, moment)
-  return isInWait ? { ...report, ...reportAt(query, moment) } : report
 }
 
 /** For a cause that is gone, reports the last moment at which it held; null if no such moment is found. */

@@ -30,7 +30,9 @@ import {
 
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog, Moment, WorkloadLog } from '../scan/types.ts'
+import { sampledWaitsInChapter } from '../waits.ts'
 import { reportedWait, type ChapterQuery } from './reportedWait.ts'
+import { lastSteadyMoment } from './steadyMoment.ts'
 
 const NEWEST = { versions: 'newest', scope: 'workload' } as const
 
@@ -100,7 +102,9 @@ export function workloadStatusAt(scan: Scan, chapter: ChapterLog, playbackOrdina
   if (counts.running > counts.wanted || counts.wanted === 0) return { state: 'stopping', moment }
   const isLaunching = counts.running < counts.wanted || acceptedTasks(chapter, moment.ordinal).length > 0
   // With the wanted number of instances and no launch, the scheduler has yet to act on the request.
-  return { state: isLaunching ? 'launching' : 'requested', moment }
+  if (!isLaunching) return { state: 'requested', moment }
+  const endsInWait = end !== null && sampledWaitsInChapter(scan, chapter, moment).at(-1)?.isOpen
+  return { state: 'launching', moment: endsInWait ? lastSteadyMoment(query, moment) : moment }
 }
 
 /**

@@ -1,0 +1,49 @@
+/**
+ * Chooses the moment that describes a wait once it is over. The event that ends a wait first changes its facts: an
+ * instance starts, CPUs become free, or an agent is marked unreachable. Those facts did not hold during the wait.
+ */
+import { partitionPoint } from '#base/search.ts'
+import { IN_FLIGHT_MS, stepAt } from '../../history/steps.ts'
+import { LASTING_MS } from '../../history/thresholds.ts'
+import { hasSameCause, isSameVariant } from '../../waits/stretches.ts'
+import { countsAt } from '../facts.ts'
+import type { Moment } from '../scan/types.ts'
+import { diagnoseAt, stretchesBetween } from '../waits.ts'
+import type { ChapterQuery } from './reportedWait.ts'
+
+/** The last moment before anything changed in the final half second of the wait. Its cause is the one at `end`. */
+export function lastSteadyMoment(query: ChapterQuery, end: Moment): Moment {
+  const { scan, chapter, workload } = query
+  const last = endOfLastingVariant(query, end)
+  const earlier = scan.momentAtTime(last.atMs - IN_FLIGHT_MS)
+  if (earlier.ordinal < chapter.firstOrdinal || !hasCauseOf(query, end, earlier)) return last
+  const factsAt = (moment: Moment): string =>
+    JSON.stringify([
+      diagnoseAt(scan, workload, moment),
+      countsAt(workload, moment.ordinal)?.running,
+      stepAt(workload.history?.counts ?? [], moment.ordinal)?.confirmedRunning,
+      stepAt(workload.history?.service ?? [], moment.ordinal)?.instances,
+    ])
+  const steadyFacts = factsAt(earlier)
+  if (factsAt(last) === steadyFacts) return last
+  const changeMs = partitionPoint(earlier.atMs, last.atMs, (ms) => factsAt(scan.momentAtTime(ms)) === steadyFacts)
+  return scan.momentAtTime(changeMs - 1)
+}
+
+/** The variants of a cause have different texts, so a brief one must not stand for one that lasted. */
+function endOfLastingVariant(query: ChapterQuery, end: Moment): Moment {
+  const { scan, chapter, workload } = query
+  const cause = diagnoseAt(scan, workload, end)
+  const wait = chapter.recordedWait
+  if (!wait || isSameVariant(wait, cause)) return end
+  const stretches = stretchesBetween(scan, workload, wait.diagnosedAt.atMs, end)
+  const lastOver = (minMs: number) =>
+    stretches.findLast(({ step, fromMs, toMs }) => hasSameCause(wait, step) && toMs - fromMs > minMs)
+  const lasting = lastOver(LASTING_MS) ?? lastOver(IN_FLIGHT_MS)
+  const moment = lasting && lasting !== stretches.at(-1) ? lasting.step.diagnosedAt : end
+  return moment.atMs >= wait.diagnosedAt.atMs && hasCauseOf(query, end, moment) ? moment : end
+}
+
+function hasCauseOf({ scan, workload }: ChapterQuery, reference: Moment, moment: Moment): boolean {
+  return hasSameCause(diagnoseAt(scan, workload, reference), diagnoseAt(scan, workload, moment))
+}
