@@ -91,7 +91,7 @@ function waitingOfApp(moment: TraceMoment, series: Series): Waiting[] {
   const inTransit = tasks.filter(({ id, condition }) => condition === 'Provisioned' && !isKnownToMaster(id))
   const count = withoutOffer + inTransit.length
   const oldCount = tasks.filter(({ condition, leaves }) => condition === 'Scheduled' && leaves).length
-  const hasBothVersions = snapshot.tasksOmitted === 0 && oldCount > 0 && oldCount < count
+  const hasBothVersions = oldCount > 0 && oldCount < count
   return count > 0 ? [{ owner, count, ...(hasBothVersions && { oldCount }), need: needOf(demand) }] : []
 }
 

@@ -40,14 +40,11 @@ export function schedulerOutageAt(moment: TraceMoment, framework: string): Sched
   return (['down', 'removed', 'cutOff'] as const).find((state) => states.includes(state)) ?? null
 }
 
-/**
- * Returns the app's tasks that have not ended. We start from the scheduler's list, which omits the many ended ones. The
- * trace has only the beginning of a long list.
- */
+/** Returns the app's tasks that have not ended. We start from the scheduler's list, which omits the many ended ones. */
 function liveTasks(moment: TraceMoment, workload: Workload, { point }: AppSnapshot): readonly LiveTask[] {
   const history = historyOf(moment)
   const newestVersion = stepAt(workload.versions, moment.ordinal)?.number
-  const tasks = point.tasksOmitted ? workload.tasks : point.tasks.map(({ id }) => history.task(id, workload.framework))
+  const tasks = point.tasks.map(({ id }) => history.task(id, workload.framework))
   return tasks.flatMap((task) => {
     const step = task && stepAt(task.steps, moment.ordinal)
     if (!task || !step || step.state === 'ended') return []

@@ -1,7 +1,9 @@
 /** Detects a wait for the scheduler's launch delay (backoff), from the app's recorded states (points) in the trace. */
-import { readAppSummary } from '#model/trace/appPoints.ts'
+import { getOrAdd } from '#base/collections.ts'
+import { type AppSummary, readAppSummary } from '#model/trace/appPoints.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { TraceMoment } from '../trace/moment.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 import type { Cause } from './cause.ts'
 
@@ -9,6 +11,9 @@ import type { Cause } from './cause.ts'
 const OFFER_ROUND_MS = 2000
 /** Interval at which the other scheduler, Tencent's BCS, looks for an offer to replace an instance. */
 const BCS_RETRY_MS = 3000
+
+/** By the id of their point. Successive diagnoses search the same seconds, in which a large app has many points. */
+const summariesOf = memoizePerTrace(() => new Map<number, AppSummary | null>())
 
 /**
  * When the launch delay ended, if that was too recently for an offer to arrive. The newest point may no longer have
@@ -19,8 +24,10 @@ function recentDelayEnd({ trace, ordinal, at }: TraceMoment, { framework, spec }
   if (!series) return null
   const askIntervalMs = spec?.kind === 'marathon' ? spec.flags.minReviveOffersIntervalMs : BCS_RETRY_MS
   const earliestEndMs = at - askIntervalMs - OFFER_ROUND_MS
+  const summaries = summariesOf(trace)
   for (let index = trace.pointIndexAt(series, ordinal); index >= 0; index -= 1) {
-    const { delayUntilMs = null, unmatched } = readAppSummary(trace, series, index) ?? {}
+    const summary = getOrAdd(summaries, series.points[index] as number, () => readAppSummary(trace, series, index))
+    const { delayUntilMs = null, unmatched } = summary ?? {}
     if (delayUntilMs !== null) return earliestEndMs <= delayUntilMs && delayUntilMs <= at ? delayUntilMs : null
     if (unmatched === 0 || (series.timesMs[index] as number) < earliestEndMs) return null
   }

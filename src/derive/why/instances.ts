@@ -10,7 +10,6 @@ import type { AppSnapshot } from '../trace/seriesIndex.ts'
 import { isSchedulerGone, schedulerDisconnectionCause } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { isServing, makeRealityCheck, type Reality } from './taskReality.ts'
-import { countUnlistedLosses } from './unlistedInstances.ts'
 
 /** An instance that has an agent. `hold` is the scheduler's reason for not replacing it, if it is unreachable. */
 export interface PlacedInstance extends Pick<AppTask, 'hold' | 'holdUntilMs'> {
@@ -69,7 +68,7 @@ const STAGES: Readonly<Record<string, PlacedInstance['stage']>> = {
   lost: 'lost',
 }
 
-/** An `AppPoint` lists at most 100 instances, so we cannot count anew. We subtract the wrong ones from its totals. */
+/** A trial run may list no instances, so we do not count anew. We subtract the wrong ones from the totals. */
 export function summarizeInstances(moment: TraceMoment, app: AppSnapshot): InstanceSummary {
   const { framework, point: recorded } = app
   const listed = getOrAdd(instancesByPoint, recorded, () => listedInstances(recorded))
@@ -87,13 +86,11 @@ export function summarizeInstances(moment: TraceMoment, app: AppSnapshot): Insta
   const runningOld = liveInMaster.filter((instance) => isRunning(instance) && instance.isOutgoing).length
   const newestDeadOrCutOff = deadOrCutOff.filter((instance) => isRunning(instance) && !instance.isOutgoing).length
   const wronglyServing = [...endedInMaster, ...deadOrCutOff].filter(isServing).length
-  const serving = Math.max(0, (recorded.serving ?? recorded.running) - wronglyServing)
-  const unlistedLosses = countUnlistedLosses(moment, app, serving)
   return {
     wanted: recorded.wanted,
-    serving: serving - unlistedLosses,
+    serving: Math.max(0, (recorded.serving ?? recorded.running) - wronglyServing),
     running,
-    runningNewest: Math.max(0, running - runningOld - newestDeadOrCutOff - unlistedLosses),
+    runningNewest: Math.max(0, running - runningOld - newestDeadOrCutOff),
     runningOld,
     isStuck: recorded.stopSinceMs !== undefined && moment.at >= recorded.stopSinceMs + STUCK_MS,
     // A connected scheduler applies its constraints to the instances that it believes in, so ended ones stay listed.
@@ -117,21 +114,28 @@ const instancesByPoint = new WeakMap<AppPoint, readonly PlacedInstance[]>()
 function listedInstances({ tasks }: AppPoint): readonly PlacedInstance[] {
   const placed = new Map<string, PlacedInstance>()
   for (const task of tasks) {
-    const { id, instance, agent, condition, healthy, ...copiedFields } = task
-    const stage = STAGES[condition]
-    if (!stage || agent === null || (stage === 'running' && placed.has(instance))) continue
-    placed.set(instance, {
-      ...copiedFields, // Includes `lacks`, `hold` and `holdUntilMs`.
-      task: id,
-      instance,
-      agent,
-      stage,
-      isOutgoing: task.leaves === true,
-      ...(healthy === false && { failedHealthCheck: true }),
-      ...(condition === 'Killing' && { isKilled: true }),
-    })
+    const found = placedInstanceOf(task)
+    if (found && !(found.stage === 'running' && placed.has(task.instance))) placed.set(task.instance, found)
   }
   return [...placed.values()]
+}
+
+function placedInstanceOf(task: AppTask): PlacedInstance | null {
+  const { id, instance, agent, condition, healthy, lacks, hold, holdUntilMs } = task
+  const stage = STAGES[condition]
+  if (!stage || agent === null) return null
+  return {
+    task: id,
+    instance,
+    agent,
+    stage,
+    isOutgoing: task.leaves === true,
+    ...(lacks && { lacks }),
+    ...(hold && { hold }),
+    ...(holdUntilMs !== undefined && { holdUntilMs }),
+    ...(healthy === false && { failedHealthCheck: true }),
+    ...(condition === 'Killing' && { isKilled: true }),
+  }
 }
 
 /** Whether the scheduler includes an instance in its total `running`. */

@@ -88,10 +88,10 @@ export function pendingCheck(moment: TraceMoment, { placed, framework }: Pending
 export function notRescheduled({ appState }: PendingWorkload): Cause | null {
   const { hold, agent, id: task, condition: state } = appState?.tasks.find((entry) => entry.hold !== undefined) ?? {}
   if ((hold !== 'policy' && hold !== 'maxtimes') || !agent || !task || !state) return null
-  // BCS lists each task of a taskgroup.
-  const alike = (appState?.tasks ?? [])
-    .filter((entry) => entry.hold === hold && entry.condition === state)
-    .filter((entry, index, all) => all.findIndex(({ instance }) => instance === entry.instance) === index)
+  // BCS lists the tasks of a taskgroup one after another.
+  const held = (appState?.tasks ?? []).filter((entry) => entry.hold === hold && entry.condition === state)
+  const alike = held
+    .filter((entry, index) => entry.instance !== held[index - 1]?.instance)
     .map((entry) => ({ task: entry.id, agent: entry.agent ?? agent }))
   return {
     why: 'NotRescheduled',

@@ -39,12 +39,23 @@ export function makeRealityCheck(moment: TraceMoment, framework: string, isSched
     // A connected scheduler will correct its own list in a moment, unless it has missed the status update.
     return isServing(listed) && hasMissedEnd(moment, framework, taskId)
   }
+  const history = historyOf(moment)
+  // Most instances of a large app simply run, which is much cheaper to find out than who has missed an end.
+  const mayHaveEnded = ({ task: id }: PlacedInstance): boolean => {
+    const own = history.task(id, framework)
+    const task = own?.workload.kind === 'pod' ? history.task(representativeTask(moment, framework, id), framework) : own
+    const step = task && stepAt(task.steps, moment.ordinal)
+    return step?.state !== 'running' || step.discrepancy === 'dead'
+  }
   const unreachableCache = new Map<string, boolean>()
   return (listed: PlacedInstance): Reality => {
-    if (isEndKnownOnlyToMaster(listed)) return 'endKnownToMaster'
+    const isInDoubt = (isServing(listed) || !isSchedulerConnected) && mayHaveEnded(listed)
+    if (isInDoubt && isEndKnownOnlyToMaster(listed)) return 'endKnownToMaster'
     if (getOrAdd(unreachableCache, listed.agent, () => unreachableSince(moment, listed.agent) !== null))
       return 'agentUnreachable'
-    return isServing(listed) && isDeadUnnoticed(moment, framework, listed) ? 'endUnknownToMaster' : 'asListed'
+    return isInDoubt && isServing(listed) && isDeadUnnoticed(moment, framework, listed)
+      ? 'endUnknownToMaster'
+      : 'asListed'
   }
 }
 

@@ -23,7 +23,6 @@ import {
 import { canTakeInstance, type FitSearch } from './search.ts'
 import { slowSchedulerCause } from './slow.ts'
 import { noRoomCause, tightLimitOfBcs } from './roomCauses.ts'
-import { withUnlistedInstances } from './unlistedInstances.ts'
 import type { Cause } from './cause.ts'
 
 /** `fitSearch` tells for each agent whether it has room for an instance. Null if no instance awaits an offer. */
@@ -39,15 +38,14 @@ export function waitCause(moment: TraceMoment, workload: PendingWorkload, fitSea
       tightLimitOfBcs(fitSearch) ?? { why: 'NotRescheduled', facts: { how: 'gaveUp' } }
     return { ...cause, facts: { ...cause.facts, gaveUp: true } }
   }
-  const complete = () => withUnlistedInstances(moment, workload)
   // We follow the stages of a launch, and report the first one that is blocked.
   const cause =
     deploymentCause(moment, workload) ?? // The deployment has not reached this app.
     (serving < wanted ? notRescheduled(workload) : null) ?? // BCS' restart policy forbids a replacement.
-    (serving >= wanted ? stuckStopCause(moment, complete()) : null) ?? // None is missing, but one does not stop.
+    (serving >= wanted ? stuckStopCause(moment, workload) : null) ?? // None is missing, but one does not stop.
     lostAcceptCause(workload) ?? // A batch scheduler believes that it has launched the tasks.
     (fitSearch && offerCause(fitSearch)) ?? // The scheduler gets no offer that it can use.
-    placedCause(moment, complete()) ?? // An instance has an agent, but does not serve.
+    placedCause(moment, workload) ?? // An instance has an agent, but does not serve.
     (fitSearch && unusedRoomCause(fitSearch)) // An agent has room, but nothing is launched on it.
   // If no stage is blocked, the scheduler has yet to queue the instances ('unscheduled'), or no agent can be offered.
   return cause ?? { why: 'NoOffers', facts: awaitingOfferCount === 0 ? { framework, how: 'unscheduled' } : {} }
@@ -78,7 +76,7 @@ function isOwnStepDone(moment: TraceMoment, framework: string, { id, deployments
 function deploymentCause(moment: TraceMoment, workload: PendingWorkload): Cause | null {
   const { framework, appState, wanted, placed, awaitingOfferCount } = workload
   if (!appState || appState.deployments.length === 0 || awaitingOfferCount > 0) return null
-  // `placed` lists only some of a large app's tasks. Outgoing ones are about to be replaced or stopped.
+  // Outgoing instances are about to be replaced or stopped.
   const scheduledCount = placed.filter(({ isOutgoing }) => !isOutgoing).length + appState.tasksOmitted
   if (scheduledCount >= wanted || isBeingDeployed(moment, framework, appState.id)) return null
   const blockingApp = appsAt(moment.trace, moment.ordinal)
@@ -93,7 +91,7 @@ function deploymentCause(moment: TraceMoment, workload: PendingWorkload): Cause 
 function marathonCheckCause(moment: TraceMoment, workload: PendingWorkload): Cause | null {
   const { framework, appState, runningNewest, wanted } = workload
   if (runningNewest < wanted || runningScheduler(moment, framework) === null) return null
-  const cause = pendingCheck(moment, withUnlistedInstances(moment, workload))
+  const cause = pendingCheck(moment, workload)
   if (!cause || !canStillPassCheck(cause.facts)) return null
   if (cause.why === 'NotReady') return cause // Marathon makes all readiness checks itself.
   const { healthChecks = [] } = (appState?.app ?? {}) as { readonly healthChecks?: readonly { protocol: string }[] }

@@ -3,8 +3,9 @@
  * tens of kilobytes long, and one is recorded for every offer. Only this file depends on the order of its keys: first
  * the small members (`AppSummary`), then one of the lists of `FIRST_LIST`, then the other large members.
  *
- * In the points of a large app, `tasks` is the name of the series that has the list, and `offers` names a log of offers.
+ * In the points of a large app, `tasks` names a log of instances (`instanceLog.ts`), and `offers` a log of offers.
  */
+import { readInstanceLog } from './instanceLog.ts'
 import type { AppPoint, AppTask, UnusedOffer } from './series.ts'
 import type { Series, TraceStore } from './store.ts'
 
@@ -23,9 +24,6 @@ export type AppSummary = Omit<
   | 'app'
 >
 
-/** The lists of a large app's instances. A scheduler's id is that of its component: two may share a framework. */
-export const instancesSeries = (scheduler: string, app: string): string => `instances/${scheduler}/${app}`
-
 export const unusedOffersSeries = (scheduler: string, app: string): string => `unused/${scheduler}/${app}`
 
 export const byAgent = (a: UnusedOffer, b: UnusedOffer): number => (a.agent < b.agent ? -1 : 1)
@@ -36,7 +34,7 @@ interface LoggedOffers {
   readonly count: number
 }
 
-type StoredPoint = Omit<AppPoint, 'tasks' | 'offers'> & {
+export type StoredPoint = Omit<AppPoint, 'tasks' | 'offers'> & {
   readonly tasks: AppPoint['tasks'] | string
   readonly offers?: AppPoint['offers'] | LoggedOffers
 }
@@ -67,10 +65,10 @@ function indexBefore(trace: TraceStore, other: Series, series: Series, index: nu
   return k
 }
 
-function listedTasksText(trace: TraceStore, series: Series, index: number, name: string): string {
-  const lists = trace.series.get(name)
-  const k = lists ? indexBefore(trace, lists, series, index) : -1
-  return lists && k >= 0 ? trace.pointText(lists, k) : '[]'
+function loggedTasks(trace: TraceStore, series: Series, index: number, name: string): readonly AppTask[] {
+  const log = trace.series.get(name)
+  const k = log ? indexBefore(trace, log, series, index) : -1
+  return log && k >= 0 ? readInstanceLog(trace, log, k) : []
 }
 
 function loggedOffers(trace: TraceStore, series: Series, index: number, logged: LoggedOffers): readonly UnusedOffer[] {
@@ -91,7 +89,7 @@ export function readAppPoint(trace: TraceStore, series: Series, index: number): 
   const { tasks, offers } = point
   return {
     ...point,
-    ...(typeof tasks === 'string' && { tasks: JSON.parse(listedTasksText(trace, series, index, tasks)) as AppTask[] }),
+    ...(typeof tasks === 'string' && { tasks: loggedTasks(trace, series, index, tasks) }),
     ...(offers && 'series' in offers && { offers: loggedOffers(trace, series, index, offers) }),
   } as AppPoint
 }
@@ -101,9 +99,9 @@ const TASKS_SERIES = /^"tasks":("[^"]+")/
 /** The entry of `tasks` with this id, or null. The entries are flat objects, so the nearest braces delimit one. */
 export function appTask(trace: TraceStore, series: Series, index: number, id: string): AppTask | null {
   const point = trace.pointText(series, index)
-  const fromTasks = point.slice(Math.max(0, point.indexOf('"tasks":')))
-  const name = TASKS_SERIES.exec(fromTasks)?.[1]
-  const text = name === undefined ? fromTasks : listedTasksText(trace, series, index, JSON.parse(name) as string)
+  const text = point.slice(Math.max(0, point.indexOf('"tasks":')))
+  const log = TASKS_SERIES.exec(text)?.[1]
+  if (log) return loggedTasks(trace, series, index, JSON.parse(log) as string).find((task) => task.id === id) ?? null
   const at = text.indexOf(`"id":${JSON.stringify(id)}`)
   if (at < 0) return null
   return JSON.parse(text.slice(text.lastIndexOf('{', at), text.indexOf('}', at) + 1)) as AppTask

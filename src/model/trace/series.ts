@@ -14,7 +14,7 @@
  * | `agent/AGENT` | 1 registered and active, 0 not | `AgentPoint` |
  * | `task/FRAMEWORK/TASK` | 1 live, 0 ended | `TaskPoint`: the master's view |
  * | `app/FRAMEWORK/APP` | instances wanted | `AppPoint`: the scheduler's view |
- * | `instances/SCHEDULER/APP` | instances listed | the `tasks` of a large app's `AppPoint`s, whenever they change (`appPoints.ts`) |
+ * | `instances/SCHEDULER/APP` | position in the list | an entry of a large app's `tasks`, whenever it changes (`instanceLog.ts`) |
  * | `unused/SCHEDULER/APP` | 1 | `UnusedOffer`: a log, from which a large app's `AppPoint`s get their `offers` |
  * | `updates/AGENT/TASK` | status updates waiting in the agent's stream | |
  * | `suppressed/FRAMEWORK/ROLE` | 1 suppressed, 0 not | |
@@ -208,9 +208,9 @@ export interface AppPoint {
   readonly funnelLastOffers?: readonly FunnelStep[]
   /** Newest unused offers by agent, at most `MAX_OFFERS_SHOWN`. */
   readonly offers?: readonly UnusedOffer[]
-  /** In order of creation, at most `MAX_TASKS_SHOWN`. */
+  /** In order of creation. */
   readonly tasks: readonly AppTask[]
-  /** Number of tasks missing from `tasks`. */
+  /** Number of instances missing from `tasks`. Only a trial run of a fix leaves them out. */
   readonly tasksOmitted: number
   /** Absent if no task of the current configuration has failed. */
   readonly failures?: AppFailures
@@ -246,13 +246,14 @@ export interface AppFailures {
   readonly wasHealthy?: true
   /** For a pod: the container that failed. Absent if the instance failed as a whole. */
   readonly container?: string
+  /** For a pod: how many relaunches since then collided with the old executor. `count` includes them. */
+  readonly rejectedRelaunches?: number
   /** For an overdue launch: the timeout after which Marathon gave it up. */
   readonly timeoutMs?: number
   /** Set if a real Marathon reported the failure, and it did not happen in the run. */
   readonly reported?: true
 }
 
-export const MAX_TASKS_SHOWN = 100
 export const MAX_OFFERS_SHOWN = 200
 
 /**

@@ -17,7 +17,7 @@ const STEP_MILLI: Readonly<Record<ScalarName, number>> = { cpus: 100, gpus: 1000
 export function largestRequestForAll(problem: WaitProblem, shortAgents: readonly AgentCapacity[]): string | null {
   const { workload, explanation } = problem
   const { demand, wanted, placed, appState } = workload
-  // The lists of agents and of instances are complete only in a small cluster.
+  // The list of agents is complete only in a small cluster, and a trial run may list no instances.
   const isComplete = explanation.agents.length < MAX_LISTED_AGENTS && appState?.tasksOmitted === 0
   if (!demand || !isComplete || wanted < 2) return null
   const staying = placed.filter(({ isOutgoing, stage }) => !isOutgoing && stage !== 'lost')

@@ -53,9 +53,7 @@ function lastCauseParts(context: WorkloadContext, parts: WorkloadLineParts): Par
     result: phrases.t('brief.waited', { why }),
     headline: parts.statement,
     statement: (name) => phrases.withDetail(parts.statement(name), why),
-    remark: nonEmptyTexts([causeDate(context, diagnosis).remark, parts.remark]).join(
-      phrases.t('semicolon'),
-    ),
+    remark: nonEmptyTexts([causeDate(context, diagnosis).remark, parts.remark]).join(phrases.t('semicolon')),
     sentences: () => [whyText(phrases.words, wait.why, diagnosis.facts, workload.framework)],
   }
 }

@@ -83,10 +83,10 @@ function isInCrashLoop({ scan, moment }: ProgressCheck, chapter: WorkloadChapter
  */
 function hasStopped({ moment }: ProgressCheck, chapter: WorkloadChapter, { presence }: Counts): boolean {
   if (presence !== 'present' && isJustResubmitted(chapter, moment.ordinal)) return false
-  const states = chapter.workload.tasks.flatMap((task) => taskStepAt(task, moment.ordinal)?.state ?? [])
-  const unfinishedStates = states.filter((state) => state !== 'ended')
+  const states = new Set(chapter.workload.tasks.map((task) => taskStepAt(task, moment.ordinal)?.state ?? 'ended'))
+  states.delete('ended')
   // Unreachable tasks cannot be killed, so they are not awaited.
-  if (unfinishedStates.length > 0) return unfinishedStates.every((state) => state === 'unreachable')
+  if (states.size > 0) return states.size === 1 && states.has('unreachable')
   const isBeingRemoved = presence === 'deleted'
   return !isBeingRemoved
 }

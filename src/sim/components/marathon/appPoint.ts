@@ -5,23 +5,25 @@
  * Optional members are left out where they do not apply; `model/trace/series.ts` explains each.
  * Source: docs/reference/marathon.md#appinfo, #queue-and-statistics.
  */
-import { MAX_TASKS_SHOWN, type AppPoint, type AppTask } from '#model/trace/series.ts'
+import type { StoredPoint } from '#model/trace/appPoints.ts'
+import type { AppPoint } from '#model/trace/series.ts'
 import { delayedUntil } from './backoff.ts'
-import { type MarathonApi, type MarathonData, eachInstanceOf, deploymentsOf } from './data.ts'
-import type { InstanceRecord } from './store.ts'
-import { isScheduled } from './conditions.ts'
+import { type MarathonApi, type MarathonData, deploymentsOf } from './data.ts'
 import { failuresOf } from './failures.ts'
 import { agentsFailingGroupBy, placementsAndOutdatedSpec, offerStatistics } from './offerDetails.ts'
-import { awaitsStop, isGone, unpassedCheck } from './appStatus.ts'
+import { awaitsStop, isGone } from './appStatus.ts'
 import { countsOf } from './instanceCounts.ts'
+import { listedTasks } from './instanceList.ts'
 
-export function appPoint(api: MarathonApi, id: string): AppPoint {
+/** For a large app, `tasks` is the name of its log of instances, which the caller must bring up to date. */
+export type LoggedAppPoint = Omit<AppPoint, 'tasks'> & Pick<StoredPoint, 'tasks'>
+
+export function appPoint(api: MarathonApi, id: string): LoggedAppPoint {
   const { data } = api
   const summary = appSummary(api, id)
   const failures = failuresOf(data, id)
   const hasDetails = needsDetails(api, summary.serving, summary.wanted)
   const instanceCount = data.instancesByApp.get(id)?.size ?? 0
-  const shown = hasDetails ? listedTasks(api, id) : []
   const onlyWaitsForOldInstances = summary.serving >= summary.wanted && awaitsStop(data, id)
   return {
     ...summary,
@@ -30,8 +32,8 @@ export function appPoint(api: MarathonApi, id: string): AppPoint {
     status: statusOf(summary),
     ...(isGone(data, id) && { gone: true }),
     ...(hasDetails && offerStatistics(data.launchers.get(id))),
-    tasks: shown,
-    tasksOmitted: instanceCount - shown.length,
+    tasks: hasDetails ? listedTasks(api, id) : [],
+    tasksOmitted: hasDetails ? 0 : instanceCount,
     ...(failures && { failures }),
     ...(hasDetails && constraintDetails(data, id)),
   }
@@ -91,61 +93,4 @@ function statusOf(point: Pick<AppPoint, 'deployments' | 'queued' | 'wanted' | 'r
   if (point.deployments.length > 0) return 'Deploying'
   if (point.wanted === 0 && point.running === 0) return 'Suspended'
   return point.running > 0 ? 'Running' : ''
-}
-
-/** The same array as in the last point, unless one of its instances has changed. */
-function listedTasks(api: MarathonApi, app: string): readonly AppTask[] {
-  const counts = api.data.instanceCounts.get(app)
-  if (!counts) return []
-  if (counts.listed) return counts.listed.tasks
-  const instances = firstOf(eachInstanceOf(api.data, app), MAX_TASKS_SHOWN)
-  counts.listed = { instances: new Set(instances), tasks: instances.map((instance) => shownTask(api, instance)) }
-  return counts.listed.tasks
-}
-
-function shownTask(api: MarathonApi, instance: InstanceRecord): AppTask {
-  const { id, task, condition, healthy, reservation } = instance
-  const volumesMilli = reservation?.volumes.reduce((sum, volume) => sum + volume.sizeMilli, 0)
-  const pendingCheck = unpassedCheck(api, instance)
-  return {
-    ...(isLeaving(api.data, instance) && { leaves: true }),
-    ...(pendingCheck && { lacks: pendingCheck }), // The check, `health` or `readiness`, that it has yet to pass.
-    ...holdOf(instance),
-    instance: id,
-    id: task?.id ?? id,
-    agent: task?.placement.agent ?? reservation?.agent ?? null,
-    condition,
-    healthy,
-    ports: task?.hostPorts.filter((port) => port !== null) ?? [],
-    ...(volumesMilli !== undefined && { keptMb: volumesMilli / 1000 }), // Size of the persistent volumes.
-  }
-}
-
-/** Whether an instance is being stopped, or is to be replaced because its configuration is outdated. */
-function isLeaving({ store }: MarathonData, { goal, spec }: InstanceRecord): boolean {
-  return goal !== 'Running' || spec.configVersion !== store.apps.get(spec.app.id)?.configVersion
-}
-
-/** Why Marathon holds on to an instance that does not run, instead of replacing it on another agent, and until when. */
-function holdOf(instance: InstanceRecord): Pick<AppTask, 'hold' | 'holdUntilMs'> {
-  const { reservation, unreachableSinceMs, condition, spec } = instance
-  const isReachable = unreachableSinceMs === null
-  // A resident instance can be launched only with an offer of its own reservation.
-  if (isReachable) return reservation !== null && isScheduled(instance) ? { hold: 'reservation' } : {}
-  const strategy = spec.app.unreachableStrategy
-  if (reservation !== null) return { hold: 'volume' } // Its data is on the unreachable agent.
-  if (strategy === 'disabled') return { hold: 'forever' }
-  // The strategy first delays the replacement, and then the expunging.
-  return condition === 'Unreachable'
-    ? { hold: 'strategy', holdUntilMs: unreachableSinceMs + strategy.inactiveAfterSeconds * 1000 }
-    : { hold: 'expunge', holdUntilMs: unreachableSinceMs + strategy.expungeAfterSeconds * 1000 }
-}
-
-function firstOf<T>(values: Iterable<T>, limit: number): readonly T[] {
-  const first: T[] = []
-  for (const value of values) {
-    if (first.length === limit) break
-    first.push(value)
-  }
-  return first
 }

@@ -4,12 +4,12 @@
  * To explain why an app does not run, the simulator reruns the scenario, unchanged or with a fix such as a new agent.
  * These reruns set `api.focus` to that app, and write less in order to be fast.
  */
-import { sameJson } from '#base/json.ts'
-import { byAgent, instancesSeries, unusedOffersSeries } from '#model/trace/appPoints.ts'
-import { type AppPoint, appSeries } from '#model/trace/series.ts'
+import { byAgent, unusedOffersSeries } from '#model/trace/appPoints.ts'
+import { appSeries } from '#model/trace/series.ts'
 import { type MarathonApi, type MarathonData, isInDeployment } from './data.ts'
 import { documentOf } from './offerDetails.ts'
-import { appPoint } from './appPoint.ts'
+import { appPoint, type LoggedAppPoint } from './appPoint.ts'
+import { updateInstanceLog } from './instanceList.ts'
 
 export function writeAppPoints(api: MarathonApi): void {
   if (api.recordsSeries) {
@@ -22,38 +22,35 @@ export function writeAppPoints(api: MarathonApi): void {
 const MAX_INLINE_OFFERS = 20
 
 /**
- * A large app has a point for each of thousands of events, most of which change little or nothing in its lists. So
- * these go to series of their own, which the `stored` point names (`model/trace/appPoints.ts`).
+ * A large app has a point for each of thousands of events, most of which change little or nothing in its offers. So
+ * these go to a series of their own, which the `stored` point names (`model/trace/appPoints.ts`).
  */
-function withoutLongLists({ data, focus }: MarathonApi, point: AppPoint) {
-  const { id, tasksOmitted, offers = [] } = point
-  const hasLongTasks = focus === null && tasksOmitted > 0
+function withoutLongOffers({ data, focus }: MarathonApi, point: LoggedAppPoint) {
+  const { id, offers = [] } = point
   const hasLongOffers = focus === null && offers.length > MAX_INLINE_OFFERS
   const logged = { series: unusedOffersSeries(data.id, id), count: offers.length }
   const stored = {
     ...point,
     ...(point.offers && { offers: hasLongOffers ? logged : offers.toSorted(byAgent) }),
-    ...(hasLongTasks && { tasks: instancesSeries(data.id, id) }),
   }
-  return { stored, tasks: hasLongTasks ? point.tasks : undefined, offers: hasLongOffers ? offers : [] }
+  return { stored, offers: hasLongOffers ? offers : [] }
 }
 
 /** The first point of each version of an app also contains the app's document. */
 function writeIfChanged(api: MarathonApi, id: string): void {
   const { store, writtenPoints, framework } = api.data
   const point = appPoint(api, id)
-  const { stored, tasks, offers } = withoutLongLists(api, point)
+  const { stored, offers } = withoutLongOffers(api, point)
   const text = JSON.stringify(stored)
   const spec = store.apps.get(id)
   const version = spec?.version ?? null
   const previous = writtenPoints.get(id)
   const isNewVersion = previous?.version !== version
-  const hasNewTasks = tasks !== undefined && tasks !== previous?.tasks && !sameJson(tasks, previous?.tasks)
+  const hasNewTasks = typeof point.tasks === 'string' && updateInstanceLog(api, id, point.tasks)
   if (previous?.text === text && !hasNewTasks && !isNewVersion) return
-  if (hasNewTasks) api.recordPoint(instancesSeries(api.data.id, id), tasks.length, tasks)
   const loggedCount = previous?.newestOffer ? offers.lastIndexOf(previous.newestOffer) + 1 : 0
   for (const offer of offers.slice(loggedCount)) api.recordPoint(unusedOffersSeries(api.data.id, id), 1, offer)
-  writtenPoints.set(id, { text, version, tasks, newestOffer: offers.at(-1) })
+  writtenPoints.set(id, { text, version, newestOffer: offers.at(-1) })
   // `appPoint` carries this time over to the next point. It is stored, because a deletion outlasts a restart.
   if (point.stopSinceMs === undefined) store.stopAwaitedSince.delete(id)
   else store.stopAwaitedSince.set(id, point.stopSinceMs)

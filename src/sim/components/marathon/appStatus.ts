@@ -37,7 +37,7 @@ export function unpassedCheck(api: MarathonApi, instance: InstanceRecord): AppTa
   if (instance.condition !== 'Running') return undefined
   if (!isHealthy(instance) || awaitsContainerCheck(instance)) return 'health'
   const hasCheck = instance.spec.app.readinessChecks.length > 0
-  return hasCheck && isBecomingReady(api, instance.task?.id ?? '') ? 'readiness' : undefined
+  return hasCheck && isBecomingReady(api, instance) ? 'readiness' : undefined
 }
 
 /** Whether an app's deletion is complete. Once its deployment is over, ended and unreachable instances may remain. */

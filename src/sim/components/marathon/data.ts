@@ -7,7 +7,7 @@ import type { HealthCheck } from '#model/marathon/shape.ts'
 import type { SentBy } from '#model/messages/channels.ts'
 import type { SimTime } from '#base/units.ts'
 import type { MarathonSpec } from '#model/scenario/types.ts'
-import type { AppTask, UnusedOffer } from '#model/trace/series.ts'
+import type { UnusedOffer } from '#model/trace/series.ts'
 import type { Api } from '../../kernel/definition.ts'
 import type { OfferAnswers } from '../offerAnswers.ts'
 import { emptyFunnel } from './funnel.ts'
@@ -224,8 +224,7 @@ export interface ReadinessResult {
 interface WrittenPoint {
   /** The point as JSON. */
   readonly text: string
-  /** What was last written to the series of the app's long lists. */
-  readonly tasks: readonly AppTask[] | undefined
+  /** What was last written to the app's log of unused offers. */
   readonly newestOffer: UnusedOffer | undefined
   readonly version: SimTime | null
 }

@@ -34,8 +34,10 @@ it.each([
   ['no check', {}],
   ['a readiness check', READY],
   ['a health check', HEALTH],
+  ['130 instances', { instances: 130 }],
 ])('the counts of an app with %s equal those of its listed instances', (_, checks) => {
-  const { points } = pointsOf({ instances: 6, ...checks })
+  const app = { instances: 6, ...checks }
+  const { points } = pointsOf(app)
   for (const { tasks, running, healthy, serving, queued } of points) {
     const runs = tasks.filter(({ condition }) => condition === 'Running')
     expect({ running, healthy, serving, queued }).toEqual({
@@ -47,18 +49,20 @@ it.each([
       ).length,
     })
   }
-  expect(points.at(-1)).toMatchObject({ running: 6, serving: 6, queued: 0 })
+  expect(points.at(-1)).toMatchObject({ running: app.instances, serving: app.instances, queued: 0 })
 })
 
-it('a large app has its list of instances at every point, but stores it only when it changes', () => {
+it('a large app has its list of instances at every point, but stores only the changes', () => {
   const { trace, series, points } = pointsOf({ instances: 130 })
-  const lengths = points.map(({ tasks, tasksOmitted }) => tasks.length - Math.min(100, tasks.length + tasksOmitted))
-  expect(new Set(lengths)).toEqual(new Set([0]))
   const launched = points.findIndex(({ running }) => running === 130)
   const { tasks } = points[launched]
+  expect(tasks).toHaveLength(130)
   expect(new Set(tasks.map(({ condition }) => condition))).toEqual(new Set(['Running']))
-  expect(appTask(trace, series, launched, tasks[7].id)).toEqual(tasks[7])
-  expect(trace.series.get('instances/marathon//web').points.length).toBeLessThan(0.8 * points.length)
+  expect(appTask(trace, series, launched, tasks[127].id)).toEqual(tasks[127])
+  // Scheduled, provisioned, starting and running, after the point that begins the log.
+  const log = trace.series.get('instances/marathon//web')
+  expect(log.ordinals.filter((ordinal) => ordinal <= series.ordinals[launched])).toHaveLength(1 + 4 * 130)
+  for (let k = points.length - 1; k >= 0; k -= 37) expect(readAppPoint(trace, series, k)).toEqual(points[k])
 })
 
 it('an app that many agents refuse has the newest offer of each at every point', () => {

@@ -5,7 +5,8 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { SimTime } from '#base/units.ts'
-import { type AppTask, MAX_TASKS_SHOWN } from '#model/trace/series.ts'
+import type { AppTask } from '#model/trace/series.ts'
+import type { InstanceLog } from '../instanceLog.ts'
 import { isStaged } from './appStatus.ts'
 import { isHealthy } from './conditions.ts'
 import { eachInstanceOf, type MarathonApi, type MarathonData } from './data.ts'
@@ -37,8 +38,10 @@ export interface InstanceCounts {
   readonly counted: Map<InstanceRecord, Counted>
   readonly changed: Set<InstanceRecord>
   nextOrder: number
-  /** The instances that the app's last point has listed, with their entries, until one of them changes. */
-  listed: { readonly instances: ReadonlySet<InstanceRecord>; readonly tasks: readonly AppTask[] } | null
+  /** The list in the last point of a small app, until an instance changes. */
+  listed: readonly AppTask[] | null
+  /** The log of a large app, with the instances that may have changed since it was written. */
+  log: (InstanceLog & { readonly staleIds: Set<string> }) | null
 }
 
 export function markInstanceChanged(data: MarathonData, instance: InstanceRecord): void {
@@ -56,6 +59,7 @@ function emptyCounts(data: MarathonData, app: string): InstanceCounts {
     changed: new Set(eachInstanceOf(data, app)),
     nextOrder: 0,
     listed: null,
+    log: null,
   }
 }
 
@@ -112,9 +116,11 @@ export function updateCounts(data: MarathonData, app: string): readonly Instance
   const counts = getOrAdd(data.instanceCounts, app, () => emptyCounts(data, app))
   const changed = [...new Set([...counts.changed, ...counts.unready])]
   counts.changed.clear()
-  const listed = counts.listed?.instances
-  if (listed && changed.some((instance) => listed.size < MAX_TASKS_SHOWN || listed.has(instance))) counts.listed = null
-  for (const instance of changed) recount(data, counts, instance)
+  if (changed.length > 0) counts.listed = null
+  for (const instance of changed) {
+    recount(data, counts, instance)
+    counts.log?.staleIds.add(instance.id)
+  }
   if (counts.counted.size === 0) data.instanceCounts.delete(app)
   const orderOf = (instance: InstanceRecord): number => counts.counted.get(instance)?.order ?? 0
   return changed.filter((instance) => counts.counted.has(instance)).sort((a, b) => orderOf(a) - orderOf(b))
@@ -125,7 +131,6 @@ export function countsOf(api: MarathonApi, app: string) {
   const counts = api.data.instanceCounts.get(app) ?? emptyCounts(api.data, app)
   let serving = counts.totals.upToDate
   for (const instance of counts.unready)
-    if (counts.counted.get(instance)?.kinds.includes('upToDate') && isBecomingReady(api, instance.task?.id ?? ''))
-      serving -= 1
+    if (counts.counted.get(instance)?.kinds.includes('upToDate') && isBecomingReady(api, instance)) serving -= 1
   return { ...counts.totals, serving, queuedSince: counts.queuedSince, queuedSpecs: counts.queuedSpecs }
 }

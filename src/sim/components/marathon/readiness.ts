@@ -65,8 +65,8 @@ function readinessMachineId(data: MarathonData, task: string): string {
 }
 
 /** Whether the readiness check of a task is still running. It ends with the deployment; its machine, at its next probe. */
-export function isBecomingReady(api: MarathonApi, task: string): boolean {
-  return api.hasMachine(readinessMachineId(api.data, task)) && isInDeployment(api.data, parseTaskId(task)?.app ?? '')
+export function isBecomingReady(api: MarathonApi, { task, spec }: InstanceRecord): boolean {
+  return task !== null && api.hasMachine(readinessMachineId(api.data, task.id)) && isInDeployment(api.data, spec.app.id)
 }
 
 /** Called for each instance that is being deployed: starts its readiness checks once it runs. */

@@ -7,10 +7,21 @@
  * In BCS' terms, a taskgroup is one instance, `spec.instance` is the wanted number of them, and a transaction is a
  * launch, reschedule or delete that is still being retried. Source: docs/reference/bcs.md#scheduler-states.
  */
-import { type AppPoint, type AppTask, appSeries, MAX_TASKS_SHOWN } from '#model/trace/series.ts'
-import { appMachineId, type BcsApi, groupMachineId, taskgroupsOfApp, type Taskgroup } from './data.ts'
+import { getOrAdd } from '#base/collections.ts'
+import type { StoredPoint } from '#model/trace/appPoints.ts'
+import { instancesSeries, MAX_INLINE_TASKS } from '#model/trace/instanceLog.ts'
+import { type AppTask, appSeries } from '#model/trace/series.ts'
+import {
+  appMachineId,
+  type BcsApi,
+  groupMachineId,
+  schedulerComponentId,
+  taskgroupsOfApp,
+  type Taskgroup,
+} from './data.ts'
 import { appStatus, isFinalStatus } from './status.ts'
 import { recordCause } from '../../causes.ts'
+import { logInstance, startInstanceLog } from '../../instanceLog.ts'
 import type { WorkloadNote } from '#model/trace/causes.ts'
 import { needsOf } from './fit.ts'
 
@@ -44,6 +55,7 @@ export function forgetGroup(api: BcsApi, id: string): void {
 export function forgetApp(api: BcsApi, name: string): void {
   for (const { id } of taskgroupsOfApp(api.data, name)) forgetGroup(api, id)
   api.data.store.apps.delete(name)
+  api.data.instanceLogs.delete(name)
   api.removeMachine(appMachineId(api, name))
   recordAppGone(api, name)
 }
@@ -72,9 +84,9 @@ export function recordOnStatusEntry(api: BcsApi): void {
 export function recordAppState(api: BcsApi, name: string): void {
   const { store, framework } = api.data
   const app = store.apps.get(name)
-  if (!app) return
+  if (!app || !api.recordsSeries) return
   const groups = taskgroupsOfApp(api.data, name)
-  const tasks = groups.flatMap((group) => [...group.tasks].map(([id, state]) => ({ id, group, state })))
+  const tasks = groups.flatMap((group) => [...group.tasks].map(([id, state]) => describeTask(id, group, state)))
   const ongoing = transactionsOf(api, name)
   const waitingForOffers = ongoing.filter(({ indexesToLaunch }) => indexesToLaunch.length > 0)
   const reschedules = ongoing.filter(({ kind }) => kind === 'reschedule')
@@ -82,7 +94,7 @@ export function recordAppState(api: BcsApi, name: string): void {
   const { policy, maxtimes } = app.spec.restartPolicy
   const { stopSinceMs } = app
   const awaitsStop = stopSinceMs !== undefined && groups.some(({ status }) => !isFinalStatus(status))
-  const point: AppPoint = {
+  const point: StoredPoint = {
     id: name,
     wanted: app.stopping ? 0 : app.spec.instance,
     staged: count('staging', 'starting'),
@@ -100,10 +112,22 @@ export function recordAppState(api: BcsApi, name: string): void {
     ...(app.gaveUp ? { gaveUp: true } : {}),
     ...app.unusableAgents, // The fields `excluded` (by a constraint) and `avoided` (recently lost).
     delayUntilMs: earliest(reschedules.map(({ createdAt, delayMs }) => createdAt + delayMs)),
-    tasks: tasks.slice(0, MAX_TASKS_SHOWN).map(({ id, group, state }) => describeTask(id, group, state)),
-    tasksOmitted: Math.max(0, tasks.length - MAX_TASKS_SHOWN),
+    tasks: tasks.length > MAX_INLINE_TASKS ? logTasks(api, name, tasks) : tasks,
+    tasksOmitted: 0,
   }
   api.recordPoint(appSeries(framework, name), point.wanted, point)
+}
+
+/** Brings the log of a large application's tasks up to date, and returns its name. */
+function logTasks(api: BcsApi, name: string, tasks: readonly AppTask[]): string {
+  const series = instancesSeries(schedulerComponentId(api), name)
+  const log = getOrAdd(api.data.instanceLogs, name, () => startInstanceLog(api, series))
+  for (const task of tasks) logInstance(api, log, task.id, task)
+  if (log.entries.size > tasks.length) {
+    const ids = new Set(tasks.map(({ id }) => id))
+    for (const id of log.entries.keys()) if (!ids.has(id)) logInstance(api, log, id, undefined)
+  }
+  return series
 }
 
 const earliest = (times: readonly number[]): number | null => (times.length === 0 ? null : Math.min(...times))

@@ -8,6 +8,7 @@ import type { AppPoint } from '#model/trace/series.ts'
 import type { Api } from '../../../kernel/definition.ts'
 import { ownRecord } from '../../define.ts'
 import type { GroupStatus, TaskState } from './status.ts'
+import type { InstanceLog } from '../../instanceLog.ts'
 
 export interface App {
   readonly spec: ProcessSpec
@@ -91,6 +92,8 @@ export interface BcsData {
   lastEventAt: number
   /** Number of launches that wait for an offer. */
   pending: number
+  /** By application, for those with many tasks. */
+  readonly instanceLogs: Map<string, InstanceLog>
 }
 
 export type BcsApi = Api<BcsData, SentBy['scheduler']>

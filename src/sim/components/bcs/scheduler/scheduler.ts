@@ -128,7 +128,17 @@ function dispatchEvents(api: BcsApi, event: Received<'scheduler', 'received'>): 
 function bcsData(input: unknown, scenario: Scenario): BcsData {
   const spec = frameworkSpec('bcs', input, scenario)
   const store = makeStore()
-  return { framework: spec.id, spec, driver: '', store, pool: new Map(), lostAt: new Map(), lastEventAt: 0, pending: 0 }
+  return {
+    framework: spec.id,
+    spec,
+    driver: '',
+    store,
+    pool: new Map(),
+    lostAt: new Map(),
+    lastEventAt: 0,
+    pending: 0,
+    instanceLogs: new Map(),
+  }
 }
 
 const SCHEDULER_EFFECTS = {
