@@ -46,13 +46,16 @@ function scaleDownText(context: WorkloadContext): string | false {
   return early.length > 0 && phrases.t('tell.oldGone.scaledDown', { count: instanceCount(tasksOf(early)) })
 }
 
-/** The running tasks that the chapter's upgrade has decided to kill. */
+/** The running tasks that the upgrade has decided to kill, from its start. None if it decided nothing in this chapter. */
 function upgradeKills({ scan, workload, chapter, cursor }: WorkloadContext) {
-  return workload.tasks.flatMap((task) => {
+  const { firstOrdinal } = chapter.root
+  const startOrdinal = Math.min(firstOrdinal, versionAt(workload, cursor)?.ordinal ?? Infinity)
+  const kills = workload.tasks.flatMap((task) => {
     const ordinal = task.steps.find((step) => endCauseOfStep(step) === 'upgrade')?.ordinal ?? -1
-    const isOwn = ordinal >= chapter.root.firstOrdinal && ordinal <= cursor && isAlive(task, ordinal)
-    return isOwn ? { task, trigger: triggerOf(scan, task, ordinal) } : []
+    return ordinal >= startOrdinal && ordinal <= cursor && isAlive(task, ordinal) ? { task, ordinal } : []
   })
+  if (kills.every(({ ordinal }) => ordinal < firstOrdinal)) return []
+  return kills.map(({ task, ordinal }) => ({ task, trigger: triggerOf(scan, task, ordinal) }))
 }
 
 /** The note lies at the record of the decision. An instance that had ended by itself has none. */
