@@ -46,3 +46,10 @@ export function failureKind({ state, reason, message, healthy }: EndStatus): Fai
 export function isLaunchFailure(kind: FailureKind): kind is 'pull' | 'fetch' | 'start' | 'register' {
   return kind === 'pull' || kind === 'fetch' || kind === 'start' || kind === 'register'
 }
+
+/**
+ * Whether the master rejected a pod's launch. If the same definition was launched before, the cause is the executor of
+ * that launch: the master still lists it under the same id, with other ports.
+ */
+export const isRejectedPodLaunch = ({ reason }: Pick<EndStatus, 'reason'>): boolean =>
+  reason === 'REASON_TASK_GROUP_INVALID'

@@ -2,6 +2,8 @@
 import { describe, expect, it } from 'vitest'
 import { summaryOverviewOf } from '../contest/summaryOverview.ts'
 import { wordsFor } from '#content/locales/allLanguages.ts'
+import { explain } from '../why/explain.ts'
+import { variedRun } from '../history/truth/variedRuns.fixture.ts'
 import { act, cluster, read, submit } from './chapters.fixture.ts'
 import { summaryLines } from './summary.ts'
 
@@ -54,6 +56,18 @@ describe('an upgrade that has killed old instances', () => {
     expect(text).toContain('2 old instances keep serving')
     expect(text).toContain('The upgrade strategy let Marathon kill 2 old instances before a new one was ready.')
     expect(text).not.toContain('protects')
+  })
+
+  it('counts them from its start, also in the chapter of a loss', () => {
+    const upgradeStrategy = { minimumHealthCapacity: 1, maximumOverCapacity: 0.1 }
+    const unreachableStrategy = { inactiveAfterSeconds: 300, expungeAfterSeconds: 600 }
+    const app = web({ cpus: 0.5, instances: 18, upgradeStrategy, unreachableStrategy })
+    const actions = [app, update(20_000, { mem: 64 }), onAgent(22_000, 'powerOff', 'agent-2')]
+    const { trace, overview, end } = read({ ...cluster(actions, 90_000), ...QUICK_PINGS })
+    const isKill = (i) => trace.typeOf(i) === 'sent' && trace.nameAt(i) === 'SIGTERM'
+    const killed = Array.from({ length: trace.count }, (_, i) => i).filter(isKill).length
+    const text = summaryLines(overview, end, ' ').join('\n')
+    expect(text.match(/killed \d+ old/g)?.at(-1), text).toBe(`killed ${killed} old`)
   })
 
   it('does not blame a missing check for a resident instance that stopped first', () => {
@@ -195,7 +209,9 @@ describe('overlapping faults', () => {
     const upgradeStrategy = { minimumHealthCapacity: 0.5, maximumOverCapacity: 0 }
     const slowStop = { cmd: "trap '' TERM; sleep 9999", taskKillGracePeriodSeconds: 20 }
     const app = web({ ...UNIQUE, ...CHECKED, ...slowStop, upgradeStrategy })
-    expect(summary([app, update(30_000, { mem: 64 })], 90_000)).toContain('it has not passed its health check [')
+    expect(summary([app, update(30_000, { mem: 64 })], 90_000)).toContain(
+      'it has not passed its health check (0 of 3 replaced) [51.0',
+    )
   })
 
   it('do not call a later step of a deployment an earlier one', () => {
@@ -208,4 +224,28 @@ describe('overlapping faults', () => {
     expect(text).toContain('Its deployment is still waiting for /s/api.')
     expect(text).not.toContain('starts /s/api first')
   })
+})
+
+it.each([
+  ['CPUs that become free', 253, 'It needs 2 CPUs on one agent, and none has more than 0.2 free.'],
+  ['instances that are given up', 252, '4 instances on agent-1 must stop, but that agent is marked unreachable.'],
+])('a wait is not described by %s as it ends', (_, seed, sentence) => {
+  expect(summary([], 0, variedRun(seed).document)).toContain(sentence)
+})
+
+it('a pod’s failing container is named, although the master rejects the relaunches', () => {
+  const container = (name, shell) => ({ name, resources: { cpus: 0.1, mem: 32 }, exec: { command: { shell } } })
+  const server = { ...container('web', 'serve'), endpoints: [{ name: 'http', hostPort: 0 }] }
+  const body = { id: '/pair', containers: [server, container('log', 'sleep 4; exit 3')] }
+  const loss = { atMs: 6000, do: 'loseNext', from: 'agent', to: 'master', name: 'ExitedExecutorMessage' }
+  const agents = [{ id: 'agent', resources: 'cpus:4;mem:4096;disk:20000;ports:[31000-32000]' }]
+  const actions = [act(5000, 'request', { method: 'POST', path: '/v2/pods', body }), loss]
+  const { trace, scenario, end, overview } = read({ ...cluster(actions, 60_000), agents })
+  const isAccept = (i) => trace.typeOf(i) === 'sent' && trace.nameAt(i) === 'ACCEPT'
+  const launches = Array.from({ length: trace.count }, (_, i) => i).filter(isAccept).length
+  const { failures } = explain({ trace, scenario, ordinal: end, at: 60_000 }, { app: '/pair' })
+  expect(failures).toMatchObject({ container: 'log', kind: 'exit', count: launches, rejectedRelaunches: launches - 1 })
+  const text = summaryLines(overview, end, ' ').join('\n')
+  expect(text).toContain('The container log failed. Mesos reports TASK_FAILED')
+  expect(text).toContain(`The master then rejected ${launches - 1} relaunches`)
 })

@@ -13,6 +13,10 @@ export function brokenText(words: Formats, { kind, container }: Failures): strin
   return words.say(words.sentencesOf('why')[hasOwnText ? (`broken.${kind}` as const) : 'broken'], {})
 }
 
+export function rejectedRelaunchText(words: Formats, { rejectedRelaunches: count }: Failures): string | null {
+  return count ? words.say(words.sentencesOf('why')['failures.rejected'], { count }) : null
+}
+
 function causeKey(words: Formats, { kind, wasHealthy, container }: Failures): Key {
   const key = `failure.${wasHealthy ? 'turnedUnhealthy' : kind}` as const
   const forContainer = `${key}.container`
@@ -38,7 +42,8 @@ export function failureSentences(
   facts: WhyFacts,
 ): readonly [history: string, status: string | null, verdict: string | null] {
   const say = (key: Key, params: Params = {}): string => words.say(words.sentencesOf('why')[key], params)
-  const { count, kind, state, message, broken } = failures
+  const { kind, state, message, broken, rejectedRelaunches = 0 } = failures
+  const count = failures.count - rejectedRelaunches
   const timeoutSeconds = Number(facts['timeoutMs'] ?? 0) / 1000 // Only the texts about a time limit use it.
   const cause = say(causeKey(words, failures), {
     container: failures.container ?? '',
@@ -48,9 +53,10 @@ export function failureSentences(
   const how = kind === 'health' && state === 'TASK_KILLED' ? say('failure.killed', { cause }) : cause
   // After a failed health check, the message is Marathon's own note, or names only the signal.
   const quotesStatus = message !== '' && (kind !== 'health' || failures.reported)
+  const verdict = [rejectedRelaunchText(words, failures), broken && brokenText(words, failures)].filter(Boolean)
   return [
     say(failureCountKey(failures), { count, how, launched: failures.launched ?? count }),
     quotesStatus ? say('failures.message', { state, message }) : null,
-    broken ? brokenText(words, failures) : null,
+    verdict.join(words.gap) || null,
   ]
 }

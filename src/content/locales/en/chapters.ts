@@ -264,7 +264,6 @@ export default {
     other: '{share} of the {count} agents that had registered',
   },
   'share.ofAgents.brief': { one: '{share} of {count} agent', other: '{share} of {count} agents' },
-  'tell.executorCollision': 'The master then rejected a relaunch, because the old executor had not exited yet.',
   'tell.outage': '{name} was down for {time}, from {at} on.',
   'tell.outage.open': '{name} went down at {at}.',
   'tell.outage.many': '{name} went down {count} times, first at {at}, for {time} in all.',

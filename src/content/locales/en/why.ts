@@ -175,6 +175,10 @@ export default {
   },
   'failures.message': '{state}: “{message}”',
   'failures.container': 'The container {container} failed.',
+  'failures.rejected': {
+    one: 'The master then rejected a relaunch, because it still listed the old executor.',
+    other: 'The master then rejected {count} relaunches, because it still listed the old executor.',
+  },
   'failure.pull': 'its image could not be pulled',
   'failure.fetch': 'its files could not be fetched',
   'failure.start': 'its container did not start',

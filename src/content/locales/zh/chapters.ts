@@ -211,7 +211,6 @@ export default {
   'tell.wiped': '清除（wipe）会放弃预留和卷，所以新实例没有原来的数据。',
   'share.ofAgents': '{share}（按当时已注册的 {count} 个代理节点计）',
   'share.ofAgents.brief': '{share}（{count} 个节点）',
-  'tell.executorCollision': '随后，由于旧执行器尚未退出，主节点拒绝了重新启动。',
   'tell.outage': '{name} 的服务从 {at}起中断了 {time}。',
   'tell.outage.open': '{name} 的服务在 {at}中断。',
   'tell.outage.many': '{name} 的服务中断了 {count} 次，第一次在 {at}，共 {time}。',

@@ -4,10 +4,11 @@
  * The summary describes the app at `moment`. `diagnoseAt` finds why the app lacks instances, and `explainAt` also
  * analyses its failures. Both are costly, so `why` and `sentences` are functions, to be called on demand.
  */
+import { isRejectedPodLaunch } from '#model/failureKind.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { isObstacle } from '../../waits/causeClasses.ts'
 import type { TaskStep } from '../../history/types.ts'
-import { brokenText } from '../../text/failureText.ts'
+import { brokenText, rejectedRelaunchText } from '../../text/failureText.ts'
 import { whyText } from '../../text/whyText.ts'
 import { eventsUntil } from '../context.ts'
 import { quoteMesosStatus } from '../endWording.ts'
@@ -34,37 +35,32 @@ export function describeFailing(context: WorkloadContext): WorkloadLineParts {
   }
 }
 
-/** The master rejects a pod's relaunch with other ports while the executor of the failed launch is still there. */
-function isExecutorCollision({ task, ordinal }: TaskIncident): boolean {
+function isRejected({ task, ordinal }: TaskIncident): boolean {
   const step = taskStepAt(task, ordinal)
-  return step?.state === 'ended' && task.workload.kind === 'pod' && step.end.reason === 'REASON_TASK_GROUP_INVALID'
+  return step?.state === 'ended' && isRejectedPodLaunch(step.end)
 }
 
-/** The collisions at the end of a list of failures. They only follow from the failure before them, if there is one. */
-function trailingCollisions(failures: readonly TaskIncident[]): readonly TaskIncident[] {
-  const last = failures.findLastIndex((failure) => !isExecutorCollision(failure))
-  return last < 0 ? [] : failures.slice(last + 1)
-}
-
+/** Leaves out a pod's rejected relaunches after the last other failure, because they only follow from it. */
 export function failedTasks({ scan, chapter, cursor }: WorkloadContext): LostTasks {
   const all = eventsUntil(chapter.failures, cursor)
-  const failures = all.slice(0, all.length - trailingCollisions(all).length)
+  const last = all.findLastIndex((failure) => !isRejected(failure))
+  const failures = last < 0 ? all : all.slice(0, last + 1)
   const { task, ordinal } = failures.at(-1) as TaskIncident
   return lostTasks(scan, failures, endReasonOf(scan, task, taskStepAt(task, ordinal) as TaskStep))
 }
 
 function lastFailureSentences(context: WorkloadContext, why: EndReason): OptionalTexts {
-  const { phrases, scan, workload, moment, chapter, cursor } = context
-  const [collision] = trailingCollisions(eventsUntil(chapter.failures, cursor))
-  const analysis = explainAt(scan, workload, collision ? scan.momentOfRecord(collision.ordinal) : moment).failures
+  const { phrases, scan, workload, moment } = context
+  const analysis = explainAt(scan, workload, moment).failures
   // The message of a kill names only the signal, so we do not quote it.
   const isWorthQuoting = isTerminal(why.state) && why.state !== 'TASK_KILLED'
+  const sameFailure = analysis?.state === why.state ? analysis : null
   const { words } = phrases
   return [
     analysis?.container && words.say(words.sentencesOf('why')['failures.container'], { container: analysis.container }),
-    isWorthQuoting && quoteMesosStatus(phrases, { ...why, message: why.message || analysis?.message }),
+    isWorthQuoting && quoteMesosStatus(phrases, { ...why, message: why.message || sameFailure?.message }),
+    analysis && rejectedRelaunchText(words, analysis),
     analysis?.broken && brokenText(words, analysis),
-    collision && phrases.t('tell.executorCollision'),
   ]
 }
 

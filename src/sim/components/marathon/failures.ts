@@ -3,7 +3,7 @@
  * only the simulator keeps. Source: TaskFailure.scala.
  */
 import { formatIso } from '#base/units.ts'
-import { type EndStatus, failureKind, type FailureKind } from '#model/failureKind.ts'
+import { type EndStatus, failureKind, type FailureKind, isRejectedPodLaunch } from '#model/failureKind.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { AppFailures } from '#model/trace/series.ts'
@@ -88,7 +88,7 @@ function countFailure(
   const before = countedFailures(data, id)
   const container = failedContainer(task, kind)
   const wasHealthy = kind === 'health' && (container ? container.check?.hasPassed : task.hasBeenHealthy)
-  const failures: AppFailures = {
+  const latest: AppFailures = {
     count: (before?.count ?? 0) + 1,
     state: status.state,
     reason: status.reason ?? null,
@@ -101,6 +101,11 @@ function countFailure(
     ...(container && { container: containerName(container) }),
     ...details,
   }
+  // A rejected relaunch only follows from the failure before it, which says what is wrong with the pod.
+  const failures =
+    before && before.kind !== 'lost' && !isRejectedPodLaunch(before) && isRejectedPodLaunch(status)
+      ? { ...before, count: latest.count, rejectedRelaunches: (before.rejectedRelaunches ?? 0) + 1 }
+      : latest
   data.store.failureCounts.set(id, { configVersion: spec.configVersion, taskId: task.id, failures })
   markAppChanged(data, id)
 }
