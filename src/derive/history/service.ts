@@ -36,8 +36,9 @@ export interface ServiceSummary {
   readonly shortMs: number
   readonly fewest: number
   readonly most: number
-  /** How many were wanted while the fewest served. */
+  /** How many were wanted while the fewest served, and for how long. If the app was scaled then, the longest part. */
   readonly wanted: number
+  readonly fewestMs: number
   /** At the period's end. An app that is down is also short. */
   readonly serving: number
   readonly isDown: boolean
@@ -100,12 +101,16 @@ export function summarize(levels: readonly Level[]): ServiceSummary {
   const last = levels.at(-1) ?? { fromMs: 0, toMs: 0, ...NO_SERVICE }
   const fewest = levels.reduce((least, { serving }) => Math.min(least, serving), last.serving)
   const lowest = levels.filter(({ serving }) => serving === fewest)
+  const msByWanted = new Map<number, number>()
+  for (const { wanted, fromMs, toMs } of lowest) msByWanted.set(wanted, (msByWanted.get(wanted) ?? 0) + toMs - fromMs)
+  const [wanted = 0, fewestMs = 0] = [...msByWanted].sort(([, a], [, b]) => b - a)[0] ?? []
   return {
     downMs: durationOf(levels.filter(isDown)),
     shortMs: durationOf(levels.filter(isShort)),
     fewest,
     most: levels.reduce((most, { serving }) => Math.max(most, serving), 0),
-    wanted: lowest.reduce((most, { wanted }) => Math.max(most, wanted), 0),
+    wanted,
+    fewestMs,
     serving: last.serving,
     isDown: isDown(last),
     isShort: isShort(last),

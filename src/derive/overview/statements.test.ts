@@ -39,6 +39,15 @@ describe('an outage', () => {
     expect(details[0]).toMatch(/^\/web went down at 20\ss\./)
   })
 
+  it('is measured against the count that was wanted then, not against a later scaling', () => {
+    const actions = [
+      web({ cpus: 1.5, instances: 3, constraints: [['hostname', 'GROUP_BY', '3']] }),
+      onAgent(20_000, 'powerOff'),
+    ]
+    const text = summary([...actions, act(60_000, 'scaleApp', { app: '/web', instances: 6 })], 120_000)
+    expect(text).toMatch(/20 s(?: on)?, down to 2 of 3\./)
+  })
+
   it('of some instances is told with their number', () => {
     const spread = web({ constraints: [['hostname', 'UNIQUE']], instances: 3 })
     expect(summary([spread, onAgent(20_000, 'powerOff')], 50_000, QUICK_PINGS)).toContain(

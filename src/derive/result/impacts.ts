@@ -1,8 +1,6 @@
 /** Measures what each app has lost in a result's period, and picks the one that the result is about. */
-import { greatest, rollups } from 'd3'
 import { historyOf } from '../history/history.ts'
 import {
-  durationOf,
   isShort,
   serviceAt,
   serviceIn,
@@ -23,9 +21,8 @@ import type { Period } from './period.ts'
 const SEVERITIES = ['isDown', 'isShort', 'wasDown', 'wasShort'] as const
 
 /** The figures are those of the levels at which the app was short. */
-export interface Impact extends Pick<ServiceSummary, 'downMs' | 'shortMs' | 'fewest'> {
-  /** For how long the fewest served, and how many were wanted. If the app was scaled meanwhile, the longest part. */
-  readonly fewestMs: number
+export interface Impact extends Pick<ServiceSummary, 'downMs' | 'shortMs' | 'fewest' | 'fewestMs'> {
+  /** How many were wanted while the fewest served. */
   readonly expected: number
   readonly workload: Workload
   readonly severity: (typeof SEVERITIES)[number]
@@ -43,10 +40,7 @@ function impactOn(workload: Workload, now: TraceMoment, fromMs: number): Impact 
   if (!last || (last.atMs < fromMs && last.instances >= last.expected)) return null
   const levels = serviceIn([workload], fromMs, now.at, now.ordinal).filter(isShort)
   if (levels.length === 0) return null
-  const { downMs, shortMs, fewest } = summarize(levels)
-  const lowest = levels.filter(({ serving }) => serving === fewest)
-  const msByWanted = rollups(lowest, durationOf, ({ wanted }) => wanted)
-  const [expected = 0, fewestMs = 0] = greatest(msByWanted, ([, ms]) => ms) ?? []
+  const { downMs, shortMs, fewest, fewestMs, wanted: expected } = summarize(levels)
   const isOpen = last.instances < last.expected
   const lasting = last.instances === 0 ? 'isDown' : 'isShort'
   const past = downMs > 0 ? 'wasDown' : 'wasShort'
