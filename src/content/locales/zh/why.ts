@@ -126,7 +126,7 @@ export default {
   failedInDump: '转储之前它有 {count} 个任务失败（completed_tasks），本次运行不会重现。',
   'failures.message': '{state}：“{message}”',
   'failures.container': '容器 {container} 失败了。',
-  'failures.rejected': '随后，主节点因为仍记录着旧执行器，拒绝了 {count} 次重新启动。',
+  'failures.rejected': '随后，管理节点因为仍记录着旧执行器，拒绝了 {count} 次重新启动。',
   'failure.pull': '镜像拉取失败',
   'failure.fetch': '文件下载失败',
   'failure.start': '容器没能启动',
