@@ -76,6 +76,8 @@ export interface DiagramRow extends Pick<OverviewRow, 'id' | 'label' | 'owner' |
   readonly completeOrdinal: Ordinal
   /** Only in the Overview: set if the row is part of a repeating exchange, drawn once in a frame with a count. */
   readonly repeat: OverviewRow['repeat']
+  /** Set if the label mentions the repetitions itself, instead of a frame. */
+  readonly hasRepeatInLabel?: true
   /** `timer` and `note` stand on `lane`; `pause` and `fold` are lines across all lanes. */
   readonly shape: OverviewRow['shape'] | 'timer' | 'pause' | 'fold'
   readonly shortLabel: string

@@ -48,11 +48,14 @@ function reasonFor(context: IncidentContext, row: DiagramRow): string {
   })
 }
 
-function withCount({ words }: IncidentContext, row: DiagramRow, count: number): DiagramRow {
+function withCount({ words }: IncidentContext, row: DiagramRow, repeat: NonNullable<DiagramRow['repeat']>): DiagramRow {
+  const { count, isUneven } = repeat
   const [agent, other] = hasKind(row, 'ping') ? (row.agents ?? []) : []
-  const counted = (label: string) =>
-    agent && !other ? words.t('row.pings', { agent, count }) : words.t('row.times', { label, count })
-  return { ...relabelled(row, counted), repeat: null }
+  const counted = (label: string): string => {
+    if (isUneven) return words.t('row.andMore', { label })
+    return agent && !other ? words.t('row.pings', { agent, count }) : words.t('row.times', { label, count })
+  }
+  return { ...relabelled(row, counted), repeat: null, hasRepeatInLabel: true }
 }
 
 /** A failed check in the grace period is routine, unless its task is killed before it has had the time to start. */
@@ -84,7 +87,7 @@ export function annotateRows(context: IncidentContext, chapter: Chapter, rows: r
       return { ...(isNamedAbove ? row : relabelled(row, () => pauseLabel(context, span, cause))), cause }
     }
     // An offer shares its frame with its decline.
-    if (repeat?.id === row.id && !hasKind(row, 'offer', 'decline')) return withCount(context, row, repeat.count)
+    if (repeat?.id === row.id && !hasKind(row, 'offer', 'decline')) return withCount(context, row, repeat)
     if (hasKind(row, 'checkFails')) return withSlowStart(context, chapter, row, rows)
     if (row.hops.length === 1 && row.hops[0]?.fate === 'lost') return withLostCount(context, row)
     const reason = reasonFor(context, row)

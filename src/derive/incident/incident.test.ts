@@ -5,6 +5,7 @@ import { pageOverviewOf } from '../contest/pageOverview.ts'
 import { WORDS } from '../diagram/diagram.fixture.ts'
 import { momentAt } from '../moment/moment.ts'
 import { findOutcomeRecord } from '../outcome.ts'
+import { act, cluster, read, submit } from '../overview/chapters.fixture.ts'
 import { overviewOfRun } from '../overview/overview.fixture.ts'
 import { DEFAULT_VIEW } from '../view.ts'
 import { barsAt, incidentAt, incidentProblems } from './incident.fixture.ts'
@@ -172,4 +173,31 @@ it('keeps the count of repeated failures when their row expands', () => {
   const { label, records } = open[0].rows.find(({ events }) => events?.kind === 'failedAgain')
   const [{ rows }] = showIncident(plan, { view, matches: new Set(records) })
   expect(rows.map(({ repeat }) => repeat?.label)).toContain(label)
+})
+
+it.each([
+  [105, 'launch /web × 15, 3 times'],
+  [100, 'launch /web × 15, and more later'],
+])('counts the repeated launches of %i instances in batches', (instances, label) => {
+  const { trace, scenario, overview, of } = read(
+    cluster([submit(10_000, { id: '/web', cpus: 0.05, mem: 8, instances })]),
+  )
+  const ordinal = overview.settledAt(of('/web')[0].id)
+  const moment = momentAt({ trace, scenario, ordinal, at: trace.at[ordinal] }, view, WORDS)
+  expect(textOf(incidentAt(moment, Infinity)).replaceAll('\u00a0', ' ')).toContain(label)
+})
+
+it('a collapsed launch that repeats does not name the agents of its first time', () => {
+  const app = {
+    id: '/web',
+    cpus: 0.1,
+    mem: 8,
+    instances: 16,
+    upgradeStrategy: { minimumHealthCapacity: 1, maximumOverCapacity: 0.125 },
+  }
+  const update = act(30_000, 'updateApp', { app: { id: '/web', mem: 16 } })
+  const { trace, scenario, overview, of } = read(cluster([submit(10_000, app), update], 120_000))
+  const ordinal = overview.settledAt(of('/web').at(-1).id)
+  const moment = momentAt({ trace, scenario, ordinal, at: trace.at[ordinal] }, view, WORDS)
+  expect(textOf(incidentAt(moment, 25))).toMatch(/▸ launch .*, (?:\d+ times|and more later)[ |]*$/m)
 })

@@ -98,6 +98,8 @@ function launchLabels({ words, phrases }: Wording, head: DiagramRow, rows: reado
   const [message] = messages
   if (!message || messages.length > 1) return { label: head.label, shortLabel: head.shortLabel }
   const shortLabel = drawnLabelOf(message)
+  // The agents and the duration would be those of the first repetition only.
+  if (message.hasRepeatInLabel) return { label: shortLabel, shortLabel }
   const placed = words.t('launch.on', { launch: shortLabel, agents: phrases.agentOrCount(message.agents ?? []) })
   const ms = Math.round(((rows.findLast(isRunning)?.atMs ?? fromMs) - fromMs) / 100) * 100
   const timed = ms < MIN_SHOWN_MS ? placed : words.t('launch.took', { launch: placed, time: phrases.duration(ms) })

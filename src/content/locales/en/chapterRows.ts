@@ -253,6 +253,7 @@ export default {
   'tell.failedAgain.offer': 'It was launched again after a delay of {time} and {more} of waiting for an offer.',
   'repeat.times': '{count} times so far',
   'repeat.due': '{count} times so far; declined until {at}',
+  'repeat.uneven': 'and more later',
   'repeat.more': { one: 'and {count} more time later', other: 'and {count} more times later' },
   'repeat.failures': { one: '{count} failure', other: '{count} failures' },
   'repeat.relaunched': {

@@ -222,6 +222,7 @@ export default {
   'tell.failedAgain.offer': '它在延迟 {time}、又等了 {more}的邀约之后被重新启动。',
   'repeat.times': '至今 {count} 次',
   'repeat.due': '至今 {count} 次；拒绝到 {at}为止',
+  'repeat.uneven': '之后还有更多',
   'repeat.more': '之后另有 {count} 次',
   'repeat.failures': '失败 {count} 次',
   'repeat.relaunched': '共失败 {count} 次，每次失败后都会重新启动',

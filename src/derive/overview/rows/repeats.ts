@@ -16,6 +16,7 @@ import { backoffDelaysText } from './crashLoop.ts'
 import { refuseMs } from './declines.ts'
 import type { RowPlan } from './plan.ts'
 import type { RowContext } from './rowTexts.ts'
+import { PARALLEL_MS } from './sharingRules.ts'
 
 /** The frame of the row `context.plan`; null if the row does not repeat. Rows that get the same `id` share a frame. */
 export function loopFrameOf(context: RowContext, allPlans: readonly RowPlan[]): OverviewRow['repeat'] {
@@ -30,8 +31,22 @@ export function loopFrameOf(context: RowContext, allPlans: readonly RowPlan[]): 
     return { id: `${chapter.id}/retries`, count, label }
   }
   // The events were folded only to keep the diagram short. The label says "3 more", while `count` is the total, 4.
-  const label = phrases.t('repeat.more', { count: plan.folded.length })
-  return { id: `${chapter.id}/${plan.id}`, count: plan.folded.length + 1, label }
+  const sizes = foldedBatchSizes(context)
+  const isUneven = sizes.some((size) => size !== plan.events.length)
+  const label = isUneven ? phrases.t('repeat.uneven') : phrases.t('repeat.more', { count: sizes.length })
+  return { id: `${chapter.id}/${plan.id}`, count: sizes.length + 1, label, ...(isUneven && { isUneven }) }
+}
+
+/** A row such as "launch /web × 15" has several events, so it takes a whole batch of events to repeat it once. */
+function foldedBatchSizes({ scan, plan }: RowContext): readonly number[] {
+  const sizes: number[] = []
+  let lastMs = -Infinity
+  for (const { ordinal } of plan.folded) {
+    const isSameBatch = plan.events.length > 1 && scan.timeOf(ordinal) - lastMs <= PARALLEL_MS
+    sizes.push(isSameBatch ? (sizes.pop() ?? 0) + 1 : 1)
+    lastMs = scan.timeOf(ordinal)
+  }
+  return sizes
 }
 
 /** In a large round, the messages of all frameworks in one allocation count once. */

@@ -16,7 +16,7 @@ import type { RoundRows } from './roundRows.ts'
 import { isPartOfRound } from './similarEvents.ts'
 
 /** Similar events count as parallel if they are at most this far apart. */
-const PARALLEL_MS = 600
+export const PARALLEL_MS = 600
 /** The same limit for the chapter in which the cluster starts. */
 const PARALLEL_AT_START_MS = 1200
 /** Once similar events have this many rows, further ones fold into the last row. */
