@@ -45,7 +45,7 @@ for (const lang of ['en', 'zh'] as const) {
     test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US' })
     test.setTimeout(180_000)
 
-    test('finds nothing on the first visit @smoke', async ({ page }) => {
+    test('finds nothing on the first visit', async ({ page }) => {
       await new Mesoscope(page, lang).open()
       await check(page, { name: 'first visit' }, lang === 'en' ? 'all' : 'light')
     })

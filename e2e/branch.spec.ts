@@ -4,7 +4,7 @@ import { expect, test } from './test.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test.describe('actions', () => {
-  test('before the end create a branch and keep the original @smoke @everywhere', async ({ mesoscope, submit }) => {
+  test('before the end create a branch and keep the original @everywhere', async ({ mesoscope, submit }) => {
     await mesoscope.open()
     await mesoscope.computed()
     await mesoscope.more('command.toEnd')

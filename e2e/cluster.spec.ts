@@ -28,7 +28,7 @@ const THREE_APPS = {
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('the cluster follows the cursor, backwards too @smoke', async ({ mesoscope, page }) => {
+test('the cluster follows the cursor, backwards too', async ({ mesoscope, page }) => {
   const cluster = new Cluster(mesoscope)
   await cluster.open(THREE_APPS)
   await cluster.seek(51_200)

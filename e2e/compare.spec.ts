@@ -39,10 +39,7 @@ async function violations(page: Page, rules: readonly string[] = []): Promise<re
 }
 
 test.describe('comparing two branches', () => {
-  test('begins with the outcomes, marks the first differing row, and steps by key @smoke', async ({
-    mesoscope,
-    page,
-  }) => {
+  test('begins with the outcomes, marks the first differing row, and steps by key', async ({ mesoscope, page }) => {
     const compare = await openComparison(mesoscope)
     await expect(compare.outcomes.getByRole('heading')).toHaveText('/my-app is running only in “main”')
     await expect(compare.outcomes).toContainText('agent-1 is down only in “Crash agent-1’s process”')

@@ -3,7 +3,7 @@ import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('an app that outgrows its memory shows its failures, and more memory as the fix @smoke', async ({
+test('an app that outgrows its memory shows its failures, and more memory as the fix', async ({
   page,
   mesoscope,
   submit,

@@ -17,10 +17,7 @@ async function drop(page: Page, files: Readonly<Record<string, string>>): Promis
 
 const en = TEXTS.en.import
 
-test('forty files dropped together are listed one by one and run in a DC/OS cluster @smoke', async ({
-  mesoscope,
-  page,
-}) => {
+test('forty files dropped together are listed one by one and run in a DC/OS cluster', async ({ mesoscope, page }) => {
   await mesoscope.open()
   const others = {
     'pod.json':

@@ -4,7 +4,7 @@ import { expect, test } from './test.ts'
 test.use({ prefersDetails: true, contextOptions: { reducedMotion: 'reduce' } })
 
 test.describe('by keyboard alone', () => {
-  test('steps, selects, follows causes, changes depth @smoke @everywhere', async ({ mesoscope, page }) => {
+  test('steps, selects, follows causes, changes depth @everywhere', async ({ mesoscope, page }) => {
     await mesoscope.open()
     await page.keyboard.press('ArrowRight')
     // Firefox ignores the request for reduced motion, and animates the step.

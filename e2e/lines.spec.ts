@@ -6,7 +6,7 @@ test.use({ prefersDetails: true })
 
 const root = path.join(import.meta.dirname, '..')
 
-test('the page exports the same bytes as the command line @smoke @everywhere', async ({ mesoscope }) => {
+test('the page exports the same bytes as the command line @everywhere', async ({ mesoscope }) => {
   test.setTimeout(120_000)
   const printed = execFileSync(process.execPath, ['tools/mesoscope.mjs', 'run', 'first-app', '--format', 'jsonl'], {
     cwd: root,

@@ -58,7 +58,7 @@ test.describe('a link', () => {
   })
 })
 
-test('the page has an API for programs @smoke', async ({ mesoscope, page }) => {
+test('the page has an API for programs', async ({ mesoscope, page }) => {
   await mesoscope.open()
   await page.evaluate(() => window.mesoscope.load('decline-then-launch'))
   expect((await mesoscope.state()).scenario).toBe('decline-then-launch')

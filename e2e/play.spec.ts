@@ -3,7 +3,7 @@ import { expect, test } from './test.ts'
 test.use({ prefersDetails: true, contextOptions: { reducedMotion: 'reduce' } })
 
 test.describe('playing the first app', () => {
-  test('shows steps 1 to 12 in the figure’s order @smoke @everywhere', async ({ mesoscope }) => {
+  test('shows steps 1 to 12 in the figure’s order @everywhere', async ({ mesoscope }) => {
     await mesoscope.open()
     const seen: number[] = []
     while (!seen.includes(12) && seen.length < 40) {

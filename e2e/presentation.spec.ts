@@ -83,7 +83,7 @@ test('B blanks the screen, and the next key press only shows it again', async ({
   await expect(lesson.headline(1)).toBeVisible()
 })
 
-test('the notes open in a separate window that controls the page @smoke @everywhere', async ({ mesoscope, page }) => {
+test('the notes open in a separate window that controls the page @everywhere', async ({ mesoscope, page }) => {
   const lesson = new LessonPage(mesoscope, TWELVE_STEPS, 1)
   await present(mesoscope, lesson)
   const opened = page.waitForEvent('popup')

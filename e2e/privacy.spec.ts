@@ -37,7 +37,7 @@ async function saved(mesoscope: Mesoscope, key): Promise<string> {
   return readFile(await (await download).path(), 'utf8')
 }
 
-test('a dropped app stays out of the address; reload and Back work @smoke', async ({ mesoscope, page }) => {
+test('a dropped app stays out of the address; reload and Back work', async ({ mesoscope, page }) => {
   await mesoscope.open(LINK)
   await drop(page, 'app.yaml', `id: /plain\ncmd: ./run ${MARKER}\ncpus: 0.1\n`)
   await expect(page).toHaveURL(/#\/kept\//)

@@ -114,7 +114,7 @@ test('a pasted post gives its last app, with its warnings and the cause of its w
     await expect(mesoscope.dialog).toContainText(text)
 })
 
-test('hostile files, texts and links are reported as plain text and never become markup @smoke', async ({
+test('hostile files, texts and links are reported as plain text and never become markup', async ({
   mesoscope,
   page,
 }) => {
@@ -159,7 +159,7 @@ test('only scripts of the build are allowed to run', async ({ mesoscope, page })
   expect(await page.evaluate(() => 'hurt' in window)).toBe(false)
 })
 
-test('an edited scenario runs immediately, at the same moment @smoke', async ({ mesoscope, page }) => {
+test('an edited scenario runs immediately, at the same moment', async ({ mesoscope, page }) => {
   await mesoscope.open()
   await mesoscope.goto(150)
   const { at } = await mesoscope.state()
@@ -194,7 +194,7 @@ test('the editor completes keys of the schema', async ({ mesoscope, page }) => {
   await expect(page.getByRole('option', { name: /network/ })).toBeVisible()
 })
 
-test('an embedded page is controlled by its parent @smoke', async ({ page }) => {
+test('an embedded page is controlled by its parent', async ({ page }) => {
   await page.goto('/embed-example.html')
   const state = page.getByRole('status')
   await expect(state).toContainText('first-app, event 0')
@@ -207,7 +207,7 @@ test('an embedded page is controlled by its parent @smoke', async ({ page }) => 
 test.describe('with its service worker', () => {
   test.use({ serviceWorkers: 'allow' })
 
-  test('the page opens again without a network @smoke', async ({ mesoscope, page, context }) => {
+  test('the page opens again without a network', async ({ mesoscope, page, context }) => {
     await mesoscope.open()
     await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
     await context.setOffline(true)

@@ -58,7 +58,7 @@ for (const [title, later] of [
 
 for (const lang of ['en', 'zh'] as const) {
   const word = (key: keyof TextsOf<'why'>): string => String(TEXTS[lang].why[key])
-  test(`the reason why an app waits is shown, and a fix opens as a branch in which the app runs (${lang}) @smoke`, async ({
+  test(`the reason why an app waits is shown, and a fix opens as a branch in which the app runs (${lang})`, async ({
     page,
   }) => {
     const mesoscope = new Mesoscope(page, lang)

@@ -59,7 +59,7 @@ test('without a framework that takes work, a job brings its own', async ({ mesos
     .toContain('TASK_RUNNING')
 })
 
-test('an app can be followed alone, and its accept names it @smoke', async ({ mesoscope, page }) => {
+test('an app can be followed alone, and its accept names it', async ({ mesoscope, page }) => {
   const submit = (id: string, atMs: number) => ({
     atMs,
     do: 'submitApp',
