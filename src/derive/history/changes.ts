@@ -28,6 +28,13 @@ export function changedFields({ changes }: Version): readonly ChangedField[] {
   return [...new Map(changes.flatMap(fieldsOf).map((field) => [field.name, field])).values()]
 }
 
+const PROGRAM_PATH = /^(?:cmd|args|env|fetch|uris)\b|\.image$/
+
+/** Whether an update changes only what runs: the image, the command, its files or its environment. */
+export function isUpgrade({ changes }: Version): boolean {
+  return changes.length > 0 && changes.every(({ path }) => PROGRAM_PATH.test(path))
+}
+
 /** The check that a version never passes, if that, the checks and the upgrade strategy are all that has changed. */
 export function simulatedFailureOf(version: Version): 'healthyAfter' | 'readyAfter' | undefined {
   if (changedFields(version).filter(({ name }) => !name.endsWith('Checks') && name !== 'upgradeStrategy').length > 1)

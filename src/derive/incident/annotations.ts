@@ -52,7 +52,7 @@ function withCount({ words }: IncidentContext, row: DiagramRow, repeat: NonNulla
   const { count, isUneven } = repeat
   const [agent, other] = hasKind(row, 'ping') ? (row.agents ?? []) : []
   const counted = (label: string): string => {
-    if (isUneven) return words.t('row.andMore', { label })
+    if (isUneven) return words.t('row.andMore', { label, more: repeat.label })
     return agent && !other ? words.t('row.pings', { agent, count }) : words.t('row.times', { label, count })
   }
   return { ...relabelled(row, counted), repeat: null, hasRepeatInLabel: true }

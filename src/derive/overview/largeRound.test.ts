@@ -30,8 +30,8 @@ it('draws the unused offers of many frameworks as one loop', () => {
   const { rows } = overview.bodyAt(chapters.find(({ label }) => label === 'Unused offers').id, end)
   expect(rows.map(({ label, repeat }) => `${label} (${repeat.label})`)).toMatchInlineSnapshot(`
     [
-      "offers 300 agents to 10 frameworks (4 times so far)",
-      "decline 300 agents (4 times so far)",
+      "offers 300 agents to 10 frameworks (4 times)",
+      "decline 300 agents (4 times)",
     ]
   `)
 })

@@ -1,10 +1,11 @@
 /** Builds the marks on the timeline's ruler: the actions, the frameworks that start late, and the user's markers. */
-import { TRAITS } from '#model/actions/traits.ts'
+import { actsOn, TRAITS } from '#model/actions/traits.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { startsLate } from '#model/scenario/timedEntries.ts'
-import { changedFields, isRollback } from '../history/changes.ts'
+import { changedFields, isRollback, isUpgrade } from '../history/changes.ts'
 import { stepsUntil } from '../history/steps.ts'
 import type { UserAction } from '../history/types.ts'
+import { Phrases } from '../overview/phrases.ts'
 import type { ItemText, Mark, SeenRun } from './types.ts'
 
 const MAX_NAMED_FIELDS = 3
@@ -44,11 +45,24 @@ function actionText(run: SeenRun, actionIndex: number): ItemText {
     const noEffect = run.words.t('mark.noEffect', { what })
     return { labels: [noEffect], detail: noEffect }
   }
+  const event = taskEventText(run, run.history.actions[actionIndex] as UserAction)
+  if (event) return { labels: [event], detail: event }
   const appId = action.do === 'submitApp' ? action.app['id'] : undefined
   // Of an id with groups, the last part tells most.
   const short = typeof appId === 'string' ? `/${appId.split('/').at(-1)}` : run.words.t('mark.short.submit')
   const labels = TRAITS[action.do].kind === 'launch' ? [what, short] : [what]
   return versionText(run, actionIndex) ?? { labels, detail: what }
+}
+
+/** What happens inside a task is named as in its chapter, "An instance of /api fails"; null for other actions. */
+function taskEventText({ history, words }: SeenRun, { action, ordinal }: UserAction): string | null {
+  if (!actsOn(action, 'task') || !('task' in action) || action.do === 'crashExecutor') return null
+  const phrases = new Phrases(words)
+  const id = String(action.task)
+  const app = history.tasksWithId(id, ordinal).at(-1)?.app ?? history.workload(canonicalPath(id))?.id
+  const task = app ? phrases.t('anInstanceOf', { name: app }) : phrases.t('task', { id, count: 1 })
+  const variant = action.do === 'setHealth' && action.healthy ? '.yes' : ''
+  return phrases.capitalize(phrases.tUnchecked(`do.${action.do}${variant}`, { task }))
 }
 
 /** The text of an update or rollback, with the version which it made; null for other actions. */
@@ -64,9 +78,10 @@ function versionText({ history, words, ordinal: lastSeenOrdinal }: SeenRun, acti
   const { number } = version
   const cause = isRollback(version) ? 'rollback' : version.cause
   if (cause !== 'update' && cause !== 'rollback') return null
-  const what = words.t(`mark.${cause}`, { name, n: number })
+  const kind = cause === 'update' && isUpgrade(version) ? 'upgrade' : cause
+  const what = words.t(`mark.${kind}`, { name, n: number })
   const fields = changedFields(version).map((field) => field.name)
   const changes = words.series(fields.slice(0, MAX_NAMED_FIELDS)) + (fields.length > MAX_NAMED_FIELDS ? '…' : '')
-  const detail = cause === 'update' && fields.length > 0 ? words.t('mark.changes', { what, changes }) : what
-  return { labels: [what, words.t(`mark.short.${cause}`)], detail }
+  const detail = kind === 'update' && fields.length > 0 ? words.t('mark.changes', { what, changes }) : what
+  return { labels: [what, words.t(`mark.short.${kind}`)], detail }
 }

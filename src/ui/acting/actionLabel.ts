@@ -45,6 +45,7 @@ export function actionLabel(words: Words, draft: ActionDraft, scenario: WithActi
     return formatActionLabel(words, draft.method === 'POST' ? 'submitApp' : 'updateApp', { name })
   if (draft.do === 'request') return `${draft.method} ${draft.path}`
   if (draft.do === 'restartScheduler' && draft.takeover === true) return words.t('act.takeover', { name })
+  if (draft.do === 'setHealth' && draft.healthy) return words.t('actionLabel.setHealth.yes', { name })
   if (draft.do === 'cancelDeployment' && draft.force !== true) return words.t('act.rollBack', { name })
   if (draft.do === 'healLink' && draft.between.includes('master')) {
     const peer = draft.between.find((end) => end !== 'master')

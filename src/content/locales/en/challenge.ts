@@ -99,7 +99,7 @@ export default {
   'found.unguarded': 'with maxConsecutiveFailures 0, an unhealthy instance of {name} is never replaced',
   'found.relapsed': 'only until {time}',
   'found.failed': 'one fails at {time}',
-  'found.killed': 'one is killed at {time}',
+  'found.killed': 'the first is killed at {time}',
   'found.event': 'the event at {time} was changed',
   'found.used': 'added at {time}',
   'found.count': 'ends with {count}',

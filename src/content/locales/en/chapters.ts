@@ -35,6 +35,7 @@ export default {
   versionOf: 'Version {number} of {name}',
   'age.old': 'old {name}',
   'age.new': 'new {name}',
+  'anInstanceOf': 'an instance of {name}',
   instanceOf: 'an instance of {name} on {agent}',
   instancesOf: { one: '{count} instance of {name}', other: '{count} instances of {name}' },
   requestLost: 'the request never arrives',

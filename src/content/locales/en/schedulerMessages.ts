@@ -36,7 +36,7 @@ export default {
     'It cannot name a task that it does not know, so it hands the driver an empty list, which means all tasks.',
   'happens.callRequest': '{scheduler} requests resources',
   'purpose.callRequest': 'The API allows such a hint for custom allocators. Resources still come only as offers.',
-  'happens.callAcknowledge': '{scheduler} acknowledges the update of {task}',
+  'happens.callAcknowledge': '{scheduler} acknowledges the status update for {task}',
   'purpose.callAcknowledge':
     'The agent repeats an update, and holds back the task’s next one, until this confirmation reaches it through the master.',
   'happens.callMessage': '{scheduler} has a message for its executor',

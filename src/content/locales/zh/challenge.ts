@@ -92,7 +92,7 @@ export default {
   'found.unguarded': 'maxConsecutiveFailures 为 0 时，{name} 不健康的实例永远不会被替换',
   'found.relapsed': '只保持到 {time}',
   'found.failed': '{time} 时有任务失败或丢失',
-  'found.killed': '{time} 时有任务被终止',
+  'found.killed': '第一个任务在 {time}被终止',
   'found.event': '{time} 的事件被改动',
   'found.used': '添加于 {time}',
   'found.count': '最终为 {count} 个',

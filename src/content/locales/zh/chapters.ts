@@ -35,6 +35,7 @@ export default {
   versionOf: '{name} 的版本 {number}',
   'age.old': '旧 {name}',
   'age.new': '新 {name}',
+  'anInstanceOf': '{name} 的一个实例',
   instanceOf: '{agent} 上 {name} 的一个实例',
   instancesOf: '{name} 的 {count} 个实例',
   requestLost: '请求没有送达',

@@ -11,10 +11,9 @@
 import { fieldInAnyCase } from '#model/bcs/keyCase.ts'
 import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
-import { killsHost, TRAITS } from '#model/actions/traits.ts'
-import { isRollback } from '../../history/changes.ts'
+import { actsOn, killsHost, TRAITS } from '#model/actions/traits.ts'
 import { changesAgentResources } from '../../history/agentRestarts.ts'
-import { simulatedFailureOf } from '../../history/changes.ts'
+import { isRollback, isUpgrade, simulatedFailureOf } from '../../history/changes.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Version } from '../../history/types.ts'
 import { cpusAndMemoryText } from '../../text/amounts.ts'
@@ -29,7 +28,7 @@ const MAX_CHANGES_LENGTH = 46
 const COMPONENT_RESTARTS = new Set(['restartMaster', 'restartAgent', 'restartScheduler', 'restartDaemon'])
 const MARATHON_DEFAULTS = { instances: 1, cpus: 1, mem: 128 }
 
-/** `isBrief` shortens a long list of changed fields, for which the page has no room. */
+/** `isBrief` leaves out the details that the page draws below the text: changed fields, or the agent of an instance. */
 export function actionText(context: OverviewContext, { isBrief = false } = {}): string {
   const { phrases, chapter } = context
   const action = chapter.action as ActionBody
@@ -42,7 +41,9 @@ export function actionText(context: OverviewContext, { isBrief = false } = {}): 
     if (before !== undefined && before !== params['count'])
       return phrases.tUnchecked('do.scaleApp.from', { ...params, before })
   }
-  const text = phrases.tUnchecked(variantTextKey(context, action) ?? `do.${action.do}`, params)
+  const app = isBrief && actsOn(action, 'task') && !action.impossible && chapter.events[0]?.task?.app
+  const named = app ? { ...params, task: phrases.t('anInstanceOf', { name: app }) } : params
+  const text = phrases.capitalize(phrases.tUnchecked(variantTextKey(context, action) ?? `do.${action.do}`, named))
   const option = killOptionOf(chapter)
   return option ? phrases.t(`do.kill.${option}`, { kill: text }) : text
 }
@@ -53,13 +54,14 @@ export function killOptionOf({ action, workload }: ChapterLog): 'wipe' | 'scale'
   return (['wipe', 'scale'] as const).find((key) => action[key] === true || fieldOf(action['query'], key) === 'true')
 }
 
-/** "Update /web: mem 128 → 256", or in brief "Update /web: mem and 3 more changed". */
+/** "Update /web: mem 128 → 256", or in brief "Update /web: mem and 3 more changed" and "Upgrade /web". */
 function updateText(context: OverviewContext, version: Version, params: Params, isBrief: boolean): string {
   const { phrases } = context
   const [first, ...others] = updatedFields(context, version)
   if (!first) return phrases.tUnchecked('do.updateApp', params)
   const failure = phrases.words.hidesCauses || rescalingOf(context, version) ? undefined : simulatedFailureOf(version)
   if (failure) return phrases.tUnchecked(`do.updateApp.${failure}`, params)
+  if (isBrief && isUpgrade(version) && !rescalingOf(context, version)) return phrases.tUnchecked('do.upgrade', params)
   const changes = changesText(context, version)
   return isBrief && others.length > 0 && changes.length > MAX_CHANGES_LENGTH
     ? phrases.tUnchecked('do.updateApp.many', { ...params, first: first.name, count: others.length })
@@ -87,7 +89,7 @@ function variantTextKey({ scan, chapter }: OverviewContext, action: ActionBody) 
     case 'cancelDeployment':
       return action['force'] ? null : 'do.rollBack'
     case 'setHealth':
-      return action['healthy'] ? 'do.setHealth.yes' : null // "Make … healthy"
+      return action['healthy'] ? 'do.setHealth.yes' : null
     case 'restartScheduler':
       if (!action['takeover']) return null
       // Without the stored framework id, the second scheduler registers as another framework, and takes over nothing.
@@ -119,6 +121,14 @@ export function actionRowLabel(context: OverviewContext): string {
   const { fault } = TRAITS[action.do]
   if (fault === 'crash' || fault === 'cut') return context.phrases.tOrEmpty(`row.do.${fault}`, params)
   return context.phrases.tOrEmpty(`row.do.${COMPONENT_RESTARTS.has(action.do) ? 'restart' : action.do}`, params)
+}
+
+/** What the diagram draws for an action without `actionRowLabel`, whose full label repeats the chapter's line. */
+export function drawnActionLabel(context: OverviewContext, params: Params): string {
+  const action = context.chapter.action as ActionBody
+  const drawn = (key: string): string => context.phrases.tOrEmpty(key.replace(/^do\./, 'drawn.'), params)
+  if (actsOn(action, 'message')) return context.phrases.t('drawn.messageFault')
+  return drawn(variantTextKey(context, action) ?? '') || drawn(`do.${action.do}`)
 }
 
 /** What a submitted batch job, app or process (an app of Tencent's scheduler BCS) asks for; null for other chapters. */

@@ -10,7 +10,8 @@
  * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  */
 import type { OverviewRow } from '../chapter.ts'
-import { eventsUntil, ordinalsUntil, type OverviewContext } from '../context.ts'
+import { eventsUntil, ordinalsUntil, type OverviewContext, tasksOf } from '../context.ts'
+import { instanceCount } from '../facts.ts'
 import type { ChapterEvent } from '../scan/types.ts'
 import { backoffDelaysText } from './crashLoop.ts'
 import { refuseMs } from './declines.ts'
@@ -32,8 +33,11 @@ export function loopFrameOf(context: RowContext, allPlans: readonly RowPlan[]): 
   }
   // The events were folded only to keep the diagram short. The label says "3 more", while `count` is the total, 4.
   const sizes = foldedBatchSizes(context)
-  const isUneven = sizes.some((size) => size !== plan.events.length)
-  const label = isUneven ? phrases.t('repeat.uneven') : phrases.t('repeat.more', { count: sizes.length })
+  // The label of a backoff has no number of events that its repetitions could differ from.
+  const isUneven = plan.kind !== 'backoff' && sizes.some((size) => size !== plan.events.length)
+  const label = isUneven
+    ? phrases.t('repeat.uneven', { count: instanceCount(tasksOf(plan.folded)) || plan.folded.length })
+    : phrases.t('repeat.more', { count: sizes.length })
   return { id: `${chapter.id}/${plan.id}`, count: sizes.length + 1, label, ...(isUneven && { isUneven }) }
 }
 
