@@ -15,7 +15,7 @@ import { acceptContents, declineContents, offerContents } from './offers.ts'
 import { demandContents, requestContents, submittedJobContents } from './requests.ts'
 import { decisionOfOffers, sharesContents } from './shares.ts'
 import type { Contents, ContentsContext } from './types.ts'
-import { pingWaitOfRecord, pingWaitOfVerdict, waitOfApp, waitOfTimer } from './waits.ts'
+import { expiredLaunchTimeout, pingWaitOfRecord, pingWaitOfVerdict, waitOfApp, waitOfTimer } from './waits.ts'
 
 export interface ContentsRequest extends TraceMoment {
   /** What the row's chapter is about. */
@@ -91,7 +91,8 @@ function lastingWait(context: ContentsContext): Contents | null {
   const wait = waitOfApp(context, owner)
   const isPartOfEveryLaunch = wait?.timer === 'launchTimeout' || wait?.timer === 'registrationTimeout'
   const isLasting = wait && (!isPartOfEveryLaunch || at - wait.fromMs >= MIN_WAITED_MS)
-  return isLasting ? wait : checkOfApp(context, owner)
+  const hasRunOut = wait?.timer === 'launchTimeout' && at > wait.dueMs // Its card is at the kill that follows.
+  return isLasting && !hasRunOut ? wait : checkOfApp(context, owner)
 }
 
 /** The wait that a row is about, as it stands at the context's moment. */
@@ -105,7 +106,7 @@ function waitOfRow(context: ContentsContext, row: DiagramRow): Contents | null {
   const record = kind === 'ping' || kind === 'backoff' ? row.records.findLast((i) => i <= ordinal) : row.records[0]
   if (record === undefined) return null
   if (kind === 'agentUnreachable') return pingWaitOfVerdict(context, record)
-  if (trace.nameAt(record) === 'overdueTasks') return lastingWait(context)
+  if (kind === 'kill' || trace.nameAt(record) === 'overdueTasks') return expiredLaunchTimeout(context, record)
   const probed = tasksOfProbe(context, record)
   if (probed.length > 0) return checkOfTasks(context, probed, context.run.timeOf(record))
   return pingWaitOfRecord(context, record) ?? (trace.typeOf(record) === 'timer' ? waitOfTimer(context, record) : null)

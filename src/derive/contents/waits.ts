@@ -114,6 +114,16 @@ function launchTimeoutOf({ run, scenario, history, ordinal }: ContentsContext, o
   return timerWait('launchTimeout', owner, run.timeOf(accept), run.timeOf(accept) + timeoutMs)
 }
 
+/** The launch timeout that Marathon's check for overdue tasks finds expired. `record` is that timer, or follows from it. */
+export function expiredLaunchTimeout(context: ContentsContext, record: number): WaitContents | null {
+  const { run, trace, owner } = context
+  let check = record
+  while (check >= 0 && trace.typeOf(check) !== 'timer' && record - check < MAX_READ_BACK) check = run.causeOf(check)
+  if (check < 0 || trace.nameAt(check) !== 'overdueTasks' || !owner?.app) return null
+  const point = appAt(trace, owner.framework, owner.app, check)?.point
+  return point ? launchTimeoutOf({ ...context, ordinal: check }, owner, point) : null
+}
+
 /** The agent gives an executor a limited time to register, which includes the pull and the downloads. */
 function registrationTimeoutOf({ trace, history, ordinal }: ContentsContext, owner: Owner, { tasks }: AppPoint) {
   for (const { id, leaves } of tasks) {

@@ -34,6 +34,7 @@ function queuedMsOf({ run }: OverviewDiagramContext, messages: readonly number[]
 /** Adds a remark to the row of a lost, delayed or queued message. A delayed one is complete only when it arrives. */
 function withRemark(context: OverviewDiagramContext, row: DiagramRow): DiagramRow {
   const { run, words, cursor } = context
+  if (row.partialLoss) return { ...row, remark: words.t('partlyLost', row.partialLoss) }
   const isStatus = row.shape === 'status'
   if (isStatus && row.hops.some(({ fate }) => fate === 'lost')) return { ...row, remark: words.t('lost') }
   const messages = sampledMessages(context, row) // Of a row with many messages, only the first and last few.

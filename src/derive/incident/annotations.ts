@@ -68,15 +68,6 @@ function withSlowStart(context: IncidentContext, chapter: Chapter, row: DiagramR
   return times ? relabelled(row, () => words.t('row.slowStart', times)) : row
 }
 
-/** A row's arrow is crossed out if any of its messages is lost, so it must say if the others arrived. */
-function withLostCount({ now, scan, words }: IncidentContext, row: DiagramRow): DiagramRow {
-  const messages = row.records.filter((record) => scan.trace.typeOf(record) === 'sent')
-  const count = messages.filter((sent) => scan.deliveryAt(sent, now.ordinal) === 'lost').length
-  return count < messages.length
-    ? { ...row, remark: words.t('row.partlyLost', { count, total: messages.length }) }
-    : row
-}
-
 export function annotateRows(context: IncidentContext, chapter: Chapter, rows: readonly DiagramRow[]): DiagramRow[] {
   return rows.map((row, index) => {
     const { repeat, span, events } = row
@@ -89,7 +80,6 @@ export function annotateRows(context: IncidentContext, chapter: Chapter, rows: r
     // An offer shares its frame with its decline.
     if (repeat?.id === row.id && !hasKind(row, 'offer', 'decline')) return withCount(context, row, repeat)
     if (hasKind(row, 'checkFails')) return withSlowStart(context, chapter, row, rows)
-    if (row.hops.length === 1 && row.hops[0]?.fate === 'lost') return withLostCount(context, row)
     const reason = reasonFor(context, row)
     return reason ? { ...row, reason, marks: (row.marks ?? []).map((mark) => ({ ...mark, hidesText: true })) } : row
   })

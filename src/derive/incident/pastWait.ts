@@ -26,9 +26,17 @@ function filterWait(context: IncidentContext, row: DiagramRow): PastWait | null 
   return { rowId: row.id, contents, fromMs, atMs: dueMs }
 }
 
+/** The launch timeout that has led to a kill. */
+function timeoutBefore({ now }: IncidentContext, owner: Chapter['owner'], row: DiagramRow): PastWait | null {
+  const contents = contentsOf({ ...now, owner }, row)
+  if (contents?.kind !== 'wait' || row.atMs === undefined) return null
+  return { rowId: row.id, contents, fromMs: contents.fromMs, atMs: row.atMs }
+}
+
 function waitAt(context: IncidentContext, { owner }: Chapter, row: DiagramRow, below: readonly DiagramRow[]) {
   const { now, scan } = context
   if (hasKind(row, 'decline') && row.reason) return filterWait(context, row)
+  if (hasKind(row, 'kill')) return timeoutBefore(context, owner, row)
   if (!hasKind(row, 'ping', 'longWait', 'unheard', 'unhealthy', 'unhealthyUpdate')) return null
   const isPing = hasKind(row, 'ping')
   const end = below.find((one) =>
@@ -39,6 +47,7 @@ function waitAt(context: IncidentContext, { owner }: Chapter, row: DiagramRow, b
   const { completeOrdinal: ordinal } = hasKind(row, 'longWait', 'unheard') ? row : end
   const contents = contentsOf({ ...now, owner, ordinal, at: scan.timeOf(ordinal) }, isPing ? end : row)
   if (contents?.kind !== 'wait' && contents?.kind !== 'check') return null
+  if (contents.kind === 'wait' && contents.timer === 'launchTimeout' && hasKind(end, 'kill')) return null
   const fromMs = contents.kind === 'wait' ? contents.fromMs : (contents.failures[0]?.atMs ?? end.atMs)
   return { rowId: row.id, contents, fromMs, atMs: end.atMs }
 }

@@ -65,6 +65,10 @@ export interface OverviewRow {
   readonly events?: { readonly kind: EventKind; readonly records: readonly number[]; readonly isLargeRound?: true }
   /** Only for a status update: the Mesos state that it reports. */
   readonly taskState?: string
+  /** Set if only `count` of the row's `total` messages are lost. */
+  readonly partialLoss?: { readonly count: number; readonly total: number }
+  /** Set for a copy of a status update whose original and acknowledgement have both arrived. */
+  readonly isRedundant?: boolean
   /** Only for a decline: the ACCEPT calls that answered other offers of the same message. */
   readonly accepts?: readonly number[]
   /** The record at which the row is complete, where playback stops; Infinity while a message is under way. */

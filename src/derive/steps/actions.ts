@@ -1,16 +1,18 @@
 /** What a user's action means for the protocol. */
 import type { Words, TextsOf } from '#content/locales/words.ts'
 import type { ActionName } from '#model/actions/actions.ts'
-import type { TraceStore } from '#model/trace/store.ts'
 import { whyImpossibleAt } from '#model/errors/refusal.ts'
+import { actionRemark } from '../overview/actionRemarks.ts'
 import { Phrases } from '../overview/phrases.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 
 type Described<Key = keyof TextsOf<'chapterActions'>> = Key extends `about.${infer Name}` ? Name : never
 type Undescribed = Exclude<ActionName, Described>
 type EffectKey = Extract<keyof TextsOf<'stepCaption'>, `effect.${string}` | 'start.why'>
 
 /** For the actions that have no sentence of their own in the Overview. */
-const EFFECTS: Readonly<Record<Undescribed, EffectKey>> = {
+const EFFECTS: Readonly<Record<Undescribed | 'submitApp', EffectKey>> = {
+  submitApp: 'effect.request',
   submitGroup: 'effect.request',
   destroyApp: 'effect.request',
   resetDelay: 'effect.request',
@@ -56,11 +58,13 @@ const EFFECTS: Readonly<Record<Undescribed, EffectKey>> = {
   restartScheduler: 'start.why',
 }
 
-export function actionEffect(trace: TraceStore, words: Words, record: number): string {
+export function actionEffect(run: RunIndex, words: Words, record: number): string {
+  const { trace } = run
   const phrases = new Phrases(words)
   const refusal = whyImpossibleAt(trace, record)
   if (refusal) return phrases.sentence(phrases.refusal(refusal))
-  const action = trace.body(record) as { readonly do: ActionName; readonly framework?: string }
-  const own = phrases.tOrEmpty(`about.${action.do}`, { scheduler: phrases.framework(action.framework ?? '') })
-  return own || words.with('stepCaption').t(EFFECTS[action.do as Undescribed])
+  const action = trace.body(record) as { readonly do: ActionName }
+  return (
+    actionRemark(run, phrases, record) || words.with('stepCaption').t(EFFECTS[action.do as Undescribed | 'submitApp'])
+  )
 }

@@ -29,7 +29,7 @@ export function explainEvent(context: StepContext, record: number, label: string
   const { run, words, cursor } = context
   const { t } = words.with('stepCaption')
   const type = run.trace.typeOf(record)
-  if (type === 'action') return { headline: label, why: actionEffect(run.trace, words, record) }
+  if (type === 'action') return { headline: label, why: actionEffect(run, words, record) }
   if (type !== 'state') return explainRecord(run, words, record, cursor)
   const kind = run.trace.oldStateAt(record) === '' ? 'start' : 'callback'
   if (kind === 'callback' && !run.restarts.has(record)) return explainRecord(run, words, run.causeOf(record), cursor)

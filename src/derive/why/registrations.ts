@@ -45,6 +45,12 @@ export function registrationAt(trace: TraceStore, kind: Kind, name: string, ordi
   return newest
 }
 
+/** Whether an agent is registered, or being registered, under another id than that of the state machine `machine`. */
+export function hasOtherRegistration(trace: TraceStore, agent: string, machine: string, ordinal: number): boolean {
+  const others = (registrationIndex(trace).machines.agent.get(agent) ?? []).filter((other) => other !== machine)
+  return others.some((other) => stateIndex(trace).at(other, ordinal)?.state.startsWith('register'))
+}
+
 const MAX_STATES_SEARCHED = 10_000
 
 /** Whether an agent is connected at `ordinal` under an id that it got after the record `sinceOrdinal`. */

@@ -155,6 +155,7 @@ export default {
   'fired.stopCmd': 'the stop command ends, after {span}',
   'fired.reloadCmd': 'the reload command ends, after {span}',
   'fired.filter': 'a filter of {span} ends',
+  partlyLost: { one: '{count} of {total} is lost', other: '{count} of {total} are lost' },
   queuedFor: 'queued for {span}',
   restarts: 'its supervisor restarts it',
   foldTimers: '{what} × {count}',

@@ -132,7 +132,8 @@ export default {
   'drawn.setLatency': 'messages take {latency} ms',
   'drawn.messageFault': 'the network fault is set up',
   'about.submitApp': 'Nothing is running yet: “scheduled” only means that {scheduler} is waiting for an offer.',
-  'about.updateApp': '{scheduler} replaces the instances as the app’s upgrade strategy allows.',
+  'about.updateApp':
+    'If the definition changes, {scheduler} replaces the instances as the app’s upgrade strategy allows.',
   'about.restartApp': '{scheduler} replaces the instances as the app’s upgrade strategy allows.',
   'about.scaleApp': '{scheduler} launches or kills instances until it has the right number.',
   'about.cancelDeployment':
@@ -141,14 +142,17 @@ export default {
   'about.revive': 'This also clears its decline filters.',
   'about.teardown': 'The master removes the framework and kills all its tasks.',
   'about.crashScheduler':
-    'Its tasks keep running until the framework’s failover timeout ends; then the master kills them.',
+    'The master kills its tasks only if no scheduler reconnects within the framework’s failover timeout.',
   'about.crashMaster':
     'Running tasks do not need the master, but nothing is offered or launched until there is a leader again.',
   'about.restartMaster':
     'The master’s registry stores agents, quotas, weights and maintenance schedules. The master learns about tasks only when the agents register again.',
-  'about.powerOff': 'A dead host closes no connection, so the master notices only when its pings go unanswered.',
+  'about.powerOff': 'A dead host closes no connection, so the master only sees that its pings go unanswered.',
+  'powerOff.noMaster':
+    'No master is leading, so none notices. The next master waits {time} for the agent to register again.',
+  'powerOff.unwatched': 'The agent was not connected to the master, so the master sees no change.',
   'about.crashAgent': 'Tasks survive the agent process if their framework uses checkpointing.',
-  'about.cutLink': 'Neither side is notified. Each notices only when the responses stop.',
+  'about.cutLink': 'Neither side is notified. Only missing responses can reveal the cut.',
   'about.deactivateAgent': 'Its tasks keep running, but its resources are no longer offered.',
   'about.drainAgent': 'The agent is told to kill its tasks, and its resources are no longer offered.',
   'about.setWeight':

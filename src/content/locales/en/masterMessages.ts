@@ -165,7 +165,7 @@ export default {
     'The master cannot see the task. The agent sends a task’s updates one by one, each after the scheduler has acknowledged the one before.',
   'happens.endToMaster': '{agent} reports {state} to the master',
   'purpose.endToMaster':
-    'The master frees the task’s resources as soon as it hears of the end. It does not wait for the scheduler’s acknowledgement.',
+    'The master stops counting the task’s resources as used when it hears of the end, without waiting for the scheduler’s acknowledgement.',
   'happens.updateRetried': '{agent} sends {state} again',
   'purpose.updateRetried':
     'No acknowledgement came, and the agent cannot tell what was lost. So a scheduler may get the same update twice.',

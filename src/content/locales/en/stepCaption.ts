@@ -64,7 +64,7 @@ export default {
     'The scheduler stores the desired state. Mesos learns of a change only through the launches and kills that follow from it.',
   'effect.process':
     'This happens inside the task. The scheduler knows nothing until it is noticed on the host, and a status update gets through.',
-  'effect.health': 'The process keeps running either way. Only a health check can tell the difference.',
+  'effect.health': 'The process keeps running whether or not it is healthy.',
   'effect.launches':
     'This affects only containers that have yet to start. Offers do not show whether a launch will work.',
   'effect.reservation': 'Reserved resources are offered only to their role, even while it does not use them.',

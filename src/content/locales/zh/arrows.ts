@@ -155,6 +155,7 @@ export default {
   'fired.stopCmd': '停止命令结束，用时 {span}',
   'fired.reloadCmd': '重载命令结束，用时 {span}',
   'fired.filter': '{span} 的过滤结束',
+  partlyLost: '{total} 条中丢失 {count} 条',
   queuedFor: '排队了 {span}',
   restarts: '监管进程重新启动了它',
   foldTimers: '{what} × {count}',

@@ -110,7 +110,7 @@ export default {
   'happens.updateToMaster': '{agent} 向管理节点报告 {state}',
   'purpose.updateToMaster': '管理节点看不到任务。同一任务的更新逐个发送，调度器确认了前一个，代理节点才发下一个。',
   'happens.endToMaster': '{agent} 向管理节点报告 {state}',
-  'purpose.endToMaster': '管理节点一得知任务结束就释放其资源，不等调度器确认。',
+  'purpose.endToMaster': '管理节点一得知任务结束，就不再把它的资源算作已用，而不等调度器确认。',
   'happens.updateRetried': '{agent} 重发 {state}',
   'purpose.updateRetried': '确认没有到来，代理节点也不知道丢的是哪条消息。所以调度器可能两次收到同一个更新。',
   'happens.updateResent': '{agent} 再次发送 {state}',

@@ -51,7 +51,7 @@ export default {
   'fold.more': '{headline}等',
   'effect.request': '应当运行什么由调度器掌握。Mesos 只能通过随后的启动和终止请求得知变化。',
   'effect.process': '这发生在任务内部。在主机上有组件发现、并且状态更新送达之前，调度器一无所知。',
-  'effect.health': '无论如何进程都在运行，只有健康检查能发现区别。',
+  'effect.health': '无论是否健康，进程都会继续运行。',
   'effect.launches': '这只影响尚未启动的容器。从邀约上看不出启动能否成功。',
   'effect.reservation': '预留的资源只会分给所属的角色，即使该角色并未使用。',
   'effect.agentStart': '代理节点先在磁盘上查找原有的执行器。它注册之后，管理节点才会分配它的资源。',

@@ -10,6 +10,7 @@
  * A consequence has a full `text` and a `brief` one. A chapter's `origin` says what began it.
  */
 import type { Task } from '../../history/types.ts'
+import { actionRemark } from '../actionRemarks.ts'
 import type { Caption, Outcome } from '../chapter.ts'
 import type { LineContext } from '../context.ts'
 import { isServing, taskStepAt } from '../facts.ts'
@@ -42,6 +43,7 @@ const MAIN_CONSEQUENCE_ORDER: readonly Consequence['kind'][] = [
   'tasksDie', // Their processes are dead, but the master does not know yet.
   'tasksSurvive',
   'agentBack',
+  'agentNew',
 ]
 const OUTCOME_BY_TASK_STATE: Readonly<Record<string, Outcome>> = {
   TASK_KILLED: 'stopped',
@@ -50,7 +52,7 @@ const OUTCOME_BY_TASK_STATE: Readonly<Record<string, Outcome>> = {
 }
 const MAX_OTHER_CONSEQUENCES = 2
 /** Until an action has a consequence, general texts about it stand in. Their keys are `PREFIX.ACTION`. */
-const GENERAL_TEXT_PREFIXES = { result: 'brief', headline: 'after', explanation: 'about' }
+const GENERAL_TEXT_PREFIXES = { result: 'brief', headline: 'after' }
 
 export function actionLine(context: LineContext): ChapterLine {
   const { phrases, scan, chapter } = context
@@ -158,5 +160,6 @@ function generalExplanation(context: LineContext): string {
     task.workload.kind === 'process' && isServing(taskStepAt(task, chapter.firstOrdinal))
   const isDrainIgnored =
     chapter.action?.do === 'drainAgent' && scan.history.tasksOn(chapter.subject ?? '').some(isServingBcsTask)
-  return isDrainIgnored ? phrases.t('tell.drainIgnored') : generalText(context, 'explanation')
+  if (isDrainIgnored) return phrases.t('tell.drainIgnored')
+  return chapter.action ? actionRemark(scan, phrases, chapter.firstOrdinal) : ''
 }

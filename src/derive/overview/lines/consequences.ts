@@ -5,7 +5,7 @@
  */
 import { losesMessage } from '#model/actions/traits.ts'
 import { type LineContext, subjectsOf, tasksOf } from '../context.ts'
-import { clusterEventParams, eventExplanation } from '../rows/clusterRows.ts'
+import { clusterEventParams, eventExplanation, noticeKindOf } from '../rows/clusterRows.ts'
 import { type ClusterEventKind, EVENT_TRAITS, isKind } from '../scan/eventKinds.ts'
 import type { ChapterEvent } from '../scan/types.ts'
 import type { Consequence } from './line.ts'
@@ -17,6 +17,7 @@ const CONSEQUENCE_GROUPS: readonly (readonly ReportedKind[])[] = [
   ['masterLeads'],
   ['abdicates'],
   ['agentDisconnected', 'agentUnreachable', 'agentGone', 'agentRemoved'],
+  ['formerIdUnreachable', 'formerIdRemoved'],
   ['agentDrained', 'agentBack', 'agentNew'],
   ['shutdown'],
   ['frameworkDisconnected', 'frameworkBack', 'frameworkRemoved', 'frameworkError'],
@@ -30,7 +31,8 @@ export function clusterConsequences(context: LineContext): readonly Consequence[
   const { chapter, events } = context
   // In a chapter such as a 'fault', the scheduler has crashed and cannot receive the master's error, so we omit it.
   const canReceiveError = chapter.kind === 'recovery' || chapter.kind === 'other'
-  const reported = canReceiveError ? events : events.filter(({ kind }) => kind !== 'frameworkError')
+  const isRejection = (event: ChapterEvent): boolean => canReceiveError && !noticeKindOf(context, event)
+  const reported = events.filter((event) => event.kind !== 'frameworkError' || isRejection(event))
   const isLoss = losesMessage(chapter.action)
   return CONSEQUENCE_GROUPS.flatMap((kinds) => {
     const newest = reported.findLast(({ kind }) => isKind(kind, ...kinds))

@@ -13,6 +13,7 @@
 import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
 import { baseComponentOf } from '#model/roles.ts'
+import { stepsUntil } from '../../history/steps.ts'
 import { type OverviewContext, subjectsOf } from '../context.ts'
 import { type ClusterEventKind, EVENT_TRAITS } from '../scan/eventKinds.ts'
 import type { ChapterEvent } from '../scan/types.ts'
@@ -32,9 +33,36 @@ export function clusterRow(context: RowContext<ClusterEventKind>): RowTexts {
   if (kind === 'rescind') params.count = plan.events.length
   // An agent whose link to the master is cut only "tries to register again".
   const isLostAttempt = kind === 'reregister' && scan.history.links.cutAt([sender], ['master'], sentOrdinal) !== null
-  const keySuffix = isLostAttempt ? 'reregister.lost' : kind
-  const texts = rowTexts(phrases, keySuffix, params, [eventExplanation(context, firstEvent, params)])
+  if (kind === 'agentUnreachable') params.time = phrases.duration(silenceMs(context, firstEvent))
+  const notice = noticeKindOf(context, firstEvent)
+  const texts = notice
+    ? rowTexts(phrases, notice, params)
+    : rowTexts(phrases, isLostAttempt ? 'reregister.lost' : kind, params, [
+        eventExplanation(context, firstEvent, params),
+      ])
   return { ...texts, agents: subjectKind === 'agent' ? subjects : [] }
+}
+
+/** Errors from the master that reject no call, by their message. Source: master.cpp, exited and failoverFramework. */
+const NOTICE_BY_MESSAGE = new Map<unknown, 'disconnectNotice' | 'failoverNotice'>([
+  ['Framework disconnected', 'disconnectNotice'],
+  ['Framework failed over', 'failoverNotice'],
+])
+
+export function noticeKindOf({ scan }: OverviewContext, event: ChapterEvent) {
+  if (event.kind !== 'frameworkError') return undefined
+  return NOTICE_BY_MESSAGE.get(fieldOf(scan.trace.body(sentOrdinalOf(event)), 'message'))
+}
+
+/** For how long this master has been without the agent that it marks unreachable. That may span several faults. */
+function silenceMs(context: OverviewContext, { ordinal, subject = '' }: ChapterEvent): number {
+  const { scan } = context
+  const stepsOf = (id: string) => stepsUntil(scan.history.component(id)?.steps ?? [], ordinal - 1)
+  const steps = stepsOf(subject)
+  const firstSilent = steps[steps.findLastIndex(({ down, cut }) => !down && !cut) + 1]
+  // Without an outage, its pongs were lost or came too late.
+  if (!firstSilent) return unreachableAfterMs(context, ordinal)
+  return scan.timeOf(ordinal) - Math.max(firstSilent.atMs, stepsOf('master').at(-1)?.atMs ?? 0)
 }
 
 /** The placeholder values for a text about several subjects. The time and the error message are those of `event`. */

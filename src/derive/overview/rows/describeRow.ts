@@ -8,12 +8,14 @@ import { lastAtMost } from '#base/search.ts'
 import type { Phrases } from '../phrases.ts'
 import { type EventKind, isClusterKind, isKind } from '../scan/eventKinds.ts'
 import { clusterRow } from './clusterRows.ts'
+import { killAgainRow, killRow } from './killRows.ts'
 import { largeRoundRow } from './largeRound.ts'
 import { OFFER_ROW_DESCRIBERS, offerRows } from './offerRows.ts'
 import { OPENING_ROWS } from './openingRows.ts'
 import { pullRow } from './pullRows.ts'
+import { resendRow } from './repeatedUpdates.ts'
 import type { RowContext, RowTexts } from './rowTexts.ts'
-import { statusRow } from './statusRows.ts'
+import { confirmRow, statusRow } from './statusRows.ts'
 import { plainTaskRow, TASK_ROWS } from './taskRows.ts'
 
 const DESCRIBERS = {
@@ -21,6 +23,10 @@ const DESCRIBERS = {
   ...OFFER_ROW_DESCRIBERS,
   ...OPENING_ROWS,
   status: statusRow,
+  confirm: confirmRow,
+  resend: resendRow,
+  kill: killRow,
+  killAgain: killAgainRow,
   pull: pullRow,
   fetch: pullRow,
 }
@@ -56,12 +62,14 @@ export function describeRow(context: RowContext): readonly RowTexts[] {
 }
 
 /** Encodes how many events and messages the row has so far. Cached texts are valid while this string is unchanged. */
-function cacheStampOf({ plan: { kind, events }, cursor }: RowContext): string {
+function cacheStampOf({ scan, plan: { kind, events }, cursor }: RowContext): string {
   const growingMessageLists = events.flatMap(({ round, update, messages }) => {
     // A `round`, one message with offers, gains an entry with each answer.
     if (round && isKind(kind, 'decline', 'offerTimeout')) return [round.declines, round.accepts, round.rescinds]
-    // A status update gains a message with each hop.
-    return update ? [messages] : []
+    // A status update and a kill gain a message with each hop, and their texts depend on whether it has arrived.
+    return update || isKind(kind, 'kill', 'killAgain')
+      ? [messages, messages.map((sent) => scan.arrivalOrLoss(sent))]
+      : []
   })
   // The lists hold indexes of trace records and may reach past the cursor, so only the entries up to it count.
   return [events.length, ...growingMessageLists.map((ordinals) => lastAtMost(ordinals, cursor))].join()

@@ -18,7 +18,10 @@ export interface RowContext<Kind extends EventKind = EventKind> extends Overview
 
 /** `lane` (the lifeline of a row without arrows) and `isTrouble` default to the `EVENT_TRAITS` of the row's kind. */
 export interface RowTexts extends Partial<
-  Pick<OverviewRow, 'drawnLabel' | 'drawnSentences' | 'shortLabel' | 'lane' | 'isTrouble' | 'agents' | 'decision'>
+  Pick<
+    OverviewRow,
+    'drawnLabel' | 'drawnSentences' | 'shortLabel' | 'lane' | 'isTrouble' | 'agents' | 'decision' | 'isRedundant'
+  >
 > {
   readonly label: string
   readonly caption: Caption

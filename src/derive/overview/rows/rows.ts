@@ -7,7 +7,7 @@
  * `scan` is what we have read from the whole trace. A `round` is one message with offers, and its answers.
  */
 import type { Owner } from '../../trace/owners.ts'
-import type { Caption, LaneId, OverviewArrow, OverviewRow } from '../chapter.ts'
+import type { LaneId, OverviewArrow, OverviewRow } from '../chapter.ts'
 import { ordinalsUntil, type OverviewContext, tasksOf, unique, ownerOfWorkload } from '../context.ts'
 import { truncateCaption } from '../phrases.ts'
 import { EVENT_TRAITS, isKind } from '../scan/eventKinds.ts'
@@ -16,6 +16,7 @@ import { rowsAndStopsOf } from '../stops.ts'
 import { arrowsOf, hideUnorderedStepNumbers } from './arrows.ts'
 import { completionsOf } from './completion.ts'
 import { describeRow } from './describeRow.ts'
+import { captionWithLoss, partialLossOf } from './lostMessages.ts'
 import { planRows, type RowPlan } from './plan.ts'
 import { loopFrameOf } from './repeats.ts'
 import type { RowContext } from './rowTexts.ts'
@@ -54,6 +55,7 @@ export function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], co
   const { round, update } = context.firstEvent
   const arrows = arrowsOf(context)
   const hasLostMessage = arrows.some(({ fate }) => fate === 'lost')
+  const partialLoss = hasLostMessage ? partialLossOf(context) : undefined
   // The row also stands for the `folded` events, which repeat its own and get no rows.
   const ownRecords = plan.events.flatMap((event) => ordinalsOfEvent(event, cursor))
   const records = ownRecords.concat(plan.folded.flatMap((event) => ordinalsOfEvent(event, cursor)))
@@ -69,6 +71,7 @@ export function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], co
       records: ownRecords,
       ...(chapter.isLargeRound && { isLargeRound: chapter.isLargeRound }),
     },
+    ...(partialLoss && { partialLoss }),
     ...(update && { taskState: update.state }),
     ...(plan.kind === 'decline' && round && { accepts: round.accepts.filter((sent) => sent <= cursor) }),
     repeat: loopFrameOf(context, allPlans), // A frame around the row that counts the folded events: "3 more".
@@ -80,13 +83,14 @@ export function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], co
     id: index === allTexts.length - 1 ? id : `${id}/${index}`,
     decision: texts.decision ?? (round && decisionOfRound(context, round, tasks[0] && [tasks[0].agent])),
     label: texts.label,
+    ...(texts.isRedundant && { isRedundant: true }),
     drawnSentences: hasLostMessage ? undefined : texts.drawnSentences,
     drawnLabel: texts.drawnLabel,
     shortLabel: phrases.truncateLabel(texts.shortLabel || texts.drawnLabel || texts.label),
     lane: commonFields.shape === 'note' ? (texts.lane ?? noteLane(context)) : null,
     isTrouble: texts.isTrouble || EVENT_TRAITS[plan.kind].isTrouble || hasLostMessage,
     agents: unique(texts.agents ?? tasks.map(({ agent }) => agent)),
-    caption: truncateCaption(hasLostMessage ? captionOfLostMessage(context, texts.caption) : texts.caption),
+    caption: truncateCaption(hasLostMessage ? captionWithLoss(context, texts.caption, partialLoss) : texts.caption),
   }))
 }
 
@@ -130,10 +134,4 @@ function noteLane({ kind, chapter: { workload }, firstEvent: { round, task, subj
   // A scheduler's event without an offer, a task or an app has the framework itself as its `subject`.
   const framework = (round ?? task ?? workload)?.framework ?? subject
   return lane === 'scheduler' ? `framework:${framework}` : lane
-}
-
-function captionOfLostMessage({ phrases, kind }: RowContext, caption: Caption): Caption {
-  const alreadyTellsOfLoss = isKind(kind, 'lost', 'ping', 'probe', 'readinessProbe')
-  if (alreadyTellsOfLoss) return caption
-  return { ...caption, sentences: [phrases.t('tell.neverArrives'), ...caption.sentences] }
 }

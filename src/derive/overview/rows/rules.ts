@@ -55,24 +55,27 @@ export function healthCheckRuleText(context: OverviewContext, tasks: readonly Ta
   return isInGrace ? phrases.t('tell.unhealthy.grace', { count, time }) : phrases.t('tell.unhealthy.limit', { count })
 }
 
-/** Why an agent is unreachable: it missed its pings, or did not reregister with a new master that had recovered it. */
+/** Why an agent is unreachable: it missed its pings, or did not register again in time. */
 export function unreachableRuleText(context: OverviewContext, ordinal: number): string {
   const { phrases } = context
   const time = phrases.duration(unreachableAfterMs(context, ordinal))
-  return hasMissedFailover(context, ordinal)
-    ? phrases.t('tell.agentMissed', { time })
-    : phrases.t('tell.agentUnreachable')
+  return phrases.t(`tell.${unreachableCause(context, ordinal)}`, { time })
 }
 
 /** For how long the master has waited for the agent that it marks unreachable at this record. */
 export function unreachableAfterMs(context: OverviewContext, ordinal: number): number {
   const { agentReregisterTimeoutMs, agentPingTimeoutMs, maxAgentPingTimeouts } = context.scan.scenario.master
-  return hasMissedFailover(context, ordinal) ? agentReregisterTimeoutMs : agentPingTimeoutMs * maxAgentPingTimeouts
+  const hasMissedPings = unreachableCause(context, ordinal) === 'agentUnreachable'
+  return hasMissedPings ? agentPingTimeoutMs * maxAgentPingTimeouts : agentReregisterTimeoutMs
 }
 
-function hasMissedFailover({ scan }: OverviewContext, ordinal: number): boolean {
+/** `agentMissed`: a new master had only recovered it from the registry. `agentNotBack`: it was disconnected for too long. */
+function unreachableCause({ scan }: OverviewContext, ordinal: number) {
   const agentMachine = scan.trace.machineAt(ordinal) // The master's state machine for the agent.
   const newestFirst = stateIndex(scan.trace).history(agentMachine, ordinal, MAX_STATES_BACK)
-  const before = newestFirst.find(({ state }) => /^(?:registered|recovered)/.test(state))?.state
-  return before?.startsWith('recovered') === true
+  const before = newestFirst.find(({ state }) => /^(?:registered|recovered)/.test(state))
+  if (before?.state.startsWith('recovered')) return 'agentMissed'
+  const disconnectedMs =
+    before?.state === 'registered.disconnected' ? scan.timeOf(ordinal) - scan.timeOf(before.ordinal) : -1
+  return disconnectedMs >= scan.scenario.master.agentReregisterTimeoutMs ? 'agentNotBack' : 'agentUnreachable'
 }

@@ -6,7 +6,6 @@
  * The texts depend on how far it has got at the playback position (`cursor`), which is an ordinal: the index of a
  * record in the run's trace. Each of a row's events has one task and one update.
  */
-import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
 import { ordinalsUntil, type OverviewContext, unique } from '../context.ts'
 import { nonEmptyTexts } from '../phrases.ts'
@@ -14,8 +13,8 @@ import type { ChapterEvent, TrackedUpdate } from '../scan/types.ts'
 import { quoteMesosStatus } from '../endWording.ts'
 import { statusReportOf, taskStepAtUpdate, updateCauseText } from './endings.ts'
 import { stillPullingText } from './pullRows.ts'
-import type { RowContext, RowTexts } from './rowTexts.ts'
-import { taskTextParams } from './taskRows.ts'
+import { type RowContext, rowTexts, type RowTexts } from './rowTexts.ts'
+import { partOfApp, taskTextParams } from './taskRows.ts'
 
 const ACTIVE_STATES = new Set(['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING', 'TASK_KILLING'])
 const MAX_SAMPLED_UPDATES = 20
@@ -26,15 +25,16 @@ export function statusRow(context: RowContext<'status'>): RowTexts {
 }
 
 /** An update about a task that is being launched, runs or is being killed. */
-function activeStatusRow(context: RowContext, { state, messages, firstHop }: TrackedUpdate): RowTexts {
+function activeStatusRow(context: RowContext, update: TrackedUpdate): RowTexts {
   const { phrases, scan, cursor } = context
+  const { state, messages } = update
   const params = taskTextParams(context)
   const headline = scan.reachesScheduler(messages, cursor)
     ? phrases.tOrEmpty(`head.${state}`, params) || phrases.t('head.status', params) // "… is up", or a generic text
     : phrases.t('head.reported', params) // "…, but Marathon has not heard yet"
-  // If the first hop goes to the scheduler, the master has made the update itself, because the task's agent is back.
-  const isFromMaster = firstHop === 'toScheduler'
-  const explanation = phrases.tOrEmpty(isFromMaster ? 'tell.back' : `tell.${state}`, params)
+  // If the first hop goes to the scheduler, the master has made the update itself.
+  const isFromMaster = update.firstHop === 'toScheduler'
+  const explanation = isFromMaster ? masterUpdateRemark(context, update) : phrases.tOrEmpty(`tell.${state}`, params)
   // The caption may add that another task still pulls its image. That changes later, so the text must not be cached.
   const mayMentionImagePulls = state === 'TASK_RUNNING'
   // Names the agents. It also heads the updates of a large round, which go to many schedulers.
@@ -51,18 +51,36 @@ function activeStatusRow(context: RowContext, { state, messages, firstHop }: Tra
   }
 }
 
+/** The master repeats a state that the scheduler has been sent before. */
+export function confirmRow(context: RowContext): RowTexts {
+  const update = context.firstEvent.update as TrackedUpdate
+  return rowTexts(context.phrases, 'confirm', taskTextParams(context), [masterUpdateRemark(context, update)])
+}
+
+/** Why the master sends an update of its own; empty if its reason does not say. */
+function masterUpdateRemark(context: RowContext, update: TrackedUpdate): string {
+  const reason = statusReportOf(context, update).reason ?? ''
+  if (reason === 'REASON_RECONCILIATION') return context.phrases.t('tell.confirm')
+  return reason.endsWith('_REREGISTERED') ? context.phrases.t('tell.back') : ''
+}
+
 /** An update about a task that has ended or is out of reach. */
 function inactiveStatusRow(context: RowContext, update: TrackedUpdate): RowTexts {
   const { phrases, scan, firstEvent, cursor } = context
   const { state, messages } = update
-  const params = taskTextParams(context)
+  const part = partOfApp(context)
+  const params = { ...taskTextParams(context), ...(part && { who: part }) }
+  const report = statusReportOf(context, update)
+  // Of the reasons for TASK_LOST, only the loss of the agent leaves open whether the process runs.
+  const mayBeRunning =
+    state !== 'TASK_LOST' || /^REASON_(?:SLAVE|AGENT)_(?:REMOVED|DISCONNECTED)$/.test(report.reason ?? '')
   // A specific headline, such as "… failed on agent-1", is shown at once, even before the scheduler hears of the end.
   const specificHeadline = phrases.tOrEmpty(`head.${state}`, params)
   const genericHeadline = phrases.t(scan.reachesScheduler(messages, cursor) ? 'head.status' : 'head.reported', params)
   const caption = phrases.caption(
     specificHeadline || genericHeadline,
-    quoteMesosStatus(context.phrases, statusReportOf(context, update)),
-    phrases.tOrEmpty(`tell.${state}`, params) || (isTerminal(state) && phrases.t('tell.ended')),
+    quoteMesosStatus(context.phrases, report),
+    mayBeRunning && phrases.tOrEmpty(`tell.${state}`, params),
   )
   const plainLabel = phrases.t('row.status', params)
   const causes = causesText(context)

@@ -1,29 +1,27 @@
 /**
- * Writes the texts for the rows of the Overview's sequence diagram that are about launches, kills and failures. There
+ * Writes the texts for the rows of the Overview's sequence diagram that are about launches and failures. There
  * is one diagram per chapter, an episode of the run such as "Upgrade /web". A row merges events of one kind
  * (`plan.events`), and has a label and a caption.
  *
- * `rowTexts(phrases, 'kill', params, sentences)` looks up the label and the caption's headline for 'kill', and adds
+ * `rowTexts(phrases, 'start', params, sentences)` looks up the label and the caption's headline for 'start', and adds
  * those `sentences` that are not `false`. A task's workload is its app or job. An ordinal is the index of a trace
  * record.
  */
-import { stepAt } from '../../history/steps.ts'
 import type { Task, TaskStep } from '../../history/types.ts'
 import { eventsUntil } from '../context.ts'
-import { countsAt, endCauseOf, instanceCount, taskStepAt, versionCreatedBy } from '../facts.ts'
+import { countsAt, instanceCount, taskStepAt, versionCreatedBy } from '../facts.ts'
 import type { TaskEventKind } from '../scan/eventKinds.ts'
 import type { WorkloadLog } from '../scan/types.ts'
 import { endReasonText, mesosStateText, quoteMesosStatus } from '../endWording.ts'
 import { endReasonOf } from '../lostTasks.ts'
 import { lastEventOf } from './plan.ts'
 import { type RowContext, type RowDescribers, type RowTexts, rowTexts } from './rowTexts.ts'
-import { backoffRuleText, healthCheckRuleText, scaleDownRuleText } from './rules.ts'
+import { backoffRuleText, healthCheckRuleText } from './rules.ts'
 
 const MIN_MENTIONED_OFFER_WAIT_MS = 100
 
 export const TASK_ROWS = {
   accept: acceptRow,
-  kill: killRow,
   failedAgain: failedAgainRow,
   backoff: backoffRow,
   unhealthy: unhealthyRow,
@@ -51,6 +49,19 @@ export function taskTextParams(context: RowContext) {
   }
 }
 
+/** "1 of 2 instances of /web" if the row's tasks are only some of those that their app has; else null. */
+export function partOfApp({ phrases, tasks, firstEvent, scan }: RowContext): string | null {
+  const [first] = tasks
+  if (!first?.app || tasks.some(({ workload }) => workload !== first.workload)) return null
+  const exists = (task: Task): boolean => {
+    const step = taskStepAt(task, firstEvent.ordinal)
+    return step !== undefined && step.state !== 'ended'
+  }
+  const count = instanceCount(tasks)
+  const total = instanceCount([...tasks, ...scan.taskLog(first).workload.tasks.filter(exists)])
+  return count < total ? phrases.t('someInstancesOf', { count, total, name: first.app }) : null
+}
+
 /** Whether a task is an old or a new one, in a chapter that replaces them. One launch may have both. */
 function oldOrNew({ chapter, firstEvent }: RowContext, task: Task): 'old' | 'new' | null {
   const newVersion = versionCreatedBy(chapter, firstEvent.ordinal)
@@ -58,8 +69,11 @@ function oldOrNew({ chapter, firstEvent }: RowContext, task: Task): 'old' | 'new
   return task.version < newVersion.number ? 'old' : 'new'
 }
 
-/** The kinds whose texts need only the tasks and their agents. Other files handle 'status', 'pull' and 'fetch'. */
-type PlainKind = Exclude<TaskEventKind, keyof typeof TASK_ROWS | 'status' | 'pull' | 'fetch'>
+/** The kinds whose texts need only the tasks and their agents. Other files handle the excluded ones. */
+type PlainKind = Exclude<
+  TaskEventKind,
+  keyof typeof TASK_ROWS | 'status' | 'confirm' | 'resend' | 'kill' | 'killAgain' | 'pull' | 'fetch'
+>
 
 export function plainTaskRow(context: RowContext<PlainKind>): RowTexts {
   return rowTexts(context.phrases, context.kind, taskTextParams(context))
@@ -69,43 +83,6 @@ function unhealthyRow(context: RowContext): RowTexts {
   const { phrases, tasks, firstEvent } = context
   const rule = healthCheckRuleText(context, tasks, firstEvent.ordinal)
   return rowTexts(phrases, 'unhealthy', taskTextParams(context), [rule])
-}
-
-function killExplanation({ phrases, scan, firstEvent: { ordinal } }: RowContext<'kill'>, task: Task): string {
-  const hasExecutor = task.records.some((record) => record <= ordinal && scan.trace.seenBy(record) === 'executor')
-  if (!taskStepAt(task, ordinal)) return phrases.t('tell.kill.unknown')
-  if (!hasExecutor && task.acceptOrdinal >= 0) return phrases.t('tell.kill.unstarted')
-  const isRestored = stepAt(task.workload.versions, ordinal)?.restores === task.version
-  return phrases.t(isRestored && endCauseOf(task, ordinal) === 'upgrade' ? 'tell.rollback' : 'tell.kill')
-}
-
-/** A kill with its reason; in an upgrade, with the number of new instances that run. */
-function killRow(context: RowContext<'kill'>): RowTexts {
-  const { phrases, firstEvent, plan } = context
-  const task = firstEvent.task as Task
-  const cause = endCauseOf(task, firstEvent.ordinal)
-  const texts = rowTexts(phrases, 'kill', taskTextParams(context), [killExplanation(context, task)])
-  const isReasonUnknown = cause === null || cause === 'killed' // 'killed' says no more than the label does.
-  if (isReasonUnknown) return texts
-  const { running = 0, wanted = 0 } = countsAt(context.scan.taskLog(task).workload, lastEventOf(plan).ordinal) ?? {}
-  const reason = phrases.t(`end.${cause}`)
-  const withDetail = (detail: string): RowTexts => ({
-    ...texts,
-    label: phrases.withDetail(texts.label, detail),
-    drawnLabel: phrases.withDetail(texts.drawnLabel ?? texts.label, detail),
-    shortLabel: texts.drawnLabel ?? '',
-  })
-  const rule =
-    (cause === 'scale' || cause === 'surplus') &&
-    scaleDownRuleText(context, context.scan.taskLog(task).workload, firstEvent.ordinal)
-  if (rule) return { ...withDetail(reason), caption: phrases.caption(texts.caption.headline, rule) }
-  const showsProgress = cause === 'upgrade' && running > 0
-  if (!showsProgress) return withDetail(reason)
-  // The label shows the upgrade's progress, so the reason moves to the caption.
-  return {
-    ...withDetail(phrases.t('remark.replaced', { running, wanted })),
-    caption: phrases.caption(texts.caption.headline, phrases.sentence(reason), ...texts.caption.sentences),
-  }
 }
 
 function acceptRow(context: RowContext<'accept'>): RowTexts {

@@ -7,7 +7,7 @@
  * nothing for a null chapter. `ordinal` is the index of the trace record with the change.
  */
 import { baseComponentOf } from '#model/roles.ts'
-import { registrationAt } from '../../why/registrations.ts'
+import { hasOtherRegistration, registrationAt } from '../../why/registrations.ts'
 import { type StateChange, stateChangeAt } from '../../history/records.ts'
 import { openDepartureChapter, addEventToChapter } from './cluster.ts'
 import type { ClusterEventKind } from './eventKinds.ts'
@@ -44,8 +44,9 @@ export function scanMasterView(scan: Scan, ordinal: number): void {
   if (memberKind === 'framework') scanFrameworkState(scan, ordinal, scan.history.frameworkIdOfName(name), change)
 }
 
-function scanAgentState(scan: Scan, ordinal: number, agent: string, { oldState, newState }: StateChange): void {
-  const kind = EVENT_BY_AGENT_STATE[newState]
+function scanAgentState(scan: Scan, ordinal: number, agent: string, change: StateChange): void {
+  const { oldState, newState } = change
+  const kind = agentEventKind(scan, ordinal, agent, change)
   const isFirstRegistration = oldState === 'registering' || oldState === 'unknown'
   if (oldState === 'registering' && isConnected(newState)) scanNewAgentId(scan, ordinal, agent)
   if (kind === undefined || isFirstRegistration) return
@@ -62,6 +63,14 @@ function scanAgentState(scan: Scan, ordinal: number, agent: string, { oldState, 
     // The agent may return as deactivated or draining, but we only show that it is back.
     addEventToChapter(scan, causeChapter, { ordinal, kind: 'agentBack', subject: agent })
   }
+}
+
+/** An agent that returns without its id has two state machines in the master, until the former one leaves. */
+function agentEventKind(scan: Scan, ordinal: number, agent: string, { machine, newState }: StateChange) {
+  const kind = EVENT_BY_AGENT_STATE[newState]
+  if (kind !== 'agentUnreachable' && kind !== 'agentRemoved') return kind
+  if (!hasOtherRegistration(scan.trace, agent, machine, ordinal)) return kind
+  return kind === 'agentRemoved' ? 'formerIdRemoved' : 'formerIdUnreachable'
 }
 
 /** A first registration after a repair means that the agent has lost its id. */

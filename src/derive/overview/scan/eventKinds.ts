@@ -119,6 +119,9 @@ const CLUSTER_EVENTS = {
   agentUnreachable: { isTrouble: true },
   agentGone: { isTrouble: true },
   agentRemoved: {},
+  /** The same for the id that an agent had before it registered anew. */
+  formerIdUnreachable: {},
+  formerIdRemoved: {},
   agentBack: { onRepeat: 'merge' },
   /** An agent comes back without its id. */
   agentNew: {},

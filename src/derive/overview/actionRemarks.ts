@@ -1,0 +1,35 @@
+/** The general remark about an action (text keys `about.ACTION`), for its row, its chapter and the detailed views. */
+import { canonicalPath } from '#model/marathon/ids.ts'
+import { fieldOf } from '#base/json.ts'
+import { historyOf } from '../history/history.ts'
+import { stepAt } from '../history/steps.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import { registrationAt } from '../why/registrations.ts'
+import type { Phrases } from './phrases.ts'
+import type { ActionBody } from './scan/types.ts'
+
+type Run = Pick<TraceMoment, 'trace' | 'scenario'>
+
+/** Empty if the action at this record has no remark, or the remark does not hold for the cluster as it was then. */
+export function actionRemark(run: Run, phrases: Phrases, ordinal: number): string {
+  const action = run.trace.body(ordinal) as ActionBody
+  if (action.do === 'powerOff') return powerOffRemark(run, phrases, String(action['agent']), ordinal)
+  if (action.do === 'submitApp' && !schedulesInstances(run, action, ordinal)) return ''
+  return phrases.tOrEmpty(`about.${action.do}`, { scheduler: phrases.framework(String(action['framework'] ?? '')) })
+}
+
+/** Only a master with which the agent is registered pings it. */
+function powerOffRemark(run: Run, phrases: Phrases, agent: string, ordinal: number): string {
+  const time = phrases.duration(run.scenario.master.agentReregisterTimeoutMs)
+  if (stepAt(historyOf(run).component('master')?.steps ?? [], ordinal)?.down)
+    return phrases.t('powerOff.noMaster', { time })
+  const state = registrationAt(run.trace, 'agent', agent, ordinal)?.lastChange.state
+  if (state === 'recovered') return phrases.t('tell.agentMissed', { time })
+  return phrases.t(state?.startsWith('registered.connected') ? 'about.powerOff' : 'powerOff.unwatched')
+}
+
+function schedulesInstances(run: Run, { app, framework }: ActionBody, ordinal: number): boolean {
+  const existing = historyOf(run).workload(canonicalPath(String(fieldOf(app, 'id'))), String(framework))
+  const presence = stepAt(existing?.counts ?? [], ordinal)?.presence ?? 'gone'
+  return presence === 'gone' && fieldOf(app, 'instances') !== 0
+}

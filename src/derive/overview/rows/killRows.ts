@@ -1,0 +1,93 @@
+/**
+ * Writes the texts for the rows of the Overview in which a scheduler asks to kill tasks: why it does, and what became of
+ * the request if it never reaches an executor. An ordinal is the index of a trace record.
+ */
+import { stepAt } from '../../history/steps.ts'
+import type { EndCause, Task } from '../../history/types.ts'
+import { ordinalsUntil } from '../context.ts'
+import { countsAt, endCauseOf, taskStepAt } from '../facts.ts'
+import type { ChapterEvent } from '../scan/types.ts'
+import { lastEventOf } from './plan.ts'
+import { type RowContext, type RowTexts, rowTexts } from './rowTexts.ts'
+import { scaleDownRuleText } from './rules.ts'
+import { partOfApp, taskTextParams } from './taskRows.ts'
+
+/** An agent without any task of the framework does not even answer. Source: slave.cpp, killTask. */
+function isIgnoredByAgent({ scan, cursor }: RowContext, { task, messages }: ChapterEvent): boolean {
+  const lastHop = ordinalsUntil(messages, cursor).at(-1)
+  if (!task || lastHop === undefined || scan.receiverOf(lastHop) !== task.agent) return false
+  if (scan.deliveryAt(lastHop, cursor) !== 'arrived') return false
+  const arrival = scan.arrivalOrLoss(lastHop)
+  const isKnownToAgent = task.records.some((record) => record <= arrival && scan.trace.seenBy(record) === 'agent')
+  return !isKnownToAgent && scan.causes.causeOf(arrival + 1) !== arrival
+}
+
+const isIgnored = (context: RowContext): boolean => context.plan.events.every((one) => isIgnoredByAgent(context, one))
+
+function killExplanation({ phrases, scan, firstEvent: { ordinal } }: RowContext, task: Task): string {
+  const hasExecutor = task.records.some((record) => record <= ordinal && scan.trace.seenBy(record) === 'executor')
+  if (!taskStepAt(task, ordinal)) return phrases.t('tell.kill.unknown')
+  if (!hasExecutor && task.acceptOrdinal >= 0) return phrases.t('tell.kill.unstarted')
+  const isRestored = stepAt(task.workload.versions, ordinal)?.restores === task.version
+  return phrases.t(isRestored && endCauseOf(task, ordinal) === 'upgrade' ? 'tell.rollback' : 'tell.kill')
+}
+
+/** Empty if the cause is unknown. `killed` says no more than the label does. */
+function reasonText({ phrases }: RowContext, cause: EndCause | null): string {
+  if (cause === null || cause === 'killed') return ''
+  return phrases.t(cause === 'overdue' ? 'kill.overdue' : `end.${cause}`)
+}
+
+/** Whether the kills have reached an agent, or may yet. */
+function isGettingThrough({ scan, plan, cursor }: RowContext): boolean {
+  return plan.events.every(({ messages }) => {
+    const hops = ordinalsUntil(messages, cursor)
+    const last = hops.at(-1) as number
+    const fate = scan.deliveryAt(last, cursor)
+    return fate === 'sent' || (fate === 'arrived' && scan.receiverOf(last) !== 'master')
+  })
+}
+
+/** A kill with its reason; in an upgrade, with the number of new instances that run. */
+export function killRow(context: RowContext): RowTexts {
+  const { phrases, scan, firstEvent, plan } = context
+  const task = firstEvent.task as Task
+  const { workload } = scan.taskLog(task)
+  const cause = endCauseOf(task, firstEvent.ordinal)
+  const reason = reasonText(context, cause)
+  const part = partOfApp(context)
+  const params = { ...taskTextParams(context), ...(part && { who: part }) }
+  const texts = rowTexts(phrases, 'kill', params)
+  // In an upgrade, the label says "old" instead.
+  const drawn = part && cause !== 'upgrade' ? phrases.t('short.kill', { what: part }) : (texts.drawnLabel as string)
+  const ignored = isIgnored(context)
+  const headline = ignored || !isGettingThrough(context) ? phrases.t('head.kill.asked', params) : texts.caption.headline
+  const rowWith = (detail: string, ...sentences: readonly string[]): RowTexts => ({
+    label: phrases.withDetail(texts.label, detail),
+    drawnLabel: phrases.withDetail(drawn, detail),
+    shortLabel: texts.drawnLabel ?? '',
+    caption: phrases.caption(headline, ...sentences),
+  })
+  if (ignored) {
+    const outcome = phrases.t('kill.ignored', params)
+    const row = rowWith(
+      [reason, outcome].filter(Boolean).join(phrases.t('semicolon')),
+      reason && phrases.sentence(reason),
+      phrases.t('tell.kill.ignored', params),
+    )
+    return { ...row, drawnLabel: phrases.withDetail(phrases.t('short.kill.asked', params), outcome), isTrouble: true }
+  }
+  const rule = (cause === 'scale' || cause === 'surplus') && scaleDownRuleText(context, workload, firstEvent.ordinal)
+  const explanation = rule || killExplanation(context, task)
+  const { running = 0, wanted = 0 } = countsAt(workload, lastEventOf(plan).ordinal) ?? {}
+  if (cause !== 'upgrade' || running === 0) return rowWith(reason, explanation)
+  // The label shows the upgrade's progress, so the reason moves to the caption.
+  return rowWith(phrases.t('remark.replaced', { running, wanted }), phrases.sentence(reason), explanation)
+}
+
+export function killAgainRow(context: RowContext): RowTexts {
+  const { phrases } = context
+  const params = taskTextParams(context)
+  const ignored = isIgnored(context) && phrases.t('tell.kill.ignored', params)
+  return rowTexts(phrases, 'killAgain', params, [phrases.t('tell.killAgain', params), ignored])
+}

@@ -1,0 +1,44 @@
+/** Counts the lost messages of a row of the Overview, and corrects its caption, which assumes that they arrive. */
+import type { Caption, OverviewRow } from '../chapter.ts'
+import { ordinalsUntil, unique } from '../context.ts'
+import { type EventKind, isKind } from '../scan/eventKinds.ts'
+import type { RowContext } from './rowTexts.ts'
+
+/** Their headlines say what the sender does or what has happened on a host, which holds whether or not that arrives. */
+const HEADLINE_OF_SENDER: readonly EventKind[] = [
+  'action',
+  'offer',
+  'accept',
+  'decline',
+  'launch',
+  'status',
+  'resend',
+  'kill',
+  'killAgain',
+  'revive',
+  'reregister',
+]
+
+/** Undefined unless only some of the row's messages are lost. A message that travels in several hops counts once. */
+export function partialLossOf({ scan, plan, cursor }: RowContext): OverviewRow['partialLoss'] {
+  const messages = unique(plan.events.flatMap((event) => ordinalsUntil(event.messages, cursor)))
+  const count = messages.filter((sent) => scan.deliveryAt(sent, cursor) === 'lost').length
+  const hasHops =
+    plan.events.some(({ update }) => update) ||
+    isKind(plan.kind, 'kill', 'killAgain', 'reloadCommand', 'restartCommand')
+  const total = hasHops ? new Set(plan.events.map((event) => event.messages[0])).size : messages.length
+  return count > 0 && count < total ? { count, total } : undefined
+}
+
+export function captionWithLoss(context: RowContext, caption: Caption, loss: OverviewRow['partialLoss']): Caption {
+  const { phrases, kind } = context
+  const alreadyTellsOfLoss = isKind(kind, 'lost', 'ping', 'probe', 'readinessProbe')
+  if (alreadyTellsOfLoss) return caption
+  const sentence = loss ? phrases.t('tell.partlyLost', loss) : phrases.t('tell.neverArrives')
+  const headline = isKind(kind, ...HEADLINE_OF_SENDER)
+    ? caption.headline
+    : phrases.t(loss ? 'head.partlyLost' : 'head.lost')
+  // A status update's sentences say how its task ended, or that it is repeated. Others describe the effect of arriving.
+  const stillHolds = loss || isKind(kind, 'status', 'resend', 'killAgain')
+  return { headline, sentences: [sentence, ...(stillHolds ? caption.sentences : [])] }
+}

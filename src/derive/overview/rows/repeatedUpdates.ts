@@ -1,0 +1,56 @@
+/**
+ * Writes the row of a status update that an agent sends again. It does so for two reasons: its retry timer fires because
+ * no acknowledgement came, or it hears of a master or a scheduler, and at once repeats all unacknowledged updates.
+ * Source: task_status_update_manager.cpp, timeout and resume.
+ */
+import { LAUNCH_STEP } from '../launchStep.ts'
+import type { Scan } from '../scan/scan.ts'
+import type { ChapterEvent } from '../scan/types.ts'
+import { type RowContext, rowTexts, type RowTexts } from './rowTexts.ts'
+import { taskTextParams } from './taskRows.ts'
+
+/** A copy that follows its original within this time has crossed the acknowledgement on its way. */
+const CROSSING_MS = 1000
+const MAX_SAMPLED_UPDATES = 20
+const ACKNOWLEDGEMENT = /^(?:ACKNOWLEDGE|StatusUpdateAcknowledgementMessage)$/
+
+export function resendRow(context: RowContext): RowTexts {
+  const { phrases, scan, firstEvent, plan, cursor } = context
+  const key = isRetry(scan, firstEvent.ordinal) ? 'tell.resend' : 'tell.resend.resumed'
+  const isRedundant =
+    plan.folded.length === 0 &&
+    plan.events.slice(0, MAX_SAMPLED_UPDATES).every((event) => hasCrossedAcknowledgement(scan, event, cursor))
+  return {
+    ...rowTexts(phrases, 'resend', taskTextParams(context), [phrases.t(key)]),
+    isRedundant,
+    dependsOnLaterEvents: true,
+  }
+}
+
+function isRetry({ trace, causes }: Scan, sent: number): boolean {
+  let origin = causes.causeOf(sent)
+  while (origin >= 0 && trace.nameAt(origin) === 'forward') origin = causes.causeOf(origin)
+  return origin >= 0 && trace.typeOf(origin) === 'timer'
+}
+
+/** Whether the original had only just left, and both it and its acknowledgement have arrived by the cursor. */
+function hasCrossedAcknowledgement(scan: Scan, { ordinal, task, update }: ChapterEvent, cursor: number): boolean {
+  const { trace } = scan
+  const isToMaster = (sent: number): boolean => trace.stepOf(sent) === LAUNCH_STEP.updateToMaster
+  const original =
+    task &&
+    scan.taskLog(task).updates.find(({ state, messages }) => state === update?.state && messages.some(isToMaster))
+  const sent = original?.messages.find(isToMaster)
+  if (sent === undefined || sent >= ordinal || scan.timeOf(ordinal) - scan.timeOf(sent) > CROSSING_MS) return false
+  if (!scan.reachesScheduler(original?.messages ?? [], cursor)) return false
+  const uuid = trace.bodyString(sent, 'uuid')
+  const untilMs = scan.timeOf(sent) + CROSSING_MS
+  for (let i = sent; i <= cursor && scan.timeOf(i) <= untilMs; i += 1) {
+    const isItsAcknowledgement =
+      trace.typeOf(i) === 'sent' && ACKNOWLEDGEMENT.test(trace.nameAt(i)) && trace.bodyString(i, 'uuid') === uuid
+    if (!isItsAcknowledgement) continue
+    if (scan.deliveryAt(i, cursor) !== 'arrived') return false
+    if (scan.receiverOf(i) === task?.agent) return true
+  }
+  return false
+}
