@@ -101,6 +101,22 @@ test.describe('without motion', () => {
     expect(JSON.parse(json)).toMatchObject({ id: '/shop', mem: 3072, instances: 5 })
   })
 
+  test('in a low window the fields scroll, and Submit app stays in view', async ({ page, mesoscope }) => {
+    const overview = new Overview(mesoscope)
+    for (const [width, height] of [
+      [1366, 520],
+      [664, 390],
+    ]) {
+      await page.setViewportSize({ width, height })
+      await overview.open()
+      await overview.openForm()
+      await overview.formButton('example.big').click()
+      await expect(overview.formButton('submit')).toBeInViewport({ ratio: 1 })
+      await overview.form.getByRole('checkbox').check()
+      await expect(overview.formButton('submit')).toBeInViewport({ ratio: 1 })
+    }
+  })
+
   test('a row selects its message, and a detailed depth opens at the same moment', async ({ page, mesoscope }) => {
     const overview = new Overview(mesoscope)
     await overview.open()

@@ -20,8 +20,9 @@ test.describe('on a phone', () => {
   test('an app is submitted @smoke', async ({ mesoscope, page }) => {
     await mesoscope.open()
     await mesoscope.button('act.app').click()
-    await mesoscope.dialog.getByRole('button', { name: 'plain', exact: true }).click()
-    expect(JSON.stringify((await mesoscope.state()).scenario)).toContain('/hello')
+    await mesoscope.dialog.getByRole('button', { name: 'Docker', exact: true }).click()
+    await mesoscope.dialog.getByRole('button', { name: 'Submit app' }).click()
+    expect(JSON.stringify((await mesoscope.state()).scenario)).toMatch(/nginx.*healthChecks/)
     await expect(page.getByRole('contentinfo')).toBeVisible()
   })
 })

@@ -48,7 +48,7 @@ export class Overview {
     return this.mesoscope.page.getByRole('region', { name }).or(this.mesoscope.page.getByRole('dialog', { name }))
   }
 
-  field(name: 'name' | 'cpus' | 'mem' | 'instances'): Locator {
+  field(name: 'name' | 'image' | 'cpus' | 'mem' | 'instances'): Locator {
     return this.form.getByRole('textbox', { name: this.formWord(name) })
   }
 
@@ -73,11 +73,12 @@ export class Overview {
     return this.caption.getByRole('group').getByRole('button', { name })
   }
 
-  /** Submits an example and plays it quickly to its outcome. */
+  /** Fills in an example, submits it and plays it quickly to its outcome. */
   async example(name: 'plain' | 'docker' | 'big' | 'crash'): Promise<void> {
     await this.mesoscope.setSpeed('16×')
     await this.openForm()
     await this.formButton(`example.${name}`).click()
+    await this.formButton('submit').click()
     await this.paused()
   }
 }

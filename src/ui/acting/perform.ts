@@ -9,6 +9,7 @@ import type { Words } from '#content/locales/words.ts'
 import { refusalOfAction, RESPONDS_WITHIN_MS } from '#derive/actionRefusal.ts'
 import { isSilentFault, TRAITS } from '#model/actions/traits.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Action, ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '#store/app.ts'
 import { waitForRecords } from '#store/session/waitForRecords.ts'
@@ -17,17 +18,30 @@ import { afterSettling } from '#store/playback/settling.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { showColumnTab } from '#store/session/sidePanels.ts'
+import { withActionAfter } from '#store/session/userEdits.ts'
 import { focusResultAfterDialog } from '../widgets/focus.ts'
 import { isPhone } from '../widgets/media.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
 import { actionLabel } from './actionLabel.ts'
 import { branchNameFromAction } from './branchName.ts'
 
+/** A further change of the scenario that belongs to an action, and is undone with it. Not for a live cluster. */
+type Prepare = (document: ScenarioDocument) => ScenarioDocument
+
 /** Returns the errors if the scenario cannot contain the action. If the cluster refuses it later, a notice says why. */
-export function performOrReturnErrors(app: App, words: Words, draft: ActionDraft): readonly ParseIssue[] {
+export function performOrReturnErrors(
+  app: App,
+  words: Words,
+  draft: ActionDraft,
+  prepare?: Prepare,
+): readonly ParseIssue[] {
   let errors: readonly ParseIssue[] = []
   const act = (atMs: number): boolean => {
-    errors = app.intents.act(draft as Omit<Action, 'atMs'>, branchNameFromAction(words, draft), unnoticedMs(app, draft))
+    const [action, name] = [draft as Omit<Action, 'atMs'>, branchNameFromAction(words, draft)]
+    const { document } = currentBranch(app.store.getState())
+    errors = prepare
+      ? app.intents.edit(withActionAfter(prepare(document), action, atMs - 1), name)
+      : app.intents.act(action, name, unnoticedMs(app, draft))
     if (errors.length === 0) followAction(app, words, draft, atMs)
     return errors.length === 0
   }
@@ -54,8 +68,8 @@ function followAction(app: App, words: Words, draft: ActionDraft, atMs: number):
 }
 
 /** Returns false if the scenario cannot contain the action; a notice then says why. */
-export function performUserAction(app: App, words: Words, draft: ActionDraft): boolean {
-  const errors = performOrReturnErrors(app, words, draft)
+export function performUserAction(app: App, words: Words, draft: ActionDraft, prepare?: Prepare): boolean {
+  const errors = performOrReturnErrors(app, words, draft, prepare)
   if (errors.length === 0) return true
   const why = words.series(errors.map((error) => translatedError(words, error)))
   const params = { action: actionLabel(words, draft), why }

@@ -40,7 +40,6 @@ export default {
   'did.ranges': '{name} now has other {resource}.',
   'did.attributes': '{name} now has {attributes} from its start.',
   'did.noAttributes': '{name} now has no attributes.',
-  'did.racks': 'The agents are now in racks a and b from the start.',
   'did.remove': 'The run was replayed without {name}.',
   'did.delete': 'The run was replayed without “{action}”.',
   'did.move': '“{action}” now happens at {s} s.',

@@ -9,6 +9,7 @@ export default {
   path: 'Start the path with /, as in /health.',
   other: 'Marathon does not accept this value: change it or leave it empty.',
   sendAnyway: 'Submit anyway',
+  moreWarnings: { one: '1 more warning', other: '{count} more warnings' },
   drafted: 'Your draft was restored.',
   afresh: 'Start over',
   'submit.title': 'Submit an app',

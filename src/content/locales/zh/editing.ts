@@ -39,7 +39,6 @@ export default {
   'did.ranges': '{name} 的 {resource} 已修改。',
   'did.attributes': '{name} 现在从启动起就带有 {attributes}。',
   'did.noAttributes': '{name} 现在没有属性。',
-  'did.racks': '代理节点现在从启动起就分属机架 a 和 b。',
   'did.remove': '已去掉 {name} 并重新运行。',
   'did.delete': '已去掉“{action}”并重新运行。',
   'did.move': '“{action}”现在发生在 {s} 秒。',

@@ -8,6 +8,7 @@ export default {
   path: '路径以 / 开头，例如 /health。',
   other: 'Marathon 不接受此值：请修改或留空。',
   sendAnyway: '仍然提交',
+  moreWarnings: '还有 {count} 条警告',
   drafted: '这是你上次留下的草稿。',
   afresh: '重新开始',
   'submit.title': '提交应用',

@@ -1,7 +1,11 @@
 /** Forecasts how many instances of an unsubmitted app would fit. If not all, says why and offers to add an agent. */
+import { type AgentSnapshot, agentsStartedBy, siteOf } from '#derive/why/agentSnapshots.ts'
 import { type Forecast, forecast, forecastCandidates } from '#derive/why/forecast.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { appJson } from '#model/marathon/write.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import { withTwoRacks } from '#model/scenario/racks.ts'
 import { currentBranch, runAt } from '#store/session/session.ts'
 import { type ReactNode, useMemo } from 'react'
 import { performUserAction } from '../../../acting/perform.ts'
@@ -13,8 +17,16 @@ import { useActionCursor } from '../../../widgets/moment.ts'
 import { fixText, whyText } from '../../explain/why/displayText.ts'
 import styles from './submit.module.css'
 
-/** Forecast for an app at the cursor; null if Marathon refuses it anyway. */
-export function useForecast(app: App | null, framework: string): Forecast | null {
+/** The agents as they will be in two racks. */
+function inTwoRacks(candidates: readonly AgentSnapshot[], document: ScenarioDocument, at: number) {
+  const parsed = parseScenario(withTwoRacks(document))
+  if (!parsed.ok) return candidates
+  const sites = new Map(agentsStartedBy({ scenario: parsed.value, at }).map((spec) => [spec.id, siteOf(spec)]))
+  return candidates.map((one) => ({ ...one, site: sites.get(one.agent) ?? one.site }))
+}
+
+/** Forecast for an app at the cursor; null if Marathon refuses it anyway. `addsRacks`: its submission adds racks. */
+export function useForecast(app: App | null, framework: string, addsRacks: boolean): Forecast | null {
   const { store } = useApp()
   const shownCursor = useActionCursor()
   const cursor = useEditedAction()?.session.cursor ?? shownCursor
@@ -22,13 +34,21 @@ export function useForecast(app: App | null, framework: string): Forecast | null
   const clusterAtCursor = useMemo(() => {
     const { document } = currentBranch(store.getState())
     const moment = runAt(store.getState(), cursor)
-    return { moment, document, candidates: forecastCandidates(moment, framework), revision }
-  }, [store, cursor, revision, framework])
+    const candidates = forecastCandidates(moment, framework)
+    return {
+      moment,
+      document,
+      candidates: addsRacks ? inTwoRacks(candidates, document, moment.at) : candidates,
+      revision,
+    }
+  }, [store, cursor, revision, framework, addsRacks])
   return useMemo(() => {
     if (app === null) return null
     const request = { framework, app: appJson(app), candidates: clusterAtCursor.candidates }
-    return forecast(clusterAtCursor.moment, request, clusterAtCursor.document)
-  }, [app, framework, clusterAtCursor])
+    const result = forecast(clusterAtCursor.moment, request, clusterAtCursor.document)
+    // These two are worked out from the scenario, which has no racks yet.
+    return result && addsRacks ? { ...result, causeOfRest: result.cause, newAgent: null } : result
+  }, [app, framework, clusterAtCursor, addsRacks])
 }
 
 /** Note that the app would wait, with the reason and a solution. */
@@ -37,7 +57,6 @@ export function NoCapacity({ prediction, framework }: { prediction: Forecast; fr
   const words = useWords('why')
   const { fit, fitAtBest, wanted, cause: whyNothingFits, causeOfRest: unplacedReason, newAgent } = prediction
   const isEditing = useEditedAction() !== null // An agent that is added now would come too late.
-  if (fit >= wanted) return null
   const why = unplacedReason ? whyText(words, unplacedReason.why, unplacedReason.facts, framework) : ''
   // With constraints, the number that fits can depend on the order of the offers; then a range is shown.
   const partialFitSentences = [

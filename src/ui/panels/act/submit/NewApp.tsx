@@ -1,10 +1,11 @@
-/** The short form for a new app: five fields, a forecast of whether it fits, and one-click examples. */
+/** The short form for a new app: examples that fill it in, its fields, and a forecast of whether it fits. */
 import type { Words } from '#content/locales/words.ts'
 import { type FormEvent, type MouseEvent, type ReactNode, useEffect, useId, useRef } from 'react'
 import { useEditedAction } from '../../../editing/editedAction.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { useRefocusOnRemoval } from '../../../widgets/focus.ts'
+import { CheckField } from '../../../widgets/Field.tsx'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { frameworkName } from '../../../widgets/names.ts'
 import { Stepper } from '../../../widgets/Stepper.tsx'
@@ -41,10 +42,61 @@ function ForecastOrError({ form, id }: { form: NewAppForm; id: string }): ReactN
   )
 }
 
-/** A double click's second click would submit another app, so this cancels it. Returns whether it did. */
-function ignoreSecondClick(event: MouseEvent): boolean {
+/** A double click's second click would submit another app, so this cancels it. */
+function ignoreSecondClick(event: MouseEvent): void {
   if (event.detail > 1) event.preventDefault()
-  return event.detail > 1
+}
+
+function Examples({ form }: { form: NewAppForm }): ReactNode {
+  const { t } = useWords('newApp')
+  return (
+    <>
+      <fieldset className={styles.examples} aria-label={t('examples')}>
+        {APP_EXAMPLES.map((example) => (
+          <Button key={example} aria-pressed={example === form.example} onClick={() => form.chooseExample(example)}>
+            {t(`example.${example}`)}
+          </Button>
+        ))}
+      </fieldset>
+      {form.example === 'crash' ? <p>{t('example.crash.note')}</p> : null}
+    </>
+  )
+}
+
+function Fields({ form, messageId }: { form: NewAppForm; messageId: string }): ReactNode {
+  const { t } = useWords('newApp')
+  const { fields, change, error } = form
+  const hasTypedUnit = /[a-z]/i.test(fields.mem)
+  const fieldProps = (field: Amount | 'name' | 'image') => ({
+    label: t(field),
+    value: fields[field],
+    'aria-invalid': error?.field === field,
+    'aria-describedby': error?.field === field ? messageId : undefined,
+  })
+  const step = (field: Amount, by: 1 | -1) => change({ [field]: stepAmountField(field, fields[field], by) })
+  return (
+    <>
+      <Stepper {...fieldProps('name')} onChange={(name) => change({ name, isNamed: true })} />
+      <Stepper {...fieldProps('image')} placeholder={t('image.none')} onChange={(image) => change({ image })} />
+      {AMOUNTS.map((field) => (
+        <Stepper
+          key={field}
+          {...fieldProps(field)}
+          onChange={(next) => change({ [field]: next })}
+          steps={{ less: t(`less.${field}`), more: t(`more.${field}`), onStep: (by) => step(field, by) }}
+          unit={field === 'mem' && !hasTypedUnit ? t('unit') : undefined}
+        />
+      ))}
+      <SpreadField form={form} />
+      <div className={styles.check}>
+        <CheckField
+          label={t('healthCheck')}
+          checked={fields.hasHealthCheck}
+          onChange={(hasHealthCheck) => change({ hasHealthCheck })}
+        />
+      </div>
+    </>
+  )
 }
 
 export function ShortForm(): ReactNode {
@@ -52,32 +104,17 @@ export function ShortForm(): ReactNode {
   const form = useNewApp()
   const edited = useEditedAction()
   const messageId = useId()
-  const hasTypedUnit = /[a-z]/i.test(form.fields.mem)
-  const fieldProps = (field: Amount | 'name') => ({
-    label: t(field),
-    value: form.fields[field],
-    'aria-invalid': form.error?.field === field,
-    'aria-describedby': form.error?.field === field ? messageId : undefined,
-  })
-  const step = (field: Amount, by: 1 | -1) => form.change({ [field]: stepAmountField(field, form.fields[field], by) })
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
     if (form.error) event.currentTarget.querySelector<HTMLElement>('[aria-invalid=true]')?.focus()
     else form.submit()
   }
   return (
-    <form className={styles.form} onSubmit={submit} noValidate>
-      <Stepper {...fieldProps('name')} onChange={(name) => form.change({ name, isNamed: true })} />
-      {AMOUNTS.map((field) => (
-        <Stepper
-          key={field}
-          {...fieldProps(field)}
-          onChange={(next) => form.change({ [field]: next })}
-          steps={{ less: t(`less.${field}`), more: t(`more.${field}`), onStep: (by) => step(field, by) }}
-          unit={field === 'mem' && !hasTypedUnit ? t('unit') : undefined}
-        />
-      ))}
-      <SpreadField form={form} />
+    <form className={styles.form} onSubmit={submit} noValidate data-scrolls-itself>
+      <div className={styles.fields}>
+        {edited ? null : <Examples form={form} />}
+        <Fields form={form} messageId={messageId} />
+      </div>
       <ForecastOrError form={form} id={messageId} />
       <div className={styles.buttons}>
         <Button variant="primary" type="submit" data-first onClick={ignoreSecondClick}>
@@ -85,21 +122,6 @@ export function ShortForm(): ReactNode {
         </Button>
         <Button onClick={form.openFullDialog}>{t('more')}</Button>
       </div>
-      {edited ? null : (
-        <p className={styles.examples}>
-          {t('try')}
-          {APP_EXAMPLES.map((example) => (
-            <Button
-              key={example}
-              variant="link"
-              title={t('example', { name: t(`example.${example}`) })}
-              onClick={(event) => ignoreSecondClick(event) || form.submitExample(example)}
-            >
-              {t(`example.${example}`)}
-            </Button>
-          ))}
-        </p>
-      )}
     </form>
   )
 }

@@ -1,5 +1,6 @@
 /** The problems of an app document in the submit dialog: errors by line with their corrections, and warnings. */
 import { warningText } from '#content/locales/warningText.ts'
+import type { Forecast } from '#derive/why/forecast.ts'
 import { settingsToAccept } from '#model/import/neededSettings.ts'
 import { isRepairable, validateAppsText, withoutWrongQuotes, type AppError } from '#model/import/validateApps.ts'
 import { fillPlaceholders, findJsonDeviations, repairJson, placeholderNames } from '#model/import/jsonDeviations.ts'
@@ -24,6 +25,7 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords, useBranch } from '../../../widgets/context.ts'
 import { ErrorList, FieldRow, TextField } from '../../../widgets/Field.tsx'
 import { Icon } from '../../../widgets/Icon.tsx'
+import { NoCapacity } from './Capacity.tsx'
 import styles from './submit.module.css'
 import type { AppDraft } from './useAppDraft.ts'
 
@@ -96,18 +98,14 @@ export function Corrections({ draft, listsErrors }: { draft: AppDraft; listsErro
 }
 
 /** Warns of settings that Marathon accepts but that are probably mistakes, and of Marathon bugs that affect the app. */
-export function Warnings({
-  draft: { text: source, parsed, response, cluster, framework },
-}: {
-  readonly draft: AppDraft
-}): ReactNode {
+function useWarningTexts({ text: source, parsed, response, cluster, framework }: AppDraft): readonly string[] {
   const words = useWords('import')
   const { t } = words
   const scenario = useBranch((branch) => branch.scenario)
   const document = useBranch((branch) => branch.document)
   // `doc` is the app as typed; `app` is what Marathon would store.
   const [doc, app] = [parsed.doc, response.app]
-  if (!doc || !app) return null
+  if (!doc || !app) return []
   const finalHostnames = hostnamesAt(scenario, /* atMs */ Infinity)
   const warnings = [
     ...repeatedKeyWarnings(source),
@@ -123,16 +121,33 @@ export function Warnings({
     ),
     ...releaseBugs(app).map((bug) => t(`release.${bug}`)),
   ]
-  if (texts.length === 0) return null
+  return [...new Set(texts)]
+}
+
+/** Shows the first warning, and collapses the others. That the app would wait comes first. */
+export function Warnings({ draft, forecast }: { draft: AppDraft; forecast: Forecast | null }): ReactNode {
+  const { t } = useWords('submit')
+  const wouldWait = forecast !== null && forecast.fit < forecast.wanted
+  const lines = useWarningTexts(draft).map((text) => (
+    <p key={text}>
+      <Icon name="warning" />
+      {text}
+    </p>
+  ))
+  const [first, ...others] = wouldWait
+    ? [<NoCapacity key="" prediction={forecast} framework={draft.framework} />, ...lines]
+    : lines
+  if (!first) return null
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
     <div className={styles.warnings} tabIndex={0}>
-      {[...new Set(texts)].map((text) => (
-        <p key={text}>
-          <Icon name="warning" />
-          {text}
-        </p>
-      ))}
+      {first}
+      {others.length > 0 ? (
+        <details>
+          <summary>{t('moreWarnings', { count: others.length })}</summary>
+          {others}
+        </details>
+      ) : null}
     </div>
   )
 }

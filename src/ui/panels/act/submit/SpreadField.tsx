@@ -1,34 +1,16 @@
-/** The short form's Balance list. In a cluster without racks, it offers to create two. */
-import { RACK, withTwoRacks } from '#model/scenario/racks.ts'
+/** The short form's Balance list. In a cluster without racks, it offers to create two when the app is submitted. */
+import { RACK } from '#model/scenario/racks.ts'
 import { type ReactNode, useId } from 'react'
-import { applyEdit } from '../../../editing/applyEdit.ts'
-import { useEditedAction } from '../../../editing/editedAction.ts'
-import { useApp, useWords } from '../../../widgets/context.ts'
+import { useWords } from '../../../widgets/context.ts'
 import { useIsLive } from '../../../widgets/useIsLive.ts'
-import styles from './newApp.module.css'
+import { isRack } from './addedRacks.ts'
 import { HOSTNAME, ZONE } from './spread.ts'
 import type { NewAppForm } from './useNewApp.ts'
 
-const isRack = (field: string): boolean => /rack/i.test(field)
-
 export function SpreadField({ form }: { form: NewAppForm }): ReactNode {
-  const app = useApp()
-  const words = useWords('newApp')
-  const { t } = words
+  const { t } = useWords('newApp')
   const id = useId()
-  const isLive = useIsLive()
-  const edited = useEditedAction()
-  const lacksRacks = !isLive && form.agents.length > 1 && !form.spreadFields.some(isRack)
-  const canAddRacks =
-    lacksRacks && !edited && !form.agents.some(({ attributes }) => Object.keys(attributes).some(isRack))
-  const choose = (spread: string): void => {
-    const details =
-      canAddRacks && spread === RACK
-        ? applyEdit(app, words, { change: withTwoRacks, describe: (shown) => shown.t('did.racks') })
-        : []
-    if (details.length > 0) app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
-    else form.change({ spread })
-  }
+  const lacksRacks = !useIsLive() && form.agentCount > 1 && !form.spreadFields.some(isRack)
   const nameOf = (field: string): string => {
     if (field === HOSTNAME) return t('spread.agents')
     return field === ZONE ? t('spread.zones') : t('spread.attribute', { name: field })
@@ -36,7 +18,7 @@ export function SpreadField({ form }: { form: NewAppForm }): ReactNode {
   return (
     <>
       <label htmlFor={id}>{t('spread')}</label>
-      <select id={id} value={form.fields.spread} onChange={({ target }) => choose(target.value)}>
+      <select id={id} value={form.fields.spread} onChange={({ target }) => form.change({ spread: target.value })}>
         <option value="">{t('spread.none')}</option>
         {form.spreadFields.map((field) => (
           <option key={field} value={field}>
@@ -44,12 +26,13 @@ export function SpreadField({ form }: { form: NewAppForm }): ReactNode {
           </option>
         ))}
         {lacksRacks ? (
-          <option value={RACK} disabled={!canAddRacks}>
-            {t(canAddRacks ? 'spread.addRacks' : 'spread.noRacks')}
+          <option value={RACK} disabled={!form.offersRacks}>
+            {t(form.offersRacks ? 'spread.addRacks' : 'spread.noRacks')}
           </option>
         ) : null}
       </select>
-      {form.fields.spread ? <p className={styles.outlook}>{t('spread.note')}</p> : null}
+      {form.fields.spread ? <p>{t('spread.note')}</p> : null}
+      {form.addsRacks ? <p>{t('spread.racksOnSubmit')}</p> : null}
     </>
   )
 }

@@ -5,7 +5,6 @@ import { GALLERY_LINKS } from '#features/lessons/content/gallery/links.fixture.t
 import { descriptionOf, fill, renderInApp } from '../../../render.fixture.tsx'
 import { ScaleDialog } from '../scale/ScaleDialog.tsx'
 import { SubmitDialog } from './SubmitDialog.tsx'
-import { useNewApp } from './useNewApp.ts'
 
 const field = (name: string) => screen.getByRole<HTMLInputElement>('textbox', { name })
 const tab = (name: string) => screen.getByRole('tab', { name })
@@ -30,6 +29,15 @@ describe('the submit dialog', () => {
     expect(dialogText()).toMatch(/deletes port mappings.*has the id "\/db".*move it to the top level/)
   })
 
+  it('shows that the app would wait, and collapses the other warnings', async () => {
+    const { user } = await renderInApp(<SubmitDialog about={null} />, { link: '#/s/first-app?v=1&at=240' })
+    await user.click(tab('JSON'))
+    fill(field('JSON'), JSON.stringify({ id: '/big', cmd: 'x', cpus: 99, dependencies: ['/db'], memory: 64 }))
+    const collapsed = screen.getByText('2 more warnings').closest('details')!
+    expect([collapsed.open, collapsed.querySelectorAll('p').length]).toEqual([false, 2])
+    expect(collapsed.previousElementSibling!.textContent).toMatch(/would have to wait/)
+  })
+
   it('shows Marathon’s own error at the field, and can send the app all the same', async () => {
     const { user, work, branch } = await renderInApp(<SubmitDialog about={null} />, {
       link: '#/s/first-app?v=1&at=240',
@@ -47,7 +55,7 @@ describe('the submit dialog', () => {
 
   it('submits the example of a pod, and shows the errors of a pod with their lines', async () => {
     const { user, branch } = await renderInApp(<SubmitDialog about={null} />, { link: '#/s/first-app?v=1&at=240' })
-    await user.click(screen.getByRole('button', { name: 'pod' }))
+    await user.click(screen.getByRole('button', { name: 'Pod' }))
     const example = field('JSON').value
     fill(field('JSON'), example.replace('"sidecar"', '"web"'))
     expect(dialogText()).toMatch(/7: \/containers: container names must be unique/)
@@ -88,19 +96,6 @@ it('shows the whole definition for an update, and resets a key that was removed'
 })
 
 describe('an earlier draft', () => {
-  it('gives way to the short form’s values, unless the user has edited it', async () => {
-    const More = () => <button onClick={useNewApp().openFullDialog}>More</button>
-    const { app, user } = await renderInApp(<More />)
-    const draftAfterMore = async (form: string, text: string) => {
-      act(() => app.intents.setDraft(form, text))
-      await user.click(screen.getByText('More'))
-      return app.store.getState().drafts['submit']
-    }
-    expect(await draftAfterMore('newApp', '{"cpus":"2"}')).toContain('"cpus": 2')
-    expect(await draftAfterMore('newApp', '{"cpus":"3"}')).toContain('"cpus": 3')
-    expect(await draftAfterMore('submit', '{"id":"/mine"}')).toBe('{"id":"/mine"}')
-  })
-
   it('does not block the scale dialog when its app is gone', async () => {
     const { app } = await renderInApp(<ScaleDialog about={null} />, { link: '#/s/first-app?v=1&at=240' })
     act(() => app.intents.setDraft('scale ', '{"id":"/gone"}'))

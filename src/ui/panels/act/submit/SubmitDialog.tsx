@@ -2,6 +2,7 @@
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { isPodDocument } from '#model/marathon/podDocument.ts'
 import { importPlanStore } from '#store/links/importPlan.ts'
+import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type FormEvent, type ReactNode, useState } from 'react'
@@ -17,10 +18,10 @@ import { useActionMoment } from '../../../widgets/moment.ts'
 import { FitPicture } from '../../inspect/cluster/FitPicture.tsx'
 import { type AppJson, keysWithoutField } from './appForm.ts'
 import { AppFields } from './AppFields.tsx'
-import { toIndentedJson } from './documents.ts'
+import { takenNames, toIndentedJson } from './documents.ts'
 import { exampleAppDocument, EXAMPLES } from './examples.ts'
 import { Corrections, Warnings } from './Problems.tsx'
-import { NoCapacity, useForecast } from './Capacity.tsx'
+import { useForecast } from './Capacity.tsx'
 import { parseAppJson, WHOLE_APP } from './predictResponse.ts'
 import { type AppDraft, useAppDraft } from './useAppDraft.ts'
 import styles from './submit.module.css'
@@ -88,11 +89,14 @@ function Examples({ onChoose }: { readonly onChoose: (text: string) => void }): 
   const { t } = useWords('submit')
   const exampleName = useWords('newApp').t
   const scenario = useBranch((branch) => branch.scenario)
+  const page = useApp()
+  const choose = (name: (typeof EXAMPLES)[number]): void =>
+    onChoose(toIndentedJson(exampleAppDocument(name, scenario, takenNames(sessionForAction(page)))))
   return (
     <p className="flex-wrap secondary">
       {t('submit.example')}
       {EXAMPLES.map((name) => (
-        <Button key={name} variant="link" onClick={() => onChoose(toIndentedJson(exampleAppDocument(name, scenario)))}>
+        <Button key={name} variant="link" onClick={() => choose(name)}>
           {exampleName(`example.${name}`)}
         </Button>
       ))}
@@ -120,6 +124,7 @@ function TabContent({ draft, tab, showJson }: TabProps & { readonly tab: 'form' 
   return (
     <div className="stack">
       {isNew ? <Examples onChoose={onChoose} /> : null}
+      {draft.addsRacks ? <p className="muted">{words.with('newApp').t('spread.racksOnSubmit')}</p> : null}
       {isNew ? <Corrections draft={draft} listsErrors={listsErrors} /> : null}
       {tab === 'form' ? (
         <FormTab draft={draft} showJson={showJson} />
@@ -149,7 +154,7 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   const isRefused = !draft.isAccepted
   // An import opens a refused app here by saving it as a draft. The user typed nothing, so omit "draft restored".
   const isImported = importPlanStore.getState().refused.some((app) => app.text === text)
-  const forecast = useForecast(isNew ? response.app : null, framework)
+  const forecast = useForecast(isNew ? response.app : null, framework, draft.addsRacks)
   const moment = useActionMoment()
   const owner = { framework, app: response.app?.id ?? '' }
   const submit = (event: FormEvent<HTMLFormElement>): void => {
@@ -165,8 +170,7 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   const footer = (
     <>
       <Verdict draft={draft} />
-      <Warnings draft={draft} />
-      {forecast ? <NoCapacity prediction={forecast} framework={framework} /> : null}
+      <Warnings draft={draft} forecast={forecast} />
       {isRefused && parsed.doc !== null ? <Button onClick={draft.send}>{t('sendAnyway')}</Button> : null}
       <Button onClick={() => closeDialog(panels)}>{t('dialog.cancel')}</Button>
       <Button variant="primary" type="submit" form="submit-app" disabled={parsed.doc === null}>

@@ -1,12 +1,14 @@
 /** Example apps offered by the short form (NewApp.tsx) and the full dialog (SubmitDialog.tsx). */
+import { sameJson } from '#base/json.ts'
 import { scalarMilli } from '#model/resources.ts'
-import type { JsonDocument } from '#model/scenario/document.ts'
 import type { Scenario } from '#model/scenario/types.ts'
+import type { AppJson } from './appForm.ts'
+import { appFromShortForm, CRASH_COMMAND, DEFAULT_SHORT_FIELDS, proposedName, type ShortFields } from './shortForm.ts'
 
-/** The short form submits these with one click. */
 export const APP_EXAMPLES = ['plain', 'docker', 'big', 'crash'] as const
+export type AppExample = (typeof APP_EXAMPLES)[number]
 export const EXAMPLES = [...APP_EXAMPLES, 'pod'] as const
-export type Example = (typeof EXAMPLES)[number]
+type Example = (typeof EXAMPLES)[number]
 
 const POD = {
   id: '/pod',
@@ -26,11 +28,26 @@ function largestAgentCpus({ agents }: Scenario): number {
   return agents.reduce((most, { resources }) => Math.max(most, scalarMilli(resources, 'cpus') / 1000), 0)
 }
 
-export function exampleAppDocument(example: Example, scenario: Scenario): JsonDocument & { readonly id: string } {
-  const sleeps = { cmd: 'sleep infinity', mem: 256 }
+export function exampleFields(example: AppExample, scenario: Scenario): ShortFields {
+  const tooManyCpus = String(Math.floor(largestAgentCpus(scenario)) + 2)
+  const values: Record<AppExample, Partial<ShortFields>> = {
+    plain: {},
+    docker: { name: '/nginx', image: 'nginx:1.27', mem: '256', instances: '2', hasHealthCheck: true },
+    big: { name: '/too-big', cpus: tooManyCpus, mem: '256', instances: '1' },
+    crash: { name: '/crash', cmd: CRASH_COMMAND, cpus: '0.5', mem: '128', instances: '1' },
+  }
+  return { ...DEFAULT_SHORT_FIELDS, ...values[example] }
+}
+
+/** The example that the fields still show, under any name. An app crashes whatever its other fields are. */
+export function exampleOfFields(fields: ShortFields, scenario: Scenario): AppExample | undefined {
+  if (fields.cmd === CRASH_COMMAND) return 'crash'
+  const { name, isNamed } = fields
+  return APP_EXAMPLES.find((example) => sameJson({ ...exampleFields(example, scenario), name, isNamed }, fields))
+}
+
+export function exampleAppDocument(example: Example, scenario: Scenario, takenNames: ReadonlySet<string>): AppJson {
   if (example === 'pod') return POD
-  if (example === 'plain') return { id: '/hello', ...sleeps, cpus: 0.5, instances: 3 }
-  if (example === 'big') return { id: '/too-big', ...sleeps, cpus: Math.floor(largestAgentCpus(scenario)) + 2 }
-  if (example === 'crash') return { id: '/crash', cmd: 'sleep 2; exit 1', cpus: 0.5, mem: 128, backoffFactor: 2 }
-  return { id: '/nginx', container: { type: 'DOCKER', docker: { image: 'nginx' } }, cpus: 1, mem: 256, instances: 2 }
+  const fields = exampleFields(example, scenario)
+  return appFromShortForm({ ...fields, name: proposedName(takenNames, fields.name) })
 }

@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { parseAmountField, appFromShortForm, DEFAULT_SHORT_FIELDS, proposedName, stepAmountField } from './shortForm.ts'
+import {
+  parseAmountField,
+  appFromShortForm,
+  DEFAULT_SHORT_FIELDS,
+  proposedName,
+  shortFieldsOf,
+  stepAmountField,
+} from './shortForm.ts'
 
 describe('the short form', () => {
   it.each([
@@ -32,11 +39,26 @@ describe('the short form', () => {
   it('proposes a name that is not taken, and adds the slash to a typed one', () => {
     expect(proposedName(new Set(['/web']))).toBe('/api')
     expect(proposedName(new Set(['/web', '/api', '/db', '/cache', '/worker', '/app']))).toBe('/app-2')
-    expect(appFromShortForm(DEFAULT_SHORT_FIELDS, ' shop ')).toMatchObject({
+    expect(appFromShortForm({ ...DEFAULT_SHORT_FIELDS, name: ' shop ' })).toMatchObject({
       id: '/shop',
       cpus: 1,
       mem: 512,
       instances: 3,
     })
+  })
+
+  it('shows an earlier app only if saving it would change nothing', () => {
+    const plain = { id: 'web', cmd: './serve', cpus: 1, mem: 64, instances: 2 }
+    const docker = appFromShortForm({ ...DEFAULT_SHORT_FIELDS, name: '/shop', image: 'redis', hasHealthCheck: true })
+    expect(shortFieldsOf(plain)).toMatchObject({ cmd: './serve', image: '', hasHealthCheck: false })
+    expect(shortFieldsOf(docker)).toMatchObject({ cmd: '', image: 'redis', hasHealthCheck: true })
+    expect(shortFieldsOf({ ...docker, cmd: 'sleep infinity' })).toMatchObject({ cmd: 'sleep infinity' })
+    for (const more of [
+      { healthChecks: [{ protocol: 'HTTP' }] },
+      { container: { type: 'MESOS', docker: { image: 'redis' } } },
+      { constraints: [['hostname', 'UNIQUE']] },
+      { env: { A: '1' } },
+    ])
+      expect(shortFieldsOf({ ...plain, ...more })).toBeNull()
   })
 })

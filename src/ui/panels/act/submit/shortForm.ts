@@ -1,22 +1,43 @@
-/** Parses and steps the fields of the short "New app" form (name, CPUs, memory, instances), and builds its app. */
+/** Parses and steps the fields of the short "New app" form, and converts between them and an app. */
+import { asText, memberAt, sameJson } from '#base/json.ts'
+import type { AppJson } from './appForm.ts'
 import { spreadConstraints, spreadOf } from './spread.ts'
 
 export const AMOUNTS = ['cpus', 'mem', 'instances'] as const
 export type Amount = (typeof AMOUNTS)[number]
 
-/**
- * The fields' raw texts. `isNamed`: the user has edited the name; until then the form proposes an unused one. `spread`:
- * the field of a constraint over whose values the instances are spread, or empty.
- */
-export type ShortFields = Readonly<Record<Amount | 'name' | 'spread', string>> & { readonly isNamed: boolean }
+/** The fields' raw texts. */
+export interface ShortFields extends Readonly<Record<Amount | 'name' | 'image', string>> {
+  /** Whether the user has edited the name. Until then the form proposes an unused one, based on `name` if that is set. */
+  readonly isNamed: boolean
+  /** The field of a constraint over whose values the instances are spread, or empty. */
+  readonly spread: string
+  readonly hasHealthCheck: boolean
+  /** Has no control: it comes from an example or from the app being edited. Empty for the default. */
+  readonly cmd: string
+}
 
 export const DEFAULT_SHORT_FIELDS: ShortFields = {
   name: '',
   isNamed: false,
+  image: '',
   cpus: '1',
   mem: '512',
   instances: '3',
   spread: '',
+  hasHealthCheck: false,
+  cmd: '',
+}
+
+const PLAIN_COMMAND = 'sleep infinity'
+export const CRASH_COMMAND = 'sleep 2; exit 1'
+/** A command needs no port, so the same check suits any image. */
+const HEALTH_CHECK = {
+  protocol: 'COMMAND',
+  command: { value: 'true' },
+  delaySeconds: 0,
+  intervalSeconds: 5,
+  timeoutSeconds: 3,
 }
 
 const NAMES = ['/web', '/api', '/db', '/cache', '/worker']
@@ -30,7 +51,8 @@ export function unusedName(base: string, taken: ReadonlySet<unknown>, separator 
   return name
 }
 
-export function proposedName(taken: ReadonlySet<string>): string {
+export function proposedName(taken: ReadonlySet<string>, wanted = ''): string {
+  if (wanted !== '') return unusedName(wanted, taken)
   return NAMES.find((name) => !taken.has(name)) ?? unusedName('/app', taken)
 }
 
@@ -60,25 +82,38 @@ export function stepAmountField(field: Amount, text: string, by: 1 | -1): string
   return String(CPU_FRACTIONS.findLast((one) => one < value))
 }
 
-/** The fields that show an app; null if it has more than the form can show, besides its command. */
-export function shortFieldsOf(app: Readonly<Record<string, unknown>>): ShortFields | null {
-  const { id, cmd, cpus, mem, instances, constraints, ...others } = app
-  const spread = constraints === undefined ? '' : spreadOf(constraints)?.field
-  const isShort =
-    typeof cmd === 'string' && Object.keys(others).length === 0 && AMOUNTS.every((key) => typeof app[key] === 'number')
-  return isShort && spread !== undefined
-    ? { name: String(id), isNamed: true, cpus: String(cpus), mem: String(mem), instances: String(instances), spread }
-    : null
+/** The fields that show an app; null if saving them would change it. */
+export function shortFieldsOf(app: AppJson): ShortFields | null {
+  const { id, cmd, constraints } = app
+  const image = asText(memberAt(app, ['container', 'docker', 'image'])) ?? ''
+  const fields = {
+    name: String(id),
+    isNamed: true,
+    image,
+    cpus: String(app['cpus']),
+    mem: String(app['mem']),
+    instances: String(app['instances']),
+    spread: spreadOf(constraints)?.field ?? '',
+    hasHealthCheck: 'healthChecks' in app,
+    cmd: image === '' && cmd === PLAIN_COMMAND ? '' : (asText(cmd) ?? ''),
+  }
+  const saved = { ...appFromShortForm(fields), id, ...(fields.spread !== '' && { constraints }) }
+  return sameJson(saved, app) ? fields : null
 }
 
 /** Marathon's document for the fields. A value that is no number stays text, so that Marathon's rules refuse it. */
-export function appFromShortForm(
-  fields: ShortFields,
-  name: string,
-  spreadValueCount = 1,
-): Readonly<Record<string, unknown>> {
-  const amounts = AMOUNTS.map((field) => [field, parseAmountField(field, fields[field]) ?? fields[field]])
-  const id = name.trim()
-  const placement = fields.spread === '' ? {} : { constraints: spreadConstraints(fields.spread, spreadValueCount) }
-  return { id: id.startsWith('/') ? id : `/${id}`, cmd: 'sleep infinity', ...Object.fromEntries(amounts), ...placement }
+export function appFromShortForm(fields: ShortFields, spreadValueCount = 1): AppJson & { readonly id: string } {
+  const amounts = AMOUNTS.map((field) => [field, parseAmountField(field, fields[field]) ?? fields[field]] as const)
+  const [id, image] = [fields.name.trim(), fields.image.trim()]
+  // An image has its own entry point.
+  const cmd = fields.cmd || (image === '' ? PLAIN_COMMAND : '')
+  return {
+    id: id.startsWith('/') ? id : `/${id}`,
+    ...(cmd !== '' && { cmd }),
+    ...(image !== '' && { container: { type: 'DOCKER', docker: { image } } }),
+    ...Object.fromEntries(amounts),
+    ...(cmd === CRASH_COMMAND && { backoffFactor: 2 }),
+    ...(fields.spread !== '' && { constraints: spreadConstraints(fields.spread, spreadValueCount) }),
+    ...(fields.hasHealthCheck && { healthChecks: [HEALTH_CHECK] }),
+  }
 }

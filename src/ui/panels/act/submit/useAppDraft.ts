@@ -1,6 +1,7 @@
 /** State of the submit dialog: the JSON text of an app or pod, Marathon's predicted response to it, and sending it. */
 import type { ClusterView } from '#model/marathon/answer.ts'
 import { isPodDocument, podOfAction, podRequest } from '#model/marathon/podDocument.ts'
+import { withTwoRacks } from '#model/scenario/racks.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -11,8 +12,10 @@ import { useEditedAction } from '../../../editing/editedAction.ts'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { useDraft } from '../../../widgets/useDraft.ts'
 import { performUserAction } from '../../../acting/perform.ts'
+import { canAddRacks, hasRackConstraint } from './addedRacks.ts'
 import type { AppJson } from './appForm.ts'
 import { findAppAtCursor, appUpdateText, newAppText, toIndentedJson, withDefaultsForRemovedKeys } from './documents.ts'
+import { clearSubmittedDrafts, NEW_APP_DRAFTS } from './newAppDrafts.ts'
 import { marathonViewAtCursor, predictResponse, parseAppJson } from './predictResponse.ts'
 
 export type AppDraft = ReturnType<typeof useAppDraft>
@@ -51,15 +54,18 @@ export function useAppDraft(idToUpdate: string | null) {
   // A deployment locks its app, so an update then needs `force`.
   const isDeploying = existing !== undefined && existing.point.deployments.length > 0
   const [force, setForce] = useState(earlier?.force ?? isDeploying)
-  const form = isNew ? 'submit' : `update ${idToUpdate}`
+  const prefill = isNew && !earlier ? session.drafts[NEW_APP_DRAFTS.prefill] : undefined
+  const form = isNew ? NEW_APP_DRAFTS.full : `update ${idToUpdate}`
   const draft = useDraft(earlier ? null : form, () => {
     if (earlier) return toIndentedJson(earlier.app)
-    return isNew ? newAppText(session) : appUpdateText(session, idToUpdate)
+    return isNew ? (prefill ?? newAppText(session)) : appUpdateText(session, idToUpdate)
   })
   const parsed = parseAppJson(draft.text)
   const cluster = useMarathonView(framework)
   const response = useMemo(() => predictResponse(draft.text, cluster, idToUpdate), [draft.text, cluster, idToUpdate])
   const isAccepted = response.app !== null
+  // Only the short form's Balance list asks for new racks; a constraint typed here is taken as it is.
+  const addsRacks = [parseAppJson(prefill ?? '').doc, parsed.doc].every(hasRackConstraint) && canAddRacks(session)
 
   const buildRequest = (definition: AppJson) => {
     const isPod = isNew || earlier ? isPodDocument(definition) : cluster.pods.includes(idToUpdate)
@@ -73,12 +79,27 @@ export function useAppDraft(idToUpdate: string | null) {
   /** Sends the request, even one that Marathon will refuse, and closes the dialog. */
   const send = (): void => {
     if (edited && parsed.doc) return edited.saveChecked(buildRequest(parsed.doc))
-    if (!parsed.doc || !performUserAction(page, words, buildRequest(parsed.doc))) return
+    const prepare = addsRacks && isAccepted ? withTwoRacks : undefined
+    if (!parsed.doc || !performUserAction(page, words, buildRequest(parsed.doc), prepare)) return
     // A refused text is kept as a draft, so that it can be corrected.
-    if (isAccepted) draft.clear()
+    if (isAccepted && isNew) clearSubmittedDrafts(page, 'full')
+    else if (isAccepted) draft.clear()
     closeDialog(page.panels)
     // During a guided lesson, playback resumes; it pauses by itself at the lesson's next step.
     if (isAccepted && page.panels.getState().lesson !== null) page.intents.setPlaying(true)
   }
-  return { ...draft, isNew, parsed, framework, setFramework, force, setForce, cluster, response, isAccepted, send }
+  return {
+    ...draft,
+    isNew,
+    parsed,
+    framework,
+    setFramework,
+    force,
+    setForce,
+    cluster,
+    response,
+    isAccepted,
+    addsRacks,
+    send,
+  }
 }

@@ -1,0 +1,96 @@
+// @vitest-environment happy-dom
+// @module-tag long
+import { PLAYGROUND } from '#content/scenarios/playground.ts'
+import { appsAt } from '#derive/trace/seriesIndex.ts'
+import { act, fireEvent, screen } from '@testing-library/react'
+import { expect, it } from 'vitest'
+import { fill, renderInApp } from '../../../render.fixture.tsx'
+import { useOpenPanels } from '../../../widgets/context.ts'
+import { ShortForm } from './NewApp.tsx'
+import { SubmitDialog } from './SubmitDialog.tsx'
+
+function Forms() {
+  return useOpenPanels(({ dialog }) => dialog?.name === 'submit') ? <SubmitDialog about={null} /> : <ShortForm />
+}
+
+const field = (name: string) => screen.getByLabelText<HTMLInputElement>(name)
+const press = (name: string) => act(async () => void fireEvent.click(screen.getByText(name)))
+const pressedExample = () => document.querySelector('[aria-pressed=true]')?.textContent
+
+async function open() {
+  const page = await renderInApp(<Forms />, { link: '#/s/playground?v=1' })
+  const { app, work, branch } = page
+  const seek = (ms: number) =>
+    act(async () => {
+      app.intents.setPlaying(false)
+      work()
+      app.playback.seekTime(ms)
+      work()
+    })
+  await seek(10_000)
+  return { ...page, seek, submitted: () => branch().document.actions?.at(-1).app }
+}
+
+it('submits a plain app by default', async () => {
+  const { submitted } = await open()
+  expect(pressedExample()).toBe('Plain')
+  await press('Submit app')
+  expect(submitted()).toEqual({ id: '/web', cmd: 'sleep infinity', cpus: 1, mem: 512, instances: 3 })
+})
+
+it('fills in an example, keeps a typed name, and changes nothing before Submit', async () => {
+  const { branch, seek, submitted } = await open()
+  await press('Crashing')
+  expect(field('Name').value).toBe('/crash')
+  expect(screen.getByText(/exits with code 1 after 2 s/)).toBeTruthy()
+  fill(field('Name'), 'shop')
+  await press('Docker')
+  expect([field('Name').value, field('Image').value, pressedExample()]).toEqual(['shop', 'nginx:1.27', 'Docker'])
+  expect(screen.queryByText(/exits with code 1/)).toBeNull()
+  fill(field('Image'), ' redis:7 ')
+  expect([pressedExample(), branch().document]).toEqual([undefined, PLAYGROUND])
+
+  await press('Submit app')
+  expect(submitted()).toMatchObject({ id: '/shop', container: { docker: { image: 'redis:7' } } })
+  expect([submitted().cmd, submitted().healthChecks[0].intervalSeconds]).toEqual([undefined, 5])
+  await seek(30_000)
+  expect(appsAt(branch().trace, branch().trace.ordinalAt(30_000))[0].point).toMatchObject({ running: 2, healthy: 2 })
+  expect([field('Name').value, field('Image').value, pressedExample()]).toEqual(['/web', '', 'Plain'])
+})
+
+it.each([
+  ['short', []],
+  ['full', ['More…']],
+])('adds racks only when the %s form is submitted, in the same step of Undo', async (_, buttons) => {
+  const { app, branch, submitted } = await open()
+  fill(field('Balance'), 'rack')
+  expect(screen.getByText('All 3 fit.')).toBeTruthy()
+  for (const button of buttons) await press(button)
+  expect(screen.getByText(/also puts the agents into racks/)).toBeTruthy()
+  expect(screen.queryByText(/would have to wait/)).toBeNull()
+  expect(branch().document).toEqual(PLAYGROUND)
+
+  await press('Submit app')
+  expect(branch().scenario.agents.map(({ attributes }) => attributes.rack)).toEqual(['a', 'b', 'a'])
+  expect(submitted().constraints).toEqual([['rack', 'GROUP_BY', '2']])
+  expect([field('Balance').value, app.store.getState().drafts]).toEqual(['', {}])
+  act(app.intents.undo)
+  expect(branch().document).toEqual(PLAYGROUND)
+})
+
+it('carries its values into the full dialog, whose own edits last until the app is submitted', async () => {
+  const { app, submitted } = await open()
+  await press('Docker')
+  await press('More…')
+  expect(screen.queryByText(/draft was restored/)).toBeNull()
+  fill(field('Command'), './serve')
+  await press('Cancel')
+  fill(field('CPUs'), '2')
+  fireEvent.click(field('Health check every 5 s'))
+  await press('More…')
+  expect(screen.getByText(/draft was restored/)).toBeTruthy()
+  await press('Submit app')
+  const container = { type: 'DOCKER', docker: { image: 'nginx:1.27' } }
+  expect(submitted()).toEqual({ id: '/nginx', container, cmd: './serve', cpus: 2, mem: 256, instances: 2 })
+  expect(app.store.getState().drafts).toEqual({})
+})
