@@ -37,6 +37,12 @@ export default {
   quote: '{place}: “{quote}”',
   guess: 'This line suggests the cause, but does not prove it.',
   next: 'Look next at {log}.',
+  'next.inFile': 'Look next at {lines} in {file}.',
+  'next.aroundTime': 'Look next at {lines} around {time} in {file}.',
+  'loaded.agent': 'the agent’s lines',
+  'loaded.master': 'the master’s lines',
+  'loaded.scheduler': 'the scheduler’s lines',
+  'loaded.kernel': 'the kernel’s lines',
   'seen.killed': 'Its kill was asked for, so its exit code is no failure.',
   'seen.errors': 'The errors that Mesoscope does not know may concern it.',
   noMatch: 'an offer does not match',
@@ -56,7 +62,7 @@ export default {
   sample: 'Try a sample',
   read: 'Read the lines',
   clear: 'Clear',
-  ended: 'A later line shows that this is over: {trouble} ({place}).',
+  ended: 'Also seen, and since resolved: {trouble} ({place}).',
   posted: 'The document {id} ({place}) is no part of the log; an import reads it.',
   someApp: 'An app',
   someTask: 'A task',
@@ -237,6 +243,8 @@ export default {
   'advice.notExecutable': 'Code 126 means that the command was found, but cannot be executed. Check its permissions.',
   'advice.sigkill':
     'The process was killed with SIGKILL (code 137 is 128 + 9). Often the kernel does that at the memory limit, but the line does not say who did.',
+  'advice.shellKill':
+    'A shell prints “Killed” when a process gets SIGKILL. The memory limit is a likely cause, but the line does not say who sent the signal.',
   'advice.sigterm': 'The process got SIGTERM (code 143 is 128 + 15). These lines do not show who sent it.',
   'advice.crash': 'The process crashed.',
   'advice.memoryLimit':
@@ -276,6 +284,10 @@ export default {
     'The agent’s network/ports isolator had the task killed. Listen on $PORT0, or request that port.',
   'advice.oldMismatch':
     'Marathon up to 0.9 prints this for any mismatch. Compare what the app needs with the offer in the following lines; only ports and constraints get a warning before it.',
+  unmet: {
+    one: 'The declined offer does not meet the constraint {constraints}.',
+    other: 'The declined offer does not meet these constraints: {constraints}.',
+  },
   shortage: 'The quoted offer is short of {resource}: it has {offered}, and the app needs {needed}.',
   'advice.locked': 'Status 409: the id exists already, or a running deployment locks the app.',
   'advice.linkBroken':

@@ -33,6 +33,12 @@ export default {
   quote: '{place}：“{quote}”',
   guess: '这一行提示了原因，但不足以确定。',
   next: '接下来请查看{log}。',
+  'next.inFile': '接下来请查看 {file} 中{lines}。',
+  'next.aroundTime': '接下来请查看 {file} 中 {time} 前后{lines}。',
+  'loaded.agent': '代理节点的日志行',
+  'loaded.master': '管理节点的日志行',
+  'loaded.scheduler': '调度器的日志行',
+  'loaded.kernel': '内核的日志行',
   'seen.killed': '终止是被要求的，所以它的退出码不算失败。',
   'seen.errors': 'Mesoscope 不认识的那些错误可能与它有关。',
   noMatch: '邀约不匹配',
@@ -45,7 +51,7 @@ export default {
   sample: '试试示例',
   read: '读取这些行',
   clear: '清空',
-  ended: '之后的日志表明已恢复：{trouble}（{place}）。',
+  ended: '另有一个已恢复的问题：{trouble}（{place}）。',
   posted: '文档 {id}（{place}）不属于日志，由导入功能读取。',
   someApp: '某个应用',
   someTask: '某个任务',
@@ -205,6 +211,7 @@ export default {
   'advice.notExecutable': '退出码 126 表示找到了命令但无法执行。请检查它的权限。',
   'advice.sigkill':
     '进程被 SIGKILL 终止（退出码 137 即 128 + 9）。常见原因是达到内存上限后被内核终止，但这一行没有说明是谁终止的。',
+  'advice.shellKill': '进程收到 SIGKILL 时，shell 会输出“Killed”。原因很可能是达到了内存上限，但这一行没有说明是谁发出的信号。',
   'advice.sigterm': '进程收到了 SIGTERM（退出码 143 即 128 + 15）。这些日志没有说明是谁发送的。',
   'advice.crash': '进程崩溃了。',
   'advice.memoryLimit': '进程超过了容器的内存上限。请调高应用的 mem，或减少进程的内存用量。',
@@ -234,6 +241,7 @@ export default {
   'advice.portEnforced': '代理节点的 network/ports 隔离器终止了该任务。请监听 $PORT0，或申请该端口。',
   'advice.oldMismatch':
     '任何不匹配，Marathon 0.9 及更早版本都会输出这一行。请把应用的需求与随后几行中的邀约比较；只有端口和约束会在它之前另有警告。',
+  unmet: '被拒绝的邀约不满足以下约束：{constraints}。',
   shortage: '引用的邀约缺少 {resource}：它有 {offered}，而应用需要 {needed}。',
   'advice.locked': '状态码 409：该 ID 已存在，或应用被进行中的部署锁定。',
   'advice.linkBroken':

@@ -15,9 +15,11 @@ import type { Say, TextsOf } from '#content/locales/words.ts'
 import type { Caption, Chapter } from '#derive/overview/chapter.ts'
 import { CAUSES, STEP, type Step, byPriority } from '#features/logs/model/causes.ts'
 import { adviceFor, nextLogFor } from '#features/logs/model/patterns/advice.ts'
+import { unmetConstraints } from '#features/logs/model/quotedConstraints.ts'
 import { findOfferShortage } from '#features/logs/model/quotedOffer.ts'
 import type { Finding, LoggedTask, LogLine, LogReport, StepLines } from '#features/logs/model/report.ts'
-import { quoteLogLine } from './quotes.ts'
+import { loadedLogFor, type NextLog } from './loadedLog.ts'
+import { maskLogSecrets, quoteLogLine } from './quotes.ts'
 
 export type SayLogs = Say<TextsOf<'logs'>>
 
@@ -28,8 +30,8 @@ export interface LogCase {
   readonly finding: Finding | null
   /** For each step that the logs show, the line that shows it. */
   readonly steps: StepLines
-  /** The first log line about the case. */
-  readonly first: LogLine
+  /** The log line that dates the case: that of its finding, or else its first. */
+  readonly line: LogLine
 }
 
 export interface LogChapter extends Chapter {
@@ -43,9 +45,9 @@ export function logChapters(say: SayLogs, report: LogReport): readonly LogChapte
   // Logs without tasks and findings may still show subscriptions and offers.
   const [firstStepLine] = Object.values(report.steps)
   if (groups.length === 0 && firstStepLine)
-    groups.push([{ name: say('cluster'), task: null, finding: null, steps: report.steps, first: firstStepLine }])
+    groups.push([{ name: say('cluster'), task: null, finding: null, steps: report.steps, line: firstStepLine }])
   return groups
-    .sort(([a], [b]) => a.first.file - b.first.file || a.first.line - b.first.line)
+    .sort(([a], [b]) => a.line.file - b.line.file || a.line.line - b.line.line)
     .map((cases, index) => buildChapter(say, cases, index))
 }
 
@@ -61,7 +63,7 @@ function groupTaskCases(say: SayLogs, { tasks }: LogReport): LogChapter['cases']
   const groups = new Map<string, [LogCase, ...LogCase[]]>()
   for (const task of tasks) {
     const { app, id, finding, steps, firstLine, lastState } = task
-    const logCase = { name: app ?? say('taskName', { id }), task, finding, steps, first: firstLine }
+    const logCase = { name: app ?? say('taskName', { id }), task, finding, steps, line: finding?.line ?? firstLine }
     const groupKey = [app, finding?.cause, finding && adviceFor(finding), lastState ?? furthestStep(logCase)]
     pushTo(groups, JSON.stringify(groupKey), logCase)
   }
@@ -75,7 +77,7 @@ function caseWithoutTask(say: SayLogs, report: LogReport, finding: Finding): Log
   // If an app is rejected or its offers are declined, no task exists yet, so we can only speak of "an app".
   const unknownNameKey = isDecline || failedStep === STEP.submitApp ? 'someApp' : 'someTask'
   const name = finding.app ?? say(isOfCluster ? 'cluster' : unknownNameKey)
-  return { name, task: null, finding, steps: Object.fromEntries(stepsBefore), first: finding.line }
+  return { name, task: null, finding, steps: Object.fromEntries(stepsBefore), line: finding.line }
 }
 
 function buildChapter(say: SayLogs, cases: LogChapter['cases'], index: number): LogChapter {
@@ -127,7 +129,7 @@ export function buildLogCaption(say: SayLogs, report: LogReport, logCase: LogCas
       say('quote', { place: formatLogLocation(say, report, line), quote: quoteLogLine(finding) }),
       ...(isGuess ? [say('guess')] : []),
       ...(onlySandboxCanTell ? [] : [adviceText(say, finding)]),
-      say('next', { log: say(`log.${onlySandboxCanTell ? 'sandbox' : nextLogFor(finding)}`) }),
+      nextLogText(say, report, logCase, onlySandboxCanTell ? 'sandbox' : nextLogFor(finding)),
     ],
   }
 }
@@ -139,7 +141,7 @@ function progressCaption(say: SayLogs, report: LogReport, logCase: LogCase): Cap
   const hasUnknownErrors = report.unexplained.length > 0
   const verdict = hasUnknownErrors ? say('seen.errors') : say(task?.isKilled ? 'seen.killed' : 'seen.fine')
   if (state) return { headline: say('seen.state', { name, state, step }), sentences: [verdict] }
-  const whereToLookNext = say('next', { log: say(logKeyAfter(step)) })
+  const whereToLookNext = nextLogText(say, report, logCase, logAfter(step))
   return { headline: say('seen.step', { name, step }), sentences: [verdict, whereToLookNext] }
 }
 
@@ -175,15 +177,27 @@ function adviceText(say: SayLogs, finding: Finding): string {
   // If Marathon has logged the offer that it declined (`context`), we can say which resource was short.
   const shortage = findOfferShortage(finding.context ?? '')
   if (shortage) return `${say('shortage', { ...shortage })} ${say('advice.tooSmall')}`
+  const constraints = unmetConstraints(finding.context ?? '').map(maskLogSecrets)
+  if (constraints.length > 0) return say('unmet', { count: constraints.length, constraints: constraints.join('; ') })
   const advice = adviceFor(finding)
   return advice ? say(`advice.${advice}`) : say(`why.${finding.cause}`)
 }
 
-/** The text key of the log that would show what happened after a step. */
-function logKeyAfter(step: number) {
-  if (step === STEP.taskToExecutor) return 'log.sandbox'
-  return step === STEP.taskToAgent ? 'log.agent' : 'log.marathon'
+/** The log that would show what happened after a step. */
+function logAfter(step: number): NextLog {
+  if (step === STEP.taskToExecutor) return 'sandbox'
+  return step === STEP.taskToAgent ? 'agent' : 'marathon'
 }
+
+/** Names the log to read next, or if the user has loaded it, the place in it. */
+function nextLogText(say: SayLogs, report: LogReport, { task, line }: LogCase, log: NextLog): string {
+  const loaded = loadedLogFor(report, log, task, line)
+  if (!loaded) return say('next', { log: say(`log.${log}`) })
+  const params = { lines: say(`loaded.${loaded.program}`), file: loaded.name, time: timeInSeconds(line) }
+  return say(params.time === '' ? 'next.inFile' : 'next.aroundTime', params)
+}
+
+export const timeInSeconds = (line: LogLine): string => printedTime(line).slice(0, 'HH:MM:SS'.length)
 
 export function formatLogLocation(say: SayLogs, report: LogReport, { file, line }: LogLine): string {
   return say('place', { file: report.files[file]?.name ?? '', line: String(line) })

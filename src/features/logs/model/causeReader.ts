@@ -11,6 +11,7 @@
  */
 import { canResultFromKill, CAUSES, STEP } from './causes.ts'
 import type { LineMatch } from './matchLine.ts'
+import { CONSTRAINT_LINE } from './quotedConstraints.ts'
 import { quotesOffer, findOfferShortage } from './quotedOffer.ts'
 import {
   copySubstring,
@@ -53,8 +54,8 @@ function announcesKill({ cause, isFinal, line, offset }: Finding): boolean {
 }
 
 export class CauseReader {
-  /** A decline whose offer is still being read. */
-  private pendingDecline: { readonly decline: CauseEntry; offerText: string } | null = null
+  /** A decline whose details are still being read. */
+  private pendingDecline: { readonly decline: CauseEntry; details: string } | null = null
   /** How often each pattern has matched for each task. */
   private readonly matchCounts = new Map<string, number>()
   /** The known tasks and the findings, which `StepReader` uses too. */
@@ -67,31 +68,38 @@ export class CauseReader {
   }
 
   /**
-   * Adds the entry's finding. One kind has to wait: Marathon up to 0.9 gives no reason for a decline, but prints the
-   * offer on the following lines. `continueOffer` collects these lines, and `endOffer` then adds the finding.
+   * Adds the entry's finding. Some declines have to wait, because Marathon prints their details on the following
+   * lines: the unmet constraints, or up to 0.9 the offer. `continueDecline` collects these lines, and `endDecline` then
+   * adds the finding.
    */
   read(causeEntry: CauseEntry): void {
     const { match, entry } = causeEntry
-    const offerFollows = match.pattern.cause === 'insufficient-resources' && quotesOffer(entry.text)
-    if (offerFollows) this.pendingDecline = { decline: causeEntry, offerText: entry.text }
+    const { cause, endsReport } = match.pattern
+    if (endsReport && this.shared.findings.unattributed.hasFailureBefore(cause, entry.toLine())) return
+    const detailsFollow = cause === 'constraint-unmet' || (cause === 'insufficient-resources' && quotesOffer(entry.text))
+    if (detailsFollow) this.pendingDecline = { decline: causeEntry, details: entry.text }
     else this.addFinding(causeEntry)
   }
 
-  /** Called for each line that matches no pattern. Returns whether it was collected as a part of a declined offer. */
-  continueOffer(text: string): boolean {
+  /** Called for each line that matches no pattern. Returns whether it was collected as a detail of a decline. */
+  continueDecline(text: string): boolean {
     const pending = this.pendingDecline
-    if (!pending || pending.offerText.length >= MAX_ENTRY_LENGTH || !OFFER_LINE.test(text)) return false
-    pending.offerText += `\n${text}`
-    return true
+    if (!pending || pending.details.length >= MAX_ENTRY_LENGTH) return false
+    const listsConstraints = pending.decline.match.pattern.cause === 'constraint-unmet'
+    const isDetail = (listsConstraints ? CONSTRAINT_LINE : OFFER_LINE).test(text)
+    if (isDetail) pending.details += `\n${text}`
+    else if (listsConstraints && text.trim() !== '') this.endDecline()
+    return isDetail
   }
 
   /** Called before each line that matches a pattern, and at the end of the file. */
-  endOffer(): void {
+  endDecline(): void {
     if (!this.pendingDecline) return
-    const { decline, offerText } = this.pendingDecline
+    const { decline, details } = this.pendingDecline
     this.pendingDecline = null
-    // The decline alone only suggests a lack of resources. An offer that has less than the app needs proves it.
-    if (findOfferShortage(offerText)) this.addFinding(decline, { isGuess: false, context: copySubstring(offerText) })
+    // A decline without a reason only suggests a lack of resources. An offer with less than the app needs proves it.
+    const isProven = decline.match.pattern.cause === 'constraint-unmet' || findOfferShortage(details) !== null
+    if (isProven) this.addFinding(decline, { isGuess: false, context: copySubstring(details) })
     else this.addFinding(decline)
   }
 

@@ -68,7 +68,7 @@ class LogFileReader {
   end(lastChunk = ''): void {
     this.write(lastChunk)
     this.entryReader.end()
-    this.causeReader.endOffer()
+    this.causeReader.endDecline()
     this.stepReader.end()
     this.file.lines = this.entryReader.linesRead - this.entryReader.blankLinesRead
     this.file.isLog ||= this.file.understood > 0
@@ -77,9 +77,9 @@ class LogFileReader {
   /** Reads an entry (a log message of one or more lines). Returns whether its lines count as `understood`. */
   private readEntry(text: string, lineNumber: number): boolean {
     const matches = matchLine(text)
-    // Marathon prints an offer over several lines, so an unmatched line may continue one, and a matched line ends it.
-    if (!matches) return this.causeReader.continueOffer(text)
-    this.causeReader.endOffer()
+    // Marathon prints a decline over several lines, so an unmatched line may continue one, and a matched line ends it.
+    if (!matches) return this.causeReader.continueDecline(text)
+    this.causeReader.endDecline()
 
     const entry = createEntry(this.fileIndex, lineNumber, text, matches)
     const { step: stepMatch, error: errorMatch } = matches

@@ -1,6 +1,6 @@
 /** Guesses from the start of a pasted log whether a terminal or a mail program has broken its long lines. */
 import { matchLine } from './matchLine.ts'
-import { CODE_FENCE, ENTRY_START, TIME, type Wrapping } from './wrapping.ts'
+import { CODE_FENCE, ENTRY_START, isShellKill, TIME, type Wrapping } from './wrapping.ts'
 
 const MIN_WRAP_WIDTH = 40
 const MAX_TERMINAL_WIDTH = 320
@@ -10,7 +10,7 @@ const MAX_MAIL_WIDTH = 100
 export function detectWrapping(sample: string): Wrapping {
   const lines = sample.split(/\r\n?|\n/).filter((line) => !CODE_FENCE.test(line))
   const brokenLines = lines.filter(
-    (line, i) => i + 1 < lines.length && line.length >= MIN_WRAP_WIDTH && !beginsEntry(lines[i + 1] as string),
+    (line, i) => i + 1 < lines.length && line.length >= MIN_WRAP_WIDTH && !beginsEntry(line, lines[i + 1] as string),
   )
   if (brokenLines.length === 0) return { kind: 'none' }
   const width = terminalWidth(lines, brokenLines)
@@ -31,8 +31,8 @@ function terminalWidth(lines: readonly string[], brokenLines: readonly string[])
 }
 
 /** Old executors print no time, so a line that starts with a known executor message also begins an entry. */
-function beginsEntry(line: string): boolean {
-  if (ENTRY_START.test(line)) return true
+function beginsEntry(previous: string, line: string): boolean {
+  if (ENTRY_START.test(line) || isShellKill(previous, line)) return true
   const message = matchLine(line)?.step
   const textStart = line.search(/[^\s>]/) // After indentation and a mail's quote marks.
   return message?.pattern.program === 'executor' && message.index === textStart

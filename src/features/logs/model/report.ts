@@ -32,7 +32,7 @@ export interface Finding {
   readonly isGuess: boolean
   /** Whether the finding stays even if a later line shows recovery. */
   readonly isFinal?: boolean
-  /** Related log text: the line "Disconnected" before Marathon exits, or the offer that Marathon has declined. */
+  /** Related log text: the line "Disconnected" before Marathon exits, or the details of a declined offer. */
   readonly context?: string
 }
 

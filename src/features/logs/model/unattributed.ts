@@ -81,6 +81,12 @@ export class UnattributedFindings {
     return { ...firstLineFinding, app: finding.app }
   }
 
+  /** Whether a line shortly before `line` has shown this cause for certain. */
+  hasFailureBefore(cause: LogCause, line: LogLine): boolean {
+    const latest = this.latestTaskFailures.get(cause)?.finding
+    return latest !== undefined && !latest.isGuess && followsWithin(NEAR_LINES, latest.line, line)
+  }
+
   /** Explains a task's failure at `line` by a finding shortly before. That is a guess unless it names the task. */
   bestFindingBefore(line: LogLine, task: LoggedTask): Finding | null {
     const [best] = [...this.latestTaskFailures.values()]

@@ -9,6 +9,7 @@
 import { matchLine } from './matchLine.ts'
 import { STEP_PATTERNS } from './patterns/steps.ts'
 import { CAUSE_PATTERNS } from './patterns/causes.ts'
+import { SHELL_KILL } from './patterns/running.ts'
 import { literalPrefixes } from './patterns/literalPrefixes.ts'
 
 /** How a file's lines are broken, as `detectWrapping.ts` guesses it. */
@@ -54,6 +55,11 @@ function wordsInRegex({ source }: RegExp): readonly string[] {
   return [...expanded, source].join(' ').match(/(?<![\\\w])[A-Za-z_]{2,}/g) ?? []
 }
 
+/** A shell prints its "Killed" without a time. After "terminated with signal", the word is the signal's name. */
+export function isShellKill(previous: string, line: string): boolean {
+  return SHELL_KILL.test(line) && !previous.trimEnd().endsWith('signal')
+}
+
 /** Appends the line that follows a line of the terminal's full width. Null if it begins a new entry. */
 export function joinAtFixedWidth(
   entry: string,
@@ -78,7 +84,7 @@ export function joinByWords(
   wrapping: Wrapping,
   shouldTryPatterns: boolean,
 ): string | null {
-  if (ENTRY_START.test(line)) return null
+  if (ENTRY_START.test(line) || isShellKill(entry, line)) return null
   const continuation = line.replace(MAIL_QUOTE, '').trim()
   if (splitsUuid(entry, continuation) || splitsKnownWord(entry, continuation)) return entry + continuation
   // Indented lines belong to stack traces and printed messages. They are too many to match against the patterns.

@@ -6,7 +6,7 @@ import {
   type LogChapter,
   logChapters,
   mainChapter,
-  printedTime,
+  timeInSeconds,
   formatLogLocation,
 } from '#features/logs/derive/cases.ts'
 import { maskLogSecrets } from '#features/logs/derive/quotes.ts'
@@ -144,7 +144,7 @@ function LaunchDiagram({ report, chapters }: { report: LogReport; chapters: read
           {...{ chapters, lanes }}
           open={chapter.id}
           colorOf={(owner) => (owner?.app ? APP_COLOR : owner ? SCHEDULER_COLOR : 'var(--owner-none)')}
-          timeOf={({ cases }) => printedTime(cases[0].first).slice(0, 'HH:MM:SS'.length)}
+          timeOf={({ cases }) => timeInSeconds(cases[0].line)}
           onOpenChapter={openChapter}
           headers={{ statusOf: ({ id }) => ({ text: logFileOfLane(id) }) }}
           rows={{

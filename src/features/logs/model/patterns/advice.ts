@@ -1,6 +1,8 @@
 /** Chooses advice for a finding (a cause of failure found in a log) by the wording of the line that shows it. */
 import { CAUSES, type LogCause } from '../causes.ts'
+import { unmetConstraints } from '../quotedConstraints.ts'
 import type { Finding } from '../report.ts'
+import { SHELL_KILL } from './running.ts'
 
 const START = ['container-start-failed'] as const
 const DOWNLOAD = ['image-pull-failed', 'fetch-failed'] as const
@@ -68,6 +70,7 @@ export const ADVICE = [
   ['dockerRun', START, /with status 125\b/],
   ['notExecutable', EXIT, /with status 126\b/],
   ['sigkill', ['out-of-memory', 'command-failed'], /with status 137\b|signal Killed/],
+  ['shellKill', ['out-of-memory'], new RegExp(SHELL_KILL.source, 'm')],
   ['sigterm', ['command-failed'], /with status 143\b|signal Terminated/],
   ['crash', EXIT, /with status 13[49]\b|signal (?:Segmentation|Aborted|Bus|Illegal)/],
   ['memoryLimit', ['out-of-memory'], /limit exceeded|limit of|cgroup|OOM detected|MEMCG|LIMIT/],
@@ -108,6 +111,7 @@ export function nextLogFor(finding: Finding) {
   const advice = adviceFor(finding)
   if (advice === 'dockerRun') return 'sandbox'
   if (advice === 'masterChanged') return 'master'
+  if (unmetConstraints(finding.context ?? '').length > 0) return 'agents'
   const { nextLog } = CAUSES[finding.cause]
   return nextLog === 'queue' && BEFORE_UNUSED_OFFERS.test(finding.line.text) ? 'agents' : nextLog
 }

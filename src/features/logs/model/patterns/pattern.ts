@@ -42,6 +42,8 @@ export interface CausePattern extends LinePattern {
   readonly isGuess?: true
   /** Whether the finding stays even if a later line shows recovery. */
   readonly isFinal?: true
+  /** Whether the line ends a report whose earlier lines say more. It then counts only if those are missing. */
+  readonly endsReport?: true
   /** A guess is reported only once so many lines match or confirm it, because healthy clusters print a few too. */
   readonly minLines?: number
   /** The source file that prints the line; with a version, if the last release no longer has the text. */

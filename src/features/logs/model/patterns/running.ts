@@ -11,6 +11,10 @@
  */
 import { irreversibleCause, guessedCause, guessedCauseAfter, provenCause, type CausePattern } from './pattern.ts'
 
+/** A shell's report of SIGKILL: the word alone, after any log prefix, or bash's `line 3: PID Killed COMMAND`. */
+export const SHELL_KILL =
+  /Killed(?<=(?:^[\s>]*|\]: |\| |"log":"|: line \d+: +\d+ )Killed)(?!\w)(?!(?<!\d Killed) +\S)/
+
 /** Each group names a cause and the program that logs it (null: unspecified). pattern.ts expands `<…>`. */
 export const RUNNING_PATTERNS: readonly CausePattern[] = [
   ...provenCause('out-of-memory', null, [
@@ -34,6 +38,9 @@ export const RUNNING_PATTERNS: readonly CausePattern[] = [
       'Out of memory: Killed process 7 (node)',
     ],
   ]),
+  ...provenCause('out-of-memory', 'kernel', [
+    ['Killed process \\d+.{1,80} total-vm:', 'Linux, oom_kill.c 3.10', 'Killed process 7 (node) total-vm:900000kB'],
+  ]).map((pattern): CausePattern => ({ ...pattern, endsReport: true })),
   // Docker reports the kernel's kill only by the exit code.
   ...guessedCause('out-of-memory', null, [
     [
@@ -243,6 +250,7 @@ export const RUNNING_PATTERNS: readonly CausePattern[] = [
       'Resending task status update TASK_RUNNING for task t',
     ],
   ]),
+  ...guessedCause('out-of-memory', null, [[SHELL_KILL.source, 'sh, bash', './run.sh: line 3:     7 Killed  node']]),
 ]
 
 /** The fallback for the logs of other schedulers: any line with a timestamp and then a failed state. */
