@@ -1,5 +1,4 @@
 /** Default names and settings for the agent or framework that the "Add agent" and "Add framework" buttons create. */
-import { formatResources } from '#model/resources.ts'
 import { AGENT_FLAGS } from '#model/scenario/agent.ts'
 import { canonical } from '#model/scenario/canonical.ts'
 import type { AgentDocument, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
@@ -33,13 +32,6 @@ export function nextAgentId(scenario: Scenario, count = 1, wanted?: string): str
   if (wanted !== undefined && !taken.has(wanted)) return wanted
   const stemOfFirstAgent = /^(.+)-\d+$/.exec(scenario.agents[0]?.id ?? '')?.[1]
   return freeName(taken, stemOfFirstAgent ?? 'agent', scenario.agents.length + 1)
-}
-
-/** An agent with the size and the flags of the first one. */
-export function nextAgent(scenario: Scenario): AgentDocument {
-  const [first] = scenario.agents
-  const id = nextAgentId(scenario)
-  return first ? { id, resources: formatResources(first.resources), ...flagsOfFirstAgent(scenario) } : { id }
 }
 
 /** Empty if they are the defaults. */

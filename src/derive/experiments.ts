@@ -11,7 +11,7 @@
  * Fixes are searched elsewhere, and `subjectToFix` only picks the app or framework for them.
  */
 import type { Subject } from '#model/explanation.ts'
-import { nextAgent } from './additions.ts'
+import { nextAgent } from './cluster/nextAgent.ts'
 import { brokenVersionOf } from './brokenVersion.ts'
 import { contestOf, type Team } from './contest/contest.ts'
 import { queuedAt } from './contest/taskCounts.ts'
@@ -106,7 +106,7 @@ function contestExperiments(moment: TraceMoment): Experiment[] {
   const tasksEnd = phase.plan().steadyFromMs !== null
   return tasksEnd
     ? tilts(moment, waiting)
-    : [{ kind: 'addAgent', action: { do: 'addAgent', agent: nextAgent(scenario) } }]
+    : [{ kind: 'addAgent', action: { do: 'addAgent', agent: nextAgent(moment) } }]
 }
 
 /** A weight that favours the first team, and a limit at a third of its tasks. No weight overrides a limit. */

@@ -4,7 +4,8 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { fuzzRun } from '#verification/fuzz/fuzz.ts'
 import { describe, expect, it } from 'vitest'
-import { ADDED_KINDS, nextAgent, withFramework } from '../additions.ts'
+import { ADDED_KINDS, withFramework } from '../additions.ts'
+import { nextAgent } from './nextAgent.ts'
 import { agentViews, reachableAgents } from './agents.ts'
 import { sumAmounts } from './amounts.ts'
 import { declinedBy } from './declines.ts'
@@ -220,8 +221,18 @@ describe('the cluster', () => {
 })
 
 describe('additions', () => {
+  it('put the next agent into the smallest rack and its zone, if all agents have a rack', () => {
+    const inRack = (id, rack_id, zone) => ({ id, attributes: { rack_id, zone, disk: 'ssd' } })
+    const agents = [inRack('a', 'r1', 'east'), inRack('b', 'r1', 'east'), inRack('c', 'r2', 'west')]
+    const added = { atMs: 5000, do: 'addAgent', agent: inRack('d', 'r2', 'west') }
+    const placeAt = (at, more) => nextAgent({ scenario: scenarioOf({ ...CLUSTER, agents, ...more }), at }).attributes
+    expect(placeAt(1000, { actions: [added] })).toEqual({ rack_id: 'r2', zone: 'west' })
+    expect(placeAt(6000, { actions: [added] })).toEqual({ rack_id: 'r1', zone: 'east' })
+    expect(placeAt(1000, { actions: [], agents: [...agents, { id: 'd' }] })).toBeUndefined()
+  })
+
   it('number the next agent, and give each framework a role of its own', () => {
-    expect(nextAgent(scenarioOf(CLUSTER))).toEqual({ id: 'agent-4', resources: CLUSTER.agents[0].resources })
+    expect(nextAgent({ scenario: scenarioOf(CLUSTER), at: 0 })).toEqual({ id: 'agent-4', resources: CLUSTER.agents[0].resources })
     const added = [...ADDED_KINDS, 'batch'].reduce(
       (document, kind) => withFramework(document, scenarioOf(document), kind, 5000),
       CLUSTER,

@@ -1,7 +1,8 @@
 /** Sorts agents by their rack or zone. */
 import { naturalOrder } from '#base/naturalOrder.ts'
+import type { AgentDocument } from '#model/scenario/document.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
-import { groups } from 'd3'
+import { groups, least } from 'd3'
 import type { TraceMoment } from '../trace/moment.ts'
 import { agentsStartedBy } from '../why/agentSnapshots.ts'
 import type { AgentView } from './agents.ts'
@@ -33,6 +34,16 @@ const placeKey = ({ zone, rack }: Omit<Place, 'agents'>): string =>
 export function countPlaces(specs: readonly AgentSpec[]): number {
   const keys = new Set(specs.map((spec) => placeKey(placeOf(spec))))
   return keys.size === 1 && keys.has('') ? 0 : keys.size
+}
+
+/** What puts a new agent into the rack with the fewest agents, and into that rack's zone. Empty unless all have a rack. */
+export function placeInSmallestRack(specs: readonly AgentSpec[]): Pick<AgentDocument, 'attributes' | 'domain'> {
+  if (specs.some((spec) => attribute(spec, RACK) === null)) return {}
+  const racks = groups(specs, (spec) => placeKey(placeOf(spec))).sort(([a], [b]) => naturalOrder(a, b))
+  const neighbour = least(racks, ([, members]) => members.length)?.[1][0]
+  if (!neighbour) return {}
+  const attributes = Object.entries(neighbour.attributes).filter(([key]) => RACK.test(key) || ZONE.test(key))
+  return { attributes: Object.fromEntries(attributes), ...(neighbour.domain && { domain: neighbour.domain }) }
 }
 
 /** In the order of their names, with the agents that have no place last. */

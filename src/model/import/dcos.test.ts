@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { nextAgent } from '#derive/additions.ts'
+import { nextAgent } from '#derive/cluster/nextAgent.ts'
 import { cluster, read, submit } from '#derive/overview/chapters.fixture.ts'
 import { scenarioOf } from '#derive/overview/overview.fixture.ts'
 import { BCS_CLUSTER, DCOS_CLUSTER, DCOS_FLAGS, dcosClusterOf } from './dcos.ts'
@@ -43,7 +43,7 @@ describe('DC/OS', () => {
   })
 
   it('gives its flags to an added agent, and not to BCS', () => {
-    expect(nextAgent(scenarioOf(DCOS_CLUSTER)).flags).toEqual(DCOS_FLAGS.agent)
+    expect(nextAgent({ scenario: scenarioOf(DCOS_CLUSTER), at: 0 }).flags).toEqual(DCOS_FLAGS.agent)
     expect([BCS_CLUSTER.master, BCS_CLUSTER.agents[0].flags]).toEqual([undefined, undefined])
   })
 })

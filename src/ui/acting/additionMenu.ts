@@ -1,6 +1,7 @@
 /** Menu entries that add an agent or a competing framework at the cursor, the simulated time that is shown. */
 import type { Words } from '#content/locales/words.ts'
-import { ADDED_KINDS, type AddedKind, nextAgent, withFramework } from '#derive/additions.ts'
+import { ADDED_KINDS, type AddedKind, withFramework } from '#derive/additions.ts'
+import { nextAgent } from '#derive/cluster/nextAgent.ts'
 import { withTeams } from '#derive/contest/teams.ts'
 import type { App } from '#store/app.ts'
 import { afterSettling } from '#store/playback/settling.ts'
@@ -12,7 +13,7 @@ import { editScenario } from './editScenario.ts'
 import { performUserAction, showOutcome } from './perform.ts'
 
 export function addAgentEntry(app: App, words: Words): MenuAction {
-  const newAgent = () => nextAgent(currentBranch(app.store.getState()).scenario)
+  const newAgent = () => nextAgent(actionMoment(app))
   const run = (): void => void performUserAction(app, words, { do: 'addAgent', agent: newAgent() })
   return { label: words.with('cluster').t('do.addAgent'), run }
 }

@@ -1,0 +1,18 @@
+/** The agent that "Add agent" creates. */
+import { formatResources } from '#model/resources.ts'
+import type { AgentDocument } from '#model/scenario/document.ts'
+import { flagsOfFirstAgent, nextAgentId } from '../additions.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import { agentsStartedBy } from '../why/agentSnapshots.ts'
+import { placeInSmallestRack } from './places.ts'
+
+/** It has the size and the flags of the first agent, and joins the rack that is smallest at the time `at`. */
+export function nextAgent({ scenario, at }: Pick<TraceMoment, 'scenario' | 'at'>): AgentDocument {
+  const [first] = scenario.agents
+  return {
+    id: nextAgentId(scenario),
+    ...(first && { resources: formatResources(first.resources) }),
+    ...flagsOfFirstAgent(scenario),
+    ...placeInSmallestRack(agentsStartedBy({ scenario, at })),
+  }
+}
