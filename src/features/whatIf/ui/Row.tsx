@@ -58,15 +58,27 @@ interface RowProps {
   readonly value: SettingValue
   /** Whether this is the first row, which follows the slider. */
   readonly isChosen?: true
+  readonly showsHint?: boolean
   readonly columns: readonly Column[]
   readonly draw: (outcome: Outcome | undefined) => ReactNode
   readonly onWatch: (value: SettingValue) => void
+}
+
+/** Stands in for the first row while that would only repeat the run's own value. */
+function HintRow({ value, outcome }: Readonly<{ value: SettingValue; outcome: Outcome | undefined }>): ReactNode {
+  const { t } = useWords('whatIf')
+  return (
+    <tr className={styles.row} data-chosen data-not-exported {...(outcome && attributesOf(value, outcome))}>
+      <td className={styles.hint}>{t('row.hint')}</td>
+    </tr>
+  )
 }
 
 export function Row({
   trials: { plan, stateOf, request },
   value,
   isChosen,
+  showsHint,
   columns,
   draw,
   onWatch,
@@ -78,6 +90,7 @@ export function Row({
   // The last picture stays until the next is ready.
   const [last, setLast] = useState(fresh)
   if (fresh && fresh !== last) setLast(fresh)
+  if (showsHint) return <HintRow value={value} outcome={fresh} />
   const awaitsRequest = row.state === 'queued' && request?.isMade === false
   const outcome = problem === null && !awaitsRequest ? (fresh ?? last) : undefined
   const notes = outcome && own ? notesOf(outcome.circumstances, own.circumstances) : []

@@ -110,11 +110,13 @@ function Head({
 interface RowsProps {
   readonly trials: Trials
   readonly chosen: SettingValue
+  /** False until the user has moved the slider or typed a value. */
+  readonly hasChosen: boolean
   readonly subjects: readonly string[]
   readonly onWatch: (value: SettingValue) => void
 }
 
-export function Rows({ trials, chosen, subjects, onWatch }: RowsProps): ReactNode {
+export function Rows({ trials, chosen, hasChosen, subjects, onWatch }: RowsProps): ReactNode {
   const words = useWords('whatIf')
   const { plan, stateOf } = trials
   const { picture, marks } = SETTINGS[plan.setting]
@@ -159,7 +161,7 @@ export function Rows({ trials, chosen, subjects, onWatch }: RowsProps): ReactNod
       <table className={styles.table} style={style as CSSProperties} aria-label={words.t(`name.${plan.setting}`)}>
         <Head plan={plan} legend={legendText(words, plan, outcomes)} columns={columns} />
         <tbody>
-          <Row {...shared} value={chosen} isChosen />
+          <Row {...shared} value={chosen} isChosen showsHint={!hasChosen && values.includes(chosen)} />
           {values.map((value) => (
             <Row key={String(value)} {...shared} value={value} />
           ))}

@@ -30,6 +30,7 @@ function answerTo(question, maxRecords?: number) {
 const view = () => document.querySelector('[data-what-if]')
 const values = () => [...document.querySelectorAll('[data-value]')].map((row) => row.dataset.value)
 const firstRow = () => screen.getAllByRole('row')[1]
+const ownRow = () => document.querySelector('[data-tag=own]').closest('tr')
 const field = () => screen.getByRole('spinbutton', { name: 'Value' })
 
 /** Opens the view at 30 s. The worker answers when the test tells it to. */
@@ -65,6 +66,8 @@ it('keeps the last picture, aborts a stale trial, and reuses a known value', asy
   const { answerAll, pending, branch } = await open('what-if:missedPings')
   await answerAll()
   expect(values()).toEqual(['5', '1', '2', '5', '10', '20'])
+  expect(firstRow().textContent).toBe('Drag the slider to try another value')
+  expect(firstRow().dataset.downMs).toBe(ownRow().dataset.downMs)
   fill(screen.getByRole('slider'), '15')
   const stale = await pending()
   expect(stale.question.value).toBe(15)
@@ -144,7 +147,7 @@ it('offers to switch to another app whose rows differ', async () => {
   expect(screen.getAllByText('/web is worse off')).toHaveLength(2)
   await user.click(screen.getByRole('button', { name: 'Show /web' }))
   await answerAll()
-  expect(firstRow().textContent).toContain('86 s')
+  expect(ownRow().textContent).toContain('86 s')
 })
 
 const UPGRADE = { atMs: 20_000, do: 'updateApp', framework: 'marathon', app: { id: '/web', cmd: './v2' } }
@@ -186,7 +189,7 @@ it('waits for an upgrade that is slow but not stuck', async () => {
   const { answerAll } = await open('what-if', { actions })
   await answerAll()
   expect(view().dataset.whatIf).toBe('minimumHealthCapacity')
-  expect(firstRow().textContent).toMatch(/48\d s/)
+  expect(ownRow().textContent).toMatch(/48\d s/)
 })
 
 it('computes the rows of a large cluster on request, and can be stopped', async () => {

@@ -83,7 +83,8 @@ function View(model: ViewModel): ReactNode {
   const words = useWords('whatIf')
   const { t } = words
   const isPhone = useScreenSize() === 'phone'
-  const [chosen = planned.place.value, setChosen] = useKeyedState<SettingValue>(planned)
+  const [entered, setChosen] = useKeyedState<SettingValue>(planned)
+  const chosen = entered === undefined ? planned.place.value : entered
   const trials = useTrials(planned, chosen)
   const { plan, isBusy, request, stateOf } = trials
   const { setting, target, place } = plan
@@ -126,7 +127,7 @@ function View(model: ViewModel): ReactNode {
             </Button>
           ) : null}
         </header>
-        <Rows key={planKey} trials={trials} chosen={chosen} subjects={subjects} onWatch={watch} />
+        <Rows key={planKey} trials={trials} chosen={chosen} hasChosen={entered !== undefined} subjects={subjects} onWatch={watch} />
         {isPhone ? <About plan={plan} /> : null}
       </div>
     </div>
