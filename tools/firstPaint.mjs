@@ -2,8 +2,8 @@
 // there requests the files that the visit needs. Used by vite.config.ts.
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { runnerImport } from 'vite'
 import { chunkName } from './chunks.mjs'
+import { evaluate } from './evaluate.mjs'
 
 const root = path.resolve(import.meta.dirname, '..')
 
@@ -90,9 +90,6 @@ function withIcon(html) {
   const icon = readFileSync(path.join(root, 'public/icon.svg'), 'base64')
   return html.replace('href="./icon.svg"', `href="data:image/svg+xml;base64,${icon}"`)
 }
-
-export const evaluate = async (file) =>
-  (await runnerImport(path.resolve(root, file), { configFile: false, root })).module
 
 export function firstPaint() {
   return {

@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { evaluate, inlined } from '../firstPaint.mjs'
+import { evaluate } from '../evaluate.mjs'
+import { inlined } from '../firstPaint.mjs'
 import { STANDALONE_POLICY, withPolicy } from '../policy.mjs'
 
 const root = path.resolve(import.meta.dirname, '../..')
