@@ -1,1 +1,0 @@
-export function manualFiles(): Map<string, () => string | Buffer>

@@ -1,1 +1,0 @@
-export function testFiles(): Record<'unit' | 'long' | 'fuzz' | 'package', string[]>
