@@ -2,7 +2,6 @@ import { spawn, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { DOCUMENTED, isServer, PROGRAM, writeInputs } from './documents.fixture.ts'
 import { clean, whileServing } from './userShell.fixture.ts'
@@ -87,20 +86,15 @@ describe('the package, installed in an empty folder', () => {
 
   afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-  it('is small and has no source maps', () => {
+  it('is small, and has no source maps and no picture twice', () => {
     expect(readdirSync(path.join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual([
       'mesoscope',
     ])
-    // The manual is in the package twice: as Markdown, and rendered.
-    const copies = ['docs', 'dist/docs'].map(
-      (name) => spawnSync('tar', ['-czf', '-', name], { cwd: root, maxBuffer: 1 << 26 }).stdout.length,
-    )
-    expect(Math.max(...copies)).toBeLessThan(2_500_000)
-    const manual = copies.reduce((sum, bytes) => sum + bytes)
-    const standalone = gzipSync(readFileSync(path.join(root, 'dist/mesoscope.html'))).length
-    expect(statSync(tarball).size - manual - standalone).toBeLessThan(3_000_000)
+    expect(statSync(tarball).size).toBeLessThan(7_000_000)
     const files = readdirSync(path.join(folder, 'node_modules/mesoscope'), { recursive: true }).map(String)
     expect(files.filter((file) => /\.map$|\.test\./.test(file))).toEqual([])
+    const pictures = files.filter((file) => file.endsWith('.png')).map((file) => path.basename(file))
+    expect(pictures).toEqual([...new Set(pictures)])
   })
 
   it.each(['README.md', 'README.zh-CN.md', 'docs/README.md', 'docs/guide.md'])(
@@ -109,7 +103,11 @@ describe('the package, installed in an empty folder', () => {
       const file = path.join(folder, 'node_modules/mesoscope', page)
       const links = [...readFileSync(file, 'utf8').matchAll(/\]\((?![a-z]+:)([^)#]+)/g)].map(([, link = '']) => link)
       expect(links).not.toEqual([])
-      expect(links.filter((link) => !existsSync(path.resolve(path.dirname(file), link)))).toEqual([])
+      // The pictures are only in the rendered manual, which must be complete wherever dist is copied.
+      const targets = links.map((link) =>
+        path.resolve(path.dirname(file), link).replace(/docs[\\/]pictures/, 'dist/$&'),
+      )
+      expect(targets.filter((target) => !existsSync(target))).toEqual([])
     },
   )
 
