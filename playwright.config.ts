@@ -42,7 +42,7 @@ export default defineConfig({
   // Generous timeouts for busy machines: speed is measured by `npm run bench`.
   expect: { timeout: 15_000 * PATIENCE },
   reporter: [
-    [process.stdout.isTTY ? 'line' : 'dot'],
+    [process.stdout.isTTY ? 'line' : 'list'],
     ['json', { outputFile: process.env['E2E_DIST'] ? `${results}.json` : 'test-results/e2e.json' }],
   ],
   use: {

@@ -27,18 +27,20 @@ class LongFirst extends BaseSequencer {
   }
 }
 
-const unitProject = (excluded: readonly string[]): TestProjectConfiguration => ({
+/** The tier is an argument, because a project that extends this file does not see `--mode`. */
+const unitProject = (tier: 'quick' | 'all'): TestProjectConfiguration => ({
   extends: true,
   test: {
     name: 'unit',
     include: ['src/**/*.test.{ts,tsx}'],
-    exclude: ['src/**/*.fuzz.test.*', 'src/**/*.package.test.*', ...excluded],
+    exclude: ['src/**/*.fuzz.test.*', 'src/**/*.package.test.*', ...(tier === 'quick' ? long : [])],
+    tags: [{ name: 'long', description: 'takes over half a second; needs `--mode all`', skip: tier === 'quick' }],
     isolate: false,
   },
 })
 
 const ALL_PROJECTS: TestProjectConfiguration[] = [
-  unitProject([]),
+  unitProject('all'),
   { extends: true, test: { name: 'fuzz', include: ['src/**/*.fuzz.test.ts'], isolate: false } },
   {
     extends: true,
@@ -63,7 +65,7 @@ export default defineConfig(({ mode }) => ({
     // Simulations make many short-lived objects; a larger young generation halves the time of garbage collection.
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
     sequence: { sequencer: LongFirst },
-    tags: [{ name: 'long', description: 'runs many or large clusters; only `--mode all` includes it' }],
-    projects: mode === 'all' ? ALL_PROJECTS : [unitProject(long)],
+    slowTestThreshold: 5000,
+    projects: mode === 'all' ? ALL_PROJECTS : [unitProject('quick')],
   },
 }))

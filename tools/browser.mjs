@@ -68,9 +68,10 @@ function fromEnvironment() {
 }
 
 async function download() {
-  console.log('No browser found; trying Playwright’s download of Chromium.')
+  process.stdout.write('No browser found; downloading Playwright’s Chromium… ')
   const env = { ...process.env, PLAYWRIGHT_DOWNLOAD_CONNECTION_TIMEOUT: '8000' }
-  const result = run('playwright-core/cli.js', ['install', 'chromium'], { timeout: 300000, env })
+  const result = run('playwright-core/cli.js', ['install', 'chromium'], { timeout: 300000, env, stdio: 'ignore' })
+  console.log(result.status === 0 ? 'done.' : 'failed (`npx playwright install chromium` shows why).')
   return result.status === 0 ? managed() : undefined
 }
 

@@ -1,9 +1,7 @@
 // Steps of `npm test` and `npm run check`. Steps may run in parallel: the output of each is printed as a whole when it
 // ends.
 import { spawn } from 'node:child_process'
-import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { stripVTControlCharacters } from 'node:util'
 import { root } from './ensure.mjs'
 
 export const seconds = (since) => `${((Date.now() - since) / 1000).toFixed(1)} s`
@@ -45,55 +43,3 @@ export const statics = () => [
     show: 'failed',
   }),
 ]
-
-const read = (report) => JSON.parse(readFileSync(path.resolve(root, report), 'utf8'))
-
-/** The first lines of an error, without terminal colours. */
-const brief = (message = '') => stripVTControlCharacters(message).trim().split('\n').slice(0, 12).join('\n')
-
-/** Test counts of a Vitest report, its failed tests, and the time of each file in ms. */
-export function vitestReport(report) {
-  const { numPassedTests: passed, numFailedTests: failed, numPendingTests: skipped, testResults } = read(report)
-  const failures = testResults.flatMap(({ name, message, status, assertionResults }) => {
-    const file = path.relative(root, name)
-    const tests = assertionResults.filter((test) => test.status === 'failed')
-    if (status === 'failed' && tests.length === 0) return [`${file}\n${brief(message)}`]
-    return tests.map(({ fullName, failureMessages }) => `${file} › ${fullName}\n${brief(failureMessages[0])}`)
-  })
-  const files = testResults.map(({ name, startTime, endTime }) => ({
-    file: path.relative(root, name),
-    ms: endTime - startTime,
-  }))
-  return { passed, failed, skipped, failures, files }
-}
-
-/** Test counts of a Playwright report, its failed and flaky tests, and the time of each file in ms. */
-export function playwrightReport(report) {
-  const { stats, suites, errors } = read(report)
-  const testsWith =
-    (outcome) =>
-    ({ specs = [], suites: inner = [] }) => [
-      ...specs
-        .filter(({ tests }) => tests.some(({ status }) => status === outcome))
-        .map(({ file, line, title, tests }) => {
-          // After a timeout, only the second error names the step that was waiting.
-          const testErrors = tests.flatMap(({ results }) => results).flatMap((result) => result.errors)
-          const name = `e2e/${file}:${line} › ${title} (${tests.map(({ projectName }) => projectName).join(', ')})`
-          return [name, ...testErrors.map(({ message }) => brief(message))].join('\n')
-        }),
-      ...inner.flatMap(testsWith(outcome)),
-    ]
-  const timeOf = ({ specs = [], suites: inner = [] }) =>
-    specs
-      .flatMap(({ tests }) => tests)
-      .flatMap(({ results }) => results)
-      .reduce((sum, { duration }) => sum + duration, 0) + inner.reduce((sum, suite) => sum + timeOf(suite), 0)
-  return {
-    passed: stats.expected + stats.flaky,
-    failed: stats.unexpected,
-    skipped: stats.skipped,
-    failures: [...errors.map(({ message }) => brief(message)), ...suites.flatMap(testsWith('unexpected'))],
-    flaky: suites.flatMap(testsWith('flaky')),
-    files: suites.map((suite) => ({ file: `e2e/${suite.file}`, ms: timeOf(suite) })),
-  }
-}

@@ -1,13 +1,13 @@
-// `npm test [-- --all]`: types, lint, format and the build, then the tests in Node, then those in a browser
-// (docs/testing.md). The last line is `N passed, N failed`; `test-results/failed.txt` lists each failure.
-import { existsSync, mkdirSync, rmSync } from 'node:fs'
+// `npm test [-- --all]`: the build, then the tests in Node, then those in a browser (docs/testing.md). `--all` adds
+// types, lint, format and the slow tests. The last line is `N passed, N failed`.
+import { existsSync, rmSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { ensureDeps, root } from './ensure.mjs'
-import { playwrightReport, seconds, statics, step, vitestReport } from './steps.mjs'
-import { Tally } from './tally.mjs'
-import { testFiles } from './testFiles.mjs'
+import { seconds, statics, step } from './steps.mjs'
+import { playwrightCounts, Tally, vitestCounts } from './tally.mjs'
+import { smokeFiles, testFiles } from './testFiles.mjs'
 
 const ENGINES = [
   ['Firefox', ['/usr/bin/firefox-esr'], 'firefox-esr'],
@@ -24,7 +24,9 @@ function readOptions() {
 }
 
 const { all } = readOptions()
-const files = testFiles()
+const started = Date.now()
+const results = path.join(root, 'test-results')
+const tally = new Tally()
 
 /** The tests that this run does not include, and how to get them. */
 function omissions() {
@@ -32,51 +34,56 @@ function omissions() {
     return ENGINES.filter(([, programs]) => !programs.every((file) => existsSync(file))).map(
       ([name, , packages]) => `the tests in ${name}, which need Debian's ${packages}`,
     )
+  const { long, fuzz } = testFiles()
   return [
-    `${files.long.length} long test files, ${files.fuzz.length} fuzz test files and the tests of the package`,
+    'types, lint, format and knip',
+    `${long.length} long test files, and the long tests of other files, which are counted as skipped`,
+    `${fuzz.length} fuzz test files and the tests of the package`,
     'the browser tests without @smoke, and those in Firefox and WebKit',
     '(`npm test -- --all` runs them)',
   ]
 }
 
-function nodeTests() {
+function exit(notRun) {
+  if (notRun.length > 0) console.log(`\nnot run\n${notRun.map((line) => `  ${line}`).join('\n')}`)
+  console.log(`\ntotal ${seconds(started)}${tally.skipped > 0 ? `; ${tally.skipped} skipped` : ''}`)
+  console.log(`${tally.passed} passed, ${tally.failed} failed`)
+  process.exit(tally.failed > 0 || tally.passed === 0 ? 1 : 0)
+}
+
+async function nodeTests() {
+  const report = path.join(results, 'vitest.json')
   // All projects share one pool, so that no core waits for the longest file.
-  const selection = all ? ['--mode=all'] : []
-  const reporters = [
-    '--reporter=./tools/progressReporter.mjs',
-    '--reporter=json',
-    '--outputFile.json=test-results/vitest.json',
-  ]
-  const args = ['run', `--maxWorkers=${availableParallelism()}`, '--silent=passed-only', ...reporters, ...selection]
-  return step('tests', 'node_modules/vitest/vitest.mjs', args, { show: 'live' })
+  const tier = all ? ['--mode=all', '--reporter=default'] : ['--reporter=dot']
+  const output = ['--silent=passed-only', '--reporter=json', `--outputFile.json=${report}`]
+  const args = ['run', `--maxWorkers=${availableParallelism()}`, ...tier, ...output]
+  tally.addSuite(await step('tests', 'node_modules/vitest/vitest.mjs', args, { show: 'live' }), report, vitestCounts)
 }
 
-function browserTests(browser) {
-  const selection = all ? [] : ['--project=chromium', '--grep=@smoke']
-  const args = ['test', ...selection]
+async function browserTests() {
+  const { findChromium, NO_BROWSER } = await import('./browser.mjs')
+  const browser = await findChromium()
+  if (!browser) {
+    console.log(`FAIL ${NO_BROWSER}`)
+    return tally.addStep(false)
+  }
+  console.log(`[browser: ${browser.how}]`)
+  // With `--grep` alone, Playwright would compile every test file.
+  const args = ['test', ...(all ? [] : [...smokeFiles(), '--project=chromium', '--grep=@smoke'])]
   const env = { ...process.env, E2E_CHROMIUM: browser.path }
-  return step('e2e', 'node_modules/@playwright/test/cli.js', args, { show: 'live', env })
+  const succeeded = await step('e2e', 'node_modules/@playwright/test/cli.js', args, { show: 'live', env })
+  tally.addSuite(succeeded, path.join(results, 'e2e.json'), playwrightCounts)
 }
 
-const started = Date.now()
 if (ensureDeps()) console.log(`[install] ${seconds(started)}`)
-const out = path.join(root, 'test-results')
-rmSync(out, { recursive: true, force: true })
-mkdirSync(out, { recursive: true })
-const tally = new Tally(started)
+rmSync(results, { recursive: true, force: true })
 
 const build = step('build', 'tools/build.mjs', [], { show: 'failed' })
-for (const passed of await Promise.all([...statics(), build])) tally.addStep(passed)
+for (const passed of await Promise.all([...(all ? statics() : []), build])) tally.addStep(passed)
 // The library's declarations are the output of the type check, so the package is built after it.
 if (all && tally.failed === 0) tally.addStep(await step('package', 'tools/pack.mjs', [], { show: 'failed' }))
-if (tally.failed > 0) tally.exit(['all tests, because a step above failed'])
+if (tally.failed > 0) exit(['all tests, because a step above failed'])
 
-tally.addSuite(await nodeTests(), () => vitestReport('test-results/vitest.json'))
-
-const { findChromium, NO_BROWSER } = await import('./browser.mjs')
-const browser = await findChromium()
-if (browser) {
-  console.log(`[browser: ${browser.how}]`)
-  tally.addSuite(await browserTests(browser), () => playwrightReport('test-results/e2e.json'))
-} else tally.addFailure(NO_BROWSER)
-tally.exit(omissions())
+await nodeTests()
+await browserTests()
+exit(omissions())

@@ -1,4 +1,4 @@
-// Lists the test files of `src` by kind.
+// Lists the test files by kind.
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { root } from './ensure.mjs'
@@ -9,7 +9,10 @@ function kindOf(file) {
   return readFileSync(path.join(root, file), 'utf8').includes('@module-tag long') ? 'long' : 'unit'
 }
 
-/** Paths relative to the project's root, with forward slashes. */
+/**
+ * The test files of `src`, relative to the project's root, with forward slashes.
+ * @returns {Record<'unit' | 'long' | 'fuzz' | 'package', string[]>}
+ */
 export function testFiles() {
   const kinds = { unit: [], long: [], fuzz: [], package: [] }
   for (const name of readdirSync(path.join(root, 'src'), { recursive: true })) {
@@ -17,4 +20,11 @@ export function testFiles() {
     if (/\.test\.tsx?$/.test(file)) kinds[kindOf(file)].push(file)
   }
   return kinds
+}
+
+/** The files of `e2e` that contain a browser test of the quick tier. */
+export function smokeFiles() {
+  return readdirSync(path.join(root, 'e2e'))
+    .map((name) => `e2e/${name}`)
+    .filter((file) => file.endsWith('.spec.ts') && readFileSync(path.join(root, file), 'utf8').includes('@smoke'))
 }

@@ -29,7 +29,7 @@ jobs:
         # Below 1,000 runs, a message that happens to be rare does not fail the command.
         run: npm run -s mesoscope -- fuzz --runs 999 --seed "$PROPERTY_SEED"
       - uses: actions/upload-artifact@v7
-        if: failure() || hashFiles('test-results/flaky.txt') != ''
+        if: failure() || hashFiles('test-results/**/trace.zip') != ''
         with:
           name: test-results
           path: test-results

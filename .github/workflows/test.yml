@@ -26,7 +26,7 @@ jobs:
       - uses: ./.github/actions/setup-debian
       - run: .ci/run
       - uses: actions/upload-artifact@v7
-        if: failure() || hashFiles('test-results/flaky.txt') != ''
+        if: failure() || hashFiles('test-results/**/trace.zip') != ''
         with:
           name: test-results-linux
           path: test-results
@@ -50,10 +50,13 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
+      # The job's timeout would cancel the whole run. A step's timeout is only a failure.
       - run: npm ci
+        timeout-minutes: 10
       - run: npm test
+        timeout-minutes: 25
       - uses: actions/upload-artifact@v7
-        if: failure() || hashFiles('test-results/flaky.txt') != ''
+        if: failure() || hashFiles('test-results/**/trace.zip') != ''
         with:
           name: test-results-${{ matrix.os }}
           path: test-results
