@@ -233,7 +233,7 @@ describe('conform', () => {
 })
 
 describe('sweep', () => {
-  it('splits by shard, and the shards together find the same hits as the whole', async () => {
+  it('splits by shard, and the shards together find the same hits as the whole', { tags: 'long' }, async () => {
     const scenario = shell.file('small.json', SMALL)
     const seeds = async (...more: string[]) => {
       shell.out = ''
@@ -262,7 +262,7 @@ describe('sweep', () => {
 })
 
 describe('input above the limits', () => {
-  it('a link longer than the maximum file name is opened as a link', async () => {
+  it('a link longer than the maximum file name is opened as a link', { tags: 'long' }, async () => {
     const apps = Array.from({ length: 120 }, (_, i) => ({
       atMs: 1000 + i,
       do: 'submitApp',

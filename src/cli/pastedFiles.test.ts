@@ -84,7 +84,7 @@ describe('a post', () => {
   it.each([
     [APP, { ...APP, id: 'ledger', cpus: 7 }],
     [pod(1), pod(6.9)],
-  ])('with two versions is explained by the last: %#', async (first, second) => {
+  ])('with two versions is explained by the last: %#', { tags: 'long' }, async (first, second) => {
     const { code, out, notes } = await answer(EXPLAIN, post(first, second))
     expect([code, out]).toEqual([0, expect.stringMatching(/It needs 7\sCPUs/)])
     expect(notes).toContain('Defined more than once, so the last version is used: /ledger')

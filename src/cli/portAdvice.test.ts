@@ -41,7 +41,7 @@ it.each([
   ['a port in a gap of the ranges', 8080, bridged(8080)],
   ['requirePorts', 80, { ...APP, requirePorts: true, ports: [80, 9000] }],
   ['a pod', 443, pod({ endpoints: [{ name: 'tls', hostPort: 443 }] })],
-])('names the port that only the public agent has: %s', async (_, port, app) => {
+])('names the port that only the public agent has: %s', { tags: 'long' }, async (_, port, app) => {
   const text = await explain(app)
   expect(text).toMatch(
     new RegExp(`It needs port ${port}, which .* public has the port, but only for role slave_public`),
@@ -52,12 +52,12 @@ it.each([
   expect(await output('run --format summary', app)).toContain(`port ${port} is offered only for role slave_public`)
 })
 
-it('names a port that is reserved for a role that Marathon does not have', async () => {
+it('names a port that is reserved for a role that Marathon does not have', { tags: 'long' }, async () => {
   const agents = [{ id: 'edge', resources: 'cpus:4;mem:4096;ports(lb):[80-80]' }]
   expect(await explain(onMesos(bridged(80), { agents }))).toMatch(/port 80.* edge has the port.* role lb/)
 })
 
-it('says which cluster it assumes for a bare app, and which ports depend on that', async () => {
+it('says which cluster it assumes for a bare app, and which ports depend on that', { tags: 'long' }, async () => {
   expect(await explain(bridged(6379))).toMatch(/assumes a default DC\/OS cluster.* Port 6379 is outside .*31000–32000/)
   expect(await explain(bridged(31_500))).toMatch(/assumes a default DC\/OS cluster.*16 GB\.\n/)
   expect(await explain(onMesos(bridged(6379)))).not.toContain('DC/OS')
@@ -74,7 +74,7 @@ it('offers the port on the host to which the app is pinned, and adds no second h
   ])
 })
 
-it('offers the port on one agent for each instance, unless it is only in use', async () => {
+it('offers the port on one agent for each instance, unless it is only in use', { tags: 'long' }, async () => {
   expect(await explain(onMesos({ ...bridged(5432), instances: 2 }))).toMatch(/Offer port 5432 on 2 agents.*2 of 2/)
   expect(await explain(onMesos({ ...bridged(31_500), instances: 4 }))).not.toContain('Offer port')
 })
@@ -96,18 +96,18 @@ it.each([
   ['Drop the constraint', { ...CHECKED, constraints: [['hostname', 'CLUSTER', 'privat-1']] }],
   ['Change the constraint', { ...CHECKED, constraints: [['hostname', 'CLUSTER', 'privat-1']] }],
   ['Request', pod(LARGE_CONTAINER, { scheduling: { upgrade: NO_SURGE } })],
-])('resubmits an app whose update would never start: %s', async (fix, app) => {
+])('resubmits an app whose update would never start: %s', { tags: 'long' }, async (fix, app) => {
   expect(await explain(app)).toMatch(new RegExp(`- ${fix}.*, and delete and resubmit it: if done now`))
 })
 
-it('updates the app if its strategy allows an extra instance', async () => {
+it('updates the app if its strategy allows an extra instance', { tags: 'long' }, async () => {
   expect(await explain({ ...CHECKED, cpus: 6, upgradeStrategy: undefined })).toContain('- Request 4 CPUs: if done now')
 })
 
 it.each([
   [4, '- Delete /ledger and resubmit its newest version'],
   [5, '- Request 4 CPUs, and delete and resubmit it'],
-])('resubmits an app whose forced update to %i CPUs is stuck', async (cpus, fix) => {
+])('resubmits an app whose forced update to %i CPUs is stuck', { tags: 'long' }, async (cpus, fix) => {
   const actions = [{ atMs: 20_000, do: 'updateApp', framework: 'marathon', app: { id: '/ledger', cpus }, force: true }]
   expect(await fixesOf(onMesos({ ...CHECKED, cpus: 6 }, { actions }))).toEqual([expect.stringContaining(fix)])
 })

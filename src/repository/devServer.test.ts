@@ -1,3 +1,4 @@
+// @module-tag long
 import path from 'node:path'
 import { createServer } from 'vite'
 import { expect, it, onTestFinished } from 'vitest'

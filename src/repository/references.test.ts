@@ -83,7 +83,7 @@ describe('references', () => {
     expect(brokenIn(documents, brokenLinks)).toEqual([])
   })
 
-  it('in comments lead to existing pages and headings', () => {
+  it('in comments lead to existing pages and headings', { tags: 'long' }, () => {
     expect(brokenIn(sources, brokenCitations)).toEqual([])
   })
 

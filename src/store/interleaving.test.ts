@@ -1,3 +1,4 @@
+// @module-tag long
 import { it } from 'vitest'
 import { checkInterleaving, EDITS } from './interleaving.fixture.ts'
 

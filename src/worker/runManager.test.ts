@@ -56,7 +56,7 @@ const open = (run: string, epoch: number, text: string, from: string | null = nu
 const SLOW = { atMs: 15_000, do: 'setLatency', latencyMs: [2, 9] }
 
 describe('RunManager', () => {
-  it('tells how far a copied branch reaches, also if it has nothing left to compute', () => {
+  it('tells how far a copied branch reaches, also if it has nothing left to compute', { tags: 'long' }, () => {
     const page = aPage()
     page.runManager.open(open('main', 1, textOf(600_000)))
     for (let n = 1; n <= 100; n += 1) {
@@ -174,7 +174,7 @@ describe('RunManager', () => {
     expect(chunks[0]).toBeLessThan(100)
   })
 
-  it('does not resume from a checkpoint taken in the same millisecond as an edit', () => {
+  it('does not resume from a checkpoint taken in the same millisecond as an edit', { tags: 'long' }, () => {
     const agents = [{ id: 'clerk', resources: 'cpus:1' }]
     const clerksText = (actions: readonly object[]) =>
       JSON.stringify({ version: 1, seed: 3, agents, frameworks: [], actions, untilMs: 40_000 })
@@ -300,7 +300,7 @@ describe('an edit after a rest of the cursor', () => {
     ['after the edit', 16_000, 'main'],
     ['after the end of the run', 25_000, 'main'],
     ['in another run', SLOW.atMs - 1, 'other'],
-  ])('resumes at an ordinary checkpoint if the cursor rested %s', (_, atMs, run) => {
+  ])('resumes at an ordinary checkpoint if the cursor rested %s', { tags: 'long' }, (_, atMs, run) => {
     expect(replayed(atMs, run)).toBe(replayed(null))
   })
 })

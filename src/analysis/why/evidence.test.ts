@@ -41,7 +41,7 @@ describe('the unused offers of an imported queue', () => {
     expect(notes).toContain('offeredAgents')
   })
 
-  it('keep their attributes, and go to the waiting apps before the others', () => {
+  it('keep their attributes, and go to the waiting apps before the others', { tags: 'long' }, () => {
     const app = { ...WEB, constraints: [['rack', 'IS', 'b']] }
     const queue = [{ app, lastUnusedOffers: [unused(4096, '', 'UnfulfilledConstraint')] }]
     const { result, scenario } = imported({ apps: [{ id: '/db', cmd: 'serve' }, app] }, { queue })

@@ -15,7 +15,7 @@ describe('the forecast for an app', () => {
   it.each([
     ['a command', {}, 1],
     ['an image that takes long to pull', IMAGE, 20_000],
-  ])('tells its recovery before the next obstacle: %s', (_, more, imagePullMs) => {
+  ])('tells its recovery before the next obstacle: %s', { tags: 'long' }, (_, more, imagePullMs) => {
     const second = act(15_000, 'addAgent', { agent: { id: 'agent-2', resources: 'cpus:2;mem:4096', imagePullMs } })
     const document = cluster([AGENT], [submit(3000, { id: '/web', instances: 3, ...more }), second, powerOff])
     const { next, en } = answerAt(document, 40, WEB)
@@ -31,7 +31,7 @@ describe('the forecast for an app', () => {
     expect(en).toContain('If you do nothing, Marathon abandons the launch, and ')
   })
 
-  it('does not credit later actions in its text', () => {
+  it('does not credit later actions in its text', { tags: 'long' }, () => {
     const actions = [submit(3000, { id: '/web' }), powerOff, act(60_000, 'restartAgent', { agent: 'agent-1' })]
     const document = cluster([AGENT], actions, { untilMs: 100_000 })
     const { followsActions, en } = answerAt(document, 40, WEB, FULL_BUDGET)
@@ -51,30 +51,30 @@ describe('a batch queue', () => {
   it.each([
     ['while its quota is used up', 28],
     ['between the end of one task and the start of the next', 22.9],
-  ])('gets no forecast while it moves: %s', (_, seconds) => {
+  ])('gets no forecast while it moves: %s', { tags: 'long' }, (_, seconds) => {
     const { tasksAtOnce, en } = answerAt(queue(40, [limit(1000)]), seconds, BUILDS)
     expect(tasksAtOnce).toBe(2)
     expect(en).toContain('The queue moves: its tasks start as others end, 2 at a time.')
     expect(en).not.toContain('If you do nothing')
   })
 
-  it('gets a forecast if it stands still', () => {
+  it('gets a forecast if it stands still', { tags: 'long' }, () => {
     const { tasksAtOnce, en } = answerAt(queue(40, [], { runMs: 7_200_000 }), 28, BUILDS)
     expect([tasksAtOnce, en.includes('will still be waiting in an hour')]).toEqual([undefined, true])
   })
 
-  it.each([80, 24])('is helped by undoing a quota that came later: %i tasks', (count) => {
+  it.each([80, 24])('is helped by undoing a quota that came later: %i tasks', { tags: 'long' }, (count) => {
     const { fixes, en } = answerAt(queue(count, [limit(20_000)]), 48, BUILDS, FULL_BUDGET)
     expect(fixes).toMatchObject([{ does: 'raiseLimit', fromMs: 48_000, tasksAtOnce: 4 }])
     expect(en).toContain('- Raise the limit of builds to 4 CPUs: if done now, 4 of ')
   })
 
-  it('gets one more agent in a full cluster, and not room for all its tasks', () => {
+  it('gets one more agent in a full cluster, and not room for all its tasks', { tags: 'long' }, () => {
     const { fixes } = answerAt(queue(100, []), 26.2, BUILDS, FULL_BUDGET)
     expect(fixes).toMatchObject([{ does: 'addAgentLike', facts: { count: 1 }, tasksAtOnce: 8 }])
   })
 
-  it('needs only the restart of a crashed master', () => {
+  it('needs only the restart of a crashed master', { tags: 'long' }, () => {
     const actions = [limit(1000), act(20_000, 'crashMaster', {}), act(44_200, 'restartMaster', {})]
     const { fixes } = answerAt(queue(100, actions), 40, BUILDS, FULL_BUDGET)
     expect(fixes.map(({ does, also }) => [does, also])).toEqual([['restartMaster', undefined]])
@@ -89,8 +89,12 @@ describe('a batch queue', () => {
   })
 })
 
-it('rolls back a crashing update whose deployment has finished, also to a program that ends some day', () => {
-  const update = ask(20_000, 'updateApp', { app: { id: '/web', cmd: 'sleep 5; exit 1' } })
-  const document = cluster([AGENT], [submit(3000, { id: '/web', cmd: 'sleep 100000', instances: 2 }), update])
-  expect(answerAt(document, 80, WEB, FULL_BUDGET).fixes).toMatchObject([{ does: 'rollBack' }])
-})
+it(
+  'rolls back a crashing update whose deployment has finished, also to a program that ends some day',
+  { tags: 'long' },
+  () => {
+    const update = ask(20_000, 'updateApp', { app: { id: '/web', cmd: 'sleep 5; exit 1' } })
+    const document = cluster([AGENT], [submit(3000, { id: '/web', cmd: 'sleep 100000', instances: 2 }), update])
+    expect(answerAt(document, 80, WEB, FULL_BUDGET).fixes).toMatchObject([{ does: 'rollBack' }])
+  },
+)

@@ -1,3 +1,4 @@
+// @module-tag long
 /** Above 100 instances, a scheduler logs the changes of its list. The answers must count every instance. */
 import { act, cluster, read, submit } from '#derive/overview/chapters.fixture.ts'
 import { explain } from '#derive/why/explain.ts'

@@ -54,7 +54,7 @@ it.each([
     /No agent with/,
   ],
   ['second-incident', '1 on agent-3 [61.0–73.0 s]', '/cart is running again', /25.0–180.9/],
-])('the summary of %s says “%s”, and the page “%s”', (name, inSummary, onPage, wrong) => {
+])('the summary of %s says “%s”, and the page “%s”', { tags: 'long' }, (name, inSummary, onPage, wrong) => {
   const run = read(documentOf(name))
   expect(summaryOf(run)).toContain(inSummary)
   expect(pageOf(run)).toContain(onPage)
@@ -69,7 +69,7 @@ it.each([
   ['second-host', { app: '/web' }, 'When agent-1 and agent-2 lost power, 2 instances died.', /one instance died/],
   ['old-count', { app: '/web' }, '2 old instances are still running.', /1 old/],
   ['one-for-all', { app: '/web' }, '2 instances on agent-1 must stop', /old instance/],
-])('the explanation of %s for %o says “%s”', (name, subject, right, wrong) => {
+])('the explanation of %s for %o says “%s”', { tags: 'long' }, (name, subject, right, wrong) => {
   const document = documentOf(name)
   const { en, zh } = answerAt(document, document.untilMs / 1000, subject, ONLY_NEXT)
   expect(plain([en])).toContain(right)

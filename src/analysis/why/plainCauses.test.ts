@@ -23,7 +23,7 @@ describe('a host without power', () => {
     expect(en).toMatch(/When a lost power, 2 instances died\..* 3 more launches were sent there afterwards\./)
   })
 
-  it('stays the cause when an app with its volume there is updated', () => {
+  it('stays the cause when an app with its volume there is updated', { tags: 'long' }, () => {
     const actions = [web({ cpus: 3, instances: 2, ...VOLUME }), powerOff, update(120_000)]
     const document = cluster([AGENT, { ...AGENT, id: 'b' }], actions, frameworks(marathon({ role: 'data' })))
     expect(answerAt(document, 150, WEB)).toMatchObject({ why: 'Unreachable', facts: { agent: 'a', how: 'volume' } })
@@ -65,26 +65,30 @@ describe('a crashed daemon of BCS', () => {
 })
 
 describe('an app that is too large', () => {
-  it('does not blame other tasks for its own instances, and gets the largest request with which all run', () => {
-    const { facts, fixes } = answerAt(cluster([AGENT], [web({ cpus: 1.5, instances: 3 })]), 60, WEB, FULL_BUDGET)
-    expect(facts.busy).toBeUndefined()
-    expect(fixes.filter(({ does }) => does === 'ask')).toMatchObject([{ facts: { resources: 'cpus:1.3' } }])
-  })
+  it(
+    'does not blame other tasks for its own instances, and gets the largest request with which all run',
+    { tags: 'long' },
+    () => {
+      const { facts, fixes } = answerAt(cluster([AGENT], [web({ cpus: 1.5, instances: 3 })]), 60, WEB, FULL_BUDGET)
+      expect(facts.busy).toBeUndefined()
+      expect(fixes.filter(({ does }) => does === 'ask')).toMatchObject([{ facts: { resources: 'cpus:1.3' } }])
+    },
+  )
 
-  it('gets a request that leaves room for another app', () => {
+  it('gets a request that leaves room for another app', { tags: 'long' }, () => {
     const actions = [submit(1000, { id: '/db', cpus: 1 }), submit(20_000, { id: '/web', cpus: 6, instances: 3 })]
     const [first] = answerAt(cluster([{ ...AGENT, count: 3 }], actions), 60, WEB, FULL_BUDGET).fixes
     expect(first).toMatchObject({ does: 'ask', facts: { resources: 'cpus:3' }, price: { missing: 0 } })
   })
 })
 
-it('names the role for which the ports are reserved', () => {
+it('names the role for which the ports are reserved', { tags: 'long' }, () => {
   const agent = { id: 'a', resources: 'cpus:4;mem:4096;ports(search):[31000-31500]' }
   const { en } = answerAt(cluster([agent], [web({})], frameworks(marathon({ role: 'books' }))), 60, WEB)
   expect(en).toContain('It has role books. a has enough resources, but only for role search.')
 })
 
-it('counts instances that fail their checks as running', () => {
+it('counts instances that fail their checks as running', { tags: 'long' }, () => {
   const checks = { env: { MESOSCOPE_HEALTHY_AFTER: 'never' }, healthChecks: [{ protocol: 'TCP', portIndex: 0 }] }
   const { en } = answerAt(cluster([AGENT], [web({ instances: 2, ...checks })]), 120, WEB)
   expect(en).toContain('2 of 2 running at 120 s, 0 of them healthy and ready.')
@@ -110,7 +114,7 @@ describe('an agent with a fault domain, if the master has none', () => {
   })
 })
 
-it('finds an upgrade that stalls because only Marathon checks the health', () => {
+it('finds an upgrade that stalls because only Marathon checks the health', { tags: 'long' }, () => {
   const healthChecks = [{ protocol: 'HTTP', portIndex: 0, intervalSeconds: 4 }]
   const asReleased = frameworks(marathon({ role: 'data', asImplemented: true }))
   const document = cluster([AGENT], [web({ ...VOLUME, healthChecks }), update(35_000)], asReleased)

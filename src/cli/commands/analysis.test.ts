@@ -25,7 +25,7 @@ async function mesoscope(...words: string[]): Promise<unknown[]> {
 }
 
 describe('explain', () => {
-  it('prints the documented keys in their order', async () => {
+  it('prints the documented keys in their order', { tags: 'long' }, async () => {
     expect(await shell.run('explain', 'full.json', '--app', '/big', '--at', '15')).toBe(0)
     const result = JSON.parse(shell.out) as Record<string, unknown>
     const keys =
@@ -34,14 +34,14 @@ describe('explain', () => {
     expect(result).toMatchObject({ app: '/big', at: 15_000, why: 'InsufficientCpus' })
   })
 
-  it('accepts a framework', async () => {
+  it('accepts a framework', { tags: 'long' }, async () => {
     expect(await shell.run('explain', 'full.json', '--framework', 'marathon', '--at', '15')).toBe(0)
     const result = JSON.parse(shell.out) as Record<string, unknown>
     expect(Object.keys(result)[0]).toBe('framework')
     expect(result).toMatchObject({ framework: 'marathon', waiting: true, why: 'InsufficientCpus' })
   })
 
-  it('finds an app that was submitted while its scheduler was gone', async () => {
+  it('finds an app that was submitted while its scheduler was gone', { tags: 'long' }, async () => {
     shell.file('dead.json', {
       version: 1,
       agents: [],

@@ -41,7 +41,7 @@ describe('compare', () => {
     expect(new Set(outs).size).toBeGreaterThan(1)
   })
 
-  it('reports the differences of the scenario’s own seed if no other one matches', async () => {
+  it('reports the differences of the scenario’s own seed if no other one matches', { tags: 'long' }, async () => {
     const files = [
       shell.file('race.json', { ...RACE, frameworks: RACE.frameworks?.slice(1) }),
       shell.file('race.jsonl', recorded(1)),

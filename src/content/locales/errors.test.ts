@@ -66,7 +66,7 @@ const scenario = (keys: object) => ({ version: 1, agents: [], frameworks: [], ..
 const agent = (keys: object) => scenario({ agents: [{ id: 'a', ...keys }] })
 
 describe("a parser's error", () => {
-  it('has a code, and is Chinese, for every damaged scenario', () => {
+  it('has a code, and is Chinese, for every damaged scenario', { tags: 'long' }, () => {
     let count = 0
     fc.assert(
       fc.property(aScenarioDocument, fc.nat(), WRONG, (document, nth, wrong) => {

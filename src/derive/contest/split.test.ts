@@ -67,12 +67,12 @@ const SHORT_TASKS = [
 ]
 const agents = [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;disk:20000;ports:[31000-32000]' }]
 
-it('does not count the tasks that have ended behind a cut link', () => {
+it('does not count the tasks that have ended behind a cut link', { tags: 'long' }, () => {
   const actions = [{ atMs: 20_000, do: 'cutLink', between: ['master', 'agent-3'] }]
   expect(told(SHORT_TASKS, { agents, actions, untilMs: 85_000 }).at(-1)).toMatch(/Typically 4 tasks for \w+, 4/)
 })
 
-it('states the usual split of a phase that an action ends between two tasks', () => {
+it('states the usual split of a phase that an action ends between two tasks', { tags: 'long' }, () => {
   const actions = [{ atMs: 40_000, do: 'drainAgent', agent: 'agent-2' }]
   const [, builds, reports] = /Typically (\d+) tasks for \w+, (\d+)/.exec(told(SHORT_TASKS, { agents, actions })[0])
   expect(Number(builds) + Number(reports)).toBe(12)

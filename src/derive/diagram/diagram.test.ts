@@ -65,7 +65,7 @@ describe('a launch of three instances', () => {
     expect(run.body({ depth: 2 }).follow.current.label).toBe('instance 1 of 3')
   })
 
-  it('counts the rows that following hides', () => {
+  it('counts the rows that following hides', { tags: 'long' }, () => {
     const events = (view) => {
       const open = run.rows(view).flatMap(({ fold }) => fold?.ordinal ?? [])
       return run.rows({ ...view, open }).filter(({ records }) => records.length > 0).length

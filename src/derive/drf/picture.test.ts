@@ -33,13 +33,17 @@ describe('the latest offer', () => {
   )
 })
 
-it.each([TWO_FRAMEWORKS, WEIGHTED_ROLES])('a role has its weight before the allocator first sorts it', (document) => {
-  const scenario = scenarioOf(document)
-  const { trace } = simulate(scenario, { untilMs: 100 })
-  const entries = Array.from({ length: trace.count }, (_, i) => drfOrderAfter(trace, i)?.entries ?? []).flat()
-  expect(entries.length).toBeGreaterThan(0)
-  for (const { role, weight } of entries) expect(weight, role).toBe(scenario.roles[role]?.weight ?? 1)
-})
+it.each([TWO_FRAMEWORKS, WEIGHTED_ROLES])(
+  'a role has its weight before the allocator first sorts it',
+  { tags: 'long' },
+  (document) => {
+    const scenario = scenarioOf(document)
+    const { trace } = simulate(scenario, { untilMs: 100 })
+    const entries = Array.from({ length: trace.count }, (_, i) => drfOrderAfter(trace, i)?.entries ?? []).flat()
+    expect(entries.length).toBeGreaterThan(0)
+    for (const { role, weight } of entries) expect(weight, role).toBe(scenario.roles[role]?.weight ?? 1)
+  },
+)
 
 describe('the settings of a framework', () => {
   function momentOf(document, at) {

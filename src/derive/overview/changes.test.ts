@@ -25,7 +25,7 @@ function told(actions, untilMs) {
 }
 
 describe('an update', () => {
-  it('that fails and is rolled back speaks of versions, and only its failures are red', () => {
+  it('that fails and is rolled back speaks of versions, and only its failures are red', { tags: 'long' }, () => {
     const { chapters, lines, details, body } = told(
       [
         submit(5000, { id: '/shop', instances: 3, ...CHECKED }),
@@ -96,37 +96,41 @@ it('a wait gets a chapter for each lasting cause', () => {
   ])
 })
 
-it('the timeline, the list of apps and the open chapter name the cause that explain gives, also just after it changed', () => {
-  const agent = { id: 'big', resources: 'cpus:8;mem:4096' }
-  const { trace, scenario, overview } = told(
-    [
-      submit(2000, { id: '/small' }),
-      submit(12_000, { id: '/db', cpus: 6 }),
-      act(30_000, 'crashScheduler'),
-      act(42_000, 'restartScheduler'),
-      { atMs: 55_000, do: 'addAgent', agent },
-    ],
-    60_000,
-  )
-  const causes = new Set()
-  for (let ms = 12_500; ms < 60_000; ms += 700) {
-    const ordinal = trace.ordinalAt(ms)
-    const moment = { trace, scenario, ordinal, at: trace.at[ordinal] }
-    const workload = historyOf(moment).workload('/db')
-    const { why } = explain(moment, { app: '/db' })
-    const wait = waitsOf(moment, workload).find(({ open }) => open)
-    const chapter = overview.chaptersAt(ordinal).findLast(({ subject }) => subject === '/db')
-    expect([waitCauseAt(moment, workload)?.why ?? null, wait?.step.why ?? why]).toEqual([why, why])
-    // A line stays as it was when the user acted.
-    const isPast = chapter.toMs < moment.at
-    const told = isPast
-      ? explain({ ...moment, ordinal: trace.ordinalAt(chapter.toMs), at: chapter.toMs }, { app: '/db' }).why
-      : why
-    expect(chapter.why ?? told).toBe(told)
-    causes.add(wait?.step.why)
-  }
-  expect([...causes]).toEqual(expect.arrayContaining(['InsufficientCpus', 'SchedulerGone']))
-})
+it(
+  'the timeline, the list of apps and the open chapter name the cause that explain gives, also just after it changed',
+  { tags: 'long' },
+  () => {
+    const agent = { id: 'big', resources: 'cpus:8;mem:4096' }
+    const { trace, scenario, overview } = told(
+      [
+        submit(2000, { id: '/small' }),
+        submit(12_000, { id: '/db', cpus: 6 }),
+        act(30_000, 'crashScheduler'),
+        act(42_000, 'restartScheduler'),
+        { atMs: 55_000, do: 'addAgent', agent },
+      ],
+      60_000,
+    )
+    const causes = new Set()
+    for (let ms = 12_500; ms < 60_000; ms += 700) {
+      const ordinal = trace.ordinalAt(ms)
+      const moment = { trace, scenario, ordinal, at: trace.at[ordinal] }
+      const workload = historyOf(moment).workload('/db')
+      const { why } = explain(moment, { app: '/db' })
+      const wait = waitsOf(moment, workload).find(({ open }) => open)
+      const chapter = overview.chaptersAt(ordinal).findLast(({ subject }) => subject === '/db')
+      expect([waitCauseAt(moment, workload)?.why ?? null, wait?.step.why ?? why]).toEqual([why, why])
+      // A line stays as it was when the user acted.
+      const isPast = chapter.toMs < moment.at
+      const told = isPast
+        ? explain({ ...moment, ordinal: trace.ordinalAt(chapter.toMs), at: chapter.toMs }, { app: '/db' }).why
+        : why
+      expect(chapter.why ?? told).toBe(told)
+      causes.add(wait?.step.why)
+    }
+    expect([...causes]).toEqual(expect.arrayContaining(['InsufficientCpus', 'SchedulerGone']))
+  },
+)
 
 it('a process that died behind a cut link does not run again when the link is repaired', () => {
   const link = { between: ['agent-1', 'master'] }

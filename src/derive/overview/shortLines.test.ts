@@ -36,7 +36,7 @@ describe.each(['en', 'zh'])('an upgrade, a rollback, two crashes and their repai
   const run = read(cluster(actions, 230_000), lang)
   const { overview, scenario, trace, chapters } = run
 
-  it('have short lines, and captions that repeat neither the line nor the row', () => {
+  it('have short lines, and captions that repeat neither the line nor the row', { tags: 'long' }, () => {
     for (let stop = overview.nextStop(-1); stop; stop = overview.nextStop(stop.ordinal)) {
       const { label, result } = overview.chaptersAt(stop.ordinal).find(({ id }) => id === stop.chapterId)
       const { rows, caption } = overview.bodyAt(stop.chapterId, stop.ordinal)

@@ -23,7 +23,7 @@ function summary(actions, untilMs, keys = {}) {
 }
 
 describe('an outage', () => {
-  it('of a crash loop is told from its first time, with their number', () => {
+  it('of a crash loop is told from its first time, with their number', { tags: 'long' }, () => {
     const text = summary([web({ instances: 1 }), update(20_000, { cmd: 'sleep 2; exit 1' })], 119_000)
     expect(text).toContain('/web went down 14 times, first at 23.1 s, for 69.9 s in all.')
   })
@@ -67,7 +67,7 @@ describe('an upgrade that has killed old instances', () => {
     expect(text).not.toContain('protects')
   })
 
-  it('counts them from its start, also in the chapter of a loss', () => {
+  it('counts them from its start, also in the chapter of a loss', { tags: 'long' }, () => {
     const upgradeStrategy = { minimumHealthCapacity: 1, maximumOverCapacity: 0.1 }
     const unreachableStrategy = { inactiveAfterSeconds: 300, expungeAfterSeconds: 600 }
     const app = web({ cpus: 0.5, instances: 18, upgradeStrategy, unreachableStrategy })
@@ -170,7 +170,7 @@ describe('two teams', () => {
   const team = (id) => ({ id, kind: 'batch', role: id, tasks: [{ id, count: 40, cpus: 1.5, mem: 512, runMs: 7000 }] })
   const document = { ...cluster([], 45_000), frameworks: [team('builds'), team('reports')] }
 
-  it('compete in one line of the summary, and in many chapters', () => {
+  it('compete in one line of the summary, and in many chapters', { tags: 'long' }, () => {
     const { trace, scenario, end, chapters } = read(document)
     const lines = summaryLines(summaryOverviewOf(trace, scenario, wordsFor('en', 'chapters')), end, ' ')
     expect(lines.filter((line) => /\d tasks? for builds, \d+ for reports/.test(line))).toHaveLength(1)
@@ -179,7 +179,7 @@ describe('two teams', () => {
     expect(chapters.filter(({ kind }) => kind === 'offer').length).toBeGreaterThan(8)
   })
 
-  it('decline as many offers as the trace has in the period of the line', () => {
+  it('decline as many offers as the trace has in the period of the line', { tags: 'long' }, () => {
     const { trace, chapters } = read(document)
     const idle = chapters.filter(({ title }) => /declines? \d+ offers?/.test(title))
     expect(idle).not.toEqual([])
@@ -238,7 +238,7 @@ describe('overlapping faults', () => {
 it.each([
   ['CPUs that become free', 253, 'It needs 2 CPUs on one agent, and none has more than 0.2 free.'],
   ['instances that are given up', 252, '4 instances on agent-1 must stop, but that agent is marked unreachable.'],
-])('a wait is not described by %s as it ends', (_, seed, sentence) => {
+])('a wait is not described by %s as it ends', { tags: 'long' }, (_, seed, sentence) => {
   expect(summary([], 0, variedRun(seed).document)).toContain(sentence)
 })
 

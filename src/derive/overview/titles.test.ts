@@ -91,7 +91,7 @@ describe('the lines and rows of chapters', () => {
     expect(titlesAt(read(document, 'zh'), 23_000).at(-1)).toBe('更新 /web：cmd 有改动。版本 2 正在启动。')
   })
 
-  it('say that a quota was served before the shares decided', () => {
+  it('say that a quota was served before the shares decided', { tags: 'long' }, () => {
     const tasks = [{ id: 'd', count: 40, cpus: 2, mem: 512, runMs: 4000 }]
     const frameworks = [
       { id: 'dev', kind: 'batch', role: 'dev', refuseMs: 1000, tasks },

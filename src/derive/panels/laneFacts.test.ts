@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { cluster, read, submit } from '../overview/chapters.fixture.ts'
 import { laneFacts } from './laneFacts.ts'
 
-it('counts a task once that a new master has never heard of', () => {
+it('counts a task once that a new master has never heard of', { tags: 'long' }, () => {
   const actions = [
     submit(2000, { id: '/api', instances: 2, constraints: [['hostname', 'IS', 'agent-1']] }),
     { atMs: 20_000, do: 'crashMaster' },

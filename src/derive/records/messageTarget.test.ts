@@ -48,7 +48,7 @@ it('names every message by a valid pattern without generated ids, and finds it a
   expect(actions.map((action) => targetOf(trace, action, 0))).toEqual(messages)
 })
 
-it('has the simulator lose or delay the message that its id would', () => {
+it('has the simulator lose or delay the message that its id would', { tags: 'long' }, () => {
   const cases = fc.tuple(fc.constantFrom(...messages), fc.constantFrom(0, 1, 2500), fc.boolean())
   fc.assert(
     fc.property(cases, ([sent, earlierMs, isLoss]) => {

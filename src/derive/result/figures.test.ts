@@ -69,19 +69,23 @@ it.each([
     { healthChecks: [{ ...CHECK, protocol: 'MESOS_HTTP', portIndex: 0, delaySeconds: 0 }] },
   ],
   ['readiness', 'NotReady', 'READY', { readinessChecks: [{ ...CHECK, portName: 'http' }] }],
-])('an upgrade of over 100 instances waits for their %s checks', { timeout: 60_000 }, (kind, why, variable, checks) => {
-  const app = web({
-    ...checks,
-    cpus: 0.05,
-    mem: 32,
-    instances: 140,
-    portDefinitions: [{ port: 0, name: 'http' }],
-    env: { [`MESOSCOPE_${variable}_AFTER`]: '18' },
-    upgradeStrategy: { minimumHealthCapacity: 0.75, maximumOverCapacity: 0 },
-  })
-  const { trace, scenario, of, result } = ended(cluster([app, upgrade(70_000)], 200_000))
-  const during = { trace, scenario, at: 85_000, ordinal: trace.ordinalAt(85_000) }
-  expect(diagnose(during, { app: '/web' })).toMatchObject({ why, facts: { count: 35 } })
-  expect(of('/web').at(-1)).toMatchObject({ fromMs: 70_000, outcome: 'running', isTrouble: false })
-  expect(result.phases.find((phase) => phase.kind === kind).ms).toBeGreaterThan(70_000)
-})
+])(
+  'an upgrade of over 100 instances waits for their %s checks',
+  { tags: 'long', timeout: 60_000 },
+  (kind, why, variable, checks) => {
+    const app = web({
+      ...checks,
+      cpus: 0.05,
+      mem: 32,
+      instances: 140,
+      portDefinitions: [{ port: 0, name: 'http' }],
+      env: { [`MESOSCOPE_${variable}_AFTER`]: '18' },
+      upgradeStrategy: { minimumHealthCapacity: 0.75, maximumOverCapacity: 0 },
+    })
+    const { trace, scenario, of, result } = ended(cluster([app, upgrade(70_000)], 200_000))
+    const during = { trace, scenario, at: 85_000, ordinal: trace.ordinalAt(85_000) }
+    expect(diagnose(during, { app: '/web' })).toMatchObject({ why, facts: { count: 35 } })
+    expect(of('/web').at(-1)).toMatchObject({ fromMs: 70_000, outcome: 'running', isTrouble: false })
+    expect(result.phases.find((phase) => phase.kind === kind).ms).toBeGreaterThan(70_000)
+  },
+)

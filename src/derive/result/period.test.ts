@@ -53,7 +53,7 @@ describe.each([
 describe('an app with one instance on each host', () => {
   const short = after(START, submit('/web', { instances: 3, constraints: [['hostname', 'UNIQUE']] }), powerOff(1))
 
-  it('is not told of an old outage after a new fault', () => {
+  it('is not told of an old outage after a new fault', { tags: 'long' }, () => {
     const { result } = after(short, powerOff(2), powerOff(3), restart(1), restart(2), powerOff(2))
     expect(result).toMatchObject({
       headline: expect.stringMatching(/^\/web has only \d of \d/),
@@ -67,7 +67,7 @@ describe('an app with one instance on each host', () => {
     expect(kindsOf(repaired)).toEqual(['notice', 'constraint', 'starting'])
   })
 
-  it('has a duration for each count', () => {
+  it('has a duration for each count', { tags: 'long' }, () => {
     const { lines } = after(short, powerOff(2), restart(2), ADD_AGENT)
     expect(lines[2]).toMatch(/^It was degraded for 3(?:\.\d)? min\. For 9\d s, only 1 of 3 instances was serving\./)
   })

@@ -127,18 +127,22 @@ describe('among several apps', () => {
     expect(bothDown.result.others.map(({ name, affected }) => [name, affected !== null])).toEqual([['/api', true]])
   })
 
-  it('a repair is judged by the app that is worst off, whose chapter opens unless the user picks another', () => {
-    const agent = { id: 'agent-4', resources: 'cpus:2;mem:4096;ports:[31000-32000]' }
-    const { result, ...now } = after(bothDown, { do: 'addAgent', agent })
-    const shown = (focus = {}) => momentAt(now, { ...DEFAULT_VIEW, figure: 'overview' }, WORDS, focus)
-    expect(shown().chapter).toMatchObject({ subject: '/db', outcome: 'waiting' })
-    const picked = shown({ owner: { ...MARATHON, app: '/api' } })
-    expect([picked.chapter.subject, picked.result]).toEqual(['/api', null])
-    expect(result).toMatchObject({ headline: '/db is down', waiting: { app: '/db' }, others: [{ name: '/api' }] })
-    expect(kindsOf({ result })).toEqual(['notice', 'room'])
-  })
+  it(
+    'a repair is judged by the app that is worst off, whose chapter opens unless the user picks another',
+    { tags: 'long' },
+    () => {
+      const agent = { id: 'agent-4', resources: 'cpus:2;mem:4096;ports:[31000-32000]' }
+      const { result, ...now } = after(bothDown, { do: 'addAgent', agent })
+      const shown = (focus = {}) => momentAt(now, { ...DEFAULT_VIEW, figure: 'overview' }, WORDS, focus)
+      expect(shown().chapter).toMatchObject({ subject: '/db', outcome: 'waiting' })
+      const picked = shown({ owner: { ...MARATHON, app: '/api' } })
+      expect([picked.chapter.subject, picked.result]).toEqual(['/api', null])
+      expect(result).toMatchObject({ headline: '/db is down', waiting: { app: '/db' }, others: [{ name: '/api' }] })
+      expect(kindsOf({ result })).toEqual(['notice', 'room'])
+    },
+  )
 
-  it('trouble that an action has not changed is a line', () => {
+  it('trouble that an action has not changed is a line', { tags: 'long' }, () => {
     const { result } = after(bothDown, submit('/new', { cpus: 0.5 }))
     expect(result).toMatchObject({ headline: '/new is running', others: [{ name: '/api' }, { name: '/db' }] })
   })
@@ -147,7 +151,7 @@ describe('among several apps', () => {
     expect(after(START, submit('/x', { cmd: 'sleep 3; exit 1' }), submit('/y')).result.headline).toBe('/y is running')
   })
 
-  it('three others get a line, and the rest a count', () => {
+  it('three others get a line, and the rest a count', { tags: 'long' }, () => {
     const five = after(
       START,
       ...['/a', '/b', '/c', '/d', '/e'].map((id) =>
@@ -189,7 +193,7 @@ describe('a fault that interrupts no service', () => {
   })
 })
 
-it('a restarted Marathon gives no count that leaves out the old instance of a waiting app', () => {
+it('a restarted Marathon gives no count that leaves out the old instance of a waiting app', { tags: 'long' }, () => {
   const full = after(web, submit('/api', { instances: 4 }), submit('/db', { cpus: 4 }))
   const actions = ['crashScheduler', 'restartScheduler'].map((name) => ({ do: name, ...MARATHON }))
   expect(after(full, ...actions).result.headline).toBe('3 apps stayed up')
@@ -233,7 +237,7 @@ it('a rollback says why it replaces the healthy instances', () => {
   `)
 })
 
-it('one launch that timed out is no crash loop, and its kill names no executor', () => {
+it('one launch that timed out is no crash loop, and its kill names no executor', { tags: 'long' }, () => {
   const lose = { atMs: 9000, do: 'loseNext', from: 'marathon', to: 'master', name: 'ACCEPT' }
   const run = read({ ...web.document, actions: [lose, ...web.document.actions], untilMs: 318_000 })
   const end = resultOf({ ...run, ordinal: run.end, at: 318_000 })
@@ -307,11 +311,11 @@ describe('an app that wants room in a contest', () => {
   const atMs = nextActionMs(web)
   const teams = pauseAfter(withTeams(web.document, { ...web, at: atMs - 1 }), atMs)
 
-  it('is awaited while the tasks of the teams end', () => {
+  it('is awaited while the tasks of the teams end', { tags: 'long' }, () => {
     expect(after(teams, submit('/late', { instances: 1 })).result.headline).toBe('/late is running')
   })
 
-  it('is told who holds the room, if it never gets enough', () => {
+  it('is told who holds the room, if it never gets enough', { tags: 'long' }, () => {
     const { headline, detail } = after(teams, submit('/wide', { cpus: 4 })).result
     expect([headline, detail]).toEqual(['/wide is waiting', expect.stringContaining('Tasks of builds and reports')])
   })
@@ -330,7 +334,7 @@ it('a process that outlives its task is not called gone', () => {
   })
 })
 
-it('an app has all its tasks, however many', () => {
+it('an app has all its tasks, however many', { tags: 'long' }, () => {
   const agents = [{ id: 'agent', count: 30, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }]
   const actions = [{ atMs: 10_000, ...submit('/many', { instances: 120 }) }]
   const { tasks } = appStateOf(pauseAfter({ ...START.document, agents, actions }, 10_000), '/many')

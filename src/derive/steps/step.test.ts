@@ -37,22 +37,32 @@ describe('the caption of a step', () => {
     expect(new Set(inside(name).map(({ why }) => why)).size).toBe(2)
   })
 
-  it('knows that the Docker executor is a process of the host, which creates the container later', () => {
-    const app = { id: '/nginx', container: { type: 'DOCKER', docker: { image: 'nginx' } } }
-    const steps = stepsOf('wire', { atMs: 60_000, do: 'submitApp', framework: 'marathon', app })('')
-    const reasons = steps.filter(({ chapter }) => chapter.includes('/nginx')).map(({ why }) => why)
-    const patterns = [/as a process of the host/, /does not exist yet/, /executor’s process/, /docker run/, /to resize/]
-    for (const pattern of patterns) expect(reasons).toContainEqual(expect.stringMatching(pattern))
-    const withoutDocker = steps.filter(({ chapter }) => chapter.includes('/web')).map(({ why }) => why)
-    for (const text of [
-      AGENT_TEXTS['purpose.registerExecutor'],
-      AGENT_TEXTS['purpose.launch'],
-      MASTER_TEXTS['purpose.runTask'],
-    ]) {
-      expect(withoutDocker.join()).toContain(text)
-      expect(reasons.join()).not.toContain(text)
-    }
-  })
+  it(
+    'knows that the Docker executor is a process of the host, which creates the container later',
+    { tags: 'long' },
+    () => {
+      const app = { id: '/nginx', container: { type: 'DOCKER', docker: { image: 'nginx' } } }
+      const steps = stepsOf('wire', { atMs: 60_000, do: 'submitApp', framework: 'marathon', app })('')
+      const reasons = steps.filter(({ chapter }) => chapter.includes('/nginx')).map(({ why }) => why)
+      const patterns = [
+        /as a process of the host/,
+        /does not exist yet/,
+        /executor’s process/,
+        /docker run/,
+        /to resize/,
+      ]
+      for (const pattern of patterns) expect(reasons).toContainEqual(expect.stringMatching(pattern))
+      const withoutDocker = steps.filter(({ chapter }) => chapter.includes('/web')).map(({ why }) => why)
+      for (const text of [
+        AGENT_TEXTS['purpose.registerExecutor'],
+        AGENT_TEXTS['purpose.launch'],
+        MASTER_TEXTS['purpose.runTask'],
+      ]) {
+        expect(withoutDocker.join()).toContain(text)
+        expect(reasons.join()).not.toContain(text)
+      }
+    },
+  )
 
   it('says that an executor aborts if it is to kill a task that it never got', () => {
     const run = runOf({
@@ -86,7 +96,7 @@ describe('the caption of a step', () => {
     expect(new Set(kill('TASK_KILLED').map(({ place }) => place))).toEqual(new Set(['']))
   })
 
-  it('tells what a returned agent has listed from its own report, and from the repetition', () => {
+  it('tells what a returned agent has listed from its own report, and from the repetition', { tags: 'long' }, () => {
     const outage = [
       { atMs: 20_000, do: 'powerOff', agent: 'agent-1' },
       { atMs: 120_000, do: 'restartAgent', agent: 'agent-1' },
@@ -109,7 +119,7 @@ describe('the caption of a step', () => {
     expect(textAt(DEPTHS.overview)).not.toContain('latest state')
   })
 
-  it('does not take a slow callback for a restart', () => {
+  it('does not take a slow callback for a restart', { tags: 'long' }, () => {
     const stops = stepThrough(runOf('idea-7-freed-before-ack'), { depth: 2, follow: { kind: 'all' } }, WORDS)
     const { step } = stops.find(({ row }) => row.label === 'a slow callback returns')
     expect(step.headline).toBe('slow has finished a slow callback')

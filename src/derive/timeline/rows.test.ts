@@ -164,15 +164,19 @@ describe('the rows of the timeline', () => {
     expect([unfolded.length, rowsBetween(unfolded, 300, 400).length]).toEqual([31, 5])
   })
 
-  it('draw a crash loop with a bounded number of shapes, none under 3 px, and its failures on top', () => {
-    const run = seenRun(threeAgents(600_000, [submit(1000, { id: '/bad', cmd: 'exit 1' })]))
-    const [, app, instance] = scenesOf(run, UNFOLDED, 60) as [RowScene, RowScene, RowScene]
-    expect(instance.row.tasks?.length).toBeGreaterThan(25)
-    expect(instance.boxes.length).toBeLessThanOrEqual(21)
-    expect(Math.min(...[...app.boxes, ...instance.boxes].map(({ width }) => width))).toBe(3)
-    expect(app.boxes.at(-1)?.bar.variant).toBe('missing')
-    expect(new Set(instance.glyphs.map(({ mark }) => mark.variant))).toEqual(new Set(['failed']))
-  })
+  it(
+    'draw a crash loop with a bounded number of shapes, none under 3 px, and its failures on top',
+    { tags: 'long' },
+    () => {
+      const run = seenRun(threeAgents(600_000, [submit(1000, { id: '/bad', cmd: 'exit 1' })]))
+      const [, app, instance] = scenesOf(run, UNFOLDED, 60) as [RowScene, RowScene, RowScene]
+      expect(instance.row.tasks?.length).toBeGreaterThan(25)
+      expect(instance.boxes.length).toBeLessThanOrEqual(21)
+      expect(Math.min(...[...app.boxes, ...instance.boxes].map(({ width }) => width))).toBe(3)
+      expect(app.boxes.at(-1)?.bar.variant).toBe('missing')
+      expect(new Set(instance.glyphs.map(({ mark }) => mark.variant))).toEqual(new Set(['failed']))
+    },
+  )
 
   it('draw a bar that has just begun in front of the cursor, over the bar before it', () => {
     const whole = seenRun(threeAgents(600_000, [submit(100_000, { id: '/web' })]))
@@ -182,7 +186,7 @@ describe('the rows of the timeline', () => {
     expect(newest?.x).toBeCloseTo((launch + 1) / 100 - 3)
   })
 
-  it.each([1, 2, 3, 4, 5, 6])('reveal nothing of what follows in the generated run %i', (seed) => {
+  it.each([1, 2, 3, 4, 5, 6])('reveal nothing of what follows in the generated run %i', { tags: 'long' }, (seed) => {
     const { document } = userRun(seed)
     const whole = seenRun(document)
     const at = Math.round(whole.at * 0.45) + 1

@@ -33,7 +33,7 @@ it('a pull keeps its cause once it is over', () => {
 })
 
 // 12: the scheduler is cut off while a task comes up. 34: a drain. 152: Marathon restarts with the master.
-it.each([12, 34, 152])('the timeline and explain agree to the millisecond: seed %i', (seed) => {
+it.each([12, 34, 152])('the timeline and explain agree to the millisecond: seed %i', { tags: 'long' }, (seed) => {
   const { end, momentAt, workloads } = runOf(variedRun(seed).document)
   for (const workload of workloads)
     for (const { step, fromMs, toMs } of stretchesOf(end, workload).filter((span) => span.step.why))

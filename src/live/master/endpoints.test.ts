@@ -151,7 +151,7 @@ describe('the read endpoints', () => {
     expect(get('/roles')).toEqual({ roles: [] })
   })
 
-  it('page tasks: a negative limit is none, and a task without a status is the oldest', () => {
+  it('page tasks: a negative limit is none, and a task without a status is the oldest', { tags: 'long' }, () => {
     const app = { cmd: 'sleep 9999', cpus: 0.01, mem: 32 }
     live.ask('POST', '/v2/apps', { ...app, id: '/a', instances: 110 })
     live.wait(10_000)

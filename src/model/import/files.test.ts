@@ -99,7 +99,7 @@ describe('a zip archive', () => {
     expect(await read(2)).toEqual(['damaged', 'unneeded'])
   })
 
-  it('never gives other content when it is cut or a byte is changed', async () => {
+  it('never gives other content when it is cut or a byte is changed', { tags: 'long' }, async () => {
     const zip = archive([0, 8].map((method) => ({ name: `${method}.json`, text: APP, method })))
     const holds = async (at, byte, isCut) => {
       const damaged = isCut ? zip.subarray(0, at) : Uint8Array.from(zip).with(at, byte)

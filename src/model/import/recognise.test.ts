@@ -39,7 +39,7 @@ describe('a document', () => {
     expect(recogniseText('services:\n  web:\n    image: nginx\n')).toMatchObject({ what: 'compose' })
   })
 
-  it('is parsed in one pass, however deep or long it is', () => {
+  it('is parsed in one pass, however deep or long it is', { tags: 'long' }, () => {
     expect(recogniseText(`${'['.repeat(100_000)}`).kind).toBe('notJson')
     expect(recogniseText(`{${'"a":1,'.repeat(100_000)}}`).kind).toBe('notJson')
   })

@@ -31,7 +31,7 @@ function damaged(value: unknown, [turn, ...turns]: readonly number[], other: unk
 }
 
 describe('parseLesson', () => {
-  it('returns a valid lesson unchanged, from text too, and the schema accepts it', () => {
+  it('returns a valid lesson unchanged, from text too, and the schema accepts it', { tags: 'long' }, () => {
     const schema = lessonSchema()
     fc.assert(
       fc.property(aLesson, (lesson) => {
@@ -43,7 +43,7 @@ describe('parseLesson', () => {
     )
   })
 
-  it('answers a damaged lesson with coded errors, or accepts it as the schema does', () => {
+  it('answers a damaged lesson with coded errors, or accepts it as the schema does', { tags: 'long' }, () => {
     const schema = lessonSchema()
     fc.assert(
       fc.property(aLesson, fc.array(fc.nat(), { minLength: 1 }), fc.jsonValue(), (lesson, turns, other) => {

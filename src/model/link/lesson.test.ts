@@ -85,7 +85,7 @@ describe('a lesson in a link', () => {
     expect(await linkOf({ ...LESSON, title: 'x'.repeat(3_000_000) })).toBe('lessonTooLarge')
   })
 
-  it('gives a lesson or a problem for any JSON', () =>
+  it('gives a lesson or a problem for any JSON', { tags: 'long' }, () =>
     fc.assert(
       fc.asyncProperty(fc.oneof(fc.jsonValue(), fc.record({ scenario: fc.jsonValue() })), async (value) => {
         const { lesson, problems } = await open(await packed(JSON.stringify(value)))
@@ -93,5 +93,6 @@ describe('a lesson in a link', () => {
         expect(parseLesson(lesson?.source).ok).toBe(false)
       }),
       { seed: 32, numRuns: 100 },
-    ))
+    ),
+  )
 })

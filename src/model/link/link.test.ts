@@ -100,7 +100,7 @@ describe('the link of a document', () => {
     expect(opened).toEqual(await open('#/s/first-app?v=1&at=3&t=9&n=x'))
   })
 
-  it('is decoded to the same document, view and moment', async () => {
+  it('is decoded to the same document, view and moment', { tags: 'long' }, async () => {
     const text = fc.string({ unit: 'binary', minLength: 1, maxLength: 10 })
     const view = fc.record(
       {

@@ -257,7 +257,7 @@ describe('the printed app', () => {
     killSelection: maybe(fc.constantFrom('OLDEST_FIRST', 'youngest_first')),
   })
 
-  it('reads back as the same app', () => {
+  it('reads back as the same app', { tags: 'long' }, () => {
     fc.assert(
       fc.property(document, (each) => {
         const first = app(each)

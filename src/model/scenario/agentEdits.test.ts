@@ -38,7 +38,7 @@ function idsOf(document) {
   return [...agents, ...actions.flatMap((action) => (action.do === 'addAgent' ? action.agent : []))].map(({ id }) => id)
 }
 
-it('changes or removes one agent, and the others keep their names, order and sizes', () => {
+it('changes or removes one agent, and the others keep their names, order and sizes', { tags: 'long' }, () => {
   const edits = fc.array(fc.tuple(fc.nat(), fc.nat(3)), { maxLength: 7 })
   const cpusOf = (document) =>
     idsOf(document).map((id) => [id, resourceValues(findAgent(document, id).agent).get('cpus')])

@@ -38,7 +38,7 @@ describe('printScenario', () => {
     expect(JSON.parse(printScenario(invalid))).toEqual(invalid)
   })
 
-  it('prints the same bytes for the same scenario', () => {
+  it('prints the same bytes for the same scenario', { tags: 'long' }, () => {
     fc.assert(
       fc.property(aScenarioDocument, (document) => {
         const parsed = parseScenario(document)

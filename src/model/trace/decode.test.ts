@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, it } from 'vitest'
 import { SCENARIOS } from '#content/scenarios/index.ts'
 import { simulate } from '#sim/simulate.ts'

@@ -5,7 +5,7 @@ import { agentEvents, agentMachine, streamEvents, streamMachine } from './rich.f
 import { expectSameRun, expectSameSteps } from './same.fixture.ts'
 
 describe('random small machines', () => {
-  it('have the same value, context, effects and `taken` in both steppers', () => {
+  it('have the same value, context, effects and `taken` in both steppers', { tags: 'long' }, () => {
     fc.assert(
       fc.property(
         randomMachines,
@@ -24,7 +24,7 @@ describe('handwritten machines have equal steps in both steppers', () => {
   it('for an agent that registers, runs tasks, drains and ends', () => {
     expectSameSteps(agentMachine, agentEvents, { input: { firstBackoffMs: 100 } })
   })
-  it('for a stream of updates with retries and a completion', () => {
+  it('for a stream of updates with retries and a completion', { tags: 'long' }, () => {
     expectSameSteps(streamMachine, streamEvents)
   })
 })

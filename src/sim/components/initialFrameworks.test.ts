@@ -103,7 +103,7 @@ describe('tasks that run from the start', () => {
     expect(tasksOf(state, 'kafka')).toEqual(['broker-0 TASK_RUNNING'])
   })
 
-  it('are killed by scaling down, by draining and by a kill like any other', () => {
+  it('are killed by scaling down, by draining and by a kill like any other', { tags: 'long' }, () => {
     const scaled = runTo(40_000, [{ atMs: 6000, do: 'scaleApp', framework: 'marathon', app: '/web', instances: 1 }])
     expect(tasksOf(scaled.state, 'marathon')).toHaveLength(2)
     const killed = runTo(40_000, [{ atMs: 6000, do: 'killTask', framework: 'kafka', task: 'broker-0' }])
@@ -122,7 +122,7 @@ describe('tasks that run from the start', () => {
     expect(tasksOf(state, 'marathon')).toContain(`web.${UUID}1 TASK_RUNNING`)
   })
 
-  it('continue in an executor of task groups, which ends with the last of them', () => {
+  it('continue in an executor of task groups, which ends with the last of them', { tags: 'long' }, () => {
     const base = document()
     const [first, second] = base.agents
     const pod = { id: 'pod', framework: 'kafka', resources: 'cpus:0.1;mem:32', type: 'DEFAULT' }

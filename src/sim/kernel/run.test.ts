@@ -146,7 +146,7 @@ describe('properties of the kernel', () => {
     return aToyScenario({ seed, actions })
   }
 
-  it('a run resumed from any checkpoint equals the run from the start', () => {
+  it('a run resumed from any checkpoint equals the run from the start', { tags: 'long' }, () => {
     fc.assert(
       fc.property(fc.nat(1000), someActions, fc.nat(60), (seed, requests, events) => {
         const scenario = scenarioOf(seed, requests)

@@ -41,7 +41,7 @@ it.each([
   expect(endS).toBeLessThan(345)
 })
 
-it('searches for an hour if an app never runs, and then ends with the other result', async () => {
+it('searches for an hour if an app never runs, and then ends with the other result', { tags: 'long' }, async () => {
   const { endS, simulatedS } = await endsOf([submit()], [submit({ cpus: 6 })])
   expect(endS).toBeLessThan(100)
   expect(simulatedS).toBeGreaterThan(3600)

@@ -83,14 +83,14 @@ async function watched() {
   return { app, entries, shows }
 }
 
-it('adds no history entry for a selection', async () => {
+it('adds no history entry for a selection', { tags: 'long' }, async () => {
   const { app, entries, shows } = await watched()
   app.intents.select({ kind: 'record', ordinal: 7 })
   await shows(/sel=ev:7/)
   expect(entries).toHaveLength(1)
 })
 
-it('keeps a typed app in the address, unless it has a likely secret', async () => {
+it('keeps a typed app in the address, unless it has a likely secret', { tags: 'long' }, async () => {
   const { app, entries, shows } = await watched()
   const submit = (id, env) =>
     app.intents.act({ do: 'submitApp', framework: 'marathon', app: { id, cmd: './run', env } }, id)
@@ -102,7 +102,7 @@ it('keeps a typed app in the address, unless it has a likely secret', async () =
   expect(entries).toHaveLength(3)
 })
 
-it('has no name of an imported scenario in the address', async () => {
+it('has no name of an imported scenario in the address', { tags: 'long' }, async () => {
   const { app, entries, shows } = await watched()
   markImported(app.opener.writer)
   app.intents.select({ kind: 'component', id: 'node' })

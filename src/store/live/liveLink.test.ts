@@ -67,7 +67,7 @@ describe('a page that follows a live cluster', () => {
     expect(opened).toHaveBeenCalledTimes(1)
   })
 
-  it('starts playing a long session only when the run has reached its present', async () => {
+  it('starts playing a long session only when the run has reached its present', { tags: 'long' }, async () => {
     const { app, work, branch } = await beside(1_800_000)
     expect(app.store.getState().playing).toBe(false)
     work()

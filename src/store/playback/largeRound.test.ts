@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, it, vi } from 'vitest'
 import { dataCentre } from '#content/scenarios/large.ts'
 import { stopsIn } from '../session/shownDiagram.ts'

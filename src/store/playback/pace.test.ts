@@ -65,7 +65,7 @@ it.each([1, 2, 3] as const)('passes quickly over a second launch at depth %i too
   expect(await slowRowsOf('/api')).not.toMatch(/ResourceOffersMessage|ACCEPT|RunTaskMessage|StatusUpdateMessage/)
 })
 
-it('does not change the caption for an instant because of a single repeated row', async () => {
+it('does not change the caption for an instant because of a single repeated row', { tags: 'long' }, async () => {
   const { app, launch, watch, branch, work } = await playground()
   await launch('/web', { mem: 512, instances: 3 })
   app.intents.edit(withTeams(branch().document, playbackMoment(app.store.getState())), 'teams')
@@ -76,7 +76,7 @@ it('does not change the caption for an instant because of a single repeated row'
   expect(flights.map(({ isRepeating }) => (isRepeating ? 'r' : '-')).join('')).not.toMatch(/-rr?-/)
 })
 
-it('gives the time to what is new: the decline of an app that is too big', async () => {
+it('gives the time to what is new: the decline of an app that is too big', { tags: 'long' }, async () => {
   const { app, launch } = await playground()
   await launch('/web')
   const flights = flightsOf(app)
@@ -95,7 +95,7 @@ it('plays a launch as slowly again after a jump back to its start', async () => 
   expect(Math.abs((await watch()) - firstMs)).toBeLessThan(1500)
 })
 
-it('reaches the result of a long rolling upgrade within 15 s', async () => {
+it('reaches the result of a long rolling upgrade within 15 s', { tags: 'long' }, async () => {
   const { app, launch, watch, branch } = await playground()
   const upgradeStrategy = { minimumHealthCapacity: 1, maximumOverCapacity: 0 }
   await launch('/web', { cpus: 0.25, instances: 20, upgradeStrategy })
@@ -128,7 +128,7 @@ it('plays a round in one step although the worker is only a few of its rows ahea
   expect(new Pace(course, 1).next(stopAt(2000), course).stop.ordinal).toBe(8000)
 })
 
-it('plays only decisions that follow the plain rule when two teams begin to compete', async () => {
+it('plays only decisions that follow the plain rule when two teams begin to compete', { tags: 'long' }, async () => {
   const { app, launch, watch, branch, work } = await playground()
   await launch('/web', { mem: 512, instances: 3 })
   app.intents.edit(withTeams(branch().document, playbackMoment(app.store.getState())), 'teams')

@@ -35,7 +35,7 @@ it('plays through the records of a millisecond in which the simulation has pause
   expect(store.getState().cursor.ordinal).toBeGreaterThan(ordinal)
 })
 
-it('plays on through a quiet time that is longer than what is simulated ahead', async () => {
+it('plays on through a quiet time that is longer than what is simulated ahead', { tags: 'long' }, async () => {
   const { app, work } = playingApp()
   const { store, intents } = app
   const document = {
@@ -100,7 +100,7 @@ describe('a followed live run', () => {
     return store.getState().cursor.ordinal - ordinal
   }
 
-  it('catches up if it has more messages than can be watched', async () => {
+  it('catches up if it has more messages than can be watched', { tags: 'long' }, async () => {
     const usual = await played(60, { follows: false })
     expect(await played(60)).toBeGreaterThan(10 * usual)
     expect(await played(60, { reducedMotion: true })).toBeGreaterThan(10 * usual)

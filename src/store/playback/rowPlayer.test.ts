@@ -55,36 +55,40 @@ describe('an action plays to its outcome', () => {
     expect(ms).toBeLessThan(13_000)
   })
 
-  it('pauses soon after BCS has joined, and at the result of each action on its process', async () => {
-    const { app, act, branch, play, newest, pace, work } = await playground()
-    const at = () => app.store.getState().cursor.at
-    const joinsAt = Math.floor(at()) + 1
-    app.intents.edit(withFramework(branch().document, branch().scenario, 'bcs', joinsAt), 'bcs')
-    work()
-    await play()
-    expect(at() - joinsAt).toBeLessThan(5000)
-    const metadata = { name: 'game', namespace: 'demo' }
-    const processes = [{ procName: 'game', startCmd: './game', reloadCmd: './reload', resources: LIMITS }]
-    const process = {
-      apiVersion: 'v4',
-      kind: 'process',
-      metadata,
-      spec: { instance: 1, template: { spec: { processes } } },
-    }
-    for (const action of [
-      { do: 'submitProcess', process },
-      { do: 'reloadProcess', process: 'game' },
-      { do: 'restartProcess', process: 'game' },
-      { do: 'stopProcess', process: 'game' },
-    ]) {
-      const atMs = Math.floor(at()) + 1
-      act({ framework: 'bcs', ...action })
+  it(
+    'pauses soon after BCS has joined, and at the result of each action on its process',
+    { tags: 'long' },
+    async () => {
+      const { app, act, branch, play, newest, pace, work } = await playground()
+      const at = () => app.store.getState().cursor.at
+      const joinsAt = Math.floor(at()) + 1
+      app.intents.edit(withFramework(branch().document, branch().scenario, 'bcs', joinsAt), 'bcs')
+      work()
       await play()
-      expect([newest().fromMs, pace().pause?.reason], action.do).toEqual([atMs, 'outcome'])
-      expect(at() - atMs, action.do).toBeGreaterThan(0)
-      expect(at() - atMs, action.do).toBeLessThan(40_000)
-    }
-  })
+      expect(at() - joinsAt).toBeLessThan(5000)
+      const metadata = { name: 'game', namespace: 'demo' }
+      const processes = [{ procName: 'game', startCmd: './game', reloadCmd: './reload', resources: LIMITS }]
+      const process = {
+        apiVersion: 'v4',
+        kind: 'process',
+        metadata,
+        spec: { instance: 1, template: { spec: { processes } } },
+      }
+      for (const action of [
+        { do: 'submitProcess', process },
+        { do: 'reloadProcess', process: 'game' },
+        { do: 'restartProcess', process: 'game' },
+        { do: 'stopProcess', process: 'game' },
+      ]) {
+        const atMs = Math.floor(at()) + 1
+        act({ framework: 'bcs', ...action })
+        await play()
+        expect([newest().fromMs, pace().pause?.reason], action.do).toEqual([atMs, 'outcome'])
+        expect(at() - atMs, action.do).toBeGreaterThan(0)
+        expect(at() - atMs, action.do).toBeLessThan(40_000)
+      }
+    },
+  )
 
   it.each([
     ['waiting', { cpus: 6 }],
@@ -98,35 +102,43 @@ describe('an action plays to its outcome', () => {
     expect(newest()?.outcome).toBe(outcome)
   })
 
-  it('pauses again after Play if nothing changes any more, and skips ahead at the next Play', async () => {
-    const { app, add, play, work, pace } = await playground()
-    add({ cpus: 6 })
-    await play()
-    const times = []
-    for (let press = 0; press < 3; press += 1) {
-      app.intents.setPlaying(true)
-      for (let k = 0; k < 5; k += 1) {
-        work()
-        await vi.advanceTimersByTimeAsync(2000)
+  it(
+    'pauses again after Play if nothing changes any more, and skips ahead at the next Play',
+    { tags: 'long' },
+    async () => {
+      const { app, add, play, work, pace } = await playground()
+      add({ cpus: 6 })
+      await play()
+      const times = []
+      for (let press = 0; press < 3; press += 1) {
+        app.intents.setPlaying(true)
+        for (let k = 0; k < 5; k += 1) {
+          work()
+          await vi.advanceTimersByTimeAsync(2000)
+        }
+        expect([app.store.getState().playing, pace().pause?.reason]).toEqual([false, 'quiet'])
+        times.push(app.store.getState().cursor.at)
       }
-      expect([app.store.getState().playing, pace().pause?.reason]).toEqual([false, 'quiet'])
-      times.push(app.store.getState().cursor.at)
-    }
-    expect(times[2] - times[1]).toBe(120_000)
-  })
+      expect(times[2] - times[1]).toBe(120_000)
+    },
+  )
 
-  it('searches on with one press of Next while the agents of a data centre register', { timeout: 60_000 }, async () => {
-    const { app, work } = await playground()
-    app.intents.openDocument(dataCentre(1500, 10, 1), { name: 'large', base: null })
-    for (let press = 0; press < 2; press += 1) {
-      app.playback.step(1)
-      for (let k = 0; k < 10; k += 1) {
-        work()
-        await vi.advanceTimersByTimeAsync(500)
+  it(
+    'searches on with one press of Next while the agents of a data centre register',
+    { tags: 'long', timeout: 60_000 },
+    async () => {
+      const { app, work } = await playground()
+      app.intents.openDocument(dataCentre(1500, 10, 1), { name: 'large', base: null })
+      for (let press = 0; press < 2; press += 1) {
+        app.playback.step(1)
+        for (let k = 0; k < 10; k += 1) {
+          work()
+          await vi.advanceTimersByTimeAsync(500)
+        }
       }
-    }
-    expect(app.store.getState().cursor.ordinal).toBeGreaterThan(50_000) // One search covers 20,000 records.
-  })
+      expect(app.store.getState().cursor.ordinal).toBeGreaterThan(50_000) // One search covers 20,000 records.
+    },
+  )
 
   it('does not play in a lesson', async () => {
     const { app, add } = await playground()

@@ -31,23 +31,27 @@ async function withAcceptSelected(view = VIEWS[0]) {
 }
 
 describe.each(['first-app', 'bcs-launch', 'two-frameworks', 'rolling-upgrade'])('in %s', (id) => {
-  it.each(VIEWS)('Next takes a selection through the same screens as the cursor: %o', async (view) => {
-    const { app, session, branch } = await atEnd(id, view)
-    const unselected = session()
-    const { nextStop } = stopsIn(unselected)
-    app.playback.selectRow(adjacentRow(unselected, -1, 1))
-    let stop = nextStop(-1)
-    for (let n = 0; n < MAX_STEPS && stop?.ordinal < unselected.cursor.ordinal; n += 1) {
-      const stepped = { ...unselected, cursor: cursorAtRecord(branch().trace, stop.ordinal) }
-      expect(selectedCursor(session()), stop.rowId).toEqual(stepped.cursor)
-      expect(screenOf(session()), stop.rowId).toEqual(screenOf(stepped))
-      app.playback.step(1)
-      stop = nextStop(stop.ordinal)
-    }
-    expect(session().cursor).toBe(unselected.cursor)
-  })
+  it.each(VIEWS)(
+    'Next takes a selection through the same screens as the cursor: %o',
+    { tags: 'long' },
+    async (view) => {
+      const { app, session, branch } = await atEnd(id, view)
+      const unselected = session()
+      const { nextStop } = stopsIn(unselected)
+      app.playback.selectRow(adjacentRow(unselected, -1, 1))
+      let stop = nextStop(-1)
+      for (let n = 0; n < MAX_STEPS && stop?.ordinal < unselected.cursor.ordinal; n += 1) {
+        const stepped = { ...unselected, cursor: cursorAtRecord(branch().trace, stop.ordinal) }
+        expect(selectedCursor(session()), stop.rowId).toEqual(stepped.cursor)
+        expect(screenOf(session()), stop.rowId).toEqual(screenOf(stepped))
+        app.playback.step(1)
+        stop = nextStop(stop.ordinal)
+      }
+      expect(session().cursor).toBe(unselected.cursor)
+    },
+  )
 
-  it('a random row shows the same selected as stepped to', async () => {
+  it('a random row shows the same selected as stepped to', { tags: 'long' }, async () => {
     const [user, rng] = [await atEnd(id), makeRng(1, id)]
     for (let n = 0; n < 20; n += 1) expect(problemsOfSelecting(user, rng)).toEqual([])
   })

@@ -1,3 +1,4 @@
+// @module-tag long
 /** Playback must pause at each action's outcome, however the worker's slices and the page's timers interleave. */
 import { Run } from '#sim/kernel/run.ts'
 import { randomLcg } from 'd3'

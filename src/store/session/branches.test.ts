@@ -118,7 +118,7 @@ describe('a branch whose run the worker has dropped for newer ones', () => {
     return linesOf(near)
   }
 
-  it('continues with the same records when the user returns', () => {
+  it('continues with the same records when the user returns', { tags: 'long' }, () => {
     const lines = linesAfter(MAX_RUNS)
     expect(lines.at(-1)).toContain('"halted"')
     expect(lines).toEqual(linesAfter(1))

@@ -77,7 +77,7 @@ describe('the session of the panels around the diagram', () => {
     return { ...user, goals }
   }
 
-  it('reports only the progress of a slow replay until it is complete', () => {
+  it('reports only the progress of a slow replay until it is complete', { tags: 'long' }, () => {
     const { app, work, listener, goals } = slowReplay()
     expect(app.client.heldProgress.getState().records).toBeGreaterThan(0)
     expect(listener).not.toHaveBeenCalled()

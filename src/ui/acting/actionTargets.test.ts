@@ -19,7 +19,7 @@ it('offers to unreserve what remains of several reservations', () => {
   ])
 })
 
-it('lists a running task after many newer ones have ended', () => {
+it('lists a running task after many newer ones have ended', { tags: 'long' }, () => {
   const tasks = [
     { id: 'long', cpus: 1, mem: 32, runMs: null },
     { id: 'short', count: 200, cpus: 1, mem: 32, runMs: 1 },

@@ -23,7 +23,7 @@ it('compares with the run before the last action, which is the parent only at fi
   expect(compareWithBefore()).toEqual([false, 'addAgent'])
 })
 
-it('suggests a run without faults only if something happens in it', async () => {
+it('suggests a run without faults only if something happens in it', { tags: 'long' }, async () => {
   const { app, act, moment } = await userOf('playground')
   const labels = () => experimentEntries(app, WORDS, moment().now, [], { mayCompare: true }).map(({ label }) => label)
   await act({ do: 'submitApp', framework: 'marathon', app: { id: '/web', cmd: 'serve' } })

@@ -24,7 +24,7 @@ async function afterLaunch() {
   return { ...user, firstRecord, session: user.app.store.getState }
 }
 
-it('shows and exports the same at a selected row as after stepping to it', async () => {
+it('shows and exports the same at a selected row as after stepping to it', { tags: 'long' }, async () => {
   const [user, rng] = [await afterLaunch(), makeRng(1, 'exports')]
   await user.act({ do: 'powerOff', agent: 'agent-1' })
   for (let n = 0; n < 20; n += 1) expect(problemsOfSelecting(user, rng, screenWithExports)).toEqual([])
@@ -40,22 +40,26 @@ it('starts Run until at the selected row', async () => {
   expect(await searchAhead(app, search)).toEqual(selected)
 })
 
-it('shows the result and the suggestions of an earlier chapter, and keeps the playback position', async () => {
-  const { app, act, read, moment, suggestions, session } = await afterLaunch()
-  const screen = async () => [shownCursor(session()), read(), (await suggestions()).map(({ label }) => label)]
-  await act({ do: 'powerOff', agent: 'agent-1' })
-  const [outage, { id }] = [await screen(), moment().chapter]
-  expect(outage[2]).toContainEqual(expect.stringContaining('spread out'))
-  await act({ do: 'scaleApp', framework: 'marathon', app: '/web', instances: 2 })
-  await act({ do: 'powerOff', agent: 'agent-3' })
-  const { cursor } = session()
-  app.playback.selectChapter(id)
-  app.intents.select(parseSelection(selectionText(session().selection)))
-  expect(await screen()).toEqual(outage)
-  expect([session().cursor, moment().reached.ordinal]).toEqual([cursor, cursor.ordinal])
-  app.playback.rewindToSelection()
-  expect(session().cursor).toEqual(outage[0])
-})
+it(
+  'shows the result and the suggestions of an earlier chapter, and keeps the playback position',
+  { tags: 'long' },
+  async () => {
+    const { app, act, read, moment, suggestions, session } = await afterLaunch()
+    const screen = async () => [shownCursor(session()), read(), (await suggestions()).map(({ label }) => label)]
+    await act({ do: 'powerOff', agent: 'agent-1' })
+    const [outage, { id }] = [await screen(), moment().chapter]
+    expect(outage[2]).toContainEqual(expect.stringContaining('spread out'))
+    await act({ do: 'scaleApp', framework: 'marathon', app: '/web', instances: 2 })
+    await act({ do: 'powerOff', agent: 'agent-3' })
+    const { cursor } = session()
+    app.playback.selectChapter(id)
+    app.intents.select(parseSelection(selectionText(session().selection)))
+    expect(await screen()).toEqual(outage)
+    expect([session().cursor, moment().reached.ordinal]).toEqual([cursor, cursor.ordinal])
+    app.playback.rewindToSelection()
+    expect(session().cursor).toEqual(outage[0])
+  },
+)
 
 it('follows the instance of the selected message after a change of depth', async () => {
   const { app, firstRecord, moment, branch } = await afterLaunch()

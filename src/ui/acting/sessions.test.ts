@@ -1,3 +1,4 @@
+// @module-tag long
 /** `SEEDS=300` runs more seeds, `FIRST_SEED` others, and `PRINT=1` prints the results for reading. */
 import { problemsOfPause, trueService } from '#derive/history/truth/results.fixture.ts'
 import { range } from 'd3'

@@ -15,7 +15,7 @@ async function atLaunchResult(app = WEB.app) {
 }
 
 describe('an action at a result', () => {
-  it('happens 5 to 10 s later on a multiple of 5 s, and the cursor skips that time', async () => {
+  it('happens 5 to 10 s later on a multiple of 5 s, and the cursor skips that time', { tags: 'long' }, async () => {
     const { app, act, at, times, watch } = await atLaunchResult()
     act(POWER_OFF)
     expect([times(), at()]).toEqual([[10_001, 20_000], 19_999])

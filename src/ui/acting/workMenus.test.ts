@@ -1,3 +1,4 @@
+// @module-tag long
 import { existingApps } from '#derive/cluster/apps.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'

@@ -29,7 +29,7 @@ it('times no long press after two fingers are lifted', () => {
   expect(vi.getTimerCount()).toBe(0)
 })
 
-it('draws a launch from its props, without the stores of the page', () => {
+it('draws a launch from its props, without the stores of the page', { tags: 'long' }, () => {
   const { trace, scenario } = runOf('first-app')
   const image = { width: 800, maxRows: 20 }
   const diagram = createElement(Diagram, { trace, scenario, image, ordinal: trace.count - 1, view: DEFAULT_VIEW })

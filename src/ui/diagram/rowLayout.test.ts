@@ -102,39 +102,43 @@ const anyRow = fc
     marks: state ? [{ ...state, lane: to }] : [],
   }))
 
-it('keeps labels and marks inside their row and apart, and arrows whole and pointing at their receiver', () => {
-  fc.assert(
-    fc.property(fc.array(anyRow, { maxLength: 8 }), fc.integer({ min: 320, max: 1200 }), (rows, width) => {
-      const columns = fitColumns(LANES, { ...FIT, width })
-      const layout = layoutRows(rows, {
-        columns,
-        widthOf,
-        plainWidthOf: widthOf,
-        smallWidthOf: widthOf,
-        times: 'all',
-        timeText: String,
-      })
-      layout.rows.forEach(({ row, top, height, y, label, marks, hops }, k) => {
-        const boxes = [
-          { ...label, height: label.lines.length * 16 },
-          ...marks.map((one) => ({ ...one, top: y - one.height / 2 })),
-        ]
-        for (const box of boxes) {
-          expect(
-            Math.min(box.left, box.top, width - box.left - box.width, height - box.top - box.height),
-          ).toBeGreaterThan(-0.1)
-          const meets = (other: typeof box): boolean =>
-            Math.min(box.left + box.width, other.left + other.width) > Math.max(box.left, other.left) &&
-            Math.min(box.top + box.height, other.top + other.height) > Math.max(box.top, other.top)
-          expect(boxes.filter(meets)).toEqual([box])
-        }
-        expect(label.lines.map((line) => line.text).join('')).toContain(row.label)
-        for (const { senderX, receiverX, tailX, tipX } of hops)
-          expect([tailX, Math.abs(tipX - receiverX) <= 4]).toEqual([senderX, true])
-        for (const { direction, tailX, tipX } of hops) expect(Math.sign(tipX - tailX)).toBe(direction)
-        expect(top + height).toBeLessThanOrEqual(layout.rows[k + 1]?.top ?? layout.height)
-      })
-    }),
-    { seed: 1, numRuns: 300 },
-  )
-})
+it(
+  'keeps labels and marks inside their row and apart, and arrows whole and pointing at their receiver',
+  { tags: 'long' },
+  () => {
+    fc.assert(
+      fc.property(fc.array(anyRow, { maxLength: 8 }), fc.integer({ min: 320, max: 1200 }), (rows, width) => {
+        const columns = fitColumns(LANES, { ...FIT, width })
+        const layout = layoutRows(rows, {
+          columns,
+          widthOf,
+          plainWidthOf: widthOf,
+          smallWidthOf: widthOf,
+          times: 'all',
+          timeText: String,
+        })
+        layout.rows.forEach(({ row, top, height, y, label, marks, hops }, k) => {
+          const boxes = [
+            { ...label, height: label.lines.length * 16 },
+            ...marks.map((one) => ({ ...one, top: y - one.height / 2 })),
+          ]
+          for (const box of boxes) {
+            expect(
+              Math.min(box.left, box.top, width - box.left - box.width, height - box.top - box.height),
+            ).toBeGreaterThan(-0.1)
+            const meets = (other: typeof box): boolean =>
+              Math.min(box.left + box.width, other.left + other.width) > Math.max(box.left, other.left) &&
+              Math.min(box.top + box.height, other.top + other.height) > Math.max(box.top, other.top)
+            expect(boxes.filter(meets)).toEqual([box])
+          }
+          expect(label.lines.map((line) => line.text).join('')).toContain(row.label)
+          for (const { senderX, receiverX, tailX, tipX } of hops)
+            expect([tailX, Math.abs(tipX - receiverX) <= 4]).toEqual([senderX, true])
+          for (const { direction, tailX, tipX } of hops) expect(Math.sign(tipX - tailX)).toBe(direction)
+          expect(top + height).toBeLessThanOrEqual(layout.rows[k + 1]?.top ?? layout.height)
+        })
+      }),
+      { seed: 1, numRuns: 300 },
+    )
+  },
+)

@@ -76,7 +76,7 @@ describe('a lost message', () => {
     ['a pod', playground(pod), FIRST],
     ['a BCS process', { ...playground(process), frameworks: [{ id: 'bcs', kind: 'bcs' }] }, FIRST],
     ['a late framework', { ...playground(), frameworks: [batch] }, { list: 'frameworks', index: 0 }],
-  ])('moves with the launch of %s', { timeout: 120_000 }, async (_, given, entry) => {
+  ])('moves with the launch of %s', { tags: 'long', timeout: 120_000 }, async (_, given, entry) => {
     const document = { ...given, agents: [{ id: 'agent', resources: 'cpus:4;mem:4096;disk:9999' }] }
     const { branch, records } = await opened(document)
     const { trace, scenario } = branch()
@@ -102,17 +102,21 @@ describe('a lost message', () => {
     }
   })
 
-  it('stays with its own launch when another one moves, and returns with a series of presses', async () => {
-    const page = await withLoss(playground(submit(10_000, '/a'), submit(15_000, '/b')), 'RunTaskMessage', -1)
-    const { document } = page.branch()
-    const series = {}
-    for (const atMs of [25_000, 5000]) {
-      await page.move(atMs, FIRST, series)
-      expect(page.records('lost').map((i) => Math.floor(page.branch().trace.at[i] / 5000))).toEqual([3])
-    }
-    await page.move(10_000, FIRST, series)
-    expect(page.branch()).toMatchObject({ document, undo: [] })
-  })
+  it(
+    'stays with its own launch when another one moves, and returns with a series of presses',
+    { tags: 'long' },
+    async () => {
+      const page = await withLoss(playground(submit(10_000, '/a'), submit(15_000, '/b')), 'RunTaskMessage', -1)
+      const { document } = page.branch()
+      const series = {}
+      for (const atMs of [25_000, 5000]) {
+        await page.move(atMs, FIRST, series)
+        expect(page.records('lost').map((i) => Math.floor(page.branch().trace.at[i] / 5000))).toEqual([3])
+      }
+      await page.move(10_000, FIRST, series)
+      expect(page.branch()).toMatchObject({ document, undo: [] })
+    },
+  )
 
   it('gets a notice if it is no longer sent, which Undo takes away', async () => {
     const page = await withLoss(playground(submit(10_000, '/web')), 'RunTaskMessage')

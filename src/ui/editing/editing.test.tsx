@@ -51,7 +51,7 @@ const field = (name) => screen.getByRole('textbox', { name })
 const button = (name) => screen.getByRole('button', { name })
 const card = (index) => <ActionCard entries={[{ list: 'actions', index }]} x={0} y={0} names={{}} onClose={() => {}} />
 
-it('makes a series of presses one step of Undo, in place and at the same time', async () => {
+it('makes a series of presses one step of Undo, in place and at the same time', { tags: 'long' }, async () => {
   const { app, user, branch, work } = await show(<AgentEditor id="agent-2" />)
   await user.type(field('CPUs'), '{ArrowUp}{ArrowUp}{ArrowUp}')
   act(work)
@@ -61,7 +61,7 @@ it('makes a series of presses one step of Undo, in place and at the same time', 
   expect(app.store.getState()).toMatchObject({ branchIds: ['b0'], cursor: { at: 20_000 } })
 })
 
-it('takes the next step of a held key only when the last one has been replayed', async () => {
+it('takes the next step of a held key only when the last one has been replayed', { tags: 'long' }, async () => {
   const { work } = await show(<AgentEditor id="agent-2" />)
   for (const repeat of [false, true, true]) fireEvent.keyDown(field('CPUs'), { key: 'ArrowUp', repeat })
   expect(field('CPUs').value).toBe('5')
@@ -90,7 +90,7 @@ it('names the actions that go with an agent', async () => {
   expect(notices()).toEqual(['notice.edit.removed “Power off agent-2” at 28 s and “Restart agent-2” at 31 s'])
 })
 
-it('names a later action that only the replay shows to have no effect', async () => {
+it('names a later action that only the replay shows to have no effect', { tags: 'long' }, async () => {
   const { user, work, notices } = await show(card(6))
   await user.click(button('Delete'))
   act(work)
@@ -124,7 +124,7 @@ it.each([
   [4, 'Instances', '2', { process: sampleProcess('game', { cpus: 0.1, mem: 64, count: 2 }) }],
   [5, 'Weight', '3', { weight: 3 }],
   [6, 'Agent', 'agent-3', { agent: 'agent-3' }],
-])('edits action %i in its own form, and keeps all else', async (index, label, text, change) => {
+])('edits action %i in its own form, and keeps all else', { tags: 'long' }, async (index, label, text, change) => {
   const { app, user, branch } = await show(<EditActionDialog about={`actions/${index}`} />)
   fill(screen.getByLabelText(label), text)
   await user.click(button('Save'))

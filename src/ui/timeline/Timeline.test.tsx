@@ -32,7 +32,7 @@ async function cutOffAt(atMs: number) {
 }
 
 describe('the timeline', () => {
-  it('draws nothing that the user has not seen, and keeps what was seen', async () => {
+  it('draws nothing that the user has not seen, and keeps what was seen', { tags: 'long' }, async () => {
     const { seek } = await cutOffAt(20_000)
     await waitFor(() => expect(tracks('workload')).toEqual(['/shop', '/cache']))
     expect([tracks('component'), tracks('instance')]).toEqual([[], []])
@@ -53,7 +53,7 @@ describe('the timeline', () => {
     expect(document.querySelector('[data-ruler]')?.textContent).toContain('all is well')
   })
 
-  it('gives an app a head with its state at the cursor, also before it was submitted', async () => {
+  it('gives an app a head with its state at the cursor, also before it was submitted', { tags: 'long' }, async () => {
     const { seek } = await cutOffAt(20_000)
     const head = () => document.querySelector('[data-app="/shop"]')
     await waitFor(() => expect(head()?.textContent).toContain('3 of 3 running on 3 agents'))
@@ -62,7 +62,7 @@ describe('the timeline', () => {
     expect(screen.getAllByText('not submitted yet')).toHaveLength(2)
   })
 
-  it('has the track of a component only on request, or for a lesson', async () => {
+  it('has the track of a component only on request, or for a lesson', { tags: 'long' }, async () => {
     await cutOffAt(200_000)
     await waitFor(() => expect(tracks('workload')).toHaveLength(2))
     expect(tracks('component')).toEqual([])

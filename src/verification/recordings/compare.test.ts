@@ -207,7 +207,7 @@ describe('a planted difference', () => {
     expect(differences.join('\n')).toMatch(sentence)
   })
 
-  it('is found with every seed that the command tries', () => {
+  it('is found with every seed that the command tries', { tags: 'long' }, () => {
     const draws = OTHER_SEEDS.map((seed): ScenarioDocument => ({ ...SCENARIO, seed }))
     const hidden = planted.filter(([, lines]) => draws.some((document) => differencesOf(document, lines).length === 0))
     expect(hidden.map(([what]) => what)).toEqual([])
@@ -217,15 +217,15 @@ describe('a planted difference', () => {
   const others = (line: RecordedLine): readonly RecordedLine[] => RECORDING.filter((other) => other !== line)
   const passed = (lines: readonly RecordedLine[]): boolean => differencesOf(SCENARIO, lines).length === 0
 
-  it('is found for every omitted message', () => {
+  it('is found for every omitted message', { tags: 'long' }, () => {
     expect(messages.filter((line) => passed(others(line)))).toEqual([])
   })
 
-  it('is found for every duplicated message', () => {
+  it('is found for every duplicated message', { tags: 'long' }, () => {
     expect(messages.filter((line) => passed([...RECORDING, moved(1)(line)]))).toEqual([])
   })
 
-  it('is found for every delayed message, except for an end that the scenario sets', () => {
+  it('is found for every delayed message, except for an end that the scenario sets', { tags: 'long' }, () => {
     const late = messages.filter((line) => passed([...others(line), moved(1500)(line)]))
     expect(late.map((line) => line['call'] ?? line['msg'])).toEqual([])
   })

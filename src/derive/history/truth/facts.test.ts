@@ -12,7 +12,7 @@ import { ENDED_CHECKS, INSTANCES_CHECKS } from './taskFacts.fixture.ts'
 const FIRST = Number(process.env['FIRST_SEED'] ?? 1)
 const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 4) }, (_, k) => FIRST + k)
 
-it.each(SEEDS)('the facts of the chapters of a generated run are true: seed %i', (seed) => {
+it.each(SEEDS)('the facts of the chapters of a generated run are true: seed %i', { tags: 'long' }, (seed) => {
   expect(falseFacts(factsOfRun(pageRun(seed).scenario))).toEqual([])
 })
 

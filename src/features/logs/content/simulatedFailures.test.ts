@@ -1,3 +1,4 @@
+// @module-tag long
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { overviewOf } from '#derive/overview/overview.ts'

@@ -13,7 +13,7 @@ const en = TEXTS.en.sweep
 const field = (name: string) => screen.getByRole('textbox', { name })
 const start = () => screen.getByRole<HTMLButtonElement>('button', { name: en.start })
 
-it('reports an error in the expression or in a path as plain text, and cannot start', async () => {
+it('reports an error in the expression or in a path as plain text, and cannot start', { tags: 'long' }, async () => {
   const { user } = await renderInApp(<SweepDialog about={null} />, { link: '#/s/docker-app?v=1' })
   fill(field(en.expression), 'waits(/web) > <img src=x onerror=alert(1)>')
   expect(screen.getByRole('alert').textContent).toContain('At character 15')
@@ -30,7 +30,7 @@ it('reports an error in the expression or in a path as plain text, and cannot st
   expect(start().disabled).toBe(true)
 })
 
-it('shows the task state that it searches for, after "any state" of another condition', async () => {
+it('shows the task state that it searches for, after "any state" of another condition', { tags: 'long' }, async () => {
   const { user } = await renderInApp(<SweepDialog about={null} />)
   const state = () => screen.getByRole<HTMLSelectElement>('combobox', { name: en.state })
   await user.selectOptions(screen.getAllByRole('combobox')[0], 'lostStatus')

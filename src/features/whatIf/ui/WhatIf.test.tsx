@@ -62,7 +62,7 @@ async function open(link, scenario = DEAD_HOST) {
   return { ...page, asked, pending, answer, answerAll }
 }
 
-it('keeps the last picture, aborts a stale trial, and reuses a known value', async () => {
+it('keeps the last picture, aborts a stale trial, and reuses a known value', { tags: 'long' }, async () => {
   const { answerAll, pending, branch } = await open('what-if:missedPings')
   await answerAll()
   expect(values()).toEqual(['5', '1', '2', '5', '10', '20'])
@@ -84,7 +84,7 @@ it('keeps the last picture, aborts a stale trial, and reuses a known value', asy
   expect(branch().document).toEqual({ ...PLAYGROUND, ...DEAD_HOST })
 })
 
-it('gives the reason for an invalid value, and waits longer for a large one', async () => {
+it('gives the reason for an invalid value, and waits longer for a large one', { tags: 'long' }, async () => {
   const { answerAll } = await open('what-if:missedPings')
   for (const text of ['0', '1.5', '']) {
     fill(field(), text)
@@ -99,7 +99,7 @@ it('gives the reason for an invalid value, and waits longer for a large one', as
   expect(firstRow().textContent).toContain('still down')
 })
 
-it('says in its row that a trial has failed or is over the budget, and goes on', async () => {
+it('says in its row that a trial has failed or is over the budget, and goes on', { tags: 'long' }, async () => {
   const { answer, answerAll } = await open('what-if:missedPings')
   await answer()
   await answer(() => ({ ok: false, answer: 'out of memory' }))
@@ -110,34 +110,42 @@ it('says in its row that a trial has failed or is over the budget, and goes on',
   expect(values()).toEqual(['5', '5', '10', '20'])
 })
 
-it('leaves out the usual values that Marathon refuses, and gives its reason for a typed one', async () => {
-  const upgradeStrategy = { minimumHealthCapacity: 0, maximumOverCapacity: 0 }
-  const single = web({ instances: 1, labels: { MARATHON_SINGLE_INSTANCE_APP: 'true' }, upgradeStrategy })
-  const { answerAll } = await open('what-if:minimumHealthCapacity', { actions: [single] })
-  await answerAll()
-  expect(screen.getAllByRole('row')).toHaveLength(3)
-  fill(field(), '50')
-  expect(screen.getByRole('alert').textContent).toMatch(/^This value was rejected: .*minimumHealthCapacity/)
-  expect(screen.getByRole('button', { name: /^Watch it/ }).disabled).toBe(true)
-})
+it(
+  'leaves out the usual values that Marathon refuses, and gives its reason for a typed one',
+  { tags: 'long' },
+  async () => {
+    const upgradeStrategy = { minimumHealthCapacity: 0, maximumOverCapacity: 0 }
+    const single = web({ instances: 1, labels: { MARATHON_SINGLE_INSTANCE_APP: 'true' }, upgradeStrategy })
+    const { answerAll } = await open('what-if:minimumHealthCapacity', { actions: [single] })
+    await answerAll()
+    expect(screen.getAllByRole('row')).toHaveLength(3)
+    fill(field(), '50')
+    expect(screen.getByRole('alert').textContent).toMatch(/^This value was rejected: .*minimumHealthCapacity/)
+    expect(screen.getByRole('button', { name: /^Watch it/ }).disabled).toBe(true)
+  },
+)
 
-it('leaves out the actions after the cursor, and says if the setting makes no difference', async () => {
-  const { answerAll } = await open('what-if:missedPings', {
-    actions: [web(), { ...DEAD_HOST.actions[1], atMs: 31_000 }],
-  })
-  await answerAll()
-  expect(screen.getByRole('status').textContent).toBe('No difference for /web from 10 s to 350 s.')
-  expect(screen.getByRole('heading', { name: 'This setting needs a dead or cut-off host' })).toBeTruthy()
-  expect(screen.getByRole('link').textContent).toMatch(/^Example/)
-  expect(
-    screen
-      .getAllByRole('option')
-      .slice(0, 3)
-      .map(({ value }) => value),
-  ).toEqual(['cpus', 'mem', 'missedPings'])
-})
+it(
+  'leaves out the actions after the cursor, and says if the setting makes no difference',
+  { tags: 'long' },
+  async () => {
+    const { answerAll } = await open('what-if:missedPings', {
+      actions: [web(), { ...DEAD_HOST.actions[1], atMs: 31_000 }],
+    })
+    await answerAll()
+    expect(screen.getByRole('status').textContent).toBe('No difference for /web from 10 s to 350 s.')
+    expect(screen.getByRole('heading', { name: 'This setting needs a dead or cut-off host' })).toBeTruthy()
+    expect(screen.getByRole('link').textContent).toMatch(/^Example/)
+    expect(
+      screen
+        .getAllByRole('option')
+        .slice(0, 3)
+        .map(({ value }) => value),
+    ).toEqual(['cpus', 'mem', 'missedPings'])
+  },
+)
 
-it('offers to switch to another app whose rows differ', async () => {
+it('offers to switch to another app whose rows differ', { tags: 'long' }, async () => {
   const api = web({ id: '/api', instances: 1, constraints: [['hostname', 'IS', 'agent-3']] })
   const { answerAll, user } = await open('what-if:missedPings:/api', {
     actions: [...DEAD_HOST.actions, { ...api, atMs: 12_000 }],
@@ -152,7 +160,7 @@ it('offers to switch to another app whose rows differ', async () => {
 
 const UPGRADE = { atMs: 20_000, do: 'updateApp', framework: 'marathon', app: { id: '/web', cmd: './v2' } }
 
-it('keeps the chosen app for another setting, and the shown one if it has an event', async () => {
+it('keeps the chosen app for another setting, and the shown one if it has an event', { tags: 'long' }, async () => {
   const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 0 }]
   const { user } = await open('what-if', {
     actions: [web({ healthChecks }), UPGRADE, { ...web({ id: '/api' }), atMs: 25_000 }],
@@ -171,7 +179,7 @@ it('keeps the chosen app for another setting, and the shown one if it has an eve
   expect(await subjectAfter('mem')).toBe('/web')
 })
 
-it('fits the axis to a short upgrade', async () => {
+it('fits the axis to a short upgrade', { tags: 'long' }, async () => {
   const { answerAll } = await open('what-if:maximumOverCapacity', { actions: [web(), UPGRADE] })
   await answerAll()
   const paths = [...document.querySelectorAll('[data-layer=serving]')].map((path) => path.getAttribute('d'))
@@ -179,7 +187,7 @@ it('fits the axis to a short upgrade', async () => {
   expect(Math.max(...lastChanges)).toBeGreaterThan(800)
 })
 
-it('waits for an upgrade that is slow but not stuck', async () => {
+it('waits for an upgrade that is slow but not stuck', { tags: 'long' }, async () => {
   const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 0, intervalSeconds: 30 }]
   const app = { id: '/web', env: { MESOSCOPE_HEALTHY_AFTER: '110' }, healthChecks }
   const actions = [
@@ -192,7 +200,7 @@ it('waits for an upgrade that is slow but not stuck', async () => {
   expect(ownRow().textContent).toMatch(/48\d s/)
 })
 
-it('computes the rows of a large cluster on request, and can be stopped', async () => {
+it('computes the rows of a large cluster on request, and can be stopped', { tags: 'long' }, async () => {
   const agents = [...PLAYGROUND.agents, { id: 'late', count: 500, startAtMs: 9_000_000 }]
   const { user, asked, answer, pending } = await open('what-if:missedPings', { ...DEAD_HOST, agents })
   await user.hover(view())

@@ -45,7 +45,7 @@ describe('the replay with an app spread out', () => {
         },
       },
     ],
-  ])('has the same fault, and keeps %s up', async (_, submission, spread) => {
+  ])('has the same fault, and keeps %s up', { tags: 'long' }, async (_, submission, spread) => {
     const { app, replay, watch, branch, moment } = await afterFault(submission)
     const fault = branch().document.actions[1]
     expect(moment().result.affected.downMs).toBeGreaterThan(70_000)
@@ -73,7 +73,7 @@ describe('the replay with an app spread out', () => {
     ['if the app keeps serving', WEB, 'crashAgent'],
     ['if the app may run on one host only', appWith({ constraints: [['hostname', 'LIKE', 'agent-1']] }), 'powerOff'],
     ['if it could not recover', appWith({ constraints: [['hostname', 'LIKE', 'agent-[12]']] }), 'powerOff'],
-  ])('is not offered %s', async (_, submission, fault) => {
+  ])('is not offered %s', { tags: 'long' }, async (_, submission, fault) => {
     expect((await afterFault(submission, fault)).replay).toBeUndefined()
   })
 })

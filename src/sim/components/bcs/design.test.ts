@@ -81,7 +81,7 @@ describe('the design and the code', () => {
     expect(implemented?.entered('daemon:node-1/', 'stopped')).toEqual([])
   })
 
-  it('differ on the delay of a reschedule, which the code only logs', () => {
+  it('differ on the delay of a reschedule, which the code only logs', { tags: 'long' }, () => {
     const options = { simulate: { runMs: 1000, exitCode: 1 }, untilMs: 30_000 }
     const delays = [false, true].map((asImplemented) => {
       const story = run({ ...options, asImplemented })
@@ -126,7 +126,7 @@ describe('the design and the code', () => {
     expect(states(implemented)).toEqual(NORMAL)
   })
 
-  it('differ on the heartbeat', () => {
+  it('differ on the heartbeat', { tags: 'long' }, () => {
     expect(run({ untilMs: 70_000 }).delivered('POST /heartbeat')).toHaveLength(2)
     expect(run({ untilMs: 70_000, asImplemented: true }).delivered('POST /heartbeat')).toEqual([])
   })

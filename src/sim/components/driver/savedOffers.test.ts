@@ -5,7 +5,7 @@ import { forgetOffer, makeSavedOffers, saveOffer, savedOffer } from './savedOffe
 const offer = (n: number) => ({ id: `M-O${n}`, slaveId: `S${n}`, pid: `agent-${n}` })
 
 describe('saved offers', () => {
-  it('are found by their ids, in any order of answers', () => {
+  it('are found by their ids, in any order of answers', { tags: 'long' }, () => {
     const rng = makeRng(3, 'saved')
     const saved = makeSavedOffers()
     let open: number[] = []

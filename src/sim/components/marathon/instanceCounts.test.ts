@@ -35,7 +35,7 @@ it.each([
   ['a readiness check', READY],
   ['a health check', HEALTH],
   ['130 instances', { instances: 130 }],
-])('the counts of an app with %s equal those of its listed instances', (_, checks) => {
+])('the counts of an app with %s equal those of its listed instances', { tags: 'long' }, (_, checks) => {
   const app = { instances: 6, ...checks }
   const { points } = pointsOf(app)
   for (const { tasks, running, healthy, serving, queued } of points) {
@@ -52,7 +52,7 @@ it.each([
   expect(points.at(-1)).toMatchObject({ running: app.instances, serving: app.instances, queued: 0 })
 })
 
-it('a large app has its list of instances at every point, but stores only the changes', () => {
+it('a large app has its list of instances at every point, but stores only the changes', { tags: 'long' }, () => {
   const { trace, series, points } = pointsOf({ instances: 130 })
   const launched = points.findIndex(({ running }) => running === 130)
   const { tasks } = points[launched]

@@ -154,7 +154,7 @@ describe('killing a task', () => {
     expect(run.app('/web', 24_000)).toMatchObject({ wanted: 1, running: 1 })
   })
 
-  it('with scale counts a task that is being killed only once', () => {
+  it('with scale counts a task that is being killed only once', { tags: 'long' }, () => {
     const app = { id: '/web', cmd: "trap '' TERM; sleep infinity", cpus: 1, mem: 128, instances: 3 }
     const slow: Story = {
       agents: LARGE,

@@ -49,31 +49,35 @@ describe('the start of a rolling upgrade', () => {
 const AGENT = [{ id: 'agent-1', resources: 'cpus:8;mem:8192;ports:[31000-31100]' }]
 
 describe('a rolling upgrade', () => {
-  it('starts all new instances next to the old ones, then kills one old instance for each that runs', () => {
-    const run = runMarathon({
-      agents: AGENT,
-      actions: [
-        submit(7000, { id: '/web', ...FOREVER, instances: 2 }),
-        { atMs: 15_000, do: 'updateApp', framework: 'marathon', app: { id: '/web', mem: 64 } },
-      ],
-      untilMs: 20_000,
-    })
-    expect(run.broken).toEqual([])
-    expect(run.lives('web')).toEqual([
-      'Scheduled Provisioned Starting Running Killed Expunged',
-      'Scheduled Provisioned Starting Running Killed Expunged',
-      'Scheduled Provisioned Starting Running',
-      'Scheduled Provisioned Starting Running',
-    ])
-    const upgraded = run.changes('marathon/instance:web').filter(({ at, to }) => at > 15_000 && to === 'Running')
-    const kills = run.sent('killTask').filter(({ from }) => from === 'marathon')
-    expect(kills.map(({ at }) => at)).toEqual(upgraded.map(({ at }) => at))
-    expect(run.events(15_000).filter((name) => name.startsWith('deployment'))).toEqual([
-      'deployment_info',
-      'deployment_step_success',
-      'deployment_success',
-    ])
-  })
+  it(
+    'starts all new instances next to the old ones, then kills one old instance for each that runs',
+    { tags: 'long' },
+    () => {
+      const run = runMarathon({
+        agents: AGENT,
+        actions: [
+          submit(7000, { id: '/web', ...FOREVER, instances: 2 }),
+          { atMs: 15_000, do: 'updateApp', framework: 'marathon', app: { id: '/web', mem: 64 } },
+        ],
+        untilMs: 20_000,
+      })
+      expect(run.broken).toEqual([])
+      expect(run.lives('web')).toEqual([
+        'Scheduled Provisioned Starting Running Killed Expunged',
+        'Scheduled Provisioned Starting Running Killed Expunged',
+        'Scheduled Provisioned Starting Running',
+        'Scheduled Provisioned Starting Running',
+      ])
+      const upgraded = run.changes('marathon/instance:web').filter(({ at, to }) => at > 15_000 && to === 'Running')
+      const kills = run.sent('killTask').filter(({ from }) => from === 'marathon')
+      expect(kills.map(({ at }) => at)).toEqual(upgraded.map(({ at }) => at))
+      expect(run.events(15_000).filter((name) => name.startsWith('deployment'))).toEqual([
+        'deployment_info',
+        'deployment_step_success',
+        'deployment_success',
+      ])
+    },
+  )
 
   it('kills first if no extra instance is allowed, and starts when the old one has ended', () => {
     const run = runMarathon({

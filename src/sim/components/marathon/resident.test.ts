@@ -72,7 +72,7 @@ function onlyAgent(run: MarathonRun): string {
 }
 
 describe('a resident app', () => {
-  it('reserves its resources and creates its volume, then launches there with the next offer', () => {
+  it('reserves its resources and creates its volume, then launches there with the next offer', { tags: 'long' }, () => {
     const run = story([], 12_000)
     const [first, second] = operations(run)
     expect([first, second]).toEqual([`a ${FIRST}`, 'a LAUNCH .1'])
@@ -108,7 +108,7 @@ describe('a resident app', () => {
     expect(launch - reserve).toBeLessThanOrEqual(1010)
   })
 
-  it('is launched again on its volume, as the next incarnation', () => {
+  it('is launched again on its volume, as the next incarnation', { tags: 'long' }, () => {
     const run = story([], 60_000, { ...DB, cmd: 'sleep 5; exit 1' })
     const [, ...launches] = operations(run)
     expect(launches.length).toBeGreaterThan(2)

@@ -101,7 +101,7 @@ describe.each(lessons)('lesson $id', (lesson) => {
     }
   })
 
-  it('finds each row, lane, state, track and chart that it points at', () => {
+  it('finds each row, lane, state, track and chart that it points at', { tags: 'long' }, () => {
     for (const [n, part] of lesson.parts.entries()) {
       const shown = shownAt(lesson, run, n)
       const subjects = subjectsOf(part)
@@ -259,7 +259,7 @@ it.each([
   ['quota', 4, 'prod’s quota first, then dev’s turn: gets the offer'],
   ['quota', 5, 'dev has tasks to run: waiting: the free resources are guaranteed to role prod'],
   ['two-acknowledgements', 11, 'batch reconciles its tasks: 1 task staging'],
-])('a chapter of %s says what the text of part %i says', async (id, n, line) => {
+])('a chapter of %s says what the text of part %i says', { tags: 'long' }, async (id, n, line) => {
   const lesson = lessons.find((one) => one.id === id)
   const { model, cursor } = shownAt(lesson, await played(lesson), n - 1)
   expect(model.chaptersAt(cursor).map(({ label, result }) => `${label}: ${result}`)).toContain(line)
@@ -271,7 +271,7 @@ it('does not call a task starting whose launch has just been lost', async () => 
   expect(diagnose(moment, { framework: 'batch' })).toMatchObject({ why: 'Starting', facts: { how: 'unheard' } })
 })
 
-it('points at the row of an outcome while another chapter is still open', async () => {
+it('points at the row of an outcome while another chapter is still open', { tags: 'long' }, async () => {
   const lesson = lessons.find(({ id }) => id === 'executors')
   const run = await played(lesson)
   const { document, trace, stop } = outcomeOf(run, {
@@ -313,7 +313,7 @@ it('the answer of lesson 16 counts no running task from the exit of its process 
   expect([signal, exit, cursor].map((i) => laneFacts(shown, i).runningTasks)).toEqual([1, 0, 0])
 })
 
-it('the answer of lesson 8 shows the lane of the torn-down Marathon as removed', async () => {
+it('the answer of lesson 8 shows the lane of the torn-down Marathon as removed', { tags: 'long' }, async () => {
   const shown = await shownAtAnswer('crashes')
   expect(laneFacts(shown, shown.cursor).removed).toContain('framework:marathon')
 })
@@ -334,32 +334,40 @@ it('lesson 10 does not pin the state machines to a running instance while others
 })
 
 describe('lesson bcs-process', () => {
-  it('names the relaunches of its failing process, instead of counting them as instances', async () => {
-    const { trace, scenario, cursor } = await shownAtAnswer('bcs-process')
-    const model = diagramModelOf(trace, scenario, { ...DEFAULT_VIEW, depth: 2 }, ENGLISH)
-    const { follow } = model.bodyAt(model.defaultChapterAt(cursor), cursor)
-    const instances = follow.choices().filter(({ value }) => value.kind === 'instance')
-    expect(follow.current.label).toBe('lobby.0')
-    expect(instances.slice(0, 2).map(({ label }) => label)).toEqual(['lobby.0', 'lobby.0 #2'])
-  })
+  it(
+    'names the relaunches of its failing process, instead of counting them as instances',
+    { tags: 'long' },
+    async () => {
+      const { trace, scenario, cursor } = await shownAtAnswer('bcs-process')
+      const model = diagramModelOf(trace, scenario, { ...DEFAULT_VIEW, depth: 2 }, ENGLISH)
+      const { follow } = model.bodyAt(model.defaultChapterAt(cursor), cursor)
+      const instances = follow.choices().filter(({ value }) => value.kind === 'instance')
+      expect(follow.current.label).toBe('lobby.0')
+      expect(instances.slice(0, 2).map(({ label }) => label)).toEqual(['lobby.0', 'lobby.0 #2'])
+    },
+  )
 
-  it('stops at every method of the interfaces Executor and Manager, and the arrow has its name', async () => {
-    const lesson = lessons.find(({ id }) => id === 'bcs-process') as Lesson
-    const run = await played(lesson)
-    const calls = lesson.parts.flatMap((part, n) => {
-      const shown = shownAt(lesson, run, n)
-      const labels = diagramSubjects(shown, subjectsOf(part)).records.map((record) => {
-        const view = { ...DEFAULT_VIEW, ...viewOfPart(lesson, n), revealed: [record] }
-        const model = diagramModelOf(run.trace, shown.scenario, view, ENGLISH)
-        const body = model.bodyAt(model.chapterOf(record, shown.cursor), shown.cursor)
-        return body.slice(body.indexOf(record), body.indexOf(record) + 1)[0].label
+  it(
+    'stops at every method of the interfaces Executor and Manager, and the arrow has its name',
+    { tags: 'long' },
+    async () => {
+      const lesson = lessons.find(({ id }) => id === 'bcs-process') as Lesson
+      const run = await played(lesson)
+      const calls = lesson.parts.flatMap((part, n) => {
+        const shown = shownAt(lesson, run, n)
+        const labels = diagramSubjects(shown, subjectsOf(part)).records.map((record) => {
+          const view = { ...DEFAULT_VIEW, ...viewOfPart(lesson, n), revealed: [record] }
+          const model = diagramModelOf(run.trace, shown.scenario, view, ENGLISH)
+          const body = model.bodyAt(model.chapterOf(record, shown.cursor), shown.cursor)
+          return body.slice(body.indexOf(record), body.indexOf(record) + 1)[0].label
+        })
+        return labels.some((label) => label.startsWith(`${part.title.en}()`)) ? [part.title.en] : []
       })
-      return labels.some((label) => label.startsWith(`${part.title.en}()`)) ? [part.title.en] : []
-    })
-    expect(calls.join(' ')).toBe(
-      'LaunchTaskgroup CreateProcess InspectProcessStatus AckTaskStatusMessage HeartBeat ReloadTasks RestartTasks Shutdown StopProcess DeleteProcess',
-    )
-  })
+      expect(calls.join(' ')).toBe(
+        'LaunchTaskgroup CreateProcess InspectProcessStatus AckTaskStatusMessage HeartBeat ReloadTasks RestartTasks Shutdown StopProcess DeleteProcess',
+      )
+    },
+  )
 })
 
 describe('lesson 1', () => {

@@ -226,7 +226,7 @@ const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>) => un
 }
 
 describe.each(lessons)('lesson $id', (lesson) => {
-  it('calls those answers right that its run shows by the time of the verdict', async () => {
+  it('calls those answers right that its run shows by the time of the verdict', { tags: 'long' }, async () => {
     const run = await played(lesson)
     const claims = CLAIMS[lesson.id]
     const found = scoredParts(lesson).map((part, n) => {

@@ -161,7 +161,7 @@ describe('a stored storyboard', () => {
 })
 
 describe('any lesson', () => {
-  it('passes through the editor and a link without loss', async () => {
+  it('passes through the editor and a link without loss', { tags: 'long' }, async () => {
     const { app, lesson } = await opened()
     for (const { id, ...original } of await loadLessons()) {
       await editLesson(app, { id, ...original }, {})

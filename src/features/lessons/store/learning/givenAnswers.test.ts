@@ -19,7 +19,7 @@ async function learner() {
   return { user, app, next, given: () => app.panels.getState().givenAnswers }
 }
 
-it('lets a guess change until the part that judges it, and counts only the first try', async () => {
+it('lets a guess change until the part that judges it, and counts only the first try', { tags: 'long' }, async () => {
   const { user, app, next, given } = await learner()
   await next(1)
   await chooseAnswer(app, 2)

@@ -152,6 +152,7 @@ it('opens at a later part by performing the tasks before it, once', async () => 
 
 it.each(['workspace', 'link'])(
   'keeps a run from a %s whose input fails a task, and goes on beside it',
+  { tags: 'long' },
   async (source) => {
     const user = await opened(SAYING_NO)
     const settle = async () => {

@@ -23,7 +23,7 @@ const lessonWith = (question, next?) => ({
 })
 const enter = (label, value) => fireEvent.change(screen.getByLabelText(label), { target: { value } })
 
-it('writes a prediction and an ending into a valid lesson', async () => {
+it('writes a prediction and an ending into a valid lesson', { tags: 'long' }, async () => {
   const { app } = await renderInApp(<LessonEditor>{null}</LessonEditor>)
   await act(() => editLesson(app, lessonWith(QUESTION), {}))
   const written = () => playableLesson(lessonEditorStore(app).getState().draft.lesson)

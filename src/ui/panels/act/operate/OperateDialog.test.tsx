@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { fill, renderInApp } from '../../../render.fixture.tsx'
 import { OperateDialog } from './OperateDialog.tsx'
 
-it('reports an invalid value at its field, and performs no action', async () => {
+it('reports an invalid value at its field, and performs no action', { tags: 'long' }, async () => {
   const { user, branch } = await renderInApp(<OperateDialog about="setQuota" />, {
     link: '#/s/two-frameworks?v=1&at=60',
   })

@@ -11,17 +11,21 @@ const tab = (name: string) => screen.getByRole('tab', { name })
 const dialogText = () => screen.getByRole('dialog').textContent
 
 describe('the submit dialog', () => {
-  it('keeps text that is not valid JSON, and shows the position of the error in the form', async () => {
-    const { user } = await renderInApp(<SubmitDialog about={null} />)
-    await user.click(tab('JSON'))
-    fill(field('JSON'), '{"id":"/x",')
-    await user.click(tab('Form'))
-    expect(dialogText()).toContain('line 1, column 12')
-    await user.click(tab('JSON'))
-    expect(field('JSON').value).toBe('{"id":"/x",')
-  })
+  it(
+    'keeps text that is not valid JSON, and shows the position of the error in the form',
+    { tags: 'long' },
+    async () => {
+      const { user } = await renderInApp(<SubmitDialog about={null} />)
+      await user.click(tab('JSON'))
+      fill(field('JSON'), '{"id":"/x",')
+      await user.click(tab('Form'))
+      expect(dialogText()).toContain('line 1, column 12')
+      await user.click(tab('JSON'))
+      expect(field('JSON').value).toBe('{"id":"/x",')
+    },
+  )
 
-  it('warns about what Marathon accepts in silence', async () => {
+  it('warns about what Marathon accepts in silence', { tags: 'long' }, async () => {
     const { user } = await renderInApp(<SubmitDialog about={null} />)
     await user.click(tab('JSON'))
     const container = { type: 'DOCKER', docker: { image: 'dns' }, portMappings: [{ containerPort: 53 }], mem: 64 }
@@ -38,7 +42,7 @@ describe('the submit dialog', () => {
     expect(collapsed.previousElementSibling!.textContent).toMatch(/would have to wait/)
   })
 
-  it('shows Marathon’s own error at the field, and can send the app all the same', async () => {
+  it('shows Marathon’s own error at the field, and can send the app all the same', { tags: 'long' }, async () => {
     const { user, work, branch } = await renderInApp(<SubmitDialog about={null} />, {
       link: '#/s/first-app?v=1&at=240',
     })
@@ -53,7 +57,7 @@ describe('the submit dialog', () => {
     expect(trace.name.includes(trace.stringIndexOf('422'))).toBe(true)
   })
 
-  it('submits the example of a pod, and shows the errors of a pod with their lines', async () => {
+  it('submits the example of a pod, and shows the errors of a pod with their lines', { tags: 'long' }, async () => {
     const { user, branch } = await renderInApp(<SubmitDialog about={null} />, { link: '#/s/first-app?v=1&at=240' })
     await user.click(screen.getByRole('button', { name: 'Pod' }))
     const example = field('JSON').value
@@ -66,24 +70,28 @@ describe('the submit dialog', () => {
     )
   })
 
-  it('reports an error of the whole app', async () => {
+  it('reports an error of the whole app', { tags: 'long' }, async () => {
     await renderInApp(<SubmitDialog about={null} />)
     fill(field('Command'), '')
     expect(dialogText()).toContain("AppDefinition must either contain one of 'cmd' or 'args'")
   })
 })
 
-it('shows an app’s own settings for an update, clears a removed list, and overrides its deployment', async () => {
-  const { link } = GALLERY_LINKS.find(({ id, run }) => id === 'impossible-spread' && run === 'shows')!
-  const { user, branch } = await renderInApp(<SubmitDialog about="/spread" />, { link })
-  const constraints = screen.getByRole<HTMLInputElement>('textbox', { name: /^Constraints/ })
-  expect(constraints.value).toBe('rack, GROUP_BY, 2')
-  fill(constraints, '')
-  await user.click(screen.getByRole('button', { name: 'Update app' }))
-  expect(branch().document.actions.at(-1)).toMatchObject({ do: 'updateApp', force: true, app: { constraints: [] } })
-})
+it(
+  'shows an app’s own settings for an update, clears a removed list, and overrides its deployment',
+  { tags: 'long' },
+  async () => {
+    const { link } = GALLERY_LINKS.find(({ id, run }) => id === 'impossible-spread' && run === 'shows')!
+    const { user, branch } = await renderInApp(<SubmitDialog about="/spread" />, { link })
+    const constraints = screen.getByRole<HTMLInputElement>('textbox', { name: /^Constraints/ })
+    expect(constraints.value).toBe('rack, GROUP_BY, 2')
+    fill(constraints, '')
+    await user.click(screen.getByRole('button', { name: 'Update app' }))
+    expect(branch().document.actions.at(-1)).toMatchObject({ do: 'updateApp', force: true, app: { constraints: [] } })
+  },
+)
 
-it('shows the whole definition for an update, and resets a key that was removed', async () => {
+it('shows the whole definition for an update, and resets a key that was removed', { tags: 'long' }, async () => {
   const { link } = GALLERY_LINKS.find(({ id, run }) => id === 'never-ready' && run === 'shows')!
   const { user, branch } = await renderInApp(<SubmitDialog about="/web" />, { link })
   await user.click(screen.getByRole('tab', { name: 'JSON' }))

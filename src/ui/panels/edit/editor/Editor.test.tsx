@@ -13,7 +13,7 @@ import { Editor } from './Editor.tsx'
 
 const showJson = () => fireEvent.click(screen.getByRole('radio', { name: 'JSON' }))
 
-it('keeps invalid input in the form with its reason, and does not run it', async () => {
+it('keeps invalid input in the form with its reason, and does not run it', { tags: 'long' }, async () => {
   const { user, branch } = await renderInApp(<Editor about={null} />)
   const before = branch().document
   const id = screen.getAllByRole<HTMLInputElement>('textbox', { name: 'ID' })[0]
@@ -32,7 +32,7 @@ it('keeps invalid input in the form with its reason, and does not run it', async
   expect(screen.queryByRole('alert')).toBe(null)
 })
 
-it('reports errors in Chinese, while programs get them in English', async () => {
+it('reports errors in Chinese, while programs get them in English', { tags: 'long' }, async () => {
   const { app } = await renderInApp(<Editor about={null} />, { lang: 'zh', link: '#/s/first-app?v=1&lang=zh' })
   showJson()
   const code = EditorView.findFromDOM(screen.getByRole('dialog'))
@@ -44,7 +44,7 @@ it('reports errors in Chinese, while programs get them in English', async () => 
 
 const codeView = () => EditorView.findFromDOM(screen.getByRole('dialog'))
 
-it('keeps the edited text when the language changes', async () => {
+it('keeps the edited text when the language changes', { tags: 'long' }, async () => {
   const zh = makeWords('zh', await loadDictionary('zh'))
   function Translated() {
     const words = { en: useWords(), zh }[useSession(({ lang }) => lang)]
@@ -61,7 +61,7 @@ it('keeps the edited text when the language changes', async () => {
   expect(codeView().state.sliceDoc(0, 2)).toBe('x{')
 })
 
-it('does not apply a pending edit to a run that has been opened since', async () => {
+it('does not apply a pending edit to a run that has been opened since', { tags: 'long' }, async () => {
   const { app, branch } = await renderInApp(<Editor />)
   showJson()
   act(() => codeView().dispatch({ changes: { from: 0, insert: ' ' } }))
@@ -122,7 +122,7 @@ it.each([
   },
 ])(
   'gives the textbook’s $split for a DRF exercise entered in the form',
-  { timeout: 60_000 },
+  { tags: 'long', timeout: 60_000 },
   async ({ cpus, gb, teams, split, order }) => {
     const { branch } = await renderInApp(<Editor />, { link: '#/s/fair-shares?v=1' })
     enterAll({ CPUs: cpus, 'Memory, MB': gb * 1024 })
@@ -138,7 +138,7 @@ it.each([
   },
 )
 
-it('shows a long list of agents in parts', { timeout: 60_000 }, async () => {
+it('shows a long list of agents in parts', { tags: 'long', timeout: 60_000 }, async () => {
   const { app } = await renderInApp(<Editor />)
   const agents = Array.from({ length: 30 }, (_, n) => ({ id: `host${n}` }))
   act(() => void openScenarioInput(app.opener, { version: 1, agents, frameworks: [{ id: 'm', kind: 'marathon' }] }))
