@@ -21,19 +21,16 @@ const started = Date.now()
 ensureDeps()
 const mergeBase = spawnSync('git', ['merge-base', 'HEAD', commit], { cwd: root, encoding: 'utf8' })
 const changed = `--changed=${mergeBase.stdout.trim() || 'HEAD'}`
-const tier = all ? ['--mode=all', '--project=unit', '--project=fuzz'] : []
+const WITH_LONG = ['--mode=all', '--project=unit', '--project=fuzz']
 const vitest = (name, selection) => {
-  const args = ['run', '--passWithNoTests', `--maxWorkers=${availableParallelism()}`, ...tier, ...selection]
+  const args = ['run', '--passWithNoTests', `--maxWorkers=${availableParallelism()}`, ...selection]
   return step(name, 'node_modules/vitest/vitest.mjs', args, { show: 'failed' })
 }
 const results = await Promise.all([
   ...statics(),
-  vitest('unit', [changed]),
+  vitest('unit', [...(all ? WITH_LONG : []), changed]),
   // These tests read the repository instead of importing it, so that Vitest cannot tell when they are affected.
-  vitest(
-    'repository',
-    ['fence', 'unusedWords', 'references'].map((name) => `/${name}.test.ts`),
-  ),
+  vitest('repository', [...WITH_LONG, ...['fence', 'unusedWords', 'references'].map((name) => `/${name}.test.ts`)]),
 ])
 const passed = results.every(Boolean)
 console.log(`\n${passed ? 'passed' : 'FAILED'}, ${seconds(started)}`)
