@@ -144,17 +144,20 @@ export class RandomUser {
     await this.counts.expectAgreement(steps)
   }
 
-  /** While the page shows the past, Next moves the selection instead of the run. Checks that, and then returns. */
+  /** While the page shows the past, Next moves the selection or the playback position. Checks that, and then returns. */
   private async stepInThePast(): Promise<void> {
     const { page } = this.mesoscope
     const returnButton = page.locator('[data-past]').getByRole('button', { name: /^Return to/ })
     if (!(await returnButton.isVisible())) return
-    await expect(page).toHaveURL(/sel=/)
-    const before = page.url()
+    const position = async () => [page.url(), (await this.mesoscope.state()).record]
+    const before = await position()
     await this.transport('Next').click()
-    await expect(page, this.steps.join('\n')).not.toHaveURL(before)
-    // The step may have reached the playback position.
-    if (await returnButton.isVisible()) await returnButton.click()
+    await expect.poll(position, this.steps.join('\n')).not.toEqual(before)
+    // The step may reach the furthest moment, which removes the button.
+    await expect(async () => {
+      if (await returnButton.isVisible()) await returnButton.click({ timeout: 2000 })
+      await expect(returnButton).toBeHidden({ timeout: 2000 })
+    }, this.steps.join('\n')).toPass({ timeout: 20_000 })
   }
 
   /** Next moves the run, unless it is at its end. */

@@ -20,7 +20,8 @@ export function restoreWorkspace(writer: SessionWriter, workspace: Workspace, at
   const current = branches.find((branch) => branch.id === workspace.current) ?? branches[0]
   if (!current) return false
   const cursor = at ?? current.cursor
-  const shown = { ...current, cursor, seen: Math.max(current.seen, cursor.ordinal) }
+  // A link or an example starts a new viewing, in which the rest of the run is still unseen.
+  const shown = { ...current, cursor, seen: at ? -1 : current.seen }
   replaceBranches(writer, shown, {
     branches: Object.fromEntries(branches.map((branch) => [branch.id, branch])),
     branchIds: branches.map((branch) => branch.id),

@@ -6,6 +6,7 @@ import { actsOn } from '#model/actions/traits.ts'
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
 import type { ActionDraft } from '../session/possible.ts'
+import { hasSeenFuture } from '../session/seen.ts'
 import { currentBranch, type Session, playbackMoment, selectsMoment } from '../session/session.ts'
 import { rewindForAction } from './selectedRow.ts'
 
@@ -50,16 +51,16 @@ export function afterSettling(app: App, words: Words, change: (atMs: number) => 
 }
 
 function settleAndChange(app: App, words: Words, change: (atMs: number) => boolean, draft?: ActionDraft): boolean {
-  const { cursor } = app.store.getState()
+  const session = app.store.getState()
+  const { cursor } = session
   const atMs = settledTimeMs(app, words, draft)
   if (atMs === null) return change(Math.floor(cursor.at) + 1)
-  const { id, trace, seen, simulatedUntilMs } = currentBranch(app.store.getState())
+  const { id, trace, seen, simulatedUntilMs } = currentBranch(session)
   const { writer } = app.opener
   const ordinal = trace.ordinalAt(Math.min(atMs - 1, simulatedUntilMs))
   app.intents.seek({ ordinal, at: atMs - 1 })
   // Whether the change makes a branch depends on what the user has seen beyond the result, not beyond the skipped time.
-  const hasSeenFuture = seen > cursor.ordinal
-  if (hasSeenFuture) writer.setBranch(id, { seen: Math.max(seen, ordinal + 1) })
+  if (hasSeenFuture(session)) writer.setBranch(id, { seen: Math.max(seen, ordinal + 1) })
   const isChanged = change(atMs)
   if (!isChanged) app.intents.seek(cursor)
   if (!isChanged || writer.session.current !== id) writer.setBranch(id, { seen, cursor })

@@ -139,7 +139,7 @@ function settledAfterEdit(session: Session, { untilMs }: ScenarioDocument, valid
  * Gives the current branch another document, and has the worker simulate it again from the first difference. Every
  * edit, Undo and Redo ends here. `branch` has the new undo stacks. A document that only `grows` disturbs nothing.
  */
-export function replaceDocument(
+function replaceDocument(
   writer: SessionWriter,
   branch: Branch,
   document: ScenarioDocument,
@@ -151,7 +151,9 @@ export function replaceDocument(
     const validRecords = countUnchangedRecords(branch.trace, sameUntilMs)
     // The old records from the first difference on are outdated, so playback must wait there for the new ones.
     const simulatedUntilMs = Math.min(branch.simulatedUntilMs, Math.max(0, sameUntilMs - 1))
-    const changed = { ...branch, ...parsed, epoch: writer.nextEpoch(), halted: null, simulatedUntilMs }
+    // The worker cuts the trace, and `seen` with it. A stored branch may not have any records to cut yet.
+    const seen = branch.trace.count === 0 ? -1 : branch.seen
+    const changed = { ...branch, ...parsed, epoch: writer.nextEpoch(), halted: null, simulatedUntilMs, seen }
     const settled = grows ? {} : settledAfterEdit(session, document, validRecords)
     writer.set({ ...settled, branches: { ...session.branches, [branch.id]: changed } })
     // The worker still has this branch's run from before the edit.
@@ -187,6 +189,7 @@ export function switchToNewChild(
     current: branch.id,
     cursor: branch.cursor,
   })
+  clearBranchRedo(writer)
   writer.sendToWorker(branch, { resumeFrom: parentId, validRecords })
   writer.notify({ key: 'notice.branched', params: { name: branch.name }, tone: 'info' })
 }
@@ -206,10 +209,20 @@ export function addBranch(writer: SessionWriter, document: ScenarioDocument, nam
   return id
 }
 
-/** The branch with the undo stack of a new edit. What was undone, a restart too, can no longer be redone. */
-export function withUndoStack(branch: Branch, undo: Branch['undo']): Branch {
+/** Edits the current branch, and gives it a new undo stack. What was undone, a restart too, can no longer be redone. */
+export function applyNewEdit(writer: SessionWriter, undo: Branch['undo'], document: ScenarioDocument) {
+  const branch = currentBranch(writer.session)
   const restarts = (branch.restarts ?? []).filter(({ editCount }) => editCount <= branch.undo.length)
-  return { ...branch, restarts, undo, redo: [] }
+  const issues = replaceDocument(writer, { ...branch, restarts, undo, redo: [] }, document)
+  if (issues.length === 0) clearBranchRedo(writer)
+  return issues
+}
+
+/** After a new action, Redo must not reopen or close a branch. */
+function clearBranchRedo(writer: SessionWriter): void {
+  const { branchSteps = [] } = writer.session
+  const undoSteps = branchSteps.filter(({ to }) => to === 'undo')
+  if (undoSteps.length < branchSteps.length) writer.set({ branchSteps: undoSteps })
 }
 
 /** Undoes or redoes the last edit of the current branch, by moving a document between its two stacks. */

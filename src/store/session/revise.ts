@@ -5,7 +5,7 @@
 import { sameJson } from '#base/json.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
-import { replaceDocument, withUndoStack } from './branches.ts'
+import { applyNewEdit } from './branches.ts'
 import { currentBranch } from './session.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 
@@ -18,5 +18,5 @@ export function revise(
   const branch = currentBranch(writer.session)
   const undo = amends ? branch.undo : [...branch.undo, branch.document]
   const isBackAtStart = sameJson(undo.at(-1), document)
-  return replaceDocument(writer, withUndoStack(branch, isBackAtStart ? undo.slice(0, -1) : undo), document)
+  return applyNewEdit(writer, isBackAtStart ? undo.slice(0, -1) : undo, document)
 }

@@ -39,6 +39,19 @@ describe('undo', () => {
     expect(branch().trace.count).toBe(trace.count)
   })
 
+  it.each([
+    ['in place', 60, 'b0 at b0'],
+    ['in a new branch', 20, 'b0 b1 at b1'],
+  ])('cannot redo an undone branch after a new action %s', (_, ordinal, expected) => {
+    const { intents, store, state, branch } = branched()
+    intents.undo()
+    intents.seek({ ordinal, at: branch().trace.at[ordinal] })
+    expect(intents.act({ do: 'crashAgent' }, 'invalid')).not.toEqual([])
+    expect(canUndoOrRedo(store.getState(), 'redo')).toBe(true)
+    intents.act({ do: 'crashAgent', agent: TWO_FRAMEWORKS.agents[0].id }, 'agent')
+    expect([state(), canUndoOrRedo(store.getState(), 'redo')]).toEqual([expected, false])
+  })
+
   it('brings back a closed branch with its work, and redo closes it again', () => {
     const { intents, state, branch } = branched()
     intents.closeBranch('b1')

@@ -13,14 +13,14 @@ import { identicalUntilMs, withAction } from '#model/scenario/edit.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { BranchName } from './branchName.ts'
 import {
+  applyNewEdit,
   createBranch,
   ifValid,
-  replaceDocument,
   countUnchangedRecords,
   switchToNewChild,
   unusedBranchId,
-  withUndoStack,
 } from './branches.ts'
+import { hasSeenFuture } from './seen.ts'
 import { currentBranch, type Branch } from './session.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 
@@ -49,9 +49,8 @@ export function withActionAndAftermath(document: ScenarioDocument, action: Actio
  * first edit created as `inPlaceId`, so that its later edits do not each create a branch.
  */
 export function edit(writer: SessionWriter, document: ScenarioDocument, name: BranchName, inPlaceId?: string | null) {
-  const { id, seen } = currentBranch(writer.session)
-  const hasSeenFuture = seen > writer.session.cursor.ordinal
-  return hasSeenFuture && id !== inPlaceId ? editInNewBranch(writer, document, name) : editInPlace(writer, document)
+  const createsBranch = hasSeenFuture(writer.session) && writer.session.current !== inPlaceId
+  return createsBranch ? editInNewBranch(writer, document, name) : editInPlace(writer, document)
 }
 
 /** Applies an edit that takes effect at `atMs`, wherever the cursor is. */
@@ -67,7 +66,7 @@ export function editInNewBranch(writer: SessionWriter, document: ScenarioDocumen
 
 function editInPlace(writer: SessionWriter, document: ScenarioDocument) {
   const branch = currentBranch(writer.session)
-  return replaceDocument(writer, withUndoStack(branch, [...branch.undo, branch.document]), document)
+  return applyNewEdit(writer, [...branch.undo, branch.document], document)
 }
 
 /** Copies the current branch at the cursor into a new branch. */

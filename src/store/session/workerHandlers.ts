@@ -21,9 +21,9 @@ export function makeWorkerHandlers(writer: SessionWriter): SimHandlers {
     onReset: (branchId, recordCount, stringCount) => {
       const branch = writer.session.branches[branchId]
       if (!branch) return
+      // The furthest record seen must not be a deleted one. A stored branch starts empty, so nothing is deleted.
+      const seen = branch.trace.count === 0 ? branch.seen : Math.min(branch.seen, recordCount - 1)
       branch.trace.truncate(recordCount, stringCount) // The records refer to a table of strings, which is cut too.
-      // `seen` is the furthest record that the user has viewed, which must not be a deleted one.
-      const seen = Math.min(branch.seen, recordCount - 1)
       writer.setBranch(branchId, { halted: null, seen, revision: branch.revision + 1 })
     },
     // The revision is raised by `onProgress`, which follows each chunk immediately.
@@ -58,7 +58,9 @@ function onProgress(writer: SessionWriter, branchId: string, simulatedUntilMs: n
   const { branches, current, cursor } = writer.session
   const before = branches[branchId]
   if (!before) return
-  const branch = { ...before, simulatedUntilMs, halted, revision: before.revision + 1 }
+  // A link or an earlier release may have counted more records than the run has.
+  const seen = halted === null ? before.seen : Math.min(before.seen, before.trace.count - 1)
+  const branch = { ...before, simulatedUntilMs, halted, seen, revision: before.revision + 1 }
   if (branchId !== current) return writer.setBranch(branchId, branch)
   // Drawing reads all new records into chapters. During a long jump little is drawn, so we read each chunk as it comes.
   const isJumping = isCatchingUpTo(branch, cursor.at) || writer.lookAhead.requests.getState().length > 0

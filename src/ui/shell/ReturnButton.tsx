@@ -1,14 +1,29 @@
-import { type ReactNode, useRef } from 'react'
+import { isRewound, offersReturn, returnFromPast, returnPosition } from '#store/playback/past.ts'
+import { type ReactNode, useRef, useState } from 'react'
 import { Button, useShortcut } from '../widgets/Button.tsx'
-import { useApp, useSession, useWords } from '../widgets/context.ts'
+import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { useRefocusOnRemoval } from '../widgets/focus.ts'
 
-/** Returns from a selected row or chapter to the playback position. */
+/** The answer stays the same during a drag on the ruler, because the button takes its space from the ruler. */
+export function useOffersReturn(): boolean {
+  const app = useApp()
+  useOpenPanels(() => offersReturn(app)) // A lesson can begin or end without a change of the session.
+  const isOffered = useSession(() => offersReturn(app))
+  const isScrubbing = useOpenPanels(({ scrubbing }) => scrubbing)
+  const [isShown, setShown] = useState(isOffered)
+  if (!isScrubbing && isShown !== isOffered) setShown(isOffered)
+  return isShown
+}
+
+/** Returns from the past to the furthest moment that the user has seen. */
 export function ReturnButton({ isCompact }: { readonly isCompact: boolean }): ReactNode {
-  const { playback } = useApp()
+  const app = useApp()
   const { t, number } = useWords()
-  const atMs = useSession(({ cursor }) => cursor.at)
-  const label = t('transport.returnTo', { s: number(atMs / 1000, atMs < 100_000 ? 1 : 0) })
+  const atMs = useSession(() => returnPosition(app)?.at ?? null)
+  const onlyDeselects = useSession(() => !isRewound(app))
+  const escape = useShortcut('escape')
+  const label =
+    atMs === null ? t('transport.return') : t('transport.returnTo', { s: number(atMs / 1000, atMs < 100_000 ? 1 : 0) })
   const button = useRef<HTMLButtonElement>(null)
   useRefocusOnRemoval(button)
   return (
@@ -17,8 +32,8 @@ export function ReturnButton({ isCompact }: { readonly isCompact: boolean }): Re
       variant="primary"
       aria-label={label}
       data-tip={label}
-      data-chord={useShortcut('escape')}
-      onClick={() => playback.deselectRow()}
+      data-chord={onlyDeselects ? escape : undefined}
+      onClick={() => returnFromPast(app)}
     >
       {isCompact ? t('transport.return') : label}
     </Button>

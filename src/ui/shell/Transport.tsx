@@ -7,7 +7,8 @@ import { currentBranch } from '#store/session/session.ts'
 import { shownTimeMs } from '#store/session/simulated.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { openSubmitForm } from '#store/session/work.ts'
-import { shownCursor, selectedCursor } from '#store/playback/selectedRow.ts'
+import { offersReturn } from '#store/playback/past.ts'
+import { shownCursor } from '#store/playback/selectedRow.ts'
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
 import { useSubmittableWork } from '../panels/act/buttons/SubmitButton.tsx'
 import { useTracksRoom } from '../timeline/height.ts'
@@ -23,7 +24,7 @@ import { useSize } from '../widgets/useSize.ts'
 import { DeferUntilDiagramDrawn } from './DeferUntilDiagramDrawn.tsx'
 import { commandEntry } from './commandEntry.ts'
 import styles from './transport.module.css'
-import { ReturnButton } from './ReturnButton.tsx'
+import { ReturnButton, useOffersReturn } from './ReturnButton.tsx'
 import { UndoButtons } from './UndoButtons.tsx'
 
 const SPEEDS = [1 / 16, 1 / 8, 1 / 4, 1 / 2, 1, 2, 4, 8, 16] as const
@@ -147,7 +148,7 @@ function MoreMenu({ screenSize, actionEntries }: MoreMenuProps): ReactNode {
     ]
     const label = n <= count ? t('transport.event', { n, count }) : t('dialog.loading')
     // While the page shows the past, Return takes the place of some buttons.
-    const wideItems = selectedCursor(session) ? [...moves, ...edits] : moves
+    const wideItems = offersReturn(app) ? [...moves, ...edits] : moves
     return [{ label, items: screenSize === 'desktop' ? wideItems : [speed, ...moves, ...edits] }, { items: timeline }]
   }
   return <MenuButton groups={groups} trigger={<IconButton icon="more" label={t('transport.more')} />} />
@@ -206,7 +207,7 @@ export function Transport({ screenSize, hasSheet }: TransportProps): ReactNode {
     if (height > 0) document.documentElement.style.setProperty('--size-transport', `${height}px`)
   }, [height])
   const { onEdit, menuEntries, card } = useActionEditing(footer)
-  const isPast = useSession((session) => selectedCursor(session) !== null)
+  const isPast = useOffersReturn()
   const isWide = screenSize === 'desktop'
   return (
     <footer ref={footer} className={styles.transport} data-room={screenSize} data-past={isPast || undefined}>

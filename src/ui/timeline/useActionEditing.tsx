@@ -2,6 +2,7 @@
 import { momentText } from '#derive/timeline/times.ts'
 import { documentIndexes, type TimedEntry, timedEntries, timeOfEntry } from '#model/scenario/timedEntries.ts'
 import { isLive } from '#store/live/live.ts'
+import { advanceFurthestPosition } from '#store/session/seen.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { shownCursor } from '#store/playback/selectedRow.ts'
 import { type RefObject, useState } from 'react'
@@ -11,7 +12,7 @@ import { useApp, useSession, useWords } from '../widgets/context.ts'
 import { lazily } from '../widgets/lazily.tsx'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
 import type { PointedItem } from './ItemCard.tsx'
-import { advanceFurthestPosition, useNames } from './useSeenRun.ts'
+import { useNames } from './useSeenRun.ts'
 
 const ActionCard = lazily(async () => (await import('../editing/ActionCard.tsx')).ActionCard)
 

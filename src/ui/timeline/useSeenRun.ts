@@ -10,10 +10,9 @@ import { shortCauseText } from '#derive/overview/lines/why.ts'
 import { Phrases } from '#derive/overview/phrases.ts'
 import type { Names, SeenRun, TimelineWords } from '#derive/timeline/types.ts'
 import type { Cursor } from '#derive/view.ts'
-import type { TraceStore } from '#model/trace/store.ts'
 import { isNetworkFault } from '#model/actions/traits.ts'
-import { currentBranch, isAwaitingLink, type Session } from '#store/session/session.ts'
-import { START_CURSOR } from '#store/session/sessionWriter.ts'
+import { advanceFurthestPosition } from '#store/session/seen.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { useMemo } from 'react'
 import { actionLabel } from '../acting/actionLabel.ts'
 import { useBranchName } from '../shell/BranchMenu.tsx'
@@ -27,12 +26,6 @@ export interface TimelineBranch {
   readonly name: string
   readonly run: SeenRun
 }
-
-/**
- * A branch remembers the furthest record seen (`seen`), but not the furthest time. If that record is at 10 s, and the
- * user plays on to 60 s and then rewinds, the timeline must still reach 60 s. So the time is remembered here.
- */
-const FURTHEST_BY_TRACE = new WeakMap<TraceStore, Cursor & { readonly truncationCount: number }>()
 
 /** The current branch, and the compared one if there is one. */
 export function useTimelineBranches(): readonly [TimelineBranch, ...TimelineBranch[]] {
@@ -84,23 +77,6 @@ function useFurthestPosition(): Cursor {
   const { ordinal, at } = advanceFurthestPosition(store.getState())
   useRerenderOnRecordsUpTo(ordinal)
   return useMemo(() => ({ ordinal, at }), [ordinal, at])
-}
-
-/** Moves the current branch's furthest position up to the cursor, and returns it. */
-export function advanceFurthestPosition(session: Session): Cursor {
-  // After a shared link is opened, nothing is shown until the worker reaches the record that the link points at.
-  if (isAwaitingLink(session)) return START_CURSOR
-  const { trace, seen: furthestSeenOrdinal, halted: hasRunEnded, simulatedUntilMs } = currentBranch(session)
-  const ordinal = Math.min(Math.max(furthestSeenOrdinal, session.cursor.ordinal), trace.count - 1)
-  const previous = FURTHEST_BY_TRACE.get(trace)
-  // The remembered time is obsolete once a later record is reached, or an edit has replaced the records.
-  const isSameRecord = previous?.ordinal === ordinal && previous.truncationCount === trace.truncationCount
-  const previousMs = isSameRecord ? previous.at : 0
-  // The cursor's time counts only up to `simulatedUntilMs`, the time simulated so far, unless the run has ended.
-  const cursorMs = hasRunEnded ? session.cursor.at : Math.min(session.cursor.at, simulatedUntilMs)
-  const at = Math.max(trace.at[ordinal] ?? 0, previousMs, cursorMs)
-  FURTHEST_BY_TRACE.set(trace, { ordinal, at, truncationCount: trace.truncationCount })
-  return { ordinal, at }
 }
 
 /** The timeline's labels. While an exercise asks the user to find a fault (`hidesCauses`), they must not name it. */

@@ -10,6 +10,7 @@ export default {
   'branch.restarted': 'New start',
   'branch.main': 'main',
   'branch.from': 'branched at {s} s',
+  'branch.fromPast': 'Acting now creates a branch from this earlier moment.',
   'branch.fromSelection': 'Acting now creates a branch from the selected moment ({s} s).',
   'broken.text': 'This part of the page crashed. Your run and branches are safe.',
   'broken.again': 'Try again',

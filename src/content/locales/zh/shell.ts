@@ -9,6 +9,7 @@ export default {
   'branch.restarted': '新的开始',
   'branch.main': '主线',
   'branch.from': '自 {s} 秒分出',
+  'branch.fromPast': '现在操作会从这个较早的时刻创建一个分支。',
   'branch.fromSelection': '现在操作会从所选的时刻（{s} 秒）创建一个分支。',
   'broken.text': '页面的这一部分出错了。运行和分支都没有丢失。',
   'broken.again': '重试',
