@@ -110,6 +110,18 @@ describe.skipIf(!isInstalled)('the page in Safari’s engine', () => {
     expect(body.shown).toBeGreaterThan(Math.min(200, body.whole - 1))
   })
 
+  it('closes a dialog at Back on a link that was just opened, and goes back when it is closed', async () => {
+    await browser.open(`${server.url}#/s/first-app?v=1&at=200`)
+    for (const close of [() => browser.run(() => history.back()), () => browser.press('Escape')]) {
+      await browser.press('y')
+      await browser.until('the dialog', dialogBody)
+      await browser.until('its entry', () => history.state.depth === 1)
+      await close()
+      await browser.until('the run', () => history.state.depth === 0 && !document.querySelector('[role=dialog]'))
+      expect(await browser.run(() => window.mesoscope.getState().record)).toBe(200)
+    }
+  })
+
   it('continues a run for which the worker has loaded more code', async () => {
     const actions = [{ atMs: 600_000, do: 'crashMaster' }]
     const scenario = { version: 1, agents: [{ id: 'a', resources: 'cpus:1;mem:64' }], frameworks: [], actions }

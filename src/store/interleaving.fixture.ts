@@ -1,5 +1,4 @@
 /** However openings, edits, playback, storage and the worker interleave, the address gives the screen. */
-import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { anchorsOf, withAnchors } from '#derive/loss/anchors.ts'
@@ -13,7 +12,6 @@ import { minimalDocument } from '#model/scenario/print.ts'
 import { randomLcg, range } from 'd3'
 import { expect, onTestFinished, vi } from 'vitest'
 import { branchInComparison, closeComparison, defaultComparedBranch, startComparison } from './compare/comparing.ts'
-import * as compression from './links/deflate.ts'
 import { resumeOrOpenBuiltIn } from './links/opening.ts'
 import { playLoss } from './loss/playLoss.ts'
 import { memoryStorage } from './persistence/memoryStorage.ts'
@@ -22,7 +20,7 @@ import { playToOutcome } from './playback/outcome.ts'
 import { revise } from './session/revise.ts'
 import { currentBranch } from './session/session.ts'
 import { startAgain } from './session/startAgain.ts'
-import { openTab } from './tab.fixture.ts'
+import { compressInThisThread, openTab } from './tab.fixture.ts'
 
 /** The moves of a user who stays in one scenario and keeps changing it. */
 export const EDITS = 'submit move resize lose select undo redo startAgain scrub back forward'.split(' ')
@@ -30,16 +28,6 @@ const SCENARIOS = ['playground', 'first-app', 'docker-app']
 const words = makeWords('en', en)
 
 type Tab = ReturnType<typeof openTab>
-
-/** The browser's compression runs in other threads, whose timing no seed controls. */
-function compressInThisThread(): void {
-  // Unlike `vi.mock`, a spy also reaches the modules that an earlier test file of this worker has loaded.
-  const spies = [
-    vi.spyOn(compression, 'deflate').mockImplementation(async (bytes) => deflateRawSync(bytes)),
-    vi.spyOn(compression, 'inflate').mockImplementation(async (bytes) => inflateRawSync(bytes)),
-  ]
-  onTestFinished(() => spies.forEach((spy) => spy.mockRestore()))
-}
 
 async function pass(ms: number): Promise<void> {
   await vi.dynamicImportSettled()

@@ -4,7 +4,8 @@
  * - Opening another run, or changing the screen within it, adds a history entry, so that Back reverts the change.
  * - Smaller changes, such as the playback position or the current part of a lesson, rewrite the current entry.
  * - Changes that come from the URL itself, at page load or through Back and Forward, are not written.
- * - While an overlay is open, Back only closes it, and the browser returns to the current entry.
+ * - An overlay that the user opens adds an entry, so that Back closes it. Closing it in any other way goes back, and a
+ *   change of the screen takes its entry over. An overlay that a link opens has no entry, nor has one in an embed.
  */
 import { combineCallbacks } from '#base/collections.ts'
 import type { App } from '../app.ts'
@@ -12,11 +13,11 @@ import { isLive } from '../live/live.ts'
 import { markersOf } from '../session/markers.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 import { isRecordSimulated } from '../session/simulated.ts'
+import { HistoryEntries } from './historyEntries.ts'
 import { HistoryWriter } from './historyWriter.ts'
 import type { OpeningResult } from './opening.ts'
 import { lessonForAddressBar } from './playingLesson.ts'
-import { workspaceIdInHistory } from './workspaceAddress.ts'
-import { closeTopOverlay } from './overlays.ts'
+import { hasFullPageView, OverlayStack, registeredOverlays } from './overlays.ts'
 
 /** The values whose change adds an entry. */
 function screenOf(session: Session): readonly unknown[] {
@@ -24,11 +25,6 @@ function screenOf(session: Session): readonly unknown[] {
   // One entry for each step of Undo: none for the growth of a live cluster's document, or each press of a series.
   const undoStep = currentBranch(session).undo.at(-1)
   return [lifetime, current, undoStep, comparedWith, view.depth, view.figure, view.hidden.join()]
-}
-
-/** Closing such a view adds no entry: What if closes by itself if it has nothing to show, which would trap Back. */
-function opensFullPageView({ selection }: Session, before: Session): boolean {
-  return (selection?.kind === 'whatIf' || selection?.kind === 'losses') && selection.kind !== before.selection?.kind
 }
 
 /** The values whose change rewrites the entry. An address has the cursor only once its record is simulated. */
@@ -59,27 +55,27 @@ export class AddressBar {
   /** Set while the page opens the current entry. */
   private navigation: symbol | null = null
   private lastSession: Session
+  private readonly entries: HistoryEntries
   private readonly writer: HistoryWriter
+  private readonly overlays: OverlayStack
   private readonly page: Window
 
   /** `onNavigate` is called after Back, Forward or a typed address. */
   constructor(app: App, page: Window, onNavigate: OpenEntry) {
     this.page = page
-    this.writer = new HistoryWriter(app, page)
+    this.entries = new HistoryEntries(page)
+    this.writer = new HistoryWriter(app, page, this.entries)
+    this.overlays = new OverlayStack(app)
     this.lastSession = app.store.getState()
     const listening = new AbortController()
     // One navigation can fire both events.
-    const onEvent = ({ type }: Event): void => {
-      if (!this.writer.isAtOtherEntry()) return
-      const isBack = this.writer.isAtPreviousEntry()
-      if (isBack && type === 'hashchange') return // Its `popstate` has closed an overlay.
-      if (isBack && closeTopOverlay()) page.history.forward()
-      else void this.openEntry(onNavigate)
-    }
+    const onEvent = (): void => void (this.entries.hasBrowserMoved() && this.onBrowserMove(onNavigate))
     for (const name of ['popstate', 'hashchange']) page.addEventListener(name, onEvent, { signal: listening.signal })
     this.stop = combineCallbacks(
       app.store.subscribe((session) => this.onSessionChange(session)),
+      registeredOverlays.subscribe(() => this.onOverlayChange(this.lastSession)),
       app.panels.subscribe((now, before) => {
+        if (now.dialog?.name !== before.dialog?.name) this.onOverlayChange(this.lastSession)
         const [lesson, former] = [lessonForAddressBar(now), lessonForAddressBar(before)]
         if (lesson?.source !== former?.source || lesson?.part !== former?.part) this.scheduleUrlWrite()
         if ((now.dialog?.name === 'decide') !== (before.dialog?.name === 'decide')) this.scheduleUrlWrite()
@@ -94,16 +90,19 @@ export class AddressBar {
   async openEntry(open: OpenEntry): Promise<OpeningResult> {
     const navigation = Symbol('navigation')
     this.navigation = navigation
-    this.writer.adoptBrowserEntry()
+    this.writer.dropWrites() // They were meant for the entry that the browser has left.
+    this.entries.adopt()
+    this.writer.inheritEntries(this.overlays.entryCount)
     let result: OpeningResult = 'missing'
     try {
-      result = await open(this.page.location.hash, workspaceIdInHistory(this.page.history.state))
+      result = await open(this.entries.current.fragment, this.entries.current.workspace)
       return result
     } finally {
       if (this.navigation === navigation) {
         this.navigation = null
         if (result === 'superseded') this.writer.addEntry()
         else this.writer.onEntryOpened()
+        this.writer.setOverlayCount(this.overlays.entryCount)
       }
     }
   }
@@ -112,11 +111,39 @@ export class AddressBar {
     if (!this.navigation) this.writer.rewriteEntry()
   }
 
+  private onBrowserMove(open: OpenEntry): void {
+    const { entries, writer, overlays } = this
+    if (entries.isOwnTraversal()) return writer.followBrowser()
+    const [from, to] = [entries.current, entries.inBrowser()]
+    const isSameRun = entries.isAtSameRun() && !this.navigation && !writer.isAdding
+    const isBack = to.depth < from.depth
+    const needsAddress = isBack ? overlays.isLinkedViewOnTop : to.isFullPage && !hasFullPageView(this.lastSession)
+    if (!isSameRun || needsAddress) {
+      // A typed address, which has no workspace, leaves a presentation or a panel open.
+      overlays.leaveToAddress({ closesOthers: !isSameRun && to.workspace !== null })
+      return void this.openEntry(open)
+    }
+    writer.followBrowser()
+    const hasNothingToClose = isBack && !overlays.closeTop(from.depth - to.depth)
+    writer.inheritEntries(overlays.entryCount)
+    // A reload or Forward has left the entry of a closed overlay. The user expects the screen before this run's.
+    if (hasNothingToClose) this.page.history.go(-to.depth - 1)
+  }
+
+  /** `left` is the session before the change. */
+  private onOverlayChange(left: Session): void {
+    // A frame shares its history with the page around it, whose entries we must not leave.
+    const isInFrame = left.embed || this.page.self !== this.page.top
+    this.overlays.update(!this.navigation && !isInFrame)
+    if (!this.navigation) this.writer.setOverlayCount(this.overlays.entryCount, left)
+  }
+
   private onSessionChange(session: Session): void {
     const before = this.lastSession
     this.lastSession = session
+    if (hasFullPageView(session) !== hasFullPageView(before)) this.onOverlayChange(before)
     if (this.navigation || before.branchIds.length === 0) return
-    if (differ(screenOf(session), screenOf(before)) || opensFullPageView(session, before)) this.writer.addEntry(before)
+    if (differ(screenOf(session), screenOf(before))) this.writer.addEntry(before)
     else if (differ(detailsOf(session), detailsOf(before))) this.writer.rewriteEntry()
     if (session.words !== before.words) this.writer.writeTitle()
   }

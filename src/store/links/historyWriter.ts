@@ -4,15 +4,22 @@
  * second.
  *
  * A write is first *planned*: all changes until it is due go into it. Then its state is fixed and *queued*, because
- * encoding is asynchronous, and its code, which also keeps secrets out, loads after the first drawing.
+ * encoding is asynchronous, and its code, which also keeps secrets out, loads after the first drawing. Going back is
+ * asynchronous too, so it takes its turn in the same queue.
+ *
+ * Each overlay that the user has opened has an entry above that of the run. Here, the user submits an app from a dialog
+ * over a phone's panel, and the panel stays open:
+ *
+ *     run, panel, dialog   →   run, run with the app, panel
  */
-import { isPlainObject } from '#base/json.ts'
 import type { App } from '../app.ts'
 import { currentBranch, isAwaitingLink, type Session } from '../session/session.ts'
+import type { HistoryEntries } from './historyEntries.ts'
+import { hasFullPageView } from './overlays.ts'
 import { lessonForAddressBar } from './playingLesson.ts'
 import { DECIDE_ADDRESS } from './storyAddress.ts'
 import { tabTitle } from './tabTitle.ts'
-import { workspaceIdInFragment, workspaceIdInHistory } from './workspaceAddress.ts'
+import { workspaceIdInFragment } from './workspaceAddress.ts'
 import { addressBarFragment, hasPrivateData } from './writeLink.ts'
 
 /** Safari refuses more than 100 changes of the history in 30 s. */
@@ -23,20 +30,28 @@ const RETRY_MS = 50
 type WriteKind = 'add' | 'rewrite'
 
 export class HistoryWriter {
-  /** The entry that the browser shows. A typed address has no workspace. */
-  private entry: { readonly fragment: string; readonly workspace: string | null } = { fragment: '', workspace: null }
-  /** Entries are numbered in their state, because the browser does not say whether the user went back or forward. */
-  private index = 0
+  /** The number of open overlays that need an entry. */
+  private overlayCount = 0
+  /** The number of overlay entries that the page must not leave by itself, such as those from before a reload. */
+  private inheritedDepth = 0
+  private queuedAdds = 0
   private planned: { readonly kind: WriteKind; readonly timer: ReturnType<typeof setTimeout> } | null = null
   private queue: Promise<unknown> = Promise.resolve()
   private queued = new AbortController()
   private lastWriteMs = -Infinity
   private readonly app: App
   private readonly page: Window
+  private readonly entries: HistoryEntries
 
-  constructor(app: App, page: Window) {
+  constructor(app: App, page: Window, entries: HistoryEntries) {
     this.app = app
     this.page = page
+    this.entries = entries
+  }
+
+  /** Whether the screen has changed, and its entry is still to be added. */
+  get isAdding(): boolean {
+    return this.planned?.kind === 'add' || this.queuedAdds > 0
   }
 
   rewriteEntry(): void {
@@ -52,47 +67,50 @@ export class HistoryWriter {
     this.plan('add', 0)
   }
 
+  /** Adds or leaves entries until there is one for each overlay. `left` is the state before the newest one opened. */
+  setOverlayCount(count: number, left?: Session): void {
+    if (left && count > this.overlayCount && this.planned?.kind === 'rewrite' && isWritable(left, 'rewrite')) {
+      clearTimeout(this.planned.timer)
+      this.planned = null
+      this.write(left, 'rewrite')
+    }
+    this.overlayCount = count
+    this.enqueue((signal) => this.matchOverlays(signal))
+  }
+
+  /** After the browser has moved between the entries of a run and its overlays. */
+  followBrowser(): void {
+    const { isFullPage } = this.entries.current
+    this.entries.adoptWithAddress()
+    this.inheritedDepth = Math.min(this.inheritedDepth, this.entries.current.depth)
+    if (isFullPage || this.entries.current.isFullPage) this.rewriteEntry()
+  }
+
+  /** After the user has moved to another entry, with `count` overlays that stay open. */
+  inheritEntries(count: number): void {
+    this.overlayCount = count
+    this.inheritedDepth = Math.max(0, this.entries.current.depth - count)
+  }
+
   /** A title names the current entry, so it waits for a new entry that is under way. */
   writeTitle(): void {
-    const write = (): void => {
+    this.enqueue(() => {
       if (this.planned?.kind !== 'add') this.page.document.title = tabTitle(this.app)
-    }
-    this.queue = this.queue.then(write, write)
-  }
-
-  isAtOtherEntry(): boolean {
-    const { fragment, workspace } = this.entry
-    const { state } = this.page.history
-    return (
-      this.page.location.hash !== fragment ||
-      (workspaceIdInHistory(state) ?? workspace) !== workspace ||
-      (indexInHistory(state) ?? this.index) !== this.index
-    )
-  }
-
-  /** Whether the browser has gone back by one entry, within the open run. */
-  isAtPreviousEntry(): boolean {
-    const { state } = this.page.history
-    return indexInHistory(state) === this.index - 1 && workspaceIdInHistory(state) === this.entry.workspace
-  }
-
-  /** Writes that are under way were meant for the entry that the browser has left. */
-  adoptBrowserEntry(): void {
-    this.dropWrites()
-    this.index = indexInHistory(this.page.history.state) ?? this.index + 1
-    this.entry = { fragment: this.page.location.hash, workspace: workspaceIdInHistory(this.page.history.state) }
+    })
   }
 
   /** Notes the workspace in the entry, for a reload. A fragment that may hold secrets gives way to the workspace's id. */
   onEntryOpened(): void {
     const session = this.app.store.getState()
     const { workspace } = session
-    if (session.branchIds.length === 0 || this.isAtOtherEntry()) return
-    this.entry = { ...this.entry, workspace }
-    this.page.history.replaceState({ workspace, index: this.index }, '')
+    if (session.branchIds.length === 0 || this.entries.hasBrowserMoved()) return
+    this.entries.replace({ workspace, isFullPage: hasFullPageView(session) })
     this.writeTitle()
-    if (workspaceIdInFragment(this.entry.fragment) !== null) return
-    this.enqueue(async () => (hasPrivateData(session, null) ? addressBarFragment(session) : null), workspace, 'rewrite')
+    if (workspaceIdInFragment(this.entries.current.fragment) !== null) return
+    this.enqueue(async (signal) => {
+      const fragment = hasPrivateData(session, null) ? await addressBarFragment(session) : null
+      await this.commit(fragment, session, 'rewrite', signal)
+    })
   }
 
   dropWrites(): void {
@@ -114,49 +132,81 @@ export class HistoryWriter {
   }
 
   private write(session: Session, kind: WriteKind): void {
+    const encode = this.encoderOf(session, kind)
+    this.lastWriteMs = this.page.performance.now()
+    this.enqueue(async (signal) => this.commit(await encode(), session, kind, signal))
+    if (kind !== 'add') return
+    this.queuedAdds += 1
+    this.enqueue((signal) => {
+      this.queuedAdds -= 1
+      return this.matchOverlays(signal)
+    })
+    this.writeTitle()
+  }
+
+  /** Fixes what the address is to contain. The returned function gives null to keep the present address. */
+  private encoderOf(session: Session, kind: WriteKind): () => Promise<string | null> {
     const lesson = lessonForAddressBar(this.app.panels.getState())
     const isDeciding = this.app.panels.getState().dialog?.name === 'decide'
     const { trace } = currentBranch(session)
     const { ordinal } = session.cursor
     const recordMs = trace.at[ordinal]
-    this.lastWriteMs = this.page.performance.now()
-    const encode = async (): Promise<string | null> => {
+    return async () => {
       if (isDeciding) return DECIDE_ADDRESS
       // The trace changes in place. If an edit has since replaced the cursor's record, the older address is better.
       const isOutdated = kind === 'rewrite' && trace.at[ordinal] !== recordMs
       return isOutdated ? null : addressBarFragment(session, lesson)
     }
-    this.enqueue(encode, session.workspace, kind)
-    if (kind === 'add') this.writeTitle()
   }
 
-  /** `encode` gives null to keep the address. */
-  private enqueue(encode: () => Promise<string | null>, workspace: string, kind: WriteKind): void {
+  /** The task's signal aborts if the browser moves to another run first. */
+  private enqueue(task: (signal: AbortSignal) => Promise<void> | void): void {
     const { signal } = this.queued
-    const run = async (): Promise<void> => {
-      const fragment = await encode()
-      if (!signal.aborted && fragment !== null) this.commit(fragment, workspace, kind)
-    }
+    const run = () => task(signal)
     this.queue = this.queue.then(run, run)
   }
 
-  private commit(fragment: string, workspace: string, kind: WriteKind): void {
-    const { history, location } = this.page
-    // Back has closed an overlay, and the browser has yet to return to this entry.
-    if (this.isAtPreviousEntry()) return this.plan(kind, RETRY_MS)
-    const isSameFragment = fragment === this.entry.fragment
-    if (isSameFragment && workspace === this.entry.workspace) return
+  private async commit(fragment: string | null, session: Session, kind: WriteKind, signal: AbortSignal): Promise<void> {
+    if (signal.aborted || fragment === null) return
+    const { entries } = this
+    const content = { fragment, workspace: session.workspace, isFullPage: hasFullPageView(session) }
+    const isSameFragment = fragment === entries.current.fragment
+    if (isSameFragment && content.workspace === entries.current.workspace) return
     // `?lesson=ID` without a fragment stands for the lesson's run, not for the one that is open while the lesson loads.
-    const standsForLesson = this.entry.fragment === '' && new URLSearchParams(location.search).has('lesson')
-    if (kind === 'add' && !isSameFragment && !standsForLesson)
-      history.pushState({ workspace, index: ++this.index }, '', fragment)
-    else history.replaceState({ workspace, index: this.index }, '', fragment)
-    this.entry = { fragment, workspace }
+    const standsForLesson = !entries.current.fragment && new URLSearchParams(this.page.location.search).has('lesson')
+    if (kind === 'rewrite' || isSameFragment || standsForLesson) return entries.replace(content)
+    // The change takes the place of the overlays' entries. Only a push removes entries that Forward could reach.
+    const takesOver = entries.isLast && entries.current.depth === Math.max(1, this.inheritedDepth)
+    if (!takesOver) await this.returnToDepth(this.inheritedDepth)
+    if (signal.aborted) return
+    entries[takesOver ? 'replace' : 'push']({ ...content, depth: 0 })
+    this.inheritedDepth = 0
   }
-}
 
-function indexInHistory(state: unknown): number | null {
-  return isPlainObject(state) && typeof state['index'] === 'number' ? state['index'] : null
+  /** While a change waits for its entry, this does nothing, and runs again afterwards. */
+  private async matchOverlays(signal: AbortSignal): Promise<void> {
+    const { entries, app } = this
+    const isDue = (): boolean => !signal.aborted && !this.isAdding
+    const neededDepth = (): number => this.inheritedDepth + this.overlayCount
+    if (isDue() && entries.current.depth > neededDepth()) return this.returnToDepth(neededDepth())
+    while (isDue() && entries.current.depth < neededDepth()) {
+      const session = app.store.getState()
+      const opensFullPage = hasFullPageView(session) && !entries.current.isFullPage && isWritable(session, 'rewrite')
+      const fragment = opensFullPage ? await this.encoderOf(session, 'add')() : null
+      if (!isDue() || entries.current.depth >= neededDepth()) return
+      entries.push({ depth: entries.current.depth + 1, ...(fragment !== null && { fragment, isFullPage: true }) })
+    }
+  }
+
+  private async returnToDepth(depth: number): Promise<void> {
+    const { entries } = this
+    const from = entries.current
+    if (from.depth <= depth) return
+    await entries.goBack(from.depth - depth)
+    // If the browser has not moved, the entries stay, and the user's Back skips them.
+    if (entries.current === from) this.inheritedDepth += from.depth - depth
+  }
+
 }
 
 /** A run gets its entry with its first records. The position of a link stays in the address until it is reached. */

@@ -10,8 +10,12 @@ export function reportUndoneActions({ writer }: Opener, before: Session): void {
   writer.set({ notices: writer.session.notices.filter(({ key }) => key !== 'notice.leftBranch') })
   const [left, shown] = [currentBranch(before), currentBranch(writer.session)]
   const count = (before.branches[shown.id]?.undo.length ?? 0) - shown.undo.length
-  if (count > 0) writer.notify({ key: 'notice.undone', params: { count }, tone: 'info' })
-  else if (left.parent === shown.id)
+  if (count > 0) {
+    // What followed belonged to the undone action, so the next action need not create a branch to keep it.
+    const { awaitedLinkOrdinal, cursor } = writer.session
+    writer.setBranch(shown.id, { seen: Math.min(shown.seen, awaitedLinkOrdinal ?? cursor.ordinal) })
+    writer.notify({ key: 'notice.undone', params: { count }, tone: 'info' })
+  } else if (left.parent === shown.id)
     writer.notify({ key: 'notice.leftBranch', params: { name: left.name }, tone: 'info' })
 }
 

@@ -6,7 +6,6 @@ import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.
 import { type Lazy, lazily } from '../widgets/lazily.tsx'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import styles from './dialogs.module.css'
-import { useCloseOnBack } from '../widgets/useCloseOnBack.ts'
 
 export interface DialogProps {
   /** Subject of the dialog, such as an app's id. */
@@ -69,7 +68,6 @@ export function Dialogs(): ReactNode {
   usePreloadDialogs()
   const { panels } = useApp()
   const open = useOpenPanels((s) => s.dialog)
-  useCloseOnBack(open !== null, () => closeDialog(panels))
   if (!open) return null
   const Shown = DIALOGS[open.name]
   return (

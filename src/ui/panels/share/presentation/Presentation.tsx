@@ -91,7 +91,7 @@ export function Presentation(): ReactNode {
   const notesWindow = useNotesWindow()
   const notesOpenedAt = useRef(0)
   const end = (): void => endPresentation(app)
-  useCloseOnBack(!isWhatIf, end)
+  useCloseOnBack(true, end)
   useProjectorSize()
   // Moves the focus away from the diagram, as its focus ring would be projected.
   const ref = useRef<HTMLElement>(null)
