@@ -206,7 +206,6 @@ export class HistoryWriter {
     // If the browser has not moved, the entries stay, and the user's Back skips them.
     if (entries.current === from) this.inheritedDepth += from.depth - depth
   }
-
 }
 
 /** A run gets its entry with its first records. The position of a link stays in the address until it is reached. */

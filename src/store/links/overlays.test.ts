@@ -61,7 +61,12 @@ async function userAt(address = LINK, storage = memoryStorage()) {
     },
     /** The number of actions, and the open overlays. */
     screen: () =>
-      [actions().length, closePanel && 'panel', app.store.getState().selection?.kind, app.panels.getState().dialog && 'dialog']
+      [
+        actions().length,
+        closePanel && 'panel',
+        app.store.getState().selection?.kind,
+        app.panels.getState().dialog && 'dialog',
+      ]
         .filter((part) => part === 0 || part)
         .join(' '),
     index: () => tab.visited().index,

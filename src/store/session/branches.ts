@@ -139,12 +139,7 @@ function settledAfterEdit(session: Session, { untilMs }: ScenarioDocument, valid
  * Gives the current branch another document, and has the worker simulate it again from the first difference. Every
  * edit, Undo and Redo ends here. `branch` has the new undo stacks. A document that only `grows` disturbs nothing.
  */
-function replaceDocument(
-  writer: SessionWriter,
-  branch: Branch,
-  document: ScenarioDocument,
-  { grows = false } = {},
-) {
+function replaceDocument(writer: SessionWriter, branch: Branch, document: ScenarioDocument, { grows = false } = {}) {
   return ifValid(document, (parsed) => {
     const { session } = writer
     const sameUntilMs = identicalUntilMs(branch.document, document)

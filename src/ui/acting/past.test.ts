@@ -5,7 +5,7 @@ import { restoreWorkspace } from '#store/persistence/restore.ts'
 import { parseWorkspace, savedWork } from '#store/persistence/workspace.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { expect, it, vi } from 'vitest'
-import { addFrameworkMenu, addTeams } from './additionMenu.ts'
+import { addFrameworkMenu } from './additionMenu.ts'
 import { userOf, WEB } from './user.fixture.ts'
 
 const CRASH = { do: 'crashMaster' }
@@ -47,11 +47,12 @@ it.each(Object.entries(WAYS_BACK))('after %s, offers Return and announces the br
 
 it('creates the announced branch for a second change of the frameworks', async () => {
   const { app, watch } = await userOf()
-  addTeams(app, WORDS)
+  const addFramework = () => addFrameworkMenu(app, WORDS)[0].items[0].run()
+  addFramework()
   await watch()
   app.playback.seekTime(5000)
   expect(branchPoint(app)).toBe('playback')
-  addFrameworkMenu(app, WORDS)[0].items[0].run()
+  addFramework()
   expect(app.store.getState().branchIds).toHaveLength(2)
 })
 
