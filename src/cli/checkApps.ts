@@ -26,6 +26,7 @@ import {
   definitionWarnings,
   dependencyWarnings,
   enforceRoleFilter,
+  groupVersionWarnings,
   keyWarnings,
   type KnownIds,
   knownIds,
@@ -163,6 +164,7 @@ function printWarnings(
   }
   const definitions = definitionsIn(file)
   for (const warning of definitions.flatMap(groupKeyWarnings)) printWarning(warning)
+  for (const warning of groupVersionWarnings(definitions)) printWarning(warning)
   for (const warning of dependencyWarnings(definitions, idsInAllFiles)) printWarning(warning)
   for (const warning of scenarioAppWarnings(file)) printWarning(warning)
 }

@@ -101,6 +101,52 @@ describe('a group', () => {
     expect((await answer(RUN, group)).out.includes('Marathon rejects')).toBe(isRefused)
   })
 
+  const inRoles = (...acceptedResourceRoles) => app('web', { acceptedResourceRoles })
+
+  it.each([
+    [{ groups: [{ id: '/db', apps: [app('web')] }] }, '4: /groups(0): Group has to be child of groups with parent id'],
+    [
+      { groups: [{ id: 'db', enforceRole: true, apps: [app('web')] }] },
+      '6: /groups(0)/enforceRole: enforceRole can only be set for top-level groups, and /prod/db is not top-level',
+    ],
+    [{ scaleBy: 2, apps: [app('web')] }, '3: /scaleBy: not allowed in conjunction with other properties.'],
+    [
+      { groups: [{ id: 'web' }], apps: [app('web')] },
+      '4: /groups(0): Groups and Applications may not have the same identifier.',
+    ],
+    [{ groups: [{ apps: [app('web')] }] }, '4: Marathon fails on a subgroup without an id'],
+    [
+      { enforceRole: false, apps: [inRoles('*', 'prod')] },
+      '10: /acceptedResourceRoles: acceptedResourceRoles can only contain * and slave_public; the app gets the role',
+    ],
+    [
+      { enforceRole: true, apps: [inRoles('slave_public')] },
+      '10: /acceptedResourceRoles: acceptedResourceRoles can only contain * and prod',
+    ],
+  ])('is refused by the check and the run: %#', async (rest, error) => {
+    const group = { id: '/prod', ...rest }
+    expect(await answer(CHECK, group)).toMatchObject({ code: 1, out: expect.stringContaining(`input.json:${error}`) })
+    expect((await answer(RUN, group)).out).toContain('Marathon rejects')
+  })
+
+  it('with enforceRole true may accept its own role, also without DC/OS', async () => {
+    const group = { id: '/prod', enforceRole: true, apps: [inRoles('*', 'prod')] }
+    expect(await answer('app --check', group)).toMatchObject({ code: 0, notes: '' })
+    expect(await answer(RUN, group)).toMatchObject({ out: expect.stringContaining('/prod/web is running'), notes: '' })
+  })
+
+  it('from a saved response runs with the roles of its apps, but the check warns of its version', async () => {
+    const version = '2020-01-01T00:00:00.000Z'
+    const prod = { id: '/prod', version, enforceRole: false, apps: [app('/prod/web', { role: 'prod', version })] }
+    const root = { id: '/', version, groups: [prod] }
+    const { code, notes } = await answer(CHECK, root)
+    expect([code, notes.match(/\d+: warning: .*?: Marathon refuses/g)]).toEqual([
+      0,
+      ['3: warning: /version: Marathon refuses'],
+    ])
+    expect((await answer(RUN, root)).out).toContain('/prod/web is running')
+  })
+
   it.each([CHECK, RUN])('with enforceRole false gets no warning from %s', async (command) => {
     const apps = [app('lb', { acceptedResourceRoles: ['slave_public'] })]
     const group = { id: '/prod', apps, groups: [{ id: 'eu', apps }] }

@@ -32,6 +32,7 @@ export type AdviceKey =
   | 'discovery'
   | 'checkTimeout'
   | 'setting'
+  | 'enforceRole'
 
 export interface Advice {
   readonly key: AdviceKey

@@ -3,7 +3,7 @@
  * example, `{ id: 'shop', apps: [{ id: 'db' }] }` yields the group `/shop`, and the app `/shop/db` at `/apps/0`.
  */
 import { asList, isPlainObject } from '#base/json.ts'
-import { canonicalPath } from '../marathon/ids.ts'
+import { canonicalPath, segments } from '../marathon/ids.ts'
 import { isPodDocument } from '../marathon/podDocument.ts'
 import type { JsonDocument, ScenarioDocument } from '../scenario/document.ts'
 
@@ -16,6 +16,8 @@ export interface LocatedDefinition {
   readonly path: string
   /** The id of the group to which its dependencies are relative. */
   readonly base: string
+  /** For an app in a group document: the `enforceRole` with which it is submitted. */
+  readonly enforceRole?: boolean
 }
 
 /** `value` is an app, a pod, a list of them, a group, or a saved response such as `{ "app": … }`. */
@@ -31,12 +33,35 @@ export function listDefinitions(value: unknown, path = ''): readonly LocatedDefi
 export function listGroupDefinitions(group: unknown, path: string, parentId = '/'): readonly LocatedDefinition[] {
   if (!isPlainObject(group)) return []
   const id = absoluteId(group, parentId)
-  return [
+  const definitions: readonly LocatedDefinition[] = [
     { kind: 'group', id: canonicalPath(id), document: group, path, base: id },
     ...asList(group['apps']).flatMap((app, k) => appOrPod(app, `${path}/apps/${k}`, id)),
     ...asList(group['pods']).flatMap((pod, k) => appOrPod(withContainerList(pod), `${path}/pods/${k}`, id)),
     ...asList(group['groups']).flatMap((child, k) => listGroupDefinitions(child, `${path}/groups/${k}`, id)),
   ]
+  const enforceRole = enforceRoleOf(group, id, definitions)
+  return enforceRole === null
+    ? definitions
+    : definitions.map((one) => (one.kind === 'app' ? { ...one, enforceRole } : one))
+}
+
+/**
+ * What a top-level group states. A saved response, which has a `version`, can list apps whose role contradicts the flag,
+ * because they are older or were posted on their own. The flag is then ignored, so that they keep their roles.
+ */
+function enforceRoleOf(group: JsonDocument, id: string, members: readonly LocatedDefinition[]): boolean | null {
+  const { enforceRole } = group
+  const [name, subgroup] = segments(id)
+  if (typeof enforceRole !== 'boolean' || name === undefined || subgroup !== undefined) return null
+  const contradicts = ({ kind, document: { role } }: LocatedDefinition): boolean =>
+    kind === 'app' && typeof role === 'string' && (role === name) !== enforceRole
+  return 'version' in group && members.some(contradicts) ? null : enforceRole
+}
+
+/** Whether a top-level group's apps are submitted without the `enforceRole` that it states. */
+export function ignoresEnforceRole(group: JsonDocument, id: string): boolean {
+  const isStated = typeof group['enforceRole'] === 'boolean' && segments(id).length === 1
+  return isStated && enforceRoleOf(group, id, listGroupDefinitions(group, '')) === null
 }
 
 /** Pods are recognised by `containers`. One that lacks them gets an empty list, so that it is not taken for an app. */

@@ -4,6 +4,7 @@ import { isPodDocument, podRequest } from '../marathon/podDocument.ts'
 import type { Action, JsonDocument, ScenarioDocument } from '../scenario/document.ts'
 import { appsInGroup, withoutStatusFields, podsInGroup } from './apps.ts'
 import { objectsAt, textAt } from './dump/values.ts'
+import { ignoresEnforceRole } from './members.ts'
 import type { Notes } from './note.ts'
 import type { Recognised, RecognisedFile } from './recognise.ts'
 
@@ -72,10 +73,14 @@ function groupSubmits(group: JsonDocument): readonly Submit[] {
   return [...groups, ...objectsAt(group, 'apps').map((app): Submit => ({ do: 'submitApp', app }))]
 }
 
-export function groupWithoutStatusFields(group: JsonDocument): JsonDocument {
-  const { version: _version, pods: _pods, ...rest } = group
+export function groupWithoutStatusFields(group: JsonDocument, parentId = '/'): JsonDocument {
+  const id = canonicalPath(textAt(group, 'id'), parentId)
+  const dropped = ['version', 'pods', ...(ignoresEnforceRole(group, id) ? ['enforceRole'] : [])]
+  const rest = Object.fromEntries(Object.entries(group).filter(([key]) => !dropped.includes(key)))
   const apps = Array.isArray(group['apps']) && { apps: objectsAt(group, 'apps').map(withoutStatusFields) }
-  const groups = Array.isArray(group['groups']) && { groups: objectsAt(group, 'groups').map(groupWithoutStatusFields) }
+  const groups = Array.isArray(group['groups']) && {
+    groups: objectsAt(group, 'groups').map((inner) => groupWithoutStatusFields(inner, id)),
+  }
   return { ...rest, ...apps, ...groups }
 }
 

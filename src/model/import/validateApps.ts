@@ -80,6 +80,10 @@ function validateJson(text: string, found: Recognised, cluster: ClusterView): Om
   const definitions = listDefinitions(JSON.parse(text))
   const locate = errorLocator(text)
   const apps = validateApps(definitions, locate, cluster)
+  const unnamed = definitions
+    .slice(1)
+    .filter(({ kind, document }) => kind === 'group' && (document['id'] ?? null) === null)
+  if (unnamed.length > 0) return { apps, problems: unnamed.flatMap((group) => locate(group, [MISSING_GROUP_ID])) }
   // A group would only repeat the error of an invalid app.
   const groups = apps.every(({ app }) => app) ? submittedGroups(definitions) : []
   return { apps, problems: groups.flatMap((group) => locate(group, groupErrors(group.document, cluster))) }
@@ -123,9 +127,10 @@ function validateApps(
   return definitions
     .filter(({ kind }) => kind !== 'group')
     .map((definition): ValidatedApp => {
-      const { document } = definition
-      const parsed = withinInstanceLimits(parseRunSpec(withoutStatusFields(document), clusterSoFar), instances)
-      const errors = parsed.ok ? misplacedAppErrors(definition) : appErrorsOf(parsed.error, document, clusterSoFar)
+      const { document, enforceRole } = definition
+      const view = { ...clusterSoFar, enforceRole }
+      const parsed = withinInstanceLimits(parseRunSpec(withoutStatusFields(document), view), instances)
+      const errors = parsed.ok ? misplacedAppErrors(definition) : appErrorsOf(parsed.error, document, view)
       if (!parsed.ok || errors.length > 0)
         return { id: asText(document['id']) ?? '', app: null, problems: locate(definition, errors), definition }
       if (parsed.value.pod) clusterSoFar.pods.push(parsed.value.id)
@@ -140,6 +145,14 @@ export function misplacedAppErrors({ kind, id, base }: LocatedDefinition): reado
   const group = canonicalPath(base)
   const error = kind === 'app' && group !== '/' && notChildError(id, group)
   return error ? errorsAtPaths(error, {}, advice('child', { id, value: `${group}/${segments(id).at(-1)}` })) : []
+}
+
+/** Marathon's answer names neither the subgroup nor the key. */
+const MISSING_GROUP_ID: ErrorAtPath = {
+  path: '',
+  parts: [],
+  message: 'Marathon fails on a subgroup without an id (500 None.get)',
+  advice: advice('missing', { name: 'id' }),
 }
 
 /** The groups that get a request of their own: the outermost one or, if that is the root, its subgroups. */
@@ -168,6 +181,9 @@ function withoutQuotedObject(error: string): string {
 export function appErrorsOf(error: MarathonError, app: JsonDocument, cluster: ClusterView): readonly ErrorAtPath[] {
   // An app that is valid on its own has exceeded the total instance limit, which no setting raises.
   const setting = parseRunSpec(app, cluster).ok ? null : settingsToAccept(app, cluster)
+  // Changing the group's flag is simpler than changing Marathon's own role.
+  if (setting?.role && cluster.enforceRole === false && parseRunSpec(app, { ...cluster, enforceRole: true }).ok)
+    return errorsAtPaths(error, app, advice('enforceRole'))
   return errorsAtPaths(error, app, setting && advice('setting', setting.role ? { role: setting.role } : {}))
 }
 

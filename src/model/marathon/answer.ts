@@ -16,7 +16,7 @@ import {
   ValidationErrors,
 } from './errors.ts'
 import type { GroupDependencies } from './dependencies.ts'
-import { canonicalPath, topLevelGroup } from './ids.ts'
+import { canonicalPath, groupsAbove, topLevelGroup } from './ids.ts'
 import { describeJsonError, parseJson } from './jsonText.ts'
 import { migrate } from './migrate.ts'
 import { assignServicePorts, normalise } from './normalise.ts'
@@ -38,6 +38,8 @@ export interface ClusterView extends Settings {
   /** Ids of the groups that each group depends on. */
   readonly groupDependencies?: GroupDependencies
   readonly pods: readonly string[]
+  /** For an app in a group document: what its top-level group states there. The cluster does not store this. */
+  readonly enforceRole?: boolean | null | undefined
 }
 
 /** Cluster without apps and with default flags: role `*`, no optional feature, no default network name. */
@@ -126,9 +128,12 @@ export function validateAndNormalise(raw: RawApp, old: App | null, cluster: Clus
 
 /**
  * The role of an app that names none. DC/OS 1.x uses Marathon's role, and DC/OS 2 that of the top-level group. To take
- * apps written for either, we use the group's role only if the app asks for its resources. Source: RoleSettings.scala.
+ * apps written for either, we use the group's role only if the app asks for its resources, unless a group document
+ * states `enforceRole`. Source: RoleSettings.scala; GroupNormalization.scala, visitTopLevelGroup.
  */
-function defaultRoleOf({ id, acceptedResourceRoles }: RawApp, old: App | null, { defaultRole }: ClusterView): string {
+function defaultRoleOf({ id, acceptedResourceRoles }: RawApp, old: App | null, cluster: ClusterView): string {
+  const { defaultRole, enforceRole } = cluster
+  if (typeof enforceRole === 'boolean') return (enforceRole && topLevelGroup(canonicalPath(id))) || defaultRole
   const group = defaultRole === DCOS_ROLE ? topLevelGroup(canonicalPath(id)) : null
   return group !== null && acceptedResourceRoles?.includes(group) && (old === null || old.role === group)
     ? group
@@ -137,9 +142,11 @@ function defaultRoleOf({ id, acceptedResourceRoles }: RawApp, old: App | null, {
 
 /**
  * Roles that an app may have: the default role, the name of its top-level group (`dev` for `/dev/shop/web`), and the
- * role that the app already has.
+ * role that the app already has. In a group document, `enforceRole: false` rules out the group's role, and `true` rules
+ * out the default role, though not in subgroups. Source: GroupNormalization.scala, validRolesFor and visitChildGroup.
  */
-function validRoles(id: string, old: App | null, cluster: ClusterView): readonly string[] {
-  const group = topLevelGroup(id)
-  return [...new Set([cluster.defaultRole, ...(group === null ? [] : [group]), ...(old === null ? [] : [old.role])])]
+function validRoles(id: string, old: App | null, { defaultRole, enforceRole }: ClusterView): readonly string[] {
+  const isEnforced = enforceRole === true && groupsAbove(id).length === 1
+  const roles = [isEnforced ? null : defaultRole, enforceRole === false ? null : topLevelGroup(id), old?.role]
+  return [...new Set(roles.filter((role) => typeof role === 'string'))]
 }

@@ -7,9 +7,18 @@
 import { type Result, err } from '#base/result.ts'
 import { type ClusterView, validateAndNormalise, readBody } from './answer.ts'
 import type { GroupDependencies } from './dependencies.ts'
-import { catchRejection, type MarathonError, notValidAt, refusal, Rejection } from './errors.ts'
-import { canonicalPath, isBelow, parentGroup } from './ids.ts'
-import { type GroupUpdate, groupDocument } from './read.ts'
+import {
+  catchRejection,
+  conversionFailure,
+  type MarathonError,
+  notValidAt,
+  refusal,
+  Rejection,
+  validate,
+} from './errors.ts'
+import { canonicalPath, isBelow, parentGroup, segments } from './ids.ts'
+import { groupDocument } from './read.ts'
+import { checkGroupInTree, checkGroupUpdate, type ListedGroup } from './rulesGroup.ts'
 import type { App, RawApp } from './shape.ts'
 
 /** State of the cluster after the change. */
@@ -19,26 +28,40 @@ export interface GroupChange {
   readonly dependencies: GroupDependencies
 }
 
-/** A group that the request's document lists, with its absolute id. */
-type ListedGroup = GroupUpdate & { readonly id: string }
-
 /** Handles `PUT /v2/groups/{path}`. The document's id is relative to `path`. */
 export function changeGroup(document: unknown, cluster: ClusterView, path = '/'): Result<GroupChange, MarathonError> {
   return catchRejection(() => {
     const update = readBody(document, groupDocument)
     const id = canonicalPath(update.id ?? '', path)
+    const listed = flatten({ id, update, listedIn: null, path: '' })
+    // Marathon reads each subgroup's id without checking that there is one, unless it is asked to scale or roll back.
+    const isStructural = update.scaleBy === null && update.version === null
+    if (isStructural && listed.slice(1).some((group) => group.update.id === null)) throw conversionFailure('None.get')
+    validate((errors) => listed.forEach((group) => checkGroupUpdate(group, errors)))
     if (update.scaleBy !== null) return scaleGroup(cluster, id, update.scaleBy)
-    const listed = flatten(update, path)
     const dependencies = updatedDependencies(listed, cluster.groupDependencies)
     let apps = cluster.apps.filter((app) => !isBelow(app.id, id) || listed.some((group) => keepsApp(group, app.id)))
+    const groups = cluster.groups.filter((other) => keepsGroup(listed, other))
+    let enforceRole: boolean | null = null
     // Each listed app is validated against the kept apps and those listed before it.
-    for (const group of listed)
-      for (const given of group.apps ?? []) {
+    for (const group of listed) {
+      // A top-level group precedes its subgroups.
+      if (segments(group.id).length === 1) ({ enforceRole } = group.update)
+      for (const given of group.update.apps ?? []) {
         const raw = withAbsoluteIds(given, group.id)
         const old = cluster.apps.find((app) => app.id === raw.id) ?? null
-        const updated = validateAndNormalise(raw, old, { ...cluster, apps, groupDependencies: dependencies })
+        const updated = validateAndNormalise(raw, old, {
+          ...cluster,
+          apps,
+          groups,
+          groupDependencies: dependencies,
+          enforceRole,
+        })
         apps = [...apps.filter((app) => app.id !== raw.id), updated]
       }
+    }
+    const members = { appIds: new Set(apps.map((app) => app.id)), podIds: new Set(cluster.pods) }
+    validate((errors) => listed.forEach((group) => checkGroupInTree(group, members, errors)))
     return { id, apps, dependencies }
   })
 }
@@ -55,27 +78,30 @@ export function createGroup(document: unknown, cluster: ClusterView, path = '/')
 }
 
 /** A group and all groups below it, parents first. */
-function flatten(update: GroupUpdate, parent: string): readonly ListedGroup[] {
-  const id = canonicalPath(update.id ?? '', parent)
-  return [{ ...update, id }, ...(update.groups ?? []).flatMap((inner) => flatten(inner, id))]
+function flatten(group: ListedGroup): readonly ListedGroup[] {
+  const { id: listedIn, path } = group
+  const below = (group.update.groups ?? []).flatMap((update, k) =>
+    flatten({ id: canonicalPath(update.id ?? '', listedIn), update, listedIn, path: `${path}/groups(${k})` }),
+  )
+  return [group, ...below]
 }
 
 /** Whether the group omits the list that would contain an existing app, so that the app stays. */
 function keepsApp(group: ListedGroup, appId: string): boolean {
-  if (parentGroup(appId) === group.id) return group.apps === null
-  return isBelow(appId, group.id) && group.groups === null
+  if (parentGroup(appId) === group.id) return group.update.apps === null
+  return isBelow(appId, group.id) && group.update.groups === null
 }
 
 /** An existing group stays unless its nearest listed ancestor has a new list of `groups`. */
 function keepsGroup(listed: readonly ListedGroup[], groupId: string): boolean {
   const ancestor = listed.findLast(({ id }) => isBelow(groupId, id))
-  return !ancestor || ancestor.groups === null
+  return !ancestor || ancestor.update.groups === null
 }
 
 function updatedDependencies(listed: readonly ListedGroup[], old: GroupDependencies = new Map()): GroupDependencies {
   const updated = new Map([...old].filter(([groupId]) => keepsGroup(listed, groupId)))
-  for (const { id, dependencies } of listed) {
-    const given = dependencies?.map((path) => canonicalPath(path, id))
+  for (const { id, update } of listed) {
+    const given = update.dependencies?.map((path) => canonicalPath(path, id))
     updated.set(id, given ?? old.get(id) ?? [])
   }
   return updated

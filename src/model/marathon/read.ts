@@ -207,6 +207,7 @@ export interface GroupUpdate {
   readonly groups: readonly GroupUpdate[] | null
   readonly dependencies: readonly string[] | null
   readonly scaleBy: number | null
+  readonly version: string | null
   readonly enforceRole: boolean | null
 }
 
@@ -216,6 +217,7 @@ export const groupDocument: Reader<GroupUpdate> = object({
   groups: optional(list((value, at, errors) => groupDocument(value, at, errors))),
   dependencies: optional(set(anyText)),
   scaleBy: optional(amount),
+  version: optional(time),
   enforceRole: optional(bool),
 })
 

@@ -14,8 +14,6 @@ export interface ListedGroup {
   readonly path: string
 }
 
-export const NOT_CHILD_GROUP = 'Group has to be child of groups with parent id'
-
 /** Source: validNestedGroupUpdateWithBase. Even an `id` counts as another property. */
 export function checkGroupUpdate({ id, update, path }: ListedGroup, errors: ValidationErrors): void {
   errors.require(
@@ -39,7 +37,7 @@ export function checkGroupInTree(
   errors: ValidationErrors,
 ): void {
   if (listedIn === null) return
-  errors.require(id !== '/' && parentGroup(id) === listedIn, path, NOT_CHILD_GROUP)
+  errors.require(id !== '/' && parentGroup(id) === listedIn, path, 'Group has to be child of groups with parent id')
   errors.require(!appIds.has(id), path, 'Groups and Applications may not have the same identifier.')
   errors.require(!podIds.has(id), path, 'Groups and Pods may not have the same identifier.')
 }

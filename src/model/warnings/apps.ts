@@ -154,7 +154,8 @@ function* groupWarnings(group: JsonDocument, marathon: Marathon): Warnings {
     // One invalid app makes Marathon refuse the whole group, so a refusal points at the group.
     const misplaced = 'id' in document ? misplacedAppErrors(member) : []
     if (misplaced.length > 0) yield refusalWarning(withAbsoluteId, misplaced)
-    for (const appWarning of newAppWarnings(withAbsoluteId, marathon))
+    const settings = { ...marathon.settings, enforceRole: member.enforceRole }
+    for (const appWarning of newAppWarnings(withAbsoluteId, { ...marathon, settings }))
       yield appWarning.code === 'appRefused' ? appWarning : { ...appWarning, path: path + appWarning.path }
   }
 }

@@ -21,12 +21,15 @@ import { suggestionParam, warning, type Warning } from './warning.ts'
 /** Warns of misspelt keys, and of those that belong in another object. A group's apps and subgroups are skipped. */
 export function keyWarnings(document: JsonDocument, kind: LocatedDefinition['kind']): readonly Warning[] {
   const checked = kind === 'group' ? { ...document, apps: [], groups: [] } : document
-  const unknown = unknownKeysOf(withoutStatusFields(checked), kind).map(({ path, belongs, meant: similarKey }) =>
+  return unknownKeysOf(withoutStatusFields(checked), kind).map(({ path, belongs, meant: similarKey }) =>
     warning('unknownKey', pointer(...path), belongs === null ? suggestionParam(similarKey) : { belongs }),
   )
-  return kind === 'group' && document['enforceRole'] === true
-    ? [...unknown, warning('notSimulated', '/enforceRole')]
-    : unknown
+}
+
+/** Each group of a saved `/v2/groups` response has a `version`. One warning is enough for the file. */
+export function groupVersionWarnings(definitions: readonly LocatedDefinition[]): readonly Warning[] {
+  const group = definitions.find(({ kind, document }) => kind === 'group' && (document['version'] ?? null) !== null)
+  return group ? [warning('groupVersion', `${group.path}/version`)] : []
 }
 
 const PORT_MAPPING_PATHS = [

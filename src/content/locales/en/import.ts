@@ -113,6 +113,7 @@ export default {
   'advice.discovery': 'list the ports as "portMappings" of the container, without "discovery"',
   'advice.checkTimeout':
     '"timeoutSeconds" must be less than "intervalSeconds"; they default to {timeout} and {interval}',
+  'advice.enforceRole': 'the app gets the role of its group only if the group sets "enforceRole" to true',
   'advice.setting': "this Marathon's settings forbid it",
   'plan.title': 'Your apps in this cluster',
   'plan.sum': '{running} of {count} running. Rejected: {refused}.',

@@ -30,6 +30,8 @@ export default {
   'warning.checkPortUnmapped':
     'in bridge mode, Marathon connects to port {port} of the agent, which is not mapped to the container. The check passes here, but fails on a real cluster; replace "port" with "portIndex": {index}, or use the protocol MESOS_{protocol}',
   'warning.placeholder': '{name} is a placeholder of a template: fill it in',
+  'warning.groupVersion':
+    'Marathon refuses a group that has "version" beside other keys. Mesoscope drops it on import; remove it from each group before you post this file',
   'warning.groupRole':
     'by default, DC/OS 2.1 and later refuse this: a new app or pod in /{group} gets the role {group}, and cannot use {role}. It works here and on DC/OS 1.x; move it out of the group, or set the group’s "enforceRole" to false',
   'warning.limitNotInherited':

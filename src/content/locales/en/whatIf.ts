@@ -94,7 +94,7 @@ export default {
   'about.minimumHealthCapacity.resident':
     '{name} has a persistent volume, so an upgrade cannot start extra instances. If this percentage allows no instance to stop, Marathon stops one anyway. A single instance therefore goes down even at 100%.',
   'about.maximumOverCapacity':
-    'An upgrade may run this percentage of extra instances of {name}, rounded down. A higher value can save rounds, but needs free resources. The minimum health capacity decides how many instances keep serving.',
+    'An upgrade may run this percentage of extra instances of {name}, rounded down. If no instance may stop, Marathon starts an extra one even at 0%. A higher value can save rounds, but needs free resources. The minimum health capacity decides how many instances keep serving.',
   'about.maximumOverCapacity.resident':
     '{name} has a persistent volume, so Marathon accepts only 0%. A new instance needs the volume of the old one, and cannot start beside it.',
   'about.gracePeriod':

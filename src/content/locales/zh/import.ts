@@ -88,6 +88,7 @@ export default {
   'advice.gpuContainer': 'GPU 需要 "type": "MESOS" 的容器；它也能运行 Docker 镜像',
   'advice.discovery': '把端口写成容器的 "portMappings"，去掉 "discovery"',
   'advice.checkTimeout': '"timeoutSeconds" 必须小于 "intervalSeconds"；两者的默认值分别为 {timeout} 和 {interval}',
+  'advice.enforceRole': '只有该组把 "enforceRole" 设为 true，应用才会使用该组的角色',
   'advice.setting': '是这个 Marathon 的设置不允许',
   'plan.title': '你的应用会怎样',
   'plan.sum': '{running}/{count} 个运行中，{refused} 个被拒绝。',

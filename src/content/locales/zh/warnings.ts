@@ -28,6 +28,8 @@ export default {
   'warning.checkPortUnmapped':
     '桥接模式下，Marathon 连接的是代理节点的端口 {port}，而它没有映射到容器。这个检查在这里会通过，但在真实集群上会失败；请把 "port" 换成 "portIndex": {index}，或改用协议 MESOS_{protocol}',
   'warning.placeholder': '{name} 是模板中的占位符：请填入值',
+  'warning.groupVersion':
+    '组中的 "version" 与其他键同时出现时，Marathon 会拒绝。Mesoscope 导入时会去掉它；提交此文件前，请从每个组中删除它',
   'warning.groupRole':
     'DC/OS 2.1 及更高版本默认会拒绝：/{group} 中新建的应用或 Pod 的角色是 {group}，不能使用 {role}。这里和 DC/OS 1.x 都接受；请把它移出该组，或把该组的 "enforceRole" 设为 false',
   'warning.limitNotInherited': '{parent} 的上限约束不了 {role}：Mesos 把它的资源计入 {parent}，但不会削减给它的邀约',

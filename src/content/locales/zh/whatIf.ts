@@ -85,7 +85,7 @@ export default {
   'about.minimumHealthCapacity.resident':
     '{name} 有持久卷，升级时不能多启动实例。即使这一比例不允许停掉任何实例，Marathon 也会停掉一个。因此只有一个实例时，设为 100% 也会中断服务。',
   'about.maximumOverCapacity':
-    '升级时，{name} 最多可以按这一比例额外运行实例（向下取整）。比例越高，所需轮次可能越少，但需要空余资源。有多少实例保持服务，由最低健康容量决定。',
+    '升级时，{name} 最多可以按这一比例额外运行实例（向下取整）。一个实例都不能停时，即使设为 0%，Marathon 也会多启动一个。比例越高，所需轮次可能越少，但需要空余资源。有多少实例保持服务，由最低健康容量决定。',
   'about.maximumOverCapacity.resident':
     '{name} 有持久卷，因此 Marathon 只接受 0%。新实例需要旧实例的卷，两者不能同时运行。',
   'about.gracePeriod':

@@ -37,10 +37,10 @@ export function postOrPutGroup(api: MarathonApi, request: Request): void {
   const path = canonicalPath(appInPath(request, '/v2/groups'))
   const version = nextVersion(api)
   const deployment = { request, group: parentGroup(path), version }
-  const rolledBack = isPost ? null : rollbackTarget(api, request, path, version)
-  if (rolledBack) return deploy(api, { ...deployment, target: rolledBack, isRollback: true })
   const change = (isPost ? createGroup : changeGroup)(request.body, validationContext(api.data), path)
   if (!change.ok) return answer(api, request, change.error.status, change.error.body)
+  const rolledBack = isPost ? null : rollbackTarget(api, request, path, version)
+  if (rolledBack) return deploy(api, { ...deployment, target: rolledBack, isRollback: true })
   const target = withNewVersions(api.data.store.apps, change.value, version)
   const headers = isPost ? { Location: change.value.id } : {}
   deploy(api, { ...deployment, target, groups: change.value.dependencies }, (plan) =>
