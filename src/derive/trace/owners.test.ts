@@ -1,6 +1,6 @@
 import { parseScenario } from '#model/scenario/parse.ts'
 import { describe, expect, it } from 'vitest'
-import { ownerColorIndex } from './owners.ts'
+import { areSimilarColors, ownerColorIndex } from './owners.ts'
 
 const marathon = { id: 'marathon', kind: 'marathon' }
 const submit = (atMs, id) => ({ atMs, do: 'submitApp', framework: 'marathon', app: { id, cmd: 'sleep 9' } })
@@ -22,6 +22,14 @@ describe('ownerColorIndex', () => {
     const batch = { id: 'batch', kind: 'batch', startAtMs: 4 }
     const color = colorsOf([marathon, batch], [submit(1, '/web'), submit(2, '/api'), destroy, submit(5, '/db')])
     expect([color('/api'), color(null, 'batch'), color('job', 'batch'), color('/db')]).toEqual([2, 3, 3, 4])
+  })
+
+  it.each([0, 1, 2, 3, 4, 5, 6, 7, 8])('gives three frameworks that join after %i apps dissimilar colours', (count) => {
+    const teams = ['a', 'b', 'c'].map((id) => ({ id, kind: 'batch', startAtMs: 100 }))
+    const apps = Array.from({ length: count }, (_, n) => submit(n + 1, `/app-${n}`))
+    const color = colorsOf([marathon, ...teams], apps)
+    const [a, b, c] = teams.map(({ id }) => color(null, id))
+    expect([areSimilarColors(a, b), areSimilarColors(a, c), areSimilarColors(b, c)]).toEqual([false, false, false])
   })
 
   it('finds apps in groups and in requests', () => {

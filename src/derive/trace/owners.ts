@@ -18,6 +18,13 @@ export interface Owner {
 /** The number of colours in the palette: the CSS variables `--owner-1` to `--owner-7`. */
 export const OWNER_COLORS = 7
 
+/** The pairs of colours that look alike in the light or the dark theme. */
+const SIMILAR_PAIRS: ReadonlySet<string> = new Set(['1 4', '3 4', '4 6', '5 6', '5 7', '6 7'])
+
+/** @internal */
+export const areSimilarColors = (a: number, b: number): boolean =>
+  a === b || SIMILAR_PAIRS.has(`${Math.min(a, b)} ${Math.max(a, b)}`)
+
 /** Identifies an owner in maps and joins. A scheduler after a failover (`marathon~2`) is the same owner. */
 export function ownerKey({ framework, app }: Owner): string {
   return `${framework.split('~')[0]} ${app ?? ''}`
@@ -84,17 +91,23 @@ function ownersByAppearance(scenario: Scenario): FirstAppearance[] {
   return [...frameworks, ...submitted].toSorted((a, b) => a.atMs - b.atMs)
 }
 
-/** Each owner gets the least used colour, so colours repeat only once the palette is used up. */
+/**
+ * Each owner gets the least used colour. Frameworks without apps are compared side by side in a contest, so each avoids
+ * the colours that look like an earlier one's, as long as any other is left.
+ */
 function assignColors(...scenarios: readonly Scenario[]): ReadonlyMap<string, number> {
   const colors = new Map<string, number>()
-  const ownersPerColor = Array.from({ length: OWNER_COLORS }, () => 0)
+  const palette = Array.from({ length: OWNER_COLORS }, (_, index) => ({ color: index + 1, uses: 0 }))
+  let distinct = palette
   for (const owner of scenarios.flatMap(ownersByAppearance)) {
     const key = ownerKey(owner)
     if (colors.has(key)) continue
-    const fewest = Math.min(...ownersPerColor)
-    const index = owner.picksFromEnd ? ownersPerColor.lastIndexOf(fewest) : ownersPerColor.indexOf(fewest)
-    ownersPerColor[index] = fewest + 1
-    colors.set(key, index + 1)
+    const isCompetitor = owner.app === null && !owner.picksFromEnd
+    const choices = isCompetitor && distinct.length > 0 ? distinct : palette
+    const chosen = (owner.picksFromEnd ? choices.toReversed() : choices).reduce((a, b) => (b.uses < a.uses ? b : a))
+    chosen.uses += 1
+    colors.set(key, chosen.color)
+    if (isCompetitor) distinct = distinct.filter(({ color }) => !areSimilarColors(color, chosen.color))
   }
   return colors
 }

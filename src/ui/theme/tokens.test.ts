@@ -1,3 +1,4 @@
+import { areSimilarColors } from '#derive/trace/owners.ts'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 
@@ -129,6 +130,13 @@ describe.each(THEMES)('the palette in the %s theme', (_name, theme) => {
         }
       }
     }
+  })
+
+  it('gives competing frameworks only colours that are far apart: 18 in OKLab × 100', () => {
+    for (const [i, a] of OWNERS.entries())
+      for (const [k, b] of OWNERS.entries())
+        if (!areSimilarColors(i + 1, k + 1))
+          expect(distance(colour(a), colour(b), 'normal'), `${a}, ${b}`).toBeGreaterThan(18)
   })
 
   it('shows the focus with a contrast of at least 3:1', () => {
