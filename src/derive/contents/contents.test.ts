@@ -102,7 +102,9 @@ describe('shares', () => {
     expect(texts[1]).toMatch(
       /fwB: 0% ✓ gets agent-2, nothing allocated; fwA: 50%, 50% of the CPUs \(all in open offers\)/,
     )
-    expect(texts[2]).toMatch(/fwB: 17% ✓ gets agent-3, 33% of the CPUs ÷ weight 2; fwA: 33%, 33% of the CPUs$/)
+    expect(texts[2]).toMatch(
+      /fwB: 17% ✓ gets agent-3, 1 task: 33% of the CPUs ÷ weight 2; fwA: 33%, 1 task: 33% of the CPUs$/,
+    )
   })
 
   it.each([

@@ -1,11 +1,14 @@
 /** The contents of an offer for which frameworks have competed: the shares that decided it. */
+import { once } from '#base/once.ts'
 import { sum } from 'd3'
 import { parseAmounts, isStandardResource } from '../cluster/amounts.ts'
 import { skipReasonOf } from '../drf/skips.ts'
 import { indexedAllocationAt } from '../drf/allocationIndex.ts'
 import type { Decision } from '../drf/decision.ts'
 import { drfOrderForGrant, explainPrecedence, type RankedFramework, type SorterNodeShare } from '../drf/order.ts'
+import { quotaAt } from '../drf/quota.ts'
 import { stepAt } from '../history/steps.ts'
+import type { Task } from '../history/types.ts'
 import { groupBy } from '../overview/context.ts'
 import { agentsAt, seriesIndex } from '../trace/seriesIndex.ts'
 import { receivingFramework } from './offers.ts'
@@ -17,6 +20,13 @@ const QUOTA_STAGE = 1
 const MAX_SUMMED_AGENTS = 200
 /** From the allocator to the master, to the driver, to the scheduler: each hop has two records. */
 const MAX_CAUSES = 6
+/** What the allocator may record about a framework whose role is at its quota limit. */
+const LIMITED_REASONS: ReadonlySet<string | null> = new Set([
+  'Filtered',
+  'UnusedRest',
+  'QuotaLimit',
+  'NothingAllocatable',
+])
 
 const wantsOffers = ({ skipReason }: RankedFramework): boolean =>
   skipReason !== 'Suppressed' && skipReason !== 'Inactive'
@@ -54,6 +64,30 @@ function offeredShareOf(
   return Math.min(held, granted + open) / total
 }
 
+function taskCountOf({ history }: ContentsContext, allocation: number, names: readonly string[]): number {
+  const ids = names.map((name) => history.frameworkIdOfName(name))
+  const holdsResources = ({ steps }: Task): boolean => {
+    const state = stepAt(steps, allocation)?.state
+    return state !== undefined && state !== 'ended' && state !== 'unreachable'
+  }
+  const workloads = history.workloads.filter(({ framework }) => ids.includes(framework))
+  return sum(workloads, ({ tasks }) => tasks.filter(holdsResources).length)
+}
+
+/**
+ * A role at its CPU limit is still offered memory, and declines it. So the allocator records only a filter, and the limit
+ * has to be read from the quota of the top-level role.
+ */
+function reachedLimit({ trace }: ContentsContext, allocation: number, entry: RankedFramework): Rival['limit'] {
+  const { name, amounts } = entry.sorterPath[0] as SorterNodeShare
+  const limits = quotaAt(trace, allocation, name)?.limits ?? {}
+  const limitOf = (resource: string): number => (limits[resource] ?? Infinity) / 1000
+  const reached = amounts.find(({ resource, held }) => held > 0 && held >= limitOf(resource))
+  if (!reached) return null
+  const amount = limitOf(reached.resource)
+  return { resource: reached.resource, amount, isExceeded: reached.held > amount }
+}
+
 export function sharesContents(context: ContentsContext, { allocation, grant }: Decision): SharesContents | null {
   const { trace, history } = context
   const order = drfOrderForGrant(trace, allocation, grant)
@@ -78,6 +112,7 @@ export function sharesContents(context: ContentsContext, { allocation, grant }: 
     const entry = members.includes(winner) ? winner : (members.find(isRival) ?? members[0])
     const names = members.map(({ framework }) => framework)
     const haveOneRole = names.every((name) => roleCounts.get(name)?.length === 1)
+    const skipReason = entry === winner ? null : skipReasonOf(trace, allocation, order.grant.agent, entry)
     return {
       framework: history.frameworkIdOfName(entry.framework),
       role: members.length > 1 ? node.name : null,
@@ -85,8 +120,10 @@ export function sharesContents(context: ContentsContext, { allocation, grant }: 
       weight: node.weight,
       dominant: node.dominant,
       offeredShare: offeredShareOf(context, allocation, node, haveOneRole ? names : null),
+      taskCount: once(() => (haveOneRole ? taskCountOf(context, allocation, names) : null)),
+      limit: LIMITED_REASONS.has(skipReason) ? reachedLimit(context, allocation, entry) : null,
       isWinner: entry === winner,
-      skipReason: entry === winner ? null : skipReasonOf(trace, allocation, order.grant.agent, entry),
+      skipReason,
     }
   })
   const [own, next] = [nodeOf(winner), nodes[place + 1]?.[0]]

@@ -2,12 +2,13 @@
  * The card of an offer among rivals. A bar is a dominant share divided by its weight, so the shortest one wins:
  *
  *     builds    [14 %]· · · · · ·    ✓ gets agent-2
- *               42 % of the CPUs ÷ weight 3
+ *               5 tasks: 42 % of the CPUs ÷ weight 3
  *     reports   [38 %      ////]
  *               38 % of the memory, 9 % in open offers
  */
 import { naturalOrder } from '#base/naturalOrder.ts'
 import { max } from 'd3'
+import { amountText } from '../text/amounts.ts'
 import { frameworkName } from '../text/names.ts'
 import * as card from './card.ts'
 import type { Card, CardWords, Line, Piece } from './card.ts'
@@ -24,19 +25,32 @@ const percent = (words: CardWords, share: number): string =>
 const rivalName = ({ t }: CardWords, { role, framework }: Rival): string =>
   role === null ? frameworkName(framework) : t('role', { name: role })
 
-function holdingText(words: CardWords, { share, weight, dominant, offeredShare }: Rival): string {
+function holdingText(words: CardWords, { share, weight, dominant, offeredShare, taskCount }: Rival): string {
   if (dominant === null) return words.t('holds.nothing')
   const known = RESOURCES.find((resource) => resource === dominant)
   const part = words.t('holds', { share: percent(words, share), resource: known ? words.t(`of.${known}`) : dominant })
   const weighted = weight === 1 ? part : words.t('holds.weighted', { part, weight })
-  if (!offeredShare) return weighted
+  if (!offeredShare) {
+    const count = offeredShare === 0 && taskCount()
+    return count ? words.t('holds.tasks', { count, part: weighted }) : weighted
+  }
   const isAllOffered = share - offeredShare < 1e-9
   return isAllOffered
     ? words.t('holds.allOffered', { part: weighted })
     : words.t('holds.offered', { part: weighted, share: percent(words, offeredShare) })
 }
 
-function skipText(words: CardWords, { skipReason }: Rival): string | null {
+function limitText(words: CardWords, rival: Rival): string | null {
+  if (!rival.limit) return null
+  const { resource, amount, isExceeded } = rival.limit
+  const params = { name: rivalName(words, rival), limit: amountText(words, resource, amount) }
+  return words.t(isExceeded ? 'limit.over' : 'limit.at', params)
+}
+
+function skipText(words: CardWords, rival: Rival): string | null {
+  const { skipReason } = rival
+  const reason = limitText(words, rival)
+  if (reason) return words.t('skip.limit', { reason })
   return skipReason === null ? null : words.t(`skip.${SKIP_REASONS.find((reason) => reason === skipReason) ?? 'other'}`)
 }
 
@@ -52,12 +66,19 @@ function piecesOf({ framework, share, weight, offeredShare, skipReason }: Rival,
   return size > 0 ? pieces.filter((piece) => piece.size > 1e-9) : [{ from: 0, size: 0.01, look: 'solid', color }]
 }
 
-export function sharesCard(words: CardWords, { agent, by, rivals, others }: SharesContents): Card {
+function ruleText(words: CardWords, { by, rivals }: SharesContents): string {
+  if (by === 'quota') return words.t('order.quota')
+  if (!rivals[0]?.isWinner) return words.t('order.skipped')
+  return words.t(rivals.every(({ weight }) => weight === 1) ? 'order.dominant' : 'order.weighted')
+}
+
+export function sharesCard(words: CardWords, contents: SharesContents): Card {
+  const { agent, by, rivals, others, statesRule } = contents
   const full = Math.max(MIN_FULL_SHARE, max(rivals, ({ share, weight }) => Math.max(share, share / weight)) ?? 0)
   const valueOf = ({ share, weight }: Rival): string => percent(words, share / weight)
   const barOf = (rival: Rival): Line => {
     const bar = { name: rivalName(words, rival), pieces: piecesOf(rival, full), note: valueOf(rival) }
-    if (rival.skipReason !== null) return { ...bar, style: 'quiet' }
+    if (rival.skipReason !== null) return { ...bar, note: holdingText(words, rival), style: 'quiet' }
     const verdict = `${bar.note} ✓ ${words.t(`wins.${by}`, { agent })}`
     return rival.isWinner ? { ...bar, note: verdict, noteColor: { framework: rival.framework, app: null } } : bar
   }
@@ -75,7 +96,9 @@ export function sharesCard(words: CardWords, { agent, by, rivals, others }: Shar
   )
   const winner = rivals.find(({ isWinner }) => isWinner)
   const pieces = winner ? piecesOf(winner, full) : []
-  return { lines, brief: { pieces, note: standings.join(' · ') }, text: card.sentence(words, [...told, more]) }
+  const text = card.sentence(words, [...told, more])
+  if (!statesRule) return { lines, brief: { pieces, note: standings.join(' · ') }, text }
+  return { lines: [{ name: ruleText(words, contents) }, ...lines], brief: { note: offerReason(words, contents) }, text }
 }
 
 /** The card's verdict in a few words, for the offer's arrow. */
@@ -85,12 +108,13 @@ export function offerReason(words: CardWords, { by, rivals }: SharesContents): s
   if (by === 'quota') return words.t('reason.quota')
   if (skipped) {
     const reason = SKIP_REASONS.find((one) => one === skipped.skipReason) ?? 'other'
-    return words.t(`reason.${reason}`, { name: rivalName(words, skipped) })
+    return limitText(words, skipped) ?? words.t(`reason.${reason}`, { name: rivalName(words, skipped) })
   }
   if (!winner || !next) return ''
   const valueOf = ({ share, weight }: Rival): string => percent(words, share / weight)
   const [own, other] = [valueOf(winner), valueOf(next)]
   const kind = winner.weight === 1 && next.weight === 1 ? 'dominant' : 'weighted'
   const outcome = by === 'tie' ? 'tie' : own === other ? 'close' : 'share'
-  return words.t(`reason.${outcome}.${kind}`, { own, other })
+  const reason = words.t(`reason.${outcome}.${kind}`, { own, other })
+  return winner.offeredShare || next.offeredShare ? words.t('reason.offered', { reason }) : reason
 }

@@ -55,6 +55,10 @@ export interface Rival {
   readonly dominant: string | null
   /** The part of `share` that is only on offer; null if that is not known. */
   readonly offeredShare: number | null
+  /** Counts the tasks that hold resources; null if they may be in several roles. */
+  readonly taskCount: () => number | null
+  /** The quota limit that it has reached, if it is skipped. */
+  readonly limit: { readonly resource: string; readonly amount: number; readonly isExceeded: boolean } | null
   readonly isWinner: boolean
   /** Why it is passed over although it is ahead. `UnusedRest` is the filter that an accept has left. */
   readonly skipReason: string | null
@@ -68,6 +72,8 @@ export interface SharesContents {
   readonly rivals: readonly Rival[]
   /** Number of further rivals. */
   readonly others: number
+  /** Set at a result, where no caption states the allocator's rule, so that the card does. */
+  readonly statesRule?: true
 }
 
 export interface AcceptContents {
