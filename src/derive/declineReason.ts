@@ -3,18 +3,24 @@
  * what one instance needs. A misfit (type `NoMatch`) is a need that an offer does not meet, such as too few CPUs.
  * An `AppPoint` is the snapshot that Marathon has recorded of an app at one point in time.
  */
+import { getOrAdd } from '#base/collections.ts'
 import { once } from '#base/once.ts'
 import { resourcesOf } from '#model/resources.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import type { BatchSpec, MarathonSpec } from '#model/scenario/types.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import type { AppPoint, NoMatch } from '#model/trace/series.ts'
+import { offersDeclinedBeforeLaunch } from './records/matchingOrder.ts'
+import { frameworkOf } from './records/cargo.ts'
+import { type AnsweredOffer as DeclinedOffer, answeredOffers } from './records/offers.ts'
+import type { RunIndex } from './records/runIndex.ts'
 import { appAt, appsAt } from './trace/seriesIndex.ts'
 import { type Demand, demandOfApp, demandOfTask, misfitsOf } from '#model/demand.ts'
 import type { TraceMoment } from './trace/moment.ts'
 import { agentsStartedBy, siteOf, sitesOfAgents } from './why/agentSnapshots.ts'
 import { summarizeBatchTasks } from './why/batchTasks.ts'
 import { diagnoseAtDecline, mainMisfit } from './why/mainMisfit.ts'
+import { demandOfProcess } from './why/processDemand.ts'
 
 /** `subject`: the app or task that did not fit, or whose launch is delayed. */
 export type DeclineReason =
@@ -28,14 +34,8 @@ export type DeclineReason =
   /** Nothing waits for an offer. */
   | { readonly kind: 'idle' }
 
-export interface DeclinedOffer {
-  readonly id: string
-  readonly agent: string
-  readonly resources: string
-}
-
 /** The app or job that a view asks about. `demand`: what its next instance needs; null if all are placed. */
-export interface Candidate {
+interface Candidate {
   readonly id: string
   readonly demand: Demand | null
 }
@@ -54,6 +54,36 @@ const MILLI_PER_UNIT = 1000
 /** A batch framework with more tasks gets no reason, because finding it reads all its tasks. */
 const MAX_BATCH_TASKS = 2000
 
+/** The reason for each offer that the calls `declines` return: for `app`, or else for whatever is waiting. */
+export function reasonsOfDeclines(
+  run: RunIndex,
+  declines: readonly number[],
+  app: string | null,
+): readonly { readonly agent: string; readonly reason: DeclineReason | null }[] {
+  const finders = new Map<number, ReasonFinder>()
+  return declines.flatMap((sent) => {
+    const offers = answeredOffers(run, sent)
+    // BCS returns the pieces of an agent together, to be offered them as one. Their sizes are not the reason.
+    if (new Set(offers.map(({ agent }) => agent)).size < offers.length) return []
+    const moment = { trace: run.trace, scenario: run.scenario, ordinal: sent, at: run.timeOf(sent) }
+    const framework = frameworkOf(run, sent) ?? ''
+    const reasonOf = getOrAdd(finders, moment.at, () =>
+      declineReasonFinder(moment, framework, candidateOf(moment, framework, app)),
+    )
+    return offers.map((offer) => ({ agent: offer.agent, reason: reasonOf(offer) }))
+  })
+}
+
+/** The app to judge offers by. Marathon and a batch framework know what they wait for; BCS has to be told. */
+function candidateOf(moment: TraceMoment, framework: string, app: string | null): Candidate | undefined {
+  const { trace, scenario, ordinal } = moment
+  if (scenario.frameworks.find(({ id }) => id === framework)?.kind !== 'bcs')
+    return app === null ? undefined : { id: app, demand: null }
+  const waiting = appsAt(trace, ordinal).filter((one) => one.framework === framework && one.point.queued > 0)
+  const id = (waiting.find(({ point }) => point.id === app) ?? waiting[0])?.point.id
+  return id === undefined ? undefined : { id, demand: demandOfProcess(moment, framework, id) }
+}
+
 /** Finds why a framework declines offers at a moment; without `candidate`, for whatever it has waiting. */
 export function declineReasonFinder(moment: TraceMoment, framework: string, candidate?: Candidate): ReasonFinder {
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
@@ -66,17 +96,28 @@ export function declineReasonFinder(moment: TraceMoment, framework: string, cand
 function finderForMarathon(moment: TraceMoment, spec: MarathonSpec, candidate?: Candidate): ReasonFinder {
   const { trace, ordinal } = moment
   const candidateApp = candidate && appAt(trace, spec.id, candidate.id, ordinal)
-  const apps = candidateApp
-    ? [candidateApp]
-    : appsAt(trace, ordinal).filter((app) => app.framework === spec.id && waitsForOffer(app.point))
-  const justPlaced = (candidateApp ? apps : appsAt(trace, ordinal)).filter(
-    (app) => app.framework === spec.id && isJustPlaced(app.point),
-  )
-  const constraintFinders = justPlaced.map(({ point }) => finderForConstraints(moment, spec, point.id))
-  const finders = apps.map(({ point }) => finderForApp(point, spec, moment))
+  const apps = candidateApp ? [candidateApp] : appsAt(trace, ordinal).filter((app) => app.framework === spec.id)
+  const waiting = apps.filter(({ point }) => waitsForOffer(point)).map(({ point }) => finderForApp(point, spec, moment))
+  const placed = apps.filter(({ point }) => isJustPlaced(point)).map(({ point }) => finderForPlaced(point, spec, moment))
   return (offer) => {
-    const reasons = [...finders, ...constraintFinders].flatMap((find) => find(offer) ?? [])
-    return reasons.find(({ kind }) => kind === 'misfit') ?? reasons[0] ?? (apps.length === 0 ? { kind: 'idle' } : null)
+    const reasons = [...waiting, ...placed].flatMap((find) => find(offer) ?? [])
+    const idle = waiting.length === 0 ? ({ kind: 'idle' } as const) : null
+    return reasons.find(({ kind }) => kind === 'misfit') ?? reasons[0] ?? idle
+  }
+}
+
+/** For an app whose last instance has just been placed. It has seen only the offers that were matched before that. */
+function finderForPlaced(snapshot: AppPoint, spec: MarathonSpec, moment: TraceMoment): ReasonFinder {
+  const [byResources, byConstraints] = [
+    finderForApp(snapshot, spec, moment),
+    finderForConstraints(moment, spec, snapshot.id),
+  ]
+  let seen: ReadonlySet<string> | undefined
+  return (offer) => {
+    const misfit = byResources(offer) ?? byConstraints(offer)
+    if (!misfit) return null
+    seen ??= offersDeclinedBeforeLaunch(moment, spec.id, snapshot.id)
+    return seen.has(offer.id) ? misfit : null
   }
 }
 
@@ -99,8 +140,7 @@ function finderForApp(snapshot: AppPoint, spec: MarathonSpec, moment: TraceMomen
     if (recorded) return reasonFor(offer, recorded)
     if (isBackingOff) return { kind: 'backoff', subject }
     const computed = firstMisfitOf(offer)
-    if (computed) return reasonFor(offer, computed)
-    return waitsForOffer(snapshot) ? null : { kind: 'idle' }
+    return computed ? reasonFor(offer, computed) : null
   }
 }
 

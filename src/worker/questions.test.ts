@@ -1,3 +1,5 @@
+import { runOf } from '#derive/diagram/diagram.fixture.ts'
+import { nthOffer } from '#derive/trace/offers.ts'
 import type { ShrinkAnswer, TrialsAnswer } from '#features/sweep/model/answers.ts'
 import type { Question, Reply } from '#model/questions.ts'
 import { describe, expect, it } from 'vitest'
@@ -46,7 +48,8 @@ describe('a question of the page', () => {
   })
 
   it('explains why an offer went to its framework and agent', () => {
-    expect(one({ kind: 'offer', text, offer: 'O0', at: 20_000 })).toMatchObject({
+    const offer = nthOffer(runOf(DOCUMENT).trace, 0).id
+    expect(one({ kind: 'offer', text, offer, at: 20_000 })).toMatchObject({
       framework: { framework: 'marathon', order: expect.anything() },
       agent: { agent: 'a', others: [] },
     })

@@ -1,3 +1,4 @@
+import { offersUntil } from '#derive/trace/offers.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { describe, expect, it } from 'vitest'
 import { runOf } from './incidents.fixture.ts'
@@ -18,7 +19,7 @@ const TWO = {
 
 describe('the explanation of an offer', () => {
   const trace = runOf(TWO)
-  const offers = [...trace.series.keys()].filter((name) => name.startsWith('offer/')).map((name) => name.slice(6))
+  const offers = [...offersUntil(trace, Infinity)].map(({ id }) => id)
 
   it('names the run that granted it, its framework and its agent', () => {
     for (const offer of offers) {

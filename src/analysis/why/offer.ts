@@ -4,10 +4,10 @@
  * An offer's `origin` describes its grant. Source: docs/reference/mesos.md#allocation-round, #fair-shares.
  */
 import { drfOrderForGrant } from '#derive/drf/order.ts'
+import { findOffer } from '#derive/trace/offers.ts'
 import { agentsAt } from '#derive/trace/seriesIndex.ts'
 import type { WhyAgent, WhyFramework, WhyOffer } from '#model/offerExplanations.ts'
 import type { AllocationRecord, Grant } from '#model/trace/records.ts'
-import { offerSeries, type OfferPoint } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
 function matchesGrantOf({ framework, role, agent }: Pick<Grant, 'framework' | 'role' | 'agent'>) {
@@ -16,11 +16,10 @@ function matchesGrantOf({ framework, role, agent }: Pick<Grant, 'framework' | 'r
 
 /** Searches the trace backwards from the offer's creation for the run that granted it. An ordinal is a record index. */
 function findAllocation(trace: TraceStore, offer: string): { origin: WhyOffer; allocation: AllocationRecord } | null {
-  // The series has the offer's states over time (points), beginning with its creation.
-  const series = trace.series.get(offerSeries(offer))
-  const created = series ? (trace.pointBody(series, 0) as OfferPoint | null) : null
-  if (!series || !created) return null
-  for (let ordinal = series.ordinals[0] as number; ordinal >= 0; ordinal -= 1) {
+  const found = findOffer(trace, offer)
+  if (!found) return null
+  const { created } = found
+  for (let ordinal = found.createdOrdinal; ordinal >= 0; ordinal -= 1) {
     if (trace.typeOf(ordinal) !== 'allocation') continue
     const allocation = trace.body(ordinal) as AllocationRecord
     const grant = allocation.grants.find(matchesGrantOf(created))
@@ -33,7 +32,7 @@ function findAllocation(trace: TraceStore, offer: string): { origin: WhyOffer; a
   return null
 }
 
-/** The DRF order at the offer's grant, and the frameworks that were refused its agent. Null for an unknown offer. */
+/** The DRF order at the offer's grant, and the frameworks that were refused its agent. Null for an unknown full id. */
 export function whyFramework(trace: TraceStore, offer: string): WhyFramework | null {
   const found = findAllocation(trace, offer)
   if (!found) return null

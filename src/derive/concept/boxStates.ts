@@ -12,6 +12,7 @@ import { historyOf } from '../history/history.ts'
 import { tasksUntil } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
+import { openOffersAt } from '../trace/offers.ts'
 import { readSeriesAt, seriesIndex, taskPoint } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import type { Box, ConceptComponents } from './components.ts'
@@ -50,7 +51,7 @@ function boxState(moment: TraceMoment, { role, agent, component }: Box): Partial
   if (!recorded) return {}
   const componentState = { state: recorded.state, alive: recorded.state === ENDED ? 0 : 1 }
   if (role === 'master')
-    return { ...componentState, offers: sumOfValuesAt(moment, seriesIndex(trace).withTopic('offer')) }
+    return { ...componentState, offers: openOffersAt(trace, moment.ordinal).length }
   return agent === null ? componentState : { ...componentState, ...agentBoxState(moment, agent) }
 }
 

@@ -65,7 +65,8 @@ function cargoContents(context: ContentsContext, row: DiagramRow, records: reado
     case 'accept':
       return acceptContents(context, messages)
     case 'decline':
-      return declineContents(context, messages, row.accepts)
+      // Only a row of the Overview is about its chapter's app. The label of a single message knows no chapter.
+      return declineContents(row.events ? context : { ...context, owner: null }, messages, row.accepts)
     case 'launch':
     case 'kill':
       return taskContents(cargo, tasksOfRow(context, row, messages), ordinal)

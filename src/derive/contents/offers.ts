@@ -1,15 +1,13 @@
 /** The contents of offers and of the answers to them. */
-import { getOrAdd } from '#base/collections.ts'
-import { asObjects, asTexts, fieldOf } from '#base/json.ts'
+import { asObjects, fieldOf } from '#base/json.ts'
 import type { Operation, TaskInfo } from '#model/messages/objects.ts'
 import { appOfId } from '#model/taskOwner.ts'
-import { type OfferPoint, offerSeries } from '#model/trace/series.ts'
 import { greatest } from 'd3'
 import { NO_AMOUNTS, parseAmounts, mapAmounts, subtractAmounts, sumAmounts } from '../cluster/amounts.ts'
-import { type Candidate, declineReasonFinder } from '../declineReason.ts'
+import { reasonsOfDeclines } from '../declineReason.ts'
 import { groupBy, unique } from '../overview/context.ts'
-import { appsAt, readSeriesAt } from '../trace/seriesIndex.ts'
-import { demandOfProcess } from '../why/processDemand.ts'
+import { findOffer } from '../trace/offers.ts'
+import { answeredOffers } from '../records/offers.ts'
 import { grouped, instanceOf } from './instances.ts'
 import { frameworkOf, payloadOf } from '../records/cargo.ts'
 import type {
@@ -50,16 +48,6 @@ export function offerContents(
   return { kind: 'offer', framework: receivingFramework(context, messages[0]), offers: byAgent(offers) }
 }
 
-/** Leaves out an offer that the master never made. The series of the offer `MASTER-O7` is named after `O7`. */
-function answeredOffers({ trace }: ContentsContext, sent: number, answer: unknown) {
-  const ids = asTexts(fieldOf(answer, 'offerIds') ?? [fieldOf(answer, 'offerId')])
-  return ids.flatMap((id) => {
-    const series = trace.series.get(offerSeries(id.slice(id.lastIndexOf('-') + 1)))
-    const point = series && readSeriesAt<OfferPoint>(trace, series, sent)?.body
-    return point ? [{ id, agent: point.agent, resources: point.resources }] : []
-  })
-}
-
 /** The instances of one ACCEPT. A task group is one instance, together with its executor. */
 function launchedInstances(context: ContentsContext, framework: string, answer: unknown): SizedInstances[] {
   const { history, ordinal } = context
@@ -91,8 +79,7 @@ function launchedInstances(context: ContentsContext, framework: string, answer: 
 
 /** What the master has found an ACCEPT to use. Only it knows whether a task's own executor was running already. */
 function usedByAccept({ trace, ordinal }: ContentsContext, offerId: string): string | undefined {
-  const series = trace.series.get(offerSeries(offerId.slice(offerId.lastIndexOf('-') + 1)))
-  return series && readSeriesAt<OfferPoint>(trace, series, ordinal)?.body.used
+  return findOffer(trace, offerId)?.outcomeAt(ordinal)?.used
 }
 
 export function acceptContents(
@@ -102,7 +89,7 @@ export function acceptContents(
   const framework = frameworkOf(context.run, messages[0]) ?? ''
   const accepts = messages.slice(0, MAX_READ_ANSWERS).flatMap((sent) => {
     const answer = payloadOf(context.run, sent)
-    const offers = answeredOffers(context, sent, answer)
+    const offers = answeredOffers(context.run, sent)
     const [offered] = byAgent(offers)
     const instances = launchedInstances(context, framework, answer)
     if (!offered || instances.length === 0) return []
@@ -116,35 +103,11 @@ export function acceptContents(
   return { kind: 'accept', framework, offers: accepts, unread: Math.max(0, messages.length - MAX_READ_ANSWERS) }
 }
 
-/** The app to judge offers by. Marathon and a batch framework know what they wait for; BCS has to be told. */
-function candidateOf(context: ContentsContext, framework: string): Candidate | undefined {
-  const { trace, scenario, ordinal, owner } = context
-  const app = owner?.framework === framework ? owner.app : null
-  if (scenario.frameworks.find(({ id }) => id === framework)?.kind !== 'bcs')
-    return app === null ? undefined : { id: app, demand: null }
-  const waiting = appsAt(trace, ordinal).filter((one) => one.framework === framework && one.point.queued > 0)
-  const id = (waiting.find(({ point }) => point.id === app) ?? waiting[0])?.point.id
-  return id === undefined ? undefined : { id, demand: demandOfProcess(context, framework, id) }
-}
-
-function unmetNeedOf(
-  context: ContentsContext,
-  framework: string,
-  answers: readonly { readonly sent: number; readonly offers: ReturnType<typeof answeredOffers> }[],
-): Unmet | null {
-  const finders = new Map<number, ReturnType<typeof declineReasonFinder>>()
-  const misfits = answers.flatMap(({ sent, offers }) => {
-    // BCS returns the pieces of an agent together, to be offered them as one. Their sizes are not the reason.
-    if (byAgent(offers).length < offers.length) return []
-    const then = { ...context, ordinal: sent, at: context.run.timeOf(sent) }
-    const reasonOf = getOrAdd(finders, then.at, () =>
-      declineReasonFinder(then, framework, candidateOf(then, framework)),
-    )
-    return offers.flatMap((offer) => {
-      const reason = reasonOf(offer)
-      return reason?.kind === 'misfit' ? [{ ...reason, agent: offer.agent }] : []
-    })
-  })
+function unmetNeedOf(context: ContentsContext, framework: string, declines: readonly number[]): Unmet | null {
+  const { run, owner } = context
+  const misfits = reasonsOfDeclines(run, declines, owner?.framework === framework ? owner.app : null).flatMap(
+    ({ agent, reason }) => (reason?.kind === 'misfit' ? [{ ...reason, agent }] : []),
+  )
   const alike = greatest(
     groupBy(misfits, ({ reason, subject }) => `${reason} ${subject}`).values(),
     (all) => all.length,
@@ -171,10 +134,8 @@ export function declineContents(
   accepts: readonly number[] = [],
 ): DeclineContents | null {
   const framework = frameworkOf(context.run, messages[0]) ?? ''
-  const answers = messages
-    .slice(0, MAX_READ_ANSWERS)
-    .map((sent) => ({ sent, offers: answeredOffers(context, sent, payloadOf(context.run, sent)) }))
-  const offers = byAgent(answers.flatMap((answer) => answer.offers))
+  const answers = messages.slice(0, MAX_READ_ANSWERS)
+  const offers = byAgent(answers.flatMap((sent) => answeredOffers(context.run, sent)))
   if (offers.length === 0) return null
   const unmet = context.hidesCauses ? null : unmetNeedOf(context, framework, answers)
   const [first, ...more] = accepts.filter((sent) => sent <= context.ordinal)

@@ -10,12 +10,11 @@ import { maskCredentials } from '#model/secrets/mask.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import { answeredOffer, appNamesIn, refuseSecondsIn, textsIn } from '#model/trace/messageParts.ts'
 import { appOfId } from '#model/taskOwner.ts'
-import { type OfferPoint, offerSeries } from '#model/trace/series.ts'
-import type { Series } from '#model/trace/store.ts'
-import { type DeclineReason, declineReasonFinder } from '../declineReason.ts'
+import { type DeclineReason, reasonsOfDeclines } from '../declineReason.ts'
 import { parseCpusAndMemory } from '../story/amount.ts'
 import { amountText } from '../text/amounts.ts'
 import { frameworkName, shortTaskId } from '../text/names.ts'
+import { findOffer } from '../trace/offers.ts'
 import type { RunIndex } from '../records/runIndex.ts'
 import { statusDetails } from './statusDetails.ts'
 import { instancesInMessage, knownInstances } from '../records/instances.ts'
@@ -52,14 +51,6 @@ function requestDetails(run: RunIndex, sent: number): string[] {
   return app === undefined ? [] : [maskCredentials(app)]
 }
 
-/**
- * The trace keeps a time series for each offer, under the last part of its id (`O12`). The first sample (point) of the
- * series describes the offer, and the value is 1 for as long as the offer is open.
- */
-function seriesOfOffer({ trace }: RunIndex, offerId: string): Series | undefined {
-  return trace.series.get(offerSeries(offerId.slice(offerId.lastIndexOf('-') + 1)))
-}
-
 /** The offered agents, by name or as a count, and how many of the offers are unanswered. */
 function offerDetails(context: LabelContext, sent: number): string[] {
   const { run, words } = context
@@ -74,8 +65,8 @@ function offerDetails(context: LabelContext, sent: number): string[] {
 function openOfferDetails({ run, words, cursor }: LabelContext, sent: number): string[] {
   const ageMs = run.timeOf(cursor) - run.timeOf(sent)
   if (run.to(sent).role !== 'driver' || ageMs < OPEN_OFFER_MS) return []
-  const offers = textsIn(run.trace, sent, 'id').flatMap((id) => seriesOfOffer(run, id) ?? [])
-  const count = offers.filter((series) => series.values[run.trace.pointIndexAt(series, cursor)] === 1).length
+  const offers = textsIn(run.trace, sent, 'id').flatMap((id) => findOffer(run.trace, id) ?? [])
+  const count = offers.filter(({ endOrdinal }) => endOrdinal > cursor).length
   return count > 0 ? [words.t('openOffers', { count })] : []
 }
 
@@ -88,15 +79,12 @@ function filterDetails({ run, words }: LabelContext, sent: number): string[] {
 /** For an ACCEPT: the offer's agent. For a DECLINE: the agent, "nothing to launch", "filtered for 5 s". */
 function answerDetails(context: LabelContext, sent: number, offerId: string): string[] {
   const { run, words } = context
-  const { trace, scenario } = run
-  const series = seriesOfOffer(run, offerId)
-  if (!series) return []
-  const { agent, framework, resources } = trace.pointBody(series, 0) as OfferPoint
+  const agent = findOffer(run.trace, offerId)?.agent
+  if (agent === undefined) return []
   if (run.messageTypeOf(sent).kind !== 'decline' || run.isInternalCall(sent)) return [agent]
   // Causes are hidden during an exercise in which the user is to find them.
   if (words.hidesCauses) return [agent, ...filterDetails(context, sent)]
-  const findReason = declineReasonFinder({ trace, scenario, ordinal: sent, at: run.timeOf(sent) }, framework)
-  const reason = findReason({ id: offerId, agent, resources })
+  const reason = reasonsOfDeclines(run, [sent], null)[0]?.reason
   return [agent, ...(reason ? [declineReasonText(words, reason)] : []), ...filterDetails(context, sent)]
 }
 

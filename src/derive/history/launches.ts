@@ -1,7 +1,7 @@
 /** Reads what a scheduler's ACCEPT call launches. The master has not seen these tasks yet, and may never see them. */
 import type { MessageBodies } from '#model/messages/bodies.ts'
-import { type OfferPoint, offerSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { findOffer } from '../trace/offers.ts'
 import type { Task } from './types.ts'
 
 export type LaunchRequest = Pick<
@@ -9,18 +9,12 @@ export type LaunchRequest = Pick<
   'id' | 'agent' | 'acceptOrdinal' | 'frameworkId' | 'resources' | 'image' | 'executor'
 >
 
-/** Empty if the master never made this offer. The time series of the offer `<master id>-O7` is named after `O7`. */
-function agentOfOffer(trace: TraceStore, offerId: string): string {
-  const series = trace.series.get(offerSeries(offerId.slice(offerId.lastIndexOf('-') + 1)))
-  return series ? ((trace.pointBody(series, 0) as OfferPoint | null)?.agent ?? '') : ''
-}
-
 /** Empty for an ACCEPT that only reserves resources. */
 export function launchRequests(trace: TraceStore, acceptOrdinal: number): readonly LaunchRequest[] {
   const body = trace.body(acceptOrdinal) as MessageBodies['ACCEPT'] | null
   if (!body?.operations) return []
   const { frameworkId, offerIds, operations } = body
-  const agent = agentOfOffer(trace, offerIds[0] ?? '')
+  const agent = findOffer(trace, offerIds[0] ?? '')?.agent ?? ''
   return operations.flatMap((operation) => {
     if (operation.type !== 'LAUNCH' && operation.type !== 'LAUNCH_GROUP') return []
     const isGroup = operation.type === 'LAUNCH_GROUP'

@@ -1,20 +1,27 @@
-/** The offers that a lost message carried or answered. */
-import { fieldOf, listOf } from '#base/json.ts'
-import { offerSeries } from '#model/trace/series.ts'
+/** The offers that a message carries or answers. */
+import { asTexts, fieldOf, listOf } from '#base/json.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { findOffer, type TracedOffer } from '../trace/offers.ts'
+import { payloadOf } from './cargo.ts'
+import type { RunIndex } from './runIndex.ts'
 
-interface AffectedOffer {
+export interface AnsweredOffer {
+  readonly id: string
   readonly agent: string
-  /** The record at which the master ends the offer; Infinity while it is open. */
-  readonly endOrdinal: number
+  readonly resources: string
 }
 
-export function offersOfMessage(trace: TraceStore, sent: number): readonly AffectedOffer[] {
+/** The offers of an accept or a decline, on any hop. Leaves out an offer that no master has made. */
+export function answeredOffers(run: RunIndex, sent: number): readonly AnsweredOffer[] {
+  const answer = payloadOf(run, sent)
+  return asTexts(fieldOf(answer, 'offerIds') ?? [fieldOf(answer, 'offerId')]).flatMap((id) => {
+    const offer = findOffer(run.trace, id)?.created
+    return offer ? [{ id, agent: offer.agent, resources: offer.resources }] : []
+  })
+}
+
+export function offersOfMessage(trace: TraceStore, sent: number): readonly TracedOffer[] {
   const body = trace.body(sent)
   const ids = [...listOf(body, 'offers').map((offer) => fieldOf(offer, 'id')), ...listOf(body, 'offerIds')]
-  return ids.flatMap((id) => {
-    const series = trace.series.get(offerSeries(String(id).replace(/^.*-/, '')))
-    if (!series) return []
-    return { agent: trace.pointMember(series, 0, 'agent') ?? '', endOrdinal: series.ordinals[1] ?? Infinity }
-  })
+  return ids.flatMap((id) => findOffer(trace, String(id)) ?? [])
 }

@@ -4,13 +4,12 @@
  * `name` hold ids of strings, which `trace.text` looks up.
  */
 import { ACKNOWLEDGEMENTS, type MessageKind } from '#model/messages/catalogue.ts'
-import { mentions } from '#model/trace/messageParts.ts'
 import type { RecordType } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { DEPTH } from '../records/depths.ts'
 import { laneIdAtDepth, type TraceParticipant } from '../records/participants.ts'
 import { runIndex } from '../records/runIndex.ts'
-import { seriesIndex } from '../trace/seriesIndex.ts'
+import { openOffersAt } from '../trace/offers.ts'
 import { type Matcher, type SearchedRun, workloadOfId } from './matchers.ts'
 import { historyOf } from '../history/history.ts'
 import { safePath } from '#model/marathon/ids.ts'
@@ -118,24 +117,8 @@ function textMatcher(trace: TraceStore, text: string): Matcher {
 
 /** Unanswered offers at a moment: ordinals of the `sent` records that carry them. */
 export function unansweredOffers(trace: TraceStore, ordinal: number): number[] {
-  const found = new Set<number>()
-  for (const series of seriesIndex(trace).withTopic('offer')) {
-    // The time series `offer/ID` begins when the offer is created, and its value is 0 once the offer is gone.
-    const pointIndex = trace.pointIndexAt(series, ordinal)
-    if (pointIndex < 0 || (series.values[pointIndex] as number) === 0) continue
-    const sent = findOfferMessage(trace, series.name.slice('offer/'.length), series.ordinals[0] as number)
-    if (sent !== null && sent <= ordinal) found.add(sent)
-  }
-  return [...found].sort((a, b) => a - b)
-}
-
-/** The message with an offer, which the master sends in the instant in which it creates the offer. */
-function findOfferMessage(trace: TraceStore, offer: string, createdOrdinal: number): number | null {
-  const at = trace.at[createdOrdinal]
-  for (let i = createdOrdinal; i < trace.count && trace.at[i] === at; i += 1) {
-    if (trace.typeOf(i) === 'sent' && mentions(trace, i, offer)) return i
-  }
-  return null
+  const messages = openOffersAt(trace, ordinal).flatMap((offer) => offer.messageOrdinal ?? [])
+  return [...new Set(messages)].filter((sent) => sent <= ordinal).sort((a, b) => a - b)
 }
 
 /** Acknowledgements that never arrived: ordinals of their `sent` records. */

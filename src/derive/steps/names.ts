@@ -5,10 +5,10 @@ import { agentOf, baseComponentOf } from '#model/roles.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { appNamesIn } from '#model/trace/messageParts.ts'
 import { RECORD } from '#model/trace/records.ts'
-import { type OfferPoint, offerSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { isPartOfAgent, type TraceParticipant } from '../records/participants.ts'
 import { frameworkName, shortTaskId, stateText } from '../text/names.ts'
+import { findOffer } from '../trace/offers.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { Facts } from './facts.ts'
 
@@ -52,9 +52,8 @@ function agentNames({ run: { trace }, ends, all, text }: Facts): readonly unknow
   const hosts = ends.flatMap((end) => hostOf(end) ?? [])
   const named = hosts.length > 0 ? hosts : (all('agent') ?? all('hostname'))
   if (named) return named
-  const offerId = text('offerId') || text('offerIds')
-  const offer = trace.series.get(offerSeries(offerId.slice(offerId.lastIndexOf('-') + 1)))
-  if (offer) return [(trace.pointBody(offer, 0) as OfferPoint).agent]
+  const offer = findOffer(trace, text('offerId') || text('offerIds'))
+  if (offer) return [offer.agent]
   return (all('slaveId') ?? all('agentId') ?? []).flatMap((id) => nameOfId(trace, String(id)) ?? [])
 }
 

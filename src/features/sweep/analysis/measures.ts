@@ -4,8 +4,8 @@
  * a trace record to show to the user.
  */
 import { memberAt } from '#base/json.ts'
-import { lastAtMost } from '#base/search.ts'
 import { type Matcher, recordTypeMatcher } from '#derive/search/matchers.ts'
+import { findOffer } from '#derive/trace/offers.ts'
 import type { MeasureName } from '#features/sweep/model/measures.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { periodsBelowWanted, seriesOfApp } from './waits.ts'
@@ -93,12 +93,10 @@ function rescindedDuringAccept(trace: TraceStore): Measurement {
   })
 }
 
-/** Whether an offer's time series went from 1 (outstanding) to 0 (ended) between two records. */
-function hasOfferEndedBetween(trace: TraceStore, offer: string, sentOrdinal: number, arrivalOrdinal: number): boolean {
-  // The offer `<master id>-O7` has the series `offer/O7`. `arrivalOrdinal` is negative while the call is in flight.
-  const series = trace.series.get(`offer/${offer.slice(offer.lastIndexOf('-') + 1)}`)
-  if (!series || arrivalOrdinal < 0) return false
-  const valueAt = (ordinal: number) => series.values[lastAtMost(series.ordinals, ordinal)]
+/** Whether an offer ended between two records. `arrivalOrdinal` is negative while the call is in flight. */
+function hasOfferEndedBetween(trace: TraceStore, id: string, sentOrdinal: number, arrivalOrdinal: number): boolean {
+  const offer = findOffer(trace, id)
+  if (!offer || arrivalOrdinal < 0) return false
   // The ACCEPT itself ends the offer when it arrives, so we look at the record before that.
-  return valueAt(sentOrdinal) === 1 && valueAt(arrivalOrdinal - 1) === 0
+  return offer.endOrdinal > sentOrdinal && offer.outcomeAt(arrivalOrdinal - 1) !== null
 }

@@ -1,10 +1,10 @@
 /** The times of the events that a track shows as its cause. */
 import { pushTo } from '#base/collections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { seriesIndex } from '#derive/trace/seriesIndex.ts'
+import { offersUntil } from '#derive/trace/offers.ts'
 import type { Subject } from '#features/whatIf/model/trial.ts'
 import type { MarkKind } from '#model/settings/types.ts'
-import type { OfferEnd, OfferPoint } from '#model/trace/series.ts'
+import type { OfferEnd } from '#model/trace/series.ts'
 import { greatest } from 'd3'
 import { endTimes, FAILURES } from './subjects.ts'
 
@@ -30,14 +30,12 @@ function offerEnds(
   end: OfferEnd,
   framework?: string,
 ): readonly number[] {
-  const times = seriesIndex(trace)
-    .withTopic('offer')
-    .flatMap((offer) => {
-      const index = trace.pointIndexAt(offer, ordinal)
-      const atMs = offer.timesMs[index] ?? -1
-      const point = atMs >= fromMs ? (trace.pointBody(offer, index) as OfferPoint) : null
-      return point?.end === end && (framework ?? point.framework) === point.framework ? atMs : []
-    })
+  const times: number[] = []
+  for (const offer of offersUntil(trace, ordinal)) {
+    const atMs = offer.changedMsAt(ordinal)
+    const outcome = atMs >= fromMs ? offer.outcomeAt(ordinal) : null
+    if (outcome?.end === end && (framework ?? outcome.framework) === outcome.framework) times.push(atMs)
+  }
   return times.sort((a, b) => a - b)
 }
 

@@ -1,11 +1,10 @@
 /** Explains an offer: the allocation run that granted it, and the choice of the framework and the agent. */
 import { memberAt } from '#base/json.ts'
-import { seriesIndex } from '#derive/trace/seriesIndex.ts'
+import { findOffer, nthOffer, offerCountAt } from '#derive/trace/offers.ts'
 import { resourcesText } from '#derive/text/amounts.ts'
 import type { WhyAgent, WhyFramework } from '#model/offerExplanations.ts'
 import { printScenario } from '#model/scenario/print.ts'
-import type { OfferPoint } from '#model/trace/series.ts'
-import type { Series, TraceStore } from '#model/trace/store.ts'
+import type { TraceStore } from '#model/trace/store.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { shownCursor } from '#store/playback/selectedRow.ts'
 import { type ReactNode, useState } from 'react'
@@ -23,12 +22,12 @@ export function OfferWhy(): ReactNode {
   const { store } = useApp()
   const { t } = useWords('why')
   const { offers, selected, omitted } = listOffers(store.getState())
-  const [offer, setOffer] = useState((selected ?? offers[0])?.offer ?? '')
+  const [offer, setOffer] = useState((selected ?? offers[0])?.id ?? '')
   if (offers.length === 0) return <p>{t('noOffer')}</p>
   return (
     <>
       <SelectField label={t('offer')} className={styles.subject} value={offer} onChange={setOffer}>
-        {offers.map(({ offer: id, agent, framework }) => (
+        {offers.map(({ id, created: { agent, framework } }) => (
           <option key={id} value={id}>
             {t('offerOf', { agent, offer: shortOffer(id), framework: frameworkName(framework) })}
           </option>
@@ -50,20 +49,13 @@ export function selectedOfferId({ selection }: Session, trace: TraceStore): stri
 /** The newest offers up to the cursor, and the offer of the selected message, which is listed however old it is. */
 function listOffers(session: Session) {
   const { trace } = currentBranch(session)
-  // A series is the recorded history of one offer. Its first point is the offer's creation.
-  const firstOrdinal = ({ ordinals }: Series): number => ordinals[0] ?? Infinity
-  const offerOf = (series: Series) => trace.pointBody(series, 0) as OfferPoint | null
-  const newestFirst = seriesIndex(trace)
-    .withTopic('offer')
-    .filter((series) => firstOrdinal(series) <= shownCursor(session).ordinal)
-    .sort((a, b) => firstOrdinal(b) - firstOrdinal(a))
-  const id = selectedOfferId(session, trace)
-  // A message has the offer's full id, `MASTER_ID-O3`, of which the series may have only the end.
-  const hasSelectedId = (series: Series): boolean => `-${id}`.endsWith(`-${offerOf(series)?.offer}`)
-  const selected = id === null ? undefined : newestFirst.find(hasSelectedId)
-  const listed = newestFirst.filter((series, index) => index < MAX_LISTED_OFFERS || series === selected)
-  const offers = listed.flatMap((series) => offerOf(series) ?? [])
-  return { offers, selected: selected && offerOf(selected), omitted: newestFirst.length - listed.length }
+  const { ordinal } = shownCursor(session)
+  const count = offerCountAt(trace, ordinal)
+  const offers = Array.from({ length: Math.min(count, MAX_LISTED_OFFERS) }, (_, n) => nthOffer(trace, count - 1 - n))
+  const found = findOffer(trace, selectedOfferId(session, trace) ?? '')
+  const selected = found && found.createdOrdinal <= ordinal ? found : null
+  if (selected && !offers.some(({ id }) => id === selected.id)) offers.push(selected)
+  return { offers, selected, omitted: count - offers.length }
 }
 
 /** The frameworks in the allocator's order, and why each did or did not get the agent. */

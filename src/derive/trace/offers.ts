@@ -1,0 +1,174 @@
+/**
+ * Finds offers in a trace. An offer's id is its master's id and a number, but its series is named after the number
+ * alone, and each master numbers its offers from 0. After a restart, one series therefore holds several offers:
+ *
+ *     offer/O0    1 (11 s)   0 (11 s)   1 (60 s)   0 (60 s)
+ *                 first-O0              second-O0
+ *
+ * Only this file reads these series by name or by point.
+ */
+import { partitionPoint } from '#base/search.ts'
+import { RECORD } from '#model/trace/records.ts'
+import { type OfferPoint, offerSeries } from '#model/trace/series.ts'
+import type { Series, TraceStore } from '#model/trace/store.ts'
+import { memoizePerTrace } from './perTrace.ts'
+import { seriesIndex } from './seriesIndex.ts'
+
+/** A master that has made offers, from its first offer until the next master's. */
+interface Term {
+  /** The master's id and a dash. Empty if the trace does not show it. */
+  readonly idPrefix: string
+  readonly fromOrdinal: number
+  toOrdinal: number
+  /** The number of offers that earlier masters have made. */
+  readonly earlierOffers: number
+}
+
+const keyOf = ({ name }: Series): string => name.slice(name.indexOf('/') + 1)
+
+export class TracedOffer {
+  private readonly trace: TraceStore
+  private readonly term: Term
+  private readonly series: Series
+  /** The index of the point that creates the offer. */
+  private readonly first: number
+
+  constructor(trace: TraceStore, term: Term, series: Series, first: number) {
+    this.trace = trace
+    this.term = term
+    this.series = series
+    this.first = first
+  }
+
+  /** The full id, as in messages. */
+  get id(): string {
+    return this.term.idPrefix + keyOf(this.series)
+  }
+
+  get agent(): string {
+    return this.trace.pointMember(this.series, this.first, 'agent') ?? ''
+  }
+
+  get created(): OfferPoint {
+    return this.trace.pointBody(this.series, this.first) as OfferPoint
+  }
+
+  get createdOrdinal(): number {
+    return this.series.ordinals[this.first] as number
+  }
+
+  /** Infinity while the offer is open. A crash records no end, so the next master's first offer counts as one. */
+  get endOrdinal(): number {
+    return Math.min(this.series.ordinals[this.first + 1] ?? Infinity, this.term.toOrdinal)
+  }
+
+  /** The `sent` record of the message with the offer, which leaves in the instant in which the offer is created. */
+  get messageOrdinal(): number | null {
+    return messageAfter(this.trace, this.createdOrdinal)
+  }
+
+  /** The time of the offer's end, if the master has recorded one by `ordinal`, or else of its creation. */
+  changedMsAt(ordinal: number): number {
+    return this.series.timesMs[this.hasEnded(ordinal) ? this.first + 1 : this.first] as number
+  }
+
+  /** How the offer has ended; null if the master has recorded no end by `ordinal`. */
+  outcomeAt(ordinal: number): OfferPoint | null {
+    return this.hasEnded(ordinal) ? (this.trace.pointBody(this.series, this.first + 1) as OfferPoint) : null
+  }
+
+  private hasEnded(ordinal: number): boolean {
+    const { values, ordinals } = this.series
+    return values[this.first + 1] === 0 && (ordinals[this.first + 1] as number) <= ordinal
+  }
+}
+
+function messageAfter(trace: TraceStore, createdOrdinal: number): number | null {
+  for (let i = createdOrdinal; i < trace.count && trace.at[i] === trace.at[createdOrdinal]; i += 1) {
+    const name = trace.type[i] === RECORD.sent && trace.nameAt(i)
+    if (name === 'ResourceOffersMessage' || name === 'OFFERS') return i
+  }
+  return null
+}
+
+/** The index of the point at which a master creates its offer in a series, or -1. */
+function creationIn(trace: TraceStore, series: Series, { fromOrdinal, toOrdinal }: Term): number {
+  const index = trace.pointIndexAt(series, fromOrdinal - 1) + 1
+  return (series.ordinals[index] ?? Infinity) < toOrdinal ? index : -1
+}
+
+/** A master's offers are in the first series of the topic, in the order of their creation. */
+function countInTerm(trace: TraceStore, term: Term, ordinal: number): number {
+  const all = seriesIndex(trace).withTopic('offer')
+  return partitionPoint(0, all.length, (n) => {
+    const series = all[n] as Series
+    const index = creationIn(trace, series, term)
+    return index >= 0 && (series.ordinals[index] as number) <= ordinal
+  })
+}
+
+/** Each master's first offer is in the first series. */
+const termsOf = memoizePerTrace((trace) => {
+  const terms: Term[] = []
+  let pointsRead = 0
+  function grow(): void {
+    const [series] = seriesIndex(trace).withTopic('offer')
+    for (; series && pointsRead < series.values.length; pointsRead += 1) {
+      if (series.values[pointsRead] !== 1) continue
+      const fromOrdinal = series.ordinals[pointsRead] as number
+      const previous = terms.at(-1)
+      if (previous) previous.toOrdinal = fromOrdinal
+      const sent = messageAfter(trace, fromOrdinal)
+      const id = (sent !== null && trace.bodyString(sent, 'id')) || ''
+      const earlierOffers = previous ? previous.earlierOffers + countInTerm(trace, previous, Infinity) : 0
+      terms.push({ idPrefix: idPrefixOf(id), fromOrdinal, toOrdinal: Infinity, earlierOffers })
+    }
+  }
+  return { terms, grow }
+})
+
+const idPrefixOf = (id: string): string => id.slice(0, id.lastIndexOf('-') + 1)
+
+/** The offer with a full id, such as `MASTER_ID-O7`; null if no master has made it. */
+export function findOffer(trace: TraceStore, id: string): TracedOffer | null {
+  const idPrefix = idPrefixOf(id)
+  const term = termsOf(trace).terms.findLast((one) => one.idPrefix === idPrefix)
+  const series = trace.series.get(offerSeries(id.slice(idPrefix.length)))
+  const first = term && series ? creationIn(trace, series, term) : -1
+  return term && series && first >= 0 ? new TracedOffer(trace, term, series, first) : null
+}
+
+/** How many offers all masters have made up to a record. */
+export function offerCountAt(trace: TraceStore, ordinal: number): number {
+  const term = termsOf(trace).terms.findLast(({ fromOrdinal }) => fromOrdinal <= ordinal)
+  return term ? term.earlierOffers + countInTerm(trace, term, ordinal) : 0
+}
+
+/** The offer at a position in the order of creation, which must be below `offerCountAt`. */
+export function nthOffer(trace: TraceStore, position: number): TracedOffer {
+  const term = termsOf(trace).terms.findLast(({ earlierOffers }) => earlierOffers <= position) as Term
+  const series = seriesIndex(trace).withTopic('offer')[position - term.earlierOffers] as Series
+  return new TracedOffer(trace, term, series, creationIn(trace, series, term))
+}
+
+/** The offers that were made up to a record, the newest first. */
+export function* offersUntil(trace: TraceStore, ordinal: number): Generator<TracedOffer> {
+  const all = seriesIndex(trace).withTopic('offer')
+  for (const term of termsOf(trace).terms.toReversed())
+    for (let n = countInTerm(trace, term, ordinal) - 1; n >= 0; n -= 1) {
+      const series = all[n] as Series
+      yield new TracedOffer(trace, term, series, creationIn(trace, series, term))
+    }
+}
+
+/** The offers that are open at a record. Those of an earlier master are not. */
+export function openOffersAt(trace: TraceStore, ordinal: number): readonly TracedOffer[] {
+  const term = termsOf(trace).terms.findLast(({ fromOrdinal }) => fromOrdinal <= ordinal)
+  const open: TracedOffer[] = []
+  for (const series of seriesIndex(trace).withTopic('offer')) {
+    const index = trace.pointIndexAt(series, ordinal)
+    if (term && series.values[index] === 1 && (series.ordinals[index] as number) >= term.fromOrdinal)
+      open.push(new TracedOffer(trace, term, series, index))
+  }
+  return open
+}
