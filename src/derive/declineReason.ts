@@ -98,7 +98,9 @@ function finderForMarathon(moment: TraceMoment, spec: MarathonSpec, candidate?: 
   const candidateApp = candidate && appAt(trace, spec.id, candidate.id, ordinal)
   const apps = candidateApp ? [candidateApp] : appsAt(trace, ordinal).filter((app) => app.framework === spec.id)
   const waiting = apps.filter(({ point }) => waitsForOffer(point)).map(({ point }) => finderForApp(point, spec, moment))
-  const placed = apps.filter(({ point }) => isJustPlaced(point)).map(({ point }) => finderForPlaced(point, spec, moment))
+  const placed = apps
+    .filter(({ point }) => isJustPlaced(point))
+    .map(({ point }) => finderForPlaced(point, spec, moment))
   return (offer) => {
     const reasons = [...waiting, ...placed].flatMap((find) => find(offer) ?? [])
     const idle = waiting.length === 0 ? ({ kind: 'idle' } as const) : null

@@ -50,8 +50,7 @@ function boxState(moment: TraceMoment, { role, agent, component }: Box): Partial
   const recorded = component !== null && stateIndex(trace).at(component, ordinal)
   if (!recorded) return {}
   const componentState = { state: recorded.state, alive: recorded.state === ENDED ? 0 : 1 }
-  if (role === 'master')
-    return { ...componentState, offers: openOffersAt(trace, moment.ordinal).length }
+  if (role === 'master') return { ...componentState, offers: openOffersAt(trace, moment.ordinal).length }
   return agent === null ? componentState : { ...componentState, ...agentBoxState(moment, agent) }
 }
 
