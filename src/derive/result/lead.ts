@@ -37,12 +37,12 @@ function repairHeadline({ now, phrases, change }: Context, { workload, downMs }:
 
 function impactLead(context: Context, impact: Impact, open: Chapter): Lead {
   const { now, scan, overview, phrases, change, period } = context
-  const { workload, downMs, isOpen, severity } = impact
+  const { workload, affected, isOpen, severity } = impact
   const hasWorked = isRepaired(impact, now, period)
   const lead: Lead = {
     headline: hasWorked ? repairHeadline(context, impact) : impactHeadline(phrases, impact, now),
     subject: workload,
-    affected: { id: workload.id, downMs },
+    affected,
     isTrouble: !hasWorked && severity !== 'wasShort',
     owner: workloadOwner(workload),
     waiting: isOpen ? { app: workload.id } : null,

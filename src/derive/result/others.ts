@@ -68,7 +68,7 @@ export function otherApps(
   const affected = impacts.filter(({ workload }) => workload !== main)
   const affectedLines = affected.slice(0, MAX_LINES).map((impact) => ({
     ...lineOf(impact.workload, impactLineText(phrases, impact, now), impact.isOpen),
-    affected: { id: impact.workload.id, downMs: impact.downMs },
+    affected: impact.affected,
   }))
   if (affected.length > MAX_LINES)
     return { others: affectedLines, rest: phrases.t('other.moreAffected', { count: affected.length - MAX_LINES }) }

@@ -27,7 +27,7 @@ export interface Segment extends ServingStep {
   /** Since when so many instances serve and are wanted. */
   readonly sinceMs: number
   readonly wait: Wait | null
-  /** How much longer the count lasted, if that is too short for a label of its own. */
+  /** How much longer the count has lasted after this period. */
   readonly tailMs?: number
 }
 
@@ -74,8 +74,8 @@ function splitIntoSegments(run: SeenRun, countSteps: readonly ServingStep[], wai
   }
   const endOfCount = new Map(segments.map(({ sinceMs, toMs }) => [sinceMs, toMs]))
   return segments.map((segment) => {
-    const tailMs = (endOfCount.get(segment.sinceMs) ?? Infinity) - segment.toMs
-    return tailMs < LASTING_MS ? { ...segment, tailMs } : segment
+    const tailMs = Math.min(run.at, endOfCount.get(segment.sinceMs) ?? Infinity) - segment.toMs
+    return tailMs > 0 ? { ...segment, tailMs } : segment
   })
 }
 

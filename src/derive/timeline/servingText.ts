@@ -6,6 +6,7 @@
  *
  * A `SeenRun` is the simulated run as far as the user has played it, with the translated texts (`words`, `names`).
  */
+import { LASTING_MS } from '../history/thresholds.ts'
 import type { Wait, Workload } from '../history/types.ts'
 import type { Segment } from './servingBars.ts'
 import { whoCountsAsRunning } from './taskBars.ts'
@@ -78,16 +79,18 @@ function appLabels(run: SeenRun, segment: Segment, isStarting: boolean, causes: 
   if (serving === wanted) return [t('count.serving', { serving, wanted }), counts]
   // The bar stays visible after the app has started, when “0 of 4” could be mistaken for the current count.
   if (serving === 0 && isStarting) return [t('count.starting')] // “not serving yet”
-  return shortageLabels(run, counts, causes, segment.atMs - segment.sinceMs + durationMs + (segment.tailMs ?? 0))
+  return shortageLabels(run, segment, counts, causes, durationMs)
 }
 
-/** “2 of 4 for 30 s: CAUSE”. The duration is that of the count, whatever causes it had before. */
-function shortageLabels({ words }: SeenRun, counts: string, causes: readonly string[], durationMs: number) {
+/** “2 of 4 for 30 s: CAUSE”. The duration is the count's whole one, so it never stands beside a cause that ended earlier. */
+function shortageLabels({ words }: SeenRun, segment: Segment, counts: string, causes: readonly string[], barMs: number) {
   const { t, colon } = words
+  const { atMs, sinceMs, tailMs = 0 } = segment
+  const durationMs = atMs - sinceMs + barMs + tailMs
   const countsWithDuration =
     durationMs < 1000 ? counts : t('lasting', { what: counts, time: lengthText(words, durationMs) })
   const shortestCause = causes.at(-1)
   if (shortestCause === undefined) return [countsWithDuration, counts]
-  const fullLabels = causes.map((cause) => countsWithDuration + colon + cause)
-  return [...fullLabels, counts + colon + shortestCause, countsWithDuration, counts]
+  const fullLabels = causes.map((cause) => (tailMs < LASTING_MS ? countsWithDuration : counts) + colon + cause)
+  return [...new Set([...fullLabels, counts + colon + shortestCause, countsWithDuration, counts])]
 }

@@ -65,7 +65,7 @@ function figuresOf(changes, fromMs: number, toMs: number, knownMs: number) {
 }
 
 function falseClaims(id: string, { text, affected }, figures): readonly string[] {
-  const { serving, expected, downMs } = figures
+  const { serving, expected, downMs, reportedDownMs } = figures
   const told = claimsIn(text, id)
   const says = (...keys): boolean => keys.some((key) => usesOf(key, text).length > 0)
   const saysStayedUp = says('impact.stayedUp', 'impact.ranTwice')
@@ -75,7 +75,7 @@ function falseClaims(id: string, { text, affected }, figures): readonly string[]
   const textOf = (name: string) => (name.endsWith('Ms') ? roundedTime(PHRASES, figures[name]) : String(figures[name]))
   return [
     ...told.map(([name, value]) => value !== textOf(name) && `${name} is ${textOf(name)}`),
-    affected && affected.downMs !== downMs && `it was down for ${downMs} ms, not ${affected.downMs}`,
+    affected && affected.downMs !== reportedDownMs && `it was down for ${reportedDownMs} ms, not ${affected.downMs}`,
     affected && saysDown !== isDown(figures) && `${serving} serve`,
     (saysOver || saysStayedUp) && serving < expected && 'it is still short',
     saysStayedUp && downMs > 0 && 'it was down',
@@ -84,7 +84,8 @@ function falseClaims(id: string, { text, affected }, figures): readonly string[]
 
 function problemsOfApp(id: string, changes, { result, actionMs, at }, knownMs: number): readonly string[] {
   const { period, subject, headline, detail, affected, others, phases } = result
-  const figures = figuresOf(changes, period.fromMs, at, knownMs)
+  const reportedDownMs = figuresOf(changes, period.downtimeFromMs, at, knownMs).downMs
+  const figures = { ...figuresOf(changes, period.fromMs, at, knownMs), reportedDownMs }
   const statements = [
     ...(subject?.id === id ? [{ text: `${headline}. ${detail}`, affected }] : []),
     ...others.filter(({ name }) => name === id),
@@ -113,7 +114,7 @@ export function problemsOfPause(service, pause): readonly string[] {
     problems.push('the action has waited although an app lacked instances')
   const isNoRepair = !action || ['fault', 'launch'].includes(TRAITS[action.do].kind)
   // Actions within 10 ms are one change.
-  if (isNoRepair && Math.abs(actionMs - result.period.fromMs) > 10)
+  if (isNoRepair && Math.abs(actionMs - result.period.downtimeFromMs) > 10)
     problems.push('the period is not that of the action')
   return problems
 }
