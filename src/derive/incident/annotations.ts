@@ -9,18 +9,18 @@ import { phaseDuring } from '../result/phases.ts'
 import { slowStartTimes } from '../result/slowStart.ts'
 import { workloadOfChapter } from '../result/subject.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
-import { hasKind, isLongPause, pauseLabel, relabelled } from './rowFacts.ts'
+import { hasKind, isLongPause, pauseCause, pauseLabel, relabelled } from './rowFacts.ts'
 import type { IncidentContext } from './types.ts'
 
 /** An offer's reason never changes, and a contest asks for it at every step. */
 const reasonsOf = memoizePerTrace(() => new Map<string, string>())
 
-/** Empty if the history has no cause. A result's bar says "until" of a whole phase, but a pause may be only a part. */
+/** Empty if the history has no cause. */
 export function causeDuring(context: IncidentContext, chapter: Chapter, span: NonNullable<DiagramRow['span']>): string {
-  const { now, scan, words, phrases } = context
+  const { now, scan } = context
   const workload = workloadOfChapter(scan, chapter)
   const kind = workload && phaseDuring(now, workload, span)
-  return !kind || kind === 'unnoticed' ? '' : words.maybe(`pause.${kind}`, {}, phrases.t(`spent.${kind}`))
+  return !kind || kind === 'unnoticed' ? '' : pauseCause(context, kind)
 }
 
 function retryCause({ scan, words }: IncidentContext, next: DiagramRow | undefined): string {

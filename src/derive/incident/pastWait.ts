@@ -52,7 +52,10 @@ function waitAt(context: IncidentContext, { owner }: Chapter, row: DiagramRow, b
   return { rowId: row.id, contents, fromMs, atMs: end.atMs }
 }
 
-export function longestPastWait(context: IncidentContext, open: readonly OpenChapter[]): PastWait | null {
+export function longestPastWait(
+  context: IncidentContext,
+  open: readonly Omit<OpenChapter, 'plain'>[],
+): PastWait | null {
   const all = open.flatMap(({ rows }) => rows)
   const waits = open.flatMap(({ chapter, rows }) =>
     rows.flatMap((row) => waitAt(context, chapter, row, all.slice(all.indexOf(row) + 1)) ?? []),

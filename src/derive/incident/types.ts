@@ -6,6 +6,7 @@ import type { Scan } from '../overview/scan/scan.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { ViewOptions } from '../view.ts'
 import type { BlockingOffer } from './chapters.ts'
+import type { ReportedWait } from './reportedWaits.ts'
 
 export interface Wording {
   readonly words: FeatureWords<'overview'>
@@ -20,6 +21,8 @@ export interface IncidentContext extends Wording {
   readonly view: ViewOptions
   readonly current: Chapter
   readonly blocking: BlockingOffer | null
+  /** Empty on the way to a result. */
+  readonly waits: readonly ReportedWait[]
 }
 
 export interface OpenChapter {

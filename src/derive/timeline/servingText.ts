@@ -83,7 +83,13 @@ function appLabels(run: SeenRun, segment: Segment, isStarting: boolean, causes: 
 }
 
 /** “2 of 4 for 30 s: CAUSE”. The duration is the count's whole one, so it never stands beside a cause that ended earlier. */
-function shortageLabels({ words }: SeenRun, segment: Segment, counts: string, causes: readonly string[], barMs: number) {
+function shortageLabels(
+  { words }: SeenRun,
+  segment: Segment,
+  counts: string,
+  causes: readonly string[],
+  barMs: number,
+) {
   const { t, colon } = words
   const { atMs, sinceMs, tailMs = 0 } = segment
   const durationMs = atMs - sinceMs + barMs + tailMs

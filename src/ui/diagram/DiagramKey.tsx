@@ -23,12 +23,12 @@ function arrowSample(token: string, { shape = 'message', block, fate = 'arrived'
 
 const APP_COLOR = '--color: var(--owner-1)'
 
-function barSample(x: number, isServing: boolean, isOld = false, end: 'failed' | null = null): readonly SvgNode[] {
+function barSample(x: number, isServing: boolean, end: 'failed' | null = null): readonly SvgNode[] {
   const to = HEIGHT_PX - 4
-  return barParts({ parts: [{ from: 1, to, isServing }], to, isOld, end }, x, 6, (y) => y)
+  return barParts({ parts: [{ from: 1, to, isServing }], to, end }, x, 6, (y) => y)
 }
 
-const BARS = [barSample(8, false), barSample(22, true), barSample(36, true, true), barSample(50, true, false, 'failed')]
+const BARS = [barSample(15, false), barSample(29, true), barSample(43, true, 'failed')]
 
 const SAMPLES = [
   ['offer', arrowSample('--owner-7', { block: 'offer' })],

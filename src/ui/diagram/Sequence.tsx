@@ -21,6 +21,7 @@ import { ProcessBars } from './incident/ProcessBars.tsx'
 import { Rearrangement } from './incident/Rearrangement.tsx'
 import { LaneHeaders, type LaneHeadersProps } from './LaneHeaders.tsx'
 import { beforePaint } from './listElements.ts'
+import type { ListedStretch } from './listGrid.ts'
 import { Rows, type RowsProps } from './Rows.tsx'
 import { useClickAnchor } from './useClickAnchor.ts'
 import { focusRowsOnArrowKey } from './useRowEvents.ts'
@@ -34,6 +35,10 @@ const MIN_LINE_PX = 26
 type FrameProps = 'title' | 'columns' | 'colorOf' | 'downSince' | 'area' | 'anchor' | 'onMove' | 'height' | 'isLow'
 export type ChapterRows = Omit<RowsProps, FrameProps>
 
+export interface DrawnStretch extends ListedStretch {
+  readonly rows: ChapterRows
+}
+
 interface SequenceProps<C> extends ChaptersProps<C> {
   /** What a screen reader calls the diagram. */
   readonly name: string
@@ -43,8 +48,9 @@ interface SequenceProps<C> extends ChaptersProps<C> {
   readonly headers: Omit<LaneHeadersProps, 'columns' | 'colorOf'>
   /** Null if no chapter is open. */
   readonly rows: ChapterRows | null
-  /** For an incident: the rows of all open chapters, and their bars. With null, the bars' room stays empty. */
-  readonly rowsByChapter?: ReadonlyMap<string, ChapterRows> | undefined
+  /** For an incident: the open chapters, and all their rows from top to bottom. `rows` is one of these stretches. */
+  readonly incident?: { readonly openIds: readonly string[]; readonly stretches: readonly DrawnStretch[] } | undefined
+  /** An incident's bars. With null, their room stays empty. */
   readonly bars?: Bars | null | undefined
   /** The playback position. When it moves, the view no longer keeps a clicked row in place. */
   readonly position?: number
@@ -107,11 +113,15 @@ interface ListProps<C> extends SequenceProps<C>, Pick<RowsProps, 'columns' | 'he
   readonly area: RefObject<HTMLDivElement | null>
 }
 
+function singleChapter(id: string | null, rows: ChapterRows | null) {
+  const stretches = id !== null && rows ? [{ id, chapterId: id, lineId: id, rows }] : []
+  return { openIds: id === null ? [] : [id], stretches }
+}
+
 function ScrollingList<C extends Chapter>(props: ListProps<C>): ReactNode {
   const { rows, open, area, columns, height, isLow, colorOf, isOverview = false } = props
   const { t } = useWords('overview')
-  const rowsByChapter = props.rowsByChapter ?? new Map(open !== null && rows ? [[open, rows]] : [])
-  const openIds = props.rowsByChapter || open === null ? [...rowsByChapter.keys()] : [open]
+  const { openIds, stretches } = props.incident ?? singleChapter(open, rows)
   const bars = columns.right < columns.width ? props.bars : null
   const anchor = useClickAnchor(area, `${props.position} ${columns.width}`)
   const drawBars = useRef<() => void>(null)
@@ -125,14 +135,14 @@ function ScrollingList<C extends Chapter>(props: ListProps<C>): ReactNode {
     const header = columns.heads.find((candidate) => candidate.columns.includes(column))
     return header && props.headers.statusOf(header.lane, header.kind).downSince
   }
-  const foldsKey = [...rowsByChapter].flatMap(([id, own]) => (own.isCompact ? `${id} ${own.body.count}` : [])).join()
-  const renderRows = ({ id, label: title }: C): ReactNode => {
-    const own = rowsByChapter.get(id)
-    if (!own || columns.width === 0) return null
+  const foldsKey = stretches.flatMap(({ id, rows: own }) => (own.isCompact ? `${id} ${own.body.count}` : [])).join()
+  const activeStretchId = stretches.find((stretch) => stretch.rows === rows)?.id
+  const renderRows = ({ rows: own }: DrawnStretch, { label: title }: C): ReactNode => {
+    if (columns.width === 0) return null
     const { contents, target } = own
     const room = contents ? { index: contents.index, px: roomPxOf(contents.room, isLow) } : undefined
     // `Rows` scrolls to its `target` rows whenever their key changes. Another chapter or size must scroll again too.
-    const key = [open, openIds, foldsKey, target.key, contents?.key, columns.width, height].join()
+    const key = [activeStretchId, openIds, foldsKey, target.key, contents?.key, columns.width, height].join()
     const frame = { title, columns, colorOf, downSince, area, anchor, onMove, isLow, isOverview, height }
     return (
       <>
@@ -149,14 +159,13 @@ function ScrollingList<C extends Chapter>(props: ListProps<C>): ReactNode {
     background: lifelinesBehind(columns.all),
   } as CSSProperties
   const linesInView = Math.max(1, Math.ceil(height / MIN_LINE_PX) - (rows?.target.from ?? 0))
-  const barEnds = bars ? [bars.anchors[0]?.chapterId, bars.anchors.at(-1)?.chapterId] : []
-  const isAnimated = Boolean(props.rowsByChapter && rows?.isAnimated && !props.isBusy && columns.width > 0)
+  const isAnimated = Boolean(props.incident && rows?.isAnimated && !props.isBusy && columns.width > 0)
   return (
     <div className={styles.area} style={style} ref={area}>
       {bars && (bars.bars.length > 0 || bars.bracket) ? (
         <ProcessBars ref={drawBars} {...{ bars, columns, colorOf }} />
       ) : null}
-      <Chapters {...props} {...{ linesInView, openIds, renderRows, barEnds }} />
+      <Chapters {...props} {...{ linesInView, openIds, stretches, activeStretchId, renderRows, bars }} />
       <Rearrangement {...{ area, openIds, foldsKey, isAnimated }} />
     </div>
   )

@@ -54,7 +54,7 @@ export interface ColumnOptions {
 export const NARROW_PX = 560
 const GUTTER_PX = 62
 /** The bars take the right half of the last column, and a margin. They are left out beside narrower columns. */
-const BARS_PX = { margin: 40, fromLifeline: 12, minColumn: 76 }
+const BARS_PX = { margin: 48, fromLifeline: 12, minColumn: 76 }
 
 export function fitColumns(lanes: readonly Lane[], options: ColumnOptions): Columns {
   const { width, folded } = options

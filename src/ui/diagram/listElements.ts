@@ -11,6 +11,16 @@ export const rowElement = (parent: Element, id: string): SVGGElement | null =>
 export const chapterElement = (area: Element, id: string): HTMLElement | null =>
   area.querySelector(`[data-chapter="${CSS.escape(id)}"]`)
 
+export const stretchElement = (area: Element, id: string): HTMLElement | null =>
+  area.querySelector(`[data-stretch="${CSS.escape(id)}"]`)
+
+/** From top to bottom, which is not the document's order where chapters overlap. */
+export function rowElementsIn(parent: Element): readonly SVGGElement[] {
+  return [...parent.querySelectorAll<HTMLElement>('[data-stretch]')]
+    .sort((a, b) => Number(a.dataset['order']) - Number(b.dataset['order']))
+    .flatMap((stretch) => [...stretch.querySelectorAll<SVGGElement>('[data-row]')])
+}
+
 /** Position of an element within what the area scrolls. Divides out the zoom of a presentation. */
 export function topIn(area: HTMLElement, element: Element): number {
   const view = area.getBoundingClientRect()

@@ -12,7 +12,7 @@
  */
 import { clamp } from '#base/clamp.ts'
 import type { DiagramRow, Fold } from '#derive/diagram/types.ts'
-import { extent, max } from 'd3'
+import { cross, extent, max } from 'd3'
 import { BADGE_RADIUS, placeHops, placeMarks } from './markLayout.ts'
 import type { LayoutContext, PlacedHop, PlacedMark } from './markLayout.ts'
 import { wrap } from './wrap.ts'
@@ -32,6 +32,8 @@ const GAP_PX = { tight: 2, normal: 4, besideSymbol: 7, besideText: 6, aroundText
 /** A label that is longer than this many widths of the diagram is replaced by its short form. */
 const MAX_LABEL_TO_DIAGRAM_RATIO = 2.8
 const PILL_PADDING_PX = 10
+/** Among many narrow lanes, a collapsed launch begins left of its scheduler to get this width. */
+const MIN_PILL_PX = 200
 const MAX_ADDED_NAMES = 2
 /** How far a symbol may extend from its lifeline, as a fraction of the distance to the next. */
 const MAX_SYMBOL_REACH = 0.75
@@ -108,20 +110,24 @@ function lifelineXOf({ lane, hops: [hop] }: DiagramRow, { columns }: LayoutConte
   return columns.x(lane ?? hop?.to ?? '') ?? columns.x(hop?.from ?? '')
 }
 
-/** A pill across the lanes that a launch passes, or wider if its label needs that. */
+/** A pill from the scheduler's lane across those that a launch passes. Its texts get shorter before its label wraps. */
 function layoutLaunchRow(
   { row, range: [minX, maxX] }: RowInput,
   launch: NonNullable<Fold['launch']>,
   ctx: LayoutContext,
 ) {
-  const text = `${ctx.columns.gutter > 0 ? launch.action : ''} ${row.fold?.isOpen ? '▾' : '▸'}`.trim()
-  const width = ctx.smallWidthOf(text)
-  const neededPx = ctx.widthOf(row.label) + width + 3 * PILL_PADDING_PX + 1
   const [fromX = minX, toX = maxX] = [launch.from, launch.to].map(ctx.columns.x)
-  const left = Math.max(minX, Math.min(fromX - PILL_PADDING_PX, maxX - neededPx))
-  const right = Math.min(maxX, Math.max(toX + PILL_PADDING_PX, left + neededPx))
-  const aside = { text, width, left: right - PILL_PADDING_PX - width }
-  const label = placeLabel([left + PILL_PADDING_PX, aside.left - PILL_PADDING_PX], left, { text: row.label }, ctx)
+  const left = Math.max(minX, Math.min(fromX - PILL_PADDING_PX, maxX - MIN_PILL_PX))
+  const icon = row.fold?.isOpen ? '▾' : '▸'
+  const buttons = ctx.columns.gutter > 0 ? [`${launch.action} ${icon}`, icon] : [icon]
+  const neededPx = ([label, button]: readonly [string, string]): number =>
+    ctx.widthOf(label) + ctx.smallWidthOf(button) + 3 * PILL_PADDING_PX + 1
+  const texts = cross([row.label, row.shortLabel], buttons).find((pair) => left + neededPx(pair) <= maxX)
+  const [text, button] = texts ?? [row.shortLabel, icon]
+  const right = Math.min(maxX, Math.max(toX + PILL_PADDING_PX, left + neededPx([text, button])))
+  const width = ctx.smallWidthOf(button)
+  const aside = { text: button, width, left: right - PILL_PADDING_PX - width }
+  const label = placeLabel([left + PILL_PADDING_PX, aside.left - PILL_PADDING_PX], left, { text }, ctx)
   const pill: Range = [left, right]
   return { marks: [], hops: [], aside, pill, ...centreOnOneLine(label, ctx, textHeight(label) + GAP_PX.besideText) }
 }

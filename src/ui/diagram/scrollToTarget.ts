@@ -41,7 +41,7 @@ export function scrollToTarget(
   const whole = target.chapterIds ? positionShowing(area, target.chapterIds) : null
   if (whole !== null) return glideTo(area, whole, glideMs)
   const svgOffset = topIn(area, svg)
-  const headerPx = headerHeightOf(svg.parentElement ?? area)
+  const headerPx = headerHeightOf(svg.closest('li') ?? area)
   const { top, bottom: rowsBottom } = extentOfTarget(svg, target, drawn)
   const bottom = Math.max(rowsBottom, bottomOfRoom(target, drawn))
 
@@ -109,11 +109,12 @@ function extentOfTarget(svg: SVGSVGElement, { from, to }: ScrollTarget, { layout
   const lastRow = layout.rows[to - rowWindow.first]
   const top = firstRow?.top ?? layout.height
   if (lastRow && lastRow !== layout.rows.at(-1)) return { top, bottom: lastRow.top + lastRow.height }
-  // At the end of the svg, the next chapter's header comes into view too.
-  const nextChapter = svg.parentElement?.nextElementSibling?.firstElementChild
+  // At the end of the svg, the next chapter's header comes into view too, or else the label under the bars.
+  const nextChapter = svg.closest('li')?.nextElementSibling?.firstElementChild
+  const tailPx = svg.closest('[data-bars-end]') ? TAIL_PX : 0
   return {
     top,
-    bottom: layout.height + (nextChapter instanceof HTMLElement ? nextChapter.offsetHeight + HEADER_GAP_PX : 0),
+    bottom: layout.height + (nextChapter instanceof HTMLElement ? nextChapter.offsetHeight + HEADER_GAP_PX : tailPx),
   }
 }
 

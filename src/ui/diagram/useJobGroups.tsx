@@ -26,14 +26,12 @@ export function useJobGroups<C extends Chapter>(chapters: readonly C[], openIds:
     if (group?.[0] !== chapter) return null
     const toggled = isExpanded(chapter) ? expandedIds.filter((id) => id !== chapter.id) : [...expandedIds, chapter.id]
     return (
-      <li>
-        <JobGroupLine
-          group={group}
-          color={color}
-          isExpanded={isExpanded(chapter)}
-          onToggle={() => setExpandedIds(toggled)}
-        />
-      </li>
+      <JobGroupLine
+        group={group}
+        color={color}
+        isExpanded={isExpanded(chapter)}
+        onToggle={() => setExpandedIds(toggled)}
+      />
     )
   }
   const lines = chapters.filter((chapter) => isListed(chapter) || groups.get(chapter)?.[0] === chapter)

@@ -11,7 +11,7 @@ import {
   useRef,
   type RefObject,
 } from 'react'
-import { placedRowOf } from './listElements.ts'
+import { placedRowOf, rowElementsIn } from './listElements.ts'
 import { useListener } from '../widgets/useListener.ts'
 
 /** Safari on a touch screen has no `contextmenu` event, so a long press is timed here. */
@@ -53,7 +53,7 @@ function onKey(event: KeyboardEvent, { onRow, onSelectRow, onSeek, onState }: Ro
   const { key, shiftKey } = event
   const mark = row.marks?.at(-1)
   if (key === 'ArrowUp' || key === 'ArrowDown') {
-    const all = [...(element.closest('[data-diagram]')?.querySelectorAll<SVGGElement>('[data-row]') ?? [])]
+    const all = rowElementsIn(element.closest('[data-diagram]') ?? element)
     const neighbour = all[all.indexOf(element) + (key === 'ArrowUp' ? -1 : 1)]
     neighbour?.focus()
     if (neighbour) onSelectRow?.(rowOf(neighbour) as DiagramRow)

@@ -13,6 +13,8 @@ const OFFSET_PX = 12
 const PITCH_PX = { least: 5, most: 9 }
 const BRACKET_PX = { tick: 4, toText: 4, line: 14 }
 const CROSS_PX = 6
+/** Between the bars of old versions and those of the new one. */
+const VERSION_GAP_PX = 6
 
 export interface BarScene extends Bars {
   readonly columns: Columns
@@ -21,18 +23,13 @@ export interface BarScene extends Bars {
   readonly yOf: (position: number) => number
 }
 
-type BarLook = Pick<Bar, 'parts' | 'to' | 'end' | 'isOld'>
+type BarLook = Pick<Bar, 'parts' | 'to' | 'end'>
 
-export function barParts(
-  { parts, to, end, isOld }: BarLook,
-  x: number,
-  width: number,
-  yOf: BarScene['yOf'],
-): SvgNode[] {
+export function barParts({ parts, to, end }: BarLook, x: number, width: number, yOf: BarScene['yOf']): SvgNode[] {
   const shapes = parts.map((part) => {
     const bottom = yOf(part.to) - (end && part.to === to ? CROSS_PX - 1 : 0)
     const y = Math.min(yOf(part.from), bottom - 2)
-    const look = `${part.isServing ? 'serving' : 'starting'}${isOld ? ' old' : ''}`
+    const look = part.isServing ? 'serving' : 'starting'
     return svgNode('rect', { class: look, x: x + 0.5, y, width: width - 1, height: bottom - y, rx: 1.5 })
   })
   const cross = `M${x},${yOf(to) - CROSS_PX / 2}l${width},${CROSS_PX}m0,${-CROSS_PX}l${-width},${CROSS_PX}`
@@ -43,10 +40,10 @@ const widthOf = (text: string): number => textMeasurer('600 12px')(text)
 
 /** A bracket has no tick at an end that lies outside the open chapters. Beside many bars, its text runs along it. */
 function bracketShape({ bracket, anchors, columns, yOf }: BarScene, x: number): SvgNode[] {
-  const longest = bracket && greatest(bracket.stretches, ({ from, to }) => yOf(to) - yOf(from))
+  const longest = bracket && greatest(bracket.extents, ({ from, to }) => yOf(to) - yOf(from))
   if (!longest) return []
   const { tick, toText, line } = BRACKET_PX
-  const d = bracket.stretches.map(
+  const d = bracket.extents.map(
     ({ from, to }) => `M${from > 0 ? x - tick : x},${yOf(from)}H${x}V${yOf(to)}h${to < anchors.length ? -tick : 0}`,
   )
   const [left, middle] = [x + toText, (yOf(longest.from) + yOf(longest.to)) / 2]
@@ -65,7 +62,18 @@ function bracketShape({ bracket, anchors, columns, yOf }: BarScene, x: number): 
   return [svgNode('g', attributes, [svgNode('path', { d: d.join('') }), text])]
 }
 
-function totalsShape({ totals, anchors, columns, colorOf, yOf }: BarScene, middle: number): SvgNode {
+/** The two labels stand on either side of the gap. */
+function versionShapes({ bars, versions, anchors, colorOf, yOf }: BarScene, gapX: number): SvgNode[] {
+  const place = { class: 'totals', fill: colorOf(bars[0]?.owner ?? null), y: yOf(anchors.length) + TAIL_PX - 5 }
+  return (versions?.labels ?? []).map((label, index) => {
+    const x = gapX + (index === 0 ? -1 : 1) * (widthOf(label) / 2 + VERSION_GAP_PX / 2 + 1)
+    return svgNode('text', { ...place, key: `version ${index}`, x }, label)
+  })
+}
+
+function totalsShape(scene: BarScene, middle: number): SvgNode {
+  const { anchors, columns, colorOf, yOf } = scene
+  const totals = scene.totals ?? []
   const texts = totals.map(({ name, count }) =>
     totals.length > 1 || widthOf(name) > columns.columnWidth ? String(count) : name,
   )
@@ -75,18 +83,23 @@ function totalsShape({ totals, anchors, columns, colorOf, yOf }: BarScene, middl
 }
 
 export function barShapes(scene: BarScene): readonly SvgNode[] {
-  const { bars, bracket, columns, lane, colorOf, yOf } = scene
+  const { bars, bracket, versions, columns, lane, colorOf, yOf } = scene
   const left = (columns.x(lane) ?? 0) + OFFSET_PX
   const count = columnCount(bars)
   const bracketPx = bracket ? BRACKET_PX.tick + BRACKET_PX.toText + (max(bracket.lines, widthOf) ?? 0) : 0
-  const pitch = clamp(Math.floor((columns.width - left - bracketPx - 1) / count), PITCH_PX.least, PITCH_PX.most)
-  const right = left + count * pitch
+  const gapPx = versions ? VERSION_GAP_PX : 0
+  const roomPx = columns.width - left - gapPx - bracketPx - 1
+  const pitch = clamp(Math.floor(roomPx / count), PITCH_PX.least, PITCH_PX.most)
+  const right = left + count * pitch + gapPx
   const shapes = bars.map((bar) =>
     svgNode('g', { class: 'bar', style: `--color: ${colorOf(bar.owner)}` }, [
       svgNode('title', {}, bar.name),
-      ...barParts(bar, left + bar.column * pitch, Math.min(6, pitch - 1.5), yOf),
+      ...barParts(bar, left + bar.column * pitch + (bar.isOld ? 0 : gapPx), Math.min(6, pitch - 1.5), yOf),
     ]),
   )
   const bracketX = Math.max(right, columns.right) + BRACKET_PX.tick + 0.5
-  return [...shapes, ...bracketShape(scene, bracketX), totalsShape(scene, (left + right) / 2)]
+  const labels = versions
+    ? versionShapes(scene, left + versions.oldColumns * pitch + gapPx / 2 - 1)
+    : [totalsShape(scene, (left + right) / 2)]
+  return [...shapes, ...bracketShape(scene, bracketX), ...labels]
 }

@@ -1,0 +1,117 @@
+// @module-tag long
+import { once } from '#base/once.ts'
+import { describe, expect, it } from 'vitest'
+import { overviewOfRun } from '../overview/overview.fixture.ts'
+import { drawn, drawnText, LAPTOP, TALL } from './drawn.fixture.ts'
+import { incidentProblems, momentOfResult, momentOfTime } from './incident.fixture.ts'
+import { brokenLawsIn } from './laws.fixture.ts'
+import { API, TWO_APP_RUNS, twoApps } from './twoApps.fixture.ts'
+
+const runs = Object.entries(TWO_APP_RUNS).map(([name, document]) => ({
+  name,
+  document,
+  run: once(() => overviewOfRun(document)),
+}))
+
+function lastResultOf(name: string) {
+  const { document, run } = runs.find((one) => one.name === name)
+  return momentOfResult(run(), document.actions.at(-1))
+}
+
+const endOf = (name: string) => momentOfTime(runs.find((one) => one.name === name).run(), 600_000)
+const textsOf = ({ items }) => items.map(({ text }) => text)
+
+it.each(runs)('$name obeys the laws after each action and at its end', ({ name, document, run }) => {
+  const moments = [...document.actions.slice(2).map((action) => momentOfResult(run(), action)), endOf(name)]
+  expect(moments.flatMap(incidentProblems).join('\n\n')).toBe('')
+})
+
+it('draws each run from its cause to its outcome', async () => {
+  const texts = runs.map(({ name }) => `# ${name}\n${drawnText(drawn(lastResultOf(name)))}\n`)
+  await expect(texts.join('\n')).toMatchFileSnapshot('__golden__/twoApps.txt', '`npm run golden` writes it')
+})
+
+it('the laws notice rows in the wrong order, and a missing wait', () => {
+  const drawing = drawn(lastResultOf('no-master'))
+  const reversed = brokenLawsIn({ ...drawing, items: drawing.items.toReversed() }).join()
+  for (const problem of ['is printed above', 'happens after', 'Next visits', 'above its cause'])
+    expect(reversed).toContain(problem)
+  const items = drawing.items.filter(({ row }) => row?.shape !== 'pause')
+  expect(brokenLawsIn({ ...drawing, items }).join()).toMatch(/no row shows "40\ss without a master"/)
+})
+
+it('lists another app’s closed chapter below the open one that it would split', () => {
+  const { shown } = drawn(endOf('reboot'))
+  const labelsOf = (chapters) => chapters.map(({ label }) => label)
+  expect(labelsOf(shown.lines)).not.toContain('A new instance of /web')
+  expect(labelsOf(shown.chapters).slice(-2)).toEqual([shown.lines.at(-1).label, 'A new instance of /web'])
+})
+
+it('keeps the line of a closed cause in view', () => {
+  const { items, fits } = drawn(endOf('mark-gone'))
+  expect(items[0]).toMatchObject({ chapter: { kind: 'fault', subject: 'agent-1' } })
+  expect(fits).toBe(true)
+})
+
+it.each(['mark-gone', 'reboot'])('ends the bracket of %s at the first passed check, which counts', (name) => {
+  for (const area of [LAPTOP, TALL]) {
+    const { bars, items, placeOf } = drawn(endOf(name), area)
+    expect(items[placeOf(bars.bracket.extents[0].to)].text).toMatch(/passes its health check.*: 1 of 2 is healthy$/)
+    expect(items.at(-1).text).toMatch(/: 2 of 2 are healthy$/)
+  }
+})
+
+it('starts a collapsed launch at its scheduler’s lane, and sets old bars apart', () => {
+  const { items, columns, bars } = drawn(lastResultOf('upgrade'))
+  const [left] = items.find(({ pill }) => pill).pill
+  expect(columns.x('framework:marathon') - left).toBe(10)
+  expect(bars.versions).toEqual({ oldColumns: 2, labels: ['old', '2 new'] })
+})
+
+it('shows the bars of all apps when the master crashes', () => {
+  const { bars } = drawn(momentOfTime(runs.find(({ name }) => name === 'no-master').run(), 69_000))
+  expect(bars.totals.map(({ owner, count }) => `${owner.app} ${count}`)).toEqual(['/web 3', '/api 2'])
+})
+
+describe('a first launch', () => {
+  const resultWith = (api) => momentOfResult(overviewOfRun({ ...twoApps({}, api), untilMs: 100_000 }), { atMs: 20_000 })
+
+  it('fits a laptop with all its numbered steps, a pull and a health check', () => {
+    const drawing = drawn(resultWith(API))
+    const steps = drawing.items.flatMap(({ row }) => row?.hops.flatMap(({ step }) => step ?? []) ?? [])
+    expect([...new Set(steps)]).toEqual([4, 5, 6, 7, 8, 9, 10, 11, 12])
+    expect(textsOf(drawing).filter((text) => /pull|health/.test(text))).toHaveLength(2)
+    expect(drawing.fits).toBe(true)
+  })
+
+  it('has one row for the wait for a check’s interval, and shows a merged row that a link names', () => {
+    const moment = resultWith({ ...API, healthChecks: [{ protocol: 'HTTP', portIndex: 0, intervalSeconds: 60 }] })
+    const { time, label } = moment.result.phases.at(-1)
+    expect(label).toMatch(/^until the next health check, which runs every 60\ss$/)
+    const [pause, check] = drawn(moment, TALL).items.slice(-2)
+    expect([pause.row.label, check.text]).toEqual([`${time} ${label}`, '/api × 2 pass their health checks'])
+    const note = pause.row.members.find(({ records }) => records.length > 0)
+    expect(drawn(moment, TALL, { revealed: note.records }).items.map(({ row }) => row?.id)).toContain(note.id)
+  })
+})
+
+it.each([1, 4])('an app that is down keeps its outage when it is scaled to %i', (instances) => {
+  const scale = { do: 'scaleApp', framework: 'marathon', app: '/web', instances }
+  const document = twoApps({ 60_000: { do: 'powerOff', agent: 'agent-1' }, 65_000: scale })
+  const moment = momentOfTime(overviewOfRun({ ...document, untilMs: 100_000 }), 95_000)
+  const { bars, items } = drawn(moment)
+  expect(moment.result).toMatchObject({ headline: '/web is down', affected: { downMs: 30_000 } })
+  expect(items[0]).toMatchObject({ text: 'agent-1 loses power', isOpen: true })
+  expect(bars.bracket.lines.join(' ')).toMatch(/^down 35\ss$/)
+  expect(incidentProblems(moment)).toEqual([])
+})
+
+it('ends the old processes at their kill when all are replaced at once', () => {
+  const update = { do: 'updateApp', framework: 'marathon', app: { id: '/web', env: { MODE: 'new' } } }
+  const run = overviewOfRun({ ...twoApps({ 60_000: update }), untilMs: 80_000 })
+  for (const area of [LAPTOP, TALL]) {
+    const { bars, items, placeOf } = drawn(momentOfResult(run, { atMs: 60_000 }), area)
+    const kill = items.findIndex(({ row }) => row?.events?.kind === 'kill')
+    expect(bars.bars.filter(({ isOld }) => isOld).map(({ to }) => placeOf(to) >= kill)).toEqual([true, true, true])
+  }
+})

@@ -1,0 +1,102 @@
+/** Cuts the merged list into stretches, each of which the page draws on its own, inside its chapter's element. */
+import type { DiagramBody, DiagramRow } from '../diagram/types.ts'
+import type { Chapter } from '../overview/chapter.ts'
+import { indexOfRow, withSlopesKept } from './rowFacts.ts'
+import type { Entry } from './timeline.ts'
+import type { IncidentContext, OpenChapter } from './types.ts'
+
+interface Run {
+  readonly chapter: Chapter
+  /** The nearest line above it, which may be that of a later chapter. */
+  readonly line: Chapter
+  /** The time of the line or row above it. */
+  readonly fromMs: number
+  readonly entries: Entry[]
+}
+
+/** Consecutive rows of one chapter. A closed chapter can have one too, with nothing but pauses. */
+export interface Stretch extends Run {
+  /** That of its chapter, with a number from the second stretch on. */
+  readonly id: string
+  readonly rows: readonly DiagramRow[]
+  readonly body: DiagramBody
+  /** Whether it has the current chapter's newest row. */
+  readonly isCurrent: boolean
+  /** Whether routine rows are collapsed, so that the margin shows times instead of phases. */
+  readonly isCompact: boolean
+}
+
+export interface FoldedChapter extends OpenChapter {
+  readonly isCompact: boolean
+}
+
+/** An open chapter without rows gets an empty run. */
+function runsOf(entries: readonly Entry[], open: readonly OpenChapter[]): readonly Run[] {
+  const withRows = new Set(entries.flatMap(({ chapter, row }) => (row ? chapter : [])))
+  const runs: Run[] = []
+  let line: Chapter | undefined
+  let fromMs = 0
+  for (const entry of entries) {
+    const { chapter, row, atMs } = entry
+    if (!row) {
+      line = chapter
+      fromMs = atMs
+      if (!withRows.has(chapter) && open.some((one) => one.chapter === chapter))
+        runs.push({ chapter, line, fromMs, entries: [] })
+      continue
+    }
+    const last = runs.at(-1)
+    if (last?.chapter === chapter && last.line === line) last.entries.push(entry)
+    else runs.push({ chapter, line: line ?? chapter, fromMs, entries: [entry] })
+    if (row.shape !== 'pause' && atMs < Infinity) fromMs = Math.max(fromMs, atMs)
+  }
+  return runs
+}
+
+/** A loop's frame cannot span two stretches. Only its last part keeps it, or the count would be drawn twice. */
+function rowsOf({ entries }: Run, next: Run | undefined, own: readonly DiagramRow[]): readonly DiagramRow[] {
+  const continuedId = next?.entries[0]?.row?.repeat?.id
+  const rows = entries.flatMap(({ row }) =>
+    row?.repeat && row.repeat.id === continuedId ? { ...row, repeat: null } : (row ?? []),
+  )
+  return withSlopesKept(own, rows)
+}
+
+function bodyOf(plain: DiagramBody, rows: readonly DiagramRow[], newest: number): DiagramBody {
+  const idAt = (index: number) => (index < 0 ? undefined : plain.slice(index, index + 1)[0]?.id)
+  return {
+    ...plain,
+    count: rows.length,
+    slice: (from, to) => rows.slice(Math.max(0, from), to),
+    indexOf: (record) => indexOfRow(rows, idAt(plain.indexOf(record))),
+    newest,
+  }
+}
+
+export function stretchesOf(
+  { now, current }: IncidentContext,
+  entries: readonly Entry[],
+  open: readonly FoldedChapter[],
+): readonly Stretch[] {
+  const hasArrived = ({ row }: Entry) => row !== null && row.completeOrdinal <= now.ordinal && row.records.length > 0
+  const runs = runsOf(entries, open)
+  const ofCurrent = runs.filter(({ chapter }) => chapter.id === current.id)
+  const marked = ofCurrent.findLast((run) => run.entries.some(hasArrived)) ?? ofCurrent[0]
+  return runs.flatMap((run) => {
+    const { chapter } = run
+    const own = open.find((one) => one.chapter === chapter)
+    const source = own ?? open.at(-1)
+    if (!source) return []
+    const siblings = runs.filter((one) => one.chapter === chapter)
+    const index = siblings.indexOf(run)
+    const rows = rowsOf(run, siblings[index + 1], source.rows)
+    return {
+      ...run,
+      id: index === 0 ? chapter.id : `${chapter.id} ${index + 1}`,
+      rows,
+      body: bodyOf(source.plain, rows, run.entries.findLastIndex(hasArrived)),
+      isCurrent: own !== undefined && run === marked,
+      isCompact: source.isCompact,
+    }
+  })
+}
