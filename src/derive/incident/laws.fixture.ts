@@ -125,7 +125,12 @@ function waitsAreThoseOfTheResult({ plan, items }) {
   }
   const longest = greatest(phases, ({ ms }) => ms)
   const hasCard = plan.pastWait && plan.pastWait.atMs - plan.pastWait.fromMs > 0.8 * longest?.ms
-  const isShownOtherwise = isLoop || hasCard || measure?.periods.at(-1).open
+  // In a large launch, the last instance waits for its offer while the rows show the batches before it.
+  const hasBatches =
+    !measure &&
+    longest?.kind === 'offer' &&
+    items.filter(({ row }) => row && partsOf(row).some((one) => hasKind(one, 'launch'))).length > 1
+  const isShownOtherwise = isLoop || hasBatches || hasCard || measure?.periods.at(-1).open
   return [
     ...(measure && !isLoop ? phases : []).map((phase) => {
       const ms = sum(rowsOf(phase), msIn)

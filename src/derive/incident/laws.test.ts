@@ -1,6 +1,7 @@
 // @module-tag long
 import { once } from '#base/once.ts'
 import { describe, expect, it } from 'vitest'
+import { act, cluster, submit } from '../overview/chapters.fixture.ts'
 import { overviewOfRun } from '../overview/overview.fixture.ts'
 import { drawn, drawnText, LAPTOP, TALL } from './drawn.fixture.ts'
 import { incidentProblems, momentOfResult, momentOfTime } from './incident.fixture.ts'
@@ -95,10 +96,13 @@ describe('a first launch', () => {
   })
 })
 
-it.each([1, 4])('an app that is down keeps its outage when it is scaled to %i', (instances) => {
-  const scale = { do: 'scaleApp', framework: 'marathon', app: '/web', instances }
-  const document = twoApps({ 60_000: { do: 'powerOff', agent: 'agent-1' }, 65_000: scale })
-  const moment = momentOfTime(overviewOfRun({ ...document, untilMs: 100_000 }), 95_000)
+it.each([1, 3])('an app that is down keeps its outage when it is scaled to %i', (instances) => {
+  const actions = [
+    submit(10_000, { id: '/web', instances: 2 }),
+    act(25_000, 'powerOff', { agent: 'agent-1' }),
+    act(30_000, 'scaleApp', { app: '/web', instances }),
+  ]
+  const moment = momentOfTime(overviewOfRun(cluster(actions, 70_000)), 60_000)
   const { bars, items } = drawn(moment)
   expect(moment.result).toMatchObject({ headline: '/web is down', affected: { downMs: 30_000 } })
   expect(items[0]).toMatchObject({ text: 'agent-1 loses power', isOpen: true })

@@ -1,4 +1,5 @@
 import { asObjects } from '#base/json.ts'
+import { lacksInstances } from '../history/service.ts'
 import type { Workload } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { appAt } from '../trace/seriesIndex.ts'
@@ -12,9 +13,10 @@ const SLACK_MS = 2000
 const MARATHON_PROTOCOLS: ReadonlySet<unknown> = new Set(['HTTP', 'HTTPS', 'TCP'])
 
 /** The interval of an app's health check, if `phase` was a single wait for that check's next run. */
-export function awaitedCheckIntervalMs(now: TraceMoment, { framework, id }: Workload, phase: Phase): number | null {
-  const isOver = phase.spans.every(({ toMs }) => toMs < now.at)
-  const point = phase.kind === 'health' && isOver && appAt(now.trace, framework, id, now.ordinal)?.point
+export function awaitedCheckIntervalMs(now: TraceMoment, workload: Workload, phase: Phase): number | null {
+  const isOver = !lacksInstances(workload, now.ordinal) || phase.spans.every(({ toMs }) => toMs < now.at)
+  const point =
+    phase.kind === 'health' && isOver && appAt(now.trace, workload.framework, workload.id, now.ordinal)?.point
   if (!point) return null
   for (const check of processesOf(point).flatMap(({ healthChecks }) => asObjects(healthChecks))) {
     const intervalMs = 1000 * Number(check['intervalSeconds'])
