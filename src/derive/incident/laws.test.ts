@@ -99,7 +99,7 @@ describe('a first launch', () => {
 it.each([1, 3])('an app that is down keeps its outage when it is scaled to %i', (instances) => {
   const actions = [
     submit(10_000, { id: '/web', instances: 2 }),
-    act(25_000, 'powerOff', { agent: 'agent-1' }),
+    { atMs: 25_000, do: 'powerOff', agent: 'agent-1' },
     act(30_000, 'scaleApp', { app: '/web', instances }),
   ]
   const moment = momentOfTime(overviewOfRun(cluster(actions, 70_000)), 60_000)
