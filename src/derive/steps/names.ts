@@ -12,21 +12,48 @@ import { findOffer } from '../trace/offers.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { Facts } from './facts.ts'
 
-const knownIds = memoizePerTrace(() => ({ names: new Map<string, string>(), nextRecord: 0 }))
+const knownIds = memoizePerTrace(() => ({
+  names: new Map<string, string>(),
+  /** By agent name: the newest id read so far. */
+  newestIds: new Map<string, string>(),
+  /** By agent id: when its agent first registered under a newer one. */
+  replacedAtMs: new Map<string, number>(),
+  nextRecord: 0,
+}))
 
-/** The name of a framework or agent, read from the call that added it to the allocator. Reads only as far as needed. */
-export function nameOfId(trace: TraceStore, id: string): string | undefined {
-  if (id === '') return undefined
+/** Reads the calls that add frameworks and agents to the allocator, for as long as `isNeeded` holds. */
+function readIds(trace: TraceStore, isNeeded: (known: ReturnType<typeof knownIds>) => boolean) {
   const known = knownIds(trace)
-  for (; !known.names.has(id) && known.nextRecord < trace.count; known.nextRecord += 1) {
+  for (; known.nextRecord < trace.count && isNeeded(known); known.nextRecord += 1) {
     const call = trace.type[known.nextRecord] === RECORD.sent && trace.nameAt(known.nextRecord)
     if (call !== 'addSlave' && call !== 'addFramework') continue
     const body = trace.body(known.nextRecord)
     const textAt = (...path: string[]): string => asText(memberAt(body, path)) ?? ''
-    if (call === 'addSlave') known.names.set(textAt('slaveInfo', 'id'), textAt('agent'))
-    else known.names.set(textAt('frameworkId'), frameworkName(textAt('frameworkInfo', 'name')))
+    const [id, agent] = [textAt('slaveInfo', 'id'), textAt('agent')]
+    if (call === 'addFramework') known.names.set(textAt('frameworkId'), frameworkName(textAt('frameworkInfo', 'name')))
+    else if (!known.names.has(id)) {
+      const formerId = known.newestIds.get(agent)
+      if (formerId) known.replacedAtMs.set(formerId, trace.at[known.nextRecord] as number)
+      known.newestIds.set(agent, id)
+      known.names.set(id, agent)
+    }
   }
-  return known.names.get(id)
+  return known
+}
+
+/** The name of a framework or agent. */
+export function nameOfId(trace: TraceStore, id: string): string | undefined {
+  return id === '' ? undefined : readIds(trace, ({ names }) => !names.has(id)).names.get(id)
+}
+
+/** Whether a message about an agent, such as “agent lost”, names an id that the agent has replaced by then. */
+function namesFormerId({ run, record, ends, text }: Facts): boolean {
+  const id = text('slaveId') || text('agentId')
+  const isAboutAgent = !text('taskId') && !text('resources') && !ends.some(hostOf)
+  if (id === '' || !isAboutAgent) return false
+  const atMs = run.timeOf(record)
+  const { replacedAtMs } = readIds(run.trace, ({ nextRecord }) => run.timeOf(nextRecord) <= atMs)
+  return (replacedAtMs.get(id) ?? Infinity) <= atMs
 }
 
 /** The program that a component is part of, as it is called within a sentence. */
@@ -88,7 +115,10 @@ export function timerSpanMs({ run, record }: Facts): number {
 export function placeholdersOf(words: Words, facts: Facts): Params {
   const { t } = words.with('stepCaption')
   const { run, record, text } = facts
-  const agents = [...new Set(agentNames(facts))].map(String)
+  const isFormerId = namesFormerId(facts)
+  const agents = [...new Set(agentNames(facts))].map((name) =>
+    isFormerId ? t('formerId', { agent: String(name) }) : String(name),
+  )
   const tasks = taskIds(facts).map(String)
   return {
     scheduler: schedulerName(facts) ?? t('some.scheduler'),

@@ -84,7 +84,7 @@ describe('the rows of the timeline', () => {
 
   it('tell a failed upgrade and its rollback', () => {
     expect(read(upgrade)).toMatchInlineSnapshot(`
-      "Your actions: submitApp | Update /shop to v2 | Roll back /shop (v3)
+      "Your actions: submitApp | Upgrade /shop to v2 | Roll back /shop (v3)
       /shop:
         agent-1: v1 | v1 | replaced by a newer version
         agent-1: v1 | v1 | replaced by a newer version

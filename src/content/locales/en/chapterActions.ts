@@ -48,6 +48,7 @@ export default {
   'do.teardown': '{scheduler} is torn down',
   'do.crashScheduler': '{scheduler} crashes',
   'do.restartScheduler': '{scheduler} restarts',
+  'do.restartScheduler.empty': '{scheduler} restarts without its stored data',
   'do.restartScheduler.yes': 'A second scheduler takes over {scheduler}',
   'do.restartScheduler.forgets': 'A second scheduler of {scheduler} starts without the stored data',
   'do.crashMaster': 'The master crashes',

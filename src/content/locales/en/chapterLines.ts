@@ -14,6 +14,7 @@ export default {
   'label.hangs': '{name} is still deploying',
   'label.continues': 'The launch of {name} continues',
   'label.recovers': '{name} recovers',
+  'label.scaled': '{name} finishes scaling',
   'label.newInstances': { one: 'A new instance of {name}', other: '{count} new instances of {name}' },
   'label.newTasks': { one: '{name} starts a task', other: '{name} starts {count} tasks' },
   'label.offer': 'It is {who}’s turn',

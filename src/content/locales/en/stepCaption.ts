@@ -11,6 +11,7 @@ export default {
   'some.client': 'your client',
   'several.agents': '{count} agents',
   'several.tasks': '{count} tasks',
+  formerId: 'the former id of {agent}',
   'field.none': 'none',
   'field.title': 'It carries',
   'field.all': 'All fields and the source',

@@ -48,6 +48,7 @@ export default {
   'do.teardown': '{scheduler} 被关闭',
   'do.crashScheduler': '{scheduler} 崩溃',
   'do.restartScheduler': '{scheduler} 重启',
+  'do.restartScheduler.empty': '{scheduler} 重启，但没有已存储的数据',
   'do.restartScheduler.yes': '第二个调度器接管 {scheduler}',
   'do.restartScheduler.forgets': '{scheduler} 的第二个调度器启动，但没有已存储的数据',
   'do.crashMaster': '管理节点崩溃',

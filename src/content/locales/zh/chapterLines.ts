@@ -10,6 +10,7 @@ export default {
   'label.hangs': '{name} 的部署仍未结束',
   'label.continues': '{name} 继续启动',
   'label.recovers': '{name} 恢复',
+  'label.scaled': '{name} 完成扩缩',
   'label.newInstances': '{name} 的 {count} 个新实例',
   'label.newTasks': '{name} 启动 {count} 个任务',
   'label.offer': '轮到 {who}',

@@ -10,6 +10,7 @@ export default {
   'some.client': '你的客户端',
   'several.agents': '{count} 个代理节点',
   'several.tasks': '{count} 个任务',
+  formerId: '{agent} 的旧 ID',
   'field.none': '无',
   'field.title': '它携带',
   'field.all': '全部字段与源码',

@@ -91,7 +91,7 @@ function variantTextKey({ scan, chapter }: OverviewContext, action: ActionBody) 
     case 'setHealth':
       return action['healthy'] ? 'do.setHealth.yes' : null
     case 'restartScheduler':
-      if (!action['takeover']) return null
+      if (!action['takeover']) return action['forgets'] ? 'do.restartScheduler.empty' : null
       // Without the stored framework id, the second scheduler registers as another framework, and takes over nothing.
       return action['forgets'] ? 'do.restartScheduler.forgets' : 'do.restartScheduler.yes'
     case 'killTask': {

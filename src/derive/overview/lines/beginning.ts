@@ -50,6 +50,7 @@ function sequelLabel(context: WorkloadContext, name: string): string {
   const isRunning = state === 'running'
   // Once the workload runs, only the launches that have succeeded count.
   const count = instanceCount(isRunning ? ownRunningTasks(context) : acceptedTasks(chapter, context.cursor))
+  if (count === 0 && isRunning && chapter.root.action?.do === 'scaleApp') return phrases.t('label.scaled', { name })
   if (count === 0) return phrases.t(isRunning ? 'label.recovers' : 'label.continues', { name })
   return phrases.t(workload.isAppOrBcsProcess ? 'label.newInstances' : 'label.newTasks', { name, count })
 }

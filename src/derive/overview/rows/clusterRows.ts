@@ -14,8 +14,9 @@ import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import { stepsUntil } from '../../history/steps.ts'
-import { type OverviewContext, subjectsOf } from '../context.ts'
-import { type ClusterEventKind, EVENT_TRAITS } from '../scan/eventKinds.ts'
+import { eventsUntil, type OverviewContext, subjectsOf } from '../context.ts'
+import { type ClusterEventKind, EVENT_TRAITS, isKind } from '../scan/eventKinds.ts'
+import { isOfferTimeout } from '../scan/offers.ts'
 import type { ChapterEvent } from '../scan/types.ts'
 import { type RowContext, rowTexts, type RowTexts } from './rowTexts.ts'
 import { unreachableAfterMs, unreachableRuleText } from './rules.ts'
@@ -29,18 +30,37 @@ export function clusterRow(context: RowContext<ClusterEventKind>): RowTexts {
   // The framework of the chapter's app or job (its workload), or else the sender's: `marathon` for `driver:marathon`.
   const framework = chapter.workload?.framework ?? baseComponentOf(sender)
   const params = { ...clusterEventParams(context, firstEvent, subjects), scheduler: phrases.framework(framework) }
-  // The text of a rescind counts offers, not frameworks.
-  if (kind === 'rescind') params.count = plan.events.length
   // An agent whose link to the master is cut only "tries to register again".
   const isLostAttempt = kind === 'reregister' && scan.history.links.cutAt([sender], ['master'], sentOrdinal) !== null
   if (kind === 'agentUnreachable') params.time = phrases.duration(silenceMs(context, firstEvent))
-  const notice = noticeKindOf(context, firstEvent)
+  if (kind === 'rescind') return rescindRow(context, params)
+  const notice = noticeKindOf(context, firstEvent) ?? (isAboutFormerId(context) ? 'formerIdLost' : undefined)
   const texts = notice
     ? rowTexts(phrases, notice, params)
     : rowTexts(phrases, isLostAttempt ? 'reregister.lost' : kind, params, [
         eventExplanation(context, firstEvent, params),
       ])
   return { ...texts, agents: subjectKind === 'agent' ? subjects : [] }
+}
+
+/** The master sends one message for each offer that it rescinds. `who` names the frameworks. */
+export function rescindRow({ phrases, scan, plan, firstEvent }: RowContext, { who }: { who: string }): RowTexts {
+  const count = plan.events.reduce((sum, { messages }) => sum + messages.length, 0)
+  const texts = { ...rowTexts(phrases, 'rescind', { who, count }), agents: [] }
+  if (!isOfferTimeout(scan, firstEvent.ordinal)) return texts
+  return {
+    ...texts,
+    drawnLabel: phrases.t('short.rescind.timeout', { label: texts.drawnLabel ?? '' }),
+    shortLabel: texts.drawnLabel ?? '',
+    caption: phrases.caption(texts.caption.headline, phrases.t('tell.rescind.timeout', { who })),
+  }
+}
+
+/** Whether the master reports an agent as lost right after it has given up that agent's former id. */
+function isAboutFormerId({ scan, chapter, kind, firstEvent: { ordinal } }: RowContext): boolean {
+  const isCause = (event: ChapterEvent): boolean =>
+    isKind(event.kind, 'formerIdUnreachable', 'formerIdRemoved') && scan.timeOf(event.ordinal) === scan.timeOf(ordinal)
+  return kind === 'agentLost' && eventsUntil(chapter.events, ordinal).some(isCause)
 }
 
 /** Errors from the master that reject no call, by their message. Source: master.cpp, exited and failoverFramework. */

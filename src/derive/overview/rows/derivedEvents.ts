@@ -13,7 +13,7 @@ import { NORMAL_WAIT_MS } from '../../history/thresholds.ts'
 import { lastAtMost } from '#base/search.ts'
 import type { Task } from '../../history/types.ts'
 import { eventsUntil, ordinalsUntil } from '../context.ts'
-import { hasEnded, hasTooFewRunning } from '../facts.ts'
+import { endCauseOf, hasEnded, hasTooFewRunning } from '../facts.ts'
 import { EVENT_TRAITS, type EventKind, isKind } from '../scan/eventKinds.ts'
 import type { OfferRound } from '../scan/offers.ts'
 import { NO_MESSAGES, type Scan } from '../scan/scan.ts'
@@ -124,7 +124,9 @@ function lacksInstances({ workload, currentSinceOrdinal }: ChapterLog, ordinal: 
 }
 
 /** Whether the row of an event already tells the reader why nothing happens after it. */
-function explainsPause({ kind, round }: ChapterEvent, untilOrdinal: number) {
+function explainsPause({ kind, round, task, ordinal }: ChapterEvent, untilOrdinal: number) {
+  // The wait was told above the kill that its timeout has caused.
+  if (kind === 'kill' && task && endCauseOf(task, ordinal) === 'overdue') return true
   const isDeclinedOffer = kind === 'offer' && round && round.count('declines', untilOrdinal) > 0
   return isDeclinedOffer || EVENT_TRAITS[kind].explainsPause
 }

@@ -17,6 +17,7 @@ const HEADLINE_OF_SENDER: readonly EventKind[] = [
   'killAgain',
   'revive',
   'reregister',
+  'frameworkError',
 ]
 
 /** Undefined unless only some of the row's messages are lost. A message that travels in several hops counts once. */
@@ -39,6 +40,6 @@ export function captionWithLoss(context: RowContext, caption: Caption, loss: Ove
     ? caption.headline
     : phrases.t(loss ? 'head.partlyLost' : 'head.lost')
   // A status update's sentences say how its task ended, or that it is repeated. Others describe the effect of arriving.
-  const stillHolds = loss || isKind(kind, 'status', 'resend', 'killAgain')
+  const stillHolds = loss || isKind(kind, 'status', 'resend', 'killAgain', 'frameworkError')
   return { headline, sentences: [sentence, ...(stillHolds ? caption.sentences : [])] }
 }

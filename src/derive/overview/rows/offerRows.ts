@@ -17,6 +17,7 @@ import { readSeriesAt } from '../../trace/seriesIndex.ts'
 import { allocatorRefusals } from '../../why/refusals.ts'
 import type { OptionalTexts } from '../phrases.ts'
 import type { OfferRound, OfferSummary } from '../scan/offers.ts'
+import { rescindRow } from './clusterRows.ts'
 import { declineRow } from './declines.ts'
 import { type RowContext, type RowDescribers, type RowTexts, rowTexts } from './rowTexts.ts'
 import { activeOrderEntries, explainOrder, grantIndexesOf, orderForGrant, orderForRound } from './shares.ts'
@@ -149,9 +150,8 @@ function heldOfferRow({ phrases, firstEvent, scan }: RowContext): RowTexts {
   return rowTexts(phrases, 'kept', { scheduler: phrases.framework(framework), at })
 }
 
-/** The master rescinds offers that a scheduler has not answered in time, with one message for each. */
-function offerTimeoutRow({ phrases, plan }: RowContext): RowTexts {
-  const count = plan.events.reduce((sum, { messages }) => sum + messages.length, 0)
-  const frameworks = plan.events.map(({ round }) => (round as OfferRound).framework)
-  return rowTexts(phrases, 'rescind', { who: phrases.namesOrCount(frameworks, 'frameworks'), count })
+/** The master rescinds offers of the chapter that a scheduler has not answered. */
+function offerTimeoutRow(context: RowContext): RowTexts {
+  const frameworks = context.plan.events.map(({ round }) => (round as OfferRound).framework)
+  return rescindRow(context, { who: context.phrases.namesOrCount(frameworks, 'frameworks') })
 }

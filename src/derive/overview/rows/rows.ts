@@ -122,7 +122,7 @@ function ownerOfRow({
     return { framework: task.framework, app: isOneApp ? task.app : null }
   }
   // In a chapter about an app or job (`workload`), offers have no owner, because they go to the whole framework.
-  const isAboutOffer = isKind(kind, 'offer', 'decline', 'offerWait', 'offerTimeout')
+  const isAboutOffer = isKind(kind, 'offer', 'decline', 'offerWait', 'offerTimeout', 'rescind')
   if (workload) return isAboutOffer ? null : ownerOfWorkload(workload)
   // In other chapters, an offer belongs to its framework if several frameworks compete for it.
   return round?.allocation.isContested ? { framework: round.framework, app: null } : null

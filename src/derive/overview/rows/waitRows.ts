@@ -68,5 +68,5 @@ export function endedWaitRow({ phrases, scan, firstEvent, chapter }: RowContext)
   // The cause is gone at the end of the wait, so we diagnose its midpoint.
   const midpointOrdinal = Math.min(offerOrdinal, scan.firstOrdinalAtTime(offerMs - waitedMs / 2))
   const why = shortCauseText(phrases, diagnoseAt(scan, workload, midpointOrdinal), workload)
-  return rowTexts(phrases, 'waited', { name, time, why }, /* sentences */ [])
+  return rowTexts(phrases, 'waited', { name, time, why })
 }

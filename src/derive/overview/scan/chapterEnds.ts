@@ -18,11 +18,12 @@ import { servingConditionSince } from '../../trace/seriesIndex.ts'
 import { appSnapshotsOf, countsAt, taskStepAt, unplacedCountAt } from '../facts.ts'
 import { explainAt } from '../waits.ts'
 import { beginNextChapter, minStableRunMs } from './chapters.ts'
+import { isKind } from './eventKinds.ts'
 import { waitsInSchedulerView } from './schedulerView.ts'
 import { beginChapterAtIncident } from './incidentStart.ts'
 import { outcomeOf } from './outcome.ts'
 import type { Scan } from './scan.ts'
-import type { ProgressCheck, Moment, WorkloadChapter, WorkloadLog } from './types.ts'
+import type { ChapterEvent, ProgressCheck, Moment, WorkloadChapter, WorkloadLog } from './types.ts'
 
 /** Ends the chapter if, at `check.moment`, all instances run, the app has stopped, or the job has ended. */
 export function endIfOutcomeReached(check: ProgressCheck, chapter: WorkloadChapter): void {
@@ -90,7 +91,7 @@ function addRecoverySequel(check: ProgressCheck, chapter: WorkloadChapter): void
   const { scan, scanOrdinal } = check
   const lastFailure = chapter.failures.at(-1)
   const recoveredAt = lastFailure ? momentOfRecovery(check, chapter.workload, lastFailure.ordinal) : check.moment
-  const launchOrdinal = lastFailure ? lastLaunchSince(chapter, lastFailure.ordinal + 1) : null
+  const launchOrdinal = lastFailure ? lastLaunchSince(scan, chapter, lastFailure.ordinal + 1) : null
   const firstOrdinal = Math.min(launchOrdinal ?? Infinity, recoveredAt.ordinal)
   const sequel = beginNextChapter(scan, chapter.workload, scanOrdinal, { origin: 'sequel', firstOrdinal })
   if (launchOrdinal === null) sequel.addEvent({ ordinal: scanOrdinal, kind: 'runsAgain' })
@@ -106,12 +107,19 @@ function momentOfRecovery({ scan, moment }: ProgressCheck, workload: WorkloadLog
   return waitsInSchedulerView(scan, workload, allServingAt) ? moment : allServingAt
 }
 
-/** Where the chapter's newest launch began: at its offer, or else its ACCEPT. Null if both are before `minOrdinal`. */
-function lastLaunchSince({ events }: WorkloadChapter, minOrdinal: number): number | null {
+/**
+ * Where the chapter's newest launch began: at the revive or rescind that led to its offer, at that offer, or else at its
+ * ACCEPT. Null if all are before `minOrdinal`.
+ */
+function lastLaunchSince(scan: Scan, { events }: WorkloadChapter, minOrdinal: number): number | null {
   const accept = events.findLast(({ kind }) => kind === 'accept')
   if (!accept || accept.ordinal < minOrdinal) return null
   const offerOrdinal = accept.round?.sentOrdinal // A round is the offers message that the ACCEPT answers.
-  return offerOrdinal !== undefined && offerOrdinal >= minOrdinal ? offerOrdinal : accept.ordinal
+  if (offerOrdinal === undefined || offerOrdinal < minOrdinal) return accept.ordinal
+  const allocationMs = scan.timeOf(offerOrdinal) - scan.scenario.master.allocationIntervalMs
+  const leadsToOffer = ({ kind, ordinal }: ChapterEvent): boolean =>
+    isKind(kind, 'revive', 'rescind') && ordinal >= minOrdinal && scan.timeOf(ordinal) >= allocationMs
+  return Math.min(offerOrdinal, events.find(leadsToOffer)?.ordinal ?? Infinity)
 }
 
 /**
@@ -125,7 +133,7 @@ export function beginSequelIfWaitEnded(scan: Scan, workload: WorkloadLog, scanOr
   const followsAction = (lastAction?.firstOrdinal ?? -1) > chapter.recordedWait.diagnosedAt.ordinal
   if (unplacedCountAt(scan, workload, scanOrdinal) > 0 && !(followsAction && workload.isAppOrBcsProcess)) return
   // The sequel begins with this launch, but not before the record at which the chapter first reports the wait.
-  const firstOrdinal = lastLaunchSince(chapter, chapter.recordedWait.visibleFromOrdinal) ?? scanOrdinal
+  const firstOrdinal = lastLaunchSince(scan, chapter, chapter.recordedWait.visibleFromOrdinal) ?? scanOrdinal
   beginNextChapter(scan, workload, scanOrdinal, { origin: 'sequel', firstOrdinal })
 }
 

@@ -86,6 +86,14 @@ function scanSuppress(scan: Scan, ordinal: number): void {
   addFromScheduler(scan, ordinal, 'suppress', chapter)
 }
 
+/** The user's revive may end the wait of the framework's apps and jobs, so their chapters show it too. */
+function showReviveToWaiting(scan: Scan, ordinal: number): void {
+  const subject = scan.sendingFramework(ordinal)
+  for (const { currentChapter: chapter } of scan.workloads.needingOffers(subject))
+    if (chapter && !chapter.hasEnded)
+      chapter.addEvent({ ordinal, kind: 'revive', subject, messages: [ordinal], isSkippedByNext: true })
+}
+
 function scanInverseOffer(scan: Scan, ordinal: number): void {
   const chapter = scan.chapters.findLast(({ action }) => action?.do === 'scheduleMaintenance')
   addToScheduler(scan, ordinal, 'inverseOffer', chapter ?? null)
@@ -141,7 +149,9 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   REVIVE(scan, ordinal) {
     // Even a routine revive is noted, because the text about a wait for an offer may refer to it.
     pushTo(scan.reviveOrdinals, scan.sendingFramework(ordinal), ordinal)
-    addFromScheduler(scan, ordinal, 'revive', userCallChapter(scan, ordinal, 'revive'))
+    const chapter = userCallChapter(scan, ordinal, 'revive')
+    addFromScheduler(scan, ordinal, 'revive', chapter)
+    if (chapter) showReviveToWaiting(scan, ordinal)
   },
   REQUEST(scan, ordinal) {
     const chapter = userCallChapter(scan, ordinal) ?? chapterOfOngoingStartup(scan, ordinal)

@@ -18,9 +18,9 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import { unplacedCountAt } from '../facts.ts'
 import { resolveCurrentChapter, msSinceLastEvent } from './chapters.ts'
 import { chapterOfSameInstant, isClusterStarting, roleChangeChapterBehind } from './cluster.ts'
-import { Contests, contenderCount, addRoundToChapter, USER_ATTENTION_MS } from './contests.ts'
+import { Contests, contenderCount, addRoundToChapter, hasLargeRounds, USER_ATTENTION_MS } from './contests.ts'
 import { scanLaunches, scanReservation } from './launches.ts'
-import { type Allocation, type AnswerKind, OfferRound } from './offers.ts'
+import { type Allocation, type AnswerKind, isOfferTimeout, OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
 import type { ChapterLog, WorkloadLog } from './types.ts'
 
@@ -121,7 +121,7 @@ export class OfferScan {
     if (chapter) {
       scan.rescindsShownWithCause.add(ordinal) // The round's chapters show it too; Next skips it there.
       chapter.addEvent({ ordinal, kind: 'rescind', messages: [ordinal], subject: framework })
-    }
+    } else if (isOfferTimeout(scan, ordinal) && !hasLargeRounds(scan)) showToStarvedApps(scan, ordinal, framework)
     const { offerId } = scan.trace.body(ordinal) as MessageBodies['RESCIND']
     recordAnswer(this.findRoundWithOffer(framework, offerId), 'rescinds', ordinal)
   }
@@ -144,6 +144,15 @@ export class OfferScan {
     }
     const { offerIds } = scan.trace.body(ordinal) as MessageBodies['ACCEPT' | 'DECLINE']
     return this.findRoundWithOffer(framework, offerIds[0])
+  }
+}
+
+/** An app that has had no offer yet shows the timeout of another framework's offer, because that may end its wait. */
+function showToStarvedApps(scan: Scan, ordinal: number, holder: string): void {
+  const others = [...scan.frameworks.keys()].filter((framework) => framework !== holder)
+  for (const { currentChapter: chapter } of others.flatMap((framework) => scan.workloads.needingOffers(framework))) {
+    if (!chapter?.isAwaitedByUser || chapter.hasEnded || chapter.events.some(({ kind }) => kind === 'offer')) continue
+    chapter.addEvent({ ordinal, kind: 'rescind', messages: [ordinal], subject: holder, isSkippedByNext: true })
   }
 }
 

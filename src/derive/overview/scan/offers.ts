@@ -97,6 +97,11 @@ export class OfferRound {
   }
 }
 
+/** Whether the master sends this rescind because its offer timeout has expired. */
+export function isOfferTimeout({ trace, causes }: Scan, rescindOrdinal: number): boolean {
+  return trace.nameAt(causes.causeOf(rescindOrdinal)).startsWith('offerTimeout')
+}
+
 export function isLargeEnough({ resources }: OfferSummary, demand: Demand): boolean {
   return insufficientScalars(demand, resourcesOf(resources)).length === 0
 }
