@@ -232,7 +232,10 @@ describe('additions', () => {
   })
 
   it('number the next agent, and give each framework a role of its own', () => {
-    expect(nextAgent({ scenario: scenarioOf(CLUSTER), at: 0 })).toEqual({ id: 'agent-4', resources: CLUSTER.agents[0].resources })
+    expect(nextAgent({ scenario: scenarioOf(CLUSTER), at: 0 })).toEqual({
+      id: 'agent-4',
+      resources: CLUSTER.agents[0].resources,
+    })
     const added = [...ADDED_KINDS, 'batch'].reduce(
       (document, kind) => withFramework(document, scenarioOf(document), kind, 5000),
       CLUSTER,

@@ -211,7 +211,8 @@ export default {
   'advice.notExecutable': '退出码 126 表示找到了命令但无法执行。请检查它的权限。',
   'advice.sigkill':
     '进程被 SIGKILL 终止（退出码 137 即 128 + 9）。常见原因是达到内存上限后被内核终止，但这一行没有说明是谁终止的。',
-  'advice.shellKill': '进程收到 SIGKILL 时，shell 会输出“Killed”。原因很可能是达到了内存上限，但这一行没有说明是谁发出的信号。',
+  'advice.shellKill':
+    '进程收到 SIGKILL 时，shell 会输出“Killed”。原因很可能是达到了内存上限，但这一行没有说明是谁发出的信号。',
   'advice.sigterm': '进程收到了 SIGTERM（退出码 143 即 128 + 15）。这些日志没有说明是谁发送的。',
   'advice.crash': '进程崩溃了。',
   'advice.memoryLimit': '进程超过了容器的内存上限。请调高应用的 mem，或减少进程的内存用量。',

@@ -100,7 +100,10 @@ describe('the OOM killer’s last line', () => {
   )
 
   it('does not replace the line that names the limit', () => {
-    const log = [kernel('Memory cgroup out of memory: Kill process 7 (node)'), kernel('Killed process 7 (node) total-vm:9kB')]
+    const log = [
+      kernel('Memory cgroup out of memory: Kill process 7 (node)'),
+      kernel('Killed process 7 (node) total-vm:9kB'),
+    ]
     expect(captionOf([...log, failed])).toMatch(/line 1: “Memory cgroup.*container’s memory limit/)
   })
 })

@@ -76,7 +76,8 @@ export class CauseReader {
     const { match, entry } = causeEntry
     const { cause, endsReport } = match.pattern
     if (endsReport && this.shared.findings.unattributed.hasFailureBefore(cause, entry.toLine())) return
-    const detailsFollow = cause === 'constraint-unmet' || (cause === 'insufficient-resources' && quotesOffer(entry.text))
+    const detailsFollow =
+      cause === 'constraint-unmet' || (cause === 'insufficient-resources' && quotesOffer(entry.text))
     if (detailsFollow) this.pendingDecline = { decline: causeEntry, details: entry.text }
     else this.addFinding(causeEntry)
   }

@@ -127,7 +127,7 @@ function View(model: ViewModel): ReactNode {
             </Button>
           ) : null}
         </header>
-        <Rows key={planKey} trials={trials} chosen={chosen} hasChosen={entered !== undefined} subjects={subjects} onWatch={watch} />
+        <Rows key={planKey} {...{ trials, chosen, subjects }} hasChosen={entered !== undefined} onWatch={watch} />
         {isPhone ? <About plan={plan} /> : null}
       </div>
     </div>

@@ -12,8 +12,7 @@
 import { irreversibleCause, guessedCause, guessedCauseAfter, provenCause, type CausePattern } from './pattern.ts'
 
 /** A shell's report of SIGKILL: the word alone, after any log prefix, or bash's `line 3: PID Killed COMMAND`. */
-export const SHELL_KILL =
-  /Killed(?<=(?:^[\s>]*|\]: |\| |"log":"|: line \d+: +\d+ )Killed)(?!\w)(?!(?<!\d Killed) +\S)/
+export const SHELL_KILL = /Killed(?<=(?:^[\s>]*|\]: |\| |"log":"|: line \d+: +\d+ )Killed)(?!\w)(?!(?<!\d Killed) +\S)/
 
 /** Each group names a cause and the program that logs it (null: unspecified). pattern.ts expands `<…>`. */
 export const RUNNING_PATTERNS: readonly CausePattern[] = [
