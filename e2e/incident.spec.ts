@@ -20,7 +20,7 @@ const topOf = (element: Locator): Promise<number> => element.evaluate((own: SVGG
 
 for (const [id, cause, outcome, bars] of [
   ['dead-host', /the host dies/, /launch \/web × 3 on agent-2/, /× 3, down 86\ss/],
-  ['short-partition', /2 pings to agent-1/, /kill \/web × 3/, /6 alive 69\ss/],
+  ['short-partition', /2 pings to agent-1/, /kill 3 of 6 instances of \/web/, /6 alive 69\ss/],
   ['rolling-upgrade', /run version 2/, /20\ss until the health check passes/, /3 of 4 serving 84\ss/],
   ['weights', /equal share ÷ weight: 0%/, /the split/, /builds × 8 and reports × 4/],
   ['declined-offers', /filter of 30\ss/, /launch report/, /waiting 18\ss/],

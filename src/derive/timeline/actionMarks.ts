@@ -62,7 +62,7 @@ function taskEventText({ history, words }: SeenRun, { action, ordinal }: UserAct
   const app = history.tasksWithId(id, ordinal).at(-1)?.app ?? history.workload(canonicalPath(id))?.id
   const task = app ? phrases.t('anInstanceOf', { name: app }) : phrases.t('task', { id, count: 1 })
   const variant = action.do === 'setHealth' && action.healthy ? '.yes' : ''
-  return phrases.capitalize(phrases.tUnchecked(`do.${action.do}${variant}`, { task }))
+  return phrases.capitalize(phrases.tOrEmpty(`do.${action.do}${variant}`, { task }))
 }
 
 /** The text of an update or rollback, with the version which it made; null for other actions. */

@@ -3,6 +3,7 @@
  * no acknowledgement came, or it hears of a master or a scheduler, and at once repeats all unacknowledged updates.
  * Source: task_status_update_manager.cpp, timeout and resume.
  */
+import { textsIn } from '#model/trace/messageParts.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterEvent } from '../scan/types.ts'
@@ -43,11 +44,12 @@ function hasCrossedAcknowledgement(scan: Scan, { ordinal, task, update }: Chapte
   const sent = original?.messages.find(isToMaster)
   if (sent === undefined || sent >= ordinal || scan.timeOf(ordinal) - scan.timeOf(sent) > CROSSING_MS) return false
   if (!scan.reachesScheduler(original?.messages ?? [], cursor)) return false
-  const uuid = trace.bodyString(sent, 'uuid')
+  const uuidOf = (message: number) => textsIn(trace, message, 'uuid')[0]
+  const uuid = uuidOf(sent)
   const untilMs = scan.timeOf(sent) + CROSSING_MS
   for (let i = sent; i <= cursor && scan.timeOf(i) <= untilMs; i += 1) {
     const isItsAcknowledgement =
-      trace.typeOf(i) === 'sent' && ACKNOWLEDGEMENT.test(trace.nameAt(i)) && trace.bodyString(i, 'uuid') === uuid
+      trace.typeOf(i) === 'sent' && ACKNOWLEDGEMENT.test(trace.nameAt(i)) && uuidOf(i) === uuid
     if (!isItsAcknowledgement) continue
     if (scan.deliveryAt(i, cursor) !== 'arrived') return false
     if (scan.receiverOf(i) === task?.agent) return true
