@@ -27,6 +27,15 @@ it.each([
   expect(await read(post)).toMatchObject([{ found: { apps: [APP] }, post: { line, log: null } }])
 })
 
+it.each([
+  ['before', (body) => `Our release:\n\n    curl -X PUT localhost:8080/v2/apps/shop -d '${body}'\n\nWhy?`],
+  ['after', (body) => `curl -X PUT -d '${body}' http://example.com/v2/apps//shop?force=true`],
+])('takes the id of a PUT from the URL %s its body', async (_, postWith) => {
+  const container = { docker: { image: 'example/shop:2' } }
+  const files = await read(postWith(JSON.stringify({ container })))
+  expect(files).toMatchObject([{ found: { apps: [{ id: '/shop', container }] } }])
+})
+
 it('keeps the log of a post, before or after its app, and takes no app from it', async () => {
   for (const post of [`${LOG}\n${JSON_TEXT}`, `${JSON_TEXT}\n${LOG}`])
     expect(await read(post)).toMatchObject([{ found: { apps: [APP] }, post: { log: post } }])

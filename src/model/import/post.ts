@@ -91,14 +91,33 @@ function* jsonSpansIn(block: string): Iterable<{ start: number; end: number }> {
 /** Captures `/web` from `"id": "/web"` or `id: /web`. */
 const ID = /(?:"id"\s*|^[ -]*id):\s*["']?([^\s"',]+)/m
 
+const MAX_REQUEST_LENGTH = 500
+
+/** A PUT takes the app's id from its path, which curl accepts before or after the body. Source: AppsResource.scala. */
+function idInRequest(segments: readonly Segment[], index: number): string | undefined {
+  const before = segments
+    .slice(Math.max(0, index - 2), index)
+    .flatMap(({ kind, text }) => (kind === 'other' ? text : []))
+  const after = segments[index + 1]?.text.slice(0, MAX_REQUEST_LENGTH).split(/(?<!\\)\n/)[0] ?? ''
+  const request = `${before.join('').slice(-MAX_REQUEST_LENGTH)} ${after}`
+  const paths = [...request.matchAll(/\/v2\/apps\/+([a-z0-9][a-z0-9./-]*[a-z0-9]|[a-z0-9])/g)]
+  const path = /PUT|PATCH/.test(request) ? paths.at(-1)?.[1] : undefined
+  return path && `/${path}`
+}
+
 function documentsIn(segments: readonly Segment[]): readonly PostedDocument[] {
   const documents: PostedDocument[] = []
+  // Beside a document with an id, a body without one is only an update of that (fragments.ts).
+  const hasIds = segments.some(({ kind, text }) => kind !== 'other' && ID.test(text))
   let line = 1
-  for (const segment of segments) {
+  for (const [k, segment] of segments.entries()) {
     const text = segment.text.replace(/^\n+/, '')
     line += segment.text.length - text.length // Each removed character was a line break.
-    if (segment.kind !== 'other')
-      documents.push({ text, line, id: ID.exec(text)?.[1] ?? '', isYaml: segment.kind === 'yaml' })
+    if (segment.kind !== 'other') {
+      const pathId = hasIds || segment.kind === 'yaml' ? undefined : idInRequest(segments, k)
+      const whole = pathId ? text.replace(/^\{/, `{"id": "${pathId}", `) : text
+      documents.push({ text: whole, line, id: ID.exec(whole)?.[1] ?? '', isYaml: segment.kind === 'yaml' })
+    }
     line += text.split('\n').length - 1
   }
   return documents

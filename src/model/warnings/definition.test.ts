@@ -62,6 +62,17 @@ it.each([
   [[submit(zero('mesos_tcp'))], /0 kills the task/],
   [[submit({ dependencies: ['/b'] })], /ignores this dependency$/],
   [[submit({ id: '/storage/db' }), submit({ dependencies: ['db'] })], /did you mean "\/storage\/db"/],
+  [
+    [
+      group({
+        groups: [
+          { id: 'page-cache', apps: [app({ id: 'main' })] },
+          { id: 'storefront', dependencies: ['page-cache'], apps: [app({ id: 'cache' })] },
+        ],
+      }),
+    ],
+    /did you mean "\/shop\/page-cache"/,
+  ],
   [[submit(), update(zero('MESOS_HTTP'))], /0 kills the task/],
   [[pod({ healthCheck: { exec: { command: { shell: 'x' } }, maxConsecutiveFailures: 0 } })], /0 kills the task/],
 ])('warns once: %#', (actions, text) => expect(warningsOf(...actions)).toEqual([expect.stringMatching(text)]))

@@ -147,13 +147,23 @@ export function knownIds(members: readonly { id: string; kind?: LocatedDefinitio
 /** Among more ids than this, the search for a similar one would take too long. */
 const MAX_IDS_TO_SEARCH = 2000
 
-/** An id with a similar spelling, else one with the same name in another group: `/shop/db` for `/db`. */
+const nameOf = (id: string): string => id.slice(id.lastIndexOf('/') + 1)
+
+/** The nearest id with the same name (`/shop/db` for `/db`), or else one whose name has a similar spelling. */
 function similarId(id: string, dependent: LocatedDefinition, { apps, groups }: KnownIds): string | null {
   if (apps.size > MAX_IDS_TO_SEARCH) return null
-  // A dependency on itself or on one of its own groups would be a cycle.
-  const others = [...apps, ...groups].filter((other) => other !== '/' && !`${dependent.id}/`.startsWith(`${other}/`))
-  const name = id.slice(id.lastIndexOf('/'))
-  return closestName(id, others) ?? others.find((other) => other.endsWith(name)) ?? null
+  const contains = (outer: string, inner: string): boolean => `${inner}/`.startsWith(`${outer}/`)
+  // A dependency on itself, on one of its own groups or on a member would be a cycle.
+  const others = [...(dependent.kind === 'app' ? apps : []), ...groups].filter(
+    (other) => other !== '/' && !contains(other, dependent.id) && !contains(dependent.id, other),
+  )
+  const sharedGroups = (other: string): number => groupsAbove(id).filter((group) => contains(group, other)).length
+  const name = others.some((other) => nameOf(other) === nameOf(id))
+    ? nameOf(id)
+    : closestName(nameOf(id), others.map(nameOf))
+  const named = others.filter((other) => nameOf(other) === name)
+  const nearest = named.toSorted((a, b) => sharedGroups(b) - sharedGroups(a))[0]
+  return nearest ?? null
 }
 
 /** An app can depend on apps and groups, a group only on groups. Source: RootGroup.scala, applicationDependencies. */
