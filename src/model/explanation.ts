@@ -121,11 +121,13 @@ export interface Findings {
   readonly closest: Closest | null
   /** Failures of a batch framework's tasks or of the app's current version, even while an instance runs; or null. */
   readonly failures: Failures | null
+  /** Set if Marathon has refused the app's last update, so that the earlier definition still holds. */
+  readonly refusedUpdate?: { readonly atMs: number; readonly message: string }
   /** Number of the subject's failed tasks in the dump that the scenario was made from; absent if none. */
   readonly failedInDump?: number
   /** Set if the app counts as running on the assumption that its command, which is not simulated, does not end. */
   readonly assumesRunning?: true
-  /** The checks of a running app that are assumed to pass, because the scenario does not say when they do. */
+  /** The checks of a running or starting app that are assumed to pass, because the scenario does not say when they do. */
   readonly assumedChecks?: readonly AssumedCheck[]
   /** Set if the agents are the default ones, which an app gets when it is imported without a cluster. */
   readonly assumedCluster?: AssumedCluster

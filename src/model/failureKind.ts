@@ -48,8 +48,8 @@ export function isLaunchFailure(kind: FailureKind): kind is 'pull' | 'fetch' | '
 }
 
 /**
- * Whether the master rejected a pod's launch. If the same definition was launched before, the cause is the executor of
- * that launch: the master still lists it under the same id, with other ports.
+ * Whether a pod's launch has met the executor of the launch before, which has the same id. The master rejects it if it
+ * still lists that executor, and the agent fails or drops it if that executor exits before the pod has started.
  */
-export const isRejectedPodLaunch = ({ reason }: Pick<EndStatus, 'reason'>): boolean =>
-  reason === 'REASON_TASK_GROUP_INVALID'
+export const isSpoiledRelaunch = ({ reason }: Pick<EndStatus, 'reason'>, isUnstartedPod: boolean): boolean =>
+  reason === 'REASON_TASK_GROUP_INVALID' || (isUnstartedPod && reason === 'REASON_EXECUTOR_TERMINATED')

@@ -2,7 +2,7 @@
  * The result of the search for fixes: changes to a scenario with which a waiting app or framework (the subject) gets
  * more instances. Each change is tried by simulating it. The keys are public: `mesoscope explain` prints them.
  */
-import type { Loop, Next } from './next.ts'
+import type { Loop, Next, PassedCheck } from './next.ts'
 import type { PatchOperation } from './patch.ts'
 
 /** Names and amounts that are inserted into the label of a change. */
@@ -64,7 +64,8 @@ export const FIX_KINDS = [
   'healAndRestartAgent',
   'dropOfferConstraints',
   'smallerOffers', // Lower `min_allocatable_resources`.
-  'leaveOut', // Remove a key for which Marathon rejects the app.
+  'correctValue', // Correct a value for which Marathon rejects the app, or add a missing one.
+  'leaveOut', // Remove such a value, if no correction is known.
   'submitAgain',
   'recreate', // Delete an app whose update is stuck, and submit it again.
   'restartAndSubmit',
@@ -131,11 +132,16 @@ export type Safeguard =
   | 'guarantee'
   | 'volumes' // The data in persistent volumes.
 
+/** A setting that a fix removes, other than a safeguard. `placement`: a rule that limits the app to some agents. */
+export type RemovedSetting = 'placement' | 'fixedPort' | 'other'
+
 /** What a fix costs, in a run without the scenario's later actions. */
 export interface Price {
   /** For how long no instance of the app serves because of the fix; 0 if it stays in service. */
   readonly outageMs: number
   readonly safeguards: readonly Safeguard[]
+  /** Absent if there are none. */
+  readonly removes?: readonly RemovedSetting[]
   /** Number of wanted instances that do not come in spite of the fix. */
   readonly missing: number
 }
@@ -145,6 +151,7 @@ export interface Observation {
   readonly atMs: number
   readonly running: number
   readonly wanted: number
+  readonly check?: PassedCheck
   /** Set if the question was about a framework, and the counts are those of this one of its apps. */
   readonly app?: string
 }
@@ -179,6 +186,10 @@ export interface Remedies {
    * if the search ran out of its budget of simulated events first.
    */
   readonly next?: Next | null
+  /** When the upgrade that is under way finishes if nobody acts; absent if no end was found. */
+  readonly upgradeEndsAtMs?: number
+  /** Outside an upgrade: when the whole wait ends for good if nobody acts; absent if no end was found. */
+  readonly recoversAtMs?: number
   /** Set if `next` is null because the app stays in this loop for the whole hour. */
   readonly endlessLoop?: Loop
   /** Set for a batch queue that moves, because its tasks start as others end: how many of them run at once. */

@@ -34,6 +34,9 @@ export interface Loop {
   readonly failures: number
 }
 
+/** The last check that an app's instances must pass before they count as `running`. They have started earlier. */
+export type PassedCheck = 'health' | 'readiness'
+
 /** Instances that come up within this time after the first are one event. */
 export const SAME_EVENT_MS = 1000
 
@@ -56,7 +59,7 @@ export interface Next {
    * starts another instance, perhaps after it has lost one. `cause`: only the cause of the wait changes.
    */
   readonly outcome: 'ends' | 'more' | 'retries' | 'cause'
-  /** With `more`: set if the remaining instances wait for an obstacle other than the present cause. */
+  /** With `more`: set if the remaining instances wait for a lasting obstacle other than the present cause. */
   readonly hasNewCause?: true
   /** With `ends`: set if a batch framework stops waiting because it has lost this many tasks. It never retries one. */
   readonly lostTasks?: number
@@ -66,5 +69,6 @@ export interface Next {
   readonly scheduler: string | null // Id of the framework that runs the app.
   readonly running: number
   readonly wanted: number
+  readonly check?: PassedCheck
   readonly facts: WhyFacts
 }

@@ -50,6 +50,8 @@ interface VariantsByCause {
     | 'domain' // The master ignores the agent because of its fault domain.
     | 'soon' // The agent's maintenance is about to begin.
   UnfulfilledConstraint: 'volume' // The instance's reservation is on an agent that violates the constraint.
+  OtherRole: 'systemPort' // DC/OS itself uses the `port`.
+  UnfulfilledRole: 'systemPort'
   QuotaLimit: 'large' // A single instance needs more than the whole limit.
   InsufficientPorts: 'taken' // A required port is in use.
   Pulling: 'aborts' // The executor registration timeout will end the download.
@@ -105,7 +107,7 @@ type GeneralFacts = {
   count?: number
   /** The agents of `tasks`, if there are several. */
   agents?: readonly string[]
-  /** For `Unreachable` and `KillUnanswered`: the agent of each further instance that is awaited, in another variant. */
+  /** For `Unreachable`, `KillUnanswered` and checks: the agent of each further instance that is awaited, in another variant. */
   alsoOn?: readonly string[]
   /** For `NotDeployed`: the agent of each instance that is still running. */
   stillOn?: readonly string[]
@@ -185,6 +187,8 @@ type FitFacts = {
   unaccepted?: string
   /** For `UnfulfilledRole` and `OtherRole`: the fixed host ports that exist only in a role that the app cannot use. */
   port?: string
+  /** The other app, or the batch framework, whose task on `agent` has a fixed port that is needed. */
+  portHolder?: string
   /** An agent that has room, but violates the constraints `excludedBy`. */
   excluded?: string
   excludedBy?: string

@@ -4,7 +4,7 @@
  *
  * 1. Predict what happens next if nobody acts (`searchNext`).
  * 2. List the candidates, which are patches of the scenario, such as "add an agent" (`planSearch`).
- * 3. Stop if the wait is about to end by itself.
+ * 3. Stop if the wait is about to end by itself, or is that of a healthy upgrade.
  * 4. Simulate each candidate in a test run, and keep those that lead to a launch (`tryCandidates`). A `Trial` watches
  *    one test run for that launch. The result, `Remedies`, has the fixes and counts the candidates as `changesTried`.
  *
@@ -16,7 +16,6 @@
  */
 import { runToCompletion } from '#base/steps.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { Explanation, Why } from '#model/explanation.ts'
 import type { Remedies } from '#model/fixes.ts'
 import { SAME_EVENT_MS } from '#model/next.ts'
@@ -26,7 +25,8 @@ import { forkedTestRuns, runTo } from './forks.ts'
 import { MAX_TEST_RUN_MS } from './trialDurations.ts'
 import { hasActionsAfter, withoutActionsAfter } from './laterActions.ts'
 import { searchNext } from './next.ts'
-import { firstGainMs, gainSinceMs, observeRise } from './observe.ts'
+import { firstGainMs, gainSinceMs, observeRise, scaledDownTo } from './observe.ts'
+import { isHealthyUpgrade } from './outcome.ts'
 import { type Plan, planSearch } from './plan.ts'
 import type { RunAtQuestion, Replay } from './replay.ts'
 import { Trial } from './trial.ts'
@@ -61,8 +61,9 @@ export function* searchFixes(
   if (budget.fromMoment) paused ??= yield* runTo(moment.scenario, explanation, moment.at)
   const prediction = yield* searchNext(moment.scenario, explanation, budget, paused ?? runAtQuestion?.replay)
   const baseResult = { ...prediction, ...NO_REMEDIES }
-  const plan = planSearch(document, moment, explanation, budget, prediction.tasksAtOnce)
-  if (!plan) return baseResult // There is nothing to fix.
+  const planned = planSearch(document, moment, explanation, budget, prediction.tasksAtOnce)
+  if (!planned) return baseResult // There is nothing to fix.
+  const plan = isHealthyUpgrade(explanation, prediction) ? { ...planned, candidates: [], skipped: 0 } : planned
   const runs = yield* testRunsFor(plan, { runAtQuestion, paused })
   if (!runs) return baseResult // The scenario is invalid.
   const eventLimit = runs.meter.events + MAX_EVENTS
@@ -118,12 +119,11 @@ function* outlookWithoutFix(plan: Plan, unchanged: Trial): Generator<void, Parti
   const foundMs = isMovingQueue ? firstGainMs(plan, replay, goal.questionMs, moment.at) : unchanged.launchesAtMs
   if (foundMs === null) return {}
   const launchesAtMs = unchanged.hasOutlastedFailure ? gainSinceMs(plan, replay, goal.questionMs, foundMs) : foundMs
-  const then = 'app' in goal.subject ? pendingWorkloadOf(replay.momentAt(launchesAtMs), goal.subject) : null
-  const isScaledDown = then && then.wanted < goal.workload.wanted && then.serving <= goal.workload.serving
+  const wanted = scaledDownTo(goal, replay, launchesAtMs)
   const followsActions = problem.moment.scenario.actions.some(
     ({ atMs }) => atMs > goal.questionMs && atMs <= launchesAtMs,
   )
-  if (isScaledDown) return { scaledDown: { wanted: then.wanted, waitEndsAtMs: launchesAtMs } }
+  if (wanted !== null) return { scaledDown: { wanted, waitEndsAtMs: launchesAtMs } }
   if (!budget.fromMoment) yield* unchanged.runUntil(launchesAtMs + SAME_EVENT_MS)
   const observedAnyway = observeRise(plan, replay, launchesAtMs, launchesAtMs + SAME_EVENT_MS)
   return {

@@ -6,7 +6,7 @@
  * A run with a `Focus` is faster, because it records little else than one app. The generators yield between slices of
  * the simulation, so that the caller stays responsive.
  */
-import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
+import { explain } from '#derive/why/explain.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -41,12 +41,16 @@ export function* explainInLargeCluster<S extends Subject>(
   atMs: number,
 ): Generator<void, ExplainedRun<S>> {
   let replay = yield* runTo(scenario, subject, atMs)
-  // Marathon may have rejected the app. To quote its response, we must run again and record the bodies of messages.
-  const isSubjectMissing = pendingWorkloadOf(replay.momentAt(atMs), subject) === null
-  if (isSubjectMissing) replay = yield* runTo(scenario, subject, atMs, { bodies: true })
   // The replay has an endless copy of the scenario, but the caller expects the original.
-  const moment = { ...replay.momentAt(atMs), scenario }
-  return { replay, moment, explanation: explain(moment, subject) }
+  const explained = () => {
+    const moment = { ...replay.momentAt(atMs), scenario }
+    return { replay, moment, explanation: explain(moment, subject) }
+  }
+  const first = explained()
+  if (first.explanation.why !== 'NotDeployed' && !first.explanation.refusedUpdate) return first
+  // Marathon may have rejected the app or its update. To quote its response, we must run again and record the bodies.
+  replay = yield* runTo(scenario, subject, atMs, { bodies: true })
+  return explained()
 }
 
 /** Null if the document is invalid. To parse its actions quickly, we drop the apps and the agents' details. */

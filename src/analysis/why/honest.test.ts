@@ -79,7 +79,9 @@ describe('a change that harms another app', () => {
       ['anyPort', '/db'],
       ['offerPort', '/db'],
     ])
-    expect(text).toContain('if done now, 1 of 1 is running at 15.1 s; /db gets fewer instances')
+    expect(text).toContain(
+      'if done now, 1 of 1 is running at 15.1 s; clients can then no longer rely on a fixed port; /db gets fewer instances',
+    )
   })
 
   it('is not one that lets the upgrade of another app finish', () => {
@@ -106,7 +108,9 @@ describe('a change that harms a batch framework', () => {
       ['anyPort', [], ['queue']],
       ['offerPort', [], ['queue']],
     ])
-    expect(text).toContain('if done now, 1 of 1 is running at 15.1 s; queue runs fewer tasks')
+    expect(text).toContain(
+      'if done now, 1 of 1 is running at 15.1 s; clients can then no longer rely on a fixed port; queue runs fewer tasks',
+    )
   })
 
   it('is not one after which its tasks have finished sooner', () => {

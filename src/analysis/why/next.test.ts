@@ -47,7 +47,7 @@ describe('what happens next', () => {
     expect([since, facts.how]).toEqual([20_000, 'overdue'])
     expect(next).toMatchObject({ why: null, event: 'reconciliation', eventAtMs: 615_000 })
     expect(text).toContain(
-      'If you do nothing, Marathon reacts at its next reconciliation, and 2 of 2 are running at 616',
+      'If you do nothing, Marathon reacts at its next reconciliation, and /web has 2 of 2 running at 616',
     )
   })
 

@@ -11,6 +11,7 @@ import { LASTING_MS } from '#derive/history/thresholds.ts'
 import { tasksAtOnceInMovingQueue } from './batchQueue.ts'
 import type { Budget } from './budget.ts'
 import { loopAt, withLoop } from './loop.ts'
+import { type Limits, withOutcome } from './outcome.ts'
 import { Replay } from './replay.ts'
 import { WaitObserver } from './waitObserver.ts'
 
@@ -19,7 +20,7 @@ export const NEXT_HORIZON_MS = 3_600_000
 const MAX_SLICE_MS = 256_000
 
 /** `tasksAtOnce` is set for a batch queue that moves. */
-type Forecast = Pick<Remedies, 'next' | 'endlessLoop' | 'tasksAtOnce'>
+type Forecast = Pick<Remedies, 'next' | 'upgradeEndsAtMs' | 'recoversAtMs' | 'endlessLoop' | 'tasksAtOnce'>
 
 /**
  * `next` is null if nothing waits or nothing changes within an hour, and absent if the budget ends first. A given
@@ -37,16 +38,21 @@ export function* searchNext(
   const unattended = { ...scenario, actions, untilMs: original.at + NEXT_HORIZON_MS + 2 * LASTING_MS }
   const replay = runAtQuestion?.fork(unattended, { focus: runAtQuestion.focus }) ?? Replay.start(unattended)
   yield* replay.advance(Math.floor(original.at))
-  const forecast = yield* watchWait(replay, original, budget)
+  const limits = { horizonMs: Math.floor(original.at) + NEXT_HORIZON_MS, eventLimit: replay.events + budget.nextEvents }
+  const forecast = yield* watchWait(replay, original, budget, limits)
   const tasksAtOnce = tasksAtOnceInMovingQueue(replay, original, forecast.next)
-  return { ...forecast, ...(tasksAtOnce !== null && { tasksAtOnce }) }
+  if (tasksAtOnce !== null) return { ...forecast, tasksAtOnce }
+  return forecast.next ? yield* withOutcome(replay, original, forecast.next, limits) : forecast
 }
 
-function* watchWait(replay: Replay, original: Explanation, budget: Budget): Generator<void, Forecast> {
+function* watchWait(
+  replay: Replay,
+  original: Explanation,
+  budget: Budget,
+  { horizonMs, eventLimit }: Limits,
+): Generator<void, Forecast> {
   const observer = new WaitObserver(replay, original)
   let examinedMs = Math.floor(original.at)
-  const horizonMs = examinedMs + NEXT_HORIZON_MS
-  const eventLimit = replay.events + budget.nextEvents
   const isBudgetSpent = (): boolean => replay.events > eventLimit
   // In a large cluster (`fromMoment`), a long slice would overshoot the event limit by far.
   const maxSliceMs = budget.fromMoment ? LASTING_MS : MAX_SLICE_MS

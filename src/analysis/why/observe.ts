@@ -1,6 +1,8 @@
 /** Reads what a forecast or a fix states from its test run: a time, and the count that holds from that very time. */
 import { partitionPoint } from '#base/search.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
+import { processesOf } from '#derive/why/behavior.ts'
+import type { PendingWorkload } from '#derive/why/pendingWorkload.ts'
 import type { Subject } from '#model/explanation.ts'
 import type { Observation } from '#model/fixes.ts'
 import { timesOfPossibleProgress, type Waiter } from './changeTimes.ts'
@@ -15,6 +17,19 @@ const MAX_GAP_MS = 5000
 export function countsAt(run: Replay, subject: Subject, atMs: number): Observation {
   const { serving = 0, wanted = 0 } = pendingWorkloadOf(run.momentAt(atMs), subject) ?? {}
   return { atMs, running: serving, wanted }
+}
+
+/** The check that a count of serving instances includes, so that a text does not call them merely "running". */
+export function checkOf(workload: PendingWorkload | null): Pick<Observation, 'check'> {
+  const processes = workload?.kind === 'marathon' && workload.appState ? processesOf(workload.appState) : []
+  if (processes.some(({ readinessChecks = [] }) => readinessChecks.length > 0)) return { check: 'readiness' }
+  return processes.some(({ healthChecks = [] }) => healthChecks.length > 0) ? { check: 'health' } : {}
+}
+
+/** The wanted count, if a wait has ended at a time only because the scenario has scaled the app down; else null. */
+export function scaledDownTo({ subject, workload }: Plan['goal'], run: Replay, atMs: number): number | null {
+  const then = 'app' in subject ? pendingWorkloadOf(run.momentAt(atMs), subject) : null
+  return then && then.wanted < workload.wanted && then.serving <= workload.serving ? then.wanted : null
 }
 
 /** The point at which the count first reaches its highest value of a period. */
@@ -43,7 +58,8 @@ export function observeRise(plan: Plan, run: Replay, fromMs: number, untilMs: nu
   const wait = waiterOf(plan)
   const peak = peakIn(run, wait, fromMs, untilMs)
   if (countsAt(run, wait, peak.atMs - 1).running >= peak.running) return null
-  return { ...peak, ...('app' in wait && !('app' in plan.problem.explanation) && { app: wait.app }) }
+  const check = checkOf(pendingWorkloadOf(run.momentAt(peak.atMs), wait))
+  return { ...peak, ...check, ...('app' in wait && !('app' in plan.problem.explanation) && { app: wait.app }) }
 }
 
 /** A queue's count dips whenever a task ends. Goes back over such gaps to when it first rose this high after `sinceMs`. */

@@ -20,7 +20,7 @@ describe('a host without power', () => {
     const scale = ask(30_000, 'scaleApp', { app: '/web', instances: 5 })
     const { facts, en } = answerAt(cluster([AGENT], [web({ instances: 2 }), powerOff, scale]), 60, WEB)
     expect([facts.count, facts.tasks?.length, facts.sentLater?.length, facts.fromMs]).toEqual([2, 2, 3, 20_000])
-    expect(en).toMatch(/When a lost power, 2 instances died\..* 3 more launches were sent there afterwards\./)
+    expect(en).toMatch(/When a lost power, 2 instances died\./)
   })
 
   it('stays the cause when an app with its volume there is updated', { tags: 'long' }, () => {

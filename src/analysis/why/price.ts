@@ -4,7 +4,7 @@ import { isPlannedOutage, periodsOf, serviceIn, summarize } from '#derive/histor
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { Why } from '#model/explanation.ts'
-import type { Fix, FixKind, FixLabel, Price, Safeguard } from '#model/fixes.ts'
+import type { Fix, FixKind, FixLabel, Price, RemovedSetting, Safeguard } from '#model/fixes.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { MAX_EVENTS_PER_RUN } from './budget.ts'
 import type { Plan } from './plan.ts'
@@ -26,9 +26,18 @@ function safeguardOf({ does, facts }: FixLabel): Safeguard | undefined {
   if (facts['loses'] === 'volumes') return 'volumes'
   if (does === 'dropConstraint' && /^\S+ (?:UNIQUE|GROUP_?BY|MAX_?PER)\b/i.test(String(facts['constraint'])))
     return 'spread'
-  if (does === 'leaveOut' && facts['key'] === 'healthChecks') return 'healthCheck'
-  if (does === 'leaveOut' && facts['key'] === 'readinessChecks') return 'readinessCheck'
+  const removedKey = does === 'leaveOut' ? String(facts['key']) : ''
+  if (/(?:^|\.)healthChecks?(?:\[\d+\])?$/.test(removedKey)) return 'healthCheck'
+  if (/^readinessChecks(?:\[\d+\])?$/.test(removedKey)) return 'readinessCheck'
   return SAFEGUARD_BY_KIND[does]
+}
+
+function removedSettingOf(label: FixLabel): RemovedSetting | undefined {
+  const { does, facts } = label
+  if (safeguardOf(label)) return undefined
+  if (does === 'anyPort') return 'fixedPort'
+  if (does === 'leaveOut') return /(?:constraints|ResourceRoles)$/.test(String(facts['key'])) ? 'placement' : 'other'
+  return does === 'dropConstraint' || does === 'anyRole' || does === 'dropOfferConstraints' ? 'placement' : undefined
 }
 
 const NO_ROOM: ReadonlySet<Why | null> = new Set([...NO_MATCH_REASONS, 'QuotaLimit', 'Headroom', 'OtherRole'])
@@ -76,15 +85,18 @@ function addedOutageMs(changed: TraceMoment, unchanged: TraceMoment, framework: 
 /** Both trials must be without the scenario's later actions, whose effects are not the fix's. */
 export function* priceOf(plan: Plan, label: FixLabel, changed: Trial, unchanged: Trial): Generator<void, Price> {
   const { subject, workload } = plan.goal
-  const safeguards = [...new Set([label, ...(label.also ?? [])].flatMap((part) => safeguardOf(part) ?? []))]
+  const parts = [label, ...(label.also ?? [])]
+  const safeguards = [...new Set(parts.flatMap((part) => safeguardOf(part) ?? []))]
+  const removes = [...new Set(parts.flatMap((part) => removedSettingOf(part) ?? []))]
+  const losses = { safeguards, ...(removes.length > 0 && { removes }) }
   // A batch framework has no service, and its queue is meant to be worked off bit by bit.
-  if (!('app' in subject)) return { outageMs: 0, safeguards, missing: 0 }
+  if (!('app' in subject)) return { outageMs: 0, ...losses, missing: 0 }
   const missing = plan.budget.fromMoment
     ? instancesWithoutRoom(plan, changed)
     : yield* instancesStillMissing(plan, changed)
   const isInService = workload.serving + workload.runningOld > 0
   const outageMs = isInService ? addedOutageMs(changed.moment, unchanged.moment, workload.framework, subject.app) : 0
-  return { outageMs, safeguards, missing }
+  return { outageMs, ...losses, missing }
 }
 
 /** The harms of a fix, the gravest kind first. Nobody misses the tasks of an abandoned framework. */

@@ -106,7 +106,7 @@ it.each([
 describe('a forecast', () => {
   it('tells the replacement of an unhealthy instance, and no fix takes the credit for a mere restart', () => {
     const { en, fixes } = answer(read('check-passes'), '/web', FULL_BUDGET)
-    expect(en).toContain('an unhealthy instance is killed to be replaced, and 1 of 1 is running at 58.1 s.')
+    expect(en).toContain('an unhealthy instance is killed to be replaced, and /web has 1 of 1 healthy at 58.1 s.')
     expect(fixes).toEqual([])
   })
 
@@ -182,7 +182,7 @@ describe('the first fix', () => {
 it('stops the running instances for a smaller request, whose update would hang behind them', () => {
   const document = cluster([agents(1)], [submit(2000, { id: '/web', cpus: 1, instances: 6 })])
   expect(answer(document, '/web', ONLY_FIXES).en).toMatch(
-    /Request 0.6 CPUs, and let upgrades stop all old instances first: if done now, 6 of 6 .* the app is down/,
+    /Request 0.6 CPUs, and let upgrades stop all old instances first \(minimumHealthCapacity 0\): if done now, 6 of 6 .* the app is down/,
   )
 })
 

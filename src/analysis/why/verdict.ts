@@ -18,7 +18,7 @@ import { rewritesPast } from './changes/order.ts'
 import { findSideEffects } from './displaced.ts'
 import type { Candidate, Plan } from './plan.ts'
 import { withoutActionsAfter } from './laterActions.ts'
-import { beforeRefills, gainSinceMs, observeRise } from './observe.ts'
+import { beforeRefills, gainSinceMs, observeRise, scaledDownTo } from './observe.ts'
 import { priceOf } from './price.ts'
 import type { TestRuns } from './testRuns.ts'
 import { Trial, type TrialGoal } from './trial.ts'
@@ -59,8 +59,9 @@ export function* fixOf(
 
   // A side effect is a lost instance of an app other than those that the change is meant to help (`helped`).
   const { divergedAtMs } = candidate
-  const launchesAtMs = launchTime(plan, changed, changed.launchesAtMs, divergedAtMs)
-  const compareAtMs = comparisonTime(plan, launchesAtMs)
+  // The fix's times, counts and price all come from the trial without later actions, whose effects are not its own.
+  const launchesAtMs = launchTime(plan, alone, alone.launchesAtMs ?? changed.launchesAtMs, divergedAtMs)
+  const compareAtMs = comparisonTime(plan, Math.max(launchesAtMs, changed.launchesAtMs))
   const confirmMs = budget.horizonMs // The runs may go on for this long, to confirm that a loss lasts.
   const comparison = { changed, unchanged, helped, divergedAtMs, atMs: compareAtMs, confirmMs }
   const { onlyWinsRace, ...sideEffects } = yield* findSideEffects(comparison)
@@ -72,8 +73,7 @@ export function* fixOf(
   const tasksAtOnce = isBatch && (yield* tasksAtOnceWith(alone, framework, launchesAtMs, paceUntilMs))
   const { how, deleting } = problem.explanation.facts
   const endsStop = how === 'stuck' || deleting === true
-  const observed =
-    !endsStop && (yield* observeFix(plan, changed, { divergedAtMs, launchesAtMs, settledAtMs: alone.moment.at }))
+  const observed = !endsStop && (yield* observeFix(plan, alone, launchesAtMs, divergedAtMs))
   return {
     change: operations,
     launchesAtMs,
@@ -88,13 +88,10 @@ export function* fixOf(
   }
 }
 
-type FixTimes = Readonly<Record<'divergedAtMs' | 'launchesAtMs' | 'settledAtMs', number>>
-
-/** When the most instances run with a fix. What follows a later action of the scenario is not the fix's doing. */
-function* observeFix(plan: Plan, changed: Trial, { divergedAtMs, launchesAtMs, settledAtMs }: FixTimes) {
-  const { moment, workload } = plan.problem
-  const laterAction = moment.scenario.actions.find(({ atMs }) => atMs > Math.max(launchesAtMs, moment.at))
-  const untilMs = Math.min(Math.max(settledAtMs, launchesAtMs + SAME_EVENT_MS), (laterAction?.atMs ?? Infinity) - 1)
+/** When the most instances run with a fix, as far as its trial has been simulated. */
+function* observeFix(plan: Plan, changed: Trial, launchesAtMs: number, divergedAtMs: number) {
+  const { workload } = plan.problem
+  const untilMs = Math.max(changed.moment.at, launchesAtMs + SAME_EVENT_MS)
   if (!plan.budget.fromMoment) yield* changed.runUntil(untilMs)
   const peak = observeRise(plan, changed.replay, launchesAtMs, untilMs)
   return peak && workload.kind === 'batch' ? beforeRefills(plan, changed.replay, peak, divergedAtMs) : peak
@@ -126,7 +123,9 @@ function* launchesEarlier(
   const deadlineMs = change.preventsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, goal)
   const hasSimulatedTooMuch = (): boolean => unchanged.replay.events > MAX_EVENTS
   const unchangedLaunchMs = yield* unchanged.findLaunch(hasSimulatedTooMuch, deadlineMs)
-  return unchangedLaunchMs === null || unchangedLaunchMs >= deadlineMs
+  if (unchangedLaunchMs === null || unchangedLaunchMs >= deadlineMs) return true
+  // A later scale-down ends the wait, but launches nothing.
+  return scaledDownTo(goal, unchanged.replay, unchangedLaunchMs) !== null
 }
 
 /** Tries the change without the later actions, one of which may have caused the launch, or hidden its failure. */

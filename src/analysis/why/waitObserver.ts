@@ -25,7 +25,7 @@ import type { Explanation, Subject } from '#model/explanation.ts'
 import { timesOfAnyChange, timesOfPossibleProgress, type Waiter } from './changeTimes.ts'
 import { loopAt } from './loop.ts'
 import { eventThatEndedCause } from './nextEvent.ts'
-import { countsAt, peakIn } from './observe.ts'
+import { checkOf, countsAt, peakIn } from './observe.ts'
 import type { Replay } from './replay.ts'
 
 /** At this interval, no lasting cause can fall between two samples. */
@@ -201,26 +201,26 @@ export class WaitObserver {
     const { replay, original, subject } = this
     const event = this.findEndingEvent(fromMs)
     const { why, facts } = this.diagnoseAt(atMs)
-    const { framework = null, serving = 0, wanted = 0 } = pendingWorkloadOf(replay.momentAt(atMs), subject) ?? {}
+    const workload = pendingWorkloadOf(replay.momentAt(atMs), subject)
+    const { framework = null, serving = 0, wanted = 0 } = workload ?? {}
     const outcome = outcomeOf(
       original,
       why === null || facts.how === 'deleted',
       progressMs !== undefined || serving > original.instances.running,
     )
     const loop = outcome === 'cause' || outcome === 'retries' ? loopAt(replay.momentAt(atMs), original) : null
-    const hasNewCause = outcome === 'more' && why !== null && why !== original.why && isObstacle(why)
     const lostTasks = outcome === 'ends' && serving <= original.instances.running ? this.countLostTasks(atMs) : 0
     return {
       atMs,
       why,
       ...event,
       outcome,
-      ...(hasNewCause && { hasNewCause }),
       ...(lostTasks > 0 && { lostTasks }),
       ...(loop && { loop }),
       scheduler: framework,
       running: serving,
       wanted,
+      ...checkOf(workload),
       facts,
     }
   }

@@ -6,6 +6,8 @@
  *     Any of these changes helps; each was tried on this run:
  *     - (a change to the scenario): if done now, 3 of 3 are running at 62 s
  *
+ * If the wait ends by itself, what happens next comes first.
+ *
  * `Findings` describe the wait at the time `at`: `since` is its start, `why` the code of its cause, and `facts` are the
  * details. `Remedies` are the results of simulating the future, with and without changes to the scenario.
  */
@@ -19,12 +21,13 @@ import { hostWarningsAt } from '#model/warnings/hosts.ts'
 import { failureSentences, hasNoTasksLeft } from '../text/failureText.ts'
 import { priceText, fixText, joinClauses, effectText } from '../text/fixText.ts'
 import { frameworkName } from '../text/names.ts'
-import { hasForecast, nextText, withoutFixText } from '../text/nextText.ts'
+import { endsByItself, hasForecast, nextText, withoutFixText } from '../text/nextText.ts'
 import {
   assumedClusterText,
   assumptionTexts,
   type Formats,
   obstaclesText,
+  refusedUpdateText,
   whyText,
   factsWithoutFailureMessage,
 } from '../text/whyText.ts'
@@ -39,16 +42,21 @@ export function explanationLines(
   const framework = findings.scheduler ?? ('framework' in subject ? subject.framework : '')
   const name = 'app' in subject ? subject.app : frameworkName(framework)
   const hasWaitBegun = findings.since !== null
+  const isPassing = hasWaitBegun && endsByItself(findings)
+  const { why, instances } = findings
+  // The cause leaves out Mesos' failure message, because the sentences about the failures quote it.
+  const cause = why && whyText(words, why, factsWithoutFailureMessage(findings), framework)
   return nonEmptyTexts([
+    isPassing && nextText(words, findings, instances.running, 'app' in subject ? name : undefined),
     statusText(words, subject, name, findings),
-    ...assumptionTexts(words, findings),
-    // The cause leaves out Mesos' failure message, because the sentences about the failures quote it.
-    findings.why && whyText(words, findings.why, factsWithoutFailureMessage(findings), framework),
+    refusedUpdateText(words, findings),
+    cause && (isPassing ? translate(words, 'forNow', { cause }) : cause),
     obstaclesText(words, findings), // All unmet needs on the agent that comes closest.
     findings.failures && nonEmptyTexts(failureSentences(words, findings.failures, findings.facts)).join(words.gap),
     findings.failedInDump ? words.say(words.sentencesOf('why').failedInDump, { count: findings.failedInDump }) : null,
-    hasWaitBegun && hasForecast(findings) && nextText(words, findings, findings.instances.running),
+    hasWaitBegun && !isPassing && hasForecast(findings) && nextText(words, findings, instances.running),
     withoutFixText(words, findings),
+    ...assumptionTexts(words, findings),
     ...(findings.fixes.length > 0 ? fixLines(words, findings) : noFixLines(words, findings)),
     findings.changesSkipped ? translate(words, 'skipped', { count: findings.changesSkipped }) : null,
     findings.assumedCluster && assumedClusterText(words, findings.assumedCluster),
@@ -57,7 +65,7 @@ export function explanationLines(
   ])
 }
 
-function statusText(words: Formats, subject: Subject, name: string, findings: Findings): string {
+function statusText(words: Formats, subject: Subject, name: string, findings: Findings & Remedies): string {
   const { waiting, since, instances, at, facts } = findings
   const { running, wanted, unready = 0, old: oldVersionCount } = instances
   if (hasNoTasksLeft(findings)) return words.say(words.sentencesOf('why').noTasksLeft, { name })
@@ -67,7 +75,8 @@ function statusText(words: Formats, subject: Subject, name: string, findings: Fi
   // Instances are missing, but we do not know since when.
   if (since === null) return translate(words, 'missing', params)
   const counts = { ...params, since: timeText(words, since), all: running + unready }
-  const sentences = [translate(words, unready > 0 ? 'waitingUnready' : 'waiting', counts)]
+  const state = findings.upgradeEndsAtMs === undefined ? 'waiting' : 'upgrading'
+  const sentences = [translate(words, unready > 0 ? `${state}Unready` : state, counts)]
   if (oldVersionCount) sentences.push(translate(words, 'old', { count: oldVersionCount }))
   return sentences.join(words.gap)
 }
@@ -81,7 +90,8 @@ function translate(words: Formats, key: keyof TextsOf<'explain'>, params: Params
 }
 
 /** Lists the changes that helped in a trial run: what each does, from when on, and at what price. */
-function fixLines(words: Formats, { fixes, why, facts, at }: Findings & Remedies): OptionalTexts {
+function fixLines(words: Formats, findings: Findings & Remedies): OptionalTexts {
+  const { fixes, why, facts, at } = findings
   const items = fixes.map((fix) => {
     const item = translate(words, 'fix', { fix: fixText(words, fix), effect: effectText(words, fix, at) })
     return `- ${joinClauses(words, [item, priceText(words, fix)])}`
@@ -90,7 +100,7 @@ function fixLines(words: Formats, { fixes, why, facts, at }: Findings & Remedies
   const blockingApp = why === 'DeploymentWaits' && facts.app
   return [
     blockingApp && translate(words, 'ofBlocker', { name: blockingApp }),
-    translate(words, 'fixes', { count: fixes.length }),
+    translate(words, endsByItself(findings) ? 'optionalFixes' : 'fixes', { count: fixes.length }),
     ...items,
   ]
 }
@@ -98,7 +108,7 @@ function fixLines(words: Formats, { fixes, why, facts, at }: Findings & Remedies
 /** Says that no change has helped, unless the wait ends by itself. Some may launch tasks that then fail. */
 function noFixLines(words: Formats, remedies: Remedies): OptionalTexts {
   const { launchesAnywayAtMs, changesTried, failsAnyway: failureMessage } = remedies
-  if (launchesAnywayAtMs !== null || changesTried === 0) return []
+  if (launchesAnywayAtMs !== null || changesTried === 0 || endsByItself(remedies)) return []
   return [
     translate(words, 'noFix', { count: changesTried }),
     failureMessage && maskCredentials(words.say(words.sentencesOf('why').noneLasts, { message: failureMessage })),

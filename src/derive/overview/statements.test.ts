@@ -256,5 +256,5 @@ it('a pod’s failing container is named, although the master rejects the relaun
   expect(failures).toMatchObject({ container: 'log', kind: 'exit', count: launches, rejectedRelaunches: launches - 1 })
   const text = summaryLines(overview, end, ' ').join('\n')
   expect(text).toContain('The container log failed. Mesos reports TASK_FAILED')
-  expect(text).toContain(`The master then rejected ${launches - 1} relaunches`)
+  expect(text).toContain(`${launches - 1} relaunches then failed`)
 })

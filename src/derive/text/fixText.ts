@@ -96,19 +96,26 @@ export function effectText(words: NamingFormats, fix: Fix, atMs: number): string
 export function resultText(words: NamingFormats, observed: Observation | undefined, waitEndsAtMs: number): string {
   const at = words.number((observed?.atMs ?? waitEndsAtMs) / 1000, 1)
   if (!observed) return say(words, 'waitEnds', { at })
-  const { running: count, wanted, app = '' } = observed
-  return say(words, app ? 'runs.app' : 'runs', { at, count, wanted, app })
+  const { running: count, wanted, app = '', check } = observed
+  return say(words, app ? 'runs.app' : 'runs', {
+    at,
+    count,
+    wanted,
+    app,
+    state: say(words, `state.${check ?? 'running'}`),
+  })
 }
 
 /** Names the fix's price, and the apps and batch frameworks that lose tasks to it. Null if it costs nothing. */
 export function priceText(words: NamingFormats, fix: Fix): string | null {
-  const { outageMs, safeguards, missing } = fix.price
+  const { outageMs, safeguards, removes = [], missing } = fix.price
   const displaced = (['displaces', 'displacesTasksOf'] as const)
     .filter((key) => fix[key].length > 0)
     .map((key) => say(words, key, { count: fix[key].length, names: words.series(fix[key]) }))
   const texts = [
     ...(outageMs > 0 ? [say(words, 'price.outage', { s: words.number(Math.max(0.1, outageMs / 1000), 1) })] : []),
     ...safeguards.map((safeguard) => say(words, `price.${safeguard}`)),
+    ...removes.map((setting) => say(words, `removes.${setting}`)),
     ...(missing > 0 ? [say(words, 'price.missing', { count: missing })] : []),
     ...displaced,
   ]

@@ -6,7 +6,11 @@ import { agentsText } from './factText.ts'
 import { resultText } from './fixText.ts'
 import { frameworkName } from './names.ts'
 
-type Forecast = Pick<Remedies, 'next' | 'endlessLoop' | 'tasksAtOnce'>
+type Forecast = Pick<Remedies, 'next' | 'upgradeEndsAtMs' | 'recoversAtMs' | 'endlessLoop' | 'tasksAtOnce'>
+
+/** Whether the whole wait is known to end if nobody acts. */
+export const endsByItself = ({ upgradeEndsAtMs, recoversAtMs }: Forecast): boolean =>
+  (upgradeEndsAtMs ?? recoversAtMs) !== undefined
 
 /** Says when the wait gets better without any fix. Null if it does not, if later actions come first, or if `nextText` says it. */
 export function withoutFixText(words: NamingFormats, remedies: Remedies): string | null {
@@ -17,7 +21,7 @@ export function withoutFixText(words: NamingFormats, remedies: Remedies): string
       wanted: scaledDown.wanted,
       at: words.number(scaledDown.waitEndsAtMs / 1000, 1),
     })
-  if (atMs === null || followsActions || loopOf(remedies)) return null
+  if (atMs === null || followsActions || loopOf(remedies) || endsByItself(remedies)) return null
   const told = toldChange(remedies)
   if (told && Math.abs(atMs - told.atMs) <= SAME_EVENT_MS) return null
   const result = resultText(words, observedAnyway, atMs)
@@ -29,36 +33,44 @@ export const hasForecast = ({ next, tasksAtOnce }: Forecast): boolean => next !=
 
 const loopOf = ({ next, endlessLoop }: Forecast) => next?.loop ?? endlessLoop
 
-/** The change whose time `nextText` names, or null. */
-export function toldChange({ next, tasksAtOnce }: Forecast): Next | null {
-  return next && tasksAtOnce === undefined && !next.loop ? next : null
+/** The change whose time `nextText` names, or null. That is the end of the whole wait, if it is known. */
+export function toldChange({ next, tasksAtOnce, upgradeEndsAtMs, recoversAtMs }: Forecast): Next | null {
+  if (!next || tasksAtOnce !== undefined || next.loop) return null
+  const atMs = upgradeEndsAtMs ?? recoversAtMs
+  return atMs === undefined ? next : { ...next, atMs, outcome: 'ends', why: null, running: next.wanted }
 }
 
-/** `runningNow` is the count at the question. */
-export function nextText(words: NamingFormats, forecast: Forecast, runningNow: number): string {
-  const { next, tasksAtOnce } = forecast
+/** `runningNow` is the count at the question. With `app`, the count names it. */
+export function nextText(words: NamingFormats, forecast: Forecast, runningNow: number, app?: string): string {
+  const { tasksAtOnce, upgradeEndsAtMs } = forecast
   const texts = words.sentencesOf('fixes')
   if (tasksAtOnce !== undefined) return words.say(texts.queueMoves, { count: tasksAtOnce })
   const loop = loopOf(forecast)
-  if (!loop) return next ? changeText(words, next, runningNow) : words.say(texts['next.nothing'], {})
-  return words.say(texts[['health', 'memory', 'overdue'].includes(loop.kind) ? 'loop.killed' : 'loop.fails'], {})
+  if (loop)
+    return words.say(texts[['health', 'memory', 'overdue'].includes(loop.kind) ? 'loop.killed' : 'loop.fails'], {})
+  const next = toldChange(forecast)
+  if (!next) return words.say(texts['next.nothing'], {})
+  const result =
+    upgradeEndsAtMs === undefined
+      ? outcomeText(words, next, runningNow, app)
+      : words.say(texts.upgradeEnds, { at: words.number(upgradeEndsAtMs / 1000, 1) })
+  return changeText(words, next, result)
 }
 
-function outcomeText(words: NamingFormats, next: Next, runningNow: number): string {
+function outcomeText(words: NamingFormats, next: Next, runningNow: number, app?: string): string {
   const texts = words.sentencesOf('fixes')
   const { outcome, lostTasks, running, wanted, atMs } = next
   const at = words.number(atMs / 1000, 1)
   if (outcome === 'cause') return words.say(texts.causeChanges, { at })
   if (lostTasks) return words.say(texts.tasksLost, { count: lostTasks, at })
   const hasRisen = running > runningNow || (outcome === 'retries' && running < wanted)
-  return resultText(words, hasRisen ? next : undefined, atMs)
+  return resultText(words, hasRisen ? { ...next, ...(app && { app }) } : undefined, atMs)
 }
 
-function changeText(words: NamingFormats, next: Next, runningNow: number): string {
+function changeText(words: NamingFormats, next: Next, result: string): string {
   const texts = words.sentencesOf('fixes')
   const { why, facts, event, outcome } = next
   const framework = next.scheduler ?? ''
-  const result = outcomeText(words, next, runningNow)
   // Any launch has a download and checks, and any queue a task that ends, so these events explain nothing.
   const sentence =
     event === 'other' || event === 'downloadEnds' || event === 'checkPasses' || event === 'taskEnds'
@@ -71,5 +83,6 @@ function changeText(words: NamingFormats, next: Next, runningNow: number): strin
           result,
         })
   if (why === null || (outcome !== 'cause' && !next.hasNewCause)) return sentence
-  return sentence + words.gap + words.say(texts['next.cause'], { cause: whyText(words, why, facts, framework) })
+  const cause = whyText(words, why, facts, framework)
+  return sentence + words.gap + words.say(texts[next.hasNewCause ? 'next.cause' : 'next.newCause'], { cause })
 }

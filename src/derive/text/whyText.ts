@@ -38,7 +38,6 @@ export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, waiting
   const sideParams = {
     ...params,
     framework: frameworkName(waitingFramework),
-    count: facts.sentLater?.length ?? 1,
     ...(facts.groups && { groups: groupsText(words, facts.groups) }),
     ...(facts.lacks && { lacks: words.list(needTexts(words, facts.lacks)) }),
   }
@@ -158,6 +157,12 @@ export function obstaclesText(words: NamingFormats, { closest }: Pick<Findings, 
   const { agent, misfits } = closest
   const all = misfits.map((misfit) => misfitText(words, misfit)).join(whyTranslator(words)('obstacles.and'))
   return whyTranslator(words)('obstacles', { agent, count: misfits.length, all })
+}
+
+export function refusedUpdateText(words: Formats, { refusedUpdate }: Findings): string | null {
+  if (!refusedUpdate) return null
+  const { atMs, message } = refusedUpdate
+  return whyTranslator(words)('refusedUpdate', { at: words.number(atMs / 1000, 1), message })
 }
 
 export function assumptionTexts(words: Formats, { assumesRunning, assumedChecks = [] }: Findings): readonly string[] {

@@ -3,9 +3,9 @@
  * cause (`why`) and its details (`facts`, see model/whyFacts.ts). The cause gets one text, which may have variants.
  * Each side fact, a detail that is worth a sentence of its own, adds another:
  *
- *     cause       why.Backoff           It lost an instance, and the next launch is delayed until 5 s.
+ *     cause       why.Backoff           After a failure, its next launch is delayed until 5 s.
  *     variant     why.Backoff.message   It failed: “Command exited”. The next launch is delayed until 5 s.
- *     side fact   why.factor            Each failure multiplies the delay by 1.15.
+ *     side fact   why.gaveUp            BCS has abandoned the launch and will not try again.
  */
 import type { Texts } from '#content/locales/words.ts'
 import type { Why } from '#model/explanation.ts'
@@ -26,11 +26,13 @@ function variantsOf(why: Why, facts: WhyFacts): readonly (string | undefined)[] 
       if (facts.message === undefined) return [subcase]
       return subcase === 'over' ? ['overMessage'] : ['message']
     case 'OtherRole': // The 'plain' texts paraphrase the default role `*`, as in "unreserved resources".
-      return [facts.port && 'port', facts.role === '*' ? 'plain' : undefined]
+      return [subcase, facts.port && 'port', facts.role === '*' ? 'plain' : undefined]
     case 'UnfulfilledRole': // `needed` lists the roles that the app accepts.
-      return [facts.port && 'port', facts.needed === '*' ? 'plain' : undefined]
+      return [subcase, facts.port && 'port', facts.needed === '*' ? 'plain' : undefined]
     case 'UnfulfilledConstraint': // `needed` lists the constraints, separated by commas.
       return facts.needed?.includes(', ') ? [subcase, 'several'] : [subcase]
+    case 'InsufficientPorts':
+      return [facts.portHolder && 'held', subcase]
     case 'ClusterFull': // `offered` is the free amount of the resource that is short.
       return facts.offered === '0' ? ['nothing'] : []
     case 'MasterUnreachable': // `direction` is set if the link is cut one way only.
@@ -72,9 +74,7 @@ const OTHER_SIDE_FACTS = [
   'unreachable', // An agent has enough resources, but is out of reach.
   'reservedFor', // Stopped instances of these apps keep reservations.
   'outdated', // The waiting instance has an older definition.
-  'factor', // Each failure lengthens the backoff by this factor.
   'gaveUp', // Tencent's scheduler BCS has stopped looking for offers.
-  'sentLater', // Launches went to the agent after it had lost power.
   'returned', // The agent is back with a new id.
   'alsoOn', // Further instances are awaited.
   'stillOn', // Instances of an app that no scheduler has are running.

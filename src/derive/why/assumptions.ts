@@ -23,14 +23,28 @@ function assumedBcsChecks({ scenario, at }: TraceMoment, { id }: AppPoint): read
   return processes.some(({ healthChecks }) => healthChecks.length > 0) ? ['bcsHealth'] : []
 }
 
-export function assumptionsOf(
+/** Whether new instances are on their way, so that any forecast rests on their checks. */
+export function awaitsChecks({ why, facts, instances, failures }: Findings): boolean {
+  const isLaunching = why === 'Pulling' || why === 'Starting' || instances.unready !== undefined
+  return isLaunching && !failures && facts.check !== 'fails'
+}
+
+export function assumedChecksOf(
   moment: TraceMoment,
   { appState, kind }: PendingWorkload,
-): Pick<Findings, 'assumesRunning' | 'assumedChecks'> {
+): Pick<Findings, 'assumedChecks'> {
   if (!appState) return {}
   const assumedChecks = kind === 'bcs' ? assumedBcsChecks(moment, appState) : assumedMarathonChecks(appState)
+  return assumedChecks.length > 0 ? { assumedChecks } : {}
+}
+
+export function assumptionsOf(
+  moment: TraceMoment,
+  pending: PendingWorkload,
+): Pick<Findings, 'assumesRunning' | 'assumedChecks'> {
+  const { appState, kind } = pending
   return {
-    ...(kind === 'marathon' && hasUnsimulatedCommand(appState) && { assumesRunning: true }),
-    ...(assumedChecks.length > 0 && { assumedChecks }),
+    ...(kind === 'marathon' && appState && hasUnsimulatedCommand(appState) && { assumesRunning: true }),
+    ...assumedChecksOf(moment, pending),
   }
 }

@@ -8,13 +8,14 @@
 import { rollups } from 'd3'
 import { alternativesText } from '#model/bcs/constraintEntry.ts'
 import type { ConstraintEntry } from '#model/bcs/process.ts'
+import { DCOS_PORTS, DCOS_ROLE } from '#model/import/dcos.ts'
 import { fieldAttribute } from '#model/marathon/constraints.ts'
 import { acceptedResources, constraintText, ordinaryMilli, insufficientScalars } from '#model/demand.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import { distinctFieldValues } from '#model/marathon/hosts.ts'
 import type { Misfit } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
-import { containsRanges, type Resources, portRanges, toMilli } from '#model/resources.ts'
+import { containsRanges, type Resources, portRanges, resourcesOf, toMilli } from '#model/resources.ts'
 import { type ScalarName, insufficientResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS, type NoMatchReason } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
@@ -32,6 +33,7 @@ import {
   type FitSearch,
   type AgentFit,
 } from './search.ts'
+import { masterTaskLookup } from './taskReality.ts'
 
 const MAX_SHOWN_VALUES = 5
 
@@ -67,11 +69,12 @@ export function declineFacts(search: FitSearch, reason: NoMatchReason, agents: r
 
 /** If a fixed port is what the app needs from another role, the example is an agent that has this port. */
 function roleFacts(search: FitSearch, agents: readonly AgentFit[]): WhyFacts {
-  const { port } = missingPortFacts(search)
+  const portFacts = missingPortFacts(search)
+  const { port } = portFacts
   const { unaccepted } = port ? unacceptedRoleFacts(search, agents) : {}
   const example = agents.find((fit) => fit.snapshot.agent === unaccepted && misfitFor(fit, 'UnfulfilledRole'))
   if (!port || !example) return bestAgentFacts('UnfulfilledRole', agents)
-  return { ...bestAgentFacts('UnfulfilledRole', [example]), port }
+  return { ...bestAgentFacts('UnfulfilledRole', [example]), ...portFacts }
 }
 
 /** `port`: the fixed ports that no agent has in a role that the app can use. Absent if it can use no agent at all. */
@@ -82,7 +85,9 @@ export function missingPortFacts({ demand, workload, agentFits }: FitSearch): Wh
     .filter(({ length }) => length > 0)
     .map(portRanges)
   const missing = demand.fixedPorts.filter((port) => !usable.some((ranges) => containsRanges(ranges, [[port, port]])))
-  return usable.length > 0 && missing.length > 0 ? { port: missing.join(', ') } : {}
+  if (usable.length === 0 || missing.length === 0) return {}
+  const ofSystem = workload.spec?.roles.includes(DCOS_ROLE) ? missing.filter((port) => DCOS_PORTS.has(port)) : []
+  return ofSystem.length > 0 ? { port: ofSystem.join(', '), how: 'systemPort' } : { port: missing.join(', ') }
 }
 
 function withExecutorShare({ workload }: FitSearch, reason: NoMatchReason, facts: WhyFacts): WhyFacts {
@@ -171,12 +176,28 @@ function nearMissFacts(shortage: NoMatchReason, agents: readonly AgentFit[]): Wh
 }
 
 /** An agent that lacks only static ports, which it has, but which are in use. */
-function takenPortFacts(agents: readonly AgentFit[], { demand: { fixedPorts } }: FitSearch): WhyFacts | null {
+function takenPortFacts(agents: readonly AgentFit[], search: FitSearch): WhyFacts | null {
+  const { fixedPorts } = search.demand
   const hasPorts = ({ snapshot }: AgentFit): boolean =>
     fixedPorts.every((port) => portRanges(snapshot.total).some(([low, high]) => low <= port && port <= high))
   const found = agents.find((fit) => hasOneMisfit(fit) && misfitFor(fit, 'InsufficientPorts') && hasPorts(fit))
   if (!found || fixedPorts.length === 0) return null
-  return { agent: found.snapshot.agent, needed: fixedPorts.join(', '), how: 'taken' }
+  const { agent } = found.snapshot
+  const portHolder = portHolderOn(search, agent)
+  return { agent, needed: fixedPorts.join(', '), how: 'taken', ...(portHolder && { portHolder }) }
+}
+
+/** The other app or batch framework whose task on an agent has one of the fixed ports. */
+function portHolderOn({ moment, workload, demand }: FitSearch, agent: string): string | undefined {
+  const holder = historyOf(moment)
+    .tasksOn(agent)
+    .findLast(({ id, framework, steps }) => {
+      if ((stepAt(steps, moment.ordinal)?.state ?? 'ended') === 'ended') return false
+      const ranges = portRanges(resourcesOf(masterTaskLookup(moment, framework)(id)?.resources ?? ''))
+      return demand.fixedPorts.some((port) => containsRanges(ranges, [[port, port]]))
+    })
+  const name = holder && (holder.app || holder.framework)
+  return name === workload.appState?.id ? undefined : name
 }
 
 /** What takes the room of an agent that is large enough: tasks of others (`busy`), or only executors (`executorsOn`). */

@@ -12,7 +12,7 @@ import { STUCK_MS } from '../history/thresholds.ts'
 import { appAt, servingConditionSince } from '../trace/seriesIndex.ts'
 import { formatDemand } from '#model/demand.ts'
 import { assumedClusterOf } from './assumedCluster.ts'
-import { assumptionsOf } from './assumptions.ts'
+import { assumedChecksOf, assumptionsOf, awaitsChecks } from './assumptions.ts'
 import { failureFacts, failuresAt } from './failures.ts'
 import { forgottenAppFacts } from './forgetting.ts'
 import { isWaiting } from './instances.ts'
@@ -21,12 +21,12 @@ import { blamesMarkedAgent, hasStarted } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { bestFittingAgents, obstaclesOnClosestAgent } from './nearest.ts'
 import { filtersOn, allocatorRefusals } from './refusals.ts'
-import { rejectedSubmissionFacts } from './rejectedSubmission.ts'
+import { refusedUpdateAt, rejectedSubmissionFacts } from './rejectedSubmission.ts'
 import { appsOnlyInDump, countFailedInDump } from './reported.ts'
 import { agentsStartedBy } from './agentSnapshots.ts'
 import { makeFitSearch } from './search.ts'
 import { waitCause } from './waitCause.ts'
-import { taskFailuresAt } from './taskFailures.ts'
+import { taskFailuresAt, withUnheardFailures } from './taskFailures.ts'
 import { countOld, stillRunningFacts } from './runningInstances.ts'
 import {
   appPendingWorkload,
@@ -52,11 +52,13 @@ export function explain<S extends Subject>(moment: TraceMoment, subject: S): Exp
   if (!pending) return { ...subject, ...explainMissing(moment, subject), ...fromImport }
   const findings = explainExisting(moment, subject, pending)
   const isWell = 'app' in subject && pending.serving > 0 && !findings.waiting && !findings.failures
+  const refusedUpdate = 'app' in subject && refusedUpdateAt(moment, pending.framework, subject.app)
   return {
     ...subject,
     ...findings,
     ...fromImport,
-    ...(isWell && assumptionsOf(moment, pending)),
+    ...(refusedUpdate && { refusedUpdate }),
+    ...(isWell ? assumptionsOf(moment, pending) : awaitsChecks(findings) && assumedChecksOf(moment, pending)),
   }
 }
 
@@ -148,7 +150,9 @@ function explainExisting(moment: TraceMoment, subject: Subject, pending: Pending
     why: diagnosis.why,
     facts: { ...diagnosis.facts, ...failedTasks?.facts },
     ...obstaclesOnClosestAgent(fitSearch, cause),
-    failures: failedTasks?.failures ?? (appState && failuresAt(moment, framework, appState)),
+    failures:
+      failedTasks?.failures ??
+      (appState && withUnheardFailures(moment, framework, appState, failuresAt(moment, framework, appState))),
     funnel: appState?.funnel ?? EMPTY_FUNNEL,
     funnelLastOffers: appState?.funnelLastOffers ?? EMPTY_FUNNEL, // Counts only the last offer of each agent.
     offers: offers.map(({ agent, at, reasons }) => ({ agent, at, reasons: reasons.map(({ reason }) => reason) })),

@@ -12,10 +12,13 @@ import type { Cause } from './cause.ts'
 
 export const MAX_LISTED_AGENTS = 100
 
+/** A cause that names a `task` is about an instance that has its agent already, which may be dead. */
+const agentWithRoomIn = ({ agent, task }: Cause['facts']) => (task === undefined ? agent : undefined)
+
 /** The explanation's table of agents: first those that the wait's cause names, then active ones, then others. */
 export function bestFittingAgents(search: FitSearch, cause: Cause | null): readonly AgentCapacity[] {
   // The busy agent is one that would be large enough without its other tasks.
-  const { agent: namedAgent, busy: busyAgent } = cause?.facts ?? {}
+  const [namedAgent, busyAgent] = [cause && agentWithRoomIn(cause.facts), cause?.facts.busy]
   const rankOf = ({ snapshot }: AgentFit): number => {
     if (snapshot.agent === namedAgent) return 0
     if (snapshot.agent === busyAgent) return 1
@@ -43,7 +46,7 @@ function agentOfCause(search: FitSearch, { why, facts }: Cause): AgentFit | unde
   // A reason for which Marathon declines offers may hold on many agents, so we pick one. Other causes may name theirs.
   const declineReason = NO_MATCH_REASONS.find((reason) => reason === why)
   if (declineReason) return closestAgent(search, declineReason)
-  return search.agentFits.find(({ snapshot }) => snapshot.agent === facts.agent) ?? closestAgent(search)
+  return search.agentFits.find(({ snapshot }) => snapshot.agent === agentWithRoomIn(facts)) ?? closestAgent(search)
 }
 
 /** The agent with the fewest misfits. If possible, it is an active one, and has a misfit with the preferred reason. */

@@ -70,17 +70,24 @@ function whyCheckIsPending(moment: TraceMoment, framework: string, instance: Pla
   return failedHealthCheck ? 'fails' : 'silent' // 'silent': the health check has had no result yet.
 }
 
-export const canStillPassCheck = ({ check: reason }: WhyFacts): boolean => reason !== 'cutOff' && reason !== 'ended'
+const canStillPass = (reason: WhyFacts['check']): boolean => reason !== 'cutOff' && reason !== 'ended'
+
+/** Whether all instances that a `pendingCheck` waits for can still pass. */
+export const canStillPassCheck = ({ check, alsoOn }: WhyFacts): boolean => canStillPass(check) && !alsoOn
 
 /** Cause for an instance that runs but has not passed a check. It counts the instances in the same situation. */
 export function pendingCheck(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
   const staying = placed.filter(({ isOutgoing }) => !isOutgoing)
-  const instance = staying.find(({ lacks }) => lacks === 'health') ?? staying.find(({ lacks }) => lacks === 'readiness')
+  const unchecked = ['health', 'readiness'].flatMap((check) => staying.filter(({ lacks }) => lacks === check))
+  const reasons = new Map(unchecked.map((one) => [one, whyCheckIsPending(moment, framework, one)]))
+  const gone = unchecked.filter((one) => !canStillPass(reasons.get(one)))
+  // If an instance on a working host does not pass its check either, repairing another host cannot help.
+  const instance = unchecked.find((one) => canStillPass(reasons.get(one))) ?? gone[0]
   if (!instance) return null
   const { agent, task, lacks } = instance
-  const reason = whyCheckIsPending(moment, framework, instance)
-  const alike = staying.filter((peer) => peer.lacks === lacks && whyCheckIsPending(moment, framework, peer) === reason)
-  const facts = { framework, agent, task, ...countedTasks(alike), ...(reason && { check: reason }) }
+  const reason = reasons.get(instance)
+  const alike = unchecked.filter((peer) => peer.lacks === lacks && reasons.get(peer) === reason)
+  const facts = { framework, agent, task, ...countedTasks(alike, gone), ...(reason && { check: reason }) }
   return { why: lacks === 'health' ? 'Unhealthy' : 'NotReady', facts }
 }
 

@@ -1,6 +1,11 @@
-/** Finds out why a submitted app does not exist: the scheduler rejected it, or no scheduler was running. */
+/** Finds out why a submitted app or its update does not exist: the scheduler rejected it, or none was running. */
 import { processIdOf } from '#model/bcs/processIds.ts'
 import { fieldOf, listOf } from '#base/json.ts'
+import type { Findings } from '#model/explanation.ts'
+import { canonicalPath } from '#model/marathon/ids.ts'
+import { historyOf } from '../history/history.ts'
+import { stepAt } from '../history/steps.ts'
+import type { UserAction } from '../history/types.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -66,4 +71,34 @@ export function rejectedSubmissionFacts(moment: TraceMoment, app: string, fromOr
     if (found) return found
   }
   return null
+}
+
+/** Marathon answers a request within this time. */
+const MAX_RESPONSE_MS = 1000
+
+function updatesApp(moment: TraceMoment, framework: string, { action }: UserAction, app: string): boolean {
+  if (action['framework'] !== framework) return false
+  if (action.do === 'updateApp') return canonicalPath(String(fieldOf(action.app, 'id'))) === app
+  if (action.do === 'submitGroup') return containsApp(moment, framework, action.group, app)
+  if (action.do !== 'request' || !/^(?:PUT|PATCH)$/.test(String(action['method']))) return false
+  const id = /^\/v2\/(?:apps|pods)(\/.+)$/.exec(String(action['path']))?.[1]
+  return id === undefined ? containsApp(moment, framework, action['body'], app) : canonicalPath(id) === app
+}
+
+/** The last update of an app since its newest version, if the scheduler has refused it. */
+export function refusedUpdateAt(moment: TraceMoment, framework: string, app: string): Findings['refusedUpdate'] {
+  const { trace, ordinal } = moment
+  const history = historyOf(moment)
+  const versionOrdinal = stepAt(history.workload(app, framework)?.versions ?? [], ordinal)?.ordinal ?? ordinal
+  const update = history.actions.findLast(
+    (one) => one.ordinal > versionOrdinal && one.ordinal <= ordinal && updatesApp(moment, framework, one, app),
+  )
+  if (!update) return undefined
+  const lastOrdinal = Math.min(ordinal, trace.ordinalAt(update.atMs + MAX_RESPONSE_MS))
+  for (let record = update.ordinal; record <= lastOrdinal; record += 1) {
+    if (trace.type[record] !== RECORD.sent || !/^[45]\d\d$/.test(trace.nameAt(record))) continue
+    const isAnswer = trace.cause[requestOf(trace, record) ?? -1] === update.ordinal
+    if (isAnswer) return { atMs: update.atMs, message: errorsOf(trace, record).message }
+  }
+  return undefined
 }

@@ -1,12 +1,57 @@
-/** Counts the failed tasks of a batch framework or of Tencent's BCS. Unlike Marathon, these keep no count. */
+/** Counts the failed tasks that no scheduler counts: of a batch framework, of Tencent's BCS, or in Marathon's absence. */
+import type { Failures } from '#model/explanation.ts'
+import type { AppPoint } from '#model/trace/series.ts'
+import { schedulerDisconnectionCause } from './connections.ts'
 import { failureKind } from '#model/failureKind.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt, tasksUntil } from '../history/steps.ts'
-import type { EndCause } from '../history/types.ts'
+import type { EndCause, EndStep, Task } from '../history/types.ts'
 import { hasRecovered, registrationTimeoutFacts } from './failures.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
 const FAILED: ReadonlySet<EndCause> = new Set(['failed', 'memory', 'health', 'lost', 'invalid'])
+
+type FailedTask = EndStep & { readonly task: Task }
+
+/** In the order of their ends. */
+function failedAmong(tasks: readonly Task[], { ordinal }: TraceMoment): readonly FailedTask[] {
+  const failed = tasks.flatMap((task) => {
+    const step = stepAt(task.steps, ordinal) // A step is one state in the task's history.
+    return step?.state === 'ended' && FAILED.has(step.end.cause) ? [{ task, ...step }] : []
+  })
+  return failed.sort((a, b) => a.ordinal - b.ordinal)
+}
+
+function detailsOf({ task, end, atMs }: FailedTask) {
+  const status = { state: end.status, reason: end.reason, message: end.message }
+  const runningStep = task.steps.find(({ state }) => state === 'running')
+  return {
+    ...status,
+    kind: failureKind(status),
+    agent: task.agent,
+    atMs,
+    ranMs: runningStep ? atMs - runningStep.atMs : 0,
+  }
+}
+
+/** Adds to Marathon's count the instances that have failed while it is down or cut off, and that it still lists. */
+export function withUnheardFailures(moment: TraceMoment, framework: string, app: AppPoint, known: Failures | null) {
+  if (!known || known.reported || !schedulerDisconnectionCause(moment, framework)) return known
+  const listed = app.tasks.flatMap(({ id, leaves, condition }) =>
+    !leaves && /^(?:Staging|Starting|Running)$/.test(condition)
+      ? historyOf(moment).tasksWithId(id, moment.ordinal).slice(-1)
+      : [],
+  )
+  // Marathon counts a kill of its own when it decides on it.
+  const isKilledByMarathon = ({ steps }: Task): boolean =>
+    steps.some((step) => step.state !== 'ended' && step.stopping !== null && step.atMs <= known.atMs)
+  const unheard = failedAmong(listed, moment).filter(({ task }) => !isKilledByMarathon(task))
+  const latest = unheard.at(-1)
+  if (!latest) return known
+  const [details, count] = [detailsOf(latest), known.count + unheard.length]
+  const { looping, broken } = known
+  return details.kind === known.kind ? { ...known, ...details, count } : { count, ...details, looping, broken }
+}
 
 /**
  * Returns a summary with the details of the latest failure (`failures`), and the values for the sentence about it
@@ -16,17 +61,12 @@ export function taskFailuresAt(moment: TraceMoment, framework: string, bcsApp?: 
   const tasks = historyOf(moment)
     .workloads.filter(({ framework: owner, id }) => owner === framework && (bcsApp === undefined || id === bcsApp))
     .flatMap((workload) => tasksUntil(workload, moment.ordinal))
-  const failed = tasks.flatMap((task) => {
-    const step = stepAt(task.steps, moment.ordinal) // A step is one state in the task's history.
-    return step?.state === 'ended' && FAILED.has(step.end.cause) ? [{ task, ...step }] : []
-  })
-  const latest = failed.toSorted((a, b) => a.ordinal - b.ordinal).at(-1)
+  const failed = failedAmong(tasks, moment)
+  const latest = failed.at(-1)
   if (!latest) return null
   const { task, end, atMs } = latest
-  const status = { state: end.status, reason: end.reason, message: end.message }
-  const kind = failureKind(status)
-  const runningStep = task.steps.find(({ state }) => state === 'running')
-  const details = { ...status, kind, agent: task.agent, atMs, ranMs: runningStep ? atMs - runningStep.atMs : 0 }
+  const details = detailsOf(latest)
+  const { kind } = details
   // Only BCS relaunches failed tasks, and a lost task has not crashed.
   const hasCrashedAgain = bcsApp !== undefined && failed.length > 1 && kind !== 'lost'
   // A crash loop is over once the app has not failed for twice its last run time, plus a margin.

@@ -5,6 +5,10 @@
 import type { AgentDocument, MarathonDocument, ScenarioDocument } from '../scenario/document.ts'
 
 export const DCOS_ROLE = 'slave_public'
+/** SSH, and the services on every DC/OS agent. Source: dcos/dcos, gen/build_deploy/bash.py. */
+export const DCOS_PORTS: ReadonlySet<number> = new Set([
+  22, 53, 179, 61_001, 61_091, 62_020, 62_080, 62_091, 62_501, 64_000,
+])
 
 export const DCOS_FEATURES = ['vips', 'task_killing', 'external_volumes', 'gpu_resources', 'secrets'] as const
 

@@ -25,6 +25,8 @@ export interface Change {
   readonly isLastResort?: true
   /** Set if the change prevents failed launches, and so is worth making even if the app starts no sooner. */
   readonly preventsFailures?: boolean
+  /** Set if the edit helps only as a correction of the earlier request, and not as an update now. */
+  readonly correctsRequest?: boolean
   /** If a change of one of these kinds helps as well, the present one is not suggested. */
   readonly supersededBy?: readonly FixKind[]
 }

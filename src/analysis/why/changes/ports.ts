@@ -3,7 +3,7 @@ import { agentsStartedBy, sitesOfAgents } from '#derive/why/agentSnapshots.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { AgentCapacity } from '#model/explanation.ts'
 import { dependsOnOtherInstances } from '#model/demand.ts'
-import { DCOS_ROLE } from '#model/import/dcos.ts'
+import { DCOS_PORTS, DCOS_ROLE } from '#model/import/dcos.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import { unmetConstraints } from '#model/marathon/hosts.ts'
 import {
@@ -23,8 +23,6 @@ import { addActionOp, type Change, makeChange, type WaitProblem } from './change
 const RESTART_DELAY_MS = 1000
 /** The Mesos agent itself listens here, so no task can. */
 const AGENT_PORT = 5051
-/** SSH, and the services on every DC/OS agent. Source: dcos/dcos, gen/build_deploy/bash.py. */
-const DCOS_PORTS: ReadonlySet<number> = new Set([22, 53, 179, 61_001, 61_091, 62_020, 62_080, 62_091, 62_501, 64_000])
 
 /** Whether the app needs a port that the host's own services use. A task could not bind it, even if it were offered. */
 export function needsSystemPort({ workload: { spec, demand } }: WaitProblem): boolean {

@@ -8,15 +8,13 @@ import { runningScheduler } from '#derive/why/connections.ts'
 import type { FixFacts } from '#model/fixes.ts'
 import { addActionOp, type WaitProblem, type Change, makeChange, setInFrameworkOp } from './change.ts'
 import { gpuSupport } from './scheduler.ts'
-import { removeValueOp } from './patchOps.ts'
+import { correctRefusedDefinition } from './corrected.ts'
 
 /** Pauses between the actions of a change: from a crash to the restart, and from a restart to the submission. */
 const RESTART_DELAY_MS = 1000
 const SUBMIT_DELAY_MS = 2000
 /** Time that a deletion takes beyond the stop of the processes. */
 const DELETION_MS = 10_000
-/** Keys that an app cannot do without. The empty key stands for an error about the app as a whole. */
-const REQUIRED_KEYS: ReadonlySet<string> = new Set(['', 'id', 'cmd', 'args', 'container', 'containers', 'instances'])
 
 /** The action that submitted the app, without its time; null if none did. */
 function submissionOf({ document, settings }: WaitProblem): object | null {
@@ -84,16 +82,12 @@ function setOwnRole(problem: WaitProblem): readonly Change[] {
   return [makeChange(operations, 'joinRole', { framework, role, how: 'volumes' })]
 }
 
-/** Enables GPUs or sets a role if the refusal asks for that. Otherwise removes a key that it names. */
+/** Enables GPUs or sets a role if the refusal asks for that. Otherwise corrects the definition. */
 export function fixRefusedApp(problem: WaitProblem): readonly Change[] {
   const { explanation, settings } = problem
-  const { message = '', paths = '' } = explanation.facts // From Marathon's validation error.
+  const { message = '' } = explanation.facts // From Marathon's validation error.
   if (!settings) return []
   if (/gpu_resources/.test(message)) return gpuSupport(problem)
   if (/cannot have the role \*/.test(message)) return setOwnRole(problem)
-  // The top-level key of each path in the validation error: "/healthChecks(0)/path" gives "healthChecks".
-  const keys = paths.split(' ').map((path) => path.replace(/^\//, '').replace(/\(\d+\).*|\/.*/, ''))
-  return [...new Set(keys)]
-    .filter((key) => !REQUIRED_KEYS.has(key) && key in settings.values)
-    .map((key) => makeChange([removeValueOp(settings.pathOf(key))], 'leaveOut', { key }))
+  return correctRefusedDefinition(problem)
 }

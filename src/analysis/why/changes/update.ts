@@ -28,7 +28,8 @@ const IN_DEFINITION = /^\/(?:actions\/\d+\/(?:app|group|body|process)|frameworks
 
 /** Keeps the edit of the past only where no request to the running cluster has its effect. */
 export function asUserWouldApply(problem: WaitProblem, change: Change): Change {
-  return (!NEEDED_BEFOREHAND.has(change.label.does) && asActions(problem, change)) || change
+  const isNeededBeforehand = change.correctsRequest || NEEDED_BEFOREHAND.has(change.label.does)
+  return (!isNeededBeforehand && asActions(problem, change)) || change
 }
 
 /** The same change as a patch that only adds actions. Null if no action has its effect, as for a master's flag. */

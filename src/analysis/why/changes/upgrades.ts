@@ -1,5 +1,5 @@
 /** Proposes changes for an upgrade that fails or has no room. Source: docs/reference/marathon.md#rolling-upgrade. */
-import { asObject, type Fields } from '#base/json.ts'
+import { asObject, type Fields, listOf } from '#base/json.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
 import { canRollBack, updateToDefinition } from '#derive/repairs.ts'
@@ -8,6 +8,8 @@ import { instanceBehavior } from '#derive/why/behavior.ts'
 import type { FixKind } from '#model/fixes.ts'
 import { embeddedPod, podRequest } from '#model/marathon/podDocument.ts'
 import { addActionOp, appIdOf, type Change, makeChange, type WaitProblem } from './change.ts'
+import { appDefinitions } from '#model/scenario/definitions.ts'
+import { actionsRefusedByLock } from './locked.ts'
 import { setValueOp } from './patchOps.ts'
 import type { AppSettings } from './settings.ts'
 
@@ -96,14 +98,30 @@ export function stopOldInstancesFirst(problem: WaitProblem, settings: AppSetting
   if (runningOld === 0) return []
   const present = Math.min(wanted, running)
   const counts = [...new Set([1, 2, Math.ceil(present / 2), present])].filter((count) => count > 0 && count <= present)
-  return [...counts.map((count) => stopFirst(problem, settings, count)), ...killOldOccupant(problem)]
+  const changes = counts.map((count) => stopFirst(problem, settings, count))
+  return [...changes, ...correctUpdate(problem, settings, counts), ...killOldOccupant(problem)]
 }
 
-/** Marathon stops unhealthy instances first, so a new strategy may only remove the queued ones, which frees nothing. */
+/**
+ * With a health check, a new strategy makes Marathon stop the queued instances first, which frees nothing. So the
+ * strategy had to be in the update itself. Source: TaskReplaceActor.scala.
+ */
+function correctUpdate(problem: WaitProblem, settings: AppSettings, counts: readonly number[]): readonly Change[] {
+  const { document, moment, workload, explanation } = problem
+  if (!explanation.facts.oldOn || listOf(workload.appState?.app, 'healthChecks').length === 0) return []
+  const update = appDefinitions(document, appIdOf(workload), moment.at, actionsRefusedByLock(document, moment)).at(-1)
+  if (!update) return []
+  const inUpdate = { ...settings, pathOf: (key: string) => [...update.path, key] }
+  return counts
+    .slice(0, 1)
+    .map((count) => ({ ...stopFirst(problem, inUpdate, count), cost: 4.5, correctsRequest: true }))
+}
+
+/** The only way to free the resources now, where a new strategy comes too late. It helps only this upgrade. */
 function killOldOccupant(problem: WaitProblem): readonly Change[] {
   const { framework, placed } = problem.workload
   const old = placed.find(({ isOutgoing, agent }) => isOutgoing && agent === problem.explanation.facts.oldOn)
   if (!old) return []
   const kill = addActionOp(problem, { do: 'killTask', framework, task: old.task })
-  return [makeChange([kill], 'killOld', { agent: old.agent }, { cost: 4, supersededBy: ['oldFirst'] })]
+  return [makeChange([kill], 'killOld', { agent: old.agent, how: 'kept' }, { cost: 4, supersededBy: ['oldFirst'] })]
 }

@@ -175,6 +175,7 @@ export default {
   'phase.grace': 'in the grace period of its daemon',
   'remark.running': '{running} of {wanted} running',
   'remark.replaced': '{running} of {wanted} replaced',
+  'remark.replacing': 'replacing {running} of {wanted}',
   'remark.from': 'from {at} on',
   'remark.since': '{what} since {at}',
   'tell.shareChange': 'The share of {who} goes from {before} to {after}',
@@ -224,8 +225,6 @@ export default {
   'tell.simulated':
     'Agents, tasks and resources come from the imported state. The messages are simulated, not recorded.',
   'tell.total': 'In total the agents have {total}, for these frameworks: {frameworks}.',
-  'tell.failedBefore': 'An earlier instance failed: {cause}.',
-  'tell.earlierCause': 'Earlier cause, from {from} to {to}: {why}.',
   'tell.drainIgnored':
     'The agent is told to kill its tasks, but the executor of BCS ignores a KILL: its processes run on and hold up the drain.',
   'tell.drainLost': 'The master repeats the request only when the agent registers again.',
@@ -273,6 +272,10 @@ export default {
   'tell.shortfall.open': '{name} has been degraded since {at}, down to {fewest} of {expected}.',
   'tell.shortfall.many': '{name} was degraded {count} times, first at {at}, for {time} in all.',
   'tell.restores': 'Version {number} is a copy of version {restores}.',
+  'tell.unchanged':
+    'The definition is unchanged, so Marathon restarts nothing and pulls no image. For that, restart the app or use a new image tag.',
+  'tell.containerLoss': 'An update replaces the whole container, so the app loses {settings}.',
+  mappingOfPort: { one: 'the mapping of host port {ports}', other: 'the mappings of host ports {ports}' },
   'tell.neverStopped': 'Tasks keep running while their agent is unreachable.',
   'tell.doubled': 'For {time}, {name} had {count} processes instead of {wanted}.',
   'tell.reloaded': 'The process daemon ran the reload command on {agents}; the process was not restarted.',
@@ -291,6 +294,7 @@ export default {
   'why.short.disk': 'no agent offers a {disk} disk of {needed}',
   'why.port': 'no agent offers port {port}',
   'why.port.role': 'port {port} is offered only for role {role}',
+  'why.port.system': 'DC/OS itself uses port {port}',
   'why.unique': 'its constraint hostname:UNIQUE allows only one per host',
   'why.noAgent': 'no agent can be offered',
   'why.InsufficientPorts': 'no agent has enough ports that it can use',

@@ -4,18 +4,26 @@ export default {
   waiting: '{name} has been waiting since {since}: {running} of {wanted} running at {at}.',
   waitingUnready:
     '{name} has been waiting since {since}: {all} of {wanted} running at {at}, {running} of them healthy and ready.',
+  upgrading: '{name} is being upgraded: {running} of {wanted} new instances running at {at}.',
+  upgradingUnready:
+    '{name} is being upgraded: {all} of {wanted} new instances running at {at}, {running} of them healthy and ready.',
   old: { one: '{count} old instance is still running.', other: '{count} old instances are still running.' },
   missing: '{name} is not deployed at {at}.',
   deleting: '{name} is still being deleted at {at}.',
+  forNow: 'For now: {cause}',
   ofBlocker: 'The changes below are for {name}.',
   fixes: {
     one: 'This change helps; it was tried on this run:',
     other: 'Any of these changes helps; each was tried on this run:',
   },
+  optionalFixes: {
+    one: 'If you do not want to wait, this change helps; it was tried on this run:',
+    other: 'If you do not want to wait, any of these changes helps; each was tried on this run:',
+  },
   fix: '{fix}: {effect}',
   noFix: {
-    one: 'The one change that was tried does not get a missing instance running.',
-    other: 'None of the {count} changes that were tried gets a missing instance running.',
+    one: 'The one change that was tried does not help.',
+    other: 'None of the {count} changes that were tried helps.',
   },
   skipped: {
     one: '{count} further change was not tried; --thorough tries it.',

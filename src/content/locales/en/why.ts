@@ -39,10 +39,6 @@ export default {
   },
   'why.NotRescheduled': 'One more instance would fit now, but no offer for it came in time.',
   'why.returned': '{agent} is back as a new agent, with a new id: the instance belongs to the old one.',
-  'why.sentLater': {
-    one: 'One more launch was sent there afterwards.',
-    other: '{count} more launches were sent there afterwards.',
-  },
   'why.alsoOn': {
     one: 'It is also waiting for another instance on {agents}.',
     other: 'It is also waiting for {count} other instances on {agents}.',
@@ -52,10 +48,9 @@ export default {
     other: '{count} instances are still running on {agents}.',
   },
   'why.gaveUp': '{framework} has abandoned the launch and will not try again.',
-  'why.Backoff': 'It lost an instance, and the next launch is delayed until {until} s.',
+  'why.Backoff': 'After a failure, its next launch is delayed until {until} s.',
   'why.Backoff.message': 'It failed: “{message}”. The next launch is delayed until {until} s.',
-  'why.Backoff.over': 'It lost an instance, and will relaunch it with the next offer.',
-  'why.factor': 'Each failure multiplies the delay by {factor} (backoffFactor).',
+  'why.Backoff.over': 'Its launch delay is over, and it will relaunch with the next offer.',
   'why.Backoff.overMessage': 'It failed: “{message}”. It will relaunch with the next offer.',
   'why.LaunchTokens':
     '{framework} is out of launch tokens. It gets more as launched tasks start running, and at its next refresh.',
@@ -100,6 +95,7 @@ export default {
     '{agent} has enough resources, but only for role {others}, and {framework} has no role of its own.',
   'why.OtherRole.port':
     'It needs port {port}, which the agents that it can use do not offer. {agent} has the port, but it is reserved for role {others}.',
+  'why.OtherRole.systemPort': 'It needs port {port}, which DC/OS itself uses on every agent.',
   'why.ClusterFull': 'The cluster is full: one task needs {needed}, and no agent has more than {offered} free.',
   'why.ClusterFull.nothing': 'The cluster is full: one task needs {needed}, and no agent has any free.',
   'why.QuotaLimit': {
@@ -125,6 +121,7 @@ export default {
   'why.UnfulfilledRole.plain': 'It accepts only unreserved resources, and no suitable agent offers any.',
   'why.UnfulfilledRole.port':
     'It needs port {port}, which the agents that it can use do not offer. {agent} has the port, but only for role {offered}, which the app does not accept.',
+  'why.UnfulfilledRole.systemPort': 'It needs port {port}, which DC/OS itself uses on every agent.',
   'why.UnfulfilledConstraint': 'No agent with enough resources satisfies the constraint {needed}.',
   'why.UnfulfilledConstraint.several': 'No agent with enough resources satisfies all of the constraints {needed}.',
   'why.UnfulfilledConstraint.volume':
@@ -158,7 +155,7 @@ export default {
     other: 'All {count} tasks that it launched failed. The last time, {how}.',
   },
   noTasksLeft: '{name} has no tasks left.',
-  obstacles: 'On {agent}, which fits best, {count} things are in the way: {all}.',
+  obstacles: 'On {agent}, {count} things are in the way: {all}.',
   'obstacles.and': '; ',
   'obstacle.Insufficient': '{needed} needed, {offered} free',
   'obstacle.InsufficientDisk.typed': 'no suitable {disk} disk is free',
@@ -176,8 +173,8 @@ export default {
   'failures.message': '{state}: “{message}”',
   'failures.container': 'The container {container} failed.',
   'failures.rejected': {
-    one: 'The master then rejected a relaunch, because it still listed the old executor.',
-    other: 'The master then rejected {count} relaunches, because it still listed the old executor.',
+    one: 'A relaunch then failed, because it collided with the old executor.',
+    other: '{count} relaunches then failed, because they collided with the old executor.',
   },
   'failure.pull': 'its image could not be pulled',
   'failure.fetch': 'its files could not be fetched',
@@ -223,6 +220,7 @@ export default {
   'why.reservedOn': '{reservedOn} has more unused resources, but they are reserved for a volume or for another role.',
   'why.InsufficientPorts': 'It needs port {needed}, and {agent} has {offered}.',
   'why.InsufficientPorts.taken': 'It needs port {needed}, which is in use on {agent}.',
+  'why.InsufficientPorts.held': 'It needs port {needed}, which {portHolder} is using on {agent}.',
   'why.InsufficientPorts.any': {
     one: 'It needs a free port, and {agent} has none that it can use.',
     other: 'It needs {count} free ports, and {agent} has fewer that it can use.',
@@ -391,6 +389,7 @@ export default {
   'subject.framework': 'A framework',
   waits: '{name} is waiting',
   isWell: '{name} is not waiting: {running} of {wanted} running.',
+  refusedUpdate: 'It still has its earlier definition, because Marathon rejected the update at {at} s: {message}',
   assumesRunning:
     'Its command is not simulated, and is assumed to keep running. If it ends, Marathon launches it again.',
   'assumedCheck.health':
@@ -417,10 +416,7 @@ export default {
   fixesHidden: 'Suggested fixes are hidden during a challenge.',
   searching: 'Trying changes on this run…',
   searchingOn: 'Trying change {n} of {count}…',
-  none: {
-    one: 'The one change that was tried does not get a missing instance running.',
-    other: 'None of the {count} changes tried gets a missing instance running.',
-  },
+  none: { one: 'The one change that was tried does not help.', other: 'None of the {count} changes tried helps.' },
   noneLasts: 'In a trial it was launched, and then failed: “{message}”.',
   skipped: {
     one: 'One more change was not tried, because it would take too long in a cluster of this size.',

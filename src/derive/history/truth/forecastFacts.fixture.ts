@@ -214,6 +214,19 @@ export const FORECAST_FACTS: FieldChecks<Next, Future> = {
       }),
     corrupt: (next, future) => (isApp(next, future) ? next.wanted + 1 : undefined),
   },
+  check: {
+    holds: ({ check, atMs }, { worldAt }) => {
+      const { marathon, workload } = worldAt(atMs)
+      const app = marathon?.store.apps.get(workload.id)?.app
+      if (!app || app.pod) return true
+      return check === (app.readinessChecks.length > 0 ? 'readiness' : app.healthChecks[0] && 'health')
+    },
+    corrupt: ({ check, atMs }, { worldAt }) => {
+      const { marathon, workload } = worldAt(atMs)
+      const app = marathon?.store.apps.get(workload.id)?.app
+      return app && !app.pod ? (check === 'health' ? 'readiness' : 'health') : undefined
+    },
+  },
   wanted: {
     holds: ({ wanted, atMs }, { worldAt }) => wanted === (wantedIn(worldAt(atMs)) ?? wanted),
     corrupt: (next, future) => (isApp(next, future) ? next.wanted + 1 : undefined),

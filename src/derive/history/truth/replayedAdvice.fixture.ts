@@ -11,7 +11,7 @@ import { applyPatch } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { effectText } from '../../text/fixText.ts'
 import { hasForecast, nextText, withoutFixText } from '../../text/nextText.ts'
-import { explain } from '../../why/explain.ts'
+import { explain, pendingWorkloadOf } from '../../why/explain.ts'
 import { chance, pick } from '../userRuns.fixture.ts'
 import { answersOf } from './experiments.fixture.ts'
 import { learnerRun } from './learnerRuns.fixture.ts'
@@ -122,7 +122,7 @@ export function statementsOf(seed: number): readonly Statement[] {
       if (!patched.ok) throw new Error(patched.error.message)
       return {
         text: `${fix.does}: ${effectText(words, fix, at)}`,
-        document: patched.value as ScenarioDocument,
+        document: withoutActionsAfter(document, at, patched.value as ScenarioDocument),
         asked,
         fromMs: fix.fromMs,
       }
@@ -136,6 +136,15 @@ export function statementsOf(seed: number): readonly Statement[] {
   return []
 }
 
+/** By then all new instances serve, and just before, the deployment was still under way or one was missing. */
+function endsUpgradeAt(atMs: number, document: ScenarioDocument, asked: Explanation): boolean {
+  const end = momentOf({ ...document, untilMs: Math.ceil(atMs) + 1000 }, atMs + ROUNDING_MS)
+  const before = { ...end, at: atMs - ROUNDING_MS - 1, ordinal: end.trace.ordinalAt(atMs - ROUNDING_MS - 1) }
+  const isUnderWay =
+    explain(before, asked).waiting || Boolean(pendingWorkloadOf(before, asked)?.appState?.deployments[0])
+  return !explain(end, asked).waiting && isUnderWay
+}
+
 /** What is stated holds at its time, and did not in the seconds before. A loop has no time, and goes on. */
 export function holdsInReplay({ text, document, asked, fromMs }: Statement): boolean {
   const subject = 'app' in asked ? { app: asked.app } : { framework: asked.framework }
@@ -143,8 +152,12 @@ export function holdsInReplay({ text, document, asked, fromMs }: Statement): boo
     const { failures } = answersOf(document, subject, asked.at + LOOP_WATCH_MS)(asked.at + LOOP_WATCH_MS)
     return !/\d/.test(text) && (failures?.count ?? 0) >= (asked.failures?.count ?? 0) + 2
   }
+  const upgradeEnd = /upgrade finishes at ([\d,.]+) s/.exec(text)?.[1]
+  if (upgradeEnd) return endsUpgradeAt(Number(upgradeEnd.replace(',', '')) * 1000, document, asked)
   const [, running, wanted, seconds = ''] =
-    /(?:(\d+) of (\d+) \w+ running|wait(?: ends| changes)?|lost for good) at ([\d,.]+) s/.exec(text) ?? []
+    /(?:(\d+) of (\d+) \w+ (?:running|healthy|ready)|wait(?: ends| changes)?|lost for good) at ([\d,.]+) s/.exec(
+      text,
+    ) ?? []
   const atMs = Math.round(Number(seconds.replace(',', '')) * 1000)
   const answerAt = answersOf(document, subject, atMs + ROUNDING_MS)
   const changesCause = text.includes('wait changes')

@@ -3,6 +3,8 @@
  * claims as a whole is in `causes.fixture.ts`. Nothing here uses the code that makes the facts.
  */
 import { windowValues } from '#base/window.ts'
+import { ownerOfTaskId } from '#model/taskOwner.ts'
+import { isTerminal } from '#model/taskState.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import type { AllocatorData } from '#sim/components/allocator/data.ts'
 import { isScheduled } from '#sim/components/marathon/conditions.ts'
@@ -286,6 +288,16 @@ export const WAIT_FACTS: FieldChecks<WhyFacts, Situation> = {
   ),
 
   ...ROOM_FACTS,
+  portHolder: check(
+    'portHolder',
+    (holder, { world, facts }) =>
+      holder !== world.workload.id &&
+      [...(recordOf(world, facts.agent)?.tasks.values() ?? [])].some(({ taskId, frameworkId, state }) => {
+        const apps = (['marathon', 'bcs'] as const).map((kind) => ownerOfTaskId(taskId, kind)?.app)
+        return !isTerminal(state) && [...apps, world.master.frameworks.get(frameworkId)?.name].includes(holder)
+      }),
+    other,
+  ),
 
   message: check(
     'message',

@@ -4,14 +4,14 @@
  * The summary describes the app at `moment`. `diagnoseAt` finds why the app lacks instances, and `explainAt` also
  * analyses its failures. Both are costly, so `why` and `sentences` are functions, to be called on demand.
  */
-import { isRejectedPodLaunch } from '#model/failureKind.ts'
+import { isSpoiledRelaunch } from '#model/failureKind.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { isObstacle } from '../../waits/causeClasses.ts'
 import type { TaskStep } from '../../history/types.ts'
 import { brokenText, rejectedRelaunchText } from '../../text/failureText.ts'
 import { whyText } from '../../text/whyText.ts'
 import { eventsUntil } from '../context.ts'
-import { quoteMesosStatus } from '../endWording.ts'
+import { endReasonText, quoteMesosStatus } from '../endWording.ts'
 import { taskStepAt } from '../facts.ts'
 import { type EndReason, endReasonOf, type LostTasks, lostTasks } from '../lostTasks.ts'
 import type { OptionalTexts } from '../phrases.ts'
@@ -24,9 +24,11 @@ import { progressOf, type WorkloadContext } from './workloadStatus.ts'
 /** Only for a chapter with at least one failure. */
 export function describeFailing(context: WorkloadContext): WorkloadLineParts {
   const { phrases, workload, scan, moment, counts } = context
-  const failed = failedTasks(context)
+  const failures = ownFailures(context)
+  const failed = lastCauseFailures(context, failures)
   return {
-    ...failingWords(phrases, failed, counts.wanted),
+    // More failures than instances means that a replacement has failed too.
+    ...failingWords(phrases, failed, failures.length > counts.wanted),
     outcome: 'failing',
     isTrouble: true,
     why: () => diagnoseAt(scan, workload, moment).why,
@@ -35,18 +37,32 @@ export function describeFailing(context: WorkloadContext): WorkloadLineParts {
   }
 }
 
-function isRejected({ task, ordinal }: TaskIncident): boolean {
+function isSpoiled({ task, ordinal }: TaskIncident): boolean {
   const step = taskStepAt(task, ordinal)
-  return step?.state === 'ended' && isRejectedPodLaunch(step.end)
+  const isUnstartedPod =
+    task.workload.kind === 'pod' && task.steps.every(({ state }) => state === 'launching' || state === 'ended')
+  return step?.state === 'ended' && isSpoiledRelaunch(step.end, isUnstartedPod)
 }
 
-/** Leaves out a pod's rejected relaunches after the last other failure, because they only follow from it. */
-export function failedTasks({ scan, chapter, cursor }: WorkloadContext): LostTasks {
+/** Leaves out a pod's spoiled relaunches after the last other failure, because they only follow from it. */
+function ownFailures({ chapter, cursor }: WorkloadContext): readonly TaskIncident[] {
   const all = eventsUntil(chapter.failures, cursor)
-  const last = all.findLastIndex((failure) => !isRejected(failure))
-  const failures = last < 0 ? all : all.slice(0, last + 1)
-  const { task, ordinal } = failures.at(-1) as TaskIncident
-  return lostTasks(scan, failures, endReasonOf(scan, task, taskStepAt(task, ordinal) as TaskStep))
+  const last = all.findLastIndex((failure) => !isSpoiled(failure))
+  return last < 0 ? all : all.slice(0, last + 1)
+}
+
+/** The failures that have the same cause as the last one, because the line prints their number beside that cause. */
+function lastCauseFailures({ scan, phrases }: WorkloadContext, failures: readonly TaskIncident[]): LostTasks {
+  const stepOf = ({ task, ordinal }: TaskIncident) => taskStepAt(task, ordinal) as TaskStep
+  const reasonOf = (failure: TaskIncident): EndReason => endReasonOf(scan, failure.task, stepOf(failure))
+  const why = reasonOf(failures.at(-1) as TaskIncident)
+  const isAlike = (failure: TaskIncident): boolean => {
+    const step = stepOf(failure)
+    // In a long crash loop, this spares wording each failure.
+    if (step.state === 'ended' && step.end.cause === why.cause && step.end.message === why.message) return true
+    return endReasonText(phrases, reasonOf(failure)) === endReasonText(phrases, why)
+  }
+  return lostTasks(scan, failures.filter(isAlike), why)
 }
 
 function lastFailureSentences(context: WorkloadContext, why: EndReason): OptionalTexts {

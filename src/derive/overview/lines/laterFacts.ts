@@ -5,12 +5,13 @@
  *      0.0 s  red is waiting: no agent has 2 CPUs free (from 5 s on; 3 of 20 running)
  *     40.0 s  /api loses 1 instance on agent-2 … (2 of 3 running since 101.1 s)
  */
-import { isLaunchPhase, isObstacle } from '../../waits/causeClasses.ts'
-import { variantOf } from '../../waits/stretches.ts'
+import { isObstacle } from '../../waits/causeClasses.ts'
 import { stepsUntil } from '../../history/steps.ts'
 import { isSampledCoarsely, LASTING_MS, NORMAL_WAIT_MS } from '../../history/thresholds.ts'
+import type { InstanceCounts } from '../../history/types.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import { stretchesBetween } from '../waits.ts'
+import { isReplacingAll } from './versions.ts'
 import { shortCauseText } from './why.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
@@ -20,7 +21,7 @@ const SAME_MOMENT_MS = 1000
 const startOf = ({ scan, chapter }: WorkloadContext): number => scan.timeOf(chapter.firstOrdinal)
 
 /** A time in which a line would give one and the same `text` for the cause. */
-interface CausePeriod extends Diagnosis {
+interface CausePeriod extends Pick<Diagnosis, 'why'> {
   readonly text: string
   readonly fromMs: number
   toMs: number
@@ -35,7 +36,7 @@ function causePeriods(context: WorkloadContext, why: Diagnosis['why']): readonly
   for (const { step, fromMs, toMs } of stretchesBetween(scan, workload, startOf(context), moment)) {
     const [text, last] = [step.why === why ? shortCauseText(phrases, step, workload) : (step.why ?? ''), periods.at(-1)]
     if (last?.text === text && last.toMs === fromMs) last.toMs = toMs
-    else periods.push({ why: step.why, facts: step.facts, text, fromMs: Math.max(fromMs, startOf(context)), toMs })
+    else periods.push({ why: step.why, text, fromMs: Math.max(fromMs, startOf(context)), toMs })
   }
   return periods
 }
@@ -44,8 +45,6 @@ interface CauseDate {
   /** When the cause arose, and "from 5 s on". */
   readonly fromMs?: number
   readonly remark?: string
-  /** A sentence about the variant of the cause that had lasted longest before. */
-  readonly earlier?: string | undefined
 }
 
 /** Empty if the chapter began with the cause, or if the samples of a large run are too few to tell. */
@@ -63,19 +62,7 @@ export function causeDate(context: WorkloadContext, diagnosis: Diagnosis): Cause
   const isDueToAction = scan.history.actions.some(({ atMs }) => atMs === fromMs)
   const isNew = others.length > 0 || isDueToAction || (isObstacle(why) && hasClusterChangedBy(context, fromMs))
   if (!isNew) return {}
-  const isOtherVariant = (one: CausePeriod): boolean =>
-    variantOf(one) !== variantOf(diagnosis) ||
-    (variantOf(one) !== undefined && one.facts.agent !== diagnosis.facts.agent)
-  const variants = isLaunchPhase(why) ? [] : others.filter((one) => one.why === why && isOtherVariant(one))
-  const remark = phrases.t('remark.from', { at: phrases.timestamp(fromMs) })
-  return { fromMs, remark, earlier: longestCauseText(context, variants) }
-}
-
-function longestCauseText({ phrases }: WorkloadContext, periods: readonly CausePeriod[]): string | undefined {
-  const [longest] = periods.toSorted((a, b) => lengthOf(b) - lengthOf(a))
-  if (!longest) return undefined
-  const { fromMs, toMs, text } = longest
-  return phrases.t('tell.earlierCause', { from: phrases.timestamp(fromMs), to: phrases.timestamp(toMs), why: text })
+  return { fromMs, remark: phrases.t('remark.from', { at: phrases.timestamp(fromMs) }) }
 }
 
 /** Without a launch or an action, the obstacle was there before, and only hidden by another cause such as a filter. */
@@ -89,16 +76,23 @@ function hasClusterChangedBy({ scan, chapter, moment }: WorkloadContext, atMs: n
   return actions.some(({ ordinal }) => isWithin(ordinal)) || tasks.some(({ acceptOrdinal }) => isWithin(acceptOrdinal))
 }
 
+const changesRunning = (before: InstanceCounts | undefined, after: InstanceCounts): boolean =>
+  after.confirmedRunning !== (before?.confirmedRunning ?? 0)
+
+const isReconnection = (before: InstanceCounts | undefined, after: InstanceCounts): boolean =>
+  before?.running === after.running && after.confirmedRunning > before.confirmedRunning
+
 /** Adds "since 101.1 s" to a count of running instances that did not hold yet at the time that its line names. */
 export function datedCount(context: WorkloadContext, count: string, namedMs = startOf(context)): string {
   const { phrases, workload, moment } = context
+  if (isReplacingAll(context)) return count // It counts replaced instances, and not running ones.
   const histories = workload.history
     ? [workload.history]
     : workload.jobParts.flatMap((part) => part.received?.history ?? [])
   const sinceMs = histories.reduce((latestMs, { counts }) => {
-    const change = stepsUntil(counts, moment.ordinal).findLast(
-      ({ confirmedRunning }, k) => confirmedRunning !== (counts[k - 1]?.confirmedRunning ?? 0),
-    )
+    const change = stepsUntil(counts, moment.ordinal).findLast((step, k) => changesRunning(counts[k - 1], step))
+    // Instances that are only back in contact have been running all along.
+    if (change && isReconnection(counts[counts.indexOf(change) - 1], change)) return latestMs
     return Math.max(latestMs, change?.atMs ?? 0)
   }, 0)
   const isLater = count !== '' && sinceMs - namedMs > SAME_MOMENT_MS

@@ -64,12 +64,15 @@ export function statusConsequences(context: LineContext): readonly Consequence[]
 }
 
 /** Whether an event tells the scheduler something about a task. */
-function isNews({ scan, cursor }: OverviewContext, { kind, task, update, messages }: ChapterEvent): boolean {
+function isNews({ scan, chapter, cursor }: OverviewContext, { kind, task, update, messages }: ChapterEvent): boolean {
   // When the master removes a framework, it kills the tasks without sending any update.
   if (kind === 'removedWith') return true
   if (!task || !update || !scan.isSentToScheduler(messages, cursor)) return false
-  // In a `confirm` event the master repeats a state that it already knew, as in a reconciliation.
-  return kind === 'status' || (kind === 'confirm' && !isTerminal(update.state))
+  // In a `confirm` event the master repeats a state that it already knew, as in a reconciliation. It says nothing
+  // about the action if the task was launched only afterwards.
+  return (
+    kind === 'status' || (kind === 'confirm' && !isTerminal(update.state) && task.acceptOrdinal < chapter.firstOrdinal)
+  )
 }
 
 function earlierEnds({ scan, chapter }: LineContext, tasks: readonly Task[], ordinal: number): readonly EndedTasks[] {

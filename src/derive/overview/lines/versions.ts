@@ -11,7 +11,7 @@
  */
 
 import { type ChangedField, changedFields } from '../../history/changes.ts'
-import { type Instances, instancesOnHosts, type Progress } from '../../history/instances.ts'
+import { type Instances, instancesOnHosts, isAlive, type Progress } from '../../history/instances.ts'
 import { serviceAt, serviceSince } from '../../history/service.ts'
 import type { Task, Version } from '../../history/types.ts'
 
@@ -20,7 +20,8 @@ import { countsAt, instanceCount, tasksInService, taskStepAt, versionAt, version
 import type { OptionalTexts } from '../phrases.ts'
 import type { WorkloadLog } from '../scan/types.ts'
 
-import { oldInstancesText, progressWords } from './wording.ts'
+import { containerLossText, unchangedUpdateText } from './updateEffects.ts'
+import { oldInstancesText, progressWords, replacedWords } from './wording.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** The wanted instances before and after the update that made a version; null if it left them alone. */
@@ -64,9 +65,16 @@ export function mentionedVersion(context: WorkloadContext): number | null {
   return version && version.cause !== 'restart' ? version.number : null
 }
 
+/** With fewer old instances than are wanted, some of the new ones replace nothing, so we say "running". */
+export function isReplacingAll(context: WorkloadContext): boolean {
+  const { wanted } = context.counts
+  return wanted > 0 && instanceCount(tasksToReplace(context)) >= wanted
+}
+
 export function progressText(context: WorkloadContext, progress: Progress): string {
-  // With fewer old instances than are wanted, some of the new ones replace nothing, so we say "running".
-  return progressWords(context.phrases, progress, instanceCount(tasksToReplace(context)) >= progress.goal.wanted)
+  if (!isReplacingAll(context)) return progressWords(context.phrases, progress)
+  const stillRunning = instanceCount(tasksToReplace(context).filter((task) => isAlive(task, context.cursor)))
+  return replacedWords(context.phrases, progress, stillRunning)
 }
 
 /** The tasks of older versions that had not ended when the chapter's request was made. */
@@ -103,8 +111,12 @@ export function upgradeSentences(context: WorkloadContext): OptionalTexts {
   const { phrases, chapter, cursor, workload } = context
   const { number = 0, restores } = versionCreatedBy(chapter, cursor) ?? {}
   const count = minServingCount(context)
+  // Instances that have lost their port or their volume do not serve as before.
+  const loss = containerLossText(context)
   return [
-    count ? phrases.t('tell.keptServing', { name: phrases.nameOf(workload), count }) : null,
+    unchangedUpdateText(context),
+    loss,
+    count && !loss ? phrases.t('tell.keptServing', { name: phrases.nameOf(workload), count }) : null,
     restores !== undefined && phrases.t('tell.restores', { number, restores }),
   ]
 }

@@ -37,7 +37,6 @@ export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis):
     sentences: () => [
       why && whyText(phrases.words, why, facts, workload.framework),
       unhealthy.length > 0 && healthCheckRuleText(context, unhealthy, cursor),
-      date.earlier,
     ],
     facts: () => [progress, stopping, ...ends],
   }

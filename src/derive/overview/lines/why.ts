@@ -59,6 +59,7 @@ function combinedNeedOrDiskText(phrases: Phrases, facts: WhyFacts): string | nul
 /** Frequent cases that have plainer words than their cause's general text. */
 function commonCaseText(phrases: Phrases, why: Why, facts: WhyFacts): string | null {
   const { needed = '', offered = '', how, agent, port, others } = facts
+  if (port && how === 'systemPort') return phrases.t('why.port.system', { port })
   if (port) return phrases.t('why.port.role', { port, role: others ?? offered })
   const fixedPort = why === 'InsufficientPorts' && parsePortDemand(needed).port
   if (fixedPort) return phrases.t('why.port', { port: fixedPort })

@@ -33,11 +33,16 @@ export function replacementWords(phrases: Phrases, { tasks }: Instances) {
   return { statement: () => phrases.t('line.replaced', params), result: phrases.t('brief.replaced', params) }
 }
 
-/** "2 of 5 replaced", or else "2 of 5 running"; empty if there is nothing to count. */
-export function progressWords(phrases: Phrases, { tasks, goal: { wanted } }: Progress, isUpgrade: boolean): string {
-  const params = { running: instanceCount(tasks), wanted }
-  if (isUpgrade && wanted > 0) return phrases.t('remark.replaced', params)
-  return params.running > 0 ? phrases.t('remark.running', params) : ''
+/** "2 of 5 running"; empty if there is nothing to count. */
+export function progressWords(phrases: Phrases, { tasks, goal: { wanted } }: Progress): string {
+  const running = instanceCount(tasks)
+  return running > 0 ? phrases.t('remark.running', { running, wanted }) : ''
+}
+
+/** "2 of 5 replaced". An old instance is replaced once a new one serves and it has stopped itself. */
+export function replacedWords(phrases: Phrases, { tasks, goal: { wanted } }: Progress, oldRunning: number): string {
+  const running = Math.max(0, Math.min(instanceCount(tasks), wanted - oldRunning))
+  return phrases.t('remark.replaced', { running, wanted })
 }
 
 /** "2 stopping", or "2 to be stopped" until the master has the kills; empty for none. */
@@ -74,7 +79,7 @@ export function waitingWords(
 }
 
 /** "4 failures: exited with code 1", "/web keeps failing: exited with code 1 (4 failures)". */
-export function failingWords(phrases: Phrases, { tasks: { length: count }, why }: LostTasks, wanted: number) {
+export function failingWords(phrases: Phrases, { tasks: { length: count }, why }: LostTasks, hasFailedAgain: boolean) {
   // An app must run forever, so a clean exit is a failure too.
   if (why.cause === 'finished')
     return {
@@ -83,8 +88,7 @@ export function failingWords(phrases: Phrases, { tasks: { length: count }, why }
       remark: phrases.t('remark.times', { count }),
     }
   const cause = endReasonText(phrases, why)
-  // More failures than instances means that a replacement has failed too.
-  const headline = (name: string): string => phrases.t(count > wanted ? 'line.failing' : 'line.failed', { name })
+  const headline = (name: string): string => phrases.t(hasFailedAgain ? 'line.failing' : 'line.failed', { name })
   return {
     result: phrases.t('brief.failures', { count, cause }),
     statement: (name: string) => phrases.withDetail(headline(name), cause),

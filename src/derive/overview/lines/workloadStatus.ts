@@ -161,7 +161,8 @@ export function stoppingInstances({ workload, moment, counts }: WorkloadContext)
     const step = task.version >= newest ? taskStepAt(task, moment.ordinal) : undefined
     return step?.discrepancy === null && step.state !== 'ended' && (step.state === 'stopping' || step.stopping !== null)
   }
-  const stopping = counts.running < counts.wanted ? workload.tasks.filter(isStopping) : []
+  const stopping =
+    counts.running < counts.wanted || counts.serving > counts.wanted ? workload.tasks.filter(isStopping) : []
   return instancesOnHosts(tasksInService(workload, stopping, moment.ordinal), moment)
 }
 

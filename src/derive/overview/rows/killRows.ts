@@ -82,7 +82,7 @@ export function killRow(context: RowContext): RowTexts {
   const { running = 0, wanted = 0 } = countsAt(workload, lastEventOf(plan).ordinal) ?? {}
   if (cause !== 'upgrade' || running === 0) return rowWith(reason, explanation)
   // The label shows the upgrade's progress, so the reason moves to the caption.
-  return rowWith(phrases.t('remark.replaced', { running, wanted }), phrases.sentence(reason), explanation)
+  return rowWith(phrases.t('remark.replacing', { running, wanted }), phrases.sentence(reason), explanation)
 }
 
 export function killAgainRow(context: RowContext): RowTexts {

@@ -10,6 +10,7 @@
  */
 import { stepAt } from '../../history/steps.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
+import { schedulerDisconnectionCause } from '../../why/connections.ts'
 import { isCrashLooping } from '../../why/failures.ts'
 import { type Counts, countsAt, isServing, taskStepAt } from '../facts.ts'
 import { deploymentHangsSinceMs, schedulerCountsAt, waitsInSchedulerView } from './schedulerView.ts'
@@ -37,6 +38,7 @@ export function outcomeOf(check: ProgressCheck, chapter: WorkloadChapter): Outco
   }
   if (!hasEnoughInstances(check, chapter, counts)) return null
   if (!isEndOfRun && awaitsStops(check, chapter, counts)) return null
+  if (hasUnsentKill(check, chapter, counts)) return null
   // The scheduler may know less than the master. The chapter must not say "running" while it still waits for tasks.
   if (waitsInSchedulerView(scan, workload, moment)) return null
   return isInCrashLoop(check, chapter) ? 'crashLoop' : 'running'
@@ -69,6 +71,12 @@ function awaitsStops({ scan, moment }: ProgressCheck, chapter: WorkloadChapter, 
     const isTargetOfAction = scan.taskLog(task).actionChapter === chapter
     return isTargetOfAction && isServing(taskStepAt(task, moment.ordinal))
   })
+}
+
+/** A scheduler that is cut off from the master stops no instance, although the counts omit those that it wants to. */
+function hasUnsentKill({ scan, moment }: ProgressCheck, { workload }: WorkloadChapter, counts: Counts): boolean {
+  if (!counts.deploying || counts.serving <= counts.wanted) return false
+  return schedulerDisconnectionCause(scan.traceMomentAt(moment), workload.framework) !== null
 }
 
 function isInCrashLoop({ scan, moment }: ProgressCheck, chapter: WorkloadChapter): boolean {

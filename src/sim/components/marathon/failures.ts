@@ -3,7 +3,7 @@
  * only the simulator keeps. Source: TaskFailure.scala.
  */
 import { formatIso } from '#base/units.ts'
-import { type EndStatus, failureKind, type FailureKind, isRejectedPodLaunch } from '#model/failureKind.ts'
+import { type EndStatus, failureKind, type FailureKind, isSpoiledRelaunch } from '#model/failureKind.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { AppFailures } from '#model/trace/series.ts'
@@ -101,9 +101,11 @@ function countFailure(
     ...(container && { container: containerName(container) }),
     ...details,
   }
-  // A rejected relaunch only follows from the failure before it, which says what is wrong with the pod.
+  const isPod = Boolean(spec.app.pod)
+  const isSpoiled = (one: AppFailures): boolean => isSpoiledRelaunch(one, isPod && one.ranMs === 0)
+  // A spoiled relaunch only follows from the failure before it, which says what is wrong with the pod.
   const failures =
-    before && before.kind !== 'lost' && !isRejectedPodLaunch(before) && isRejectedPodLaunch(status)
+    before && before.kind !== 'lost' && !isSpoiled(before) && isSpoiled(latest)
       ? { ...before, count: latest.count, rejectedRelaunches: (before.rejectedRelaunches ?? 0) + 1 }
       : latest
   data.store.failureCounts.set(id, { configVersion: spec.configVersion, taskId: task.id, failures })

@@ -6,7 +6,7 @@
  * `next` if nothing is changed, which we show above the list.
  */
 import type { Words } from '#content/locales/words.ts'
-import { hasForecast, nextText, toldChange, withoutFixText } from '#derive/text/nextText.ts'
+import { endsByItself, hasForecast, nextText, toldChange, withoutFixText } from '#derive/text/nextText.ts'
 import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { Remedies } from '#model/fixes.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -85,7 +85,7 @@ function resultNote(words: Words, remedies: Remedies, isFailureQuotedAbove: bool
   const { t, gap } = words.with('why')
   const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway: failureMessage } = remedies
   const outlook = withoutFixText(words, remedies)
-  if (launchesAnywayAtMs !== null) return outlook ?? ''
+  if (launchesAnywayAtMs !== null || endsByItself(remedies)) return outlook ?? ''
   const notes = outlook === null ? [] : [outlook]
   if (fixes.length === 0 && changesTried > 0) {
     const quotesFailure = failureMessage !== undefined && !isFailureQuotedAbove

@@ -5,7 +5,13 @@
 import { warningSentence } from '#content/locales/warningText.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { failureSentences, hasNoTasksLeft } from '#derive/text/failureText.ts'
-import { assumedClusterText, assumptionTexts, obstaclesText, factsWithoutFailureMessage } from '#derive/text/whyText.ts'
+import {
+  assumedClusterText,
+  assumptionTexts,
+  obstaclesText,
+  factsWithoutFailureMessage,
+  refusedUpdateText,
+} from '#derive/text/whyText.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { explain } from '#derive/why/explain.ts'
 import { appsOnlyInDump } from '#derive/why/reported.ts'
@@ -133,6 +139,9 @@ function WaitSummary({ explanation, owner }: { readonly explanation: Explanation
       {explanation.since === null || facts.deleting ? null : (
         <p className="muted">{words.t(sinceKey, { s: words.number(explanation.since / 1000, 1), ...counts })} </p>
       )}
+      {explanation.assumedChecks ? (
+        <p className="muted">{assumptionTexts(words, explanation).join(words.gap)}</p>
+      ) : null}
     </div>
   )
 }
@@ -174,6 +183,7 @@ function OwnerDetails({ owner, moment }: { readonly owner: Owner; readonly momen
       <div className={styles.about}>
         <div className="stack">
           <WaitSummary explanation={explanation} owner={owner} />
+          {explanation.refusedUpdate ? <p>{refusedUpdateText(words, explanation)}</p> : null}
           <Failures explanation={explanation} />
           {explanation.failedInDump ? <p>{words.t('failedInDump', { count: explanation.failedInDump })}</p> : null}
           {explanation.assumedCluster ? (

@@ -1,0 +1,42 @@
+/** Says where an accepted update of an app does something else than it seems to. */
+import { asObjects, fieldOf, memberAt } from '#base/json.ts'
+import type { FieldChange } from '#model/trace/causes.ts'
+import { unique } from '../context.ts'
+import { countsAt, versionCreatedBy } from '../facts.ts'
+import type { WorkloadContext } from './workloadStatus.ts'
+
+/** Marathon creates no version for the same definition, whatever `forcePullImage` says. Source: GroupVersioningUtil.scala. */
+export function unchangedUpdateText({ phrases, chapter, workload, cursor, counts }: WorkloadContext): string | false {
+  if (chapter.action?.do !== 'updateApp' || versionCreatedBy(chapter, cursor)) return false
+  return countsAt(workload, chapter.firstOrdinal)?.wanted === counts.wanted && phrases.t('tell.unchanged')
+}
+
+/** `container.portMappings.0.hostPort` belongs to `portMappings`, and `container.docker.privileged` to itself. */
+const settingOf = ({ path }: FieldChange): string => path.replace(/^container\.|\.\d+(?:\..*)?$/g, '')
+
+function fixedHostPortsOf({ path, from }: FieldChange): readonly unknown[] {
+  return (path.endsWith('.hostPort') ? [from] : asObjects(from).map(({ hostPort }) => hostPort)).filter(Boolean)
+}
+
+/** An update merges only the top-level keys, so it drops what its `container` omits. Source: AppConversion.scala. */
+export function containerLossText({ phrases, chapter, cursor }: WorkloadContext): string | false {
+  const container = fieldOf(chapter.root.action?.['app'], 'container')
+  if (!container) return false
+  const isSent = (setting: string): boolean =>
+    [setting, `docker.${setting}`].some((path) => memberAt(container, path.split('.')) !== undefined)
+  const lost = (versionCreatedBy(chapter, cursor)?.changes ?? []).filter(
+    (change) =>
+      change.path.startsWith('container.') &&
+      change.from &&
+      change.path !== 'container.type' &&
+      !isSent(settingOf(change)),
+  )
+  if (lost.length === 0) return false
+  const ports = lost.flatMap(fixedHostPortsOf).map(String)
+  const settings = unique(lost.map(settingOf)).map((name) =>
+    name === 'portMappings' && ports.length > 0
+      ? phrases.t('mappingOfPort', { ports: phrases.words.list(ports), count: ports.length })
+      : name,
+  )
+  return phrases.t('tell.containerLoss', { settings: phrases.words.list(settings) })
+}
