@@ -32,7 +32,7 @@ it.each([
     'lobby',
     /InnerIP are: 192.0.2.1, 192.0.2.2.*Add an agent with a new InnerIP value.*resubmit it.*3 of 3.*Drop the constraint InnerIP UNIQUE/s,
   ],
-  ['closest', '/store', /No agent that satisfies hostname:UNIQUE offers 1 CPU\.\nOn small, which fits best/],
+  ['closest', '/store', /No agent that satisfies hostname:UNIQUE offers 1 CPU\.\nOn small, 2 things/],
   ['default-ports', '/web', /set ports:\[8080-8080,31000-32000\] in --resources/],
   ['group-fix', '/prod/web', /role slave_public \(on DC\/OS 2, .*enforceRole to false on \/prod/],
   ['own-role', '/prod/web', /It accepts only resources of role prod, and no suitable agent offers any\.\nIf you/],

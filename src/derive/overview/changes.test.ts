@@ -42,7 +42,7 @@ describe('an update', () => {
     expect([update.outcome, update.toMs, rollback.outcome]).toEqual(['failing', 119_999, 'running'])
     expect(details(rollback)).toContain('At least 3 instances of /shop kept serving throughout.')
     expect(body(rollback).rows.filter(({ isTrouble }) => isTrouble)).toEqual([])
-    expect(body(rollback).rows.findLast(({ label }) => label.startsWith('kill old')).label).toMatch(/3 of 3 replaced$/)
+    expect(body(rollback).rows.findLast(({ label }) => label.startsWith('kill old')).label).toMatch(/replacing 3 of 3$/)
   })
 
   it('that has room for some new instances says that the rest wait for the old ones', () => {

@@ -43,7 +43,7 @@ it.each([
   ['podcheck', /container search did not pass .* 20 s.*grace period of 300 s/],
   ['innerip', /2 of 2.*assumes a BCS cluster/],
   ['bcsfix', /InnerIP are: 192.0.2.1, 192.0.2.2.*Add an agent with a new InnerIP value.*Drop the constraint/],
-  ['closest', /No agent that satisfies hostname:UNIQUE offers 1 CPU\.On small, which fits best/],
+  ['closest', /No agent that satisfies hostname:UNIQUE offers 1 CPU\.On small, 2 things/],
   ['default-ports', /set ports:\[8080-8080,31000-32000\] in --resources/],
   ['group-fix', /role slave_public \(on DC\/OS 2, .*enforceRole to false on \/prod/],
   ['own-role', /It accepts only resources of role prod, and no suitable agent offers any/],
