@@ -16,10 +16,10 @@ describe('a lost agent', () => {
   const master = [
     MASTER_LOG[2],
     glog('master', `Framework ${F} (marathon) at scheduler-1@192.0.2.1:1 disconnected`, '12:10:00'),
-    glog('master', `Re-registering framework ${F} (marathon) at scheduler-1@192.0.2.1:1`, '12:11:00'),
+    glog('master', `Framework ${F} (marathon) at scheduler-1@192.0.2.1:1 failed over`, '12:11:00'),
     glog('master', `Sending status update ${status('LOST')} 'Slave node-1 removed'`, '12:30:00'),
   ]
-  const agent = (task: string) => glog('slave', `Got assigned task '${task}' for framework ${F}`)
+  const agent = (task: string) => glog('slave', `Handling status update ${status('RUNNING').replace(T, task)}`)
 
   it('has the time of the loss, and is listed after an earlier failure', () => {
     const earlier = glog('master', 'Failed to write: No space left on device', '12:20:00')
@@ -83,8 +83,8 @@ describe('a shell’s “Killed”', () => {
   ])('is not seen in %j', (more) => expect(report([...executor, ...more]).cause).toBeNull())
 
   it('is the name of a signal after a line break', () => {
-    const log = [glog('executor', 'Command terminated with signal'), 'Killed (pid: 88)']
-    expect(captionOf([...executor, ...log])).toContain('“Command terminated with signal Killed (pid: 88)”')
+    const log = [glog('launch', 'Command terminated with signal'), 'Killed (pid: 88)']
+    expect(captionOf(log)).toContain('“Command terminated with signal Killed (pid: 88)”')
   })
 })
 

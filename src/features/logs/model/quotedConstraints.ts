@@ -20,7 +20,8 @@ function withLineBreaks(text: string): string {
 
 /** The constraints in a text, such as `rack CLUSTER r7`. */
 export function unmetConstraints(text: string): readonly string[] {
-  const [, list = ''] = withLineBreaks(text).split(/conflicting constraints are/i)
+  const [, rest = ''] = withLineBreaks(text).split(/conflicting constraints are/i)
+  const [list = ''] = rest.split(/\s\](?: \(|\s*$)/m)
   return list.split(/\bfield: /).flatMap((part) => {
     const field = /^"([^"]*)"/.exec(part)?.[1]
     const operator = /\boperator: (\w+)/.exec(part)?.[1]
