@@ -96,7 +96,8 @@ function errorLine(file: ReadFile, { line, offset, path, message, advice }: AppE
 /** The apps and pods of a file, and its distinct errors in order of their lines. */
 function validateFile(file: ReadFile, cluster: ClusterView) {
   const { name, text, found } = file
-  if (found.kind === 'unknown') return { apps: [], errorLines: [`${name}:1: this is no app, group or list of apps`] }
+  if (found.kind === 'unknown' || found.kind === 'link')
+    return { apps: [], errorLines: [`${name}:1: this is no app, group or list of apps`] }
   if (found.kind === 'processes') return { apps: [], errorLines: processErrorLines(file) }
   // A `foreign` file has another format than apps, such as Kubernetes or Compose. That is an error, except for pods.
   const formatErrors = found.kind === 'foreign' && !found.pods ? [`${name}:1: ${say(`foreign.${found.what}`)}`] : []

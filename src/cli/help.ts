@@ -7,7 +7,7 @@ import type { CliContext } from './io.ts'
 export const FROM_CHECKOUT = 'npm run -s mesoscope --'
 
 export const SCENARIO_HELP =
-  'SCENARIO is a file, the id of a built-in scenario, a link, or - (standard input). You can also pass app definitions or saved API responses, such as /state.'
+  'SCENARIO is a file, the id of a built-in scenario, a link, a saved web page, or - (standard input). You can also pass app definitions or saved API responses, such as /state.'
 
 /** Aligns `first` in a column. */
 function columns(rows: readonly (readonly [first: string, second: string])[]): string[] {

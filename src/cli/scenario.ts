@@ -1,11 +1,10 @@
 /**
  * Reads the SCENARIO of the commands: a file or folder of any kind that `import` supports, the id of a built-in
- * scenario, a link, or standard input.
+ * scenario, a link, a saved web page, or standard input.
  */
 import { BUILT_IN } from '#content/scenarios/index.ts'
 import { decodeLink } from '#model/link/decode.ts'
-import { fragmentOfBareLink } from '#model/link/linkText.ts'
-import type { LinkProblem } from '#model/link/types.ts'
+import { type LinkProblem, URL_LIMITS, WEB_PAGE_LIMITS } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -25,14 +24,16 @@ export interface LoadedScenario {
 
 const builtIn = (id: string | null) => BUILT_IN.find((scenario) => scenario.id === id) ?? null
 
-async function fromLink(name: string): Promise<LoadedScenario> {
-  const { scenario, problems } = await decodeLink(name, inflate, (id) => builtIn(id)?.document)
-  if (!scenario || problems.length > 0) throw new CliError(problems.flatMap(linesOf))
+/** `webPage`: the name of the saved web page that contains the link. */
+async function fromLink(link: string, webPage: string | null = null): Promise<LoadedScenario> {
+  const limits = webPage === null ? URL_LIMITS : WEB_PAGE_LIMITS
+  const { scenario, problems } = await decodeLink(link, inflate, (id) => builtIn(id)?.document, limits)
+  if (!scenario || problems.length > 0) throw new CliError(problems.flatMap((one) => linesOf(one, webPage ?? 'link')))
   return { document: scenario.document, base: builtIn(scenario.base) }
 }
 
-function linesOf({ message, issues }: LinkProblem): string[] {
-  return [`link: ${message}`, ...(issues ?? []).map((issue) => `${issue.path}: ${issue.message}`)]
+function linesOf({ message, issues }: LinkProblem, source: string): string[] {
+  return [`${source}: ${message}`, ...(issues ?? []).map((issue) => `${issue.path}: ${issue.message}`)]
 }
 
 /** Whether an argument is a link: a URL of the page, whose fragment (`#/…`) encodes a scenario. */
@@ -51,17 +52,13 @@ export function isScenario(names: readonly string[], context: CliContext): boole
   return isLink(name) || isOnDisk(name, context) || builtIn(name) !== null
 }
 
-/** Maximum length of a file that may be a saved link, as in the page. */
-const LONGEST_LINK = 200_000
-
-/** Takes the first saved link, else the first scenario file, else imports the files as app definitions and dumps. */
+/** Takes the first link or saved web page, else the first scenario, else imports the files as apps and dumps. */
 export async function loadScenarioFiles(names: readonly string[], context: CliContext): Promise<LoadedScenario> {
   const read = await readNamedFiles(names, context)
   for (const file of read.files) {
-    const link = file.text.length < LONGEST_LINK ? fragmentOfBareLink(file.text) : null
-    if (link === null) continue
+    if (file.found.kind !== 'link') continue
     printIgnoredFiles(read, file)
-    return fromLink(link)
+    return fromLink(file.found.fragment, file.found.isWebPage ? file.name : null)
   }
   for (const file of read.files) {
     if (file.found.kind !== 'scenario') continue

@@ -40,6 +40,21 @@ it.each([[[]], [['--redact']]])('the file contains the link, with the options %j
   expect(JSON.stringify(scenario.document).includes(MARKER)).toBe(options.length === 0)
 })
 
+it('a saved web page is a SCENARIO', async () => {
+  await shell.run('link', shell.file('app.json', SECRET_APP), '--html', 'run.html')
+  expect(await shell.run('link', 'run.html')).toBe(0)
+  expect(shell.out).toContain(`\n${linkIn(read('run.html'))}\n`)
+})
+
+it.each([
+  ['<!doctype html><script>let a = {"b": 1}</script>', 'This HTML file contains no run'],
+  ['<html><meta name="mesoscope-link" content="#/d/abc', 'incomplete or damaged'],
+  ['<html><meta name="mesoscope-link" content="#/d/abc" /></html>', 'damaged and cannot be unpacked'],
+])('refuses %s in one line', async (html, reason) => {
+  expect(await shell.run('run', shell.file('page.html', html))).toBe(2)
+  expect(shell.problems).toEqual([expect.stringMatching(`page.html: .*${reason}`)])
+})
+
 it('any text stays inside its attribute', () => {
   const text = fc.string({ unit: fc.constantFrom('"', '<', '>', '&', '&#34;', '$&', "$'", '</script>', 'a', '课') })
   const template = read('dist/mesoscope.html')
@@ -51,6 +66,8 @@ it('saves a scenario that is too large for a link, up to its own limit', async (
   expect(shell.problems.at(-1)).toContain('--html')
   expect(await shell.run('link', 'large.json', '--html', 'run.html')).toBe(0)
   expect((await savedLink()).problems).toEqual([])
+  expect(await shell.run('import', 'run.html')).toBe(0)
+  expect(shell.out.length).toBeGreaterThan(3 * 2 ** 20)
   expect(await shell.run('link', largeScenario(MAX_WEB_PAGE_MB), '--html', 'run.html')).toBe(2)
   expect(shell.problems.at(-1)).toContain('larger than 32 MB')
 })

@@ -33,12 +33,14 @@ const SNIFF_BYTES = 512
 const DOCUMENT_NAME = /\.(?:json[5c]?|ya?ml)(?:\.gz)?$/i
 /** Files that may or may not hold a document: templates, `.js`, `.txt`, and names without an extension. */
 const VAGUE_NAME = /\.(?:js|txt|template|tmpl|tpl|j2)$|(?:^|[/\\])[^./\\]+$/i
-const UNNEEDED_NAME = /\.(?:log|service|output|gz|tgz|xz|bz2|zip|jar|png|jpe?g|pdf|md|html)$/i
+const UNNEEDED_NAME = /\.(?:log|service|output|gz|tgz|xz|bz2|zip|jar|png|jpe?g|pdf|md|html?)$/i
+const HTML_NAME = /\.html?$/i
 
 /** `limitMb` limits the total unpacked size of the files that are read. */
 export async function readFiles(inputs: Iterable<Input>, limitMb: number): Promise<ReadFilesResult> {
   const collector = new FileCollector(limitMb)
   for (const input of inputs) await collector.catchUnreadable(input, () => collector.addFileOrArchive(input))
+  if (collector.files.length === 0) await collector.addSkippedWebPage()
   return collector
 }
 
@@ -71,6 +73,7 @@ class FileCollector implements ReadFilesResult {
   readonly files: ReadFile[] = []
   readonly unreadable: FileFailure[] = []
   readonly unneeded: string[] = []
+  readonly #skippedHtml: Input[] = []
   readonly #limitMb: number
   #bytesLeft: number
 
@@ -103,6 +106,18 @@ class FileCollector implements ReadFilesResult {
     for (const file of await filesInZip(input)) await this.catchUnreadable(file, () => this.#addFile(file))
   }
 
+  /** A saved web page would be opened alone. So in a folder or an archive, it counts only if there is nothing else. */
+  async addSkippedWebPage(): Promise<void> {
+    for (const input of this.#skippedHtml) {
+      const { files } = await readFiles([{ ...input, isInside: false }], this.#limitMb)
+      const page = files.find(({ found }) => found.kind === 'link')
+      if (!page) continue
+      this.files.push(page)
+      this.unneeded.splice(this.unneeded.indexOf(input.name), 1)
+      return
+    }
+  }
+
   /** Null if the bytes exceed what is left of the limit. */
   async #unpackedBytes({ size, bytes }: Input): Promise<Uint8Array | null> {
     if (size > this.#bytesLeft) return null
@@ -112,6 +127,7 @@ class FileCollector implements ReadFilesResult {
 
   async #addFile(input: Input): Promise<void> {
     const { name, isInside } = input
+    if (isInside && HTML_NAME.test(name)) this.#skippedHtml.push(input)
     if (isInside && !(await isWorthReading(input))) return this.#skip(name)
     const bytes = await this.#unpackedBytes(input)
     if (!bytes) throw this.#overLimitError(input)

@@ -29,11 +29,22 @@ export const MB = 1024 * 1024
 /** The YAML parser needs about a second and 100 MB for each MB. */
 const MAX_YAML_MB = 4
 
-/** Tries JSON, a post, a log and YAML, in this order. Only a post can have several documents. */
+/** Tries JSON, a link, a saved web page, a post, a log and YAML, in this order. Only a post can have several documents. */
 export async function readText(name: string, text: string): Promise<readonly ReadFile[]> {
   if (text.trim() === '') throw new UnreadableFileError({ why: 'empty' })
   const found = recogniseWithinDepth(text)
+  if (found.kind === 'foreign' && found.what === 'html') return readOtherHtml({ name, text, found })
   if (found.kind !== 'unknown' && found.kind !== 'notJson') return [{ name, text, found }]
+  return readProse({ name, text, found })
+}
+
+/** A mail, an issue or a log may have been saved as HTML. The scripts and styles of other pages are no documents. */
+async function readOtherHtml(page: ReadFile): Promise<readonly ReadFile[]> {
+  const files = isOversizedPost(page.text) ? [] : await readProse(page)
+  return files.some(({ found }) => found.kind !== 'unknown' && found.kind !== 'notJson') ? files : [page]
+}
+
+async function readProse({ name, text, found }: ReadFile): Promise<readonly ReadFile[]> {
   const posted = documentsInPost(text)
   const isLog = looksLikeLog(text, { mayFollowDocument: posted.length > 0 })
   if (posted.length > 0)

@@ -5,6 +5,8 @@
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import { jsonError } from '#base/jsonSyntax.ts'
 import { fieldInAnyCase } from '../bcs/keyCase.ts'
+import { fragmentOfBareLink } from '../link/linkText.ts'
+import { isHtml, linkInWebPage } from '../link/webPage.ts'
 import type { JsonDocument } from '../scenario/document.ts'
 import { podsIn } from './apps.ts'
 import { findJsonDeviations, type JsonDeviations } from './jsonDeviations.ts'
@@ -15,8 +17,19 @@ export type ClusterPart = 'state' | 'summary' | 'slaves' | 'frameworks' | 'roles
 /**
  * Formats that are neither apps, groups, cluster dumps nor scenarios. Only a Marathon `pod` can be run. `job`: of
  * Metronome. `tasks`: a saved task list. `bcs`: a BCS document but no process. `log`: recognised by readText.ts.
+ * `html`: a web page without a link. `damagedPage`: a saved web page whose link is cut off.
  */
-export type ForeignFormat = 'pod' | 'job' | 'chronos' | 'compose' | 'kubernetes' | 'tasks' | 'bcs' | 'log'
+export type ForeignFormat =
+  | 'pod'
+  | 'job'
+  | 'chronos'
+  | 'compose'
+  | 'kubernetes'
+  | 'tasks'
+  | 'bcs'
+  | 'log'
+  | 'html'
+  | 'damagedPage'
 
 // Only this many characters at the start of a text are searched, because files can be huge.
 const SEARCHED_LENGTH = { openingBracket: 2000, yamlKeys: 20_000, firstRecord: 100_000 }
@@ -29,6 +42,8 @@ export type Recognised =
   | { readonly kind: 'processes'; readonly processes: readonly JsonDocument[] }
   | { readonly kind: 'cluster'; readonly part: ClusterPart; readonly value: JsonDocument }
   | { readonly kind: 'foreign'; readonly what: ForeignFormat; readonly pods?: readonly JsonDocument[] }
+  /** A text that is one link, or a saved web page. */
+  | { readonly kind: 'link'; readonly fragment: string; readonly isWebPage: boolean }
   /** JSON lines of a recorded run. */
   | { readonly kind: 'run' }
   | { readonly kind: 'notJson'; readonly fault: string; readonly deviations: JsonDeviations }
@@ -51,11 +66,19 @@ export function recogniseText(given: string): Recognised {
 }
 
 function recogniseNonJson(text: string): Recognised {
+  if (isHtml(text)) return recogniseHtml(text)
+  const fragment = fragmentOfBareLink(text)
+  if (fragment !== null) return { kind: 'link', fragment, isWebPage: false }
   if (isRun(text)) return { kind: 'run' }
   const yaml = yamlFormatOf(text)
   if (yaml) return { kind: 'foreign', what: yaml }
   if (!/[{[]/.test(text.slice(0, SEARCHED_LENGTH.openingBracket))) return { kind: 'unknown' }
   return { kind: 'notJson', fault: jsonError(text) ?? 'not JSON', deviations: findJsonDeviations(text) }
+}
+
+function recogniseHtml(text: string): Recognised {
+  const link = linkInWebPage(text)
+  return link.ok ? { kind: 'link', fragment: link.value, isWebPage: true } : { kind: 'foreign', what: link.error }
 }
 
 /** Whether the first line is a record of an exported simulation trace, with its index `i` and its `type`. */

@@ -12,7 +12,7 @@
 import { LANGS } from '#content/locales/languages.ts'
 import type { LinkCompared, LinkPosition, DecodedLink } from '#model/link/types.ts'
 import { exampleOf, initialCursorOf, reopeningCursorOf, titleOf } from './builtIn.ts'
-import { addBranch, openDocument } from '../session/branches.ts'
+import { addBranch, markImported, openDocument } from '../session/branches.ts'
 import { mergeMarkers, parseMarkers } from '../session/markers.ts'
 import { restoreWorkspace } from '../persistence/restore.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
@@ -34,6 +34,8 @@ export interface OpenLinkOptions {
   readonly savedPosition?: LinkPosition | null
   /** Whether a scenario that opens at its very start begins to play. */
   readonly autoplay?: boolean
+  /** The link was read from a saved web page. Like any imported file, it may be large, and stays out of the URL. */
+  readonly isFromWebPage?: boolean
 }
 
 /** A document, and the id of the built-in scenario (`base`) that it was derived from. */
@@ -60,6 +62,7 @@ export async function applyLink(opener: Opener, link: DecodedLink, options: Open
   }
 
   // Nothing is awaited from here on, so the page never renders the run in another view.
+  if (options.isFromWebPage) markImported(writer)
   const { embed } = writer.session
   const figure = embed && exampleOf(writer.session) ? 'overview' : preferredFigure(opener.storage, embed)
   intents.setView(viewFromLink(link, figure))

@@ -5,6 +5,6 @@ import { embeddedLink } from '../standalone.ts'
 import { builtIn } from './builtIn.ts'
 import { inflate } from './deflate.ts'
 
-export function decodeFragment(fragment: string): Promise<DecodedLink> {
-  return decodeLink(fragment, inflate, builtIn, fragment === embeddedLink() ? WEB_PAGE_LIMITS : URL_LIMITS)
+export function decodeFragment(fragment: string, isFromWebPage = fragment === embeddedLink()): Promise<DecodedLink> {
+  return decodeLink(fragment, inflate, builtIn, isFromWebPage ? WEB_PAGE_LIMITS : URL_LIMITS)
 }

@@ -49,7 +49,7 @@ function openDefaultScenario(opener: Opener): Promise<OpeningResult> {
 
 async function openScenarioLink(opener: Opener, fragment: string, options: OpenLinkOptions): Promise<OpeningResult> {
   const loading = Promise.all([
-    decodeFragment(fragment),
+    decodeFragment(fragment, options.isFromWebPage),
     options.workspace ? currentIdOf(opener, options.workspace) : null,
   ])
   const loaded = await opener.writer.lifetimes.loadForOpening(loading)

@@ -5,9 +5,12 @@ import { sourceOf } from '#store/links/sources.ts'
 import { withLazyTexts } from '#content/locales/index.ts'
 import { askForFiles } from '../widgets/askForFiles.ts'
 
+export async function openChosenFiles(app: App, words: Words, files: readonly File[]): Promise<void> {
+  const sources = files.map((file) => sourceOf(file))
+  const { openSources } = await withLazyTexts(import('../panels/edit/import/openFiles.ts'))
+  await openSources(app, words, sources)
+}
+
 export function chooseFiles(app: App, words: Words): void {
-  askForFiles('anyFiles', (...files) => {
-    const sources = files.map((file) => sourceOf(file))
-    void withLazyTexts(import('../panels/edit/import/openFiles.ts')).then((it) => it.openSources(app, words, sources))
-  })
+  askForFiles('anyFiles', (...files) => openChosenFiles(app, words, files))
 }

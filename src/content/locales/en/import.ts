@@ -76,6 +76,8 @@ export default {
     'This is a Kubernetes manifest. Write each container as a Marathon app: image, cpus, mem, ports.',
   'foreign.log': 'This is a log. `mesoscope logs FILE` shows how far each launch got.',
   'foreign.tasks': 'This is a list of tasks. Import the apps instead: the response of GET /v2/apps.',
+  'foreign.html': 'This HTML file contains no run: Mesoscope opens only the files from Share › Save as a web page.',
+  'foreign.damagedPage': 'This saved web page is incomplete or damaged: ask its sender for a new copy.',
   'foreign.run': 'This is a recorded run. Import its scenario or its apps instead.',
   'foreign.unknown': 'This is not an app, a group or a cluster.',
   'foreign.bcs':

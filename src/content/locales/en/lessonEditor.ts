@@ -27,7 +27,7 @@ export default {
   share: 'Share…',
   menu: 'More lesson actions',
   new: 'New lesson',
-  openFile: 'Open a lesson file…',
+  openFile: 'Open a lesson file or web page…',
   saveFile: 'Save as a file',
   svg: 'Save the parts as one SVG image',
   png: 'Save the parts as one PNG image',

@@ -28,7 +28,7 @@ export default {
   'dialog.cancel': 'Cancel',
   'editor.branch': 'edited scenario',
   'import.pasted': 'the pasted text',
-  'import.drop': 'Drop a scenario, an app definition or a link',
+  'import.drop': 'Drop a scenario, an app definition, a link or a saved web page',
   'inspector.title': 'Inspector',
   'inspector.at': 'at {s} s',
   'inspector.goTo': 'Go to this moment',

@@ -54,6 +54,8 @@ export default {
   'foreign.kubernetes': '这是 Kubernetes 清单。请把每个容器写成 Marathon 应用：image、cpus、mem、端口。',
   'foreign.log': '这是日志。`mesoscope logs FILE` 可以说明其中每次启动进行到了哪一步。',
   'foreign.tasks': '这是任务列表。请使用应用本身：GET /v2/apps 的应答。',
+  'foreign.html': '这个 HTML 文件中没有运行：Mesoscope 只能打开通过“分享 › 保存为网页”得到的文件。',
+  'foreign.damagedPage': '这个保存的网页不完整或已损坏，请让发送者再发一份。',
   'foreign.run': '这是一次运行的记录。请导入产生它的场景或应用。',
   'foreign.unknown': '这不是应用、应用组或集群的文档。',
   'foreign.bcs': '这是描述容器或配置的 BCS 文档。只能模拟 BCS 进程（"kind": "process"）。',

@@ -26,7 +26,7 @@ export default {
   share: '分享…',
   menu: '更多课程操作',
   new: '新建课程',
-  openFile: '打开课程文件…',
+  openFile: '打开课程文件或网页…',
   saveFile: '另存为文件',
   svg: '把各部分保存为一张 SVG 图片',
   png: '把各部分保存为一张 PNG 图片',

@@ -27,7 +27,7 @@ export default {
   'dialog.cancel': '取消',
   'editor.branch': '编辑后的场景',
   'import.pasted': '粘贴的文本',
-  'import.drop': '把场景、应用定义或链接拖到这里',
+  'import.drop': '把场景、应用定义、链接或保存的网页拖到这里',
   'inspector.title': '详情',
   'inspector.at': '{s} 秒',
   'inspector.goTo': '转到这一时刻',

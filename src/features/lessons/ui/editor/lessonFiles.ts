@@ -1,4 +1,4 @@
-/** Saves a lesson as a file, and opens one in the editor. */
+/** Saves a lesson as a file, and opens one in the editor. A saved web page plays instead, as its link would. */
 import { sameJson } from '#base/json.ts'
 import { editLesson } from '#features/lessons/store/authoring/editorOpening.ts'
 import { readLessonOrReport } from '#features/lessons/store/lessonLink.ts'
@@ -8,7 +8,9 @@ import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import { lessonText } from '#model/lesson/text.ts'
 import type { App } from '#store/app.ts'
 import { findBuiltInOrigin } from '#store/links/builtIn.ts'
+import { closeDialog } from '#store/session/openPanels.ts'
 import { fileName, saveText } from '#ui/panels/share/dialog/files.ts'
+import { openChosenFiles } from '#ui/shell/chooseFiles.ts'
 import { askForFiles } from '#ui/widgets/askForFiles.ts'
 
 export function lessonFileName({ title }: Lesson): string {
@@ -32,7 +34,12 @@ async function editLessonFile(app: App, file: File): Promise<void> {
   if (lesson) await editLesson(app, lesson, { isImported: true })
 }
 
+function openWebPage(app: App, file: File): Promise<void> {
+  closeDialog(app.panels)
+  return openChosenFiles(app, app.store.getState().words, [file])
+}
+
 /** Must be called during a click or a key press. */
 export function chooseLessonFile(app: App): void {
-  askForFiles('oneJsonFile', (file) => editLessonFile(app, file))
+  askForFiles('oneJsonOrHtmlFile', (file) => (/\.html?$/i.test(file.name) ? openWebPage : editLessonFile)(app, file))
 }

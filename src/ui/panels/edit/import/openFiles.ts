@@ -2,7 +2,8 @@
  * Opens dropped, pasted or selected files, in three steps:
  * 1. `openSources` (files) or `openText` (a paste) reads the input. A file's `found.kind` is its recognized type.
  * 2. `routeLogs` sends logs to the log viewer. A `post` is a mail or an issue that quotes an app and perhaps a log.
- * 3. `openFiles` opens the rest as a link, lesson, scenario, cluster dump or apps, and reports what it skipped.
+ * 3. `openFiles` opens the rest as a link, saved web page, lesson, scenario, cluster dump or apps, and reports what it
+ *    skipped.
  */
 import type { Words } from '#content/locales/words.ts'
 import { isLessonText, playLessonFile } from '#features/lessons/store/lessonLink.ts'
@@ -13,7 +14,6 @@ import { type ReadFile, type ReadFilesResult, readFiles, readPasted } from '#mod
 import { abbreviateNames, Notes, notePosts } from '#model/import/note.ts'
 import type { Source } from '#store/links/sources.ts'
 import type { App } from '#store/app.ts'
-import { fragmentOfBareLink } from '#model/link/linkText.ts'
 import { openLink } from '#store/links/openLink.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { openApps, showNotice } from './openApps.ts'
@@ -24,7 +24,6 @@ import { notifyOfFileWarnings } from './warnings.ts'
 const MAX_MB = 64
 /** Maximum number of file names in one sentence (note) of a notice. */
 const MAX_NAMES = 20
-const MAX_LINK_LENGTH = 200_000
 
 /** `newCluster`: imported apps get a cluster of their own instead of joining the open one. */
 export async function openSources(app: App, words: Words, sources: readonly Source[], newCluster = false) {
@@ -42,8 +41,6 @@ export async function openSources(app: App, words: Words, sources: readonly Sour
 }
 
 export async function openText(app: App, words: Words, text: string, newCluster = false): Promise<void> {
-  const fragment = fragmentOfBareLink(text)
-  if (fragment !== null) return void openLink(app.opener, fragment, { restore: false })
   const name = words.t('import.pasted')
   const input = await readPasted(name, text)
   const logs = input.files.some(containsLog) ? [{ name, isInside: false, blob: new Blob([text]) }] : []
@@ -79,12 +76,13 @@ function openFiles(app: App, words: Words, input: ReadFilesResult, newCluster: b
   for (const { n: noticeId, key } of app.store.getState().notices)
     if (key.startsWith('notice.import.')) app.intents.dismiss(noticeId)
   const notes = new Notes()
-  const link = files.find(({ text }) => text.length < MAX_LINK_LENGTH && fragmentOfBareLink(text) !== null)
+  const link = files.find(({ found }) => found.kind === 'link')
   const lesson = files.find(({ text }) => isLessonText(text))
   const scenario = files.find(({ found }) => found.kind === 'scenario')
   // A link, lesson or scenario is opened by itself; the other files are only listed in a notice.
   const standalone = link ?? lesson ?? scenario
-  if (link) void openLink(app.opener, fragmentOfBareLink(link.text) ?? '', { restore: false })
+  if (link?.found.kind === 'link')
+    void openLink(app.opener, link.found.fragment, { restore: false, isFromWebPage: link.found.isWebPage })
   else if (lesson) void playLessonFile(app, lesson.text, lesson.name)
   else if (scenario) openDocument(app, words, scenario.name, scenario.text)
   else if (files.some(({ found }) => found.kind === 'cluster')) openCluster(app, words, files, notes)
