@@ -1,11 +1,11 @@
 /** For a page that stores no work: tracks what the user has changed but not saved as a file, and warns before it is lost. */
-import { currentBranch, type Session, type SessionStore } from '../session/session.ts'
-import { isSameWork, isWorthKeeping, userWork } from './userWork.ts'
+import type { Session, SessionStore } from '../session/session.ts'
+import { editableValues, isSameWork, isWorthKeeping } from './userWork.ts'
 
 /** Ids of unsaved branches and lesson drafts. Only a page that called `warnOfUnsavedWork` has an entry. */
 const UNSAVED = new WeakMap<SessionStore, Set<string>>()
 
-export const branchKey = (session: Session): string => `${session.workspace}/${currentBranch(session).id}`
+export const branchKey = (session: Session, id = session.current): string => `${session.workspace}/${id}`
 
 export function markUnsaved(store: SessionStore, id: string): void {
   UNSAVED.get(store)?.add(id)
@@ -15,20 +15,31 @@ export function markSaved(store: SessionStore, id: string): void {
   UNSAVED.get(store)?.delete(id)
 }
 
-/** Opening a run is no edit, because it can be opened again. */
-function isEdit(session: Session, before: Session): boolean {
-  if (session.workspace !== before.workspace || session.opening) return false
-  return !isSameWork(userWork(session), userWork(before)) && isWorthKeeping(session)
+/** The branches that the user has changed or added. An unsubmitted form belongs to the current branch. */
+function editedBranches(session: Session, before: Session): readonly string[] {
+  // Opening a run is no edit, because it can be opened again.
+  if (session.opening) return []
+  const edited = session.branchIds.filter((id) => {
+    const [now, then] = [session.branches[id], before.branches[id]]
+    if (!now || !then || (id === session.current && session.drafts !== before.drafts)) return true
+    return now !== then && !isSameWork(editableValues(now), editableValues(then))
+  })
+  return edited.length > 0 && isWorthKeeping(session) ? edited : []
 }
 
 export function warnOfUnsavedWork(store: SessionStore, page: Window): void {
   const unsaved = new Set<string>()
   UNSAVED.set(store, unsaved)
   store.subscribe((session, before) => {
-    if (isEdit(session, before)) unsaved.add(branchKey(session))
+    if (session.workspace !== before.workspace) return
+    // The user has discarded a closed branch. If Undo reopens it, it counts as added.
+    for (const id of before.branchIds) if (!session.branches[id]) unsaved.delete(branchKey(session, id))
+    for (const id of editedBranches(session, before)) unsaved.add(branchKey(session, id))
   })
   page.addEventListener('beforeunload', (event) => {
-    if (unsaved.size > 0) event.preventDefault()
+    if (unsaved.size === 0) return
+    event.preventDefault()
+    event.returnValue = true // Chrome and Edge before 119 ignore `preventDefault`.
   })
 }
 

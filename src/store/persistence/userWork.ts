@@ -10,7 +10,16 @@ import { currentBranch, type Branch, type Session } from '../session/session.ts'
 /** A snapshot: the session's own editable values, followed by those of each branch (variant of the scenario). */
 export type UserWork = readonly unknown[]
 
-function editableValues({ id, document, name, isNamed, markers, frames, undo, redo }: Branch): readonly unknown[] {
+export function editableValues({
+  id,
+  document,
+  name,
+  isNamed,
+  markers,
+  frames,
+  undo,
+  redo,
+}: Branch): readonly unknown[] {
   return [id, document, name, isNamed, markers, frames, undo, redo]
 }
 

@@ -10,6 +10,8 @@ export default {
     other: '{count} original values are included. Anyone who gets this can read them.',
   },
   nothing: 'This scenario has no values that could hold secrets.',
+  namesRemain: 'Host names, app ids and images are still included.',
+  details: 'What is replaced and what is included',
   includeOriginal: 'Include the original values',
   'kind.environment': 'Environment',
   'kind.label': 'Labels',

@@ -3,6 +3,8 @@ export default {
   replaced: '{count} 个可能含有敏感信息的值已被替换，运行过程不变。',
   original: '包含 {count} 个原始值，拿到内容的任何人都能看到。',
   nothing: '此场景中没有可能含有敏感信息的值。',
+  namesRemain: '主机名、应用 ID 和镜像仍然包含在内。',
+  details: '替换了什么，包含了什么',
   includeOriginal: '包含原始值',
   'kind.environment': '环境变量',
   'kind.label': '标签',

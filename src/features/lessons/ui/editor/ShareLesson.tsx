@@ -12,13 +12,14 @@ import { createPortal } from 'react-dom'
 import { Link } from '#ui/panels/share/dialog/Link.tsx'
 import { Privacy, useSharing } from '#ui/panels/share/dialog/Privacy.tsx'
 import { savePicture } from '#ui/panels/share/dialog/savePicture.ts'
+import type { WebPage } from '#ui/panels/share/dialog/webPage.ts'
 import { Button, CommandButton } from '#ui/widgets/Button.tsx'
 import { DialogFrame } from '#ui/widgets/DialogFrame.tsx'
 import { CheckField } from '#ui/widgets/Field.tsx'
 import { useApp, useSession } from '#ui/widgets/context.ts'
 import { useResolved } from '#ui/widgets/useResolved.ts'
 import { branchKey, markSaved } from '#store/persistence/unsavedWork.ts'
-import type { LinkLimits } from '#model/link/types.ts'
+import { WEB_PAGE_LIMITS } from '#model/link/types.ts'
 import { sheetPicture } from '../handout/sheetPicture.ts'
 import { usePictures } from '../handout/usePictures.tsx'
 import { lessonFileName, saveLessonFile } from './lessonFiles.ts'
@@ -54,21 +55,26 @@ function SavePicture({ lesson, format, onDone }: SaveProps): ReactNode {
   return createPortal(offscreenRenderer, document.body)
 }
 
-function ShareDialog({ lesson, onSaved }: { readonly lesson: Lesson; readonly onSaved: () => void }): ReactNode {
+function ShareDialog({ lesson, work }: { readonly lesson: Lesson } & Pick<WebPage, 'work'>): ReactNode {
+  const { store } = useApp()
   const { t } = useEditorWords()
   // Finds secrets in the lesson's scenario documents. The link redacts them unless the author includes them.
   const sharing = useSharing(lessonDocuments(lesson), useSession(isPrivate))
   const { includesSecrets } = sharing
   const [includesNotes, setIncludesNotes] = useState(false)
   const shared = useMemo(() => (includesNotes ? lesson : withoutNotes(lesson)), [lesson, includesNotes])
-  const createFragment = useCallback(
-    (limits?: LinkLimits) => linkOfLesson(shared, includesSecrets, limits),
-    [shared, includesSecrets],
-  )
+  const createFragment = useCallback(() => linkOfLesson(shared, includesSecrets), [shared, includesSecrets])
   const fragment = useResolved(createFragment)
   const hasNotes = lesson.parts.some(({ notes }) => notes)
-  // A web page without the notes does not save all of the author's work.
-  const onPageSaved = hasNotes && !includesNotes ? () => undefined : onSaved
+  const webPage: WebPage = {
+    fileName: `${lessonFileName(lesson)}.html`,
+    createFragment: () => linkOfLesson(shared, includesSecrets, WEB_PAGE_LIMITS),
+    work,
+    documents: lessonDocuments(lesson),
+    includesSecrets,
+    omitsNotes: hasNotes && !includesNotes,
+  }
+  const saveFile = (): void => void saveLessonFile(lesson).then(() => work.forEach((id) => markSaved(store, id)))
   const [savingFormat, setSavingFormat] = useState<Format | null>(null)
   const pictureButton = (format: Format): ReactNode => (
     <Button aria-disabled={savingFormat !== null} onClick={() => setSavingFormat(savingFormat ?? format)}>
@@ -81,7 +87,7 @@ function ShareDialog({ lesson, onSaved }: { readonly lesson: Lesson; readonly on
       title={t('share.title')}
       actions={
         <>
-          <Button onClick={() => void saveLessonFile(lesson).then(onSaved)}>{t('saveFile')}</Button>
+          <Button onClick={saveFile}>{t('saveFile')}</Button>
           <CommandButton id="handout" variant="outline" />
           <CommandButton id="presentMoments" variant="outline">
             {t('share.present')}
@@ -90,12 +96,7 @@ function ShareDialog({ lesson, onSaved }: { readonly lesson: Lesson; readonly on
       }
     >
       {sharing.isSensitive ? <Privacy {...sharing} /> : null}
-      <Link
-        label={t('share.link')}
-        fragment={fragment}
-        webPage={{ fileName: `${lessonFileName(lesson)}.html`, createFragment, onSaved: onPageSaved }}
-        note={t('share.holds')}
-      />
+      <Link label={t('share.link')} fragment={fragment} webPage={webPage} note={t('share.holds')} />
       {hasNotes ? <CheckField label={t('share.notes')} checked={includesNotes} onChange={setIncludesNotes} /> : null}
       {lesson.parts.some(({ picture }) => picture) ? <p className="muted">{t('share.pictures')}</p> : null}
       {sharing.redacted.some(({ replaced }) => replaced.length > 0) ? <p>{t('share.fileWarning')}</p> : null}
@@ -113,9 +114,5 @@ export function ShareLesson(): ReactNode {
   const [{ draft }] = useState(() => lessonEditorStore(app).getState())
   const [lesson] = useState(() => draft && playableLesson(draft.lesson))
   if (!draft || !lesson) return null
-  const onSaved = (): void => {
-    markSaved(app.store, draft.id)
-    markSaved(app.store, branchKey(app.store.getState()))
-  }
-  return <ShareDialog lesson={lesson} onSaved={onSaved} />
+  return <ShareDialog lesson={lesson} work={[draft.id, branchKey(app.store.getState())]} />
 }

@@ -5,8 +5,9 @@ import { MAX_QR_LENGTH, Qr } from '../../../widgets/Qr.tsx'
 import { CheckField, TextField } from '../../../widgets/Field.tsx'
 import { CopyButton } from '../../../widgets/CopyButton.tsx'
 import { PublicAddress, useAddress } from './PublicAddress.tsx'
-import { SaveWebPage, type WebPage } from './SaveWebPage.tsx'
+import { SaveWebPage } from './SaveWebPage.tsx'
 import styles from './share.module.css'
+import type { WebPage } from './webPage.ts'
 
 /** Selects backwards, so that the field shows the address and not the end of the encoded scenario. */
 function selectAll(field: HTMLInputElement): void {
@@ -87,7 +88,7 @@ export function Link({ label, fragment, webPage, note, preview, action, children
       </div>
       <div className={styles.link}>
         {hasLink ? <LinkField label={label} link={link} /> : null}
-        <SaveWebPage page={webPage} isPrimary={!hasLink} />
+        <SaveWebPage label={t('share.webPage')} createPage={() => webPage} isPrimary={!hasLink} />
       </div>
       {fragment === null ? null : <PublicAddress {...address} />}
       {children}

@@ -1,4 +1,4 @@
-/** Lists what sharing replaces and what remains, and offers the original values. */
+/** Says what sharing replaces and what remains, lists both on request, and offers the original values. */
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { abbreviateNames } from '#model/import/note.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -43,17 +43,27 @@ function placeName({ owner, name }: Replacement): string {
 }
 
 export function Privacy({ redacted, includesSecrets, setIncludesSecrets }: ReturnType<typeof useSharing>): ReactNode {
-  const { t } = useWords('privacy')
+  const { t, gap } = useWords('privacy')
   const replaced = redacted.flatMap((one) => one.replaced)
   const count = new Set(replaced.map(({ path, owner, name }) => `${path} ${owner} ${name}`)).size
   const namesOf = (kind: string): readonly string[] => replaced.filter((one) => one.kind === kind).map(placeName)
   return (
     <section className={styles.notice} data-original={includesSecrets} aria-label={t('title')}>
-      <p aria-live="polite">{count === 0 ? t('nothing') : t(includesSecrets ? 'original' : 'replaced', { count })}</p>
-      <Rows rows={SECRET_KINDS.map((kind) => [t(`kind.${kind}`), namesOf(kind)])} />
-      <h3 className="subheading">{t('remains')}</h3>
-      <Rows rows={REMAINING_KINDS.map((it) => [t(`remains.${it}`), redacted.flatMap((one) => one.remaining[it])])} />
-      <p className="muted">{t('remainsToo')}</p>
+      <p aria-live="polite">
+        {count === 0 ? t('nothing') : t(includesSecrets ? 'original' : 'replaced', { count })}
+        {includesSecrets ? null : gap + t('namesRemain')}
+      </p>
+      <details>
+        <summary>{t('details')}</summary>
+        <div className="stack">
+          <Rows rows={SECRET_KINDS.map((kind) => [t(`kind.${kind}`), namesOf(kind)])} />
+          <h3 className="subheading">{t('remains')}</h3>
+          <Rows
+            rows={REMAINING_KINDS.map((it) => [t(`remains.${it}`), redacted.flatMap((one) => one.remaining[it])])}
+          />
+          <p className="muted">{t('remainsToo')}</p>
+        </div>
+      </details>
       {count === 0 ? null : (
         <CheckField label={t('includeOriginal')} checked={includesSecrets} onChange={setIncludesSecrets} />
       )}

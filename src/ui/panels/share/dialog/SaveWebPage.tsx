@@ -1,42 +1,29 @@
-/** The button that saves a link together with all of Mesoscope as one HTML file. */
-import { type LinkLimits, MAX_WEB_PAGE_MB, WEB_PAGE_LIMITS } from '#model/link/types.ts'
-import { TEMPLATE_FILE, webPageWithLink } from '#model/link/webPage.ts'
-import { loadTemplate } from '#store/standalone.ts'
+/** The button that saves a web page, and the line that reports the result. */
+import { MAX_WEB_PAGE_MB } from '#model/link/types.ts'
 import { type MouseEvent, type ReactNode, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
-import { useWords } from '../../../widgets/context.ts'
-import { saveText } from './files.ts'
+import { useApp, useWords } from '../../../widgets/context.ts'
 import styles from './share.module.css'
+import { type SaveResult, saveWebPage, type WebPage } from './webPage.ts'
 
-export interface WebPage {
-  readonly fileName: string
-  /** The function that also creates the dialog's link, so that both contain the same. Null: too large. */
-  readonly createFragment: (limits: LinkLimits) => Promise<string | null>
-  readonly onSaved: () => void
+interface SaveWebPageProps {
+  readonly label: string
+  readonly createPage: () => WebPage
+  readonly isPrimary?: boolean
 }
 
-type Status = 'saving' | 'saved' | 'tooLarge' | 'unreachable' | 'noTemplate'
-
-async function save({ fileName, createFragment, onSaved }: WebPage): Promise<Status> {
-  const fragment = await createFragment(WEB_PAGE_LIMITS)
-  if (fragment === null) return 'tooLarge'
-  const template = await loadTemplate(TEMPLATE_FILE).catch(() => null)
-  if (template === null) return 'unreachable'
-  const html = webPageWithLink(template, fragment)
-  if (html === null) return 'noTemplate'
-  saveText(fileName, 'text/html', html)
-  onSaved()
-  return 'saved'
-}
-
-export function SaveWebPage({ page, isPrimary }: { readonly page: WebPage; readonly isPrimary: boolean }): ReactNode {
-  const { t, maybe } = useWords('share')
-  const [status, setStatus] = useState<Status | null>(null)
+export function SaveWebPage({ label, createPage, isPrimary }: SaveWebPageProps): ReactNode {
+  const { store } = useApp()
+  const { maybe } = useWords('share')
+  const [status, setStatus] = useState<SaveResult | 'saving' | null>(null)
+  const [name, setName] = useState('')
   const onClick = ({ detail: clickCount }: MouseEvent): void => {
     // Saving can finish between the two clicks of a double click.
     if (status === 'saving' || (status === 'saved' && clickCount > 1)) return
+    const page = createPage()
+    setName(page.fileName)
     setStatus('saving')
-    void save(page).then(setStatus)
+    void saveWebPage(store, page).then(setStatus)
   }
   return (
     <>
@@ -46,10 +33,10 @@ export function SaveWebPage({ page, isPrimary }: { readonly page: WebPage; reado
         aria-disabled={status === 'saving'}
         onClick={onClick}
       >
-        {t('share.webPage')}
+        {label}
       </Button>
       <p className={styles.status} aria-live="polite" data-status={status}>
-        {status && maybe(`webPage.${status}`, { name: page.fileName, max: MAX_WEB_PAGE_MB }, '')}
+        {status && maybe(`webPage.${status}`, { name, max: MAX_WEB_PAGE_MB }, '')}
       </p>
     </>
   )

@@ -3,9 +3,7 @@ import { commandById } from '#store/commands/commands.ts'
 import { lessonForSharedLink } from '#store/links/playingLesson.ts'
 import { isPrivate } from '#store/links/privacy.ts'
 import { linkOf, sharedDocuments } from '#store/links/writeLink.ts'
-import { branchKey, markSaved } from '#store/persistence/unsavedWork.ts'
 import { isAwaitingLink } from '#store/session/session.ts'
-import type { LinkLimits } from '#model/link/types.ts'
 import { type ReactNode, useCallback, useState } from 'react'
 import { CommandButton } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
@@ -15,8 +13,8 @@ import { Curl, Downloads } from './Exports.tsx'
 import { Link } from './Link.tsx'
 import { Preview } from './Preview.tsx'
 import { Privacy, useSharing } from './Privacy.tsx'
-import { runFileName } from './savePicture.ts'
 import styles from './share.module.css'
+import { runAsWebPage } from './webPage.ts'
 
 /** The other ways to show a run to people. */
 function TeachingCommands(): ReactNode {
@@ -55,18 +53,13 @@ function useSharedMoment() {
 
 export function Share(): ReactNode {
   const app = useApp()
-  const { store, panels } = app
+  const { panels } = app
   const { t } = useWords('share')
   const { session, lesson } = useSharedMoment()
   const sharing = useSharing(sharedDocuments(session, lesson), isPrivate(session))
   const { includesSecrets } = sharing
-  const createFragment = useCallback(
-    (limits?: LinkLimits) => linkOf(session, lesson, includesSecrets, limits),
-    [session, lesson, includesSecrets],
-  )
+  const createFragment = useCallback(() => linkOf(session, lesson, includesSecrets), [session, lesson, includesSecrets])
   const fragment = useResolved(createFragment)
-  // Secrets that a file leaves out are still unsaved work.
-  const isComplete = includesSecrets || sharing.redacted.every(({ replaced }) => replaced.length === 0)
   const privacy = sharing.isSensitive ? <Privacy {...sharing} /> : null
   const addNote =
     lesson || panels.getState().editor ? null : (
@@ -81,13 +74,7 @@ export function Share(): ReactNode {
       <Link
         label={t('share.link')}
         fragment={fragment}
-        webPage={{
-          fileName: runFileName(app, 'html'),
-          createFragment,
-          onSaved: () => {
-            if (isComplete) markSaved(store, branchKey(session))
-          },
-        }}
+        webPage={runAsWebPage(app, session, lesson, includesSecrets)}
         note={t(lesson ? 'share.holdsLesson' : 'share.holds')}
         preview={<Preview />}
         action={addNote}

@@ -13,11 +13,12 @@ export function saveText(name: string, type: string, text: string): void {
   saveBlob(name, new Blob([text], { type }))
 }
 
-/** Creates a file name from a title: letters and digits, separated by `-`. */
+/** Creates a file name from a title: letters and digits of any script, separated by `-`. */
 export function fileName(title: string, fallback = 'scenario'): string {
   const plain = title
     .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-')
-    .replace(/^-|-$/g, '')
-  return plain.slice(0, 60) || fallback
+    .replace(/[^\p{L}\p{M}\p{N}]+/gu, '-')
+    .replace(/^-/, '')
+  // At most 4 bytes for each character, which leaves room for an extension within the usual limit of 255 bytes.
+  return Array.from(plain).slice(0, 60).join('').replace(/-$/, '') || fallback
 }
