@@ -5,3 +5,7 @@ try {
 } catch {
   // Without readable settings, the system's theme applies.
 }
+
+// Read from disk, the link to the parent folder would list its files. Only the standalone page runs from there.
+if (location.protocol === 'file:')
+  addEventListener('DOMContentLoaded', () => (document.querySelector('a.open').href += 'mesoscope.html'))

@@ -13,7 +13,7 @@ export default {
   'share.explain': 'Add a note or a question to this moment',
   'address.label': 'Public address of Mesoscope',
   'address.local':
-    'The recipient needs Mesoscope running at {host} to open the link. A saved web page opens anywhere, with nothing to install.',
+    'The recipient needs Mesoscope running at {host} to open the link. A saved web page opens on any computer, with nothing to install.',
   'address.none': 'To create a link, enter the address of a hosted copy of Mesoscope.',
   'address.public': 'Links point to {host}.',
   'address.invalid': 'Enter a web address, such as https://example.org/mesoscope/.',

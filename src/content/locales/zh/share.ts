@@ -9,7 +9,7 @@ export default {
   'share.bare': '只显示图，不显示面板',
   'share.explain': '为此刻添加说明或问题',
   'address.label': 'Mesoscope 的公开地址',
-  'address.local': '接收者需要在 {host} 运行 Mesoscope 才能打开链接。保存的网页则无需安装，在任何地方都能打开。',
+  'address.local': '接收者需要在 {host} 运行 Mesoscope 才能打开链接。保存的网页则无需安装，在任何电脑上都能打开。',
   'address.none': '如需生成链接，请填写已部署的 Mesoscope 站点的地址。',
   'address.public': '链接将指向 {host}。',
   'address.invalid': '这不是有效的网址，应类似 https://example.org/mesoscope/。',
