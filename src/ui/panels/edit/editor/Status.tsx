@@ -10,9 +10,9 @@ import type { ParseIssue } from '#model/scenario/types.ts'
 import { markImported } from '#store/session/branches.ts'
 import { type ReactNode, useMemo } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
-import { useApp, useWords } from '../../../widgets/context.ts'
+import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { ErrorList } from '../../../widgets/Field.tsx'
-import { warningsIn } from '../import/warnings.ts'
+import { challengeScenario, warningsIn } from '../import/warnings.ts'
 import styles from './editor.module.css'
 import type { Editing } from './useEditing.ts'
 
@@ -35,7 +35,11 @@ function IssueList({ issues }: { readonly issues: readonly ParseIssue[] }): Reac
 /** The keys of a valid scenario that have no effect. */
 function Warnings({ document, text }: { readonly document: ScenarioDocument; readonly text: string }): ReactNode {
   const words = useWords()
-  const { heading, details } = useMemo(() => warningsIn(document, words, text), [document, words, text])
+  const challenge = useOpenPanels(challengeScenario)
+  const { heading, details } = useMemo(
+    () => warningsIn(document, words, text, challenge),
+    [document, words, text, challenge],
+  )
   if (details.length === 0) return null
   return (
     <>

@@ -8,14 +8,33 @@ import { repeatedKeysIn, repeatedKeyWarnings } from '#model/warnings/repeatedKey
 import type { Warning } from '#model/warnings/warning.ts'
 import { scenarioWarnings } from '#model/warnings/scenario.ts'
 import type { App } from '#store/app.ts'
+import type { OpenPanels } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 
-/** `source`: the document as it is typed. */
-export function warningsIn(document: ScenarioDocument, words: Words, source = '') {
+function warningsOf(document: ScenarioDocument): readonly Warning[] {
   const parsed = parseScenario(document)
   // Without `untilMs`, a run in the page has no end, so no action is too late.
-  const warnings = parsed.ok ? scenarioWarnings(document, parsed.value, document.untilMs ?? Infinity) : []
+  return parsed.ok ? scenarioWarnings(document, parsed.value, document.untilMs ?? Infinity) : []
+}
+
+/** Ignores indexes, which change when an entry is inserted. */
+const identityOf = ({ code, path, params }: Warning): string => JSON.stringify([code, path.replace(/\d+/g, ''), params])
+
+/**
+ * `source`: the document as it is typed. `challenge`: the scenario that a learner has started from. Its own warnings
+ * are left out, because they would look like clues.
+ */
+export function warningsIn(document: ScenarioDocument, words: Words, source = '', challenge?: ScenarioDocument) {
+  const warnings = [...warningsOf(document)]
+  for (const given of challenge ? warningsOf(challenge) : []) {
+    const index = warnings.findIndex((warning) => identityOf(warning) === identityOf(given))
+    if (index >= 0) warnings.splice(index, 1)
+  }
   return describe([...repeatedKeyWarnings(source), ...warnings], words)
+}
+
+export function challengeScenario({ lesson }: OpenPanels): ScenarioDocument | undefined {
+  return lesson?.parts.some(({ goal }) => goal) ? lesson.scenario : undefined
 }
 
 function describe(warnings: readonly Warning[], words: Words) {
@@ -28,7 +47,8 @@ function describe(warnings: readonly Warning[], words: Words) {
 
 /** Shows the warnings about the open scenario in a notice. */
 export function notifyOfWarnings(app: App, words: Words): void {
-  notify(app, warningsIn(currentBranch(app.store.getState()).document, words))
+  const { document } = currentBranch(app.store.getState())
+  notify(app, warningsIn(document, words, '', challengeScenario(app.panels.getState())))
 }
 
 /** Warns of what only the text of a file shows: repeated keys, and the placeholders of a YAML template. */
