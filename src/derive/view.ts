@@ -34,6 +34,8 @@ export interface ViewOptions {
   readonly follow?: Follow | null
   /** Makes depth 1, too, follow the first instance by default. The Messages button sets it. */
   readonly followsOne?: boolean
+  /** False leaves the twelve steps' numbers off the sequence diagram, for a lesson that numbers its own steps. */
+  readonly stepNumbers?: boolean
   /** Records that get a row although the depth, `follow`, a hidden lane or a fold would leave them out. */
   readonly revealed?: readonly number[]
 }

@@ -47,6 +47,7 @@ export function detailBody(
     list: rowList,
     end,
     revealed,
+    hidesStepNumbers: view.stepNumbers === false,
   }
   const newestRow = rowList.lastRowUntil(Math.min(cursor, end - 1))
   const { inFlight, lanes } = inFlightAndLanesOf(context, newestRow)

@@ -30,6 +30,7 @@ export interface RowContext extends LabelContext {
   readonly end: number
   /** Records that the user or a lesson asked to see. Their state changes are marked in preference to others. */
   readonly revealed: readonly number[]
+  readonly hidesStepNumbers?: boolean
 }
 
 const ROW_DEFAULTS = { hops: [], lane: null, owner: null, isTrouble: false, records: [], repeat: null } as const

@@ -56,8 +56,8 @@ it('goes to the result of an earlier chapter', () => {
 it('stops at the polls of BCS that find a change, and at no heartbeat', () => {
   const run = runOf('bcs-launch')
   expect(labelsOf(run, { depth: 2 }).filter((label) => /Inspect|HEARTBEAT/.test(label))).toEqual([
-    'InspectProcessStatus() finds it starting',
-    'InspectProcessStatus() finds it running',
+    'reply to InspectProcessStatus(): starting',
+    'reply to InspectProcessStatus(): running',
   ])
   expect(
     run

@@ -84,6 +84,8 @@ export const VIEW = object({
   depth: optional(typedAs<Depth>(integer(1, 3))),
   /** Names messages as DC/OS' launch figure, the v0 driver or the v1 HTTP API does. Default: the user's setting. */
   dialect: optional(choice('figure', 'driver', 'http')),
+  /** Whether the sequence diagram numbers the twelve steps of a launch. Default: true. */
+  stepNumbers: optional(boolean()),
   /** Accepted, but has no effect. */
   scale: optional(choice('gaps', 'true', 'order')),
   /** Whose rows the diagram shows. Null is the default: all at depth 1, and those of one instance at depths 2 and 3. */

@@ -62,7 +62,7 @@ export default {
   fold: { one: '{what}', other: '{count} messages: {what}' },
   'fold.allocator': 'the allocator’s bookkeeping',
   'fold.events': 'events for the client',
-  pollFinds: '{poll} finds it {status}',
+  pollFinds: 'reply to {poll}: {status}',
   foldSpan: '{count} messages in {span}: {what}',
   fired: '{timer} timer, after {span}',
   'fired.allocationInterval': 'allocation round',

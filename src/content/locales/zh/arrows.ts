@@ -62,7 +62,7 @@ export default {
   fold: '{count} 条消息：{what}',
   'fold.allocator': '分配器记账',
   'fold.events': '发给客户端的事件',
-  pollFinds: '{poll} 查到状态为 {status}',
+  pollFinds: '对 {poll} 的应答：{status}',
   foldSpan: '{span} 内 {count} 条消息：{what}',
   fired: '{timer}定时器到期（{span}）',
   'fired.allocationInterval': '分配周期',

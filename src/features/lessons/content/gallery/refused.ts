@@ -15,7 +15,7 @@ export const REFUSED_INCIDENTS: readonly IncidentSource[] = [
       zh: '三个代理节点各空一个 CPU，而应用要在一个代理节点上用两个。邀约逐个检查，跨代理节点的总和不算数。每次拒绝都会设置 120 秒的过滤器，之后便不再有邀约。',
     },
     cureText: {
-      en: 'Request no more than one agent has: with 1 CPU the app launches on the first offer.',
+      en: 'Request no more than one agent has free: with 1 CPU the app launches on the first offer.',
       zh: '申请量不超过单个代理节点的空闲资源：1 个 CPU 时在第一份邀约上就启动。',
     },
     sources: [

@@ -84,8 +84,8 @@ export const BCS_PROCESS = lesson({
       subjects: [lastRowOf(sent('StartCmd')), CURRENT_ROW],
       title: both('InspectProcessStatus', 'InspectProcessStatus：查询状态'),
       text: both(
-        'The daemon has run StartCmd, but it never calls back. The executor asks for the status once a second, and reports each change to Mesos as a status update.',
-        'process-daemon 已执行 StartCmd，但不会主动通知。执行器每秒查询一次状态，并把每次变化作为状态更新上报给 Mesos。',
+        'The daemon has run StartCmd, but it never calls back. The executor asks for the status once a second, and reports each change to Mesos as a status update. The diagram shows only the replies that bring a change.',
+        'process-daemon 已执行 StartCmd，但不会主动通知。执行器每秒查询一次状态，并把每次变化作为状态更新上报给 Mesos。图中只显示带来变化的应答。',
       ),
       notes: both(
         'Ask how old a status can be: the daemon checks every five seconds, the executor asks every second.',
@@ -167,12 +167,12 @@ export const BCS_PROCESS = lesson({
       ),
     },
     {
-      moment: arrived('frameworkMessage', { to: 'executor:*' }),
-      subjects: [lastRowOf(sent('MESSAGE', { to: 'master' })), CURRENT_ROW],
+      moment: arrived('StartCmd'),
+      subjects: [lastRowOf(sent('frameworkMessage', { to: 'executor:*' })), lastRowOf(sent('StopCmd')), CURRENT_ROW],
       title: both('RestartTasks', 'RestartTasks：重启'),
       text: both(
-        'Another MESSAGE takes the same path. BCS’ design names a restartCmd for this; here the daemon will stop the process and start it again. The task keeps its id, its agent and its resources, so no offer is needed.',
-        '又一条 MESSAGE 走同样的路径。BCS 的设计为此提到了 restartCmd；这里由 process-daemon 停止进程并再次启动它。任务的 id、代理节点和资源都不变，因此不需要新的邀约。',
+        'Another MESSAGE has taken the same path. BCS’ design names a restartCmd for this; here the daemon stops the process with StopCmd, and starts it again with StartCmd. The task keeps its id, its agent and its resources, so no offer is needed.',
+        '又一条 MESSAGE 走同样的路径。BCS 的设计为此提到了 restartCmd；这里由 process-daemon 用 StopCmd 停止进程，再用 StartCmd 启动它。任务的 id、代理节点和资源都不变，因此不需要新的邀约。',
       ),
       notes: both(
         'Ask whether the process could move to another host this way. It cannot.',
@@ -181,11 +181,11 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: taskStateSeenBy('TASK_RUNNING', 'scheduler'),
-      subjects: [CURRENT_ROW, highlight('track', 'game')],
+      subjects: [lastRowOf(taskStateSeenBy('TASK_STARTING', 'master')), CURRENT_ROW, highlight('track', 'game')],
       title: both('Running again', '再次运行'),
       text: both(
-        'The new process is reported as running. Mesos heard of the gap late, from checks and polls.',
-        '新进程已上报为运行中。Mesos 通过检查和轮询才得知这段中断，因此有滞后。',
+        'Mesos heard of the gap late: the update TASK_STARTING came only after the executor’s next poll. Now the new process is reported as running.',
+        'Mesos 得知这段中断有滞后：直到执行器再次轮询，才有 TASK_STARTING 状态更新。现在新进程已上报为运行中。',
       ),
       showsResult: true,
       task: {

@@ -26,7 +26,7 @@ export const DRIVER_PATH = lesson({
       },
     ],
   },
-  view: { figure: 'sequence', hidden: ['client', 'task'], dialect: 'driver' },
+  view: { figure: 'sequence', hidden: ['client', 'task'], dialect: 'driver', stepNumbers: false },
   // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
@@ -49,8 +49,8 @@ export const DRIVER_PATH = lesson({
       subjects: [lastRowOf(sent('offerCallback')), lastRowOf(sent('ResourceOffersMessage'))],
       title: both('2. ResourceOffersMessage reaches the driver', '2. ResourceOffersMessage 到达驱动'),
       text: both(
-        'The allocator has chosen this framework: offerCallback. The master sends the offer to MesosSchedulerDriver. There the SchedulerProcess receives it, an actor that handles one message at a time. The circled numbers are the 12 steps of lesson 1.',
-        '分配器通过 offerCallback 选中了这个框架。管理节点把邀约发给 MesosSchedulerDriver，由其中的 SchedulerProcess 接收：它是一个 actor，一次只处理一条消息。圆圈中的数字是第 1 课的十二个步骤。',
+        'The allocator has chosen this framework: offerCallback. The master sends the offer to MesosSchedulerDriver. There the SchedulerProcess receives it, an actor that handles one message at a time.',
+        '分配器通过 offerCallback 选中了这个框架。管理节点把邀约发给 MesosSchedulerDriver，由其中的 SchedulerProcess 接收：它是一个 actor，一次只处理一条消息。',
       ),
       question: prediction({
         text: both('How will the offer get to the scheduler’s own code?', '邀约会怎样到达调度器自己的代码？'),

@@ -12,7 +12,7 @@
  */
 import { combineCallbacks } from '#base/collections.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { beginLesson, endLesson } from '../learning/lessonOpening.ts'
+import { beginLesson, endLesson, restoreStepNumbers } from '../learning/lessonOpening.ts'
 import type { App } from '#store/app.ts'
 import { sameDocument } from '#store/links/opening.ts'
 import { isLive } from '#store/live/live.ts'
@@ -29,6 +29,7 @@ export function closeEditor(app: App): void {
   lessonEditorStore(app).unsubscribe?.()
   app.panels.setState({ editor: null })
   lessonEditorStore(app).setState(CLOSED_EDITOR)
+  if (app.panels.getState().lesson === null) restoreStepNumbers(app)
 }
 
 /** Opens a draft in the editor and goes to one of its parts. With null, the playback position stays as it is. */

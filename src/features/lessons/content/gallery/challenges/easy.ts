@@ -13,8 +13,8 @@ export const EASY: readonly ChallengeSource[] = [
     moment: { atMs: 20_000 },
     subject: { kind: 'app', id: '/big' },
     tradeOff: {
-      en: '/big gets half the CPU time under load. If it really needs 2 CPUs, it needs a larger agent.',
-      zh: '负载高时 /big 只能得到一半的 CPU 时间。如果它确实需要 2 个 CPU，就得有更大的代理节点。',
+      en: '/big gets half the CPU time under load. To give it 2 CPUs, pack /small onto two agents instead. That also works, but /small is then no longer spread over all three.',
+      zh: '负载高时 /big 只能得到一半的 CPU 时间。要给它 2 个 CPU，也可以把 /small 集中到两个代理节点上，但 /small 就不再分散在全部三个节点上了。',
     },
     goal: {
       conditions: [
