@@ -45,7 +45,7 @@ test('a challenge is solved with the page’s controls, and stays marked in the 
   await mesoscope.dialog.getByLabel(mesoscope.word('submit.cpus'), { exact: true }).fill('1')
   await mesoscope.dialog.getByRole('button', { name: mesoscope.word('submit.update') }).click()
   await expect(status).toHaveText(mesoscope.word('goal.solved'))
-  await expect(card).toContainText('cpus 2 → 1')
+  await expect(card).toContainText('CPUs 2 → 1')
   await expect(page.locator('[data-app="/big"]')).toContainText('1 of 1 running')
 
   // Another user sees the link's solution judged, but has not solved anything.

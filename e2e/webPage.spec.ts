@@ -5,7 +5,7 @@ import { TEXTS } from '#content/locales/allLanguages.ts'
 import { MARKER } from '#model/secrets/secrets.fixture.ts'
 import type { Route } from '@playwright/test'
 import { Mesoscope } from './pages/mesoscope.ts'
-import { PART_TEXTS, SECRET_LESSON, SECRET_RUN, TEMPLATE, withApp, writeWebPage } from './pages/webPage.ts'
+import { CHALLENGE, PART_TEXTS, SECRET_LESSON, SECRET_RUN, TEMPLATE, withApp, writeWebPage } from './pages/webPage.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -147,6 +147,28 @@ test('the file warns before a change is lost, and then opens its own run', async
   expect(await scenarioText(mesoscope)).toBe(original)
   await mesoscope.command('command.runs')
   await expect(mesoscope.dialog).toContainText(mesoscope.word('runs.inMemory'))
+})
+
+test('a learner saves a solution from a file, and the served page judges it', async ({ mesoscope, page }) => {
+  const status = lessonOf(mesoscope).getByRole('status').first()
+  await open(mesoscope, await writeWebPage(output('task.html'), CHALLENGE))
+  await page.locator('[data-app="/api"] [aria-haspopup=menu]').click()
+  await mesoscope.menuItem(/^Edit/).click()
+  await mesoscope.dialog.getByLabel('CPUs', { exact: true }).fill('1')
+  await mesoscope.dialog.getByRole('button', { name: 'Update app' }).click()
+  const download = page.waitForEvent('download')
+  await mesoscope.button('goal.save').click()
+  expect((await download).suggestedFilename()).toBe('the-large-api-solution.html')
+  await (await download).saveAs(output('solution.html'))
+
+  await mesoscope.open()
+  await mesoscope.run('command.learn')
+  const chooser = page.waitForEvent('filechooser')
+  await page.getByRole('button', { name: TEXTS.en.lessonEditor.openFile }).click()
+  await (await chooser).setFiles(output('solution.html'))
+  await expect(status).toHaveText(mesoscope.word('goal.solved'))
+  await expect(lessonOf(mesoscope)).toContainText('CPUs 30 → 1')
+  await expect(page).toHaveURL(/#\/kept\//)
 })
 
 test('a run that is too large for a link opens from a file', async ({ mesoscope }) => {

@@ -27,6 +27,14 @@ export const SECRET_LESSON = {
   lesson: { source: { kind: 'lesson', version: 1, title: 'Billing', scenario: document, parts }, part: 0 },
 }
 
+const scenario = withApp({ id: '/api', cmd: 'sleep infinity', cpus: 30 })
+const goalPart = { moment: { atMs: 8000 }, goal: { conditions: [{ kind: 'instances', app: '/api', count: 1 }] } }
+export const CHALLENGE = {
+  document: scenario,
+  view: { view: 'overview' },
+  lesson: { source: { kind: 'lesson', version: 1, title: 'The large API', scenario, parts: [goalPart] }, part: 0 },
+}
+
 /** Returns the file's URL. */
 export async function writeWebPage(file: string, link: LinkParts): Promise<string> {
   const { value: fragment } = await encodeLink(link, deflate, WEB_PAGE_LIMITS)

@@ -29,6 +29,7 @@ export default {
   'goal.badSolution': 'The sample solution does not apply to this scenario.',
   'goal.result': 'Play to the result',
   'goal.copy': 'Copy link',
+  'goal.save': 'Save my solution',
   'goal.next': 'Next challenge',
   'goal.details': 'Details',
   'goal.playing': 'Playing to the result…',
@@ -39,6 +40,9 @@ export default {
   'goal.backToOwn': 'Back to your solution',
   'change.action': '{action} at {time}',
   'change.removed': 'Removed: {action}',
+  'change.valueRemoved': '{name} “{value}” removed',
+  'change.valueAdded': '{name} “{value}” added',
+  'change.resources': 'Resources',
   'change.default': 'default',
   'change.more': 'and {count} more',
 

@@ -28,6 +28,7 @@ export default {
   'goal.badSolution': '参考解法不适用于这个场景。',
   'goal.result': '播放到结果',
   'goal.copy': '复制链接',
+  'goal.save': '保存我的解法',
   'goal.next': '下一个挑战',
   'goal.details': '详情',
   'goal.playing': '正在播放到结果…',
@@ -38,6 +39,9 @@ export default {
   'goal.backToOwn': '回到你的解法',
   'change.action': '{time} 时：{action}',
   'change.removed': '已删除：{action}',
+  'change.valueRemoved': '删除了{name}“{value}”',
+  'change.valueAdded': '添加了{name}“{value}”',
+  'change.resources': '资源',
   'change.default': '默认值',
   'change.more': '另有 {count} 项',
 

@@ -16,28 +16,12 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import type { App } from '#store/app.ts'
 import { openBranch } from '#store/session/openBranch.ts'
 import { openDialog } from '#store/session/openPanels.ts'
-import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { learnerProgressStore } from './learning.ts'
 import { beginLesson } from './lessonOpening.ts'
 import { goToPart } from './lessonPlay.ts'
 import { playTo, simulateUntil } from './lessonSearch.ts'
-
-/**
- * A branch with a generated name stores the template of that name in `made.from`. This template identifies the branch
- * of the sample solution. Do not reword it, because branches that are saved in browsers contain it.
- */
-const SAMPLE_NAME_TEMPLATE = { is: 'sentence', en: 'Sample solution', zh: '参考解法' } as const
-
-/** Whether the current branch is the sample solution, or was made from it. */
-export function isSampleSolution({ branches, current, branchIds }: Session): boolean {
-  let branch: Branch | undefined = branches[current]
-  // Ids of closed branches are reused, so the chain of parents can be a cycle. Hence the limit on its depth.
-  for (let depth = 0; branch && depth < branchIds.length; depth += 1) {
-    if (sameJson(branch.made?.from, SAMPLE_NAME_TEMPLATE)) return true
-    branch = branch.parent === null ? undefined : branches[branch.parent]
-  }
-  return false
-}
+import { SAMPLE_BRANCH_NAME, sampleTitle } from './sampleSolution.ts'
 
 /** The scenario with a solution's change; null if the change does not apply or makes the scenario invalid. */
 export function solvedScenario(scenario: ScenarioDocument, { change }: GoalSolution): ScenarioDocument | null {
@@ -46,15 +30,16 @@ export function solvedScenario(scenario: ScenarioDocument, { change }: GoalSolut
 }
 
 /** Opens the sample solution as a new branch. Returns false if the solution does not apply to the scenario. */
-export function openSampleSolution(app: App, { scenario }: Lesson, solution: GoalSolution): boolean {
+export function openSampleSolution(app: App, lesson: Lesson, solution: GoalSolution): boolean {
+  const { scenario } = lesson
   const solved = solvedScenario(scenario, solution)
   if (!solved) return false
   const { lang, cursor } = app.store.getState()
   const changeAtMs = identicalUntilMs(scenario, solved)
   // If the cursor is past the solution's first change, it goes back to 1 ms before, so that the learner sees it.
   const atMs = Math.max(0, Math.min(changeAtMs, cursor.at) - 1)
-  const name = { text: SAMPLE_NAME_TEMPLATE[documentLang(lang)], lang, from: SAMPLE_NAME_TEMPLATE }
-  openBranch(app, solved, name, { atMs })
+  const name = { text: SAMPLE_BRANCH_NAME[documentLang(lang)], lang, from: SAMPLE_BRANCH_NAME }
+  openBranch(app, { ...solved, title: sampleTitle(lesson) }, name, { atMs })
   return true
 }
 

@@ -16,6 +16,7 @@ import { openStoredWorkspace } from '#store/links/opening.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { STORES_WORK } from '#store/standalone.ts'
 import { learnerProgressStore } from './learning.ts'
+import { sampleTitle } from './sampleSolution.ts'
 import { saveLessonWorkspace } from './saveProgress.ts'
 import { goToPart } from './lessonPlay.ts'
 import { answersInTab } from './tabAnswers.ts'
@@ -51,7 +52,8 @@ export async function withScenarioLoaded(document: LessonDocument): Promise<Less
 
 /** Whether the lesson's scenario is open. Only titles are compared, because the user may have edited it. */
 function isLessonScenarioOpen(app: App, lesson: Lesson): boolean {
-  return sameJson(currentBranch(app.store.getState()).document.title, lesson.scenario.title)
+  const { title } = currentBranch(app.store.getState()).document
+  return sameJson(title, lesson.scenario.title) || sameJson(title, sampleTitle(lesson))
 }
 
 /** The answers that were given before a reload. The editor's preview begins without any. */
@@ -75,6 +77,7 @@ function showLessonCard(
   const { panels, store } = app
   const { workspace } = store.getState()
   const givenAnswers = isFresh ? {} : earlierAnswers(app, lesson)
+  app.intents.setView({ stepNumbers: viewOfPart(lesson, partIndex).stepNumbers ?? true })
   learnerProgressStore(app).setState({ current: lesson.id ?? null })
   if (lesson.id !== undefined) saveLessonWorkspace(learnerProgressStore(app), lesson.id, workspace)
   // We close only the list of lessons (`learn`): the user may have opened another dialog while the lesson was loading.
@@ -162,4 +165,10 @@ export function endLesson(app: App): void {
     isSeekingPart: false,
   })
   learnerProgressStore(app).setState({ current: null })
+  restoreStepNumbers(app)
+}
+
+/** Only a lesson can hide them, so the user would have no way to get them back. */
+export function restoreStepNumbers({ store, intents }: App): void {
+  if (store.getState().view.stepNumbers === false) intents.setView({ stepNumbers: true })
 }

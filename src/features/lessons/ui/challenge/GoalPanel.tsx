@@ -3,13 +3,9 @@
  * `verdict` on each condition, the overall `outcome` (`watched`: solved by the sample solution), and help on request.
  */
 import { documentText } from '#content/locales/documentText.ts'
-import {
-  isSampleSolution,
-  openNextChallenge,
-  openSampleSolution,
-  playToTime,
-} from '#features/lessons/store/learning/challenge.ts'
+import { openNextChallenge, openSampleSolution, playToTime } from '#features/lessons/store/learning/challenge.ts'
 import { revealedHelp, saveRevealedHelp } from '#features/lessons/store/learning/revealedHelp.ts'
+import { isSampleSolution } from '#features/lessons/store/learning/sampleSolution.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { type Goal, HOLD_MS } from '#model/lesson/goal.ts'
 import type { LessonText } from '#model/lesson/text.ts'
@@ -25,6 +21,7 @@ import styles from './challenge.module.css'
 import { Checklist } from './Checklist.tsx'
 import { Debrief } from './Debrief.tsx'
 import { Diagnosis, type GoalProps } from './Diagnosis.tsx'
+import { HandIn } from './HandIn.tsx'
 import { type Attempt, useAttempt } from './useAttempt.ts'
 import { usePlayToResult } from './usePlayToResult.ts'
 
@@ -80,14 +77,13 @@ function SolvedButtons({ lesson, atMs }: { readonly lesson: Lesson; readonly atM
   const isResultAhead = useSession(
     (session) => !session.playing && session.cursor.ordinal < currentBranch(session).trace.ordinalAt(atMs),
   )
+  const isSample = useSession((session) => isSampleSolution(session, lesson))
   const { id, difficulty } = lesson
   const isBuiltInChallenge = id !== undefined && Boolean(difficulty)
   return (
     <>
       {isResultAhead ? <Button onClick={() => void playToTime(app, atMs)}>{t('goal.result')}</Button> : null}
-      <CommandButton id="copyLink" variant="outline">
-        {t('goal.copy')}
-      </CommandButton>
+      {isSample ? null : <HandIn />}
       <CommandButton id="startAgain" variant="outline" />
       {isBuiltInChallenge ? (
         <Button variant="primary" onClick={() => void openNextChallenge(app, id)}>
@@ -103,7 +99,9 @@ function useSampleSolution({ lesson, goal: { solution } }: GoalProps, { outcome 
   const app = useApp()
   const [isInvalid, setInvalid] = useState(false)
   const [solvedBranch, setSolvedBranch] = useState('')
-  const canGoBack = useSession((session) => isSampleSolution(session) && session.branchIds.includes(solvedBranch))
+  const canGoBack = useSession(
+    (session) => isSampleSolution(session, lesson) && session.branchIds.includes(solvedBranch),
+  )
   const open = (): void => {
     setSolvedBranch(outcome === 'solved' ? app.store.getState().current : '')
     setInvalid(!solution || !openSampleSolution(app, lesson, solution))

@@ -1,7 +1,7 @@
 /** Lists what a learner has changed in a challenge's scenario: settings with their values, and actions. */
-import { asObject, fieldOf } from '#base/json.ts'
+import { asObject, fieldOf, withMemberAt } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
-import { type ChangedValue, changedValues, editsBetween } from '#derive/compare/edits.ts'
+import { changedValues, editsBetween } from '#derive/compare/edits.ts'
 import { appAt } from '#derive/trace/seriesIndex.ts'
 import { parseApp } from '#model/marathon/answer.ts'
 import { appJson } from '#model/marathon/write.ts'
@@ -10,10 +10,10 @@ import { minimalDocument } from '#model/scenario/print.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { actionLabel } from '#ui/acting/actionLabel.ts'
+import { appChangeTexts, settingText, valueText } from './changedFields.ts'
 import { timeText } from './goalText.ts'
 
 const MAX_LISTED = 3
-const MAX_VALUE_LENGTH = 40
 /** The parameters that an action's label leaves out. */
 const PARAMETERS = ['weight', 'guarantees', 'limits', 'resources']
 
@@ -22,49 +22,29 @@ function shortList(words: Words, texts: readonly string[]): readonly string[] {
   return count > 1 ? [...texts.slice(0, MAX_LISTED), words.with('challenge').t('change.more', { count })] : texts
 }
 
-function valueText(words: Words, value: unknown): string {
-  if (value === undefined || value === null) return words.with('challenge').t('change.default')
-  const text = typeof value === 'string' ? value : JSON.stringify(value)
-  return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}…` : text
-}
-
-/** `master.offerTimeoutMs` becomes "master › offerTimeout default → 10 s". */
-function settingText(words: Words, { name, left, right }: ChangedValue): string {
-  const path = name
-    .replace(/Ms$/, '')
-    .split('.')
-    .filter((key) => !/^\d+$/.test(key))
-  const values = [left, right].map((value) =>
-    name.endsWith('Ms') && typeof value === 'number' ? words.duration(value) : valueText(words, value),
-  )
-  return `${path.join(' › ')} ${values.join(' → ')}`
-}
-
-/** Marathon fills in a check's default port by itself. */
-function settingTexts(words: Words, changes: readonly ChangedValue[]): readonly string[] {
-  const isDefaultPort = ({ name, left, right }: ChangedValue) => name.endsWith('.portIndex') && !left && !right
-  return changes.filter((change) => !isDefaultPort(change)).map((change) => settingText(words, change))
-}
-
 function parameterTexts(words: Words, action: Action, trace: TraceStore): readonly string[] {
   if (action.do !== 'updateApp')
     return PARAMETERS.filter((key) => fieldOf(action, key)).map(
       (key) => `${key} ${valueText(words, fieldOf(action, key))}`,
     )
-  // An update may repeat the app's whole definition, or leave out what stays the same.
   const stored = appAt(trace, action.framework, String(action.app['id']), trace.ordinalAt(action.atMs - 1))
-  const changes = stored ? changedValues(asObject(stored.point.app), action.app) : []
-  return settingTexts(
-    words,
-    changes.filter(({ right }) => right !== undefined),
-  )
+  const before = asObject(stored?.point.app)
+  if (!before) return []
+  // An update may repeat the app's whole definition, or leave out what stays the same.
+  const after = changedValues(before, action.app)
+    .filter(({ right }) => right !== undefined)
+    .reduce((app, { path, right }) => withMemberAt(app, path, right), before)
+  return appChangeTexts(words, before, after)
 }
 
 /** Apps are compared as Marathon stores them, because a form spells out defaults that the lesson leaves out. */
-function changesOfEvent(before: Action, after: Action): readonly ChangedValue[] {
-  if (before.do !== 'submitApp' || after.do !== 'submitApp') return changedValues(before, after)
+function eventChangeTexts(words: Words, before: Action, after: Action): readonly string[] {
+  if (before.do !== 'submitApp' || after.do !== 'submitApp')
+    return changedValues(before, after).map((change) => settingText(words, change))
   const [a, b] = [parseApp(before.app), parseApp(after.app)]
-  return a.ok && b.ok ? changedValues(appJson(a.value), appJson(b.value)) : changedValues(before.app, after.app)
+  return a.ok && b.ok
+    ? appChangeTexts(words, appJson(a.value), appJson(b.value))
+    : appChangeTexts(words, before.app, after.app)
 }
 
 const isSameEvent = (a: Action, b: Action): boolean => a.do === b.do && a.atMs === b.atMs
@@ -84,13 +64,13 @@ export function changeTexts(
     t('change.action', { action: actionLabel(words, action as ActionDraft), time: timeText(action.atMs, words) })
   const actionText = (action: Action): string => {
     const before = removed.find((other) => isSameEvent(other, action))
-    const details = before ? settingTexts(words, changesOfEvent(before, action)) : parameterTexts(words, action, trace)
+    const details = before ? eventChangeTexts(words, before, action) : parameterTexts(words, action, trace)
     return [label(action), words.series(shortList(words, details))].filter(Boolean).join(words.colon)
   }
   const settings = keys.flatMap((key) => changedValues(fieldOf(from, key), fieldOf(to, key), [key], key))
   const deleted = removed.filter((action) => !added.some((other) => isSameEvent(other, action)))
   return [
-    settingTexts(words, settings),
+    settings.map((change) => settingText(words, change)),
     added.map(actionText),
     deleted.map((action) => t('change.removed', { action: label(action) })),
   ].flatMap((texts) => shortList(words, texts))

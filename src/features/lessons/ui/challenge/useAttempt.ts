@@ -1,5 +1,5 @@
 /** The state of a learner's attempt at a challenge: a lesson whose `goal` the edited scenario must meet. */
-import { isSampleSolution } from '#features/lessons/store/learning/challenge.ts'
+import { isSampleSolution } from '#features/lessons/store/learning/sampleSolution.ts'
 import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'
 import { saveProgress } from '#features/lessons/store/learning/saveProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
@@ -38,7 +38,8 @@ function attemptOf(reply: ReturnType<typeof useVerdict>, goal: Goal, isWatched: 
 export function useAttempt(lesson: Lesson, goal: Goal): Attempt {
   const app = useApp()
   const document = useBranch((branch) => branch.document)
-  const attempt = attemptOf(useVerdict(goal, lesson.scenario), goal, useSession(isSampleSolution))
+  const isWatched = useSession((session) => isSampleSolution(session, lesson))
+  const attempt = attemptOf(useVerdict(goal, lesson.scenario), goal, isWatched)
   const [initialDocument] = useState(document)
   const isSolvedByUser = attempt.outcome === 'solved' && document !== initialDocument
   useEffect(() => {
