@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
+import { TWO_APP_RUNS } from '../src/derive/incident/twoApps.fixture.ts'
 import { axeOn, violationsOf } from './pages/axe.ts'
 import type { Mesoscope } from './pages/mesoscope.ts'
 import { Overview } from './pages/overview.ts'
@@ -80,4 +81,24 @@ test('the keyboard moves across the open chapters, and expands a launch', async 
     await expect(tabStop).toHaveText(text)
   }
   await expect(page.locator('[data-chapter] > [aria-expanded=true]')).toHaveCount(2)
+})
+
+test('a row below a later chapter stays in its own, and is read and reached in the order shown', async ({
+  mesoscope,
+  page,
+}) => {
+  await new Overview(mesoscope).open('#/s/first-app?v=1')
+  await page.evaluate((document) => window.mesoscope.load(document), TWO_APP_RUNS['no-master'])
+  await mesoscope.goto((await mesoscope.state()).records - 1)
+  const chapter = (text: string) => page.locator('[data-chapter]', { has: page.getByRole('button', { name: text }) })
+  const [registers, failed] = [row(page, /3 agents register again/), row(page, /failed: exited with code 1/)]
+  await expect(chapter('An instance of /api fails').locator(failed)).toBeVisible()
+  expect(await topOf(failed)).toBeGreaterThan(await topOf(registers))
+  const stretchId = await failed.evaluate((own) => own.closest('[data-stretch]').id)
+  expect((await chapter('The master restarts').getAttribute('aria-owns')).split(' ').at(-1)).toBe(stretchId)
+  expect(await violationsOf(axeOn(page))).toEqual([])
+  await registers.locator('[data-row-label]').click()
+  await page.keyboard.press('ArrowDown')
+  await expect(failed).toBeFocused()
+  await expect(failed).toHaveAttribute('aria-pressed', 'true')
 })

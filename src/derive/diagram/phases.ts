@@ -55,7 +55,9 @@ const isNumberedStatus = ({ shape, hops }: DiagramRow): boolean =>
   shape === 'status' && hops.some(({ step }) => step !== null)
 
 export function withPhases(run: RunIndex, rows: readonly DiagramRow[]): readonly DiagramRow[] {
-  const newestStatus = rows.findLast(isNumberedStatus)
+  // The update of a passed check has only the last number, so it must not take over those of TASK_RUNNING.
+  const numbered = rows.filter(isNumberedStatus)
+  const newestStatus = numbered.findLast(({ events }) => events?.kind !== 'healthyUpdate') ?? numbered.at(-1)
   let phase: Phase = 'other'
   return rows.map((row) => {
     const style = styleOf(run, row)

@@ -74,19 +74,22 @@ it('shows the bars of all apps when the master crashes', () => {
   expect(bars.totals.map(({ owner, count }) => `${owner.app} ${count}`)).toEqual(['/web 3', '/api 2'])
 })
 
-describe('a first launch', () => {
-  const resultWith = (api) => momentOfResult(overviewOfRun({ ...twoApps({}, api), untilMs: 100_000 }), { atMs: 20_000 })
-
+describe('a plain launch', () => {
   it('fits a laptop with all its numbered steps, a pull and a health check', () => {
-    const drawing = drawn(resultWith(API))
-    const steps = drawing.items.flatMap(({ row }) => row?.hops.flatMap(({ step }) => step ?? []) ?? [])
+    const drawing = drawn(momentOfResult(runs[0].run(), { atMs: 20_000 }))
+    const steps = drawing.items.flatMap(({ row }) =>
+      row?.hidesSteps ? [] : (row?.hops ?? []).flatMap(({ step }) => step ?? []),
+    )
     expect([...new Set(steps)]).toEqual([4, 5, 6, 7, 8, 9, 10, 11, 12])
     expect(textsOf(drawing).filter((text) => /pull|health/.test(text))).toHaveLength(2)
     expect(drawing.fits).toBe(true)
   })
 
   it('has one row for the wait for a check’s interval, and shows a merged row that a link names', () => {
-    const moment = resultWith({ ...API, healthChecks: [{ protocol: 'HTTP', portIndex: 0, intervalSeconds: 60 }] })
+    const api = { ...API, healthChecks: [{ protocol: 'HTTP', portIndex: 0, intervalSeconds: 60 }] }
+    const scale = { do: 'scaleApp', framework: 'marathon', app: '/api', instances: 4 }
+    const run = overviewOfRun({ ...twoApps({ 30_000: scale }, api), untilMs: 100_000 })
+    const moment = momentOfResult(run, { atMs: 30_000 })
     const { time, label } = moment.result.phases.at(-1)
     expect(label).toMatch(/^until the next health check, which runs every 60\ss$/)
     const [pause, check] = drawn(moment, TALL).items.slice(-2)

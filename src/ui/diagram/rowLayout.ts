@@ -122,7 +122,8 @@ function layoutLaunchRow(
   const buttons = ctx.columns.gutter > 0 ? [`${launch.action} ${icon}`, icon] : [icon]
   const neededPx = ([label, button]: readonly [string, string]): number =>
     ctx.widthOf(label) + ctx.smallWidthOf(button) + 3 * PILL_PADDING_PX + 1
-  const texts = cross([row.label, row.shortLabel], buttons).find((pair) => left + neededPx(pair) <= maxX)
+  const choices = cross(buttons, [row.label, row.shortLabel], (action, label) => [label, action] as const)
+  const texts = choices.find((pair) => left + neededPx(pair) <= maxX)
   const [text, button] = texts ?? [row.shortLabel, icon]
   const right = Math.min(maxX, Math.max(toX + PILL_PADDING_PX, left + neededPx([text, button])))
   const width = ctx.smallWidthOf(button)
