@@ -44,6 +44,6 @@ export default {
   'spread.attribute': 'evenly by {name}',
   'spread.note': 'GROUP_BY: if a whole group fails, its instances may have to wait until it is back.',
   'spread.noRacks': 'by rack: set it in each agent’s Attributes',
-  'spread.addRacks': 'by rack (adds two racks)',
+  'spread.addRacks': 'by rack (adds racks)',
   'spread.racksOnSubmit': 'Submitting also puts the agents into racks a and b.',
 } as const

@@ -43,6 +43,6 @@ export default {
   'spread.attribute': '按 {name} 均分',
   'spread.note': 'GROUP_BY：其中一个失效后，它的实例可能要等它恢复。',
   'spread.noRacks': '按机架：先在各代理节点的“属性”中设置',
-  'spread.addRacks': '按机架（新增两个机架）',
+  'spread.addRacks': '按机架（会新增机架）',
   'spread.racksOnSubmit': '提交时还会把代理节点分到机架 a 和 b。',
 } as const

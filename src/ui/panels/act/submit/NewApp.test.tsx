@@ -59,14 +59,14 @@ it('fills in an example, keeps a typed name, and changes nothing before Submit',
 })
 
 it.each([
-  ['short', []],
-  ['full', ['More…']],
-])('adds racks only when the %s form is submitted, in the same step of Undo', async (_, buttons) => {
+  ['short', [], 'by rack (adds racks)'],
+  ['full', ['More…'], /also puts the agents into racks/],
+])('adds racks only when the %s form is submitted, in the same step of Undo', async (_, buttons, note) => {
   const { app, branch, submitted } = await open()
   fill(field('Balance'), 'rack')
   expect(screen.getByText('All 3 fit.')).toBeTruthy()
   for (const button of buttons) await press(button)
-  expect(screen.getByText(/also puts the agents into racks/)).toBeTruthy()
+  expect(screen.getByText(note)).toBeTruthy()
   expect(screen.queryByText(/would have to wait/)).toBeNull()
   expect(branch().document).toEqual(PLAYGROUND)
 

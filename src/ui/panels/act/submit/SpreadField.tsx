@@ -32,7 +32,6 @@ export function SpreadField({ form }: { form: NewAppForm }): ReactNode {
         ) : null}
       </select>
       {form.fields.spread ? <p>{t('spread.note')}</p> : null}
-      {form.addsRacks ? <p>{t('spread.racksOnSubmit')}</p> : null}
     </>
   )
 }

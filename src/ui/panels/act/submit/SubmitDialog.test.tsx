@@ -36,7 +36,7 @@ describe('the submit dialog', () => {
   it('shows that the app would wait, and collapses the other warnings', async () => {
     const { user } = await renderInApp(<SubmitDialog about={null} />, { link: '#/s/first-app?v=1&at=240' })
     await user.click(tab('JSON'))
-    fill(field('JSON'), JSON.stringify({ id: '/big', cmd: 'x', cpus: 99, dependencies: ['/db'], memory: 64 }))
+    fill(field('JSON'), JSON.stringify({ id: '/big', cmd: 'serve', cpus: 99, dependencies: ['/db'], memory: 64 }))
     const collapsed = screen.getByText('2 more warnings').closest('details')!
     expect([collapsed.open, collapsed.querySelectorAll('p').length]).toEqual([false, 2])
     expect(collapsed.previousElementSibling!.textContent).toMatch(/would have to wait/)
