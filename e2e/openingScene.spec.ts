@@ -1,7 +1,7 @@
 import { axeOn } from './pages/axe.ts'
 import { Opening } from './pages/opening.ts'
 import { Overview } from './pages/overview.ts'
-import { LAPTOP } from './pages/windows.ts'
+import { LAPTOP, PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
 test.use({ viewport: LAPTOP })
@@ -20,6 +20,21 @@ test('the request starts without the worker, and a size that is chosen meanwhile
   await opening.button('again').click()
   await opening.button('pause').click()
   await expect(opening.button('play')).toBeVisible()
+})
+
+test('on a phone, offers that reach the master before they have shrunk stay on the screen', async ({ page }) => {
+  await page.setViewportSize(PHONE)
+  await page.goto('/', { waitUntil: 'commit' })
+  // As with a busy main thread, which holds up a change of width but not a movement.
+  await page.addStyleTag({ content: '#story .offered { transition: width 0s 1000s !important }' })
+  const offers = page.locator('.scene:not([data-opening=request]) .offered')
+  await offers.first().waitFor()
+  const rightEdges = await offers.evaluateAll((all) => {
+    all[0].closest('.scene').setAttribute('data-reached', 'collected')
+    all[0].closest('.scene').setAttribute('data-frame', 'collected')
+    return all.map((offer) => offer.getBoundingClientRect().right)
+  })
+  expect(Math.max(...rightEdges)).toBeLessThan(PHONE.width)
 })
 
 test('an error in the simulator is shown', async ({ page }) => {
