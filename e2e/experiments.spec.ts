@@ -94,10 +94,7 @@ test.describe('on a laptop', () => {
     expect(place?.height).toBeGreaterThanOrEqual(450)
   })
 
-  test('a fix is near by keyboard, and ends where it has worked although it replays the run', async ({
-    mesoscope,
-    page,
-  }) => {
+  test('a fix is near by keyboard, and ends where it has worked, in the same branch', async ({ mesoscope, page }) => {
     const [overview, keyboard] = [new Overview(mesoscope), new Keyboard(page)]
     await overview.open()
     await mesoscope.setSpeed('16×')
@@ -110,11 +107,10 @@ test.describe('on a laptop', () => {
     expect(await repeatedSentences(page)).toEqual([])
     await keyboard.tabTo(fix, 'Tab', 10)
     await keyboard.press('Enter')
-    await expect(page.locator('[data-app="/web"]')).toContainText('3 of 3 running')
+    await expect(page.locator('[data-app="/api"]')).toContainText('3 of 3 running')
     await overview.paused()
-    await expect(overview.caption).toContainText('/web')
-    await overview.experiment('Compare with before').click()
-    await expect(page.locator('[data-compare]')).toBeVisible()
+    await expect(overview.caption).toContainText('/api')
+    await expect(page).not.toHaveURL(/b=b1/)
   })
 })
 

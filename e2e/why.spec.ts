@@ -58,9 +58,7 @@ for (const [title, later] of [
 
 for (const lang of ['en', 'zh'] as const) {
   const word = (key: keyof TextsOf<'why'>): string => String(TEXTS[lang].why[key])
-  test(`the reason why an app waits is shown, and a fix opens as a branch in which the app runs (${lang})`, async ({
-    page,
-  }) => {
+  test(`the reason why an app waits is shown, and a fix gets it running (${lang})`, async ({ page }) => {
     const mesoscope = new Mesoscope(page, lang)
     await mesoscope.open(`${FULL}&lang=${lang}`)
     // The fix plays every message of the launch, which takes over 15 s at normal speed.
@@ -116,7 +114,7 @@ for (const [name, fix, count] of [
   ['spread', /^Add an agent with zone east/, '8 of 8'],
   ['bothroles', /^Also accept resources of role edge/, '6 of 6'],
 ] as const)
-  test(`a fix acts now, and its branch reaches the stated count: ${name}`, async ({ page }) => {
+  test(`a fix acts now, and reaches the stated count: ${name}`, async ({ page }) => {
     const mesoscope = new Mesoscope(page, 'en')
     await openAtEnd(mesoscope, name)
     await mesoscope.setSpeed('16×')

@@ -168,7 +168,7 @@ test('on a laptop with four apps, a wait after a fault has its experiments and a
   ]
   await new Cluster(mesoscope).open({ ...POWER_OFF, seed: 1, actions })
   await mesoscope.scrubber.press('End')
-  const fix = mesoscope.caption.getByRole('button', { name: /open it as a branch$/ }).first()
+  const fix = mesoscope.caption.getByRole('button', { name: /apply this fix$/ }).first()
   await expect(fix).toBeVisible({ timeout: 50_000 })
   const check = new ScreenCheck(page, { wantsScrollSigns: true })
   await check.look('the wait', [mesoscope.caption.getByRole('group').getByRole('button'), fix])

@@ -50,7 +50,11 @@ function openingCursor(parent: Branch, cursor: Cursor, divergesAtMs: number, tar
  * A fix acts in the cursor's own millisecond, which would rewrite the record at which a lesson has stopped and send the
  * lesson back a part. This moves its actions to the next millisecond, where the learner's own actions go.
  */
-function withNewActionsAfter({ at }: Cursor, before: ScenarioDocument, changed: ScenarioDocument): ScenarioDocument {
+export function withNewActionsAfter(
+  { at }: Cursor,
+  before: ScenarioDocument,
+  changed: ScenarioDocument,
+): ScenarioDocument {
   const [nowMs, oldCount] = [Math.floor(at), before.actions?.length ?? 0]
   const actions = changed.actions?.map((action, index) =>
     index >= oldCount && action.atMs === nowMs ? { ...action, atMs: nowMs + 1 } : action,

@@ -425,7 +425,7 @@ export default {
   stop: 'Stop',
   stopped: 'The search was stopped.',
   failed: 'The search failed: {why}',
-  openOf: '{fix}: open it as a branch',
+  applyFix: '{fix}: apply this fix',
   'picture.missing': '{amount} missing',
   'picture.limit': 'Limit of {role}: {amount}',
   'picture.reserved': 'only reserved: {amount}',

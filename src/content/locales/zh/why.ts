@@ -270,7 +270,7 @@ export default {
   stop: '停止',
   stopped: '搜索已停止。',
   failed: '寻找办法时出错：{why}',
-  openOf: '{fix}：作为分支打开',
+  applyFix: '{fix}：应用此修复',
   'picture.missing': '差 {amount}',
   'picture.limit': '{role} 的上限：{amount}',
   'picture.reserved': '仅预留：{amount}',

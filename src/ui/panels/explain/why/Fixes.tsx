@@ -1,6 +1,6 @@
 /**
  * Lists fixes for a waiting app or framework (the subject). A fix is a change of the scenario, such as one more agent,
- * that ends the wait. Each has a button that opens the changed run as a new branch.
+ * that ends the wait. Each has a button that applies it.
  *
  * A worker finds the fixes by simulating one change after another. Its result (`Remedies`) also says what happens
  * `next` if nothing is changed, which we show above the list.

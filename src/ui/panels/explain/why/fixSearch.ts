@@ -7,7 +7,7 @@ import { applyPatch } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { App } from '#store/app.ts'
-import { openBranch } from '#store/session/openBranch.ts'
+import { applyFix } from '#store/session/applyFix.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import type { Cursor } from '#store/session/session.ts'
 import { useMemo } from 'react'
@@ -16,7 +16,7 @@ import { useKeyedState } from '../../../widgets/useKeyedState.ts'
 import { useWorkerAnswer } from '../../../widgets/useWorkerAnswer.ts'
 import { fixText } from './displayText.ts'
 
-/** Virtual ms that a new branch continues after the waiting task has launched. */
+/** Virtual ms that the run continues after the waiting task has launched. */
 const RUN_PAST_LAUNCH_MS = 30_000
 
 export interface FixQuestion {
@@ -48,7 +48,7 @@ function extendPastLaunch(document: ScenarioDocument, launchesAtMs: number): Sce
   return { ...document, untilMs: launchesAtMs + RUN_PAST_LAUNCH_MS }
 }
 
-/** A list entry that opens the fixed run as a new branch. */
+/** A list entry that applies the fix. */
 export function fixChoice(app: App, words: Words, { document, cursor }: FixQuestion, fix: Fix): Choice {
   const text = fixText(words, fix)
   const open = (): void => {
@@ -57,11 +57,11 @@ export function fixChoice(app: App, words: Words, { document, cursor }: FixQuest
     closeDialog(app.panels)
     const atMs = fix.observed?.atMs ?? fix.launchesAtMs
     const changed = extendPastLaunch(patched.value as ScenarioDocument, atMs)
-    // The branch is named after the fix. We keep what `fixText` needs, to write the name again in another language.
+    // A new branch is named after the fix. We keep what `fixText` needs, to write the name again in another language.
     const textInputs = { is: 'fix', does: fix.does, facts: fix.facts, ...(fix.also && { also: fix.also }) } as const
     const branchName = { text, lang: words.lang, from: textInputs }
-    openBranch(app, changed, branchName, { atMs })
+    applyFix(app, changed, branchName, atMs)
   }
-  const name = words.with('why').t('openOf', { fix: text })
+  const name = words.with('why').t('applyFix', { fix: text })
   return { label: text, name, effect: effectText(words, fix, cursor.at), price: priceText(words, fix), run: open }
 }
