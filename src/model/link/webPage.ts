@@ -16,7 +16,9 @@ export function webPageWithLink(template: string, fragment: string): string | nu
 /** Whether a text begins like an HTML file. */
 export function isHtml(text: string): boolean {
   const head = text.slice(0, 4000)
-  return /^\s*</.test(head) && /<(?:!doctype\s+html|html|head|body|meta|title|script|div|h1|p)[\s>]/i.test(head)
+  if (/^\s*<(?:head|body|meta|title|style|script|div|h1|p)[\s>]/i.test(head)) return true
+  // A comment or an XML declaration may come first.
+  return /^\s*</.test(head) && /<(?:!doctype\s+)?html[\s>]/i.test(head)
 }
 
 /** A browser's "Save page as" or a formatter may have rewritten the element's spaces, quotes and entities. */
