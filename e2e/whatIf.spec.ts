@@ -87,21 +87,13 @@ test('works by keyboard, in a presentation, and from its link in an embedded pag
   await expect(rowsOf(page).last()).toContainText('311 s')
 })
 
-test('the upgrade example leads through both capacities to a fast and safe upgrade', async ({ mesoscope, page }) => {
+test('the upgrade example offers a replay with a fast and safe upgrade', async ({ mesoscope, page }) => {
   test.setTimeout(150_000)
   const overview = new Overview(mesoscope)
   await watchExample(overview, 'rolling-upgrade')
-  for (const [setting, fewest] of [
-    ['maximum over capacity', 3],
-    ['minimum health capacity', 4],
-  ]) {
-    await page.getByRole('button', { name: `What if the ${setting} changed?` }).click()
-    await complete(page)
-    const row = viewOf(page).locator('[data-value="1"]')
-    await expect(row).toHaveAttribute('data-least', String(fewest))
-    await expect(row).toContainText(/2[01] s/)
-    await row.getByRole('button', { name: 'Watch 100%' }).click()
-    await overview.paused()
-  }
+  await overview.experiment('Replay, starting the new instances first').click()
+  await expect(page.locator('[data-watched]')).toBeVisible({ timeout: 60_000 })
+  await overview.paused()
+  await expect(page.locator('[data-watched]')).toContainText(/2[01]\ss/)
   await expect(page.locator('[data-watched]')).toContainText('at worst 4 of 4')
 })

@@ -3,6 +3,7 @@
  *
  *     after a launch         ship a broken version, power off its host, let two teams compete
  *     after the bad version  roll back
+ *     after an upgrade       replay, starting the new instances first
  *     after the power-off    restart the agent, replay with the app spread out, crash the master
  *     in a contest           raise a weight, set a limit; if no task ever ends, add an agent
  *
@@ -12,6 +13,7 @@
  */
 import type { Subject } from '#model/explanation.ts'
 import { nextAgent } from './cluster/nextAgent.ts'
+import { scopeIncludes } from '#model/launchFaults.ts'
 import { brokenVersionOf } from './brokenVersion.ts'
 import { contestOf, type Team } from './contest/contest.ts'
 import { queuedAt } from './contest/taskCounts.ts'
@@ -25,7 +27,8 @@ import type { ComponentState, Workload } from './history/types.ts'
 import type { Chapter } from './overview/chapter.ts'
 import { scanOf } from './overview/overview.ts'
 import { type UntimedAction, repairsAt, rollbacksAt } from './repairs.ts'
-import { isApp } from './result/impacts.ts'
+import type { Replay } from './replays.ts'
+import { isApp, isDestroyed } from './result/impacts.ts'
 import { isStuck, workloadOfChapter } from './result/subject.ts'
 import type { Result } from './result/types.ts'
 import type { TraceMoment } from './trace/moment.ts'
@@ -40,7 +43,7 @@ export type Experiment = Readonly<
   | { kind: 'crash' | 'addAgent'; action: UntimedAction }
   | { kind: 'brokenVersion' | 'cutLink'; action: UntimedAction; name: string }
   | { kind: 'weight' | 'limit'; action: UntimedAction; name: string; amount: number }
-  | { kind: 'spread'; app: string; replay: () => void }
+  | (Replay & { replay: () => void })
   | { kind: 'compete' }
 >
 
@@ -48,12 +51,17 @@ function isInState(moment: TraceMoment, component: string, state: ComponentState
   return stepAt(historyOf(moment).component(component)?.steps ?? [], moment.ordinal)?.states.includes(state) ?? false
 }
 
+/** The master turns a framework away once it has removed it, and a destroyed app launches nothing. */
+function isFutile(moment: TraceMoment, repair: UntimedAction): boolean {
+  if (repair.do === 'restartScheduler') return isInState(moment, repair.framework, 'removed')
+  if (repair.do !== 'repairLaunches' || repair.app === undefined) return false
+  const apps = workloadsUntil(historyOf(moment), moment.ordinal).filter(({ id }) => scopeIncludes(repair, { app: id }))
+  return apps.length > 0 && apps.every((app) => isDestroyed(app, moment.ordinal))
+}
+
 /** Repairs of the cluster, and then rollbacks, which need a working Marathon. With `app`, only its own rollback. */
 function repairsFor(moment: TraceMoment, app: Workload | null): readonly Experiment[] {
-  // The master turns a framework away once it has removed it.
-  const isFutile = (repair: UntimedAction): boolean =>
-    repair.do === 'restartScheduler' && isInState(moment, repair.framework, 'removed')
-  const repairs = repairsAt(moment).filter((repair) => !isFutile(repair))
+  const repairs = repairsAt(moment).filter((repair) => !isFutile(moment, repair))
   const all = [...repairs, ...rollbacksAt(moment, app ? [app] : undefined)]
   return all.slice(0, MAX_EXPERIMENTS).map((action) => ({ kind: 'repair', action }))
 }

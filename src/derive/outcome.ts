@@ -21,6 +21,8 @@ import { historyOf } from './history/history.ts'
 import { stepAt } from './history/steps.ts'
 import type { HistoryEvent, Task, Workload } from './history/types.ts'
 import type { Overview } from './overview/chapter.ts'
+import { eventsUntil } from './overview/context.ts'
+import { maxSilenceMs } from './overview/silence.ts'
 import { scanOf } from './overview/overview.ts'
 import { endOfFollowingLaunches } from './followingLaunches.ts'
 import type { TraceMoment } from './trace/moment.ts'
@@ -59,6 +61,20 @@ export function findOutcomeRecord(overview: Overview, run: SimulatedSoFar, chang
   const setsWeightOrQuota = actions.some((action) => action.atMs === atMs && TRAITS[action.do].subject === 'role')
   // After these two changes the user wants to see the new DRF shares, which an open offer would distort.
   return addsFramework || setsWeightOrQuota ? nextRecordWithoutOffers(run, ordinal) : ordinal
+}
+
+/** For a run that has ended at its time limit `run.at`: whether the change at `atMs` could have a later outcome. */
+export function isOutcomeCutOff(overview: Overview, run: SimulatedSoFar, atMs: number): boolean {
+  const { trace, scenario } = run
+  const first = firstChapterFrom(run, atMs)
+  if (!first) return false
+  const ordinal = findOutcomeRecord(overview, run, { atMs })
+  const scan = scanOf(trace, scenario)
+  if (ordinal === null || scan.isEndOfRun(ordinal)) return true
+  // The end of the run also ends the wait for an action's next effect, such as an agent's return.
+  const chapter = scan.chaptersById.get(first.id)
+  if (!chapter || chapter.workload) return false
+  return scan.timeOf(ordinal) + maxSilenceMs(scan, chapter, eventsUntil(chapter.events, ordinal)) > run.at
 }
 
 function nextRecordWithoutOffers(run: SimulatedSoFar, ordinal: number): number | null {

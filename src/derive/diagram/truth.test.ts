@@ -17,6 +17,10 @@ const masterRestart = (atMs) => [
 
 const RESTARTS = {
   'the master': masterRestart(35_000),
+  'the master, with a lost ACCEPT': [
+    ...masterRestart(35_000),
+    { atMs: 119_000, do: 'loseNext', from: 'driver:marathon', to: 'master', name: 'ACCEPT' },
+  ],
   'the master, twice': [...masterRestart(25_000), ...masterRestart(65_000)],
   Marathon: [act(35_000, 'crashScheduler', {}), act(40_000, 'restartScheduler', {})],
   'an agent process': [onAgent(35_000, 'crashAgent'), onAgent(40_000, 'restartAgent')],

@@ -93,7 +93,11 @@ function outageText(phrases: Phrases, impact: Impact, now: TraceMoment): string 
 /** A result counts the instances that really serve, and the timeline those that the master knows. Empty if they agree. */
 export function masterCountText(phrases: Phrases, workload: Workload, { ordinal }: TraceMoment): string {
   const [count, serving] = [stepAt(workload.counts, ordinal)?.serving ?? 0, serviceAt(workload, ordinal)]
-  return count === serving ? '' : phrases.t(count > serving ? 'impact.believed' : 'impact.believedFewer', { count })
+  if (count >= serving) return count === serving ? '' : phrases.t('impact.believed', { count })
+  // The others have been given up by the master, or have yet to pass their scheduler's check.
+  return workload.tasks.some(({ steps }) => stepAt(steps, ordinal)?.state === 'checking')
+    ? phrases.t('impact.checkedFewer', { count, scheduler: phrases.framework(workload.framework) })
+    : phrases.t('impact.believedFewer', { count })
 }
 
 export function impactDetail(phrases: Phrases, impact: Impact, now: TraceMoment, isRepaired: boolean): string {

@@ -23,7 +23,7 @@ import { measureOfImpact, measureOfLaunch } from './measure.ts'
 import { causeText, faultRule, impactNotes } from './notes.ts'
 import { type Phase, phasesOfGaps, phasesOfLaunch } from './phases.ts'
 import { stayedUpLead } from './stayedUp.ts'
-import { isStuck, workloadOfChapter } from './subject.ts'
+import { isStuck, stuckUpgradeOf, workloadOfChapter } from './subject.ts'
 
 const MANY_FRAMEWORKS = 10
 /** The scheduler may hear last of another task than the master. */
@@ -195,8 +195,12 @@ function largestRoundLead({ now, scan, phrases, change }: Context): Lead | null 
 }
 
 export function leadOf(context: Context, impacts: readonly Impact[], open: Chapter): Lead {
-  const { now, scan, change, period } = context
+  const { now, scan, overview, change, period } = context
   const impact = mainImpact(impacts, now, period)
+  // The old instances of an app may have recovered, but its new version has not.
+  const upgrade =
+    impact && !impact.isOpen && stuckUpgradeOf(scan, overview.chaptersAt(now.ordinal), impact.workload, now.ordinal)
+  if (upgrade) return chapterLead(context, upgrade)
   // A launch that the change has left stuck is trouble that lasts.
   const isLeftStuck =
     isStuck(open) &&

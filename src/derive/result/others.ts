@@ -56,20 +56,27 @@ function troubleLine(phrases: Phrases, now: TraceMoment, workload: Workload): Re
     : null
 }
 
-/** `main` is the app that the headline is about. */
+/** A stuck upgrade matters more than a shortfall that is over, unless the headline has named it already. */
+function impactLine(phrases: Phrases, now: TraceMoment, impact: Impact, subject: Workload | null): ResultLine {
+  const { workload, isOpen, affected } = impact
+  const isUpgrading = !isOpen && workload !== subject && (stepAt(workload.counts, now.ordinal)?.old ?? 0) > 0
+  const upgradeLine = isUpgrading ? troubleLine(phrases, now, workload) : null
+  const line = upgradeLine ?? lineOf(workload, impactLineText(phrases, impact, now), isOpen)
+  return { ...line, affected }
+}
+
 export function otherApps(
   phrases: Phrases,
   now: TraceMoment,
   change: Change,
   impacts: readonly Impact[],
-  main: Workload | null,
+  lead: Pick<Result, 'subject' | 'affected'>,
 ): Pick<Result, 'others' | 'rest'> {
   const { actions, ordinal } = change
+  // The headline of a chapter does not tell the outage of its app, which therefore keeps its line.
+  const main = lead.affected || !impacts.some(({ workload }) => workload === lead.subject) ? lead.subject : null
   const affected = impacts.filter(({ workload }) => workload !== main)
-  const affectedLines = affected.slice(0, MAX_LINES).map((impact) => ({
-    ...lineOf(impact.workload, impactLineText(phrases, impact, now), impact.isOpen),
-    affected: impact.affected,
-  }))
+  const affectedLines = affected.slice(0, MAX_LINES).map((impact) => impactLine(phrases, now, impact, lead.subject))
   if (affected.length > MAX_LINES)
     return { others: affectedLines, rest: phrases.t('other.moreAffected', { count: affected.length - MAX_LINES }) }
 

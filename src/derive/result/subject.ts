@@ -1,4 +1,5 @@
 /** Chooses the chapter that a result reports on, and the one that it opens. Neither has to be the one at the cursor. */
+import { stepAt } from '../history/steps.ts'
 import type { Workload } from '../history/types.ts'
 import type { Chapter } from '../overview/chapter.ts'
 import type { Scan } from '../overview/scan/scan.ts'
@@ -11,6 +12,19 @@ export const isStuck = (chapter: Chapter | undefined): boolean =>
 export function workloadOfChapter(scan: Scan, { id }: Chapter): Workload | null {
   const workload = scan.chaptersById.get(id)?.workload
   return workload?.history ?? workload?.jobParts[0]?.received?.history ?? null
+}
+
+/** The chapter of an app's upgrade that is waiting or failing while old instances remain. */
+export function stuckUpgradeOf(
+  scan: Scan,
+  chapters: readonly Chapter[],
+  workload: Workload,
+  ordinal: number,
+): Chapter | undefined {
+  const { old = 0, running = 0, wanted = 0 } = stepAt(workload.counts, ordinal) ?? {}
+  if (old === 0 || running >= wanted) return undefined
+  const newest = chapters.findLast((one) => workloadOfChapter(scan, one) === workload && one.outcome !== 'refused')
+  return isStuck(newest) ? newest : undefined
 }
 
 /**

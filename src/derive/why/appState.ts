@@ -3,6 +3,8 @@
  * sources: `app.point` is what the scheduler knows of the app, and the `Workload` is the app's history in the whole
  * run. A history is a list of changes (steps); `stepAt` finds the one in force at a trace index (ordinal).
  */
+import { fieldOf, listOf } from '#base/json.ts'
+import { embeddedPod } from '#model/marathon/podDocument.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
 import { STUCK_MS } from '../history/thresholds.ts'
@@ -24,7 +26,11 @@ export interface LiveTask extends Pick<LiveStep, 'state' | 'discrepancy'> {
 }
 
 export interface AppState {
+  readonly workload: Workload
+  readonly ordinal: number
   readonly counts: InstanceCounts
+  /** What an instance must become before its scheduler counts it. */
+  readonly goal: 'ready' | 'healthy' | 'running'
   readonly tasks: readonly LiveTask[]
   readonly schedulerOutage: SchedulerOutage | null
   /** Whether the app is in a crash loop, even if an instance happens to run right now. */
@@ -54,6 +60,13 @@ function liveTasks(moment: TraceMoment, workload: Workload, { point }: AppSnapsh
   })
 }
 
+function goalOf(definition: unknown): AppState['goal'] {
+  if (listOf(definition, 'readinessChecks').length > 0) return 'ready'
+  const containers = listOf(embeddedPod(definition), 'containers')
+  const isChecked = containers.some((container) => fieldOf(container, 'healthCheck') !== undefined)
+  return isChecked || listOf(definition, 'healthChecks').length > 0 ? 'healthy' : 'running'
+}
+
 /** Null if the app does not exist, or was deleted and has no task left. */
 export function appStateAt(moment: TraceMoment, app: AppSnapshot): AppState | null {
   const workload = historyOf(moment).workload(app.point.id, app.framework)
@@ -63,7 +76,10 @@ export function appStateAt(moment: TraceMoment, app: AppSnapshot): AppState | nu
   const tasks = liveTasks(moment, workload, app)
   if (counts.presence === 'deleted' && tasks.length === 0) return null
   return {
+    workload,
+    ordinal: moment.ordinal,
     counts,
+    goal: goalOf(app.point.app),
     tasks,
     schedulerOutage: schedulerOutageAt(moment, app.framework),
     isHanging: moment.at >= (app.point.stopSinceMs ?? Infinity) + STUCK_MS,

@@ -117,7 +117,7 @@ export interface Setting {
   /** How long after the last action a value may take to show its effect. */
   readonly needsMs: (value: SettingValue, facts: RunFacts) => number
   readonly suggestedAfter: readonly Situation[]
-  /** The setting that works together with this one. It is suggested after the user has watched a row. */
+  /** The setting that works together with this one. Its example is an example for this one too. */
   readonly pairedWith?: SettingId
   /** It acts on the version that is being deployed, even if that version is then rolled back. */
   readonly governsDeployment?: true

@@ -9,7 +9,7 @@
  */
 import { combineCallbacks } from '#base/collections.ts'
 import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
-import { type Change, findOutcomeRecord } from '#derive/outcome.ts'
+import { type Change, findOutcomeRecord, isOutcomeCutOff } from '#derive/outcome.ts'
 import { isLargeCluster } from '#model/scenario/size.ts'
 import type { App } from '../app.ts'
 import { isLive, liveStore } from '../live/live.ts'
@@ -17,11 +17,17 @@ import { type Branch, currentBranch } from '../session/session.ts'
 
 /** An app that runs may crash soon after, which puts off its outcome. So the search goes on this far beyond one. */
 const MAY_CHANGE_MS = 30_000
+/** A run is not extended further than this beyond the change. */
+const MAX_EXTENSION_MS = 900_000
 
-/** `change` has the time of the user's change. By default that is 1 ms after the cursor, where new actions go. */
+/**
+ * `change` has the time of the user's change. By default that is 1 ms after the cursor, where new actions go. With
+ * `extendsRun`, a run whose time limit comes before the outcome is made longer.
+ */
 export function playToOutcome(
   app: App,
   change: Change = { atMs: Math.floor(app.store.getState().cursor.at) + 1 },
+  { extendsRun = false } = {},
 ): void {
   const { store, intents, panels } = app
   // In a lesson nothing plays, as the learner advances with Next, except in a part that sets a goal to solve freely.
@@ -30,11 +36,20 @@ export function playToOutcome(
   intents.setPlaying(true)
   // A live cluster runs in real time and cannot pause, so playback keeps up with it instead.
   if (isLive(store.getState())) return liveStore.setState({ followsPresent: true })
-  pauseAtOutcome(app, change, currentBranch(store.getState()))
+  pauseAtOutcome(app, change, extendsRun && lesson === null)
+}
+
+function endsTooEarly({ store }: App, { trace, scenario, halted }: Branch, change: Change): boolean {
+  const { untilMs } = scenario
+  if (halted !== 'until' || untilMs === null || !('atMs' in change)) return false
+  if (untilMs >= change.atMs + MAX_EXTENSION_MS) return false
+  const overview = pageOverviewOf(trace, scenario, store.getState().words)
+  return isOutcomeCutOff(overview, { trace, scenario, at: untilMs }, change.atMs)
 }
 
 /** Watches the store until playback pauses or the user edits the scenario again. */
-function pauseAtOutcome(app: App, change: Change, editedBranch: Branch): void {
+function pauseAtOutcome(app: App, change: Change, extendsRun: boolean): void {
+  const { epoch } = currentBranch(app.store.getState())
   let outcomeOrdinal: number | null = null
   let isFinal = false
   const startOrdinal = app.store.getState().cursor.ordinal
@@ -47,11 +62,19 @@ function pauseAtOutcome(app: App, change: Change, editedBranch: Branch): void {
   function onStoreChange(): void {
     const session = app.store.getState()
     const branch = currentBranch(session)
-    const isEditedAgain = branch.epoch !== editedBranch.epoch
+    const isEditedAgain = branch.epoch !== epoch
     const hasNewRecords = branch.revision !== searchedRevision
     if (isEditedAgain) unsubscribe()
     else if (!session.playing) onPause()
-    else if (!isFinal && hasNewRecords) search(branch, session.cursor.ordinal)
+    else if (isFinal || !hasNewRecords) return
+    else if (extendsRun && endsTooEarly(app, branch, change)) extend()
+    else search(branch, session.cursor.ordinal)
+  }
+
+  function extend(): void {
+    unsubscribe()
+    app.intents.extendRun()
+    playToOutcome(app, change, { extendsRun })
   }
 
   function search({ trace, scenario, revision, halted, simulatedUntilMs }: Branch, cursorOrdinal: number): void {

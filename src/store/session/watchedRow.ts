@@ -9,6 +9,8 @@ export interface WatchedRow {
   readonly lastChangeMs: number
   /** Absent in the replays that earlier releases have stored. */
   readonly toMs?: number
+  /** Set for the replay that changes both capacities of an upgrade. */
+  readonly startsNewFirst?: true
 }
 
 /** The origin of a branch's name keeps the row, also in a stored workspace. */
@@ -23,6 +25,7 @@ export function watchedRowOf({ made }: Branch): WatchedRow | null {
     fromMs,
     lastChangeMs: Number(parts['lastChangeMs'] ?? fromMs),
     ...(typeof toMs === 'number' && { toMs }),
+    ...(key === 'startFirst.branch' && { startsNewFirst: true }),
   }
 }
 

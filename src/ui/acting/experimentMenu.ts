@@ -29,7 +29,8 @@ function entryOf(app: App, words: Words, moment: TraceMoment, experiment: Experi
     case 'addAgent':
       return actionMenuEntry(app, words, experiment.action, t('addAgent'))
     case 'spread':
-      return { label: t('spread', { app: experiment.app }), run: experiment.replay }
+    case 'startFirst':
+      return { label: t(experiment.kind, { app: experiment.app }), run: experiment.replay }
     case 'compete':
       return { label: t('compete'), run: () => addTeams(app, words) }
     case 'brokenVersion': {
@@ -96,7 +97,9 @@ export function experimentEntries(
   const isFreshReplay = watchedRowOf(branch) !== null && branch.undo.length === 0
   if (isFreshReplay) return [...comparison, ...entriesOf(experiments)].slice(0, MAX_EXPERIMENTS)
   if (experiments.length + comparison.length <= MAX_EXPERIMENTS) return [...entriesOf(experiments), ...comparison]
-  const replaceable = experiments.findLast(({ kind }) => kind !== 'compete' && kind !== 'repair' && kind !== 'spread')
+  const replaceable = experiments.findLast(
+    (one) => one.kind !== 'compete' && one.kind !== 'repair' && !('replay' in one),
+  )
   if (!replaceable || !prefersComparison(app, experiments)) return entriesOf(experiments)
   return [...entriesOf(experiments.filter((experiment) => experiment !== replaceable)), ...comparison]
 }

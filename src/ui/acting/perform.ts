@@ -95,7 +95,7 @@ export function showOutcome(app: App, atMs: number, { isInSharesPanel = false } 
   const sheetCoversDiagram = sheet.size === 'high' || (sheet.size === 'low' && editor === null && isPhone())
   const sheetShowsOutcome = isInSharesPanel && sheet.tab === 'shares'
   if (sheetCoversDiagram && !sheetShowsOutcome) app.panels.setState({ sheet: { ...sheet, size: 'closed' } })
-  playToOutcome(app, { atMs })
+  playToOutcome(app, { atMs }, { extendsRun: true })
 }
 
 /** Opens the panel of DRF shares in the right column, where a new weight or quota shows, and plays to the outcome. */

@@ -2,9 +2,9 @@
 import { forBothSides } from '#derive/compare/chapters.ts'
 import { compareOutcomes } from '#derive/compare/outcomes.ts'
 import { describedApp, suggestionsAt } from '#derive/experiments.ts'
-import { appDownWithItsHost } from '#derive/hostOutage.ts'
+import { replayToTest } from '#derive/replays.ts'
 import { resultLines } from '#derive/result/resultText.fixture.ts'
-import { spreadExperiments } from '#features/whatIf/ui/spreadOut.ts'
+import { replayExperiments } from '#features/whatIf/ui/replays.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { simulateComparedBranch } from '#store/compare/comparedRun.ts'
 import { simulatedEndMs, watchComparisonEnd } from '#store/compare/comparisonEnd.ts'
@@ -60,8 +60,8 @@ export async function userOf(scenarioId = 'playground') {
     async suggestions() {
       const { now, chapter, result, isSummary } = moment()
       if (isComparing() || !chapter || chapter.kind === 'start') return []
-      const down = isSummary ? appDownWithItsHost(now, describedApp(now, { chapter, result })) : null
-      const tested = down ? await spreadExperiments(app, down, new AbortController().signal) : []
+      const replay = isSummary ? replayToTest(now, describedApp(now, { chapter, result })) : null
+      const tested = replay ? await replayExperiments(app, replay, new AbortController().signal) : []
       const { experiments, mayCompare = false } = suggestionsAt(now, { chapter, result }, !isSummary, tested)
       return experimentEntries(app, WORDS, now, experiments, { mayCompare })
     },

@@ -1,7 +1,7 @@
 /** What a result shows of What if. Each part loads when it is first needed. */
 import type { Experiment } from '#derive/experiments.ts'
 import type { Workload } from '#derive/history/types.ts'
-import { appDownWithItsHost } from '#derive/hostOutage.ts'
+import { replayToTest } from '#derive/replays.ts'
 import type { Moment } from '#derive/moment/moment.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { isLive } from '#store/live/live.ts'
@@ -35,26 +35,27 @@ export function EarlierFigures({ moment: { now } }: { readonly moment: Moment })
   return useBranch((branch) => watchedRowAt(branch, now.at) !== null) ? <BeforeAndNow now={now} /> : null
 }
 
-/** The replay with an app spread out, if its trial shows that it helps. Null while the trial runs. */
+/** The replay that could prevent the result's trouble, if its trial shows that it helps. Null while the trial runs. */
 export function useTestedExperiments(
   now: TraceMoment,
   workload: Workload | null,
   isAtRow: boolean,
 ): readonly Experiment[] | null {
   const app = useApp()
-  const subject = isAtRow || isLive(app.store.getState()) ? null : appDownWithItsHost(now, workload)
+  const replay = isAtRow || isLive(app.store.getState()) ? null : replayToTest(now, workload)
+  const [kind, subject] = [replay?.kind, replay?.app]
   const run = useBranch(({ id, epoch }) => `${id} ${epoch}`)
   const [tested = null, setTested] = useKeyedState<readonly Experiment[]>(`${run} ${now.ordinal}`)
   useEffect(() => {
-    if (subject === null) return undefined
+    if (kind === undefined || subject === undefined) return undefined
     const controller = new AbortController()
-    void withLazyTexts(import('#features/whatIf/ui/spreadOut.ts'))
+    void withLazyTexts(import('#features/whatIf/ui/replays.ts'))
       .then(
-        ({ spreadExperiments }) => spreadExperiments(app, subject, controller.signal),
+        ({ replayExperiments }) => replayExperiments(app, { kind, app: subject }, controller.signal),
         () => [],
       )
       .then((experiments) => controller.signal.aborted || setTested(experiments))
     return () => controller.abort()
-  }, [app, subject, setTested])
-  return subject === null ? [] : tested
+  }, [app, kind, subject, setTested])
+  return replay === null ? [] : tested
 }

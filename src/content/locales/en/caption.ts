@@ -9,6 +9,8 @@ export default {
   addAgent: 'Give them one more agent',
   spread: 'Replay with {app} spread out',
   'spread.branch': '{app} spread out',
+  startFirst: 'Replay, starting the new instances first',
+  'startFirst.branch': 'New {app} instances first',
   compare: 'Compare with before',
   compareWithout: 'Compare with a run without faults',
   withoutFaults: 'Without faults',

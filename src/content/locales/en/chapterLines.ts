@@ -30,6 +30,8 @@ export default {
   'brief.awaitsOffer': 'waiting for an offer',
   'brief.awaitsKill': 'waiting for a kill',
   'brief.failsCheck': 'failing its health check',
+  'brief.serving': '{running} of {wanted} serving',
+  'brief.newVersion': 'new version: {count}',
   'brief.Unhealthy': '{running} of {wanted} healthy',
   'brief.NotReady': '{running} of {wanted} ready',
   'brief.unfinished': 'not fully running',

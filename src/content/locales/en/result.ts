@@ -83,6 +83,7 @@ export default {
   },
   'impact.believed': 'The master still counts {count} as running.',
   'impact.believedFewer': 'The master counts {count} as running.',
+  'impact.checkedFewer': '{scheduler} counts {count} until the others pass their checks.',
   'impact.stillWaits': 'It is still waiting, with {count} of {expected} instances.',
   'impact.runsOn': 'It is now running on {agents}.',
   'impact.runsAgain': 'It is running again, on {agents}.',

@@ -130,6 +130,8 @@ export default {
   branch: '{column}: {value}',
   before: 'Before: {value}',
   now: 'Now: {value}',
+  'startFirst.before': 'Before: old instances stopped early',
+  'startFirst.now': 'Now: both capacities at 100%',
   'named.missedPings': { one: '{count} ping', other: '{count} pings' },
   'named.perHost': '{count} per host',
   'named.backoffFactor': 'factor {count}',

@@ -8,6 +8,8 @@ export default {
   addAgent: '再给它们一个代理节点',
   spread: '把 {app} 分散部署后重演',
   'spread.branch': '{app} 分散部署',
+  startFirst: '改为先启动新实例后重演',
+  'startFirst.branch': '{app} 先启动新实例',
   compare: '与之前对比',
   compareWithout: '与没有故障的运行对比',
   withoutFaults: '没有故障',

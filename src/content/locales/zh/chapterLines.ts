@@ -25,6 +25,8 @@ export default {
   'brief.awaitsOffer': '等待邀约',
   'brief.awaitsKill': '等待实例终止',
   'brief.failsCheck': '健康检查未通过',
+  'brief.serving': '{running}/{wanted} 在服务',
+  'brief.newVersion': '新版本：{count}',
   'brief.Unhealthy': '{wanted} 个中 {running} 个健康',
   'brief.NotReady': '{wanted} 个中 {running} 个就绪',
   'brief.unfinished': '未全部就绪',

@@ -71,6 +71,7 @@ export default {
   'impact.onlyServe': { other: '{expected} 个实例中只有 {count} 个在提供服务。' },
   'impact.believed': '管理节点仍认为有 {count} 个在运行。',
   'impact.believedFewer': '管理节点认为有 {count} 个在运行。',
+  'impact.checkedFewer': '其余实例通过检查之前，{scheduler} 只计入 {count} 个。',
   'impact.stillWaits': '它仍在等待，{expected} 个实例中已有 {count} 个。',
   'impact.runsOn': '它现在运行在 {agents} 上。',
   'impact.runsAgain': '它已在 {agents} 上恢复运行。',

@@ -121,6 +121,8 @@ export default {
   branch: '{column}：{value}',
   before: '之前：{value}',
   now: '现在：{value}',
+  'startFirst.before': '之前：提前停止旧实例',
+  'startFirst.now': '现在：两项容量均为 100%',
   'named.missedPings': '{count} 次 ping',
   'named.perHost': '每台主机 {count} 个',
   'named.backoffFactor': '倍数 {count}',

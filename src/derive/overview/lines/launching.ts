@@ -16,7 +16,13 @@ import type { WorkloadLineParts } from './line.ts'
 import { progressText } from './versions.ts'
 import { shortCauseText } from './why.ts'
 import { stoppingWords, waitingWords } from './wording.ts'
-import { progressOf, stoppingInstances, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
+import {
+  progressOf,
+  scopeOfProgress,
+  stoppingInstances,
+  tasksInStates,
+  type WorkloadContext,
+} from './workloadStatus.ts'
 
 /** Returns the same news in several lengths: `result` is a few words, and `statement` is a whole sentence. */
 export function describeLaunching(context: WorkloadContext): WorkloadLineParts {
@@ -38,7 +44,9 @@ export function describeLaunching(context: WorkloadContext): WorkloadLineParts {
   if (situation === 'unfinished') return { ...parts, ...lastCauseParts(context, parts) }
   // If it is already clear that no offer will fit, we say why.
   const obstacle = situation === 'awaitsOffer' ? currentObstacle(scan, workload, moment) : null
-  return obstacle ? { ...parts, ...waitingWords(phrases, fact, obstacle, 'waiting') } : parts
+  return obstacle
+    ? { ...parts, ...waitingWords(phrases, fact, obstacle, 'waiting', scopeOfProgress(context, fact)) }
+    : parts
 }
 
 /** What had been holding up a launch when it was interrupted; null if no cause had lasted. */

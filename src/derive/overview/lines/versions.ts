@@ -22,7 +22,7 @@ import type { WorkloadLog } from '../scan/types.ts'
 
 import { containerLossText, unchangedUpdateText } from './updateEffects.ts'
 import { oldInstancesText, progressWords, replacedWords } from './wording.ts'
-import type { WorkloadContext } from './workloadStatus.ts'
+import { scopeOfProgress, type WorkloadContext } from './workloadStatus.ts'
 
 /** The wanted instances before and after the update that made a version; null if it left them alone. */
 export function rescalingOf(
@@ -72,7 +72,11 @@ export function isReplacingAll(context: WorkloadContext): boolean {
 }
 
 export function progressText(context: WorkloadContext, progress: Progress): string {
-  if (!isReplacingAll(context)) return progressWords(context.phrases, progress)
+  if (!isReplacingAll(context)) {
+    const count = progressWords(context.phrases, progress)
+    const isOfNewVersion = count !== '' && scopeOfProgress(context, progress) === 'newVersion'
+    return isOfNewVersion ? context.phrases.t('brief.newVersion', { count }) : count
+  }
   const stillRunning = instanceCount(tasksToReplace(context).filter((task) => isAlive(task, context.cursor)))
   return replacedWords(context.phrases, progress, stillRunning)
 }

@@ -10,7 +10,14 @@ import { causeDate, datedCount } from './laterFacts.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { progressText } from './versions.ts'
 import { endCountsText, stoppingWords, waitingWords } from './wording.ts'
-import { endsOfJob, progressOf, stoppingInstances, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
+import {
+  endsOfJob,
+  progressOf,
+  scopeOfProgress,
+  stoppingInstances,
+  tasksInStates,
+  type WorkloadContext,
+} from './workloadStatus.ts'
 
 export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis): WorkloadLineParts {
   const { phrases, chapter, workload, cursor, isChapterOver, isCauseGone } = context
@@ -29,7 +36,7 @@ export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis):
     nonEmptyTexts([count, stoppingWords(phrases, stopping, cursor), endCountsText(phrases, ends)]),
   )
   return {
-    ...waitingWords(phrases, progress, diagnosis, isInLabel ? null : tense),
+    ...waitingWords(phrases, progress, diagnosis, isInLabel ? null : tense, scopeOfProgress(context, progress)),
     outcome: 'waiting',
     why: () => why,
     isTrouble: true,

@@ -5,7 +5,7 @@
 import { isTerminal } from '#model/taskState.ts'
 import type { EndedTasks } from '../../history/endedTasks.ts'
 import type { Instances, Progress } from '../../history/instances.ts'
-import { durationOf, type Shortfall } from '../../history/service.ts'
+import { type CountScope, durationOf, type Shortfall } from '../../history/service.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import { unique } from '../context.ts'
 import { endReasonText, mesosStateText } from '../endWording.ts'
@@ -55,12 +55,28 @@ export function stoppingWords(phrases: Phrases, { tasks }: Instances, ordinal: n
   })
 }
 
+/** "2 of 5 serving", "new version: 0 of 5 healthy", "Marathon: 0 of 5 ready". */
+function checkedCountText(
+  phrases: Phrases,
+  counts: Readonly<Record<'running' | 'wanted', number>>,
+  check: 'Unhealthy' | 'NotReady',
+  scope: CountScope,
+  framework: string,
+): string {
+  if (scope === 'serving') return phrases.t('brief.serving', counts)
+  const count = phrases.t(`brief.${check}`, counts)
+  return scope === 'newVersion'
+    ? phrases.t('brief.newVersion', { count })
+    : phrases.withDetail(phrases.framework(framework), count)
+}
+
 /** "waiting: no agent has 3 CPUs free", "/web is waiting". Without a `tense`, the result is the cause alone. */
 export function waitingWords(
   phrases: Phrases,
   { tasks, goal }: Progress,
   cause: Diagnosis,
   tense: 'waiting' | 'waited' | null,
+  scope: CountScope,
 ) {
   const [why, running, { wanted }] = [shortCauseText(phrases, cause, goal.workload), instanceCount(tasks), goal]
   const hangs = cause.facts.how === 'stuck' && wanted > 0
@@ -70,8 +86,8 @@ export function waitingWords(
   const checkKey = check && (cause.facts.check === 'fails' ? 'head.notServing' : (`head.${check}` as const))
   const result = tense ? phrases.t(`brief.${tense}`, { why }) : why
   return {
-    // The chapter's rows already show a wait for a check, so the result is the progress: "1 of 3 healthy".
-    result: check ? phrases.t(`brief.${check}`, { running, wanted }) : result,
+    // The chapter's rows already show a wait for a check, so the result is the progress: "1 of 3 serving".
+    result: check ? checkedCountText(phrases, { running, wanted }, check, scope, goal.workload.framework) : result,
     statement: (name: string) =>
       hangs ? phrases.t('line.hangs', { name, why }) : phrases.withDetail(phrases.t(key, { name }), why),
     headline: (name: string) => phrases.t(checkKey || (hangs ? 'head.hangs' : key), { name }),

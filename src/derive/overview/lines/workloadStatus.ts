@@ -12,6 +12,7 @@ import {
   masterStateAt,
   type Progress,
 } from '../../history/instances.ts'
+import { type CountScope, countScopeAt } from '../../history/service.ts'
 import type { Task, TaskStep } from '../../history/types.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import type { Diagnosis } from '../../why/explain.ts'
@@ -19,6 +20,7 @@ import { acceptedTasks, eventsUntil, groupBy, type LineContext, type OverviewCon
 import {
   type Counts,
   countsAt,
+  instanceCount,
   isServing,
   NO_COUNTS,
   runningTasks,
@@ -148,10 +150,15 @@ export function runningInstances({ workload, moment }: WorkloadContext): Instanc
 
 /** "2 of 5 running": the instances of the newest version that serve, where the master is right about that. */
 export function progressOf({ workload, moment, counts }: WorkloadContext): Progress {
-  const isConfirmed = (step: TaskStep | undefined): boolean => isServing(step) && step?.discrepancy === null
+  const isConfirmed = (step: TaskStep | undefined): boolean =>
+    isServing(step) && (step?.discrepancy === null || step?.discrepancy === 'cutOff')
   const running = runningTasks(workload, moment.ordinal).filter((task) => isConfirmed(taskStepAt(task, moment.ordinal)))
   const tasks = wholeInstances(workload, running, moment.ordinal)
   return { ...instancesInMaster(tasks, 'TASK_RUNNING', moment.atMs, NEWEST), goal: { workload, wanted: counts.wanted } }
+}
+
+export function scopeOfProgress({ workload, moment }: WorkloadContext, { tasks }: Progress): CountScope {
+  return workload.history ? countScopeAt(workload.history, moment.ordinal, instanceCount(tasks)) : 'serving'
 }
 
 /** The instances that `progressOf` leaves out because they have to stop, but that still serve. */

@@ -11,7 +11,6 @@ import { exceedsBudget } from './budget.ts'
 import { settingsAt } from './choices.ts'
 import { notesOf } from './circumstances.ts'
 import { planAt } from './plan.ts'
-import { settingAfterRow } from './suggestion.ts'
 
 const framework = 'marathon'
 const WEB = { id: '/web', cmd: './serve', cpus: 1, mem: 256, instances: 3 }
@@ -123,20 +122,6 @@ describe.each(['minimumHealthCapacity', 'maximumOverCapacity'])('%s', (setting) 
     expect(JSON.stringify(after[index])).toContain(`"${setting}":0`)
     expect(notesOf(rowOf(plan, 0).circumstances, rowOf(plan, 1).circumstances)).toEqual([])
   })
-})
-
-it.each([
-  ['maximumOverCapacity', {}, 'minimumHealthCapacity'],
-  ['minimumHealthCapacity', {}, 'maximumOverCapacity'],
-  [
-    'minimumHealthCapacity',
-    { container: { type: 'MESOS', volumes: [{ containerPath: 'data', mode: 'RW', persistent: { size: 10 } }] } },
-    'minimumHealthCapacity',
-  ],
-  ['cpus', {}, 'cpus'],
-])('after a watched row of %s for an app with %j, suggests %s', (setting, app, next) => {
-  const { now, document } = runOf(submit(app))
-  expect(settingAfterRow(now, document, { setting, subject: '/web' })).toBe(next)
 })
 
 it.each(['missedPings', 'perHost'])('tries %s on the app’s outage, not on a later empty host', (setting) => {

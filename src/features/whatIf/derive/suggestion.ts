@@ -13,11 +13,11 @@ import { blockedDirections } from '#model/actions/cutWays.ts'
 import { actsOn, crashes, isNetworkFault, TRAITS } from '#model/actions/traits.ts'
 import type { Why } from '#model/explanation.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
-import { isSettingId, SETTING_IDS, type SettingId } from '#model/settings/ids.ts'
+import { SETTING_IDS, type SettingId } from '#model/settings/ids.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
 import type { Situation } from '#model/settings/types.ts'
 import { greatest } from 'd3'
-import { CRASHES, endTimes, isTeam, subjectOf, subjectsAt, subjectsNamed, workloadsOf } from './subjects.ts'
+import { CRASHES, endTimes, isTeam, subjectOf, workloadsOf } from './subjects.ts'
 
 const SITUATION_OF_WAIT: Partial<Record<Why, Situation>> = {
   HeldByOthers: 'heldOffer',
@@ -131,18 +131,6 @@ export function situationsAt(now: TraceMoment, subject: Subject, result: Result 
     isLaunch && (obstacle ? situationOfCause(obstacle) : 'launch'),
   ]
   return situations.filter((situation) => typeof situation === 'string')
-}
-
-/** After a watched row: the setting that is paired with the row's, if the subject can change it; else the row's own. */
-export function settingAfterRow(
-  now: TraceMoment,
-  document: ScenarioDocument,
-  { setting, subject }: Readonly<{ setting: string; subject: string }>,
-): string {
-  const paired = isSettingId(setting) && SETTINGS[setting].pairedWith
-  if (!paired) return setting
-  const places = subjectsNamed(now, subjectsAt(now), subject).map((one) => SETTINGS[paired].place(document, one))
-  return places.some((place) => place && !place.isFixed) ? paired : setting
 }
 
 /** Null if the result depends on none of the settings, as after a crash of the master. */

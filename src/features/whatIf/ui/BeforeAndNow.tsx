@@ -1,10 +1,12 @@
 /** In the branch of a watched row: the figures of the earlier value, beside those of this one. */
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { planAt, questionOf } from '#features/whatIf/derive/plan.ts'
+import { withFullOverCapacity } from '#features/whatIf/derive/startFirst.ts'
 import type { Outcome } from '#features/whatIf/model/trial.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
+import type { SettingValue } from '#model/settings/types.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { watchedRowOf } from '#store/session/watchedRow.ts'
 import { sort } from 'd3'
@@ -38,11 +40,15 @@ function comparisonAt(session: Session, now: TraceMoment) {
   const target = { ...plan.target, version: version && { action: version.action } }
   const original = cutLike(parent.document, document)
   const earlier = SETTINGS[setting].place(original, target)
-  if (!earlier || earlier.value === place.value) return null
+  const { startsNewFirst = false } = row
+  if (!earlier || (earlier.value === place.value && !startsNewFirst)) return null
+  const base = startsNewFirst ? withFullOverCapacity(original, target) : original
+  const changed =
+    base && earlier.value !== place.value ? SETTINGS[setting].place(base, target)?.withValue(place.value) : base
   const isOnlyChange =
-    identicalUntilMs({ ...earlier.withValue(place.value), untilMs: null }, { ...document, untilMs: null }) === Infinity
+    changed && identicalUntilMs({ ...changed, untilMs: null }, { ...document, untilMs: null }) === Infinity
   return isOnlyChange
-    ? { plan, earlier: questionOf({ ...plan, target, text: JSON.stringify(original) }, earlier.value) }
+    ? { plan, startsNewFirst, earlier: questionOf({ ...plan, target, text: JSON.stringify(original) }, earlier.value) }
     : null
 }
 
@@ -75,7 +81,7 @@ export function BeforeAndNow({ now }: { readonly now: TraceMoment }): ReactNode 
   const second = useWorkerAnswer(compared && before ? questionOf(compared.plan, compared.plan.place.value) : null)
   const after = second.state === 'answered' && outcomeOf(second.answer)
   if (!compared || !before || !after) return null
-  const { plan, earlier } = compared
+  const { plan, earlier, startsNewFirst } = compared
   const { setting, place } = plan
   const all = columnsOf(words, plan, [before, after])
   const differing = all.filter((column) => differsIn(column, [before, after]))
@@ -84,18 +90,12 @@ export function BeforeAndNow({ now }: { readonly now: TraceMoment }): ReactNode 
   const columns = isOneDown
     ? [columnOf(words, plan, 'down')]
     : (differing.length > 0 ? differing : all).slice(0, MAX_FIGURES)
+  const labelOf = (side: 'before' | 'now', value: SettingValue): string =>
+    startsNewFirst ? words.t(`startFirst.${side}`) : words.t(side, { value: namedValueText(words, setting, value) })
   return (
     <dl className={styles.sides} data-watched={setting} data-spread={setting === 'perHost' || undefined}>
-      <Side
-        label={words.t('before', { value: namedValueText(words, setting, earlier.value) })}
-        columns={columns}
-        outcome={before}
-      />
-      <Side
-        label={words.t('now', { value: namedValueText(words, setting, place.value) })}
-        columns={columns}
-        outcome={after}
-      />
+      <Side label={labelOf('before', earlier.value)} columns={columns} outcome={before} />
+      <Side label={labelOf('now', place.value)} columns={columns} outcome={after} />
     </dl>
   )
 }

@@ -2,7 +2,7 @@ import type { Result } from '#derive/result/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { exceedsBudget } from '#features/whatIf/derive/budget.ts'
 import { AFTERMATH_MS, MAX_WAIT_MS, planAt } from '#features/whatIf/derive/plan.ts'
-import { settingAfterRow, suggestedSetting } from '#features/whatIf/derive/suggestion.ts'
+import { suggestedSetting } from '#features/whatIf/derive/suggestion.ts'
 import { isSettingId } from '#model/settings/ids.ts'
 import { exampleOf } from '#store/links/builtIn.ts'
 import { watchedRowAt } from '#store/session/watchedRow.ts'
@@ -11,17 +11,13 @@ import { type ReactNode, useMemo } from 'react'
 import { WhatIfButton } from '#ui/caption/WhatIfButton.tsx'
 import { useApp } from '#ui/widgets/context.ts'
 
-/** A result's link. An example leads to its own setting, and a watched row to its paired setting or its other values. */
+/** A result's link. An example leads to its own setting, and a watched row to its other values. */
 export function SuggestedSetting({ now, result }: { readonly now: TraceMoment; readonly result: Result }): ReactNode {
   const session = useApp().store.getState()
   const branch = currentBranch(session)
   const isAfterLastAction = (now.scenario.actions.at(-1)?.atMs ?? 0) <= now.at
-  const row = watchedRowAt(branch, now.at)
-  const given = row ?? (isAfterLastAction ? exampleOf(session) : null)
-  const setting =
-    (row ? settingAfterRow(now, branch.document, row) : given?.setting) ??
-    suggestedSetting(now, branch.document, result) ??
-    ''
+  const given = watchedRowAt(branch, now.at) ?? (isAfterLastAction ? exampleOf(session) : null)
+  const setting = given?.setting ?? suggestedSetting(now, branch.document, result) ?? ''
   const [{ document }, { words }, subject] = [branch, session, given?.subject]
   const isTooLarge = useMemo(() => {
     // Planning takes time, so the longest and the shortest period are checked first.

@@ -49,7 +49,7 @@ it.each([
   ['unhealthy: 2 of 2 running; the master still counts 1 that is cut off', CUT, 5000],
   ['unhealthy: 1 of 2 running; the master still counts 1 that has died', { do: 'powerOff', agent: 'agent-1' }, 5000],
   ['unhealthy: 2 of 2 running; Marathon is down', { do: 'crashScheduler', framework }, 5000],
-  ['starts: new version: 0 of 2 ready; 2 old instances are serving', update({ cpus: 0.1, ...FAILING }), 10_000],
+  ['starts: new version: 0 of 2 healthy; 2 old instances are serving', update({ cpus: 0.1, ...FAILING }), 10_000],
 ])('reads “%s” after %j', (text, action, afterMs) => {
   expect(rowAfter(action, afterMs)).toBe(text)
 })

@@ -1,6 +1,6 @@
 /**
  * Writes an app's status line for the head of its track: a count, then the most serious problem, then the outgoing instances.
- * For example: “new version: 1 of 3 ready”, “starting on agent-1”, “2 old instances are serving”.
+ * For example: “new version: 1 of 3 healthy”, “starting on agent-1”, “2 old instances are serving”.
  *
  * The app's `counts` of instances are:
  * - `serving`: those that run and have passed their checks, as far as the master knows;
@@ -11,7 +11,9 @@
  * A serving instance that will not stay is called outgoing.
  */
 import type { Words } from '#content/locales/words.ts'
+import { countScopeAt, hasOldInstancesServing } from '#derive/history/service.ts'
 import type { Workload } from '#derive/history/types.ts'
+import { frameworkName } from '#derive/text/names.ts'
 import { type AppState, countInstancesInState, type LiveTask } from '#derive/why/appState.ts'
 import { isUndercountedByMaster } from '#derive/timeline/servingSteps.ts'
 
@@ -69,13 +71,19 @@ export function shownCounts({ tasks, counts }: AppState): { readonly running: nu
   return { running: Math.max(0, counts.running - countDead(counted)), wanted: counts.wanted }
 }
 
-/** “new version: 1 of 3 ready” in an upgrade, “1 of 3 ready” if more run but are not ready, else “1 of 3 running”. */
+/** “new version: 1 of 3 healthy” in an upgrade, “1 of 3 serving” if more run but fail a check, else “1 of 3 running”. */
 export function countText(words: Words, app: AppState): string {
   const { t } = words.with('apps')
-  const { running, wanted } = shownCounts(app)
-  if (isUpgrading(app) && outgoingCount(app) > 0) return t('newReady', { running, wanted })
-  const notReady = countInstancesInState(app, 'checking') + countInstancesInState(app, 'unhealthy')
-  return t(notReady > 0 ? 'ready' : 'running', { running, wanted })
+  const { workload, ordinal, goal } = app
+  const counts = shownCounts(app)
+  if (hasOldInstancesServing(app.counts)) return t('newVersion', { count: t(goal, counts) })
+  if (countInstancesInState(app, 'checking') + countInstancesInState(app, 'unhealthy') === 0)
+    return t('running', counts)
+  if (countScopeAt(workload, ordinal, counts.running) === 'serving') return t('serving', counts)
+  // `withCountOwner` names the master if the count is its belief.
+  const count = t(goal, counts)
+  if (isUndercountedByMaster(workload, ordinal)) return count
+  return t('byScheduler', { framework: frameworkName(workload.framework), count })
 }
 
 /** “2 old instances are serving” in an upgrade, else “2 more about to be stopped”. */
@@ -97,7 +105,7 @@ function problemText(words: Words, app: AppState, { framework, cause }: StatusTe
   const missingCount = wanted - running
   // Even with all new instances, the deployment hangs if an old one does not stop.
   if (missingCount <= 0) return app.isHanging ? t('hanging') : null
-  // In an upgrade, “new version: 0 of 4 ready” already says that the new instances await their checks.
+  // In an upgrade, “new version: 0 of 4 healthy” already says that the new instances await their checks.
   const allAwaitChecks = countInstancesInState(app, 'checking') >= missingCount
   return isUpgrading(app) && allAwaitChecks ? null : missingText(words, app, cause)
 }

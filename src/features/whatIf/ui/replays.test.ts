@@ -77,3 +77,44 @@ describe('the replay with an app spread out', () => {
     expect((await afterFault(submission, fault)).replay).toBeUndefined()
   })
 })
+
+describe('the replay that starts the new instances first', { tags: 'long' }, () => {
+  const SLOW = {
+    env: { MESOSCOPE_HEALTHY_AFTER: '10' },
+    healthChecks: [{ protocol: 'COMMAND', command: { value: 'true' }, intervalSeconds: 2 }],
+  }
+  const ROUGH = { ...SLOW, instances: 4, upgradeStrategy: { minimumHealthCapacity: 0.75, maximumOverCapacity: 0 } }
+  const UPDATE = { do: 'updateApp', framework: 'marathon', app: { id: '/web', cmd: 'serve --v2' } }
+
+  async function afterUpgrade(more, upgrade = UPDATE) {
+    const user = await userOf()
+    await user.act(appWith(more))
+    await user.act(upgrade)
+    const replay = (await user.suggestions()).find(({ label }) => label === 'Replay, starting the new instances first')
+    return { ...user, replay }
+  }
+
+  it.each([
+    ['an update', UPDATE],
+    ['a restart', { do: 'restartApp', framework: 'marathon', app: '/web' }],
+  ])('keeps all instances serving through %s', async (_, upgrade) => {
+    const { replay, watch, branch, moment } = await afterUpgrade(ROUGH, upgrade)
+    expect(moment().result.affected).toEqual({ id: '/web', downMs: 0 })
+    replay.run()
+    await watch()
+    expect(branch().document.actions.map(({ app }) => app.upgradeStrategy)).toContainEqual({
+      minimumHealthCapacity: 1,
+      maximumOverCapacity: 1,
+    })
+    expect(moment().result).toMatchObject({ affected: null, waiting: null, isTrouble: false })
+  })
+
+  it.each([
+    ['if the upgrade did not degrade the app', { ...SLOW, instances: 4 }],
+    ['if the new instances do not fit beside the old ones', { ...ROUGH, cpus: 2, instances: 6 }],
+  ])('is not offered %s', async (_, app) => {
+    const { replay, moment } = await afterUpgrade(app)
+    expect(moment().result.headline).toMatch(/^Version 2 of \/web is running/)
+    expect(replay).toBeUndefined()
+  })
+})

@@ -1,0 +1,40 @@
+/** Finds the replay that could prevent what the last action has cost an app. A trial then decides whether it does. */
+import { isLargeCluster } from '#model/scenario/size.ts'
+import { isRollback } from './history/changes.ts'
+import { historyOf } from './history/history.ts'
+import { serviceAt } from './history/service.ts'
+import { stepAt } from './history/steps.ts'
+import type { Workload } from './history/types.ts'
+import { appDownWithItsHost } from './hostOutage.ts'
+import { impactsSince } from './result/impacts.ts'
+import type { TraceMoment } from './trace/moment.ts'
+
+export interface Replay {
+  readonly kind: 'spread' | 'startFirst'
+  readonly app: string
+}
+
+/** The app that had all its instances until the last action upgraded or restarted it, and then had fewer. */
+function appDegradedByUpgrade(moment: TraceMoment, subject: Workload | null): string | null {
+  const action = stepAt(historyOf(moment).actions, moment.ordinal)
+  if (!action || isLargeCluster(moment.scenario)) return null
+  const wasUpgraded = (workload: Workload): boolean => {
+    const version = stepAt(workload.versions, moment.ordinal)
+    const wanted = stepAt(workload.counts, action.ordinal - 1)?.wanted ?? 0
+    const wasComplete = wanted > 0 && serviceAt(workload, action.ordinal - 1) >= wanted
+    return wasComplete && version !== undefined && version.ordinal > action.ordinal && !isRollback(version)
+  }
+  const impact = impactsSince(moment, action.atMs).find(
+    ({ workload }) =>
+      workload === (subject ?? workload) && ['app', 'pod'].includes(workload.kind) && wasUpgraded(workload),
+  )
+  return impact?.workload.id ?? null
+}
+
+/** With `subject`, only that app counts. */
+export function replayToTest(moment: TraceMoment, subject: Workload | null): Replay | null {
+  const down = appDownWithItsHost(moment, subject)
+  if (down !== null) return { kind: 'spread', app: down }
+  const degraded = appDegradedByUpgrade(moment, subject)
+  return degraded === null ? null : { kind: 'startFirst', app: degraded }
+}
