@@ -18,7 +18,11 @@ import { experimentEntries } from './experimentMenu.ts'
 import { performUserAction } from './perform.ts'
 
 /** What the playground's form submits if it is left as it is. */
-export const WEB = { do: 'submitApp', framework: 'marathon', app: appFromShortForm(DEFAULT_SHORT_FIELDS, '/web') }
+export const WEB = {
+  do: 'submitApp',
+  framework: 'marathon',
+  app: appFromShortForm({ ...DEFAULT_SHORT_FIELDS, name: '/web' }),
+}
 
 function comparisonLines({ app, work }): readonly string[] {
   const { current: left, comparedWith: right } = app.store.getState()
