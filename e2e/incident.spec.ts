@@ -89,6 +89,7 @@ test('a row below a later chapter stays in its own, and is read and reached in t
 }) => {
   await new Overview(mesoscope).open('#/s/first-app?v=1')
   await page.evaluate((document) => window.mesoscope.load(document), TWO_APP_RUNS['no-master'])
+  await mesoscope.computed()
   await mesoscope.goto((await mesoscope.state()).records - 1)
   const chapter = (text: string) => page.locator('[data-chapter]', { has: page.getByRole('button', { name: text }) })
   const [registers, failed] = [row(page, /3 agents register again/), row(page, /failed: exited with code 1/)]

@@ -1,6 +1,6 @@
 /**
  * The laws of the Overview at a result. They compare what is drawn with the trace, and know nothing of how it is planned.
- * A row that groups several messages may overlap its neighbours, so it breaks a law only if all its parts do.
+ * A row that groups several messages may overlap its neighbours, so it may stand below an effect of its first.
  */
 import { greatest, max, min, pairs, sum } from 'd3'
 import { WORDS } from '../diagram/diagram.fixture.ts'
@@ -16,6 +16,7 @@ const LONG_MS = 2000
 const UNIT_MS = { ms: 1, s: 1000, min: 60_000, h: 3_600_000 }
 
 const partsOf = (row) => row.members ?? [row]
+const isGroup = (row) => !hasKind(row, 'action') && (row.tasks?.length > 1 || row.agents?.length > 1)
 const isPause = ({ row }) => row?.shape === 'pause'
 const eventsOf = ({ items }) => items.filter((item) => item.row?.records.length > 0 && !isPause(item))
 const inOrder = (list) => list.flatMap((above, k) => list.slice(k + 1).map((below) => [above, below]))
@@ -48,6 +49,7 @@ function causesStandAbove(drawing) {
       causes.add(at)
     const isCause = (part) =>
       (part.hops.length > 0 || hasKind(part, 'action')) &&
+      !isGroup(part) &&
       part.records.some((record) => causes.has(record) && !shownAbove.has(record))
     const isOriginal = (other) =>
       hasKind(row, 'resend') &&
