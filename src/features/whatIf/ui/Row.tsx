@@ -58,19 +58,25 @@ interface RowProps {
   readonly value: SettingValue
   /** Whether this is the first row, which follows the slider. */
   readonly isChosen?: true
+  /** Whether a hint covers the row, because it would only repeat the run's own value. */
   readonly showsHint?: boolean
   readonly columns: readonly Column[]
   readonly draw: (outcome: Outcome | undefined) => ReactNode
   readonly onWatch: (value: SettingValue) => void
 }
 
-/** Stands in for the first row while that would only repeat the run's own value. */
-function HintRow({ value, outcome }: Readonly<{ value: SettingValue; outcome: Outcome | undefined }>): ReactNode {
+function WatchCell({
+  value,
+  isRefused,
+  onClick,
+}: Readonly<{ value: string; isRefused: boolean; onClick: () => void }>): ReactNode {
   const { t } = useWords('whatIf')
   return (
-    <tr className={styles.row} data-chosen data-not-exported {...(outcome && attributesOf(value, outcome))}>
-      <td className={styles.hint}>{t('row.hint')}</td>
-    </tr>
+    <td className={styles.watch} data-not-exported>
+      <Button variant="link" aria-label={t('watch.row', { value })} disabled={isRefused} onClick={onClick}>
+        <span>{t('watch')}</span> ›
+      </Button>
+    </td>
   )
 }
 
@@ -90,7 +96,6 @@ export function Row({
   // The last picture stays until the next is ready.
   const [last, setLast] = useState(fresh)
   if (fresh && fresh !== last) setLast(fresh)
-  if (showsHint) return <HintRow value={value} outcome={fresh} />
   const awaitsRequest = row.state === 'queued' && request?.isMade === false
   const outcome = problem === null && !awaitsRequest ? (fresh ?? last) : undefined
   const notes = outcome && own ? notesOf(outcome.circumstances, own.circumstances) : []
@@ -100,6 +105,8 @@ export function Row({
     <tr
       className={styles.row}
       data-chosen={isChosen}
+      data-hint={showsHint || undefined}
+      data-not-exported={showsHint || undefined}
       data-stale={(outcome && !fresh) || undefined}
       {...(fresh && attributesOf(value, fresh))}
     >
@@ -119,16 +126,8 @@ export function Row({
       {columns.map((column) => (
         <FigureCell key={column.id} column={column} outcome={outcome} />
       ))}
-      <td className={styles.watch} data-not-exported>
-        <Button
-          variant="link"
-          aria-label={t('watch.row', { value: shownValue })}
-          disabled={row.state === 'refused'}
-          onClick={() => onWatch(value)}
-        >
-          <span>{t('watch')}</span> ›
-        </Button>
-      </td>
+      <WatchCell value={shownValue} isRefused={row.state === 'refused'} onClick={() => onWatch(value)} />
+      {showsHint ? <td className={styles.hint}>{t('row.hint')}</td> : null}
     </tr>
   )
 }
