@@ -286,7 +286,7 @@ export default {
     'Marathon up to 0.9 prints this for any mismatch. Compare what the app needs with the offer in the following lines; only ports and constraints get a warning before it.',
   unmet: {
     one: 'The declined offer does not meet the constraint {constraints}.',
-    other: 'The declined offer does not meet these constraints: {constraints}.',
+    other: 'The declined offer does not meet {count} constraints: {constraints}.',
   },
   shortage: 'The quoted offer is short of {resource}: it has {offered}, and the app needs {needed}.',
   'advice.locked': 'Status 409: the id exists already, or a running deployment locks the app.',

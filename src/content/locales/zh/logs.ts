@@ -242,7 +242,7 @@ export default {
   'advice.portEnforced': '代理节点的 network/ports 隔离器终止了该任务。请监听 $PORT0，或申请该端口。',
   'advice.oldMismatch':
     '任何不匹配，Marathon 0.9 及更早版本都会输出这一行。请把应用的需求与随后几行中的邀约比较；只有端口和约束会在它之前另有警告。',
-  unmet: '被拒绝的邀约不满足以下约束：{constraints}。',
+  unmet: '被拒绝的邀约不满足 {count} 个约束：{constraints}。',
   shortage: '引用的邀约缺少 {resource}：它有 {offered}，而应用需要 {needed}。',
   'advice.locked': '状态码 409：该 ID 已存在，或应用被进行中的部署锁定。',
   'advice.linkBroken':

@@ -62,7 +62,7 @@ describe('an unmet constraint', () => {
 
   it('is named with the others of its offer', () => {
     const log = lines.toSpliced(4, 0, ', field: "hostname"', 'operator: UNIQUE')
-    expect(captionOf(log)).toContain('these constraints: rack CLUSTER r7; hostname UNIQUE.')
+    expect(captionOf(log)).toContain('2 constraints: rack CLUSTER r7; hostname UNIQUE.')
   })
 })
 
