@@ -120,7 +120,7 @@ describe('a caption', () => {
 
   it('does not say that a lost kill stops an instance, nor that instances were missing', () => {
     const steps = stepsOf(runWith(70, [web(3), loseCall(29, 'KILL'), scale(2)]))
-    expect(steps).toContain('Marathon asks to kill 1 of 3 instances of /web | This message never arrives')
+    expect(steps).toContain('Marathon asks to kill 1 instance of /web | This message never arrives')
     expect(steps).toContain('/web has the requested number of instances')
   })
 

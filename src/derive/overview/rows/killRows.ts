@@ -60,8 +60,12 @@ export function killRow(context: RowContext): RowTexts {
   const texts = rowTexts(phrases, 'kill', params)
   // In an upgrade, the label says "old" instead.
   const drawn = part && cause !== 'upgrade' ? phrases.t('short.kill', { what: part }) : (texts.drawnLabel as string)
+  const counted = part ? phrases.t('instancesOf', { count: params.count, name: task.app }) : params.who
   const ignored = isIgnored(context)
-  const headline = ignored || !isGettingThrough(context) ? phrases.t('head.kill.asked', params) : texts.caption.headline
+  const headline =
+    ignored || !isGettingThrough(context)
+      ? phrases.t('head.kill.asked', { ...params, who: counted })
+      : texts.caption.headline
   const rowWith = (detail: string, ...sentences: readonly string[]): RowTexts => ({
     label: phrases.withDetail(texts.label, detail),
     drawnLabel: phrases.withDetail(drawn, detail),

@@ -69,14 +69,18 @@ function inactiveStatusRow(context: RowContext, update: TrackedUpdate): RowTexts
   const { phrases, scan, firstEvent, cursor } = context
   const { state, messages } = update
   const part = partOfApp(context)
-  const params = { ...taskTextParams(context), ...(part && { who: part }) }
+  const all = taskTextParams(context)
+  // A headline has no room for both the app's total and several agents.
+  const hasRoom = state === 'TASK_KILLED' || context.tasks.every(({ agent }) => agent === firstEvent.task?.agent)
+  const params = part && hasRoom ? { ...all, who: part } : all
   const report = statusReportOf(context, update)
   // Of the reasons for TASK_LOST, only the loss of the agent leaves open whether the process runs.
   const mayBeRunning =
     state !== 'TASK_LOST' || /^REASON_(?:SLAVE|AGENT)_(?:REMOVED|DISCONNECTED)$/.test(report.reason ?? '')
   // A specific headline, such as "… failed on agent-1", is shown at once, even before the scheduler hears of the end.
   const specificHeadline = phrases.tOrEmpty(`head.${state}`, params)
-  const genericHeadline = phrases.t(scan.reachesScheduler(messages, cursor) ? 'head.status' : 'head.reported', params)
+  const learnedKey = params === all ? 'head.status' : 'result.tasks'
+  const genericHeadline = phrases.t(scan.reachesScheduler(messages, cursor) ? learnedKey : 'head.reported', params)
   const caption = phrases.caption(
     specificHeadline || genericHeadline,
     quoteMesosStatus(context.phrases, report),
