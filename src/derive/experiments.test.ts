@@ -76,7 +76,7 @@ describe('the experiments', () => {
     const repaired = choose(choose(masterDown, 'restartMaster'), 'restartAgent')
     expect(countsOf(repaired)).toMatchObject({ running: 3, unconfirmed: 0 })
     const weighted = choose(choose(repaired, 'compete'), 'weight')
-    expect(weighted.chapter.result).toMatch(/^\d vs\. \d tasks → \d vs\. \d tasks$/)
+    expect(weighted.chapter.result).toMatch(/^builds \d → \d, reports \d → \d$/)
   })
 
   it('end a change of weight without open offers, although the framework is offered something every second', () => {

@@ -52,7 +52,9 @@ describe('two teams', () => {
 
   it('follow the suggested limit', () => {
     const limit = experimentsAt(even).find((experiment) => experiment.kind === 'limit')
-    expect('action' in limit && act(even, limit.action).chapter.result).toContain(`${even.chapter.result} → 2 vs.`)
+    expect('action' in limit && act(even, limit.action).chapter.result).toContain(
+      `${even.chapter.result.split(',')[0]} → 2,`,
+    )
   })
 
   it('are held by that limit, whatever their weight', () => {
@@ -70,8 +72,8 @@ describe('two teams', () => {
 })
 
 it.each([
-  ['two-frameworks', 'memory-hungry and cpu-hungry compete: 3 vs. 2 tasks'],
-  ['weighted-roles', 'fwB and fwA compete: 4 vs. 2 tasks'],
+  ['two-frameworks', 'memory-hungry and cpu-hungry compete: memory-hungry 3, cpu-hungry 2'],
+  ['weighted-roles', 'fwB and fwA compete: fwB 4, fwA 2'],
 ])('%s ends on its split', (id, line) => {
   const { diagram, end } = runOf(id)
   const [_start, ...others] = diagram({ figure: 'overview' }).chaptersAt(end)
@@ -84,6 +86,6 @@ it.each([
 ])('says why a weight for role %s moves nothing', (role, reason) => {
   const paper = { document: { ...TWO_FRAMEWORKS, untilMs: 60_000 }, at: 8200 }
   const { chapter, text } = act(paper, { do: 'setWeight', role, weight: 3 }, 10_000)
-  expect(chapter.result).toBe('still 3 vs. 2 tasks')
+  expect(chapter.result).toBe('still memory-hungry 3, cpu-hungry 2')
   expect(text).toContain(reason)
 })

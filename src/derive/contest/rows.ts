@@ -12,8 +12,8 @@ import type { Phase } from './contest.ts'
 import type { PlannedRow } from './plan.ts'
 import { describeSplit } from './split.ts'
 
-/** A contest need never end, so only its newest rows are drawn: as many rounds as fit a window once they are collapsed. */
-const MAX_ROWS = 78
+/** A contest need never end, so only its newest rows are drawn. Its result reaches further back, for its first offers. */
+const MAX_ROWS = { playing: 78, atResult: 240 }
 
 /** A complete row is the same at every later cursor. */
 const COMPLETE_ROWS = new WeakMap<Phrases, WeakMap<PlannedRow, readonly OverviewRow[]>>()
@@ -56,7 +56,13 @@ function describeRow(scan: Scan, phrases: Phrases, planned: PlannedRow, cursor: 
   const tasks = unique(tasksOf(plan.events))
   const context = { scan, phrases, chapter, cursor, plan, kind: plan.kind, firstEvent, tasks }
   const rows = rowsOfPlan(context, [plan], completeOrdinal <= cursor ? completeOrdinal : Infinity)
-  return plan.kind === 'offer' ? rows.map((row) => withDecision(context, row)) : rows
+  if (plan.kind === 'offer') return rows.map((row) => withDecision(context, row))
+  const params = { who: phrases.framework(tasks[0]?.framework ?? ''), count: tasks.length }
+  return rows.map((row) =>
+    row.taskState === 'TASK_FINISHED' && !row.isTrouble
+      ? { ...row, drawnLabel: phrases.t('contest.finish', params) }
+      : row,
+  )
 }
 
 const NOTE = {
@@ -90,18 +96,30 @@ function unusedOfferNotes(phrases: Phrases, phase: Phase, rows: readonly Overvie
 
 const byCompletion = (a: OverviewRow, b: OverviewRow): number => a.completeOrdinal - b.completeOrdinal || 0
 
+/** The drawn rows do not begin between an offer and its accept. */
+function omittedCount(begun: readonly PlannedRow[], maxRows: number): number {
+  let count = Math.max(0, begun.length - maxRows)
+  while (count > 0 && (begun[count - 1]?.plan.kind === 'offer' || begun[count]?.plan.kind === 'accept')) count += 1
+  return Math.min(count, begun.length)
+}
+
 export function phaseRows(scan: Scan, phrases: Phrases, phase: Phase, cursor: number): readonly OverviewRow[] {
   const { rows: planned, resultOrdinal } = phase.plan()
   const begun = planned.filter(({ plan }) => plan.events[0].ordinal <= cursor)
   const cache = getOrAdd(COMPLETE_ROWS, phrases, () => new WeakMap())
-  const rows = begun.slice(-MAX_ROWS).flatMap((one): readonly OverviewRow[] => {
+  const isAtResult =
+    resultOrdinal !== null &&
+    resultOrdinal <= cursor &&
+    begun.every(({ plan }) => plan.events[0].ordinal <= resultOrdinal)
+  const omitted = omittedCount(begun, isAtResult ? MAX_ROWS.atResult : MAX_ROWS.playing)
+  const rows = begun.slice(omitted).flatMap((one): readonly OverviewRow[] => {
     const build = (at: number) =>
       describeRow(scan, phrases, one, at).map((row) => ({ ...row, id: row.id.replace(one.chapter.id, phase.id) }))
     return one.completeOrdinal <= cursor ? getOrAdd(cache, one, () => build(one.completeOrdinal)) : build(cursor)
   })
-  const lastOmitted = begun.at(-MAX_ROWS - 1)?.completeOrdinal ?? -1
+  const lastOmitted = begun[omitted - 1]?.completeOrdinal ?? -1
   if (lastOmitted >= 0) {
-    const caption = phrases.caption(phrases.t('contest.earlier', { count: begun.length - MAX_ROWS }))
+    const caption = phrases.caption(phrases.t('contest.earlier', { count: omitted }))
     rows.unshift(note(phrases, `${phase.id}/earlier`, caption, lastOmitted, []))
   }
   if (resultOrdinal !== null && resultOrdinal <= cursor && resultOrdinal > lastOmitted) {

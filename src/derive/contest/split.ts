@@ -8,7 +8,7 @@ import type { Phrases } from '../overview/phrases.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { Phase, Team } from './contest.ts'
-import { sharesText, type Split, standingsOf, weightsText } from './standings.ts'
+import { sharesText, shareText, type Split, standingsOf, weightsText } from './standings.ts'
 import { limitText, unevenSplit } from './unevenSplit.ts'
 import { jobsOfTeam, queuedAt, usualCount } from './taskCounts.ts'
 
@@ -39,18 +39,39 @@ function splitAt(scan: Scan, { teams, plan, firstOrdinal, end }: Phase, ordinal:
   return { tasks, isMedian: fromMs < toMs, isUsual: toMs - fromMs >= MIN_USUAL_MS }
 }
 
-function ratioText(phrases: Phrases, { tasks }: Split): string {
-  const counts = tasks.map((count) => phrases.words.number(count))
-  return phrases.t('split.tasks', { counts: counts.reduce((a, b) => phrases.t('split.to', { a, b })) })
+/** "builds 5, reports 4", or "builds 5 → 7, reports 4 → 2" */
+function countsText(phrases: Phrases, { teams }: Phase, { tasks }: Split, earlier?: Split): string {
+  const parts = teams.map(({ workload }, k) => {
+    const params = { name: phrases.nameOf(workload), count: tasks[k] ?? 0 }
+    const before = earlier?.tasks[k] ?? params.count
+    return before === params.count ? phrases.t('split.count', params) : phrases.t('split.moved', { ...params, before })
+  })
+  return phrases.words.series(parts)
 }
 
-/** "Typically 7 tasks for builds, 2 for reports" */
-function splitHeadline(phrases: Phrases, { teams }: Phase, { tasks, isUsual }: Split): string {
-  const parts = teams.map(({ workload }, k) =>
+/** "7 tasks for builds", "2 for reports" */
+export function tasksByTeam(phrases: Phrases, teams: readonly Team[], tasks: readonly number[]): readonly string[] {
+  return teams.map(({ workload }, k) =>
     phrases.t(k === 0 ? 'split.first' : 'split.next', { name: phrases.nameOf(workload), count: tasks[k] ?? 0 }),
   )
+}
+
+function splitHeadline(phrases: Phrases, parts: readonly string[], { isUsual }: Split): string {
   const split = phrases.words.series(parts)
   return isUsual ? phrases.t('split.typical', { split }) : split
+}
+
+/** "Typically 5 tasks for builds (42% of the CPUs), 4 for reports (50% of the memory)" */
+export function splitWithShares(scan: Scan, phrases: Phrases, phase: Phase, cursor: number): string {
+  const ordinal = Math.min(cursor, phase.end - 1)
+  const split = splitAt(scan, phase, ordinal)
+  if (split.tasks.every((n) => n === 0)) return describeSplit(scan, phrases, phase, cursor).result
+  const counts = tasksByTeam(phrases, phase.teams, split.tasks)
+  const parts = standingsOf(scan, phase.teams, split, ordinal).map((standing, k) => {
+    const tasks = counts[k] ?? ''
+    return standing.share > 0 ? phrases.t('split.holding', { tasks, share: shareText(phrases, standing) }) : tasks
+  })
+  return splitHeadline(phrases, parts, split)
 }
 
 /** The split before a new weight or quota: the one that the phase before has stated, or else the last it had. */
@@ -111,10 +132,10 @@ export function describeSplit(
   const { t } = phrases
   const ordinal = Math.min(cursor, phase.end - 1)
   const split = splitAt(scan, phase, ordinal)
-  const now = ratioText(phrases, split)
+  const now = countsText(phrases, phase, split)
   if (split.tasks.every((n) => n === 0) && phase.teams.every((team) => queuedAt(team, ordinal) === 0))
     return { result: t('split.over'), caption: phrases.caption(t('split.over')) }
-  const headline = splitHeadline(phrases, phase, split)
+  const headline = splitHeadline(phrases, tasksByTeam(phrases, phase.teams, split.tasks), split)
   if (ordinal < (phase.plan().resultOrdinal ?? Infinity)) {
     const caption = { ...phrases.caption(headline), rule: t(phase.roleChange ? 'split.noKill' : 'tell.drf') }
     return { result: cursor < phase.end ? t('split.soFar', { split: now }) : now, caption }
@@ -128,7 +149,7 @@ export function describeSplit(
     const weights = weightsText(phrases, standings)
     return { result: now, weights, caption: uneven ? caption : { ...caption, rule: t('split.fair') } }
   }
-  const before = ratioText(phrases, earlier)
+  const before = countsText(phrases, phase, earlier)
   const changed = standings.filter(({ team }) => isInChangedRole(scan, phase, team))
   const [limit] = changed.flatMap((standing) => limitText(context, standing) ?? [])
   // The other teams' numbers wobble by a task anyway, so only the role that was changed shows an effect.
@@ -136,7 +157,7 @@ export function describeSplit(
   const hasMoved = members.some((isMember, k) => isMember && split.tasks[k] !== earlier.tasks[k])
   if (hasMoved)
     return {
-      result: t('split.moved', { before, split: now }),
+      result: countsText(phrases, phase, split, earlier),
       caption: { ...phrases.caption(headline, limit ?? uneven?.reason), rule: t('split.noKill') },
     }
   const isWeight = phase.roleChange?.action?.do === 'setWeight'

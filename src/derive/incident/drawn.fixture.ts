@@ -1,7 +1,7 @@
 /** The Overview at a result as the page lays it out, without a browser. */
 import { fitColumns } from '#ui/diagram/columns.ts'
 import { spareHeightIn } from '#ui/diagram/incident/fitting.ts'
-import { overviewLanes } from '#ui/diagram/lanes.ts'
+import { incidentLanes } from '#ui/diagram/lanes.ts'
 import { rowContextOf } from '#ui/diagram/rowContext.ts'
 import { layoutRows } from '#ui/diagram/rowStack.ts'
 import { WORDS } from '../diagram/diagram.fixture.ts'
@@ -22,9 +22,8 @@ export function drawn(moment: Moment, area = LAPTOP, choices = {}) {
   const spareHeight = spareHeightIn(area, words, scenario)
   const plan = planIncident(moment, WORDS, spareHeight)
   const shown = showIncident(plan, { view: moment.view, ...choices })
-  const allRows = shown.stretches.flatMap(({ rows }) => rows)
   const options = { width: area.width, hasGutter: true, hasBars: true, folded: {}, highlighted: [] }
-  const columns = fitColumns(overviewLanes(words, scenario.frameworks, allRows), options)
+  const columns = fitColumns(incidentLanes(words, scenario, shown), options)
   const itemsOf = ({ rows, fromMs, isCompact, chapter: home, line }) => {
     const context = rowContextOf(words, { columns, fromMs, isCompact, isOverview: true, times: 'gaps' })
     return layoutRows(rows, context).rows.map(({ row, time, pill }) => {

@@ -4,6 +4,7 @@
  */
 import type { FeatureWords } from '#content/locales/words.ts'
 import type { DiagramRow, Lane } from '#derive/diagram/types.ts'
+import type { ShownIncident } from '#derive/incident/incident.ts'
 import type { LaneId } from '#derive/overview/chapter.ts'
 import type { LaneGroup } from '#derive/records/participants.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -45,6 +46,16 @@ export function overviewLanes(
     laneOf('executors', 'executor', t('lane.executors')),
     ...(frameworks.some(({ kind }) => kind === 'bcs') ? [laneOf('daemons', 'executor', t('lane.daemons'))] : []),
   ]
+}
+
+/** A contest that shows one offer leaves out the client and the schedulers that have no row. */
+export function incidentLanes(words: DiagramWords, { frameworks }: Scenario, { open }: ShownIncident): readonly Lane[] {
+  const plainRows = open.flatMap(({ plain }) => plain.slice(0, plain.count))
+  const lanes = overviewLanes(words, frameworks, plainRows)
+  if (!open.some(({ rows }) => rows.some(({ fold }) => fold?.isRounds))) return lanes
+  return lanes.filter(
+    ({ id, role, rows }) => rows > 0 || (role !== 'client' && role !== 'scheduler' && id !== 'daemons'),
+  )
 }
 
 /** The lanes of both runs of a comparison. The order of the runs does not matter, so both sides get the same lanes. */

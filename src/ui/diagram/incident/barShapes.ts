@@ -13,6 +13,8 @@ const OFFSET_PX = 12
 const PITCH_PX = { least: 5, most: 9 }
 const BRACKET_PX = { tick: 4, toText: 4, line: 14 }
 const CROSS_PX = 6
+/** The bars end left of this margin, where the open chapter's line covers them as they scroll away. */
+const MARGIN_PX = 9
 /** Between the bars of old versions and those of the new one. */
 const VERSION_GAP_PX = 6
 
@@ -33,7 +35,7 @@ export function barParts({ parts, to, end }: BarLook, x: number, width: number, 
     return svgNode('rect', { class: look, x: x + 0.5, y, width: width - 1, height: bottom - y, rx: 1.5 })
   })
   const cross = `M${x},${yOf(to) - CROSS_PX / 2}l${width},${CROSS_PX}m0,${-CROSS_PX}l${-width},${CROSS_PX}`
-  return end ? [...shapes, svgNode('path', { class: `end ${end}`, d: cross })] : shapes
+  return end && end !== 'finished' ? [...shapes, svgNode('path', { class: `end ${end}`, d: cross })] : shapes
 }
 
 const widthOf = (text: string): number => textMeasurer('600 12px')(text)
@@ -88,7 +90,7 @@ export function barShapes(scene: BarScene): readonly SvgNode[] {
   const count = columnCount(bars)
   const bracketPx = bracket ? BRACKET_PX.tick + BRACKET_PX.toText + (max(bracket.lines, widthOf) ?? 0) : 0
   const gapPx = versions ? VERSION_GAP_PX : 0
-  const roomPx = columns.width - left - gapPx - bracketPx - 1
+  const roomPx = columns.width - left - gapPx - (bracket ? bracketPx + 1 : MARGIN_PX)
   const pitch = clamp(Math.floor(roomPx / count), PITCH_PX.least, PITCH_PX.most)
   const right = left + count * pitch + gapPx
   const shapes = bars.map((bar) =>
