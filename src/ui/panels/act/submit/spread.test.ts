@@ -18,7 +18,7 @@ const CLUSTER = {
 }
 const choices = spreadChoices(parseScenario(CLUSTER).value.agents)
 const appSpreadBy = (spread) =>
-  appFromShortForm({ ...DEFAULT_SHORT_FIELDS, instances: '4', spread }, '/web', choices.get(spread))
+  appFromShortForm({ ...DEFAULT_SHORT_FIELDS, name: '/web', instances: '4', spread }, choices.get(spread))
 
 function cpusByRack(spread) {
   const actions = [{ atMs: 5000, do: 'submitApp', framework: 'marathon', app: appSpreadBy(spread) }]
