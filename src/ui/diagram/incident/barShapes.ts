@@ -64,11 +64,13 @@ function bracketShape({ bracket, anchors, columns, yOf }: BarScene, x: number): 
   return [svgNode('g', attributes, [svgNode('path', { d: d.join('') }), text])]
 }
 
-/** The two labels stand on either side of the gap. */
-function versionShapes({ bars, versions, anchors, colorOf, yOf }: BarScene, gapX: number): SvgNode[] {
+/** The two labels stand on either side of the gap, but clear of a card below the rows. */
+function versionShapes({ bars, versions, anchors, columns, colorOf, yOf }: BarScene, gapX: number): SvgNode[] {
   const place = { class: 'totals', fill: colorOf(bars[0]?.owner ?? null), y: yOf(anchors.length) + TAIL_PX - 5 }
+  const [oldPx = 0, newPx = 0] = versions?.labels.map((label) => widthOf(label) + VERSION_GAP_PX / 2 + 1) ?? []
+  const middle = Math.min(Math.max(gapX, columns.right - 2 + oldPx), columns.width - 2 - newPx)
   return (versions?.labels ?? []).map((label, index) => {
-    const x = gapX + (index === 0 ? -1 : 1) * (widthOf(label) / 2 + VERSION_GAP_PX / 2 + 1)
+    const x = index === 0 ? middle - oldPx + widthOf(label) / 2 : middle + newPx - widthOf(label) / 2
     return svgNode('text', { ...place, key: `version ${index}`, x }, label)
   })
 }
