@@ -371,8 +371,8 @@ export default {
     other: '{count} instances on {agent} are out of contact',
   },
   'why.Unreachable.poweredOff': '{agent} lost power, and {framework} does not know yet',
-  'why.Unreachable.justLost': 'the master has just marked {agent} unreachable',
-  'why.Unreachable.unreported': '{framework} does not know that the master marked {agent} unreachable',
+  'why.Unreachable.justLost': 'the master has just lost {agent}',
+  'why.Unreachable.unreported': '{framework} does not know that the master has lost {agent}',
   'why.Unreachable.launching': {
     one: 'it was assigned to {agent}, which is out of contact',
     other: '{count} instances were assigned to {agent}, which the master cannot reach',

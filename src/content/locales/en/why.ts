@@ -315,10 +315,9 @@ export default {
     other:
       'When {agent} lost power, {instances} died. The master has not marked the agents unreachable yet, so {framework} does not know.',
   },
-  'why.Unreachable.justLost':
-    'The master has just marked {agent} unreachable, where {framework} still counts {instances}.',
+  'why.Unreachable.justLost': 'The master has just lost {agent}, where {framework} still counts {instances}.',
   'why.Unreachable.unreported':
-    'The master marked {agent} unreachable at {from} s, but {framework} has not been told, and still counts {instances} there.',
+    'The master lost {agent} at {from} s, but {framework} has not been told, and still counts {instances} there.',
   'why.Unreachable.strategy':
     '{framework} counts {instances} on {agent} as unreachable, and by the app’s unreachable strategy starts no replacement before {until} s.',
   'why.Unreachable.overdue':

@@ -198,9 +198,9 @@ export default {
     '管理节点连不上 {agent}，其上有 {instances}。管理节点尚未将其标记为不可达，因此 {framework} 还不知情。',
   'why.Unreachable.poweredOff':
     '{agent} 断电，其上的 {instances}随之终止。管理节点尚未把断电的节点标记为不可达，因此 {framework} 还不知情。',
-  'why.Unreachable.justLost': '管理节点刚刚把 {agent} 标记为不可达，而 {framework} 仍认为该节点上有 {instances}。',
+  'why.Unreachable.justLost': '管理节点刚刚失去 {agent}，而 {framework} 仍认为该节点上有 {instances}。',
   'why.Unreachable.unreported':
-    '管理节点在第 {from} 秒把 {agent} 标记为不可达，但 {framework} 还不知情，仍认为该节点上有 {instances}。',
+    '管理节点在第 {from} 秒失去了 {agent}，但 {framework} 还不知情，仍认为该节点上有 {instances}。',
   'why.Unreachable.strategy':
     '{framework} 把 {agent} 上的 {instances}视为不可达；按应用的不可达策略，{until} 秒之前不会另启实例。',
   'why.Unreachable.overdue':
