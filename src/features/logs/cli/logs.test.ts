@@ -78,7 +78,7 @@ it('lists them in JSON', async () => {
 it('quotes an unknown warning, and a trouble that ended', async () => {
   const lines = ['Timed out waiting to connect to ZooKeeper', 'Elected as the leading master!', error('Odd clock', 'W')]
   await shell.run('logs', shell.file('a.log', lines.join('\n')))
-  expect(shell.out).toMatch(/this is over: ZooKeeper.*\n1 warning was not understood.*“Odd clock”/)
+  expect(shell.out).toMatch(/since resolved: ZooKeeper.*\n1 warning was not understood.*“Odd clock”/)
 })
 
 it('keeps the end of a long command, and none of its variables', async () => {

@@ -67,7 +67,7 @@ it.each([
   expect(screen.getByText('All 3 fit.')).toBeTruthy()
   for (const button of buttons) await press(button)
   expect(screen.getByText(note)).toBeTruthy()
-  expect(screen.queryByText(/would have to wait/)).toBeNull()
+  expect(screen.queryByText(/would have to wait|will wait/)).toBeNull()
   expect(branch().document).toEqual(PLAYGROUND)
 
   await press('Submit app')

@@ -39,7 +39,7 @@ describe('the submit dialog', () => {
     fill(field('JSON'), JSON.stringify({ id: '/big', cmd: 'serve', cpus: 99, dependencies: ['/db'], memory: 64 }))
     const collapsed = screen.getByText('2 more warnings').closest('details')!
     expect([collapsed.open, collapsed.querySelectorAll('p').length]).toEqual([false, 2])
-    expect(collapsed.previousElementSibling!.textContent).toMatch(/would have to wait/)
+    expect(collapsed.previousElementSibling!.textContent).toMatch(/will wait.*99 CPUs/)
   })
 
   it('shows Marathon’s own error at the field, and can send the app all the same', { tags: 'long' }, async () => {
