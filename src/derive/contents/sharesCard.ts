@@ -66,10 +66,10 @@ function piecesOf({ framework, share, weight, offeredShare, skipReason }: Rival,
   return size > 0 ? pieces.filter((piece) => piece.size > 1e-9) : [{ from: 0, size: 0.01, look: 'solid', color }]
 }
 
-function ruleText(words: CardWords, { by, rivals }: SharesContents): string {
-  if (by === 'quota') return words.t('order.quota')
-  if (!rivals[0]?.isWinner) return words.t('order.skipped')
-  return words.t(rivals.every(({ weight }) => weight === 1) ? 'order.dominant' : 'order.weighted')
+function ruleOf({ by, rivals }: SharesContents): 'quota' | 'skipped' | 'dominant' | 'weighted' {
+  if (by === 'quota') return 'quota'
+  if (!rivals[0]?.isWinner) return 'skipped'
+  return rivals.every(({ weight }) => weight === 1) ? 'dominant' : 'weighted'
 }
 
 export function sharesCard(words: CardWords, contents: SharesContents): Card {
@@ -97,8 +97,12 @@ export function sharesCard(words: CardWords, contents: SharesContents): Card {
   const winner = rivals.find(({ isWinner }) => isWinner)
   const pieces = winner ? piecesOf(winner, full) : []
   const text = card.sentence(words, [...told, more])
-  if (!statesRule) return { lines, brief: { pieces, note: standings.join(' · ') }, text }
-  return { lines: [{ name: ruleText(words, contents) }, ...lines], brief: { note: offerReason(words, contents) }, text }
+  const note = standings.join(' · ')
+  if (!statesRule) return { lines, brief: { pieces, note }, text }
+  const rule = ruleOf(contents)
+  const isPlain = rule === 'dominant' || rule === 'weighted'
+  const brief = { note: isPlain ? words.t(`brief.${rule}`, { standings: note }) : offerReason(words, contents) }
+  return { lines: [{ name: words.t(`order.${rule}`) }, ...lines], brief, text }
 }
 
 /** The card's verdict in a few words, for the offer's arrow. */
@@ -116,5 +120,7 @@ export function offerReason(words: CardWords, { by, rivals }: SharesContents): s
   const kind = winner.weight === 1 && next.weight === 1 ? 'dominant' : 'weighted'
   const outcome = by === 'tie' ? 'tie' : own === other ? 'close' : 'share'
   const reason = words.t(`reason.${outcome}.${kind}`, { own, other })
-  return winner.offeredShare || next.offeredShare ? words.t('reason.offered', { reason }) : reason
+  if (!winner.offeredShare && !next.offeredShare) return reason
+  const isPlain = outcome === 'share' && kind === 'dominant'
+  return isPlain ? words.t('reason.share.offered', { own, other }) : words.t('reason.offered', { reason })
 }

@@ -8,7 +8,7 @@ import type { Phrases } from '../overview/phrases.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { Phase, Team } from './contest.ts'
-import { sharesText, shareText, type Split, standingsOf, weightsText } from './standings.ts'
+import { sharesText, type Split, standingsOf, weightsText } from './standings.ts'
 import { limitText, unevenSplit } from './unevenSplit.ts'
 import { jobsOfTeam, queuedAt, usualCount } from './taskCounts.ts'
 
@@ -61,15 +61,15 @@ function splitHeadline(phrases: Phrases, parts: readonly string[], { isUsual }: 
   return isUsual ? phrases.t('split.typical', { split }) : split
 }
 
-/** "Typically 5 tasks for builds (42% of the CPUs), 4 for reports (50% of the memory)" */
+/** "Typically 5 tasks for builds (42% of CPUs), 4 for reports (50% of memory)" */
 export function splitWithShares(scan: Scan, phrases: Phrases, phase: Phase, cursor: number): string {
   const ordinal = Math.min(cursor, phase.end - 1)
   const split = splitAt(scan, phase, ordinal)
   if (split.tasks.every((n) => n === 0)) return describeSplit(scan, phrases, phase, cursor).result
   const counts = tasksByTeam(phrases, phase.teams, split.tasks)
-  const parts = standingsOf(scan, phase.teams, split, ordinal).map((standing, k) => {
+  const parts = standingsOf(scan, phase.teams, split, ordinal).map(({ share, dominant }, k) => {
     const tasks = counts[k] ?? ''
-    return standing.share > 0 ? phrases.t('split.holding', { tasks, share: shareText(phrases, standing) }) : tasks
+    return share > 0 ? phrases.t(`split.holding.${dominant}`, { tasks, n: phrases.percent(share) }) : tasks
   })
   return splitHeadline(phrases, parts, split)
 }

@@ -56,17 +56,14 @@ export function weightsText({ words }: Phrases, standings: readonly Standing[]):
   return new Set(weights).size === 1 ? '' : words.list(weights.map((weight) => words.number(weight)))
 }
 
-/** "42% of the CPUs" */
-export function shareText(phrases: Phrases, { share, dominant }: Standing): string {
-  const n = phrases.percent(share)
-  return share > 0 ? phrases.t(`split.of.${dominant}`, { n }) : n
-}
-
 /** Names each dominant resource, and divides by the weights if they differ. */
 export function sharesText(phrases: Phrases, standings: readonly Standing[]): string {
   const { t, words } = phrases
-  const parts = standings.map((one) =>
-    t('split.part', { name: phrases.nameOf(one.team.workload), share: shareText(phrases, one) }),
+  const parts = standings.map(({ team, share, dominant }) =>
+    t(share > 0 ? `split.part.${dominant}` : 'split.part', {
+      name: phrases.nameOf(team.workload),
+      n: phrases.percent(share),
+    }),
   )
   const shares = t('split.shares', { parts: words.list(parts) })
   const weights = weightsText(phrases, standings)

@@ -2,12 +2,13 @@
 import { once } from '#base/once.ts'
 import { describe, expect, it } from 'vitest'
 import { cardOf } from '../contents/cardOf.ts'
+import { contentsOf } from '../contents/contents.ts'
 import { withDecisions } from '../contents/decisions.fixture.ts'
 import { act, compete } from '../contest/contest.fixture.ts'
 import { WORDS } from '../diagram/diagram.fixture.ts'
 import { historyOf } from '../history/history.ts'
 import { momentAt } from '../moment/moment.ts'
-import { drawn } from './drawn.fixture.ts'
+import { drawn, LAPTOP } from './drawn.fixture.ts'
 import { incidentProblems, OVERVIEW as view } from './incident.fixture.ts'
 import { showIncident } from './incident.ts'
 import { isCollapsedRounds } from './rounds.ts'
@@ -59,7 +60,7 @@ describe.each([
     expect(incidentProblems(moment)).toEqual([])
     expect(fits).toBe(true)
     expect(bars).toBeNull()
-    expect(labelsOf(rows).at(-1)).toMatch(/^Typically \d+ tasks for builds \(\d+% of the CPUs\), \d+ for reports \(/)
+    expect(labelsOf(rows).at(-1)).toMatch(/^Typically \d+ tasks for builds \(\d+% of CPUs\), \d+ for reports \(/)
   })
 
   it('leaves no accept behind when its rounds are expanded', () => {
@@ -78,7 +79,7 @@ it('shows the first offer after the cluster has filled', () => {
     'offers agent-3 and 1 more to builds',
     'builds launches 2 tasks',
     '22 more tasks finish, and their resources are offered again',
-    'Typically 5 tasks for builds (42% of the CPUs), 4 for reports (50% of the memory)',
+    'Typically 5 tasks for builds (42% of CPUs), 4 for reports (50% of memory)',
   ])
   expect(even().card).toContain('2 tasks: 17% of the CPUs; reports: 63%, 5 tasks: 63% of the memory')
 })
@@ -99,6 +100,20 @@ it('expands only the rounds with the record that a link selects', () => {
   const [{ rows: shown }] = showIncident(plan, { view, revealed: [selected.records[0]] }).open
   expect(shown.flatMap(({ fold }) => (fold?.isRounds ? fold.isOpen : []))).toEqual([false, true])
   expect(shown.map(({ id }) => id)).toContain(selected.id)
+})
+
+it('draws the bars again once all rounds are expanded, with no cross for a task that has finished', () => {
+  const { moment, rows } = even()
+  const open = rows.filter(isCollapsedRounds).map(({ fold }) => fold.ordinal)
+  const { bars } = drawn(moment, LAPTOP, { view: { ...view, open } })
+  expect(new Set(bars.bars.map(({ end }) => end))).toEqual(new Set(['finished', null]))
+})
+
+it('says of an offer whether open offers have raised a share', () => {
+  const offers = even().rows.flatMap(({ members = [] }) => members.filter(({ reason }) => reason?.startsWith('lower')))
+  const isRaised = (row) => contentsOf(even().moment.now, row).rivals.some(({ offeredShare }) => offeredShare > 0)
+  expect(offers.filter(({ reason }) => reason.includes('open offers'))).toEqual(offers.filter(isRaised))
+  expect(offers.some(isRaised)).toBe(true)
 })
 
 it('keeps the tasks that were lost with a host visible', () => {

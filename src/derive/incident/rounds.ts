@@ -6,7 +6,7 @@
  *     offers agent-2 to builds                     with the card of its shares
  *     builds launches 2 tasks
  *     ( 22 more tasks finish, and their resources are offered again )
- *     Typically 5 tasks for builds (42% of the CPUs), 4 for reports (50% of the memory)
+ *     Typically 5 tasks for builds (42% of CPUs), 4 for reports (50% of memory)
  */
 import { max, min, sum } from 'd3'
 import { contestOf, type Phase } from '../contest/contest.ts'
