@@ -39,6 +39,16 @@ export function playToOutcome(
   pauseAtOutcome(app, change, extendsRun && lesson === null)
 }
 
+/**
+ * For playback that has passed the outcome before it was known. The user did not ask for those records, so they do not
+ * count as seen, and the next action creates no branch. `seenBefore` is the branch's `seen` when playback began.
+ */
+export function jumpBackToOutcome({ store, playback, opener }: App, ordinal: number, seenBefore: number): void {
+  playback.jumpToRecord(ordinal)
+  const { id, seen } = currentBranch(store.getState())
+  opener.writer.setBranch(id, { seen: Math.min(seen, Math.max(seenBefore, ordinal)) })
+}
+
 function endsTooEarly({ store }: App, { trace, scenario, halted }: Branch, change: Change): boolean {
   const { untilMs } = scenario
   if (halted !== 'until' || untilMs === null || !('atMs' in change)) return false
@@ -49,7 +59,7 @@ function endsTooEarly({ store }: App, { trace, scenario, halted }: Branch, chang
 
 /** Watches the store until playback pauses or the user edits the scenario again. */
 function pauseAtOutcome(app: App, change: Change, extendsRun: boolean): void {
-  const { epoch } = currentBranch(app.store.getState())
+  const { epoch, seen } = currentBranch(app.store.getState())
   let outcomeOrdinal: number | null = null
   let isFinal = false
   const startOrdinal = app.store.getState().cursor.ordinal
@@ -93,7 +103,7 @@ function pauseAtOutcome(app: App, change: Change, extendsRun: boolean): void {
     outcomeOrdinal = Math.max(found, startOrdinal)
     // With a slow worker, playback may have passed the outcome already.
     const shownOrdinal = app.playback.status.getState().flight?.stop.ordinal ?? cursorOrdinal
-    if (shownOrdinal > outcomeOrdinal) app.playback.jumpToRecord(outcomeOrdinal)
+    if (shownOrdinal > outcomeOrdinal) jumpBackToOutcome(app, outcomeOrdinal, seen)
     else app.intents.playUntil(outcomeOrdinal)
   }
 

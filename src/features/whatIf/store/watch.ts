@@ -14,9 +14,10 @@ import type { App } from '#store/app.ts'
 import { findBranchByDocument } from '#store/links/opening.ts'
 import { isLive } from '#store/live/live.ts'
 import { momentOf } from '#store/playback/moment.ts'
+import { jumpBackToOutcome } from '#store/playback/outcome.ts'
 import type { BranchName } from '#store/session/branchName.ts'
 import { openBranch } from '#store/session/openBranch.ts'
-import { type Branch, cursorAtRecord } from '#store/session/session.ts'
+import { type Branch, currentBranch, cursorAtRecord } from '#store/session/session.ts'
 import { waitForRecords } from '#store/session/waitForRecords.ts'
 
 /** A result is recognised only from the records that follow it. */
@@ -85,6 +86,7 @@ async function simulatePeriod({ store, intents, opener }: App, plan: Plan, name:
 async function playToResult(app: App, plan: Plan, name: BranchName): Promise<void> {
   const { store, intents, playback } = app
   const change = { atMs: plan.lastChangeMs }
+  const { seen } = currentBranch(store.getState())
   playback.outcomeSearches.add(change)
   intents.setPlaying(true)
   const branch = await simulatePeriod(app, plan, name)
@@ -92,6 +94,6 @@ async function playToResult(app: App, plan: Plan, name: BranchName): Promise<voi
   if (!branch || !store.getState().playing) return
   const ordinal = resultOrdinal(app, branch, plan)
   const shownOrdinal = playback.status.getState().flight?.stop.ordinal ?? store.getState().cursor.ordinal
-  if (shownOrdinal > ordinal) playback.jumpToRecord(ordinal)
+  if (shownOrdinal > ordinal) jumpBackToOutcome(app, ordinal, seen)
   else intents.playUntil(ordinal)
 }
