@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { userRun } from '../history/userRuns.fixture.ts'
+import { TWO_APP_RUNS } from '../incident/twoApps.fixture.ts'
 import { timeAxis } from './axis.ts'
 import { actionsRow, FOLDED, buildTimelineRows } from './rows.ts'
 import { bottomOfRows, placeRows, rowScene, rowsBetween, type RowScene } from './scene.ts'
@@ -40,6 +41,15 @@ it('the track of a job draws the tasks that really run', () => {
   const frameworks = [{ id: 'etl', kind: 'batch', tasks: [{ id: 't', count: 3, cpus: 3 }] }]
   const run = seenRun({ ...threeAgents(50_000, [{ atMs: 20_000, do: 'powerOff', agent: 'agent-1' }]), frameworks })
   expect(lastBarOf(run)).toEqual(['missing', '2 running; the master still counts 3'])
+})
+
+it('a shortfall with several causes has one length', { tags: 'long' }, () => {
+  const run = seenRun({ ...TWO_APP_RUNS['no-scheduler'], untilMs: 140_000 })
+  const [, api] = buildTimelineRows(run, FOLDED)
+  const shortfall = api.content().bars.filter(({ variant }) => variant === 'missing')
+  const labels = shortfall.flatMap(({ text, fromMs, toMs }) => text(toMs - fromMs).labels)
+  expect(shortfall.length).toBeGreaterThan(1)
+  expect([...new Set(labels.flatMap((label) => /1 of 2 for (\d+)/.exec(label)?.[1] ?? []))]).toEqual(['57'])
 })
 
 it('the label of an outage includes the short relaunch that ends it', () => {
