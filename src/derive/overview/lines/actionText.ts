@@ -126,7 +126,7 @@ export function actionRowLabel(context: OverviewContext): string {
 /** What the diagram draws for an action without `actionRowLabel`, whose full label repeats the chapter's line. */
 export function drawnActionLabel(context: OverviewContext, params: Params): string {
   const action = context.chapter.action as ActionBody
-  const drawn = (key: string): string => context.phrases.tOrEmpty(key.replace(/^do\./, 'drawn.'), params)
+  const drawn = (key: string): string => context.phrases.tOrEmpty(`drawn.${key.slice('do.'.length)}`, params)
   if (actsOn(action, 'message')) return context.phrases.t('drawn.messageFault')
   return drawn(variantTextKey(context, action) ?? '') || drawn(`do.${action.do}`)
 }
