@@ -45,7 +45,7 @@ export function hasSameCause(earlier: Diagnosis, later: Diagnosis): boolean {
   return earlier.why === later.why && (isOfferDue(earlier) || !isOfferDue(later))
 }
 
-export const variantOf = ({ facts }: Diagnosis) => facts.returned ?? facts.direction ?? facts.check ?? facts.how
+const variantOf = ({ facts }: Diagnosis) => facts.returned ?? facts.direction ?? facts.check ?? facts.how
 
 /** The variants of a cause have texts of their own, so each gets its own stretch. */
 export function isSameVariant(a: Diagnosis, b: Diagnosis): boolean {

@@ -10,6 +10,7 @@ const withVolume = (persistent: object) => ({
 })
 const WITH_DISK = agents(1, 'cpus:4;mem:4096;disk:10000')
 const IN_ROLE = frameworks(marathon({ role: 'data' }))
+const FIXED_PORT = { requirePorts: true, portDefinitions: [{ port: 31_080 }] }
 const UNIQUE = { instances: 2, constraints: [['hostname', 'UNIQUE']] }
 
 /** /db keeps 3 of the 4 CPUs reserved while it is scaled to 0. */
@@ -41,6 +42,14 @@ export const RARE_FACTS: readonly Retold[] = [
     60,
     'Unreachable',
     { count: 2 },
+  ),
+  row(
+    'another app has the port',
+    cluster([agents(1)], [submit(2000, { id: '/proxy', ...FIXED_PORT }), web(FIXED_PORT, 10_000)]),
+    WEB,
+    30,
+    'InsufficientPorts',
+    { how: 'taken' },
   ),
   row('Marathon has yet to ask for offers', cluster([agents(1)], [web()]), WEB, 4, 'OffersSuppressed', {
     how: 'revives',
