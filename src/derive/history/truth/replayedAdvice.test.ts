@@ -14,13 +14,13 @@ it.each([...SEEDS, ...RARE_SEEDS])('the forecast and the first fix hold in a rep
 })
 
 it('the replay rejects a time that is late or early, and another count', () => {
-  const counted = [1, 2, 3, 4].flatMap(statementsOf).filter(({ text }) => text.includes('running at'))
+  const counted = [1, 2, 3, 4].flatMap(statementsOf).filter(({ text }) => /(?:running|healthy) at/.test(text))
   expect(counted.length).toBeGreaterThan(2)
   for (const statement of counted) {
     const shifted = (pattern: RegExp, by: number) => statement.text.replace(pattern, (n) => String(Number(n) + by))
     const texts = [
-      shifted(/(?<=running at )[\d.]+/, 2),
-      shifted(/(?<=running at )[\d.]+/, -2),
+      shifted(/(?<=(?:running|healthy) at )[\d.]+/, 2),
+      shifted(/(?<=(?:running|healthy) at )[\d.]+/, -2),
       shifted(/\d+(?= of)/, 1),
     ]
     expect(texts.filter((text) => holdsInReplay({ ...statement, text }))).toEqual([])
