@@ -181,11 +181,11 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: taskStateSeenBy('TASK_RUNNING', 'scheduler'),
-      subjects: [lastRowOf(taskStateSeenBy('TASK_STARTING', 'master')), CURRENT_ROW, highlight('track', 'game')],
+      subjects: [lastRowOf(taskStateSeenBy('TASK_STARTING', 'master')), highlight('track', 'game')],
       title: both('Running again', '再次运行'),
       text: both(
-        'Mesos heard of the gap late: the update TASK_STARTING came only after the executor’s next poll. Now the new process is reported as running.',
-        'Mesos 得知这段中断有滞后：直到执行器再次轮询，才有 TASK_STARTING 状态更新。现在新进程已上报为运行中。',
+        'The process is running again. Mesos heard of the gap late, from this update after a poll.',
+        '进程已再次运行。Mesos 通过轮询之后的这条状态更新才得知中断，因此有滞后。',
       ),
       showsResult: true,
       task: {
