@@ -1,5 +1,6 @@
 /** The labels and captions that a user reads while pressing Next, in runs in which a general text would be false. */
 import { describe, expect, it } from 'vitest'
+import { INCIDENTS } from '#features/lessons/content/gallery/index.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { contentsOf, openWaitAfter } from '../contents/contents.ts'
 import { runOf, WORDS } from '../diagram/diagram.fixture.ts'
@@ -140,7 +141,7 @@ describe('a repeated status update', () => {
   const reboot = [web(3), onAgent(30, 'powerOff'), onAgent(40, 'restartAgent')]
   const repeatsIn = (run: Run) => resultRows(run, 5).filter(({ events }) => events?.kind === 'resend')
 
-  it('follows its original with its real cause, and collapses into it', () => {
+  it('follows its original with its real cause, and collapses into it', { tags: 'long' }, () => {
     const run = runWith(60, reboot)
     expect(stepsOf(run)).toMatch(
       /× 3 failed: .*\n(?:.*\n)?agent-1 repeats: .* The agent has just heard from the master/,
@@ -201,6 +202,18 @@ describe('what ends a wait stands directly above the offer', () => {
     expect(kindsAboveOffer({ master: { offerTimeoutMs }, frameworks, actions, untilMs: 70_000 }).at(-1)).toBe('rescind')
   })
 })
+
+it(
+  'a replacement that is launched while others are still being killed stands below its offer',
+  { tags: 'long' },
+  () => {
+    const incident = INCIDENTS.find(({ id }) => id === 'sick-watchman')
+    const run = runOf({ ...incident?.document, untilMs: 80_000 })
+    const rows = run.rows(OVERVIEW, run.end, chaptersOf(run).findLast(({ label }) => label.includes('loses'))?.id)
+    const kinds = rows.map(({ events }) => events?.kind).filter((kind) => /^(?:offer|accept|launch)$/.test(kind ?? ''))
+    expect(kinds.slice(0, 3)).toEqual(['offer', 'accept', 'launch'])
+  },
+)
 
 describe('the name of a chapter', () => {
   it('is an event, and its first row does not repeat it', () => {

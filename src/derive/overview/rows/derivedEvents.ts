@@ -93,7 +93,12 @@ function pauseNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, even
 /** Says that the workload had to wait for the offer that follows, or for its scheduler to ask for one. */
 function offerWaitNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, event: ChapterEvent): OptionalNote {
   const previousRowShowsWait = isKind(previous.kind, 'offer', 'backoff', 'longWait')
-  if (!isKind(event.kind, 'offer', 'revive') || previousRowShowsWait) return null
+  // A shorter pause would be taken for the wait for the next allocation.
+  const pauseMs = scan.timeOf(event.ordinal) - scan.timeOf(previous.ordinal)
+  const isFirstTimeout = event.kind === 'rescind' && previous.kind !== 'rescind'
+  const endsWait =
+    isKind(event.kind, 'offer', 'revive') || (isFirstTimeout && pauseMs > 2 * scan.scenario.master.allocationIntervalMs)
+  if (!endsWait || previousRowShowsWait) return null
   const earliest = Math.min(event.ordinal, Math.max(previous.ordinal, chapter.visibleFromOrdinal))
   const ordinal = Math.max(earliest, allocationStart(scan, event))
   return noteAt(event, 'offerWait', { ordinal, sinceOrdinal: previous.ordinal })
