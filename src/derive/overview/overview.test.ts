@@ -6,6 +6,7 @@ import en from '#content/locales/en/chapters.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { WAIT_CAUSES } from '#model/explanation.ts'
 import { simulate } from '#sim/simulate.ts'
+import { historyOf } from '../history/history.ts'
 import { act, cluster, read, submit } from './chapters.fixture.ts'
 import { overviewIn, overviewOfRun } from './overview.fixture.ts'
 
@@ -264,12 +265,18 @@ it.each([
   ['idea-10-crashes', /After 10 s the master removes the framework/],
   ['bcs-orphan', /an orphan/],
   ['half-the-cluster-free', /2 CPUs on one agent, and none has more than 1 free/],
-  ['one-minute-pull', /its executor did not register in time/],
   ['sick-watchman', /\/shop loses 6 instances on .*health check failed/],
 ])('the chapters of %s tell its point', (id, point) => {
   const { chapters, overview, end } = overviewOfRun(INCIDENTS.find((one) => one.id === id)?.document ?? id)
   const texts = chapters.map(({ id: chapter, title }) => [title, ...overview.detailsAt(chapter, end)].join(' '))
   expect(texts.join('\n')).toMatch(point)
+})
+
+it('the chapter of one-minute-pull names the timeout until a later attempt succeeds', () => {
+  const { overview, trace, scenario } = overviewOfRun(INCIDENTS.find(({ id }) => id === 'one-minute-pull').document)
+  const failure = historyOf({ trace, scenario }).tasks[0].steps.find(({ state }) => state === 'ended')
+  const titles = overview.chaptersAt(trace.ordinalAt(failure.atMs + 100)).map(({ title }) => title)
+  expect(titles.at(-1)).toContain('its executor did not register in time')
 })
 
 it('has words for every action and every cause of waiting', () => {
