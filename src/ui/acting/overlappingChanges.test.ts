@@ -39,9 +39,9 @@ describe('in a long session', () => {
     expect(linesAt(1_097_000).slice(0, 2)).toEqual(['After /shop was updated', 'Version 2 of /shop is unhealthy'])
     expect(linesAt(1_097_000)).toContain('/shop: was degraded for 2.3 min')
     const moment = momentAt(nowAt(1_103_500), { ...DEFAULT_VIEW, figure: 'overview' }, WORDS)
-    const labels = incidentAt(moment, 12).open.flatMap(({ rows }) => rows.map(({ label }) => label))
-    expect(labels.join()).toContain('old /shop passes its health check')
-    expect(labels.join()).not.toMatch(/until the health check passes|health check after/)
+    const rows = incidentAt(moment, 12).open.flatMap((chapter) => chapter.rows)
+    expect(rows.find(({ label }) => label === 'old /shop passes its health check')).not.toHaveProperty('waited')
+    expect(rows.map(({ label }) => label).join()).not.toContain('until the health check passes')
   })
 
   it('the result, the chapter and the track have one count', () => {
