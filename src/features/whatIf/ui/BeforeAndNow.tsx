@@ -87,9 +87,9 @@ export function BeforeAndNow({ now }: { readonly now: TraceMoment }): ReactNode 
   const differing = all.filter((column) => differsIn(column, [before, after]))
   // An outage that only one of them has says more than any other figure.
   const isOneDown = before.service.downMs > 0 !== after.service.downMs > 0
-  const columns = isOneDown
-    ? [columnOf(words, plan, 'down')]
-    : (differing.length > 0 ? differing : all).slice(0, MAX_FIGURES)
+  // The replay of an upgrade has to show that it is faster as well as safer.
+  const candidates = (differing.length > 0 ? differing : all).filter(({ id }) => !startsNewFirst || id !== 'peak')
+  const columns = isOneDown ? [columnOf(words, plan, 'down')] : candidates.slice(0, MAX_FIGURES)
   const labelOf = (side: 'before' | 'now', value: SettingValue): string =>
     startsNewFirst ? words.t(`startFirst.${side}`) : words.t(side, { value: namedValueText(words, setting, value) })
   return (
