@@ -45,14 +45,14 @@ function isSpoiled({ task, ordinal }: TaskIncident): boolean {
 }
 
 /** Leaves out a pod's spoiled relaunches after the last other failure, because they only follow from it. */
-function ownFailures({ chapter, cursor }: WorkloadContext): readonly TaskIncident[] {
+export function ownFailures({ chapter, cursor }: WorkloadContext): readonly TaskIncident[] {
   const all = eventsUntil(chapter.failures, cursor)
   const last = all.findLastIndex((failure) => !isSpoiled(failure))
   return last < 0 ? all : all.slice(0, last + 1)
 }
 
 /** The failures that have the same cause as the last one, because the line prints their number beside that cause. */
-function lastCauseFailures({ scan, phrases }: WorkloadContext, failures: readonly TaskIncident[]): LostTasks {
+export function lastCauseFailures({ scan, phrases }: WorkloadContext, failures: readonly TaskIncident[]): LostTasks {
   const stepOf = ({ task, ordinal }: TaskIncident) => taskStepAt(task, ordinal) as TaskStep
   const reasonOf = (failure: TaskIncident): EndReason => endReasonOf(scan, failure.task, stepOf(failure))
   const why = reasonOf(failures.at(-1) as TaskIncident)

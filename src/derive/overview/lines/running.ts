@@ -20,8 +20,10 @@ import { killOptionOf } from './actionText.ts'
 import { type Instances, instancesInMaster } from '../../history/instances.ts'
 import { serviceAt } from '../../history/service.ts'
 import { eventsUntil } from '../context.ts'
+import { endReasonText } from '../endWording.ts'
 import { instanceCount, taskStepAt, versionCreatedBy } from '../facts.ts'
 import type { ChapterLog } from '../scan/types.ts'
+import { lastCauseFailures, ownFailures } from './failures.ts'
 import { describeLaunchTime, type LaunchTime, newRunningTasks, ownRunningTasks } from './launchTime.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { processEventSentences } from './stopped.ts'
@@ -31,12 +33,16 @@ import { endCountsText, replacementWords, type RunningManner, runningWords } fro
 import { endsOfJob, runningInstances, type WorkloadContext } from './workloadStatus.ts'
 
 export function describeRunning(context: WorkloadContext): WorkloadLineParts {
-  const { phrases, moment } = context
+  const { phrases, chapter, cursor, moment } = context
   const running = runningInstances(context)
   const launched = instancesInMaster(ownRunningTasks(context), 'TASK_RUNNING', moment.atMs)
   const [manner, ends] = [chooseManner(context), endsOfJob(context)]
   const { headline, statement, sentence } = runningWords(phrases, running, manner)
   const timing = describeLaunchTime(context)
+  // A launch that has succeeded may have failed first. A loss that began the chapter is in its label.
+  const hasFailed =
+    chapter.origin === 'loss' ? chapter.hasFailedRepeatedly(cursor) : eventsUntil(chapter.failures, cursor).length > 0
+  const failed = hasFailed && lastCauseFailures(context, ownFailures(context))
   const parts: WorkloadLineParts = {
     outcome: 'running',
     result: launchResult(context, { running, launched }, manner, timing),
@@ -48,11 +54,16 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
       reloadText(context),
       wipeText(context),
       uncheckedReadinessText(context, running),
+      failed &&
+        phrases.t('tell.failedBefore', {
+          count: instanceCount(failed.tasks),
+          cause: endReasonText(phrases, failed.why),
+        }),
       ...processEventSentences(context),
 
       ...upgradeSentences(context),
     ],
-    facts: () => [running, launched, ...ends],
+    facts: () => [running, launched, ...ends, ...(failed ? [failed] : [])],
   }
   // A replaced instance is bigger news than the launch.
   return { ...parts, ...describeReplacement(context, launched) }
