@@ -72,7 +72,7 @@ function keepsPromise(asked: Explanation, alone: Answers): boolean {
   return isOver && !(isOnlyCause && isBetter(before, asked))
 }
 
-/** More instances run from the stated millisecond on, unless they did so from the start of the wait. */
+/** Without the later actions, more instances run from the stated millisecond on, or from the start of the wait. */
 function isTrueFix(
   document: ScenarioDocument,
   subject: Subject,
@@ -81,7 +81,8 @@ function isTrueFix(
 ): boolean {
   const patched = applyPatch(document, change)
   if (!patched.ok) return false
-  const changed = answersOf(patched.value as ScenarioDocument, subject, launchesAtMs)
+  const alone = withoutActionsAfter(document, asked.at, patched.value as ScenarioDocument)
+  const changed = answersOf(alone, subject, launchesAtMs)
   const helps = (now: Explanation): boolean =>
     isBetter(now, asked) &&
     (now.why !== 'NotDeployed' || asked.instances.wanted === 0) &&
