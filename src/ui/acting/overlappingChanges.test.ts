@@ -50,8 +50,7 @@ describe('in a long session', () => {
   })
 
   it('a count of the new version says so', () => {
-    const count = 'new version: 0 of 5 healthy'
-    expect(countsOfShop(1_097_000)).toEqual({ chapter: count, track: count })
+    expect(countsOfShop(1_097_000)).toEqual({ chapter: 'new: 0 of 5 healthy', track: 'new version: 0 of 5 healthy' })
   })
 
   it('a destroyed app gets no advice and no line', () => {

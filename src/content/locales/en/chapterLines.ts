@@ -31,7 +31,7 @@ export default {
   'brief.awaitsKill': 'waiting for a kill',
   'brief.failsCheck': 'failing its health check',
   'brief.serving': '{running} of {wanted} serving',
-  'brief.newVersion': 'new version: {count}',
+  'brief.newVersion': 'new: {count}',
   'brief.Unhealthy': '{running} of {wanted} healthy',
   'brief.NotReady': '{running} of {wanted} ready',
   'brief.unfinished': 'not fully running',

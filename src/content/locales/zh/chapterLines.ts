@@ -26,7 +26,7 @@ export default {
   'brief.awaitsKill': '等待实例终止',
   'brief.failsCheck': '健康检查未通过',
   'brief.serving': '{running}/{wanted} 在服务',
-  'brief.newVersion': '新版本：{count}',
+  'brief.newVersion': '新版：{count}',
   'brief.Unhealthy': '{wanted} 个中 {running} 个健康',
   'brief.NotReady': '{wanted} 个中 {running} 个就绪',
   'brief.unfinished': '未全部就绪',

@@ -55,7 +55,7 @@ export function stoppingWords(phrases: Phrases, { tasks }: Instances, ordinal: n
   })
 }
 
-/** "2 of 5 serving", "new version: 0 of 5 healthy", "Marathon: 0 of 5 ready". */
+/** "2 of 5 serving", "new: 0 of 5 healthy", "Marathon: 0 of 5 ready". */
 function checkedCountText(
   phrases: Phrases,
   counts: Readonly<Record<'running' | 'wanted', number>>,
