@@ -10,7 +10,7 @@
  */
 import { max, min, sum } from 'd3'
 import { contestOf, type Phase } from '../contest/contest.ts'
-import { type FeaturedOffer, featuredOffer } from '../contest/featuredOffer.ts'
+import { type FeaturedOffer, featuredOffer } from './featuredOffer.ts'
 import { splitWithShares, tasksByTeam } from '../contest/split.ts'
 import { labelledPause } from '../diagram/rows.ts'
 import type { DiagramRow } from '../diagram/types.ts'

@@ -8,7 +8,7 @@ import { drfOrderAfter } from '../drf/order.ts'
 import { quotaAt } from '../drf/quota.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import type { Phase } from './contest.ts'
+import type { Phase } from '../contest/contest.ts'
 
 export interface FeaturedOffer {
   readonly phase: Phase
