@@ -8,7 +8,7 @@
 import { getOrAdd } from '#base/collections.ts'
 import { max } from 'd3'
 import { historyOf } from './history/history.ts'
-import { lacksInstances } from './history/service.ts'
+import { lacksInstances, serviceSince } from './history/service.ts'
 import { IN_FLIGHT_MS, stepAt, workloadsUntil } from './history/steps.ts'
 import { NORMAL_WAIT_MS } from './history/thresholds.ts'
 import type { RecordStamp, Task, Workload } from './history/types.ts'
@@ -24,6 +24,8 @@ interface Search {
   readonly settled: TraceMoment
   readonly actionOrdinal: number
   readonly awaitsBackoff: boolean
+  /** After a restart, a scheduler learns of lost instances only from a repeated update or its reconciliation. */
+  readonly awaitsReconciliation: boolean
   /** The time of the next action, and the time up to which the run is simulated. */
   readonly limitMs: number
   readonly knownMs: number
@@ -41,7 +43,7 @@ function serviceStarts({ service }: Workload, fromOrdinal: number): (task: Task)
 
 /** Follows a workload from launch to launch, until one is late or fails. Null if the run does not show that yet. */
 function lastLaunchEnd(
-  { settled, actionOrdinal, awaitsBackoff, limitMs, knownMs }: Search,
+  { settled, actionOrdinal, awaitsBackoff, awaitsReconciliation, limitMs, knownMs }: Search,
   workload: Workload,
 ): number | null {
   const { trace } = settled
@@ -52,8 +54,9 @@ function lastLaunchEnd(
   let last = settled.ordinal
   // An instance that is launched again has failed, and may do so for ever.
   const launches = new Map<string, number>()
-  const nextByMs = (): number =>
-    Math.min(limitMs, Math.max(trace.at[last] as number, backoffEndMs ?? 0) + NORMAL_WAIT_MS)
+  const mayBeLate = awaitsReconciliation && serviceSince(workload, settled.at, settled).isShort
+  const waitMs = (): number => (mayBeLate && last === settled.ordinal ? MAX_START_MS : NORMAL_WAIT_MS)
+  const nextByMs = (): number => Math.min(limitMs, Math.max(trace.at[last] as number, backoffEndMs ?? 0) + waitMs())
   for (const task of workload.tasks.filter(({ acceptOrdinal }) => acceptOrdinal > actionOrdinal)) {
     const launchMs = trace.at[task.acceptOrdinal] as number
     if (launchMs > nextByMs() || !lacksInstances(workload, last)) break
@@ -91,7 +94,9 @@ export function endOfFollowingLaunches(settled: TraceMoment, atMs: number, known
   const limitMs = scenario.actions.find((action) => action.atMs > atMs)?.atMs ?? Infinity
   if (limitMs <= settled.at) return ordinal
   const awaitsBackoff = actions.some((action) => action.do === 'repairLaunches')
-  const search = { settled, actionOrdinal: trace.ordinalAt(atMs - 1), awaitsBackoff, limitMs, knownMs }
+  const awaitsReconciliation = actions.some((action) => ['restartMaster', 'restartScheduler'].includes(action.do))
+  const actionOrdinal = trace.ordinalAt(atMs - 1)
+  const search = { settled, actionOrdinal, awaitsBackoff, awaitsReconciliation, limitMs, knownMs }
   // A queue of short tasks and a crash loop launch all the time, whatever was done.
   const ends = workloadsUntil(historyOf(settled), ordinal)
     .filter((workload) => lacksInstances(workload, ordinal) && !isQueue(settled, workload))

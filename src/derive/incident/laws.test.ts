@@ -1,6 +1,7 @@
 // @module-tag long
 import { once } from '#base/once.ts'
 import { describe, expect, it } from 'vitest'
+import { historyOf } from '../history/history.ts'
 import { act, cluster, submit } from '../overview/chapters.fixture.ts'
 import { overviewOfRun } from '../overview/overview.fixture.ts'
 import { drawn, drawnText, LAPTOP, TALL } from './drawn.fixture.ts'
@@ -72,6 +73,37 @@ it('starts a collapsed launch at its scheduler’s lane, and sets old bars apart
 it('shows the bars of all apps when the master crashes', () => {
   const { bars } = drawn(momentOfTime(runs.find(({ name }) => name === 'no-master').run(), 69_000))
   expect(bars.totals.map(({ owner, count }) => `${owner.app} ${count}`)).toEqual(['/web 3', '/api 2'])
+})
+
+describe('with a second app on two agents', () => {
+  const checks = [{ protocol: 'COMMAND', command: { value: 'true' }, intervalSeconds: 5, delaySeconds: 0 }]
+  const runWith = (incident, seed = 1) =>
+    overviewOfRun({ ...twoApps(incident, { ...API, cpus: 1, healthChecks: checks }), seed, untilMs: 150_000 })
+
+  it('its launch fits a laptop, from the request to the outcome', () => {
+    const drawing = drawn(momentOfResult(runWith({}), { atMs: 20_000 }))
+    expect(textsOf(drawing).slice(1)).toEqual(['run /api × 2', 'launch /api × 2 on 2 agents (4.5 s pulling the image)'])
+    expect(drawing.fits).toBe(true)
+  })
+
+  it('a drain’s kills stand above the launch that the first of them causes', () => {
+    const moment = momentOfResult(runWith({ 45_000: { do: 'drainAgent', agent: 'agent-1' } }, 5), { atMs: 45_000 })
+    expect(textsOf(drawn(moment)).find((text) => /^launch|killed/.test(text))).toMatch(/^\/web × 3 killed/)
+    expect(incidentProblems(moment)).toEqual([])
+  })
+
+  it('the result of a master’s restart waits for an instance whose end Marathon has missed', () => {
+    const [{ id: task }] = historyOf(runWith({})).workloads[1].tasks
+    const incident = {
+      55_000: { do: 'crashMaster' },
+      56_000: { do: 'failTask', task },
+      66_000: { do: 'restartMaster' },
+    }
+    const moment = momentOfResult(runWith(incident), { atMs: 66_000 })
+    expect(moment.result.headline).toBe('/api has its instances back')
+    expect(moment.now.at).toBeGreaterThan(90_000)
+    expect(incidentProblems(moment)).toEqual([])
+  })
 })
 
 describe('a plain launch', () => {
