@@ -17,12 +17,17 @@ function pauseAfterLosing(message) {
 
 it.each([
   ['ResourceOffersMessage', '/web is waiting'],
-  ['RunTaskMessage agent', '/web is waiting'],
   ['RegisterExecutorMessage', '/web is running'],
   ['DECLINE', '/web is running'],
 ])('without %s, playback pauses at the time of the marked row, and sums up', (message, headline) => {
   const { now, row, isSummary, caption } = pauseAfterLosing(message)
   expect([now.at, isSummary, caption.headline]).toEqual([now.trace.at[row.completeOrdinal], true, headline])
+})
+
+it('after a lost launch, marks the ignored kill and sums up the wait that follows it', () => {
+  const { now, row, isSummary, caption } = pauseAfterLosing('RunTaskMessage agent')
+  expect([now.at, isSummary, caption.headline]).toEqual([330_096, true, '/web is waiting'])
+  expect(row.label).toBe('kill /web on agent-1: the launch took too long; ignored by agent-1')
 })
 
 it('plays on to a repair that has no row', () => {
