@@ -4,13 +4,14 @@ import { WORDS } from '../../diagram/diagram.fixture.ts'
 import { Phrases } from '../../overview/phrases.ts'
 import { claimsIn, FIGURES } from './claims.fixture.ts'
 
-/** These count apps, tasks in the master's view or the length of a fault, which an app's service does not show. */
+/** These count apps, tasks in the master's or scheduler's view, or the length of a fault, which an app's service does not show. */
 const OTHER_FIGURES = [
   'impact.ranTwice',
   'impact.apps',
   'impact.givenUp',
   'impact.believed',
   'impact.believedFewer',
+  'impact.checkedFewer',
   'cost.none',
   'other.upgradeWaits',
   'other.moreAffected',
