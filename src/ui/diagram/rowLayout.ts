@@ -157,8 +157,7 @@ function layoutArrowRow({ row, texts, range, marks, hops }: RowInput, ctx: Layou
   const lateHop = hops.find(({ hop }) => hop.sentAfter !== undefined)
   const lateLabelMiddle = lateHop && lateHop.tipX + (lateHop.direction * unwrappedWidth(texts, ctx)) / 2
   const label = placeLabel(range, lateLabelMiddle ?? (left + right) / 2, texts, ctx)
-  if (ctx.isCompact)
-    return { marks, hops, ...stackLabelAbove({ ...label, top: GAP_PX.tight }, marks, BLOCK_PX.height / 2) }
+  if (ctx.isCompact) return { marks, hops, ...stackCompactly(label, marks) }
   // A row keeps its height when a newer one takes over its numbers.
   const hasBadge = row.hidesSteps || hops.some(({ step }) => step !== null)
   const halfHeight = hasBadge
@@ -264,6 +263,16 @@ function stackLabelAbove(label: Label, marks: readonly PlacedMark[], minHalfHeig
   const halfHeight = Math.max(minHalfHeight, ...marks.map(({ height }) => height / 2))
   const y = bottomOf(label) + halfHeight
   return { label, y, height: y + halfHeight + 1 }
+}
+
+/** A mark's text is taller than a compact line, so a label above one keeps a gap. */
+function stackCompactly(label: Label, marks: readonly PlacedMark[]) {
+  const stacked = stackLabelAbove({ ...label, top: GAP_PX.tight }, marks, BLOCK_PX.height / 2)
+  const isAboveText = marks.some(
+    ({ text, left, width }) => text !== '' && left < label.left + label.width && label.left < left + width,
+  )
+  const gapPx = isAboveText ? GAP_PX.tight : 0
+  return { ...stacked, y: stacked.y + gapPx, height: stacked.height + gapPx }
 }
 
 /** The vertical layout of a row in which the label and all else are centred on one line. */
