@@ -93,7 +93,7 @@ function ownersByAppearance(scenario: Scenario): FirstAppearance[] {
 
 /**
  * Each owner gets the least used colour. Frameworks without apps are compared side by side in a contest, so each avoids
- * the colours that look like an earlier one's, as long as any other is left.
+ * the colours that look like an earlier one's, unless no other colour is left.
  */
 function assignColors(...scenarios: readonly Scenario[]): ReadonlyMap<string, number> {
   const colors = new Map<string, number>()
