@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
-import { TWO_APP_RUNS } from '../src/derive/incident/twoApps.fixture.ts'
+import { TWO_APP_RUNS, twoApps } from '../src/derive/incident/twoApps.fixture.ts'
 import { axeOn, violationsOf } from './pages/axe.ts'
 import type { Mesoscope } from './pages/mesoscope.ts'
 import { Overview } from './pages/overview.ts'
@@ -102,4 +102,22 @@ test('a row below a later chapter stays in its own, and is read and reached in t
   await page.keyboard.press('ArrowDown')
   await expect(failed).toBeFocused()
   await expect(failed).toHaveAttribute('aria-pressed', 'true')
+})
+
+test('many chapters inside an open one are listed on request, and its first rows stay', async ({ mesoscope, page }) => {
+  // Forty actions happen while /api pulls its image.
+  const weights = Array.from({ length: 40 }, (_, k) => [21_500 + 10 * k, { do: 'setWeight', role: `r${k}`, weight: 2 }])
+  await new Overview(mesoscope).open('#/s/first-app?v=1')
+  await page.evaluate((document) => window.mesoscope.load(document), {
+    ...twoApps(Object.fromEntries(weights)),
+    untilMs: 40_000,
+  })
+  await mesoscope.computed()
+  const lines = await page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
+  await mesoscope.goto(lines.split('\n').findLastIndex((line) => line.includes('TASK_STARTING')))
+  const actions = page.locator('[data-chapter]', { hasText: 'Set the weight' })
+  await expect(actions).toHaveCount(26)
+  await expect(row(page, /run \/api/)).toHaveCount(1)
+  await page.getByRole('button', { name: '14 earlier chapters' }).click()
+  await expect(actions).toHaveCount(40)
 })
