@@ -72,6 +72,15 @@ describe('an upgrade without room', () => {
     expect(fixes.filter(({ does }) => does === 'oldFirst')).toHaveLength(1)
   })
 
+  it.each([
+    [undefined, 1],
+    [{ minimumHealthCapacity: 1, maximumOverCapacity: 0.5 }, 0.5],
+  ])('changes only minimumHealthCapacity of the strategy %j', (upgradeStrategy, maximumOverCapacity) => {
+    const app = web({ cpus: 4, instances: 3, ...(upgradeStrategy && { upgradeStrategy }) })
+    const [{ change }] = answerAt(60, [app, update({ cmd: 'next' })]).fixes
+    expect(change[0].value.app.upgradeStrategy).toEqual({ minimumHealthCapacity: 0.66, maximumOverCapacity })
+  })
+
   it('stops the only instance last, and names the outage', () => {
     const { kinds, text } = answerAt(60, [web({ cpus: 4 }), update({ cmd: 'next' })], { agents: [agents(1)] })
     expect(kinds).toEqual(['addAgentLike', 'oldFirst'])

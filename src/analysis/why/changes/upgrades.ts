@@ -84,7 +84,9 @@ function capacityKeeping(kept: number, wanted: number): number {
 export function stopFirst({ document, workload }: WaitProblem, settings: AppSettings, count: number): Change {
   const present = Math.min(workload.wanted, workload.running)
   const capacity = capacityKeeping(Math.max(0, present - count), workload.wanted)
-  const strategy = { minimumHealthCapacity: capacity, maximumOverCapacity: 0 }
+  // Marathon requires both keys, so the other one repeats the value that the app has now.
+  const current = asObject(asObject(workload.appState?.app)?.['upgradeStrategy'])
+  const strategy = { minimumHealthCapacity: capacity, maximumOverCapacity: current?.['maximumOverCapacity'] ?? 1 }
   const operation = setValueOp(document, settings.pathOf('upgradeStrategy'), strategy)
   const facts = capacity === 0 ? {} : { how: 'some', count, capacity: String(capacity) }
   // The fallbacks are tried after an added agent.
