@@ -95,6 +95,9 @@ export interface AssumedCluster {
 
 export type AssumedCheck = 'health' | 'readiness' | 'bcsHealth'
 
+/** The last check that an app's instances must pass before they count as `running`. They have started earlier. */
+export type PassedCheck = 'health' | 'readiness'
+
 export interface Findings {
   /** The time that is explained. */
   readonly at: number
@@ -111,6 +114,8 @@ export interface Findings {
     /** Instances of older versions; absent if there are none. */
     readonly old?: number
   }
+  /** Set if a Marathon app has `unready` instances. */
+  readonly check?: PassedCheck
   /** Cause of waiting, or null if the subject does not wait. */
   readonly why: Why | null
   /** Details of the cause, such as the agent that it concerns. */

@@ -2,7 +2,8 @@
  * The result of the search for fixes: changes to a scenario with which a waiting app or framework (the subject) gets
  * more instances. Each change is tried by simulating it. The keys are public: `mesoscope explain` prints them.
  */
-import type { Loop, Next, PassedCheck } from './next.ts'
+import type { PassedCheck } from './explanation.ts'
+import type { Loop, Next } from './next.ts'
 import type { PatchOperation } from './patch.ts'
 
 /** Names and amounts that are inserted into the label of a change. */

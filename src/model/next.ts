@@ -1,5 +1,5 @@
 /** The forecast for an app that waits for instances: what happens next if nobody intervenes (docs/explain-format.md). */
-import type { Why } from './explanation.ts'
+import type { PassedCheck, Why } from './explanation.ts'
 import type { FailureKind } from './failureKind.ts'
 import type { WhyFacts } from './whyFacts.ts'
 
@@ -33,9 +33,6 @@ export interface Loop {
   /** Number of failures from the question until `Next.atMs`, or else within the hour. */
   readonly failures: number
 }
-
-/** The last check that an app's instances must pass before they count as `running`. They have started earlier. */
-export type PassedCheck = 'health' | 'readiness'
 
 /** Instances that come up within this time after the first are one event. */
 export const SAME_EVENT_MS = 1000

@@ -1,8 +1,7 @@
 /** Reads what a forecast or a fix states from its test run: a time, and the count that holds from that very time. */
 import { partitionPoint } from '#base/search.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
-import { processesOf } from '#derive/why/behavior.ts'
-import type { PendingWorkload } from '#derive/why/pendingWorkload.ts'
+import { checkOf } from '#derive/why/assumptions.ts'
 import type { Subject } from '#model/explanation.ts'
 import type { Observation } from '#model/fixes.ts'
 import { timesOfPossibleProgress, type Waiter } from './changeTimes.ts'
@@ -17,13 +16,6 @@ const MAX_GAP_MS = 5000
 export function countsAt(run: Replay, subject: Subject, atMs: number): Observation {
   const { serving = 0, wanted = 0 } = pendingWorkloadOf(run.momentAt(atMs), subject) ?? {}
   return { atMs, running: serving, wanted }
-}
-
-/** The check that a count of serving instances includes, so that a text does not call them merely "running". */
-export function checkOf(workload: PendingWorkload | null): Pick<Observation, 'check'> {
-  const processes = workload?.kind === 'marathon' && workload.appState ? processesOf(workload.appState) : []
-  if (processes.some(({ readinessChecks = [] }) => readinessChecks.length > 0)) return { check: 'readiness' }
-  return processes.some(({ healthChecks = [] }) => healthChecks.length > 0) ? { check: 'health' } : {}
 }
 
 /** The wanted count, if a wait has ended at a time only because the scenario has scaled the app down; else null. */

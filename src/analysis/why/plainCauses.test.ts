@@ -91,7 +91,17 @@ it('names the role for which the ports are reserved', { tags: 'long' }, () => {
 it('counts instances that fail their checks as running', { tags: 'long' }, () => {
   const checks = { env: { MESOSCOPE_HEALTHY_AFTER: 'never' }, healthChecks: [{ protocol: 'TCP', portIndex: 0 }] }
   const { en } = answerAt(cluster([AGENT], [web({ instances: 2, ...checks })]), 120, WEB)
-  expect(en).toContain('2 of 2 running at 120 s, 0 of them healthy and ready.')
+  expect(en).toContain('2 of 2 running at 120 s, 0 of them healthy.')
+})
+
+it('calls instances ready only if the app has a readiness check', { tags: 'long' }, () => {
+  const checks = {
+    env: { MESOSCOPE_READY_AFTER: 'never' },
+    portDefinitions: [{ port: 0, name: 'http' }],
+    readinessChecks: [{ portName: 'http' }],
+  }
+  const { en } = answerAt(cluster([AGENT], [web({ instances: 2, ...checks })]), 60, WEB)
+  expect(en).toContain('2 of 2 running at 60 s, 0 of them ready.')
 })
 
 it('says that a real Marathon needs a principal to reserve', () => {

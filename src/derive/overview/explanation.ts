@@ -19,7 +19,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { hostWarningsAt } from '#model/warnings/hosts.ts'
 import { failureSentences, hasNoTasksLeft } from '../text/failureText.ts'
-import { priceText, fixText, joinClauses, effectText } from '../text/fixText.ts'
+import { priceText, fixText, joinClauses, effectText, passedCheckText } from '../text/fixText.ts'
 import { frameworkName } from '../text/names.ts'
 import { endsByItself, hasForecast, nextText, withoutFixText } from '../text/nextText.ts'
 import {
@@ -74,7 +74,12 @@ function statusText(words: Formats, subject: Subject, name: string, findings: Fi
   if (facts.deleting && 'app' in subject) return translate(words, 'deleting', params)
   // Instances are missing, but we do not know since when.
   if (since === null) return translate(words, 'missing', params)
-  const counts = { ...params, since: timeText(words, since), all: running + unready }
+  const counts = {
+    ...params,
+    since: timeText(words, since),
+    all: running + unready,
+    state: passedCheckText(words, findings),
+  }
   const state = findings.upgradeEndsAtMs === undefined ? 'waiting' : 'upgrading'
   const sentences = [translate(words, unready > 0 ? `${state}Unready` : state, counts)]
   if (oldVersionCount) sentences.push(translate(words, 'old', { count: oldVersionCount }))

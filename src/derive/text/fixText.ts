@@ -92,6 +92,11 @@ export function effectText(words: NamingFormats, fix: Fix, atMs: number): string
   return say(words, fromMs === 0 ? 'fromStart' : 'replays', { from: words.number(fromMs / 1000, 1), result })
 }
 
+/** What the instances are that have passed their checks: "healthy", or with a readiness check "ready". */
+export function passedCheckText(words: NamingFormats, { check = 'health' }: Pick<Observation, 'check'>): string {
+  return say(words, `state.${check}`)
+}
+
 /** States an observation. Without one, the wait ends at `waitEndsAtMs` although no more instances run. */
 export function resultText(words: NamingFormats, observed: Observation | undefined, waitEndsAtMs: number): string {
   const at = words.number((observed?.atMs ?? waitEndsAtMs) / 1000, 1)

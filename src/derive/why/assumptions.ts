@@ -23,6 +23,13 @@ function assumedBcsChecks({ scenario, at }: TraceMoment, { id }: AppPoint): read
   return processes.some(({ healthChecks }) => healthChecks.length > 0) ? ['bcsHealth'] : []
 }
 
+/** The check that a count of serving instances includes, so that a text does not call them merely "running". */
+export function checkOf(workload: PendingWorkload | null): Pick<Findings, 'check'> {
+  const processes = workload?.kind === 'marathon' && workload.appState ? processesOf(workload.appState) : []
+  if (processes.some(({ readinessChecks = [] }) => readinessChecks.length > 0)) return { check: 'readiness' }
+  return processes.some(({ healthChecks = [] }) => healthChecks.length > 0) ? { check: 'health' } : {}
+}
+
 /** Whether new instances are on their way, so that any forecast rests on their checks. */
 export function awaitsChecks({ why, facts, instances, failures }: Findings): boolean {
   const isLaunching = why === 'Pulling' || why === 'Starting' || instances.unready !== undefined

@@ -12,7 +12,7 @@ import { STUCK_MS } from '../history/thresholds.ts'
 import { appAt, servingConditionSince } from '../trace/seriesIndex.ts'
 import { formatDemand } from '#model/demand.ts'
 import { assumedClusterOf } from './assumedCluster.ts'
-import { assumedChecksOf, assumptionsOf, awaitsChecks } from './assumptions.ts'
+import { assumedChecksOf, assumptionsOf, awaitsChecks, checkOf } from './assumptions.ts'
 import { failureFacts, failuresAt } from './failures.ts'
 import { forgottenAppFacts } from './forgetting.ts'
 import { isWaiting } from './instances.ts'
@@ -147,6 +147,7 @@ function explainExisting(moment: TraceMoment, subject: Subject, pending: Pending
       ...(runningNewest > serving ? { unready: runningNewest - serving } : {}),
       ...(old > 0 ? { old } : {}),
     },
+    ...(runningNewest > serving && checkOf(pending)),
     why: diagnosis.why,
     facts: { ...diagnosis.facts, ...failedTasks?.facts },
     ...obstaclesOnClosestAgent(fitSearch, cause),

@@ -3,10 +3,10 @@ export default {
   running: '{name} is not waiting: {running} of {wanted} running at {at}.',
   waiting: '{name} has been waiting since {since}: {running} of {wanted} running at {at}.',
   waitingUnready:
-    '{name} has been waiting since {since}: {all} of {wanted} running at {at}, {running} of them healthy and ready.',
+    '{name} has been waiting since {since}: {all} of {wanted} running at {at}, {running} of them {state}.',
   upgrading: '{name} is being upgraded: {running} of {wanted} new instances running at {at}.',
   upgradingUnready:
-    '{name} is being upgraded: {all} of {wanted} new instances running at {at}, {running} of them healthy and ready.',
+    '{name} is being upgraded: {all} of {wanted} new instances running at {at}, {running} of them {state}.',
   old: { one: '{count} old instance is still running.', other: '{count} old instances are still running.' },
   missing: '{name} is not deployed at {at}.',
   deleting: '{name} is still being deleted at {at}.',

@@ -407,9 +407,9 @@ export default {
   nobodyWaits: 'There are no apps or frameworks yet.',
   since: 'Waiting since {s} s; {running} of {wanted} running.',
   sinceOld: 'Waiting since {s} s; {running} of {wanted} running, plus {old} to be replaced or stopped.',
-  sinceUnready: 'Waiting since {s} s; {all} of {wanted} running, {running} of them healthy and ready.',
+  sinceUnready: 'Waiting since {s} s; {all} of {wanted} running, {running} of them {state}.',
   sinceUnreadyOld:
-    'Waiting since {s} s; {all} of {wanted} running, {running} of them healthy and ready, plus {old} to be replaced or stopped.',
+    'Waiting since {s} s; {all} of {wanted} running, {running} of them {state}, plus {old} to be replaced or stopped.',
   nothing: 'nothing',
   fixes: 'What would help',
   fixesHidden: 'Suggested fixes are hidden during a challenge.',

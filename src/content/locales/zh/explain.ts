@@ -1,9 +1,9 @@
 export default {
   running: '{name} 没有在等待：在 {at}，{running}/{wanted} 个实例在运行。',
   waiting: '{name} 从 {since}起一直在等待：在 {at}，{running}/{wanted} 个实例在运行。',
-  waitingUnready: '{name} 从 {since}起一直在等待：在 {at}，{all}/{wanted} 个实例在运行，其中 {running} 个健康且就绪。',
+  waitingUnready: '{name} 从 {since}起一直在等待：在 {at}，{all}/{wanted} 个实例在运行，其中 {running} 个{state}。',
   upgrading: '{name} 正在升级：在 {at}，{running}/{wanted} 个新实例在运行。',
-  upgradingUnready: '{name} 正在升级：在 {at}，{all}/{wanted} 个新实例在运行，其中 {running} 个健康且就绪。',
+  upgradingUnready: '{name} 正在升级：在 {at}，{all}/{wanted} 个新实例在运行，其中 {running} 个{state}。',
   old: '另有 {count} 个旧实例仍在运行。',
   missing: '在 {at}，{name} 未部署。',
   deleting: '在 {at}，{name} 仍在删除中。',

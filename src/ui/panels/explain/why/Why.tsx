@@ -5,6 +5,7 @@
 import { warningSentence } from '#content/locales/warningText.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { failureSentences, hasNoTasksLeft } from '#derive/text/failureText.ts'
+import { passedCheckText } from '#derive/text/fixText.ts'
 import {
   assumedClusterText,
   assumptionTexts,
@@ -116,7 +117,7 @@ function WaitSummary({ explanation, owner }: { readonly explanation: Explanation
   const name = ownerName(owner)
   const words = useWords('why')
   const { wanted, running, unready = 0, old = 0 } = explanation.instances // `old`: of a previous version
-  const counts = { running, wanted, old, all: running + unready }
+  const counts = { running, wanted, old, all: running + unready, state: passedCheckText(words, explanation) }
   const isFailing = explanation.failures?.looping === true
   const facts = factsWithoutFailureMessage(explanation)
   const obstacles = obstaclesText(words, explanation)
