@@ -4,7 +4,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { patternKeysOf, targetOf } from './messageTarget.ts'
+import { patternKeysOf, targetOf, withMessageName } from './messageTarget.ts'
 
 const submit = (id, more) => ({
   atMs: 3000,
@@ -46,6 +46,13 @@ it('names every message by a valid pattern without generated ids, and finds it a
   expect(parseScenario({ ...DOCUMENT, actions }).error).toBeUndefined()
   expect(actions.filter(({ from, to }) => /[\da-f]{8}/.test(from + to))).toEqual([])
   expect(actions.map((action) => targetOf(trace, action, 0))).toEqual(messages)
+})
+
+it('finds the name of a message that an action gives only by its id', () => {
+  const message = trace.messageId(messages.find((sent) => trace.nameAt(sent) === 'DECLINE'))
+  const action = { atMs: 0, do: 'deliverAt', message, deliverMs: 4000 }
+  expect(withMessageName(trace, action).name).toBe('DECLINE')
+  expect(withMessageName(trace, { ...action, message: 'master#99999' }).name).toBeUndefined()
 })
 
 it('has the simulator lose or delay the message that its id would', { tags: 'long' }, () => {

@@ -1,6 +1,13 @@
 /** Between a message of the trace and the keys by which `loseMessage` or `deliverAt` names it. */
+import type { Action } from '#model/actions/actions.ts'
 import { type ExpectedMessage, isExpectedMessage } from '#model/actions/losses.ts'
-import { matchesPattern, type MessageEnds, patternOf, withoutGeneratedIds } from '#model/actions/messagePattern.ts'
+import {
+  actsOnOneMessage,
+  matchesPattern,
+  type MessageEnds,
+  patternOf,
+  withoutGeneratedIds,
+} from '#model/actions/messagePattern.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
@@ -41,6 +48,13 @@ export function targetOf(trace: TraceStore, action: ActionKeys, atMs: number, la
     if (trace.type[i] === RECORD.sent && trace.link[i] === serial && trace.messageId(i) === action.message)
       return isExpectedMessage(action, trace.nameAt(i), trace.toAt(i)) ? i : null
   return null
+}
+
+/** For a label: adds the message's name to an action that has only its id. */
+export function withMessageName(trace: TraceStore, action: Action): Action {
+  if (!actsOnOneMessage(action) || action.name) return action
+  const sent = targetOf(trace, action, action.atMs ?? 0)
+  return sent === null ? action : { ...action, name: trace.nameAt(sent) }
 }
 
 /** Whether an action at `atMs` names this message. It reads other records only for a message that may be the one. */

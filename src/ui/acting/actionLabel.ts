@@ -12,7 +12,7 @@ function subjectOf(words: Words, draft: ActionDraft, scenario: WithActions): str
   if (draft.do === 'failLaunches' || draft.do === 'repairLaunches') return draft.app ?? draft.agent ?? '*'
   if (draft.do === 'setWeight' || draft.do === 'setQuota') return draft.role
   if (draft.do === 'submitGroup') return String(draft.group['id'] ?? '/')
-  if (draft.do === 'loseMessage' || draft.do === 'deliverAt') return draft.name ?? draft.message ?? ''
+  if (draft.do === 'loseMessage' || draft.do === 'deliverAt') return draft.name ?? words.t('act.message')
   if ('from' in draft) return ('name' in draft ? draft.name : undefined) ?? words.t('act.message')
   if ('task' in draft) return componentName(words, `task:${draft.task}`)
   if ('executor' in draft) return componentName(words, `executor:${draft.executor}`)

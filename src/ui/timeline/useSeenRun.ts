@@ -8,6 +8,7 @@
 import { historyOf } from '#derive/history/history.ts'
 import { shortCauseText } from '#derive/overview/lines/why.ts'
 import { Phrases } from '#derive/overview/phrases.ts'
+import { withMessageName } from '#derive/records/messageTarget.ts'
 import type { Names, SeenRun, TimelineWords } from '#derive/timeline/types.ts'
 import type { Cursor } from '#derive/view.ts'
 import { isNetworkFault } from '#model/actions/traits.ts'
@@ -82,6 +83,7 @@ function useFurthestPosition(): Cursor {
 /** The timeline's labels. While an exercise asks the user to find a fault (`hidesCauses`), they must not name it. */
 export function useNames(words: TimelineWords): Names {
   const hidesCauses = useHidesCauses()
+  const trace = useSession((session) => currentBranch(session).trace)
   // Only the name of a BCS process depends on other actions. Any other edit need not lay out the tracks again.
   const actions = useSessionShallow(
     (session) => currentBranch(session).document.actions?.filter((one) => 'process' in one) ?? [],
@@ -93,10 +95,10 @@ export function useNames(words: TimelineWords): Names {
       action: (action) =>
         hidesCauses && isNetworkFault(action)
           ? new Phrases(words).t('fault.hidden')
-          : actionLabel(words, action, { actions }),
+          : actionLabel(words, withMessageName(trace, action), { actions }),
       cause: (wait, workload) => (hidesCauses ? null : shortCauseText(new Phrases(words), wait, workload)),
       hidesCauses,
     }),
-    [words, hidesCauses, actions],
+    [words, hidesCauses, trace, actions],
   )
 }
