@@ -122,7 +122,20 @@ describe('a caption', () => {
   it('does not say that a lost kill stops an instance, nor that instances were missing', () => {
     const steps = stepsOf(runWith(70, [web(3), loseCall(29, 'KILL'), scale(2)]))
     expect(steps).toContain('Marathon asks to kill 1 instance of /web | This message never arrives')
-    expect(steps).toContain('/web has the requested number of instances')
+    expect(steps).toMatch(/^\/web killed .*\n.*\/web has the requested number of instances/m)
+  })
+
+  it('says that an app is waiting for an offer only until one has arrived', () => {
+    const statusesOf = (...actions: object[]) => [
+      ...new Set(
+        [...momentsOfNext(runWith(12, [...actions, web(1)]), OVERVIEW)]
+          .filter(({ chapter }) => chapter?.subject === '/web')
+          .map(({ chapter }) => chapter?.result),
+      ),
+    ]
+    expect(statusesOf().slice(0, 3)).toEqual(['waiting for an offer', 'offer received', 'launching'])
+    const loss = at(9, 'loseNext', { from: 'master', to: 'driver:marathon', name: 'ResourceOffersMessage' })
+    expect(statusesOf(loss)).not.toContain('offer received')
   })
 
   it('does not describe the effect of a lost message', () => {

@@ -28,6 +28,7 @@ export default {
   'brief.launching': 'launching',
   'brief.restarting': 'restarting',
   'brief.awaitsOffer': 'waiting for an offer',
+  'brief.hasOffer': 'offer received',
   'brief.awaitsKill': 'waiting for a kill',
   'brief.failsCheck': 'failing its health check',
   'brief.serving': '{running} of {wanted} serving',

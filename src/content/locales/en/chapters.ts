@@ -108,6 +108,7 @@ export default {
   'line.launching': '{name} is launching',
   'line.restarting': '{name} is restarting',
   'line.awaitsOffer': '{name} is waiting for an offer',
+  'line.hasOffer': 'The scheduler is considering an offer for {name}',
   'line.awaitsKill': {
     one: '{name} is waiting for an instance to stop',
     other: '{name} is waiting for {count} instances to stop',

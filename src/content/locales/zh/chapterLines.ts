@@ -23,6 +23,7 @@ export default {
   'brief.launching': '启动中',
   'brief.restarting': '重启中',
   'brief.awaitsOffer': '等待邀约',
+  'brief.hasOffer': '已收到邀约',
   'brief.awaitsKill': '等待实例终止',
   'brief.failsCheck': '健康检查未通过',
   'brief.serving': '{running}/{wanted} 在服务',

@@ -106,6 +106,7 @@ export default {
   'line.launching': '{name} 正在启动',
   'line.restarting': '{name} 正在重启',
   'line.awaitsOffer': '{name} 正在等待邀约',
+  'line.hasOffer': '调度器正在为 {name} 评估邀约',
   'line.awaitsKill': '{name} 正在等待 {count} 个实例停止',
   'line.failsCheck': '{name} 未通过健康检查',
   'line.unfinished': '{name} 当时没有全部就绪',

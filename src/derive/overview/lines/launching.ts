@@ -7,6 +7,7 @@
  * `moment.ordinal` is that of the described one.
  */
 import type { Task } from '../../history/types.ts'
+import { offersOfMessage } from '../../records/offers.ts'
 import { whyText } from '../../text/whyText.ts'
 import { endCauseOf, instanceCount, taskStepAt } from '../facts.ts'
 import { nonEmptyTexts } from '../phrases.ts'
@@ -43,7 +44,8 @@ export function describeLaunching(context: WorkloadContext): WorkloadLineParts {
   }
   if (situation === 'unfinished') return { ...parts, ...lastCauseParts(context, parts) }
   // If it is already clear that no offer will fit, we say why.
-  const obstacle = situation === 'awaitsOffer' ? currentObstacle(scan, workload, moment) : null
+  const isUnplaced = situation === 'awaitsOffer' || situation === 'hasOffer'
+  const obstacle = isUnplaced ? currentObstacle(scan, workload, moment) : null
   return obstacle
     ? { ...parts, ...waitingWords(phrases, fact, obstacle, 'waiting', scopeOfProgress(context, fact)) }
     : parts
@@ -79,7 +81,15 @@ function situationOf(context: WorkloadContext) {
   if (originalAction?.do === 'restartProcess') return 'restarting'
   if (isStarting || counts.running >= counts.wanted || isAcceptInFlight(context)) return 'launching'
   if (failsHealthCheck(context)) return 'failsCheck'
-  return awaitsKill(context) ? 'awaitsKill' : 'awaitsOffer'
+  if (awaitsKill(context)) return 'awaitsKill'
+  return hasOpenOffer(context) ? 'hasOffer' : 'awaitsOffer'
+}
+
+/** Whether the chapter's last offers have reached the scheduler, which has yet to answer one that is still valid. */
+function hasOpenOffer({ scan, chapter, moment: { ordinal } }: WorkloadContext): boolean {
+  const round = chapter.events.findLast((event) => event.kind === 'offer' && event.ordinal <= ordinal)?.round
+  if (!round || scan.deliveryAt(round.sentOrdinal, ordinal) !== 'arrived' || !round.hasOpenOffers(ordinal)) return false
+  return offersOfMessage(scan.trace, round.sentOrdinal).some(({ endOrdinal }) => endOrdinal > ordinal)
 }
 
 /** Instances that are being killed may still fill the wanted count, so that nothing is launched until they end. */
