@@ -1,5 +1,7 @@
 // @module-tag long
 /** Compares labels and cards with the raw bodies of their rows' messages. It reads no series and no history. */
+import { sampleProcess } from '#model/actions/samples.ts'
+import { podRequest } from '#model/marathon/podDocument.ts'
 import { describe, expect, it } from 'vitest'
 import { cardOf } from '../contents/cardOf.ts'
 import { contentsOf } from '../contents/contents.ts'
@@ -8,6 +10,14 @@ import { runOf, WORDS } from './diagram.fixture.ts'
 
 const BATCH = { id: 'jobs', kind: 'batch', failoverTimeoutMs: 600_000 }
 const job = (atMs, id) => ({ atMs, do: 'submitTasks', framework: 'jobs', tasks: [{ id, count: 2, cpus: 1, mem: 64 }] })
+const BCS = { id: 'bcs', kind: 'bcs' }
+const bcsProcess = (atMs, name) => ({ atMs, do: 'submitProcess', framework: 'bcs', process: sampleProcess(name) })
+const container = (name) => ({ name, resources: { cpus: 0.2, mem: 64 }, exec: { command: { shell: 'serve' } } })
+const pod = (atMs, id) => ({
+  atMs,
+  framework: 'marathon',
+  ...podRequest({ id, containers: ['main', 'proxy'].map(container), scaling: { kind: 'fixed', instances: 2 } }),
+})
 const onAgent = (atMs, name) => ({ atMs, do: name, agent: 'agent-1' })
 const link = (atMs, name) => ({ atMs, do: name, between: ['master', 'agent-1'] })
 const masterRestart = (atMs) => [
@@ -57,7 +67,7 @@ function valuesOf(json, ...keys) {
 
 const distinct = (list) => [...new Set(list)]
 const AGENT = /agent-\d/g
-const APP = /\/(?:web|big|api)\b/g
+const APP = /\/(?:web|big|api|shop|cart)\b/g
 const STATE = /TASK_[A-Z_]+/g
 const matches = (text, pattern) => distinct(text.match(pattern) ?? [])
 
@@ -90,10 +100,15 @@ function factsOf({ trace }, agents, row) {
   return {
     names: sent.map((i) => trace.nameAt(i)),
     agents: distinct([...matches(text, AGENT), ...ids.flatMap((id) => agents.get(id) ?? [])]),
-    apps: distinct([...matches(text, APP), ...matches(text, /(?:web|big|api)(?=\.instance-)/g).map((id) => `/${id}`)]),
+    apps: distinct([
+      ...matches(text, APP),
+      ...matches(text, /(?:web|big|api|shop|cart)(?=\.instance-)/g).map((id) => `/${id}`),
+    ]),
     states: matches(text, STATE),
     offers,
     tasks,
+    // A pod's instance has one task for each container.
+    instances: distinct(tasks.map((id) => id.replace(/\.(?:main|proxy)(?=\.\d+$)/, ''))),
   }
 }
 
@@ -102,7 +117,8 @@ function countFaults(text, facts) {
   const counts = [
     [/(?<!of |\d)(\d+) agents/g, facts.agents],
     [/(?<!of |\d)(\d+) offers(?! still open)/g, facts.offers],
-    [/(?<!of |\d)(\d+) (?:instances|tasks)/g, facts.tasks],
+    [/(?<!of |\d)(\d+) tasks/g, facts.tasks],
+    [/(?<!of |\d)(\d+) instances/g, facts.instances],
   ]
   return counts.flatMap(([pattern, own]) =>
     [...text.matchAll(pattern)]
@@ -128,7 +144,7 @@ function cardFaults(contents, facts) {
   const count = groups.reduce((sum, group) => sum + group.count, 0)
   const isCounted = ['accept', 'launch', 'kill', 'status'].includes(contents.kind)
   return [
-    isCounted && facts.tasks.length > 0 && count !== facts.tasks.length && `a card with ${count} instances`,
+    isCounted && facts.tasks.length > 0 && count !== facts.instances.length && `a card with ${count} instances`,
     contents.kind === 'status' && !facts.states.includes(contents.state) && `a card with ${contents.state}`,
   ].filter(Boolean)
 }
@@ -165,6 +181,8 @@ function check(run, view) {
 describe.each([
   ...Object.entries(RESTARTS).map(([name, restart]) => [name, restart, []]),
   ['the master, with a batch framework', [job(5000, 'a'), ...masterRestart(35_000), job(115_000, 'b')], [BATCH]],
+  ['the master, with pods', [pod(5000, '/shop'), ...masterRestart(35_000), pod(115_000, '/cart')], []],
+  ['the master, with BCS', [bcsProcess(5000, 'game'), ...masterRestart(35_000), bcsProcess(115_000, 'chat')], [BCS]],
 ])('in a run that launches again after a restart of %s', (_, restart, frameworks) => {
   const run = runWith(restart, frameworks)
 
