@@ -25,10 +25,14 @@ const percent = (words: CardWords, share: number): string =>
 const rivalName = ({ t }: CardWords, { role, framework }: Rival): string =>
   role === null ? frameworkName(framework) : t('role', { name: role })
 
+function resourceName({ t }: CardWords, resource: string): string {
+  const known = RESOURCES.find((one) => one === resource)
+  return known ? t(`of.${known}`) : resource
+}
+
 function holdingText(words: CardWords, { share, weight, dominant, offeredShare, taskCount }: Rival): string {
   if (dominant === null) return words.t('holds.nothing')
-  const known = RESOURCES.find((resource) => resource === dominant)
-  const part = words.t('holds', { share: percent(words, share), resource: known ? words.t(`of.${known}`) : dominant })
+  const part = words.t('holds', { share: percent(words, share), resource: resourceName(words, dominant) })
   const weighted = weight === 1 ? part : words.t('holds.weighted', { part, weight })
   if (!offeredShare) {
     const count = offeredShare === 0 && taskCount()
@@ -101,7 +105,13 @@ export function sharesCard(words: CardWords, contents: SharesContents): Card {
   if (!statesRule) return { lines, brief: { pieces, note }, text }
   const rule = ruleOf(contents)
   const isPlain = rule === 'dominant' || rule === 'weighted'
-  const brief = { note: isPlain ? words.t(`brief.${rule}`, { standings: note }) : offerReason(words, contents) }
+  // One line has space for the winner and the runner-up. A weighted share is no longer a part of one resource.
+  const leaders = rivals.slice(0, 2).map(({ dominant }, k) => {
+    return dominant && rule === 'dominant' ? `${standings[k]} ${resourceName(words, dominant)}` : standings[k]
+  })
+  const brief = {
+    note: isPlain ? words.t(`brief.${rule}`, { standings: leaders.join(' · ') }) : offerReason(words, contents),
+  }
   return { lines: [{ name: words.t(`order.${rule}`) }, ...lines], brief, text }
 }
 

@@ -74,7 +74,7 @@ export default {
   'order.weighted': 'The lowest dominant share ÷ weight gets the offer',
   'order.skipped': 'The lowest share is skipped, so the next gets the offer',
   'order.quota': 'Quota guarantees come before fair shares',
-  'brief.dominant': 'Lowest dominant share: {standings}',
+  'brief.dominant': 'Lowest share: {standings}',
   'brief.weighted': 'Lowest share ÷ weight: {standings}',
   'wins.share': 'gets {agent}',
   'wins.tie': 'wins the tie',

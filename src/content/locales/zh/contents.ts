@@ -69,7 +69,7 @@ export default {
   'order.weighted': '主导份额 ÷ 权重最低者获得邀约',
   'order.skipped': '份额最低者被跳过，下一位获得邀约',
   'order.quota': '配额保证优先于公平份额',
-  'brief.dominant': '主导份额最低：{standings}',
+  'brief.dominant': '份额最低：{standings}',
   'brief.weighted': '份额 ÷ 权重最低：{standings}',
   'wins.share': '获得 {agent}',
   'wins.tie': '平局胜出',
