@@ -21,7 +21,7 @@ import { historyOf } from './history/history.ts'
 import { stepAt } from './history/steps.ts'
 import type { HistoryEvent, Task, Workload } from './history/types.ts'
 import type { Overview } from './overview/chapter.ts'
-import { eventsUntil } from './overview/context.ts'
+import { eventsUntil, tasksOf } from './overview/context.ts'
 import { maxSilenceMs } from './overview/silence.ts'
 import { scanOf } from './overview/overview.ts'
 import { endOfFollowingLaunches } from './followingLaunches.ts'
@@ -90,16 +90,26 @@ function actionOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): n
   if (settledOrdinal === null) return null
   const launchedOrdinal = afterFollowingLaunches(run, atMs, settledOrdinal)
   const makesRoom = run.scenario.actions.some((action) => action.atMs === atMs && MAKES_ROOM.has(action.do))
-  if (launchedOrdinal === null || (!makesRoom && !hasLaunchedJob(run, settledOrdinal, launchedOrdinal)))
+  const changesCapacity = makesRoom || killsHostWithoutApps(run, chapter.id)
+  if (launchedOrdinal === null || (!changesCapacity && !hasLaunchedJob(run, settledOrdinal, launchedOrdinal)))
     return launchedOrdinal
   if (!contestOf(scanOf(run.trace, run.scenario))) return launchedOrdinal
-  // In a contest, the news is how the teams split the new room. That phase begins with the action, but appears later.
+  // In a contest, the result is the split of the new capacity. That phase begins with the action, but appears later.
   const phaseKnownByMs = (run.trace.at[settledOrdinal] as number) + 7 * run.scenario.master.allocationIntervalMs
   if (!isSimulatedBeyond(run, phaseKnownByMs)) return null
   const phase = contestOf(scanOf(run.trace, run.scenario))?.phases.find(
     (one) => one.firstOrdinal === chapter.firstOrdinal,
   )
   return phase ? overview.settledAt(phase.id) : launchedOrdinal
+}
+
+/** Whether the action kills a host that runs only batch tasks. If it runs an app, that app's recovery is the result. */
+function killsHostWithoutApps({ trace, scenario }: SimulatedSoFar, chapterId: string): boolean {
+  const chapter = scanOf(trace, scenario).chaptersById.get(chapterId)
+  if (!chapter?.action || !TRAITS[chapter.action.do].killsHost) return false
+  const losesApp = chapter.affectedChapters.some(({ workload }) => workload?.isAppOrBcsProcess)
+  const tasks = tasksOf(chapter.events)
+  return !losesApp && tasks.length > 0 && tasks.every(({ app }) => app === '')
 }
 
 function afterFollowingLaunches(run: SimulatedSoFar, atMs: number, ordinal: number): number | null {

@@ -81,7 +81,10 @@ function chapterOfPhase(
   cursor: number,
   change: Chapter | undefined,
 ): Chapter {
-  const { id, visibleFromOrdinal: firstOrdinal, teams, end } = phase
+  const { id, visibleFromOrdinal, teams, end } = phase
+  // A phase that has stepped back appears late, but has rows from that time too.
+  const firstRow = visibleFromOrdinal > phase.firstOrdinal ? phase.plan().rows[0] : undefined
+  const firstOrdinal = Math.min(visibleFromOrdinal, firstRow?.completeOrdinal ?? Infinity)
   const line = once(() => {
     const { result, caption } = describeSplit(scan, phrases, phase, cursor)
     const names = phrases.words.list(teams.map(({ workload }) => phrases.nameOf(workload)))

@@ -38,7 +38,7 @@ export interface PhasePlan {
   /** The offers of the rounds in which no team has launched anything. */
   readonly unused: readonly OfferRound[]
   readonly stops: readonly PlaybackStop[]
-  /** When the tasks from before the phase have ended. Null if the tasks are long, so that the split stands still. */
+  /** When the tasks from before the phase's action took effect have ended. Null if the tasks are long, so that the split stands still. */
   readonly steadyFromMs: number | null
   /** Where the split is stated; null if the phase, or the trace so far, ends earlier. */
   readonly resultOrdinal: number | null
@@ -50,14 +50,16 @@ const isLaunchDetail = ({ kind, update }: ChapterEvent): boolean =>
   kind === 'launch' || kind === 'start' || (update !== undefined && isStartingOrRunning(update.state))
 
 export function planPhase(scan: Scan, phase: Bounds): PhasePlan {
-  const { teams, firstOrdinal, end } = phase
+  const { teams, firstOrdinal, visibleFromOrdinal, end } = phase
   const roundMs = scan.scenario.master.allocationIntervalMs
   const longestMs =
     max(
       teams.flatMap(({ workload }) => workload.jobParts),
       ({ spec }) => spec.runMs ?? Infinity,
     ) ?? Infinity
-  const steadyFromMs = longestMs <= MAX_SHORT_TASK_MS ? scan.timeOf(firstOrdinal) + longestMs + roundMs : null
+  // Until the master notices a dead host, the tasks on it still count towards the shares.
+  const settledMs = scan.timeOf(Math.min(visibleFromOrdinal, scan.trace.count - 1))
+  const steadyFromMs = longestMs <= MAX_SHORT_TASK_MS ? settledMs + longestMs + roundMs : null
 
   const rows: PlannedRow[] = []
   const declined: OfferRound[] = []

@@ -13,7 +13,7 @@ import type { PlannedRow } from './plan.ts'
 import { describeSplit } from './split.ts'
 
 /** A contest need never end, so only its newest rows are drawn. Its result reaches further back, for its first offers. */
-const MAX_ROWS = { playing: 78, atResult: 240 }
+const MAX_ROWS = { playing: 78, atResult: 480 }
 
 /** A complete row is the same at every later cursor. */
 const COMPLETE_ROWS = new WeakMap<Phrases, WeakMap<PlannedRow, readonly OverviewRow[]>>()

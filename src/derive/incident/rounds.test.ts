@@ -27,10 +27,11 @@ function resultOf(run) {
 }
 
 const even = once(() => resultOf(() => compete([4, 4, 4].map((cpus) => [cpus, 4096]))))
-const after = (action) => once(() => resultOf(() => act(even().pause, action)))
+const after = (action, aheadMs?) => once(() => resultOf(() => act(even().pause, action, aheadMs)))
 const weighted = after({ do: 'setWeight', role: 'builds', weight: 3 })
 const limited = after({ do: 'setQuota', role: 'builds', guarantees: '', limits: 'cpus:2', force: true })
 const grown = after({ do: 'addAgent', agent: { id: 'agent-4', resources: 'cpus:4;mem:4096' } })
+const shrunk = after({ do: 'powerOff', agent: 'agent-3' }, 140_000)
 const labelsOf = (rows) => rows.map(({ label, drawnLabel = label }) => drawnLabel.replaceAll('\u00a0', ' '))
 
 describe.each([
@@ -38,6 +39,7 @@ describe.each([
   ['a new weight', weighted, 3],
   ['a limit', limited, 3],
   ['a new agent', grown, 4],
+  ['a power failure', shrunk, 2],
 ])('the result after %s', (_, result, agentCount) => {
   it('shows the shares by which the allocator sorted, and the winner that it recorded', () => {
     const { pause, decisions, offer, contents } = result()
@@ -117,10 +119,17 @@ it('says of an offer whether open offers have raised a share', () => {
 })
 
 it('keeps the tasks that were lost with a host visible', () => {
-  const { rows } = resultOf(() => {
-    const pause = act(even().pause, { do: 'powerOff', agent: 'agent-3' }, 100_000)
-    const ordinal = pause.overview.settledAt(pause.overview.chaptersAt(Infinity).at(-1).id)
-    return { ...pause, ordinal, at: pause.trace.at[ordinal] }
-  })
-  expect(labelsOf(rows).filter((label) => label.includes(' lost'))).toHaveLength(2)
+  expect(labelsOf(shrunk().rows).filter((label) => label.includes(' lost'))).toHaveLength(2)
+})
+
+it('measures the split after a power failure from when the master has noticed it', () => {
+  const { pause, items } = shrunk()
+  const noticed = items.find(({ text }) => text.includes(' lost'))
+  expect(pause.at / 1000 - noticed.seconds).toBeGreaterThan(35)
+  expect(items[0].text).toBe('agent-3 loses power')
+})
+
+it('names the resources in the card of one line too', () => {
+  const { contents, pause } = even()
+  expect(cardOf(WORDS, contents, pause.at).brief.note).toBe('Lowest share: ✓ builds 17% CPUs · reports 63% memory')
 })
