@@ -1,5 +1,4 @@
 /** Between a message of the trace and the keys by which `loseMessage` or `deliverAt` names it. */
-import type { Action } from '#model/actions/actions.ts'
 import { type ExpectedMessage, isExpectedMessage } from '#model/actions/losses.ts'
 import {
   actsOnOneMessage,
@@ -8,6 +7,7 @@ import {
   patternOf,
   withoutGeneratedIds,
 } from '#model/actions/messagePattern.ts'
+import type { Action } from '#model/scenario/document.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
