@@ -105,7 +105,7 @@ const STORIES: readonly (readonly [string, ScenarioDocument, string, number, str
     '/one',
     30_000,
     'InsufficientCpus',
-    updateAt(30_000, { id: '/one', upgradeStrategy: { minimumHealthCapacity: 0, maximumOverCapacity: 0 } }),
+    updateAt(30_000, { id: '/one', upgradeStrategy: { minimumHealthCapacity: 0, maximumOverCapacity: 1 } }),
   ],
   [
     'it failed once and is held back',

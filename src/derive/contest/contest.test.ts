@@ -67,7 +67,13 @@ describe('two teams', () => {
   it('step back while an app recovers from a fault', () => {
     const { chapter, overview: later } = act(even, { do: 'powerOff', agent: 'agent-1' }, 170_000)
     expect(chapter.subject).toBe('/web')
-    expect(later.chaptersAt(Infinity).at(-1).label).toBe('builds and reports compete')
+    const chapters = later.chaptersAt(Infinity).slice(-3)
+    expect(chapters.map(({ label }) => label)).toEqual([
+      'agent-1 loses power',
+      'builds and reports compete',
+      '/web loses 3 instances on agent-1',
+    ])
+    expect(later.defaultChapterAt(later.previousStop(Infinity).ordinal)).toBe(chapters[1].id)
   })
 })
 
