@@ -129,6 +129,12 @@ it('measures the split after a power failure from when the master has noticed it
   expect(items[0].text).toBe('agent-3 loses power')
 })
 
+it('collapses the featured launch before the line of the fault would scroll away', () => {
+  const { items } = drawn(shrunk().moment, { ...LAPTOP, height: 385 })
+  const texts = items.map(({ text }) => text).join('\n')
+  expect(texts).toMatch(/^agent-3 loses power\n[^]*\noffers agent-1 to builds\n\d+ more tasks finish/)
+})
+
 it('names the resources in the card of one line too', () => {
   const { contents, pause } = even()
   expect(cardOf(WORDS, contents, pause.at).brief.note).toBe('Lowest share: ✓ builds 17% CPUs · reports 63% memory')

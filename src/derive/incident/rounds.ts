@@ -26,6 +26,8 @@ const MAX_FINISH_ROWS = 3
 export interface Featured extends FeaturedOffer {
   /** How many rows of the tasks that finished before the offer are shown. */
   readonly finishRows: number
+  /** Whether the offer's launch collapses into the later rounds. */
+  readonly hidesLaunch?: true
   /** The label of the last row. */
   readonly split: string
 }
@@ -68,13 +70,14 @@ function launchAfter(rows: readonly DiagramRow[], index: number): readonly Diagr
 }
 
 /** The rows that are shown in full, and the index of the first. Other offers of the same allocation are passed over. */
-function featuredRows({ phrases }: Options, rows: readonly DiagramRow[], { rowId, finishRows }: Featured) {
+function featuredRows({ phrases }: Options, rows: readonly DiagramRow[], featured: Featured) {
+  const { rowId, finishRows, hidesLaunch } = featured
   const index = rows.findIndex(({ id }) => id === rowId)
   const offer = rows[index] as DiagramRow
   const isSameAllocation = (row: DiagramRow): boolean => row.decision?.allocation === offer.decision?.allocation
   const end = rows.findLastIndex((row, k) => k < index && !isSameAllocation(row)) + 1
   const start = Math.max(end - finishRows, rows.findLastIndex((row, k) => k < end && !isFinish(row)) + 1)
-  const launch = launchAfter(rows, index)
+  const launch = hidesLaunch ? [] : launchAfter(rows, index)
   const { reason: _inCard, ...bareOffer } = offer
   const named = (row: DiagramRow): DiagramRow => {
     if (launch.length > 1 || !hasKind(row, 'accept') || !isRoutine(row)) return row
