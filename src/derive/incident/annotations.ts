@@ -77,6 +77,8 @@ export function annotateRows(context: IncidentContext, chapter: Chapter, rows: r
       const isNamedAbove = hasKind(rows[index - 1], 'pull', 'fetch', 'download')
       return { ...(isNamedAbove ? row : relabelled(row, () => pauseLabel(context, span, cause))), cause }
     }
+    // Each failure sets the app's one delay anew. With a count, the delays would seem to add up.
+    if (repeat?.id === row.id && hasKind(row, 'backoff')) return { ...row, repeat: null }
     // An offer shares its frame with its decline.
     if (repeat?.id === row.id && !hasKind(row, 'offer', 'decline')) return withCount(context, row, repeat)
     if (hasKind(row, 'checkFails')) return withSlowStart(context, chapter, row, rows)
