@@ -19,22 +19,6 @@ test.describe('submitting an app', () => {
     await mesoscope.more('command.toEnd')
     await expect(mesoscope.apps).toContainText('/by-form')
   })
-
-  test('by JSON: form and text edit the same document without losing data', async ({ mesoscope, submit }) => {
-    await mesoscope.open()
-    await submit.open()
-    await submit.tab('submit.json')
-    await submit.json.fill('{"id":"/by-json","cmd":"sleep 5","cpus":0.1,"mem":32,"labels":{"team":"a"}}')
-    await submit.tab('submit.form')
-    await expect(submit.field('submit.id')).toHaveValue('/by-json')
-    await submit.field('submit.mem').fill('64')
-    await submit.tab('submit.json')
-    await expect(submit.json).toHaveValue(/"team": "a"/)
-    await expect(submit.json).toHaveValue(/"mem": 64/)
-    await submit.send()
-    const { scenario } = await mesoscope.state()
-    expect(JSON.stringify(scenario)).toContain('"labels":{"team":"a"}')
-  })
 })
 
 test('scaling an app, which then waits with a reason', async ({ mesoscope }) => {

@@ -130,20 +130,3 @@ test('the caption of a crash loop has its fix, and no forecast that it fails aga
   await expect(mesoscope.caption).toContainText('Give it 768 MB of memory', { timeout: 30_000 })
   await expect(mesoscope.caption.locator('[data-next]')).toHaveCount(0)
 })
-
-for (const [name, ...texts] of [
-  ['podcheck', 'the container search did not pass', 'grace period of 300'],
-  ['checkassumed', 'MESOSCOPE_HEALTHY_AFTER'],
-  ['bcsfix', 'Add an agent with a new InnerIP value'],
-])
-  test(`the dialog gives the same advice as the command: ${name}`, async ({ mesoscope, page }) => {
-    await mesoscope.open('#/s/playground?v=1')
-    const file = readFileSync(`src/cli/__files__/advice/${name}.json`, 'utf8')
-    await page.evaluate((text) => window.mesoscope.load(text), file)
-    const { scenario } = await mesoscope.state()
-    await page.evaluate((document) => window.mesoscope.load(document), { ...scenario, untilMs: 60_000 })
-    await page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
-    await mesoscope.goto((await mesoscope.state()).records - 1)
-    await page.keyboard.press('u')
-    for (const text of texts) await expect(mesoscope.dialog).toContainText(text, { timeout: 20_000 })
-  })

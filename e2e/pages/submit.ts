@@ -28,14 +28,6 @@ export class SubmitDialog {
     await this.field(key).pressSequentially(text)
   }
 
-  async tab(key: 'submit.form' | 'submit.json'): Promise<void> {
-    await this.root.getByRole('tab', { name: this.page.word(key) }).click()
-  }
-
-  get json(): Locator {
-    return this.root.getByRole('textbox', { name: this.page.word('submit.json'), exact: true })
-  }
-
   async send(): Promise<void> {
     await this.root.getByRole('button', { name: this.page.word('submit.do') }).click()
     await this.root.waitFor({ state: 'hidden' })

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { nearApp } from '../nearApp.fixture.ts'
 import { currentBranch } from '../session/session.ts'
@@ -21,6 +22,15 @@ describe('window.mesoscope', () => {
   it('loads a scenario’s JSON text even if a string in it contains a link', async () => {
     expect(await loaded(JSON.stringify(SCENARIO))).toMatchObject({ title: SCENARIO.title })
     expect(await loaded(JSON.stringify(SCENARIO, null, 2))).toMatchObject({ title: SCENARIO.title })
+  })
+
+  it.each([
+    ['checkassumed', 'submitApp'],
+    ['podcheck', 'request'],
+    ['bcsfix', 'submitProcess'],
+  ])('loads the workload in %s.json', async (name, action) => {
+    const text = readFileSync(new URL(`../../cli/__files__/advice/${name}.json`, import.meta.url), 'utf8')
+    expect((await loaded(text)).actions.map((one) => one.do)).toContain(action)
   })
 
   it('loads a link with or without the address of its page', async () => {

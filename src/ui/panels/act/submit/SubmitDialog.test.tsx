@@ -25,6 +25,20 @@ describe('the submit dialog', () => {
     },
   )
 
+  it('edits one document in the form and as JSON, without losing a key', { tags: 'long' }, async () => {
+    const { user, branch } = await renderInApp(<SubmitDialog about={null} />, { link: '#/s/first-app?v=1&at=240' })
+    await user.click(tab('JSON'))
+    fill(field('JSON'), '{"id":"/by-json","cmd":"sleep 5","cpus":0.1,"mem":32,"labels":{"team":"a"}}')
+    await user.click(tab('Form'))
+    expect(field('ID').value).toBe('/by-json')
+    fill(field('Memory, MB'), '64')
+    await user.click(tab('JSON'))
+    const edited = { mem: 64, labels: { team: 'a' } }
+    expect(JSON.parse(field('JSON').value)).toMatchObject(edited)
+    await user.click(screen.getByRole('button', { name: 'Submit app' }))
+    expect(branch().document.actions.find(({ app }) => app?.id === '/by-json').app).toMatchObject(edited)
+  })
+
   it('warns about what Marathon accepts in silence', { tags: 'long' }, async () => {
     const { user } = await renderInApp(<SubmitDialog about={null} />)
     await user.click(tab('JSON'))
