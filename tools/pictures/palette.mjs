@@ -1,8 +1,11 @@
+/** The package contains the pictures, and more colours would only smooth the edges of letters. */
+const COLOUR_COUNT = 48
+
 const rgbOf = (pixel) => [pixel >> 16, (pixel >> 8) & 255, pixel & 255]
 
 /**
- * Reduces pictures to one palette of 255 colours, which makes a screenshot of the flat interface less than half as
- * large. Index 0 stays free for transparency.
+ * Reduces pictures to one small palette, which makes a screenshot of the flat interface less than half as large.
+ * Index 0 stays free for transparency.
  *
  * @param {Uint32Array[]} pictures pixels as 0xRRGGBB
  * @returns {{ palette: number[], pictures: Uint8Array[] }} RGB triples, and each picture's pixels as indexes
@@ -21,7 +24,7 @@ export function toPalette(pictures) {
   }))
   const palette = [0, 0, 0]
   // Each round adds the colour whose pixels the palette serves worst.
-  for (let index = 1; index < 256; index += 1) {
+  for (let index = 1; index <= COLOUR_COUNT; index += 1) {
     const [r, g, b] = colours.reduce((worst, colour) => (colour.error > worst.error ? colour : worst)).rgb
     palette.push(r, g, b)
     for (const colour of colours) {

@@ -4,6 +4,8 @@ import { decodePng } from './decode.mjs'
 import { toPalette } from './palette.mjs'
 
 const TRANSPARENT = 0
+/** Shorter gaps between changed pixels are filled, because whole letters compress better than letters with holes. */
+const MIN_GAP_PX = 48
 const uint32 = (number) => Buffer.from([number >>> 24, number >>> 16, number >>> 8, number])
 
 /** A chunk of a PNG file: length, name, content, checksum of name and content. */
@@ -20,11 +22,23 @@ function deflateRows(pixels, size) {
   return deflateSync(Buffer.concat(rows), { level: 9 })
 }
 
+function changedPixels(pixels, before) {
+  const changes = new Uint8Array(pixels.length).fill(TRANSPARENT)
+  let lastChange = -Infinity
+  for (let at = 0; at < pixels.length; at += 1) {
+    if (pixels[at] === before[at]) continue
+    const from = at - lastChange <= MIN_GAP_PX ? lastChange : at
+    changes.set(pixels.subarray(from, at + 1), from)
+    lastChange = at
+  }
+  return changes
+}
+
 /** A frame holds only the pixels that have changed, and is drawn over the frame before. */
 function frameChunks(frames, size) {
   return frames.flatMap(({ pixels, ms }, n) => {
     const before = frames[n - 1]?.pixels
-    const changes = before ? pixels.map((index, at) => (index === before[at] ? TRANSPARENT : index)) : pixels
+    const changes = before ? changedPixels(pixels, before) : pixels
     const control = Buffer.alloc(14)
     control.writeUInt16BE(ms, 8)
     control.writeUInt16BE(1000, 10)
