@@ -102,12 +102,16 @@ function needOf(run: SeenRun, workload: Workload): (typeof NEEDS)[number] {
   return hadTrouble || run.at - counts.atMs >= LASTING_SHORTFALL_MS ? 'inTrouble' : 'short'
 }
 
+export function doAllWorkloadsFit(run: SeenRun, maxWorkloads: number): boolean {
+  // A sum of one workload would save no row.
+  return workloadsUntil(run.history, run.ordinal).length <= maxWorkloads + 1
+}
+
 /** Splits workloads into those with their own row and the rest. Of those with the same need, the newest gets the row. */
 function splitOffRest(run: SeenRun, unfolding: Unfolding) {
   const { isSelected, isSubject, chosen, maxWorkloads } = unfolding
   const all = workloadsUntil(run.history, run.ordinal)
-  // A sum of one workload would save no row.
-  if (all.length <= maxWorkloads + 1) return { withOwnRow: all, rest: [] }
+  if (doAllWorkloadsFit(run, maxWorkloads)) return { withOwnRow: all, rest: [] }
   const ranked = sort(all.toReversed(), (workload) => (isSubject(workload) ? -1 : NEEDS.indexOf(needOf(run, workload))))
   const picked = new Set(ranked.slice(0, maxWorkloads))
   // These need a row, and have one already if the rest is unfolded.

@@ -16,7 +16,7 @@ const tracks = (kind: string) =>
   [...document.querySelectorAll(`[data-kind=${kind}]`)].map((row) => row.getAttribute('data-track'))
 const drawn = () => document.querySelector('[data-rows]')?.textContent
 
-async function cutOffAt(atMs: number) {
+async function cutOffAt(atMs: number, changes = {}) {
   const page = await renderInApp(<Timeline screenSize="desktop" />)
   const seek = (ms: number) =>
     act(() => {
@@ -24,7 +24,7 @@ async function cutOffAt(atMs: number) {
       page.work()
     })
   act(() => {
-    page.app.intents.openDocument(CUT_OFF, { name: '', base: null })
+    page.app.intents.openDocument({ ...CUT_OFF, ...changes }, { name: '', base: null })
     page.work()
   })
   seek(atMs)
@@ -42,6 +42,27 @@ describe('the timeline', () => {
     seek(1000)
     await waitFor(() => expect(screen.getByRole('slider').getAttribute('aria-valuenow')).toBe('1000'))
     expect(drawn()).toBe(before)
+  })
+
+  it('gives the app of the caption a track, but not during a drag', { tags: 'long' }, async () => {
+    const actions = Array.from({ length: 10 }, (_, k) => ({
+      atMs: 10_000 * (k + 1),
+      do: 'submitApp',
+      framework: 'marathon',
+      app: { id: `/app-${k + 1}`, cmd: 'sleep infinity', cpus: 0.1, mem: 32 },
+    }))
+    const { app, seek } = await cutOffAt(109_000, { actions })
+    await waitFor(() => expect(tracks('workload')).toContain('/app-10'))
+    expect(tracks('workload')).not.toContain('/app-1')
+    seek(19_000)
+    await waitFor(() => expect(tracks('workload')).toContain('/app-1'))
+    act(() => app.panels.setState({ scrubbing: true }))
+    seek(29_000)
+    await waitFor(() => expect(screen.getByRole('slider').getAttribute('aria-valuenow')).toBe('29000'))
+    expect(tracks('workload')).toContain('/app-1')
+    act(() => app.panels.setState({ scrubbing: false }))
+    await waitFor(() => expect(tracks('workload')).toContain('/app-2'))
+    expect(tracks('workload')).not.toContain('/app-1')
   })
 
   it('unfolds and frames what a lesson points at, and shows markers', async () => {

@@ -5,7 +5,13 @@
 import { workloadOwner } from '#derive/history/steps.ts'
 import { matchesValue } from '#derive/subjects/recordPattern.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
-import { matchesTargets, buildTimelineRows, sideRows, type Unfolding } from '#derive/timeline/rows.ts'
+import {
+  matchesTargets,
+  buildTimelineRows,
+  doAllWorkloadsFit,
+  sideRows,
+  type Unfolding,
+} from '#derive/timeline/rows.ts'
 import { type PlacedRow, placeRows } from '#derive/timeline/scene.ts'
 import type { TrackRow } from '#derive/timeline/types.ts'
 import { comparisonStore } from '#store/compare/comparing.ts'
@@ -36,6 +42,8 @@ export function useRows(
   const isReversed = useStore(comparisonStore, ({ side }) => isPhone && side === 'right')
   const { owner } = useHighlight()
   const selectedKey = owner && ownerKey(owner)
+  // If every workload has a row, a new subject need not rebuild the rows.
+  const preferredKey = sides.every(({ run }) => doAllWorkloadsFit(run, maxWorkloads)) ? null : subjectKey
   return useMemo(() => {
     if (!isShown) return []
     const { chosen, targets, showsAllTracks } = view
@@ -46,7 +54,7 @@ export function useRows(
         maxWorkloads,
         isSelected: (workload) =>
           ownerKey(workloadOwner(workload)) === selectedKey || matchesTargets(targets, run)(workload),
-        isSubject: (workload) => ownerKey(workloadOwner(workload)) === subjectKey,
+        isSubject: (workload) => ownerKey(workloadOwner(workload)) === preferredKey,
         isPointedAt,
         isRequested: (track) => showsAllTracks || targets.some((one) => 'track' in one && one.track === track),
       }
@@ -54,5 +62,5 @@ export function useRows(
     })
     const isOfHead = ({ owner: of }: TrackRow): boolean => of !== null && isPointedAt(of.app ?? of.framework)
     return placeRows(hasOnlyHeads ? rows.filter(isOfHead) : rows, { isStacked: isPhone })
-  }, [sides, isShown, hasOnlyHeads, heads, maxWorkloads, isPhone, isReversed, view, selectedKey, subjectKey])
+  }, [sides, isShown, hasOnlyHeads, heads, maxWorkloads, isPhone, isReversed, view, selectedKey, preferredKey])
 }
