@@ -24,7 +24,7 @@ export function testFiles() {
 
 /** The files of `e2e` that contain a browser test of the quick tier. */
 export function smokeFiles() {
-  return readdirSync(path.join(root, 'e2e'))
-    .map((name) => `e2e/${name}`)
+  return readdirSync(path.join(root, 'e2e'), { recursive: true })
+    .map((name) => `e2e/${name.replaceAll('\\', '/')}`)
     .filter((file) => file.endsWith('.spec.ts') && readFileSync(path.join(root, file), 'utf8').includes('@smoke'))
 }

@@ -15,7 +15,7 @@ const FORECAST = { ...FULL_BUDGET, maxRuns: 0, nextEvents: 5000 }
 const WEB = { app: '/web' }
 
 const read = (name: string, folder = '.') =>
-  JSON.parse(readFileSync(new URL(`${folder}/statements/${name}.json`, import.meta.url), 'utf8'))
+  JSON.parse(readFileSync(new URL(`${folder}/__cases__/statements/${name}.json`, import.meta.url), 'utf8'))
 const shared = (name: string) => read(name, '../../derive/overview')
 const web = (app = {}, atMs = 2000) => submit(atMs, { id: '/web', cpus: 1, ...app })
 

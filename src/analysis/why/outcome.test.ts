@@ -14,7 +14,7 @@ import { agents, ask } from './retold/table.fixture.ts'
 const [WEB, SHOP] = [{ app: '/web' }, { app: '/shop' }]
 const NO_SEARCH = { ...FULL_BUDGET, maxRuns: 0, horizonMs: 0, nextEvents: 0 }
 const read = (name: string, folder = '.') =>
-  JSON.parse(readFileSync(new URL(`${folder}/statements/${name}.json`, import.meta.url), 'utf8'))
+  JSON.parse(readFileSync(new URL(`${folder}/__cases__/statements/${name}.json`, import.meta.url), 'utf8'))
 const onDcos = (app: object) => ({ ...DCOS_CLUSTER, actions: [submit(3000, { id: '/shop', ...app })] })
 const bridged = (hostPort: number) => ({
   cmd: undefined,

@@ -7,7 +7,7 @@ import { FULL_BUDGET } from './budget.ts'
 
 const WEB = { app: '/web' }
 const read = (name: string, folder = '.') =>
-  JSON.parse(readFileSync(new URL(`${folder}/statements/${name}.json`, import.meta.url), 'utf8'))
+  JSON.parse(readFileSync(new URL(`${folder}/__cases__/statements/${name}.json`, import.meta.url), 'utf8'))
 
 it.each([
   ['early-end', 40, '/web', 57_400, 2],

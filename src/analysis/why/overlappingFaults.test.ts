@@ -10,7 +10,7 @@ import { expect, it } from 'vitest'
 import { answerAt, ONLY_NEXT } from './answer.fixture.ts'
 
 const documentOf = (name: string) =>
-  JSON.parse(readFileSync(new URL(`../../derive/overview/statements/${name}.json`, import.meta.url), 'utf8'))
+  JSON.parse(readFileSync(new URL(`../../derive/overview/__cases__/statements/${name}.json`, import.meta.url), 'utf8'))
 const plain = (lines: readonly string[]): string => lines.join('\n').replaceAll('\u00a0', ' ')
 const summaryOf = ({ overview, end }: ReturnType<typeof read>): string => plain(summaryLines(overview, end, ' '))
 

@@ -8,7 +8,7 @@ import { explainWithFixes } from './explainWithFixes.ts'
 import { momentOf, runningWith } from './incidents.fixture.ts'
 
 /** Public reports with a known cause as scenarios; `expected.json` has the question and the correct causes. */
-const FOLDER = path.join(import.meta.dirname, 'reports')
+const FOLDER = path.join(import.meta.dirname, '__cases__/reports')
 
 interface Expected {
   readonly ask: { readonly app?: string; readonly framework?: string; readonly at: number }

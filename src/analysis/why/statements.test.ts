@@ -18,7 +18,8 @@ const ONLY_FIXES = { ...FULL_BUDGET, nextEvents: 0 }
 const ONLY_CAUSE = { ...ONLY_FIXES, maxRuns: 0, horizonMs: 0 }
 const WEB = { app: '/web' }
 
-const read = (name: string) => JSON.parse(readFileSync(new URL(`statements/${name}.json`, import.meta.url), 'utf8'))
+const read = (name: string) =>
+  JSON.parse(readFileSync(new URL(`__cases__/statements/${name}.json`, import.meta.url), 'utf8'))
 
 function answer(document, id: string, budget = ONLY_CAUSE) {
   const subject = document.frameworks.some((one) => one.id === id) ? { framework: id } : { app: id }

@@ -1,7 +1,7 @@
 // @module-tag long
 import { getOrAdd } from '#base/collections.ts'
 import { expect, it } from 'vitest'
-import { verdictOf } from '../history/truth/seed.fixture.ts'
+import { verdictOf } from '#verification/truth/seed.fixture.ts'
 import { overviewOfRun, scenarioOf } from '../overview/overview.fixture.ts'
 import { scanOf } from '../overview/overview.ts'
 import { drawn, drawnText, LAPTOP } from './drawn.fixture.ts'

@@ -7,7 +7,7 @@ import { read } from './chapters.fixture.ts'
 import { summaryLines } from './summary.ts'
 
 function summaryOf(name: string): string {
-  const document = JSON.parse(readFileSync(new URL(`statements/${name}.json`, import.meta.url), 'utf8'))
+  const document = JSON.parse(readFileSync(new URL(`__cases__/statements/${name}.json`, import.meta.url), 'utf8'))
   const { trace, scenario, end } = read(document)
   const overview = summaryOverviewOf(trace, scenario, wordsFor('en', 'chapters'))
   return summaryLines(overview, end, ' ').join('\n').replaceAll('\u00a0', ' ')

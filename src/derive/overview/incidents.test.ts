@@ -9,7 +9,7 @@ import { violations } from './laws.fixture.ts'
 import { summaryLines } from './summary.ts'
 
 const documentOf = (name: string) =>
-  JSON.parse(readFileSync(new URL(`statements/${name}.json`, import.meta.url), 'utf8'))
+  JSON.parse(readFileSync(new URL(`__cases__/statements/${name}.json`, import.meta.url), 'utf8'))
 const plain = (lines: readonly string[]): string => lines.join('\n').replaceAll('\u00a0', ' ')
 const summaryOf = ({ overview, end }: ReturnType<typeof read>): string => plain(summaryLines(overview, end, ' '))
 const captionsOf = ({ chapters, body }: ReturnType<typeof read>): string =>

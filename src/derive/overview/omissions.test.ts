@@ -10,7 +10,8 @@ import { act, cluster, read, submit } from './chapters.fixture.ts'
 import { violations } from './laws.fixture.ts'
 import { summaryLines } from './summary.ts'
 
-const stored = (name: string) => JSON.parse(readFileSync(new URL(`statements/${name}.json`, import.meta.url), 'utf8'))
+const stored = (name: string) =>
+  JSON.parse(readFileSync(new URL(`__cases__/statements/${name}.json`, import.meta.url), 'utf8'))
 const image = (name: string) => ({ id: '/web', container: { type: 'DOCKER', docker: { image: name } } })
 const web = submit(3000, { ...image('web:1'), cpus: 1, instances: 2 })
 const onAgent = (atMs: number, name: string) => ({ atMs, do: name, agent: 'agent-1' })

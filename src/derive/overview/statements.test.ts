@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { summaryOverviewOf } from '../contest/summaryOverview.ts'
 import { wordsFor } from '#content/locales/allLanguages.ts'
 import { explain } from '../why/explain.ts'
-import { variedRun } from '../history/truth/variedRuns.fixture.ts'
+import { variedRun } from '#verification/truth/variedRuns.fixture.ts'
 import { act, cluster, read, submit } from './chapters.fixture.ts'
 import { summaryLines } from './summary.ts'
 

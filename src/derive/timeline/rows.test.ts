@@ -46,7 +46,7 @@ it('the track of a job draws the tasks that really run', () => {
 
 it('a track stops being red once a later instance has outlived the failed ones', { tags: 'long' }, () => {
   const run = seenRun(
-    JSON.parse(readFileSync(new URL('../overview/statements/keeps-failing.json', import.meta.url), 'utf8')),
+    JSON.parse(readFileSync(new URL('../overview/__cases__/statements/keeps-failing.json', import.meta.url), 'utf8')),
   )
   const variants = [29_000, 45_000, 55_000, 99_000].map((ms) => lastBarOf(seenUntil(run, ms))[0])
   expect(variants).toEqual(['missing', 'missing', 'starting', 'starting'])

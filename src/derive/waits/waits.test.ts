@@ -3,7 +3,7 @@ import { act, cluster, read, submit } from '../overview/chapters.fixture.ts'
 import { diagnoseWorkload, explain } from '../why/explain.ts'
 import { historyOf } from '../history/history.ts'
 import { timelineOf } from './timeline.ts'
-import { variedRun } from '../history/truth/variedRuns.fixture.ts'
+import { variedRun } from '#verification/truth/variedRuns.fixture.ts'
 import { stretchesOf } from './waits.ts'
 
 function runOf(document) {

@@ -1,5 +1,5 @@
 /** `SEEDS=300` runs more seeds, `FIRST_SEED` others, and `PRINT=1` prints the results for reading. */
-import { problemsOfPause, trueService } from '#derive/history/truth/results.fixture.ts'
+import { problemsOfPause, trueService } from '#verification/truth/results.fixture.ts'
 import { range } from 'd3'
 import { expect, it } from 'vitest'
 import { randomSession } from './randomSession.fixture.ts'

@@ -1,0 +1,69 @@
+import type { Locator } from '@playwright/test'
+import { TEXTS } from '#content/locales/allLanguages.ts'
+import type { TextsOf } from '#content/locales/words.ts'
+import { Mesoscope } from '../pages/mesoscope.ts'
+import { axeOn } from '../pages/axe.ts'
+import { expect, test } from '../test.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+/** Opens the editor's form. */
+async function form(mesoscope: Mesoscope): Promise<Locator> {
+  const { page } = mesoscope
+  await page.keyboard.press('ControlOrMeta+k')
+  const search = mesoscope.dialog.getByRole('searchbox', { name: mesoscope.word('palette.label') })
+  await search.fill(mesoscope.word('command.editor'))
+  await search.press('Enter')
+  return page.getByRole('dialog', { name: mesoscope.word('editor.title') })
+}
+
+type Scenario = {
+  roles?: Record<string, unknown>
+}
+
+for (const lang of ['en', 'zh'] as const) {
+  const word = (key: keyof TextsOf<'editor'>, n: number | string = ''): string =>
+    String(TEXTS[lang].editor[key]).replace(/\{\w+\}/, String(n))
+
+  test(`roles are added in the form and run immediately, and the cursor keeps its moment (${lang})`, async ({
+    page,
+  }) => {
+    const mesoscope = new Mesoscope(page, lang)
+    const scenario = async () => (await mesoscope.state()).scenario as unknown as Scenario
+    await mesoscope.open(`#/s/first-app?v=1&lang=${lang}`)
+    await mesoscope.goto(150)
+    const { at } = await mesoscope.state()
+    const editor = await form(mesoscope)
+
+    await editor.getByRole('button', { name: word('addRole') }).click()
+    const role = editor.getByRole('list', { name: word('roles') }).getByRole('listitem')
+    await role.getByRole('textbox', { name: word('name') }).fill('prod')
+    await role.getByRole('textbox', { name: word('name') }).press('Enter')
+    await role.getByRole('textbox', { name: word('guarantees') }).fill('cpus:1')
+    await role.getByRole('textbox', { name: word('guarantees') }).press('Enter')
+    await expect.poll(async () => (await scenario()).roles).toMatchObject({ prod: { quota: { guarantees: 'cpus:1' } } })
+
+    const limits = role.getByRole('textbox', { name: word('limits') })
+    await limits.fill('plenty')
+    await limits.press('Enter')
+    await expect(role.getByRole('alert')).toContainText('plenty')
+    await expect(limits).toHaveValue('plenty')
+    const { violations } = await axeOn(page).include('[role=dialog]').analyze()
+    expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([])
+
+    expect((await mesoscope.state()).at).toBe(at)
+  })
+}
+
+test('an app in the editor is recognized and converted to a scenario by a button', async ({ mesoscope, page }) => {
+  await mesoscope.open('#/s/first-app?v=1')
+  const editor = await form(mesoscope)
+  await editor.getByRole('radio', { name: mesoscope.word('editor.json') }).check()
+  const code = editor.getByRole('textbox', { name: mesoscope.word('editor.label') })
+  await code.press('ControlOrMeta+a')
+  await page.keyboard.insertText('{"id": "/web", "cmd": "sleep 600", }')
+  await editor.getByRole('button', { name: TEXTS.en.import['mend.clean'] }).click()
+  await expect(editor).toContainText(TEXTS.en.editor.isApps)
+  await editor.getByRole('button', { name: TEXTS.en.editor.makeScenario }).click()
+  await expect.poll(async () => JSON.stringify((await mesoscope.state()).scenario)).toContain('"public_ip"')
+})

@@ -1,0 +1,128 @@
+/** After an action, playing pauses at its result, and the caption offers what to try next. */
+import type { Locator, Page } from '@playwright/test'
+import { CountCheck } from '../pages/counts.ts'
+import { Keyboard } from '../pages/keyboard.ts'
+import type { Mesoscope } from '../pages/mesoscope.ts'
+import { Overview } from '../pages/overview.ts'
+import { PHONE } from '../pages/windows.ts'
+import { expect, test } from '../test.ts'
+
+const APP = { id: '/web', cmd: 'sleep infinity', cpus: 1, mem: 64, instances: 1 }
+const SCENARIO = {
+  version: 1,
+  agents: [{ id: 'agent-1', resources: 'cpus:4;mem:4096;ports:[31000-31009]' }],
+  frameworks: [{ id: 'marathon', kind: 'marathon' }],
+  actions: [{ atMs: 5000, do: 'submitApp', framework: 'marathon', app: APP }],
+}
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+test('a crashed Marathon is restarted from the caption, and a destroyed app leaves the list', async ({
+  mesoscope,
+  page,
+}) => {
+  await mesoscope.open()
+  await page.evaluate((scenario) => window.mesoscope.load(scenario), SCENARIO)
+  await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'deployment_success' }))
+  const row = page.locator('[data-app="/web"]')
+  await mesoscope.breakIt('act.crash')
+  await mesoscope.menuItem('Crash Marathon').click()
+  await expect(row).toContainText('Marathon is down')
+  const restart = mesoscope.caption.getByRole('button', { name: 'Restart Marathon' })
+  await restart.click()
+  await expect(restart).toBeHidden()
+  await new Overview(mesoscope).paused()
+  await expect(mesoscope.caption).not.toContainText('Paused at this result')
+  await expect(row).toContainText('1 of 1 running on agent-1')
+  await row.locator('[aria-haspopup]').click()
+  await mesoscope.menuItem('Destroy /web').click()
+  await expect(row).toBeHidden({ timeout: 30_000 })
+})
+
+const TOUR = [
+  'Ship a broken version',
+  'Roll back /web',
+  'Power off agent-1',
+  'Crash the master',
+  'Restart the master',
+  'Restart agent-1',
+  'Let two teams compete',
+  'Raise the weight of builds',
+]
+
+/** Sentences and clauses of five words or more that the left column shares with the page. Two fixes may have the same timing. */
+async function repeatedSentences(page: Page): Promise<readonly string[]> {
+  const whole = await page.locator('body').innerText()
+  const texts = await page
+    .locator('[data-caption] :is(h2, p, small, fieldset), [data-app], [data-framework]')
+    .allInnerTexts()
+  const sentences = texts.flatMap((text) => text.split(/[.;]\s|\.$|\n/m)).map((one) => one.trim())
+  return sentences.filter((one) => one.split(' ').length >= 5 && whole.split(one).length > 2)
+}
+
+/** The diagram's top, left and right stay where they are. Returns its last place. */
+async function takeTour(mesoscope: Mesoscope, press: (button: Locator) => Promise<void>) {
+  const { page } = mesoscope
+  const [overview, counts] = [new Overview(mesoscope), new CountCheck(mesoscope)]
+  await overview.open()
+  await mesoscope.setSpeed('16×')
+  const diagram = page.locator('[data-diagram]')
+  const { x, y, width } = await diagram.boundingBox()
+  await overview.openForm()
+  for (const button of [overview.formButton('submit'), ...TOUR.map((name) => overview.experiment(name))]) {
+    await press(button)
+    await expect(button).toBeHidden()
+    await overview.paused()
+    expect(await diagram.boundingBox()).toMatchObject({ x, y, width })
+    await expect(page.locator('[data-timeline] [data-track=actions] [data-layer=marks] > *').first()).toBeAttached()
+    expect.soft(await repeatedSentences(page)).toEqual([])
+    await counts.expectAgreement(button.toString())
+  }
+  await expect(overview.caption).toContainText(/Typically \d tasks for builds, \d for reports.*Before.*After/)
+  return diagram.boundingBox()
+}
+
+test.describe('on a laptop', () => {
+  test('the experiments make a tour by keyboard, and the diagram keeps its place', async ({ mesoscope, page }) => {
+    test.setTimeout(180_000)
+    const keyboard = new Keyboard(page)
+    const place = await takeTour(mesoscope, async (button) => {
+      if ((await button.getAttribute('type')) === 'submit') await button.focus()
+      await keyboard.tabTo(button, 'Tab', 10)
+      await keyboard.press('Enter')
+    })
+    expect(place?.height).toBeGreaterThanOrEqual(450)
+  })
+
+  test('a fix is near by keyboard, and ends where it has worked, in the same branch', async ({ mesoscope, page }) => {
+    const [overview, keyboard] = [new Overview(mesoscope), new Keyboard(page)]
+    await overview.open()
+    await mesoscope.setSpeed('16×')
+    await overview.example('plain')
+    await overview.openForm()
+    await overview.field('cpus').fill('6')
+    await keyboard.press('Enter')
+    const fix = overview.caption.getByRole('button', { name: /Add an agent/ })
+    await expect(fix).toBeVisible({ timeout: 40_000 })
+    expect(await repeatedSentences(page)).toEqual([])
+    await keyboard.tabTo(fix, 'Tab', 10)
+    await keyboard.press('Enter')
+    await expect(page.locator('[data-app="/api"]')).toContainText('3 of 3 running')
+    await overview.paused()
+    await expect(overview.caption).toContainText('/api')
+    await expect(page).not.toHaveURL(/b=b1/)
+  })
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: PHONE, hasTouch: true })
+
+  test('the experiments make the same tour', async ({ mesoscope, page }) => {
+    test.setTimeout(180_000)
+    await takeTour(mesoscope, async (button) => {
+      await expect(button).toBeInViewport({ ratio: 1 })
+      await button.tap()
+      await expect(page.getByRole('tooltip')).toHaveCount(0)
+    })
+  })
+})

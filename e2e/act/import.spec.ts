@@ -1,0 +1,90 @@
+/** Import of apps and clusters. */
+import type { Page } from '@playwright/test'
+import { TEXTS } from '../../src/content/locales/allLanguages.ts'
+import { STATE_1_11 } from '../../src/model/import/dumps.fixture.ts'
+import { FORTY } from '../../src/model/import/fortyApps.fixture.ts'
+import { expect, test } from '../test.ts'
+
+/** Drops several files on the diagram at once. */
+async function drop(page: Page, files: Readonly<Record<string, string>>): Promise<void> {
+  await expect(page.locator('[data-listens]')).toBeAttached()
+  await page.evaluate((texts) => {
+    const data = new DataTransfer()
+    for (const [name, text] of Object.entries(texts)) data.items.add(new File([text], name))
+    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }))
+  }, files)
+}
+
+const en = TEXTS.en.import
+
+test('forty files dropped together are listed one by one and run in a DC/OS cluster', async ({ mesoscope, page }) => {
+  await mesoscope.open()
+  const others = {
+    'pod.json':
+      '{"id": "/pod", "containers": [{"name": "a", "exec": {"command": {"shell": "sleep 999"}}, "resources": {"cpus": 0.1, "mem": 32}}]}',
+    'short.json': '{"id": "/short", "cmd": "sleep 5", "cpus": 0.1, "mem": 32}',
+  }
+  await drop(page, { ...FORTY.run, ...FORTY.wait, ...FORTY.refused, ...others })
+  const rows = mesoscope.dialog.getByRole('list', { name: en['plan.title'] }).getByRole('listitem')
+  await expect(rows.filter({ hasText: '/Shop/Cart_Service' })).toContainText('/shop/cart-service')
+  await mesoscope.dialog.getByRole('button', { name: mesoscope.word('notice.import.dcos') }).click()
+  const list = mesoscope.dialog.getByRole('list', { name: en['plan.title'] })
+  await expect(list).toHaveAttribute('aria-busy', 'false', { timeout: 40_000 })
+  await expect(rows.filter({ hasText: '/edge' })).toContainText('Running on public')
+  await expect(rows.filter({ hasText: '/huge' })).toContainText(/Waiting, 0 of 1 running: .*CPUs/)
+  await expect(rows.filter({ hasText: '/pod' })).toContainText('Running on')
+  await expect(rows.filter({ hasText: '/short' })).toContainText(en['plan.crashLoop'])
+  await expect(mesoscope.notices.getByRole('listitem')).toHaveCount(0)
+  expect(await rows.count()).toBeGreaterThan(40)
+})
+
+test('a refused app is not reported as submitted and opens to be corrected', async ({ mesoscope, page }) => {
+  await mesoscope.open()
+  await drop(page, { 'quoted.json': FORTY.refused['quoted.json'] ?? '' })
+  await expect(mesoscope.dialog).toContainText('error.expected.jsnumber')
+  await expect(mesoscope.notices).not.toContainText('Submitted')
+})
+
+test("a master's state opens as a cluster with its running tasks", async ({ mesoscope, page }) => {
+  await mesoscope.open()
+  await drop(page, { 'state.json': JSON.stringify(STATE_1_11) })
+  await expect(mesoscope.button('scenario.menu', { title: 'shop' })).toBeVisible()
+  await page.evaluate(() => window.mesoscope.goto(200))
+  await expect(mesoscope.apps).toContainText('/shop/web')
+})
+
+test('an app dropped on a scenario without Marathon opens in a cluster with Marathon', async ({ mesoscope, page }) => {
+  await mesoscope.open('#/s/two-frameworks?v=1')
+  await drop(page, { 'web.json': '{"id": "/web", "cmd": "sleep 600"}' })
+  await expect(mesoscope.notices).toContainText(mesoscope.word('notice.import.noMarathon'))
+  await mesoscope.notices.getByRole('button', { name: mesoscope.word('notice.import.dcos') }).click()
+  await expect(mesoscope.button('scenario.menu', { title: 'DC/OS' })).toBeVisible()
+  await expect(mesoscope.notices).not.toContainText(mesoscope.word('notice.import.noMarathon'))
+  await expect(mesoscope.apps).toContainText('/web')
+})
+
+test('a task of an app with a long name has its state on one line', async ({ mesoscope, page }) => {
+  const id = '/platform/payments/payments-gateway-reconciliation-service-worker'
+  await mesoscope.open()
+  await page.evaluate((app) => window.mesoscope.load(app), { id, cmd: 'sleep 600', cpus: 0.1, mem: 32 })
+  // All instances are running at this record.
+  await page.evaluate(() => window.mesoscope.goto(1100))
+  await mesoscope.apps.getByRole('button', { name: id, exact: true }).click()
+  const state = mesoscope.apps.getByText(/ · running/)
+  await expect(state).toBeVisible()
+  const lines = await state.evaluate(
+    (it) => it.getBoundingClientRect().height / parseFloat(getComputedStyle(it).lineHeight),
+  )
+  expect(lines).toBeLessThan(1.5)
+})
+
+test('the updated document of a running app shows the effects of its rolling upgrade', async ({ mesoscope, page }) => {
+  const web = { id: '/web', cmd: 'sleep 600', cpus: 1, mem: 64, instances: 3 }
+  await mesoscope.open()
+  await page.evaluate((app) => window.mesoscope.load(app), web)
+  // All instances are running at this record.
+  await page.evaluate(() => window.mesoscope.goto(1100))
+  await drop(page, { 'web.json': JSON.stringify({ ...web, mem: 128 }) })
+  const row = mesoscope.dialog.getByRole('listitem').filter({ hasText: '/web' })
+  await expect(row).toContainText(/Upgraded in \d+ s, with 3 to [56] instances serving\. Running on private/)
+})

@@ -1,0 +1,341 @@
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { writeFileSync } from 'node:fs'
+import { createServer, type Server } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import path from 'node:path'
+import type { Page } from '@playwright/test'
+import { Mesoscope } from '../pages/mesoscope.ts'
+import { expect, test } from '../test.ts'
+
+const root = path.resolve(import.meta.dirname, '../..')
+const WEB = { id: '/web', cmd: 'sleep 600', cpus: 1, mem: 64, instances: 2 }
+
+/** A `mesoscope serve` process on a free port. */
+class LiveServer {
+  readonly url: string
+  private readonly child: ChildProcess
+
+  private constructor(child: ChildProcess, url: string) {
+    this.child = child
+    this.url = url
+  }
+
+  static async start(...options: readonly string[]): Promise<LiveServer> {
+    // The server uses the tests' build, and saves its session among their results.
+    const env = { E2E_DIST: 'dist', ...process.env, XDG_STATE_HOME: test.info().outputPath() }
+    const args = ['tools/mesoscope.mjs', 'serve', ...(options.includes('--port') ? [] : ['--port', '0']), ...options]
+    const child = spawn(process.execPath, args, { cwd: root, env })
+    const line = await new Promise<string>((resolve) => child.stdout.once('data', (text) => resolve(String(text))))
+    return new LiveServer(child, /http:\S+/.exec(line)?.[0] ?? '')
+  }
+
+  async post<T = Record<string, unknown>>(where: string, body: unknown): Promise<T> {
+    const headers = { 'content-type': 'application/json', 'user-agent': 'curl/8.1' }
+    const response = await fetch(new URL(where, this.url), { method: 'POST', headers, body: JSON.stringify(body) })
+    return (await response.json()) as T
+  }
+
+  async get<T = Record<string, unknown>>(where: string): Promise<T> {
+    return (await (await fetch(new URL(where, this.url))).json()) as T
+  }
+
+  /** Stops the server, and returns what it prints from now on. */
+  async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<string> {
+    const { child } = this
+    let printed = ''
+    child.stdout?.on('data', (text) => (printed += String(text)))
+    if (child.exitCode === null && child.signalCode === null && child.kill(signal)) await once(child, 'close')
+    return printed
+  }
+}
+
+/** Output of the command line for a document on its standard input. */
+function headless(words: readonly string[], input: string): string {
+  const options = { cwd: root, input, encoding: 'utf8', maxBuffer: 1 << 28 } as const
+  return spawnSync(process.execPath, ['tools/mesoscope.mjs', ...words], options).stdout
+}
+
+type Id = { readonly value: string }
+interface Event {
+  readonly type: string
+  readonly subscribed?: { readonly framework_id: Id }
+  readonly offers?: { readonly offers: readonly { readonly id: Id; readonly agent_id: Id }[] }
+  readonly update?: {
+    readonly status: { readonly state: string; readonly uuid?: string; readonly agent_id: Id; readonly task_id: Id }
+  }
+}
+
+/** A scheduler that launches one task on an offer, waits for its end, and exits. */
+async function schedule(master: URL): Promise<void> {
+  const post = (call: object, more: Readonly<Record<string, string>> = {}) =>
+    fetch(master, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json', ...more },
+      body: JSON.stringify(call),
+    })
+  const stream = await post({ type: 'SUBSCRIBE', subscribe: { framework_info: { user: 'root', name: 'outside' } } })
+  const headers = { 'mesos-stream-id': stream.headers.get('mesos-stream-id') ?? '' }
+  let framework_id: Id | undefined
+  let isLaunched = false
+  const answer = async ({ subscribed, offers, update }: Event): Promise<boolean> => {
+    framework_id ??= subscribed?.framework_id
+    const offer = offers?.offers[0]
+    if (offer && !isLaunched) {
+      isLaunched = true
+      const resources = [{ name: 'cpus', type: 'SCALAR', scalar: { value: 0.5 } }]
+      const task = {
+        name: 'hello',
+        task_id: { value: 'hello' },
+        agent_id: offer.agent_id,
+        resources,
+        command: { value: 'sleep 1' },
+      }
+      const operations = [{ type: 'LAUNCH', launch: { task_infos: [task] } }]
+      await post({ framework_id, type: 'ACCEPT', accept: { offer_ids: [offer.id], operations } }, headers)
+    }
+    if (!update) return false
+    const { state, uuid, agent_id, task_id } = update.status
+    if (uuid) await post({ framework_id, type: 'ACKNOWLEDGE', acknowledge: { agent_id, task_id, uuid } }, headers)
+    return state === 'TASK_FINISHED'
+  }
+  let text = ''
+  for await (const part of stream.body?.pipeThrough(new TextDecoderStream()) ?? []) {
+    text += part
+    for (let end = text.indexOf('\n'); end > 0; end = text.indexOf('\n')) {
+      const length = Number(text.slice(0, end))
+      if (text.length < end + 1 + length) break
+      const event = JSON.parse(text.slice(end + 1, end + 1 + length)) as Event
+      text = text.slice(end + 1 + length)
+      if (await answer(event)) return void (await post({ framework_id, type: 'TEARDOWN' }, headers))
+    }
+  }
+}
+
+test.describe('a live cluster', () => {
+  let server: LiveServer
+  test.beforeEach(async () => {
+    server = await LiveServer.start()
+  })
+  test.afterEach(() => server.stop())
+
+  /** Opens the lab, and waits until it has loaded a session that was changed before. */
+  async function openLab(page: Page): Promise<void> {
+    const session = page.waitForResponse((response) => response.url().endsWith('/live'))
+    await page.goto(`${server.url}#/s/first-app?v=1`)
+    await session
+  }
+
+  test('shows a launch requested by a client, immediately if the user has not touched the page @smoke', async ({
+    page,
+  }) => {
+    const events = page.waitForResponse((response) => response.url().endsWith('/live/events'))
+    await page.goto(server.url)
+    await events
+    await server.post('v2/apps', WEB)
+    const live = page.getByRole('region', { name: 'Live cluster' })
+    await expect(live).toContainText('curl: POST /v2/apps')
+    await expect(page.getByText('/web', { exact: true }).first()).toBeVisible()
+  })
+
+  test('explains a result and a selected row while its clock is running', async ({ page, mesoscope }) => {
+    const events = page.waitForResponse((response) => response.url().endsWith('/live/events'))
+    await page.goto(server.url)
+    await events
+    await server.post('v2/apps', { id: '/big', cmd: 'sleep 600', cpus: 9 })
+    await expect(mesoscope.caption).toContainText(/is waiting.*9.CPUs/, { timeout: 30_000 })
+    await mesoscope.rows.locator('[data-row-label]').filter({ hasText: 'run /big' }).click()
+    await expect(mesoscope.caption.locator('[data-why]')).toBeVisible()
+    await expect(mesoscope.button('transport.pause')).toBeVisible()
+  })
+
+  test('is offered to a user who is busy, continues while the user looks back, and returns to the present', async ({
+    page,
+  }) => {
+    const events = page.waitForResponse((response) => response.url().endsWith('/live/events'))
+    await page.goto(`${server.url}#/s/first-app?v=1`)
+    await events
+    await page.keyboard.press('Shift')
+    await server.post('v2/apps', WEB)
+    await page.getByRole('region', { name: 'Notices' }).getByRole('button', { name: 'Watch' }).click()
+    const live = page.getByRole('region', { name: 'Live cluster' })
+    await expect(live).toBeVisible()
+    await page.getByRole('button', { name: 'Pause' }).click()
+    await server.post('live/clock', { advanceMs: 30_000 })
+    await live.getByRole('button', { name: 'Back to now' }).click()
+    await expect(live).toContainText('Live')
+    await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible()
+  })
+
+  test("performs the user's actions at its present", async ({ page }) => {
+    const events = page.waitForResponse((response) => response.url().endsWith('/live/events'))
+    await page.goto(`${server.url}#/s/first-app?v=1`)
+    await events
+    // The link has begun to play by itself, which does not count as a use of the page.
+    await expect.poll(async () => (await new Mesoscope(page).state()).record).toBeGreaterThan(0)
+    await server.post('v2/apps', WEB)
+    const live = page.getByRole('region', { name: 'Live cluster' })
+    await expect(live).toBeVisible()
+    await new Mesoscope(page).breakIt('act.crash')
+    await page
+      .getByRole('menuitem', { name: /Crash private-1/ })
+      .first()
+      .click()
+    await expect
+      .poll(async () => JSON.stringify(await (await fetch(new URL('live', server.url))).json()))
+      .toContain('"do":"crashAgent"')
+  })
+
+  test('has a bar that covers nothing, is up to date when quiet, and says that the session is full', async ({
+    page,
+  }) => {
+    await server.post('v2/apps', { ...WEB, instances: 0 })
+    await server.post('live/clock', { advanceMs: 60_000 })
+    await openLab(page)
+    const live = page.getByRole('region', { name: 'Live cluster' })
+    await expect(live.getByText('Live', { exact: true })).toBeVisible()
+    const overlap = await live.evaluate(
+      (bar) => (bar.previousElementSibling?.getBoundingClientRect().bottom ?? 0) - bar.getBoundingClientRect().top,
+    )
+    expect(overlap).toBeLessThanOrEqual(0)
+    await server.post('live/clock', { advanceMs: 60_000 })
+    // The second request exceeds the session's size.
+    const body = { id: '/Invalid', cmd: 'x'.repeat(1_100_000) }
+    for (let i = 0; i < 2; i += 1) await server.post('v2/apps', body)
+    await expect(live.getByRole('alert')).toContainText('This session is full')
+  })
+
+  test('follows a scheduler that subscribes after the page has opened the session', async ({ page }) => {
+    await server.post('v2/apps', { ...WEB, instances: 0 })
+    await openLab(page)
+    await expect(page.getByRole('region', { name: 'Live cluster' })).toBeVisible()
+    await schedule(new URL('api/v1/scheduler', server.url))
+    await expect
+      .poll(() => page.evaluate(async () => (await window.mesoscope.lines(0, 1_000_000)).includes('TASK_FINISHED')))
+      .toBe(true)
+  })
+
+  test('is saved when it is stopped, and loses nothing in a kill once it has a state file', async () => {
+    await server.post('v2/apps', WEB)
+    const file = /serve --state '?([^'\n]+)/.exec(await server.stop('SIGINT'))?.[1] ?? ''
+    server = await LiveServer.start('--state', file)
+    await server.post('live/clock', { paused: true })
+    await server.post('v2/apps', { ...WEB, id: '/api' })
+    const before = [await server.get('live/clock'), await server.get('v2/apps')]
+    await server.stop('SIGKILL')
+    server = await LiveServer.start('--state', file)
+    expect([await server.get('live/clock'), await server.get('v2/apps')]).toEqual(before)
+    expect(before[1]).toMatchObject({ apps: [{ id: '/web' }, { id: '/api' }] })
+  })
+
+  test('a session with an external scheduler opens from its link without the server, with the same bytes', async ({
+    page,
+  }) => {
+    await schedule(new URL('api/v1/scheduler', server.url))
+    await server.post('v2/apps', WEB)
+    await server.post('live/clock', { advanceMs: 10_000 })
+    const session = await (await fetch(new URL('live', server.url))).text()
+    await server.stop()
+    const [output, link] = [
+      ['run', '-', '--format', 'jsonl'],
+      ['link', '-'],
+    ].map((words) => headless(words, session))
+    expect(output).toContain('"task":"hello","agent":"private-')
+    expect(output).toContain('"state":"TASK_FINISHED"')
+    expect(output).toContain('"name":"POST /v2/apps"')
+    await page.goto(`/${link?.trim() ?? ''}`)
+    await page.evaluate(() => window.mesoscope.ready)
+    const lines = await page.evaluate(() => window.mesoscope.lines(0, 1_000_000))
+    expect(lines.trimEnd() === output?.trimEnd()).toBe(true)
+  })
+})
+
+test.describe('with the service worker', () => {
+  test.use({ serviceWorkers: 'allow' })
+  let server: LiveServer
+  test.afterEach(() => server.stop())
+
+  test('the stored page shows the app of the next server on its port', async ({ page }) => {
+    test.slow()
+    server = await LiveServer.start()
+    const { port } = new URL(server.url)
+    await page.goto(`${server.url}#/s/playground?v=1`)
+    await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
+    await page.goto('about:blank')
+    await server.stop()
+
+    const file = test.info().outputPath('app.json')
+    writeFileSync(file, JSON.stringify({ ...WEB, id: '/from-file' }))
+    server = await LiveServer.start(file, '--port', port)
+    expect(new URL(server.url).hash).toBe('')
+    await page.goto(server.url)
+    expect(await page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true)
+    await expect(page.locator('[data-chapter]', { hasText: '/from-file' }).first()).toBeVisible()
+  })
+})
+
+test.describe('jsonp', () => {
+  const pages: Server[] = []
+  let server: LiveServer
+  test.afterEach(async () => {
+    for (const one of pages.splice(0)) one.close().closeAllConnections()
+    await server.stop()
+  })
+
+  /** Serves an empty page on a free port, and returns its origin. */
+  async function emptyPage(): Promise<string> {
+    const one = createServer((_, response) => response.setHeader('content-type', 'text/html').end('<title>x</title>'))
+    pages.push(one)
+    await once(one.listen(0, '127.0.0.1'), 'listening')
+    return `http://127.0.0.1:${(one.address() as AddressInfo).port}`
+  }
+
+  test('is read by the page of --jsonp, and by no page on another local port', async ({ page }) => {
+    const [allowed, other] = [await emptyPage(), await emptyPage()]
+    server = await LiveServer.start('--jsonp', allowed)
+    /** Loads the state as a script, and returns the version in it, or null. */
+    const read = (host: string, referrerPolicy = '') =>
+      page.evaluate(
+        (script) =>
+          new Promise((resolve) => {
+            Object.assign(window, { take: (state: { version: string }) => resolve(state.version) })
+            const done = () => resolve(null)
+            document.head.append(
+              Object.assign(document.createElement('script'), script, { onload: done, onerror: done }),
+            )
+          }),
+        { referrerPolicy, src: `http://${host}:${new URL(server.url).port}/master/state?jsonp=take` },
+      )
+    await page.goto(allowed)
+    expect([await read('localhost'), await read('127.0.0.1')]).toEqual(['1.12.0', '1.12.0'])
+    await page.goto(`${other}/${allowed}/`)
+    for (const host of ['localhost', '127.0.0.1'])
+      for (const policy of ['', 'no-referrer', 'unsafe-url']) expect(await read(host, policy)).toBeNull()
+  })
+})
+
+test('eight tabs load, and a hidden tab catches up when it is shown', async ({ context, page }) => {
+  test.slow()
+  // A headless browser treats every tab as visible.
+  const setHidden = (tab: Page, isHidden: boolean) =>
+    tab.evaluate((value) => {
+      Object.defineProperty(document, 'hidden', { value, configurable: true })
+      document.dispatchEvent(new Event('visibilitychange'))
+    }, isHidden)
+  const server = await LiveServer.start()
+  try {
+    for (let n = 0; n < 8; n += 1) {
+      const tab = n === 0 ? page : await context.newPage()
+      await Promise.all([
+        tab.waitForResponse('**/live/events', { timeout: 60_000 }),
+        tab.goto(`${server.url}#/s/playground`),
+      ])
+      await setHidden(tab, true)
+    }
+    await server.post('v2/apps', { ...WEB, id: '/while-hidden' })
+    await setHidden(page, false)
+    await expect(page.locator('#root')).toContainText('/while-hidden', { timeout: 30_000 })
+  } finally {
+    await server.stop()
+  }
+})

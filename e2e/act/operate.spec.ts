@@ -1,0 +1,67 @@
+import { TEXTS } from '#content/locales/allLanguages.ts'
+import type { TextsOf } from '#content/locales/words.ts'
+import { WHO_IS_NEXT } from '#features/lessons/content/lessons/who-is-next.ts'
+import type { ActionName } from '#model/actions/actions.ts'
+import { LessonPage } from '../pages/lesson.ts'
+import { Mesoscope } from '../pages/mesoscope.ts'
+import { axeOn } from '../pages/axe.ts'
+import { PHONE } from '../pages/windows.ts'
+import { expect, test } from '../test.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+const WEIGHT = WHO_IS_NEXT.parts.findIndex(({ task }) => task !== undefined)
+
+for (const lang of ['en', 'zh'] as const) {
+  const say = (key: keyof TextsOf<'operate'>): string => String(TEXTS[lang].operate[key])
+  test.describe(`operator actions, ${lang}`, () => {
+    test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US', colorScheme: lang === 'zh' ? 'dark' : 'light' })
+
+    test('the tasks of the lesson on weights are completed by actions', async ({ page }) => {
+      const mesoscope = new Mesoscope(page, lang)
+      const lesson = new LessonPage(mesoscope, WHO_IS_NEXT, 3)
+      const { dialog } = mesoscope
+      const choose = (name: ActionName) =>
+        dialog
+          .getByRole('combobox')
+          .first()
+          .selectOption({ label: mesoscope.actionName(name) })
+      await mesoscope.open('', `?lesson=${WHO_IS_NEXT.id}`)
+      for (let step = 0; step < WEIGHT; step += 1) {
+        await expect(lesson.headline(step)).toBeVisible({ timeout: 20_000 })
+        await lesson.next.click()
+      }
+      await expect(lesson.headline(WEIGHT)).toBeVisible({ timeout: 20_000 })
+      await mesoscope.breakIt('act.more')
+      await choose('setWeight')
+      await dialog.getByRole('combobox', { name: say('key.role'), exact: true }).fill('B')
+      await dialog.getByRole('textbox', { name: say('key.weight'), exact: true }).fill('2')
+      const { violations } = await axeOn(page).include('[role=dialog]').analyze()
+      expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([])
+      await dialog.getByRole('button', { name: say('do'), exact: true }).click()
+      await expect(dialog).toHaveCount(0)
+      await expect(lesson.headline(WEIGHT + 1)).toBeVisible({ timeout: 20_000 })
+      await mesoscope.breakIt('act.more')
+      await choose('addAgent')
+      await dialog.getByRole('button', { name: say('do'), exact: true }).press('Enter')
+      await expect(lesson.headline(WEIGHT + 2)).toBeVisible({ timeout: 20_000 })
+    })
+  })
+}
+
+test.describe('on a phone', () => {
+  test.use({ viewport: PHONE, hasTouch: true })
+
+  test('an agent is added from the sheet', async ({ mesoscope, page }) => {
+    await mesoscope.open('#/s/first-app?v=1&at=60')
+    await mesoscope.button('transport.details').tap()
+    await mesoscope.breakIt('act.more')
+    await mesoscope.dialog
+      .getByRole('combobox')
+      .first()
+      .selectOption({ label: mesoscope.actionName('addAgent') })
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
+    await mesoscope.dialog.getByRole('button', { name: TEXTS.en.operate.do, exact: true }).tap()
+    await expect.poll(async () => JSON.stringify((await mesoscope.state()).scenario)).toContain('addAgent')
+  })
+})

@@ -1,0 +1,142 @@
+import { Overview } from '../pages/overview.ts'
+import { PHONE } from '../pages/windows.ts'
+import { expect, test } from '../test.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+test.describe('actions', () => {
+  test('before the end create a branch and keep the original @everywhere', async ({ mesoscope, submit }) => {
+    await mesoscope.open()
+    await mesoscope.computed()
+    await mesoscope.more('command.toEnd')
+    const { records } = await mesoscope.state()
+    await mesoscope.page.keyboard.press('Shift+ArrowLeft')
+    await submit.open()
+    await submit.send()
+    await expect(mesoscope.notices).toContainText(mesoscope.word('notice.branched', { name: 'Submit /hello' }))
+    await mesoscope.page.getByRole('button', { name: /^Branch:/ }).click()
+    await mesoscope.page.getByRole('menuitemradio', { name: mesoscope.word('branch.main') }).click()
+    await mesoscope.more('command.toEnd')
+    expect((await mesoscope.state()).records).toBe(records)
+    expect((await mesoscope.state()).scenario).toBe('first-app')
+  })
+
+  test('at the last seen record edit the branch in place, and can be undone', async ({ mesoscope, submit }) => {
+    await mesoscope.open()
+    await submit.open()
+    await submit.send()
+    expect(JSON.stringify((await mesoscope.state()).scenario)).toContain('/hello')
+    await mesoscope.page.keyboard.press('ControlOrMeta+z')
+    await expect.poll(async () => (await mesoscope.state()).scenario).toBe('first-app')
+  })
+
+  test('create branches that survive a reload', async ({ mesoscope, page }) => {
+    await mesoscope.open()
+    await mesoscope.more('command.toEnd')
+    await mesoscope.page.keyboard.press('Shift+ArrowLeft')
+    await mesoscope.breakIt('act.crash')
+    await mesoscope.menuItem(/^Crash agent-1’s process/).click()
+    await expect(page).toHaveURL(/x=/)
+    await page.reload()
+    await mesoscope.ready()
+    await page.getByRole('button', { name: 'Branch: Crash agent-1’s process, 2 in total' }).click()
+    await expect(page.getByRole('menuitemradio')).toHaveCount(2)
+  })
+
+  test('lose a message, which is shown as lost with the reason', async ({ mesoscope }) => {
+    await mesoscope.open()
+    await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'POST /v2/apps' }))
+    await mesoscope.page.getByRole('radio', { name: mesoscope.word('depth.1') }).check()
+    await mesoscope.breakIt({ label: 'Lose this message' })
+    await expect.poll(() => mesoscope.find({ type: 'lost' }).catch(() => -1)).toBeGreaterThan(0)
+    const lost = await mesoscope.find({ type: 'lost' })
+    await mesoscope.goto(lost)
+    await mesoscope.show('inspector')
+    await mesoscope.drawn()
+    await expect(mesoscope.inspector).toContainText('your action dropped it')
+  })
+
+  test('create branches that can be renamed, switched and closed by keyboard and survive a reload', async ({
+    mesoscope,
+    page,
+  }) => {
+    await mesoscope.open()
+    await mesoscope.more('command.toEnd')
+    await mesoscope.page.keyboard.press('Shift+ArrowLeft')
+    await mesoscope.breakIt('act.crash')
+    await mesoscope.menuItem(/^Crash agent-1’s process/).click()
+    const menu = page.getByRole('button', { name: /^Branch:/ })
+    const open = async (): Promise<void> => {
+      await menu.focus()
+      await page.keyboard.press('Enter')
+      await expect(page.getByRole('menuitemradio').first()).toBeVisible()
+      // The menu handles keys only while it has the focus.
+      await expect(page.locator('[role=menu]:focus, [role=menu] :focus')).toHaveCount(1)
+    }
+    const rename = async (name: string): Promise<void> => {
+      await open()
+      await mesoscope.menuItem(mesoscope.word('command.renameBranch')).focus()
+      await page.keyboard.press('Enter')
+      await mesoscope.dialog.getByRole('textbox', { name: mesoscope.word('branch.name') }).fill(name)
+      await page.keyboard.press('Enter')
+      await expect(menu).toHaveAccessibleName(new RegExp(`^Branch: ${name}`))
+    }
+    await rename('without agent')
+    await open()
+    await page.keyboard.press('ArrowUp')
+    await page.keyboard.press('Enter')
+    await expect(menu).toHaveAccessibleName('Branch: main, 2 in total')
+    await rename('as it was')
+    await expect(page).toHaveURL(/#/)
+    await mesoscope.kept('as it was')
+    await page.reload()
+    await mesoscope.ready()
+    await expect(menu).toHaveAccessibleName('Branch: as it was, 2 in total')
+    await open()
+    await expect(page.getByRole('menuitemradio', { name: /^without agent/ })).toBeVisible()
+    await mesoscope.menuItem(mesoscope.word('command.closeBranch')).focus()
+    await page.keyboard.press('Enter')
+    await expect(menu).toHaveAccessibleName('Branch: without agent, 1 in total')
+    await open()
+    await expect(mesoscope.menuItem(mesoscope.word('command.closeBranch'))).toHaveCount(0)
+  })
+})
+
+test.describe('branches by touch', () => {
+  test.use({ viewport: PHONE, hasTouch: true })
+
+  test('are switched by touch', async ({ mesoscope, page }) => {
+    await mesoscope.open()
+    const sent = await mesoscope.find({ type: 'sent', step: 4 })
+    await mesoscope.goto((await mesoscope.state()).records - 1)
+    await mesoscope.goto(sent)
+    await page.keyboard.press('x')
+    await mesoscope.menuItem(/^Crash agent-1’s process/).tap()
+    const menu = page.getByRole('button', { name: /^Branch:/ })
+    await expect(menu).toHaveAccessibleName('Branch: Crash agent-1’s process, 2 in total')
+    await menu.tap()
+    await page.getByRole('menuitemradio', { name: mesoscope.word('branch.main') }).tap()
+    await expect(menu).toHaveAccessibleName('Branch: main, 2 in total')
+  })
+})
+
+test('a new branch names the later action that it keeps, and removes it on request', async ({ mesoscope, page }) => {
+  test.setTimeout(120_000)
+  const overview = new Overview(mesoscope)
+  await overview.open()
+  await mesoscope.setSpeed('16×')
+  await overview.openForm()
+  await overview.formButton('submit').click()
+  await overview.paused()
+  await overview.experiment('Power off agent-1').click()
+  await expect(overview.caption).toContainText('/web was down', { timeout: 50_000 })
+  await overview.paused()
+  await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'POST /v2/apps' }))
+  await overview.openForm()
+  await overview.formButton('submit').click()
+  const kept = page.locator('[data-kept-actions]')
+  await expect(kept).toContainText(/Still to come: Power off agent-1 at 20\ss/, { timeout: 50_000 })
+  await kept.getByRole('button', { name: 'Remove' }).click()
+  await expect(kept).toHaveCount(0)
+  expect(JSON.stringify((await mesoscope.state()).scenario)).not.toContain('powerOff')
+})

@@ -1,0 +1,234 @@
+import type { Locator, Page } from '@playwright/test'
+import { APP } from '#analysis/loss/launches.fixture.ts'
+import { ComparePage } from '../pages/compare.ts'
+import { Mesoscope } from '../pages/mesoscope.ts'
+import { axeOn, violationsOf } from '../pages/axe.ts'
+import { PHONE } from '../pages/windows.ts'
+import { expect, test } from '../test.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+/** A branch in which the agent crashes just when the master sends it the task. The cursor is at that moment. */
+async function crashedBranch(mesoscope: Mesoscope): Promise<void> {
+  await mesoscope.open()
+  const sent = await mesoscope.find({ type: 'sent', name: 'RunTaskMessage' })
+  await mesoscope.goto((await mesoscope.state()).records - 1)
+  await mesoscope.goto(sent)
+  await mesoscope.page.keyboard.press('x')
+  await mesoscope
+    .menuItem(mesoscope.actionLabel('crashAgent', { name: 'agent-1' }))
+    .first()
+    .click()
+  await expect(mesoscope.page).toHaveURL(/x=/)
+}
+
+async function openComparison(mesoscope: Mesoscope): Promise<ComparePage> {
+  const compare = new ComparePage(mesoscope)
+  await crashedBranch(mesoscope)
+  await mesoscope.page.keyboard.press('c')
+  await expect(compare.outcomes).toBeVisible()
+  return compare
+}
+
+/**
+ * Violations that axe finds in the comparison. `rules`: checks only these rules, such as those that depend on colours.
+ */
+async function violations(page: Page, rules: readonly string[] = []): Promise<readonly string[]> {
+  const within = axeOn(page).include('main')
+  return violationsOf(rules.length > 0 ? within.withRules(rules) : within)
+}
+
+test.describe('comparing two branches', () => {
+  test('begins with the outcomes, marks the first differing row, and steps by key', async ({ mesoscope, page }) => {
+    const compare = await openComparison(mesoscope)
+    await expect(compare.outcomes.getByRole('heading')).toHaveText('/my-app is running only in “main”')
+    await expect(compare.outcomes).toContainText('agent-1 is down only in “Crash agent-1’s process”')
+    await expect(compare.outcomes).toContainText('process” has one more action: Crash agent-1’s process')
+    for (const side of [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'main')]) {
+      await expect(side.locator('[data-chapter] > [aria-expanded=true]')).toContainText('/my-app')
+      await expect(side.locator('[data-marked]')).toBeInViewport()
+    }
+    await mesoscope.goto(0)
+    await page.keyboard.press('J')
+    await expect(compare.difference).toContainText('Difference 1 of')
+    expect((await mesoscope.state()).at).toBeGreaterThan(0)
+    await page.keyboard.press('J')
+    await expect(compare.difference).toContainText('Difference 2 of')
+    await page.keyboard.press('K')
+    await expect(compare.difference).toContainText('Difference 1 of')
+    await expect(compare.outcomes.getByRole('heading')).toHaveText('/my-app is running only in “main”')
+    await page.keyboard.press('Escape')
+    await expect(compare.region).toBeHidden()
+    await expect(page.locator('[data-diagram]')).toBeVisible()
+  })
+
+  test('has its chapters in line, and closes at the moment from which it began', async ({ mesoscope, page }) => {
+    const compare = new ComparePage(mesoscope)
+    await crashedBranch(mesoscope)
+    await page.evaluate(() => window.mesoscope.pause())
+    await page.getByRole('radio').first().check()
+    const { at } = await mesoscope.state()
+    await page.keyboard.press('c')
+    await expect(compare.outcomes).toBeVisible()
+    const topsIn = (side: number) =>
+      page
+        .locator('[data-run]')
+        .nth(side)
+        .locator('[data-chapter]')
+        .evaluateAll((all) => all.map((one) => Math.round(one.getBoundingClientRect().top)))
+    await expect(async () => expect(await topsIn(0)).toEqual(await topsIn(1))).toPass()
+    await compare.button('close').click()
+    expect((await mesoscope.state()).at).toBe(at)
+  })
+
+  test('stays open at every depth, with the same lanes and chapter on both sides', async ({ mesoscope, page }) => {
+    const compare = await openComparison(mesoscope)
+    const sides = [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'main')] as const
+    const lanesOf = (side: Locator) =>
+      side.locator('[data-lane]').evaluateAll((all) => all.map(({ dataset }) => dataset['lane']))
+    for (const depth of ['depth.1', 'depth.3'] as const) {
+      await page.getByRole('radio', { name: mesoscope.word(depth) }).click()
+      await expect(compare.region.locator('[data-marked]').first()).toBeInViewport()
+      expect(await lanesOf(sides[0])).toEqual(await lanesOf(sides[1]))
+    }
+    // The diagrams stay at their marked rows until the user scrolls one of them.
+    await sides[1].hover()
+    await page.mouse.wheel(0, -10_000)
+    await sides[1].locator('[data-chapter] > button').first().click()
+    for (const side of sides)
+      await expect(side.locator('[data-chapter] > button').first()).toHaveAttribute('aria-expanded', 'true')
+  })
+
+  test('shows the selection, a state chart and the cluster of either side', async ({ mesoscope }) => {
+    const compare = await openComparison(mesoscope)
+    const [left, right] = [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'main')]
+    await left.locator('[data-marked]').press('Enter')
+    await expect(compare.details('Crash agent-1’s process')).toContainText('RunTaskMessage never reaches agent-1')
+    await right.locator('[data-marked]').press('Enter')
+    await expect(compare.details('main')).toContainText('The master runs nothing itself')
+    await expect(compare.details('main')).toContainText('master.cpp')
+    // The keys for the selection act on the side that has it.
+    await mesoscope.page.keyboard.press('h')
+    await expect(compare.details('main').getByRole('heading').first()).toContainText('accept')
+    await compare.region.getByRole('button', { name: compare.word('back') }).click()
+    await compare.button('cluster', { side: '“main”' }).click()
+    await expect(compare.details('main').getByRole('button', { name: /my-app.*running/ })).toHaveCount(1)
+    await right.locator('[data-transition]').last().click()
+    await expect(compare.region.locator('[data-chart] [aria-current]')).toHaveAttribute('data-chart-state', /running/i)
+    await compare.button('closeChart').click()
+    await expect(left).toBeVisible()
+  })
+
+  test('is opened from the menu, and swapped', async ({ mesoscope, page }) => {
+    const compare = new ComparePage(mesoscope)
+    await crashedBranch(mesoscope)
+    await page.getByRole('button', { name: /^Branch:/ }).click()
+    await mesoscope.menuItem(mesoscope.word('command.compare')).click()
+    await expect(compare.side('left', 'Crash agent-1’s process')).toBeVisible()
+    await compare.button('swap').click()
+    await expect(compare.side('left', 'main')).toBeVisible()
+    await expect(compare.region).toContainText('process” has one more action: Crash agent-1’s process')
+    expect((await mesoscope.state()).scenario).toBe('first-app')
+  })
+
+  test("is part of the link and of the page's state, and is restored in another browser", async ({
+    mesoscope,
+    page,
+    browser,
+  }) => {
+    const compare = new ComparePage(mesoscope)
+    await crashedBranch(mesoscope)
+    expect((await mesoscope.state()).compared).toBeNull()
+    await page.keyboard.press('c')
+    await expect(compare.region).toBeVisible()
+    await expect(page).toHaveURL(/[?&]c=/)
+    expect((await mesoscope.state()).compared).toMatchObject({ scenario: 'first-app' })
+
+    const elsewhere = new Mesoscope(await (await browser.newContext({ reducedMotion: 'reduce' })).newPage())
+    await elsewhere.page.goto(page.url())
+    await elsewhere.ready()
+    const again = new ComparePage(elsewhere)
+    await expect(again.side('left', 'Crash agent-1’s process')).toBeVisible()
+    await expect(again.side('right', 'main')).toBeVisible()
+    await expect(again.region).toContainText('process” has one more action: Crash agent-1’s process')
+    await elsewhere.page.context().close()
+
+    // Back closes the comparison, and Forward opens it again.
+    await page.goBack()
+    await expect(compare.region).toBeHidden()
+    await expect(page).not.toHaveURL(/[?&]c=/)
+    await page.goForward()
+    await expect(compare.region).toBeVisible()
+  })
+
+  test('runs until one of two lost messages is repaired, five minutes later', async ({ mesoscope, page }) => {
+    const compare = new ComparePage(mesoscope)
+    await mesoscope.open()
+    await page.evaluate((document) => window.mesoscope.load(document), APP)
+    await mesoscope.setSpeed('16×')
+    const accept = await mesoscope.find({ type: 'delivered', name: 'ACCEPT' })
+    const lose = async (headline: string): Promise<void> => {
+      await page.getByRole('button', { name: 'Lose this message', exact: true }).click()
+      await expect(mesoscope.caption.getByRole('heading', { level: 2 })).toHaveText(headline, { timeout: 30_000 })
+      await expect.poll(async () => (await mesoscope.state()).playing, { timeout: 30_000 }).toBe(false)
+    }
+    await mesoscope.goto(accept)
+    await page.keyboard.press('ArrowRight')
+    await expect(mesoscope.caption.getByRole('heading')).toContainText('agent-1')
+    await lose('/web is running after waiting 5.1 min')
+    await page.getByRole('button', { name: 'Back to the run with it' }).click()
+    await page.keyboard.press('ArrowLeft')
+    await expect(mesoscope.caption.getByRole('heading')).toContainText('offers')
+    await lose('/web is waiting')
+    await page.keyboard.press('c')
+    await compare.region.getByRole('combobox').selectOption('b1')
+    await expect(compare.outcomes.getByRole('heading')).toHaveText(/^\/web is running only in “.+”$/)
+    await expect(compare.outcomes.getByRole('row', { name: compare.word('figure.since') })).toContainText(/not yet31\d/)
+    await expect.poll(async () => (await mesoscope.state()).at).toBeGreaterThan(315_000)
+  })
+
+  test('reports that there is only one branch', async ({ mesoscope, page }) => {
+    await mesoscope.open()
+    await page.keyboard.press('c')
+    await expect(mesoscope.notices).toContainText(mesoscope.word('notice.onlyBranch'))
+    await expect(new ComparePage(mesoscope).region).toBeHidden()
+  })
+
+  for (const lang of ['en', 'zh'] as const) {
+    test.describe(lang, () => {
+      test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US' })
+
+      test('has no axe violations', async ({ page }) => {
+        const compare = await openComparison(new Mesoscope(page, lang))
+        if (lang === 'zh') await expect(compare.region).toContainText(/只在“.+”中运行/)
+        expect(await violations(page)).toEqual([])
+        // The colours do not depend on the language.
+        if (lang === 'zh') return
+        for (const media of [{ colorScheme: 'dark' }, { forcedColors: 'active' }] as const) {
+          await page.emulateMedia(media)
+          expect(await violations(page, ['color-contrast', 'link-in-text-block']), JSON.stringify(media)).toEqual([])
+        }
+      })
+    })
+  }
+})
+
+test.describe('comparing on a phone', () => {
+  test.use({ viewport: PHONE, hasTouch: true })
+
+  test('shows one branch at a time, at the same moment', async ({ mesoscope, page }) => {
+    const compare = new ComparePage(mesoscope)
+    await crashedBranch(mesoscope)
+    await page.keyboard.press('c')
+    await expect(compare.side('left', 'Crash agent-1’s process')).toBeVisible()
+    const { at } = await mesoscope.state()
+    await page.getByRole('radio', { name: 'main', exact: true }).check()
+    await expect(compare.side('right', 'main')).toBeVisible()
+    await expect(compare.side('left', 'Crash agent-1’s process')).toBeHidden()
+    expect((await mesoscope.state()).at).toBe(at)
+    await expect(compare.outcomes.getByRole('heading')).toBeVisible()
+    expect(await violations(page)).toEqual([])
+    const wide = await page.evaluate(() => document.documentElement.scrollWidth)
+    expect(wide).toBeLessThanOrEqual(390)
+  })
+})

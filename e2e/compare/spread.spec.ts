@@ -1,0 +1,53 @@
+/** Break, then defend: a host takes an app down, and the same fault is replayed with the app spread out. */
+import { ComparePage } from '../pages/compare.ts'
+import { Overview } from '../pages/overview.ts'
+import { ScreenCheck } from '../pages/screen.ts'
+import { LAPTOP, PHONE } from '../pages/windows.ts'
+import { expect, test } from '../test.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+for (const [name, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE })) {
+  test.describe(`on a ${name}`, () => {
+    test.use({ viewport })
+
+    test('submit, power off, replay spread out, compare', async ({ mesoscope, page }) => {
+      test.setTimeout(150_000)
+      const [overview, compare, screen] = [new Overview(mesoscope), new ComparePage(mesoscope), new ScreenCheck(page)]
+      const choose = async (label: string): Promise<void> => {
+        await overview.experiment(label).click()
+        await expect(overview.experiment(label)).toBeHidden()
+      }
+      await overview.open()
+      await mesoscope.setSpeed('16×')
+      await overview.openForm()
+      await overview.formButton('submit').click()
+      await overview.paused()
+
+      await choose('Power off agent-1')
+      const impact = overview.caption.locator('[data-impact="/web"]')
+      await expect(impact).toHaveText(/^\/web was down for \d+ s$/, { timeout: 50_000 })
+      await overview.paused()
+      const replay = overview.experiment('Replay with /web spread out')
+      await expect(replay).toBeVisible({ timeout: 30_000 })
+      await screen.look('the outage', [impact, replay])
+
+      await choose('Replay with /web spread out')
+      await expect(impact).toHaveText('/web stayed up', { timeout: 50_000 })
+      await overview.paused()
+      await expect(impact).toHaveAttribute('data-down-ms', '0')
+      const costs = overview.caption.locator('[data-spread]')
+      await expect(costs.getByRole('definition')).toHaveText([/^down for [\d.]+ s$/, 'never down'], { timeout: 30_000 })
+      await screen.look('the replay', [impact, costs, overview.experiment('Compare with before')])
+
+      await choose('Compare with before')
+      await expect(compare.outcomes.getByRole('heading')).toHaveText(/^\/web was down only in “main”, for [\d.]+ s$/)
+      const figures = compare.outcomes.locator('[data-figures="/web"]')
+      const cellsOf = (label: string) => figures.getByRole('row', { name: label }).getByRole('cell')
+      await expect(cellsOf(compare.word('figure.serving'))).toHaveText(['3 of 3', '3 of 3'])
+      await expect(cellsOf(compare.word('figure.down'))).toHaveText(['never', /^[\d.]+ s$/])
+      await screen.look('the comparison', [figures])
+      screen.expectNothingBroken()
+    })
+  })
+}

@@ -1,0 +1,98 @@
+import { TEXTS } from '#content/locales/allLanguages.ts'
+import { SAYING_NO } from '#features/lessons/content/lessons/saying-no.ts'
+import { LessonPage } from '../pages/lesson.ts'
+import { Mesoscope } from '../pages/mesoscope.ts'
+import { axeOn } from '../pages/axe.ts'
+import { PHONE } from '../pages/windows.ts'
+import { expect, test } from '../test.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+/** Matches a text of a lesson whatever the run fills in for its placeholders. */
+function withValues(text: string): RegExp {
+  const pieces = text
+    .split(/\{[^}]+\}/)
+    .map((piece) => piece.replace(/[$()*+.?[\\\]^|]/g, '\\$&').replace(/\s/g, '\\s'))
+  return new RegExp(pieces.join('[^…]+'))
+}
+
+for (const lang of ['en', 'zh'] as const) {
+  test.describe(`the handout, ${lang}`, () => {
+    test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US', colorScheme: lang === 'zh' ? 'dark' : 'light' })
+
+    test('is opened from the menu of the lesson, shows each part in its own view, and prints on A4 and Letter', async ({
+      page,
+    }) => {
+      test.setTimeout(120_000)
+      const mesoscope = new Mesoscope(page, lang)
+      const lesson = new LessonPage(mesoscope, SAYING_NO, 2)
+      await mesoscope.open('', `?lesson=${SAYING_NO.id}`)
+      await expect(lesson.headline(0)).toBeVisible()
+      await lesson.region.getByRole('button', { name: TEXTS[lang].lessons.menu, exact: true }).click()
+      await mesoscope.menuItem(mesoscope.word('command.handout')).click()
+      const handout = page.getByRole('dialog', { name: TEXTS[lang].handout.title })
+      const print = handout.getByRole('button', { name: TEXTS[lang].handout.print, exact: true })
+      await expect(print).toBeEnabled({ timeout: 60_000 })
+      for (const [n, { title, text }] of SAYING_NO.parts.entries()) {
+        await expect(handout.getByRole('heading', { name: withValues(`${n + 1}. ${title[lang]}`) })).toBeVisible()
+        await expect(handout.getByText(withValues(text[lang]))).toBeVisible()
+      }
+      // A part at the very start has nothing to show.
+      const drawn = [...SAYING_NO.parts.keys()].filter((n) => n > 0 || SAYING_NO.parts[0].moment)
+      const sources = await handout.getByRole('img').evaluateAll((all) => all.map((one) => one.getAttribute('src')))
+      expect(sources.map((source) => source?.includes('data-row'))).toEqual(drawn.map(() => true))
+      const predictions = SAYING_NO.parts.filter(({ question }) => question?.predicts)
+      await expect(handout.getByText(TEXTS[lang].handout.predict)).toHaveCount(predictions.length)
+      await expect(handout.getByText(withValues(TEXTS[lang].handout.checkPrediction))).toHaveCount(predictions.length)
+      for (const takeaway of SAYING_NO.takeaways)
+        await expect(handout.getByText(withValues(takeaway[lang]))).toBeVisible()
+      await expect(handout.getByRole('heading').last()).toHaveText(TEXTS[lang].handout.takeaways)
+      const questions = SAYING_NO.review
+      for (const { text: ask } of questions) await expect(handout.getByText(ask[lang])).toBeVisible()
+      await expect(handout.getByText(questions[0]?.explanation[lang] ?? '')).toHaveCount(0)
+      await handout.getByRole('checkbox', { name: TEXTS[lang].handout.answers }).check()
+      await expect(handout.getByText(questions[0]?.explanation[lang] ?? '')).toBeVisible()
+      await expect(handout.getByRole('link')).toHaveAttribute('href', new RegExp(`\\?lesson=${SAYING_NO.id}$`))
+      const { violations } = await axeOn(page).analyze()
+      expect(violations.map(({ id }) => id)).toEqual([])
+      for (const format of ['A4', 'Letter']) {
+        const paper = (await page.pdf({ format })).toString('latin1')
+        // Several pages prove that the page's layout does not cut the paper off.
+        expect(paper.match(/\/Type ?\/Page\b/g)?.length ?? 0, format).toBeGreaterThan(3)
+      }
+      await handout.getByRole('button', { name: TEXTS[lang].handout.close, exact: true }).click()
+      await expect(lesson.headline(0)).toBeVisible()
+    })
+  })
+}
+
+test('a handout is available in the list for a lesson that is not open', async ({ mesoscope }) => {
+  await mesoscope.open()
+  await mesoscope.button('top.learn').click()
+  const name = `${TEXTS.en.lessons.handout}: ${mesoscope.word('lesson.name', { n: 2, title: SAYING_NO.title.en })}`
+  await mesoscope.dialog.getByRole('button', { name, exact: true }).click()
+  await expect(mesoscope.dialog.getByRole('heading', { name: withValues(SAYING_NO.parts[0].title.en) })).toBeVisible()
+  await mesoscope.page.keyboard.press('Escape')
+  await expect(mesoscope.dialog).toHaveCount(0)
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: PHONE })
+
+  test('the handout is as wide as the window', async ({ mesoscope, page }) => {
+    await mesoscope.open('', `?lesson=${SAYING_NO.id}`)
+    const region = page.getByRole('region', { name: mesoscope.word('lesson.title'), exact: true })
+    await region.getByRole('button', { name: TEXTS.en.lessons.menu, exact: true }).click()
+    await mesoscope.menuItem(mesoscope.word('command.handout')).click()
+    await expect(page.getByRole('button', { name: TEXTS.en.handout.print })).toBeEnabled({ timeout: 60_000 })
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
+  })
+})
+
+test('the handout has the result that a part shows', async ({ mesoscope }) => {
+  await mesoscope.open('', '?lesson=draining')
+  await mesoscope.run('command.handout')
+  await expect(mesoscope.dialog.getByRole('article')).toContainText(/\/shop was down for [\d.]+\ss: /, {
+    timeout: 45_000,
+  })
+})

@@ -1,0 +1,115 @@
+/** No secret of an imported or live app reaches the address, the history, or anything made for others. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import path from 'node:path'
+import { readFile } from 'node:fs/promises'
+import type { Page } from '@playwright/test'
+import { TEXTS } from '../../src/content/locales/allLanguages.ts'
+import { archive } from '../../src/model/import/zip.fixture.ts'
+import { MARKER, SECRET_APP, SECRET_DOCKER_APP, SECRET_STATE } from '../../src/model/secrets/secrets.fixture.ts'
+import { addresses, recordAddresses, unpacked } from '../pages/addresses.ts'
+import type { Mesoscope } from '../pages/mesoscope.ts'
+import { expect, test } from '../test.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.beforeEach(({ page }) => recordAddresses(page))
+
+const ROOT = path.resolve(import.meta.dirname, '../..')
+const LINK = '#/s/first-app?v=1&at=300'
+
+async function drop(page: Page, name: string, content: string | Uint8Array): Promise<void> {
+  await expect(page.locator('[data-listens]')).toBeAttached()
+  await page.evaluate(
+    ({ file, bytes }) => {
+      const data = new DataTransfer()
+      data.items.add(new File([Uint8Array.from(bytes)], file))
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }))
+    },
+    { file: name, bytes: [...Buffer.from(content)] },
+  )
+}
+
+const scenarioText = async (mesoscope: Mesoscope) => JSON.stringify((await mesoscope.state()).scenario)
+
+async function saved(mesoscope: Mesoscope, key): Promise<string> {
+  const download = mesoscope.page.waitForEvent('download')
+  await mesoscope.button(key).click()
+  return readFile(await (await download).path(), 'utf8')
+}
+
+test('a dropped app stays out of the address; reload and Back work', async ({ mesoscope, page }) => {
+  await mesoscope.open(LINK)
+  await drop(page, 'app.yaml', `id: /plain\ncmd: ./run ${MARKER}\ncpus: 0.1\n`)
+  await expect(page).toHaveURL(/#\/kept\//)
+  await page.goBack()
+  await expect.poll(() => scenarioText(mesoscope)).not.toContain(MARKER)
+  await page.goForward()
+  await expect.poll(() => scenarioText(mesoscope)).toContain(MARKER)
+  await page.reload()
+  await mesoscope.ready()
+  expect(await scenarioText(mesoscope)).toContain(MARKER)
+  await mesoscope.goto(100)
+  await expect(page).toHaveURL(/#\/kept\/.*at=100/)
+  expect(await addresses(page)).not.toContain(MARKER)
+})
+
+test('Share replaces the secrets of a bundle in everything made for others', async ({ mesoscope, page }) => {
+  await mesoscope.open(LINK)
+  const files = { 'state.json': SECRET_STATE, 'apps.json': [SECRET_APP, SECRET_DOCKER_APP] }
+  const entries = Object.entries(files).map(([name, value]) => ({ name, text: JSON.stringify(value), method: 8 }))
+  await drop(page, 'bundle.zip', archive(entries))
+  await expect(page).toHaveURL(/#\/kept\//)
+  await mesoscope.goto(500)
+  await drop(page, 'more.json', JSON.stringify({ ...SECRET_APP, id: '/more' }))
+  await expect.poll(() => scenarioText(mesoscope)).toContain('/more')
+  await page.evaluate(() => window.mesoscope.pause())
+  await mesoscope.goto(900)
+  await mesoscope.openExports()
+
+  const privacy = page.getByRole('region', { name: TEXTS.en.privacy.title })
+  await expect(privacy).toContainText('DB_PASSWORD (/billing)')
+  await expect(privacy).toContainText('node0.corp.example')
+  const field = page.getByRole('textbox', { name: new RegExp(`^${mesoscope.word('share.link')}`) })
+  await expect(field).toHaveValue(/#\/d\//)
+  const link = await field.inputValue()
+  expect(unpacked(link)).toContain('DB_PASSWORD')
+  const fields = await mesoscope.dialog.getByRole('textbox').evaluateAll((all) => all.map((one) => one.value))
+  const texts = [...fields.map(unpacked), await addresses(page)]
+  for (const key of ['share.svg', 'share.mermaid', 'share.plantuml', 'share.lines'])
+    texts.push(await saved(mesoscope, key))
+  expect(texts.at(-1)).toContain('DB_PASSWORD')
+  for (const text of texts) expect(text.includes(MARKER)).toBe(false)
+
+  await expect(mesoscope.dialog).toContainText(TEXTS.en.privacy.fileWarning)
+  expect(await saved(mesoscope, 'share.file')).toContain(`${MARKER}-env`)
+  await privacy.getByRole('checkbox').check()
+  await expect.poll(async () => unpacked(await field.inputValue())).toContain(`${MARKER}-env`)
+
+  await page.goto('about:blank')
+  await mesoscope.open(new URL(link).hash)
+  await expect.poll(async () => (await mesoscope.state()).record).toBe(900)
+  await expect(mesoscope.notices.getByRole('listitem')).toHaveCount(0)
+})
+
+test('a request to a live cluster reaches neither the address nor a copied link', async ({ mesoscope, page }) => {
+  test.slow()
+  const server = spawn(process.execPath, ['tools/mesoscope.mjs', 'serve', '--port', '0'], { cwd: ROOT })
+  try {
+    const [line] = await once(server.stdout, 'data')
+    const url = /http:\S+/.exec(String(line))[0]
+    const headers = { 'content-type': 'application/json' }
+    await page.goto(`${url}#/s/first-app?v=1`)
+    await mesoscope.ready()
+    await fetch(new URL('/v2/apps', url), { method: 'POST', headers, body: JSON.stringify(SECRET_APP) })
+    await expect.poll(() => scenarioText(mesoscope)).toContain(MARKER)
+    await expect(page).toHaveURL(/#\/kept\//)
+    await mesoscope.run('command.share')
+    const field = page.getByRole('textbox', { name: new RegExp(`^${mesoscope.word('share.link')}`) })
+    await expect(field).toHaveValue(/#\/d\//)
+    expect(unpacked(await field.inputValue())).toContain('DB_PASSWORD')
+    expect(unpacked(await field.inputValue()) + (await addresses(page))).not.toContain(MARKER)
+    expect(await (await fetch(new URL('/live', url))).text()).toContain(MARKER)
+  } finally {
+    server.kill()
+  }
+})

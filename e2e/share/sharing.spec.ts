@@ -1,0 +1,231 @@
+import { readFile } from 'node:fs/promises'
+import type { Download, Page } from '@playwright/test'
+import type { Key } from '../pages/dictionary.ts'
+import { Mesoscope } from '../pages/mesoscope.ts'
+import { expect, test } from '../test.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+async function saved(page: Page, act: () => Promise<void>): Promise<{ name: string; bytes: Buffer }> {
+  const waiting = page.waitForEvent('download')
+  await act()
+  const download: Download = await waiting
+  return { name: download.suggestedFilename(), bytes: await readFile(await download.path()) }
+}
+
+/** Waits for the code that handles imports, which is loaded after the first picture. */
+async function takesImports(page: Page): Promise<void> {
+  await expect(page.locator('[data-listens]')).toBeAttached()
+}
+
+/** Pastes a text into the page. */
+async function paste(page: Page, text: string): Promise<void> {
+  await takesImports(page)
+  await page.evaluate((said) => {
+    const data = new DataTransfer()
+    data.setData('text/plain', said)
+    document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData: data, bubbles: true, cancelable: true }))
+  }, text)
+}
+
+/** Drops a file on the diagram. */
+async function drop(page: Page, name: string, text: string): Promise<void> {
+  await takesImports(page)
+  await page.evaluate(
+    ([file, said]) => {
+      const data = new DataTransfer()
+      data.items.add(new File([said as string], file as string))
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }))
+    },
+    [name, text],
+  )
+}
+
+async function run(mesoscope: Mesoscope, key: Key): Promise<void> {
+  await mesoscope.page.keyboard.press('ControlOrMeta+k')
+  const search = mesoscope.dialog.getByRole('searchbox', { name: mesoscope.word('palette.label') })
+  await search.fill(mesoscope.word(key))
+  await search.press('Enter')
+  await expect(search).toHaveCount(0)
+}
+
+for (const lang of ['en', 'zh'] as const) {
+  test(`a moment is exported as pictures and texts (${lang})`, async ({ page }) => {
+    const mesoscope = new Mesoscope(page, lang)
+    await mesoscope.open(`#/s/first-app?v=1&depth=1&lang=${lang}`)
+    await mesoscope.goto(240)
+    await mesoscope.drawn()
+    await mesoscope.openExports()
+    const save = (key: Key) => saved(page, () => mesoscope.button(key).click())
+
+    const svg = (await save('share.svg')).bytes.toString()
+    expect(svg).toContain(mesoscope.word('lane.master'))
+    expect(svg).toContain(mesoscope.word('message.launchTask'))
+    expect(svg).not.toContain('class=')
+    expect((await save('share.png')).bytes.subarray(1, 4).toString()).toBe('PNG')
+    const mermaid = (await save('share.mermaid')).bytes.toString()
+    expect(mermaid).toMatch(/^sequenceDiagram\n/)
+    expect(mermaid).toContain(mesoscope.word('message.acceptOffer'))
+    expect((await save('share.plantuml')).bytes.toString()).toMatch(/^@startuml\n[\s\S]*@enduml\n$/)
+    expect(JSON.parse((await save('share.file')).bytes.toString())).toMatchObject({ version: 1, seed: 12 })
+
+    await expect(page.getByRole('textbox', { name: mesoscope.word('share.curl') })).toHaveValue(/^curl -X POST/)
+  })
+}
+
+test('a dropped scenario opens; a pasted app is submitted', async ({ mesoscope, page }) => {
+  await mesoscope.open()
+  const scenario = { version: 1, title: 'Dropped', agents: [{ id: 'a' }], frameworks: [{ id: 'm', kind: 'marathon' }] }
+  await drop(page, 'mine.json', JSON.stringify(scenario))
+  await expect(mesoscope.button('scenario.menu', { title: 'Dropped' })).toBeVisible()
+  await mesoscope.goto(30)
+  await paste(page, '{"id":"/pasted","cmd":"sleep 60"}')
+  await expect(mesoscope.notices).toContainText(mesoscope.word('notice.import.submitted', { name: '/pasted' }))
+  await page.evaluate(() => window.mesoscope.goto(300))
+  await expect(mesoscope.apps).toContainText('/pasted')
+})
+
+test('a pasted YAML template is filled in', async ({ mesoscope, page }) => {
+  await mesoscope.open('#/s/playground?v=1')
+  await paste(page, 'id: /ledger\ncmd: ./ledger\nmem: {{ram}}\nenv:\n  WORKERS: {{workers}}')
+  await expect(mesoscope.notices).toContainText(':5 {{workers}} is a placeholder')
+  for (const name of ['ram', 'workers']) await mesoscope.dialog.getByRole('textbox', { name, exact: true }).fill('64')
+  await mesoscope.dialog.getByRole('button', { name: 'Fill in' }).click()
+  await expect(mesoscope.dialog).toContainText('Marathon would accept this.')
+})
+
+test('a pasted post gives its last app, with its warnings and the cause of its wait', async ({ mesoscope, page }) => {
+  const app = (hostPort: number) =>
+    JSON.stringify({
+      id: '/ledger',
+      networks: [{ mode: 'container/bridge' }],
+      container: { docker: { image: 'ledger:<TAG>' }, portMappings: [{ containerPort: 3000, hostPort }] },
+      healthChecks: [{ protocol: 'HTTP', port: 3000 }],
+    })
+  await mesoscope.open('#/s/playground?v=1')
+  await paste(page, `This ran:\n${app(0)}\nThis does not:\n${app(80)}\nNor with {"instances": 2}`)
+  for (const text of ['last version is used', 'Skipped snippets', '<TAG> is a placeholder', 'port 3000 of the agent'])
+    await expect(mesoscope.notices).toContainText(text)
+  await mesoscope.button('notice.import.dcos').click()
+  await expect(mesoscope.notices).toContainText('Port 80 is outside')
+  await page.evaluate(() => window.mesoscope.goto(600))
+  await page.keyboard.press('u')
+  for (const text of ['It needs port 80', 'assumes a default DC/OS cluster', 'Offer port 80 on private-1'])
+    await expect(mesoscope.dialog).toContainText(text)
+})
+
+test('hostile files, texts and links are reported as plain text and never become markup', async ({
+  mesoscope,
+  page,
+}) => {
+  const attack = '<img src=x onerror="window.hurt=1"><script>window.hurt=2</script>'
+  await mesoscope.open()
+  await paste(page, attack)
+  await expect(mesoscope.notices).toContainText('neither a scenario')
+  await drop(page, `${attack}.json`, JSON.stringify({ version: 1, agents: [{ id: attack }], frameworks: [] }))
+  await expect(mesoscope.notices).toContainText(attack)
+  await paste(page, JSON.stringify({ version: 1, title: attack, agents: [{ id: 'a' }], frameworks: [] }))
+  await expect(mesoscope.button('scenario.menu', { title: attack })).toBeVisible()
+  await page.evaluate((text) => window.mesoscope.load(`#/s/${encodeURIComponent(text)}?v=1`).catch(() => 0), attack)
+  await expect(mesoscope.notices.getByRole('img')).toHaveCount(0)
+  expect(await page.evaluate(() => 'hurt' in window)).toBe(false)
+})
+
+test('only scripts of the build are allowed to run', async ({ mesoscope, page }) => {
+  await mesoscope.open()
+  const blocked = await page.evaluateHandle(async () => {
+    // The test's own server, under a name that makes it another origin.
+    const otherOrigin = `http://127.0.0.1:${location.port}`
+    const found: string[] = []
+    document.addEventListener('securitypolicyviolation', (event) => found.push(event.effectiveDirective))
+    const inline = document.createElement('script')
+    inline.textContent = 'window.hurt = 1'
+    document.head.append(inline)
+    const foreign = document.createElement('script')
+    foreign.src = `${otherOrigin}/hurt.js`
+    document.head.append(foreign)
+    const button = document.createElement('button')
+    button.setAttribute('onclick', 'window.hurt = 2')
+    document.body.append(button)
+    button.click()
+    button.remove()
+    await fetch(otherOrigin).catch(() => undefined)
+    return found
+  })
+  // The browser reports violations in later tasks, which frames can overtake.
+  await expect
+    .poll(async () => [...new Set(await blocked.jsonValue())].toSorted())
+    .toEqual(['connect-src', 'script-src-attr', 'script-src-elem'])
+  expect(await page.evaluate(() => 'hurt' in window)).toBe(false)
+})
+
+test('an edited scenario runs immediately, at the same moment', async ({ mesoscope, page }) => {
+  await mesoscope.open()
+  await mesoscope.goto(150)
+  const { at } = await mesoscope.state()
+  await run(mesoscope, 'command.editor')
+  const editor = page.getByRole('dialog', { name: mesoscope.word('editor.title') })
+  await editor.getByRole('button', { name: mesoscope.word('editor.addAgent') }).click()
+  const agents = async () => (await mesoscope.state()).scenario as { agents?: { id: string }[] }
+  await expect.poll(async () => (await agents()).agents?.length).toBe(2)
+  expect((await mesoscope.state()).at).toBe(at)
+
+  await editor.getByRole('radio', { name: mesoscope.word('editor.json') }).check()
+  const text = editor.getByRole('textbox', { name: mesoscope.word('editor.label') })
+  await text.click()
+  await page.keyboard.press('ControlOrMeta+End')
+  await page.keyboard.type('x')
+  await expect(editor.getByRole('status')).toContainText('your text is kept')
+  await expect(text).toContainText('}x')
+  await page.keyboard.press('Backspace')
+  await expect(editor.getByRole('status')).toContainText(mesoscope.word('editor.good'))
+  expect((await mesoscope.state()).at).toBe(at)
+})
+
+test('the editor completes keys of the schema', async ({ mesoscope, page }) => {
+  await mesoscope.open()
+  await run(mesoscope, 'command.editor')
+  const editor = page.getByRole('dialog', { name: mesoscope.word('editor.title') })
+  await page.getByRole('radio', { name: mesoscope.word('editor.json') }).check()
+  await editor.getByRole('textbox', { name: mesoscope.word('editor.label') }).click()
+  await page.keyboard.press('ControlOrMeta+Home')
+  await page.keyboard.press('ArrowRight')
+  await page.keyboard.type('"net')
+  await expect(page.getByRole('option', { name: /network/ })).toBeVisible()
+})
+
+test('an embedded page is controlled by its parent', async ({ page }) => {
+  await page.goto('/embed-example.html')
+  const state = page.getByRole('status')
+  await expect(state).toContainText('first-app, event 0')
+  await page.getByRole('button', { name: 'Go to event 100' }).click()
+  await expect(state).toContainText('event 100 of')
+  await page.getByRole('button', { name: 'Open “Two frameworks”' }).click()
+  await expect(state).toContainText('two-frameworks')
+})
+
+test.describe('with its service worker', () => {
+  test.use({ serviceWorkers: 'allow' })
+
+  test('the page opens again without a network', async ({ mesoscope, page, context }) => {
+    await mesoscope.open()
+    await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
+    await context.setOffline(true)
+    await page.reload()
+    await mesoscope.ready()
+    await mesoscope.drawn()
+    await mesoscope.openExports()
+    await expect(mesoscope.dialog).toBeVisible()
+  })
+})
+
+test('Share opens a dialog with a preview and the link on one line', async ({ mesoscope }) => {
+  await mesoscope.open('#/s/first-app?v=1')
+  await mesoscope.button('top.share').click()
+  await expect(mesoscope.dialog.locator('input[readonly]')).toHaveValue(/#\/s\/first-app/)
+  await expect(mesoscope.dialog.getByRole('img', { name: mesoscope.word('share.preview') })).toHaveJSProperty(
+    'naturalWidth',
+    1280,
+  )
+  await expect(mesoscope.dialog).toContainText('The recipient needs Mesoscope running at')
+})

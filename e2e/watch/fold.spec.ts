@@ -1,0 +1,25 @@
+import { expect, test } from '../test.ts'
+
+test.use({ prefersDetails: true, contextOptions: { reducedMotion: 'reduce' } })
+
+test('a program folds into one lane and unfolds, and a lane can be hidden', async ({ mesoscope, page }) => {
+  await mesoscope.open()
+  await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'ACCEPT' }))
+  await page.keyboard.press('P')
+  await mesoscope.drawn()
+  const heads = page.locator('[data-diagram]')
+  const menu = heads.getByRole('button', { name: `allocator: ${mesoscope.word('lane.menu', { name: 'Master' })}` })
+  const unfold = heads.getByRole('button', { name: /^2 parts: .*Master/ })
+  const call = mesoscope.rows.filter({ hasText: 'offerCallback' })
+  if (await unfold.isVisible()) await unfold.click()
+  await menu.click()
+  await mesoscope.menuItem(mesoscope.word('laneMenu.fold')).click()
+  await expect(menu).toHaveCount(0)
+  await expect(call).toHaveCount(1)
+  await unfold.click()
+  await menu.click()
+  await mesoscope.menuItem(mesoscope.word('laneMenu.hide')).click()
+  await expect(menu).toHaveCount(0)
+  await expect(call).toHaveCount(0)
+  await expect(mesoscope.message('ACCEPT', { from: 'Marathon', to: 'Master' })).toBeAttached()
+})

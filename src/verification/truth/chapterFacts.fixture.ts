@@ -1,0 +1,60 @@
+/** Gathers the typed facts that the chapters of a run print, and checks each field against the simulator's state. */
+import { wordsFor } from '#content/locales/allLanguages.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import { chapterFacts } from '#derive/overview/overview.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { falseFields } from './fieldChecks.fixture.ts'
+import { runWithLedger } from './ledger.fixture.ts'
+import { LOST_CHECKS, REASON_CHECKS } from './lostFacts.fixture.ts'
+import { certainOutageStarts, serviceBoundsOf, SHORTFALL_CHECKS } from './shortfalls.fixture.ts'
+import { ENDED_CHECKS, INSTANCES_CHECKS } from './taskFacts.fixture.ts'
+
+/** Chapters are read just before each action, as a user sees them, and at the end of the run. */
+export function factsOfRun(scenario: Scenario) {
+  const { trace, ledger } = runWithLedger(scenario)
+  const history = historyOf({ trace, scenario })
+  const cursors = [...scenario.actions.map(({ atMs }) => trace.ordinalAt(atMs - 1)), trace.count - 1]
+  const chapters = cursors.map((cursor) => chapterFacts(trace, scenario, wordsFor('en', 'chapters'), cursor))
+  // The ledger goes by the ids of tasks, which a scheduler without its stored data uses again.
+  const isUnique = ({ id }: { id: string }): boolean => history.tasksWithId(id, trace.count).length === 1
+  const facts = chapters.flat().flatMap((chapter) => chapter.facts.filter(({ tasks }) => tasks.every(isUnique)))
+  const bounds = serviceBoundsOf(history.workloads, trace, ledger)
+  const told = chapters.at(-1)?.flatMap(({ shortfalls }) => shortfalls) ?? []
+  return {
+    trace,
+    instances: facts.flatMap((fact) => (fact.kind === 'instances' ? { fact, state: ledger } : [])),
+    ended: facts.flatMap((fact) => (fact.kind === 'ended' ? { fact, state: ledger } : [])),
+    lost: facts.flatMap((fact) => (fact.kind === 'lost' ? { fact, state: ledger } : [])),
+    shortfalls: told.flatMap(([app, all]) => all.map((fact) => ({ app, fact, state: bounds.get(app) ?? [] }))),
+    bounds,
+  }
+}
+
+/** One text for each false fact, and for each outage that no chapter tells. */
+export function falseFacts({
+  instances,
+  ended,
+  lost,
+  shortfalls,
+  bounds,
+}: ReturnType<typeof factsOfRun>): readonly string[] {
+  const shown = (fact: object): string =>
+    JSON.stringify(fact, (key, value) => (key === 'task' || key === 'workload' || value?.steps ? value?.id : value))
+  const problem = (fact: object, fields: readonly string[]) => (fields.length > 0 ? `${fields}: ${shown(fact)}` : [])
+  const untold = [...bounds].flatMap(([app, own]) =>
+    certainOutageStarts(own)
+      .filter((ms) => !shortfalls.some((one) => one.app === app && one.fact.fromMs === ms && one.fact.fewest === 0))
+      .map((ms) => `the outage of ${app.id} at ${ms} ms is not told`),
+  )
+  return [
+    ...new Set([
+      ...instances.flatMap(({ fact, state }) => problem(fact, falseFields(INSTANCES_CHECKS, fact, state))),
+      ...ended.flatMap(({ fact, state }) => problem(fact, falseFields(ENDED_CHECKS, fact, state))),
+      ...lost.flatMap(({ fact, state }) =>
+        problem(fact, [...falseFields(LOST_CHECKS, fact, state), ...falseFields(REASON_CHECKS, fact.why, state)]),
+      ),
+      ...shortfalls.flatMap(({ fact, state }) => problem(fact, falseFields(SHORTFALL_CHECKS, fact, state))),
+      ...untold,
+    ]),
+  ]
+}

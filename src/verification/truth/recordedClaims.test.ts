@@ -1,0 +1,27 @@
+// @module-tag long
+/** `SEEDS=1000` runs more seeds. */
+import { readFileSync } from 'node:fs'
+import { once } from '#base/once.ts'
+import { expect, it } from 'vitest'
+import { faultyRun, returningAgentRun } from './faultyRuns.fixture.ts'
+import { CHECKS, claimsOf } from './recordedClaims.fixture.ts'
+
+const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 40) }, (_, k) => k + 1)
+const STORED = ['lost-drain', 'just-marked', 'full-wait', 'second-host', 'one-for-all', 'old-count']
+
+const stored = (name: string) =>
+  JSON.parse(readFileSync(new URL(`../../derive/overview/__cases__/statements/${name}.json`, import.meta.url), 'utf8'))
+
+const runs = once(() => [
+  ...STORED.map((name) => ({ name, claims: claimsOf(stored(name)) })),
+  ...[1, 20].map((count) => ({ name: `${count} lost kills`, claims: claimsOf(returningAgentRun(count)) })),
+  ...SEEDS.map((seed) => ({ name: `seed ${seed}`, claims: claimsOf(faultyRun(seed)) })),
+])
+
+it.each(Object.entries(CHECKS))('by the records of the trace, %s', (_, check) => {
+  const verdicts = runs().flatMap(({ name, claims }) =>
+    check(claims).map(([isTrue, claim]) => ({ name, isTrue, claim })),
+  )
+  expect(verdicts).not.toEqual([])
+  expect(verdicts.filter(({ isTrue }) => !isTrue)).toEqual([])
+})

@@ -1,0 +1,178 @@
+/** Takes the times and counts from the sentences that `explain` prints, and looks them up in new runs from the start. */
+import { FULL_BUDGET } from '#analysis/why/budget.ts'
+import { findFixes } from '#analysis/why/fixes.ts'
+import { cluster, momentOf, submit } from '#analysis/why/incidents.fixture.ts'
+import { withoutActionsAfter } from '#analysis/why/laterActions.ts'
+import { act, agents, ask, batch, frameworks, quota } from '#analysis/why/retold/table.fixture.ts'
+import { makeRng, nextInt, type RngState } from '#base/rng.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
+import type { Explanation, Subject } from '#model/explanation.ts'
+import { applyPatch } from '#model/patch.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { effectText } from '#derive/text/fixText.ts'
+import { hasForecast, nextText, withoutFixText } from '#derive/text/nextText.ts'
+import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
+import { chance, pick } from '#derive/history/userRuns.fixture.ts'
+import { answersOf } from './experiments.fixture.ts'
+import { learnerRun } from './learnerRuns.fixture.ts'
+import { variedRun } from './variedRuns.fixture.ts'
+
+const BUDGET = { ...FULL_BUDGET, maxRuns: 4, horizonMs: 45_000, nextEvents: 1500 }
+/** Sentences round to a tenth of a second. */
+const ROUNDING_MS = 50
+const EARLIER_MS = [ROUNDING_MS + 1, 1000, 2000, 3000]
+const LOOP_WATCH_MS = 150_000
+const WEB = { app: '/web' }
+
+type Draw = (rng: RngState, seed: number) => readonly [ScenarioDocument, ...Subject[]]
+
+const someAgents = (rng: RngState) => [agents(nextInt(rng, 2, 3), 'cpus:4;mem:4096;disk:10000')]
+const web = (rng: RngState, more: object) =>
+  submit(3000, { id: '/web', cpus: pick(rng, [0.5, 1.5]), mem: 256, instances: nextInt(rng, 1, 4), ...more })
+const perhapsFault = (rng: RngState) =>
+  pick(rng, [
+    [],
+    [],
+    [act(25_000, 'powerOff', { agent: 'n-1' })],
+    [act(25_000, 'cutLink', { between: ['n-1', 'master'] })],
+  ])
+
+const crashLoop: Draw = (rng) => {
+  const flaw = pick<object>(rng, [{ cmd: 'sleep 3; exit 1' }, { cmd: 'sleep 9' }, { env: { MESOSCOPE_MEMORY: '600' } }])
+  const update = ask(15_000, 'updateApp', { app: { id: '/web', ...flaw } })
+  return [cluster(someAgents(rng), chance(rng, 50) ? [web(rng, flaw)] : [web(rng, {}), update]), WEB]
+}
+
+const healthCheck: Draw = (rng) => {
+  const protocol = pick(rng, ['HTTP', 'MESOS_HTTP'])
+  const healthChecks = [{ protocol, portIndex: 0, gracePeriodSeconds: 15, intervalSeconds: 5, timeoutSeconds: 2 }]
+  const app = web(rng, { healthChecks, env: { MESOSCOPE_HEALTHY_AFTER: pick(rng, ['0', '0', '8', '45']) } })
+  const sicken = act(30_000, 'setHealth', { task: '/web', healthy: false })
+  return [cluster(someAgents(rng), [app, ...perhapsFault(rng), sicken]), WEB]
+}
+
+const teams: Draw = (rng) => {
+  const team = (id: string) => {
+    const job = {
+      id,
+      count: pick(rng, [3, 25]),
+      cpus: pick(rng, [1, 2]),
+      runMs: pick(rng, [null, 12_700, 21_300]),
+      perOffer: 1,
+    }
+    return batch(id, [job], { role: id, refuseMs: pick(rng, [1000, 5000]) })
+  }
+  const more = { ...frameworks(team('red'), team('blue')), ...(chance(rng, 30) && quota('red', 'cpus:2')) }
+  return [cluster(someAgents(rng), perhapsFault(rng), more), { framework: 'red' }, { framework: 'blue' }]
+}
+
+const bcs: Draw = (rng) => {
+  const simulate = pick<object>(rng, [{}, { runMs: 12_000, exitCode: 2 }])
+  const resources = { limits: { cpu: pick(rng, [0.5, 2]) } }
+  const spec = {
+    instance: nextInt(rng, 1, 4),
+    procName: 'game',
+    startCmd: './up',
+    pidFile: '/run/pid',
+    resources,
+    simulate,
+  }
+  const restartPolicy = { policy: pick(rng, ['OnFailure', 'Always']), interval: 8, maxtimes: pick(rng, [0, 2]) }
+  const process = { kind: 'process', metadata: { name: 'game' }, restartPolicy, spec }
+  const actions = [act(3000, 'submitProcess', { framework: 'bcs', process }), ...perhapsFault(rng)]
+  return [cluster(someAgents(rng), actions, frameworks({ id: 'bcs', kind: 'bcs' })), { app: 'game' }]
+}
+
+const appsOf =
+  (generate: typeof variedRun): Draw =>
+  (_, seed) => {
+    const { document } = generate(Math.ceil(seed / DRAWS.length))
+    const apps = (document.actions ?? []).flatMap((action) =>
+      action.do === 'submitApp' ? { app: String(action.app['id']) } : [],
+    )
+    return [document, ...apps]
+  }
+
+const DRAWS: readonly Draw[] = [crashLoop, healthCheck, teams, bcs, appsOf(variedRun), appsOf(learnerRun)]
+
+/** A sentence, and the run that it is about. That run is the user's own until `fromMs`. */
+export interface Statement {
+  readonly text: string
+  readonly document: ScenarioDocument
+  readonly asked: Explanation
+  readonly fromMs: number
+}
+
+/** The forecast and the first fix at a random moment of a generated run at which something waits. */
+export function statementsOf(seed: number): readonly Statement[] {
+  const rng = makeRng(seed, 'replayed advice')
+  const [drawn, ...subjects] = (DRAWS[seed % DRAWS.length] as Draw)(rng, seed)
+  const document = { ...drawn, seed, untilMs: 70_000 }
+  const end = momentOf(document, document.untilMs)
+  for (let attempt = 0; attempt < 100; attempt += 1) {
+    const at = nextInt(rng, 4000, end.at)
+    const moment = { ...end, at, ordinal: end.trace.ordinalAt(at) }
+    const asked = explain(moment, pick(rng, subjects))
+    if (asked.since === null) continue
+    const remedies = findFixes(document, moment, asked, BUDGET)
+    const words = wordsFor('en', 'chapters')
+    const forecast = hasForecast(remedies) ? nextText(words, remedies, asked.instances.running) : ''
+    const fixes = remedies.fixes.slice(0, 1).map((fix) => {
+      const patched = applyPatch(document, fix.change)
+      if (!patched.ok) throw new Error(patched.error.message)
+      return {
+        text: `${fix.does}: ${effectText(words, fix, at)}`,
+        document: withoutActionsAfter(document, at, patched.value as ScenarioDocument),
+        asked,
+        fromMs: fix.fromMs,
+      }
+    })
+    return [
+      { text: forecast, document: withoutActionsAfter(document, at), asked, fromMs: at },
+      { text: withoutFixText(words, remedies) ?? '', document, asked, fromMs: at },
+      ...fixes,
+    ].filter(({ text }) => / at [\d,.]+ s|again and again/.test(text))
+  }
+  return []
+}
+
+/** By then all new instances serve, and just before, the deployment was still under way or one was missing. */
+function endsUpgradeAt(atMs: number, document: ScenarioDocument, asked: Explanation): boolean {
+  const end = momentOf({ ...document, untilMs: Math.ceil(atMs) + 1000 }, atMs + ROUNDING_MS)
+  const before = { ...end, at: atMs - ROUNDING_MS - 1, ordinal: end.trace.ordinalAt(atMs - ROUNDING_MS - 1) }
+  const isUnderWay =
+    explain(before, asked).waiting || Boolean(pendingWorkloadOf(before, asked)?.appState?.deployments[0])
+  return !explain(end, asked).waiting && isUnderWay
+}
+
+/** What is stated holds at its time, and did not in the seconds before. A loop has no time, and goes on. */
+export function holdsInReplay({ text, document, asked, fromMs }: Statement): boolean {
+  const subject = 'app' in asked ? { app: asked.app } : { framework: asked.framework }
+  if (text.includes('again and again')) {
+    const { failures } = answersOf(document, subject, asked.at + LOOP_WATCH_MS)(asked.at + LOOP_WATCH_MS)
+    return !/\d/.test(text) && (failures?.count ?? 0) >= (asked.failures?.count ?? 0) + 2
+  }
+  const upgradeEnd = /upgrade finishes at ([\d,.]+) s/.exec(text)?.[1]
+  if (upgradeEnd) return endsUpgradeAt(Number(upgradeEnd.replace(',', '')) * 1000, document, asked)
+  const [, running, wanted, seconds = ''] =
+    /(?:(\d+) of (\d+) \w+ (?:running|healthy|ready)|wait(?: ends| changes)?|lost for good) at ([\d,.]+) s/.exec(
+      text,
+    ) ?? []
+  const atMs = Math.round(Number(seconds.replace(',', '')) * 1000)
+  const answerAt = answersOf(document, subject, atMs + ROUNDING_MS)
+  const changesCause = text.includes('wait changes')
+  const lost = /(\d+) tasks? \w+ lost for good/.exec(text)?.[1]
+  const holdsAt = (ms: number): boolean => {
+    const { instances, waiting, why, facts, failures } = answerAt(ms)
+    if (running) return instances.running === Number(running) && instances.wanted === Number(wanted)
+    if (lost) return !waiting && (failures?.count ?? 0) - (asked.failures?.count ?? 0) === Number(lost)
+    return changesCause
+      ? why !== asked.why && why === answerAt(atMs + ROUNDING_MS).why
+      : !waiting || facts.how === 'deleted'
+  }
+  const heldAt = (ms: number): boolean => (running ? answerAt(ms).instances.running >= Number(running) : holdsAt(ms))
+  const around = Array.from({ length: 2 * ROUNDING_MS }, (_, k) => atMs + ROUNDING_MS - 1 - k)
+  // A new cause may have shown briefly before it came to last.
+  const before = changesCause ? [] : EARLIER_MS.map((ms) => atMs - ms).filter((ms) => ms > fromMs)
+  return around.some((ms) => holdsAt(ms) && !heldAt(ms - 1)) && !before.some(heldAt)
+}
