@@ -108,11 +108,13 @@ class FrameworkWriter {
     const workloadWriter = owner ? this.ensureWorkload(owner.app, this.kindOf(owner)) : this.workloadOfBatchTask(id)
     // The note's `key` identifies the version of the app that is launched.
     const launchNote = this.notesOfUntrackedTasks.get(id)?.find((note) => note.note === 'launch')
+    const instance = owner ? this.instanceOf(owner) : newInstance()
     const task: Appendable<Task> = {
       workload: workloadWriter.workload,
       framework: log.frameworkIdOfName(name), // Its id in the scenario, not the FrameworkID that Mesos assigns.
       app: owner?.app ?? '',
       instance: owner?.instance ?? id,
+      launch: instance,
       version: workloadWriter.versionWithKey(launchNote?.key) ?? workloadWriter.newestVersion,
       steps: [],
       processChanges: [],
@@ -122,7 +124,7 @@ class FrameworkWriter {
     pushTo(log.tasksById, id, task)
     const hasSeparateExecutorId = executor !== id // A command executor has the id of its task.
     if (hasSeparateExecutorId) pushTo(log.tasksByExecutor, executor, task)
-    return { task, workloadWriter, instance: owner ? this.instanceOf(owner) : newInstance() }
+    return { task, workloadWriter, instance }
   }
 
   private kindOf(owner: TaskName): WorkloadKind {

@@ -12,7 +12,7 @@ import { partitionPoint } from '#base/search.ts'
 import type { Cursor } from '../view.ts'
 import { countStepsUntil, stepAt, stepsToSpans } from './steps.ts'
 import { isPlannedStop } from './taskEnd.ts'
-import type { InstanceCounts, ServiceStep, Span, Workload } from './types.ts'
+import type { InstanceCounts, ServiceStep, Span, Task, Workload } from './types.ts'
 
 type ServiceSpan = Span<ServiceStep>
 
@@ -119,6 +119,11 @@ export function summarize(levels: readonly Level[]): ServiceSummary {
 
 export function serviceAt({ service }: Workload, ordinal: number): number {
   return stepAt(service, ordinal)?.instances ?? 0
+}
+
+/** Whether the instance of a task really serves. */
+export function reallyServes({ launch }: Task, ordinal: number): boolean {
+  return countStepsUntil(launch.service, ordinal) % 2 === 1
 }
 
 /** Whether instances of an earlier version are serving, so that a count of the newest one is not the app's. */

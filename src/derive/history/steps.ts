@@ -96,6 +96,11 @@ export function troubledComponentsUntil({ components }: History, ordinal: number
   return begunUntil(components, ({ steps }) => steps[0], ordinal)
 }
 
+/** The states of a component's outage at a record; empty if it has none. */
+export function statesAt(history: History, component: string, ordinal: number): readonly ComponentState[] {
+  return stepAt(history.component(component)?.steps ?? [], ordinal)?.states ?? []
+}
+
 export interface Outage extends Span<ComponentStep> {
   readonly state: ComponentState
 }

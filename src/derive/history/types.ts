@@ -54,6 +54,14 @@ export interface ServiceStep extends RecordStamp {
   readonly isTaskUp: boolean
 }
 
+/** One launch of an instance: a task, the containers of a pod, or a BCS taskgroup. */
+export interface Launch {
+  /** In the order in which the master heard of them. */
+  readonly tasks: readonly Task[]
+  /** The steps of `Workload.service` at which it began and ceased to serve, alternately. */
+  readonly service: readonly ServiceStep[]
+}
+
 /** A definition of a workload. A rollback or a restart creates a version; scaling does not. */
 export interface Version extends RecordStamp {
   /** From 1. */
@@ -179,6 +187,7 @@ export interface Task {
   readonly executor: string
   /** Shared by the containers of a pod's instance, and by the successive tasks of one instance of an app. */
   readonly instance: string
+  readonly launch: Launch
   readonly agent: string
   /** `Version.number`. */
   readonly version: number

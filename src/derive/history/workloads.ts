@@ -12,7 +12,7 @@ import type { DefinitionNote, WorkloadNote } from '#model/trace/causes.ts'
 import { undoesUpdate } from './changes.ts'
 import type { Appendable, HistoryLog } from './log.ts'
 import { doesInstanceServe, type TaskKnowledge } from './taskKnowledge.ts'
-import type { InstanceCounts, ServiceStep, Task, Workload, WorkloadKind } from './types.ts'
+import type { InstanceCounts, Launch, ServiceStep, Task, Workload, WorkloadKind } from './types.ts'
 
 /** What one instance adds to the counts of its workload. */
 interface Tally {
@@ -39,8 +39,9 @@ const NO_TALLY: Tally = {
 }
 
 /** The tasks of one launch of an instance: one task, the containers of a pod, or a taskgroup of Tencent's BCS. */
-export interface Instance {
+export interface Instance extends Launch {
   readonly tasks: Task[]
+  readonly service: ServiceStep[]
   /** What is known about each of `tasks`. */
   readonly knowledge: TaskKnowledge[]
   tally: Tally
@@ -49,7 +50,7 @@ export interface Instance {
 }
 
 export function newInstance(): Instance {
-  return { tasks: [], knowledge: [], tally: NO_TALLY, serves: false }
+  return { tasks: [], service: [], knowledge: [], tally: NO_TALLY, serves: false }
 }
 
 function tallyOf(tasks: readonly Task[]): Tally {
@@ -201,6 +202,7 @@ export class WorkloadWriter {
     if (serves === instance.serves) return
     instance.serves = serves
     this.recordService(serves ? 1 : -1, task, isTaskUp)
+    instance.service.push(this.workload.service.at(-1) as ServiceStep)
   }
 
   private recordService(change: number, task: Task | null, isTaskUp: boolean): void {

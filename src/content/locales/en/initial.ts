@@ -2,6 +2,7 @@
 import { FEATURES, type InitialDictionary } from '../words.ts'
 import actions from './actions.ts'
 import actMenus from './actMenus.ts'
+import beliefs from './beliefs.ts'
 import commands from './commands.ts'
 import diagram from './diagram.ts'
 import errors from './errors.ts'
@@ -16,6 +17,7 @@ import units from './units.ts'
 export const shared = {
   ...actions,
   ...actMenus,
+  ...beliefs,
   ...commands,
   ...diagram,
   ...errors,

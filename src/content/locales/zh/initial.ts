@@ -1,6 +1,7 @@
 import { FEATURES, type InitialDictionary } from '../words.ts'
 import actions from './actions.ts'
 import actMenus from './actMenus.ts'
+import beliefs from './beliefs.ts'
 import commands from './commands.ts'
 import diagram from './diagram.ts'
 import errors from './errors.ts'
@@ -17,6 +18,7 @@ export const initial: InitialDictionary = {
   [FEATURES]: features,
   ...actions,
   ...actMenus,
+  ...beliefs,
   ...commands,
   ...diagram,
   ...errors,
