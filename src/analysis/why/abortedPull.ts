@@ -2,22 +2,25 @@
  * Mesos kills `docker pull` when a launch times out (docker.cpp), but in the simulator the download goes on. A real
  * agent gets as far only if Docker keeps the layers, so a statement that rests on such a pull must say so.
  */
+import { endMsOfWait } from '#derive/history/downloads.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { tasksUntil } from '#derive/history/steps.ts'
 import type { Task } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import type { Subject } from '#model/explanation.ts'
 import { failureKind } from '#model/failureKind.ts'
 
 const startOf = ({ steps }: Task) => steps.find(({ state }) => state === 'running' || state === 'checking')
 
 function hasTimedOutInPull(moment: TraceMoment, task: Task): boolean {
-  const [first, last] = [task.steps[0], task.steps.at(-1)]
-  if (!task.image || !first || last?.state !== 'ended' || startOf(task)) return false
+  const last = task.steps.at(-1)
+  if (last?.state !== 'ended' || startOf(task)) return false
   if (last.end.cause !== 'overdue' && failureKind({ ...last.end, state: last.end.status }) !== 'register') return false
-  const pullMs = agentsStartedBy(moment).find(({ id }) => id === task.agent)?.imagePullMs ?? []
-  return Math.max(...pullMs) >= last.atMs - first.atMs
+  return historyOf(moment)
+    .downloadWaitsOf(task)
+    .some(
+      (wait) => wait.download.kind === 'pull' && (endMsOfWait(wait, last.ordinal) ?? Infinity) < wait.download.dueMs,
+    )
 }
 
 /** Set if an image first ran on an agent between `sinceMs` and the moment, after its pull had timed out there. */

@@ -161,6 +161,19 @@ describe('a forecast', () => {
     )
   })
 
+  it('assumes nothing of a finished pull whose executor does not register', () => {
+    const container = { type: 'DOCKER', docker: { image: 'nginx' } }
+    const actions = [
+      { atMs: 1000, do: 'failLaunches', step: 'register' },
+      web({ container }, 5000),
+      { atMs: 66_000, do: 'repairLaunches' },
+    ]
+    const hosts = [{ id: 'a', resources: 'cpus:4;mem:4096', imagePullMs: [1000, 61_000] }]
+    const { en } = answer({ ...cluster(hosts, actions), seed: 2, untilMs: 200_000 }, 66.5, WEB, FORECAST)
+    expect(en).toContain('1 of 1 running')
+    expect(en).not.toContain('Docker keeps')
+  })
+
   it('does not promise BCS the resources of tasks that end', () => {
     const { en } = answer(shared('bcs-gives-up'), 20, { app: 'zone' }, FORECAST)
     expect(en).toContain('Tasks of etl are using the resources. What it needs')

@@ -103,6 +103,7 @@ class HistoryReader extends HistoryLog {
         }),
       task: (id, framework) => this.frameworks.find(framework, (found) => found.tasks.get(id)?.task),
       tasksOn: (agent) => this.tasksByAgent.get(agent) ?? [],
+      downloadWaitsOf: (task) => this.downloadWaitsByTask.get(task) ?? [],
       launchedBy: (acceptOrdinal) => this.tasksByAcceptOrdinal.get(acceptOrdinal) ?? [],
       tasksWithId: (id, ordinal) => launchedUntil(this.tasksById.get(id), ordinal),
       // An executor that has the id of its task is only in `tasksById`.

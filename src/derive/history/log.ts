@@ -3,6 +3,7 @@ import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { CutLinks } from './links.ts'
 import type {
   Component,
+  DownloadWait,
   HistoryEvent,
   MaintenanceStep,
   ProcessChange,
@@ -23,6 +24,7 @@ export class HistoryLog {
   readonly tasksById = new Map<string, Task[]>() // An id can be used more than once.
   /** Omits an executor whose id is that of its task, since `tasksById` covers it. */
   readonly tasksByExecutor = new Map<string, Task[]>()
+  readonly downloadWaitsByTask = new Map<Task, DownloadWait[]>()
   /** The scenario's agents and frameworks, by id. */
   readonly agentIds = new Set<string>()
   readonly frameworkKinds = new Map<string, FrameworkSpec['kind']>()

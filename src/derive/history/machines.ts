@@ -7,12 +7,14 @@
  *     master/agent:agent-1           the master's view of an agent
  *     master/framework:marathon      the master's view of a framework
  *     task:ID, process:ID            the process of a task (the second form is for Tencent's scheduler BCS)
+ *     agent-1/executor:ID            a container, which may wait for a download
  */
 import { enlargedCopy } from '#base/collections.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { componentOfRegistration, type ComponentWriter } from './components.ts'
+import { canDownload, DownloadTracker } from './downloads.ts'
 import type { Frameworks } from './frameworks.ts'
 import type { HistoryLog } from './log.ts'
 import type { ProcessId, ProcessTracker } from './processes.ts'
@@ -20,7 +22,16 @@ import type { ProgramTracker } from './programs.ts'
 import { NOT_RUNNING, type StateChange, stateChangeAt } from './records.ts'
 
 /** Numbered from 1, so that a typed array can cache them and 0 means "not classified yet". */
-const KIND = { other: 1, master: 2, agent: 3, scheduler: 4, agentView: 5, frameworkView: 6, taskProcess: 7 }
+const KIND = {
+  other: 1,
+  master: 2,
+  agent: 3,
+  scheduler: 4,
+  agentView: 5,
+  frameworkView: 6,
+  taskProcess: 7,
+  container: 8,
+}
 const AGENT_VIEW_PREFIX = 'master/agent:'
 const FRAMEWORK_VIEW_PREFIX = 'master/framework:'
 
@@ -43,6 +54,7 @@ export class StateChangeReader {
   /** The history so far. Its `ordinal` is the index of the record being read. */
   private readonly log: HistoryLog
   private readonly writers: Writers
+  private readonly downloads: DownloadTracker
   /** Cache of `classify`, indexed by the position of a machine's id in the trace's string table. */
   private kindCache = new Uint8Array(1024)
   /** Frameworks that left because all their tasks had ended. That is not an outage. */
@@ -52,6 +64,7 @@ export class StateChangeReader {
     this.trace = trace
     this.log = log
     this.writers = writers
+    this.downloads = new DownloadTracker(trace, log)
   }
 
   /** An edit gives new meanings to the end of the trace's string table. */
@@ -63,6 +76,7 @@ export class StateChangeReader {
   read(ordinal: number): void {
     const kind = this.kindAt(ordinal)
     if (kind === KIND.other) return
+    if (kind === KIND.container) return this.downloads.onStateChange()
     const change = stateChangeAt(this.trace, ordinal)
     if (kind === KIND.taskProcess) this.readTaskProcess(change)
     else if (kind === KIND.master) this.readMaster(change)
@@ -87,7 +101,7 @@ export class StateChangeReader {
     if (machine.startsWith('task:') || machine.startsWith('process:')) return KIND.taskProcess
     if (machine.startsWith(AGENT_VIEW_PREFIX)) return KIND.agentView
     if (machine.startsWith(FRAMEWORK_VIEW_PREFIX)) return KIND.frameworkView
-    if (machine.includes('/')) return KIND.other // Any other part of a component.
+    if (machine.includes('/')) return canDownload(machine) ? KIND.container : KIND.other
     if (machine.startsWith('driver:'))
       return this.log.frameworkKinds.get(baseComponentOf(machine)) === 'external' ? KIND.scheduler : KIND.other
     const component = machine.endsWith('~2') ? baseComponentOf(machine) : machine

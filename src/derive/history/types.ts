@@ -150,6 +150,25 @@ export interface ProcessChange extends RecordStamp {
   readonly isAlive: boolean
 }
 
+/** One image pull or file fetch on one agent. `downloads.ts` measures it. */
+export interface Download {
+  readonly kind: 'pull' | 'fetch'
+  readonly start: RecordStamp
+  /** When it ends unless it is aborted. */
+  readonly dueMs: number
+  /** Never empty. A container that finds its image being pulled joins that pull. */
+  readonly waits: readonly DownloadWait[]
+}
+
+/** The time that one container spends waiting for a download. */
+export interface DownloadWait {
+  readonly download: Download
+  readonly tasks: readonly Task[]
+  readonly start: RecordStamp
+  /** Null until the trace has the end, which may be after the cursor. */
+  readonly end: RecordStamp | null
+}
+
 interface TaskStepBase extends RecordStamp {
   readonly discrepancy: Discrepancy | null
 }
@@ -277,6 +296,7 @@ export interface History {
   /** The newest task with this id in the whole trace. A framework may use an id again. */
   task(id: string, framework?: string): Task | undefined
   tasksOn(agent: string): readonly Task[]
+  downloadWaitsOf(task: Task): readonly DownloadWait[]
   /** The tasks that one ACCEPT launches. */
   launchedBy(acceptOrdinal: number): readonly Task[]
   /** The tasks with this id that were launched up to a record, in any framework, oldest first. */
