@@ -26,9 +26,12 @@ test.describe('lesson 1', () => {
         await expect(lesson.region).toContainText(TWELVE_STEPS.parts[GOAL]?.task?.hint.en ?? '')
         await lesson.doByHand(step)
       } else if (step === GOAL - 1) {
-        // The second click of a double click hits the task's button in the same place and must not perform the task.
+        // More clicks in the place of Next must not perform the task.
+        const { x, y, width, height } = await lesson.next.boundingBox()
         await lesson.next.dblclick()
         await expect(lesson.doIt).toBeVisible()
+        await mesoscope.page.mouse.click(x + width / 2, y + height / 2)
+        await expect(lesson.region.locator('[data-state=open]')).toContainText(TEXTS.en.lessons.held)
       } else await lesson.next.click()
     }
     await expect(lesson.headline(LAST)).toBeVisible()

@@ -75,7 +75,7 @@ for (const { lang, ...screen } of SCREENS) {
           await expect(shown.headline(n)).toBeVisible({ timeout: 20_000 })
           await expectSubjects(page, isPhone && part.question ? outsideDiagram(part) : part, `part ${n + 1}`)
           await check.look(`part ${n + 1}`, essentials(shown, n))
-          const { x, y, height } = await shown.next.or(shown.doIt).boundingBox()
+          const { x, y, height } = await shown.next.boundingBox()
           placesOfNext.add([x, y + height / 2].map(Math.round).join())
           if (!isPhone && lesson.id === 'who-is-next')
             expect(
@@ -199,7 +199,7 @@ test('step 10 marks only the agent, the master and their arrow, and its card poi
   await mesoscope.open('', '?lesson=twelve-steps')
   for (let n = 0; n < 10; n += 1) {
     await expect(shown.headline(n)).toBeVisible()
-    await shown.next.or(shown.doIt).click()
+    await (shown.lesson.parts[n].task ? shown.doIt : shown.next).click()
   }
   const hop = page.locator('[data-row][data-subject] .hop:not(.mutedHop)')
   await expect(hop).toHaveText(['10'])

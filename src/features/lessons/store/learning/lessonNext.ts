@@ -3,7 +3,7 @@
  * playback position, its "stop", and may set the user an exercise (its `task`). Next does this:
  * - normally, it plays the run to the next part's stop;
  * - while the run is playing there, it skips the rest of the way;
- * - at an unsolved (`open`) exercise, it performs the solution;
+ * - at an unsolved (`open`) exercise, it waits, except that `pressNext` (Page Down, Do it for me) performs the solution;
  * - in a presentation, it first reveals an answer that no later part shows;
  * - at the last part, it shows the closing page;
  * - during a jump to a part (`isSeekingPart`), it waits for the jump first.
@@ -28,16 +28,20 @@ import { uncoverWhatIsPointedAt } from './uncover.ts'
 export type NextResult = 'handled' | 'openExercise' | 'missing'
 
 export async function pressNext(app: App): Promise<NextResult> {
+  const result = await advanceLesson(app)
+  const { lesson } = app.panels.getState()
+  if (lesson && result === 'openExercise') await solveExercise(app, lesson)
+  return result
+}
+
+/** Next, without solving an open exercise. */
+export async function advanceLesson(app: App): Promise<NextResult> {
   const panels = app.panels.getState()
   if (panels.presenting && !panels.isSeekingPart && !isPlayingToStop(app) && hasHiddenAnswer(panels)) {
     await revealAnswer(app)
     return 'handled'
   }
-  if (isBeforeEnding(app)) return showEnding(app)
-  const result = await playToNextPart(app)
-  const { lesson } = app.panels.getState()
-  if (lesson && result === 'openExercise') await solveExercise(app, lesson)
-  return result
+  return isBeforeEnding(app) ? showEnding(app) : playToNextPart(app)
 }
 
 function isBeforeEnding(app: App): boolean {

@@ -3,15 +3,18 @@ import { historyOf } from '#derive/history/history.ts'
 import { workloadsUntil } from '#derive/history/steps.ts'
 import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
 import type { LessonTextFormatter } from '#features/lessons/derive/placeholders.ts'
+import { pressNext } from '#features/lessons/store/learning/lessonNext.ts'
 import type { Task } from '#model/lesson/document.ts'
 import { taskReminderStore } from '#store/session/lessonStores.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { type ReactNode, useEffect, useMemo } from 'react'
+import { type MouseEvent, type ReactNode, useEffect, useMemo } from 'react'
 import { actionLabel } from '#ui/acting/actionLabel.ts'
+import { Button } from '#ui/widgets/Button.tsx'
 import { useApp, useBranch, useOpenPanels, useSession, useSessionShallow, useWords } from '#ui/widgets/context.ts'
 import { useScreenSize } from '#ui/widgets/media.ts'
 import { useScrollIntoView } from '#ui/widgets/useScrollIntoView.ts'
 import styles from './lesson.module.css'
+import { isRepeatedClick } from './LessonButtons.tsx'
 import { markNextControl } from './markControl.ts'
 import { type TaskRoute, taskRoute } from './taskRoute.ts'
 
@@ -42,13 +45,27 @@ function usePointAtControls(route: TaskRoute | null): void {
   }, [panels, isTaskOpen])
 }
 
+/** It stands beside the task, so that a click that was meant for Next cannot hit it. */
+function SolveButton(): ReactNode {
+  const app = useApp()
+  const { t } = useWords('lessons')
+  const solve = ({ detail }: MouseEvent): void => {
+    if (!isRepeatedClick(detail)) void pressNext(app)
+  }
+  return (
+    <Button variant="link" className={styles.solve} onClick={solve}>
+      {t('lesson.do')}
+    </Button>
+  )
+}
+
 interface TaskProps {
   readonly task: Task
   readonly route: TaskRoute | null
   readonly state: LessonProgress['task']
   /** Whether the task tests a prediction that stands above it. */
   readonly followsGuess: boolean
-  /** Whether the learner pressed Play while the task is open. */
+  /** Whether the learner pressed Play or Next while the task is open. */
   readonly isPlayBlocked: boolean
   readonly formatText: LessonTextFormatter
 }
@@ -73,7 +90,7 @@ export function TaskBox({ task, route, state, followsGuess, isPlayBlocked, forma
     <div ref={box} className={styles.task} data-state={state}>
       <p>
         <strong>{t(followsGuess ? 'findOut' : 'lesson.goal')}</strong> {formatText(task.text)}{' '}
-        {isOpen ? '' : <span>{t('done')}</span>}
+        {isOpen ? <SolveButton /> : <span>{t('done')}</span>}
       </p>
       {isOpen && route?.directions ? <p className={styles.hint}>{route.directions}</p> : null}
       {isOpen && hint ? <p className={styles.hint}>{hint}</p> : null}
