@@ -3,8 +3,9 @@ import { overviewOf } from '../overview/overview.ts'
 import { expect, it } from 'vitest'
 import { agentViews, sumUsage } from '../cluster/agents.ts'
 import { findOutcomeRecord } from '../outcome.ts'
-import type { Figure } from '../view.ts'
+import { DEFAULT_VIEW, type Figure } from '../view.ts'
 import { recordOfChapter } from './chapterPlaces.ts'
+import { momentAt } from './moment.ts'
 import { momentAtRecord, momentsOfNext } from './moment.fixture.ts'
 
 const app = { id: '/shop', cmd: 'serve', cpus: 1, mem: 512, instances: 4 }
@@ -127,4 +128,22 @@ it('names only the agents of the instances that a new agent lets start', () => {
     label: '2 new instances of /shop',
     result: 'running on agent-4',
   })
+})
+
+it('opens the chapter of a selected task’s own job', () => {
+  const job = { cpus: 1, mem: 64, runMs: null }
+  const { trace, scenario } = runOf({
+    version: 1,
+    agents: [{ id: 'agent', resources: 'cpus:4;mem:4096' }],
+    frameworks: [{ id: 'jobs', kind: 'batch', tasks: [{ id: 'first', ...job }] }],
+    actions: [{ atMs: 20_000, do: 'submitTasks', framework: 'jobs', tasks: [{ id: 'second', ...job }] }],
+    untilMs: 40_000,
+  })
+  const now = { trace, scenario, ordinal: trace.count - 1, at: 40_000 }
+  const rowOf = (task: string) =>
+    momentAt(now, { ...DEFAULT_VIEW, ...OVERVIEW }, WORDS, { owner: { framework: 'jobs', app: null }, task }).row.label
+  expect([rowOf('first'), rowOf('second')]).toEqual([
+    expect.stringContaining('first'),
+    expect.stringContaining('second'),
+  ])
 })

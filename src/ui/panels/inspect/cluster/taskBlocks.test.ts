@@ -50,3 +50,24 @@ it('labels a job’s task with its framework, unless a lesson names the task', (
     agentBar({ ...view, namedTasks }, bar, model.agents[0]).flatMap(({ label }) => label ?? [])
   expect([labels([]), labels(['report'])]).toEqual([['batch'], ['report']])
 })
+
+it('names the only task of a job if its framework has several jobs', () => {
+  const job = { cpus: 1, mem: 64, runMs: null }
+  const tasks = [
+    { id: 'j1', ...job },
+    { id: 'j1-again', ...job },
+    { id: 'many', count: 2, ...job },
+  ].map((one) => ({ ...one, perOffer: null }))
+  const { value: scenario } = parseScenario({
+    version: 1,
+    agents: [{ id: 'agent', resources: 'cpus:4;mem:4096' }],
+    frameworks: [{ id: 'batch', kind: 'batch', refuseMs: 0, tasks }],
+    untilMs: 9000,
+  })
+  const { trace } = simulate(scenario)
+  const model = clusterModel({ trace, scenario, ordinal: trace.count - 1, at: 9000 }, null)
+  const view = { ...model, words: makeWords('en', en).with('cluster'), color: () => '', highlight: { owner: null } }
+  const bar = { key: 'bar', measure: 'cpus', scale: (cpus) => 100 * cpus, y: 0, height: 28 }
+  const labels = agentBar(view, bar, model.agents[0]).flatMap(({ label }) => label ?? [])
+  expect(labels).toEqual(['j1', 'j1-again', 'batch', 'batch'])
+})

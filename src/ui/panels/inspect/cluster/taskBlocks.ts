@@ -6,6 +6,8 @@
  */
 import type { AgentView, Usage } from '#derive/cluster/agents.ts'
 import { taskMarksAt, type TaskMarks, type TaskView } from '#derive/cluster/tasks.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { workloadsUntil } from '#derive/history/steps.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import { parsePodTaskId } from '#model/marathon/ids.ts'
@@ -87,11 +89,21 @@ function hasFullLabel({ words }: ClusterView, { label }: Box, { version }: TaskM
 const hasTrouble = ({ health, discrepancy }: TaskMarks): boolean =>
   health === 'unhealthy' || discrepancy === 'dead' || discrepancy === 'stillRunning'
 
+/** The name of its app or framework. Where a batch framework has several jobs, a job's only task has its own name. */
+function taskName({ moment, namedTasks }: ClusterView, { id, owner }: TaskView): string {
+  if (owner.app !== null) return ownerName(owner)
+  const jobs = workloadsUntil(historyOf(moment), moment.ordinal).filter(
+    ({ framework }) => framework === owner.framework,
+  )
+  const isWholeJob = jobs.length > 1 && jobs.some((job) => job.id === id)
+  return isWholeJob || namedTasks?.includes(id) ? id : ownerName(owner)
+}
+
 function taskBox(view: ClusterView, bar: bars.Bar, task: TaskView, from: number): Box {
   const { words, highlight } = view
   const { id, owner, state, amounts } = task
   const marks = taskMarksAt(view.moment, task)
-  const name = owner.app === null && view.namedTasks?.includes(id) ? id : ownerName(owner)
+  const name = taskName(view, task)
   const remarks = taskRemarks(words, state, marks)
   const rect = bars.barSegment(bar, from, amounts[bar.measure])
   const isReallyRunning = state === 'TASK_RUNNING' && !marks.stop && marks.discrepancy !== 'dead'
