@@ -99,7 +99,8 @@ export class LessonPage {
       await dialog.getByRole('textbox', { name: newApp.mem }).fill(String(solution.app.mem))
       await dialog.getByRole('textbox', { name: newApp.instances }).fill('1')
     } else if (solution.do === 'setQuota') {
-      for (const key of ['role', 'guarantees', 'limits'])
+      await expect(dialog.getByLabel(operate['key.role']).first()).toHaveValue(solution.role)
+      for (const key of ['guarantees', 'limits'])
         await dialog.getByLabel(operate[`key.${key}`]).first().fill(solution[key])
     } else if (solution.do === 'submitProcess') {
       await dialog.getByLabel(work.name, { exact: true }).fill('game')

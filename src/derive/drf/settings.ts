@@ -23,7 +23,7 @@ export function canHaveQuota(role: string): boolean {
 }
 
 /** A role's weight and quota at a moment, from the actions that were not refused. Quotas read `cpus:2;mem:512`. */
-function roleSettingsAt(moment: TraceMoment, role: string) {
+export function roleSettingsAt(moment: TraceMoment, role: string) {
   const { roles, actions } = moment.scenario
   const { weight = 1, quota = null } = (Object.hasOwn(roles, role) ? roles[role] : undefined) ?? {}
   // The scenario lists all planned actions. The run's history marks those that were refused as `impossible`.

@@ -133,8 +133,10 @@ function inShares(page: Page, action: LessonAction & { readonly do: 'setWeight' 
   const hasTasks = frameworks.some((one) => one.kind === 'batch' && one.tasks.length > 0)
   const quotas = labelled('summary', t(hasTasks ? 'set.quotaAndTasks' : 'set.quota'))
   // A stepper sets one of the two.
-  if (action.guarantees && action.limits) return via(quotas, labelled('button', t('set.others')))
-  const field = labelled('label', t(action.limits ? 'set.limit' : 'set.guarantee'))
+  const field =
+    action.guarantees && action.limits
+      ? labelled('button', t('set.others'))
+      : labelled('label', t(action.limits ? 'set.limit' : 'set.guarantee'))
   return via(quotas, { ...field, legend: t('set.title', { name }) })
 }
 

@@ -1,6 +1,9 @@
 /** Controls for each framework. A new weight or quota applies from the cursor on; new task settings replay the run. */
+import { fieldOf, parseOrUndefined } from '#base/json.ts'
 import {
+  canHaveQuota,
   roleSettingAction,
+  roleSettingsAt,
   type Setting,
   frameworkSettingsAt,
   TASK_SETTINGS,
@@ -25,6 +28,8 @@ import { SettingStepper } from './SettingStepper.tsx'
 
 /** Only the first frameworks always have controls; a later one has them while it is selected. */
 const MAX_LISTED = 4
+/** The key under which the dialog "All actions" keeps the unsent fields of `setQuota`. */
+const QUOTA_FORM = 'operate setQuota'
 const FOLDED_SETTINGS = ['weight', 'guarantee', 'limit', ...TASK_SETTINGS] as const
 
 function isTaskSetting(setting: Setting): setting is TaskSetting {
@@ -51,6 +56,24 @@ export function FrameworkSetting({ spec: { id, roles }, setting, value }: Settin
   return <SettingStepper {...{ setting, label, value, onChange }} />
 }
 
+/** Opens the form for a whole quota, filled in with the role and its current quota. */
+function QuotaLink({ roleName: role }: { readonly roleName: string }): ReactNode {
+  const app = useApp()
+  const { t } = useDrfWords()
+  const openForm = (): void => {
+    const { guarantees, limits } = roleSettingsAt(actionMoment(app), role)
+    const quota = guarantees || limits ? { guarantees, limits } : {}
+    const hasOwnDraft = fieldOf(parseOrUndefined(app.store.getState().drafts[QUOTA_FORM] ?? ''), 'role') === role
+    if (!hasOwnDraft) app.intents.setDraft(QUOTA_FORM, JSON.stringify({ role, ...quota }))
+    openDialog(app.panels, 'operate', 'setQuota')
+  }
+  return canHaveQuota(role) ? (
+    <Button variant="link" onClick={openForm}>
+      {t('set.others')}
+    </Button>
+  ) : null
+}
+
 interface ControlsProps {
   readonly moment: TraceMoment
   /** The frameworks whose weight is set on their card. */
@@ -58,7 +81,6 @@ interface ControlsProps {
 }
 
 export function FrameworkControls({ moment, withCard }: ControlsProps): ReactNode {
-  const app = useApp()
   const { t } = useDrfWords()
   const selected = useHighlight().owner?.framework
   const listed = moment.scenario.frameworks
@@ -86,14 +108,10 @@ export function FrameworkControls({ moment, withCard }: ControlsProps): ReactNod
             <fieldset key={framework.spec.id}>
               <legend>{t('set.title', { name: framework.name })}</legend>
               <div>{FOLDED_SETTINGS.map((setting) => stepper(framework, setting))}</div>
+              <QuotaLink roleName={framework.spec.roles[0] ?? '*'} />
             </fieldset>
           ))}
-        <p>
-          {hasTasks ? t('set.replays') : null}{' '}
-          <Button variant="link" onClick={() => openDialog(app.panels, 'operate', 'setQuota')}>
-            {t('set.others')}
-          </Button>
-        </p>
+        {hasTasks ? <p>{t('set.replays')}</p> : null}
       </details>
     </div>
   )
