@@ -65,7 +65,8 @@ function fitTexts(words: ClusterWords, fit: Fit, { standing, misfits }: AgentCap
   if (standing === 'unlisted') return ruledOut(words.t('fit.unlisted')) // Not on the master's whitelist.
   if (standing === 'avoided') return ruledOut(words.t('fit.avoided')) // The BCS framework avoids a recently lost agent.
   if (standing === 'maintenance') return ruledOut(words.t('fit.maintenance', { name }))
-  const main = mainMisfit(misfits, fit)
+  // In a role that the app does not accept, every resource counts as missing, however much of it is free.
+  const main = misfits.find(({ reason }) => reason === 'UnfulfilledRole') ?? mainMisfit(misfits, fit)
   if (!main) {
     const text = words.t('fit.room', { name })
     return { text, short: [text, words.t('brief.room')] }
