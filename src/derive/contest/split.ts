@@ -56,8 +56,13 @@ export function tasksByTeam(phrases: Phrases, teams: readonly Team[], tasks: rea
   )
 }
 
+/** In Chinese the parts are clauses, which do not take the enumeration comma of `words.series`. */
+export function joinClauses({ t }: Phrases, parts: readonly string[]): string {
+  return parts.reduce((one, other) => t('split.clauses', { one, other }))
+}
+
 function splitHeadline(phrases: Phrases, parts: readonly string[], { isUsual }: Split): string {
-  const split = phrases.words.series(parts)
+  const split = joinClauses(phrases, parts)
   return isUsual ? phrases.t('split.typical', { split }) : split
 }
 

@@ -11,7 +11,7 @@
 import { max, min, sum } from 'd3'
 import { contestOf, type Phase } from '../contest/contest.ts'
 import { type FeaturedOffer, featuredOffer } from './featuredOffer.ts'
-import { splitWithShares, tasksByTeam } from '../contest/split.ts'
+import { joinClauses, splitWithShares, tasksByTeam } from '../contest/split.ts'
 import { labelledPause } from '../diagram/rows.ts'
 import type { DiagramRow } from '../diagram/types.ts'
 import { unique } from '../overview/context.ts'
@@ -88,7 +88,7 @@ function featuredRows({ phrases }: Options, rows: readonly DiagramRow[], feature
 }
 
 function roundsLabel({ phrases }: Options, phase: Phase, steps: readonly DiagramRow[], above: readonly DiagramRow[]) {
-  const { t, words } = phrases
+  const { t } = phrases
   const accepts = steps.filter((row) => hasKind(row, 'accept'))
   const [launched, count] = [taskCount(accepts), taskCount(steps.filter(isFinish))]
   const isStart = !phase.previous && above.every((row) => hasKind(row, 'action'))
@@ -99,7 +99,7 @@ function roundsLabel({ phrases }: Options, phase: Phase, steps: readonly Diagram
     taskCount(accepts.filter(({ owner }) => owner?.framework === workload.framework)),
   )
   return t(isStart ? 'rounds.first' : 'rounds.launch', {
-    split: words.series(tasksByTeam(phrases, phase.teams, counts)),
+    split: joinClauses(phrases, tasksByTeam(phrases, phase.teams, counts)),
   })
 }
 

@@ -48,8 +48,14 @@ export default {
 
   'item.instances': { one: '{app} has a healthy instance', other: '{app} has {count} healthy instances' },
   'item.deployed': 'The deployment of {app} has finished',
-  'item.tasks': { one: '{framework} runs at least 1 task', other: '{framework} runs at least {count} tasks' },
-  'item.tasksExactly': { one: '{framework} runs exactly 1 task', other: '{framework} runs exactly {count} tasks' },
+  'item.tasks': {
+    one: '{framework} keeps at least 1 task running',
+    other: '{framework} keeps at least {count} tasks running',
+  },
+  'item.tasksExactly': {
+    one: '{framework} keeps exactly 1 task running',
+    other: '{framework} keeps exactly {count} tasks running',
+  },
   'item.drained': 'No task runs on {agent}',
   'item.available': {
     one: '{app} is never without a healthy instance',

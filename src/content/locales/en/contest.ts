@@ -40,6 +40,7 @@ export default {
   'split.part.gpus': '{n} of the GPUs for {name}',
   'split.weighted': 'Divided by the weights {weights}, they are {divided}.',
   'split.first': { one: '{count} task for {name}', other: '{count} tasks for {name}' },
+  'split.clauses': '{one}, {other}',
   'split.next': '{count} for {name}',
   'split.soFar': '{split} so far',
   'split.over': 'no tasks are running or waiting',

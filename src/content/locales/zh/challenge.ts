@@ -47,8 +47,8 @@ export default {
 
   'item.instances': { other: '{app} 有 {count} 个健康实例' },
   'item.deployed': '{app} 部署完成',
-  'item.tasks': { other: '{framework} 至少运行 {count} 个任务' },
-  'item.tasksExactly': { other: '{framework} 恰好运行 {count} 个任务' },
+  'item.tasks': { other: '{framework} 保持至少 {count} 个任务运行' },
+  'item.tasksExactly': { other: '{framework} 保持恰好 {count} 个任务运行' },
   'item.drained': '{agent} 上没有任务运行',
   'item.available': { other: '{app} 的健康实例始终不少于 {count} 个' },
   'item.noFailures': '没有任务失败或丢失',

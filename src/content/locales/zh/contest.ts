@@ -27,6 +27,7 @@ export default {
   'split.part.gpus': '{name} 占 GPU 的 {n}',
   'split.weighted': '除以权重 {weights} 后为 {divided}。',
   'split.first': { other: '{name} 有 {count} 个任务' },
+  'split.clauses': '{one}，{other}',
   'split.next': '{name} 有 {count} 个',
   'split.soFar': '目前 {split}',
   'split.over': '已没有运行或等待中的任务',

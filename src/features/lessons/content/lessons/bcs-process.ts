@@ -109,8 +109,8 @@ export const BCS_PROCESS = lesson({
       moment: arrived('POST /heartbeat'),
       title: both('HeartBeat', 'HeartBeat：心跳'),
       text: both(
-        'With heartbeats the executor shows that it is alive, so that the daemon can stop orphaned processes. This follows BCS’ design; its code never calls the method.',
-        '执行器用心跳表明自己还活着，这样 process-daemon 就能清理孤儿进程。这里遵循的是 BCS 的设计；它的代码从未调用这个方法。',
+        'This step simulates BCS’ design: the released executor sends no heartbeats. They would show that it is alive, so that the daemon can stop orphaned processes.',
+        '这一步模拟的是 BCS 的设计，实际发布的执行器并不发送心跳。按照设计，心跳表明执行器还活着，process-daemon 据此清理孤儿进程。',
       ),
       question: prediction({
         text: both(
@@ -140,8 +140,8 @@ export const BCS_PROCESS = lesson({
       subjects: [lastRowOf(sent('MESSAGE', { to: 'master' })), CURRENT_ROW],
       title: both('ReloadTasks', 'ReloadTasks：重新加载'),
       text: both(
-        'The scheduler sends a MESSAGE, which master and agent pass on unread, and the executor turns it into ReloadTasks. This too follows the design: the code does not handle such messages.',
-        '调度器发送一条 MESSAGE，管理节点和代理节点原样转发，执行器把它转为 ReloadTasks。这同样来自设计：代码并不处理这类消息。',
+        'This step also simulates the design: the released executor cannot reload. The scheduler sends a MESSAGE, master and agent pass it on unread, and the executor calls ReloadTasks.',
+        '这一步模拟的也是设计，实际发布的执行器不处理重新加载。调度器发送一条 MESSAGE，管理节点和代理节点原样转发，执行器随即调用 ReloadTasks。',
       ),
       notes: both(
         'Framework messages are not acknowledged: a lost reload is simply lost.',

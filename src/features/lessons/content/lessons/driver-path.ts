@@ -168,6 +168,7 @@ export const DRIVER_PATH = lesson({
           subjects: [
             lastRowOf(sent('ResourceOffersMessage')),
             lastRowOf(sent('RunTaskMessage', { from: 'master' })),
+            lastRowOf(sent('RunTaskMessage', { from: 'agent-1' })),
             CURRENT_ROW,
           ],
         },

@@ -102,7 +102,10 @@ export const QUOTA = lesson({
           both('dev gets half, its fair share', 'dev 按份额得到一半'),
         ],
         correct: 0,
-        explanation: both('Mesos could not take them back.', '一旦借出，Mesos 就收不回来。'),
+        explanation: both(
+          'If dev borrowed them, Mesos could not take them back.',
+          '如果借给 dev，Mesos 就收不回来了。',
+        ),
       }),
       notes: both(
         'The DRF order names the stage: the first is for guarantees, the second for everyone.',
@@ -114,12 +117,12 @@ export const QUOTA = lesson({
       subjects: [highlight('track', 'shares'), highlight('agent', 'node-1'), highlight('agent', 'node-2')],
       title: both('Guaranteed resources are held back', '保证的资源会被留出来'),
       text: both(
-        'dev only gets {cpus:dev} of the 8 CPUs: the allocator keeps the rest out of its offers, to meet prod’s guarantee. This is called headroom, and it can look like waste.',
-        'dev 只能用 8 个 CPU 中的 {cpus:dev} 个：为了满足 prod 的保证量，分配器不把其余的放进给 dev 的邀约。这叫余量（headroom），看起来可能像浪费。',
+        'dev only gets {cpus:dev} of the 8 CPUs. The rest is headroom, held back for prod’s guarantee. dev is still offered the idle agent, but without its CPUs, so dev declines.',
+        'dev 只能用 8 个 CPU 中的 {cpus:dev} 个，其余的是为 prod 的保证量留出的余量（headroom）。dev 仍会收到空闲节点的邀约，但其中不含 CPU，所以只能拒绝。',
       ),
       notes: both(
-        'Idle CPUs and a waiting role at the same time: this is when people open tickets. The reason is headroom.',
-        'CPU 空闲，角色却在等待：这正是有人报障的地方。原因是 Headroom（余量）。',
+        'Idle CPUs and a waiting role at the same time: it looks like waste, and people open tickets. The reason is headroom.',
+        'CPU 空闲，角色却在等待：看起来像浪费，常有人为此报障。原因是 Headroom（余量）。',
       ),
     },
     {

@@ -82,8 +82,8 @@ export const STATE_MACHINES = lesson({
       subjects: [highlight('chart', IN_MASTER), highlight('state', IN_MARATHON), highlight('state', IN_MASTER)],
       title: both('The master has its own state machine', '管理节点有自己的状态机'),
       text: both(
-        'This is another chart: the same task, as the master sees it. It calls the task “staging” as soon as it passes the launch on. From now on it only repeats what the agent reports.',
-        '这是另一张图：管理节点眼中的同一个任务。它一转发启动请求，就把任务记为“待启动”。此后它只是转述代理节点的报告。',
+        'This is another chart: the same task, as the master sees it. It calls the task “staging” as soon as it passes the launch on. Then it repeats what the agent reports, as long as it hears from the agent.',
+        '这是另一张图：管理节点眼中的同一个任务。它一转发启动请求，就把任务记为“待启动”。此后，只要还能联系上代理节点，它就只转述代理节点的报告。',
       ),
       notes: both('Point at the header: it says whose view a chart is.', '指出图的上方：那里写明这是谁的视角。'),
     },

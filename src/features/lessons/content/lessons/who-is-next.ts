@@ -20,7 +20,7 @@ export const WHO_IS_NEXT = lesson({
       title: both('9 CPUs, 18 GB, two frameworks', '9 个 CPU、18 GB、两个框架'),
       text: both(
         'Mesos divides resources among roles, by default with Dominant Resource Fairness (DRF). Each task of memory-hungry (role A) needs 1 CPU and 4 GB; each of cpu-hungry (role B), 3 CPUs and 1 GB.',
-        'Mesos 默认按主导资源公平（DRF）在角色之间分配资源。memory-hungry（角色 A）每个任务要 1 个 CPU 和 4 GB；cpu-hungry（角色 B）要 3 个 CPU 和 1 GB。',
+        'Mesos 默认按主导资源公平（DRF）算法在角色之间分配资源。memory-hungry（角色 A）每个任务要 1 个 CPU 和 4 GB；cpu-hungry（角色 B）要 3 个 CPU 和 1 GB。',
       ),
       question: prediction({
         text: both('How many tasks will each role get?', '两个角色各能运行几个任务？'),

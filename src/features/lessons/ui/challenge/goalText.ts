@@ -1,5 +1,6 @@
 /** Texts of a challenge's checklist. An item is a condition or rule; a finding tells when or why it was (not) met. */
 import type { Words } from '#content/locales/words.ts'
+import { frameworkName } from '#derive/text/names.ts'
 import {
   type Finding,
   type GoalItem,
@@ -24,7 +25,10 @@ function untimedText(item: GoalItem, words: Words): string {
     case 'deployed':
       return t('item.deployed', { app: item.app })
     case 'tasks':
-      return t(item.exactly ? 'item.tasksExactly' : 'item.tasks', { framework: item.framework, count: item.count })
+      return t(item.exactly ? 'item.tasksExactly' : 'item.tasks', {
+        framework: frameworkName(item.framework),
+        count: item.count,
+      })
     case 'drained':
       return t('item.drained', { agent: item.agent })
     case 'noFailures':
@@ -49,7 +53,9 @@ function untimedText(item: GoalItem, words: Words): string {
 export function itemText(item: GoalItem, words: Words): string {
   const { t } = words.with('challenge')
   const text = untimedText(item, words)
-  if ('byMs' in item && item.byMs !== undefined) return t('item.by', { item: text, time: timeText(item.byMs, words) })
+  // A state must last beyond its deadline, so "by 60 s" would read as met if it ends later. A deployment ends only once.
+  if ('byMs' in item && item.byMs !== undefined)
+    return t(item.kind === 'deployed' ? 'item.by' : 'item.from', { item: text, time: timeText(item.byMs, words) })
   if ('fromMs' in item && item.fromMs) return t('item.from', { item: text, time: timeText(item.fromMs, words) })
   return text
 }

@@ -1,4 +1,4 @@
-/** The lesson editor's form for one condition of a challenge, such as "/web has 3 instances by 60 s". */
+/** The lesson editor's form for one condition of a challenge, such as "/web has 3 instances from 60 s on". */
 import { withChangedKeys } from '#features/lessons/store/authoring/lessonEdits.ts'
 import type { GoalCondition } from '#model/lesson/goal.ts'
 import type { ReactNode } from 'react'
