@@ -17,8 +17,9 @@ export async function recordAddresses(page: Page): Promise<void> {
 
 /** A text, followed by the content of all packed parts of the links in it. */
 export function unpacked(text: string): string {
-  const parts = [...text.matchAll(/(?:#\/d\/|[?&][xc]=)([\w-]+)/g)]
-  return [text, ...parts.map(([, packed]) => inflateRawSync(Buffer.from(packed, 'base64url')).toString())].join('\n')
+  const parts = [...text.matchAll(/(?:#\/d\/|[?&][xc]=)([\w-]+(?:%5F|%2D)?)/g)]
+  const contents = parts.map(([, packed]) => inflateRawSync(Buffer.from(decodeURIComponent(packed), 'base64url')))
+  return [text, ...contents].join('\n')
 }
 
 export async function addresses(page: Page): Promise<string> {

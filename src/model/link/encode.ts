@@ -32,11 +32,13 @@ export async function encodeLink(
   const comparison = parts.compared ? await packedCompared(parts.document, parts.compared, deflate, limits) : ''
   const lesson = parts.lesson ? await lessonParams(parts.document, parts.lesson, deflate, limits) : ok({})
   if (!lesson.ok) return lesson
-  // The short, readable parameters come before the packed ones.
+  const { m: markers, ...view } = viewParams(parts.view ?? {})
+  // The short, readable parameters come before the packed ones. Markers come early: at the end of a link, a full stop
+  // would become part of the last marker's name.
   const allParams = {
-    ...paramsOf({ v: LINK_VERSION, seed: params['seed'] }),
+    ...paramsOf({ v: LINK_VERSION, seed: params['seed'], m: markers }),
     ...(parts.position ? positionParams(parts.position) : {}),
-    ...viewParams(parts.view ?? {}),
+    ...view,
     ...paramsOf({ x: params['x'], c: comparison || undefined }),
     ...lesson.value,
   }

@@ -15,11 +15,14 @@ export interface RawLink {
 /** Lone surrogates, which have no encoding. */
 const LONE_SURROGATES = /\p{Cs}/gu
 
-/** `encodeURIComponent`, except for `: / , @ ~`, which are allowed in a fragment and easier to read unencoded. */
+/** Markdown and chat programs end a link at a bracket or a quote, and drop punctuation from its end, `_` included. */
+const ENDS_AUTOLINK = /[()'*]|[^\da-z]$/gi
+
+/** `encodeURIComponent`, except for `: / , @ ~` inside the text, which are allowed in a fragment and easier to read. */
 function encoded(text: string): string {
-  return encodeURIComponent(text.replace(LONE_SURROGATES, '\ufffd')).replace(/%(3A|2F|2C|40|7E)/g, (hex) =>
-    decodeURIComponent(hex),
-  )
+  return encodeURIComponent(text.replace(LONE_SURROGATES, '\ufffd'))
+    .replace(/%(3A|2F|2C|40|7E)/g, (hex) => decodeURIComponent(hex))
+    .replace(ENDS_AUTOLINK, (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`)
 }
 
 export function formatFragment({ source, params }: RawLink): string {
@@ -28,9 +31,24 @@ export function formatFragment({ source, params }: RawLink): string {
   return `#/${head}${pairs.length > 0 ? `?${pairs.join('&')}` : ''}`
 }
 
+/** Keys whose value is a user's text, so that punctuation at its end may belong to it. */
+const FREE_TEXT = /^(?:m|title|note|ask)=/
+/** Chinese punctuation, dashes and curly quotes, plain or as a browser escapes them. No space need follow them. */
+const WIDE_PUNCTUATION = /[\u2010-\u2027\u3000-\u303f\uff01-\uff65]|%E2%80%[9A]|%E3%80|%EF%B[CD]/i
+const FINAL_PUNCTUATION = /(?<![.,:;!?*~'")\]>])[.,:;!?*~'")\]>]+$/
+
+/** Removes the rest of the sentence that a link stood in, as in `…&depth=2.` or `…?v=1，请看`. */
+function withoutSentenceEnd(link: string): string {
+  const lastPairAt = Math.max(link.lastIndexOf('&'), link.indexOf('?', link.indexOf('#')), link.indexOf('#')) + 1
+  const lastPair = link.slice(lastPairAt)
+  if (FREE_TEXT.test(lastPair)) return link
+  const [kept = ''] = lastPair.split(WIDE_PUNCTUATION, 1)
+  return link.slice(0, lastPairAt) + kept.replace(FINAL_PUNCTUATION, '')
+}
+
 /** Parses a fragment with or without `#`, or a whole address. Null if it is not in our format. */
 export function parseFragment(text: string): RawLink | null {
-  const match = /^(?:[^#]*#)?\/?([sd])\/([^?#]+)(?:\?([^#]*))?$/.exec(text.trim())
+  const match = /^(?:[^#]*#)?\/?([sd])\/([^?#]+)(?:\?([^#]*))?$/.exec(withoutSentenceEnd(text.trim()))
   if (!match) return null
   const [, kind, head = '', query = ''] = match
   const pairs = query.split('&').flatMap((pair) => (pair === '' ? [] : [pair.split(/=(.*)/s)])) // at the first `=`

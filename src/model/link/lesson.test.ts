@@ -33,7 +33,7 @@ const packed = async (text: string) => `#/s/first-app?v=1&l=${toBase64url(await 
 describe('a lesson in a link', () => {
   it('is restored unchanged, with its part', async () => {
     const link = await linkOf(LESSON, { part: 1 })
-    expect(link).toMatch(/^#\/s\/first-app\?v=1&p=2&l=[\w-]+$/)
+    expect(link).toMatch(/^#\/s\/first-app\?v=1&p=2&l=[\w%-]+$/)
     const { lesson, problems } = await open(link)
     expect({ lesson, problems }).toEqual({ lesson: { source: LESSON, part: 1 }, problems: [] })
   })

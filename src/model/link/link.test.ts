@@ -70,7 +70,7 @@ describe('the link of a built-in scenario', () => {
     expect(await linkOf({ document: { ...FIRST_APP, seed: 7 }, base: BASE })).toBe('#/s/first-app?v=1&seed=7')
     const document = withAction(FIRST_APP, { atMs: 9000, do: 'crashAgent', agent: 'agent-1' })
     const link = await linkOf({ document, base: BASE, position: POSITION })
-    expect(link).toMatch(/^#\/s\/first-app\?v=1&at=137&.*&x=[\w-]+$/)
+    expect(link).toMatch(/^#\/s\/first-app\?v=1&at=137&.*&x=[\w%-]+$/)
     expect(link.length).toBeLessThan(300)
     expect((await open(link)).scenario?.document).toEqual(document)
   })
@@ -277,7 +277,7 @@ describe('a comparison in a link', () => {
 
   it('contains the difference between the two branches, and their names', async () => {
     const link = await linkOf({ document: FIRST_APP, base: BASE, position: POSITION, compared })
-    expect(link).toMatch(/&c=[\w-]+$/)
+    expect(link).toMatch(/&c=[\w%-]+$/)
     expect(link.length).toBeLessThan(300)
     const opened = await open(link)
     expect(opened.problems).toEqual([])

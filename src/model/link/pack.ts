@@ -17,8 +17,18 @@ export async function pack(value: unknown, deflate: Deflate, limits: LinkLimits)
   return packed.length > limits.packed ? err(linkProblem('tooLarge', 'scenario', tooLarge)) : ok(toBase64url(packed))
 }
 
-/** Unpacks a JSON value. `what` names the part of the link in errors. `inflate` throws a RangeError at its limit. */
-export async function unpack(
+/**
+ * Unpacks a JSON value. `what` names the part of the link in errors. `inflate` throws a RangeError at its limit.
+ * Restores final underscores, which Markdown drops from links. In base64url, they can only complete a group of four.
+ */
+export const unpack: typeof unpackAsWritten = async (data, ...rest) => {
+  const asWritten = await unpackAsWritten(data, ...rest)
+  if (asWritten.ok || data.length % 4 === 0) return asWritten
+  const restored = await unpackAsWritten(data + '_'.repeat(4 - (data.length % 4)), ...rest)
+  return restored.ok ? restored : asWritten
+}
+
+async function unpackAsWritten(
   data: string,
   what: 'scenario' | 'changes',
   inflate: Inflate,

@@ -17,7 +17,7 @@ export function parseStoryAddress(hash: string): StoryAddress {
 }
 
 export function isStoryAddress(hash: string): boolean {
-  return /^#\/story(\/|$)/.test(hash)
+  return /^#\/story\b/.test(hash)
 }
 
 /** Safari throws after 100 changes of the history in 30 s. After a burst, the story therefore writes once a second. */

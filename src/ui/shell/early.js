@@ -29,7 +29,7 @@ if (query.get('embed') === '1') dataset.embed = ''
 const hasUsedLab = readStored('mesoscope.lab') ?? readStored('mesoscope.branches') ?? invited
 // In a saved web page, the link inside the file stands in for an empty address.
 const fragment = /^#?\/?$/.test(location.hash) ? (window.mesoscopeFile?.link ?? '') : location.hash
-const isStory = /^#\/story(\/|$)/.test(fragment)
+const isStory = /^#\/story\b/.test(fragment)
 const isPlain = fragment === ''
 const isFirstVisit = isPlain && (window.mesoscopeFile || !hasUsedLab) && !query.has('lesson')
 const opens = !query.has('embed') && (isStory || isFirstVisit) ? 'story' : 'lab'
