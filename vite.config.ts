@@ -7,6 +7,7 @@ import { offline } from './tools/offline.mjs'
 import { contentPolicy } from './tools/policy.mjs'
 import { chunkName, CHUNKS, compileHints, preloadsOf, sharedWorker } from './tools/chunks.mjs'
 import { firstPaint } from './tools/firstPaint.mjs'
+import { previewPicture } from './tools/previewPicture.mjs'
 import { standaloneOnDemand } from './tools/standalone/build.mjs'
 
 const { version } = JSON.parse(readFileSync(new URL('package.json', import.meta.url), 'utf8')) as { version: string }
@@ -23,6 +24,7 @@ export default defineConfig({
     firstPaint(),
     contentPolicy(),
     offline(),
+    previewPicture(),
     bundled.write,
     manual(),
     standaloneOnDemand(),

@@ -29,11 +29,11 @@ function fingerprint(names) {
   return hash.digest('hex')
 }
 
-/** Calls `build` if a source or an output has changed since its last call; returns whether it did. */
-export function buildIfChanged(name, { sources, outputs }, build) {
+/** Calls `build` if a source, an output or the text `settings` has changed since its last call; returns whether it did. */
+export function buildIfChanged(name, { sources, outputs, settings = '' }, build) {
   const stamp = path.join(root, 'node_modules', '.mesoscope', `${name}.stamp`)
   const before = fingerprint(sources)
-  const state = () => `${before} ${fingerprint(outputs)}`
+  const state = () => `${before} ${fingerprint(outputs)}${settings}`
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === state()) return false
   build()
   mkdirSync(path.dirname(stamp), { recursive: true })

@@ -9,7 +9,8 @@ const MANUAL_SOURCES = ['docs', 'README.md', 'README.zh-CN.md', 'CHANGELOG.md', 
 
 /** Returns whether it built; exits if the build fails. */
 export function buildPage() {
-  return buildIfChanged('page', { sources: [...PAGE_SOURCES, ...MANUAL_SOURCES], outputs: ['dist'] }, () => {
+  const sources = [...PAGE_SOURCES, ...MANUAL_SOURCES]
+  return buildIfChanged('page', { sources, outputs: ['dist'], settings: process.env.MESOSCOPE_URL }, () => {
     const stdio = ['ignore', process.stderr, 'inherit']
     if (run('vite/bin/vite.js', ['build', '--logLevel', 'warn'], { stdio }).status !== 0) process.exit(1)
   })
