@@ -34,7 +34,7 @@ export const ENGLISH_REFUSALS = {
   'refusal.noProcess': '{framework} has no process {process}',
   'refusal.processStopping': '{process} is being stopped',
   'refusal.noBcs': 'no BCS scheduler is here: hosts have no process-daemon',
-  'refusal.schedulerDown': '{framework} does not run: nobody answers',
+  'refusal.schedulerDown': '{framework} is down, so the request got no answer',
   'refusal.schedulerRestarting': '{framework} exited when the leading master changed, and has not been restarted yet',
   'refusal.noSchedulerToReplace': '{framework} does not run: there is nothing to take over from',
   'refusal.daemonNotRunning': 'the daemon of {agent} does not run',

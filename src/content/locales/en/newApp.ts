@@ -16,7 +16,7 @@ export default {
   more: 'More…',
   image: 'Image',
   'image.none': 'none: a plain command',
-  healthCheck: 'Health check (placeholder)',
+  healthCheck: 'Health check',
   examples: 'Examples',
   'example.plain': 'Plain',
   'example.docker': 'Docker',

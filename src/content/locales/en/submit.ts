@@ -66,6 +66,7 @@ export default {
   'submit.protocol': 'Protocol',
   'submit.protocolNone': 'none',
   'submit.path': 'Path',
+  'submit.hint.healthCommand': 'The command “true” always passes. Replace it before you use the app on a real cluster.',
   'submit.healthCommand': 'Check command',
   'submit.interval': 'Interval, s',
   'submit.timeout': 'Timeout, s',

@@ -15,7 +15,7 @@ export default {
   more: '更多…',
   image: '镜像',
   'image.none': '留空则运行普通命令',
-  healthCheck: '健康检查（仅作占位）',
+  healthCheck: '健康检查',
   examples: '示例',
   'example.plain': '普通',
   'example.docker': 'Docker',

@@ -29,7 +29,7 @@ export default {
   'refusal.noProcess': '{framework} 没有进程 {process}',
   'refusal.processStopping': '{process} 正在停止',
   'refusal.noBcs': '没有 BCS 调度器，因此主机上没有 process-daemon',
-  'refusal.schedulerDown': '{framework} 没有运行，请求无人响应',
+  'refusal.schedulerDown': '{framework} 已停止运行，请求没有得到响应',
   'refusal.schedulerRestarting': '{framework} 因主管理节点变更而退出，尚未重启',
   'refusal.noSchedulerToReplace': '{framework} 没有运行，无从接管',
   'refusal.daemonNotRunning': '{agent} 上的 process-daemon 没有运行',

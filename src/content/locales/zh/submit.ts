@@ -65,6 +65,7 @@ export default {
   'submit.protocol': '协议',
   'submit.protocolNone': '无',
   'submit.path': '路径',
+  'submit.hint.healthCommand': '命令 true 总是通过。在真实集群上使用此应用之前，请换成真正的检查命令。',
   'submit.healthCommand': '检查命令',
   'submit.interval': '间隔（秒）',
   'submit.timeout': '超时（秒）',

@@ -279,7 +279,7 @@ describe('actions on a Marathon', () => {
       'marathon decides by itself when to suppress and revive offers',
       'marathon has no task web.nothing',
       undefined,
-      'marathon does not run: nobody answers',
+      'marathon is down, so the request got no answer',
     ])
   })
 

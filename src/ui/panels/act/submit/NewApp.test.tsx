@@ -86,7 +86,7 @@ it('carries its values into the full dialog, whose own edits last until the app 
   fill(field('Command'), './serve')
   await press('Cancel')
   fill(field('CPUs'), '2')
-  fireEvent.click(field('Health check (placeholder)'))
+  fireEvent.click(field('Health check'))
   await press('More…')
   expect(screen.getByText(/draft was restored/)).toBeTruthy()
   await press('Submit app')
