@@ -167,7 +167,7 @@ test.describe('comparing two branches', () => {
     await page.evaluate((document) => window.mesoscope.load(document), APP)
     await mesoscope.setSpeed('16×')
     const accept = await mesoscope.find({ type: 'delivered', name: 'ACCEPT' })
-    const lose = async (headline: string): Promise<void> => {
+    const lose = async (headline: string | RegExp): Promise<void> => {
       await page.getByRole('button', { name: 'Lose this message', exact: true }).click()
       await expect(mesoscope.caption.getByRole('heading', { level: 2 })).toHaveText(headline, { timeout: 30_000 })
       await expect.poll(async () => (await mesoscope.state()).playing, { timeout: 30_000 }).toBe(false)
@@ -175,7 +175,7 @@ test.describe('comparing two branches', () => {
     await mesoscope.goto(accept)
     await page.keyboard.press('ArrowRight')
     await expect(mesoscope.caption.getByRole('heading')).toContainText('agent-1')
-    await lose('/web is running after waiting 5.1 min')
+    await lose(/^\/web is running after waiting 30\d s$/)
     await page.getByRole('button', { name: 'Back to the run with it' }).click()
     await page.keyboard.press('ArrowLeft')
     await expect(mesoscope.caption.getByRole('heading')).toContainText('offers')

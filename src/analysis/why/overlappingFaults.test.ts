@@ -40,7 +40,7 @@ it.each([
     /one instance/,
   ],
   ['full-wait', 'instance on agent-1. [90.9–162.0 s]', 'has not replaced the unreachable instance', /1 of 1/],
-  ['untold-shortfall', 'degraded for 2.3 min from 25 s on, down to 3 of 4', 'waited: the quota limit', /81.1 s/],
+  ['untold-shortfall', 'degraded for 136 s from 25 s on, down to 3 of 4', 'waited: the quota limit', /81.1 s/],
   ['no-cause', 'health check (from 22.2 s on)', 'waited: it has not passed its health check', /not fully running \[/],
   [
     'false-constraint',

@@ -116,7 +116,7 @@ describe('formatting', () => {
   it('writes times with three decimals and durations in the most readable unit', () => {
     expect(english.seconds(720_041)).toBe('720.041')
     expect(english.seconds(1_000_000)).toBe('1000.000')
-    expect([5, 118_600, 600_000].map(english.duration)).toEqual(['5 ms', '118.6 s', '10 min'])
+    expect([5, 165_000, 599_900, 600_000].map(english.duration)).toEqual(['5 ms', '165 s', '599.9 s', '10 min'])
     expect(chinese.duration(5)).toBe('5 毫秒')
   })
 

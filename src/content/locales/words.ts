@@ -68,7 +68,7 @@ export interface Words {
   readonly number: (value: number, digits?: number) => string
   /** Virtual ms in seconds with three decimals: `720.041`. */
   readonly seconds: (ms: number) => string
-  /** Virtual ms in the most readable unit: `5 ms`, `1.2 s`, `2 min`. */
+  /** A duration in virtual ms: `5 ms`, `1.2 s`, `165 s`, `12 min`. Views may round it first, but never choose its unit. */
   readonly duration: (ms: number) => string
   /** Items joined as `a, b and c`. */
   readonly list: (items: readonly string[]) => string
@@ -158,6 +158,8 @@ export function makeWords(lang: Lang, dictionary: Dictionary, featureTexts: Text
   }
 }
 
+/** Shorter durations are in seconds, like the clock and the ruler. */
+export const MINUTES_FROM_MS = 600_000
 const DAY_MS = 86_400_000
 
 function durationText(ms: number, number: (value: number, digits?: number) => string, dictionary: Dictionary): string {
@@ -165,7 +167,7 @@ function durationText(ms: number, number: (value: number, digits?: number) => st
   const say = (key: 'unit.ms' | 'unit.s' | 'unit.min' | 'unit.days', n: string): string =>
     filled(dictionary[key] as string, { n })
   if (size < 1000) return say('unit.ms', number(ms, 0))
-  if (size < 120_000) return say('unit.s', number(ms / 1000, size < 10_000 ? 2 : 1))
+  if (size < MINUTES_FROM_MS) return say('unit.s', number(ms / 1000, size < 10_000 ? 2 : 1))
   if (size < 2 * DAY_MS) return say('unit.min', number(ms / 60_000, 1))
   return say('unit.days', number(ms / DAY_MS, 1))
 }

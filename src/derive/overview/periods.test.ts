@@ -16,7 +16,7 @@ function summary(actions, untilMs, keys = {}) {
 it('counts a surplus from the scale-down', () => {
   const app = web({ cpus: 2, instances: 5, container: { type: 'DOCKER', docker: { image: 'nginx' } } })
   const text = summary([app, onLink(30_000, 'cutLink'), scale(50_000, 2), onLink(150_000, 'healLink')], 200_000)
-  expect(text).toContain('For 2 min, /web had 4 processes instead of 2.')
+  expect(text).toContain('For 120.9 s, /web had 4 processes instead of 2.')
 })
 
 it('gives each drain and the repair a line with its own count', () => {

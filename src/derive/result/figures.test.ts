@@ -18,7 +18,7 @@ describe('a launch that had to wait', () => {
   it('gives the time of a lost launch in its headline', () => {
     const loss = { atMs: 9999, do: 'loseNext', from: 'master', to: 'agent-1', name: 'RunTaskMessage' }
     const run = ended(cluster([loss, web()], 330_000))
-    expect(run.lines[1]).toBe('/web is running after waiting 5.1 min')
+    expect(run.lines[1]).toBe('/web is running after waiting 307 s')
     expect(run.of('/web').flatMap(run.labelsOf)).toContain('/web dropped: its agent had no record of it')
   })
 

@@ -241,7 +241,7 @@ it('one launch that timed out is no crash loop, and its kill names no executor',
   const lose = { atMs: 9000, do: 'loseNext', from: 'marathon', to: 'master', name: 'ACCEPT' }
   const run = read({ ...web.document, actions: [lose, ...web.document.actions], untilMs: 318_000 })
   const end = resultOf({ ...run, ordinal: run.end, at: 318_000 })
-  expect([end.result.headline, kindsOf(end)[0]]).toEqual(['/web is running after waiting 5.1 min', 'lostLaunch'])
+  expect([end.result.headline, kindsOf(end)[0]]).toEqual(['/web is running after waiting 305 s', 'lostLaunch'])
   expect(end.result.phases.at(-1).ms).toBeLessThan(200)
   expect(appStateOf(end, '/web').isCrashLooping).toBe(false)
   const kill = run

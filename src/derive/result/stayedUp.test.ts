@@ -12,5 +12,5 @@ it('tells the duplicates that lasted, not the moment of a scale-down', () => {
     onLink(150_000, 'healLink'),
   ]
   const { lines } = pauseAfter(cluster(actions, 200_000), 150_000)
-  expect(lines.join(' ')).toContain('For 2 min, /web had duplicates: 4 instances instead of 2.')
+  expect(lines.join(' ')).toContain('For 121 s, /web had duplicates: 4 instances instead of 2.')
 })

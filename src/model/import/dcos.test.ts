@@ -13,7 +13,7 @@ const taskCount = ({ trace }) => [...trace.series.keys()].filter((name) => name.
 describe('DC/OS', () => {
   it('notices a dead host after five minutes', () => {
     expect(titles(onDcos([{ atMs: 30_000, do: 'powerOff', agent: 'a' }], 400_000))).toContain(
-      'After 5 min the master marks a unreachable',
+      'After 300.8 s the master marks a unreachable',
     )
   })
 

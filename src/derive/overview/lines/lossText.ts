@@ -44,7 +44,7 @@ function repairTexts(phrases: Phrases, repair: Repair | null, lostAtMs: number):
 
 /** Whole seconds from 10 s on: the latencies of single messages do not matter there. */
 export function roundedDuration(phrases: Phrases, ms: number): string {
-  return ms < 10_000 ? phrases.duration(ms) : phrases.timestamp(Math.round(ms / 1000) * 1000)
+  return phrases.duration(ms < 10_000 ? ms : Math.round(ms / 1000) * 1000)
 }
 
 function openOfferText(phrases: Phrases, { onOffer, offerTimeoutMs }: LossEffects): string | null {

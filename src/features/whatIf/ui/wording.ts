@@ -1,5 +1,5 @@
 /** Values, times and notes as the view writes them. */
-import type { FeatureWords, Words } from '#content/locales/words.ts'
+import { type FeatureWords, MINUTES_FROM_MS, type Words } from '#content/locales/words.ts'
 import { scanOf } from '#derive/overview/overview.ts'
 import { Phrases } from '#derive/overview/phrases.ts'
 import { afterText } from '#derive/result/change.ts'
@@ -20,18 +20,16 @@ export type WhatIfWords = FeatureWords<'whatIf'>
 
 export const MINUTE_MS = 60_000
 const DAY_MS = 24 * 60 * MINUTE_MS
-/** Shorter times are all in seconds, so that the rows compare at a glance. */
-const MAX_IN_SECONDS_MS = 60 * MINUTE_MS
 
 /** A measured time. */
 export function timeText({ t, number, duration }: WhatIfWords, ms: number): string {
-  if (ms > MAX_IN_SECONDS_MS || (ms > 0 && ms < 100)) return duration(ms)
+  if (ms >= MINUTES_FROM_MS || (ms > 0 && ms < 100)) return duration(ms)
   return t('unit.s', { n: number(ms / 1000, ms < 10_000 ? 1 : 0) })
 }
 
-/** A time that someone has chosen, exactly, in the largest unit that divides it. */
+/** A time that someone has chosen, exactly: a long one in the largest unit that divides it. */
 export function roundTimeText({ t }: WhatIfWords, ms: number): string {
-  if (ms === 0 || ms % MINUTE_MS !== 0) return t('unit.s', { n: ms / 1000 })
+  if (ms < MINUTES_FROM_MS || ms % MINUTE_MS !== 0) return t('unit.s', { n: ms / 1000 })
   return ms % DAY_MS === 0 ? t('days', { count: ms / DAY_MS }) : t('unit.min', { n: ms / MINUTE_MS })
 }
 

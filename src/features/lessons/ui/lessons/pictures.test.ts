@@ -56,7 +56,7 @@ describe('a lesson’s picture', { tags: 'long' }, () => {
   it('keeps the filter below its decline, in the chapter above the submission', async () => {
     const { excerpt, rows } = await pictureOf(1, 5)
     expect(excerpt.chapter.label).toBe('The cluster starts')
-    expect(labelsOf(excerpt.body.slice(0, Infinity)).join()).toMatch(/omitted,declines[^,]*,a filter is set for 2 min$/)
+    expect(labelsOf(excerpt.body.slice(0, Infinity)).join()).toMatch(/omitted,declines[^,]*,a filter is set for 120 s$/)
     expect(rows[0].label).toMatch(/^run \/my-app/)
   })
 
@@ -66,8 +66,8 @@ describe('a lesson’s picture', { tags: 'long' }, () => {
   })
 
   it.each([
-    [2, 9, /a filter is set for 2 min/],
-    [10, 3, /a filter is set for 2 min/],
+    [2, 9, /a filter is set for 120 s/],
+    [10, 3, /a filter is set for 120 s/],
     [8, 3, /^learns after 10\ss that the master’s ZooKeeper session expired/],
     [9, 6, /^kill old \/web × 2[^|]*$/],
   ])('frames what lesson %i describes in part %i', async (lesson, part, label) => {
