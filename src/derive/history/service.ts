@@ -12,7 +12,7 @@ import { partitionPoint } from '#base/search.ts'
 import type { Cursor } from '../view.ts'
 import { countStepsUntil, stepAt, stepsToSpans } from './steps.ts'
 import { isPlannedStop } from './taskEnd.ts'
-import type { InstanceCounts, ServiceStep, Span, Task, Workload } from './types.ts'
+import type { ServiceStep, Span, Task, Workload } from './types.ts'
 
 type ServiceSpan = Span<ServiceStep>
 
@@ -121,23 +121,21 @@ export function serviceAt({ service }: Workload, ordinal: number): number {
   return stepAt(service, ordinal)?.instances ?? 0
 }
 
+const isOutage = ({ instances, expected }: ServiceStep): boolean => instances === 0 && expected > 0
+
+export function isDownAt({ service }: Workload, ordinal: number): boolean {
+  const step = stepAt(service, ordinal)
+  return step !== undefined && isOutage(step)
+}
+
+/** Infinity if the workload has never been down. */
+export function firstOutageOrdinal({ service }: Workload): number {
+  return service.find(isOutage)?.ordinal ?? Infinity
+}
+
 /** Whether the instance of a task really serves. */
 export function reallyServes({ launch }: Task, ordinal: number): boolean {
   return countStepsUntil(launch.service, ordinal) % 2 === 1
-}
-
-/** Whether instances of an earlier version are serving, so that a count of the newest one is not the app's. */
-export function hasOldInstancesServing({ old, serving, running }: InstanceCounts): boolean {
-  return old > 0 && serving > running
-}
-
-/** What a count of the instances that have passed their checks stands for. Every view that shows one says so. */
-export type CountScope = 'newVersion' | 'serving' | 'believed'
-
-export function countScopeAt(workload: Workload, ordinal: number, count: number): CountScope {
-  const counts = stepAt(workload.counts, ordinal)
-  if (counts && hasOldInstancesServing(counts)) return 'newVersion'
-  return count === serviceAt(workload, ordinal) ? 'serving' : 'believed'
 }
 
 /** Leaves out the steps that lasted less than a millisecond. */

@@ -119,12 +119,12 @@ describe('the rows of the timeline', () => {
     expect(read(cutOff)).toMatchInlineSnapshot(`
       "Your actions: submitApp | cutLink | healLink
       agent-1: cut off; the master has not noticed · 76 s | cut off, marked unreachable · 64 s
-      /shop: 3 of 3 serving; 1 cut off | 3 instances alive; the master counts 2
+      /shop: 3 of 3 serving; 1 cut off | 3 of 3 serving; the master counted only 2
         agent-1: was cut off; the master still counted it | was marked unreachable, but kept running | killed on its return: already considered lost
         agent-2: serving
         agent-3: serving
         agent-1: serving
-      /cache: 2 of 2 serving; 2 cut off | 4 instances alive; the master counts 2
+      /cache: 2 of 2 serving; 2 cut off | 4 serving; the master counted only 2
         agent-1: was cut off; the master still counted it | was marked unreachable, but kept running | killed on its return: already considered lost
         agent-1: was cut off; the master still counted it | was marked unreachable, but kept running | killed on its return: already considered lost
         agent-2: serving

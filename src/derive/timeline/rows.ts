@@ -16,6 +16,7 @@
  */
 import { once } from '#base/once.ts'
 import { sort } from 'd3'
+import { firstOutageOrdinal, isDownAt, lacksInstances } from '../history/service.ts'
 import {
   hasDied,
   troubledComponentsUntil,
@@ -91,15 +92,18 @@ export function buildTimelineRows(run: SeenRun, unfolding: Unfolding): readonly 
 }
 
 /** Which workloads get a row when not all fit, from the first choice to the last. */
-const NEEDS = ['inTrouble', 'short', 'hadTrouble', 'none', 'gone'] as const
+const NEEDS = ['down', 'inTrouble', 'wasDown', 'short', 'hadTrouble', 'none', 'gone'] as const
 
 function needOf(run: SeenRun, workload: Workload): (typeof NEEDS)[number] {
   const counts = stepAt(workload.counts, run.ordinal)
   if (!counts || counts.presence === 'gone') return 'gone'
   const hadTrouble = timelineIndexOf(run.history).hadTroubleOrReplacement(workload, run.ordinal)
-  if (counts.unconfirmed > 0) return 'inTrouble'
-  if (counts.running >= counts.wanted) return hadTrouble ? 'hadTrouble' : 'none'
-  return hadTrouble || run.at - counts.atMs >= LASTING_SHORTFALL_MS ? 'inTrouble' : 'short'
+  if (isDownAt(workload, run.ordinal)) return 'down'
+  const isShort = lacksInstances(workload, run.ordinal)
+  const isLasting = isShort && (hadTrouble || run.at - counts.atMs >= LASTING_SHORTFALL_MS)
+  if (counts.unconfirmed > 0 || isLasting) return 'inTrouble'
+  if (hadTrouble && firstOutageOrdinal(workload) <= run.ordinal) return 'wasDown'
+  return isShort ? 'short' : hadTrouble ? 'hadTrouble' : 'none'
 }
 
 export function doAllWorkloadsFit(run: SeenRun, maxWorkloads: number): boolean {

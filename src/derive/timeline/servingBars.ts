@@ -49,7 +49,7 @@ export function workloadContent(run: SeenRun, workload: Workload): RowContent {
     .map(atRealEnd)
     .sort((a, b) => a.fromMs - b.fromMs)
   const notes = failureNotes(run, workload, failures)
-  return { bars: barsOf(run, segments, workload, failures), marks: failures, notes }
+  return { bars: barsOf(run, segments, [workload], failures), marks: failures, notes }
 }
 
 /** The master may hear of an end much later, as when a dead host returns. A mark there would look like a new failure. */
@@ -91,7 +91,7 @@ function waitAt(waits: readonly Span<Wait>[], atMs: number): { wait: Wait | null
 }
 
 function canMerge(a: Segment, b: Segment): boolean {
-  return (['wanted', 'serving', 'believed', 'unconfirmed', 'outgoing', 'upgraded', 'wait'] as const).every(
+  return (['wanted', 'serving', 'believed', 'unconfirmed', 'isUpgrading', 'wait'] as const).every(
     (key) => a[key] === b[key],
   )
 }
@@ -118,9 +118,10 @@ function failureNotes({ words: { t }, ordinal }: SeenRun, workload: Workload, fa
 function barsOf(
   run: SeenRun,
   segments: readonly Segment[],
-  workload: Workload | null,
+  workloads: readonly Workload[],
   failures: readonly Mark[],
 ): Bar[] {
+  const workload = workloads.length === 1 ? (workloads[0] ?? null) : null
   const countFailuresBefore = (ms: number) =>
     partitionPoint(0, failures.length, (k) => (failures[k] as Mark).fromMs < ms)
   const bars: Bar[] = []
@@ -131,13 +132,13 @@ function barsOf(
     if (serving >= wanted) {
       shortageStartMs = toMs // The next shortage begins here at the earliest.
       const isInDoubt = unconfirmed > 0 || believed !== serving
-      if (serving > 0) bars.push(barOf(run, segment, isInDoubt ? 'unconfirmed' : 'serving', workload))
+      if (serving > 0) bars.push(barOf(run, segment, isInDoubt ? 'unconfirmed' : 'serving', workloads))
       continue
     }
     const isQueue = workload?.kind === 'job' && wanted > QUEUE_FACTOR * mostServing
     if (isQueue && serving > 0) {
       bars.push({
-        ...barOf(run, segment, believed > serving ? 'missing' : 'starting', workload),
+        ...barOf(run, segment, believed > serving ? 'missing' : 'starting', workloads),
         level: serving / mostServing,
         isBlocked: false, // A queue waits as a matter of course.
       })
@@ -148,7 +149,7 @@ function barsOf(
     const isTrouble =
       serving < Math.max(expected, believed) || (hasFailed && !haveFailuresEnded(run, segment, workload))
     if (!isTrouble) shortageStartMs = toMs
-    const bar = barOf(run, segment, isTrouble ? 'missing' : 'starting', workload)
+    const bar = barOf(run, segment, isTrouble ? 'missing' : 'starting', workloads)
     const last = bars.at(-1)
     // Until its first instance serves, the label of a starting app names no cause, so one bar covers all of them.
     const continuesStart =
@@ -176,10 +177,10 @@ function isStuck({ why, atMs, diagnosedAt }: Wait): boolean {
   return !isTransient(why) || diagnosedAt.atMs - atMs >= LASTING_MS
 }
 
-function barOf(run: SeenRun, segment: Segment, variant: BarVariant, workload: Workload | null): Bar {
+function barOf(run: SeenRun, segment: Segment, variant: BarVariant, workloads: readonly Workload[]): Bar {
   const { atMs, toMs, ordinal, serving, wanted, wait } = segment
   const isBlocked = variant === 'starting' && wait !== null && isStuck(wait)
-  const text = barTextOf(run, segment, variant === 'starting' && !isBlocked, workload)
+  const text = barTextOf(run, segment, variant === 'starting' && !isBlocked, workloads)
   // The bar of a shortage is partly filled, to show the fraction that serves. Other bars need no such filling.
   const level = serving < wanted ? serving / wanted : 0
   return { variant, fromMs: atMs, toMs, ordinal, text, level, isBlocked }
@@ -188,5 +189,5 @@ function barOf(run: SeenRun, segment: Segment, variant: BarVariant, workload: Wo
 /** The row that sums up several workloads. */
 export function sumContent(run: SeenRun, workloads: readonly Workload[]): RowContent {
   const segments = splitIntoSegments(run, summedSteps(workloads, run), [])
-  return { bars: barsOf(run, segments, /* workload */ null, /* failures */ []) }
+  return { bars: barsOf(run, segments, workloads, /* failures */ []) }
 }

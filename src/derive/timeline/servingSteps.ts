@@ -11,19 +11,16 @@ export interface ServingStep extends RecordStamp {
   readonly expected: number
   /** How many serve in the master's view. It equals `serving` while the news is merely on its way. */
   readonly believed: number
-  /** Of those: the ones that are cut off or dead, and the ones that an upgrade or a kill is about to stop. */
+  /** Of those: the ones that are cut off or dead. */
   readonly unconfirmed: number
-  readonly outgoing: number
-  /** In an upgrade, the serving instances of the new version; otherwise null. */
-  readonly upgraded: number | null
+  /** Whether instances of an older version are among them. */
+  readonly isUpgrading: boolean
 }
 
 function stepOf({ ordinal, atMs }: RecordStamp, counts: InstanceCounts, service?: ServiceStep): ServingStep {
   const { wanted, serving: believed, running, unconfirmed, old } = counts
   const { instances: serving = believed, expected = 0 } = service ?? {}
-  const outgoing = believed - running
-  const upgraded = old > 0 && outgoing > 0 ? running : null
-  return { ordinal, atMs, wanted, serving, expected, believed, unconfirmed, outgoing, upgraded }
+  return { ordinal, atMs, wanted, serving, expected, believed, unconfirmed, isUpgrading: old > 0 && believed > running }
 }
 
 export function servingStepsOf({ kind, counts, service }: Workload, { ordinal, at }: Cursor): readonly ServingStep[] {
@@ -67,13 +64,7 @@ export function summedSteps(workloads: readonly Workload[], cursor: Cursor): rea
     for (const key of SUMMED) total[key] += valueOf(step, key) - valueOf(before, key)
     // Of several changes in one millisecond, only the last can be seen.
     if (changes[index + 1]?.step.atMs === step.atMs) continue
-    steps.push({
-      ordinal: step.ordinal,
-      atMs: step.atMs,
-      ...total,
-      outgoing: 0,
-      upgraded: null,
-    })
+    steps.push({ ordinal: step.ordinal, atMs: step.atMs, ...total, isUpgrading: false })
   }
   return steps
 }

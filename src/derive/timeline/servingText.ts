@@ -1,29 +1,60 @@
 /**
  * Labels a timeline bar that counts the instances of a workload (an app or job), as in "2 of 4 for 30 s: no agent has 3
  * CPUs free". A bar gets several labels, longest first, and shows the first that fits its width. Its `segment` is a
- * period in which the counts (`ServingStep`) stay the same. A label gives the fact, and then the master's belief if
- * that differs.
+ * period in which the counts (`ServingStep`) stay the same. A label gives the fact, and then what the master or
+ * the scheduler believes, if that differs.
  *
  * A `SeenRun` is the simulated run as far as the user has played it, with the translated texts (`words`, `names`).
  */
-import { isUndercountedByMaster } from '../history/service.ts'
+import { beliefAt } from '../history/belief.ts'
+import { type CensusRow, censusAt } from '../history/census.ts'
 import { LASTING_MS } from '../history/thresholds.ts'
 import type { Wait, Workload } from '../history/types.ts'
+import { beliefText } from '../text/beliefText.ts'
+import { lastMomentBefore } from '../trace/moment.ts'
+import { instancesOfKind } from '../why/appState.ts'
 import type { Segment } from './servingBars.ts'
-import { whoCountsAsRunning } from './taskBars.ts'
 import { lengthText } from './times.ts'
 import type { Bar, SeenRun } from './types.ts'
 
-/** `workload` is null for a bar that sums up several workloads. */
-export function barTextOf(run: SeenRun, segment: Segment, isStarting: boolean, workload: Workload | null): Bar['text'] {
+/** A bar that sums up several workloads names no cause. */
+export function barTextOf(
+  run: SeenRun,
+  segment: Segment,
+  isStarting: boolean,
+  workloads: readonly Workload[],
+): Bar['text'] {
+  const workload = workloads.length === 1 ? (workloads[0] ?? null) : null
   return (durationMs) => {
     const causes = causeTexts(run, segment.wait, workload)
     const isJob = workload?.kind === 'job' || workload?.kind === 'tasks' // `tasks` is an external scheduler's job.
-    const facts = isJob ? jobLabels(run, segment, causes) : appLabels(run, segment, isStarting, causes, durationMs)
-    const labels =
-      segment.believed === segment.serving ? facts : [withBelief(run, segment, workload, facts[0] ?? ''), ...facts]
+    const { instances, belief } = censusOf(run, segment, workloads)
+    const facts = isJob
+      ? jobLabels(run, segment, causes)
+      : (unusualLabels(run, segment, instances) ?? appLabels(run, segment, isStarting, causes, durationMs))
+    const { words } = run
+    const fact = isJob ? (facts[0] ?? '') : countText(run, segment, /* isLong */ segment.serving >= segment.wanted)
+    const labels = belief
+      ? [words.t('count.belief', { fact, belief: beliefText(words, belief, segment.toMs < Infinity) }), ...facts]
+      : facts
     return { labels, detail: labels[0] ?? '' }
   }
+}
+
+/** The instances and the differing belief at the end of a segment. An ordinary segment needs neither. */
+function censusOf(run: SeenRun, segment: Segment, workloads: readonly Workload[]) {
+  const { believed, serving, unconfirmed, isUpgrading, toMs } = segment
+  if (believed === serving && unconfirmed === 0 && !isUpgrading) return { instances: [], belief: null }
+  const moment = lastMomentBefore(run, toMs)
+  const censuses = workloads.map((workload) => ({ workload, rows: censusAt(moment, workload) }))
+  const instances = censuses.flatMap(({ rows }) => rows)
+  const beliefs =
+    believed === serving ? [] : censuses.flatMap(({ workload, rows }) => beliefAt(moment, workload, rows) ?? [])
+  const [first = null] = beliefs
+  if (!first || workloads.length === 1) return { instances, belief: first }
+  // A scheduler's counts are not summed, because the workloads may have different schedulers.
+  const isShared = beliefs.every(({ holder }) => holder === 'master')
+  return { instances, belief: isShared ? { ...first, count: believed, serving } : null }
 }
 
 /** Alternative labels for the cause of a wait, longest first; empty if the cause is unknown or hidden. */
@@ -33,24 +64,6 @@ function causeTexts({ names, words }: SeenRun, wait: Wait | null, workload: Work
   // For an unmet constraint, the fact `needed` is its text. Only hostname:UNIQUE has a second, shorter label.
   const isOnePerHost = /^hostname\W+UNIQUE$/.test(String(wait?.facts['needed']))
   return isOnePerHost ? [cause, words.t('count.unique')] : [cause]
-}
-
-/** “down; the master still counts 3” */
-function withBelief(
-  run: SeenRun,
-  { serving, believed, toMs, ordinal }: Segment,
-  workload: Workload | null,
-  fact: string,
-): string {
-  const params = { fact, believed, who: whoCountsAsRunning(run, toMs) }
-  // A lower count may be the master's, which has given a task up, or the scheduler's, whose check has not passed.
-  if (believed < serving) {
-    const who = run.words.t(
-      workload && isUndercountedByMaster(workload, ordinal) ? 'counter.master' : 'counter.scheduler',
-    )
-    return run.words.t('count.fewer', { ...params, who })
-  }
-  return run.words.t(toMs < Infinity ? 'count.believedMore' : 'count.believesMore', params)
 }
 
 /** The alternative labels of a job's bar, longest first. */
@@ -63,18 +76,30 @@ function jobLabels(run: SeenRun, segment: Segment, causes: readonly string[]) {
   return [...causes.map((cause) => counts + colon + cause), counts, servingText, String(serving)]
 }
 
+/** “2 of 4”, “down” or “5 serving”; the long form of the first is “2 of 4 serving”. */
+function countText({ words: { t } }: SeenRun, { serving, expected, wanted }: Segment, isLong = false): string {
+  if (serving > wanted) return t('count.servingOnly', { serving })
+  if (serving === 0 && expected > 0) return t('count.down')
+  return t(isLong ? 'count.serving' : 'count.short', { serving, wanted })
+}
+
+/** The labels of an app that has old or cut-off instances, or whose count others get wrong; otherwise null. */
+function unusualLabels(run: SeenRun, segment: Segment, instances: readonly CensusRow[]): readonly string[] | null {
+  const { t } = run.words
+  const { serving, believed } = segment
+  const [counts, short] = [countText(run, segment, true), countText(run, segment)]
+  const [count, old] = [instancesOfKind({ instances }, 'cutOff').length, instancesOfKind({ instances }, 'old').length]
+  if (count > 0) return [t('count.cutOff', { counts, count }), t('count.cutOff', { counts: short, count }), short]
+  if (old > 0)
+    return [t(old < serving ? 'count.someOld' : 'count.allOld', { counts, old, fresh: serving - old }), short]
+  return believed === serving ? null : [short]
+}
+
 /** The alternative labels of an app's bar, longest first. */
 function appLabels(run: SeenRun, segment: Segment, isStarting: boolean, causes: readonly string[], durationMs: number) {
   const { t } = run.words
-  const { serving, expected, wanted, believed, unconfirmed, outgoing, upgraded } = segment
-  const counts = serving === 0 && expected > 0 ? t('count.down') : t('count.short', { serving, wanted }) // “2 of 4”
-  if (believed !== serving) return [serving < wanted ? counts : t('count.alive', { count: serving })]
-  if (unconfirmed > 0)
-    return [t('count.doubted', { counts, count: unconfirmed }), t('count.doubtedShort', { count: unconfirmed })]
-  if (upgraded !== null) {
-    const params = { old: outgoing, running: upgraded, wanted }
-    return [t('count.old', params), t('count.oldShort', params)] // “old version: 3 serving; new: 1 of 4”
-  }
+  const { serving, wanted } = segment
+  const counts = countText(run, segment)
   if (serving > wanted) return [t('count.surplus', { serving, wanted })] // “5 serving, 4 wanted”
   if (serving === wanted) return [t('count.serving', { serving, wanted }), counts]
   // The bar stays visible after the app has started, when “0 of 4” could be mistaken for the current count.

@@ -7,8 +7,11 @@
  * trace record that the user has seen, whose index is `run.ordinal`.
  */
 import { maskCredentials } from '#model/secrets/mask.ts'
+import { believerAt } from '../history/belief.ts'
 import { stepsToSpans } from '../history/steps.ts'
 import type { EndStep, Task, TaskState, TaskStep } from '../history/types.ts'
+import { believerName } from '../text/beliefText.ts'
+import { lastMomentBefore } from '../trace/moment.ts'
 import type { Bar, BarVariant, ItemText, Mark, SeenRun } from './types.ts'
 
 const VARIANT_BY_STATE: Readonly<Record<TaskState, BarVariant>> = {
@@ -43,7 +46,7 @@ function variantOf(step: TaskStep): BarVariant | null {
 }
 
 function barText(run: SeenRun, task: Task, step: TaskStep, toMs: number): ItemText {
-  const texts = stateTexts(run, step, toMs)
+  const texts = stateTexts(run, task, step, toMs)
   const version = versionLabel(run, task)
   // The normal state is named only while it lasts, so that the label of the bar before is not taken for the present.
   const stateLabels = variantOf(step) === 'serving' && toMs < Infinity ? [] : texts
@@ -55,26 +58,21 @@ function barText(run: SeenRun, task: Task, step: TaskStep, toMs: number): ItemTe
 }
 
 /** Alternative texts for a state, longest first. For a discrepancy: "dead, but the master still counts it". */
-function stateTexts(run: SeenRun, { state, discrepancy }: TaskStep, toMs: number): readonly [string, ...string[]] {
+function stateTexts(run: SeenRun, task: Task, step: TaskStep, toMs: number): readonly [string, ...string[]] {
+  const { state, discrepancy } = step
   const { t } = run.words
   // An ended task has a bar only if the master has lost it while its process still runs.
   if (state === 'ended') return [t('fact.lost'), t('fact.short.stillRunning')]
   const isOver = toMs < Infinity
   if (state === 'unreachable' && discrepancy === 'dead') return [t('fact.deadUnreachable'), t('fact.short.dead')]
   if (discrepancy === null) return [t(isOver && state === 'checking' ? 'task.checked' : `task.${state}`)]
-  const fact = t(isOver ? `fact.past.${discrepancy}` : `fact.${discrepancy}`, { who: whoCountsAsRunning(run, toMs) })
-  return [fact, ...(discrepancy === 'stillRunning' ? [t('fact.givenUp')] : []), t(`fact.short.${discrepancy}`)]
-}
-
-/**
- * Names who still counts an out-of-contact task as running: the master or the scheduler.
- * After a failover it is the scheduler, because the new master knows only the tasks of agents that returned.
- * `toMs`: the end of the bar, whose label a later crash must not change.
- */
-export function whoCountsAsRunning({ history, ordinal, words }: SeenRun, toMs: number): string {
-  const firstOutage = history.component('master')?.steps[0] // A component's steps begin with its first outage.
-  const hasFailedOver = firstOutage !== undefined && firstOutage.ordinal <= ordinal && firstOutage.atMs < toMs
-  return words.t(hasFailedOver ? 'counter.scheduler' : 'counter.master')
+  const short = t(`fact.short.${discrepancy}`)
+  if (discrepancy === 'stillRunning')
+    return [t(isOver ? 'fact.past.stillRunning' : 'fact.stillRunning'), t('fact.givenUp'), short]
+  const believer = believerAt(lastMomentBefore(run, toMs), task.framework, [task])
+  if (believer === null) return [short]
+  const who = believerName(run.words, believer, task.framework)
+  return [t(isOver ? `fact.past.${discrepancy}` : `fact.${discrepancy}`, { who }), short]
 }
 
 /** The task's version as a label; null while its app or job has had only one. */

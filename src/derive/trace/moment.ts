@@ -11,6 +11,12 @@ export interface TraceMoment {
   readonly at: number
 }
 
+/** The end of a period that lasts until `toMs`; `now` if that comes first. */
+export function lastMomentBefore(now: TraceMoment, toMs: number): TraceMoment {
+  const { trace, scenario } = now
+  return toMs > now.at ? now : { trace, scenario, at: toMs - 1, ordinal: trace.ordinalAt(toMs - 1) }
+}
+
 /** Memoizes the last result of `compute` for each trace: the Overview asks for many apps at the same moment. */
 export function memoizePerMoment<A extends readonly (string | null)[], T>(
   compute: (moment: TraceMoment, ...args: A) => T,

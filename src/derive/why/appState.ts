@@ -1,14 +1,10 @@
-/**
- * Computes the status that the tracks' heads and the app cards show for an app at the `moment` of playback. There are two
- * sources: `app.point` is what the scheduler knows of the app, and the `Workload` is the app's history in the whole
- * run. A history is a list of changes (steps); `stepAt` finds the one in force at a trace index (ordinal).
- */
-import { fieldOf, listOf } from '#base/json.ts'
-import { embeddedPod } from '#model/marathon/podDocument.ts'
+/** The state that the tracks' heads and the import plan show for an app at the `moment` of playback, from its census. */
+import { type CensusRow, censusAt } from '../history/census.ts'
 import { historyOf } from '../history/history.ts'
-import { stepAt } from '../history/steps.ts'
+import { serviceAt } from '../history/service.ts'
+import { statesAt, stepAt } from '../history/steps.ts'
 import { STUCK_MS } from '../history/thresholds.ts'
-import type { InstanceCounts, LiveStep, Workload } from '../history/types.ts'
+import type { InstanceCounts, Workload } from '../history/types.ts'
 import type { AppSnapshot } from '../trace/seriesIndex.ts'
 import { isCrashLooping } from './failures.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -17,21 +13,13 @@ import type { TraceMoment } from '../trace/moment.ts'
 export const APP_STATUSES = ['waits', 'unhealthy', 'starts', 'runs', 'stopped'] as const
 export type AppStatus = (typeof APP_STATUSES)[number]
 
-/** A task that has not ended. `discrepancy` says how its real state differs from the master's view, if it does. */
-export interface LiveTask extends Pick<LiveStep, 'state' | 'discrepancy'> {
-  readonly agent: string
-  readonly instance: string
-  /** Whether the task has the app's newest version. */
-  readonly isCurrent: boolean
-}
-
 export interface AppState {
   readonly workload: Workload
-  readonly ordinal: number
+  readonly atMs: number
+  /** How far its scheduler has got. `serving` has the fact. */
   readonly counts: InstanceCounts
-  /** What an instance must become before its scheduler counts it. */
-  readonly goal: 'ready' | 'healthy' | 'running'
-  readonly tasks: readonly LiveTask[]
+  readonly serving: number
+  readonly instances: readonly CensusRow[]
   readonly schedulerOutage: SchedulerOutage | null
   /** Whether the app is in a crash loop, even if an instance happens to run right now. */
   readonly isCrashLooping: boolean
@@ -42,64 +30,72 @@ export interface AppState {
 export type SchedulerOutage = 'down' | 'removed' | 'cutOff'
 
 export function schedulerOutageAt(moment: TraceMoment, framework: string): SchedulerOutage | null {
-  const { states = [] } = stepAt(historyOf(moment).component(framework)?.steps ?? [], moment.ordinal) ?? {}
+  const states = statesAt(historyOf(moment), framework, moment.ordinal)
   return (['down', 'removed', 'cutOff'] as const).find((state) => states.includes(state)) ?? null
 }
 
-/** Returns the app's tasks that have not ended. We start from the scheduler's list, which omits the many ended ones. */
-function liveTasks(moment: TraceMoment, workload: Workload, { point }: AppSnapshot): readonly LiveTask[] {
-  const history = historyOf(moment)
-  const newestVersion = stepAt(workload.versions, moment.ordinal)?.number
-  const tasks = point.tasks.map(({ id }) => history.task(id, workload.framework))
-  return tasks.flatMap((task) => {
-    const step = task && stepAt(task.steps, moment.ordinal)
-    if (!task || !step || step.state === 'ended') return []
-    const { agent, instance } = task
-    const isCurrent = task.version === newestVersion
-    return [{ agent, instance, state: step.state, discrepancy: step.discrepancy, isCurrent }]
-  })
-}
-
-function goalOf(definition: unknown): AppState['goal'] {
-  if (listOf(definition, 'readinessChecks').length > 0) return 'ready'
-  const containers = listOf(embeddedPod(definition), 'containers')
-  const isChecked = containers.some((container) => fieldOf(container, 'healthCheck') !== undefined)
-  return isChecked || listOf(definition, 'healthChecks').length > 0 ? 'healthy' : 'running'
-}
-
-/** Null if the app does not exist, or was deleted and has no task left. */
+/** Null if the app does not exist, or was deleted and has no instance left. */
 export function appStateAt(moment: TraceMoment, app: AppSnapshot): AppState | null {
   const workload = historyOf(moment).workload(app.point.id, app.framework)
   const counts = workload && stepAt(workload.counts, moment.ordinal)
   // A 'deleted' app may still be stopping its tasks, while one that is 'gone' has been removed completely.
   if (!workload || !counts || counts.presence === 'gone') return null
-  const tasks = liveTasks(moment, workload, app)
-  if (counts.presence === 'deleted' && tasks.length === 0) return null
+  const instances = censusAt(moment, workload)
+  if (counts.presence === 'deleted' && instances.length === 0) return null
   return {
     workload,
-    ordinal: moment.ordinal,
+    atMs: moment.at,
     counts,
-    goal: goalOf(app.point.app),
-    tasks,
+    serving: serviceAt(workload, moment.ordinal),
+    instances,
     schedulerOutage: schedulerOutageAt(moment, app.framework),
     isHanging: moment.at >= (app.point.stopSinceMs ?? Infinity) + STUCK_MS,
     isCrashLooping: counts.wanted > 0 && isCrashLooping(moment, app),
   }
 }
 
-/** Number of instances of the newest version with a task in this state. */
-export function countInstancesInState({ tasks }: AppState, state: LiveTask['state']): number {
-  return new Set(tasks.filter((task) => task.isCurrent && task.state === state).map(({ instance }) => instance)).size
+/** The instances that an app's line names, by what is special about them. */
+const INSTANCE_KINDS = {
+  serving: ({ state }) => state === 'serving',
+  old: ({ state, isOld }) => state === 'serving' && isOld,
+  cutOff: ({ state, reach }) => state === 'serving' && reach !== null,
+  leaving: ({ state, mustStop }) => state === 'serving' && mustStop,
+  dead: ({ end, mustStop, belief }) => end !== null && end !== 'finished' && !mustStop && belief === 'serving',
+  unhealthy: ({ state, mustStop }) => state === 'sick' && !mustStop,
+  checking: ({ state, mustStop }) => state === 'unready' && !mustStop,
+  starting: ({ state, belief }) => state === 'starting' && belief === 'pending',
+  unreachable: ({ state, belief }) => state !== 'serving' && belief === 'unreachable',
+} satisfies Record<string, (row: CensusRow) => boolean>
+
+export type InstanceKind = keyof typeof INSTANCE_KINDS
+
+export function instancesOfKind({ instances }: Pick<AppState, 'instances'>, kind: InstanceKind): readonly CensusRow[] {
+  return instances.filter(INSTANCE_KINDS[kind])
 }
 
-/** An app is also unhealthy with `unconfirmed` instances, which run in the master's view but are dead or cut off. */
+/** Whether a deployment is replacing instances of an older version. */
+export function isUpgrading({ counts, instances }: AppState): boolean {
+  return counts.deploying && instances.some(({ isOld, hasProcess }) => isOld && hasProcess)
+}
+
+/** An app is `unhealthy` only while fewer instances serve than it should have. */
 export function classifyAppStatus(app: AppState): AppStatus {
-  const { wanted, running, unconfirmed } = app.counts
-  const hasInstanceIn = (state: LiveTask['state']): boolean => countInstancesInState(app, state) > 0
+  const { wanted, running } = app.counts
+  const has = (...kinds: readonly InstanceKind[]) => kinds.some((kind) => app.instances.some(INSTANCE_KINDS[kind]))
   if (wanted === 0) return app.isHanging ? 'waits' : 'stopped'
-  if (app.schedulerOutage !== null || app.isCrashLooping) return 'unhealthy'
-  if (unconfirmed > 0 || hasInstanceIn('unhealthy')) return 'unhealthy'
-  if (running >= wanted) return app.isHanging ? 'waits' : 'runs'
-  if (hasInstanceIn('launching') || hasInstanceIn('checking')) return 'starts'
-  return hasInstanceIn('unreachable') ? 'unhealthy' : 'waits'
+  if (app.serving < wanted) {
+    if (app.schedulerOutage !== null || app.isCrashLooping || has('dead', 'unhealthy')) return 'unhealthy'
+    if (has('starting', 'checking')) return 'starts'
+    return has('unreachable') ? 'unhealthy' : 'waits'
+  }
+  if (app.isHanging || app.isCrashLooping) return 'waits'
+  if (running >= wanted || !isUpgrading(app)) return 'runs'
+  return has('starting', 'checking') ? 'starts' : 'waits'
+}
+
+/** Whether an upgrade cannot go on, as opposed to waiting a moment for its next offer. */
+export function isUpgradeStuck(app: AppState): boolean {
+  if (!isUpgrading(app)) return false
+  const isStarting = app.instances.some((row) => INSTANCE_KINDS.starting(row) || INSTANCE_KINDS.checking(row))
+  return app.isHanging || app.isCrashLooping || (!isStarting && app.atMs - app.counts.atMs >= STUCK_MS)
 }

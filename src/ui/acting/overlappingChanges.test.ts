@@ -13,7 +13,7 @@ import { appAt } from '#derive/trace/seriesIndex.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { appStateAt } from '#derive/why/appState.ts'
 import { describe, expect, it } from 'vitest'
-import { countText } from '../panels/inspect/apps/statusLine.ts'
+import { appStatusText } from '../panels/inspect/apps/statusLine.ts'
 import { userOf, WEB } from './user.fixture.ts'
 
 const framework = 'marathon'
@@ -31,7 +31,7 @@ describe('in a long session', () => {
     const chapters = pageOverviewOf(run.trace, run.scenario, WORDS).chaptersAt(now.ordinal)
     return {
       chapter: chapters.findLast(({ owner }) => owner?.app === '/shop').result,
-      track: countText(WORDS, appStateAt(now, appAt(run.trace, framework, '/shop', now.ordinal))),
+      track: appStatusText(WORDS, appStateAt(now, appAt(run.trace, framework, '/shop', now.ordinal)), null).short,
     }
   }
 

@@ -37,7 +37,7 @@ describe('the timeline', () => {
     await waitFor(() => expect(tracks('workload')).toEqual(['/shop', '/cache']))
     expect([tracks('component'), tracks('instance')]).toEqual([[], []])
     seek(200_000)
-    await waitFor(() => expect(drawn()).toMatch(/3 instances alive; the master counts 2/))
+    await waitFor(() => expect(drawn()).toMatch(/3 of 3 serving; the master count(s|ed) only 2/))
     const before = drawn()
     seek(1000)
     await waitFor(() => expect(screen.getByRole('slider').getAttribute('aria-valuenow')).toBe('1000'))

@@ -1,4 +1,5 @@
 /** The dialog shown after an import. It simulates ahead and says for each app where it runs, or why it does not. */
+import { instancesOfKind } from '#derive/why/appState.ts'
 import { importPlanStore, type RefusedApp } from '#store/links/importPlan.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import type { ReactNode } from 'react'
@@ -16,7 +17,8 @@ const MAX_LISTED_AGENTS = 4
 function ImportedAppRow({ id, app, cause, upgrade, settled }: AppOutcome & { settled: boolean }): ReactNode {
   const { panels } = useApp()
   const words = useWords('import')
-  const { running = 0, wanted = 0 } = app?.counts ?? {}
+  const { running: fresh = 0, wanted = 0 } = app?.counts ?? {}
+  const running = app?.serving ?? 0
   const state = isDeployed({ app }) ? 'runs' : settled ? 'waits' : 'busy'
   const statusText = (): string => {
     if (!app) return words.t(settled ? 'plan.none' : 'plan.soon')
@@ -24,7 +26,7 @@ function ImportedAppRow({ id, app, cause, upgrade, settled }: AppOutcome & { set
     if (app.isCrashLooping) return words.t('plan.crashLoop')
     if (cause !== null) return words.t('plan.waits', { running, wanted, why: cause })
     if (state !== 'runs') return words.t(settled ? 'plan.stuck' : 'plan.starts', { running, wanted })
-    const agents = [...new Set(app.tasks.filter((task) => task.state === 'running').map(({ agent }) => agent))]
+    const agents = [...new Set(instancesOfKind(app, 'serving').map(({ agent }) => agent))]
     const more = agents.length > MAX_LISTED_AGENTS ? [`+${agents.length - MAX_LISTED_AGENTS}`] : []
     return words.t('plan.runs', { where: words.series([...agents.slice(0, MAX_LISTED_AGENTS), ...more]) })
   }
@@ -33,7 +35,7 @@ function ImportedAppRow({ id, app, cause, upgrade, settled }: AppOutcome & { set
     // During the upgrade, between `least` and `most` instances were serving.
     const { tookMs, least, most } = upgrade
     if (tookMs !== null) return words.t('plan.upgraded', { seconds: Math.ceil(tookMs / 1000), least, most })
-    return words.t(settled ? 'plan.upgradeStuck' : 'plan.upgrades', { fresh: running, wanted })
+    return words.t(settled ? 'plan.upgradeStuck' : 'plan.upgrades', { fresh, wanted })
   }
   return (
     <li className={styles.row} data-state={state}>

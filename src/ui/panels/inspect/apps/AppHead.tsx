@@ -1,12 +1,13 @@
 /** The head of an app's track: name, state, menu, and “Why?” while the app waits. Unfolded, it has a line of details. */
 import { asTexts, fieldOf, memberAt } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
+import { serviceAt } from '#derive/history/service.ts'
 import { stepAt, workloadOwner } from '#derive/history/steps.ts'
 import type { Workload } from '#derive/history/types.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
-import { appStateAt, countInstancesInState, classifyAppStatus } from '#derive/why/appState.ts'
+import { appStateAt, classifyAppStatus, instancesOfKind } from '#derive/why/appState.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import type { ReactNode } from 'react'
 import { actionLabel } from '../../../acting/actionLabel.ts'
@@ -15,12 +16,11 @@ import { appMenuEntries } from '../../../acting/workMenus.ts'
 import { useBranchNote } from '../../../widgets/BranchNote.tsx'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
-import { frameworkName } from '../../../widgets/names.ts'
 import { useHasOpenQuestion } from '../../../widgets/useHidesCauses.ts'
 import { causeText } from './causeText.ts'
 import styles from './heads.module.css'
 import { Details, type HeadItem, HeadMenu, OwnerHead, useShowsCause } from './OwnerHead.tsx'
-import { appStatusLine, countText, withCountOwner, shownCounts } from './statusLine.ts'
+import { appStatusText } from './statusLine.ts'
 
 const PROCESS_ACTIONS = ['reloadProcess', 'restartProcess', 'stopProcess'] as const
 
@@ -75,18 +75,19 @@ function useAppAtCursor({ moment, workload, snapshot }: AppProps) {
   const state = snapshot && appStateAt(moment, snapshot)
   const name = workload.id
   if (!state) {
-    const full = words.t(stepAt(workload.counts, moment.ordinal) ? 'gone' : 'notYet')
-    return { app: null, facts: { name, status: 'stopped', state: { full, short: full }, hasWhy: false } as const }
+    const count = serviceAt(workload, moment.ordinal)
+    const absence = words.t(stepAt(workload.counts, moment.ordinal) ? 'gone' : 'notYet')
+    const full = count > 0 ? words.t('goneButServing', { count }) : absence
+    const text = { full, short: count > 0 ? words.t('servingOnly', { serving: count }) : full }
+    return { app: null, facts: { name, status: 'stopped', state: text, hasWhy: false } as const }
   }
   const status = classifyAppStatus(state)
   const cause = status === 'waits' && showsCause ? causeText(words, moment, workload) : null
-  const full = appStatusLine(words, state, { framework: frameworkName(workload.framework), cause })
-  const short = state.counts.wanted > 0 ? countText(words, state) : full
-  // A health or readiness check may never pass, so an app that waits for one has “Why?” too.
-  const isWaiting = status === 'waits' || status === 'unhealthy' || countInstancesInState(state, 'checking') > 0
+  const text = appStatusText(words, state, cause)
+  // A check may never pass, and an instance that is cut off may be replaced, so these have “Why?” too.
+  const isInDoubt = (['checking', 'cutOff'] as const).some((kind) => instancesOfKind(state, kind).length > 0)
+  const isWaiting = status === 'waits' || status === 'unhealthy' || isInDoubt
   const { instances = 0, expected = 0 } = stepAt(workload.service, moment.ordinal) ?? {}
-  const numbers = words.t(state.counts.old > 0 ? 'newNumbers' : 'numbers', shownCounts(state))
-  const text = withCountOwner(words, { full, short, numbers }, workload, moment.ordinal)
   const facts = { name, status, state: text, isDegraded: instances < expected, hasWhy: isWaiting && !isLessonAsking }
   return { app: { snapshot, state }, facts }
 }

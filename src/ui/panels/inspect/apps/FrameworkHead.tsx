@@ -1,17 +1,18 @@
 /** The head of the track of a job or of plain tasks, which are known by their framework, or of an idle framework. */
+import { censusAt } from '#derive/history/census.ts'
 import { serviceAt } from '#derive/history/service.ts'
 import { stepAt } from '#derive/history/steps.ts'
 import { QUEUE_FACTOR } from '#derive/history/thresholds.ts'
 import type { Workload } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { type AppStatus, schedulerOutageAt } from '#derive/why/appState.ts'
+import { type AppStatus, instancesOfKind, schedulerOutageAt } from '#derive/why/appState.ts'
 import type { ReactNode } from 'react'
 import { componentActionMenu } from '../../../acting/actionMenus.ts'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { causeText } from './causeText.ts'
 import { Details, type HeadFacts, type HeadItem, HeadMenu, OwnerHead, useShowsCause } from './OwnerHead.tsx'
-import { withCountOwner, type StatusText } from './statusLine.ts'
+import { type StatusText, withSchedulerOutage } from './statusLine.ts'
 
 interface FrameworkProps {
   readonly item: HeadItem
@@ -23,14 +24,22 @@ interface FrameworkProps {
 
 const specOf = ({ moment, framework }: FrameworkProps) => moment.scenario.frameworks.find(({ id }) => id === framework)
 
+/** Serving tasks are called running. A job wants a task until the master has heard that it finished, but we do not. */
+function taskCounts(moment: TraceMoment, workload: Workload | undefined) {
+  if (!workload) return { running: 0, wanted: 0, dead: 0 }
+  const { serving: believed = 0, wanted = 0 } = stepAt(workload.counts, moment.ordinal) ?? {}
+  const running = serviceAt(workload, moment.ordinal)
+  const instances = running === believed ? [] : censusAt(moment, workload)
+  const finished = instances.filter(({ end, belief }) => end === 'finished' && belief === 'serving').length
+  return { running, wanted: wanted - finished, dead: instancesOfKind({ instances }, 'dead').length }
+}
+
 function useFrameworkState(props: FrameworkProps): StatusText & { status: AppStatus } {
   const { moment, framework, workload } = props
   const words = useWords('apps')
   const { t } = words
   const showsCause = useShowsCause({ framework, app: null })
-  // We show serving tasks as "running".
-  const { serving = 0, wanted = 0, unconfirmed = 0 } = stepAt(workload?.counts ?? [], moment.ordinal) ?? {}
-  const running = workload && unconfirmed > 0 ? Math.min(serving, serviceAt(workload, moment.ordinal)) : serving
+  const { running, wanted, dead } = taskCounts(moment, workload)
   const total = Math.max(running, wanted)
   const count = total === 0 ? t('noTasks') : t('tasksRunning', { running, wanted: total })
   const numbers = total === 0 ? t('queueShort', { running }) : t('numbers', { running, wanted: total })
@@ -40,9 +49,12 @@ function useFrameworkState(props: FrameworkProps): StatusText & { status: AppSta
   const outage = schedulerOutageAt(moment, framework)
   // A batch framework leaves by itself once its tasks are done, which is no outage.
   const isFinishedBatch = specOf(props)?.kind === 'batch' && wanted === 0
-  if (outage !== null && !isFinishedBatch)
-    return stated('unhealthy', t(`scheduler.${outage}`, { framework: frameworkName(framework) }))
-  if (running < serving) return stated('unhealthy', t('dead', { count: serving - running }))
+  if (outage !== null && !isFinishedBatch) {
+    const isComplete = running > 0 && running >= wanted
+    const text = withSchedulerOutage(words, stated('runs', null), outage, framework, isComplete)
+    return { ...text, status: isComplete ? 'runs' : 'unhealthy' }
+  }
+  if (dead > 0) return stated('unhealthy', t('dead', { count: dead }))
   if (!workload || running >= wanted) return stated(running > 0 ? 'runs' : 'stopped', null)
   if (running > 0 && wanted > QUEUE_FACTOR * running) {
     const full = t('queue', { running, waiting: wanted - running })
@@ -53,8 +65,7 @@ function useFrameworkState(props: FrameworkProps): StatusText & { status: AppSta
 }
 
 function useFacts(props: FrameworkProps): HeadFacts {
-  const { status, ...text } = useFrameworkState(props)
-  const state = withCountOwner(useWords(), text, props.workload, props.moment.ordinal)
+  const { status, ...state } = useFrameworkState(props)
   const hasWhy = specOf(props)?.kind === 'batch' && (status === 'waits' || status === 'unhealthy')
   return { name: props.name, status, state, hasWhy }
 }

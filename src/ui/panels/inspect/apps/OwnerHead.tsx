@@ -129,7 +129,8 @@ function useTextRoom({ headWidth }: HeadItem, { name, state, hasWhy }: HeadFacts
     .find((px) => px >= textWidth(state.short))
   const shortState = besidePx === undefined ? (state.numbers ?? state.short) : state.short
   const statePx = besidePx ?? Math.min(Math.ceil(textWidth(shortState)), MAX_STATE_SHARE * textPx)
-  return { shortName, shortState, namePx: textPx - CHROME_PX.gap - statePx, statePx }
+  const fitting = state.brief !== undefined && textWidth(state.brief) <= statePx ? state.brief : shortState
+  return { shortName, shortState: fitting, namePx: textPx - CHROME_PX.gap - statePx, statePx }
 }
 
 /** Whether a head says why its owner waits: not if the learner is to find that out, or the caption says it. */

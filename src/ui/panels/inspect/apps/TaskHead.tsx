@@ -28,7 +28,7 @@ export function TaskHead({ item, moment, agent, tasks, snapshot }: TaskHeadProps
   const { t, maybe: textOr } = words
   const width = item.width - CHROME_PX
   const task = tasks.findLast(({ steps }) => stepAt(steps, moment.ordinal))
-  const state = task && stepAt(task.steps, moment.ordinal)?.state
+  const { state, discrepancy } = (task && stepAt(task.steps, moment.ordinal)) ?? {}
   const listed = snapshot?.point.tasks.find(({ id }) => id === task?.id)
   if (!task || !state || (state === 'ended' && !listed))
     return (
@@ -38,7 +38,8 @@ export function TaskHead({ item, moment, agent, tasks, snapshot }: TaskHeadProps
     )
   // After its end only the scheduler knows the task, as with one that has a volume, so show the scheduler's `condition`.
   const { condition = '', keptMb } = listed ?? {}
-  const stateText = state === 'ended' ? textOr(`condition.${condition}`, {}, condition) : t(`instance.${state}`)
+  const stateText =
+    state === 'ended' ? textOr(`condition.${condition}`, {}, condition) : t(`instance.${discrepancy ?? state}`)
   const name = shortTaskId(task.id)
   const parts = [agent, stateText, ...(keptMb === undefined ? [] : [t('apps.keeps', { mb: keptMb })])]
   const isRunning = state === 'running' || state === 'checking' || state === 'unhealthy'

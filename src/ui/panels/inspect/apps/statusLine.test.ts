@@ -7,7 +7,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { expect, it } from 'vitest'
 import { causeText } from './causeText.ts'
-import { appStatusLine, withCountOwner } from './statusLine.ts'
+import { appStatusText } from './statusLine.ts'
 
 const words = makeWords('en', en)
 const framework = 'marathon'
@@ -15,7 +15,7 @@ const WEB = { id: '/web', cmd: 'sleep infinity', cpus: 1.5, mem: 64, instances: 
 const FAILING = { healthChecks: [{ protocol: 'COMMAND', command: { value: 'false' }, gracePeriodSeconds: 300 }] }
 
 /** The row of /web, which has one instance on each of two agents, some time after an action at 20 s. */
-function rowAfter(action, afterMs, app = {}) {
+function rowAfter(action, afterMs, app = {}, form = 'full') {
   const parsed = parseScenario({
     version: 1,
     agents: [{ id: 'agent', count: 2, resources: 'cpus:2;mem:1024;ports:[31000-31009]' }],
@@ -32,13 +32,12 @@ function rowAfter(action, afterMs, app = {}) {
   const state = appStateAt(moment, appsAt(trace, moment.ordinal)[0])
   const cause = causeText(words, moment, historyOf(moment).workload('/web'))
   if (!state) return null
-  const full = appStatusLine(words, state, { framework: 'Marathon', cause })
-  const text = withCountOwner(words, { full, short: '' }, historyOf(moment).workload('/web'), moment.ordinal)
-  return `${classifyAppStatus(state)}: ${text.full}`
+  return `${classifyAppStatus(state)}: ${appStatusText(words, state, cause)[form]}`
 }
 
 const scale = (instances) => ({ do: 'scaleApp', framework, app: '/web', instances })
 const update = (app) => ({ do: 'updateApp', framework, app: { id: '/web', ...app } })
+const CRASH = { do: 'crashScheduler', framework }
 const CUT = { do: 'cutLink', between: ['master', 'agent-1'] }
 
 it.each([
@@ -46,23 +45,36 @@ it.each([
   ['waits: 2 of 3 running; waiting: no agent has 1.5 CPUs free', scale(3), 30_000],
   ['stopped: stopped (0 instances)', scale(0), 10_000],
   [null, { do: 'destroyApp', framework, app: '/web' }, 10_000],
-  ['unhealthy: 2 of 2 running; the master still counts 1 that is cut off', CUT, 5000],
-  ['unhealthy: 1 of 2 running; the master still counts 1 that has died', { do: 'powerOff', agent: 'agent-1' }, 5000],
-  ['unhealthy: 2 of 2 running; Marathon is down', { do: 'crashScheduler', framework }, 5000],
-  ['starts: new version: 0 of 2 healthy; 2 old instances are serving', update({ cpus: 0.1, ...FAILING }), 10_000],
+  ['runs: 2 of 2 serving; 1 of them is cut off from the master', CUT, 5000],
+  ['runs: 2 of 2 serving; 1 of them is cut off from the master', CUT, 120_000],
+  ['unhealthy: 1 of 2 serving; 1 has died', { do: 'powerOff', agent: 'agent-1' }, 5000],
+  ['runs: 2 of 2 running; Marathon is down', CRASH, 5000],
+  [
+    'starts: 2 of 2 serving (all old); 2 new instances have not passed their checks yet',
+    update({ cpus: 0.1, ...FAILING }),
+    10_000,
+  ],
+  ['waits: 2 of 2 serving (all old); the upgrade is stuck: no agent has 3 CPUs free', update({ cpus: 3 }), 30_000],
 ])('reads “%s” after %j', (text, action, afterMs) => {
   expect(rowAfter(action, afterMs)).toBe(text)
 })
 
-it('names the master when it counts fewer instances than are serving', () => {
-  expect(rowAfter(CUT, 120_000)).toContain(': master: 1 of 2 running')
-  expect(rowAfter({ do: 'powerOff', agent: 'agent-1' }, 120_000)).not.toContain('master:')
+it('keeps the news when there is little room', () => {
+  expect(rowAfter(CRASH, 5000, {}, 'brief')).toBe('runs: 2 of 2; Marathon is down')
+  expect(rowAfter(CRASH, 5000, {}, 'short')).toBe('runs: Marathon is down')
+  expect(rowAfter(update({ cpus: 3 }), 30_000, {}, 'brief')).toBe('waits: 2 of 2; upgrade stuck')
+})
+
+it('counts the duplicates of instances that are cut off', () => {
+  expect(rowAfter(CUT, 120_000, { cpus: 0.6, mem: 64, instances: 4 })).toBe(
+    'runs: 6 serving, 4 wanted; 3 of them are cut off from the master',
+  )
 })
 
 it('says that a deployment hangs although all instances run', () => {
   const slow = { cpus: 0.1, env: { MESOSCOPE_SHUTDOWN: '90' }, taskKillGracePeriodSeconds: 90 }
   expect(rowAfter(update({ mem: 32 }), 30_000, slow)).toBe(
-    'waits: 2 of 2 running; deployment stuck: waiting for instances to stop',
+    'waits: 4 serving, 2 wanted (2 old); deployment stuck: waiting for instances to stop',
   )
 })
 
@@ -71,10 +83,6 @@ it('says “stopping” between the request and the end of the last task', () =>
 })
 
 it('does not take a surplus instance for an old version', () => {
-  const state = {
-    counts: { wanted: 2, running: 2, serving: 3, old: 0, unconfirmed: 0 },
-    tasks: [],
-    schedulerOutage: null,
-  }
-  expect(appStatusLine(words, state, { cause: null })).toBe('2 of 2 running; 1 more about to be stopped')
+  const slow = { env: { MESOSCOPE_SHUTDOWN: '5' }, taskKillGracePeriodSeconds: 9 }
+  expect(rowAfter(scale(1), 1000, slow)).toBe('runs: 2 serving, 1 wanted; 1 is being stopped')
 })
