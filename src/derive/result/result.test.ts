@@ -337,7 +337,7 @@ it('a process that outlives its task is not called gone', () => {
 it('an app has all its tasks, however many', { tags: 'long' }, () => {
   const agents = [{ id: 'agent', count: 30, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }]
   const actions = [{ atMs: 10_000, ...submit('/many', { instances: 120 }) }]
-  const { tasks } = appStateOf(pauseAfter({ ...START.document, agents, actions }, 10_000), '/many')
+  const { instances: tasks } = appStateOf(pauseAfter({ ...START.document, agents, actions }, 10_000), '/many')
   expect([tasks.length, new Set(tasks.map(({ agent }) => agent)).size]).toEqual([120, 30])
 })
 
