@@ -35,14 +35,17 @@ async function writeLesson(mesoscope: Mesoscope): Promise<LessonEditor> {
   const { record } = await mesoscope.state()
   await overview.rows.filter({ has: page.getByText(/^offers/) }).click()
   await editor.addPart(PART_TEXTS[1])
-  // The part ends with the clicked row, and Shift adds a second subject.
+  // The part ends with the clicked row.
   await expect(overview.rows.filter({ has: page.getByText(/^accepts/) })).toHaveCount(0)
-  await page.locator('[data-agent="agent-1"]').click({ position: { x: 8, y: 8 }, modifiers: ['Shift'] })
+  await editor.button('subject.add').click()
+  await editor.startPicking()
+  await page.locator('[data-agent="agent-1"]').click({ position: { x: 8, y: 8 } })
   await expect(editor.region.getByRole('combobox', { name: editor.word('subject.nth', { n: 2 }) })).toHaveValue(
     'agent agent-1',
   )
   await mesoscope.goto(record)
   await editor.addPart(PART_TEXTS[2])
+  await editor.startPicking()
   await page.locator('[data-task]').first().click()
   await editor.button('question.add').click()
   await expect(editor.field('question.explanation')).toBeInViewport()
@@ -58,28 +61,13 @@ async function writeLesson(mesoscope: Mesoscope): Promise<LessonEditor> {
   await expect(overview.caption).toContainText('/too-big is waiting')
   await editor.addPart(PART_TEXTS[3])
   await editor.addPart(PART_TEXTS[4])
-  await expect(editor.field('part.title')).toHaveValue('')
+  await expect(editor.field('part.title')).toHaveValue(/^\/too-big .* \(2\)$/)
   await editor.subject.selectOption({ label: '/too-big' })
   await editor.button('goal.add').click()
   await editor.region.getByText(editor.word('rules'), { exact: true }).click()
   await editor.region.getByRole('checkbox', { name: TEXTS.en.challenge['item.noNewAgents'] }).check()
   return editor
 }
-
-test('on the run’s tab, a click opens an agent’s card and leaves the part alone', async ({ mesoscope, page }) => {
-  const editor = new LessonEditor(mesoscope)
-  const clickAgent = (id: string) => page.locator(`[data-agent="${id}"]`).click({ position: { x: 8, y: 8 } })
-  await page.goto('/#/s/playground?v=1')
-  await mesoscope.ready()
-  await editor.open()
-  await clickAgent('agent-3')
-  await editor.addPart(PART_TEXTS[0])
-  await editor.tab('tab.run').click()
-  await clickAgent('agent-2')
-  await expect(page.getByRole('button', { name: /^Power off/ })).toBeVisible()
-  await editor.tab('tab.lesson').click()
-  await expect(editor.subject).toHaveValue('agent agent-3')
-})
 
 test('a trainer writes a lesson, and its link plays in a fresh browser', async ({
   mesoscope,
@@ -310,7 +298,8 @@ test('a built-in lesson opens in the editor, also at a part after its tasks', as
   await expect(editor.parts).toHaveCount(SAYING_NO.parts.length)
   const { record } = await mesoscope.state()
   await editor.parts.last().click()
-  await expect(editor.region).toContainText(editor.word('subject.hint'), { timeout: 60_000 })
+  await expect(editor.region.locator('[data-open] time')).toBeVisible({ timeout: 60_000 })
+  await expect(editor.button('part.move')).toBeHidden({ timeout: 60_000 })
   expect((await mesoscope.state()).record).toBeGreaterThan(record)
   await editor.field('part.text').fill('My own ending')
   await editor.button('preview').click()
@@ -325,6 +314,7 @@ test('a click picks a track, a bar or a state, and the handout prints the chart'
   await editor.open()
   await editor.addPart('Look here')
   const clickRow = async (kind: string): Promise<void> => {
+    await editor.startPicking()
     const box = await page.locator(`[data-kind=${kind}] [data-layer=bars] > *`).last().boundingBox()
     if (box) await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2)
   }
@@ -333,6 +323,7 @@ test('a click picks a track, a bar or a state, and the handout prints the chart'
   await clickRow('instance')
   await expect(editor.subject).toHaveValue(/^bar /)
   await mesoscope.show('machine')
+  await editor.startPicking()
   await page.locator('div[data-chart-state][aria-current]').click()
   await expect(editor.subject).toHaveValue(/^chart \S+ \S+$/)
 

@@ -68,6 +68,16 @@ export class LessonEditor {
     await this.mesoscope.page.keyboard.insertText(text)
   }
 
+  /** Presses Pick beside the open part's last subject, so that the next click on the page replaces it. */
+  async startPicking(): Promise<void> {
+    await this.button('subject.pick').last().click()
+    await expect(this.button('subject.cancel')).toBeVisible()
+  }
+
+  laterChapter(name: string | RegExp): Locator {
+    return this.region.getByRole('navigation', { name: this.word('later') }).getByRole('button', { name })
+  }
+
   /** The link in the open dialog. */
   async link(): Promise<string> {
     const field = this.mesoscope.dialog.getByRole('textbox', { name: new RegExp(`^${this.word('share.link')}`) })

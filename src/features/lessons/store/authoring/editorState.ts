@@ -7,7 +7,7 @@
  * draft A, the first to save writes edition 4. The other then finds 4 where it expects 3, and saves under a new id, B.
  */
 import { getOrAdd } from '#base/collections.ts'
-import type { Lesson, Subject } from '#model/lesson/document.ts'
+import type { Lesson } from '#model/lesson/document.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { App } from '#store/app.ts'
 import { failureOf } from '#store/persistence/failure.ts'
@@ -39,8 +39,8 @@ export interface EditorState {
    * - `detached`: a preview plays, or the editor is switching runs. The lesson does not change.
    */
   readonly run: 'scenario' | 'afterTask' | 'solution' | 'detached'
-  /** Something that the author has clicked, such as a diagram row. The next part that is added will highlight it. */
-  readonly pickedSubject: Subject | null
+  /** While the author picks by a click what the open part points at: the index of the subject that it replaces. */
+  readonly pickingIndex: number | null
   /** Whether the run never reaches the event at which the open part should pause. */
   readonly isMomentMissing: boolean
   /** `new`: no save has been started yet. */
@@ -54,7 +54,7 @@ export const CLOSED_EDITOR: EditorState = {
   redo: [],
   lastEditedField: null,
   run: 'detached',
-  pickedSubject: null,
+  pickingIndex: null,
   isMomentMissing: false,
   saving: 'new',
 }
@@ -77,6 +77,10 @@ export function lessonEditorStore({ store }: Pick<App, 'store'>): Editor {
     allSaved: Promise.resolve(),
     lastSaved: new Map(),
   }))
+}
+
+export function stopPicking(app: App): void {
+  lessonEditorStore(app).setState({ pickingIndex: null })
 }
 
 /** Gives a draft the id and edition of its last save, so that the next save is not mistaken for a conflict. */
@@ -122,7 +126,7 @@ interface ChangeOptions {
 
 export function changeLesson(app: App, change: (lesson: Lesson) => Lesson, options: ChangeOptions = {}): void {
   const editor = lessonEditorStore(app)
-  const { draft, part: partIndex, undo, lastEditedField } = editor.getState()
+  const { draft, part: partIndex, undo, lastEditedField, pickingIndex } = editor.getState()
   if (!draft) return
   const lesson = change(draft.lesson)
   if (lesson === draft.lesson) return
@@ -136,6 +140,7 @@ export function changeLesson(app: App, change: (lesson: Lesson) => Lesson, optio
     undo: continuesTyping ? undo : [...undo, { lesson: draft.lesson, partIndex }].slice(-MAX_UNDO),
     redo: [],
     lastEditedField: editedField,
+    pickingIndex: lesson.parts === draft.lesson.parts ? pickingIndex : null,
   })
   saveOpenDraft(app)
 }
@@ -152,6 +157,7 @@ export function undoOrRedoLesson(app: App, direction: 'undo' | 'redo'): boolean 
     draft: { ...draft, lesson: target.lesson },
     part: target.partIndex,
     lastEditedField: null,
+    pickingIndex: null,
     [direction]: state[direction].slice(0, -1),
     [opposite]: [...state[opposite], { lesson: draft.lesson, partIndex: state.part }],
   })

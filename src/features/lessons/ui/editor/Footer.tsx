@@ -8,10 +8,13 @@ import { openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { Button, useShortcut } from '#ui/widgets/Button.tsx'
 import { Icon } from '#ui/widgets/Icon.tsx'
-import { useApp, useOpenPanels } from '#ui/widgets/context.ts'
+import { useApp, useOpenPanels, useSessionShallow } from '#ui/widgets/context.ts'
 import { useActionMoment } from '#ui/widgets/moment.ts'
+import { useHighlight } from '#ui/widgets/useHighlight.ts'
+import { ChangedRunNotice } from './ChangedRunNotice.tsx'
 import styles from './editor.module.css'
-import { addPartHere } from './newParts.ts'
+import { LaterChapters } from './LaterChapters.tsx'
+import { addPartHere, subjectOfNewPart } from './newParts.ts'
 import { findDraftProblems } from './problems.ts'
 import { subjectName, subjectOptions } from './subjects.ts'
 import { focusAfterRender, useEditor, useEditorWords } from './useEditor.ts'
@@ -27,10 +30,12 @@ function AddPart({ lesson: { parts }, onShowForm }: FooterProps): ReactNode {
   const words = useEditorWords()
   const { t } = words
   const moment = useActionMoment()
-  // What the author last clicked on the page; the new part will highlight it.
-  const pickedSubject = useEditor((state) => state.pickedSubject)
+  // The new part will point at what is selected, so this renders again when that changes.
+  useHighlight()
+  const { view } = useSessionShallow((session) => ({ view: session.view, selection: session.selection }))
+  const selected = subjectOfNewPart(app, words)
   const nameOf = (subject: Subject): string =>
-    subjectName(words, subject, subjectOptions(words, moment, app.store.getState().view))
+    subjectName(words, subject, subjectOptions(words, moment, view, [subject]))
   const hasMaxParts = parts.length >= LESSON_LIMITS.parts
   const add = (): void => {
     addPartHere(app, words)
@@ -46,7 +51,7 @@ function AddPart({ lesson: { parts }, onShowForm }: FooterProps): ReactNode {
   })
   return (
     <>
-      {pickedSubject ? <p>{t('addAbout', { subject: nameOf(pickedSubject) })}</p> : null}
+      {selected ? <p>{t('addAbout', { subject: nameOf(selected) })}</p> : null}
       <Button
         name="addPart"
         variant={parts.length === 0 ? 'primary' : 'outline'}
@@ -84,6 +89,8 @@ export function Footer({ lesson, onShowForm }: FooterProps): ReactNode {
           {t('problems')} {problems.map(({ text }) => text).join(words.gap)}
         </div>
       ) : null}
+      <ChangedRunNotice lesson={lesson} />
+      <LaterChapters />
       <AddPart lesson={lesson} onShowForm={onShowForm} />
       <Button
         name="preview"

@@ -1,5 +1,5 @@
 /** The lesson editor, in the left column. One tab edits the lesson's parts (pages); the other controls the run. */
-import { changeLesson } from '#features/lessons/store/authoring/editorState.ts'
+import { changeLesson, stopPicking } from '#features/lessons/store/authoring/editorState.ts'
 import { type Changes, withChangedKeys } from '#features/lessons/store/authoring/lessonEdits.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react'
@@ -12,11 +12,11 @@ import { Folded, TextField } from './fields.tsx'
 import { Footer } from './Footer.tsx'
 import formStyles from './form.module.css'
 import { PartItem } from './PartItem.tsx'
+import { PickingBar } from './PickingBar.tsx'
 import { Recording } from './Recording.tsx'
 import { Toolbar, undoOrRedo } from './Toolbar.tsx'
 import { focusAfterRender, type OnChange, useEditor, useEditorWords } from './useEditor.ts'
 import { useMarkedSubject } from './useMarkedSubject.ts'
-import { useSubjectPicking } from './useSubjectPicking.ts'
 
 function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const app = useApp()
@@ -66,7 +66,7 @@ function Editor({ lesson, children }: { readonly lesson: Lesson; readonly childr
   // While the author records a sample solution for the open part's goal, the tab with the run's controls stays open.
   const goalBeingSolved = runMode === 'solution' && partIndex !== null ? lesson.parts[partIndex]?.goal : undefined
   const tab = goalBeingSolved ? 'run' : chosenTab
-  useSubjectPicking(tab === 'lesson') // A click in the run picks what a part highlights.
+  const isPicking = useEditor((state) => state.pickingIndex !== null)
   useMarkedSubject(lesson, partIndex)
   // The first matching selector wins: `:focus` keeps the focus in a part that was added as the editor opened.
   useEffect(() => focusAfterRender(':focus', '[data-part][aria-expanded=true]', '[name=addPart]'), [])
@@ -89,7 +89,10 @@ function Editor({ lesson, children }: { readonly lesson: Lesson; readonly childr
         value={tab}
         options={['lesson', 'run']}
         nameOf={(value) => t(`tab.${value}`)}
-        onChange={setTab}
+        onChange={(next) => {
+          stopPicking(app)
+          setTab(next)
+        }}
         aside={<Toolbar lesson={lesson} />}
       >
         <div className={styles.body} data-tab={tab}>
@@ -99,6 +102,8 @@ function Editor({ lesson, children }: { readonly lesson: Lesson; readonly childr
       </Tabs>
       {goalBeingSolved && partIndex !== null ? (
         <Recording lesson={lesson} index={partIndex} goal={goalBeingSolved} />
+      ) : isPicking && partIndex !== null ? (
+        <PickingBar partIndex={partIndex} />
       ) : (
         <Footer lesson={lesson} onShowForm={() => setTab('lesson')} />
       )}

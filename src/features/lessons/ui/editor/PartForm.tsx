@@ -1,11 +1,12 @@
 /** Form for one part of a lesson: its texts, where the run stops, what is highlighted (subjects), and its exercises. */
 import { resultAt } from '#derive/result/result.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { openPart, currentMomentAndView } from '#features/lessons/store/authoring/editorRun.ts'
+import { openPart, currentMomentAndView, pauseAtShownMoment } from '#features/lessons/store/authoring/editorRun.ts'
 import { changeLesson, lessonEditorStore } from '#features/lessons/store/authoring/editorState.ts'
 import { withMomentAndView } from '#features/lessons/store/authoring/lessonEdits.ts'
 import { type Lesson, type Part, subjectsOf, type Task } from '#model/lesson/document.ts'
 import { viewOfPart } from '#model/lesson/lessonView.ts'
+import { shownCursor } from '#store/playback/selectedRow.ts'
 import type { Cursor } from '#store/session/session.ts'
 import { type ReactNode, useMemo } from 'react'
 import { Button } from '#ui/widgets/Button.tsx'
@@ -33,18 +34,19 @@ function MomentControls({ lesson, index, stop }: PartFormProps): ReactNode {
   const isMomentMissing = useEditor((state) => state.isMomentMissing)
   // The kind of diagram and its level of detail, if the lesson prescribes them.
   const { figure, depth } = viewOfPart(lesson, index)
-  const isCursorAtPart = useSession(({ cursor, view }) => {
+  const isCursorAtPart = useSession((session) => {
+    const { view } = session
     const isSameFigure = (figure ?? view.figure) === view.figure
     const isSameDepth = view.figure !== 'sequence' || (depth ?? view.depth) === view.depth
-    return cursor.ordinal === stop?.ordinal && isSameFigure && isSameDepth
+    return shownCursor(session).ordinal === stop?.ordinal && isSameFigure && isSameDepth
   })
   const movePartToCursor = (): void => {
-    app.intents.setPlaying(false)
+    pauseAtShownMoment(app)
     changeLesson(app, (current) => withMomentAndView(current, index, currentMomentAndView(app.store.getState())))
     lessonEditorStore(app).setState({ isMomentMissing: false })
     focusAfterRender('[name=subject]')
   }
-  if (isCursorAtPart) return <p className="muted">{t('subject.hint')}</p>
+  if (isCursorAtPart) return null
   return (
     <>
       {isMomentMissing ? <p className={styles.warning}>{t('part.lost')}</p> : null}

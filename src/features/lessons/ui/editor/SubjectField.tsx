@@ -1,16 +1,19 @@
-/** Drop-downs for what a lesson's part highlights (its subjects), as an alternative to clicking them on the page. */
+/** What a lesson's part highlights (its subjects). Each is chosen from a drop-down, or picked on the page. */
 import type { TraceMoment } from '#derive/trace/moment.ts'
+import { isAtPart, openPart } from '#features/lessons/store/authoring/editorRun.ts'
+import { lessonEditorStore, stopPicking } from '#features/lessons/store/authoring/editorState.ts'
 import { partFieldsFor } from '#features/lessons/store/authoring/lessonEdits.ts'
 import { type Part, type Subject, subjectsOf } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import { type ReactNode, useMemo } from 'react'
-import { IconButton } from '#ui/widgets/Button.tsx'
+import { Button, IconButton } from '#ui/widgets/Button.tsx'
 import { SelectField } from '#ui/widgets/Field.tsx'
-import { useSession } from '#ui/widgets/context.ts'
+import { useApp, useSession } from '#ui/widgets/context.ts'
 import { AddButton } from './fields.tsx'
 import styles from './form.module.css'
 import { LISTED_KINDS, subjectKey, subjectName, type SubjectOption, subjectOptions } from './subjects.ts'
-import { focusAfterRender, type PartChange, useEditorWords } from './useEditor.ts'
+import { focusAfterRender, type PartChange, useEditor, useEditorWords } from './useEditor.ts'
+import { clearSelection } from './useSubjectPicking.ts'
 
 /** The diagram row at which the part pauses. Its key is ''. */
 const DEFAULT_SUBJECT: Subject = { kind: 'row' }
@@ -53,6 +56,33 @@ function SubjectField({ subject, index, options, onChange }: SubjectFieldProps):
   )
 }
 
+/** Goes to the part's moment, where the next click on the page replaces the subject with this `index`. */
+function PickButton({ index }: { readonly index: number }): ReactNode {
+  const app = useApp()
+  const { t } = useEditorWords()
+  const isPicking = useEditor((state) => state.pickingIndex === index)
+  const isMomentMissing = useEditor((state) => state.isMomentMissing)
+  const toggle = (): void => {
+    if (isPicking) return stopPicking(app)
+    const editor = lessonEditorStore(app)
+    app.intents.setPlaying(false)
+    clearSelection(app)
+    if (!isAtPart(app)) openPart(app, editor.getState().part)
+    editor.setState({ pickingIndex: index })
+  }
+  return (
+    <Button
+      name={`pick${index}`}
+      variant={isPicking ? 'primary' : 'outline'}
+      aria-pressed={isPicking}
+      disabled={isMomentMissing}
+      onClick={toggle}
+    >
+      {t('subject.pick')}
+    </Button>
+  )
+}
+
 interface SubjectFieldsProps {
   readonly part: Part
   readonly moment: TraceMoment | null
@@ -62,8 +92,12 @@ interface SubjectFieldsProps {
 export function SubjectFields({ part, moment, onChange }: SubjectFieldsProps): ReactNode {
   const words = useEditorWords()
   const view = useSession((session) => session.view)
-  const options = useMemo(() => (moment ? subjectOptions(words, moment, view) : []), [words, moment, view])
-  const subjects = subjectsOf(part)
+  const { subject: only, subjects: several } = part
+  const subjects = useMemo(() => subjectsOf({ subject: only, subjects: several }), [only, several])
+  const options = useMemo(
+    () => (moment ? subjectOptions(words, moment, view, subjects) : []),
+    [words, moment, view, subjects],
+  )
   const change = (next: readonly Subject[]): void => onChange(partFieldsFor(next))
   const add = (): void => {
     change([...subjects, DEFAULT_SUBJECT])
@@ -79,6 +113,7 @@ export function SubjectFields({ part, moment, onChange }: SubjectFieldsProps): R
         // oxlint-disable-next-line react/no-array-index-key -- a field keeps the focus while its subject changes
         <div key={i} className={styles.subject}>
           <SubjectField {...{ subject, options }} index={i} onChange={(next) => change(subjects.with(i, next))} />
+          <PickButton index={i} />
           {subjects.length > 1 ? (
             <IconButton icon="cross" label={words.t('subject.remove', { n: i + 1 })} onClick={() => remove(i)} />
           ) : null}

@@ -1,18 +1,42 @@
 /** Translates what a lesson's author has clicked or selected into a subject: the thing that the lesson highlights. */
-import { type DisplayedRun, rowAt } from '#derive/subjects/lessonSubject.ts'
+import type { Words } from '#content/locales/words.ts'
+import type { DiagramBody } from '#derive/diagram/types.ts'
+import { diagramModelOf } from '#derive/diagram/diagram.ts'
+import { rowAt } from '#derive/subjects/lessonSubject.ts'
 import type { Subject } from '#model/lesson/document.ts'
-import type { Highlight } from '#store/session/highlight.ts'
-import type { Selection } from '#store/session/session.ts'
+import type { App } from '#store/app.ts'
+import { momentOf } from '#store/playback/moment.ts'
+import { selectsMoment, type Session } from '#store/session/session.ts'
+import { displayedRun } from '../lessons/markSubject.ts'
 
-/** An `owner` is an app, or a framework as a whole, which a lesson shows by its DRF share. */
-export function highlightedSubject({ task, agent, owner }: Highlight): Subject | null {
+/** The task, agent, app or component that was selected at the cursor. A framework is shown by its DRF share. */
+export function selectedSubject({ store, highlight }: App): Subject | null {
+  const { selection, cursor } = store.getState()
+  const { task, agent, owner, ordinal } = highlight.getState()
+  if (selection?.kind === 'component') return { kind: 'lane', id: selection.id }
+  if (ordinal !== cursor.ordinal) return null
   if (task !== null) return { kind: 'task', id: task }
   if (agent !== null) return { kind: 'agent', id: agent }
   return owner && (owner.app === null ? { kind: 'share', id: owner.framework } : { kind: 'app', id: owner.app })
 }
 
+/** The selected row of the diagram, or the last row of the selected chapter. */
+export function selectedRowSubject(session: Session, words: Words): Subject | null {
+  if (!selectsMoment(session.selection)) return null
+  const { now, view, chapter, row } = momentOf(session, words)
+  if (!chapter || !row) return null
+  const rows = diagramModelOf(now.trace, now.scenario, view, words).bodyAt(chapter.id, now.ordinal)
+  return rowSubject(rows, row.id, row.records)
+}
+
+/** A lesson names a row by one of its records. Rows can share records, so we prefer one that leads back to this row. */
+function rowSubject(rows: DiagramBody, rowId: string | undefined, records: readonly number[]): Subject | null {
+  const ordinal = records.findLast((record) => rowAt(rows, rows.indexOf(record))?.id === rowId) ?? records.at(-1)
+  return ordinal === undefined ? null : { kind: 'row', ordinal }
+}
+
 /** The track at a viewport y. Found by position, because an overlay receives the timeline's pointer events. */
-export function trackAt(y: number): Subject | null {
+function trackAt(y: number): Subject | null {
   const row = [...document.querySelectorAll<SVGElement>('[data-timeline] [data-track]')].find((one) => {
     const { top, bottom } = one.getBoundingClientRect()
     return top <= y && y <= bottom
@@ -23,31 +47,20 @@ export function trackAt(y: number): Subject | null {
   return track && isPickable ? { kind: 'track', id: track } : null
 }
 
-/** The subject for a click on a framework's DRF share, the head of a diagram lane, or a state in a chart. */
-export function clickedSubject(target: Element): Subject | null {
+/** The subject for a click on a row, a lane's head, a DRF share, a state in a chart, or a track at viewport `y`. */
+export function clickedSubject(session: Session, words: Words, target: Element, y: number | null): Subject | null {
   const valueOf = (name: string): string | undefined => target.closest(`[${name}]`)?.getAttribute(name) ?? undefined
-  const [share, machine, state] = ['data-share', 'data-machine', 'data-chart-state'].map(valueOf)
+  const [share, lane, machine, state] = ['data-share', 'data-lane', 'data-machine', 'data-chart-state'].map(valueOf)
   if (share) return { kind: 'share', id: share }
-  const lane = valueOf('data-lane')
-  if (lane && !target.closest('button')) return { kind: 'lane', id: lane }
-  // A group of states is a button: clicking it expands the group and picks nothing.
-  return machine && state && !target.closest('button') ? { kind: 'chart', id: machine, state } : null
-}
-
-export function selectedSubject(selection: Selection | null): Subject | null {
-  if (selection?.kind !== 'record' && selection?.kind !== 'component') return null
-  return selection.kind === 'record' ? { kind: 'row', ordinal: selection.ordinal } : { kind: 'lane', id: selection.id }
-}
-
-/** The subject for a row of the sequence diagram, and the index of the trace record that completes the row. */
-export function rowSubject({ model: diagram, cursor }: DisplayedRun, element: Element) {
-  const records = (element.getAttribute('data-records') ?? '').split(' ').filter(Boolean).map(Number)
-  const chapterId = element.closest('[data-chapter]')?.getAttribute('data-chapter') ?? ''
-  const rows = diagram.bodyAt(chapterId, cursor)
-  const rowOf = (record: number) => rowAt(rows, rows.indexOf(record))
-  // A lesson names a row by one of its records. Rows can share records, so prefer one that leads back to this row.
-  const ordinal = records.findLast((record) => rowOf(record)?.id === element.getAttribute('data-row')) ?? records.at(-1)
-  return ordinal === undefined
-    ? null
-    : { subject: { kind: 'row', ordinal } as const, stop: rowOf(ordinal)?.completeOrdinal }
+  if (target.closest('main [data-chapter] [data-row]')) {
+    const { model, cursor } = displayedRun(session, words)
+    const records = (valueOf('data-records') ?? '').split(' ').filter(Boolean).map(Number)
+    return rowSubject(model.bodyAt(valueOf('data-chapter') ?? '', cursor), valueOf('data-row'), records)
+  }
+  // Buttons expand a lane or a group of states.
+  if (target.closest('button')) return null
+  if (lane) return { kind: 'lane', id: lane }
+  if (machine && state) return { kind: 'chart', id: machine, state }
+  const isOnTrack = target.closest('[data-timeline]') && !target.closest('li, [role]') // Not a head, or the slider.
+  return isOnTrack && y !== null ? trackAt(y) : null
 }

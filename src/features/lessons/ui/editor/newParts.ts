@@ -1,7 +1,12 @@
 /** Creates parts (stops) of a lesson: one at the cursor, or one for each of the twelve numbered steps of a launch. */
+import { documentText } from '#content/locales/documentText.ts'
 import type { Words } from '#content/locales/words.ts'
 import { stepAt } from '#derive/steps/step.ts'
-import { momentOfRecord, currentMomentAndView } from '#features/lessons/store/authoring/editorRun.ts'
+import {
+  momentOfRecord,
+  currentMomentAndView,
+  pauseAtShownMoment,
+} from '#features/lessons/store/authoring/editorRun.ts'
 import { changeLesson, lessonEditorStore } from '#features/lessons/store/authoring/editorState.ts'
 import { insertParts } from '#features/lessons/store/authoring/lessonEdits.ts'
 import type { Part, Subject } from '#model/lesson/document.ts'
@@ -11,6 +16,8 @@ import type { App } from '#store/app.ts'
 import { launchStepsIn, LAUNCH_STEP_NUMBERS, type LaunchStepNumber } from '#store/playback/launchSteps.ts'
 import { momentOf } from '#store/playback/moment.ts'
 import type { Session } from '#store/session/session.ts'
+import { selectedRowSubject, selectedSubject } from './clickedSubjects.ts'
+import { clearSelection } from './useSubjectPicking.ts'
 
 /** One part for each of the twelve steps of a launch: the numbered arrows at the diagram's depth "Messages". */
 export function launchStepParts(words: Words, trace: TraceStore): readonly Part[] {
@@ -24,11 +31,21 @@ export function launchStepParts(words: Words, trace: TraceStore): readonly Part[
     }))
 }
 
-/** Default title of a new part: the caption's headline for the picked diagram row, or else at the cursor. */
-function defaultTitle(words: Words, session: Session, subject: Subject | null): string {
-  const record = subject?.kind === 'row' ? (subject.ordinal ?? null) : null
-  const moment = momentOf(session, words, session.cursor, { selection: record === null ? null : { ordinal: record } })
-  return (moment.isSummary ? moment.caption : stepAt(moment, session.view.figure, words))?.headline ?? ''
+/** The headline of the result or caption on the screen, or else the name of its row or chapter. */
+function shownHeadline(words: Words, session: Session): string {
+  const moment = momentOf(session, words)
+  const { result, caption, row, chapter } = moment
+  const explanation = moment.isSummary ? (result ?? caption) : stepAt(moment, session.view.figure, words)
+  return explanation?.headline || row?.label || chapter?.label || words.with('lessonEditor').t('part.atStart')
+}
+
+/** Numbers a headline that other parts have already: "/web is running (2)". */
+function unusedHeadline(headline: string, used: readonly string[]): string {
+  for (let n = 1; ; n += 1) {
+    const suffix = n === 1 ? '' : ` (${n})`
+    const numbered = headline.slice(0, LESSON_LIMITS.title - suffix.length) + suffix
+    if (!used.includes(numbered)) return numbered
+  }
 }
 
 /** Adds parts after the open one, or at the end, as far as there is room. `opensLast`: show the last one's form. */
@@ -40,7 +57,7 @@ export function addParts(app: App, parts: readonly Part[], { opensLast = false }
   if (added.length === 0) return
   const at = openIndex === null ? count : openIndex + 1
   changeLesson(app, (lesson) => insertParts(lesson, at, added), { part: opensLast ? at + added.length - 1 : null })
-  editor.setState({ pickedSubject: null, isMomentMissing: false })
+  editor.setState({ isMomentMissing: false })
 }
 
 /** Learners see a chart only if the part points at it, so the one that the author has open becomes a subject. */
@@ -51,15 +68,19 @@ function subjectsOfNewPart(picked: Subject | null): Pick<Part, 'subject' | 'subj
   return picked ? { subjects: [picked, chart] } : { subject: chart }
 }
 
+/** A new part points at what is selected on the page. With null, it points at the row of its moment. */
+export function subjectOfNewPart(app: App, words: Words): Subject | null {
+  return selectedRowSubject(app.store.getState(), words) ?? selectedSubject(app)
+}
+
+/** Adds a part at the moment that the page shows. */
 export function addPartHere(app: App, words: Words): void {
   app.intents.setPlaying(false)
-  const session = app.store.getState()
-  const { pickedSubject: picked, draft } = lessonEditorStore(app).getState()
-  const headline = defaultTitle(words, session, picked).slice(0, LESSON_LIMITS.title)
-  // Leave the title blank if another part already has this headline.
-  const title = draft?.lesson.parts.some((part) => part.title === headline) ? '' : headline
-  const newPart = { ...currentMomentAndView(session), ...subjectsOfNewPart(picked), title }
-  addParts(app, [newPart], { opensLast: true })
-  app.intents.select(null)
-  app.highlight.clear()
+  const parts = lessonEditorStore(app).getState().draft?.lesson.parts ?? []
+  const usedTitles = parts.map(({ title }) => documentText(title, words.lang))
+  const title = unusedHeadline(shownHeadline(words, app.store.getState()), usedTitles)
+  const subjects = subjectsOfNewPart(subjectOfNewPart(app, words))
+  pauseAtShownMoment(app)
+  addParts(app, [{ ...currentMomentAndView(app.store.getState()), ...subjects, title }], { opensLast: true })
+  clearSelection(app)
 }

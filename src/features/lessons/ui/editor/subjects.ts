@@ -9,7 +9,7 @@ import { tasksOn } from '#derive/cluster/tasks.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { troubledComponentsUntil, tasksUntil, workloadsUntil } from '#derive/history/steps.ts'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
-import { recordOfRow } from '#derive/subjects/lessonSubject.ts'
+import { recordOfRow, rowAt } from '#derive/subjects/lessonSubject.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
@@ -36,7 +36,13 @@ export function subjectKey(subject: Subject): string {
   return subject.ordinal === undefined ? '' : `row ${subject.ordinal}`
 }
 
-export function subjectOptions(words: EditorWords, moment: TraceMoment, view: LessonView = {}): SubjectOption[] {
+/** `chosen`: subjects that need a name. Their rows are listed even if they are in another chapter. */
+export function subjectOptions(
+  words: EditorWords,
+  moment: TraceMoment,
+  view: LessonView = {},
+  chosen: readonly Subject[] = [],
+): SubjectOption[] {
   const { trace, scenario, ordinal } = moment
   const agents = agentViews(moment).slice(0, MAX_OPTIONS)
   const optionsFor = (kind: 'app' | 'agent' | 'share' | 'track' | 'bar', things: readonly { readonly id: string }[]) =>
@@ -56,7 +62,7 @@ export function subjectOptions(words: EditorWords, moment: TraceMoment, view: Le
   const tracks = [...fixedTracks, ...troubledComponentsUntil(history, ordinal), ...workloads]
   const bars = workloads.flatMap((workload) => tasksUntil(workload, ordinal))
   return [
-    ...rowOptions(words, moment, view),
+    ...rowOptions(words, moment, view, chosen),
     ...optionsFor('app', apps),
     ...optionsFor('agent', agents),
     ...tasks.slice(0, MAX_OPTIONS),
@@ -73,17 +79,31 @@ export function subjectName(words: EditorWords, subject: Subject, options: reado
 }
 
 /** The newest rows of the diagram's current chapter (section). Skips rows that no trace record identifies. */
-function rowOptions(words: EditorWords, { trace, scenario, ordinal }: TraceMoment, view: LessonView): SubjectOption[] {
+function rowOptions(
+  words: EditorWords,
+  { trace, scenario, ordinal }: TraceMoment,
+  view: LessonView,
+  chosen: readonly Subject[],
+): SubjectOption[] {
   const diagram = diagramModelOf(trace, scenario, { ...DEFAULT_VIEW, figure: 'overview', ...view }, words)
   const openChapterId = diagram.defaultChapterAt(ordinal)
   if (openChapterId === null) return []
   const rows = diagram.bodyAt(openChapterId, ordinal)
   const first = Math.max(0, rows.count - MAX_OPTIONS)
-  return rows.slice(first, rows.count).flatMap(({ label }, offset): readonly SubjectOption[] => {
+  const listed = rows.slice(first, rows.count).flatMap(({ label }, offset): readonly SubjectOption[] => {
     const record = recordOfRow(rows, first + offset)
     const identifiesThisRow = record !== undefined && rows.indexOf(record) === first + offset
     return identifiesThisRow ? [{ subject: { kind: 'row', ordinal: record }, label }] : []
   })
+  const others = chosen.flatMap((subject) => {
+    const record = subject.kind === 'row' ? subject.ordinal : undefined
+    if (record === undefined || record > ordinal) return []
+    if (listed.some((option) => subjectKey(option.subject) === subjectKey(subject))) return []
+    const body = diagram.bodyAt(diagram.chapterOf(record, ordinal) ?? openChapterId, ordinal)
+    const row = rowAt(body, body.indexOf(record))
+    return row ? { subject, label: row.label } : []
+  })
+  return [...others, ...listed]
 }
 
 function defaultLabel(words: EditorWords, subject: Subject): string {
