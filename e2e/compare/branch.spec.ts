@@ -120,23 +120,55 @@ test.describe('branches by touch', () => {
   })
 })
 
-test('a new branch names the later action that it keeps, and removes it on request', async ({ mesoscope, page }) => {
+/** Submits /web, powers off its host, and goes back to before that. */
+async function backBeforePowerOff(overview: Overview): Promise<void> {
+  const { mesoscope } = overview
+  await overview.open()
+  await overview.example('plain')
+  const { record } = await mesoscope.state()
+  await overview.experiment('Power off agent-1').click()
+  await expect(overview.caption).toContainText('was down', { timeout: 50_000 })
+  await overview.paused()
+  await mesoscope.goto(record)
+}
+
+test('an action in the past replaces the later one, which can be kept by keyboard after a reload', async ({
+  mesoscope,
+  page,
+}) => {
   test.setTimeout(120_000)
   const overview = new Overview(mesoscope)
-  await overview.open()
+  const documentText = async () => JSON.stringify((await mesoscope.state()).scenario)
+  await backBeforePowerOff(overview)
+  await page.getByRole('button', { name: 'Add agent' }).press('Enter')
+  const note = page.locator('[data-left-out]')
+  await expect(note).toContainText(/leaves out “Power off agent-1” at \d+\ss/, { timeout: 50_000 })
+  expect(await documentText()).not.toContain('powerOff')
+  await mesoscope.kept('leftOut')
+  await page.reload()
+  await mesoscope.ready()
   await mesoscope.setSpeed('16×')
-  await overview.openForm()
-  await overview.formButton('submit').click()
+  await note.getByRole('button', { name: 'Keep my later action' }).press('Enter')
+  await expect(overview.caption).toContainText('was down', { timeout: 50_000 })
+  await expect(note).toHaveCount(0)
+  expect(await documentText()).toMatch(/addAgent.*powerOff/)
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect(note).toBeVisible()
+  expect(await documentText()).not.toContain('powerOff')
+})
+
+test('a weight that comes too late is replayed from the start in three clicks', async ({ mesoscope, page }) => {
+  const overview = new Overview(mesoscope)
+  await overview.open('#/s/fair-shares?v=1')
+  await mesoscope.setSpeed('16×')
+  await overview.caption.getByRole('button', { name: 'Watch' }).click()
   await overview.paused()
-  await overview.experiment('Power off agent-1').click()
-  await expect(overview.caption).toContainText('/web was down', { timeout: 50_000 })
-  await overview.paused()
-  await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'POST /v2/apps' }))
-  await overview.openForm()
-  await overview.formButton('submit').click()
-  const kept = page.locator('[data-kept-actions]')
-  await expect(kept).toContainText(/Still to come: Power off agent-1 at 20\ss/, { timeout: 50_000 })
-  await kept.getByRole('button', { name: 'Remove' }).click()
-  await expect(kept).toHaveCount(0)
-  expect(JSON.stringify((await mesoscope.state()).scenario)).not.toContain('powerOff')
+  for (const weight of [2, 3]) {
+    await page.getByRole('button', { name: 'Increase: Weight of analytics' }).click()
+    await expect(overview.caption).toContainText(`weight to ${weight}`)
+    await expect(overview.caption).toContainText('The new weight changes nothing')
+  }
+  await overview.experiment('Replay with this weight from the start').click()
+  await expect(overview.caption).toContainText(/4\stasks for analytics, 1 for builds.*The weights won analytics/)
+  await expect(overview.caption).toContainText(/weight 1.*analytics 3/)
 })

@@ -1,5 +1,9 @@
-/** Finds the replay that could prevent what the last action has cost an app. A trial then decides whether it does. */
+/**
+ * Finds the replay that could prevent what the last action has cost an app. A trial then decides whether it does. A
+ * weight that came too late has a replay too.
+ */
 import { isLargeCluster } from '#model/scenario/size.ts'
+import { lateWeightsAt } from './contest/weights.ts'
 import { isRollback } from './history/changes.ts'
 import { historyOf } from './history/history.ts'
 import { serviceAt } from './history/service.ts'
@@ -10,7 +14,8 @@ import { impactsSince } from './result/impacts.ts'
 import type { TraceMoment } from './trace/moment.ts'
 
 export interface Replay {
-  readonly kind: 'spread' | 'startFirst'
+  readonly kind: 'spread' | 'startFirst' | 'weightFromStart'
+  /** For a weight, the role. */
   readonly app: string
 }
 
@@ -33,6 +38,8 @@ function appDegradedByUpgrade(moment: TraceMoment, subject: Workload | null): st
 
 /** With `subject`, only that app counts. */
 export function replayToTest(moment: TraceMoment, subject: Workload | null): Replay | null {
+  const late = subject ? null : lateWeightsAt(moment)
+  if (late) return { kind: 'weightFromStart', app: late.role }
   const down = appDownWithItsHost(moment, subject)
   if (down !== null) return { kind: 'spread', app: down }
   const degraded = appDegradedByUpgrade(moment, subject)

@@ -87,7 +87,7 @@ it.each([
 })
 
 it.each([
-  ['B', 'No task has ended since'],
+  ['B', 'The new weight changes nothing, because no task has ended since'],
   ['C', 'None of these frameworks is in role C'],
 ])('says why a weight for role %s moves nothing', (role, reason) => {
   const paper = { document: { ...TWO_FRAMEWORKS, untilMs: 60_000 }, at: 8200 }

@@ -86,3 +86,19 @@ it('bridges a gap in a young phase, and gives the shares of the tasks that it st
   )
   expect(text).toMatch(/1 task for \w+, 1 .* 50% of the CPUs for red and 50% of the CPUs for blue/)
 })
+
+it('does not blame a guarantee for the share of a framework whose scheduler has crashed', () => {
+  const options = { refuseMs: 1000, suppressWhenIdle: true }
+  const size = { mem: 256, perOffer: null }
+  const frameworks = [
+    team('etl', { ...size, count: 10, runMs: 30_000 }, { ...options, failoverTimeoutMs: 20_000 }),
+    team('prod', { ...size, count: 6, atMs: 10_000 }, options),
+  ]
+  const text = told(frameworks, {
+    agents: [{ ...agents[0], count: 2 }],
+    roles: { prod: { quota: { guarantees: 'cpus:2' } } },
+    actions: [{ atMs: 20_000, do: 'crashScheduler', framework: 'etl' }],
+  }).at(-1)
+  expect(text).toContain('0 tasks for etl, 6 for prod')
+  expect(text).not.toContain('guarantee')
+})

@@ -8,7 +8,8 @@ import type { Phrases } from '../overview/phrases.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { Phase, Team } from './contest.ts'
-import { sharesText, type Split, standingsOf, weightsText } from './standings.ts'
+import { decidingOfferText } from './decidingOffer.ts'
+import { sharesText, type Split, standingsOf, weightedShare, weightsText } from './standings.ts'
 import { limitText, unevenSplit } from './unevenSplit.ts'
 import { jobsOfTeam, queuedAt, usualCount } from './taskCounts.ts'
 
@@ -79,10 +80,14 @@ export function splitWithShares(scan: Scan, phrases: Phrases, phase: Phase, curs
   return splitHeadline(phrases, parts, split)
 }
 
-/** The split before a new weight or quota: the one that the phase before has stated, or else the last it had. */
-function splitBefore(scan: Scan, { previous, roleChange, firstOrdinal }: Phase): Split | null {
+/**
+ * The split before a new weight or quota: the one that the phase before has stated, or else the last it had. Null if no
+ * task was running yet, so that there is nothing to rebalance.
+ */
+export function splitBefore(scan: Scan, { previous, roleChange, firstOrdinal }: Phase): Split | null {
   if (!roleChange || !previous) return null
-  return splitAt(scan, previous, Math.min(previous.plan().resultOrdinal ?? Infinity, firstOrdinal - 1))
+  const split = splitAt(scan, previous, Math.min(previous.plan().resultOrdinal ?? Infinity, firstOrdinal - 1))
+  return split.tasks.some((n) => n > 0) ? split : null
 }
 
 const roleOf = ({ roleChange }: Phase): string => String(roleChange?.action?.['role'])
@@ -93,20 +98,32 @@ function isInChangedRole(scan: Scan, phase: Phase, { workload }: Team): boolean 
   )
 }
 
-/** Why a new weight or quota has left the split as it was; null if it could have moved it. */
-function unmovedReason(scan: Scan, phrases: Phrases, phase: Phase, ordinal: number): string | null {
+/** The key of the reason why a new weight or quota has left the split as it was; null if it could have moved it. */
+function unmovedReason(scan: Scan, phase: Phase, ordinal: number) {
   const { teams, roleChange, firstOrdinal } = phase
-  const role = roleOf(phase)
   const members = teams.filter((team) => isInChangedRole(scan, phase, team))
-  if (members.length === 0) return phrases.t('unmoved.otherRole', { role })
+  if (members.length === 0) return 'unmoved.otherRole'
   const hasEnded = ({ steps }: Task) =>
     steps.some(
       (step) => step.state === 'ended' && step.ordinal > firstOrdinal && step.ordinal <= ordinal && step !== steps[0],
     )
-  if (teams.filter((team) => queuedAt(team, ordinal) > 0).length < 2) return phrases.t('unmoved.noRival')
-  if (!teams.some(({ workload }) => workload.tasks.some(hasEnded))) return phrases.t('unmoved.noEnd')
-  if (roleChange?.action?.do !== 'setWeight') return phrases.t('unmoved.quota', { role })
-  return members.length === teams.length ? phrases.t('unmoved.sameRole', { role }) : null
+  if (teams.filter((team) => queuedAt(team, ordinal) > 0).length < 2) return 'unmoved.noRival'
+  const hasTaskEnded = teams.some(({ workload }) => workload.tasks.some(hasEnded))
+  if (roleChange?.action?.do !== 'setWeight') return hasTaskEnded ? 'unmoved.quota' : 'unmoved.noEnd'
+  if (members.length === teams.length) return 'unmoved.sameRole'
+  return hasTaskEnded ? null : 'unmoved.tooLate'
+}
+
+/** The other teams' numbers wobble by a task anyway, so only the role that was changed shows an effect. */
+function hasMoved(scan: Scan, phase: Phase, split: Split, earlier: Split): boolean {
+  return phase.teams.some((team, k) => isInChangedRole(scan, phase, team) && split.tasks[k] !== earlier.tasks[k])
+}
+
+/** Whether the phase begins with a weight that has moved nothing, because no task has ended since. */
+export function isWeightTooLate(scan: Scan, phase: Phase, ordinal: number): boolean {
+  const earlier = splitBefore(scan, phase)
+  if (!earlier || unmovedReason(scan, phase, ordinal) !== 'unmoved.tooLate') return false
+  return !hasMoved(scan, phase, splitAt(scan, phase, ordinal), earlier)
 }
 
 /** The bars of a result: the split, and above it the one before a new weight or quota. */
@@ -141,34 +158,37 @@ export function describeSplit(
   if (split.tasks.every((n) => n === 0) && phase.teams.every((team) => queuedAt(team, ordinal) === 0))
     return { result: t('split.over'), caption: phrases.caption(t('split.over')) }
   const headline = splitHeadline(phrases, tasksByTeam(phrases, phase.teams, split.tasks), split)
+  const earlier = splitBefore(scan, phase)
   if (ordinal < (phase.plan().resultOrdinal ?? Infinity)) {
-    const caption = { ...phrases.caption(headline), rule: t(phase.roleChange ? 'split.noKill' : 'tell.drf') }
+    const caption = { ...phrases.caption(headline), rule: t(earlier ? 'split.noKill' : 'tell.drf') }
     return { result: cursor < phase.end ? t('split.soFar', { split: now }) : now, caption }
   }
-  const earlier = splitBefore(scan, phase)
   const context = { scan, phrases, phase, ordinal }
   const standings = standingsOf(scan, phase.teams, split, ordinal)
   const uneven = unevenSplit(context, standings)
   if (!earlier) {
-    const caption = phrases.caption(headline, sharesText(phrases, standings), uneven?.reason)
     const weights = weightsText(phrases, standings)
+    // If the weighted shares have come out equal, they explain the split best.
+    const isLevel = new Set(standings.map((one) => phrases.percent(weightedShare(one)))).size === 1
+    const decided = weights && !isLevel && !uneven?.reason && decidingOfferText(context, standings)
+    if (decided) return { result: now, weights, caption: phrases.caption(headline, decided) }
+    const caption = phrases.caption(headline, sharesText(phrases, standings), uneven?.reason)
     return { result: now, weights, caption: uneven ? caption : { ...caption, rule: t('split.fair') } }
   }
   const before = countsText(phrases, phase, earlier)
   const changed = standings.filter(({ team }) => isInChangedRole(scan, phase, team))
   const [limit] = changed.flatMap((standing) => limitText(context, standing) ?? [])
-  // The other teams' numbers wobble by a task anyway, so only the role that was changed shows an effect.
-  const members = phase.teams.map((team) => isInChangedRole(scan, phase, team))
-  const hasMoved = members.some((isMember, k) => isMember && split.tasks[k] !== earlier.tasks[k])
-  if (hasMoved)
+  if (hasMoved(scan, phase, split, earlier))
     return {
       result: countsText(phrases, phase, split, earlier),
       caption: { ...phrases.caption(headline, limit ?? uneven?.reason), rule: t('split.noKill') },
     }
   const isWeight = phase.roleChange?.action?.do === 'setWeight'
+  const unmoved = unmovedReason(scan, phase, ordinal)
+  const reason = unmoved ? t(unmoved, { role: roleOf(phase) }) : (uneven?.reason ?? t('unmoved.small'))
   const caption = limit
     ? { ...phrases.caption(headline, limit), ...(isWeight && { rule: t('unmoved.limit') }) }
-    : phrases.caption(headline, unmovedReason(scan, phrases, phase, ordinal) ?? uneven?.reason ?? t('unmoved.small'))
+    : phrases.caption(headline, reason)
   return { result: before === now ? t('split.same', { split: now }) : t('split.noEffect', { split: now }), caption }
 }
 

@@ -11,9 +11,10 @@ import { SCALARS } from '#model/shortages.ts'
 import { greatest, least, min, sum } from 'd3'
 import { agentViews, reachableAgents } from '../cluster/agents.ts'
 import { parseAmounts, sumAmounts } from '../cluster/amounts.ts'
-import { drfOrderForGrant } from '../drf/order.ts'
+import { drfOrderAfter, drfOrderForGrant } from '../drf/order.ts'
 import { quotaAt } from '../drf/quota.ts'
 import { skipReasonOf } from '../drf/skips.ts'
+import { stepAt } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
 import type { Phrases } from '../overview/phrases.ts'
 import { decisionOfRound, QUOTA_STAGE } from '../overview/rows/shares.ts'
@@ -60,6 +61,22 @@ function capacityText({ scan, phrases, phase, ordinal }: SplitContext, { team, t
   return phrases.t(count === 0 ? 'uneven.noRoom' : 'uneven.capacity', { name: phrases.nameOf(team.workload), each })
 }
 
+/** The allocator's order for the offer that launched a task; null if no frameworks competed for it. */
+export function orderBehind(scan: Scan, { framework, acceptOrdinal, agent }: Task) {
+  const round = scan.roundsByFramework.get(framework)?.findLast(({ accepts }) => accepts.includes(acceptOrdinal))
+  const decision = round && decisionOfRound({ scan }, round, [agent])
+  const order = decision && drfOrderForGrant(scan.trace, decision.allocation, decision.grant)
+  return order ? { ...order, allocation: decision.allocation } : null
+}
+
+/** A framework without a scheduler loses to nobody: it cannot take an offer. */
+function isConnected({ scan, ordinal }: SplitContext, { team }: Standing): boolean {
+  const { states = [] } = stepAt(scan.history.component(team.workload.framework)?.steps ?? [], ordinal) ?? {}
+  const name = scan.history.frameworkName(team.workload.framework)
+  const entry = drfOrderAfter(scan.trace, ordinal)?.entries.find(({ framework }) => framework === name)
+  return !states.includes('down') && entry !== undefined && entry.skipReason !== 'Inactive'
+}
+
 /** How the leader came by a task although another team waited; null if the trace shows nothing unusual. */
 function advantageText(
   { scan, phrases, phase }: SplitContext,
@@ -72,9 +89,7 @@ function advantageText(
   const { acceptOrdinal, agent } = task
   if (acceptOrdinal < Math.max(team.firstOrdinal, phase.roleChange?.firstOrdinal ?? 0))
     return t('uneven.earlier', names)
-  const round = scan.roundsByFramework.get(task.framework)?.findLast(({ accepts }) => accepts.includes(acceptOrdinal))
-  const decision = round && decisionOfRound({ scan }, round, [agent])
-  const order = decision && drfOrderForGrant(scan.trace, decision.allocation, decision.grant)
+  const order = orderBehind(scan, task)
   if (!order) return null
   if (order.grant.stage === QUOTA_STAGE) return t('uneven.guarantee', names)
   const offered = parseAmounts(order.grant.resources)
@@ -82,7 +97,7 @@ function advantageText(
   if (lacking) return t('uneven.tooSmall', { ...names, needed: phrases.amount(lacking, size[lacking]) })
   const spec = scan.frameworks.get(team.workload.framework)
   const rival = order.entries.find(({ framework }) => framework === spec?.id)
-  const skipReason = rival && skipReasonOf(scan.trace, decision.allocation, agent, rival)
+  const skipReason = rival && skipReasonOf(scan.trace, order.allocation, agent, rival)
   if (skipReason === 'UnusedRest' && spec?.kind === 'batch')
     return t('uneven.filter', { ...names, time: phrases.duration(spec.refuseMs) })
   return scan.history.launchedBy(acceptOrdinal).length > 1 ? t('uneven.wholeOffer', names) : null
@@ -101,6 +116,7 @@ export function unevenSplit(
     weightedShare,
   )
   if (!leader || !behind || withoutLastTask(leader) <= weightedShare(behind) + ROUNDING_ERROR) return null
+  if (!isConnected(context, behind)) return { reason: null }
   const cap = limitText(context, behind) ?? capacityText(context, behind)
   if (cap) return { reason: cap }
 

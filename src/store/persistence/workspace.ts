@@ -7,7 +7,7 @@
  * storyboard). A parser that returns a list gives one item, or none for invalid input, for use with `flatMap`.
  */
 import { asList, asObject, asObjects, asText, type Fields, isPlainObject } from '#base/json.ts'
-import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { builtIn } from '../links/builtIn.ts'
 import { parseGeneratedName } from '../session/branchName.ts'
@@ -30,7 +30,7 @@ const MAX_UNDO_EDITS = 50
 /** The fields of a branch that simulation cannot recompute. Entries of the first release lack the optional ones. */
 export interface SavedBranch extends Pick<
   Branch,
-  'id' | 'name' | 'parent' | 'forkedAtMs' | 'document' | 'markers' | 'frames' | 'restarts'
+  'id' | 'name' | 'parent' | 'forkedAtMs' | 'document' | 'markers' | 'frames' | 'restarts' | 'leftOut'
 > {
   /** Whether the user typed the name. */
   readonly isNamed?: boolean
@@ -112,6 +112,7 @@ function toSavedBranch(branch: Branch, { ordinal, at }: Cursor): SavedBranch {
     .filter(({ editCount }) => editCount > 0)
   const optionalFields = {
     ...(restarts.length > 0 && { restarts }),
+    ...(branch.leftOut?.length ? { leftOut: branch.leftOut } : {}),
     ...(frames ? { frames } : {}),
     ...(made ? { made } : {}),
   }
@@ -164,6 +165,12 @@ function parseUndoStack(value: unknown): readonly ScenarioDocument[] {
   return asObjects(value) as unknown as ScenarioDocument[] // -- Each is validated when Undo or Redo reaches it.
 }
 
+/** `document` is the branch's first one, to which the actions can be added. */
+function parseLeftOut(document: ScenarioDocument, value: unknown): readonly Action[] {
+  const leftOut = asObjects(value) as unknown as Action[] // -- Validated below.
+  return parseScenario({ ...document, actions: [...asList(document.actions), ...leftOut] }).ok ? leftOut : []
+}
+
 function parseRestart({ editCount, name, made, parent, forkedAtMs, cursor }: Fields): Restart {
   const { ordinal, at } = asObject(cursor) ?? {}
   return {
@@ -197,6 +204,9 @@ function parseBranch(value: unknown): SavedBranch | null {
     markers: asObjects(markers).slice(0, MAX_MARKERS).flatMap(parseMarker),
     ...(Array.isArray(frames) ? { frames: asObjects(frames).slice(0, MAX_FRAMES).flatMap(parseSavedFrame) } : {}),
     ...('restarts' in value && { restarts: asObjects(value['restarts']).map(parseRestart) }),
+    ...('leftOut' in value && {
+      leftOut: parseLeftOut(parseUndoStack(undo)[0] ?? (document as ScenarioDocument), value['leftOut']),
+    }),
     undo: parseUndoStack(undo),
     redo: parseUndoStack(redo),
   }

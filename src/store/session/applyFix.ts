@@ -19,8 +19,12 @@ export function applyFix(app: App, changed: ScenarioDocument, name: BranchName, 
   const { document } = currentBranch(session)
   const changesPast = identicalUntilMs(document, changed) < Math.floor(session.cursor.at)
   const isOwnRun = !isLive(session) && app.panels.getState().lesson === null
-  if (changesPast || !isOwnRun || hasSeenFuture(sessionForAction(app))) {
-    openBranch(app, changed, name, { atMs: worksAtMs })
+  const acting = sessionForAction(app)
+  if (changesPast || !isOwnRun || hasSeenFuture(acting)) {
+    const actsNow = identicalUntilMs(document, changed) >= Math.floor(acting.cursor.at)
+    const fixed = actsNow ? app.intents.leaveOutLater(acting, changed) : { document: changed, leftOut: [] }
+    const issues = openBranch(app, fixed.document, name, { atMs: worksAtMs })
+    if (issues.length === 0) app.opener.writer.setBranch(app.store.getState().current, { leftOut: fixed.leftOut })
     return
   }
   app.playback.deselectRow()

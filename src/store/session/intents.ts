@@ -7,12 +7,14 @@
 import type { ViewOptions } from '#derive/view.ts'
 import type { Action, ParseIssue } from '#model/scenario/types.ts'
 import type { BranchName } from './branchName.ts'
+import { type LeaveOutLater, makeLeaveOutLater } from './laterActions.ts'
+import type { OpenPanelsStore } from './openPanels.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 import { extendEndedRun, openDocument, switchBranch } from './branches.ts'
 import { currentBranch, cursorAtRecord } from './session.ts'
 import type { Cursor, Lang, Marker, Notice, Selection } from './session.ts'
 import { closeBranch, undoOrRedoOneStep } from './undo.ts'
-import { withActionAfter, branchHere, edit, editFrom } from './userEdits.ts'
+import { withActionAfter, applyAction, branchHere, edit, editFrom } from './userEdits.ts'
 import { isAtPresent, liveStore } from '../live/live.ts'
 import type { Settings } from '../persistence/settings.ts'
 import { compareWith } from '../compare/comparing.ts'
@@ -22,15 +24,19 @@ export type Intents = ReturnType<typeof makeIntents>
 export const MIN_SPEED = 1 / 16
 export const MAX_SPEED = 16
 
-export function makeIntents(writer: SessionWriter) {
+export function makeIntents(writer: SessionWriter, panels: OpenPanelsStore) {
+  const leaveOutLater = makeLeaveOutLater(panels)
   return {
     openDocument: openDocument.bind(null, writer),
 
-    // These three edit the scenario, or return validation issues and change nothing. An edit that would overwrite what
+    // These four edit the scenario, or return validation issues and change nothing. An edit that would overwrite what
     // the user has watched goes into a new branch. `edit` takes effect at the cursor, `editFrom` at a given time.
-    act: act.bind(null, writer),
+    // After `act` and `applyAction`, that branch lacks the user's later actions.
+    act: act.bind(null, writer, leaveOutLater),
+    applyAction: applyAction.bind(null, writer, leaveOutLater),
     edit: edit.bind(null, writer),
     editFrom: editFrom.bind(null, writer),
+    leaveOutLater,
 
     /** Copies the current branch at the cursor into a new one. */
     branchHere: branchHere.bind(null, writer),
@@ -118,6 +124,7 @@ function setDraft(writer: SessionWriter, form: string, text: string | null): voi
  */
 function act(
   writer: SessionWriter,
+  leaveOutLater: LeaveOutLater,
   action: Omit<Action, 'atMs'>,
   newBranchName: BranchName,
   delayMs = 0,
@@ -128,9 +135,6 @@ function act(
     return []
   }
   const { cursor } = writer.session
-  return edit(
-    writer,
-    withActionAfter(currentBranch(writer.session).document, action, cursor.at, delayMs),
-    newBranchName,
-  )
+  const document = withActionAfter(currentBranch(writer.session).document, action, cursor.at, delayMs)
+  return applyAction(writer, leaveOutLater, document, newBranchName)
 }

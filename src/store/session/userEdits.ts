@@ -20,8 +20,9 @@ import {
   switchToNewChild,
   unusedBranchId,
 } from './branches.ts'
+import type { LeaveOutLater } from './laterActions.ts'
 import { hasSeenFuture } from './seen.ts'
-import { currentBranch, type Branch } from './session.ts'
+import { currentBranch, type Branch, type Session } from './session.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 
 /** A run lasts at least this long after a new action, so that its consequences can be seen. */
@@ -53,11 +54,30 @@ export function edit(writer: SessionWriter, document: ScenarioDocument, name: Br
   return createsBranch ? editInNewBranch(writer, document, name) : editInPlace(writer, document)
 }
 
+function hasSeenRecordsFrom(session: Session, atMs: number): boolean {
+  const { trace, seen } = currentBranch(session)
+  return seen > trace.ordinalAt(atMs - 1)
+}
+
 /** Applies an edit that takes effect at `atMs`, wherever the cursor is. */
 export function editFrom(writer: SessionWriter, document: ScenarioDocument, atMs: number, name: BranchName) {
-  const { trace, seen } = currentBranch(writer.session)
-  const hasSeenAffectedRecords = seen > trace.ordinalAt(atMs - 1)
-  return hasSeenAffectedRecords ? editInNewBranch(writer, document, name) : editInPlace(writer, document)
+  const createsBranch = hasSeenRecordsFrom(writer.session, atMs)
+  return createsBranch ? editInNewBranch(writer, document, name) : editInPlace(writer, document)
+}
+
+/** Applies a document that has gained an action of the user: at the cursor, or else with effect from `fromMs`. */
+export function applyAction(
+  writer: SessionWriter,
+  leaveOutLater: LeaveOutLater,
+  edited: ScenarioDocument,
+  name: BranchName,
+  fromMs?: number,
+) {
+  const { session } = writer
+  const createsBranch = fromMs === undefined ? hasSeenFuture(session) : hasSeenRecordsFrom(session, fromMs)
+  if (!createsBranch) return editInPlace(writer, edited)
+  const { document, leftOut } = leaveOutLater(session, edited)
+  return ifValid(document, (parsed) => forkAtCursor(writer, { ...parsed, leftOut }, name))
 }
 
 export function editInNewBranch(writer: SessionWriter, document: ScenarioDocument, name: BranchName) {
@@ -75,7 +95,11 @@ export function branchHere(writer: SessionWriter, name: BranchName): void {
   forkAtCursor(writer, { document, scenario }, name)
 }
 
-function forkAtCursor(writer: SessionWriter, parsed: Pick<Branch, 'document' | 'scenario'>, name: BranchName): void {
+function forkAtCursor(
+  writer: SessionWriter,
+  parsed: Pick<Branch, 'document' | 'scenario' | 'leftOut'>,
+  name: BranchName,
+): void {
   const parent = currentBranch(writer.session)
   const { cursor } = writer.session
   const sameUntilMs = identicalUntilMs(parent.document, parsed.document)

@@ -30,7 +30,7 @@ export function addTeams(app: App, words: Words): void {
   afterSettling(app, words, (atMs) => {
     const session = app.store.getState()
     const document = withTeams(currentBranch(session).document, actionMoment(app))
-    if (!document || !editScenario(app, words, document)) return false
+    if (!document || !editScenario(app, words, document, { isAction: true })) return false
     showColumnTab(app, 'shares')
     showOutcome(app, atMs)
     return true
@@ -40,7 +40,7 @@ export function addTeams(app: App, words: Words): void {
 function addFramework(app: App, words: Words, kind: AddedKind): void {
   afterSettling(app, words, (atMs) => {
     const { document, scenario } = currentBranch(app.store.getState())
-    const isAdded = editScenario(app, words, withFramework(document, scenario, kind, atMs))
+    const isAdded = editScenario(app, words, withFramework(document, scenario, kind, atMs), { isAction: true })
     if (isAdded) showOutcome(app, atMs)
     return isAdded
   })

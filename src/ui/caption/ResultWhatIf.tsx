@@ -1,9 +1,11 @@
 /** What a result shows of What if. Each part loads when it is first needed. */
+import { isWeightedFromStart } from '#derive/contest/weights.ts'
 import type { Experiment } from '#derive/experiments.ts'
 import type { Workload } from '#derive/history/types.ts'
 import { replayToTest } from '#derive/replays.ts'
 import type { Moment } from '#derive/moment/moment.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
+import { exampleOf } from '#store/links/builtIn.ts'
 import { isLive } from '#store/live/live.ts'
 import { watchedRowAt } from '#store/session/watchedRow.ts'
 import { isPlayingRows } from '#store/playback/moment.ts'
@@ -31,8 +33,12 @@ export function WhatIfLink({ moment }: { readonly moment: Moment }): ReactNode {
   )
 }
 
-export function EarlierFigures({ moment: { now } }: { readonly moment: Moment }): ReactNode {
-  return useBranch((branch) => watchedRowAt(branch, now.at) !== null) ? <BeforeAndNow now={now} /> : null
+export function EarlierFigures({ moment: { now, result } }: { readonly moment: Moment }): ReactNode {
+  const isWatchedRow = useBranch((branch) => watchedRowAt(branch, now.at) !== null)
+  // An example's answer fills the column already.
+  const hasRoom = useSession((session) => !session.playing && !exampleOf(session))
+  const isWeighted = hasRoom && result?.splits.length === 1 && isWeightedFromStart(now)
+  return isWatchedRow || isWeighted ? <BeforeAndNow now={now} /> : null
 }
 
 /** The replay that could prevent the result's trouble, if its trial shows that it helps. Null while the trial runs. */

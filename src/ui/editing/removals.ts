@@ -1,7 +1,6 @@
 /** Removes an agent, a framework or an action from the run, as if it had never been there. */
 import type { Words } from '#content/locales/words.ts'
 import { withAgent } from '#model/scenario/agentEdits.ts'
-import type { Action } from '#model/scenario/document.ts'
 import { type TimedEntry, withoutEntry } from '#model/scenario/timedEntries.ts'
 import type { App } from '#store/app.ts'
 import { isLive } from '#store/live/live.ts'
@@ -33,15 +32,6 @@ export function removeEntry(app: App, words: Words, entry: TimedEntry): void {
       action
         ? shown.t('did.delete', { action: actionLabel(shown, action, { actions }) })
         : shown.t('did.remove', { name: frameworkName(frameworks[entry.index]?.id ?? '') }),
-  })
-}
-
-/** Removes later actions of the current document, as one step of Undo. */
-export function removeActions(app: App, words: Words, actions: readonly Action[]): void {
-  const removed = new Set(actions)
-  remove(app, words, {
-    change: (document) => ({ ...document, actions: (document.actions ?? []).filter((one) => !removed.has(one)) }),
-    describe: ({ t }) => t('did.removeLater'),
   })
 }
 

@@ -54,6 +54,12 @@ export default {
   'split.shares': 'A framework’s dominant share is its largest share of any resource: {parts}.',
   'split.fair': 'Dominant Resource Fairness (DRF) evens out shares, not numbers of tasks.',
   'split.noKill': 'Mesos does not kill tasks to rebalance. Shares change as tasks end.',
+  'decided.share':
+    'The weights won {winner} the last offer that {loser} could have used: divided by weight, its share was {own} against {other}.',
+  'decided.count':
+    'A tie decided the last offer that {loser} could have used: divided by weight, both shares were {own}. It went to {winner}, which had received fewer offers.',
+  'decided.name':
+    'A tie decided the last offer that {loser} could have used: divided by weight, both shares were {own}. It went to {winner} by alphabetical order.',
   'uneven.capacity': 'No more {name} tasks would fit even without competition: each needs {each} on one agent.',
   'uneven.noRoom': 'No {name} task would fit even without competition: each needs {each} on one agent.',
   'uneven.earlier': '{leader} launched its tasks earlier, and Mesos does not preempt them for {name}.',
@@ -66,6 +72,8 @@ export default {
   'unmoved.sameRole': 'These frameworks are all in role {role}, and weights apply only between roles.',
   'unmoved.noRival': 'The shares stay the same, because no two frameworks are waiting for resources.',
   'unmoved.noEnd': 'No task has ended since, and Mesos allocates only free resources.',
+  'unmoved.tooLate':
+    'The new weight changes nothing, because no task has ended since. Mesos does not kill tasks to rebalance.',
   'unmoved.quota':
     'A limit matters only if it is below what role {role} gets anyway. A guarantee matters only if it is above that, and the role’s tasks fit.',
   'unmoved.limit': 'A weight cannot override a quota limit.',

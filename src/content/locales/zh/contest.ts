@@ -41,6 +41,10 @@ export default {
   'split.shares': '主导份额是框架在各种资源中占比最大的那一项：{parts}。',
   'split.fair': '主导资源公平（DRF）拉平的是份额，而不是任务数。',
   'split.noKill': '不会为此终止任务：比例随着任务结束而变化。',
+  'decided.share': '{winner} 凭权重赢得了 {loser} 用得上的最后一份邀约：除以权重后，它的份额是 {own}，对方是 {other}。',
+  'decided.count':
+    '{loser} 用得上的最后一份邀约出现了平局：除以权重后，双方的份额都是 {own}。{winner} 此前得到的邀约较少，因此胜出。',
+  'decided.name': '{loser} 用得上的最后一份邀约出现了平局：除以权重后，双方的份额都是 {own}。{winner} 按字母顺序胜出。',
   'uneven.capacity': '即使没有竞争者，也放不下 {name} 的更多任务：每个任务需要同一代理节点上的 {each}。',
   'uneven.noRoom': '即使没有竞争者，也放不下 {name} 的任务：每个任务需要同一代理节点上的 {each}。',
   'uneven.earlier': '{leader} 的任务启动得更早，而 Mesos 不会为 {name} 收回资源。',
@@ -52,6 +56,7 @@ export default {
   'unmoved.sameRole': '它们都属于角色 {role}，而权重只在角色之间起作用。',
   'unmoved.noRival': '没有两个框架同时在等待资源，所以任务的分布不变。',
   'unmoved.noEnd': '此后没有任务结束，而 Mesos 只分配空闲的资源。',
+  'unmoved.tooLate': '此后没有任务结束，所以新权重没有带来变化。Mesos 不会为了重新平衡而终止任务。',
   'unmoved.quota': '上限只有低于角色 {role} 本来就能得到的量才起作用；保证量则要高于这个量，而且任务要放得下。',
   'unmoved.limit': '权重无法突破上限。',
   'unmoved.small': '这次改动的效果不足一个任务：任务只能在放得下的地方启动，而未占用资源的一方总是优先。',

@@ -3,6 +3,7 @@ import { asObjects, memberAt } from '#base/json.ts'
 import { err, ok, type Result as OrError } from '#base/result.ts'
 import { agentViews } from '#derive/cluster/agents.ts'
 import { contestOf } from '#derive/contest/contest.ts'
+import { lateWeightsAt } from '#derive/contest/weights.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { serviceSince } from '#derive/history/service.ts'
 import { stepAt, stepsUntil, tasksUntil } from '#derive/history/steps.ts'
@@ -26,6 +27,7 @@ import { belongsTo, isTeam, subjectOf, subjectsAt, subjectsNamed, workloadsOf } 
 import { awaitedLaunch, mainSubject, situationsAt, suggestedSetting } from './suggestion.ts'
 import { affects, concerns, triggersOf } from './triggers.ts'
 import { ineffectiveActions, versionHistory } from './versions.ts'
+import { withWeightsFromStart } from './weights.ts'
 
 /** No trial waits for a longer timer. */
 export const MAX_WAIT_MS = 3_600_000
@@ -55,6 +57,8 @@ export interface Plan extends Omit<Trial, 'value'> {
   /** Without an event that the setting governs, this is the period of the result at the cursor. */
   readonly event: RunEvent
   readonly hasEvent: boolean
+  /** Whether the run's weight came too late to matter, so that all values, its own too, apply from the start. */
+  readonly isMovedToStart?: true
 }
 
 /** `subject` is the id of a workload, a framework or a role. An empty setting stands for the suggested one. */
@@ -219,6 +223,17 @@ function* eventsToTry(now: TraceMoment, words: Formats, search: EventSearch): Ge
   yield* eventsOf(now, findTriggers(), words)
 }
 
+/** Plans the event before weights that came too late, as if the roles had always had them. */
+function planWeightsFromStart(now: TraceMoment, whole: ScenarioDocument, words: Formats, subject?: string) {
+  const late = lateWeightsAt(now)
+  if (!late) return null
+  const at = (now.trace.at[late.firstOrdinal] as number) - 1
+  const before = { ...now, at, ordinal: now.trace.ordinalAt(at) }
+  const document = withWeightsFromStart(whole, late.weights)
+  const planned = planAt(before, document, words, { setting: 'weight', subject: subject ?? late.role })
+  return planned.ok ? ok<Plan>({ ...planned.value, isMovedToStart: true }) : null
+}
+
 export function planAt(
   now: TraceMoment,
   whole: ScenarioDocument,
@@ -233,6 +248,8 @@ export function planAt(
   const named = choice.subject === undefined ? null : subjectsNamed(now, all, choice.subject)
   if (named?.length === 0) return err('unknownSubject')
 
+  const fromStart = setting === 'weight' && planWeightsFromStart(now, whole, words, choice.subject)
+  if (fromStart) return fromStart
   const request = { whole, words, setting, name: choice.subject }
   const search = { setting, named, isSuggested: setting === suggested, fromMs: choice.fromMs }
   for (const event of eventsToTry(now, words, search)) {

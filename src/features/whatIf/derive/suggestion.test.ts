@@ -20,3 +20,21 @@ it.each([
   const now = { trace, scenario, ordinal: end, at: trace.at[end] }
   expect(suggestedSetting(now, document, resultOf(now).result)).toBe(setting)
 })
+
+it.each([
+  ['has an instance', [], 'missedPings'],
+  ['was drained before', [{ atMs: 6000, do: 'drainAgent', agent: 'agent-1' }], null],
+])('suggests the missed ping limit only if the dead host had tasks: it %s', (_, earlier, setting) => {
+  const app = { id: '/web', cmd: './serve', cpus: 3, mem: 128, instances: earlier.length > 0 ? 1 : 2 }
+  const submit = { atMs: 2000, do: 'submitApp', framework: 'marathon', app }
+  const document = {
+    version: 1,
+    agents: [{ id: 'agent', count: 2, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }],
+    actions: [submit, ...earlier, { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }],
+    untilMs: 25_000,
+  }
+  const { trace, scenario, end } = read(document)
+  const now = { trace, scenario, ordinal: end, at: trace.at[end] }
+  expect(suggestedSetting(now, document, resultOf(now).result)).toBe(setting)
+})

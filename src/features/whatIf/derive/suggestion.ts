@@ -109,6 +109,14 @@ export function situationOfFault(now: TraceMoment, action: Action): Situation | 
   return actsOn(action, 'message') && /offers/i.test(String(action['name'])) && 'heldOffer'
 }
 
+/** No setting of a host fault matters if the host had no task then, and has been sent none since. */
+function hitsEmptyHost(now: TraceMoment, action: Action, ordinal: number): boolean {
+  const host = hostHitBy(now, action)
+  const wasHit = ({ acceptOrdinal, steps }: Task): boolean =>
+    acceptOrdinal <= now.ordinal && stepAt(steps, ordinal - 1)?.state !== 'ended'
+  return host !== null && !historyOf(now).tasksOn(host).some(wasHit)
+}
+
 /** What has happened to the subject in the result's period, the most telling first. */
 export function situationsAt(now: TraceMoment, subject: Subject, result: Result | null): readonly Situation[] {
   const { fromMs, actions } = periodAt(now)
@@ -119,7 +127,10 @@ export function situationsAt(now: TraceMoment, subject: Subject, result: Result 
   // A smaller request does not help an app that is waiting for a port or for the master.
   const obstacle = workload && result?.waiting && result.subject === workload ? waitCauseAt(now, workload) : null
   const situations: readonly (Situation | false | null | undefined)[] = [
-    ...actions.map(({ action }) => action.impossible === undefined && situationOfFault(now, action)),
+    ...actions.map(
+      ({ action, ordinal }) =>
+        action.impossible === undefined && !hitsEmptyHost(now, action, ordinal) && situationOfFault(now, action),
+    ),
     result !== null && result.splits.length > 0 && 'contest',
     workload?.tasks.some((task) => wasKilledWhileStarting(task, fromMs, now.ordinal)) && 'checkKills',
     actions.some(({ action }) => isNetworkFault(action)) && awaitedLaunch(now, subject, fromMs) && 'lostLaunch',

@@ -1,14 +1,16 @@
-/** In the branch of a watched row: the figures of the earlier value, beside those of this one. */
+/** A result's figures beside those of the earlier value, in the branch of a watched row, or else of equal weights. */
+import { isWeightedFromStart } from '#derive/contest/weights.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { planAt, questionOf } from '#features/whatIf/derive/plan.ts'
 import { withFullOverCapacity } from '#features/whatIf/derive/startFirst.ts'
+import { withEqualWeights } from '#features/whatIf/derive/weights.ts'
 import type { Outcome } from '#features/whatIf/model/trial.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
 import type { SettingValue } from '#model/settings/types.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
-import { watchedRowOf } from '#store/session/watchedRow.ts'
+import { watchedRowAt } from '#store/session/watchedRow.ts'
 import { sort } from 'd3'
 import { type ReactNode, useMemo } from 'react'
 import { useApp, useWords } from '#ui/widgets/context.ts'
@@ -31,7 +33,7 @@ function cutLike(parent: ScenarioDocument, watched: ScenarioDocument): ScenarioD
 /** Null once an edit has made the two branches differ in more than the value. */
 function comparisonAt(session: Session, now: TraceMoment) {
   const branch = currentBranch(session)
-  const [row, parent] = [watchedRowOf(branch), session.branches[branch.parent ?? '']]
+  const [row, parent] = [watchedRowAt(branch, now.at), session.branches[branch.parent ?? '']]
   const planned = row && planAt(now, branch.document, session.words, row)
   if (!row || !parent || !planned?.ok) return null
   const { setting, place, toMs, document } = planned.value
@@ -48,9 +50,18 @@ function comparisonAt(session: Session, now: TraceMoment) {
     base && earlier.value !== place.value ? SETTINGS[setting].place(base, target)?.withValue(place.value) : base
   const isOnlyChange =
     changed && identicalUntilMs({ ...changed, untilMs: null }, { ...document, untilMs: null }) === Infinity
-  return isOnlyChange
-    ? { plan, startsNewFirst, earlier: questionOf({ ...plan, target, text: JSON.stringify(original) }, earlier.value) }
-    : null
+  if (!isOnlyChange) return null
+  const question = questionOf({ ...plan, target, text: JSON.stringify(original) }, earlier.value)
+  return { plan, variant: startsNewFirst ? ('startFirst' as const) : null, earlier: question }
+}
+
+function equalWeightsAt(session: Session, now: TraceMoment) {
+  const { document } = currentBranch(session)
+  const planned = isWeightedFromStart(now) && planAt(now, document, session.words, { setting: 'weight' })
+  if (!planned || !planned.ok) return null
+  const plan = planned.value
+  const earlier = questionOf({ ...plan, text: JSON.stringify(withEqualWeights(plan.document)) }, 1)
+  return { plan, variant: 'equalWeights' as const, earlier }
 }
 
 function Side({
@@ -76,13 +87,17 @@ function Side({
 export function BeforeAndNow({ now }: { readonly now: TraceMoment }): ReactNode {
   const { store } = useApp()
   const words = useWords('whatIf')
-  const compared = useMemo(() => comparisonAt(store.getState(), now), [store, now])
+  const compared = useMemo(
+    () => comparisonAt(store.getState(), now) ?? equalWeightsAt(store.getState(), now),
+    [store, now],
+  )
   const first = useWorkerAnswer(compared && compared.earlier)
   const before = first.state === 'answered' && outcomeOf(first.answer)
   const second = useWorkerAnswer(compared && before ? questionOf(compared.plan, compared.plan.place.value) : null)
   const after = second.state === 'answered' && outcomeOf(second.answer)
   if (!compared || !before || !after) return null
-  const { plan, earlier, startsNewFirst } = compared
+  const { plan, earlier, variant } = compared
+  const startsNewFirst = variant === 'startFirst'
   const { setting, place } = plan
   const all = columnsOf(words, plan, [before, after])
   const differing = all.filter((column) => differsIn(column, [before, after]))
@@ -92,11 +107,15 @@ export function BeforeAndNow({ now }: { readonly now: TraceMoment }): ReactNode 
   const candidates = (differing.length > 0 ? differing : all).filter(({ id }) => !startsNewFirst || id !== 'peak')
   const columns = isOneDown ? [columnOf(words, plan, 'down')] : candidates.slice(0, MAX_FIGURES)
   const labelOf = (side: 'before' | 'now', value: SettingValue): string =>
-    startsNewFirst ? words.t(`startFirst.${side}`) : words.t(side, { value: namedValueText(words, setting, value) })
+    variant ? words.t(`${variant}.${side}`) : words.t(side, { value: namedValueText(words, setting, value) })
   return (
     <>
       {startsNewFirst ? <ExampleAnswer {...{ before, after }} /> : null}
-      <dl className={styles.sides} data-watched={setting} data-spread={setting === 'perHost' || undefined}>
+      <dl
+        className={styles.sides}
+        data-watched={variant === 'equalWeights' ? undefined : setting}
+        data-spread={setting === 'perHost' || undefined}
+      >
         <Side label={labelOf('before', earlier.value)} columns={columns} outcome={before} />
         <Side label={labelOf('now', place.value)} columns={columns} outcome={after} />
       </dl>

@@ -22,7 +22,8 @@ interface Row {
 interface ReplayRule {
   readonly setting: SettingId
   readonly rowOf: (plan: Plan) => Row | null
-  readonly helps: (before: Outcome, after: Outcome) => boolean
+  /** Without it, the replay needs no trial. */
+  readonly helps?: (before: Outcome, after: Outcome) => boolean
 }
 
 const isUpgraded = ({ upgrade }: Outcome): boolean => typeof upgrade?.tookMs === 'number'
@@ -45,6 +46,7 @@ const RULES: Readonly<Record<Replay['kind'], ReplayRule>> = {
     helps: (before, after) =>
       after.service.shortMs < before.service.shortMs && (isUpgraded(after) || !isUpgraded(before)),
   },
+  weightFromStart: { setting: 'weight', rowOf: (plan) => ({ plan, value: plan.place.value }) },
 }
 
 /** The experiment at the shown moment, or none if its trial does not help. */
@@ -62,10 +64,12 @@ export async function replayExperiments(
     const reply = await app.workers.ask(questionOf(plan, value), { signal })
     return reply.ok && reply.answer.state === 'done' ? reply.answer.outcome : null
   }
-  const before = await outcomeOf({ plan: planned.value, value: planned.value.place.value })
-  const after = await outcomeOf(row)
-  if (!before || !after || !helps(before, after)) return []
-  const nameOf = () =>
-    branchNameFromFeatureText(app.store.getState().words, 'caption', `${kind}.branch`, rowParts(row.plan))
+  if (helps) {
+    const before = await outcomeOf({ plan: planned.value, value: planned.value.place.value })
+    const after = await outcomeOf(row)
+    if (!before || !after || !helps(before, after)) return []
+  }
+  const parts = { ...rowParts(row.plan), ...(setting === 'weight' && { role: subject, value: row.value ?? 1 }) }
+  const nameOf = () => branchNameFromFeatureText(app.store.getState().words, 'caption', `${kind}.branch`, parts)
   return [{ kind, app: subject, replay: () => void watchRow(app, row.plan, row.value, nameOf()) }]
 }

@@ -35,10 +35,10 @@ function changeArrivalTime(app: App, words: Words, delivery: Delivery, newArriva
   const branchName = branchNameFromFeatureText(words, 'delivery', 'branch', nameParams)
   // Nothing else differs until the former or the new arrival.
   const differsFromMs = Math.min(newArrivalMs, delivery.arrivesAt ?? Infinity)
-  const issues = app.intents.editFrom(
+  const issues = app.intents.applyAction(
     withDelivery(document, trace, delivery.sent, newArrivalMs),
-    differsFromMs,
     branchName,
+    differsFromMs,
   )
   if (issues.length > 0) app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
   return issues.length === 0

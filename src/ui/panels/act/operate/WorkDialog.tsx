@@ -31,7 +31,7 @@ function addFramework(app: App, words: Words, draft: Extract<ActionDraft, { read
   afterSettling(app, words, (startAtMs) => {
     const { document } = currentBranch(app.store.getState())
     const framework = { id: draft.framework, kind: 'batch', startAtMs, tasks: draft.tasks } as const
-    const issues = app.intents.edit(withLateFramework(document, framework), branchNameFromAction(words, draft))
+    const issues = app.intents.applyAction(withLateFramework(document, framework), branchNameFromAction(words, draft))
     if (issues.length === 0) showOutcome(app, startAtMs)
     return issues.length === 0
   })

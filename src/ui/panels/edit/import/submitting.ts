@@ -180,7 +180,7 @@ function submitAfterCursor(page: App, words: Words, framework: string, { accepte
     framework,
     app: { id: accepted[0]?.ids[0] ?? processNameOf(processes[0]) ?? '/' },
   } as ActionDraft
-  const errors = intents.edit(document, branchNameFromAction(words, firstSubmit))
+  const errors = intents.applyAction(document, branchNameFromAction(words, firstSubmit))
   if (errors.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: errors })
   else intents.setPlaying(true)
   return errors.length === 0
