@@ -92,7 +92,7 @@ describe('the result of a power-off', () => {
   it('names the belief of the master while the outage lasts', () => {
     expect(atTime(replaced, 60_000).lines.slice(1, 3)).toEqual([
       '/web is down',
-      'No instance has been serving for 40 s. The master still counts 3 as running.',
+      'No instance has been serving for 40 s. The master still counts 3.',
     ])
   })
 
@@ -137,7 +137,7 @@ describe('among several apps', () => {
       expect(shown().chapter).toMatchObject({ subject: '/db', outcome: 'waiting' })
       const picked = shown({ owner: { ...MARATHON, app: '/api' } })
       expect([picked.chapter.subject, picked.result]).toEqual(['/api', null])
-      expect(result).toMatchObject({ headline: '/db is down', waiting: { app: '/db' }, others: [{ name: '/api' }] })
+      expect(result).toMatchObject({ headline: '/db is still down', waiting: { app: '/db' }, others: [{ name: '/api' }] })
       expect(kindsOf({ result })).toEqual(['notice', 'room'])
     },
   )
