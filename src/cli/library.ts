@@ -18,7 +18,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import type { ChapterRecord } from '#derive/overview/summary.ts'
 import { traceText } from '#derive/text/text.ts'
 import { simulate as runWhole } from '#sim/simulate.ts'
-import { appSubject, explainWithFixes, isKnown, unknownSubject } from '#analysis/why/explainWithFixes.ts'
+import { appSubject, explainWithFixes, publicAnswer, isKnown, unknownSubject } from '#analysis/why/explainWithFixes.ts'
 import { deflate } from './deflate.ts'
 import { chaptersOf } from './overviewText.ts'
 import { checkChoice, checkOptions, formatArg, unwrapDefaultExport } from './libraryArguments.ts'
@@ -67,7 +67,7 @@ export type ImportedScenario<V extends number> = {
 } & (number extends V ? unknown : never)
 
 /** Reason why an app waits: the JSON of `mesoscope explain`. */
-export type Explanation = ReturnType<typeof explainWithFixes<{ readonly app: string }>>
+export type Explanation = ReturnType<typeof publicAnswer<ReturnType<typeof explainWithFixes<{ readonly app: string }>>>>
 
 function parseOrThrow(document: unknown): Scenario {
   const scenario = parseScenario(document)
@@ -145,7 +145,7 @@ export class Simulation {
     if (!isKnown(subject, this.scenario, trace))
       throw new RangeError(unknownSubject(subject, this.scenario, trace, formatArg))
     const moment = { trace, scenario: parseOrThrow(this.scenario), ordinal: trace.ordinalAt(atMs), at: atMs }
-    return explainWithFixes(this.scenario, moment, subject)
+    return publicAnswer(explainWithFixes(this.scenario, moment, subject))
   }
 
   /** What happened, one chapter for each cause and its outcome: the JSON of `mesoscope run --format chapters`. */

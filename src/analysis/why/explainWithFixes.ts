@@ -4,7 +4,7 @@ import { explain } from '#derive/why/explain.ts'
 import { countFailedInDump } from '#derive/why/reported.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
-import type { Explanation, Subject } from '#model/explanation.ts'
+import type { Explanation, Findings, Subject } from '#model/explanation.ts'
 import type { Remedies } from '#model/fixes.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { appSeries } from '#model/trace/series.ts'
@@ -17,6 +17,12 @@ import { findFixes } from './fixes.ts'
 export function withFixes<S extends Subject>(explanation: Explanation<S>, remedies: Remedies) {
   const { facts, asks, agents, ...rest } = explanation
   return { ...rest, ...remedies, facts, asks, agents }
+}
+
+/** The documented keys of an answer, without those that only its text needs. */
+export function publicAnswer<Answer extends Findings & Remedies>(answer: Answer): Omit<Answer, 'census' | 'course'> {
+  const { census: _census, course: _course, ...documented } = answer
+  return documented
 }
 
 export function explainWithFixes<S extends Subject>(

@@ -48,14 +48,14 @@ describe('an agent that is out of reach', () => {
     const document = shared('brief-cause')
     document.actions[1].app.instances = 9
     expect(answer(document, 25).en).toContain(
-      'none has any free. 4 other instances are assigned to agent-1, which the master cannot reach.',
+      '4 other instances were assigned to agent-1, which the master cannot reach.\nIt needs 1 CPU',
     )
   })
 
   it('has its running instances counted', () => {
     const { en, instances } = answer(shared('cut-off-count'), 40)
-    expect(instances).toEqual({ wanted: 2, running: 0, cutOff: 1 })
-    expect(en).toContain('0 of 2 running at 40 s. 1 more instance is running, but cut off from the master.')
+    expect(instances).toEqual({ wanted: 2, serving: 1, running: 0, cutOff: 1 })
+    expect(en).toContain('1 of 2 serving at 40 s. That instance is on agent-')
   })
 })
 

@@ -107,7 +107,7 @@ describe('the scheduler’s own reason', () => {
     const cut = act(20_000, 'cutLink', { between: ['n', 'master'] })
     const stop = act(30_000, 'stopProcess', { framework: 'bcs', process: 'game' })
     const { text } = answerAt(bcs({ policy: 'Never' }, {}, cut, stop), 50, 'game')
-    expect(text).toContain('An instance on n must stop, but the master cannot reach that agent')
+    expect(text).toContain('Marathon wants to stop one instance on n, but no kill can get through')
   })
 
   it('is an old instance that does not stop, although the new one serves', () => {

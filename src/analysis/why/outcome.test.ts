@@ -47,7 +47,7 @@ describe('a healthy upgrade', () => {
   it('has no end if that lies beyond the budget', () => {
     const answer = answerAt(read('two-runnings'), 40, WEB, { ...FULL_BUDGET, maxRuns: 0, nextEvents: 1 })
     expect(answer).not.toHaveProperty('upgradeEndsAtMs')
-    expect(answer.en).toContain('1 of 2 is healthy at 50.1 s.')
+    expect(answer.en).toContain('1 of 2 new instances is healthy at 50.1 s.')
   })
 
   it('is not one whose new version crashes after the deployment', () => {
@@ -93,7 +93,7 @@ describe('the cause', () => {
       'half-unhealthy',
       40,
       WEB,
-      'An instance on agent-2 is running, but has not passed a health check yet. It is also waiting for another instance on agent-1.',
+      'One instance died when agent-1 lost power at 20 s, but Marathon still counts it.\nAn instance on agent-2 is running, but has not passed a health check yet.',
     ],
     ['stale-failures', 45, WEB, 'It failed 2 times.'],
     ['one-lost', 10, WEB, 'Its launch delay is over, and it will relaunch with the next offer.\nIt failed 3 times.'],
@@ -123,7 +123,7 @@ describe('a fix', () => {
 
   it('of a stuck upgrade with a health check names the upgrade strategy', () => {
     const { en } = answerAt(read('oldfirst'), 150, SHOP, FULL_BUDGET)
-    expect(en).toContain('(minimumHealthCapacity 0): if done at 60 s, 1 of 1 is healthy at 82.6 s')
+    expect(en).toContain('(minimumHealthCapacity 0): if done at 60 s, the new instance is healthy at 82.6 s')
     expect(en).toContain('minimumHealthCapacity keeps it, so the next upgrade will hang again')
     expect(en).toMatch(/Use any free host port: .*; clients can then no longer rely on a fixed port/)
   })

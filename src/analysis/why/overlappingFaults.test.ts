@@ -28,18 +28,23 @@ it.each([
   ['lost-drain', 'The drain request to agent-1 is lost', 'the request never arrives', /loses|killed|drained/],
   ['just-marked', 'assigned to agent-2, which is out of contact (from 21 s on;', 'assigned to agent-2', /just lost/],
   ['unsent-kill', '1 instance of lobby is running', '1 instance of lobby is running', /killed/],
-  ['deleted-runs', 'still has 1 instance on agent-1', 'still has 1 instance on agent-1', /killed/],
+  ['deleted-runs', 'has 1 instance serving, but should have none', '1 still serving', /killed/],
   ['no-kill', 'has removed its framework (from 35 s on;', 'The master has removed etl.', /killed/],
   ['not-killed', '3 instances that must stop', '3 instances on agent-1 must stop', /1 instance|an old instance/i],
   ['group-count', 'Its deployment was cancelled', 'Its deployment was cancelled', /1 of 2|is complete/],
   ['one-for-all', '2 instances that must stop', '2 instances on agent-1 must stop', /old instance/],
   [
     'second-host',
-    'does not know yet (from 12 s on)',
+    'does not know yet (from 12 s on; 0 of 2 serving)',
     'agent-1 and agent-2 lost power, 2 instances died',
     /one instance/,
   ],
-  ['full-wait', 'instance on agent-1. [90.9–162.0 s]', 'has not replaced the unreachable instance', /1 of 1/],
+  [
+    'full-wait',
+    'instance on agent-1 (1 of 1 serving) [90.9–162.0 s]',
+    'has not replaced the unreachable instance',
+    /1 of 1 running/,
+  ],
   ['untold-shortfall', 'degraded for 136 s from 25 s on, down to 3 of 4', 'waited: the quota limit', /81.1 s/],
   ['no-cause', 'health check (from 22.2 s on)', 'waited: it has not passed its health check', /not fully running \[/],
   [
@@ -58,12 +63,12 @@ it.each([
 })
 
 it.each([
-  ['deleted-runs', { app: 'lobby' }, 'It was deleted. One instance is still running on agent-1.', /not running/],
+  ['deleted-runs', { app: 'lobby' }, 'That instance is on agent-1', /not running/],
   ['no-kill', { framework: 'etl' }, 'The master has removed etl.', /killed/],
   ['wrong-agent', { app: '/web' }, 'the master marks agent-2 unreachable', /marks the agent/],
-  ['second-host', { app: '/web' }, 'When agent-1 and agent-2 lost power, 2 instances died.', /one instance died/],
-  ['old-count', { app: '/web' }, '2 old instances are still running.', /1 old/],
-  ['one-for-all', { app: '/web' }, '2 instances on agent-1 must stop', /old instance/],
+  ['second-host', { app: '/web' }, '2 instances died when agent-1 and agent-2 lost power', /one instance died/i],
+  ['old-count', { app: '/web' }, 'still the old version', /1 old/],
+  ['one-for-all', { app: '/web' }, 'wants to stop 2 instances on agent-1', /old instance/],
 ])('the explanation of %s for %o says “%s”', { tags: 'long' }, (name, subject, right, wrong) => {
   const document = documentOf(name)
   const { en, zh } = answerAt(document, document.untilMs / 1000, subject, ONLY_NEXT)

@@ -20,7 +20,7 @@ describe('a host without power', () => {
     const scale = ask(30_000, 'scaleApp', { app: '/web', instances: 5 })
     const { facts, en } = answerAt(cluster([AGENT], [web({ instances: 2 }), powerOff, scale]), 60, WEB)
     expect([facts.count, facts.tasks?.length, facts.sentLater?.length, facts.fromMs]).toEqual([2, 2, 3, 20_000])
-    expect(en).toMatch(/When a lost power, 2 instances died\./)
+    expect(en).toMatch(/2 instances died when a lost power at 20 s, .* 3 instances were assigned to a,/)
   })
 
   it('stays the cause when an app with its volume there is updated', { tags: 'long' }, () => {
@@ -88,10 +88,10 @@ it('names the role for which the ports are reserved', { tags: 'long' }, () => {
   expect(en).toContain('It has role books. a has enough resources, but only for role search.')
 })
 
-it('counts instances that fail their checks as running', { tags: 'long' }, () => {
+it('says once that instances are running, but fail their checks', { tags: 'long' }, () => {
   const checks = { env: { MESOSCOPE_HEALTHY_AFTER: 'never' }, healthChecks: [{ protocol: 'TCP', portIndex: 0 }] }
   const { en } = answerAt(cluster([AGENT], [web({ instances: 2, ...checks })]), 120, WEB)
-  expect(en).toContain('2 of 2 running at 120 s, 0 of them healthy.')
+  expect(en).toMatch(/0 of 2 serving at 120 s\.\n2 instances on \S+ are running, but .* health check/)
 })
 
 it('calls instances ready only if the app has a readiness check', { tags: 'long' }, () => {
@@ -101,7 +101,7 @@ it('calls instances ready only if the app has a readiness check', { tags: 'long'
     readinessChecks: [{ portName: 'http' }],
   }
   const { en } = answerAt(cluster([AGENT], [web({ instances: 2, ...checks })]), 60, WEB)
-  expect(en).toContain('2 of 2 running at 60 s, 0 of them ready.')
+  expect(en).toMatch(/0 of 2 serving at 60 s\.\n2 instances on \S+ are running, but .* readiness checks/)
 })
 
 it('says that a real Marathon needs a principal to reserve', () => {

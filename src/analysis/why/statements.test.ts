@@ -43,7 +43,7 @@ function pod(cpus: number, shell: string) {
 describe('a cause', () => {
   it.each([
     ['always-first', 'builds', 'agent-1 has enough resources, but its offer has not come yet.'],
-    ['dead-old', '/web', '2 instances on agent-1 have died, but Marathon does not know'],
+    ['dead-old', '/web', '2 old instances died when agent-1 lost power at 25 s, but Marathon still counts them.'],
     ['kill-unsent', '/api', 'the kills were dropped while there was no leading master'],
     ['invented-status', '/web', 'timeout of 300 s. TASK_DROPPED: “Cannot find executor”'],
     ['was-healthy', '/auth', 'it had been healthy, then failed its health check'],

@@ -10,7 +10,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { RunWarnings } from '#model/warnings/run.ts'
 import { simulate } from '#sim/simulate.ts'
 import { budgetOf, FULL_BUDGET } from '#analysis/why/budget.ts'
-import { appSubject, explainWithFixes, isKnown, unknownSubject } from '#analysis/why/explainWithFixes.ts'
+import { appSubject, explainWithFixes, publicAnswer, isKnown, unknownSubject } from '#analysis/why/explainWithFixes.ts'
 import { explainInLargeCluster } from '#analysis/why/forks.ts'
 import { choiceOption, onlyPositional, secondsOption, type Args } from '../args.ts'
 import type { Command } from '../command.ts'
@@ -64,7 +64,7 @@ async function explain(args: Args, context: CliContext): Promise<number> {
   const words = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), 'chapters')
   const subject = subjectOf(args, given.document)
   const answer = await computeExplanation(args, withDefaultEnd(given.document), subject)
-  if (format === 'json') await print(`${JSON.stringify(answer, null, 2)}\n`)
+  if (format === 'json') await print(`${JSON.stringify(publicAnswer(answer), null, 2)}\n`)
   else await print(plainLines(explanationLines(words, parseScenarioOrFail(given.document), subject, answer)))
   return 0
 }

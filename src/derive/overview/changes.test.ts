@@ -36,7 +36,7 @@ describe('an update', () => {
     )
     const [, update, rollback] = chapters
     expect(lines[1]).toBe(
-      'Update /shop to a version that never gets healthy. Version 2 keeps failing: health check failed. Version 1 keeps serving (6 failures)',
+      'Update /shop to a version that never gets healthy. Version 2 keeps failing: health check failed (6 failures; 3 of 3 serving, still the old version)',
     )
     expect(lines[2]).toMatch(/^Roll back \/shop\. Version 3 is running/)
     expect([update.outcome, update.toMs, rollback.outcome]).toEqual(['failing', 119_999, 'running'])
@@ -54,7 +54,9 @@ describe('an update', () => {
       90_000,
     )
     expect(lines[1]).toMatch(/^Update \/shop: mem 128 → 256\. Version 2 is waiting: .* beside the old instances/)
-    expect(details(chapters[1])[0]).toMatch(/^It needs 2 CPUs on one agent/)
+    expect(details(chapters[1]).join(' ')).toMatch(
+      /^2 new instances are running, but not healthy yet\. It needs 2 CPUs on one agent/,
+    )
     expect(chapters.map(({ outcome }) => outcome)).toEqual(['running', 'waiting', 'running'])
   })
 })
@@ -70,8 +72,9 @@ it('an agent that returns says that its tasks ran twice, and why they are killed
     260_000,
   )
   expect(lines[2]).toMatch(
-    /^\/cache loses 1 instance on agent-1: the master marked the agent unreachable\. A new instance is/,
+    /^\/cache loses contact with 1 instance on agent-1: .* It has 3 instances serving, but should have 2/,
   )
+  expect(details(chapters[2]).join(' ')).toMatch(/^One of them is on agent-1, .* A new instance is running on/)
   expect(lines[3]).toMatch(/Marathon kills 1 instance that it had already expunged\.$/)
   expect(details(chapters[3])[1]).toBe('For T, /cache had 3 processes instead of 2.')
   expect(lines).toHaveLength(4)

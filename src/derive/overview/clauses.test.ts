@@ -14,13 +14,17 @@ function summaryOf(name: string): string {
 }
 
 it.each([
-  ['scale-down', '(1 of 1 running, 1 to be stopped)', /running: 1 instance/],
+  ['scale-down', '(2 serving instead of 1)', /running: 1 instance/],
   ['failure-count', '/web keeps failing: health check failed (4 failures)', /its executor ended/],
-  ['replaced', '0 of 1 replaced)', /1 of 1 replaced/],
+  [
+    'replaced',
+    '1 old and 1 new) [30.0–70.0 s]\n          One of them is on agent-1, but Marathon does not count it.',
+    /1 of 1/,
+  ],
   ['restart-count', 'Marathon restarts. Marathon is connected again.\n', /instances of \/web are running/],
   ['queue-offer', 'builds is waiting: no agent has 1 CPU free', /offer has not come yet/],
   ['one-failed', '/web is running: 3 instances on agent-1', /earlier instance/],
-  ['early-contact', 'which is out of contact (1 of 1 running)', /since 40 s/],
+  ['early-contact', 'which is out of contact (1 of 1 serving)', /since 40 s/],
   ['sameput', 'The definition is unchanged, so Marathon restarts nothing and pulls no image.', /kept serving/],
   ['lostmapping', 'replaces the whole container, so the app loses the mapping of host port 31080.', /kept serving/],
 ])('%s', { tags: 'long' }, (name, right, wrong) => {

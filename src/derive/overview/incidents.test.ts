@@ -16,9 +16,9 @@ const captionsOf = ({ chapters, body }: ReturnType<typeof read>): string =>
   plain(chapters.flatMap((one) => body(one).caption.sentences))
 
 it.each([
-  ['old-serving', 'Version 1 keeps serving', /2 old instances/],
+  ['old-serving', '(6 serving, 4 old and 2 new)', /2 old and/],
   ['late-recovery', '110.5 s  /web is running again', /200.0 s {2}/],
-  ['drain-count', '(4 of 7 running, 2 stopping)', /4 of 7 running\)/],
+  ['drain-count', '(6 of 7 serving', /4 of 7/],
   ['one-dead', '2 instances on agent-1 have died', /the old instance/i],
   ['hidden-kill', 'The instance is killed at 62.1 s for failing its health check. /jvm is waiting', /keeps running/],
   ['untold-recovery', 'is running again: 1 on agent-1, 1 on agent-2, 1 on agent-3 [68.0–80.0 s]', /32.0–195.0/],

@@ -8,8 +8,10 @@ import { diagnose, explain } from '../why/explain.ts'
 import type { Chapter, Overview } from './chapter.ts'
 import { eventsUntil } from './context.ts'
 import { isServing, oneTaskPerInstance, taskStepAt } from './facts.ts'
-import { minServingCount, oldInstances } from './lines/versions.ts'
-import { runningInstances, workloadContext } from './lines/workloadStatus.ts'
+import { minServingCount } from './lines/versions.ts'
+import type { CensusRow } from '../history/census.ts'
+import { servingInstances } from './lines/status.ts'
+import { workloadContext } from './lines/workloadStatus.ts'
 import { scanOf } from './overview.ts'
 
 interface Run {
@@ -72,6 +74,9 @@ function fewestRunning({ trace }: Run, app: string, fromMs: number, toMs: number
   return fewest
 }
 
+const isListed = ({ state, isOld, mustStop, belief }: CensusRow): boolean =>
+  state === 'serving' && !isOld && !mustStop && belief !== 'unreachable' && belief !== 'unlisted'
+
 /** The numbers that the final texts of a workload's chapter are made from. */
 function factsOf({ trace, scenario }: Run, { id }: Chapter) {
   const scan = scanOf(trace, scenario)
@@ -79,11 +84,12 @@ function factsOf({ trace, scenario }: Run, { id }: Chapter) {
   const { counts, chapter, cursor } = context
   return {
     wanted: counts.wanted,
-    agents: oneTaskPerInstance(runningInstances(context).tasks).map(({ agent }) => agent),
+    // The scheduler's records, with which these are compared, lack instances that it cannot reach or wants to stop.
+    agents: context.census.rows.flatMap((row) => (isListed(row) ? row.agent : [])),
     // `explain` counts in the scheduler's view, which lacks instances that are unreachable or being killed.
-    oldServing: oldInstances(context).tasks.filter((task) => isServing(taskStepAt(task, cursor))).length,
+    oldServing: servingInstances(context, 'old').tasks.filter((task) => isServing(taskStepAt(task, cursor))).length,
     oldBeyondService:
-      oneTaskPerInstance(oldInstances(context).tasks).length -
+      oneTaskPerInstance(servingInstances(context, 'old').tasks).length -
       serviceAt(context.workload.history, context.moment.ordinal),
     leastServing: minServingCount(context),
     setbacks: eventsUntil(chapter.failures, cursor).length + eventsUntil(chapter.losses, cursor).length,

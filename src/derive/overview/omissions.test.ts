@@ -35,10 +35,13 @@ describe('a summary', () => {
       /\(14 failures\) \[4.0–36.9 s\][^]*37.0 s {2}\/web is waiting: .*7 of 12 running.*\n +After a failure/,
     ],
     ['long-shortfall', /down for 3.1 s, from 80 s on\. \/web was degraded for 70.1 s from 20 s on/],
-    ['old-left', /Version 2 of \/web is running: .* 1 old instance keeps serving on agent-3/],
+    [
+      'old-left',
+      /Version 2 of \/web is running: 4 serving instead of 3, 1 old and 3 new .*\n +One old instance is on agent-3/,
+    ],
     ['also-waiting', /2 instances on agent-1 and agent-2 must stop.* locked against changes\.\n/],
     ['skip-reason', /ml is ahead, but is skipped: it declined this agent earlier/],
-    ['lost-kill', /Scale \/web from 3 to 2\n/],
+    ['lost-kill', /Scale \/web from 3 to 2\. It has 3 instances serving, but should have 2\./],
   ])('of %s says %s', (name, text) => expect(summary(stored(name))).toMatch(text))
 
   it.each([48_000, 200_000])('agrees with explain when a run ends %i ms into a slow recovery', (untilMs) => {

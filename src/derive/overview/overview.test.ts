@@ -82,7 +82,7 @@ describe('the chapters of three apps', () => {
     expect(overview.chaptersAt(stop).at(-1)).toMatchObject({
       title: '/api is launching',
       outcome: null,
-      remark: expect.stringMatching(/^2 of 3 running since 28\.9\ss$/),
+      remark: expect.stringMatching(/^2 of 3 running since 28\.4\ss$/),
     })
   })
 

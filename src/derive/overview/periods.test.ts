@@ -61,14 +61,14 @@ describe('a cancelled deployment', () => {
 
   it('ends the wait for readiness', () => {
     expect(summary([web({ ...READINESS, env }), cancel], 200_000)).toMatch(
-      /Cancel the deployment of \/web\. It is running.*\n +Marathon checks readiness only during/,
+      /Cancel the deployment of \/web\. It has 0 of 3 instances serving.*\n +Marathon checks readiness only during/,
     )
   })
 
   it('leaves only a part of the old version serving', () => {
     const app = web({ ...READINESS, upgradeStrategy: { minimumHealthCapacity: 0.6, maximumOverCapacity: 0 } })
     expect(summary([app, act(30_000, 'updateApp', { app: { id: '/web', env } }), cancel], 120_000)).toMatch(
-      /Cancel the deployment.*interrupted.* 2 old instances keep serving/,
+      /Cancel the deployment.*interrupted.*\(2 of 3 serving, still the old version\)/,
     )
   })
 

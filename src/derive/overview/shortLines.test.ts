@@ -15,7 +15,7 @@ const LINES = [
   'Update /shop: portDefinitions and 2 more changed | 8 failures: health check failed',
   'Roll back /shop | running after 1.1 s',
   'The agent process on agent-2 crashes | marked unreachable after 80 s',
-  '/shop loses 4 instances on agent-2 | replaced on agent-1',
+  '/shop loses contact with 4 instances on agent-2 | replaced on agent-1',
   'The master crashes | running tasks carry on',
   'agent-2 restarts | ',
   'The master restarts | 4 leftover instances killed',

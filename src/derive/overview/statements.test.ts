@@ -22,6 +22,11 @@ function summary(actions, untilMs, keys = {}) {
   return summaryLines(overview, end, ' ').join('\n').replaceAll('\u00a0', ' ')
 }
 
+function captions(document) {
+  const { chapters, body } = read(document)
+  return chapters.flatMap((chapter) => body(chapter).caption.sentences).join(' ')
+}
+
 describe('an outage', () => {
   it('of a crash loop is told from its first time, with their number', { tags: 'long' }, () => {
     const text = summary([web({ instances: 1 }), update(20_000, { cmd: 'sleep 2; exit 1' })], 119_000)
@@ -62,7 +67,7 @@ describe('an upgrade that has killed old instances', () => {
     const healthChecks = [{ protocol: 'COMMAND', command: { value: './healthy' }, gracePeriodSeconds: 7200 }]
     const app = web({ cpus: 0.5, instances: 4, upgradeStrategy })
     const text = summary([app, update(20_000, { ...NEVER_HEALTHY, healthChecks })], 60_000)
-    expect(text).toContain('2 old instances keep serving')
+    expect(text).toContain('2 of 4 serving, still the old version')
     expect(text).toContain('The upgrade strategy let Marathon kill 2 old instances before a new one was ready.')
     expect(text).not.toContain('protects')
   })
@@ -205,12 +210,13 @@ describe('overlapping faults', () => {
     const losses = [1, 2, 3].map((k) => onAgent(k * 20_000, 'powerOff', `agent-${k}`))
     const text = summary([web(UNIQUE), ...losses, onAgent(80_000, 'restartAgent')], 100_000, QUICK_PINGS)
     expect(text).toMatch(/was down for 2\d(\.\d)? s, from 60 s on/)
-    expect(text).toContain('1 of 3 running since 40 s')
+    expect(text).toContain('1 of 3 serving since 40 s')
   })
 
   it('do not call an agent marked during a wait that ends when it is marked', () => {
     const cut = { atMs: 20_000, do: 'cutLink', between: ['master', 'agent-1'] }
-    const text = summary([web({ instances: 6 }), cut, act(22_000, 'scaleApp', { app: '/web', instances: 1 })], 120_000)
+    const actions = [web({ instances: 6 }), cut, act(22_000, 'scaleApp', { app: '/web', instances: 1 })]
+    const text = captions(cluster(actions, 120_000))
     expect(text).toContain('4 instances on agent-1 must stop, but the master cannot reach that agent.')
   })
 
@@ -219,7 +225,7 @@ describe('overlapping faults', () => {
     const slowStop = { cmd: "trap '' TERM; sleep 9999", taskKillGracePeriodSeconds: 20 }
     const app = web({ ...UNIQUE, ...CHECKED, ...slowStop, upgradeStrategy })
     expect(summary([app, update(30_000, { mem: 64 })], 90_000)).toContain(
-      'it has not passed its health check (0 of 3 replaced) [51.0',
+      'it has not passed its health check (2 of 3 serving, still the old version) [51.0',
     )
   })
 
@@ -239,7 +245,8 @@ it.each([
   ['CPUs that become free', 253, 'It needs 2 CPUs on one agent, and none has more than 0.2 free.'],
   ['instances that are given up', 252, '4 instances on agent-1 must stop, but that agent is marked unreachable.'],
 ])('a wait is not described by %s as it ends', { tags: 'long' }, (_, seed, sentence) => {
-  expect(summary([], 0, variedRun(seed).document)).toContain(sentence)
+  const { document } = variedRun(seed)
+  expect(summary([], 0, document) + captions({ ...cluster([], 0), ...document })).toContain(sentence)
 })
 
 it('a pod’s failing container is named, although the master rejects the relaunches', () => {

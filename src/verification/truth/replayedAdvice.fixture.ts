@@ -116,12 +116,12 @@ export function statementsOf(seed: number): readonly Statement[] {
     if (asked.since === null) continue
     const remedies = findFixes(document, moment, asked, BUDGET)
     const words = wordsFor('en', 'chapters')
-    const forecast = hasForecast(remedies) ? nextText(words, remedies, asked.instances.running) : ''
+    const forecast = hasForecast(remedies) ? nextText(words, remedies, asked) : ''
     const fixes = remedies.fixes.slice(0, 1).map((fix) => {
       const patched = applyPatch(document, fix.change)
       if (!patched.ok) throw new Error(patched.error.message)
       return {
-        text: `${fix.does}: ${effectText(words, fix, at)}`,
+        text: `${fix.does}: ${effectText(words, fix, at, asked)}`,
         document: withoutActionsAfter(document, at, patched.value as ScenarioDocument),
         asked,
         fromMs: fix.fromMs,
@@ -129,7 +129,7 @@ export function statementsOf(seed: number): readonly Statement[] {
     })
     return [
       { text: forecast, document: withoutActionsAfter(document, at), asked, fromMs: at },
-      { text: withoutFixText(words, remedies) ?? '', document, asked, fromMs: at },
+      { text: withoutFixText(words, remedies, asked) ?? '', document, asked, fromMs: at },
       ...fixes,
     ].filter(({ text }) => / at [\d,.]+ s|again and again/.test(text))
   }
@@ -145,6 +145,9 @@ function endsUpgradeAt(atMs: number, document: ScenarioDocument, asked: Explanat
   return !explain(end, asked).waiting && isUnderWay
 }
 
+const STATED_EVENT =
+  /(?:(?:(\d+) of (\d+)(?: new instances)?|(the (?:\d+ )?(?:new instances?|replacements?)))(?: is| are)? (?:running|healthy|ready)(?: on (?:a )?reachable agents?)?|wait(?: ends| changes)?|lost for good) at ([\d,.]+) s/
+
 /** What is stated holds at its time, and did not in the seconds before. A loop has no time, and goes on. */
 export function holdsInReplay({ text, document, asked, fromMs }: Statement): boolean {
   const subject = 'app' in asked ? { app: asked.app } : { framework: asked.framework }
@@ -154,10 +157,9 @@ export function holdsInReplay({ text, document, asked, fromMs }: Statement): boo
   }
   const upgradeEnd = /upgrade finishes at ([\d,.]+) s/.exec(text)?.[1]
   if (upgradeEnd) return endsUpgradeAt(Number(upgradeEnd.replace(',', '')) * 1000, document, asked)
-  const [, running, wanted, seconds = ''] =
-    /(?:(\d+) of (\d+) \w+ (?:running|healthy|ready)|wait(?: ends| changes)?|lost for good) at ([\d,.]+) s/.exec(
-      text,
-    ) ?? []
+  const [, count, total, complete, seconds = ''] = STATED_EVENT.exec(text) ?? []
+  // "The replacements" and "the new instances" are all that are wanted.
+  const [running, wanted] = complete ? [asked.instances.wanted, asked.instances.wanted] : [count, total]
   const atMs = Math.round(Number(seconds.replace(',', '')) * 1000)
   const answerAt = answersOf(document, subject, atMs + ROUNDING_MS)
   const changesCause = text.includes('wait changes')

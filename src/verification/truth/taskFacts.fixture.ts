@@ -34,10 +34,10 @@ function isTrueOf(task: Task, { view, state, fromMs, toMs }: Instances, ledger: 
 const isSound = (fact: Instances, ledger: Ledger): boolean => fact.tasks.every((task) => isTrueOf(task, fact, ledger))
 
 /** The tasks that belong into the list beyond doubt, whatever a check or a message in flight might say. */
-function plainMembers({ tasks, scope, versions, fromMs, goal }: Instances, ledger: Ledger): readonly Task[] {
+function plainMembers({ tasks, view, scope, versions, fromMs, goal }: Instances, ledger: Ledger): readonly Task[] {
   const isPlain = ({ isAlive, isSick, master, isKilled, isForgotten, isAgentAway, marathon }: TaskState): boolean => {
-    // Old instances are listed by their real service, which a sick one leaves before any check has noticed.
-    if (versions === 'old' && isSick) return false
+    // An app's instances are listed by their real service, which a sick one leaves before any check has noticed.
+    if (view === 'host' && scope === 'workload' && isSick) return false
     const isOnPlan =
       marathon?.isWanted && (!marathon.hasChecks || marathon.isHealthy) && marathon.isNewest === (versions !== 'old')
     const isKnown = isAlive && master === 'TASK_RUNNING' && !isForgotten

@@ -19,7 +19,8 @@ import type { TaskIncident } from '../scan/types.ts'
 import { diagnoseAt, explainAt } from '../waits.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { failingWords } from './wording.ts'
-import { progressOf, type WorkloadContext } from './workloadStatus.ts'
+import { progressOf } from './status.ts'
+import type { WorkloadContext } from './workloadStatus.ts'
 
 /** Only for a chapter with at least one failure. */
 export function describeFailing(context: WorkloadContext): WorkloadLineParts {

@@ -5,10 +5,11 @@
  * `moment` is the point of the run that is described, and an ordinal is the index of a trace record.
  */
 import { endedTasksAt } from '../../history/endedTasks.ts'
-import type { EndStep, Task } from '../../history/types.ts'
+import type { EndStep } from '../../history/types.ts'
+import { countStatement, countText } from '../../text/censusText.ts'
 import { tasksOf } from '../context.ts'
 import { quoteMesosStatus } from '../endWording.ts'
-import { countsAt, hasEnded, instanceCount, isServing, taskStepAt, versionAt } from '../facts.ts'
+import { countsAt, taskStepAt, versionAt } from '../facts.ts'
 import { lostTask } from '../lostTasks.ts'
 
 import type { WorkloadLineParts } from './line.ts'
@@ -20,12 +21,11 @@ type Wording =
   | 'stopped' // "/web has no instances": it was scaled to zero.
   | 'empty' // "/web was created with 0 instances"
   | 'gone' // "/web is gone": it was destroyed.
-  | 'leftRunning' // "/web still has 2 instances on agent-1 whose end is not confirmed"
   | 'forgotten' // "/web is unknown to its scheduler now, but its tasks keep running"
 
 /** Whether the scheduler has restarted without its stored state, so that nobody stops the app's tasks. */
-function isForgotten({ counts: app, workload, moment }: WorkloadContext): boolean {
-  return app.presence === 'gone' && workload.tasks.some((task) => isServing(taskStepAt(task, moment.ordinal)))
+function isForgotten({ counts: app, census }: WorkloadContext): boolean {
+  return app.presence === 'gone' && census.rows.some((row) => row.hasProcess && row.isRunningInMaster && !row.mustStop)
 }
 
 /** A summary has no rows, so it repeats those that tell of a process which did not stop as it should. */
@@ -42,11 +42,10 @@ function taskEnds(context: WorkloadContext) {
   return tasksInStates(context, 'ended').map((task) => ({ task, step: taskStepAt(task, context.cursor) as EndStep }))
 }
 
-function textsFor({ phrases }: WorkloadContext, wording: Wording, tasks: readonly Task[] = []) {
-  const params = { what: phrases.t('instances', { count: instanceCount(tasks) }), agents: phrases.agentsOf(tasks) }
+function textsFor({ phrases }: WorkloadContext, wording: Wording) {
   return {
     result: phrases.t(`brief.${wording}`),
-    statement: (name: string) => phrases.t(`line.${wording}`, { name, ...params }),
+    statement: (name: string) => phrases.t(`line.${wording}`, { name }),
   }
 }
 
@@ -62,21 +61,25 @@ function wasCreatedEmpty({ workload, cursor, counts }: WorkloadContext): boolean
 }
 
 export function describeStoppedApp(context: WorkloadContext): WorkloadLineParts {
-  const { phrases, scan, chapter, counts: app, moment, workload } = context
+  const { phrases, scan, chapter, counts: app, moment, census } = context
   if (isForgotten(context)) return { ...textsFor(context, 'forgotten'), outcome: 'stopped' }
   if (chapter.kind === 'launch' && wasCreatedEmpty(context))
     return { ...textsFor(context, 'empty'), outcome: 'stopped', sentences: () => [phrases.t('tell.empty')] }
   const ends = taskEnds(context)
-  const left = workload.tasks.filter((task) => taskStepAt(task, moment.ordinal) && !hasEnded(task, moment.ordinal))
-  const hasTasksLeft = left.length > 0
+  const hasProcesses = census.rows.some(({ hasProcess }) => hasProcess)
   const last = ends.findLast(({ step }) => step.ordinal >= chapter.firstOrdinal)
   const failed = last?.step.end.status === 'TASK_FAILED' ? [lostTask(scan, last.task, last.step)] : []
   const time = phrases.duration(moment.atMs - scan.timeOf(chapter.root.firstOrdinal))
   const wordingIfAllEnded = app.presence === 'present' ? 'stopped' : 'gone'
   return {
-    ...textsFor(context, hasTasksLeft ? 'leftRunning' : wordingIfAllEnded, left),
+    ...textsFor(context, hasProcesses ? 'stopping' : wordingIfAllEnded),
+    ...(census.serving > 0 && {
+      result: countText(phrases.words, census),
+      statement: (name: string) => countStatement(phrases.words, census, name),
+      hasCount: true,
+    }),
     outcome: 'stopped',
-    remark: last && !hasTasksLeft ? phrases.t('remark.took', { time }) : '',
+    remark: last && census.rows.length === 0 ? phrases.t('remark.took', { time }) : '',
     sentences: () => [...failed.map(({ why }) => quoteMesosStatus(phrases, why)), ...processEventSentences(context)],
     facts: () => failed,
   }

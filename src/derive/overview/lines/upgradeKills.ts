@@ -1,4 +1,5 @@
 /** Says why an upgrade has killed or spared the old instances, by the reason that Marathon recorded. */
+import { oldServingCount } from '#model/headcount.ts'
 import { listOf } from '#base/json.ts'
 import type { CausePoint, UpgradeTrigger } from '#model/trace/causes.ts'
 import { causesSeries } from '#model/trace/series.ts'
@@ -10,7 +11,7 @@ import { endCauseOfStep, instanceCount, versionAt, versionCreatedBy } from '../f
 import type { OptionalTexts } from '../phrases.ts'
 import { definitionOf } from '../rows/rules.ts'
 import type { Scan } from '../scan/scan.ts'
-import { oldInstances, rescalingOf } from './versions.ts'
+import { rescalingOf } from './versions.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 export function upgradeKillSentences(context: WorkloadContext): OptionalTexts {
@@ -30,7 +31,7 @@ export function upgradeKillSentences(context: WorkloadContext): OptionalTexts {
       phrases.t(`tell.oldGone.${trigger}`, { count: instanceCount(tasksOf(kills)) }),
     )
   const awaitsCheck = state === 'failing' || diagnosis?.why === 'Unhealthy' || diagnosis?.why === 'NotReady'
-  const doOldServe = counts.deploying && oldInstances(context).tasks.length > 0
+  const doOldServe = counts.deploying && oldServingCount(context.census) > 0
   return [awaitsCheck && doOldServe && isChecked && phrases.t('tell.oldProtected')]
 }
 

@@ -7,7 +7,8 @@
  */
 import type { Words } from '#content/locales/words.ts'
 import { endsByItself, hasForecast, nextText, toldChange, withoutFixText } from '#derive/text/nextText.ts'
-import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
+import { diagnose } from '#derive/why/explain.ts'
+import type { InstanceFindings } from '#derive/why/instanceFindings.ts'
 import type { Remedies } from '#model/fixes.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -31,18 +32,18 @@ function FixSearch(question: FixQuestion): ReactNode {
   const app = useApp()
   const words = useWords('why')
   const { trace, scenario } = currentBranch(app.store.getState())
-  const { request, remedies, fixes, isStopped, stop } = useFixSearch(question)
+  const { request, remedies, fixes, now, isStopped, stop } = useFixSearch(question)
   if (request.state === 'failed') return <output className="muted">{words.t('failed', { why: request.why })}</output>
   // The explanation of a launch backoff, above this list, already quotes the message with which the tasks fail.
   const isFailureQuotedAbove = diagnose({ trace, scenario, ...cursor }, subject).why === 'Backoff'
-  const note = request.state === 'answered' ? resultNote(words, request.answer, isFailureQuotedAbove) : ''
+  const note = request.state === 'answered' ? resultNote(words, request.answer, now, isFailureQuotedAbove) : ''
   return (
     <>
-      {remedies ? <Forecast {...question} remedies={remedies} /> : null}
+      {remedies ? <Forecast {...question} remedies={remedies} now={now} /> : null}
       {fixes.length === 0 ? null : (
         <section className="stack" aria-label={words.t('fixes')}>
           <h3 className="subheading">{words.t('fixes')}</h3>
-          <ChoiceList choices={fixes.map((fix) => fixChoice(app, words, question, fix))} />
+          <ChoiceList choices={fixes.map((fix) => fixChoice(app, words, question, fix, now))} />
         </section>
       )}
       {request.state === 'asking' && !isStopped ? <Progress {...remedies} onStop={stop} /> : null}
@@ -51,8 +52,13 @@ function FixSearch(question: FixQuestion): ReactNode {
   )
 }
 
+interface ForecastProps extends FixQuestion {
+  readonly remedies: Remedies
+  readonly now: InstanceFindings
+}
+
 /** What happens next if nobody acts, with a button that jumps to its time. */
-export function Forecast({ subject, cursor, remedies }: FixQuestion & { readonly remedies: Remedies }): ReactNode {
+export function Forecast({ subject, cursor, remedies, now }: ForecastProps): ReactNode {
   const atMs = cursor.at
   const next = toldChange(remedies)
   const app = useApp()
@@ -60,7 +66,6 @@ export function Forecast({ subject, cursor, remedies }: FixQuestion & { readonly
   const { trace, scenario } = currentBranch(app.store.getState())
   const moment = { trace, scenario, ...cursor }
   if (!hasForecast(remedies) || diagnose(moment, subject).why === null) return null
-  const running = pendingWorkloadOf(moment, subject)?.serving ?? 0
   const seconds = (ms: number): string => words.number(ms / 1000, 1)
   const goTo = (toMs: number): void => {
     closeDialog(app.panels)
@@ -70,7 +75,7 @@ export function Forecast({ subject, cursor, remedies }: FixQuestion & { readonly
   }
   return (
     <p data-next={remedies.next?.event ?? 'nothing'}>
-      <Unbroken text={nextText(words, remedies, running)} />{' '}
+      <Unbroken text={nextText(words, remedies, now)} />{' '}
       {next ? (
         <Button variant="link" onClick={() => goTo(next.atMs)}>
           {words.t('next.go', { at: seconds(next.atMs) })}
@@ -81,10 +86,10 @@ export function Forecast({ subject, cursor, remedies }: FixQuestion & { readonly
 }
 
 /** Says that the wait ends by itself, or that no change helped. */
-function resultNote(words: Words, remedies: Remedies, isFailureQuotedAbove: boolean): string {
+function resultNote(words: Words, remedies: Remedies, now: InstanceFindings, isFailureQuotedAbove: boolean): string {
   const { t, gap } = words.with('why')
   const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway: failureMessage } = remedies
-  const outlook = withoutFixText(words, remedies)
+  const outlook = withoutFixText(words, remedies, now)
   if (launchesAnywayAtMs !== null || endsByItself(remedies)) return outlook ?? ''
   const notes = outlook === null ? [] : [outlook]
   if (fixes.length === 0 && changesTried > 0) {

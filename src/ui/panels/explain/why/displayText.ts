@@ -4,6 +4,7 @@ import * as fixes from '#derive/text/fixText.ts'
 import * as texts from '#derive/text/whyText.ts'
 import type { FixLabel } from '#model/fixes.ts'
 import type { Why } from '#model/explanation.ts'
+import type { CensusGroup } from '#model/headcount.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { componentName } from '../../../widgets/names.ts'
 
@@ -12,8 +13,14 @@ function withDisplayNames(words: Words) {
   return { ...words, names }
 }
 
-export function whyText(words: Words, why: Why, facts: WhyFacts, framework: string): string {
-  return texts.whyText(withDisplayNames(words), why, facts, framework)
+export function whyText(
+  words: Words,
+  why: Why,
+  facts: WhyFacts,
+  framework: string,
+  census?: readonly CensusGroup[],
+): string {
+  return texts.whyText(withDisplayNames(words), why, facts, framework, census)
 }
 
 export function fixText(words: Words, label: FixLabel): string {

@@ -1,6 +1,8 @@
 /** The search for fixes, which the caption and the Why? dialog share. A worker simulates one change after another. */
 import type { Words } from '#content/locales/words.ts'
 import { effectText, priceText } from '#derive/text/fixText.ts'
+import { pendingWorkloadOf } from '#derive/why/explain.ts'
+import { type InstanceFindings, instanceFindings } from '#derive/why/instanceFindings.ts'
 import type { Subject } from '#model/explanation.ts'
 import type { Fix } from '#model/fixes.ts'
 import { applyPatch } from '#model/patch.ts'
@@ -9,9 +11,10 @@ import { printScenario } from '#model/scenario/print.ts'
 import type { App } from '#store/app.ts'
 import { applyFix } from '#store/session/applyFix.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
-import type { Cursor } from '#store/session/session.ts'
+import { currentBranch, type Cursor } from '#store/session/session.ts'
 import { useMemo } from 'react'
 import type { Choice } from '../../../widgets/ChoiceList.tsx'
+import { useApp } from '../../../widgets/context.ts'
 import { useKeyedState } from '../../../widgets/useKeyedState.ts'
 import { useWorkerAnswer } from '../../../widgets/useWorkerAnswer.ts'
 import { fixText } from './displayText.ts'
@@ -28,6 +31,7 @@ export interface FixQuestion {
 
 /** Runs the search in a worker, and returns its results as they come in. Stopping it keeps the fixes found so far. */
 export function useFixSearch({ subject, cursor, document }: FixQuestion, isPaused = false) {
+  const now = useInstancesAt(subject, cursor)
   const scenarioJson = useMemo(() => printScenario(document), [document])
   // The ordinal is the index of a trace record; it is negative before the first record.
   const record = cursor.ordinal < 0 ? {} : { record: cursor.ordinal }
@@ -39,7 +43,7 @@ export function useFixSearch({ subject, cursor, document }: FixQuestion, isPause
   const partialResult = request.state === 'asking' ? request.part : undefined
   const remedies = request.state === 'answered' ? request.answer : partialResult
   const fixes = fixesAtStop ?? remedies?.fixes ?? []
-  return { request, remedies, fixes, isStopped, stop: () => setFixesAtStop(fixes) }
+  return { request, remedies, fixes, now, isStopped, stop: () => setFixesAtStop(fixes) }
 }
 
 function extendPastLaunch(document: ScenarioDocument, launchesAtMs: number): ScenarioDocument {
@@ -48,8 +52,23 @@ function extendPastLaunch(document: ScenarioDocument, launchesAtMs: number): Sce
   return { ...document, untilMs: launchesAtMs + RUN_PAST_LAUNCH_MS }
 }
 
+/** The subject's instances at the question, on which the wording of a forecast depends. */
+function useInstancesAt(subject: Subject, { ordinal, at }: Cursor): InstanceFindings {
+  const { trace, scenario } = currentBranch(useApp().store.getState())
+  return useMemo(() => {
+    const moment = { trace, scenario, ordinal, at }
+    return instanceFindings(moment, subject, pendingWorkloadOf(moment, subject))
+  }, [trace, scenario, ordinal, at, subject])
+}
+
 /** A list entry that applies the fix. */
-export function fixChoice(app: App, words: Words, { document, cursor }: FixQuestion, fix: Fix): Choice {
+export function fixChoice(
+  app: App,
+  words: Words,
+  { document, cursor }: FixQuestion,
+  fix: Fix,
+  now: InstanceFindings,
+): Choice {
   const text = fixText(words, fix)
   const open = (): void => {
     const patched = applyPatch(document, fix.change)
@@ -63,5 +82,5 @@ export function fixChoice(app: App, words: Words, { document, cursor }: FixQuest
     applyFix(app, changed, branchName, atMs)
   }
   const name = words.with('why').t('applyFix', { fix: text })
-  return { label: text, name, effect: effectText(words, fix, cursor.at), price: priceText(words, fix), run: open }
+  return { label: text, name, effect: effectText(words, fix, cursor.at, now), price: priceText(words, fix), run: open }
 }

@@ -1,0 +1,120 @@
+/** Runs in which the scheduler's list differs from the instances that really serve, now or in a forecast. */
+import { readFileSync } from 'node:fs'
+import { read } from '#derive/overview/chapters.fixture.ts'
+import { summaryLines } from '#derive/overview/summary.ts'
+import type { Subject } from '#model/explanation.ts'
+import { describe, expect, it } from 'vitest'
+import { answerAt, ONLY_NEXT } from './answer.fixture.ts'
+import { FULL_BUDGET } from './budget.ts'
+import { publicAnswer } from './explainWithFixes.ts'
+
+const WEB = { app: '/web' }
+const documentOf = (name: string) =>
+  JSON.parse(readFileSync(new URL(`__cases__/counts/${name}.json`, import.meta.url), 'utf8'))
+const plain = (text: string): string => text.replaceAll('\u00a0', ' ')
+
+function answer(name: string, seconds: number, subject: Subject = WEB, budget = ONLY_NEXT) {
+  const result = answerAt(documentOf(name), seconds, subject, budget)
+  expect(result.en + result.zh).not.toMatch(/[{}]|undefined|census\./)
+  expect(result.zh).not.toMatch(/serving|instance/)
+  return { ...result, en: plain(result.en), zh: plain(result.zh) }
+}
+
+function summary(name: string): string {
+  const { overview, end } = read(documentOf(name))
+  return plain(summaryLines(overview, end, ' ').join('\n'))
+}
+
+describe('a status', { tags: 'long' }, () => {
+  it('counts an instance that serves behind a cut, although none is wanted', () => {
+    const { en, zh, instances } = answer('hidden-extra', 27)
+    expect(instances).toEqual({ wanted: 0, serving: 1, running: 0, cutOff: 1 })
+    expect(en).toBe(
+      '/web has 1 instance serving at 27 s, but should have none. That instance is on agent-2, which the master cannot reach.',
+    )
+    expect(zh).toContain('/web 有 1 个实例在服务，但应当一个也没有。该实例在 agent-2 上')
+  })
+
+  it('counts the instances that a scale-down could not stop', () => {
+    expect(summary('scale-down-done')).toMatch(
+      /70.0 s {2}\/web has 6 instances serving, but should have 4\n +2 of them are on agent-2, which the master cannot reach\.$/,
+    )
+  })
+
+  it('says that an instance has ended while Marathon waits for it to stop', () => {
+    const { en, facts } = answer('already-ended', 85)
+    expect(facts.check).toBe('ended')
+    expect(en).toContain('One old instance ended in the drain of agent-1 at 25 s, but Marathon still counts it.')
+    expect(en).toContain('Marathon is waiting for one instance on agent-1 to stop.')
+    expect(en).not.toMatch(/has not ended|has died/)
+  })
+
+  it('names old instances that have died while the new version keeps failing', () => {
+    expect(answer('loop-hides-outage', 60).en).toContain(
+      '0 of 2 serving at 60 s. 2 old instances died when agent-1 lost power at 35 s, but Marathon still counts them.',
+    )
+  })
+
+  it('does not call a lost task failed if it has finished', () => {
+    const { en, failures } = answer('finished-failed', 110, { framework: 'etl' })
+    expect(failures).toBeNull()
+    expect(en).toContain('2 of 8 running at 110 s.')
+    expect(summary('finished-failed')).toContain('2 tasks on agent-1 finished at 31 s, but etl still counts them.')
+  })
+
+  it('tells dead instances from those that are only cut off', () => {
+    const { en, facts } = answer('dead-assigned', 40)
+    expect(en).toContain('2 of 5 serving at 40 s. 2 instances died when agent-2 lost power at 20 s')
+    expect(en).not.toContain('assigned')
+    expect(facts.strandedOn).toEqual(['agent-2', 'agent-2'])
+  })
+
+  it('counts an instance on an unreachable agent in the summary too', () => {
+    const text = summary('cut-off-summary')
+    expect(text).toContain('/web loses contact with 1 instance on agent-2')
+    expect(text).toMatch(/\(2 of 2 serving\) \[90.0–120.0 s\]\n +One of them is on agent-2/)
+  })
+
+  it('does not say that an app with all its instances serving has been waiting', () => {
+    const { en } = answer('cut-off-summary', 110, WEB, FULL_BUDGET)
+    expect(en.split('\n')[0]).toBe(
+      '/web has 2 of 2 instances serving at 110 s. One of them is on agent-2, which the master cannot reach, so Marathon wants to replace it.',
+    )
+    expect(en).toContain('like agent-1: if done now, the replacement is running at 110.6 s')
+    expect(en).toContain('agent-2: if done now, 2 of 2 are running on reachable agents at 111.7 s')
+    expect(en).not.toContain('waiting')
+  })
+
+  it('is followed by a differing belief in a caption', () => {
+    const { chapters, body } = read(documentOf('cut-off-summary'))
+    expect(body(chapters.at(-1)).caption.sentences.join(' ')).toContain('2 of 2 serving, but the master counts only 1.')
+  })
+})
+
+describe('a forecast or a fix', { tags: 'long' }, () => {
+  it('gives the gain of a fix, and not what comes anyway', () => {
+    const { en } = answer('no-gain-fix', 40, WEB, FULL_BUDGET)
+    expect(en).toContain('/web has 2 of 2 running at 106 s.')
+    expect(en).toContain('Restart agent-1: if done now, 1 of 2 is running at 44.1 s')
+    // The cause does not repeat the status.
+    expect(en.match(/lost power/g)).toHaveLength(1)
+  })
+
+  it('mentions an outage on the way, which the JSON leaves to the text', () => {
+    const { en, zh: _zh, ...json } = answer('forecast-hides-drop', 45)
+    expect(en).toContain('/web has 3 of 3 instances serving at 45 s, still the old version.')
+    expect(en).toContain('2 of 3 new instances are healthy at 91.1 s. The app is down for 1.1 s, starting at 90 s.')
+    expect(Object.keys(json).filter((key) => !(key in publicAnswer(json)))).toEqual(['census', 'course'])
+  })
+
+  it('names the cause that remains, and not one that passes', () => {
+    const { en } = answer('passing-forecast', 40, { app: 'zone' })
+    expect(en).toMatch(/It ends up with 1 of 2 serving\. .*agent-1.*marked unreachable/)
+    expect(en).not.toContain('its next launch is delayed')
+  })
+
+  it('does not blame a fix for instances that another app would lack anyway', () => {
+    const { fixes } = answer('displaces-baseline', 20, { app: '/g/db' }, FULL_BUDGET)
+    expect(fixes.map(({ displaces }) => displaces)).toEqual([[], []])
+  })
+})

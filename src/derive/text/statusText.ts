@@ -1,0 +1,24 @@
+/** Chooses how the status of an answer begins, for `explain` and the Why? dialog. */
+import type { Findings } from '#model/explanation.ts'
+import { isOrdinary, oldServingCount } from '#model/headcount.ts'
+import { censusClauses, statusIn } from './censusText.ts'
+import { whyTranslator } from './factText.ts'
+import type { NamingFormats } from './whyText.ts'
+
+/** Whether "is waiting" or "is not waiting" would mislead, so that the status is a `countStatement` instead. */
+export function leadsWithCount(findings: Findings): boolean {
+  const status = statusIn(findings)
+  const { serving, wanted } = status
+  if (findings.waiting) return findings.since !== null && serving > 0 && serving >= wanted
+  return serving > wanted || !isOrdinary(status)
+}
+
+/** The sentences between the count and the cause. */
+export function statusDetails(words: NamingFormats, findings: Findings): readonly string[] {
+  const status = statusIn(findings)
+  const clauses = censusClauses(words, status, findings)
+  const { since } = findings
+  const lacksNewVersion = status.serving - oldServingCount(status) < status.wanted
+  if (since === null || !lacksNewVersion || !leadsWithCount(findings)) return clauses
+  return [...clauses, whyTranslator(words)('census.newWaits', { s: words.number(since / 1000, 1) })]
+}
