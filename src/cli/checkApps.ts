@@ -15,6 +15,7 @@ import type { ReadFile } from '#model/import/files.ts'
 import { type ValidatedApp, validateAppsText, type AppError } from '#model/import/validateApps.ts'
 import { type LocatedDefinition, listDefinitions } from '#model/import/members.ts'
 import { lineNumberAt, createOffsetFinder } from '#model/import/places.ts'
+import { writtenTextIn } from '#model/import/writtenValues.ts'
 import { releaseBugs } from '#model/marathon/releaseBugs.ts'
 import type { ClusterView } from '#model/marathon/answer.ts'
 import { pointerParts } from '#model/pointer.ts'
@@ -29,6 +30,7 @@ import {
   groupVersionWarnings,
   keyWarnings,
   type KnownIds,
+  missingGroupWarnings,
   knownIds,
 } from '#model/warnings/definition.ts'
 import type { Warning } from '#model/warnings/warning.ts'
@@ -55,6 +57,7 @@ export async function checkApps(args: Args, cluster: ClusterView, context: CliCo
     const { apps, errorLines } = validateFile(file, cluster)
     for (const line of errorLines) errors.push(line)
     printWarnings(file, apps, idsInAllFiles, isRelevant)
+    printMissingGroups(file, apps, cluster, definitions)
     if (UNCHECKED_KINDS.includes(found.kind))
       printNote(`${name}: note: not checked for errors, since it is no app or group`)
     appCount += apps.length
@@ -101,7 +104,7 @@ function validateFile(file: ReadFile, cluster: ClusterView) {
   if (found.kind === 'processes') return { apps: [], errorLines: processErrorLines(file) }
   // A `foreign` file has another format than apps, such as Kubernetes or Compose. That is an error, except for pods.
   const formatErrors = found.kind === 'foreign' && !found.pods ? [`${name}:1: ${say(`foreign.${found.what}`)}`] : []
-  const { apps, problems: fileErrors } = validateAppsText(text, cluster)
+  const { apps, problems: fileErrors } = validateAppsText(text, cluster, writtenTextIn([file]))
   const problems = [...fileErrors, ...apps.flatMap((app) => app.problems)].sort((a, b) => a.line - b.line)
   const lines = problems.map((problem) => errorLine(file, problem))
   return { apps, errorLines: new Set([...formatErrors, ...lines, ...placeholderErrors(file, apps, problems)]) }
@@ -115,7 +118,9 @@ function placeholderErrors(
 ): readonly string[] {
   if (placeholders.length === 0) return []
   const reportedLines = new Set(
-    problems.filter(({ advice }) => advice?.key === 'placeholder').map(({ offset }) => sourceLineAt?.(offset)),
+    problems
+      .filter(({ advice }) => advice?.key === 'placeholder' || advice?.key === 'templateLogic')
+      .map(({ offset }) => sourceLineAt?.(offset)),
   )
   const stored = JSON.stringify(apps.map(({ app, definition }) => app ?? definition.document))
   return placeholders
@@ -166,6 +171,22 @@ function printWarnings(
   for (const warning of groupVersionWarnings(definitions)) printWarning(warning)
   for (const warning of dependencyWarnings(definitions, idsInAllFiles)) printWarning(warning)
   for (const warning of scenarioAppWarnings(file)) printWarning(warning)
+}
+
+/** `definitions`: those of all files, one of which may create the top-level group. */
+function printMissingGroups(
+  file: ReadFile,
+  apps: readonly ValidatedApp[],
+  { defaultRole }: ClusterView,
+  definitions: readonly LocatedDefinition[],
+): void {
+  const [group] = file.found.kind === 'group' ? definitionsIn(file) : []
+  if (!group) return
+  const printWarning = warningPrinter(file)
+  const exists = (id: string): boolean => definitions.some((one) => one.kind === 'group' && one.id === id)
+  for (const validated of apps)
+    for (const warning of missingGroupWarnings(group.id, validated.app, defaultRole, exists))
+      printWarning(warning, validated)
 }
 
 function scenarioAppWarnings({ found }: ReadFile): Iterable<Warning> {

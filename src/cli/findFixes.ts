@@ -5,6 +5,7 @@
  */
 import type { Explanation, Subject } from '#model/explanation.ts'
 import type { Remedies } from '#model/fixes.ts'
+import type { WrittenText } from '#model/import/writtenValues.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withFixes } from '#analysis/why/explainWithFixes.ts'
 import { searchFixes } from '#analysis/why/fixes.ts'
@@ -43,6 +44,7 @@ function causeLine({ why, failures }: Explanation): string {
 export async function searchWithProgress(
   document: ScenarioDocument,
   { replay: pausedReplay, moment, explanation }: ExplainedRun<Subject>,
+  writtenText?: WrittenText,
 ) {
   const report = (line: string): void => void process.stderr.write(`${line}\n`)
   if (explanation.waiting || explanation.failures) report(causeLine(explanation))
@@ -50,7 +52,7 @@ export async function searchWithProgress(
   const abort = (): void => cancel.abort()
   process.once('SIGINT', abort)
   try {
-    const search = searchFixes(document, moment, explanation, { paused: pausedReplay })
+    const search = searchFixes(document, moment, explanation, { paused: pausedReplay, writtenText })
     return withFixes(explanation, await searchUntil(search, cancel.signal, report))
   } finally {
     process.off('SIGINT', abort)

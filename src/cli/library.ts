@@ -1,11 +1,14 @@
 /** The package as a library: `import { simulate } from 'mesoscope'`. Its exports are stable (docs/library.md). */
 import { escapeControls } from '#base/controls.ts'
+import { parseOrUndefined } from '#base/json.ts'
 import { wordsFor } from '#content/locales/allLanguages.ts'
 import { warningText } from '#content/locales/warningText.ts'
 import { type Timeline, timelineOf } from '#derive/waits/timeline.ts'
 import { DEFAULT_END_MS } from '#model/scenario/edit.ts'
 import { mergeWarnings, RunWarnings } from '#model/warnings/run.ts'
+import { attributeFlagWarnings } from '#model/warnings/attributes.ts'
 import { scenarioWarnings } from '#model/warnings/scenario.ts'
+import type { Warning } from '#model/warnings/warning.ts'
 import { BUILT_IN } from '#content/scenarios/index.ts'
 import { jsonLine, recordAt } from '#model/trace/decode.ts'
 import { encodeLink } from '#model/link/encode.ts'
@@ -82,10 +85,12 @@ export class Simulation {
   /** The scenario that was run, with the options' seed and end. */
   readonly scenario: ScenarioDocument
   private readonly trace: TraceStore
+  private readonly inputWarnings: readonly Warning[]
   private cachedRecords: readonly TraceRecord[] | null = null
 
   /** Use `simulate`. */
-  constructor(scenario: ScenarioDocument, trace: TraceStore) {
+  constructor(scenario: ScenarioDocument, trace: TraceStore, inputWarnings: readonly Warning[] = []) {
+    this.inputWarnings = inputWarnings
     this.scenario = scenario
     this.trace = trace
   }
@@ -95,7 +100,10 @@ export class Simulation {
     const { scenario, trace } = this
     const ofScenario = scenarioWarnings(scenario, parseOrThrow(scenario), scenario.untilMs ?? DEFAULT_END_MS)
     const text = warningText(wordsFor('en', 'warnings'))
-    const all = mergeWarnings(ofScenario, new RunWarnings(scenario).addRecords(trace, 0, trace.count).found)
+    const all = mergeWarnings(
+      [...this.inputWarnings, ...ofScenario],
+      new RunWarnings(scenario).addRecords(trace, 0, trace.count).found,
+    )
     return all.map((warning) => ({ code: warning.code, path: warning.path, message: escapeControls(text(warning)) }))
   }
 
@@ -205,5 +213,6 @@ export function simulate<V extends number = 1>(
   const given = documentOf(scenario)
   const untilMs = options.untilMs ?? given.untilMs ?? DEFAULT_END_MS
   const document = { ...given, untilMs, ...(options.seed === undefined ? {} : { seed: options.seed }) }
-  return new Simulation(document, runWhole(parseOrThrow(document)).trace)
+  const written = typeof scenario === 'string' ? parseOrUndefined(scenario.trim()) : unwrapDefaultExport(scenario)
+  return new Simulation(document, runWhole(parseOrThrow(document)).trace, attributeFlagWarnings(written))
 }

@@ -56,7 +56,7 @@ const FATAL: ReadonlySet<string> = new Set(['damaged', 'tooLarge', 'noRoom'])
 export async function readNamedFiles(args: readonly string[], context: CliContext): Promise<ReadFilesResult> {
   const read = await readFiles(openInputFiles(args, context), MAX_MIB)
   const fatal = read.unreadable.filter(
-    ({ isInside, reason: { why } }) => FATAL.has(why) || (!isInside && why !== 'yaml' && why !== 'template'),
+    ({ isInside, reason: { why } }) => FATAL.has(why) || (!isInside && why !== 'yaml' && !why.startsWith('template')),
   )
   if (fatal.length > 0) throw new CliError(fatal.map(unreadFileError))
   return read

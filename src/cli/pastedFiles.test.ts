@@ -32,7 +32,7 @@ describe('a YAML template', () => {
     ['{{#big}}\nmem: 512\n{{/big}}', ['3 {{#big}}']],
   ])('has its placeholders named with their lines: %j', async (lines, expected) => {
     const { code, out } = await answer(CHECK, HEAD + lines)
-    const named = out.trim().replace(/^input:(\d+): (?:.*; )?(.*) is a placeholder.*/gm, '$1 $2')
+    const named = out.trim().replace(/^input:(\d+): (?:.*; )?(.*) is (?:a placeholder|part).*/gm, '$1 $2')
     expect([code, named.split('\n')]).toEqual([1, expected])
   })
 

@@ -3,6 +3,7 @@
  * scenario, a link, a saved web page, or standard input.
  */
 import { BUILT_IN } from '#content/scenarios/index.ts'
+import { type WrittenText, writtenTextIn } from '#model/import/writtenValues.ts'
 import { decodeLink } from '#model/link/decode.ts'
 import { type LinkProblem, URL_LIMITS, WEB_PAGE_LIMITS } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -21,6 +22,8 @@ export interface LoadedScenario {
   readonly base: (typeof BUILT_IN)[number] | null
   /** Whether the document was made from apps or dumps. */
   readonly isImported?: true
+  /** Set if the document was read from files. */
+  readonly writtenText?: WrittenText
 }
 
 const builtIn = (id: string | null) => BUILT_IN.find((scenario) => scenario.id === id) ?? null
@@ -64,9 +67,10 @@ export async function loadScenarioFiles(names: readonly string[], context: CliCo
   for (const file of read.files) {
     if (file.found.kind !== 'scenario') continue
     printIgnoredFiles(read, file)
-    return { document: withAttributeObjects(file.found.value) as unknown as ScenarioDocument, base: null }
+    const document = withAttributeObjects(file.found.value) as unknown as ScenarioDocument
+    return { document, base: null, writtenText: writtenTextIn([file]) }
   }
-  return { document: importDocument(read), base: null, isImported: true }
+  return { document: importDocument(read), base: null, isImported: true, writtenText: writtenTextIn(read.files) }
 }
 
 export async function loadScenarioArg(name: string, context: CliContext): Promise<LoadedScenario> {

@@ -8,11 +8,13 @@ import { logChapters, mainChapter } from '#features/logs/derive/cases.ts'
 import { LogCollector } from '#features/logs/model/collector.ts'
 import { adviceForDeviations } from '#model/import/advice.ts'
 import { lineNumberAt } from '#model/import/places.ts'
+import { isTemplateLogic } from '#model/import/placeholders.ts'
+import { attributeFlagWarnings } from '#model/warnings/attributes.ts'
 import { repeatedKeysIn } from '#model/warnings/repeatedKeys.ts'
 import type { ReadFile, ReadFilesResult } from '#model/import/files.ts'
 import { scenarioFromFiles } from '#model/import/gather.ts'
 import type { RecognisedFile } from '#model/import/recognise.ts'
-import { Notes, notePosts } from '#model/import/note.ts'
+import { noteFiles, Notes } from '#model/import/note.ts'
 import type { YamlPlaceholder } from '#model/import/yaml.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { unreadFileError } from './namedFiles.ts'
@@ -23,7 +25,7 @@ const { t: say, maybe: sayOrFallback } = wordsFor('en', 'import')
 const MAX_HINTS = 20
 
 export function placeholderHint(name: string, { text, line }: YamlPlaceholder): string {
-  return say('unread.template', { name, line, placeholder: text })
+  return say(isTemplateLogic(text) ? 'unread.templateLogic' : 'unread.template', { name, line, placeholder: text })
 }
 
 /** Names the placeholders, comments and stray commas that keep a file from being plain JSON or YAML. */
@@ -42,6 +44,11 @@ export function printRepeatedKeys(files: readonly ReadFile[]): void {
       printNote(
         `${file.name}:${warning.params['line']}: warning: ${warning.path}: ${warningText(wordsFor('en', 'warnings'))(warning)}`,
       )
+}
+
+function printAttributeChanges({ found }: ReadFile): void {
+  for (const warning of found.kind === 'scenario' ? attributeFlagWarnings(found.value) : [])
+    printNote(`warning: ${warning.path}: ${warningText(wordsFor('en', 'warnings'))(warning)}`)
 }
 
 /** Error text for a file that contains no scenario, app or cluster. */
@@ -74,10 +81,10 @@ function printPostedLog({ name, post }: ReadFile): void {
 }
 
 /** Prints remarks on an import: the given `notes`, what was taken from posts, and which files were not needed. */
-export function printImportNotes({ files, unneeded }: ReadFilesResult, notes = new Notes()): void {
+export function printImportNotes(read: ReadFilesResult, notes = new Notes()): void {
+  const { files } = read
   printRepeatedKeys(files)
-  notePosts(files, notes)
-  for (const name of unneeded) notes.add('unneeded', name)
+  noteFiles(read, notes)
   for (const { key, params } of notes.all()) printNote(sayOrFallback(`note.${key}`, params, key))
   const uniqueByName = new Map(files.map((file) => [file.name, file]))
   for (const file of uniqueByName.values()) printPostedLog(file)
@@ -86,6 +93,7 @@ export function printImportNotes({ files, unneeded }: ReadFilesResult, notes = n
 /** A scenario or a link is opened alone; this reports the other given files as ignored. */
 export function printIgnoredFiles(read: ReadFilesResult, opened: ReadFile): void {
   if (opened.placeholders) for (const hint of syntaxHints(opened)) printNote(hint)
+  printAttributeChanges(opened)
   const notes = new Notes()
   for (const file of read.files) if (file !== opened) notes.add('besideScenario', file.name)
   for (const file of read.unreadable) printNote(unreadFileError(file))

@@ -6,6 +6,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { Explanation, Findings, Subject } from '#model/explanation.ts'
 import type { Remedies } from '#model/fixes.ts'
+import type { WrittenText } from '#model/import/writtenValues.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -30,9 +31,10 @@ export function explainWithFixes<S extends Subject>(
   moment: TraceMoment,
   subject: S,
   budget?: Budget,
+  writtenText?: WrittenText,
 ) {
   const explanation = explain(moment, subject)
-  return withFixes(explanation, findFixes(document, moment, explanation, budget))
+  return withFixes(explanation, findFixes(document, moment, explanation, budget, writtenText))
 }
 
 /** The subject that a user's id means: Marathon's apps have paths, the processes of Tencent's BCS plain names. */

@@ -21,6 +21,7 @@ import type { Remedies } from '#model/fixes.ts'
 import { SAME_EVENT_MS } from '#model/next.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { type Budget, budgetOf, MAX_EVENTS } from './budget.ts'
+import type { WaitProblem } from './changes/change.ts'
 import { forkedTestRuns, runTo } from './forks.ts'
 import { MAX_TEST_RUN_MS } from './trialDurations.ts'
 import { hasActionsAfter, withoutActionsAfter } from './laterActions.ts'
@@ -43,7 +44,7 @@ const NO_REMEDIES: Remedies = { fixes: [], launchesAnywayAtMs: null, changesTrie
  * In a small cluster a candidate may edit the past, so its test run may begin before the question. A large cluster is
  * too slow for that, so all its test runs are forks of one run that stays paused at the question.
  */
-export interface SearchOptions {
+export interface SearchOptions extends Pick<WaitProblem, 'writtenText'> {
   /** Limits the simulated events, and says whether to fork (`fromMoment`). Default: by the size of the cluster. */
   readonly budget?: Budget | undefined
   /** For a small cluster: the caller's own run up to the question, so that it need not be simulated again. */
@@ -56,12 +57,12 @@ export function* searchFixes(
   document: ScenarioDocument,
   moment: TraceMoment,
   explanation: Explanation,
-  { budget = budgetOf(moment.scenario), runAtQuestion, paused }: SearchOptions = {},
+  { budget = budgetOf(moment.scenario), runAtQuestion, paused, writtenText }: SearchOptions = {},
 ): Generator<Remedies | void, Remedies> {
   if (budget.fromMoment) paused ??= yield* runTo(moment.scenario, explanation, moment.at)
   const prediction = yield* searchNext(moment.scenario, explanation, budget, paused ?? runAtQuestion?.replay)
   const baseResult = { ...prediction, ...NO_REMEDIES }
-  const planned = planSearch(document, moment, explanation, budget, prediction)
+  const planned = planSearch(document, moment, explanation, budget, { ...prediction, writtenText })
   if (!planned) return baseResult // There is nothing to fix.
   const plan = isHealthyUpgrade(explanation, prediction) ? { ...planned, candidates: [], skipped: 0 } : planned
   const runs = yield* testRunsFor(plan, { runAtQuestion, paused })
@@ -84,8 +85,14 @@ export function* searchFixes(
 }
 
 /** Runs `searchFixes` to its end without pausing. */
-export function findFixes(document: ScenarioDocument, moment: TraceMoment, explanation: Explanation, budget?: Budget) {
-  return runToCompletion(searchFixes(document, moment, explanation, { budget }))
+export function findFixes(
+  document: ScenarioDocument,
+  moment: TraceMoment,
+  explanation: Explanation,
+  budget?: Budget,
+  writtenText?: WaitProblem['writtenText'],
+) {
+  return runToCompletion(searchFixes(document, moment, explanation, { budget, writtenText }))
 }
 
 /** Returns the factory of the test runs, which share the simulation up to the question where they can. */

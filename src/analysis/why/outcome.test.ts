@@ -140,7 +140,6 @@ describe('a fix', () => {
       { constraints: [['hostname', 'UNIQUE']] },
       /- Set constraints\[0\] to \["hostname","UNIQUE"\], and resubmit it: [^;]*\n/,
     ],
-    [{ env: { PIN: 4711 } }, { env: { PIN: '4711' } }, /- Put quotes around the value of env.PIN, and resubmit it/],
   ])('of a refused app keeps its intent: %#', (app, submitted, sentence) => {
     const { en, fixes } = answerAt(onDcos(app), 10, SHOP, FULL_BUDGET)
     expect(fixes).toMatchObject([{ change: [{ value: { app: submitted } }] }])

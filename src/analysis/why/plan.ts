@@ -57,7 +57,7 @@ export function planSearch(
   moment: TraceMoment,
   explanation: Explanation,
   budget: Budget,
-  { tasksAtOnce, assumesKeptPull }: Forecast = {},
+  { tasksAtOnce, assumesKeptPull, writtenText }: Forecast & Pick<WaitProblem, 'writtenText'> = {},
 ): Plan | null {
   if (!explanation.waiting && !explanation.failures) return null
   const problem = problemOf(document, moment, explanation)
@@ -65,7 +65,7 @@ export function planSearch(
   // Failures without a wait matter only for an app (`appState`): a batch framework never retries a failed task.
   if (!explanation.waiting && !problem.workload.appState) return null
   const root = rootProblemOf(problem)
-  const proposed = sortChanges(proposeChanges({ ...root, assumesKeptPull }))
+  const proposed = sortChanges(proposeChanges({ ...root, assumesKeptPull, writtenText }))
   // In a large cluster, test runs begin at the moment that the user asks about, so a change can only add actions.
   // They come 1 ms later, because the simulation has already processed the millisecond of the question.
   const testable = budget.fromMoment

@@ -7,6 +7,7 @@ import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { Why } from '#model/explanation.ts'
 import type { Fix, FixKind, FixLabel, Price, RemovedSetting, Safeguard } from '#model/fixes.ts'
+import { DOCKER_ONLY_SETTINGS } from '#model/marathon/dockerOnly.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { MAX_EVENTS_PER_RUN } from './budget.ts'
 import type { Plan } from './plan.ts'
@@ -31,8 +32,9 @@ function safeguardOf({ does, facts }: FixLabel): Safeguard | undefined {
   return SAFEGUARD_BY_KIND[does]
 }
 
-function removedSettingOf(label: FixLabel): RemovedSetting | undefined {
-  const { does } = label
+function removedSettingOf(label: FixLabel): RemovedSetting | readonly RemovedSetting[] | undefined {
+  const { does, facts } = label
+  if (does === 'correctValue') return DOCKER_ONLY_SETTINGS.filter((key) => String(facts['loses']).includes(key))
   if (safeguardOf(label)) return undefined
   if (does === 'anyPort') return 'fixedPort'
   return does === 'dropConstraint' || does === 'anyRole' || does === 'dropOfferConstraints' ? 'placement' : undefined

@@ -28,6 +28,7 @@ it.each([
     'portName htpp (readinessChecks[0].portName must be one of "admin", "http")',
   ],
   [{ cmd: null, args: 'sleep 1000' }, 'error.expected.jsarray (args must be a list in [ ], with one entry for each'],
+  [{ env: { VERSION: 3.1 } }, 'error.expected.jsobject (env.VERSION must be a string: put its value in quotes)'],
   [{ cpus: -1 }, 'error.min (cpus must be at least 0.001)'],
 ])('offers no fix for %j', (app, text) => {
   const { en, fixes } = answerAfter(submit(2000, { ...WEB, ...app }))

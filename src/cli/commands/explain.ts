@@ -17,7 +17,7 @@ import type { Command } from '../command.ts'
 import { searchWithProgress } from '../findFixes.ts'
 import { plainLines } from '../overviewText.ts'
 import { CliError } from '../cliError.ts'
-import { loadScenarioArg, parseScenarioOrFail } from '../scenario.ts'
+import { type LoadedScenario, loadScenarioArg, parseScenarioOrFail } from '../scenario.ts'
 import { printWarnings } from '../warnings.ts'
 import { print, type CliContext } from '../io.ts'
 
@@ -36,7 +36,8 @@ function requestedTimeMs(args: Args, end: number): number {
   return at
 }
 
-async function computeExplanation(args: Args, document: ScenarioDocument, subject: Subject) {
+async function computeExplanation(args: Args, given: LoadedScenario, subject: Subject) {
+  const document = withDefaultEnd(given.document)
   const scenario = parseScenarioOrFail(document)
   const warnAndCheckSubject = (trace: TraceStore): void => {
     printWarnings(document, scenario, new RunWarnings(document).addRecords(trace, 0, trace.count).found)
@@ -50,12 +51,18 @@ async function computeExplanation(args: Args, document: ScenarioDocument, subjec
       explainInLargeCluster(scenario, subject, requestedTimeMs(args, scenario.untilMs ?? 0)),
     )
     warnAndCheckSubject(paused.moment.trace)
-    return searchWithProgress(document, paused)
+    return searchWithProgress(document, paused, given.writtenText)
   }
   const { trace } = simulate(scenario)
   const at = requestedTimeMs(args, trace.at[trace.count - 1] ?? 0)
   warnAndCheckSubject(trace)
-  return explainWithFixes(document, { trace, scenario, ordinal: trace.ordinalAt(at), at }, subject, budget)
+  return explainWithFixes(
+    document,
+    { trace, scenario, ordinal: trace.ordinalAt(at), at },
+    subject,
+    budget,
+    given.writtenText,
+  )
 }
 
 async function explain(args: Args, context: CliContext): Promise<number> {
@@ -63,7 +70,7 @@ async function explain(args: Args, context: CliContext): Promise<number> {
   const format = choiceOption(args, 'format', ['json', 'text'], 'json')
   const words = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), 'chapters')
   const subject = subjectOf(args, given.document)
-  const answer = await computeExplanation(args, withDefaultEnd(given.document), subject)
+  const answer = await computeExplanation(args, given, subject)
   if (format === 'json') await print(`${JSON.stringify(publicAnswer(answer), null, 2)}\n`)
   else await print(plainLines(explanationLines(words, parseScenarioOrFail(given.document), subject, answer)))
   return 0

@@ -1,5 +1,5 @@
 /** How BCS reads one entry of a placement constraint. Source: strategy.go, checkLike. */
-import { isScalarAttribute } from '../attributes.ts'
+import { parseAttributeValue } from '../attributes.ts'
 import type { ConstraintEntry } from './shape.ts'
 
 /** The `type` of an entry says which of its keys has the operand. */
@@ -36,7 +36,7 @@ export function hasUsableOperand(entry: ConstraintEntry): boolean {
 
 /** Whether the operator can compare this value of its attribute. A host name is always text. */
 export function canCompare({ name, operate }: ConstraintEntry, value: string): boolean {
-  const type = name !== 'hostname' && isScalarAttribute(value) ? 'scalar' : 'text'
+  const type = name !== 'hostname' && parseAttributeValue(value).type === 'scalar' ? 'scalar' : 'text'
   return (OPERATORS[operate].attribute ?? type) === type
 }
 

@@ -3,12 +3,14 @@
  * `error.expected.jsnumber`. `AdviceKey` is a key of the texts in `content/locales/en/import.ts`.
  */
 import { isPlainObject } from '#base/json.ts'
+import { dockerOnlySettings } from '../marathon/dockerOnly.ts'
 import { type Allowed, describeAllowed } from '../marathon/errors.ts'
 import { type JsonDeviations, unquotedJson } from './jsonDeviations.ts'
-import { findPlaceholders } from './placeholders.ts'
+import { findPlaceholders, isTemplateLogic } from './placeholders.ts'
 
 export type AdviceKey =
   | 'placeholder'
+  | 'templateLogic'
   | 'comma'
   | 'noBreakSpace'
   | 'comment'
@@ -17,6 +19,7 @@ export type AdviceKey =
   | 'name'
   | 'unquote'
   | 'quote'
+  | 'addQuotes'
   | 'number'
   | 'whole'
   | 'boolean'
@@ -31,6 +34,7 @@ export type AdviceKey =
   | 'command'
   | 'oneCommand'
   | 'gpuContainer'
+  | 'gpuContainerIgnores'
   | 'discovery'
   | 'checkTimeout'
   | 'setting'
@@ -43,13 +47,16 @@ export interface Advice {
 
 export const advice = (key: AdviceKey, params: Advice['params'] = {}): Advice => ({ key, params })
 
+const placeholderAdvice = (name: string): Advice =>
+  advice(isTemplateLogic(name) ? 'templateLogic' : 'placeholder', { name })
+
 /** Advice for each comment, stray comma and placeholder outside quotes, in the order of the text. */
 export function adviceForDeviations({ comments, commas, placeholders }: JsonDeviations) {
   const unquoted = placeholders.filter(({ isQuoted }) => !isQuoted)
   return [
     ...comments.map(({ from }) => ({ offset: from, hint: advice('comment') })),
     ...commas.map((offset) => ({ offset, hint: advice('comma') })),
-    ...unquoted.map(({ from, text: name }) => ({ offset: from, hint: advice('placeholder', { name }) })),
+    ...unquoted.map(({ from, text }) => ({ offset: from, hint: placeholderAdvice(text) })),
   ].sort((a, b) => a.offset - b.offset)
 }
 
@@ -74,8 +81,19 @@ const BY_PHRASE: readonly (readonly [string, AdviceKey])[] = [
 /** In seconds. */
 const CHECK_DEFAULTS = { health: { timeout: '20', interval: '60' }, readiness: { timeout: '10', interval: '30' } }
 
+interface ValueDetails {
+  readonly allowed?: Allowed | undefined
+  /** A number or boolean as the file writes it, if that is known. */
+  readonly written?: string | undefined
+}
+
 /** Advice for an error, or null if Marathon's own text is clear enough. `value` is what the app has at `path`. */
-export function adviceFor(path: string, error: string, value: unknown, allowed?: Allowed): Advice | null {
+export function adviceFor(
+  path: string,
+  error: string,
+  value: unknown,
+  { allowed, written }: ValueDetails = {},
+): Advice | null {
   const stringAdvice = typeof value === 'string' ? adviceForString(value, path, error) : null
   if (stringAdvice) return stringAdvice
   const missing = /^'([^']+)' is undefined on object/.exec(error)?.[1]
@@ -83,28 +101,25 @@ export function adviceFor(path: string, error: string, value: unknown, allowed?:
   if (error === 'error.path.missing') return advice('missing', { name: path.split('/').at(-1) ?? '' })
   const phraseKey = BY_PHRASE.find(([part]) => error.includes(part))?.[1]
   if (phraseKey === 'command' && isPlainObject(value) && 'cmd' in value && 'args' in value) return advice('oneCommand')
+  const ignored = phraseKey === 'gpuContainer' ? dockerOnlySettings(value) : []
+  if (ignored.length > 0) return advice('gpuContainerIgnores', { keys: ignored.map((key) => `"${key}"`).join(', ') })
   if (phraseKey !== undefined) return advice(phraseKey)
   const isOutOfRange = error.startsWith('got ')
   if (path.endsWith('/timeoutSeconds') && isOutOfRange)
     return advice('checkTimeout', CHECK_DEFAULTS[path.includes('/readinessChecks') ? 'readiness' : 'health'])
-  const isUnquoted = typeof value === 'number' || typeof value === 'boolean'
-  // An env value is a text or an object with the name of a secret. Marathon's parser only mentions the second form.
-  const isBadEnvValue = error === 'error.expected.jsobject' && path.startsWith('/env/')
-  if (isUnquoted && (error === 'error.expected.jsstring' || isBadEnvValue))
-    return advice('quote', { value: JSON.stringify(String(value)) })
+  if (allowed?.isString) return written === undefined ? advice('addQuotes') : advice('quote', { value: `"${written}"` })
   const rule = allowed && describeAllowed(allowed)
   const key = rule?.kind ?? BY_ERROR[error]
-  return key === undefined ? null : advice(key, { value: previewOf(value), ...rule?.params })
+  return key === undefined ? null : advice(key, { value: written ?? previewOf(value), ...rule?.params })
 }
 
 function adviceForString(value: string, path: string, error: string): Advice | null {
   // A placeholder is a template's variable that was never filled in.
   const [placeholder] = findPlaceholders(value)
-  if (placeholder) return advice('placeholder', { name: placeholder.text })
-  const isNumeric = value.trim() !== '' && Number.isFinite(Number(value))
+  if (placeholder) return placeholderAdvice(placeholder.text)
+  const unquoted = Number.isFinite(Number(value)) || value === 'true' || value === 'false' ? unquotedJson(value) : null
   const expectsOtherType = error.startsWith('error.expected.') && !error.endsWith('jsstring')
-  if (expectsOtherType && (isNumeric || value === 'true' || value === 'false'))
-    return advice('unquote', { value: unquotedJson(value) ?? value })
+  if (expectsOtherType && unquoted !== null) return advice('unquote', { value: unquoted })
   if (error !== 'error.pattern' && !error.includes('regular expression')) return null
   const validId = nearestId(value)
   // Suggest the corrected value, or a fixed example if the correction does not help.

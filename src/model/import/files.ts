@@ -25,6 +25,8 @@ export interface ReadFilesResult {
   readonly unreadable: readonly FileFailure[]
   /** Names of logs, pictures and other files in folders and archives that hold no document. */
   readonly unneeded: readonly string[]
+  /** Names of the templates in folders and archives, which are no documents before they are rendered. */
+  readonly templates: readonly string[]
 }
 
 /** Bytes that are enough to tell JSON from a log. */
@@ -34,6 +36,7 @@ const DOCUMENT_NAME = /\.(?:json[5c]?|ya?ml)(?:\.gz)?$/i
 /** Files that may or may not hold a document: templates, `.js`, `.txt`, and names without an extension. */
 const VAGUE_NAME = /\.(?:js|txt|template|tmpl|tpl|j2)$|(?:^|[/\\])[^./\\]+$/i
 const UNNEEDED_NAME = /\.(?:log|service|output|gz|tgz|xz|bz2|zip|jar|png|jpe?g|pdf|md|html?)$/i
+const TEMPLATE_NAME = /\.(?:mustache|hbs|handlebars|erb|ejs|jinja2?|j2|gotmpl|ctmpl|tmpl|tpl|template)$/i
 const HTML_NAME = /\.html?$/i
 
 /** `limitMb` limits the total unpacked size of the files that are read. */
@@ -69,10 +72,15 @@ function isWorthKeeping(name: string, documents: readonly ReadFile[]): boolean {
   return documents.some(({ found }) => hasAppsOrPods(found) || found.kind === 'cluster' || found.kind === 'processes')
 }
 
+function hasTemplateTags({ found }: ReadFile): boolean {
+  return found.kind === 'notJson' && found.deviations.placeholders.some(({ isQuoted }) => !isQuoted)
+}
+
 class FileCollector implements ReadFilesResult {
   readonly files: ReadFile[] = []
   readonly unreadable: FileFailure[] = []
   readonly unneeded: string[] = []
+  readonly templates: string[] = []
   readonly #skippedHtml: Input[] = []
   readonly #limitMb: number
   #bytesLeft: number
@@ -134,13 +142,14 @@ class FileCollector implements ReadFilesResult {
     const text = textOfBytes(bytes)
     if (!text.ok) throw new UnreadableFileError(text.error)
     const documents = await readText(name, text.value)
-    if (isInside && !isWorthKeeping(name, documents)) return this.#skip(name)
+    if (isInside && !isWorthKeeping(name, documents)) return this.#skip(name, documents)
     this.#bytesLeft -= bytes.length
     for (const document of documents) this.files.push(document)
   }
 
-  #skip(name: string): void {
-    this.unneeded.push(name)
+  #skip(name: string, documents: readonly ReadFile[] = []): void {
+    if (TEMPLATE_NAME.test(name) || documents.some(hasTemplateTags)) this.templates.push(name)
+    else this.unneeded.push(name)
   }
 
   /** `noRoom` if the file might fit without the files before it, and otherwise `tooLarge`. */

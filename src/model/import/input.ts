@@ -19,7 +19,7 @@ export type UnreadableReason =
   | { readonly why: 'tooDeep'; readonly limit: number }
   | { readonly why: 'yaml'; readonly line: number; readonly error: string }
   /** YAML that cannot be parsed before its template is rendered. */
-  | { readonly why: 'template'; readonly line: number; readonly placeholder: string }
+  | { readonly why: 'template' | 'templateLogic'; readonly line: number; readonly placeholder: string }
 
 export class UnreadableFileError extends Error {
   readonly reason: UnreadableReason

@@ -3,7 +3,7 @@
  * placeholders. One pass over the text.
  */
 import { parseOrUndefined } from '#base/json.ts'
-import { findPlaceholders, type Placeholder, PLACEHOLDER } from './placeholders.ts'
+import { findPlaceholders, isTemplateLogic, type Placeholder, PLACEHOLDER } from './placeholders.ts'
 
 interface JsonPlaceholder extends Placeholder {
   /** Whether the placeholder is inside a string, and is replaced by text. Elsewhere any JSON value replaces it. */
@@ -70,9 +70,9 @@ export function repairJson(text: string): string {
   return lines.map((line) => line.trimEnd()).join('\n')
 }
 
-/** Unique names of the placeholders, in the order of the text. */
+/** Unique names of the placeholders that take a value, in the order of the text. */
 export function placeholderNames({ placeholders }: JsonDeviations): readonly string[] {
-  return [...new Set(placeholders.map(({ name }) => name))]
+  return [...new Set(placeholders.flatMap(({ name, text }) => (isTemplateLogic(text) ? [] : name)))]
 }
 
 /** Replaces the placeholders by values: as text inside a string, elsewhere as JSON if the value is valid JSON. */
@@ -91,10 +91,11 @@ export function fillPlaceholders(text: string, values: Readonly<Record<string, s
 
 const asJsonValue = (value: string): string => (parseOrUndefined(value) === undefined ? JSON.stringify(value) : value)
 
-/** The JSON that a string contains, or null. Numbers that only YAML allows are converted: `.5` gives `0.5`. */
+/** The JSON that a string contains, or null. Other decimal numbers keep their digits: `.50` gives `0.50`. */
 export function unquotedJson(value: string): string | null {
   if (parseOrUndefined(value) !== undefined) return value
-  return value.trim() !== '' && Number.isFinite(Number(value)) ? String(Number(value)) : null
+  const [, minus = '', whole, fraction] = /^(?:\+|(-))?(?=\.?\d)0*(\d*)(?:\.(\d*))?$/.exec(value.trim()) ?? []
+  return whole === undefined ? null : `${minus}${whole || '0'}${fraction ? `.${fraction}` : ''}`
 }
 
 /** Replaces the strings that begin at the offsets, with their quotes. A string stays if `replace` returns null. */

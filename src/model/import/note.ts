@@ -3,7 +3,7 @@
  * the texts in `content/locales/en/import.ts`.
  */
 import { pushTo } from '#base/collections.ts'
-import type { ReadFile } from './files.ts'
+import type { ReadFilesResult } from './files.ts'
 
 export type NoteKey =
   | 'noAgents'
@@ -28,6 +28,7 @@ export type NoteKey =
   | 'notJson'
   | 'besideScenario'
   | 'unneeded'
+  | 'templates'
   | 'posted'
   | 'fragments'
   | 'noState'
@@ -75,10 +76,12 @@ export class Notes {
   }
 }
 
-/** Names the documents and fragments that were found inside mails or issues (posts), as `file:line`. */
-export function notePosts(files: readonly ReadFile[], notes: Notes): void {
+/** Names the documents and fragments inside mails or issues (posts) as `file:line`, and the files that were skipped. */
+export function noteFiles({ files, unneeded, templates }: ReadFilesResult, notes: Notes): void {
   for (const { name, post, fragmentLines = [] } of files) {
     if (post) notes.add('posted', `${name}:${post.line}`)
     for (const line of fragmentLines) notes.add('fragments', `${name}:${line}`)
   }
+  for (const name of templates) notes.add('templates', name)
+  for (const name of unneeded) notes.add('unneeded', name)
 }

@@ -7,6 +7,7 @@ export const PLACEHOLDER = anyOf(
   /\{\{\{([^{}\n]*)\}\}\}/, // {{{name}}}
   /\$?\{\{([^{}\n]*)\}\}/, // {{name}} and ${{name}}
   /\$\{([^{}\n]*)\}/, // ${name}
+  /\{%(-?\s[^{}\n]*)%\}/, // {% if name %}
   /<%=?((?:(?!<%).)*?)%>/, // <%= name %>
   /\$([A-Za-z_]\w*)/, // $name
 )
@@ -20,6 +21,13 @@ export const IMAGE_PLACEHOLDER = anyOf(
   /<[^<>]*>/,
   /%{1,2}[\w.]+%{1,2}/,
 )
+
+/** A section, condition, loop, include or comment of Mustache, Handlebars, Go, Jinja or ERB. It has no value. */
+export function isTemplateLogic(placeholder: string): boolean {
+  return /^(?:\{\{[~-]?\s*(?:[#/^>!]|(?:if|else if|range|with)\s+[^\s}]|(?:else|end)[\s~-]*\})|\{%|<%(?![=-]))/.test(
+    placeholder,
+  )
+}
 
 export interface Placeholder {
   /** As written: `$STAGE`, `${STAGE}`, `{{ stage }}`. */

@@ -13,13 +13,19 @@ export function pathParts(path: string): readonly string[] {
   })
 }
 
+/** Of a repeated key, the last value counts, as in `JSON.parse`. */
+function memberOf(node: Node, part: string): Node | undefined {
+  if (node.type !== 'object') return findNodeAtLocation(node, [Number(part)])
+  return node.children?.findLast(({ children }) => children?.[0]?.value === part)?.children?.[1]
+}
+
 /** Returns a function that finds the offset of the value at a path, or of its deepest existing ancestor. */
 export function createOffsetFinder(text: string): (parts: readonly string[]) => number {
   let root: Node | undefined
   return (parts) => {
     let node = (root ??= parseTree(text))
     for (const part of parts) {
-      const inner = node && findNodeAtLocation(node, [node.type === 'array' ? Number(part) : part])
+      const inner = node && memberOf(node, part)
       if (!inner) break
       node = inner
     }

@@ -7,7 +7,7 @@ import { UnreadableFileError } from './input.ts'
 import { lineNumberAt } from './places.ts'
 import { documentsInPost, isOversizedPost, MAX_POST_LENGTH, type PostedDocument } from './post.ts'
 import { hasAppsOrPods, type Recognised, recogniseText } from './recognise.ts'
-import type { YamlPlaceholder } from './yaml.ts'
+import type { Converted, YamlPlaceholder } from './yaml.ts'
 
 export interface ReadFile {
   readonly name: string
@@ -23,6 +23,7 @@ export interface ReadFile {
   readonly fragmentLines?: readonly number[]
   /** For YAML: the placeholders that stand where a value should be. */
   readonly placeholders?: readonly YamlPlaceholder[]
+  readonly yamlScalars?: Converted['yamlScalars']
 }
 
 export const MB = 1024 * 1024
@@ -34,6 +35,8 @@ export async function readText(name: string, text: string): Promise<readonly Rea
   if (text.trim() === '') throw new UnreadableFileError({ why: 'empty' })
   const found = recogniseWithinDepth(text)
   if (found.kind === 'foreign' && found.what === 'html') return readOtherHtml({ name, text, found })
+  if (found.kind === 'foreign' && (found.what === 'kubernetes' || found.what === 'compose'))
+    return readBesideOtherYaml({ name, text, found })
   if (found.kind !== 'unknown' && found.kind !== 'notJson') return [{ name, text, found }]
   return readProse({ name, text, found })
 }
@@ -42,6 +45,15 @@ export async function readText(name: string, text: string): Promise<readonly Rea
 async function readOtherHtml(page: ReadFile): Promise<readonly ReadFile[]> {
   const files = isOversizedPost(page.text) ? [] : await readProse(page)
   return files.some(({ found }) => found.kind !== 'unknown' && found.kind !== 'notJson') ? files : [page]
+}
+
+/** A post may quote Kubernetes or Compose YAML beside an app. The JSON inside such a file itself is no document. */
+async function readBesideOtherYaml(file: ReadFile): Promise<readonly ReadFile[]> {
+  // The headers of a mail look like YAML too, but begin with a capital.
+  const isOneDocument = /^\s*(?:[{[]|[a-z][\w-]*:(?:\s|$))/.test(firstContentLine(file.text))
+  const files = isOneDocument || documentsInPost(file.text).length === 0 ? [] : await readProse(file)
+  const isOurs = ({ found }: ReadFile): boolean => hasAppsOrPods(found) || !['unknown', 'foreign'].includes(found.kind)
+  return files.some(isOurs) ? files : [file]
 }
 
 async function readProse({ name, text, found }: ReadFile): Promise<readonly ReadFile[]> {
@@ -79,11 +91,15 @@ async function readPosted(name: string, { text, line, isYaml }: PostedDocument, 
   }
 }
 
+/** Skips YAML's comments, directives and document markers. */
+function firstContentLine(text: string): string {
+  const lines = text.slice(0, 20_000).split(/\r\n?|\n/)
+  return lines.find((line) => !/^\s*(?:#|%|---|$)/.test(line)) ?? ''
+}
+
 /** Whether the first line with content is `key:` or an item of a list. */
 function beginsLikeYaml(text: string): boolean {
-  const lines = text.slice(0, 20_000).split(/\r\n?|\n/)
-  const first = lines.find((line) => !/^\s*(?:#|%|---|$)/.test(line)) ?? ''
-  return /^\s*(?:-(?:\s|$)|["']?[\w.$-]+["']? *:(?:\s|$))/.test(first)
+  return /^\s*(?:-(?:\s|$)|["']?[\w.$-]+["']? *:(?:\s|$))/.test(firstContentLine(text))
 }
 
 async function readYaml(name: string, text: string): Promise<ReadFile> {

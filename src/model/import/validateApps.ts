@@ -2,7 +2,7 @@
  * Validates the apps and pods in a JSON text by Marathon's rules, and reports each error with its line and advice.
  * `mesoscope app --check` and the page use it. `advice(key)` names a hint for the user, which is translated later.
  */
-import { asText } from '#base/json.ts'
+import { asText, parseOrUndefined } from '#base/json.ts'
 import { coded } from '../errors/coded.ts'
 import { type ClusterView, EMPTY_CLUSTER } from '../marathon/answer.ts'
 import type { MarathonError } from '../marathon/errors.ts'
@@ -31,6 +31,7 @@ import { settingsToAccept } from './neededSettings.ts'
 import { lineNumberAt, createOffsetFinder, pathParts } from './places.ts'
 import { hasAppsOrPods, type Recognised, recogniseText } from './recognise.ts'
 import { prepareGroup } from './submits.ts'
+import { scalarAt, type WrittenText, writtenTextIn } from './writtenValues.ts'
 
 export interface AppError {
   /** Line number, from 1. */
@@ -59,18 +60,30 @@ export interface ValidatedText {
   readonly apps: readonly ValidatedApp[]
 }
 
-/** Checks all apps of a text. `cluster`: state of the cluster to which they are posted one after the other. */
-export function validateAppsText(given: string, cluster: ClusterView = EMPTY_CLUSTER): ValidatedText {
+/**
+ * Checks all apps of a text. `cluster`: state of the cluster to which they are posted one after the other.
+ * `writtenText` is needed if the text was made from the user's file, such as JSON from YAML.
+ */
+export function validateAppsText(
+  given: string,
+  cluster: ClusterView = EMPTY_CLUSTER,
+  writtenText?: WrittenText,
+): ValidatedText {
   const text = given.replace(/^\uFEFF/, '') // Removes a byte order mark.
   const found = recogniseText(text)
-  if (found.kind !== 'notJson') return { found, ...validateJson(text, found, cluster) }
+  if (found.kind !== 'notJson') return { found, ...validateJson(text, found, cluster, writtenText) }
   // The text may be nearly JSON. Replacing its comments and stray commas with spaces keeps the line numbers right.
   const repaired = blankOutDeviations(text)
   const { apps, problems } = validateJson(repaired, recogniseText(repaired), cluster)
   return { found, problems: [...syntaxErrors(text, found.deviations, found.fault), ...problems], apps }
 }
 
-function validateJson(text: string, found: Recognised, cluster: ClusterView): Omit<ValidatedText, 'found'> {
+function validateJson(
+  text: string,
+  found: Recognised,
+  cluster: ClusterView,
+  writtenText = writtenTextIn([{ text }]),
+): Omit<ValidatedText, 'found'> {
   if (!hasAppsOrPods(found)) return { problems: [], apps: [] }
   const offset = firstTooDeep(text, MAX_DEPTH)
   if (offset !== null) {
@@ -79,7 +92,7 @@ function validateJson(text: string, found: Recognised, cluster: ClusterView): Om
   }
   const definitions = listDefinitions(JSON.parse(text))
   const locate = errorLocator(text)
-  const apps = validateApps(definitions, locate, cluster)
+  const apps = validateApps(definitions, locate, cluster, writtenText)
   const unnamed = definitions
     .slice(1)
     .filter(({ kind, document }) => kind === 'group' && (document['id'] ?? null) === null)
@@ -90,19 +103,24 @@ function validateJson(text: string, found: Recognised, cluster: ClusterView): Om
 }
 
 /**
- * Marathon stops at the first syntax error. To let the user fix all of them at once, we repeat its message at each
- * common deviation from JSON: a comment, a stray comma, or a template's placeholder outside quotes.
+ * Marathon stops at the first syntax error. To let the user fix all of them at once, we also report each other
+ * common deviation from JSON: a comment, a stray comma, or a template's tag outside quotes.
  */
 function syntaxErrors(text: string, deviations: JsonDeviations, fallbackMessage: string): readonly AppError[] {
   const parsed = parseJsonLikeMarathon(text)
-  const message = parsed.ok ? fallbackMessage : `Invalid JSON: ${describeJsonError(parsed.error)}`
-  const errorAt = (offset: number, hint: Advice | null): AppError => {
-    return { line: lineNumberAt(text, offset), path: '', message, offset, advice: hint }
-  }
-  const errors = adviceForDeviations(deviations).map(({ offset, hint }) => errorAt(offset, hint))
-  if (errors.length > 0) return errors
   const stoppedAt = parsed.ok ? 0 : parsed.error.offset
-  return [errorAt(stoppedAt, text[stoppedAt] === '\u00A0' ? advice('noBreakSpace') : null)]
+  const hints = adviceForDeviations(deviations)
+  const cause = hints.findLast(({ offset }) => offset <= stoppedAt) ?? {
+    offset: stoppedAt,
+    hint: text[stoppedAt] === '\u00A0' ? advice('noBreakSpace') : null,
+  }
+  const parserMessage = parsed.ok ? fallbackMessage : `Invalid JSON: ${describeJsonError(parsed.error)}`
+  const places = [...new Set([cause, ...hints])].sort((a, b) => a.offset - b.offset)
+  return places.map((place) => {
+    const { offset, hint } = place
+    const message = place === cause ? parserMessage : 'Invalid JSON'
+    return { line: lineNumberAt(text, offset), path: '', message, offset, advice: hint }
+  })
 }
 
 type ErrorLocator = (definition: LocatedDefinition, errors: readonly ErrorAtPath[]) => readonly AppError[]
@@ -121,6 +139,7 @@ function validateApps(
   definitions: readonly LocatedDefinition[],
   locate: ErrorLocator,
   cluster: ClusterView,
+  writtenText: WrittenText,
 ): readonly ValidatedApp[] {
   const clusterSoFar = { ...cluster, apps: [...cluster.apps], pods: [...cluster.pods] }
   let instances = 0
@@ -130,7 +149,8 @@ function validateApps(
       const { document, enforceRole } = definition
       const view = { ...clusterSoFar, enforceRole }
       const parsed = withinInstanceLimits(parseRunSpec(withoutStatusFields(document), view), instances)
-      const errors = parsed.ok ? misplacedAppErrors(definition) : appErrorsOf(parsed.error, document, view)
+      const textAt: TextAt = (keys, value) => writtenText(definition.id, keys, value)
+      const errors = parsed.ok ? misplacedAppErrors(definition) : appErrorsOf(parsed.error, document, view, textAt)
       if (!parsed.ok || errors.length > 0)
         return { id: asText(document['id']) ?? '', app: null, problems: locate(definition, errors), definition }
       if (parsed.value.pod) clusterSoFar.pods.push(parsed.value.id)
@@ -177,19 +197,32 @@ function withoutQuotedObject(error: string): string {
   return error.replace(/( is undefined on object): .*/s, '$1').replace(/^[["].* is not an object$/s, 'is not an object')
 }
 
+/** The text with which the file writes a value of one app. */
+type TextAt = (keys: readonly string[], value: unknown) => string | undefined
+
 /** Marathon's errors about an app, with advice. If other Marathon settings would accept it, the advice says so. */
-export function appErrorsOf(error: MarathonError, app: JsonDocument, cluster: ClusterView): readonly ErrorAtPath[] {
+export function appErrorsOf(
+  error: MarathonError,
+  app: JsonDocument,
+  cluster: ClusterView,
+  textAt?: TextAt,
+): readonly ErrorAtPath[] {
   // An app that is valid on its own has exceeded the total instance limit, which no setting raises.
   const setting = parseRunSpec(app, cluster).ok ? null : settingsToAccept(app, cluster)
   // Changing the group's flag is simpler than changing Marathon's own role.
   const isNotEnforced = cluster.enforceRole === false || cluster.enforceRole === null
   if (setting?.role && isNotEnforced && parseRunSpec(app, { ...cluster, enforceRole: true }).ok)
     return errorsAtPaths(error, app, advice('enforceRole'))
-  return errorsAtPaths(error, app, setting && advice('setting', setting.role ? { role: setting.role } : {}))
+  return errorsAtPaths(error, app, setting && advice('setting', setting.role ? { role: setting.role } : {}), textAt)
 }
 
 /** `commonAdvice` replaces the advice for each single error. */
-function errorsAtPaths(error: MarathonError, app: JsonDocument, commonAdvice: Advice | null): readonly ErrorAtPath[] {
+function errorsAtPaths(
+  error: MarathonError,
+  app: JsonDocument,
+  commonAdvice: Advice | null,
+  textAt?: TextAt,
+): readonly ErrorAtPath[] {
   const { details, message } = error.body
   if (!Array.isArray(details)) {
     return [{ path: '', parts: [], message: typeof details === 'string' ? details : message, advice: commonAdvice }]
@@ -203,7 +236,9 @@ function errorsAtPaths(error: MarathonError, app: JsonDocument, commonAdvice: Ad
       path,
       parts,
       message: withoutQuotedObject(text),
-      advice: commonAdvice ?? adviceFor(path, text, value, error.allowed?.[path]),
+      advice:
+        commonAdvice ??
+        adviceFor(path, text, value, { allowed: error.allowed?.[path], written: textAt?.(parts, value) }),
     }))
   })
 }
@@ -223,4 +258,20 @@ export function withoutWrongQuotes(text: string, cluster: ClusterView): string {
     errors.flatMap((error) => (error.advice && WRONG_TYPE.has(error.advice.key) ? error.offset : [])),
   )
   return replaceStringsAt(text, offsets, unquotedJson)
+}
+
+/**
+ * For a text that was made from the user's file: restores the values that lack their quotes, so that the user does not
+ * put quotes around other digits. What JSON cannot write without quotes, such as YAML's `0755`, gets them here.
+ */
+export function withWrittenValues(text: string, errors: readonly AppError[]): string {
+  const lastFirst = errors.toSorted((a, b) => b.offset - a.offset)
+  return lastFirst.reduce((edited, { offset, advice: hint }) => {
+    const quoted = hint?.key === 'quote' ? hint.params['value'] : undefined
+    const scalar = scalarAt(edited, offset)
+    if (quoted === undefined || scalar === '') return edited
+    const written = quoted.slice(1, -1)
+    const restored = parseOrUndefined(written) === undefined ? quoted : written
+    return edited.slice(0, offset) + restored + edited.slice(offset + scalar.length)
+  }, text)
 }

@@ -3,6 +3,7 @@
  * SchedulingValidation.scala, Constraints.scala; docs/reference/marathon.md#constraints.
  */
 import { assertNever } from '#base/assert.ts'
+import { formatRanges, parseAttributeValue } from '../attributes.ts'
 import { type Pattern, compilePattern, javaPatternError, matchesWhole } from '../pattern.ts'
 
 export const OPERATORS = ['UNIQUE', 'CLUSTER', 'GROUP_BY', 'LIKE', 'MAX_PER', 'UNLIKE', 'IS'] as const
@@ -67,18 +68,12 @@ export interface Site {
   readonly attributes: Readonly<Record<string, Attribute>>
 }
 
-const SCALAR = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?$/
-const RANGES = /^\[\s*\d+\s*-\s*\d+\s*(?:,\s*\d+\s*-\s*\d+\s*)*\]$/
-
-/** Parses the value of an entry of an agent's `--attributes`. Source: attributes.cpp, values.cpp. */
+/** An attribute as Marathon prints it before it compares. Source: Constraints.scala, getValueString. */
 export function parseAttribute(text: string): Attribute {
-  const trimmed = text.trim()
-  if (SCALAR.test(trimmed)) return { kind: 'scalar', value: formatScalar(Number(trimmed)) }
-  // Ranges lose their spaces and leading zeros.
-  if (RANGES.test(trimmed)) return { kind: 'text', value: trimmed.replace(/\s|\b0+(?=\d)/g, '') }
-  const setItems = /^\{(.*)\}$/s.exec(trimmed)?.[1]?.split(',')
-  const sorted = setItems?.map((item) => item.trim()).sort()
-  return { kind: 'text', value: sorted ? `{${sorted.join(',')}}` : trimmed }
+  const parsed = parseAttributeValue(text)
+  if (parsed.type === 'scalar') return { kind: 'scalar', value: formatScalar(parsed.value) }
+  if (parsed.type === 'ranges') return { kind: 'text', value: formatRanges(parsed.ranges) }
+  return { kind: 'text', value: parsed.type === 'set' ? `{${parsed.items.toSorted().join(',')}}` : text.trim() }
 }
 
 /** Formats a number with at most three decimals, rounded half to even, without trailing zeros. */
@@ -164,8 +159,7 @@ export function meetsConstraint(
 }
 
 function meetsIs(attribute: Attribute, value: string): boolean {
-  if (attribute.kind !== 'scalar') return attribute.value === value
-  return SCALAR.test(value) && formatScalar(Number(value)) === attribute.value
+  return attribute.value === (attribute.kind === 'scalar' ? parseAttribute(value).value : value)
 }
 
 /**

@@ -13,6 +13,8 @@ export interface AppError {
   readonly keys: readonly string[]
   readonly text: string
   readonly allowed?: Allowed | undefined
+  /** A number or boolean as the user wrote it, if that is known. */
+  readonly written?: string | undefined
 }
 
 /** Without `before` it adds a key. */
@@ -46,7 +48,17 @@ function portCountOf(definition: Fields): number {
   return places.flatMap((keys) => asList(valueAt(definition, keys))).length
 }
 
-function correctedValue(definition: Fields, { keys, text, allowed }: AppError): unknown {
+/** Marathon parses the value of GROUP_BY and MAX_PER as an integer, so it does not matter how that was written. */
+function asConstraintCount(definition: Fields, keys: readonly string[]): string | undefined {
+  const constraint = valueAt(definition, keys.slice(0, -1))
+  const operator = valueAt(constraint, [Array.isArray(constraint) ? '1' : 'operator'])
+  const value = valueAt(definition, keys)
+  const isCount = keys.includes('constraints') && findSameWord(operator, ['GROUP_BY', 'MAX_PER']) !== undefined
+  return isCount && Number.isSafeInteger(value) && /^(?:2|value)$/.test(keys.at(-1) ?? '') ? String(value) : undefined
+}
+
+function correctedValue(definition: Fields, { keys, text, allowed, written }: AppError): unknown {
+  if (allowed?.isString) return asConstraintCount(definition, keys) ?? written
   const value = valueAt(definition, keys)
   const choices = allowed?.oneOf
   // Beside the only named port, an unnamed one may have been meant.

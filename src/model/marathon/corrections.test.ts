@@ -1,5 +1,8 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { validateAppsText } from '../import/validateApps.ts'
+import { writtenTextIn } from '../import/writtenValues.ts'
+import { yamlAsJson } from '../import/yaml.ts'
 import { applyPatch } from '../patch.ts'
 import { pointer } from '../pointer.ts'
 import { EMPTY_CLUSTER, parseApp } from './answer.ts'
@@ -15,8 +18,10 @@ const check = (more: object) => ({ healthChecks: [{ protocol: 'MESOS_HTTP', path
 const ready = (more: object) => ({ portDefinitions: [{ name: 'http' }], readinessChecks: [more] })
 const docker = (more: object) => ({ container: { docker: { image: 'a', ...more } } })
 
-function corrected(definition: Record<string, unknown>) {
-  const operations = correctDefinition(definition, EMPTY_CLUSTER).map((correction) => operationOf(correction))
+function corrected(definition: Record<string, unknown>, file = { text: JSON.stringify(definition) }) {
+  const operations = correctDefinition(definition, EMPTY_CLUSTER, writtenTextIn([file])).map((correction) =>
+    operationOf(correction),
+  )
   const patched = applyPatch(definition, operations)
   return patched.ok && patched.value
 }
@@ -71,6 +76,10 @@ it.each([
   { cmd: null },
   docker({ image: '' }),
   { instances: -1 },
+  { env: { VERSION: 3.1 } },
+  { labels: { DEBUG: true } },
+  { constraints: [['version', 'LIKE', 3]] },
+  { mem: '12345678901234567890' },
   { instances: '1,000' },
   { backoffFactor: 0, cpus: '1' },
   strategy(50, 0),
@@ -143,4 +152,45 @@ it('restores the original meaning with any correction of a spoilt value', () => 
   })
   fc.assert(restores, { numRuns: 600 })
   expect(Math.min(counts.corrected, counts.refused)).toBeGreaterThan(50)
+})
+
+it('quotes the count of a constraint without its text', () => {
+  expect(correctDefinition({ ...APP, constraints: [['rack', 'MAX_PER', 2]] }, EMPTY_CLUSTER)).toMatchObject([
+    { after: '2' },
+  ])
+})
+
+const digits = (pattern: RegExp) => fc.stringMatching(pattern)
+const JSON_SCALARS = fc.oneof(
+  digits(/^[1-9]\.\d{0,2}0{1,3}$/),
+  digits(/^[1-9]\d{19}$/),
+  digits(/^[1-9]e\d$/),
+  pick('true', '8080'),
+)
+const YAML_SCALARS = fc.oneof(JSON_SCALARS, digits(/^0{1,3}\d{1,4}$/), pick('True', '0x1F', '+1', '.50'))
+
+/** The places where Marathon expects a string. */
+const PLACES = pick(
+  (value: string) => ({ env: { A: 'a', B: value } }),
+  (value: string) => ({ labels: { B: value } }),
+  (value: string) => ({ cmd: null, args: ['run', value] }),
+  (value: string) => ({ constraints: [['version', 'CLUSTER', value]] }),
+  (value: string) => ({ user: value }),
+)
+
+it.each([
+  ['JSON', JSON_SCALARS, (text: string) => ({ text })],
+  ['YAML', YAML_SCALARS, yamlAsJson],
+])('restores every digit of a string that has lost its quotes in %s', (_format, scalars, read) => {
+  const restores = fc.property(scalars, PLACES, (value, place) => {
+    const app = { ...APP, ...place(value) }
+    const file = read(JSON.stringify(app, null, 1).replace(`"${value}"`, value))
+    const spoilt = JSON.parse(file.text)
+    expect(corrected(spoilt, file)).toEqual(app)
+    expect(validateAppsText(file.text, EMPTY_CLUSTER, writtenTextIn([file])).apps[0]?.problems).toMatchObject([
+      { advice: { key: 'quote', params: { value: `"${value}"` } } },
+    ])
+    expect(correctDefinition(spoilt, EMPTY_CLUSTER)).toEqual([])
+  })
+  fc.assert(restores, { numRuns: 80, seed: 1 })
 })

@@ -4,14 +4,17 @@
  *
  *     "mem": "2GB"                 2048
  *     ["hostname", "UNIQUE", ""]   ["hostname", "UNIQUE"]
+ *     "VERSION": 3.10              "3.10" if the file's text is known, and otherwise no correction
  *     "mode": "readonly"           no correction
  */
 import { type Fields, sameJson } from '#base/json.ts'
 import { pathParts } from '../import/places.ts'
+import type { WrittenText } from '../import/writtenValues.ts'
 import { applyPatch, type PatchOperation } from '../patch.ts'
 import { pointer, valueAt } from '../pointer.ts'
 import type { ClusterView } from './answer.ts'
 import { type AppError, type Correction, correctionFor } from './correctionRules.ts'
+import { canonicalPath } from './ids.ts'
 import { parseRunSpec } from './pod.ts'
 import { isPodDocument } from './podDocument.ts'
 import { unknownKeysOf } from './unknownKeys.ts'
@@ -31,7 +34,7 @@ function placeOf(definition: Fields, path: string): readonly string[] {
 }
 
 /** Null if Marathon accepts the definition. */
-function errorsOf(definition: Fields, cluster: ClusterView): readonly AppError[] | null {
+function errorsOf(definition: Fields, cluster: ClusterView, writtenText?: WrittenText): readonly AppError[] | null {
   const parsed = parseRunSpec(definition, cluster)
   if (parsed.ok) return null
   const { details = [] } = parsed.error.body
@@ -40,7 +43,9 @@ function errorsOf(definition: Fields, cluster: ClusterView): readonly AppError[]
   return details.flatMap(({ path: reported, errors }) => {
     // Marathon reports a wrong port index under the path of its health check.
     const path = allowed[`${reported}/portIndex`] ? `${reported}/portIndex` : reported
-    return errors.map((text) => ({ keys: placeOf(definition, path), text, allowed: allowed[path] }))
+    const keys = placeOf(definition, path)
+    const written = writtenText?.(canonicalPath(String(definition['id'])), keys, valueAt(definition, keys))
+    return errors.map((text) => ({ keys, text, allowed: allowed[path], written }))
   })
 }
 
@@ -72,10 +77,15 @@ function ignoresEditedValue(definition: Fields, edited: readonly Keys[]): boolea
 }
 
 /** One edit for each changed value. Empty if the definition is valid, or cannot be made so without a guess. */
-export function correctDefinition(refused: Fields, cluster: ClusterView): readonly Correction[] {
+export function correctDefinition(
+  refused: Fields,
+  cluster: ClusterView,
+  writtenText?: WrittenText,
+): readonly Correction[] {
+  const errorsIn = (one: Fields) => errorsOf(one, cluster, writtenText)
   let definition = refused
   let edited: readonly Keys[] = []
-  for (let n = 0, errors = errorsOf(refused, cluster); errors; n += 1, errors = errorsOf(definition, cluster)) {
+  for (let n = 0, errors = errorsIn(refused); errors; n += 1, errors = errorsIn(definition)) {
     const next = n < MAX_CORRECTIONS && applyFirstCorrection(definition, errors)
     if (!next) return []
     definition = next.edited

@@ -9,18 +9,21 @@ export interface ErrorDetail {
   readonly errors: readonly string[]
 }
 
-/** What is valid at a path: one of a few values, a number in a range, or a list. */
+/** What is valid at a path: one of a few values, a number in a range, a list, or a string. */
 export interface Allowed {
   readonly oneOf?: readonly (string | number)[]
   readonly min?: number
   readonly max?: number
   readonly isList?: true
+  /** Set only if the refused value is a number or a boolean, which lacks its quotes. */
+  readonly isString?: true
 }
 
 /** Selects the text for a rule, and formats its values. */
-export function describeAllowed({ oneOf, min, max, isList }: Allowed) {
+export function describeAllowed({ oneOf, min, max, isList, isString }: Allowed) {
   if (oneOf) return { kind: 'choice', params: { values: oneOf.map((one) => JSON.stringify(one)).join(', ') } } as const
   if (isList) return { kind: 'list', params: {} } as const
+  if (isString) return { kind: 'text', params: {} } as const
   const kind = max === undefined ? 'atLeast' : min === undefined ? 'atMost' : 'range'
   return { kind, params: { min: String(min), max: String(max) } } as const
 }

@@ -100,5 +100,10 @@ function locateError(text: string): ErrorAtOffset {
   const isAtValue = literal !== '' || expected === 'value'
   if (isAtValue && word !== literal)
     return { offset: start, what: `Unrecognized token '${word}': was expecting 'null', 'true' or 'false'` }
+  if (offset === text.length && (expected === 'objectEnd' || expected === 'listEnd'))
+    return {
+      offset,
+      what: `Unexpected end-of-input: expected close marker for ${expected === 'objectEnd' ? 'Object' : 'Array'}`,
+    }
   return unexpected(text, offset, EXPECTED[expected])
 }

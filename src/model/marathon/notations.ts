@@ -1,5 +1,5 @@
 /**
- * Writes a value with the quotes, brackets, punctuation or unit that Marathon expects. Each function returns undefined
+ * Writes a value with the type, brackets, punctuation or unit that Marathon expects. Each function returns undefined
  * if the value has no such form, or more than one.
  */
 import { isPlainObject } from '#base/json.ts'
@@ -29,13 +29,17 @@ function factorOf(unit: string, key: string): number | undefined {
   return key.endsWith('Seconds') ? { ms: 0.001, s: 1, m: 60, min: 60, h: 3600 }[unit] : undefined
 }
 
+/** A number with more digits would be rounded. */
+const MAX_DIGITS = 15
+
 function asNumber(text: string, key: string): number | undefined {
+  if (text.replaceAll(/\D/g, '').replace(/^0+/, '').length > MAX_DIGITS) return undefined
   if (key === 'mem' || key === 'disk') return parseAmountField('mem', text) ?? undefined
   // A comma before three digits could be a decimal comma or a thousands separator.
   const [, digits, unit = ''] = /^(\d*\.\d+|\d+(?:,\d\d?)?)\s*(%|ms|s|m|min|h)?$/.exec(text.trim()) ?? []
   const factor = factorOf(unit, key)
   if (digits === undefined || factor === undefined) return undefined
-  return Number((Number(digits.replace(',', '.')) * factor).toPrecision(15))
+  return Number((Number(digits.replace(',', '.')) * factor).toPrecision(MAX_DIGITS))
 }
 
 /** In its other lists, Marathon would read a string or a number as an object that has only default values. */
@@ -53,9 +57,6 @@ export function asExpectedType(value: unknown, type: string, keys: readonly stri
   const key = keys.at(-1) ?? ''
   if (type === 'jsarray') return asListOfOne(value, key)
   if (Array.isArray(value)) return value.length === 1 && !isPlainObject(value[0]) ? (value[0] ?? undefined) : undefined
-  // An environment variable may also be an object, and Marathon's error names only that form.
-  if (typeof value === 'number' || typeof value === 'boolean')
-    return type === 'jsstring' || keys.at(-2)?.startsWith('env') ? String(value) : undefined
   if (typeof value !== 'string') return undefined
   if (type === 'jsobject') return key === 'command' ? { value } : undefined
   if (type === 'jsboolean') return /^(?:true|false)$/i.test(value) ? value.toLowerCase() === 'true' : undefined

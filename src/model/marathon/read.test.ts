@@ -7,7 +7,7 @@ describe('a body that is not a document', () => {
       '{"id": "/a",}',
       `Unexpected character ('}' (code 125)): was expecting double-quote to start field name (line 1, column 13)`,
     ],
-    ['{"id": "/a"', 'Unexpected end-of-input: was expecting comma to separate Object entries (line 1, column 12)'],
+    ['{"id": "/a"', 'Unexpected end-of-input: expected close marker for Object (line 1, column 12)'],
     ['{\n  "id": /a }', `Unexpected character ('/' (code 47)): was expecting a value (line 2, column 9)`],
     ['{"cmd": sleep}', "Unrecognized token 'sleep': was expecting 'null', 'true' or 'false' (line 1, column 9)"],
     [

@@ -13,6 +13,7 @@ import {
   double,
   fraction,
   int,
+  lacksQuotes,
   long,
   path,
   nonEmptyText,
@@ -122,7 +123,13 @@ export const executorResources = object({
   disk: withDefault(double({ min: 10 }), 10),
 })
 
-export const envValue = either(anyText, strictObject({ secret: anyText }))
+const textOrSecret = either(anyText, strictObject({ secret: anyText }))
+
+/** Marathon's error names only the second form, an object. */
+export const envValue: typeof textOrSecret = (value, at, errors) => {
+  if (lacksQuotes(value)) errors.allow(at, { isString: true })
+  return textOrSecret(value, at, errors)
+}
 
 export const secret = object({ source: nonEmptyText })
 

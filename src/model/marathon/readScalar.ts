@@ -4,11 +4,14 @@ import { reportError, type Reader } from './reader.ts'
 /** Limits of a number, or of the length of a text. */
 type Limits = { readonly min?: number; readonly max?: number }
 
+export const lacksQuotes = (value: unknown): boolean => typeof value === 'number' || typeof value === 'boolean'
+
 export const anyText: Reader<string> = text({})
 
 export function text(limits: Limits & { readonly pattern?: (text: string) => boolean }): Reader<string> {
   return (value, path, errors) => {
-    if (typeof value !== 'string') return reportError(errors, path, 'error.expected.jsstring')
+    if (typeof value !== 'string')
+      return reportError(errors, path, 'error.expected.jsstring', lacksQuotes(value) ? { isString: true } : undefined)
     const violations = [
       limits.min !== undefined && value.length < limits.min ? 'error.minLength' : null,
       limits.max !== undefined && value.length > limits.max ? 'error.maxLength' : null,

@@ -97,6 +97,15 @@ function objectsByDepth(document: unknown, kind: Kind): readonly Access[] {
   return objects.map(([, access]) => access).sort((a, b) => a.path.length - b.path.length)
 }
 
+/** An app can list its ports in several places, always in the same order. */
+const PORT_LISTS: ReadonlySet<string> = new Set(['portDefinitions', 'portMappings', 'ports'])
+
+/** The index with which a path enters a list of this name, or another list of the same things. */
+function indexInList(path: readonly string[], list: string): string | undefined {
+  const isSameList = (name = ''): boolean => name === list || (PORT_LISTS.has(name) && PORT_LISTS.has(list))
+  return path.find((part, depth) => /^\d+$/.test(part) && isSameList(path[depth - 1]))
+}
+
 /**
  * Path of the shallowest object in which a misplaced key is valid: '' (the top level) for `container.docker.mem`,
  * 'container.docker' for `image`. Null if there is no such object, or if it already has the key.
@@ -107,10 +116,9 @@ function findProperParent(document: unknown, path: readonly string[], kind: 'app
   const pathInSkeleton = skeletonObjects.find(({ readKeys }) => readKeys.has(key))?.path
   if (!pathInSkeleton) return null
   // The skeleton's lists have one item. A key in `containers[2]` belongs in `containers[2].resources`, not in `[0]`.
-  const parentPath = pathInSkeleton.map((part, depth) => {
-    const isIndexOfSameList = part === '0' && path[depth - 1] === pathInSkeleton[depth - 1]
-    return isIndexOfSameList ? (path[depth] ?? part) : part
-  })
+  const parentPath = pathInSkeleton.map((part, depth) =>
+    part === '0' ? (indexInList(path, pathInSkeleton[depth - 1] ?? '') ?? part) : part,
+  )
   if (valueAt(document, [...parentPath, key]) !== undefined) return null
   return parentPath.join('.').replace(/\.(\d+)/g, '[$1]') // `a.0.b` becomes `a[0].b`
 }

@@ -9,7 +9,7 @@ import { formatResources } from '../resources.ts'
 import { agentIdsOf, DEFAULT_AGENT_RESOURCES, expandAgent } from './agent.ts'
 import type { Action, AgentDocument, ScenarioDocument } from './document.ts'
 import { parseAgentResources, withExplicitPorts } from './leaves.ts'
-import { parseAttributes } from './attributesFlag.ts'
+import { splitAttributes } from './attributesFlag.ts'
 
 export interface FoundAgent {
   /** Without `count`. */
@@ -92,8 +92,9 @@ export function attributesText({ attributes = {} }: AgentDocument): string {
 /** Sets attributes from a text such as `rack:a;zone:west` or `rack:a, zone:west`. Null if it is malformed. */
 export function withAttributes({ attributes: _old, ...agent }: AgentDocument, text: string): AgentDocument | null {
   // The form also accepts commas between attributes, and the punctuation of a Chinese keyboard.
-  const pairs = text.split(/[;；]|[,，](?=\s*[\w./-]+\s*[:：])/).map((pair) => pair.replace(/[:：]/, ':'))
-  const parsed = parseAttributes(pairs.join(';'))
+  const pairs = text.split(/[;；]|[,，](?=\s*[\w./-]+\s*[:：])/).map((pair) => pair.replace(/\s*[:：]\s*/, ':').trim())
+  // It edits the object form, whose values stay as they are written.
+  const parsed = splitAttributes(pairs.join(';'))
   if (!parsed.ok) return null
   return Object.keys(parsed.value).length > 0 ? { ...agent, attributes: parsed.value } : agent
 }

@@ -1,18 +1,35 @@
 /** An agent's attributes as Mesos' `--attributes` flag spells them: `rack:a;zone:west`. */
 import { isPlainObject } from '#base/json.ts'
 import { err, ok, type Result } from '#base/result.ts'
+import { valueInMesos } from '../attributes.ts'
 import { type CodedError, coded } from '../errors/coded.ts'
 
-/** A value may contain colons. A name may not repeat, because an agent has one value per name here. */
-export function parseAttributes(text: string): Result<Readonly<Record<string, string>>, CodedError> {
+type Attributes = Readonly<Record<string, string>>
+
+/** The entries of the flag, without empty ones. */
+export const entriesOfFlag = (text: string): readonly string[] => text.split(/;|\r?\n/).filter((entry) => entry !== '')
+
+/**
+ * Names and values as they are written, with their spaces. A value may contain colons. A name may not repeat, because
+ * an agent has one value per name here.
+ */
+export function splitAttributes(text: string): Result<Attributes, CodedError> {
   const attributes = new Map<string, string>()
-  for (const pair of text.split(/[;\n]/)) {
-    if (pair.trim() === '') continue
-    const [name, value] = pair.split(/:(.*)/s, 2).map((part) => part.trim())
-    if (!name || !value || attributes.has(name)) return err(coded('badAttributes'))
+  for (const entry of entriesOfFlag(text)) {
+    if (entry.trim() === '') continue
+    const [name = '', value = ''] = entry.split(/:(.*)/s, 2)
+    if (!name.trim() || !value.trim() || attributes.has(name)) return err(coded('badAttributes'))
     attributes.set(name, value)
   }
   return ok(Object.fromEntries(attributes))
+}
+
+/** Reads the flag as an agent does. A value that would stop the agent stays as it is written, and gets a warning. */
+export function parseAttributes(text: string): Result<Attributes, CodedError> {
+  const written = splitAttributes(text)
+  if (!written.ok) return written
+  const entries = Object.entries(written.value).map(([name, value]) => [name, valueInMesos(value) ?? value.trim()])
+  return ok(Object.fromEntries(entries))
 }
 
 /** Returns its argument itself if there is nothing to convert, because caches are keyed by documents. */

@@ -1,5 +1,5 @@
 /** Converts events of the v1 scheduler API to JSON. Source: include/mesos/v1/scheduler/scheduler.proto, Event. */
-import { isScalarAttribute } from '../attributes.ts'
+import { parseAttributeValue } from '../attributes.ts'
 import type { Evolved } from '../dialects.ts'
 import type { MessageBodies } from '../messages/bodies.ts'
 import type { MasterInfo, Offer, TaskStatus, InverseOffer, Unavailability } from '../messages/objects.ts'
@@ -17,9 +17,11 @@ const IP = '127.0.0.1'
 const AGENT_PORT = 5051
 
 export function attributeJson(name: string, text: string): object {
-  return isScalarAttribute(text)
-    ? { name, type: 'SCALAR', scalar: { value: Number(text) } }
-    : { name, type: 'TEXT', text: { value: text } }
+  const parsed = parseAttributeValue(text)
+  if (parsed.type === 'scalar') return { name, type: 'SCALAR', scalar: { value: parsed.value } }
+  if (parsed.type !== 'ranges') return { name, type: 'TEXT', text: { value: text } }
+  const range = parsed.ranges.map(([begin, end]) => ({ begin: Number(begin), end: Number(end) }))
+  return { name, type: 'RANGES', ranges: { range } }
 }
 
 function offerIdsJson({ id, frameworkId, agentId }: Evolved<Offer> | Evolved<InverseOffer>): object {

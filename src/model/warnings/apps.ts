@@ -35,6 +35,7 @@ import {
   forExistingApp,
   keyWarnings,
   knownIds,
+  missingGroupWarnings,
 } from './definition.ts'
 import { hostWarnings } from './hosts.ts'
 import { type SkippedSteps, variableWarnings } from './variables.ts'
@@ -47,6 +48,8 @@ interface Marathon {
   readonly hosts: Hosts
   /** The valid apps that it has been sent so far, by id. An update is checked together with the app that it changes. */
   readonly apps: Map<string, App>
+  /** The ids of the groups that it has been sent so far. */
+  readonly groups: Set<string>
   /** Counts the instances of definitions that arrive together, such as the initial apps. */
   readonly batch?: { instances: number }
   readonly isRelevant: (warning: Warning) => boolean
@@ -62,7 +65,13 @@ export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Wa
     if (spec.kind !== 'marathon') continue
     const settings = emptyClusterOf(spec)
     const submitted = submittedDefinitions(document, spec.id)
-    const marathon: Marathon = { settings, hosts, apps: new Map(), isRelevant: enforceRoleFilter(submitted) }
+    const marathon: Marathon = {
+      settings,
+      hosts,
+      apps: new Map(),
+      groups: new Set(),
+      isRelevant: enforceRoleFilter(submitted),
+    }
     marathons.set(spec.id, marathon)
     yield* prefixPaths(`/frameworks/${i}`, initialWarnings(spec, { ...marathon, batch: { instances: 0 } }))
     yield* missingDependencyWarnings(submitted, spec, `/frameworks/${i}`)
@@ -144,7 +153,11 @@ function* updateWarnings(update: JsonDocument, { settings, hosts, apps }: Marath
 }
 
 function* groupWarnings(group: JsonDocument, marathon: Marathon): Warnings {
-  for (const member of listGroupDefinitions(group, '')) {
+  const members = listGroupDefinitions(group, '')
+  const earlierIds = [...marathon.apps.keys(), ...marathon.groups]
+  const exists = (id: string): boolean => earlierIds.some((other) => `${other}/`.startsWith(`${id}/`))
+  for (const member of members) {
+    if (member.kind === 'group') marathon.groups.add(member.id)
     const { kind, id, document, path } = member
     if (kind === 'group') yield* prefixPaths(path, keyWarnings(document, kind))
     if (kind !== 'app') continue
@@ -156,6 +169,10 @@ function* groupWarnings(group: JsonDocument, marathon: Marathon): Warnings {
     const settings = { ...marathon.settings, enforceRole: member.enforceRole }
     for (const appWarning of newAppWarnings(withAbsoluteId, { ...marathon, settings }))
       yield appWarning.code === 'appRefused' ? appWarning : { ...appWarning, path: path + appWarning.path }
+    yield* prefixPaths(
+      path,
+      missingGroupWarnings(members[0]?.id ?? '/', marathon.apps.get(id) ?? null, settings.defaultRole, exists),
+    )
   }
 }
 

@@ -112,6 +112,21 @@ function* groupRoleWarnings(document: JsonDocument, { id, role, pod }: App): Gen
   else if (document['role'] === role) yield warning('groupRole', '/role', { group, role })
 }
 
+/**
+ * Until a top-level group exists, the document of one of its subgroups can use only Marathon's own role. `groupId` is
+ * the id of the document's outermost group. Source: GroupNormalization.scala, inferDefaultRole.
+ */
+export function missingGroupWarnings(
+  groupId: string,
+  app: App | null,
+  defaultRole: string,
+  exists: (id: string) => boolean,
+): readonly Warning[] {
+  const group = topLevelGroup(groupId)
+  const needsGroup = group !== null && app?.role === group && !app.pod && group !== defaultRole && !exists(`/${group}`)
+  return needsGroup ? [warning('groupMissing', '', { group })] : []
+}
+
 /** Returns a filter that drops the role warnings below the groups that set `enforceRole` to false. */
 export function enforceRoleFilter(definitions: readonly LocatedDefinition[]): (warning: Warning) => boolean {
   const exempt = definitions.filter(({ kind, document }) => kind === 'group' && document['enforceRole'] === false)

@@ -10,6 +10,7 @@ import { childPath } from '../scenario/read.ts'
 import { MAX_MS } from '../scenario/shape.ts'
 import type { Scenario } from '../scenario/types.ts'
 import { appWarnings } from './apps.ts'
+import { attributeWarnings } from './attributes.ts'
 import { processWarnings } from './processes.ts'
 import { suggestionParam, warning, type Warning } from './warning.ts'
 
@@ -56,6 +57,7 @@ export function scenarioWarnings(document: ScenarioDocument, scenario: Scenario,
       ...agentWarnings(agent, `/agents/${i}`, context),
       ...afterEndWarnings(agent.startAtMs, `/agents/${i}/startAtMs`, context),
     ]),
+    ...attributeWarnings(document),
     ...document.frameworks.flatMap((framework, i) => [...frameworkWarnings(framework, `/frameworks/${i}`, context)]),
     ...(document.actions ?? []).flatMap((action, i) => [...actionWarnings(action, `/actions/${i}`, context)]),
     ...appWarnings(document, scenario),

@@ -11,6 +11,9 @@ export type WarningCode =
   | 'afterEnd' // Something is due after the end of the run.
   | 'sharedAgentId'
   | 'addedStart' // An agent that an action adds has a start time, which is ignored.
+  | `attribute${'Changed' | 'Differs'}` // Mesos changes a value: here too in the string form, but not in the object form.
+  | 'attributeRefused'
+  | 'attributeName' // A name has a space around it.
   | 'unknownAgent'
   | 'unknownMessage'
   | 'unknownKey'
@@ -28,6 +31,8 @@ export type WarningCode =
   | 'checkWithoutPort'
   | 'checkPortUnmapped' // In bridge mode, Marathon's own check goes to a host port that is not mapped.
   | 'placeholder' // A variable of a template was not filled in.
+  | 'templateLogic' // A section or condition of a template was not rendered.
+  | 'groupMissing' // A subgroup's app has the role of a top-level group that does not exist yet.
   | 'groupRole' // DC/OS 2 gives a new app the role of its top-level group.
   | 'groupPods' // Marathon ignores the pods in a group's document.
   | 'groupVersion' // Marathon takes a group's `version` for a rollback, and refuses it beside other keys.

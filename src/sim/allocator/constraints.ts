@@ -4,15 +4,10 @@
  * Marathon's constraints, not RE2's.
  */
 import { getOrAdd } from '#base/collections.ts'
+import { parseAttributeValue } from '#model/attributes.ts'
 import type { OfferConstraint, OfferConstraints } from '#model/offerConstraints.ts'
 import { compilePattern, matchesWhole } from '#model/pattern.ts'
 import type { AllocatorState } from './state.ts'
-
-/** Whether an attribute is a text. Numbers, ranges and sets are not. Source: attributes.cpp, parse. */
-function isText(value: string): boolean {
-  const text = value.trim()
-  return !/^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(text) && !/^\[.*\]$/.test(text) && !/^\{.*\}$/.test(text)
-}
 
 /** The agent's value of an attribute: a text, null for a value of another type, or undefined if it has none. */
 function valueOf({ agents }: AllocatorState, agentRow: number, attribute: string): string | null | undefined {
@@ -21,7 +16,7 @@ function valueOf({ agents }: AllocatorState, agentRow: number, attribute: string
   if (attribute === '@zone') return agents.domain[agentRow]?.zone
   const attributes = agents.attributes[agentRow] ?? {}
   const value = Object.hasOwn(attributes, attribute) ? attributes[attribute] : undefined
-  return value === undefined || isText(value) ? value : null
+  return value === undefined || parseAttributeValue(value).type === 'text' ? value : null
 }
 
 /** `found` is the result of `valueOf`. A non-text value satisfies every text predicate, even a negated one. */

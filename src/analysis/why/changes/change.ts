@@ -9,6 +9,7 @@ import type { PendingWorkload } from '#derive/why/pendingWorkload.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import type { FixKind, FixFacts, FixLabel } from '#model/fixes.ts'
 import type { Explanation } from '#model/explanation.ts'
+import type { WrittenText } from '#model/import/writtenValues.ts'
 import type { PatchOperation } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { AppSettings } from './settings.ts'
@@ -39,6 +40,8 @@ export interface WaitProblem {
   readonly workload: PendingWorkload
   /** Place in the document that defines the waiting app or tasks, or null. */
   readonly settings: AppSettings | null
+  /** Set if the document was read from files, whose text is still known. */
+  readonly writtenText?: WrittenText | undefined
   /** Set if the forecast has found that a pull will time out. */
   readonly assumesKeptPull?: true | undefined
 }

@@ -4,10 +4,12 @@
  * The problem's `workload` is the waiting app or batch job, and `settings` has its values and their paths in the
  * document.
  */
+import { asTexts } from '#base/json.ts'
 import { runningScheduler } from '#derive/why/connections.ts'
 import type { FixFacts } from '#model/fixes.ts'
+import { valueAt } from '#model/pointer.ts'
 import { addActionOp, type WaitProblem, type Change, makeChange, setInFrameworkOp } from './change.ts'
-import { gpuSupport } from './scheduler.ts'
+import { gpuSupport, joinRole } from './scheduler.ts'
 import { correctRefusedDefinition } from './corrected.ts'
 
 /** Pauses between the actions of a change: from a crash to the restart, and from a restart to the submission. */
@@ -82,6 +84,18 @@ function setOwnRole(problem: WaitProblem): readonly Change[] {
   return [makeChange(operations, 'joinRole', { framework, role, how: 'volumes' })]
 }
 
+/** Gives Marathon a role that the app or pod names, as its own role or among those that it accepts. */
+function joinNamedRole(problem: WaitProblem): readonly Change[] {
+  const { document, settings, workload } = problem
+  const definition = valueAt(document, settings?.pathOf('id').slice(0, -1).map(String) ?? [])
+  const places = [['role'], ['acceptedResourceRoles'], ['scheduling', 'placement', 'acceptedResourceRoles']]
+  const named = new Set(asTexts(places.flatMap((keys) => valueAt(definition, keys))))
+  return joinRole(
+    problem,
+    [...named].filter((role) => role !== '*' && !workload.roles.includes(role)),
+  )
+}
+
 /** Enables GPUs or sets a role if the refusal asks for that. Otherwise corrects the definition. */
 export function fixRefusedApp(problem: WaitProblem): readonly Change[] {
   const { explanation, settings } = problem
@@ -89,5 +103,6 @@ export function fixRefusedApp(problem: WaitProblem): readonly Change[] {
   if (!settings) return []
   if (/gpu_resources/.test(message)) return gpuSupport(problem)
   if (/cannot have the role \*/.test(message)) return setOwnRole(problem)
-  return correctRefusedDefinition(problem)
+  const isAboutRole = /acceptedResourceRoles can only contain|(?:^|; )\/role: /.test(message)
+  return [...correctRefusedDefinition(problem), ...(isAboutRole ? joinNamedRole(problem) : [])]
 }

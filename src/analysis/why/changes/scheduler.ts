@@ -60,12 +60,11 @@ function moreTokens(problem: WaitProblem): readonly Change[] {
   return [makeChange([operation], 'moreTokens', facts, { cost: missing / Math.max(1, current) })]
 }
 
-/** Moves the framework to the role for which the agents are reserved. */
-function joinRole(problem: WaitProblem): readonly Change[] {
+/** Moves the framework to one of the roles; by default, to those for which the agents are reserved. */
+export function joinRole(problem: WaitProblem, roles = namesIn(problem.explanation.facts.others)): readonly Change[] {
   const { framework } = problem.workload
   const isMultiRole = 'roles' in waitingFrameworkEntry(problem).entry
-  const rolesWithRoom = namesIn(problem.explanation.facts.others)
-  return rolesWithRoom.map((role) => {
+  return roles.map((role) => {
     const join = isMultiRole ? setInFrameworkOp(problem, ['roles'], [role]) : setInFrameworkOp(problem, ['role'], role)
     return makeChange([join], 'joinRole', { framework, role })
   })

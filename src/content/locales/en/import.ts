@@ -40,6 +40,7 @@ export default {
   'note.posted': { one: 'Found a document at {names}', other: 'Found {count} documents at {names}' },
   'note.fragments': 'Skipped snippets that define no app, such as an empty list or a partial update: {names}',
   'note.unneeded': 'Skipped files that contain no app, cluster or scenario: {names}',
+  'note.templates': 'Skipped templates, which must be rendered first: {names}',
   'note.noState': 'Not used without the master’s GET /state: {names}',
   'note.otherAgents': 'Some agents were left out, since the largest dump does not list them. They are in {names}.',
   'note.emptyAgent': 'The dump gives these agents no readable amount of CPUs or memory: {names}',
@@ -58,6 +59,7 @@ export default {
   'unread.tooDeep': '{name}: the document is nested deeper than {limit} levels.',
   'unread.yaml': '{name}:{line}: invalid YAML: {error}',
   'unread.template': '{name}:{line}: {placeholder} is a placeholder of a template: fill it in',
+  'unread.templateLogic': '{name}:{line}: {placeholder} is part of a template: render it first',
   'unread.binary': '{name} is not a text file. Scenarios, app documents and links are text.',
   'unread.encoding':
     '{name} was saved in another encoding than UTF-8 (it looks like {encoding}, first in line {line}). Save it as UTF-8.',
@@ -90,6 +92,7 @@ export default {
   'release.upgradeHangs':
     'Upgrades of this app hang in Marathon 1.11: raise maximumOverCapacity to allow one more instance, or let Mesos do the checks (MESOS_HTTP).',
   'advice.placeholder': '{name} is a placeholder of a template: fill it in',
+  'advice.templateLogic': '{name} is part of a template: render it first',
   'advice.noBreakSpace':
     'this is a no-break space (U+00A0), often copied from a web page: replace it with a normal space',
   'advice.comma': 'remove the comma before the closing bracket',
@@ -99,6 +102,7 @@ export default {
   'advice.name': 'lower-case letters, digits and dashes, as in "{value}"',
   'advice.unquote': 'write {value} without quotes',
   'advice.quote': 'write {value}, in quotes',
+  'advice.addQuotes': 'put the value in quotes',
   'advice.number': 'write a number, not {value}',
   'advice.whole': 'write a whole number, not {value}',
   'advice.boolean': 'write true or false, not {value}',
@@ -113,6 +117,8 @@ export default {
   'advice.command': 'add "cmd", or a container with an image',
   'advice.oneCommand': 'keep "cmd" or "args", not both',
   'advice.gpuContainer': 'GPUs need a container of "type": "MESOS"; it runs Docker images too',
+  'advice.gpuContainerIgnores':
+    'GPUs need a container of "type": "MESOS"; it runs Docker images too, but ignores {keys}',
   'advice.discovery': 'list the ports as "portMappings" of the container, without "discovery"',
   'advice.checkTimeout':
     '"timeoutSeconds" must be less than "intervalSeconds"; they default to {timeout} and {interval}',

@@ -271,7 +271,7 @@ export default {
   'advice.tooSmall':
     'A task has to fit into the offer of one agent. If no agent has that much free, request less or add a larger agent.',
   'advice.fixedPort':
-    'The port is in use, or outside the agents’ port range (31000–32000 by default). Port 0 takes any free one.',
+    'The port is in use, outside the agents’ port range (31000–32000 by default), or reserved for a role that Marathon or the app does not use. Port 0 takes any free one.',
   'advice.fewPorts':
     'The offer has too few free ports in the roles that the app accepts. Check the ports in the agent’s --resources.',
   'log.agents': 'the agents’ resources and attributes on the master’s page',

@@ -6,6 +6,12 @@ export default {
   'warning.afterEnd': 'never happens: it is due at {at} s, and the run ends at {end} s; raise untilMs',
   'warning.sharedAgentId': 'several agents have the id "{id}", so the master treats them as one agent',
   'warning.addedStart': 'has no effect: an added agent starts at the atMs of its action',
+  'warning.attributeChanged': 'Mesos reads the value "{value}" of {name} as "{inMesos}", and constraints see only that',
+  'warning.attributeDiffers': 'a real agent reads "{value}" as "{inMesos}", and constraints see only that',
+  'warning.attributeRefused':
+    'a real agent refuses to start with the attribute "{entry}". Write a name and a number, ranges such as [1-10], or text without brackets',
+  'warning.attributeName':
+    'Mesos keeps the space in the name "{name}", so a constraint on "{trimmed}" does not find this attribute; remove the space',
   'warning.unknownAgent': 'there is no agent "{id}"',
   'warning.unknownMessage': 'no message is named "{name}", so the action has no effect',
   'warning.unknownKey': 'Marathon ignores this key',
@@ -30,6 +36,9 @@ export default {
   'warning.checkPortUnmapped':
     'in bridge mode, Marathon connects to port {port} of the agent, which is not mapped to the container. The check passes here, but fails on a real cluster; replace "port" with "portIndex": {index}, or use the protocol MESOS_{protocol}',
   'warning.placeholder': '{name} is a placeholder of a template: fill it in',
+  'warning.templateLogic': '{name} is part of a template: render it first',
+  'warning.groupMissing':
+    'Marathon allows the role {group} in this subgroup only if the group /{group} already exists and enforces its role. It works here; on a real cluster, create /{group} first',
   'warning.groupPods': 'Marathon ignores the pods in a group. Post each pod to /v2/pods, as Mesoscope does on import',
   'warning.groupVersion':
     'Marathon refuses a group that has "version" beside other keys. Mesoscope drops it on import; remove it from each group before you post this file',

@@ -231,7 +231,8 @@ export default {
   'advice.noneOffered': '在应用接受的角色中，邀约完全没有这种资源。它已用完或被预留：请检查 acceptedResourceRoles。',
   'advice.tooSmall':
     '一个任务必须放得进单个代理节点的邀约。如果没有代理节点有这么多空闲资源，请减少请求或添加更大的代理节点。',
-  'advice.fixedPort': '端口已被占用，或不在代理节点的端口范围内（默认 31000–32000）。端口写 0 即可使用任意空闲端口。',
+  'advice.fixedPort':
+    '端口已被占用、不在代理节点的端口范围内（默认 31000–32000），或已预留给 Marathon 或该应用不使用的角色。端口写 0 即可使用任意空闲端口。',
   'advice.fewPorts': '在应用接受的角色中，邀约的空闲端口太少。请检查代理节点 --resources 中的端口。',
   'log.agents': '管理节点页面上各代理节点的资源和属性',
   'advice.missingId':

@@ -5,6 +5,11 @@ export default {
   'warning.afterEnd': '不会发生：它定在 {at} 秒，而运行在 {end} 秒结束；请调大 untilMs',
   'warning.sharedAgentId': '多个代理节点的 ID 都是 "{id}"，管理节点会把它们当成一个',
   'warning.addedStart': '没有作用：新加入的代理节点在其操作的 atMs 启动',
+  'warning.attributeChanged': 'Mesos 把 {name} 的值 "{value}" 读作 "{inMesos}"，约束只能看到后者',
+  'warning.attributeDiffers': '真实的代理节点会把 "{value}" 读作 "{inMesos}"，约束只能看到后者',
+  'warning.attributeRefused':
+    '真实的代理节点遇到属性 "{entry}" 会拒绝启动。属性要有名称，值应为数字、[1-10] 这样的范围，或不含括号的文本',
+  'warning.attributeName': 'Mesos 会保留名称 "{name}" 中的空格，因此针对 "{trimmed}" 的约束找不到这个属性；请去掉空格',
   'warning.unknownAgent': '没有名为 "{id}" 的代理节点',
   'warning.unknownMessage': '没有名为 "{name}" 的消息，此操作没有作用',
   'warning.unknownKey': 'Marathon 会忽略此键',
@@ -28,6 +33,9 @@ export default {
   'warning.checkPortUnmapped':
     '桥接模式下，Marathon 连接的是代理节点的端口 {port}，而它没有映射到容器。这个检查在这里会通过，但在真实集群上会失败；请把 "port" 换成 "portIndex": {index}，或改用协议 MESOS_{protocol}',
   'warning.placeholder': '{name} 是模板中的占位符：请填入值',
+  'warning.templateLogic': '{name} 是模板语法：请先渲染模板',
+  'warning.groupMissing':
+    '只有组 /{group} 已经存在并强制使用其角色，Marathon 才允许这个子组使用角色 {group}。这里可以运行；在真实集群上，请先创建 /{group}',
   'warning.groupPods': 'Marathon 会忽略组中的 Pod。请把每个 Pod 单独提交到 /v2/pods；Mesoscope 导入时就是这样做的',
   'warning.groupVersion':
     '组中的 "version" 与其他键同时出现时，Marathon 会拒绝。Mesoscope 导入时会去掉它；提交此文件前，请从每个组中删除它',

@@ -1,5 +1,6 @@
 /** Values of Mesos in the format of its endpoints. Source: common/http.cpp, json. */
 import { pushTo } from '#base/collections.ts'
+import { parseAttributeValue } from '#model/attributes.ts'
 import type { JsonObject } from '#model/marathon/jsonText.ts'
 import { mergeRanges, type Range, type Resources, type Resource } from '#model/resources.ts'
 
@@ -33,12 +34,13 @@ export function reservedByRole(resources: Resources): ReadonlyMap<string, Resour
   return roles
 }
 
-const NUMBER = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i
-
 /** Attributes as JSON. A text that is a number becomes a number. Source: attributes.cpp, parse; values.cpp, parse. */
 export function attributesJson(attributes: Readonly<Record<string, string>>): JsonObject {
   return Object.fromEntries(
-    Object.entries(attributes).map(([name, text]) => [name, NUMBER.test(text) ? Number(text) : text]),
+    Object.entries(attributes).map(([name, text]) => {
+      const parsed = parseAttributeValue(text)
+      return [name, parsed.type === 'scalar' ? parsed.value : text]
+    }),
   )
 }
 

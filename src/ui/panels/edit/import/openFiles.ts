@@ -11,7 +11,7 @@ import { isLogFile, isLogName } from '#features/logs/model/readLogs.ts'
 import type { LogFileRef } from '#features/logs/model/request.ts'
 import { openLogs } from '#features/logs/ui/openLogs.ts'
 import { type ReadFile, type ReadFilesResult, readFiles, readPasted } from '#model/import/files.ts'
-import { abbreviateNames, Notes, notePosts } from '#model/import/note.ts'
+import { abbreviateNames, noteFiles, Notes } from '#model/import/note.ts'
 import type { Source } from '#store/links/sources.ts'
 import type { App } from '#store/app.ts'
 import { openLink } from '#store/links/openLink.ts'
@@ -92,9 +92,9 @@ function openFiles(app: App, words: Words, input: ReadFilesResult, newCluster: b
 }
 
 /** Shows one notice with all `notes` (remarks such as "these files were skipped"), and one for unreadable files. */
-function reportImport(app: App, words: Words, { files, unreadable, unneeded }: ReadFilesResult, notes: Notes): void {
-  for (const name of unneeded) notes.add('unneeded', name)
-  notePosts(files, notes)
+function reportImport(app: App, words: Words, input: ReadFilesResult, notes: Notes): void {
+  const { files, unreadable } = input
+  noteFiles(input, notes)
   notifyOfFileWarnings(app, words, files)
   const { maybe: translateOr, gap } = words.with('import')
   const allNotes = notes.all(MAX_NAMES)

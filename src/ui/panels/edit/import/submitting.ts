@@ -10,9 +10,10 @@ import { lastVersions, submitsOf, type Submit, withCapacityForDeployments } from
 import { processNameOf } from '#model/bcs/keyCase.ts'
 import { Notes } from '#model/import/note.ts'
 import { processesIn } from '#model/import/processes.ts'
-import { validateAppsText } from '#model/import/validateApps.ts'
+import { validateAppsText, withWrittenValues } from '#model/import/validateApps.ts'
 import { repairJson } from '#model/import/jsonDeviations.ts'
 import { recogniseText } from '#model/import/recognise.ts'
+import { type WrittenText, writtenTextIn } from '#model/import/writtenValues.ts'
 import { mergeAppUpdate, type ClusterView } from '#model/marathon/answer.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { withinInstanceLimits } from '#model/marathon/instanceLimits.ts'
@@ -39,6 +40,8 @@ export interface Submission {
 /** What becomes of an imported definition: a request to send, or Marathon's errors to show. */
 type Outcome = Submission | RefusedApp
 
+type ImportedFile = ReadFile & { readonly writtenText: WrittenText }
+
 export interface ValidatedImport {
   readonly accepted: readonly Submission[]
   readonly refused: readonly RefusedApp[]
@@ -55,7 +58,10 @@ export function prepareSubmissions(
   notes = new Notes(),
 ): ValidatedImport {
   const cluster = marathonViewAtCursor(session, framework)
-  const sources = files.map((file) => ({ file, submits: submitsOf([file], new Notes()) }))
+  const sources = files.map((file) => ({
+    file: { ...file, writtenText: writtenTextIn([file]) },
+    submits: submitsOf([file], new Notes()),
+  }))
   const allSubmits = sources.flatMap(({ submits }) => submits)
   const latest = new Set(lastVersions(allSubmits, notes))
   const outcomes = sources.flatMap(({ file, submits }) =>
@@ -85,7 +91,7 @@ function unknownFile({ name, found }: ReadFile): UnknownFile {
   return { name, what: found.kind === 'run' ? 'run' : 'unknown' }
 }
 
-function outcomesOf(file: ReadFile, submit: Submit, cluster: ClusterView): readonly Outcome[] {
+function outcomesOf(file: ImportedFile, submit: Submit, cluster: ClusterView): readonly Outcome[] {
   if (submit.do === 'submitGroup') return groupOutcomes(file, submit.group, cluster)
   if (submit.do === 'request') return [podOutcome(file, submit.body, cluster)]
   return [appOutcome(file, submit.app, file.found.kind === 'apps' && file.found.single, cluster)]
@@ -103,9 +109,14 @@ function appSubmission(app: JsonDocument, { isUpdate }: { isUpdate: boolean }): 
 }
 
 /** Validates the text, and returns it with Marathon's errors; null if Marathon accepts it. */
-function findRefusal(id: string, fileName: string, text: string, cluster: ClusterView): RefusedApp | null {
-  const problems = validateAppsText(text, cluster).apps.flatMap((app) => app.problems)
-  return problems.length > 0 ? { id: id || fileName, name: fileName, text, problems } : null
+function findRefusal(
+  id: string,
+  { name, writtenText }: ImportedFile,
+  text: string,
+  cluster: ClusterView,
+): RefusedApp | null {
+  const problems = validateAppsText(text, cluster, writtenText).apps.flatMap((app) => app.problems)
+  return problems.length > 0 ? { id: id || name, name, text: withWrittenValues(text, problems), problems } : null
 }
 
 function isValidUpdate(app: JsonDocument, cluster: ClusterView): boolean {
@@ -113,33 +124,33 @@ function isValidUpdate(app: JsonDocument, cluster: ClusterView): boolean {
   return existing !== undefined && withinInstanceLimits(mergeAppUpdate(existing, app, cluster)).ok
 }
 
-function appOutcome({ name, text }: ReadFile, app: JsonDocument, isOnlyApp: boolean, cluster: ClusterView): Outcome {
+function appOutcome(file: ImportedFile, app: JsonDocument, isOnlyApp: boolean, cluster: ClusterView): Outcome {
   if (isValidUpdate(app, cluster)) return appSubmission(app, { isUpdate: true })
-  const appText = isOnlyApp ? text : toIndentedJson(app)
+  const appText = isOnlyApp ? file.text : toIndentedJson(app)
   // The errors of an invalid update say more than that the app exists.
   const withoutApp = { ...cluster, apps: cluster.apps.filter(({ id }) => id !== idOf(app)) }
   return (
-    findRefusal(idOf(app), name, appText, withoutApp) ??
-    findRefusal(idOf(app), name, appText, cluster) ??
+    findRefusal(idOf(app), file, appText, withoutApp) ??
+    findRefusal(idOf(app), file, appText, cluster) ??
     appSubmission(app, { isUpdate: false })
   )
 }
 
-function podOutcome({ name }: ReadFile, pod: JsonDocument, cluster: ClusterView): Outcome {
+function podOutcome(file: ImportedFile, pod: JsonDocument, cluster: ClusterView): Outcome {
   const id = idOf(pod)
   const isUpdate = cluster.pods.includes(id)
   const request = podRequest(pod, isUpdate ? id : null)
-  return findRefusal(id, name, toIndentedJson(pod), cluster) ?? { ids: [id], request, isUpdate }
+  return findRefusal(id, file, toIndentedJson(pod), cluster) ?? { ids: [id], request, isUpdate }
 }
 
 /**
  * Submits a group as a whole if all its apps are new and valid. Otherwise each app is created, updated or refused on
  * its own. The group's pods are ignored here, because `podOutcome` handles them.
  */
-function groupOutcomes(file: ReadFile, group: JsonDocument, cluster: ClusterView): readonly Outcome[] {
+function groupOutcomes(file: ImportedFile, group: JsonDocument, cluster: ClusterView): readonly Outcome[] {
   const isWholeFile = file.found.kind === 'group' && idOf(file.found.group) === idOf(group)
   const text = isWholeFile ? file.text : toIndentedJson({ apps: [], ...group })
-  const { apps: verdicts, problems } = validateAppsText(text, cluster)
+  const { apps: verdicts, problems } = validateAppsText(text, cluster, file.writtenText)
   if (problems.length > 0) return [{ id: idOf(group), name: file.name, text, problems }]
   const notCreatable = verdicts.filter(({ app, definition }) => !app && definition.kind === 'app')
   const apps = appsInGroup(group)
@@ -150,7 +161,9 @@ function groupOutcomes(file: ReadFile, group: JsonDocument, cluster: ClusterView
     const id = canonicalPath(verdict.id)
     const app = apps.find((member) => idOf(member) === id) ?? { id: verdict.id }
     if (isValidUpdate(app, cluster)) continue // The app exists, and is updated instead.
-    refused.push({ id, name: file.name, text: toIndentedJson(app), problems: verdict.problems })
+    const appText = toIndentedJson(app)
+    const editable = findRefusal(id, file, appText, cluster)?.text ?? appText
+    refused.push({ id, name: file.name, text: editable, problems: verdict.problems })
   }
   const accepted = apps.filter((app) => !refused.some(({ id }) => id === idOf(app)))
   return [...refused, ...accepted.map((app) => appSubmission(app, { isUpdate: isValidUpdate(app, cluster) }))]

@@ -1,9 +1,12 @@
 /** Warnings about a scenario, in the user's language. */
+import { parseOrUndefined } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
 import { warningText } from '#content/locales/warningText.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { ReadFile } from '#model/import/files.ts'
+import { isTemplateLogic } from '#model/import/placeholders.ts'
+import { attributeFlagWarnings } from '#model/warnings/attributes.ts'
 import { repeatedKeysIn, repeatedKeyWarnings } from '#model/warnings/repeatedKeys.ts'
 import type { Warning } from '#model/warnings/warning.ts'
 import { scenarioWarnings } from '#model/warnings/scenario.ts'
@@ -30,7 +33,10 @@ export function warningsIn(document: ScenarioDocument, words: Words, source = ''
     const index = warnings.findIndex((warning) => identityOf(warning) === identityOf(given))
     if (index >= 0) warnings.splice(index, 1)
   }
-  return describe([...repeatedKeyWarnings(source), ...warnings], words)
+  return describe(
+    [...repeatedKeyWarnings(source), ...attributeFlagWarnings(parseOrUndefined(source)), ...warnings],
+    words,
+  )
 }
 
 export function challengeScenario({ lesson }: OpenPanels): ScenarioDocument | undefined {
@@ -51,12 +57,13 @@ export function notifyOfWarnings(app: App, words: Words): void {
   notify(app, warningsIn(document, words, '', challengeScenario(app.panels.getState())))
 }
 
-/** Warns of what only the text of a file shows: repeated keys, and the placeholders of a YAML template. */
+/** Warns of what only the text of a file shows: repeated keys, attribute strings, and the placeholders of a YAML template. */
 export function notifyOfFileWarnings(app: App, words: Words, files: readonly ReadFile[]): void {
   const warnings = files.flatMap((file) => [
     ...repeatedKeysIn(file).map((one) => ({ ...one, path: `${file.name}: ${one.path}` })),
+    ...(file.found.kind === 'scenario' ? attributeFlagWarnings(file.found.value) : []),
     ...(file.placeholders ?? []).map(({ text, line }): Warning => ({
-      code: 'placeholder',
+      code: isTemplateLogic(text) ? 'templateLogic' : 'placeholder',
       path: `${file.name}:${line}`,
       params: { name: text },
     })),
