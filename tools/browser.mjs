@@ -1,8 +1,9 @@
 // Finds a Chromium for tests or installs one. Tried in this order: environment variable, Playwright's own, the
 // system's, Playwright's download, and as root Debian's package, unless E2E_APT=0.
 import { spawnSync } from 'node:child_process'
-import { accessSync, constants, existsSync, readFileSync } from 'node:fs'
+import { accessSync, constants, existsSync } from 'node:fs'
 import path from 'node:path'
+import { aptInstall, aptObstacle, isDebian, isRoot } from './apt.mjs'
 import { run } from './ensure.mjs'
 
 function works(file) {
@@ -75,21 +76,13 @@ async function download() {
   return result.status === 0 ? managed() : undefined
 }
 
-const osRelease = existsSync('/etc/os-release') ? readFileSync('/etc/os-release', 'utf8') : ''
-// Ubuntu does not count: its package installs a snap, which does not run in a container.
-const isDebian = /^ID(_LIKE)?=.*debian/m.test(osRelease) && !/ubuntu/i.test(osRelease)
-const isRoot = process.getuid?.() === 0
-
 /** Installs the distribution's package with Chinese fonts, on Debian as root. */
 function debian() {
-  if (process.env.E2E_APT === '0' || !isDebian || !isRoot) return undefined
+  if (aptObstacle() !== null) return undefined
   console.log('No browser found; installing Debian’s Chromium and Chinese fonts with apt-get (E2E_APT=0 forbids this).')
-  const options = { stdio: ['ignore', 'ignore', 'inherit'], env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } }
-  const lock = ['-qq', '-o', 'DPkg::Lock::Timeout=300']
-  spawnSync('apt-get', [...lock, 'update'], options)
   // Older Debian releases have only the complete browser.
   for (const name of isSeen ? ['chromium'] : [SHELL, 'chromium']) {
-    spawnSync('apt-get', [...lock, '-y', 'install', '--no-install-recommends', name, 'fonts-noto-cjk'], options)
+    aptInstall([name, 'fonts-noto-cjk'])
     const found = system()
     if (found) return found
   }

@@ -1,18 +1,14 @@
 // `npm test [-- --all]`: the build, then the tests in Node, then those in a browser (docs/testing.md). `--all` adds
 // types, lint, format and the slow tests. The last line is `N passed, N failed`.
-import { existsSync, rmSync } from 'node:fs'
+import { rmSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { ensureDeps, root } from './ensure.mjs'
+import { missingBrowsers } from './otherBrowsers.mjs'
 import { seconds, statics, step } from './steps.mjs'
 import { playwrightCounts, Tally, vitestCounts } from './tally.mjs'
 import { smokeFiles, testFiles } from './testFiles.mjs'
-
-const ENGINES = [
-  ['Firefox', ['/usr/bin/firefox-esr'], 'firefox-esr'],
-  ['WebKit', ['/usr/bin/WebKitWebDriver', '/usr/bin/Xvfb'], 'webkit2gtk-driver and xvfb'],
-]
 
 function readOptions() {
   try {
@@ -31,8 +27,8 @@ const tally = new Tally()
 /** The tests that this run does not include, and how to get them. */
 function omissions() {
   if (all)
-    return ENGINES.filter(([, programs]) => !programs.every((file) => existsSync(file))).map(
-      ([name, , packages]) => `the tests in ${name}, which need Debian's ${packages}`,
+    return missingBrowsers().map(
+      ({ name, packages }) => `the tests in ${name}, which need Debian's ${packages.join(' and ')}`,
     )
   const { long, fuzz } = testFiles()
   return [
