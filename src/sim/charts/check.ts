@@ -1,6 +1,6 @@
 /** The chart compiler supports only the XState features that the components use. This file rejects the others. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
-import { isReservedEvent } from './stepper.ts'
+import { type ChartEvent, isReservedEvent } from './stepper.ts'
 import { allNodes } from './topology.ts'
 
 /** Throws an error that names the machine, the place in it and the unsupported feature. */
@@ -8,14 +8,44 @@ export function unsupported(machine: AnyStateMachine, where: string, feature: st
   throw new Error(`Machine '${machine.id}' uses ${feature} ${where}, which charts do not support.`)
 }
 
-/** Whether a function has `spawn` in its parameter list. Other uses throw when they run. */
-export function asksForSpawn(fn: unknown): boolean {
-  return typeof fn === 'function' && /^[^)]*\bspawn\b[^)]*\)/.test(String(fn))
+/** Throws if a function has `spawn`, `self` or `system` in its parameter list. Other uses throw when they run. */
+export function checkParameters(machine: AnyStateMachine, fn: unknown, where: string): void {
+  const name = typeof fn === 'function' ? /^[^)]*\b(spawn|self|system)\b[^)]*\)/.exec(String(fn))?.[1] : undefined
+  if (name !== undefined) unsupported(machine, where, name)
+}
+
+/** The argument of an assigner, a computed delay or a context factory. The members that need a live actor throw. */
+export class ChartArguments {
+  readonly context: object | undefined
+  readonly event: ChartEvent | undefined
+  readonly input: unknown
+
+  constructor(context?: object, event?: ChartEvent, input?: unknown) {
+    this.context = context
+    this.event = event
+    this.input = input
+  }
+
+  get spawn(): never {
+    return rejectLiveActor('spawn')
+  }
+
+  get self(): never {
+    return rejectLiveActor('self')
+  }
+
+  get system(): never {
+    return rejectLiveActor('system')
+  }
+}
+
+function rejectLiveActor(member: string): never {
+  throw new Error(`A chart asked for ${member}: there are no live actors.`)
 }
 
 /** Throws for unsupported states and transitions. Actions and guards are checked when they are compiled. */
 export function checkShape(machine: AnyStateMachine): void {
-  if (asksForSpawn(machine.config.context)) unsupported(machine, 'in the context factory', 'spawn')
+  checkParameters(machine, machine.config.context, 'in the context factory')
   if (machine.root.type === 'final') unsupported(machine, 'at the root', 'a final root')
   for (const node of allNodes(machine.root)) {
     const feature = unsupportedFeature(node)

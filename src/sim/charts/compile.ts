@@ -9,8 +9,8 @@
  */
 import type { AnyStateMachine } from 'xstate'
 import { getOrAdd } from '#base/collections.ts'
-import { checkShape } from './check.ts'
-import { type Macrostep, runProgram, rejectSpawn } from './program.ts'
+import { ChartArguments, checkShape } from './check.ts'
+import { type Macrostep, runProgram } from './program.ts'
 import type { ChartEffect, ChartEvent, ChartState, ChartStep, Stepper } from './stepper.ts'
 import { rejectReservedEvent, MAX_MICROSTEPS } from './stepper.ts'
 import { type Candidate, compileTables, type Leaf } from './tables.ts'
@@ -85,7 +85,8 @@ function makeStepper(machine: AnyStateMachine): Stepper {
 function firstStep(machine: AnyStateMachine, start: Pick<Candidate, 'program' | 'next'>, input: unknown): ChartStep {
   const event = { type: 'xstate.init', input }
   const declared: object = machine.config.context ?? {}
-  const context = typeof declared === 'function' ? { ...declared({ input, spawn: rejectSpawn }) } : declared
+  const context =
+    typeof declared === 'function' ? { ...declared(new ChartArguments(undefined, undefined, input)) } : declared
   const macrostep: Macrostep = { context, effects: [] }
   runProgram(start.program, macrostep, event)
   const { value } = followAlways(machine, start.next, macrostep, event)

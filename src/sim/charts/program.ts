@@ -3,7 +3,7 @@
  * Running a program computes the new context, and collects the effects that the kernel then performs.
  */
 import type { AnyStateMachine } from 'xstate'
-import { asksForSpawn, unsupported } from './check.ts'
+import { ChartArguments, checkParameters, unsupported } from './check.ts'
 import type { ChartEffect, ChartEvent } from './stepper.ts'
 
 /** The result so far of handling one event. */
@@ -40,11 +40,6 @@ export function isTimerOfAfter(action: unknown): boolean {
   return isBuiltIn(action) && String(action.id ?? action.sendId).startsWith('xstate.after.')
 }
 
-/** Stands in for the `spawn` that XState passes to assigners and context factories. */
-export function rejectSpawn(): never {
-  throw new Error('A chart asked for spawn: there are no live actors.')
-}
-
 export function makeProgram(instructions: readonly Instruction[]): Program {
   const effects = instructions.filter((instruction) => typeof instruction !== 'function')
   return { instructions, constantEffects: effects.length === instructions.length ? Object.freeze(effects) : null }
@@ -78,10 +73,10 @@ function compileBuiltIn(machine: AnyStateMachine, action: BuiltInAction, where: 
 
 /** An assignment is a function that returns the changed members, or an object with a value or function for each. */
 function compileAssign(machine: AnyStateMachine, assignment: object, where: string): Instruction {
-  if ([assignment, ...Object.values(assignment)].some(asksForSpawn)) unsupported(machine, where, 'spawn')
+  for (const part of [assignment, ...Object.values(assignment)]) checkParameters(machine, part, where)
   const members = Object.entries(assignment)
   return (step, event) => {
-    const args = { context: step.context, event, spawn: rejectSpawn }
+    const args = new ChartArguments(step.context, event)
     const changes: Record<string, unknown> = typeof assignment === 'function' ? assignment(args) : {}
     for (const [key, value] of members) changes[key] = typeof value === 'function' ? value(args) : value
     step.context = { ...step.context, ...changes }
@@ -93,5 +88,6 @@ function compileTimer(machine: AnyStateMachine, { event, delay }: BuiltInAction,
   const ms: unknown = typeof delay === 'string' ? machine.implementations.delays[delay] : delay
   if (typeof ms === 'number') return Object.freeze(startTimer(ms))
   if (typeof ms !== 'function') unsupported(machine, where, `the delay '${delay}', which setup does not define,`)
-  return ({ context, effects }, trigger) => void effects.push(startTimer(ms({ context, event: trigger })))
+  checkParameters(machine, ms, where)
+  return ({ context, effects }, trigger) => void effects.push(startTimer(ms(new ChartArguments(context, trigger))))
 }

@@ -59,6 +59,20 @@ const cases: readonly (readonly [string, ReturnType<typeof machineOf>, string])[
     machineOf({ context: ({ spawn }) => ({ child: spawn(worker) }) }),
     'spawn in the context factory',
   ],
+  ['self in assign', onGo(assign(({ self }) => ({ id: self.id }))), 'self on'],
+  ['system in a part of assign', onGo(assign({ peer: ({ system }) => system.get('x') })), 'system on'],
+  [
+    'self in the context factory',
+    machineOf({ context: ({ self }) => ({ id: self.id }) }),
+    'self in the context factory',
+  ],
+  [
+    'self in a computed delay',
+    machineOf({ initial: 'a', states: { a: { after: { x: 'a' } } } }).provide({
+      delays: { x: ({ self }) => self.id.length },
+    }),
+    'self at the entry',
+  ],
   ['an action without a name', onGo(() => {}), 'an action function without a name'],
   ['a name kept for timers', onGo('chart.arm'), `an action named 'chart.arm'`],
   ['raise', onGo(raise({ type: 'x' }, { id: 'x', delay: 5 })), 'raise on'],
@@ -121,6 +135,12 @@ describe('errors that occur only when a chart runs', () => {
       const { state } = stepper.initial(undefined)
       expect(() => stepper.step(state, { type: 'go' })).toThrow('no live actors')
     }
+  })
+
+  it.each(['self', 'system'] as const)('%s without the parameter throws in the compiled stepper', (member) => {
+    const stepper = compiledStepper(onGo(assign((args) => ({ actor: args[member] }))))
+    const { state } = stepper.initial(undefined)
+    expect(() => stepper.step(state, { type: 'go' })).toThrow(`asked for ${member}: there are no live actors`)
   })
 
   it('a loop that never settles throws in both steppers', () => {
