@@ -8,7 +8,7 @@ import { componentsOf } from '../trace/components.ts'
 import { sequenceDiagram } from './sequence.ts'
 
 /** Names that PlantUML could parse as line ends, markup, functions or quotes. */
-const ODD = String.raw`dc1\node2 node__1__a <b>bold **x** //i// "q" %date() ~t $v &#60; a_b`
+const ODD = String.raw`dc1\node2 node__1__a <b>bold **x** //i// "q" %date() ~t $v &#60; a_b [[:alpha:]]+ [1-9]`
 
 const JAR = '/usr/share/plantuml/plantuml.jar'
 const hasPlantuml = existsSync(JAR) && spawnSync('java', ['-version']).status === 0
@@ -34,6 +34,10 @@ describe('a run as PlantUML', () => {
       'dc1<U+005C>node2 node<U+005F><U+005F>1<U+005F><U+005F>a <U+003C>b>bold'.replace('b>', 'b<U+003E>'),
     )
     expect(text).toContain('a_b')
+  })
+
+  it('escapes the double brackets of a hyperlink, and keeps single ones', () => {
+    expect(drawn()).toContain('<U+005B><U+005B>:alpha:]]+ [1-9]')
   })
 
   it.skipIf(!hasPlantuml)('is drawn by PlantUML with unchanged names', () => {
