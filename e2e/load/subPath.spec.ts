@@ -15,12 +15,16 @@ const TYPES: Record<string, string> = {
   '.svg': 'image/svg+xml',
 }
 
-/** Serves only files below the prefix, without rewrite rules, and records every other request and answers it with its path. */
-async function staticHost(prefix: string) {
+/**
+ * Serves the page below each prefix, without rewrite rules. Records every other request, and answers it with its path.
+ * A prefix must come before those that contain it.
+ */
+async function staticHost(...prefixes: string[]) {
   const missing: string[] = []
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url ?? '/', 'http://localhost')
-    const name = pathname.startsWith(prefix) ? pathname.slice(prefix.length) || 'index.html' : ''
+    const prefix = prefixes.find((one) => pathname.startsWith(one))
+    const name = prefix ? pathname.slice(prefix.length) || 'index.html' : ''
     readFile(path.join(DIST, name)).then(
       (bytes) => response.writeHead(200, { 'content-type': TYPES[path.extname(name)] ?? 'text/plain' }).end(bytes),
       () => {
@@ -30,7 +34,7 @@ async function staticHost(prefix: string) {
     )
   })
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
-  const url = `http://localhost:${(server.address() as AddressInfo).port}${prefix}`
+  const url = `http://localhost:${(server.address() as AddressInfo).port}${prefixes[0]}`
   return { url, missing, close: () => server.close().closeAllConnections() }
 }
 
@@ -111,6 +115,25 @@ test('installed at the root, the page answers offline for itself only', async ({
       await page.goto(host.url + address)
       await mesoscope.ready()
     }
+  } finally {
+    host.close()
+  }
+})
+
+test('a copy in a subfolder still works offline after the copy above it was installed', async ({ mesoscope, page }) => {
+  const host = await staticHost('/mesoscope/course/', '/mesoscope/')
+  try {
+    for (const url of [host.url, new URL('..', host.url).href]) {
+      await page.goto(url)
+      await mesoscope.ready()
+      await page.evaluate(async () => void (await navigator.serviceWorker.ready))
+      await expect
+        .poll(() => page.evaluate(async () => (await navigator.serviceWorker.ready).active?.state))
+        .toBe('activated')
+    }
+    host.close()
+    await page.goto(host.url)
+    await expect(new Opening(page).question).toBeVisible()
   } finally {
     host.close()
   }
