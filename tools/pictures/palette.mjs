@@ -1,10 +1,10 @@
-/** The package contains the pictures, and more colours would only smooth the edges of letters. */
-const COLOUR_COUNT = 48
+/** The most that a PNG palette holds beside its transparent entry. */
+const COLOUR_COUNT = 255
 
 const rgbOf = (pixel) => [pixel >> 16, (pixel >> 8) & 255, pixel & 255]
 
 /**
- * Reduces pictures to one small palette, which makes a screenshot of the flat interface less than half as large.
+ * Reduces pictures to one palette, which makes a screenshot of the flat interface less than half as large.
  * Index 0 stays free for transparency.
  *
  * @param {Uint32Array[]} pictures pixels as 0xRRGGBB
