@@ -1,4 +1,5 @@
-import { createActor, createMachine } from 'xstate'
+import { createActor } from 'xstate'
+import { machineFromCode } from '../../src/derive/charts/xstateCode.fixture.ts'
 import { expect, test } from '../test.ts'
 
 test.use({
@@ -65,11 +66,7 @@ test('the state chart shows the path of an instance, stays still, opens a group,
   await panel.getByRole('button', { name: mesoscope.word('machine.copy') }).click()
   await expect(panel).toContainText(mesoscope.word('share.copied'))
   const copied = await page.evaluate(() => navigator.clipboard.readText())
-  expect(
-    createActor(createMachine(JSON.parse(copied)))
-      .start()
-      .getSnapshot().status,
-  ).toBe('active')
+  expect(createActor(machineFromCode(copied)).start().getSnapshot().status).toBe('active')
 })
 
 test('the strips are in view below the cluster, follow a step, and open their chart', async ({ mesoscope, page }) => {

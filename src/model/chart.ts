@@ -31,12 +31,21 @@ export interface PictureTransition {
   readonly kind: 'event' | 'after' | 'always'
   /** Event name as the machine receives it, wildcards included; empty for `always`. */
   readonly event: string
+  /** The guard as text, such as `and(isDocker, hasUris)`. */
   readonly guard: string | null
+  readonly guardTree: PictureGuard | null
   readonly actions: readonly string[]
   /** Delay in ms, or the name of a computed delay; null if the transition has none. */
   readonly delay: number | string | null
   readonly reenter: boolean
 }
+
+export interface NamedGuard {
+  readonly name: string
+  readonly params?: object
+}
+
+export type PictureGuard = NamedGuard | { readonly operator: string; readonly operands: readonly PictureGuard[] }
 
 /** A chart with the transitions of each state: `next[path]`, in the order in which they are tried. */
 export interface Chart {

@@ -7,7 +7,7 @@ import { markedLines } from './path.ts'
 import { machineSteps } from './transitions.ts'
 
 function goes(from: string, to: string | null, event: string): PictureTransition {
-  return { from, to, kind: 'event', event, guard: null, actions: [], delay: null, reenter: false }
+  return { from, to, kind: 'event', event, guard: null, guardTree: null, actions: [], delay: null, reenter: false }
 }
 
 function state(path: string, parent: string | null, initial: string | null = null): PictureState {

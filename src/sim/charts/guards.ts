@@ -1,4 +1,5 @@
 /** Compiles the guards of an XState machine to plain functions of context and event, and names them for drawing. */
+import type { PictureGuard } from '#model/chart.ts'
 import { and, not, or, type AnyStateMachine } from 'xstate'
 import { unsupported } from './check.ts'
 import type { ChartEvent } from './stepper.ts'
@@ -24,10 +25,16 @@ const COMBINATORS = new Map([
   [guardParts(not(() => true)).check, 'not'],
 ])
 
-/** Returns `isBig`, `not(isBig)` or `and(isBig, isOdd)`; an inline function is called `condition`. */
-export function guardName(guard: unknown): string {
-  const { type = 'condition', check, guards } = guardParts(guard)
-  return guards ? `${COMBINATORS.get(check)}(${guards.map(guardName).join(', ')})` : type
+/** Converts a guard to plain data. An inline function is called `condition`. */
+export function guardTree(guard: unknown): PictureGuard {
+  const { type = 'condition', params, check, guards } = guardParts(guard)
+  if (guards) return { operator: String(COMBINATORS.get(check)), operands: guards.map(guardTree) }
+  return typeof params === 'object' && params !== null ? { name: type, params } : { name: type }
+}
+
+/** Returns `isBig`, `not(isBig)` or `and(isBig, isOdd)`. */
+export function guardName(guard: PictureGuard): string {
+  return 'name' in guard ? guard.name : `${guard.operator}(${guard.operands.map(guardName).join(', ')})`
 }
 
 /** Compiles inline and named guards, and `and`, `or` and `not` of them. Throws for `stateIn` and unknown names. */

@@ -2,7 +2,7 @@
 import type { ChartPicture, PictureState, PictureTransition } from '#model/chart.ts'
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { checkShape } from './check.ts'
-import { guardName } from './guards.ts'
+import { guardName, guardTree } from './guards.ts'
 import { isBuiltIn, isTimerOfAfter } from './program.ts'
 import { allNodes, type Edge, selfAndAncestors } from './topology.ts'
 
@@ -71,12 +71,14 @@ function pictureState(node: AnyStateNode): PictureState {
 
 function pictureTransition(machine: AnyStateMachine, edge: Edge): PictureTransition {
   const target = edge.target?.[0]
+  const guard = edge.guard ? guardTree(edge.guard) : null
   return {
     from: pathOf(edge.source),
     to: target === undefined ? null : pathOf(target),
     kind: kindOf(edge),
     event: edge.eventType ?? '',
-    guard: edge.guard ? guardName(edge.guard) : null,
+    guard: guard && guardName(guard),
+    guardTree: guard,
     actions: edge.actions.map(actionName),
     delay: 'delay' in edge ? delayOf(machine, edge.delay) : null,
     reenter: edge.reenter,
