@@ -134,6 +134,12 @@ function waitsAreThoseOfTheResult({ plan, items }) {
     const downloads = allPartsOf(items).flatMap((row) => (hasKind(row, DOWNLOAD_BY_PHASE[kind]) ? row.downloads : []))
     return sum(spans, (span) => max(downloads, (one) => overlapMs(one, span)))
   }
+  // The last instance of an upgrade waits while the rows show the waves before it.
+  const isFilledByWaves = ({ spans }) => {
+    const [fromMs, toMs] = [min(spans, (one) => one.fromMs), max(spans, (one) => one.toMs)]
+    const inside = allPartsOf(items).filter(({ atMs }) => atMs > fromMs && atMs < toMs)
+    return measure?.kind === 'waiting' && ['kill', 'launch'].every((kind) => inside.some((row) => hasKind(row, kind)))
+  }
   const longest = greatest(phases, ({ ms }) => ms)
   const hasCard = plan.pastWait && plan.pastWait.atMs - plan.pastWait.fromMs > 0.8 * longest?.ms
   // In a large launch, the last instance waits for its offer while the rows show the batches before it.
@@ -141,12 +147,13 @@ function waitsAreThoseOfTheResult({ plan, items }) {
     !measure &&
     longest?.kind === 'offer' &&
     items.filter(({ row }) => row && partsOf(row).some((one) => hasKind(one, 'launch'))).length > 1
-  const isShownOtherwise = isLoop || hasBatches || hasCard || measure?.periods.at(-1).open
+  const isShownOtherwise =
+    isLoop || (longest && isFilledByWaves(longest)) || hasBatches || hasCard || measure?.periods.at(-1).open
   return [
     ...(measure && !isLoop ? phases : []).map((phase) => {
       const ms = sum(rowsOf(phase), ({ text }) => timesIn(text)[0]) + downloadMs(phase)
       const isOff = ms >= LONG_MS && Math.abs(ms - phase.ms) > Math.max(1000, phase.ms / 20)
-      return isOff && `the rows give ${ms} ms for "${phase.time} ${phase.label}"`
+      return isOff && !isFilledByWaves(phase) && `the rows give ${ms} ms for "${phase.time} ${phase.label}"`
     }),
     longest?.spans.some(({ fromMs, toMs }) => toMs - fromMs >= LONG_MS) &&
       !isShownOtherwise &&
@@ -181,7 +188,8 @@ function pullsAreDrawnOnce({ plan, items }) {
       launch > parts.indexOf(pull) && `"${label}" stands above its launch`,
       downloads.every(({ id }) => earlierIds.has(id)) && `"${label}" is drawn twice`,
       inside && `the pause "${inside.text}" lies within "${label}"`,
-      Math.abs(timesIn(label).at(-1) - longestMs) > Math.max(100, longestMs / 20) && `"${label}" took ${longestMs} ms`,
+      Math.abs(timesIn(label.replace(/\(waited .*/, '')).at(-1) - longestMs) > Math.max(100, longestMs / 20) &&
+        `"${label}" took ${longestMs} ms`,
     ]
   })
 }

@@ -47,7 +47,7 @@ it.each(['rack-cut', 'rack-back', 'first-dead', 'batch'])(
   '%s keeps the ids that links to single hosts have',
   (name) => {
     const { trace, scenario } = runOf(name)
-    const idsOf = (groupsHosts: boolean) => [...scanOf(trace, scenario, groupsHosts).chaptersById.keys()]
+    const idsOf = (mergesChapters: boolean) => [...scanOf(trace, scenario, mergesChapters).chaptersById.keys()]
     expect(idsOf(true)).toEqual(idsOf(false))
   },
 )

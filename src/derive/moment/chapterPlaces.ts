@@ -52,7 +52,10 @@ export function recordOfChapter(now: TraceMoment, view: ViewOptions, words: Mome
   const body = model.bodyAt(id, ordinal)
   const lastRow = body.slice(body.newest, body.newest + 1)[0]?.completeOrdinal
   const visibleFrom = pageChapterStarts(trace, scenario).find((start) => start.id === id)?.visibleFromOrdinal ?? 0
-  const candidates = [overview.settledAt(id) ?? Infinity, lastRow ?? Infinity].filter(
+  const settled = overview.settledAt(id) ?? Infinity
+  // A chapter that was stuck may have gone on since.
+  const hasGoneOn = (scanOf(trace, scenario).chaptersById.get(id)?.waitsFromOrdinal(ordinal) ?? 0) > settled
+  const candidates = [hasGoneOn ? Infinity : settled, lastRow ?? Infinity].filter(
     (record) => record >= visibleFrom && record <= ordinal,
   )
   return candidates[0] ?? ordinal

@@ -8,7 +8,7 @@ export interface ChapterReference {
   readonly chapterId?: string
 }
 
-/** A link may name the action on one host of a group. It opens the group's chapter at the same time. */
+/** A link may name a chapter that is now a part of another: one host's action, or the last wave of an upgrade. */
 export function resolvedChapter(reached: TraceMoment, reference: ChapterReference): ChapterReference {
   const group = scanOf(reached.trace, reached.scenario).chaptersById.get(reference.chapterId ?? '')
   if (!group || group.id === reference.chapterId) return reference

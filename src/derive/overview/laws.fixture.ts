@@ -37,7 +37,7 @@ function agrees(run: Run, { subject, outcome, why }: Chapter, at: number): boole
   return found.failures !== null && found.why === why && (found.waiting || found.failures.looping)
 }
 
-function longestOtherCause({ trace, scenario }: Run, { subject, why, fromMs, toMs }: Chapter, stepMs: number): number {
+function longestOtherCause({ trace, scenario }: Run, { subject, why, fromMs, toMs }, stepMs: number): number {
   let [longest, since, other] = [0, fromMs, why]
   for (let at = fromMs; at <= toMs; at += stepMs) {
     const found = diagnose({ trace, scenario, ordinal: trace.ordinalAt(at), at }, { app: subject as string }).why
@@ -49,7 +49,12 @@ function longestOtherCause({ trace, scenario }: Run, { subject, why, fromMs, toM
 
 /** Coarse samples can take two short periods for a long one, so fine samples confirm it. */
 function hasOtherCause(run: Run, chapter: Chapter): boolean {
-  return [3000, 500].every((stepMs) => longestOtherCause(run, chapter, stepMs) > MAX_OTHER_CAUSE_MS)
+  const scan = scanOf(run.trace, run.scenario)
+  const fromMs = scan.timeOf(scan.chaptersById.get(chapter.id).waitsFromOrdinal())
+  const { subject, why, toMs } = chapter
+  return [3000, 500].every(
+    (stepMs) => longestOtherCause(run, { subject, why, fromMs, toMs }, stepMs) > MAX_OTHER_CAUSE_MS,
+  )
 }
 
 /** The agents of the instances that Marathon counts as serving. */

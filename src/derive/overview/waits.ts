@@ -55,8 +55,8 @@ export function currentObstacle(scan: Scan, workload: WorkloadLog, moment: Momen
 
 /** The waits within a chapter up to a moment, except brief ones. A chapter that has just begun has none yet. */
 export function sampledWaitsInChapter(scan: Scan, chapter: ChapterLog, moment: Moment): readonly SampledWait[] {
-  const { workload, firstOrdinal, diagnoseAfterMs } = chapter
-  const startMs = scan.timeOf(firstOrdinal)
+  const { workload, diagnoseAfterMs } = chapter
+  const startMs = scan.timeOf(chapter.waitsFromOrdinal(moment.ordinal))
   // A diagnosis is costly in a large cluster, so there `diagnoseAfterMs` postpones it.
   const isDiagnosisDue = moment.atMs - startMs >= (diagnoseAfterMs ?? NORMAL_WAIT_MS)
   const history = workload && isDiagnosisDue ? historyToDiagnose(workload, moment) : undefined

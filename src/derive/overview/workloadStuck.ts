@@ -17,10 +17,13 @@ import { rowsAndStopsOf } from './stops.ts'
 /** A launch or deployment is stuck after this time without progress. An executor may take 60 s to register. */
 const STUCK_AFTER_MS = 70_000
 
+const recordedWaitsOf = ({ continuations, recordedWait }: ChapterLog) =>
+  [...continuations.map(({ endedWait }) => endedWait), recordedWait].filter((wait) => wait !== null)
+
 /** Searches up to the chapter's outcome, or through the whole trace if `outcomeOrdinal` is null. */
 export function findStuckOrdinal(scan: Scan, chapter: ChapterLog, outcomeOrdinal: number | null): number | null {
   // The scan records a wait once it has lasted several seconds. Briefer ones are normal, as during an upgrade.
-  const hadOnlyBriefWaits = outcomeOrdinal !== null && chapter.recordedWait === null
+  const hadOnlyBriefWaits = outcomeOrdinal !== null && recordedWaitsOf(chapter).length === 0
   const isStuck = (ordinal: number): boolean => {
     const msWithoutProgress = scan.timeOf(ordinal) - scan.timeOf(lastProgressOrdinal(chapter, ordinal))
     if (msWithoutProgress >= STUCK_AFTER_MS) return true
@@ -57,7 +60,7 @@ function ordinalsToCheck(scan: Scan, chapter: ChapterLog): readonly number[] {
   const rowEnds = rowsAndStopsOf(scan, chapter).rows.map(({ completeOrdinal }) => completeOrdinal)
   const progress = chapter.events.filter(({ kind }) => kind !== 'offer') // An offer alone is no progress.
   const ordinals = [...rowEnds, ...progress.map(({ ordinal }) => stuckTimeoutAfter(scan, ordinal))]
-  if (chapter.recordedWait) ordinals.push(chapter.recordedWait.visibleFromOrdinal)
+  ordinals.push(...recordedWaitsOf(chapter).map(({ visibleFromOrdinal }) => visibleFromOrdinal))
   // Playback must not pause for a chapter that it does not show yet.
   return unique(ordinals.filter((ordinal) => ordinal >= chapter.visibleFromOrdinal)).sort((a, b) => a - b)
 }

@@ -13,6 +13,13 @@ it('counts a task once that a new master has never heard of', { tags: 'long' }, 
   expect(laneFacts(run, run.end)).toMatchObject({ runningTasks: 2, outOfContact: 2, agentsDown: 1 })
 })
 
+it('counts the agents that are cut off beside those that are down', () => {
+  const cut = (agent: string) => ({ atMs: 3000, do: 'cutLink', between: ['master', agent] })
+  const run = read(cluster([cut('agent-1'), cut('agent-2'), { atMs: 4000, do: 'powerOff', agent: 'agent-1' }], 5000))
+  expect(laneFacts(run, run.trace.ordinalAt(3500))).toMatchObject({ agentsDown: 0, agentsCutOff: 2 })
+  expect(laneFacts(run, run.end)).toMatchObject({ agentsDown: 1, agentsCutOff: 1 })
+})
+
 it('counts a task whose status update is lost', () => {
   const actions = [
     { atMs: 9000, do: 'loseNext', from: 'agent-1', to: 'master', name: 'StatusUpdateMessage' },

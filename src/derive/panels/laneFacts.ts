@@ -17,6 +17,8 @@ export interface LaneFacts extends TaskCounts {
   /** Registered and active agents, as the master knows them. */
   readonly agents: number
   readonly agentsDown: number
+  /** Agents that run, but whose link to the master is cut. */
+  readonly agentsCutOff: number
   /** Lanes whose components are all down, with the step at which the last one went down. */
   readonly down: ReadonlyMap<LaneId, Pick<ComponentStep, 'ordinal' | 'down'>>
   /** Lanes of the frameworks that the master has removed. Their schedulers may still be running. */
@@ -39,13 +41,15 @@ export function laneFacts(run: Run, ordinal: number): LaneFacts {
   }
 }
 
-function downAt(run: Run, ordinal: number): Pick<LaneFacts, 'agentsDown' | 'down' | 'removed'> {
+function downAt(run: Run, ordinal: number): Pick<LaneFacts, 'agentsDown' | 'agentsCutOff' | 'down' | 'removed'> {
   const down = new Map<LaneId, Pick<ComponentStep, 'ordinal' | 'down'>>()
   const removed = new Set<LaneId>()
   const agentDownOrdinals: number[] = []
+  let agentsCutOff = 0
   for (const { id, kind, steps } of troubledComponentsUntil(historyOf(run), ordinal)) {
     const step = stepAt(steps, ordinal)
     if (kind === 'scheduler' && step?.states.includes('removed')) removed.add(`framework:${id}`)
+    if (kind === 'agent' && step?.states.includes('cutOff') && !step.states.includes('down')) agentsCutOff += 1
     // A recovering component has been started again, so it does not count as down.
     if (!step?.states.includes('down') || step.down === 'recovering') continue
     if (kind === 'agent') agentDownOrdinals.push(step.ordinal)
@@ -56,7 +60,7 @@ function downAt(run: Run, ordinal: number): Pick<LaneFacts, 'agentsDown' | 'down
     const lastDownOrdinal = agentDownOrdinals.reduce((a, b) => Math.max(a, b))
     down.set('agents', { ordinal: lastDownOrdinal })
   }
-  return { agentsDown, down, removed }
+  return { agentsDown, agentsCutOff, down, removed }
 }
 
 /**

@@ -146,6 +146,8 @@ export default {
   'tell.daemonStarts': '守护进程执行启动命令，不使用任何容器。',
   'row.status': '{what} {state}',
   'short.reported': '{agents} 上报 {count} 个任务',
+  'remark.lostHost': '发往 {agents} 时尚不知其已失联',
+  'tell.lostHost': '管理节点当时还没发现 {agents} 已失联，所以 {scheduler} 仍能在那里启动任务。',
   'short.hadDied': '{what} 此前已结束',
   'short.hadDied.app': '{name} 的 {count} 个旧实例此前已结束',
   'row.statusOn': '{what} 在 {agents} 上{state}',

@@ -39,9 +39,8 @@ interface WaitReport {
 
 /** Null if the summary should not mention a wait. */
 export function reportedWait(query: ChapterQuery, playbackOrdinal: number): WaitReport | null {
-  const wait = query.chapter.recordedWait
-  // The scan reads ahead of playback, so we ignore the recorded wait until playback has reached it.
-  if (wait && wait.visibleFromOrdinal <= playbackOrdinal) {
+  const wait = query.chapter.waitAt(playbackOrdinal)
+  if (wait) {
     if (!query.isChapterOver) return reportForOngoingChapter(query, wait)
     const report = reportForEndedChapter(query, wait)
     return report && { ...report, ...reportAt(query, lastSteadyMoment(query, report.moment)) }

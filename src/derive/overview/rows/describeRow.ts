@@ -63,7 +63,7 @@ export function describeRow(context: RowContext): readonly RowTexts[] {
 }
 
 /** Encodes how many events and messages the row has so far. Cached texts are valid while this string is unchanged. */
-function cacheStampOf({ scan, plan: { kind, events }, cursor }: RowContext): string {
+function cacheStampOf({ scan, plan: { kind, events, folded }, cursor }: RowContext): string {
   const growingMessageLists = events.flatMap(({ round, update, messages }) => {
     // A `round`, one message with offers, gains an entry with each answer.
     if (round && isKind(kind, 'decline', 'offerTimeout')) return [round.declines, round.accepts, round.rescinds]
@@ -73,7 +73,11 @@ function cacheStampOf({ scan, plan: { kind, events }, cursor }: RowContext): str
       : []
   })
   // The lists hold indexes of trace records and may reach past the cursor, so only the entries up to it count.
-  return [events.length, ...growingMessageLists.map((ordinals) => lastAtMost(ordinals, cursor))].join()
+  return [
+    events.length,
+    kind === 'kill' && folded.length,
+    ...growingMessageLists.map((ordinals) => lastAtMost(ordinals, cursor)),
+  ].join()
 }
 
 function describeUncached(context: RowContext): readonly RowTexts[] {

@@ -59,7 +59,9 @@ function upgradeProgress({ scan, plan, firstEvent, tasks }: RowContext) {
   const isOld = (task: Task): boolean => task.version < number && isServing(taskStepAt(task, start - 1))
   if (!tasks.some(isOld)) return null
   const old = workload.tasks.filter(isOld)
-  return { count: instanceCount(old.filter((task) => killOrdinalOf(task) <= ordinal)), total: instanceCount(old) }
+  const killedUntil = (last: number): number => instanceCount(old.filter((task) => killOrdinalOf(task) <= last))
+  const most = killedUntil(plan.folded.at(-1)?.ordinal ?? ordinal)
+  return { count: killedUntil(ordinal), most, total: instanceCount(old) }
 }
 
 /** A kill with its reason; in an upgrade, with its number. */
@@ -106,7 +108,9 @@ export function killRow(context: RowContext): RowTexts {
   const isAllAtOnce = progress?.total === params.count && !countsAt(workload, lastEventOf(plan).ordinal)?.running
   if (!progress?.count || isAllAtOnce) return rowWith(reason, explanation)
   // The label shows the upgrade's progress, so the reason moves to the caption.
-  return rowWith(phrases.t('remark.replacing', progress), phrases.sentence(reason), explanation)
+  const { count: least, most, total } = progress
+  const count = most > least ? phrases.t('range', { least, most }) : least
+  return rowWith(phrases.t('remark.replacing', { count, total }), phrases.sentence(reason), explanation)
 }
 
 export function killAgainRow(context: RowContext): RowTexts {

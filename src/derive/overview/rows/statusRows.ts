@@ -17,6 +17,7 @@ import { quoteMesosStatus } from '../endWording.ts'
 import { statusReportOf, taskStepAtUpdate, updateCauseText } from './endings.ts'
 import { stillPullingText } from './pullRows.ts'
 import { type RowContext, rowTexts, type RowTexts } from './rowTexts.ts'
+import { isLaunchOnLostHost } from './similarEvents.ts'
 import { partOfApp, taskTextParams } from './taskRows.ts'
 
 const ACTIVE_STATES = new Set(['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING', 'TASK_KILLING'])
@@ -110,6 +111,11 @@ function inactiveStatusRow(context: RowContext, update: TrackedUpdate): RowTexts
     const isOneApp = app !== '' && context.tasks.every((task) => task.workload === workload)
     const drawnLabel = phrases.t(isOneApp ? 'short.hadDied.app' : 'short.hadDied', { ...all, name: app })
     return { label: labelWithCauses, drawnLabel, caption: { ...caption, headline: drawnLabel }, isTrouble: true }
+  }
+  if (isLaunchOnLostHost(scan, firstEvent) && !phrases.words.hidesCauses) {
+    const label = phrases.withDetail(plainLabel, phrases.t('remark.lostHost', all))
+    const sentences = [phrases.t('tell.lostHost', all)]
+    return { label, shortLabel: plainLabel, caption: { ...caption, sentences }, isTrouble: true }
   }
   if (!isPlannedEnd(context, firstEvent))
     return { label: labelWithCauses, shortLabel: causes, caption, isTrouble: true }

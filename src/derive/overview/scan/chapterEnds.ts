@@ -20,6 +20,7 @@ import { eventsUntil } from '../context.ts'
 import { appSnapshotsOf, countsAt, taskStepAt, unplacedCountAt } from '../facts.ts'
 import { explainAt } from '../waits.ts'
 import { beginNextChapter, minStableRunMs } from './chapters.ts'
+import { canContinue, continueChapter } from './continuations.ts'
 import { isKind } from './eventKinds.ts'
 import { waitsInSchedulerView } from './schedulerView.ts'
 import { beginChapterAtIncident } from './incidentStart.ts'
@@ -156,7 +157,8 @@ export function beginSequelIfWaitEnded(scan: Scan, workload: WorkloadLog, scanOr
   if (unplacedCountAt(scan, workload, scanOrdinal) > 0 && !(followsAction && workload.isAppOrBcsProcess)) return
   // The sequel begins with this launch, but not before the record at which the chapter first reports the wait.
   const firstOrdinal = lastLaunchSince(scan, chapter.events, chapter.recordedWait.visibleFromOrdinal) ?? scanOrdinal
-  beginNextChapter(scan, workload, scanOrdinal, { origin: 'sequel', firstOrdinal })
+  if (canContinue(scan, chapter, scanOrdinal, null)) continueChapter(scan, chapter, scanOrdinal, firstOrdinal)
+  else beginNextChapter(scan, workload, scanOrdinal, { origin: 'sequel', firstOrdinal })
 }
 
 /**

@@ -33,9 +33,9 @@ export function beginChapterAtIncident(scan: Scan, task: Task, ordinal: number, 
  * (reached its outcome). Only those qualify, because the earlier ones are part of the old chapter's story.
  */
 function recentEvents(scan: Scan, oldChapter: ChapterLog, nowMs: number): readonly ChapterEvent[] {
-  const { events, endHistory, firstOrdinal } = oldChapter
+  const { events, endHistory } = oldChapter
   // The record at which the chapter last ended or was reopened. If it has never ended, we go back to its start.
-  const boundaryOrdinal = endHistory.at(-1)?.visibleFromOrdinal ?? firstOrdinal
+  const boundaryOrdinal = endHistory.at(-1)?.visibleFromOrdinal ?? oldChapter.waitsFromOrdinal()
   const cutoffOrdinal = Math.max(boundaryOrdinal, scan.firstOrdinalAtTime(nowMs - MAX_SIGN_AGE_MS))
   return events.slice(events.findLastIndex(({ ordinal }) => ordinal <= cutoffOrdinal) + 1)
 }

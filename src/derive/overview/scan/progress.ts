@@ -101,7 +101,7 @@ export class ChapterProgress {
       endFailures(check, workload)
       const chapter = unfinishedChapterOf(workload)
       if (!chapter) continue
-      const ageMs = check.moment.atMs - this.scan.timeOf(chapter.firstOrdinal)
+      const ageMs = check.moment.atMs - this.scan.timeOf(chapter.waitsFromOrdinal())
       chapter.diagnoseAfterMs ??= diagnosisDelayMs(this.scan, this.unfinished.size, ageMs)
       recordLastingWait(check, chapter)
     }

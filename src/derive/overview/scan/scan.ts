@@ -24,8 +24,8 @@ export class Scan {
   scenario: Scenario
   agents: ReadonlyMap<string, AgentSpec>
   readonly frameworks: ReadonlyMap<string, FrameworkSpec>
-  /** Whether the same action on several agents at one moment has one chapter. */
-  readonly groupsHosts: boolean
+  /** False for `--format chapters`, which has a chapter for each agent of an action and for each cause of a wait. */
+  readonly mergesChapters: boolean
 
   /** In the order of their first records. `createChapter` adds to both collections. */
   readonly chapters: ChapterLog[] = []
@@ -53,8 +53,8 @@ export class Scan {
   firstSubmitOrdinal: number | null = null
   firstAcceptOrdinal: number | null = null
 
-  constructor(trace: TraceStore, scenario: Scenario, history: History, groupsHosts: boolean) {
-    this.groupsHosts = groupsHosts
+  constructor(trace: TraceStore, scenario: Scenario, history: History, mergesChapters: boolean) {
+    this.mergesChapters = mergesChapters
     this.trace = trace
     this.history = history
     this.scenario = scenario

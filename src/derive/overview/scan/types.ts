@@ -122,6 +122,14 @@ export interface RecordedWait {
   readonly visibleFromOrdinal: number
 }
 
+/** A place at which a chapter goes on instead of getting a sequel. */
+export interface Continuation {
+  readonly firstOrdinal: number
+  readonly visibleFromOrdinal: number
+  /** The cause that the chapter had recorded until then. */
+  readonly endedWait: RecordedWait | null
+}
+
 /** A chapter about an app or job. */
 export interface WorkloadChapter extends ChapterLog {
   readonly workload: WorkloadLog

@@ -45,14 +45,14 @@ export function needsSequel({ scan, scanOrdinal, moment }: ProgressCheck, chapte
  */
 export function hadStretchWithoutWait(scan: Scan, chapter: WorkloadChapter, atMs: number): boolean {
   const earlierMs = atMs - NORMAL_WAIT_MS
-  if (earlierMs <= scan.timeOf(chapter.firstOrdinal) + WARM_UP_MS) return false
+  if (earlierMs <= scan.timeOf(chapter.waitsFromOrdinal()) + WARM_UP_MS) return false
   return !stretchesBetween(scan, chapter.workload, earlierMs, scan.momentAtTime(earlierMs)).at(-1)?.step.why
 }
 
 /** The time at which the sequel for a cause begins: after the current chapter's start, and after all its failures. */
 export function sequelStartMs({ scan, moment }: ProgressCheck, chapter: WorkloadChapter, why: Why): number {
   const lastFailure = chapter.failures.at(-1)
-  const sinceMs = scan.timeOf(lastFailure?.ordinal ?? chapter.firstOrdinal)
+  const sinceMs = scan.timeOf(lastFailure?.ordinal ?? chapter.waitsFromOrdinal())
   const causes = joinEqualCauses(stretchesBetween(scan, chapter.workload, sinceMs, moment))
   // A failure is complete once the scheduler has noticed it, which gives the wait its first cause.
   const noticedMs = lastFailure ? causes.find(({ step }) => step.why !== null)?.fromMs : undefined
