@@ -46,18 +46,18 @@ describe('an update', () => {
   })
 
   it('that has room for some new instances says that the rest wait for the old ones', () => {
-    const { chapters, lines, details } = told(
-      [
-        submit(5000, { id: '/shop', cpus: 2, instances: 4, ...CHECKED }),
-        act(40_000, 'updateApp', { app: { id: '/shop', mem: 256 } }),
-      ],
-      90_000,
+    const actions = [
+      submit(5000, { id: '/shop', cpus: 2, instances: 4, ...CHECKED }),
+      act(40_000, 'updateApp', { app: { id: '/shop', mem: 256 } }),
+    ]
+    const waiting = told(actions, 45_000)
+    expect(waiting.lines[1]).toMatch(
+      /^Update \/shop: mem 128 → 256\. Version 2 is waiting: .* beside the old instances/,
     )
-    expect(lines[1]).toMatch(/^Update \/shop: mem 128 → 256\. Version 2 is waiting: .* beside the old instances/)
-    expect(details(chapters[1]).join(' ')).toMatch(
-      /^2 new instances are running, but not healthy yet\. It needs 2 CPUs on one agent/,
-    )
-    expect(chapters.map(({ outcome }) => outcome)).toEqual(['running', 'waiting', 'running'])
+    expect(waiting.details(waiting.chapters[1]).join(' ')).toContain('It needs 2 CPUs on one agent')
+    const { chapters, lines } = told(actions, 90_000)
+    expect(lines[1]).toMatch(/Version 2 is running: .* waited: no agent has 2 CPUs free beside the old instances/)
+    expect(chapters.map(({ outcome }) => outcome)).toEqual(['running', 'running'])
   })
 })
 
