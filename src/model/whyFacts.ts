@@ -29,6 +29,7 @@ interface VariantsByCause {
     | 'onlyInDump' // The imported dump has only failed tasks of it.
   SchedulerGone:
     | 'ended' // Its process is not running.
+    | 'disconnected' // It has tasks from before the run, but has not connected in this run.
     | 'removed' // The master has removed the framework.
     | 'restarting' // It exited when the leading master changed, and will be restarted.
   MasterUnreachable:
@@ -208,7 +209,7 @@ type FitFacts = {
   fullGroup?: string
   /** The constraint that rules out the agents with enough resources. */
   constraint?: string
-  /** An agent on which the instance would fit, but which the master cannot reach. */
+  /** An agent that the master cannot reach, and where the instance fits unless tasks unknown to the master run there. */
   unreachable?: string
 }
 

@@ -20,7 +20,7 @@ describe('the forecast for an app', () => {
     const document = cluster([AGENT], [submit(3000, { id: '/web', instances: 3, ...more }), second, powerOff])
     const { next, en } = answerAt(document, 40, WEB)
     expect(next).toMatchObject({ event: 'markedUnreachable', outcome: 'more', running: 2, why: 'AgentsUnavailable' })
-    expect(en).toMatch(/2 of 3 are running at [\d.]+ s. From then on: An instance would fit on agent-1/)
+    expect(en).toMatch(/2 of 3 are running at [\d.]+ s. From then on: It cannot use agent-1/)
   })
 
   it('names the timeout that ends a lost launch, and not the download of the next one', () => {

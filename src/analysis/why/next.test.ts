@@ -87,7 +87,7 @@ describe('the scheduler’s own reason', () => {
       40,
     )
     expect(text).toContain(
-      'An instance has its volume on n-1 and can run nowhere else, but that agent was deactivated for draining.',
+      'An instance is bound to n-1 for its volume and can run nowhere else, but that agent was deactivated for draining.',
     )
     expect(fixes[0]?.does).toBe('reactivateAgent')
   })

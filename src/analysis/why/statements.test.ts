@@ -219,7 +219,7 @@ it('forecasts the loss of a batch job’s tasks, and no end of its wait', () => 
 
 it.each([
   ['runs', (tasks) => tasks, 'is not waiting'],
-  ['is between two attempts', () => [], 'it is between two attempts, or was deleted'],
+  ['is between two attempts', () => [], 'it may be between two attempts, or deleted'],
 ])('counts a dump’s failed tasks of an app that %s', (_, keep, status) => {
   const dump = read('history')
   dump.frameworks[0].tasks = keep(dump.frameworks[0].tasks)

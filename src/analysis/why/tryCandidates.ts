@@ -63,7 +63,7 @@ function milderFormsOf({ operations, label, supersededBy = [] }: Change, fixes: 
   const isIncluded = (known: Change) => known.operations.every((operation) => patch.has(JSON.stringify(operation)))
   // An edit that comes with a resubmission is needless if the resubmission alone helps.
   const milderKinds = label.also?.some(({ does }) => does === 'submitAgain')
-    ? [...supersededBy, 'recreate']
+    ? [...supersededBy, 'recreate', 'submitAgain']
     : supersededBy
   return [...fixes].flatMap(([fix, known]) => (milderKinds.includes(fix.does) || isIncluded(known) ? fix : []))
 }

@@ -115,7 +115,7 @@ export class WaitObserver {
   private hasProgressAt(atMs: number): boolean {
     const moment = this.replay.momentAt(atMs)
     const workload = pendingWorkloadOf(moment, this.subject)
-    if (!workload) return this.original.why !== 'NotDeployed' // Its deletion is complete.
+    if (!workload) return this.original.since !== null // A scheduler had it, so its deletion is complete.
     const originallyServing = this.original.instances.running
     return workload.serving > originallyServing || !isWaiting(moment, workload.framework, workload)
   }

@@ -6,7 +6,7 @@ import type { Formats } from './whyText.ts'
 
 type Key = keyof TextsOf<'why'>
 
-/** The conclusion for an app that no setting can cure. */
+/** What to check if the scenario itself makes the app fail. The run does not show why a real one would. */
 export function brokenText(words: Formats, { kind, container }: Failures): string {
   if (kind === 'fetch' && container) return words.say(words.sentencesOf('why')['broken.artifacts'], { container })
   const hasOwnText = kind === 'pull' || kind === 'fetch' || kind === 'health' || kind === 'finished'
@@ -35,7 +35,7 @@ export function hasNoTasksLeft({ waiting, instances, failures }: Findings): bool
   return !waiting && instances.wanted === 0 && failures?.launched !== undefined
 }
 
-/** "It failed once: its task was lost.", Mesos' message, and a conclusion if no setting can cure the app (`broken`). */
+/** "It failed once: its task was lost.", Mesos' message, and what to check if the app is `broken`. */
 export function failureSentences(
   words: Formats,
   failures: Failures,
@@ -53,7 +53,12 @@ export function failureSentences(
   const how = kind === 'health' && state === 'TASK_KILLED' ? say('failure.killed', { cause }) : cause
   // After a failed health check, the message is Marathon's own note, or names only the signal.
   const quotesStatus = message !== '' && (kind !== 'health' || failures.reported)
-  const verdict = [rejectedRelaunchText(words, failures), broken && brokenText(words, failures)].filter(Boolean)
+  const endedGraceEarly = failures.wasHealthy && facts.timeout === 'gracePeriodSeconds'
+  const verdict = [
+    endedGraceEarly && say('failures.graceEnded', { s: timeoutSeconds }),
+    rejectedRelaunchText(words, failures),
+    broken && brokenText(words, failures),
+  ].filter(Boolean)
   return [
     say(failureCountKey(failures), { count, how, launched: failures.launched ?? count }),
     quotesStatus ? say('failures.message', { state, message }) : null,

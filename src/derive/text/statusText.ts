@@ -9,6 +9,7 @@ import type { NamingFormats } from './whyText.ts'
 export function leadsWithCount(findings: Findings): boolean {
   const status = statusIn(findings)
   const { serving, wanted } = status
+  if (findings.facts.how === 'disconnected') return true
   if (findings.waiting) return findings.since !== null && serving > 0 && serving >= wanted
   return serving > wanted || !isOrdinary(status)
 }

@@ -1,4 +1,4 @@
-/** Describes an app's failures: whether they repeat, whether any setting could cure them, which timeout struck. */
+/** Describes an app's failures: whether they repeat, whether the scenario scripts them, which timeout struck. */
 import { partitionPoint } from '#base/search.ts'
 import type { Failures } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
@@ -101,7 +101,7 @@ export function failuresAt(moment: TraceMoment, framework: string, appState: App
   if (!failures) return null
   const process = failedProcess(appState)
   const behavior = process ? behaviorOf(moment, appState.id, process) : instanceBehavior(moment, appState)
-  // An app is broken if its program, image or files are at fault, so that no setting can cure it.
+  // An app is broken if the scenario makes its program, image or files fail, so that no simulated setting can cure it.
   const broken = !failures.reported && !failures.wasHealthy && isScripted(failures, behavior)
   const state = stateAfterHealthKill(moment, framework, appState) ?? failures.state
   return { ...failures, state, looping: isCrashLooping(moment, { framework, point: appState }), broken }
@@ -114,12 +114,14 @@ export function registrationTimeoutFacts(moment: TraceMoment, agent: string): Wh
 
 /** The timeout that ended the last attempt, by the name of its setting. */
 function timeoutFacts(moment: TraceMoment, framework: string, appState: AppPoint, failures: AppFailures): WhyFacts {
-  const { kind, agent, wasHealthy, timeoutMs } = failures
+  const { kind, agent, wasHealthy, ranMs, timeoutMs } = failures
   if (kind === 'register') return registrationTimeoutFacts(moment, agent)
-  if (kind === 'health' && !wasHealthy) {
+  if (kind === 'health') {
     const [check] =
       failedProcess(appState)?.healthChecks ?? processesOf(appState).flatMap((one) => one.healthChecks ?? [])
-    return { timeout: 'gracePeriodSeconds', timeoutMs: (check?.gracePeriodSeconds ?? 0) * 1000 }
+    const graceMs = (check?.gracePeriodSeconds ?? 0) * 1000
+    // A passed check ends the grace period early. Source: HealthCheckActor.scala; health_checker.cpp, failure.
+    return wasHealthy && ranMs >= graceMs ? {} : { timeout: 'gracePeriodSeconds', timeoutMs: graceMs }
   }
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
   if (kind !== 'overdue' || spec?.kind !== 'marathon') return {}

@@ -25,7 +25,7 @@ describe('the cause of a wait', () => {
       actions: [web(UNIQUE), { atMs: 20_000, do: 'crashAgent', agent: 'agent-1' }],
       atMs: 150_000,
       why: 'UnfulfilledConstraint',
-      text: 'An instance would fit on agent-1, but that agent is marked unreachable.',
+      text: 'It cannot use agent-1, because that agent is marked unreachable.',
     },
     {
       count: 2,

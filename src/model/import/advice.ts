@@ -109,7 +109,9 @@ export function adviceFor(
     return advice('checkTimeout', CHECK_DEFAULTS[path.includes('/readinessChecks') ? 'readiness' : 'health'])
   if (allowed?.isString) return written === undefined ? advice('addQuotes') : advice('quote', { value: `"${written}"` })
   const rule = allowed && describeAllowed(allowed)
-  const key = rule?.kind ?? BY_ERROR[error]
+  // Marathon's error for a variable names only its rarer form, an object with the name of a secret.
+  const isVariable = error === 'error.expected.jsobject' && /\/env(?:ironment)?\/[^/]+$/.test(path)
+  const key = isVariable ? 'text' : (rule?.kind ?? BY_ERROR[error])
   return key === undefined ? null : advice(key, { value: written ?? previewOf(value), ...rule?.params })
 }
 

@@ -19,6 +19,7 @@ describe('an error in an app', () => {
     ['{"id": "/Shop/Cart_Service", "cmd": "run"}', ['1 /id: id /shop/cart-service']],
     ['{"id": "/a", "cmd": "run",\n"cpus": "0.5"}', ['2 /cpus: unquote 0.5']],
     ['{"id": "/a", "cmd": "run",\n"env": {\n"PORT": 8080}}', ['3 /env/PORT: quote "8080"']],
+    ['{"id": "/a", "cmd": "run", "env": {"PORT": null}}', ['1 /env/PORT: text null']],
     ['{"id": "/${STAGE}/a", "cmd": "run"}', ['1 /id: placeholder ${STAGE}']],
     ['{"id": "/a", "cmd": "run",\n"mem": 32,\n}', ['2 : comma']],
     ['{\n// the cart\n"id": "/a", "cmd": "run"}', ['2 : comment']],

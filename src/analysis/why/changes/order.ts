@@ -12,6 +12,7 @@ const RANKS: Readonly<Partial<Record<FixKind, number>>> = {
   repairAgent: -1,
   repairLaunches: -1,
   recreate: -1,
+  submitAgain: -1,
   unreserve: -1,
   removeAbandoned: -1,
   suppressIdle: -1,
