@@ -1,4 +1,4 @@
-/** Help texts, dialog groups and menu sections of the actions (`actions.ts`). Loaded on demand. */
+/** Help texts and dialog groups of the actions (`actions.ts`). Loaded on demand. */
 import type { ActionName } from './actions.ts'
 
 /** The groups of the dialog that lists all actions, in its order, with the explanation of each action. */
@@ -106,16 +106,3 @@ export const ABOUT_ACTIONS: Readonly<Record<ActionName, string>> = {
   ...frameworks,
   ...network,
 }
-
-/** The sections in the menu of a lane or a message. Only the dialog lists the other actions. */
-export const MENU_SECTIONS = {
-  scheduler: ['crashScheduler', 'restartScheduler', 'teardown'],
-  offers: ['suppress', 'revive', 'reconcile'],
-  master: ['crashMaster', 'restartMaster'],
-  agentProcess: ['powerOff', 'crashAgent', 'restartAgent', 'unregisterAgent'],
-  agentService: ['drainAgent', 'deactivateAgent', 'reactivateAgent', 'markAgentGone'],
-  link: ['cutLink', 'healLink', 'cutOneWay'],
-  nextMessage: ['loseNext', 'duplicateNext', 'delayNext'],
-} as const satisfies Record<string, readonly ActionName[]>
-
-export type MenuSection = keyof typeof MENU_SECTIONS

@@ -1,18 +1,6 @@
 /** Finds the position of a value in a JSON text by the path of a Marathon error. */
 import { findNodeAtLocation, getLocation, type Node, parseTree } from 'jsonc-parser'
 
-/**
- * Splits a path: `/healthChecks(0)/command/value` → `healthChecks`, `0`, `command`, `value`. Source: Marathon's Path
- * of its validators.
- */
-export function pathParts(path: string): readonly string[] {
-  return path.split('/').flatMap((part) => {
-    const indexes = [...part.matchAll(/\((\d+)\)/g)].map(([, index = '']) => index)
-    const name = part.replace(/(?:\(\d+\))+$/, '')
-    return name === '' ? indexes : [name, ...indexes]
-  })
-}
-
 /** Of a repeated key, the last value counts, as in `JSON.parse`. */
 function memberOf(node: Node, part: string): Node | undefined {
   if (node.type !== 'object') return findNodeAtLocation(node, [Number(part)])

@@ -1,5 +1,5 @@
 /** Finds out what Marathon allows in place of a refused value. Its response does not say, so we validate again. */
-import { pathParts } from '../import/places.ts'
+import { pathParts } from './pathParts.ts'
 import { type ClusterView, readBody } from './answer.ts'
 import { type Allowed, catchRejection, type MarathonError } from './errors.ts'
 import { changeGroup } from './group.ts'

@@ -8,7 +8,7 @@
  *     "mode": "readonly"           no correction
  */
 import { type Fields, sameJson } from '#base/json.ts'
-import { pathParts } from '../import/places.ts'
+import { pathParts } from './pathParts.ts'
 import type { WrittenText } from '../import/writtenValues.ts'
 import { applyPatch, type PatchOperation } from '../patch.ts'
 import { pointer, valueAt } from '../pointer.ts'

@@ -5,7 +5,7 @@
  */
 import type { Words } from '#content/locales/words.ts'
 import { ACTIONS } from '#model/actions/actions.ts'
-import { type MenuSection, MENU_SECTIONS } from '#model/actions/descriptions.ts'
+import { type MenuSection, MENU_SECTIONS } from '#model/actions/menuSections.ts'
 import { baseComponentOf, roleOf } from '#model/roles.ts'
 import { executorsAt, noEffectReason, clusterStatusAt, type ActionDraft } from '#store/session/possible.ts'
 import { deliveryOf } from '#store/session/delivery.ts'

@@ -82,20 +82,6 @@ function optionsOf<T extends string>(values: readonly T[], nameOf: (value: T) =>
   ))
 }
 
-interface CheckFieldProps extends Omit<ComponentProps<'input'>, 'onChange'> {
-  readonly label: string
-  readonly onChange: (checked: boolean) => void
-}
-
-export function CheckField({ label, onChange, ...input }: CheckFieldProps): ReactNode {
-  return (
-    <label className={styles.check}>
-      <input type="checkbox" {...input} onChange={(event) => onChange(event.target.checked)} />
-      {label}
-    </label>
-  )
-}
-
 /** Fields and buttons side by side, in as many lines as they need. */
 export function FieldRow({ children }: { readonly children: ReactNode }): ReactNode {
   return <div className={styles.row}>{children}</div>

@@ -5,7 +5,7 @@ import { type Goal, type GoalCondition, type GoalItem, type GoalRule, SHORTCUTS 
 import { GOAL_LIMITS } from '#model/lesson/goalShape.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useState } from 'react'
-import { CheckField } from '#ui/widgets/Field.tsx'
+import { CheckField } from '#ui/widgets/CheckField.tsx'
 import { useApp } from '#ui/widgets/context.ts'
 import { itemText } from '../challenge/goalText.ts'
 import { useIsSolved } from '../challenge/useVerdict.ts'

@@ -4,7 +4,7 @@ import { type FormEvent, type MouseEvent, type ReactNode, useEffect, useId, useR
 import { useEditedAction } from '../../../editing/editedAction.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
-import { CheckField } from '../../../widgets/Field.tsx'
+import { CheckField } from '../../../widgets/CheckField.tsx'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { frameworkName } from '../../../widgets/names.ts'
 import { Stepper } from '../../../widgets/Stepper.tsx'

@@ -10,7 +10,7 @@ import { DiagramKey } from '../../../diagram/DiagramKey.tsx'
 import { Button, Kbd } from '../../../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
-import { CheckField } from '../../../widgets/Field.tsx'
+import { CheckField } from '../../../widgets/CheckField.tsx'
 import { Tabs } from '../../../widgets/Tabs.tsx'
 import styles from './help.module.css'
 

@@ -1,7 +1,8 @@
 /** A framework in the scenario's form: its name and role, a batch framework's tasks, and its settings. */
 import type { FrameworkDocument } from '#model/scenario/document.ts'
 import type { ReactNode } from 'react'
-import { CheckField, FieldRow, SelectField } from '../../../widgets/Field.tsx'
+import { CheckField } from '../../../widgets/CheckField.tsx'
+import { FieldRow, SelectField } from '../../../widgets/Field.tsx'
 import styles from './editor.module.css'
 import { Field, NumberAt, NumberField, RemoveAt, useForm } from './Field.tsx'
 import { type Path, withFrameworkId, withKind, withRoles, withTimeForTeams, withValue } from './formEdits.ts'

@@ -6,7 +6,7 @@ import type { Replacement } from '#model/secrets/redact.ts'
 import { REMAINING_KINDS, SECRET_KINDS } from '#model/secrets/rules.ts'
 import { type ReactNode, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
-import { CheckField } from '../../../widgets/Field.tsx'
+import { CheckField } from '../../../widgets/CheckField.tsx'
 import styles from './share.module.css'
 
 const MAX_NAMES = 12

@@ -1,4 +1,4 @@
-import { MENU_SECTIONS } from './descriptions.ts'
+import { MENU_SECTIONS } from './menuSections.ts'
 import { describe, expect, it } from 'vitest'
 
 describe('the description of an action', () => {
