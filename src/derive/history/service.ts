@@ -186,9 +186,3 @@ export function lacksInstances(workload: Workload, ordinal: number): boolean {
   const { wanted = 0, running = 0 } = stepAt(workload.counts, ordinal) ?? {}
   return Math.min(running, serviceAt(workload, ordinal)) < wanted
 }
-
-/** Whether more instances serve than the master counts, because it has some as unreachable or lost. */
-export function isUndercountedByMaster(workload: Workload, ordinal: number): boolean {
-  if (serviceAt(workload, ordinal) <= (stepAt(workload.counts, ordinal)?.serving ?? 0)) return false
-  return workload.tasks.some(({ steps }) => stepAt(steps, ordinal)?.discrepancy === 'stillRunning')
-}

@@ -137,7 +137,11 @@ describe('among several apps', () => {
       expect(shown().chapter).toMatchObject({ subject: '/db', outcome: 'waiting' })
       const picked = shown({ owner: { ...MARATHON, app: '/api' } })
       expect([picked.chapter.subject, picked.result]).toEqual(['/api', null])
-      expect(result).toMatchObject({ headline: '/db is still down', waiting: { app: '/db' }, others: [{ name: '/api' }] })
+      expect(result).toMatchObject({
+        headline: '/db is still down',
+        waiting: { app: '/db' },
+        others: [{ name: '/api' }],
+      })
       expect(kindsOf({ result })).toEqual(['notice', 'room'])
     },
   )
