@@ -6,6 +6,7 @@ import { startRun } from '#sim/simulate.ts'
 import { sum } from 'd3'
 import { describe, expect, it } from 'vitest'
 import { withTeams } from '../contest/teams.ts'
+import { pageOverviewOf } from '../contest/pageOverview.ts'
 import { WORDS } from '../diagram/diagram.fixture.ts'
 import { momentAt } from '../moment/moment.ts'
 import { DEFAULT_VIEW } from '../view.ts'
@@ -47,17 +48,18 @@ describe('the result of a launch', () => {
   })
 
   it('has a bar that adds up to the time in its chapter', () => {
-    const { result } = pauseAfter(
-      withAction(web.document, { ...submit('/api', { instances: 4 }), atMs: 20_990 }),
-      20_990,
-    )
+    const launch = pauseAfter(withAction(web.document, { ...submit('/api', { instances: 4 }), atMs: 20_990 }), 20_990)
     const slowStop = after(START, submit('/slow', { env: { [BEHAVIOUR_VARIABLES.shutdown]: '2' } }), {
       do: 'restartApp',
       ...MARATHON,
       app: '/slow',
     })
-    for (const { chapter, phases } of [result, slowStop.result])
-      expect(chapter.result).toBe(`running after ${new Phrases(WORDS).duration(sum(phases, ({ ms }) => ms))}`)
+    for (const { trace, scenario, result } of [launch, slowStop]) {
+      // While an old instance is shutting down, the chapter gives the counts instead.
+      const chapters = pageOverviewOf(trace, scenario, WORDS).chaptersAt(trace.count - 1)
+      const total = new Phrases(WORDS).duration(sum(result.phases, ({ ms }) => ms))
+      expect(chapters.find(({ id }) => id === result.chapter.id).result).toBe(`running after ${total}`)
+    }
   })
 
   it('names the grace period and the polls of BCS', () => {

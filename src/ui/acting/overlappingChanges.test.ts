@@ -58,8 +58,11 @@ describe('in a long session', () => {
     expect(countsOfShop(1_021_000)).toEqual({ chapter, track: '2 of 5 serving' })
   })
 
-  it('a count of the new version says so', () => {
-    expect(countsOfShop(1_097_000)).toEqual({ chapter: 'new: 0 of 5 healthy', track: 'new version: 0 of 5 healthy' })
+  it('a stuck upgrade counts the old instances that are serving', () => {
+    expect(countsOfShop(1_097_000)).toEqual({
+      chapter: '5 of 5 serving, still the old version',
+      track: '5 of 5 serving',
+    })
   })
 
   it('a destroyed app gets no advice and no line', () => {

@@ -1,4 +1,5 @@
 /** A seeded user who takes actions from the page's menus, each at the result of the one before. */
+import { impactsIn } from '#derive/result/impacts.ts'
 import { makeRng, nextInt } from '#base/rng.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { teamSizes } from '#derive/contest/teams.ts'
@@ -103,6 +104,7 @@ export async function randomSession(seed: number, actionCount: number) {
       actionMs,
       at: now.at,
       result: result && { ...result },
+      impacts: result ? impactsIn(now, result.period) : [],
       lines: user.read(),
       problems,
     })
