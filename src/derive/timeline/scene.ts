@@ -6,7 +6,7 @@ import { clamp } from '#base/clamp.ts'
 import { partitionPoint } from '#base/search.ts'
 import { curveStepAfter, greatest, line, max, scaleLinear } from 'd3'
 import type { Owner } from '../trace/owners.ts'
-import { type Label, rowLabels, shareLabels } from './sceneLabels.ts'
+import { type Label, poleOf, rowLabels, shareLabels } from './sceneLabels.ts'
 import type { TimeAxis } from './axis.ts'
 import {
   BAR_VARIANTS,
@@ -205,8 +205,8 @@ export function rowsBetween(placed: readonly PlacedRow[], top: number, bottom: n
 /** What is drawn at a horizontal position of a row: a mark, else the topmost bar, else the mark of a label or a near one. */
 export function itemAt({ glyphs, boxes, labels }: RowScene, x: number): Glyph | Box | undefined {
   const containsX = (area: Area | Label): boolean => x >= area.x && x <= area.x + area.width
-  const labelled = glyphs.find((glyph) => glyph.x === labels.find(containsX)?.glyphX)
-  const isNear = (glyph: Glyph): boolean => Math.abs(glyph.x + glyph.width / 2 - x) <= REACH_PX
+  const labelled = glyphs.find((glyph) => poleOf(glyph) === labels.find(containsX)?.poleX)
+  const isNear = (glyph: Glyph): boolean => Math.abs(poleOf(glyph) - x) <= REACH_PX
   return glyphs.findLast(containsX) ?? boxes.findLast(containsX) ?? labelled ?? glyphs.find(isNear)
 }
 

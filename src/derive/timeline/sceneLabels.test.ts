@@ -24,13 +24,20 @@ it('names a fault with its component, although other actions follow closely', ()
   expect(
     rulerLabels(600, [100, 'fault', 'Power off agent-1'], [130, 'action', '/db'], [300, 'action', '/api']),
   ).toEqual([
-    ['Power off agent-1', 100],
-    ['/api', 300],
+    ['Power off agent-1', 109],
+    ['/api', 309],
+  ])
+})
+
+it('ends a label at its own marker if the next label leaves it no room', () => {
+  expect(rulerLabels(600, [200, 'fault', 'Drain agent-3'], [240, 'fault', 'Cut off agent-1'])).toEqual([
+    ['Cut off agent-1', 249],
+    ['Drain agent-3', 203 - 6 * 'Drain agent-3'.length],
   ])
 })
 
 it('moves the label of the last action left, so that it stays on the ruler', () => {
-  expect(rulerLabels(200, [190, 'action', 'Restart agent-1'])).toEqual([['Restart agent-1', 118]])
+  expect(rulerLabels(200, [190, 'action', 'Restart agent-1'])).toEqual([['Restart agent-1', 103]])
 })
 
 it('labels a partly filled bar as trouble, and a serving one not at all', () => {

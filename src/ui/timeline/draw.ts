@@ -16,6 +16,7 @@ import { renderSvgNodes, type SvgNode, svgNode } from '../diagram/nodes.ts'
 import type { OwnerColor } from '../widgets/useOwnerColor.ts'
 import { fillOf, trackOpacityOf } from '../theme/fills.ts'
 
+const POLE_PX = { aboveMiddle: 6, height: 20 }
 const PLATE_PX = { height: 15, padding: 3 }
 /** In a bar that is partly filled, both parts keep a visible height. */
 const MIN_PART_PX = { filled: 2, empty: 3 }
@@ -77,12 +78,19 @@ export function drawRows(group: Element, drawing: Drawing, targetAreas: readonly
   renderSvgNodes(group, [layer('tracks', rowNodes), layer('subject', frames)])
 }
 
+/** Ties the label of an action to its mark. */
+function polePath({ poleX, y, background }: Label): StyledPath[] {
+  const variant = background === 'trouble' ? 'faultPole' : 'pole'
+  return poleX === undefined ? [] : [{ path: `M${poleX},${y - POLE_PX.aboveMiddle}v${POLE_PX.height}`, variant }]
+}
+
 function rowNode(scene: RowScene, drawing: Drawing): SvgNode {
   const { row, top, height, curves, labels } = scene
   const { color, namesWidth, axis } = drawing
   // When two runs are compared, the rows of each begin with a `side` row, which gets a dividing line above it.
   const lines = [
     ...(row.kind === 'side' ? [{ path: `M${-namesWidth},${top + 0.5}H${axis.width}`, variant: 'grid' }] : []),
+    ...labels.flatMap(polePath),
     ...curves.map(({ path, owner }) => ({ path, variant: 'share', color: color(owner) })),
   ]
   // A label has the colour of its owner (an app or framework), or else one that is legible on its background.
