@@ -27,7 +27,7 @@ import {
 import { agentBar, tasksBar } from './taskBlocks.ts'
 import { agentSummary, sizeTexts } from './cards.ts'
 import { CPUS_AND_MEM } from './clusterText.ts'
-import { agentCardNotes, statusTone } from './notes.ts'
+import { agentCardNotes, statusSign, statusTone } from './notes.ts'
 
 const GAP = 8
 const MIN_CELL_WIDTH = 44
@@ -68,7 +68,7 @@ function unusableBox(view: ClusterView, bar: Bar, agent: AgentView, texts: reado
   const taken = Math.max(agent.used.cpus, sumOfTaskAmounts(view.tasksOf(agent), bar))
   if (taken >= agent.total.cpus) return []
   const rect = barSegment(bar, taken, agent.total.cpus - taken)
-  const label = firstTextThatFits([...texts, agent.status === 'joining' ? '…' : '✕'], rect)
+  const label = firstTextThatFits([...texts, statusSign(agent.status)], rect)
   return [{ key: `${bar.key} unusable`, ...rect, variant: 'faded', color: view.color(null), label, isOverlay: true }]
 }
 

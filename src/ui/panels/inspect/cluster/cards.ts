@@ -10,11 +10,11 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { hasRivals } from '#store/session/scenarioFacts.ts'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 import {
-  CARD_SHAPES,
   type CardLayout,
   cardLayout,
   cardPitch,
   type CardShape,
+  cardShapesFor,
   LABEL_GAP,
   LOWEST_CARD,
   SIDE_PADDING,
@@ -49,10 +49,13 @@ export function fitCards(scenario: Scenario, room: number): CardsFit {
   const agents = agentsStartedBy({ scenario, at: Infinity })
   const overflowing = { shape: LOWEST_CARD, height: room, maxCards: MAX_SCROLLING_CARDS }
   if (agents.length * cardPitch(LOWEST_CARD) > room) return overflowing
+  const shapes = cardShapesFor(agents.map(({ id }) => id))
   const around = waitingHeight(hasRivals(scenario) ? 2 : 1) + placeSizes(agents).length * PLACE_HEAD_HEIGHT
-  const sized = CARD_SHAPES.map((shape) => ({ shape, height: around + agents.length * cardPitch(shape) }))
+  const sized = shapes.map((shape) => ({ shape, height: around + agents.length * cardPitch(shape) }))
   const fitting = sized.find(({ height }) => height <= room)
-  return fitting ? { ...fitting, maxCards: Math.max(agents.length, MAX_SCROLLING_CARDS) } : overflowing
+  return fitting
+    ? { ...fitting, maxCards: Math.max(agents.length, MAX_SCROLLING_CARDS) }
+    : { ...overflowing, shape: shapes.at(-1) ?? LOWEST_CARD }
 }
 
 /** All agents of the view determine the scale, even those that get no card. */

@@ -126,6 +126,7 @@ function drawLabels(layer: Layer, labels: readonly Label[], durationMs: number):
     .attr('x', ({ x }) => x)
     .attr('text-anchor', ({ anchor }) => anchor ?? null)
     .attr('data-tone', ({ tone }) => tone ?? null)
+    .attr('data-small', ({ isSmall }) => booleanAttribute(isSmall))
     .style('fill', ({ color }) => color ?? null)
     .each(({ y }, i, nodes) => move(nodes[i] as Element, { y }, durationMs))
 }

@@ -99,3 +99,6 @@ function activityNotes(words: ClusterWords, model: ClusterModel, agent: AgentVie
     }
   })
 }
+
+/** Stands for the status of an agent that is not active, where no word fits. */
+export const statusSign = (status: AgentStatus): string => (status === 'joining' ? '…' : '✕')

@@ -51,6 +51,7 @@ export interface Label {
   readonly text: string
   readonly tone?: 'title' | 'strong' | 'trouble' | undefined
   readonly anchor?: 'end'
+  readonly isSmall?: boolean
   readonly color?: string | undefined
 }
 

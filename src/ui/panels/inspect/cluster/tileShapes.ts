@@ -23,10 +23,11 @@ const LOW_TILE: TileShape = { width: 44, inset: 3, name: 14, cpus: 7, mem: 3 }
 const FLAT_TILE: TileShape = { width: 54, inset: 2, name: 0, cpus: 6, mem: 3 }
 const SMALL_TILE: TileShape = { width: 34, inset: 3, name: 0, cpus: 10, mem: 6 }
 const SMALLEST_TILE: TileShape = { ...SMALL_TILE, width: 28 }
-const WIDE_TILES = [130, 90].map((width) => ({ ...NAMED_TILE, width }))
 const MAX_NAMED_TILES = 48
 /** The key above the tiles; below them a waiting row, and a legend of two lines. */
 const AROUND_TILES = 98
+/** Only the key, and a legend of one line. */
+const LEAST_AROUND_TILES = 44
 
 export const tileHeight = ({ inset, name, cpus, mem }: TileShape): number => 2 * inset + name + cpus + BAR_GAP + mem
 export const columnsOf = (shape: TileShape, width: number): number => Math.max(1, Math.floor(width / shape.width))
@@ -40,17 +41,26 @@ export function fitTiles({ moment, width, room = Infinity, isInSheet }: ClusterV
   const mayScroll = room === Infinity || isInSheet
   if (all.length > MAX_NAMED_TILES) return mayScroll ? SMALL_TILE : SMALLEST_TILE
   const places = placeSizes(all)
+  const longestName = max(all, ({ id }) => textWidth(id)) ?? 0
+  const withWholeNames = (shape: TileShape, least = shape.width): TileShape => ({
+    ...shape,
+    width: Math.max(least, longestName + 2 * shape.inset + TILE_GAP),
+  })
   // Small racks get tiles that fill their row.
   if (mayScroll)
-    return { ...NAMED_TILE, width: Math.max(NAMED_TILE.width, Math.floor(width / (max(places) ?? all.length))) }
-  const fits = (shape: TileShape): boolean => {
-    const rows = sum(places.length > 0 ? places : [all.length], (count) => Math.ceil(count / columnsOf(shape, width)))
-    return AROUND_TILES + places.length * PLACE_HEAD_HEIGHT + rows * (tileHeight(shape) + TILE_GAP) <= room
-  }
-  const nameWidth = (max(all, ({ id }) => textWidth(id)) ?? 0) + 2 * LOW_TILE.inset + TILE_GAP
-  const lowTiles = [130, 90, 66, 54, LOW_TILE.width].map((least) => ({
-    ...LOW_TILE,
-    width: Math.max(least, nameWidth),
-  }))
-  return [...WIDE_TILES, NAMED_TILE, ...lowTiles, FLAT_TILE, SMALL_TILE].find(fits) ?? SMALLEST_TILE
+    return withWholeNames(NAMED_TILE, Math.max(NAMED_TILE.width, Math.floor(width / (max(places) ?? all.length))))
+  const fitsWith =
+    (aroundPx: number) =>
+    (shape: TileShape): boolean => {
+      const rows = sum(places.length > 0 ? places : [all.length], (count) => Math.ceil(count / columnsOf(shape, width)))
+      return aroundPx + places.length * PLACE_HEAD_HEIGHT + rows * (tileHeight(shape) + TILE_GAP) <= room
+    }
+  const named = [
+    ...[130, 90, NAMED_TILE.width].map((least) => withWholeNames(NAMED_TILE, least)),
+    ...[130, 90, 66, 54, LOW_TILE.width].map((least) => withWholeNames(LOW_TILE, least)),
+  ]
+  const fits = fitsWith(AROUND_TILES)
+  // Long names stay whole even if the panel then scrolls while an app waits. A shortened name is better than none.
+  const forLongNames = fits(NAMED_TILE) ? (named.findLast(fitsWith(LEAST_AROUND_TILES)) ?? NAMED_TILE) : undefined
+  return named.find(fits) ?? forLongNames ?? [FLAT_TILE, SMALL_TILE].find(fits) ?? SMALLEST_TILE
 }

@@ -9,7 +9,7 @@ import { agentsByPlace } from '#derive/cluster/places.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
 import type { TaskView } from '#derive/cluster/tasks.ts'
 import { groups, max } from 'd3'
-import { truncate } from '../../../widgets/textWidth.ts'
+import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 import {
   barScale,
   endToEnd,
@@ -24,15 +24,17 @@ import { agentSummary, agentButtonProps, cardsScene } from './cards.ts'
 import { ownerName, CPUS_AND_MEM } from './clusterText.ts'
 import { groupCard } from './groupCard.ts'
 import { MIN_AGENTS_FOR_GROUPS, type ClusterView } from './model.ts'
-import { statusTone } from './notes.ts'
+import { statusSign, statusTone } from './notes.ts'
 import { placesScene } from './places.ts'
-import { type Box, type Scene, stackVertically, combined, onCard, paragraph, shifted } from './scene.ts'
+import { type Box, type Label, type Scene, stackVertically, combined, onCard, paragraph, shifted } from './scene.ts'
 import { BAR_GAP, columnsOf, fitTiles, TILE_GAP, tileForCount, tileHeight, type TileShape } from './tileShapes.ts'
 
 const SCALE_SAMPLE_SIZE = 48
 const MAX_TILES_PER_GROUP = 96
 const SECTION_GAP = 6
 const MAX_TOOLTIP_OWNERS = 6
+/** Width of a small label relative to the normal text. */
+const SMALL_WIDTH_FACTOR = 11 / 12
 
 /** `largest`: the amounts that fill a bar. All tiles share them, so a smaller agent has shorter bars. */
 type TileLayout = TileShape & { readonly largest: Readonly<Record<'cpus' | 'mem', number | undefined>> }
@@ -99,11 +101,23 @@ function tileContent(view: ClusterView, agent: AgentView, layout: TileLayout): S
   const height = tileHeight(layout)
   if (layout.name === 0) return { height, boxes: tileBars(view, agent, layout), labels: [] }
   const [nameY, statusY] = [inset + layout.name / 2 - 2, (height + layout.name) / 2]
-  const line = (text: string) => ({ x: inset, text: truncate(text, width - 2 * inset), tone: statusTone(agent.status) })
-  const name = { key: `tile ${agent.id}`, y: nameY, ...line(agent.id) }
+  const line = { x: inset, tone: statusTone(agent.status) }
+  const name = { ...line, key: `tile ${agent.id}`, y: nameY, text: truncate(agent.id, width - 2 * inset) }
   if (agent.status === 'active') return { height, boxes: tileBars(view, agent, layout), labels: [name] }
-  const status = { key: `tile ${agent.id} status`, y: statusY, ...line(agentSummary(view, agent)) }
+  const status = { ...line, key: `tile ${agent.id} status`, y: statusY, ...tileStatus(view, agent, layout) }
   return { height, boxes: [], labels: [name, status] }
+}
+
+/** The whole status, in smaller type if necessary, or else a sign. The tooltip always has the words. */
+function tileStatus(
+  view: ClusterView,
+  agent: AgentView,
+  { width, inset }: TileLayout,
+): Pick<Label, 'text' | 'isSmall'> {
+  const text = agentSummary(view, agent)
+  if (textWidth(text) <= width - 2 * inset) return { text }
+  const fitsSmall = textWidth(text) * SMALL_WIDTH_FACTOR <= width - inset - 2
+  return fitsSmall ? { text, isSmall: true } : { text: statusSign(agent.status) }
 }
 
 /** The bars for CPU and memory, at the bottom of a tile. */
