@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import type { Download, Page } from '@playwright/test'
 import type { Key } from '../pages/dictionary.ts'
@@ -228,4 +229,33 @@ test('Share opens a dialog with a preview and the link on one line', async ({ me
     1280,
   )
   await expect(mesoscope.dialog).toContainText('The recipient needs Mesoscope running at')
+})
+
+test('Share says when a link leaves out a branch or is long, and only then', async ({ mesoscope, page }) => {
+  const { dialog } = mesoscope
+  const share = async (): Promise<void> => {
+    await page.getByRole('button', { name: 'Share', exact: true }).click()
+    await expect(dialog.getByRole('textbox', { name: 'Link' })).toHaveValue(/#\//)
+  }
+  await mesoscope.open('#/s/first-app?v=1&at=120')
+  await share()
+  await expect(dialog).not.toContainText(/branch|characters/)
+  await page.keyboard.press('Escape')
+
+  await run(mesoscope, 'command.branch')
+  await share()
+  await expect(dialog).toContainText('Your other branch is not included.')
+  await dialog.getByRole('button', { name: 'Compare side by side' }).click()
+  await expect(page.getByRole('button', { name: 'Close the comparison' }).first()).toBeVisible()
+  await share()
+  await expect(dialog.getByRole('textbox', { name: 'Link' })).toHaveValue(/&c=/)
+  await expect(dialog).not.toContainText('branch')
+  await page.keyboard.press('Escape')
+
+  // Hashes do not compress.
+  const idOf = (n: number): string => createHash('sha256').update(String(n)).digest('hex').slice(0, 30)
+  const agents = Array.from({ length: 100 }, (_, n) => ({ id: `h${idOf(n)}` }))
+  await page.evaluate((document) => window.mesoscope.load(document), { version: 1, agents, frameworks: [] })
+  await share()
+  await expect(dialog).toContainText(/This link has 2,\d{3} characters.*Save as a web page/)
 })
