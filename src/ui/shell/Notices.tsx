@@ -5,6 +5,7 @@ import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { Button, IconButton } from '../widgets/Button.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
+import { Unbroken } from '../widgets/Unbroken.tsx'
 import styles from './notices.module.css'
 
 const SHORT_MS = 8000
@@ -37,7 +38,9 @@ function Card({ notice }: { readonly notice: Notice }): ReactNode {
     <li ref={card} className={styles.notice} data-tone={tone}>
       <Icon name={tone === 'info' ? 'info' : 'warning'} />
       <div>
-        <p>{words.maybe(notice.key, about ? { ...params, about } : params, notice.key)}</p>
+        <p>
+          <Unbroken text={words.maybe(notice.key, about ? { ...params, about } : params, notice.key)} />
+        </p>
         {details ? (
           <ul>
             {details.slice(0, MAX_DETAILS).map(({ path, message, cause }) => (

@@ -6,6 +6,7 @@ import { workloadOwner } from '#derive/history/steps.ts'
 import type { Workload } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { ReactNode } from 'react'
+import { Unbroken } from '../../../widgets/Unbroken.tsx'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import styles from './compare.module.css'
 import { useCompareWords } from './compareWords.ts'
@@ -53,11 +54,11 @@ export function Figures({ app, runs }: Readonly<{ app: WorkloadComparison; runs:
         <tr>
           <th scope="col">
             <i style={blockStyle(colorOf(workloadOwner(app.workload)))} />
-            {workloadName(app.workload)}
+            <Unbroken text={workloadName(app.workload)} />
           </th>
           {SIDES.map((side) => (
             <th key={side} scope="col">
-              {words.names[side]}
+              <Unbroken text={words.names[side]} />
               {workloads[side] && (
                 <Track workload={workloads[side]} levels={levels[side]} period={period} height={height} />
               )}
