@@ -11,12 +11,12 @@ import { renderInApp } from '#ui/render.fixture.tsx'
 import { addPartHere } from './newParts.ts'
 
 const LANE = { kind: 'lane', id: 'agent-1' } as const
-/** The panel opens on the chart of the app's instance. */
+/** The panel opens on the chart of the app's instance, unless a component is selected. */
 const CHART = { kind: 'chart', id: expect.stringMatching(/^marathon\/instance:my-app\./) }
 
 it.each([
   ['the open chart', true, null, [CHART]],
-  ['the open chart beside the picked subject', true, LANE, [LANE, CHART]],
+  ['the open chart beside the selected lane', true, LANE, [LANE, { kind: 'chart', id: LANE.id }]],
   ['no chart if none is open', false, LANE, [LANE]],
 ])('a new part shows learners %s', async (_, isOpen, picked, subjects) => {
   const { app } = await renderInApp(isOpen ? <Machine /> : null)
