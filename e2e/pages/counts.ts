@@ -1,6 +1,7 @@
 /** Compares the numbers on the screen with the history of the same run, which the test simulates for itself. */
 import { BUILT_IN } from '#content/scenarios/index.ts'
 import { historyOf } from '#derive/history/history.ts'
+import { serviceAt } from '#derive/history/service.ts'
 import { hasDied, stepAt, workloadsUntil } from '#derive/history/steps.ts'
 import type { History, Workload } from '#derive/history/types.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
@@ -31,22 +32,16 @@ function readScreen() {
   }
 }
 
-/** “2 of 3” in a text, as numbers. */
+/** The first “2 of 3” or “4 serving instead of 3” in a text, as numbers. */
 function ratioIn(text: string | undefined): readonly number[] | undefined {
-  return /(\d+) of (\d+)/
+  return /(\d+)(?: serving instead)? of (\d+)/
     .exec(text ?? '')
     ?.slice(1)
     .map(Number)
 }
 
-/** What an app's head shows: the master's count, without the instances that have died unnoticed. */
-function ratioOf({ counts, versions, tasks }: Workload, record: number): readonly [running: number, wanted: number] {
-  const { running = 0, wanted = 0 } = stepAt(counts, record) ?? {}
-  const dead = tasks.filter(({ version, steps }) => {
-    const step = stepAt(steps, record)
-    return version === stepAt(versions, record)?.number && step?.state === 'running' && hasDied(step)
-  })
-  return [running - new Set(dead.map(({ instance }) => instance)).size, wanted]
+function ratioOf(workload: Workload, record: number): readonly [serving: number, wanted: number] {
+  return [serviceAt(workload, record), stepAt(workload.counts, record)?.wanted ?? 0]
 }
 
 export class CountCheck {

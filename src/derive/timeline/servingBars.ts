@@ -54,8 +54,11 @@ export function workloadContent(run: SeenRun, workload: Workload): RowContent {
 
 /** The master may hear of an end much later, as when a dead host returns. A mark there would look like a new failure. */
 function atRealEnd(mark: Mark): Mark {
-  const change = stepAt(mark.task?.processChanges ?? [], mark.ordinal)
-  return change?.isAlive === false && mark.fromMs - change.atMs > IN_FLIGHT_MS ? { ...mark, fromMs: change.atMs } : mark
+  const { processChanges = [], steps = [] } = mark.task ?? {}
+  const change = stepAt(processChanges, mark.ordinal)
+  // A launch that never reached its host has no process. It failed when the master gave it up.
+  const end = change ? !change.isAlive && change : steps.find(({ state }) => state === 'unreachable')
+  return end && mark.fromMs - end.atMs > IN_FLIGHT_MS ? { ...mark, fromMs: end.atMs } : mark
 }
 
 /** Splits the counts into periods wherever the cause of a shortage changes, and merges equal neighbours. */

@@ -100,7 +100,7 @@ function appLabels(run: SeenRun, segment: Segment, isStarting: boolean, causes: 
   const { t } = run.words
   const { serving, wanted } = segment
   const counts = countText(run, segment)
-  if (serving > wanted) return [t('count.surplus', { serving, wanted })] // “5 serving, 4 wanted”
+  if (serving > wanted) return [t('count.surplus', { serving, wanted })] // “5 serving instead of 4”
   if (serving === wanted) return [t('count.serving', { serving, wanted }), counts]
   // The bar stays visible after the app has started, when “0 of 4” could be mistaken for the current count.
   if (serving === 0 && isStarting) return [t('count.starting')] // “not serving yet”

@@ -4,10 +4,11 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { makeRng, nextInt } from '#base/rng.ts'
+import { lastAtMost } from '#base/search.ts'
 import { ownerOfTaskId } from '#model/taskOwner.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { isInDeployment } from '#sim/components/marathon/data.ts'
-import { startRun } from '#sim/simulate.ts'
+import { simulate, startRun } from '#sim/simulate.ts'
 import { scenarioOf } from '#derive/overview/overview.fixture.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { serviceAt } from '#derive/history/service.ts'
@@ -229,11 +230,34 @@ export function checkedService(scenario) {
     const view = run.view()
     for (const workload of historyOf({ trace, scenario }).workloads) {
       if (workload.kind === 'job' || workload.kind === 'tasks') continue
-      // How a container has ended shows only when its executor has noticed, up to 100 ms later.
-      if (workload.kind === 'pod' && workload.tasks.some(({ id }) => view.stateOf(`task:${id}`) === 'ended')) continue
+      if (isContainerEnding(view, workload)) continue
       const [told, real] = [serviceAt(workload, trace.count - 1), observer.count(view, workload)]
       if (told !== real) problems.push(`${untilMs} ms: ${real} instances of ${workload.id} serve, not ${told}`)
     }
   }
   return { trace, scenario, problems }
+}
+
+/** Runs a scenario, and notes how many instances serve after each millisecond in which something happens. */
+export function servingByTime(scenario) {
+  const whole = simulate(scenario).trace
+  const times = [...new Set(whole.at.slice(0, whole.count))]
+  const [run, trace] = [startRun(scenario), new TraceStore()]
+  const observer = new Observer(trace, scenario)
+  const counts = times.map((untilMs) => {
+    run.advance({ untilMs })
+    trace.append(run.takeChunk())
+    observer.readResponses(trace)
+    const view = run.view()
+    const countOf = (workload) => (isContainerEnding(view, workload) ? null : observer.count(view, workload))
+    return new Map(historyOf({ trace, scenario }).workloads.map((workload) => [workload.id, countOf(workload)]))
+  })
+  /** Null while it cannot be told. */
+  const servingAt = (id: string, ms: number): number | null => counts[lastAtMost(times, ms)]?.get(id) ?? null
+  return { trace, scenario, servingAt }
+}
+
+/** How a container has ended shows only when its executor has noticed, up to 100 ms later. */
+function isContainerEnding(view, { kind, tasks }): boolean {
+  return kind === 'pod' && tasks.some(({ id }) => view.stateOf(`task:${id}`) === 'ended')
 }

@@ -17,7 +17,7 @@ export default {
   running: '{running} of {wanted} running',
   numbers: '{running} of {wanted}',
   serving: '{running} of {wanted} serving',
-  surplus: '{serving} serving, {wanted} wanted',
+  surplus: '{serving} serving instead of {wanted}',
   servingOnly: '{serving} serving',
   someOld: '{all} ({count} old)',
   allOld: { one: '{all} (old version)', other: '{all} (all old)' },

@@ -30,7 +30,7 @@ export default {
   // Workloads
   'count.serving': '{serving} of {wanted} serving',
   'count.short': '{serving} of {wanted}',
-  'count.surplus': '{serving} serving, {wanted} wanted',
+  'count.surplus': '{serving} serving instead of {wanted}',
   'count.job': '{serving} running, {waiting} waiting',
   'count.running': '{serving} running',
   'count.down': 'down',

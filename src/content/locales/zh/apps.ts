@@ -16,7 +16,7 @@ export default {
   running: '{running}/{wanted} 个运行中',
   numbers: '{running}/{wanted}',
   serving: '{running}/{wanted} 在服务',
-  surplus: '{serving} 个在服务，需要 {wanted} 个',
+  surplus: '{serving} 个在服务，而应有 {wanted} 个',
   servingOnly: '{serving} 个在服务',
   someOld: '{all}（{count} 个是旧版本）',
   allOld: '{all}（都是旧版本）',

@@ -27,7 +27,7 @@ export default {
   'mark.noEffect': '{what}（没有效果）',
   'count.serving': '{serving}/{wanted} 在服务',
   'count.short': '{serving}/{wanted}',
-  'count.surplus': '{serving} 个在服务，需要 {wanted} 个',
+  'count.surplus': '{serving} 个在服务，而应有 {wanted} 个',
   'count.job': '{serving} 个在运行，{waiting} 个在等待',
   'count.running': '{serving} 个在运行',
   'count.down': '已中断',

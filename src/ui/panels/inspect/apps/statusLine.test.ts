@@ -67,14 +67,14 @@ it('keeps the news when there is little room', () => {
 
 it('counts the duplicates of instances that are cut off', () => {
   expect(rowAfter(CUT, 120_000, { cpus: 0.6, mem: 64, instances: 4 })).toBe(
-    'runs: 6 serving, 4 wanted; 3 of them are cut off from the master',
+    'runs: 6 serving instead of 4; 3 of them are cut off from the master',
   )
 })
 
 it('says that a deployment hangs although all instances run', () => {
   const slow = { cpus: 0.1, env: { MESOSCOPE_SHUTDOWN: '90' }, taskKillGracePeriodSeconds: 90 }
   expect(rowAfter(update({ mem: 32 }), 30_000, slow)).toBe(
-    'waits: 4 serving, 2 wanted (2 old); deployment stuck: waiting for instances to stop',
+    'waits: 4 serving instead of 2 (2 old); deployment stuck: waiting for instances to stop',
   )
 })
 
@@ -84,5 +84,5 @@ it('says “stopping” between the request and the end of the last task', () =>
 
 it('does not take a surplus instance for an old version', () => {
   const slow = { env: { MESOSCOPE_SHUTDOWN: '5' }, taskKillGracePeriodSeconds: 9 }
-  expect(rowAfter(scale(1), 1000, slow)).toBe('runs: 2 serving, 1 wanted; 1 is being stopped')
+  expect(rowAfter(scale(1), 1000, slow)).toBe('runs: 2 serving instead of 1; 1 is being stopped')
 })
