@@ -1,3 +1,4 @@
+// @module-tag long
 /** Advice repeats the values of the user's file, names what a fix loses, and points at the right place. */
 import { mkdirSync } from 'node:fs'
 import path from 'node:path'
@@ -32,7 +33,7 @@ describe('a number without its quotes', () => {
   it.each([
     ['a.json', JSON_APP, JSON_ENV],
     ['a.yaml', YAML_APP, { UMASK: '0755', DEBUG: 'True', PYTHON: '3.10' }],
-    ['a.md', `It is refused:\n\n\`\`\`\n${JSON_APP}\n\`\`\`\n`, JSON_ENV],
+    ['post.txt', `It is refused:\n\n\`\`\`\n${JSON_APP}\n\`\`\`\n`, JSON_ENV],
     [
       'group.json',
       `{"id": "/", "apps": [${JSON_APP.replace('3.10', '3.1').replace('web', 'db')}, ${JSON_APP}]}`,
@@ -103,10 +104,12 @@ describe('a file as people have it', () => {
 
   it.each([MANIFEST, 'services:\n  db:\n    image: db\n'])('is a post with an app beside %j', async (yaml) => {
     const app = JSON.stringify({ ...WEB, instances: 2 })
-    expect(await answerTo('run --format summary --until 10', post(app, yaml), 'a.md')).toMatch(
+    expect(await answerTo('run --format summary --until 10', post(app, yaml), 'post.txt')).toMatch(
       /\/web is running: 2 instances/,
     )
-    expect(await answerTo('app --check', post(yaml), 'a.md')).toMatch(/This is a (?:Kubernetes manifest|Compose file)/)
+    expect(await answerTo('app --check', post(yaml), 'post.txt')).toMatch(
+      /This is a (?:Kubernetes manifest|Compose file)/,
+    )
   })
 
   it('is a manifest that embeds an app', async () => {

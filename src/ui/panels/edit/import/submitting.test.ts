@@ -65,3 +65,11 @@ it.each([
     refused: [{ problems: [{ message: expect.stringContaining(message) }] }],
   })
 })
+
+it('opens a refused app of a list with the digits of its file', async () => {
+  const yaml = '- id: /a\n  cmd: run\n- id: /b\n  cmd: run\n  env:\n    PYTHON: 3.10\n    UMASK: 0755\n'
+  const { files } = await readPasted('apps.yaml', yaml)
+  const [refused] = prepareSubmissions(session, 'marathon', files).refused
+  expect(refused?.problems.map(({ advice }) => advice?.params['value'])).toEqual(['"3.10"', '"0755"'])
+  expect(refused?.text).toMatch(/"PYTHON": 3\.10,\s+"UMASK": "0755"/)
+})
