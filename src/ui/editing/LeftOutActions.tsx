@@ -7,6 +7,7 @@ import type { ReactNode } from 'react'
 import { actionLabel } from '../acting/actionLabel.ts'
 import { Button } from '../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../widgets/context.ts'
+import { Unbroken } from '../widgets/Unbroken.tsx'
 import styles from './editing.module.css'
 import { keepLaterActions } from './keepLaterActions.ts'
 
@@ -34,7 +35,9 @@ export function LeftOutActions({ actions }: { readonly actions: readonly Action[
   const params = { action, at: phrases.timestamp(at), count: later.length }
   return (
     <p className={styles.leftOut} data-left-out>
-      {words.t(later.length > 0 ? 'leftOut.several' : 'leftOut.one', params)}{' '}
+      <span>
+        <Unbroken text={words.t(later.length > 0 ? 'leftOut.several' : 'leftOut.one', params)} />
+      </span>{' '}
       <Button variant="link" data-not-exported onClick={() => keepLaterActions(app)}>
         {words.t('leftOut.keep', { count: later.length + 1 })}
       </Button>
