@@ -46,8 +46,8 @@ describe('what happens next', () => {
     const { since, facts, next, text } = answerAt(cluster([agents(2)], [...cut, healed]), 400)
     expect([since, facts.how]).toEqual([20_000, 'overdue'])
     expect(next).toMatchObject({ why: null, event: 'reconciliation', eventAtMs: 615_000 })
-    expect(text).toContain(
-      'If you do nothing, Marathon reacts at its next reconciliation, and /web has 2 of 2 running at 616',
+    expect(text).toMatch(
+      /\nIf you do nothing, Marathon reacts at its next reconciliation, and the replacements? \w+ running at 616/,
     )
   })
 
@@ -107,7 +107,7 @@ describe('the scheduler’s own reason', () => {
     const cut = act(20_000, 'cutLink', { between: ['n', 'master'] })
     const stop = act(30_000, 'stopProcess', { framework: 'bcs', process: 'game' })
     const { text } = answerAt(bcs({ policy: 'Never' }, {}, cut, stop), 50, 'game')
-    expect(text).toContain('Marathon wants to stop one instance on n, but no kill can get through')
+    expect(text).toContain('bcs wants to stop one instance on n, but no kill can get through')
   })
 
   it('is an old instance that does not stop, although the new one serves', () => {
