@@ -47,11 +47,11 @@ for (const [title, later] of [
     })
     await page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
     await mesoscope.goto((await mesoscope.state()).records - 1)
-    await expect(mesoscope.caption).toContainText('its next reconciliation, and 2 of 2 are running at 616', {
+    await expect(mesoscope.caption).toContainText('its next reconciliation, and the replacement is running at 616', {
       timeout: 20_000,
     })
     await mesoscope.caption.getByRole('button', { name: /^Wait until 616/ }).click()
-    await expect(mesoscope.apps).toContainText('2 of 2 running', { timeout: 20_000 })
+    await expect(mesoscope.apps).toContainText('3 serving', { timeout: 20_000 })
     expect(JSON.stringify((await mesoscope.state()).scenario)).not.toContain('crashMaster')
     await expect(page.getByText('Nobody acts after 200 s').first()).toBeVisible({ visible: later.length > 0 })
   })
