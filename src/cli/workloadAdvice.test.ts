@@ -88,7 +88,9 @@ describe('a BCS process', () => {
     const process = input('innerip')
     process.spec.template.spec.processes[0].healthChecks = [{ type: 'COMMAND', command: { value: 'exit 1' } }]
     const post = [input('checkassumed'), process].map((one) => `And then\n${JSON.stringify(one)}`).join('\n')
-    expect(await explain('lobby', post)).toMatch(/2 of 2 running.*assumed to pass.*DC\/OS cluster/s)
+    expect(await explain('lobby', post)).toMatch(
+      /0 of 2 instances serving.* 2 instances are running, but not healthy yet.*assumed to pass.*DC\/OS cluster/s,
+    )
   })
 })
 

@@ -1,6 +1,6 @@
 /** Runs in which the scheduler's list differs from the instances that really serve, now or in a forecast. */
 import { readFileSync } from 'node:fs'
-import { read } from '#derive/overview/chapters.fixture.ts'
+import { cluster, read } from '#derive/overview/chapters.fixture.ts'
 import { summaryLines } from '#derive/overview/summary.ts'
 import type { Subject } from '#model/explanation.ts'
 import { describe, expect, it } from 'vitest'
@@ -83,6 +83,21 @@ describe('a status', { tags: 'long' }, () => {
     expect(en).toContain('like agent-1: if done now, the replacement is running at 110.6 s')
     expect(en).toContain('agent-2: if done now, 2 of 2 are running on reachable agents at 111.7 s')
     expect(en).not.toContain('waiting')
+  })
+
+  it('does not take a BCS process that awaits its first health check for a failed launch', () => {
+    const processes = [
+      { procName: 'lobby', startCmd: './up', healthChecks: [{ type: 'COMMAND', command: { value: 'ok' } }] },
+    ]
+    const process = {
+      kind: 'process',
+      metadata: { name: 'lobby' },
+      spec: { instance: 2, template: { spec: { processes } } },
+    }
+    const submission = { atMs: 3000, do: 'submitProcess', framework: 'bcs', process }
+    const { of, overview, end } = read({ ...cluster([submission], 90_000), frameworks: [{ id: 'bcs', kind: 'bcs' }] })
+    expect(of('lobby')).toMatchObject([{ outcome: 'running', title: 'lobby is running: 0 of 2 serving' }])
+    expect(summaryLines(overview, end, ' ').at(-1)).toContain('At the end, lobby has 2 of 2 instances serving')
   })
 
   it('is followed by a differing belief in a caption', () => {

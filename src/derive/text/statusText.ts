@@ -1,6 +1,6 @@
 /** Chooses how the status of an answer begins, for `explain` and the Why? dialog. */
 import type { Findings } from '#model/explanation.ts'
-import { isOrdinary, oldServingCount } from '#model/headcount.ts'
+import { oldServingCount } from '#model/headcount.ts'
 import { censusClauses, statusIn } from './censusText.ts'
 import { whyTranslator } from './factText.ts'
 import type { NamingFormats } from './whyText.ts'
@@ -11,7 +11,7 @@ export function leadsWithCount(findings: Findings): boolean {
   const { serving, wanted } = status
   if (findings.facts.how === 'disconnected') return true
   if (findings.waiting) return findings.since !== null && serving > 0 && serving >= wanted
-  return serving > wanted || !isOrdinary(status)
+  return serving > wanted || status.groups.length > 0
 }
 
 /** The sentences between the count and the cause. */
