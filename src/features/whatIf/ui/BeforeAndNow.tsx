@@ -107,7 +107,7 @@ export function BeforeAndNow({ now }: { readonly now: TraceMoment }): ReactNode 
   const candidates = (differing.length > 0 ? differing : all).filter(({ id }) => !startsNewFirst || id !== 'peak')
   const columns = isOneDown ? [columnOf(words, plan, 'down')] : candidates.slice(0, MAX_FIGURES)
   const labelOf = (side: 'before' | 'now', value: SettingValue): string =>
-    variant ? words.t(`${variant}.${side}`) : words.t(side, { value: namedValueText(words, setting, value) })
+    variant ? words.t(`side.${variant}.${side}`) : words.t(side, { value: namedValueText(words, setting, value) })
   return (
     <>
       {startsNewFirst ? <ExampleAnswer {...{ before, after }} /> : null}

@@ -94,7 +94,7 @@ it('gives the reason for an invalid value, and waits longer for a large one', { 
   }
   fill(field(), '40')
   await answerAll()
-  expect(firstRow().textContent).toContain('611 s')
+  expect(firstRow().textContent).toContain('10.2 min')
   fill(field(), '1000')
   await answerAll()
   expect(firstRow().textContent).toContain('still down')

@@ -21,6 +21,7 @@ interface Row {
 
 interface ReplayRule {
   readonly setting: SettingId
+  readonly branchKey: `${Replay['kind']}.branch`
   readonly rowOf: (plan: Plan) => Row | null
   /** Without it, the replay needs no trial. */
   readonly helps?: (before: Outcome, after: Outcome) => boolean
@@ -31,12 +32,14 @@ const isUpgraded = ({ upgrade }: Outcome): boolean => typeof upgrade?.tookMs ===
 const RULES: Readonly<Record<Replay['kind'], ReplayRule>> = {
   spread: {
     setting: 'perHost',
+    branchKey: 'spread.branch',
     // With one on each host, three instances on three agents could not recover from the loss of one.
     rowOf: (plan) => ({ plan, value: Math.ceil(plan.facts.instances / 2) }),
     helps: (before, after) => after.runsAtMs !== null && after.service.downMs < before.service.downMs,
   },
   startFirst: {
     setting: 'minimumHealthCapacity',
+    branchKey: 'startFirst.branch',
     rowOf: (plan) => {
       const document = withFullOverCapacity(plan.document, plan.target)
       const place = document && SETTINGS[plan.setting].place(document, plan.target)
@@ -46,7 +49,11 @@ const RULES: Readonly<Record<Replay['kind'], ReplayRule>> = {
     helps: (before, after) =>
       after.service.shortMs < before.service.shortMs && (isUpgraded(after) || !isUpgraded(before)),
   },
-  weightFromStart: { setting: 'weight', rowOf: (plan) => ({ plan, value: plan.place.value }) },
+  weightFromStart: {
+    setting: 'weight',
+    branchKey: 'weightFromStart.branch',
+    rowOf: (plan) => ({ plan, value: plan.place.value }),
+  },
 }
 
 /** The experiment at the shown moment, or none if its trial does not help. */
@@ -55,7 +62,7 @@ export async function replayExperiments(
   { kind, app: subject }: Replay,
   signal: AbortSignal,
 ): Promise<readonly Experiment[]> {
-  const { setting, rowOf, helps } = RULES[kind]
+  const { setting, branchKey, rowOf, helps } = RULES[kind]
   const session = app.store.getState()
   const planned = planAt(shownMoment(session), currentBranch(session).document, session.words, { setting, subject })
   const row = planned.ok && rowOf(planned.value)
@@ -70,6 +77,6 @@ export async function replayExperiments(
     if (!before || !after || !helps(before, after)) return []
   }
   const parts = { ...rowParts(row.plan), ...(setting === 'weight' && { role: subject, value: row.value ?? 1 }) }
-  const nameOf = () => branchNameFromFeatureText(app.store.getState().words, 'caption', `${kind}.branch`, parts)
+  const nameOf = () => branchNameFromFeatureText(app.store.getState().words, 'caption', branchKey, parts)
   return [{ kind, app: subject, replay: () => void watchRow(app, row.plan, row.value, nameOf()) }]
 }
