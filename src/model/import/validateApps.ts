@@ -276,3 +276,10 @@ export function withWrittenValues(text: string, errors: readonly AppError[]): st
     return edited.slice(0, offset) + restored + edited.slice(offset + scalar.length)
   }, text)
 }
+
+/** Whether a number lacks its quotes, and would have other digits if the text were parsed and printed: `3.10`. */
+export function losesDigitsIfPrinted(text: string): boolean {
+  const errors = validateAppsText(text).apps.flatMap(({ problems }) => problems)
+  const scalars = errors.flatMap(({ offset, advice: hint }) => (hint?.key === 'quote' ? scalarAt(text, offset) : []))
+  return scalars.some((scalar) => String(parseOrUndefined(scalar)) !== scalar)
+}

@@ -80,6 +80,7 @@ export default {
   'submit.hint.cmd': 'sleep N and exit N, joined by ; or &&, are simulated. Any other command runs until it is killed.',
   'submit.example': 'Use an example',
   'submit.doPod': 'Submit pod',
+  'submit.quotesInJson': 'The form would change the digits of a number that needs quotes. Add them in the JSON first.',
   'submit.podInJson': 'This is a pod: several containers that start together on one agent. Edit it as JSON.',
   marathonSays: 'Marathon: {error}',
   cpus: 'Enter a number of at least 0.001, such as 0.5.',

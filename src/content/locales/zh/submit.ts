@@ -79,6 +79,7 @@ export default {
   'submit.hint.cmd': '会模拟 sleep N 和 exit N（可用 ; 或 && 连接）；其他命令视为一直运行，直到被终止。',
   'submit.example': '使用示例',
   'submit.doPod': '提交 pod',
+  'submit.quotesInJson': '有一个数字需要加引号，表单会改变它的写法。请先在 JSON 中加上引号。',
   'submit.podInJson': '这是一个 pod：几个容器在同一个代理节点上一起启动。请用 JSON 编辑。',
   marathonSays: 'Marathon：{error}',
   cpus: '请输入不小于 0.001 的数字，例如 0.5。',

@@ -40,6 +40,18 @@ describe('the submit dialog', () => {
     expect(branch().document.actions.find(({ app }) => app?.id === '/by-json').app).toMatchObject(edited)
   })
 
+  it('keeps the form from changing the digits of a variable', { tags: 'long' }, async () => {
+    const { user } = await renderInApp(<SubmitDialog about={null} />)
+    await user.click(tab('JSON'))
+    fill(field('JSON'), '{"id":"/x","cmd":"run","cpus":1.0,"env":{"PYTHON":3.10}}')
+    await user.click(tab('Form'))
+    expect(dialogText()).toMatch(/write "3.10", in quotes.*Add them in the JSON first/)
+    await user.click(tab('JSON'))
+    fill(field('JSON'), '{"id":"/x","cmd":"run","cpus":1.0,"env":{"PYTHON":"3.10"}}')
+    await user.click(tab('Form'))
+    expect(field('Variables, one per line: NAME=value').value).toBe('PYTHON=3.10')
+  })
+
   it('warns about what Marathon accepts in silence', { tags: 'long' }, async () => {
     const { user } = await renderInApp(<SubmitDialog about={null} />)
     await user.click(tab('JSON'))

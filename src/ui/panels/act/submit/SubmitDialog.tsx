@@ -1,5 +1,6 @@
 /** Dialog to submit or update an app or pod. A form and a JSON tab edit one text, which is validated as it is typed. */
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
+import { losesDigitsIfPrinted } from '#model/import/validateApps.ts'
 import { isPodDocument } from '#model/marathon/podDocument.ts'
 import { importPlanStore } from '#store/links/importPlan.ts'
 import { sessionForAction } from '#store/playback/selectedRow.ts'
@@ -51,10 +52,10 @@ function Verdict({ draft: { response, isAccepted } }: { readonly draft: AppDraft
   )
 }
 
-/** The form can show neither invalid JSON nor a pod. */
+/** The form can show neither invalid JSON nor a pod, and would turn a variable's `3.10` into `3.1`. */
 function needsJsonTab(text: string): boolean {
   const { doc } = parseAppJson(text)
-  return doc === null || isPodDocument(doc)
+  return doc === null || isPodDocument(doc) || losesDigitsIfPrinted(text)
 }
 
 interface TabProps {
@@ -62,12 +63,13 @@ interface TabProps {
   readonly showJson: () => void
 }
 
-function FormTab({ draft: { parsed, setText, response }, showJson }: TabProps): ReactNode {
+function FormTab({ draft: { text, parsed, setText, response }, showJson }: TabProps): ReactNode {
   const { t, list } = useWords('submit')
-  if (parsed.doc === null || isPodDocument(parsed.doc)) {
+  if (parsed.doc === null || needsJsonTab(text)) {
+    const reasonKey = isPodDocument(parsed.doc) ? 'submit.podInJson' : 'submit.quotesInJson'
     return (
       <div className="stack boxed">
-        <p>{parsed.doc === null ? t('submit.notJson', { what: parsed.error }) : t('submit.podInJson')}</p>
+        <p>{parsed.doc === null ? t('submit.notJson', { what: parsed.error }) : t(reasonKey)}</p>
         <Button onClick={showJson}>{t('submit.showJson')}</Button>
       </div>
     )
