@@ -20,7 +20,7 @@ export function isWeightedFromStart(now: TraceMoment): boolean {
   return new Set(standings.map(({ weight }) => weight)).size > 1
 }
 
-export interface LateWeights {
+interface LateWeights {
   /** The role whose weight was set last. */
   readonly role: string
   /** The newest weight of each role. */
