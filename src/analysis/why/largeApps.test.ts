@@ -33,7 +33,7 @@ function explainerOf(actions, keys = {}, app = '/web') {
 describe.each(Object.entries(SUBMISSIONS))('the answer for %s', (_, submission) => {
   it('counts all instances that died with their host, before and after the master notices', () => {
     const explainAt = explainerOf([submission, onHost(40_000, 'powerOff')])
-    expect(explainAt(45_000).instances).toEqual({ wanted: 110, running: 0 })
+    expect(explainAt(45_000).instances).toEqual({ wanted: 110, serving: 0, running: 0 })
     expect(explainAt(45_000).facts).toMatchObject({ how: 'poweredOff', count: 110 })
     expect(explainAt(69_000).facts).toMatchObject({ how: 'strategy', count: 110 })
   })
@@ -41,7 +41,7 @@ describe.each(Object.entries(SUBMISSIONS))('the answer for %s', (_, submission) 
   it('names an unreachable agent that has only the newest instances', () => {
     const actions = [submission, onHost(30_000, 'addAgent', host('late', 2000)), onHost(40_000, 'powerOff', 'late')]
     const { instances, facts } = explainerOf(actions, { agents: [host('host', 10_300)] })(69_000)
-    expect(instances).toEqual({ wanted: 110, running: 103 })
+    expect(instances).toEqual({ wanted: 110, serving: 103, running: 103 })
     expect(facts).toMatchObject({ how: 'strategy', agent: 'late', count: 7 })
   })
 
@@ -49,7 +49,7 @@ describe.each(Object.entries(SUBMISSIONS))('the answer for %s', (_, submission) 
     const loss = { atMs: 39_000, do: 'loseNext', from: 'master', to: 'driver:marathon', name: 'StatusUpdateMessage' }
     const losses = Array.from({ length: 220 }, () => loss)
     const { instances, facts } = explainerOf([submission, ...losses, onHost(40_000, 'drainAgent')])(45_000)
-    expect(instances).toEqual({ wanted: 110, running: 0 })
+    expect(instances).toEqual({ wanted: 110, serving: 0, running: 0 })
     expect(facts).toMatchObject({ how: 'missed', count: 110 })
   })
 })
