@@ -35,6 +35,7 @@ const SECTION_GAP = 6
 const MAX_TOOLTIP_OWNERS = 6
 /** Width of a small label relative to the normal text. */
 const SMALL_WIDTH_FACTOR = 11 / 12
+const MIN_STATUS_MARGIN = 2
 
 /** `largest`: the amounts that fill a bar. All tiles share them, so a smaller agent has shorter bars. */
 type TileLayout = TileShape & { readonly largest: Readonly<Record<'cpus' | 'mem', number | undefined>> }
@@ -113,11 +114,12 @@ function tileStatus(
   view: ClusterView,
   agent: AgentView,
   { width, inset }: TileLayout,
-): Pick<Label, 'text' | 'isSmall'> {
+): Pick<Label, 'x' | 'text' | 'isSmall'> {
   const text = agentSummary(view, agent)
-  if (textWidth(text) <= width - 2 * inset) return { text }
-  const fitsSmall = textWidth(text) * SMALL_WIDTH_FACTOR <= width - inset - 2
-  return fitsSmall ? { text, isSmall: true } : { text: statusSign(agent.status) }
+  if (textWidth(text) <= width - 2 * inset) return { x: inset, text }
+  const margin = (width - textWidth(text) * SMALL_WIDTH_FACTOR) / 2
+  if (margin < MIN_STATUS_MARGIN) return { x: inset, text: statusSign(agent.status) }
+  return { x: Math.min(inset, margin), text, isSmall: true }
 }
 
 /** The bars for CPU and memory, at the bottom of a tile. */
