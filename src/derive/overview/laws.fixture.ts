@@ -7,11 +7,11 @@ import { appAt } from '../trace/seriesIndex.ts'
 import { diagnose, explain } from '../why/explain.ts'
 import type { Chapter, Overview } from './chapter.ts'
 import { eventsUntil } from './context.ts'
-import { isServing, oneTaskPerInstance, taskStepAt } from './facts.ts'
+import { isServing, oneTaskPerInstance, runningTasks, taskStepAt } from './facts.ts'
 import { minServingCount } from './lines/versions.ts'
-import type { CensusRow } from '../history/census.ts'
+import type { Task } from '../history/types.ts'
 import { servingInstances } from './lines/status.ts'
-import { workloadContext } from './lines/workloadStatus.ts'
+import { type WorkloadContext, workloadContext } from './lines/workloadStatus.ts'
 import { scanOf } from './overview.ts'
 
 interface Run {
@@ -79,8 +79,14 @@ function fewestRunning({ trace }: Run, app: string, fromMs: number, toMs: number
   return fewest
 }
 
-const isListed = ({ state, isOld, mustStop, belief }: CensusRow): boolean =>
-  state === 'serving' && !isOld && !mustStop && belief !== 'unreachable' && belief !== 'unlisted'
+/** The tasks on which the outcome `running` rests: those that serve, or if anything is unusual, those of the master. */
+function outcomeTasks(context: WorkloadContext): readonly Task[] {
+  const { census, workload, cursor } = context
+  if (census.groups.length === 0) return servingInstances(context).tasks
+  const all = runningTasks(workload, cursor)
+  const alive = all.filter((task) => taskStepAt(task, cursor)?.discrepancy !== 'dead')
+  return alive.length > 0 ? alive : all
+}
 
 /** The numbers that the final texts of a workload's chapter are made from. */
 function factsOf({ trace, scenario }: Run, { id }: Chapter) {
@@ -89,8 +95,7 @@ function factsOf({ trace, scenario }: Run, { id }: Chapter) {
   const { counts, chapter, cursor } = context
   return {
     wanted: counts.wanted,
-    // The scheduler's records, with which these are compared, lack instances that it cannot reach or wants to stop.
-    agents: context.census.rows.flatMap((row) => (isListed(row) ? row.agent : [])),
+    agents: oneTaskPerInstance(outcomeTasks(context)).map(({ agent }) => agent),
     // `explain` counts in the scheduler's view, which lacks instances that are unreachable or being killed.
     oldServing: servingInstances(context, 'old').tasks.filter((task) => isServing(taskStepAt(task, cursor))).length,
     oldBeyondService:

@@ -18,8 +18,7 @@ export function leadsWithCount(findings: Findings): boolean {
 export function statusDetails(words: NamingFormats, findings: Findings): readonly string[] {
   const status = statusIn(findings)
   const clauses = censusClauses(words, status, findings)
-  const { since } = findings
   const lacksNewVersion = status.serving - oldServingCount(status) < status.wanted
-  if (since === null || !lacksNewVersion || !leadsWithCount(findings)) return clauses
-  return [...clauses, whyTranslator(words)('census.newWaits', { s: words.number(since / 1000, 1) })]
+  if (!findings.waiting || !lacksNewVersion || !leadsWithCount(findings)) return clauses
+  return [...clauses, whyTranslator(words)('census.newWaits')]
 }
