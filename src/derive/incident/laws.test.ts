@@ -167,7 +167,7 @@ it.each([1, 3])('an app that is down keeps its outage when it is scaled to %i', 
   ]
   const moment = momentOfTime(overviewOfRun(cluster(actions, 70_000)), 60_000)
   const { bars, items } = drawn(moment)
-  expect(moment.result).toMatchObject({ headline: '/web is down', affected: { downMs: 30_000 } })
+  expect(moment.result).toMatchObject({ headline: '/web is still down', affected: { downMs: 30_000 } })
   expect(items[0]).toMatchObject({ text: 'agent-1 loses power', isOpen: true })
   expect(bars.bracket.lines.join(' ')).toMatch(/^down 35\ss$/)
   expect(incidentProblems(moment)).toEqual([])

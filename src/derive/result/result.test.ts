@@ -6,7 +6,6 @@ import { startRun } from '#sim/simulate.ts'
 import { sum } from 'd3'
 import { describe, expect, it } from 'vitest'
 import { withTeams } from '../contest/teams.ts'
-import { pageOverviewOf } from '../contest/pageOverview.ts'
 import { WORDS } from '../diagram/diagram.fixture.ts'
 import { momentAt } from '../moment/moment.ts'
 import { DEFAULT_VIEW } from '../view.ts'
@@ -54,12 +53,8 @@ describe('the result of a launch', () => {
       ...MARATHON,
       app: '/slow',
     })
-    for (const { trace, scenario, result } of [launch, slowStop]) {
-      // While an old instance is shutting down, the chapter gives the counts instead.
-      const chapters = pageOverviewOf(trace, scenario, WORDS).chaptersAt(trace.count - 1)
-      const total = new Phrases(WORDS).duration(sum(result.phases, ({ ms }) => ms))
-      expect(chapters.find(({ id }) => id === result.chapter.id).result).toBe(`running after ${total}`)
-    }
+    for (const { chapter, phases } of [launch.result, slowStop.result])
+      expect(chapter.result).toBe(`running after ${new Phrases(WORDS).duration(sum(phases, ({ ms }) => ms))}`)
   })
 
   it('names the grace period and the polls of BCS', () => {
