@@ -12,6 +12,8 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { effectText } from '#derive/text/fixText.ts'
 import { hasForecast, nextText, withoutFixText } from '#derive/text/nextText.ts'
 import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { stepAt } from '#derive/history/steps.ts'
 import { chance, pick } from '#derive/history/userRuns.fixture.ts'
 import { answersOf } from './experiments.fixture.ts'
 import { learnerRun } from './learnerRuns.fixture.ts'
@@ -145,6 +147,15 @@ function endsUpgradeAt(atMs: number, document: ScenarioDocument, asked: Explanat
   return !explain(end, asked).waiting && isUnderWay
 }
 
+/** The tasks that the master has reported lost since the question. Not all are failures: some still run, or finished. */
+function lostTaskCount(document: ScenarioDocument, asked: Explanation, atMs: number): number {
+  const moment = momentOf({ ...document, untilMs: atMs + 1 }, atMs)
+  return historyOf(moment).tasks.filter(({ framework, steps }) => {
+    const step = stepAt(steps, moment.ordinal)
+    return framework === asked.scheduler && step?.state === 'ended' && step.end.cause === 'lost' && step.atMs > asked.at
+  }).length
+}
+
 const STATED_EVENT =
   /(?:(?:(\d+) of (\d+)(?: new instances)?|(the (?:\d+ )?(?:new instances?|replacements?)))(?: is| are)? (?:running|healthy|ready)(?: on (?:a )?reachable agents?)?|wait(?: ends| changes)?|lost for good) at ([\d,.]+) s/
 
@@ -165,9 +176,9 @@ export function holdsInReplay({ text, document, asked, fromMs }: Statement): boo
   const changesCause = text.includes('wait changes')
   const lost = /(\d+) tasks? \w+ lost for good/.exec(text)?.[1]
   const holdsAt = (ms: number): boolean => {
-    const { instances, waiting, why, facts, failures } = answerAt(ms)
+    const { instances, waiting, why, facts } = answerAt(ms)
     if (running) return instances.running === Number(running) && instances.wanted === Number(wanted)
-    if (lost) return !waiting && (failures?.count ?? 0) - (asked.failures?.count ?? 0) === Number(lost)
+    if (lost) return !waiting && lostTaskCount(document, asked, ms) === Number(lost)
     return changesCause
       ? why !== asked.why && why === answerAt(atMs + ROUNDING_MS).why
       : !waiting || facts.how === 'deleted'
