@@ -85,7 +85,7 @@ export const WHY_WAITING = lesson({
         '任务不能跨两个代理节点，所以 Marathon 把两份邀约都拒绝了 120 秒。点击 /web 旁的“为什么？”，看看哪项检查没通过。',
       ),
       task: {
-        text: both('Reduce /web to 2 CPUs or fewer.', '把 /web 降到 2 个 CPU 或更少。'),
+        text: both('Reduce /web to 2 CPUs.', '把 /web 降到 2 个 CPU。'),
         event: userAction('updateApp', { 'app.id': '/web', force: true }),
         solution: { do: 'updateApp', framework: 'marathon', force: true, app: { id: '/web', cpus: 2 } },
       },
