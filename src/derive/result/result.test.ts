@@ -89,7 +89,7 @@ describe('the result of a power-off', () => {
   it('names the belief of the master while the outage lasts', () => {
     expect(atTime(replaced, 60_000).lines.slice(1, 3)).toEqual([
       '/web is down',
-      'No instance has been serving for 40 s. The master still counts 3.',
+      'No instance has been serving for 40 s. The master still counts 3 as serving.',
     ])
   })
 

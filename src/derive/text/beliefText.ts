@@ -20,7 +20,7 @@ export function beliefText(words: Translator, { holder, framework, count, servin
   )
 }
 
-/** The same as a sentence: “The master still counts 3.” A framework's id keeps its case. */
+/** The same as a sentence: “The master still counts 3 as serving.” A framework's id keeps its case. */
 export function beliefSentence(words: Translator, belief: Belief): string {
   const clause = beliefText(words, belief)
   const capitalized = belief.holder === 'master' ? clause.charAt(0).toUpperCase() + clause.slice(1) : clause

@@ -7,5 +7,5 @@ export default {
   'belief.past.more': '{who} still counted {count}',
   'belief.past.fewer': '{who} counted only {count}',
   'belief.past.none': '{who} counted none',
-  'belief.sentence': '{clause}.',
+  'belief.sentence': '{clause} as serving.',
 } as const
