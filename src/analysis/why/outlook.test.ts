@@ -40,7 +40,7 @@ it('a wait for the master outlasts the restart of Marathon, and ends with the ma
 })
 
 it('an agent behind a repaired link is only marked unreachable', () => {
-  expect(answerAt(read('healed-link'), 210, WEB).en).toContain('agent-3, but that agent is marked unreachable.')
+  expect(answerAt(read('healed-link'), 210, WEB).en).toContain('agent-3, because that agent is marked unreachable.')
 })
 
 it('an agent is ruled out by its own constraint', () => {
