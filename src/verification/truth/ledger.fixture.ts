@@ -64,10 +64,12 @@ function masterRecords(view: WorldView) {
   return { master, recordOf, ids: frameworks.flatMap(({ tasks }) => [...tasks.keys()]) }
 }
 
-function marathonRecords(view: WorldView, marathon: MarathonData | null) {
+/** `newestVersions` outlasts the call, because a deleted app has no definition, but its instances still have a version. */
+function marathonRecords(view: WorldView, marathon: MarathonData | null, newestVersions: Map<string, unknown>) {
+  for (const [id, { configVersion }] of marathon?.store.apps ?? []) newestVersions.set(id, configVersion)
   const records = new Map<string, NonNullable<TaskState['marathon']>>()
   for (const { task, spec, goal, healthy } of marathon?.store.instances.values() ?? []) {
-    const isNewest = spec.configVersion === marathon?.store.apps.get(spec.app.id)?.configVersion
+    const isNewest = spec.configVersion === newestVersions.get(spec.app.id)
     const hasChecks = spec.app.healthChecks.length + spec.app.readinessChecks.length > 0
     // Marathon may kill the task of an instance that it keeps, as on request.
     const isWanted = goal === 'Running' && view.stateOf(`${schedulerIn(view, 'marathon')}/kill:${task?.id}`) === null
@@ -90,11 +92,12 @@ export function runWithLedger(scenario: Scenario): { readonly trace: TraceStore;
   const tasks = new Map<string, TaskState[]>()
   const agents = new Map<string, string>()
   const wanted = new Map<string, { atMs: number; count: number }[]>()
+  const newestVersions = new Map<string, unknown>()
   const note = (view: WorldView): void => {
     const { master, recordOf, ids } = masterRecords(view)
     const marathon = view.dataOf(schedulerIn(view, 'marathon')) as MarathonData | null
     const bcs = view.dataOf(schedulerIn(view, 'bcs')) as BcsData | null
-    const instances = marathonRecords(view, marathon)
+    const instances = marathonRecords(view, marathon, newestVersions)
     const cuts = run['sim'].world.faults.cuts
     const isDraining = (agent: string): boolean => Boolean(run['sim'].world.disks.get(agent)?.['agent']?.draining)
     for (const id of ids) getOrAdd(tasks, id, () => [])
