@@ -35,11 +35,12 @@ describe('an upgrade that ends an outage before the master notices it', () => {
     expect(run.result.phases.map(({ kind }) => kind)).toEqual(['undetected', 'relaunch'])
   })
 
-  it('counts as many lost instances in the chapter as in its row', () => {
+  it('counts as many lost instances in the chapter as in its rows', () => {
     const loss = run.of('/web').at(-1)
-    expect([loss.label, run.labelsOf(loss)[0]]).toEqual([
+    expect([loss.label, ...run.labelsOf(loss).filter((label) => label.includes('unreachable'))]).toEqual([
       '/web loses 3 instances on agent-1, and 1 that had not started',
-      '/web × 4 unreachable',
+      '/web × 3 unreachable',
+      '/web unreachable: sent to agent-1, not yet known to be lost',
     ])
   })
 })
