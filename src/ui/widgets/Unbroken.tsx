@@ -22,7 +22,7 @@ export function Unbroken({ text }: { readonly text: string }): ReactNode {
     k % 2 === 0 ? (
       part
     ) : (
-      <span key={k} className={part.length > MAX_SHORT_LENGTH ? styles.long : styles.short}>
+      <span key={k} data-unbroken className={part.length > MAX_SHORT_LENGTH ? styles.long : styles.short}>
         {part}
       </span>
     ),
