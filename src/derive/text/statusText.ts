@@ -1,8 +1,7 @@
 /** Chooses how the status of an answer begins, for `explain` and the Why? dialog. */
 import type { Findings } from '#model/explanation.ts'
 import { oldServingCount } from '#model/headcount.ts'
-import { censusClauses, statusIn } from './censusText.ts'
-import { whyTranslator } from './factText.ts'
+import { censusClauses, censusTranslator, statusIn } from './censusText.ts'
 import type { NamingFormats } from './whyText.ts'
 
 /** Whether "is waiting" or "is not waiting" would mislead, so that the status is a `countStatement` instead. */
@@ -20,5 +19,5 @@ export function statusDetails(words: NamingFormats, findings: Findings): readonl
   const clauses = censusClauses(words, status, findings)
   const lacksNewVersion = status.serving - oldServingCount(status) < status.wanted
   if (!findings.waiting || !lacksNewVersion || !leadsWithCount(findings)) return clauses
-  return [...clauses, whyTranslator(words)('census.newWaits')]
+  return [...clauses, censusTranslator(words)('census.newWaits')]
 }

@@ -6,6 +6,7 @@ import arrows from './arrows.ts'
 import bcsMessages from './bcsMessages.ts'
 import beside from './beside.ts'
 import caption from './caption.ts'
+import census from './census.ts'
 import chapterActions from './chapterActions.ts'
 import chapterLines from './chapterLines.ts'
 import chapterRows from './chapterRows.ts'
@@ -53,6 +54,7 @@ export default {
   bcsMessages,
   beside,
   caption,
+  census,
   chapterActions,
   chapterLines,
   chapterRows,
