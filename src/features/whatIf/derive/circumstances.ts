@@ -1,4 +1,5 @@
 /** A value can move an app away from a later fault, or harm another app. A row's notes say so. */
+import { launchKey } from '#derive/history/census.ts'
 import { refusalsOf } from '#derive/actionRefusal.ts'
 import { agentViews } from '#derive/cluster/agents.ts'
 import { MEASURES, parseAmounts } from '#derive/cluster/amounts.ts'
@@ -12,7 +13,7 @@ import type { Circumstances, ServiceTimes, Trial } from '#features/whatIf/model/
 import { losesMessage } from '#model/actions/traits.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { greatest, max, min, sum } from 'd3'
-import { isTeam, launchKeyOf, workloadsOf } from './subjects.ts'
+import { isTeam, workloadsOf } from './subjects.ts'
 import { hostHitBy } from './suggestion.ts'
 
 /** Two runs differ by this much just because their offers come at other times. */
@@ -77,7 +78,7 @@ export function circumstancesAt(
     const held = history
       .tasksOn(agent)
       .filter((task) => own.includes(task.workload) && isProcessRunning(task, ordinal - 1))
-    return { agent, instances: new Set(held.map(launchKeyOf)).size }
+    return { agent, instances: new Set(held.map(launchKey)).size }
   })
   const others = workloadsUntil(history, now.ordinal).flatMap((workload) => {
     if (isTeam(workload) || own.includes(workload)) return []

@@ -1,4 +1,5 @@
 /** The agents with their tasks at the end of a trial, and how the teams have split them. */
+import { launchKey } from '#derive/history/census.ts'
 import { agentViews, reachableAgents, sumUsage } from '#derive/cluster/agents.ts'
 import { type Amounts, parseAmounts, sumAmounts } from '#derive/cluster/amounts.ts'
 import { usualCount } from '#derive/contest/taskCounts.ts'
@@ -11,7 +12,7 @@ import { taskPoint } from '#derive/trace/seriesIndex.ts'
 import type { Blocks, Placement, Size, Trial } from '#features/whatIf/model/trial.ts'
 import { taskSeries } from '#model/trace/series.ts'
 import { group, least, range, rollup, sort, sum } from 'd3'
-import { launchKeyOf, workloadsOf } from './subjects.ts'
+import { workloadsOf } from './subjects.ts'
 
 const MAX_AGENTS = 8
 const MAX_TEAMS = 4
@@ -36,7 +37,7 @@ function instancesAt(now: TraceMoment): readonly Instance[] {
     const state = stepAt(steps, now.ordinal)?.state
     return state !== 'ended' && state !== 'unreachable'
   })
-  return [...group(placed, launchKeyOf).values()].map((tasks) => {
+  return [...group(placed, launchKey).values()].map((tasks) => {
     const { workload, agent } = tasks[0] as Task
     return { workload, agent, size: sumAmounts(tasks.map((task) => sizeOf(now, task))) }
   })

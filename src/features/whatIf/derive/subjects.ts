@@ -1,8 +1,9 @@
 /** The subjects of a run, and the tasks that they have lost. */
 import { asText, fieldOf } from '#base/json.ts'
+import { launchKey } from '#derive/history/census.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepAt, stepsUntil, workloadsUntil } from '#derive/history/steps.ts'
-import type { EndCause, Task, Workload } from '#derive/history/types.ts'
+import type { EndCause, Workload } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import { appAt } from '#derive/trace/seriesIndex.ts'
@@ -47,10 +48,6 @@ export function subjectsNamed(now: TraceMoment, subjects: readonly Subject[], na
   ]
 }
 
-/** The same for the containers that a pod's instance was launched with. */
-export const launchKeyOf = ({ framework, instance, acceptOrdinal }: Task): string =>
-  `${framework} ${instance} ${acceptOrdinal}`
-
 /** When instances have ended for one of these causes since `fromMs`. */
 export function endTimes(
   now: TraceMoment,
@@ -63,7 +60,7 @@ export function endTimes(
     const end = stepsUntil(task.steps, now.ordinal).find(
       (step) => step.state === 'ended' && causes.includes(step.end.cause),
     )
-    if (end && end.atMs >= fromMs) times.set(launchKeyOf(task), end.atMs)
+    if (end && end.atMs >= fromMs) times.set(launchKey(task), end.atMs)
   }
   return [...times.values()].sort((a, b) => a - b)
 }
