@@ -28,8 +28,8 @@ const CUT_OFF = {
       framework: 'marathon',
       app: { id: '/pay', cmd: 'serve', cpus: 3, instances: 2, unreachableStrategy: STRATEGY },
     },
-    { atMs: 15_000, do: 'addAgent', agent: { id: 'agent-3', resources: 'cpus:4;mem:4096' } },
     { atMs: 20_000, do: 'cutLink', between: ['agent-1', 'master'] },
+    { atMs: 30_000, do: 'addAgent', agent: { id: 'agent-3', resources: 'cpus:4;mem:4096' } },
   ],
   untilMs: 200_000,
 }
