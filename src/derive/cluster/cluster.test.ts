@@ -84,7 +84,7 @@ describe('the cluster with three apps', () => {
     const apps = agents.map((agent) => tasksOn(moment, agent).map(({ owner }) => owner.app))
     expect(apps).toEqual([['/web', '/web', '/web'], ['/api', '/api'], ['/api']])
     expect(agents.map(({ id }) => declinedBy(moment, id))).toEqual(['marathon', null, null])
-    expect(agents.map((agent) => downloadOn(moment, agent.id, tasksOn(moment, agent))?.kind)).toEqual([
+    expect(agents.map((agent) => downloadOn(moment, tasksOn(moment, agent))?.kind)).toEqual([
       undefined,
       undefined,
       'pulling',

@@ -10,10 +10,9 @@ import type { Owner } from '../trace/owners.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { healthCheckPhases } from './checks.ts'
-import { awaitedTask, launchStateMachineIds, masterViewOfTask } from './tasks.ts'
+import { awaitedTask, DOWNLOAD_PHASES, launchStateMachineIds, masterViewOfTask } from './tasks.ts'
 import { MAX_CHANGES_READ, phaseStartsBeforeLaunch } from './launchWait.ts'
 
-const AGENT_PHASES = ['pulling', 'fetching', 'starting'] as const
 /**
  * `sending`: the task travels to its agent. `reporting`: its TASK_RUNNING travels to the scheduler. A BCS process runs
  * during `grace`, until its daemon's first check after the grace period, and during `polling`, until its executor asks.
@@ -22,7 +21,9 @@ type PhaseKind =
   | 'backoff'
   | 'offer'
   | 'sending'
-  | (typeof AGENT_PHASES)[number]
+  | 'pulling'
+  | 'fetching'
+  | 'starting'
   | 'grace'
   | 'polling'
   | 'reporting'
@@ -104,10 +105,8 @@ function phaseStarts(
 ): PhaseStart[] {
   const [staging] = sightings
   if (!staging) return []
-  const owner = workloadOwner(task.workload)
   const starts = phaseStartsBeforeLaunch(moment, task, staging)
-  const stateMachines = launchStateMachineIds(moment, agent, { id: task.id, owner })
-  const onAgent = stateMachines.flatMap((id) => phaseStartsOnAgent(moment, id, staging.ordinal))
+  const onAgent = phaseStartsOnAgent(moment, task, agent, staging.ordinal)
   starts.push(['sending', staging.at], ...onAgent)
   // If the agent's state machines show no phase, all the time after the task's arrival there counts as starting.
   const arrived = sightings.find(({ seenBy }) => seenBy === 'agent')
@@ -138,13 +137,22 @@ function stateSightingsOf({ trace, ordinal }: TraceMoment, { records: ordinals }
     .map((i) => ({ ordinal: i, at: trace.at[i] as number, state: trace.nameAt(i), seenBy: trace.seenBy(i) }))
 }
 
-/** The phases on the agent are named after states of its state machines, whose paths end in `.pulling` etc. */
-function phaseStartsOnAgent(moment: TraceMoment, stateMachine: string, launchOrdinal: number): PhaseStart[] {
-  const oldestFirst = stateIndex(moment.trace).history(stateMachine, moment.ordinal, MAX_CHANGES_READ).toReversed()
-  return oldestFirst.flatMap(({ ordinal, state }): PhaseStart[] => {
-    const kind = AGENT_PHASES.find((phase) => phase === state.split('.').at(-1))
-    return kind && ordinal > launchOrdinal ? [[kind, moment.trace.at[ordinal] as number]] : []
-  })
+/** The downloads that the launch waited for, and the starts of its executor and container. */
+function phaseStartsOnAgent(moment: TraceMoment, task: Task, agent: string, launchOrdinal: number): PhaseStart[] {
+  const history = historyOf(moment)
+  const taskRef = { id: task.id, owner: workloadOwner(task.workload) }
+  const awaitedId = awaitedTask(moment, agent, taskRef)
+  const downloads = history
+    .downloadWaitsOf(task.launch.tasks.find(({ id }) => id === awaitedId) ?? task)
+    .map(({ download, start }) => ({ kind: DOWNLOAD_PHASES[download.kind], ordinal: start.ordinal }))
+  const starts = launchStateMachineIds(moment, agent, taskRef)
+    .flatMap((id) => stateIndex(moment.trace).history(id, moment.ordinal, MAX_CHANGES_READ))
+    .filter(({ state }) => state.split('.').at(-1) === 'starting')
+    .map(({ ordinal }) => ({ kind: 'starting' as const, ordinal }))
+  return [...downloads, ...starts]
+    .filter(({ ordinal }) => launchOrdinal < ordinal && ordinal <= moment.ordinal)
+    .sort((a, b) => a.ordinal - b.ordinal)
+    .map(({ kind, ordinal }) => [kind, moment.trace.at[ordinal] as number])
 }
 
 function statesSeenByMaster(sightings: readonly StateSighting[]): readonly string[] {

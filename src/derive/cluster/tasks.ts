@@ -8,6 +8,7 @@
  */
 import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'
 import { type AppTask, type TaskPoint, taskSeries } from '#model/trace/series.ts'
+import { awaitedDownload } from '../history/downloads.ts'
 import { historyOf } from '../history/history.ts'
 import { workloadOwner, stepAt, taskAt } from '../history/steps.ts'
 import type { Task, Discrepancy } from '../history/types.ts'
@@ -15,7 +16,6 @@ import type { Owner } from '../trace/owners.ts'
 import { registrationAt } from '../why/registrations.ts'
 import { taskPoint } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
-import { recordedStateAt } from '../why/connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { AgentView } from './agents.ts'
 import { type Amounts, parseAmounts } from './amounts.ts'
@@ -147,15 +147,16 @@ export function awaitedTask(moment: TraceMoment, agent: string, task: TaskRef): 
   return slowestContainer(moment, agent, executorIdOf(moment, agent, task), task.id)?.task ?? task.id
 }
 
-/** The first image or file that the agent is downloading for one of its tasks. */
-export function downloadOn(moment: TraceMoment, agent: string, tasks: readonly TaskView[]) {
-  for (const task of tasks) {
-    if (task.state !== 'TASK_STAGING' && task.state !== 'TASK_STARTING') continue
-    for (const stateMachineId of launchStateMachineIds(moment, agent, task)) {
-      const { state, since } = recordedStateAt(moment, stateMachineId)
-      const kind = (['pulling', 'fetching'] as const).find((download) => state?.endsWith(download))
-      if (kind) return { kind, owner: task.owner, sinceMs: since }
-    }
+export const DOWNLOAD_PHASES = { pull: 'pulling', fetch: 'fetching' } as const
+
+/** The first image or file that an agent is downloading for one of these tasks. */
+export function downloadOn(moment: TraceMoment, tasks: readonly TaskView[]) {
+  const history = historyOf(moment)
+  for (const { id, owner, state } of tasks) {
+    if (state !== 'TASK_STAGING' && state !== 'TASK_STARTING') continue
+    const task = taskAt(history, owner.framework, id, moment.ordinal)
+    const download = task && awaitedDownload(history, task, moment.ordinal)
+    if (download) return { kind: DOWNLOAD_PHASES[download.kind], owner, sinceMs: download.start.atMs }
   }
   return null
 }

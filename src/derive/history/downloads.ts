@@ -10,7 +10,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import type { Cursor } from '../view.ts'
 import type { Appendable, HistoryLog } from './log.ts'
 import { stepAt } from './steps.ts'
-import type { Download, DownloadWait, RecordStamp, Task } from './types.ts'
+import type { Download, DownloadWait, History, RecordStamp, Task } from './types.ts'
 
 /** An agent's state machine for an executor, and a default executor's for one container of a pod. */
 const EXECUTOR_MACHINE = /^([^/]+)\/executor:(.+)$/
@@ -86,6 +86,12 @@ export function endMsOfWait({ start, end, tasks }: DownloadWait, ordinal: number
   const taskEnd = tasks[0]?.steps.find((step) => step.state === 'ended' && step.ordinal > start.ordinal)
   const first = taskEnd && (!end || taskEnd.ordinal < end.ordinal) ? taskEnd : end
   return first && first.ordinal <= ordinal ? first.atMs : null
+}
+
+/** The download that a task is waiting for at a record, if any. */
+export function awaitedDownload(history: History, task: Task, ordinal: number): Download | undefined {
+  const isOpen = (wait: DownloadWait): boolean => wait.start.ordinal <= ordinal && endMsOfWait(wait, ordinal) === null
+  return history.downloadWaitsOf(task).find(isOpen)?.download
 }
 
 /** A download lasts from its first container's start to its last one's end, or to the cursor. */

@@ -55,7 +55,7 @@ function headroomNote(words: ClusterWords, { heldBackFor = [] }: AgentView): Not
 
 function downloadNote(words: ClusterWords, model: ClusterModel, agent: AgentView): Note | null {
   const { moment } = model
-  const download = downloadOn(moment, agent.id, model.tasksOf(agent))
+  const download = downloadOn(moment, model.tasksOf(agent))
   if (!download) return null
   const time = words.duration(moment.at - download.sinceMs)
   const name = ownerName(download.owner)
