@@ -3,8 +3,9 @@ import { partitionPoint } from '#base/search.ts'
 import type { Failures } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { type AppFailures, type AppPoint, appSeries } from '#model/trace/series.ts'
+import { greatest } from 'd3'
 import { historyOf } from '../history/history.ts'
-import { stepAt } from '../history/steps.ts'
+import { stepAt, stepsToSpans } from '../history/steps.ts'
 import type { Task, TaskStep, Workload } from '../history/types.ts'
 import { type AppSnapshot, servingConditionSince } from '../trace/seriesIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -38,27 +39,53 @@ export function isCrashLooping(moment: TraceMoment, app: AppSnapshot): boolean {
   const { trace, ordinal, at } = moment
   const series = trace.series.get(appSeries(app.framework, app.point.id))
   const allServingSince = servingConditionSince(trace, series, ordinal, 'all')
-  if (hasOutlivedFailures(moment, app)) return false
+  if (hasOutlivedFailures(moment, app) || wasLostWithHost(moment, app, failures)) return false
   if (allServingSince === null) return true
   return !hasRecovered(at - (trace.at[allServingSince] ?? at), failures.ranMs) && hasReplacementFailed(moment, app)
 }
 
-/** Whether an instance that was launched after the last failure has stayed up. */
+/** A rebooted agent reports its dead tasks as TASK_FAILED, so only the history can tell them from crashes. */
+function wasLostWithHost(moment: TraceMoment, { framework, point }: AppSnapshot, failure: AppFailures): boolean {
+  if (failure.reason !== 'REASON_EXECUTOR_TERMINATED') return false
+  const ends = (historyOf(moment).workload(point.id, framework)?.tasks ?? []).flatMap(({ agent, steps }) => {
+    const step = agent === failure.agent ? stepAt(steps, moment.ordinal) : undefined
+    return step?.state === 'ended' && step.end.reason === failure.reason && step.atMs <= failure.atMs ? step : []
+  })
+  return greatest(ends, ({ ordinal }) => ordinal)?.end.cause === 'lost'
+}
+
+/** Whether an instance that was launched after the last failure has stayed up, even if it was lost later. */
 export function hasOutlivedFailures(moment: TraceMoment, { framework, point: { id, failures } }: AppSnapshot): boolean {
   if (!failures || !hasRecovered(moment.at - failures.atMs, failures.ranMs)) return false
   const workload = historyOf(moment).workload(id, framework)
-  const survivor = workload && survivorOf(moment, workload, failures.atMs)
+  const survivor = workload && survivorOf(moment, workload, failures.atMs, longestUptime)
   return hasRecovered(survivor?.uptimeMs ?? 0, failures.ranMs)
 }
 
-/** Of the instances that were launched after a failure and are serving, the one that has served longest. */
-export function survivorOf(moment: TraceMoment, workload: Workload, failedAtMs: number) {
+const isUp = ({ state, discrepancy }: TaskStep): boolean => state === 'running' && discrepancy === null
+
+function currentUptime({ steps }: Task, moment: TraceMoment): number {
+  const step = stepAt(steps, moment.ordinal)
+  return step && isUp(step) ? moment.at - step.atMs : 0
+}
+
+/** A task that has failed proves no recovery, although its scheduler may not have heard of that yet. */
+function longestUptime({ steps }: Task, moment: TraceMoment): number {
+  const spans = stepsToSpans(steps, moment)
+  if (spans.some(({ step }) => isCrash(step))) return 0
+  return Math.max(0, ...spans.map(({ step, fromMs, toMs }) => (isUp(step) ? toMs - fromMs : 0)))
+}
+
+const isCrash = (step: TaskStep): boolean => step.state === 'ended' && !step.end.planned && step.end.cause !== 'lost'
+
+/** Of the instances that were launched after a failure, the one with the longest uptime. */
+export function survivorOf(moment: TraceMoment, workload: Workload, failedAtMs: number, measure = currentUptime) {
   const { tasks } = workload
   const first = partitionPoint(0, tasks.length, (k) => (tasks[k]?.steps[0]?.atMs ?? Infinity) <= failedAtMs)
-  const uptimeOf = ({ steps }: Task): number => {
-    const step = stepAt(steps, moment.ordinal)
+  const uptimeOf = (task: Task): number => {
+    const step = stepAt(task.steps, moment.ordinal)
     if (step?.state === 'ended' && step.end.cause === 'finished') return Infinity // A pod outlives such a container.
-    return step?.state === 'running' && step.discrepancy === null ? moment.at - step.atMs : 0
+    return measure(task, moment)
   }
   const byInstance = new Map<string, { readonly task: Task; readonly uptimeMs: number }>()
   for (let k = first; (tasks[k]?.steps[0]?.ordinal ?? Infinity) <= moment.ordinal; k += 1) {
@@ -75,7 +102,7 @@ function hasReplacementFailed(moment: TraceMoment, { framework, point }: AppSnap
   let firstFailureOrdinal = Infinity
   for (const { steps, acceptOrdinal } of historyOf(moment).workload(point.id, framework)?.tasks ?? []) {
     const step = stepAt(steps, moment.ordinal)
-    if (step?.state !== 'ended' || step.end.planned) continue
+    if (!step || !isCrash(step)) continue
     if (acceptOrdinal > firstFailureOrdinal) return true
     firstFailureOrdinal = Math.min(firstFailureOrdinal, step.ordinal)
   }
