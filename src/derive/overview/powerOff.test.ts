@@ -48,6 +48,39 @@ it.each(Object.keys(WORK))('makes the restart a reboot, which reports the %s as 
   expect(summary).toContain('node restarts after a reboot')
 })
 
+it.each(Object.keys(WORK))('is no crash loop of the %s, even if it happens twice', (kind) => {
+  const reboot = (atMs) => [on(atMs, 'powerOff'), on(atMs + 5000, 'restartAgent')]
+  const { run, history } = runOf(kind, [...reboot(30_000), ...reboot(90_000)], 105_000)
+  const moment = { ...run, ordinal: run.trace.ordinalAt(104_000), at: 104_000 }
+  expect(explain(moment, { app: history.workloads[0].id }).failures).toMatchObject({ count: 2, looping: false })
+})
+
+it('does not bring back a crash loop that was over', () => {
+  const fail = (atMs) => ({ atMs, do: 'failTask', task: '/web' })
+  const { run } = runOf('app', [fail(20_000), fail(30_000), on(100_000, 'powerOff')], 200_000)
+  const isLoopingAt = (at) => explain({ ...run, ordinal: run.trace.ordinalAt(at), at }, { app: '/web' }).failures.looping
+  expect([31_000, 99_000, 199_000].map(isLoopingAt)).toEqual([true, false, false])
+})
+
+it('leaves its dead task out of the total of a later scale-down', () => {
+  const app = { id: '/web', instances: 2, constraints: [['hostname', 'UNIQUE']] }
+  const scale = { atMs: 150_000, do: 'scaleApp', framework: 'marathon', app: '/web', instances: 1 }
+  const run = read(cluster([submit(5000, app), { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }, scale], 160_000))
+  expect(JSON.stringify(run.body(run.chapters.at(-1)).rows.map(({ drawnLabel }) => drawnLabel))).toMatch(/1\sof\s2\s/)
+})
+
+it('reports the end of its tasks right after the reboot, also in a large cluster', { tags: 'long' }, () => {
+  const pinned = submit(5000, { id: '/web', constraints: [['hostname', 'LIKE', agent]] })
+  const resources = 'cpus:4;mem:4096'
+  const run = read({
+    ...cluster([pinned, on(20_000, 'powerOff'), on(120_000, 'restartAgent')], 130_000),
+    agents: [{ id: agent, resources }, { id: 'idle', count: 100, resources }],
+  })
+  const cursor = run.trace.ordinalAt(historyOf(run).tasks[0].steps.at(-1).atMs + 5)
+  const reboot = run.overview.chaptersAt(cursor).find(({ fromMs }) => fromMs === 120_000)
+  expect(reboot.title).toMatch(/had ended at 20\ss/)
+})
+
 it('is the reason that explain gives', () => {
   const { run } = runOf('app', [on(30_000, 'powerOff')], 50_000)
   const moment = { ...run, ordinal: run.trace.ordinalAt(40_000), at: 40_000 }

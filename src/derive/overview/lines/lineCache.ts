@@ -111,7 +111,9 @@ export class ChapterLineCache {
     const { scan } = this
     if (!this.isLargeRunAt(cursor) || scan.isEndOfRun(cursor)) return cursor
     const wholeSecondMs = Math.floor(scan.timeOf(cursor) / 1000) * 1000
-    return Math.max(lastChangeOrdinal, scan.trace.ordinalAt(wholeSecondMs - 1))
+    // A change takes several records of one millisecond: the master sends an update before it changes its own state.
+    const roundedMs = Math.max(scan.timeOf(lastChangeOrdinal), wholeSecondMs - 1)
+    return roundedMs < scan.timeOf(cursor) ? scan.trace.ordinalAt(roundedMs) : lastChangeOrdinal
   }
 
   /** With 100 agents, for example, 4 chapters are allowed, so the run is large once the fifth has appeared. */
