@@ -102,7 +102,7 @@ describe('a status', { tags: 'long' }, () => {
 
   it('is followed by a differing belief in a caption', () => {
     const { chapters, body } = read(documentOf('cut-off-summary'))
-    expect(body(chapters.at(-1)).caption.sentences.join(' ')).toContain('2 of 2 serving, but the master counts only 1.')
+    expect(body(chapters.at(-1)).caption.sentences.join(' ')).toContain('2 of 2 serving (the master counts only 1).')
   })
 })
 
