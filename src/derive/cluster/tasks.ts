@@ -6,7 +6,6 @@
  * - A point is a recorded snapshot: of a task in the master (such as `TASK_RUNNING`), or of an app in its scheduler.
  * - The agent has a state machine for each executor and nested container, with states such as `pulling`.
  */
-import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'
 import { type AppTask, type TaskPoint, taskSeries } from '#model/trace/series.ts'
 import { awaitedDownload } from '../history/downloads.ts'
 import { historyOf } from '../history/history.ts'
@@ -15,7 +14,6 @@ import type { Task, Discrepancy } from '../history/types.ts'
 import type { Owner } from '../trace/owners.ts'
 import { registrationAt } from '../why/registrations.ts'
 import { taskPoint } from '../trace/seriesIndex.ts'
-import { stateIndex } from '../trace/stateIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { AgentView } from './agents.ts'
 import { type Amounts, parseAmounts } from './amounts.ts'
@@ -124,27 +122,20 @@ export function taskMarksAt(moment: TraceMoment, { id, owner }: TaskRef): TaskMa
 
 const executorStateMachineId = (agent: string, executor: string): string => `${agent}/executor:${executor}`
 
-function executorIdOf(moment: TraceMoment, agent: string, task: TaskRef): string {
-  // A command or Docker executor has the id of its task.
-  const ownExecutorState = stateIndex(moment.trace).at(executorStateMachineId(agent, task.id), moment.ordinal)
-  if (ownExecutorState) return task.id
-  // The tasks of a pod share one executor.
-  const podTask = parsePodTaskId(task.id)
-  if (podTask) return podExecutorId(podTask.instance)
-  // So do those of a task group of Tencent's scheduler BCS, which lists the executor's id as their instance.
-  return schedulerViewOfTask(moment, task)?.instance ?? task.id
+function executorIdOf(moment: TraceMoment, { id, owner }: TaskRef): string {
+  return taskAt(historyOf(moment), owner.framework, id, moment.ordinal)?.executor ?? id
 }
 
 /** Ids of the state machines of a task's launch: its executor's and, in a task group, the slowest container's. */
 export function launchStateMachineIds(moment: TraceMoment, agent: string, task: TaskRef): string[] {
-  const executor = executorIdOf(moment, agent, task)
+  const executor = executorIdOf(moment, task)
   const nested = slowestContainer(moment, agent, executor, task.id)
   return [executorStateMachineId(agent, executor), ...(nested ? [nested.machine] : [])]
 }
 
 /** The task whose download holds up this one's launch: itself, or another container of its pod. */
 export function awaitedTask(moment: TraceMoment, agent: string, task: TaskRef): string {
-  return slowestContainer(moment, agent, executorIdOf(moment, agent, task), task.id)?.task ?? task.id
+  return slowestContainer(moment, agent, executorIdOf(moment, task), task.id)?.task ?? task.id
 }
 
 export const DOWNLOAD_PHASES = { pull: 'pulling', fetch: 'fetching' } as const
