@@ -17,7 +17,7 @@ const captionsOf = ({ chapters, body }: ReturnType<typeof read>): string =>
 
 it.each([
   ['old-serving', '(6 serving, 4 old and 2 new)', /2 old and/],
-  ['late-recovery', '110.5 s  /web is running again', /200.0 s {2}/],
+  ['late-recovery', '110.5 s  /web is running:', /200.0 s {2}/],
   ['drain-count', '(6 of 7 serving', /4 of 7/],
   ['one-dead', '2 instances on agent-1 have died', /the old instance/i],
   ['hidden-kill', 'The instance is killed at 62.1 s for failing its health check. /jvm is waiting', /keeps running/],
