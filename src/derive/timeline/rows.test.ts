@@ -119,12 +119,12 @@ describe('the rows of the timeline', () => {
     expect(read(cutOff)).toMatchInlineSnapshot(`
       "Your actions: submitApp | cutLink | healLink
       agent-1: cut off; the master has not noticed · 76 s | cut off, marked unreachable · 64 s
-      /shop: 3 of 3 serving; 1 cut off | 3 of 3 serving; the master counted only 2
+      /shop: 3 of 3 serving until 175 s; 1 cut off | 3 of 3 serving; the master counted only 2
         agent-1: was cut off; the master still counted it | was marked unreachable, but kept running | killed on its return: already considered lost
         agent-2: serving
         agent-3: serving
         agent-1: serving
-      /cache: 2 of 2 serving; 2 cut off | 4 serving; the master counted only 2
+      /cache: 2 of 2 serving until 106 s; 2 cut off | 4 serving; the master counted only 2
         agent-1: was cut off; the master still counted it | was marked unreachable, but kept running | killed on its return: already considered lost
         agent-1: was cut off; the master still counted it | was marked unreachable, but kept running | killed on its return: already considered lost
         agent-2: serving
@@ -243,4 +243,19 @@ describe('five apps on a host that loses power', () => {
     expect(tracks(FOLDED)).toEqual(['/c', '/d', '/e', 'rest'])
     expect(tracks({ ...FOLDED, isSubject: ({ id }) => id === '/a' })).toEqual(['/a', '/d', '/e', 'rest'])
   })
+})
+
+it('says that a count is from before a scaling, or leaves out the former size', () => {
+  const app = { id: '/web', cmd: 'serve', cpus: 1, mem: 32, instances: 3, constraints: [['hostname', 'UNIQUE']] }
+  const run = seenRun(threeAgents(150_000, [
+    { atMs: 5000, do: 'submitApp', framework: 'marathon', app },
+    { atMs: 20_000, do: 'powerOff', agent: 'agent-1' },
+    { atMs: 130_000, do: 'scaleApp', framework: 'marathon', app: '/web', instances: 2, force: true },
+  ]))
+  const { bars } = buildTimelineRows(run, FOLDED).find(({ track }) => track === '/web').content()
+  expect(bars.find(({ variant }) => variant === 'missing').text(0).labels).toEqual([
+    '2 of 3; the master still counted 3 (before scaling)',
+    'was 2 of 3 (before scaling)',
+    'degraded',
+  ])
 })

@@ -31,6 +31,8 @@ export interface Segment extends ServingStep {
   readonly wait: Wait | null
   /** How much longer the count has lasted after this period. */
   readonly tailMs?: number
+  /** When the count changed; Infinity if it still holds. */
+  readonly countEndMs?: number
 }
 
 /** Causes of waiting that occur in a normal launch, and need no label. */
@@ -79,8 +81,9 @@ function splitIntoSegments(run: SeenRun, countSteps: readonly ServingStep[], wai
   }
   const endOfCount = new Map(segments.map(({ sinceMs, toMs }) => [sinceMs, toMs]))
   return segments.map((segment) => {
-    const tailMs = Math.min(run.at, endOfCount.get(segment.sinceMs) ?? Infinity) - segment.toMs
-    return tailMs > 0 ? { ...segment, tailMs } : segment
+    const countEndMs = endOfCount.get(segment.sinceMs) ?? Infinity
+    const tailMs = Math.max(0, Math.min(run.at, countEndMs) - segment.toMs)
+    return { ...segment, tailMs, countEndMs }
   })
 }
 

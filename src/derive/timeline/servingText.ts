@@ -8,13 +8,14 @@
  */
 import { beliefAt } from '../history/belief.ts'
 import { type CensusRow, censusAt } from '../history/census.ts'
+import { stepAt } from '../history/steps.ts'
 import { LASTING_MS } from '../history/thresholds.ts'
 import type { Wait, Workload } from '../history/types.ts'
 import { beliefText } from '../text/beliefText.ts'
 import { lastMomentBefore } from '../trace/moment.ts'
 import { instancesOfKind } from '../why/appState.ts'
 import type { Segment } from './servingBars.ts'
-import { lengthText } from './times.ts'
+import { lengthText, momentText } from './times.ts'
 import type { Bar, SeenRun } from './types.ts'
 
 /** A bar that sums up several workloads names no cause. */
@@ -37,8 +38,16 @@ export function barTextOf(
     const labels = belief
       ? [words.t('count.belief', { fact, belief: beliefText(words, belief, segment.toMs < Infinity) }), ...facts]
       : facts
-    return { labels, detail: labels[0] ?? '' }
+    return { labels: workload && !isJob ? withFormerSize(run, segment, workload, labels) : labels, detail: labels[0] ?? '' }
   }
+}
+
+/** After a scaling, “3 of 6” would contradict the app's line. A bar without room to explain that gives no number. */
+function withFormerSize({ words: { t }, ordinal }: SeenRun, segment: Segment, app: Workload, labels: readonly string[]) {
+  const { serving, wanted, expected, toMs } = segment
+  const wantedNow = stepAt(app.counts, ordinal)?.wanted
+  if (toMs === Infinity || serving === 0 || !wantedNow || wanted === wantedNow) return labels
+  return [...labels.map((label) => t('count.beforeScaling', { label })), ...(serving < expected ? [t('count.degraded')] : [])]
 }
 
 /** The instances and the differing belief at the end of a segment. An ordinary segment needs neither. */
@@ -86,8 +95,13 @@ function countText({ words: { t } }: SeenRun, { serving, expected, wanted }: Seg
 /** The labels of an app that has old or cut-off instances, or whose count others get wrong; otherwise null. */
 function unusualLabels(run: SeenRun, segment: Segment, instances: readonly CensusRow[]): readonly string[] | null {
   const { t } = run.words
-  const { serving, believed } = segment
-  const [counts, short] = [countText(run, segment, true), countText(run, segment)]
+  const { serving, believed, countEndMs = Infinity } = segment
+  const [long, plain] = [countText(run, segment, true), countText(run, segment)]
+  // The next bar may look the same with another count, so a count that no longer holds says so.
+  const [counts, short] =
+    countEndMs < Infinity && serving > 0
+      ? [t('count.until', { counts: long, at: momentText(run.words, countEndMs, 0) }), t('count.past', { counts: plain })]
+      : [long, plain]
   const [count, old] = [instancesOfKind({ instances }, 'cutOff').length, instancesOfKind({ instances }, 'old').length]
   if (count > 0) return [t('count.cutOff', { counts, count }), t('count.cutOff', { counts: short, count }), short]
   if (old > 0)

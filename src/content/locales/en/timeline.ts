@@ -36,6 +36,10 @@ export default {
   'count.down': 'down',
   'count.belief': '{fact}; {belief}',
   'count.servingOnly': '{serving} serving',
+  'count.until': '{counts} until {at}',
+  'count.past': 'was {counts}',
+  'count.beforeScaling': '{label} (before scaling)',
+  'count.degraded': 'degraded',
   'count.cutOff': '{counts}; {count} cut off',
   'count.someOld': '{counts}: {old} old, {fresh} new',
   'count.allOld': '{counts}, old version',
@@ -101,7 +105,7 @@ export default {
   'trouble.short.unreachable': 'unreachable',
   // Key
   keyServing:
-    'Bars show the instances that are actually serving, including old versions. The height of the fill shows how many. An app’s status (“3 of 3 running”) counts only the newest version.',
+    'Bars show the instances that are actually serving, including old versions. The height of the fill shows how many.',
   keyGestures: 'Drag on the ruler to move in time. To zoom, drag on the tracks, pinch, or hold Ctrl and scroll.',
   'look.starting': 'waiting or starting',
   'look.serving': 'serving',
