@@ -29,12 +29,9 @@ function instanceScene(view: ClusterView, layout: CardLayout, waiting: Waiting, 
   const { words, width } = view
   const { owner, need, oldCount = 0 } = waiting
   const count = waiting.count - oldCount
-  const withOld = (text: string): string =>
-    oldCount > 0 ? words.t('waiting.withOld', { text, count: oldCount }) : text
-  const name = count > 1 ? `${ownerName(owner)} × ${words.number(count)}` : ownerName(owner)
-  const tip = withOld(
-    words.t('waiting.described', { name: ownerName(owner), count, need: nonZeroAmountsText(words, need) }),
-  )
+  const name = waiting.count > 1 ? `${ownerName(owner)} × ${words.number(waiting.count)}` : ownerName(owner)
+  const tip = words.t(oldCount > 0 ? 'waiting.describedWithOld' : 'waiting.described', {
+    name: ownerName(owner), count, old: oldCount, need: nonZeroAmountsText(words, need) })
   const look = { variant: 'pending', color: view.color(owner), isDimmed: isDimmed(view, owner), tip } as const
   const boxOf = (bar: CardBar): Box => {
     const rect = barSegment(bar, 0, need[bar.measure])
@@ -46,9 +43,13 @@ function instanceScene(view: ClusterView, layout: CardLayout, waiting: Waiting, 
     variant: 'faded',
   }))
   const block = boxOf({ ...layout.bars[0], ...(thin.length > 0 ? LOW_BLOCK : { y: GAP, height: BLOCK_HEIGHT }) })
-  const sizes = [amountsText(words, need, CPUS_AND_MEM), amountText(words, 'cpus', need.cpus)].map((amount) =>
-    withOld(count > 1 ? words.t('waiting.each', { amount }) : amount),
+  const amounts = [amountsText(words, need, CPUS_AND_MEM), amountText(words, 'cpus', need.cpus)].map((amount) =>
+    count > 1 ? words.t('waiting.each', { amount }) : amount,
   )
+  // The amounts are those of the new version.
+  const sizes = oldCount > 0
+    ? [...amounts.map((amount) => words.t('waiting.versionsWithSize', { count, old: oldCount, amount })), words.t('waiting.versions', { count, old: oldCount })]
+    : amounts
   const titles = [...sizes.map((size) => words.series([name, size])), name]
   const x = block.x + block.width + LABEL_GAP
   const fitsBeside = (text: string): boolean => textWidth(text) <= width - x
