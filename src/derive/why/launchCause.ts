@@ -2,9 +2,11 @@
  * Finds out why an instance that was launched on a reachable agent does not run yet. In the cause, `why` is its code,
  * `facts` fill in its sentence, and `facts.how` selects a variant. An `ordinal` is the index of a trace record.
  */
-import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'
+import { podExecutorId } from '#model/marathon/ids.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { TimerRecord } from '#model/trace/records.ts'
+import { awaitedDownload } from '../history/downloads.ts'
+import { historyOf } from '../history/history.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import { registrationTimeoutFacts } from './failures.ts'
@@ -12,7 +14,6 @@ import { hasExited, recordedStateAt, unreachableSince } from './connections.ts'
 import type { PlacedInstance } from './instances.ts'
 import { isExecutorIdle, isLaunchUndelivered, isStartUnreported, launchedTask } from './launchHops.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
-import { slowestContainer } from './nested.ts'
 import { slowSchedulerCause } from './slow.ts'
 import { type Cause, countedTasks } from './cause.ts'
 
@@ -25,7 +26,7 @@ export function launchCause(moment: TraceMoment, workload: PendingWorkload): Cau
   const inDaemon = kind === 'bcs' ? sharedCause(starting, (instance) => daemonCause(moment, instance)) : null
   return (
     inDaemon ??
-    sharedCause(starting, (instance) => downloadCause(moment, instance) ?? startCause(moment, framework, instance))
+    sharedCause(starting, (instance) => downloadCause(moment, framework, instance) ?? startCause(moment, framework, instance))
   )
 }
 
@@ -45,10 +46,13 @@ function sharedCause(instances: readonly PlacedInstance[], causeOf: (instance: P
   return { ...first, facts: { ...first.facts, ...countedTasks(alike) } }
 }
 
-function downloadCause(moment: TraceMoment, instance: PlacedInstance): Cause | null {
-  if (!isDownloading(moment, instance)) return null
+function downloadCause(moment: TraceMoment, framework: string, instance: PlacedInstance): Cause | null {
   const { agent, task } = instance
-  if (timesOutDuringDownload(moment, instance))
+  const containers = launchedTask(moment, framework, task)?.launch.tasks ?? []
+  const [download] = containers.flatMap((one) => awaitedDownload(historyOf(moment), one, moment.ordinal) ?? [])
+  // BCS' daemon gets a process's package by itself, outside Mesos.
+  if (!download && !/download|unpack/.test(stateInDaemon(moment, instance))) return null
+  if (download && timesOutBefore(moment, instance, download.dueMs))
     return { why: 'Pulling', facts: { agent, task, how: 'aborts', ...registrationTimeoutFacts(moment, agent) } }
   return { why: 'Pulling', facts: { agent, task } }
 }
@@ -77,7 +81,6 @@ function lastExecutorChange({ trace, ordinal }: TraceMoment, { agent, task, inst
   return possibleIds.flatMap((id) => stateIndex(trace).at(`${agent}/executor:${id}`, ordinal) ?? [])[0]
 }
 
-const isDownloadState = (state?: string | null): boolean => /pulling|fetching/.test(state ?? '')
 /** The trace has no index of timers, but a state's timers are armed within this many records of the change of state. */
 const TIMER_SEARCH_RADIUS = 12
 /** A downloading executor has had at most this many states, so these include the one that armed its timeout. */
@@ -93,24 +96,12 @@ function* recentlyArmedTimers({ trace, ordinal }: TraceMoment, machine: string):
   }
 }
 
-/** A download is simulated by a timer. Returns whether the executor's registration timeout is due before that timer. */
-function timesOutDuringDownload(moment: TraceMoment, instance: PlacedInstance): boolean {
+/** Whether an executor has yet to register, and its registration timeout is due by `dueMs`. */
+function timesOutBefore(moment: TraceMoment, instance: PlacedInstance, dueMs: number): boolean {
   const lastChange = lastExecutorChange(moment, instance)
-  if (!lastChange || !isDownloadState(lastChange.state)) return false
+  if (!lastChange?.state.startsWith('registering') || dueMs === Infinity) return false
   const timers = [...recentlyArmedTimers(moment, lastChange.of)]
-  const isTimeout = ({ name }: TimerRecord): boolean => name === 'executorRegistrationTimeout'
-  const timeoutAtMs = timers.findLast(isTimeout)?.dueAt ?? Infinity
-  return timers.some((timer) => !isTimeout(timer) && (timer.dueAt ?? 0) >= timeoutAtMs)
-}
-
-/** Whether a download is under way: for the executor, for a pod's container, or in BCS (Tencent's framework). */
-function isDownloading(moment: TraceMoment, instance: PlacedInstance): boolean {
-  const { agent, task } = instance
-  const bcsState = stateInDaemon(moment, instance)
-  if (isDownloadState(lastExecutorChange(moment, instance)?.state) || /download|unpack/.test(bcsState)) return true
-  const pod = parsePodTaskId(task)
-  const slowest = pod && slowestContainer(moment, agent, podExecutorId(pod.instance), task)
-  return slowest !== null && isDownloadState(recordedStateAt(moment, slowest.machine).state)
+  return (timers.findLast(({ name }) => name === 'executorRegistrationTimeout')?.dueAt ?? Infinity) <= dueMs
 }
 
 /** The state of a task's process in BCS' daemon. It stays as it was while the daemon is down. */
