@@ -94,11 +94,11 @@ function findLastRowOrdinal(scan: Scan, chapter: ChapterLog): number | null {
   let lastOrdinal = chapter.visibleFromOrdinal // Without rows, the record at which the chapter appears.
   let deadlineMs = scan.timeOf(lastOrdinal) + maxSilenceMs(scan, chapter, [])
   const { rows } = rowsAndStopsOf(scan, chapter)
-  // A row of several hosts stands at the first of them, but playback waits for the last.
+  // A row of several hosts stands at the first of them, but playback waits until the schedulers have heard of the last.
   const hosts = chapter.isHostGroup
     ? chapter.events.filter(({ kind }) => isKind(kind, 'agentUnreachable', 'agentBack'))
     : []
-  const lastHost = hosts.slice(-1).map(({ ordinal }) => scan.trace.ordinalAt(scan.timeOf(ordinal)))
+  const lastHost = hosts.slice(-1).map(({ ordinal }) => scan.trace.ordinalAt(scan.timeOf(ordinal) + NEGLIGIBLE_WAIT_MS))
   for (const ordinal of [...rows.map((row) => row.completeOrdinal), ...lastHost].sort((a, b) => a - b)) {
     if (ordinal === Infinity) return null // Its message is still in flight.
     if (scan.timeOf(ordinal) > deadlineMs) return lastOrdinal

@@ -9,6 +9,7 @@
  * the end of the run, we no longer wait for tasks to stop, because no later check could end the chapter.
  */
 import { stepAt } from '../../history/steps.ts'
+import { LASTING_MS } from '../../history/thresholds.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import { schedulerDisconnectionCause } from '../../why/connections.ts'
 import { isCrashLooping } from '../../why/failures.ts'
@@ -59,18 +60,31 @@ function awaitsStops({ scan, moment }: ProgressCheck, chapter: WorkloadChapter, 
   const isDeletion = action?.do === 'destroyApp' || action?.do === 'stopProcess'
   if (isDeletion) return true
   // A surplus instance that has come back with its agent may stay for long. It is awaited only until its scheduler knows.
-  if (counts.running > counts.wanted)
+  const running = counts.running - orphansBefore(scan, chapter)
+  if (running > counts.wanted)
     return (
       (counts.deploying && !chapter.recordedWait) ||
-      schedulerCountsAt(scan, workload, moment.ordinal)?.serving !== counts.running
+      schedulerCountsAt(scan, workload, moment.ordinal)?.serving !== running
     )
   // Right after the user kills a task, the counts still look complete. We wait until the app has lost a task.
   const hasLostTask = losses.length > 0
   if (hasLostTask) return false
   return workload.tasks.some((task) => {
     const isTargetOfAction = scan.taskLog(task).actionChapter === chapter
-    return isTargetOfAction && isServing(taskStepAt(task, moment.ordinal))
+    if (!isTargetOfAction || !isServing(taskStepAt(task, moment.ordinal))) return false
+    // BCS' daemon may restart a process so quickly that its executor reports no change.
+    const change = stepAt(task.processChanges, moment.ordinal)
+    const isRestarted = change?.isAlive && change !== task.processChanges[0] && change.ordinal > chapter.firstOrdinal
+    return !isRestarted || moment.atMs - change.atMs < LASTING_MS
   })
+}
+
+/** The surplus that a chapter began with, and that BCS does not count. It never stops a process that it has replaced. */
+function orphansBefore(scan: ProgressCheck['scan'], { workload, root }: WorkloadChapter): number {
+  if (workload.kind !== 'process') return 0
+  const ordinal = root.firstOrdinal - 1
+  const { running = 0, wanted = 0 } = countsAt(workload, ordinal) ?? {}
+  return Math.max(0, running - Math.max(wanted, schedulerCountsAt(scan, workload, ordinal)?.serving ?? running))
 }
 
 /** A scheduler that is cut off from the master stops no instance, although the counts omit those that it wants to. */
