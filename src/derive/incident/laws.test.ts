@@ -85,7 +85,7 @@ it('starts a collapsed launch at its scheduler’s lane, and sets old bars apart
   const { items, columns, bars } = drawn(lastResultOf('upgrade'))
   const [left] = items.find(({ pill }) => pill).pill
   expect(columns.x('framework:marathon') - left).toBe(10)
-  expect(bars.versions).toEqual({ oldColumns: 2, labels: ['old', '2 new'] })
+  expect(bars.versions).toEqual({ oldColumns: 2, labels: ['0 old', '2 new'] })
 })
 
 it('shows the bars of all apps when the master crashes', () => {

@@ -85,6 +85,13 @@ describe('a row says how many are affected', () => {
     )
     expect(steps).toContain('| 1 of 2 instances of /web has stopped')
   })
+
+  it('by its version in an upgrade', () => {
+    const update = at(20, 'updateApp', { framework: 'marathon', app: { id: '/web', cmd: 'serve 2' } })
+    const steps = stepsOf(runWith(40, [web(1), update]))
+    expect(steps).toContain('Marathon stops 1 old instance of /web')
+    expect(steps).not.toContain('of 2 instances')
+  })
 })
 
 describe('a caption', () => {

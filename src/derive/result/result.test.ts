@@ -199,7 +199,7 @@ it('a restarted Marathon gives no count that leaves out the old instance of a wa
   const actions = ['crashScheduler', 'restartScheduler'].map((name) => ({ do: name, ...MARATHON }))
   expect(after(full, ...actions).result.headline).toBe('3 apps stayed up')
   const { result } = after(full, { do: 'restartApp', ...MARATHON, app: '/db' }, ...actions)
-  expect(result.headline).toBe('8 tasks are running')
+  expect(result.headline).toBe('8 tasks on 3 agents are running')
 })
 
 it('a restarted Marathon is awaited until it has replaced what was lost meanwhile', () => {

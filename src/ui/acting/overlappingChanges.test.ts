@@ -60,7 +60,7 @@ describe('in a long session', () => {
 
   it('a stuck upgrade counts the old instances that are serving', () => {
     expect(countsOfShop(1_097_000)).toEqual({
-      chapter: '5 of 5 serving, none new',
+      chapter: '5 of 5 serving, all old',
       track: '5 of 5 serving',
     })
   })

@@ -104,7 +104,7 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   'a reported state is in the master’s records': all(
     ...(['TASK_RUNNING', 'TASK_KILLING', 'TASK_KILLED', 'TASK_UNREACHABLE'] as const).map((state) =>
       sentence(
-        'result.tasks',
+        state === 'TASK_RUNNING' ? 'result.tasksOn' : 'result.tasks',
         ({ who }, { toMs }, { count }) => Number(who[0]) <= count((task) => stateAt(task, toMs) === state),
         { state: TEXTS[`state.${state}`] },
       ),

@@ -16,7 +16,7 @@ import { stepAt } from '../../history/steps.ts'
 import type { Task, TaskStep } from '../../history/types.ts'
 import { acceptedTasks, eventsUntil, groupBy } from '../context.ts'
 import { endReasonText } from '../endWording.ts'
-import { endCauseOfStep, hasEnded, hasMissedTeardown, instanceCount, taskStepAt } from '../facts.ts'
+import { endCauseOfStep, hasEnded, hasMissedTeardown, instanceCount, taskStepAt, versionAt } from '../facts.ts'
 import { type EndReason, endReasonOf, type LostTasks, lostTasks } from '../lostTasks.ts'
 import type { TaskIncident } from '../scan/types.ts'
 import { actionText } from './actionText.ts'
@@ -49,10 +49,14 @@ function sequelLabel(context: WorkloadContext, name: string): string {
   if (state === 'failing') return phrases.t('label.continues', { name })
   const isRunning = state === 'running'
   // Once the workload runs, only the launches that have succeeded count.
-  const count = instanceCount(isRunning ? ownRunningTasks(context) : acceptedTasks(chapter, context.cursor))
+  const launched = isRunning ? ownRunningTasks(context) : acceptedTasks(chapter, context.cursor)
+  const count = instanceCount(launched)
   if (count === 0 && isRunning && chapter.root.action?.do === 'scaleApp') return phrases.t('label.scaled', { name })
   if (count === 0) return phrases.t(isRunning ? 'label.recovers' : 'label.continues', { name })
-  return phrases.t(workload.isAppOrBcsProcess ? 'label.newInstances' : 'label.newTasks', { name, count })
+  if (!workload.isAppOrBcsProcess) return phrases.t('label.newTasks', { name, count })
+  // During an upgrade, "new" means the new version.
+  const hasOld = launched.some((task) => task.version < (versionAt(workload, task.acceptOrdinal)?.number ?? 0))
+  return phrases.t(hasOld ? 'label.moreInstances' : 'label.newInstances', { name, count })
 }
 
 /** The loss that the chapter is named after, which is its first, together with all tasks lost for the same reason. */
