@@ -39,7 +39,7 @@ export const statics = () => [
   step('types', 'tools/types.mjs', [], { show: 'failed' }),
   step('lint', 'node_modules/oxlint/bin/oxlint', [], { show: 'failed' }),
   step('unused', 'tools/unused.mjs', ['--no-progress'], { show: 'failed' }),
-  step('format', 'node_modules/oxfmt/bin/oxfmt', ['--check', 'src', 'e2e', 'tools', 'bin', '*.config.ts'], {
+  step('format', 'node_modules/oxfmt/bin/oxfmt', ['--check', '{src,e2e,tools,bin}/**', '*.config.ts'], {
     show: 'failed',
   }),
 ]

@@ -58,7 +58,8 @@ it.each(Object.keys(WORK))('is no crash loop of the %s, even if it happens twice
 it('does not bring back a crash loop that was over', () => {
   const fail = (atMs) => ({ atMs, do: 'failTask', task: '/web' })
   const { run } = runOf('app', [fail(20_000), fail(30_000), on(100_000, 'powerOff')], 200_000)
-  const isLoopingAt = (at) => explain({ ...run, ordinal: run.trace.ordinalAt(at), at }, { app: '/web' }).failures.looping
+  const isLoopingAt = (at) =>
+    explain({ ...run, ordinal: run.trace.ordinalAt(at), at }, { app: '/web' }).failures.looping
   expect([31_000, 99_000, 199_000].map(isLoopingAt)).toEqual([true, false, false])
 })
 
@@ -74,7 +75,10 @@ it('reports the end of its tasks right after the reboot, also in a large cluster
   const resources = 'cpus:4;mem:4096'
   const run = read({
     ...cluster([pinned, on(20_000, 'powerOff'), on(120_000, 'restartAgent')], 130_000),
-    agents: [{ id: agent, resources }, { id: 'idle', count: 100, resources }],
+    agents: [
+      { id: agent, resources },
+      { id: 'idle', count: 100, resources },
+    ],
   })
   const cursor = run.trace.ordinalAt(historyOf(run).tasks[0].steps.at(-1).atMs + 5)
   const reboot = run.overview.chaptersAt(cursor).find(({ fromMs }) => fromMs === 120_000)

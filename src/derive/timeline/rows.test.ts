@@ -247,12 +247,16 @@ describe('five apps on a host that loses power', () => {
 
 it('says that a count is from before a scaling, or leaves out the former size', () => {
   const app = { id: '/web', cmd: 'serve', cpus: 1, mem: 32, instances: 3, constraints: [['hostname', 'UNIQUE']] }
-  const run = seenRun(threeAgents(150_000, [
-    { atMs: 5000, do: 'submitApp', framework: 'marathon', app },
-    { atMs: 20_000, do: 'powerOff', agent: 'agent-1' },
-    { atMs: 130_000, do: 'scaleApp', framework: 'marathon', app: '/web', instances: 2, force: true },
-  ]))
-  const { bars } = buildTimelineRows(run, FOLDED).find(({ track }) => track === '/web').content()
+  const run = seenRun(
+    threeAgents(150_000, [
+      { atMs: 5000, do: 'submitApp', framework: 'marathon', app },
+      { atMs: 20_000, do: 'powerOff', agent: 'agent-1' },
+      { atMs: 130_000, do: 'scaleApp', framework: 'marathon', app: '/web', instances: 2, force: true },
+    ]),
+  )
+  const { bars } = buildTimelineRows(run, FOLDED)
+    .find(({ track }) => track === '/web')
+    .content()
   expect(bars.find(({ variant }) => variant === 'missing').text(0).labels).toEqual([
     '2 of 3; the master still counted 3 (before scaling)',
     'was 2 of 3 (before scaling)',

@@ -38,16 +38,27 @@ export function barTextOf(
     const labels = belief
       ? [words.t('count.belief', { fact, belief: beliefText(words, belief, segment.toMs < Infinity) }), ...facts]
       : facts
-    return { labels: workload && !isJob ? withFormerSize(run, segment, workload, labels) : labels, detail: labels[0] ?? '' }
+    return {
+      labels: workload && !isJob ? withFormerSize(run, segment, workload, labels) : labels,
+      detail: labels[0] ?? '',
+    }
   }
 }
 
 /** After a scaling, “3 of 6” would contradict the app's line. A bar without room to explain that gives no number. */
-function withFormerSize({ words: { t }, ordinal }: SeenRun, segment: Segment, app: Workload, labels: readonly string[]) {
+function withFormerSize(
+  { words: { t }, ordinal }: SeenRun,
+  segment: Segment,
+  app: Workload,
+  labels: readonly string[],
+) {
   const { serving, wanted, expected, toMs } = segment
   const wantedNow = stepAt(app.counts, ordinal)?.wanted
   if (toMs === Infinity || serving === 0 || !wantedNow || wanted === wantedNow) return labels
-  return [...labels.map((label) => t('count.beforeScaling', { label })), ...(serving < expected ? [t('count.degraded')] : [])]
+  return [
+    ...labels.map((label) => t('count.beforeScaling', { label })),
+    ...(serving < expected ? [t('count.degraded')] : []),
+  ]
 }
 
 /** The instances and the differing belief at the end of a segment. An ordinary segment needs neither. */
@@ -100,7 +111,10 @@ function unusualLabels(run: SeenRun, segment: Segment, instances: readonly Censu
   // The next bar may look the same with another count, so a count that no longer holds says so.
   const [counts, short] =
     countEndMs < Infinity && serving > 0
-      ? [t('count.until', { counts: long, at: momentText(run.words, countEndMs, 0) }), t('count.past', { counts: plain })]
+      ? [
+          t('count.until', { counts: long, at: momentText(run.words, countEndMs, 0) }),
+          t('count.past', { counts: plain }),
+        ]
       : [long, plain]
   const [count, old] = [instancesOfKind({ instances }, 'cutOff').length, instancesOfKind({ instances }, 'old').length]
   if (count > 0) return [t('count.cutOff', { counts, count }), t('count.cutOff', { counts: short, count }), short]

@@ -26,7 +26,10 @@ export function launchCause(moment: TraceMoment, workload: PendingWorkload): Cau
   const inDaemon = kind === 'bcs' ? sharedCause(starting, (instance) => daemonCause(moment, instance)) : null
   return (
     inDaemon ??
-    sharedCause(starting, (instance) => downloadCause(moment, framework, instance) ?? startCause(moment, framework, instance))
+    sharedCause(
+      starting,
+      (instance) => downloadCause(moment, framework, instance) ?? startCause(moment, framework, instance),
+    )
   )
 }
 

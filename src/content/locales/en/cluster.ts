@@ -74,7 +74,8 @@ export default {
   'waiting.each': '{amount} each',
   'waiting.versions': '{old} old and {count} new',
   'waiting.versionsWithSize': '{old} old and {count} new ({amount})',
-  'waiting.describedWithOld': '{name}: {count} of the new version waiting, with {need} each, and {old} of the old version',
+  'waiting.describedWithOld':
+    '{name}: {count} of the new version waiting, with {need} each, and {old} of the old version',
   'waiting.more': { one: 'and {count} more app', other: 'and {count} more apps' },
   'waiting.described': '{name}: {count} waiting, with {need} each',
   'tiles.key': 'Bars: CPUs above memory. Hatched: offered.',

@@ -31,7 +31,11 @@ function instanceScene(view: ClusterView, layout: CardLayout, waiting: Waiting, 
   const count = waiting.count - oldCount
   const name = waiting.count > 1 ? `${ownerName(owner)} × ${words.number(waiting.count)}` : ownerName(owner)
   const tip = words.t(oldCount > 0 ? 'waiting.describedWithOld' : 'waiting.described', {
-    name: ownerName(owner), count, old: oldCount, need: nonZeroAmountsText(words, need) })
+    name: ownerName(owner),
+    count,
+    old: oldCount,
+    need: nonZeroAmountsText(words, need),
+  })
   const look = { variant: 'pending', color: view.color(owner), isDimmed: isDimmed(view, owner), tip } as const
   const boxOf = (bar: CardBar): Box => {
     const rect = barSegment(bar, 0, need[bar.measure])
@@ -47,9 +51,13 @@ function instanceScene(view: ClusterView, layout: CardLayout, waiting: Waiting, 
     count > 1 ? words.t('waiting.each', { amount }) : amount,
   )
   // The amounts are those of the new version.
-  const sizes = oldCount > 0
-    ? [...amounts.map((amount) => words.t('waiting.versionsWithSize', { count, old: oldCount, amount })), words.t('waiting.versions', { count, old: oldCount })]
-    : amounts
+  const sizes =
+    oldCount > 0
+      ? [
+          ...amounts.map((amount) => words.t('waiting.versionsWithSize', { count, old: oldCount, amount })),
+          words.t('waiting.versions', { count, old: oldCount }),
+        ]
+      : amounts
   const titles = [...sizes.map((size) => words.series([name, size])), name]
   const x = block.x + block.width + LABEL_GAP
   const fitsBeside = (text: string): boolean => textWidth(text) <= width - x
