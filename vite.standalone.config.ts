@@ -3,6 +3,7 @@ import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
 import { firstPaint } from './tools/firstPaint.mjs'
 import { licenses } from './tools/licenses.mjs'
+import { precompute } from './tools/precompute.mjs'
 import { oneFile } from './tools/standalone/oneFile.mjs'
 import { oneScript } from './tools/standalone/oneScript.mjs'
 
@@ -13,7 +14,7 @@ export default defineConfig({
   mode: 'standalone',
   base: './',
   define: { 'import.meta.env.VERSION': JSON.stringify(version) },
-  plugins: [react(), oneScript(), firstPaint(), licenses().write, oneFile()],
+  plugins: [react(), oneScript(), precompute(), firstPaint(), licenses().write, oneFile()],
   build: {
     target: 'es2023',
     emptyOutDir: false,

@@ -1,5 +1,4 @@
-/** The state machines of the simulated components as plain JSON. The worker exports them, and the page draws them. */
-import type { Role } from './roles.ts'
+/** The state machines of the simulated components as plain JSON. The build exports them, and the page draws them. */
 
 /** Chart of a machine as plain JSON, drawn by the inspector. */
 export interface ChartPicture {
@@ -53,21 +52,4 @@ export interface Chart {
   readonly kind: string
   readonly picture: ChartPicture
   readonly next: Readonly<Record<string, readonly PictureTransition[]>>
-}
-
-/** Question that the worker answers with a `Chart`, or with null if no chart has these states. */
-export interface ChartQuestion {
-  readonly kind: 'chart'
-  /** Id of the machine. */
-  readonly of: string
-  /** The sort of component, such as `master`, that is or owns the machine. */
-  readonly role: Role
-  /** Kind of the framework if the component is a scheduler, else null. */
-  readonly framework: string | null
-  /**
-   * States that the machine had in the trace, and the events that changed them. They distinguish machines of
-   * different kinds with the same ids.
-   */
-  readonly states: readonly string[]
-  readonly events: readonly string[]
 }

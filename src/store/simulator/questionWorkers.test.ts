@@ -5,16 +5,9 @@ import type { Question } from '#model/questions.ts'
 import { asWorker, FakeWorker, type Behaviour } from './sweeping.fixture.ts'
 import { QuestionWorkers } from './questionWorkers.ts'
 
-const CHART: Question<'chart'> = {
-  kind: 'chart',
-  of: 'master',
-  role: 'master',
-  framework: null,
-  states: [],
-  events: [],
-}
-
-const AGENT_CHART = { ...CHART, of: 'agent-1', role: 'agent' }
+const text = JSON.stringify({ version: 1, agents: [{ id: 'a', resources: 'cpus:1;mem:512' }], frameworks: [] })
+const OFFER: Question<'offer'> = { kind: 'offer', text, offer: 'O0', at: 1 }
+const OTHER_OFFER = { ...OFFER, offer: 'O1' }
 
 /** `behaviours[n]` configures the n-th worker. */
 function setUp(...behaviours: Behaviour[]) {
@@ -35,7 +28,7 @@ afterEach(() => vi.useRealTimers())
 describe('asking a worker', () => {
   it('uses one worker for questions in a row, and ends it when it is idle', async () => {
     const { answer, ended } = setUp()
-    expect([await answer(CHART), await answer(AGENT_CHART)]).toMatchObject([{ ok: true }, { ok: true }])
+    expect([await answer(OFFER), await answer(OTHER_OFFER)]).toMatchObject([{ ok: true }, { ok: true }])
     expect(ended()).toEqual([false])
     await vi.advanceTimersByTimeAsync(60_000)
     expect(ended()).toEqual([true])
@@ -46,10 +39,10 @@ describe('asking a worker', () => {
     ['its code for questions', (worker) => worker.onmessage({ data: { type: 'loadFailed' } })],
   ])('does not blame the simulator if %s cannot be loaded, and uses a new worker next time', async (_what, fail) => {
     const { ask, answer, made, ended } = setUp({ mute: true })
-    const reply = ask(CHART)
+    const reply = ask(OFFER)
     fail(made[0])
     expect(await reply).toEqual({ ok: false, answer: 'a file of the page could not be loaded; reload the page' })
-    expect(await answer(CHART)).toMatchObject({ ok: true })
+    expect(await answer(OFFER)).toMatchObject({ ok: true })
     expect(ended()).toEqual([true, false])
   })
 
@@ -57,20 +50,20 @@ describe('asking a worker', () => {
     const workers = new QuestionWorkers(() => {
       throw new Error('workers are blocked')
     })
-    expect(await workers.ask(CHART, new AbortController())).toEqual({ ok: false, answer: 'workers are blocked' })
+    expect(await workers.ask(OFFER, new AbortController())).toEqual({ ok: false, answer: 'workers are blocked' })
   })
 
   it('does not let one question wait for another', async () => {
     const { ask, answer } = setUp({ mute: true })
-    void ask(CHART)
-    expect(await answer(AGENT_CHART)).toMatchObject({ ok: true })
+    void ask(OFFER)
+    expect(await answer(OTHER_OFFER)).toMatchObject({ ok: true })
   })
 
   it('remembers an answer, but no failure', async () => {
     const { answer, made } = setUp()
-    const first = await answer(CHART)
+    const first = await answer(OFFER)
     const posted = vi.spyOn(made[0], 'postMessage')
-    expect(await answer({ ...CHART })).toBe(first)
+    expect(await answer({ ...OFFER })).toBe(first)
     await answer({ kind: 'decisions', text: '' })
     await answer({ kind: 'decisions', text: '' })
     expect(posted).toHaveBeenCalledTimes(2)
@@ -79,20 +72,20 @@ describe('asking a worker', () => {
   it('cancels an aborted question, and does not take its late answer for that of the next', async () => {
     const { ask, answer, made } = setUp()
     const controller = new AbortController()
-    const aborted = ask(CHART, controller)
+    const aborted = ask(OFFER, controller)
     const posted = vi.spyOn(made[0], 'postMessage')
     controller.abort()
     expect(await aborted).toMatchObject({ ok: false })
     expect(posted).toHaveBeenCalledWith({ type: 'cancel', n: 1 })
     expect(await answer({ kind: 'decisions', text: '' })).toMatchObject({ ok: false, n: 2 })
-    expect(await ask(CHART, controller)).toMatchObject({ ok: false })
+    expect(await ask(OFFER, controller)).toMatchObject({ ok: false })
     expect(made).toHaveLength(1)
   })
 
   it('replaces a worker that crashes or hangs, and retries its question', async () => {
     for (const behaviour of [{ dies: () => true }, { mute: true }]) {
       const { answer, ended } = setUp(behaviour)
-      expect(await answer(CHART, 'mute' in behaviour ? 40_000 : 10)).toMatchObject({ ok: true })
+      expect(await answer(OFFER, 'mute' in behaviour ? 40_000 : 10)).toMatchObject({ ok: true })
       expect(ended()).toEqual([true, false])
     }
   })
@@ -100,15 +93,15 @@ describe('asking a worker', () => {
   it('gives up a question that crashes two workers, and answers the next', async () => {
     const dies = (message: ToWorker) => message.type === 'ask' && message.question.kind === 'decisions'
     const { answer } = setUp({ dies }, { dies }, { dies })
-    const replies = [await answer({ kind: 'decisions', text: '' }), await answer(CHART)]
+    const replies = [await answer({ kind: 'decisions', text: '' }), await answer(OFFER)]
     expect(replies).toMatchObject([{ ok: false }, { ok: true }])
   })
 
   it('does not use a worker that has failed while it was idle', async () => {
     const { answer, made, ended } = setUp()
-    await answer(CHART)
+    await answer(OFFER)
     made[0]?.onerror?.()
-    await answer(AGENT_CHART)
+    await answer(OTHER_OFFER)
     expect(ended()).toEqual([true, false])
   })
 })

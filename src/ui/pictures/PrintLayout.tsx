@@ -133,7 +133,7 @@ function ChartShot({ shot, machine }: { readonly shot: Shot; readonly machine: s
   const chart = useChart(machine)
   const steps = chart && machineSteps(shot.trace, chart, machine, shot.ordinal)
   return (
-    <div className={styles.chart} aria-busy={chart === undefined}>
+    <div className={styles.chart}>
       <b>{name}</b>
       {chart && steps ? (
         <ChartPicture {...{ chart, steps, name }} drawing={buildDrawing(chart)} onOpen={() => undefined} />

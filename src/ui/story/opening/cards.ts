@@ -1,6 +1,6 @@
 /**
  * The markup of the examples' cards in each language. The build replaces this module with its value
- * (`tools/firstPaint.mjs`), so the opening page loads neither the scenarios nor the lab's dictionaries.
+ * (`tools/precompute.mjs`), so the opening page loads neither the scenarios nor the lab's dictionaries.
  */
 import { loadWords } from '#content/locales/index.ts'
 import { type Lang, LANGS } from '#content/locales/languages.ts'

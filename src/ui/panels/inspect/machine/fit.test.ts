@@ -8,8 +8,7 @@ import { type Size, contains, overlaps, type Rect, segmentsOf } from '#derive/ch
 import { NAME_TEXT, estimateTextWidth, wrapChartText } from '#derive/charts/textSizes.ts'
 import { markedLines } from '#derive/charts/path.ts'
 import { eventOf, movesFrom } from '#derive/charts/transitions.ts'
-import { chartFrom } from '#sim/components/chartOf.ts'
-import { CLUSTER } from '#sim/components/index.ts'
+import { CHARTS } from '#sim/components/charts.ts'
 import { describe, expect, it } from 'vitest'
 import { chartTexts, eventText, guardText } from './chartTexts.ts'
 
@@ -17,7 +16,6 @@ import { chartTexts, eventText, guardText } from './chartTexts.ts'
 const LAPTOP = { width: 636, height: 360 }
 const PHONE = { width: 390, height: 340 }
 const LANGUAGES = [makeWords('en', en), makeWords('zh', zh)]
-const CHARTS = [...CLUSTER.definitions].map(([kind, { machine }]) => chartFrom(kind, machine))
 
 /** Everything that makes a layout hard to read, in words. */
 function flawsOf(drawing: Drawing, area: Size, texts: ChartTexts, needsLabels: boolean): readonly string[] {
@@ -53,7 +51,7 @@ function flawsOf(drawing: Drawing, area: Size, texts: ChartTexts, needsLabels: b
   return flaws
 }
 
-describe.each(CHARTS)('the chart of $kind', (chart) => {
+describe.each(Object.values(CHARTS))('the chart of $kind', (chart) => {
   const whole = buildDrawing(chart)
   const folds = whole.boxes.filter(({ kind }) => kind === 'fold').map(({ id }) => id)
   const views = [null, ...folds].map((fold) => ({ fold, drawing: buildDrawing(chart, fold) }))

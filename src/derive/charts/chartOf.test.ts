@@ -1,27 +1,9 @@
 import { SCENARIOS } from '#content/scenarios/index.ts'
-import { type StateChange, stateIndex } from '#derive/trace/stateIndex.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
-import type { Scenario } from '#model/scenario/types.ts'
-import { ownerOf, roleOf } from '#model/roles.ts'
+import { CHARTS } from '#sim/components/charts.ts'
+import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
-import { simulate } from '../simulate.ts'
 import { chartOf } from './chartOf.ts'
-import { CLUSTER } from './index.ts'
-
-/** The page's question about a component, made only from the trace and the scenario. */
-function asked(id: string, seen: readonly StateChange[], scenario: Scenario) {
-  const owner = ownerOf(id) ?? id
-  const role = roleOf(owner, (component) => scenario.agents.some((agent) => agent.id === component))
-  const framework = scenario.frameworks.find((spec) => spec.id === owner.split('~')[0])?.kind ?? null
-  return {
-    kind: 'chart' as const,
-    of: id,
-    role,
-    framework,
-    states: seen.map(({ state }) => state),
-    events: seen.map(({ event }) => event),
-  }
-}
 
 const POD = {
   id: '/pair',
@@ -29,7 +11,7 @@ const POD = {
 }
 const SUBSCRIBE = { type: 'SUBSCRIBE', subscribe: { framework_info: { user: 'me', name: 'own' } } }
 const OWN = {
-  id: 'a run with a pod and an outside scheduler',
+  id: 'a run with a pod, an added agent and an outside scheduler',
   document: {
     version: 1,
     agents: [{ id: 'a', resources: 'cpus:4;mem:4096;disk:1000' }],
@@ -39,6 +21,7 @@ const OWN = {
     ],
     actions: [
       { atMs: 2000, do: 'request', framework: 'marathon', method: 'POST', path: '/v2/pods', body: POD },
+      { atMs: 9000, do: 'addAgent', agent: { id: 'b', resources: 'cpus:1;mem:512' } },
       { atMs: 20_000, do: 'call', framework: 'own', call: SUBSCRIBE },
     ],
     untilMs: 25_000,
@@ -52,41 +35,19 @@ describe('the chart of a component', () => {
       if (!parsed.ok) throw new Error(name)
       const scenario = parsed.value
       const { trace, run } = simulate(scenario)
-      const index = stateIndex(trace)
       const kinds = [...run.checkpoint().world.instances.values()]
       expect(kinds.length).toBeGreaterThan(8)
-      for (const { id, kind } of kinds) {
-        const seen = index.history(id, trace.count, 50)
-        const chart = chartOf(CLUSTER, asked(id, seen, scenario))
-        expect(CLUSTER.definitions.get(chart?.kind ?? '')?.machine.id, id).toBe(
-          CLUSTER.definitions.get(kind)?.machine.id,
-        )
-      }
+      for (const { id, kind } of kinds) expect(chartOf({ trace, scenario }, id)?.kind, id).toBe(kind)
+      expect(chartOf({ trace, scenario }, 'nobody')).toBeNull()
     })
   }
 
-  it('is null for states that no machine has', () => {
-    expect(
-      chartOf(CLUSTER, {
-        kind: 'chart',
-        of: 'master',
-        role: 'master',
-        framework: null,
-        states: ['nowhere'],
-        events: [],
-      }),
-    ).toBe(null)
+  it('survives the conversion to JSON in the build', () => {
+    expect(JSON.parse(JSON.stringify(CHARTS))).toEqual(CHARTS)
   })
 
   it('contains the next events of each state', () => {
-    const chart = chartOf(CLUSTER, {
-      kind: 'chart',
-      of: 'master/offer:O1',
-      role: 'master',
-      framework: null,
-      states: [],
-      events: [],
-    })
+    const chart = CHARTS['master/offer']
     expect(Object.keys(chart?.next ?? {})).toEqual(
       chart?.picture.states.filter(({ path }) => path !== '').map(({ path }) => path),
     )
