@@ -93,6 +93,17 @@ it.each([
   expect(actionsByBranch(user).map((names) => names.includes('powerOff'))).toEqual([true, true])
 })
 
+it.each([
+  ['alone', [POWER_OFF]],
+  ['on several hosts', [POWER_OFF, { ...POWER_OFF, agent: 'agent-2' }]],
+])('performs an action that equals a later one, %s', async (_, drafts) => {
+  const user = await backBeforePowerOff(19_999)
+  const { actions, ...rest } = structuredClone(user.branch().document)
+  const added = drafts.map((draft) => ({ ...draft, atMs: 20_000 }))
+  user.app.intents.applyAction({ ...rest, actions: [...actions, ...added] }, 'again')
+  expect(user.branch()).toMatchObject({ parent: 'b0', leftOut: [], document: { actions: [actions[0], ...added] } })
+})
+
 it('keeps the actions of an example', async () => {
   const user = await userOf('dead-host')
   const { actions } = user.branch().document
