@@ -79,7 +79,8 @@ export function shortOffer(id: string): string {
 
 /** Translated name of the last state in a dotted path. */
 export function stateText(words: Words, path: string): string {
-  const last = path.split('.').at(-1) ?? path
+  // A bare "waiting" would not say what the agent is waiting for.
+  const last = path === 'registering.waiting' ? 'registering' : (path.split('.').at(-1) ?? path)
   // States of Marathon's instances have the names of the conditions in its API.
   return words.maybe(`state.${last}`, {}, words.maybe(`condition.${last}`, {}, camelCaseToWords(last)))
 }

@@ -37,7 +37,7 @@ export default {
   'state.killing': 'being killed',
   'state.hoarding': 'holding offers',
   'state.inspecting': 'inspecting the container',
-  'state.pulling': 'pulling the image',
+  'state.pulling': 'pulling image',
   'trigger.batch': 'allocation, every second',
   'trigger.addSlave': 'allocation: agent added',
   'trigger.addFramework': 'allocation: framework added',

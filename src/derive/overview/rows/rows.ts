@@ -14,7 +14,7 @@ import { EVENT_TRAITS, isKind } from '../scan/eventKinds.ts'
 import type { ChapterEvent } from '../scan/types.ts'
 import { rowsAndStopsOf } from '../stops.ts'
 import { arrowsOf, hideUnorderedStepNumbers } from './arrows.ts'
-import { completionsOf } from './completion.ts'
+import { completionsOf, type RowCompletion } from './completion.ts'
 import { describeRow } from './describeRow.ts'
 import { captionWithLoss, partialLossOf } from './lostMessages.ts'
 import { planRows, type RowPlan } from './plan.ts'
@@ -43,10 +43,12 @@ export function buildChapterRows(context: OverviewContext): readonly OverviewRow
  * the cursor: a row for three launches would look complete after the first. So we prefer the row as it is in the whole
  * trace, and use the plan only if the whole trace has no such row.
  */
-function completeOrdinalsByPlanId({ scan, chapter }: OverviewContext, plans: readonly RowPlan[]) {
+function completeOrdinalsByPlanId({ scan, chapter, cursor }: OverviewContext, plans: readonly RowPlan[]) {
   const rowsAtCursor = completionsOf(scan, plans)
   const rowsOfWholeTrace = rowsAndStopsOf(scan, chapter).rows
-  return new Map([...rowsAtCursor, ...rowsOfWholeTrace].map((row) => [row.id, row.completeOrdinal])) // The last wins.
+  // A link or a lesson can stop between a message's arrival and the reaction. It means that message's row.
+  const ordinalOf = (row: RowCompletion): number => Math.max(row.arrivalOrdinal, Math.min(cursor, row.completeOrdinal))
+  return new Map([...rowsAtCursor, ...rowsOfWholeTrace].map((row) => [row.id, ordinalOf(row)])) // The last wins.
 }
 
 /** Usually one row. An offer may be split into a row per agent, of which the last keeps the plan's id. */
