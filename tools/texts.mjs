@@ -15,6 +15,7 @@ const write = (file, lines) => writeFileSync(path.join(locales, file), [HEAD, ..
 const STORY_FEATURES = ['steps', 'story', 'units']
 /** Only lazily loaded code uses these texts, which src/repository/lazyTexts.test.ts checks. */
 const LAZY_FEATURES = [
+  'board',
   'challenge',
   'chartWords',
   'compare',

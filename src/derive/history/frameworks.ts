@@ -116,6 +116,7 @@ class FrameworkWriter {
       instance: owner?.instance ?? id,
       launch: instance,
       version: workloadWriter.versionWithKey(launchNote?.key) ?? workloadWriter.newestVersion,
+      checks: launchNote?.checkers.length ? launchNote : undefined,
       steps: [],
       processChanges: [],
       records: [],

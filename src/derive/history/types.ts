@@ -6,7 +6,7 @@
 import type { Why } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import type { Action } from '#model/scenario/document.ts'
-import type { FieldChange, KillReason, VersionCause } from '#model/trace/causes.ts'
+import type { FieldChange, KillReason, Note, VersionCause } from '#model/trace/causes.ts'
 import type { CutLinks } from './links.ts'
 
 /** The index of the trace record from which something holds, and that record's simulated time. */
@@ -210,6 +210,8 @@ export interface Task {
   readonly agent: string
   /** `Version.number`. */
   readonly version: number
+  /** Who checks its health or readiness, and for what. Absent if its scheduler has announced no check. */
+  readonly checks?: Pick<Extract<Note, { note: 'launch' }>, 'checkers' | 'needs'> | undefined
   /** Empty only while its ACCEPT has not reached the master. */
   readonly steps: readonly TaskStep[]
   /** The starts and ends of its process. BCS can restart the process of a task. */

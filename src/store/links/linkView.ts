@@ -10,6 +10,7 @@ import { DEFAULT_VIEW, type Figure, FIGURES, type ViewOptions } from '#derive/vi
 import type { LinkView, DecodedLink } from '#model/link/types.ts'
 import { markersOf, markersText } from '../session/markers.ts'
 import type { Selection, Session } from '../session/session.ts'
+import { panelText } from './linkPanel.ts'
 
 /**
  * `ev:37` selects the event (trace record) with index 37, `of:master` a component, and `lost:action-302.0` a map.
@@ -48,6 +49,7 @@ export function linkViewOf(session: Session): LinkView {
   const { figure, depth, follow, followsOne, hidden } = session.view
   const selection = selectionText(session.selection)
   const markers = markersText(markersOf(session))
+  const panel = panelText()
   const hasChosenLanguage = session.settings.lang !== null
   // Once playback has left the start, the link has a position, which implies `sequence` (see `impliesSequence`).
   const hasPosition = session.cursor.ordinal >= 0
@@ -60,6 +62,7 @@ export function linkViewOf(session: Session): LinkView {
     ...(follow?.kind === 'all' && !showsAllByDefault && { follow: 'all' }),
     ...(figure === 'sequence' && showsAllByDefault && followsOne && follow?.kind !== 'all' && { follow: 'one' }),
     ...(selection !== undefined && { selection }),
+    ...(panel !== undefined && { panel }),
     ...(hidden.length > 0 && { hidden }),
     ...(markers !== '' && { markers }),
   }

@@ -15,6 +15,7 @@ import { START_CURSOR } from '../session/sessionWriter.ts'
 import { switchBranch, undoOrRedoTo } from '../session/branches.ts'
 import { currentBranch } from '../session/session.ts'
 import { hasVisitedPlayground } from './preferredView.ts'
+import { openLinkedPanel } from './linkPanel.ts'
 import { seekToLinkPosition } from './linkPosition.ts'
 import { resumeOrOpenBuiltIn, type Opener, type OpeningResult, openStoredWorkspace, playFromStart } from './opening.ts'
 import { applyLink, type OpenLinkOptions } from './applyLink.ts'
@@ -123,9 +124,10 @@ function returnToHistoryEntry(opener: Opener, query: WorkspaceQuery): void {
   else if (hasQuery) intents.seek(START_CURSOR) // A query omits the position if it is the start of the run.
 }
 
-function applyViewAndSelection({ intents }: Opener, { view, selection, comparedWith }: WorkspaceQuery): void {
+function applyViewAndSelection({ intents }: Opener, { view, selection, comparedWith, panel }: WorkspaceQuery): void {
   if (!view) return // Earlier releases wrote URLs without a query.
   intents.setView(view)
   intents.select(selection)
   intents.compareWith(comparedWith)
+  openLinkedPanel(panel)
 }

@@ -26,6 +26,7 @@ export interface WorkspaceQuery {
   /** Level of detail, filter and kind of diagram. Null for an address without a query, as earlier releases wrote it. */
   readonly view: Pick<ViewOptions, 'depth' | 'follow' | 'followsOne' | 'figure'> | null
   readonly selection: Selection | null
+  readonly panel: string | undefined
   /** Ids of the branch, and of the branch that it is compared with. */
   readonly branch: string | null
   readonly comparedWith: string | null
@@ -36,8 +37,9 @@ export interface WorkspaceQuery {
 export function workspaceAddressOf(session: Session): string {
   const { document } = currentBranch(session)
   const position = cursorPosition(session)
-  // Hidden lanes, markers, a selected component, a row's id and the subject of What if can name hosts and apps.
-  const { hidden: _hidden, markers: _markers, selection, ...publicOptions } = linkViewOf(session)
+  // Hidden lanes, markers, a selected component, a row's or chart's id and What if's subject can name hosts and apps.
+  const { hidden: _hidden, markers: _markers, selection, panel, ...publicOptions } = linkViewOf(session)
+  const publicPanel = panel ? { panel: panel.replace(/^chart:.*/s, 'machines') } : {}
   const publicSelection =
     selection && !selection.startsWith('of:')
       ? { selection: selection.replace(/^(what-if:\w*|(?:ev|ch):[^:]*):.*/, '$1') }
@@ -48,7 +50,7 @@ export function workspaceAddressOf(session: Session): string {
     // A live cluster runs in real time, and its document grows every second, so a hash would soon be stale.
     ...(!isLive(session) && { doc: documentHash(document).toString(36) }),
     ...(position && positionParams(position)),
-    ...viewParams({ ...publicOptions, ...publicSelection, view: session.view.figure }),
+    ...viewParams({ ...publicOptions, ...publicSelection, ...publicPanel, view: session.view.figure }),
     ...(compared && { with: compared.id }),
   })
   return `${workspaceFragment(session.workspace)}?${query}`
@@ -64,6 +66,7 @@ export function parseWorkspaceQuery(fragment: string): WorkspaceQuery {
     position: readPosition(params, /* collected problems, ignored */ []),
     view: figure ? { depth, ...followFromLink(linkView), figure } : null,
     selection: parseSelection(selection),
+    panel: linkView.panel,
     branch,
     comparedWith,
     matchesDocument: (document) => expectedHash === undefined || documentHash(document).toString(36) === expectedHash,

@@ -1,4 +1,5 @@
 // Written by `npm run texts`.
+import board from './board.ts'
 import challenge from './challenge.ts'
 import chartWords from './chartWords.ts'
 import compare from './compare.ts'
@@ -28,6 +29,7 @@ import whatIf from './whatIf.ts'
 import work from './work.ts'
 
 export default {
+  board,
   challenge,
   chartWords,
   compare,

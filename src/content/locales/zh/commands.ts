@@ -64,7 +64,7 @@ export default {
   'command.previousMarker': '到上一个标记',
   'command.markers': '标记…',
   'command.transcript': '文字记录',
-  'command.machine': '状态图',
+  'command.machine': '状态机',
   'command.allocation': '分配器的决策',
   'group.play': '播放',
   'group.select': '选择与跟随',

@@ -1,0 +1,57 @@
+/** Computes the board for the moment that the page shows. */
+import { boardAt } from '#derive/charts/board.ts'
+import { componentGroup, groupsOfChain, isGroupOfLane, type MachineGroup } from '#derive/charts/boardGroups.ts'
+import { boardStepAt } from '#derive/charts/boardStep.ts'
+import { chainOfMachines, chainOfTask } from '#derive/charts/chain.ts'
+import { resolveLaneToMachine, withTaskReactions } from '#derive/charts/changedMachine.ts'
+import { diagramModelOf } from '#derive/diagram/diagram.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { taskAt } from '#derive/history/steps.ts'
+import { componentsOf } from '#derive/trace/components.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { stateIndex } from '#derive/trace/stateIndex.ts'
+import { ownerOf } from '#model/roles.ts'
+import type { MachineChoice } from '#store/session/machineChoice.ts'
+import { useWords } from '../../../widgets/context.ts'
+import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
+import { useHighlight } from '../../../widgets/useHighlight.ts'
+import { useArrivedMoment } from '../../../widgets/useMoment.ts'
+import { allMachineChoices } from './choices.ts'
+import { useChain, useIsPredicting } from './useChain.ts'
+
+export type BoardChoice = Pick<MachineChoice, 'lane' | 'lines' | 'showsAll'>
+
+/** A clicked component or a lesson's machine that has no part in the launch, such as the client, is added to it. */
+function extraGroups(now: TraceMoment, groups: readonly MachineGroup[], { lane, lines }: BoardChoice) {
+  const { trace, scenario, ordinal } = now
+  const lacksLane = lane !== null && !groups.some((group) => isGroupOfLane(group, lane))
+  const ofLane = lacksLane ? [resolveLaneToMachine(trace, lane, ordinal, new Set(componentsOf(scenario).agents))] : []
+  const shown = new Set(groups.flatMap(({ machines }) => machines.map(({ id }) => id)))
+  return [...ofLane, ...lines]
+    .filter((id) => !shown.has(id) && stateIndex(trace).at(id, trace.count) !== null)
+    .map((id) => componentGroup(now, ownerOf(id) ?? id, [id]))
+}
+
+export function useBoard(choice: BoardChoice) {
+  const words = useWords()
+  const moment = useArrivedMoment()
+  const now = withTaskReactions(moment.now)
+  const { trace, scenario, ordinal } = now
+  const { owner, task } = useHighlight()
+  const followed = useChain(moment)
+  const selected = owner && task !== null && taskAt(historyOf(now), owner.framework, task, ordinal)
+  const chain = chainOfMachines(now, choice.lines) ?? ((selected && chainOfTask(now, selected)) || followed)
+  const groups = choice.showsAll
+    ? allMachineChoices(words, trace, ordinal).map(({ component, choices }) =>
+        componentGroup(
+          now,
+          component,
+          choices.map(({ id }) => id),
+        ),
+      )
+    : groupsOfChain(now, chain)
+  const step = boardStepAt(now, diagramModelOf(trace, scenario, moment.view, words), moment.row, moment.view)
+  const options = { task: chain.task, isPredicting: useIsPredicting(), hidesCauses: useHidesCauses() }
+  const board = boardAt(now, [...groups, ...extraGroups(now, groups, choice)], step, options)
+  return { ...board, chain, now, reached: Math.max(ordinal, moment.reached.ordinal) }
+}
