@@ -73,7 +73,7 @@ function beside(tab: 'transcript' | 'machine'): View {
     open: async (mesoscope) => {
       await mesoscope.run(`command.${tab}`)
       const region = mesoscope.page.getByRole('region', { name: mesoscope.word('beside.title') })
-      const inside = { transcript: 'table', machine: 'figure' } as const
+      const inside = { transcript: 'table', machine: 'toolbar' } as const
       await expect(region.getByRole(inside[tab]).first()).toBeVisible()
     },
   }

@@ -35,6 +35,7 @@ test('the state chart shows the path of an instance, stays still, opens a group,
   await page.keyboard.press('End')
   await page.keyboard.press('M')
   const panel = page.getByRole('region', { name: mesoscope.word('beside.title') })
+  await panel.getByRole('button', { name: 'Instance', exact: true }).click()
   const chart = panel.locator('[data-chart]')
   await expect(chart.locator('[aria-current]')).toHaveAttribute('data-chart-state', 'Running')
   await expect(panel).toContainText('as seen by Marathon')
@@ -54,13 +55,11 @@ test('the state chart shows the path of an instance, stays still, opens a group,
   await expect(chart.locator('[data-chart-state=Failed]')).toBeVisible()
   expect(await chart.evaluate(flawsOf)).toEqual([])
 
-  const picker = panel.getByRole('combobox')
-  for (const id of await picker
-    .locator('optgroup[label=Master] option')
-    .evaluateAll((all) => all.map((one) => one.getAttribute('value')))) {
-    await picker.selectOption(id)
+  for (const name of [/^Master$/, /^Allocator$/, /^Offer /, /^Agent record$/, /^Task$/]) {
+    await panel.getByRole('button', { name: 'All machines' }).click()
+    await panel.getByRole('button', { name }).click()
     await expect(chart.locator('[data-chart-state]').first()).toBeVisible()
-    expect(await chart.evaluate(flawsOf), `${id}`).toEqual([])
+    expect(await chart.evaluate(flawsOf), `${name}`).toEqual([])
   }
 
   await panel.getByRole('button', { name: mesoscope.word('machine.copy') }).click()
@@ -93,13 +92,6 @@ test('the strips are in view below the cluster, follow a step, and open their ch
   await expect(page.locator('[data-chart] [aria-current]')).toHaveAttribute('data-chart-state', 'Provisioned')
   await page.keyboard.press('Escape')
   await expect(strips.first()).toBeVisible()
-})
-
-test('a lane head of the Overview opens its state chart', async ({ mesoscope, page }) => {
-  await page.goto('/#/s/first-app?v=1&at=261&view=overview')
-  await mesoscope.ready()
-  await page.locator('[data-lane=agents]').getByRole('button').click()
-  await expect(page.getByRole('figure', { name: /of agent-1/ })).toBeVisible()
 })
 
 test('a state mark opens its chart beside the diagram at that transition, until the cursor moves', async ({

@@ -17,6 +17,7 @@ import {
   wheel,
 } from './inPage.mjs'
 import { benchLarge } from './large.mjs'
+import { benchMachinePanel } from './machinePanel.mjs'
 import { benchResize } from './resize.mjs'
 import { benchResultStep } from './resultStep.mjs'
 
@@ -113,6 +114,7 @@ export const DRAWING = {
   'drawing/edit': edit,
   'drawing/steps': long,
   'drawing/result': benchResultStep,
+  'drawing/panel': benchMachinePanel,
   'drawing/contest': benchContest,
   'drawing/resize': benchResize,
   'drawing/tall': dense,

@@ -63,7 +63,7 @@ function OtherChanges({ others }: { readonly others: readonly BoardLine[] }): Re
           type="button"
           className={styles.more}
           tabIndex={-1}
-          aria-description={rest}
+          aria-label={t('board.more') + colon + rest}
           data-tip={rest}
           onClick={() => machineChoice.setState({ showsAll: true })}
         >

@@ -8,6 +8,9 @@ import { componentName, stateText } from '../../../widgets/names.ts'
 import { eventText } from './chartTexts.ts'
 import { machineName } from './choices.ts'
 
+/** A task's short name leaves out its container. */
+const POD_CONTAINER = /\.instance-[0-9a-f-]{36}\.([a-z0-9-]+)/
+
 export interface NamedStop extends BoardStop {
   readonly name: string
   readonly meaning: string
@@ -15,9 +18,9 @@ export interface NamedStop extends BoardStop {
   readonly event: string
 }
 
-/** The longest state names have a short form. */
-export function shortStateText(words: Words, state: string): string {
-  return words.with('board').maybe(`lineState.${state.split('.').at(-1)}`, {}, stateText(words, state))
+/** Some states need a shorter or clearer name than in their chart. */
+export function shortStateText(words: Words, kind: string, state: string): string {
+  return words.with('board').maybe(`lineState.${kind} ${state.split('.').at(-1)}`, {}, stateText(words, state))
 }
 
 export function nameStop(words: Words, { id, kind }: BoardLine, stop: BoardStop): NamedStop {
@@ -33,17 +36,18 @@ export function nameStop(words: Words, { id, kind }: BoardLine, stop: BoardStop)
   const event = hasEvent
     ? words.with('board').maybe(`lineEvent.${kind} ${state}`, {}, eventText(words, change.event))
     : ''
-  return { ...stop, name: shortStateText(words, state), meaning: stateMeaning(words, kind, state), event }
+  return { ...stop, name: shortStateText(words, kind, state), meaning: stateMeaning(words, kind, state), event }
 }
 
 /** A machine's name among others of its kind. */
 export function fullLineName(words: Words, { id, kind, detail }: BoardLine): string {
   const { t } = words.with('board')
-  const name = componentName(words, id ?? '')
+  const container = POD_CONTAINER.exec(id ?? '')?.[1]
+  const name = componentName(words, id ?? '') + (container ? ` (${container})` : '')
   if (kind === 'master/offer' && detail) return t('board.offerOf', { name: detail })
   if (kind === 'updates/task') return t('name.updatesOf', { name })
   if (/\/(?:agent|framework|executor)$/.test(kind)) return t('board.recordOf', { name })
-  return ownerOf(id ?? '') === null ? machineName(words, id ?? '') : name
+  return ownerOf(id ?? '') === null && !container ? machineName(words, id ?? '') : name
 }
 
 const keyOf = ({ kind, detail }: BoardLine): string =>
