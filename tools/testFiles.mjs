@@ -22,6 +22,13 @@ export function testFiles() {
   return kinds
 }
 
+/** The test files of `src` that compare something with a snapshot. */
+export function snapshotFiles() {
+  return Object.values(testFiles())
+    .flat()
+    .filter((file) => /\.to\w+Snapshot\(/.test(readFileSync(path.join(root, file), 'utf8')))
+}
+
 /** The files of `e2e` that contain a browser test of the quick tier. */
 export function smokeFiles() {
   return readdirSync(path.join(root, 'e2e'), { recursive: true })
