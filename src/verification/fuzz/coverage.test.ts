@@ -19,6 +19,12 @@ describe('the coverage of random runs', () => {
     ])
   })
 
+  it('reports a message that the catalogue lacks', () => {
+    expect(coverageGaps(coverage(1000, { HELLO: 1 }, {}), [], [])).toEqual([
+      'HELLO: is sent, but is not in the catalogue',
+    ])
+  })
+
   it('is not judged for few runs', () => {
     expect(coverageGaps(coverage(999, {}, {}), ['OFFERS'], ['revive'])).toEqual([])
   })

@@ -40,6 +40,8 @@ export function coverageGaps(
       if (count > 0) gaps.push(`${name}: occurs in ${count} runs, and is listed as left out`)
     } else if (isRare(count, runs)) gaps.push(`${name}: sent in ${count} of ${runs} runs`)
   }
+  for (const name of coverage.messages.keys())
+    if (!messages.includes(name)) gaps.push(`${name}: is sent, but is not in the catalogue`)
   for (const name of actions) {
     if (FROM_OUTSIDE.has(name)) continue
     const count = coverage.actions.get(name) ?? 0

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { fuzzRun } from './fuzz.ts'
 import { forgotten, planted, withBody, withSend } from './plant.fixture.ts'
 
-/** random.fuzz.test.ts shows that the shipped model has no failure with these seeds. */
+/** `mesoscope fuzz` in CI shows that the shipped model has no failure with these seeds. */
 const MAX_RUNS = 30
 
 /** Failure and seed of the first failing run. */
