@@ -6,9 +6,9 @@ import { fuzzRun } from '#verification/fuzz/fuzz.ts'
 import { stateText } from '../text/names.ts'
 import { runOf, WORDS } from './diagram.fixture.ts'
 import type { DiagramRow } from './types.ts'
+import { seeds } from '#verification/truth/seeds.fixture.ts'
 
-const FIRST = Number(process.env['FIRST_SEED'] ?? 1)
-const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 6) }, (_, k) => FIRST + k)
+const SEEDS = seeds(6)
 const BUILT_IN = ['bcs-crash', 'http-apis', 'agent-unreachable']
 const DEPTHS = [1, 2, 3] as const
 

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { historyOf } from './history.ts'
 import { troubledComponentsUntil, outagesOf, stepAt, tasksUntil, workloadsUntil } from './steps.ts'
 import { timelineOf } from '../waits/timeline.ts'
-import { userRun } from './userRuns.fixture.ts'
+import { userRun } from '#verification/truth/userRun.fixture.ts'
 import { waitsOf } from '../waits/waits.ts'
 
 const framework = 'marathon'

@@ -9,9 +9,9 @@ import { fuzzRun } from '#verification/fuzz/fuzz.ts'
 import { explain } from '../why/explain.ts'
 import { overviewIn, scenarioOf } from './overview.fixture.ts'
 import { chapterRecords } from './summary.ts'
+import { seeds } from '#verification/truth/seeds.fixture.ts'
 
-const FIRST = Number(process.env['FIRST_SEED'] ?? 1)
-const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 6) }, (_, k) => FIRST + k)
+const SEEDS = seeds(6)
 
 /** Everything that the page shows at a cursor. `completeOrdinal` tells whether more will merge into a row, and is left out. */
 function shownAt(overview, cursor) {

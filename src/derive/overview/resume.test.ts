@@ -7,15 +7,16 @@ import { TraceStore } from '#model/trace/store.ts'
 import { startRun } from '#sim/simulate.ts'
 import { historyOf } from '../history/history.ts'
 import { timelineOf } from '../waits/timeline.ts'
-import { variedRun } from '#verification/truth/variedRuns.fixture.ts'
-import { chance, pick } from '../history/userRuns.fixture.ts'
+import { userRun } from '#verification/truth/userRun.fixture.ts'
+import { seeds } from '#verification/truth/seeds.fixture.ts'
+import { chance, pick } from '#verification/fuzz/cluster.ts'
 import { forkWithIndexes } from '../trace/perTrace.ts'
 import { CHECKPOINT_RECORDS } from '../trace/readerCheckpoints.ts'
 import { overviewIn, scenarioOf } from './overview.fixture.ts'
 import { chapterStarts, scanOf } from './overview.ts'
 import { chapterRecords } from './summary.ts'
 
-const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 6) }, (_, k) => 1 + k)
+const SEEDS = seeds(6)
 const framework = 'marathon'
 const EDITS = [
   { do: 'submitApp', framework, app: { id: '/late', cmd: 'sleep 1000', instances: 2 } },
@@ -55,7 +56,7 @@ function expectFresh(trace, scenario, ...cursors) {
 
 it.each(SEEDS)('after edits and forks, the history and the chapters equal fresh ones: seed %i', (seed) => {
   const rng = makeRng(seed, 'edits')
-  let { document, scenario } = variedRun(seed)
+  let { document, scenario } = userRun(seed, { isVaried: true })
   let trace = new TraceStore({ isEditable: true })
   simulateFrom(trace, scenario, 0)
   for (let edits = 0; edits < 3; edits += 1) {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { summaryOverviewOf } from '../contest/summaryOverview.ts'
 import { wordsFor } from '#content/locales/allLanguages.ts'
 import { explain } from '../why/explain.ts'
-import { variedRun } from '#verification/truth/variedRuns.fixture.ts'
+import { savedRun } from '#verification/truth/seeds.fixture.ts'
 import { act, cluster, read, submit } from './chapters.fixture.ts'
 import { summaryLines } from './summary.ts'
 
@@ -242,10 +242,14 @@ describe('overlapping faults', () => {
 })
 
 it.each([
-  ['CPUs that become free', 253, 'It needs 2 CPUs on one agent, and none has more than 0.2 free.'],
-  ['instances that are given up', 252, '4 instances on agent-1 must stop, but that agent is marked unreachable.'],
-])('a wait is not described by %s as it ends', { tags: 'long' }, (_, seed, sentence) => {
-  const { document } = variedRun(seed)
+  ['CPUs that become free', 'other/cpus-become-free', 'It needs 2 CPUs on one agent, and none has more than 0.2 free.'],
+  [
+    'instances that are given up',
+    'other/instances-expunged',
+    '4 instances on agent-1 must stop, but that agent is marked unreachable.',
+  ],
+])('a wait is not described by %s as it ends', { tags: 'long' }, (_, name, sentence) => {
+  const { document } = savedRun(name)
   expect(summary([], 0, document) + captions({ ...cluster([], 0), ...document })).toContain(sentence)
 })
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { userRun } from '../history/userRuns.fixture.ts'
+import { userRun } from '#verification/truth/userRun.fixture.ts'
 import { TWO_APP_RUNS } from '../incident/twoApps.fixture.ts'
 import { timeAxis } from './axis.ts'
 import { actionsRow, FOLDED, buildTimelineRows } from './rows.ts'

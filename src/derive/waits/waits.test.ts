@@ -3,7 +3,7 @@ import { act, cluster, read, submit } from '../overview/chapters.fixture.ts'
 import { diagnoseWorkload, explain } from '../why/explain.ts'
 import { historyOf } from '../history/history.ts'
 import { timelineOf } from './timeline.ts'
-import { variedRun } from '#verification/truth/variedRuns.fixture.ts'
+import { savedRun, savedRunNames } from '#verification/truth/seeds.fixture.ts'
 import { stretchesOf } from './waits.ts'
 
 function runOf(document) {
@@ -32,9 +32,8 @@ it('a pull keeps its cause once it is over', () => {
   }
 })
 
-// 12: the scheduler is cut off while a task comes up. 34: a drain. 152: Marathon restarts with the master.
-it.each([12, 34, 152])('the timeline and explain agree to the millisecond: seed %i', { tags: 'long' }, (seed) => {
-  const { end, momentAt, workloads } = runOf(variedRun(seed).document)
+it.each(savedRunNames('waits'))('the timeline and explain agree to the millisecond: %s', { tags: 'long' }, (name) => {
+  const { end, momentAt, workloads } = runOf(savedRun(name).document)
   for (const workload of workloads)
     for (const { step, fromMs, toMs } of stretchesOf(end, workload).filter((span) => span.step.why))
       for (const ms of [fromMs, Math.max(fromMs, toMs - 1)])

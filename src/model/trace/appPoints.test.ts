@@ -1,5 +1,5 @@
 import { BUILT_IN } from '#content/scenarios/index.ts'
-import { userRun } from '#derive/history/userRuns.fixture.ts'
+import { savedRun } from '#verification/truth/seeds.fixture.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
@@ -7,7 +7,7 @@ import { appDocument, readAppSummary, appTask } from './appPoints.ts'
 import { RECORD } from './records.ts'
 
 const SCENARIOS = {
-  Marathon: userRun(40).scenario,
+  Marathon: savedRun('other/apps-and-changes').scenario,
   BCS: parseScenario(BUILT_IN.find(({ id }) => id === 'bcs-stop').document).value,
 }
 

@@ -1,5 +1,5 @@
 import { BUILT_IN } from '#content/scenarios/index.ts'
-import { userRun } from '#derive/history/userRuns.fixture.ts'
+import { savedRun } from '#verification/truth/seeds.fixture.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
@@ -16,7 +16,7 @@ function textsUnder(value: unknown, ...keys: readonly string[]): string[] {
 
 const builtIn = (name: string) => parseScenario(BUILT_IN.find(({ id }) => id === name).document).value
 const SCENARIOS = {
-  Marathon: userRun(40).scenario,
+  Marathon: savedRun('other/apps-and-changes').scenario,
   BCS: builtIn('bcs-stop'),
   'batch frameworks': builtIn('two-frameworks'),
 }

@@ -1,7 +1,7 @@
 // @module-tag long
 /**
  * The first count that each view prints for an app is the number of instances that really serve. That number comes from
- * the simulator's processes (`Observer`), not from the history. `SEEDS` and `FIRST_SEED` select other runs.
+ * the simulator's processes (`Observer`), not from the history.
  */
 import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
 import { WORDS } from '#derive/diagram/diagram.fixture.ts'
@@ -16,7 +16,8 @@ import { appAt } from '#derive/trace/seriesIndex.ts'
 import { appStateAt } from '#derive/why/appState.ts'
 import { explain } from '#derive/why/explain.ts'
 import { servingByTime } from '#verification/truth/service.fixture.ts'
-import { runWithOverlappingFaults } from '#verification/truth/overlappingFaults.fixture.ts'
+import { userRun } from '#verification/truth/userRun.fixture.ts'
+import { seeds } from '#verification/truth/seeds.fixture.ts'
 import { range, sum } from 'd3'
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
@@ -25,9 +26,7 @@ import { WaitSummary } from '../panels/explain/why/WaitSummary.tsx'
 import { appStatusText } from '../panels/inspect/apps/statusLine.ts'
 import { WordsContext } from '../widgets/context.ts'
 
-const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
-const SEEDS = range(FIRST_SEED, FIRST_SEED + Number(process.env['SEEDS'] ?? 12))
-const SAMPLE_TIMES = range(27_750, 140_000, 7000)
+const SEEDS = seeds(12)
 
 /** “2 of 3”, “4 serving”, “has 4 instances”, “is running: 3 instances”, “: 1 on a, 2 on b”, or “down”. */
 function firstCount(text: string): number | null {
@@ -85,10 +84,10 @@ const VIEWS = {
 
 const checkedByView = new Map<string, number>()
 
-it.each(SEEDS)('every view begins with the instances that serve, in run %i', (seed) => {
-  const { trace, scenario, servingAt } = servingByTime(runWithOverlappingFaults(seed))
+it.each(SEEDS)('every view begins with the instances that serve: seed %i', (seed) => {
+  const { trace, scenario, servingAt } = servingByTime(userRun(seed, { pace: 'hasty' }).scenario)
   const wrong: string[] = []
-  for (const at of SAMPLE_TIMES) {
+  for (const at of range(27_750, scenario.untilMs, 7000)) {
     const now = { trace, scenario, at, ordinal: trace.ordinalAt(at) }
     for (const workload of workloadsUntil(historyOf(now), now.ordinal))
       for (const [view, statusesOf] of Object.entries(VIEWS))

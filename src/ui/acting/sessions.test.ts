@@ -1,11 +1,10 @@
-/** `SEEDS=300` runs more seeds, `FIRST_SEED` others, and `PRINT=1` prints the results for reading. */
+/** `PRINT=1` prints the results for reading. */
 import { problemsOfPause, trueService } from '#verification/truth/results.fixture.ts'
-import { range } from 'd3'
 import { expect, it } from 'vitest'
 import { randomSession } from './randomSession.fixture.ts'
+import { seeds } from '#verification/truth/seeds.fixture.ts'
 
-const FIRST = Number(process.env['FIRST_SEED'] ?? 1)
-const SEEDS = range(FIRST, FIRST + Number(process.env['SEEDS'] ?? 4))
+const SEEDS = seeds(4)
 const ACTIONS = 8
 
 const textOf = ({ label, actionMs, at, lines, result }): string =>

@@ -16,9 +16,11 @@ import { falsehoods } from './states.fixture.ts'
 import { falseFields } from './fieldChecks.fixture.ts'
 import { WAIT_FACTS } from './waitFacts.fixture.ts'
 import { cutsOf, World } from './world.fixture.ts'
+import { falseService, Observer } from './service.fixture.ts'
 
 /** Causes are checked this often while anything changes, which is at least twice in every wait. */
 const CHECK_MS = 2000
+const SERVICE_CHECK_MS = 470
 const QUIET_CHECK_MS = 16_000
 /** Time after a change in which timers may still change a cause. */
 const SETTLE_MS = 8000
@@ -113,14 +115,14 @@ function falseWaits(end: TraceMoment, checked: readonly Checked[]): readonly str
 }
 
 /** The history is compared after every few events, also in the middle of a millisecond. */
-export function checkedRun(scenario: Scenario) {
+export function checkedRun(scenario: Scenario, { checksService = false } = {}) {
   const run = startRun(scenario)
   const trace = new TraceStore()
   const checked: Checked[] = []
   const found: string[] = []
   const events = 60 + (scenario.seed % 47)
   const momentAt = (at: number): TraceMoment => ({ trace, scenario, ordinal: trace.count - 1, at })
-  const advanceTo = (untilMs: number): void => {
+  const checkHistoryUntil = (untilMs: number): void => {
     for (let isFull = true; isFull && run.halted === null && found.length === 0;) {
       const before = run.events
       run.advance({ events, untilMs })
@@ -130,6 +132,15 @@ export function checkedRun(scenario: Scenario) {
       const isQuiet = run.now - (history.events.at(-1)?.step.atMs ?? 0) > CHECK_MS
       if (isFull || !isQuiet) found.push(...falsehoods(run.view(), cutsOf(run), history))
     }
+  }
+  const observer = new Observer(trace, scenario)
+  let serviceCheckMs = checksService ? SERVICE_CHECK_MS : Infinity
+  const advanceTo = (untilMs: number): void => {
+    for (; serviceCheckMs <= untilMs && found.length === 0; serviceCheckMs += SERVICE_CHECK_MS) {
+      checkHistoryUntil(serviceCheckMs)
+      found.push(...falseService(observer, run.view()))
+    }
+    checkHistoryUntil(untilMs)
   }
   let last: readonly Checked[] = []
   for (let atMs = (scenario.seed * 137) % CHECK_MS || CHECK_MS; found.length === 0; atMs += CHECK_MS) {

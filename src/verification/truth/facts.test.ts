@@ -1,20 +1,11 @@
-/** `SEEDS=1000` runs more seeds, and `FIRST_SEED` others. */
 import { beforeAll, describe, expect, it } from 'vitest'
 import { act, cluster, submit } from '#derive/overview/chapters.fixture.ts'
 import { scenarioOf } from '#derive/overview/overview.fixture.ts'
 import { factsOfRun, falseFacts } from './chapterFacts.fixture.ts'
 import { uncaughtFields } from './fieldChecks.fixture.ts'
 import { LOST_CHECKS, REASON_CHECKS } from './lostFacts.fixture.ts'
-import { pageRun } from './pageRuns.fixture.ts'
 import { SHORTFALL_CHECKS } from './shortfalls.fixture.ts'
 import { ENDED_CHECKS, INSTANCES_CHECKS } from './taskFacts.fixture.ts'
-
-const FIRST = Number(process.env['FIRST_SEED'] ?? 1)
-const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 4) }, (_, k) => FIRST + k)
-
-it.each(SEEDS)('the facts of the chapters of a generated run are true: seed %i', { tags: 'long' }, (seed) => {
-  expect(falseFacts(factsOfRun(pageRun(seed).scenario))).toEqual([])
-})
 
 const CHECK = { protocol: 'HTTP', intervalSeconds: 2, timeoutSeconds: 1, gracePeriodSeconds: 5, delaySeconds: 1 }
 

@@ -1,7 +1,7 @@
 /** Seeded runs of one plain app: two faults and a loss of messages overlap with one request. */
 import { makeRng, nextInt } from '#base/rng.ts'
 import { act, cluster, submit } from '#derive/overview/chapters.fixture.ts'
-import { pick } from '#derive/history/userRuns.fixture.ts'
+import { pick } from '../fuzz/cluster.ts'
 
 const AGENTS = ['agent-1', 'agent-2', 'agent-3']
 const app = '/web'

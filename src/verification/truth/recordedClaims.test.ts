@@ -1,12 +1,12 @@
 // @module-tag long
-/** `SEEDS=1000` runs more seeds. */
 import { readFileSync } from 'node:fs'
 import { once } from '#base/once.ts'
 import { expect, it } from 'vitest'
 import { faultyRun, returningAgentRun } from './faultyRuns.fixture.ts'
 import { CHECKS, claimsOf } from './recordedClaims.fixture.ts'
+import { seeds } from './seeds.fixture.ts'
 
-const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 40) }, (_, k) => k + 1)
+const SEEDS = seeds(40)
 const STORED = ['lost-drain', 'just-marked', 'full-wait', 'second-host', 'one-for-all', 'old-count']
 
 const stored = (name: string) =>

@@ -14,10 +14,9 @@ import { hasForecast, nextText, withoutFixText } from '#derive/text/nextText.ts'
 import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepAt } from '#derive/history/steps.ts'
-import { chance, pick } from '#derive/history/userRuns.fixture.ts'
+import { chance, pick } from '../fuzz/cluster.ts'
 import { answersOf } from './experiments.fixture.ts'
-import { learnerRun } from './learnerRuns.fixture.ts'
-import { variedRun } from './variedRuns.fixture.ts'
+import { userRun } from './userRun.fixture.ts'
 
 const BUDGET = { ...FULL_BUDGET, maxRuns: 4, horizonMs: 45_000, nextEvents: 1500 }
 /** Sentences round to a tenth of a second. */
@@ -85,8 +84,8 @@ const bcs: Draw = (rng) => {
   return [cluster(someAgents(rng), actions, frameworks({ id: 'bcs', kind: 'bcs' })), { app: 'game' }]
 }
 
-const appsOf =
-  (generate: typeof variedRun): Draw =>
+export const appsOf =
+  (generate: typeof userRun): Draw =>
   (_, seed) => {
     const { document } = generate(Math.ceil(seed / DRAWS.length))
     const apps = (document.actions ?? []).flatMap((action) =>
@@ -95,7 +94,14 @@ const appsOf =
     return [document, ...apps]
   }
 
-const DRAWS: readonly Draw[] = [crashLoop, healthCheck, teams, bcs, appsOf(variedRun), appsOf(learnerRun)]
+const DRAWS: readonly Draw[] = [
+  crashLoop,
+  healthCheck,
+  teams,
+  bcs,
+  appsOf((seed) => userRun(seed, { isVaried: true })),
+  appsOf((seed) => userRun(seed, { pace: 'hasty', scheduler: 'marathon' })),
+]
 
 /** A sentence, and the run that it is about. That run is the user's own until `fromMs`. */
 export interface Statement {
@@ -106,9 +112,9 @@ export interface Statement {
 }
 
 /** The forecast and the first fix at a random moment of a generated run at which something waits. */
-export function statementsOf(seed: number): readonly Statement[] {
+export function statementsOf(seed: number, draw = DRAWS[seed % DRAWS.length] as Draw): readonly Statement[] {
   const rng = makeRng(seed, 'replayed advice')
-  const [drawn, ...subjects] = (DRAWS[seed % DRAWS.length] as Draw)(rng, seed)
+  const [drawn, ...subjects] = draw(rng, seed)
   const document = { ...drawn, seed, untilMs: 70_000 }
   const end = momentOf(document, document.untilMs)
   for (let attempt = 0; attempt < 100; attempt += 1) {

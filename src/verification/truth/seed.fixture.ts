@@ -2,10 +2,10 @@
 import type { Explanation, Subject, Why } from '#model/explanation.ts'
 import { violations } from '#derive/overview/laws.fixture.ts'
 import { overviewIn } from '#derive/overview/overview.fixture.ts'
-import type { userRun } from '#derive/history/userRuns.fixture.ts'
 import { checkedRun, subjectOf } from './checkedRun.fixture.ts'
 import { failedExperiments } from './experiments.fixture.ts'
 import { explain } from '#derive/why/explain.ts'
+import { untoldOutages } from './untoldOutages.fixture.ts'
 
 export interface Verdict {
   readonly problems: readonly string[]
@@ -14,8 +14,8 @@ export interface Verdict {
 }
 
 /** Checks the run and the laws of its chapters. `experiments`: also makes the experiments at a moment with one of its causes. */
-export function verdictOf({ document, scenario }: ReturnType<typeof userRun>, experiments = false): Verdict {
-  const { trace, checked, found } = checkedRun(scenario)
+export function verdictOf({ document, scenario }, { experiments = false, checksService = false } = {}): Verdict {
+  const { trace, checked, found } = checkedRun(scenario, { checksService })
   const momentAt = (at: number) => ({ trace, scenario, ordinal: trace.ordinalAt(at), at })
   const lastChecks = [...new Map(checked.map((one) => [one.why, one])).values()]
   const causes = new Map(
@@ -26,7 +26,10 @@ export function verdictOf({ document, scenario }: ReturnType<typeof userRun>, ex
   )
   if (found.length > 0) return { problems: found, causes }
   const { seed } = scenario
-  const broken = violations({ trace, scenario, overview: overviewIn('en', trace, scenario) })
+  const broken = [
+    ...violations({ trace, scenario, overview: overviewIn('en', trace, scenario) }),
+    ...(checksService ? untoldOutages({ trace, scenario }) : []),
+  ]
   if (broken.length > 0 || !experiments) return { problems: broken, causes }
   const why = [...causes.keys()].filter((one) => one !== 'NotDeployed').at(seed % (causes.size || 1))
   const all = checked.filter((one) => one.why === why)

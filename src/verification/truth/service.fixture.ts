@@ -3,20 +3,16 @@
  * to probes that the network has delivered. It reads none of the notes from which the history derives `service`.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { makeRng, nextInt } from '#base/rng.ts'
 import { lastAtMost } from '#base/search.ts'
 import { ownerOfTaskId } from '#model/taskOwner.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { isInDeployment } from '#sim/components/marathon/data.ts'
 import { simulate, startRun } from '#sim/simulate.ts'
-import { scenarioOf } from '#derive/overview/overview.fixture.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { serviceAt } from '#derive/history/service.ts'
 import { stepAt } from '#derive/history/steps.ts'
-import { chance, pick, randomApp } from '#derive/history/userRuns.fixture.ts'
 import { schedulerIn } from './world.fixture.ts'
 
-const SAMPLE_MS = 470
 const PASSES = { 200: true, connected: true }
 
 export class Observer {
@@ -122,120 +118,15 @@ export class Observer {
   }
 }
 
-const AGENTS = ['agent-1', 'agent-2', 'agent-3']
-
-function workloadsOf(rng) {
-  const check = { intervalSeconds: 3, timeoutSeconds: 1, gracePeriodSeconds: 10, maxConsecutiveFailures: 3 }
-  const env = { MESOSCOPE_HEALTHY_AFTER: String(nextInt(rng, 0, 6)) }
-  const app = {
-    id: '/one',
-    cmd: 'serve',
-    cpus: 0.5,
-    env,
-    healthChecks: [{ ...check, protocol: pick(rng, ['HTTP', 'TCP', 'MESOS_HTTP']), delaySeconds: 1 }],
-  }
-  const container = (name: string, shell: string) => ({
-    name,
-    resources: { cpus: 0.2, mem: 64 },
-    exec: { command: { shell } },
+/** The workloads whose service in the history is not the simulator's now. */
+export function falseService(observer: Observer, view): readonly string[] {
+  const { trace } = observer
+  observer.readResponses(trace)
+  return historyOf(observer).workloads.flatMap((workload) => {
+    if (workload.kind === 'job' || workload.kind === 'tasks' || isContainerEnding(view, workload)) return []
+    const [told, real] = [serviceAt(workload, trace.count - 1), observer.count(view, workload)]
+    return told === real ? [] : `${view.now} ms: ${real} instances of ${workload.id} serve, not ${told}`
   })
-  const main = {
-    ...container('main', 'serve'),
-    environment: env,
-    healthCheck: { ...check, delaySeconds: 2, exec: { command: { shell: 'true' } } },
-  }
-  const side = container('side', pick(rng, ['serve', 'sleep 20', 'sleep 30; exit 1']))
-  const pod = { id: '/duo', scaling: { kind: 'fixed', instances: 2 }, containers: [main, side] }
-  const healthChecks = [
-    { type: 'COMMAND', intervalSeconds: 4, timeoutSeconds: 1, consecutiveFailures: 3, command: { value: 'true' } },
-  ]
-  const spec = { instance: 1, procName: 'game', startCmd: './start.sh', stopCmd: './stop.sh', pidFile: '/run/game.pid' }
-  const process = {
-    kind: 'process',
-    metadata: { name: 'game' },
-    restartPolicy: { policy: 'Always', interval: 2 },
-    spec: { ...spec, ...(chance(rng, 60) && { healthChecks }) },
-  }
-  return chance(rng, 60)
-    ? [
-        { do: 'submitApp', framework: 'marathon', app },
-        { do: 'submitApp', framework: 'marathon', app: randomApp(rng, '/many') },
-        { do: 'request', framework: 'marathon', method: 'POST', path: '/v2/pods', body: pod },
-      ]
-    : [{ do: 'submitProcess', framework: 'bcs', process }]
-}
-
-/** Apps and a pod, or a BCS process, mostly with checks. Three faults follow, most of which are repaired. */
-export function runWithChecks(seed: number) {
-  const rng = makeRng(seed, 'service')
-  const submissions = workloadsOf(rng).map((action) => ({ atMs: 8000, ...action }))
-  const { framework } = submissions[0]
-  const task = framework === 'bcs' ? 'game' : '/one'
-  const faults = [40_000, 70_000, 100_000].flatMap((startMs) => {
-    const agent = pick(rng, AGENTS)
-    const link = { between: [pick(rng, ['master', framework]), agent] }
-    const [fault, repair] = pick(rng, [
-      [
-        { do: 'powerOff', agent },
-        { do: 'restartAgent', agent },
-      ],
-      [
-        { do: 'crashAgent', agent },
-        { do: 'restartAgent', agent },
-      ],
-      [
-        { do: 'cutLink', ...link },
-        { do: 'healLink', ...link },
-      ],
-      [
-        { do: 'setHealth', task, healthy: false },
-        { do: 'setHealth', task, healthy: true },
-      ],
-      [
-        { do: 'crashScheduler', framework },
-        { do: 'restartScheduler', framework },
-      ],
-      [{ do: 'failTask', task }],
-      [
-        { do: 'drainAgent', agent },
-        { do: 'reactivateAgent', agent },
-      ],
-    ])
-    const atMs = startMs + nextInt(rng, 0, 9000)
-    return [
-      { atMs, ...fault },
-      ...(repair && chance(rng, 75) ? [{ atMs: atMs + nextInt(rng, 1000, 20_000), ...repair }] : []),
-    ]
-  })
-  return scenarioOf({
-    version: 1,
-    seed,
-    master: { agentPingTimeoutMs: 5000, maxAgentPingTimeouts: 2 },
-    agents: [{ id: 'agent', count: AGENTS.length, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }],
-    frameworks: [{ id: framework, kind: framework }],
-    actions: [...submissions, ...faults],
-    untilMs: 160_000,
-  })
-}
-
-/** Runs a scenario, and lists the first moments at which the history's service is not the simulator's. */
-export function checkedService(scenario) {
-  const [run, trace] = [startRun(scenario), new TraceStore()]
-  const observer = new Observer(trace, scenario)
-  const problems: string[] = []
-  for (let untilMs = SAMPLE_MS; run.halted === null && problems.length === 0; untilMs += SAMPLE_MS) {
-    run.advance({ untilMs })
-    trace.append(run.takeChunk())
-    observer.readResponses(trace)
-    const view = run.view()
-    for (const workload of historyOf({ trace, scenario }).workloads) {
-      if (workload.kind === 'job' || workload.kind === 'tasks') continue
-      if (isContainerEnding(view, workload)) continue
-      const [told, real] = [serviceAt(workload, trace.count - 1), observer.count(view, workload)]
-      if (told !== real) problems.push(`${untilMs} ms: ${real} instances of ${workload.id} serve, not ${told}`)
-    }
-  }
-  return { trace, scenario, problems }
 }
 
 /** Runs a scenario, and notes how many instances serve after each millisecond in which something happens. */

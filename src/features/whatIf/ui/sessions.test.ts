@@ -1,9 +1,9 @@
 // @module-tag long
-/** Opens every setting at the end of a seeded session. `SEEDS=100` runs more seeds, and `PRINT=1` prints the events. */
+/** Opens every setting at the end of a seeded session. `PRINT=1` prints the events. */
 import { makeRng } from '#base/rng.ts'
 import { isRollback } from '#derive/history/changes.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
-import { pick } from '#derive/history/userRuns.fixture.ts'
+import { pick } from '#verification/fuzz/cluster.ts'
 import { appAt } from '#derive/trace/seriesIndex.ts'
 import { outcomeAt } from '#features/whatIf/derive/outcome.ts'
 import { questionOf } from '#features/whatIf/derive/plan.ts'
@@ -14,14 +14,13 @@ import { openScenarioInput } from '#store/links/opening.ts'
 import { WORDS, watching } from '#store/playback/watching.fixture.ts'
 import { MAX_SPEED } from '#store/session/intents.ts'
 import { randomSession } from '#ui/acting/randomSession.fixture.ts'
-import { range } from 'd3'
+import { seeds } from '#verification/truth/seeds.fixture.ts'
 import { expect, it } from 'vitest'
 import { viewModelAt } from './viewModel.ts'
 import { branchNameOf, eventText } from './wording.ts'
 
-const FIRST = Number(process.env['FIRST_SEED'] ?? 1)
-/** In seed 51, a periodic timer replaces instances after the run has become quiet. */
-const SEEDS = process.env['SEEDS'] ? range(FIRST, FIRST + Number(process.env['SEEDS'])) : [1, 2, 3, 51]
+/** In seed 51, a periodic timer replaces instances long after the last action. */
+const SEEDS = [...seeds(3), 51]
 const ACTIONS = 8
 
 /** The value with which the master or the scheduler ran at the plan's event. */

@@ -1,12 +1,9 @@
 /**
- * Seeded runs of every kind. A run of `userRun`, with its changes and faults, gets one or two variations: another kind of
- * workload, agent, role or framework, or a further fault. Each variation comes up in turn, so that few seeds cover all.
- * Every seventh run also loses messages.
+ * Gives a generated cluster one or two variations: another kind of workload, agent, role or framework, or a fault. Each
+ * variation comes up in turn, so that few seeds cover all. Every seventh run also loses messages.
  */
-import { makeRng, nextInt, type RngState } from '#base/rng.ts'
-import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { parseScenario } from '#model/scenario/parse.ts'
-import { chance, pick, userRun } from '#derive/history/userRuns.fixture.ts'
+import { nextInt, type RngState } from '#base/rng.ts'
+import { chance, pick } from '../fuzz/cluster.ts'
 
 type Json = Record<string, unknown>
 
@@ -299,9 +296,9 @@ function loseMessages({ rng, document, app, act }: Draft): void {
 
 const VARIATIONS = [...WORKLOADS, ...PLACEMENTS, ...FAULTS]
 
-export function variedRun(seed: number): ReturnType<typeof userRun> {
-  const rng = makeRng(seed, 'varied run')
-  const document = { ...structuredClone(userRun(seed).document), master: {}, roles: {} } as unknown as Draft['document']
+export function withVariations(rng: RngState, cluster) {
+  const { seed } = cluster
+  const document: Draft['document'] = { ...structuredClone(cluster), roles: {} }
   const atMs = nextInt(rng, 25, 70) * 1000 + 500
   const draft: Draft = {
     rng,
@@ -316,7 +313,5 @@ export function variedRun(seed: number): ReturnType<typeof userRun> {
   if (second !== first && chance(rng, 35)) second(draft)
   if (seed % 7 === 1) loseMessages(draft)
   document.actions.sort((a, b) => Number(a['atMs']) - Number(b['atMs']))
-  const scenario = parseScenario(document)
-  if (!scenario.ok) throw new Error(`seed ${seed}: ${JSON.stringify(scenario.error)}`)
-  return { document: document as unknown as ScenarioDocument, scenario: scenario.value }
+  return document
 }

@@ -1,21 +1,13 @@
-// @module-tag long
-/** `SEEDS=500` runs more seeds, and `FIRST_SEED` others. */
-import { range, sum } from 'd3'
-import { describe, expect, it } from 'vitest'
+import { sum } from 'd3'
 import { WORDS } from '#derive/diagram/diagram.fixture.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
 import { summaryLines } from '#derive/overview/summary.ts'
 import { resultAt } from '#derive/result/result.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { serviceOutagesOf } from '#derive/history/service.ts'
-import { checkedService, runWithChecks } from './service.fixture.ts'
-import { variedRun } from './variedRuns.fixture.ts'
-
-const FIRST = Number(process.env['FIRST_SEED'] ?? 1)
-const SEEDS = range(FIRST, FIRST + Number(process.env['SEEDS'] ?? 24))
 
 /** The outages that the result at their end, or the summary of the run, does not tell. */
-function untoldOutages({ trace, scenario }): readonly string[] {
+export function untoldOutages({ trace, scenario }): readonly string[] {
   const ordinal = trace.count - 1
   const summary = summaryLines(overviewOf(trace, scenario, WORDS), ordinal, WORDS.gap).join('\n')
   return historyOf({ trace, scenario }).workloads.flatMap((workload) =>
@@ -37,14 +29,3 @@ function untoldOutages({ trace, scenario }): readonly string[] {
     }),
   )
 }
-
-describe.each([
-  ['checks and faults', runWithChecks],
-  ['every kind of workload and action', (seed) => variedRun(seed).scenario],
-])('a run with %s', (_, scenarioOfSeed) => {
-  it.each(SEEDS)('has the service of the simulator, and tells every outage: seed %i', (seed) => {
-    const run = checkedService(scenarioOfSeed(seed))
-    expect(run.problems).toEqual([])
-    expect(untoldOutages(run)).toEqual([])
-  })
-})
