@@ -48,10 +48,8 @@ export interface Definition<A extends Api<unknown> = never> {
   readonly effects: Effects<A>
   /** Creates the data of a component. Absent for a child machine. */
   readonly data?: (input: unknown, scenario: Scenario) => A['data']
-  /** Whether one of a component's background timers is going to act, as a launch timeout is after a lost launch. */
-  readonly awaitsTimeout?: (data: object, now: number) => boolean
-  /** Whether a scheduler's periodic checks have yet to judge a new task, or one whose health an action has set. */
-  readonly awaitsCheck?: (data: object, now: number, healthSetAtMs: number) => boolean
+  /** Whether one of a component's background timers is still going to act, so that the run must not end yet. */
+  readonly awaitsTimer?: (data: object, view: NetworkView) => boolean
 }
 
 /** How to start one machine. */
@@ -236,6 +234,13 @@ export interface WorldView {
   contextOf(id: string): object | null
   /** Ids of the running machines, in the order in which they started. */
   ids(): Iterable<string>
+}
+
+export interface NetworkView extends WorldView {
+  /** Whether `peer` is running, and the link to it is cut in neither direction. */
+  areConnected(id: string, peer: string): boolean
+  /** Whether a `loseNext` action is waiting for such a message. */
+  losesNext(from: string, to: string, name: string): boolean
 }
 
 export interface ClusterDefinition {

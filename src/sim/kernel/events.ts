@@ -4,10 +4,8 @@
  * entries are all but periodic timers. `sim.cause` is the index of the trace record that is being handled, or -1.
  */
 import { assert } from '#base/assert.ts'
-import { isSilentFault, TRAITS } from '#model/actions/traits.ts'
-import type { Action, Scenario } from '#model/scenario/types.ts'
+import type { Action } from '#model/scenario/types.ts'
 import { performAction } from './actions.ts'
-import type { Definition } from './definition.ts'
 import { awaitMessagesOfInstant } from './awaitedMessages.ts'
 import { fireTimer, stepInstance } from './machines.ts'
 import { handleArrival, finishService } from './network.ts'
@@ -65,42 +63,4 @@ function handleJob(sim: Sim, job: KernelJob): void {
       // The restart may have been cancelled or rescheduled since this job was queued.
       if (sim.world.restarts.get(job.plan.process) === sim.world.now) startProcess(sim, job.plan)
   }
-}
-
-/**
- * Whether the run may end, because only periodic timers were left for two allocation intervals. That wait lets the
- * periodic allocation offer the resources that were freed last.
- */
-export function isQuiet(sim: Sim, at: number): boolean {
-  const { world, scenario } = sim
-  if (world.foregroundEntries > 0 || nextAction(sim) !== null) return false
-  if (at - world.busyUntil <= 2 * scenario.master.allocationIntervalMs) return false
-  return !awaitsPings(scenario, at) && !awaitsTimeoutAfterLoss(sim) && !awaitsChecks(sim)
-}
-
-function someScheduler(sim: Sim, test: (definition: Definition, data: object) => boolean | undefined): boolean {
-  return sim.scenario.frameworks.some(({ id }) => {
-    const scheduler = instanceOf(sim, id)
-    const kind = scheduler && sim.kinds.get(scheduler.kind)
-    return kind && scheduler.data && test(kind.definition, scheduler.data)
-  })
-}
-
-function awaitsChecks(sim: Sim): boolean {
-  const healthSetAtMs = sim.scenario.actions.findLast((action) => action.do === 'setHealth')?.atMs ?? -Infinity
-  return someScheduler(sim, ({ awaitsCheck }, data) => awaitsCheck?.(data, sim.world.now, healthSetAtMs))
-}
-
-/** A scheduler's periodic check repairs a lost launch. After a crash or a cut link, its retries might never end. */
-function awaitsTimeoutAfterLoss(sim: Sim): boolean {
-  const lastFault = sim.scenario.actions.findLast((action) => TRAITS[action.do].kind === 'fault')
-  if (!lastFault || TRAITS[lastFault.do].subject !== 'message') return false
-  return someScheduler(sim, ({ awaitsTimeout }, data) => awaitsTimeout?.(data, sim.world.now))
-}
-
-/** Pings are periodic, but they are how master and agent learn that their link was cut or repaired, or a host died. */
-function awaitsPings({ actions, master }: Scenario, at: number): boolean {
-  const linkChange = actions.findLast((action) => isSilentFault(action) || action.do === 'healLink')
-  const detectionMs = master.agentPingTimeoutMs * (master.maxAgentPingTimeouts + 1)
-  return linkChange !== undefined && at - linkChange.atMs <= detectionMs
 }

@@ -51,17 +51,24 @@ export function drawStreamCloseTime(sim: Sim, from: string, to: string): number 
   return sim.world.now + nextInt(pairOf(sim, from, to).rng, 0, shortest)
 }
 
+function appliesTo(rule: MessageFault, from: string, to: string, name: string): boolean {
+  return (
+    matchesComponent(rule.from, from) &&
+    matchesComponent(rule.to, to) &&
+    (rule.name === null || rule.name === name) &&
+    rule.messagesLeft > 0
+  )
+}
+
+export function losesNext({ world }: Sim, from: string, to: string, name: string): boolean {
+  return world.faults.pending.some((rule) => rule.what === 'lose' && appliesTo(rule, from, to, name))
+}
+
 /** Returns the first pending fault that matches the message, and uses up one of the messages that it applies to. */
 export function consumeFault(sim: Sim, from: string, to: string, name: string): MessageFault | null {
   const rules = sim.world.faults.pending
   if (rules.length === 0) return null
-  const index = rules.findIndex(
-    (rule) =>
-      matchesComponent(rule.from, from) &&
-      matchesComponent(rule.to, to) &&
-      (rule.name === null || rule.name === name) &&
-      rule.messagesLeft > 0,
-  )
+  const index = rules.findIndex((rule) => appliesTo(rule, from, to, name))
   const rule = rules[index]
   if (!rule) return null
   rule.messagesLeft -= 1

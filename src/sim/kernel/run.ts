@@ -25,7 +25,8 @@ import { StringTable } from './stringTable.ts'
 import { peekEntry } from './queue.ts'
 import { agentIds, enqueueJob, viewOf, type MakeStepper, type Sim } from './sim.ts'
 import { type Kind, releaseWorld, World } from './world.ts'
-import { handleNextEvent, isQuiet, nextEventAt } from './events.ts'
+import { handleNextEvent, nextEventAt } from './events.ts'
+import { isQuiet } from './quiet.ts'
 
 export interface RunOptions {
   /** Interval between two checks of the invariants, in events: 1 in tests, 0 for none. Default 0. */

@@ -67,6 +67,15 @@ const AGENT: Definition = defineComponent<AgentApi>({
   machine: agentMachine,
   data: (input) => new AgentData(input as AgentInput),
   effects: AGENT_EFFECTS,
+  // The master no longer counts the agent as connected. A ping, or the lack of one, will make it register again.
+  awaitsTimer: (data, view) => {
+    const { id } = (data as AgentData).spec
+    return (
+      view.stateOf(id) === 'running' &&
+      view.areConnected(id, 'master') &&
+      view.stateOf(`observer:${id}`) !== 'connected'
+    )
+  },
 })
 
 /**

@@ -28,8 +28,8 @@ import { HEALTH_EFFECTS, healthMachine, routeProbeResult } from './health.ts'
 import { streamEnded } from './http.ts'
 import { instanceMachine } from './instanceMachine.ts'
 import { restoreInstance } from './instances.ts'
-import { awaitsLaunchTimeout, KILL_EFFECTS, killMachine, resumeKills } from './kills.ts'
-import { awaitsCheck } from './pendingChecks.ts'
+import { KILL_EFFECTS, killMachine, resumeKills } from './kills.ts'
+import { awaitsTimer } from './pendingTimers.ts'
 import { LAUNCHER_EFFECTS, launcherMachine } from './launcher.ts'
 import { marathonMachine } from './machine.ts'
 import { storeManualAnswer } from '../offerAnswers.ts'
@@ -167,8 +167,7 @@ export function defineMarathon(podCode: PodCode | null): Definition {
       return new MarathonData(spec, store ?? initialMarathonStore(spec, scenario, requirePodCode))
     },
     effects: { ...followedBySettle(effects), ...EFFECTS_WITHOUT_SETTLE },
-    awaitsTimeout: (data, now) => awaitsLaunchTimeout(data as MarathonData, now),
-    awaitsCheck: (data, now, healthSetAtMs) => awaitsCheck(data as MarathonData, now, healthSetAtMs),
+    awaitsTimer: (data, view) => awaitsTimer(data as MarathonData, view),
   })
 }
 

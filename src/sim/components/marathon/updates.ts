@@ -7,7 +7,7 @@ import type { TaskStatus } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { type MarathonApi, instanceMachineId, markAppChanged } from './data.ts'
-import type { ContainerRecord, InstanceRecord } from './store.ts'
+import type { ContainerRecord, InstanceRecord, MarathonStore } from './store.ts'
 import { conditionNamed, isLaunchingOrRunning, isTerminalCondition, unreachableSince } from './conditions.ts'
 import { publish, publishStatusUpdate } from './events.ts'
 import { killUnknown, finishKill } from './kills.ts'
@@ -40,16 +40,20 @@ function conditionOf({ state, reason }: TaskStatus): string {
   return conditionNamed(state)
 }
 
+/** Simplified: the pods of an imported cluster continue to run, although Marathon does not know them. */
+export function isImportedPod({ podIds }: MarathonStore, taskId: string): boolean {
+  const pod = parsePodTaskId(taskId)?.app
+  return pod !== undefined && !podIds.has(pod)
+}
+
 /** Handles the update of a task without an instance. Source: UnknownInstanceTerminated. */
 function updateOfUnknownTask(api: MarathonApi, status: TaskStatus): void {
   const { taskId, state } = status
-  const podIdParts = parsePodTaskId(taskId)
-  // Simplified: the pods of an imported cluster continue to run, although Marathon does not know them.
-  if (podIdParts && !api.data.store.podIds.has(podIdParts.app)) return
+  if (isImportedPod(api.data.store, taskId)) return
   if (isLaunchingOrRunning(state)) return killUnknown(api, taskId)
   if (state === 'TASK_KILLING') return
   finishKill(api, taskId)
-  const idParts = podIdParts ?? parseTaskId(taskId)
+  const idParts = parsePodTaskId(taskId) ?? parseTaskId(taskId)
   publish(api, 'unknown_instance_terminated_event', {
     instanceId: idParts?.instance ?? taskId,
     runSpecId: idParts?.app ?? null,

@@ -69,6 +69,7 @@ const OBSERVER = defineComponent<observers.ObserverApi>({
   machine: observerMachine,
   data: (input) => ({ ...(input as ObserverInput), hasRequestedRemoval: false }),
   effects: observers.OBSERVER_EFFECTS,
+  awaitsTimer: (data, view) => observers.missesPings(data as observers.ObserverData, view),
 })
 
 /** The master has a child machine (`master/…`) for each framework, agent, offer and task. */

@@ -9,11 +9,11 @@
  * `api.id` is the machine that runs a function. `api.startTimer(name, ms, event)` sends that machine the event later.
  */
 import type { SentBy } from '#model/messages/channels.ts'
-import type { Api, Effects } from '../../kernel/definition.ts'
+import type { Api, Effects, NetworkView } from '../../kernel/definition.ts'
 import type { MessageEvent, Received } from '../../kernel/handlers.ts'
 import type { MasterApi } from './data.ts'
-import { sendToAgentMachine } from './lookUp.ts'
-import type { ObserverInput } from './machines/observer.ts'
+import { observerId, sendToAgentMachine } from './lookUp.ts'
+import type { ObserverContext, ObserverInput } from './machines/observer.ts'
 
 export interface ObserverData extends ObserverInput {
   /** Whether the observer has requested to mark the agent unreachable and has not cancelled the request. */
@@ -41,6 +41,14 @@ export const OBSERVER_EFFECTS = {
     api.send('master', 'ponged', { agent: data.agent, slaveId: data.slaveId })
   },
 } satisfies Effects<ObserverApi>
+
+/** Whether the next ping will go unanswered, or the last one did. */
+export function missesPings({ agent }: ObserverData, view: NetworkView): boolean {
+  const id = observerId({ name: agent })
+  const { awaitsPong } = view.contextOf(id) as ObserverContext
+  if (awaitsPong || !view.areConnected(id, agent)) return true
+  return view.losesNext(id, agent, 'PingSlaveMessage') || view.losesNext(agent, id, 'PongSlaveMessage')
+}
 
 /** Request to mark an agent unreachable, from its observer or from the master itself. */
 interface RemovalRequest {

@@ -13,7 +13,7 @@ export interface ObserverInput {
   readonly maxPingTimeouts: number
 }
 
-interface ObserverContext {
+export interface ObserverContext {
   /** Number of consecutive missed pings. */
   readonly missed: number
   readonly awaitsPong: boolean
