@@ -35,8 +35,8 @@ async function writeLesson(mesoscope: Mesoscope): Promise<LessonEditor> {
   const { record } = await mesoscope.state()
   await overview.rows.filter({ has: page.getByText(/^offers/) }).click()
   await editor.addPart(PART_TEXTS[1])
-  // The part ends with the clicked row.
-  await expect(overview.rows.filter({ has: page.getByText(/^accepts/) })).toHaveCount(0)
+  // Later rows stay in the diagram.
+  await expect(overview.rows.filter({ has: page.getByText(/^accepts/) })).toHaveCount(1)
   await editor.button('subject.add').click()
   await editor.startPicking()
   await page.locator('[data-agent="agent-1"]').click({ position: { x: 8, y: 8 } })
@@ -52,7 +52,7 @@ async function writeLesson(mesoscope: Mesoscope): Promise<LessonEditor> {
   await editor.field('question').fill('Who chose this agent?')
   await editor.field('answer', 1).fill('Marathon')
   await editor.field('answer', 2).fill('The master')
-  await expect(editor.region.getByRole('checkbox', { checked: true })).toHaveCount(0)
+  await expect(editor.region.getByRole('checkbox', { name: /^Answer/, checked: true })).toHaveCount(0)
   await editor.region.getByRole('checkbox', { name: 'Answer 1 is correct' }).check()
   await editor.field('question.explanation').fill('The master only offers resources; the scheduler decides.')
 
@@ -161,7 +161,8 @@ for (const lang of ['en', 'zh'] as const) {
     await editor.button('undo').click()
     await expect(editor.field('part.text')).toHaveValue('Second')
     await editor.parts.nth(1).click()
-    await expect.poll(() => mesoscope.state()).toMatchObject({ record: 120, view: 'sequence' })
+    await expect.poll(() => mesoscope.state()).toMatchObject({ record: 240, view: 'sequence' })
+    await expect(page).toHaveURL(/ch(:|%3A)120/)
 
     await editor.button('share').click()
     const svg = (await editor.saved('svg')).toString()

@@ -5,22 +5,19 @@ import { expect, test } from '../test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('each of four parts about the author’s own run shows its moment and subject from the link', async ({
+const HEADLINES = [/^\/web is running/, /^The host is down/, /unreachable/, /^\/web was down for/] as const
+
+test('a lesson of four parts about a power failure needs no repair, and its link shows what the author saw', async ({
   mesoscope,
   page,
   browser,
   baseURL,
 }) => {
-  test.setTimeout(120_000)
+  test.setTimeout(180_000)
   const [overview, editor] = [new Overview(mesoscope), new LessonEditor(mesoscope)]
   const clickAgent = (id: string) => page.locator(`[data-agent="${id}"]`).click({ position: { x: 8, y: 8 } })
+  const clickRow = (label: RegExp) => overview.rows.filter({ has: page.getByText(label) }).click()
   const pointedAt = editor.subject.locator('option:checked')
-  const written: { headline: string; record: number }[] = []
-  const addPart = async (): Promise<void> => {
-    await editor.addPart(`Text ${written.length + 1}`)
-    await expect(editor.field('part.title')).not.toHaveValue('')
-    written.push({ headline: await editor.field('part.title').inputValue(), record: (await mesoscope.state()).record })
-  }
   await overview.open()
   await mesoscope.setSpeed('16×')
   await overview.formButton('submit').click()
@@ -32,60 +29,84 @@ test('each of four parts about the author’s own run shows its moment and subje
     .click()
   await expect(overview.caption).toContainText(/was down/, { timeout: 50_000 })
   await overview.paused()
+  const [resultRows, chapterCount] = [await overview.rows.allTextContents(), await overview.chapters.count()]
+  const { record } = await mesoscope.state()
   await editor.open()
+  await expect(overview.rows).toHaveText(resultRows)
 
+  const headlines: string[] = []
+  const addPart = async (): Promise<void> => {
+    await editor.addPart(`Text ${headlines.length + 1}`)
+    await expect(editor.field('part.title')).toHaveValue(HEADLINES[headlines.length])
+    headlines.push(await editor.field('part.title').inputValue())
+    await expect(overview.chapters).toHaveCount(chapterCount)
+    expect((await mesoscope.state()).record).toBe(record)
+  }
   await overview.chapters.filter({ hasText: 'Submit /web' }).click()
-  await overview.rows.filter({ has: page.getByText(/^accepts/) }).click()
   await addPart()
-  // Neither the marker of an action nor a click on the cluster changes the open part.
-  const marker = await page.locator('[data-timeline]').getByText('Power off agent-1').boundingBox()
-  await page.mouse.click(marker.x + marker.width / 2, marker.y + marker.height / 2)
-  await page.getByRole('button', { name: 'Go there' }).click()
-  await clickAgent('agent-3')
-  await expect(pointedAt).toHaveText(/^accepts agent-1/)
-  await page.keyboard.press('Escape')
-
+  await overview.chapters.filter({ hasText: 'agent-1 loses power' }).click()
+  await clickRow(/^the host dies/)
   await addPart()
-  await editor.startPicking()
-  await page.keyboard.press('Escape')
-  await expect(editor.button('subject.pick')).toBeFocused()
-  await editor.startPicking()
-  await clickAgent('agent-1')
-  await expect(pointedAt).toHaveText('agent-1')
-
-  await editor.laterChapter(/\/web/).last().click()
-  await overview.rows
-    .filter({ has: page.getByText(/^launch/) })
-    .last()
-    .click()
+  await editor.button('question.add').click()
+  await editor.field('question').fill('How long until Marathon hears of it?')
+  await editor.field('answer', 1).fill('A second')
+  await editor.field('answer', 2).fill('Over a minute')
+  await editor.region.getByLabel(editor.word('answer.correct', { n: 2 })).check()
+  await editor.region.getByLabel(editor.word('question.predicts')).check()
+  await clickRow(/^\/web.* unreachable/)
   await addPart()
-  await mesoscope.run('command.toEnd')
-  await mesoscope.computed()
+  await overview.chapters.last().click()
   await addPart()
-  await editor.startPicking()
-  await page.locator('[data-task]').last().click()
-  await expect(pointedAt).toHaveText(/^Task web\./)
-  const task = (await editor.subject.inputValue()).replace('task ', '')
-  expect(new Set(written.map(({ record }) => record)).size).toBe(4)
+  await expect(overview.rows).toHaveText(resultRows)
   await editor.button('share').click()
   const { hash } = new URL(await editor.link())
+
+  await test.step('an earlier part opens with the later chapters, and changes only after Pick', async () => {
+    await page.keyboard.press('Escape')
+    await editor.parts.nth(1).click()
+    await expect(page.locator('[data-row][data-subject]')).toContainText('the host dies')
+    await clickAgent('agent-3')
+    await expect(pointedAt).toHaveText('the host dies')
+    await editor.startPicking()
+    await page.keyboard.press('Escape')
+    await expect(editor.button('subject.pick')).toBeFocused()
+    await editor.startPicking()
+    await page.locator('[data-task]').last().click()
+    await expect(pointedAt).toHaveText(/^Task web\..* on agent-1/)
+    await expect(overview.chapters).toHaveCount(chapterCount)
+  })
+
+  await test.step('a part that is moved back no longer gives away the result', async () => {
+    await editor.parts.last().click()
+    await expect(pointedAt).toHaveText(editor.word('subject.result'))
+    await clickRow(/^the host dies/)
+    await editor.button('part.move').click()
+    await expect(editor.field('part.title')).toHaveValue(`${headlines[1]} (2)`)
+    await expect(pointedAt).toHaveText('the host dies')
+    await expect(editor.region.getByLabel(editor.word('part.showsResult'))).not.toBeChecked()
+  })
 
   const context = await browser.newContext({ baseURL: baseURL ?? '', reducedMotion: 'reduce', locale: 'en-US' })
   const student = new Mesoscope(await context.newPage())
   const lesson = new LessonEditor(student)
-  const subjects = [
-    student.page.locator('[data-row][data-subject]', { hasText: 'accepts agent-1' }),
-    student.page.locator('[data-agent="agent-1"][data-subject]'),
-    student.page.locator('[data-row][data-subject]', { hasText: 'launch /web' }),
-    student.page.locator(`[data-task="${task}"][data-subject]`),
-  ]
-  await student.page.goto(`/${hash}`)
-  for (const [n, { headline, record }] of written.entries()) {
-    if (n > 0) await lesson.next()
-    await expect(lesson.player.getByRole('heading', { name: headline, exact: true })).toBeVisible()
-    await expect(subjects[n]).toBeInViewport()
-    await expect(student.page.locator('[data-subject]')).toHaveCount(1)
-    expect((await student.state()).record).toBe(record)
+  const expectPart = async (n: number, subjects: RegExp[]): Promise<void> => {
+    await expect(lesson.player.getByText(headlines[n], { exact: true })).toBeVisible()
+    await expect(student.page.locator('[data-subject]')).toHaveText(subjects)
   }
+  await student.page.goto(`/${hash}`)
+  await expectPart(0, [])
+  await lesson.next()
+  await expectPart(1, [/the host dies/])
+  await expect(student.page.getByText(/was down|marked unreachable/)).toHaveCount(0)
+  await lesson.player.getByRole('button', { name: 'A second', exact: true }).click()
+  await lesson.next()
+  await expectPart(2, [/\/web.* unreachable/])
+  await expect(lesson.player.locator('[data-verdict]')).toHaveAttribute('data-verdict', 'wrong')
+  await lesson.next()
+  await expectPart(3, [])
+  await expect(new Overview(student).rows).toHaveText(resultRows)
+  expect((await student.state()).record).toBe(record)
+  await student.run('command.handout')
+  await expect(student.dialog.getByRole('img', { name: headlines[3] })).toHaveAttribute('src', /host%20dies.*launch/)
   await context.close()
 })

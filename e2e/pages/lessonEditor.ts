@@ -74,10 +74,6 @@ export class LessonEditor {
     await expect(this.button('subject.cancel')).toBeVisible()
   }
 
-  laterChapter(name: string | RegExp): Locator {
-    return this.region.getByRole('navigation', { name: this.word('later') }).getByRole('button', { name })
-  }
-
   /** The link in the open dialog. */
   async link(): Promise<string> {
     const field = this.mesoscope.dialog.getByRole('textbox', { name: new RegExp(`^${this.word('share.link')}`) })

@@ -83,6 +83,19 @@ export function subjectsOf({ subject, subjects = [] }: HasSubjects = {}): readon
   return subjects.length > 0 ? subjects : [{ kind: 'row' }]
 }
 
+type ResultKeys = { readonly [K in 'showsResult' | 'showsIncident']?: boolean | undefined }
+
+export function showsResultDiagram({ showsResult, showsIncident }: ResultKeys): boolean {
+  return showsResult === true && showsIncident === true
+}
+
+/** What a part highlights. A result's diagram has no current row, so there the default subject is the whole diagram. */
+export function highlightedSubjectsOf(part: HasSubjects & ResultKeys): readonly Subject[] {
+  const subjects = subjectsOf(part)
+  if (!showsResultDiagram(part)) return subjects
+  return subjects.filter((one) => one.kind !== 'row' || (one.match ?? one.ordinal) !== undefined)
+}
+
 /** A scenario's action without its time: it is performed at the current playback position. */
 export type LessonAction = { [A in ActionName]: { readonly do: A } & ActionKeys[A] }[ActionName]
 

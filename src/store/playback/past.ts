@@ -16,8 +16,8 @@ type Stores = Pick<App, 'store' | 'panels'>
 export function isRewound({ store, panels }: Stores): boolean {
   const session = store.getState()
   if (!hasSeenFuture(session) || session.opening || isAwaitingLink(session)) return false
-  const { lesson, editor, presenting } = panels.getState()
-  const isGuided = lesson !== null || editor !== null || presenting
+  const { lesson, presenting } = panels.getState()
+  const isGuided = lesson !== null || presenting
   return !isGuided && session.comparedWith === null && !session.embed && !isLive(session)
 }
 

@@ -11,13 +11,16 @@ import { timeAxis } from '#derive/timeline/axis.ts'
 import { extentOf } from '#derive/timeline/extent.ts'
 import { actionsRow, FOLDED, matchesTargets, buildTimelineRows } from '#derive/timeline/rows.ts'
 import { bottomOfRows, legendVariants, placeRow, placeRows, rowScene, rowsBetween } from '#derive/timeline/scene.ts'
+import { momentAt } from '#derive/moment/moment.ts'
+import { showsResultDiagram } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
 import { makeHighlight } from '#store/session/highlight.ts'
 import type { OpenPanels } from '#store/session/openPanels.ts'
 import { currentBranch, makeSession } from '#store/session/session.ts'
 import { type ReactNode, useMemo } from 'react'
 import { createStore } from 'zustand/vanilla'
-import { Diagram } from '../diagram/Diagram.tsx'
+import { Diagram, type DiagramProps } from '../diagram/Diagram.tsx'
+import { useIncident } from '../diagram/incident/useIncident.ts'
 import { Cluster } from '../panels/inspect/cluster/Cluster.tsx'
 import { QuotedShares } from '../panels/inspect/drf/FairShares.tsx'
 import { AppContext, useApp, useWords } from '../widgets/context.ts'
@@ -39,6 +42,8 @@ import type { Shot } from './shot.ts'
 const MAX_ROWS = 4
 const WIDTH_PX = 860
 const PANEL_PX = 300
+/** The height into which a result's diagram is fitted. */
+const RESULT_PX = 480
 
 export function PrintLayout({ shot }: { readonly shot: Shot }): ReactNode {
   const app = useApp()
@@ -76,14 +81,26 @@ function appFrozenAt(app: App, { trace, scenario, ordinal, lessonPart }: Shot): 
   return { ...app, store, panels, highlight: makeHighlight(store), reducedMotion: () => true }
 }
 
+function ResultDiagram(props: DiagramProps): ReactNode {
+  const { trace, scenario, ordinal, view, image, subjects } = props
+  const at = trace.at[ordinal] ?? 0
+  const moment = momentAt({ trace, scenario, ordinal, at }, view, useWords())
+  const incident = useIncident(moment, { width: image?.width ?? WIDTH_PX, height: RESULT_PX }, props, ordinal)
+  if (!incident) return <Diagram {...props} />
+  const contentsCursor = { atMs: at, isPastRow: !subjects?.records.length }
+  return <Diagram {...props} {...{ incident, contentsCursor }} chapter={moment.chapter?.id} />
+}
+
 function DiagramShot({ shot, width }: { readonly shot: Shot; readonly width: number }): ReactNode {
   const { trace, scenario, ordinal, subjects = [] } = shot
   const words = useWords()
   const view = useMemo(() => ({ ...DEFAULT_VIEW, ...shot.view }), [shot])
   const model = diagramModelOf(trace, scenario, view, words)
   const shown = { trace, scenario, model, cursor: ordinal, isOverview: view.figure === 'overview' }
+  const part = shot.lessonPart?.lesson.parts[shot.lessonPart.part]
+  const Drawing = part && showsResultDiagram(part) ? ResultDiagram : Diagram
   return (
-    <Diagram
+    <Drawing
       {...{ trace, scenario, ordinal, view }}
       subjects={diagramSubjects(shown, subjects)}
       hidesCauses={useHidesCauses()}

@@ -15,7 +15,15 @@ import { currentBranch } from '#store/session/session.ts'
 import { deleteDraft, listDrafts } from './draftStorage.ts'
 import { closeEditor, editLesson, openDraft, previewLesson, openLessonEditor } from './editorOpening.ts'
 import { changeLesson, lessonEditorStore, undoOrRedoLesson } from './editorState.ts'
-import { playableLesson, insertParts, movePart, removePart, withPart, withText } from './lessonEdits.ts'
+import {
+  playableLesson,
+  insertParts,
+  movePart,
+  removePart,
+  withMomentAndView,
+  withPart,
+  withText,
+} from './lessonEdits.ts'
 
 function browserWith(entries = {}) {
   const kept = new Map<string, string>(Object.entries(entries))
@@ -112,6 +120,26 @@ describe('a draft', () => {
     await openLink(app.opener, '#/s/two-frameworks?v=1', { restore: false })
     expect(app.panels.getState().editor).toBe(null)
     expect((await stored())[0].lesson.scenario).toEqual(FIRST_APP)
+  })
+})
+
+describe('a part that is moved to an earlier moment', () => {
+  const row = (ordinal) => ({ kind: 'row', ordinal })
+  const AGENT = { kind: 'agent', id: 'agent-1' }
+  const generated = ['title', 'subject', 'showsResult']
+  const lesson = { parts: [{ moment: { ordinal: 90 }, title: 'Late', subject: row(9), showsResult: true, generated }] }
+  const shown = { moment: { ordinal: 20 }, title: 'Early', subject: row(20), generated }
+
+  it.each([
+    ['renews what the editor filled in', { text: 'Mine' }, ['Early', row(20), undefined]],
+    ['keeps an edited headline', { title: 'Mine' }, ['Mine', row(20), undefined]],
+    ['keeps a picked subject', { subject: AGENT }, ['Early', AGENT, undefined]],
+    ['keeps a result that the author asked for', { showsResult: true }, ['Early', row(20), true]],
+    ['drops a picked row that comes later', { subject: row(80) }, ['Early', row(20), undefined]],
+    ['keeps everything of a stored lesson', { generated: undefined }, ['Late', row(9), true]],
+  ])('%s', (_, edit, expected) => {
+    const [{ title, subject, showsResult }] = withMomentAndView(withPart(lesson, 0, edit), 0, shown).parts
+    expect([title, subject, showsResult]).toEqual(expected)
   })
 })
 

@@ -117,6 +117,7 @@ export async function presentDraft(app: App): Promise<void> {
 /** Plays the draft's `lesson` from a part on. What is done to the run meanwhile does not change the draft. */
 export function previewLesson(app: App, lesson: Lesson, partIndex: number): void {
   showRunInEditor(app, lesson.scenario, 'detached')
+  app.playback.deselectRow()
   app.panels.setState({ editor: 'preview', dialog: null })
   beginLesson(app, lesson, { part: partIndex, keepWorkspace: true }) // Plays on the open scenario.
 }

@@ -2,7 +2,14 @@
  * Pure functions that edit a draft lesson. A lesson is a list of parts (pages). A part may omit its `moment` (where the
  * run pauses) and its `view` (diagram settings), and then inherits them from the part before it.
  */
-import type { Lesson, Part, HasSubjects, Question, Subject } from '#model/lesson/document.ts'
+import {
+  type Lesson,
+  type Part,
+  type HasSubjects,
+  type Question,
+  type Subject,
+  subjectsOf,
+} from '#model/lesson/document.ts'
 import type { Goal } from '#model/lesson/goal.ts'
 import type { Bilingual, LessonText } from '#model/lesson/text.ts'
 
@@ -22,8 +29,13 @@ export function withText(before: LessonText | undefined, lang: keyof Bilingual, 
   return typeof before === 'object' ? { ...before, [lang]: text } : text
 }
 
+/** The author's change of a part. The keys that it sets no longer count as generated. */
 export function withPart(lesson: Lesson, index: number, changes: Changes<Part>): Lesson {
-  return { ...lesson, parts: lesson.parts.map((part, i) => (i === index ? withChangedKeys(part, changes) : part)) }
+  const changed = (part: Part): Part => {
+    const generated = part.generated?.filter((key) => !(key in changes))
+    return withChangedKeys(part, { generated: generated?.length ? generated : undefined, ...changes })
+  }
+  return { ...lesson, parts: lesson.parts.map((part, i) => (i === index ? changed(part) : part)) }
 }
 
 /** Subjects are what a part points at. A single one is written as `subject`, which older releases also read. */
@@ -80,9 +92,26 @@ export function movePart(lesson: Lesson, index: number, by: 1 | -1): Lesson {
   return rearranged(lesson, (parts) => parts.toSpliced(index, 1).toSpliced(index + by, 0, parts[index] as Part))
 }
 
-/** Sets a part to another moment and view. Its stored picture shows the old one, so it is removed. */
-export function withMomentAndView(lesson: Lesson, index: number, place: Pick<Part, 'moment' | 'view'>): Lesson {
-  return withPart({ ...lesson, parts: explicitParts(lesson) }, index, { ...place, picture: undefined })
+/**
+ * Moves a part to the moment and view of `shown`, from which it also takes its generated keys. It loses its stored
+ * picture, and the rows that it points at if they have not happened yet.
+ */
+export function withMomentAndView(lesson: Lesson, index: number, shown: Part): Lesson {
+  const parts = explicitParts(lesson)
+  const { moment, view, showsIncident, title, showsResult, subject, subjects } = shown
+  const generated = parts[index]?.generated
+  const ordinal = moment && 'ordinal' in moment ? moment.ordinal : Infinity
+  const kept = subjectsOf(parts[index]).filter((one) => one.kind !== 'row' || (one.ordinal ?? -1) <= ordinal)
+  return withPart({ ...lesson, parts }, index, {
+    moment,
+    view,
+    showsIncident,
+    generated,
+    picture: undefined,
+    ...(generated?.includes('title') && { title }),
+    ...(generated?.includes('showsResult') && { showsResult }),
+    ...(generated?.includes('subject') || kept.length === 0 ? { subject, subjects } : partFieldsFor(kept)),
+  })
 }
 
 /** Undefined for a blank text; a blank translation is replaced by the other one. */

@@ -1,20 +1,20 @@
 /** The lesson editor's main buttons, which stay in view: add a part (a page of the lesson), preview, share. */
 import { previewLesson } from '#features/lessons/store/authoring/editorOpening.ts'
-import { openPart } from '#features/lessons/store/authoring/editorRun.ts'
+import { isAtPart, openPart } from '#features/lessons/store/authoring/editorRun.ts'
 import { playableLesson } from '#features/lessons/store/authoring/lessonEdits.ts'
-import type { Lesson, Subject } from '#model/lesson/document.ts'
+import type { Lesson } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { Button, useShortcut } from '#ui/widgets/Button.tsx'
 import { Icon } from '#ui/widgets/Icon.tsx'
 import { useApp, useOpenPanels, useSessionShallow } from '#ui/widgets/context.ts'
-import { useActionMoment } from '#ui/widgets/moment.ts'
+import { useShownMoment } from '#ui/widgets/moment.ts'
 import { useHighlight } from '#ui/widgets/useHighlight.ts'
 import { ChangedRunNotice } from './ChangedRunNotice.tsx'
+import { selectedSubject } from './clickedSubjects.ts'
 import styles from './editor.module.css'
-import { LaterChapters } from './LaterChapters.tsx'
-import { addPartHere, subjectOfNewPart } from './newParts.ts'
+import { addPartHere, selectedSubjects, shownResult } from './newParts.ts'
 import { findDraftProblems } from './problems.ts'
 import { subjectName, subjectOptions } from './subjects.ts'
 import { focusAfterRender, useEditor, useEditorWords } from './useEditor.ts'
@@ -25,17 +25,32 @@ interface FooterProps {
   readonly onShowForm: () => void
 }
 
+/** Says what a new part would show, since the editor covers the caption. */
+function NewPartSummary(): ReactNode {
+  const app = useApp()
+  const words = useEditorWords()
+  const moment = useShownMoment()
+  // The new part will point at what is selected, so this renders again when that changes.
+  useHighlight()
+  const [view, isPlaying] = useSessionShallow((session) => [session.view, session.playing, session.selection] as const)
+  const isScrubbing = useOpenPanels(({ scrubbing }) => scrubbing)
+  useEditor((state) => state) // Adding or opening a part changes `isAtPart`.
+  if (isPlaying || isScrubbing || (isAtPart(app) && !selectedSubject(app))) return null
+  const subjects = selectedSubjects(app, words)
+  if (subjects.length === 0) {
+    const result = shownResult(app.store.getState(), words)
+    return result && <p>{words.t('addResult', { headline: result.headline })}</p>
+  }
+  const options = subjectOptions(words, moment, view, subjects)
+  const names = subjects.map((subject) => subjectName(words, subject, options))
+  return <p>{words.t('addAbout', { subject: words.series(names) })}</p>
+}
+
 function AddPart({ lesson: { parts }, onShowForm }: FooterProps): ReactNode {
   const app = useApp()
   const words = useEditorWords()
   const { t } = words
-  const moment = useActionMoment()
-  // The new part will point at what is selected, so this renders again when that changes.
-  useHighlight()
-  const { view } = useSessionShallow((session) => ({ view: session.view, selection: session.selection }))
-  const selected = subjectOfNewPart(app, words)
-  const nameOf = (subject: Subject): string =>
-    subjectName(words, subject, subjectOptions(words, moment, view, [subject]))
+  const moment = useShownMoment()
   const hasMaxParts = parts.length >= LESSON_LIMITS.parts
   const add = (): void => {
     addPartHere(app, words)
@@ -51,7 +66,7 @@ function AddPart({ lesson: { parts }, onShowForm }: FooterProps): ReactNode {
   })
   return (
     <>
-      {selected ? <p>{t('addAbout', { subject: nameOf(selected) })}</p> : null}
+      <NewPartSummary />
       <Button
         name="addPart"
         variant={parts.length === 0 ? 'primary' : 'outline'}
@@ -90,7 +105,6 @@ export function Footer({ lesson, onShowForm }: FooterProps): ReactNode {
         </div>
       ) : null}
       <ChangedRunNotice lesson={lesson} />
-      <LaterChapters />
       <AddPart lesson={lesson} onShowForm={onShowForm} />
       <Button
         name="preview"

@@ -1,9 +1,7 @@
 /** Form for one part of a lesson: its texts, where the run stops, what is highlighted (subjects), and its exercises. */
 import { resultAt } from '#derive/result/result.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { openPart, currentMomentAndView, pauseAtShownMoment } from '#features/lessons/store/authoring/editorRun.ts'
-import { changeLesson, lessonEditorStore } from '#features/lessons/store/authoring/editorState.ts'
-import { withMomentAndView } from '#features/lessons/store/authoring/lessonEdits.ts'
+import { openPart } from '#features/lessons/store/authoring/editorRun.ts'
 import { type Lesson, type Part, subjectsOf, type Task } from '#model/lesson/document.ts'
 import { viewOfPart } from '#model/lesson/lessonView.ts'
 import { shownCursor } from '#store/playback/selectedRow.ts'
@@ -16,6 +14,7 @@ import { newGoal } from './conditions.ts'
 import { AddButton, Folded, Section, TextField } from './fields.tsx'
 import styles from './form.module.css'
 import { GoalForm } from './GoalForm.tsx'
+import { movePartHere } from './newParts.ts'
 import { NEW_QUESTION, QuestionForm } from './QuestionForm.tsx'
 import { SubjectFields } from './SubjectField.tsx'
 import { focusAfterRender, type OnChange, useEditor, useEditorWords, usePartChange } from './useEditor.ts'
@@ -30,7 +29,8 @@ interface PartFormProps {
 /** Offers to move the part to the cursor, or the cursor back to the part, once the two differ. */
 function MomentControls({ lesson, index, stop }: PartFormProps): ReactNode {
   const app = useApp()
-  const { t } = useEditorWords()
+  const words = useEditorWords()
+  const { t } = words
   const isMomentMissing = useEditor((state) => state.isMomentMissing)
   // The kind of diagram and its level of detail, if the lesson prescribes them.
   const { figure, depth } = viewOfPart(lesson, index)
@@ -41,9 +41,7 @@ function MomentControls({ lesson, index, stop }: PartFormProps): ReactNode {
     return shownCursor(session).ordinal === stop?.ordinal && isSameFigure && isSameDepth
   })
   const movePartToCursor = (): void => {
-    pauseAtShownMoment(app)
-    changeLesson(app, (current) => withMomentAndView(current, index, currentMomentAndView(app.store.getState())))
-    lessonEditorStore(app).setState({ isMomentMissing: false })
+    movePartHere(app, words, index)
     focusAfterRender('[name=subject]')
   }
   if (isCursorAtPart) return null
@@ -92,7 +90,15 @@ export function PartForm({ lesson, index, stop }: PartFormProps): ReactNode {
     focusAfterRender('[name=question]')
   }
   const addGoal = (): void => {
-    change({ goal: newGoal({ trace, scenario }, subjectsOf(part)[0]) })
+    // The learner is about to change the run, so its result would soon be out of date.
+    const withoutResult = part.generated?.includes('showsResult') && { showsResult: undefined }
+    change({
+      ...withoutResult,
+      goal: newGoal(
+        { trace, scenario },
+        subjectsOf(part).find(({ kind }) => kind !== 'row'),
+      ),
+    })
     focusAfterRender('[name=condition1]')
   }
   return (

@@ -3,7 +3,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { isAtPart, openPart } from '#features/lessons/store/authoring/editorRun.ts'
 import { lessonEditorStore, stopPicking } from '#features/lessons/store/authoring/editorState.ts'
 import { partFieldsFor } from '#features/lessons/store/authoring/lessonEdits.ts'
-import { type Part, type Subject, subjectsOf } from '#model/lesson/document.ts'
+import { type Part, showsResultDiagram, type Subject, subjectsOf } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import { type ReactNode, useMemo } from 'react'
 import { Button, IconButton } from '#ui/widgets/Button.tsx'
@@ -23,10 +23,11 @@ interface SubjectFieldProps {
   /** Its index among the part's subjects. */
   readonly index: number
   readonly options: readonly SubjectOption[]
+  readonly defaultLabel: string
   readonly onChange: (subject: Subject) => void
 }
 
-function SubjectField({ subject, index, options, onChange }: SubjectFieldProps): ReactNode {
+function SubjectField({ subject, index, options, defaultLabel, onChange }: SubjectFieldProps): ReactNode {
   const words = useEditorWords()
   const { t } = words
   const value = subjectKey(subject)
@@ -38,7 +39,7 @@ function SubjectField({ subject, index, options, onChange }: SubjectFieldProps):
       value={value}
       onChange={(key) => onChange(find(key)?.subject ?? DEFAULT_SUBJECT)}
     >
-      <option value="">{t('subject.default')}</option>
+      <option value="">{defaultLabel}</option>
       {value !== '' && !find(value) ? <option value={value}>{subjectName(words, subject, options)}</option> : null}
       {LISTED_KINDS.map((kind) => {
         const optionsOfKind = options.filter((option) => option.subject.kind === kind)
@@ -98,6 +99,7 @@ export function SubjectFields({ part, moment, onChange }: SubjectFieldsProps): R
     () => (moment ? subjectOptions(words, moment, view, subjects) : []),
     [words, moment, view, subjects],
   )
+  const defaultLabel = words.t(showsResultDiagram(part) ? 'subject.result' : 'subject.default')
   const change = (next: readonly Subject[]): void => onChange(partFieldsFor(next))
   const add = (): void => {
     change([...subjects, DEFAULT_SUBJECT])
@@ -112,7 +114,11 @@ export function SubjectFields({ part, moment, onChange }: SubjectFieldsProps): R
       {subjects.map((subject, i) => (
         // oxlint-disable-next-line react/no-array-index-key -- a field keeps the focus while its subject changes
         <div key={i} className={styles.subject}>
-          <SubjectField {...{ subject, options }} index={i} onChange={(next) => change(subjects.with(i, next))} />
+          <SubjectField
+            {...{ subject, options, defaultLabel }}
+            index={i}
+            onChange={(next) => change(subjects.with(i, next))}
+          />
           <PickButton index={i} />
           {subjects.length > 1 ? (
             <IconButton icon="cross" label={words.t('subject.remove', { n: i + 1 })} onClick={() => remove(i)} />

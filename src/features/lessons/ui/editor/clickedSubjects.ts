@@ -6,6 +6,7 @@ import { rowAt } from '#derive/subjects/lessonSubject.ts'
 import type { Subject } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
 import { momentOf } from '#store/playback/moment.ts'
+import { sessionAsShown } from '#store/playback/selectedRow.ts'
 import { selectsMoment, type Session } from '#store/session/session.ts'
 import { displayedRun } from '../lessons/markSubject.ts'
 
@@ -53,9 +54,12 @@ export function clickedSubject(session: Session, words: Words, target: Element, 
   const [share, lane, machine, state] = ['data-share', 'data-lane', 'data-machine', 'data-chart-state'].map(valueOf)
   if (share) return { kind: 'share', id: share }
   if (target.closest('main [data-chapter] [data-row]')) {
-    const { model, cursor } = displayedRun(session, words)
+    const { model, cursor } = displayedRun(sessionAsShown(session), words)
     const records = (valueOf('data-records') ?? '').split(' ').filter(Boolean).map(Number)
-    return rowSubject(model.bodyAt(valueOf('data-chapter') ?? '', cursor), valueOf('data-row'), records)
+    // The diagram also has the rows after the part's moment, which learners will not see.
+    const past = records.filter((record) => record <= cursor)
+    if (past.length === 0) return null
+    return rowSubject(model.bodyAt(valueOf('data-chapter') ?? '', cursor), valueOf('data-row'), past)
   }
   // Buttons expand a lane or a group of states.
   if (target.closest('button')) return null

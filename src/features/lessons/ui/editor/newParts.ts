@@ -1,14 +1,17 @@
-/** Creates parts (stops) of a lesson: one at the cursor, or one for each of the twelve numbered steps of a launch. */
+/** Creates parts (stops) of a lesson: one for what the page shows, or one for each of the twelve numbered steps of a launch. */
 import { documentText } from '#content/locales/documentText.ts'
 import type { Words } from '#content/locales/words.ts'
+import { momentAt } from '#derive/moment/moment.ts'
+import type { Result } from '#derive/result/types.ts'
 import { stepAt } from '#derive/steps/step.ts'
-import {
-  momentOfRecord,
-  currentMomentAndView,
-  pauseAtShownMoment,
-} from '#features/lessons/store/authoring/editorRun.ts'
+import { momentOfRecord, currentMomentAndView } from '#features/lessons/store/authoring/editorRun.ts'
 import { changeLesson, lessonEditorStore } from '#features/lessons/store/authoring/editorState.ts'
-import { insertParts } from '#features/lessons/store/authoring/lessonEdits.ts'
+import {
+  insertParts,
+  partFieldsFor,
+  withChangedKeys,
+  withMomentAndView,
+} from '#features/lessons/store/authoring/lessonEdits.ts'
 import type { Part, Subject } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -28,6 +31,7 @@ export function launchStepParts(words: Words, trace: TraceStore): readonly Part[
       moment: momentOfRecord(trace, ordinal),
       view: { figure: 'sequence', depth: 1 },
       title: words.t(`step.${trace.stepOf(ordinal) as LaunchStepNumber}.headline`),
+      generated: ['title', 'subject'],
     }))
 }
 
@@ -60,27 +64,51 @@ export function addParts(app: App, parts: readonly Part[], { opensLast = false }
   editor.setState({ isMomentMissing: false })
 }
 
+/** The result on the screen, if a learner who is paused at that moment gets it too. */
+export function shownResult(session: Session, words: Words): Result | null {
+  const { result, isSelected, unselected, now } = momentOf(session, words)
+  if (isSelected || !result) return null
+  return !unselected || momentAt(now, session.view, words).result?.headline === result.headline ? result : null
+}
+
+/** What is selected in the diagram and beside it. A part without subjects points at its moment's row or result. */
+export function selectedSubjects(app: App, words: Words): readonly Subject[] {
+  const session = app.store.getState()
+  const row = selectedRowSubject(session, words)
+  return [row && !shownResult(session, words) ? row : null, selectedSubject(app)].filter((subject) => subject !== null)
+}
+
 /** Learners see a chart only if the part points at it, so the one that the author has open becomes a subject. */
-function subjectsOfNewPart(picked: Subject | null): Pick<Part, 'subject' | 'subjects'> {
+function openChartSubjects(): readonly Subject[] {
   const id = document.querySelector<HTMLElement>('[data-machine]')?.dataset['machine']
-  if (id === undefined || picked?.kind === 'chart') return picked ? { subject: picked } : {}
-  const chart = { kind: 'chart', id } as const
-  return picked ? { subjects: [picked, chart] } : { subject: chart }
+  return id === undefined ? [] : [{ kind: 'chart', id }]
 }
 
-/** A new part points at what is selected on the page. With null, it points at the row of its moment. */
-export function subjectOfNewPart(app: App, words: Words): Subject | null {
-  return selectedRowSubject(app.store.getState(), words) ?? selectedSubject(app)
-}
-
-/** Adds a part at the moment that the page shows. */
-export function addPartHere(app: App, words: Words): void {
+/** Pauses, and describes the screen as a part. Its headline differs from those of all parts but `replacedIndex`. */
+function capturePart(app: App, words: Words, replacedIndex?: number): Part {
   app.intents.setPlaying(false)
+  const session = app.store.getState()
   const parts = lessonEditorStore(app).getState().draft?.lesson.parts ?? []
-  const usedTitles = parts.map(({ title }) => documentText(title, words.lang))
-  const title = unusedHeadline(shownHeadline(words, app.store.getState()), usedTitles)
-  const subjects = subjectsOfNewPart(subjectOfNewPart(app, words))
-  pauseAtShownMoment(app)
-  addParts(app, [{ ...currentMomentAndView(app.store.getState()), ...subjects, title }], { opensLast: true })
+  const usedTitles = parts.flatMap(({ title }, n) => (n === replacedIndex ? [] : documentText(title, words.lang)))
+  const subjects = [...selectedSubjects(app, words), ...openChartSubjects()]
+  const isPicked = subjects.some(({ kind }) => kind !== 'row')
   clearSelection(app)
+  return withChangedKeys<Part>(currentMomentAndView(session), {
+    ...partFieldsFor(subjects),
+    title: unusedHeadline(shownHeadline(words, session), usedTitles),
+    showsResult: shownResult(session, words) ? true : undefined,
+    showsIncident: session.view.figure === 'overview' || undefined,
+    generated: isPicked ? ['title', 'showsResult'] : ['title', 'showsResult', 'subject'],
+  })
+}
+
+/** Adds a part for what the page shows. The cursor and the selected row or chapter stay as they are. */
+export function addPartHere(app: App, words: Words): void {
+  addParts(app, [capturePart(app, words)], { opensLast: true })
+}
+
+export function movePartHere(app: App, words: Words, index: number): void {
+  const shown = capturePart(app, words, index)
+  changeLesson(app, (lesson) => withMomentAndView(lesson, index, shown))
+  lessonEditorStore(app).setState({ isMomentMissing: false })
 }

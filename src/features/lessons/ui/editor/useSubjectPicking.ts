@@ -7,14 +7,16 @@ import { changeLesson, lessonEditorStore, stopPicking } from '#features/lessons/
 import { partFieldsFor, withPart } from '#features/lessons/store/authoring/lessonEdits.ts'
 import { type Subject, subjectsOf } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
+import { selectsMoment } from '#store/session/session.ts'
 import { useApp, useWords } from '#ui/widgets/context.ts'
 import { useListener } from '#ui/widgets/useListener.ts'
 import { useEffect } from 'react'
 import { clickedSubject, selectedSubject } from './clickedSubjects.ts'
 import { focusAfterRender } from './useEditor.ts'
 
-export function clearSelection({ intents, highlight }: App): void {
-  intents.select(null)
+/** A selected row or chapter stays, because it is the moment that the page shows. */
+export function clearSelection({ store, intents, highlight }: App): void {
+  if (!selectsMoment(store.getState().selection)) intents.select(null)
   highlight.clear()
 }
 

@@ -9,7 +9,7 @@ import type { Figure } from '#derive/view.ts'
 import { findPartPositions } from '#features/lessons/derive/lessonProgress.ts'
 import { stopOfPart } from '#features/lessons/store/authoring/editorRun.ts'
 import { simulateLesson, type RunScenario } from '#features/lessons/store/learning/lessonRun.ts'
-import { type Lesson, type Subject, subjectsOf } from '#model/lesson/document.ts'
+import { highlightedSubjectsOf, type Lesson, type Subject } from '#model/lesson/document.ts'
 import { viewOfPart } from '#model/lesson/lessonView.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { sameDocument } from '#store/links/opening.ts'
@@ -48,7 +48,7 @@ function sidePanelFor(subjects: readonly Subject[]): Pick<Shot, 'panel'> {
 export function shotOfPart(lesson: Lesson, part: number, run: SimulatedLesson, defaultFigure: Figure): Shot | null {
   const { trace, scenario } = run
   const ordinal = stopOfPart(lesson, trace, part)?.ordinal ?? -1 // Index of the last event to show; -1 for none.
-  const subjects = subjectsOf(lesson.parts[part])
+  const subjects = highlightedSubjectsOf(lesson.parts[part] ?? {})
   const targetsInTimeline = timelineTargets(run, ordinal, subjects)
   const showsTimeline = targetsInTimeline.length > 0
   // A `chart` subject is a state in the chart of a state machine, which it names by a pattern such as `master/task:*`.

@@ -9,7 +9,6 @@ import {
 } from '#derive/subjects/lessonSubject.ts'
 import { taskOfSubjects } from '#features/lessons/derive/subjectTask.ts'
 import type { Subject } from '#model/lesson/document.ts'
-import type { App } from '#store/app.ts'
 import { dockStore } from '#store/session/dock.ts'
 import { NO_SUBJECTS, diagramSubjectsStore, subjectTaskStore } from '#store/session/lessonStores.ts'
 import { machineChoice, openStateChart } from '#store/session/machineChoice.ts'
@@ -55,8 +54,8 @@ function openChart({ trace, cursor }: DisplayedRun, subjects: readonly Subject[]
  * Marks the subjects at the cursor. If the page shows none of them, the row of the cursor's record takes their place.
  * Returns a function that removes the marks.
  */
-export function markSubjects({ store }: App, words: Words, subjects: readonly Subject[]): () => void {
-  const shown = displayedRun(store.getState(), words)
+export function markSubjects(session: Session, words: Words, subjects: readonly Subject[]): () => void {
+  const shown = displayedRun(session, words)
   const inTimeline = timelineTargets(shown, shown.cursor, subjects)
   const apps = subjects.flatMap((subject) => (subject.kind === 'app' ? subject.id : []))
   pointAtTimeline(inTimeline, apps)
@@ -67,7 +66,7 @@ export function markSubjects({ store }: App, words: Words, subjects: readonly Su
   if (chart) selectors.push(chart.selector)
   // Panels may render later, so only this callback knows whether the fallback is needed.
   const unmark = markElements(selectors, (markedCount) => {
-    if (isInDiagram || inTimeline.length > 0 || chart) return
+    if (isInDiagram || inTimeline.length > 0 || chart || subjects.length === 0) return
     showInDiagram(shown, markedCount > 0 ? [] : [{ kind: 'row' }])
   })
   return () => {

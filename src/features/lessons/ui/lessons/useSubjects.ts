@@ -1,6 +1,6 @@
 /** Brings what a lesson's part points at (its subjects) into view: opens their panels, and highlights them. */
 import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
-import { type Lesson, type Part, hasSubjectKind, type Subject, subjectsOf } from '#model/lesson/document.ts'
+import { type Lesson, type Part, hasSubjectKind, highlightedSubjectsOf, type Subject } from '#model/lesson/document.ts'
 import { useApp, useOpenPanels, useSession, useWords } from '#ui/widgets/context.ts'
 import { useEffect, useLayoutEffect, useMemo } from 'react'
 import { markSubjects } from './markSubject.ts'
@@ -48,12 +48,15 @@ export function useSubjects(lesson: Lesson, { part: partIndex, partPositions }: 
   const isAtEnding = useOpenPanels((panels) => panels.isAtEnding)
   const stop = isAtEnding ? null : answer ? answer.stop : partPositions[partIndex]?.stop
   const subjectSource = answer ? currentPart.question?.answers?.[answer.index] : currentPart
-  const subjects = useMemo(() => (isAtEnding ? [] : subjectsOf(subjectSource)), [subjectSource, isAtEnding])
+  const subjects = useMemo(
+    () => (isAtEnding ? [] : highlightedSubjectsOf(subjectSource ?? {})),
+    [subjectSource, isAtEnding],
+  )
   // Another view draws new elements, which have to be marked again.
   const view = useSession((session) => session.view)
   const isPausedThere = useSession(({ cursor, playing }) => !playing && cursor.ordinal === stop?.ordinal)
   useEffect(
-    () => (isPausedThere ? markSubjects(app, words, subjects) : undefined),
+    () => (isPausedThere ? markSubjects(app.store.getState(), words, subjects) : undefined),
     [app, words, subjects, isPausedThere, stop?.ordinal, view],
   )
   return subjects
