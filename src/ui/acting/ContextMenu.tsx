@@ -12,7 +12,7 @@ import { showDetails } from '#store/session/sidePanels.ts'
 import type { ReactNode } from 'react'
 import { useApp, useOpenPanels, useWords } from '../widgets/context.ts'
 import { MenuAt, type MenuGroup, type MenuAction } from '../widgets/Menu.tsx'
-import { crashMenu, componentActionMenu, messageActionMenu } from './actionMenus.ts'
+import { faultMenu, componentActionMenu, messageActionMenu } from './actionMenus.ts'
 import { repairsMenu } from './repairMenu.ts'
 import { headingMenu } from './rackMenus.ts'
 import { placeName } from '../wording/placeName.ts'
@@ -66,7 +66,7 @@ function groupsOf(app: App, words: Words, what: ContextMenuState['what']): reado
   if (what.kind === 'message')
     return [...followMessageMenu(app, words, what.ordinal), ...messageActionMenu(app, words, what.ordinal)]
   if (what.kind === 'place') return headingMenu(app, words, what)
-  return [...repairsMenu(app, words), ...crashMenu(app, words)]
+  return [...repairsMenu(app, words), ...faultMenu(app, words)]
 }
 
 export function ContextMenu(): ReactNode {

@@ -20,12 +20,9 @@ import { type ActionContext, actionContextAt } from './actionContext.ts'
 import { isActionSupportedBy, type FrameworkKind, frameworkKindById } from './supportedActions.ts'
 import { actionMenuEntry } from './perform.ts'
 import { DEFAULT_DELAY_MS, validActionTargets } from './actionTargets.ts'
+import { groupsWithRanges } from './targetRanges.ts'
 
-/** Upper limit of agents in a menu; the others are reachable through the menus of their lanes. */
-const MAX_AGENTS = 12
-
-const AGENT_CRASHES = ['powerOff', 'crashAgent'] as const
-
+type AgentFault = 'powerOff' | 'crashAgent'
 type EntryFactory = (draft: ActionDraft) => MenuAction
 
 /** The cluster's status at the playback cursor, and `entryFor`, which builds the menu entry of an action. */
@@ -46,13 +43,36 @@ function crashExecutorGroup(app: App, words: Words): MenuGroup {
   return { label: words.t('lane.executor'), items }
 }
 
+/** Omits the hosts on which the faults would have no effect. */
+function agentFaultGroups(app: App, words: Words, faults: readonly AgentFault[]): readonly MenuGroup[] {
+  const { entryFor, ...status } = menuContext(app, words)
+  const draftsFor = (agent: string) =>
+    faults.map((name) => ({ do: name, agent })).filter((draft) => noEffectReason(draft, status) === null)
+  const agents = status.agents.filter(
+    (agent) => !status.poweredOff.has(agent) && !status.gone.has(agent) && draftsFor(agent).length > 0,
+  )
+  return groupsWithRanges(agents, (part) => [
+    { label: words.t('lane.agent'), items: part.flatMap(draftsFor).map(entryFor) },
+  ])
+}
+
+export function powerOffMenu(app: App, words: Words): readonly MenuGroup[] {
+  const groups = agentFaultGroups(app, words, ['powerOff'])
+  if (groups.some(({ items }) => items.length > 0)) return groups
+  return [{ items: [{ label: words.t('act.title'), disabledReason: words.t('act.noneApplies') }] }]
+}
+
 export function crashMenu(app: App, words: Words): readonly MenuGroup[] {
-  const { scenario, agents, poweredOff, gone, entryFor } = menuContext(app, words)
-  const agentCrashes = agents
-    .filter((agent) => !poweredOff.has(agent) && !gone.has(agent))
-    .slice(0, MAX_AGENTS)
-    .flatMap((agent) => AGENT_CRASHES.map((name) => entryFor({ do: name, agent })))
-    .filter(({ disabledReason }) => !disabledReason)
+  return [...otherCrashGroups(app, words), ...agentFaultGroups(app, words, ['crashAgent'])]
+}
+
+/** The menu of the keyboard shortcut has crashes and power failures together. */
+export function faultMenu(app: App, words: Words): readonly MenuGroup[] {
+  return [...otherCrashGroups(app, words), ...agentFaultGroups(app, words, ['powerOff', 'crashAgent'])]
+}
+
+function otherCrashGroups(app: App, words: Words): readonly MenuGroup[] {
+  const { scenario, entryFor } = menuContext(app, words)
   const { items: executorCrashes } = crashExecutorGroup(app, words)
   const executors = { label: words.t('act.crashExecutor'), isAction: true, submenu: () => [{ items: executorCrashes }] }
   const frameworks = scenario.frameworks.filter(({ kind }) => isActionSupportedBy('crashScheduler', kind))
@@ -60,18 +80,17 @@ export function crashMenu(app: App, words: Words): readonly MenuGroup[] {
     ['scheduler', frameworks.map(({ id }) => entryFor({ do: 'crashScheduler', framework: id }))],
     ['master', [entryFor({ do: 'crashMaster' })]],
     ['executor', executorCrashes.length > 0 ? [executors] : []],
-    ['agent', agentCrashes],
   ] as const
   return itemsByLane.map(([lane, items]) => ({ label: words.t(`lane.${lane}`), items }))
 }
 
 export function cutLinkMenu(app: App, words: Words): readonly MenuGroup[] {
   const { scenario, agents, entryFor } = menuContext(app, words)
-  const pairs = [
-    ...scenario.frameworks.map(({ id }) => [id, 'master'] as const),
-    ...agents.slice(0, MAX_AGENTS).map((agent) => ['master', agent] as const),
+  const cut = (a: string, b: string): MenuAction => entryFor({ do: 'cutLink', between: [a, b] })
+  return [
+    { label: words.t('act.cutHint'), items: scenario.frameworks.map(({ id }) => cut(id, 'master')) },
+    ...groupsWithRanges(agents, (part) => [{ items: part.map((agent) => cut('master', agent)) }]),
   ]
-  return [{ label: words.t('act.cutHint'), items: pairs.map((between) => entryFor({ do: 'cutLink', between })) }]
 }
 
 function agentMaintenanceGroup(agent: string, entryFor: EntryFactory): MenuGroup {
@@ -80,7 +99,7 @@ function agentMaintenanceGroup(agent: string, entryFor: EntryFactory): MenuGroup
 
 export function drainAgentMenu(app: App, words: Words): readonly MenuGroup[] {
   const { agents, entryFor } = menuContext(app, words)
-  return agents.slice(0, MAX_AGENTS).map((agent) => agentMaintenanceGroup(agent, entryFor))
+  return groupsWithRanges(agents, (part) => part.map((agent) => agentMaintenanceGroup(agent, entryFor)))
 }
 
 /** An entry for each action of a section. Each action takes from `args` only the arguments that it declares. */
@@ -117,10 +136,13 @@ function schedulerGroups(framework: string, kind: FrameworkKind, entryFor: Entry
 }
 
 /** The BCS framework runs its processes through a daemon on each agent. These actions restart or crash the daemons. */
-function daemonActions(cluster: ActionContext): readonly ActionDraft[] {
-  return (['restartDaemon', 'crashDaemon'] as const)
-    .flatMap((name) => validActionTargets(name, cluster).map(({ agent }) => ({ do: name, agent: String(agent) })))
-    .slice(0, MAX_AGENTS)
+function daemonGroups(cluster: ActionContext, entryFor: EntryFactory): readonly MenuGroup[] {
+  const drafts = (['restartDaemon', 'crashDaemon'] as const).flatMap((name) =>
+    validActionTargets(name, cluster).map(({ agent }) => ({ do: name, agent: String(agent) })),
+  )
+  return groupsWithRanges([...new Set(drafts.map(({ agent }) => agent))], (part) => [
+    { items: drafts.filter(({ agent }) => part.includes(agent)).map(entryFor) },
+  ])
 }
 
 /** Context menu of a lane, which is a component's column in the sequence diagram. */
@@ -147,7 +169,7 @@ export function componentActionMenu(app: App, words: Words, laneId: string): rea
       ...schedulerGroups(baseComponentOf(id), frameworkKind, entryFor),
       { items: [removalMenuEntry(app, words, baseComponentOf(id))] },
     ]
-  if (laneId === 'daemon') return [{ items: daemonActions(actionContextAt(moment)).map(entryFor) }]
+  if (laneId === 'daemon') return daemonGroups(actionContextAt(moment), entryFor)
   // The remaining lanes stand for all executors, or for what they run.
   return [crashExecutorGroup(app, words)]
 }

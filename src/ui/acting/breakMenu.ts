@@ -1,4 +1,4 @@
-/** The menu “Break it”: repairs of faults, then racks, crashes, cut links, lost messages, drains and failing launches. */
+/** The menu “Break it”: repairs of faults, then a submenu for each kind of fault. */
 import type { Words } from '#content/locales/words.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { LAUNCH_STEPS, type LaunchStep } from '#model/launchFailures.ts'
@@ -10,14 +10,12 @@ import { currentBranch } from '#store/session/session.ts'
 import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { loseMessageEntry } from '../panels/explain/loss/loseMessage.ts'
 import type { MenuGroup, MenuAction } from '../widgets/Menu.tsx'
-import { crashMenu, cutLinkMenu, drainAgentMenu } from './actionMenus.ts'
+import { crashMenu, cutLinkMenu, drainAgentMenu, powerOffMenu } from './actionMenus.ts'
 import { repairsMenu } from './repairMenu.ts'
 import { actionMenuEntry } from './perform.ts'
 import { frameworkKindById } from './supportedActions.ts'
 import { rackSubmenuEntries } from './rackMenus.ts'
-
-/** Further apps and agents are reachable through “More…”. */
-const MAX_TARGETS = 8
+import { groupsWithRanges } from './targetRanges.ts'
 
 type Scope = { readonly agent: string } | { readonly app: string }
 
@@ -55,21 +53,24 @@ function failLaunchesMenu(app: App, words: Words): readonly MenuGroup[] {
     label,
     submenu: () => stepGroups(app, words, scope, definition),
   })
-  const apps = existingApps(trace, session.cursor.ordinal)
-    .filter(({ framework }) => frameworkKindById(scenario, framework) === 'marathon')
-    .slice(0, MAX_TARGETS)
-    .map(({ point: { id, app: definition } }) => submenuEntry(id, { app: id }, definition ?? {}))
-  const agents = clusterStatusAt({ trace, scenario, ...session.cursor })
-    .agents.slice(0, MAX_TARGETS)
-    .map((agent) => submenuEntry(agent, { agent }, null))
+  const apps = existingApps(trace, session.cursor.ordinal).filter(
+    ({ framework }) => frameworkKindById(scenario, framework) === 'marathon',
+  )
+  const definitions = new Map(apps.map(({ point }) => [point.id, point.app]))
+  const { agents } = clusterStatusAt({ trace, scenario, ...session.cursor })
   return [
-    { label: t('ofApp'), items: apps },
-    { label: t('onAgent'), items: agents },
+    ...groupsWithRanges([...definitions.keys()], (ids) => [
+      { label: t('ofApp'), items: ids.map((id) => submenuEntry(id, { app: id }, definitions.get(id) ?? {})) },
+    ]),
+    ...groupsWithRanges(agents, (ids) => [
+      { label: t('onAgent'), items: ids.map((agent) => submenuEntry(agent, { agent }, null)) },
+    ]),
   ].filter(({ items }) => items.length > 0)
 }
 
 /** Each submenu as [translation key, icon, function that builds its entries]. */
 const FAULT_SUBMENUS = [
+  ['power', 'power', powerOffMenu],
   ['crash', 'cross', crashMenu],
   ['cut', 'cut', cutLinkMenu],
   ['drain', 'drain', drainAgentMenu],

@@ -11,6 +11,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { derivedBranchName } from '../shell/derivedBranchName.ts'
 import { crashMenu } from './actionMenus.ts'
 import { addAgentEntry } from './additionMenu.ts'
+import { breakItMenu } from './breakMenu.ts'
 import { branchNameFromGroup } from './branchName.ts'
 import { headingMenu, rackSubmenuEntries } from './rackMenus.ts'
 import { repairsMenu } from './repairMenu.ts'
@@ -64,6 +65,14 @@ it.each([
   app.intents.undo()
   app.intents.undo()
   expect(branch().document).toEqual(RACKS)
+})
+
+it('reaches the last host from each submenu of Break it, and powers off from only one', async () => {
+  const entries = itemsOf(breakItMenu((await atRacks()).app, WORDS))
+  const listing = (text: string) =>
+    entries.filter(({ submenu }) => submenu && labelsOf(submenu()).join().includes(text)).map(({ label }) => label)
+  expect(listing('c-3')).toEqual(['Power off…', 'Crash…', 'Cut link…', 'Drain…', 'Fail launches…'])
+  expect(listing('Power off c-3')).toEqual(['Power off…'])
 })
 
 it('skips a host that is down, as Crash… does', async () => {

@@ -27,6 +27,7 @@ export interface MenuAction {
   readonly run?: () => void
   /** Whether the entry, or its submenu, acts on the cluster. */
   readonly isAction?: boolean
+  readonly isHiddenInPalette?: boolean
 }
 
 export interface MenuGroup {

@@ -2,6 +2,7 @@
 export default {
   'act.title': 'Act',
   'act.app': 'App',
+  'act.power': 'Power off…',
   'act.crash': 'Crash…',
   'act.crashExecutor': 'Crash an executor…',
   'act.rackOrZone': 'Rack or zone…',

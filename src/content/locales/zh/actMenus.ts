@@ -1,6 +1,7 @@
 export default {
   'act.title': '操作',
   'act.app': '新应用',
+  'act.power': '断电…',
   'act.crash': '崩溃…',
   'act.crashExecutor': '让执行器崩溃…',
   'act.rackOrZone': '机架或可用区…',
@@ -28,7 +29,7 @@ export default {
   'refusal.noCause': '没有触发它的消息',
   'refusal.noEffect': '尚未触发其他消息',
   'act.more': '更多…',
-  'act.submit.job': '提交批处理作业',
+  'act.submit.job': '提交作业',
   'act.submit.process': '提交进程',
   'act.repair': '修复',
   'act.reconnect': '重新连接 {name}',

@@ -40,7 +40,8 @@ export function commandEntries(app: App, { t }: Words): readonly Entry[] {
 
 /** The enabled entries of a menu, including those of its submenus. */
 function flattenMenu(items: readonly MenuAction[], place: string): readonly Entry[] {
-  return items.flatMap(({ label, disabledReason, submenu, run }) => {
+  return items.flatMap(({ label, disabledReason, submenu, run, isHiddenInPalette }) => {
+    if (isHiddenInPalette) return []
     if (submenu) return flattenMenu(itemsOf(submenu()), `${place} › ${label.replace(/…$/, '')}`)
     return disabledReason || !run ? [] : [{ label, place, run }]
   })
