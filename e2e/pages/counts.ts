@@ -22,12 +22,12 @@ function readScreen() {
     selection: new URLSearchParams(location.hash.split('?')[1]).get('sel') ?? '',
     apps: all('[data-app]').map((row) => [row.getAttribute('data-app'), row.querySelector('p')?.textContent] as const),
     executors: all('[data-diagram] [data-lane=executors]').map((head) => head.textContent),
-    // Narrow tasks share a block, and many agents are tiles without blocks.
+    // Narrow tasks share a block, and many agents are tiles without blocks. The master has lost a solid one in trouble.
     solid:
       all('aside [data-variant=card]').length > 0 &&
       blocks.length > 0 &&
       blocks.every((one) => one.hasAttribute('data-task'))
-        ? blocks.filter((block) => block.getAttribute('data-variant') === 'solid').length
+        ? blocks.filter((block) => block.matches('[data-variant=solid]:not([data-trouble])')).length
         : null,
   }
 }

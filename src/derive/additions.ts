@@ -17,6 +17,8 @@ function takenNames(scenario: Scenario): Set<string> {
   return new Set([...componentsOf(scenario).agents, ...ofFrameworks, ...Object.keys(scenario.roles)])
 }
 
+const stemOf = (id = ''): string | undefined => /^(.+)-\d+$/.exec(id)?.[1]
+
 function freeName(taken: ReadonlySet<string>, stem: string, first: number): string {
   let n = first
   while (taken.has(`${stem}-${n}`)) n += 1
@@ -30,8 +32,16 @@ function freeName(taken: ReadonlySet<string>, stem: string, first: number): stri
 export function nextAgentId(scenario: Scenario, count = 1, wanted?: string): string {
   const taken = new Set([...takenNames(scenario)].flatMap((id) => (count > 1 ? [id, id.replace(/-\d+$/, '')] : id)))
   if (wanted !== undefined && !taken.has(wanted)) return wanted
-  const stemOfFirstAgent = /^(.+)-\d+$/.exec(scenario.agents[0]?.id ?? '')?.[1]
-  return freeName(taken, stemOfFirstAgent ?? 'agent', scenario.agents.length + 1)
+  return freeName(taken, stemOf(scenario.agents[0]?.id) ?? 'agent', scenario.agents.length + 1)
+}
+
+/** Continues the numbering of a rack whose hosts have a prefix of their own: `b-4` after `b-1` to `b-3`. */
+export function nextAgentIdInRack(scenario: Scenario, members: readonly string[]): string {
+  const stem = stemOf(members[0])
+  const isShared = scenario.agents.some(({ id }) => stemOf(id) === stem && !members.includes(id))
+  return stem === undefined || isShared
+    ? nextAgentId(scenario)
+    : freeName(takenNames(scenario), stem, members.length + 1)
 }
 
 /** Empty if they are the defaults. */

@@ -1,7 +1,7 @@
 /** The agent that "Add agent" creates. */
 import { formatResources } from '#model/resources.ts'
 import type { AgentDocument } from '#model/scenario/document.ts'
-import { flagsOfFirstAgent, nextAgentId } from '../additions.ts'
+import { flagsOfFirstAgent, nextAgentIdInRack } from '../additions.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { agentsStartedBy } from '../why/agentSnapshots.ts'
 import { placeInRack, smallestRack } from './places.ts'
@@ -13,7 +13,7 @@ export function nextAgent(
 ): AgentDocument {
   const [first] = scenario.agents
   return {
-    id: nextAgentId(scenario),
+    id: nextAgentIdInRack(scenario, rack?.members.map(({ id }) => id) ?? []),
     ...(first && { resources: formatResources(first.resources) }),
     ...flagsOfFirstAgent(scenario),
     ...(rack && placeInRack(rack)),

@@ -9,6 +9,7 @@
 import { type AppTask, type TaskPoint, taskSeries } from '#model/trace/series.ts'
 import { awaitedDownload } from '../history/downloads.ts'
 import { historyOf } from '../history/history.ts'
+import { reallyServes } from '../history/service.ts'
 import { workloadOwner, stepAt, taskAt } from '../history/steps.ts'
 import type { Task, Discrepancy } from '../history/types.ts'
 import type { Owner } from '../trace/owners.ts'
@@ -111,10 +112,11 @@ export function taskMarksAt(moment: TraceMoment, { id, owner }: TaskRef): TaskMa
   const task = taskAt(historyOf(moment), owner.framework, id, moment.ordinal)
   const step = task && stepAt(task.steps, moment.ordinal)
   const stage = step?.state
+  const isLostButServing = task && step?.discrepancy === 'stillRunning' && reallyServes(task, moment.ordinal)
   return {
     version: task ? versionOf(task, moment.ordinal) : null,
     health: healthOf(moment, { id, owner }, stage),
-    isServing: stage === 'running' && step?.discrepancy !== 'dead',
+    isServing: isLostButServing || (stage === 'running' && step?.discrepancy !== 'dead'),
     stop: task && stage === 'stopping' ? stopOf(moment, task) : null,
     discrepancy: step?.discrepancy ?? null,
   }

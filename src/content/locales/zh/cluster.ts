@@ -110,7 +110,7 @@ export default {
   'do.reactivateAgent': '重新启用',
   'do.powerOff': '断电',
   'do.restartAgent': '重启',
-  'do.cutLink': '断开',
+  'do.cutLink': '断网',
   'do.healLink': '恢复连接',
   'do.more': '更多操作',
   editCluster: '编辑集群',

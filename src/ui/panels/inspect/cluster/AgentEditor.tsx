@@ -1,4 +1,4 @@
-/** The open card of an agent: what it has from its start, and what can be done to it now. */
+/** The open card of an agent: what can be done to it now, what it has from its start, and its tasks. */
 import { agentViews } from '#derive/cluster/agents.ts'
 import { tasksOn } from '#derive/cluster/tasks.ts'
 import { findAgent } from '#model/scenario/agentEdits.ts'
@@ -13,6 +13,7 @@ import { useApp, useWords } from '../../../widgets/context.ts'
 import { useIsLive } from '../../../widgets/useIsLive.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import { shortTaskId } from '../../../widgets/names.ts'
+import { useSize } from '../../../widgets/useSize.ts'
 import styles from './cluster.module.css'
 import { Actions } from './Selected.tsx'
 import { useSceneContext } from './useCluster.ts'
@@ -20,13 +21,13 @@ import { blockStyle } from '../../../theme/fills.ts'
 
 const MAX_LISTED_TASKS = 60
 
-function AgentNow({ id }: { readonly id: string }): ReactNode {
+function AgentActions({ id }: { readonly id: string }): ReactNode {
   const app = useApp()
-  const { words, color } = useSceneContext()
+  const { words } = useSceneContext()
   const moment = useShownMoment()
-  const agent = agentViews(moment).find((candidate) => candidate.id === id)
-  if (!agent) return null
-  const tasks = tasksOn(moment, agent)
+  // The box never shrinks, so that the steppers below it stay under the pointer.
+  const box = useRef<HTMLDivElement>(null)
+  const { height } = useSize(box)
   const status = clusterStatusAt(moment)
   const between = ['master', id] as const
   const isRunning = !status.down.has(id) && !status.gone.has(id)
@@ -42,34 +43,51 @@ function AgentNow({ id }: { readonly id: string }): ReactNode {
     { do: 'reactivateAgent', agent: id },
   ]
   return (
-    <>
-      <h3 data-now>{words.with('editing').t('now')}</h3>
-      <Actions
-        actions={actions.filter((action) => noEffectReason(action, status) === null)}
-        menu={() => componentActionMenu(app, words, id)}
-      />
-      <p className={styles.legend}>
-        {tasks.slice(0, MAX_LISTED_TASKS).map((task) => (
-          <button
-            key={`${task.owner.framework} ${task.id}`}
-            type="button"
-
-            onClick={() => app.highlight.toggleTask(task.id, task.owner)}
-          >
-            <i style={blockStyle(color(task.owner))} />
-            {shortTaskId(task.id)}
-          </button>
-        ))}
-        {tasks.length > MAX_LISTED_TASKS ? words.t('legend.more', { count: tasks.length - MAX_LISTED_TASKS }) : null}
-      </p>
-    </>
+    <div ref={box} className={styles.agentActions} style={{ minHeight: height }}>
+      {status.agents.includes(id) ? (
+        <Actions
+          actions={actions.filter((action) => noEffectReason(action, status) === null)}
+          menu={() => componentActionMenu(app, words, id)}
+        />
+      ) : null}
+      <IconButton icon="cross" label={words.t('selected.clear')} onClick={app.highlight.clear} />
+    </div>
   )
+}
+
+function AgentTasks({ id }: { readonly id: string }): ReactNode {
+  const app = useApp()
+  const { words, color } = useSceneContext()
+  const moment = useShownMoment()
+  const agent = agentViews(moment).find((candidate) => candidate.id === id)
+  const tasks = agent ? tasksOn(moment, agent) : []
+  return (
+    <p className={styles.legend}>
+      {tasks.slice(0, MAX_LISTED_TASKS).map((task) => (
+        <button
+          key={`${task.owner.framework} ${task.id}`}
+          type="button"
+
+          onClick={() => app.highlight.toggleTask(task.id, task.owner)}
+        >
+          <i style={blockStyle(color(task.owner))} />
+          {shortTaskId(task.id)}
+        </button>
+      ))}
+      {tasks.length > MAX_LISTED_TASKS ? words.t('legend.more', { count: tasks.length - MAX_LISTED_TASKS }) : null}
+    </p>
+  )
+}
+
+/** Shows the whole card if it fits, and otherwise its top. The name is drawn in the cluster's picture, after any tile. */
+function scrollToCard(editor: HTMLElement | null): void {
+  const heads = editor?.closest('[data-column]')?.querySelectorAll('[data-agent][data-selected]') ?? []
+  for (const part of [editor, [...heads].at(-1)]) part?.scrollIntoView({ block: 'nearest' })
 }
 
 export function AgentEditor({ id }: { readonly id: string }): ReactNode {
   const app = useApp()
   const words = useWords('editing')
-  const clusterWords = useSceneContext().words
   const element = useRef<HTMLElement>(null)
   const isLiveRun = useIsLive()
   const document = useDocument()
@@ -77,20 +95,20 @@ export function AgentEditor({ id }: { readonly id: string }): ReactNode {
   // Undo may take the agent away.
   useEffect(() => (found ? undefined : app.highlight.clear()), [found, app])
   useEffect(() => {
-    const frame = requestAnimationFrame(() => element.current?.scrollIntoView({ block: 'nearest' }))
+    const frame = requestAnimationFrame(() => scrollToCard(element.current))
     return () => cancelAnimationFrame(frame)
   }, [])
   if (!found) return null
   const { agent, startsAtMs } = found
   return (
     <section ref={element} className={styles.agentEditor} aria-label={id} data-agent-editor={id}>
+      <AgentActions id={id} />
       <header>
         {isLiveRun ? (
           <p>{words.t('live')}</p>
         ) : (
           <h3>{startsAtMs > 0 ? words.t('from', { s: words.number(startsAtMs / 1000, 1) }) : words.t('fromStart')}</h3>
         )}
-        <IconButton icon="cross" label={clusterWords.t('selected.clear')} onClick={app.highlight.clear} />
       </header>
       <fieldset disabled={isLiveRun}>
         <AgentFields agent={agent}>
@@ -99,7 +117,7 @@ export function AgentEditor({ id }: { readonly id: string }): ReactNode {
           </Button>
         </AgentFields>
       </fieldset>
-      <AgentNow id={id} />
+      <AgentTasks id={id} />
     </section>
   )
 }

@@ -25,7 +25,7 @@ import {
   sumOfTaskAmounts,
 } from './bars.ts'
 import { agentBar, tasksBar } from './taskBlocks.ts'
-import { agentSummary, sizeTexts } from './cards.ts'
+import { agentSummary, noteForms, sizeTexts } from './cards.ts'
 import { CPUS_AND_MEM } from './clusterText.ts'
 import { agentCardNotes, statusSign, statusTone } from './notes.ts'
 
@@ -45,8 +45,11 @@ function agentCell(view: ClusterView, agent: AgentView): Scene {
   )
   const name = truncate(agent.id, width)
   const labels: Label[] = [{ key, x: 0, y: TEXT_Y, text: name, tone: statusTone(agent.status) ?? 'strong' }]
-  const note = agentCardNotes(words, view, agent).find(({ isMinor, offeredTo }) => !isMinor || offeredTo !== undefined)
-  const forms = note ? note.short : sizeTexts(view, agent)
+  const notes = agentCardNotes(words, view, agent).filter(
+    ({ isMinor, offeredTo }) => !isMinor || offeredTo !== undefined,
+  )
+  const [note] = notes
+  const forms = note ? noteForms(notes) : sizeTexts(view, agent)
   // At the end of the cell, the text would seem to belong to the next agent's name.
   const x = textWidth(name) + GAP
   const text = forms?.find((form) => x + textWidth(form) <= width)
@@ -55,7 +58,8 @@ function agentCell(view: ClusterView, agent: AgentView): Scene {
   const target = { kind: 'agent', agent: agent.id } as const
   const area: Box = { key, x: 0, y: 0, width, height: HEIGHT, variant: 'area', ariaLabel, target }
   const bar: Bar = { key, measure: 'cpus', scale, ...BAR }
-  const unusable = agent.status === 'active' ? [] : unusableBox(view, bar, agent, text ? [] : (note?.short ?? []))
+  const statusTexts = text ? [] : [...(note?.short ?? []), statusSign(agent.status)]
+  const unusable = agent.status === 'active' ? [] : unusableBox(view, bar, agent, statusTexts)
   return {
     height: HEIGHT,
     boxes: [area, ...agentBar(view, bar, unusable.length > 0 ? { ...agent, reservedFor: [] } : agent), ...unusable],
@@ -68,7 +72,7 @@ function unusableBox(view: ClusterView, bar: Bar, agent: AgentView, texts: reado
   const taken = Math.max(agent.used.cpus, sumOfTaskAmounts(view.tasksOf(agent), bar))
   if (taken >= agent.total.cpus) return []
   const rect = barSegment(bar, taken, agent.total.cpus - taken)
-  const label = firstTextThatFits([...texts, statusSign(agent.status)], rect)
+  const label = firstTextThatFits(texts, rect)
   return [{ key: `${bar.key} unusable`, ...rect, variant: 'faded', color: view.color(null), label, isOverlay: true }]
 }
 

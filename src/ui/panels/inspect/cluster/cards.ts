@@ -90,7 +90,7 @@ function sideNoteOf(view: ClusterView, agent: AgentView, notes: readonly Note[])
 }
 
 /** The texts for a card's title line, longest first: the first two notes together, and then the first alone. */
-function noteForms([first, second]: readonly Note[]): readonly string[] {
+export function noteForms([first, second]: readonly Note[]): readonly string[] {
   if (!first) return []
   const both = second && second.offeredTo === undefined ? second.short : []
   return [...both.map((form) => `${first.short.at(-1)} · ${form}`), ...first.short]

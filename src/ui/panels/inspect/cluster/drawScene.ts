@@ -43,6 +43,9 @@ function move(node: Element, geometry: Readonly<Record<string, number>>, duratio
 function moveBox(node: SVGGElement, { x, y, width, height }: Rect, durationMs: number): void {
   move(node.querySelector('rect') as Element, { x, y, width, height }, durationMs)
   move(node.querySelector('text') as Element, { x: x + width / 2, y: y + height / 2 }, durationMs)
+  const [top, bottom] = [y + 1, y + height - 1]
+  for (const [k, line] of node.querySelectorAll('line').entries())
+    move(line, { x1: x + 1, x2: x + width - 1, y1: k ? top : bottom, y2: k ? bottom : top }, durationMs)
 }
 
 /** Id of the pattern that hatches boxes in a colour. `sceneId` is unique in the page. */
@@ -103,6 +106,10 @@ function drawBoxes(layer: Layer, boxes: readonly Box[], sceneId: string, duratio
     .select('rect')
     .attr('rx', ({ variant, height }) => Math.min(variant === 'card' || variant === 'area' ? 8 : 4, height / 4))
     .style('fill', ({ variant, color }) => (variant === 'hatched' ? `url(#${patternId(sceneId, color)})` : null))
+  changed
+    .selectAll('line')
+    .data(({ variant }) => (variant === 'dead' ? ['rising', 'falling'] : []))
+    .join((enter) => enter.insert('line', 'text'))
   changed.select('text').text(({ label }) => label ?? '')
   changed.each((box, i, nodes) => moveBox(nodes[i] as SVGGElement, box, durationMs))
   setTabStop(all)

@@ -35,6 +35,13 @@ it('marks a merged block if one of its tasks is selected or unhealthy', () => {
   expect(mergedBlock(unhealthy)).toMatchObject({ isSelected: false, isTrouble: true })
 })
 
+it.each([
+  ['dead', { do: 'powerOff', agent: 'agent' }],
+  ['solid', { do: 'cutLink', between: ['master', 'agent'] }],
+])('draws tasks %s after %o', (variant, fault) => {
+  expect(mergedBlock(clusterAfter({ atMs: 30_000, ...fault })).variant).toBe(variant)
+})
+
 it('labels a job’s task with its framework, unless a lesson names the task', () => {
   const { value: scenario } = parseScenario({
     version: 1,

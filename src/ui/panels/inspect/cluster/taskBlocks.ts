@@ -26,10 +26,14 @@ export function agentBar(view: ClusterView, bar: bars.Bar, agent: AgentView): Bo
   return tasksBar(view, bar, agent, view.tasksOf(agent))
 }
 
+/** Dead tasks never share a block with live ones. */
+const groupKey = ({ owner }: TaskView, { version, discrepancy }: TaskMarks): string =>
+  `${ownerKey(owner)} ${version} ${discrepancy === 'dead'}`
+
 /** The bar of one agent, or of several together. */
 export function tasksBar(view: ClusterView, evenBar: bars.Bar, usage: Usage, allTasks: readonly TaskView[]): Box[] {
   const tasks = inExecutorOrder(allTasks).filter(({ amounts }) => amounts[evenBar.measure] > 0)
-  const taskGroups = groups(tasks, (task) => `${ownerKey(task.owner)} ${taskMarksAt(view.moment, task).version}`)
+  const taskGroups = groups(tasks, (task) => groupKey(task, taskMarksAt(view.moment, task)))
   const inOrder = taskGroups.flatMap(([, group]) => group)
   const total = usage.total[evenBar.measure]
   const bar = withSmallTasksWidened(bars.withCpuCells(evenBar, total), inOrder, total)
@@ -74,15 +78,24 @@ function groupBoxes(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[]
   const placed = bars.endToEnd(tasks, ({ amounts }) => amounts[bar.measure], groupFrom)
   const boxes = placed.map(({ item, from }) => taskBox(view, bar, item, from))
   const marks = taskMarksAt(view.moment, tasks[0] as TaskView)
-  const labelled = boxes.some((box) => hasFullLabel(view, box, marks)) ? boxes : withOverlayLabel(boxes, merged)
-  return [...labelled, ...executorFrames(bar, tasks, groupFrom)]
+  const version = marks.version && view.words.t(`version.${marks.version}`)
+  // A label across the blocks must hide neither their crosses nor their version.
+  const hidesVersion = version !== null && boxes[0]?.label === version && !merged.label?.endsWith(version)
+  const keepsLabels = merged.variant === 'dead' || hidesVersion || boxes.some((box) => hasFullLabel(box, version))
+  return [...(keepsLabels ? boxes : withOverlayLabel(boxes, merged)), ...executorFrames(bar, tasks, groupFrom)]
 }
 
 /** A full label has an unabbreviated name and, during an upgrade, says "old" or "new". */
-function hasFullLabel({ words }: ClusterView, { label }: Box, { version }: TaskMarks): boolean {
-  const isMissingOrAbbreviated = label === undefined || label.endsWith('…')
-  if (isMissingOrAbbreviated) return false
-  return !version || label.includes(words.t(`version.${version}`))
+function hasFullLabel({ label }: Box, version: string | null): boolean {
+  const lacksName = label === undefined || label.endsWith('…') || label === version
+  return !lacksName && (!version || label.includes(version))
+}
+
+/** Where only one word fits, an old task keeps its name and a new one says "new". */
+function versionForms({ words }: ClusterView, name: string, { version }: TaskMarks): string[] {
+  if (!version) return []
+  const word = words.t(`version.${version}`)
+  return [words.series([name, word]), ...(version === 'new' ? [word] : [])]
 }
 
 /** `dead`: the process has ended unknown to the master. `stillRunning`: it runs, but is unreachable or lost. */
@@ -115,7 +128,7 @@ function taskBox(view: ClusterView, bar: bars.Bar, task: TaskView, from: number)
     ...rect,
     variant: variantOf(bar, state, marks),
     color: view.color(owner),
-    label: bars.firstTextThatFits([...namesWithRemarks, ...shortForms(name)], rect),
+    label: bars.firstTextThatFits([...namesWithRemarks, ...versionForms(view, name, marks), ...shortForms(name)], rect),
     tip: description,
     ariaLabel: bar.height < bars.MIN_LABELLED_HEIGHT ? undefined : description,
     target: { kind: 'task', task: id, owner },
@@ -138,7 +151,7 @@ function mergedBox(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[],
   const nameWithCount = `${ownerName(owner)} × ${instanceCount}`
   const withVersion = marks.version ? [words.series([nameWithCount, words.t(`version.${marks.version}`)])] : []
   return {
-    key: `${bar.key} ${ownerKey(owner)} ${marks.version}`,
+    key: `${bar.key} ${groupKey(representative, marks)}`,
     ...rect,
     variant: variantOf(bar, representative.state, marks),
     color: view.color(owner),
@@ -161,15 +174,16 @@ function withOverlayLabel(boxes: Box[], { tip: _tip, target: _target, ...merged 
   return [...boxes.map((box) => ({ ...box, label: undefined })), { ...merged, ...rect, isOverlay: true }]
 }
 
-/** Ever shorter forms of a name: `/shop/cart`, `cart`, `car…`. An abbreviation keeps at least three letters. */
+/** Ever shorter forms of a name: `/shop/cart`, `cart`, `car…`. An abbreviation keeps at least two letters. */
 function shortForms(name: string): string[] {
   const lastSegment = name.slice(name.lastIndexOf('/') + 1)
-  const lengths = range(Math.min(lastSegment.length - 1, MAX_ABBREVIATION_LENGTH), 2, -1)
+  const lengths = range(Math.min(lastSegment.length - 1, MAX_ABBREVIATION_LENGTH), 1, -1)
   return [name, lastSegment, ...lengths.map((length) => `${lastSegment.slice(0, length)}…`)]
 }
 
 /** Only a serving task, which has passed its checks and really runs, is drawn solid. */
-function variantOf(bar: bars.Bar, state: string, { isServing }: TaskMarks): Box['variant'] {
+function variantOf(bar: bars.Bar, state: string, { isServing, discrepancy }: TaskMarks): Box['variant'] {
+  if (discrepancy === 'dead' && bar.height >= bars.MIN_LABELLED_HEIGHT) return 'dead'
   const isLaunching = state === 'TASK_STAGING' || state === 'TASK_STARTING'
   if (isLaunching && bar.height >= bars.MIN_LABELLED_HEIGHT) return 'pending' // Dashes would blur a thin bar.
   return isServing ? 'solid' : 'faded'

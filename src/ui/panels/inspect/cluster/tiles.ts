@@ -7,7 +7,7 @@ import type { AgentView } from '#derive/cluster/agents.ts'
 import { groupAgents } from '#derive/cluster/groups.ts'
 import { agentsByPlace } from '#derive/cluster/places.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
-import type { TaskView } from '#derive/cluster/tasks.ts'
+import { taskMarksAt, type TaskView } from '#derive/cluster/tasks.ts'
 import { groups, max } from 'd3'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 import {
@@ -96,7 +96,7 @@ function tile(view: ClusterView, agent: AgentView, layout: TileLayout): Scene {
   return onCard(content, `tile ${agent.id}`, layout.width, background, { ...button, tip: button.ariaLabel })
 }
 
-/** A small tile has only bars. A named one adds the agent's name; an inactive agent's status replaces the bars. */
+/** A small tile has only bars. A named one adds the agent's name; its status replaces the bars if it has no task. */
 function tileContent(view: ClusterView, agent: AgentView, layout: TileLayout): Scene {
   const { width, inset } = layout
   const height = tileHeight(layout)
@@ -105,6 +105,13 @@ function tileContent(view: ClusterView, agent: AgentView, layout: TileLayout): S
   const line = { x: inset, tone: statusTone(agent.status) }
   const name = { ...line, key: `tile ${agent.id}`, y: nameY, text: truncate(agent.id, width - 2 * inset) }
   if (agent.status === 'active') return { height, boxes: tileBars(view, agent, layout), labels: [name] }
+  if (view.tasksOf(agent).length > 0) {
+    const room = width - 2 * inset - textWidth(name.text) - MIN_STATUS_MARGIN
+    const forms = [agentSummary(view, agent), statusSign(agent.status)]
+    const text = forms.find((form) => textWidth(form) * SMALL_WIDTH_FACTOR <= room) ?? ''
+    const beside: Label = { ...name, key: `${name.key} status`, x: width - inset, anchor: 'end', text, isSmall: true }
+    return { height, boxes: tileBars(view, agent, layout), labels: [name, beside] }
+  }
   const status = { ...line, key: `tile ${agent.id} status`, y: statusY, ...tileStatus(view, agent, layout) }
   return { height, boxes: [], labels: [name, status] }
 }
@@ -133,13 +140,20 @@ function tileBars(view: ClusterView, agent: AgentView, layout: TileLayout): Box[
   })
 }
 
+function variantOf({ moment }: ClusterView, { measure }: Bar, tasks: readonly TaskView[]): Box['variant'] {
+  if (tasks.some((task) => taskMarksAt(moment, task).isServing)) return 'solid'
+  return measure === 'cpus' && tasks.every((task) => taskMarksAt(moment, task).discrepancy === 'dead')
+    ? 'dead'
+    : 'faded'
+}
+
 /** One block for each owner, because a tile has no room for single tasks. Overlays let clicks through to the tile. */
 function barByOwner(view: ClusterView, bar: Bar, agent: AgentView): Box[] {
   const byOwner = groups(view.tasksOf(agent), ({ owner }) => ownerKey(owner))
   const placed = endToEnd(byOwner, ([, tasks]) => sumOfTaskAmounts(tasks, bar))
   const blocks = placed.map(({ item: [key, tasks], from, to }): Box => {
     const { owner } = tasks[0] as TaskView
-    const variant = tasks.some(({ state }) => state === 'TASK_RUNNING') ? 'solid' : 'faded'
+    const variant = variantOf(view, bar, tasks)
     const rect = barSegment(bar, from, to - from)
     return { key: `${bar.key} ${key}`, ...rect, variant, color: view.color(owner), isDimmed: isDimmed(view, owner) }
   })
