@@ -92,11 +92,16 @@ const STATUS_BY_STATE = [
   ['disconnected', 'unreachable'],
 ] as const
 
-/** Undefined for a normal agent. Only the master's state machine tells `drained` from `draining`. */
+/** Only the master's state machine tells `drained` from `draining`. */
+export function isDrained(moment: TraceMoment, id: string): boolean {
+  return stateInMaster(moment, 'agent', id).state?.endsWith('drained') ?? false
+}
+
+/** Undefined for a normal agent. */
 function abnormalStatusOf(moment: TraceMoment, { id, steps }: Component): AgentStatus | undefined {
   const states = stepAt(steps, moment.ordinal)?.states
   const status = STATUS_BY_STATE.find(([state]) => states?.includes(state))?.[1]
-  return status === 'draining' && stateInMaster(moment, 'agent', id).state?.endsWith('drained') ? 'drained' : status
+  return status === 'draining' && isDrained(moment, id) ? 'drained' : status
 }
 
 interface CachedAgent {

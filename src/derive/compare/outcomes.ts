@@ -4,6 +4,7 @@
  * `stepAt` returns the step in force at an ordinal, which is the index of a trace record.
  */
 import { sameJson } from '#base/json.ts'
+import { isDrained } from '../cluster/agents.ts'
 import { historyOf } from '../history/history.ts'
 import { durationOf, type Level, serviceIn, serviceSince, type ServiceSummary } from '../history/service.ts'
 import {
@@ -68,7 +69,7 @@ export interface WorkloadComparison extends Both<WorkloadOutcome | null> {
   readonly mainDifference: DifferenceKind | null
 }
 
-export interface ComponentComparison extends Both<readonly ComponentState[]> {
+export interface ComponentComparison extends Both<readonly (ComponentState | 'drained')[]> {
   readonly id: string
 }
 
@@ -102,6 +103,7 @@ export function compareOutcomes(moments: Both<TraceMoment>, divergesAtMs: number
     id,
     ...forBothSides((side) => {
       const { states = [] } = stepAt(histories[side].component(id)?.steps ?? [], moments[side].ordinal) ?? {}
+      if (states.join() === 'draining' && isDrained(moments[side], id)) return ['drained'] as const
       // What the master has removed cannot return, whether or not its process is down.
       return states.includes('removed') ? (['removed'] as const) : states
     }),

@@ -38,6 +38,17 @@ it('drains a host instead of powering it off, and compares both branches as far 
   expect(user.at()).toBeGreaterThanOrEqual(user.seenMs)
 })
 
+it('names a compared branch by what differs, not by a setting that both sides share', async () => {
+  const user = await backBeforePowerOff()
+  user.app.intents.edit({ ...user.branch().document, master: { maxAgentPingTimeouts: 2 } }, 'Missed pings: 2')
+  user.work()
+  const { id } = user.branch()
+  for (const atMs of [30_000, 15_000]) user.app.playback.seekTime(atMs)
+  await user.act(DRAIN)
+  startComparison(user.app, id)
+  expect(user.read().join()).toContain('agent-1 is drained in “Drain agent-1” and down in “Power off agent-1”')
+})
+
 it('keeps the later action after a reload, plays to its result, and reverts that with one Undo', async () => {
   const user = await backBeforePowerOff()
   const { app } = user

@@ -14,6 +14,7 @@ import { appFromShortForm, DEFAULT_SHORT_FIELDS } from '../panels/act/submit/sho
 import { compareWords } from '../panels/explain/compare/compareWords.ts'
 import { figureRows } from '../panels/explain/compare/figureRows.ts'
 import { summaryOf, workloadName } from '../panels/explain/compare/sentences.ts'
+import { sideNames } from '../panels/explain/compare/sideNames.ts'
 import { experimentEntries } from './experimentMenu.ts'
 import { performUserAction } from './perform.ts'
 
@@ -41,7 +42,7 @@ function comparisonLines({ app, work }): readonly string[] {
   })
   const { branches } = app.store.getState()
   const nameOf = (id: string): string => (branches[id].parent ? branches[id].name : WORDS.t('branch.main'))
-  const words = compareWords(WORDS.with('compare'), { left: nameOf(left), right: nameOf(right) })
+  const words = compareWords(WORDS.with('compare'), sideNames(WORDS, branches, { left, right }, nameOf))
   const outcomes = compareOutcomes(runs, identicalUntilMs(runs.left.document, runs.right.document))
   const { headline, paragraphs } = summaryOf(words, runs, outcomes)
   const tables = outcomes.workloads.map((one) => {
