@@ -79,6 +79,8 @@ export interface LossEffects {
   readonly lostAtMs: number
   /** When the scheduler sees the launch complete; null until then, and without a launch. */
   readonly completeAtMs: number | null
+  /** Whether Marathon also waits for a health check until then. */
+  readonly awaitsHealth: boolean
   readonly repair: Repair | null
   readonly stall: Stall | null
   /** The agents whose offers the message carried or answered, and which are still on offer. */

@@ -37,6 +37,12 @@ describe('a lost message of a launch', () => {
     expect(summaryOf(answer.branch)).toMatch(reason)
   })
 
+  it('says that it is the health that Marathon sees late, if the app has a check', () => {
+    const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 1 }]
+    const actions = APP.actions.map((action) => ({ ...action, app: { ...action.app, healthChecks } }))
+    expect(launchIn({ ...APP, actions }).ask('ACKNOWLEDGE').headline).toMatch(/^Marathon would see \/web healthy/)
+  })
+
   it('says if only the scheduler is late', () => {
     expect(ask('ACKNOWLEDGE').headline).toBe('Marathon would see /web running 10 s later')
     expect(ask('RegisterExecutorMessage').headline).toBe('/web would run 62 s later')

@@ -22,7 +22,8 @@ export function answerText(words: Words, launch: Launch, { delayMs, runsOnTime, 
   const time = delayMs === 'never' ? '' : roundedDuration(phrases, delayMs)
   const params = { name: launch.name, scheduler: phrases.framework(launch.framework), time }
   const isOnlySeenLate = runsOnTime && (verdict === 'later' || verdict === 'never')
-  const launchKey = isOnlySeenLate ? (`see.${verdict}` as const) : (`run.${verdict}` as const)
+  const state = effects.awaitsHealth ? 'healthy.' : ''
+  const launchKey = isOnlySeenLate ? (`see.${state}${verdict}` as const) : (`run.${verdict}` as const)
   return {
     verdict,
     brief: t(verdict, params),

@@ -1,6 +1,7 @@
 /** Reads what has come of a lost message up to a moment: what repaired it, and what stays broken. */
 import type { Launch, LossEffects, Stall } from '#model/loss.ts'
 import { isTerminal } from '#model/taskState.ts'
+import { appPointOf } from '../cluster/apps.ts'
 import { instancesInMessage } from '../records/instances.ts'
 import { toInstanceId } from '../records/participants.ts'
 import { runIndex } from '../records/runIndex.ts'
@@ -23,11 +24,18 @@ export function lossEffectsAt(moment: TraceMoment, sent: number, launch: Launch 
     to: trace.toAt(sent),
     lostAtMs: trace.at[sent] as number,
     completeAtMs: completion === null ? null : (trace.at[completion] as number),
+    awaitsHealth: launch !== null && awaitsHealth(moment, launch),
     repair: repairOf(runIndex(trace, scenario), sent, last),
     stall: launch && completion === null ? stallAt(moment, sent, launch) : null,
     onOffer: offersOfMessage(trace, sent).flatMap(({ agent, endOrdinal }) => (endOrdinal > last ? agent : [])),
     offerTimeoutMs: scenario.master.offerTimeoutMs,
   }
+}
+
+function awaitsHealth(moment: TraceMoment, launch: Launch): boolean {
+  const isMarathon = moment.scenario.frameworks.some(({ id, kind }) => id === launch.framework && kind === 'marathon')
+  const { tasks = [] } = appPointOf(moment, launch) ?? {}
+  return isMarathon && tasks.some(({ healthy, lacks }) => healthy === true || lacks === 'health')
 }
 
 function stallAt(moment: TraceMoment, sent: number, launch: Launch): Stall | null {

@@ -13,6 +13,8 @@ export default {
   'run.later': '{name} would run {time} later',
   'run.never': '{name} would not run within an hour',
   'run.notAtAll': '{name} would never run',
+  'see.healthy.later': '{scheduler} would see {name} healthy {time} later',
+  'see.healthy.never': '{scheduler} would not see {name} healthy within an hour',
   'see.later': '{scheduler} would see {name} running {time} later',
   'see.never': '{scheduler} would not see {name} running within an hour',
   'change.onTime': 'The change of {name} would finish on time',

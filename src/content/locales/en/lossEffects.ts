@@ -32,7 +32,8 @@ export default {
   'stall.accept': '{scheduler} takes the task for launched, although no status update has come.',
   'stall.unrepeated': 'The lost {name} has not been sent again.',
   'stall.package': 'The daemon keeps waiting for the package store’s answer.',
-  'stall.killIgnored': '{to} ignores the kill ({name}): it has no task of this framework.',
+  'stall.killIgnored':
+    '{scheduler} stops waiting for the launch and kills the task. {to} ignores the kill ({name}): it has no task of this framework.',
   'stall.kill': '{scheduler} kills the task, but {name} to {to} gets no answer.',
   'stall.killAtExecutor': '{scheduler} kills the task, but the executor on {to} does not answer {name}.',
   'stall.cause': '{name} is waiting: {cause}.',

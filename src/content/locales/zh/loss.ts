@@ -12,6 +12,8 @@ export default {
   'run.later': '{name} 会晚 {time}运行',
   'run.never': '{name} 一小时内不会运行',
   'run.notAtAll': '{name} 永远不会运行',
+  'see.healthy.later': '{scheduler} 会晚 {time}看到 {name} 健康',
+  'see.healthy.never': '{scheduler} 一小时内看不到 {name} 健康',
   'see.later': '{scheduler} 会晚 {time}看到 {name} 运行',
   'see.never': '{scheduler} 一小时内看不到 {name} 运行',
   'change.onTime': '{name} 的变更仍会准时完成',

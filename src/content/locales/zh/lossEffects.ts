@@ -22,7 +22,7 @@ export default {
   'stall.accept': '虽然没有收到状态更新，{scheduler} 仍以为任务已经启动。',
   'stall.unrepeated': '丢失的 {name} 没有被重发。',
   'stall.package': '守护进程一直在等待包仓库的答复。',
-  'stall.killIgnored': '{to} 上没有这个框架的任务，因此忽略终止请求（{name}）。',
+  'stall.killIgnored': '{scheduler} 不再等待启动，要终止任务。{to} 上没有这个框架的任务，因此忽略终止请求（{name}）。',
   'stall.kill': '{scheduler} 要终止任务，但发往 {to} 的 {name} 没有得到回应。',
   'stall.killAtExecutor': '{scheduler} 要终止任务，但 {to} 上的执行器没有回应 {name}。',
   'stall.cause': '{name} 在等待：{cause}。',
