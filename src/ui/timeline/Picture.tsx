@@ -23,7 +23,7 @@ export function Patterns({ id }: { readonly id: string }): ReactNode {
   )
 }
 
-export function holdsTarget({ row }: PlacedRow, target: TimelineTarget): boolean {
+export function holdsTarget({ row }: Pick<PlacedRow, 'row'>, target: TimelineTarget): boolean {
   return 'track' in target ? row.track === target.track : (row.tasks?.some(({ id }) => id === target.task) ?? false)
 }
 

@@ -22,6 +22,7 @@ import { useShallow } from 'zustand/shallow'
 import type { ScreenSize } from '../widgets/media.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
 import type { TracksRoom } from './height.ts'
+import { holdsTarget } from './Picture.tsx'
 import { usePointedHeads } from './usePointedHeads.ts'
 import type { TimelineBranch } from './useSeenRun.ts'
 
@@ -29,7 +30,7 @@ import type { TimelineBranch } from './useSeenRun.ts'
 export function useRows(
   sides: readonly TimelineBranch[],
   screenSize: ScreenSize,
-  { isShown, hasOnlyHeads, maxWorkloads }: TracksRoom,
+  { isShown, hasOnlySubjects, maxWorkloads }: TracksRoom,
   subjectKey: string | null,
 ): readonly PlacedRow[] {
   const view = useStore(
@@ -61,6 +62,7 @@ export function useRows(
       return sides.length > 1 ? sideRows(run, unfolding, id, name) : buildTimelineRows(run, unfolding)
     })
     const isOfHead = ({ owner: of }: TrackRow): boolean => of !== null && isPointedAt(of.app ?? of.framework)
-    return placeRows(hasOnlyHeads ? rows.filter(isOfHead) : rows, { isStacked: isPhone })
-  }, [sides, isShown, hasOnlyHeads, heads, maxWorkloads, isPhone, isReversed, view, selectedKey, preferredKey])
+    const isSubject = (row: TrackRow): boolean => isOfHead(row) || targets.some((one) => holdsTarget({ row }, one))
+    return placeRows(hasOnlySubjects ? rows.filter(isSubject) : rows, { isStacked: isPhone })
+  }, [sides, isShown, hasOnlySubjects, heads, maxWorkloads, isPhone, isReversed, view, selectedKey, preferredKey])
 }

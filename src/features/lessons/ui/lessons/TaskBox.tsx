@@ -74,7 +74,12 @@ export function TaskBox({ task, route, state, followsGuess, isPlayBlocked, forma
   const words = useWords('lessons')
   const { t } = words
   const isOpen = state === 'open'
-  const box = useScrollIntoView<HTMLDivElement>(isPlayBlocked || followsGuess, isPlayBlocked)
+  // An open sheet leaves the lesson only a few lines.
+  const hasSheet = useOpenPanels(({ sheet }) => isOpen && sheet.size !== 'closed')
+  const box = useScrollIntoView<HTMLDivElement>(
+    isPlayBlocked || followsGuess || hasSheet,
+    `${isPlayBlocked} ${hasSheet}`,
+  )
   // A hint may contain `{act}`, which stands for the name of the solution's action in the menus.
   const hint = words.say(formatText(task.hint), { act: actionLabel(words, task.solution) })
   usePointAtControls(isOpen ? route : null)
