@@ -4,14 +4,13 @@ import { type ContentsRequest, contentsOf, openWaitAfter } from '#derive/content
 import type { Contents } from '#derive/contents/types.ts'
 import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
 import type { Cursor } from '#derive/view.ts'
+import { WAIT_PART } from '#store/playback/pace.ts'
 import type { Flight } from '#store/playback/status.ts'
 
 /** In a shorter flight nobody could follow the contents, so they stand still. */
 const MIN_TRAVEL_MS = 150
 /** Less virtual time fills no visible part of a wait. */
 const MIN_FILLED_MS = 500
-/** The part of a flight in which the wait before its row fills up. */
-const WAIT_PART = 0.6
 
 /** Where playback is, as far as the contents care. */
 export interface ContentsCursor {
