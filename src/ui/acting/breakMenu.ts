@@ -8,6 +8,7 @@ import { openDialog } from '#store/session/openPanels.ts'
 import { clusterStatusAt } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { sessionForAction } from '#store/playback/selectedRow.ts'
+import { settlingNote } from '#store/playback/settling.ts'
 import { loseMessageEntry } from '../panels/explain/loss/loseMessage.ts'
 import type { MenuGroup, MenuAction } from '../widgets/Menu.tsx'
 import { crashMenu, cutLinkMenu, drainAgentMenu, powerOffMenu } from './actionMenus.ts'
@@ -84,10 +85,14 @@ export function breakItMenu(app: App, words: Words): readonly MenuGroup[] {
     isAction: true,
     submenu: () => groupsOf(app, words),
   }))
+  const note = settlingNote(app, words)
   const more = { label: words.t('act.more'), run: () => openDialog(app.panels, 'operate', 'crashAgent') }
   return [
     ...repairsMenu(app, words),
-    { items: [...rackSubmenuEntries(app, words), ...faults, { ...loseMessageEntry(app, words), icon: 'lose' }] },
+    {
+      ...(note && { label: note }),
+      items: [...rackSubmenuEntries(app, words), ...faults, { ...loseMessageEntry(app, words), icon: 'lose' }],
+    },
     { items: [more] },
   ]
 }

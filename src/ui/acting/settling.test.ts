@@ -1,3 +1,4 @@
+import { settlingNote } from '#store/playback/settling.ts'
 import { WORDS, watching } from '#store/playback/watching.fixture.ts'
 import { describe, expect, it } from 'vitest'
 import { addTeams } from './additionMenu.ts'
@@ -88,4 +89,12 @@ it.each([
   const cursorMs = user.at()
   expect(user.act(draft)).toBe(true)
   expect(user.branch().document.actions.at(-1).atMs).toBe(cursorMs + 1)
+})
+
+it('says beforehand to which time an action will skip', async () => {
+  const user = await userOf()
+  await user.act(WEB)
+  expect(settlingNote(user.app, WORDS)).toBe('Skips to 20 s to let the cluster settle.')
+  user.app.playback.step(-1)
+  expect(settlingNote(user.app, WORDS)).toBeUndefined()
 })

@@ -2,6 +2,7 @@
 export default {
   'act.title': 'Act',
   'act.app': 'App',
+  'act.afterSettling': 'Skips to {s} s to let the cluster settle.',
   'act.power': 'Power off…',
   'act.crash': 'Crash…',
   'act.crashExecutor': 'Crash an executor…',

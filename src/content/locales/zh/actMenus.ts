@@ -1,6 +1,7 @@
 export default {
   'act.title': '操作',
   'act.app': '新应用',
+  'act.afterSettling': '将先跳到第 {s} 秒，等集群稳定。',
   'act.power': '断电…',
   'act.crash': '崩溃…',
   'act.crashExecutor': '让执行器崩溃…',
