@@ -34,6 +34,8 @@ function userOf(page: Page, input: Input) {
         await keyboard.choose(card)
       } else await card[input === 'phone' ? 'tap' : 'click']({ position: { x: 24, y: 14 } })
       await expect(editor).toHaveAttribute('data-agent-editor', id)
+      for (const part of [card, editor.getByRole('button', { name: 'Power off' })])
+        await expect(part).toBeInViewport({ ratio: 0.9 })
     },
     async step(area: Locator, name: string, by: number) {
       const field = area.getByRole('textbox', { name, exact: true })
@@ -92,7 +94,7 @@ for (const input of ['mouse', 'keyboard', 'phone'] as const)
       })
       // Only the card's panel: on a phone its raised sheet hides `main`, which axe reports for the page.
       expect(await violationsOf(axeOn(page).include('aside:has([data-agent-editor])'))).toEqual([])
-      await user.press(user.editor.locator('header button'))
+      await user.press(user.editor.getByRole('button', { name: 'Clear the selection' }))
       await share()
 
       if (input === 'phone') await user.press(button('App'))
@@ -107,7 +109,7 @@ for (const input of ['mouse', 'keyboard', 'phone'] as const)
       await user.step(user.editor, 'CPUs', 1)
       await expect(page.locator('[data-edit-remark]')).toContainText('/web has 1 running instead of 0')
       expect((await mesoscope.state()).at).toBe(at)
-      await user.press(user.editor.locator('header button'))
+      await user.press(user.editor.getByRole('button', { name: 'Clear the selection' }))
       await user.press(button('Watch it'))
       await expect(mesoscope.caption).toContainText('/web is running', { timeout: 60_000 })
       await share()

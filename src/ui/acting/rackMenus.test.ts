@@ -75,6 +75,12 @@ it('reaches the last host from each submenu of Break it, and powers off from onl
   expect(listing('Power off c-3')).toEqual(['Power off…'])
 })
 
+it('names a new host after its rack', async () => {
+  const { app, choose, added } = await atRacks()
+  await choose('Rack b', addAgentEntry(app, WORDS).submenu())
+  expect(added()[0].agent.id).toBe('b-4')
+})
+
 it('skips a host that is down, as Crash… does', async () => {
   const { app, act, choose, added } = await atRacks()
   await act({ do: 'powerOff', agent: 'a-2' })

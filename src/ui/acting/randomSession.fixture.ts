@@ -9,7 +9,7 @@ import { WORDS } from '#store/playback/watching.fixture.ts'
 import { MAX_SPEED } from '#store/session/intents.ts'
 import { problemsOfSelecting } from '#store/playback/selecting.fixture.ts'
 import { actionContextAt } from './actionContext.ts'
-import { crashMenu, cutLinkMenu, drainAgentMenu } from './actionMenus.ts'
+import { faultMenu, cutLinkMenu, drainAgentMenu } from './actionMenus.ts'
 import { addAgentEntry, addTeams } from './additionMenu.ts'
 import { actionMenuEntry } from './perform.ts'
 import { repairsMenu } from './repairMenu.ts'
@@ -44,7 +44,7 @@ function menusAt({ app, moment }, rng) {
   const submit = newId ? [form({ do: 'submitApp', framework, app: randomApp(rng, newId) })] : []
   if (now.scenario.actions.length === 0) return [submit]
   const tasks = actionContextAt(now).tasks.filter((task) => task.framework === framework)
-  const [crashes, repairs] = [itemsOf(crashMenu), itemsOf(repairsMenu)]
+  const [crashes, repairs] = [itemsOf(faultMenu), itemsOf(repairsMenu)]
   // Entries with dots open a form. The forms below include a broken update.
   const ofApps = apps.flatMap((one) => appMenuEntries(app, WORDS, one)).filter(({ label }) => !/…$|^Ship/.test(label))
   const rollbacks = ofApps.filter(({ label }) => label.startsWith('Roll back /'))
