@@ -11,6 +11,7 @@ import { type CensusRow, censusAt } from '../history/census.ts'
 import { stepAt } from '../history/steps.ts'
 import { LASTING_MS } from '../history/thresholds.ts'
 import type { Wait, Workload } from '../history/types.ts'
+import { hasUnreportedInstance } from '../history/unreported.ts'
 import { beliefText } from '../text/beliefText.ts'
 import { lastMomentBefore } from '../trace/moment.ts'
 import { instancesOfKind } from '../why/appState.ts'
@@ -31,7 +32,7 @@ export function barTextOf(
     const isJob = workload?.kind === 'job' || workload?.kind === 'tasks' // `tasks` is an external scheduler's job.
     const { instances, belief } = censusOf(run, segment, workloads)
     const facts = isJob
-      ? jobLabels(run, segment, causes)
+      ? jobLabels(run, segment, workload, causes)
       : (unusualLabels(run, segment, instances) ?? appLabels(run, segment, isStarting, causes, durationMs))
     const { words } = run
     const fact = isJob ? (facts[0] ?? '') : countText(run, segment, /* isLong */ segment.serving >= segment.wanted)
@@ -87,9 +88,11 @@ function causeTexts({ names, words }: SeenRun, wait: Wait | null, workload: Work
 }
 
 /** The alternative labels of a job's bar, longest first. */
-function jobLabels(run: SeenRun, segment: Segment, causes: readonly string[]) {
+function jobLabels(run: SeenRun, segment: Segment, job: Workload, causes: readonly string[]) {
   const { t, colon } = run.words
   const { serving, wanted, believed } = segment
+  if (segment.toMs === Infinity && hasUnreportedInstance(run.trace, job, run.ordinal))
+    return [t('count.started', { serving }), String(serving)]
   const servingText = t('count.running', { serving }) // For a job, the text calls serving tasks “running”.
   if (believed !== serving) return [servingText, String(serving)]
   const counts = serving < wanted ? t('count.job', { serving, waiting: wanted - serving }) : servingText

@@ -5,6 +5,7 @@ import { serviceAt } from '../history/service.ts'
 import { statesAt, stepAt } from '../history/steps.ts'
 import { STUCK_MS } from '../history/thresholds.ts'
 import type { InstanceCounts, Workload } from '../history/types.ts'
+import { hasUnreportedInstance } from '../history/unreported.ts'
 import type { AppSnapshot } from '../trace/seriesIndex.ts'
 import { isCrashLooping } from './failures.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -19,6 +20,8 @@ export interface AppState {
   /** How far its scheduler has got. `serving` has the fact. */
   readonly counts: InstanceCounts
   readonly serving: number
+  /** Whether one of those has started, but its scheduler has yet to hear that it is running. */
+  readonly hasUnreported: boolean
   readonly instances: readonly CensusRow[]
   readonly schedulerOutage: SchedulerOutage | null
   /** Whether the app is in a crash loop, even if an instance happens to run right now. */
@@ -47,6 +50,7 @@ export function appStateAt(moment: TraceMoment, app: AppSnapshot): AppState | nu
     atMs: moment.at,
     counts,
     serving: serviceAt(workload, moment.ordinal),
+    hasUnreported: hasUnreportedInstance(moment.trace, workload, moment.ordinal),
     instances,
     schedulerOutage: schedulerOutageAt(moment, app.framework),
     isHanging: moment.at >= (app.point.stopSinceMs ?? Infinity) + STUCK_MS,

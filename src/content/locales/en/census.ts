@@ -1,6 +1,7 @@
 /** Statuses: how many instances serve, and a clause for each unusual group (derive/text/censusText.ts). */
 export default {
   'census.running': '{serving} of {wanted} running',
+  'census.started': '{serving} of {wanted} started',
   'census.serving': '{serving} of {wanted} serving',
   'census.surplus': '{serving} serving instead of {wanted}',
   'census.unwanted': '{serving} still serving',

@@ -33,6 +33,7 @@ export default {
   'count.surplus': '{serving} serving instead of {wanted}',
   'count.job': '{serving} running, {waiting} waiting',
   'count.running': '{serving} running',
+  'count.started': '{serving} started',
   'count.down': 'down',
   'count.belief': '{fact}; {belief}',
   'count.servingOnly': '{serving} serving',

@@ -1,5 +1,6 @@
 export default {
   'census.running': '{serving}/{wanted} 个实例在运行',
+  'census.started': '{serving}/{wanted} 个实例已启动',
   'census.serving': '{serving}/{wanted} 个实例在服务',
   'census.surplus': '{serving} 个实例在服务，而应有 {wanted} 个',
   'census.unwanted': '{serving} 个实例仍在服务',

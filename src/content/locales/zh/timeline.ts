@@ -30,6 +30,7 @@ export default {
   'count.surplus': '{serving} 个在服务，而应有 {wanted} 个',
   'count.job': '{serving} 个在运行，{waiting} 个在等待',
   'count.running': '{serving} 个在运行',
+  'count.started': '{serving} 个已启动',
   'count.down': '已中断',
   'count.belief': '{fact}；{belief}',
   'count.servingOnly': '{serving} 个在服务',

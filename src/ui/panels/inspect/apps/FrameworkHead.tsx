@@ -4,6 +4,7 @@ import { serviceAt } from '#derive/history/service.ts'
 import { stepAt } from '#derive/history/steps.ts'
 import { QUEUE_FACTOR } from '#derive/history/thresholds.ts'
 import type { Workload } from '#derive/history/types.ts'
+import { hasUnreportedInstance } from '#derive/history/unreported.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { type AppStatus, instancesOfKind, schedulerOutageAt } from '#derive/why/appState.ts'
 import type { ReactNode } from 'react'
@@ -41,7 +42,9 @@ function useFrameworkState(props: FrameworkProps): StatusText & { status: AppSta
   const showsCause = useShowsCause({ framework, app: null })
   const { running, wanted, dead } = taskCounts(moment, workload)
   const total = Math.max(running, wanted)
-  const count = total === 0 ? t('noTasks') : t('tasksRunning', { running, wanted: total })
+  const hasUnreported = workload && hasUnreportedInstance(moment.trace, workload, moment.ordinal)
+  const count =
+    total === 0 ? t('noTasks') : t(hasUnreported ? 'tasksStarted' : 'tasksRunning', { running, wanted: total })
   const numbers = total === 0 ? t('queueShort', { running }) : t('numbers', { running, wanted: total })
   const stated = (status: AppStatus, remark: string | null) => {
     return { status, numbers, short: count, full: remark === null ? count : t('and', { first: count, rest: remark }) }
@@ -57,8 +60,8 @@ function useFrameworkState(props: FrameworkProps): StatusText & { status: AppSta
   if (dead > 0) return stated('unhealthy', t('dead', { count: dead }))
   if (!workload || running >= wanted) return stated(running > 0 ? 'runs' : 'stopped', null)
   if (running > 0 && wanted > QUEUE_FACTOR * running) {
-    const full = t('queue', { running, waiting: wanted - running })
-    return { status: 'waits', full, short: t('queueShort', { running }) }
+    const full = t(hasUnreported ? 'queueStarted' : 'queue', { running, waiting: wanted - running })
+    return { status: 'waits', full, short: t(hasUnreported ? 'queueStartedShort' : 'queueShort', { running }) }
   }
   const cause = showsCause ? causeText(words, moment, workload) : null
   return stated('waits', cause === null ? null : t('waitsFor', { cause }))

@@ -65,6 +65,8 @@ export function withSchedulerOutage(
 
 const countOf = (app: AppState, kind: InstanceKind): number => instancesOfKind(app, kind).length
 
+const verbOf = ({ hasUnreported }: AppState) => (hasUnreported ? 'started' : 'running')
+
 const UNUSUAL_KINDS: readonly InstanceKind[] = ['old', 'cutOff', 'dead', 'unhealthy', 'checking']
 
 /** “Running” would be ambiguous if some instances run without serving, or count as running without doing so. */
@@ -72,7 +74,7 @@ function countText(words: Words, app: AppState): string {
   const { t } = words.with('apps')
   const [running, { wanted }] = [app.serving, app.counts]
   if (running > wanted) return t('surplus', { serving: running, wanted })
-  return t(UNUSUAL_KINDS.some((kind) => countOf(app, kind) > 0) ? 'serving' : 'running', { running, wanted })
+  return t(UNUSUAL_KINDS.some((kind) => countOf(app, kind) > 0) ? 'serving' : verbOf(app), { running, wanted })
 }
 
 function withOldCount(words: Words, app: AppState, all: string): string {
@@ -91,8 +93,8 @@ function placementText(words: Words, app: AppState): string | null {
   const params = { running: app.serving, wanted: app.counts.wanted }
   if (agent === undefined || params.running !== params.wanted || countOf(app, 'old') > 0) return null
   return others.length === 0
-    ? t('runningOn', { ...params, agent })
-    : t('runningOnSeveral', { ...params, agents: others.length + 1 })
+    ? t(`${verbOf(app)}On`, { ...params, agent })
+    : t(`${verbOf(app)}OnSeveral`, { ...params, agents: others.length + 1 })
 }
 
 /** The app's most serious problem, or null. */

@@ -1,0 +1,38 @@
+/** An instance that serves is only called "started" until its scheduler has heard TASK_RUNNING. */
+import { getOrAdd } from '#base/collections.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
+import { reallyServes } from './service.ts'
+import { countStepsUntil } from './steps.ts'
+import type { ServiceStep, Task, Workload } from './types.ts'
+
+/** For each step of a workload's `service`, the highest `unreportedUntil` so far. This spares a scan of all tasks. */
+const maximaOf = memoizePerTrace(() => new WeakMap<Workload, number[]>())
+
+/** Whether an instance serves at a record although its scheduler has yet to hear that it is running. */
+export function hasUnreportedInstance(trace: TraceStore, workload: Workload, ordinal: number): boolean {
+  const maxima = getOrAdd(maximaOf(trace), workload, () => [])
+  const count = countStepsUntil(workload.service, ordinal)
+  for (const step of workload.service.slice(maxima.length, count)) {
+    const until = unreportedUntil(trace, step)
+    if (until === Infinity) return true // Not cached, because the trace may still grow.
+    maxima.push(Math.max(until, maxima.at(-1) ?? -1))
+  }
+  return (maxima[count - 1] ?? -1) > ordinal
+}
+
+/** The record at which the instance that a step adds is reported, or ceases to serve. -1 if the step adds none. */
+function unreportedUntil(trace: TraceStore, { task, ordinal }: ServiceStep): number {
+  // A scheduler knows the tasks that ran before the scenario began.
+  if (!task || task.acceptOrdinal < 0 || !reallyServes(task, ordinal)) return -1
+  const { tasks, service } = task.launch
+  const end = service.find((step) => step.ordinal > ordinal)?.ordinal ?? Infinity
+  return Math.min(end, Math.max(...tasks.map((one) => reportOf(trace, one))))
+}
+
+/** A container of a pod may finish without having been reported as running. */
+const HAS_RUN = /^TASK_(?:RUNNING|FINISHED)$/
+
+function reportOf(trace: TraceStore, { records }: Task): number {
+  return records.find((k) => trace.seenBy(k) === 'scheduler' && HAS_RUN.test(trace.nameAt(k))) ?? Infinity
+}
