@@ -59,7 +59,7 @@ describe('the answer to a POST', () => {
       maxLaunchDelaySeconds: 300,
       mem: 128,
       networks: [{ mode: 'host' }],
-      portDefinitions: [{ port: 10000, name: 'default', protocol: 'tcp' }],
+      portDefinitions: [{ port: 0, name: 'default', protocol: 'tcp' }],
       requirePorts: false,
       role: '*',
       upgradeStrategy: { maximumOverCapacity: 1, minimumHealthCapacity: 1 },

@@ -3,7 +3,7 @@
  * stages (docs/reference/marathon.md#stages-of-validation), only the first that fails is reported. Source:
  * AppsResource.scala, AppHelpers.scala, MarathonExceptionMapper.scala.
  */
-import type { Result } from '#base/result.ts'
+import { ok, type Result } from '#base/result.ts'
 import { hashText, makeRng, nextUuid } from '#base/rng.ts'
 import { DCOS_ROLE } from '../import/dcos.ts'
 import type { MarathonSpec } from '../scenario/types.ts'
@@ -60,9 +60,22 @@ export function emptyClusterOf({ roles, flags }: MarathonSpec): ClusterView {
 
 /** Parses a document as `POST /v2/apps` does. A string is the body's text, any other value is parsed JSON. */
 export function parseApp(document: unknown, cluster: ClusterView = EMPTY_CLUSTER): Result<App, MarathonError> {
+  const posted = parsePostedApp(document, cluster)
+  return posted.ok ? ok(posted.value.app) : posted
+}
+
+interface PostedApp {
+  /** As Marathon stores it. */
+  readonly app: App
+  /** Before its service ports are assigned, as in the response and its event. Source: AppsResource.scala, create. */
+  readonly submitted: App
+}
+
+export function parsePostedApp(document: unknown, cluster: ClusterView): Result<PostedApp, MarathonError> {
   return catchRejection(() => {
-    const app = validateAndNormalise(readBody(document, appDocument), null, cluster)
-    if (cluster.apps.every(({ id }) => id !== app.id)) return app
+    const submitted = submittedApp(readBody(document, appDocument), null, cluster)
+    const app = assignServicePorts(submitted, null, cluster)
+    if (cluster.apps.every(({ id }) => id !== app.id)) return { app, submitted }
     throw new Rejection(refusal(409, `An app with id [${app.id}] already exists.`))
   })
 }
@@ -95,11 +108,11 @@ export interface Answer {
 
 /** Complete answer to `POST /v2/apps`. The deployment's id is derived from the text, so the answer is repeatable. */
 export function answerPostApp(text: string, cluster: ClusterView = EMPTY_CLUSTER): Answer {
-  const app = parseApp(text, cluster)
-  if (!app.ok) return { status: app.error.status, body: app.error.body, app: null }
+  const posted = parsePostedApp(text, cluster)
+  if (!posted.ok) return { status: posted.error.status, body: posted.error.body, app: null }
   const deploymentId = nextUuid(makeRng(hashText(text), 'deployment'))
   const createdAt = 0
-  return { status: 201, body: createdApp(app.value, createdAt, deploymentId), app: app.value }
+  return { status: 201, body: createdApp(posted.value.submitted, createdAt, deploymentId), app: posted.value.app }
 }
 
 /** Stages 1 and 2: the JSON syntax, then the types that `read` checks. Throws a `Rejection`. */
@@ -121,15 +134,19 @@ export function readBody<T>(document: unknown, read: Reader<T>): T {
 
 /** Stages 3 to 6; throws a `Rejection`. A canonical app has no deprecated keys. `old`: the app that is replaced. */
 export function validateAndNormalise(raw: RawApp, old: App | null, cluster: ClusterView): App {
+  const app = assignServicePorts(submittedApp(raw, old, cluster), old, cluster)
+  if (old) validate((errors) => checkResidentUpdate(old, app, errors))
+  return app
+}
+
+function submittedApp(raw: RawApp, old: App | null, cluster: ClusterView): App {
   validate((errors) => checkDeprecated(raw, errors))
   const canonical = migrate(raw, defaultRoleOf(raw, old, cluster))
   validate((errors) => checkCanonical(canonical, cluster, validRoles(canonical.id, old, cluster), errors))
   const app = normalise(canonical, cluster)
   validate((errors) => checkNormalised(app, errors))
   validate((errors) => checkAppInTree(app, cluster, errors))
-  const withPorts = assignServicePorts(app, old, cluster)
-  if (old) validate((errors) => checkResidentUpdate(old, withPorts, errors))
-  return withPorts
+  return app
 }
 
 /**

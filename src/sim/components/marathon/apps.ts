@@ -1,7 +1,7 @@
 /** Requests that change apps. Source: AppsResource.scala; docs/reference/marathon.md#rest-interface, #deployments. */
 import { asText, fieldOf, isPlainObject } from '#base/json.ts'
 import { formatIso } from '#base/units.ts'
-import { mergeAppUpdate, parseApp, replaceApp } from '#model/marathon/answer.ts'
+import { mergeAppUpdate, parsePostedApp, replaceApp } from '#model/marathon/answer.ts'
 import type { MarathonError } from '#model/marathon/errors.ts'
 import { canonicalPath, parentGroup } from '#model/marathon/ids.ts'
 import type { App } from '#model/marathon/shape.ts'
@@ -36,22 +36,21 @@ export function answerWithError(
 
 /** `POST /v2/apps`: answers 201, then deploys. */
 export function postApp(api: MarathonApi, request: Request): void {
-  const app = parseApp(request.body, validationContext(api.data))
-  if (app.ok) return deployApp(api, request, /* before */ undefined, app.value)
+  const posted = parsePostedApp(request.body, validationContext(api.data))
+  if (posted.ok) return deployApp(api, request, /* before */ undefined, posted.value)
   const id = canonicalPath(asText(fieldOf(request.body, 'id')) ?? '')
-  answerWithError(api, request, app.error, parentGroup(id))
+  answerWithError(api, request, posted.error, parentGroup(id))
 }
 
 /**
  * Deploys an app that was posted or put. No other request publishes `api_post_event`. Source: AppsResource.scala,
- * maybePostEvent.
+ * maybePostEvent. Only a POST has `submitted`; a PUT publishes the stored app.
  */
 function deployApp(
   api: MarathonApi,
   request: Request,
   before: RunSpec | undefined,
-  app: App,
-  isRollback = false,
+  { app, submitted, isRollback = false }: { app: App; submitted?: App; isRollback?: boolean },
 ): void {
   const version = nextVersion(api)
   const spec = updatedSpec(before, app, version)
@@ -59,10 +58,10 @@ function deployApp(
     publish(api, 'api_post_event', {
       clientIp: request.from,
       uri: request.path,
-      appDefinition: appJson(spec.app),
+      appDefinition: appJson(submitted ?? spec.app),
     })
-    if (request.method !== 'POST') return answerDeployment(api, request, plan, before ? 200 : 201)
-    answer(api, request, 201, createdApp(app, version, plan.id), {
+    if (!submitted) return answerDeployment(api, request, plan, before ? 200 : 201)
+    answer(api, request, 201, createdApp(submitted, version, plan.id), {
       Location: app.id,
       'Marathon-Deployment-Id': plan.id,
     })
@@ -88,7 +87,7 @@ function rollBack(api: MarathonApi, request: Request, before: RunSpec, isoVersio
   const { id } = before.app
   const versions = api.data.store.versions.get(id) ?? []
   const earlierSpec = versions.find(({ version }) => Date.parse(formatIso(version)) === Date.parse(isoVersion))
-  if (earlierSpec) deployApp(api, request, before, earlierSpec.app, /* isRollback */ true)
+  if (earlierSpec) deployApp(api, request, before, { app: earlierSpec.app, isRollback: true })
   else refuseMissingApp(api, request, id)
 }
 
@@ -103,7 +102,7 @@ export function putApp(api: MarathonApi, request: Request): void {
   const app = isPartialUpdate
     ? mergeAppUpdate(before.app, request.body, context)
     : replaceApp(id, request.body, context)
-  if (app.ok) deployApp(api, request, before, app.value)
+  if (app.ok) deployApp(api, request, before, { app: app.value })
   else answerWithError(api, request, app.error)
 }
 
