@@ -66,6 +66,7 @@ describe('an attribute', () => {
 
   it('rounds half to even', () => {
     expect([formatScalar(0.0625), formatScalar(0.1875), formatScalar(2)]).toEqual(['0.062', '0.188', '2'])
+    expect([1.0005, 1.00051, 1.1005, -0.0625].map(formatScalar)).toEqual(['1', '1.001', '1.101', '-0.062'])
   })
 })
 

@@ -78,11 +78,9 @@ export function parseAttribute(text: string): Attribute {
 
 /** Formats a number with at most three decimals, rounded half to even, without trailing zeros. */
 export function formatScalar(value: number): string {
-  const milli = value * 1000
-  const below = Math.floor(milli)
-  const rest = milli - below
-  const rounded = rest > 0.5 || (rest === 0.5 && below % 2 !== 0) ? below + 1 : below
-  return String(rounded / 1000)
+  // Only the odd multiples of 1/16 are exact ties in binary. `toFixed` rounds the exact value, but ties away from zero.
+  const isTie = Math.abs(value * 16) % 2 === 1
+  return String(isTie ? (2 * Math.round(value * 500)) / 1000 : Number(value.toFixed(3)))
 }
 
 /** Value of a constraint's field on an agent; null if the agent lacks it. */
