@@ -35,14 +35,20 @@ export function formatFragment({ source, params }: RawLink): string {
 const FREE_TEXT = /^(?:m|title|note|ask)=/
 /** Chinese punctuation, dashes and curly quotes, plain or as a browser escapes them. No space need follow them. */
 const WIDE_PUNCTUATION = /[\u2010-\u2027\u3000-\u303f\uff01-\uff65]|%E2%80%[9A]|%E3%80|%EF%B[CD]/i
+/** The parts of a link that are always ASCII. The others can contain a user's names. */
+const ASCII_PART =
+  /^(?:\/?[sd]\/.|(?:[vxctrklp]|seed|at|after|to|depth|lang|view|ts|follow|lesson)=.|sel=(?:ev|ch|lost):)/
+/** Plain, or as a browser escapes it. */
+const NON_ASCII = /\P{ASCII}|%[89A-Fa-f]/u
 const FINAL_PUNCTUATION = /(?<![.,:;!?*~'")\]>])[.,:;!?*~'")\]>]+$/
 
-/** Removes the rest of the sentence that a link stood in, as in `…&depth=2.` or `…?v=1，请看`. */
+/** Removes the rest of the sentence that a link stood in, as in `…&depth=2.`, `…?v=1，请看` or `…?v=1这个链接`. */
 function withoutSentenceEnd(link: string): string {
   const lastPairAt = Math.max(link.lastIndexOf('&'), link.indexOf('?', link.indexOf('#')), link.indexOf('#')) + 1
   const lastPair = link.slice(lastPairAt)
   if (FREE_TEXT.test(lastPair)) return link
-  const [kept = ''] = lastPair.split(WIDE_PUNCTUATION, 1)
+  const [ascii = ''] = lastPair.split(NON_ASCII, 1)
+  const [kept = ''] = ASCII_PART.test(ascii) ? [ascii] : lastPair.split(WIDE_PUNCTUATION, 1)
   return link.slice(0, lastPairAt) + kept.replace(FINAL_PUNCTUATION, '')
 }
 

@@ -81,6 +81,23 @@ describe('a link in a sentence', () => {
     },
   )
 
+  it('opens unchanged if Chinese words follow it without a space', async () => {
+    const ends = ['', '?v=1', '?v=1&at=37', '?v=1&depth=2', '?v=1&lang=zh', '?v=1&sel=ev:37', '?v=1&lesson=drf&p=2']
+    const packed = await Promise.all([BASE, null].map((base) => linkOf({ document: crashedAt(5), base })))
+    const links = [...ends.map((end) => `${PAGE}#/s/first-app${end}`), ...packed]
+    const words = fc.string({ unit: fc.constantFrom(...'链接，a2。é') }).map((rest) => `这个${rest}`)
+    await fc.assert(
+      fc.asyncProperty(fc.constantFrom(...links), words, async (link, rest) => {
+        for (const posted of [link + rest, new URL(link + rest).href])
+          expect(await open(posted)).toEqual(await open(link))
+      }),
+    )
+  })
+
+  it('keeps a Chinese name at its end', async () => {
+    expect((await open('#/s/first-app?v=1&sel=of:task:任务')).view.selection).toBe('of:task:任务')
+  })
+
   it('keeps the punctuation of a text at its end', async () => {
     expect((await open('#/s/first-app?v=1&ask=Why?')).briefing?.question).toBe('Why?')
     expect((await open('#/s/first-app?v=1&m=3@9:Done!')).view.markers).toBe('3@9:Done!')
