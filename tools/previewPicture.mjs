@@ -9,14 +9,12 @@ export function previewPicture(pageUrl = process.env.MESOSCOPE_URL) {
   if (pageUrl && !(/^https?:\/\//.test(pageUrl) && URL.canParse(pageUrl)))
     throw new Error(`MESOSCOPE_URL: '${pageUrl}' is not a web address such as https://example.org/mesoscope/`)
   const folder = pageUrl?.replace(/(?:\/index\.html|\/)?$/, '/')
-  const tags = pageUrl
-    ? [
-        { property: 'og:image', content: new URL(PICTURE, folder).href },
-        { name: 'twitter:card', content: 'summary_large_image' },
-      ]
-    : []
+  const picture = pageUrl && new URL(PICTURE, folder).href.replaceAll('&', '&amp;')
+  const tags = `<meta property="og:image" content="${picture}" />\n    <meta name="twitter:card" content="summary_large_image" />`
   return {
     name: 'preview-picture',
-    transformIndexHtml: () => tags.map((attrs) => ({ tag: 'meta', attrs, injectTo: 'head' })),
+    // Before the inline styles, because some chat programs read only the first 32 kB of a page.
+    transformIndexHtml: (html) =>
+      picture ? html.replace('<meta property="og:', (next) => `${tags}\n    ${next}`) : html,
   }
 }
