@@ -31,7 +31,7 @@ jobs:
           node-version: 22
           cache: npm
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - run: npm run build
         env:
           MESOSCOPE_URL: ${{ steps.pages.outputs.base_url }}
