@@ -8,8 +8,9 @@ import type { App } from './shape.ts'
 /**
  * `groupBy`: GROUP_BY without a number matches no offer. `groupByScaled`: with a number, scaling up matches no offer.
  * `upgradeHangsAlone`: as `upgradeHangs` below, for an app that cannot avoid it by raising `maximumOverCapacity`.
+ * `noExecutable`: `args` name the executable only if the app has no container. Source: TaskBuilder.scala, commandInfo.
  */
-export type ReleaseBug = 'groupBy' | 'groupByScaled' | 'upgradeHangs' | 'upgradeHangsAlone'
+export type ReleaseBug = 'groupBy' | 'groupByScaled' | 'upgradeHangs' | 'upgradeHangsAlone' | 'noExecutable'
 
 /**
  * Whether an upgrade can neither kill an instance (none counts as healthy) nor start one (the capacity is rounded down).
@@ -34,5 +35,6 @@ export function releaseBugs(app: App): readonly ReleaseBug[] {
   if (grouped.some(([, , value]) => value === undefined)) bugs.push('groupBy')
   if (grouped.some(([, , value]) => value !== undefined)) bugs.push('groupByScaled')
   if (upgradeHangs(app)) bugs.push(forbidsOverCapacity(app) ? 'upgradeHangsAlone' : 'upgradeHangs')
+  if (!app.pod && app.args.length > 0 && app.container && !app.container.docker) bugs.push('noExecutable')
   return bugs
 }

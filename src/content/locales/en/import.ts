@@ -87,6 +87,8 @@ export default {
   'release.groupBy': 'Marathon 1.11 finds no offer for this app: its GROUP_BY needs the number of values, such as "3".',
   'release.groupByScaled':
     'Marathon 1.11 finds no offer for more instances when this app with GROUP_BY is scaled up: restart the app to place them anew.',
+  'release.noExecutable':
+    'Every launch of this app fails in Marathon 1.11: a container without an image needs cmd instead of args.',
   'release.upgradeHangsAlone':
     'Upgrades of this app hang in Marathon 1.11: let Mesos do the checks (MESOS_HTTP, MESOS_TCP or COMMAND).',
   'release.upgradeHangs':

@@ -64,6 +64,7 @@ export default {
   'release.groupBy': 'Marathon 1.11 找不到适合此应用的邀约：请为 GROUP_BY 写明取值的数量，例如 "3"。',
   'release.groupByScaled':
     '此应用使用 GROUP_BY，扩容时 Marathon 1.11 无法为新增实例找到邀约：届时请重启应用，重新放置实例。',
+  'release.noExecutable': '在 Marathon 1.11 中，此应用每次启动都会失败：没有镜像的容器需要使用 cmd，而不是 args。',
   'release.upgradeHangsAlone':
     '此应用在 Marathon 1.11 中升级会卡住：请改用由 Mesos 执行的检查（MESOS_HTTP、MESOS_TCP 或 COMMAND）。',
   'release.upgradeHangs':

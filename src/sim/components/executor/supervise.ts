@@ -3,7 +3,7 @@
  * launcher/executor.cpp, default_executor.cpp, docker/executor.cpp.
  */
 import { secondsAt, NANOS_PER_MS } from '#base/units.ts'
-import type { TaskInfo, TaskStatus } from '#model/messages/objects.ts'
+import type { CommandInfo, TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import { behaviourInEnvironment, behaviourVariablesIn, parseCommand } from '#model/process.ts'
 import { textFromBytes } from '#model/scheduler/bytes.ts'
 import { recordCause } from '../causes.ts'
@@ -44,11 +44,17 @@ function processId(api: ExecutorApi, taskId: string): string {
 /** Stands for an image's entry point, whose duration is unknown. */
 const UNTIL_KILLED = 'sleep infinity'
 
+/** Without a shell, the first argument only names the executable. Docker passes all of them to the entry point. */
+function commandLine({ shell, value, arguments: args = [] }: CommandInfo, isDocker: boolean): string {
+  if (value === undefined) return args.join(' ')
+  return shell ? value : [value, ...args.slice(isDocker ? 0 : 1)].join(' ')
+}
+
 /** Command of a task. A custom executor gets it as `data`: text from batch frameworks, base64 over the HTTP API. */
 function commandOf({ command, container, data }: TaskInfo): string {
   // Only an image can supply a missing executable. Source: containerizer/mesos/launch.cpp.
   if (command && command.value === undefined && container?.image === undefined) return 'exit 1'
-  if (command) return (command.value ?? command.arguments?.join(' ') ?? '') || UNTIL_KILLED
+  if (command) return commandLine(command, container?.type === 'DOCKER') || UNTIL_KILLED
   return data === undefined ? UNTIL_KILLED : (textFromBytes(data) ?? data)
 }
 

@@ -197,7 +197,13 @@ function launch(api: MarathonApi, round: OfferRound, instance: InstanceRecord, {
   else {
     const { mesosUser } = data.spec.flags
     const resources = requestedResources(instance.spec.app, taken)
-    const info = taskInfo({ spec: instance.spec, task, resources, mesosUser })
+    const info = taskInfo({
+      spec: instance.spec,
+      task,
+      resources,
+      mesosUser,
+      asImplemented: api.data.spec.asImplemented,
+    })
     round.operations.push({ type: 'LAUNCH', taskInfos: [info] })
   }
   round.rest = subtractResources(round.rest, taken)

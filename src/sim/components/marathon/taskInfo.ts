@@ -11,9 +11,12 @@ export interface Launch {
   readonly task: TaskRecord
   readonly resources: string
   readonly mesosUser: string | null
+  /** Whether to reproduce the bugs of Marathon's last release. */
+  readonly asImplemented?: boolean
 }
 
-export function taskInfo({ spec, task, resources, mesosUser }: Launch): TaskInfo {
+export function taskInfo(launch: Launch): TaskInfo {
+  const { spec, task, resources } = launch
   const { app } = spec
   const name = mesosTaskName(app.id)
   const container = containerInfo(app)
@@ -23,7 +26,7 @@ export function taskInfo({ spec, task, resources, mesosUser }: Launch): TaskInfo
     taskId: task.id,
     slaveId: task.placement.slaveId,
     resources,
-    command: commandInfo(spec, task, mesosUser),
+    command: commandInfo(launch),
     ...(container === null ? {} : { container }),
     ...(healthCheck === null ? {} : { healthCheck }),
     ...killPolicyAndLimits(app.taskKillGracePeriodSeconds, app.resourceLimits),
@@ -33,23 +36,27 @@ export function taskInfo({ spec, task, resources, mesosUser }: Launch): TaskInfo
 }
 
 /** Without a shell the first argument is the program, unless a Docker image defines its own. */
-function commandLine({ cmd, args, container }: App): Pick<CommandInfo, 'shell' | 'value' | 'arguments'> {
+function commandLine(
+  { cmd, args, container }: App,
+  asImplemented: boolean,
+): Pick<CommandInfo, 'shell' | 'value' | 'arguments'> {
   if (cmd !== null) return { shell: true, value: cmd }
   const [program] = args
+  const hasEntryPoint = asImplemented ? container : container?.docker // Marathon's code assumes one in any container.
   return {
     shell: false,
-    ...(!container?.docker && program !== undefined ? { value: program } : {}),
+    ...(!hasEntryPoint && program !== undefined ? { value: program } : {}),
     ...(args.length > 0 ? { arguments: args } : {}),
   }
 }
 
-function commandInfo(spec: RunSpec, task: TaskRecord, mesosUser: string | null): CommandInfo {
+function commandInfo({ spec, task, mesosUser, asImplemented = false }: Launch): CommandInfo {
   const { app, version } = spec
   const context = { taskId: task.id, host: task.placement.agent, version, hostPorts: task.hostPorts }
   const variables = environment(app, context).map(({ name, value }) => [name, value] as const)
   const user = app.user ?? mesosUser
   return {
-    ...commandLine(app),
+    ...commandLine(app, asImplemented),
     environment: Object.fromEntries(variables),
     ...(app.fetch.length > 0 ? { uris: app.fetch.map(({ uri }) => uri) } : {}),
     ...(user === null ? {} : { user }),
