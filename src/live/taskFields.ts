@@ -8,6 +8,7 @@ import { isHostMode } from '#model/marathon/migrate.ts'
 import type { App, PortMapping } from '#model/marathon/shape.ts'
 import type { ContainerInfo, HealthCheckInfo, TaskInfo } from '#model/messages/objects.ts'
 import { omitUndefined } from '#model/scheduler/reader.ts'
+import { bindPorts, MESOS_BRIDGE, portMappingInfos } from '#sim/components/marathon/networks.ts'
 import { mesosCheck } from '#sim/components/marathon/taskInfo.ts'
 
 type Labels = Readonly<Record<string, string>>
@@ -76,12 +77,7 @@ function portsOf(app: App, hostPorts: readonly number[]): readonly Port[] {
       const hostPort = hostPorts[i] ?? 0
       return { ...port, networkNames: [], hostPort, containerPort: hostPort }
     })
-  // Each mapping with a host port consumes the next of these. A container port of 0 means "the same as the host port".
-  const unassigned = [...hostPorts]
-  return (app.container?.portMappings ?? []).map((port) => {
-    const hostPort = port.hostPort === null ? null : (unassigned.shift() ?? 0)
-    return { ...port, hostPort, containerPort: port.containerPort === 0 ? (hostPort ?? 0) : port.containerPort }
-  })
+  return bindPorts(app.container?.portMappings ?? [], hostPorts)
 }
 
 function networkScopeLabels(app: App, { hostPort, networkNames }: Port): readonly Labels[] {
@@ -108,16 +104,16 @@ function discoveryPorts(app: App, ports: readonly Port[]): readonly object[] {
 
 /** Adds the app's networks to a container: Docker's bridge in the field `docker`, all others as `network_infos`. */
 function withNetworks(container: Fields, app: App, ports: readonly Port[]): Fields {
-  const port_mappings = ports.flatMap(({ hostPort, containerPort, protocol: protocols }) =>
-    hostPort === null
-      ? []
-      : protocols.split(',').map((protocol) => ({ host_port: hostPort, container_port: containerPort, protocol })),
-  )
+  const port_mappings = portMappingInfos(ports).map(({ hostPort, containerPort, protocol }) => ({
+    host_port: hostPort,
+    container_port: containerPort,
+    protocol,
+  }))
   const docker = asObject(container['docker'])
   const isBridge = app.networks.some(({ mode }) => mode === 'container/bridge')
   const infos = app.networks.map(({ name, labels }) =>
     omitUndefined({
-      name: name ?? 'mesos-bridge',
+      name: name ?? MESOS_BRIDGE,
       labels: labelsJson(labels),
       port_mappings: docker ? undefined : port_mappings,
     }),

@@ -12,7 +12,8 @@ export interface ProcessScript {
 const STEP = /^(?:sleep\s+(\d+(?:\.\d+)?|infinity)|exit\s+(\d{1,3})|true|false)$/
 const TRAP = /^trap\s+(?:''|"")\s+(?:SIG)?TERM$/
 
-export function parseCommand(command: string): ProcessScript {
+/** Without a command, an image's entry point runs. Its duration is unknown, so it runs until it is killed. */
+export function parseCommand(command = 'sleep infinity'): ProcessScript {
   const parts = command.split(/;|&&/).map((part) => part.trim())
   const separators = command.match(/;|&&/g) ?? []
   const ignoresSigterm = TRAP.test(parts[0] ?? '')

@@ -172,10 +172,24 @@ export function recordReceipt(type: string): Receipt | undefined {
   return RECORDS[type]
 }
 
+/** Calls from an executor to its task's process. The catalogue of messages cites those of the command executor. */
+const PROCESS_CALLS: Readonly<Record<string, Receipt>> = {
+  'docker fork': receiptOf('docker/executor.cpp: DockerExecutorProcess::launchTask'),
+  'docker SIGTERM': receiptOf('docker/executor.cpp: _killTask'),
+  'docker SIGKILL': receiptOf('docker/executor.cpp: _killTask'),
+  'default fork': receiptOf('default_executor.cpp: launchGroup', 'nestedContainer'),
+  'default SIGTERM': receiptOf('default_executor.cpp: kill'),
+  'default SIGKILL': receiptOf('default_executor.cpp: escalated'),
+}
+
+export function processCallReceipt(executor: 'docker' | 'default', name: string): Receipt | undefined {
+  return PROCESS_CALLS[`${executor} ${name}`]
+}
+
 /** All receipts of the tables above, so that they can be verified against the real sources. */
 export function ruleReceipts(): readonly { kind: string; name: string; receipt: Receipt }[] {
   const match = Object.fromEntries(NO_MATCH_REASONS.map((name) => [name, noMatchReceipt(name)]))
-  return Object.entries({ timer: TIMERS, refusal: REFUSALS, match, record: RECORDS }).flatMap(([kind, table]) =>
-    Object.entries(table).map(([name, receipt]) => ({ kind, name, receipt })),
+  return Object.entries({ timer: TIMERS, refusal: REFUSALS, match, record: RECORDS, executor: PROCESS_CALLS }).flatMap(
+    ([kind, table]) => Object.entries(table).map(([name, receipt]) => ({ kind, name, receipt })),
   )
 }

@@ -77,7 +77,7 @@ export const SOURCE_LINES: Readonly<Record<string, Readonly<Record<string, numbe
   'api/api.go': { buildApplication: 895, deleteApplication: 1133, reloadTaskGroup: 2150, restartTaskGroup: 2125 },
   'app/app.go': { handleExecutorFinish: 56 },
   'contender/zookeeper.cpp': { contend: 136 },
-  'default_executor.cpp': { launchGroup: 369 },
+  'default_executor.cpp': { escalated: 1234, kill: 1120, launchGroup: 369 },
   'docker/executor.cpp': { 'DockerExecutorProcess::launchTask': 147, _killTask: 572 },
   'download.go': { downloadAndTarProcessPackages: 68, downloadProcessPackages: 180, requestManager: 43 },
   'exec.cpp': {
@@ -228,6 +228,7 @@ export const SOURCE_LINES: Readonly<Record<string, Readonly<Record<string, numbe
   'sched.cpp': {
     'SchedulerProcess::abort': 1235,
     'SchedulerProcess::acceptOffers': 1312,
+    'SchedulerProcess::acknowledgeStatusUpdate': 1519,
     'SchedulerProcess::declineOffer': 1414,
     'SchedulerProcess::killTask': 1255,
     'SchedulerProcess::reconcileTasks': 1622,
@@ -289,6 +290,7 @@ export const SOURCE_LINES: Readonly<Record<string, Readonly<Record<string, numbe
     registered: 1677,
     removeFramework: 7354,
     reregisterExecutor: 5664,
+    reregistered: 1802,
     schedulerMessage: 4362,
     sendOperationStatusUpdate: 6558,
     signaled: 268,

@@ -228,7 +228,7 @@ export const MESSAGE_EXPLANATIONS: Table = {
     stop: ['stopExecutorDriver'],
   },
   'executor task': {
-    fork: ['fork'],
+    fork: ['fork', 'image'],
     SIGTERM: ['sigterm'],
     SIGKILL: ['sigkill'],
   },

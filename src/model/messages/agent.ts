@@ -68,7 +68,7 @@ export const AGENT_ENTRIES = [
     ['update', 'status', 3, 'task_status_update_manager.cpp: _update'],
     ['acknowledgement', 'status', 3, 'task_status_update_manager.cpp: acknowledgement'],
     ['pause', 'control', 3, 'slave.cpp: detected'],
-    ['resume', 'control', 3, 'slave.cpp: updateFramework'],
+    ['resume', 'control', 3, 'slave.cpp: registered, reregistered, updateFramework'],
     ['cleanup', 'control', 3, 'slave.cpp: removeFramework'],
   ]),
   ...defineMessages('updates', 'agent', [

@@ -24,7 +24,13 @@ export const CALLS = defineMessages('driver', 'master', [
   ['SUPPRESS', 'control', 2, 'sched.cpp: SchedulerProcess::suppressOffers'],
   ['KILL', 'control', 2, 'sched.cpp: SchedulerProcess::killTask', { driver: 'KillTaskMessage' }],
   ['SHUTDOWN', 'control', 2, 'master.cpp: shutdown'],
-  ['ACKNOWLEDGE', 'status', 3, 'sched.cpp: statusUpdate', { driver: 'StatusUpdateAcknowledgementMessage' }],
+  [
+    'ACKNOWLEDGE',
+    'status',
+    3,
+    'sched.cpp: SchedulerProcess::acknowledgeStatusUpdate, statusUpdate',
+    { driver: 'StatusUpdateAcknowledgementMessage' },
+  ],
   ['RECONCILE', 'status', 3, 'sched.cpp: SchedulerProcess::reconcileTasks', { driver: 'ReconcileTasksMessage' }],
   [
     'MESSAGE',

@@ -46,7 +46,7 @@ export const EXECUTOR_ENTRIES = [
     ['stop', 'control', 2, 'exec.cpp: stop'],
   ]),
   ...defineMessages('executor', 'task', [
-    ['fork', 'launch', 2, 'launcher/executor.cpp: launch', { simplified: 'nestedContainer' }],
+    ['fork', 'launch', 2, 'launcher/executor.cpp: launch'],
     ['SIGTERM', 'control', 2, 'launcher/executor.cpp: kill'],
     ['SIGKILL', 'control', 2, 'launcher/executor.cpp: escalated'],
   ]),

@@ -69,7 +69,12 @@ export interface ExecutorMethods {
 /** Messages from an executor to the process of a task. */
 export interface TaskSignals {
   /** `environment` has only the variables that control the simulated process (`model/process.ts`), if any. */
-  fork: { readonly command: string; readonly environment?: Readonly<Record<string, string>> }
+  fork: {
+    readonly image?: string
+    /** Absent if the image's own entry point runs. */
+    readonly command?: string
+    readonly environment?: Readonly<Record<string, string>>
+  }
   SIGTERM: Record<string, never>
   SIGKILL: Record<string, never>
 }

@@ -83,7 +83,9 @@ export const MARATHON_ENTRIES = [
     ['DELETE /v2/leader', 'control', 2, 'LeaderResource.scala: delete'],
   ]),
   ...defineMessages('scheduler', 'client', [
-    ...SUCCESSES.map((name) => [name, 'control', 2, 'RestResource.scala: ok'] as const),
+    ...SUCCESSES.map(
+      (name) => [name, 'control', 2, name === '201' ? 'AppsResource.scala: create' : 'RestResource.scala: ok'] as const,
+    ),
     ...ERRORS.map((name) => [name, 'fault', 2, 'MarathonExceptionMapper.scala: exceptionStatusEntity'] as const),
     ...EVENTS.map(([name, kind, source]) => [name, kind, 2, source, EVENT_OPTIONS] as const),
   ]),

@@ -61,10 +61,20 @@ export interface CommandInfo {
   readonly user?: string
 }
 
+export interface PortMappingInfo {
+  readonly hostPort: number
+  readonly containerPort: number
+  readonly protocol: string
+}
+
 export interface ContainerInfo {
   readonly type: 'MESOS' | 'DOCKER'
   readonly image?: string
   readonly forcePullImage?: boolean
+  /** Only for the Docker containerizer. */
+  readonly network?: 'HOST' | 'BRIDGE' | 'USER'
+  readonly networkInfos?: readonly { readonly name: string }[]
+  readonly portMappings?: readonly PortMappingInfo[]
   /** `shareCgroups`: whether a nested container uses the cgroup of its executor, which is the default. */
   readonly linuxInfo?: { readonly shareCgroups: boolean }
 }
@@ -79,8 +89,6 @@ export interface ExecutorInfo {
   /** In nanoseconds. */
   readonly shutdownGracePeriod?: number
   readonly name?: string
-  /** Version of the executor API; v0 if absent. */
-  readonly api?: 'v0' | 'v1'
   /** Role to which the offered resources were allocated; set by the master. */
   readonly allocationInfo?: { readonly role: string }
 }

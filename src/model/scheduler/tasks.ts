@@ -82,8 +82,6 @@ function readExecutor(errors: ParseErrors, fields: Fields | undefined): Executor
     resources: readResources(errors, fields['resources']),
     shutdownGracePeriod: nanoseconds(fields['shutdown_grace_period']),
     name: asText(fields['name']),
-    // The simulated default executor uses the executor API over HTTP.
-    api: type === 'DEFAULT' ? 'v1' : undefined,
   }) as ExecutorInfo
 }
 

@@ -64,7 +64,7 @@ export default {
   'agent/executor preparing': 'The agent is preparing its container.',
   'agent/executor pulling': 'The container’s image is being downloaded.',
   'agent/executor fetching': 'Files are being downloaded into its sandbox.',
-  'agent/executor starting': 'The agent is starting the executor’s container.',
+  'agent/executor starting': 'The agent is starting the executor.',
   'agent/executor waiting': 'The task is held until the executor registers.',
   'agent/executor returning': 'The restarted agent is waiting for it to call back.',
   'agent/executor running': 'It has registered, and can be given tasks.',

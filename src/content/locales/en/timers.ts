@@ -189,7 +189,7 @@ export default {
     'An open offer is blocked for everybody else. After {span}, Marathon answers with what it has matched so far.',
   'happens.overdueTasks': '{scheduler} looks for launches that are stuck',
   'purpose.overdueTasks':
-    'Mesos does not repeat a lost launch. So Marathon kills a task that takes too long to run, in order to launch another.',
+    'Mesos does not repeat a lost launch. So Marathon kills a task that takes too long to start, in order to launch another.',
   'happens.expunge': '{scheduler} reviews its unreachable instances',
   'purpose.expunge':
     'It no longer counts them, but they may still come back. After the app’s expungeAfterSeconds, it forgets them.',

@@ -62,7 +62,7 @@ export default {
   'agent/executor preparing': '代理节点正在准备它的容器。',
   'agent/executor pulling': '正在下载容器的镜像。',
   'agent/executor fetching': '正在把文件下载到它的沙箱。',
-  'agent/executor starting': '代理节点正在启动执行器的容器。',
+  'agent/executor starting': '代理节点正在启动执行器。',
   'agent/executor waiting': '执行器注册之前，任务先由代理节点保管。',
   'agent/executor returning': '重启后的代理节点在等它重新连接。',
   'agent/executor running': '执行器已注册，可以接收任务。',

@@ -22,11 +22,12 @@ import { executorMachine } from './executorMachine.ts'
 import { TERMINATION_EFFECTS } from './executorTermination.ts'
 import { memoryGrown, watchMemory } from './memory.ts'
 import { taskRecord } from './tasks.ts'
+import { usesHttpApi } from './executorApi.ts'
 
 function sendTask(api: AgentApi, executor: ExecutorEntry, task: TaskInfo): void {
   const { id: frameworkId, info: framework } = frameworkOf(api, executor)
   const pid = executor.pid ?? ''
-  if (executor.info.api === 'v1') return api.send(pid, 'LAUNCH', { task: toV1(task) })
+  if (usesHttpApi(api, executor)) return api.send(pid, 'LAUNCH', { task: toV1(task) })
   api.send(pid, 'RunTaskMessage', { framework, frameworkId, task })
 }
 
@@ -70,8 +71,8 @@ export const EXECUTOR_EFFECTS = {
   },
   askToShutDown: (api) => {
     const executor = currentExecutor(api)
-    const { pid, info } = executor
-    if (pid !== null) api.send(pid, info.api === 'v1' ? 'SHUTDOWN' : 'ShutdownExecutorMessage', {})
+    const { pid } = executor
+    if (pid !== null) api.send(pid, usesHttpApi(api, executor) ? 'SHUTDOWN' : 'ShutdownExecutorMessage', {})
     api.startTimer('executorShutdownGrace', graceMs(api, executor))
   },
   cancelGraceTimer: (api) => api.cancelTimer('executorShutdownGrace'),

@@ -14,12 +14,14 @@ import { initialFrameworkInfo } from '../initialFrameworks.ts'
 import type { TaskProcessInput } from '../executor/task.ts'
 import { resourceText } from '../resourceText.ts'
 import { type AgentApi, agentId, type ExecutorEntry, type FrameworkEntry, executorsOf } from './data.ts'
-import { containerPlan, executorForCommand } from './containers.ts'
+import { executorForCommand } from './commandExecutor.ts'
+import { containerPlan } from './containers.ts'
 import { agentDisk, checkpointExecutor, checkpointTask } from './disk.ts'
 import { addExecutor, getOrAddFramework } from './launch.ts'
 import { taskRecord } from './tasks.ts'
 import { streamFiles, streamKey, type StreamRecord } from './updatesData.ts'
 import { prepareContainerLaunch } from './launchTimes.ts'
+import { usesHttpApi } from './executorApi.ts'
 
 /** Remaining start-up time of a container that was starting when the scenario began. */
 const STILL_PULLING_MS = 10_000
@@ -60,7 +62,6 @@ function ensureExecutor(api: AgentApi, executor: RunningExecutor): ExecutorEntry
     frameworkId: framework.id,
     resources: resourceText(executor.resources),
     name: executor.id,
-    api: executor.type === 'DEFAULT' ? 'v1' : 'v0',
     allocationInfo: { role: roleOf(api.scenario, executor) },
   }
   return (
@@ -95,7 +96,7 @@ function restoreTask(api: AgentApi, task: RunningTask): void {
   }
   const executor =
     task.executor === null
-      ? addRegisteredExecutor(api, framework, executorForCommand(api, info, framework.id), /* isForCommandTask */ true)
+      ? addRegisteredExecutor(api, framework, executorForCommand(info, framework.id), /* isForCommandTask */ true)
       : (framework.executors.get(task.executor) ?? ensureExecutor(api, stubExecutor(task)))
   checkpointTask(api, executor, info)
   if (task.image !== null) api.data.images.set(task.image, 0) // Already pulled at time 0.
@@ -164,7 +165,7 @@ function runningContainerPlan(api: AgentApi, executor: ExecutorEntry): ProcessPl
     const input: TaskProcessInput = { taskId, parent: executorMember.id }
     return { kind: 'task', id: process, input, state: 'running' }
   })
-  const driverState = executor.info.api === 'v1' ? 'subscribed' : 'connected'
+  const driverState = usesHttpApi(api, executor) ? 'subscribed' : 'connected'
   // A command executor is `running` its only task; a default or custom executor is `serving` any number of tasks.
   const executorState = executor.isForCommandTask ? 'running' : 'serving'
   const members = [

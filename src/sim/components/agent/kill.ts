@@ -30,6 +30,7 @@ import {
   type AgentStatusFields,
 } from './statusUpdates.ts'
 import { hasWork, queuedGroupOf } from './tasks.ts'
+import { usesHttpApi } from './executorApi.ts'
 
 const UNDELIVERED = 'Killed before delivery to the executor'
 const GROUP_UNDELIVERED = 'A task within the task group was killed before delivery to the executor'
@@ -112,7 +113,7 @@ function killOnExecutor(api: AgentApi, executor: ExecutorEntry, taskId: string, 
   if (phase === 'registering' || executor.queued.has(taskId)) return killQueued(api, executor, taskId, phase)
   const pid = executor.pid ?? ''
   const policy = killPolicy === undefined ? {} : { killPolicy }
-  if (executor.info.api === 'v1') return api.send(pid, 'KILL', { taskId, ...policy })
+  if (usesHttpApi(api, executor)) return api.send(pid, 'KILL', { taskId, ...policy })
   api.send(pid, 'KillTaskMessage', { frameworkId: executor.frameworkId, taskId, ...policy })
 }
 

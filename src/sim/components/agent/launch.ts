@@ -15,7 +15,7 @@ import {
   executorPhase,
   stateOrLost,
 } from './data.ts'
-import { executorForCommand, withApiVersion } from './containers.ts'
+import { executorForCommand } from './commandExecutor.ts'
 import { checkpointExecutor, checkpointFramework, checkpointTask, agentDisk } from './disk.ts'
 import { sendExitedExecutor } from './registration.ts'
 import { removeFrameworkIfIdle } from './removal.ts'
@@ -32,13 +32,12 @@ const UNKNOWN_WAIT_STATUS = -1
 export function runTask(api: AgentApi, event: Received<'agent', 'RunTaskMessage'>): void {
   const { frameworkId, task, launchExecutor = null } = event.body
   const isForCommandTask = task.executor === undefined
-  const executor = task.executor ? withApiVersion(task.executor) : executorForCommand(api, task, frameworkId)
+  const executor = task.executor ?? executorForCommand(task, frameworkId)
   addPendingLaunch(api, event.body, { tasks: [task], group: null, executor, isForCommandTask, launchExecutor })
 }
 
 export function runTaskGroup(api: AgentApi, event: Received<'agent', 'RunTaskGroupMessage'>): void {
-  const { taskGroup: group, launchExecutor } = event.body
-  const executor = withApiVersion(event.body.executor)
+  const { taskGroup: group, executor, launchExecutor } = event.body
   addPendingLaunch(api, event.body, { tasks: group.tasks, group, executor, isForCommandTask: false, launchExecutor })
 }
 

@@ -21,6 +21,7 @@ import { applyResourcesFlag } from './resourcesFlag.ts'
 import { recoverSandboxes } from './sandboxes.ts'
 import { taskRecord } from './tasks.ts'
 import { streamFiles, streamKey } from './updatesData.ts'
+import { usesHttpApi } from './executorApi.ts'
 
 /** Time to read the containers' state. Simplified: always 5 ms. */
 const CONTAINER_RECOVERY_MS = 5
@@ -164,6 +165,7 @@ function startRetryTimer(api: AgentApi): void {
 }
 
 function askToReregister(api: AgentApi, executor: ExecutorEntry): void {
-  const { pid, info } = executor
-  if (pid !== null && info.api !== 'v1') api.send(pid, 'ReconnectExecutorMessage', { slaveId: api.data.info.id ?? '' })
+  const { pid } = executor
+  if (pid !== null && !usesHttpApi(api, executor))
+    api.send(pid, 'ReconnectExecutorMessage', { slaveId: api.data.info.id ?? '' })
 }

@@ -5,6 +5,7 @@ import { receiver } from '../../kernel/handlers.ts'
 import { MASTER } from '../detector.ts'
 import { type AgentApi, executorOf, executorPhase, liveFramework } from './data.ts'
 import { checkpointFramework } from './disk.ts'
+import { usesHttpApi } from './executorApi.ts'
 
 /** Sends a message directly to a v0 scheduler, or through the master to a v1 one, which has no pid. */
 function relay(api: AgentApi, body: MessageBodies['ExecutorToFrameworkMessage']): void {
@@ -28,7 +29,7 @@ export const RELAY_EFFECTS = {
   relayToExecutor: on('FrameworkToExecutorMessage', (api, { body }) => {
     const executor = executorOf(api.data, body.frameworkId, body.executorId)
     if (!executor || executor.pid === null || executorPhase(api, executor) !== 'running') return
-    if (executor.info.api === 'v1') api.send(executor.pid, 'MESSAGE', { data: body.data })
+    if (usesHttpApi(api, executor)) api.send(executor.pid, 'MESSAGE', { data: body.data })
     else api.send(executor.pid, 'FrameworkToExecutorMessage', body)
   }),
   relayToMaster: on('ExecutorToFrameworkMessage', (api, { body }) => relay(api, body)),

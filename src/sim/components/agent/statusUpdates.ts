@@ -29,6 +29,7 @@ import { markForwarded, stateOfTask, updateTaskState } from './tasks.ts'
 import { recordCause } from '../causes.ts'
 import type { EndStatus } from '#model/failureKind.ts'
 import { isTerminal } from '#model/taskState.ts'
+import { usesHttpApi } from './executorApi.ts'
 
 /** The sender address of an update that the agent itself made, so that no executor awaits an acknowledgement. */
 const NO_EXECUTOR_PID = ''
@@ -116,7 +117,7 @@ function sendAckToExecutor(api: AgentApi, update: StatusUpdate, pid: string): vo
   if (pid === NO_EXECUTOR_PID || uuid === undefined) return
   const { taskId } = status
   const executor = executorAt(api, pid)
-  if (executor?.info.api === 'v1') return api.send(pid, 'ACKNOWLEDGED', { taskId, uuid })
+  if (executor && usesHttpApi(api, executor)) return api.send(pid, 'ACKNOWLEDGED', { taskId, uuid })
   const slaveId = api.data.info.id ?? ''
   api.send(pid, 'StatusUpdateAcknowledgementMessage', { slaveId, frameworkId, taskId, uuid })
 }

@@ -5,6 +5,7 @@ import { formatCommand } from '#model/process.ts'
 import type { BatchSpec } from '#model/scenario/types.ts'
 import { taskIdOf, type BatchData } from './data.ts'
 import type { Launch } from './fit.ts'
+import { HTTP_EXECUTOR } from '../executor/programs.ts'
 
 /** Capabilities of our frameworks: they use the refined format of reservations, as Mesos' example frameworks do. */
 const CAPABILITIES = ['MULTI_ROLE', 'RESERVATION_REFINEMENT']
@@ -42,10 +43,9 @@ function customExecutor({ spec, store }: BatchData): ExecutorInfo {
     type: 'CUSTOM',
     executorId: CUSTOM_EXECUTOR,
     ...(store.frameworkId === null ? {} : { frameworkId: store.frameworkId }),
-    command: { shell: true, value: './custom-executor' },
+    command: { shell: true, value: spec.api === 'v1' ? HTTP_EXECUTOR : './custom-executor' },
     resources: '',
     name: 'custom',
-    api: spec.api,
   }
 }
 
@@ -75,7 +75,6 @@ function launchGroup(data: BatchData, launch: Launch, slaveId: string): Operatio
     executorId: `${launch.batch.spec.id}-executor`,
     ...(data.store.frameworkId === null ? {} : { frameworkId: data.store.frameworkId }),
     resources: launch.executorResources ?? '',
-    api: 'v1',
   }
   return { type: 'LAUNCH_GROUP', executor, taskGroup: { tasks: tasksOf(data, launch, slaveId) } }
 }

@@ -14,13 +14,18 @@ import {
   tell,
   type AgentRun,
 } from '../agent/world.fixture.ts'
+import { HTTP_EXECUTOR } from './programs.ts'
 
 const CUSTOM: ExecutorInfo = { type: 'CUSTOM', executorId: 'custom', resources: '' }
 const KILLING = { ...FRAMEWORK, capabilities: ['TASK_KILLING_STATE'] }
 
 function custom(taskId: string, command: string, api: 'v0' | 'v1' = 'v0'): TaskInfo {
   const { command: _command, ...task } = aTask(taskId)
-  return { ...task, executor: { ...CUSTOM, api }, data: command }
+  return {
+    ...task,
+    executor: { ...CUSTOM, command: { shell: true, value: api === 'v1' ? HTTP_EXECUTOR : './executor' } },
+    data: command,
+  }
 }
 
 const between = (result: AgentRun, key: string): string[] =>

@@ -41,8 +41,9 @@ function processId(api: ExecutorApi, taskId: string): string {
   return api.isUp(id) ? `${id}~${api.data.input.framework}` : id
 }
 
-/** Stands for an image's entry point, whose duration is unknown. */
-const UNTIL_KILLED = 'sleep infinity'
+/** Only an image can supply a missing executable. Source: launcher/executor.cpp, launch. */
+const lacksExecutable = ({ command, container }: TaskInfo): boolean =>
+  command !== undefined && command.value === undefined && container?.image === undefined
 
 /** Without a shell, the first argument only names the executable. Docker passes all of them to the entry point. */
 function commandLine({ shell, value, arguments: args = [] }: CommandInfo, isDocker: boolean): string {
@@ -51,11 +52,9 @@ function commandLine({ shell, value, arguments: args = [] }: CommandInfo, isDock
 }
 
 /** Command of a task. A custom executor gets it as `data`: text from batch frameworks, base64 over the HTTP API. */
-function commandOf({ command, container, data }: TaskInfo): string {
-  // Only an image can supply a missing executable. Source: containerizer/mesos/launch.cpp.
-  if (command && command.value === undefined && container?.image === undefined) return 'exit 1'
-  if (command) return commandLine(command, container?.type === 'DOCKER') || UNTIL_KILLED
-  return data === undefined ? UNTIL_KILLED : (textFromBytes(data) ?? data)
+function commandOf({ command, container, data }: TaskInfo): string | undefined {
+  if (command) return commandLine(command, container?.type === 'DOCKER') || undefined
+  return data === undefined ? undefined : (textFromBytes(data) ?? data)
 }
 
 /**
@@ -80,13 +79,19 @@ export function forkTask(api: ExecutorApi, info: TaskInfo, group: readonly strin
     parent: api.id,
     ...(group && { podFramework: api.data.input.framework }),
     ...injectedFailures(api, info),
+    ...(lacksExecutable(info) && { exit: { afterMs: 0, exitCode: 1 } }),
   }
   api.spawn('task', process, input)
   const environment = behaviourVariablesIn(info.command?.environment)
   const { healthyAfterMs, readyAfterMs } = behaviourInEnvironment(environment)
   const [healthy, ready] = [healthyAfterMs === 0, readyAfterMs === 0]
   if (!healthy || !ready) recordCause(api, { note: 'health', process, healthy, ready, isSick: false })
-  api.send(process, 'fork', { command: commandOf(info), ...(environment === undefined ? {} : { environment }) })
+  const [image, command] = [info.container?.image, lacksExecutable(info) ? undefined : commandOf(info)]
+  api.send(process, 'fork', {
+    ...(image !== undefined && { image }),
+    ...(command !== undefined && { command }),
+    ...(environment && { environment }),
+  })
   return task
 }
 

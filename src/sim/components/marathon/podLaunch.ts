@@ -10,6 +10,7 @@ import { type Resources, subtractResources, toMilli } from '#model/resources.ts'
 import { SCALARS } from '#model/shortages.ts'
 import { resourceText } from '../resourceText.ts'
 import { takeAmount } from '../takeAmount.ts'
+import { networkFields } from './networks.ts'
 import type { InstanceRecord, TaskRecord } from './store.ts'
 import { healthCheckInfo, killPolicyAndLimits } from './taskInfo.ts'
 
@@ -36,9 +37,8 @@ export function launchGroup(launch: PodLaunch, matched: Resources): Operation {
       type: 'DEFAULT',
       executorId: podExecutorId(instance.id),
       ...(frameworkId === null ? {} : { frameworkId }),
-      container: containerInfo(pod),
+      container: { ...containerInfo(pod), ...networkFields('MESOS', pod.networks, endpointPorts(launch)) },
       resources: resourceText(rest),
-      api: 'v1',
     },
     taskGroup: { tasks },
   }
@@ -81,6 +81,14 @@ export function podTasks(pod: Pod, { id, incarnation }: InstanceRecord): Pick<Ta
 /** Host port of each endpoint, by name, or null. `hostPorts` lists them in the order of containers and endpoints. */
 export function hostPortsByName({ containers }: Pod, { hostPorts }: TaskRecord): ReadonlyMap<string, number | null> {
   return new Map(containers.flatMap(({ endpoints }) => endpoints).map(({ name }, i) => [name, hostPorts[i] ?? null]))
+}
+
+function endpointPorts({ pod, task }: PodLaunch) {
+  const endpoints = pod.containers.flatMap((container) => container.endpoints)
+  return endpoints.map(({ containerPort, protocol }, i) => {
+    const hostPort = task.hostPorts[i] ?? null
+    return { hostPort, containerPort: containerPort || (hostPort ?? 0), protocol: protocol?.join(',') ?? 'tcp' }
+  })
 }
 
 /** Simplified: takes from the roles in the offer's order, where Marathon packs each amount into one role. */

@@ -4,6 +4,7 @@ import type { CommandInfo, ContainerInfo, HealthCheckInfo, TaskInfo } from '#mod
 import { mesosTaskName } from '#model/marathon/ids.ts'
 import type { App, HealthCheck } from '#model/marathon/shape.ts'
 import { environment } from '#model/marathon/task.ts'
+import { bindPorts, networkFields } from './networks.ts'
 import type { RunSpec, TaskRecord } from './store.ts'
 
 export interface Launch {
@@ -19,7 +20,8 @@ export function taskInfo(launch: Launch): TaskInfo {
   const { spec, task, resources } = launch
   const { app } = spec
   const name = mesosTaskName(app.id)
-  const container = containerInfo(app)
+  const ports = task.hostPorts.filter((port) => port !== null)
+  const container = containerInfo(app, ports)
   const healthCheck = healthCheckInfo(mesosCheck(app))
   return {
     name,
@@ -31,7 +33,7 @@ export function taskInfo(launch: Launch): TaskInfo {
     ...(healthCheck === null ? {} : { healthCheck }),
     ...killPolicyAndLimits(app.taskKillGracePeriodSeconds, app.resourceLimits),
     ...(Object.keys(app.labels).length > 0 ? { labels: app.labels } : {}),
-    discovery: { name, ports: task.hostPorts.filter((port) => port !== null) },
+    discovery: { name, ports },
   }
 }
 
@@ -63,10 +65,14 @@ function commandInfo({ spec, task, mesosUser, asImplemented = false }: Launch): 
   }
 }
 
-function containerInfo({ container }: App): ContainerInfo | null {
-  if (!container) return null
-  const { type, docker } = container
-  return { type, ...(docker ? { image: docker.image, forcePullImage: docker.forcePullImage } : {}) }
+function containerInfo(app: App, hostPorts: readonly number[]): ContainerInfo | null {
+  if (!app.container) return null
+  const { type, docker } = app.container
+  return {
+    type,
+    ...(docker ? { image: docker.image, forcePullImage: docker.forcePullImage } : {}),
+    ...networkFields(type, app.networks, bindPorts(app.container.portMappings ?? [], hostPorts)),
+  }
 }
 
 const MESOS_CHECKS = { COMMAND: 'COMMAND', MESOS_HTTP: 'HTTP', MESOS_HTTPS: 'HTTP', MESOS_TCP: 'TCP' } as const

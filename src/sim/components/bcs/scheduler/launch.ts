@@ -9,6 +9,7 @@ import { EPOCH_MS, NANOS_PER_SECOND } from '#base/units.ts'
 import type { ProcessSpec, ProcessTemplate } from '#model/bcs/process.ts'
 import type { ExecutorInfo, Operation, TaskInfo } from '#model/messages/objects.ts'
 import { formatResources } from '#model/resources.ts'
+import { PROCESS_EXECUTOR } from '../../executor/programs.ts'
 import { encodeData } from '../executor/data.ts'
 import type { BcsApi, Offer } from './data.ts'
 import { type AssignedProcess, assignResources } from './fit.ts'
@@ -50,10 +51,9 @@ function executorInfo(groupId: string, frameworkId: string | null): ExecutorInfo
     type: 'CUSTOM',
     executorId: groupId,
     ...(frameworkId === null ? {} : { frameworkId }),
-    command: { shell: false, value: './bcs-process-executor', uris: [EXECUTOR_BINARY] },
+    command: { shell: false, value: PROCESS_EXECUTOR, uris: [EXECUTOR_BINARY] },
     resources: EXECUTOR_RESOURCES,
     name: 'BcsExec',
-    api: 'v1',
   }
 }
 
