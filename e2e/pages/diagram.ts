@@ -17,7 +17,7 @@ export function diagramProblems(page: Page, scenario: string): Promise<readonly 
         const found = [document.documentElement, root, ...root.querySelectorAll('div, ul, li, small, button')]
           .filter((element) => element.clientWidth > 0 && element.scrollWidth > element.clientWidth + 1)
           .map((element) => `too wide: ${element.textContent.slice(0, 40)}`)
-        const selector = '[data-row-label], [data-transition], .time, .step, .clock, .frame text'
+        const selector = '[data-row-label], [data-transition], .time, .step, .clock, .frame text, .spanLabel text'
         const parts = [...root.querySelectorAll<SVGGraphicsElement>(selector)].map((element) => ({
           element,
           box: element.getBoundingClientRect(),

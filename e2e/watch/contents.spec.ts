@@ -106,6 +106,8 @@ test.describe('at rest', () => {
   test('at Messages, they lie on no text of the messages that are still in flight', async ({ mesoscope, page }) => {
     await openBefore(mesoscope, 'ACCEPT')
     await page.getByRole('radio', { name: mesoscope.word('depth.1') }).check()
+    await page.getByRole('button', { name: /^Follow:/ }).click()
+    await page.getByRole('menuitemradio', { name: 'everything' }).click()
     await stepTo(mesoscope, 'accept')
     await expect(page.locator('[data-phase=flying]').first()).toBeAttached()
     const check = new ScreenCheck(page)

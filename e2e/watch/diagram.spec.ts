@@ -48,6 +48,25 @@ for (const [width, height, lang] of [
   })
 }
 
+test('a Docker launch has its pull as a bar, also in a saved picture, and its phase in view', async ({
+  mesoscope,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await mesoscope.open('#/s/docker-app?v=1&depth=2')
+  await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'RegisterExecutorMessage' }))
+  await expect(mesoscope.diagram.getByText(/^docker pull nginx:1.27 · /)).toBeInViewport()
+  await expect(mesoscope.diagram.locator('.activation')).toHaveCount(2)
+  await expect(mesoscope.diagram.locator('.created')).toHaveText('mesos-docker-executor')
+  await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'fork' }))
+  await expect(mesoscope.diagram.locator('[data-name=Launch]')).toBeAttached()
+  await mesoscope.openExports()
+  const download = page.waitForEvent('download')
+  await mesoscope.button('share.svg').click()
+  const svg = readFileSync(await (await download).path(), 'utf8')
+  for (const part of ['>mesos-docker-executor<', 'docker inspect', 'width="10"']) expect(svg).toContain(part)
+})
+
 test('a state mark is a record of the trace, and opens its chart beside the diagram', async ({ mesoscope, page }) => {
   await afterLaunch(mesoscope, 1)
   const mark = mesoscope.diagram.locator('[data-transition]').filter({ hasText: 'task running' }).last()

@@ -134,8 +134,10 @@ function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: Diag
   return [{ chapter, label, remark, isLost, record, completeOrdinal, completeMs, atMs: row.atMs ?? completeMs, key }]
 }
 
-function keyOf({ label, lane, hops }: DiagramRow): string {
-  return [label.replace(GENERATED_IDS, '#'), lane, ...hops.map(({ from, to }) => `${from}>${to}`)].join(' ')
+function keyOf({ label, lane, hops, creates, fold }: DiagramRow): string {
+  // An executor's start takes a random time, and an aside counts messages that arrive long after its row.
+  const text = creates ?? (fold?.isAside ? label.replace(/^\d+/, '') : label)
+  return [text.replace(GENERATED_IDS, '#'), lane, ...hops.map(({ from, to }) => `${from}>${to}`)].join(' ')
 }
 
 /** The rows that show the same message or event in both runs, from top to bottom. */

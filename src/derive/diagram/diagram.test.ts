@@ -132,7 +132,7 @@ describe('a late launch and a lost update', () => {
     const late = rows.find(({ remark }) => remark === 'delayed by 4 s')
     expect(rows[late.hops[0].sentAfter].records).toContain(run.sent('ACCEPT')[0])
     expect(run.text(view)).toMatch(/agents?(-1)? × master[^]*releases the queued (TASK_RUNNING|“running”)/)
-    expect(run.text(view)).toMatch(/queued (for 10 s|behind)/)
+    expect(run.text(view)).toMatch(/queued for 10 s|\(queued\)/)
   })
 
   it("hides the text of the master's mark in the Overview if it is ahead of the repeated update", () => {

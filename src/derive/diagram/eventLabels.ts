@@ -8,9 +8,11 @@
 import { componentName, timerName } from '../text/names.ts'
 import { DEPTH } from '../records/depths.ts'
 import { effectsOf } from '../records/effects.ts'
+import { workName } from './hostNames.ts'
 import { type LabelContext, messageNameInDialect } from './labels.ts'
 import { newsOfPoll, routineOf } from './routine.ts'
 import type { RunIndex } from '../records/runIndex.ts'
+import { workFinishedBy, workMs } from './work.ts'
 
 export function eventLabel(context: LabelContext, event: number): string {
   const { run, words } = context
@@ -35,7 +37,8 @@ export function eventLabel(context: LabelContext, event: number): string {
 /** A timer's name without the id of a task or filter that may follow it. */
 const baseNameOf = (timer: string): string => timer.split(/[ /]/, 1)[0] ?? ''
 
-function timerLabel({ run, words }: LabelContext, event: number): string {
+function timerLabel(context: LabelContext, event: number): string {
+  const { run, words } = context
   const { trace } = run
   const name = baseNameOf(trace.nameAt(event))
   const timer = timerName(words, name)
@@ -47,6 +50,13 @@ function timerLabel({ run, words }: LabelContext, event: number): string {
       return words.maybe(`armed.${name}`, { span }, words.t('armed', { timer, span }))
     }
     case 'fired': {
+      if (workFinishedBy(run, event))
+        return words.t('work', {
+          name: workName(context, run.causeOf(event)),
+          span: words.duration(workMs(run, event)),
+        })
+      if (name === 'reap' && run.from(event).role === 'agent') return words.t('executorReaped')
+      if (name === 'run' && trace.nameAt(event) !== name) return words.t('warmedUp')
       if (marksAgentUnreachable(run, event)) return words.t('lastPing')
       const armedAtMs = trace.at[run.causeOf(event)] ?? 0 // The cause of a firing is the record that armed the timer.
       const span = words.duration(run.timeOf(event) - armedAtMs)
@@ -65,10 +75,6 @@ function marksAgentUnreachable(run: RunIndex, firedTimer: number): boolean {
 /** The pause's duration and, if the event that ends the pause reveals it, what was waited for. */
 export function pauseLabel({ run, words }: LabelContext, nextEvent: number, span: string): string {
   const { trace } = run
-  const endsStartGrace =
-    trace.nameAt(nextEvent) === 'checkInterval' &&
-    effectsOf(run, nextEvent, DEPTH.wire).states.some((state) => trace.oldStateAt(state) === 'starting')
-  if (endsStartGrace) return words.t('pause.startGrace', { span })
   if (run.isMessage(nextEvent) && newsOfPoll(run, run.sentRecordOf(nextEvent))) return words.t('pause.poll', { span })
   if (trace.typeOf(nextEvent) === 'timer')
     return words.maybe(`pause.${baseNameOf(trace.nameAt(nextEvent))}`, { span }, span)

@@ -23,6 +23,7 @@ import {
   PROCESS_EXECUTOR,
 } from '../records/sourceNames.ts'
 import type { Lane } from './types.ts'
+import { TRANSIENT_ROLES } from './work.ts'
 
 /** `words` translates texts. With the `dialect` 'driver', drivers are named after their classes in Mesos' source. */
 type Naming = Pick<LabelContext, 'words' | 'dialect'>
@@ -83,6 +84,7 @@ function buildLane(naming: Naming, id: string, { participant, rows }: LaneUse): 
     program: participant.program,
     programName: programName(naming, participant),
     component: componentToOpen(id, participant),
+    isTransient: rows > 0 && TRANSIENT_ROLES.has(id),
   }
 }
 

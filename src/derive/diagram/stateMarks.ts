@@ -74,24 +74,32 @@ export function stateChangeRank(run: RunIndex, ordinal: number): number {
 /** The translated name of a kind of machine, or the kind itself if there is no translation. */
 const kindName = (words: Words, kind: string): string => words.with('arrows').maybe(`of.${kind}`, {}, kind)
 
+/** What a state is about. That is usually its machine. */
+function subjectOf({ kind, role }: TraceParticipant, path: string): string {
+  // BCS' daemon may share its lane with the process, and lags behind it.
+  if (role === 'daemon' && kind === 'process') return 'daemonsView'
+  if (/(?:pulling|fetching)$/.test(path) && (kind === 'executor' || kind === 'container')) return 'agent'
+  return kind === 'executor' && path === 'ended' ? 'task' : kind
+}
+
 export function buildStateMark(run: RunIndex, words: Words, ordinal: number, lane: string): StateMark {
   const { kind, key, role } = run.from(ordinal)
-  // BCS' daemon may share its lane with the process, and lags behind it.
-  const isDaemonsView = role === 'daemon' && kind === 'process'
   const { t } = words.with('arrows')
   const state = run.trace.newStateAt(ordinal)
   // An executor's substate keeps the name that it has on its strip.
   const path = kind === 'executor' ? state : shownStatePath(state)
   // It is normal for an executor to exit. Any other machine that ends has gone down.
   const isDown = path === '' && kind !== 'executor'
+  // An executor or a BCS process is `gone` after any exit. The cross on its lifeline says whether that was planned.
+  const hasExited = path === 'gone' && (role === 'executor' || role === 'process')
   return {
     lane,
     ordinal,
     machine: run.trace.machineAt(ordinal),
     // The label's first word, as in "agent-1 unreachable" or "task staging".
-    of: kind === 'agent' && key !== '' ? key : kindName(words, isDaemonsView ? 'daemonsView' : kind),
+    of: kind === 'agent' && key !== '' ? key : kindName(words, subjectOf(run.from(ordinal), path)),
     state: path === '' ? t(isDown ? 'state.down' : 'state.exited') : stateText(words, path),
-    isTrouble: isDown || TROUBLE_STATES.test(path),
+    isTrouble: isDown || (TROUBLE_STATES.test(path) && !hasExited),
   }
 }
 

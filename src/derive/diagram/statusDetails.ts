@@ -6,13 +6,13 @@
  */
 import { reportedState, textsIn } from '#model/trace/messageParts.ts'
 import type { LabelContext } from './labels.ts'
-import { acknowledgedState, forwardedState, isQueued, isRetried } from './statusUpdates.ts'
+import { acknowledgedState, forwardedState, isRetried } from './statusUpdates.ts'
 
 export function statusDetails(context: LabelContext, sent: number, arrival: number | null): string[] {
   const { run } = context
   const { isSchedulerAck, isStatusUpdate } = run.messageTypeOf(sent)
   if (isSchedulerAck) return schedulerAckDetails(context, sent, arrival)
-  if (isStatusUpdate) return updateDetails(context, sent, arrival)
+  if (isStatusUpdate) return updateDetails(context, sent)
   // The agent's own acknowledgement to an executor names no state, so we take that of the update which caused it.
   const cause = run.causeOf(sent)
   const isAckToExecutor = run.to(sent).role === 'execdriver' && !run.isInternalCall(sent) && run.isMessage(cause)
@@ -27,21 +27,20 @@ function schedulerAckDetails({ run, words }: LabelContext, sent: number, arrival
   return text === undefined ? [] : [text]
 }
 
-/** For example "unhealthy", "sent again", or "queued behind the previous update". */
-function updateDetails({ run, words }: LabelContext, sent: number, arrival: number | null): string[] {
+/** For example "unhealthy" or "sent again". */
+function updateDetails({ run, words }: LabelContext, sent: number): string[] {
   const { trace } = run
   const isFromAgent = run.from(sent).role === 'agent'
-  const isFromExecutor = run.from(sent).role === 'execdriver'
   const [latest] = isFromAgent ? textsIn(trace, sent, 'latestState') : []
   // Causes are hidden during an exercise in which the user is to find them.
   const reason = words.hidesCauses ? undefined : trace.bodyString(sent, 'reason')
-  const reasonName = reason?.replace(/^REASON_/, '')
+  // "healthy" or "unhealthy" says the same as this reason.
+  const reasonName = reason === 'REASON_TASK_HEALTH_CHECK_STATUS_UPDATED' ? undefined : reason?.replace(/^REASON_/, '')
   const health = trace.bodyBoolean(sent, 'healthy')
   return [
     reasonName !== undefined && words.maybe(`reason.${reasonName}`, {}, reasonName.replaceAll('_', ' ').toLowerCase()),
     health !== undefined && words.t(health ? 'healthy' : 'unhealthy'),
     isFromAgent && isRetried(run, sent) && words.t('retry'),
     latest !== undefined && latest !== reportedState(trace, sent) && words.t('latestState', { state: latest }),
-    isFromExecutor && arrival !== null && isQueued(run, arrival) && words.t('queued'),
   ].filter((text) => text !== false)
 }

@@ -65,7 +65,7 @@ it('stops at the polls of BCS that find a change, and at no heartbeat', () => {
       .rows({ depth: 2 })
       .map(({ label }) => label)
       .join(),
-  ).toContain('the start grace period')
+  ).toContain('start grace period · 10')
   expect(run.rows(OVERVIEW).find(({ label }) => label.includes('fetches')).label).toMatch(/0\.4\ss/)
 })
 

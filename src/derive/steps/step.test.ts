@@ -14,7 +14,7 @@ function stepsOf(depth: keyof typeof DEPTHS, ...actions: object[]) {
     frameworks: [{ id: 'marathon', kind: 'marathon' }],
     actions: [{ atMs: 10_000, do: 'submitApp', framework: 'marathon', app: APP }, ...actions],
   })
-  const stops = stepThrough(run, DEPTHS[depth], WORDS)
+  const stops = stepThrough(run, { ...DEPTHS[depth], follow: { kind: 'all' } }, WORDS)
   return (label: string) => stops.filter(({ row }) => row.label.includes(label)).map(({ step }) => step)
 }
 

@@ -6,6 +6,9 @@ import { DEPTH } from '../records/depths.ts'
 import { effectsOf } from '../records/effects.ts'
 import { isBcsExecutor } from '../records/sourceNames.ts'
 import { isQueued, isRetried } from '../diagram/statusUpdates.ts'
+import { tasksOf } from '../diagram/work.ts'
+import { historyOf } from '../history/history.ts'
+import { usesDockerExecutor } from '../history/launches.ts'
 import { type Facts, factsOf } from './facts.ts'
 import { MESSAGE_EXPLANATIONS, type MessageExplanation } from './messageTable.ts'
 import type { TextId } from './texts.ts'
@@ -122,12 +125,14 @@ const VARIANTS: { readonly [Id in TextId]?: (facts: Facts) => TextId | false } =
   },
 }
 
-/** Whether a record belongs to the launch of a task by the Docker executor. Source: containerizer/docker.cpp, _launch. */
-function isDockerLaunch({ run, record }: Facts): boolean {
-  let origin = record
-  while (origin >= 0 && !(run.isSent(origin) && run.trace.nameAt(origin) === 'RunTaskMessage'))
-    origin = run.causeOf(origin)
-  return origin >= 0 && memberAt(run.trace.body(origin), ['task', 'container', 'type']) === 'DOCKER'
+/** Whether a record belongs to the launch of a task by the Docker executor. */
+function isDockerLaunch({ run, record, text }: Facts): boolean {
+  const machine = run.from(record)
+  const isOfExecutor = machine.kind.startsWith('exec')
+  const task = (isOfExecutor ? tasksOf(run, machine, record) : historyOf(run).tasksWithId(text('taskId'), record)).at(
+    -1,
+  )
+  return task !== undefined && usesDockerExecutor(run, task)
 }
 
 function isReconnection(run: Facts['run'], sent: number): boolean {

@@ -141,7 +141,7 @@ describe('following an instance', () => {
     const arrived = () =>
       body()
         .slice(0, body().newest + 1)
-        .filter(({ shape }) => shape !== 'pause')
+        .filter(({ shape, fold }) => shape !== 'pause' && !fold?.isAside)
     const visited = []
     for (let n = 1; n <= 20; n += 1) {
       app.playback.step(1)

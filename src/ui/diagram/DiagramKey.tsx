@@ -7,7 +7,8 @@ import styles from './key.module.css'
 import { RING_RADIUS } from './markLayout.ts'
 import { renderSvgNodes, type SvgNode, svgNode } from './nodes.ts'
 import rowStyles from './rows.module.css'
-import { hopShapes, pillShape } from './rowShapes.ts'
+import { boxShapes, crossShape, hopShapes, pillShape } from './rowShapes.ts'
+import { barShape } from './spanShapes.ts'
 
 const [WIDTH_PX, HEIGHT_PX] = [64, 22]
 
@@ -30,6 +31,8 @@ function barSample(x: number, isServing: boolean, end: 'failed' | null = null): 
 
 const BARS = [barSample(15, false), barSample(29, true), barSample(43, true, 'failed')]
 
+const BOX = boxShapes({ box: { text: '', left: 8, width: 26 }, y: HEIGHT_PX / 2 }, /* progress */ 1)
+
 const SAMPLES = [
   ['offer', arrowSample('--owner-7', { block: 'offer' })],
   ['launch', arrowSample('--owner-1', { block: 'task' })],
@@ -44,6 +47,8 @@ const SAMPLES = [
   ],
   ['fold', svgNode('g', { class: 'sample', style: APP_COLOR }, [pillShape([1, WIDTH_PX - 1], HEIGHT_PX)])],
   ['bars', svgNode('g', { class: 'bar', style: APP_COLOR }, BARS.flat())],
+  ['work', barShape(WIDTH_PX / 2, 0, HEIGHT_PX - 1, 'var(--owner-1)')],
+  ['life', svgNode('g', { class: 'sample', style: APP_COLOR }, [...BOX, crossShape(50, HEIGHT_PX / 2)])],
 ] as const
 
 export function DiagramKey({ headingClass }: { readonly headingClass?: string }): ReactNode {

@@ -50,7 +50,11 @@ export function allotColumns(programs: readonly Program[], constraints: Constrai
     giveIfRoom(program, 1, MIN_COLUMN_PX.onRequest)
     giveIfRoom(program, program.lanes.length, MIN_COLUMN_PX.onRequest)
   }
-  const busiest = programs.toSorted((a, b) => b.rowCount - a.rowCount).slice(0, MAX_CANDIDATES)
+  // A process needs a column of its own to show where it starts and exits.
+  const hasProcess = ({ lanes }: Program): number => Number(lanes.some(({ id }) => id === 'task' || id === 'process'))
+  const busiest = programs
+    .toSorted((a, b) => hasProcess(b) - hasProcess(a) || b.rowCount - a.rowCount)
+    .slice(0, MAX_CANDIDATES)
   // Only one agent takes part in the first round, so that many agents do not crowd out the other programs' lanes.
   const busiestAgent = busiest.find(({ kind }) => kind === 'agent')
   const firstRound = busiest.filter((program) => program.kind !== 'agent' || program === busiestAgent)

@@ -2,6 +2,7 @@
  * Decides which rows of the sequence diagram are highlighted or dimmed, and which are scrolled into view. A row shows
  * one or more records of the run's trace. `rows.newest` is the index of the row at the playback position (cursor).
  */
+import { isOverviewRow } from '#derive/diagram/phases.ts'
 import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
 import type { DiagramSubjects } from '#derive/subjects/lessonSubject.ts'
 import type { Owner } from '#derive/trace/owners.ts'
@@ -87,7 +88,7 @@ export function emphasize(rows: DiagramBody, highlights: Highlights, isSelection
 /** In the Overview, a note and a message may show the same record. The id then says which of them is selected. */
 function selectedIndexOf(rows: DiagramBody, { selection, selectedRow }: Highlights): number | undefined {
   const [index] = rowIndexesOf(rows, [selection])
-  if (index === undefined || !selectedRow || !rows.slice(index, index + 1)[0]?.phase) return index
+  if (index === undefined || !selectedRow || !isOverviewRow(rows.slice(index, index + 1)[0])) return index
   const indexOfId = rows.slice(0, rows.count).findIndex(({ id }) => id === selectedRow)
   return indexOfId < 0 ? index : indexOfId
 }

@@ -22,8 +22,9 @@ export function resendRow(context: RowContext): RowTexts {
     plan.events
       .slice(0, MAX_SAMPLED_UPDATES)
       .every((event) => followsMastersUpdate(scan, event, cursor) || hasCrossedAcknowledgement(scan, event, cursor))
+  const agentCount = new Set(context.tasks.map(({ agent }) => agent)).size
   return {
-    ...rowTexts(phrases, 'resend', taskTextParams(context), [phrases.t(key)]),
+    ...rowTexts(phrases, 'resend', { ...taskTextParams(context), count: agentCount }, [phrases.t(key)]),
     isRedundant,
     dependsOnLaterEvents: true,
   }

@@ -16,7 +16,10 @@ export function withSpaces(plain: RowLayout, spaces: Spaces): RowLayout {
   if (spaces.size === 0) return plain
   const gaps = plain.rows.flatMap((placed) => {
     const px = spaces.get(placed.row.id)
-    return px ? [{ y: hangingY(plain, placed), px }] : []
+    if (!px) return []
+    // Rows that are squeezed together overlap by a few px.
+    const nextTop = plain.rows.find(({ top }) => top > placed.top)?.top ?? Infinity
+    return [{ y: Math.min(hangingY(plain, placed), nextTop), px }]
   })
   const moved = (y: number): number => gaps.reduce((sum, gap) => sum + (y >= gap.y ? gap.px : 0), y)
   return {

@@ -1,4 +1,5 @@
 /** Puts the rows that two compared runs share at the same height, with a gap where only the other run has rows. */
+import { isOverviewRow } from '#derive/diagram/phases.ts'
 import { forBothSides, type SideName } from '#derive/compare/chapters.ts'
 import { type ComparedRun, pairRows } from '#derive/compare/differences.ts'
 import type { DiagramRow } from '#derive/diagram/types.ts'
@@ -25,7 +26,7 @@ export function stackRowsBeside(other: OtherRun, side: SideName): typeof layoutR
     let lastOffsetPx = 0
     for (const { left, right } of pairRows(forBothSides((name) => (name === side ? rows : otherRows)))) {
       const [row, partner] = side === 'left' ? [left, right] : [right, left]
-      if (row.shape === 'pause' && row.phase) continue // It may stand beside the row above it.
+      if (row.shape === 'pause' && isOverviewRow(row)) continue // It may stand beside the row above it.
       const offsetPx = (otherTops.get(partner) ?? 0) - (tops.get(row) ?? 0)
       gaps.set(row, Math.max(0, offsetPx - lastOffsetPx))
       lastOffsetPx = offsetPx
