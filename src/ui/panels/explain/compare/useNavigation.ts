@@ -10,6 +10,7 @@ import { type Both, forBothSides, type ChapterPair } from '#derive/compare/chapt
 import { type Difference, isInChapter } from '#derive/compare/differences.ts'
 import type { Cursor } from '#derive/view.ts'
 import { comparisonStore } from '#store/compare/comparing.ts'
+import type { Session } from '#store/session/session.ts'
 import { useEffect, useEffectEvent, useState } from 'react'
 import { useApp, useSession } from '../../../widgets/context.ts'
 import type { Comparison } from './useComparison.ts'
@@ -32,10 +33,10 @@ interface Choice {
 }
 
 export function useNavigation(comparison: Comparison) {
-  const { intents } = useApp()
+  const { intents, store } = useApp()
   const differences = comparison.differences.list
   const cursor = useSession((session) => session.cursor)
-  const [lastChoice, setChoice] = useState<Choice | null>(null)
+  const [lastChoice, setChoice] = useState(() => choiceOfSelection(comparison, store.getState()))
   const choice = lastChoice?.comparison === comparison && lastChoice.cursor === cursor ? lastChoice : null
   const { at: comparedUntilMs } = comparison.runs.left
   const isAtEnd = cursor.at >= comparedUntilMs
@@ -67,6 +68,14 @@ export function useNavigation(comparison: Comparison) {
   const openChapter = (pair: ChapterPair): void => setChoice({ comparison, cursor, pair, difference: null })
   const isChosen = Boolean(choice?.difference) // Whether the user navigated to `marked`.
   return { comparison, openChapterIds, marked, isChosen, goTo, step, openChapter }
+}
+
+/** A link has the row that its sender selected, but not the pair that they opened for it. */
+function choiceOfSelection(comparison: Comparison, { selection, cursor }: Session): Choice | null {
+  if (selection?.kind !== 'record' || selection.ordinal > cursor.ordinal) return null
+  const chapterId = comparison.runs.left.diagram.chapterOf(selection.ordinal, cursor.ordinal)
+  const pair = comparison.pairs.find(({ left }) => left?.id === chapterId)
+  return pair ? { comparison, cursor, pair, difference: null } : null
 }
 
 /** Rule 1. */
