@@ -3,7 +3,7 @@ import { isHostMode } from '#model/marathon/migrate.ts'
 import type { App, PortMapping } from '#model/marathon/shape.ts'
 import type { ContainerInfo, PortMappingInfo } from '#model/messages/objects.ts'
 
-type Port = Pick<PortMapping, 'hostPort' | 'containerPort' | 'protocol'>
+type Port = Pick<PortMapping, 'hostPort' | 'containerPort'> & { readonly protocol: string }
 
 /** The default of Marathon's flag `mesos_bridge_name`. */
 export const MESOS_BRIDGE = 'mesos-bridge'
