@@ -118,8 +118,11 @@ export default {
   'why.staging-timeout': 'Marathon kills a task that does not run within --task_launch_timeout.',
   'invalid-task': 'the master rejected the task',
   'why.invalid-task': 'The task’s description is invalid or does not fit the offer, so it never reached an agent.',
-  'stale-offer': 'the accepted offer was no longer valid',
+  'stale-offer': 'the master refused the list of offers',
   'why.stale-offer':
+    'Each offer in an ACCEPT must be outstanding and appear only once, and all must belong to one agent and one role.',
+  'title.offerExpired': 'the accepted offer was no longer valid',
+  'advice.offerExpired':
     'The offer was rescinded, had timed out or was already used. The scheduler has to launch on a new one.',
   'agent-lost': 'the master lost the agent',
   'why.agent-lost': 'The agent’s tasks count as lost or unreachable.',
@@ -130,6 +133,9 @@ export default {
     'The scheduler repeats a kill until a status update confirms it. The task may still be running.',
   'scheduler-gone': 'the scheduler did not come back',
   'why.scheduler-gone': 'After the framework’s failover timeout the master removes it and kills its tasks.',
+  'title.noFailover': 'the framework was removed as soon as its scheduler disconnected',
+  'advice.noFailover':
+    'The framework’s failover_timeout is 0, Mesos’ default, so any disconnection kills its tasks. Set a longer one in its FrameworkInfo.',
   'task-failed': 'the task failed',
   'why.task-failed': 'Mesoscope does not know this message.',
   'reason-not-logged': 'the task failed, and these lines do not say why',

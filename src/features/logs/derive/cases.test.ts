@@ -107,3 +107,26 @@ describe('the OOM killer’s last line', () => {
     expect(captionOf([...log, failed])).toMatch(/line 1: “Memory cgroup.*container’s memory limit/)
   })
 })
+
+it.each([
+  ['Offer O1 is no longer valid', /step 7: the accepted offer was no longer valid.* was rescinded/],
+  ['Duplicate offer O1 in offer list', /step 7: the master refused the list of offers.* only once/],
+  ['Aggregated offers must belong to one single slave', /refused the list of offers.* one agent and one role/],
+])('explains an ACCEPT that is refused with "%s"', (error, expected) => {
+  expect(captionOf(glog('master', `ACCEPT call used invalid offers '[ O1, O1 ]': ${error}`))).toMatch(expected)
+})
+
+it('names a failover timeout of zero only for the framework that has it', () => {
+  const giving = (id, time) => glog('master', `Giving framework ${id} (jobs) at s@192.0.2.1:1 ${time} to failover`)
+  const removal = glog('master', `Framework failover timeout, removing framework ${F} (jobs)`)
+  expect(captionOf([giving(F, '0ns'), giving('F2', '1mins'), removal])).toMatch(/as soon as.*failover_timeout is 0/)
+  expect(captionOf([giving(F, '1mins'), giving('F2', '0ns'), removal])).toContain('did not come back')
+})
+
+it('puts declined offers at step 3, and an unanswered one at step 5', () => {
+  const [offer, accept] = MASTER_LOG
+  const decline = glog('master', `Processing DECLINE call for offers: [ O7 ] for framework ${F}`)
+  expect(captionOf([offer, decline, offer, decline])).toContain('step 3 of 12')
+  expect(captionOf([offer, decline, offer])).toContain('step 5 of 12')
+  expect(captionOf([offer, decline, accept])).toContain('step 6 of 12')
+})

@@ -45,10 +45,24 @@ export function logChapters(say: SayLogs, report: LogReport): readonly LogChapte
   // Logs without tasks and findings may still show subscriptions and offers.
   const [firstStepLine] = Object.values(report.steps)
   if (groups.length === 0 && firstStepLine)
-    groups.push([{ name: say('cluster'), task: null, finding: null, steps: report.steps, line: firstStepLine }])
+    groups.push([
+      {
+        name: say('cluster'),
+        task: null,
+        finding: null,
+        steps: withoutDeclinedOffer(report.steps),
+        line: firstStepLine,
+      },
+    ])
   return groups
     .sort(([a], [b]) => a.line.file - b.line.file || a.line.line - b.line.line)
     .map((cases, index) => buildChapter(say, cases, index))
+}
+
+/** An offer's line stands at both offer steps once a DECLINE follows it. Without an ACCEPT, only the first is right. */
+function withoutDeclinedOffer(steps: StepLines): StepLines {
+  const { [STEP.offer]: offer, ...others } = steps
+  return offer === steps[STEP.firstOffer] && !steps[STEP.accept] ? others : steps
 }
 
 /** The chapter to show first: the one with the most important finding. With a tie or no findings, the last wins. */
@@ -167,7 +181,10 @@ function furthestStep({ task, steps }: LogCase): number {
   return Math.max(task ? STEP.taskToAgent : STEP.subscribe, ...loggedSteps(steps))
 }
 
-export function describeLogFinding(say: SayLogs, { cause, isGuess }: Finding): string {
+export function describeLogFinding(say: SayLogs, finding: Finding): string {
+  const { cause, isGuess } = finding
+  const advice = adviceFor(finding)
+  if (advice === 'offerExpired' || advice === 'noFailover') return say(`title.${advice}`)
   // This guess comes from a line that Marathon prints for any declined offer, so no specific cause is named.
   if (isGuess && cause === 'insufficient-resources') return say('noMatch')
   return isGuess ? say('unproven', { trouble: say(cause) }) : say(cause)

@@ -4,7 +4,7 @@
  */
 import type { ReadLogsResult } from '#features/logs/model/readLogs.ts'
 import { isProven, type LogReport, MAX_TASKS, type UnexplainedError } from '#features/logs/model/report.ts'
-import { formatLogLocation, type SayLogs } from './cases.ts'
+import { describeLogFinding, formatLogLocation, type SayLogs } from './cases.ts'
 import { quoteLogLine } from './quotes.ts'
 
 /** Maximum number of names in a list of files or app definitions. */
@@ -19,8 +19,8 @@ function quoteWithPlace(say: SayLogs, report: LogReport, error: UnexplainedError
 /** Side notes: problems from which the cluster recovered and, if no cause is proven, the last unexplained warning. */
 export function logSideNotes(say: SayLogs, report: LogReport): readonly string[] {
   const { ended: pastProblems, warning, evidence } = report
-  const recoveries = pastProblems.map(({ cause, line }) =>
-    say('ended', { trouble: say(cause), place: formatLogLocation(say, report, line) }),
+  const recoveries = pastProblems.map((finding) =>
+    say('ended', { trouble: describeLogFinding(say, finding), place: formatLogLocation(say, report, finding.line) }),
   )
   if (!warning || evidence.some(isProven)) return recoveries
   return [...recoveries, say('warnings', { count: warning.count, quote: quoteWithPlace(say, report, warning) })]

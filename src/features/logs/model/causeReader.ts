@@ -58,6 +58,8 @@ export class CauseReader {
   private pendingDecline: { readonly decline: CauseEntry; details: string } | null = null
   /** How often each pattern has matched for each task. */
   private readonly matchCounts = new Map<string, number>()
+  /** By framework id: the line that gave a disconnected framework its failover timeout. */
+  private readonly failoverLines = new Map<string, string>()
   /** The known tasks and the findings, which `StepReader` uses too. */
   private readonly shared: SharedState
   private readonly stepReader: StepReader
@@ -76,6 +78,8 @@ export class CauseReader {
     const { match, entry } = causeEntry
     const { cause, endsReport } = match.pattern
     if (endsReport && this.shared.findings.unattributed.hasFailureBefore(cause, entry.toLine())) return
+    const { failover, subject } = match.groups
+    if (failover && subject) this.failoverLines.set(copySubstring(subject), entry.toLine().text)
     const detailsFollow =
       cause === 'constraint-unmet' || (cause === 'insufficient-resources' && quotesOffer(entry.text))
     if (detailsFollow) this.pendingDecline = { decline: causeEntry, details: entry.text }
@@ -130,8 +134,10 @@ export class CauseReader {
 
   private createFinding({ match, entry }: CauseEntry, defaultApp: Finding['app']): Finding {
     const { pattern, groups } = match
-    // While Marathon has no master, a finding quotes the line that said so, because it explains why Marathon exits.
-    const { disconnectedLine } = this.stepReader
+    // The timeout explains a framework's removal, and a lost master explains why Marathon exits.
+    const removed = groups['removed'] ?? ''
+    const context = this.failoverLines.get(removed) ?? this.stepReader.disconnectedLine
+    this.failoverLines.delete(removed)
     return {
       cause: pattern.cause,
       isGuess: pattern.isGuess === true,
@@ -139,7 +145,7 @@ export class CauseReader {
       app: groups['app'] ? copySubstring(groups['app']) : defaultApp,
       offset: match.index,
       line: entry.toLine(),
-      ...(disconnectedLine && { context: disconnectedLine }),
+      ...(context && { context }),
     }
   }
 

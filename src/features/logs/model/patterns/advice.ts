@@ -82,6 +82,8 @@ export const ADVICE = [
   ['agentDisconnected', ['agent-lost'], / disconnected\s*$/],
   ['checkRefused', ['health-check-failed'], /Connection refused|ConnectionAttemptFailed|Failed to connect/i],
   ['checkTimeout', ['health-check-failed'], /timed out|TimeoutException/],
+  ['offerExpired', ['stale-offer'], /no\s*longer\s*valid/],
+  ['noFailover', ['scheduler-gone'], / 0ns to failover/],
   ['overOffer', ['invalid-task'], /than available/],
   ['notConfirmed', ['staging-timeout'], /not confirmed/],
   ['portEnforced', ['port-limit'], /TASK_FAILED/],

@@ -197,7 +197,7 @@ export const CLUSTER_PATTERNS: readonly CausePattern[] = [
   ...provenCause('scheduler-disconnected', 'master', [
     ['Framework <SUBJECT> (?:\\(.{0,300})?disconnected\\s*$', 'master.cpp', 'Framework F1 (shop) at s@h disconnected'],
     [
-      'Giving framework <SUBJECT> .{0,300}to failover',
+      'Giving framework <SUBJECT> .{0,300}(?<failover>to failover)',
       'master.cpp',
       'Giving framework F1 (shop) at s@h 0ns to failover',
     ],
@@ -292,7 +292,7 @@ export const CLUSTER_PATTERNS: readonly CausePattern[] = [
   ]),
   ...provenCause('scheduler-gone', 'master', [
     [
-      'Framework failover timeout, removing framework',
+      'Framework failover timeout, removing framework(?: (?<removed>\\S+))?',
       'master.cpp',
       'Framework failover timeout, removing framework F1 (shop)',
     ],
