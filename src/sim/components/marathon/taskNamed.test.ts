@@ -8,6 +8,7 @@ it('finds the only task of an app while two Marathons are down', () => {
   const api = {
     scenario: { frameworks: ['a', 'b'].map((id) => ({ id, kind: 'marathon' })) },
     dataOf: (id: string) => (id === 'master' ? { frameworks: new Map([['a', { tasks }]]) } : null),
+    stateOf: () => null,
     restartsAt: () => null,
     processUp: () => false,
   } as unknown as ActionApi

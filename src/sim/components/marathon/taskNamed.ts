@@ -4,7 +4,7 @@ import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { ActionApi } from '../../kernel/definition.ts'
 import type { MasterData } from '../master/data.ts'
-import { schedulerData } from '../schedulerInstances.ts'
+import { currentScheduler, schedulerData } from '../schedulerInstances.ts'
 import { isActive } from './conditions.ts'
 import { type MarathonData, instancesOf } from './data.ts'
 
@@ -28,9 +28,17 @@ export function taskNamed(api: ActionApi, name: string, framework?: string): Tas
 
 function liveTasks(api: ActionApi, framework: string, app: string): readonly string[] {
   const marathon = schedulerData<MarathonData>(api, framework)
-  if (!marathon) return liveTasksAtMaster(api, app) // Marathon is down, but its tasks run on.
-  const active = instancesOf(marathon, app).filter(isActive)
-  return active.flatMap(({ task }) => task?.id ?? [])
+  const active = marathon ? instancesOf(marathon, app).filter(isActive) : []
+  if (active.length > 0 || api.stateOf(currentScheduler(api, framework)) === 'leading.registered')
+    return active.flatMap(({ task }) => task?.id ?? [])
+  // Tasks keep running without Marathon, and without the master.
+  const known = liveTasksAtMaster(api, app)
+  return known.length > 0 ? known : runningTasks(api, app)
+}
+
+function runningTasks(api: ActionApi, app: string): readonly string[] {
+  const processes = [...api.ids()].filter((id) => id.startsWith('task:') && api.stateOf(id) === 'running')
+  return processes.map((id) => id.slice('task:'.length)).filter((task) => parseTaskId(task)?.app === app)
 }
 
 /** The tasks of all frameworks whose task id names the app. */
