@@ -150,6 +150,8 @@ type GeneralFacts = {
   state?: string
   /** The instance that waits for an offer was queued before the app was changed, and has the older definition. */
   outdated?: true
+  /** The framework was removed as soon as it disconnected, because its failover timeout is 0. */
+  noFailover?: true
   /** The deployment that hangs is the app's deletion. */
   deleting?: true
   /** BCS has stopped looking for offers. */

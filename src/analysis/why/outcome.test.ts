@@ -96,7 +96,7 @@ describe('the cause', () => {
       'One instance died when agent-1 lost power at 20 s, but Marathon still counts it.\nAn instance on agent-2 is running, but has not passed a health check yet.',
     ],
     ['stale-failures', 45, WEB, 'It failed 2 times.'],
-    ['one-lost', 10, WEB, 'Its launch delay is over, and it will relaunch with the next offer.\nIt failed 3 times.'],
+    ['one-lost', 10, WEB, 'It will relaunch with the next offer.\nIt failed 3 times.'],
     ['portholder', 60, SHOP, 'It needs port 31080, which /proxy is using on node-1.'],
     [
       'refusedput',

@@ -1,6 +1,7 @@
 /** Measures how the teams split the cluster in a phase, and puts that into words. */
 import { serviceIn } from '../history/service.ts'
 import { stepAt } from '../history/steps.ts'
+import { LASTING_MS } from '../history/thresholds.ts'
 import type { Task } from '../history/types.ts'
 import type { Caption } from '../overview/chapter.ts'
 import { ownerOfWorkload } from '../overview/context.ts'
@@ -38,6 +39,17 @@ function splitAt(scan: Scan, { teams, plan, firstOrdinal, end }: Phase, ordinal:
   const fromMs = isSteady && steadyFromMs !== null ? Math.min(steadyFromMs, latestFromMs) : toMs
   const tasks = teams.map((team) => usualCount(serviceIn(jobsOfTeam(team), fromMs, toMs, ordinal)))
   return { tasks, isMedian: fromMs < toMs, isUsual: toMs - fromMs >= MIN_USUAL_MS }
+}
+
+/** "from 129.1 s on", if the split is that of one moment, and arose well after the time at which its line stands. */
+export function splitDate(scan: Scan, phrases: Phrases, phase: Phase, cursor: number, lineMs: number): string {
+  const ordinal = Math.min(cursor, phase.end - 1)
+  if (splitAt(scan, phase, ordinal).isMedian) return ''
+  const lastLevels = phase.teams.map((team) =>
+    serviceIn(jobsOfTeam(team), lineMs, scan.timeOf(ordinal), ordinal).at(-1),
+  )
+  const sinceMs = Math.max(...lastLevels.map((level) => level?.fromMs ?? 0))
+  return sinceMs - lineMs > LASTING_MS ? phrases.t('remark.from', { at: phrases.timestamp(sinceMs) }) : ''
 }
 
 /** "builds 5, reports 4", or "builds 5 → 7, reports 4 → 2" */

@@ -189,8 +189,9 @@ class HistoryReader extends HistoryLog {
   }
 
   private readTaskStatus(ordinal: number): void {
-    const update = taskStatusAt(this.trace, ordinal)
     const seenBy = this.trace.seenBy(ordinal)
+    const record = taskStatusAt(this.trace, ordinal)
+    const update = seenBy === 'scheduler' ? { ...record, framework: this.frameworkName(record.framework) } : record
     if (seenBy === 'master') this.taskWriter.onMasterStatus(update)
     else if (seenBy === 'scheduler' && isEndStatus(update.status)) this.taskWriter.onSchedulerSeesEnd(update)
     const trackedTask = this.frameworks.byName.get(update.framework)?.tasks.get(update.taskId)

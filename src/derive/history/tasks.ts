@@ -58,7 +58,11 @@ export class TaskWriter {
     const tracked = this.frameworks.ensure(framework).tasks.get(taskId)
     if (!tracked) {
       // A scheduler may also ask about an id that it has never launched; the answer then names no agent.
-      const wasLaunched = agent !== '' || status === 'TASK_ERROR' || status === 'TASK_DROPPED'
+      const wasLaunched =
+        agent !== '' ||
+        status === 'TASK_ERROR' ||
+        status === 'TASK_DROPPED' ||
+        record.reason === 'REASON_INVALID_OFFERS'
       if (wasLaunched) this.setStatus(this.trackNewTask(record), record)
     } else if (this.isForgottenByMaster(tracked) && tracked.known.status !== 'TASK_UNREACHABLE') {
       this.setStatus(tracked, record)

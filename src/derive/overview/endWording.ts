@@ -40,6 +40,8 @@ export function reportText(phrases: Phrases, task: Task, report: Report, agent: 
   if (isHiddenByExercise(phrases, report)) return phrases.t('end.hidden')
   if (isLaunchFailure(kind) || kind === 'memory') return phrases.t(`end.${kind}`, { image: task.image ?? '' })
   if (reason === 'REASON_SLAVE_REMOVED' && agent) return phrases.t(`end.${agent}`)
+  if (reason === 'REASON_INVALID_OFFERS' && report.message && !report.message.includes('no longer valid'))
+    return phrases.t('end.invalid')
   // An agent reports REASON_EXECUTOR_TERMINATED even for a task that it never received. Source: slave.cpp, killTask.
   if (report.message === 'Cannot find executor') return phrases.t('end.unknownToAgent')
   return phrases.tOrEmpty(`end.${reason}`) || messageText(phrases, task, report)

@@ -17,7 +17,8 @@ export function rejectedRelaunchText(words: Formats, { rejectedRelaunches: count
   return count ? words.say(words.sentencesOf('why')['failures.rejected'], { count }) : null
 }
 
-function causeKey(words: Formats, { kind, wasHealthy, container }: Failures): Key {
+function causeKey(words: Formats, { kind, reason, wasHealthy, container }: Failures): Key {
+  if (reason === 'REASON_INVALID_OFFERS') return 'failure.offers'
   const key = `failure.${wasHealthy ? 'turnedUnhealthy' : kind}` as const
   const forContainer = `${key}.container`
   return container && forContainer in words.sentencesOf('why') ? (forContainer as Key) : key
@@ -31,8 +32,8 @@ function failureCountKey({ reported, launched, count }: Failures): Key {
 }
 
 /** Whether all tasks of a batch framework have ended, some by failing. It does not launch them again. */
-export function hasNoTasksLeft({ waiting, instances, failures }: Findings): boolean {
-  return !waiting && instances.wanted === 0 && failures?.launched !== undefined
+export function hasNoTasksLeft({ waiting, instances, failures, census }: Findings): boolean {
+  return !waiting && !census.outside && instances.wanted === 0 && failures?.launched !== undefined
 }
 
 /** "It failed once: its task was lost.", Mesos' message, and what to check if the app is `broken`. */

@@ -1,14 +1,14 @@
 /** Chooses how the status of an answer begins, for `explain` and the Why? dialog. */
-import type { Findings } from '#model/explanation.ts'
+import type { Findings, OutsideScheduler } from '#model/explanation.ts'
 import { oldServingCount } from '#model/headcount.ts'
 import { censusClauses, censusTranslator, statusIn } from './censusText.ts'
-import type { NamingFormats } from './whyText.ts'
+import { type NamingFormats, whyText } from './whyText.ts'
 
 /** Whether "is waiting" or "is not waiting" would mislead, so that the status is a `countStatement` instead. */
 export function leadsWithCount(findings: Findings): boolean {
   const status = statusIn(findings)
   const { serving, wanted } = status
-  if (findings.facts.how === 'disconnected') return true
+  if (findings.facts.how === 'disconnected' || findings.census.outside) return true
   if (findings.waiting) return findings.since !== null && serving > 0 && serving >= wanted
   return serving > wanted || status.groups.length > 0
 }
@@ -17,7 +17,32 @@ export function leadsWithCount(findings: Findings): boolean {
 export function statusDetails(words: NamingFormats, findings: Findings): readonly string[] {
   const status = statusIn(findings)
   const clauses = censusClauses(words, status, findings)
+  const { outside } = findings.census
+  if (outside) return [...clauses, ...outsideSentences(words, findings, outside)]
   const lacksNewVersion = status.serving - oldServingCount(status) < status.wanted
   if (!findings.waiting || !lacksNewVersion || !leadsWithCount(findings)) return clauses
   return [...clauses, censusTranslator(words)('census.newWaits')]
+}
+
+function outsideSentences(words: NamingFormats, { scheduler, waiting }: Findings, outside: OutsideScheduler) {
+  const say = censusTranslator(words)
+  const { outage, tasksByState } = outside
+  const framework = scheduler ?? ''
+  const states = Object.entries(tasksByState).map(([state, count]) => say('census.inState', { count, state }))
+  const connection = outage ? whyText(words, outage.why, outage.facts, framework) : say('census.connected')
+  return [
+    ...(waiting ? [] : [connection]), // The cause of a wait says the same.
+    ...(states.length > 0 ? [say('census.states', { states: words.list(states) })] : []),
+    ...unacknowledgedSentences(words, framework, outside),
+    say('census.wishesUnknown', { framework }),
+  ]
+}
+
+export function unacknowledgedSentences(
+  words: NamingFormats,
+  framework: string,
+  { unacknowledged }: OutsideScheduler,
+): readonly string[] {
+  const params = { framework, count: unacknowledged.length, states: words.list([...new Set(unacknowledged)]) }
+  return params.count > 0 ? [censusTranslator(words)('census.unacknowledged', params)] : []
 }

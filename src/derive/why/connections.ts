@@ -2,8 +2,10 @@
  * Tells whether scheduler, master and agents run and reach each other at a moment, from their recorded states. A
  * `Cause` explains a wait: `why` is its code, `facts.how` its variant, and `since` its start in virtual ms.
  */
+import { memberAt } from '#base/json.ts'
+import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { historyOf } from '../history/history.ts'
-import { stepAt } from '../history/steps.ts'
+import { stepAt, stepsUntil } from '../history/steps.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import { registrationAt } from './registrations.ts'
@@ -27,40 +29,72 @@ export const hasExited = (moment: TraceMoment, id: string): boolean => recordedS
 /** Ids of a framework's scheduler processes. `marathon~2` is a second one, started to take over from the first. */
 const schedulersOf = (framework: string): readonly string[] => [`${framework}~2`, framework]
 
+/** Of a scheduler outside the simulator, only its connection has a state. */
+function schedulerStateAt(moment: TraceMoment, id: string): StateSince {
+  const own = recordedStateAt(moment, id)
+  return own.state === null ? recordedStateAt(moment, `driver:${id}`) : own
+}
+
+/** The bodies of an outside scheduler's calls of one type. */
+export function callsOf(moment: Omit<TraceMoment, 'at'>, framework: string, type: 'SUBSCRIBE' | 'ACKNOWLEDGE') {
+  return stepsUntil(historyOf(moment).actions, moment.ordinal).flatMap(({ action, ordinal }) =>
+    action.do === 'call' && action.framework === framework && action.call['type'] === type && !action.impossible
+      ? { ordinal, body: action.call[type.toLowerCase()] }
+      : [],
+  )
+}
+
+export function failoverTimeoutMs(moment: Omit<TraceMoment, 'at'>, spec: FrameworkSpec): number {
+  const call = spec.kind === 'external' && callsOf(moment, spec.id, 'SUBSCRIBE').at(-1)
+  return call ? Number(memberAt(call.body, ['framework_info', 'failover_timeout']) ?? 0) * 1000 : spec.failoverTimeoutMs
+}
+
 /** The id of the running scheduler process, or null. */
 export function runningScheduler(moment: TraceMoment, framework: string): string | null {
-  const running = schedulersOf(framework).filter((id) => (recordedStateAt(moment, id).state ?? '') !== '')
+  const running = schedulersOf(framework).filter((id) => (schedulerStateAt(moment, id).state ?? '') !== '')
   // Prefer the process whose driver is in the state `connected` or one of its substates.
   const connected = running.find((id) => /(?:^|\.)connected/.test(recordedStateAt(moment, `driver:${id}`).state ?? ''))
   return connected ?? running[0] ?? null
 }
 
 export function hasStarted(moment: TraceMoment, framework: string): boolean {
-  return schedulersOf(framework).some((id) => recordedStateAt(moment, id).state !== null)
+  return schedulersOf(framework).some((id) => schedulerStateAt(moment, id).state !== null)
 }
 
 /** State of a framework or an agent in the master. */
-export function stateInMaster({ trace, ordinal }: TraceMoment, kind: 'framework' | 'agent', name: string): StateSince {
+export function stateInMaster(moment: TraceMoment, kind: 'framework' | 'agent', id: string): StateSince {
+  const { trace, ordinal } = moment
+  const name = kind === 'framework' ? historyOf(moment).frameworkName(id) : id
   const last = registrationAt(trace, kind, name, ordinal)?.lastChange
   return last ? { state: last.state, since: trace.at[last.ordinal] as number } : { state: null, since: 0 }
 }
 
 function schedulerGoneCause(moment: TraceMoment, framework: string): Cause | null {
   const isRunning = runningScheduler(moment, framework) !== null
-  const lastChangeMs = Math.max(...schedulersOf(framework).map((id) => recordedStateAt(moment, id).since))
+  const lastChangeMs = Math.max(...schedulersOf(framework).map((id) => schedulerStateAt(moment, id).since))
   const { state, since: removedAtMs } = stateInMaster(moment, 'framework', framework)
   if (state === 'completed') {
     const since = isRunning ? removedAtMs : Math.min(lastChangeMs, removedAtMs)
-    return { why: 'SchedulerGone', facts: { framework, how: 'removed' }, since }
+    return { why: 'SchedulerGone', facts: removalFacts(moment, framework), since }
   }
   if (isRunning) return null
   return { why: 'SchedulerGone', facts: exitFacts(moment, framework, lastChangeMs), since: lastChangeMs }
+}
+
+/** A framework that was still connected has been torn down, whatever its failover timeout. */
+function removalFacts(moment: TraceMoment, framework: string): Cause['facts'] {
+  const { trace, scenario, ordinal } = moment
+  const spec = scenario.frameworks.find(({ id }) => id === framework)
+  const removal = registrationAt(trace, 'framework', historyOf(moment).frameworkName(framework), ordinal)?.lastChange
+  const noFailover = spec && removal?.before === 'disconnected' && failoverTimeoutMs(moment, spec) === 0
+  return { framework, how: 'removed', ...(noFailover && { noFailover }) }
 }
 
 /** A Marathon that exited because the leading master changed will be restarted by its supervisor. */
 function exitFacts(moment: TraceMoment, framework: string, exitedAtMs: number): Cause['facts'] {
   const outage = stepAt(historyOf(moment).component(framework)?.steps ?? [], moment.ordinal)
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
+  if (spec?.kind === 'external') return { framework, how: 'disconnected' }
   if (outage?.down !== 'restarting' || spec?.kind !== 'marathon') return { framework, how: 'ended' }
   return { framework, how: 'restarting', untilMs: exitedAtMs + spec.restartDelayMs }
 }

@@ -3,6 +3,7 @@ import type { Findings, Subject } from '#model/explanation.ts'
 import { type CensusRow, censusAt, headcountOf } from '../history/census.ts'
 import { historyOf } from '../history/history.ts'
 import type { TraceMoment } from '../trace/moment.ts'
+import { outsideSchedulerAt } from './outsideScheduler.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 
 export type InstanceFindings = Pick<Findings, 'instances' | 'census'>
@@ -13,7 +14,7 @@ export function censusOf(moment: TraceMoment, subject: Subject, framework?: stri
   const workloads =
     'app' in subject
       ? [history.workload(subject.app, framework)]
-      : history.workloads.filter((workload) => workload.framework === subject.framework)
+      : history.workloads.filter((workload) => workload.framework === history.frameworkName(subject.framework))
   return workloads.flatMap((workload) => (workload ? censusAt(moment, workload) : []))
 }
 
@@ -25,7 +26,8 @@ export function instanceFindings(
 ): InstanceFindings {
   const rows = censusOf(moment, subject, pending?.framework)
   const { serving, groups } = headcountOf(rows, pending?.wanted ?? 0, moment.at)
-  const census = { groups, isBatch: pending?.kind === 'batch' }
+  const outside = pending && outsideSchedulerAt(moment, pending.framework)
+  const census = { groups, isBatch: pending?.kind === 'batch' || outside !== null, ...(outside && { outside }) }
   if (!pending) return { instances: { wanted: 0, serving, running: 0 }, census }
   // In an answer, only instances that have passed their checks count as running.
   const { wanted, serving: running, runningNewest } = pending

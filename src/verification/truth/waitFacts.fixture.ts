@@ -39,6 +39,8 @@ const RESPONSE_MS = 100
 const occurrences = <T>(list: readonly T[], item: T): number => list.filter((one) => one === item).length
 const lettersOf = (path = ''): string => path.replaceAll(/\W/g, '')
 const later = (ms: number): number => ms + 1001
+const hasNoFailover = ({ world: { view, workload } }: Context): boolean =>
+  view.scenario.frameworks.find(({ id }) => id === workload.framework)?.failoverTimeoutMs === 0
 const appOf = ({ marathon, workload }: World) => marathon?.store.apps.get(workload.id)?.app
 const policyOf = ({ bcs, workload }: World) => bcs?.store.apps.get(workload.id)?.spec.restartPolicy
 const instanceWith = ({ instances }: World, task = '') => instances.find((one) => one.task?.id === task)
@@ -295,6 +297,7 @@ export const WAIT_FACTS: FieldChecks<WhyFacts, Situation> = {
     },
     ({ world }) => !world.view.scenario.actions.some((action) => /update|restart|request|Group/.test(action.do)),
   ),
+  noFailover: flag('noFailover', hasNoFailover, (context) => !hasNoFailover(context)),
   deleting: flag(
     'deleting',
     ({ world }) => world.marathon === null || (appOf(world) === undefined && world.instances.length > 0),

@@ -3,10 +3,11 @@
  * instance starts, CPUs become free, or an agent is marked unreachable. Those facts did not hold during the wait.
  */
 import { partitionPoint } from '#base/search.ts'
-import { IN_FLIGHT_MS, stepAt } from '../../history/steps.ts'
+import { serviceAt } from '../../history/service.ts'
+import { IN_FLIGHT_MS } from '../../history/steps.ts'
 import { LASTING_MS } from '../../history/thresholds.ts'
 import { hasSameCause, isSameVariant } from '../../waits/stretches.ts'
-import { countsAt } from '../facts.ts'
+import { countsAt, historiesOf } from '../facts.ts'
 import type { Moment } from '../scan/types.ts'
 import { diagnoseAt, stretchesBetween } from '../waits.ts'
 import type { ChapterQuery } from './reportedWait.ts'
@@ -21,8 +22,8 @@ export function lastSteadyMoment(query: ChapterQuery, end: Moment): Moment {
     JSON.stringify([
       diagnoseAt(scan, workload, moment),
       countsAt(workload, moment.ordinal)?.running,
-      stepAt(workload.history?.counts ?? [], moment.ordinal)?.confirmedRunning,
-      stepAt(workload.history?.service ?? [], moment.ordinal)?.instances,
+      countsAt(workload, moment.ordinal)?.confirmedRunning,
+      historiesOf(workload).map((one) => serviceAt(one, moment.ordinal)),
     ])
   const steadyFacts = factsAt(earlier)
   if (factsAt(last) === steadyFacts) return last

@@ -5,12 +5,13 @@
  * `moment` is the point of the run that is described, and an ordinal is the index of a trace record.
  */
 import { endedTasksAt } from '../../history/endedTasks.ts'
+import { IN_FLIGHT_MS } from '../../history/steps.ts'
 import type { EndStep } from '../../history/types.ts'
 import { countStatement, countText } from '../../text/censusText.ts'
 import { tasksOf } from '../context.ts'
 import { quoteMesosStatus } from '../endWording.ts'
 import { countsAt, taskStepAt, versionAt } from '../facts.ts'
-import { lostTask } from '../lostTasks.ts'
+import { type EndReason, lostTask } from '../lostTasks.ts'
 
 import type { WorkloadLineParts } from './line.ts'
 import { endCountsText } from './wording.ts'
@@ -85,11 +86,21 @@ export function describeStoppedApp(context: WorkloadContext): WorkloadLineParts 
   }
 }
 
+const isRefused = ({ cause, reason }: Pick<EndReason, 'cause' | 'reason'>): boolean =>
+  cause === 'invalid' || reason === 'REASON_INVALID_OFFERS'
+
+/** The master keeps no record of a launch that it refuses, so only its status update has the message. */
+function failureSentences({ phrases, events }: WorkloadContext, why: EndReason): readonly string[] {
+  if (!isRefused(why)) return [quoteMesosStatus(phrases, why)]
+  const update = events.findLast((event) => event.task === why.task && event.update?.state === why.state)?.update
+  return [phrases.sentence(phrases.t('end.invalid')), quoteMesosStatus(phrases, update ?? why)]
+}
+
 export function describeEndedJob(context: WorkloadContext): WorkloadLineParts {
   const { scan, phrases, chapter, moment } = context
   const [ends, endsByState] = [taskEnds(context), endsOfJob(context)]
   const endings = ends.map(({ step }) => step.end)
-  const hasFailed = endings.some(({ status }) => status === 'TASK_FAILED' || status === 'TASK_ERROR')
+  const hasFailed = endings.some((end) => end.status === 'TASK_FAILED' || isRefused(end))
   const outcomeWithoutFailure = endings.every(({ cause }) => cause === 'finished') ? 'finished' : 'stopped'
   const unplanned = ends.findLast(({ step }) => !step.end.planned)
   const failed = unplanned ? [lostTask(scan, unplanned.task, unplanned.step)] : []
@@ -97,6 +108,11 @@ export function describeEndedJob(context: WorkloadContext): WorkloadLineParts {
   const coversWholeJob = chapter.events.some(({ kind }) => kind === 'accept') && !chapter.isSequel
   const countsByEndText = endCountsText(phrases, endsByState, true)
   const tasks = ends.map(({ task }) => task)
+  const realEnds = endedTasksAt(scan.traceMomentAt(moment), tasks)
+  // The master may hear much later that a task has exited.
+  const exitMs = Math.max(...realEnds.map(({ toMs }) => toMs))
+  const haveExited = realEnds.length > 0 && endings.every(({ cause }) => cause === 'finished' || cause === 'failed')
+  const endMs = haveExited && moment.atMs - exitMs > IN_FLIGHT_MS ? exitMs : moment.atMs
   const headline = (name: string): string => phrases.t('head.ended', { name })
   return {
     result: countsByEndText,
@@ -105,10 +121,13 @@ export function describeEndedJob(context: WorkloadContext): WorkloadLineParts {
         ? phrases.t('line.ended', { name, places: phrases.placement(tasks), ends: countsByEndText })
         : phrases.withDetail(headline(name), countsByEndText),
     headline,
-    facts: () => [...endedTasksAt(scan.traceMomentAt(moment), tasks), ...endsByState, ...failed],
+    facts: () => [...realEnds, ...endsByState, ...failed],
     outcome: hasFailed ? 'failing' : outcomeWithoutFailure,
-    remark: coversWholeJob ? phrases.t('remark.ended', { at: phrases.timestamp(moment.atMs) }) : '',
+    remark: coversWholeJob ? phrases.t('remark.ended', { at: phrases.timestamp(endMs) }) : '',
     isTrouble: hasFailed,
-    sentences: () => [...failed.map(({ why }) => quoteMesosStatus(phrases, why)), ...processEventSentences(context)],
+    sentences: () => [
+      ...failed.flatMap(({ why }) => failureSentences(context, why)),
+      ...processEventSentences(context),
+    ],
   }
 }

@@ -48,8 +48,10 @@ export function statusConsequences(context: LineContext): readonly Consequence[]
   const facts = [...groupBy(changed, stateOf)].map(([state, all]) =>
     instancesInMaster(all, state, scan.timeOf(ordinal)),
   )
+  // The hosts of a group are marked one by one, but in one sentence, which must precede that about their tasks.
+  const lastMarking = (chapter.isHostGroup && events.findLast(({ kind }) => kind === 'agentUnreachable')?.ordinal) || 0
   return [
-    ...stateConsequence(context, facts, ordinal),
+    ...stateConsequence(context, facts, ordinal).map((one) => ({ ...one, ordinal: Math.max(ordinal, lastMarking) })),
     ...earlier.map((fact) => ({
       kind: 'earlierEnd' as const,
       ...earlierEndWords(
@@ -68,11 +70,10 @@ function isNews({ scan, chapter, cursor }: OverviewContext, { kind, task, update
   // When the master removes a framework, it kills the tasks without sending any update.
   if (kind === 'removedWith') return true
   if (!task || !update || !scan.isSentToScheduler(messages, cursor)) return false
-  // In a `confirm` event the master repeats a state that it already knew, as in a reconciliation. It says nothing
-  // about the action if the task was launched only afterwards.
-  return (
-    kind === 'status' || (kind === 'confirm' && !isTerminal(update.state) && task.acceptOrdinal < chapter.firstOrdinal)
-  )
+  // In a `confirm` event the master repeats a state that it already knew, as in a reconciliation. A task that was
+  // launched only afterwards is no victim of a fault: the chapter of its launch says what became of it.
+  if (task.acceptOrdinal > chapter.firstOrdinal) return kind === 'status' && !(task.app && chapter.kind === 'fault')
+  return kind === 'status' || (kind === 'confirm' && !isTerminal(update.state))
 }
 
 function earlierEnds({ scan, chapter }: LineContext, tasks: readonly Task[], ordinal: number): readonly EndedTasks[] {

@@ -1,0 +1,88 @@
+/** Runs whose summary or answer is easily misleading, each with its right value. */
+import { readFileSync } from 'node:fs'
+import { wordsFor } from '#content/locales/allLanguages.ts'
+import { describe, expect, it } from 'vitest'
+import { summaryOverviewOf } from '../contest/summaryOverview.ts'
+import { statusDetails } from '../text/statusText.ts'
+import { explain } from '../why/explain.ts'
+import { overviewOfRun } from './overview.fixture.ts'
+import { summaryLines } from './summary.ts'
+
+const words = wordsFor('en', 'chapters')
+
+function run(name: string, edit?: (document) => unknown) {
+  const document = JSON.parse(readFileSync(new URL(`__cases__/claims/${name}.json`, import.meta.url), 'utf8'))
+  edit?.(document)
+  const { trace, scenario, end, chapters } = overviewOfRun(document)
+  const summary = summaryLines(summaryOverviewOf(trace, scenario, words), end, ' ')
+    .join('\n')
+    .replaceAll('\u00a0', ' ')
+  const answer = (framework: string) => explain({ trace, scenario, ordinal: end, at: document.untilMs }, { framework })
+  return { summary, chapters, answer }
+}
+
+describe('a summary', () => {
+  it.each([
+    ['no-task', '/web went down at 35 s.', /No effect/],
+    ['not-marked', 'At 170 s: The master does not currently list agent-1 as unreachable.', /not marked/],
+    ['late-split', '0 tasks for etl, 8 for train (from 129.1 s on)', /20 tasks for etl, 0 for train \(/],
+    ['executor-blamed', '52.8 s  A new instance of /web is running on agent-1', /executor|loses 1/],
+    ['later-victim', 'Rack c loses power. After 85.3 s', /is unreachable/],
+    ['since-unchanged', '4 of 4 serving, 3 old and 1 new', /since/],
+    ['late-free', 'At 70 s: It needs 3 CPUs on one agent, and none has any free.', /^ +It needs/m],
+    ['delay-over', 'its launch is delayed after a failure', /relaunch|starts \/crm\/api first/],
+    ['still-degraded', 'and has been down since 163 s.', /in all\./],
+    ['stillthere', 'Its failover timeout is 0', /Both are|loses 2/],
+  ])('of %s says "%s"', (name, right, wrong) => {
+    const { summary } = run(name)
+    expect(summary).toContain(right)
+    expect(summary).not.toMatch(wrong)
+  })
+
+  it.each([1, 2, 3])('gives the count that held during an ended wait, and no details (seed %i)', (seed) => {
+    expect(run('passing-count', (one) => (one.seed = seed)).summary).toMatch(/\(6 of 9 running\) \[.*\]\n\d/)
+  })
+
+  it('counts a loss once, and the label includes the instances that were not serving yet', () => {
+    const { summary, chapters } = run('lost-count')
+    expect(summary).toContain('6 tasks die on 3 agents')
+    expect(summary).not.toContain('/web loses')
+    expect(chapters.map(({ label }) => label)).toContainEqual(expect.stringMatching(/^\/web loses 6\sinstances/))
+  })
+})
+
+it('blames a failover timeout of 0 for a removal, but not for a teardown', () => {
+  expect(run('stillthere').answer('jobs').facts.noFailover).toBe(true)
+  const { facts } = run('stillthere', ({ actions }) => (actions[0].do = 'teardown')).answer('jobs')
+  expect(facts).toEqual({ framework: 'jobs', how: 'removed' })
+})
+
+describe.each(['mine', 'My Scheduler'])('an outside scheduler that subscribes as %s', (name) => {
+  const outside = (file: string, ...later: object[]) =>
+    run(file, ({ actions }) => {
+      actions[0].call.subscribe.framework_info.name = name
+      actions.push(...later.map((action) => ({ atMs: 5000, framework: 'mine', ...action })))
+    })
+
+  it('is connected, and its wishes are unknown', () => {
+    const { summary, answer } = outside('ownscheduler')
+    expect(answer('mine')).toMatchObject({ waiting: false, why: null, instances: { serving: 1 } })
+    expect(statusDetails(words, answer('mine')).join(' ')).toMatch(/is connected.*TASK_STARTING.*is unknown/)
+    expect(summary).not.toMatch(/is down|not connected|count/)
+  })
+
+  it('is not connected after its connection closes', () => {
+    const { answer } = outside('ownscheduler', { do: 'crashScheduler' })
+    expect(statusDetails(words, answer('mine')).join(' ')).toContain('removed mine. Its failover timeout is 0')
+  })
+
+  it('has its launch refused for a wrong list of offers', () => {
+    const { summary, answer } = outside('refusedaccept')
+    expect(summary).toMatch(/The master rejected the launch\..*Duplicate offer/)
+    expect(answer('mine')).toMatchObject({ why: null, failures: { reason: 'REASON_INVALID_OFFERS' } })
+  })
+
+  it('does not learn of an end without acknowledgements', () => {
+    expect(outside('noack').summary).toMatch(/finished \(at 8(\.1)? s\).*\n +mine has not acknowledged TASK_STARTING/)
+  })
+})
