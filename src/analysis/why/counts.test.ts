@@ -71,7 +71,7 @@ describe('a status', { tags: 'long' }, () => {
 
   it('counts an instance on an unreachable agent in the summary too', () => {
     const text = summary('cut-off-summary')
-    expect(text).toContain('/web loses contact with 1 instance on agent-2')
+    expect(text).toContain('90.0 s  /web is waiting for a replacement')
     expect(text).toMatch(/\(2 of 2 serving\) \[90.0–120.0 s\]\n +One of them is on agent-2/)
   })
 

@@ -5,7 +5,7 @@ import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
 import { whyTranslator } from '../text/factText.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { failoverTimeoutMs } from '../why/connections.ts'
+import { hasNoFailover } from '../why/connections.ts'
 import { registrationAt } from '../why/registrations.ts'
 import { eventsUntil, type OverviewContext } from './context.ts'
 import type { Phrases } from './phrases.ts'
@@ -20,7 +20,7 @@ export function actionRemark(run: Run, phrases: Phrases, ordinal: number): strin
   if (action.do === 'drainAgent' && isOutOfReach(run, String(action['agent']), ordinal)) return ''
   if (action.do === 'submitApp' && !schedulesInstances(run, action, ordinal)) return ''
   const crashed = action.do === 'crashScheduler' && run.scenario.frameworks.find(({ id }) => id === action['framework'])
-  if (crashed && failoverTimeoutMs({ ...run, ordinal }, crashed) === 0)
+  if (crashed && hasNoFailover({ trace: run.trace, scenario: run.scenario, ordinal }, crashed))
     return whyTranslator(phrases.words)('why.noFailover')
   return phrases.tOrEmpty(`about.${action.do}`, { scheduler: phrases.framework(String(action['framework'] ?? '')) })
 }

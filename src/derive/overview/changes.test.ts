@@ -71,9 +71,7 @@ it('an agent that returns says that its tasks ran twice, and why they are killed
     ],
     260_000,
   )
-  expect(lines[2]).toMatch(
-    /^\/cache loses contact with 1 instance on agent-1: .* It has 3 instances serving, but should have 2/,
-  )
+  expect(lines[2]).toMatch(/^\/cache has 3 instances serving, but should have 2/)
   expect(details(chapters[2]).join(' ')).toMatch(/^One of them is on agent-1, .* A new instance is running on/)
   expect(lines[3]).toMatch(/Marathon kills 1 instance that it had already expunged\.$/)
   expect(details(chapters[3])[1]).toBe('For T, /cache had 3 processes instead of 2.')

@@ -32,14 +32,14 @@ describe('a summary', () => {
   it.each([
     [
       'keeps-failing',
-      /\(14 failures\) \[4.0–36.9 s\][^]*37.0 s {2}\/web is waiting: .*7 of 12 running.*\n +After a failure/,
+      /\(14 failures\) \[4.0–36.9 s\][^]*37.0 s {2}\/web is waiting: .*7 of 12 running.*\n +At 100 s: After a failure/,
     ],
     ['long-shortfall', /down for 3.1 s, from 80 s on\. \/web was degraded for 70.1 s from 20 s on/],
     [
       'old-left',
       /Version 2 of \/web is running: 4 serving instead of 3, 1 old and 3 new .*\n +One old instance is on agent-3/,
     ],
-    ['also-waiting', /2 instances on agent-1 and agent-2 must stop.* locked against changes\.\n/],
+    ['also-waiting', /the kills have not reached 2 instances on agent-1 and agent-2 .*\n +One old [^.]*\.\n/],
     ['skip-reason', /ml is ahead, but is skipped: it declined this agent earlier/],
     ['lost-kill', /Scale \/web from 3 to 2\. It has 3 instances serving, but should have 2\./],
   ])('of %s says %s', (name, text) => expect(summary(stored(name))).toMatch(text))

@@ -24,13 +24,18 @@ function summary(actions, untilMs, keys = {}) {
 
 function captions(document) {
   const { chapters, body } = read(document)
-  return chapters.flatMap((chapter) => body(chapter).caption.sentences).join(' ')
+  return chapters
+    .flatMap((chapter) => body(chapter).caption.sentences)
+    .join(' ')
+    .replaceAll('\u00a0', ' ')
 }
 
 describe('an outage', () => {
   it('of a crash loop is told from its first time, with their number', { tags: 'long' }, () => {
     const text = summary([web({ instances: 1 }), update(20_000, { cmd: 'sleep 2; exit 1' })], 119_000)
-    expect(text).toContain('/web went down 14 times, first at 23.1 s, for 69.9 s in all.')
+    expect(text).toContain(
+      '/web went down 14 times, first at 23.1 s, for 69.9 s in all, and has been down since 114.1 s.',
+    )
   })
 
   it('is told once if the host dies at the moment of the launch’s result', () => {

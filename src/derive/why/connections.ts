@@ -44,9 +44,11 @@ export function callsOf(moment: Omit<TraceMoment, 'at'>, framework: string, type
   )
 }
 
-export function failoverTimeoutMs(moment: Omit<TraceMoment, 'at'>, spec: FrameworkSpec): number {
-  const call = spec.kind === 'external' && callsOf(moment, spec.id, 'SUBSCRIBE').at(-1)
-  return call ? Number(memberAt(call.body, ['framework_info', 'failover_timeout']) ?? 0) * 1000 : spec.failoverTimeoutMs
+export function hasNoFailover(moment: Omit<TraceMoment, 'at'>, spec: FrameworkSpec): boolean {
+  if (spec.kind === 'marathon') return spec.flags.failoverTimeoutMs === 0
+  if ('failoverTimeoutMs' in spec) return spec.failoverTimeoutMs === 0
+  const call = callsOf(moment, spec.id, 'SUBSCRIBE').at(-1)
+  return call !== undefined && Number(memberAt(call.body, ['framework_info', 'failover_timeout']) ?? 0) === 0
 }
 
 /** The id of the running scheduler process, or null. */
@@ -86,7 +88,7 @@ function removalFacts(moment: TraceMoment, framework: string): Cause['facts'] {
   const { trace, scenario, ordinal } = moment
   const spec = scenario.frameworks.find(({ id }) => id === framework)
   const removal = registrationAt(trace, 'framework', historyOf(moment).frameworkName(framework), ordinal)?.lastChange
-  const noFailover = spec && removal?.before === 'disconnected' && failoverTimeoutMs(moment, spec) === 0
+  const noFailover = spec && removal?.before === 'disconnected' && hasNoFailover(moment, spec)
   return { framework, how: 'removed', ...(noFailover && { noFailover }) }
 }
 

@@ -40,7 +40,11 @@ const occurrences = <T>(list: readonly T[], item: T): number => list.filter((one
 const lettersOf = (path = ''): string => path.replaceAll(/\W/g, '')
 const later = (ms: number): number => ms + 1001
 const hasNoFailover = ({ world: { view, workload } }: Context): boolean =>
-  view.scenario.frameworks.find(({ id }) => id === workload.framework)?.failoverTimeoutMs === 0
+  view.scenario.frameworks.some(
+    (spec) =>
+      spec.id === workload.framework &&
+      (spec.kind === 'marathon' ? spec.flags : spec.kind === 'batch' ? spec : null)?.failoverTimeoutMs === 0,
+  )
 const appOf = ({ marathon, workload }: World) => marathon?.store.apps.get(workload.id)?.app
 const policyOf = ({ bcs, workload }: World) => bcs?.store.apps.get(workload.id)?.spec.restartPolicy
 const instanceWith = ({ instances }: World, task = '') => instances.find((one) => one.task?.id === task)

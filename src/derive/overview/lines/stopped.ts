@@ -90,10 +90,11 @@ const isRefused = ({ cause, reason }: Pick<EndReason, 'cause' | 'reason'>): bool
   cause === 'invalid' || reason === 'REASON_INVALID_OFFERS'
 
 /** The master keeps no record of a launch that it refuses, so only its status update has the message. */
-function failureSentences({ phrases, events }: WorkloadContext, why: EndReason): readonly string[] {
+function failureSentences({ scan, phrases, events }: WorkloadContext, why: EndReason): readonly string[] {
   if (!isRefused(why)) return [quoteMesosStatus(phrases, why)]
-  const update = events.findLast((event) => event.task === why.task && event.update?.state === why.state)?.update
-  return [phrases.sentence(phrases.t('end.invalid')), quoteMesosStatus(phrases, update ?? why)]
+  const sent = events.findLast((event) => event.task === why.task && event.update?.state === why.state)?.messages[0]
+  const message = (sent !== undefined && scan.trace.bodyString(sent, 'message')) || why.message
+  return [phrases.sentence(phrases.t('end.invalid')), quoteMesosStatus(phrases, { ...why, message })]
 }
 
 export function describeEndedJob(context: WorkloadContext): WorkloadLineParts {
