@@ -23,6 +23,7 @@ import {
   names,
   recordOf,
   frameworkOf,
+  hasNoFailover,
 } from './waitSituation.fixture.ts'
 
 /** A flag is corrupted by setting it where it is missing, in a situation that surely does not have it. */
@@ -39,12 +40,6 @@ const RESPONSE_MS = 100
 const occurrences = <T>(list: readonly T[], item: T): number => list.filter((one) => one === item).length
 const lettersOf = (path = ''): string => path.replaceAll(/\W/g, '')
 const later = (ms: number): number => ms + 1001
-const hasNoFailover = ({ world: { view, workload } }: Context): boolean =>
-  view.scenario.frameworks.some(
-    (spec) =>
-      spec.id === workload.framework &&
-      (spec.kind === 'marathon' ? spec.flags : spec.kind === 'batch' ? spec : null)?.failoverTimeoutMs === 0,
-  )
 const appOf = ({ marathon, workload }: World) => marathon?.store.apps.get(workload.id)?.app
 const policyOf = ({ bcs, workload }: World) => bcs?.store.apps.get(workload.id)?.spec.restartPolicy
 const instanceWith = ({ instances }: World, task = '') => instances.find((one) => one.task?.id === task)

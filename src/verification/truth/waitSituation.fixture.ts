@@ -31,3 +31,10 @@ export const names = (list: string): readonly string[] => list.split(', ')
 
 export const recordOf = ({ master }: World, agent = '') => master?.agentsByName.get(agent)
 export const frameworkOf = ({ view }: World, id: string) => view.scenario.frameworks.find((one) => one.id === id)
+
+export const hasNoFailover = ({ world: { view, workload } }: Context): boolean =>
+  view.scenario.frameworks.some(
+    (spec) =>
+      spec.id === workload.framework &&
+      (spec.kind === 'marathon' ? spec.flags : spec.kind === 'batch' ? spec : null)?.failoverTimeoutMs === 0,
+  )
