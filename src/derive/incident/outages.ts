@@ -1,10 +1,10 @@
 /** Trouble that is over: past outages of the master and the schedulers, and chapters that are no longer bad news. */
+import { faultsRepairedBy } from '../history/faults.ts'
 import { lacksInstances } from '../history/service.ts'
 import { outagesOf, stepAt, stepsUntil, troubledComponentsUntil } from '../history/steps.ts'
 import type { Chapter, LaneId } from '../overview/chapter.ts'
 import { scanOf } from '../overview/overview.ts'
 import type { Scan } from '../overview/scan/scan.ts'
-import { faultRepairedBy } from '../repairs.ts'
 import { isStuck, workloadOfChapter } from '../result/subject.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
@@ -41,7 +41,7 @@ export function isTroubleOver({ trace, scenario, ordinal }: TraceMoment, chapter
     if (!stepAt(steps, ordinal)?.states.length) return steps.some(isLater) || actions.some(isLater)
     return (
       stepsUntil(steps, ordinal).some((step) => isLater(step) && step.states.length === 0) ||
-      actions.some((action) => isLater(action) && faultRepairedBy(actions, action)?.ordinal === fault.ordinal)
+      actions.some((action) => faultsRepairedBy(scan, action).some((one) => one.ordinal === fault.ordinal))
     )
   })
 }

@@ -1,4 +1,5 @@
 /** A seeded user who takes actions from the page's menus, each at the result of the one before. */
+import { hasSeveralCauses } from '#verification/truth/results.fixture.ts'
 import { impactsIn } from '#derive/result/impacts.ts'
 import { makeRng, nextInt } from '#base/rng.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
@@ -105,6 +106,7 @@ export async function randomSession(seed: number, actionCount: number) {
       at: now.at,
       result: result && { ...result },
       impacts: result ? impactsIn(now, result.period) : [],
+      hasSeveralCauses: result !== null && hasSeveralCauses(now, result),
       lines: user.read(),
       problems,
     })

@@ -1,0 +1,55 @@
+/**
+ * Gives each app one line, and each line its heading. An app with older trouble stands under the heading of that, and
+ * its line marks what the result's own action has added:
+ *
+ *     Since a-1 lost power
+ *     /web   only 5 of 6 serving; after this action, even fewer for 5.6 s
+ */
+import { groups, sort } from 'd3'
+import { causeKey, soleCause } from '../history/causes.ts'
+import { ownerKey } from '../trace/owners.ts'
+import { causeLabel } from './change.ts'
+import type { Context } from './context.ts'
+import type { LineGroup, ResultLine } from './types.ts'
+
+export const keyOf = ({ owner }: ResultLine): string => ownerKey(owner)
+
+function markedAsOwn({ phrases, period }: Context, { name, text, isTrouble }: ResultLine): string {
+  if (phrases.words.hidesCauses) return text
+  const isEnded = !isTrouble && period.helped.some(({ id }) => id === name)
+  return phrases.t(isEnded ? 'own.ended' : period.fault ? 'own.fault' : 'own.action', { effect: text })
+}
+
+/** Keeps the order in which the apps first occur. */
+export function onePerApp(context: Context, lines: readonly ResultLine[]): readonly ResultLine[] {
+  return groups(lines, keyOf).map(([, alike]) => {
+    const parts = sort(alike, ({ isInherited }) => !isInherited)
+    const first = parts[0] as ResultLine
+    if (parts.length === 1) return first
+    const texts = parts.map((part) => (first.isInherited && !part.isInherited ? markedAsOwn(context, part) : part.text))
+    return {
+      ...first,
+      parts,
+      text: texts.join(context.phrases.t('semicolon')),
+      affected: parts.find(({ affected }) => affected)?.affected ?? null,
+      isTrouble: parts.some(({ isTrouble }) => isTrouble),
+      cause: soleCause(parts.filter(({ isInherited }) => isInherited).map(({ cause }) => (cause ? [cause] : []))),
+    }
+  })
+}
+
+function headingOf(context: Context, lines: readonly ResultLine[]): string {
+  const { isInherited, cause } = lines[0] as ResultLine
+  if (!isInherited) return ''
+  const lasts = lines.flatMap((line) => line.parts ?? line).some((part) => part.isInherited && part.isTrouble)
+  return (cause && causeLabel(context, cause, lasts ? 'since' : 'after')) || context.phrases.t('when.meanwhile')
+}
+
+/** The result's own lines come first. An exercise has no headings, because it hides what was done. */
+export function groupedByCause(context: Context, lines: readonly ResultLine[]): readonly LineGroup[] {
+  if (context.phrases.words.hidesCauses) return lines.length > 0 ? [{ heading: '', lines }] : []
+  const ownFirst = sort(lines, ({ isInherited }) => Boolean(isInherited))
+  return groups(ownFirst, ({ isInherited, cause }) => (cause ? causeKey(cause) : Boolean(isInherited))).map(
+    ([, some]) => ({ heading: headingOf(context, some), lines: some }),
+  )
+}
