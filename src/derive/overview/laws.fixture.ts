@@ -37,6 +37,18 @@ function agrees(run: Run, { subject, outcome, why }: Chapter, at: number): boole
   return found.failures !== null && found.why === why && (found.waiting || found.failures.looping)
 }
 
+/** The app may wait beside a finished chapter: for an older instance that its scheduler wrongly counts as serving. */
+function waitsForOlderInstance(run: Run, chapter: Chapter): boolean {
+  const { outcome, id, subject, firstOrdinal, toMs } = chapter
+  if (outcome !== 'running') return false
+  const ordinal = run.trace.ordinalAt(toMs)
+  const counted = runningTasks(scanOf(run.trace, run.scenario).chaptersById.get(id).workload, ordinal)
+  const miscounted = counted.filter((task) => taskStepAt(task, ordinal).discrepancy !== null)
+  if (miscounted.length === 0 || miscounted.some(({ acceptOrdinal }) => acceptOrdinal >= firstOrdinal)) return false
+  const { waiting, instances } = explainAt(run, subject as string, toMs)
+  return waiting && servingAgents(run, chapter).length >= instances.wanted
+}
+
 function longestOtherCause({ trace, scenario }: Run, { subject, why, fromMs, toMs }, stepMs: number): number {
   let [longest, since, other] = [0, fromMs, why]
   for (let at = fromMs; at <= toMs; at += stepMs) {
@@ -95,6 +107,7 @@ function factsOf({ trace, scenario }: Run, { id }: Chapter) {
   const { counts, chapter, cursor } = context
   return {
     wanted: counts.wanted,
+    countedAgents: oneTaskPerInstance(runningTasks(context.workload, cursor)).map(({ agent }) => agent),
     agents: oneTaskPerInstance(outcomeTasks(context)).map(({ agent }) => agent),
     // `explain` counts in the scheduler's view, which lacks instances that are unreachable or being killed.
     oldServing: servingInstances(context, 'old').tasks.filter((task) => isServing(taskStepAt(task, cursor))).length,
@@ -113,8 +126,9 @@ function falseFacts(run: Run, chapter: Chapter): readonly string[] {
   const agents = servingAgents(run, chapter).toSorted().join()
   const { instances } = explainAt(run, subject as string, toMs)
   const isRunning = outcome === 'running'
+  const own = waitsForOlderInstance(run, chapter) ? facts.countedAgents : facts.agents
   return [
-    isRunning && facts.agents.toSorted().join() !== agents && `runs on ${agents}, not ${facts.agents.join()}`,
+    isRunning && own.toSorted().join() !== agents && `runs on ${agents}, not ${own.join()}`,
     facts.wanted !== instances.wanted && `wants ${instances.wanted}`,
     !isRunning && outcome !== 'stopped' && facts.oldServing > 0 && !instances.old && 'has no old instance',
     facts.oldBeyondService > 0 && 'has fewer instances serving',
@@ -155,7 +169,7 @@ export function violations(run: Run): readonly string[] {
   const problems = ofApps.flatMap((chapter) => {
     const { outcome, toMs, fromMs, title, subject } = chapter
     const found = [
-      !agrees(run, chapter, toMs) && `explain disagrees at ${toMs} ms`,
+      !agrees(run, chapter, toMs) && !waitsForOlderInstance(run, chapter) && `explain disagrees at ${toMs} ms`,
       latest.get(subject) === chapter &&
         !agrees(run, chapter, trace.at[end] as number) &&
         'is not the state at the end',

@@ -2,13 +2,14 @@
  * Sorts changes in the master's view of agents and frameworks, and changes of the leading master, into the chapters of
  * the Overview. A chapter is a cause with its consequences: "agent-1 is unreachable" belongs to "Crash agent-1".
  *
- * A change goes to the latest chapter about its agent or framework, or about the master. If there is none, a departure
+ * A departure goes to the chapter of the fault in force, and a return to that of its repair. If there is none, a departure
  * (a disconnection or removal) opens its own chapter, and other changes are not shown: `addEventToChapter` does
  * nothing for a null chapter. `ordinal` is the index of the trace record with the change.
  */
 import { baseComponentOf } from '#model/roles.ts'
 import { hasOtherRegistration, registrationAt } from '../../why/registrations.ts'
 import { type StateChange, stateChangeAt } from '../../history/records.ts'
+import { chapterOfOutage } from './causeChapters.ts'
 import { openDepartureChapter, addEventToChapter } from './cluster.ts'
 import type { ClusterEventKind } from './eventKinds.ts'
 import type { Scan } from './scan.ts'
@@ -50,7 +51,9 @@ function scanAgentState(scan: Scan, ordinal: number, agent: string, change: Stat
   const isFirstRegistration = oldState === 'registering' || oldState === 'unknown'
   if (oldState === 'registering' && isConnected(newState)) scanNewAgentId(scan, ordinal, agent)
   if (kind === undefined || isFirstRegistration) return
-  const causeChapter = scan.latest.chapterAboutMasterOrMember('agent', agent)
+  const causeChapter = isConnected(newState)
+    ? scan.latest.chapterAboutMasterOrMember('agent', agent)
+    : chapterOfOutage(scan, 'agent', agent, ordinal)
   const event = { ordinal, kind, subject: agent }
   if (!isConnected(newState)) {
     addEventToChapter(scan, causeChapter ?? openDepartureChapter(scan, ordinal, 'agent', agent), event)
@@ -83,7 +86,10 @@ function scanNewAgentId(scan: Scan, ordinal: number, agent: string): void {
 function scanFrameworkState(scan: Scan, ordinal: number, framework: string, { oldState, newState }: StateChange): void {
   const kind = EVENT_BY_FRAMEWORK_STATE[newState]
   if (kind === undefined) return
-  const causeChapter = scan.latest.chapterAboutMasterOrMember('framework', framework)
+  const causeChapter =
+    kind === 'frameworkBack'
+      ? scan.latest.chapterAboutMasterOrMember('framework', framework)
+      : chapterOfOutage(scan, 'framework', framework, ordinal)
   if (kind === 'frameworkBack') {
     const isFirstSubscription = oldState === 'absent'
     if (!isFirstSubscription) addEventToChapter(scan, causeChapter, { ordinal, kind, subject: framework })

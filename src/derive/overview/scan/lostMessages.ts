@@ -5,9 +5,12 @@
  */
 import { fieldOf } from '#base/json.ts'
 import { LOST_BY_ACTION } from '#model/actions/losses.ts'
+import { actsOn } from '#model/actions/traits.ts'
 import { matchesComponent } from '#model/roles.ts'
+import { outageFaultsOn } from '../../history/faults.ts'
 import { isTargetOf } from '../../records/messageTarget.ts'
 import { hasEnded } from '../facts.ts'
+import { chapterOfFaults } from './causeChapters.ts'
 import type { EventKind } from './eventKinds.ts'
 import { hostOfComponent, linkIdOf } from './latestChapters.ts'
 import type { Scan } from './scan.ts'
@@ -50,7 +53,8 @@ function scanChosenLoss(scan: Scan, ordinal: number): boolean {
 function scanLostPing(scan: Scan, ordinal: number, agent: string): void {
   // The master sends one more ping in the instant in which it gives up, and does not count it. Neither do we.
   if (scan.isAgentInState(agent, 'unreachable', ordinal) || isSentWithVerdict(scan, ordinal)) return
-  addIfFaultChapter(scan, scan.latest.chapterAbout('agent', agent), { ordinal, kind: 'ping', subject: agent })
+  const outages = outageFaultsOn(scan, agent, ordinal).filter(({ action }) => !actsOn(action, 'message', 'latency'))
+  addIfFaultChapter(scan, chapterOfFaults(scan, outages), { ordinal, kind: 'ping', subject: agent })
 }
 
 /** Whether the timeout that sent a lost ping, or the ping of a lost pong, also reached the missed ping limit. */
@@ -63,7 +67,7 @@ function isSentWithVerdict({ trace, causes }: Scan, lossOrdinal: number): boolea
   return false
 }
 
-/** The latest chapter about a link or an agent may be its repair, which is not to blame for a loss. */
+/** The latest chapter about a link may be its repair, which is not to blame for a loss. */
 function addIfFaultChapter(scan: Scan, chapter: ChapterLog | null, event: NewEvent): void {
   if (chapter?.kind === 'fault') chapter.addEvent({ ...event, messages: [scan.trace.sentRecordOf(event.ordinal)] })
 }

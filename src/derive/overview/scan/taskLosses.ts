@@ -5,12 +5,12 @@
  * The cause of the loss may have a chapter too: an outage such as "Crash agent-1", or an action that the user has aimed
  * at this very task (`actionChapter`). A step is a change of the task's state, and `ordinal` its index in the trace.
  */
+import { cutsOfChecks } from '../../history/causes.ts'
 import type { EndCause, Task, TaskStep } from '../../history/types.ts'
 import { endCauseOfStep, isServing } from '../facts.ts'
-import { findCauseChapter } from './causeChapters.ts'
+import { chapterOfFaults, findCauseChapter } from './causeChapters.ts'
 import { minStableRunMs, resolveCurrentChapter } from './chapters.ts'
 import { beginChapterAtIncident, SAME_FAULT_MS } from './incidentStart.ts'
-import { linkIdOf } from './latestChapters.ts'
 import type { Scan } from './scan.ts'
 import { isInstanceFailing, isPlannedEnd } from './taskFailures.ts'
 import type { ChapterLog, WorkloadChapter } from './types.ts'
@@ -53,12 +53,8 @@ export function recordLoss(scan: Scan, task: Task, step: TaskStep): void {
 
 /** The chapter of the outage that caused this step, if any. */
 function outageChapterBehind(scan: Scan, task: Task, step: TaskStep): ChapterLog | null {
-  // Marathon's own health checks fail when its link to the agent is cut.
-  const linkId = linkIdOf({ kind: 'agent', id: task.agent }, { kind: 'framework', id: task.framework })
-  const linkChapter = scan.latest.chapterAbout('link', linkId)
-  const hasLinkFault = linkChapter?.kind === 'fault'
-  if (step.state === 'unhealthy' && hasLinkFault) return linkChapter
-  return findCauseChapter(scan, task, step.ordinal)
+  const cuts = step.state === 'unhealthy' ? cutsOfChecks(scan, task, step.ordinal) : []
+  return chapterOfFaults(scan, cuts) ?? findCauseChapter(scan, task, step.ordinal)
 }
 
 /** Whether a loss is added to the workload's current chapter, instead of beginning a new one. */
