@@ -85,10 +85,14 @@ function barsChangeAtTheirCause({ bars, items, placeOf }) {
     items.findIndex(({ row }) =>
       (row ? partsOf(row) : []).some((one) => hasKind(one, kind) && one.tasks.includes(id) && one.records[0] < before),
     )
-  const isAtWrongTime = (position: number, { atMs }): boolean =>
+  const isAtWrongTime = (position: number, { atMs, isAlive: starts }): boolean =>
     position > 0 &&
     position < bars.anchors.length &&
-    items.some(({ seconds }, k) => Math.sign(k - placeOf(position)) * (atMs / 1000 - seconds) > 1)
+    items.some(({ seconds, row }, k) => {
+      // A process ends in its own chapter, even if other closed chapters have begun since.
+      const isLaterLine = !starts && !row && k > placeOf(position)
+      return !isLaterLine && Math.sign(k - placeOf(position)) * (atMs / 1000 - seconds) > 1
+    })
   return (bars?.bars ?? []).flatMap(({ tasks: [task], from, to, end, name }) => {
     const [start, exit] = [task.processChanges[0], task.processChanges.at(-1)]
     return [
