@@ -1,0 +1,119 @@
+// @module-tag long
+import { readFileSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import { WORDS } from '../diagram/diagram.fixture.ts'
+import { drawn } from '../incident/drawn.fixture.ts'
+import { OVERVIEW } from '../incident/incident.fixture.ts'
+import { momentAt } from '../moment/moment.ts'
+import { act, cluster, read } from '../overview/chapters.fixture.ts'
+import { violations } from '../overview/laws.fixture.ts'
+import { overviewOf, perAgentOverviewOf } from '../overview/overview.ts'
+import { after, pauseAfter, resultOf, START, submit } from './result.fixture.ts'
+
+/** The result of a saved run's last action up to a time. */
+function resultOfCase(name: string, untilMs = Infinity) {
+  const document = JSON.parse(readFileSync(new URL(`__cases__/${name}.json`, import.meta.url), 'utf8'))
+  const actions = document.actions.filter(({ atMs }) => atMs <= untilMs)
+  return pauseAfter({ ...document, actions }, actions.at(-1).atMs)
+}
+
+const chapterLines = ({ trace, scenario, ordinal }): string[] =>
+  overviewOf(trace, scenario, WORDS)
+    .chaptersAt(ordinal)
+    .map(({ label, result }) => `${label}: ${result}`.replaceAll('\u00a0', ' '))
+
+const appsByHeading = ({ result }) =>
+  Object.fromEntries(result.groups.map(({ heading, lines }) => [heading, lines.map(({ name }) => name).sort()]))
+
+const on = (name: string, agent = 'agent-1') => ({ do: name, agent })
+const spread = submit('/web', { instances: 2, constraints: [['hostname', 'UNIQUE']] })
+
+describe('a cause', () => {
+  it.each([
+    ['second-cut', 20_000],
+    ['crash-behind-cut', 20_000],
+    ['healed-cut', 200_000],
+    ['two-launch-faults', 20_000],
+  ])('is the fault in force in %s, not a repaired one', (name, atMs) => {
+    expect(resultOfCase(name).result.others.map(({ cause }) => cause.atMs)).toEqual([atMs])
+  })
+
+  it('is the same for the chapters', () => {
+    const lines = chapterLines(resultOfCase('crash-behind-cut'))
+    expect(lines.filter((line) => line.includes('marked unreachable'))).toEqual([expect.stringContaining('is cut')])
+  })
+
+  it('is no pull fault for an app without an image', () => {
+    expect(resultOfCase('pull-fault').result).toMatchObject({ headline: '/web is down', cause: undefined })
+  })
+
+  it('is not named if two faults on the host are in force', () => {
+    const cut = { atMs: 20_000, do: 'cutLink', between: ['master', 'agent-1'] }
+    const later = [
+      { atMs: 25_000, ...on('crashAgent') },
+      { atMs: 130_000, ...on('deactivateAgent', 'agent-3') },
+    ]
+    const pause = pauseAfter(cluster([{ atMs: 5000, ...spread }, cut, ...later], 200_000), 130_000)
+    expect(appsByHeading(pause)).toEqual({ Meanwhile: ['/web'] })
+  })
+
+  it.each([
+    ['death-beside-duplicate', 'a-1'],
+    ['nine-actions', 'c-1'],
+  ])('of a loss that the end of a duplicate reveals in %s is the power failure', (name, host) => {
+    expect(appsByHeading(resultOfCase(name))).toEqual({ [`Since ${host} lost power`]: ['/api', '/db', '/web'] })
+  })
+})
+
+describe('a result', () => {
+  it('has one line for an app with older trouble, and no bar for two causes', () => {
+    const { result, lines } = resultOfCase('drain-beside-dead-host', 143_000)
+    expect(result).toMatchObject({ headline: '/db is down', phases: [] })
+    expect(appsByHeading({ result })).toEqual({ 'Since a-1 lost power': ['/api', '/db', '/web'] })
+    expect(lines).toContain('/web: only 5 of 6 serving; after this action, even fewer for 5.6 s')
+  })
+
+  it('does not call a replaced instance unreplaced', () => {
+    expect(resultOfCase('death-beside-duplicate', 140_000).lines).toContain('/db: 2 of 2 serving; 1 unreachable')
+  })
+
+  it('sets an older wait apart', () => {
+    expect(appsByHeading(after(START, submit('/big', { cpus: 9 }), spread))).toEqual({ Meanwhile: ['/big'] })
+  })
+
+  it('does not keep the count from before a slow kill', () => {
+    const web = submit('/web', { instances: 3, env: { MESOSCOPE_SHUTDOWN: '90' } })
+    const run = read(cluster([{ atMs: 5000, ...web }, act(20_000, 'scaleApp', { app: '/web', instances: 2 })], 30_000))
+    const textAt = (at: number) => resultOf({ ...run, at, ordinal: run.trace.ordinalAt(at) }).lines.join(' ')
+    expect(run.chapters.at(-1).result).toContain('3 serving instead of 2 (at')
+    expect(textAt(30_000)).toContain('2 instances on agent-1')
+    expect(textAt(30_000)).not.toContain('3 ')
+  })
+})
+
+describe('a finished chapter', () => {
+  it('keeps its outcome, and the crosses of the tasks that died in it', () => {
+    const pause = resultOfCase('drain-beside-dead-host')
+    expect(chapterLines(pause)).toContain('/web loses 1 instance on b-1: replaced on c-1')
+    const { bars, items, placeOf } = drawn(momentAt(pause, OVERVIEW, WORDS))
+    const ends = bars.bars.filter(({ tasks }) => tasks[0].agent === 'b-1').map(({ to }) => to)
+    const places = [...ends, bars.bracket.extents[0].from].map((position) => items[placeOf(position)].text)
+    expect(places).toEqual(['Drain b-1', 'Drain b-1', 'Drain b-1'])
+  })
+
+  it('of a request does not wait for a host that died before', () => {
+    const scale = act(30_000, 'scaleApp', { app: '/web', instances: 3 })
+    const document = cluster([{ atMs: 5000, ...spread }, { atMs: 20_000, ...on('powerOff') }, scale], 60_000)
+    const run = read(document)
+    expect(run.of('/web')[1]).toMatchObject({ outcome: 'running', result: expect.stringMatching(/^running after/) })
+    expect(violations(run)).toEqual([])
+    expect(perAgentOverviewOf(run.trace, run.scenario, WORDS).chaptersAt(run.end).at(-1).outcome).toBe('waiting')
+  })
+
+  it('opens at its moment from a link that names a chapter which no longer exists', () => {
+    const pause = after(START, spread, on('drainAgent'))
+    const selectedChapter = { chapterId: 'sequel-1', ordinal: pause.trace.ordinalAt(15_000) }
+    const { now, chapter } = momentAt(pause, OVERVIEW, WORDS, { selectedChapter })
+    expect([now.ordinal, chapter.subject]).toEqual([selectedChapter.ordinal, '/web'])
+  })
+})
