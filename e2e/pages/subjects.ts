@@ -11,6 +11,8 @@ export function hiddenSubjects(subjects: readonly Subject[]): readonly string[] 
     const { kind, id } = subject
     if (kind === 'track' || kind === 'bar') return '[data-timeline] [data-subject]'
     if (kind === 'chart') return `[data-machine^="${id.replace('*', '')}"] [data-subject]`
+    if (kind === 'machines')
+      return id === '*' ? '[data-machines]' : `[data-machine-row^="${id.replace('*', '')}"][data-subject]`
     if (kind === 'state') return '[data-lane] [data-transition][data-subject]'
     if (kind === 'lane') return '[data-lane][data-subject]'
     return (kind === 'app' ? ['app', 'framework'] : [kind]).map((one) => `[data-subject][data-${one}="${id}"]`).join()

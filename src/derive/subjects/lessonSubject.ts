@@ -60,7 +60,8 @@ export function diagramSubjects(run: DisplayedRun, subjects: readonly Subject[])
   const lanes: string[] = []
   const states: number[] = []
   // The state chart panel shows only one chart. The diagram stands in for the others, by highlighting their states.
-  const chartInPanel = subjects.find(({ kind }) => kind === 'chart')
+  const hasBoard = subjects.some(({ kind }) => kind === 'machines')
+  const chartInPanel = !hasBoard && subjects.find(({ kind }) => kind === 'chart')
   for (const subject of subjects) {
     if (subject === chartInPanel) continue
     if (subject.kind === 'lane') lanes.push(...lanesOfSubject(run, subject.id))
@@ -197,4 +198,15 @@ export function timelineTargets(
 export function machineOfSubject(trace: TraceStore, cursor: number, idPattern: string): string | null {
   const index = stateIndex(trace)
   return index.ids.findLast((id) => matchesValue(idPattern, id) && index.at(id, cursor) !== null) ?? null
+}
+
+/** The machines whose lines the subjects highlight in the panel of state machines. Null if none opens that panel. */
+export function linesOfSubjects(
+  trace: TraceStore,
+  cursor: number,
+  subjects: readonly Subject[],
+): readonly string[] | null {
+  const patterns = subjects.flatMap((subject) => (subject.kind === 'machines' ? subject.id : []))
+  if (patterns.length === 0) return null
+  return patterns.flatMap((pattern) => (pattern !== '*' && machineOfSubject(trace, cursor, pattern)) || [])
 }

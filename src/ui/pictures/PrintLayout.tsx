@@ -25,6 +25,7 @@ import { Cluster } from '../panels/inspect/cluster/Cluster.tsx'
 import { QuotedShares } from '../panels/inspect/drf/FairShares.tsx'
 import { AppContext, useApp, useWords } from '../widgets/context.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
+import { Board } from '../panels/inspect/machine/Board.tsx'
 import { ChartPicture } from '../panels/inspect/machine/ChartPicture.tsx'
 import { machineName } from '../panels/inspect/machine/choices.ts'
 import { useChart } from '../panels/inspect/machine/useChart.ts'
@@ -47,8 +48,8 @@ const RESULT_PX = 480
 
 export function PrintLayout({ shot }: { readonly shot: Shot }): ReactNode {
   const app = useApp()
-  const { panel, machine } = shot
-  const isTimelineOrChartOnly = !shot.subjects && (shot.timelineTargets || machine !== undefined)
+  const { panel, machine, lines } = shot
+  const isTimelineOrChartOnly = !shot.subjects && (shot.timelineTargets || lines || machine !== undefined)
   const frozenApp = useMemo(() => appFrozenAt(app, shot), [app, shot])
   return (
     <AppContext value={frozenApp}>
@@ -64,6 +65,11 @@ export function PrintLayout({ shot }: { readonly shot: Shot }): ReactNode {
           </div>
         )}
         {machine === undefined ? <TimelineShot shot={shot} /> : <ChartShot shot={shot} machine={machine} />}
+        {lines ? (
+          <div className={styles.board}>
+            <Board lane={null} lines={lines} showsAll={false} />
+          </div>
+        ) : null}
       </div>
     </AppContext>
   )

@@ -21,6 +21,8 @@ export interface Shot {
   readonly timelineTargets?: readonly TimelineTarget[]
   /** Makes the state chart of this machine the picture; with `subjects`, it stands under the diagram. */
   readonly machine?: string
+  /** The same for all state machines of an instance, which include these. */
+  readonly lines?: readonly string[]
   /** Selectors of the elements that get a frame. */
   readonly framed?: readonly string[]
 }

@@ -80,6 +80,7 @@ export default {
   'subjects.share': 'Shares',
   'subjects.track': 'Tracks of the timeline',
   'subjects.bar': 'Bars of the timeline',
+  'subjects.machines': 'State machines',
   'subjects.chart': 'State charts',
   'subject.row': 'Event {n}',
   'subject.task': 'Task {task} on {agent}',
@@ -90,6 +91,8 @@ export default {
   'subject.shares': 'Track of the shares',
   'subject.actions': 'Track of your actions',
   'subject.bar': 'Bar of {name}',
+  'subject.machines': 'All state machines',
+  'subject.line': 'State machines: {name}',
   'subject.chart': 'Chart of {name}',
   'subject.chartState': '“{state}” in the chart of {name}',
 

@@ -79,6 +79,7 @@ export default {
   'subjects.share': '份额',
   'subjects.track': '时间线的轨道',
   'subjects.bar': '时间线的时间条',
+  'subjects.machines': '状态机',
   'subjects.chart': '状态图',
   'subject.row': '第 {n} 个事件',
   'subject.task': '{agent} 上的任务 {task}',
@@ -89,6 +90,8 @@ export default {
   'subject.shares': '份额轨道',
   'subject.actions': '操作轨道',
   'subject.bar': '{name} 的时间条',
+  'subject.machines': '全部状态机',
+  'subject.line': '状态机：{name}',
   'subject.chart': '{name} 的状态图',
   'subject.chartState': '{name} 状态图中的“{state}”',
 

@@ -122,7 +122,8 @@ describe.each(lessons)('lesson $id', (lesson) => {
           part.title.en,
         ).toContain(id)
       expect(timelineTargets(shown, shown.cursor, subjects), part.title.en).toHaveLength(ofKind('track', 'bar').length)
-      for (const { id } of ofKind('chart')) expect(machineOfSubject(run.trace, shown.cursor, id)).not.toBeNull()
+      for (const { id } of ofKind('chart', 'machines'))
+        expect(machineOfSubject(run.trace, shown.cursor, id)).not.toBeNull()
     }
   })
 

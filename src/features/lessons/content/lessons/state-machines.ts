@@ -43,11 +43,11 @@ export const STATE_MACHINES = lesson({
   parts: [
     {
       moment: { atMs: 10_500 },
-      subjects: [highlight('chart', IN_MARATHON), highlight('state', IN_MARATHON)],
+      subjects: [highlight('machines', IN_MARATHON)],
       title: both('A state machine', '状态机'),
       text: both(
-        'You have submitted {app}. Marathon tracks its instance in a state machine: the instance is always in one state, the filled box, and only an event moves it along an arrow. “Scheduled” means that it waits for an offer.',
-        '你提交了 {app}。Marathon 用状态机跟踪它的实例：实例总处于一个状态，即实心的方框，只有事件才能让它沿箭头移动。“已计划”表示正在等待邀约。',
+        'You have submitted {app}. Each line is a state machine: it is in one state at a time, and only an event moves it along an arrow. Marathon’s instance is “scheduled”, which means that it is waiting for an offer.',
+        '你提交了 {app}。每一行都是一个状态机：它同一时刻只处于一个状态，只有事件才能让它沿箭头移动。Marathon 的实例是“已计划”，表示正在等待邀约。',
       ),
       notes: both(
         'Ask what master and agent know about this instance now. Nothing.',
@@ -59,8 +59,8 @@ export const STATE_MACHINES = lesson({
       subjects: [highlight('chart', IN_MARATHON), highlight('state', IN_MARATHON)],
       title: both('Marathon moves first', 'Marathon 先行一步'),
       text: both(
-        'An offer matches, and the bold arrow shows that step. “Provisioned” only records Marathon’s decision to launch a task. The master has not heard of it yet, and no process exists.',
-        '一份邀约匹配上了，粗箭头标出的就是这一步。“已指派”只记录了 Marathon 启动任务的决定。管理节点还不知情，进程也还不存在。',
+        'In the instance’s full chart, the bold arrow shows that an offer matched. “Provisioned” only records Marathon’s decision to launch a task. The master has not heard of it yet, and no process exists.',
+        '在实例的完整状态图中，粗箭头表示一份邀约匹配上了。“已指派”只记录了 Marathon 启动任务的决定。管理节点还不知情，进程也还不存在。',
       ),
       question: prediction({
         text: both('When will the master first call the task “staging”?', '管理节点何时开始把任务记为“待启动”？'),
@@ -79,25 +79,28 @@ export const STATE_MACHINES = lesson({
     },
     {
       moment: sent('RunTaskMessage'),
-      subjects: [highlight('chart', IN_MASTER), highlight('state', IN_MARATHON), highlight('state', IN_MASTER)],
+      subjects: [highlight('machines', IN_MASTER)],
       title: both('The master has its own state machine', '管理节点有自己的状态机'),
       text: both(
-        'This is another chart: the same task, as the master sees it. It calls the task “staging” as soon as it passes the launch on. Then it repeats what the agent reports, as long as it hears from the agent.',
-        '这是另一张图：管理节点眼中的同一个任务。它一转发启动请求，就把任务记为“待启动”。此后，只要还能联系上代理节点，它就只转述代理节点的报告。',
+        'This line is the same task, as the master sees it. It calls the task “staging” as soon as it passes the launch on. Then it repeats what the agent reports, as long as it hears from the agent.',
+        '这一行是管理节点眼中的同一个任务。它一转发启动请求，就把任务记为“待启动”。此后，只要还能联系上代理节点，它就只转述代理节点的报告。',
       ),
-      notes: both('Point at the header: it says whose view a chart is.', '指出图的上方：那里写明这是谁的视角。'),
+      notes: both(
+        'Point at the groups: each component keeps its own state machines.',
+        '指出各个分组：每个组件都维护自己的状态机。',
+      ),
     },
     {
       moment: entered(ON_AGENT, 'running'),
-      subjects: [highlight('chart', ON_AGENT), ...THREE_VIEWS],
+      subjects: [highlight('machines', ON_AGENT)],
       title: both('The agent does the work', '干活的是代理节点'),
       text: both(
-        'The agent has a state machine for the executor, the program that runs the task. Follow the highlighted path: it started a container, and waited until the executor had registered. Nobody else sees these states.',
-        '代理节点为执行器（运行任务的程序）维护一个状态机。沿高亮路径看：它启动了容器，再等待执行器注册。这些状态别人都看不到。',
+        'The agent has a state machine for the executor, the program that runs the task. Follow its line: the agent started a container, and waited until the executor had registered. Nobody else sees these states.',
+        '代理节点为执行器（运行任务的程序）维护一个状态机。沿这一行看：它启动了容器，再等待执行器注册。这些状态别人都看不到。',
       ),
       notes: both(
-        'Open the group “container”: pulling an image and fetching files happen here, while the master still says staging.',
-        '展开“容器”分组：拉取镜像和下载文件都发生在这里，而管理节点仍显示“待启动”。',
+        'Click “Executor record” and open the group “container”: pulling an image and fetching files happen here, while the master still says staging.',
+        '点击“执行器记录”并展开“容器”分组：拉取镜像和下载文件都发生在这里，而管理节点仍显示“待启动”。',
       ),
     },
     {
@@ -140,11 +143,11 @@ export const STATE_MACHINES = lesson({
     },
     {
       moment: { type: 'lost', where: { name: 'PingSlaveMessage' }, nth: 3 },
-      subjects: [CURRENT_ROW, ...THREE_VIEWS],
+      subjects: [highlight('machines', IN_MASTER), highlight('machines', 'master/agent:agent-1')],
       title: both('A state is a belief', '状态只是一种认定'),
       text: both(
-        'The link has been cut for {elapsed}, and master and Marathon still say “running”. That was true when they last heard of the task. They would say the same if the agent had lost power.',
-        '链路已断开 {elapsed}，管理节点和 Marathon 仍显示“运行中”。它们上次听到消息时确实如此。就算代理节点已经断电，它们也会这样显示。',
+        'The link has been cut for {elapsed}, and master and Marathon still say “running”. They would say the same if the agent had lost power. The master’s record of the agent is already out of date.',
+        '链路已断开 {elapsed}，管理节点和 Marathon 仍显示“运行中”。就算代理节点已经断电，它们也会这样显示。管理节点的代理节点记录已经过时。',
       ),
       notes: both('Each state is as old as the last update that arrived.', '每个状态都停留在最后一次送达的更新上。'),
     },
@@ -210,7 +213,7 @@ export const STATE_MACHINES = lesson({
         ),
       }),
       notes: both(
-        'Afterwards, click the head of any lane to see its state machine.',
+        'Afterwards, click the head of any lane to see its state machines.',
         '之后可以点击任意一列的标题，查看它的状态机。',
       ),
     },

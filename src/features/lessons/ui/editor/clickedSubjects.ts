@@ -48,7 +48,7 @@ function trackAt(y: number): Subject | null {
   return track && isPickable ? { kind: 'track', id: track } : null
 }
 
-/** The subject for a click on a row, a lane's head, a DRF share, a state in a chart, or a track at viewport `y`. */
+/** The subject for a click on a row, a lane's head, a DRF share, a machine or its state, or a track at viewport `y`. */
 export function clickedSubject(session: Session, words: Words, target: Element, y: number | null): Subject | null {
   const valueOf = (name: string): string | undefined => target.closest(`[${name}]`)?.getAttribute(name) ?? undefined
   const [share, lane, machine, state] = ['data-share', 'data-lane', 'data-machine', 'data-chart-state'].map(valueOf)
@@ -61,6 +61,7 @@ export function clickedSubject(session: Session, words: Words, target: Element, 
     if (past.length === 0) return null
     return rowSubject(model.bodyAt(valueOf('data-chapter') ?? '', cursor), valueOf('data-row'), past)
   }
+  if (target.closest('[data-machine-group]')) return { kind: 'machines', id: valueOf('data-machine-row') ?? '*' }
   // Buttons expand a lane or a group of states.
   if (target.closest('button')) return null
   if (lane) return { kind: 'lane', id: lane }

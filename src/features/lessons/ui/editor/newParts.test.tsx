@@ -4,6 +4,7 @@ import { WORDS } from '#derive/diagram/diagram.fixture.ts'
 import { editLesson } from '#features/lessons/store/authoring/editorOpening.ts'
 import { lessonEditorStore } from '#features/lessons/store/authoring/editorState.ts'
 import { subjectsOf } from '#model/lesson/document.ts'
+import { openStateChart } from '#store/session/machineChoice.ts'
 import { act } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { Machine } from '#ui/panels/inspect/machine/Machine.tsx'
@@ -11,18 +12,19 @@ import { renderInApp } from '#ui/render.fixture.tsx'
 import { addPartHere } from './newParts.ts'
 
 const LANE = { kind: 'lane', id: 'agent-1' } as const
-/** The panel opens on the chart of the app's instance, unless a component is selected. */
-const CHART = { kind: 'chart', id: expect.stringMatching(/^marathon\/instance:my-app\./) }
+const CHART = { kind: 'chart', id: 'master' }
 
 it.each([
-  ['the open chart', true, null, [CHART]],
-  ['the open chart beside the selected lane', true, LANE, [LANE, { kind: 'chart', id: LANE.id }]],
-  ['no chart if none is open', false, LANE, [LANE]],
-])('a new part shows learners %s', async (_, isOpen, picked, subjects) => {
-  const { app } = await renderInApp(isOpen ? <Machine /> : null)
+  ['the open state machines', 'board', null, [{ kind: 'machines', id: '*' }]],
+  ['the open chart', 'chart', null, [CHART]],
+  ['the open chart beside the selected lane', 'chart', LANE, [LANE, CHART]],
+  ['no chart if none is open', null, LANE, [LANE]],
+])('a new part shows learners %s', async (_, panel, picked, subjects) => {
+  const { app } = await renderInApp(panel ? <Machine /> : null)
   await act(() => editLesson(app, { version: 1, kind: 'lesson', title: '', scenario: FIRST_APP, parts: [] }, {}))
   const editor = lessonEditorStore(app)
   act(() => app.intents.select(picked && { kind: 'component', id: picked.id }))
+  if (panel === 'chart') act(() => openStateChart(CHART.id))
   act(() => addPartHere(app, WORDS))
   expect(subjectsOf(editor.getState().draft.lesson.parts.at(-1))).toEqual(subjects)
 })

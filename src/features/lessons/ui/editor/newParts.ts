@@ -78,8 +78,9 @@ export function selectedSubjects(app: App, words: Words): readonly Subject[] {
   return [row && !shownResult(session, words) ? row : null, selectedSubject(app)].filter((subject) => subject !== null)
 }
 
-/** Learners see a chart only if the part points at it, so the one that the author has open becomes a subject. */
+/** Learners see the state machines only if the part points at them, so the author's open panel becomes a subject. */
 function openChartSubjects(): readonly Subject[] {
+  if (document.querySelector('[data-machines]')) return [{ kind: 'machines', id: '*' }]
   const id = document.querySelector<HTMLElement>('[data-machine]')?.dataset['machine']
   return id === undefined ? [] : [{ kind: 'chart', id }]
 }

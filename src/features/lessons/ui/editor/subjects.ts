@@ -21,7 +21,7 @@ import type { EditorWords } from './useEditor.ts'
 /** Limit for each kind of subject. In a larger cluster, the author picks the others by clicking them. */
 const MAX_OPTIONS = 60
 
-export const LISTED_KINDS = ['row', 'app', 'agent', 'task', 'share', 'track', 'bar', 'chart'] as const
+export const LISTED_KINDS = ['row', 'app', 'agent', 'task', 'share', 'track', 'bar', 'machines', 'chart'] as const
 
 export interface SubjectOption {
   readonly subject: Subject
@@ -69,6 +69,7 @@ export function subjectOptions(
     ...optionsFor('share', competingFrameworks),
     ...optionsFor('track', tracks),
     ...optionsFor('bar', bars.slice(-MAX_OPTIONS)),
+    { subject: { kind: 'machines', id: '*' }, label: words.t('subject.machines') },
     ...chartOptions(words, moment),
   ]
 }
@@ -118,6 +119,8 @@ function defaultLabel(words: EditorWords, subject: Subject): string {
     if (!subject.state) return t('subject.chart', { name })
     return t('subject.chartState', { name, state: stateText(words, subject.state) })
   }
+  if (kind === 'machines')
+    return id === '*' ? t('subject.machines') : t('subject.line', { name: machineName(words, id) })
   if (kind === 'track')
     return id === 'shares' || id === 'actions' ? t(`subject.${id}`) : t('subject.track', { name: id })
   if (kind === 'bar') return t('subject.bar', { name: shortTaskId(id) })

@@ -4,7 +4,7 @@
  * A part is one page of a lesson. It pauses the run at one event, its `stop`, and points at some things, its
  * `subjects`. The picture shows the sequence diagram up to that event, and the views in which the subjects appear.
  */
-import { machineOfSubject, timelineTargets } from '#derive/subjects/lessonSubject.ts'
+import { linesOfSubjects, machineOfSubject, timelineTargets } from '#derive/subjects/lessonSubject.ts'
 import type { Figure } from '#derive/view.ts'
 import { findPartPositions } from '#features/lessons/derive/lessonProgress.ts'
 import { stopOfPart } from '#features/lessons/store/authoring/editorRun.ts'
@@ -15,7 +15,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { sameDocument } from '#store/links/opening.ts'
 import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
 import type { Shot } from '#ui/pictures/shot.ts'
-import { panelSelector, stateSelector } from '../lessons/selectors.ts'
+import { lineSelector, panelSelector, stateSelector } from '../lessons/selectors.ts'
 
 export type SimulatedLesson = Pick<Branch, 'trace' | 'scenario'>
 
@@ -51,14 +51,18 @@ export function shotOfPart(lesson: Lesson, part: number, run: SimulatedLesson, d
   const subjects = highlightedSubjectsOf(lesson.parts[part] ?? {})
   const targetsInTimeline = timelineTargets(run, ordinal, subjects)
   const showsTimeline = targetsInTimeline.length > 0
+  const lines = linesOfSubjects(trace, ordinal, subjects)
   // A `chart` subject is a state in the chart of a state machine, which it names by a pattern such as `master/task:*`.
-  const chartSubject = subjects.find((subject) => subject.kind === 'chart')
+  const chartSubject = lines ? undefined : subjects.find((subject) => subject.kind === 'chart')
   const machineId = chartSubject && machineOfSubject(trace, ordinal, chartSubject.id)
   // If the only subject is in the timeline or in a state chart, that view is the whole picture.
-  const omitsDiagram = subjects.length === 1 && (showsTimeline || Boolean(machineId))
+  const omitsDiagram = lines
+    ? subjects.every(({ kind }) => kind === 'machines' || kind === 'state')
+    : subjects.length === 1 && (showsTimeline || Boolean(machineId))
   if (ordinal < 0 && !omitsDiagram) return null
 
   const selectorsToOutline = subjects.flatMap((subject) => panelSelector(subject) ?? [])
+  if (lines) selectorsToOutline.push(...lines.map(lineSelector))
   if (machineId) selectorsToOutline.push(stateSelector(chartSubject.state))
   return {
     trace,
@@ -70,6 +74,7 @@ export function shotOfPart(lesson: Lesson, part: number, run: SimulatedLesson, d
     ...(omitsDiagram ? {} : { subjects }),
     ...(showsTimeline ? { timelineTargets: targetsInTimeline } : {}),
     ...(machineId ? { machine: machineId } : {}),
+    ...(lines ? { lines } : {}),
     ...sidePanelFor(subjects),
     framed: selectorsToOutline,
   }

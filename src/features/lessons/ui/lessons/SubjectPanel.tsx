@@ -20,7 +20,7 @@ export function SubjectPanels({ subjects }: SubjectPanelsProps): ReactNode {
   if (isSheetOpen) return null // A small screen's sheet of panels.
   const needs = (...kinds: Subject['kind'][]): boolean => hasSubjectKind({ subjects }, ...kinds)
   // The right column has the DRF order and the cluster, unless a state chart takes their place.
-  const showsDrfOrder = isDesktop && (!isEmbedded || presenting) && !needs('chart')
+  const showsDrfOrder = isDesktop && (!isEmbedded || presenting) && !needs('chart', 'machines')
   // Small screens and presentations have the cluster above the diagram.
   const showsCluster = showsDrfOrder || !isDesktop || presenting
   const panels = {

@@ -3,6 +3,7 @@ import type { Words } from '#content/locales/words.ts'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import {
   diagramSubjects,
+  linesOfSubjects,
   machineOfSubject,
   type DisplayedRun,
   timelineTargets,
@@ -11,10 +12,10 @@ import { taskOfSubjects } from '#features/lessons/derive/subjectTask.ts'
 import type { Subject } from '#model/lesson/document.ts'
 import { dockStore } from '#store/session/dock.ts'
 import { NO_SUBJECTS, diagramSubjectsStore, subjectTaskStore } from '#store/session/lessonStores.ts'
-import { machineChoice, openStateChart } from '#store/session/machineChoice.ts'
+import { machineChoice, openMachines, openStateChart } from '#store/session/machineChoice.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { pointAtTimeline } from '#store/session/timelineView.ts'
-import { panelSelector, stateSelector } from './selectors.ts'
+import { lineSelector, panelSelector, stateSelector } from './selectors.ts'
 import { markElements } from './markElements.ts'
 import './subject.css'
 
@@ -36,18 +37,24 @@ function showInDiagram(shown: DisplayedRun, subjects: readonly Subject[]): boole
   return Object.values(found).some((list) => list.length > 0)
 }
 
-/** Opens the state chart that a subject names, if any. Returns its state's selector, and a function to close it. */
-function openChart({ trace, cursor }: DisplayedRun, subjects: readonly Subject[]) {
-  const subject = subjects.find((candidate) => candidate.kind === 'chart')
+/** Opens the state machines or the chart that a subject names. Returns what to mark, and a function to close it. */
+function openMachinePanel({ trace, cursor }: DisplayedRun, subjects: readonly Subject[]) {
+  const lines = linesOfSubjects(trace, cursor, subjects)
+  const subject = lines ? undefined : subjects.find((candidate) => candidate.kind === 'chart')
   const machine = subject && machineOfSubject(trace, cursor, subject.id)
-  if (!machine) return null
+  if (!lines && !machine) return null
   const [panelBefore, choiceBefore] = [dockStore.getState(), machineChoice.getState()]
-  openStateChart(machine)
+  machineChoice.setState({ isForLesson: true })
   const close = (): void => {
     dockStore.setState(panelBefore)
     machineChoice.setState(choiceBefore)
   }
-  return { selector: `[data-machine="${CSS.escape(machine)}"] ${stateSelector(subject.state)}`, close }
+  if (machine) {
+    openStateChart(machine)
+    return { selectors: [`[data-machine="${CSS.escape(machine)}"] ${stateSelector(subject.state)}`], close }
+  }
+  openMachines({ lines: lines ?? [] })
+  return { selectors: lines?.map(lineSelector) ?? [], close }
 }
 
 /**
@@ -60,18 +67,18 @@ export function markSubjects(session: Session, words: Words, subjects: readonly 
   const apps = subjects.flatMap((subject) => (subject.kind === 'app' ? subject.id : []))
   pointAtTimeline(inTimeline, apps)
   subjectTaskStore.setState({ task: taskOfSubjects(shown, subjects) })
-  const chart = openChart(shown, subjects)
+  const panel = openMachinePanel(shown, subjects)
   const isInDiagram = showInDiagram(shown, subjects)
   const selectors = subjects.flatMap((subject) => panelSelector(subject) ?? [])
-  if (chart) selectors.push(chart.selector)
+  if (panel) selectors.push(...panel.selectors)
   // Panels may render later, so only this callback knows whether the fallback is needed.
   const unmark = markElements(selectors, (markedCount) => {
-    if (isInDiagram || inTimeline.length > 0 || chart || subjects.length === 0) return
+    if (isInDiagram || inTimeline.length > 0 || panel || subjects.length === 0) return
     showInDiagram(shown, markedCount > 0 ? [] : [{ kind: 'row' }])
   })
   return () => {
     unmark()
-    chart?.close()
+    panel?.close()
     pointAtTimeline([])
     subjectTaskStore.setState({ task: null })
     diagramSubjectsStore.setState(NO_SUBJECTS)

@@ -17,3 +17,6 @@ export function panelSelector(subject: Subject): string | null {
   if (kind === 'app') return `${attributeSelector('app', subject.id)}, ${attributeSelector('framework', subject.id)}`
   return kind === 'agent' || kind === 'task' || kind === 'share' ? attributeSelector(kind, subject.id) : null
 }
+
+/** Selects a machine's line in the wide panel. */
+export const lineSelector = (id: string): string => `[data-machines] [data-machine-row="${CSS.escape(id)}"]`

@@ -67,7 +67,7 @@ function Toolbar({ notesWindow, showsNotesOverlay, onPress, openNotesWindow }: T
 function useProjectorSize(): void {
   const lesson = useOpenPanels((panels) => panels.lesson)
   const screenSize = useScreenSize()
-  const leavesRoomForChart = lesson?.parts.some((part) => hasSubjectKind(part, 'chart')) ?? false
+  const leavesRoomForChart = lesson?.parts.some((part) => hasSubjectKind(part, 'chart', 'machines')) ?? false
   // Beside a chart the diagram has too little width for larger rows.
   const hasChart = useStore(dockStore, ({ tab }) => tab === 'machine')
   useEnlarged({ leavesRoomForChart, hasLargeRows: !hasChart && screenSize !== 'phone' })
