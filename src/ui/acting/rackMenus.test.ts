@@ -76,9 +76,9 @@ it('reaches the last host from each submenu of Break it, and powers off from onl
 })
 
 it('names a new host after its rack', async () => {
-  const { app, choose, added } = await atRacks()
-  await choose('Rack b', addAgentEntry(app, WORDS).submenu())
-  expect(added()[0].agent.id).toBe('b-4')
+  const { app, added } = await atRacks()
+  addAgentEntry(app, WORDS).run()
+  expect(added()[0].agent.id).toBe('a-4')
 })
 
 it('skips a host that is down, as Crash… does', async () => {
@@ -119,7 +119,7 @@ it('follows a challenge’s rules, and asks there for a new agent’s rack', asy
   setGoal({ allow: ['editEvents'], rules: [{ kind: 'noAction', action: 'cutLink' }] })
   expect(labelsOf(menu())).toEqual(['Power off rack a', 'Drain rack a'])
   await choose('Rack c', addAgentEntry(app, WORDS).submenu())
-  expect(added()).toMatchObject([{ agent: { attributes: { rack: 'c' } } }])
+  expect(added()).toMatchObject([{ agent: { id: 'c-4', attributes: { rack: 'c' } } }])
 })
 
 it('refuses to exceed the limit of actions, and changes nothing', async () => {

@@ -14,6 +14,6 @@ it('begins Try next with the repair that the app in the headline needs', async (
   expect(await first()).toBe('Restart a-1')
   await act(brokenVersionOf(moment().now, historyOf(moment().now).workload('/db')))
   await act({ do: 'drainAgent', agent: 'b-1' })
-  expect(moment().result.headline).toMatch(/^\/db is.* down/)
+  expect(moment().result).toMatchObject({ subject: { id: '/db' }, isTrouble: true })
   expect(await first()).toBe('Roll back /db')
 })

@@ -92,9 +92,8 @@ it.each([
 })
 
 it('says beforehand to which time an action will skip', async () => {
-  const user = await userOf()
-  await user.act(WEB)
+  const user = await atLaunchResult()
   expect(settlingNote(user.app, WORDS)).toBe('Skips to 20 s to let the cluster settle.')
-  user.app.playback.step(-1)
+  user.app.playback.seekTime(10_010)
   expect(settlingNote(user.app, WORDS)).toBeUndefined()
 })
