@@ -2,7 +2,7 @@
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { endedTasksAt } from '../history/endedTasks.ts'
 import { historyOf } from '../history/history.ts'
-import { IN_FLIGHT_MS, stepAt } from '../history/steps.ts'
+import { IN_FLIGHT_MS, stepAt, stepsUntil } from '../history/steps.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type Cause, countedTasks } from './cause.ts'
 import { agentsOutOfReach, stateInMaster, unreachableSince } from './connections.ts'
@@ -92,11 +92,20 @@ function situationOf(moment: TraceMoment, framework: string, instance: PlacedIns
   if (stage === 'lost') return { how: 'lost' }
   // The scheduler does not know yet. If the master does, its update is on the way ('justLost') or never arrived.
   const { state, since } = stateInMaster(moment, 'agent', agent)
-  if (state === 'unreachable' || state === 'gone' || state === 'removed')
-    return { how: moment.at - since <= IN_FLIGHT_MS ? 'justLost' : 'unreported', fromMs: since }
+  if (state === 'unreachable' || state === 'gone' || state === 'removed') {
+    const lostMs = lostByMasterMs(moment, agent) ?? since
+    return { how: moment.at - lostMs <= IN_FLIGHT_MS ? 'justLost' : 'unreported', fromMs: lostMs }
+  }
   const fromMs = diedWithHostMs(moment, framework, instance)
   if (fromMs !== undefined) return { how: 'poweredOff', fromMs }
   return stage === 'launching' ? { how: 'launching' } : {}
+}
+
+/** A restarted master reads the agent's state from the registry, so its own state machine is younger than the loss. */
+function lostByMasterMs(moment: TraceMoment, agent: string): number | undefined {
+  const steps = stepsUntil(historyOf(moment).component(agent)?.steps ?? [], moment.ordinal)
+  const state = steps.at(-1)?.states.includes('removed') ? 'removed' : 'unreachable'
+  return steps[steps.findLastIndex(({ states }) => !states.includes(state)) + 1]?.atMs
 }
 
 /** When an instance died with its host; undefined if it did not, or if the host has power again. */
