@@ -31,7 +31,7 @@ const SEEDS = seeds(12)
 /** “2 of 3”, “4 serving”, “has 4 instances”, “is running: 3 instances”, “: 1 on a, 2 on b”, or “down”. */
 function firstCount(text: string): number | null {
   const pattern =
-    /(\d+) of (?:its )?\d+|(\d+) (?:instances? )?(?:is |are )?(?:still )?serving|(?:has|running:|again:) (\d+) instances?|^down\b|^\S+(?<!Marathon|bcs) is (?:still )?down\b/
+    /(\d+) of (?:its )?\d+|(?<!-)(\d+) (?:instances? )?(?:is |are )?(?:still )?serving|(?:has|running:|again:) (\d+) instances?|^down\b|^\S+(?<!Marathon|bcs) is (?:still )?down\b/
   const perAgent = /: ((?:\d+ on [\w-]+(?:, )?)+)$/.exec(text)?.[1]
   if (perAgent) return sum(perAgent.split(', '), (part) => parseInt(part))
   const found = pattern.exec(text.replaceAll('\u00a0', ' '))
@@ -77,7 +77,7 @@ const VIEWS = {
   },
   summary(now, { id }) {
     const lines = summaryLines(pageOverviewOf(now.trace, now.scenario, WORDS), now.ordinal, ' ')
-    const last = lines.findLast((line) => /^ *[\d.]+ s /.test(line) && line.includes(`${id} `))
+    const last = lines.findLast((line) => /^ *[\d.]+ s /.test(line) && new RegExp(`${id}[ .:]`).test(line))
     return last ? [[last]] : []
   },
 }

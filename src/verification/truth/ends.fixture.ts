@@ -71,21 +71,29 @@ const CLAIMS: Readonly<Record<EndCause, (ended: Ended) => boolean>> = {
   scale: (ended) =>
     wasKilled(ended) && (wasScaledDown(ended) || did(ended, 'updateApp', 'restartApp') || wasAway(ended)),
   surplus: (ended) => wasKilled(ended) && (wasAway(ended) || did(ended, 'updateApp', 'restartApp', 'scaleApp')),
-  destroy: (ended) => wasKilled(ended) && did(ended, 'destroyApp', 'stopProcess', 'cancelDeployment'),
+  destroy: (ended) =>
+    wasKilled(ended) &&
+    (did(ended, 'destroyApp', 'stopProcess', 'cancelDeployment') ||
+      ended.actions.some((one) => one.do === 'request' && one.method === 'DELETE' && one.path === '/v2/groups')),
   user: (ended) =>
     wasKilled(ended) &&
     ended.actions.some(
       (one) => one.do === 'killTask' || (one.do === 'request' && one.path.includes(ended.task.workload.id)),
     ),
   health: (ended) =>
-    wasKilled(ended) && ended.actions.some((action) => JSON.stringify(action).includes('"healthChecks":[{')),
+    wasKilled(ended) && ended.actions.some((action) => /"healthChecks?":\[?\{/.test(JSON.stringify(action))),
   overdue: (ended) =>
     wasKilled(ended) && (wasAway(ended) || ended.task.steps.every(({ state }) => state !== 'running')),
   givenUp: wasAway,
   finished: ({ step }) => step.end.status === 'TASK_FINISHED',
   failed: ({ step }) => step.end.status === 'TASK_FAILED' && !/memory/i.test(step.end.message),
   memory: ({ actions }) =>
-    actions.some((action) => action.do === 'exceedMemory' || JSON.stringify(action).includes('MESOSCOPE_MEMORY')),
+    actions.some(
+      (action) =>
+        action.do === 'exceedMemory' ||
+        action['step'] === 'memory' ||
+        JSON.stringify(action).includes('MESOSCOPE_MEMORY'),
+    ),
   drain: (ended) => didToAgent(ended, 'drainAgent'),
   maintenance: (ended) => didToAgent(ended, 'startMaintenance'),
   lost: wasAway,

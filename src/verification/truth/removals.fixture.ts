@@ -95,7 +95,7 @@ export const REMOVALS: Readonly<Record<Why, Removal | string>> = {
     how === 'unheard' || how === 'idle' || how === 'started'
       ? undo('loseNext', 'loseMessage', 'cutLink', 'cutOneWay', 'crashMaster', 'crashAgent', 'powerOff')
       : omit('containerLaunchMs'),
-  Unhealthy: () => omit('healthChecks'),
+  Unhealthy: () => omit('healthChecks', 'healthCheck'),
   NotReady: () => omit('readinessChecks'),
   Unreachable: ({ agent = '', how }) => how !== 'missed' && undo(agent),
   KillUnanswered: ({ agent = '', how, check }) =>

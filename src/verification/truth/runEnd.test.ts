@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { TraceStore } from '#model/trace/store.ts'
 import { startRun } from '#sim/simulate.ts'
 import { scenarioOf } from '#derive/overview/overview.fixture.ts'
-import { HAS_DEFAULT_SEEDS, savedRun, savedRunNames, seeds } from './seeds.fixture.ts'
+import { HAS_DEFAULT_SEEDS, savedRun, seeds } from './seeds.fixture.ts'
 import { userRun } from './userRun.fixture.ts'
 
 const LATER_MS = 25 * 60_000
@@ -46,8 +46,12 @@ it.runIf(HAS_DEFAULT_SEEDS)('many of these runs end by themselves', () => {
   expect(endedRuns).toBeGreaterThan(SEEDS.length / 4)
 })
 
-it.each(savedRunNames('ends'))('a run ends soon after the reconciliation that recovers its app: %s', (name) => {
+it.each([
+  ['ends/ends-early-power', 694_000],
+  ['ends/ends-early-crash', 1_330_000],
+])('%s ends after the reconciliation at %i ms, once the decline filters have expired', (name, reconciledMs) => {
   const { atMs, laterChanges } = endOf(savedRun(name).document)
   expect(laterChanges).toEqual([])
-  expect(atMs).toBeLessThan(900_000)
+  expect(atMs).toBeGreaterThan(reconciledMs)
+  expect(atMs).toBeLessThan(reconciledMs + 130_000)
 })

@@ -9,7 +9,7 @@ import type { InstanceRecord } from '#sim/components/marathon/store.ts'
 import type { MasterData, TaskRecord } from '#sim/components/master/data.ts'
 import type { WorldView } from '#sim/kernel/definition.ts'
 import type { ComponentState, History, Task, TaskStep, Workload } from '#derive/history/types.ts'
-import { isAlive as lives } from './world.fixture.ts'
+import { isAlive as lives, schedulerIn } from './world.fixture.ts'
 
 /** Collects what is false, as sentences. */
 type Expect = (holds: boolean, claim: string) => void
@@ -75,8 +75,9 @@ function checkFacts(view: WorldView, cuts: ReadonlySet<string>, history: History
   for (const { id, startAtMs } of [...view.scenario.agents, ...view.scenario.frameworks]) {
     const states = statesOf(history, id)
     expect(states.includes('cutOff') === isCut(id), `${id} is ${states.join()}; cut: ${isCut(id)}`)
-    if (states.includes('down')) expect(view.stateOf(id) === null, `${id} is down`)
-    else if (startAtMs < view.now && !/^(?:batch|jobs)/.test(id)) expect(view.stateOf(id) !== null, `${id} runs`)
+    const isRunning = view.stateOf(schedulerIn(view, id)) !== null
+    if (states.includes('down')) expect(!isRunning, `${id} is down`)
+    else if (startAtMs < view.now && !/^(?:batch|jobs)/.test(id)) expect(isRunning, `${id} runs`)
   }
   for (const task of history.workloads.flatMap(({ tasks }) => tasks)) {
     const { state, discrepancy } = stepOf(task)

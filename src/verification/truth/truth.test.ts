@@ -14,51 +14,53 @@ import { userRun } from './userRun.fixture.ts'
 
 const SEEDS = seeds(200)
 /** The service is checked twice a second, so only the first seeds get that check. */
-const checksService = (seed: number): boolean => SEEDS.indexOf(seed) < 24
+const WITH_SERVICE = SEEDS.slice(0, 24)
 
-const runs = new Map<number, ReturnType<typeof userRun>>()
-const variedRun = (seed: number) => getOrAdd(runs, seed, () => userRun(seed, { isVaried: true }))
+const SAVED = savedRunNames('causes')
+const ALL = [...SEEDS, ...SAVED]
+
+const runs = new Map()
+const runOf = (key: number | string) =>
+  getOrAdd(runs, key, () => (typeof key === 'string' ? savedRun(key) : userRun(key, { isVaried: true })))
 
 /** Experiments cost as much as the checked run itself, so two seeds of nine get them. */
 const hasExperiments = (seed: number): boolean => seed % 9 === 1 || seed % 9 === 3
 
-const verdicts = new Map<number, Verdict>()
-const verdict = (seed: number): Verdict =>
-  getOrAdd(verdicts, seed, () =>
-    verdictOf(variedRun(seed), { experiments: hasExperiments(seed), checksService: checksService(seed) }),
-  )
+const verdicts = new Map<number | string, Verdict>()
+const verdict = (key: number | string): Verdict =>
+  getOrAdd(verdicts, key, () => {
+    const run = runOf(key)
+    return verdictOf(run, { experiments: hasExperiments(run.scenario.seed), checksService: WITH_SERVICE.includes(key) })
+  })
 
 describe('a generated run', () => {
   it.each(SEEDS)('is told as the simulator had it, and as further runs confirm: seed %i', (seed) => {
     expect(verdict(seed).problems).toEqual([])
   })
 
-  it.each(savedRunNames('causes'))('with a rare race is told truly: %s', (name) => {
-    const run = savedRun(name)
-    expect(verdictOf(run, { experiments: hasExperiments(run.scenario.seed) }).problems).toEqual([])
+  it.each(SAVED)('with a rare race is told truly: %s', (name) => {
+    expect(verdict(name).problems).toEqual([])
   })
 
-  it.runIf(HAS_DEFAULT_SEEDS)('has each cause in one of the seeds, except those that cannot occur', () => {
-    const seen = new Set(SEEDS.flatMap((seed) => [...verdict(seed).causes.keys()]))
+  it.runIf(HAS_DEFAULT_SEEDS)('has each cause in one of the runs, except those that cannot occur', () => {
+    const seen = new Set(ALL.flatMap((seed) => [...verdict(seed).causes.keys()]))
     const missing = [...WAIT_CAUSES, ...NO_MATCH_REASONS].filter((why) => !seen.has(why))
     expect(missing.toSorted()).toEqual(Object.keys(NEVER).toSorted())
   })
 
   it.runIf(HAS_DEFAULT_SEEDS).each([...WAIT_CAUSES, ...NO_MATCH_REASONS].filter((why) => !(why in NEVER)))(
-    'gets further once %s is removed, in one of the seeds',
+    'gets further once %s is removed, in one of the runs',
     (why) => {
-      const helps = (seed: number): boolean => {
+      const helps = (seed): boolean => {
         const found = verdict(seed).causes.get(why)
-        return (
-          found?.asked.why === why && effectOfRemoval(variedRun(seed).document, found.subject, found.asked) === 'helps'
-        )
+        return found?.asked.why === why && effectOfRemoval(runOf(seed).document, found.subject, found.asked) === 'helps'
       }
-      expect(SEEDS.some(helps)).toBe(true)
+      expect(ALL.some(helps)).toBe(true)
     },
   )
 
   it.each(SEEDS.slice(0, 5))('has the same history whether the trace grows or is complete: seed %i', (seed) => {
-    const grown = checkedRun(variedRun(seed).scenario)
+    const grown = checkedRun(runOf(seed).scenario)
     expect(timelineOf(grown)).toEqual(timelineOf({ ...grown, trace: simulate(grown.scenario).trace }))
   })
 })

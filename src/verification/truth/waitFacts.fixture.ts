@@ -72,7 +72,7 @@ function isAlike(task: string, { world, why, facts }: Context): boolean {
   // The updates of one agent's tasks arrive one by one, so their deadlines differ by milliseconds.
   const lagMs = (instance?.unreachableSinceMs ?? 0) - (instanceWith(world, facts.task)?.unreachableSinceMs ?? 0)
   return (
-    Math.abs(lagMs) < RESPONSE_MS &&
+    (facts.untilMs === undefined || Math.abs(lagMs) < RESPONSE_MS) &&
     isTrueCause(world, why, { ...facts, task, agent, untilMs: (facts.untilMs ?? 0) + lagMs })
   )
 }
