@@ -7,6 +7,7 @@ import { serviceIn, summarize } from '#derive/history/service.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
 import { isWaiting } from '#derive/why/instances.ts'
 import type { Explanation } from '#model/explanation.ts'
+import type { Forecast } from '#model/fixes.ts'
 import { type Next, SAME_EVENT_MS } from '#model/next.ts'
 import { lastRecordMs } from './betterCounts.ts'
 import type { Replay } from './replay.ts'
@@ -37,6 +38,18 @@ export function tasksAtOnceInMovingQueue(run: Replay, asked: Explanation, next: 
   if (onlyFillsGap) return Math.max(next.running, mostAtOnce(run, spec.id, at, at + REFILL_MS))
   const hasMoved = instances.running > 0 && queuedAt(untilMs) < queuedAt(at)
   return hasMoved ? instances.running : null
+}
+
+/** Whether a queue goes on at its present pace after the cause of its wait has changed. */
+export function keepsMoving(
+  run: Replay,
+  { census, scheduler, instances }: Explanation,
+  { next, course }: Forecast,
+): boolean {
+  if (!census.isBatch || next?.outcome !== 'cause' || course?.rise || instances.running === 0) return false
+  return historyOf(run).tasks.some(
+    ({ framework, launch }) => framework === scheduler && (launch.service[0]?.atMs ?? 0) > next.atMs,
+  )
 }
 
 /** Whether a change lets more tasks of a moving queue run at once, or has emptied the queue by the question. */

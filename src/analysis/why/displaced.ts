@@ -1,13 +1,16 @@
 /**
- * Finds the side effects of a fix: a change to the scenario that should end an app's wait. We compare two simulated
- * runs (`Trial`s), one `changed` by the fix and one `unchanged`. An owner of tasks, which is an app or a batch
- * framework, is displaced if it lastingly has fewer tasks with the fix than without it.
+ * Finds who fares worse with a fix than with waiting, by the census of both trials. An owner of tasks, which is an app
+ * or a batch framework, is displaced if its final service is lower. `dips.ts` compares the lowest service.
  */
-import { getOrAdd } from '#base/collections.ts'
-import { taskPoint } from '#derive/trace/seriesIndex.ts'
-import type { Fix } from '#model/fixes.ts'
-import { appOfId, ownerOfTaskId } from '#model/taskOwner.ts'
-import type { TraceStore } from '#model/trace/store.ts'
+import { pushTo } from '#base/collections.ts'
+import { realEndOf } from '#derive/history/census.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { reallyServes, serviceAt, serviceIn } from '#derive/history/service.ts'
+import { stepAt } from '#derive/history/steps.ts'
+import type { Task, Workload } from '#derive/history/types.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { MAX_EVENTS } from './budget.ts'
+import type { Plan } from './plan.ts'
 import type { Trial } from './trial.ts'
 
 /**
@@ -16,86 +19,111 @@ import type { Trial } from './trial.ts'
  */
 const CONFIRM_AFTER_MS = [0, 5000, 20_000, 60_000, 130_000]
 const OFFER_ROUND_MS = 1000
-const PLACED: ReadonlySet<string> = new Set(['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING'])
-/** A batch framework launches each task once, so that one which ran to its end counts too. */
-const PLACED_OR_DONE: ReadonlySet<string> = new Set([...PLACED, 'TASK_FINISHED', 'TASK_FAILED'])
 
 export interface Comparison {
   readonly changed: Trial
-  readonly unchanged: Trial
-  /** The apps or frameworks that the fix is meant to help, by `ownerKey`. */
-  readonly helped: readonly string[]
+  readonly waiting: Trial
   /** Virtual time from which the runs differ. */
   readonly divergedAtMs: number
-  /** Virtual time of the first comparison. */
-  readonly atMs: number
-  /** Virtual ms by which the runs may be continued to confirm a difference. */
-  readonly confirmMs: number
 }
 
-export interface SideEffects extends Pick<Fix, 'displaces' | 'displacesTasksOf'> {
-  /** Whether the helped app merely wins an offer for which a displaced app of the same scheduler was waiting too. */
-  readonly onlyWinsRace: boolean
-}
-
-const NO_SIDE_EFFECTS: SideEffects = { displaces: [], displacesTasksOf: [], onlyWinsRace: false }
-
-/** The instances of an app, or the tasks of a batch framework, that got an agent, as the master sees them. */
-interface Placements {
+export interface Owner {
   readonly framework: string
   /** Null for a batch framework. */
   readonly app: string | null
-  /** Virtual time of the launch, by instance. */
-  readonly launchTimes: Map<string, number>
 }
 
-/** Key of an app or a batch framework. The prefix separates a framework from an app of the same name. */
-export const ownerKey = (framework: string, app: string | null | undefined): string => app ?? `framework:${framework}`
+const appOf = ({ kind, id }: Workload): string | null => (kind === 'job' || kind === 'tasks' ? null : id)
+export const isSameOwner = (a: Owner, b: Owner): boolean => a.app === b.app && a.framework === b.framework
 
-/** Each comparison keeps only those owners that were behind in the previous one too. Yields while it simulates. */
-export function* findSideEffects(comparison: Comparison): Generator<void, SideEffects> {
-  const { changed, unchanged, helped, divergedAtMs, atMs, confirmMs } = comparison
-  const times = CONFIRM_AFTER_MS.filter((ms) => ms <= confirmMs).map((ms) => atMs + ms)
-  let displaced: readonly Placements[] = []
-  for (const ms of times) {
-    yield* changed.runUntil(ms)
-    yield* unchanged.runUntil(ms)
-    const displacedSoFar = displaced.map(({ framework, app }) => ownerKey(framework, app))
-    const suspects = ms === times[0] ? affectedOwners(comparison) : displacedSoFar
-    displaced = displacedAt(comparison, suspects, ms)
-    if (displaced.length === 0) return NO_SIDE_EFFECTS
+export function workloadsOf(
+  run: Pick<TraceMoment, 'trace' | 'scenario'>,
+  { framework, app }: Owner,
+): readonly Workload[] {
+  const history = historyOf(run)
+  if (app === null) return history.workloads.filter((workload) => workload.framework === framework)
+  return [history.workload(app, framework) ?? []].flat()
+}
+
+/** Those whose service has changed in either run since the runs diverged. */
+export function affectedOwners({ changed, waiting, divergedAtMs }: Comparison): readonly Owner[] {
+  const apps = new Map<string, (string | null)[]>()
+  for (const workload of [changed, waiting].flatMap(({ replay }) => historyOf(replay).workloads))
+    if ((workload.service.at(-1)?.atMs ?? 0) >= divergedAtMs) pushTo(apps, workload.framework, appOf(workload))
+  return [...apps].flatMap(([framework, ids]) => [...new Set(ids)].map((app) => ({ framework, app })))
+}
+
+const sumOver = (moment: TraceMoment, owner: Owner, countOf: (workload: Workload) => number): number =>
+  workloadsOf(moment, owner).reduce((sum, workload) => sum + countOf(workload), 0)
+
+export const wantedBy = (moment: TraceMoment, owner: Owner): number =>
+  sumOver(moment, owner, ({ counts }) => stepAt(counts, moment.ordinal)?.wanted ?? 0)
+
+const servingOf = (moment: TraceMoment, owner: Owner): number =>
+  sumOver(moment, owner, (workload) => serviceAt(workload, moment.ordinal))
+
+function hasRunToItsEnd(moment: TraceMoment, task: Task): boolean {
+  const step = stepAt(task.steps, moment.ordinal)
+  if (!step) return false
+  const end = step.state === 'ended' && step.end.cause !== 'lost' ? step.end.cause : realEndOf(moment, [task])?.end
+  return end === 'finished' || end === 'failed'
+}
+
+/** Surplus instances are no gain. A batch framework launches each task once, so one that ran to its end counts too. */
+function isBehind(withFix: TraceMoment, without: TraceMoment, owner: Owner): boolean {
+  if (owner.app !== null)
+    return servingOf(withFix, owner) < Math.min(servingOf(without, owner), wantedBy(without, owner))
+  const tasksRun = (moment: TraceMoment): number =>
+    workloadsOf(moment, owner)
+      .flatMap(({ tasks }) => tasks)
+      .filter((task) => reallyServes(task, moment.ordinal) || hasRunToItsEnd(moment, task)).length
+  return tasksRun(withFix) < tasksRun(without)
+}
+
+/** Those of the suspects that are behind at a time, and stay so. */
+function* lastinglyBehind(
+  { budget }: Plan,
+  { changed, waiting }: Comparison,
+  suspects: readonly Owner[],
+  fromMs: number,
+) {
+  let behind = suspects
+  for (const afterMs of CONFIRM_AFTER_MS) {
+    if (behind.length === 0 || afterMs > budget.horizonMs) break
+    const atMs = fromMs + afterMs
+    yield* changed.runUntil(atMs)
+    yield* waiting.runUntil(atMs)
+    behind = behind.filter((owner) => isBehind(changed.replay.momentAt(atMs), waiting.replay.momentAt(atMs), owner))
   }
-  const inChanged = placementsAt(changed.replay.trace, Math.max(...times))
-  const helpedPlacements = helped.flatMap((owner) => inChanged.get(owner) ?? [])
-  return {
-    displaces: displaced.flatMap(({ app }) => app ?? []).sort(),
-    displacesTasksOf: displaced.flatMap(({ framework, app }) => (app === null ? [framework] : [])).sort(),
-    onlyWinsRace: displaced.some((loser) =>
-      helpedPlacements.some((winner) => isRaceBetween(winner, loser, divergedAtMs)),
-    ),
+  return behind
+}
+
+/** Compares the runs at `endMs`. An owner that gets more only later if nobody acts is compared again at that time. */
+export function* findDisplaced(plan: Plan, comparison: Comparison, endMs: number): Generator<void, readonly Owner[]> {
+  const { goal, budget, owner: subject } = plan
+  const { changed, waiting } = comparison
+  yield* changed.runUntil(endMs)
+  yield* waiting.runUntil(endMs)
+  const isAlone = waiting.replay.scenario.frameworks.length === 1 && historyOf(waiting.replay).workloads.length <= 1
+  const lastMs = budget.fromMoment || isAlone ? endMs : goal.deadlineMs
+  while (waiting.moment.at < lastMs && waiting.replay.events <= MAX_EVENTS)
+    yield* waiting.runUntil(waiting.moment.at + goal.stepMs)
+  const owners = affectedOwners(comparison).filter((owner) => owner.app === null || !isSameOwner(owner, subject))
+  const displaced = [...(yield* lastinglyBehind(plan, comparison, owners, endMs))]
+  for (const owner of owners.filter((one) => !displaced.includes(one))) {
+    const serving = servingOf(changed.replay.momentAt(endMs), owner)
+    const gain = serviceIn(workloadsOf(waiting.replay, owner), endMs, Math.max(endMs, lastMs)).reduce((most, level) =>
+      level.serving > most.serving ? level : most,
+    )
+    if (gain.serving > serving && gain.fromMs > endMs)
+      displaced.push(...(yield* lastinglyBehind(plan, comparison, [owner], gain.fromMs)))
   }
+  return displaced
 }
 
-/** The keys of the other apps and frameworks whose tasks have changed in either run since the runs diverged. */
-function affectedOwners({ changed, unchanged, helped, divergedAtMs }: Comparison): readonly string[] {
-  const tasks = [changed, unchanged].flatMap(({ replay }) => [...taskSeriesOf(replay.trace, divergedAtMs)])
-  return [...new Set(tasks.map(({ owner }) => owner))].filter((owner) => !helped.includes(owner))
-}
-
-/** The unchanged run's placements of those suspects that have fewer instances in the changed run at a time. */
-function displacedAt({ changed, unchanged }: Comparison, suspects: readonly string[], atMs: number): Placements[] {
-  // Most fixes affect nobody else, and then nothing needs to be counted.
-  if (suspects.length === 0) return []
-  const inChanged = placementsAt(changed.replay.trace, atMs)
-  const inUnchanged = placementsAt(unchanged.replay.trace, atMs)
-  return suspects.flatMap((owner) => {
-    const placements = inUnchanged.get(owner)
-    if (!placements) return []
-    // A stuck upgrade has surplus instances. If the fix lets it finish, their end is no loss.
-    const wanted = placements.app === null ? null : changed.replay.wantedInstances(placements.framework, placements.app)
-    const expectedCount = Math.min(placements.launchTimes.size, wanted ?? Infinity)
-    return (inChanged.get(owner)?.launchTimes.size ?? 0) < expectedCount ? [placements] : []
-  })
+function launchTimes({ moment }: Trial, owner: Owner): readonly number[] {
+  const tasks = workloadsOf(moment, owner).flatMap((workload) => workload.tasks)
+  return tasks.flatMap(({ steps }) => (steps.at(-1)?.state === 'ended' ? [] : (steps[0]?.atMs ?? [])))
 }
 
 /**
@@ -103,33 +131,10 @@ function displacedAt({ changed, unchanged }: Comparison, suspects: readonly stri
  * launches in that round of offers or before it. Marathon matches an offer with its waiting apps in random order, so
  * either could have won.
  */
-function isRaceBetween(winner: Placements, loser: Placements, divergedAtMs: number): boolean {
-  if (loser.app === null || loser.framework !== winner.framework) return false
-  const loserLaunchMs = [...loser.launchTimes.values()].reduce((last, ms) => Math.max(last, ms), 0)
-  if (loserLaunchMs < divergedAtMs) return false
-  return [...winner.launchTimes.values()].some((winnerLaunchMs) => loserLaunchMs <= winnerLaunchMs + OFFER_ROUND_MS)
-}
-
-/** The recorded histories, named `task/<framework>/<task id>`, of the tasks that changed at or after a time. */
-function* taskSeriesOf(trace: TraceStore, changedFromMs = 0) {
-  for (const [name, series] of trace.series) {
-    if (!name.startsWith('task/') || (series.timesMs.at(-1) ?? -1) < changedFromMs) continue
-    const task = name.slice(name.indexOf('/', 'task/'.length) + 1)
-    const parsed = ownerOfTaskId(task) // Null for a batch task.
-    const [app, instance] = [parsed && appOfId(task, trace), parsed?.instance ?? task]
-    yield { series, app, instance, owner: app ?? ownerKey(taskPoint(trace, series, 0).framework, null) }
-  }
-}
-
-function placementsAt(trace: TraceStore, atMs: number): ReadonlyMap<string, Placements> {
-  const ordinal = trace.ordinalAt(atMs)
-  const byOwner = new Map<string, Placements>()
-  for (const { series, app, instance, owner } of taskSeriesOf(trace)) {
-    const index = trace.pointIndexAt(series, ordinal)
-    const point = index < 0 ? null : taskPoint(trace, series, index)
-    if (!point || !(app === null ? PLACED_OR_DONE : PLACED).has(point.state)) continue
-    const placements = getOrAdd(byOwner, owner, () => ({ framework: point.framework, app, launchTimes: new Map() }))
-    placements.launchTimes.set(instance, series.timesMs[0] as number)
-  }
-  return byOwner
+export function isRaceBetween({ changed, waiting, divergedAtMs }: Comparison, winner: Owner, loser: Owner): boolean {
+  if (loser.app === null || loser.framework !== winner.framework || loser.app === winner.app) return false
+  const loserLaunchMs = launchTimes(waiting, loser).reduce((last, ms) => Math.max(last, ms), 0)
+  return (
+    loserLaunchMs >= divergedAtMs && launchTimes(changed, winner).some((ms) => loserLaunchMs <= ms + OFFER_ROUND_MS)
+  )
 }

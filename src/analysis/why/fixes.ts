@@ -5,8 +5,8 @@
  * 1. Predict what happens next if nobody acts (`searchNext`).
  * 2. List the candidates, which are patches of the scenario, such as "add an agent" (`planSearch`).
  * 3. Stop if the wait is about to end by itself, or is that of a healthy upgrade.
- * 4. Simulate each candidate in a test run, and keep those that lead to a launch (`tryCandidates`). A `Trial` watches
- *    one test run for that launch. The result, `Remedies`, has the fixes and counts the candidates as `changesTried`.
+ * 4. Simulate each candidate in a test run, and keep those that beat waiting (`tryCandidates`). A `Trial` watches
+ *    one test run for a launch. The result, `Remedies`, has the fixes and counts the candidates as `changesTried`.
  *
  * The user may also ask about an app that has failed before, but runs at the question. Its explanation then has
  * `waiting: false` and no cause (`why: null`).
@@ -72,15 +72,9 @@ export function* searchFixes(
   const unattendedRun = hasActionsAfter(document, moment.at)
     ? runs.changed(withoutActionsAfter(document, moment.at))
     : null
-  const unattended = unattendedRun && new Trial(unattendedRun, plan.goal)
-  const search = {
-    plan,
-    runs,
-    unchanged: new Trial(runs.unchanged(), plan.goal),
-    unattended,
-    isBudgetSpent,
-    baseResult,
-  }
+  const unchanged = new Trial(runs.unchanged(), plan.goal)
+  const waiting = unattendedRun ? new Trial(unattendedRun, plan.goal) : unchanged
+  const search = { plan, runs, unchanged, waiting, isBudgetSpent, baseResult }
   return (yield* resultIfEndsSoon(search)) ?? (yield* resultOfTrials(search))
 }
 
@@ -106,16 +100,19 @@ function* testRunsFor({ problem, goal, candidates }: Plan, { runAtQuestion, paus
   return yield* prepareTestRuns(problem.document, editedDocuments, options)
 }
 
-/** Returns a result without fixes if the unchanged run launches soon anyway, or else null. */
-function* resultIfEndsSoon({ plan, unchanged, isBudgetSpent, baseResult }: Search): Generator<void, Remedies | null> {
+/** Returns a result without fixes if waiting leads to a launch soon, or else null. */
+function* resultIfEndsSoon(search: Search): Generator<void, Remedies | null> {
+  const { plan, unchanged, isBudgetSpent, baseResult } = search
   const { why, facts, waiting, at } = plan.problem.explanation
   const willPullTimeOut = facts.how === 'aborts' // The cause is `Pulling`, but the image will arrive too late.
   if (!TRANSIENT_CAUSES.has(why) || willPullTimeOut) return null
-  const launchMs = yield* unchanged.findLaunch(isBudgetSpent, at + SOON_MS)
+  const launchMs = yield* search.waiting.findLaunch(isBudgetSpent, at + SOON_MS)
   if (launchMs === null) return null
   if (!waiting) return baseResult // The app has only failed earlier, so there is no launch to announce.
   // The run advances in steps of seconds, so it may have found a launch beyond the limit.
-  return launchMs <= at + SOON_MS ? { ...baseResult, ...(yield* outlookWithoutFix(plan, unchanged)) } : null
+  if (launchMs > at + SOON_MS) return null
+  yield* unchanged.findLaunch(isBudgetSpent)
+  return { ...baseResult, ...(yield* outlookWithoutFix(plan, unchanged)) }
 }
 
 /** How the wait ends in the unchanged run. An app that is scaled down stops waiting without any more instances. */

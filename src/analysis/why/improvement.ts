@@ -14,11 +14,11 @@
  */
 import { partitionPoint } from '#base/search.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { pendingWorkloadOf } from '#derive/why/explain.ts'
 import { isSchedulerGone } from '#derive/why/connections.ts'
 import { isWaiting } from '#derive/why/instances.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { isBeingDeleted, type PendingWorkload } from '#derive/why/pendingWorkload.ts'
+import { confirmedWorkloadOf } from './confirmedWorkload.ts'
 import type { Replay } from './replay.ts'
 import { appPeriods, batchPeriods, type Baseline, type Period, lastRecordMs } from './betterCounts.ts'
 
@@ -59,7 +59,7 @@ function isImproved(moment: TraceMoment, workload: PendingWorkload | null, basel
 
 export function isFixedAt(run: Replay, baseline: Baseline, atMs: number): boolean {
   const moment = run.momentAt(atMs)
-  const workload = pendingWorkloadOf(moment, baseline.subject)
+  const workload = confirmedWorkloadOf(moment, baseline.subject)
   if (!isImproved(moment, workload, baseline)) return false
   // A batch framework that has done all its work no longer needs its scheduler.
   return !workload || workload.isDone === true || !isSchedulerGone(moment, workload.framework)
@@ -74,7 +74,7 @@ export function isFixedAt(run: Replay, baseline: Baseline, atMs: number): boolea
 function improvementStart(run: Replay, baseline: Baseline, fromMs: number, improvedMs: number): number {
   const isNotImproved = (ms: number): boolean => {
     const moment = run.momentAt(ms)
-    const workload = pendingWorkloadOf(moment, baseline.subject)
+    const workload = confirmedWorkloadOf(moment, baseline.subject)
     return !isImproved(moment, workload, baseline)
   }
   // The components are the master, the agents and the schedulers. Each step is a change, such as going down.
@@ -98,7 +98,7 @@ function finishedOrReconnectedStart(run: Replay, baseline: Baseline, periods: re
   const earlierPeriod = periods.find(({ startMs }) => isFixedAt(run, baseline, startMs))
   if (earlierPeriod) return earlierPeriod.startMs
   // Case 2. A framework also stops waiting when its tasks are lost, so we check that it still has them.
-  const atEnd = pendingWorkloadOf(run.momentAt(endMs), baseline.subject)
+  const atEnd = confirmedWorkloadOf(run.momentAt(endMs), baseline.subject)
   const hasKeptTasks = atEnd !== null && atEnd.serving > 0 && atEnd.wanted === baseline.workload.wanted
   return hasKeptTasks ? improvementStart(run, baseline, baseline.questionMs, endMs) : null
 }

@@ -9,8 +9,9 @@ import { type Next, SAME_EVENT_MS } from '#model/next.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { LASTING_MS } from '#derive/history/thresholds.ts'
 import { keptPullAssumption } from './abortedPull.ts'
-import { tasksAtOnceInMovingQueue } from './batchQueue.ts'
+import { keepsMoving, tasksAtOnceInMovingQueue } from './batchQueue.ts'
 import type { Budget } from './budget.ts'
+import { courseOf } from './course.ts'
 import { loopAt, withLoop } from './loop.ts'
 import { type Limits, withOutcome } from './outcome.ts'
 import { Replay } from './replay.ts'
@@ -40,9 +41,13 @@ export function* searchNext(
   const forecast = yield* watchWait(replay, original, budget, limits)
   const tasksAtOnce = tasksAtOnceInMovingQueue(replay, original, forecast.next)
   if (tasksAtOnce !== null) return { ...forecast, tasksAtOnce }
-  if (!forecast.next) return forecast
+  if (forecast.next === undefined) return forecast
+  if (!forecast.next) return { ...forecast, course: courseOf(replay, original, limits.horizonMs) }
   const outcome = yield* withOutcome(replay, original, forecast.next, limits)
-  const told = replay.momentAt(outcome.upgradeEndsAtMs ?? outcome.recoversAtMs ?? outcome.next.atMs)
+  if (keepsMoving(replay, original, outcome)) return { ...forecast, tasksAtOnce: original.instances.running }
+  const told = replay.momentAt(
+    outcome.upgradeEndsAtMs ?? outcome.recoversAtMs ?? outcome.course?.rise?.atMs ?? outcome.next.atMs,
+  )
   // An app that waits for another app of its deployment depends on that one's pull.
   const subjects = original.facts.app ? [original, { app: original.facts.app }] : [original]
   return Object.assign(outcome, ...subjects.map((subject) => keptPullAssumption(told, subject, original.at)))

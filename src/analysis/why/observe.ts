@@ -6,6 +6,7 @@ import type { Subject } from '#model/explanation.ts'
 import type { Observation } from '#model/fixes.ts'
 import { keptPullAssumption } from './abortedPull.ts'
 import { timesOfPossibleProgress, type Waiter } from './changeTimes.ts'
+import { confirmedWorkloadOf } from './confirmedWorkload.ts'
 import type { Plan } from './plan.ts'
 import type { Replay } from './replay.ts'
 
@@ -15,7 +16,7 @@ const SAMPLE_MS = 100
 const MAX_GAP_MS = 5000
 
 export function countsAt(run: Replay, subject: Subject, atMs: number): Observation {
-  const { serving = 0, wanted = 0 } = pendingWorkloadOf(run.momentAt(atMs), subject) ?? {}
+  const { serving = 0, wanted = 0 } = confirmedWorkloadOf(run.momentAt(atMs), subject) ?? {}
   return { atMs, running: serving, wanted }
 }
 
@@ -41,7 +42,7 @@ export function peakIn(run: Replay, wait: Waiter, fromMs: number, untilMs: numbe
 }
 
 /** An app that is up between two failures has all its instances, so there the count to beat is one less. */
-function waiterOf({ goal, problem: { workload } }: Plan): Waiter {
+export function waiterOf({ goal, problem: { workload } }: Plan): Waiter {
   const running = Math.min(workload.serving, Math.max(0, workload.wanted - 1))
   return { ...goal.subject, scheduler: workload.framework, instances: { running } }
 }

@@ -23,7 +23,7 @@ import { sortChanges } from './changes/order.ts'
 import { findPodSettings } from './changes/pod.ts'
 import { type AppSettings, findAppSettings, findTaskSettings } from './changes/settings.ts'
 import { asActions, asUserWouldApply } from './changes/update.ts'
-import { ownerKey } from './displaced.ts'
+import type { Owner } from './displaced.ts'
 import { requiredUptimeMs, slowLaunchExtraMs } from './trialDurations.ts'
 import type { TrialGoal } from './trial.ts'
 
@@ -43,8 +43,11 @@ export interface Plan {
   /** Whether the subject is a batch queue that moves. The goal's `workload.serving` is then its tasks at once. */
   readonly isMovingQueue: boolean
   readonly budget: Budget
-  /** The apps or batch frameworks of the problem and its root. Tasks that they lose are no side effect of a fix. */
-  readonly helped: readonly string[]
+  /** The app or batch framework of the problem, and that of its root. */
+  readonly owner: Owner
+  readonly rootOwner: Owner
+  /** By the forecast, which looks further ahead than a trial; Infinity if it has found no end. */
+  readonly waitEndsAtMs: number
   /** The least invasive first. */
   readonly candidates: readonly Candidate[]
   /** Number of changes that the budget excludes. */
@@ -57,7 +60,7 @@ export function planSearch(
   moment: TraceMoment,
   explanation: Explanation,
   budget: Budget,
-  { tasksAtOnce, assumesKeptPull, writtenText }: Forecast & Pick<WaitProblem, 'writtenText'> = {},
+  { tasksAtOnce, assumesKeptPull, writtenText, ...forecast }: Forecast & Pick<WaitProblem, 'writtenText'> = {},
 ): Plan | null {
   if (!explanation.waiting && !explanation.failures) return null
   const problem = problemOf(document, moment, explanation)
@@ -84,12 +87,21 @@ export function planSearch(
       divergedAtMs: identicalUntilMs(document, edited),
     }
   })
-  const helped = [problem, root].map((wait) =>
-    ownerKey(wait.workload.framework, waitingAppId(wait.explanation, wait.workload)),
-  )
-  const goal = goalOf(problem, root, budget, tasksAtOnce)
-  const isMovingQueue = tasksAtOnce !== undefined
-  return { problem, goal, isMovingQueue, budget, helped, candidates, skipped: proposed.length - chosen.length }
+  return {
+    problem,
+    goal: goalOf(problem, root, budget, tasksAtOnce),
+    isMovingQueue: tasksAtOnce !== undefined,
+    budget,
+    owner: ownerOf(problem),
+    rootOwner: ownerOf(root),
+    waitEndsAtMs: forecast.upgradeEndsAtMs ?? forecast.recoversAtMs ?? Infinity,
+    candidates,
+    skipped: proposed.length - chosen.length,
+  }
+}
+
+function ownerOf({ explanation, workload }: WaitProblem): Owner {
+  return { framework: workload.framework, app: waitingAppId(explanation, workload) ?? null }
 }
 
 /** The scheduler knows nothing of an app that it has rejected, so an empty workload stands in for that app. */

@@ -5,7 +5,6 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { CLUSTER } from '#sim/components/index.ts'
-import { marathonView } from '#sim/components/marathon/answers/view.ts'
 import type { Focus } from '#sim/kernel/definition.ts'
 import { Run, type Checkpoint } from '#sim/kernel/run.ts'
 import { startRun } from '#sim/simulate.ts'
@@ -111,11 +110,6 @@ export class Replay {
   resumeFrom(checkpoint: Checkpoint, scenario: Scenario, options: ReplayOptions): Replay {
     const run = Run.resume(scenario, CLUSTER, checkpoint, this.run.strings, recordingOptionsOf(options))
     return new Replay(run, this.trace.fork(checkpoint.records, checkpoint.stringCount), scenario, options)
-  }
-
-  /** Number of instances that a Marathon wants of an app now; null if it has no leader, or no such app. */
-  wantedInstances(framework: string, app: string): number | null {
-    return marathonView(this.run.view(), framework)?.data.store.apps.get(app)?.app.instances ?? null
   }
 }
 

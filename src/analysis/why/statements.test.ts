@@ -214,7 +214,7 @@ it('submits a refused app again, corrected', () => {
 it('forecasts the loss of a batch job’s tasks, and no end of its wait', () => {
   const team = frameworks(batch('team', [{ id: 'job', count: 4, cpus: 2 }]))
   const document = cluster([agents(2)], [act(20_000, 'powerOff', { agent: 'n-1' })], team)
-  expect(answer(document, 'team', ONLY_NEXT).en).toMatch(/unreachable, and 2 tasks are lost for good at 105\.\d s/)
+  expect(answer(document, 'team', ONLY_NEXT).en).toMatch(/If you do nothing, 2 tasks are lost for good at 105\.\d s/)
 })
 
 it.each([

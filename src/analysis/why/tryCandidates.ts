@@ -1,14 +1,12 @@
 /**
  * Tests proposed changes of a scenario (candidates), to find those that help a waiting app or framework (fixes).
- * A `Trial` simulates one run and watches it for the wanted launch. `fixOf` compares that with the unchanged run.
+ * A `Trial` simulates one run and watches it for the wanted launch. `fixOf` compares that with waiting.
  */
 import type { Fix, Remedies } from '#model/fixes.ts'
-import { MAX_EVENTS_PER_RUN } from './budget.ts'
 import type { Change } from './changes/change.ts'
 import type { Plan } from './plan.ts'
 import { compareHarm, isHarmless } from './price.ts'
-import { Trial } from './trial.ts'
-import { type Controls, fixOf } from './verdict.ts'
+import { type Controls, fixOf, startTrial } from './verdict.ts'
 
 const MAX_FIXES = 5
 
@@ -25,7 +23,7 @@ export interface Search extends Controls {
  * for a progress display. While it simulates, it also yields without a value, so that the caller can pause or cancel.
  */
 export function* tryCandidates(search: Search) {
-  const { plan, runs, unchanged, isBudgetSpent, baseResult } = search
+  const { plan, runs, waiting, isBudgetSpent, baseResult } = search
   const fixes = new Map<Fix, Change>()
   let changesTried = 0
   let changesSkipped = plan.skipped
@@ -37,13 +35,11 @@ export function* tryCandidates(search: Search) {
       changesSkipped += candidatesLeft
       break
     }
-    // A drastic change (a last resort) is not proposed if the unchanged run launches too, only later.
-    if (candidate.change.isLastResort && (yield* unchanged.findLaunch(isBudgetSpent)) !== null) continue
+    // A drastic change (a last resort) is not proposed if waiting leads to a launch too, only later.
+    if (candidate.change.isLastResort && (yield* waiting.findLaunch(isBudgetSpent)) !== null) continue
     yield { ...baseResult, fixes: leastHarmful(fixes), changesTried, changesPlanned: changesTried + candidatesLeft }
-    const changedRun = runs.changed(candidate.document)
-    if (!changedRun) continue // The change has made the scenario invalid.
-    const trial = new Trial(changedRun, plan.goal)
-    yield* trial.findLaunch(() => changedRun.events > MAX_EVENTS_PER_RUN)
+    const trial = yield* startTrial(plan, runs, candidate.document)
+    if (!trial) continue
     changesTried += 1
     lastFailure = trial.failureAfterLaunch?.message || lastFailure
     const fix = yield* fixOf(plan, candidate, trial, search)

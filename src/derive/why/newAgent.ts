@@ -2,6 +2,7 @@
  * Designs the agents for the suggested fix "add an agent", so that all waiting instances have room. A `document` is a
  * scenario's JSON as the user writes it, and `scenario` its parsed form. A `demand` is resources and constraints.
  */
+import { rollups } from 'd3'
 import { type PreparedConstraint, fieldAttribute, meetsConstraint, type Site } from '#model/marathon/constraints.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import type { FixKind, FixFacts } from '#model/fixes.ts'
@@ -127,12 +128,15 @@ function differingAgents(
   )
   const field = [...valuesByField.keys()].map((name) => name.replace('@', '')).join(', ')
   const areNew = fields.every((one) => one.values.every((value) => !valuesOf(one.field, placed).has(value)))
+  const labels = agents.map((_, k) =>
+    fields.map((one) => `${one.field.replace('@', '')} ${one.values[k % one.values.length]}`).join(', '),
+  )
   const facts = areNew
     ? { field, values: Math.max(...fields.map(({ values }) => values.length)) }
     : {
-        what: [alike.facts['what'] ?? [], `${field} ${fields.map(({ values }) => values.join('/')).join(', ')}`]
-          .flat()
-          .join(', '),
+        shares: rollups(labels, ({ length }) => length, String)
+          .map(([label, n]) => `${n}:${label}`)
+          .join(';'),
       }
   return { agents, does: 'addAgentWith', facts: { ...alike.facts, ...facts } }
 }

@@ -8,6 +8,7 @@ import { ordinaryMilli, insufficientScalars } from '#model/demand.ts'
 import { withoutLabels } from '#model/reservations.ts'
 import { withoutVolumes, addResources, formatMilli, type Resource, type Resources } from '#model/resources.ts'
 import { SCALARS, type ScalarName } from '#model/shortages.ts'
+import { stateInMaster } from './connections.ts'
 import { declinedOffersCause } from './declined.ts'
 import { missingPortFacts, unacceptedRoleFacts, unmetNeedsFacts, withheldFacts } from './declineFacts.ts'
 import { windowFacts } from './maintenance.ts'
@@ -75,9 +76,10 @@ function agentsUnavailable(search: FitSearch): Cause | null {
   const example = withRoom.find(({ snapshot }) => snapshot.availability !== 'unreachable') ?? withRoom[0]
   if (!example || withRoom.some(isActive)) return null
   const { agent, availability } = example.snapshot
-  // If the role is at its quota limit, the agent's return would not help, so we blame the limit.
+  // If a quota would withhold the agent, its return would not help. The headroom includes only registered agents.
   const quota = blockingQuota(search, example.ifOffersReturn.free)
-  if (quota?.why === 'QuotaLimit') return quota
+  const isRegistered = stateInMaster(moment, 'agent', agent).state?.startsWith('registered')
+  if (quota && (quota.why === 'QuotaLimit' || isRegistered)) return quota
   // An unreachable agent may never return. So if only a spread constraint excludes an active agent, we blame that.
   const active = agentFits.filter(isActive)
   const { together, ...unmetConstraints } = unmetNeedsFacts(active) // The resources and constraints that rule them out.

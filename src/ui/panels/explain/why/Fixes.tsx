@@ -65,7 +65,8 @@ export function Forecast({ subject, cursor, remedies, now }: ForecastProps): Rea
   const words = useWords('fixes')
   const { trace, scenario } = currentBranch(app.store.getState())
   const moment = { trace, scenario, ...cursor }
-  if (!hasForecast(remedies) || diagnose(moment, subject).why === null) return null
+  const text = hasForecast(remedies) && nextText(words, remedies, now)
+  if (!text || diagnose(moment, subject).why === null) return null
   const seconds = (ms: number): string => words.number(ms / 1000, 1)
   const goTo = (toMs: number): void => {
     closeDialog(app.panels)
@@ -75,7 +76,7 @@ export function Forecast({ subject, cursor, remedies, now }: ForecastProps): Rea
   }
   return (
     <p data-next={remedies.next?.event ?? 'nothing'}>
-      <Unbroken text={nextText(words, remedies, now)} />{' '}
+      <Unbroken text={text} />{' '}
       {next ? (
         <Button variant="link" onClick={() => goTo(next.atMs)}>
           {words.t('next.go', { at: seconds(next.atMs) })}

@@ -1,0 +1,84 @@
+// @module-tag long
+/** Runs whose first step differs from their end, or whose later actions would change the answer. */
+import { readFileSync } from 'node:fs'
+import type { Subject } from '#model/explanation.ts'
+import { describe, expect, it } from 'vitest'
+import { answerAt } from './answer.fixture.ts'
+import { FULL_BUDGET } from './budget.ts'
+
+const WEB = { app: '/web' }
+const read = (name: string) =>
+  JSON.parse(readFileSync(new URL(`__cases__/trials/${name}.json`, import.meta.url), 'utf8'))
+
+function answer(name: string, seconds: number, maxRuns = FULL_BUDGET.maxRuns, subject: Subject = WEB) {
+  const result = answerAt(read(name), seconds, subject, { ...FULL_BUDGET, maxRuns })
+  expect(result.en + result.zh).not.toMatch(/[{}]|undefined/)
+  return { ...result, en: result.en.replaceAll('\u00a0', ' ') }
+}
+
+describe('a forecast', () => {
+  it.each([
+    ['no-change', 25, 'the app goes down at 40 s.'],
+    ['lost-acknowledgements', 120, 'Marathon kills the task at its launch timeout, and the app goes down at 310 s.'],
+    ['wrong-host', 80, 'it ends up with 2 instances serving. The cause in the end: a-1 has enough resources'],
+  ])('gives the final state: %s', (name, seconds, text) => {
+    const { en } = answer(name, seconds, 0)
+    expect(en).toContain(`If you do nothing, ${text}`)
+    expect(en).not.toContain('c-2')
+  })
+
+  it('sees that a queue moves after its cause has changed', () => {
+    const { en, tasksAtOnce } = answer('queue-stalls', 100, 0, { framework: 'web' })
+    expect(tasksAtOnce).toBe(2)
+    expect(en).toContain('The queue moves')
+  })
+
+  it('is followed as far as the fixes beside it', () => {
+    const { en, next } = answer('first-step', 85)
+    expect(next?.running).toBe(1)
+    expect(en).toContain('If you do nothing, 2 of 3 new instances are healthy at 101.5 s.')
+    expect(en).toContain('Restart agent-3: if done now, the 3 new instances are healthy at 99.5 s')
+    expect(en).toContain('healthy at 68.9 s; the app is down for 2.8 s; 1 instance is still missing')
+  })
+})
+
+describe('a fix', () => {
+  it.each([
+    ['sick-healthy', 32, 'agent-1: if done now, 1 of 1 is healthy at 38.1 s'],
+    ['past-fix', 60, 'healthy at 21.3 s; it first stops 1 of the 2 serving instances; 1 instance is lost later'],
+    ['rack-label', 20, 'Add 2 agents (1 with rack a and 1 with rack b), each with 4 CPUs'],
+    ['hidden-fix', 100, 'Raise the limit of web to 3 CPUs: if done now, 3 of 3 are running at 101.1 s'],
+  ])('states what its trial shows: %s', (name, seconds, text) => {
+    expect(answer(name, seconds).en).toContain(text)
+  })
+
+  it('counts the surplus instances that it stops', () => {
+    const { en, fixes } = answer('stops-count', 115, 1)
+    expect(fixes).toMatchObject([{ does: 'healLink', price: { stops: { count: 2, serving: 4 } } }])
+    expect(en).not.toContain('If you do nothing')
+  })
+
+  it('names an app that a later action would end anyway', () => {
+    expect(answer('teardown-price', 40).fixes).toMatchObject([
+      { does: 'addAgentLike', displaces: [] },
+      { does: 'removeAbandoned', displaces: ['/green'] },
+    ])
+  })
+
+  it('names a framework that would launch only later', () => {
+    expect(answer('short-timeout', 20).fixes).toMatchObject([
+      { does: 'addAgentLike', displacesTasksOf: [] },
+      { does: 'offerTimeout', displacesTasksOf: ['search'] },
+    ])
+  })
+
+  it('is not offered if it finishes after waiting does', () => {
+    const { en, fixes } = answer('slower-fix', 95)
+    expect(en).toContain('If you do nothing, the upgrade finishes at 129.1 s.')
+    expect(fixes.map(({ does }) => does)).toEqual(['offerTimeout', 'addAgent', 'endMaintenance'])
+  })
+})
+
+it('blames a guarantee that would withhold a drained agent too', () => {
+  expect(answer('drain-blamed', 30, 0)).toMatchObject({ why: 'Headroom', facts: { others: 'ml' } })
+})
