@@ -23,7 +23,7 @@ describe('the forecast for an app', () => {
     expect(en).toMatch(/2 of 3 are running at [\d.]+ s. .*The cause in the end: It cannot use agent-1/)
   })
 
-  it('names the timeout that ends a lost launch, and not the download of the next one', () => {
+  it('has as its event the timeout that ends a lost launch, and not the download of the next one', () => {
     const lose = act(2000, 'loseNext', { from: 'driver:marathon', to: 'master', name: 'ACCEPT' })
     const document = cluster([AGENT], [lose, submit(3000, { id: '/web', instances: 2, ...IMAGE })])
     const { next, en } = answerAt(document, 40, WEB)

@@ -136,7 +136,12 @@ export function statementsOf(seed: number, draw = DRAWS[seed % DRAWS.length] as 
       }
     })
     return [
-      { text: forecast, document: withoutActionsAfter(document, at), asked, fromMs: at },
+      {
+        text: forecast.replace(/ The cause in the end.*/, ''),
+        document: withoutActionsAfter(document, at),
+        asked,
+        fromMs: at,
+      },
       { text: withoutFixText(words, remedies, asked) ?? '', document, asked, fromMs: at },
       ...fixes,
     ].filter(({ text }) => / at [\d,.]+ s|again and again/.test(text))
@@ -153,6 +158,15 @@ function endsUpgradeAt(atMs: number, document: ScenarioDocument, asked: Explanat
   return !explain(end, asked).waiting && isUnderWay
 }
 
+function goesDownAt(atMs: number, document: ScenarioDocument, subject: Subject): boolean {
+  const answerAt = answersOf(document, subject, Math.round(atMs) + ROUNDING_MS)
+  const counts = Array.from(
+    { length: 2 * ROUNDING_MS + 1 },
+    (_, k) => answerAt(Math.round(atMs) - ROUNDING_MS - 1 + k).instances.serving,
+  )
+  return counts[0] > 0 && counts.includes(0)
+}
+
 /** The tasks that the master has reported lost since the question. Not all are failures: some still run, or finished. */
 function lostTaskCount(document: ScenarioDocument, asked: Explanation, atMs: number): number {
   const moment = momentOf({ ...document, untilMs: atMs + 1 }, atMs)
@@ -163,7 +177,7 @@ function lostTaskCount(document: ScenarioDocument, asked: Explanation, atMs: num
 }
 
 const STATED_EVENT =
-  /(?:(?:(\d+) of (\d+)(?: new instances)?|(the (?:\d+ )?(?:new instances?|replacements?)))(?: is| are)? (?:running|healthy|ready)(?: on (?:a )?reachable agents?)?|wait(?: ends| changes)?|lost for good) at ([\d,.]+) s/
+  /(?:(?:(\d+) of (\d+)(?: new instances)?|(the (?:\d+ )?(?:new instances?|replacements?)))(?: is| are)? (?:running|healthy|ready)(?: on (?:a )?reachable agents?)?|wait ends|lost for good) at ([\d,.]+) s/
 
 /** What is stated holds at its time, and did not in the seconds before. A loop has no time, and goes on. */
 export function holdsInReplay({ text, document, asked, fromMs }: Statement): boolean {
@@ -172,26 +186,25 @@ export function holdsInReplay({ text, document, asked, fromMs }: Statement): boo
     const { failures } = answersOf(document, subject, asked.at + LOOP_WATCH_MS)(asked.at + LOOP_WATCH_MS)
     return !/\d/.test(text) && (failures?.count ?? 0) >= (asked.failures?.count ?? 0) + 2
   }
+  const outage = /(?:goes down|starting) at ([\d,.]+) s/.exec(text)?.[1]
+  if (outage && !goesDownAt(Number(outage.replace(',', '')) * 1000, document, subject)) return false
   const upgradeEnd = /upgrade finishes at ([\d,.]+) s/.exec(text)?.[1]
   if (upgradeEnd) return endsUpgradeAt(Number(upgradeEnd.replace(',', '')) * 1000, document, asked)
+  if (outage && !STATED_EVENT.test(text)) return true
   const [, count, total, complete, seconds = ''] = STATED_EVENT.exec(text) ?? []
   // "The replacements" and "the new instances" are all that are wanted.
   const [running, wanted] = complete ? [asked.instances.wanted, asked.instances.wanted] : [count, total]
   const atMs = Math.round(Number(seconds.replace(',', '')) * 1000)
   const answerAt = answersOf(document, subject, atMs + ROUNDING_MS)
-  const changesCause = text.includes('wait changes')
   const lost = /(\d+) tasks? \w+ lost for good/.exec(text)?.[1]
   const holdsAt = (ms: number): boolean => {
-    const { instances, waiting, why, facts } = answerAt(ms)
+    const { instances, waiting, facts } = answerAt(ms)
     if (running) return instances.running === Number(running) && instances.wanted === Number(wanted)
     if (lost) return !waiting && lostTaskCount(document, asked, ms) === Number(lost)
-    return changesCause
-      ? why !== asked.why && why === answerAt(atMs + ROUNDING_MS).why
-      : !waiting || facts.how === 'deleted'
+    return !waiting || facts.how === 'deleted'
   }
   const heldAt = (ms: number): boolean => (running ? answerAt(ms).instances.running >= Number(running) : holdsAt(ms))
   const around = Array.from({ length: 2 * ROUNDING_MS }, (_, k) => atMs + ROUNDING_MS - 1 - k)
-  // A new cause may have shown briefly before it came to last.
-  const before = changesCause ? [] : EARLIER_MS.map((ms) => atMs - ms).filter((ms) => ms > fromMs)
+  const before = EARLIER_MS.map((ms) => atMs - ms).filter((ms) => ms > fromMs)
   return around.some((ms) => holdsAt(ms) && !heldAt(ms - 1)) && !before.some(heldAt)
 }
