@@ -3,6 +3,7 @@ import { releaseBugs } from '#model/marathon/releaseBugs.ts'
 import { describe, expect, it } from 'vitest'
 import { runMarathon, submit } from './marathon.fixture.ts'
 
+const AGENT = { id: 'agent-1', resources: 'cpus:4;mem:2048;disk:1000;ports:[31000-32000]' }
 const NGINX = { type: 'DOCKER', docker: { image: 'nginx:1.27' } }
 const BRIDGE = [{ mode: 'container/bridge' }]
 const NAMED = [{ mode: 'container', name: 'dcos' }]
@@ -10,7 +11,11 @@ const NAMED = [{ mode: 'container', name: 'dcos' }]
 const launch = (app, story = {}) =>
   runMarathon({ actions: [submit(7000, { id: '/web', cpus: 0.5, ...app })], untilMs: 20_000, ...story })
 const request = (method, path, body) =>
-  runMarathon({ actions: [{ atMs: 7000, do: 'request', framework: 'marathon', method, path, body }], untilMs: 9000 })
+  runMarathon({
+    agents: [AGENT],
+    actions: [{ atMs: 7000, do: 'request', framework: 'marathon', method, path, body }],
+    untilMs: 9000,
+  })
 const bodyOf = (run, name) => run.sent(name)[0].body
 const statesOf = (run) => run.sent('status_update_event').map(({ body }) => body.taskStatus)
 
@@ -96,7 +101,7 @@ describe('the container of a launch', () => {
     const containers = [
       { name: 'web', resources: { cpus: 1, mem: 64 }, exec: { command: { shell: 'serve' } }, endpoints },
     ]
-    const run = request('POST', '/v2/pods', { id: '/pod', networks: NAMED, containers, executorResources: { disk: 0 } })
+    const run = request('POST', '/v2/pods', { id: '/pod', networks: NAMED, containers })
     expect(bodyOf(run, 'RunTaskGroupMessage').executor.container).toMatchObject({
       networkInfos: [{ name: 'dcos' }],
       portMappings: [{ hostPort: 31_005, containerPort: 80, protocol: 'tcp' }],
@@ -121,7 +126,7 @@ describe('a service port of 0', () => {
 })
 
 it('places an app by an attribute that Marathon rounds up', () => {
-  const agents = [{ id: 'agent-1', resources: 'cpus:4;mem:2048;ports:[31000-32000]', attributes: 'v:1.1005' }]
+  const agents = [{ ...AGENT, attributes: 'v:1.1005' }]
   expect(statesOf(launch({ cmd: 'sleep 900', constraints: [['v', 'LIKE', '1.101']] }, { agents }))).toContain(
     'TASK_RUNNING',
   )

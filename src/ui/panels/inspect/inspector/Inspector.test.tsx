@@ -84,3 +84,20 @@ it('does not take the state machine of a process with a longer name', async () =
   act(() => app.intents.select({ kind: 'record', ordinal: app.store.getState().cursor.ordinal }))
   expect(screen.getByRole('status').textContent).toBe('bcs/app:game')
 })
+
+const CONTAINER = { name: 'one', resources: { cpus: 0.5, mem: 64 }, exec: { command: { shell: 'serve' } } }
+
+it.each([
+  ['launcher/executor.cpp', 'apps', { cmd: 'serve' }],
+  ['docker/executor.cpp', 'apps', { container: { type: 'DOCKER', docker: { image: 'nginx' } } }],
+  ['launcher/default_executor.cpp', 'pods', { containers: [CONTAINER] }],
+])('cites %s for the fork of its executor', async (file, kind, definition) => {
+  const request = { method: 'POST', path: `/v2/${kind}`, body: { id: '/a', ...definition } }
+  await renderSelected(<Inspector />, 'fork', {
+    agents: [{ id: 'a', resources: 'cpus:4;mem:2048;disk:1000;ports:[31000-32000]' }],
+    actions: [{ atMs: 8400, do: 'request', framework: 'marathon', ...request }],
+    untilMs: 20_000,
+  })
+  expect(document.querySelector('a[href*=github]')?.getAttribute('href')).toContain(`/src/${file}#L`)
+  expect(document.body.textContent.includes('a nested container is started directly')).toBe(kind === 'pods')
+})

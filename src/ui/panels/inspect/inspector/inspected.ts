@@ -3,15 +3,15 @@
  * record's index in the trace (`record.i`). A `Branch` is one run: a scenario with its trace.
  */
 import type { Words } from '#content/locales/words.ts'
+import { launchOf } from '#derive/diagram/hostNames.ts'
 import { statesCausedBy } from '#derive/records/effects.ts'
 import { isTargetOf } from '#derive/records/messageTarget.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
-import { type MessageType, runIndex } from '#derive/records/runIndex.ts'
+import { type MessageType, type RunIndex, runIndex } from '#derive/records/runIndex.ts'
 import { explainRecord } from '#derive/steps/explainRecord.ts'
 import { readStateRecord } from '#derive/trace/stateIndex.ts'
-import { recordReceipt, refusalReceipt, taskReasonReceipt, timerReceipt } from '#model/receipts.ts'
-import type { Role as ComponentKind } from '#model/roles.ts'
+import { processCallReceipt, recordReceipt, refusalReceipt, taskReasonReceipt, timerReceipt } from '#model/receipts.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { TraceRecord } from '#model/trace/records.ts'
 import { findShownCause } from '#store/playback/causeAndEffect.ts'
@@ -47,8 +47,7 @@ export function inspectRecord(session: Session, words: Words, cursorOrdinal: num
   const stateRecords = shownOrdinals.flatMap((i) =>
     trace.typeOf(i) === 'state' ? [i] : statesCausedBy(trace, scenario, i),
   )
-  const timerOwnerKind = (): ComponentKind => run.from(ordinal).role
-  const citations = citationsOf(record, messageType, timerOwnerKind).filter((citation) => citation !== undefined)
+  const citations = citationsOf(run, record).filter((citation) => citation !== undefined)
   return {
     record,
     messageType,
@@ -112,10 +111,17 @@ function arrivalOrLoss(branch: Branch, record: TraceRecord) {
 }
 
 /** Looks up the citations (receipts) of a message, a timer, or the reasons in an allocation run or task state. */
-function citationsOf(record: TraceRecord, messageType: MessageType | null, timerOwnerKind: () => ComponentKind) {
-  if (record.type === 'sent') return [messageType?.entry?.receipt]
-  if (record.type === 'timer') return [timerReceipt(timerOwnerKind(), record.name)]
+function citationsOf(run: RunIndex, record: TraceRecord) {
+  if (record.type === 'sent') return [processCallCitation(run, record.i) ?? run.messageTypeOf(record.i)?.entry?.receipt]
+  if (record.type === 'timer') return [timerReceipt(run.from(record.i).role, record.name)]
   if (record.type === 'task' && record.reason !== null) return [taskReasonReceipt(record.reason)]
   const refusals = record.type === 'allocation' ? record.refusals : []
   return [recordReceipt(record.type), ...refusals.map(({ reason }) => refusalReceipt(reason))]
+}
+
+/** Each kind of executor starts and stops a process with its own code. */
+function processCallCitation(run: RunIndex, sent: number) {
+  if (run.to(sent).role !== 'task') return undefined
+  const { isDocker, isPod } = launchOf(run, run.to(sent), sent)
+  return isDocker || isPod ? processCallReceipt(isDocker ? 'docker' : 'default', run.trace.nameAt(sent)) : undefined
 }
