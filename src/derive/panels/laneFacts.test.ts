@@ -26,6 +26,7 @@ it('counts a task whose status update is lost', () => {
     submit(10_000, { id: '/api', instances: 1, constraints: [['hostname', 'IS', 'agent-1']] }),
   ]
   const run = read(cluster(actions, 30_000))
-  const counts = [10_000, 15_000, 30_000].map((ms) => laneFacts(run, run.trace.ordinalAt(ms)).runningTasks)
-  expect(counts).toEqual([0, 1, 1])
+  const counts = [10_000, 15_000, 30_000].map((ms) => laneFacts(run, run.trace.ordinalAt(ms)))
+  expect(counts.map(({ runningTasks }) => runningTasks)).toEqual([0, 1, 1])
+  expect(counts.map(({ unreported }) => unreported)).toEqual([0, 1, 0])
 })

@@ -16,6 +16,8 @@ export interface TaskCounts {
   readonly runningTasks: number
   /** Running tasks that the master has given up. */
   readonly outOfContact: number
+  /** Running tasks that the master still has as staging or starting. */
+  readonly unreported: number
 }
 
 const counters = new WeakMap<History, TaskCounter>()
@@ -30,11 +32,16 @@ function setMembership(tasks: Set<Task>, task: Task, isMember: boolean): void {
 }
 
 class TaskCounter {
-  /** A table with a row for each change: its record, and the sizes that `running` and `outOfContact` had after it. */
+  /** A table with a row for each change: its record, and the sizes that the next three sets had after it. */
   private readonly ordinals = new IntColumn()
-  private readonly countColumns = { running: new IntColumn(), outOfContact: new IntColumn() }
+  private readonly countColumns = {
+    running: new IntColumn(),
+    outOfContact: new IntColumn(),
+    unreported: new IntColumn(),
+  }
   private readonly running = new Set<Task>()
   private readonly outOfContact = new Set<Task>()
+  private readonly unreported = new Set<Task>()
   /** Tasks whose process has started and not exited. */
   private readonly withLiveProcess = new Set<Task>()
   /** Tasks whose process has exited, whether or not the master knows. */
@@ -45,8 +52,9 @@ class TaskCounter {
   at(history: History, ordinal: number): TaskCounts {
     this.readUntil(history, ordinal)
     const index = this.ordinals.lastAtMost(ordinal)
-    if (index < 0) return { runningTasks: 0, outOfContact: 0 }
-    return { runningTasks: this.countColumns.running.at(index), outOfContact: this.countColumns.outOfContact.at(index) }
+    if (index < 0) return { runningTasks: 0, outOfContact: 0, unreported: 0 }
+    const { running, outOfContact, unreported } = this.countColumns
+    return { runningTasks: running.at(index), outOfContact: outOfContact.at(index), unreported: unreported.at(index) }
   }
 
   /** Reads on in both lists, always taking the entry that comes first in the trace. */
@@ -78,7 +86,9 @@ class TaskCounter {
       runsByProcessChanges || (!this.withDeadProcess.has(task) && isProcessRunning(task, ordinal)),
     )
     setMembership(this.outOfContact, task, discrepancy === 'stillRunning')
+    setMembership(this.unreported, task, runsByProcessChanges && state === 'launching')
     this.ordinals.push(ordinal)
+    this.countColumns.unreported.push(this.unreported.size)
     this.countColumns.running.push(this.running.size)
     this.countColumns.outOfContact.push(this.outOfContact.size)
   }
