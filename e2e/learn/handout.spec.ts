@@ -96,3 +96,12 @@ test('the handout has the result that a part shows', async ({ mesoscope }) => {
     timeout: 45_000,
   })
 })
+
+test('the handout of lesson 9 has at most five pages, and no event numbers', async ({ mesoscope, page }) => {
+  await mesoscope.open('', '?lesson=rolling-upgrades')
+  await mesoscope.run('command.handout')
+  await expect(page.getByRole('button', { name: TEXTS.en.handout.print, exact: true })).toBeEnabled({ timeout: 45_000 })
+  await expect(mesoscope.dialog.getByRole('article')).not.toContainText(/event \d/)
+  const paper = (await page.pdf({ format: 'A4' })).toString('latin1')
+  expect(paper.match(/\/Type ?\/Page\b/g)?.length).toBeLessThanOrEqual(5)
+})

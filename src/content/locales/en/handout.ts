@@ -24,5 +24,4 @@ export default {
   words: 'Glossary',
   none: 'The diagrams for this lesson could not be drawn.',
   drawingOf: 'Drawing picture {n} of {of}…',
-  moment: '{s} s, event {event}',
 } as const

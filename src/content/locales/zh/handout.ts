@@ -23,5 +23,4 @@ export default {
   words: '术语',
   none: '这里无法画出本课的运行。',
   drawingOf: '正在绘制第 {n} 张图，共 {of} 张…',
-  moment: '{s} 秒，事件 {event}',
 }

@@ -23,7 +23,7 @@ export function PrintedQuestion({ question: { text, answers = [] }, format }: Qu
     <>
       <p className={styles.written}>{format(text)}</p>
       {answers.length === 0 ? (
-        <Lines count={3} />
+        <Lines count={2} />
       ) : (
         <ol className={styles.options}>
           {answers.map((answer, k) => (

@@ -21,6 +21,9 @@ import { Answers, PrintedQuestion, Lines } from './Questions.tsx'
 import { imageUrl } from './sheetPicture.ts'
 import type { usePictures } from './usePictures.tsx'
 
+/** A text of up to so many characters is printed beside its picture, and a longer one below it. */
+const MAX_TEXT_BESIDE = 400
+
 function Exercise({ part: { task, goal, question }, format }: Pick<PartProps, 'part' | 'format'>): ReactNode {
   const words = useWords('handout')
   const { t } = words
@@ -44,7 +47,7 @@ function Exercise({ part: { task, goal, question }, format }: Pick<PartProps, 'p
           </ul>
         </>
       ) : null}
-      {(task ?? goal) ? <Lines count={2} /> : null}
+      {(task ?? goal) ? <Lines count={goal ? 2 : 1} /> : null}
     </div>
   )
 }
@@ -74,8 +77,15 @@ function PrintedResult({ result: { headline, phases } }: { readonly result: Resu
 function PartSheet({ part, heading, answered, picture, stop, result, format, hasWritingLines }: PartProps): ReactNode {
   const { t, seconds } = useWords('handout')
   return (
-    <section className={styles.step} data-predicts={part.question?.predicts || undefined}>
-      <h2>{heading}</h2>
+    <section
+      className={styles.step}
+      data-beside={(picture && format(part.text).length <= MAX_TEXT_BESIDE) || undefined}
+      data-predicts={part.question?.predicts || undefined}
+    >
+      <header>
+        <h2>{heading}</h2>
+        {stop ? <time className="muted">{t('time.s', { s: seconds(stop.at) })}</time> : null}
+      </header>
       {picture ? (
         <figure>
           <img
@@ -84,18 +94,17 @@ function PartSheet({ part, heading, answered, picture, stop, result, format, has
             height={picture.height}
             src={imageUrl(picture)}
           />
-          {stop ? (
-            <figcaption className="muted">{t('moment', { s: seconds(stop.at), event: stop.ordinal + 1 })}</figcaption>
-          ) : null}
         </figure>
       ) : null}
-      <p className={styles.written}>{format(part.text)}</p>
-      {result ? <PrintedResult result={result} /> : null}
-      {answered.map((asked) => (
-        <p key={asked}>
-          <strong>{t('checkPrediction')}</strong> {asked}
-        </p>
-      ))}
+      <div className={styles.explanation}>
+        <p className={styles.written}>{format(part.text)}</p>
+        {result ? <PrintedResult result={result} /> : null}
+        {answered.map((asked) => (
+          <p key={asked}>
+            <strong>{t('checkPrediction')}</strong> {asked}
+          </p>
+        ))}
+      </div>
       <Exercise part={part} format={format} />
       {hasWritingLines ? <Lines count={2} /> : null}
     </section>
