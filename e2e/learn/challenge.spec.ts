@@ -160,3 +160,27 @@ test('a revealed sample solution stays in view when the checklist grows', async 
   await expect(card.getByRole('status')).toHaveText(mesoscope.word('goal.watched'))
   await expect(card.locator('[data-help]').last()).toBeInViewport({ ratio: 0.99 })
 })
+
+test('a wrong attempt plays to its outcome, and is named', async ({ mesoscope, page }) => {
+  const card = await open(mesoscope, 'impossible-spread')
+  await page.getByRole('button', { name: 'Add agent', exact: true }).click()
+  await mesoscope.menuItem(/Rack b/).click()
+  await expect(card.getByRole('status')).toHaveText('“Add agent-3” did not help')
+  await expect(page.locator('[data-row]', { hasText: /declines agent-3/ })).toBeInViewport()
+  await card.getByRole('button', { name: mesoscope.word('goal.undo') }).click()
+  await expect(card.getByRole('status')).toHaveText(mesoscope.word('goal.open'))
+})
+
+test('a duplicate task is killed from the menu of its job, after an attempt that fails', async ({
+  mesoscope,
+  page,
+}) => {
+  const status = (await open(mesoscope, 'two-of-the-same')).getByRole('status')
+  const menu = page.locator('[data-job="j1"] [aria-haspopup=menu]')
+  await menu.click()
+  await mesoscope.menuItem('jobs reconciles its tasks').click()
+  await expect(status).toHaveText('“jobs reconciles its tasks” did not help')
+  await menu.click()
+  await mesoscope.menuItem('Kill j1').click()
+  await expect(status).toHaveText(mesoscope.word('goal.solved'))
+})

@@ -12,10 +12,11 @@ import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { brokenVersionOf } from '#derive/brokenVersion.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { countStepsUntil } from '#derive/history/steps.ts'
+import { countStepsUntil, stepAt } from '#derive/history/steps.ts'
+import type { Workload } from '#derive/history/types.ts'
 import { rollbackOf } from '#derive/repairs.ts'
 import { actionMoment } from '#store/playback/selectedRow.ts'
-import type { MenuAction } from '../widgets/Menu.tsx'
+import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
 import { shortTaskId } from '../widgets/names.ts'
 import { formatActionLabel } from './actionLabel.ts'
 import { isActionSupportedBy, type FrameworkKind, frameworkKindById } from './supportedActions.ts'
@@ -104,4 +105,15 @@ export function taskMenuEntries(page: App, words: Words, task: MenuTask): readon
   return drafts
     .filter((draft) => isActionSupportedBy(draft.do, kind))
     .map((draft) => actionMenuEntry(page, words, draft, taskLabel(words, draft, shortTaskId(id))))
+}
+
+/** Kill for each live task of a job; several are in a submenu. */
+export function jobKillMenu(page: App, words: Words, job: Workload | undefined): readonly MenuGroup[] {
+  if (!job || !isActionSupportedBy('killTask', frameworkKind(page, job.framework))) return []
+  const { ordinal } = actionMoment(page)
+  const items = job.tasks
+    .filter(({ steps }) => (stepAt(steps, ordinal)?.state ?? 'ended') !== 'ended')
+    .map(({ id }) => actionMenuEntry(page, words, { do: 'killTask', framework: job.framework, task: id }))
+  if (items.length <= 1) return items.map((item) => ({ items: [item] }))
+  return [{ items: [{ label: words.with('apps').t('apps.killTask'), isAction: true, submenu: () => [{ items }] }] }]
 }

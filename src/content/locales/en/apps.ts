@@ -12,6 +12,7 @@ export default {
   'apps.keeps': '{mb} MB volume',
   'apps.taskMenu': 'Actions for task {name}',
   'apps.scale': 'Scale…',
+  'apps.killTask': 'Kill a task…',
   'apps.edit': 'Edit…',
   'apps.upgrade': 'Upgrade to version {version}',
   running: '{running} of {wanted} running',

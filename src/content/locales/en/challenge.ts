@@ -1,7 +1,6 @@
 /** The goal of a lesson: its checklist, the verdict, hints and the solution. */
 export default {
   'goal.title': 'Goal',
-  'goal.lasts': 'The result must last {time}',
   'goal.met': 'Met',
   'goal.unmet': 'Not met',
   'goal.kept': 'Followed',
@@ -9,6 +8,8 @@ export default {
   'goal.rules': { one: '{count} rule', other: '{count} rules' },
   'goal.checking': 'Checking…',
   'goal.open': 'Not solved yet',
+  'goal.noHelp': '“{change}” did not help',
+  'goal.noSolution': '“{change}” did not solve it',
   'goal.ruleBroken': 'Not solved: a rule is broken',
   'goal.solved': 'Solved',
   'goal.watched': 'This is the sample solution, so it does not count as solved',
@@ -17,7 +18,7 @@ export default {
   'goal.tooLate': 'This change is right, but it came too late.',
   'goal.applyEarly': 'Apply it from the start',
   'goal.fromStart': 'Changed from the start',
-  'goal.brief': 'This helps for a while, but does not last.',
+  'goal.brief': 'This helps for a while, but the result must last {time}.',
   'goal.undo': 'Undo',
   'goal.edit': 'Edit scenario',
   'goal.hint': 'Hint {n} of {total}',
@@ -80,7 +81,7 @@ export default {
   'item.no.healLink': 'Don’t repair cut links',
   'item.no.crashScheduler': 'Don’t stop the scheduler',
   'item.editEvents': 'Don’t add faults, roll back or edit the incident away',
-  'item.removeWork': 'Don’t remove or scale down apps, jobs or frameworks',
+  'item.removeWork': 'Don’t delete or shrink apps, frameworks or job definitions',
   'item.realisticValues': 'Use realistic values',
   'forbidden.faults':
     'Don’t break links, tamper with messages or make tasks fail. If you stop a component, restart it before the next event.',

@@ -11,6 +11,7 @@ export default {
   'apps.keeps': '{mb} MB 持久卷',
   'apps.taskMenu': '对任务 {name} 的操作',
   'apps.scale': '扩缩容…',
+  'apps.killTask': '终止任务…',
   'apps.edit': '编辑…',
   'apps.upgrade': '升级到版本 {version}',
   running: '{running}/{wanted} 个运行中',

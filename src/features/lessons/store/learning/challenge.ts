@@ -7,6 +7,8 @@
  */
 import { sameJson } from '#base/json.ts'
 import { documentLang } from '#content/locales/languages.ts'
+import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
+import { attemptOutcomeMs } from '#features/lessons/derive/attempt.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { GoalSolution } from '#model/lesson/goal.ts'
 import { applyPatch } from '#model/patch.ts'
@@ -62,6 +64,19 @@ export async function playToTime(app: App, atMs: number): Promise<void> {
   })
   const isReached = position !== 'cancelled' && position !== 'missing'
   if (isReached) playTo(app, position)
+}
+
+/** Plays an attempt to the outcome of its action at `actionMs`, and at least to `minMs`. */
+export async function playToOutcomeOfAttempt(app: App, actionMs: number, minMs: number): Promise<void> {
+  app.intents.setPlaying(false)
+  const outcome = await simulateUntil(app, () => {
+    const session = app.store.getState()
+    const { trace, scenario, halted, simulatedUntilMs } = currentBranch(session)
+    const run = { trace, scenario, at: halted === null ? simulatedUntilMs : Infinity }
+    const at = attemptOutcomeMs(pageOverviewOf(trace, scenario, session.words), run, actionMs)
+    return at === null ? null : { ordinal: trace.ordinalAt(at), at }
+  })
+  if (outcome !== 'cancelled') await playToTime(app, Math.max(minMs, outcome === 'missing' ? actionMs : outcome.at))
 }
 
 /**

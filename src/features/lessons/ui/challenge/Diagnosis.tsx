@@ -1,9 +1,8 @@
 /** Explains a near miss in a challenge: the learner's change came too late, or the goal held only briefly. */
 import type { Lesson } from '#model/lesson/document.ts'
 import { appliedFromStart } from '#model/lesson/fromStart.ts'
-import type { Goal, Verdict } from '#model/lesson/goal.ts'
+import { type Goal, HOLD_MS, type Verdict } from '#model/lesson/goal.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { sameJson } from '#base/json.ts'
 import { openBranch } from '#store/session/openBranch.ts'
 import { type ReactNode, useMemo } from 'react'
 import { Button } from '#ui/widgets/Button.tsx'
@@ -30,15 +29,13 @@ function TooLate({ lesson, goal, early }: GoalProps & { readonly early: Scenario
 }
 
 export function Diagnosis({ lesson, goal, verdict }: GoalProps & { readonly verdict: Verdict }): ReactNode {
-  const { t } = useWords('challenge')
+  const { t, duration } = useWords('challenge')
   const document = useBranch((branch) => branch.document)
   const early = useMemo(() => appliedFromStart(document, lesson.scenario), [document, lesson])
-  const isUnedited = sameJson({ ...document, untilMs: null }, { ...lesson.scenario, untilMs: null })
-  if (isUnedited) return null
   const isBrief = verdict.items.some(({ finding }) => finding?.is === 'relapsed')
   return (
     <div className={styles.diagnosis}>
-      {isBrief ? <p className={styles.help}>{t('goal.brief')}</p> : null}
+      {isBrief ? <p className={styles.help}>{t('goal.brief', { time: duration(HOLD_MS) })}</p> : null}
       {early ? <TooLate lesson={lesson} goal={goal} early={early} /> : null}
     </div>
   )

@@ -7,7 +7,7 @@ import { openNextChallenge, openSampleSolution, playToTime } from '#features/les
 import { revealedHelp, saveRevealedHelp } from '#features/lessons/store/learning/revealedHelp.ts'
 import { isSampleSolution } from '#features/lessons/store/learning/sampleSolution.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { type Goal, HOLD_MS } from '#model/lesson/goal.ts'
+import type { Goal } from '#model/lesson/goal.ts'
 import type { LessonText } from '#model/lesson/text.ts'
 import { explainedGoal } from '#store/session/lessonStores.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -23,6 +23,8 @@ import { Debrief } from './Debrief.tsx'
 import { Diagnosis, type GoalProps } from './Diagnosis.tsx'
 import { HandIn } from './HandIn.tsx'
 import { type Attempt, useAttempt } from './useAttempt.ts'
+import { useFailedAttempt } from './useFailedAttempt.ts'
+import { useMarkedDecline } from './useMarkedDecline.ts'
 import { usePlayToResult } from './usePlayToResult.ts'
 
 interface Help {
@@ -47,13 +49,12 @@ interface StatusProps extends Attempt {
 }
 
 function Status({ outcome, why, text }: StatusProps): ReactNode {
-  const { t, duration } = useWords('challenge')
-  const line = useScrollIntoView<HTMLParagraphElement>(outcome === 'solved')
+  const { t } = useWords('challenge')
+  const line = useScrollIntoView<HTMLParagraphElement>(outcome === 'solved' || text !== null, outcome)
   return (
     <p ref={line} className={styles.status} data-outcome={outcome}>
       {outcome === 'solved' ? <Icon name="check" /> : null}
       <output>{text ?? (outcome === 'error' ? t('goal.error', { why }) : t(`goal.${outcome}`))}</output>
-      {outcome === 'open' ? <small>{t('goal.lasts', { time: duration(HOLD_MS) })}</small> : null}
     </p>
   )
 }
@@ -168,7 +169,9 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
   const { t } = useWords('challenge')
   const attempt = useAttempt(lesson, goal)
   const { verdict } = attempt
-  const result = usePlayToResult(goal, verdict)
+  const failed = useFailedAttempt({ lesson, goal }, attempt)
+  const result = usePlayToResult(goal, verdict, failed)
+  useMarkedDecline(failed?.action?.atMs)
   const outcome = result.isPlaying ? 'checking' : attempt.outcome
   const isSolved = outcome === 'solved'
   const sample = useSampleSolution({ lesson, goal }, attempt)
@@ -189,11 +192,15 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
         {sample.isInvalid ? <p role="alert">{t('goal.badSolution')}</p> : null}
       </div>
       <div className={styles.judged}>
-        <Status {...attempt} outcome={outcome} text={result.isPlaying ? t('goal.playing') : sampleStatus} />
+        <Status
+          {...attempt}
+          outcome={outcome}
+          text={result.isPlaying ? t('goal.playing') : (failed?.text ?? sampleStatus)}
+        />
         {isSolved ? <Debrief lesson={lesson} goal={goal} /> : null}
         <Checklist goal={goal} verdict={verdict} />
       </div>
-      {outcome === 'open' && verdict ? <Diagnosis lesson={lesson} goal={goal} verdict={verdict} /> : null}
+      {outcome === 'open' && failed && verdict ? <Diagnosis lesson={lesson} goal={goal} verdict={verdict} /> : null}
       <div className={styles.buttons}>
         {sample.goBack ? <Button onClick={sample.goBack}>{t('goal.backToOwn')}</Button> : null}
         {isSolved && goal.solution ? <Button onClick={sample.open}>{t('goal.watchSample')}</Button> : null}

@@ -9,6 +9,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { type AppStatus, instancesOfKind, schedulerOutageAt } from '#derive/why/appState.ts'
 import type { ReactNode } from 'react'
 import { componentActionMenu } from '../../../acting/actionMenus.ts'
+import { jobKillMenu } from '../../../acting/workMenus.ts'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { causeText } from './causeText.ts'
@@ -88,7 +89,7 @@ export function FrameworkHead(props: FrameworkProps): ReactNode {
     >
       <HeadMenu
         label={words.t('apps.menu', { name: frameworkName(framework) })}
-        groups={() => componentActionMenu(app, words, framework)}
+        groups={() => [...jobKillMenu(app, words, props.workload), ...componentActionMenu(app, words, framework)]}
       />
     </OwnerHead>
   )
