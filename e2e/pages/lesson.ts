@@ -61,7 +61,10 @@ export class LessonPage {
   async doByHand(step: number): Promise<void> {
     const { page, dialog } = this.mesoscope
     const { solution } = this.lesson.parts[step].task
-    if (solution.do === 'loseNext') await page.locator('[data-row][data-subject]').first().click({ button: 'right' })
+    if (solution.do === 'loseNext') {
+      await page.locator('[data-row][data-task-control]').click({ button: 'right' })
+      await page.locator('[role=menuitem][data-task-control]').waitFor()
+    }
     const actionCount = async () => (await this.mesoscope.state()).scenario.actions?.length ?? 0
     const before = await actionCount()
     const hasActed = async () => (await actionCount()) > before

@@ -4,8 +4,9 @@ export default {
   held: 'The run is paused until you do this.',
   strayActions: 'You also did this: {list}. Undo it to continue with the lesson.',
   nearMiss: 'That is not quite what was asked. Undo it and try again, without changing anything else.',
-  'nearMiss.value': 'You set {key} to {given}, but the task asks for {asked}. Undo it and try again.',
-  'nearMiss.unasked': 'You also changed {key}. Undo it and try again without that change.',
+  'nearMiss.value': 'You set “{key}” to {given}, but the task asks for {asked}. Undo it and try again.',
+  'nearMiss.unasked': 'You also changed “{key}”. Undo it and try again without that change.',
+  'nearMiss.unticked': 'You need to tick “{label}”. Undo and try again.',
   'nearMiss.tooLarge': 'No agent is large enough for that app. Undo it and request less.',
   'nearMiss.notRunning':
     'The lesson needs an app that keeps running. Undo it, and check the command and the number of instances.',

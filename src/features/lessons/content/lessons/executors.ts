@@ -100,8 +100,8 @@ export const EXECUTORS = lesson({
       subjects: [lastRowOf(sent('RegisterExecutorMessage')), CURRENT_ROW, highlight('agent', 'agent-1')],
       title: both('A custom executor', '自定义执行器'),
       text: both(
-        'The second framework brings its own executor. Both of its tasks were queued on the agent until that one executor had registered.',
-        '第二个框架自带执行器。它的两个任务都在代理节点上排队，直到这同一个执行器注册完毕。',
+        'The second framework brings its own executor. Its job is called “x”, and has two tasks. Both were queued on the agent until that one executor had registered.',
+        '第二个框架自带执行器。它的作业名为 x，两个任务都在代理节点上排队，直到这同一个执行器注册完毕。',
       ),
       notes: both(
         'The tasks were there first, the executor came later: the agent keeps them in a queue.',
@@ -136,9 +136,9 @@ export const EXECUTORS = lesson({
         ),
         event: userAction('submitProcess', {
           'process.metadata.name': 'game',
-          'process.killPolicy.gracePeriod': 10,
           'process.spec.instance': 1,
           'process.spec.template.spec.processes.0.simulate.obeysStop': false,
+          'process.killPolicy.gracePeriod': 10,
         }),
         solution: {
           do: 'submitProcess',

@@ -1,7 +1,6 @@
 /** Shown when the user's own actions have changed the lesson's run: lists them and offers the way back. */
-import type { FeatureWords } from '#content/locales/words.ts'
 import { isFreePlay, type LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
-import { type Difference, findDifference } from '#features/lessons/derive/unaskedChanges.ts'
+import { findDifference } from '#features/lessons/derive/unaskedChanges.ts'
 import { usesLessonScenario, returnToLesson } from '#features/lessons/store/learning/lessonUndo.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { recordAt } from '#model/trace/decode.ts'
@@ -14,6 +13,7 @@ import { Button } from '#ui/widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '#ui/widgets/context.ts'
 import { useScrollIntoView } from '#ui/widgets/useScrollIntoView.ts'
 import styles from './lesson.module.css'
+import { nearMissText } from './nearMissText.ts'
 import { usePlayedAnswer } from './useLesson.ts'
 
 interface NoticeProps {
@@ -21,12 +21,6 @@ interface NoticeProps {
   readonly progress: LessonProgress
   /** Whether Next was pressed and the run never reaches the lesson's next part (page). */
   readonly isNextPartMissing: boolean
-}
-
-function nearMissText({ t }: FeatureWords<'lessons'>, difference: Difference | null): string {
-  if (!difference) return t('nearMiss')
-  if (difference.is === 'value') return t('nearMiss.value', difference)
-  return difference.is === 'unasked' ? t('nearMiss.unasked', difference) : t(`nearMiss.${difference.is}`)
 }
 
 export function OffScriptNotice({ lesson, progress, isNextPartMissing }: NoticeProps): ReactNode {

@@ -1,6 +1,7 @@
 /** The learner's exercise (`task`, not a Mesos task) in a lesson. It points at the lab's control that does it. */
 import { historyOf } from '#derive/history/history.ts'
 import { workloadsUntil } from '#derive/history/steps.ts'
+import { diagramSubjects } from '#derive/subjects/lessonSubject.ts'
 import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
 import type { LessonTextFormatter } from '#features/lessons/derive/placeholders.ts'
 import { pressNext } from '#features/lessons/store/learning/lessonNext.ts'
@@ -16,6 +17,7 @@ import { useScrollIntoView } from '#ui/widgets/useScrollIntoView.ts'
 import styles from './lesson.module.css'
 import { isRepeatedClick } from './LessonButtons.tsx'
 import { markNextControl } from './markControl.ts'
+import { displayedRun } from './markSubject.ts'
 import { type TaskRoute, taskRoute } from './taskRoute.ts'
 
 /** Null without a task, and in a presentation, which has no controls. */
@@ -28,9 +30,15 @@ export function useTaskRoute(task: Task | undefined): TaskRoute | null {
   const workloads = useSessionShallow((session) =>
     task ? workloadsUntil(historyOf(currentBranch(session)), session.cursor.ordinal) : [],
   )
+  const message = useSession((session) => {
+    if (task?.solution.do !== 'loseNext') return -1
+    const { from, to, name } = task.solution
+    const match = { type: 'sent', where: { from, to, ...(name && { name }) } } as const
+    return diagramSubjects(displayedRun(session, words), [{ kind: 'row', match }]).records[0] ?? -1
+  })
   return useMemo(
-    () => (task && !presenting ? taskRoute({ words, scenario, hasSheet, workloads }, task.solution) : null),
-    [task, presenting, words, scenario, hasSheet, workloads],
+    () => (task && !presenting ? taskRoute({ words, scenario, hasSheet, workloads, message }, task.solution) : null),
+    [task, presenting, words, scenario, hasSheet, workloads, message],
   )
 }
 

@@ -40,6 +40,8 @@ interface Page {
   readonly hasSheet: boolean
   /** Those with a track so far, oldest first. */
   readonly workloads: readonly Workload[]
+  /** For an action on a message: the record of the newest such message, whose row has the action in its menu. */
+  readonly message?: number
 }
 
 const labelled = (selector: string, name: string): Control => ({ selector, name, labels: [name] })
@@ -148,6 +150,12 @@ function bySubmitButton(page: Page, work: 'app' | 'job' | 'process'): TaskRoute 
   return routeOf(page, [...throughSheet(page, 'apps'), { selector: `[data-work=${work}]`, name }])
 }
 
+/** The task's own hint says how to open the row's menu. */
+function onMessageRow({ message = -1 }: Page, label: string): TaskRoute {
+  const row = { selector: `main [data-row][data-records~="${message}"]` }
+  return { controls: [row, menuItem(label)], directions: '', panel: null }
+}
+
 const WORK_OF_ACTION = { submitApp: 'app', submitTasks: 'job', submitProcess: 'process' } as const
 
 export function taskRoute(page: Page, action: LessonAction): TaskRoute {
@@ -202,8 +210,7 @@ export function taskRoute(page: Page, action: LessonAction): TaskRoute {
       return routeOf(page, [...throughSheet(page, 'cluster'), button], 'cluster')
     }
     case 'loseNext':
-      // Only the task's own hint can say which row has that menu.
-      return { controls: [menuItem(label)], directions: '', panel: null }
+      return onMessageRow(page, label)
     default:
       return inAllActions(page)
   }

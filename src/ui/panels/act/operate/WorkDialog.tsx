@@ -12,7 +12,7 @@ import { branchNameFromAction } from '../../../acting/branchName.ts'
 import { showOutcome, performUserAction } from '../../../acting/perform.ts'
 import { useEditedAction } from '../../../editing/editedAction.ts'
 import { Button } from '../../../widgets/Button.tsx'
-import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
+import { useApp, useBranch, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { CheckField } from '../../../widgets/CheckField.tsx'
 import { SelectField, TextField } from '../../../widgets/Field.tsx'
 import { fieldPropsFactory, useFieldsDraft } from '../../../widgets/useDraft.ts'
@@ -41,6 +41,8 @@ function addFramework(app: App, words: Words, draft: Extract<ActionDraft, { read
 export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
   const app = useApp()
   const words = useWords('work')
+  // A lesson may be about to ask what the note says.
+  const isExercise = useOpenPanels(({ isTaskOpen }) => isTaskOpen)
   const { t } = words
   const scenario = useBranch((branch) => branch.scenario)
   const edited = useEditedAction()
@@ -90,7 +92,8 @@ export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
       {frameworks.length > 1 && !edited?.isOfFramework ? (
         <SelectField label={t('framework')} {...field('framework')} options={frameworks} />
       ) : null}
-      <p className="muted">{hasFramework ? t(`about.${kind}`) : t('newFramework', { name: fields.framework })}</p>
+      {hasFramework && !isExercise ? <p className="muted">{t(`about.${kind}`)}</p> : null}
+      {hasFramework ? null : <p className="muted">{t('newFramework', { name: fields.framework })}</p>}
     </FormDialog>
   )
 }

@@ -152,7 +152,7 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   const { t } = useWords('submit')
   const draft = useAppDraft(about)
   const edited = useEditedAction()
-  const { text, parsed, response, force, setForce, framework, isNew } = draft
+  const { text, parsed, response, framework, isNew } = draft
   const [tab, setTab] = useState<'form' | 'json'>(() => (needsJsonTab(text) ? 'json' : 'form'))
   const isRefused = !draft.isAccepted
   // An import opens a refused app here by saving it as a draft. The user typed nothing, so omit "draft restored".
@@ -172,6 +172,7 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   const title = about === null ? t('submit.title') : t('submit.updateTitle', { name: about })
   const footer = (
     <>
+      {isNew ? null : <ForceField draft={draft} />}
       <Verdict draft={draft} />
       <Warnings draft={draft} forecast={forecast} />
       {isRefused && parsed.doc !== null ? <Button onClick={draft.send}>{t('sendAnyway')}</Button> : null}
@@ -196,8 +197,17 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
           <TabContent draft={draft} tab={tab} showJson={() => setTab('json')} />
         </Tabs>
         {forecast?.cause && !edited ? <FitPicture moment={moment} owner={owner} fit={forecast} /> : null}
-        {isNew ? null : <CheckField label={t('submit.force')} checked={force} onChange={setForce} />}
       </form>
     </DialogFrame>
+  )
+}
+
+/** It is ticked by default during a deployment, so it must be in view when the user sends the update. */
+function ForceField({ draft: { force, setForce } }: { readonly draft: AppDraft }): ReactNode {
+  const { t } = useWords('submit')
+  return (
+    <div className={styles.force}>
+      <CheckField label={t('submit.force')} form="submit-app" checked={force} onChange={setForce} />
+    </div>
   )
 }
