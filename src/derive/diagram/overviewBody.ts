@@ -11,7 +11,7 @@ import { RECORD } from '#model/trace/records.ts'
 import type { OverviewRow } from '../overview/chapter.ts'
 import type { ViewOptions } from '../view.ts'
 import { DEPTH } from '../records/depths.ts'
-import { rowEventOf } from '../records/effects.ts'
+import { causingEventOf, rowEventOf } from '../records/effects.ts'
 import { plainMessageLabel } from './labels.ts'
 import { withPhases } from './phases.ts'
 import { standaloneRow } from './rows.ts'
@@ -54,11 +54,21 @@ function rowsToDraw(context: OverviewDiagramContext, view: ViewOptions, chapterR
   const extraRows = extraRecords(context, chapterRows)
     .filter((record) => !regularRows.some((row) => showsRecord(context, row, record)))
     .map((record) => ({ ...extraRow(context, view, record), ...plainMessageLabel(labelContext, record) }))
+    .map((row) => belowItsCause(context, row, regularRows))
     .map((row) => withoutOutOfOrderMarks(row, regularRows))
   const sorted = sortedByArrival(regularRows, extraRows)
   const rowsAndPauses = withPauses(context, withUniqueMarks(context, sorted))
   // A delayed message's arrow slopes down from an earlier row. It stores that row's index, so this step comes last.
   return withSlopes(context, withPhases(context.run, rowsAndPauses))
+}
+
+/** A regular row may complete only after its message has set or cancelled a timer. The timer's row still follows it. */
+function belowItsCause({ run, cursor }: OverviewDiagramContext, row: DiagramRow, regularRows: readonly DiagramRow[]) {
+  if (run.trace.type[row.completeOrdinal] !== RECORD.timer) return row
+  const arrival = causingEventOf(run, row.completeOrdinal, DEPTH.messages)
+  const cause = run.isMessage(arrival) && regularRows.find(({ records }) => records.includes(run.sentRecordOf(arrival)))
+  if (!cause || cause.completeOrdinal > cursor) return row
+  return { ...row, completeOrdinal: Math.max(row.completeOrdinal, cause.completeOrdinal) }
 }
 
 function showsRecord({ run }: OverviewDiagramContext, row: DiagramRow, record: number): boolean {

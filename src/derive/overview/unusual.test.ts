@@ -225,7 +225,7 @@ it('the end of one job is not told as that of all tasks of its framework', () =>
     ...cluster([{ atMs: 20_000, do: 'crashScheduler', framework: 'etl' }], 30_000),
     frameworks,
   })
-  expect(summaryLines(overview, end, ' ').join()).toContain('Job long of etl has no tasks left: killed')
+  expect(summaryLines(overview, end, ' ').join()).toContain('Job “long” of etl has no tasks left: killed')
 })
 
 it('a waiting job does not count a task that ended while the master was down', () => {

@@ -2,7 +2,7 @@
 import { mentionedVersion } from './versions.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
-/** `/web` for an app. A job goes by its framework's name, `batch`, or by `Job a of batch` if that is ambiguous. */
+/** `/web` for an app. A job goes by its framework's name, `batch`, or by `Job “a” of batch` if that is ambiguous. */
 export function workloadName(context: WorkloadContext): string {
   const { phrases, workload } = context
   if (!isOneOfSeveralJobs(context)) return phrases.nameOf(workload)

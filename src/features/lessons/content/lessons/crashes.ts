@@ -78,8 +78,8 @@ export const CRASHES = lesson({
       ],
       title: both('The tasks keep running', '任务继续运行'),
       text: both(
-        'After {elapsed}, ZooKeeper reports that the master’s session has expired. The agent looks for a new master, and Marathon exits on purpose.',
-        '{elapsed}后，ZooKeeper 通知各方：管理节点的会话已过期。代理节点开始寻找新的管理节点，Marathon 则主动退出。',
+        'After {elapsed}, ZooKeeper reports that the master’s session has expired. The agent looks for a new master. Marathon is designed to exit instead, so that a fresh Marathon takes over.',
+        '{elapsed}后，ZooKeeper 通知各方：管理节点的会话已过期。代理节点开始寻找新的管理节点。Marathon 则按设计直接退出，由新启动的 Marathon 接手。',
       ),
       task: {
         text: both('Start the master again.', '重新启动管理节点。'),
@@ -145,11 +145,15 @@ export const CRASHES = lesson({
     },
     {
       moment: { afterMs: 3000 },
-      subjects: [lastRowOf(sent('SUBSCRIBE', { from: 'driver:marathon' })), highlight('agent', 'agent-1')],
+      subjects: [
+        lastRowOf(sent('SUBSCRIBE', { from: 'driver:marathon' })),
+        lastRowOf({ type: 'timer', where: { name: 'failoverTimeout', what: 'cancelled' } }),
+        highlight('agent', 'agent-1'),
+      ],
       title: both('Marathon is back in time', 'Marathon 及时恢复'),
       text: both(
-        'Marathon subscribed with its stored framework id, which cancels the timeout, and found {app} running.',
-        'Marathon 用保存的框架 ID 重新订阅，超时随之取消，{app} 仍在运行。',
+        'Marathon subscribed with its stored framework id, which cancels the timeout. {app} is still running on agent-1.',
+        'Marathon 用保存的框架 ID 重新订阅，超时随之取消，{app} 仍在 agent-1 上运行。',
       ),
       question: prediction({
         text: both(

@@ -1,5 +1,5 @@
 import type { FrameworkDocument } from '#model/scenario/document.ts'
-import { arrived, nthSincePreviousPart, sent, taskStateSeenBy, userAction } from './events.ts'
+import { arrived, filterInstalled, nthSincePreviousPart, sent, userAction } from './events.ts'
 import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
 /** The newest status update of each framework. */
@@ -52,7 +52,10 @@ export const LOST_AND_FOUND = lesson({
     {
       subjects: [lastRowOf(sent('PingSlaveMessage')), highlight('agent', 'agent-1')],
       title: both('Everything is fine', '一切正常'),
-      text: both('The master pings the agent every 15 seconds.', '管理节点每 15 秒 ping 一次代理节点。'),
+      text: both(
+        'This was the master’s first ping. The next is due 15 seconds after it.',
+        '这是第一次 ping，此后每 15 秒一次。',
+      ),
       question: prediction({
         text: both(
           'The agent is cut off until the master times out. What happens to the two tasks?',
@@ -80,10 +83,10 @@ export const LOST_AND_FOUND = lesson({
     {
       moment: { type: 'lost', where: { name: 'PingSlaveMessage' } },
       subjects: [CURRENT_ROW, highlight('track', 'agent-1')],
-      title: both('A ping goes unanswered', '一次 ping 超时'),
+      title: both('A ping goes unanswered', '一次 ping 未应答'),
       text: both(
-        'The agent’s track shows the cut, but the master has not noticed: one missed ping means nothing. By default, Mesos waits for five in a row, which takes 75 seconds. DC/OS waits for 20.',
-        '代理节点的轨道显示链路已断，但管理节点还没察觉：丢一次 ping 说明不了什么。Mesos 默认要等连续五次超时，共 75 秒；DC/OS 要等 20 次。',
+        'The agent’s track shows the cut, but the master has not noticed: one missed ping means nothing. By default, Mesos waits for five in a row, which takes 75 seconds. DC/OS waits for 20 pings, about five minutes.',
+        '代理节点的轨道显示链路已断，但管理节点还没察觉：丢一次 ping 说明不了什么。Mesos 默认要等连续五次超时，共 75 秒；DC/OS 要等 20 次，约五分钟。',
       ),
       notes: both(
         'The lost ping is drawn with a cross. Nothing happens until four more are missed.',
@@ -135,7 +138,8 @@ export const LOST_AND_FOUND = lesson({
       ),
     },
     {
-      moment: taskStateSeenBy('TASK_RUNNING', 'scheduler', { task: 'old', reason: 'REASON_SLAVE_REREGISTERED' }),
+      // The agent's resources are offered again after the updates. By then the repair's chapter is complete.
+      moment: filterInstalled('unaware'),
       subjects: [...BOTH_UPDATES, highlight('bar', 'old')],
       title: both('Both tasks are still running', '两个任务都还在运行'),
       text: both(
@@ -175,7 +179,7 @@ export const LOST_AND_FOUND = lesson({
       '“丢失”和“不可达”只表示管理节点看不到任务，它可能还在运行。',
     ),
     both(
-      'By default, Mesos marks an agent unreachable after five missed pings (75 to 90 s). DC/OS waits for 20, about five minutes.',
+      'By default, Mesos marks an agent unreachable after five missed pings (75 to 90 s). DC/OS waits for 20 pings, about five minutes.',
       'Mesos 默认在五次 ping 超时（75 到 90 秒）后把节点标记为不可达；DC/OS 要等 20 次，约五分钟。',
     ),
     both('Replacing a lost task can create a duplicate.', '替换丢失的任务，最后可能得到两份。'),

@@ -141,14 +141,14 @@ const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>) => un
     ['It is shut down right away', (r) => [r.seconds(sent('SIGTERM')), r.service().serving], [0, 0]],
   ],
   'rolling-upgrades': [
-    ['4: all old and all new', (r) => r.tasks('marathon'), 4],
+    ['Four: all old and all new', (r) => r.tasks('marathon'), 4],
     ['Both keep serving', (r) => r.service().fewest, 2],
     ['It keeps on launching it', (r) => [r.count(sent('ACCEPT')) > 5, r.count(sent('deployment_*'))], [true, 0]],
   ],
   'why-waiting': [
     ['Store it, but use neither offer', (r) => [r.count(sent('201')), r.tasks('marathon')], [1, 0]],
     ['None of the idle CPUs', (r) => [r.count(OFFER), r.tasks('marathon')], [0, 1]],
-    ['Four: the fifth has to wait', (r) => r.tasks('marathon'), 4],
+    ['Only what fits: the rest wait', (r) => [r.tasks('marathon'), r.service().fewest], [4, 3]],
   ],
   'outside-marathon': [
     ['Two: the third one waits', (r) => r.tasks('marathon'), 2],

@@ -92,9 +92,9 @@ export const ROLLING_UPGRADES = lesson({
           '发布新版本时，最多会有几个实例同时运行？',
         ),
         answers: [
-          both('2: stop one, start one', '2 个：先停后启'),
-          both('3: one extra at a time', '3 个：每次多一个'),
-          both('4: all old and all new', '4 个：新旧全在'),
+          both('Two: stop one, start one', '两个：先停后启'),
+          both('Three: one extra at a time', '三个：每次多一个'),
+          both('Four: all old and all new', '四个：新旧全在'),
         ],
         correct: 2,
         explanation: both('That is Marathon’s default.', '这是 Marathon 的默认行为。'),
@@ -115,8 +115,8 @@ export const ROLLING_UPGRADES = lesson({
       subjects: [highlight('track', '/web'), highlight('agent', 'agent-1')],
       title: both('Old and new side by side', '新旧版本并存'),
       text: both(
-        'Two new instances have started beside the old ones. minimumHealthCapacity is 1, so all old instances stay until new ones are healthy. On a full cluster, this upgrade would wait forever.',
-        '两个新实例已启动，旧实例仍在运行。minimumHealthCapacity 为 1，所以新实例健康之前，旧实例全部保留。集群满载时，这样的升级会一直等下去。',
+        'maximumOverCapacity is 1 (100%), so two extra instances may start. minimumHealthCapacity is also 1 (100%), so both old ones stay until new ones are healthy. On a full cluster, this upgrade would wait forever.',
+        'maximumOverCapacity 为 1（100%），所以可以多启动两个实例。minimumHealthCapacity 也是 1（100%），所以新实例健康之前，旧实例全部保留。集群满载时，这样的升级会一直等下去。',
       ),
       notes: both(
         'Four at most. On a full cluster, this is where an upgrade gets stuck: see minimumHealthCapacity.',
@@ -163,11 +163,11 @@ export const ROLLING_UPGRADES = lesson({
     },
     {
       moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_FAILED', 'client')),
-      subjects: [CURRENT_ROW, highlight('track', '/web')],
+      subjects: [CURRENT_ROW, highlight('agent', 'agent-1')],
       title: both('The new release fails', '新版本启动失败'),
       text: both(
-        'Both new processes exited with code 1. The {app} track stays filled, because the old instances keep serving.',
-        '两个新进程都以退出码 1 结束。{app} 的轨道仍是实心的，因为旧实例还在提供服务。',
+        'Both new processes exited with code 1. The two old instances are still serving on agent-1.',
+        '两个新进程都以退出码 1 结束。两个旧实例仍在 agent-1 上提供服务。',
       ),
       notes: both(
         'The safety net is the old release: it stays until a new instance is healthy.',
@@ -221,8 +221,8 @@ export const ROLLING_UPGRADES = lesson({
       '实例光运行起来还不够，通过健康检查后部署才会继续。',
     ),
     both(
-      'minimumHealthCapacity trades spare resources for availability during an upgrade.',
-      'minimumHealthCapacity 越高，升级时服务越有保障，需要的空闲资源也越多。',
+      'In an upgrade, minimumHealthCapacity sets how many instances stay healthy, and maximumOverCapacity how many extra may run.',
+      '升级时，minimumHealthCapacity 决定至少保留多少健康实例，maximumOverCapacity 决定最多多运行多少。',
     ),
     both(
       'Marathon retries a broken release with growing delays. Rolling back is up to you.',
@@ -237,8 +237,8 @@ export const ROLLING_UPGRADES = lesson({
         '一个应用有两个实例，采用默认升级设置。升级期间最多有几个在运行？为什么？',
       ),
       explanation: both(
-        'Four: all old ones stay until new ones are healthy, and as many new ones may run beside them.',
-        '四个：旧实例全部保留到新实例健康为止，同时可以再运行同样多的新实例。',
+        'Four: minimumHealthCapacity 1 (100%) keeps both old ones until new ones are healthy, and maximumOverCapacity 1 (100%) allows two extra.',
+        '四个：minimumHealthCapacity 为 1（100%），旧实例全部保留到新实例健康为止；maximumOverCapacity 为 1（100%），允许多运行两个。',
       ),
     },
     {

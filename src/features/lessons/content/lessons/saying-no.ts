@@ -75,10 +75,10 @@ export const SAYING_NO = lesson({
     {
       moment: periodicAllocation({ 'refusals.0.reason': 'Filtered' }),
       subjects: [lastRowOf(filterInstalled('batch')), highlight('agent', 'agent-1')],
-      title: both('The next allocation skips it', '下一次分配跳过了它'),
+      title: both('The agent stays idle', '代理节点一直空闲'),
       text: both(
-        'The allocator runs once a second. The agent is idle and nobody else wants it, yet batch gets no offer: its filter is still in force.',
-        '分配器每秒运行一次。代理节点空闲，也没有别人要用，batch 却收不到邀约：它的过滤器仍然有效。',
+        'The allocator runs once a second, and has just run again. Yet no offer follows the filter in the diagram: batch is skipped, although nobody else wants the agent.',
+        '分配器每秒运行一次，刚才又运行了一次。但图中过滤器之后没有新的邀约：即使没有别人要这个代理节点，batch 也被跳过了。',
       ),
       notes: both(
         'Ask what would happen if batch got a task right now. It would wait for the filter to expire.',
@@ -119,10 +119,10 @@ export const SAYING_NO = lesson({
     {
       moment: filterInstalled('batch'),
       subjects: [lastRowOf(sent('REVIVE')), lastRowOf(sent('ResourceOffersMessage')), lastRowOf(sent('DECLINE'))],
-      title: both('Reviving works immediately', '重新接收邀约立即生效'),
+      title: both('A REVIVE call works immediately', 'REVIVE 调用立即生效'),
       text: both(
-        'Asking for offers again (REVIVE) triggers an allocation of its own: this offer came and was declined within {elapsed}. A framework with nothing to run should stop the offers altogether.',
-        'REVIVE 会单独触发一次分配：这份邀约从发出到被拒绝只用了 {elapsed}。没有任务的框架，最好干脆暂停接收邀约。',
+        'REVIVE triggers its own allocation: this offer came and was declined within {elapsed}. Marathon often asks with UPDATE_FRAMEWORK instead, which waits for the next allocation round. An idle framework should stop its offers altogether.',
+        'REVIVE 会单独触发一次分配：这份邀约从发出到被拒绝只用了 {elapsed}。Marathon 常改用 UPDATE_FRAMEWORK 请求邀约，那就要等下一轮分配。没有任务的框架，最好干脆暂停接收邀约。',
       ),
       task: {
         text: both('Make batch suppress its offers.', '让 batch 暂停接收邀约。'),
@@ -172,11 +172,11 @@ export const SAYING_NO = lesson({
     {
       // The master sends itself `resume` to continue with Marathon's ACCEPT (master.cpp: _accept).
       moment: sent('resume'),
-      subjects: [lastRowOf(sent('REVIVE')), CURRENT_ROW],
+      subjects: [lastRowOf({ ...sent('UPDATE_FRAMEWORK'), nth: 2 }), lastRowOf(sent('REVIVE'))],
       title: both('The filter is gone', '过滤器已被清除'),
       text: both(
-        'After only {elapsed}, Marathon accepts an offer for {app}. Its own REVIVE cleared the filter; it sends one at most every few seconds.',
-        '才过了 {elapsed}，Marathon 就为 {app} 接受了邀约。它自己的 REVIVE 清除了过滤器；这个调用它每隔几秒才发一次。',
+        '{app} gets its offer after {elapsed}, not 120. Marathon had just started, and its first request left the filter in place. Its follow-up REVIVE, 10 seconds later, cleared it.',
+        '{app} 等了 {elapsed}就得到邀约，而不是 120 秒。Marathon 刚启动，第一次请求没有清除过滤器；10 秒后它补发 REVIVE，才将其清除。',
       ),
       question: prediction({
         text: both(

@@ -35,8 +35,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       subjects: [highlight('lane', 'updates')],
       title: both('Who acknowledges what?', '谁确认什么？'),
       text: both(
-        'Three tasks will run, one after the other, and the diagram will follow one at a time. The lane “updates” is the agent’s status update manager.',
-        '三个任务将依次运行，图中每次只跟随一个。“状态更新”这一列是代理节点的状态更新管理器。',
+        'The jobs “first”, “second” and “third” will run one task each, and the diagram will follow one at a time. The lane “updates” is the agent’s status update manager.',
+        '作业 first、second 和 third 将依次各运行一个任务，图中每次只跟随一个。“状态更新”这一列是代理节点的状态更新管理器。',
       ),
       notes: both(
         'There are many columns. Ask the audience to watch only the executor, the agent and the scheduler at first.',
@@ -117,7 +117,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
           both('When its executor exits', '执行器退出之后'),
         ],
         correct: 0,
-        explanation: both('A slow scheduler holds nothing up.', '调度器再慢也不会占住资源。'),
+        explanation: both('Freeing the CPU does not wait for the acknowledgement.', '释放 CPU 不必等待确认。'),
       }),
       notes: both(
         'Waiting keeps the order: only one update per task is in flight at any time.',
@@ -152,8 +152,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       task: {
         text: both('Drop the next update from the agent to the master.', '丢弃代理节点发给管理节点的下一条更新。'),
         hint: both(
-          'Right-click or long-press the highlighted TASK_FINISHED from agent to master, and choose “{act}”.',
-          '右键点击或长按代理节点发给管理节点的那条 TASK_FINISHED，选择“{act}”。',
+          'Right-click or long-press the TASK_FINISHED row with the dashed frame, and choose “{act}”.',
+          '右键点击或长按虚线框中的 TASK_FINISHED，选择“{act}”。',
         ),
         event: userAction('loseNext', { from: 'agent-1', to: 'master', name: 'StatusUpdateMessage' }),
         solution: { do: 'loseNext', from: 'agent-1', to: 'master', name: 'StatusUpdateMessage' },
@@ -190,8 +190,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       task: {
         text: both('Drop the master’s next launch.', '丢弃管理节点发给代理节点的下一条启动消息。'),
         hint: both(
-          'Right-click or long-press the highlighted RunTaskMessage, and choose “{act}”.',
-          '右键点击或长按高亮的 RunTaskMessage，选择“{act}”。',
+          'Right-click or long-press the RunTaskMessage row with the dashed frame, and choose “{act}”.',
+          '右键点击或长按虚线框中的 RunTaskMessage，选择“{act}”。',
         ),
         event: userAction('loseNext', { from: 'master', to: 'agent-1', name: 'RunTaskMessage' }),
         solution: { do: 'loseNext', from: 'master', to: 'agent-1', name: 'RunTaskMessage' },
@@ -249,15 +249,15 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
             text: both('Kill it and launch another', '终止它，另启动一个'),
             correct: true,
             explanation: both(
-              'Only a new launch reaches the agent. The old task’s CPU stays booked, since the agent runs nothing for this framework.',
-              '只有新的启动消息才能到达代理节点。旧任务的 CPU 仍被占着，因为代理节点上没有运行这个框架的任何任务。',
+              'The new task, “again”, is running. The agent ignored the kill, because it had no task of batch at that time. So the master still counts a CPU for “third”.',
+              '新任务 again 已在运行。终止指令到达时，代理节点上没有 batch 的任务，于是指令被忽略，管理节点仍为 third 记着一个 CPU。',
             ),
             actions: [
               { do: 'killTask', framework: 'batch', task: 'third' },
               { do: 'submitTasks', framework: 'batch', tasks: [{ id: 'again', cpus: 1, mem: 64, runMs: null }] },
             ],
             moment: taskStateSeenBy('TASK_RUNNING', 'scheduler', { task: 'again' }),
-            subjects: [CURRENT_ROW, highlight('agent', 'agent-1')],
+            subjects: [lastRowOf(sent('KillTaskMessage')), CURRENT_ROW, highlight('agent', 'agent-1')],
           },
         ],
       },

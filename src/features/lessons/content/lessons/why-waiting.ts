@@ -4,14 +4,6 @@ import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './p
 
 const AGENT_RESOURCES = 'cpus:4;mem:4096;disk:10240;ports:[31000-32000]'
 
-/** Stops the old instances first, so the outcome does not depend on the size that the learner has chosen for them. */
-const FIVE_INSTANCES = {
-  id: '/web',
-  cpus: 2,
-  instances: 5,
-  upgradeStrategy: { minimumHealthCapacity: 0, maximumOverCapacity: 0 },
-}
-
 /**
  * An app that is too big for any single agent, then a framework that hoards offers. Source:
  * docs/reference/marathon.md#queue-and-statistics; docs/reference/mesos.md#resource-arithmetic, #misconceptions.
@@ -81,11 +73,15 @@ export const WHY_WAITING = lesson({
       subjects: [lastRowOf(filterInstalled('marathon')), lastRowOf(sent('DECLINE')), highlight('app', '/web')],
       title: both('An offer covers one agent', '一份邀约只含一个代理节点'),
       text: both(
-        'A task cannot span two agents, so Marathon declines both offers for 120 seconds. “Why?” beside /web has the details.',
+        'A task cannot span agents, so Marathon declines both offers for 120 seconds. “Why?” has details.',
         '任务不能跨两个代理节点，所以 Marathon 把两份邀约都拒绝了 120 秒。点击 /web 旁的“为什么？”，看看哪项检查没通过。',
       ),
       task: {
         text: both('Reduce /web to 2 CPUs.', '把 /web 降到 2 个 CPU。'),
+        hint: both(
+          'Leave “force” ticked: the stuck deployment locks /web.',
+          '请保持勾选 force：卡住的部署锁定了 /web。',
+        ),
         event: userAction('updateApp', { 'app.id': '/web', force: true }),
         solution: { do: 'updateApp', framework: 'marathon', force: true, app: { id: '/web', cpus: 2 } },
       },
@@ -144,7 +140,7 @@ export const WHY_WAITING = lesson({
     },
     {
       moment: { afterMs: 6000 },
-      subjects: [highlight('app', '/web'), highlight('agent', 'agent-2')],
+      subjects: [highlight('share', 'hoarder')],
       title: both('Nothing left to offer', '没有资源可分配'),
       text: both(
         '{elapsed} later, {running:/web} of 3 instances is running. The offers count toward hoarder’s share, and by default they never expire.',
@@ -169,28 +165,29 @@ export const WHY_WAITING = lesson({
       ],
       title: both('Released, and used right away', '资源一释放就被用上'),
       text: both(
-        'With hoarder gone, {running:/web} of 3 instances are running. All three fit only with 2 CPUs or fewer each. An offer timeout on the master would have shortened the wait.',
-        '移除 hoarder 后，3 个实例中有 {running:/web} 个在运行（每个不超过 2 个 CPU 才能全部放下）。若管理节点设置了邀约超时，等待就会缩短。',
+        'With hoarder gone, {running:/web} of 3 instances are running. An offer timeout on the master would have shortened the wait.',
+        '移除 hoarder 后，3 个实例中有 {running:/web} 个在运行。若管理节点设置了邀约超时，等待就会缩短。',
       ),
       question: prediction({
         text: both(
-          'You replace them with five instances of 2 CPUs each. How many will run?',
-          '你把它们换成五个实例，每个 2 个 CPU。最终会运行几个？',
+          'You scale /web to 100 instances. What will Marathon launch?',
+          '你把 /web 扩到 100 个实例。Marathon 会启动多少？',
         ),
         answers: [
-          both('None: it needs all five to fit', '零个：放不全就不启动'),
-          both('Four: the fifth has to wait', '四个：第五个只能等待'),
-          both('Five: they share the CPUs', '五个：它们共用 CPU'),
+          both('None: it needs all of them to fit', '零个：放不全就都不启动'),
+          both('Only what fits: the rest wait', '放得下的，其余等待'),
+          both('All: they share the CPUs', '全部：它们一起共用 CPU'),
         ],
         correct: 1,
         experiment: {
-          actions: [{ do: 'updateApp', framework: 'marathon', force: true, app: FIVE_INSTANCES }],
+          // So many never fit, however few CPUs the learner has given them.
+          actions: [{ do: 'scaleApp', framework: 'marathon', force: true, app: '/web', instances: 100 }],
           moment: { afterMs: 15_000 },
           subjects: [highlight('app', '/web'), highlight('agent', 'agent-1'), highlight('agent', 'agent-2')],
         },
         explanation: both(
-          'Marathon launches what fits. Both agents are now full, so the fifth instance keeps waiting.',
-          'Marathon 能放下多少就启动多少。两个代理节点都满了，第五个实例只能继续等待。',
+          'Marathon launches what fits. Neither agent can take another instance, so the rest keep waiting.',
+          'Marathon 能放下多少就启动多少。两个代理节点都放不下更多实例，其余的只能继续等待。',
         ),
       }),
       notes: both(

@@ -67,6 +67,8 @@ describe('a lesson’s picture', { tags: 'long' }, () => {
 
   it.each([
     [2, 9, /a filter is set for 120 s/],
+    [2, 10, /wants offers\|Marathon asks for offers again/],
+    [8, 7, /^Marathon subscribes\|.*cancel/],
     [10, 3, /a filter is set for 120 s/],
     [8, 3, /^learns after 10\ss that the master’s ZooKeeper session expired/],
     [9, 6, /^kill old \/web × 2[^|]*$/],
