@@ -139,3 +139,11 @@ describe('in a run with a time limit', () => {
     expect(untilMs - actions.at(-1).atMs).toBe(30_000)
   })
 })
+
+it('opens the chapter of a power failure, not an earlier wait that has stood still since the master crashed', async () => {
+  const user = await userOf()
+  await user.act({ ...WEB, app: { ...WEB.app, instances: 4, constraints: [['hostname', 'UNIQUE']] } })
+  await user.act({ do: 'crashMaster' })
+  await user.act({ do: 'powerOff', agent: 'agent-1' })
+  expect(user.moment().chapter.label).toBe('agent-1 loses power')
+})
