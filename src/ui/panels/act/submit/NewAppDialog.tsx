@@ -11,9 +11,9 @@ export function NewAppDialog(): ReactNode {
   const title = edited?.title ?? words.t('title')
   const note = edited ? undefined : settlingNote(app, words)
   return (
-    <DialogFrame title={title} size="small">
-      {note ? <p className="muted">{note}</p> : null}
+    <DialogFrame title={title} size="small" isStack>
       <ShortForm />
+      {note ? <p className="muted">{note}</p> : null}
     </DialogFrame>
   )
 }
