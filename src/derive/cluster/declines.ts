@@ -20,15 +20,19 @@ const offerIndex = memoizePerTrace((trace: TraceStore) => {
   return { byAgent, grow }
 })
 
-/** The framework that last declined an offer of the agent within `RECENT_MS`; null if one was accepted in that time. */
-export function declinedBy({ trace, ordinal, at }: TraceMoment, agent: string): string | null {
+/** The framework that last declined an offer of the agent since `sinceMs`; null if one was accepted in that time. */
+export function declinedBy(
+  { trace, ordinal, at }: TraceMoment,
+  agent: string,
+  sinceMs = at - RECENT_MS,
+): string | null {
   const offers = offerIndex(trace).byAgent.get(agent) ?? []
   const count = offerCountAt(trace, ordinal)
   const offersSoFar = partitionPoint(0, offers.length, (n) => (offers[n] as number) < count)
   let framework: string | null = null
   for (let n = offersSoFar - 1; n >= 0; n -= 1) {
     const offer = nthOffer(trace, offers[n] as number)
-    if (at - offer.changedMsAt(ordinal) > RECENT_MS) break
+    if (offer.changedMsAt(ordinal) < sinceMs) break
     const outcome = offer.outcomeAt(ordinal)
     if (outcome?.end === 'accepted') return null
     if (outcome?.end === 'declined') framework ??= outcome.framework

@@ -1,4 +1,5 @@
 /** Measures how the teams split the cluster in a phase, and puts that into words. */
+import { SCALARS } from '#model/shortages.ts'
 import { serviceIn } from '../history/service.ts'
 import { stepAt } from '../history/steps.ts'
 import { LASTING_MS } from '../history/thresholds.ts'
@@ -10,8 +11,9 @@ import type { Scan } from '../overview/scan/scan.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { Phase, Team } from './contest.ts'
 import { decidingOfferText } from './decidingOffer.ts'
-import { sharesText, type Split, standingsOf, weightedShare, weightsText } from './standings.ts'
-import { limitText, unevenSplit } from './unevenSplit.ts'
+import { sharesText, type Split, type Standing, standingsOf, weightedShare, weightsText } from './standings.ts'
+import { starvedByWeight } from './starved.ts'
+import { limitText, type SplitContext, unevenSplit } from './unevenSplit.ts'
 import { jobsOfTeam, queuedAt, usualCount } from './taskCounts.ts'
 
 /** How many tasks each team of a contest runs. */
@@ -156,6 +158,18 @@ export function splitBarsOf(scan: Scan, phrases: Phrases, phase: Phase, cursor: 
     : [barOf('', split)]
 }
 
+function starvedText({ scan, phrases, phase, ordinal }: SplitContext, standings: readonly Standing[]): string | null {
+  const starved = starvedByWeight(scan.traceMomentAt(ordinal), phase, standings)
+  if (!starved) return null
+  const { team, rival } = starved
+  const needed = SCALARS.filter((name) => rival.size[name] > 0).map((name) => phrases.amount(name, rival.size[name]))
+  return phrases.t('split.starved', {
+    team: phrases.nameOf(team.team.workload),
+    rival: phrases.nameOf(rival.team.workload),
+    needed: phrases.words.list(needed),
+  })
+}
+
 /** The short result and the caption of a phase at the cursor. */
 export function describeSplit(
   scan: Scan,
@@ -183,7 +197,9 @@ export function describeSplit(
     // If the weighted shares have come out equal, they explain the split best.
     const isLevel = new Set(standings.map((one) => phrases.percent(weightedShare(one)))).size === 1
     const decided = weights && !isLevel && !uneven?.reason && decidingOfferText(context, standings)
-    if (decided) return { result: now, weights, caption: phrases.caption(headline, decided) }
+    const starved = weights && starvedText(context, standings)
+    if (decided || starved)
+      return { result: now, weights, caption: phrases.caption(headline, uneven?.reason, starved || decided) }
     const caption = phrases.caption(headline, sharesText(phrases, standings), uneven?.reason)
     return { result: now, weights, caption: uneven ? caption : { ...caption, rule: t('split.fair') } }
   }

@@ -4,6 +4,7 @@ import type { TraceMoment } from '../trace/moment.ts'
 import { contestOf, type Phase } from './contest.ts'
 import { isWeightTooLate, splitBefore } from './split.ts'
 import { standingsOf } from './standings.ts'
+import { starvedByWeight } from './starved.ts'
 
 /** The phase at the moment, once it has stated its split. */
 function statedPhase({ trace, scenario, ordinal }: TraceMoment) {
@@ -18,6 +19,14 @@ export function isWeightedFromStart(now: TraceMoment): boolean {
   if (!scan || !phase || (phase.previous && (!phase.roleChange || splitBefore(scan, phase)))) return false
   const standings = standingsOf(scan, phase.teams, { tasks: [], isMedian: true, isUsual: false }, now.ordinal)
   return new Set(standings.map(({ weight }) => weight)).size > 1
+}
+
+/** Whether a weight from the start now wins only offers that its framework declines. */
+export function isWeightWasted(now: TraceMoment): boolean {
+  const { scan, phase } = statedPhase(now) ?? {}
+  if (!scan || !phase || splitBefore(scan, phase)) return false
+  const standings = standingsOf(scan, phase.teams, { tasks: [], isMedian: false, isUsual: false }, now.ordinal)
+  return starvedByWeight(now, phase, standings) !== null
 }
 
 interface LateWeights {

@@ -1,4 +1,5 @@
 // @module-tag long
+import { isWeightWasted } from '#derive/contest/weights.ts'
 import { planAt, questionOf } from '#features/whatIf/derive/plan.ts'
 import { playToOutcome } from '#store/playback/outcome.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
@@ -26,6 +27,14 @@ it.each([
   expect(textOf(user)).toMatch(text)
   expect(textOf(user)).not.toMatch(/rebalance|Before/)
   expect(await replayOf(user)).toBeUndefined()
+  expect(isWeightWasted(user.moment().now)).toBe(false)
+})
+
+it.each([2, 5])('says why a weight of %d gains builds nothing', async (weight) => {
+  const user = await userOf('fair-shares')
+  await user.act({ ...weightOf(weight), role: 'builds' })
+  expect(textOf(user)).toMatch(/2 for builds.*Another analytics task would fit, .* offers to builds.* needs 3 CPUs/)
+  expect(isWeightWasted(user.moment().now)).toBe(true)
 })
 
 it('replays the newest of the weights that came too late from the start', async () => {

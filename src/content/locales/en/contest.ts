@@ -52,6 +52,8 @@ export default {
   'split.after': 'After',
   'split.limit': '{name} is limited by its quota of {limit}.',
   'split.shares': 'A framework’s dominant share is its largest share of any resource: {parts}.',
+  'split.starved':
+    'Another {team} task would fit, but the weight sends the offers to {rival}, which declines them: its next task needs {needed}.',
   'split.fair': 'Dominant Resource Fairness (DRF) evens out shares, not numbers of tasks.',
   'split.noKill': 'Mesos does not kill tasks to rebalance. Shares change as tasks end.',
   'decided.share':

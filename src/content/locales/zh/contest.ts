@@ -39,6 +39,8 @@ export default {
   'split.after': '之后',
   'split.limit': '{name} 已达到 {limit}的上限。',
   'split.shares': '主导份额是框架在各种资源中占比最大的那一项：{parts}。',
+  'split.starved':
+    '{team} 还放得下一个任务，但空闲资源提供给了权重更高的 {rival}，而它拒绝了：它的下一个任务需要 {needed}。',
   'split.fair': '主导资源公平（DRF）拉平的是份额，而不是任务数。',
   'split.noKill': '不会为此终止任务：比例随着任务结束而变化。',
   'decided.share': '{winner} 凭权重赢得了 {loser} 用得上的最后一份邀约：除以权重后，它的份额是 {own}，对方是 {other}。',

@@ -1,12 +1,10 @@
 /** A value can move an app away from a later fault, or harm another app. A row's notes say so. */
 import { launchKey } from '#derive/history/census.ts'
 import { refusalsOf } from '#derive/actionRefusal.ts'
-import { agentViews } from '#derive/cluster/agents.ts'
-import { MEASURES, parseAmounts } from '#derive/cluster/amounts.ts'
-import { declinedBy } from '#derive/cluster/declines.ts'
+import { starvedTeam } from '#derive/contest/starved.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { durationOf, type Level, serviceIn, summarize } from '#derive/history/service.ts'
-import { isProcessRunning, stepAt, stepsUntil, workloadsUntil } from '#derive/history/steps.ts'
+import { isProcessRunning, stepsUntil, workloadsUntil } from '#derive/history/steps.ts'
 import type { Workload } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Circumstances, ServiceTimes, Trial } from '#features/whatIf/model/trial.ts'
@@ -49,18 +47,6 @@ function hasLostNothing({ trace, ordinal }: TraceMoment, action: Action): boolea
   for (let i = trace.ordinalAt((action.atMs ?? 0) - 1) + 1; i <= ordinal; i += 1)
     if (trace.typeOf(i) === 'lost' && (action.name ?? trace.nameAt(i)) === trace.nameAt(i)) return false
   return true
-}
-
-function starvedTeam(now: TraceMoment): Circumstances['starved'] {
-  for (const { kind, framework: team, counts, tasks } of workloadsUntil(historyOf(now), now.ordinal)) {
-    const { wanted = 0, serving = 0 } = stepAt(counts, now.ordinal) ?? {}
-    if (kind !== 'job' || wanted <= serving || !tasks[0]) continue
-    const size = parseAmounts(tasks[0].resources)
-    const agent = agentViews(now).find(({ unused }) => MEASURES.every((name) => size[name] <= unused[name]))
-    const rival = agent && declinedBy(now, agent.id)
-    if (rival && rival !== team) return { team, rival }
-  }
-  return null
 }
 
 export function circumstancesAt(
