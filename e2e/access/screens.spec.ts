@@ -1,4 +1,8 @@
-/** Opens every view, panel, menu and dialog, and fails on text that overlaps or is cut off and on controls out of reach. */
+/**
+ * Opens every view, panel, menu and dialog, and fails on text that overlaps or is cut off and on controls out of reach.
+ * On a laptop, axe checks each view too.
+ */
+import { expectAccessible } from '../pages/accessible.ts'
 import { Deciding } from '../pages/decide.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { Opening } from '../pages/opening.ts'
@@ -67,6 +71,7 @@ for (const [size, screen] of Object.entries(SCREENS)) {
           await mesoscope.alone()
           await view.open(mesoscope)
           await check.look(view.name)
+          if (size === 'laptop') await expectAccessible(page, view, 'all')
         }
         check.expectNothingBroken()
       })

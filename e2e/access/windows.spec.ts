@@ -7,6 +7,7 @@ import { Keyboard } from '../pages/keyboard.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { Overview } from '../pages/overview.ts'
 import { ScreenCheck } from '../pages/screen.ts'
+import { settled } from '../pages/settled.ts'
 import { LAPTOP, PHONE } from '../pages/windows.ts'
 import { expect, test } from '../test.ts'
 
@@ -45,7 +46,6 @@ interface Window {
   readonly height: number
   /** The least height of the diagram with its heads. */
   readonly diagramPx: number
-  readonly isEmbedded?: boolean
 }
 
 const random = randomLcg(0.75)
@@ -64,14 +64,17 @@ const SEEDED = (
   return { width: between(from, to), height, diagramPx: Math.round(0.4 * height) }
 })
 
-const WINDOWS: readonly Window[] = [
-  { ...LAPTOP, diagramPx: 500 },
-  { width: 1280, height: 600, diagramPx: 450 },
-  { ...PHONE, diagramPx: 330 },
-  { width: 800, height: 450, diagramPx: 360, isEmbedded: true },
-  { width: 683, height: 325, diagramPx: 200 },
-  ...SEEDED,
-]
+/** The windows of a group share one page, which is resized at each step. */
+const WINDOWS: Readonly<Record<string, readonly Window[]>> = {
+  'common windows': [
+    { ...PHONE, diagramPx: 330 },
+    { width: 683, height: 325, diagramPx: 200 },
+    { width: 1280, height: 600, diagramPx: 450 },
+    { ...LAPTOP, diagramPx: 500 },
+  ],
+  'seeded windows': SEEDED,
+  'an embed': [{ width: 800, height: 450, diagramPx: 360 }],
+}
 
 async function load(mesoscope: Mesoscope, document: object): Promise<void> {
   await mesoscope.page.evaluate((given) => window.mesoscope.load(given), document)
@@ -86,12 +89,18 @@ async function toEnd(mesoscope: Mesoscope): Promise<void> {
 const diagramHeight = (page: Page): Promise<number> =>
   page.locator('[data-diagram]').evaluate((diagram) => diagram.getBoundingClientRect().height)
 
-for (const { width, height, diagramPx, isEmbedded } of WINDOWS) {
-  const name = `${isEmbedded ? 'an embed of ' : ''}${width}×${height}`
+for (const [name, windows] of Object.entries(WINDOWS)) {
   test(`in ${name} each step has its reason and Next in view, and nothing is cut`, async ({ mesoscope, page }) => {
     test.slow()
-    await page.setViewportSize({ width, height })
-    await new Overview(mesoscope).open(`${isEmbedded ? '?embed=1' : ''}#/s/playground?v=1&view=overview`)
+    const inEachWindow = async (look: (size: string, diagramPx: number) => Promise<void>): Promise<void> => {
+      for (const { width, height, diagramPx } of windows) {
+        await page.setViewportSize({ width, height })
+        await settled(page)
+        await look(`${width}×${height}`, diagramPx)
+      }
+    }
+    await page.setViewportSize({ width: windows[0].width, height: windows[0].height })
+    await new Overview(mesoscope).open(`${name === 'an embed' ? '?embed=1' : ''}#/s/playground?v=1&view=overview`)
     const check = new ScreenCheck(page, { wantsScrollSigns: true })
     const next = mesoscope.button('narration.next')
     const headline = mesoscope.caption.getByRole('heading').first()
@@ -100,17 +109,29 @@ for (const { width, height, diagramPx, isEmbedded } of WINDOWS) {
     for (let step = 1; step <= 6; step += 1) {
       await next.click()
       await page.mouse.move(0, 0)
-      await check.look(`step ${step}`, [next, mesoscope.scrubber, headline, mesoscope.caption.locator('[data-why]')])
-      expect(await diagramHeight(page)).toBeGreaterThanOrEqual(diagramPx)
+      await inEachWindow(async (size, diagramPx) => {
+        await check.look(`step ${step}, ${size}`, [
+          next,
+          mesoscope.scrubber,
+          headline,
+          mesoscope.caption.locator('[data-why]'),
+        ])
+        expect(await diagramHeight(page), size).toBeGreaterThanOrEqual(diagramPx)
+      })
     }
     await load(mesoscope, POWER_OFF)
     await toEnd(mesoscope)
-    await check.look('the result of a fault', [next, headline])
-    if (await mesoscope.button('transport.details').isVisible()) {
+    const withSheet = new Set<string>()
+    await inEachWindow(async (size) => {
+      await check.look(`the result of a fault, ${size}`, [next, headline])
+      if (await mesoscope.button('transport.details').isVisible()) withSheet.add(size)
+    })
+    await inEachWindow(async (size) => {
+      if (!withSheet.has(size)) return
       await mesoscope.openSheet()
-      await check.look('the apps', [next, page.locator('[data-app]').first()])
+      await check.look(`the apps, ${size}`, [next, page.locator('[data-app]').first()])
       expect((await mesoscope.scrubber.boundingBox()).width).toBeGreaterThanOrEqual(100)
-    }
+    })
     check.expectNothingBroken()
   })
 }
