@@ -24,13 +24,19 @@ export function fittingRange(stops: readonly NamedStop[], width: number): readon
 }
 
 /** The lit stops whose event is written above their arrow. Of two that would overlap, the later one wins. */
-export function labelledStops(stops: readonly NamedStop[], width: number): ReadonlySet<NamedStop> {
-  const pitch = Math.min(PX.pitch, width / stops.length)
+export function labelledStops(
+  stops: readonly NamedStop[],
+  width: number,
+  collapsedCount: number,
+): ReadonlySet<NamedStop> {
+  const leastPx = stops.map(({ name }) => textWidth(name) + PX.stop)
+  const sparePx = (width - collapsedCount * PX.collapsed - sum(leastPx)) / stops.length
+  const pitches = leastPx.map((px) => Math.max(px, Math.min(PX.pitch, px + sparePx)))
   const labelled = new Set<NamedStop>()
   let freeUntil = Infinity
   for (const [n, stop] of [...stops.entries()].reverse()) {
     const labelPx = textWidth(stop.event)
-    const left = Math.max(0, n * pitch - labelPx / 2)
+    const left = Math.max(0, sum(pitches.slice(0, n)) - labelPx / 2)
     if (!stop.isLit || stop.event === '' || left + labelPx > freeUntil) continue
     labelled.add(stop)
     freeUntil = left - 4
