@@ -8,7 +8,7 @@ import { expect, it } from 'vitest'
 import { useSession } from '../../../widgets/context.ts'
 import { renderInApp } from '../../../render.fixture.tsx'
 import { OfferWhy } from '../../explain/why/OfferWhy.tsx'
-import { useShownMachine } from '../machine/useShownMachine.ts'
+import { Machine } from '../machine/Machine.tsx'
 import { Fields } from './Fields.tsx'
 import { Inspector } from './Inspector.tsx'
 import { Receipt } from './Receipt.tsx'
@@ -72,17 +72,17 @@ it('does not take the state machine of a process with a longer name', async () =
     const process = { ...gameProcess(), metadata: { name, namespace: 'play' } }
     return { atMs: 4000, do: 'submitProcess', framework: 'bcs', process }
   })
-  const Shown = () => <output>{useShownMachine().machineId}</output>
-  const app = await renderSelected(<Shown />, 'SUBSCRIBE', {
+  const app = await renderSelected(<Machine />, 'SUBSCRIBE', {
     ...bcsCluster({ checkPhaseMs: 1 }),
     actions,
     untilMs: 5000,
   })
-  act(() => app.highlight.toggleOwner({ framework: 'bcs', app: 'game' }))
+  const shownApp = () => document.querySelector('[data-machine-row^="bcs/app:"]')?.getAttribute('data-machine-row')
   // The process does not exist yet at the selected row.
-  expect(screen.getByRole('status').textContent).toBe('bcs')
-  act(() => app.intents.select({ kind: 'record', ordinal: app.store.getState().cursor.ordinal }))
-  expect(screen.getByRole('status').textContent).toBe('bcs/app:game')
+  expect(shownApp()).toBeUndefined()
+  act(() => app.intents.select({ kind: 'component', id: 'bcs' }))
+  act(() => app.highlight.toggleOwner({ framework: 'bcs', app: 'game' }))
+  expect(shownApp()).toBe('bcs/app:game')
 })
 
 const CONTAINER = { name: 'one', resources: { cpus: 0.5, mem: 64 }, exec: { command: { shell: 'serve' } } }
