@@ -45,7 +45,7 @@ export function useRovingFocus(ref: RefObject<HTMLElement | null>): void {
     }
     // A step can remove the button.
     const keepTabStop = (): void => {
-      if (!tabStop?.isConnected) setTabStop(root.querySelector('section [data-focus-row] button'))
+      if (!tabStop?.isConnected) setTabStop(root.querySelector('[data-machine-group] [data-focus-row] button'))
     }
     keepTabStop()
     const observer = new MutationObserver(keepTabStop)
