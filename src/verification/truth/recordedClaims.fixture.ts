@@ -55,7 +55,7 @@ function sentence(
 ): Check {
   return (claims) =>
     claims.chapters.flatMap((chapter) => {
-      const text = `${chapter.title} (${chapter.remark})`
+      const text = `${key === 'line.loss' ? chapter.label : chapter.title} (${chapter.remark})`
       return usesOf(key, text, fixed).map((values): Verdict => [holds(values, chapter, claims), text])
     })
 }
