@@ -35,6 +35,9 @@ const cachesOf = memoizePerTrace(() => ({
   definitions: new Map<Series, { readonly first: number; last: number; readonly definition: unknown }>(),
   /** Each app at the point that was read last. */
   apps: new Map<Series, { readonly pointIndex: number; readonly app: AppSnapshot | null }>(),
+  /** The same without its definition. */
+  appBodies: new Map<Series, { readonly pointIndex: number; readonly body: AppPoint | null }>(),
+  seriesByPrefix: new Map<string, Map<string, Series | undefined>>(),
   taskPoints: new Map<Series, TaskPoint[]>(),
   /** The agents' points that were decoded last, by their id in the trace. */
   agentPoints: new Map<number, AgentPoint | null>(),
@@ -81,8 +84,17 @@ function cachedAppAt(trace: TraceStore, series: Series, ordinal: number): AppSna
   return app
 }
 
-function decodeApp(trace: TraceStore, series: Series, pointIndex: number): AppSnapshot | null {
+function appBody(trace: TraceStore, series: Series, pointIndex: number): AppPoint | null {
+  const { appBodies } = cachesOf(trace)
+  const cached = appBodies.get(series)
+  if (cached?.pointIndex === pointIndex) return cached.body
   const body = pointIndex < 0 ? null : readAppPoint(trace, series, pointIndex)
+  appBodies.set(series, { pointIndex, body })
+  return body
+}
+
+function decodeApp(trace: TraceStore, series: Series, pointIndex: number): AppSnapshot | null {
+  const body = appBody(trace, series, pointIndex)
   if (!body) return null
   const definition = definitionAt(trace, series, pointIndex)
   const framework = series.name.split('/')[1] as string // The name begins with `app/FRAMEWORK/`.
@@ -134,6 +146,23 @@ export function appsAt(trace: TraceStore, ordinal: number): readonly AppSnapshot
 export function appAt(trace: TraceStore, framework: string, id: string, ordinal: number): AppSnapshot | null {
   const series = trace.series.get(appSeries(framework, id))
   return series ? cachedAppAt(trace, series, ordinal) : null
+}
+
+/** Cheaper than `appAt`, which reads all earlier points until it finds the definition. */
+export function appWithoutDefinitionAt(
+  trace: TraceStore,
+  framework: string,
+  id: string,
+  ordinal: number,
+): Omit<AppPoint, 'app'> | null {
+  const series = trace.series.get(appSeries(framework, id))
+  return series ? appBody(trace, series, trace.pointIndexAt(series, ordinal)) : null
+}
+
+/** Finds series by the rest of their names. Building and hashing a whole name costs more than reading its point. */
+export function seriesLookup(trace: TraceStore, prefix: string): (id: string) => Series | undefined {
+  const known = getOrAdd(cachesOf(trace).seriesByPrefix, prefix, () => new Map<string, Series | undefined>())
+  return (id) => known.get(id) ?? known.set(id, trace.series.get(prefix + id)).get(id)
 }
 
 export function taskPoint(trace: TraceStore, series: Series, pointIndex: number): TaskPoint {

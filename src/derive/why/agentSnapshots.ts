@@ -15,7 +15,7 @@ import { isAvoidedForMaintenance, maintenanceOf } from './maintenance.ts'
 import { frameworksNotAnswering, offerHoardingFrameworks } from './offerHistory.ts'
 import { stateInMaster, hasExited, unreachableSince } from './connections.ts'
 import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
-import { agentPoint } from '../trace/seriesIndex.ts'
+import { agentPoint, seriesLookup } from '../trace/seriesIndex.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
 
@@ -62,6 +62,7 @@ const MAX_CACHED_AMOUNTS = 20_000
 // Parsed values are cached, because most agents are alike, and most are unchanged at the next moment.
 const lastParsedPoints = new WeakMap<Series, { readonly pointId: number; readonly point: AgentPoint | null }>()
 const siteBySpec = new WeakMap<AgentSpec, Site>()
+const amountsByPoint = new WeakMap<AgentPoint, AgentFacts['amounts']>()
 const amountsByText = new Map<string, AgentFacts['amounts']>()
 
 /** The agents in the scenario's order. Those still registering are omitted, or active with 'alsoRegistering'. */
@@ -80,6 +81,7 @@ const agentFactsAt = memoizePerMoment((moment): readonly AgentFacts[] => {
   const history = historyOf(moment)
   const masterOutageStates = stepAt(history.component('master')?.steps ?? [], moment.ordinal)?.states
   const isMasterBack = masterOutageStates !== undefined && masterOutageStates.length === 0
+  const seriesOf = seriesLookup(moment.trace, agentSeries(''))
   return agentsStartedBy(moment)
     .map((spec) => {
       const hadOutage = history.component(spec.id) !== undefined
@@ -89,7 +91,7 @@ const agentFactsAt = memoizePerMoment((moment): readonly AgentFacts[] => {
         isMasterBack &&
         !isIgnoredByMaster(moment.scenario, spec) &&
         !stateInMaster(moment, 'agent', spec.id).state?.startsWith('registered')
-      const { point, isActive } = newestPointOf(moment, spec.id)
+      const { point, isActive } = newestPointOf(moment, seriesOf(spec.id))
       const isActiveInMaster = isActive && !mustReregister // The point may date from before the master's outage.
       const heldOffers = heldOffersOf(moment, spec.id, point)
       return { spec, point, isActiveInMaster, hadOutage, mustReregister, heldOffers, amounts: amountsOf(spec, point) }
@@ -135,8 +137,7 @@ function availabilityOf(moment: TraceMoment, facts: AgentFacts, framework: strin
   return scheduler?.kind === 'marathon' && isAvoidedForMaintenance(moment, agent, scheduler) ? 'maintenance' : 'active'
 }
 
-function newestPointOf({ trace, ordinal }: TraceMoment, agent: string) {
-  const series = trace.series.get(agentSeries(agent))
+function newestPointOf({ trace, ordinal }: TraceMoment, series: Series | undefined) {
   const index = series ? trace.pointIndexAt(series, ordinal) : -1
   if (!series || index < 0) return { point: null, isActive: false }
   const pointId = series.points[index] as number // A series lists only ids; the trace stores the points' bodies.
@@ -152,6 +153,10 @@ function amountsOf(spec: AgentSpec, point: AgentPoint | null) {
     const used = [...spec.executors, ...spec.tasks].map(({ resources }) => resources).reduce(addResources, NO_RESOURCES)
     return { total: spec.resources, notInUse: subtractResources(spec.resources, used) }
   }
+  return getOrAdd(amountsByPoint, point, () => parseAmounts(point))
+}
+
+function parseAmounts(point: AgentPoint): AgentFacts['amounts'] {
   const used = Object.values(point.used)
   if (amountsByText.size >= MAX_CACHED_AMOUNTS) amountsByText.clear()
   return getOrAdd(amountsByText, [point.total, ...used].join(' '), () => {

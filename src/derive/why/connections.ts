@@ -32,7 +32,9 @@ const schedulersOf = (framework: string): readonly string[] => [`${framework}~2`
 /** Of a scheduler outside the simulator, only its connection has a state. */
 function schedulerStateAt(moment: TraceMoment, id: string): StateSince {
   const own = recordedStateAt(moment, id)
-  return own.state === null ? recordedStateAt(moment, `driver:${id}`) : own
+  return own.state === null && moment.scenario.frameworks.some(({ kind }) => kind === 'external')
+    ? recordedStateAt(moment, `driver:${id}`)
+    : own
 }
 
 /** The bodies of an outside scheduler's calls of one type. */
@@ -54,6 +56,7 @@ export function hasNoFailover(moment: Omit<TraceMoment, 'at'>, spec: FrameworkSp
 /** The id of the running scheduler process, or null. */
 export function runningScheduler(moment: TraceMoment, framework: string): string | null {
   const running = schedulersOf(framework).filter((id) => (schedulerStateAt(moment, id).state ?? '') !== '')
+  if (running.length < 2) return running[0] ?? null
   // Prefer the process whose driver is in the state `connected` or one of its substates.
   const connected = running.find((id) => /(?:^|\.)connected/.test(recordedStateAt(moment, `driver:${id}`).state ?? ''))
   return connected ?? running[0] ?? null
@@ -73,13 +76,13 @@ export function stateInMaster(moment: TraceMoment, kind: 'framework' | 'agent', 
 
 function schedulerGoneCause(moment: TraceMoment, framework: string): Cause | null {
   const isRunning = runningScheduler(moment, framework) !== null
-  const lastChangeMs = Math.max(...schedulersOf(framework).map((id) => schedulerStateAt(moment, id).since))
   const { state, since: removedAtMs } = stateInMaster(moment, 'framework', framework)
+  if (isRunning && state !== 'completed') return null
+  const lastChangeMs = Math.max(...schedulersOf(framework).map((id) => schedulerStateAt(moment, id).since))
   if (state === 'completed') {
     const since = isRunning ? removedAtMs : Math.min(lastChangeMs, removedAtMs)
     return { why: 'SchedulerGone', facts: removalFacts(moment, framework), since }
   }
-  if (isRunning) return null
   return { why: 'SchedulerGone', facts: exitFacts(moment, framework, lastChangeMs), since: lastChangeMs }
 }
 

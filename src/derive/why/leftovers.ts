@@ -91,8 +91,8 @@ export function frameworksWithTurnover({ frameworks }: Scenario): readonly strin
 /** Names those of them (`turnover`) without whose tasks an app's instance would fit. */
 export function turnoverFacts(search: FitSearch): WhyFacts {
   const { moment, workload } = search
-  const queues = frameworksWithTurnover(moment.scenario)
-  if (queues.length === 0 || workload.kind === 'batch' || schedulerThrottleCause(search)) return {}
+  const queues = workload.kind === 'batch' ? [] : frameworksWithTurnover(moment.scenario)
+  if (queues.length === 0 || schedulerThrottleCause(search)) return {}
   const active = search.agentFits.filter(isActive)
   if (active.some(fitsIfOffersReturn)) return {}
   const usedOn = ({ snapshot }: AgentFit, id: string) =>

@@ -85,7 +85,10 @@ function agentFitsOf(snapshots: readonly AgentSnapshot[], search: FitSearch): re
   return snapshots.map((snapshot) => {
     const dependsOnlyOnResources = isUnconstrained && snapshot.held.length === 0 && snapshot.site.region === null
     if (!dependsOnlyOnResources) return fitOf(snapshot, search)
-    return { ...getOrAdd(fitByResources, snapshot.freeInAnyRole, () => fitOf(snapshot, search)), snapshot }
+    const { free, misfits, ifOffersReturn } = getOrAdd(fitByResources, snapshot.freeInAnyRole, () =>
+      fitOf(snapshot, search),
+    )
+    return { snapshot, free, misfits, ifOffersReturn }
   })
 }
 

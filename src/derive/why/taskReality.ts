@@ -9,7 +9,7 @@ import { taskSeries, type TaskPoint } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
 import { countStepsUntil, IN_FLIGHT_MS, stepAt, taskAt } from '../history/steps.ts'
 import type { EndCause, TaskStep } from '../history/types.ts'
-import { taskPoint } from '../trace/seriesIndex.ts'
+import { seriesLookup, taskPoint } from '../trace/seriesIndex.ts'
 import { registrationStartOrdinal, registrationAt } from './registrations.ts'
 import { schedulerDisconnectionCause, unreachableSince } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -64,8 +64,9 @@ export function masterTaskLookup({ trace, ordinal }: TraceMoment, framework: str
   const registration = registrationAt(trace, 'framework', framework, ordinal)
   if (!registration) return () => null
   const startOrdinal = registrationStartOrdinal(trace, registration)
+  const seriesOf = seriesLookup(trace, taskSeries(registration.key, ''))
   return (taskId: string): TaskPoint | null => {
-    const series = trace.series.get(taskSeries(registration.key, taskId))
+    const series = seriesOf(taskId)
     if (!series) return null
     const index = trace.pointIndexAt(series, ordinal) // The newest of the task's recorded states, or -1.
     return index >= 0 && (series.ordinals[index] as number) >= startOrdinal ? taskPoint(trace, series, index) : null
