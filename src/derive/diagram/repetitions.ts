@@ -43,9 +43,10 @@ export class Repetitions {
 
   /** Call this first for every record. An action or a significant change restarts the counting of rounds. */
   observeRecord(record: number): void {
+    if (this.roundCounts.size === 0) return
     const type = this.run.trace.type[record]
     const restartsCounting = type === RECORD.action || (type === RECORD.state && this.isSignificantChange(record))
-    if (restartsCounting && this.roundCounts.size > 0) this.roundCounts.clear()
+    if (restartsCounting) this.roundCounts.clear()
   }
 
   /** Counts a message's arrival or loss, and returns whether to fold it. `depth` is the diagram's zoom level. */

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { gameProcess } from '#content/scenarios/bcs.ts'
 import { act, cluster, submit } from '../overview/chapters.fixture.ts'
 import { rowText, runOf } from './diagram.fixture.ts'
 import type { DiagramRow, RowSpan } from './types.ts'
@@ -70,6 +71,22 @@ it('marks the exit of a crashed process as unplanned, but not that of its execut
   const run = runOf(cluster([submit(1000, { id: '/web', cmd: 'sleep 5; exit 1' })], 19_000))
   const exits = textOf(run.rows({ ...INSIDE, follow: { kind: 'all' } })).match(/× \w+ \w*planned/g)
   expect(exits).toEqual(['× task unplanned', '× executor planned'])
+})
+
+it('ends a lifeline in red when its host loses power', () => {
+  const run = runOf(cluster([nginx({ instances: 1 }), { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }], 21_000))
+  expect(textOf(run.rows(MESSAGES))).toContain('× executor unplanned')
+})
+
+it('draws the download of a package on the lifeline of the BCS daemon', () => {
+  const action = {
+    atMs: 5000,
+    do: 'submitProcess',
+    framework: 'bcs',
+    process: gameProcess({ simulate: { cached: false } }),
+  }
+  const run = lastChapter({ ...cluster([action], 30_000), frameworks: [{ id: 'bcs', kind: 'bcs' }] })
+  expect(run.text(INSIDE)).toMatch(/daemon\) downloads the package · [^]*daemon\) unpacks the package · /)
 })
 
 it('skips the asides with Next, but shows a message of theirs that is selected or at the cursor', () => {
