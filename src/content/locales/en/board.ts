@@ -66,6 +66,7 @@ export default {
   'lineTip.bcs/taskgroup': 'What the scheduler knows about the instance.',
   'lineState.docker-executor inspecting': 'inspecting',
   'lineState.marathon/launcher matching': 'matching',
+  'lineState.marathon/scale killing': 'stopping surplus',
   'lineState.agent containers': 'recovering',
   'lineState.daemon/process command': 'stop script',
   'lineState.command-executor killing': 'killing task',

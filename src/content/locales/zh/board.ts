@@ -64,6 +64,7 @@ export default {
   'lineTip.bcs/taskgroup': '调度器所知的实例状态。',
   'lineState.docker-executor inspecting': '检查容器中',
   'lineState.marathon/launcher matching': '匹配中',
+  'lineState.marathon/scale killing': '停止多余实例',
   'lineState.agent containers': '恢复中',
   'lineState.daemon/process command': '停止脚本',
   'lineState.command-executor killing': '终止任务中',

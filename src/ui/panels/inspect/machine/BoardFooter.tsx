@@ -1,6 +1,6 @@
 /** Below the board's lines: the step's changes to machines without a line, and the colour key. Its height is fixed. */
 import { sameJson } from '#base/json.ts'
-import type { BoardLine } from '#derive/charts/board.ts'
+import type { BoardLine, BoardStop } from '#derive/charts/board.ts'
 import { machineChoice, openStateChart } from '#store/session/machineChoice.ts'
 import { cumsum } from 'd3'
 import { memo, type ReactNode, useRef } from 'react'
@@ -10,7 +10,7 @@ import { useSize } from '../../../widgets/useSize.ts'
 import styles from './board.module.css'
 import { stopAttributes } from './BoardLine.tsx'
 import lineStyles from './boardLine.module.css'
-import { fullLineName, type NamedStop, nameStop } from './boardTexts.ts'
+import { fullLineName, nameStop } from './boardTexts.ts'
 
 /** The gaps and padding of one change, and the room for "Also" and "more". */
 const PX = { change: 44, labels: 110 }
@@ -30,10 +30,8 @@ function OtherChanges({ others }: { readonly others: readonly BoardLine[] }): Re
   const row = useRef<HTMLDivElement>(null)
   const { width } = useSize(row)
   const changes = others.map((line) => {
-    const stops = line.stops.slice(-2).map((stop) => nameStop(words, line, stop))
-    const last = stops.pop() as NamedStop
-    const label = [fullLineName(words, line), ...stops.map(({ name }) => name), ''].join(' → ')
-    return { id: line.id ?? '', label, last }
+    const last = nameStop(words, line, line.stops.at(-1) as BoardStop)
+    return { id: line.id ?? '', label: `${fullLineName(words, line)} → `, last }
   })
   const ends = cumsum(changes, ({ label, last }) => textWidth(label + last.name) + PX.change)
   const count = Math.max(1, ends.filter((end) => end <= width - PX.labels).length)
