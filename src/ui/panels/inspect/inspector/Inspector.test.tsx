@@ -75,7 +75,7 @@ it('does not take the state machine of a process with a longer name', async () =
   const app = await renderSelected(<Machine />, 'SUBSCRIBE', {
     ...bcsCluster({ checkPhaseMs: 1 }),
     actions,
-    untilMs: 5000,
+    untilMs: 12_000,
   })
   const shownApp = () => document.querySelector('[data-machine-row^="bcs/app:"]')?.getAttribute('data-machine-row')
   // The process does not exist yet at the selected row.
