@@ -188,6 +188,8 @@ type FitFacts = {
   busy?: string
   /** An agent that is large enough and has no task, but executors that hold its resources. */
   executorsOn?: string
+  /** Set if disk is short because no agent has any among its resources. */
+  noDisk?: true
   /** Batch frameworks whose tasks hold the room, and end by themselves. */
   turnover?: string
   /** Set with `turnover` if the scheduler may give up before those tasks end, as BCS does. */

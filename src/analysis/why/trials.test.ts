@@ -82,3 +82,22 @@ describe('a fix', () => {
 it('blames a guarantee that would withhold a drained agent too', () => {
   expect(answer('drain-blamed', 30, 0)).toMatchObject({ why: 'Headroom', facts: { others: 'ml' } })
 })
+
+it('says that no agent declares disk, unless one does', () => {
+  expect(answer('no-disk', 30, 0).en).toContain('No agent declares disk in its resources.')
+  const document = read('no-disk')
+  document.agents[0].resources += ';disk:50'
+  expect(answerAt(document, 30, WEB).facts.noDisk).toBeUndefined()
+})
+
+it('names another app that loses its instance only for a while', () => {
+  const document = read('no-disk')
+  const [submission] = document.actions
+  document.actions = [
+    { ...submission, app: { id: '/db', cmd: 'serve' } },
+    { ...submission, app: { id: '/web', cmd: 'serve', ports: [80], requirePorts: true } },
+  ]
+  const { fixes, en } = answerAt(document, 30, WEB, FULL_BUDGET)
+  expect(fixes.at(-1)).toMatchObject({ does: 'offerPort', displaces: [], price: { degrades: ['/db'] } })
+  expect(en).toContain('/db temporarily loses instances')
+})

@@ -148,6 +148,8 @@ function shortageFacts(search: FitSearch, reason: NoMatchReason, agents: readonl
   }
   // Ports and special disks: "Port 80 is taken", "No agent offers a mount disk of 2 GB".
   if (!scalar || best.disk) return { ...best, ...takenPort, ...hints }
+  const hasDisk = ({ snapshot }: AgentFit): boolean => snapshot.total.some(({ name }) => name === 'disk')
+  if (scalar === 'disk' && !search.agentFits.some(hasDisk)) return { ...best, noDisk: true }
   // "No agent offers 2 CPUs", with a hint if an agent has more unused CPUs than it offers.
   return { ...best, ...withheldFacts(search, scalar, best.offered ?? '0'), ...hints }
 }
