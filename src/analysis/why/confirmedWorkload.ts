@@ -1,4 +1,4 @@
-/** The counts by which a trial is judged: an instance counts only if both its scheduler and the census have it as healthy. */
+/** The counts by which a trial is judged: the scheduler's, without the instances that the census finds unhealthy. */
 import { censusAt } from '#derive/history/census.ts'
 import { historyOf } from '#derive/history/history.ts'
 import type { Workload } from '#derive/history/types.ts'
@@ -15,8 +15,10 @@ export function confirmedWorkloadOf(moment: TraceMoment, subject: Subject): Pend
   const workload = pending && 'app' in subject && historyOf(moment).workload(subject.app, pending.framework)
   // Dead and cut-off instances are excluded already, so most runs need no census.
   if (!workload || !wasEverSick(workload)) return pending
+  // BCS counts a process as running before its first health check.
   const confirmed = censusAt(moment, workload).filter(
-    ({ state, belief, isOld, reach }) => state === 'serving' && belief === 'serving' && !isOld && !reach,
+    ({ state, belief, isOld, reach }) =>
+      (state === 'serving' || state === 'unready') && belief === 'serving' && !isOld && !reach,
   )
   return { ...pending, serving: Math.min(pending.serving, confirmed.length) }
 }
