@@ -178,6 +178,9 @@ const ifCauseIs =
   (value: V, context: Context) =>
     context.why === why ? corrupt(value) : undefined
 
+const hasDisk = (world: World): boolean =>
+  world.agents.some((agent) => world.specOf(agent.name)?.resources.some(({ name }) => name === 'disk'))
+
 export const ROOM_FACTS = {
   resource: check(
     'resource',
@@ -247,6 +250,10 @@ export const ROOM_FACTS = {
     (agent, { world }) => liveTasksOn(world, agent).length === 0 && (recordOf(world, agent)?.executors.size ?? 0) > 0,
     other,
   ),
+  noDisk: {
+    holds: ({ noDisk }, { world }) => !noDisk || !hasDisk(world),
+    corrupt: (_, { world }) => hasDisk(world) || undefined,
+  },
   turnover: check(
     'turnover',
     (list, { world }) =>

@@ -35,9 +35,6 @@ function flag(field: Field, holds: (context: Context) => boolean, isSurelyFalse:
   }
 }
 
-const hasDisk = ({ world }: Context): boolean =>
-  world.agents.some((agent) => world.specOf(agent.name)?.resources.some(({ name }) => name === 'disk'))
-
 const RESPONSE_MS = 100
 
 const occurrences = <T>(list: readonly T[], item: T): number => list.filter((one) => one === item).length
@@ -214,7 +211,6 @@ export const WAIT_FACTS: FieldChecks<WhyFacts, Situation> = {
       names(facts.lowerShares ?? '').some((id) => frameworkOf(world, id)?.roles.some((role) => role !== world.role)),
     ({ facts }) => facts.lowerShares === undefined,
   ),
-  noDisk: flag('noDisk', (context) => !hasDisk(context), hasDisk),
   hasDeadline: flag(
     'hasDeadline',
     ({ world }) => world.bcs !== null,
