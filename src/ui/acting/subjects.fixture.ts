@@ -23,7 +23,9 @@ function problemsIn(now: TraceMoment, view: ViewOptions): readonly string[] {
   const hasEnded = task !== undefined && stepAt(task.steps, now.ordinal)?.state === 'ended'
   const total = new Phrases(WORDS).duration(sum(result.phases, ({ ms }) => ms))
   const launchTime =
-    result.affected || result.phases.length === 0 ? null : /^running after (.*)/.exec(result.chapter.result)
+    result.affected || result.phases.length === 0
+      ? null
+      : /^(?:running|healthy|ready) after (.*)/.exec(result.chapter.result)
   const problems = [
     launchTime && launchTime[1] !== total && `the bar adds up to ${total}, not ${launchTime[1]}`,
     app !== null && named.length > 0 && !named.includes(app) && `the subject is ${app}`,
