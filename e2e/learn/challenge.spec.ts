@@ -181,6 +181,6 @@ test('a duplicate task is killed from the menu of its job, after an attempt that
   await mesoscope.menuItem('jobs reconciles its tasks').click()
   await expect(status).toHaveText('“jobs reconciles its tasks” did not help')
   await menu.click()
-  await mesoscope.menuItem('Kill j1').click()
+  await mesoscope.menuItem('Kill task j1').click()
   await expect(status).toHaveText(mesoscope.word('goal.solved'))
 })

@@ -152,7 +152,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       task: {
         text: both('Drop the next update from the agent to the master.', '丢弃代理节点发给管理节点的下一条更新。'),
         hint: both(
-          'Right-click or long-press the TASK_FINISHED row with the dashed frame, and choose “{act}”.',
+          'Right-click or long-press the row in the dashed frame, and choose “{act}”.',
           '右键点击或长按虚线框中的 TASK_FINISHED，选择“{act}”。',
         ),
         event: userAction('loseNext', { from: 'agent-1', to: 'master', name: 'StatusUpdateMessage' }),
@@ -190,7 +190,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       task: {
         text: both('Drop the master’s next launch.', '丢弃管理节点发给代理节点的下一条启动消息。'),
         hint: both(
-          'Right-click or long-press the RunTaskMessage row with the dashed frame, and choose “{act}”.',
+          'Right-click or long-press the row in the dashed frame, and choose “{act}”.',
           '右键点击或长按虚线框中的 RunTaskMessage，选择“{act}”。',
         ),
         event: userAction('loseNext', { from: 'master', to: 'agent-1', name: 'RunTaskMessage' }),
