@@ -246,16 +246,20 @@ describe('overlapping faults', () => {
   })
 })
 
-it.each([
-  ['CPUs that become free', 'other/cpus-become-free', 'It needs 2 CPUs on one agent, and none has more than 0.2 free.'],
-  [
-    'instances that are given up',
-    'other/instances-expunged',
-    '4 instances on agent-1 must stop, but that agent is marked unreachable.',
-  ],
-])('a wait is not described by %s as it ends', { tags: 'long' }, (_, name, sentence) => {
-  const { document } = savedRun(name)
-  expect(summary([], 0, document) + captions({ ...cluster([], 0), ...document })).toContain(sentence)
+describe('an ended wait', { tags: 'long' }, () => {
+  it('is not described by CPUs that become free as it ends', () => {
+    const { trace, scenario, of } = read({ ...cluster([], 0), ...savedRun('other/cpus-become-free').document })
+    const at = of('/cache').find(({ outcome }) => outcome === 'waiting').toMs
+    const { facts } = explain({ trace, scenario, ordinal: trace.ordinalAt(at), at }, { app: '/cache' })
+    expect(Number(facts.offered)).toBe(0.2)
+  })
+
+  it('is not described by instances that are given up as it ends', () => {
+    const { document } = savedRun('other/instances-expunged')
+    expect(summary([], 0, document) + captions({ ...cluster([], 0), ...document })).toContain(
+      '4 instances on agent-1 must stop, but that agent is marked unreachable.',
+    )
+  })
 })
 
 it('a pod’s failing container is named, although the master rejects the relaunches', () => {

@@ -11,6 +11,7 @@ export type TextKey =
   | 'frameworkId'
   | 'id'
   | 'instanceId'
+  | 'message'
   | 'reason'
   | 'seenBy'
   | 'state'
