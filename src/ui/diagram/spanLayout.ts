@@ -16,7 +16,7 @@ import {
   withSmallFont,
 } from './rowLayout.ts'
 
-/** A row of collapsed repetitions, or a host's failure, can involve any number of spans. */
+/** A row of collapsed repetitions can begin any number of bars. */
 const MAX_LABELS = 4
 
 export interface SpanParts {
@@ -70,8 +70,11 @@ export function layoutWithSpans(row: DiagramRow, time: string, ctx: LayoutContex
   const labels = new Map<string, Label>()
   const crosses = []
   let { height } = parts
+  // A host's failure ends many lifelines at once. Their crosses share one line, without names.
+  const namesExit = named.filter(({ exit }) => exit).length === 1
   for (const span of named) {
-    const { id, label: text, exit } = span
+    const { id, exit } = span
+    const text = exit && !namesExit ? '' : span.label
     const xs = exit ? crossXsOf(span, columns) : [columns.x(span.lane) ?? []].flat()
     const key = `${xs[0]} ${text}`
     if (xs[0] === undefined) continue
