@@ -51,9 +51,12 @@ export function acceptedTasks({ events }: ChapterLog, cursor: number): readonly 
   return tasksOf(eventsUntil(events, cursor).filter(({ kind }) => kind === 'accept'))
 }
 
-/** The chapter's newest event other than an offer (which alone is no progress), or else the chapter's beginning. */
+/** The chapter's newest event, or else its beginning. Offers and BCS' periodic reports are no progress. */
 export function lastProgressOrdinal({ events, firstOrdinal }: ChapterLog, cursor: number): number {
-  return events.findLast(({ ordinal, kind }) => ordinal <= cursor && kind !== 'offer')?.ordinal ?? firstOrdinal
+  return (
+    events.findLast(({ ordinal, kind }) => ordinal <= cursor && kind !== 'offer' && kind !== 'report')?.ordinal ??
+    firstOrdinal
+  )
 }
 
 /** A workload that is no app, such as a batch job, has an empty id and belongs to its framework as a whole. */
