@@ -85,7 +85,10 @@ export class ProcessTracker {
   private findTask(id: ProcessId, matches: (process: TaskProcess) => boolean): TrackedTask | undefined {
     return this.frameworks.find(id.framework, ({ tasks }) => {
       const tracked = tasks.get(id.taskId)
-      return tracked && matches(tracked.known.process) && !hasEndedForGood(tracked.known) ? tracked : undefined
+      if (!tracked || !matches(tracked.known.process)) return undefined
+      // BCS' daemon may stop a process long after its task has ended.
+      const outlivesTask = tracked.task.workload.kind === 'process' && tracked.known.process.state === 'alive'
+      return outlivesTask || !hasEndedForGood(tracked.known) ? tracked : undefined
     })
   }
 
@@ -95,6 +98,6 @@ export class ProcessTracker {
     const change = { ordinal, atMs, task: tracked.task, isAlive: process.state === 'alive' }
     this.log.processChanges.push(change)
     tracked.task.processChanges.push(change)
-    this.onTaskChanged(tracked)
+    if (!hasEndedForGood(tracked.known)) this.onTaskChanged(tracked)
   }
 }
