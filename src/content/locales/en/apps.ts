@@ -60,7 +60,7 @@ export default {
     other: '{count} new instances have not passed their checks yet',
   },
   cutOff: { one: '{count} of them is cut off from the master', other: '{count} of them are cut off from the master' },
-  dead: { one: '{count} has died', other: '{count} have died' },
+  dead: { one: '{count} undetected loss', other: '{count} undetected losses' },
   leaving: { one: '{count} is being stopped', other: '{count} are being stopped' },
   tasksRunning: '{running} of {wanted} tasks running',
   tasksStarted: '{running} of {wanted} tasks started',

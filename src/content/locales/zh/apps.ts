@@ -53,7 +53,7 @@ export default {
   checking: '{count} 个已启动，但尚未通过检查',
   newChecking: '{count} 个新实例尚未通过检查',
   cutOff: '其中 {count} 个与管理节点断开了',
-  dead: '{count} 个已退出',
+  dead: '{count} 个已退出但尚未被发现',
   leaving: '{count} 个正在停止',
   tasksRunning: '{wanted} 个任务中 {running} 个在运行',
   tasksStarted: '{wanted} 个任务中 {running} 个已启动',

@@ -47,7 +47,7 @@ it.each([
   [null, { do: 'destroyApp', framework, app: '/web' }, 10_000],
   ['runs: 2 of 2 serving; 1 of them is cut off from the master', CUT, 5000],
   ['runs: 2 of 2 serving; 1 of them is cut off from the master', CUT, 120_000],
-  ['unhealthy: 1 of 2 serving; 1 has died', { do: 'powerOff', agent: 'agent-1' }, 5000],
+  ['unhealthy: 1 of 2 serving; 1 undetected loss', { do: 'powerOff', agent: 'agent-1' }, 5000],
   ['runs: 2 of 2 running; Marathon is down', CRASH, 5000],
   [
     'starts: 2 of 2 serving (all old); 2 new instances have not passed their checks yet',
