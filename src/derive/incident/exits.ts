@@ -20,16 +20,21 @@ interface Place {
 /** Raises the times of `places`, which ascend. */
 export function moveExitsToTheirChapters(scan: Scan, places: readonly Place[], subjects: readonly Workload[]): void {
   const [fromMs = 0, toMs = 0] = [places[0]?.atMs, places.at(-1)?.atMs]
-  const exits = subjects
+  const changes = subjects
     .flatMap(({ tasks }) => tasks.flatMap(({ processChanges }) => processChanges))
-    .filter(({ isAlive, atMs }) => !isAlive && atMs > fromMs && atMs <= toMs)
+    .filter(({ atMs }) => atMs > fromMs && atMs <= toMs)
     .sort((a, b) => a.ordinal - b.ordinal)
   let earliest = 0
-  for (const { task, ordinal, atMs } of exits) {
+  for (const { task, ordinal, atMs, isAlive } of changes) {
     const position = places.findIndex((place) => place.atMs >= atMs)
     const { lineId, rowId } = places[position] as Place
     const log = scan.chaptersById.get(lineId)
-    if (rowId !== null || (log?.workload?.history === task.workload && !log.action)) continue
+    const isInOwnChapter = log?.workload?.history === task.workload && (!log.action || log.firstOrdinal <= ordinal)
+    if (isAlive || rowId !== null || isInOwnChapter) {
+      // This change stays, so no later one can move above it.
+      earliest = position
+      continue
+    }
     const first = Math.max(
       earliest,
       places.findLastIndex((place, k) => k < position && place.rowId !== null),

@@ -38,7 +38,7 @@ describe('in a long session', () => {
   it('the recovery of an old instance does not hide a broken release', () => {
     expect(linesAt(1_097_000).slice(0, 2)).toEqual(['After /shop was updated', 'Version 2 of /shop is unhealthy'])
     expect(linesAt(1_097_000).join('\n')).toContain(
-      'After the link between the master and agent-3 was cut:\n/shop: was degraded for 95 s',
+      'After the request to drain agent-4:\n/shop: was degraded for 135 s',
     )
     const moment = momentAt(nowAt(1_103_500), { ...DEFAULT_VIEW, figure: 'overview' }, WORDS)
     const rows = incidentAt(moment, 12).open.flatMap((chapter) => chapter.rows)

@@ -24,7 +24,7 @@ function corrupted({ affected, others, ...rest }) {
 for (const seed of SEEDS)
   it(
     `each result of a session has one subject and the figures of the simulator: seed ${seed}`,
-    { timeout: 300_000, tags: seed === FIRST ? [] : ['long'] },
+    { timeout: 300_000, tags: seed === SEEDS[0] ? [] : ['long'] },
     async () => {
       const session = await randomSession(seed, ACTIONS)
       const { pauses } = session
