@@ -17,7 +17,7 @@ export const SCENES = {
     isTranslated: true,
     options: { viewport: { width: 1280, height: 720 }, colorScheme: 'dark' },
   },
-  inside: { play: inside },
+  inside: { play: inside, options: { viewport: { width: 1440, height: 900 } } },
   why: { play: why },
 }
 
@@ -70,8 +70,9 @@ async function presentation({ page, url, labels, save }) {
 }
 
 async function inside({ page, url, save }) {
-  await openLab(page, `${url}#/s/first-app?v=1&at=0`)
-  await jump(page, 'RunTaskMessage', 'p')
+  await openLab(page, `${url}#/s/docker-app?v=1&at=0`)
+  await jump(page, 'fork', 'p')
+  await page.keyboard.press('ArrowRight')
   save('inside', await take(page))
 }
 
@@ -163,7 +164,15 @@ async function tutorial({ page, url, lang, labels, save }) {
   await playTo(page, labels.submit)
   await clickRow(page, labels.accept)
   save('step', await take(page))
-  await page.keyboard.press('Escape')
+  await page.locator('[data-lane=master]').getByRole('button').click()
+  await page.locator('[data-machines]').waitFor()
+  await clickRow(page, labels.start)
+  save('machines', await take(page))
+  await press(page, labels.close)
+  while (!(await page.locator('[data-result]').isVisible())) {
+    await press(page, labels.next)
+    await page.waitForTimeout(1000)
+  }
   await playTo(page, labels.powerOff)
   save('result', await take(page))
   const clip = { ...(await page.getByRole('contentinfo').boundingBox()), width: 1050 }
