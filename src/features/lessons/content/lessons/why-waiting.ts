@@ -170,8 +170,8 @@ export const WHY_WAITING = lesson({
       ),
       question: prediction({
         text: both(
-          'You scale /web to 100 instances. What will Marathon launch?',
-          '你把 /web 扩到 100 个实例。Marathon 会启动多少？',
+          'You scale /web to 100 instances. How many will run?',
+          '你把 /web 扩到 100 个实例。最终会运行多少个？',
         ),
         answers: [
           both('None: it needs all of them to fit', '零个：放不全就都不启动'),

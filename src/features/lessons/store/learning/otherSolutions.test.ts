@@ -22,7 +22,7 @@ async function learnerAt(id: string, partNumber: number): Promise<ImpatientUser>
 }
 
 it.each([
-  ['why-waiting', '/web', 'cpus', 4],
+  ['why-waiting', '/web', 'cpus', 2],
   ['tickets', '/proxy', 'acceptedResourceRoles', 1],
 ])(
   '%s accepts the fix of Why? for %s that changes %s, and plays to its last answer',
