@@ -1,7 +1,6 @@
 /** Reads what has come of a lost message up to a moment: what repaired it, and what stays broken. */
 import type { Launch, LossEffects, Stall } from '#model/loss.ts'
 import { isTerminal } from '#model/taskState.ts'
-import { appPointOf } from '../cluster/apps.ts'
 import { instancesInMessage } from '../records/instances.ts'
 import { toInstanceId } from '../records/participants.ts'
 import { runIndex } from '../records/runIndex.ts'
@@ -11,6 +10,7 @@ import { completionOf, taskRecordsOf } from './completion.ts'
 import { isLost } from './messages.ts'
 import { offersOfMessage } from '../records/offers.ts'
 import { repairOf } from './repair.ts'
+import { appAt } from '../trace/seriesIndex.ts'
 
 /** A message counts as unanswered after this time. */
 export const ANSWER_WITHIN_MS = 5000
@@ -34,7 +34,7 @@ export function lossEffectsAt(moment: TraceMoment, sent: number, launch: Launch 
 
 function awaitsHealth(moment: TraceMoment, launch: Launch): boolean {
   const isMarathon = moment.scenario.frameworks.some(({ id, kind }) => id === launch.framework && kind === 'marathon')
-  const { tasks = [] } = appPointOf(moment, launch) ?? {}
+  const { tasks = [] } = appAt(moment.trace, launch.framework, launch.app ?? '', moment.ordinal)?.point ?? {}
   return isMarathon && tasks.some(({ healthy, lacks }) => healthy === true || lacks === 'health')
 }
 
