@@ -3,7 +3,7 @@
  * its line marks what the result's own action has added:
  *
  *     Since a-1 lost power
- *     /web   only 5 of 6 serving; after this action, even fewer for 5.6 s
+ *     /web   only 5 of 6 serving; after this action, fewer instances served for 5.6 s
  */
 import { groups, sort } from 'd3'
 import { causeKey, soleCause } from '../history/causes.ts'

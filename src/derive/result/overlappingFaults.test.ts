@@ -70,7 +70,7 @@ describe('a result', () => {
     const { result, lines } = resultOfCase('drain-beside-dead-host', 143_000)
     expect(result).toMatchObject({ headline: '/db is down', phases: [] })
     expect(appsByHeading({ result })).toEqual({ 'Since a-1 lost power': ['/api', '/db', '/web'] })
-    expect(lines).toContain('/web: only 5 of 6 serving; after this action, even fewer for 5.6 s')
+    expect(lines).toContain('/web: only 5 of 6 serving; after this action, fewer instances served for 5.6 s')
   })
 
   it('does not call a replaced instance unreplaced', () => {
