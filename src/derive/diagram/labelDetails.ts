@@ -6,6 +6,7 @@
  * delivery, or null if it is lost or in flight. `textsIn` returns all values of one key in the message's body.
  */
 import { fieldOf } from '#base/json.ts'
+import { parsePodTaskId, parseTaskId } from '#model/marathon/ids.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import { answeredOffer, appNamesIn, refuseSecondsIn, textsIn } from '#model/trace/messageParts.ts'
@@ -130,5 +131,17 @@ function instanceDetails({ run, words, followsOneInstance }: LabelContext, sent:
     return [words.t(belongToApp ? 'instances' : 'tasks', { count: ids.length })]
   }
   const isOnlyInstance = followsOneInstance || knownInstances(run.trace).byId.size === 1
-  return isOnlyInstance ? [] : ids.map(shortTaskId)
+  return [...(isOnlyInstance ? [] : ids.map(shortTaskId)), ...(ids.length > 0 ? containerDetails(run, sent) : [])]
+}
+
+/** Each container of a pod is a task with its own updates, so a message about one of them names it. */
+function containerDetails(run: RunIndex, sent: number): string[] {
+  // The box at the end of this arrow has the name.
+  if (run.trace.nameAt(sent) === 'fork') return []
+  const process = [run.from(sent), run.to(sent)].find(({ role }) => role === 'task')
+  const [task = '', ...others] = process
+    ? [process.component.slice('task:'.length)]
+    : new Set(textsIn(run.trace, sent, 'taskId'))
+  const container = others.length === 0 && !parseTaskId(task) && parsePodTaskId(task)?.container
+  return container ? [container] : []
 }

@@ -73,6 +73,12 @@ it('marks the exit of a crashed process as unplanned, but not that of its execut
   expect(exits).toEqual(['× task unplanned', '× executor planned'])
 })
 
+it('does not call an executor gone above its last call', () => {
+  const run = lastChapter(cluster([slowToStop, act(20_000, 'scaleApp', { app: '/web', instances: 1 })], 26_000))
+  const marks = run.rows(INSIDE).flatMap((row) => row.marks ?? [])
+  expect(marks.filter(({ state }) => state === 'gone')).toMatchObject([{ hidesText: true }])
+})
+
 it('ends a lifeline in red when its host loses power', () => {
   const run = runOf(cluster([nginx({ instances: 1 }), { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }], 21_000))
   expect(textOf(run.rows(MESSAGES))).toContain('× executor unplanned')
