@@ -107,7 +107,7 @@ export default {
   'chartEvent.settled': 'exits',
   'chartEvent.dockerInspect': 'container found',
   'chartEvent.lastEnded': 'last task ends',
-  'chartEvent.fork': 'forked',
+  'chartEvent.fork': 'started',
   'chartEvent.run': 'ends',
   'chartEvent.end': 'ends',
   'chartEvent.SIGTERM': 'killed',

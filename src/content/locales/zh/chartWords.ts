@@ -107,7 +107,7 @@ export default {
   'chartEvent.settled': '退出',
   'chartEvent.dockerInspect': '找到容器',
   'chartEvent.lastEnded': '最后的任务结束',
-  'chartEvent.fork': '被派生',
+  'chartEvent.fork': '启动',
   'chartEvent.run': '结束',
   'chartEvent.end': '结束',
   'chartEvent.SIGTERM': '被终止',

@@ -84,6 +84,10 @@ function UnmemoizedFooter({ others }: { readonly others: readonly BoardLine[] })
             {t(`colours.${name}`)}
           </span>
         ))}
+        <span>
+          <i className={lineStyles.state} {...stopAttributes({ phase: 'current' })} data-stale />
+          {t('board.outOfDate')}
+        </span>
       </p>
     </>
   )
