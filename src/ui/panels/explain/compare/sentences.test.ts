@@ -49,6 +49,11 @@ it('says that a lost update delays the news of an app, not the app', () => {
   expect(sentences.at(-1)).toMatch(/^“main” has one more action: .*, at 2(\.000)? s\.$/)
 })
 
+it('names the branch in which the master is still waiting for an update', () => {
+  const [headline] = told(marathonRun([], { untilMs: 12_000 }), marathonRun([LOSE_UPDATE], { untilMs: 12_000 }))
+  expect(headline).toBe('In “main”, the master does not count all instances of /web as running')
+})
+
 it('says by how much a lost launch delays an app', () => {
   const lose = { atMs: 0, do: 'loseNext', from: 'marathon', to: 'master', name: 'ACCEPT' }
   const run = (...more: object[]) => ({ ...marathonRun(more, { agents: agents(4, 4), untilMs: 500_000 }), at: 500_000 })
