@@ -4,7 +4,7 @@
  */
 import { clamp } from '#base/clamp.ts'
 import { partitionPoint } from '#base/search.ts'
-import { curveStepAfter, greatest, line, max, scaleLinear } from 'd3'
+import { greatest, max, scaleLinear } from 'd3'
 import type { Owner } from '../trace/owners.ts'
 import { type Label, poleOf, rowLabels, shareLabels } from './sceneLabels.ts'
 import type { TimeAxis } from './axis.ts'
@@ -160,13 +160,18 @@ function shareScale(lines: readonly ShareLine[], { y, height }: Band): (share: n
   return scaleLinear([0, highest], [y + height - 1, y + SHARE_HEADROOM_PX])
 }
 
+/** An SVG path that keeps the height of each point until the next one. */
+function stepPath(points: readonly (readonly [x: number, y: number])[]): string {
+  const rounded = points.map((point) => point.map((px) => Math.round(px * 10) / 10))
+  return rounded.map(([x, y], index) => (index === 0 ? `M${x},${y}` : `H${x}V${y}`)).join('')
+}
+
 function shareCurves(lines: readonly ShareLine[], band: Band, { axis, seenMs }: SceneContext): RowScene['curves'] {
   const y = shareScale(lines, band)
-  const draw = line().curve(curveStepAfter).digits(1)
   return lines.map(({ owner, steps }) => {
     // The last share is extended up to `seenMs`.
     const corners = [...steps, [seenMs, steps.at(-1)?.[1] ?? 0] as const]
-    return { owner, path: draw(corners.map(([ms, share]) => [clamp(axis.x(ms), 0, axis.width), y(share)])) ?? '' }
+    return { owner, path: stepPath(corners.map(([ms, share]) => [clamp(axis.x(ms), 0, axis.width), y(share)])) }
   })
 }
 
