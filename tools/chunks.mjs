@@ -48,6 +48,8 @@ export const CHUNKS = [
   chunk('model', neededBy(SIMULATOR), usedBy(PAGE)),
   chunk('simulator', neededBy(SIMULATOR)),
   chunk('history', usedBy(SIMULATOR), neededBy(LAB)),
+  // The lab's lazy texts include these, and must not import the story's code with them.
+  { name: 'storyTexts', test: /\/locales\/\w+\/story\.ts$/ },
   chunk('common', neededBy(STORY), neededBy(LAB_AND_TEXTS)),
   chunk('story', neededBy(STORY)),
   { name: 'react', test: /\/node_modules\/(react|react-dom|scheduler)\// },

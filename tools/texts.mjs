@@ -38,6 +38,7 @@ const LAZY_FEATURES = [
   'scale',
   'share',
   'simplifications',
+  'story',
   'submit',
   'sweep',
   'warnings',

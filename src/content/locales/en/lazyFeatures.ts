@@ -22,6 +22,7 @@ import privacy from './privacy.ts'
 import scale from './scale.ts'
 import share from './share.ts'
 import simplifications from './simplifications.ts'
+import story from './story.ts'
 import submit from './submit.ts'
 import sweep from './sweep.ts'
 import warnings from './warnings.ts'
@@ -52,6 +53,7 @@ export default {
   scale,
   share,
   simplifications,
+  story,
   submit,
   sweep,
   warnings,

@@ -40,7 +40,6 @@ import search from './search.ts'
 import stateMeanings from './stateMeanings.ts'
 import stepCaption from './stepCaption.ts'
 import steps from './steps.ts'
-import story from './story.ts'
 import timeline from './timeline.ts'
 import timers from './timers.ts'
 import units from './units.ts'
@@ -88,7 +87,6 @@ export default {
   stateMeanings,
   stepCaption,
   steps,
-  story,
   timeline,
   timers,
   units,
