@@ -6,6 +6,7 @@
 import { receiptOf, type Simplification } from './simplifications.ts'
 import type { Receipt } from './messages/catalogue.ts'
 import type { Role } from './roles.ts'
+import { timerEntry } from './timerEntry.ts'
 import { NO_MATCH_REASONS, type NoMatchReason } from './trace/series.ts'
 
 /** Receipts by timer name. A prefix (`master heartbeat`) restricts an entry to one `Role`, a kind of component. */
@@ -109,15 +110,8 @@ const TIMERS = {
 
 export type TimerKey = keyof typeof TIMERS
 
-/** Finds a timer's entry by its owner's role and the first word of its name: `filter/F/R/A/0`, `gcDelay t0`. */
-export function timerKey(role: Role, name: string): TimerKey | undefined {
-  const word = name.split(/[ /]/)[0] ?? name
-  return [`${role} ${word}`, word].find((key): key is TimerKey => key in TIMERS)
-}
-
 export function timerReceipt(role: Role, name: string): Receipt | undefined {
-  const key = timerKey(role, name)
-  return key && TIMERS[key]
+  return timerEntry(TIMERS, role, name)
 }
 
 /** Receipts of the allocator's reasons to refuse a framework (docs/reference/mesos.md#allocation-checks). */

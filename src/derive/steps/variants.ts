@@ -1,6 +1,6 @@
 /** Chooses the texts of a message or timer. One name can serve several purposes, which its body or effect tells apart. */
 import { memberAt } from '#base/json.ts'
-import { timerKey } from '#model/receipts.ts'
+import { timerEntry } from '#model/timerEntry.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { DEPTH } from '../records/depths.ts'
 import { effectsOf } from '../records/effects.ts'
@@ -159,8 +159,8 @@ function tableEntry({ run, record, text }: Facts): MessageExplanation | undefine
   const name = run.trace.nameAt(record)
   const { role } = run.from(record)
   if (!run.isSent(record)) {
-    const key = timerKey(role, name)
-    return key && [TIMER_EXPLANATIONS[key]]
+    const id = timerEntry(TIMER_EXPLANATIONS, role, name)
+    return id && [id]
   }
   const channels: Readonly<Record<string, ByName | undefined>> = MESSAGE_EXPLANATIONS
   return LIBRARY_CALLS[name]?.[text('type')] ?? channels[`${role} ${run.to(record).role}`]?.[name]

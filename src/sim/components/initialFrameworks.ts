@@ -3,7 +3,7 @@ import { assert } from '#base/assert.ts'
 import { getOrAdd } from '#base/collections.ts'
 import type { FrameworkInfo } from '#model/messages/objects.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import { frameworkInfo } from './batch/taskInfo.ts'
+import { frameworkInfo } from './batch/frameworkInfo.ts'
 import { marathonInfo } from './marathon/info.ts'
 
 const cache = new WeakMap<Scenario, Map<string, FrameworkInfo>>()

@@ -9,18 +9,13 @@ import { type Fields, isPlainObject } from '#base/json.ts'
 import { parseDiskSource } from '../../diskJson.ts'
 import { normalise, type Resources, scalarMilli, subtractResources, withRole } from '../../resources.ts'
 import type { Domain } from '../../scenario/types.ts'
+import { booleanAt, objectAt, objectsAt, numberOf, textAt, textsAt } from './values.ts'
 import {
   parseSummaryResources,
   parseAnyResources,
-  booleanAt,
-  objectAt,
-  objectsAt,
-  numberOf,
   parseProtobufResources,
   dynamicReservations,
-  textAt,
-  textsAt,
-} from './values.ts'
+} from './resourceValues.ts'
 
 /** A real cluster as read from a dump (a master's saved `/state` or similar), before it becomes a scenario. */
 export type DumpedCluster = ReturnType<typeof clusterOfState>

@@ -35,7 +35,8 @@ import * as calls from './calls.ts'
 import { firstFit } from './fit.ts'
 import { batchMachine } from './machine.ts'
 import { storeReservation, reserveOperation, planReservations, unreserveOperation } from './reserve.ts'
-import { CUSTOM_EXECUTOR, frameworkInfo, operationsOf } from './taskInfo.ts'
+import { CUSTOM_EXECUTOR, operationsOf } from './taskInfo.ts'
+import { frameworkInfo } from './frameworkInfo.ts'
 import { recordCause } from '../causes.ts'
 
 function batchData(input: unknown, scenario: Scenario): BatchData {

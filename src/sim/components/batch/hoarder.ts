@@ -8,7 +8,7 @@ import type { Api, Effects } from '../../kernel/definition.ts'
 import { receiver } from '../../kernel/handlers.ts'
 import { setupMachine, defineComponent } from '../define.ts'
 import { scheduleTeardown, EXIT_EFFECTS, EXIT_STATES, frameworkSpec, rolesOf, startDriver } from '../schedulerLife.ts'
-import { plainFrameworkInfo } from './taskInfo.ts'
+import { plainFrameworkInfo } from './frameworkInfo.ts'
 
 interface HoarderData {
   readonly spec: HoarderSpec

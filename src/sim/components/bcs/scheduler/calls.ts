@@ -1,7 +1,7 @@
 /** Calls of the BCS scheduler through the v1 library. Source: docs/reference/bcs.md#connections, #scheduler. */
 import { evolve } from '#model/dialects.ts'
 import type { FrameworkInfo, Operation } from '#model/messages/objects.ts'
-import { plainFrameworkInfo } from '../../batch/taskInfo.ts'
+import { plainFrameworkInfo } from '../../batch/frameworkInfo.ts'
 import { sendCall, sendSubscribe } from '../../driver/v1.ts'
 import type { BcsApi, BcsData, Taskgroup } from './data.ts'
 import { recordCause } from '../../causes.ts'

@@ -7,7 +7,7 @@ import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresFromEnvironment } from '#mo
 import { defaultUpgrade } from '#model/marathon/normalise.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
 import { greatest } from 'd3'
-import { type Path, replaceAt } from '../../edit/editor/formEdits.ts'
+import { type Path, replaceAt } from '../../edit/editor/replaceAt.ts'
 import { bridgePortsOf, containerKeys, withBridgePorts } from './bridgePorts.ts'
 
 export type AppJson = Readonly<Record<string, unknown>>

@@ -8,7 +8,8 @@ import { FieldRow } from '../../../widgets/Field.tsx'
 import { useKeyedState } from '../../../widgets/useKeyedState.ts'
 import styles from './editor.module.css'
 import { Field, NumberAt, NumberField, RemoveAt, SpanAt, TextAt, useForm } from './Field.tsx'
-import { type Path, withNewAgent } from './formEdits.ts'
+import { withNewAgent } from './formEdits.ts'
+import type { Path } from './replaceAt.ts'
 import { PagedList } from './PagedList.tsx'
 
 const DEFAULT_IMAGE_PULL_MS = [2000, 8000] as const

@@ -9,7 +9,8 @@ import { createContext, type ReactNode, useContext, useEffect, useEffectEvent, u
 import { IconButton } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
 import { TextField } from '../../../widgets/Field.tsx'
-import { type Path, withValuePruningParent, withValue } from './formEdits.ts'
+import { withValuePruningParent, withValue } from './formEdits.ts'
+import type { Path } from './replaceAt.ts'
 import type { Editing } from './useEditing.ts'
 
 export const FormContext = createContext<{ document: ScenarioDocument; change: Editing['change'] } | null>(null)

@@ -6,7 +6,6 @@ import { FieldRow } from '../../../widgets/Field.tsx'
 import styles from './editor.module.css'
 import { Field, NumberAt, NumberField, RemoveAt, SpanAt, TextAt, useForm } from './Field.tsx'
 import {
-  type Path,
   withEntry,
   withNewFramework,
   withNewRole,
@@ -14,6 +13,7 @@ import {
   withRoleName,
   withValuePruningParent,
 } from './formEdits.ts'
+import type { Path } from './replaceAt.ts'
 import { FrameworkRow } from './FrameworkRow.tsx'
 import { PagedList } from './PagedList.tsx'
 import { SettingField } from './SettingField.tsx'

@@ -1,22 +1,10 @@
 /** The form's edits of a scenario's JSON document. Pure functions; keys unknown to the form are kept. */
-import { asList, asObject, memberAt } from '#base/json.ts'
+import { asList, memberAt } from '#base/json.ts'
 import { expandedIds } from '#model/scenario/agent.ts'
 import type { FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import { team } from '#model/scenario/team.ts'
 import { sum } from 'd3'
-
-/** Keys of objects and indexes of lists. */
-export type Path = readonly (string | number)[]
-
-/** Returns a copy of a JSON value with another value at a path; undefined removes it. */
-export function replaceAt(container: unknown, [key, ...rest]: Path, value: unknown): unknown {
-  if (key === undefined) return value
-  const child = replaceAt(memberAt(container, [key]), rest, value)
-  if (typeof key === 'number')
-    return child === undefined ? asList(container).toSpliced(key, 1) : asList(container).toSpliced(key, 1, child)
-  const entries = Object.entries({ ...asObject(container), [key]: child })
-  return Object.fromEntries(entries.filter(([, member]) => member !== undefined))
-}
+import { type Path, replaceAt } from './replaceAt.ts'
 
 /** `replaceAt` for a scenario document. */
 export function withValue(document: ScenarioDocument, path: Path, value: unknown): ScenarioDocument {

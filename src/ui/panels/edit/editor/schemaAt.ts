@@ -1,7 +1,7 @@
 /** Completions that the scenario schema allows at a position: keys with descriptions and defaults, and enum values. */
 import { asObject, asObjects, memberAt } from '#base/json.ts'
 import { scenarioSchema, type JsonSchema } from '#model/scenario/schema.ts'
-import { replaceAt } from './formEdits.ts'
+import { replaceAt } from './replaceAt.ts'
 
 const SCHEMA = scenarioSchema()
 
