@@ -15,7 +15,7 @@ import { BCS_ACTIONS, BCS_CALLS, BCS_TASK_ACTIONS, rebootBcsHost, usesBcs } from
 import { processId } from '../bcs/info.ts'
 import { daemonProcess } from '../bcs/processes.ts'
 import type { CORE } from '../cluster.ts'
-import { MARATHON_COMMON_ACTIONS, acceptingAppIdAsTask } from '../marathon/actions.ts'
+import { MARATHON_COMMON_ACTIONS, acceptingAppIdAsTask } from '../marathon/commonActions.ts'
 import { MASTER_ACTIONS } from '../master/actions.ts'
 import { SCHEDULER_ACTIONS } from '../schedulerActions.ts'
 

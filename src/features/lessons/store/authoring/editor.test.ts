@@ -14,7 +14,8 @@ import { memoryStorage } from '#store/persistence/memoryStorage.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { deleteDraft, listDrafts } from './draftStorage.ts'
 import { closeEditor, editLesson, openDraft, previewLesson, openLessonEditor } from './editorOpening.ts'
-import { changeLesson, lessonEditorStore, undoOrRedoLesson } from './editorState.ts'
+import { lessonEditorStore } from './editorState.ts'
+import { changeLesson, undoOrRedoLesson } from './draftChanges.ts'
 import {
   playableLesson,
   insertParts,

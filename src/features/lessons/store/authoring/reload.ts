@@ -7,7 +7,7 @@ import type { App } from '#store/app.ts'
 import { playLessonOnOpenRun, readLessonInput } from '../lessonLink.ts'
 import { loadDraft, parseDraft } from './draftStorage.ts'
 import { openDraft } from './editorOpening.ts'
-import { saveOpenDraft } from './editorState.ts'
+import { saveOpenDraft } from './draftChanges.ts'
 
 export async function resumeAfterReload(app: App, text: string): Promise<void> {
   const snapshot: unknown = JSON.parse(text)

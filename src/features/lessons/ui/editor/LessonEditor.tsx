@@ -1,5 +1,6 @@
 /** The lesson editor, in the left column. One tab edits the lesson's parts (pages); the other controls the run. */
-import { changeLesson, stopPicking } from '#features/lessons/store/authoring/editorState.ts'
+import { stopPicking } from '#features/lessons/store/authoring/editorState.ts'
+import { changeLesson } from '#features/lessons/store/authoring/draftChanges.ts'
 import { type Changes, withChangedKeys } from '#features/lessons/store/authoring/lessonEdits.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react'

@@ -1,7 +1,7 @@
 /** One part (page) of a lesson in the editor's list. The open part shows its form. */
 import { documentText } from '#content/locales/documentText.ts'
 import { openPart, stopOfPart } from '#features/lessons/store/authoring/editorRun.ts'
-import { changeLesson } from '#features/lessons/store/authoring/editorState.ts'
+import { changeLesson } from '#features/lessons/store/authoring/draftChanges.ts'
 import { movePart, removePart } from '#features/lessons/store/authoring/lessonEdits.ts'
 import type { Lesson, Part, StoredPicture } from '#model/lesson/document.ts'
 import { type ReactNode, useCallback } from 'react'

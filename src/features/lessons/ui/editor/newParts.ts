@@ -5,7 +5,8 @@ import { momentAt } from '#derive/moment/moment.ts'
 import type { Result } from '#derive/result/types.ts'
 import { stepAt } from '#derive/steps/step.ts'
 import { momentOfRecord, currentMomentAndView } from '#features/lessons/store/authoring/editorRun.ts'
-import { changeLesson, lessonEditorStore } from '#features/lessons/store/authoring/editorState.ts'
+import { lessonEditorStore } from '#features/lessons/store/authoring/editorState.ts'
+import { changeLesson } from '#features/lessons/store/authoring/draftChanges.ts'
 import {
   insertParts,
   partFieldsFor,

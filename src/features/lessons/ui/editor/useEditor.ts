@@ -1,5 +1,6 @@
 /** Hooks of the lesson editor's components. */
-import { changeLesson, lessonEditorStore, type EditorState } from '#features/lessons/store/authoring/editorState.ts'
+import { lessonEditorStore, type EditorState } from '#features/lessons/store/authoring/editorState.ts'
+import { changeLesson } from '#features/lessons/store/authoring/draftChanges.ts'
 import { type Changes, withPart } from '#features/lessons/store/authoring/lessonEdits.ts'
 import type { Part } from '#model/lesson/document.ts'
 import { useApp, useWords } from '#ui/widgets/context.ts'

@@ -3,7 +3,8 @@
  * author has pressed Pick, and for one click, so moving through the run never changes a part.
  */
 import { isAtPart } from '#features/lessons/store/authoring/editorRun.ts'
-import { changeLesson, lessonEditorStore, stopPicking } from '#features/lessons/store/authoring/editorState.ts'
+import { lessonEditorStore, stopPicking } from '#features/lessons/store/authoring/editorState.ts'
+import { changeLesson } from '#features/lessons/store/authoring/draftChanges.ts'
 import { partFieldsFor, withPart } from '#features/lessons/store/authoring/lessonEdits.ts'
 import { type Subject, subjectsOf } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'

@@ -6,29 +6,13 @@ import { EMPTY_APP_FIELDS } from '#derive/repairs.ts'
 import { parseApp } from '#model/marathon/answer.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
 import { appJson } from '#model/marathon/write.ts'
-import { currentBranch, playbackMoment, type Session } from '#store/session/session.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
 import type { AppJson } from './appForm.ts'
+import { toIndentedJson } from './indentedJson.ts'
 import { emptyMarathonView } from './predictResponse.ts'
 import { unusedName } from './shortForm.ts'
 
-export const toIndentedJson = (doc: unknown): string => JSON.stringify(doc, null, 2)
-
 const appsAtCursor = (session: Session) => existingApps(currentBranch(session).trace, session.cursor.ordinal)
-
-/** Virtual ms within which a submitted app has reached Marathon. */
-const MAX_IN_FLIGHT_MS = 1000
-
-/** Ids of the apps at the playback cursor, and of submitted apps that have yet to reach Marathon. */
-export function takenNames(session: Session, { countsLater = true } = {}): ReadonlySet<string> {
-  const { document } = currentBranch(session)
-  const { trace, ordinal, at } = playbackMoment(session)
-  const inFlight = (document.actions ?? []).flatMap((action) =>
-    action.do === 'submitApp' && countsLater && (action.atMs ?? 0) > at - MAX_IN_FLIGHT_MS
-      ? [String(action.app['id'])]
-      : [],
-  )
-  return new Set([...existingApps(trace, ordinal).map(({ point: snapshot }) => snapshot.id), ...inFlight])
-}
 
 /** Initial document for a new app, with an unused id. */
 export function newAppText(session: Session): string {

@@ -6,7 +6,7 @@ import { sameJson } from '#base/json.ts'
 import { isPodDocument } from '#model/marathon/podDocument.ts'
 import type { App } from '#store/app.ts'
 import type { AppJson } from './appForm.ts'
-import { toIndentedJson } from './documents.ts'
+import { toIndentedJson } from './indentedJson.ts'
 import { parseAppJson } from './predictResponse.ts'
 
 export const NEW_APP_DRAFTS = { short: 'newApp', prefill: 'submitPrefill', full: 'submit' } as const

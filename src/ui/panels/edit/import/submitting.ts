@@ -26,7 +26,7 @@ import { withActionAfter } from '#store/session/userEdits.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { branchNameFromAction } from '../../../acting/branchName.ts'
-import { toIndentedJson } from '../../act/submit/documents.ts'
+import { toIndentedJson } from '../../act/submit/indentedJson.ts'
 import { marathonViewAtCursor } from '../../act/submit/predictResponse.ts'
 
 export interface Submission {

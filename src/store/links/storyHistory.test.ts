@@ -12,7 +12,7 @@ async function browser(limit: number) {
     location.hash = hash
   }
   vi.stubGlobal('location', location).stubGlobal('history', { pushState: write, replaceState: write })
-  return { location, ...(await import('./storyAddress.ts')) }
+  return { location, ...(await import('./storyHistory.ts')) }
 }
 
 it('stays within Safari’s limit while a key repeats for 30 s, and ends at the last page', async () => {

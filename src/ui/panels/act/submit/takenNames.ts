@@ -1,0 +1,18 @@
+/** The ids that a new app cannot have. */
+import { existingApps } from '#derive/cluster/apps.ts'
+import { currentBranch, playbackMoment, type Session } from '#store/session/session.ts'
+
+/** Virtual ms within which a submitted app has reached Marathon. */
+const MAX_IN_FLIGHT_MS = 1000
+
+/** Ids of the apps at the playback cursor, and of submitted apps that have yet to reach Marathon. */
+export function takenNames(session: Session, { countsLater = true } = {}): ReadonlySet<string> {
+  const { document } = currentBranch(session)
+  const { trace, ordinal, at } = playbackMoment(session)
+  const inFlight = (document.actions ?? []).flatMap((action) =>
+    action.do === 'submitApp' && countsLater && (action.atMs ?? 0) > at - MAX_IN_FLIGHT_MS
+      ? [String(action.app['id'])]
+      : [],
+  )
+  return new Set([...existingApps(trace, ordinal).map(({ point: snapshot }) => snapshot.id), ...inFlight])
+}
