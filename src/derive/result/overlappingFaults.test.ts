@@ -85,7 +85,7 @@ describe('a result', () => {
     const web = submit('/web', { instances: 3, env: { MESOSCOPE_SHUTDOWN: '90' } })
     const run = read(cluster([{ atMs: 5000, ...web }, act(20_000, 'scaleApp', { app: '/web', instances: 2 })], 30_000))
     const textAt = (at: number) => resultOf({ ...run, at, ordinal: run.trace.ordinalAt(at) }).lines.join(' ')
-    expect(run.chapters.at(-1).result).toBe('scaled down to 2')
+    expect(run.chapters.at(-1).result).toBe('2 kept; kill sent for 1')
     expect(textAt(30_000)).toContain('2 instances on agent-1')
     expect(textAt(30_000)).not.toContain('3 ')
   })

@@ -17,5 +17,5 @@ it('does not count an instance that is slow to stop in the result of a scale-dow
     submit(2000, { id: '/web', instances: 2, cmd: "trap '' TERM; sleep 9000" }),
     act(20_000, 'scaleApp', { app: '/web', instances: 1 }),
   ]
-  expect(read(cluster(actions, 26_000)).of('/web').at(-1).result).toBe('scaled down to 1')
+  expect(read(cluster(actions, 26_000)).of('/web').at(-1).result).toBe('1 kept; kill sent for 1')
 })
