@@ -231,9 +231,10 @@ describe('responses to documents', () => {
     const run = runMarathon({
       flags: { localPortMin: 10_500, localPortMax: 10_500 },
       actions: [submit(7000, { id: '/a', cmd: 'sleep 1000' }), submit(7100, { id: '/b', cmd: 'sleep 1' })],
-      untilMs: 8000,
+      untilMs: 12_000,
     })
-    expect(run.sent('201')[0]?.body).toMatchObject({ body: { portDefinitions: [{ port: 10_500 }] } })
+    expect(run.sent('201')[0]?.body).toMatchObject({ body: { portDefinitions: [{ port: 0 }] } })
+    expect(JSON.stringify(run.sent('ACCEPT')[0]?.body)).toContain('PORT_10500')
     expect(run.sent('500').map(({ body }) => body)).toEqual([
       {
         request: 'POST /v2/apps',
@@ -256,7 +257,7 @@ describe('responses to documents', () => {
     const run = runMarathon({
       flags: { maxRunningDeployments: 1 },
       actions: [submit(7000, { id: '/a', cmd: 'sleep 1', cpus: 64 }), submit(7100, { id: '/b', cmd: 'sleep 1' })],
-      untilMs: 8000,
+      untilMs: 12_000,
     })
     expect(run.sent('403')).toHaveLength(1)
     expect(run.sent('201')).toHaveLength(1)
