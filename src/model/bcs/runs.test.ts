@@ -46,5 +46,5 @@ it('replaces all instances of a lost host under GROUPBY', () => {
     constraint: { intersectionItem: [{ unionData: [entry] }] },
   }
   const { of } = run([submit(2000, 'prod', keys), { atMs: 30_000, do: 'powerOff', agent: 'agent-1' }])
-  expect(of('game').at(-1).title).toContain('2 new instances are running on agent-2 and agent-3')
+  expect(of('game').at(-1).title).toContain('2 new instances of game are running on agent-2 and agent-3')
 })
