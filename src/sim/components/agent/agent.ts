@@ -70,11 +70,9 @@ const AGENT: Definition = defineComponent<AgentApi>({
   // The master no longer counts the agent as connected. A ping, or the lack of one, will make it register again.
   awaitsTimer: (data, view) => {
     const { id } = (data as AgentData).spec
-    return (
-      view.stateOf(id) === 'running' &&
-      view.areConnected(id, 'master') &&
-      view.stateOf(`observer:${id}`) !== 'connected'
-    )
+    const observer = view.stateOf(`observer:${id}`)
+    const isDropped = observer === null || observer === 'disconnected'
+    return isDropped && view.stateOf(id) === 'running' && view.areConnected(id, 'master')
   },
 })
 
