@@ -8,6 +8,7 @@ import { momentAt } from '../moment/moment.ts'
 import { act, cluster, read } from '../overview/chapters.fixture.ts'
 import { violations } from '../overview/laws.fixture.ts'
 import { overviewOf, perAgentOverviewOf } from '../overview/overview.ts'
+import { judge } from './blame.fixture.ts'
 import { after, pauseAfter, resultOf, START, submit } from './result.fixture.ts'
 
 /** The result of a saved run's last action up to a time. */
@@ -55,6 +56,34 @@ describe('a cause', () => {
     ]
     const pause = pauseAfter(cluster([{ atMs: 5000, ...spread }, cut, ...later], 200_000), 130_000)
     expect(appsByHeading(pause)).toEqual({ Meanwhile: ['/web'] })
+  })
+
+  it('of an outage is still the power failure after a rollback', () => {
+    const pause = resultOfCase('rollback-beside-dead-host')
+    expect(pause.result).toMatchObject({ headline: '/db is still down', cause: { action: on('powerOff') } })
+    expect(judge(pause)).toMatchObject({ blamed: [], misnamed: [], unexplained: [] })
+  })
+
+  it.each([
+    ['scale-down', 19_000],
+    ['drain', 43_500],
+    ['repaired drain', 51_500],
+  ])('is not the %s that stopped an instance just before its next crash', (_name, atMs) => {
+    const pause = resultOfCase('stops-in-crash-loop', atMs)
+    const { claims, ...findings } = judge(pause)
+    const ofApp = claims.filter(({ app }) => app === '/db')
+    expect(new Set(ofApp.map(({ causeMs }) => causeMs))).toEqual(new Set([null]))
+    expect(new Set(ofApp.map(({ text }) => text)).size).toBe(1)
+    expect(findings).toMatchObject({ blamed: [], misnamed: [], unexplained: [] })
+  })
+
+  it('is the drain if the next crash was far off', () => {
+    const web = {
+      atMs: 5000,
+      ...submit('/web', { cmd: 'sleep 60; exit 1', constraints: [['hostname', 'LIKE', 'agent-1.*']] }),
+    }
+    const { result } = pauseAfter(cluster([web, { atMs: 85_000, ...on('drainAgent') }], 120_000), 85_000)
+    expect(result).toMatchObject({ headline: '/web is down', isInherited: undefined })
   })
 
   it.each([
