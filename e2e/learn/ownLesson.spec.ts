@@ -76,6 +76,11 @@ test('a lesson of four parts about a power failure needs no repair, and its link
     await expect(overview.chapters).toHaveCount(chapterCount)
   })
 
+  const task = (await editor.subject.inputValue()).replace('task ', '')
+  await editor.button('share').click()
+  const withTask = new URL(await editor.link())
+  await page.keyboard.press('Escape')
+
   await test.step('a part that is moved back no longer gives away the result', async () => {
     await editor.parts.last().click()
     await expect(pointedAt).toHaveText(editor.word('subject.result'))
@@ -92,6 +97,7 @@ test('a lesson of four parts about a power failure needs no repair, and its link
   const expectPart = async (n: number, subjects: RegExp[]): Promise<void> => {
     await expect(lesson.player.getByText(headlines[n], { exact: true })).toBeVisible()
     await expect(student.page.locator('[data-subject]')).toHaveText(subjects)
+    if (subjects.length > 0) await expect(student.page.locator('[data-subject]')).toBeInViewport()
   }
   await student.page.goto(`/${hash}`)
   await expectPart(0, [])
@@ -108,5 +114,11 @@ test('a lesson of four parts about a power failure needs no repair, and its link
   expect((await student.state()).record).toBe(record)
   await student.run('command.handout')
   await expect(student.dialog.getByRole('img', { name: headlines[3] })).toHaveAttribute('src', /host%20dies.*launch/)
+
+  await student.page.goto('about:blank')
+  await student.page.goto(`/${withTask.hash}`)
+  await expectPart(0, [])
+  await lesson.next()
+  await expect(student.page.locator(`[data-task="${task}"][data-subject]`)).toBeInViewport()
   await context.close()
 })
