@@ -146,3 +146,12 @@ describe('a finished chapter', () => {
     expect([now.ordinal, chapter.subject]).toEqual([selectedChapter.ordinal, '/web'])
   })
 })
+
+it.each([
+  ['shutdown-behind-cut', 144_500],
+  ['update-of-failing-app', 42_000],
+  ['two-failing-versions', 63_000],
+  ['two-failing-versions', 78_000],
+])('the result of %s at %i ms blames no action wrongly', (name, atMs) => {
+  expect(judge(resultOfCase(name, atMs))).toMatchObject({ blamed: [], misnamed: [] })
+})
