@@ -11,9 +11,13 @@ export function NewAppDialog(): ReactNode {
   const title = edited?.title ?? words.t('title')
   const note = edited ? undefined : settlingNote(app, words)
   return (
-    <DialogFrame title={title} size="small" isStack>
+    <DialogFrame title={title} size="small">
       <ShortForm />
-      {note ? <p className="muted">{note}</p> : null}
+      {note ? (
+        <p>
+          <span className="muted">{note}</span>
+        </p>
+      ) : null}
     </DialogFrame>
   )
 }
