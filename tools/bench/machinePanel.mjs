@@ -16,11 +16,13 @@ function launchOn(agents, instances) {
 /** The main thread's ms per step, including layout and paint. */
 async function stepMs(page, from, steps) {
   await page.evaluate((ordinal) => window.mesoscope.goto(ordinal), from)
+  // Keeps the deferred drawing of the jump out of the measurement.
   await page.waitForTimeout(PAUSE_MS)
   const next = await page.getByRole('button', { name: 'Next', exact: true }).elementHandle()
   const { cpuMs } = await withCpuTime(page, async () => {
     for (let n = 0; n < steps; n += 1) {
       await next.evaluate((button) => button.click())
+      // Paces the steps as a reader would. The pause costs no processor time.
       await page.waitForTimeout(PAUSE_MS)
     }
   })

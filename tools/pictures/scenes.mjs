@@ -171,6 +171,7 @@ async function tutorial({ page, url, lang, labels, save }) {
   await press(page, labels.close)
   while (!(await page.locator('[data-result]').isVisible())) {
     await press(page, labels.next)
+    // Lets the step finish, so that Next does not pass the result. This only paces a picture.
     await page.waitForTimeout(1000)
   }
   await playTo(page, labels.powerOff)
