@@ -1,6 +1,7 @@
 /** Finds the task that a user's action means. Marathon's task ids are random, so the user may name the app instead. */
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
-import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
+import { canonicalPath } from '#model/marathon/ids.ts'
+import { ownerOfTaskId } from '#model/taskOwner.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { ActionApi } from '../../kernel/definition.ts'
 import type { MasterData } from '../master/data.ts'
@@ -20,30 +21,39 @@ export function taskNamed(api: ActionApi, name: string, framework?: string): Tas
   const marathons = api.scenario.frameworks.filter(
     ({ kind, id }) => kind === 'marathon' && (framework === undefined || id === framework),
   )
-  const tasks = new Set(marathons.flatMap(({ id }) => liveTasks(api, id, app)))
+  const known = new Set(marathons.flatMap(({ id }) => knownTasks(api, id, app)))
+  // A task keeps running without Marathon and the master, and after they have given it up.
+  const tasks = known.size > 0 ? [...known] : onePerInstance(runningTasks(api), app)
   const [task] = tasks
   if (task === undefined) return { problem: refuse('appHasNoTask', { app }) }
-  return tasks.size === 1 ? { task } : { problem: refuse('appHasManyTasks', { app, count: String(tasks.size) }) }
+  return tasks.length === 1 ? { task } : { problem: refuse('appHasManyTasks', { app, count: String(tasks.length) }) }
 }
 
-function liveTasks(api: ActionApi, framework: string, app: string): readonly string[] {
+function knownTasks(api: ActionApi, framework: string, app: string): readonly string[] {
   const marathon = schedulerData<MarathonData>(api, framework)
   const active = marathon ? instancesOf(marathon, app).filter(isActive) : []
   if (active.length > 0 || api.stateOf(currentScheduler(api, framework)) === 'leading.registered')
     return active.flatMap(({ task }) => task?.id ?? [])
-  // Tasks keep running without Marathon, and without the master.
-  const known = liveTasksAtMaster(api, app)
-  return known.length > 0 ? known : runningTasks(api, app)
+  return onePerInstance(liveTasksAtMaster(api), app)
 }
 
-function runningTasks(api: ActionApi, app: string): readonly string[] {
+function runningTasks(api: ActionApi): readonly string[] {
   const processes = [...api.ids()].filter((id) => id.startsWith('task:') && api.stateOf(id) === 'running')
-  return processes.map((id) => id.slice('task:'.length)).filter((task) => parseTaskId(task)?.app === app)
+  return processes.map((id) => id.slice('task:'.length))
 }
 
-/** The tasks of all frameworks whose task id names the app. */
-function liveTasksAtMaster(api: ActionApi, app: string): readonly string[] {
+function liveTasksAtMaster(api: ActionApi): readonly string[] {
   const frameworks = (api.dataOf('master') as MasterData | null)?.frameworks.values() ?? []
   const tasks = [...frameworks].flatMap((framework) => [...framework.tasks.values()])
-  return tasks.flatMap(({ taskId, state }) => (!isTerminal(state) && parseTaskId(taskId)?.app === app ? [taskId] : []))
+  return tasks.flatMap(({ taskId, state }) => (isTerminal(state) ? [] : taskId))
+}
+
+/** The tasks whose id names the app. A pod's first container stands for its instance, as in Marathon's own record. */
+function onePerInstance(tasks: readonly string[], app: string): readonly string[] {
+  const byLaunch = new Map<string, string>()
+  for (const task of tasks.toReversed()) {
+    const owner = ownerOfTaskId(task, 'marathon')
+    if (owner?.app === app) byLaunch.set(`${owner.instance} ${owner.incarnation}`, task)
+  }
+  return [...byLaunch.values()]
 }
