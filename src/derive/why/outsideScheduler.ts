@@ -36,13 +36,20 @@ export function outsideSchedulerAt(moment: TraceMoment, framework: string): Outs
   }
   const calls = callsOf(moment, framework, 'ACKNOWLEDGE')
   const lastAcks = new Map(calls.map((call) => [memberAt(call.body, ['task_id', 'value']), call.ordinal]))
-  const unacknowledged = tasks.flatMap((task) => unacknowledgedState(moment, task, lastAcks.get(task.id) ?? -1) ?? [])
   const outage = schedulerDisconnectionCause(moment, framework)
+  // Without a connection, an acknowledgement would bring no update either.
+  const unacknowledged = outage
+    ? []
+    : tasks.flatMap((task) => unacknowledgedState(moment, task, lastAcks.get(task.id) ?? -1) ?? [])
   return { outage: outage && { why: outage.why, facts: outage.facts }, tasksByState, unacknowledged }
 }
 
 /** The state of the update that blocks a task's later ones. Only the agent's updates need an acknowledgement. */
-function unacknowledgedState({ trace, ordinal, at }: TraceMoment, { records }: Task, lastAck: number): string | null {
+function unacknowledgedState({ trace, ordinal, at }: TraceMoment, task: Task, lastAck: number): string | null {
+  const { records, steps } = task
+  const step = stepAt(steps, ordinal)
+  // The master reports the loss of an agent itself, whatever that agent has queued.
+  if (step?.state === 'ended' ? /lost|maintenance/.test(step.end.cause) : step?.state === 'unreachable') return null
   const seenBy = (who: string) => records.filter((record) => record <= ordinal && trace.seenBy(record) === who)
   const received = seenBy('scheduler')
   const last = received.at(-1)
