@@ -22,6 +22,7 @@ import { formatActionLabel } from './actionLabel.ts'
 import { isActionSupportedBy, type FrameworkKind, frameworkKindById } from './supportedActions.ts'
 import { actionMenuEntry } from './perform.ts'
 import { repairEntry } from './repairMenu.ts'
+import { groupsWithRanges } from './targetRanges.ts'
 
 function frameworkKind(page: App, framework: string): FrameworkKind | undefined {
   return frameworkKindById(currentBranch(page.store.getState()).scenario, framework)
@@ -111,9 +112,11 @@ export function taskMenuEntries(page: App, words: Words, task: MenuTask): readon
 export function jobKillMenu(page: App, words: Words, job: Workload | undefined): readonly MenuGroup[] {
   if (!job || !isActionSupportedBy('killTask', frameworkKind(page, job.framework))) return []
   const { ordinal } = actionMoment(page)
-  const items = job.tasks
-    .filter(({ steps }) => (stepAt(steps, ordinal)?.state ?? 'ended') !== 'ended')
-    .map(({ id }) => actionMenuEntry(page, words, { do: 'killTask', framework: job.framework, task: id }))
-  if (items.length <= 1) return items.map((item) => ({ items: [item] }))
-  return [{ items: [{ label: words.with('apps').t('apps.killTask'), isAction: true, submenu: () => [{ items }] }] }]
+  const ids = job.tasks.flatMap(({ id, steps }) => ((stepAt(steps, ordinal)?.state ?? 'ended') === 'ended' ? [] : id))
+  const submenu = () =>
+    groupsWithRanges(ids, (part) => [
+      { items: part.map((task) => actionMenuEntry(page, words, { do: 'killTask', framework: job.framework, task })) },
+    ])
+  if (ids.length <= 1) return ids.flatMap(submenu)
+  return [{ items: [{ label: words.with('apps').t('apps.killTask'), isAction: true, submenu }] }]
 }
