@@ -83,6 +83,7 @@ describe('a link in a sentence', () => {
 
   it('opens unchanged if Chinese words follow it without a space', async () => {
     const ends = ['', '?v=1', '?v=1&at=37', '?v=1&depth=2', '?v=1&lang=zh', '?v=1&sel=ev:37', '?v=1&lesson=drf&p=2']
+    ends.push('?v=1&panel=machines', '?v=1&panel=all-machines')
     const packed = await Promise.all([BASE, null].map((base) => linkOf({ document: crashedAt(5), base })))
     const links = [...ends.map((end) => `${PAGE}#/s/first-app${end}`), ...packed]
     const words = fc.string({ unit: fc.constantFrom(...'链接，a2。é') }).map((rest) => `这个${rest}`)
