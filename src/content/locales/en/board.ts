@@ -1,7 +1,7 @@
 /** The board of state machines. Its lines are named by the kind of machine. */
 export default {
   'board.cluster': 'Whole cluster',
-  'board.fewer': 'Fewer machines',
+  'board.fewer': 'Show less',
   'board.limit':
     'At most {components} components are listed, each with the {machines} state machines that changed last.',
   'board.processes': 'Processes',
