@@ -4,6 +4,7 @@ import { CHARTS } from '#sim/components/charts.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
 import { chartOf } from './chartOf.ts'
+import { Story } from '../trace.fixture.ts'
 
 const POD = {
   id: '/pair',
@@ -41,6 +42,12 @@ describe('the chart of a component', () => {
       expect(chartOf({ trace, scenario }, 'nobody')).toBeNull()
     })
   }
+
+  it('is null for a state that no chart has', () => {
+    const story = new Story()
+    story.state('master', 'nowhere')
+    expect(chartOf({ trace: story.into(), scenario: parseScenario(OWN.document).value }, 'master')).toBeNull()
+  })
 
   it('survives the conversion to JSON in the build', () => {
     expect(JSON.parse(JSON.stringify(CHARTS))).toEqual(CHARTS)

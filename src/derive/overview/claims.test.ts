@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { summaryOverviewOf } from '../contest/summaryOverview.ts'
 import { statusDetails } from '../text/statusText.ts'
 import { explain } from '../why/explain.ts'
+import { act } from './chapters.fixture.ts'
 import { overviewOfRun } from './overview.fixture.ts'
 import { summaryLines } from './summary.ts'
 
@@ -20,6 +21,10 @@ function run(name: string, edit?: (document) => unknown) {
   const answer = (framework: string) => explain({ trace, scenario, ordinal: end, at: document.untilMs }, { framework })
   return { summary, chapters, answer }
 }
+
+const container = (name) => ({ name, resources: { cpus: 1, mem: 64 }, exec: { command: { shell: 'serve' } } })
+const post = (kind, definition) =>
+  act(3000, 'request', { method: 'POST', path: `/v2/${kind}`, body: { id: '/web', ...definition } })
 
 describe('a summary', () => {
   it.each([
@@ -37,6 +42,20 @@ describe('a summary', () => {
     const { summary } = run(name)
     expect(summary).toContain(right)
     expect(summary).not.toMatch(wrong)
+  })
+
+  it.each([
+    ['the master is down', { do: 'crashMaster' }],
+    ['Marathon is down', { do: 'crashScheduler', framework: 'marathon' }],
+    ['its agent is unreachable', { do: 'cutLink', between: ['master', 'agent-1'] }],
+  ])('shows the failure of a pod that an action names while %s', (_, fault) => {
+    const actions = [
+      post('pods', { containers: ['main', 'side'].map(container) }),
+      { atMs: 20_000, ...fault },
+      { atMs: 110_000, do: 'failTask', task: '/web' },
+    ]
+    const { summary } = run('no-task', (one) => Object.assign(one, { actions, untilMs: 120_000 }))
+    expect(summary).toContain('/web went down at 110 s.')
   })
 
   it.each([1, 2, 3])('gives the count that held during an ended wait, and no details (seed %i)', (seed) => {
@@ -61,7 +80,7 @@ describe.each(['mine', 'My Scheduler'])('an outside scheduler that subscribes as
   const outside = (file: string, ...later: object[]) =>
     run(file, ({ actions }) => {
       actions[0].call.subscribe.framework_info.name = name
-      actions.push(...later.map((action) => ({ atMs: 5000, framework: 'mine', ...action })))
+      actions.push(...later.map((action) => ({ atMs: 5000, ...action })))
     })
 
   it('is connected, and its wishes are unknown', () => {
@@ -72,8 +91,20 @@ describe.each(['mine', 'My Scheduler'])('an outside scheduler that subscribes as
   })
 
   it('is not connected after its connection closes', () => {
-    const { answer } = outside('ownscheduler', { do: 'crashScheduler' })
+    const { answer } = outside('ownscheduler', { do: 'crashScheduler', framework: 'mine' })
     expect(statusDetails(words, answer('mine')).join(' ')).toContain('removed mine. Its failover timeout is 0')
+  })
+
+  it('is disconnected, not down, after the master has crashed', () => {
+    const { summary } = outside('noack', { do: 'crashMaster' })
+    expect(summary).toContain('its scheduler is disconnected')
+    expect(summary).not.toMatch(/is down|acknowledged/)
+  })
+
+  it('hears of a lost agent without acknowledgements', () => {
+    const { summary } = outside('noack', { do: 'powerOff', agent: 'node' })
+    expect(summary).toContain('Mesos reports TASK_LOST')
+    expect(summary).not.toContain('no later status update')
   })
 
   it('has its launch refused for a wrong list of offers', () => {
@@ -84,5 +115,22 @@ describe.each(['mine', 'My Scheduler'])('an outside scheduler that subscribes as
 
   it('does not learn of an end without acknowledgements', () => {
     expect(outside('noack').summary).toMatch(/finished \(at 8(\.1)? s\).*\n +mine has not acknowledged TASK_STARTING/)
+  })
+})
+
+describe('a launch is timed until its checks have passed', () => {
+  const check = { intervalSeconds: 2, timeoutSeconds: 1 }
+  const app = { cmd: 'serve', portDefinitions: [{ port: 0, name: 'http-api' }] }
+  const healthChecks = [{ ...check, protocol: 'HTTP' }]
+  const side = { ...container('side'), healthCheck: { ...check, exec: { command: { shell: 'true' } } } }
+
+  it.each([
+    ['running', 'apps', app],
+    ['healthy', 'apps', { ...app, healthChecks }],
+    ['ready', 'apps', { ...app, healthChecks, readinessChecks: [check] }],
+    ['healthy', 'pods', { containers: [container('main'), side, container('log')] }],
+  ])('and is then called %s (%s)', (state, kind, definition) => {
+    const { chapters } = run('no-task', (one) => (one.actions = [post(kind, definition)]))
+    expect(chapters.at(-1).result).toMatch(new RegExp(`^${state} after`))
   })
 })

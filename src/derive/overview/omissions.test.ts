@@ -44,6 +44,12 @@ describe('a summary', () => {
     ['lost-kill', /Scale \/web from 3 to 2\. It has 3 instances serving, but should have 2\./],
   ])('of %s says %s', (name, text) => expect(summary(stored(name))).toMatch(text))
 
+  it('explains a hanging stop while it lasts', () => {
+    expect(summary({ ...stored('also-waiting'), untilMs: 80_000 })).toMatch(
+      /At 80 s: 2 instances on agent-1 and agent-2 must stop.* locked against changes\.$/m,
+    )
+  })
+
   it.each([48_000, 200_000])('agrees with explain when a run ends %i ms into a slow recovery', (untilMs) => {
     const run = read({ ...stored('keeps-failing'), untilMs })
     expect(violations(run)).toEqual([])

@@ -248,10 +248,14 @@ describe('overlapping faults', () => {
 
 describe('an ended wait', { tags: 'long' }, () => {
   it('is not described by CPUs that become free as it ends', () => {
-    const { trace, scenario, of } = read({ ...cluster([], 0), ...savedRun('other/cpus-become-free').document })
+    const { document } = savedRun('other/cpus-become-free')
+    const { trace, scenario, of } = read({ ...cluster([], 0), ...document })
     const at = of('/cache').find(({ outcome }) => outcome === 'waiting').toMs
     const { facts } = explain({ trace, scenario, ordinal: trace.ordinalAt(at), at }, { app: '/cache' })
     expect(Number(facts.offered)).toBe(0.2)
+    expect(summary([], 0, document)).toMatch(
+      /\/cache is waiting: no agent has 2 CPUs free \(.*1 of 2 running\) \[10.0–68.0 s\]\n +12.0 s/,
+    )
   })
 
   it('is not described by instances that are given up as it ends', () => {

@@ -22,3 +22,12 @@ describe('the message catalogue', () => {
     expect(MESSAGE_ENTRIES.filter(({ depth }) => depth === 1).every(({ step }) => step !== undefined)).toBe(true)
   })
 })
+
+it.each([
+  ['ACKNOWLEDGE', 'master', 'sched.cpp: SchedulerProcess::acknowledgeStatusUpdate'],
+  ['resume', 'updates', 'slave.cpp: registered'],
+  ['201', 'client', 'AppsResource.scala: create'],
+])('%s first cites the function that a plain launch uses', (name, to, source) => {
+  const { receipt } = MESSAGE_ENTRIES.find((entry) => entry.name === name && entry.to === to)
+  expect(receipt.source.split(', ')[0]).toBe(source)
+})
