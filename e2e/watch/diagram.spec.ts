@@ -59,7 +59,12 @@ test('a Docker launch has its pull as a bar, also in a saved picture, and its ph
   await expect(mesoscope.diagram.locator('.activation')).toHaveCount(2)
   await expect(mesoscope.diagram.locator('.created')).toHaveText('mesos-docker-executor')
   await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'fork' }))
-  await expect(mesoscope.diagram.locator('[data-name=Launch]')).toBeAttached()
+  // A phase's badge shows while its element passes the chapter's line.
+  await expect(async () => {
+    const line = await mesoscope.diagram.locator('[data-chapter] > [aria-expanded=true]').boundingBox()
+    const phase = await mesoscope.diagram.locator('[data-name=Launch]').boundingBox()
+    expect(line && phase && phase.y < line.y + 5 && phase.y + phase.height > line.y + line.height).toBe(true)
+  }).toPass()
   await mesoscope.openExports()
   const download = page.waitForEvent('download')
   await mesoscope.button('share.svg').click()
