@@ -79,6 +79,38 @@ it('keeps the number of every hop of a status on a phone', () => {
   for (const { tailX, tipX } of row.hops) expect(Math.abs(tipX - tailX)).toBeGreaterThan(50)
 })
 
+describe('rows among bars', () => {
+  function place(row: object, width: number) {
+    const columns = fitColumns(LANES, { ...FIT, width })
+    const space = { columns, widthOf, plainWidthOf: widthOf, smallWidthOf: widthOf, times: 'none' }
+    return { columns, ...layoutRows([{ shape: 'timer', hops: [], ...row }], space).rows[0] }
+  }
+
+  it.each([
+    { lane: 'Master master' },
+    { lane: 'Master master', workMs: 500 },
+    { shape: 'message', hops: [{ from: 'Master master', to: 'Master allocator' }] },
+    { shape: 'message', hops: [{ from: 'Master master', to: 'agent-1 agent' }] },
+  ])('keeps the label and a bar’s name off the bar of another lifeline: %j', (row) => {
+    const spans = [
+      { lane: 'agent-1 agent', bar: {} },
+      { lane: 'Master master', bar: {}, begins: 'below', label: 'waits for its executors' },
+    ]
+    const { columns, label, spanLabels } = place({ ...row, label: 'recoverResources: agent-1', spans }, 700)
+    for (const { left, width } of [label, spanLabels[0]])
+      expect(left + width).toBeLessThan(columns.x('agent-1 agent') - 5)
+  })
+
+  it.each([
+    ['mesos-docker-executor', 'executor'],
+    ['access-log-shipper', 'access…'],
+  ])('shortens %s in a narrow box, and has it whole in the label', (creates, short) => {
+    const hops = [{ from: 'agent-1 agent', to: 'Executor executor' }]
+    const { box, label } = place({ label: 'starts', hops, creates }, 380)
+    expect([box.text, label.lines[0].text]).toEqual([short, expect.stringContaining(creates)])
+  })
+})
+
 const lane = fc.constantFrom(...LANES.map(({ id }) => id))
 const text = fc
   .array(fc.constantFrom('declines', 'agent-1:', '4 CPUs', '拒绝邀约', '/a'.repeat(40)), { minLength: 1, maxLength: 6 })

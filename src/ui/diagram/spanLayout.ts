@@ -2,9 +2,10 @@
  * Adds to a row's layout the names of the bars that begin in it, and the crosses of the lifelines that end there. A
  * name shares the line of the arrow if its side is free. Otherwise it gets a line below, as each cross does.
  */
+import { MAX_TRACKS } from '#derive/diagram/spans.ts'
 import type { DiagramRow, RowSpan } from '#derive/diagram/types.ts'
 import { type Column, type Columns, lifelineLeft } from './columns.ts'
-import { type LayoutContext, TRACK_PX } from './markLayout.ts'
+import type { LayoutContext } from './markLayout.ts'
 import {
   bottomOf,
   EDGE_PX,
@@ -12,12 +13,13 @@ import {
   layoutRow,
   LINE_PX,
   placeBeside,
+  roomBeside,
   type RowParts,
   withSmallFont,
 } from './rowLayout.ts'
 
-/** A row of collapsed repetitions can begin any number of bars. */
-const MAX_LABELS = 4
+/** How far the lifeline of a pod's container is from its lane. There is room for three at the right. */
+const trackPx = (track: number): number => 9 * (track > 3 ? 3 - track : track)
 
 export interface SpanParts {
   readonly spanLabels?: readonly Label[]
@@ -37,13 +39,13 @@ export const isInColumn = ({ lane }: RowSpan, { lanes }: Column): boolean =>
   lanes.some(({ id }) => id === lane || (id === 'execdriver' && lane === 'executor'))
 
 export const lifelineX = ({ track = 0 }: RowSpan, column: Column): number =>
-  lifelineLeft(column) + 0.5 + (column.lanes.length === 1 ? track * TRACK_PX : 0)
+  lifelineLeft(column) + 0.5 + (column.lanes.length === 1 ? trackPx(track) : 0)
 
 /** Moves the processes' lane to the lifeline of one container. */
 function onTrack(columns: Columns, track: number): Columns {
   const x = columns.x('task')
   if (x === undefined || x === columns.x('executor')) return columns
-  return { ...columns, x: (lane) => (lane === 'task' ? x + track * TRACK_PX : columns.x(lane)) }
+  return { ...columns, x: (lane) => (lane === 'task' ? x + trackPx(track) : columns.x(lane)) }
 }
 
 /** In a collapsed program, the lifeline is the executor's or the daemon's, so a process has no cross. */
@@ -78,10 +80,11 @@ export function layoutWithSpans(row: DiagramRow, time: string, ctx: LayoutContex
     const xs = exit ? crossXsOf(span, columns) : [columns.x(span.lane) ?? []].flat()
     const key = `${xs[0]} ${text}`
     if (xs[0] === undefined) continue
-    if (text && !labels.has(key) && labels.size < MAX_LABELS) {
-      const right = placeBeside(range, xs.at(-1) as number, { text }, withSmallFont(ctx))
+    if (text && !labels.has(key) && labels.size < MAX_TRACKS) {
+      const room = roomBeside(row, range, xs[0], ctx)
+      const right = placeBeside(room, xs.at(-1) as number, { text }, withSmallFont(ctx))
       const label =
-        right.left > (xs.at(-1) as number) ? right : placeBeside([range[0], xs[0]], xs[0], { text }, withSmallFont(ctx))
+        right.left > (xs.at(-1) as number) ? right : placeBeside([room[0], xs[0]], xs[0], { text }, withSmallFont(ctx))
       const isInline = !exit && span.begins !== 'below' && labels.size === 0 && fitsBesideArrow(label, parts)
       const placed = { ...label, top: isInline ? Math.max(parts.y - LINE_PX / 2, bottomOf(parts.label)) : height }
       labels.set(key, placed)
