@@ -69,6 +69,13 @@ export function workFinishedBy(run: RunIndex, event: number): Work | undefined {
   return work && !work.isRetried && run.trace.timerEventOf(event) === 'fired' ? work : undefined
 }
 
+/** Whether an event ends a pull, a fetch or an executor's start with a failure. */
+export function hasWorkFailed(run: RunIndex, event: number): boolean {
+  const isFailure = (state: number): boolean =>
+    run.from(state) === run.from(event) && ['terminated', 'failed'].includes(run.trace.newStateAt(state))
+  return workFinishedBy(run, event) !== undefined && effectsOf(run, event, DEPTH.wire).states.some(isFailure)
+}
+
 /** Who is responsible for a record. The agent downloads for a pod's containers, and BCS' daemon for a process. */
 export function actorOf(run: RunIndex, record: number): TraceParticipant {
   const machine = run.from(record)

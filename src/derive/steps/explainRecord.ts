@@ -1,7 +1,9 @@
 /** Explains one message, timer or broken connection. */
 import type { Words } from '#content/locales/words.ts'
+import { hasWorkFailed, workOf } from '../diagram/work.ts'
 import type { RunIndex } from '../records/runIndex.ts'
 import { timerName } from '../text/names.ts'
+import type { Formats } from '../text/whyText.ts'
 import { type Facts, factsOf } from './facts.ts'
 import { type Field, fieldsOf } from './fields.ts'
 import { placeholdersOf, programName, timerSpanMs } from './names.ts'
@@ -23,14 +25,18 @@ export function explainRecord(run: RunIndex, words: Words, record: number, curso
   const texts = chooseTexts(facts)
   if (!texts) return null
   const usual = explanationOf(words, texts.id, placeholdersOf(words, facts))
-  const unusual = type === 'timer' ? unfiredTimer(words, facts) : lossOrCopy(words, facts, record, cursor, usual.why)
+  const unusual = type === 'timer' ? unusualTimer(words, facts) : lossOrCopy(words, facts, record, cursor, usual.why)
   return { ...usual, ...unusual, id: texts.id, fields: fieldsOf(words, facts, texts.keys) }
 }
 
-function unfiredTimer(words: Words, facts: Facts): Partial<Explanation> {
+function unusualTimer(words: Words & Pick<Formats, 'hidesCauses'>, facts: Facts): Partial<Explanation> {
   const { trace } = facts.run
   const event = trace.timerEventOf(facts.record)
-  if (event === 'fired') return {}
+  if (event === 'fired') {
+    const work = !words.hidesCauses && hasWorkFailed(facts.run, facts.record) && workOf(facts.run, facts.record)?.name
+    if (work !== 'pull' && work !== 'fetch' && work !== 'start') return {}
+    return { headline: words.with('stepCaption').t(`failed.${work}`, placeholdersOf(words, facts)) }
+  }
   const timer = timerName(words, trace.nameAt(facts.record).replace(/[ /].*/, ''))
   const params = { timer, span: words.duration(timerSpanMs(facts)) }
   return { headline: words.with('stepCaption').t(`wait.${event}`, params) }

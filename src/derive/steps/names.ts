@@ -11,6 +11,7 @@ import { frameworkName, shortTaskId, stateText } from '../text/names.ts'
 import { findOffer } from '../trace/offers.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { Facts } from './facts.ts'
+import { workFinishedBy, workMs } from '../diagram/work.ts'
 
 const knownIds = memoizePerTrace(() => ({
   names: new Map<string, string>(),
@@ -98,9 +99,10 @@ function appName({ run, record, ends }: Facts): string | undefined {
   return maskCredentials(lacksSlash ? `/${name}` : name)
 }
 
-/** The time for which a timer was set. */
+/** The time for which a timer was set, or that of the whole pull that it waited for. */
 export function timerSpanMs({ run, record }: Facts): number {
   if (run.trace.timerEventOf(record) === 'armed') return (run.trace.due[record] as number) - run.timeOf(record)
+  if (workFinishedBy(run, record)) return workMs(run, record)
   const { trace } = run
   if (trace.timerEventOf(record) === 'fired') return run.timeOf(record) - (trace.at[run.causeOf(record)] ?? 0)
   // A cancellation does not point to the record that set the timer.
