@@ -99,5 +99,6 @@ it.each([
     untilMs: 20_000,
   })
   expect(document.querySelector('a[href*=github]')?.getAttribute('href')).toContain(`/src/${file}#L`)
+  expect(document.querySelector('h2')?.textContent === 'docker run').toBe(file.startsWith('docker'))
   expect(document.body.textContent.includes('a nested container is started directly')).toBe(kind === 'pods')
 })

@@ -3,7 +3,7 @@
  * record's index in the trace (`record.i`). A `Branch` is one run: a scenario with its trace.
  */
 import type { Words } from '#content/locales/words.ts'
-import { launchOf } from '#derive/diagram/hostNames.ts'
+import { hostNameOf, launchOf } from '#derive/diagram/hostNames.ts'
 import { statesCausedBy } from '#derive/records/effects.ts'
 import { isTargetOf } from '#derive/records/messageTarget.ts'
 import { historyOf } from '#derive/history/history.ts'
@@ -22,6 +22,8 @@ export interface RecordWithType {
   /** For a message always its `sent` record. */
   readonly record: TraceRecord
   readonly messageType: MessageType | null
+  /** The diagram's name for a message, such as `docker run`, if the trace has another. */
+  readonly hostName: string | undefined
 }
 
 export type InspectedRecord = NonNullable<ReturnType<typeof inspectRecord>>
@@ -40,8 +42,9 @@ export function inspectRecord(session: Session, words: Words, cursorOrdinal: num
   const withMessageType = (i: number): RecordWithType => ({
     record: recordAt(trace, i),
     messageType: trace.typeOf(i) === 'sent' ? run.messageTypeOf(i) : null,
+    hostName: run.isSent(i) ? hostNameOf({ run, words: words.with('arrows') }, i) : undefined,
   })
-  const { record, messageType } = withMessageType(ordinal)
+  const { record, messageType, hostName } = withMessageType(ordinal)
   const causeOrdinal = findShownCause(trace, ordinal)
   const shownOrdinals = rowMessages.includes(ordinal) ? rowMessages : [ordinal]
   const stateRecords = shownOrdinals.flatMap((i) =>
@@ -51,6 +54,7 @@ export function inspectRecord(session: Session, words: Words, cursorOrdinal: num
   return {
     record,
     messageType,
+    hostName,
     explanation: explainRecord(run, words, ordinal, /* cursor */ trace.count - 1),
     body: record.type === 'sent' ? record.body : null,
     ...arrivalOrLoss(branch, record),

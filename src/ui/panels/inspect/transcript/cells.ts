@@ -1,5 +1,6 @@
 /** Texts of the cells in a row of the transcript, the table of a run's messages and other events. */
 import type { Words } from '#content/locales/words.ts'
+import { hostNameOf } from '#derive/diagram/hostNames.ts'
 import type { Transcript } from '#derive/panels/transcript.ts'
 import { explainRecord } from '#derive/steps/explainRecord.ts'
 import { shownStepOf } from '#derive/trace/launchStep.ts'
@@ -22,7 +23,7 @@ export function cellsOf(words: Words, { trace, run, view, ordinals }: Transcript
   const standsFor = (id: string): string => run.shownAs(id, view.depth)
   const explanation = explainRecord(run, words, record.i)
   const title = messageType
-    ? messageText(words, messageType, view.dialect)
+    ? (hostNameOf({ run, words: words.with('arrows') }, record.i) ?? messageText(words, messageType, view.dialect))
     : recordTitle({ words, record, messageType })
 
   const brokenLinkEnds = record.type === 'exited' ? [record.of, record.peer] : []
