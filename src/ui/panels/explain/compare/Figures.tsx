@@ -14,6 +14,8 @@ import { figureRows } from './figureRows.ts'
 import { workloadName } from './sentences.ts'
 import { blockStyle, fillOf } from '../../../theme/fills.ts'
 
+const SAME_END_MS = 1000
+
 interface TrackProps {
   readonly workload: Workload
   readonly levels: readonly Level[]
@@ -29,8 +31,11 @@ function Track({ workload, levels, period: [fromMs, toMs], height }: TrackProps)
     levels
       .map((level) => `M${level.fromMs - fromMs},${height}v${-level[count]}H${level.toMs - fromMs}V${height}z`)
       .join('')
+  // The track ends with its run. An empty rest would look like an app without instances.
+  const ownMs = Math.max(1, (levels.at(-1)?.toMs ?? toMs) - fromMs)
+  const width = `${(100 * ownMs) / Math.max(1, toMs - fromMs)}%`
   return (
-    <svg viewBox={`0 0 ${Math.max(1, toMs - fromMs)} ${height}`} preserveAspectRatio="none" aria-hidden>
+    <svg viewBox={`0 0 ${ownMs} ${height}`} style={{ width }} preserveAspectRatio="none" aria-hidden>
       <path d={outline('expected')} className={styles.missing} />
       <path d={outline('serving')} fill={fillOf(color)} />
     </svg>
@@ -44,6 +49,7 @@ export function Figures({ app, runs }: Readonly<{ app: WorkloadComparison; runs:
   const present = SIDES.flatMap((side) => workloads[side] ?? [])
   const startMs = Math.min(...present.map(({ counts }) => counts[0]?.atMs ?? 0))
   const period = [startMs, Math.max(runs.left.at, runs.right.at)] as const
+  const showsEnds = Math.abs(runs.left.at - runs.right.at) >= SAME_END_MS
   const levels = forBothSides((side) =>
     serviceIn(workloads[side] ? [workloads[side]] : [], startMs, runs[side].at, runs[side].ordinal),
   )
@@ -62,6 +68,7 @@ export function Figures({ app, runs }: Readonly<{ app: WorkloadComparison; runs:
               {workloads[side] && (
                 <Track workload={workloads[side]} levels={levels[side]} period={period} height={height} />
               )}
+              {showsEnds && <small>{words.t('trackEnd', { s: words.number(runs[side].at / 1000, 1) })}</small>}
             </th>
           ))}
         </tr>
