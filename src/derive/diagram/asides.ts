@@ -12,7 +12,7 @@ import type { Owner } from '../trace/owners.ts'
 import { isLateOrCopy } from './repetitions.ts'
 import { isClientNotification } from './routine.ts'
 
-export type AsideKind = 'reconciliation' | 'suppress' | 'offers' | 'declines' | 'events'
+export type AsideKind = 'reconciliation' | 'suppress' | 'offers' | 'declines' | 'events' | 'pings'
 
 /** No such exchange has more steps. */
 const MAX_CAUSES = 16

@@ -160,9 +160,11 @@ describe('a late launch and a lost update', () => {
   })
 
   it('folds pings, and opens the fold', () => {
-    const { fold, label } = run.rows({ depth: 3 }).find((row) => row.label.includes('Ping'))
+    const { fold, label } = run.rows({ depth: 3, follow: ALL }).find((row) => row.label.includes('Ping'))
     expect(label).toBe('6 messages: PingSlaveMessage, PongSlaveMessage')
-    expect(run.text({ depth: 3, open: [fold.ordinal] }).match(/→ \S+ P[io]ngSlaveMessage/g)).toHaveLength(6)
+    expect(run.text({ depth: 3, follow: ALL, open: [fold.ordinal] }).match(/→ \S+ P[io]ngSlaveMessage/g)).toHaveLength(
+      6,
+    )
   })
 })
 

@@ -30,6 +30,12 @@ export function isHeartbeat(run: RunIndex, record: number): boolean {
   return run.isMessage(cause) && run.messageTypeOf(run.sentRecordOf(cause)).isPeriodic
 }
 
+/** Whether an event is the arrival of a ping or heartbeat, or the timer that sends one. */
+export function isPing(run: RunIndex, event: number): boolean {
+  const message = run.isMessage(event) ? event : effectsOf(run, event, DEPTH.wire).sent[0]
+  return message !== undefined && routineOf(run, message) === 'heartbeats'
+}
+
 /** If a message is the answer of BCS' daemon to the executor's poll, and changes a task: the poll and what it found. */
 export function newsOfPoll(run: RunIndex, sent: number): { readonly poll: number; readonly status: string } | null {
   if (run.from(sent).role !== 'daemon' || !run.isMessage(run.causeOf(sent))) return null

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import { gameProcess } from '#content/scenarios/bcs.ts'
 import { act, cluster, submit } from '../overview/chapters.fixture.ts'
-import { rowText, runOf } from './diagram.fixture.ts'
+import { stepThrough } from '../steps/steps.fixture.ts'
+import { rowText, runOf, WORDS } from './diagram.fixture.ts'
 import type { DiagramRow, RowSpan } from './types.ts'
 
 const MESSAGES = { depth: 1, followsOne: true } as const
@@ -56,6 +57,17 @@ it('draws a shared pull once, and names it before it has ended', () => {
   expect(docker.rows(view, cursor).at(-1).spans).toHaveLength(1)
 })
 
+it.each([
+  ['PULL', /^The image pull on agent-\d fails after/],
+  ['FETCH', /^Fetching files on agent-\d fails after/],
+])('says that a %s fails, unless an exercise hides the cause', (step, headline) => {
+  const app = nginx({ fetch: [{ uri: 'https://example.org/a.tgz' }], env: { [`MESOSCOPE_${step}`]: 'fail' } })
+  const run = runOf(cluster([app], 22_000))
+  const headlines = (words) => stepThrough(run, MESSAGES, words).map((stop) => stop.step.headline)
+  expect(headlines(WORDS)).toContainEqual(expect.stringMatching(headline))
+  expect(headlines({ ...WORDS, hidesCauses: true })).not.toContainEqual(expect.stringMatching(headline))
+})
+
 it('gives each status update its own bar at Wire', () => {
   const states = docker.text({ depth: 3 }).match(/(?<=waits for the acknowledgement of )\w+(?= · \d+ ms)/g)
   expect(states).toEqual(['TASK_STARTING', 'TASK_RUNNING'])
@@ -95,21 +107,21 @@ it('draws the download of a package on the lifeline of the BCS daemon', () => {
   expect(run.text(INSIDE)).toMatch(/daemon\) downloads the package · [^]*daemon\) unpacks the package · /)
 })
 
-it('skips the asides with Next, but shows a message of theirs that is selected or at the cursor', () => {
-  const asides = docker.rows(INSIDE).filter(({ fold }) => fold?.isAside)
-  expect(asides).toHaveLength(4)
-  const { nextStop } = docker.diagram(INSIDE)
+it.each([INSIDE, { depth: 3 }])('skips the asides with Next, but shows a selected or current message: %o', (depth) => {
+  const asides = docker.rows(depth).filter(({ fold }) => fold?.isAside)
+  expect(asides).toHaveLength(depth === INSIDE ? 4 : 5)
+  const { nextStop } = docker.diagram(depth)
   const visited = []
   for (let stop = nextStop(-1); stop; stop = nextStop(stop.ordinal)) {
-    const body = docker.body(INSIDE, stop.ordinal)
+    const body = docker.body(depth, stop.ordinal)
     visited.push(...body.slice(body.newest, body.newest + 1)[0].records)
   }
   const open = asides.map(({ fold }) => fold.ordinal)
   for (const record of asides.flatMap(({ records }) => records)) {
     expect(visited).not.toContain(record)
     const arrival = Math.max(record, docker.trace.outcomeOrdinal[record])
-    const views = [{ revealed: [record] }, { open }].map((view) => docker.body({ ...INSIDE, ...view }))
-    for (const body of [...views, docker.body(INSIDE, arrival)]) {
+    const views = [{ revealed: [record] }, { open }].map((view) => docker.body({ ...depth, ...view }))
+    for (const body of [...views, docker.body(depth, arrival)]) {
       const [row] = body.slice(body.indexOf(record), Infinity)
       expect([row.records, row.fold]).toEqual([[record], undefined])
     }
