@@ -68,6 +68,11 @@ it.each([
   expect(headlines({ ...WORDS, hidesCauses: true })).not.toContainEqual(expect.stringMatching(headline))
 })
 
+it('places a pull between its steps, also after a reconciliation', () => {
+  const pull = stepThrough(runOf(cluster([nginx()], 20_000)), MESSAGES, WORDS).find(({ row }) => row.workMs)
+  expect(JSON.stringify(pull.step)).toContain('between steps 7 and 8')
+})
+
 it('gives each status update its own bar at Wire', () => {
   const states = docker.text({ depth: 3 }).match(/(?<=waits for the acknowledgement of )\w+(?= · \d+ ms)/g)
   expect(states).toEqual(['TASK_STARTING', 'TASK_RUNNING'])

@@ -1,4 +1,5 @@
 /** Says where a row stands among the twelve steps of a launch. */
+import { reportedState } from '#model/trace/messageParts.ts'
 import type { RunIndex } from '../records/runIndex.ts'
 import type { DiagramRow } from '../diagram/types.ts'
 import type { Chapter } from '../overview/chapter.ts'
@@ -21,7 +22,15 @@ function precedingStep(run: RunIndex, chapter: Chapter, record: number): number 
   const { trace } = run
   const event = run.isSent(record) ? run.arrivalOrLossOf(record) : record
   const cause = numberedBefore(run, chapter, event, (effect) => run.causeOf(effect))
-  const latest = numberedBefore(run, chapter, event, (later) => later - 1)
+  // A reconciliation during a pull has numbered updates, but does not advance the launch.
+  const isStaging = (i: number) =>
+    trace.stepOf(i) >= FIRST_UPDATE_STEP && reportedState(trace, run.sentRecordOf(i)) === 'TASK_STAGING'
+  const before = (later: number): number => {
+    let i = later - 1
+    while (run.isMessage(i) && isStaging(i)) i -= 1
+    return i
+  }
+  const latest = numberedBefore(run, chapter, event, before)
   if (latest === null) return 0
   const step = cause === null ? 0 : shownStepOf(trace, cause)
   // No message causes an allocation round, so Marathon's wait for an offer goes by the order of the records.

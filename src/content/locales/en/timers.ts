@@ -97,10 +97,10 @@ export default {
   'purpose.authorize':
     'An agent can have access rules of its own for the user that a task runs as. Without any, every task passes.',
   'happens.fetch': 'Fetching files on {agent} ends after {span}',
-  'purpose.fetch': 'The files that a task or its executor names must be in the sandbox before the executor can start.',
+  'purpose.fetch': 'The files that a task or its executor names must be in the sandbox before it can start.',
   'happens.imagePull': 'The image pull on {agent} ends after {span}',
   'purpose.imagePull':
-    'A container cannot start without its image. The time counts against the executor’s deadline to register.',
+    'A container cannot start without its image. Except in a pod, the time counts against the executor’s deadline to register.',
   'happens.containerLaunch': 'The container’s start on {agent} takes {span}',
   'purpose.containerLaunch':
     'A container limits what a task can use. The agent does not run the task’s command itself: it starts an executor for that.',
