@@ -83,8 +83,9 @@ export function layoutWithSpans(row: DiagramRow, time: string, ctx: LayoutContex
     if (text && !labels.has(key) && labels.size < MAX_TRACKS) {
       const room = roomBeside(row, range, xs[0], ctx)
       const right = placeBeside(room, xs.at(-1) as number, { text }, withSmallFont(ctx))
-      const label =
-        right.left > (xs.at(-1) as number) ? right : placeBeside([room[0], xs[0]], xs[0], { text }, withSmallFont(ctx))
+      // Below a process's cross, a bar's name would seem to be about that process.
+      const isRight = right.left > (xs.at(-1) as number) && (exit || !namesExit || xs[0] - room[0] < right.width)
+      const label = isRight ? right : placeBeside([room[0], xs[0]], xs[0], { text }, withSmallFont(ctx))
       const isInline = !exit && span.begins !== 'below' && labels.size === 0 && fitsBesideArrow(label, parts)
       const placed = { ...label, top: isInline ? Math.max(parts.y - LINE_PX / 2, bottomOf(parts.label)) : height }
       labels.set(key, placed)
