@@ -3,19 +3,30 @@ import { fireEvent } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
 import { ignoreDoubleClicksBehindButtons } from './doubleClick.ts'
 
-it('passes a double click to a row only if its first click was not on a button', () => {
+const PAGE = `<div id="row"></div><button id="chapter"></button><button id="next"></button>
+  <div role="dialog"><button id="scale"></button></div>
+  <div role="menu"><div role="menuitem" id="submenu"></div><div role="menuitem" id="crash"></div></div>`
+
+it.each([
+  ['row', 'row', true],
+  ['scale', 'scale', true],
+  ['next', 'chapter', true],
+  ['next', 'row', false],
+  ['next', 'scale', false],
+  ['scale', 'chapter', false],
+  ['submenu', 'crash', false],
+])('a double click that begins on "%s" reaches "%s": %s', (firstId, secondId, isReached) => {
   const listen = vi.spyOn(document, 'addEventListener')
   ignoreDoubleClicksBehindButtons()
-  const [button, row] = ['button', 'div'].map((tag) => document.body.appendChild(document.createElement(tag)))
-  const onDoubleClick = vi.fn()
-  row.addEventListener('dblclick', onDoubleClick)
-  const calls = [button, row].map((first) => {
-    fireEvent.mouseDown(first, { detail: 1 })
-    fireEvent.dblClick(row, { detail: 2 })
-    first.remove()
-    return onDoubleClick.mock.calls.length
-  })
+  document.body.innerHTML = PAGE
+  const [first, second] = [firstId, secondId].map((id) => document.getElementById(id))
+  const onClick = vi.fn()
+  for (const type of ['click', 'dblclick']) second.addEventListener(type, onClick)
+  fireEvent.mouseDown(first, { detail: 1 })
+  fireEvent.click(second, { detail: 2 })
+  fireEvent.dblClick(second, { detail: 2 })
   for (const call of listen.mock.calls) document.removeEventListener(...call)
   listen.mockRestore()
-  expect(calls).toEqual([0, 1])
+  document.body.replaceChildren()
+  expect(onClick).toHaveBeenCalledTimes(isReached ? 2 : 0)
 })

@@ -1,14 +1,18 @@
 /**
- * A button may disappear at the first click of a double click, for example with its dialog. The second click would
- * then select the text behind the button, or move the playback position to a row of the diagram.
+ * A button may disappear at the first click of a double click, for example with its dialog or its page of a menu. The
+ * second click would then select text, move the playback position, or press a button that the user has not seen yet.
  */
 export function ignoreDoubleClicksBehindButtons(): void {
-  let wasFirstClickOnButton = false
+  let firstButton: Element | null = null
+  let wasInOverlay = false
   const onMouseEvent = (event: MouseEvent): void => {
-    const isOnButton = event.target instanceof Element && event.target.closest('button, [role^=menuitem]') !== null
+    const button = event.target instanceof Element ? event.target.closest('button, [role^=menuitem]') : null
+    const isInOverlay = Boolean(button?.closest('[role$=dialog], [role=menu]'))
     const clickCount = event.detail
-    if (clickCount === 1 && event.type === 'mousedown') wasFirstClickOnButton = isOnButton
-    if (clickCount < 2 || !wasFirstClickOnButton || isOnButton) return
+    if (clickCount === 1 && event.type === 'mousedown') [firstButton, wasInOverlay] = [button, isInOverlay]
+    if (clickCount < 2 || !firstButton || button === firstButton) return
+    // On the page itself, quick clicks must keep working on a button that is rendered anew.
+    if (button && !wasInOverlay && !isInOverlay) return
     event.preventDefault()
     event.stopPropagation()
   }
