@@ -118,3 +118,14 @@ test('a selection stays in the chapter of a result, although another app’s cha
     await expect(headlineOf(mesoscope)).toHaveText('/web has only 2 of 3 instances')
   }
 })
+
+test('an earlier row does not say that nothing changes from there on', async ({ mesoscope, page }) => {
+  await launch(mesoscope)
+  const note = page.getByText('Nothing changes from here on')
+  await mesoscope.button('narration.next').click()
+  await expect(note).toBeVisible()
+  await labelOf(mesoscope, /^accepts/).click()
+  await expect(note).toBeHidden()
+  await page.keyboard.press('Escape')
+  await expect(note).toBeVisible()
+})
