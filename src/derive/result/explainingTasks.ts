@@ -1,5 +1,6 @@
 /** Finds the tasks that explain a result, for the state machines beside it. */
 import { isRollback } from '../history/changes.ts'
+import { lacksInstances } from '../history/service.ts'
 import { stepAt, tasksUntil } from '../history/steps.ts'
 import type { Task, TaskStep, Workload } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -30,7 +31,9 @@ export function explainingTasks({ ordinal }: TraceMoment, subject: Workload, res
   const lastFailure = chapter.outcome === 'failing' ? passing(hasFailed).slice(-1) : []
   if (lastFailure.length > 0) return lastFailure
   const bestFirst = [
-    ...(waiting ? [isNotServing, isNewlyLost, hasJustStopped, isLost] : []),
+    ...(waiting ? [isNotServing, isNewlyLost, hasJustStopped] : []),
+    // An earlier loss explains nothing once it has been replaced.
+    ...(waiting && lacksInstances(subject, ordinal) ? [isLost] : []),
     ...(isTrouble && !result.affected ? [isUntracked] : []),
     isNewVersion,
     isNew,
