@@ -1,4 +1,5 @@
 /** What if: from a result to all values of a setting, and into the run of one. */
+import { PLAYGROUND } from '#content/scenarios/playground.ts'
 import type { Page } from '@playwright/test'
 import { axeOn, violationsOf } from '../pages/axe.ts'
 import { Overview } from '../pages/overview.ts'
@@ -97,4 +98,30 @@ test('the upgrade example offers a replay with a fast and safe upgrade', async (
   await expect(page.locator('[data-watched]')).toContainText(/2[01]\ss/)
   await expect(page.locator('[data-watched]')).toContainText('at worst 4 of 4')
   await expect(page.locator('[data-result]')).toContainText(/safe\? Yes: the upgrade took 2[01]\ss instead of 84\ss/)
+})
+
+test('the figures of a watched row name their app if the headline is about another', async ({ mesoscope, page }) => {
+  test.slow()
+  const overview = new Overview(mesoscope)
+  await overview.open()
+  const apps = [
+    { id: '/cron', cmd: 'serve', cpus: 1 },
+    { id: '/shop', cmd: 'serve', cpus: 1, instances: 3, constraints: [['hostname', 'UNIQUE']] },
+  ]
+  const actions = apps.map((app) => ({ atMs: 10_000, do: 'submitApp', framework: 'marathon', app }))
+  const scenario = {
+    ...PLAYGROUND,
+    actions: [...actions, { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }],
+    untilMs: 130_000,
+  }
+  await page.evaluate((given) => window.mesoscope.load(given), scenario)
+  await mesoscope.goto(Number.MAX_SAFE_INTEGER)
+  await mesoscope.setSpeed('16×')
+  await wayIn(page).click()
+  await complete(page)
+  await page.getByRole('button', { name: 'Watch 2', exact: true }).click()
+  await overview.paused()
+  await expect(overview.caption.getByRole('heading').first()).toContainText('/shop')
+  const figures = page.locator('[data-watched]').getByRole('definition')
+  await expect(figures).toHaveText([/^\/cron: down for/, /^\/cron: down for/], { timeout: 60_000 })
 })

@@ -45,7 +45,7 @@ export function EarlierFigures({ moment: { now, result } }: { readonly moment: M
   // An example's answer fills the column already.
   const hasRoom = useSession((session) => !session.playing && !exampleOf(session))
   const isWeighted = hasRoom && result?.splits.length === 1 && isWeightedFromStart(now)
-  return isWatchedRow || isWeighted ? <BeforeAndNow now={now} /> : null
+  return isWatchedRow || isWeighted ? <BeforeAndNow now={now} subject={result?.subject} /> : null
 }
 
 /** The replay that could prevent the result's trouble, if its trial shows that it helps. Null while the trial runs. */

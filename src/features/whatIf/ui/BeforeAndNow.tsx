@@ -1,8 +1,10 @@
 /** A result's figures beside those of the earlier value, in the branch of a watched row, or else of equal weights. */
 import { isWeightedFromStart } from '#derive/contest/weights.ts'
+import type { Workload } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { planAt, questionOf } from '#features/whatIf/derive/plan.ts'
 import { withFullOverCapacity } from '#features/whatIf/derive/startFirst.ts'
+import { belongsTo } from '#features/whatIf/derive/subjects.ts'
 import { withEqualWeights } from '#features/whatIf/derive/weights.ts'
 import type { Outcome } from '#features/whatIf/model/trial.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -66,9 +68,10 @@ function equalWeightsAt(session: Session, now: TraceMoment) {
 
 function Side({
   label,
+  prefix,
   columns,
   outcome,
-}: Readonly<{ label: string; columns: readonly Column[]; outcome: Outcome }>): ReactNode {
+}: Readonly<{ label: string; prefix: string; columns: readonly Column[]; outcome: Outcome }>): ReactNode {
   return (
     <div>
       <dt>{label}</dt>
@@ -76,6 +79,7 @@ function Side({
         const { text, tone, isWords } = cellOf(outcome)
         return (
           <dd key={id} data-tone={tone}>
+            {owner ? null : prefix}
             {isWords ? text : `${owner ? head : head.replace(/^./, (letter) => letter.toLowerCase())} ${text}`}
           </dd>
         )
@@ -84,7 +88,13 @@ function Side({
   )
 }
 
-export function BeforeAndNow({ now }: { readonly now: TraceMoment }): ReactNode {
+interface BeforeAndNowProps {
+  readonly now: TraceMoment
+  /** The workload in the result's headline. The figures of another one need its name. */
+  readonly subject: Workload | null | undefined
+}
+
+export function BeforeAndNow({ now, subject }: BeforeAndNowProps): ReactNode {
   const { store } = useApp()
   const words = useWords('whatIf')
   const compared = useMemo(
@@ -98,7 +108,8 @@ export function BeforeAndNow({ now }: { readonly now: TraceMoment }): ReactNode 
   if (!compared || !before || !after) return null
   const { plan, earlier, variant } = compared
   const startsNewFirst = variant === 'startFirst'
-  const { setting, place } = plan
+  const { setting, place, target } = plan
+  const prefix = subject && belongsTo(subject, target) ? '' : target.workload.id + words.colon
   const all = columnsOf(words, plan, [before, after])
   const differing = all.filter((column) => differsIn(column, [before, after]))
   // An outage that only one of them has says more than any other figure.
@@ -116,8 +127,8 @@ export function BeforeAndNow({ now }: { readonly now: TraceMoment }): ReactNode 
         data-watched={variant === 'equalWeights' ? undefined : setting}
         data-spread={setting === 'perHost' || undefined}
       >
-        <Side label={labelOf('before', earlier.value)} columns={columns} outcome={before} />
-        <Side label={labelOf('now', place.value)} columns={columns} outcome={after} />
+        <Side label={labelOf('before', earlier.value)} {...{ prefix, columns }} outcome={before} />
+        <Side label={labelOf('now', place.value)} {...{ prefix, columns }} outcome={after} />
       </dl>
     </>
   )
