@@ -1,4 +1,5 @@
 import { axeOn, violationsOf } from '../pages/axe.ts'
+import { Overview } from '../pages/overview.ts'
 import { notWhole } from '../pages/whole.ts'
 import { expect, test } from '../test.ts'
 
@@ -57,4 +58,18 @@ test('a link opens the machines on a phone, where each step brings a lit line in
   }
   await mesoscope.button('beside.close').click()
   await expect(page).not.toHaveURL(/panel=/)
+})
+
+test('a phone shows the line that the row has changed, if not all lit lines fit', async ({ mesoscope, page }) => {
+  const overview = new Overview(mesoscope)
+  await overview.open()
+  await overview.example('docker')
+  await page.getByRole('button', { name: 'All machines' }).click()
+  await page.getByRole('radio', { name: 'Messages' }).check()
+  // A reconciliation during the pull also lights Marathon's instance.
+  await mesoscope.diagram.getByText(/^docker pull .*·/).click()
+  await page.setViewportSize({ width: 390, height: 664 })
+  const lit = page.locator('[data-machines] [data-changed]')
+  await expect(lit).toContainText(['TASK_STAGING', 'pull ends'])
+  await expect(lit.filter({ hasText: 'pull ends' })).toBeInViewport({ ratio: 0.95 })
 })

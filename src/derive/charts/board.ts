@@ -33,6 +33,8 @@ export interface BoardLine extends Pick<BoardMachine, 'id' | 'kind'> {
   readonly state: string
   readonly stops: readonly BoardStop[]
   readonly isOutOfDate: boolean
+  /** Other lines are lit too if they have changed since the previous row. */
+  readonly isChangedByRow?: boolean
 }
 
 export interface BoardGroup extends Omit<MachineGroup, 'machines'> {
@@ -90,6 +92,7 @@ function machineLine(now: TraceMoment, machine: BoardMachine, step: BoardStep): 
     state,
     stops: stops.map((stop) => ({ ...stop, isLit: stop.phase !== 'ahead' && !!stop.change && isLit(stop.change) })),
     isOutOfDate: isOutOfDate(now, machine, currentOf(stops)?.state ?? ''),
+    isChangedByRow: stops.some(({ change }) => change && step.rowChanges.has(change.ordinal)),
   }
 }
 

@@ -15,6 +15,7 @@ export function useReveal(ref: RefObject<HTMLElement | null>, group: string, ste
     // If not everything fits, the last selector wins.
     const selectors = [
       '[data-changed]',
+      '[data-changed-by-row]',
       ...(group === shownGroup.current ? [] : ['[data-emphasised]']),
       '[data-subject]',
     ]
