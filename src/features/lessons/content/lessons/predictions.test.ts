@@ -266,3 +266,10 @@ it('keeps the released indexes of the right answers, which stored progress refer
     parts.map(({ question }) => question?.answers.findIndex(({ correct }) => correct) ?? '').join('')
   expect(lessons.map(rightIndexes).join(' ')).toBe('1201 20 1022 01 2011 120 21 012 201 201 120 10 2010 201 201 021')
 })
+
+it('answers the question about "staging" at the ACCEPT’s stop, where the master’s task is lit', async () => {
+  const { trace, document, partPositions } = await played(lessons.find(({ id }) => id === 'state-machines'))
+  const model = diagramModelOf(trace, scenarioOf(document), { ...DEFAULT_VIEW, figure: 'overview' }, ENGLISH)
+  const accept = trace.at.findIndex((_, ordinal) => matchesRecord(trace, ordinal, arrived('ACCEPT')))
+  expect(partPositions[2].stop.ordinal).toBe(model.nextStop(accept).ordinal)
+})

@@ -1,6 +1,6 @@
 import { submitApp } from '#content/appActions.ts'
 import type { RecordPattern } from '#model/lesson/document.ts'
-import { taskStateSeenBy, userAction } from './events.ts'
+import { sent, taskStateSeenBy, userAction } from './events.ts'
 import { both, CURRENT_ROW, highlight, lesson, prediction } from './parts.ts'
 
 const IN_MARATHON = 'marathon/instance:*'
@@ -79,7 +79,7 @@ export const STATE_MACHINES = lesson({
     },
     {
       // The last effect of the ACCEPT. Before it, the diagram still marks the offer.
-      moment: entered('allocator', 'idle'),
+      moment: sent('resume'),
       subjects: [highlight('machines', IN_MASTER)],
       title: both('The master has its own state machine', '管理节点有自己的状态机'),
       text: both(
