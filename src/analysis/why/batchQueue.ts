@@ -1,17 +1,12 @@
-/**
- * A batch queue always has tasks that wait, so it is not judged like a waiting app. A queue moves if its tasks start as
- * others end. What a fix can improve is then the number of tasks that run at once.
- */
+/** Recognises a batch queue that moves: its tasks start as others end. A fix must then raise their number at once. */
 import { historyOf } from '#derive/history/history.ts'
 import { serviceIn, summarize } from '#derive/history/service.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
-import { isWaiting } from '#derive/why/instances.ts'
 import type { Explanation } from '#model/explanation.ts'
 import type { Forecast } from '#model/fixes.ts'
 import { type Next, SAME_EVENT_MS } from '#model/next.ts'
 import { lastRecordMs } from './betterCounts.ts'
 import type { Replay } from './replay.ts'
-import type { Trial, TrialGoal } from './trial.ts'
 
 /** Twice the default duration of a decline filter: the gap that one task leaves is filled within this time. */
 const REFILL_MS = 10_000
@@ -20,6 +15,13 @@ const REFILL_MS = 10_000
 function mostAtOnce(run: Replay, framework: string, fromMs: number, toMs: number): number {
   const jobs = historyOf(run).workloads.filter((workload) => workload.framework === framework)
   return summarize(serviceIn(jobs, fromMs, toMs)).most
+}
+
+function startsTask(run: Replay, scheduler: string | null, afterMs: number, untilMs = Infinity): boolean {
+  return historyOf(run).tasks.some(({ framework, launch }) => {
+    const startMs = launch.service[0]?.atMs ?? 0
+    return framework === scheduler && startMs > afterMs && startMs <= untilMs
+  })
 }
 
 /** Null unless the subject is a queue that moves. `run` has gone on without actions until `next`, or as far as it could. */
@@ -36,7 +38,8 @@ export function tasksAtOnceInMovingQueue(run: Replay, asked: Explanation, next: 
   // Between the end of one task and the start of the next, the count is lower for a moment.
   const onlyFillsGap = next?.outcome === 'more' && next.atMs <= at + REFILL_MS && next.running <= recent
   if (onlyFillsGap) return Math.max(next.running, mostAtOnce(run, spec.id, at, at + REFILL_MS))
-  const hasMoved = instances.running > 0 && queuedAt(untilMs) < queuedAt(at)
+  // A queue also gets shorter if its tasks are lost.
+  const hasMoved = instances.running > 0 && queuedAt(untilMs) < queuedAt(at) && startsTask(run, scheduler, at, untilMs)
   return hasMoved ? instances.running : null
 }
 
@@ -47,33 +50,5 @@ export function keepsMoving(
   { next, course }: Forecast,
 ): boolean {
   if (!census.isBatch || next?.outcome !== 'cause' || course?.rise || instances.running === 0) return false
-  return historyOf(run).tasks.some(
-    ({ framework, launch }) => framework === scheduler && (launch.service[0]?.atMs ?? 0) > next.atMs,
-  )
-}
-
-/** Whether a change lets more tasks of a moving queue run at once, or has emptied the queue by the question. */
-export function* runsMoreAtOnce(goal: TrialGoal, changed: Trial, unchanged: Trial): Generator<void, boolean> {
-  const { questionMs, workload, subject } = goal
-  if (changed.launchesAtMs === null) return false
-  const moment = changed.replay.momentAt(questionMs)
-  const atQuestion = pendingWorkloadOf(moment, subject)
-  if (atQuestion && !isWaiting(moment, workload.framework, atQuestion)) return true
-  const untilMs = Math.max(changed.launchesAtMs, questionMs) + SAME_EVENT_MS
-  yield* changed.runUntil(untilMs)
-  yield* unchanged.runUntil(untilMs)
-  const most = ({ replay }: Trial): number => mostAtOnce(replay, workload.framework, questionMs, untilMs)
-  return most(changed) > Math.max(workload.serving, most(unchanged))
-}
-
-/** Runs on while the number of tasks at once is still rising, but not beyond `untilMs`. */
-export function* tasksAtOnceWith(changed: Trial, framework: string, fromMs: number, untilMs: number) {
-  let most = -1
-  for (;;) {
-    const { at } = changed.moment
-    const soFar = mostAtOnce(changed.replay, framework, fromMs, at)
-    if (soFar === most || at >= untilMs) return soFar
-    most = soFar
-    yield* changed.runUntil(at + REFILL_MS)
-  }
+  return startsTask(run, scheduler, next.atMs)
 }

@@ -33,6 +33,11 @@ describe('the forecast for an app', () => {
     )
   })
 
+  it('is a loop if the first instances will fail too', { tags: 'long' }, () => {
+    const document = cluster([AGENT], [submit(3000, { id: '/web', cmd: 'sleep 3; exit 1', cpus: 3, instances: 2 })])
+    expect(answerAt(document, 4, WEB).en).toContain('If you do nothing, it fails and is launched again and again.')
+  })
+
   it('does not credit later actions in its text', { tags: 'long' }, () => {
     const actions = [submit(3000, { id: '/web' }), powerOff, act(60_000, 'restartAgent', { agent: 'agent-1' })]
     const document = cluster([AGENT], actions, { untilMs: 100_000 })
@@ -80,6 +85,23 @@ describe('a batch queue', () => {
     const actions = [limit(1000), act(20_000, 'crashMaster', {}), act(44_200, 'restartMaster', {})]
     const { fixes } = answerAt(queue(100, actions), 40, BUILDS, FULL_BUDGET)
     expect(fixes.map(({ does, also }) => [does, also])).toEqual([['restartMaster', undefined]])
+  })
+
+  it.each([
+    [5, null, /If you do nothing, 4 of 5 are running at 9\d\S* s\..*now, 5 of 5 are running at 4\d/s],
+    [40, 20_000, /4 of \d+ are running at 9\d\S* s; the wait ends at 2\d\d.*now, 8 of \d+ are running at 9\d/s],
+  ])('is followed beyond its first gain: %i tasks', { tags: 'long' }, (count, runMs, expected) => {
+    const holders = [40_000, 90_000].map((ms) => ({ id: `t${ms}`, cpus: 2, runMs: ms }))
+    const both = frameworks(batch('other', holders), batch('builds', [{ id: 't', count, cpus: 1, runMs, atMs: 5000 }]))
+    expect(answerAt(cluster([AGENT], [], both), 20, BUILDS, FULL_BUDGET).en).toMatch(expected)
+  })
+
+  it('does not move if it only loses tasks', { tags: 'long' }, () => {
+    const actions = [act(10_000, 'crashScheduler', BUILDS), act(12_000, 'cutLink', { between: ['n-1', 'master'] })]
+    const document = queue(10, actions, { cpus: 2, runMs: 30_000 }, { failoverTimeoutMs: 100_000 })
+    const { tasksAtOnce, en } = answerAt({ ...document, agents: [{ ...AGENT, id: 'n', count: 2 }] }, 20, BUILDS)
+    expect(tasksAtOnce).toBeUndefined()
+    expect(en).toContain('it will still be waiting')
   })
 
   it('does not wait for a task that the master has rejected', () => {

@@ -47,6 +47,15 @@ describe('the search in a large cluster', () => {
     }
   })
 
+  it('offers a fix that ends better than waiting, although the first launch is the same', () => {
+    const container = { type: 'DOCKER', docker: { image: 'web' } }
+    const app = { id: '/web', cpus: 2, instances: 4, container }
+    const { steps } = search(cluster([{ ...AGENTS[0], imagePullMs: 8000 }], [submit(2000, app)]), 12_000)
+    const { fixes, observedAnyway } = runToCompletion(steps)
+    expect(observedAnyway?.running).toBe(3)
+    expect(fixes.find(({ does }) => does === 'addAgentLike')?.observed).toMatchObject({ running: 4, wanted: 4 })
+  })
+
   it('counts the changes that need a run from the start as skipped', () => {
     const container = { type: 'DOCKER', docker: { image: 'web', forcePullImage: true } }
     const document = cluster([{ ...AGENTS[0], imagePullMs: 100_000 }], [submit(2000, { id: '/web', container })])

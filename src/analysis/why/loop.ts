@@ -39,6 +39,18 @@ export function loopAt(moment: TraceMoment, original: Explanation): Loop | null 
   return PHASES.has(why) && !STALLED.has(facts.how) ? { kind: failures.kind, failures: newFailures } : null
 }
 
+/** A loop that still goes on at the end of a forecast, even if other instances wait for an obstacle meanwhile. */
+export function lastingLoop(end: TraceMoment, original: Explanation): Loop | null {
+  const { appState } = pendingWorkloadOf(end, original) ?? {}
+  if (!('app' in original) || !appState || appState.restartPolicy?.maxtimes) return null
+  const { failures, instances, why } = explain(end, original)
+  if (!failures || failures.kind === 'lost' || why === 'NotRescheduled') return null
+  const count = failures.count - (original.failures?.count ?? 0)
+  const roundMs = ((failures.atMs - original.at) * instances.wanted) / count
+  const goesOn = count > instances.wanted && (why === 'Backoff' || end.at - failures.atMs < 2 * roundMs)
+  return goesOn ? { kind: failures.kind, failures: count } : null
+}
+
 /** Time for the launch of another attempt, and for the report of its end. */
 const ATTEMPT_MARGIN_MS = 15_000
 

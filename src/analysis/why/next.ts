@@ -40,13 +40,15 @@ export function* searchNext(
   const limits = { horizonMs: Math.floor(original.at) + NEXT_HORIZON_MS, eventLimit: replay.events + budget.nextEvents }
   const forecast = yield* watchWait(replay, original, budget, limits)
   const tasksAtOnce = tasksAtOnceInMovingQueue(replay, original, forecast.next)
-  if (tasksAtOnce !== null) return { ...forecast, tasksAtOnce }
+  if (tasksAtOnce !== null && !forecast.next) return { ...forecast, tasksAtOnce }
   if (forecast.next === undefined) return forecast
   if (!forecast.next) return { ...forecast, course: courseOf(replay, original, limits.horizonMs) }
   const outcome = yield* withOutcome(replay, original, forecast.next, limits)
-  if (keepsMoving(replay, original, outcome)) return { ...forecast, tasksAtOnce: original.instances.running }
+  const { course } = outcome
+  if (tasksAtOnce !== null || keepsMoving(replay, original, outcome))
+    return { ...forecast, ...(course && { course }), tasksAtOnce: tasksAtOnce ?? original.instances.running }
   const told = replay.momentAt(
-    outcome.upgradeEndsAtMs ?? outcome.recoversAtMs ?? outcome.course?.rise?.atMs ?? outcome.next.atMs,
+    outcome.upgradeEndsAtMs ?? outcome.recoversAtMs ?? course?.rise?.atMs ?? outcome.next.atMs,
   )
   // An app that waits for another app of its deployment depends on that one's pull.
   const subjects = original.facts.app ? [original, { app: original.facts.app }] : [original]

@@ -1,5 +1,7 @@
 /** Reads what a forecast or a fix states from its test run: a time, and the count that holds from that very time. */
 import { partitionPoint } from '#base/search.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { serviceIn, summarize } from '#derive/history/service.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
 import { checkOf } from '#derive/why/assumptions.ts'
 import type { Subject } from '#model/explanation.ts'
@@ -26,13 +28,17 @@ export function scaledDownTo({ subject, workload }: Plan['goal'], run: Replay, a
   return then && then.wanted < workload.wanted && then.serving <= workload.serving ? then.wanted : null
 }
 
-/** The point at which the count first reaches its highest value of a period. */
-export function peakIn(run: Replay, wait: Waiter, fromMs: number, untilMs: number): Observation {
+/** The point at which the count first reaches its highest value of a period, or `enough`. */
+export function peakIn(run: Replay, wait: Waiter, fromMs: number, untilMs: number, enough = Infinity): Observation {
   const times = timesOfPossibleProgress(run, wait, fromMs, untilMs)
   const samples = new Map(times.map((ms) => [Math.floor(ms / SAMPLE_MS), ms]))
   let peak = countsAt(run, wait, fromMs)
+  // A long queue has many changes and is slow to count, but can have a new peak only if more tasks really run.
+  const isBatch = run.scenario.frameworks.some(({ id, kind }) => id === wait.scheduler && kind === 'batch')
+  const jobs = isBatch ? historyOf(run).workloads.filter(({ framework }) => framework === wait.scheduler) : null
   for (const ms of samples.values()) {
-    if (peak.running > 0 && peak.running >= peak.wanted) break
+    if (peak.running > 0 && peak.running >= Math.min(peak.wanted, enough)) break
+    if (jobs && summarize(serviceIn(jobs, ms, ms)).serving <= peak.running) continue
     const sample = countsAt(run, wait, ms)
     if (sample.running > peak.running) peak = sample
   }

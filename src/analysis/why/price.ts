@@ -2,10 +2,14 @@
 import { historyOf } from '#derive/history/history.ts'
 import { stepAt } from '#derive/history/steps.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
+import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
+import type { Why } from '#model/explanation.ts'
 import type { Fix, FixKind, FixLabel, Price, RemovedSetting, Safeguard } from '#model/fixes.ts'
 import { DOCKER_ONLY_SETTINGS } from '#model/marathon/dockerOnly.ts'
+import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { dipsOf } from './dips.ts'
 import { affectedOwners, type Comparison, isSameOwner, type Owner } from './displaced.ts'
+import type { Ending } from './ending.ts'
 import type { Plan } from './plan.ts'
 
 const SAFEGUARD_BY_KIND: Readonly<Partial<Record<FixKind, Safeguard>>> = {
@@ -72,17 +76,34 @@ function lostService({ owner, goal }: Plan, comparison: Comparison, displaced: r
   }
 }
 
+const NO_ROOM: ReadonlySet<Why | null> = new Set([...NO_MATCH_REASONS, 'QuotaLimit', 'Headroom', 'OtherRole'])
+
+/** Queued batch tasks are no price. A large cluster's trial is short, so there only those count that fit nowhere. */
+function missingForGood(
+  { goal, budget }: Plan,
+  { changed }: Comparison,
+  { endMs, hasStalled, missing }: Ending,
+): number {
+  if (goal.workload.kind === 'batch') return 0
+  if (!budget.fromMoment) return hasStalled ? missing : 0
+  const moment = changed.replay.momentAt(endMs)
+  const workload = pendingWorkloadOf(moment, goal.subject)
+  if (!workload || workload.awaitingOfferCount === 0 || workload.runningOld > 0) return 0
+  return NO_ROOM.has(diagnose(moment, goal.subject).why) ? workload.awaitingOfferCount : 0
+}
+
 export function priceOf(
   plan: Plan,
   label: FixLabel,
   comparison: Comparison,
   displaced: readonly Owner[],
-): Omit<Price, 'missing'> {
+  ending: Ending,
+): Price {
   const parts = [label, ...(label.also ?? [])]
   const safeguards = [...new Set(parts.flatMap((part) => safeguardOf(part) ?? []))]
   const removes = [...new Set(parts.flatMap((part) => removedSettingOf(part) ?? []))]
   const losses = { safeguards, ...(removes.length > 0 && { removes }), ...otherAppsOfRollback(plan, parts) }
-  return { ...lostService(plan, comparison, displaced), ...losses }
+  return { ...lostService(plan, comparison, displaced), ...losses, missing: missingForGood(plan, comparison, ending) }
 }
 
 /** The harms of a fix, the gravest kind first. Nobody misses the tasks of an abandoned framework. */
