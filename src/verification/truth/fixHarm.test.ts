@@ -16,6 +16,7 @@ import { applyPatch } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { expect, it } from 'vitest'
 import { pick } from '../fuzz/cluster.ts'
+import { teams } from './replayedAdvice.fixture.ts'
 import { seeds } from './seeds.fixture.ts'
 import { userRun } from './userRun.fixture.ts'
 
@@ -65,7 +66,9 @@ function replayedFixes(document: ScenarioDocument, subject: Subject, at: number)
   })
 }
 
-it.each(seeds(16))('no fix does harm that its price omits: seed %i', (seed) => {
+const SEEDS = seeds(16)
+
+it.each(SEEDS)('no fix does harm that its price omits: seed %i', (seed) => {
   const { document } = userRun(seed, { pace: seed % 2 ? 'patient' : 'hasty', isVaried: seed % 3 === 0 })
   const rng = makeRng(seed, 'fix harm')
   const end = momentOf(document, document.untilMs)
@@ -81,6 +84,14 @@ it.each(seeds(16))('no fix does harm that its price omits: seed %i', (seed) => {
     replayed.flatMap(({ fix, omittedBy }) => omittedBy(fix)),
     JSON.stringify(asked),
   ).toEqual([])
+})
+
+it.each(SEEDS.slice(0, SEEDS.length / 4 + 1))('nor does a fix for a batch framework: seed %i', (seed) => {
+  const rng = makeRng(seed, 'fix harm')
+  const [document, ...subjects] = teams(rng, seed)
+  const at = nextInt(rng, 5000, 60_000)
+  const replayed = subjects.flatMap((subject) => replayedFixes({ ...document, seed }, subject, at))
+  expect(replayed.flatMap(({ fix, omittedBy }) => omittedBy(fix))).toEqual([])
 })
 
 it.each([

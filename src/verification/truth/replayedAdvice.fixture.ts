@@ -11,6 +11,7 @@ import { applyPatch } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { effectText } from '#derive/text/fixText.ts'
 import { hasForecast, nextText, withoutFixText } from '#derive/text/nextText.ts'
+import { whyText } from '#derive/text/whyText.ts'
 import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepAt } from '#derive/history/steps.ts'
@@ -22,7 +23,9 @@ const BUDGET = { ...FULL_BUDGET, maxRuns: 4, horizonMs: 45_000, nextEvents: 1500
 /** Sentences round to a tenth of a second. */
 const ROUNDING_MS = 50
 const EARLIER_MS = [ROUNDING_MS + 1, 1000, 2000, 3000]
-const LOOP_WATCH_MS = 150_000
+const LATER_MS = [0, 17_300, 61_700]
+/** A round of a loop can take minutes, as when another framework keeps the offers. */
+const LOOP_WATCH_MS = [200_000, 800_000, 3_600_000]
 const WEB = { app: '/web' }
 
 type Draw = (rng: RngState, seed: number) => readonly [ScenarioDocument, ...Subject[]]
@@ -52,7 +55,7 @@ const healthCheck: Draw = (rng) => {
   return [cluster(someAgents(rng), [app, ...perhapsFault(rng), sicken]), WEB]
 }
 
-const teams: Draw = (rng) => {
+export const teams: Draw = (rng) => {
   const team = (id: string) => {
     const job = {
       id,
@@ -84,6 +87,14 @@ const bcs: Draw = (rng) => {
   return [cluster(someAgents(rng), actions, frameworks({ id: 'bcs', kind: 'bcs' })), { app: 'game' }]
 }
 
+/** The cluster loses all its agents, or all but one, so that the cause at the end is seldom the first. */
+export const shrinkingCluster: Draw = (rng, seed) => {
+  const [document, ...subjects] = pick(rng, [healthCheck, healthCheck, crashLoop, teams, bcs])(rng, seed)
+  const faults = [act(12_000, 'powerOff', { agent: 'n-2' }), act(20_000, 'cutLink', { between: ['n-1', 'master'] })]
+  const actions = [...(document.actions ?? []), ...faults].sort((a, b) => a.atMs - b.atMs)
+  return [{ ...document, actions }, ...subjects]
+}
+
 export const appsOf =
   (generate: typeof userRun): Draw =>
   (_, seed) => {
@@ -109,6 +120,8 @@ export interface Statement {
   readonly document: ScenarioDocument
   readonly asked: Explanation
   readonly fromMs: number
+  /** For a forecast: the whole minutes that it has looked ahead. */
+  readonly minutes?: number | undefined
 }
 
 /** The forecast and the first fix at a random moment of a generated run at which something waits. */
@@ -137,14 +150,15 @@ export function statementsOf(seed: number, draw = DRAWS[seed % DRAWS.length] as 
     })
     return [
       {
-        text: forecast.replace(/ The cause in the end.*/, ''),
+        text: forecast,
+        minutes: remedies.course?.minutes,
         document: withoutActionsAfter(document, at),
         asked,
         fromMs: at,
       },
       { text: withoutFixText(words, remedies, asked) ?? '', document, asked, fromMs: at },
       ...fixes,
-    ].filter(({ text }) => / at [\d,.]+ s|again and again/.test(text))
+    ].filter(({ text }) => / at [\d,.]+ s|again and again|in the end|ends up|still be waiting/.test(text))
   }
   return []
 }
@@ -179,13 +193,47 @@ function lostTaskCount(document: ScenarioDocument, asked: Explanation, atMs: num
 const STATED_EVENT =
   /(?:(?:(\d+) of (\d+)(?: new instances)?|(the (?:\d+ )?(?:new instances?|replacements?)))(?: is| are)? (?:running|healthy|ready)(?: on (?:a )?reachable agents?)?|wait ends|lost for good) at ([\d,.]+) s/
 
+const subjectOf = (asked: Explanation): Subject =>
+  'app' in asked ? { app: asked.app } : { framework: asked.framework }
+
+/** A final count or cause holds beyond what the forecast has seen. Times in a cause may have moved on by then. */
+function endsAsStated({ text, document, asked, minutes = 0 }: Statement): boolean {
+  const cause = /The cause in the end: (.*?)(?: This assumes.*)?$/.exec(text)?.[1]
+  const serving = /ends up with (\d+)/.exec(text)?.[1]
+  const waits = /still be waiting in (an hour|a minute|\d+)/.exec(text)?.[1]
+  if (!cause && !serving && !waits) return true
+  const endMs = asked.at + Math.min(60, minutes + 1) * 60_000
+  const answerAt = answersOf(document, subjectOf(asked), endMs + Math.max(...LATER_MS))
+  const waitMinutes = waits === 'an hour' ? 60 : Number(waits) || 1
+  if (waits && (waitMinutes > minutes || !answerAt(asked.at + waitMinutes * 60_000).waiting)) return false
+  const undated = (sentence: string): string => sentence.replaceAll(/[\d,.]+\ss\b/g, '')
+  return LATER_MS.map((ms) => answerAt(endMs + ms)).every(({ why, facts, scheduler, instances }) => {
+    const found = why ? whyText(wordsFor('en', 'chapters'), why, facts, scheduler ?? '') : ''
+    return (!cause || undated(found) === undated(cause)) && (!serving || instances.serving === Number(serving))
+  })
+}
+
+/** It fails at least twice more in the second half of a replay, so a loop that dies down does not pass. */
+function keepsFailing(document: ScenarioDocument, asked: Explanation): boolean {
+  return LOOP_WATCH_MS.some((watchMs) => {
+    const answerAt = answersOf(document, subjectOf(asked), asked.at + watchMs)
+    const countAfter = (ms: number): number => answerAt(asked.at + ms).failures?.count ?? 0
+    return countAfter(watchMs) >= countAfter(watchMs / 2) + 2
+  })
+}
+
+export function holdsInReplay(statement: Statement): boolean {
+  const events = statement.text.replace(/ The cause in the end.*/, '').split(/; (?=the wait ends)/)
+  return (
+    events.every((text) => !/ at [\d,.]+ s|again and again/.test(text) || happensAsStated({ ...statement, text })) &&
+    endsAsStated(statement)
+  )
+}
+
 /** What is stated holds at its time, and did not in the seconds before. A loop has no time, and goes on. */
-export function holdsInReplay({ text, document, asked, fromMs }: Statement): boolean {
-  const subject = 'app' in asked ? { app: asked.app } : { framework: asked.framework }
-  if (text.includes('again and again')) {
-    const { failures } = answersOf(document, subject, asked.at + LOOP_WATCH_MS)(asked.at + LOOP_WATCH_MS)
-    return !/\d/.test(text) && (failures?.count ?? 0) >= (asked.failures?.count ?? 0) + 2
-  }
+function happensAsStated({ text, document, asked, fromMs }: Statement): boolean {
+  const subject = subjectOf(asked)
+  if (text.includes('again and again')) return !/\d/.test(text) && keepsFailing(document, asked)
   const outage = /(?:goes down|starting) at ([\d,.]+) s/.exec(text)?.[1]
   if (outage && !goesDownAt(Number(outage.replace(',', '')) * 1000, document, subject)) return false
   const upgradeEnd = /upgrade finishes at ([\d,.]+) s/.exec(text)?.[1]

@@ -1,15 +1,28 @@
 // @module-tag long
 import { expect, it } from 'vitest'
-import { appsOf, holdsInReplay, statementsOf } from './replayedAdvice.fixture.ts'
+import { appsOf, holdsInReplay, shrinkingCluster, statementsOf } from './replayedAdvice.fixture.ts'
 import { savedRun, seeds } from './seeds.fixture.ts'
 
 const SEEDS = seeds(24)
-/** 62: a queue refills a gap. 90: an update brings the failure. */
-const RARE_SEEDS = [62, 90]
+/** 40: a loop with pauses of minutes. 62: a queue refills a gap. 90: an update brings the failure. */
+const RARE_SEEDS = [40, 62, 90]
 
 it.each([...SEEDS, ...RARE_SEEDS])('the forecast and the first fix hold in a replay: seed %i', (seed) => {
   const wrong = statementsOf(seed).filter((statement) => !holdsInReplay(statement))
   expect(wrong.map(({ text }) => text)).toEqual([])
+})
+
+it.each(SEEDS.slice(0, SEEDS.length / 4 + 1))('they hold after overlapping faults: seed %i', (seed) => {
+  const wrong = statementsOf(seed, shrinkingCluster).filter((statement) => !holdsInReplay(statement))
+  expect(wrong.map(({ text }) => text)).toEqual([])
+})
+
+it('the replay rejects another final cause or count, and a loop that does not happen', () => {
+  const [forecast] = statementsOf(30, shrinkingCluster)
+  const { text } = forecast
+  expect(text).toContain('ends up with 2 instances serving. The cause in the end: It cannot use n-1')
+  const texts = [text, text.replace('n-1', 'n-3'), text.replace('with 2', 'with 1'), 'It fails again and again.']
+  expect(texts.filter((one) => holdsInReplay({ ...forecast, text: one }))).toEqual([text])
 })
 
 it('they hold if a later kill cuts a failing attempt short', () => {
