@@ -53,7 +53,7 @@ export const CHUNKS = [
   chunk('common', neededBy(STORY), neededBy(LAB_AND_TEXTS)),
   chunk('story', neededBy(STORY)),
   { name: 'react', test: /\/node_modules\/(react|react-dom|scheduler)\// },
-  // No file of the lab is larger than the simulator's, so the lab starts while that one still arrives (`early.js`).
+  // The lab is split so that its files load side by side, and it can start while the simulator arrives (`early.js`).
   chunk('overview', neededBy(LAB), (id) => id.includes('/src/derive/overview/')),
   chunk('derive', neededBy(LAB), (id) => id.includes('/src/derive/')),
   chunk('store', neededBy(LAB), (id) => id.includes('/src/store/')),
