@@ -1,6 +1,7 @@
 /** Compares the lowest service of an app in the trial of a fix with its service if nobody acts. */
 import { isPlannedOutage, serviceIn, serviceSpansOf, summarize } from '#derive/history/service.ts'
-import { type Comparison, type Owner, workloadsOf } from './displaced.ts'
+import type { Owner } from '#derive/trace/owners.ts'
+import { type Comparison, workloadsOf } from './displaced.ts'
 
 /** A fix's own actions are over within this time. */
 const ACTIONS_MS = 3000

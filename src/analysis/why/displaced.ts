@@ -9,6 +9,7 @@ import { reallyServes, serviceAt, serviceIn } from '#derive/history/service.ts'
 import { stepAt } from '#derive/history/steps.ts'
 import type { Task, Workload } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { Owner } from '#derive/trace/owners.ts'
 import { MAX_EVENTS } from './budget.ts'
 import type { Plan } from './plan.ts'
 import type { Trial } from './trial.ts'
@@ -25,12 +26,6 @@ export interface Comparison {
   readonly waiting: Trial
   /** Virtual time from which the runs differ. */
   readonly divergedAtMs: number
-}
-
-export interface Owner {
-  readonly framework: string
-  /** Null for a batch framework. */
-  readonly app: string | null
 }
 
 const appOf = ({ kind, id }: Workload): string | null => (kind === 'job' || kind === 'tasks' ? null : id)

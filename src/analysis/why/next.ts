@@ -41,7 +41,8 @@ export function* searchNext(
   const forecast = yield* watchWait(replay, original, budget, limits)
   const tasksAtOnce = tasksAtOnceInMovingQueue(replay, original, forecast.next)
   if (tasksAtOnce !== null && !forecast.next) return { ...forecast, tasksAtOnce }
-  if (forecast.next === undefined) return forecast
+  // An outside scheduler may reconnect at any time, so the end of its wait is unknown.
+  if (forecast.next === undefined || original.census.outside) return forecast
   if (!forecast.next) return { ...forecast, course: courseOf(replay, original, limits.horizonMs) }
   const outcome = yield* withOutcome(replay, original, forecast.next, limits)
   const { course } = outcome

@@ -7,6 +7,7 @@
  * A workload is what a scheduler has yet to launch: the instances of an app (it then has `appState`), or batch tasks.
  */
 import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { Owner } from '#derive/trace/owners.ts'
 import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
 import { emptyWorkloadOf, type PendingWorkload } from '#derive/why/pendingWorkload.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
@@ -23,7 +24,6 @@ import { sortChanges } from './changes/order.ts'
 import { findPodSettings } from './changes/pod.ts'
 import { type AppSettings, findAppSettings, findTaskSettings } from './changes/settings.ts'
 import { asActions, asUserWouldApply } from './changes/update.ts'
-import type { Owner } from './displaced.ts'
 import { requiredUptimeMs, slowLaunchExtraMs } from './trialDurations.ts'
 import type { TrialGoal } from './trial.ts'
 
@@ -63,6 +63,7 @@ export function planSearch(
   { tasksAtOnce, assumesKeptPull, writtenText, ...forecast }: Forecast & Pick<WaitProblem, 'writtenText'> = {},
 ): Plan | null {
   if (!explanation.waiting && !explanation.failures) return null
+  if (explanation.census.outside) return null // No trial can tell how an outside scheduler would react.
   const problem = problemOf(document, moment, explanation)
   if (!problem) return null
   // Failures without a wait matter only for an app (`appState`): a batch framework never retries a failed task.

@@ -1,6 +1,7 @@
 /** What a fix costs: an outage, a safeguard, or instances that stop serving for a while. */
 import { historyOf } from '#derive/history/history.ts'
 import { stepAt } from '#derive/history/steps.ts'
+import type { Owner } from '#derive/trace/owners.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { Why } from '#model/explanation.ts'
@@ -8,7 +9,7 @@ import type { Fix, FixKind, FixLabel, Price, RemovedSetting, Safeguard } from '#
 import { DOCKER_ONLY_SETTINGS } from '#model/marathon/dockerOnly.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { dipsOf } from './dips.ts'
-import { affectedOwners, type Comparison, isSameOwner, type Owner } from './displaced.ts'
+import { affectedOwners, type Comparison, isSameOwner } from './displaced.ts'
 import type { Ending } from './ending.ts'
 import type { Plan } from './plan.ts'
 
