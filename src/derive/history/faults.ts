@@ -1,6 +1,6 @@
 /** Records which faults are in force at each record, and which action has repaired each. */
 import { getOrAdd, pushTo } from '#base/collections.ts'
-import { listOf } from '#base/json.ts'
+import { fieldOf, listOf } from '#base/json.ts'
 import { actsOn, actsOnLaunches, takesDown, TRAITS } from '#model/actions/traits.ts'
 import { scopeIncludes } from '#model/launchFaults.ts'
 import { baseComponentOf } from '#model/roles.ts'
@@ -20,7 +20,7 @@ export function targetsOf(action: Action): readonly string[] {
   const { agent, framework, from, to, of, peer, message } = action as Readonly<Record<string, string | undefined>>
   if (actsOn(action, 'master')) return ['master']
   if (actsOn(action, 'scheduler')) return [String(framework)]
-  if (actsOn(action, 'agent', 'agentUse', 'machine', 'daemon')) return [String(agent)]
+  if (actsOn(action, 'agent', 'agentUse', 'machine', 'daemon')) return [String(fieldOf(agent, 'id') ?? agent)]
   if (!actsOn(action, 'link', 'message', 'latency', 'launches')) return []
   // A message's id is `SENDER#n`, and the master pings each agent from `observer:AGENT`.
   const ends = [...listOf(action, 'between'), from, to, of, peer, message?.split('#')[0]]
@@ -37,7 +37,14 @@ function isEndedBy(fault: Action, later: Action): boolean {
   return actsOn(fault, 'machine', 'scheduler') && (later.do === 'restartAgent' || later.do === 'restartScheduler')
 }
 
+/** Whether an action can break or restore the contact with the master. A raw `call` may be a SUBSCRIBE or a TEARDOWN. */
+function changesContact(action: Action): boolean {
+  if (actsOn(action, 'scheduler')) return TRAITS[action.do].kind !== 'other' || action.do === 'call'
+  return actsOn(action, 'master', 'agent', 'machine', 'link') && targetsOf(action).length === 1
+}
+
 class FaultLog {
+  readonly contactActionsByTarget = new Map<string, UserAction[]>()
   readonly faultsByTarget = new Map<string, UserAction[]>()
   readonly endOrdinals = new Map<UserAction, number>()
   readonly faultsByRepair = new Map<UserAction, UserAction[]>()
@@ -53,6 +60,7 @@ class FaultLog {
         if (TRAITS[action.do].kind === 'recovery' && TRAITS[fault.action.do].repair)
           pushTo(this.faultsByRepair, step, fault)
       }
+      if (changesContact(action)) pushTo(this.contactActionsByTarget, target, step)
       if (takesDown(action) || actsOn(action, 'latency')) pushTo(this.faultsByTarget, target, step)
     }
   }
@@ -71,6 +79,10 @@ function logOf(run: Run): FaultLog {
 /** The faults that an action undoes, oldest first. */
 export const faultsRepairedBy = (run: Run, repair: UserAction): readonly UserAction[] =>
   logOf(run).faultsByRepair.get(repair) ?? []
+
+/** The faults and repairs of a component, or of its link to the master, up to a record. Oldest first. */
+export const contactActionsOn = (run: Run, id: string, ordinal: number): readonly UserAction[] =>
+  stepsUntil(logOf(run).contactActionsByTarget.get(id) ?? [], ordinal)
 
 /** The faults on a component that are in force at a record, or at any record from `fromOrdinal` to it. Oldest first. */
 export function faultsOn(run: Run, target: string, ordinal: number, fromOrdinal = ordinal): readonly UserAction[] {

@@ -10,6 +10,7 @@
  * One launch may span several chapters, such as a long wait and then the tasks' start. The first is the `root`, and
  * the others are sequels. Records are given by their index (ordinal), and null means "not in the trace so far".
  */
+import { min } from 'd3'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
 import { isQueue, keepsFailing } from '../why/relaunching.ts'
@@ -36,6 +37,7 @@ export function settledAt(scan: Scan, chapter: ChapterLog): number | null {
   if (cached?.recordCount === recordCount) return cached.ordinal
   let ordinal = findFailureOrdinal(scan, chapter)
   ordinal ??= chapter.workload ? findWorkloadSettledOrdinal(scan, chapter) : findClusterSettledOrdinal(scan, chapter)
+  ordinal = min([ordinal, findRepetitionOrdinal(scan, chapter)], (one) => one) ?? null
   // The end of the run settles whatever is still open.
   if (scan.isEndOfRun(recordCount - 1)) ordinal ??= recordCount - 1
   cacheOf(scan.trace).set(chapter, { recordCount, ordinal })
@@ -56,10 +58,20 @@ function findFailureOrdinal(scan: Scan, chapter: ChapterLog): number | null {
   return isRequestLost ? scan.arrivalOrLoss(request.ordinal) : null
 }
 
+/** Behind a one-way cut, an agent may be lost and return for ever. Like a crash loop, that settles at the third time. */
+function findRepetitionOrdinal(scan: Scan, { events }: ChapterLog): number | null {
+  const losses = events.filter(({ kind }) => kind === 'agentUnreachable')
+  const third = losses.filter(({ subject }) => subject === losses[0]?.subject)[2]
+  const next = third ? scan.firstOrdinalAtTime(scan.timeOf(third.ordinal) + NEGLIGIBLE_WAIT_MS) : Infinity
+  return next < scan.trace.count ? next - 1 : null
+}
+
 function findClusterSettledOrdinal(scan: Scan, chapter: ChapterLog): number | null {
   const lastOrdinal = findLastRowOrdinal(scan, chapter)
   if (lastOrdinal === null) return null
-  const affected = [...chapter.affectedChapters, ...chaptersUnblockedBy(scan, chapter, lastOrdinal)]
+  const silenceEndMs = scan.timeOf(lastOrdinal) + maxSilenceMs(scan, chapter, eventsUntil(chapter.events, lastOrdinal))
+  const departures = chapter.departures.filter(({ firstOrdinal }) => scan.timeOf(firstOrdinal) <= silenceEndMs)
+  const affected = [...departures, ...chapter.affectedChapters, ...chaptersUnblockedBy(scan, chapter, lastOrdinal)]
   const start = scan.traceMomentAt(chapter.firstOrdinal)
   const isOfQueue = ({ workload }: ChapterLog): boolean =>
     workload?.jobParts.some(({ received }) => received && isQueue(start, received.history)) ?? false

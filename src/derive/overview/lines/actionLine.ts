@@ -10,6 +10,7 @@
  * A consequence has a full `text` and a `brief` one. A chapter's `origin` says what began it.
  */
 import { whyImpossibleAt } from '#model/errors/refusal.ts'
+import { isAlive } from '../../history/instances.ts'
 import type { Task } from '../../history/types.ts'
 import { chapterRemark } from '../actionRemarks.ts'
 import type { Caption, Outcome } from '../chapter.ts'
@@ -117,7 +118,10 @@ function mainConsequence(consequences: readonly Consequence[]): Consequence | un
 }
 
 function resultWithoutConsequence(context: LineContext): string {
-  const { phrases, chapter, events } = context
+  const { phrases, scan, chapter, events } = context
+  // Its text is about the tasks that keep running.
+  if (chapter.action?.do === 'crashMaster' && !scan.history.tasks.some((task) => isAlive(task, chapter.firstOrdinal)))
+    return ''
   const isJoin = chapter.action?.do === 'addAgent' || chapter.origin === 'join'
   const hasJoined = isJoin && events.some(({ kind }) => isKind(kind, 'register', 'subscribe'))
   return hasJoined ? phrases.t('brief.joined') : generalText(context, 'result')

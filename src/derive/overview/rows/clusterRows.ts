@@ -116,7 +116,7 @@ export function clusterEventParams(context: OverviewContext, event: ChapterEvent
 function mentionedDurationMs(context: OverviewContext, event: ChapterEvent): number {
   const { scan, chapter } = context
   // Without an action, the chapter begins only when the master gives up, as on pongs that come too late.
-  if (event.kind === 'agentUnreachable' && !chapter.action) return unreachableAfterMs(context, event.ordinal)
+  if (event.kind === 'agentUnreachable' && !chapter.action) return silenceMs(context, event)
   if (event.kind === 'late') return scan.delayMs(sentOrdinalOf(event)) || 0 // NaN if the message is dropped.
   return scan.timeOf(event.ordinal) - scan.timeOf(chapter.firstOrdinal)
 }

@@ -1,38 +1,44 @@
 /**
  * Files a task's event under the chapter of its fault, or of the repair that brings it to light: a TASK_UNREACHABLE
- * update belongs to "Crash agent-1". The history says which faults are in force.
+ * update belongs to "Crash agent-1". The history lists the candidates, and only a single one gets the event.
  */
-import { actsOn, TRAITS } from '#model/actions/traits.ts'
-import { type Candidates, drainsOf } from '../../history/causes.ts'
-import { outageFaultsOn } from '../../history/faults.ts'
+import { actsOn, isNetworkFault } from '#model/actions/traits.ts'
+import { type Candidates, decisionOrdinal, drainsOf, soleCause } from '../../history/causes.ts'
+import { lastContactChange, outageCandidates, returnCandidates, returnedAgentOf } from '../../history/contact.ts'
 import type { Task } from '../../history/types.ts'
 import { endCauseOf, isKilledOnReturn, taskStepAt } from '../facts.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
-import { type MemberKind, newestOf } from './latestChapters.ts'
 import type { Scan } from './scan.ts'
 import type { ChapterLog } from './types.ts'
 
 /** Reasons with which an agent that has restarted reports what became of its tasks. */
 const REASON_AFTER_RESTART = /^REASON_(?:(?:SLAVE|AGENT)_RESTARTED|EXECUTOR_REREGISTRATION_TIMEOUT)$/
 
-/** A row has one place, so of several candidates the newest gets it. */
-export const chapterOfFaults = ({ causes }: Scan, faults: Candidates): ChapterLog | null =>
-  causes.chaptersByActionOrRequest.get(faults.at(-1)?.ordinal ?? -1) ?? null
-
-/**
- * The chapter for an event between the master and an agent or a framework: that of the fault in force, or else of its
- * repair. A restarted master begins its own timeouts, and so takes over. Null if the event needs a chapter of its own.
- */
-export function chapterOfOutage(scan: Scan, kind: MemberKind, id: string, ordinal: number): ChapterLog | null {
-  const faults = outageFaultsOn(scan, id, ordinal)
-  const latest = scan.latest.chapterAboutMasterOrMember(kind, id)
+/** Null unless there is a single candidate. `--format chapters` must not gain a chapter, so it uses the last one's. */
+export function chapterOfCause({ causes, mergesChapters }: Scan, candidates: Candidates): ChapterLog | null {
   // The chapter of a lost or slow message shows only that message.
-  const outages = faults.filter(({ action }) => !actsOn(action, 'message', 'latency'))
-  if (outages.some(({ action }) => TRAITS[action.do].fault))
-    return newestOf(chapterOfFaults(scan, outages), scan.latest.masterChapter)
-  const isOutdated = outages.length === 0 && faults.some((fault) => fault.ordinal > (latest?.firstOrdinal ?? 0))
-  return isOutdated && kind === 'agent' ? null : latest
+  const shown = candidates.findLast(({ action }) => !actsOn(action, 'message', 'latency'))
+  if (!shown || (mergesChapters && !soleCause([candidates]))) return null
+  return causes.chaptersByActionOrRequest.get(shown.ordinal) ?? null
 }
+
+/** A member that has joined or left in a chapter of its own keeps that until the next action on it. */
+function chapterOfMember(scan: Scan, id: string, candidates: Candidates): ChapterLog | null {
+  const own = scan.latest.chapterAbout('member', id)
+  return own && candidates.every(({ ordinal }) => ordinal < own.firstOrdinal) ? own : chapterOfCause(scan, candidates)
+}
+
+/** For the loss of an agent or a framework. Null if that needs a chapter of its own. */
+export const chapterOfOutage = (scan: Scan, id: string, ordinal: number): ChapterLog | null =>
+  chapterOfMember(scan, id, outageCandidates(scan, id, ordinal))
+
+/** For the registration of an agent or a framework, which follows its own outage or the master's. */
+export const chapterOfReturn = (scan: Scan, id: string, ordinal: number): ChapterLog | null =>
+  chapterOfMember(scan, id, lastContactChange(scan, [id, 'master'], ordinal))
+
+/** For what follows from the state of an agent alone, such as its restart. */
+export const chapterOfAgent = (scan: Scan, agent: string, ordinal: number): ChapterLog | null =>
+  chapterOfMember(scan, agent, lastContactChange(scan, [agent], ordinal))
 
 /**
  * `ordinal` is the index of a trace record about the task: a change of its state, a KILL, or the first message that
@@ -44,10 +50,11 @@ export function findCauseChapter(scan: Scan, task: Task, ordinal: number): Chapt
   const isStoppingOrEnded = endCause !== null
 
   // First, the deliberate stops. All events of such a task go to the same chapter.
-  if (endCause === 'teardown') return chapterOfOutage(scan, 'framework', task.framework, ordinal)
-  if (endCause === 'drain') return chapterOfFaults(scan, drainsOf(scan, task, ordinal))
-  if (isKilledOnReturn(task, ordinal)) return chapterOfReturn(scan, task)
-  const repair = isStoppingOrEnded ? repairThatDeliversKill(scan, task) : null
+  if (endCause === 'teardown') return chapterOfOutage(scan, task.framework, ordinal)
+  if (endCause === 'drain') return chapterOfCause(scan, drainsOf(scan, task.agent, decisionOrdinal(task, ordinal)))
+  const returned = isKilledOnReturn(task, ordinal) && returnedAgentOf(task, ordinal)
+  if (returned) return chapterOfMember(scan, returned, returnCandidates(scan, task, returned, ordinal))
+  const repair = isStoppingOrEnded ? repairThatDeliversKill(scan, task, ordinal) : null
   if (repair) return repair
 
   // Next, what the master concludes by itself. An update normally travels from the executor through the agent and the
@@ -57,28 +64,15 @@ export function findCauseChapter(scan: Scan, task: Task, ordinal: number): Chapt
   if (isMasterUpdate) return chapterOfMasterUpdate(scan, task, ordinal)
   const isUnreachable = taskStepAt(task, ordinal)?.state === 'unreachable'
   const isLostWithAgent = endCause === 'lost' || endCause === 'maintenance' || isUnreachable
-  if (isLostWithAgent) return chapterOfOutage(scan, 'agent', task.agent, ordinal)
+  if (isLostWithAgent) return chapterOfOutage(scan, task.agent, ordinal)
 
   // Last, what the agent reports while the master still has the task as running.
   return isMessage && !isStoppingOrEnded ? chapterOfAgentUpdate(scan, task, ordinal) : null
 }
 
-/**
- * When an unreachable task comes back, its app has one instance too many, so the scheduler kills that task or its
- * replacement. The kill goes to the latest chapter that may have restored contact. The replacement runs on another agent than
- * the one that came back, so the latest return of any agent (`agentReturnChapter`) is a candidate too.
- */
-function chapterOfReturn({ latest }: Scan, { agent, framework }: Task): ChapterLog | null {
-  return newestOf(
-    latest.chapterAbout('agent', agent),
-    latest.chapterAboutMasterOrMember('framework', framework),
-    latest.agentReturnChapter,
-  )
-}
-
 /** A kill that was decided while the task was unreachable is carried out when its agent is repaired. */
-function repairThatDeliversKill({ latest }: Scan, task: Task): ChapterLog | null {
-  const agentChapter = latest.chapterAbout('agent', task.agent)
+function repairThatDeliversKill(scan: Scan, task: Task, ordinal: number): ChapterLog | null {
+  const agentChapter = chapterOfAgent(scan, task.agent, ordinal)
   if (agentChapter?.kind !== 'recovery') return null
   const taskAtRepair = taskStepAt(task, agentChapter.firstOrdinal)
   const wasKillPending = taskAtRepair?.state === 'unreachable' && taskAtRepair.stopping !== null
@@ -96,7 +90,7 @@ function chapterOfMasterUpdate(scan: Scan, task: Task, ordinal: number): Chapter
     return isAskedByUser || trigger?.kind === 'recovery' ? trigger : null
   }
   const isRefusedLaunch = trace.bodyString(ordinal, 'state') === 'TASK_ERROR' || reason === 'REASON_INVALID_OFFERS'
-  return isRefusedLaunch ? null : chapterOfOutage(scan, 'agent', task.agent, ordinal)
+  return isRefusedLaunch ? null : chapterOfOutage(scan, task.agent, ordinal)
 }
 
 /** An agent is to blame for an update if it kills the task for a drain, has just restarted, or is down. */
@@ -104,8 +98,10 @@ function chapterOfAgentUpdate(scan: Scan, task: Task, ordinal: number): ChapterL
   const { agent } = task
   const isKill = scan.trace.bodyString(ordinal, 'state')?.startsWith('TASK_KILL')
   if (isKill && scan.isAgentInState(agent, 'draining', ordinal))
-    return chapterOfFaults(scan, drainsOf(scan, task, ordinal))
+    return chapterOfCause(scan, drainsOf(scan, agent, ordinal))
   const followsRestart = REASON_AFTER_RESTART.test(scan.trace.bodyString(ordinal, 'reason') ?? '')
-  if (followsRestart) return scan.latest.chapterAbout('agent', agent)
-  return scan.isAgentInState(agent, 'down', ordinal) ? chapterOfOutage(scan, 'agent', agent, ordinal) : null
+  if (followsRestart) return chapterOfAgent(scan, agent, ordinal)
+  if (!scan.isAgentInState(agent, 'down', ordinal)) return null
+  const stops = outageCandidates(scan, agent, ordinal).filter(({ action }) => !isNetworkFault(action))
+  return chapterOfMember(scan, agent, stops)
 }

@@ -10,6 +10,8 @@
  * A member is an agent or a framework. `scan` is the state of one pass over the run's trace, `ordinal` is the index of
  * the record being read, and `scan.latest` remembers the most recent chapter about each topic.
  */
+import { outageCandidates } from '../../history/contact.ts'
+import { chapterOfCause, chapterOfReturn } from './causeChapters.ts'
 import { createChapter, msSinceLastEvent } from './chapters.ts'
 import type { MemberKind } from './latestChapters.ts'
 import type { Scan } from './scan.ts'
@@ -42,26 +44,26 @@ export function addEventToChapter(scan: Scan, chapter: ChapterLog | null, event:
   if (isMessage) scan.causes.chaptersByMessage.set(ordinal, chapter)
 }
 
-/** Opens a chapter for a member that leaves although no action explains it. */
-export function openDepartureChapter(scan: Scan, ordinal: number, memberKind: MemberKind, id: string): ChapterLog {
+/** Opens a chapter for a member that leaves although no action, or more than one, explains it. */
+export function openDepartureChapter(scan: Scan, ordinal: number, id: string): ChapterLog {
   const chapter = createChapter(scan, ordinal, { kind: 'fault', origin: 'leave', subject: id })
-  scan.latest.setChapterAbout(memberKind, id, chapter)
+  scan.latest.setChapterAbout('member', id, chapter)
+  for (const fault of outageCandidates(scan, id, ordinal)) chapterOfCause(scan, [fault])?.departures.push(chapter)
   return chapter
 }
 
-function ensureJoinChapter(scan: Scan, ordinal: number, memberKind: MemberKind, id: string): ChapterLog {
+function ensureJoinChapter(scan: Scan, ordinal: number, id: string): ChapterLog {
   const { latest } = scan
   if (!latest.joinChapter || scan.timeOf(ordinal) - scan.timeOf(latest.joinChapter.firstOrdinal) > JOIN_TOGETHER_MS)
     latest.joinChapter = createChapter(scan, ordinal, { kind: 'other', origin: 'join', subject: id })
-  latest.setChapterAbout(memberKind, id, latest.joinChapter)
+  latest.setChapterAbout('member', id, latest.joinChapter)
   return latest.joinChapter
 }
 
 /** Finds or opens the chapter for the registration of an agent or a framework. */
 export function ensureRegistrationChapter(scan: Scan, ordinal: number, memberKind: MemberKind, id: string): ChapterLog {
   const spec = memberKind === 'agent' ? scan.agents.get(id) : scan.frameworks.get(id)
-  // A member registers again after its own outage or the master's, so the newer of those two chapters is the cause.
-  const causeChapter = scan.latest.chapterAboutMasterOrMember(memberKind, id)
+  const causeChapter = chapterOfReturn(scan, id, ordinal)
   if (scan.timeOf(ordinal) <= CLUSTER_START_MS) return causeChapter ?? scan.startChapter
   // A chapter from before the member's own start, such as a restart of the master, does not explain it.
   if (causeChapter && scan.timeOf(causeChapter.firstOrdinal) >= (spec?.startAtMs ?? 0)) return causeChapter
@@ -69,7 +71,7 @@ export function ensureRegistrationChapter(scan: Scan, ordinal: number, memberKin
   const hasStartedWithCluster = spec !== undefined && spec.startAtMs <= CLUSTER_START_MS
   const isImported = scan.startChapter.kind === 'import' // The run begins from the state of a real cluster.
   if (hasStartedWithCluster && (isImported || isClusterStarting(scan, ordinal))) return scan.startChapter
-  return ensureJoinChapter(scan, ordinal, memberKind, id)
+  return ensureJoinChapter(scan, ordinal, id)
 }
 
 /** The chapter for a side effect: that of the latest action or cluster event, if it got an event in this same ms. */

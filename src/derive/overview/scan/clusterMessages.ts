@@ -13,6 +13,7 @@ import type { ActionName } from '#model/actions/actions.ts'
 import { isSuppressedInAnyRole } from '../../drf/current.ts'
 import { LASTING_MS } from '../../history/thresholds.ts'
 import { stateInMaster } from '../../why/connections.ts'
+import { chapterOfAgent, chapterOfReturn } from './causeChapters.ts'
 import {
   chapterOfSameInstant,
   ensureRegistrationChapter,
@@ -56,7 +57,7 @@ function addToAgent(scan: Scan, ordinal: number, kind: ClusterEventKind, chapter
 function isRoutineReregistration(scan: Scan, ordinal: number, agent: string): boolean {
   const { state, since } = stateInMaster(scan.traceMomentAt(ordinal), 'agent', agent)
   if (!state?.startsWith('registered.connected')) return false
-  const cause = scan.latest.chapterAboutMasterOrMember('agent', agent)
+  const cause = chapterOfReturn(scan, agent, ordinal)
   return !cause || (scan.timeOf(cause.firstOrdinal) < since && scan.timeOf(ordinal) - since > LASTING_MS)
 }
 
@@ -106,7 +107,7 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   ReregisterSlaveMessage: (scan, ordinal) => scanAgentRegistration(scan, ordinal, 'reregister'),
   UnregisterSlaveMessage: (scan, ordinal) => scanAgentRegistration(scan, ordinal, 'unregister'),
   ShutdownMessage: (scan, ordinal) =>
-    addToAgent(scan, ordinal, 'shutdown', scan.latest.chapterAbout('agent', scan.receiverOf(ordinal))),
+    addToAgent(scan, ordinal, 'shutdown', chapterOfAgent(scan, scan.receiverOf(ordinal), ordinal)),
   DrainSlaveMessage: (scan, ordinal) =>
     addToAgent(scan, ordinal, 'drain', scan.latest.chapterAbout('operatorCall', scan.receiverOf(ordinal))),
   ApplyOperationMessage(scan, ordinal) {
@@ -137,7 +138,7 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   TEARDOWN(scan, ordinal) {
     // A framework that leaves on its own gets a new chapter about its departure.
     const userChapter = userCallChapter(scan, ordinal, 'teardown')
-    const chapter = userChapter ?? openDepartureChapter(scan, ordinal, 'framework', scan.sendingFramework(ordinal))
+    const chapter = userChapter ?? openDepartureChapter(scan, ordinal, scan.sendingFramework(ordinal))
     addFromScheduler(scan, ordinal, 'teardown', chapter)
   },
   RECONCILE(scan, ordinal) {

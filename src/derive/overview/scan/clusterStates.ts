@@ -2,14 +2,16 @@
  * Sorts changes in the master's view of agents and frameworks, and changes of the leading master, into the chapters of
  * the Overview. A chapter is a cause with its consequences: "agent-1 is unreachable" belongs to "Crash agent-1".
  *
- * A departure goes to the chapter of the fault in force, and a return to that of its repair. If there is none, a departure
+ * A departure goes to the chapter of the only fault in force, and a return to that of its repair. Otherwise a departure
  * (a disconnection or removal) opens its own chapter, and other changes are not shown: `addEventToChapter` does
  * nothing for a null chapter. `ordinal` is the index of the trace record with the change.
  */
 import { baseComponentOf } from '#model/roles.ts'
 import { hasOtherRegistration, registrationAt } from '../../why/registrations.ts'
 import { type StateChange, stateChangeAt } from '../../history/records.ts'
-import { chapterOfOutage } from './causeChapters.ts'
+import { drainsOf } from '../../history/causes.ts'
+import { lastContactChange } from '../../history/contact.ts'
+import { chapterOfAgent, chapterOfCause, chapterOfOutage, chapterOfReturn } from './causeChapters.ts'
 import { openDepartureChapter, addEventToChapter } from './cluster.ts'
 import type { ClusterEventKind } from './eventKinds.ts'
 import type { Scan } from './scan.ts'
@@ -52,17 +54,16 @@ function scanAgentState(scan: Scan, ordinal: number, agent: string, change: Stat
   if (oldState === 'registering' && isConnected(newState)) scanNewAgentId(scan, ordinal, agent)
   if (kind === undefined || isFirstRegistration) return
   const causeChapter = isConnected(newState)
-    ? scan.latest.chapterAboutMasterOrMember('agent', agent)
-    : chapterOfOutage(scan, 'agent', agent, ordinal)
+    ? chapterOfReturn(scan, agent, ordinal)
+    : chapterOfOutage(scan, agent, ordinal)
   const event = { ordinal, kind, subject: agent }
   if (!isConnected(newState)) {
-    addEventToChapter(scan, causeChapter ?? openDepartureChapter(scan, ordinal, 'agent', agent), event)
+    addEventToChapter(scan, causeChapter ?? openDepartureChapter(scan, ordinal, agent), event)
   } else if (isConnected(oldState)) {
     // An operator has drained, deactivated or reactivated the agent.
-    addEventToChapter(scan, scan.latest.chapterAbout('operatorCall', agent) ?? causeChapter, event)
+    const drain = kind === 'agentDrained' ? chapterOfCause(scan, drainsOf(scan, agent, ordinal)) : null
+    addEventToChapter(scan, drain ?? scan.latest.chapterAbout('operatorCall', agent) ?? causeChapter, event)
   } else {
-    // The agent is back. Its tasks may have been replaced meanwhile, so this chapter may explain later kills.
-    if (causeChapter) scan.latest.agentReturnChapter = causeChapter
     // The agent may return as deactivated or draining, but we only show that it is back.
     addEventToChapter(scan, causeChapter, { ordinal, kind: 'agentBack', subject: agent })
   }
@@ -78,7 +79,7 @@ function agentEventKind(scan: Scan, ordinal: number, agent: string, { machine, n
 
 /** A first registration after a repair means that the agent has lost its id. */
 function scanNewAgentId(scan: Scan, ordinal: number, agent: string): void {
-  const chapter = scan.latest.chapterAbout('agent', agent)
+  const chapter = chapterOfAgent(scan, agent, ordinal)
   if (chapter?.kind === 'recovery' && registrationAt(scan.trace, 'agent', agent, chapter.firstOrdinal))
     addEventToChapter(scan, chapter, { ordinal, kind: 'agentNew', subject: agent })
 }
@@ -87,30 +88,31 @@ function scanFrameworkState(scan: Scan, ordinal: number, framework: string, { ol
   const kind = EVENT_BY_FRAMEWORK_STATE[newState]
   if (kind === undefined) return
   const causeChapter =
-    kind === 'frameworkBack'
-      ? scan.latest.chapterAboutMasterOrMember('framework', framework)
-      : chapterOfOutage(scan, 'framework', framework, ordinal)
+    kind === 'frameworkBack' ? chapterOfReturn(scan, framework, ordinal) : chapterOfOutage(scan, framework, ordinal)
   if (kind === 'frameworkBack') {
     const isFirstSubscription = oldState === 'absent'
     if (!isFirstSubscription) addEventToChapter(scan, causeChapter, { ordinal, kind, subject: framework })
   } else {
-    // A chapter of the kind `other`, such as a join or a SUPPRESS, cannot explain why the framework has left. The
+    // A chapter of the kind `other`, such as a join, cannot explain why the framework has left. The
     // exception is the action `call`, which can send any call of the scheduler API.
     const canExplainLeaving = causeChapter && (causeChapter.kind !== 'other' || causeChapter.action?.do === 'call')
-    const chapter = canExplainLeaving ? causeChapter : openDepartureChapter(scan, ordinal, 'framework', framework)
+    const chapter = canExplainLeaving ? causeChapter : openDepartureChapter(scan, ordinal, framework)
     addEventToChapter(scan, chapter, { ordinal, kind, subject: framework })
   }
 }
+
+const chapterOfMaster = (scan: Scan, ordinal: number) =>
+  chapterOfCause(scan, lastContactChange(scan, ['master'], ordinal))
 
 /** Called when any state machine enters a state named `leading`. Only the Mesos master's is of interest. */
 export function scanMasterLeads(scan: Scan, ordinal: number): void {
   const subject = scan.trace.machineAt(ordinal)
   if (subject === 'master')
-    addEventToChapter(scan, scan.latest.masterChapter, { ordinal, kind: 'masterLeads', subject })
+    addEventToChapter(scan, chapterOfMaster(scan, ordinal), { ordinal, kind: 'masterLeads', subject })
 }
 
 /** Marathon exits because the leading master has changed. */
 export function scanAbdication(scan: Scan, ordinal: number): void {
   const subject = baseComponentOf(scan.trace.machineAt(ordinal))
-  addEventToChapter(scan, scan.latest.masterChapter, { ordinal, kind: 'abdicates', subject })
+  addEventToChapter(scan, chapterOfMaster(scan, ordinal), { ordinal, kind: 'abdicates', subject })
 }

@@ -5,12 +5,11 @@
  */
 import { fieldOf } from '#base/json.ts'
 import { LOST_BY_ACTION } from '#model/actions/losses.ts'
-import { actsOn } from '#model/actions/traits.ts'
 import { matchesComponent } from '#model/roles.ts'
-import { outageFaultsOn } from '../../history/faults.ts'
+import { lostPingCandidates } from '../../history/contact.ts'
 import { isTargetOf } from '../../records/messageTarget.ts'
 import { hasEnded } from '../facts.ts'
-import { chapterOfFaults } from './causeChapters.ts'
+import { chapterOfCause } from './causeChapters.ts'
 import type { EventKind } from './eventKinds.ts'
 import { hostOfComponent, linkIdOf } from './latestChapters.ts'
 import type { Scan } from './scan.ts'
@@ -53,8 +52,8 @@ function scanChosenLoss(scan: Scan, ordinal: number): boolean {
 function scanLostPing(scan: Scan, ordinal: number, agent: string): void {
   // The master sends one more ping in the instant in which it gives up, and does not count it. Neither do we.
   if (scan.isAgentInState(agent, 'unreachable', ordinal) || isSentWithVerdict(scan, ordinal)) return
-  const outages = outageFaultsOn(scan, agent, ordinal).filter(({ action }) => !actsOn(action, 'message', 'latency'))
-  addIfFaultChapter(scan, chapterOfFaults(scan, outages), { ordinal, kind: 'ping', subject: agent })
+  const outages = lostPingCandidates(scan, agent, ordinal)
+  addIfFaultChapter(scan, chapterOfCause(scan, outages), { ordinal, kind: 'ping', subject: agent })
 }
 
 /** Whether the timeout that sent a lost ping, or the ping of a lost pong, also reached the missed ping limit. */

@@ -74,7 +74,7 @@ export class OfferScan {
     const { scan } = this
     const { actionChapter } = scan.latest
     if (actionChapter && this.isFirstResultOf(actionChapter, round)) return addRoundToChapter(actionChapter, round)
-    const ownChapter = scan.latest.chapterAbout('framework', round.framework)
+    const ownChapter = scan.latest.chapterAbout('member', round.framework)
     const isFirstRound = scan.roundsByFramework.get(round.framework)?.[0] === round
     // A framework that joins may hold these offers for good, and so keep all others waiting.
     if (ownChapter?.origin === 'join' && isFirstRound) return addRoundToChapter(ownChapter, round)

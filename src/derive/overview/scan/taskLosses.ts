@@ -8,7 +8,7 @@
 import { cutsOfChecks } from '../../history/causes.ts'
 import type { EndCause, Task, TaskStep } from '../../history/types.ts'
 import { endCauseOfStep, isServing } from '../facts.ts'
-import { chapterOfFaults, findCauseChapter } from './causeChapters.ts'
+import { chapterOfCause, findCauseChapter } from './causeChapters.ts'
 import { minStableRunMs, resolveCurrentChapter } from './chapters.ts'
 import { beginChapterAtIncident, SAME_FAULT_MS } from './incidentStart.ts'
 import type { Scan } from './scan.ts'
@@ -54,7 +54,7 @@ export function recordLoss(scan: Scan, task: Task, step: TaskStep): void {
 /** The chapter of the outage that caused this step, if any. */
 function outageChapterBehind(scan: Scan, task: Task, step: TaskStep): ChapterLog | null {
   const cuts = step.state === 'unhealthy' ? cutsOfChecks(scan, task, step.ordinal) : []
-  return chapterOfFaults(scan, cuts) ?? findCauseChapter(scan, task, step.ordinal)
+  return chapterOfCause(scan, cuts) ?? findCauseChapter(scan, task, step.ordinal)
 }
 
 /** Whether a loss is added to the workload's current chapter, instead of beginning a new one. */

@@ -14,7 +14,7 @@
  */
 import { stepAt } from '../../history/steps.ts'
 import type { Task, TaskStep } from '../../history/types.ts'
-import { findCauseChapter } from './causeChapters.ts'
+import { chapterOfAgent, findCauseChapter } from './causeChapters.ts'
 import type { Scan } from './scan.ts'
 import { addTaskEvent } from './taskEvents.ts'
 import { isFailure, recordFailure } from './taskFailures.ts'
@@ -48,7 +48,7 @@ function updateOutageChapter(
   { ordinal, atMs }: TaskStep,
   previous: TaskStep | undefined,
 ): void {
-  const agentChapter = scan.latest.chapterAbout('agent', task.agent)
+  const agentChapter = chapterOfAgent(scan, task.agent, ordinal)
   const isOutageByUser = agentChapter?.kind === 'fault' && agentChapter.action !== null
   if (!isOutageByUser) return
   const lastAgentChange = stepAt(scan.history.component(task.agent)?.steps ?? [], ordinal)
