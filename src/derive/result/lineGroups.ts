@@ -3,7 +3,7 @@
  * its line marks what the result's own action has added:
  *
  *     Since a-1 lost power
- *     /web   only 5 of 6 serving; after this action, fewer instances served for 5.6 s
+ *     /web   now only 5 of 6 serving; after this action, fewer instances served for 5.6 s
  */
 import { groups, sort } from 'd3'
 import { causeKey, soleCause } from '../history/causes.ts'
@@ -14,24 +14,33 @@ import type { LineGroup, ResultLine } from './types.ts'
 
 export const keyOf = ({ owner }: ResultLine): string => ownerKey(owner)
 
-function markedAsOwn({ phrases, period }: Context, { name, text, isTrouble }: ResultLine): string {
+function markedAsOwn({ phrases, period }: Context, { text, isOvercome }: ResultLine): string {
   if (phrases.words.hidesCauses) return text
-  const isEnded = !isTrouble && period.helped.some(({ id }) => id === name)
-  return phrases.t(isEnded ? 'own.ended' : period.fault ? 'own.fault' : 'own.action', { effect: text })
+  return phrases.t(isOvercome ? 'own.ended' : period.fault ? 'own.fault' : 'own.action', { effect: text })
+}
+
+/** A line has one heading. Inherited trouble that lasts gets it, and displaces the past damage of another action. */
+function withoutOlderCause(parts: readonly ResultLine[]): readonly ResultLine[] {
+  const lasting = parts.find(({ isInherited, isTrouble }) => isInherited && isTrouble)
+  return parts.filter(({ isTrouble, cause }) => !lasting || isTrouble || !cause || cause.atMs === lasting.cause?.atMs)
 }
 
 /** Keeps the order in which the apps first occur. */
 export function onePerApp(context: Context, lines: readonly ResultLine[]): readonly ResultLine[] {
   return groups(lines, keyOf).map(([, alike]) => {
-    const parts = sort(alike, ({ isInherited }) => !isInherited)
+    const parts = sort(withoutOlderCause(alike), ({ isInherited }) => !isInherited)
     const first = parts[0] as ResultLine
-    if (parts.length === 1) return first
-    const texts = parts.map((part) => (first.isInherited && !part.isInherited ? markedAsOwn(context, part) : part.text))
+    if (alike.length === 1) return first
+    const hasPast = parts.some(({ isTrouble }) => !isTrouble)
+    const texts = parts.map((part) => {
+      if (first.isInherited && !part.isInherited) return markedAsOwn(context, part)
+      return hasPast && part.isTrouble ? context.phrases.t('when.now', { effect: part.text }) : part.text
+    })
     return {
       ...first,
       parts,
       text: texts.join(context.phrases.t('semicolon')),
-      affected: parts.find(({ affected }) => affected)?.affected ?? null,
+      affected: alike.find(({ affected }) => affected)?.affected ?? null,
       isTrouble: parts.some(({ isTrouble }) => isTrouble),
       cause: soleCause(parts.filter(({ isInherited }) => isInherited).map(({ cause }) => (cause ? [cause] : []))),
     }

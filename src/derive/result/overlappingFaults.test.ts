@@ -44,6 +44,27 @@ describe('a cause', () => {
     expect(lines.filter((line) => line.includes('marked unreachable'))).toEqual([expect.stringContaining('is cut')])
   })
 
+  it('is neither of two faults for the chapters, and playback still waits for their effect', () => {
+    const pause = resultOfCase('crash-during-cut')
+    expect(chapterLines(pause).filter((line) => line.includes('marked unreachable'))).toEqual([
+      expect.stringMatching(/^After 86.2 s the master marks agent-2/),
+    ])
+    expect(pause.result.headline).toBe('The master marks agent-2 unreachable')
+    expect(appsByHeading(pause).Meanwhile).toEqual(['/db', '/web'])
+    const released = perAgentOverviewOf(pause.trace, pause.scenario, WORDS).chaptersAt(pause.ordinal)
+    expect(released.filter(({ id }) => id.startsWith('leave'))).toEqual([])
+  })
+
+  it('of a return is the repair, not a later call of the scheduler', () => {
+    const actions = [
+      { atMs: 20_000, do: 'cutLink', between: ['master', 'agent-1'] },
+      { atMs: 130_000, do: 'healLink', between: ['master', 'agent-1'] },
+      act(130_020, 'reconcile'),
+    ]
+    const { chapters } = read(cluster([{ atMs: 5000, ...spread }, ...actions], 220_000))
+    expect(chapters.filter(({ result }) => result.includes('leftover')).map(({ fromMs }) => fromMs)).toEqual([130_000])
+  })
+
   it('is no pull fault for an app without an image', () => {
     expect(resultOfCase('pull-fault').result).toMatchObject({ headline: '/web is down', cause: undefined })
   })
@@ -99,7 +120,7 @@ describe('a result', () => {
     const { result, lines } = resultOfCase('drain-beside-dead-host', 143_000)
     expect(result).toMatchObject({ headline: '/db is down', phases: [] })
     expect(appsByHeading({ result })).toEqual({ 'Since a-1 lost power': ['/api', '/db', '/web'] })
-    expect(lines).toContain('/web: only 5 of 6 serving; after this action, fewer instances served for 5.6 s')
+    expect(lines).toContain('/web: now only 5 of 6 serving; after this action, fewer instances served for 5.6 s')
   })
 
   it('does not call a replaced instance unreplaced', () => {
@@ -121,6 +142,16 @@ describe('a result', () => {
 })
 
 describe('a finished chapter', () => {
+  it('gives the cause of its wait in the past tense', () => {
+    expect(chapterLines(resultOfCase('nine-actions'))).toContain('/web is still waiting: waited: its scheduler is down')
+  })
+
+  it('mentions running tasks only if there are any', () => {
+    const resultOfCrash = (...apps) =>
+      read(cluster([...apps, { atMs: 20_000, do: 'crashMaster' }], 21_000)).chapters.at(-1).result
+    expect([resultOfCrash(), resultOfCrash({ atMs: 5000, ...spread })]).toEqual(['', 'running tasks carry on'])
+  })
+
   it('keeps its outcome, and the crosses of the tasks that died in it', () => {
     const pause = resultOfCase('drain-beside-dead-host')
     expect(chapterLines(pause)).toContain('/web loses 1 instance on b-1: replaced on c-1')
@@ -154,4 +185,28 @@ it.each([
   ['two-failing-versions', 78_000],
 ])('the result of %s at %i ms blames no action wrongly', (name, atMs) => {
   expect(judge(resultOfCase(name, atMs))).toMatchObject({ blamed: [], misnamed: [] })
+})
+
+it.each([
+  ['crash-during-cut', 42_000, 'Meanwhile: /web: 8 serving instead of 4'],
+  ['rollback-frees-resources', 32_000, 'After rack a shut down, /db was short of instances.'],
+  ['batch-task-behind-cut', 115_500, '/db stayed up, but had 3 duplicate instances'],
+  ['orphaned-process', 62_000, 'Since an executor crashed: proc-1: 3 serving instead of 2'],
+  ['flapping-agent', 130_000, '/web: 2 of 2 serving; 2 unreachable'],
+  ['wait-after-outage', 123_500, 'Meanwhile: /web: waiting; 3 of 4 serving'],
+  ['fault-in-crash-loop', 30_000, '/web is still down'],
+  ['cancelled-upgrades', 57_000, 'Since /db was updated: /db: only 1 of 3 serving'],
+  ['cancelled-upgrades', 104_000, 'Meanwhile: /db: was down for 15 s'],
+  ['four-apps', 153_500, 'now 3 serving instead of 2; was degraded for 91 s due to the repaired fault'],
+  ['four-apps', 269_000, 'Meanwhile: /cron: 1 serving instead of 0'],
+  ['teardown-in-crash-loop', 35_000, '/db is still down Since /db was submitted'],
+  ['unrelated-launch-repair', 28_000, 'Since /web was submitted: /web: down again'],
+  ['update-ends-crash-loop', 52_000, 'After /db was submitted, /db was short of instances.'],
+  ['replaced-leftover', 106_000, 'For 18 s'],
+])('the result of %s at %i ms says "%s"', (name, atMs, text) => {
+  const pause = resultOfCase(name, atMs)
+  expect(pause.lines.join(' ')).toContain(text)
+  const { omitted, ...findings } = judge(pause)
+  expect(findings).toMatchObject({ blamed: [], misnamed: [], unexplained: [] })
+  expect(omitted.filter(({ isEarlier, isNamed }) => !isEarlier && !isNamed)).toEqual([])
 })

@@ -69,7 +69,9 @@ describe('an app with one instance on each host', () => {
 
   it('has a duration for each count', { tags: 'long' }, () => {
     const { lines } = after(short, powerOff(2), restart(2), ADD_AGENT)
-    expect(lines[2]).toMatch(/^It was degraded for 18\d s\. For 9\d s, only 1 of 3 instances was serving\./)
+    expect(lines[2]).toMatch(
+      /^After agent-1 lost power, .* It was degraded for 18\d s\. For 9\d s, only 1 of 3 instances was serving\./,
+    )
   })
 })
 
