@@ -136,7 +136,7 @@ function differingAgents(
     : {
         shares: rollups(labels, ({ length }) => length, String)
           .map(([label, n]) => `${n}:${label}`)
-          .join(';'),
+          .join('\n'),
       }
   return { agents, does: 'addAgentWith', facts: { ...alike.facts, ...facts } }
 }

@@ -82,5 +82,11 @@ export function fixChoice(
     applyFix(app, changed, branchName, atMs)
   }
   const name = words.with('why').t('applyFix', { fix: text })
-  return { label: text, name, effect: effectText(words, fix, cursor.at, now), price: priceText(words, fix), run: open }
+  return {
+    label: text,
+    name,
+    effect: effectText(words, fix, cursor.at, now),
+    price: priceText(words, fix, now),
+    run: open,
+  }
 }
