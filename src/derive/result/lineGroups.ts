@@ -34,7 +34,10 @@ export function onePerApp(context: Context, lines: readonly ResultLine[]): reado
     const hasPast = parts.some(({ isTrouble }) => !isTrouble)
     const texts = parts.map((part) => {
       if (first.isInherited && !part.isInherited) return markedAsOwn(context, part)
-      return hasPast && part.isTrouble ? context.phrases.t('when.now', { effect: part.text }) : part.text
+      // The text of an outage has its own tense.
+      return hasPast && part.isTrouble && !part.affected?.downMs
+        ? context.phrases.t('when.now', { effect: part.text })
+        : part.text
     })
     return {
       ...first,

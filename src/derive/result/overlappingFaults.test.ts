@@ -202,6 +202,9 @@ it.each([
   ['teardown-in-crash-loop', 35_000, '/db is still down Since /db was submitted'],
   ['unrelated-launch-repair', 28_000, 'Since /web was submitted: /web: down again'],
   ['update-ends-crash-loop', 52_000, 'After /db was submitted, /db was short of instances.'],
+  ['power-off-after-crash', 28_000, 'Meanwhile: /web: down again'],
+  ['failover-during-recovery', 52_500, 'After agent-1 lost power: /db: was degraded'],
+  ['harmless-launch-fault', 30_000, 'proc-0: was degraded'],
   ['replaced-leftover', 106_000, 'For 18 s'],
 ])('the result of %s at %i ms says "%s"', (name, atMs, text) => {
   const pause = resultOfCase(name, atMs)
