@@ -123,6 +123,11 @@ describe('a result', () => {
     expect(lines).toContain('/web: now only 5 of 6 serving; after this action, fewer instances served for 5.6 s')
   })
 
+  it('gives an outage of two causes once', () => {
+    const { text } = resultOfCase('outage-of-two-causes').result.others.find(({ name }) => name === '/pair')
+    expect(text).toMatch(/^was down for 1.8\ss; after this action, only 1 of 2 serving$/)
+  })
+
   it('does not call a replaced instance unreplaced', () => {
     expect(resultOfCase('death-beside-duplicate', 140_000).lines).toContain('/db: 2 of 2 serving; 1 unreachable')
   })
