@@ -27,6 +27,7 @@ test('the focus follows the arrow keys from a chapter, and moves from Power off 
   await agent.press('Enter')
   await expect(agent).toHaveAttribute('aria-expanded', 'true')
   const card = page.locator('[data-agent-editor]')
+  await expect(card).toBeVisible()
   await keyboard.use(card.getByRole('button', { name: 'Power off' }))
   await expect(card.getByRole('button', { name: 'Restart' })).toBeFocused()
 })
