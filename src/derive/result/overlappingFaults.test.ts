@@ -204,6 +204,7 @@ it.each([
   ['cancelled-upgrades', 104_000, 'Meanwhile: /db: was down for 15 s'],
   ['four-apps', 153_500, 'now 3 serving instead of 2; was degraded for 91 s due to the repaired fault'],
   ['four-apps', 269_000, 'Meanwhile: /cron: 1 serving instead of 0'],
+  ['teardown-during-cut', 30_000, 'proc-1 is down'],
   ['teardown-in-crash-loop', 35_000, '/db is still down Since /db was submitted'],
   ['unrelated-launch-repair', 28_000, 'Since /web was submitted: /web: down again'],
   ['update-ends-crash-loop', 52_000, 'After /db was submitted, /db was short of instances.'],
