@@ -28,6 +28,6 @@ export function applyFix(app: App, changed: ScenarioDocument, name: BranchName, 
     return
   }
   app.playback.deselectRow()
-  const issues = app.intents.edit(withNewActionsAfter(session.cursor, document, changed), name)
+  const issues = app.intents.applyAction(withNewActionsAfter(session.cursor, document, changed), name)
   if (issues.length === 0) playToOutcome(app, { worksAtMs })
 }

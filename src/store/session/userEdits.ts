@@ -17,6 +17,7 @@ import {
   createBranch,
   ifValid,
   countUnchangedRecords,
+  setReturnPoint,
   switchToNewChild,
   unusedBranchId,
 } from './branches.ts'
@@ -75,7 +76,11 @@ export function applyAction(
 ) {
   const { session } = writer
   const createsBranch = fromMs === undefined ? hasSeenFuture(session) : hasSeenRecordsFrom(session, fromMs)
-  if (!createsBranch) return editInPlace(writer, edited)
+  if (!createsBranch) {
+    const issues = editInPlace(writer, edited)
+    if (issues.length === 0) setReturnPoint(writer, session.cursor)
+    return issues
+  }
   const { document, leftOut } = leaveOutLater(session, edited)
   return ifValid(document, (parsed) => forkAtCursor(writer, { ...parsed, leftOut }, name))
 }
