@@ -6,6 +6,7 @@ import { WORDS } from '#store/playback/watching.fixture.ts'
 import { applyFix } from '#store/session/applyFix.ts'
 import { expect, it } from 'vitest'
 import { keepLaterActions } from '../editing/keepLaterActions.ts'
+import { sideNames } from '../panels/explain/compare/sideNames.ts'
 import { addTeams } from './additionMenu.ts'
 import { groupActionEntry } from './groupActions.ts'
 import { userOf, WEB } from './user.fixture.ts'
@@ -35,6 +36,8 @@ it('drains a host instead of powering it off, and compares both branches as far 
   expect((await user.suggestions()).map(({ label }) => label)).toContain('Compare with before')
   startComparison(user.app, 'b0')
   expect(user.read().join()).toContain('[Serving: 3 of 3 | 3 of 3]')
+  expect(user.read()[0]).toMatch(/longer in “Power off agent-1”$/)
+  expect(user.read().join()).not.toContain('agent-1 is')
   expect(user.at()).toBeGreaterThanOrEqual(user.seenMs)
 })
 
@@ -46,7 +49,35 @@ it('names a compared branch by what differs, not by a setting that both sides sh
   for (const atMs of [30_000, 15_000]) user.app.playback.seekTime(atMs)
   await user.act(DRAIN)
   startComparison(user.app, id)
-  expect(user.read().join()).toContain('agent-1 is drained in “Drain agent-1” and down in “Power off agent-1”')
+  expect(user.read()[0]).toMatch(/longer in “Power off agent-1”$/)
+})
+
+it('names two runs with the same action by its times', async () => {
+  const user = await backBeforePowerOff()
+  user.app.playback.seekTime(11_500)
+  user.app.intents.act(POWER_OFF, 'Power off agent-1')
+  const { branches } = user.app.store.getState()
+  expect(sideNames(WORDS, branches, { left: 'b1', right: 'b0' }, (id) => branches[id].name)).toEqual({
+    left: expect.stringMatching(/^Power off agent-1 at 11\.501\ss$/),
+    right: expect.stringMatching(/^Power off agent-1 at 20\.000\ss$/),
+  })
+})
+
+it('undoes an action to the result before it, so that another one happens at the same time', async () => {
+  const user = await userOf()
+  const shown = () => (user.work(), [user.at(), user.read()])
+  await user.act(WEB)
+  const before = shown()
+  await user.act(POWER_OFF)
+  const after = shown()
+  user.app.intents.undo()
+  expect(shown()).toEqual(before)
+  user.app.intents.redo()
+  expect(shown()).toEqual(after)
+  user.app.intents.undo()
+  await user.act(DRAIN)
+  expect(actionsByBranch(user)).toEqual(['submitApp drainAgent'])
+  expect(user.branch().document.actions.at(-1).atMs).toBe(20_000)
 })
 
 it('keeps the later action after a reload, plays to its result, and reverts that with one Undo', async () => {
