@@ -7,9 +7,11 @@ import { runIndex } from '../records/runIndex.ts'
 import { componentsOf } from '../trace/components.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
+import { runningScheduler } from '../why/connections.ts'
+import { agentMachineOfLaunch, registrationAt } from '../why/registrations.ts'
 import { type Chain, ownMachineId } from './chain.ts'
 import { chartOf } from './chartOf.ts'
-import { creationOf, deploymentOf } from './machineOrigins.ts'
+import { creationOf, deploymentOf, executorOfRecord } from './machineOrigins.ts'
 import { instanceIndex } from './instanceIndex.ts'
 
 export interface BoardMachine {
@@ -37,9 +39,12 @@ export const machineOf = (now: TraceMoment, id: string): BoardMachine => ({ id, 
 const isInRun = ({ trace }: TraceMoment, { id }: BoardMachine): boolean =>
   stateIndex(trace).at(id ?? '', trace.count) !== null
 
-function schedulerGroup(now: TraceMoment, { instance, owner, task }: Chain): MachineGroup {
-  const { inScheduler = null, firstOrdinal = 0 } = instanceIndex(now.trace).byId.get(instance ?? '') ?? {}
-  const scheduler = ownerOf(inScheduler ?? '') ?? owner?.framework ?? ''
+function schedulerGroup(now: TraceMoment, chain: Chain): MachineGroup {
+  const { instance, owner, task } = chain
+  const inScheduler = chain.machines.find(({ keeper }) => keeper.role === 'scheduler')?.id ?? null
+  const { firstOrdinal = 0 } = instanceIndex(now.trace).byId.get(instance ?? '') ?? {}
+  const framework = owner?.framework ?? ''
+  const scheduler = ownerOf(inScheduler ?? '') ?? runningScheduler(now, framework) ?? framework
   const [own, driver] = [machineOf(now, scheduler), machineOf(now, `driver:${scheduler}`)]
   // Of a scheduler outside the simulator, only the connection has a machine.
   if (inScheduler === null) return { role: 'scheduler', own: isInRun(now, own) ? own : driver, machines: [driver] }
@@ -73,7 +78,7 @@ function offerMachines({ trace, scenario }: TraceMoment, task: Task | undefined)
 }
 
 /** A pod has a process for each container, and its executor tracks the downloads of those that have any. */
-function podMachines(now: TraceMoment, { launch }: Task, executor: string): readonly BoardMachine[] {
+function podMachines(now: TraceMoment, { launch }: Task, executor: string | null): readonly BoardMachine[] {
   return launch.tasks.flatMap((task) => {
     const container = { id: `${executor}/container:${task.id}`, kind: 'default-executor/container', task }
     const process = { id: ownMachineId(now, task, `task:${task.id}`), kind: 'task', task }
@@ -87,15 +92,20 @@ function launchGroups(now: TraceMoment, chain: Chain): readonly MachineGroup[] {
   const inChain = (...kinds: string[]): BoardMachine[] =>
     chain.machines.filter(({ kind }) => kinds.includes(kind)).map(({ id, kind }) => ({ id, kind, task }))
   const ifLaunched = (id: string, kind: string) => ({ id: task ? ownMachineId(now, task, id) : null, kind })
-  const ifPlaced = (id: string, kind: string) => ({ id: task && task.acceptOrdinal <= now.ordinal ? id : null, kind })
+  const ifPlaced = (id: string | null, kind: string) => ({
+    id: task && task.acceptOrdinal <= now.ordinal ? id : null,
+    kind,
+  })
   const inDaemon = inChain('daemon/process', 'process')
   const record = ifLaunched(`${agent}/executor:${task?.executor}`, 'agent/executor')
-  const executorId = `${record.id?.slice(agent.length + 1)}@${agent}`
-  const usualKind = inDaemon.length > 0 ? 'process-executor' : 'command-executor'
-  const executor = task ? machineOf(now, executorId) : { id: null, kind: usualKind }
+  const executorId = executorOfRecord(now.trace, record.id ?? '')
+  const usualKind =
+    inDaemon.length > 0 ? 'process-executor' : task?.workload.kind === 'pod' ? 'default-executor' : 'command-executor'
+  const executor = executorId === null ? { id: null, kind: usualKind } : machineOf(now, executorId)
   const inExecutor =
     task?.workload.kind === 'pod' ? podMachines(now, task, executorId) : inChain('process-executor/task', 'task')
-  const inMaster = [...inChain('master/task'), ifPlaced(`master/agent:${agent}`, 'master/agent')]
+  const registration = agentMachineOfLaunch(now.trace, agent, task?.acceptOrdinal ?? -1, now.ordinal)
+  const inMaster = [...inChain('master/task'), ifPlaced(registration, 'master/agent')]
   const updates = ifLaunched(`updates:${agent}/task:${task?.id}`, 'updates/task')
   const groups: MachineGroup[] = [
     schedulerGroup(now, chain),
@@ -118,10 +128,12 @@ export function componentGroup(now: TraceMoment, component: string, ids: readonl
 function clusterGroups(now: TraceMoment, { machines }: Chain): readonly MachineGroup[] {
   const withRole = (role: string) => machines.flatMap(({ id, keeper }) => (keeper.role === role && id) || [])
   const [schedulers, agents] = [withRole('scheduler'), withRole('agent')]
-  const frameworks = schedulers.map((id) => `master/framework:${historyOf(now).frameworkName(baseComponentOf(id))}`)
+  const recordOf = (kind: 'framework' | 'agent', name: string): string =>
+    registrationAt(now.trace, kind, name, now.ordinal)?.machine ?? `master/${kind}:${name}` // The first has no suffix.
+  const frameworks = schedulers.map((id) => recordOf('framework', historyOf(now).frameworkName(baseComponentOf(id))))
   return [
-    ...schedulers.map((id) => componentGroup(now, id, [id, `driver:${baseComponentOf(id)}`])),
-    componentGroup(now, 'master', ['master', 'allocator', ...frameworks, ...agents.map((id) => `master/agent:${id}`)]),
+    ...schedulers.map((id) => componentGroup(now, id, id.startsWith('driver:') ? [id] : [id, `driver:${id}`])),
+    componentGroup(now, 'master', ['master', 'allocator', ...frameworks, ...agents.map((id) => recordOf('agent', id))]),
     ...agents.map((id) => componentGroup(now, id, [id, `updates:${id}`])),
   ]
 }

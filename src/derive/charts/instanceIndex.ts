@@ -3,15 +3,18 @@ import { getOrAdd } from '#base/collections.ts'
 import { lastAtMost } from '#base/search.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { greatest } from 'd3'
 import { toInstanceId } from '../records/participants.ts'
+import type { TraceMoment } from '../trace/moment.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
+import { type StateChange, stateIndex } from '../trace/stateIndex.ts'
 
 export interface InstanceMachines {
   readonly id: string
   /** The first state record of any of its machines. */
   readonly firstOrdinal: number
-  /** Only Marathon and BCS keep a machine for each instance. */
-  inScheduler: string | null
+  /** Only Marathon and BCS keep a machine for each instance: one in each of their scheduler processes. */
+  readonly inSchedulers: string[]
   /** Ids of its tasks, in the order in which the master hears of them. */
   readonly tasks: string[]
 }
@@ -47,8 +50,8 @@ class InstanceIndex {
     const { instance, task } = INSTANCE_OR_TASK.exec(machine)?.groups ?? {}
     const id = task === undefined ? instance : toInstanceId(task)
     if (id === undefined) return null
-    const found = getOrAdd(this.byId, id, () => ({ id, firstOrdinal, inScheduler: null, tasks: [] }))
-    if (task === undefined) found.inScheduler = machine
+    const found = getOrAdd(this.byId, id, () => ({ id, firstOrdinal, inSchedulers: [], tasks: [] }))
+    if (task === undefined) found.inSchedulers.push(machine)
     else if (!found.tasks.includes(task)) found.tasks.push(task)
     return found
   }
@@ -62,3 +65,12 @@ class InstanceIndex {
 }
 
 export const instanceIndex = memoizePerTrace((trace) => new InstanceIndex(trace))
+
+/** The instance's last change in any scheduler process. */
+export function changeInScheduler(
+  { trace, ordinal }: TraceMoment,
+  instance: InstanceMachines,
+): StateChange | undefined {
+  const changes = instance.inSchedulers.flatMap((id) => stateIndex(trace).at(id, ordinal) ?? [])
+  return greatest(changes, (change) => change.ordinal)
+}

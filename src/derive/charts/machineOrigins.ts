@@ -25,6 +25,12 @@ export function agentOfOffer(trace: TraceStore, id: string, ordinal: number): st
   return undefined
 }
 
+/** The executor's own machine, for an agent's record of it. Null for any other machine, or if it never starts. */
+export function executorOfRecord(trace: TraceStore, record: string): string | null {
+  const [, agent, executor] = /^([^/]+)\/(executor:.+)$/.exec(record) ?? []
+  return stateIndex(trace).at(`${executor}@${agent}`, trace.count)?.of ?? null
+}
+
 const deploymentsByStep = memoizePerTrace(() => new Map<number, string | null>())
 
 /** A deployment begins, or announces its next step, just before it creates the step's machines. */

@@ -134,7 +134,8 @@ const MARATHON_INSTANCE: Plan = {
 const AGENT_EXECUTOR: Plan = {
   grid: [
     'known container waiting returning',
-    'asked destroyed running running',
+    '. asked running .',
+    '. destroyed running .',
     'removed terminated terminated terminated',
   ],
   frames: { registering: 'container waiting returning', terminating: 'asked destroyed' },
@@ -148,7 +149,7 @@ const AGENT_EXECUTOR: Plan = {
       ],
     },
   },
-  usual: 'known container waiting running',
+  usual: 'known container waiting running asked | running destroyed',
   restores: 'known',
   names: {
     'registering>terminated': 'containerFails',

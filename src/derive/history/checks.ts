@@ -1,5 +1,6 @@
 /** The reported results of a task's health and readiness checks. */
-import { stepsUntil } from './steps.ts'
+import { reallyServes } from './service.ts'
+import { stepAt, stepsUntil } from './steps.ts'
 import type { Task, TaskStep } from './types.ts'
 
 /** `unchecked`: the task is running, but has not passed yet. */
@@ -36,4 +37,14 @@ export function checkResultsUntil({ checks, steps }: Task, ordinal: number): Che
   const current = byState[state] ?? null
   const holder = checks?.checkers.includes('scheduler') ? 'scheduler' : 'master'
   return { goal, holder, results, current, isOver: current === null && state !== 'launching' }
+}
+
+/** Whether the process has died, turned unhealthy or recovered, and no check has reported that yet. */
+export function isStaleCheckResult(task: Task, { goal, results, current }: CheckResults, ordinal: number): boolean {
+  if (current === goal && stepAt(task.processChanges, ordinal)?.isAlive === false) return true
+  const change = stepAt(task.launch.service, ordinal)
+  if (change?.task !== task) return false
+  if (!reallyServes(task, ordinal)) return current === goal
+  // A check can also fail on a healthy process, if the link to it is cut.
+  return current === 'unhealthy' && change.ordinal > (results.at(-1)?.ordinal ?? ordinal)
 }

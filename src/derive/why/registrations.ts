@@ -33,16 +33,39 @@ export interface Registration {
 
 const CONNECTED = /^(?:registered\.)?connected/
 
+/** More than one master process ever has. */
+const MAX_MASTER_STATES = 8
+
+function masterStartAt(trace: TraceStore, ordinal: number): number {
+  const changes = stateIndex(trace).history('master', ordinal, MAX_MASTER_STATES)
+  return changes.find(({ before }) => before === '')?.ordinal ?? -1
+}
+
+/** A new master assigns the keys anew, while the machines of its predecessor keep their last recorded state. */
+function machinesAt(trace: TraceStore, kind: Kind, name: string, ordinal: number): readonly string[] {
+  const machines = registrationIndex(trace).machines[kind].get(name) ?? []
+  if (machines.length < 2) return machines
+  const lastChangeOf = (machine: string): number => stateIndex(trace).at(machine, ordinal)?.ordinal ?? -1
+  const masterStart = masterStartAt(trace, Math.max(...machines.map(lastChangeOf)))
+  return machines.filter((machine) => lastChangeOf(machine) > masterStart)
+}
+
 /** The connected registration, else the newest; null if there was none. */
 export function registrationAt(trace: TraceStore, kind: Kind, name: string, ordinal: number): Registration | null {
   let newest: Registration | null = null
-  for (const machine of registrationIndex(trace).machines[kind].get(name) ?? []) {
+  for (const machine of machinesAt(trace, kind, name, ordinal)) {
     const lastChange = stateIndex(trace).at(machine, ordinal)
     if (!lastChange) continue
     newest = { key: machine.slice(machine.indexOf(':') + 1), machine, lastChange }
     if (CONNECTED.test(lastChange.state)) return newest
   }
   return newest
+}
+
+/** The machine that an agent had at the record `launch`. After a master failover, the one that it has at `ordinal`. */
+export function agentMachineOfLaunch(trace: TraceStore, agent: string, launch: number, ordinal: number): string | null {
+  const isSameMaster = masterStartAt(trace, ordinal) < launch
+  return registrationAt(trace, 'agent', agent, isSameMaster ? launch : ordinal)?.machine ?? null
 }
 
 /** Whether an agent is registered, or being registered, under another id than that of the state machine `machine`. */

@@ -1,6 +1,6 @@
 /** Collects what a user's action can refer to at a moment of the run: apps, tasks, agents and frameworks. */
 import { agentsAt, tasksAt } from '#derive/trace/seriesIndex.ts'
-import { recordedStateAt } from '#derive/why/connections.ts'
+import { stateInMaster } from '#derive/why/connections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { isTerminal } from '#model/taskState.ts'
@@ -19,7 +19,7 @@ function nextMessageOfMaster({ trace, ordinal }: TraceMoment): string {
 
 export function actionContextAt(moment: TraceMoment) {
   const { trace, scenario, ordinal, at } = moment
-  const isConnected = (id: string) => recordedStateAt(moment, `master/framework:${id}`).state?.startsWith('connected')
+  const isConnected = (id: string) => stateInMaster(moment, 'framework', id).state?.startsWith('connected')
   return {
     ...clusterStatusAt(moment),
     at,

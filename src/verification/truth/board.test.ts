@@ -41,6 +41,8 @@ const litOf = (lines: readonly BoardLine[]) =>
 function expectToMatchTrace({ trace, steps }: ReturnType<typeof stepThrough>) {
   const [newest, entered] = [new Map<string, number>(), new Map<string, number>()]
   const lastEnd = new Map<string, number>()
+  const isExecutorExit = (i: number) => trace.machineAt(i).startsWith('executor:') && trace.oldStateAt(i) === 'ended'
+  const stateAfter = (i: number) => trace.newStateAt(i) || (isExecutorExit(i) ? 'gone' : '')
   let read = 0
   for (const { ordinal, previous, lines, others } of steps) {
     for (; read <= ordinal; read += 1) {
@@ -61,17 +63,14 @@ function expectToMatchTrace({ trace, steps }: ReturnType<typeof stepThrough>) {
         ).toBe(true)
         continue
       }
-      expect(current?.state, where).toBe(record === undefined ? undefined : trace.newStateAt(record))
+      const shown = lastEnd.get(id) > record && isExecutorExit(lastEnd.get(id)) ? lastEnd.get(id) : record
+      expect(current?.state, where).toBe(shown === undefined ? undefined : stateAfter(shown))
       if (record > previous && !ROUND_KINDS.has(kind)) expect(current.isLit, where).toBe(true)
     }
     for (const { id, stops } of [...lines, ...others].filter((line) => line.id !== null))
       for (const { state, change } of stops.filter((stop) => stop.isLit && stop.state !== VANISHED)) {
         const record = change.ordinal
-        expect([trace.machineAt(record), trace.newStateAt(record), trace.nameAt(record)]).toEqual([
-          id,
-          state,
-          change.event,
-        ])
+        expect([trace.machineAt(record), stateAfter(record), trace.nameAt(record)]).toEqual([id, state, change.event])
         expect(record).toBeLessThanOrEqual(ordinal)
         // The messages of two rows can overlap.
         if (record <= previous) expect(trace.at[ordinal] - trace.at[record]).toBeLessThan(1000)

@@ -99,7 +99,7 @@ export default {
   'custom-executor serving': 'It takes tasks, and can run several at once.',
   'custom-executor shuttingDown': 'It is stopping all its tasks.',
   'default-executor leaving': 'No task is left. It is waiting for its last updates to be acknowledged.',
-  'default-executor/container starting': 'Its downloads are done, and the agent starts it.',
+  'default-executor/container starting': 'The container’s downloads are done.',
   'default-executor/container failed': 'It could not be launched, which ends its whole group.',
   'task created': 'The executor is starting the command.',
   'task running': 'The process is actually running.',

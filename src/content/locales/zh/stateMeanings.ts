@@ -97,7 +97,7 @@ export default {
   'custom-executor serving': '可以接收任务，并能同时运行多个。',
   'custom-executor shuttingDown': '正在停止它的所有任务。',
   'default-executor leaving': '已没有任务，正在等最后的状态更新被确认。',
-  'default-executor/container starting': '下载已完成，代理节点正在启动它。',
+  'default-executor/container starting': '容器所需的下载已完成。',
   'default-executor/container failed': '它未能启动，整个任务组因此结束。',
   'task created': '执行器正在启动命令。',
   'task running': '无论其他组件怎么认为，它确实在运行。',

@@ -20,6 +20,7 @@ function Line({ item, isRule, verdict }: LineProps): ReactNode {
   const text = (
     <span>
       <span className="unseen">{`${state}${words.colon}`}</span>
+      {isRule || verdict?.met ? null : words.t('goal.title') + words.colon}
       {itemText(item, words)}
       {verdict?.finding ? <small> · {findingText(item, verdict.finding, words)}</small> : null}
     </span>

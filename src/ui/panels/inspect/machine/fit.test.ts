@@ -111,3 +111,12 @@ describe.each(Object.values(CHARTS))('the chart of $kind', (chart) => {
     expect(texts.filter((text) => !/[\u3400-\u9fff]|^TASK_|^HTTP /.test(text))).toEqual([])
   })
 })
+
+it.each(LANGUAGES)('gives each exit of a running executor its own arrow, without crossings: $lang', (words) => {
+  const chart = CHARTS['agent/executor']
+  const { lines } = layOutChart(buildDrawing(chart), LAPTOP, chartTexts(words, chart))
+  const targets = lines.flatMap(({ arrow }) => (arrow.from === 'running' ? arrow.to : []))
+  expect(targets.toSorted()).toEqual(['asked', 'destroyed', 'terminated'])
+  const segments = lines.flatMap(({ points }) => segmentsOf(points))
+  expect(segments.filter((a) => segments.some((b) => a !== b && overlaps(a, b)))).toEqual([])
+})
