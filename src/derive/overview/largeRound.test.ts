@@ -18,7 +18,7 @@ it('tells a round among many frameworks with one row for each step', () => {
       "master: accept 27 agents for 27 tasks | 9 frameworks accept 27 agents",
       "master: decline 273 agents | 10 frameworks decline 273 agents",
       "agents: launch 27 tasks on 27 agents | The master sends the launch to 27 agents",
-      "executors: start 27 tasks on 27 agents | Executors get 27 tasks",
+      "executors: start 27 tasks on 27 agents | 27 agents start 27 tasks",
       "agents,master,schedulers: 27 tasks starting on 27 agents | 27 tasks starting on 27 agents",
       "agents,master,schedulers: 27 tasks running on 27 agents | 27 tasks running on 27 agents",
     ]

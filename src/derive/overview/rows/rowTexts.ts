@@ -22,6 +22,7 @@ export interface RowTexts extends Partial<
     OverviewRow,
     | 'drawnLabel'
     | 'drawnSentences'
+    | 'launchHeadline'
     | 'shortLabel'
     | 'lane'
     | 'isTrouble'

@@ -89,6 +89,7 @@ export function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], co
     label: texts.label,
     ...(texts.isRedundant && { isRedundant: true }),
     ...(texts.downloads && { downloads: texts.downloads }),
+    ...(texts.launchHeadline && { launchHeadline: texts.launchHeadline }),
     drawnSentences: hasLostMessage ? undefined : texts.drawnSentences,
     drawnLabel: texts.drawnLabel,
     shortLabel: phrases.truncateLabel(texts.shortLabel || texts.drawnLabel || texts.label),

@@ -42,6 +42,8 @@ const GRANT_INDEXES_BY_ROUND = new WeakMap<OfferRound, readonly number[]>()
 const ordersOf = memoizePerTrace(() => new Map<number | string, GrantOrder | null>())
 
 export interface OrderExplanation {
+  /** Set if the winner came first because this figure of its own was the lowest. */
+  readonly lowest?: 'share' | 'weightedShare'
   /** The reason in brief: `cpu-hungry has the lower share (33 % < 44 %)` */
   readonly clause: string
   /** The clause without its figures, where it has some. */
@@ -88,6 +90,8 @@ function explainAgainstRival(phrases: Phrases, winner: RankedFramework, rival: R
     return {
       clause: looksEqual ? headline : phrases.t('share.by.share', { who, figures }),
       headline,
+      ...(!looksEqual &&
+        leafOf(winner).share === winnerNode.share && { lowest: isWeighted ? 'weightedShare' : 'share' }),
       figures: looksEqual ? phrases.t('share.isNext', { who }) : figures,
       sentences: [...holdings, rule],
       rules: [rule],
