@@ -152,7 +152,7 @@ const FULL_RUNS: Readonly<Record<string, (mesoscope: Mesoscope) => Promise<void>
     await overview.example('plain')
     await overview.experiment('Let two teams compete').click()
     await expect(mesoscope.page.locator('[data-framework]')).toHaveCount(2)
-    await overview.paused()
+    await overview.skipToResult()
     await mesoscope.page.mouse.move(0, 0)
   },
   'the form for the first app': (mesoscope) => new Overview(mesoscope).open(),

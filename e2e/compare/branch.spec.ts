@@ -128,7 +128,7 @@ async function backBeforePowerOff(overview: Overview): Promise<void> {
   const { record } = await mesoscope.state()
   await overview.experiment('Power off agent-1').click()
   await expect(overview.caption).toContainText('was down', { timeout: 50_000 })
-  await overview.paused()
+  await overview.skipToResult()
   await mesoscope.goto(record)
 }
 
@@ -162,7 +162,7 @@ test('a weight that comes too late is replayed from the start in three clicks', 
   await overview.open('#/s/fair-shares?v=1')
   await mesoscope.setSpeed('16×')
   await overview.caption.getByRole('button', { name: 'Watch' }).click()
-  await overview.paused()
+  await overview.skipToResult()
   for (const weight of [2, 3]) {
     await page.getByRole('button', { name: 'Increase: Weight of analytics' }).click()
     await expect(overview.caption).toContainText(`weight to ${weight}`)

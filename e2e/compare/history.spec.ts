@@ -30,10 +30,10 @@ async function causeOutage(mesoscope: Mesoscope): Promise<void> {
   await overview.open()
   await mesoscope.setSpeed('16×')
   await addEntry(page, () => page.locator('form [type=submit]').click())
-  await overview.paused()
+  await overview.skipToResult()
   await addEntry(page, () => overview.experiment('Power off').click())
   await expect(caption).toContainText('was down', { timeout: 30_000 })
-  await overview.paused()
+  await overview.skipToResult()
 }
 
 test('Back closes What if, a dialog and a presentation before it undoes an action', async ({ mesoscope, page }) => {

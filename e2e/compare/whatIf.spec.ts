@@ -18,7 +18,7 @@ async function watchExample(overview: Overview, id: string): Promise<void> {
   await overview.open(`#/s/${id}?v=1`)
   await overview.mesoscope.setSpeed('16×')
   await overview.caption.getByRole('button', { name: 'Watch' }).click()
-  await overview.paused()
+  await overview.skipToResult()
 }
 
 for (const [name, viewport] of Object.entries({ 'laptop @smoke': LAPTOP, phone: PHONE })) {
@@ -50,7 +50,7 @@ for (const [name, viewport] of Object.entries({ 'laptop @smoke': LAPTOP, phone: 
 
       const downMs = await first.getAttribute('data-down-ms')
       await watch.click()
-      await overview.paused()
+      await overview.skipToResult()
       await expect(overview.caption.locator('[data-impact="/web"]')).toHaveAttribute('data-down-ms', downMs)
       await expect(page.locator('[data-watched]').getByRole('definition')).toHaveText(
         ['down for 86 s', 'down for 131 s'],
@@ -94,7 +94,7 @@ test('the upgrade example offers a replay with a fast and safe upgrade', async (
   await watchExample(overview, 'rolling-upgrade')
   await overview.experiment('Replay, starting the new instances first').click()
   await expect(page.locator('[data-watched]')).toBeVisible({ timeout: 60_000 })
-  await overview.paused()
+  await overview.skipToResult()
   await expect(page.locator('[data-watched]')).toContainText(/2[01]\ss/)
   await expect(page.locator('[data-watched]')).toContainText('at worst 4 of 4')
   await expect(page.locator('[data-result]')).toContainText(/safe\? Yes: the upgrade took 2[01]\ss instead of 84\ss/)
@@ -120,7 +120,7 @@ test('the figures of a watched row name their app if the headline is about anoth
   await wayIn(page).click()
   await complete(page)
   await page.getByRole('button', { name: 'Watch 2', exact: true }).click()
-  await overview.paused()
+  await overview.skipToResult()
   await expect(overview.caption.getByRole('heading').first()).toContainText('/shop')
   const figures = page.locator('[data-watched]').getByRole('definition')
   await expect(figures).toHaveText([/^\/cron: down for/, /^\/cron: down for/], { timeout: 60_000 })

@@ -66,7 +66,7 @@ test('three pasted lines are placed on the twelve steps, and stay text and priva
   await dialog.getByRole('button', { name: TEXTS.en.logs.simulate }).click()
   await mesoscope.setSpeed('16×')
   const overview = new Overview(mesoscope)
-  await overview.paused()
+  await overview.skipToResult()
   await expect(overview.caption).toContainText(/register/)
   expect(JSON.stringify([page.url(), await mesoscope.state()])).not.toContain(T)
 })

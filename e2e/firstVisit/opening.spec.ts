@@ -157,7 +157,7 @@ test.describe('from the opening into the lab', () => {
     const [opening, overview] = [new Opening(page), new Overview(new Mesoscope(page))]
     await opening.open('#/story/end')
     await page.getByRole('button', { name: opening.word('door.big') }).click()
-    await overview.paused()
+    await overview.skipToResult()
     await expect(overview.caption).toContainText(/\/my-app is waiting.*4 CPUs/)
     await expect(page).toHaveURL(/at=\d/)
     await page.goBack()

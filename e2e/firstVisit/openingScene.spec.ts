@@ -56,7 +56,7 @@ test.describe('with reduced motion', () => {
     await expect(opening.scene).toContainText('6 CPUs are free, but no agent has 5.')
     expect((await axeOn(page).analyze()).violations).toEqual([])
     await opening.link('scene.toLab').click()
-    await overview.paused()
+    await overview.skipToResult()
     await expect(overview.caption).toContainText(/\/my-app is waiting.*5 CPUs/)
     await expect(page).toHaveTitle('Who decides where? · Mesoscope')
   })

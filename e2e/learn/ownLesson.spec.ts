@@ -21,14 +21,14 @@ test('a lesson of four parts about a power failure needs no repair, and its link
   await overview.open()
   await mesoscope.setSpeed('16×')
   await overview.formButton('submit').click()
-  await overview.paused()
+  await overview.skipToResult()
   await clickAgent('agent-1')
   await page
     .locator('[data-agent-editor]')
     .getByRole('button', { name: /^Power off/ })
     .click()
   await expect(overview.caption).toContainText(/was down/, { timeout: 50_000 })
-  await overview.paused()
+  await overview.skipToResult()
   const [resultRows, chapterCount] = [await overview.rows.allTextContents(), await overview.chapters.count()]
   const { record } = await mesoscope.state()
   await editor.open()

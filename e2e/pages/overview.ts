@@ -61,6 +61,17 @@ export class Overview {
     await expect(this.caption.locator('[data-paused]')).toBeAttached({ timeout: 50_000 })
   }
 
+  /** Skips to the result of the action that is playing, or is about to. */
+  async skipToResult(): Promise<void> {
+    const skip = this.mesoscope.page.getByRole('button', { name: this.word('narration.skip') })
+    const isPaused = async (): Promise<boolean> => {
+      // The button goes when playback arrives by itself, so a click must not wait for it.
+      await skip.evaluateAll(([button]: HTMLElement[]) => button?.click())
+      return (await this.caption.locator('[data-paused]').count()) > 0
+    }
+    await expect.poll(isPaused, { timeout: 50_000, intervals: [100] }).toBe(true)
+  }
+
   /** Opens the short form, unless it stands in the left column. */
   async openForm(): Promise<void> {
     const opener = this.mesoscope.button('act.app').or(this.mesoscope.button('act.newApp'))
@@ -73,12 +84,12 @@ export class Overview {
     return this.caption.getByRole('group').getByRole('button', { name })
   }
 
-  /** Fills in an example, submits it and plays it quickly to its outcome. */
+  /** Fills in an example, submits it and skips to its result. Later actions play quickly. */
   async example(name: 'plain' | 'docker' | 'big' | 'crash'): Promise<void> {
     await this.mesoscope.setSpeed('16×')
     await this.openForm()
     await this.formButton(`example.${name}`).click()
     await this.formButton('submit').click()
-    await this.paused()
+    await this.skipToResult()
   }
 }

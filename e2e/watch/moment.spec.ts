@@ -10,7 +10,7 @@ test('a click on a chapter shows its outcome, and its triangle only unfolds it',
   const launched = await mesoscope.state()
   await page.getByRole('button', { name: 'Add agent' }).first().click()
   await expect(overview.region).toContainText('4 active')
-  await overview.paused()
+  await overview.skipToResult()
   const [added, headline] = [await mesoscope.state(), await overview.caption.getByRole('heading').first().innerText()]
   const launch = overview.chapters.filter({ hasText: 'Submit' })
   await launch.locator('svg').click()
@@ -39,7 +39,7 @@ test('a reload shows the caption of a pause, and that of a step at Messages', as
   await overview.example('plain')
   await page.getByRole('button', { name: 'Add agent' }).first().click()
   await expect(overview.region).toContainText('4 active')
-  await overview.paused()
+  await overview.skipToResult()
   await expectSameAfterReload()
   await overview.chapters.filter({ hasText: 'Submit' }).dblclick()
   await page.getByRole('radio', { name: mesoscope.word('depth.1') }).check()

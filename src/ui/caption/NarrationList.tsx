@@ -1,7 +1,7 @@
 /** The caption during Play: a list that grows by one sentence at each turn. */
 import { isPlayingRows } from '#store/playback/moment.ts'
 import type { Narration } from '#store/playback/status.ts'
-import type { ReactNode } from 'react'
+import type { MouseEvent, ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { colorVariables } from '../theme/fills.ts'
 import { useApp, useSession } from '../widgets/context.ts'
@@ -14,6 +14,9 @@ export function useNarration(): Narration | null {
   const narration = useStore(useApp().playback.status, (status) => status.narration)
   return useSession(isPlayingRows) ? narration : null
 }
+
+/** The narration replaces the button that began it, and must not take the second half of a double click on that. */
+export const onSingleClick = (run: () => void) => (event: MouseEvent) => (event.detail > 1 ? undefined : run())
 
 const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' })
 

@@ -4,6 +4,7 @@ import { ClosedLesson, useClosedLesson } from '#features/lessons/ui/lessons/Clos
 import { LessonSlot } from '#features/lessons/ui/lessons/LessonSlot.tsx'
 import { isPlayingRows } from '#store/playback/moment.ts'
 import { Caption } from '../caption/Caption.tsx'
+import { SkipButton } from '../caption/SkipButton.tsx'
 import { EditRemarkSlot } from '../editing/EditRemarkSlot.tsx'
 import { Button } from '../widgets/Button.tsx'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
@@ -49,6 +50,7 @@ function CaptionBox(): ReactNode {
           <EditRemarkSlot />
         </div>
       </div>
+      <SkipButton />
       {isPhone && !isPlaying ? (
         <Button variant="link" className={styles.more} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {t(isOpen ? 'shell.less' : 'shell.more')}

@@ -16,6 +16,7 @@ import { useStore } from 'zustand'
 import { Button, IconButton, useShortcut } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
 import { PresentedCaption } from '../../../shell/lazyComponents.tsx'
+import { SkipButton } from '../../../caption/SkipButton.tsx'
 import { Timeline } from '../../../timeline/Timeline.tsx'
 import { useScreenSize } from '../../../widgets/media.ts'
 import { useListener } from '../../../widgets/useListener.ts'
@@ -124,6 +125,7 @@ export function Presentation(): ReactNode {
           <div className={`${styles.scroll} scroll-shadows`}>
             {lesson ? <LessonRunner lesson={lesson} /> : <PresentedCaption />}
           </div>
+          <SkipButton />
           <Toolbar {...{ notesWindow, showsNotesOverlay, onPress, openNotesWindow }} />
         </aside>
       )}
