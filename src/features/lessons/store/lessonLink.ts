@@ -55,7 +55,7 @@ async function lessonFromLink(app: App, { lesson, briefing, position, scenario }
   if (!lesson) return briefing && scenario ? briefingLesson(briefing, position ?? null, scenario.document) : null
   const { source } = lesson
   if (typeof source !== 'string') return readLessonOrReport(app, source, null)
-  const builtIn = await loadBuiltInLesson(source)
+  const builtIn = await loadBuiltInLesson(source, currentBranch(app.store.getState()).document)
   if (!builtIn) app.intents.notify({ key: 'notice.link.unknownLesson', params: { about: source }, tone: 'error' })
   return builtIn
 }

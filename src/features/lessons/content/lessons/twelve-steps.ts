@@ -1,12 +1,19 @@
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
+import type { Lesson, Part } from '#model/lesson/document.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { arrived, filterInstalled, sent, taskStateSeenBy } from './events.ts'
 import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
 const { actions: _, untilMs: __, ...cluster } = FIRST_APP
 
-/** One hop of the task's first status update. */
-const firstUpdate = (from: string, to: string) =>
-  lastRowOf(sent('StatusUpdateMessage', { from, to, 'body.update.status.state': 'TASK_STARTING' }))
+/** By now an idle Marathon has suppressed its offers, and can undo that without being throttled. */
+const SUBMIT_MS = 8000
+/** With this seed the master sees TASK_STARTING first, so step 10 changes its state. */
+const SEED = 5
+
+/** One hop of the task's TASK_RUNNING. */
+const runningUpdate = (from: string, to: string) =>
+  lastRowOf(sent('StatusUpdateMessage', { from, to, 'body.update.status.state': 'TASK_RUNNING' }))
 
 /** The figure of the DC/OS documentation, in which the learner submits the app. Source: docs/reference/launch-steps.md#steps. */
 export const TWELVE_STEPS = lesson({
@@ -14,7 +21,7 @@ export const TWELVE_STEPS = lesson({
   title: both('The 12 steps', '十二个步骤'),
   subtitle: both('How does a process get started?', '一个进程是怎样启动的？'),
   summary: both('How a process is launched, message by message.', '跟着每条消息，看进程如何一步步启动。'),
-  scenario: { ...cluster, title: both('Lesson 1: the 12 steps', '第 1 课：十二个步骤') },
+  scenario: { ...cluster, seed: SEED, title: both('Lesson 1: the 12 steps', '第 1 课：十二个步骤') },
   // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
@@ -65,12 +72,12 @@ export const TWELVE_STEPS = lesson({
       ),
     },
     {
-      moment: filterInstalled('marathon'),
+      moment: { atMs: SUBMIT_MS },
       subjects: [lastRowOf(sent('DECLINE')), lastRowOf(filterInstalled('marathon'))],
       title: both('3 · With nothing to run, the scheduler declines', '3 · 没有要运行的任务，调度器拒绝邀约'),
       text: both(
-        'Nobody has submitted an app yet. The decline sets a filter: for 120 seconds, Marathon is not offered these resources again. Other frameworks can still get them.',
-        '还没有人提交应用。Marathon 拒绝时会设置过滤器：120 秒内不再接收这些资源，其他框架不受影响。',
+        'Nobody has submitted an app yet. The decline sets a filter: for 120 seconds, Marathon is not offered these resources again. Other frameworks can still get them. Marathon then suppresses offers until it has work.',
+        '还没有人提交应用。Marathon 拒绝时会设置过滤器：120 秒内不再接收这些资源，其他框架不受影响。随后它暂停接收邀约，直到有任务要运行。',
       ),
       task: {
         text: both('Submit an app with one instance of 128 MB.', '提交一个应用：一个实例，128 MB 内存。'),
@@ -88,8 +95,8 @@ export const TWELVE_STEPS = lesson({
       ),
     },
     {
-      moment: arrived('201'),
-      subjects: [lastRowOf(filterInstalled('marathon')), CURRENT_ROW],
+      moment: sent('UPDATE_FRAMEWORK'),
+      subjects: [lastRowOf(filterInstalled('marathon')), lastRowOf(sent('POST /v2/apps'))],
       title: both('4 · You submit an app', '4 · 你提交应用'),
       text: both(
         'Marathon stores {app} and answers right away, but nothing is running yet: “scheduled” means waiting, not placed. Marathon needs an offer that fits, but its own filter blocks new offers.',
@@ -102,15 +109,15 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: sent('resourceOffers'),
-      subjects: [lastRowOf(sent('REVIVE')), CURRENT_ROW],
+      subjects: [lastRowOf(sent('UPDATE_FRAMEWORK')), CURRENT_ROW],
       title: both('5 · The master offers resources again', '5 · 管理节点再次发出资源邀约'),
       text: both(
-        'Marathon has asked for offers again: its REVIVE call clears the filter. It still cannot say what it needs. The offer comes only after {elapsed}, because Marathon throttles such calls.',
-        'Marathon 发出了 REVIVE（重新接收邀约），过滤器随之清除，但这个调用同样不带资源需求。Marathon 对它做了限频，所以邀约过了 {elapsed}才到。',
+        'Marathon has asked for offers again, which clears its filter. It still cannot say what it needs. The offer comes {elapsed} later, with the next allocation round.',
+        'Marathon 请求重新接收邀约，过滤器随之清除，但这个请求同样不带资源需求。{elapsed}后，下一轮分配送来了邀约。',
       ),
       notes: both(
-        'The filter ended early, because Marathon revived its offers. Lesson 2 is about that.',
-        'Marathon 发了 REVIVE，所以过滤器提前失效。第 2 课专门讲这个。',
+        'Asking for offers again ends both the suppression and the filter. Lesson 2 is about that.',
+        '重新接收邀约时，暂停随即结束，过滤器也一并清除。第 2 课专门讲这个。',
       ),
     },
     {
@@ -172,12 +179,12 @@ export const TWELVE_STEPS = lesson({
       ),
     },
     {
-      moment: sent('StatusUpdateAcknowledgementMessage', { to: 'execdriver:*' }),
-      subjects: [firstUpdate('execdriver:*', 'agent-1')],
+      moment: taskStateSeenBy('TASK_RUNNING', 'agent'),
+      subjects: [runningUpdate('execdriver:*', 'agent-1')],
       title: both('9 · The executor reports the task’s state', '9 · 执行器上报任务状态'),
       text: both(
-        'Whenever the task starts, runs or ends, the executor sends a status update to its agent. The agent stores the update so that it survives a restart.',
-        '任务启动、开始运行和结束时，执行器都会向代理节点发送状态更新。代理节点先把更新落盘，这样重启也不会丢。',
+        'The executor sends its agent a status update for each state: first TASK_STARTING, and now TASK_RUNNING. The agent stores the update so that it survives a restart.',
+        '任务状态每变一次，执行器就向代理节点发送一条状态更新：先是 TASK_STARTING，现在是 TASK_RUNNING。代理节点先把更新落盘，这样重启也不会丢。',
       ),
       notes: both(
         'From here on, messages travel from right to left. Ask who has to be told, and in which order.',
@@ -185,22 +192,26 @@ export const TWELVE_STEPS = lesson({
       ),
     },
     {
-      moment: taskStateSeenBy('TASK_*', 'master'),
-      subjects: [firstUpdate('agent-1', 'master')],
+      // Just before Marathon handles it. The master has no record of its own if it knew this state already.
+      moment: sent('statusUpdate', { 'body.status.state': 'TASK_RUNNING' }),
+      subjects: [runningUpdate('agent-1', 'master')],
       title: both('10 · The agent forwards it to the master', '10 · 代理节点转发给管理节点'),
       text: both(
-        'The agent forwards the update and keeps resending it until the scheduler acknowledges it. A lost message can delay an update, but cannot lose it.',
-        '代理节点转发这条更新，并不断重发，直到调度器确认为止。即使中途丢了消息，更新也只是晚到一会儿。',
+        'The agent forwards one update at a time, and resends it until the scheduler acknowledges it. The master now knows that the task is running, but Marathon still says “starting”.',
+        '代理节点逐条转发更新，并不断重发，直到调度器确认为止。此时管理节点已知道任务在运行，Marathon 却仍显示“启动中”。',
       ),
-      notes: both('Lesson 5 drops one of these messages on purpose.', '第 5 课会故意丢弃其中一条消息。'),
+      notes: both(
+        'The master can know even earlier: the agent attaches the task’s “latest state” to each update. Lesson 5 drops an update on purpose.',
+        '管理节点还可能知道得更早：代理节点会在每条更新里附上任务的“最新状态”。第 5 课会故意丢弃一条更新。',
+      ),
     },
     {
       moment: sent('ACKNOWLEDGE'),
-      subjects: [firstUpdate('master', 'driver:marathon')],
+      subjects: [runningUpdate('master', 'driver:marathon')],
       title: both('11 · The master forwards it to the scheduler', '11 · 管理节点转发给调度器'),
       text: both(
-        'The master updates its own view and passes the update on to the framework that owns the task. The scheduler stores the new state and acknowledges it. Lesson 5 shows the acknowledgements.',
-        '管理节点更新自己的记录，再把更新转发给任务所属的框架。调度器保存新状态后回复确认，确认的过程见第 5 课。',
+        'The master passes the update on to the framework that owns the task. The scheduler stores the new state and acknowledges it. Lesson 5 shows the acknowledgements.',
+        '管理节点把更新转发给任务所属的框架。调度器保存新状态后回复确认，确认的过程见第 5 课。',
       ),
       notes: both(
         'The master only forwards; it decides nothing here. The acknowledgement takes the same path back.',
@@ -208,12 +219,12 @@ export const TWELVE_STEPS = lesson({
       ),
     },
     {
-      moment: taskStateSeenBy('TASK_STARTING', 'client'),
+      moment: arrived('status_update_event'),
       subjects: [lastRowOf(arrived('status_update_event', { from: 'marathon', to: 'client*' }))],
       title: both('12 · The scheduler tells you', '12 · 调度器通知你'),
       text: both(
-        'You see the state through the scheduler: in its UI, by polling, or as an event. This first update tells you that {app} is starting. If the agent already knows more, it attaches that as “latest state”, but only for the master. Steps 9 to 12 repeat for every later state.',
-        '你可以通过界面、轮询或订阅事件从调度器获取状态。第一条更新表示 {app} 正在启动。如果任务状态此时又变了，代理节点会附上“最新状态”，仅供管理节点使用。之后状态每变一次，都会重复第 9 到 12 步。',
+        'You see the state through the scheduler: in its UI, by polling, or as an event. This event tells you that {app} is running. Steps 9 to 12 repeat for every later state.',
+        '你可以通过界面、轮询或订阅事件从调度器获取状态。这个事件表示 {app} 已在运行。之后状态每变一次，都会重复第 9 到 12 步。',
       ),
       notes: both(
         'The client is last to know. Compare the time with that of step 9.',
@@ -310,3 +321,27 @@ export const TWELVE_STEPS = lesson({
     },
   ],
 })
+
+/** By part number: what differs if the app is submitted right after the first decline. */
+const EARLY_SUBMIT_PARTS: Readonly<Record<number, Part>> = {
+  4: { moment: filterInstalled('marathon') },
+  5: { moment: arrived('201') },
+  6: {
+    subjects: [lastRowOf(sent('REVIVE')), CURRENT_ROW],
+    text: both(
+      'The app arrived just after Marathon had started, so its first request for offers left the filter in place. It repeats the request as REVIVE, which clears the filter. That took {elapsed}; usually the offer comes within a second.',
+      '应用在 Marathon 刚启动时就提交了，所以第一次请求邀约没能清除过滤器。Marathon 随后用 REVIVE 重发请求，过滤器才被清除。这次等了 {elapsed}，通常一秒内就能收到邀约。',
+    ),
+  },
+}
+
+const EARLY_SUBMIT: Lesson = {
+  ...TWELVE_STEPS,
+  scenario: { ...TWELVE_STEPS.scenario, seed: FIRST_APP.seed },
+  parts: TWELVE_STEPS.parts.map((part, index) => ({ ...part, ...EARLY_SUBMIT_PARTS[index + 1] })),
+}
+
+/** Stored runs and links of 1.5 and earlier have the seed of `first-app`, and submit before `SUBMIT_MS`. */
+export function twelveStepsFor(run?: ScenarioDocument): Lesson {
+  return run?.seed === FIRST_APP.seed ? EARLY_SUBMIT : TWELVE_STEPS
+}

@@ -1,7 +1,7 @@
 /** The head of a lesson's card: title, progress, menu. */
 import { documentText } from '#content/locales/documentText.ts'
 import { LESSONS } from '#features/lessons/content/lessons/index.ts'
-import { beginLesson, endLesson } from '#features/lessons/store/learning/lessonOpening.ts'
+import { restartLesson, endLesson } from '#features/lessons/store/learning/lessonOpening.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { commandById, runCommand } from '#store/commands/commands.ts'
 import { openDialog } from '#store/session/openPanels.ts'
@@ -24,7 +24,7 @@ export function LessonHead({ lesson, part }: { readonly lesson: Lesson; readonly
         { label: t('share'), run: () => openDialog(app.panels, 'share') },
       ],
     },
-    { items: [{ label: t('lesson.again'), run: () => void beginLesson(app, lesson) }] },
+    { items: [{ label: t('lesson.again'), run: () => void restartLesson(app, lesson) }] },
   ]
   const isEmbedded = useSession((session) => session.embed)
   const n = LESSONS.findIndex(({ id }) => id === lesson.id) + 1 // 0 if the lesson is not in the built-in course.

@@ -1,0 +1,49 @@
+import { expect, it, vi } from 'vitest'
+import { FIRST_APP } from '#content/scenarios/first-app.ts'
+import { matchesRecord } from '#derive/subjects/recordPattern.ts'
+import { findPartPositions } from '#features/lessons/derive/lessonProgress.ts'
+import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'
+import { restartLesson, restoreLessonAfterReload } from '#features/lessons/store/learning/lessonOpening.ts'
+import { currentLessonProgress } from '#features/lessons/store/learning/lessonPlay.ts'
+import { playLinkedLesson } from '#features/lessons/store/lessonLink.ts'
+import { nearApp } from '#store/nearApp.fixture.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { sent, taskStateSeenBy } from './events.ts'
+import { traceOf } from './runs.fixture.ts'
+import { TWELVE_STEPS } from './twelve-steps.ts'
+
+const { solution } = TWELVE_STEPS.parts[3].task
+
+it.each(['/my-app', '/web', '/a', '/b'])('offers within a second, and follows the TASK_RUNNING of %s', (id) => {
+  const submit = { ...solution, app: { ...solution.app, id }, atMs: 8001 }
+  const trace = traceOf({ ...TWELVE_STEPS.scenario, actions: [submit], untilMs: 10_000 })
+  const stops = findPartPositions(TWELVE_STEPS, trace).map(({ stop }) => stop)
+  const hasHappened = ({ ordinal }, pattern) =>
+    [...Array(ordinal + 1).keys()].some((i) => matchesRecord(trace, i, pattern))
+  const informedAt = (stop) =>
+    ['agent', 'master', 'scheduler'].filter((who) => hasHappened(stop, taskStateSeenBy('TASK_RUNNING', who))).join()
+  expect(stops[5].at - stops[4].at).toBeCloseTo(1000, -2)
+  expect(hasHappened(stops[13], sent('REVIVE'))).toBe(false)
+  expect(stops.slice(9, 12).map(informedAt)).toEqual(['agent', 'agent,master', 'agent,master,scheduler'])
+})
+
+it('continues a run of release 1.5 after a reload and from a link, and starts over on the new scenario', async () => {
+  const { app, work } = nearApp()
+  const released = { ...TWELVE_STEPS.scenario, seed: FIRST_APP.seed, actions: [{ ...solution, atMs: 638 }] }
+  app.intents.openDocument(released, { name: 'Lesson 1', base: null })
+  learnerProgressStore(app).setState({ current: 'twelve-steps' })
+  await restoreLessonAfterReload(app)
+  const { lesson } = app.panels.getState()
+  await playLinkedLesson(app, { lesson: { source: 'twelve-steps', part: 13 } }, null)
+  await vi.waitFor(
+    () => {
+      work()
+      expect(app.panels.getState()).toMatchObject({ lesson, isSeekingPart: false })
+    },
+    { timeout: 60_000 },
+  )
+  expect(app.store.getState().cursor.at).toBe(11_279)
+  expect(currentLessonProgress(app, lesson)).toMatchObject({ part: 13, strayActions: [] })
+  await restartLesson(app, lesson)
+  expect(currentBranch(app.store.getState()).document).toEqual(TWELVE_STEPS.scenario)
+})
