@@ -84,8 +84,8 @@ export const BCS_PROCESS = lesson({
       subjects: [lastRowOf(sent('StartCmd')), CURRENT_ROW],
       title: both('InspectProcessStatus', 'InspectProcessStatus：查询状态'),
       text: both(
-        'The daemon has run StartCmd, but it never calls back. The executor asks for the status once a second, and reports each change to Mesos as a status update. The diagram shows only the replies that bring a change.',
-        'process-daemon 已执行 StartCmd，但不会主动通知。执行器每秒查询一次状态，并把每次变化作为状态更新上报给 Mesos。图中只显示带来变化的应答。',
+        'The daemon has run StartCmd, but it never calls back. The executor polls like this once a second, and reports each change to Mesos as a status update. From here on, the diagram shows only replies that bring a change.',
+        'process-daemon 已执行 StartCmd，但不会主动通知。执行器每秒这样查询一次状态，并把每次变化作为状态更新上报给 Mesos。此后图中只显示带来变化的应答。',
       ),
       notes: both(
         'Ask how old a status can be: the daemon checks every five seconds, the executor asks every second.',
@@ -109,8 +109,8 @@ export const BCS_PROCESS = lesson({
       moment: arrived('POST /heartbeat'),
       title: both('HeartBeat', 'HeartBeat：心跳'),
       text: both(
-        'This step simulates BCS’ design: the released executor sends no heartbeats. They would show that it is alive, so that the daemon can stop orphaned processes.',
-        '这一步模拟的是 BCS 的设计，实际发布的执行器并不发送心跳。按照设计，心跳表明执行器还活着，process-daemon 据此清理孤儿进程。',
+        'A heartbeat tells the daemon that the executor is alive. BCS’ design has it; the released executor does not.',
+        '心跳告诉 process-daemon 执行器还活着。BCS 的设计中有这一步，实际发布的执行器并未实现。',
       ),
       question: prediction({
         text: both(
@@ -184,8 +184,8 @@ export const BCS_PROCESS = lesson({
       subjects: [lastRowOf(taskStateSeenBy('TASK_STARTING', 'master')), highlight('track', 'game')],
       title: both('Running again', '再次运行'),
       text: both(
-        'The process is running again. Mesos heard of the gap late, from this update after a poll.',
-        '进程已再次运行。Mesos 通过轮询之后的这条状态更新才得知中断，因此有滞后。',
+        'The process is running again. Mesos learned of the restart only from this TASK_STARTING, after a poll.',
+        '进程已再次运行。执行器轮询后发出这条 TASK_STARTING，Mesos 才得知进程重启过。',
       ),
       showsResult: true,
       task: {

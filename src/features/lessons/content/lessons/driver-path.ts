@@ -35,8 +35,8 @@ export const DRIVER_PATH = lesson({
       subjects: [lastRowOf(sent('SUBSCRIBE')), CURRENT_ROW],
       title: both('1. An event triggers an allocation', '1. 事件触发资源分配'),
       text: both(
-        'The scheduler registers through MesosSchedulerDriver, the Mesos library that talks to the master for it. The master tells its allocator: addFramework. That triggers an allocation, as a new agent would. Older texts name two more triggers, a framework that leaves and resources that become free; today these wait for the next round.',
-        '调度器通过 MesosSchedulerDriver（替它与管理节点通信的 Mesos 库）发起注册。管理节点通过 addFramework 通知分配器，从而触发一次分配；新的代理节点加入时也是如此。旧资料还提到框架注销和出现空闲资源这两种触发条件，如今它们要等到下一个分配周期。',
+        'The scheduler registers through MesosSchedulerDriver, the Mesos library that talks to the master for it. The master tells its allocator: addFramework. That triggers an allocation, as a new agent would. Resources that become free wait for the next allocation round.',
+        '调度器通过 MesosSchedulerDriver（替它与管理节点通信的 Mesos 库）发起注册。管理节点通过 addFramework 通知分配器，从而触发一次分配；新的代理节点加入时也是如此。空出来的资源则要等到下一个分配周期。',
       ),
       notes: both(
         'Point at the lanes: the scheduler and MesosSchedulerDriver are one OS process, as are the master and its allocator.',

@@ -59,12 +59,12 @@ export const LOST_AND_FOUND = lesson({
       question: prediction({
         text: both(
           'The agent is cut off until the master times out. What happens to the two tasks?',
-          '代理节点断网，直到管理节点超时。两个任务会怎样？',
+          '如果代理节点一直断网，直到被管理节点判定为失联，两个任务会怎样？',
         ),
         answers: [
-          both('The agent kills both', '代理节点终止两者'),
+          both('The agent kills both', '两个任务都被代理节点终止'),
           both('Only “new” survives', '只有 new 存活'),
-          both('Both keep running', '两者都继续运行'),
+          both('Both keep running', '两个任务都继续运行'),
         ],
         correct: 2,
         judgedAt: 5,
@@ -86,7 +86,7 @@ export const LOST_AND_FOUND = lesson({
       title: both('A ping goes unanswered', '一次 ping 未应答'),
       text: both(
         'The agent’s track shows the cut, but the master has not noticed: one missed ping means nothing. By default, Mesos waits for five in a row, which takes 75 seconds. DC/OS waits for 20 pings, about five minutes.',
-        '代理节点的轨道显示链路已断，但管理节点还没察觉：丢一次 ping 说明不了什么。Mesos 默认要等连续五次超时，共 75 秒；DC/OS 要等 20 次，约五分钟。',
+        '从时间线可以看到，agent-1 的链路已断，但管理节点还没察觉：丢一次 ping 说明不了什么。Mesos 默认要等连续五次超时，共 75 秒；DC/OS 要等 20 次，约五分钟。',
       ),
       notes: both(
         'The lost ping is drawn with a cross. Nothing happens until four more are missed.',
@@ -125,7 +125,7 @@ export const LOST_AND_FOUND = lesson({
       title: both('Wait or replace?', '等待还是替换？'),
       text: both(
         'A scheduler that starts replacements now may end up with duplicate tasks. The right choice depends on the app, so Marathon lets you configure the wait. Here, just repair the network.',
-        '调度器若现在启动替代任务，每个任务最后可能有两份。怎么选取决于应用，所以 Marathon 允许配置等待时间。这里我们直接修复网络。',
+        '调度器若现在启动替代任务，可能导致同一个任务跑两份。怎么选取决于应用，所以 Marathon 允许配置等待时间。这里我们直接修复网络。',
       ),
       task: {
         text: both('Repair the link.', '恢复链路。'),
@@ -143,13 +143,13 @@ export const LOST_AND_FOUND = lesson({
       subjects: [...BOTH_UPDATES, highlight('bar', 'old')],
       title: both('Both tasks are still running', '两个任务都还在运行'),
       text: both(
-        'The agent registers again and reports its tasks. Both frameworks get TASK_RUNNING, even unaware.',
-        '代理节点重新注册并上报任务。两个框架都收到 TASK_RUNNING，unaware 也不例外。',
+        'With the agent back, both frameworks get TASK_RUNNING, even unaware.',
+        '代理节点回来后，两个框架都收到 TASK_RUNNING，unaware 也不例外。',
       ),
       question: prediction({
         text: both(
           'Now agent-1 really loses power. Which update will unaware get?',
-          '现在 agent-1 真的断电了。unaware 会收到什么？',
+          '假如 agent-1 这次真的断电，unaware 会收到什么？',
         ),
         answers: [
           both('TASK_FAILED, within seconds', 'TASK_FAILED，几秒之内'),
@@ -182,7 +182,7 @@ export const LOST_AND_FOUND = lesson({
       'By default, Mesos marks an agent unreachable after five missed pings (75 to 90 s). DC/OS waits for 20 pings, about five minutes.',
       'Mesos 默认在五次 ping 超时（75 到 90 秒）后把节点标记为不可达；DC/OS 要等 20 次，约五分钟。',
     ),
-    both('Replacing a lost task can create a duplicate.', '替换丢失的任务，最后可能得到两份。'),
+    both('Replacing a lost task can create a duplicate.', '替换丢失的任务，可能导致同一个任务跑两份。'),
   ],
   next: { challenge: 'two-of-the-same' },
   review: [

@@ -81,11 +81,15 @@ export const OUTSIDE_MARATHON = lesson({
     },
     {
       moment: { afterMs: 9000 },
-      subjects: [highlight('agent', 'agent-1'), highlight('agent', 'agent-2')],
+      subjects: [
+        lastRowOf(sent('ResourceOffersMessage', { 'body.offers.*.resources': 'cpus:2*' })),
+        highlight('agent', 'agent-1'),
+        highlight('agent', 'agent-2'),
+      ],
       title: both('Now {running:/web} of 3 are running', '现在 3 个实例中有 {running:/web} 个在运行'),
       text: both(
-        'The last decline’s filter did not get in the way: it only hides offers that are no larger. A second agent has joined, too.',
-        '上次拒绝留下的过滤器没有造成妨碍：它只挡住不比原来更大的邀约。第二个代理节点也已加入。',
+        'With the higher limit, the next offer had CPUs, and the third instance started. A second agent has joined, too.',
+        '上限提高后，下一份邀约里有了 CPU，第三个实例随即启动。第二个代理节点也已加入。',
       ),
       question: prediction({
         text: both(
@@ -128,7 +132,7 @@ export const OUTSIDE_MARATHON = lesson({
     },
     {
       moment: { afterMs: 3000 },
-      subjects: [CURRENT_ROW, highlight('agent', 'agent-2')],
+      subjects: [CURRENT_ROW, highlight('agent', 'agent-2'), highlight('share', 'marathon')],
       title: both('Replaced on the other agent', '已在另一个代理节点上替换'),
       text: both(
         'Resources on the unreachable agent no longer count toward the limit, so three new instances can start on agent-2.',
@@ -167,8 +171,8 @@ export const OUTSIDE_MARATHON = lesson({
       'Marathon 只看得到邀约。“CPU 不足”的真正原因可能是角色的上限。',
     ),
     both(
-      'Only Marathon’s own HTTP and TCP checks, which are deprecated, notice a dead node before the master does.',
-      '只有 Marathon 自己的 HTTP 和 TCP 检查（已弃用）能比管理节点更早发现节点宕机。',
+      'Here Marathon learns of a cut-off agent only when the master tells it.',
+      '在本课中，Marathon 要等管理节点通知，才知道代理节点已失联。',
     ),
   ],
   next: { setting: 'missedPings', challenge: 'public-agents' },

@@ -144,12 +144,12 @@ export const QUOTA = lesson({
       ),
     },
     {
-      moment: { ...arrived('DECLINE', { from: 'driver:prod' }), fromMs: 21_000 },
-      subjects: [CURRENT_ROW, highlight('share', 'prod')],
+      moment: { ...arrived('DECLINE', { from: 'driver:prod' }), fromMs: 25_000 },
+      subjects: [lastRowOf(sent('ACCEPT', { from: 'driver:dev' })), CURRENT_ROW, highlight('share', 'prod')],
       title: both('The limit caps the role', '上限封住了角色的用量'),
       text: both(
-        'prod has a third task, but with {cpus:prod} CPUs it has reached its limit. It is still offered the memory that its guarantee lacks, but no CPUs, even when some become free.',
-        'prod 还有第三个任务，但 {cpus:prod} 个 CPU 已达上限。保障中尚缺的内存仍会提供给它，但即使有 CPU 空出来，也不会再给它。',
+        'prod has a third task, but with {cpus:prod} CPUs it has reached its limit. dev’s tasks have just ended, yet their CPUs go to dev again. prod’s offer has none.',
+        'prod 还有第三个任务，但 {cpus:prod} 个 CPU 已达上限。dev 的任务刚刚结束，空出的 CPU 却又给了 dev；prod 的邀约里没有 CPU。',
       ),
       question: prediction({
         text: both(

@@ -1,7 +1,7 @@
 import { submitApp } from '#content/appActions.ts'
 import type { RecordPattern } from '#model/lesson/document.ts'
 import { sent, taskStateSeenBy, userAction } from './events.ts'
-import { both, CURRENT_ROW, highlight, lesson, prediction } from './parts.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
 const IN_MARATHON = 'marathon/instance:*'
 const IN_MASTER = 'master/task:*'
@@ -80,7 +80,7 @@ export const STATE_MACHINES = lesson({
     {
       // The last effect of the ACCEPT. Before it, the diagram still marks the offer.
       moment: sent('resume'),
-      subjects: [highlight('machines', IN_MASTER)],
+      subjects: [lastRowOf(sent('RunTaskMessage')), highlight('machines', IN_MASTER)],
       title: both('The master has its own state machine', '管理节点有自己的状态机'),
       text: both(
         'This line is the same task, as the master sees it. It calls the task “staging” as soon as it passes the launch on. Then it repeats what the agent reports, as long as it hears from the agent.',
@@ -171,8 +171,8 @@ export const STATE_MACHINES = lesson({
       subjects: [highlight('agent', 'agent-1'), ...THREE_VIEWS],
       title: both('The agent disagrees', '代理节点另有看法'),
       text: both(
-        'Marathon and the master say “unreachable”. On the agent, the executor has been “running” since the launch, and so has the process. Only this view is the fact.',
-        'Marathon 和管理节点都说“不可达”。而在代理节点上，执行器从启动起一直“运行中”，进程也是。只有这一个看法是事实。',
+        'Marathon and the master say “unreachable”. On the agent, the executor has been “running” since the launch, and so has the process. Only the agent can see the process.',
+        'Marathon 和管理节点都说“不可达”。而在代理节点上，执行器从启动起一直“运行中”，进程也是。只有代理节点看得到进程。',
       ),
       task: {
         text: both('Repair the link.', '恢复链路。'),

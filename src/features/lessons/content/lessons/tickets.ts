@@ -85,7 +85,10 @@ export const TICKETS = lesson({
           both('An accepted resource role', '一个它接受的资源角色'),
         ],
         correct: 2,
-        explanation: both('Marathon’s own role is not enough.', '光是 Marathon 有这个角色还不够。'),
+        explanation: both(
+          'Marathon is offered slave_public’s resources, but the app must accept them too.',
+          'Marathon 能收到 slave_public 的资源，但应用也得接受才行。',
+        ),
       }),
       notes: both(
         'In most clusters, someone else would have submitted both. Nobody needs to know their definitions yet.',
@@ -122,11 +125,11 @@ export const TICKETS = lesson({
     },
     {
       moment: { afterMs: 12_000 },
-      subjects: [highlight('agent', 'public-1')],
+      subjects: [lastRowOf(arrived('200', { from: 'task:proxy*' })), highlight('agent', 'public-1')],
       title: both('“The node is dead, but the app is not replaced”', '“节点宕机了，应用却没有被替换”'),
       text: both(
-        '/proxy is now running on public-1, with a health check every 5 seconds. That node is about to drop off the network.',
-        '/proxy 已在 public-1 上运行，每 5 秒接受一次健康检查。这个节点即将从网络上消失。',
+        '/proxy is passing its health checks on public-1, and a second public agent has joined. Soon public-1 will be cut off from the master and Marathon.',
+        '/proxy 已在 public-1 上通过健康检查，第二个公共代理节点也已加入。public-1 即将与管理节点和 Marathon 断开。',
       ),
       question: prediction({
         text: both('What will Marathon be stuck waiting for?', 'Marathon 会卡在等什么？'),
@@ -160,8 +163,8 @@ export const TICKETS = lesson({
       subjects: [CURRENT_ROW, highlight('track', '/proxy')],
       title: both('The node is marked unreachable', '节点被标记为不可达'),
       text: both(
-        'Only now, {elapsed} after the kill, can Marathon start a replacement. That is with Mesos’ defaults; DC/OS takes about five minutes. Marathon’s own HTTP check noticed sooner, but cannot prove that a task is dead.',
-        '直到现在，即发出终止指令 {elapsed}后，Marathon 才能启动替代实例。这是 Mesos 的默认设置，DC/OS 约需五分钟。Marathon 自己的 HTTP 检查发现得更早，却不能证明任务已经结束。',
+        'Only now, 75.8\u00a0s after the cut and {elapsed} after the kill, can Marathon start a replacement. DC/OS takes about five minutes. A failed check cannot prove that a task is dead: this one is still running.',
+        '直到断网 75.8 秒、发出终止指令 {elapsed}后，Marathon 才能启动替代实例；DC/OS 约需五分钟。检查失败不能证明任务已经结束：这个任务就还在运行。',
       ),
       notes: both(
         'Compare the times: the check failed within seconds, but the master took more than a minute. Only Marathon’s own HTTP and TCP checks, which are deprecated, notice a dead node. MESOS_HTTP and COMMAND checks die with it.',

@@ -23,7 +23,10 @@ export const WHO_IS_NEXT = lesson({
         'Mesos 默认按主导资源公平（DRF）算法在角色之间分配资源。memory-hungry（角色 A）每个任务要 1 个 CPU 和 4 GB；cpu-hungry（角色 B）要 3 个 CPU 和 1 GB。',
       ),
       question: prediction({
-        text: both('How many tasks will each role get?', '两个角色各能运行几个任务？'),
+        text: both(
+          'Both launch one task per offer. How many will each role get?',
+          '每份邀约只启动一个任务。两个角色各能运行几个？',
+        ),
         answers: [
           both('2 for A, 2 for B', 'A 两个，B 两个'),
           both('3 for A, 2 for B', 'A 三个，B 两个'),
@@ -193,8 +196,8 @@ export const WHO_IS_NEXT = lesson({
           subjects: [highlight('agent', 'agent-2'), ...BOTH_SHARES],
         },
         explanation: both(
-          'Divided by 4, B’s share stays below A’s after each task. So B gets every offer until no CPUs are left. One of its tasks is lost, because the weight change rescinds the offer that B was accepting.',
-          '除以 4 之后，B 即使不断启动任务，份额也仍低于 A，所以在 CPU 用完之前，邀约都先归它。修改权重时，B 正要接受的邀约被撤回，导致一个任务丢失。',
+          'Divided by 4, B’s share stays below A’s after each task. So B gets every offer until no CPUs are left. One launch fails, because the weight change rescinds its offer. No running task is affected.',
+          '除以 4 之后，B 即使不断启动任务，份额也仍低于 A，所以在 CPU 用完之前，邀约都先归它。修改权重时，B 正要接受的邀约被撤回，导致一次启动失败；运行中的任务不受影响。',
         ),
       }),
       notes: both(

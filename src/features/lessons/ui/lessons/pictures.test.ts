@@ -51,12 +51,15 @@ describe('a lesson’s picture', { tags: 'long' }, () => {
     expect(framed.flatMap(({ hops }) => hops.filter(({ isMuted }) => !isMuted))).toMatchObject([{ step, from, to }])
     expect(rows.filter((row) => row.shape === 'status' && !row.hidesSteps && !framed.includes(row))).toEqual([])
     expect(activeLanes).toEqual([from, to])
+    expect(framed).toMatchObject([{ taskState: 'TASK_RUNNING' }])
   })
 
   it('keeps the filter below its decline, in the chapter above the submission', async () => {
     const { excerpt, rows } = await pictureOf(1, 5)
     expect(excerpt.chapter.label).toBe('The cluster starts')
-    expect(labelsOf(excerpt.body.slice(0, Infinity)).join()).toMatch(/omitted,declines[^,]*,a filter is set for 120 s$/)
+    expect(labelsOf(excerpt.body.slice(0, Infinity)).join()).toMatch(
+      /omitted,declines[^,]*,a filter is set for 120 s,2 rows omitted$/,
+    )
     expect(rows[0].label).toMatch(/^run \/my-app/)
   })
 
@@ -66,6 +69,9 @@ describe('a lesson’s picture', { tags: 'long' }, () => {
   })
 
   it.each([
+    [1, 6, /asks for offers again\|.*offers/],
+    [11, 4, /offers.*2 CPUs/],
+    [16, 3, /^launch \/web/],
     [2, 9, /a filter is set for 120 s/],
     [2, 10, /wants offers\|Marathon asks for offers again/],
     [8, 7, /^Marathon subscribes\|.*cancel/],
