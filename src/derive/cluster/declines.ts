@@ -1,24 +1,10 @@
 /** Finds out which framework declined an agent's resources. */
-import { pushTo } from '#base/collections.ts'
-import { partitionPoint } from '#base/search.ts'
 import { asTexts, fieldOf } from '#base/json.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { findOffer, nthOffer, offerCountAt } from '../trace/offers.ts'
-import { memoizePerTrace } from '../trace/perTrace.ts'
+import { agentOffersUntil, findOffer } from '../trace/offers.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
 const RECENT_MS = 10_000
-
-/** The offers of each agent, oldest first, as positions for `nthOffer`. Every look-up first calls `grow`. */
-const offerIndex = memoizePerTrace((trace: TraceStore) => {
-  const byAgent = new Map<string, number[]>()
-  let indexedCount = 0
-  const grow = (): void => {
-    const count = offerCountAt(trace, Infinity)
-    for (; indexedCount < count; indexedCount += 1) pushTo(byAgent, nthOffer(trace, indexedCount).agent, indexedCount)
-  }
-  return { byAgent, grow }
-})
 
 /** The framework that last declined an offer of the agent since `sinceMs`; null if one was accepted in that time. */
 export function declinedBy(
@@ -26,12 +12,8 @@ export function declinedBy(
   agent: string,
   sinceMs = at - RECENT_MS,
 ): string | null {
-  const offers = offerIndex(trace).byAgent.get(agent) ?? []
-  const count = offerCountAt(trace, ordinal)
-  const offersSoFar = partitionPoint(0, offers.length, (n) => (offers[n] as number) < count)
   let framework: string | null = null
-  for (let n = offersSoFar - 1; n >= 0; n -= 1) {
-    const offer = nthOffer(trace, offers[n] as number)
+  for (const offer of agentOffersUntil(trace, agent, ordinal)) {
     if (offer.changedMsAt(ordinal) < sinceMs) break
     const outcome = offer.outcomeAt(ordinal)
     if (outcome?.end === 'accepted') return null

@@ -7,7 +7,8 @@
  *
  * Only this file reads these series by name or by point.
  */
-import { partitionPoint } from '#base/search.ts'
+import { pushTo } from '#base/collections.ts'
+import { lastAtMost, partitionPoint } from '#base/search.ts'
 import { RECORD } from '#model/trace/records.ts'
 import { type OfferPoint, offerSeries } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
@@ -159,6 +160,24 @@ export function* offersUntil(trace: TraceStore, ordinal: number): Generator<Trac
       const series = all[n] as Series
       yield new TracedOffer(trace, term, series, creationIn(trace, series, term))
     }
+}
+
+/** The offers of each agent, oldest first, as positions for `nthOffer`. */
+const offerIndex = memoizePerTrace((trace: TraceStore) => {
+  const byAgent = new Map<string, number[]>()
+  let indexedCount = 0
+  const grow = (): void => {
+    const count = offerCountAt(trace, Infinity)
+    for (; indexedCount < count; indexedCount += 1) pushTo(byAgent, nthOffer(trace, indexedCount).agent, indexedCount)
+  }
+  return { byAgent, grow }
+})
+
+/** As `offersUntil`, for one agent. */
+export function* agentOffersUntil(trace: TraceStore, agent: string, ordinal: number): Generator<TracedOffer> {
+  const positions = offerIndex(trace).byAgent.get(agent) ?? []
+  for (let n = lastAtMost(positions, offerCountAt(trace, ordinal) - 1); n >= 0; n -= 1)
+    yield nthOffer(trace, positions[n] as number)
 }
 
 /** The offers that are open at a record. Those of an earlier master are not. */

@@ -12,7 +12,7 @@ import type { AgentSpec } from '#model/scenario/types.ts'
 import { agentSeries, type AgentPoint } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
 import { isAvoidedForMaintenance, maintenanceOf } from './maintenance.ts'
-import { frameworksNotAnswering, offerHoardingFrameworks } from './offerHistory.ts'
+import { isHoldingOffer } from './offerHistory.ts'
 import { stateInMaster, hasExited, unreachableSince } from './connections.ts'
 import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
 import { agentPoint, seriesLookup } from '../trace/seriesIndex.ts'
@@ -55,8 +55,6 @@ interface AgentFacts {
 
 /** The value of an agent's series while the agent is active in the master. */
 const ACTIVE = 1
-/** Most frameworks answer at once, so an offer counts as held once it is this old. */
-const HELD_AFTER_MS = 100
 const MAX_CACHED_AMOUNTS = 20_000
 
 // Parsed values are cached, because most agents are alike, and most are unchanged at the next moment.
@@ -167,10 +165,7 @@ function parseAmounts(point: AgentPoint): AgentFacts['amounts'] {
 
 /** An offer is held if it has gone unanswered, or if its framework is of a kind that keeps all offers. */
 function heldOffersOf(moment: TraceMoment, agent: string, point: AgentPoint | null) {
-  const offers = Object.entries(point?.offered ?? {})
-  if (offers.length === 0) return []
-  const holders = [...frameworksNotAnswering(moment, agent, HELD_AFTER_MS), ...offerHoardingFrameworks(moment)]
-  return offers.filter(([framework]) => holders.includes(framework))
+  return Object.entries(point?.offered ?? {}).filter(([framework]) => isHoldingOffer(moment, agent, framework))
 }
 
 /** An agent that is about to register with a restarted master. */

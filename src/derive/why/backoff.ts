@@ -2,29 +2,52 @@
 import { getOrAdd } from '#base/collections.ts'
 import { type AppSummary, readAppSummary } from '#model/trace/appPoints.ts'
 import { appSeries } from '#model/trace/series.ts'
+import { IN_FLIGHT_MS } from '../history/steps.ts'
+import { lastSuppressionRecord } from '../history/suppression.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import { hasOutlivedFailures } from './failures.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
+import { reviveFacts } from './refusals.ts'
 import type { Cause } from './cause.ts'
 
-/** Time from a revive to a launch: an allocation run and the answer to its offer. */
-const OFFER_ROUND_MS = 2000
 /** Interval at which the other scheduler, Tencent's BCS, looks for an offer to replace an instance. */
 const BCS_RETRY_MS = 3000
 
 /** By the id of their point. Successive diagnoses search the same seconds, in which a large app has many points. */
 const summariesOf = memoizePerTrace(() => new Map<number, AppSummary | null>())
 
+/** A delay that ended before this time has had its request for offers, and an allocation round since. */
+function lastServedRequestMs(moment: TraceMoment, { framework, kind, roles: [role = '*'] }: PendingWorkload): number {
+  const { trace, scenario } = moment
+  const at = moment.at - scenario.master.allocationIntervalMs - IN_FLIGHT_MS
+  if (kind !== 'marathon') return at - BCS_RETRY_MS
+  const roundAgo = { ...moment, at, ordinal: trace.ordinalAt(at) }
+  if (reviveFacts(roundAgo, framework, role).how !== 'revives') return at
+  return trace.at[lastSuppressionRecord(roundAgo, { framework, role }, 'revived')] ?? at
+}
+
+/** Whether the app's launch delay was running at a record. */
+export function wasDelayedAt(
+  { trace }: TraceMoment,
+  { framework, appState }: PendingWorkload,
+  ordinal: number,
+): boolean {
+  const series = appState && trace.series.get(appSeries(framework, appState.id))
+  const index = series ? trace.pointIndexAt(series, ordinal) : -1
+  if (!series || index < 0) return false
+  return (readAppSummary(trace, series, index)?.delayUntilMs ?? 0) > (trace.at[ordinal] as number)
+}
+
 /**
  * When the launch delay ended, if that was too recently for an offer to arrive. The newest point may no longer have
  * the delay, so we search back, but not past a point at which no instance needed an offer (`unmatched` is 0).
  */
-function recentDelayEnd({ trace, ordinal, at }: TraceMoment, { framework, spec }: PendingWorkload, app: string) {
-  const series = trace.series.get(appSeries(framework, app))
+function recentDelayEnd(moment: TraceMoment, workload: PendingWorkload, app: string) {
+  const { trace, ordinal, at } = moment
+  const series = trace.series.get(appSeries(workload.framework, app))
   if (!series) return null
-  const askIntervalMs = spec?.kind === 'marathon' ? spec.flags.minReviveOffersIntervalMs : BCS_RETRY_MS
-  const earliestEndMs = at - askIntervalMs - OFFER_ROUND_MS
+  const earliestEndMs = lastServedRequestMs(moment, workload)
   const summaries = summariesOf(trace)
   for (let index = trace.pointIndexAt(series, ordinal); index >= 0; index -= 1) {
     const summary = getOrAdd(summaries, series.points[index] as number, () => readAppSummary(trace, series, index))

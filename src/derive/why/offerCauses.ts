@@ -4,11 +4,12 @@
  * `agentFits` for each agent, with its state (`snapshot`). A misfit is a need of an instance that an agent fails.
  */
 import { resourcesOf } from '#model/resources.ts'
-import { backoffCause } from './backoff.ts'
+import { activeFilters, type DeclineFilter } from '../history/filters.ts'
+import { backoffCause, wasDelayedAt } from './backoff.ts'
 import { recordedStateAt } from './connections.ts'
-import { filtersOn, isReviveLost, isSuppressed, reviveFacts } from './refusals.ts'
+import { isReviveLost, isSuppressed, reviveFacts } from './refusals.ts'
 import { returningAgent } from './agentSnapshots.ts'
-import { canTakeInstance, type FitSearch } from './search.ts'
+import { type AgentFit, canTakeInstance, type FitSearch } from './search.ts'
 import { NO_ROOM_CAUSES, noRoomCause, heldByOthers, blockingQuota } from './roomCauses.ts'
 import { type Cause, firstCause } from './cause.ts'
 
@@ -26,10 +27,10 @@ const CAUSE_FINDERS = [
 /** Cause for missing offers, or null if nothing prevents the next one from being used. */
 export function offerCause(search: FitSearch): Cause | null {
   const cause = firstCause(CAUSE_FINDERS, search)
-  // A scheduler declines or suppresses offers during a backoff (its launch delay after a failure). Just after one, a
-  // filter, a suppression or a plain wait for the next offer is only its after-effect, so we report the backoff.
+  // A scheduler declines or suppresses offers during a backoff (its launch delay after a failure). Until it has asked
+  // for offers again, the wait is an after-effect, so we report the backoff.
   const mayFollowBackoff = !cause || cause.why === 'OffersSuppressed' || cause.why === 'Filtered'
-  return mayFollowBackoff ? (recentBackoff(search) ?? cause) : withVolumeVariant(cause, search)
+  return mayFollowBackoff ? (recentBackoff(search, cause) ?? cause) : withVolumeVariant(cause, search)
 }
 
 /** An instance with a persistent volume can use only the agent with its reservation, and the sentence must say so. */
@@ -39,10 +40,15 @@ function withVolumeVariant(cause: Cause, search: FitSearch): Cause {
   return { ...cause, facts: { ...cause.facts, how: 'volume' } }
 }
 
-/** A backoff that has just ended. Null if there is none, or if the instance would wait for an agent or room anyway. */
-function recentBackoff(search: FitSearch): Cause | null {
-  const backoff = backoffCause(search.moment, search.workload, { justEnded: true })
-  return backoff && search.agentFits.length > 0 && !noRoomCause(search) ? backoff : null
+/** A backoff that has just ended. Null if there is none, or if the instance would be waiting without it too. */
+function recentBackoff(search: FitSearch, cause: Cause | null): Cause | null {
+  const { moment, workload } = search
+  const backoff = backoffCause(moment, workload, { justEnded: true })
+  if (!backoff || cause?.facts.how === 'lost' || search.agentFits.length === 0 || noRoomCause(search)) return null
+  if (cause?.why !== 'Filtered') return backoff
+  const isFilteredAnyway = (fit: AgentFit): boolean =>
+    blockingFilters(search, fit).some(({ answerOrdinal }) => !wasDelayedAt(moment, workload, answerOrdinal))
+  return search.agentFits.filter(canTakeInstance).every(isFilteredAnyway) ? null : backoff
 }
 
 /** Cause if the scheduler itself holds the launch back: by a backoff, a lack of launch tokens, or suppressed offers. */
@@ -70,20 +76,26 @@ function agentsReregistering({ moment, agentFits }: FitSearch): Cause | null {
   return agent === undefined ? null : { why: 'NoOffers', facts: { agent, how: 'returning' } }
 }
 
+/** The framework's own filters that keep the allocator from offering an agent on which the instance fits. */
+function blockingFilters(search: FitSearch, { snapshot, free }: AgentFit): readonly DeclineFilter[] {
+  const { moment, workload } = search
+  const { agent, offeredToSelf: currentOffer } = snapshot
+  const fitsInstance = (resourcesText: string): boolean =>
+    resourcesText !== '' && search.misfitsOn(snapshot, resourcesOf(resourcesText)).length === 0
+  // No filter is to blame if a quota or another allocator rule withholds the agent, or if enough is on offer.
+  if (blockingQuota(search, free) || search.allocatorVeto(agent) || fitsInstance(currentOffer)) return []
+  return workload.roles
+    .flatMap((role) => activeFilters(moment, workload.framework, role, agent))
+    .filter(({ declined }) => fitsInstance(declined.resources))
+}
+
 /** Cause if an agent has room, and only the framework's own decline filter keeps the allocator from offering it. */
 function hiddenByFilter(search: FitSearch): Cause | null {
-  const { moment, workload, agentFits } = search
-  for (const { snapshot, free } of agentFits.filter(canTakeInstance)) {
-    const { agent, offeredToSelf: currentOffer } = snapshot
-    const fitsInstance = (resourcesText: string): boolean =>
-      resourcesText !== '' && search.misfitsOn(snapshot, resourcesOf(resourcesText)).length === 0
-    // No filter is to blame if a quota or another allocator rule withholds the agent, or if enough is on offer.
-    const isWithheldAnyway = blockingQuota(search, free) || search.allocatorVeto(agent)
-    if (isWithheldAnyway || fitsInstance(currentOffer)) continue
-    const filters = workload.roles.flatMap((role) => filtersOn(moment, workload.framework, role, agent))
-    const filter = filters.find(({ resources }) => fitsInstance(resources))
+  const { moment, agentFits } = search
+  for (const fit of agentFits.filter(canTakeInstance)) {
+    const [filter] = blockingFilters(search, fit)
     if (!filter) continue
-    const { framework, role, untilMs } = filter
+    const { agent, framework, role, untilMs } = filter.declined
     return { why: 'Filtered', facts: { agent, framework, untilMs, ...reviveFacts(moment, framework, role, untilMs) } }
   }
   return null

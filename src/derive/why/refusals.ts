@@ -1,12 +1,11 @@
 /**
- * Reads from the trace why a framework gets no offers: decline filters, suppression, and refusals. A refusal is the
+ * Reads from the trace why a framework gets no offers: suppression and refusals. A refusal is the
  * allocator's reason for skipping an agent for a framework; it has nothing to do with `refuse_seconds`. An ordinal is a
  * record's index. A series is a recorded value over time, whose samples are called points.
  */
 import { RECORD, type AllocationRecord } from '#model/trace/records.ts'
-import { type FilterPoint, filterSeries, reviveSeries, suppressedSeries } from '#model/trace/series.ts'
+import { reviveSeries, suppressedSeries } from '#model/trace/series.ts'
 import { baseComponentOf } from '#model/roles.ts'
-import { recordedStateAt } from './connections.ts'
 import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { Findings } from '#model/explanation.ts'
@@ -42,24 +41,6 @@ export function allocatorRefusals(moment: TraceMoment, framework: string): Findi
     for (const { framework: refused, agent, reason } of refusals)
       if (refused === framework && !newest.has(agent)) newest.set(agent, { agent, at, reason })
   return [...newest.values()].sort((a, b) => (a.agent < b.agent ? -1 : 1))
-}
-
-/** Filters that hide resources of an agent. A restarted master has lost the earlier ones. */
-export function filtersOn(moment: TraceMoment, framework: string, role: string, agent: string) {
-  const { trace, ordinal, at } = moment
-  const filters: FilterPoint[] = []
-  const leadingSinceMs = recordedStateAt(moment, 'master').since // `leading` is the last state that a master enters.
-  // Simultaneous filters have numbered series in the trace.
-  for (let filterNumber = 0; ; filterNumber += 1) {
-    const series = trace.series.get(filterSeries(framework, role, agent, filterNumber))
-    if (!series) return filters
-    const index = trace.pointIndexAt(series, ordinal)
-    if (index < 0) continue
-    const [setAtMs, expiresAtMs] = [series.timesMs[index] as number, series.values[index] as number]
-    if (expiresAtMs <= at || setAtMs < leadingSinceMs) continue
-    const body = trace.pointBody(series, index) as FilterPoint | null
-    if (body) filters.push(body)
-  }
 }
 
 /** The value of the named series at the moment; 0 before its first point. */

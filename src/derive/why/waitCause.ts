@@ -12,7 +12,7 @@ import { instanceBehavior } from './behavior.ts'
 import { recordedStateAt, runningScheduler, schedulerDisconnectionCause } from './connections.ts'
 import { lowerShareFacts } from './lowerShares.ts'
 import { offerCause } from './offerCauses.ts'
-import { frameworksNotAnswering, frameworksServedFirst } from './offerHistory.ts'
+import { frameworksNotAnswering, frameworksServedFirst, MAX_ANSWER_MS } from './offerHistory.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 import {
   canStillPassCheck,
@@ -129,9 +129,6 @@ function marathonCheckCause(moment: TraceMoment, workload: PendingWorkload): Cau
   const checksHealthItself = healthChecks.every(({ protocol }) => MARATHON_PROTOCOLS.includes(protocol))
   return checksHealthItself ? cause : null
 }
-
-/** After this time, an offer counts as unanswered. Marathon needs at most 3 s. */
-const MAX_ANSWER_MS = 5000
 
 /** The scheduler is slow, is 'passed' over for its rivals, leaves an offer unanswered, or just awaits the next one. */
 function unusedRoomCause(search: FitSearch): Cause | null {

@@ -1,0 +1,118 @@
+/**
+ * Decline filters as the allocator installed and ended them. A run can have millions, so they are read on demand.
+ * A filter hides an offer only while the declined resources contain it. Source: hierarchical.cpp, RefusedOfferFilter.
+ */
+import { RECORD } from '#model/trace/records.ts'
+import { type FilterPoint, filterSeries } from '#model/trace/series.ts'
+import type { Series, TraceStore } from '#model/trace/store.ts'
+import type { RunIndex } from '../records/runIndex.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import { stateIndex } from '../trace/stateIndex.ts'
+import { subscriptionIn } from './suppression.ts'
+
+interface FilterEnd {
+  readonly ordinal: number
+  /** `dropped`: together with its framework, role, agent or master. */
+  readonly how: 'expired' | 'revived' | 'dropped'
+}
+
+export class DeclineFilter {
+  /** The master's call to the allocator, which installs the filter in the same instant. */
+  readonly ordinal: number
+  readonly fromMs: number
+  /** When it expires, unless it is cleared before. */
+  readonly untilMs: number
+  private readonly trace: TraceStore
+  private readonly series: Series
+  private readonly index: number
+
+  constructor(trace: TraceStore, series: Series, index: number) {
+    this.trace = trace
+    this.series = series
+    this.index = index
+    this.ordinal = trace.sentRecordOf(series.ordinals[index] as number)
+    this.fromMs = series.timesMs[index] as number
+    this.untilMs = series.values[index] as number
+  }
+
+  get declined(): FilterPoint {
+    return this.trace.pointBody(this.series, this.index) as FilterPoint
+  }
+
+  /** The record that led to the master's call, usually the sending of a DECLINE. */
+  get answerOrdinal(): number {
+    return this.trace.sentRecordOf(this.trace.cause[this.ordinal] as number)
+  }
+
+  /** Null if it is still active at the record `cursor`. */
+  endAt(cursor: number): FilterEnd | null {
+    const { trace, series, index } = this
+    const ordinal = series.values[index + 1] === 0 ? (series.ordinals[index + 1] as number) : Infinity
+    if (ordinal <= cursor) return { ordinal, how: this.howEnded(ordinal) }
+    // A master records no end of its filters when it stops. `leading` is the last state before that.
+    const masterChange = stateIndex(trace).at('master', cursor)?.ordinal ?? -1
+    return masterChange > this.ordinal ? { ordinal: masterChange, how: 'dropped' } : null
+  }
+
+  private howEnded(ordinal: number): FilterEnd['how'] {
+    const { trace } = this
+    if ((trace.at[ordinal] as number) >= this.untilMs) return 'expired'
+    const call = trace.sentRecordOf(trace.cause[ordinal] as number)
+    const name = trace.nameAt(call)
+    const isUnsuppressed = name === 'updateFramework' && subscriptionIn(trace, call).has(this.declined.role)
+    return name === 'reviveOffers' || isUnsuppressed ? 'revived' : 'dropped'
+  }
+}
+
+type Cursor = Pick<TraceMoment, 'trace' | 'ordinal'>
+
+/** Simultaneous filters have numbered series. This is the newest filter of each, whether or not it has ended. */
+export function latestFilters({ trace, ordinal }: Cursor, framework: string, role: string, agent: string) {
+  const filters: DeclineFilter[] = []
+  for (let number = 0; ; number += 1) {
+    const series = trace.series.get(filterSeries(framework, role, agent, number))
+    if (!series) return filters
+    // Playback can stop between the master's call and the point that it leads to.
+    let index = trace.pointIndexAt(series, ordinal) + 1
+    while (index >= 0 && (!series.values[index] || trace.sentRecordOf(series.ordinals[index] as number) > ordinal))
+      index -= 1
+    if (index >= 0) filters.push(new DeclineFilter(trace, series, index))
+  }
+}
+
+export function activeFilters(moment: TraceMoment, framework: string, role: string, agent: string): DeclineFilter[] {
+  return latestFilters(moment, framework, role, agent).filter(
+    (filter) => filter.untilMs > moment.at && !filter.endAt(moment.ordinal),
+  )
+}
+
+/**
+ * The filter that a decline has installed, given any of its hops. `none`: the allocator took the resources back without
+ * one. Null if the decline has had no effect by `cursor`: it is in flight or lost, or its offer was gone.
+ */
+export function filterOfDecline(run: RunIndex, sent: number, cursor: number): DeclineFilter | 'none' | null {
+  const { trace } = run
+  const arrival = run.arrivalOrLossOf(sent)
+  if (trace.type[arrival] !== RECORD.delivered) return null
+  if (trace.nameAt(sent) === 'recoverResources') {
+    // The filter's timer has the name of its series.
+    const hasEffect = arrival + 1 < trace.count && trace.cause[arrival + 1] === arrival
+    const series = hasEffect && trace.series.get(trace.nameAt(arrival + 1))
+    return series ? new DeclineFilter(trace, series, trace.pointIndexAt(series, arrival)) : 'none'
+  }
+  if (arrival > cursor) return null
+  for (let i = arrival + 1; i < trace.count && trace.cause[i] === arrival; i += 1)
+    if (run.isSent(i) && ['DECLINE', 'recoverResources'].includes(trace.nameAt(i)))
+      return filterOfDecline(run, i, cursor)
+  return null
+}
+
+/** The distinct durations in ms, ascending, of the filters that declines have installed. 0 stands for no filter. */
+export function filterDurations(run: RunIndex, declines: readonly number[], cursor: number): readonly number[] {
+  const durations = new Set<number>()
+  for (const sent of declines) {
+    const filter = filterOfDecline(run, sent, cursor)
+    if (filter) durations.add(filter === 'none' ? 0 : filter.untilMs - filter.fromMs)
+  }
+  return [...durations].sort((a, b) => a - b)
+}
