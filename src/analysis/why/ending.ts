@@ -6,6 +6,7 @@ import { workloadsOf } from './displaced.ts'
 import { isFixedAt } from './improvement.ts'
 import { countsAt, peakIn, waiterOf } from './observe.ts'
 import { isOver } from './outcome.ts'
+import { awaitPendingKills } from './pendingKills.ts'
 import type { Plan } from './plan.ts'
 import type { Trial, TrialGoal } from './trial.ts'
 
@@ -24,6 +25,8 @@ export interface Ending {
   readonly missing: number
   /** When the last of the others came up. For a queue that is not empty by then: when the most tasks first ran. */
   readonly reachedAtMs: number
+  /** When the kills took effect that were pending at the launch, if any. Only a rise after that counts. */
+  readonly killedAtMs: number | null
 }
 
 /** How long a trial waits for one more instance. */
@@ -35,7 +38,9 @@ function* endingOf(plan: Plan, trial: Trial, launchMs: number, patientUntilMs = 
   const { replay } = trial
   const waiter = waiterOf(plan)
   const isWaitingAt = (ms: number): boolean => !isOver(replay.momentAt(ms), waiter)
-  let last = countsAt(replay, subject, Math.max(launchMs, questionMs))
+  const fromMs = Math.max(launchMs, questionMs)
+  const killedAtMs = yield* awaitPendingKills(plan, trial, fromMs, fromMs + patienceMs(plan.goal))
+  let last = countsAt(replay, subject, killedAtMs ?? fromMs)
   let best = last
   const hasStalled = (): boolean => last.atMs >= Math.max(patientUntilMs, best.atMs + patienceMs(plan.goal))
   const canGoOn = (): boolean => last.atMs + stepMs <= trial.moment.at || replay.events <= MAX_EVENTS_PER_RUN
@@ -53,7 +58,8 @@ function* endingOf(plan: Plan, trial: Trial, launchMs: number, patientUntilMs = 
     missing: Math.max(0, wanted - running),
     reachedAtMs: isQueueEmpty
       ? partitionPoint(launchMs, last.atMs, isWaitingAt)
-      : peakIn(replay, waiter, launchMs, best.atMs).atMs,
+      : peakIn(replay, waiter, killedAtMs ?? launchMs, best.atMs).atMs,
+    killedAtMs,
   }
 }
 
@@ -116,5 +122,7 @@ export function* endingIfBetter(
   const untilMs = Math.min(ending.reachedAtMs, without.reachedAtMs)
   const savedMs = downtimeMs(plan, waiting, untilMs) - downtimeMs(plan, changed, untilMs)
   const isAsSoon = ending.reachedAtMs <= without.reachedAtMs + MIN_GAIN_MS
-  return isAsSoon && launchMs + savedMs >= minWaitingMs(launchMs, goal) ? { ...ending, reachedAtMs: launchMs } : null
+  return isAsSoon && launchMs + savedMs >= minWaitingMs(launchMs, goal)
+    ? { ...ending, reachedAtMs: launchMs, killedAtMs: null }
+    : null
 }

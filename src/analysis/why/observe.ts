@@ -1,10 +1,10 @@
 /** Reads what a forecast or a fix states from its test run: a time, and the count that holds from that very time. */
 import { partitionPoint } from '#base/search.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { serviceIn, summarize } from '#derive/history/service.ts'
+import { serviceAt, serviceIn, summarize } from '#derive/history/service.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
 import { checkOf } from '#derive/why/assumptions.ts'
-import type { Subject } from '#model/explanation.ts'
+import type { Explanation, Subject } from '#model/explanation.ts'
 import type { Observation } from '#model/fixes.ts'
 import { keptPullAssumption } from './abortedPull.ts'
 import { timesOfPossibleProgress, type Waiter } from './changeTimes.ts'
@@ -20,6 +20,12 @@ const MAX_GAP_MS = 5000
 export function countsAt(run: Replay, subject: Subject, atMs: number): Observation {
   const { serving = 0, wanted = 0 } = confirmedWorkloadOf(run.momentAt(atMs), subject) ?? {}
   return { atMs, running: serving, wanted }
+}
+
+/** An answer's first count includes the instances that are cut off, so a later count of such an app does too. */
+export function withServing(run: Replay, asked: Explanation, observed: Observation): Observation {
+  const app = 'app' in asked && asked.instances.cutOff && historyOf(run).workload(asked.app, asked.scheduler ?? '')
+  return app ? { ...observed, serving: serviceAt(app, run.trace.ordinalAt(observed.atMs)) } : observed
 }
 
 /** The wanted count, if a wait has ended at a time only because the scenario has scaled the app down; else null. */
@@ -61,7 +67,7 @@ export function observeRise(plan: Plan, run: Replay, fromMs: number, untilMs: nu
   const check = checkOf(pendingWorkloadOf(run.momentAt(peak.atMs), wait))
   const assumption = keptPullAssumption(run.momentAt(peak.atMs), wait, plan.goal.questionMs)
   return {
-    ...peak,
+    ...withServing(run, plan.problem.explanation, peak),
     ...check,
     ...assumption,
     ...('app' in wait && !('app' in plan.problem.explanation) && { app: wait.app }),

@@ -1,4 +1,5 @@
 /** What a fix costs: an outage, a safeguard, or instances that stop serving for a while. */
+import { censusAt } from '#derive/history/census.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepAt } from '#derive/history/steps.ts'
 import type { Owner } from '#derive/trace/owners.ts'
@@ -9,9 +10,10 @@ import type { Fix, FixKind, FixLabel, Price, RemovedSetting, Safeguard } from '#
 import { DOCKER_ONLY_SETTINGS } from '#model/marathon/dockerOnly.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { dipsOf } from './dips.ts'
-import { affectedOwners, type Comparison, isSameOwner } from './displaced.ts'
+import { affectedOwners, type Comparison, isSameOwner, workloadsOf } from './displaced.ts'
 import type { Ending } from './ending.ts'
 import type { Plan } from './plan.ts'
+import { replacesVolume } from './volumes.ts'
 
 const SAFEGUARD_BY_KIND: Readonly<Partial<Record<FixKind, Safeguard>>> = {
   dropHealthChecks: 'healthCheck',
@@ -101,10 +103,22 @@ export function priceOf(
   ending: Ending,
 ): Price {
   const parts = [label, ...(label.also ?? [])]
-  const safeguards = [...new Set(parts.flatMap((part) => safeguardOf(part) ?? []))]
+  const { replay } = comparison.changed
+  const apps = workloadsOf(replay, plan.owner)
+  const safeguards = new Set(parts.flatMap((part) => safeguardOf(part) ?? []))
+  if (apps.some((app) => replacesVolume(replay, app, plan.goal.questionMs, ending.endMs))) safeguards.add('volumes')
   const removes = [...new Set(parts.flatMap((part) => removedSettingOf(part) ?? []))]
-  const losses = { safeguards, ...(removes.length > 0 && { removes }), ...otherAppsOfRollback(plan, parts) }
-  return { ...lostService(plan, comparison, displaced), ...losses, missing: missingForGood(plan, comparison, ending) }
+  const missing = missingForGood(plan, comparison, ending)
+  const rows = missing > 0 ? apps.flatMap((app) => censusAt(replay.momentAt(ending.endMs), app)) : []
+  const cutOff = rows.filter(({ state, reach, isOld }) => state === 'serving' && reach && !isOld).length
+  return {
+    ...lostService(plan, comparison, displaced),
+    safeguards: [...safeguards],
+    ...(removes.length > 0 && { removes }),
+    ...otherAppsOfRollback(plan, parts),
+    missing,
+    ...(cutOff > 0 && { cutOff: Math.min(cutOff, missing) }),
+  }
 }
 
 /** The harms of a fix, the gravest kind first. Nobody misses the tasks of an abandoned framework. */
@@ -118,6 +132,7 @@ function harmsOf({ does, displaces, displacesTasksOf, price }: Fix): readonly nu
     price.stops !== undefined && price.stops.count > price.stops.serving / 2,
     displacesBatchTasks || price.degrades !== undefined,
     price.safeguards.length,
+    price.missing - (price.cutOff ?? 0),
     price.missing,
   ].map(Number)
 }

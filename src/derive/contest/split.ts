@@ -27,20 +27,31 @@ export interface SplitBar {
 const MIN_MEDIAN_MS = 2500
 /** The median of a shorter period still bridges a gap, but does not show what is usual. */
 const MIN_USUAL_MS = 5000
+/** Nor does a smaller part of a phase show what is usual in all of it. */
+const MIN_USUAL_SHARE = 1 / 3
 
 /**
  * Short tasks make the split wobble, and any one moment may fall into a gap between two of them. So a phase that has its
  * result, or is over, states its usual split, for as long as all teams wait.
  */
-function splitAt(scan: Scan, { teams, plan, firstOrdinal, end }: Phase, ordinal: number): Split {
+function splitAt(
+  scan: Scan,
+  { teams, plan, firstOrdinal, visibleFromOrdinal, end, previous }: Phase,
+  ordinal: number,
+): Split {
   const { steadyFromMs, resultOrdinal } = plan()
   const toMs = scan.timeOf(ordinal)
   const isFinal = ordinal >= Math.min(resultOrdinal ?? Infinity, end - 1)
   const isSteady = isFinal && teams.every((team) => queuedAt(team, ordinal) > 0)
-  const latestFromMs = Math.min(toMs, Math.max(scan.timeOf(firstOrdinal), toMs - MIN_MEDIAN_MS))
+  const startMs = scan.timeOf(firstOrdinal)
+  const latestFromMs = Math.min(toMs, Math.max(startMs, toMs - MIN_MEDIAN_MS))
   const fromMs = isSteady && steadyFromMs !== null ? Math.min(steadyFromMs, latestFromMs) : toMs
-  const tasks = teams.map((team) => usualCount(serviceIn(jobsOfTeam(team), fromMs, toMs, ordinal)))
-  return { tasks, isMedian: fromMs < toMs, isUsual: toMs - fromMs >= MIN_USUAL_MS }
+  const isLongEnough = toMs - fromMs >= MIN_USUAL_MS
+  const isCutShort = isLongEnough && toMs - fromMs < (toMs - scan.timeOf(visibleFromOrdinal)) * MIN_USUAL_SHARE
+  // Only the first phase can be measured as a whole: a later one begins with the split from before its action.
+  const isWhole = isCutShort && !previous
+  const tasks = teams.map((team) => usualCount(serviceIn(jobsOfTeam(team), isWhole ? startMs : fromMs, toMs, ordinal)))
+  return { tasks, isMedian: fromMs < toMs, isUsual: isWhole || (isLongEnough && !isCutShort) }
 }
 
 /** "from 129.1 s on", if the split is that of one moment, and arose well after the time at which its line stands. */

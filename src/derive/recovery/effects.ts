@@ -9,7 +9,7 @@ import { diagnose } from '../why/explain.ts'
 import { completionOf, taskRecordsOf } from './completion.ts'
 import { isLost } from './messages.ts'
 import { offersOfMessage } from '../records/offers.ts'
-import { repairOf } from './repair.ts'
+import { repairOf, repeatedUpdate } from './repair.ts'
 import { appAt } from '../trace/seriesIndex.ts'
 
 /** A message counts as unanswered after this time. */
@@ -19,13 +19,14 @@ export function lossEffectsAt(moment: TraceMoment, sent: number, launch: Launch 
   const { trace, scenario, ordinal } = moment
   const completion = launch && completionOf(trace, launch, ordinal)
   const last = completion === null ? ordinal : Math.max(completion, sent)
+  const run = runIndex(trace, scenario)
   return {
     name: trace.nameAt(sent),
     to: trace.toAt(sent),
     lostAtMs: trace.at[sent] as number,
     completeAtMs: completion === null ? null : (trace.at[completion] as number),
     awaitsHealth: launch !== null && awaitsHealth(moment, launch),
-    repair: repairOf(runIndex(trace, scenario), sent, last),
+    repair: repairOf(run, sent, last) ?? repeatedUpdate(run, sent, ordinal),
     stall: launch && completion === null ? stallAt(moment, sent, launch) : null,
     onOffer: offersOfMessage(trace, sent).flatMap(({ agent, endOrdinal }) => (endOrdinal > last ? agent : [])),
     offerTimeoutMs: scenario.master.offerTimeoutMs,

@@ -20,6 +20,7 @@ import { offersOfMessage } from '../records/offers.ts'
 
 const UPDATE = /^(?:StatusUpdateMessage|UPDATE)$/
 const UPDATE_OR_ACKNOWLEDGEMENT = /^(?:StatusUpdate|UPDATE$|ACKNOWLEDGE$)/
+const ACKNOWLEDGEMENT = /^(?:StatusUpdateAcknowledgementMessage|ACKNOWLEDGE)$/
 const REVIVE = /^(?:REVIVE|UPDATE_FRAMEWORK)$/
 const REGISTRATION = /register|^SUBSCRIBE/i
 const HTTP = /^(?:[A-Z]+ |\d{3}$)/
@@ -68,6 +69,17 @@ export function repairOf(run: RunIndex, sent: number, last: number): Repair | nu
   if (latest?.kind !== 'executorGivesUp') return latest ?? laterMessage(run, sent, last)
   const after = timers.findLast(({ kind }) => kind !== latest.kind)
   return after ? { ...latest, after } : laterMessage(run, sent, last)
+}
+
+/** The repeat of an update whose acknowledgement was lost. It is no news to the scheduler, and may follow the launch. */
+export function repeatedUpdate(run: RunIndex, sent: number, last: number): Repair | null {
+  const { trace } = run
+  if (!ACKNOWLEDGEMENT.test(trace.nameAt(sent)) || run.to(sent).role === 'execdriver') return null
+  const uuid = trace.bodyString(sent, 'uuid')
+  const isRepeat = (i: number): boolean =>
+    trace.name[i] === trace.name[sent] && trace.to[i] === trace.to[sent] && trace.bodyString(i, 'uuid') === uuid
+  const repeat = uuid ? nextArriving(trace, sent, last, isRepeat) : null
+  return repeat === null ? null : timerBehind(run, repeat, sent)
 }
 
 /** The records at which the scheduler first hears of each state of the message's tasks. */

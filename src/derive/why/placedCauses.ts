@@ -27,7 +27,7 @@ const CAUSES = [
   launchCause,
   bcsStop,
   pendingCheck,
-  unreachableCause,
+  unreachableOrLostKill,
   killUnanswered,
   oldVersion,
   missedUpdate,
@@ -153,6 +153,15 @@ function killUnanswered(moment: TraceMoment, workload: PendingWorkload): Cause |
     },
     since: killOf(instance).since,
   }
+}
+
+/** A kill that cannot get through is the bigger news, because it stops the instance once its agent is back. */
+function unreachableOrLostKill(moment: TraceMoment, workload: PendingWorkload): Cause | null {
+  const unreachable = unreachableCause(moment, workload)
+  if (!unreachable || unreachable.facts.how !== undefined) return unreachable
+  const cutOff = new Set(unreachable.facts.tasks)
+  const kill = killUnanswered(moment, { ...workload, placed: workload.placed.filter(({ task }) => cutOff.has(task)) })
+  return kill?.facts.check === 'cutOff' ? { ...unreachable, why: kill.why, facts: kill.facts } : unreachable
 }
 
 /** A forced request can cancel an upgrade halfway. The old instances then fill the count, and nobody replaces them. */

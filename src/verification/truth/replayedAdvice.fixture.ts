@@ -191,7 +191,7 @@ function lostTaskCount(document: ScenarioDocument, asked: Explanation, atMs: num
 }
 
 const STATED_EVENT =
-  /(?:(?:(\d+) of (\d+)(?: new instances)?|(the (?:\d+ )?(?:new instances?|replacements?)))(?: is| are)? (?:running|healthy|ready)(?: on (?:a )?reachable agents?)?|wait ends|lost for good) at ([\d,.]+) s/
+  /(?:(?:(\d+) of (\d+)(?: new instances)?|(the (?:\d+ )?(?:new instances?|replacements?)))(?: is| are)? (?:running|serving|healthy|ready)(?: on (?:a )?reachable agents?)?|wait ends|lost for good) at ([\d,.]+) s/
 
 const subjectOf = (asked: Explanation): Subject =>
   'app' in asked ? { app: asked.app } : { framework: asked.framework }
@@ -245,6 +245,13 @@ function happensAsStated({ text, document, asked, fromMs }: Statement): boolean 
   const atMs = Math.round(Number(seconds.replace(',', '')) * 1000)
   const answerAt = answersOf(document, subject, atMs + ROUNDING_MS)
   const lost = /(\d+) tasks? \w+ lost for good/.exec(text)?.[1]
+  const around = Array.from({ length: 2 * ROUNDING_MS }, (_, k) => atMs + ROUNDING_MS - 1 - k)
+  // A repaired link adds no serving instance, so the time is that at which one more is within reach.
+  if (/ serving at /.test(text))
+    return around.some((ms) => {
+      const [earlier, then] = [answerAt(ms - 1).instances, answerAt(ms).instances]
+      return then.serving === Number(count) && then.wanted === Number(total) && then.running > earlier.running
+    })
   const holdsAt = (ms: number): boolean => {
     const { instances, waiting, facts } = answerAt(ms)
     if (running) return instances.running === Number(running) && instances.wanted === Number(wanted)
@@ -252,7 +259,6 @@ function happensAsStated({ text, document, asked, fromMs }: Statement): boolean 
     return !waiting || facts.how === 'deleted'
   }
   const heldAt = (ms: number): boolean => (running ? answerAt(ms).instances.running >= Number(running) : holdsAt(ms))
-  const around = Array.from({ length: 2 * ROUNDING_MS }, (_, k) => atMs + ROUNDING_MS - 1 - k)
   const before = EARLIER_MS.map((ms) => atMs - ms).filter((ms) => ms > fromMs)
   return around.some((ms) => holdsAt(ms) && !heldAt(ms - 1)) && !before.some(heldAt)
 }

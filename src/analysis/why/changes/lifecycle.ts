@@ -10,6 +10,7 @@ import { appIdOf, addActionOp, type WaitProblem, type Change, makeChange, type C
 import type { AppSettings } from './settings.ts'
 import { containersOf } from './pod.ts'
 import { removeValueOp, setValueOp } from './patchOps.ts'
+import { restartApp } from './repairs.ts'
 import { rollBack, ROLLBACKS } from './upgrades.ts'
 
 /** A check that holds up a bad upgrade is doing its job, so a rollback takes the place of its removal. */
@@ -90,6 +91,13 @@ function replaceAtOnce({ document, settings, explanation, workload }: WaitProble
   return [makeChange([operation], 'replaceAtOnce', { app: appIdOf(workload) })]
 }
 
+/** A restart replaces unreachable instances whatever their strategy. Marathon cannot restart a pod. */
+function restartDegradedApp(problem: WaitProblem): readonly Change[] {
+  const { facts, instances } = problem.explanation
+  const canHelp = WAITS_FOR_STRATEGY.has(facts.how) && instances.serving < instances.wanted
+  return canHelp && !problem.settings?.podPath ? [restartApp(problem)] : []
+}
+
 /** Turns HTTP into MESOS_HTTP, and so on. */
 function mesosChecks({ document, settings, workload }: WaitProblem): readonly Change[] {
   const operations = (settings ? healthChecksOf(settings) : []).map(({ protocol = 'HTTP', path }) =>
@@ -111,7 +119,7 @@ export const LIFECYCLE_CHANGES: ChangesByCause = {
   NotReady: [rollBack, withoutReadiness],
   'KillUnanswered.slow': [shorterShutdown],
   'KillUnanswered.stuck': [shorterShutdown],
-  Unreachable: [replaceAtOnce],
+  Unreachable: [restartDegradedApp, replaceAtOnce],
   'OldVersion.stalled': [killOldInstance],
   'OldVersion.unchecked': [mesosChecks, killOldInstance],
 }

@@ -59,10 +59,18 @@ function partialShortfallsOf(app: Workload, cursor: Cursor): readonly Episode[] 
   return episodesOf(partial).filter((episode) => durationOf(episode) >= MIN_SHORTFALL_MS)
 }
 
-/** The app's chapter in which a shortfall ends, unless that had its outcome before the shortfall began. */
+/**
+ * The app's chapter in which a shortfall ends, unless that had its outcome before the shortfall began. If a later
+ * request ends it, as a rollback does, it stays with the chapter in which it began.
+ */
 function ownChapterOf(scan: Scan, chapters: readonly ChapterLog[], { fromMs, toMs }: Shortfall, ordinal: number) {
-  const chapter = chapters.findLast(({ firstOrdinal }) => scan.timeOf(firstOrdinal) <= toMs)
-  return (chapter?.endAt(ordinal)?.atMs ?? Infinity) < fromMs ? undefined : chapter
+  const chapterAt = (ms: number): ChapterLog | undefined => {
+    const chapter = chapters.findLast(({ firstOrdinal }) => scan.timeOf(firstOrdinal) <= ms)
+    return (chapter?.endAt(ordinal)?.atMs ?? Infinity) < fromMs ? undefined : chapter
+  }
+  const last = chapterAt(toMs)
+  const isEndedByRequest = last?.root.origin === 'action' && scan.timeOf(last.root.firstOrdinal) > fromMs
+  return (isEndedByRequest && chapterAt(fromMs)) || last
 }
 
 /** The newest chapter that is about no app, such as a power-off that nobody has noticed yet. */

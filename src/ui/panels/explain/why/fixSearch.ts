@@ -86,7 +86,7 @@ export function fixChoice(
     label: text,
     name,
     effect: effectText(words, fix, cursor.at, now),
-    price: priceText(words, fix, now),
+    price: priceText(words, fix),
     run: open,
   }
 }
