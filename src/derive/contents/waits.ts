@@ -8,6 +8,7 @@ import { stepAt } from '../history/steps.ts'
 import type { Owner } from '../trace/owners.ts'
 import { appAt } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
+import { schedulerDisconnectionCause, unreachableSince } from '../why/connections.ts'
 import type { ContentsContext, WaitContents } from './types.ts'
 
 /** A timer is armed within so many records of the change of state that starts it. */
@@ -166,6 +167,16 @@ function gracePeriodOf(context: ContentsContext, { tasks }: AppPoint): WaitConte
   return null
 }
 
+/** Without a master, Marathon exits before its launch timeout. A silent agent is usually marked unreachable before it. */
+function isForestalled(context: ContentsContext, owner: Owner, { tasks }: AppPoint, wait: WaitContents): boolean {
+  if (wait.timer !== 'launchTimeout') return false
+  if (schedulerDisconnectionCause(context, owner.framework)?.why === 'MasterGone') return true
+  const { agentPingTimeoutMs, maxAgentPingTimeouts } = context.scenario.master
+  const agent = tasks.find(({ condition, leaves }) => LAUNCHING.has(condition) && !leaves)?.agent
+  const silentMs = agent ? unreachableSince(context, agent) : null
+  return silentMs !== null && silentMs + agentPingTimeoutMs * (maxAgentPingTimeouts + 1) < wait.dueMs
+}
+
 /** The timer that an app is waiting out at the context's moment. */
 export function waitOfApp(context: ContentsContext, owner: Owner): WaitContents | null {
   const point =
@@ -176,5 +187,6 @@ export function waitOfApp(context: ContentsContext, owner: Owner): WaitContents 
   if (backoff) return backoff
   const ofScheduler = isProcess ? gracePeriodOf(context, point) : launchTimeoutOf(context, owner, point)
   const ofAgent = isProcess || ofScheduler ? registrationTimeoutOf(context, owner, point) : null
-  return ofAgent && ofAgent.dueMs < (ofScheduler?.dueMs ?? Infinity) ? ofAgent : ofScheduler
+  const first = ofAgent && ofAgent.dueMs < (ofScheduler?.dueMs ?? Infinity) ? ofAgent : ofScheduler
+  return first && isForestalled(context, owner, point, first) ? null : first
 }

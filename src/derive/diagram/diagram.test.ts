@@ -201,7 +201,7 @@ it('folds the declines of a large cluster, and lets most of its agents share a l
 it('shows at every depth that Marathon exits and is started again while no master leads', () => {
   const run = runOf(cluster([submit('/web', 1), { atMs: 20_000, do: 'crashMaster' }], 60_000))
   for (const view of [{ figure: 'overview' }, { depth: 1 }, { depth: 3 }] as const)
-    expect(run.rows(view).map(rowText).join('\n')).toMatch(/\[master down\][^]*its supervisor restarts it \[scheduler/)
+    expect(run.rows(view).map(rowText).join('\n')).toMatch(/\[master down\][^]*Marathon is restarted \[scheduler/)
 })
 
 describe('rows of the Overview', () => {
@@ -238,7 +238,7 @@ describe('rows of the Overview', () => {
       .diagram({ figure })
       .chaptersAt(run.end)
       .find(({ fromMs }) => fromMs === 20_000)
-    expect(run.rows({ figure }, run.end, id).map(rowText).join(' ')).toMatch(/supervisor restarts it.*subscribes/)
+    expect(run.rows({ figure }, run.end, id).map(rowText).join(' ')).toMatch(/Marathon is restarted.*subscribes/)
   })
 })
 

@@ -10,7 +10,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import type { Cursor } from '../view.ts'
 import type { Appendable, HistoryLog } from './log.ts'
 import { stepAt } from './steps.ts'
-import type { Download, DownloadWait, History, RecordStamp, Task } from './types.ts'
+import type { Download, DownloadWait, History, Task } from './types.ts'
 
 /** An agent's state machine for an executor, and a default executor's for one container of a pod. */
 const EXECUTOR_MACHINE = /^([^/]+)\/executor:(.+)$/
@@ -29,7 +29,7 @@ export const canDownload = (machine: string): boolean =>
 export class DownloadTracker {
   private readonly trace: TraceStore
   private readonly log: HistoryLog
-  private readonly openWaitsByMachine = new Map<string, { end: RecordStamp | null }>()
+  private readonly openWaitsByMachine = new Map<string, { readonly tasks: readonly Task[]; end: DownloadWait['end'] }>()
   /** By agent, image and due time. */
   private readonly pulls = new Map<string, Appendable<Download>>()
 
@@ -58,6 +58,16 @@ export class DownloadTracker {
     download.waits.push(wait)
     this.openWaitsByMachine.set(machine, wait)
     for (const task of tasks) pushTo(log.downloadWaitsByTask, task, wait)
+  }
+
+  /** The machines of a process vanish with it, without a record of their own. */
+  onAgentStop(agent: string, hasLostPower: boolean): void {
+    const { ordinal, atMs } = this.log
+    for (const [machine, wait] of this.openWaitsByMachine) {
+      if (wait.tasks[0]?.agent !== agent || (!hasLostPower && CONTAINER_MACHINE.test(machine))) continue
+      wait.end = { ordinal, atMs, isAborted: true }
+      this.openWaitsByMachine.delete(machine)
+    }
   }
 
   private tasksOf(machine: string): Task[] {

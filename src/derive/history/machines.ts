@@ -140,8 +140,9 @@ export class StateChangeReader {
 
   private readAgent({ machine, newState }: StateChange): void {
     const { components } = this.writers
-    if (newState !== NOT_RUNNING) components.onProcessUp(machine, 'agent')
-    else if (!components.isPoweredOff(machine))
+    if (newState !== NOT_RUNNING) return components.onProcessUp(machine, 'agent')
+    this.downloads.onAgentStop(machine, components.isPoweredOff(machine))
+    if (!components.isPoweredOff(machine))
       components.onProcessDown(machine, 'agent', this.isCausedByCrashAction() ? 'crash' : 'shutdown')
   }
 

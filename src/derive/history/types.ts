@@ -166,7 +166,7 @@ export interface DownloadWait {
   readonly tasks: readonly Task[]
   readonly start: RecordStamp
   /** Null until the trace has the end, which may be after the cursor. */
-  readonly end: RecordStamp | null
+  readonly end: (RecordStamp & { readonly isAborted?: true }) | null
 }
 
 interface TaskStepBase extends RecordStamp {

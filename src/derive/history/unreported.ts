@@ -27,8 +27,12 @@ function unreportedUntil(trace: TraceStore, { task, ordinal }: ServiceStep): num
   if (!task || task.acceptOrdinal < 0 || !reallyServes(task, ordinal)) return -1
   const { tasks, service } = task.launch
   const end = service.find((step) => step.ordinal > ordinal)?.ordinal ?? Infinity
-  return Math.min(end, Math.max(...tasks.map((one) => reportOf(trace, one))))
+  return Math.min(end, reportOrdinalOf(trace, tasks))
 }
+
+/** The record at which a scheduler has heard that all tasks of an instance are running; Infinity if it has not. */
+export const reportOrdinalOf = (trace: TraceStore, tasks: readonly Task[]): number =>
+  Math.max(...tasks.map((task) => reportOf(trace, task)))
 
 /** A container of a pod may finish without having been reported as running. */
 const HAS_RUN = /^TASK_(?:RUNNING|FINISHED)$/

@@ -47,7 +47,8 @@ function waitAt(context: IncidentContext, { owner }: Chapter, row: DiagramRow, b
   const { completeOrdinal: ordinal } = hasKind(row, 'longWait', 'unheard') ? row : end
   const contents = contentsOf({ ...now, owner, ordinal, at: scan.timeOf(ordinal) }, isPing ? end : row)
   if (contents?.kind !== 'wait' && contents?.kind !== 'check') return null
-  if (contents.kind === 'wait' && contents.timer === 'launchTimeout' && hasKind(end, 'kill')) return null
+  // A launch timeout that has ended a wait has its card at the kill.
+  if (contents.kind === 'wait' && contents.timer === 'launchTimeout') return null
   const fromMs = contents.kind === 'wait' ? contents.fromMs : (contents.failures[0]?.atMs ?? end.atMs)
   return { rowId: row.id, contents, fromMs, atMs: end.atMs }
 }

@@ -16,6 +16,7 @@ import { LASTING_MS, QUEUE_FACTOR } from '../history/thresholds.ts'
 import { countStepsUntil, IN_FLIGHT_MS, stepAt, stepsToSpans, tasksUntil } from '../history/steps.ts'
 import type { Span, Wait, Workload } from '../history/types.ts'
 import { appAt } from '../trace/seriesIndex.ts'
+import { delaysOnlyStatus } from '../waits/heldStatus.ts'
 import { stretchesOf } from '../waits/waits.ts'
 import { hasOutlivedFailures } from '../why/failures.ts'
 import { type ServingStep, servingStepsOf, summedSteps } from './servingSteps.ts'
@@ -44,7 +45,9 @@ const endMsOf = ({ open, toMs }: Pick<Span<Wait>, 'open' | 'toMs'>): number => (
 const NO_WAIT = { wait: null, untilMs: Infinity }
 
 export function workloadContent(run: SeenRun, workload: Workload): RowContent {
-  const segments = splitIntoSegments(run, servingStepsOf(workload, run), stretchesOf(run, workload))
+  const segments = splitIntoSegments(run, servingStepsOf(workload, run), stretchesOf(run, workload)).map((segment) =>
+    !segment.wait || isHeldUp(run, workload, segment) ? segment : { ...segment, wait: null },
+  )
   const failures = tasksUntil(workload, run.ordinal)
     .flatMap((task) => endMark(run, task))
     .filter(({ variant }) => variant === 'failed')
@@ -52,6 +55,14 @@ export function workloadContent(run: SeenRun, workload: Workload): RowContent {
     .sort((a, b) => a.fromMs - b.fromMs)
   const notes = failureNotes(run, workload, failures)
   return { bars: barsOf(run, segments, [workload], failures), marks: failures, notes }
+}
+
+/** Whether a segment's wait keeps instances from serving. A pull takes its time with or without a master. */
+function isHeldUp(run: SeenRun, workload: Workload, { wait, atMs, toMs }: Segment): boolean {
+  const { trace, scenario } = run
+  const at = (atMs + Math.min(run.at, toMs)) / 2
+  const ordinal = Math.min(run.ordinal, trace.ordinalAt(at))
+  return !delaysOnlyStatus({ trace, scenario, ordinal, at }, workload, wait?.why ?? null)
 }
 
 /** The master may hear of an end much later, as when a dead host returns. A mark there would look like a new failure. */

@@ -21,6 +21,9 @@ export function downloadEndMs(scan: Scan, event: ChapterEvent, cursor: number): 
   return wait ? Math.min(endMsOfWait(wait, cursor) ?? Infinity, wait.download.dueMs) : 0
 }
 
+/** Whether an event's download ends because its agent stops. */
+export const isAborted = (scan: Scan, event: ChapterEvent): boolean => waitOf(scan, event)?.end?.isAborted === true
+
 export function downloadsOf(scan: Scan, events: readonly ChapterEvent[], cursor: number): readonly RowDownload[] {
   const downloads = new Map<number, RowDownload>()
   for (const { download, start } of events.flatMap((event) => waitOf(scan, event) ?? [])) {

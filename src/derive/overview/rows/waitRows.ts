@@ -6,6 +6,7 @@
  * it. `rowTexts` looks them up by a common name, such as `round` for the wait for the next allocation.
  */
 import { isObstacle } from '../../waits/causeClasses.ts'
+import { delaysOnlyStatus } from '../../waits/heldStatus.ts'
 import { whyText } from '../../text/whyText.ts'
 import { eventsUntil, ordinalsUntil } from '../context.ts'
 import { shortCauseText } from '../lines/why.ts'
@@ -26,7 +27,8 @@ export function ongoingWaitRow({ phrases, scan, firstEvent, chapter }: RowContex
   const isNamedInSummary =
     cause !== null && isObstacle(cause) && eventsUntil(chapter.failures, firstEvent.ordinal).length === 0
   const causeText = shortCauseText(phrases, diagnosis, workload)
-  const headline = phrases.t('head.waiting', { name: phrases.nameOf(workload) })
+  const isStatusHeld = delaysOnlyStatus(scan.traceMomentAt(firstEvent.ordinal), workload.history, cause)
+  const headline = phrases.t(isStatusHeld ? 'interrupted.held' : 'head.waiting', { name: phrases.nameOf(workload) })
   const lastEvent = eventsUntil(chapter.events, firstEvent.ordinal).at(-1)
   if (workload.kind === 'process' && lastEvent?.update?.state === 'TASK_STARTING' && !isNamedInSummary)
     return {

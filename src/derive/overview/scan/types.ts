@@ -48,6 +48,8 @@ export interface TrackedUpdate {
   readonly messages: number[]
   readonly firstHop: UpdateHop
   lastHop: UpdateHop
+  /** Set if its agent had it queued during an outage. Its way on from there is tracked as another update. */
+  isContinued?: true
   /** The chapters that show it. */
   chapters: readonly ChapterLog[]
 }
