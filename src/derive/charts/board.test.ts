@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { runOf, WORDS } from '../diagram/diagram.fixture.ts'
+import { historyOf } from '../history/history.ts'
 import { momentAt } from '../moment/moment.ts'
 import { DEFAULT_VIEW } from '../view.ts'
 import { boardAt } from './board.ts'
 import { groupsOfChain } from './boardGroups.ts'
 import { boardStepAt } from './boardStep.ts'
 import { chainAt, chainOfTask } from './chain.ts'
-import { historyOf } from '../history/history.ts'
 
 const VIEW = { ...DEFAULT_VIEW, figure: 'overview' }
 const RESOURCES = 'cpus:4;mem:4096;disk:1000;ports:[31000-32000]'
@@ -58,7 +58,8 @@ describe('the master’s record of an agent with a new id', () => {
 
   it('is the old one for an earlier launch', () => {
     const at = boardOf([submit(2000), onAgent(15_000, 'powerOff'), { ...newId[1], atMs: 120_000 }], 'task')
-    expect(at(130_000)['master/agent']).toMatchObject({ state: 'unreachable', isOutOfDate: false })
+    const { stops, isOutOfDate } = at(130_000)['master/agent']
+    expect([stops.at(-1).state, isOutOfDate]).toEqual(['unreachable', false])
   })
 
   it('is that of the new master after a failover', () => {

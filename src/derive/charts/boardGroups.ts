@@ -8,7 +8,7 @@ import { componentsOf } from '../trace/components.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import { runningScheduler } from '../why/connections.ts'
-import { agentMachineOfLaunch, registrationAt } from '../why/registrations.ts'
+import { masterStartAt, registrationAt } from '../why/registrations.ts'
 import { type Chain, ownMachineId } from './chain.ts'
 import { chartOf } from './chartOf.ts'
 import { creationOf, deploymentOf, executorOfRecord } from './machineOrigins.ts'
@@ -21,7 +21,7 @@ export interface BoardMachine {
   readonly kind: string
   /** The task that it tracks. */
   readonly task?: Task | undefined
-  /** For an offer: its first record. Each new master uses the same ids again. */
+  /** If a later machine may get the same id: an offer's first record, or the launch on an agent. */
   readonly createdAt?: number | undefined
   /** For the allocator: the last record of the round that made the offer. Infinity if there is no offer. */
   readonly roundEnd?: number
@@ -77,6 +77,14 @@ function offerMachines({ trace, scenario }: TraceMoment, task: Task | undefined)
   ]
 }
 
+/** The registration on which a task was launched. A new master has a record of its own. */
+function agentRecord({ trace, ordinal }: TraceMoment, task: Task | undefined): BoardMachine {
+  const kind = 'master/agent'
+  if (!task || task.acceptOrdinal > ordinal) return { id: null, kind }
+  const createdAt = masterStartAt(trace, ordinal) < task.acceptOrdinal ? task.acceptOrdinal : undefined
+  return { id: registrationAt(trace, 'agent', task.agent, createdAt ?? ordinal)?.machine ?? null, kind, createdAt }
+}
+
 /** A pod has a process for each container, and its executor tracks the downloads of those that have any. */
 function podMachines(now: TraceMoment, { launch }: Task, executor: string | null): readonly BoardMachine[] {
   return launch.tasks.flatMap((task) => {
@@ -92,7 +100,7 @@ function launchGroups(now: TraceMoment, chain: Chain): readonly MachineGroup[] {
   const inChain = (...kinds: string[]): BoardMachine[] =>
     chain.machines.filter(({ kind }) => kinds.includes(kind)).map(({ id, kind }) => ({ id, kind, task }))
   const ifLaunched = (id: string, kind: string) => ({ id: task ? ownMachineId(now, task, id) : null, kind })
-  const ifPlaced = (id: string | null, kind: string) => ({
+  const ifPlaced = (id: string, kind: string) => ({
     id: task && task.acceptOrdinal <= now.ordinal ? id : null,
     kind,
   })
@@ -104,8 +112,7 @@ function launchGroups(now: TraceMoment, chain: Chain): readonly MachineGroup[] {
   const executor = executorId === null ? { id: null, kind: usualKind } : machineOf(now, executorId)
   const inExecutor =
     task?.workload.kind === 'pod' ? podMachines(now, task, executorId) : inChain('process-executor/task', 'task')
-  const registration = agentMachineOfLaunch(now.trace, agent, task?.acceptOrdinal ?? -1, now.ordinal)
-  const inMaster = [...inChain('master/task'), ifPlaced(registration, 'master/agent')]
+  const inMaster = [...inChain('master/task'), agentRecord(now, task)]
   const updates = ifLaunched(`updates:${agent}/task:${task?.id}`, 'updates/task')
   const groups: MachineGroup[] = [
     schedulerGroup(now, chain),

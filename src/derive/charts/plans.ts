@@ -132,12 +132,7 @@ const MARATHON_INSTANCE: Plan = {
 }
 
 const AGENT_EXECUTOR: Plan = {
-  grid: [
-    'known container waiting returning',
-    '. asked running .',
-    '. destroyed running .',
-    'removed terminated terminated terminated',
-  ],
+  grid: ['known container waiting returning', '. . running asked', 'removed terminated terminated destroyed'],
   frames: { registering: 'container waiting returning', terminating: 'asked destroyed' },
   folds: {
     container: {

@@ -36,7 +36,8 @@ const CONNECTED = /^(?:registered\.)?connected/
 /** More than one master process ever has. */
 const MAX_MASTER_STATES = 8
 
-function masterStartAt(trace: TraceStore, ordinal: number): number {
+/** The record at which the latest master process started. */
+export function masterStartAt(trace: TraceStore, ordinal: number): number {
   const changes = stateIndex(trace).history('master', ordinal, MAX_MASTER_STATES)
   return changes.find(({ before }) => before === '')?.ordinal ?? -1
 }
@@ -60,12 +61,6 @@ export function registrationAt(trace: TraceStore, kind: Kind, name: string, ordi
     if (CONNECTED.test(lastChange.state)) return newest
   }
   return newest
-}
-
-/** The machine that an agent had at the record `launch`. After a master failover, the one that it has at `ordinal`. */
-export function agentMachineOfLaunch(trace: TraceStore, agent: string, launch: number, ordinal: number): string | null {
-  const isSameMaster = masterStartAt(trace, ordinal) < launch
-  return registrationAt(trace, 'agent', agent, isSameMaster ? launch : ordinal)?.machine ?? null
 }
 
 /** Whether an agent is registered, or being registered, under another id than that of the state machine `machine`. */
