@@ -21,7 +21,7 @@ const STEP = { none: 0, declineBeforeRequest: 3, offersForLaunch: 5 }
 export function arrowOf(context: RowContext, sent: number, fate: DiagramHop['fate']): DiagramHop {
   const { run, list, hidesStepNumbers } = context
   const [from, to] = [list.visibility.laneOf(run.from(sent)), list.visibility.laneOf(run.to(sent))]
-  return { from, to, fate, step: hidesStepNumbers ? null : stepNumberOf(run, sent) }
+  return { from, to, fate, step: hidesStepNumbers || list.hidesStepOf(sent) ? null : stepNumberOf(run, sent) }
 }
 
 /** The arrows of one row. If it has only one, which is late or crossed, that slants down from the row `sentAfter`. */

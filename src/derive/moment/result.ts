@@ -11,7 +11,12 @@ const MAX_RECENT_CHANGES = 4
 const cacheOf = memoizePerTrace(() => ({ recordCount: 0, pauses: new Map<number, number>() }))
 
 /** Whether playback pauses at this very record after a recent action or new framework. */
-export function isPauseAfterChange(overview: Overview, { trace, scenario, ordinal, at }: TraceMoment): boolean {
+export function isPauseAfterChange(overview: Overview, now: TraceMoment): boolean {
+  return pausesAfterChanges(overview, now).includes(now.ordinal)
+}
+
+/** The records of the recent changes' results, including those after `at`. */
+export function pausesAfterChanges(overview: Overview, { trace, scenario, at }: TraceMoment): readonly number[] {
   const cache = cacheOf(trace)
   if (cache.recordCount !== trace.count) cache.pauses.clear()
   cache.recordCount = trace.count
@@ -21,5 +26,6 @@ export function isPauseAfterChange(overview: Overview, { trace, scenario, ordina
   return [...new Set(times.filter((atMs) => atMs > 0 && atMs <= at))]
     .sort((a, b) => b - a)
     .slice(0, MAX_RECENT_CHANGES)
-    .some((atMs) => pauseAfter(atMs) === ordinal)
+    .map(pauseAfter)
+    .filter((pause) => pause >= 0)
 }

@@ -5,7 +5,10 @@ import { appOfId } from '#model/taskOwner.ts'
 import { instancesInMessage, ownerIncludes, ownerOfMessage } from '../records/instances.ts'
 import { runIndex } from '../records/runIndex.ts'
 import type { Scan } from './scan/scan.ts'
-import type { ChapterLog } from './scan/types.ts'
+import { toInstanceId } from '../records/participants.ts'
+import { shortTaskId } from '../text/names.ts'
+import { shownStepOf } from '../trace/launchStep.ts'
+import type { ChapterEvent, ChapterLog } from './scan/types.ts'
 import { taskIdsOf } from '../why/batchTasks.ts'
 import { completionOf } from '../recovery/completion.ts'
 
@@ -27,6 +30,28 @@ export function launchOfChapter(scan: Scan, { root }: ChapterLog): Launch | null
     isChange: kind === 'change',
     fromMs: scan.timeOf(firstOrdinal),
     request: request === undefined ? null : scan.trace.messageId(request),
+  }
+}
+
+/** The launch of a lost instance's replacement, if the message is one of its numbered steps. */
+export function replacementOf(scan: Scan, chapter: ChapterLog | undefined, sent: number): Launch | null {
+  const { trace, scenario } = scan
+  if (chapter?.root.origin !== 'loss' || !chapter.workload?.isAppOrBcsProcess || shownStepOf(trace, sent) === 0)
+    return null
+  const instances = instancesInMessage(runIndex(trace, scenario), sent)
+  const isMeant = ({ kind, task, round }: ChapterEvent): boolean =>
+    kind === 'accept' && (round?.sentOrdinal === sent || instances.includes(toInstanceId(task?.id ?? '')))
+  const task = chapter.events.find(isMeant)?.task
+  if (!task) return null
+  const [name, fromMs] = [shortTaskId(toInstanceId(task.id)), scan.timeOf(chapter.root.firstOrdinal)]
+  return {
+    framework: task.framework,
+    app: chapter.workload.id,
+    tasks: [],
+    name,
+    isChange: false,
+    fromMs,
+    request: null,
   }
 }
 

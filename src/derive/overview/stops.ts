@@ -6,7 +6,7 @@
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { PlaybackStop } from './chapter.ts'
 import { completionsOf, isComplete, type RowCompletion } from './rows/completion.ts'
-import { planRows } from './rows/plan.ts'
+import { planRows, type RowPlan } from './rows/plan.ts'
 import { rowTopic } from './rowTopic.ts'
 import { isKind } from './scan/eventKinds.ts'
 import type { Scan } from './scan/scan.ts'
@@ -17,10 +17,10 @@ const DORMANT_AFTER_MS = 70_000
 /** Time for a large round's offers, answers and launches. They make more records than the worker usually is ahead. */
 const LARGE_ROUND_MS = 200
 
-type Row = RowCompletion & Pick<PlaybackStop, 'topic'>
+export type PlannedRow = RowCompletion & Pick<PlaybackStop, 'topic'> & { readonly plan: RowPlan }
 
 interface ChapterStops {
-  readonly rows: readonly RowCompletion[]
+  readonly rows: readonly PlannedRow[]
   /** Ascending. The Next button skips rows that are routine or copied from another chapter (`isSkippedByNext`). */
   readonly stops: readonly PlaybackStop[]
   /** The length of the trace and the number of changes to the chapter when the stops were computed. */
@@ -64,7 +64,7 @@ export function previousStop(
 }
 
 /** A cheap test that spares building rows. A dormant chapter has no later stop, unless an offer may yet be answered. */
-function cannotStopAfter(scan: Scan, chapter: ChapterLog, ordinal: number): boolean {
+export function cannotStopAfter(scan: Scan, chapter: ChapterLog, ordinal: number): boolean {
   const endsWithOffer = chapter.events.at(-1)?.round !== undefined // A round is an offers message and its answers.
   return isDormant(scan, chapter, ordinal) && !endsWithOffer
 }
@@ -88,11 +88,13 @@ export function rowsAndStopsOf(scan: Scan, chapter: ChapterLog): ChapterStops {
 }
 
 /** All rows that a chapter shows in the trace so far. */
-function allRowsOf(scan: Scan, chapter: ChapterLog): readonly Row[] {
-  const rowsAt = (ordinal: number): readonly Row[] => {
+function allRowsOf(scan: Scan, chapter: ChapterLog): readonly PlannedRow[] {
+  const rowsAt = (ordinal: number): readonly PlannedRow[] => {
     const plans = planRows(scan, chapter, ordinal)
-    const topics = new Map(plans.map((plan) => [plan.id, rowTopic(scan, chapter, plan)]))
-    return completionsOf(scan, plans).map((row) => ({ ...row, topic: topics.get(row.id) }))
+    return completionsOf(scan, plans).map((row, index) => {
+      const plan = plans[index] as RowPlan
+      return { ...row, plan, topic: rowTopic(scan, chapter, plan) }
+    })
   }
   const rows = rowsAt(scan.trace.count - 1)
   const { next } = chapter
@@ -113,7 +115,7 @@ function isWaitAmongOffers(scan: Scan, chapter: ChapterLog, { kind, completeOrdi
   return newest?.kind === 'offer'
 }
 
-function stopsOfRows(scan: Scan, chapter: ChapterLog, rows: readonly Row[]): readonly PlaybackStop[] {
+function stopsOfRows(scan: Scan, chapter: ChapterLog, rows: readonly PlannedRow[]): readonly PlaybackStop[] {
   return rows
     .filter((row) => isComplete(row) && row.completeOrdinal >= chapter.visibleFromOrdinal && !row.isSkippedByNext)
     .filter((row) => !isWaitAmongOffers(scan, chapter, row))

@@ -24,8 +24,8 @@ export function selectionText(selection: Selection | null): string | undefined {
   if (selection.kind === 'component') return `of:${selection.id}`
   if (selection.kind === 'chapter')
     return `ch:${selection.ordinal}${selection.chapterId ? `:${selection.chapterId}` : ''}`
-  const { ordinal, showsDetails, rowId } = selection
-  return `ev:${ordinal}${showsDetails ? '.details' : ''}${rowId ? `:${rowId}` : ''}`
+  const { ordinal, showsDetails, showsResult, rowId } = selection
+  return `ev:${ordinal}${showsDetails ? '.details' : ''}${showsResult ? '.result' : ''}${rowId ? `:${rowId}` : ''}`
 }
 
 export function parseSelection(text: string | undefined): Selection | null {
@@ -39,9 +39,15 @@ export function parseSelection(text: string | undefined): Selection | null {
   if (!match) return null
   const [, kind, rest = ''] = match
   if (kind === 'of') return { kind: 'component', id: rest }
-  const [, ordinal, details, rowId] = /^(\d{1,9})(\.details)?(?::(.+))?$/.exec(rest) ?? []
+  const [, ordinal, details, result, rowId] = /^(\d{1,9})(\.details)?(\.result)?(?::(.+))?$/.exec(rest) ?? []
   if (ordinal === undefined) return null
-  return { kind: 'record', ordinal: Number(ordinal), ...(details && { showsDetails: true }), ...(rowId && { rowId }) }
+  return {
+    kind: 'record',
+    ordinal: Number(ordinal),
+    ...(details && { showsDetails: true }),
+    ...(result && { showsResult: true }),
+    ...(rowId && { rowId }),
+  }
 }
 
 /** To keep links short, omits the values that a link implies anyway. */

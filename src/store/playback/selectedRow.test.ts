@@ -6,6 +6,7 @@ import { openWhatIf } from '../session/openWhatIf.ts'
 import { cursorAtRecord } from '../session/session.ts'
 import { stopsIn } from '../session/shownDiagram.ts'
 import { isPanelOpen } from '../session/sidePanels.ts'
+import { momentOf } from './moment.ts'
 import { adjacentRow, selectedCursor, sessionForAction } from './selectedRow.ts'
 import { problemsOfSelecting, screenOf } from './selecting.fixture.ts'
 import { afterSettling } from './settling.ts'
@@ -43,6 +44,12 @@ describe.each(['first-app', 'bcs-launch', 'two-frameworks', 'rolling-upgrade'])(
       for (let n = 0; n < MAX_STEPS && stop?.ordinal < unselected.cursor.ordinal; n += 1) {
         const stepped = { ...unselected, cursor: cursorAtRecord(branch().trace, stop.ordinal) }
         expect(selectedCursor(session()), stop.rowId).toEqual(stepped.cursor)
+        if (momentOf(session(), WORDS).precedesResult) {
+          app.playback.step(1)
+          // The last result is the one at the cursor.
+          if (!nextStop(stop.ordinal))
+            return expect(session()).toMatchObject({ selection: null, cursor: unselected.cursor })
+        }
         expect(screenOf(session()), stop.rowId).toEqual(screenOf(stepped))
         app.playback.step(1)
         stop = nextStop(stop.ordinal)

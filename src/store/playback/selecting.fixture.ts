@@ -2,6 +2,7 @@
 import { nextInt } from '#base/rng.ts'
 import { agentViews } from '#derive/cluster/agents.ts'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
+import { rowAtHop } from '#derive/diagram/relayRows.ts'
 import { mainRecordOf } from '#derive/moment/selectedRow.ts'
 import { resultLines } from '#derive/result/resultText.fixture.ts'
 import { stepAt } from '#derive/steps/step.ts'
@@ -51,13 +52,14 @@ export function problemsOfSelecting({ app }: { readonly app: App }, rng, read = 
           const stop = model.nextStop(row.completeOrdinal - 1)
           return stop?.rowId === row.id && stop.ordinal === row.completeOrdinal
         })
-        .map((row) => ({ row, view, chapterId: id }))
+        .map((row) => ({ row: rowAtHop(row, row.completeOrdinal), view, chapterId: id }))
     })
   const { row, view, chapterId } = rows[nextInt(rng, 0, Math.max(0, rows.length - 1))] ?? {}
   const problems: string[] = []
   if (row) {
     const stepped = read({ ...session, view, cursor: cursorAtRecord(trace, row.completeOrdinal) })
     playback.selectRow({ ordinal: mainRecordOf(trace, row), rowId: row.id }, chapterId)
+    intents.select({ ...store.getState().selection, showsResult: true })
     if (store.getState().cursor !== before.cursor) problems.push(`Selecting "${row.label}" moves the cursor`)
     // By way of a link, which must keep the selection.
     const selected = read({ ...session, selection: parseSelection(selectionText(store.getState().selection)) })

@@ -7,6 +7,8 @@ import { exampleAtStart, ExampleQuestion } from './Example.tsx'
 import { Experiments } from './Experiments.tsx'
 import { MomentText } from './MomentText.tsx'
 import { WhatIfLink } from './ResultWhatIf.tsx'
+import { StepThrough } from './StepThrough.tsx'
+import { IfLostAnswer } from '../panels/explain/loss/IfLost.tsx'
 import { isPlayingRows } from '#store/playback/moment.ts'
 
 export function PresentedCaption(): ReactNode {
@@ -15,9 +17,12 @@ export function PresentedCaption(): ReactNode {
   const { chapter, isSummary } = moment
   const isPlaying = useSession(isPlayingRows)
   const example = useSession(exampleAtStart)
+  const isAtRest = !example && !isPlaying && !moment.isArriving
   return (
     <section className={styles.presented} aria-label={t('caption')}>
       <div aria-live="polite">{example ? <ExampleQuestion example={example} /> : <MomentText moment={moment} />}</div>
+      {isAtRest ? <StepThrough moment={moment} /> : null}
+      {isAtRest ? <IfLostAnswer moment={moment} /> : null}
       {!example && isSummary && !isPlaying && chapter && chapter.kind !== 'start' ? (
         <Experiments chapter={chapter} result={moment.result} isAtRow={false} />
       ) : null}

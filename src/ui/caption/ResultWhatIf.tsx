@@ -30,7 +30,7 @@ export function WhatIfLink({ moment }: { readonly moment: Moment }): ReactNode {
   const isHidden = useHidesCauses() || isPlaying || isScrubbing || moment.isArriving || moment.chapter?.kind === 'start'
   if (isHidden || !moment.result) return null
   return (
-    <div className={styles.whatIf} data-not-exported>
+    <div className={styles.whatIf} data-what-if-link data-not-exported>
       <SuggestedSetting now={moment.now} result={moment.result} fallback={<span />} />
     </div>
   )

@@ -27,12 +27,13 @@ export class ClickAnchor {
     if (event instanceof PointerEvent) this.isTouch = event.pointerType === 'touch'
   }
 
-  /** A finger does not rest on a row, so the view may scroll to that row's card instead. */
+  /** A finger does not rest on a row, so the view may scroll to that row's card instead. So it may for a step's number. */
   hold(target: Element): void {
     const area = this.area.current
     const row = target.closest<SVGGElement>('[data-row]')
     const id = (row ?? target.closest('button')?.parentElement)?.getAttribute(row ? 'data-row' : 'data-chapter')
-    if (!area || !id || target.closest('[data-transition]') || (this.isTouch && row?.matches(':not(.fold)'))) return
+    if (!area || !id || target.closest('[data-transition], .step') || (this.isTouch && row?.matches(':not(.fold)')))
+      return
     const topOf = (): number | null => {
       const element = row ? rowElement(area, id) : chapterElement(area, id)
       return element && (element instanceof SVGGElement ? rowTopIn(area, element) : topIn(area, element))

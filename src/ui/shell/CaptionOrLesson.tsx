@@ -10,6 +10,7 @@ import { Button } from '../widgets/Button.tsx'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
 import { useScreenSize } from '../widgets/media.ts'
+import { useListener } from '../widgets/useListener.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { PreviewBar } from './lazyComponents.tsx'
@@ -39,6 +40,9 @@ function CaptionBox(): ReactNode {
   // An open caption takes the diagram's room, so it closes when there is something to watch.
   const isPlaying = useSession(isPlayingRows)
   if (isOpen && (isPlaying || !isPhone)) setOpen(false)
+  useListener(view, 'click', ({ target }) => {
+    if (target instanceof Element && target.closest('[data-step-through]')) setOpen(false)
+  })
   return (
     <div className={styles.words} data-words="caption" data-open={isOpen || undefined} data-cut={isCut || undefined}>
       <ClosedLesson />

@@ -105,7 +105,7 @@ export function chooseContents(choice: Choice): ShownContents | null {
   const cardRow = index === strongIndex ? row : body.slice(index, index + 1)[0]
   return {
     index,
-    key: `${cardRow?.id} ${row?.repeat?.id} ${room === 'none'}`,
+    key: `${cardRow?.id} ${row?.hopIndex} ${row?.repeat?.id} ${room === 'none'}`,
     room,
     own: cardRow && contents ? { rowId: cardRow.id, contents } : null,
     atMs,

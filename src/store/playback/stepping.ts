@@ -1,0 +1,30 @@
+/**
+ * Next and Back around a result. A result often has the same record as the last row before it, so a selection tells
+ * them apart: that row is explained while it is selected, unless the selection has `showsResult`.
+ */
+import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
+import { pausesAfterChanges } from '#derive/moment/result.ts'
+import type { RowReference } from '#derive/moment/selectedRow.ts'
+import { playbackMoment, type Session } from '../session/session.ts'
+import { stopsIn } from '../session/shownDiagram.ts'
+import { momentOf } from './moment.ts'
+import { referenceOfStop, separatesResults } from './selectedRow.ts'
+
+/** If a result is shown: the row that stops at the same record, if any. */
+export function rowBeforeResult(session: Session): RowReference | null {
+  if (!separatesResults(session)) return null
+  const { now, isSummary } = momentOf(session, session.words)
+  const stop = isSummary ? stopsIn(session).previousStop(now.ordinal + 1) : null
+  return stop?.ordinal === now.ordinal ? referenceOfStop(session, stop) : null
+}
+
+/** The record of a result that lies between the cursor and the adjacent row, such as that of a long wait. */
+export function resultBetweenRows(session: Session, direction: 1 | -1): number | undefined {
+  if (!separatesResults(session) || session.view.figure !== 'overview') return undefined
+  const now = playbackMoment(session)
+  const { nextStop, previousStop } = stopsIn(session)
+  const row = (direction === 1 ? nextStop : previousStop)(now.ordinal)?.ordinal ?? direction * Infinity
+  return pausesAfterChanges(pageOverviewOf(now.trace, now.scenario, session.words), now)
+    .filter((pause) => pause > Math.min(now.ordinal, row) && pause < Math.max(now.ordinal, row))
+    .sort((a, b) => direction * (a - b))[0]
+}
