@@ -133,6 +133,7 @@ export default {
     'The scheduler repeats a kill until a status update confirms it. The task may still be running.',
   'scheduler-gone': 'the scheduler did not come back',
   'why.scheduler-gone': 'After the framework’s failover timeout the master removes it and kills its tasks.',
+  'title.notConfirmed': 'Marathon got no status update for this launch',
   'title.noFailover': 'the framework was removed as soon as its scheduler disconnected',
   'advice.noFailover':
     'The framework’s failover_timeout is 0, Mesos’ default, so any disconnection kills its tasks. Set a longer one in its FrameworkInfo.',
@@ -285,7 +286,8 @@ export default {
     'Marathon has stored instances, but no framework id. If the master still lists the framework, restore that id with the Marathon Storage Tool: under a new id its tasks would run twice. Purge the instances only if the master has removed the framework.',
   'advice.masterChanged':
     'Marathon exits on purpose when it is disconnected: the leading master changed, or stopped answering. Its supervisor starts it again, and running tasks go on.',
-  'advice.notConfirmed': 'Marathon kills a task whose launch is not confirmed within --task_launch_confirm_timeout.',
+  'advice.notConfirmed':
+    'Marathon kills a task whose launch is not confirmed within --task_launch_confirm_timeout. The launch may never have reached Mesos, or a download may be slow.',
   'advice.portEnforced':
     'The agent’s network/ports isolator had the task killed. Listen on $PORT0, or request that port.',
   'advice.oldMismatch':

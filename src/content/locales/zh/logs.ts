@@ -118,6 +118,7 @@ export default {
   'why.kill-unanswered': '调度器会反复发送终止请求，直到状态更新确认为止。任务可能仍在运行。',
   'scheduler-gone': '调度器没有恢复',
   'why.scheduler-gone': '框架的故障转移超时后，管理节点会移除框架并终止它的任务。',
+  'title.notConfirmed': 'Marathon 没有收到这次启动的任何状态更新',
   'title.noFailover': '调度器一断开连接，框架就被移除了',
   'advice.noFailover':
     '该框架的 failover_timeout 为 0（Mesos 的默认值），因此任何一次断连都会终止它的任务。请在 FrameworkInfo 中设置更长的超时。',
@@ -244,7 +245,8 @@ export default {
     'Marathon 保存着实例，却没有框架 ID。如果管理节点仍列有该框架，请用 Marathon Storage Tool 恢复这个 ID：换用新 ID 会让任务重复运行。只有管理节点已移除该框架时，才应清除实例。',
   'advice.masterChanged':
     'Marathon 在连接断开时会主动退出：主管理节点已变更，或不再响应。监管进程会重新启动它，运行中的任务不受影响。',
-  'advice.notConfirmed': '如果任务的启动在 --task_launch_confirm_timeout 内没有得到确认，Marathon 就会终止该任务。',
+  'advice.notConfirmed':
+    '如果任务的启动在 --task_launch_confirm_timeout 内没有得到确认，Marathon 就会终止该任务。可能是启动请求没有到达 Mesos，也可能是下载太慢。',
   'advice.portEnforced': '代理节点的 network/ports 隔离器终止了该任务。请监听 $PORT0，或申请该端口。',
   'advice.oldMismatch':
     '任何不匹配，Marathon 0.9 及更早版本都会输出这一行。请把应用的需求与随后几行中的邀约比较；只有端口和约束会在它之前另有警告。',

@@ -130,3 +130,10 @@ it('puts declined offers at step 3, and an unanswered one at step 5', () => {
   expect(captionOf([offer, decline, offer])).toContain('step 5 of 12')
   expect(captionOf([offer, decline, accept])).toContain('step 6 of 12')
 })
+
+it.each([
+  ['launched 304s ago and was not confirmed yet', /^\S+: Marathon got no status update .* the leading master’s log\.$/],
+  ['staged 304s ago and has not yet started', /^The launch stopped at step 9: .* the agent’s log/],
+])('names a step only for an overdue task that Mesos has confirmed: %s', (text, caption) => {
+  expect(captionOf(marathon(`Should kill: task [${T}] was ${text}`))).toMatch(caption)
+})

@@ -14,7 +14,7 @@ import { pushTo } from '#base/collections.ts'
 import type { Say, TextsOf } from '#content/locales/words.ts'
 import type { Caption, Chapter } from '#derive/overview/chapter.ts'
 import { CAUSES, STEP, type Step, byPriority } from '#features/logs/model/causes.ts'
-import { adviceFor, nextLogFor } from '#features/logs/model/patterns/advice.ts'
+import { adviceFor, nextLogFor, stepFor } from '#features/logs/model/patterns/advice.ts'
 import { unmetConstraints } from '#features/logs/model/quotedConstraints.ts'
 import { findOfferShortage } from '#features/logs/model/quotedOffer.ts'
 import type { Finding, LoggedTask, LogLine, LogReport, StepLines } from '#features/logs/model/report.ts'
@@ -86,7 +86,8 @@ function groupTaskCases(say: SayLogs, { tasks }: LogReport): LogChapter['cases']
 
 /** Each cause stops a launch at a known step. The diagram of this case shows only the logged steps before that one. */
 function caseWithoutTask(say: SayLogs, report: LogReport, finding: Finding): LogCase {
-  const { step: failedStep, isOfCluster, isDecline } = CAUSES[finding.cause]
+  const failedStep = stepFor(finding)
+  const { isOfCluster, isDecline } = CAUSES[finding.cause]
   const stepsBefore = Object.entries(report.steps).filter(([step]) => failedStep !== null && Number(step) < failedStep)
   // If an app is rejected or its offers are declined, no task exists yet, so we can only speak of "an app".
   const unknownNameKey = isDecline || failedStep === STEP.submitApp ? 'someApp' : 'someTask'
@@ -159,10 +160,10 @@ function progressCaption(say: SayLogs, report: LogReport, logCase: LogCase): Cap
   return { headline: say('seen.step', { name, step }), sentences: [verdict, whereToLookNext] }
 }
 
-/** The step at which the case's finding stopped the launch; null if it has no finding, or the launch succeeded. */
+/** The step at which the case's finding stopped the launch; null if that is unknown, or the launch succeeded. */
 export function failedLaunchStep({ finding, task }: LogCase): Step | null {
   if (!finding) return null
-  const { step } = CAUSES[finding.cause]
+  const step = stepFor(finding)
   if (step !== STEP.taskToExecutor || !task) return step
   // Containers and executors can also fail later. The step has succeeded if the logs show that the task arrived.
   const hasStarted = task.updates.some(({ state }) => state === 'TASK_RUNNING' || state === 'TASK_STARTING')
@@ -184,7 +185,7 @@ function furthestStep({ task, steps }: LogCase): number {
 export function describeLogFinding(say: SayLogs, finding: Finding): string {
   const { cause, isGuess } = finding
   const advice = adviceFor(finding)
-  if (advice === 'offerExpired' || advice === 'noFailover') return say(`title.${advice}`)
+  if (advice === 'offerExpired' || advice === 'noFailover' || advice === 'notConfirmed') return say(`title.${advice}`)
   // This guess comes from a line that Marathon prints for any declined offer, so no specific cause is named.
   if (isGuess && cause === 'insufficient-resources') return say('noMatch')
   return isGuess ? say('unproven', { trouble: say(cause) }) : say(cause)

@@ -131,9 +131,10 @@ function failedStepRow(say: SayLogs, name: string, step: StepBeforeUpdates, { ca
   return buildRow(say, label, { ...fields, shape: 'message' })
 }
 
-/** A note with the cause, at the sender of the failed step, or else at the agent. */
+/** A note with the cause, at the sender of the failed step, or else at the agent. Marathon's timeout is its own. */
 function causeRow(say: SayLogs, finding: Finding, failedStep: Step | null): LogRow {
-  const lane = failedStep === null ? 'agents' : STEP_ENDPOINTS[failedStep][0]
+  const laneWithoutStep = finding.cause === 'staging-timeout' ? STEP_ENDPOINTS[STEP.accept][0] : 'agents'
+  const lane = failedStep === null ? laneWithoutStep : STEP_ENDPOINTS[failedStep][0]
   const label = describeLogFinding(say, finding)
   return buildRow(say, label, { id: 'cause', shape: 'note', hops: [], lane, lines: [finding.line], isTrouble: true })
 }

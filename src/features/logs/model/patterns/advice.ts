@@ -1,5 +1,5 @@
 /** Chooses advice for a finding (a cause of failure found in a log) by the wording of the line that shows it. */
-import { CAUSES, type LogCause } from '../causes.ts'
+import { CAUSES, type LogCause, type Step } from '../causes.ts'
 import { unmetConstraints } from '../quotedConstraints.ts'
 import type { Finding } from '../report.ts'
 import { SHELL_KILL } from './running.ts'
@@ -105,6 +105,11 @@ export function adviceFor({ cause, line, context = '' }: Finding): LogAdvice | n
   return row?.[0] ?? null
 }
 
+/** The step at which a finding stops a launch. One that was never confirmed may have stopped at any step. */
+export function stepFor(finding: Finding): Step | null {
+  return adviceFor(finding) === 'notConfirmed' ? null : CAUSES[finding.cause].step
+}
+
 /** Wording and dates of Marathon before 1.4 (February 2017), whose /v2/queue does not list unused offers. */
 const BEFORE_UNUSED_OFFERS = /No matching offer|App ports are not|for app \[|\bcpu (?:NOT|SAT|not)|\[201[3-6]-\d\d-/
 
@@ -112,7 +117,7 @@ const BEFORE_UNUSED_OFFERS = /No matching offer|App ports are not|for app \[|\bc
 export function nextLogFor(finding: Finding) {
   const advice = adviceFor(finding)
   if (advice === 'dockerRun') return 'sandbox'
-  if (advice === 'masterChanged') return 'master'
+  if (advice === 'masterChanged' || advice === 'notConfirmed') return 'master'
   if (unmetConstraints(finding.context ?? '').length > 0) return 'agents'
   const { nextLog } = CAUSES[finding.cause]
   return nextLog === 'queue' && BEFORE_UNUSED_OFFERS.test(finding.line.text) ? 'agents' : nextLog
