@@ -150,7 +150,7 @@ export default {
   'happens.sigterm': 'The executor asks the process to exit',
   'purpose.sigterm':
     'A process can catch this signal and finish its work. If it is still there after the grace period, SIGKILL ends it by force.',
-  'happens.sigkill': 'The executor ends the process by force',
+  'happens.sigkill': 'The process is killed by force',
   'purpose.sigkill': 'This signal cannot be caught or ignored, so a stuck process cannot keep its resources.',
   'happens.exit': 'The executor sees that the process has ended',
   'purpose.exit':

@@ -98,7 +98,7 @@ export default {
   'purpose.fork': '此前都是准备工作，命令到这时才真正运行。执行器会留下来，以便发现它何时结束。',
   'happens.sigterm': '执行器请进程退出',
   'purpose.sigterm': '进程可以捕获这个信号并完成手头的工作。宽限期过后仍未退出，就会被 SIGKILL 强制结束。',
-  'happens.sigkill': '执行器强制结束进程',
+  'happens.sigkill': '进程被强制结束',
   'purpose.sigkill': '这个信号无法捕获或忽略，卡住的进程因此不能一直占着资源。',
   'happens.exit': '执行器发现进程已结束',
   'purpose.exit': '这决定任务的最终状态：应要求终止的是“已终止”；否则退出码为 0 是“已完成”，其余是“已失败”。',
