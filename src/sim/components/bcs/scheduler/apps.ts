@@ -157,11 +157,12 @@ export function reschedule(api: BcsApi, policies: readonly string[]): void {
   updateAppStatus(api, group.app)
 }
 
+export const expectsUpdates = ({ status }: Taskgroup): boolean => status === 'running' || status === 'starting'
+
 /** Marks the tasks of executors without recent updates as lost. */
 export function loseSilentTaskgroups(api: BcsApi): void {
   for (const group of api.data.store.groups.values()) {
-    const isLive = group.status === 'running' || group.status === 'starting'
-    if (!isLive || api.now - group.lastUpdateAt < SILENCE_MS) continue
+    if (!expectsUpdates(group) || api.now - group.lastUpdateAt < SILENCE_MS) continue
     for (const [task, state] of group.tasks) if (!isFinalStatus(state)) group.tasks.set(task, 'lost')
     updateGroupStatus(api, group)
   }

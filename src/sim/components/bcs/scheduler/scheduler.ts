@@ -32,6 +32,7 @@ import {
 import * as calls from './calls.ts'
 import { appMachine, taskgroupMachine, transactionMachine } from './machines.ts'
 import { recordAppGone, recordOnStatusEntry } from './appPoint.ts'
+import { awaitsTimer } from './pendingTimers.ts'
 import { POOL_EFFECTS } from './pool.ts'
 import { startTransactionTimers, finishTransaction, giveUp, attempt, scheduleNextAttempt } from './transactions.ts'
 
@@ -173,6 +174,7 @@ export const BCS = defineComponent<BcsApi>({
   machine: bcsMachine,
   data: bcsData,
   effects: SCHEDULER_EFFECTS,
+  awaitsTimer: (data, view) => awaitsTimer(data as BcsData, view),
 })
 
 export const GROUP_EFFECTS = {
