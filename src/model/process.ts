@@ -32,6 +32,16 @@ export function parseCommand(command = 'sleep infinity'): ProcessScript {
   return { runMs, exitCode, ignoresSigterm }
 }
 
+const SHELL_CALL = /^(?:(?:\/usr)?\/bin\/)?(?:ba|da|a)?sh -[lx]*c$/
+
+/** Whether an argument list passes a script to a shell, as `['sh', '-c', 'exit 1']` does. */
+export const isShellCall = (args: readonly string[]): boolean =>
+  args.length > 2 && SHELL_CALL.test(`${args[0]} ${args[1]}`)
+
+/** The command that is simulated for an argument list. */
+export const commandOfArguments = (args: readonly string[]): string =>
+  (isShellCall(args) ? args.slice(2, 3) : args).join(' ')
+
 /** Whether a command runs until it is killed only because it has a step that is not simulated. */
 export function isAssumedEndless(command: string): boolean {
   return parseCommand(command).runMs === null && !/\bsleep\s+infinity\b/.test(command)

@@ -2,7 +2,7 @@
 import { type LaunchFailures, MEMORY_GROWTH_MS } from '#model/launchFailures.ts'
 import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
-import { behaviourInEnvironment, isAssumedEndless, parseCommand } from '#model/process.ts'
+import { behaviourInEnvironment, commandOfArguments, isAssumedEndless, parseCommand } from '#model/process.ts'
 import { UNKNOWN_COMMAND } from '#model/secrets/placeholders.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -61,7 +61,7 @@ export function behaviorPerProcess(moment: TraceMoment, appState: AppPoint): rea
   return processesOf(appState).map((process) => behaviorOf(moment, appState.id, process))
 }
 
-const commandOf = ({ cmd, args = [] }: AppDocument): string => (cmd ?? args.join(' ')) || 'sleep infinity'
+const commandOf = ({ cmd, args = [] }: AppDocument): string => (cmd ?? commandOfArguments(args)) || 'sleep infinity'
 
 export function hasUnsimulatedCommand(appState: AppPoint): boolean {
   return processesOf(appState)

@@ -1,7 +1,7 @@
 /** Replaces possibly secret strings by `redacted-N`, in such a way that the redacted scenario simulates the same. */
 import { sameJson } from '#base/json.ts'
 import { isUri } from '../marathon/rulesDeprecated.ts'
-import { parseCommand } from '../process.ts'
+import { isShellCall, parseCommand } from '../process.ts'
 
 const PLACEHOLDER = /redacted-(\d{1,9})/g
 /** A placeholder may end in slashes and spaces, which make it as invalid as the value that it replaced. */
@@ -78,8 +78,9 @@ export class Placeholders {
     return stepsAndSeparators.join('')
   }
 
-  /** Redacts a program's argument list. The simulator reads it as one command, joined by spaces. */
+  /** Redacts a program's argument list. The simulator reads it as a shell's script, or joined by spaces. */
   redactArguments(words: readonly string[]): readonly string[] {
+    if (isShellCall(words)) return [...words.slice(0, 2), ...words.slice(2).map((word) => this.redactCommand(word))]
     const line = words.join(' ')
     const isFullySimulated = line.split(/;|&&/).every((step) => isSimulated(step.trim()))
     if (isFullySimulated) return words

@@ -4,7 +4,7 @@
  */
 import { secondsAt, NANOS_PER_MS } from '#base/units.ts'
 import type { CommandInfo, TaskInfo, TaskStatus } from '#model/messages/objects.ts'
-import { behaviourInEnvironment, behaviourVariablesIn, parseCommand } from '#model/process.ts'
+import { behaviourInEnvironment, behaviourVariablesIn, commandOfArguments, parseCommand } from '#model/process.ts'
 import { textFromBytes } from '#model/scheduler/bytes.ts'
 import { recordCause } from '../causes.ts'
 import { type ExecutorApi, SupervisedTask, timerNameOf } from './data.ts'
@@ -47,8 +47,8 @@ const lacksExecutable = ({ command, container }: TaskInfo): boolean =>
 
 /** Without a shell, the first argument only names the executable. Docker passes all of them to the entry point. */
 function commandLine({ shell, value, arguments: args = [] }: CommandInfo, isDocker: boolean): string {
-  if (value === undefined) return args.join(' ')
-  return shell ? value : [value, ...args.slice(isDocker ? 0 : 1)].join(' ')
+  if (value === undefined) return commandOfArguments(args)
+  return shell ? value : commandOfArguments([value, ...args.slice(isDocker ? 0 : 1)])
 }
 
 /** Command of a task. A custom executor gets it as `data`: text from batch frameworks, base64 over the HTTP API. */

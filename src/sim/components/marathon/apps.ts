@@ -58,7 +58,9 @@ function deployApp(
     publish(api, 'api_post_event', {
       clientIp: request.from,
       uri: request.path,
-      appDefinition: appJson(submitted ?? spec.app),
+      appDefinition: submitted
+        ? appJson(submitted, { version })
+        : appJson(spec.app, { ...spec, lastConfigChangeAt: spec.configVersion }),
     })
     if (!submitted) return answerDeployment(api, request, plan, before ? 200 : 201)
     answer(api, request, 201, createdApp(submitted, version, plan.id), {

@@ -1,5 +1,6 @@
 import { parseApp } from '#model/marathon/answer.ts'
 import { releaseBugs } from '#model/marathon/releaseBugs.ts'
+import { Placeholders } from '#model/secrets/placeholders.ts'
 import { describe, expect, it } from 'vitest'
 import { runMarathon, submit } from './marathon.fixture.ts'
 
@@ -53,6 +54,12 @@ describe('the process of a task', () => {
     const run = launch({ ...app, args: ['sleep', '5'] })
     expect(bodyOf(run, 'fork').command).toBe('sleep 5')
     expect(statesOf(run)).toContain('TASK_FINISHED')
+  })
+
+  it.each([{}, { container: NGINX }])('runs the script of sh -c, also after redaction, with %j', (app) => {
+    const args = new Placeholders('', new Set()).redactArguments(['sh', '-c', 'exit 1; login secret'])
+    expect(args).toEqual(['sh', '-c', 'exit 1; redacted-1'])
+    expect(statesOf(launch({ ...app, args }))).toContain('TASK_FAILED')
   })
 
   it('has no executable in a container without an image, as Marathon is implemented', () => {
@@ -130,4 +137,14 @@ it('places an app by an attribute that Marathon rounds up', () => {
   expect(statesOf(launch({ cmd: 'sleep 900', constraints: [['v', 'LIKE', '1.101']] }, { agents }))).toContain(
     'TASK_RUNNING',
   )
+})
+
+it.each([
+  ['POST', '/v2/apps'],
+  ['PUT', '/v2/apps/web'],
+])('publishes the version of an app after a %s', (method, path) => {
+  const run = request(method, path, { id: '/web', cmd: 'sleep 100' })
+  const { version } = bodyOf(run, 'api_post_event').appDefinition
+  expect(version).toMatch(/T00:00:07/)
+  expect(version).toBe(bodyOf(run, '201').body.version)
 })

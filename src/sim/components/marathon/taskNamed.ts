@@ -4,6 +4,8 @@ import { canonicalPath } from '#model/marathon/ids.ts'
 import { ownerOfTaskId } from '#model/taskOwner.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { ActionApi } from '../../kernel/definition.ts'
+import type { ExecutorApi } from '../executor/data.ts'
+import type { TaskProcess } from '../executor/task.ts'
 import type { MasterData } from '../master/data.ts'
 import { currentScheduler, schedulerData } from '../schedulerInstances.ts'
 import { isActive } from './conditions.ts'
@@ -23,7 +25,7 @@ export function taskNamed(api: ActionApi, name: string, framework?: string): Tas
   )
   const known = new Set(marathons.flatMap(({ id }) => knownTasks(api, id, app)))
   // A task keeps running without Marathon and the master, and after they have given it up.
-  const tasks = known.size > 0 ? [...known] : onePerInstance(runningTasks(api), app)
+  const tasks = known.size > 0 ? [...known] : onePerInstance(runningTasks(api, framework), app)
   const [task] = tasks
   if (task === undefined) return { problem: refuse('appHasNoTask', { app }) }
   return tasks.length === 1 ? { task } : { problem: refuse('appHasManyTasks', { app, count: String(tasks.length) }) }
@@ -34,17 +36,21 @@ function knownTasks(api: ActionApi, framework: string, app: string): readonly st
   const active = marathon ? instancesOf(marathon, app).filter(isActive) : []
   if (active.length > 0 || api.stateOf(currentScheduler(api, framework)) === 'leading.registered')
     return active.flatMap(({ task }) => task?.id ?? [])
-  return onePerInstance(liveTasksAtMaster(api), app)
+  return onePerInstance(liveTasksAtMaster(api, framework), app)
 }
 
-function runningTasks(api: ActionApi): readonly string[] {
+function runningTasks(api: ActionApi, framework?: string): readonly string[] {
   const processes = [...api.ids()].filter((id) => id.startsWith('task:') && api.stateOf(id) === 'running')
-  return processes.map((id) => id.slice('task:'.length))
+  return processes.flatMap((id) => {
+    const { taskId, parent } = api.contextOf(id) as TaskProcess
+    const executor = api.dataOf(parent) as ExecutorApi['data'] | null
+    return framework === undefined || executor?.input.framework === framework ? taskId : []
+  })
 }
 
-function liveTasksAtMaster(api: ActionApi): readonly string[] {
+function liveTasksAtMaster(api: ActionApi, name: string): readonly string[] {
   const frameworks = (api.dataOf('master') as MasterData | null)?.frameworks.values() ?? []
-  const tasks = [...frameworks].flatMap((framework) => [...framework.tasks.values()])
+  const tasks = [...frameworks].flatMap((framework) => (framework.name === name ? [...framework.tasks.values()] : []))
   return tasks.flatMap(({ taskId, state }) => (isTerminal(state) ? [] : taskId))
 }
 
