@@ -16,7 +16,6 @@ import { type ValidatedApp, validateAppsText, type AppError } from '#model/impor
 import { type LocatedDefinition, listDefinitions } from '#model/import/members.ts'
 import { lineNumberAt, createOffsetFinder } from '#model/import/places.ts'
 import { writtenTextIn } from '#model/import/writtenValues.ts'
-import { releaseBugs } from '#model/marathon/releaseBugs.ts'
 import type { ClusterView } from '#model/marathon/answer.ts'
 import { pointerParts } from '#model/pointer.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -160,11 +159,10 @@ function printWarnings(
 ): void {
   const printWarning = warningPrinter(file)
   for (const validated of apps) {
-    const { id, app, definition } = validated
+    const { app, definition } = validated
     for (const warning of keyWarnings(definition.document, definition.kind)) printWarning(warning, validated)
     for (const warning of definitionWarnings(definition.document, app).filter(isRelevant))
       printWarning(warning, validated)
-    for (const bug of app ? releaseBugs(app) : []) printNote(`${file.name}: note: ${id}: ${say(`release.${bug}`)}`)
   }
   const definitions = definitionsIn(file)
   for (const warning of definitions.flatMap(groupKeyWarnings)) printWarning(warning)

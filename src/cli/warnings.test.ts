@@ -25,6 +25,16 @@ describe('warnings', () => {
     },
   )
 
+  it.each([
+    ['run', '--until', '3'],
+    ['explain', '--app', '/files'],
+    ['app', '--check'],
+  ])('about a real cluster are printed by %s', async (name, ...options) => {
+    const app = { id: '/files', args: ['/opt/server'], container: { type: 'MESOS' } }
+    expect(await shell.run(name, shell.file('app.json', app), ...options)).toBe(0)
+    expect(shell.problems.filter((line) => /warning: .*\/args: .*needs cmd instead of args/.test(line))).toHaveLength(1)
+  })
+
   it('follow the end that an option sets', async () => {
     await shell.run(
       'state',

@@ -3,6 +3,7 @@ import { fillPlaceholders, findJsonDeviations, repairJson, placeholderNames } fr
 import { recogniseText } from './recognise.ts'
 
 const APP = { id: '/web', cmd: 'sleep 1' }
+const AGENT = { id: 'm-S3', hostname: '192.0.2.7', port: 5051, registered_time: 1.5, resources: { cpus: 4 } }
 
 describe('a document', () => {
   it.each([
@@ -29,6 +30,10 @@ describe('a document', () => {
     ['a job', { id: 'nightly', run: { cmd: 'true' } }, { kind: 'foreign', what: 'job' }],
     ['a manifest', { apiVersion: 'v1', kind: 'Pod', spec: {} }, { kind: 'foreign', what: 'kubernetes' }],
     ['a Compose file', { services: { web: { image: 'a' } } }, { kind: 'foreign', what: 'compose' }],
+    ['an agent of a dump', AGENT, { kind: 'foreign', what: 'dumpEntry' }],
+    ['the agents of a dump', [AGENT], { kind: 'foreign', what: 'dumpEntry' }],
+    ['a framework of a dump', { id: 'm-0001', used_resources: {}, tasks: [] }, { what: 'dumpEntry' }],
+    ['a task of a dump', { id: 'web.1', slave_id: 'm-S3', container: {} }, { what: 'dumpEntry' }],
     ['anything else', { hello: 1 }, { kind: 'unknown' }],
   ])('%s is recognised by its content', (_, value, expected) => {
     expect(recogniseText(JSON.stringify(value))).toMatchObject(expected)

@@ -18,6 +18,7 @@ export type ClusterPart = 'state' | 'summary' | 'slaves' | 'frameworks' | 'roles
  * Formats that are neither apps, groups, cluster dumps nor scenarios. Only a Marathon `pod` can be run. `job`: of
  * Metronome. `tasks`: a saved task list. `bcs`: a BCS document but no process. `log`: recognised by readText.ts.
  * `html`: a web page without a link. `damagedPage`: a saved web page whose link is cut off.
+ * `dumpEntry`: an agent, framework or task that was cut out of a master's response.
  */
 export type ForeignFormat =
   | 'pod'
@@ -26,6 +27,7 @@ export type ForeignFormat =
   | 'compose'
   | 'kubernetes'
   | 'tasks'
+  | 'dumpEntry'
   | 'bcs'
   | 'log'
   | 'html'
@@ -165,7 +167,11 @@ function recogniseForeign(value: JsonDocument): Recognised | null {
   return what && { kind: 'foreign', what }
 }
 
+/** Mesos' entries have an `id`, as apps do. These keys tell them apart. */
+const DUMP_ENTRY_KEYS = ['registered_time', 'used_resources', 'slave_id', 'agent_info', 'framework_info'] as const
+
 function foreignFormatOf(value: JsonDocument): ForeignFormat | null {
+  if (DUMP_ENTRY_KEYS.some((key) => key in value) && !('cmd' in value || 'instances' in value)) return 'dumpEntry'
   if (fieldInAnyCase(value, 'apiVersion') === 'v4' || value['kind'] === 'application') return 'bcs'
   if (typeof value['apiVersion'] === 'string' && typeof value['kind'] === 'string') return 'kubernetes'
   if (isPlainObject(value['services']) && !('id' in value)) return 'compose'

@@ -84,6 +84,9 @@ export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Wa
 
 const idOf = (app: JsonDocument): string => canonicalPath(String(app['id']))
 
+/** An imported cluster has hundreds of apps, most of which nobody is going to scale or upgrade. */
+const concernsLaterChange = ({ code }: Warning): boolean => code === 'groupByScaled' || code.startsWith('upgradeHangs')
+
 /** Checks the apps and pods with which a Marathon starts. */
 function* initialWarnings(spec: MarathonSpec, marathon: Marathon): Warnings {
   const seenIds = new Set<string>()
@@ -93,7 +96,8 @@ function* initialWarnings(spec: MarathonSpec, marathon: Marathon): Warnings {
       if (seenIds.has(id)) yield warning('appRepeated', `/${key}/${i}`, { id })
       seenIds.add(id)
       const check = key === 'apps' ? newAppWarnings : podWarnings
-      yield* prefixPaths(`/${key}/${i}`, forExistingApp(check(definition, marathon)))
+      const warnings = forExistingApp(check(definition, marathon)).filter((one) => !concernsLaterChange(one))
+      yield* prefixPaths(`/${key}/${i}`, warnings)
     }
 }
 

@@ -94,3 +94,17 @@ it('warns of a health check that the real Marathon finds no port for', () => {
   expect(warningsOf(submit({ healthChecks: [{}] }))).toEqual([expect.stringMatching(/^\/healthChecks\/0: .*portIndex/)])
   expect(warningsOf(submit({ healthChecks: [{}], portDefinitions: [{}] }))).toEqual([])
 })
+
+const NO_IMAGE = { cmd: undefined, args: ['/opt/server'], container: { type: 'MESOS' } }
+
+it.each([
+  [[submit({ executor: '/opt/bin/my-executor' }), update({ instances: 2 })], [/^\/executor: a real cluster starts/]],
+  [[submit({ executor: '//cmd' }), update({ executor: '' })], []],
+  [[submit(NO_IMAGE), update({ instances: 2 })], [/^\/args: .* every launch of this app fails/]],
+  [[group({ apps: [app(NO_IMAGE)] })], [/^\/apps\/0\/args: /]],
+  [[submit({}), update({ constraints: [['rack', 'GROUP_BY']] })], [/^\/constraints: .* finds no offer for this app/]],
+  [[submit({ ...docker({}, { ...ONCE, type: 'MESOS' }), ...BRIDGE })], [/^\/container: .*"udp,tcp" as one protocol/]],
+  [[submit({ ...docker({}, ONCE), ...BRIDGE })], []],
+])('warns once of an app that a real cluster treats differently: %#', (actions, expected) => {
+  expect(warningsOf(...actions)).toEqual(expected.map((text) => expect.stringMatching(text)))
+})

@@ -9,6 +9,7 @@ import type { LocatedDefinition } from '../import/members.ts'
 import { IMAGE_PLACEHOLDER } from '../import/placeholders.ts'
 import { canonicalPath, groupsAbove, topLevelGroup } from '../marathon/ids.ts'
 import { isHostMode, isMesosLevel, lacksPort } from '../marathon/migrate.ts'
+import { type ReleaseBug, releaseBugs } from '../marathon/releaseBugs.ts'
 import { servicePortOnly } from '../marathon/servicePorts.ts'
 import type { App } from '../marathon/shape.ts'
 import { hostPorts, repeatedHostPort } from '../marathon/task.ts'
@@ -138,6 +139,28 @@ export function forExistingApp(warnings: Iterable<Warning>): readonly Warning[] 
   return [...warnings].filter(({ code }) => code !== 'groupRole')
 }
 
+const UPGRADE_KEYS = ['upgradeStrategy', 'healthChecks', 'readinessChecks', 'check', 'scheduling', 'containers']
+
+/** The keys of an app or pod that lead to each bug. An update that has none of them does not repeat the warning. */
+const KEYS_OF_BUG: Readonly<Record<ReleaseBug, readonly string[]>> = {
+  groupBy: ['constraints', 'scheduling'],
+  groupByScaled: ['constraints', 'scheduling'],
+  upgradeHangs: UPGRADE_KEYS,
+  upgradeHangsAlone: UPGRADE_KEYS.slice(1),
+  noExecutable: ['args', 'container'],
+  twoProtocols: ['container'],
+}
+
+/** Warns of an app that would behave differently on a real cluster. */
+function* realClusterWarnings(document: JsonDocument, app: App): Generator<Warning> {
+  // `//cmd` names the built-in executor. Source: TaskBuilder.scala, build.
+  if (!app.pod && document['executor'] && app.executor !== '//cmd') yield warning('customExecutor', '/executor')
+  for (const bug of releaseBugs(app)) {
+    const key = KEYS_OF_BUG[bug].find((one) => one in document)
+    if (key) yield warning(bug, pointer(key))
+  }
+}
+
 /** `app`: the app or pod as Marathon stores it after this document; null if that is unknown. */
 export function definitionWarnings(document: JsonDocument, app: App | null): readonly Warning[] {
   return [
@@ -147,6 +170,7 @@ export function definitionWarnings(document: JsonDocument, app: App | null): rea
     ...imageWarnings(document),
     ...requiredPortWarnings(document),
     ...healthCheckWarnings(document),
+    ...(app ? realClusterWarnings(document, app) : []),
   ]
 }
 

@@ -3,8 +3,11 @@
  * looked up by its code, as `warning.<code>` in `content/locales/en/warnings.ts`.
  */
 import type { ActionRefusal } from '../errors/refusal.ts'
+import type { ReleaseBug } from '../marathon/releaseBugs.ts'
 
 export type WarningCode =
+  | ReleaseBug
+  | 'customExecutor' // An app names an executor, which is not simulated.
   | 'notSimulated'
   | 'needs' // The key has no effect without another key.
   | 'notWith' // The key has no effect together with another key.

@@ -77,6 +77,7 @@ export default {
   'foreign.kubernetes':
     'This is a Kubernetes manifest. Write each container as a Marathon app: image, cpus, mem, ports.',
   'foreign.log': 'This is a log. `mesoscope logs FILE` shows how far each launch got.',
+  'foreign.dumpEntry': 'This is only a part of the master’s /slaves or /state response. Import the whole response.',
   'foreign.tasks': 'This is a list of tasks. Import the apps instead: the response of GET /v2/apps.',
   'foreign.html': 'This HTML file contains no run: Mesoscope opens only the files from Share › Save as a web page.',
   'foreign.damagedPage': 'This saved web page is incomplete or damaged: ask its sender for a new copy.',
@@ -84,15 +85,6 @@ export default {
   'foreign.unknown': 'This is not an app, a group or a cluster.',
   'foreign.bcs':
     'This is a BCS document with containers or settings. Only BCS processes ("kind": "process") are simulated.',
-  'release.groupBy': 'Marathon 1.11 finds no offer for this app: its GROUP_BY needs the number of values, such as "3".',
-  'release.groupByScaled':
-    'Marathon 1.11 finds no offer for more instances when this app with GROUP_BY is scaled up: restart the app to place them anew.',
-  'release.noExecutable':
-    'Every launch of this app fails in Marathon 1.11: a container without an image needs cmd instead of args.',
-  'release.upgradeHangsAlone':
-    'Upgrades of this app hang in Marathon 1.11: let Mesos do the checks (MESOS_HTTP, MESOS_TCP or COMMAND).',
-  'release.upgradeHangs':
-    'Upgrades of this app hang in Marathon 1.11: raise maximumOverCapacity to allow one more instance, or let Mesos do the checks (MESOS_HTTP).',
   'advice.placeholder': '{name} is a placeholder of a template: fill it in',
   'advice.templateLogic': '{name} is part of a template: render it first',
   'advice.noBreakSpace':

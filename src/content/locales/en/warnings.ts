@@ -35,6 +35,20 @@ export default {
     'the check names no port. Here it uses the first one, but on a real Marathon it never passes; add "portIndex": 0',
   'warning.checkPortUnmapped':
     'in bridge mode, Marathon connects to port {port} of the agent, which is not mapped to the container. The check passes here, but fails on a real cluster; replace "port" with "portIndex": {index}, or use the protocol MESOS_{protocol}',
+  'warning.customExecutor':
+    'a real cluster starts this program as the executor, with the app’s command as its arguments. Here the built-in executor runs the command',
+  'warning.groupBy':
+    'a real Marathon 1.11 finds no offer for this app; give GROUP_BY the number of values, such as "3"',
+  'warning.groupByScaled':
+    'if you scale up an app with GROUP_BY, a real Marathon 1.11 finds no offer for the new instances until you restart the app',
+  'warning.noExecutable':
+    'on a real Marathon 1.11, every launch of this app fails: a container without an image needs cmd instead of args',
+  'warning.twoProtocols':
+    'for a Mesos container, a real Marathon 1.11 sends "udp,tcp" as one protocol, so the launch probably fails. It works here; use the container type DOCKER, or a pod',
+  'warning.upgradeHangsAlone':
+    'on a real Marathon 1.11, upgrades of this app hang; let Mesos run the checks (MESOS_HTTP, MESOS_TCP or COMMAND)',
+  'warning.upgradeHangs':
+    'on a real Marathon 1.11, upgrades of this app hang; raise maximumOverCapacity to allow one more instance, or let Mesos run the checks (MESOS_HTTP)',
   'warning.placeholder': '{name} is a placeholder of a template: fill it in',
   'warning.templateLogic': '{name} is part of a template: render it first',
   'warning.groupMissing':

@@ -55,20 +55,13 @@ export default {
   'foreign.compose': '这是 Compose 文件。请把每个服务写成 Marathon 应用：image、cpus、mem、端口。',
   'foreign.kubernetes': '这是 Kubernetes 清单。请把每个容器写成 Marathon 应用：image、cpus、mem、端口。',
   'foreign.log': '这是日志。`mesoscope logs FILE` 可以说明其中每次启动进行到了哪一步。',
+  'foreign.dumpEntry': '这只是管理节点 /slaves 或 /state 应答的一部分。请导入完整的应答。',
   'foreign.tasks': '这是任务列表。请使用应用本身：GET /v2/apps 的应答。',
   'foreign.html': '这个 HTML 文件中没有运行：Mesoscope 只能打开通过“分享 › 保存为网页”得到的文件。',
   'foreign.damagedPage': '这个保存的网页不完整或已损坏，请让发送者再发一份。',
   'foreign.run': '这是一次运行的记录。请导入产生它的场景或应用。',
   'foreign.unknown': '这不是应用、应用组或集群的文档。',
   'foreign.bcs': '这是描述容器或配置的 BCS 文档。只能模拟 BCS 进程（"kind": "process"）。',
-  'release.groupBy': 'Marathon 1.11 找不到适合此应用的邀约：请为 GROUP_BY 写明取值的数量，例如 "3"。',
-  'release.groupByScaled':
-    '此应用使用 GROUP_BY，扩容时 Marathon 1.11 无法为新增实例找到邀约：届时请重启应用，重新放置实例。',
-  'release.noExecutable': '在 Marathon 1.11 中，此应用每次启动都会失败：没有镜像的容器需要使用 cmd，而不是 args。',
-  'release.upgradeHangsAlone':
-    '此应用在 Marathon 1.11 中升级会卡住：请改用由 Mesos 执行的检查（MESOS_HTTP、MESOS_TCP 或 COMMAND）。',
-  'release.upgradeHangs':
-    '此应用在 Marathon 1.11 中升级会卡住：请调高 maximumOverCapacity，使其至少能多容纳一个实例，或改用由 Mesos 执行的检查（MESOS_HTTP）。',
   'advice.placeholder': '{name} 是模板中的占位符：请填入值',
   'advice.templateLogic': '{name} 是模板语法：请先渲染模板',
   'advice.noBreakSpace': '这是网页中常见的不换行空格（U+00A0）：请换成普通空格',

@@ -7,7 +7,6 @@ import { fillPlaceholders, findJsonDeviations, repairJson, placeholderNames } fr
 import { withMarathonSettings } from '#model/scenario/edit.ts'
 import { listDefinitions, submittedDefinitions } from '#model/import/members.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
-import { releaseBugs } from '#model/marathon/releaseBugs.ts'
 import {
   definitionWarnings,
   dependencyWarnings,
@@ -100,7 +99,6 @@ export function Corrections({ draft, listsErrors }: { draft: AppDraft; listsErro
 /** Warns of settings that Marathon accepts but that are probably mistakes, and of Marathon bugs that affect the app. */
 function useWarningTexts({ text: source, parsed, response, cluster, framework }: AppDraft): readonly string[] {
   const words = useWords('import')
-  const { t } = words
   const scenario = useBranch((branch) => branch.scenario)
   const document = useBranch((branch) => branch.document)
   // `doc` is the app as typed; `app` is what Marathon would store.
@@ -115,12 +113,9 @@ function useWarningTexts({ text: source, parsed, response, cluster, framework }:
     ...keyWarnings(doc, app.pod ? 'pod' : 'app'),
   ]
   const isUpdate = response.status === 200
-  const texts = [
-    ...(isUpdate ? forExistingApp(warnings) : warnings).map(
-      (warning) => `${warning.path || app.id}: ${warningText(words)(warning)}`,
-    ),
-    ...releaseBugs(app).map((bug) => t(`release.${bug}`)),
-  ]
+  const texts = (isUpdate ? forExistingApp(warnings) : warnings).map(
+    (warning) => `${warning.path || app.id}: ${warningText(words)(warning)}`,
+  )
   return [...new Set(texts)]
 }
 
