@@ -56,8 +56,7 @@ function phaseInAddress(): 'opening' | 'told' | 'end' {
 export function openStory(): PageApi {
   const host = document.getElementById('story')
   if (!host) throw new Error('Broken assumption: index.html has the opening')
-  const isMotionReduced =
-    matchMedia('(prefers-reduced-motion: reduce)').matches || 'still' in document.documentElement.dataset
+  const isMotionReduced = 'still' in document.documentElement.dataset
   const run = startRun(takeSimulator)
   const story = new StoryPage(host, run, currentLang(), isMotionReduced)
   let lab: Promise<PageApi> | null = null

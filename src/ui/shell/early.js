@@ -18,7 +18,8 @@ try {
 }
 const { theme, lang, reducedMotion, invited } = settings
 if (theme === 'dark' || theme === 'light') dataset.theme = theme
-if (reducedMotion === true) dataset.still = ''
+if (typeof reducedMotion === 'boolean' ? reducedMotion : matchMedia('(prefers-reduced-motion: reduce)').matches)
+  dataset.still = ''
 // The build defines TAGS: the tag of each language of the page, by its code.
 const codes = [lang, ...navigator.languages].map((tag) => String(tag).toLowerCase().split('-')[0])
 const language = codes.find((code) => Object.keys(TAGS).includes(code)) ?? 'en'
