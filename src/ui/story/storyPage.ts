@@ -7,6 +7,7 @@
  */
 import { FIRST_MESSAGE, STEP_COUNT, type StoryMessage, storyOf } from '#derive/story/messages.ts'
 import type { LabHandover } from '#store/session/handover.ts'
+import { setVisibleTimeout } from '#store/playback/visibleTimeout.ts'
 import { writeBoxes } from './boxes.ts'
 import { newcomerOf, writeCard } from './card.ts'
 import { element, find, setControls, translate } from './controls.ts'
@@ -37,7 +38,7 @@ export class StoryPage {
   narrated: readonly StoryMessage[] = [FIRST_MESSAGE]
   /** The TASK_RUNNING updates that follow those messages. They get no cards. */
   private laterUpdates: readonly StoryMessage[] = []
-  private timer: ReturnType<typeof setTimeout> | undefined
+  private cancelTimer: (() => void) | undefined
   readonly scene: OpeningScene
   readonly host: HTMLElement
   readonly run: StoryRun
@@ -95,10 +96,10 @@ export class StoryPage {
 
   /** Schedules a message's arrival or, while playing, the next message after the sentence's reading time. */
   private scheduleNext(): void {
-    clearTimeout(this.timer)
+    this.cancelTimer?.()
     const { phase, isMoving, isPlaying, n } = this.state
     const sendAfter = (ms: number, event: StoryEvent): void => {
-      this.timer = setTimeout(() => this.send(event), ms)
+      this.cancelTimer = setVisibleTimeout(() => this.send(event), ms)
     }
     const message = this.narrated[n - 1]
     const newcomer = newcomerOf(this.narrated, n)
@@ -156,7 +157,7 @@ export class StoryPage {
 
   stopTimers(): void {
     this.scene.stop()
-    clearTimeout(this.timer)
+    this.cancelTimer?.()
   }
 
   /** Where the full simulator (the lab) should open: at the delivery of the tour's current message, if any. */

@@ -1,6 +1,7 @@
 /** Plays the opening scene for the size that the visitor has chosen. */
 import { OPENING_DECIDED_MS, openingScenario } from '#content/scenarios/opening.ts'
 import { type Placement, placementOf } from '#derive/story/placement.ts'
+import { setVisibleTimeout } from '#store/playback/visibleTimeout.ts'
 import { find } from '../controls.ts'
 import type { StoryRun } from '../engine.ts'
 import type { StoryWords } from '../storyWords.ts'
@@ -14,7 +15,7 @@ export class OpeningScene {
   /** May be ahead of the frames that are known; the scene then waits for its run. */
   private frameIndex = 0
   private isPlaying = false
-  private timer: ReturnType<typeof setTimeout> | undefined
+  private cancelTimer: (() => void) | undefined
   private readonly host: HTMLElement
   private readonly run: Pick<StoryRun, 'simulate'>
   private readonly words: () => StoryWords
@@ -42,7 +43,7 @@ export class OpeningScene {
 
   stop(): void {
     this.isPlaying = false
-    clearTimeout(this.timer)
+    this.cancelTimer?.()
   }
 
   /** Pauses, resumes, or replays a scene that has ended. */
@@ -71,11 +72,12 @@ export class OpeningScene {
   }
 
   private show(index: number, shownMs = 0): void {
-    clearTimeout(this.timer)
+    this.cancelTimer?.()
     this.frameIndex = index
     const frame = framesOf(this.placement)[index]
     if (frame && !frame.ms) this.isPlaying = false
-    if (frame?.ms && this.isPlaying) this.timer = setTimeout(() => this.show(index + 1), frame.ms - shownMs)
+    if (frame?.ms && this.isPlaying)
+      this.cancelTimer = setVisibleTimeout(() => this.show(index + 1), frame.ms - shownMs)
     if (frame?.name === 'sent') performance.mark('first message')
     this.render()
   }
