@@ -59,18 +59,19 @@ export function reasonsOfDeclines(
   run: RunIndex,
   declines: readonly number[],
   app: string | null,
-): readonly { readonly agent: string; readonly reason: DeclineReason | null }[] {
+): readonly (DeclinedOffer & { readonly reason: DeclineReason | null })[] {
   const finders = new Map<number, ReasonFinder>()
   return declines.flatMap((sent) => {
     const offers = answeredOffers(run, sent)
     // BCS returns the pieces of an agent together, to be offered them as one. Their sizes are not the reason.
-    if (new Set(offers.map(({ agent }) => agent)).size < offers.length) return []
+    if (new Set(offers.map(({ agent }) => agent)).size < offers.length)
+      return offers.map((offer) => ({ ...offer, reason: null }))
     const moment = { trace: run.trace, scenario: run.scenario, ordinal: sent, at: run.timeOf(sent) }
     const framework = frameworkOf(run, sent) ?? ''
     const reasonOf = getOrAdd(finders, moment.at, () =>
       declineReasonFinder(moment, framework, candidateOf(moment, framework, app)),
     )
-    return offers.map((offer) => ({ agent: offer.agent, reason: reasonOf(offer) }))
+    return offers.map((offer) => ({ ...offer, reason: reasonOf(offer) }))
   })
 }
 

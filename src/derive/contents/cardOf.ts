@@ -1,7 +1,8 @@
 /** The card of any contents. */
 import type { Words } from '#content/locales/words.ts'
 import type { Card, CardWords } from './card.ts'
-import { acceptCard, declineCard, offerCard } from './offerCards.ts'
+import { declineCard } from './declineCard.ts'
+import { acceptCard, offerCard } from './offerCards.ts'
 import { sharesCard } from './sharesCard.ts'
 import { reportCard, requestCard, statusCard, taskCard } from './taskCards.ts'
 import type { Contents } from './types.ts'

@@ -1,13 +1,12 @@
-/** The cards that show amounts: of an offer, an accept and a decline. All bars of a card have one scale. */
+/** The cards that show amounts: of an offer and an accept. All bars of a card have one scale. */
 import { naturalOrder } from '#base/naturalOrder.ts'
-import { insufficientResource } from '#model/shortages.ts'
 import { max, range, sum } from 'd3'
 import { type Amounts, type Measure, MEASURES, sumAmounts } from '../cluster/amounts.ts'
 import { amountText } from '../text/amounts.ts'
 import * as card from './card.ts'
 import type { Card, CardWords, Line, Piece } from './card.ts'
 import { grouped } from './instances.ts'
-import type { AcceptContents, DeclineContents, OfferContents, Offered, Unmet } from './types.ts'
+import type { AcceptContents, OfferContents, Offered } from './types.ts'
 
 /** A narrower instance is not told apart from its neighbour. */
 const MIN_BLOCK_SIZE = 0.025
@@ -24,10 +23,10 @@ function firstAgents<T extends Offered>(offers: readonly T[]): T[] {
   return sorted.slice(0, card.MAX_AGENTS)
 }
 
-const onOffer = (framework: string, from: number, size: number): Piece[] =>
+export const onOffer = (framework: string, from: number, size: number): Piece[] =>
   size > 0 ? [{ from, size, look: 'hatched', color: { framework, app: null } }] : []
 
-const linesText = (words: CardWords, lines: readonly Line[]): string =>
+export const linesText = (words: CardWords, lines: readonly Line[]): string =>
   card.sentence(
     words,
     lines.map(({ name, note }) => [name, note].filter(Boolean).join(words.colon)),
@@ -112,75 +111,4 @@ export function acceptCard(words: CardWords, { framework, offers, unread }: Acce
     legend: card.groupsText(words, grouped(shown.flatMap(({ groups }) => groups))),
     text: card.sentence(words, [...told, total[0]?.name]),
   }
-}
-
-function shortageCard(words: CardWords, decline: DeclineContents, unmet: Unmet, resource: string): Card {
-  const [needed, offered] = [Number(unmet.needed), Number(unmet.offered)]
-  const text = (amount: number): string =>
-    amountText(words, resource, Math.round(amount * 1000) / 1000, { exact: true })
-  const [part, short] = [offered / needed, words.t('short', { amount: text(needed - offered) })]
-  // A number of CPUs or GPUs may do without its unit, which stands beside the bar. A size has two units to choose from.
-  const isNumber = resource === 'cpus' || resource === 'gpus'
-  const bare = words.t('short', { amount: words.number(needed - offered) })
-  const isBestOfAll = decline.unread === 0 && unmet.agents.length > 1 && unmet.agents.length === decline.offers.length
-  const name = isBestOfAll ? words.t('bestOffer') : (unmet.agents[0] ?? '')
-  const hatching = onOffer(decline.framework, 0, part)
-  const missing: Piece = { from: part, size: 1 - part, look: 'pending', color: 'trouble' }
-  const fitting: Piece[] = part > 0 ? [{ from: 0, size: part, look: 'pending', color: unmet.owner }] : []
-  const lines: Line[] = [
-    { name, pieces: hatching, note: text(offered), style: 'quiet' },
-    {
-      name: words.t('needs', { name: unmet.name }),
-      pieces: [...fitting, { ...missing, labels: isNumber ? [short, bare] : [short] }],
-      note: text(needed),
-      style: 'quiet',
-    },
-  ]
-  const brief: Line = { name: unmet.name, pieces: [...hatching, missing], note: short, noteColor: 'trouble' }
-  return { lines, brief, legend: short, text: card.sentence(words, [linesText(words, lines), short]) }
-}
-
-const RULES = ['UnfulfilledConstraint', 'UnfulfilledRole', 'InsufficientPorts'] as const
-const PLAIN_RULES = ['NoCorrespondingReservationFound', 'AgentMaintenance', 'DeclinedScarceResources'] as const
-
-function ruleText(words: CardWords, { reason, name, needed }: Unmet): string | null {
-  const plain = PLAIN_RULES.find((rule) => rule === reason)
-  if (plain) return words.t(`rule.${plain}`)
-  const rule = RULES.find((one) => one === reason)
-  if (!rule) return null
-  // `needed` lists fixed ports as plain numbers, and the others as `2 × any`.
-  const what =
-    rule === 'InsufficientPorts' ? words.series(needed.split(', ').filter((port) => /^\d+$/.test(port))) : needed
-  return what === '' ? words.t(`rule.${rule}.any`, { name }) : words.t(`rule.${rule}`, { name, what })
-}
-
-export function declineCard(words: CardWords, decline: DeclineContents): Card {
-  const reason = declineReasonCard(words, decline)
-  const { taken } = decline
-  if (!taken[0]) return reason
-  const apps = [...new Set(taken.flatMap(({ groups }) => groups.map(({ name }) => name)))]
-  const params = {
-    count: taken.length,
-    agent: taken[0].agent,
-    apps: apps.length > 2 ? words.t('otherApps') : words.list(apps),
-  }
-  const name = words.t(taken.length === 1 ? 'offerTaken' : 'offersTaken', params)
-  return {
-    ...reason,
-    lines: [...reason.lines, { name, style: 'quiet' }],
-    text: card.sentence(words, [reason.text, name]),
-  }
-}
-
-function declineReasonCard(words: CardWords, decline: DeclineContents): Card {
-  const unmet = decline.unmet?.isOldVersion
-    ? { ...decline.unmet, name: words.t('oldVersion', { name: decline.unmet.name }) }
-    : decline.unmet
-  const resource = unmet && insufficientResource(unmet.reason)
-  if (resource && Number(unmet.needed) > Number(unmet.offered)) return shortageCard(words, decline, unmet, resource)
-  const rule = unmet && ruleText(words, unmet)
-  if (!rule) return offerCard(words, decline, decline.unread)
-  const verdict: Line = { note: `✕ ${rule}`, noteColor: 'trouble', style: 'detail' }
-  const name = decline.unread > 0 ? (unmet.agents[0] ?? '') : card.agentsText(words, unmet.agents)
-  return { lines: [{ name }, verdict], brief: verdict, text: name + words.colon + rule }
 }

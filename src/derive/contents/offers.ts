@@ -4,8 +4,9 @@ import type { Operation, TaskInfo } from '#model/messages/objects.ts'
 import { appOfId } from '#model/taskOwner.ts'
 import { greatest } from 'd3'
 import { NO_AMOUNTS, parseAmounts, mapAmounts, subtractAmounts, sumAmounts } from '../cluster/amounts.ts'
-import { reasonsOfDeclines } from '../declineReason.ts'
-import { groupBy, unique } from '../overview/context.ts'
+import { type DeclineReason, reasonsOfDeclines } from '../declineReason.ts'
+import { filterDurations } from '../history/filters.ts'
+import { groupBy } from '../overview/context.ts'
 import { findOffer } from '../trace/offers.ts'
 import { answeredOffers } from '../records/offers.ts'
 import { grouped, instanceOf } from './instances.ts'
@@ -17,11 +18,12 @@ import type {
   OfferContents,
   Offered,
   SizedInstances,
-  Unmet,
 } from './types.ts'
 
 /** A row may have an answer for each of 10,000 agents. Those beyond this number are only counted. */
 const MAX_READ_ANSWERS = 200
+/** Declines are much smaller than accepts. */
+const MAX_READ_DECLINES = 1000
 
 /** An agent can have an offer for each role. */
 function byAgent(offers: readonly { readonly agent: string; readonly resources: string }[]): Offered[] {
@@ -103,29 +105,10 @@ export function acceptContents(
   return { kind: 'accept', framework, offers: accepts, unread: Math.max(0, messages.length - MAX_READ_ANSWERS) }
 }
 
-function unmetNeedOf(context: ContentsContext, framework: string, declines: readonly number[]): Unmet | null {
-  const { run, owner } = context
-  const misfits = reasonsOfDeclines(run, declines, owner?.framework === framework ? owner.app : null).flatMap(
-    ({ agent, reason }) => (reason?.kind === 'misfit' ? [{ ...reason, agent }] : []),
-  )
-  const alike = greatest(
-    groupBy(misfits, ({ reason, subject }) => `${reason} ${subject}`).values(),
-    (all) => all.length,
-  )
-  if (!alike) return null
-  const closestFirst = alike.toSorted((a, b) => (Number(b.offered) || 0) - (Number(a.offered) || 0))
-  const { reason, subject, isOldVersion, needed = '', offered = '' } = closestFirst[0] ?? alike[0]
-  const isJob = context.scenario.frameworks.find(({ id }) => id === framework)?.kind === 'batch'
-  const agents = unique(closestFirst.map(({ agent }) => agent))
-  return {
-    owner: { framework, app: isJob ? null : subject },
-    name: subject,
-    isOldVersion,
-    reason,
-    needed,
-    offered,
-    agents,
-  }
+/** Of an agent's offers for several roles, one in a role that the app accepts says most. */
+function rankOf(reason: DeclineReason | null): number {
+  if (reason?.kind !== 'misfit') return reason ? 1 : 0
+  return reason.reason === 'UnfulfilledRole' ? 2 : 3
 }
 
 export function declineContents(
@@ -134,13 +117,31 @@ export function declineContents(
   accepts: readonly number[] = [],
 ): DeclineContents | null {
   const framework = frameworkOf(context.run, messages[0]) ?? ''
-  const answers = messages.slice(0, MAX_READ_ANSWERS)
-  const offers = byAgent(answers.flatMap((sent) => answeredOffers(context.run, sent)))
-  if (offers.length === 0) return null
-  const unmet = context.hidesCauses ? null : unmetNeedOf(context, framework, answers)
-  const [first, ...more] = accepts.filter((sent) => sent <= context.ordinal)
-  const accepted = unmet?.owner.app && first !== undefined ? acceptContents(context, [first, ...more]) : null
+  const { run, owner, ordinal } = context
+  const answers = messages.slice(0, MAX_READ_DECLINES)
+  const app = owner?.framework === framework ? owner.app : null
+  const declined = reasonsOfDeclines(run, answers, app)
+  if (declined.length === 0) return null
+  const explained = groupBy(context.hidesCauses ? [] : declined, ({ agent }) => agent)
+  const offers = byAgent(declined).map((offer) => ({
+    ...offer,
+    reason: greatest(explained.get(offer.agent) ?? [], ({ reason }) => rankOf(reason))?.reason ?? null,
+  }))
+  const subjects = offers.flatMap(({ reason }) => (reason?.kind === 'misfit' ? reason.subject : []))
+  const subject = greatest(groupBy(subjects, String).values(), (alike) => alike.length)?.[0]
+  const isJob = context.scenario.frameworks.find(({ id }) => id === framework)?.kind === 'batch'
+  const unmet = subject === undefined ? null : { framework, app: isJob ? null : subject }
+  const [first, ...more] = accepts.filter((sent) => sent <= ordinal)
+  const accepted = unmet?.app && first !== undefined ? acceptContents(context, [first, ...more]) : null
   const all = accepted?.unread === 0 ? accepted.offers : []
-  const taken = all.filter(({ groups }) => groups.every(({ owner }) => owner.app !== unmet?.owner.app))
-  return { kind: 'decline', framework, offers, unread: messages.length - answers.length, unmet, taken }
+  return {
+    kind: 'decline',
+    framework,
+    offers,
+    unread: messages.length - answers.length,
+    unmet,
+    namesApps: !isJob && subjects.some((one) => one !== app),
+    filterDurationsMs: filterDurations(run, answers, ordinal),
+    taken: all.filter(({ groups }) => groups.every((group) => group.owner.app !== unmet?.app)),
+  }
 }

@@ -1,5 +1,6 @@
 /** What a row of the diagram carries, as facts without words. Times are virtual ms. */
 import type { Amounts } from '../cluster/amounts.ts'
+import type { DeclineReason } from '../declineReason.ts'
 import type { RunIndex } from '../records/runIndex.ts'
 import type { History } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -84,21 +85,24 @@ export interface AcceptContents {
   readonly unread: number
 }
 
-/** The most frequent need that the declined offers do not meet, with the offer that comes closest. */
-export interface Unmet extends Pick<Instances, 'owner' | 'name'> {
-  /** One of Marathon's reasons, such as `InsufficientCpus`. */
-  readonly reason: string
-  /** Whether the need is that of an instance which was queued before the app was updated. */
-  readonly isOldVersion?: true | undefined
-  readonly needed: string
-  readonly offered: string
-  readonly agents: readonly string[]
+export interface Declined extends Offered {
+  /** Null if it is unknown or hidden. */
+  readonly reason: DeclineReason | null
 }
 
-export interface DeclineContents extends Omit<OfferContents, 'kind'> {
+export interface DeclineContents {
   readonly kind: 'decline'
+  readonly framework: string
+  readonly offers: readonly Declined[]
   readonly unread: number
-  readonly unmet: Unmet | null
+  /** The app or job whose needs most of the offers do not meet. */
+  readonly unmet: Owner | null
+  /** Set if a reason is about another app than the row's chapter. */
+  readonly namesApps: boolean
+  /** See `filterDurations`. */
+  readonly filterDurationsMs: readonly number[]
+  /** Set at a result, where no caption says what ends a filter early, so that the card does. */
+  readonly statesRule?: true
   /** The offers of the same message that went to other apps than the one with the unmet need. */
   readonly taken: AcceptContents['offers']
 }

@@ -5,15 +5,17 @@
  * A message is given by `sent`, the index (ordinal) of the trace record of its sending. `arrival` is the index of its
  * delivery, or null if it is lost or in flight. `textsIn` returns all values of one key in the message's body.
  */
-import { fieldOf } from '#base/json.ts'
 import { parsePodTaskId, parseTaskId } from '#model/marathon/ids.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { insufficientResource } from '#model/shortages.ts'
-import { answeredOffer, appNamesIn, refuseSecondsIn, textsIn } from '#model/trace/messageParts.ts'
+import { answeredOffer, appNamesIn, textsIn } from '#model/trace/messageParts.ts'
 import { appOfId } from '#model/taskOwner.ts'
 import { type DeclineReason, reasonsOfDeclines } from '../declineReason.ts'
+import { filterDurations } from '../history/filters.ts'
+import { roleChangesOf } from '../history/suppression.ts'
 import { parseCpusAndMemory } from '../story/amount.ts'
 import { amountText } from '../text/amounts.ts'
+import { filterSpanText } from '../text/filterText.ts'
 import { frameworkName, shortTaskId } from '../text/names.ts'
 import { findOffer } from '../trace/offers.ts'
 import type { RunIndex } from '../records/runIndex.ts'
@@ -33,12 +35,12 @@ export function detailsOf(context: LabelContext, sent: number, arrival: number |
   const { kind, name } = run.messageTypeOf(sent)
   // The `role` of a sender or receiver is its kind of component, not a Mesos role.
   if (run.to(sent).role === 'allocator') return allocatorDetails(context, sent)
-  if (name === 'UPDATE_FRAMEWORK') return [suppressionText(context, sent)]
+  if (name === 'UPDATE_FRAMEWORK') return roleChangeDetails(context, sent)
   if (run.from(sent).role === 'client') return requestDetails(run, sent)
   if (kind === 'status') return [...instanceDetails(context, sent), ...statusDetails(context, sent, arrival)]
   const answeredOfferId = kind === 'control' ? undefined : answeredOffer(run.trace, sent)
   if (answeredOfferId !== undefined) {
-    const answer = answerDetails(context, sent, answeredOfferId)
+    const answer = answerDetails(context, sent, arrival, answeredOfferId)
     return [...answer, ...launchedApps(run, sent), ...instanceDetails(context, sent)]
   }
   if (kind === 'offer') return offerDetails(context, sent)
@@ -71,22 +73,22 @@ function openOfferDetails({ run, words, cursor }: LabelContext, sent: number): s
   return count > 0 ? [words.t('openOffers', { count })] : []
 }
 
-/** "filtered for 5 s", if the message sets a refuse filter. */
-function filterDetails({ run, words }: LabelContext, sent: number): string[] {
-  const seconds = refuseSecondsIn(run.trace, sent)
-  return seconds ? [words.t('filter', { span: words.duration(seconds * 1000) })] : []
+/** "filtered for 5 s", once the message has installed a filter. */
+function filterDetails({ run, words }: LabelContext, sent: number, arrival: number | null): string[] {
+  const span = filterSpanText(words, filterDurations(run, [sent], arrival ?? sent))
+  return span ? [words.t('filter', { span })] : []
 }
 
 /** For an ACCEPT: the offer's agent. For a DECLINE: the agent, "nothing to launch", "filtered for 5 s". */
-function answerDetails(context: LabelContext, sent: number, offerId: string): string[] {
+function answerDetails(context: LabelContext, sent: number, arrival: number | null, offerId: string): string[] {
   const { run, words } = context
   const agent = findOffer(run.trace, offerId)?.agent
   if (agent === undefined) return []
   if (run.messageTypeOf(sent).kind !== 'decline' || run.isInternalCall(sent)) return [agent]
   // Causes are hidden during an exercise in which the user is to find them.
-  if (words.hidesCauses) return [agent, ...filterDetails(context, sent)]
+  if (words.hidesCauses) return [agent, ...filterDetails(context, sent, arrival)]
   const reason = reasonsOfDeclines(run, [sent], null)[0]?.reason
-  return [agent, ...(reason ? [declineReasonText(words, reason)] : []), ...filterDetails(context, sent)]
+  return [agent, ...(reason ? [declineReasonText(words, reason)] : []), ...filterDetails(context, sent, arrival)]
 }
 
 /** Says that there is nothing to launch, or that an app (`subject`) is in backoff or does not fit the offer. */
@@ -110,13 +112,17 @@ function allocatorDetails(context: LabelContext, sent: number): string[] {
   }
   const [resources] = textsIn(run.trace, sent, 'resources')
   const cpus = resources === undefined ? [] : [amountText(words, 'cpus', parseCpusAndMemory(resources).cpus)]
-  return [agent, ...cpus, ...filterDetails(context, sent)]
+  return [agent, ...cpus, ...filterDetails(context, sent, null)]
 }
 
-function suppressionText({ run, words }: LabelContext, sent: number): string {
-  const roles = fieldOf(run.trace.body(sent), 'suppressedRoles')
-  if (!Array.isArray(roles) || roles.length === 0) return words.t('wantsOffers')
-  return words.t('suppresses', { count: roles.length, role: String(roles[0]) })
+function roleChangeDetails({ run, words }: LabelContext, sent: number): string[] {
+  const { subscription, wanting, newlySuppressed } = roleChangesOf(run, sent)
+  const detail = (key: 'wantsOffersFor' | 'suppresses', roles: readonly string[]): string[] =>
+    roles[0] === undefined ? [] : [words.t(key, { count: roles.length, role: roles[0] })]
+  if (subscription.size === 1 && wanting.length === 1) return [words.t('wantsOffers')]
+  const details = [...detail('wantsOffersFor', wanting), ...detail('suppresses', newlySuppressed)]
+  if (details.length > 0) return details
+  return [words.t([...subscription.values()].every(Boolean) ? 'stillSuppresses' : 'stillWantsOffers')]
 }
 
 function launchedApps(run: RunIndex, sent: number): string[] {

@@ -13,7 +13,6 @@ import {
   suppressedSeries,
 } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { seriesIndex } from '../trace/seriesIndex.ts'
 import { roleOfName } from './allocationIndex.ts'
 
 /** Returns the latest sample of the named time series at or before a record. */
@@ -50,11 +49,4 @@ export function sortersAt(trace: TraceStore, ordinal: number): Sorters | null {
     return { ...role, held, children }
   }
   return { resources, roles: roles.map(currentRole) }
-}
-
-export function isSuppressedInAnyRole(trace: TraceStore, ordinal: number, framework: string): boolean {
-  const prefix = suppressedSeries(framework, '')
-  return seriesIndex(trace)
-    .withTopic('suppressed')
-    .some(({ name }) => name.startsWith(prefix) && lastPoint(trace, name, ordinal)?.value === 1)
 }

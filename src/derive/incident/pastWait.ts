@@ -3,8 +3,9 @@ import { greatest } from 'd3'
 import { contentsOf, openWaitAfter } from '../contents/contents.ts'
 import type { Contents } from '../contents/types.ts'
 import type { DiagramRow } from '../diagram/types.ts'
+import { filterOfDecline } from '../history/filters.ts'
 import type { Chapter } from '../overview/chapter.ts'
-import { refuseMs } from '../overview/rows/declines.ts'
+import { runIndex } from '../records/runIndex.ts'
 import { hasKind, LONG_PAUSE_MS } from './rowFacts.ts'
 import type { IncidentContext, OpenChapter } from './types.ts'
 
@@ -18,10 +19,12 @@ export interface PastWait {
 }
 
 function filterWait(context: IncidentContext, row: DiagramRow): PastWait | null {
-  const { blocking, current } = context
+  const { blocking, current, now } = context
   const [dueMs, decline] = [blocking?.wait.facts.untilMs, blocking?.round.declines[0]]
   if (dueMs === undefined || decline === undefined || dueMs > current.fromMs) return null
-  const fromMs = dueMs - refuseMs(context, decline)
+  const filter = filterOfDecline(runIndex(now.trace, now.scenario), decline, now.ordinal)
+  if (!filter || filter === 'none' || filter.endAt(now.ordinal)?.how !== 'expired') return null
+  const fromMs = dueMs - (filter.untilMs - filter.fromMs)
   const contents = { kind: 'wait', timer: 'filter', fromMs, dueMs, parts: 1, owner: current.owner } as const
   return { rowId: row.id, contents, fromMs, atMs: dueMs }
 }

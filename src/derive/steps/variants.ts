@@ -9,6 +9,7 @@ import { isQueued, isRetried } from '../diagram/statusUpdates.ts'
 import { tasksOf } from '../diagram/work.ts'
 import { historyOf } from '../history/history.ts'
 import { usesDockerExecutor } from '../history/launches.ts'
+import { roleChangesOf } from '../history/suppression.ts'
 import { type Facts, factsOf } from './facts.ts'
 import { MESSAGE_EXPLANATIONS, type MessageExplanation } from './messageTable.ts'
 import type { TextId } from './texts.ts'
@@ -67,14 +68,16 @@ const VARIANTS: { readonly [Id in TextId]?: (facts: Facts) => TextId | false } =
   accept: ({ all }) => !all('taskId') && 'acceptOperations',
   callReconcile: ({ all }) => !all('taskId') && 'callReconcileAll',
   reconcile: ({ all }) => !all('taskId') && 'reconcileAll',
-  callUpdate: ({ all, text }) =>
-    text('suppressedRoles') === ''
-      ? 'callRevive'
-      : all('suppressedRoles')?.length === all('roles')?.length && 'callSuppress',
-  update: ({ all, text }) =>
-    text('suppressedRoles') === ''
-      ? 'updateWants'
-      : all('suppressedRoles')?.length === all('roles')?.length && 'suppress',
+  callUpdate: ({ run, record }) => {
+    const { subscription, wanting, newlySuppressed } = roleChangesOf(run, record)
+    if (newlySuppressed.length === 0) return wanting.length > 0 && 'callRevive'
+    return [...subscription.values()].every(Boolean) && 'callSuppress'
+  },
+  update: ({ run, record }) => {
+    const { wanting, revives, newlySuppressed } = roleChangesOf(run, record)
+    if (newlySuppressed.length > 0) return wanting.length === 0 && 'suppress'
+    return revives ? 'updateWants' : wanting.length > 0 ? 'updateAddsRole' : 'updateSame'
+  },
   subscribe: ({ run, record }) => Boolean(memberAt(run.trace.body(record), ['frameworkInfo', 'id'])) && 'resubscribe',
   schedulerStream: ({ run, record }) => run.trace.nameAt(run.causeOf(record)) === 'UPDATE_FRAMEWORK' && 'updateApplied',
   offers: (facts) => provisionsInstance(facts) && 'offersMatched',

@@ -16,7 +16,9 @@ export function mainMisfit<T extends Misfit>(misfits: readonly T[], { why, facts
   const blamed = new Set((facts.together ?? facts.resource ?? '').split(';').map((need) => need.split(':')[0]))
   const isBlamed = ({ reason, disk }: Misfit): boolean =>
     blamed.has(reason === 'InsufficientPorts' ? 'ports' : (disk ?? insufficientResource(reason)))
-  return misfits.find(({ reason }) => reason === why) ?? misfits.find(isBlamed) ?? misfits[0]
+  // In a role that the app does not accept, every resource counts as missing, however much of it is free.
+  const wrongRole = misfits.find(({ reason }) => reason === 'UnfulfilledRole')
+  return wrongRole ?? misfits.find(({ reason }) => reason === why) ?? misfits.find(isBlamed) ?? misfits[0]
 }
 
 /**

@@ -68,11 +68,6 @@ export function textsIn(trace: RecordColumns, sent: number, key: Key): readonly 
   return allCaptures(pattern, trace.bodyText(sent))
 }
 
-/** The duration of the filter that a call asks for, in seconds; 0 if it names none. */
-export function refuseSecondsIn(trace: RecordColumns, sent: number): number {
-  return Number(firstCapture(/"refuseSeconds":(\d[\d.e+-]*)/, trace.bodyText(sent)) ?? 0)
-}
-
 /** Whether the body of a record has exactly this text, under any key. */
 export function mentions(trace: RecordColumns, i: number, text: string): boolean {
   return trace.bodyText(i).includes(JSON.stringify(text))

@@ -23,7 +23,8 @@ export default {
   decline: 'Decline',
   for: 'for',
   'decline.time': 'How long to decline the offer for',
-  'decline.about': 'The master will not offer you {agent} during that time, unless you ask for offers again.',
+  'decline.about':
+    'The master will not offer you {agent} during that time, unless more becomes free there or you ask for offers again.',
   'layer.application': 'Application',
   'layer.service': 'Service',
   'layer.core': 'Core',

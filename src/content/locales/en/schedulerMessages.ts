@@ -42,7 +42,7 @@ export default {
   'happens.callMessage': '{scheduler} has a message for its executor',
   'purpose.callMessage':
     'Mesos has no calls for a framework’s own commands, such as a reload. They travel as bytes that Mesos does not read.',
-  'happens.callUpdate': '{scheduler} changes which roles want offers',
+  'happens.callUpdate': '{scheduler} lists which roles want offers',
   'purpose.callUpdate':
     'Offers are made per role. One call names all the roles that have nothing to launch; the others get offers.',
   'happens.callSend': '{scheduler} hands {call} to its driver',
@@ -109,8 +109,7 @@ export default {
   'purpose.acceptOperations':
     'The master applies any changes to reservations and volumes. The resources then come back in a later offer.',
   'happens.decline': '{scheduler} declines the offer from {agent}',
-  'purpose.decline':
-    'Other frameworks can now have these resources. A filter keeps the same offer from coming back for refuseSeconds.',
+  'purpose.decline': 'Other frameworks can now have these resources.',
   'happens.acceptInverse': '{scheduler} agrees to vacate an agent',
   'purpose.acceptInverse':
     'The operator can see that this framework means to leave in time. Moving the tasks remains the scheduler’s job.',
@@ -144,6 +143,12 @@ export default {
   'purpose.request': 'The master only passes it to the allocator. It promises nothing, and no offer has to follow.',
   'happens.update': '{scheduler} tells the master which roles want offers',
   'purpose.update': 'It need not register again for that. A role that is no longer suppressed also loses its filters.',
+  'happens.updateAddsRole': '{scheduler} asks for offers in a new role',
+  'purpose.updateAddsRole':
+    'Offers are made per role. The call lists all of the framework’s roles, and the master acts on what has changed.',
+  'happens.updateSame': '{scheduler} confirms which roles want offers',
+  'purpose.updateSame':
+    'No role is taken off the suppressed list, so the decline filters of these roles stay in place.',
   'happens.updateWants': '{scheduler} stops suppressing offers',
   'purpose.updateWants':
     'The master does not know that work is waiting. A role that is taken off the suppressed list gets offers again, and loses its filters.',

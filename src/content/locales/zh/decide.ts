@@ -22,7 +22,7 @@ export default {
   decline: '拒绝',
   for: '时长',
   'decline.time': '拒绝的时长',
-  'decline.about': '这段时间里，管理节点不再给你发{agent}的邀约，除非你再次请求邀约。',
+  'decline.about': '这段时间里，管理节点不再给你发{agent}的邀约，除非那里空出更多资源，或你再次请求邀约。',
   'layer.application': '应用层',
   'layer.service': '服务层',
   'layer.core': '核心层',

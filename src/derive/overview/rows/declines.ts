@@ -1,25 +1,26 @@
 /**
  * Explains why a scheduler declined offers, for a row of the Overview's diagram. The offers are grouped by reason, and
- * the row's label depends on the number of groups:
+ * the row's label in text formats depends on the number of groups:
  *
  *     one     declines agent-1: it offers 1 CPU, /api needs 2 CPUs
  *     two     declines agent-1 (not enough CPUs), agent-2 (not needed)
  *     more    declines 5 agents: not enough CPUs, launch delayed, not needed
+ *
+ * The diagram leaves several reasons to the row's card.
  *
  * The row belongs to a chapter, an episode of the run, whose `workload` is the app or job that waits for offers. Each
  * of the row's events (`plan.events`) has a `round`, which is one offers message and its answers. An ordinal is the
  * index of a trace record. `hidesCauses` is set in an exercise in which the user must find the reason.
  */
 import { getOrAdd } from '#base/collections.ts'
-import type { MessageBodies } from '#model/messages/bodies.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import { type DeclineReason, declineReasonFinder } from '../../declineReason.ts'
-import type { OverviewContext } from '../context.ts'
+import { filterDurations } from '../../history/filters.ts'
+import { runIndex } from '../../records/runIndex.ts'
+import { filterSentence } from '../../text/filterText.ts'
 import { demandAt, type OfferRound } from '../scan/offers.ts'
 import { type RowContext, type RowTexts, rowTexts } from './rowTexts.ts'
 
-/** Mesos' filter if a DECLINE names none. */
-const DEFAULT_REFUSE_S = 5
 const MAX_REASONS_IN_CAPTION = 2
 
 /** An offer that does not meet a need of the app. Its `reason` names that need, such as `InsufficientCpus`. */
@@ -35,7 +36,7 @@ interface DeclineGroup {
 }
 
 export function declineRow(context: RowContext): RowTexts {
-  const { phrases, firstEvent } = context
+  const { phrases, firstEvent, scan, plan, cursor } = context
   const round = firstEvent.round as OfferRound
   const scheduler = phrases.framework(round.framework)
   const groups = groupDeclinesByReason(context)
@@ -43,16 +44,18 @@ export function declineRow(context: RowContext): RowTexts {
   const briefs = groups.map(({ brief }) => brief)
   const reason = groups.length === 1 ? (groups[0]?.full ?? '') : phrases.words.series(briefs)
   const params = { scheduler, agents: phrases.agents(agents), reason }
-  const sentences = [...reasonSentences(context, groups), filterSentence(context, scheduler)]
-  const texts = rowTexts(phrases, 'decline', params, sentences)
+  const declines = plan.events.flatMap(({ messages }) => messages)
+  const durationsMs = filterDurations(runIndex(scan.trace, scan.scenario), declines, cursor)
+  const filter = filterSentence(phrases.words, scheduler, durationsMs)
+  const texts = rowTexts(phrases, 'decline', params, [...reasonSentences(context, groups), filter])
+  const offers = new Set(agents).size > 1 ? phrases.t('offers.count', { count: agents.length }) : params.agents
+  const withoutReasons = groups.length > 1 && phrases.t('row.declineEach', { list: offers })
   return {
     ...texts,
     label: groups.length === 2 ? labelByAgents(context, groups) : texts.label,
-    drawnLabel: phrases.t('row.decline', {
-      agents: new Set(agents).size > 1 ? phrases.t('offers.count', { count: agents.length }) : params.agents,
-      reason: phrases.words.series(briefs),
-    }),
-    shortLabel: phrases.t('phone.decline', { reason: briefs[0] ?? '' }),
+    drawnLabel: withoutReasons || phrases.t('row.decline', { agents: offers, reason: briefs[0] ?? '' }),
+    shortLabel: withoutReasons || phrases.t('phone.decline', { reason: briefs[0] ?? '' }),
+    drawnSentences: filter ? [filter] : [],
     agents,
   }
 }
@@ -71,13 +74,6 @@ function reasonSentences({ phrases }: RowContext, groups: readonly DeclineGroup[
   return groups
     .slice(0, MAX_REASONS_IN_CAPTION)
     .map(({ agents, full }) => phrases.sentence(phrases.withDetail(phrases.agents(agents), full)))
-}
-
-/** Says for how long the declined resources will not be offered again. */
-function filterSentence(context: RowContext, scheduler: string): string {
-  const { phrases, firstEvent } = context
-  const ms = refuseMs(context, firstEvent.ordinal)
-  return ms > 0 ? phrases.t('tell.filter', { scheduler, time: phrases.duration(ms) }) : phrases.t('tell.noFilter')
 }
 
 /** The declined offers of a row by reason, the most frequent first. */
@@ -138,9 +134,4 @@ function misfitText({ phrases }: RowContext, name: string, misfits: readonly Mis
   const params = { name, count: misfits.length, needed: phrases.amount(resource, Number(needed)) }
   if (largestOffer === 0 && resource === 'cpus') return phrases.t('no.cpus', params) // "it offers no CPUs, …"
   return phrases.t('no.short', { ...params, offered: phrases.amount(resource, largestOffer) })
-}
-
-export function refuseMs({ scan }: Pick<OverviewContext, 'scan'>, declineOrdinal: number): number {
-  const { filters } = scan.trace.body(declineOrdinal) as MessageBodies['DECLINE']
-  return (filters?.refuseSeconds ?? DEFAULT_REFUSE_S) * 1000
 }

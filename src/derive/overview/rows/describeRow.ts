@@ -64,13 +64,13 @@ export function describeRow(context: RowContext): readonly RowTexts[] {
 
 /** Encodes how many events and messages the row has so far. Cached texts are valid while this string is unchanged. */
 function cacheStampOf({ scan, plan: { kind, events, folded }, cursor }: RowContext): string {
+  const arrivalsOf = (messages: readonly number[]) => messages.map((sent) => scan.arrivalOrLoss(sent))
   const growingMessageLists = events.flatMap(({ round, update, messages }) => {
-    // A `round`, one message with offers, gains an entry with each answer.
-    if (round && isKind(kind, 'decline', 'offerTimeout')) return [round.declines, round.accepts, round.rescinds]
+    // A `round`, one message with offers, gains an entry with each answer. A decline sets its filter on arrival.
+    if (round && isKind(kind, 'decline', 'offerTimeout'))
+      return [round.declines, round.accepts, round.rescinds, arrivalsOf(messages)]
     // A status update and a kill gain a message with each hop, and their texts depend on whether it has arrived.
-    return update || isKind(kind, 'kill', 'killAgain')
-      ? [messages, messages.map((sent) => scan.arrivalOrLoss(sent))]
-      : []
+    return update || isKind(kind, 'kill', 'killAgain') ? [messages, arrivalsOf(messages)] : []
   })
   // The lists hold indexes of trace records and may reach past the cursor, so only the entries up to it count.
   return [

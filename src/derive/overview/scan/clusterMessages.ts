@@ -8,9 +8,8 @@
  */
 import { ignoredAgents } from '#model/scenario/domains.ts'
 import { pushTo } from '#base/collections.ts'
-import { listOf } from '#base/json.ts'
 import type { ActionName } from '#model/actions/actions.ts'
-import { isSuppressedInAnyRole } from '../../drf/current.ts'
+import { roleChangesOf } from '../../history/suppression.ts'
 import { LASTING_MS } from '../../history/thresholds.ts'
 import { stateInMaster } from '../../why/connections.ts'
 import { chapterOfAgent, chapterOfReturn } from './causeChapters.ts'
@@ -162,11 +161,9 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   // Marathon revives and suppresses offers by updating its list of suppressed roles. After startup, that is routine.
   UPDATE_FRAMEWORK(scan, ordinal) {
     const framework = scan.sendingFramework(ordinal)
-    const suppresses = listOf(scan.trace.body(ordinal), 'suppressedRoles').length > 0
-    if (suppresses && isClusterStarting(scan, ordinal)) scanSuppress(scan, ordinal)
-    // The update clears the filters only of a role that was suppressed.
-    const revives = !suppresses && isSuppressedInAnyRole(scan.trace, ordinal, framework)
-    if (revives) pushTo(scan.reviveOrdinals, framework, ordinal)
+    const { wanting, newlySuppressed } = roleChangesOf(scan, ordinal)
+    if (wanting.length > 0) pushTo(scan.reviveOrdinals, framework, ordinal)
+    else if (newlySuppressed.length > 0 && isClusterStarting(scan, ordinal)) scanSuppress(scan, ordinal)
   },
   ACCEPT_INVERSE_OFFERS: (scan, ordinal) =>
     addFromScheduler(scan, ordinal, 'inverseAccept', scan.causes.chapterBehind(ordinal)),

@@ -37,6 +37,7 @@ const noteWidth = ({ note = '', noteColor }: Line): number => (noteColor ? width
 const withGap = (px: number): number => (px > 0 ? Math.ceil(px) + GAP_PX : 0)
 
 function naturalBarWidth({ pieces = [], isCounted, name, note }: Line): number {
+  if (pieces.length === 0) return 0
   if (!isCounted) return name || note ? BAR_PX.named : BAR_PX.alone
   const label = max(pieces, ({ labels = [] }) => labelWidth(labels[0] ?? '')) ?? 0
   return pieces.length * Math.min(BLOCK_PX.most, Math.max(BLOCK_PX.least, label + BLOCK_PX.padding))
@@ -61,7 +62,7 @@ function columnsOf(lines: readonly Line[], room: number) {
   )
   const width = Math.min(room, Math.max(name + bar + note, ...textWidths))
   // Amounts use all the width that a longer text gives them.
-  return { name, width, bar: bars.some(({ isCounted }) => isCounted) ? bar : width - name - note, note }
+  return { name, width, bar: bar === 0 || bars.some(({ isCounted }) => isCounted) ? bar : width - name - note, note }
 }
 
 function pieceBoxes(

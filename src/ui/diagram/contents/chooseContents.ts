@@ -59,7 +59,9 @@ const hasArrived = ({ shape, completeOrdinal }: DiagramRow, ordinal: number): bo
 /** A card is tall if it has a third rival, or a line below three bars. */
 function roomFor(contents: Contents): ShownContents['room'] {
   if (contents.kind === 'shares') return contents.rivals.length > 2 ? 'tall' : 'usual'
-  if (contents.kind === 'accept') return contents.offers.length >= MAX_AGENTS ? 'tall' : 'usual'
+  if (contents.kind === 'decline' && contents.statesRule && contents.offers.length > 1) return 'tall'
+  if (contents.kind === 'accept' || contents.kind === 'decline')
+    return contents.offers.length >= MAX_AGENTS ? 'tall' : 'usual'
   return 'offers' in contents && contents.offers.length > MAX_AGENTS ? 'tall' : 'usual'
 }
 

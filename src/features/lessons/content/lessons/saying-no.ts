@@ -103,8 +103,8 @@ export const SAYING_NO = lesson({
       subjects: [lastRowOf(sent('DECLINE')), lastRowOf(filterInstalled('batch'))],
       title: both('What if work arrives now?', '如果现在来了任务呢？'),
       text: both(
-        'batch still has nothing to run and declines for another 5 seconds. A scheduler that gets work in the meantime doesn’t have to wait: it can revive, which clears its filters.',
-        'batch 仍然没有任务，又拒绝了 5 秒。在此期间有了任务的调度器不必干等：它可以重新接收邀约，从而清除自己的过滤器。',
+        'batch declines for another 5 seconds. Three things bring the agent back: the filter expires, more becomes free there than batch declined, or batch revives, which clears its filters.',
+        'batch 又拒绝了 5 秒。三种情况会让邀约再来：过滤器到期；节点上的空闲资源比拒绝时更多；或者 batch 重新接收邀约，从而清除自己的过滤器。',
       ),
       task: {
         text: both('Make batch revive its offers.', '让 batch 重新接收邀约。'),
@@ -207,8 +207,8 @@ export const SAYING_NO = lesson({
   ],
   takeaways: [
     both(
-      'A decline hides those resources from the framework: for 5 seconds by default, for 2 minutes in Marathon.',
-      '拒绝之后，框架暂时得不到这些资源：默认 5 秒，Marathon 是 2 分钟。',
+      'A decline hides those resources from the framework: for 5 seconds by default, for 2 minutes in Marathon. A larger offer passes the filter.',
+      '拒绝之后，框架暂时得不到这些资源：默认 5 秒，Marathon 是 2 分钟。更大的邀约不受过滤器限制。',
     ),
     both(
       'SUPPRESS stops all offers. REVIVE brings them back and clears the filters.',

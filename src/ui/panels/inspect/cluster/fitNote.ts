@@ -3,10 +3,9 @@
  * each agent (`candidates`), and the agents that are under its framework's decline filter (`filtered`).
  */
 import type { AgentView } from '#derive/cluster/agents.ts'
-import { amountText } from '#derive/text/amounts.ts'
+import { fixedPortsOf, misfitText, missingAmountText } from '#derive/text/misfitText.ts'
 import { mainMisfit } from '#derive/why/mainMisfit.ts'
 import type { AgentCapacity, Misfit } from '#model/explanation.ts'
-import { insufficientResource } from '#model/shortages.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { type ClusterWords, ownerName } from './clusterText.ts'
 import type { Fit } from './model.ts'
@@ -44,11 +43,11 @@ export function fitNote(words: ClusterWords, fit: Fit | null, agent: AgentView):
 
 export const appFitsNowhere = (fit: Fit | null): boolean => Boolean(fit?.owner.app && !fit.candidates.some(hasRoom))
 
-function refusalText(words: ClusterWords, name: string, { reason, needed = '' }: Misfit): string {
+function refusalText(words: ClusterWords, name: string, misfit: Misfit): string {
+  const { reason, needed = '' } = misfit
   const { t } = words
   if (reason === 'InsufficientPorts') {
-    // `needed` is a comma-separated list, in which fixed ports are plain numbers.
-    const ports = needed.split(', ').filter((part) => /^\d+$/.test(part))
+    const ports = fixedPortsOf(misfit)
     return ports.length === 0 ? t('fit.ports', { name }) : t('fit.port', { name, port: ports.join(', ') })
   }
   if (reason === 'UnfulfilledConstraint') return t('fit.constraint', { name, constraint: needed })
@@ -65,27 +64,17 @@ function fitTexts(words: ClusterWords, fit: Fit, { standing, misfits }: AgentCap
   if (standing === 'unlisted') return ruledOut(words.t('fit.unlisted')) // Not on the master's whitelist.
   if (standing === 'avoided') return ruledOut(words.t('fit.avoided')) // The BCS framework avoids a recently lost agent.
   if (standing === 'maintenance') return ruledOut(words.t('fit.maintenance', { name }))
-  // In a role that the app does not accept, every resource counts as missing, however much of it is free.
-  const main = misfits.find(({ reason }) => reason === 'UnfulfilledRole') ?? mainMisfit(misfits, fit)
+  const main = mainMisfit(misfits, fit)
   if (!main) {
     const text = words.t('fit.room', { name })
     return { text, short: [text, words.t('brief.room')] }
   }
-  const [amount] = missingAmounts(words, [main])
-  if (amount === undefined) {
-    const text = refusalText(words, name, main)
-    return ruledOut(text, words.maybe(`brief.${main.reason}`, { needed: main.needed ?? '' }, text))
-  }
-  const text = words.t('fit.short', { amounts: words.list(missingAmounts(words, misfits)), name })
+  const brief = misfitText(words, main)
+  if (!missingAmountText(words, main)) return ruledOut(refusalText(words, name, main), brief || undefined)
+  const amounts = misfits.flatMap((misfit) => missingAmountText(words, misfit) ?? [])
+  const text = words.t('fit.short', { amounts: words.list(amounts), name })
   const isFull = main.reason === 'InsufficientCpus' && agent.unused.cpus <= 0
-  return { text, short: [isFull ? words.t('brief.noCpu') : words.t('brief.short', { amount })] }
-}
-
-function missingAmounts(words: ClusterWords, misfits: readonly Misfit[]): string[] {
-  return misfits.flatMap(({ reason, needed, offered }) => {
-    const resource = insufficientResource(reason)
-    return resource ? [amountText(words, resource, Math.round((Number(needed) - Number(offered)) * 1000) / 1000)] : []
-  })
+  return { text, short: [isFull ? words.t('brief.noCpu') : brief] }
 }
 
 const hasRoom = ({ standing, misfits }: AgentCapacity): boolean => standing === 'active' && misfits.length === 0

@@ -1,0 +1,29 @@
+/** Why an instance does not fit on an agent, in a few words. The cluster and the card of a decline both show this. */
+import type { Words } from '#content/locales/words.ts'
+import type { Misfit } from '#model/explanation.ts'
+import { insufficientResource } from '#model/shortages.ts'
+import { amountText } from './amounts.ts'
+
+/** `1 CPU`; null if the misfit is not about an amount. */
+export function missingAmountText(words: Words, { reason, needed, offered }: Misfit): string | null {
+  const resource = insufficientResource(reason)
+  const missing = Math.round((Number(needed) - Number(offered)) * 1000) / 1000
+  return resource && missing > 0 ? amountText(words, resource, missing) : null
+}
+
+/** `needed` lists fixed ports as plain numbers, and the others as `2 × any`. */
+export const fixedPortsOf = ({ needed = '' }: Misfit): string[] =>
+  needed.split(', ').filter((port) => /^\d+$/.test(port))
+
+/** `1 CPU short`, `blocked by disk:IS:ssd`; empty for a reason that has no short text. */
+export function misfitText(words: Words, misfit: Misfit): string {
+  const { t, maybe } = words.with('arrows')
+  const { reason, needed } = misfit
+  const amount = missingAmountText(words, misfit)
+  if (amount) return t('misfit.short', { amount })
+  if (reason === 'UnfulfilledConstraint' && needed) return t('misfit.constraint', { needed })
+  const ports = reason === 'InsufficientPorts' ? fixedPortsOf(misfit) : []
+  return ports.length > 0
+    ? t('misfit.ports', { count: ports.length, ports: words.series(ports) })
+    : maybe(reason, {}, '')
+}
