@@ -107,7 +107,7 @@ type GeneralFacts = {
   /** One task for each instance that the cause applies to, and their number. `agent` and `task` name one of them. */
   tasks?: readonly string[]
   count?: number
-  /** The agents of `tasks`, if there are several. */
+  /** The agents of `tasks`, or the unreachable agents on which the instance would fit, if there are several. */
   agents?: readonly string[]
   /** For `Unreachable`, `KillUnanswered` and checks: the agent of each further instance that is awaited, in another variant. */
   alsoOn?: readonly string[]

@@ -30,10 +30,16 @@ export interface TrackedTask extends CreatedTask {
   readonly known: TaskKnowledge
   /** The master's crash count when it last reported the task. A later crash makes the master forget the task. */
   masterCrashesAtLastStatus: number
+  /** The tasks with this id under the framework's earlier ids, oldest first (reusedIds.ts). */
+  readonly duplicates: readonly TrackedTask[]
+  /** The state machine of its process; empty until that starts. */
+  processMachine: string
 }
 
 /** Stands in for the ACCEPT of a task that ran before the scenario began. */
 const WITHOUT_ACCEPT = { acceptOrdinal: -1, frameworkId: '', resources: '', image: null }
+
+const NO_DUPLICATES: readonly TrackedTask[] = []
 
 /** Writes the workloads and tasks of one framework to the history. */
 class FrameworkWriter {
@@ -72,8 +78,16 @@ class FrameworkWriter {
     pushTo(this.log.tasksByAcceptOrdinal, request.acceptOrdinal, created.task)
   }
 
+  /** Whether an ACCEPT is on its way that uses a task's id again, under another framework id. */
+  isLaunchedUnderNewId(taskId: string): boolean {
+    const before = this.tasks.get(taskId)?.task.frameworkId
+    return Boolean(before) && (this.tasksInFlight.get(taskId)?.task.frameworkId ?? before) !== before
+  }
+
   /** `agent` is empty if the master names none. `process` says whether the task's OS process has started already. */
   trackNewTask(id: string, agent: string, process: TaskProcess): TrackedTask {
+    const earlier = this.isLaunchedUnderNewId(id) && this.tasks.get(id)
+    const duplicates = earlier ? [...earlier.duplicates, earlier] : NO_DUPLICATES
     const { task, workloadWriter, instance } =
       this.tasksInFlight.get(id) ?? this.createTask({ ...WITHOUT_ACCEPT, id, agent, executor: id })
     this.tasksInFlight.delete(id)
@@ -85,7 +99,15 @@ class FrameworkWriter {
     for (const note of this.notesOfUntrackedTasks.get(id) ?? []) applyNote(known, note)
     this.notesOfUntrackedTasks.delete(id)
 
-    const tracked = { task, workloadWriter, instance, known, masterCrashesAtLastStatus: 0 }
+    const tracked = {
+      task,
+      workloadWriter,
+      instance,
+      known,
+      masterCrashesAtLastStatus: 0,
+      duplicates,
+      processMachine: '',
+    }
     this.tasks.set(id, tracked)
     workloadWriter.addTask(task, known, instance)
     this.log.tasks.push(task)

@@ -20,6 +20,7 @@ import { launchRequests } from './launches.ts'
 import { HistoryLog } from './log.ts'
 import { StateChangeReader } from './machines.ts'
 import { isEndStatus, taskStatusAt } from './records.ts'
+import { taskOfStatus } from './reusedIds.ts'
 import { TaskWriter } from './tasks.ts'
 import type { History, Task, UserAction } from './types.ts'
 
@@ -192,9 +193,10 @@ class HistoryReader extends HistoryLog {
     const seenBy = this.trace.seenBy(ordinal)
     const record = taskStatusAt(this.trace, ordinal)
     const update = seenBy === 'scheduler' ? { ...record, framework: this.frameworkName(record.framework) } : record
-    if (seenBy === 'master') this.taskWriter.onMasterStatus(update)
-    else if (seenBy === 'scheduler' && isEndStatus(update.status)) this.taskWriter.onSchedulerSeesEnd(update)
-    const trackedTask = this.frameworks.byName.get(update.framework)?.tasks.get(update.taskId)
+    if (seenBy === 'scheduler' && isEndStatus(update.status)) this.taskWriter.onSchedulerSeesEnd(update)
+    const newest = this.frameworks.byName.get(update.framework)?.tasks.get(update.taskId)
+    const known = newest && taskOfStatus(newest, update.agent, this.trace, ordinal)
+    const trackedTask = seenBy === 'master' ? this.taskWriter.onMasterStatus(update, known) : known
     trackedTask?.task.records.push(ordinal)
   }
 }

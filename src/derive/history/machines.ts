@@ -114,8 +114,8 @@ export class StateChangeReader {
     if (!wasAlive && !isAlive) return
     const { processes, programs } = this.writers
     const id = this.parseProcessId(machine)
-    if (!wasAlive) processes.onStart(id)
-    if (!isAlive) processes.onExit(id)
+    if (!wasAlive) processes.onStart(id, machine)
+    if (!isAlive) processes.onExit(id, machine)
     if (isProgramUp(newState) && !isProgramUp(oldState)) programs.onStart(machine, id)
     if (isProgramUp(oldState) && !isProgramUp(newState)) programs.onExit(machine, id)
   }

@@ -6,6 +6,7 @@
 import type { ComponentWriter } from './components.ts'
 import type { Frameworks, TrackedTask } from './frameworks.ts'
 import type { HistoryLog } from './log.ts'
+import { taskWhere } from './reusedIds.ts'
 import { IN_FLIGHT_MS } from './steps.ts'
 import { hasEndedForGood, type TaskProcess } from './taskKnowledge.ts'
 
@@ -46,7 +47,7 @@ export class ProcessTracker {
     return hasStarted ? ALIVE : NOT_STARTED
   }
 
-  onStart(id: ProcessId): void {
+  onStart(id: ProcessId, machine: string): void {
     const tracked = this.findTask(id, (process) => process.state !== 'alive')
     if (!tracked) {
       this.unclaimedTaskIds.add(id.taskId)
@@ -55,11 +56,12 @@ export class ProcessTracker {
     // A pod's executor ignores kills while it launches containers, so one that starts during a drain keeps running.
     if (tracked.task.workload.kind === 'pod') tracked.known.isDrainBegun = false
     this.recentExitMsByTask.delete(tracked)
+    tracked.processMachine = machine
     this.setProcess(tracked, ALIVE)
   }
 
-  onExit(id: ProcessId): void {
-    const tracked = this.findTask(id, (process) => process.state === 'alive')
+  onExit(id: ProcessId, machine: string): void {
+    const tracked = this.findTask(id, (process) => process.state === 'alive', machine)
     if (!tracked) {
       this.unclaimedTaskIds.delete(id.taskId)
       return
@@ -82,9 +84,14 @@ export class ProcessTracker {
   }
 
   /** Searches the given framework, or else all, for a task with this id whose process matches. */
-  private findTask(id: ProcessId, matches: (process: TaskProcess) => boolean): TrackedTask | undefined {
+  private findTask(
+    id: ProcessId,
+    matches: (process: TaskProcess) => boolean,
+    machine?: string,
+  ): TrackedTask | undefined {
     return this.frameworks.find(id.framework, ({ tasks }) => {
-      const tracked = tasks.get(id.taskId)
+      const newest = tasks.get(id.taskId)
+      const tracked = newest && taskWhere(newest, ({ processMachine }) => processMachine === machine)
       if (!tracked || !matches(tracked.known.process)) return undefined
       // BCS' daemon may stop a process long after its task has ended.
       const outlivesTask = tracked.task.workload.kind === 'process' && tracked.known.process.state === 'alive'

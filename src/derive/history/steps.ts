@@ -125,3 +125,8 @@ export function outagesOf({ steps }: Component, cursor: Cursor): readonly Outage
 export function stopDecisionOf({ steps }: Task, ordinal: number): TaskStep | undefined {
   return steps.find((step) => step.ordinal <= ordinal && step.state !== 'ended' && step.stopping !== null)
 }
+
+/** Whether the task's scheduler has lost its stored data since it launched the task. */
+export function isForgotten({ workload, acceptOrdinal }: Task, ordinal: number): boolean {
+  return acceptOrdinal >= 0 && acceptOrdinal < (stepAt(workload.dataLosses, ordinal)?.ordinal ?? -1)
+}

@@ -11,6 +11,7 @@ import type { HistoryLog } from './log.ts'
 import { ProcessTracker } from './processes.ts'
 import { ProgramTracker } from './programs.ts'
 import { isEndStatus, type TaskStatusRecord } from './records.ts'
+import { taskWhere } from './reusedIds.ts'
 import { applyNote, hasEndedForGood, mayReturn } from './taskKnowledge.ts'
 import { nextTaskStep } from './taskStep.ts'
 import type { Component, ComponentState, ComponentStep } from './types.ts'
@@ -44,9 +45,13 @@ export class TaskWriter {
     this.processes = new ProcessTracker(log, components, frameworks, (tracked) => this.recordStep(tracked))
   }
 
-  onMasterStatus(record: TaskStatusRecord): void {
-    const tracked = this.frameworks.ensure(record.framework).tasks.get(record.taskId)
-    this.setStatus(tracked && !isIdReused(tracked, record) ? tracked : this.trackNewTask(record), record)
+  /** `tracked` is the known task with the record's id, if any. Returns the task that has the status. */
+  onMasterStatus(record: TaskStatusRecord, tracked: TrackedTask | undefined): TrackedTask {
+    const isRelaunch =
+      record.status === 'TASK_STAGING' && this.frameworks.ensure(record.framework).isLaunchedUnderNewId(record.taskId)
+    const subject = tracked && !isRelaunch && !isIdReused(tracked, record) ? tracked : this.trackNewTask(record)
+    this.setStatus(subject, record)
+    return subject
   }
 
   /**
@@ -81,8 +86,9 @@ export class TaskWriter {
       if (this.components.hasSeveralProcesses(note.framework)) return
       return framework.workloads.forEach((workload) => workload.clearDesiredState())
     }
-    const tracked = framework.tasks.get(note.task)
-    if (!tracked) return pushTo(framework.notesOfUntrackedTasks, note.task, note)
+    const newest = framework.tasks.get(note.task)
+    if (!newest) return pushTo(framework.notesOfUntrackedTasks, note.task, note)
+    const tracked = note.note === 'end' ? taskWhere(newest, ({ known }) => !known.isUp && !known.endNote) : newest
     applyNote(tracked.known, note)
     if (note.note === 'probe' || note.note === 'finished') this.programs.review(tracked)
     else this.recordStep(tracked)

@@ -97,6 +97,8 @@ export class WorkloadWriter {
   isListed = false
   /** Number of a batch job's tasks that have been submitted and still wait for their launch. */
   private unlaunchedCount = 0
+  /** The sums leave out the tasks that the master knew before this record. */
+  private countedFromOrdinal = 0
   private readonly log: HistoryLog
   private desiredState: DesiredState = { wanted: 0, deploying: false, presence: 'present' }
   /** Maps the scheduler's key for a definition to the version number, which counts from 1. */
@@ -107,7 +109,7 @@ export class WorkloadWriter {
 
   constructor(log: HistoryLog, framework: string, id: string, kind: WorkloadKind) {
     this.log = log
-    this.workload = { id, framework, kind, versions: [], counts: [], service: [], tasks: [] }
+    this.workload = { id, framework, kind, versions: [], counts: [], service: [], tasks: [], dataLosses: [] }
   }
 
   /**
@@ -156,13 +158,25 @@ export class WorkloadWriter {
   setUnlaunched(count: number): void {
     this.ensureListed()
     this.unlaunchedCount = count
+    if (count > 0) this.dropForgottenTasks()
     this.recordCounts()
+  }
+
+  /** A job that is launched again counts only its new tasks. The forgotten ones stay in `service` while they run. */
+  private dropForgottenTasks(): void {
+    if ((this.workload.dataLosses.at(-1)?.ordinal ?? 0) <= this.countedFromOrdinal) return
+    this.countedFromOrdinal = this.log.ordinal
+    Object.assign(this.totalSums, { live: 0, active: 0, serving: 0, servingUnconfirmed: 0 })
+    this.newestSums = { active: 0, running: 0, confirmedRunning: 0, draining: 0 }
   }
 
   /** The scheduler has lost its state, and no longer wants any instances. */
   clearDesiredState(): void {
     const wasEverDeclared = this.workload.versions.length > 0
     if (!wasEverDeclared) return
+    const { ordinal, atMs } = this.log
+    if (this.workload.tasks.some(({ acceptOrdinal }) => acceptOrdinal >= 0))
+      this.workload.dataLosses.push({ ordinal, atMs })
     if (this.hasDefinition) this.setDesiredState({ wanted: 0, deploying: false, presence: 'gone' })
     else this.setUnlaunched(0)
   }
@@ -190,6 +204,7 @@ export class WorkloadWriter {
 
   /** Updates the counts after a task of an instance has changed. */
   recount(instance: Instance, version: number): void {
+    if ((instance.tasks[0]?.steps[0]?.ordinal ?? Infinity) < this.countedFromOrdinal) return
     this.addTally(instance.tally, version, -1)
     instance.tally = tallyOf(instance.tasks)
     this.addTally(instance.tally, version, 1)

@@ -55,13 +55,13 @@ describe('an outage', () => {
       onAgent(20_000, 'powerOff'),
     ]
     const text = summary([...actions, act(60_000, 'scaleApp', { app: '/web', instances: 6 })], 120_000)
-    expect(text).toMatch(/20 s(?: on)?, down to 2 of 3\./)
+    expect(text).toMatch(/20 s(?: on,|, at worst) down to 2 of 3\./)
   })
 
   it('of some instances is told with their number', () => {
     const spread = web({ constraints: [['hostname', 'UNIQUE']], instances: 3 })
     expect(summary([spread, onAgent(20_000, 'powerOff')], 50_000, QUICK_PINGS)).toContain(
-      '/web has been degraded since 20 s, down to 2 of 3.',
+      '/web has been degraded since 20 s, at worst down to 2 of 3.',
     )
   })
 })

@@ -86,9 +86,14 @@ function countRunning(moment: TraceMoment, spec: BatchSpec, placed: readonly Pla
   return { serving, running: running.length, runningNewest: serving, runningOld: 0, endsMissedByMaster: dead }
 }
 
-function dueJobs({ scenario, at }: TraceMoment, spec: BatchSpec): readonly TaskSpec[] {
+function dueJobs(moment: TraceMoment, spec: BatchSpec): readonly TaskSpec[] {
+  const { scenario, at } = moment
+  // Submitted jobs are lost with the scheduler's stored data.
+  const sinceMs = restartsWithoutData(moment, spec.id).findLast(({ action }) => !action['takeover'])?.atMs ?? 0
   const later = scenario.actions.flatMap((action) =>
-    action.do === 'submitTasks' && action.framework === spec.id && action.atMs <= at ? submittedTasks(action) : [],
+    action.do === 'submitTasks' && action.framework === spec.id && action.atMs >= sinceMs && action.atMs <= at
+      ? submittedTasks(action)
+      : [],
   )
   return [...spec.tasks, ...later].filter(({ atMs }) => atMs <= at)
 }

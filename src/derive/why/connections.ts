@@ -164,5 +164,6 @@ export function agentsOutOfReach(moment: TraceMoment): ReadonlySet<string> {
 /** Whether a cause names an agent as out of reach that the master has already marked unreachable. */
 export function blamesMarkedAgent(moment: TraceMoment, { facts }: Cause): boolean {
   const agent = facts.standing === 'unreachable' || facts.check === 'cutOff' ? facts.agent : facts.unreachable
-  return agent !== undefined && stateInMaster(moment, 'agent', agent).state === 'unreachable'
+  const isMarked = (id: string): boolean => stateInMaster(moment, 'agent', id).state === 'unreachable'
+  return agent !== undefined && ((facts.standing && facts.agents) || [agent]).every(isMarked)
 }

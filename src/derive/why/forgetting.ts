@@ -2,10 +2,10 @@
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { historyOf } from '../history/history.ts'
 import { stepsUntil } from '../history/steps.ts'
-import type { RecordStamp } from '../history/types.ts'
+import type { UserAction } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
-export function restartsWithoutData(moment: TraceMoment, framework: string): readonly RecordStamp[] {
+export function restartsWithoutData(moment: TraceMoment, framework: string): readonly UserAction[] {
   return stepsUntil(historyOf(moment).actions, moment.ordinal).filter(({ action }) => {
     if (action.impossible !== undefined) return false
     return action.do === 'restartScheduler' && action.framework === framework && action.forgets === true

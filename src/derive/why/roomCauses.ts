@@ -91,7 +91,8 @@ function agentsUnavailable(search: FitSearch): Cause | null {
   const excludedAgent = excluded?.snapshot.agent
   if (excludedAgent && availability === 'unreachable' && SPREAD_CONSTRAINT.test(constraint))
     return { why: 'UnfulfilledConstraint', facts: { agent: excludedAgent, needed: constraint, unreachable: agent } }
-  const facts = { agent, standing: availability, framework: workload.framework }
+  const agents = availability === 'unreachable' ? withRoom.map(({ snapshot }) => snapshot.agent).sort() : []
+  const facts = { agent, ...(agents.length > 1 && { agents }), standing: availability, framework: workload.framework }
   const maintenance = availability === 'maintenance' ? windowFacts(moment, agent) : {}
   const variant = availability === 'ignored' ? ({ how: 'domain' } as const) : {}
   const exclusion = excludedAgent ? { excluded: excludedAgent, excludedBy: excluded.misfits[0]?.needed ?? '' } : {}

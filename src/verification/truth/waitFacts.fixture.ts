@@ -175,8 +175,10 @@ export const WAIT_FACTS: FieldChecks<WhyFacts, Situation> = {
   ),
   agents: check(
     'agents',
-    (agents, { world, facts: { tasks = [] } }) =>
-      agents.join() === [...new Set(tasks.map((task) => agentOfTask(world, task)))].sort().join(),
+    (agents, { world, why, facts: { agent = '', tasks = [] } }) =>
+      why === 'AgentsUnavailable'
+        ? agents.length > 1 && agents.includes(agent) && !agents.some((one) => world.isUsable(one))
+        : agents.join() === [...new Set(tasks.map((task) => agentOfTask(world, task)))].sort().join(),
     (agents) => agents.slice(1),
   ),
   alsoOn: check(

@@ -57,6 +57,15 @@ export default {
     one: '{some} on {agents}, but {framework} does not count it.',
     other: '{some} on {agents}, but {framework} does not count them.',
   },
+  'census.forgotten': {
+    one: '{some} on {agents}, but {framework} lost its stored data and no longer knows it.',
+    other: '{some} on {agents}, but {framework} lost its stored data and no longer knows them.',
+  },
+  'census.forgottenTasks': {
+    one: 'One task from before {framework} lost its stored data is still running on {agents}. It keeps its resources until it ends or the failover timeout expires.',
+    other:
+      '{count} tasks from before {framework} lost its stored data are still running on {agents}. They keep their resources until they end or the failover timeout expires.',
+  },
   'census.state.sick': 'unhealthy',
   'census.state.health': 'not healthy yet',
   'census.state.readiness': 'not ready yet',

@@ -36,12 +36,13 @@ export function shortCauseText(phrases: Phrases, diagnosis: Diagnosis, workload:
 
 /** `agent-1 is unavailable, and no other agent offers 2 CPUs and 2 GB together` */
 function unavailableAgentText(phrases: Phrases, why: Why, facts: WhyFacts): string | null {
-  const { agent = '', how, constraint, together } = facts
+  const { agents = [facts.agent ?? ''], how, constraint, together } = facts
   // If the instance's volume is on the unavailable agent, the other agents do not matter.
   if (why !== 'AgentsUnavailable' || how === 'volume') return null
-  if (constraint) return phrases.t('why.AgentsUnavailable.constraint', { agent, constraint })
+  const subject = { agent: phrases.agents(agents), count: agents.length }
+  if (constraint) return phrases.t('why.AgentsUnavailable.constraint', { ...subject, constraint })
   if (!together) return null
-  return phrases.t('why.AgentsUnavailable.together', { agent, needed: togetherText(phrases.words, together) })
+  return phrases.t('why.AgentsUnavailable.together', { ...subject, needed: togetherText(phrases.words, together) })
 }
 
 /** `no agent offers 2 CPUs and 2 GB together`, `no agent offers a mount disk of 2 GB` */
@@ -89,8 +90,9 @@ function generalText(phrases: Phrases, why: Exclude<Why, Shortage>, facts: WhyFa
   const { role = '', others = '', needed = '', policy = '', how = '' } = facts
   // The cause may name other frameworks, such as those that hold the offers.
   const frameworks = (facts.framework ?? ownFramework).split(', ')
-  // `count` selects the plural form: it counts the agents that download, or instances, or else frameworks.
-  const count = why === 'Pulling' ? (facts.agents?.length ?? 1) : (facts.count ?? frameworks.length)
+  // `count` selects the plural form: it counts the agents that are the subject, or instances, or else frameworks.
+  const count =
+    why === 'Pulling' || why === 'AgentsUnavailable' ? (facts.agents?.length ?? 1) : (facts.count ?? frameworks.length)
   const framework = phrases.namesOrCount(frameworks, 'frameworks')
   const params = { agent, role, others, needed, policy, count, framework }
   // In these variants the scheduler knows that the instance is unreachable, but has not replaced it.

@@ -9,6 +9,7 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import { resourcesOf } from '#model/resources.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { isForgotten } from '../../history/steps.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import { demandOfProcess } from '../../why/processDemand.ts'
 import type { Scan } from './scan.ts'
@@ -120,7 +121,9 @@ export function demandAt(scan: Scan, workload: WorkloadLog, ordinal: number): De
   if (scheduler?.kind === 'marathon')
     return demandOfApp(appAt(scan.trace, framework, id, ordinal)?.point.app, scheduler.flags)
   // A job has a part for each task spec. It needs room for the first part whose last task is not launched yet.
-  const launchedIds = new Set(tasks.filter((task) => task.acceptOrdinal <= ordinal).map((task) => task.id))
+  const launchedIds = new Set(
+    tasks.filter((task) => task.acceptOrdinal <= ordinal && !isForgotten(task, ordinal)).map((task) => task.id),
+  )
   const nextSpec = jobParts.find(({ spec }) => !launchedIds.has(lastTaskIdOf(spec)))?.spec
   return nextSpec ? demandOfTask(nextSpec, nextSpec.count ?? 1) : null
 }

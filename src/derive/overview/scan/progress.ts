@@ -25,6 +25,7 @@ import {
 import { canDiagnoseAll, diagnosisDelayMs } from './diagnosisBudget.ts'
 import { FinishedWorkloads } from './finishedWorkloads.ts'
 import type { Scan } from './scan.ts'
+import { beginJobAgainIfForgotten } from './schedulers.ts'
 import { scanTaskStep } from './taskSteps.ts'
 import type { ProgressCheck, WorkloadChapter, WorkloadLog } from './types.ts'
 import { recordFinalWait, recordLastingWait, recordObstacleBeforeAction } from './waitChapters.ts'
@@ -194,7 +195,8 @@ export class ChapterProgress {
 
   private onWorkloadChange(workloadHistory: Workload, ordinal: number): void {
     const workload = this.scan.workloads.linkHistory(workloadHistory, ordinal) // Returns the scan's entry for it.
-    // For a batch job, only the changes of its tasks count.
+    if (workload.kind === 'job') beginJobAgainIfForgotten(this.scan, workload, ordinal)
+    // Otherwise, only the changes of a batch job's tasks count.
     if (!workload.isAppOrBcsProcess) return
     this.scan.workloads.dueForCheck.add(workload)
     if (!workload.currentChapter) return

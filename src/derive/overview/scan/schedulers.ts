@@ -10,9 +10,10 @@ import { baseComponentOf } from '#model/roles.ts'
 import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
 import type { Series } from '#model/trace/store.ts'
 import { stateChangeAt } from '../../history/records.ts'
+import { isForgotten } from '../../history/steps.ts'
 import { firstFailedCheckOf } from '../../trace/failedChecks.ts'
 import { groupBy } from '../context.ts'
-import { hasEnded, versionAt } from '../facts.ts'
+import { hasEnded, hasTooFewRunning, versionAt } from '../facts.ts'
 import { beginNextChapter, resolveCurrentChapter } from './chapters.ts'
 import { ensureRegistrationChapter } from './cluster.ts'
 import type { Scan } from './scan.ts'
@@ -101,6 +102,15 @@ export function beginJob(scan: Scan, { dueMs, framework, specs }: Job, ordinal: 
   chapter.addEvent({ ordinal, kind: 'demand', isSkippedByNext: dueMs === 0 })
   // A framework that registers after the cluster's start has a chapter of its own ('join'), which links to the job.
   if (registrationChapter?.origin === 'join') registrationChapter.affectedChapters.push(chapter)
+}
+
+/** A scheduler that has lost its stored data launches its jobs again. */
+export function beginJobAgainIfForgotten(scan: Scan, job: WorkloadLog, ordinal: number): void {
+  const lastTask = job.tasks.length > job.forgottenTaskCount && job.tasks.at(-1)
+  if (!lastTask || !isForgotten(lastTask, ordinal) || !hasTooFewRunning(job, ordinal)) return
+  job.forgottenTaskCount = job.tasks.length
+  scan.workloads.setNeedsOffers(job, true)
+  beginNextChapter(scan, job, ordinal, { origin: 'demand' }).addEvent({ ordinal, kind: 'demand' })
 }
 
 /** The jobs of all batch frameworks, earliest first. No job is due before its framework starts. */

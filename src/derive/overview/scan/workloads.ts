@@ -31,6 +31,8 @@ export class WorkloadLog {
   readonly jobParts: readonly JobPart[]
   /** The tasks that its chapters tell about, in order of launch. */
   readonly tasks: Task[] = []
+  /** For a job that is launched again: how many of them its scheduler has forgotten. */
+  forgottenTaskCount = 0
   /** The chapter that gets new events. */
   currentChapter: WorkloadChapter | null = null
   /** The chapter of a request that has arrived and is not answered yet. */

@@ -1,0 +1,138 @@
+// @module-tag long
+/** What summaries and answers say about lost kills, several broken hosts, and schedulers that have lost their data. */
+import { readFileSync } from 'node:fs'
+import { wordsFor } from '#content/locales/allLanguages.ts'
+import { summaryOverviewOf } from '#derive/contest/summaryOverview.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { overviewOfRun } from '#derive/overview/overview.fixture.ts'
+import { summaryLines } from '#derive/overview/summary.ts'
+import type { Subject } from '#model/explanation.ts'
+import { podRequest } from '#model/marathon/podDocument.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { describe, expect, it } from 'vitest'
+import { answerAt, ONLY_NEXT } from './answer.fixture.ts'
+import { FULL_BUDGET } from './budget.ts'
+
+const [WEB, DB, SHIPPER] = [{ app: '/web' }, { app: '/db' }, { framework: 'shipper' }]
+const ONLY_FIXES = { ...FULL_BUDGET, nextEvents: 0 }
+const ONLY_CAUSE = { ...ONLY_FIXES, maxRuns: 0, horizonMs: 5000 }
+const read = (name: string) =>
+  JSON.parse(readFileSync(new URL(`__cases__/answers/${name}.json`, import.meta.url), 'utf8'))
+const plain = (text: string): string => text.replaceAll('\u00a0', ' ')
+
+function summary(document: ScenarioDocument): string {
+  const { trace, scenario, end } = overviewOfRun(document)
+  return plain(summaryLines(summaryOverviewOf(trace, scenario, wordsFor('en', 'chapters')), end, ' ').join('\n'))
+}
+
+function answer(document: ScenarioDocument, seconds: number, subject: Subject, budget = ONLY_CAUSE) {
+  const result = answerAt(document, seconds, subject, budget)
+  expect(result.zh).not.toMatch(/[{}]|undefined|serving|instance|task/)
+  return { ...result, en: plain(result.en) }
+}
+
+it.each([
+  ['lost-kill', /must stop is out of reach[^]*from 60 s on. Marathon repeats the kill after 30 s/, 'out of contact'],
+  ['failing-no-count', '(11 failures; 2 of 3 running)', 'went down'],
+  ['typical-split', 'Typically 6 tasks for ci, 3 for ml, 3 for bi [3.0–40.0 s]', '1 for bi'],
+  ['rollback-leftover', /was down for 25.5 s.*\n50.0 s {2}Roll back/, 'old instance is running'],
+  ['other-instances', '4 instances were assigned to agent-1', 'other instances'],
+  ['outage-count', 'went down 5 times, first at 9.1 s, for 30 s in all', 'was down'],
+  ['master-down', 'Marathon exits on purpose after losing the master.', 'and is restarted'],
+  ['partial-recovery', 'degraded since 35 s, at worst down to 0 of 4', ', down to'],
+  ['all-hosts-off', /agent-1 and agent-2 are unavailable[^]*those agents are marked/, 'agent-1 is unavailable'],
+  ['lost-last-acknowledgement', 'node gets no acknowledgement, and repeats the update after 10 s', 'waiting'],
+  ['same-task-id', /25.0 s {2}shipper is running: 1 task on node.*\n +One task from before/, /health|waiting/],
+  ['relaunch', /25.0 s {2}shipper is running: 2 tasks on node-1.*\n +2 tasks from before.* on node-2/, 'waiting'],
+  ['old-tasks-fill-cluster', 'shipper is waiting: no agent has 3 CPUs free (0 of 2 running)', '2 of '],
+])('the summary of %s', (name, right, wrong) => {
+  const text = summary(read(name))
+  expect(text).toMatch(right)
+  expect(text).not.toMatch(wrong)
+})
+
+describe('an answer', () => {
+  it('names a lost kill, and the outage that follows the repair', () => {
+    const { en, why } = answer(read('lost-kill'), 40, DB, FULL_BUDGET)
+    expect(why).toBe('KillUnanswered')
+    expect(en).toContain('Marathon wants to stop one instance on agent-1, but no kill can get through.')
+    expect(en).toContain('at 61.1 s; it first stops the only serving instance; the app is down for 1 s')
+  })
+
+  it('counts and ranks fixes by serving instances', () => {
+    const { en, fixes } = answer(read('equal-fixes'), 40, WEB, ONLY_FIXES)
+    expect(en.split('\n').slice(-2)).toEqual([
+      '- Restart agent-2: if done now, 3 of 3 are serving at 44.1 s; 1 instance stays cut off',
+      '- Repair the link between master and agent-1: if done now, 2 of 3 are serving at 40 s; 1 instance is still missing',
+    ])
+    expect(fixes[0]).toMatchObject({ observed: { running: 2, serving: 3 }, price: { missing: 1, cutOff: 1 } })
+  })
+
+  it('does not call the cluster full if a task group fits on no single agent', () => {
+    const { en, why } = answer(read('cluster-full'), 30, { framework: 'mpi' })
+    expect([why, en.split('\n')[1]]).toEqual([
+      'ClusterFull',
+      'It needs 3.1 CPUs on one agent, and none has more than 3 free.',
+    ])
+  })
+
+  it('warns that waiting loses a volume which the repair keeps', () => {
+    const document = read('volume-cut-off')
+    const { en, fixes } = answer(document, 40, DB, FULL_BUDGET)
+    expect(en).toContain('the upgrade finishes at 107.1 s. A replacement starts with a new, empty persistent volume')
+    expect(fixes).toMatchObject([{ does: 'healLink', price: { safeguards: [] } }])
+    document.actions.push({ atMs: 35_000, do: 'healLink', between: ['master', 'agent-1'] })
+    expect(answer(document, 40, DB, ONLY_NEXT).en).toContain('the upgrade finishes at 61.1 s.\n')
+  })
+
+  it('has a fix for now during a long unreachable strategy, for an app and for a pod', () => {
+    const document = read('long-strategy')
+    expect(answer(document, 300, WEB, ONLY_FIXES).en).toContain(
+      ':\n- Restart /web: if done now, 1 of 1 is running at 301.1 s',
+    )
+    const { unreachableStrategy } = document.actions[0].app
+    const containers = [{ name: 'main', resources: { cpus: 0.5, mem: 128 }, exec: { command: { shell: './serve' } } }]
+    const pod = { id: '/web', containers, scheduling: { unreachableStrategy } }
+    document.actions[0] = { atMs: 2000, framework: 'marathon', ...podRequest(pod) }
+    expect(answer(document, 300, WEB, ONLY_FIXES).fixes).toMatchObject([{ does: 'replaceAtOnce', fromMs: 300_000 }])
+  })
+})
+
+describe('a scheduler without its stored data', () => {
+  it('has none of the tasks that use the resources', () => {
+    const { en, instances } = answer(read('old-tasks-fill-cluster'), 90, SHIPPER)
+    expect(en).toMatch(/0 of 2 running at 90 s. 2 tasks from before shipper lost its stored data .* failover timeout/)
+    expect(instances).toEqual({ wanted: 2, serving: 2, running: 0 })
+  })
+
+  it('does not know the old instances of an app that is submitted again', () => {
+    expect(answer(read('submitted-again'), 90, WEB).en).toContain(
+      'but should have 2. 2 old instances are on node-1, but Marathon lost its stored data and no longer knows them.',
+    )
+  })
+
+  it.each([
+    ['same-task-id', ['ended', 'running']],
+    ['relaunch', ['ended', 'ended', 'running', 'running']],
+  ])('loses only its old tasks at the failover timeout: %s', (name, states) => {
+    const document = read(name)
+    document.frameworks[0].failoverTimeoutMs = 30_000
+    const lastSteps = historyOf(overviewOfRun(document)).tasks.map(({ steps }) => steps.at(-1))
+    expect(lastSteps).toMatchObject(states.map((state) => ({ state, discrepancy: null })))
+  })
+
+  it('starts a queue from the beginning, in one chapter', () => {
+    const document = read('relaunch')
+    Object.assign(document.frameworks[0].tasks[0], { count: 20, runMs: 15_000 })
+    expect(summary(document)).toMatch(
+      /without its stored data\n25.0 s {2}shipper is waiting: no agent[^]*\(16 finished\)/,
+    )
+  })
+
+  it('does not wait for a job that was submitted to the earlier process', () => {
+    const document = read('relaunch')
+    const tasks = document.frameworks[0].tasks.splice(0)
+    document.actions.unshift({ atMs: 2000, do: 'submitTasks', ...SHIPPER, tasks })
+    expect(answer(document, 90, SHIPPER)).toMatchObject({ waiting: false, instances: { wanted: 0, serving: 2 } })
+  })
+})
