@@ -54,7 +54,7 @@ export interface OpenPanels {
   readonly lesson: Lesson | null
   readonly part: number
   /** The panels that the current part opens or closes (`order` shows the DRF order); null if it does not set them. */
-  readonly lessonPanels: Readonly<Record<'order' | 'cluster' | 'timeline', boolean>> | null
+  readonly lessonPanels: Readonly<Record<'order' | 'cluster' | 'timeline' | 'isTaskInCluster', boolean>> | null
   /** Whether the simulation has yet to reach the moment that the current part is about. */
   readonly isSeekingPart: boolean
   readonly answer: ChosenAnswer | null

@@ -112,8 +112,8 @@ export const TWELVE_STEPS = lesson({
       subjects: [lastRowOf(sent('UPDATE_FRAMEWORK')), CURRENT_ROW],
       title: both('5 · The master offers resources again', '5 · 管理节点再次发出资源邀约'),
       text: both(
-        'Marathon has asked for offers again, which clears its filter. It still cannot say what it needs. The offer comes {elapsed} later, with the next allocation round.',
-        'Marathon 请求重新接收邀约，过滤器随之清除，但这个请求同样不带资源需求。{elapsed}后，下一轮分配送来了邀约。',
+        'Marathon has asked for offers again, which clears its filter. It still cannot say what it needs. The offer comes a second later, with the next allocation round.',
+        'Marathon 请求重新接收邀约，过滤器随之清除，但这个请求同样不带资源需求。一秒后，下一轮分配送来了邀约。',
       ),
       notes: both(
         'Asking for offers again ends both the suppression and the filter. Lesson 2 is about that.',

@@ -28,6 +28,7 @@ export function useShowSubjectPanels(
       order: has('share') || (isPresenting && hasSharesTrack),
       cluster: has('agent', 'task') || taskPanel === 'cluster',
       timeline: has('track', 'bar', 'app') || taskPanel === 'timeline',
+      isTaskInCluster: taskPanel === 'cluster',
     }
     panels.setState({ lessonPanels: keepsWholePage ? null : used })
     // The lab opens on the shares wherever frameworks compete, which would distract from a lesson on something else.
