@@ -12,11 +12,12 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { stateIndex } from '#derive/trace/stateIndex.ts'
 import { ownerOf } from '#model/roles.ts'
 import type { MachineChoice } from '#store/session/machineChoice.ts'
-import { useWords } from '../../../widgets/context.ts'
+import { useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import { useArrivedMoment } from '../../../widgets/useMoment.ts'
 import { allMachineChoices } from './choices.ts'
+import { presentedGroups } from './presentedGroups.ts'
 import { useChain, useIsPredicting } from './useChain.ts'
 
 export type BoardChoice = Pick<MachineChoice, 'lane' | 'lines' | 'showsAll'>
@@ -53,5 +54,7 @@ export function useBoard(choice: BoardChoice) {
   const step = boardStepAt(now, diagramModelOf(trace, scenario, moment.view, words), moment.row, moment.view)
   const options = { task: chain.task, isPredicting: useIsPredicting(), hidesCauses: useHidesCauses() }
   const board = boardAt(now, [...groups, ...extraGroups(now, groups, choice)], step, options)
-  return { ...board, chain, now, reached: Math.max(ordinal, moment.reached.ordinal) }
+  const isPresenting = useOpenPanels(({ presenting }) => presenting)
+  const shown = isPresenting && !choice.showsAll ? presentedGroups(board.groups, chain, choice) : board.groups
+  return { ...board, groups: shown, chain, now, reached: Math.max(ordinal, moment.reached.ordinal) }
 }

@@ -23,6 +23,10 @@ export function enlargementFor(width: number, height: number, leavesRoomForChart
 /** The diagram is enlarged once more, so that the 13 px of its rows become 20 px on a screen of 1280×720. */
 const rowsEnlargement = (leavesRoomForChart: boolean): number => 20 / 13 / enlargementFor(1280, 720, leavesRoomForChart)
 
+/** So are the cluster and the state machines, whose 12 px become just over 18 px. */
+const panelsEnlargement = (leavesRoomForChart: boolean): number =>
+  18.1 / 12 / enlargementFor(1280, 720, leavesRoomForChart)
+
 export function useEnlarged({
   leavesRoomForChart,
   hasLargeRows,
@@ -37,10 +41,12 @@ export function useEnlarged({
     const fit = (): void =>
       style.setProperty('--enlarged', enlargementFor(innerWidth, innerHeight, leavesRoomForChart).toFixed(4))
     fit()
+    style.setProperty('--panels-enlarged', panelsEnlargement(leavesRoomForChart).toFixed(4))
     window.addEventListener('resize', fit)
     return () => {
       window.removeEventListener('resize', fit)
       style.removeProperty('--enlarged')
+      style.removeProperty('--panels-enlarged')
     }
   }, [leavesRoomForChart])
 }
