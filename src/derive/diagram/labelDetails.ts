@@ -19,7 +19,7 @@ import { filterSpanText } from '../text/filterText.ts'
 import { frameworkName, shortTaskId } from '../text/names.ts'
 import { findOffer } from '../trace/offers.ts'
 import type { RunIndex } from '../records/runIndex.ts'
-import { statusDetails } from './statusDetails.ts'
+import { isAckCall, statusDetails } from './statusDetails.ts'
 import { instancesInMessage, knownInstances } from '../records/instances.ts'
 import type { LabelContext, RowWords } from './labels.ts'
 
@@ -37,7 +37,8 @@ export function detailsOf(context: LabelContext, sent: number, arrival: number |
   if (run.to(sent).role === 'allocator') return allocatorDetails(context, sent)
   if (name === 'UPDATE_FRAMEWORK') return roleChangeDetails(context, sent)
   if (run.from(sent).role === 'client') return requestDetails(run, sent)
-  if (kind === 'status') return [...instanceDetails(context, sent), ...statusDetails(context, sent, arrival)]
+  if (kind === 'status' || isAckCall(run, sent))
+    return [...instanceDetails(context, sent), ...statusDetails(context, sent, arrival)]
   const answeredOfferId = kind === 'control' ? undefined : answeredOffer(run.trace, sent)
   if (answeredOfferId !== undefined) {
     const answer = answerDetails(context, sent, arrival, answeredOfferId)

@@ -13,18 +13,22 @@ export function statusDetails(context: LabelContext, sent: number, arrival: numb
   const { isSchedulerAck, isStatusUpdate } = run.messageTypeOf(sent)
   if (isSchedulerAck) return schedulerAckDetails(context, sent, arrival)
   if (isStatusUpdate) return updateDetails(context, sent)
-  // The agent's own acknowledgement to an executor names no state, so we take that of the update which caused it.
-  const cause = run.causeOf(sent)
-  const isAckToExecutor = run.to(sent).role === 'execdriver' && !run.isInternalCall(sent) && run.isMessage(cause)
-  const state = isAckToExecutor ? reportedState(run.trace, run.sentRecordOf(cause)) : undefined
+  const isAckToExecutor = run.to(sent).role === 'execdriver' && !run.isInternalCall(sent)
+  const state = isAckToExecutor || isAckCall(run, sent) ? acknowledgedState(run, sent) : undefined
   return state === undefined ? [] : [state]
 }
 
-/** The state that a scheduler acknowledges. If that lets the agent send a queued update, we name that one instead. */
+/** A scheduler's call to its HTTP library, or the agent's to its update manager. */
+export function isAckCall({ trace }: LabelContext['run'], sent: number): boolean {
+  const name = trace.nameAt(sent)
+  return name === 'acknowledgement' || (name === 'send' && textsIn(trace, sent, 'type')[0] === 'ACKNOWLEDGE')
+}
+
+/** The state that a scheduler acknowledges, and the queued update that the agent may send as a result. */
 function schedulerAckDetails({ run, words }: LabelContext, sent: number, arrival: number | null): string[] {
   const released = arrival !== null && run.to(sent).role === 'agent' ? forwardedState(run, arrival) : undefined
-  const text = released === undefined ? acknowledgedState(run, sent) : words.t('releases', { state: released })
-  return text === undefined ? [] : [text]
+  const texts = [acknowledgedState(run, sent), released && words.t('releases', { state: released })]
+  return texts.filter((text) => text !== undefined)
 }
 
 /** For example "unhealthy" or "sent again". */

@@ -26,7 +26,10 @@ export function isRetried(run: RunIndex, sentOrdinal: number): boolean {
 
 /** The task state, such as `TASK_RUNNING`, of the update that an acknowledgement answers. */
 export function acknowledgedState(run: RunIndex, sentOrdinal: number): string | undefined {
-  return stateOfFirstUpdate(run, causesBackToOrigin(run, sentOrdinal))
+  if (run.to(sentOrdinal).role !== 'execdriver') return stateOfFirstUpdate(run, causesBackToOrigin(run, sentOrdinal))
+  // The agent's own acknowledgement to an executor is caused by the update that it has stored.
+  const cause = run.causeOf(sentOrdinal)
+  return run.isMessage(cause) ? reportedState(run.trace, run.sentRecordOf(cause)) : undefined
 }
 
 /** The task state of the update that the agent sends to the master when a message arrives, if it sends one. */

@@ -42,7 +42,9 @@ describe('an update', () => {
     expect([update.outcome, update.toMs, rollback.outcome]).toEqual(['failing', 119_999, 'running'])
     expect(details(rollback)).toContain('At least 3 instances of /shop kept serving throughout.')
     expect(body(rollback).rows.filter(({ isTrouble }) => isTrouble)).toEqual([])
-    expect(body(rollback).rows.findLast(({ label }) => label.startsWith('kill old')).label).toMatch(/replacing 3 of 3$/)
+    expect(body(rollback).rows.findLast(({ label }) => label.startsWith('kill v1')).label).toMatch(/replacing 3 of 3$/)
+    const verbs = body(rollback).rows.flatMap(({ label }) => /^(?:kill|launch) \w+/.exec(label) ?? [])
+    expect([...new Set(verbs)]).toEqual(['kill v2', 'launch v3', 'kill v1'])
   })
 
   it('that has room for some new instances says that the rest wait for the old ones', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { cluster, read, submit } from './chapters.fixture.ts'
+import { act, cluster, read, submit } from './chapters.fixture.ts'
 
 const drawn = ({ drawnLabel, label }) => drawnLabel ?? label
 
@@ -52,6 +52,25 @@ const rowsOfKind = (run, chapter, kind) => run.body(chapter).rows.filter(({ even
 it('draws the offer that a new framework holds', () => {
   const run = read('held-offers')
   expect(run.body(run.of('analytics')[0]).rows.map(drawn)).toEqual(['analytics subscribes', 'offers 3 agents'])
+})
+
+it('explains a missed ping with the master’s own settings', () => {
+  const document = cluster([{ atMs: 5000, do: 'powerOff', agent: 'agent-1' }], 20_000)
+  const run = read({ ...document, master: { maxAgentPingTimeouts: 3 } })
+  const [{ caption }] = rowsOfKind(run, run.of('agent-1')[0], 'ping')
+  expect(caption.sentences[0]).toMatch(/^The master waits for 3 missed pings, 15\ss each/)
+})
+
+it('says that the first offers are sent one by one', () => {
+  const run = read(cluster([], 2000))
+  expect(rowsOfKind(run, run.chapters[0], 'offer')[0].caption.sentences.at(-1)).toMatch(/as soon as it registers/)
+})
+
+it('calls scaling to zero a stop', () => {
+  const run = read(
+    cluster([submit(8000, { id: '/web' }), act(12_000, 'scaleApp', { app: '/web', instances: 0 })], 13_000),
+  )
+  expect(run.body(run.of('/web')[1]).rows[0].label).toBe('stop all instances of /web')
 })
 
 it.each([1, 2, 3, 4, 5, 6])('counts as many missed pings as the master does: seed %i', (seed) => {

@@ -80,7 +80,7 @@ describe('the result of a power-off', () => {
         "/web was down for 86 s",
         "It is running again, on agent-2.",
         "[85.9 s until the master noticed] [49 ms to relaunch]",
-        "A dead host closes no connection, so the master only sees that its pings go unanswered.",
+        "A dead host closes no connection, so the master waits for missed pings (5 minutes on DC/OS).",
       ]
     `)
     expect(sum(phases, ({ ms }) => ms)).toBe(affected.downMs)

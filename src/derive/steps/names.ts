@@ -11,6 +11,7 @@ import { frameworkName, shortTaskId, stateText } from '../text/names.ts'
 import { findOffer } from '../trace/offers.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { Facts } from './facts.ts'
+import { acknowledgedState } from '../diagram/statusUpdates.ts'
 import { workFinishedBy, workMs } from '../diagram/work.ts'
 
 const knownIds = memoizePerTrace(() => ({
@@ -128,6 +129,7 @@ export function placeholdersOf(words: Words, facts: Facts): Params {
     task: tasks.length > 1 ? t('several.tasks', { count: tasks.length }) : shortTaskId(tasks[0] ?? t('some.task')),
     app: appName(facts) ?? t('some.app'),
     state: text('state') || text('taskStatus'),
+    acknowledged: text('state') || (text('uuid') && acknowledgedState(run, record)) || t('some.update'),
     latestState: text('latestState'),
     status: stateText(words, text('status')),
     call: text('type'),

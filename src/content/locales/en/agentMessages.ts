@@ -49,7 +49,7 @@ export default {
   'happens.shutdownExecutor': '{agent} tells the executor to shut down',
   'purpose.shutdownExecutor':
     'The executor gets a grace period to stop its tasks cleanly. After that, its container is destroyed.',
-  'happens.acknowledgeToExecutor': '{agent} confirms the update to the executor',
+  'happens.acknowledgeToExecutor': '{agent} confirms {acknowledged} to the executor',
   'purpose.acknowledgeToExecutor':
     'The agent has stored it, so the executor can drop its copy. This does not mean that the scheduler has it.',
   'happens.relayToExecutor': '{agent} delivers the scheduler’s message',

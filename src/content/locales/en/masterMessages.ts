@@ -141,7 +141,7 @@ export default {
   'happens.shutdownFramework': 'The master tells {agent} that {scheduler} is removed',
   'purpose.shutdownFramework':
     'Nobody would manage the framework’s tasks any more, so each agent shuts down any executors that it has for it.',
-  'happens.acknowledgeToAgent': 'The master passes the acknowledgement to {agent}',
+  'happens.acknowledgeToAgent': 'The master passes the acknowledgement of {acknowledged} to {agent}',
   'purpose.acknowledgeToAgent':
     'Only this tells the agent that the scheduler has the update. It can stop repeating it, and send the task’s next one.',
   'happens.relayToAgent': 'The master relays a message of {scheduler} to {agent}',

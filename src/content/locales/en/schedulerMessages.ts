@@ -36,7 +36,7 @@ export default {
     'It cannot name a task that it does not know, so it hands the driver an empty list, which means all tasks.',
   'happens.callRequest': '{scheduler} requests resources',
   'purpose.callRequest': 'The API allows such a hint for custom allocators. Resources still come only as offers.',
-  'happens.callAcknowledge': '{scheduler} acknowledges the status update for {task}',
+  'happens.callAcknowledge': '{scheduler} acknowledges {acknowledged} for {task}',
   'purpose.callAcknowledge':
     'The agent repeats an update, and holds back the task’s next one, until this confirmation reaches it through the master.',
   'happens.callMessage': '{scheduler} has a message for its executor',
@@ -127,7 +127,7 @@ export default {
   'happens.shutdown': '{scheduler} asks to shut down an executor',
   'purpose.shutdown':
     'Unlike a kill, this ends the executor with all its tasks, by force if need be. BCS stops its processes this way.',
-  'happens.acknowledge': 'The acknowledgement for {task} goes to the master',
+  'happens.acknowledge': 'The acknowledgement of {acknowledged} goes to the master',
   'purpose.acknowledge':
     'It passes the master because the master keeps an ended task until the scheduler has confirmed its last update.',
   'happens.reconcile': '{scheduler} asks the master about {task}',

@@ -31,7 +31,7 @@ export default {
   'purpose.killOnExecutor': '只有执行器知道如何妥善停止任务。代理节点不设期限，只等待状态更新。',
   'happens.shutdownExecutor': '{agent} 让执行器关闭',
   'purpose.shutdownExecutor': '执行器有一段宽限期来妥善停止任务，之后它的容器会被销毁。',
-  'happens.acknowledgeToExecutor': '{agent} 向执行器确认更新',
+  'happens.acknowledgeToExecutor': '{agent} 向执行器确认 {acknowledged}',
   'purpose.acknowledgeToExecutor': '代理节点已保存更新，执行器可以丢弃副本了。这并不表示调度器已经收到。',
   'happens.relayToExecutor': '{agent} 送交调度器的消息',
   'purpose.relayToExecutor': '只有已注册的执行器才能收到。代理节点不为这类消息排队，丢弃时也不通知任何人。',

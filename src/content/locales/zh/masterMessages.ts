@@ -95,7 +95,7 @@ export default {
   'purpose.shutdownOnAgent': '执行器的容器归代理节点管理，即使执行器不配合，它也能强制关闭。',
   'happens.shutdownFramework': '管理节点告知 {agent}：{scheduler} 已被移除',
   'purpose.shutdownFramework': '该框架的任务将无人管理，所以每个代理节点都要关闭属于它的执行器。',
-  'happens.acknowledgeToAgent': '管理节点把确认转给 {agent}',
+  'happens.acknowledgeToAgent': '管理节点把 {acknowledged} 的确认转给 {agent}',
   'purpose.acknowledgeToAgent': '代理节点由此才知道调度器已收到更新，于是可以停止重发，并发送该任务的下一个更新。',
   'happens.relayToAgent': '管理节点把 {scheduler} 的消息转给 {agent}',
   'purpose.relayToAgent': '执行器只与所在的代理节点通信。管理节点既不解析消息，也不保留副本。',

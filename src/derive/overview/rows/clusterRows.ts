@@ -126,6 +126,10 @@ const sentOrdinalOf = ({ messages: sentOrdinals, ordinal }: ChapterEvent): numbe
 
 /** The sentences that explain an event of the cluster; empty if it needs none. */
 export function eventExplanation(context: OverviewContext, { kind, ordinal }: ChapterEvent, params: Params): string {
+  if (kind === 'ping') {
+    const { maxAgentPingTimeouts: count, agentPingTimeoutMs } = context.scan.scenario.master
+    return context.phrases.t('tell.missedPings', { count, time: context.phrases.duration(agentPingTimeoutMs) })
+  }
   return kind === 'agentUnreachable'
     ? unreachableRuleText(context, ordinal)
     : context.phrases.tOrEmpty(`tell.${kind}`, params)

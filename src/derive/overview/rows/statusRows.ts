@@ -103,7 +103,11 @@ function inactiveStatusRow(context: RowContext, update: TrackedUpdate): RowTexts
     quoteMesosStatus(context.phrases, report),
     mayBeRunning && phrases.tOrEmpty(`tell.${state}`, params),
   )
-  const plainLabel = phrases.t('row.status', params)
+  // The master has refused the launch. "Lost" would suggest that a running task has ended.
+  const isRefused = context.plan.events.every(
+    (one) => one.update && statusReportOf(context, one.update).reason === 'REASON_INVALID_OFFERS',
+  )
+  const plainLabel = phrases.t('row.status', isRefused ? { ...params, state: phrases.t('notLaunched') } : params)
   const causes = causesText(context)
   const labelWithCauses = phrases.withDetail(plainLabel, causes)
   if (state === 'TASK_FAILED' && context.plan.events.every(hadDiedWhileUnreachable)) {

@@ -329,6 +329,20 @@ it('lesson 9 shows the state machines of a killed instance, and stops after the 
   expect(ends.filter((status) => status === 'TASK_FAILED')).toHaveLength(4)
 })
 
+it('the answer of lesson 3 calls the task on a rescinded offer not launched', { tags: 'long' }, async () => {
+  const { model, cursor } = await shownAtAnswer('who-is-next')
+  const rows = model.chaptersAt(cursor).flatMap(({ id }) => model.bodyAt(id, cursor).slice(0, Infinity))
+  expect(rows.map(({ label }) => label).join()).toContain('not launched: the offer was no longer valid')
+})
+
+it('lesson 13 gives the time that the master takes after the cut', { tags: 'long' }, async () => {
+  const lesson = lessons.find(({ id }) => id === 'tickets')
+  const { partPositions } = await simulateLesson(lesson, (one) => Promise.resolve(traceOf(one)), 5)
+  const cut = lesson.scenario.actions.find((action) => action.do === 'cutLink')
+  const seconds = ((partPositions[5].stop.at - cut.atMs) / 1000).toFixed(1)
+  for (const text of Object.values(lesson.parts[5].text)) expect(text).toContain(seconds)
+})
+
 it('lesson 10 does not pin the state machines to a running instance while others are waiting', async () => {
   const lesson = lessons.find(({ id }) => id === 'why-waiting')
   expect(taskOfSubjects(shownAt(lesson, await played(lesson), 5), subjectsOf(lesson.parts[5]))).toBeNull()
