@@ -1,3 +1,4 @@
+import { Overview } from '../pages/overview.ts'
 import { expect, test } from '../test.ts'
 
 test.use({ prefersDetails: true, contextOptions: { reducedMotion: 'reduce' } })
@@ -95,5 +96,50 @@ test.describe('playing with animation', () => {
     const { playing, at } = await mesoscope.state()
     expect(playing).toBe(false)
     expect((await mesoscope.state()).at).toBe(at)
+  })
+})
+
+test.describe('the narration', () => {
+  test.use({ prefersDetails: false, contextOptions: { reducedMotion: 'no-preference' } })
+
+  /** Runs in the page. The places that each control and each machine's line takes while Skip is offered. */
+  async function placesWhilePlaying(skip: Element): Promise<Record<string, string[]>> {
+    const places: Record<string, string[]> = {}
+    const note = (name: string, element: Element): void => {
+      const { x, y, width } = element.getBoundingClientRect()
+      if (width > 0) places[name] = [...new Set([...(places[name] ?? []), `${Math.round(x)} ${Math.round(y)}`])]
+    }
+    while (skip.isConnected) {
+      for (const control of document.querySelectorAll(':is(aside, [role=toolbar]) button'))
+        if (!control.closest('[data-narration], [data-strip]')) note(control.ariaLabel ?? control.textContent, control)
+      document.querySelectorAll('[data-strip]').forEach((line, n) => note(`machine ${n}`, line))
+      await new Promise((resolve) => requestAnimationFrame(resolve))
+    }
+    return places
+  }
+
+  test('moves no control and no machine’s line in a launch and a power failure', async ({ mesoscope, page }) => {
+    const overview = new Overview(mesoscope)
+    await overview.open()
+    await mesoscope.setSpeed('2×')
+    for (const button of [overview.formButton('submit'), overview.experiment('Power off agent-1')]) {
+      await button.click()
+      await expect(page.locator('[data-app="/web"]').first()).toBeVisible()
+      const places = await page.getByRole('button', { name: 'Skip to the result' }).evaluate(placesWhilePlaying)
+      expect(Object.keys(places)).toEqual(expect.arrayContaining(['Skip to the result', 'New app', 'machine 3']))
+      expect(Object.entries(places).filter(([, all]) => all.length > 1)).toEqual([])
+      await overview.paused()
+    }
+  })
+
+  test('pauses at the row of a sentence that is clicked', async ({ mesoscope }) => {
+    const overview = new Overview(mesoscope)
+    await overview.open()
+    await overview.formButton('submit').click()
+    const sentences = overview.caption.locator('[data-narration]').getByRole('button')
+    await expect(sentences.nth(1)).toContainText('The master offers')
+    await sentences.first().click()
+    await expect(overview.caption.getByRole('heading').first()).toContainText('You ask Marathon')
+    expect((await mesoscope.state()).playing).toBe(false)
   })
 })

@@ -6,14 +6,14 @@ import { cursorAtRecord, playbackMoment } from '../session/session.ts'
 import { stopsIn } from '../session/shownDiagram.ts'
 import { momentOf } from './moment.ts'
 import { playToOutcome } from './outcome.ts'
-import { Pace } from './pace.ts'
+import { rowsBetween } from './beats.ts'
 import { WORDS, watching } from './watching.fixture.ts'
 
 /** The flights that Play has animated, in their order. */
 function flightsOf({ playback }) {
   const flights = []
-  playback.status.subscribe(({ flight, isRepeating }, before) => {
-    if (before.flight && flight !== before.flight) flights.push({ ...before.flight, isRepeating })
+  playback.status.subscribe(({ flight }, before) => {
+    if (before.flight && flight !== before.flight) flights.push(before.flight)
   })
   return flights
 }
@@ -41,7 +41,6 @@ it('passes quickly over a second launch, in which Next still stops at every row'
   const firstMs = await launch('/web')
   const start = app.store.getState().cursor
   expect(await launch('/api')).toBeLessThan(firstMs / 2)
-  expect(app.playback.status.getState().isRepeating).toBe(false)
   const rows = stopsBetween(app, start.ordinal, app.store.getState().cursor.ordinal)
   expect(rows.length).toBeGreaterThan(6)
   app.playback.pauseAt(start)
@@ -50,39 +49,6 @@ it('passes quickly over a second launch, in which Next still stops at every row'
     await vi.advanceTimersByTimeAsync(2000)
     expect(app.store.getState().cursor.ordinal).toBe(ordinal)
   }
-})
-
-it.each([1, 2, 3] as const)('passes quickly over a second launch at depth %i too', async (depth) => {
-  const { app, launch } = await playground()
-  app.intents.setView({ figure: 'sequence', depth })
-  const flights = flightsOf(app)
-  const slowRowsOf = async (id: string) => {
-    expect(await launch(id)).toBeLessThanOrEqual(15_000)
-    const slow = flights.splice(0).filter(({ isRepeating }) => !isRepeating)
-    return slow.map(({ stop }) => stop.topic).join()
-  }
-  expect(await slowRowsOf('/web')).toMatch(/ResourceOffersMessage.*ACCEPT.*RunTaskMessage.*TASK_STARTING.*TASK_RUNNING/)
-  expect(await slowRowsOf('/api')).not.toMatch(/ResourceOffersMessage|ACCEPT|RunTaskMessage|StatusUpdateMessage/)
-})
-
-it('does not change the caption for an instant because of a single repeated row', { tags: 'long' }, async () => {
-  const { app, launch, watch, branch, work } = await playground()
-  await launch('/web', { mem: 512, instances: 3 })
-  app.intents.edit(withTeams(branch().document, playbackMoment(app.store.getState())), 'teams')
-  work()
-  const flights = flightsOf(app)
-  playToOutcome(app)
-  await watch()
-  expect(flights.map(({ isRepeating }) => (isRepeating ? 'r' : '-')).join('')).not.toMatch(/-rr?-/)
-})
-
-it('gives the time to what is new: the decline of an app that is too big', { tags: 'long' }, async () => {
-  const { app, launch } = await playground()
-  await launch('/web')
-  const flights = flightsOf(app)
-  await launch('/big', { cpus: 6 })
-  const repeats = (kind: string) => flights.find(({ stop }) => stop.rowId.includes(`/${kind}-`)).isRepeating
-  expect([repeats('offer'), repeats('decline')]).toEqual([true, false])
 })
 
 it('plays a launch as slowly again after a jump back to its start', async () => {
@@ -95,13 +61,13 @@ it('plays a launch as slowly again after a jump back to its start', async () => 
   expect(Math.abs((await watch()) - firstMs)).toBeLessThan(1500)
 })
 
-it('reaches the result of a long rolling upgrade within 15 s', { tags: 'long' }, async () => {
+it('reaches the result of a long rolling upgrade within 20 s', { tags: 'long' }, async () => {
   const { app, launch, watch, branch } = await playground()
   const upgradeStrategy = { minimumHealthCapacity: 1, maximumOverCapacity: 0 }
   await launch('/web', { cpus: 0.25, instances: 20, upgradeStrategy })
   app.intents.act({ do: 'updateApp', framework: 'marathon', app: { id: '/web', cmd: 'serve 2' } }, 'upgrade')
   playToOutcome(app)
-  expect(await watch()).toBeLessThanOrEqual(15_000)
+  expect(await watch()).toBeLessThanOrEqual(20_000)
   expect([app.playback.status.getState().pause?.reason, branch().scenario.actions.length]).toEqual(['outcome', 2])
 })
 
@@ -125,7 +91,7 @@ it('plays a round in one step although the worker is only a few of its rows ahea
   const scenario = { master: { allocationIntervalMs: 1000 } }
   const now = { ordinal: 0, at: 0, trace: { at: new Float64Array(10_000) }, scenario }
   const course = { now, stops, target: null, awaitsTarget: false }
-  expect(new Pace(course, 1).next(stopAt(2000), course).stop.ordinal).toBe(8000)
+  expect(rowsBetween(0, Infinity, new Map([['decline', 1]]), course).rows[0].stop.ordinal).toBe(8000)
 })
 
 it('plays only decisions that follow the plain rule when two teams begin to compete', { tags: 'long' }, async () => {

@@ -1,15 +1,16 @@
 /** The caption during Play: a list that grows by one sentence at each turn. */
 import { isPlayingRows } from '#store/playback/moment.ts'
-import type { Narration } from '#store/playback/status.ts'
+import type { Narration } from '#store/playback/narration.ts'
 import type { MouseEvent, ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { colorVariables } from '../theme/fills.ts'
-import { useApp, useSession } from '../widgets/context.ts'
+import { useApp, useOpenPanels, useSession } from '../widgets/context.ts'
+import { useScreenSize } from '../widgets/media.ts'
 import { Unbroken } from '../widgets/Unbroken.tsx'
 import { useOwnerColor } from '../widgets/useOwnerColor.ts'
-import styles from './caption.module.css'
+import styles from './narration.module.css'
 
-/** Null unless Play is telling one. */
+/** Null unless Play is narrating. */
 export function useNarration(): Narration | null {
   const narration = useStore(useApp().playback.status, (status) => status.narration)
   return useSession(isPlayingRows) ? narration : null
@@ -20,35 +21,40 @@ export const onSingleClick = (run: () => void) => (event: MouseEvent) => (event.
 
 const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' })
 
-export function NarrationList({
-  narration: { title, lines, isCurrent },
-}: {
-  readonly narration: Narration
-}): ReactNode {
+export function NarrationList({ narration }: { readonly narration: Narration }): ReactNode {
+  const { title, lines, isCurrent } = narration
+  const { playback } = useApp()
   const colorOf = useOwnerColor()
-  const isEmbedded = useSession(({ embed }) => embed) // Scrolling would move the page around it.
+  const isPresenting = useOpenPanels(({ presenting }) => presenting)
+  const isEmbedded = useSession(({ embed }) => embed)
+  const isSingle = useScreenSize() === 'phone' || isPresenting || isEmbedded
+  const current = isCurrent ? lines.at(-1) : undefined
+  const pauseAt = (ordinal: number): void => {
+    playback.jumpToRecord(ordinal)
+    playback.explainRowAtCursor()
+  }
   return (
-    <div className={styles.narration}>
-      <div className={styles.place}>
+    <div className={styles.narration} data-narration={isSingle ? 'single' : 'list'}>
+      <h2>
         <Unbroken text={title} />
-      </div>
+      </h2>
       <ol>
-        {lines.map(({ text, step, row }, n) => {
-          const isLast = n === lines.length - 1
-          const Line = isLast ? 'h2' : 'p'
+        {(isSingle ? lines.filter((line) => line === current) : lines).map((line) => {
+          const { text, step, row, ordinal } = line
           const owner = row.owner && row.events?.kind === 'offer' ? { ...row.owner, app: null } : row.owner
           return (
-            <li
-              key={row.id}
-              ref={isEmbedded ? null : reveal}
-              aria-current={isLast && isCurrent ? 'step' : undefined}
-              aria-hidden={!isLast}
-              style={colorVariables(row.isTrouble ? 'var(--trouble)' : colorOf(owner))}
-            >
-              <b aria-hidden>{step}</b>
-              <Line>
-                <Unbroken text={text} />
-              </Line>
+            <li key={row.id} ref={isSingle ? null : reveal}>
+              <button
+                type="button"
+                aria-current={line === current ? 'step' : undefined}
+                style={colorVariables(row.isTrouble ? 'var(--trouble)' : colorOf(owner))}
+                onClick={onSingleClick(() => pauseAt(ordinal))}
+              >
+                <b>{step}</b>{' '}
+                <span>
+                  <Unbroken text={text} />
+                </span>
+              </button>
             </li>
           )
         })}

@@ -16,7 +16,7 @@ export function PresentedCaption(): ReactNode {
   const moment = useMoment()
   const { chapter, isSummary } = moment
   const isPlaying = useSession(isPlayingRows)
-  const example = useSession(exampleAtStart)
+  const example = useSession((session) => (isPlaying ? null : exampleAtStart(session)))
   const isAtRest = !example && !isPlaying && !moment.isArriving
   return (
     <section className={styles.presented} aria-label={t('caption')}>

@@ -15,6 +15,8 @@ import { beforePaint, topIn } from './listElements.ts'
 import { scrollToTarget } from './scrollToTarget.ts'
 import type { ClickAnchor } from './useClickAnchor.ts'
 
+const PLAY_GLIDE_MS = 320
+
 interface ScrollingOptions {
   readonly area: RefObject<HTMLElement | null>
   readonly svg: RefObject<SVGSVGElement | null>
@@ -28,6 +30,7 @@ interface ScrollingOptions {
   readonly flightMs: number
   /** Whether rows slide to make way for a card, instead of jumping. */
   readonly isSliding: boolean
+  readonly isGliding?: boolean | undefined
   readonly anchor: ClickAnchor
   readonly isPassive?: boolean
 }
@@ -35,7 +38,7 @@ interface ScrollingOptions {
 export type DrawnRows = Pick<ScrollingOptions, 'layout' | 'rows'>
 
 export function useScrolling(options: ScrollingOptions): void {
-  const { area, svg, layout, rows, target, flightMs, isSliding, anchor, isPassive } = options
+  const { area, svg, layout, rows, target, flightMs, isSliding, isGliding, anchor, isPassive } = options
   const drawn = { layout, rows }
   // The rows and the target for which the scroll position was last correct. The null key forces a first scroll.
   const lastCorrected = useRef<{ drawn: DrawnRows; targetKey: string | null }>({ drawn, targetKey: null })
@@ -49,12 +52,13 @@ export function useScrolling(options: ScrollingOptions): void {
     const { row, flightMs: lastFlightMs } = lastScroll.current
     const isFirst = row < 0
     const isSelection = target.align === 'nearest'
-    const wantedMs = isSelection && isSliding ? SLIDE_MS : flightMs || (row === target.from ? lastFlightMs : 0)
+    const stepMs = isSelection && isSliding ? SLIDE_MS : flightMs || (row === target.from ? lastFlightMs : 0)
+    const wantedMs = isGliding ? PLAY_GLIDE_MS : Math.min(SLIDE_MS, stepMs)
     const placed = layout.rows[target.from - rows.first]
     const before = lastCorrected.current.drawn.layout.rows.find((old) => old.row.id === placed?.row.id)
     anchor.removeMargins()
     scrollToTarget(areaElement, svgElement, target, drawn, {
-      glideMs: isFirst || target.chapterIds ? 0 : Math.min(SLIDE_MS, wantedMs),
+      glideMs: isFirst || target.chapterIds ? 0 : wantedMs,
       movedPx: placed && before && !hasWindowMoved() ? placed.top - before.top : 0,
     })
     lastScroll.current = { row: target.from, flightMs }
