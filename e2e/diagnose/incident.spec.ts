@@ -134,7 +134,7 @@ test('the loss of a rack fits the window, and its declined rounds and other apps
   const line = (text: string) => page.locator('[data-chapter]').getByText(text).first()
   await expect(line('Rack a loses power')).toBeInViewport()
   await expect(row(page, /declines/)).toBeInViewport()
-  await row(page, /rounds declined; not offered again until/).click()
+  await row(page, /rounds declined; filtered until/).click()
   await expect(row(page, /declines b-4/).first()).toBeVisible()
   await row(page, /rounds declined/).click()
   await expect(row(page, /declines/)).toHaveCount(1)

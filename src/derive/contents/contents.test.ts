@@ -24,7 +24,7 @@ describe('a launch', () => {
       'The request: add /web × 3; 1 CPU, 512 MB each',
       'Offered: agent-1: 4 CPUs, 4 GB; agent-2: 4 CPUs, 4 GB; agent-3: 4 CPUs, 4 GB',
       'Accepted: /web × 3 on agent-1, and 1 CPU goes back',
-      'Declined: agent-2: 4 CPUs, 4 GB; agent-3: 4 CPUs, 4 GB',
+      'Declined: agent-2: not needed; agent-3: not needed; filtered for 120 s',
       'To launch: /web × 3; on agent-1',
       'To launch: /web × 3; on agent-1',
       'The status of /web × 3; TASK_STARTING; on agent-1',
@@ -78,21 +78,41 @@ describe('a launch', () => {
 
 describe('a decline', () => {
   it.each([
-    [{ cpus: 6 }, 'best offer: 4 CPUs; /web needs: 6 CPUs; 2 CPUs short'],
-    [{ mem: 5120 }, 'best offer: 4 GB; /web needs: 5 GB; 1 GB short'],
-    [{ constraints: [['rack', 'IS', 'a']] }, '3 agents: /web has the constraint rack:IS:a'],
-    [{ requirePorts: true, portDefinitions: [{ port: 80 }] }, '3 agents: /web needs port 80'],
+    [{ cpus: 6 }, '2 CPUs short'],
+    [{ mem: 5120 }, '1 GB short'],
+    [{ constraints: [['rack', 'IS', 'a']] }, 'blocked by rack:IS:a'],
+    [{ requirePorts: true, portDefinitions: [{ port: 80 }] }, 'needs port 80'],
   ])('names what is unmet for %j, also at the result', (app, text) => {
     const run = playground([submit({ ...WEB, ...app })])
     const stop = contentsAtStops(run).findLast(({ contents }) => contents?.kind === 'decline')
-    expect([stop.text, textAt(run, stop, 20_000)]).toEqual([`Declined: ${text}`, `Declined: ${text}`])
-    expect(contentsOf({ ...stop.request, hidesCauses: true }, stop.row).unmet).toBeNull()
+    const card = `Declined: agent-1: ${text}; agent-2: ${text}; agent-3: ${text}; filtered for 120 s`
+    expect(stop.text).toBe(card)
+    expect(textAt(run, stop, 20_000)).toBe(`${card}, unless more becomes free or Marathon revives offers`)
+    const hidden = contentsOf({ ...stop.request, hidesCauses: true }, stop.row)
+    expect(hidden.offers.map(({ reason }) => reason)).toEqual([null, null, null])
   })
 
   it('names a role', () => {
     const frameworks = [{ id: 'marathon', kind: 'marathon', roles: ['web'] }]
     const run = playground([submit({ ...WEB, acceptedResourceRoles: ['web'] })], 20_000, { frameworks })
-    expect(textsOf(run, 'decline').at(-1)).toBe('Declined: 3 agents: /web accepts only the role web')
+    expect(textsOf(run, 'decline').at(-1)).toContain('agent-1: wrong role')
+  })
+
+  it.each([
+    [1, 'a-1: 1 CPU short; b-1: 1 GB short; c-1: blocked by disk:IS:ssd'],
+    [3, '3 agents: 1 CPU short; 3 agents: 1 GB short; 3 agents: blocked by disk:IS:ssd'],
+  ])('has all three reasons, with %i agents for each', (count, text) => {
+    const agents = [
+      { id: 'a', count, resources: 'cpus:1;mem:8192;ports:[31000-32000]', attributes: 'disk:ssd' },
+      { id: 'b', count, resources: 'cpus:4;mem:1024;ports:[31000-32000]', attributes: 'disk:ssd' },
+      { id: 'c', count, resources: 'cpus:4;mem:8192;ports:[31000-32000]', attributes: 'disk:hdd' },
+    ]
+    const app = { ...WEB, cpus: 2, mem: 2048, constraints: [['disk', 'IS', 'ssd']] }
+    const stop = contentsAtStops(playground([submit(app)], 12_000, { agents })).findLast(
+      ({ row }) => row.shape === 'decline',
+    )
+    expect(stop.text).toBe(`Declined: ${text}; filtered for 120 s`)
+    expect(stop.row.drawnLabel).toBe(`declines ${3 * count} offers`)
   })
 })
 
@@ -218,7 +238,9 @@ describe('a failing health check', () => {
 
 it('does not call the pieces of an agent too small, which BCS declines to get them as one offer', () => {
   const declines = contentsAtStops(runOf('bcs-crash')).filter(({ contents }) => contents?.kind === 'decline')
-  expect(declines.map(({ text }) => text.replaceAll(/\s/g, ' '))).toContain('Declined: node-1: 4 CPUs, 4 GB')
+  expect(declines.map(({ text }) => text.replaceAll(/\s/g, ' '))).toContain(
+    'Declined: node-1: 4 CPUs, 4 GB; filtered for 1 s',
+  )
   expect(declines.filter(({ contents }) => contents.unmet)).toEqual([])
 })
 

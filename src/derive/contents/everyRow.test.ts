@@ -90,10 +90,10 @@ describe.each(SCENARIOS.map(({ id }) => id))('in %s', (id) => {
       expect(drawnAmounts(contents)).toEqual(amountsByAgent(valuesOf(bodies, 'offers').flat()))
     for (const { contents, bodies } of rowsOf('decline')) {
       expect(drawnAmounts(contents)).toEqual(amountsByAgent(answered(bodies)))
-      const { reason, needed, offered, agents } = contents.unmet ?? {}
-      if (reason !== 'InsufficientCpus') continue
-      expect(Number(offered)).toBeLessThan(Number(needed))
-      expect(Number(offered)).toBeLessThanOrEqual(contents.offers.find(({ agent }) => agent === agents[0]).amounts.cpus)
+      for (const { reason, amounts } of contents.offers.filter((one) => one.reason?.reason === 'InsufficientCpus')) {
+        expect(Number(reason.offered)).toBeLessThan(Number(reason.needed))
+        expect(Number(reason.offered)).toBeLessThanOrEqual(amounts.cpus)
+      }
     }
   })
 

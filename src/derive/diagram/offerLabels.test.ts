@@ -89,7 +89,7 @@ describe('the reason for a decline', () => {
   it('is the size of an offer that was matched before the last instance was placed', () => {
     expect(declinesOf([big({}), API])).toContainEqual([
       expect.stringContaining('DECLINE: agent-1, /api needs 2 CPUs'),
-      expect.stringContaining('/api needs: 2 CPUs; 1 CPU short'),
+      expect.stringContaining('agent-1: 1 CPU short for /api'),
     ])
   })
 

@@ -63,7 +63,7 @@ it('lists the chapters of other apps only when their line is expanded', () => {
 it('gives a request that is met in part its count, and the card of its last decline', () => {
   const { items, plan } = drawn(momentOfTime(runOf('too-many'), 480_000))
   expect(items[0].chapter.result).toMatch(/^11 of 14 running; waiting: /)
-  expect(items.map(({ text }) => text)).toContain('5 rounds declined; not offered again until 553 s')
+  expect(items.map(({ text }) => text)).toContain('5 rounds declined; filtered until 553 s')
   expect(rowsOfKind({ items }, 'offerWait')).toEqual([])
   expect(plan.pastWait.contents.kind).toBe('decline')
 })

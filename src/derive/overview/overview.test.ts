@@ -90,7 +90,7 @@ describe('the chapters of three apps', () => {
     const [db] = of('/db')
     const { rows, caption } = body(db)
     expect(rows.map(({ repeat }) => repeat?.count)).toEqual([undefined, undefined, undefined, 2, 2])
-    expect(rows.at(-1).repeat.label).toMatch(/^2 times so far; not offered again until 171\.\d s$/)
+    expect(rows.at(-1).repeat.label).toMatch(/^2 times, the last after a revive; filtered until 171\.\d s$/)
     expect(caption.sentences).toEqual([expect.stringContaining('3 CPUs on one agent, and none has more than')])
     expect(overview.settledAt(db.id)).toBe(rows.at(-1).completeOrdinal)
     expect(settled(db).outcome).toBe('waiting')
