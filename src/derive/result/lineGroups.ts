@@ -1,11 +1,11 @@
 /**
- * Gives each app one line, and each line its heading. An app with older trouble stands under the heading of that, and
+ * Gives each app one line with at most one duration. An app with older trouble stands under the heading of that, and
  * its line marks what the result's own action has added:
  *
  *     Since a-1 lost power
  *     /web   now only 5 of 6 serving; after this action, fewer instances served for 5.6 s
  */
-import { groups, sort } from 'd3'
+import { groups, least, sort } from 'd3'
 import { causeKey, soleCause } from '../history/causes.ts'
 import { ownerKey } from '../trace/owners.ts'
 import { causeLabel } from './change.ts'
@@ -25,27 +25,41 @@ function withoutOlderCause(parts: readonly ResultLine[]): readonly ResultLine[] 
   return parts.filter(({ isTrouble, cause }) => !lasting || isTrouble || !cause || cause.atMs === lasting.cause?.atMs)
 }
 
+/** Like losses of two causes are added up. The sum has no single cause to stand under. */
+function jointTextOf({ phrases, period }: Context, parts: readonly ResultLine[]): string | undefined {
+  const [inherited, own] = parts
+  const effect = parts.length === 2 && inherited?.affected ? own?.jointText : undefined
+  if (!effect || phrases.words.hidesCauses) return effect
+  return phrases.t(period.fault ? 'own.partly.fault' : 'own.partly.action', { effect })
+}
+
+function joinedText(context: Context, parts: readonly ResultLine[]): string {
+  const worst = least(parts.toReversed(), ({ untimed }) => untimed?.rank)
+  const hasPast = parts.some(({ isTrouble }) => !isTrouble)
+  const texts = parts.map((part) => {
+    const text = part === worst ? part.text : (part.untimed?.text ?? part.text)
+    if (parts[0]?.isInherited && !part.isInherited) return markedAsOwn(context, { ...part, text })
+    // The text of an outage has its own tense.
+    return hasPast && part.isTrouble && !part.affected?.downMs ? context.phrases.t('when.now', { effect: text }) : text
+  })
+  return texts.join(context.phrases.t('semicolon'))
+}
+
 /** Keeps the order in which the apps first occur. */
 export function onePerApp(context: Context, lines: readonly ResultLine[]): readonly ResultLine[] {
   return groups(lines, keyOf).map(([, alike]) => {
     const parts = sort(withoutOlderCause(alike), ({ isInherited }) => !isInherited)
     const first = parts[0] as ResultLine
     if (alike.length === 1) return first
-    const hasPast = parts.some(({ isTrouble }) => !isTrouble)
-    const texts = parts.map((part) => {
-      if (first.isInherited && !part.isInherited) return markedAsOwn(context, part)
-      // The text of an outage has its own tense.
-      return hasPast && part.isTrouble && !part.affected?.downMs
-        ? context.phrases.t('when.now', { effect: part.text })
-        : part.text
-    })
+    const joint = jointTextOf(context, parts)
+    const causes = parts.filter(({ isInherited }) => isInherited).map(({ cause }) => (cause ? [cause] : []))
     return {
       ...first,
       parts,
-      text: texts.join(context.phrases.t('semicolon')),
+      text: joint ?? joinedText(context, parts),
       affected: alike.find(({ affected }) => affected)?.affected ?? null,
       isTrouble: parts.some(({ isTrouble }) => isTrouble),
-      cause: soleCause(parts.filter(({ isInherited }) => isInherited).map(({ cause }) => (cause ? [cause] : []))),
+      cause: joint ? undefined : soleCause(causes),
     }
   })
 }

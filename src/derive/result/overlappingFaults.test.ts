@@ -1,5 +1,4 @@
 // @module-tag long
-import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { WORDS } from '../diagram/diagram.fixture.ts'
 import { drawn } from '../incident/drawn.fixture.ts'
@@ -9,14 +8,7 @@ import { act, cluster, read } from '../overview/chapters.fixture.ts'
 import { violations } from '../overview/laws.fixture.ts'
 import { overviewOf, perAgentOverviewOf } from '../overview/overview.ts'
 import { judge } from './blame.fixture.ts'
-import { after, pauseAfter, resultOf, START, submit } from './result.fixture.ts'
-
-/** The result of a saved run's last action up to a time. */
-function resultOfCase(name: string, untilMs = Infinity) {
-  const document = JSON.parse(readFileSync(new URL(`__cases__/${name}.json`, import.meta.url), 'utf8'))
-  const actions = document.actions.filter(({ atMs }) => atMs <= untilMs)
-  return pauseAfter({ ...document, actions }, actions.at(-1).atMs)
-}
+import { after, pauseAfter, resultOf, resultOfCase, START, submit } from './result.fixture.ts'
 
 const chapterLines = ({ trace, scenario, ordinal }): string[] =>
   overviewOf(trace, scenario, WORDS)
@@ -49,7 +41,7 @@ describe('a cause', () => {
     expect(chapterLines(pause).filter((line) => line.includes('marked unreachable'))).toEqual([
       expect.stringMatching(/^After 86.2 s the master marks agent-2/),
     ])
-    expect(pause.result.headline).toBe('The master marks agent-2 unreachable')
+    expect(pause.result.detail).toContain('the master has marked it unreachable')
     expect(appsByHeading(pause).Meanwhile).toEqual(['/db', '/web'])
     const released = perAgentOverviewOf(pause.trace, pause.scenario, WORDS).chaptersAt(pause.ordinal)
     expect(released.filter(({ id }) => id.startsWith('leave'))).toEqual([])
@@ -128,6 +120,33 @@ describe('a result', () => {
     expect(text).toMatch(/^was down for 1.8\ss; after this action, only 1 of 2 serving$/)
   })
 
+  it('adds up like losses of two causes', () => {
+    const { lines } = resultOfCase('power-off-in-upgrade')
+    expect(lines.join('\n')).toMatch(/^Meanwhile:\n\/api: was degraded for 7(\.\d)? s, partly due to this action$/m)
+  })
+
+  it('gives an app only the duration of its worst damage', () => {
+    const { text } = resultOfCase('restart-after-drain').result.others.find(({ name }) => name === '/web')
+    expect(text).toMatch(/^was degraded; was down for [\d.]+\ss; now 1 of 2/)
+  })
+
+  it('does not headline the effect of an older fault', () => {
+    expect(resultOfCase('older-headline').lines.slice(1, 3)).toEqual([
+      'The master notices that node-1 is missing',
+      expect.stringMatching(/^Since the link .* was cut, .* marked it unreachable/),
+    ])
+  })
+
+  it('is reached although a duplicate process stays for ever', () => {
+    expect(resultOfCase('lasting-surplus').lines.join(' ')).toContain('2 serving instead of 1')
+  })
+
+  it('does not blame the removal of an agent for an instance that was unreachable before', () => {
+    expect(appsByHeading(resultOfCase('gone-behind-cut'))).toMatchObject({
+      'Since the link between the master and agent-1 was cut': ['/shop/cart'],
+    })
+  })
+
   it('does not call a replaced instance unreplaced', () => {
     expect(resultOfCase('death-beside-duplicate', 140_000).lines).toContain('/db: 2 of 2 serving; 1 unreachable')
   })
@@ -148,7 +167,9 @@ describe('a result', () => {
 
 describe('a finished chapter', () => {
   it('gives the cause of its wait in the past tense', () => {
-    expect(chapterLines(resultOfCase('nine-actions'))).toContain('/web is still waiting: waited: its scheduler is down')
+    expect(chapterLines(resultOfCase('nine-actions'))).toContainEqual(
+      expect.stringMatching(/\/web.* \(continued\): waited: its scheduler is down$/),
+    )
   })
 
   it('mentions running tasks only if there are any', () => {

@@ -1,4 +1,5 @@
 /** A user who acts at each result, as the page times it. */
+import { readFileSync } from 'node:fs'
 import { withAction } from '#model/scenario/edit.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { startRun } from '#sim/simulate.ts'
@@ -32,6 +33,13 @@ export function pauseAfter(document, atMs: number) {
     if (ordinal !== null) return { document, ...resultOf({ trace, scenario, ordinal, at: trace.at[ordinal] }) }
   }
   throw new Error('no result within an hour')
+}
+
+/** The result of a saved run's last action up to a time. */
+export function resultOfCase(name: string, untilMs = Infinity) {
+  const document = JSON.parse(readFileSync(new URL(`__cases__/${name}.json`, import.meta.url), 'utf8'))
+  const actions = document.actions.filter(({ atMs }) => atMs <= untilMs)
+  return pauseAfter({ ...document, actions }, actions.at(-1).atMs)
 }
 
 export const nextActionMs = (last): number => (last.trace ? nextActionMsAt(last) : 10_000)
