@@ -40,6 +40,9 @@ function timeGoesDown(drawing) {
     return { text, stops, times: ordinals.map((one) => trace.at[one]) }
   })
   return [
+    ...pairs(drawing.shown.chapters).map(
+      ([a, b]) => a.fromMs - b.fromMs > 100 && `"${a.label}" is listed above "${b.label}"`,
+    ),
     ...pairs(printed).map(([a, b]) => b.seconds < a.seconds && `${a.seconds} s is printed above ${b.seconds} s`),
     ...inOrder(events).flatMap(([a, b]) => [
       min(a.times) > max(b.times) && `"${a.text}" happens after "${b.text}"`,

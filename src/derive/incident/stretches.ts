@@ -1,6 +1,7 @@
 /** Cuts the merged list into stretches, each of which the page draws on its own, inside its chapter's element. */
 import type { DiagramBody, DiagramRow } from '../diagram/types.ts'
 import type { Chapter } from '../overview/chapter.ts'
+import type { Scan } from '../overview/scan/scan.ts'
 import { indexOfRow, withSlopesKept } from './rowFacts.ts'
 import type { Entry } from './timeline.ts'
 import type { IncidentContext, OpenChapter } from './types.ts'
@@ -20,6 +21,8 @@ export interface Stretch extends Run {
   readonly id: string
   readonly rows: readonly DiagramRow[]
   readonly body: DiagramBody
+  /** Whether its chapter's heading is repeated above it. */
+  readonly isContinued: boolean
   /** Whether it has the current chapter's newest row. */
   readonly isCurrent: boolean
   /** Whether routine rows are collapsed, so that the margin shows times instead of phases. */
@@ -53,6 +56,32 @@ function runsOf(entries: readonly Entry[], open: readonly OpenChapter[]): readon
   return runs
 }
 
+/**
+ * The rows that would seem to belong to a collapsed chapter above them, or to another repeated heading. A fault that
+ * interrupts a request reads as one of its steps.
+ */
+function resumingEntries(scan: Scan, entries: readonly Entry[], open: readonly OpenChapter[]): ReadonlySet<Entry> {
+  const isRequest = ({ id }: Chapter): boolean => {
+    const root = scan.chaptersById.get(id)?.root
+    return root?.kind === 'launch' || root?.kind === 'change'
+  }
+  const resuming = new Set<Entry>()
+  let heading: Chapter | undefined
+  let isBelowCollapsed = false
+  for (const entry of entries) {
+    const { chapter, row } = entry
+    if (!row) {
+      isBelowCollapsed = open.every((one) => one.chapter !== chapter)
+      const isFault = chapter.kind === 'fault' && scan.chaptersById.get(chapter.id)?.action
+      if (!(isBelowCollapsed && isFault && heading && isRequest(heading))) heading = chapter
+    } else if (isBelowCollapsed && chapter !== heading && row.shape !== 'pause') {
+      resuming.add(entry)
+      heading = chapter
+    }
+  }
+  return resuming
+}
+
 /** A loop's frame cannot span two stretches. Only its last part keeps it, or the count would be drawn twice. */
 function rowsOf({ entries }: Run, next: Run | undefined, own: readonly DiagramRow[]): readonly DiagramRow[] {
   const continuedId = next?.entries[0]?.row?.repeat?.id
@@ -74,12 +103,13 @@ function bodyOf(plain: DiagramBody, rows: readonly DiagramRow[], newest: number)
 }
 
 export function stretchesOf(
-  { now, current }: IncidentContext,
+  { scan, now, current }: IncidentContext,
   entries: readonly Entry[],
   open: readonly FoldedChapter[],
 ): readonly Stretch[] {
   const hasArrived = ({ row }: Entry) => row !== null && row.completeOrdinal <= now.ordinal && row.records.length > 0
   const runs = runsOf(entries, open)
+  const resuming = resumingEntries(scan, entries, open)
   const ofCurrent = runs.filter(({ chapter }) => chapter.id === current.id)
   const marked = ofCurrent.findLast((run) => run.entries.some(hasArrived)) ?? ofCurrent[0]
   return runs.flatMap((run) => {
@@ -95,6 +125,7 @@ export function stretchesOf(
       id: index === 0 ? chapter.id : `${chapter.id} ${index + 1}`,
       rows,
       body: bodyOf(source.plain, rows, run.entries.findLastIndex(hasArrived)),
+      isContinued: run.entries.some((entry) => resuming.has(entry)),
       isCurrent: own !== undefined && run === marked,
       isCompact: source.isCompact,
     }

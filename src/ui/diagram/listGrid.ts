@@ -16,6 +16,8 @@ export interface ListedStretch {
   readonly id: string
   readonly chapterId: string
   readonly lineId: string
+  /** Whether its chapter's heading is repeated above it. */
+  readonly isContinued?: boolean | undefined
 }
 
 export interface ListGrid {
