@@ -179,6 +179,9 @@ test('a run of your own is presented with large rows, its cluster and Try next',
   const message = mesoscope.rows.locator('text').filter({ hasText: 'TASK_RUNNING' }).last()
   await expect.poll(() => message.evaluate(fontPx)).toBeGreaterThanOrEqual(19.9)
   await expect(page.locator('[data-strip]')).toContainText('agent-3')
+  await overview.experiment('Power off agent-1').click()
+  await expect(overview.caption.getByRole('heading')).toContainText('agent-1')
+  expect((await mesoscope.state()).playing).toBe(false)
 })
 
 test('without a lesson, the twelve steps are presented, from the palette', async ({ mesoscope, page }) => {

@@ -28,11 +28,13 @@ test('Back and Next move by one row, also when pressed during a flight', async (
   await overview.example('plain')
   const [count, { record }] = [await overview.rows.count(), await mesoscope.state()]
   await mesoscope.setSpeed('1/4×')
-  for (let n = 1; n <= 3; n += 1) {
+  for (const step of [12, 11, 10, 9, 8]) {
     await mesoscope.button('narration.back').click()
-    await expect(overview.rows).toHaveCount(count - n)
+    await expect(overview.caption).toContainText(`step ${step} of 12`)
   }
-  for (let n = 0; n < 3; n += 1) await mesoscope.button('narration.next').click()
+  await expect(overview.rows).toHaveCount(count - 2)
+  for (let n = 0; n < 5; n += 1) await mesoscope.button('narration.next').click()
+  await overview.paused()
   await expect(overview.rows).toHaveCount(count)
   await expect.poll(async () => (await mesoscope.state()).record).toBe(record)
   const drawing = () => overview.region.getByRole('group').innerHTML()

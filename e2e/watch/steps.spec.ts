@@ -5,6 +5,8 @@ import { runOf, WORDS } from '#derive/diagram/diagram.fixture.ts'
 import type { Step } from '#derive/steps/step.ts'
 import { DEPTHS, stepThrough } from '#derive/steps/steps.fixture.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
+import { Overview } from '../pages/overview.ts'
+import { LAPTOP, PHONE } from '../pages/windows.ts'
 import { expect, test } from '../test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -24,6 +26,37 @@ test('a step has its own reason, also after a reload, and leads to all its field
   await expect(why).toContainText('holds tasks back')
 })
 
+for (const viewport of [LAPTOP, PHONE])
+  test(`Step through it leads to the result with each card in view, at ${viewport.width} px`, async ({
+    mesoscope,
+    page,
+  }) => {
+    await page.setViewportSize(viewport)
+    const overview = new Overview(mesoscope)
+    const { caption } = overview
+    await overview.open()
+    await overview.example('plain')
+    await expect(caption.getByRole('button', { name: /^What if/ })).toHaveCount(viewport === PHONE ? 0 : 2)
+    await caption.getByRole('button', { name: 'Step through it' }).click()
+    const expectStep = async (step: number): Promise<void> => {
+      await expect(caption).toContainText(`step ${step} of 12`)
+      await expect(page.locator('[data-contents]')).toBeInViewport({ ratio: 0.98 })
+    }
+    await expectStep(4)
+    for (const step of [7, 9]) {
+      await page.locator('.row .step', { hasText: String(step) }).click()
+      await expectStep(step)
+    }
+    await expect(page.locator('[data-uninformed]')).toContainText(['You', 'Marathon'])
+    for (const step of [10, 11, 12]) {
+      await mesoscope.button('narration.next').click()
+      await expectStep(step)
+    }
+    await expect(page.locator('[data-uninformed]')).toHaveCount(0)
+    await mesoscope.button('narration.next').click()
+    await overview.paused()
+  })
+
 for (const words of [WORDS, makeWords('zh', zh)]) {
   test.describe(words.lang, () => {
     test.use({ locale: words.locale })
@@ -38,7 +71,9 @@ for (const words of [WORDS, makeWords('zh', zh)]) {
     ] as const) {
       test(`the longest captions of ${id} fit`, async ({ page }) => {
         test.setTimeout(120_000)
-        const stops = stepThrough(runOf(id), DEPTHS[depth], words).filter(({ isResult }) => !isResult())
+        const stops = stepThrough(runOf(id), { ...DEPTHS[depth], followsLaunch: true }, words).filter(
+          ({ isResult }) => !isResult(),
+        )
         const distinct = [...new Map(stops.toReversed().map((stop) => [stop.step.why, stop])).values()]
         const mesoscope = new Mesoscope(page, words.lang)
         const { caption } = mesoscope
