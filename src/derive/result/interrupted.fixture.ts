@@ -30,7 +30,7 @@ export const FAULTS = {
   executor: ({ executor }) => ({ do: 'crashExecutor', executor }),
 }
 
-/** The result of a fault just after a step's last message has arrived. Null if the launch has no such step or target. */
+/** The result of a fault just after a step of a launch. Null without that step or target, or if it is over. */
 export function breakAt(launch, step: number, fault: keyof typeof FAULTS) {
   const { trace, document, ordinal, result } = launch
   const sent = range(result.period.change.ordinal, ordinal).filter((i) => trace.typeOf(i) === 'sent')
@@ -41,6 +41,7 @@ export function breakAt(launch, step: number, fault: keyof typeof FAULTS) {
   const task = historyOf(launch).tasks.find(({ id }) => id === trace.bodyString(update, 'taskId'))
   const executor = trace.fromAt(update).replace(/^[^:]*:/, '')
   const atMs = trace.due[message] + 1
+  if (atMs > launch.at) return null
   return pauseAfter(withAction(document, { ...FAULTS[fault]({ ...task, executor }), atMs }), atMs)
 }
 

@@ -6,8 +6,6 @@ export default {
     'At most {components} components are listed, each with the {machines} state machines that changed last.',
   'board.processes': 'Processes',
   'board.notChosen': 'not chosen',
-  'board.outOfDate': 'out of date',
-  'board.staleTip': 'This is no longer true, but the component does not know yet.',
   'board.event': 'Event: {event}.',
   'board.recordOf': 'record of {name}',
   'board.offerOf': 'offer for {name}',

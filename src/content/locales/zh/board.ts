@@ -4,8 +4,6 @@ export default {
   'board.limit': '最多列出 {components} 个组件，每个组件列出最近变化的 {machines} 个状态机。',
   'board.processes': '进程',
   'board.notChosen': '尚未选定',
-  'board.outOfDate': '已过时',
-  'board.staleTip': '实际情况已经改变，但该组件还不知道。',
   'board.event': '事件：{event}。',
   'board.recordOf': '{name} 的记录',
   'board.offerOf': '{name} 的邀约',

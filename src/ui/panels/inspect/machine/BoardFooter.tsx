@@ -74,6 +74,7 @@ function OtherChanges({ others }: { readonly others: readonly BoardLine[] }): Re
 
 function UnmemoizedFooter({ others }: { readonly others: readonly BoardLine[] }): ReactNode {
   const { t } = useWords('board')
+  const machineWords = useWords('machine')
   return (
     <>
       <OtherChanges others={others} />
@@ -86,7 +87,7 @@ function UnmemoizedFooter({ others }: { readonly others: readonly BoardLine[] })
         ))}
         <span>
           <i className={lineStyles.state} {...stopAttributes({ phase: 'current' })} data-stale />
-          {t('board.outOfDate')}
+          {machineWords.t('outOfDate')}
         </span>
       </p>
     </>

@@ -1,0 +1,133 @@
+// @module-tag long
+import { once } from '#base/once.ts'
+import { withAction } from '#model/scenario/edit.ts'
+import { simulate } from '#sim/simulate.ts'
+import { range } from 'd3'
+import { describe, expect, it } from 'vitest'
+import { chainAt } from '../charts/chain.ts'
+import { WORDS } from '../diagram/diagram.fixture.ts'
+import { historyOf } from '../history/history.ts'
+import { isStaleTaskBelief } from '../history/staleBeliefs.ts'
+import { drawn, drawnText, TALL } from '../incident/drawn.fixture.ts'
+import { OVERVIEW } from '../incident/incident.fixture.ts'
+import { brokenLaws } from '../incident/laws.fixture.ts'
+import { momentAt } from '../moment/moment.ts'
+import { scenarioOf } from '../overview/overview.fixture.ts'
+import { breakAt, DOCKER, FAULTS, LAUNCHES, restart } from './interrupted.fixture.ts'
+import { after, pauseAfter, START, submit } from './result.fixture.ts'
+
+const SLOW = { timeout: 120_000 }
+const framework = 'marathon'
+const momentOf = ({ trace, scenario, ordinal, at }) => momentAt({ trace, scenario, ordinal, at }, OVERVIEW, WORDS)
+const diagramOf = (pause) => drawnText(drawn(momentOf(pause)))
+
+/** The instances that have a live process, by the records of the processes' own state machines. */
+function liveInstances(trace, ordinal = trace.count - 1): number {
+  const changes = range(ordinal + 1).filter(
+    (i) => trace.typeOf(i) === 'state' && /^(?:task|process):/.test(trace.machineAt(i)),
+  )
+  const states = new Map(changes.map((i) => [trace.machineAt(i), trace.newStateAt(i)]))
+  // The pod's second container is no further instance.
+  return [...states].filter(
+    ([id, state]) => /^(?:running|launching|foreground)$/.test(state) && !/\.b(?:\.\d+)?$/.test(id),
+  ).length
+}
+
+/** A result that says that the app has recovered, or was never down, claims all wanted instances. */
+function statedCount(text: string, wanted: number): number {
+  if (/web (?:was down|stayed up)/.test(text)) return wanted
+  if (text.includes('web is down')) return 0
+  const count = /(\d+) (?:of \d+ (?:serving|instances)|instances?(?: on|:| instead)|serving instead)/.exec(text)?.[1]
+  return Number(count ?? (text.includes('One instance is still running') ? 1 : Number.NaN))
+}
+
+function expectTruth({ trace, ordinal, at, document, result, lines }, wanted: number, step: number): void {
+  const line = result.others.find(({ name }) => name.endsWith('web'))
+  const text = line ? `${line.name}: ${line.text}` : `${result.headline}. ${result.detail}`
+  const [live, message] = [liveInstances(trace, ordinal), `step ${step}: ${lines.join(' / ')}`]
+  expect(text, message).toContain('web')
+  expect(statedCount(text.replaceAll('\u00a0', ' '), wanted), message).toBe(live)
+  expect(message).not.toMatch(/Meanwhile|more action/)
+  if (/is waiting|: waiting/.test(text))
+    expect(liveInstances(simulate(scenarioOf({ ...document, untilMs: at + 400_000 })).trace), message).toBe(live)
+}
+
+describe.each(Object.keys(LAUNCHES))('a fault at each step of a launch: %s', SLOW, (kind) => {
+  const launch = once(LAUNCHES[kind])
+  it.each(Object.keys(FAULTS))('%s', (fault) => {
+    const wanted = liveInstances(launch().trace)
+    const cases = range(4, 12)
+      .map((step) => [step, breakAt(launch(), step, fault)])
+      .filter(([, pause]) => pause)
+    expect(wanted).toBeGreaterThan(0)
+    expect(cases.length).toBeGreaterThanOrEqual(fault === 'executor' ? 3 : 6)
+    for (const [step, pause] of cases) {
+      expectTruth(pause, wanted, step)
+      if (fault === 'master' || fault === 'scheduler') expectTruth(restart(pause), wanted, step)
+    }
+  })
+})
+
+describe('an interrupted launch', SLOW, () => {
+  const docker = once(() => after(START, submit('/web', { ...DOCKER, instances: 2 })))
+
+  it('starts without the master, and its status arrives after the restart', () => {
+    const broken = breakAt(docker(), 7, 'master')
+    const repaired = restart(broken)
+    expect(broken.result.headline).toBe('/web has started, but Marathon does not know')
+    expect(diagramOf(broken)).toMatch(/launch \/web[^]*> The master crashes[^]*running: queued on the agent/)
+    expect(repaired.result.headline).toBe('/web is running, and Marathon now knows')
+    expect(diagramOf(repaired)).toMatch(/Marathon subscribes[^]*\/web × 2 running[^]*The status of \/web arrives/)
+    const moments = [docker(), broken, repaired].map(momentOf)
+    expect(new Set(moments.map((moment) => chainAt(moment, OVERVIEW).instance)).size).toBe(1)
+    expect(moments.flatMap(brokenLaws)).toEqual([])
+  })
+
+  it("is repeated after the scenario's launch timeout if its accept was lost", () => {
+    const frameworks = [{ id: framework, kind: 'marathon', flags: { taskLaunchConfirmTimeoutMs: 500_000 } }]
+    const broken = breakAt(after({ document: { ...START.document, frameworks } }, submit('/web')), 5, 'master')
+    expect(broken.result.detail).toContain('Marathon’s accept did not reach the master.')
+    const repaired = restart(broken)
+    expect(repaired.result.headline).toMatch(/^\/web is running after waiting/)
+    expect(repaired.at).toBeGreaterThan(500_000)
+    expect(drawn(momentOf(repaired)).plan.pastWait.contents.timer).toBe('launchTimeout')
+  })
+
+  it.each([
+    { do: 'scaleApp', framework, app: '/web', instances: 4 },
+    { do: 'updateApp', framework, app: { id: '/web', cmd: 'serve again' } },
+  ])('can be a change: $do', (action) => {
+    const broken = breakAt(after(docker(), action), 7, 'master')
+    expect(broken.result.headline).toBe('2 new instances of /web have started, but Marathon does not know')
+    expect(restart(broken).result.headline).toBe('/web is running, and Marathon now knows')
+  })
+
+  it('gets a line if another app of its group has the headline', () => {
+    const group = { id: '/g', apps: ['/g/a', '/g/b'].map((id) => submit(id, DOCKER).app) }
+    const { result } = breakAt(after(START, { do: 'submitGroup', framework, group }), 7, 'master')
+    expect(result.headline).toContain('has started, but Marathon does not know')
+    expect(result.others.map(({ text }) => text)).toEqual(['1 of 1 serving; Marathon does not know'])
+  })
+
+  it('gets only a line if the fault has not touched it', () => {
+    const { lines } = pauseAfter(
+      withAction(docker().document, { do: 'powerOff', agent: 'agent-3', atMs: 12_000 }),
+      12_000,
+    )
+    expect(lines).toContain('/web: started; 2 of 2 serving')
+  })
+
+  it('has the durations that happened', () => {
+    expect(diagramOf(breakAt(docker(), 7, 'power'))).toMatch(/pulls nginx: aborted after \d ms/)
+    expect(drawn(momentOf(breakAt(docker(), 6, 'power')), TALL).plan.pastWait.contents.timer).toBe('pings')
+    expect(breakAt(docker(), 7, 'link').result.phases).toEqual([])
+  })
+
+  it('leaves stale beliefs if its host dies before any process has started', () => {
+    const { trace, scenario } = breakAt(docker(), 7, 'power')
+    const now = { trace, scenario, at: 30_000, ordinal: trace.ordinalAt(30_000) }
+    const [task] = historyOf(now).tasks
+    expect(isStaleTaskBelief(now, task, 'master/task', 'live.staging')).toBe(true)
+    expect(isStaleTaskBelief(now, task, 'marathon/instance', 'Provisioned')).toBe(true)
+  })
+})
