@@ -111,8 +111,9 @@ test.describe('the narration', () => {
     }
     while (skip.isConnected) {
       for (const control of document.querySelectorAll(':is(aside, [role=toolbar]) button'))
-        if (!control.closest('[data-narration], [data-strip]')) note(control.ariaLabel ?? control.textContent, control)
-      document.querySelectorAll('[data-strip]').forEach((line, n) => note(`machine ${n}`, line))
+        if (!control.closest('[data-narration], button:has(> [data-begun])'))
+          note(control.ariaLabel ?? control.textContent, control)
+      document.querySelectorAll('button:has(> [data-begun])').forEach((line, n) => note(`machine ${n}`, line))
       await new Promise((resolve) => requestAnimationFrame(resolve))
     }
     return places

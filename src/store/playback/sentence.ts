@@ -33,7 +33,9 @@ function travelText({ events, taskState, hops, owner, isTrouble }: OverviewRow, 
 
 /** With `isWholeLaunch`, an accept speaks for the rest of its launch too. */
 export function sentenceOf(row: OverviewRow, isWholeLaunch: boolean, words: Words): Sentence {
-  const steps = isWholeLaunch ? [] : row.hops.flatMap(({ step }) => step ?? [])
+  // Marathon's health events also travel as step 12, which the list has had by then.
+  const isHealthEvent = row.events?.kind === 'healthy' || row.events?.kind === 'unhealthy'
+  const steps = isWholeLaunch || isHealthEvent ? [] : row.hops.flatMap(({ step }) => step ?? [])
   const travel = travelText(row, words)
   const text = (isWholeLaunch ? row.launchHeadline : travel) ?? row.caption.headline
   const step = [...new Set([steps[0], steps.at(-1)])].join('–')
