@@ -28,7 +28,7 @@ test('a challenge is solved with the page’s controls, and stays marked in the 
   const card = cardOf(mesoscope)
   const status = card.getByRole('status')
   await expect(status).toHaveText(mesoscope.word('goal.open'))
-  await expect(card.getByRole('listitem').first()).toContainText('Not met: /big has a healthy instance')
+  await expect(card.getByRole('listitem').first()).toContainText('Not met: Goal: /big has a healthy instance')
   await expect(card.getByRole('listitem').last()).toBeInViewport({ ratio: 1 })
 
   await mesoscope.apps.getByRole('button', { name: /Why/ }).click()
