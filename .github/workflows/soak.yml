@@ -24,6 +24,12 @@ jobs:
         # Random cluster k has this seed plus k, so each day takes its own block of 1,000.
         run: echo "PROPERTY_SEED=$(($(date +%s) / 86400 * 1000))" | tee -a "$GITHUB_ENV" "$GITHUB_STEP_SUMMARY"
       - run: .ci/run
+        env:
+          # The tests of sentences and causes keep their fixed seeds here. The job below gives them today's.
+          RUN_SEED: '1'
+      - name: Check that today's runs end and resume correctly
+        if: ${{ !cancelled() }}
+        run: npx vitest run --mode all src/verification/truth/runEnd.test.ts src/derive/overview/resume.test.ts
       - name: Run today's random clusters
         if: ${{ !cancelled() }}
         # Below 1,000 runs, a message that happens to be rare does not fail the command.
@@ -34,3 +40,25 @@ jobs:
           name: test-results
           path: test-results
           retention-days: 7
+
+  narration:
+    runs-on: ubuntu-latest
+    container:
+      image: node:20-bookworm
+      options: --init
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+      - run: git config --global --add safe.directory '*' && npm ci
+      - name: Choose today's seed
+        run: echo "PROPERTY_SEED=$(($(date +%s) / 86400 * 1000))" | tee -a "$GITHUB_ENV" "$GITHUB_STEP_SUMMARY"
+      - run: npm run -s narration
+      - name: List the wrong cases
+        if: ${{ !cancelled() }}
+        run: cat test-results/narration/report.md >> "$GITHUB_STEP_SUMMARY"
+      - uses: actions/upload-artifact@v7
+        if: ${{ !cancelled() }}
+        with:
+          name: narration
+          path: test-results/narration
+          retention-days: 30

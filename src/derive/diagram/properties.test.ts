@@ -7,14 +7,17 @@ import { stateText } from '../text/names.ts'
 import { runOf, WORDS } from './diagram.fixture.ts'
 import type { DiagramRow } from './types.ts'
 import { seeds } from '#verification/truth/seeds.fixture.ts'
+import { generatedRuns } from '#verification/truth/generatedRuns.fixture.ts'
 
 const SEEDS = seeds(6)
 const BUILT_IN = ['bcs-crash', 'http-apis', 'agent-unreachable']
 const DEPTHS = [1, 2, 3] as const
 
-describe.each([...SEEDS, ...BUILT_IN])('the diagram of cluster %s', (seed) => {
+describe.each([...SEEDS, ...BUILT_IN])('the diagram of seed %s', (seed) => {
   const made = once(() => {
-    const run = runOf(typeof seed === 'number' ? fuzzRun(seed).document : seed)
+    const document = typeof seed === 'number' ? fuzzRun(seed).document : seed
+    generatedRuns.set(seed, document)
+    const run = runOf(document)
     const records = Array.from({ length: run.trace.count }, (_, i) => recordAt(run.trace, i))
     /** The rows of all chapters in the order of time, with everything followed and all folds open. */
     const everything = (depth: 1 | 2 | 3): readonly DiagramRow[] => {

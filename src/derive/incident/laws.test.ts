@@ -1,6 +1,5 @@
 // @module-tag long
 import { once } from '#base/once.ts'
-import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { historyOf } from '../history/history.ts'
 import { act, cluster, submit } from '../overview/chapters.fixture.ts'
@@ -9,6 +8,8 @@ import { drawn, drawnText, LAPTOP, TALL } from './drawn.fixture.ts'
 import { incidentProblems, momentOfResult, momentOfTime } from './incident.fixture.ts'
 import { brokenLaws, brokenLawsIn } from './laws.fixture.ts'
 import { API, TWO_APP_RUNS, twoApps } from './twoApps.fixture.ts'
+import { generatedRuns } from '#verification/truth/generatedRuns.fixture.ts'
+import { seeds } from '#verification/truth/seeds.fixture.ts'
 
 const runs = Object.entries(TWO_APP_RUNS).map(([name, document]) => ({
   name,
@@ -35,13 +36,15 @@ function withSeed(document, seed: number) {
   return { ...document, seed, actions: document.actions.map((one) => (one.task ? { ...one, task: firstTask() } : one)) }
 }
 
-// The seeds 2 to 6, unless PROPERTY_SEED selects others.
-const FURTHER_SEEDS = [1, 2, 3, 4, 5].map((k) => fc.readConfigureGlobal().seed + k)
+const [SEED] = seeds(1)
+const FURTHER_SEEDS = [1, 2, 3, 4, 5].map((k) => SEED + k)
 
-it.each(runs)('$name obeys the laws with five more seeds', ({ document }) => {
+it.each(runs)(`$name obeys the laws with the five seeds after seed ${SEED}`, ({ document }) => {
   const action = document.actions.at(-1)
   for (const seed of FURTHER_SEEDS) {
-    const run = overviewOfRun({ ...withSeed(document, seed), untilMs: action.atMs + 130_000 })
+    const seeded = { ...withSeed(document, seed), untilMs: action.atMs + 130_000 }
+    generatedRuns.set(SEED, seeded)
+    const run = overviewOfRun(seeded)
     expect(brokenLaws(momentOfResult(run, action)).join('\n\n'), `seed ${seed}`).toBe('')
   }
 })

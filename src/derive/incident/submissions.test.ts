@@ -10,6 +10,7 @@ import { brokenLaws, brokenLawsIn } from './laws.fixture.ts'
 import { hasKind } from './rowFacts.ts'
 import { type Submission, SUBMIT_MS, submissionRun } from './submissions.fixture.ts'
 import { TWO_APP_RUNS, twoApps } from './twoApps.fixture.ts'
+import { seeds } from '#verification/truth/seeds.fixture.ts'
 
 /** A window of 1366×650 with four apps' tracks. */
 const CROWDED = { ...LAPTOP, height: 405 }
@@ -52,7 +53,7 @@ const SUBMISSIONS = fc.record({
   seed: fc.integer({ min: 1, max: 1000 }),
 })
 
-it('a submission and a scale-up have one row per step and round, and end on all their numbers', () => {
+it.each(seeds(1))('a submission and a scale-up have one row per step and round, and all numbers: seed %i', (seed) => {
   const check = (submission: Submission): void => {
     for (const drawing of resultsOf(submission)) {
       const [text, played] = [drawnText(drawing), playedRows(drawing)]
@@ -66,7 +67,7 @@ it('a submission and a scale-up have one row per step and round, and end on all 
       expect(drawing.plan.folding, text).not.toBe('declines')
     }
   }
-  fc.assert(fc.property(SUBMISSIONS, check), { numRuns: 30, endOnFailure: true })
+  fc.assert(fc.property(SUBMISSIONS, check), { seed, numRuns: 30, endOnFailure: true })
 })
 
 it.each(['docker', 'fetch', 'pod', 'group', 'process'] as const)(

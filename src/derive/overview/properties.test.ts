@@ -10,6 +10,7 @@ import { explain } from '../why/explain.ts'
 import { overviewIn, scenarioOf } from './overview.fixture.ts'
 import { chapterRecords } from './summary.ts'
 import { seeds } from '#verification/truth/seeds.fixture.ts'
+import { generatedRuns } from '#verification/truth/generatedRuns.fixture.ts'
 
 const SEEDS = seeds(6)
 
@@ -45,11 +46,13 @@ function allocationSpans(records) {
 const launchedBy = (body) => (body.taskGroup?.tasks ?? [body.task]).map(({ taskId }) => taskId)
 const sorted = (items) => [...new Set(items)].sort()
 
-describe.each(SEEDS)('the Overview of random cluster %i', (seed) => {
+describe.each(SEEDS)('the Overview of seed %i', (seed) => {
   let made
   const run = () => {
     if (made) return made
-    const scenario = scenarioOf(fuzzRun(seed).document)
+    const { document } = fuzzRun(seed)
+    generatedRuns.set(seed, document)
+    const scenario = scenarioOf(document)
     const { trace } = simulate(scenario)
     const overview = overviewIn('en', trace, scenario)
     const end = trace.count - 1

@@ -218,9 +218,10 @@ function occupantFacts(search: FitSearch, agents: readonly AgentFit[]): WhyFacts
   return Object.keys(used).length > 0 && !tasks.findLast(isLive) ? { executorsOn: agent } : {}
 }
 
-/** `unaccepted`: an agent on which the instance would fit if the app accepted the role of its resources. */
+/** `unaccepted`: an active agent on which the instance would fit if the app accepted the role of its resources. */
 export function unacceptedRoleFacts({ misfitsOn, demand }: FitSearch, agents: readonly AgentFit[]): WhyFacts {
   const found = agents.find(({ snapshot, ifOffersReturn: { free } }) => {
+    if (snapshot.availability !== 'active') return false
     const hasUnacceptedRole = free.some(({ role }) => demand.acceptedRoles?.includes(role) === false)
     return hasUnacceptedRole && misfitsOn(snapshot, free, acceptingAnyRole(demand)).length === 0
   })

@@ -17,6 +17,7 @@ import { repairsMenu } from './repairMenu.ts'
 import { subjectProblems } from './subjects.fixture.ts'
 import { userOf } from './user.fixture.ts'
 import { appMenuEntries, taskMenuEntries } from './workMenus.ts'
+import { generatedRuns } from '#verification/truth/generatedRuns.fixture.ts'
 
 const APP_IDS = ['/web', '/api', '/db']
 const framework = 'marathon'
@@ -112,5 +113,6 @@ export async function randomSession(seed: number, actionCount: number) {
     })
   }
   user.leave()
+  generatedRuns.set(seed, user.branch().document)
   return { ...user.branch(), pauses }
 }

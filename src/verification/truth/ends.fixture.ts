@@ -30,7 +30,7 @@ const wasAway = (ended: Ended): boolean =>
     'startMaintenance',
     'drainAgent',
     'deactivateAgent',
-  ) || did(ended, 'crashMaster', 'crashScheduler', 'cutLink', 'cutOneWay', 'loseNext', 'loseMessage')
+  ) || did(ended, 'crashMaster', 'crashScheduler', 'cutLink', 'cutOneWay', 'closeConnection', 'loseNext', 'loseMessage')
 
 const wasKilled = ({ step: { end }, task }: Ended): boolean =>
   end.status === 'TASK_KILLED' ||

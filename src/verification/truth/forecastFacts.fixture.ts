@@ -43,7 +43,9 @@ const EVENTS: Readonly<Record<NextEvent, EventCheck>> = {
   reconciliation: fires('reconciliation'),
   scaleCheck: fires('scaleApps'),
   markedUnreachable: (atMs, { worldAt }) =>
-    worldAt(atMs + IN_FLIGHT_MS).master.unreachable.size > worldAt(atMs - 1).master.unreachable.size,
+    [...worldAt(atMs + IN_FLIGHT_MS).master.unreachable.keys()].some(
+      (id) => !worldAt(atMs - 1).master.unreachable.has(id),
+    ),
   expunged: fires('taskLostExpunge'),
   updateRepeated: fires('statusUpdateRetry'),
   filterEnds: fires('filter'),

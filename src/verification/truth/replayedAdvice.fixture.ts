@@ -18,6 +18,7 @@ import { stepAt } from '#derive/history/steps.ts'
 import { chance, pick } from '../fuzz/cluster.ts'
 import { answersOf } from './experiments.fixture.ts'
 import { userRun } from './userRun.fixture.ts'
+import { generatedRuns } from './generatedRuns.fixture.ts'
 
 const BUDGET = { ...FULL_BUDGET, maxRuns: 4, horizonMs: 45_000, nextEvents: 1500 }
 /** Sentences round to a tenth of a second. */
@@ -129,6 +130,7 @@ export function statementsOf(seed: number, draw = DRAWS[seed % DRAWS.length] as 
   const rng = makeRng(seed, 'replayed advice')
   const [drawn, ...subjects] = draw(rng, seed)
   const document = { ...drawn, seed, untilMs: 70_000 }
+  generatedRuns.set(seed, document)
   const end = momentOf(document, document.untilMs)
   for (let attempt = 0; attempt < 100; attempt += 1) {
     const at = nextInt(rng, 4000, end.at)

@@ -3,24 +3,38 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { range } from 'd3'
 import { beforeEach } from 'vitest'
 import { scenarioOf } from '#derive/overview/overview.fixture.ts'
+import { generatedRuns } from './generatedRuns.fixture.ts'
 
-const { PROPERTY_SEED, SEEDS } = process.env
+const { PROPERTY_SEED, RUN_SEED, SEEDS } = process.env
+const FIRST_SEED = Number(RUN_SEED || PROPERTY_SEED || 1)
 
 /** A check that the runs cover every case holds only for the default seeds. */
-export const HAS_DEFAULT_SEEDS = !PROPERTY_SEED && !SEEDS
+export const HAS_DEFAULT_SEEDS = FIRST_SEED === 1 && !SEEDS
+
+/** fast-check wraps the error of a property. */
+const isAssertion = (error): boolean => (error.cause ?? error).name === 'AssertionError'
 
 /**
- * Consecutive seeds from `PROPERTY_SEED` on; `SEEDS` overrides their number. Call it outside of a test. If a test with
- * "seed N" in its name fails, the command that repeats it is printed.
+ * Consecutive seeds from `RUN_SEED` or `PROPERTY_SEED` on; `SEEDS` overrides their number. Call it outside of a test.
+ * A test with "seed N" in its name is a case of `npm run narration`. If it fails, the command that repeats it is printed.
  */
 export function seeds(count: number): number[] {
+  const all = range(FIRST_SEED, FIRST_SEED + Number(SEEDS || count))
+  generatedRuns.clear()
   beforeEach(({ task, onTestFailed }) => {
-    const seed = /seed (\d+)/.exec(task.name)?.[1]
+    const seed = Number(/seed (\d+)/.exec(task.fullTestName)?.[1])
+    if (!all.includes(seed)) return
     const command = `PROPERTY_SEED=${seed} SEEDS=1 npx vitest run --mode all ${task.file.name} -t 'seed ${seed}'`
-    if (seed) onTestFailed(() => console.error(`To repeat this failure: ${command}`))
+    Object.assign(task.meta, { command })
+    onTestFailed(() => {
+      Object.assign(task.meta, {
+        document: generatedRuns.get(seed),
+        isAssertion: task.result.errors.every(isAssertion),
+      })
+      console.error(`To repeat this failure: ${command}`)
+    })
   })
-  const first = Number(PROPERTY_SEED || 1)
-  return range(first, first + Number(SEEDS || count))
+  return all
 }
 
 const CASES = new URL('__cases__/', import.meta.url)

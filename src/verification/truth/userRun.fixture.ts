@@ -7,6 +7,7 @@ import { chance, pick } from '../fuzz/cluster.ts'
 import { followUpsOf, User, USER_ACTIONS } from './user.fixture.ts'
 import { userCluster } from './userCluster.fixture.ts'
 import { withVariations } from './variations.fixture.ts'
+import { generatedRuns } from './generatedRuns.fixture.ts'
 
 /** Ranges of the number of actions and of the seconds between them, and the time after the last one. */
 const PACES = {
@@ -30,8 +31,9 @@ function startUser(seed: number, { scheduler, isVaried }: Options = {}) {
   return { rng, user, submittedMs: cluster.actions.at(-1).atMs }
 }
 
-function finish(user: User, tailMs: number) {
+function finish(seed: number, user: User, tailMs: number) {
   const document = { ...user.document, untilMs: user.document.actions.at(-1).atMs + tailMs }
+  generatedRuns.set(seed, document)
   return { document, scenario: scenarioOf(document) }
 }
 
@@ -41,7 +43,7 @@ export function userRun(seed: number, options: Options = {}) {
   const { rng, user, submittedMs } = startUser(seed, options)
   let atMs = submittedMs
   for (let left = nextInt(rng, ...actions); left > 0; left -= 1) user.act((atMs += 1000 * nextInt(rng, ...seconds)))
-  return finish(user, tailMs)
+  return finish(seed, user, tailMs)
 }
 
 const lastResult = ({ document }: User) => pauseAfter(document, document.actions.at(-1).atMs)
@@ -79,7 +81,7 @@ export function userRunWith(name: ActionName, seed: number) {
     if (!takeInOrder(user, name)) continue
     user.act(nextTime(user))
     user.followUp(nextTime(user))
-    return finish(user, 1000 * nextInt(rng, 1, 60))
+    return finish(seed, user, 1000 * nextInt(rng, 1, 60))
   }
   throw new Error(`${name} is possible in none of ${MAX_CLUSTERS} clusters`)
 }

@@ -1,5 +1,6 @@
 // @module-tag long
 /** Opens every setting at the end of a seeded session. `PRINT=1` prints the events. */
+import { readFileSync } from 'node:fs'
 import { makeRng } from '#base/rng.ts'
 import { isRollback } from '#derive/history/changes.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
@@ -19,9 +20,18 @@ import { expect, it } from 'vitest'
 import { viewModelAt } from './viewModel.ts'
 import { branchNameOf, eventText } from './wording.ts'
 
-/** In seed 51, a periodic timer replaces instances long after the last action. */
-const SEEDS = [...seeds(3), 51]
 const ACTIONS = 8
+
+function savedSession(name: string) {
+  const { document, atMs } = JSON.parse(readFileSync(new URL(`__cases__/${name}.json`, import.meta.url), 'utf8'))
+  return { document, pauses: [{ at: atMs, actionMs: document.actions.at(-1).atMs, label: name }] }
+}
+
+/** The seed also picks the row that is watched. */
+const SESSIONS = [
+  ...seeds(3).map((seed) => [`seed ${seed}`, seed, () => randomSession(seed, ACTIONS)]),
+  ['a timer replaces instances long after the last action', 51, () => savedSession('late-replacement')],
+]
 
 /** The value with which the master or the scheduler ran at the plan's event. */
 function trueValue({ setting, target, event: { end }, fromMs, hasEvent }) {
@@ -48,11 +58,11 @@ function trueValue({ setting, target, event: { end }, fromMs, hasEvent }) {
   }[setting]
 }
 
-it.each(SEEDS)(
-  'each setting has the true value, and a row equals its branch: seed %i',
+it.each(SESSIONS)(
+  'each setting has the true value, and a row equals its branch: %s',
   { timeout: 300_000 },
-  async (seed) => {
-    const { document, pauses } = await randomSession(seed, ACTIONS)
+  async (_name, seed, makeSession) => {
+    const { document, pauses } = await makeSession()
     const { app, work, watch, branch } = await watching()
     expect(openScenarioInput(app.opener, document)).toEqual([])
     work()
