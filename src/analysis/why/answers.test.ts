@@ -82,7 +82,7 @@ describe('an answer', () => {
     expect(en).toContain('the upgrade finishes at 107.1 s. A replacement starts with a new, empty persistent volume')
     expect(fixes).toMatchObject([{ does: 'healLink', price: { safeguards: [] } }])
     document.actions.push({ atMs: 35_000, do: 'healLink', between: ['master', 'agent-1'] })
-    expect(answer(document, 40, DB, ONLY_NEXT).en).toContain('the upgrade finishes at 61.1 s.\n')
+    expect(answer(document, 40, DB, ONLY_NEXT).en).toContain('at 61.1 s. The app is down for 1 s, starting at 60 s.\n')
   })
 
   it('has a fix for now during a long unreachable strategy, for an app and for a pod', () => {
@@ -94,7 +94,9 @@ describe('an answer', () => {
     const containers = [{ name: 'main', resources: { cpus: 0.5, mem: 128 }, exec: { command: { shell: './serve' } } }]
     const pod = { id: '/web', containers, scheduling: { unreachableStrategy } }
     document.actions[0] = { atMs: 2000, framework: 'marathon', ...podRequest(pod) }
-    expect(answer(document, 300, WEB, ONLY_FIXES).fixes).toMatchObject([{ does: 'replaceAtOnce', fromMs: 300_000 }])
+    expect(answer(document, 300, WEB, ONLY_FIXES).en).toContain(
+      ':\n- Kill the unreachable instance with wipe: if done now, 1 of 1 is running at 301.1 s',
+    )
   })
 })
 

@@ -47,7 +47,7 @@ describe('a fix', () => {
     ['sick-healthy', 32, 'agent-1: if done now, 1 of 1 is healthy at 38.1 s'],
     ['past-fix', 60, 'healthy at 21.3 s; it first stops 1 of the 2 serving instances; 1 instance is lost later'],
     ['rack-label', 20, 'Add 2 agents (1 with rack a and 1 with rack b), each with 4 CPUs'],
-    ['power-off-and-cut', 120, '1 instance is still missing or cut off'],
+    ['power-off-and-cut', 120, '3 of 3 are serving at 122.6 s; 1 instance stays cut off'],
     ['hidden-fix', 100, 'Raise the limit of web to 3 CPUs: if done now, 3 of 3 are running at 101.1 s'],
   ])('states what its trial shows: %s', (name, seconds, text) => {
     expect(answer(name, seconds).en).toContain(text)

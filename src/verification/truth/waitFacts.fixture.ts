@@ -46,8 +46,7 @@ const instanceWith = ({ instances }: World, task = '') => instances.find((one) =
 /** The agent on which the scheduler has one of the workload's tasks. */
 function agentOfTask(world: World, task: string): string | undefined {
   const group = world.groups.find(({ tasks }) => tasks.has(task))
-  const launched = instanceWith(world, task)?.task?.placement ?? group ?? world.batch?.store.tasks.get(task)
-  return launched?.agent
+  return (instanceWith(world, task)?.task?.placement ?? group ?? world.batch?.store.tasks.get(task))?.agent
 }
 
 const tasksOf = ({ instances, groups, batch }: World) => [

@@ -91,11 +91,15 @@ function replaceAtOnce({ document, settings, explanation, workload }: WaitProble
   return [makeChange([operation], 'replaceAtOnce', { app: appIdOf(workload) })]
 }
 
-/** A restart replaces unreachable instances whatever their strategy. Marathon cannot restart a pod. */
-function restartDegradedApp(problem: WaitProblem): readonly Change[] {
+/** A restart replaces unreachable instances whatever their strategy. A pod cannot be restarted, only wiped. */
+function replaceNow(problem: WaitProblem): readonly Change[] {
   const { facts, instances } = problem.explanation
-  const canHelp = WAITS_FOR_STRATEGY.has(facts.how) && instances.serving < instances.wanted
-  return canHelp && !problem.settings?.podPath ? [restartApp(problem)] : []
+  // An instance with a persistent volume has the variant 'volume', so no data is at stake here.
+  if (!WAITS_FOR_STRATEGY.has(facts.how) || instances.serving >= instances.wanted) return []
+  if (!problem.settings?.podPath) return [restartApp(problem)]
+  const { framework } = problem.workload
+  const wipes = (facts.tasks ?? []).map((task) => addActionOp(problem, { do: 'killTask', framework, task, wipe: true }))
+  return [makeChange(wipes, 'wipeUnreachable', { count: wipes.length })]
 }
 
 /** Turns HTTP into MESOS_HTTP, and so on. */
@@ -119,7 +123,7 @@ export const LIFECYCLE_CHANGES: ChangesByCause = {
   NotReady: [rollBack, withoutReadiness],
   'KillUnanswered.slow': [shorterShutdown],
   'KillUnanswered.stuck': [shorterShutdown],
-  Unreachable: [restartDegradedApp, replaceAtOnce],
+  Unreachable: [replaceNow, replaceAtOnce],
   'OldVersion.stalled': [killOldInstance],
   'OldVersion.unchecked': [mesosChecks, killOldInstance],
 }

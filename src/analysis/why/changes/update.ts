@@ -28,10 +28,7 @@ const IN_DEFINITION = /^\/(?:actions\/\d+\/(?:app|group|body|process)|frameworks
 
 /** Keeps the edit of the past only where no request to the running cluster has its effect. */
 export function asUserWouldApply(problem: WaitProblem, change: Change): Change {
-  const { does } = change.label
-  // A pod cannot be restarted, so only an update replaces its unreachable instances now.
-  const replacesPod = does === 'replaceAtOnce' && problem.settings?.podPath
-  const isNeededBeforehand = change.correctsRequest || (NEEDED_BEFOREHAND.has(does) && !replacesPod)
+  const isNeededBeforehand = change.correctsRequest || NEEDED_BEFOREHAND.has(change.label.does)
   return (!isNeededBeforehand && asActions(problem, change)) || change
 }
 
