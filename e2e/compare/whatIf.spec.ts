@@ -29,8 +29,10 @@ for (const [name, viewport] of Object.entries({ 'laptop @smoke': LAPTOP, phone: 
       test.setTimeout(150_000)
       const [overview, screen] = [new Overview(mesoscope), new ScreenCheck(page)]
       await watchExample(overview, 'dead-host')
-      await expect(wayIn(page)).toBeInViewport({ ratio: 1 })
       await screen.look('the result', [overview.caption.getByRole('heading')])
+      if (viewport === PHONE)
+        await page.locator('[data-words]').getByRole('button', { name: 'More', exact: true }).click()
+      await expect(wayIn(page)).toBeInViewport({ ratio: 1 })
       await wayIn(page).click()
       await complete(page)
       await expect(rowsOf(page)).toContainText(['Drag the slider', '26 s', '41 s', '86 s', '161 s', '311 s'])

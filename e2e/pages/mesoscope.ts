@@ -198,12 +198,13 @@ export class Mesoscope {
     return this.stepAt((await this.state()).record)
   }
 
-  /** Number of the last step that was sent at or before a record; 0 before the first. */
+  /** Number of the last step that has arrived at or before a record; 0 before the first. */
   private stepAt(record: number): Promise<number> {
     return this.page.evaluate(async (last) => {
       const lines = (await window.mesoscope.lines(0, last)).trim().split('\n')
-      const sent = lines.map((line) => JSON.parse(line) as { type: string; step?: number })
-      return sent.findLast(({ type, step }) => type === 'sent' && step !== undefined)?.step ?? 0
+      const records = lines.map((line) => JSON.parse(line) as { type: string; id?: string; step?: number })
+      const steps = new Map(records.filter(({ step }) => step !== undefined).map(({ id, step }) => [id, step]))
+      return steps.get(records.findLast(({ type, id }) => type === 'delivered' && steps.has(id))?.id) ?? 0
     }, record)
   }
 
