@@ -111,13 +111,10 @@ function finderForMarathon(moment: TraceMoment, spec: MarathonSpec, candidate?: 
 
 /** For an app whose last instance has just been placed. It has seen only the offers that were matched before that. */
 function finderForPlaced(snapshot: AppPoint, spec: MarathonSpec, moment: TraceMoment): ReasonFinder {
-  const [byResources, byConstraints] = [
-    finderForApp(snapshot, spec, moment),
-    finderForConstraints(moment, spec, snapshot.id),
-  ]
+  const misfitOf = finderForApp(snapshot, spec, moment)
   let seen: ReadonlySet<string> | undefined
   return (offer) => {
-    const misfit = byResources(offer) ?? byConstraints(offer)
+    const misfit = misfitOf(offer)
     if (!misfit) return null
     seen ??= offersDeclinedBeforeLaunch(moment, spec.id, snapshot.id)
     return seen.has(offer.id) ? misfit : null
@@ -130,6 +127,7 @@ function finderForApp(snapshot: AppPoint, spec: MarathonSpec, moment: TraceMomen
   const diagnosis = once(() => diagnoseAtDecline(moment, subject))
   const demand = demandOfApp(snapshot.app, spec.flags)
   const firstMisfitOf = makeResourceCheck(demand)
+  const constraintFinder = once(() => finderForConstraints(moment, spec, subject))
   const isBackingOff = waitsForOffer(snapshot) && (delayUntilMs ?? 0) > moment.at
   const hasQueuedOldInstance = tasks.some(({ leaves: isOld, condition }) => isOld && condition === 'Scheduled')
   const reasonFor = (offer: DeclinedOffer, misfit: NoMatch): DeclineReason => {
@@ -143,7 +141,7 @@ function finderForApp(snapshot: AppPoint, spec: MarathonSpec, moment: TraceMomen
     if (recorded) return reasonFor(offer, recorded)
     if (isBackingOff) return { kind: 'backoff', subject }
     const computed = firstMisfitOf(offer)
-    return computed ? reasonFor(offer, computed) : null
+    return computed ? reasonFor(offer, computed) : constraintFinder()(offer)
   }
 }
 
@@ -151,7 +149,7 @@ function isJustPlaced(snapshot: AppPoint): boolean {
   return !waitsForOffer(snapshot) && snapshot.tasks.some(({ condition }) => condition === 'Provisioned')
 }
 
-/** Marathon drops its reasons when an app's last instance is placed, so we test the constraints as they stood before. */
+/** For an offer without a recorded reason: tests the constraints as they stood before this round of offers. */
 function finderForConstraints(moment: TraceMoment, spec: MarathonSpec, subject: string): ReasonFinder {
   const { trace, scenario, at } = moment
   const before = appAt(trace, spec.id, subject, trace.ordinalAt(at - 1))?.point

@@ -42,8 +42,8 @@ export interface Line {
 
 export interface Card {
   readonly lines: readonly Line[]
-  /** The card in one line, for a low diagram. */
-  readonly brief: Line
+  /** The card in one line, for a low diagram. Null if one line would lose its point. */
+  readonly brief: Line | null
   /** Says what the labels of the pieces say, if these are too narrow for them. */
   readonly legend?: string
   /** For screen readers. */

@@ -100,8 +100,8 @@ describe('a decline', () => {
 
   it.each([
     [1, 'a-1: 1 CPU short; b-1: 1 GB short; c-1: blocked by disk:IS:ssd'],
-    [3, '3 agents: 1 CPU short; 3 agents: 1 GB short; 3 agents: blocked by disk:IS:ssd'],
-  ])('has all three reasons, with %i agents for each', (count, text) => {
+    [70, '70 agents: 1 CPU short; 70 agents: 1 GB short; 70 agents: blocked by disk:IS:ssd'],
+  ])('has all three reasons, with %i agents for each', { tags: 'long' }, (count, text) => {
     const agents = [
       { id: 'a', count, resources: 'cpus:1;mem:8192;ports:[31000-32000]', attributes: 'disk:ssd' },
       { id: 'b', count, resources: 'cpus:4;mem:1024;ports:[31000-32000]', attributes: 'disk:ssd' },

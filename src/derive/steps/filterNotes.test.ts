@@ -153,6 +153,6 @@ describe('UPDATE_FRAMEWORK', () => {
   })
 
   it('clears no filter of a role that was never suppressed', () => {
-    expect(textIds(playground([submit(app('/web', 1), 600)], 2000))).toEqual(['updateSame'])
+    expect(textIds(playground([submit(app('/web', 1), 1000)], 2000))).toEqual(['updateSame'])
   })
 })

@@ -52,7 +52,7 @@ export default {
   'term.failover': 'failover',
   'meaning.failover': 'a new master or scheduler takes over from a failed one',
   'term.filter': 'filter (refuse_seconds)',
-  'meaning.filter': 'hides declined resources from a framework for a set time',
+  'meaning.filter': 'hides declined resources from a framework for a set time; a larger offer passes it',
   'term.framework': 'framework',
   'meaning.framework': 'system, such as Marathon, that receives offers and owns tasks',
   'term.grace': 'grace period',

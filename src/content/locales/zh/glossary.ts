@@ -46,7 +46,7 @@ export default {
   'term.failover': '故障转移',
   'meaning.failover': '由替补接管',
   'term.filter': '过滤器（拒绝时长）',
-  'meaning.filter': '被拒绝的资源在多长时间内不再提供给该框架',
+  'meaning.filter': '被拒绝的资源在多长时间内不再提供给该框架；更大的邀约不受限制',
   'term.framework': '框架',
   'meaning.framework': '接收邀约并拥有任务的系统，例如 Marathon',
   'term.grace': '宽限期',

@@ -20,7 +20,7 @@ import { resolveCurrentChapter, msSinceLastEvent } from './chapters.ts'
 import { chapterOfSameInstant, isClusterStarting, roleChangeChapterBehind } from './cluster.ts'
 import { Contests, contenderCount, addRoundToChapter, hasLargeRounds, USER_ATTENTION_MS } from './contests.ts'
 import { scanLaunches, scanReservation } from './launches.ts'
-import { type Allocation, type AnswerKind, isOfferTimeout, OfferRound } from './offers.ts'
+import { type Allocation, type AnswerKind, demandAt, isLargeEnough, isOfferTimeout, OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
 import type { ChapterLog, WorkloadLog } from './types.ts'
 
@@ -175,7 +175,8 @@ function showInWorkloadChapter(scan: Scan, workload: WorkloadLog, round: OfferRo
   if (!chapter) return
   // Next stops in the contest's chapter instead, unless the user has asked for this launch.
   const stopsInContest = round.allocation.contestChapter !== null && !chapter.isAwaitedByUser
-  const isSkippedByNext = stopsInContest || hasUserMovedOn(scan, chapter, round.sentOrdinal)
+  const isSkippedByNext =
+    stopsInContest || (hasUserMovedOn(scan, chapter, round.sentOrdinal) && !endsShortage(scan, chapter, round))
   chapter.addEvent({ ...round.toEvent(), isSkippedByNext })
 }
 
@@ -188,6 +189,15 @@ function hasUserMovedOn(scan: Scan, chapter: ChapterLog, ordinal: number): boole
   if (!actionChapter?.workload || msSinceLastEvent(scan, actionChapter, ordinal) >= USER_ATTENTION_MS) return false
   const firstOffer = chapter.events.find(({ kind }) => kind === 'offer')
   return firstOffer !== undefined && firstOffer.ordinal < actionChapter.firstOrdinal
+}
+
+/** Whether a round has an offer that is large enough for the chapter's workload, and the previous round had none. */
+function endsShortage(scan: Scan, { workload, events }: ChapterLog, round: OfferRound): boolean {
+  const previous = events.findLast(({ kind }) => kind === 'offer')?.round
+  if (!workload || !previous || previous.accepts.length > 0) return false
+  const demand = demandAt(scan, workload, round.sentOrdinal)
+  const suffices = ({ offers }: OfferRound) => demand !== null && offers.some((offer) => isLargeEnough(offer, demand))
+  return suffices(round) && !suffices(previous)
 }
 
 /** The chapter of an action that has waited to answer one of these offers by hand. Each action answers only once. */

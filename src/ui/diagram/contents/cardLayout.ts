@@ -138,7 +138,7 @@ function layoutLines(lines: readonly Line[], room: CardRoom): CardScene {
 }
 
 export function layoutCard({ lines, brief, legend }: Card, room: CardRoom): CardScene {
-  if (room.isOneLine) return layoutLines([brief], room)
+  if (room.isOneLine && brief) return layoutLines([brief], room)
   const scene = layoutLines(lines, room)
   const labelledCount = lines.flatMap(({ pieces = [] }) => pieces).filter(({ labels }) => labels).length
   if (!legend || scene.boxes.filter(({ label }) => label).length === labelledCount) return scene

@@ -1,6 +1,7 @@
 /** Chooses the one row of the diagram that shows its contents. */
 import { MAX_AGENTS } from '#derive/contents/card.ts'
 import { type ContentsRequest, contentsOf, openWaitAfter } from '#derive/contents/contents.ts'
+import { needsSeveralLines } from '#derive/contents/declineCard.ts'
 import type { Contents } from '#derive/contents/types.ts'
 import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
 import type { Cursor } from '#derive/view.ts'
@@ -31,7 +32,7 @@ export interface ShownContents {
   readonly index: number
   /** Changes when the diagram has to scroll again: with the row, when it gets a frame, and when it needs no room. */
   readonly key: string
-  readonly room: 'none' | 'usual' | 'tall'
+  readonly room: 'none' | 'usual' | 'tall' | 'whole'
   /** Those of the strong row; null if it has none. */
   readonly own: RowContents | null
   /** Set for the card of a wait that is over, which belongs to no current row. */
@@ -59,6 +60,7 @@ const hasArrived = ({ shape, completeOrdinal }: DiagramRow, ordinal: number): bo
 /** A card is tall if it has a third rival, or a line below three bars. */
 function roomFor(contents: Contents): ShownContents['room'] {
   if (contents.kind === 'shares') return contents.rivals.length > 2 ? 'tall' : 'usual'
+  if (contents.kind === 'decline' && needsSeveralLines(contents)) return 'whole'
   if (contents.kind === 'decline' && contents.statesRule && contents.offers.length > 1) return 'tall'
   if (contents.kind === 'accept' || contents.kind === 'decline')
     return contents.offers.length >= MAX_AGENTS ? 'tall' : 'usual'
