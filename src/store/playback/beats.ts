@@ -27,6 +27,8 @@ export type Beat = (RowBeat | WaitBeat) & { readonly sentence?: Sentence | null 
 /** The pace of Next, of lessons and of a live cluster. */
 export const EVEN = { flightMs: 700, restMs: 350 }
 export const NARRATED = { flightMs: 700, restMs: 200 }
+/** A note has no arrow to wait for, so the cluster changes soon after its sentence has appeared. */
+export const NOTE = { flightMs: 250, restMs: 650 }
 /** One of steps 9 to 12. */
 export const HOP = { flightMs: 420, restMs: 180 }
 export const MINOR = { flightMs: 280, restMs: 100 }

@@ -11,6 +11,8 @@ export interface Sentence {
   readonly readMs: number
   /** For a launch's status on its way back: the hops, which are played one by one. Otherwise 0. */
   readonly hopCount: number
+  /** Whether it would be false beside the rows that follow. */
+  readonly endsWithRow: boolean
 }
 
 /** The usual limits for subtitles: 200 words a minute, or 6 Chinese characters a second. */
@@ -34,10 +36,17 @@ function travelText({ events, taskState, hops, owner, isTrouble }: OverviewRow, 
 /** With `isWholeLaunch`, an accept speaks for the rest of its launch too. */
 export function sentenceOf(row: OverviewRow, isWholeLaunch: boolean, words: Words): Sentence {
   // Marathon's health events also travel as step 12, which the list has had by then.
-  const isHealthEvent = row.events?.kind === 'healthy' || row.events?.kind === 'unhealthy'
+  const isHealthEvent = row.events?.kind.includes('healthy')
   const steps = isWholeLaunch || isHealthEvent ? [] : row.hops.flatMap(({ step }) => step ?? [])
   const travel = travelText(row, words)
   const text = (isWholeLaunch ? row.launchHeadline : travel) ?? row.caption.headline
   const step = [...new Set([steps[0], steps.at(-1)])].join('–')
-  return { text, step, row, readMs: readingMs(text), hopCount: travel ? row.hops.length : 0 }
+  return {
+    text,
+    step,
+    row,
+    readMs: readingMs(text),
+    hopCount: travel ? row.hops.length : 0,
+    endsWithRow: travel !== null,
+  }
 }

@@ -52,7 +52,7 @@ export function NarrationList({ narration }: { readonly narration: Narration }):
               >
                 <b>{step}</b>{' '}
                 <span>
-                  <Unbroken text={text} />
+                  <Unbroken text={text.replaceAll(' × ', '\u00A0×\u00A0')} />
                 </span>
               </button>
             </li>
