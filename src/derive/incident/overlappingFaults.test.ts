@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { WORDS } from '../diagram/diagram.fixture.ts'
 import { momentAt } from '../moment/moment.ts'
+import { overviewOfRun } from '../overview/overview.fixture.ts'
 import { after, pauseAfter, resultOfCase, START, submit } from '../result/result.fixture.ts'
 import { drawn, TALL } from './drawn.fixture.ts'
 import { OVERVIEW } from './incident.fixture.ts'
@@ -30,9 +31,17 @@ describe('the list of chapters', () => {
     expect(listAt(pause, { toggled }).lines.at(-1)).toMatch(/^Submit \/shop \(continued\): waiting: its constraint/)
   })
 
+  it('omits the sequel of a wait that begins just before the run ends', () => {
+    const run = overviewOfRun({ ...resultOfCase('still-waiting').document, untilMs: 56_000 })
+    expect(listAt({ ...run, ordinal: run.trace.count - 1, at: 56_000 }).lines.join()).not.toMatch(/continued|waited/)
+  })
+
   it('keeps the losses of two faults apart, and repeats the heading that one of them interrupts', () => {
     const { lines, repeated } = listAt(resultOfCase('merged-losses'))
-    expect(lines.filter((line) => line.startsWith('2 other apps lose 2 instances'))).toHaveLength(2)
+    expect(lines.filter((line) => line.includes('other apps'))).toEqual([
+      '2 other apps lose 2 instances on node-2: all recovered',
+      '2 other apps lose 2 instances on node-1: all recovered',
+    ])
     expect(repeated).toEqual(['The link between the master and node-1 is cut'])
   })
 

@@ -14,7 +14,8 @@ function onlyWaits(log: ChapterLog, chapter: Chapter, ordinal: number): boolean 
   const end = log.endAt(ordinal)
   if (end && end.state !== 'interrupted') return false
   // A wait is not recorded if it begins just before the end of the run.
-  if (!log.waitAt(ordinal) && (end || log.events[0]?.kind !== 'longWait' || chapter.outcome !== 'waiting')) return false
+  if (!log.waitAt(ordinal) && (end || log.events.at(-1)?.kind !== 'longWait' || chapter.outcome !== 'waiting'))
+    return false
   if (log.failures.some((failure) => failure.ordinal <= ordinal)) return false
   return !log.ownEventsUntil(ordinal).some(({ kind }) => kind === 'accept')
 }
