@@ -46,8 +46,8 @@ test('the state chart shows the path of an instance, stays still, opens a group,
     chart.locator('[data-chart-state]').evaluateAll((all) => all.map((box) => box.getAttribute('style')))
   const before = await places()
   const back = page.getByRole('button', { name: 'Back', exact: true })
-  await back.click()
-  await back.click()
+  // To the result, and then to steps 12, 11 and 10.
+  for (let n = 0; n < 4; n += 1) await back.click()
   await expect(chart.locator('[aria-current]')).toHaveAttribute('data-chart-state', 'Starting')
   expect(await places()).toEqual(before)
 
