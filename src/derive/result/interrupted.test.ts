@@ -93,6 +93,13 @@ describe('an interrupted launch', SLOW, () => {
     expect(drawn(momentOf(repaired)).plan.pastWait.contents.timer).toBe('launchTimeout')
   })
 
+  it('draws the statuses that got through above the crash', () => {
+    const broken = breakAt(after(START, submit('/web', { instances: 3 })), 9, 'master')
+    expect(broken.result.headline).toMatch(/^\/web has started, but Marathon sees only [12] of 3 running/)
+    expect(diagramOf(broken)).toMatch(/start \/web[^]*running[^]*> The master crashes/)
+    expect(brokenLaws(momentOf(broken))).toEqual([])
+  })
+
   it.each([
     { do: 'scaleApp', framework, app: '/web', instances: 4 },
     { do: 'updateApp', framework, app: { id: '/web', cmd: 'serve again' } },
