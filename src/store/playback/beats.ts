@@ -49,7 +49,7 @@ const MIN_ROWS_OF_ROUND = 24
 const MIN_RECORDS_OF_ROUND = 5000
 /** Bounds the work in a large run. */
 const MAX_ROWS_AHEAD = 400
-const MAX_BEATS = { toResult: 60, otherwise: 4 }
+const MAX_BEATS = { toResult: 150, otherwise: 4 }
 
 export const durationOf = (...beats: readonly Times[]): number =>
   beats.reduce((ms, beat) => ms + beat.flightMs + beat.restMs, 0)
@@ -79,12 +79,15 @@ export function rowsBetween(from: number, end: number, shown: Topics, course: Co
   const [topics, bounded] = [new Map(shown), { ...course, target: end }]
   // In a busy run the worker stays near the cursor, so a far result is found by moving on.
   const spanMs = course.awaitsTarget ? SEARCH_HOP_MS : now.scenario.master.allocationIntervalMs
+  // On a short way to a known result, `fitted` spreads the rows over the time that there is.
+  const hasRounds = course.target === null || end - from >= MIN_RECORDS_OF_ROUND
   const rows: RowBeat[] = []
   for (let stop = stops.nextStop(from); stop; stop = stops.nextStop(stop.ordinal)) {
     stop = playedStop(stop, course)
     if (stop.ordinal > end) break
     if (rows.length === MAX_BEATS[headsForResult(course) ? 'toResult' : 'otherwise']) return { rows, isCut: true }
-    const last: PlaybackStop | null = isRepetition(topics, stop) ? endOfRound(stop, spanMs, topics, bounded) : null
+    const last: PlaybackStop | null =
+      hasRounds && isRepetition(topics, stop) ? endOfRound(stop, spanMs, topics, bounded) : null
     stop = last ?? stop
     rows.push({ stop, ...(last ? ROUND : MINOR) })
     countTopic(topics, stop)

@@ -41,13 +41,12 @@ export function NarrationList({ narration }: { readonly narration: Narration }):
       <ol>
         {(isSingle ? lines.filter((line) => line === current) : lines).map((line) => {
           const { text, step, row, ordinal } = line
-          const owner = row.owner && row.events?.kind === 'offer' ? { ...row.owner, app: null } : row.owner
           return (
             <li key={row.id} ref={isSingle ? null : reveal}>
               <button
                 type="button"
                 aria-current={line === current ? 'step' : undefined}
-                style={colorVariables(row.isTrouble ? 'var(--trouble)' : colorOf(owner))}
+                style={colorVariables(row.isTrouble ? 'var(--trouble)' : colorOf(row.owner))}
                 onClick={onSingleClick(() => pauseAt(ordinal))}
               >
                 <b>{step}</b>{' '}
