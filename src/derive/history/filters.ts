@@ -2,9 +2,12 @@
  * Decline filters as the allocator installed and ended them. A run can have millions, so they are read on demand.
  * A filter hides an offer only while the declined resources contain it. Source: hierarchical.cpp, RefusedOfferFilter.
  */
+import { filterLifeMs, refuseMsOf } from '#model/filterDuration.ts'
+import type { Filters } from '#model/messages/objects.ts'
 import { RECORD } from '#model/trace/records.ts'
 import { type FilterPoint, filterSeries } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
+import { offersOfMessage } from '../records/offers.ts'
 import type { RunIndex } from '../records/runIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
@@ -33,6 +36,10 @@ export class DeclineFilter {
     this.ordinal = trace.sentRecordOf(series.ordinals[index] as number)
     this.fromMs = series.timesMs[index] as number
     this.untilMs = series.values[index] as number
+  }
+
+  get installedOrdinal(): number {
+    return this.series.ordinals[this.index] as number
   }
 
   get declined(): FilterPoint {
@@ -86,25 +93,36 @@ export function activeFilters(moment: TraceMoment, framework: string, role: stri
   )
 }
 
+export type FilterPeriod = Pick<DeclineFilter, 'fromMs' | 'untilMs' | 'endAt'>
+
+/** For a trace that ends in the instant in which the allocator is about to install the filter of the call `sent`. */
+function pendingFilter({ trace, scenario }: RunIndex, sent: number): FilterPeriod | 'none' {
+  const { filters } = trace.body(sent) as { readonly filters?: Filters }
+  const lifeMs = filters ? filterLifeMs(scenario.master, refuseMsOf(filters)) : 0
+  const fromMs = trace.at[trace.count - 1] as number
+  return lifeMs > 0 ? { fromMs, untilMs: fromMs + lifeMs, endAt: () => null } : 'none'
+}
+
 /**
  * The filter that a decline has installed, given any of its hops. `none`: the allocator took the resources back without
  * one. Null if the decline has had no effect by `cursor`: it is in flight or lost, or its offer was gone.
  */
-export function filterOfDecline(run: RunIndex, sent: number, cursor: number): DeclineFilter | 'none' | null {
+export function filterOfDecline(run: RunIndex, sent: number, cursor: number): FilterPeriod | 'none' | null {
   const { trace } = run
   const arrival = run.arrivalOrLossOf(sent)
-  if (trace.type[arrival] !== RECORD.delivered) return null
   if (trace.nameAt(sent) === 'recoverResources') {
+    if (arrival < 0 || arrival + 1 === trace.count) return pendingFilter(run, sent)
     // The filter's timer has the name of its series.
-    const hasEffect = arrival + 1 < trace.count && trace.cause[arrival + 1] === arrival
-    const series = hasEffect && trace.series.get(trace.nameAt(arrival + 1))
+    const series = trace.cause[arrival + 1] === arrival && trace.series.get(trace.nameAt(arrival + 1))
     return series ? new DeclineFilter(trace, series, trace.pointIndexAt(series, arrival)) : 'none'
   }
-  if (arrival > cursor) return null
-  for (let i = arrival + 1; i < trace.count && trace.cause[i] === arrival; i += 1)
+  if (trace.type[arrival] !== RECORD.delivered || arrival > cursor) return null
+  for (let i = arrival + 1; i < trace.count; i += 1) {
+    if (trace.cause[i] !== arrival) return null
     if (run.isSent(i) && ['DECLINE', 'recoverResources'].includes(trace.nameAt(i)))
       return filterOfDecline(run, i, cursor)
-  return null
+  }
+  return offersOfMessage(trace, sent).some(({ endOrdinal }) => endOrdinal >= arrival) ? pendingFilter(run, sent) : null
 }
 
 /** The distinct durations in ms, ascending, of the filters that declines have installed. 0 stands for no filter. */

@@ -86,7 +86,7 @@ function blockingFilters(search: FitSearch, { snapshot, free }: AgentFit): reado
   if (blockingQuota(search, free) || search.allocatorVeto(agent) || fitsInstance(currentOffer)) return []
   return workload.roles
     .flatMap((role) => activeFilters(moment, workload.framework, role, agent))
-    .filter(({ declined }) => fitsInstance(declined.resources))
+    .filter(({ declined, installedOrdinal }) => installedOrdinal <= moment.ordinal && fitsInstance(declined.resources))
 }
 
 /** Cause if an agent has room, and only the framework's own decline filter keeps the allocator from offering it. */

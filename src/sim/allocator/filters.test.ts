@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { resourcesOf } from '#model/resources.ts'
 import { addAgent, removeAgent, updateAgent } from './agents.ts'
-import { dropClientFilters, expireFilter, filterLifeMs, setFilter } from './filters.ts'
+import { filterLifeMs } from '#model/filterDuration.ts'
+import { dropClientFilters, expireFilter, setFilter } from './filters.ts'
 import { addFramework } from './frameworks.ts'
 import {
   type AllocatorState,
@@ -35,7 +36,7 @@ describe('the duration of a filter', () => {
     ['5 s where it is no number', Number.NaN, 5000],
     ['365 days at most', Number.MAX_VALUE, 31_536_000_000],
   ])('is %s', (_, asked, lasts) => {
-    expect(filterLifeMs(makeAllocator(), asked)).toBe(lasts)
+    expect(filterLifeMs(makeAllocator().options, asked)).toBe(lasts)
   })
 })
 

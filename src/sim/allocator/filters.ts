@@ -20,18 +20,6 @@ import { appendEntry, lastEntry, removeEntry } from './filterEntries.ts'
  */
 const MAX_ROWS = 2 ** 26
 
-/** 365 days, the longest filter. Source: hierarchical.cpp, recoverResources. */
-export const LONGEST_REFUSE_MS = 31_536_000_000
-/** Default of Filters.refuse_seconds. Source: mesos.proto. */
-export const DEFAULT_REFUSE_MS = 5000
-
-/** Duration of a filter: from one allocation interval to 365 days. 0 means no filter; a negative value means 5 s. */
-export function filterLifeMs(state: AllocatorState, refuseMs: number): number {
-  if (refuseMs === 0) return 0
-  const asked = refuseMs > 0 ? Math.min(refuseMs, LONGEST_REFUSE_MS) : DEFAULT_REFUSE_MS
-  return Math.max(state.options.allocationIntervalMs, asked)
-}
-
 /** Sets a filter and returns its id. */
 export function setFilter(
   state: AllocatorState,

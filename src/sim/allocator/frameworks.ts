@@ -12,7 +12,8 @@
 import { assert } from '#base/assert.ts'
 import type { OfferConstraints } from '#model/offerConstraints.ts'
 import { toAmounts } from './amounts.ts'
-import { dropClientFilters, filterLifeMs, setFilter } from './filters.ts'
+import { filterLifeMs } from '#model/filterDuration.ts'
+import { dropClientFilters, setFilter } from './filters.ts'
 import { chargeReportedUse, releaseAllOnAgent, type ResourcesOnAgent } from './frameworkHoldings.ts'
 import { CHARGED, findHolding, changeLaunched, releaseHolding } from './holdings.ts'
 import type { Quantities } from './quantities.ts'
@@ -224,7 +225,7 @@ export function recoverResources(
   assert(holding >= 0, 'what is given back was held')
   if (held.wasAllocated) changeLaunched(state, holding, amounts, /* factor */ -1)
   releaseHolding(state, agent, holding, amounts)
-  const lifeMs = held.refuseMs === undefined ? 0 : filterLifeMs(state, held.refuseMs)
+  const lifeMs = held.refuseMs === undefined ? 0 : filterLifeMs(state.options, held.refuseMs)
   if (lifeMs === 0) return { filter: null }
   const untilMs = nowMs + lifeMs
   const id = setFilter(state, agent, client, held.resources, untilMs)

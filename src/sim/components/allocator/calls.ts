@@ -26,7 +26,7 @@ import {
   startFilterTimer,
 } from './filterTimers.ts'
 import { markShareChanged, markAllSharesChanged, writeQuotas, writeShares, writeSuppressed } from './series.ts'
-import { DEFAULT_REFUSE_MS } from '../../allocator/filters.ts'
+import { refuseMsOf } from '#model/filterDuration.ts'
 
 type Call<Name extends keyof AllocatorCalls> = (api: AllocatorApi, body: AllocatorCalls[Name]) => void
 
@@ -69,12 +69,6 @@ function resumeMachineIfRecovered(api: AllocatorApi): void {
   if (!isMachinePaused || api.data.state.paused) return
   api.cancelTimer('allocatorRecoveryTimeout')
   api.sendEvent(api.id, { type: 'resumed' })
-}
-
-/** Filters.refuse_seconds in whole ms. A missing or invalid value means the default. */
-function refuseMsOf({ refuseSeconds }: NonNullable<AllocatorCalls['recoverResources']['filters']>): number {
-  if (refuseSeconds === undefined || Number.isNaN(refuseSeconds) || refuseSeconds < 0) return DEFAULT_REFUSE_MS
-  return refuseSeconds === 0 ? 0 : Math.max(1, Math.round(refuseSeconds * 1000))
 }
 
 /** The algorithm refers to roles and agents by their rows in its tables. */

@@ -6,7 +6,7 @@
 import { pushTo } from '#base/collections.ts'
 import type { InverseOfferCallback } from '#model/messages/allocatorBodies.ts'
 import type { Unavailability } from '#model/messages/objects.ts'
-import { LONGEST_REFUSE_MS } from '../../allocator/filters.ts'
+import { LONGEST_REFUSE_MS } from '#model/filterDuration.ts'
 import { heldOn } from '../../allocator/views.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { AllocatorApi } from './data.ts'
