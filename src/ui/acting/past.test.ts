@@ -20,7 +20,10 @@ async function afterOutage() {
 
 const WAYS_BACK = {
   'the ruler': ({ app }) => app.playback.seekTime(15_000),
-  'the play bar’s Back': ({ app }) => app.playback.step(-1),
+  'the play bar’s Back': ({ app }) => {
+    app.playback.step(-1) // The last row has the result's record.
+    app.playback.step(-1)
+  },
   'a chapter': ({ app, launch }) => app.playback.selectChapter(launch),
   'the ruler and a chapter': ({ app, launch }) => {
     app.playback.seekTime(40_000)
