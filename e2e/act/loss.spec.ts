@@ -26,6 +26,7 @@ test('the caption answers before the click, and the branch keeps its promise', a
   await button(mesoscope, 'Lose this message').click()
   await expect.poll(async () => (await mesoscope.state()).playing, SLOW).toBe(true)
   await expect(answer).toHaveCount(0)
+  await button(mesoscope, 'Skip to the result').click()
   await expect(mesoscope.caption).toContainText('1 later action is left out', SLOW)
   await expect(mesoscope.caption).toContainText('launch timeout')
   await expect(mesoscope.caption).toContainText('sees /web running at 316')

@@ -18,6 +18,7 @@ const actionsIn = (page: Page) =>
 
 async function submitApp({ page, caption }: Mesoscope): Promise<void> {
   await page.locator('form [type=submit]').click()
+  await page.getByRole('button', { name: 'Skip to the result' }).click()
   await expect(caption).toContainText('/web is running', SLOW)
   await expect(page).toHaveURL(/[?&]x=/)
 }

@@ -44,7 +44,7 @@ test('the reason for a step appears only at rest', async ({ mesoscope }) => {
   await overview.open()
   await overview.openForm()
   await overview.formButton('submit').click()
-  await expect(overview.caption.getByRole('heading')).toContainText('offer')
+  await expect(overview.caption.locator('[data-narration]')).toContainText('offer')
   await expect(overview.caption.locator('p')).toHaveCount(0)
   await mesoscope.page.evaluate(() => window.mesoscope.pause())
   await expect(overview.caption.locator('p').first()).toBeVisible()
