@@ -16,6 +16,7 @@ export type TextKey =
   | 'seenBy'
   | 'state'
   | 'taskId'
+  | 'uuid'
 export type FlagKey = 'alive' | 'healthy'
 
 const QUOTE = 0x22
