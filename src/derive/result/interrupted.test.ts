@@ -93,10 +93,14 @@ describe('an interrupted launch', SLOW, () => {
     expect(drawn(momentOf(repaired)).plan.pastWait.contents.timer).toBe('launchTimeout')
   })
 
-  it('draws the statuses that got through above the crash', () => {
+  it('draws the statuses that got through apart from those that did not', () => {
     const broken = breakAt(after(START, submit('/web', { instances: 3 })), 9, 'master')
     expect(broken.result.headline).toMatch(/^\/web has started, but Marathon sees only [12] of 3 running/)
-    expect(diagramOf(broken)).toMatch(/start \/web[^]*running[^]*> The master crashes/)
+    const rows = drawn(momentOf(broken), TALL).items.filter(({ row }) => row?.taskState === 'TASK_RUNNING')
+    expect(rows.map(({ row }) => `${row.tasks.length} to ${row.hops.at(-1).to}`).sort()).toEqual([
+      '1 to client',
+      '2 to master',
+    ])
     expect(brokenLaws(momentOf(broken))).toEqual([])
   })
 
