@@ -102,6 +102,8 @@ export class RandomUser {
     for (let n = 0; n < backs; n += 1) await this.transport('Back').click()
     const before = await record()
     if (before >= branchedAt) return
+    // From a selected last row, Next would show the result, which has the same record.
+    if ((await mesoscope.page.locator('[data-row].selected').count()) > 0) await mesoscope.page.keyboard.press('Escape')
     await this.transport('Next').click()
     // Where no row is left, the first Next says so, and the second skips ahead.
     const quiet = mesoscope.page.getByRole('status').filter({ hasText: 'Nothing changes from here on' })

@@ -108,6 +108,6 @@ test('a state mark opens its chart beside the diagram at that transition, until 
   expect(await page.locator('[data-chart]').evaluate(flawsOf)).toEqual([])
   await page.getByRole('button', { name: /^Go to \d/ }).click()
   const next = page.getByRole('button', { name: 'Next', exact: true })
-  for (let step = 0; step < 4; step += 1) await next.click()
+  for (let step = 0; step < 5; step += 1) await next.click()
   await expect(current).toHaveAttribute('data-chart-state', 'Starting')
 })

@@ -46,5 +46,6 @@ test('a reload shows the caption of a pause, and that of a step at Messages', as
   await mesoscope.button('narration.back').click()
   await expect(overview.caption.locator('[data-why]')).toBeVisible()
   await expect(page).toHaveURL(/follow=one/)
+  await expect(page).toHaveURL(/sel=ev/)
   await expectSameAfterReload()
 })
