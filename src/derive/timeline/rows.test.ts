@@ -132,6 +132,20 @@ describe('the rows of the timeline', () => {
     `)
   })
 
+  it('call an instance cut off, not uncounted, while its kill cannot reach it', () => {
+    const app = { id: '/web', cmd: 'serve', healthChecks: [{ protocol: 'HTTP', intervalSeconds: 2 }] }
+    const actions = [
+      { atMs: 8000, do: 'submitApp', framework: 'marathon', app },
+      ...['master', 'marathon'].map((end) => ({ atMs: 15_000, do: 'cutLink', between: ['agent-1', end] })),
+    ]
+    const agents = [{ id: 'agent-1', resources: 'cpus:4;mem:4096;ports:[31000-32000]' }]
+    const run = seenRun({ ...CUT_OFF, agents, actions, untilMs: 80_000 })
+    const { bars } = buildTimelineRows(run, FOLDED)
+      .find(({ kind }) => kind === 'workload')
+      .content()
+    expect(bars.at(-1).text(0).detail).toBe('1 of 1 serving; 1 cut off')
+  })
+
   it('leave no gap in the service of an app, however narrow its levels get', () => {
     for (const width of [200, 352, 500, 1034]) {
       const boxes = scenesOf(upgrade, UNFOLDED, width)[1]?.boxes.toSorted((a, b) => a.x - b.x) ?? []

@@ -6,7 +6,7 @@
  *
  * A `SeenRun` is the simulated run as far as the user has played it, with the translated texts (`words`, `names`).
  */
-import { type Belief, beliefAt } from '../history/belief.ts'
+import { beliefAt } from '../history/belief.ts'
 import { type CensusRow, censusAt } from '../history/census.ts'
 import { stepAt } from '../history/steps.ts'
 import { LASTING_MS } from '../history/thresholds.ts'
@@ -72,20 +72,16 @@ function censusOf(run: SeenRun, segment: Segment, workloads: readonly Workload[]
   const beliefs =
     believed === serving ? [] : censuses.flatMap(({ workload, rows }) => beliefAt(moment, workload, rows) ?? [])
   const [first = null] = beliefs
-  if (first && workloads.length === 1 && isLateBelief(run, segment, workloads[0] as Workload, first))
-    return { instances, belief: null }
+  // A failed check or a kill takes a cut-off instance out of the count, although the master still lists it.
+  const isStillListed = instances.some(({ reach, tasks }) => {
+    const state = reach && stepAt(tasks[0].steps, segment.ordinal)?.state
+    return state === 'unhealthy' || state === 'stopping'
+  })
+  if (isStillListed && believed < serving) return { instances, belief: null }
   if (!first || workloads.length === 1) return { instances, belief: first }
   // A scheduler's counts are not summed, because the workloads may have different schedulers.
   const isShared = beliefs.every(({ holder }) => holder === 'master')
   return { instances, belief: isShared ? { ...first, count: believed, serving } : null }
-}
-
-/** A label covers its whole bar, so it omits that the master counts too few if that began only near the end. */
-function isLateBelief(run: SeenRun, { atMs, toMs }: Segment, workload: Workload, belief: Belief): boolean {
-  const endMs = Math.min(toMs, run.at)
-  if (belief.holder !== 'master' || belief.count > belief.serving || endMs - atMs < LASTING_MS) return false
-  const middle = lastMomentBefore(run, (atMs + endMs) / 2)
-  return beliefAt(middle, workload, censusAt(middle, workload))?.holder !== 'master'
 }
 
 /** Alternative labels for the cause of a wait, longest first; empty if the cause is unknown or hidden. */

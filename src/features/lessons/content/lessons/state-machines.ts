@@ -1,7 +1,7 @@
 import { submitApp } from '#content/appActions.ts'
 import type { RecordPattern } from '#model/lesson/document.ts'
-import { sent, taskStateSeenBy, userAction } from './events.ts'
-import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
+import { arrived, taskStateSeenBy, userAction } from './events.ts'
+import { both, CURRENT_ROW, highlight, lesson, prediction } from './parts.ts'
 
 const IN_MARATHON = 'marathon/instance:*'
 const IN_MASTER = 'master/task:*'
@@ -78,9 +78,9 @@ export const STATE_MACHINES = lesson({
       ),
     },
     {
-      // The last effect of the ACCEPT. Before it, the diagram still marks the offer.
-      moment: sent('resume'),
-      subjects: [lastRowOf(sent('RunTaskMessage')), highlight('machines', IN_MASTER)],
+      // Just after the last effect of the ACCEPT, so that the diagram shows the launch leaving.
+      moment: arrived('resume'),
+      subjects: [highlight('machines', IN_MASTER)],
       title: both('The master has its own state machine', '管理节点有自己的状态机'),
       text: both(
         'This line is the same task, as the master sees it. It calls the task “staging” as soon as it passes the launch on. Then it repeats what the agent reports, as long as it hears from the agent.',

@@ -71,7 +71,6 @@ describe('a lesson’s picture', { tags: 'long' }, () => {
   it.each([
     [1, 6, /asks for offers again\|.*offers/],
     [11, 4, /offers.*2 CPUs/],
-    [16, 3, /^launch \/web/],
     [2, 9, /a filter is set for 120 s/],
     [2, 10, /wants offers\|Marathon asks for offers again/],
     [8, 7, /^Marathon subscribes\|.*cancel/],
@@ -80,6 +79,10 @@ describe('a lesson’s picture', { tags: 'long' }, () => {
     [9, 6, /^kill old \/web × 2[^|]*$/],
   ])('frames what lesson %i describes in part %i', async (lesson, part, label) => {
     expect(labelsOf((await pictureOf(lesson, part)).framed).join('|')).toMatch(label)
+  })
+
+  it('draws the launch leaving when lesson 16 says that the master sends it', async () => {
+    expect((await pictureOf(16, 3)).rows.at(-1).hops).toMatchObject([{ step: 7, fate: 'sent' }])
   })
 
   it('shows a lost update and the wait above its resend', async () => {
