@@ -54,7 +54,7 @@ describe('in a long session', () => {
   })
 
   it('a crashed agent comes before a pending health check', () => {
-    const chapter = '2 instances on agent-2 are out of contact'
+    const chapter = 'waiting: 2 instances on agent-2 are out of contact'
     expect(countsOfShop(1_021_000)).toEqual({ chapter, track: '2 of 5 serving' })
   })
 
