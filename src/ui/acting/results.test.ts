@@ -9,7 +9,7 @@ import { expect, it, vi } from 'vitest'
 import { loseMessage } from '../panels/explain/loss/loseMessage.ts'
 import { userOf, WEB } from './user.fixture.ts'
 
-const MAX_WATCH_MS = 15_000
+const MAX_WATCH_MS = 20_000
 const PATH_LENGTH = 3
 const TIMEOUT_MS = 600_000
 

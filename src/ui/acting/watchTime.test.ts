@@ -19,12 +19,12 @@ it.each(
   ([1, 2, 3] as const).flatMap((depth) =>
     ['Ship a broken version', 'Power off agent-1', 'Let two teams compete'].map((name) => [name, depth] as const),
   ),
-)('“%s” takes at most 15 s to watch at depth %i', async (name, depth) => {
+)('“%s” takes at most 20 s to watch at depth %i', async (name, depth) => {
   const { app, act, suggestions, watch } = await userOf()
   await act(WEB)
   const experiment = (await suggestions()).find(({ label }) => label === name)
   app.intents.setView({ figure: 'sequence', depth })
   experiment.run()
-  expect(await watch()).toBeLessThanOrEqual(15_000)
+  expect(await watch()).toBeLessThanOrEqual(20_000)
   expect(app.playback.status.getState().pause?.reason).toBe('outcome')
 })

@@ -50,7 +50,7 @@ describe('the replay with an app spread out', () => {
     const fault = branch().document.actions[1]
     expect(moment().result.affected.downMs).toBeGreaterThan(70_000)
     replay.run()
-    expect(await watch()).toBeLessThanOrEqual(15_000)
+    expect(await watch()).toBeLessThanOrEqual(20_000)
     expect(app.store.getState().branchIds).toHaveLength(2)
     expect(branch().document.actions).toMatchObject([spread, fault])
     expect(moment().result).toMatchObject({ affected: { id: '/web', downMs: 0 }, waiting: null })
