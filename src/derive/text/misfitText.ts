@@ -24,6 +24,6 @@ export function misfitText(words: Words, misfit: Misfit): string {
   if (reason === 'UnfulfilledConstraint' && needed) return t('misfit.constraint', { needed })
   const ports = reason === 'InsufficientPorts' ? fixedPortsOf(misfit) : []
   return ports.length > 0
-    ? t('misfit.ports', { count: ports.length, ports: words.series(ports) })
+    ? words.say(words.sentencesOf('arrows')['misfit.ports'], { count: ports.length, ports: words.series(ports) })
     : maybe(reason, {}, '')
 }
