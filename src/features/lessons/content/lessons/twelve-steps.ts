@@ -10,6 +10,7 @@ const { actions: _, untilMs: __, ...cluster } = FIRST_APP
 const SUBMIT_MS = 8000
 /** With this seed the master sees TASK_STARTING first, so step 10 changes its state. */
 const SEED = 5
+const TITLE = both('Lesson 1: the 12 steps', '第 1 课：十二个步骤')
 
 /** One hop of the task's TASK_RUNNING. */
 const runningUpdate = (from: string, to: string) =>
@@ -21,7 +22,7 @@ export const TWELVE_STEPS = lesson({
   title: both('The 12 steps', '十二个步骤'),
   subtitle: both('How does a process get started?', '一个进程是怎样启动的？'),
   summary: both('How a process is launched, message by message.', '跟着每条消息，看进程如何一步步启动。'),
-  scenario: { ...cluster, seed: SEED, title: both('Lesson 1: the 12 steps', '第 1 课：十二个步骤') },
+  scenario: { ...cluster, seed: SEED, title: TITLE },
   // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
@@ -337,7 +338,7 @@ const EARLY_SUBMIT_PARTS: Readonly<Record<number, Part>> = {
 
 const EARLY_SUBMIT: Lesson = {
   ...TWELVE_STEPS,
-  scenario: { ...TWELVE_STEPS.scenario, seed: FIRST_APP.seed },
+  scenario: { ...cluster, title: TITLE },
   parts: TWELVE_STEPS.parts.map((part, index) => ({ ...part, ...EARLY_SUBMIT_PARTS[index + 1] })),
 }
 
