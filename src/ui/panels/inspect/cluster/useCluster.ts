@@ -3,10 +3,11 @@ import { declinesIn } from '#derive/cluster/declines.ts'
 import type { Moment } from '#derive/moment/moment.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import { subjectsOf } from '#model/lesson/document.ts'
+import { isPlayingRows } from '#store/playback/moment.ts'
 import type { HighlightStore } from '#store/session/highlight.ts'
 import { diagramSubjectsStore } from '#store/session/lessonStores.ts'
 import { useStore } from 'zustand'
-import { useOpenPanels, useWords } from '../../../widgets/context.ts'
+import { useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import type { SceneLayoutContext } from './model.ts'
@@ -27,7 +28,8 @@ export function selectTarget(highlight: HighlightStore, target: Target): void {
 
 /** The app or framework that the user selected, else the one in the result's headline, else that of the open chapter. */
 export function useSubject(moment: Moment): Owner | null {
-  return useHighlight().owner ?? (moment.isResult ? moment.result?.owner : null) ?? moment.chapter?.owner ?? null
+  const showsResult = !useSession(isPlayingRows) && moment.isResult
+  return useHighlight().owner ?? (showsResult ? moment.result?.owner : null) ?? moment.chapter?.owner ?? null
 }
 
 /** The declines in the current row, and in the rows that a lesson points at. */
