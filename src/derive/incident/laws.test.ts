@@ -63,11 +63,11 @@ it('the laws notice rows in the wrong order, and a missing wait', () => {
   expect(brokenLawsIn({ ...drawing, items }).join()).toMatch(/no row shows "40\ss without a master"/)
 })
 
-it('lists another app’s closed chapter below the open one that it would split', () => {
+it('keeps another app’s closed chapter at its time, also within an open one', () => {
   const { shown } = drawn(endOf('reboot'))
-  const labelsOf = (chapters) => chapters.map(({ label }) => label)
-  expect(labelsOf(shown.lines)).not.toContain('A new instance of /web')
-  expect(labelsOf(shown.chapters).slice(-2)).toEqual([shown.lines.at(-1).label, 'A new instance of /web'])
+  expect(shown.lines.map(({ label }) => label)).toContain('A new instance of /web')
+  const times = shown.chapters.map(({ fromMs }) => fromMs)
+  expect(times).toEqual(times.toSorted((a, b) => a - b))
 })
 
 it('keeps the line of a closed cause in view', () => {
