@@ -132,6 +132,7 @@ async function playTo(page, name) {
 }
 
 const clickRow = (page, label) => page.locator('[data-diagram]').getByText(label, { exact: true }).click()
+const clickStep = (page, step) => page.locator('.row .step', { hasText: String(step) }).click()
 
 const FRAME_MS = 170
 
@@ -167,7 +168,7 @@ async function tutorial({ page, url, lang, labels, save }) {
   save('step', await take(page))
   await page.locator('[data-lane=master]').getByRole('button').click()
   await page.locator('[data-machines]').waitFor()
-  await clickRow(page, labels.start)
+  await clickStep(page, 8)
   save('machines', await take(page))
   await press(page, labels.close)
   while (!(await page.locator('[data-result]').isVisible())) {
@@ -188,7 +189,7 @@ async function tutorial({ page, url, lang, labels, save }) {
   await press(page, labels.done)
   await press(page, labels.startAgain)
   await playTo(page, labels.submit)
-  await page.locator('.row .step', { hasText: '7' }).click()
+  await clickStep(page, 7)
   await press(page, labels.breakIt)
   for (const name of labels.crashMaster) await page.getByRole('menuitem', { name }).click()
   await page.locator('[data-paused]').waitFor({ state: 'attached' })
