@@ -75,6 +75,7 @@ class FrameworkWriter {
   onAccept(request: LaunchRequest): void {
     const created = this.createTask(request)
     this.tasksInFlight.set(request.id, created)
+    created.workloadWriter.workload.acceptedTasks.push(created.task)
     pushTo(this.log.tasksByAcceptOrdinal, request.acceptOrdinal, created.task)
   }
 

@@ -30,6 +30,8 @@ export interface Workload {
   readonly service: readonly ServiceStep[]
   /** In order of launch. */
   readonly tasks: readonly Task[]
+  /** In the order of their ACCEPTs. Unlike `tasks`, it includes those that the master has not heard of. */
+  readonly acceptedTasks: readonly Task[]
   /** When its scheduler restarted without its stored data. */
   readonly dataLosses: readonly RecordStamp[]
 }

@@ -109,7 +109,17 @@ export class WorkloadWriter {
 
   constructor(log: HistoryLog, framework: string, id: string, kind: WorkloadKind) {
     this.log = log
-    this.workload = { id, framework, kind, versions: [], counts: [], service: [], tasks: [], dataLosses: [] }
+    this.workload = {
+      id,
+      framework,
+      kind,
+      versions: [],
+      counts: [],
+      service: [],
+      tasks: [],
+      acceptedTasks: [],
+      dataLosses: [],
+    }
   }
 
   /**

@@ -236,7 +236,7 @@ it('a waiting job does not count a task that ended while the master was down', (
   })
   const summary = summaryLines(overview, end, ' ').join()
   expect(summary).toContain('etl is waiting: no agent has 3 CPUs free (1 of 2 running)')
-  expect(summary).toContain('etl is waiting: there is no leading master (0 of 2 running since 20.4 s)')
+  expect(summary).toContain('etl is waiting: no leading master (0 of 2 running since 20.4 s)')
 })
 
 function tasksOfProcess(spec, later = []) {

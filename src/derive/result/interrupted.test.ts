@@ -101,7 +101,25 @@ describe('an interrupted launch', SLOW, () => {
       '1 to client',
       '2 to master',
     ])
+    expect(diagramOf(broken)).toMatch(/\/web running[^]*> The master crashes/)
     expect(brokenLaws(momentOf(broken))).toEqual([])
+  })
+
+  it('keeps its instance in the state machines when a lost accept is repeated', () => {
+    const broken = breakAt(after(START, submit('/web', { instances: 3 })), 5, 'master')
+    const repaired = momentOf(restart(broken))
+    const { instance, task } = chainAt(repaired, OVERVIEW)
+    expect(instance).toBe(chainAt(momentOf(broken), OVERVIEW).instance)
+    expect(task.steps.at(-1).state).toBe('running')
+    expect(drawn(repaired).shown.chapters.map(({ result }) => result)).toContain('waited: no leading master')
+  })
+
+  it("leaves the headline to the outage that follows an upgrade's lost accept", () => {
+    const upgrade = after(docker(), { do: 'updateApp', framework, app: { id: '/web', cmd: 'serve again' } })
+    const repaired = restart(breakAt(upgrade, 5, 'master'))
+    expect(repaired.result.headline).toMatch(/^\/web was down for 245\ss/)
+    expect(repaired.lines.join()).not.toContain('was updated')
+    expect(brokenLaws(momentOf(repaired))).toEqual([])
   })
 
   it.each([

@@ -3,20 +3,23 @@
  * its line marks what the result's own action has added:
  *
  *     Since a-1 lost power
- *     /web   now only 5 of 6 serving; after this action, fewer instances served for 5.6 s
+ *     /web   now only 5 of 6 serving; after the request to drain b-1, fewer instances served for 5.6 s
  */
 import { groups, least, sort } from 'd3'
 import { causeKey, soleCause } from '../history/causes.ts'
 import { ownerKey } from '../trace/owners.ts'
-import { causeLabel } from './change.ts'
+import { causeLabel, deedText } from './change.ts'
 import type { Context } from './context.ts'
 import type { LineGroup, ResultLine } from './types.ts'
 
 export const keyOf = ({ owner }: ResultLine): string => ownerKey(owner)
 
-function markedAsOwn({ phrases, period }: Context, { text, isOvercome }: ResultLine): string {
+function markedAsOwn({ scan, now, phrases, period }: Context, { text, isOvercome }: ResultLine): string {
   if (phrases.words.hidesCauses) return text
-  return phrases.t(isOvercome ? 'own.ended' : period.fault ? 'own.fault' : 'own.action', { effect: text })
+  if (isOvercome || period.fault) return phrases.t(isOvercome ? 'own.ended' : 'own.fault', { effect: text })
+  const [action, ...more] = period.change.actions
+  if (!action || more.length > 0) return phrases.t('own.later', { effect: text })
+  return phrases.t('own.action', { event: deedText(scan, phrases, action, now.ordinal), effect: text })
 }
 
 /** A line has one heading. Inherited trouble that lasts gets it, and displaces the past damage of another action. */

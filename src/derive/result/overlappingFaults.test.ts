@@ -112,12 +112,19 @@ describe('a result', () => {
     const { result, lines } = resultOfCase('drain-beside-dead-host', 143_000)
     expect(result).toMatchObject({ headline: '/db is down', phases: [] })
     expect(appsByHeading({ result })).toEqual({ 'Since a-1 lost power': ['/api', '/db', '/web'] })
-    expect(lines).toContain('/web: now only 5 of 6 serving; after this action, fewer instances served for 5.6 s')
+    expect(lines).toContain(
+      '/web: now only 5 of 6 serving; after the request to drain b-1, fewer instances served for 5.6 s',
+    )
+  })
+
+  it('names its own fault in a line under the heading of another', () => {
+    const { text } = resultOfCase('merged-losses').result.others.find(({ name }) => name === '/shop')
+    expect(text).toContain('after the link between the master and node-1 was cut, 3 serving instead of 2')
   })
 
   it('gives an outage of two causes once', () => {
     const { text } = resultOfCase('outage-of-two-causes').result.others.find(({ name }) => name === '/pair')
-    expect(text).toMatch(/^was down for 1.8\ss; after this action, only 1 of 2 serving$/)
+    expect(text).toMatch(/^was down for 1.8\ss; after rack b lost power, only 1 of 2 serving$/)
   })
 
   it('adds up like losses of two causes', () => {

@@ -78,7 +78,8 @@ function positionShowing(area: HTMLElement, chapterIds: readonly string[]): numb
   const drawings = chapters.flatMap((chapter) => [...chapter.querySelectorAll('[role=group], [data-picture]')])
   const tailPx = area.querySelector('[data-bars]') ? TAIL_PX : 0
   const bottomOf = (svg: Element) => topIn(area, svg) + svg.clientHeight + (svg.matches('[role=group]') ? tailPx : 0)
-  const min = Math.max(...drawings.map(bottomOf)) - area.clientHeight
+  const faultLines = area.querySelectorAll('[data-interrupts]')
+  const min = Math.max(...[...drawings, ...faultLines].map(bottomOf)) - area.clientHeight
   if (min > top + tailPx + ROUNDING_PX) return null
   const starts = [...area.querySelectorAll('[data-chapter]')].map((chapter) => topIn(area, chapter))
   return Math.min(top, starts.find((y) => y >= min - ROUNDING_PX) ?? top)

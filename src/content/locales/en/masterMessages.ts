@@ -162,7 +162,7 @@ export default {
     'The master can remove it and tell the schedulers at once, instead of waiting for pings to go unanswered.',
   'happens.updateToMaster': '{agent} reports {state} to the master',
   'purpose.updateToMaster':
-    'The master cannot see the task. The agent sends a task’s updates one by one, each after the scheduler has acknowledged the one before.',
+    'The master relies on these reports. The agent sends a task’s updates one by one, each after the scheduler has acknowledged the one before.',
   'happens.endToMaster': '{agent} reports {state} to the master',
   'purpose.endToMaster':
     'The master stops counting the task’s resources as used when it hears of the end, without waiting for the scheduler’s acknowledgement.',

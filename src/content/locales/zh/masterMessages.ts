@@ -108,7 +108,8 @@ export default {
   'happens.unregisterAgent': '{agent} 注销',
   'purpose.unregisterAgent': '管理节点可以立即移除它并通知调度器，而不必等到 ping 超时。',
   'happens.updateToMaster': '{agent} 向管理节点报告 {state}',
-  'purpose.updateToMaster': '管理节点看不到任务。同一任务的更新逐个发送，调度器确认了前一个，代理节点才发下一个。',
+  'purpose.updateToMaster':
+    '管理节点靠这些报告得知状态。同一任务的更新逐个发送，调度器确认了前一个，代理节点才发下一个。',
   'happens.endToMaster': '{agent} 向管理节点报告 {state}',
   'purpose.endToMaster': '管理节点一得知任务结束，就不再把它的资源算作已用，而不等调度器确认。',
   'happens.updateRetried': '{agent} 重发 {state}',
