@@ -105,6 +105,15 @@ describe('an interrupted launch', SLOW, () => {
     expect(brokenLaws(momentOf(broken))).toEqual([])
   })
 
+  it.each(['master', 'scheduler'] as const)('draws "starting" above the queued "running" without a %s', (fault) => {
+    const moment = momentOf(breakAt(after(START, submit('/web', { instances: 3 })), 7, fault))
+    const rows = drawn(moment, TALL).items.flatMap(({ row }) => (row?.taskState ? row : []))
+    expect(rows.map(({ taskState }) => taskState)).toEqual(['TASK_STARTING', 'TASK_RUNNING'])
+    expect(rows[1].hops[0].step).toBe(9)
+    expect(rows[1].hidesSteps).toBeFalsy()
+    expect(brokenLaws(moment)).toEqual([])
+  })
+
   it('keeps its instance in the state machines when a lost accept is repeated', () => {
     const broken = breakAt(after(START, submit('/web', { instances: 3 })), 5, 'master')
     const repaired = momentOf(restart(broken))
