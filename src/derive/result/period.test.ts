@@ -122,7 +122,7 @@ it.each([
   ['scheduler-crash', /stayed up.*failover timeout/],
   ['spread-out', /stayed up.*spread over several hosts/],
   ['held-offers', /holding its offer.*no offer timeout/],
-  ['declined-offers', /\d+ s until its decline filter expired/],
+  ['declined-offers', /\d+ s until its decline filter ended/],
   ['slow-start', /needs 58 s.*grace period/],
   ['rolling-upgrade', /Version 2 of \/web is running.*3 of 4 instances were serving/],
 ])('the result of the example %s names its cause', (name, cause) => {
