@@ -32,6 +32,6 @@ const { status } = run(
 
 const { text, scenarios, hasPassed } = narrationReport(JSON.parse(readFileSync(output, 'utf8')), status)
 for (const [name, document] of scenarios) writeFileSync(path.join(folder, name), `${JSON.stringify(document)}\n`)
-writeFileSync(path.join(folder, 'report.md'), text)
+writeFileSync(path.join(folder, 'report.txt'), text)
 console.log(text)
 process.exitCode = hasPassed ? 0 : 1

@@ -55,7 +55,7 @@ jobs:
       - run: npm run -s narration
       - name: List the wrong cases
         if: ${{ !cancelled() }}
-        run: cat test-results/narration/report.md >> "$GITHUB_STEP_SUMMARY"
+        run: cat test-results/narration/report.txt >> "$GITHUB_STEP_SUMMARY"
       - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:
