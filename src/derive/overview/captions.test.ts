@@ -114,9 +114,9 @@ describe('a caption', () => {
     const details = overviewIn('en', run.trace, run.scenario).detailsAt(powerOff?.id ?? '', run.end)
     for (const text of [stepsOf(run), stepsOf(run, 'messages'), details.join(' ')]) {
       expect(text).toContain('No master is leading, so none notices. The next master waits 10 min for the agent')
-      expect(text).not.toContain('pings go unanswered')
+      expect(text).not.toContain('waits for missed pings')
     }
-    expect(stepsOf(runWith(31, [onAgent(30, 'powerOff')]))).toContain('its pings go unanswered')
+    expect(stepsOf(runWith(31, [onAgent(30, 'powerOff')]))).toContain('waits for missed pings')
   })
 
   it('does not call the notice of a disconnection a rejection', () => {

@@ -42,11 +42,11 @@ describe.each([
     })
   })
 
-  it('calls only the instances of the restored version new', () => {
+  it('calls only the instances of the restored version v3', () => {
     const run = read({ ...repaired.document, untilMs: repaired.at })
     const labels = run.body(run.of('/web').at(-1)).rows.map(({ label }) => label)
-    expect(labels.join()).toContain('new /web')
-    expect(labels.join()).not.toMatch(/new \/web × [4-9]/)
+    expect(labels.join()).toContain('v3 of /web')
+    expect(labels.join()).not.toMatch(/v3 of \/web × [4-9]/)
   })
 })
 

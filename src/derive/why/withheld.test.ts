@@ -43,7 +43,7 @@ describe('the cause of a wait', () => {
       why: 'MasterUnreachable',
       text: 'Messages from Marathon are not reaching the master.',
     },
-    { actions: [web({}, 1000)], atMs: 5000, why: 'Filtered', text: 'until Marathon asks for offers, at 11.2' },
+    { actions: [web({}, 1000)], atMs: 5000, why: 'Filtered', text: 'until Marathon revives offers at 11.2' },
     { actions: [web({}, 2000)], atMs: 5000, why: 'OffersSuppressed', text: 'asks for them again only at 6.2' },
     {
       actions: [web({ cpus: 3 }), update(20_000, { mem: 64 })],
