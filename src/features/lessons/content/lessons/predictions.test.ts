@@ -211,7 +211,11 @@ const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>) => un
     ],
   ],
   'state-machines': [
-    ['When it sends the launch', (r) => [r.states('master'), r.count(arrived('RunTaskMessage'))], ['TASK_STAGING', 0]],
+    [
+      'When it handles the accept',
+      (r) => [r.states('master'), r.count(arrived('RunTaskMessage'))],
+      ['TASK_STAGING', 0],
+    ],
     [
       'All three of them',
       (r) => [r.values({ type: 'task' }, 'state'), r.count(lost({ name: 'PingSlaveMessage' }))],

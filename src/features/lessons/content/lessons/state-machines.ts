@@ -1,6 +1,6 @@
 import { submitApp } from '#content/appActions.ts'
 import type { RecordPattern } from '#model/lesson/document.ts'
-import { arrived, taskStateSeenBy, userAction } from './events.ts'
+import { sent, taskStateSeenBy, userAction } from './events.ts'
 import { both, CURRENT_ROW, highlight, lesson, prediction } from './parts.ts'
 
 const IN_MARATHON = 'marathon/instance:*'
@@ -65,7 +65,7 @@ export const STATE_MACHINES = lesson({
       question: prediction({
         text: both('When will the master first call the task “staging”?', '管理节点何时开始把任务记为“待启动”？'),
         answers: [
-          both('When it sends the launch', '它发出启动消息时'),
+          both('When it handles the accept', '它处理接受请求时'),
           both('When the agent confirms', '代理节点确认时'),
           both('When the executor reports', '执行器上报状态时'),
         ],
@@ -78,13 +78,13 @@ export const STATE_MACHINES = lesson({
       ),
     },
     {
-      // Just after the last effect of the ACCEPT, so that the diagram shows the launch leaving.
-      moment: arrived('resume'),
+      // The last effect of the ACCEPT. Before it, the diagram still marks the offer.
+      moment: sent('resume'),
       subjects: [highlight('machines', IN_MASTER)],
       title: both('The master has its own state machine', '管理节点有自己的状态机'),
       text: both(
-        'This line is the same task, as the master sees it. It calls the task “staging” as soon as it passes the launch on. Then it repeats what the agent reports, as long as it hears from the agent.',
-        '这一行是管理节点眼中的同一个任务。它一转发启动请求，就把任务记为“待启动”。此后，只要还能联系上代理节点，它就只转述代理节点的报告。',
+        'This line is the same task, as the master sees it. It calls the task “staging” as soon as it handles the accept. Then it repeats what the agent reports, as long as it hears from the agent.',
+        '这一行是管理节点眼中的同一个任务。它一处理接受请求，就把任务记为“待启动”。此后，只要还能联系上代理节点，它就只转述代理节点的报告。',
       ),
       notes: both(
         'Point at the groups: each component keeps its own state machines.',
