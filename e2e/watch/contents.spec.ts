@@ -185,7 +185,7 @@ test('on Next, the list scrolls smoothly to make room for a row', async ({ mesos
 test('at Messages, a chapter without messages says so', async ({ mesoscope }) => {
   await mesoscope.open('#/s/idea-7-freed-before-ack?v=1&view=sequence&depth=1')
   await mesoscope.computed()
-  await mesoscope.goto(297)
+  await mesoscope.goto(87)
   await expect(mesoscope.diagram).toContainText(mesoscope.word('diagram.noRows'))
 })
 
