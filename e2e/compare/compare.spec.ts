@@ -41,9 +41,9 @@ async function violations(page: Page, rules: readonly string[] = []): Promise<re
 test.describe('comparing two branches', () => {
   test('begins with the outcomes, marks the first differing row, and steps by key', async ({ mesoscope, page }) => {
     const compare = await openComparison(mesoscope)
-    await expect(compare.outcomes.getByRole('heading')).toHaveText('/my-app is running only in “Before the change”')
+    await expect(compare.outcomes.getByRole('heading')).toHaveText('/my-app is running only in “Before”')
     await expect(compare.outcomes).not.toContainText(/agent-1 is down|one more action/)
-    for (const side of [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'Before the change')]) {
+    for (const side of [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'Before')]) {
       await expect(side.locator('[data-chapter] > [aria-expanded=true]')).toContainText('/my-app')
       await expect(side.locator('[data-marked]')).toBeInViewport()
     }
@@ -55,7 +55,7 @@ test.describe('comparing two branches', () => {
     await expect(compare.difference).toContainText('Difference 2 of')
     await page.keyboard.press('K')
     await expect(compare.difference).toContainText('Difference 1 of')
-    await expect(compare.outcomes.getByRole('heading')).toHaveText('/my-app is running only in “Before the change”')
+    await expect(compare.outcomes.getByRole('heading')).toHaveText('/my-app is running only in “Before”')
     await page.keyboard.press('Escape')
     await expect(compare.region).toBeHidden()
     await expect(page.locator('[data-diagram]')).toBeVisible()
@@ -82,7 +82,7 @@ test.describe('comparing two branches', () => {
 
   test('stays open at every depth, with the same lanes and chapter on both sides', async ({ mesoscope, page }) => {
     const compare = await openComparison(mesoscope)
-    const sides = [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'Before the change')] as const
+    const sides = [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'Before')] as const
     const lanesOf = (side: Locator) =>
       side.locator('[data-lane]').evaluateAll((all) => all.map(({ dataset }) => dataset['lane']))
     for (const depth of ['depth.1', 'depth.3'] as const) {
@@ -100,18 +100,18 @@ test.describe('comparing two branches', () => {
 
   test('shows the selection, a state chart and the cluster of either side', async ({ mesoscope }) => {
     const compare = await openComparison(mesoscope)
-    const [left, right] = [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'Before the change')]
+    const [left, right] = [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'Before')]
     await left.locator('[data-marked]').press('Enter')
     await expect(compare.details('Crash agent-1’s process')).toContainText('RunTaskMessage never reaches agent-1')
     await right.locator('[data-marked]').press('Enter')
-    await expect(compare.details('Before the change')).toContainText('The master runs nothing itself')
-    await expect(compare.details('Before the change')).toContainText('master.cpp')
+    await expect(compare.details('Before')).toContainText('The master runs nothing itself')
+    await expect(compare.details('Before')).toContainText('master.cpp')
     // The keys for the selection act on the side that has it.
     await mesoscope.page.keyboard.press('h')
-    await expect(compare.details('Before the change').getByRole('heading').first()).toContainText('accept')
+    await expect(compare.details('Before').getByRole('heading').first()).toContainText('accept')
     await compare.region.getByRole('button', { name: compare.word('back') }).click()
-    await compare.button('cluster', { side: '“Before the change”' }).click()
-    await expect(compare.details('Before the change').getByRole('button', { name: /my-app.*running/ })).toHaveCount(1)
+    await compare.button('cluster', { side: '“Before”' }).click()
+    await expect(compare.details('Before').getByRole('button', { name: /my-app.*running/ })).toHaveCount(1)
     await right.locator('[data-transition]').last().click()
     await expect(compare.region.locator('[data-chart] [aria-current]')).toHaveAttribute('data-chart-state', /running/i)
     await compare.button('closeChart').click()
@@ -125,8 +125,8 @@ test.describe('comparing two branches', () => {
     await mesoscope.menuItem(mesoscope.word('command.compare')).click()
     await expect(compare.side('left', 'Crash agent-1’s process')).toBeVisible()
     await compare.button('swap').click()
-    await expect(compare.side('left', 'Before the change')).toBeVisible()
-    await expect(compare.region).toContainText('only in “Before the change”')
+    await expect(compare.side('left', 'Before')).toBeVisible()
+    await expect(compare.region).toContainText('only in “Before”')
     expect((await mesoscope.state()).scenario).toBe('first-app')
   })
 
@@ -148,8 +148,8 @@ test.describe('comparing two branches', () => {
     await elsewhere.ready()
     const again = new ComparePage(elsewhere)
     await expect(again.side('left', 'Crash agent-1’s process')).toBeVisible()
-    await expect(again.side('right', 'Before the change')).toBeVisible()
-    await expect(again.region).toContainText('only in “Before the change”')
+    await expect(again.side('right', 'Before')).toBeVisible()
+    await expect(again.region).toContainText('only in “Before”')
     await elsewhere.page.context().close()
 
     // Back closes the comparison, and Forward opens it again.
@@ -221,8 +221,8 @@ test.describe('comparing on a phone', () => {
     await page.keyboard.press('c')
     await expect(compare.side('left', 'Crash agent-1’s process')).toBeVisible()
     const { at } = await mesoscope.state()
-    await page.getByRole('radio', { name: 'Before the change', exact: true }).check()
-    await expect(compare.side('right', 'Before the change')).toBeVisible()
+    await page.getByRole('radio', { name: 'Before', exact: true }).check()
+    await expect(compare.side('right', 'Before')).toBeVisible()
     await expect(compare.side('left', 'Crash agent-1’s process')).toBeHidden()
     expect((await mesoscope.state()).at).toBe(at)
     await expect(compare.outcomes.getByRole('heading')).toBeVisible()

@@ -41,9 +41,7 @@ for (const [name, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE }))
       await screen.look('the replay', [impact, costs, overview.experiment('Compare with before')])
 
       await choose('Compare with before')
-      await expect(compare.outcomes.getByRole('heading')).toHaveText(
-        /^\/web was down only in “Before the change”, for [\d.]+ s$/,
-      )
+      await expect(compare.outcomes.getByRole('heading')).toHaveText(/^\/web was down only in “Before”, for [\d.]+ s$/)
       const figures = compare.outcomes.locator('[data-figures="/web"]')
       const cellsOf = (label: string) => figures.getByRole('row', { name: label }).getByRole('cell')
       await expect(cellsOf(compare.word('figure.serving'))).toHaveText(['3 of 3', '3 of 3'])

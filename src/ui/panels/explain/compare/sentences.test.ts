@@ -134,7 +134,7 @@ it('names what was edited in an action, without quoting its texts', () => {
 })
 
 it('does not repeat the action that a side is named after', () => {
-  const words = compareWords(ENGLISH, { left: 'Power off agent-1', right: 'Before the change' })
+  const words = compareWords(ENGLISH, { left: 'Power off agent-1', right: 'Before' })
   const sentences = told(marathonRun([{ atMs: 20_000, do: 'powerOff', agent: 'agent-1' }]), plain, words)
   expect(sentences.at(-1)).toBe('')
   expect(sentences.join()).not.toContain('agent-1 is down')
