@@ -81,8 +81,8 @@ describe('a lesson’s picture', { tags: 'long' }, () => {
     expect(labelsOf((await pictureOf(lesson, part)).framed).join('|')).toMatch(label)
   })
 
-  it('draws the launch leaving when lesson 16 says that the master sends it', async () => {
-    expect((await pictureOf(16, 3)).rows.at(-1).hops).toMatchObject([{ step: 7, fate: 'sent' }])
+  it('ends with the accept when lesson 16 says that the master handles it', async () => {
+    expect((await pictureOf(16, 3)).rows.at(-1).hops).toMatchObject([{ step: 6, to: 'master', fate: 'arrived' }])
   })
 
   it('shows a lost update and the wait above its resend', async () => {
