@@ -89,13 +89,16 @@ describe('a decline', () => {
     expect(stop.text).toBe(card)
     expect(textAt(run, stop, 20_000)).toBe(`${card}, unless more becomes free or Marathon revives offers`)
     const hidden = contentsOf({ ...stop.request, hidesCauses: true }, stop.row)
+    expect(hidden.unmet).toBeNull()
     expect(hidden.offers.map(({ reason }) => reason)).toEqual([null, null, null])
   })
 
   it('names a role', () => {
     const frameworks = [{ id: 'marathon', kind: 'marathon', roles: ['web'] }]
     const run = playground([submit({ ...WEB, acceptedResourceRoles: ['web'] })], 20_000, { frameworks })
-    expect(textsOf(run, 'decline').at(-1)).toContain('agent-1: wrong role')
+    expect(textsOf(run, 'decline').at(-1)).toBe(
+      'Declined: agent-1: wrong role; agent-2: wrong role; agent-3: wrong role; filtered for 120 s',
+    )
   })
 
   it.each([

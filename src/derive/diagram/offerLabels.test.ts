@@ -96,7 +96,7 @@ describe('the reason for a decline', () => {
   it('is not the size of an offer that was matched after that', () => {
     expect(declinesOf([big({ constraints: [['hostname', 'IS', 'agent-3']] }), API])).toContainEqual([
       expect.stringContaining('DECLINE: agent-3, nothing to launch'),
-      expect.not.stringContaining('short'),
+      expect.not.stringMatching(/short|needs|blocked/),
     ])
   })
 })

@@ -41,6 +41,7 @@ describe('a cause', () => {
     expect(chapterLines(pause).filter((line) => line.includes('marked unreachable'))).toEqual([
       expect.stringMatching(/^After 86.2 s the master marks agent-2/),
     ])
+    expect(pause.result.headline).toBe('The master notices that agent-2 is missing')
     expect(pause.result.detail).toContain('the master has marked it unreachable')
     expect(appsByHeading(pause).Meanwhile).toEqual(['/db', '/web'])
     const released = perAgentOverviewOf(pause.trace, pause.scenario, WORDS).chaptersAt(pause.ordinal)
@@ -174,8 +175,9 @@ describe('a result', () => {
 
 describe('a finished chapter', () => {
   it('gives the cause of its wait in the past tense', () => {
-    expect(chapterLines(resultOfCase('nine-actions'))).toContainEqual(
-      expect.stringMatching(/\/web.* \(continued\): waited: its scheduler is down$/),
+    const lines = chapterLines(resultOfCase('nine-actions'))
+    expect(lines.find((line) => /\/web.*scheduler is down/.test(line))).toMatchInlineSnapshot(
+      `"Upgrade /web (continued): waited: its scheduler is down"`,
     )
   })
 

@@ -99,6 +99,15 @@ it.each([1, 2, 3] as const)('has the same sentences at depth %i', async (depth) 
   expect((await act(POWER_OFF)).texts.at(-1)).toMatch(/^Marathon launches \/web × 3 on agent-\d$/)
 })
 
+it.each([1, 2, 3] as const)('passes quickly over a second launch at depth %i too', async (depth) => {
+  const { app, act } = await viewer()
+  app.intents.setView({ figure: 'sequence', depth })
+  const [first, second] = [await act(submit('/web')), await act(submit('/api'))]
+  expect(first.ms).toBeLessThanOrEqual(20_000)
+  expect(second.ms).toBeLessThan(first.ms / 2)
+  expect(second.texts).toHaveLength(2)
+})
+
 it.each(EXAMPLES.map(({ id }) => id))('narrates the example %s, and skips to the same result', async (id) => {
   const { app, watch, leave } = await viewer(id)
   play(app)
