@@ -23,6 +23,8 @@ import type {
 
 /** A status update that has not arrived after this time is lost or held up, and no longer just on its way. */
 export const IN_FLIGHT_MS = 500
+/** Time in which a request is answered, or a status update takes all its hops. */
+export const TRANSIT_MS = 50
 
 /** Number of steps up to a record. */
 export function countStepsUntil(steps: readonly Pick<RecordStamp, 'ordinal'>[], ordinal: number): number {
