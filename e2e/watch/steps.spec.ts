@@ -55,6 +55,13 @@ for (const viewport of [LAPTOP, PHONE])
     await expect(page.locator('[data-uninformed]')).toHaveCount(0)
     await mesoscope.button('narration.next').click()
     await overview.paused()
+
+    // Each click is on a row that the card above it has pushed down.
+    for (const label of await page.locator('.row:has(.step) [data-row-label]').all()) {
+      await label.click()
+      await expect(page.locator('.row.selected [data-row-label]')).toHaveText(await label.textContent())
+      await expect(page.locator('[data-contents]')).toBeInViewport({ ratio: 0.98 })
+    }
   })
 
 for (const words of [WORDS, makeWords('zh', zh)]) {

@@ -7,10 +7,19 @@ import { stopTween } from '../widgets/tween.ts'
 import { useListener } from '../widgets/useListener.ts'
 import { chapterElement, rowElement, rowTopIn, topIn } from './listElements.ts'
 
+interface Held {
+  readonly id: string
+  readonly topOf: () => number | null
+  /** The element's position in the view. */
+  readonly y: number
+  /** Whether a menu has opened at the element. */
+  readonly hasMenu: boolean
+  scrollTop: number
+}
+
 export class ClickAnchor {
   private readonly area: RefObject<HTMLElement | null>
-  /** `y` is the element's position in the view. */
-  private held: { readonly topOf: () => number | null; y: number; scrollTop: number } | null = null
+  private held: Held | null = null
   private margins = { top: 0, bottom: 0 }
   private isTouch = false
 
@@ -27,8 +36,14 @@ export class ClickAnchor {
     if (event instanceof PointerEvent) this.isTouch = event.pointerType === 'touch'
   }
 
+  /** Lets the view scroll to a clicked row's card, if the two need more than the room below the pointer. */
+  releaseUnlessFits(rowId: string, heightPx: number): void {
+    const [area, held] = [this.area.current, this.held]
+    if (area && held?.id === rowId && !held.hasMenu && held.y + heightPx > area.clientHeight) this.release()
+  }
+
   /** A finger does not rest on a row, so the view may scroll to that row's card instead. So it may for a step's number. */
-  hold(target: Element): void {
+  hold(target: Element, { hasMenu = false } = {}): void {
     const area = this.area.current
     const row = target.closest<SVGGElement>('[data-row]')
     const id = (row ?? target.closest('button')?.parentElement)?.getAttribute(row ? 'data-row' : 'data-chapter')
@@ -41,7 +56,7 @@ export class ClickAnchor {
     stopTween(area)
     // An open chapter's line sticks to the top of the view.
     const y = Math.max(row ? -Infinity : 0, (topOf() ?? 0) - area.scrollTop)
-    this.held = { topOf, y, scrollTop: area.scrollTop }
+    this.held = { id, topOf, y, hasMenu, scrollTop: area.scrollTop }
   }
 
   /** Any scrolling but ours, or the browser's when the list gets shorter, ends the hold. */
@@ -86,7 +101,7 @@ export function useClickAnchor(area: RefObject<HTMLElement | null>, positionKey:
   useListener(document, 'pointerdown', (event) => anchor.release(event), { capture: true })
   useListener(document, 'keydown', onKeyDown, { capture: true })
   useListener(area, 'click', (event) => event.isTrusted && anchor.hold(event.target as Element), { capture: true })
-  useListener(area, 'contextmenu', ({ target }) => anchor.hold(target as Element), { capture: true })
+  useListener(area, 'contextmenu', ({ target }) => anchor.hold(target as Element, { hasMenu: true }), { capture: true })
   useListener(area, 'scroll', () => anchor.onScroll())
   useLayoutEffect(() => anchor.release(), [anchor, positionKey])
   return anchor

@@ -8,6 +8,7 @@
  */
 import { type RefObject, useEffectEvent, useLayoutEffect, useRef } from 'react'
 import { SLIDE_MS } from './contents/cardSpace.ts'
+import type { Drawing } from './contents/drawCard.ts'
 import type { RowLayout } from './rowStack.ts'
 import { estimatedRowPx, type RowWindow, type ScrollTarget } from './useRowWindow.ts'
 import { useListener } from '../widgets/useListener.ts'
@@ -26,6 +27,7 @@ interface ScrollingOptions {
   readonly rows: RowWindow
   /** The place to scroll into view. We scroll only when its `key` changes. */
   readonly target: ScrollTarget
+  readonly card: Drawing | null
   /** Duration of the row that is being animated; 0 if none is. */
   readonly flightMs: number
   /** Whether rows slide to make way for a card, instead of jumping. */
@@ -38,7 +40,7 @@ interface ScrollingOptions {
 export type DrawnRows = Pick<ScrollingOptions, 'layout' | 'rows'>
 
 export function useScrolling(options: ScrollingOptions): void {
-  const { area, svg, layout, rows, target, flightMs, isSliding, isGliding, anchor, isPassive } = options
+  const { area, svg, layout, rows, target, card, flightMs, isSliding, isGliding, anchor, isPassive } = options
   const drawn = { layout, rows }
   // The rows and the target for which the scroll position was last correct. The null key forces a first scroll.
   const lastCorrected = useRef<{ drawn: DrawnRows; targetKey: string | null }>({ drawn, targetKey: null })
@@ -73,6 +75,7 @@ export function useScrolling(options: ScrollingOptions): void {
   }
 
   const correctScroll = useEffectEvent((): void => {
+    if (card) anchor.releaseUnlessFits(card.row.row.id, cardRoomPx(card, target))
     if (anchor.isHolding) anchor.keep()
     else if (area.current && svg.current) {
       const jumpPx = hasWindowMoved() ? jumpBetween(lastCorrected.current.drawn, drawn) : 0
@@ -90,6 +93,9 @@ export function useScrolling(options: ScrollingOptions): void {
   })
   useListener(area, 'scroll', onScroll)
 }
+
+/** The height of a row together with its card. */
+const cardRoomPx = ({ row }: Drawing, { room }: ScrollTarget): number => row.height + (room?.px ?? 0)
 
 /** Index of the row at a position; estimated outside the window. */
 function rowIndexAt(y: number, { layout, rows: { first, end, count } }: DrawnRows): number {
