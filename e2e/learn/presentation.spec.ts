@@ -172,6 +172,8 @@ test('a run of your own is presented with large rows, its cluster and Try next',
   const statePx = (one: HTMLElement) =>
     parseFloat(getComputedStyle(one).fontSize) * (one.getBoundingClientRect().height / one.offsetHeight)
   expect(await state.evaluate(statePx)).toBeGreaterThanOrEqual(18)
+  const event = column.locator('[data-machine-row] [data-lit] > span').first()
+  await expect.poll(() => event.evaluate(statePx)).toBeGreaterThanOrEqual(18)
   await page.keyboard.press('Shift+M')
   await page.keyboard.press('Escape')
   await page.getByRole('banner').getByText('Messages', { exact: true }).click()

@@ -43,6 +43,8 @@ export interface SceneLayoutContext {
   readonly hasRackMenus?: boolean
   /** In a small screen's sheet, headings and tiles stay large enough to tap. */
   readonly isInSheet?: boolean
+  /** A presentation has no small labels. */
+  readonly isPresenting?: boolean
   /** Whether one-line cards show their minor notes too. */
   readonly showsAllNotes?: boolean
   /** The agents of the decline that the user is looking at, each with the framework that declines it. */

@@ -108,13 +108,17 @@ function tileContent(view: ClusterView, agent: AgentView, layout: TileLayout): S
   if (view.tasksOf(agent).length > 0) {
     const room = width - 2 * inset - textWidth(name.text) - MIN_STATUS_MARGIN
     const forms = [agentSummary(view, agent), statusSign(agent.status)]
-    const text = forms.find((form) => textWidth(form) * SMALL_WIDTH_FACTOR <= room) ?? ''
-    const beside: Label = { ...name, key: `${name.key} status`, x: width - inset, anchor: 'end', text, isSmall: true }
+    const text = forms.find((form) => statusWidth(view, form) <= room) ?? ''
+    const isSmall = !view.isPresenting
+    const beside: Label = { ...name, key: `${name.key} status`, x: width - inset, anchor: 'end', text, isSmall }
     return { height, boxes: tileBars(view, agent, layout), labels: [name, beside] }
   }
   const status = { ...line, key: `tile ${agent.id} status`, y: statusY, ...tileStatus(view, agent, layout) }
   return { height, boxes: [], labels: [name, status] }
 }
+
+const statusWidth = ({ isPresenting }: ClusterView, text: string): number =>
+  textWidth(text) * (isPresenting ? 1 : SMALL_WIDTH_FACTOR)
 
 /** The whole status, in smaller type if necessary, or else a sign. The tooltip always has the words. */
 function tileStatus(
@@ -124,9 +128,9 @@ function tileStatus(
 ): Pick<Label, 'x' | 'text' | 'isSmall'> {
   const text = agentSummary(view, agent)
   if (textWidth(text) <= width - 2 * inset) return { x: inset, text }
-  const margin = (width - textWidth(text) * SMALL_WIDTH_FACTOR) / 2
+  const margin = (width - statusWidth(view, text)) / 2
   if (margin < MIN_STATUS_MARGIN) return { x: inset, text: statusSign(agent.status) }
-  return { x: Math.min(inset, margin), text, isSmall: true }
+  return { x: Math.min(inset, margin), text, isSmall: !view.isPresenting }
 }
 
 /** The bars for CPU and memory, at the bottom of a tile. */

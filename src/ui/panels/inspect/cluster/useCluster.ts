@@ -17,7 +17,8 @@ export function useSceneContext(): Omit<SceneLayoutContext, 'width'> {
   const lesson = useOpenPanels((panels) => panels.lesson)
   const subjects = lesson?.parts.flatMap((part) => subjectsOf(part)) ?? []
   const namedTasks = subjects.flatMap((subject) => (subject.kind === 'task' ? subject.id : []))
-  return { words: useWords('cluster'), color: useOwnerColor(), highlight: useHighlight(), namedTasks }
+  const isPresenting = useOpenPanels(({ presenting }) => presenting)
+  return { words: useWords('cluster'), color: useOwnerColor(), highlight: useHighlight(), namedTasks, isPresenting }
 }
 
 export function selectTarget(highlight: HighlightStore, target: Target): void {
