@@ -42,7 +42,8 @@ export default {
   'spread.agents': 'evenly over the agents',
   'spread.zones': 'evenly over the zones',
   'spread.attribute': 'evenly by {name}',
-  'spread.note': 'GROUP_BY: if a whole group fails, its instances may have to wait until it is back.',
+  'spread.note':
+    'GROUP_BY: if a group fails, its instances may wait for it. On a real Marathon 1.11, scaling up hangs until you restart the app.',
   'spread.noRacks': 'by rack: set it in each agent’s Attributes',
   'spread.addRacks': 'by rack (adds racks)',
   'spread.racksOnSubmit': 'Submitting also puts the agents into racks a and b.',
