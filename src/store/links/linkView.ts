@@ -14,8 +14,9 @@ import { panelText } from './linkPanel.ts'
 
 /**
  * `ev:37` selects the event (trace record) with index 37, `of:master` a component, and `lost:action-302.0` a map.
- * An event may be followed by `.details`, and by `:` and the id of its row. `ch:90:action-37` selects a chapter, whose
- * outcome is event 90.
+ * An event may be followed by `.step`, by `.details`, and by `:` and the id of its row. Without `.step`, it stands for
+ * its whole row and the result there, as in links before 1.6. `ch:90:action-37` selects a chapter, whose outcome is
+ * event 90.
  */
 export function selectionText(selection: Selection | null): string | undefined {
   if (selection === null) return undefined
@@ -25,7 +26,7 @@ export function selectionText(selection: Selection | null): string | undefined {
   if (selection.kind === 'chapter')
     return `ch:${selection.ordinal}${selection.chapterId ? `:${selection.chapterId}` : ''}`
   const { ordinal, showsDetails, showsResult, rowId } = selection
-  return `ev:${ordinal}${showsDetails ? '.details' : ''}${showsResult ? '.result' : ''}${rowId ? `:${rowId}` : ''}`
+  return `ev:${ordinal}${showsResult ? '' : '.step'}${showsDetails ? '.details' : ''}${rowId ? `:${rowId}` : ''}`
 }
 
 export function parseSelection(text: string | undefined): Selection | null {
@@ -39,13 +40,13 @@ export function parseSelection(text: string | undefined): Selection | null {
   if (!match) return null
   const [, kind, rest = ''] = match
   if (kind === 'of') return { kind: 'component', id: rest }
-  const [, ordinal, details, result, rowId] = /^(\d{1,9})(\.details)?(\.result)?(?::(.+))?$/.exec(rest) ?? []
+  const [, ordinal, step, details, rowId] = /^(\d{1,9})(\.step)?(\.details)?(?::(.+))?$/.exec(rest) ?? []
   if (ordinal === undefined) return null
   return {
     kind: 'record',
     ordinal: Number(ordinal),
     ...(details && { showsDetails: true }),
-    ...(result && { showsResult: true }),
+    ...(!step && { showsResult: true }),
     ...(rowId && { rowId }),
   }
 }

@@ -162,6 +162,19 @@ describe('in the Overview', { tags: 'long' }, () => {
     ])
   })
 
+  it.each([
+    ['one instance', launchOf('plain', 1)],
+    ['three instances', launchOf('plain', 3)],
+    ['a decline', cluster([submit(SUBMIT_MS, { id: '/big', cpus: 9 })])],
+  ])('a link to the last row of %s opens the result, unless it has .step', async (_, document) => {
+    const session = (await atResult(document)).app.store.getState()
+    const { now, row, result } = momentOf(session, WORDS)
+    const first = row.records.find((record) => now.trace.typeOf(record) === 'sent')
+    const opened = (text) => momentOf({ ...session, selection: parseSelection(text) }, WORDS)
+    expect(opened(`ev:${first}`).result.headline).toEqual(result.headline)
+    expect(opened(`ev:${first}.step`)).toMatchObject({ isSummary: false, row: { id: row.id } })
+  })
+
   it('an action at step 12 happens at once', async () => {
     const { app, press } = await atResult(launchOf('plain', 1))
     const { at } = app.store.getState().cursor

@@ -51,7 +51,7 @@ describe('a link with a title, a note and a question', () => {
       62,
       'sequence',
       2,
-      { kind: 'record', ordinal: 60 },
+      { kind: 'record', ordinal: 60, showsResult: true },
     ])
   })
 
