@@ -56,8 +56,9 @@ for (const viewport of [LAPTOP, PHONE])
     await mesoscope.button('narration.next').click()
     await overview.paused()
 
-    // Each click is on a row that the card above it has pushed down.
+    // A row at the bottom edge has no room for its card.
     for (const label of await page.locator('.row:has(.step) [data-row-label]').all()) {
+      await label.evaluate((text) => text.closest('[data-row]').scrollIntoView({ block: 'end' }))
       await label.click()
       await expect(page.locator('.row.selected [data-row-label]')).toHaveText(await label.textContent())
       await expect(page.locator('[data-contents]')).toBeInViewport({ ratio: 0.98 })
