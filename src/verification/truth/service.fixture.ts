@@ -123,7 +123,7 @@ export function falseService(observer: Observer, view): readonly string[] {
   const { trace } = observer
   observer.readResponses(trace)
   return historyOf(observer).workloads.flatMap((workload) => {
-    if (workload.kind === 'job' || workload.kind === 'tasks' || isContainerEnding(view, workload)) return []
+    if (!canCount(view, workload)) return []
     const [told, real] = [serviceAt(workload, trace.count - 1), observer.count(view, workload)]
     return told === real ? [] : `${view.now} ms: ${real} instances of ${workload.id} serve, not ${told}`
   })
@@ -140,12 +140,17 @@ export function servingByTime(scenario) {
     trace.append(run.takeChunk())
     observer.readResponses(trace)
     const view = run.view()
-    const countOf = (workload) => (isContainerEnding(view, workload) ? null : observer.count(view, workload))
+    const countOf = (workload) => (canCount(view, workload) ? observer.count(view, workload) : null)
     return new Map(historyOf({ trace, scenario }).workloads.map((workload) => [workload.id, countOf(workload)]))
   })
   /** Null while it cannot be told. */
   const servingAt = (id: string, ms: number): number | null => counts[lastAtMost(times, ms)]?.get(id) ?? null
   return { trace, scenario, servingAt }
+}
+
+/** A batch job has no instances. */
+function canCount(view, workload): boolean {
+  return workload.kind !== 'job' && workload.kind !== 'tasks' && !isContainerEnding(view, workload)
 }
 
 /** How a container has ended shows only when its executor has noticed, up to 100 ms later. */
