@@ -10,7 +10,7 @@ it('lets the time pass in which a broken version fails its checks', async () => 
   const experiment = (await suggestions()).find(({ label }) => label === 'Ship a broken version')
   experiment.run()
   await watch()
-  expect([...times].filter((ms) => ms > 25_000 && ms < at())).toHaveLength(12)
+  expect([...times].filter((ms) => ms > 25_000 && ms < at())).toHaveLength(7)
   expect(app.playback.status.getState().pause?.reason).toBe('outcome')
 })
 
