@@ -100,6 +100,26 @@ test('the notes open in a separate window that controls the page @everywhere', a
   await expect(bar(mesoscope)).toHaveCount(0)
 })
 
+test('the presentation goes on if the browser is slow to open the notes window', async ({ mesoscope, page }) => {
+  const lesson = new LessonPage(mesoscope, TWELVE_STEPS, 1)
+  await present(mesoscope, lesson)
+  await expect.poll(() => isFullScreen(page)).toBe(true)
+  await page.evaluate(() => {
+    const [open, now] = [window.open.bind(window), Date.now]
+    window.open = (...args) => {
+      Date.now = () => now() + 10_000
+      const popup = open(...args)
+      void document.exitFullscreen().catch(() => undefined)
+      return popup
+    }
+  })
+  await bar(mesoscope).getByRole('button', { name: TEXTS.en.presentation.window, exact: true }).click()
+  await expect.poll(() => isFullScreen(page)).toBe(false)
+  await page.keyboard.press('PageDown')
+  await expect(lesson.headline(1)).toBeVisible()
+  await expect(bar(mesoscope)).toBeVisible()
+})
+
 test('text, lanes and buttons have the same size on the wall at every resolution of the projector', async ({
   browser,
   baseURL,

@@ -27,9 +27,6 @@ import { useEnlarged } from './useEnlarged.ts'
 import { type PresenterCommand, usePresenterKeys } from './usePresenterKeys.ts'
 import { useCloseOnBack } from '../../../widgets/useCloseOnBack.ts'
 
-/** Time within which a browser leaves full screen after it opened a window, ms. */
-const FULL_SCREEN_EXIT_MS = 1500
-
 interface ToolbarProps {
   readonly notesWindow: NotesWindow
   readonly showsNotesOverlay: boolean
@@ -90,7 +87,7 @@ export function Presentation(): ReactNode {
   const [showsNotesOverlay, setShowsNotesOverlay] = useState(false)
   const [startedAtMs] = useState(() => Date.now())
   const notesWindow = useNotesWindow()
-  const notesOpenedAt = useRef(0)
+  const expectsFullScreenExit = useRef(false)
   const end = (): void => endPresentation(app)
   useCloseOnBack(true, end)
   useProjectorSize()
@@ -99,7 +96,9 @@ export function Presentation(): ReactNode {
   useEffect(() => ref.current?.focus({ preventScroll: true }), [])
   // Leaving full screen ends the presentation, unless the browser left it in order to open the notes window.
   useListener(document, 'fullscreenchange', () => {
-    if (!document.fullscreenElement && Date.now() - notesOpenedAt.current >= FULL_SCREEN_EXIT_MS) end()
+    if (document.fullscreenElement) return
+    if (!expectsFullScreenExit.current) end()
+    expectsFullScreenExit.current = false
   })
   const onPress = (command: PresenterCommand): void => {
     // On a blank screen, every command except `end` only brings the picture back.
@@ -112,8 +111,9 @@ export function Presentation(): ReactNode {
   }
   usePresenterKeys(notesWindow.popup, onPress)
   const openNotesWindow = (): void => {
-    notesOpenedAt.current = Date.now()
-    notesWindow.open(t('notes'))
+    // Firefox handles events while it opens a window, so the flag is set first.
+    expectsFullScreenExit.current = true
+    if (!notesWindow.open(t('notes'))) expectsFullScreenExit.current = false
     setShowsNotesOverlay(false)
   }
   const notesContent = <Notes lesson={lesson} startedAtMs={startedAtMs} />

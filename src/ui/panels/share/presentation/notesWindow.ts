@@ -30,11 +30,12 @@ export function useNotesWindow() {
   useListener(popup, 'pagehide', () => setPopup(null))
   useListener(window, 'pagehide', () => popup?.close())
   useEffect(() => () => popup?.close(), [popup])
-  const open = (title: string): void => {
+  const open = (title: string): Window | null => {
     const opened = window.open('', 'mesoscope-notes', WINDOW_FEATURES)
     setBlocked(opened === null)
     if (opened) copyStyles(opened, title)
     setPopup(opened)
+    return opened
   }
   return { popup, blocked, open }
 }
