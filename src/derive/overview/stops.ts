@@ -119,6 +119,7 @@ function stopsOfRows(scan: Scan, chapter: ChapterLog, rows: readonly PlannedRow[
   return rows
     .filter((row) => isComplete(row) && row.completeOrdinal >= chapter.visibleFromOrdinal && !row.isSkippedByNext)
     .filter((row) => !isWaitAmongOffers(scan, chapter, row))
+    .sort((a, b) => a.completeOrdinal - b.completeOrdinal || (a.stoppedOrdinal ?? 0) - (b.stoppedOrdinal ?? 0))
     .map(({ completeOrdinal: ordinal, id, topic }) => ({
       ordinal,
       chapterId: chapter.id,
@@ -127,5 +128,4 @@ function stopsOfRows(scan: Scan, chapter: ChapterLog, rows: readonly PlannedRow[
       ...(chapter.isLargeRound &&
         chapter.origin === 'contest' && { growsUntilMs: scan.timeOf(chapter.firstOrdinal) + LARGE_ROUND_MS }),
     }))
-    .sort((a, b) => a.ordinal - b.ordinal)
 }

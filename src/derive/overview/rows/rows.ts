@@ -6,6 +6,7 @@
  * An ordinal is the index of a trace record, and `cursor` is that of the playback position, where the diagram ends.
  * `scan` is what we have read from the whole trace. A `round` is one message with offers, and its answers.
  */
+import { sort } from 'd3'
 import type { Owner } from '../../trace/owners.ts'
 import type { LaneId, OverviewArrow, OverviewRow } from '../chapter.ts'
 import { ordinalsUntil, type OverviewContext, tasksOf, unique, ownerOfWorkload } from '../context.ts'
@@ -27,7 +28,8 @@ export function buildChapterRows(context: OverviewContext): readonly OverviewRow
   const { scan, cursor, chapter } = context
   const plans = planRows(scan, chapter, cursor)
   const completeOrdinals = completeOrdinalsByPlanId(context, plans)
-  const rows = plans.flatMap((plan) => {
+  const stoppedOrdinals = new Map(rowsAndStopsOf(scan, chapter).rows.map((row) => [row.id, row.stoppedOrdinal]))
+  const rows = sort(plans, ({ id }) => stoppedOrdinals.get(id) ?? 0).flatMap((plan) => {
     const completeOrdinal = completeOrdinals.get(plan.id) as number
     const { kind, events } = plan
     const rowContext = { ...context, plan, kind, firstEvent: events[0], tasks: unique(tasksOf(events)) }
