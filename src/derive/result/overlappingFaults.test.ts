@@ -176,8 +176,8 @@ describe('a result', () => {
 describe('a finished chapter', () => {
   it('gives the cause of its wait in the past tense', () => {
     const lines = chapterLines(resultOfCase('nine-actions'))
-    expect(lines.find((line) => /\/web.*scheduler is down/.test(line))).toMatchInlineSnapshot(
-      `"Upgrade /web (continued): waited: its scheduler is down"`,
+    expect(lines.find((line) => /\/web.*no running scheduler/.test(line))).toMatchInlineSnapshot(
+      `"Upgrade /web (continued): waited: no running scheduler"`,
     )
   })
 
