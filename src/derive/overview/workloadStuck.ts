@@ -17,7 +17,7 @@ import { rowsAndStopsOf } from './stops.ts'
 /** A launch or deployment is stuck after this time without progress. An executor may take 60 s to register. */
 const STUCK_AFTER_MS = 70_000
 
-const recordedWaitsOf = ({ continuations, recordedWait }: ChapterLog) =>
+export const recordedWaitsOf = ({ continuations, recordedWait }: ChapterLog) =>
   [...continuations.map(({ endedWait }) => endedWait), recordedWait].filter((wait) => wait !== null)
 
 /** Searches up to the chapter's outcome, or through the whole trace if `outcomeOrdinal` is null. */

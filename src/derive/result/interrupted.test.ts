@@ -6,6 +6,7 @@ import { range } from 'd3'
 import { describe, expect, it } from 'vitest'
 import { chainAt } from '../charts/chain.ts'
 import { WORDS } from '../diagram/diagram.fixture.ts'
+import { diagramStopsOf } from '../diagram/diagram.ts'
 import { historyOf } from '../history/history.ts'
 import { isStaleTaskBelief } from '../history/staleBeliefs.ts'
 import { drawn, drawnText, TALL } from '../incident/drawn.fixture.ts'
@@ -112,6 +113,49 @@ describe('an interrupted launch', SLOW, () => {
     expect(rows[1].hops[0].step).toBe(9)
     expect(rows[1].hidesSteps).toBeFalsy()
     expect(brokenLaws(moment)).toEqual([])
+  })
+
+  it('draws a lost status below the crash, although an earlier one reaches the client after it', () => {
+    const { trace, document } = after(START, submit('/web', { instances: 3 }))
+    const forwarded = range(trace.count).filter((i) => trace.typeOf(i) === 'sent' && trace.stepOf(i) === 11)
+    const atMs = trace.at[forwarded[2]] + 1
+    const moment = momentOf(pauseAfter(withAction(document, { do: 'crashMaster', atMs }), atMs))
+    const items = drawn(moment, TALL).items.filter(({ row, chapter }) => row?.taskState || chapter?.kind === 'fault')
+    const ends = items.map(({ row }) => (row ? `${row.hops.at(-1).fate} at ${row.hops.at(-1).to}` : 'crash'))
+    expect(ends.slice(0, 3)).toEqual(['arrived at client', 'arrived at client', 'crash'])
+    expect(ends.slice(3)).toContain('lost at master')
+    expect(brokenLaws(moment)).toEqual([])
+  })
+
+  it.each(['master', 'scheduler', 'link'] as const)('keeps its instance at the row of a fault: %s', (fault) => {
+    const { trace, scenario, result } = breakAt(after(START, submit('/web', { instances: 3 })), 7, fault)
+    const view = { ...OVERVIEW, followsLaunch: true }
+    const { previousStop, nextStop } = diagramStopsOf(trace, scenario, view)
+    const { id, firstOrdinal } = result.interrupted.fault
+    const [before, atFault] = [previousStop(firstOrdinal), nextStop(firstOrdinal - 1)].map(({ ordinal }) =>
+      momentAt({ trace, scenario, ordinal, at: trace.at[ordinal] }, view, WORDS),
+    )
+    expect(atFault.chapter.id).toBe(id)
+    expect(chainAt(atFault, view).task.id).toBe(chainAt(before, view).task.id)
+  })
+
+  it.each([
+    { do: 'scaleApp', framework, app: '/web', instances: 4 },
+    { do: 'updateApp', framework, app: { id: '/web', cmd: 'serve again' } },
+  ])('says why it still waits after a cut link has lost its accept: $do', (action) => {
+    const change = after(docker(), action)
+    const { atMs } = breakAt(change, 5, 'master').document.actions.at(-1)
+    const between = [framework, 'master']
+    const cut = pauseAfter(withAction(change.document, { do: 'cutLink', between, atMs }), atMs)
+    expect(cut.result.detail).toContain('Marathon’s accept did not reach the master.')
+    const { result } = after(cut, { do: 'healLink', between })
+    expect(result.detail).toContain('has had no response')
+    expect(result.notes).toEqual(['Marathon’s accept did not reach the master.'])
+  })
+
+  it('says where the new version runs if an upgrade loses its agent', () => {
+    const upgrade = after(docker(), { do: 'updateApp', framework, app: { id: '/web', cmd: 'serve again' } })
+    expect(breakAt(upgrade, 5, 'link').lines).toContain('2 instances of the new version are serving on agent-2.')
   })
 
   it('keeps its instance in the state machines when a lost accept is repeated', () => {
