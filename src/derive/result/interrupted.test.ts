@@ -78,7 +78,7 @@ describe('an interrupted launch', SLOW, () => {
     expect(broken.result.headline).toBe('/web has started, but Marathon does not know')
     expect(diagramOf(broken)).toMatch(/launch \/web[^]*> The master crashes[^]*running: queued on the agent/)
     expect(repaired.result.headline).toBe('/web is running, and Marathon now knows')
-    expect(diagramOf(repaired)).toMatch(/Marathon subscribes[^]*\/web × 2 running[^]*The status of \/web arrives/)
+    expect(diagramOf(repaired)).toMatch(/Marathon subscribes[^]*\/web × 2 running[^]*The status of \/web has arrived/)
     const moments = [docker(), broken, repaired].map(momentOf)
     expect(new Set(moments.map((moment) => chainAt(moment, OVERVIEW).instance)).size).toBe(1)
     expect(moments.flatMap(brokenLaws)).toEqual([])
