@@ -242,6 +242,11 @@ it.each([
   ['failover-during-recovery', 52_500, 'After agent-1 lost power: /db: was degraded'],
   ['harmless-launch-fault', 30_000, 'proc-0: was degraded'],
   ['replaced-leftover', 106_000, 'For 18 s'],
+  ['exit-before-memory-limit', 37_000, 'Since /db was submitted'],
+  ['exit-fault-in-crash-loop', 86_000, 'Meanwhile: /db: down again'],
+  ['unused-launch-fault', 35_000, 'Since /web was submitted'],
+  ['two-brief-shortfalls', 27_000, 'After /db was updated: /db: was degraded for 1 s'],
+  ['rollback-during-backoff', 28_000, 'Since 17 s, it has been down 2 times'],
 ])('the result of %s at %i ms says "%s"', (name, atMs, text) => {
   const pause = resultOfCase(name, atMs)
   expect(pause.lines.join(' ')).toContain(text)
