@@ -2,7 +2,8 @@
 import { safePath } from '#model/marathon/ids.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { serviceAt } from '../history/service.ts'
+import { reallyServes, serviceAt } from '../history/service.ts'
+import { stepsUntil } from '../history/steps.ts'
 import { appAt } from '../trace/seriesIndex.ts'
 import { diagnose, explain } from '../why/explain.ts'
 import type { Chapter, Overview } from './chapter.ts'
@@ -100,6 +101,14 @@ function outcomeTasks(context: WorkloadContext): readonly Task[] {
   return alive.length > 0 ? alive : all
 }
 
+/** BCS forgets an unreachable task that it replaces. If its agent returns, it serves on, and only the master lists it. */
+function isForgottenByBcs(trace: TraceStore, task: Task, ordinal: number): boolean {
+  if (task.workload.kind !== 'process' || !reallyServes(task, ordinal)) return false
+  const { tasks = [] } = appAt(trace, task.framework, task.app, ordinal)?.point ?? {}
+  const wasUnreachable = stepsUntil(task.steps, ordinal).some(({ state }) => state === 'unreachable')
+  return wasUnreachable && !tasks.some(({ id }) => id === task.id)
+}
+
 /** The numbers that the final texts of a workload's chapter are made from. */
 function factsOf({ trace, scenario }: Run, { id }: Chapter) {
   const scan = scanOf(trace, scenario)
@@ -108,7 +117,9 @@ function factsOf({ trace, scenario }: Run, { id }: Chapter) {
   return {
     wanted: counts.wanted,
     countedAgents: oneTaskPerInstance(runningTasks(context.workload, cursor)).map(({ agent }) => agent),
-    agents: oneTaskPerInstance(outcomeTasks(context)).map(({ agent }) => agent),
+    agents: oneTaskPerInstance(outcomeTasks(context))
+      .filter((task) => !isForgottenByBcs(trace, task, cursor))
+      .map(({ agent }) => agent),
     // `explain` counts in the scheduler's view, which lacks instances that are unreachable or being killed.
     oldServing: servingInstances(context, 'old').tasks.filter((task) => isServing(taskStepAt(task, cursor))).length,
     oldBeyondService:
