@@ -193,7 +193,7 @@ function lostTaskCount(document: ScenarioDocument, asked: Explanation, atMs: num
 }
 
 const STATED_EVENT =
-  /(?:(?:(\d+) of (\d+)(?: new instances)?|(the (?:\d+ )?(?:new instances?|replacements?)))(?: is| are)? (?:running|serving|healthy|ready)(?: on (?:a )?reachable agents?)?|wait ends|lost for good) at ([\d,.]+) s/
+  /(?:(?:(\d+) of (\d+)(?: new instances)?|(the (?:\d+ )?(?:new instances?|replacements?)))(?: is| are)? (?:running|serving|healthy|ready)(?: on (?:a )?reachable agents?)?|wait ends|ends the wait|lost for good) at ([\d,.]+) s/
 
 const subjectOf = (asked: Explanation): Subject =>
   'app' in asked ? { app: asked.app } : { framework: asked.framework }
