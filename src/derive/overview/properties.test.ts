@@ -1,5 +1,5 @@
 // @module-tag long
-import { describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { makeRng, nextInt } from '#base/rng.ts'
 import { quantities, resourcesOf } from '#model/resources.ts'
 import { recordAt } from '#model/trace/decode.ts'
@@ -9,7 +9,7 @@ import { fuzzRun } from '#verification/fuzz/fuzz.ts'
 import { explain } from '../why/explain.ts'
 import { overviewIn, scenarioOf } from './overview.fixture.ts'
 import { chapterRecords } from './summary.ts'
-import { seeds } from '#verification/truth/seeds.fixture.ts'
+import { savedRun, seeds } from '#verification/truth/seeds.fixture.ts'
 import { generatedRuns } from '#verification/truth/generatedRuns.fixture.ts'
 
 const SEEDS = seeds(6)
@@ -195,4 +195,20 @@ describe.each(SEEDS)('the Overview of seed %i', (seed) => {
     expect(stopsOf(own)).toEqual(stopsOf(overview))
     expect(chapters.map(({ id }) => own.settledAt(id))).toEqual(chapters.map(({ id }) => overview.settledAt(id)))
   })
+})
+
+describe.each([
+  ['lost-registration', 1038, 'the caption of a wait omits a lost message once an earlier moment has been read'],
+  ['demand-without-scheduler', 384, 'the cause at the first record of a wait depends on later records'],
+])('known to be wrong: %s', (name, cursor, reason) => {
+  let shown
+  // An exception must not pass as the expected failure.
+  beforeAll(() => {
+    const { scenario } = savedRun(`other/${name}`)
+    const { trace } = simulate(scenario)
+    const overview = overviewIn('en', trace, scenario)
+    for (const { ordinal } of stopsOf(overview)) if (ordinal < cursor) shownAt(overview, ordinal)
+    shown = [overview, overviewIn('en', trace.fork(cursor + 1), scenario)].map((one) => shownAt(one, cursor))
+  }, 120_000)
+  it.fails(`${reason}`, () => expect(shown[0]).toEqual(shown[1]))
 })

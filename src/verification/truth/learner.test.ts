@@ -1,5 +1,5 @@
 // @module-tag long
-import { expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { violations } from '#derive/overview/laws.fixture.ts'
 import { overviewIn } from '#derive/overview/overview.fixture.ts'
 import { checkedRun } from './checkedRun.fixture.ts'
@@ -32,3 +32,19 @@ it.each(RUNS)(
     expect(problems).toEqual([])
   },
 )
+
+const KNOWN_WRONG = {
+  'running-before-reregistration':
+    'a chapter says “running” at an agent’s restart, while `explain` waits for it to register',
+  'backoff-of-old-version': 'the end of a backoff is that of an old version whose launch was lost',
+}
+
+describe.each(Object.entries(KNOWN_WRONG))('known to be wrong: %s', (name, reason) => {
+  let problems: readonly string[]
+  // An exception must not pass as the expected failure.
+  beforeAll(() => {
+    const { trace, scenario, found } = checkedRun(savedRun(`other/${name}`).scenario)
+    problems = found.length > 0 ? found : violations({ trace, scenario, overview: overviewIn('en', trace, scenario) })
+  }, 120_000)
+  it.fails(`${reason}`, () => expect(problems).toEqual([]))
+})

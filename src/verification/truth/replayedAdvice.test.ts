@@ -1,5 +1,9 @@
 // @module-tag long
-import { expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
+import { FULL_BUDGET } from '#analysis/why/budget.ts'
+import { findFixes } from '#analysis/why/fixes.ts'
+import { momentOf } from '#analysis/why/incidents.fixture.ts'
+import { explain } from '#derive/why/explain.ts'
 import { appsOf, holdsInReplay, shrinkingCluster, statementsOf } from './replayedAdvice.fixture.ts'
 import { savedRun, seeds } from './seeds.fixture.ts'
 
@@ -31,6 +35,19 @@ it('they hold if a later kill cuts a failing attempt short', () => {
     appsOf(() => savedRun('other/kill-ends-failing-attempt')),
   )
   expect(statements.filter((statement) => !holdsInReplay(statement))).toEqual([])
+})
+
+describe('known to be wrong: scale-down-kills-last-instance', () => {
+  let remedies
+  // An exception must not pass as the expected failure.
+  beforeAll(() => {
+    const { document } = savedRun('other/scale-down-kills-last-instance')
+    const moment = momentOf(document, 69_501)
+    const budget = { ...FULL_BUDGET, maxRuns: 4, horizonMs: 45_000, nextEvents: 1500 }
+    remedies = findFixes(document, moment, explain(moment, { app: '/web' }), budget)
+  }, 120_000)
+  it.fails('a scale-down is said to end a wait that an added agent ends', () =>
+    expect(remedies.scaledDown).toBeUndefined())
 })
 
 it('the replay rejects a time that is late or early, and another count', () => {
