@@ -188,7 +188,9 @@ function pullsAreDrawnOnce({ plan, items }) {
         (home.owner ?? pull.owner)?.app === pull.owner?.app &&
         downloads.some(
           (one) =>
-            one.fromMs - 100 < row.span.fromMs && row.span.toMs < one.toMs + (text.includes('pulling') ? LONG_MS : 0),
+            one.fromMs - 100 < row.span.fromMs &&
+            overlapMs(one, row.span) > 0 &&
+            row.span.toMs < one.toMs + (text.includes('pulling') ? LONG_MS : 0),
         ),
     )
     return [
