@@ -19,7 +19,6 @@ import { PresentedCaption } from '../../../shell/lazyComponents.tsx'
 import { SkipButton } from '../../../caption/SkipButton.tsx'
 import { Timeline } from '../../../timeline/Timeline.tsx'
 import { useScreenSize } from '../../../widgets/media.ts'
-import { useListener } from '../../../widgets/useListener.ts'
 import { Notes } from './Notes.tsx'
 import { type NotesWindow, useNotesWindow } from './notesWindow.ts'
 import styles from './presentation.module.css'
@@ -86,20 +85,13 @@ export function Presentation(): ReactNode {
   const [isBlank, setBlank] = useState(false)
   const [showsNotesOverlay, setShowsNotesOverlay] = useState(false)
   const [startedAtMs] = useState(() => Date.now())
-  const notesWindow = useNotesWindow()
-  const expectsFullScreenExit = useRef(false)
   const end = (): void => endPresentation(app)
+  const notesWindow = useNotesWindow(end)
   useCloseOnBack(true, end)
   useProjectorSize()
   // Moves the focus away from the diagram, as its focus ring would be projected.
   const ref = useRef<HTMLElement>(null)
   useEffect(() => ref.current?.focus({ preventScroll: true }), [])
-  // Leaving full screen ends the presentation, unless the browser left it in order to open the notes window.
-  useListener(document, 'fullscreenchange', () => {
-    if (document.fullscreenElement) return
-    if (!expectsFullScreenExit.current) end()
-    expectsFullScreenExit.current = false
-  })
   const onPress = (command: PresenterCommand): void => {
     // On a blank screen, every command except `end` only brings the picture back.
     if (command === 'end') return isWhatIf ? closeWhatIf(app) : end()
@@ -111,9 +103,7 @@ export function Presentation(): ReactNode {
   }
   usePresenterKeys(notesWindow.popup, onPress)
   const openNotesWindow = (): void => {
-    // Firefox handles events while it opens a window, so the flag is set first.
-    expectsFullScreenExit.current = true
-    if (!notesWindow.open(t('notes'))) expectsFullScreenExit.current = false
+    notesWindow.open(t('notes'))
     setShowsNotesOverlay(false)
   }
   const notesContent = <Notes lesson={lesson} startedAtMs={startedAtMs} />

@@ -1,5 +1,5 @@
 /** A separate window for the presenter's screen. The page renders the notes into it. */
-import { useEffect, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { useListener } from '../../../widgets/useListener.ts'
 
 const WINDOW_FEATURES = 'popup,width=640,height=520'
@@ -23,19 +23,30 @@ function copyStyles(popup: Window, title: string): void {
 
 export type NotesWindow = ReturnType<typeof useNotesWindow>
 
-/** `blocked`: whether the browser blocked the window. */
-export function useNotesWindow() {
+/**
+ * `blocked`: whether the browser blocked the window. A browser leaves full screen in order to open a window, so
+ * `onUserLeavesFullScreen` is not called for the first exit after `open`.
+ */
+export function useNotesWindow(onUserLeavesFullScreen: () => void) {
   const [popup, setPopup] = useState<Window | null>(null)
   const [blocked, setBlocked] = useState(false)
   useListener(popup, 'pagehide', () => setPopup(null))
   useListener(window, 'pagehide', () => popup?.close())
   useEffect(() => () => popup?.close(), [popup])
-  const open = (title: string): Window | null => {
+  const expectsExit = useRef(false)
+  useListener(document, 'fullscreenchange', () => {
+    if (document.fullscreenElement) return
+    if (!expectsExit.current) onUserLeavesFullScreen()
+    expectsExit.current = false
+  })
+  const open = (title: string): void => {
+    // The exit may come before `window.open` returns.
+    expectsExit.current = true
     const opened = window.open('', 'mesoscope-notes', WINDOW_FEATURES)
     setBlocked(opened === null)
     if (opened) copyStyles(opened, title)
+    else expectsExit.current = false
     setPopup(opened)
-    return opened
   }
   return { popup, blocked, open }
 }
