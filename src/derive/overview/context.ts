@@ -53,10 +53,12 @@ export function acceptedTasks({ events }: ChapterLog, cursor: number): readonly 
 
 /** The chapter's newest event, or else its beginning. Offers and BCS' periodic reports are no progress. */
 export function lastProgressOrdinal({ events, firstOrdinal }: ChapterLog, cursor: number): number {
-  return (
-    events.findLast(({ ordinal, kind }) => ordinal <= cursor && kind !== 'offer' && kind !== 'report')?.ordinal ??
-    firstOrdinal
-  )
+  const isProgress = ({ kind, task }: ChapterEvent, index: number): boolean => {
+    if (kind !== 'healthyUpdate') return kind !== 'offer' && kind !== 'report'
+    // BCS' executor repeats the status of a healthy task.
+    return events.findLast((one, k) => k < index && one.task === task)?.kind !== kind
+  }
+  return events.findLast((event, index) => event.ordinal <= cursor && isProgress(event, index))?.ordinal ?? firstOrdinal
 }
 
 /** A workload that is no app, such as a batch job, has an empty id and belongs to its framework as a whole. */

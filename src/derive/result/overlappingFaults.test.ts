@@ -254,3 +254,7 @@ it.each([
   expect(findings).toMatchObject({ blamed: [], misnamed: [], unexplained: [] })
   expect(omitted.filter(({ isEarlier, isNamed }) => !isEarlier && !isNamed)).toEqual([])
 })
+
+it('reaches a result although BCS keeps repeating that a process is healthy', () => {
+  expect(resultOfCase('restart-while-starting').result.headline).toBe('proc-1 is running again')
+})
