@@ -197,6 +197,13 @@ describe.each(SEEDS)('the Overview of seed %i', (seed) => {
   })
 })
 
+it('does not stop at an offer that gets its own row only after the answers', () => {
+  const { scenario } = savedRun('other/parallel-offers')
+  const overview = overviewIn('en', simulate(scenario).trace, scenario)
+  for (const { ordinal, chapterId, rowId } of stopsOf(overview))
+    expect(overview.bodyAt(chapterId, ordinal).rows.map(({ id }) => id)).toContain(rowId)
+})
+
 describe.each([
   ['lost-registration', 1038, 'the caption of a wait omits a lost message once an earlier moment has been read'],
   ['demand-without-scheduler', 384, 'the cause at the first record of a wait depends on later records'],

@@ -7,10 +7,11 @@ import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { PlaybackStop } from './chapter.ts'
 import { completionsOf, isComplete, type RowCompletion } from './rows/completion.ts'
 import { planRows, type RowPlan } from './rows/plan.ts'
+import { PARALLEL_MS } from './rows/sharingRules.ts'
 import { rowTopic } from './rowTopic.ts'
 import { isKind } from './scan/eventKinds.ts'
 import type { Scan } from './scan/scan.ts'
-import type { ChapterLog } from './scan/types.ts'
+import type { ChapterEvent, ChapterLog } from './scan/types.ts'
 
 /** A chapter is dormant if it has not changed for this long, which is far longer than any message takes. */
 const DORMANT_AFTER_MS = 70_000
@@ -115,10 +116,22 @@ function isWaitAmongOffers(scan: Scan, chapter: ChapterLog, { kind, completeOrdi
   return newest?.kind === 'offer'
 }
 
+/** Parallel offers share a row until only some of them are accepted. A row that splits off then is too late for a stop. */
+function splitsOffLater(scan: Scan, chapter: ChapterLog, row: PlannedRow, rows: readonly PlannedRow[]): boolean {
+  const { ordinal, round } = row.plan.events[0]
+  if (row.kind !== 'offer' || !chapter.workload || round?.allocation.isContested) return false
+  const isJustBefore = (event: ChapterEvent): boolean =>
+    event.ordinal < ordinal && scan.timeOf(ordinal) - scan.timeOf(event.ordinal) <= PARALLEL_MS
+  return (
+    rows.some(({ kind, plan }) => kind === 'offer' && plan.events.some(isJustBefore)) &&
+    planRows(scan, chapter, row.completeOrdinal).every(({ id }) => id !== row.id)
+  )
+}
+
 function stopsOfRows(scan: Scan, chapter: ChapterLog, rows: readonly PlannedRow[]): readonly PlaybackStop[] {
   return rows
     .filter((row) => isComplete(row) && row.completeOrdinal >= chapter.visibleFromOrdinal && !row.isSkippedByNext)
-    .filter((row) => !isWaitAmongOffers(scan, chapter, row))
+    .filter((row) => !isWaitAmongOffers(scan, chapter, row) && !splitsOffLater(scan, chapter, row, rows))
     .sort((a, b) => a.completeOrdinal - b.completeOrdinal || (a.stoppedOrdinal ?? 0) - (b.stoppedOrdinal ?? 0))
     .map(({ completeOrdinal: ordinal, id, topic }) => ({
       ordinal,
