@@ -9,9 +9,12 @@ import { runOf, WORDS } from './diagram.fixture.ts'
 const BUILT_IN = ['bcs-crash', 'bcs-stop', 'idea-10-crashes', 'idea-8-lost-messages', 'operators-day']
 /** One of its chapters has a lane for an executor's driver, but none for the executor. */
 const DRIVER_ONLY_SEED = 20_830_002
+/** A chapter begins while an executor's first message is in flight. */
+const EARLY_MESSAGE_SEED = 20_843_002
+const RUNS = [...seeds(8), DRIVER_ONLY_SEED, EARLY_MESSAGE_SEED, ...BUILT_IN]
 const TRANSIENT = /^(?:execdriver|executor|task|process):/
 
-describe.each([...seeds(8), DRIVER_ONLY_SEED, ...BUILT_IN])('the lifelines and bars of seed %s', (seed) => {
+describe.each(RUNS)('the lifelines and bars of seed %s', (seed) => {
   const made = once(() => {
     const run = runOf(typeof seed === 'number' ? fuzzRun(seed).document : seed)
     const records = Array.from({ length: run.trace.count }, (_, i) => recordAt(run.trace, i))
