@@ -45,11 +45,18 @@ export function lostTasks(
 }
 
 export function lostTask(scan: Scan, task: Task, step: TaskStep): LostTasks {
-  return lostTasks(scan, [{ task, ordinal: step.ordinal }], endReasonOf(scan, task, step))
+  return lostTasks(scan, [{ task, ordinal: stepOfLoss(task, step).ordinal }], endReasonOf(scan, task, step))
 }
 
-/** `step` is one in which the task does not serve. */
-export function endReasonOf(scan: Scan, task: Task, step: TaskStep): EndReason {
+/** A lost task gets a further step when its process exits, but what happens to its agent then did not cause the loss. */
+function stepOfLoss({ steps }: Task, step: TaskStep): TaskStep {
+  if (step.state !== 'ended' || step.end.cause !== 'lost') return step
+  return steps.find((one) => one.state === 'ended' && one.end === step.end) ?? step
+}
+
+/** `latest` is a step in which the task does not serve. */
+export function endReasonOf(scan: Scan, task: Task, latest: TaskStep): EndReason {
+  const step = stepOfLoss(task, latest)
   const { reason = null, message = '' } = step.state === 'ended' ? step.end : {}
   const cause = step.state === 'unreachable' ? step.state : (endCauseOfStep(step) ?? 'unhealthy')
   const agent = cause === 'lost' ? agentOutageAt(scan, task.agent, step.ordinal) : null
