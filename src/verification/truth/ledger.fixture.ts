@@ -160,11 +160,12 @@ function outageOf(master: MasterData, agent: string): TaskState['agent'] {
   return [...master.unreachable.values()].some(({ name }) => name === agent) ? 'unreachable' : 'shutdown'
 }
 
-/** No component keeps the message of an update for good, so we take the updates from the network. */
+/** No component keeps the message of an update for good, so we take the updates from the network and the agents' queues. */
 function sentStatuses(trace: TraceStore): ReadonlyMap<string, readonly TaskStatus[]> {
   const statuses = new Map<string, TaskStatus[]>()
   for (let record = 0; record < trace.count; record += 1) {
-    if (trace.typeOf(record) !== 'sent' || !/^(?:TASK_|StatusUpdateMessage|UPDATE)/.test(trace.nameAt(record))) continue
+    if (trace.typeOf(record) !== 'sent' || !/^(?:TASK_|StatusUpdateMessage|UPDATE|update$)/.test(trace.nameAt(record)))
+      continue
     const body = trace.body(record) as { update?: { status: TaskStatus }; status?: TaskStatus }
     const status = body.update?.status ?? body.status
     if (status) pushTo(statuses, status.taskId, status)
