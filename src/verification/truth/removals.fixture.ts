@@ -58,7 +58,9 @@ export const REMOVALS: Readonly<Record<Why, Removal | string>> = {
     how !== 'gaveUp' &&
     state !== 'killed' &&
     state !== 'error' &&
-    rewrite(['restartPolicy'], () => ({ policy: 'Always' })),
+    rewrite(['process'], (process) =>
+      typeof process === 'object' ? { ...process, restartPolicy: { policy: 'Always' } } : process,
+    ),
   Backoff: ({ how, untilMs = 0 }, asked) =>
     'app' in asked &&
     asked.scheduler === 'marathon' &&
