@@ -1,5 +1,5 @@
 // @module-tag long
-import { expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { factsOfRun, falseFacts } from './chapterFacts.fixture.ts'
 import { savedRun, savedRunNames, seeds } from './seeds.fixture.ts'
 import { USER_ACTIONS } from './user.fixture.ts'
@@ -23,4 +23,14 @@ it.each(savedRunNames('chapters'))('the facts of a run with a rare race are true
 // The first variations have volumes, pods, groups and BCS processes.
 it.each(SEEDS.slice(0, 8))('the facts of a run with other workloads are true: seed %i', (seed) => {
   expect(falseFacts(factsOfRun(userRun(seed, { isVaried: true }).scenario))).toEqual([])
+})
+
+describe('known to be wrong: pod-fails-behind-cut', () => {
+  let problems: readonly string[]
+  // An exception must not pass as the expected failure.
+  beforeAll(() => {
+    problems = falseFacts(factsOfRun(savedRun('other/pod-fails-behind-cut').scenario))
+  }, 120_000)
+  it.fails('a container counts as lost although the master has not heard that its sibling failed', () =>
+    expect(problems).toEqual([]))
 })

@@ -37,6 +37,8 @@ const KNOWN_WRONG = {
   'running-before-reregistration':
     'a chapter says “running” at an agent’s restart, while `explain` waits for it to register',
   'backoff-of-old-version': 'the end of a backoff is that of an old version whose launch was lost',
+  'unhealthy-without-check': 'a chapter waits for the loss of an unhealthy container that has no health check',
+  'constraint-after-giving-up': 'after BCS has given up, a constraint is blamed on an agent that has just restarted',
 }
 
 describe.each(Object.entries(KNOWN_WRONG))('known to be wrong: %s', (name, reason) => {
