@@ -96,7 +96,7 @@ describe('an interrupted launch', SLOW, () => {
 
   it('draws the statuses that got through apart from those that did not', () => {
     const broken = breakAt(after(START, submit('/web', { instances: 3 })), 9, 'master')
-    expect(broken.result.headline).toMatch(/^\/web has started, but Marathon sees only [12] of 3 running/)
+    expect(broken.result.headline).toMatch(/^\/web has 3 instances running, but Marathon sees only [12]$/)
     const rows = drawn(momentOf(broken), TALL).items.filter(({ row }) => row?.taskState === 'TASK_RUNNING')
     expect(rows.map(({ row }) => `${row.tasks.length} to ${row.hops.at(-1).to}`).sort()).toEqual([
       '1 to client',
