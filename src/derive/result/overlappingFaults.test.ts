@@ -246,6 +246,17 @@ it.each([
   ['exit-fault-in-crash-loop', 86_000, 'Meanwhile: /db: down again'],
   ['unused-launch-fault', 35_000, 'Since /web was submitted'],
   ['two-brief-shortfalls', 27_000, 'After /db was updated: /db: was degraded for 1 s'],
+  ['unhealthy-failing-pod', 42_000, 'Since /pair was submitted, it has been down for 71 s'],
+  ['unhealthy-until-crash', 22_000, 'For 39 s, only 2 of 3'],
+  ['shutdown-in-crash-loop', 59_000, 'Meanwhile: /db: down again'],
+  ['power-off-in-crash-loop', 23_000, 'Meanwhile: /web: down again'],
+  ['power-off-in-crash-loop', 107_500, 'Meanwhile: /web: down again'],
+  ['cut-beside-failing-pod', 26_000, '/pair is waiting'],
+  ['second-failing-update', 50_000, '/web is still down'],
+  ['update-stops-failing-task', 36_000, '/web is still down'],
+  ['reboot-before-kill', 79_500, 'Meanwhile: /db: only 2 of 4 serving'],
+  ['rollback-without-resources', 214_000, '/web is still down Since /web was updated'],
+  ['rollback-to-failing-version', 61_500, '/web is still down'],
   ['rollback-during-backoff', 28_000, 'Since 17 s, it has been down 2 times'],
 ])('the result of %s at %i ms says "%s"', (name, atMs, text) => {
   const pause = resultOfCase(name, atMs)
