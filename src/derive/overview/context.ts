@@ -52,8 +52,10 @@ export function acceptedTasks({ events }: ChapterLog, cursor: number): readonly 
 }
 
 /** The chapter's newest event, or else its beginning. Offers and BCS' periodic reports are no progress. */
-export function lastProgressOrdinal({ events, firstOrdinal }: ChapterLog, cursor: number): number {
-  const isProgress = ({ kind, task }: ChapterEvent, index: number): boolean => {
+export function lastProgressOrdinal(scan: Scan, { events, firstOrdinal }: ChapterLog, cursor: number): number {
+  const isProgress = ({ kind, task, ordinal }: ChapterEvent, index: number): boolean => {
+    // A scheduler that is cut off from the master repeats its kills for ever.
+    if (kind === 'killAgain') return scan.deliveryAt(ordinal, cursor) !== 'lost'
     if (kind !== 'healthyUpdate') return kind !== 'offer' && kind !== 'report'
     // BCS' executor repeats the status of a healthy task.
     return events.findLast((one, k) => k < index && one.task === task)?.kind !== kind

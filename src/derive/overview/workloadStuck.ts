@@ -25,7 +25,7 @@ export function findStuckOrdinal(scan: Scan, chapter: ChapterLog, outcomeOrdinal
   // The scan records a wait once it has lasted several seconds. Briefer ones are normal, as during an upgrade.
   const hadOnlyBriefWaits = outcomeOrdinal !== null && recordedWaitsOf(chapter).length === 0
   const isStuck = (ordinal: number): boolean => {
-    const msWithoutProgress = scan.timeOf(ordinal) - scan.timeOf(lastProgressOrdinal(chapter, ordinal))
+    const msWithoutProgress = scan.timeOf(ordinal) - scan.timeOf(lastProgressOrdinal(scan, chapter, ordinal))
     if (msWithoutProgress >= STUCK_AFTER_MS) return true
     if (hadOnlyBriefWaits) return false
     const { diagnosis } = workloadStatusAt(scan, chapter, ordinal)

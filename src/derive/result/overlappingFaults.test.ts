@@ -269,3 +269,7 @@ it.each([
 it('reaches a result although BCS keeps repeating that a process is healthy', () => {
   expect(resultOfCase('restart-while-starting').result.headline).toBe('proc-1 is running again')
 })
+
+it('reaches a result although Marathon keeps repeating kills that are lost', () => {
+  expect(resultOfCase('scale-down-behind-cut').result.detail).toContain('3 serving instead of 1')
+})

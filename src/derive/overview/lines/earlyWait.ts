@@ -70,5 +70,5 @@ function hasDeclinedLatestOffers({ scan, chapter, now }: ChapterQuery): boolean 
   const isFullyAnswered = declines.length + round.count('accepts', now.ordinal) >= round.offerCount
   const isInFlight = (decline: number): boolean => scan.arrivalOrLoss(decline) > now.ordinal
   const isComplete = isFullyAnswered && !declines.some(isInFlight)
-  return isComplete && lastProgressOrdinal(chapter, now.ordinal) < round.sentOrdinal
+  return isComplete && lastProgressOrdinal(scan, chapter, now.ordinal) < round.sentOrdinal
 }
