@@ -51,16 +51,23 @@ export function acceptedTasks({ events }: ChapterLog, cursor: number): readonly 
   return tasksOf(eventsUntil(events, cursor).filter(({ kind }) => kind === 'accept'))
 }
 
-/** The chapter's newest event, or else its beginning. Offers and BCS' periodic reports are no progress. */
-export function lastProgressOrdinal(scan: Scan, { events, firstOrdinal }: ChapterLog, cursor: number): number {
-  const isProgress = ({ kind, task, ordinal }: ChapterEvent, index: number): boolean => {
-    // A scheduler that is cut off from the master repeats its kills for ever.
-    if (kind === 'killAgain') return scan.deliveryAt(ordinal, cursor) !== 'lost'
-    if (kind !== 'healthyUpdate') return kind !== 'offer' && kind !== 'report'
-    // BCS' executor repeats the status of a healthy task.
-    return events.findLast((one, k) => k < index && one.task === task)?.kind !== kind
-  }
-  return events.findLast((event, index) => event.ordinal <= cursor && isProgress(event, index))?.ordinal ?? firstOrdinal
+/** Kills and checks are repeated until the master gives up a dead host, which takes five minutes on DC/OS. */
+const MAX_REPEAT_MS = 360_000
+
+/** Whether a task has had the same event long ago. Behind a cut link, kills and failed checks repeat for ever. */
+function keepsRepeating(scan: Scan, { events }: ChapterLog, { kind, task, ordinal }: ChapterEvent): boolean {
+  if (kind === 'status') return false // Each has a new state.
+  const first = task && events.find((event) => event.task === task && event.kind === kind)
+  return first ? scan.timeOf(ordinal) - scan.timeOf(first.ordinal) > MAX_REPEAT_MS : false
+}
+
+/** The chapter's newest event, or else its beginning. Offers, BCS' periodic reports and endless repetitions are no progress. */
+export function lastProgressOrdinal(scan: Scan, chapter: ChapterLog, cursor: number): number {
+  const isProgress = (event: ChapterEvent): boolean =>
+    event.kind !== 'offer' && event.kind !== 'report' && !keepsRepeating(scan, chapter, event)
+  return (
+    chapter.events.findLast((event) => event.ordinal <= cursor && isProgress(event))?.ordinal ?? chapter.firstOrdinal
+  )
 }
 
 /** A workload that is no app, such as a batch job, has an empty id and belongs to its framework as a whole. */

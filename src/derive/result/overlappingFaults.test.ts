@@ -266,10 +266,10 @@ it.each([
   expect(omitted.filter(({ isEarlier, isNamed }) => !isEarlier && !isNamed)).toEqual([])
 })
 
-it('reaches a result although BCS keeps repeating that a process is healthy', () => {
-  expect(resultOfCase('restart-while-starting').result.headline).toBe('proc-1 is running again')
-})
-
-it('reaches a result although Marathon keeps repeating kills that are lost', () => {
-  expect(resultOfCase('scale-down-behind-cut').result.detail).toContain('3 serving instead of 1')
+it.each([
+  ['a healthy status', 'restart-while-starting', 'proc-1 is running again'],
+  ['a kill', 'scale-down-behind-cut', '3 serving instead of 1'],
+  ['a failed check', 'power-off-behind-cut', '/db is down'],
+])('reaches a result although %s repeats for ever', (_event, name, text) => {
+  expect(resultOfCase(name).lines.join(' ')).toContain(text)
 })
