@@ -157,7 +157,8 @@ export class RandomUser {
     const { page } = this.mesoscope
     const returnButton = page.locator('[data-past]').getByRole('button', { name: /^Return to/ })
     if (!(await returnButton.isVisible())) return
-    const position = async () => [page.url(), (await this.mesoscope.state()).record]
+    // The address may lack the selection, so only the button shows that a step has ended it.
+    const position = async () => [page.url(), (await this.mesoscope.state()).record, await returnButton.isVisible()]
     const before = await position()
     await this.transport('Next').click()
     await expect.poll(position, this.steps.join('\n')).not.toEqual(before)
