@@ -204,18 +204,26 @@ it('does not stop at an offer that gets its own row only after the answers', () 
     expect(overview.bodyAt(chapterId, ordinal).rows.map(({ id }) => id)).toContain(rowId)
 })
 
-describe.each([
-  ['lost-registration', 1038, 'the caption of a wait omits a lost message once an earlier moment has been read'],
-  ['demand-without-scheduler', 384, 'the cause at the first record of a wait depends on later records'],
-])('known to be wrong: %s', (name, cursor, reason) => {
+/** What a saved run shows at a cursor after all earlier stops have been read, and in a trace that ends there. */
+function shownTwice(name: string, cursor: number) {
+  const { scenario } = savedRun(`other/${name}`)
+  const { trace } = simulate(scenario)
+  const overview = overviewIn('en', trace, scenario)
+  for (const { ordinal } of stopsOf(overview)) if (ordinal < cursor) shownAt(overview, ordinal)
+  return [overview, overviewIn('en', trace.fork(cursor + 1), scenario)].map((one) => shownAt(one, cursor))
+}
+
+it.each([
+  ['lost-registration', 1038],
+  ['loss-after-chapter', 1350],
+])('the caption about a lost message does not depend on what was read before: %s', (name, cursor) => {
+  const [stepped, opened] = shownTwice(name, cursor)
+  expect(stepped).toEqual(opened)
+})
+
+describe('known to be wrong: demand-without-scheduler', () => {
   let shown
   // An exception must not pass as the expected failure.
-  beforeAll(() => {
-    const { scenario } = savedRun(`other/${name}`)
-    const { trace } = simulate(scenario)
-    const overview = overviewIn('en', trace, scenario)
-    for (const { ordinal } of stopsOf(overview)) if (ordinal < cursor) shownAt(overview, ordinal)
-    shown = [overview, overviewIn('en', trace.fork(cursor + 1), scenario)].map((one) => shownAt(one, cursor))
-  }, 120_000)
-  it.fails(`${reason}`, () => expect(shown[0]).toEqual(shown[1]))
+  beforeAll(() => void (shown = shownTwice('demand-without-scheduler', 384)), 120_000)
+  it.fails('the cause at the first record of a wait depends on later records', () => expect(shown[0]).toEqual(shown[1]))
 })

@@ -66,8 +66,10 @@ function withOtherMessage({ scan, phrases, chapter, cursor }: LineContext, line:
 /** For the line of a workload. The summary has the sentences already, below the action. */
 export function withLossInLaunch(context: LineContext, line: ChapterLine): ChapterLine {
   const { scan, phrases, chapter, cursor } = context
+  // A message that is lost after a chapter has ended belongs to its sequel.
+  const lastOrdinal = chapter.nextChapterAt(cursor)?.takeoverOrdinal ?? cursor
   const sent = scan.latest.lossChapters
-    .flatMap((loss) => lostMessageOf(loss, cursor) ?? [])
+    .flatMap((loss) => lostMessageOf(loss, Math.min(cursor, lastOrdinal)) ?? [])
     .findLast((message) => isPartOfLaunch(scan, chapter.root, message))
   if (sent === undefined || phrases.words.hidesCauses) return line
   const caption = () => {
@@ -82,5 +84,5 @@ export function withLossInLaunch(context: LineContext, line: ChapterLine): Chapt
     const opening = lossText(phrases, 'wasLost', { name }) + phrases.words.gap + first
     return phrases.caption(own.headline, opening, ...others, ...(line.outcome === 'running' ? [] : own.sentences))
   }
-  return { ...line, caption }
+  return { ...line, caption, dependsOnTime: line.dependsOnTime || cursor < lastOrdinalOfLaunch(chapter.root) }
 }
