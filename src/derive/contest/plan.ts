@@ -64,7 +64,11 @@ export function planPhase(scan: Scan, phase: Bounds): PhasePlan {
   const rows: PlannedRow[] = []
   const declined: OfferRound[] = []
   const add = (chapter: ChapterLog, plan: RowPlan): void =>
-    void rows.push({ chapter, plan, completeOrdinal: completionsOf(scan, [plan])[0]?.completeOrdinal ?? Infinity })
+    void rows.push({
+      chapter,
+      plan,
+      completeOrdinal: completionsOf(scan, chapter, [plan])[0]?.completeOrdinal ?? Infinity,
+    })
   for (const chapter of phase.opening)
     for (const plan of planRows(scan, chapter, scan.trace.count - 1)) add(chapter, plan)
   for (const team of teams) {

@@ -63,3 +63,10 @@ describe('the list of chapters', () => {
     expect(listAt(resultOfCase('wrong-wait')).lines.at(-1)).toBe('/shop loses 1 instance on node-2: replaced on node-3')
   })
 })
+
+it('draws the report of a rebooted agent’s old instances above the launch that its return allows', () => {
+  const texts = listAt(resultOfCase('reboot-ends-wait')).items.map(({ text }) => text)
+  const report = texts.findLastIndex((text) => text.includes('old instances of /web had died'))
+  expect(report).toBeGreaterThan(0)
+  expect(texts.slice(report).join('\n')).toMatch(/launch \/web/)
+})

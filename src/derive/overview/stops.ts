@@ -92,7 +92,7 @@ export function rowsAndStopsOf(scan: Scan, chapter: ChapterLog): ChapterStops {
 function allRowsOf(scan: Scan, chapter: ChapterLog): readonly PlannedRow[] {
   const rowsAt = (ordinal: number): readonly PlannedRow[] => {
     const plans = planRows(scan, chapter, ordinal)
-    return completionsOf(scan, plans).map((row, index) => {
+    return completionsOf(scan, chapter, plans).map((row, index) => {
       const plan = plans[index] as RowPlan
       return { ...row, plan, topic: rowTopic(scan, chapter, plan) }
     })

@@ -46,7 +46,7 @@ export function buildChapterRows(context: OverviewContext): readonly OverviewRow
  * trace, and use the plan only if the whole trace has no such row.
  */
 function completeOrdinalsByPlanId({ scan, chapter, cursor }: OverviewContext, plans: readonly RowPlan[]) {
-  const rowsAtCursor = completionsOf(scan, plans)
+  const rowsAtCursor = completionsOf(scan, chapter, plans)
   const rowsOfWholeTrace = rowsAndStopsOf(scan, chapter).rows
   // A link or a lesson can stop between a message's arrival and the reaction. It means that message's row.
   const ordinalOf = (row: RowCompletion): number => Math.max(row.arrivalOrdinal, Math.min(cursor, row.completeOrdinal))
