@@ -86,8 +86,9 @@ export class World {
     return tasks.some((id) => died.includes(`task:${id}`) || died.includes(`process:${id}`))
   }
 
-  restartMsOf(process: string): number | undefined {
-    return this.run['sim'].world.restarts.get(process)
+  restartMsOf(framework: string): number | undefined {
+    const { restarts } = this.run['sim'].world
+    return restarts.get(framework + SECOND_SUFFIX) ?? restarts.get(framework)
   }
 
   /** Whether a framework's scheduler runs, and the master has not removed it. */
