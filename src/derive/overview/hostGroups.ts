@@ -12,7 +12,7 @@ import { agentsStartedBy } from '../why/agentSnapshots.ts'
 type AnyAction = { readonly do: ActionName }
 
 const AGENT_IDS = new WeakMap<Scenario, ReadonlySet<string>>()
-const agentIdsOf = (scenario: Scenario): ReadonlySet<string> =>
+export const agentIdsOf = (scenario: Scenario): ReadonlySet<string> =>
   getOrAdd(AGENT_IDS, scenario, () => new Set(agentsStartedBy({ scenario, at: Infinity }).map(({ id }) => id)))
 
 /** The agent that an action is aimed at, or whose link to the master it cuts or repairs. */
