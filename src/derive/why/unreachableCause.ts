@@ -73,7 +73,8 @@ export function unreachableCause(moment: TraceMoment, workload: PendingWorkload)
 
 function hasAgentReturned(moment: TraceMoment, { agent, task }: PlacedInstance): boolean {
   const launchOrdinal = historyOf(moment).tasksWithId(task, moment.ordinal).at(-1)?.steps[0]?.ordinal ?? Infinity
-  return hasNewAgentId(moment.trace, agent, launchOrdinal, moment.ordinal)
+  // The master also assigns a new id if its answer cannot reach the agent.
+  return hasNewAgentId(moment.trace, agent, launchOrdinal, moment.ordinal) && unreachableSince(moment, agent) === null
 }
 
 /** Two agents share a sentence only if the time that it prints is right for both. That of a power loss has no time. */
