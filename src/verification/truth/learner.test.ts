@@ -1,7 +1,9 @@
 // @module-tag long
 import { beforeAll, describe, expect, it } from 'vitest'
+import { historyOf } from '#derive/history/history.ts'
 import { violations } from '#derive/overview/laws.fixture.ts'
 import { overviewIn } from '#derive/overview/overview.fixture.ts'
+import { simulate } from '#sim/simulate.ts'
 import { checkedRun } from './checkedRun.fixture.ts'
 import { failedExperiments } from './experiments.fixture.ts'
 import { savedRun, savedRunNames, seeds } from './seeds.fixture.ts'
@@ -47,6 +49,27 @@ describe.each(Object.entries(KNOWN_WRONG))('known to be wrong: %s', (name, reaso
   beforeAll(() => {
     const { trace, scenario, found } = checkedRun(savedRun(`other/${name}`).scenario)
     problems = found.length > 0 ? found : violations({ trace, scenario, overview: overviewIn('en', trace, scenario) })
+  }, 120_000)
+  it.fails(`${reason}`, () => expect(problems).toEqual([]))
+})
+
+/** The app, the time of the question, and what its experiments reject. */
+const KNOWN_WRONG_ADVICE = {
+  'scheduler-restart-without-master': ['proc-0', 67_000, 'restarting BCS is offered, although the master is down'],
+  'repair-on-draining-agent': ['proc-1.fuzz', 71_685, 'the instance that a repair brings is lost within 4 s'],
+  'scheduler-restart-in-crash-loop': ['/shop/db', 36_466, 'the instance that a restart brings fails within 4 s'],
+  'health-kill-behind-cut': ['/shop/cart', 85_274, 'the forecast’s kill after a failed check is not confirmed'],
+  'check-passes-in-crash-loop': ['/web', 71_233, 'the forecast’s passed check is not confirmed'],
+}
+
+describe.each(Object.entries(KNOWN_WRONG_ADVICE))('known to be wrong: %s', (name, [app, at, reason]) => {
+  let problems: readonly string[]
+  // An exception must not pass as the expected failure.
+  beforeAll(() => {
+    const { document, scenario } = savedRun(`other/${name}`)
+    const { trace } = simulate(scenario)
+    const moment = { trace, scenario, ordinal: trace.ordinalAt(at), at }
+    problems = failedExperiments(document, moment, historyOf(moment).workload(app), CHANGES_TRIED)
   }, 120_000)
   it.fails(`${reason}`, () => expect(problems).toEqual([]))
 })
