@@ -41,6 +41,15 @@ it.each([
   await expect.poll(() => document.activeElement, { interval: 5 }).toBe(screen.getByLabelText(focused))
 })
 
+it('moves the focus to the replacement if the page changes again before the next frame', async () => {
+  const { rerender, container } = render(pageWith('card', 'Power off'))
+  screen.getByRole('button').focus()
+  rerender(pageWith('card', 'Restart'))
+  await Promise.resolve()
+  container.append(document.createElement('p'))
+  await expect.poll(() => document.activeElement, { interval: 5 }).toBe(screen.getByLabelText('Restart'))
+})
+
 it('leaves the focus where a component has put it', async () => {
   const { rerender } = render(pageWith('card', 'Power off'))
   screen.getByRole('button').focus()

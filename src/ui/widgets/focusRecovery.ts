@@ -49,7 +49,7 @@ function watch(element: Focusable): () => void {
   const ancestors = ancestorsOf(element)
   const containers = ancestors.filter((ancestor) => ancestor.hasAttribute('tabindex'))
   const acceptsReplacement = element.matches('button:focus-visible') && !element.closest(MAIN_CONTENT)
-  let replacements: readonly Node[] = []
+  const replacements: Node[] = []
   let wasDetached = false
   let frame = 0
   const recover = (framesLeft: number): void => {
@@ -65,8 +65,9 @@ function watch(element: Focusable): () => void {
   const removals = new MutationObserver((changes) => {
     if (document.activeElement === element) return
     wasDetached ||= changes.some(({ removedNodes }) => [...removedNodes].some((node) => node.contains(element)))
-    if (acceptsReplacement)
-      replacements = changes.flatMap(({ target, addedNodes }) => (target === ancestors[0] ? [...addedNodes] : []))
+    // The page can change several times before the next frame.
+    for (const { target, addedNodes } of changes)
+      if (acceptsReplacement && target === ancestors[0]) replacements.push(...addedNodes)
     schedule()
   })
   const hiding = new ResizeObserver(([entry]) => entry?.contentRect.width === 0 && schedule())
