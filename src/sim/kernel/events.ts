@@ -35,6 +35,7 @@ export function handleNextEvent(sim: Sim, at: number, firstEntry: QueueEntry | u
   if (action !== null && action.atMs <= at) {
     awaitMessagesOfInstant(sim)
     world.nextActionIndex += 1
+    world.busyUntil = at // An action may finish within its millisecond, and still free resources.
     return performAction(sim, action)
   }
   assert(firstEntry !== undefined, 'something is due')

@@ -60,7 +60,7 @@ export class World {
   nextActionIndex = 0
   /** Number of queue entries that are not background timers. At 0 the run may end as `quiet`. */
   foregroundEntries = 0
-  /** The last time at which `foregroundEntries` was above 0. */
+  /** The last time at which an action was performed, or `foregroundEntries` was above 0. */
   busyUntil: SimTime = 0
   /** Number of events processed so far. */
   events = 0

@@ -1,5 +1,5 @@
 // @module-tag long
-import { beforeAll, describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { TraceStore } from '#model/trace/store.ts'
 import { startRun } from '#sim/simulate.ts'
 import { scenarioOf } from '#derive/overview/overview.fixture.ts'
@@ -56,10 +56,9 @@ it.each([
   expect(atMs).toBeLessThan(reconciledMs + 130_000)
 })
 
-describe('known to be wrong: reactivation-ends-run', () => {
-  let laterChanges
-  // An exception must not pass as the expected failure.
-  beforeAll(() => void ({ laterChanges } = endOf(savedRun('ends/reactivation-ends-run').document)), 120_000)
-  it.fails('the run ends in the millisecond of its last action, before the launch that this allows', () =>
-    expect(laterChanges).toEqual([]))
+it('a run goes on after a last action that finishes within its millisecond', () => {
+  const { document } = savedRun('ends/reactivation-ends-run')
+  const { atMs, laterChanges } = endOf(document)
+  expect(laterChanges).toEqual([])
+  expect(atMs).toBeGreaterThan(document.actions.at(-1).atMs)
 })
