@@ -5,7 +5,7 @@ import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
 import type { Workload } from './history/types.ts'
 import type { UntimedAction } from './repairs.ts'
 import type { TraceMoment } from './trace/moment.ts'
-import { appAt } from './trace/seriesIndex.ts'
+import { appDefinitionAt } from './trace/seriesIndex.ts'
 
 /** For a workload without health checks. A command needs no port, and the grace period keeps the upgrade stuck. */
 const TIMING = { delaySeconds: 1, intervalSeconds: 2, timeoutSeconds: 1, gracePeriodSeconds: 7200 }
@@ -26,7 +26,7 @@ function brokenPod(pod: Fields): Fields {
 }
 
 export function brokenVersionOf({ trace, ordinal }: TraceMoment, { id, framework }: Workload): UntimedAction {
-  const definition = appAt(trace, framework, id, ordinal)?.point.app
+  const definition = appDefinitionAt(trace, framework, id, ordinal)
   const pod = embeddedPod(definition)
   if (pod) return { ...podRequest(brokenPod(pod), id), framework }
   const { env, healthChecks } = asObject(definition) ?? {}

@@ -9,7 +9,7 @@ import { stepAt, workloadOwner } from '../history/steps.ts'
 import type { Workload } from '../history/types.ts'
 import { unique } from '../overview/context.ts'
 import { idOfDefinition } from '../trace/owners.ts'
-import { appAt } from '../trace/seriesIndex.ts'
+import { appDefinitionAt } from '../trace/seriesIndex.ts'
 import { demandOfProcess } from '../why/processDemand.ts'
 import type { ContentsContext, RequestContents } from './types.ts'
 
@@ -31,7 +31,7 @@ function sizeOf(context: ContentsContext, { framework, id, kind }: Workload, ord
     const demand = demandOfProcess({ ...context, ordinal }, framework, id)
     return demand && amountsOfDemand(demand)
   }
-  const definition = appAt(context.trace, framework, id, ordinal)?.point.app
+  const definition = appDefinitionAt(context.trace, framework, id, ordinal)
   return definition === undefined ? null : amountsOfDemand(demandOfApp(definition, null))
 }
 

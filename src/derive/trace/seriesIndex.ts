@@ -148,6 +148,16 @@ export function appAt(trace: TraceStore, framework: string, id: string, ordinal:
   return series ? cachedAppAt(trace, series, ordinal) : null
 }
 
+/** An app's JSON definition, if the framework has the app. Cheaper than `appAt`, which decodes its tasks and offers. */
+export function appDefinitionAt(trace: TraceStore, framework: string, id: string, ordinal: number): unknown {
+  const series = trace.series.get(appSeries(framework, id))
+  if (!series) return undefined
+  const pointIndex = trace.pointIndexAt(series, ordinal)
+  // The last point of an app that was removed is empty.
+  const exists = pointIndex >= 0 && trace.pointText(series, pointIndex, 1) !== ''
+  return exists ? definitionAt(trace, series, pointIndex) : undefined
+}
+
 /** Cheaper than `appAt`, which reads all earlier points until it finds the definition. */
 export function appWithoutDefinitionAt(
   trace: TraceStore,

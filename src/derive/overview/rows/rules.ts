@@ -2,7 +2,7 @@
 import { asObjects, fieldOf } from '#base/json.ts'
 import { stepsUntil } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
-import { appAt } from '../../trace/seriesIndex.ts'
+import { appAt, appDefinitionAt } from '../../trace/seriesIndex.ts'
 import { stateIndex } from '../../trace/stateIndex.ts'
 import type { OverviewContext } from '../context.ts'
 import type { WorkloadLog } from '../scan/types.ts'
@@ -14,7 +14,7 @@ const MAX_STATES_BACK = 4
 
 /** The app's JSON definition, from Marathon's newest snapshot (`point`) of it. */
 export function definitionOf({ scan }: OverviewContext, { framework, id }: WorkloadLog, ordinal: number): unknown {
-  return appAt(scan.trace, framework, id, ordinal)?.point.app
+  return appDefinitionAt(scan.trace, framework, id, ordinal)
 }
 
 /** What Marathon's `backoffFactor` does to the delays of an app. */

@@ -10,7 +10,7 @@ import { resourcesOf } from '#model/resources.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { isForgotten } from '../../history/steps.ts'
-import { appAt } from '../../trace/seriesIndex.ts'
+import { appDefinitionAt } from '../../trace/seriesIndex.ts'
 import { demandOfProcess } from '../../why/processDemand.ts'
 import type { Scan } from './scan.ts'
 import type { ChapterLog, NewEvent, WorkloadLog } from './types.ts'
@@ -119,7 +119,7 @@ export function demandAt(scan: Scan, workload: WorkloadLog, ordinal: number): De
   if (kind === 'process') return demandOfProcess(scan.traceMomentAt(ordinal), framework, id)
   const scheduler = scan.frameworks.get(framework)
   if (scheduler?.kind === 'marathon')
-    return demandOfApp(appAt(scan.trace, framework, id, ordinal)?.point.app, scheduler.flags)
+    return demandOfApp(appDefinitionAt(scan.trace, framework, id, ordinal), scheduler.flags)
   // A job has a part for each task spec. It needs room for the first part whose last task is not launched yet.
   const launchedIds = new Set(
     tasks.filter((task) => task.acceptOrdinal <= ordinal && !isForgotten(task, ordinal)).map((task) => task.id),

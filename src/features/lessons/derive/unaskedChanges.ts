@@ -5,7 +5,7 @@
  */
 import { asObject, asText, type Fields, memberAt, sameJson } from '#base/json.ts'
 import { parseAmounts } from '#derive/cluster/amounts.ts'
-import { agentsAt, appAt } from '#derive/trace/seriesIndex.ts'
+import { agentsAt, appDefinitionAt } from '#derive/trace/seriesIndex.ts'
 import { FAILURE_VARIABLES } from '#model/launchFailures.ts'
 import type { LessonAction, Task } from '#model/lesson/document.ts'
 import { BEHAVIOUR_VARIABLES, parseCommand } from '#model/process.ts'
@@ -64,7 +64,7 @@ export function findUnaskedChange(trace: TraceStore, ordinal: number, solution: 
   }
   if (solution.do !== 'updateApp') return null
   // The form sends the app's whole definition, so we compare it with the stored one.
-  const stored = asObject(appAt(trace, solution.framework, String(app['id']), ordinal - 1)?.point.app) ?? {}
+  const stored = asObject(appDefinitionAt(trace, solution.framework, String(app['id']), ordinal - 1)) ?? {}
   if (isTooLarge(trace, ordinal, { ...stored, ...app })) return { is: 'tooLarge' }
   return unasked(Object.keys(app).find((key) => !(key in solution.app) && !sameJson(app[key], stored[key])))
 }

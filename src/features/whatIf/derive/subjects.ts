@@ -6,7 +6,7 @@ import { stepAt, stepsUntil, workloadsUntil } from '#derive/history/steps.ts'
 import type { EndCause, Workload } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Owner } from '#derive/trace/owners.ts'
-import { appAt } from '#derive/trace/seriesIndex.ts'
+import { appDefinitionAt } from '#derive/trace/seriesIndex.ts'
 import type { Subject } from '#features/whatIf/model/trial.ts'
 
 export const isTeam = ({ kind }: Pick<Workload, 'kind'>): boolean => kind === 'job' || kind === 'tasks'
@@ -18,7 +18,7 @@ export const ownerOf = ({ framework, workload }: Subject): Owner => ({
 
 export function subjectOf({ trace, scenario, ordinal }: TraceMoment, workload: Workload): Subject {
   const { framework, kind, id } = workload
-  const ownRole = asText(fieldOf(appAt(trace, framework, id, ordinal)?.point.app, 'role'))
+  const ownRole = asText(fieldOf(appDefinitionAt(trace, framework, id, ordinal), 'role'))
   const role = ownRole ?? scenario.frameworks.find((one) => one.id === framework)?.roles[0] ?? '*'
   return { framework, role, workload: { kind, id: isTeam(workload) ? framework : id } }
 }

@@ -5,7 +5,7 @@ import { isRollback } from '#derive/history/changes.ts'
 import type { Version, Workload } from '#derive/history/types.ts'
 import { actionIndexesByRecord } from '#derive/records/actionRecords.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { appAt } from '#derive/trace/seriesIndex.ts'
+import { appDefinitionAt } from '#derive/trace/seriesIndex.ts'
 import type { Subject } from '#features/whatIf/model/trial.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
@@ -26,7 +26,7 @@ const SENDS_DEFINITION: ReadonlySet<ActionName> = new Set([
 export function definitionOf(trace: TraceStore, workload: Workload, { atMs, number }: Version): Fields | undefined {
   // Marathon reports it a few records after the version begins.
   const ordinal = Math.min(trace.ordinalAt(atMs), (workload.versions[number]?.ordinal ?? Infinity) - 1)
-  const app = appAt(trace, workload.framework, workload.id, ordinal)?.point.app
+  const app = appDefinitionAt(trace, workload.framework, workload.id, ordinal)
   return embeddedPod(app) ?? asObject(app) ?? undefined
 }
 
