@@ -32,6 +32,7 @@ export default defineConfig({
   // The tests in `webkit/` run in Vitest.
   testMatch: '*.spec.ts',
   outputDir: results,
+  ...(process.env['SOAK'] ? {} : { grepInvert: /@nightly/ }),
   forbidOnly: Boolean(process.env['CI']),
   // A test that passes only at its retry is listed as flaky.
   retries: process.env['CI'] ? 1 : 0,

@@ -1,4 +1,5 @@
 /** `screens.spec.ts` checks the English views on a laptop. These tests add the other pages, sizes and language. */
+import { nightlyIf } from '../nightly.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { type View, VIEWS } from '../pages/views.ts'
 import { expectAccessible, type Themes } from '../pages/accessible.ts'
@@ -48,7 +49,7 @@ for (const [name, viewport] of Object.entries({
   tablet: { width: 834, height: 1112 },
   phone: PHONE,
 })) {
-  test.describe(`axe, ${name}`, () => {
+  test.describe(`axe, ${name}${nightlyIf(name === 'tablet')}`, () => {
     test.use({ viewport })
     test.setTimeout(180_000)
 

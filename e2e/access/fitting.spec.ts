@@ -1,5 +1,6 @@
 /** Checks that texts fit at every size, with long names as in real clusters, in both languages. */
 import type { Page } from '@playwright/test'
+import { nightlyIf } from '../nightly.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { ScreenCheck } from '../pages/screen.ts'
 import { PHONE } from '../pages/windows.ts'
@@ -46,7 +47,7 @@ const CASES = [
 ] as const
 
 for (const { lang, viewport, prefersDetails } of CASES) {
-  test.describe(`${prefersDetails ? 'Messages' : 'Overview'}, ${viewport.width} px, ${lang}`, () => {
+  test.describe(`${prefersDetails ? 'Messages' : 'Overview'}, ${viewport.width} px, ${lang}${nightlyIf(viewport.width > 1000)}`, () => {
     const locale = lang === 'zh' ? 'zh-CN' : 'en-US'
     test.use({ viewport, locale, prefersDetails, contextOptions: { reducedMotion: 'reduce' } })
 

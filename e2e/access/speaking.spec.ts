@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { nightlyIf } from '../nightly.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { expect, test } from '../test.ts'
 
@@ -29,7 +30,7 @@ test('the messages in view are listed while a run plays', async ({ page, mesosco
 })
 
 for (const lang of ['en', 'zh'] as const) {
-  test.describe(`screen readers, ${lang}`, () => {
+  test.describe(`screen readers, ${lang}${nightlyIf(lang === 'en')}`, () => {
     test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US' })
 
     test('a step is announced with sender and receiver, and the caption explains it', async ({ page }) => {

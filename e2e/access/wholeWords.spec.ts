@@ -1,5 +1,6 @@
 /** Names stay whole and texts stay in their boxes, during overlapping faults of hosts with names of 20 characters. */
 import { deflateRawSync } from 'node:zlib'
+import { nightlyIf } from '../nightly.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { settled } from '../pages/settled.ts'
 import { textProblems } from '../pages/texts.ts'
@@ -44,7 +45,7 @@ const CASES = [
 ] as const
 
 for (const { lang, viewport, hostsPerRack } of CASES) {
-  test.describe(`${viewport.width} px, ${lang}`, () => {
+  test.describe(`${viewport.width} px, ${lang}${nightlyIf(lang === 'zh')}`, () => {
     test.use({ viewport, locale: lang === 'zh' ? 'zh-CN' : 'en-US', contextOptions: { reducedMotion: 'reduce' } })
 
     test('no name is broken and no text is cut', async ({ page }) => {

@@ -1,6 +1,7 @@
 /** The lab in the windows that people have: what matters is whole, the diagram has room, and nothing is cut. */
 import type { Page } from '@playwright/test'
 import { randomLcg } from 'd3'
+import { nightlyIf } from '../nightly.ts'
 import { Cluster } from '../pages/cluster.ts'
 import { ComparePage } from '../pages/compare.ts'
 import { Keyboard } from '../pages/keyboard.ts'
@@ -90,7 +91,10 @@ const diagramHeight = (page: Page): Promise<number> =>
   page.locator('[data-diagram]').evaluate((diagram) => diagram.getBoundingClientRect().height)
 
 for (const [name, windows] of Object.entries(WINDOWS)) {
-  test(`in ${name} each step has its reason and Next in view, and nothing is cut`, async ({ mesoscope, page }) => {
+  test(`in ${name} each step has its reason and Next in view, and nothing is cut${nightlyIf(windows === SEEDED)}`, async ({
+    mesoscope,
+    page,
+  }) => {
     test.slow()
     const inEachWindow = async (look: (size: string, diagramPx: number) => Promise<void>): Promise<void> => {
       for (const { width, height, diagramPx } of windows) {

@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
+import { nightlyIf } from '../nightly.ts'
 import { axeOn, violationsOf } from '../pages/axe.ts'
 import { Keyboard } from '../pages/keyboard.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
@@ -52,7 +53,7 @@ function userOf(page: Page, input: Input) {
 }
 
 for (const input of ['mouse', 'keyboard', 'phone'] as const)
-  test.describe(input, () => {
+  test.describe(`${input}${nightlyIf(input === 'mouse')}`, () => {
     test.use({
       viewport: input === 'phone' ? PHONE : LAPTOP,
       hasTouch: input === 'phone',

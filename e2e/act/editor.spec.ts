@@ -1,6 +1,7 @@
 import type { Locator } from '@playwright/test'
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import type { TextsOf } from '#content/locales/words.ts'
+import { nightlyIf } from '../nightly.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { axeOn } from '../pages/axe.ts'
 import { expect, test } from '../test.ts'
@@ -25,7 +26,7 @@ for (const lang of ['en', 'zh'] as const) {
   const word = (key: keyof TextsOf<'editor'>, n: number | string = ''): string =>
     String(TEXTS[lang].editor[key]).replace(/\{\w+\}/, String(n))
 
-  test(`roles are added in the form and run immediately, and the cursor keeps its moment (${lang})`, async ({
+  test(`roles are added in the form and run immediately, and the cursor keeps its moment (${lang})${nightlyIf(lang === 'en')}`, async ({
     page,
   }) => {
     const mesoscope = new Mesoscope(page, lang)

@@ -2,6 +2,7 @@ import { TEXTS } from '#content/locales/allLanguages.ts'
 import type { TextsOf } from '#content/locales/words.ts'
 import { WHO_IS_NEXT } from '#features/lessons/content/lessons/who-is-next.ts'
 import type { ActionName } from '#model/actions/actions.ts'
+import { nightlyIf } from '../nightly.ts'
 import { LessonPage } from '../pages/lesson.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { axeOn } from '../pages/axe.ts'
@@ -14,7 +15,7 @@ const WEIGHT = WHO_IS_NEXT.parts.findIndex(({ task }) => task !== undefined)
 
 for (const lang of ['en', 'zh'] as const) {
   const say = (key: keyof TextsOf<'operate'>): string => String(TEXTS[lang].operate[key])
-  test.describe(`operator actions, ${lang}`, () => {
+  test.describe(`operator actions, ${lang}${nightlyIf(lang === 'en')}`, () => {
     test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US', colorScheme: lang === 'zh' ? 'dark' : 'light' })
 
     test('the tasks of the lesson on weights are completed by actions', async ({ page }) => {

@@ -7,7 +7,7 @@ import { RandomUser } from '../pages/randomUser.ts'
 import { settled } from '../pages/settled.ts'
 
 const FIRST_SEED = Number(process.env['USER_FIRST_SEED'] ?? 1)
-const SEEDS = Number(process.env['USER_SEEDS'] ?? (process.env['SOAK'] ? 20 : 2))
+const SEEDS = Number(process.env['USER_SEEDS'] ?? (process.env['SOAK'] ? 20 : 1))
 const STEPS = 40
 
 // A blocked service worker would count as an error of the page.

@@ -1,3 +1,4 @@
+import { nightlyIf } from '../nightly.ts'
 import { LAPTOP } from '../pages/windows.ts'
 import { expect, test } from '../test.ts'
 
@@ -13,7 +14,7 @@ const LONG_RUN = {
 }
 
 for (const rate of [1, 4])
-  test(`resizing an agent draws the diagram once, with the processor slowed ${rate}×`, async ({
+  test(`resizing an agent draws the diagram once, with the processor slowed ${rate}×${nightlyIf(rate === 1)}`, async ({
     mesoscope,
     page,
     browserName,

@@ -1,4 +1,5 @@
 import { TEXTS } from '#content/locales/allLanguages.ts'
+import { nightlyIf } from '../nightly.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { written } from '../pages/words.ts'
 import { PHONE } from '../pages/windows.ts'
@@ -10,7 +11,7 @@ const actionsOf = async (mesoscope: Mesoscope) =>
   ((await mesoscope.state()).scenario.actions ?? []).map((one) => one.do)
 
 for (const lang of ['en', 'zh'] as const) {
-  test.describe(`BCS, ${lang}`, () => {
+  test.describe(`BCS, ${lang}${nightlyIf(lang === 'en')}`, () => {
     test.use(lang === 'zh' ? { locale: 'zh-CN', viewport: PHONE, hasTouch: true } : {})
 
     test('a process is submitted as prefilled, reloaded and stopped', async ({ page }) => {

@@ -1,4 +1,5 @@
 /** Break, then defend: a host takes an app down, and the same fault is replayed with the app spread out. */
+import { nightlyIf } from '../nightly.ts'
 import { ComparePage } from '../pages/compare.ts'
 import { Overview } from '../pages/overview.ts'
 import { ScreenCheck } from '../pages/screen.ts'
@@ -8,7 +9,7 @@ import { expect, test } from '../test.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 for (const [name, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE })) {
-  test.describe(`on a ${name}`, () => {
+  test.describe(`on a ${name}${nightlyIf(viewport === LAPTOP)}`, () => {
     test.use({ viewport })
 
     test('submit, power off, replay spread out, compare', async ({ mesoscope, page }) => {

@@ -1,12 +1,13 @@
 /** A result says what happened to the apps, and draws where the time went. */
 import { deflateRawSync } from 'node:zlib'
 import { RACK_RUNS } from '#derive/incident/racks.fixture.ts'
+import { nightlyIf } from '../nightly.ts'
 import { Overview } from '../pages/overview.ts'
 import { LAPTOP, PHONE } from '../pages/windows.ts'
 import { expect, test } from '../test.ts'
 
 for (const [name, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE })) {
-  test.describe(`on a ${name}`, () => {
+  test.describe(`on a ${name}${nightlyIf(viewport === LAPTOP)}`, () => {
     test.use({ viewport, contextOptions: { reducedMotion: 'reduce' } })
 
     test('a power-off is told as an outage, and its repair as none', async ({ mesoscope }) => {

@@ -1,3 +1,4 @@
+import { nightlyIf } from '../nightly.ts'
 import { SweepDialog } from '../pages/sweep.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { axeOn } from '../pages/axe.ts'
@@ -17,7 +18,7 @@ async function searched(find: SweepDialog): Promise<void> {
 }
 
 for (const lang of ['en', 'zh'] as const) {
-  test(`a run is found, shrunk and opened at its moment, and its link opens the same (${lang})`, async ({
+  test(`a run is found, shrunk and opened at its moment, and its link opens the same (${lang})${nightlyIf(lang === 'en')}`, async ({
     page,
     context,
   }) => {

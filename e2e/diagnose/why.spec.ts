@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import type { TextsOf } from '#content/locales/words.ts'
 import { GALLERY_LINKS } from '#features/lessons/content/gallery/links.fixture.ts'
+import { nightlyIf } from '../nightly.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { axeOn } from '../pages/axe.ts'
 import { written } from '../pages/words.ts'
@@ -58,7 +59,9 @@ for (const [title, later] of [
 
 for (const lang of ['en', 'zh'] as const) {
   const word = (key: keyof TextsOf<'why'>): string => String(TEXTS[lang].why[key])
-  test(`the reason why an app waits is shown, and a fix gets it running (${lang})`, async ({ page }) => {
+  test(`the reason why an app waits is shown, and a fix gets it running (${lang})${nightlyIf(lang === 'en')}`, async ({
+    page,
+  }) => {
     const mesoscope = new Mesoscope(page, lang)
     await mesoscope.open(`${FULL}&lang=${lang}`)
     // The fix plays every message of the launch, which takes over 15 s at normal speed.

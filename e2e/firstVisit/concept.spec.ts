@@ -1,3 +1,4 @@
+import { nightlyIf } from '../nightly.ts'
 import { axeOn } from '../pages/axe.ts'
 import { PHONE } from '../pages/windows.ts'
 import { expect, test } from '../test.ts'
@@ -7,7 +8,7 @@ import { Mesoscope } from '../pages/mesoscope.ts'
 test.use({ prefersDetails: true, contextOptions: { reducedMotion: 'reduce' } })
 
 for (const lang of ['en', 'zh'] as const) {
-  test.describe(`the concept figure, ${lang}`, () => {
+  test.describe(`the concept figure, ${lang}${nightlyIf(lang === 'zh')}`, () => {
     test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US' })
 
     test('shows the same moment as the diagram: boxes with states, the message in flight, the selection', async ({

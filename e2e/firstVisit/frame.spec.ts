@@ -1,3 +1,4 @@
+import { nightlyIf } from '../nightly.ts'
 import { axeOn, violationsOf } from '../pages/axe.ts'
 import { Opening } from '../pages/opening.ts'
 import { Overview } from '../pages/overview.ts'
@@ -38,7 +39,7 @@ test('“Submit your own app” leaves the focus in the form', async ({ mesoscop
 })
 
 for (const viewport of [LAPTOP, { width: 412, height: 823 }]) {
-  test(`a link to the playground shifts nothing, and names match their texts, at ${viewport.width} px`, async ({
+  test(`a link to the playground shifts nothing, and names match their texts, at ${viewport.width} px${nightlyIf(viewport === LAPTOP)}`, async ({
     mesoscope,
     page,
   }) => {

@@ -1,5 +1,6 @@
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import { SAYING_NO } from '#features/lessons/content/lessons/saying-no.ts'
+import { nightlyIf } from '../nightly.ts'
 import { LessonPage } from '../pages/lesson.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { axeOn } from '../pages/axe.ts'
@@ -17,7 +18,7 @@ function withValues(text: string): RegExp {
 }
 
 for (const lang of ['en', 'zh'] as const) {
-  test.describe(`the handout, ${lang}`, () => {
+  test.describe(`the handout, ${lang}${nightlyIf(lang === 'en')}`, () => {
     test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US', colorScheme: lang === 'zh' ? 'dark' : 'light' })
 
     test('is opened from the menu of the lesson, shows each part in its own view, and prints on A4 and Letter', async ({

@@ -1,4 +1,5 @@
 import { SAYING_NO } from '#features/lessons/content/lessons/saying-no.ts'
+import { nightlyIf } from '../nightly.ts'
 import { LessonPage } from '../pages/lesson.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { violationsOf, axeOn } from '../pages/axe.ts'
@@ -10,7 +11,7 @@ for (const [lang, colorScheme] of [
   ['en', 'light'],
   ['zh', 'dark'],
 ] as const) {
-  test.describe(`learning, ${lang}, ${colorScheme}`, () => {
+  test.describe(`learning, ${lang}, ${colorScheme}${nightlyIf(lang === 'en')}`, () => {
     test.use({ colorScheme, locale: lang === 'zh' ? 'zh-CN' : 'en-US' })
 
     test('the list and a lesson have no axe violations', async ({ page }) => {

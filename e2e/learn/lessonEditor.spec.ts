@@ -1,5 +1,6 @@
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import { SAYING_NO } from '#features/lessons/content/lessons/saying-no.ts'
+import { nightlyIf } from '../nightly.ts'
 import { axeOn, violationsOf } from '../pages/axe.ts'
 import { LessonEditor } from '../pages/lessonEditor.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
@@ -151,7 +152,9 @@ async function twoParts(mesoscope: Mesoscope): Promise<LessonEditor> {
 }
 
 for (const lang of ['en', 'zh'] as const) {
-  test(`parts are reordered, deleted, restored, saved as pictures and printed (${lang})`, async ({ page }) => {
+  test(`parts are reordered, deleted, restored, saved as pictures and printed (${lang})${nightlyIf(lang === 'en')}`, async ({
+    page,
+  }) => {
     await page.emulateMedia({ colorScheme: 'dark' })
     const mesoscope = new Mesoscope(page, lang)
     const editor = await twoParts(mesoscope)

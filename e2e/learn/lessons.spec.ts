@@ -4,6 +4,7 @@ import { loadLessons } from '#features/lessons/content/lessons/index.ts'
 import { predictionsJudgedAt } from '#features/lessons/derive/questions.ts'
 import { type HasSubjects, subjectsOf } from '#model/lesson/document.ts'
 import type { Locator, Page } from '@playwright/test'
+import { nightlyIf } from '../nightly.ts'
 import { LessonPage, withAnyValues } from '../pages/lesson.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { ScreenCheck } from '../pages/screen.ts'
@@ -46,8 +47,8 @@ function essentials({ region, lesson, mesoscope }: LessonPage, n: number): Locat
   ]
 }
 
-/** Between them, these point at everything that a phone places differently. `SOAK` plays all lessons in Chinese. */
-const IN_CHINESE = ['two-acknowledgements', 'who-is-next', 'rolling-upgrades', 'state-machines']
+/** Between them, these point at everything that a phone places differently. */
+const ON_A_PHONE = ['two-acknowledgements', 'who-is-next', 'rolling-upgrades', 'state-machines']
 
 const SCREENS = [
   { lang: 'en', locale: 'en-US', viewport: LAPTOP },
@@ -62,8 +63,8 @@ for (const { lang, ...screen } of SCREENS) {
     test.use(screen)
 
     for (const [index, lesson] of lessons.entries()) {
-      if (lang === 'zh' && !process.env['SOAK'] && !IN_CHINESE.includes(lesson.id)) continue
-      test(lesson.id, async ({ page }) => {
+      const isRepeat = lang === 'zh' || (isPhone && !ON_A_PHONE.includes(lesson.id))
+      test(`${lesson.id}${nightlyIf(isRepeat)}`, async ({ page }) => {
         test.setTimeout(180_000)
         const mesoscope = new Mesoscope(page, lang)
         const shown = new LessonPage(mesoscope, lesson, index + 1)

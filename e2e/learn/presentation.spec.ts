@@ -3,6 +3,7 @@ import { LESSONS } from '#features/lessons/content/lessons/index.ts'
 import { TWELVE_STEPS } from '#features/lessons/content/lessons/twelve-steps.ts'
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import { TWO_ACKNOWLEDGEMENTS } from '#features/lessons/content/lessons/two-acknowledgements.ts'
+import { nightlyIf } from '../nightly.ts'
 import { LessonPage } from '../pages/lesson.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { Overview } from '../pages/overview.ts'
@@ -36,7 +37,7 @@ function notes(mesoscope: Mesoscope, page: Page = mesoscope.page) {
 }
 
 for (const lang of ['en', 'zh'] as const) {
-  test.describe(`the presentation, ${lang}`, () => {
+  test.describe(`the presentation, ${lang}${nightlyIf(lang === 'en')}`, () => {
     test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US', colorScheme: lang === 'zh' ? 'dark' : 'light' })
 
     test('a lesson is presented to its end, one beat for each key press, with the notes of each step; Esc ends it', async ({

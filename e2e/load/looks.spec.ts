@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
+import { nightlyIf } from '../nightly.ts'
 import type { Key } from '../pages/dictionary.ts'
 import { expect, test } from '../test.ts'
 
@@ -44,7 +45,7 @@ for (const [name, viewport] of Object.entries({
   '320 px wide': { width: 320, height: 568 },
   '400 % of 1280 × 1024': { width: 320, height: 256 },
 })) {
-  test.describe(`at ${name}`, () => {
+  test.describe(`at ${name}${nightlyIf(viewport.height > 256)}`, () => {
     test.use({ viewport })
 
     test('every dialog fits, and its buttons are reached by scrolling in one direction', async ({

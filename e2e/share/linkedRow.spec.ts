@@ -1,5 +1,6 @@
 import { deflateRawSync } from 'node:zlib'
 import type { Browser, Locator, Page } from '@playwright/test'
+import { nightlyIf } from '../nightly.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { expect, test } from '../test.ts'
 
@@ -32,7 +33,7 @@ async function expectInLink(browser: Browser, page: Page, hash: string, rows: st
 }
 
 for (const viewport of WINDOWS)
-  test.describe(`a link at ${viewport.width}×${viewport.height}`, () => {
+  test.describe(`a link at ${viewport.width}×${viewport.height}${nightlyIf(viewport.width > 390)}`, () => {
     test.use({ viewport })
 
     for (const [depth, query] of Object.entries(DEPTHS))

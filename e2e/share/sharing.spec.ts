@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import type { Download, Page } from '@playwright/test'
+import { nightlyIf } from '../nightly.ts'
 import type { Key } from '../pages/dictionary.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { expect, test } from '../test.ts'
@@ -51,7 +52,7 @@ async function run(mesoscope: Mesoscope, key: Key): Promise<void> {
 }
 
 for (const lang of ['en', 'zh'] as const) {
-  test(`a moment is exported as pictures and texts (${lang})`, async ({ page }) => {
+  test(`a moment is exported as pictures and texts (${lang})${nightlyIf(lang === 'en')}`, async ({ page }) => {
     const mesoscope = new Mesoscope(page, lang)
     await mesoscope.open(`#/s/first-app?v=1&depth=1&lang=${lang}`)
     await mesoscope.goto(240)

@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import { deflateRawSync } from 'node:zlib'
 import type { Page } from '@playwright/test'
+import { nightlyIf } from '../nightly.ts'
 import type { Mesoscope } from '../pages/mesoscope.ts'
 import { ScreenCheck } from '../pages/screen.ts'
 import { LAPTOP, PHONE } from '../pages/windows.ts'
@@ -38,7 +39,7 @@ test.describe('at rest', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
   for (const [name, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE }))
-    test(`each step of a launch shows its contents whole, below its label, on a ${name}`, async ({
+    test(`each step of a launch shows its contents whole, below its label, on a ${name}${nightlyIf(viewport === LAPTOP)}`, async ({
       mesoscope,
       page,
     }) => {

@@ -1,6 +1,7 @@
 /** The sequence diagram at all depths. */
 import { readFileSync } from 'node:fs'
 import { BUILT_IN } from '#content/scenarios/index.ts'
+import { nightlyIf } from '../nightly.ts'
 import { diagramProblems } from '../pages/diagram.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { expect, test } from '../test.ts'
@@ -36,7 +37,7 @@ for (const [width, height, lang] of [
   [390, 664, 'en'],
   [390, 664, 'zh'],
 ] as const) {
-  test(`no label of a built-in scenario is cut, slanted or covered at any depth: ${width} px, ${lang}`, async ({
+  test(`no label of a built-in scenario is cut, slanted or covered at any depth: ${width} px, ${lang}${nightlyIf(width > 390 || lang === 'zh')}`, async ({
     page,
   }) => {
     test.slow()

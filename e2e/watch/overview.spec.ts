@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises'
+import { nightlyIf } from '../nightly.ts'
 import { axeOn, violationsOf } from '../pages/axe.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { Opening } from '../pages/opening.ts'
@@ -183,7 +184,9 @@ test.describe('without motion', () => {
     ['en', 'light', 1366, 650],
     ['zh', 'dark', 390, 664],
   ] as const) {
-    test(`rows and caption are in view, and axe finds nothing: ${lang}, ${width} px`, async ({ page }) => {
+    test(`rows and caption are in view, and axe finds nothing: ${lang}, ${width} px${nightlyIf(lang === 'en')}`, async ({
+      page,
+    }) => {
       await page.setViewportSize({ width, height })
       await page.emulateMedia({ colorScheme })
       const overview = new Overview(new Mesoscope(page, lang))

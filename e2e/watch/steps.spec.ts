@@ -4,6 +4,7 @@ import { zh } from '#content/locales/zh/index.ts'
 import { runOf, WORDS } from '#derive/diagram/diagram.fixture.ts'
 import type { Step } from '#derive/steps/step.ts'
 import { DEPTHS, stepThrough } from '#derive/steps/steps.fixture.ts'
+import { nightlyIf } from '../nightly.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { Overview } from '../pages/overview.ts'
 import { LAPTOP, PHONE } from '../pages/windows.ts'
@@ -66,7 +67,7 @@ for (const viewport of [LAPTOP, PHONE])
   })
 
 for (const words of [WORDS, makeWords('zh', zh)]) {
-  test.describe(words.lang, () => {
+  test.describe(`${words.lang}${nightlyIf(words.lang === 'zh')}`, () => {
     test.use({ locale: words.locale })
     const width = (text: string): number => text.replace(/[\u3000-\uffff]/g, 'xx').length
     const lines = ({ headline, why, fields }: Step): number => width(headline) / 24 + width(why) / 36 + fields.length

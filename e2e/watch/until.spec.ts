@@ -1,3 +1,4 @@
+import { nightlyIf } from '../nightly.ts'
 import { axeOn } from '../pages/axe.ts'
 import { expect, test } from '../test.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
@@ -38,7 +39,9 @@ test.describe('run until', () => {
   })
 
   for (const lang of ['en', 'zh'] as const) {
-    test(`a condition that is never met is reported, and the search can be continued, ${lang}`, async ({ browser }) => {
+    test(`a condition that is never met is reported, and the search can be continued, ${lang}${nightlyIf(lang === 'en')}`, async ({
+      browser,
+    }) => {
       const context = await browser.newContext({ locale: lang === 'zh' ? 'zh-CN' : 'en-US', reducedMotion: 'reduce' })
       const mesoscope = new Mesoscope(await context.newPage(), lang)
       await mesoscope.open()
