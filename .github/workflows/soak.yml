@@ -15,6 +15,10 @@ jobs:
       image: node:20-bookworm
       options: --init --ipc=host
     timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3]
     env:
       SOAK: '1'
     steps:
@@ -24,20 +28,22 @@ jobs:
         # Random cluster k has this seed plus k, so each day takes its own block of 1,000.
         run: echo "PROPERTY_SEED=$(($(date +%s) / 86400 * 1000))" | tee -a "$GITHUB_ENV" "$GITHUB_STEP_SUMMARY"
       - run: .ci/run
+        timeout-minutes: 120
         env:
+          SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
           # The tests of sentences and causes keep their fixed seeds here. The job below gives them today's.
           RUN_SEED: '1'
       - name: Check that today's runs end and resume correctly
-        if: ${{ !cancelled() }}
+        if: ${{ !cancelled() && matrix.shard == 1 }}
         run: npx vitest run --mode all src/verification/truth/runEnd.test.ts src/derive/overview/resume.test.ts
       - name: Run today's random clusters
-        if: ${{ !cancelled() }}
+        if: ${{ !cancelled() && matrix.shard == 2 }}
         # Below 1,000 runs, a message that happens to be rare does not fail the command.
         run: npm run -s mesoscope -- fuzz --runs 999 --seed "$PROPERTY_SEED"
       - uses: actions/upload-artifact@v7
         if: failure() || hashFiles('test-results/**/trace.zip') != ''
         with:
-          name: test-results
+          name: test-results-${{ matrix.shard }}
           path: test-results
           retention-days: 7
 
