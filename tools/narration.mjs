@@ -26,7 +26,7 @@ const { status } = run(
   'vitest/vitest.mjs',
   ['run', '--mode=all', '--project=unit', ...files, '-t', 'seed \\d', ...reporters],
   {
-    env: { ...process.env, BLAME_SEEDS: String(BLAME_SEEDS) },
+    env: { ...process.env, SOAK: '1', BLAME_SEEDS: String(BLAME_SEEDS) },
   },
 )
 

@@ -7,7 +7,7 @@ import { explain } from '#derive/why/explain.ts'
 import { appsOf, holdsInReplay, shrinkingCluster, statementsOf } from './replayedAdvice.fixture.ts'
 import { savedRun, seeds } from './seeds.fixture.ts'
 
-const SEEDS = seeds(24)
+const SEEDS = seeds(12, { nightly: 24 })
 /** 40: a loop with pauses of minutes. 62: a queue refills a gap. 90: an update brings the failure. */
 const RARE_SEEDS = [40, 62, 90]
 

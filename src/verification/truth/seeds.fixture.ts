@@ -5,7 +5,7 @@ import { beforeEach } from 'vitest'
 import { scenarioOf } from '#derive/overview/overview.fixture.ts'
 import { generatedRuns } from './generatedRuns.fixture.ts'
 
-const { PROPERTY_SEED, RUN_SEED, SEEDS } = process.env
+const { PROPERTY_SEED, RUN_SEED, SEEDS, SOAK } = process.env
 const FIRST_SEED = Number(RUN_SEED || PROPERTY_SEED || 1)
 
 /** A check that the runs cover every case holds only for the default seeds. */
@@ -15,11 +15,12 @@ export const HAS_DEFAULT_SEEDS = FIRST_SEED === 1 && !SEEDS
 const isAssertion = (error): boolean => (error.cause ?? error).name === 'AssertionError'
 
 /**
- * Consecutive seeds from `RUN_SEED` or `PROPERTY_SEED` on; `SEEDS` overrides their number. Call it outside of a test.
+ * Consecutive seeds from `RUN_SEED` or `PROPERTY_SEED` on; `nightly` is their number with `SOAK=1`, and `SEEDS`
+ * overrides both numbers. Call it outside of a test.
  * A test with "seed N" in its name is a case of `npm run narration`. If it fails, the command that repeats it is printed.
  */
-export function seeds(count: number): number[] {
-  const all = range(FIRST_SEED, FIRST_SEED + Number(SEEDS || count))
+export function seeds(count: number, { nightly = count } = {}): number[] {
+  const all = range(FIRST_SEED, FIRST_SEED + Number(SEEDS || (SOAK ? nightly : count)))
   generatedRuns.clear()
   beforeEach(({ task, onTestFailed }) => {
     const seed = Number(/seed (\d+)/.exec(task.fullTestName)?.[1])

@@ -12,7 +12,9 @@ import { effectOfRemoval } from './experiments.fixture.ts'
 import { HAS_DEFAULT_SEEDS, savedRun, savedRunNames, seeds } from './seeds.fixture.ts'
 import { userRun } from './userRun.fixture.ts'
 
-const SEEDS = seeds(200)
+/** The first runs with `Gpus` and with `InsufficientPorts`. */
+const RARE_SEEDS = HAS_DEFAULT_SEEDS ? [89, 138] : []
+const SEEDS = [...new Set([...seeds(70, { nightly: 200 }), ...RARE_SEEDS])]
 /** The service is checked twice a second, so only the first seeds get that check. */
 const WITH_SERVICE = SEEDS.slice(0, 24)
 
