@@ -7,7 +7,7 @@
  */
 import { wordsFor } from '#content/locales/allLanguages.ts'
 import { assumedPortsText } from '#derive/text/assumedPorts.ts'
-import { MERMAID_MAX_TEXT_SIZE } from '#derive/text/diagramSyntax.ts'
+import { isTooLargeFor, MERMAID_MAX_TEXT_SIZE, PLANTUML_MAX_PX } from '#derive/text/diagramSize.ts'
 import { sequenceDiagram } from '#derive/text/sequence.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { DEFAULT_END_MS } from '#model/scenario/edit.ts'
@@ -140,12 +140,16 @@ async function collectTrace(chunks: Chunks): Promise<TraceStore> {
   return trace
 }
 
-/** Prints the text. If it is a diagram too long for Mermaid, also suggests an option that shortens it. */
+/** Prints the text. If it is a diagram too large for Mermaid or PlantUML, also suggests an option that shortens it. */
 async function printWithSizeHint(text: string, format: string, optionHint: string): Promise<void> {
   await print(text)
-  if (format === 'mermaid' && text.length > MERMAID_MAX_TEXT_SIZE)
+  if (format === 'mermaid' && isTooLargeFor(format, text))
     console.error(
       `${text.length} characters: Mermaid draws at most ${MERMAID_MAX_TEXT_SIZE}, unless maxTextSize is raised; ${optionHint} is shorter`,
+    )
+  if (format === 'plantuml' && isTooLargeFor(format, text))
+    console.error(
+      `PlantUML may cut this diagram off: its PNGs end at ${PLANTUML_MAX_PX} pixels. Use plantuml -tsvg, a higher PLANTUML_LIMIT_SIZE, or ${optionHint}`,
     )
 }
 

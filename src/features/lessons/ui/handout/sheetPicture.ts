@@ -1,6 +1,6 @@
 /** Combines the pictures of a lesson's parts and their captions into one picture. */
 import { wrap } from '#ui/diagram/wrap.ts'
-import type { Picture } from '#ui/pictures/picture.ts'
+import { imageUrl, type Picture } from '#ui/pictures/picture.ts'
 import { estimatedWidth } from '#ui/widgets/textWidth.ts'
 import { numberedTitles } from './numberedTitles.ts'
 
@@ -52,9 +52,4 @@ export function sheetPicture(frames: readonly CaptionedPicture[]): Picture {
   const ground = `<rect width="${width}" height="${y}" fill="#ffffff"/>`
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${y}" viewBox="0 0 ${width} ${y}">${ground}${parts.join('')}</svg>`
   return { svg, width, height: y }
-}
-
-/** URL for an image element. Browsers run no scripts in such images. */
-export function imageUrl({ svg }: Picture): string {
-  return `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`
 }

@@ -35,7 +35,7 @@ function Track({ workload, levels, period: [fromMs, toMs], height }: TrackProps)
   const ownMs = Math.max(1, (levels.at(-1)?.toMs ?? toMs) - fromMs)
   const width = `${(100 * ownMs) / Math.max(1, toMs - fromMs)}%`
   return (
-    <svg viewBox={`0 0 ${ownMs} ${height}`} style={{ width }} preserveAspectRatio="none" aria-hidden>
+    <svg data-picture viewBox={`0 0 ${ownMs} ${height}`} style={{ width }} preserveAspectRatio="none" aria-hidden>
       <path d={outline('expected')} className={styles.missing} />
       <path d={outline('serving')} fill={fillOf(color)} />
     </svg>

@@ -4,7 +4,7 @@ import { lessonText } from '#model/lesson/text.ts'
 import type { App } from '#store/app.ts'
 import { sameDocument } from '#store/links/opening.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { type Picture, pngOf } from '../../../pictures/picture.ts'
+import { fitsPng, type Picture, pngOf } from '../../../pictures/picture.ts'
 import { slideOfPage } from '../../../pictures/slide.ts'
 import { fileName, saveBlob, saveText } from './files.ts'
 
@@ -19,12 +19,27 @@ export function runFileName({ store, panels }: App, extension: string): string {
   return `${fileName(lessonText(title, 'en'))}${isAttempt ? '-solution' : ''}.${extension}`
 }
 
-export async function savePicture(name: string, picture: Picture): Promise<void> {
-  if (name.endsWith('.svg')) saveText(name, 'image/svg+xml', picture.svg)
-  else saveBlob(name, await pngOf(picture))
+export const headlineFileName = (app: App, headline: string, extension: string): string =>
+  fileName(headline, '') ? `${fileName(headline)}.${extension}` : runFileName(app, extension)
+
+/** Returns the key of the reason if nothing was saved. */
+export async function savePicture(name: string, picture: Picture) {
+  if (name.endsWith('.svg')) return void saveText(name, 'image/svg+xml', picture.svg)
+  if (!fitsPng(picture)) return 'share.tooLargeForPng'
+  return pngOf(picture).then(
+    (png) => void saveBlob(name, png),
+    () => 'share.notDrawn' as const,
+  )
+}
+
+/** For a caller without a place for the reason. */
+export async function savePictureOrNotify({ store, intents }: App, name: string, picture: Picture | null) {
+  const failure = picture ? await savePicture(name, picture) : 'share.notDrawn'
+  const text = failure && store.getState().words.with('share').t(failure)
+  if (text) intents.notify({ key: 'notice.import.said', params: { text }, tone: 'error' })
 }
 
 export async function saveDiagram(app: App): Promise<void> {
-  const picture = slideOfPage()
-  if (picture) await savePicture(runFileName(app, 'png'), picture)
+  const credit = app.store.getState().words.with('share').t('share.credit')
+  await savePictureOrNotify(app, runFileName(app, 'png'), slideOfPage(credit))
 }

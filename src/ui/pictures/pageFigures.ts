@@ -1,0 +1,43 @@
+/** The figure of what the page shows, or both figures of a comparison. */
+import { SIDES } from '#derive/compare/chapters.ts'
+import { figureOf } from '#derive/figure/figure.ts'
+import { type FigureSet, singleFigure } from '#derive/figure/figureText.ts'
+import { momentAt, type MomentWords } from '#derive/moment/moment.ts'
+import { momentOf } from '#store/playback/moment.ts'
+import type { Session } from '#store/session/session.ts'
+import { type ShownComparison, shownFigure } from '../diagram/shownFigure.ts'
+import { compareWords } from '../panels/explain/compare/compareWords.ts'
+import { figureRows } from '../panels/explain/compare/figureRows.ts'
+import { summaryOf, workloadName } from '../panels/explain/compare/sentences.ts'
+
+export interface PageFigures extends FigureSet {
+  readonly compared?: ShownComparison
+}
+
+function comparedFigures(compared: ShownComparison, sharedWords: MomentWords): PageFigures {
+  const { runs, outcomes, incidents, view } = compared.comparison
+  const words = compareWords(sharedWords.with('compare'), compared.names)
+  const { headline, paragraphs } = summaryOf(words, runs, outcomes)
+  const tables = outcomes.workloads.flatMap((app) =>
+    figureRows(words, app).flatMap((row) => {
+      const cells = SIDES.map((side) => `${row[side].text} (${words.names[side]})`).join(' · ')
+      return row.left.text === row.right.text
+        ? []
+        : `${workloadName(app.workload)} · ${row.label}${words.colon}${cells}`
+    }),
+  )
+  return {
+    compared,
+    title: headline,
+    notes: [...tables, ...paragraphs],
+    runs: SIDES.map((side) => {
+      const moment = incidents?.[side] ?? momentAt(runs[side], view, sharedWords)
+      return { name: compared.names[side], figure: figureOf({ moment }, sharedWords) }
+    }),
+  }
+}
+
+export function figuresOfPage(session: Session, words: MomentWords): PageFigures {
+  const shown = shownFigure() ?? { moment: momentOf(session, words) }
+  return 'comparison' in shown ? comparedFigures(shown, words) : singleFigure(figureOf(shown, words))
+}

@@ -1,0 +1,58 @@
+/** Draws what the page shows. A lesson, What if, a state chart and the architecture have no figure, and give a slide. */
+import { type ReactNode, useState } from 'react'
+import { shownFigure } from '../diagram/shownFigure.ts'
+import { LossMap } from '../panels/explain/loss/LossMap.tsx'
+import { MapCaption } from '../panels/explain/loss/MapCaption.tsx'
+import { useApp, useWords } from '../widgets/context.ts'
+import { ComparisonLayout } from './ComparisonLayout.tsx'
+import { FIGURE_PX, FigureFrame, FigureLayout, widthOfFigure } from './FigureLayout.tsx'
+import { OffscreenRenderer } from './OffscreenRenderer.tsx'
+import { figuresOfPage } from './pageFigures.ts'
+import type { Picture } from './picture.ts'
+import { showsChart, slideOfPage } from './slide.ts'
+
+/** `title` is empty for a picture without a figure's headline. */
+export type PagePicture = Picture & { readonly title: string }
+
+/** The caller must render `renderer`, or `draw` never ends. */
+export function usePagePicture() {
+  const { store, panels } = useApp()
+  const words = useWords()
+  const { t } = useWords('share')
+  const [drawing, setDrawing] = useState({ count: 0, renderer: null as ReactNode })
+  const drawOffscreen = (layout: ReactNode, title: string) =>
+    new Promise<PagePicture | null>((resolve) => {
+      const onDrawn = (picture: Picture | null): void => {
+        setDrawing(({ count }) => ({ count, renderer: null }))
+        resolve(picture && { ...picture, title })
+      }
+      setDrawing(({ count }) => ({
+        count: count + 1,
+        renderer: (
+          <OffscreenRenderer key={count} onDrawn={onDrawn}>
+            {layout}
+          </OffscreenRenderer>
+        ),
+      }))
+    })
+  const draw = async (): Promise<PagePicture | null> => {
+    const session = store.getState()
+    const { selection } = session
+    if (selection?.kind === 'losses') {
+      const map = (
+        <FigureFrame width={FIGURE_PX} heading={<MapCaption selection={selection} />}>
+          <LossMap selection={selection} fixedWidth={FIGURE_PX} />
+        </FigureFrame>
+      )
+      return drawOffscreen(map, '')
+    }
+    if (!shownFigure() || panels.getState().lesson || showsChart()) {
+      const slide = slideOfPage(t('share.credit'))
+      return slide && { ...slide, title: '' }
+    }
+    const { compared, runs, title } = figuresOfPage(session, words)
+    const figures = runs.map(({ figure }) => <FigureLayout key={title} figure={figure} width={widthOfFigure(figure)} />)
+    return drawOffscreen(compared ? <ComparisonLayout {...{ compared, runs }} /> : figures, title)
+  }
+  return { draw, renderer: drawing.renderer }
+}
