@@ -61,9 +61,11 @@ it('explains a missed ping with the master’s own settings', () => {
   expect(caption.sentences[0]).toMatch(/^The master waits for 3 missed pings, 15\ss each/)
 })
 
-it('says that the first offers are sent one by one', () => {
+it('says how the first offers are assigned, and why they are declined', () => {
   const run = read(cluster([], 2000))
-  expect(rowsOfKind(run, run.chapters[0], 'offer')[0].caption.sentences.at(-1)).toMatch(/as soon as it registers/)
+  const [[offer], [decline]] = ['offer', 'decline'].map((kind) => rowsOfKind(run, run.chapters[0], kind))
+  expect(offer.caption.sentences.at(-1)).toMatch(/\(DRF\) to choose which scheduler gets an offer/)
+  expect(decline.drawnSentences[0]).toBe('Marathon declines because it has nothing to run.')
 })
 
 it('calls scaling to zero a stop', () => {

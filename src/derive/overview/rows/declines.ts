@@ -18,6 +18,7 @@ import { type DeclineReason, declineReasonFinder } from '../../declineReason.ts'
 import { filterDurations } from '../../history/filters.ts'
 import { runIndex } from '../../records/runIndex.ts'
 import { filterSentence } from '../../text/filterText.ts'
+import { nonEmptyTexts } from '../phrases.ts'
 import { demandAt, type OfferRound } from '../scan/offers.ts'
 import { type RowContext, type RowTexts, rowTexts } from './rowTexts.ts'
 
@@ -33,6 +34,8 @@ interface DeclineGroup {
   readonly brief: string
   /** `it offers 1 CPU, /api needs 2 CPUs` */
   readonly full: string
+  /** Set if the scheduler has nothing to run. */
+  readonly isIdle?: boolean
 }
 
 export function declineRow(context: RowContext): RowTexts {
@@ -55,7 +58,10 @@ export function declineRow(context: RowContext): RowTexts {
     label: groups.length === 2 ? labelByAgents(context, groups) : texts.label,
     drawnLabel: withoutReasons || phrases.t('row.decline', { agents: offers, reason: briefs[0] ?? '' }),
     shortLabel: withoutReasons || phrases.t('phone.decline', { reason: briefs[0] ?? '' }),
-    drawnSentences: filter ? [filter] : [],
+    drawnSentences: nonEmptyTexts([
+      groups.every(({ isIdle }) => isIdle) && phrases.t('tell.decline.idle', params),
+      filter,
+    ]),
     agents,
   }
 }
@@ -109,7 +115,8 @@ function describeReasons(context: RowContext, reasons: readonly (DeclineReason |
   const briefOnly = (brief: string) => ({ brief, full: brief })
   if (!first) return briefOnly(phrases.t('lack.other')) // The reason is unknown.
   // Nothing waits for an offer: "not needed" in the chapter of an app or job, otherwise "nothing to run".
-  if (first.kind === 'idle') return briefOnly(phrases.t(workload ? 'lack.placed' : 'lack.idle'))
+  if (first.kind === 'idle')
+    return { ...briefOnly(phrases.t(workload ? 'lack.placed' : 'lack.idle')), isIdle: !workload }
   if (phrases.words.hidesCauses) return briefOnly(phrases.t('why.hidden'))
   // A batch framework's tasks have bare ids such as `a`, which would read like the name of another framework.
   const { framework } = context.firstEvent.round as OfferRound

@@ -92,8 +92,8 @@ function describeOffers(context: RowContext, framework: string, offers: Offers, 
   const params = { scheduler, agents: phrases.agents(agents), amount, count: offers.length }
   // Where no app or job needs the offer, as at the start of the cluster, the caption introduces offers in general.
   const explanation = phrases.t(chapter.workload ? 'tell.offer' : 'tell.firstOffer')
-  const oneByOne = chapter.origin === 'start' && context.plan.events.length > 1 && phrases.t('tell.offer.oneByOne')
-  const texts = rowTexts(phrases, 'offer', params, [...notes, explanation, oneByOne])
+  const drf = chapter.origin === 'start' && phrases.t('tell.offer.drf')
+  const texts = rowTexts(phrases, 'offer', params, [...notes, explanation, drf])
   const drawnLabel = phrases.t('short.offer', { agents: phrases.agentOrCount(agents) })
   return { ...texts, agents, drawnLabel, label: cpusPerAgentLabel(context, offers) ?? texts.label }
 }
