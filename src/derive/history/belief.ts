@@ -40,9 +40,11 @@ export function beliefAt(moment: TraceMoment, workload: Workload, rows = censusA
   const { framework } = workload
   const statesOf = ({ tasks }: CensusRow) => tasks.map(({ steps }) => stepAt(steps, moment.ordinal)?.state)
   const serves = ({ state }: CensusRow): boolean => state === 'serving'
+  // Without a master, no status update is on its way.
+  const hasMaster = !statesAt(historyOf(moment), 'master', moment.ordinal).includes('down')
   // Nobody is wrong about an instance that is shutting down as it was told to.
   const isInTransition = (row: CensusRow): boolean =>
-    !row.reach && (isRecentChange(row, moment.at) || (row.mustStop && serves(row)))
+    !row.reach && ((hasMaster && isRecentChange(row, moment.at)) || (row.mustStop && serves(row)))
   const countOf = (believes: (row: CensusRow) => boolean): number =>
     rows.filter((row) => (isInTransition(row) ? serves(row) : believes(row))).length
   const serving = rows.filter(serves).length

@@ -15,7 +15,7 @@ interface Run {
   readonly entries: Entry[]
 }
 
-/** Consecutive rows of one chapter. A closed chapter can have one too, with nothing but pauses. */
+/** Consecutive rows of one chapter. A closed chapter can have one too, with nothing but pauses and key rows. */
 export interface Stretch extends Run {
   /** That of its chapter, with a number from the second stretch on. */
   readonly id: string
@@ -106,6 +106,7 @@ export function stretchesOf(
   { scan, now, current }: IncidentContext,
   entries: readonly Entry[],
   open: readonly FoldedChapter[],
+  closed: readonly OpenChapter[],
 ): readonly Stretch[] {
   const hasArrived = ({ row }: Entry) => row !== null && row.completeOrdinal <= now.ordinal && row.records.length > 0
   const runs = runsOf(entries, open)
@@ -115,7 +116,8 @@ export function stretchesOf(
   return runs.flatMap((run) => {
     const { chapter } = run
     const own = open.find((one) => one.chapter === chapter)
-    const source = own ?? open.at(-1)
+    const key = closed.find((one) => one.chapter === chapter)
+    const source = own ?? (key ? { ...key, isCompact: false } : open.at(-1))
     if (!source) return []
     const siblings = runs.filter((one) => one.chapter === chapter)
     const index = siblings.indexOf(run)

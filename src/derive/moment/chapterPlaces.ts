@@ -2,8 +2,12 @@
 import { contestOf, type Phase } from '../contest/contest.ts'
 import { pageChapterStarts, pageOverviewOf } from '../contest/pageOverview.ts'
 import { diagramModelOf } from '../diagram/diagram.ts'
-import type { Chapter } from '../overview/chapter.ts'
+import { stepAt } from '../history/steps.ts'
+import { interruptedLaunches } from '../interruptedLaunch.ts'
+import { findOutcomeRecord } from '../outcome.ts'
+import type { Chapter, Overview } from '../overview/chapter.ts'
 import { scanOf } from '../overview/overview.ts'
+import { isFault } from '../overview/scan/actions.ts'
 import type { ChapterLog } from '../overview/scan/types.ts'
 import { rowsAndStopsOf } from '../overview/stops.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -44,6 +48,21 @@ export function withChapterBelow(chapters: readonly Chapter[], openId: string | 
   return chapters.filter((one) => one !== open).flatMap((one) => (one.id === belowId ? [one, open] : [one]))
 }
 
+/** A crash of the master or a scheduler is settled at once, but its result says what became of the launches. */
+function resultOfInterruption(
+  { trace, scenario, ordinal }: TraceMoment,
+  overview: Overview,
+  id: string,
+): number | null {
+  const scan = scanOf(trace, scenario)
+  const log = scan.chaptersById.get(id)
+  const action = log && isFault(log) ? stepAt(scan.history.actions, log.firstOrdinal) : undefined
+  if (!action || !interruptedLaunches(scan, [action]).some(({ isControlPlaneFault }) => isControlPlaneFault))
+    return null
+  const record = findOutcomeRecord(overview, { trace, scenario, at: Infinity }, action)
+  return record !== null && record <= ordinal ? record : null
+}
+
 /** The record to show for a chapter: its result, or else its last row so far. */
 export function recordOfChapter(now: TraceMoment, view: ViewOptions, words: MomentWords, id: string): number {
   const { trace, scenario, ordinal } = now
@@ -52,7 +71,7 @@ export function recordOfChapter(now: TraceMoment, view: ViewOptions, words: Mome
   const body = model.bodyAt(id, ordinal)
   const lastRow = body.slice(body.newest, body.newest + 1)[0]?.completeOrdinal
   const visibleFrom = pageChapterStarts(trace, scenario).find((start) => start.id === id)?.visibleFromOrdinal ?? 0
-  const settled = overview.settledAt(id) ?? Infinity
+  const settled = resultOfInterruption(now, overview, id) ?? overview.settledAt(id) ?? Infinity
   // A chapter that was stuck may have gone on since.
   const hasGoneOn = (scanOf(trace, scenario).chaptersById.get(id)?.waitsFromOrdinal(ordinal) ?? 0) > settled
   const candidates = [hasGoneOn ? Infinity : settled, lastRow ?? Infinity].filter(

@@ -9,9 +9,10 @@ import { WORDS } from '../diagram/diagram.fixture.ts'
 import { diagramStopsOf } from '../diagram/diagram.ts'
 import { historyOf } from '../history/history.ts'
 import { isStaleTaskBelief } from '../history/staleBeliefs.ts'
-import { drawn, drawnText, TALL } from '../incident/drawn.fixture.ts'
+import { drawn, drawnText, LAPTOP, TALL } from '../incident/drawn.fixture.ts'
 import { OVERVIEW } from '../incident/incident.fixture.ts'
 import { brokenLaws } from '../incident/laws.fixture.ts'
+import { recordOfChapter } from '../moment/chapterPlaces.ts'
 import { momentAt } from '../moment/moment.ts'
 import { scenarioOf } from '../overview/overview.fixture.ts'
 import { breakAt, DOCKER, FAULTS, LAUNCHES, restart } from './interrupted.fixture.ts'
@@ -92,6 +93,44 @@ describe('an interrupted launch', SLOW, () => {
     expect(repaired.result.headline).toMatch(/^\/web is running after waiting/)
     expect(repaired.at).toBeGreaterThan(500_000)
     expect(drawn(momentOf(repaired)).plan.pastWait.contents.timer).toBe('launchTimeout')
+  })
+
+  const PHONE = { width: 390, height: 300 }
+  const threeInstances = once(() => after(START, submit('/web', { instances: 3 })))
+
+  it.each(['master', 'scheduler'] as const)(
+    'numbers a status that was held up without a %s, in any window',
+    (fault) => {
+      const moment = momentOf(restart(breakAt(threeInstances(), 7, fault)))
+      for (const area of [LAPTOP, PHONE]) {
+        const { stretches } = drawn(moment, area).shown
+        const rows = stretches.flatMap(({ rows: own, isCompact }) => (isCompact ? [] : own))
+        const held = rows.filter((row) => !row.hidesSteps && row.hops[0]?.step === 10)
+        expect(held.map(({ hops }) => hops.map(({ step }) => step))).toEqual([[10, 11, 12]])
+      }
+    },
+  )
+
+  it('shows that Marathon was restarted before a late restart of the master', () => {
+    const repaired = restart({ ...breakAt(threeInstances(), 7, 'master'), at: 37_000 })
+    expect(diagramOf(repaired)).toMatch(/> The master crashes[^]*Marathon is restarted[^]*Marathon subscribes/)
+    expect(brokenLaws(momentOf(repaired))).toEqual([])
+  })
+
+  it('shows its lost accept, is stepped through from before that, and dates the new instances at their launch', () => {
+    const broken = breakAt(threeInstances(), 5, 'master')
+    const repaired = restart(broken)
+    const moment = momentOf(repaired)
+    for (const area of [LAPTOP, PHONE]) {
+      const { items } = drawn(moment, area)
+      const lost = items.filter(({ row }) => row?.hops[0]?.fate === 'lost')
+      expect(lost.map(({ text }) => text)).toEqual(['accepts agent-1'])
+      expect(repaired.result.firstOrdinal).toBeLessThan(lost[0].row.records[0])
+      expect(items.find(({ text }) => text === '3 new instances of /web').seconds).toBe(311)
+    }
+    expect(brokenLaws(moment)).toEqual([])
+    const crashId = repaired.result.interrupted.fault.id
+    expect(recordOfChapter(moment.now, OVERVIEW, WORDS, crashId)).toBe(broken.ordinal)
   })
 
   it('draws the statuses that got through apart from those that did not', () => {

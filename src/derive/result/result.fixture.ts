@@ -6,6 +6,7 @@ import { startRun } from '#sim/simulate.ts'
 import { pageOverviewOf } from '../contest/pageOverview.ts'
 import { WORDS } from '../diagram/diagram.fixture.ts'
 import { momentAt } from '../moment/moment.ts'
+import { showsSummary } from '../moment/summary.ts'
 import { findOutcomeRecord } from '../outcome.ts'
 import { cluster } from '../overview/chapters.fixture.ts'
 import { scenarioOf } from '../overview/overview.fixture.ts'
@@ -17,7 +18,8 @@ const STEP_MS = 30_000
 const MAX_WAIT_MS = 3_600_000
 
 export function resultOf(now, words = WORDS) {
-  const { result } = momentAt(now, { ...DEFAULT_VIEW, figure: 'overview' }, words)
+  const moment = momentAt(now, { ...DEFAULT_VIEW, figure: 'overview' }, words)
+  const result = showsSummary(moment) ? moment.result : null
   return { ...now, result, lines: result ? resultLines(result).map((line) => line.replaceAll('\u00a0', ' ')) : [] }
 }
 

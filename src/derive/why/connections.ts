@@ -165,5 +165,5 @@ export function agentsOutOfReach(moment: TraceMoment): ReadonlySet<string> {
 export function blamesMarkedAgent(moment: TraceMoment, { facts }: Cause): boolean {
   const agent = facts.standing === 'unreachable' || facts.check === 'cutOff' ? facts.agent : facts.unreachable
   const isMarked = (id: string): boolean => stateInMaster(moment, 'agent', id).state === 'unreachable'
-  return agent !== undefined && ((facts.standing && facts.agents) || [agent]).every(isMarked)
+  return agent !== undefined && (((facts.standing ?? facts.unreachable) && facts.agents) || [agent]).every(isMarked)
 }

@@ -89,10 +89,14 @@ function agentsUnavailable(search: FitSearch): Cause | null {
   const { constraint = '' } = unmetOnActive
   const excluded = active.find((fit) => failsOnly(fit, 'UnfulfilledConstraint'))
   const excludedAgent = excluded?.snapshot.agent
-  if (excludedAgent && availability === 'unreachable' && SPREAD_CONSTRAINT.test(constraint))
-    return { why: 'UnfulfilledConstraint', facts: { agent: excludedAgent, needed: constraint, unreachable: agent } }
   const agents = availability === 'unreachable' ? withRoom.map(({ snapshot }) => snapshot.agent).sort() : []
-  const facts = { agent, ...(agents.length > 1 && { agents }), standing: availability, framework: workload.framework }
+  const several = agents.length > 1 && { agents }
+  if (excludedAgent && availability === 'unreachable' && SPREAD_CONSTRAINT.test(constraint))
+    return {
+      why: 'UnfulfilledConstraint',
+      facts: { agent: excludedAgent, needed: constraint, unreachable: agent, ...several },
+    }
+  const facts = { agent, ...several, standing: availability, framework: workload.framework }
   const maintenance = availability === 'maintenance' ? windowFacts(moment, agent) : {}
   const variant = availability === 'ignored' ? ({ how: 'domain' } as const) : {}
   const exclusion = excludedAgent ? { excluded: excludedAgent, excludedBy: excluded.misfits[0]?.needed ?? '' } : {}

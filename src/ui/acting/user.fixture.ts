@@ -2,6 +2,7 @@
 import { forBothSides } from '#derive/compare/chapters.ts'
 import { compareOutcomes } from '#derive/compare/outcomes.ts'
 import { describedApp, suggestionsAt } from '#derive/experiments.ts'
+import { showsSummary } from '#derive/moment/summary.ts'
 import { replayToTest } from '#derive/replays.ts'
 import { resultLines } from '#derive/result/resultText.fixture.ts'
 import { replayExperiments } from '#features/whatIf/ui/replays.ts'
@@ -73,8 +74,8 @@ export async function userOf(scenarioId = 'playground') {
     /** The caption, or the summary of the comparison. */
     read(): readonly string[] {
       if (isComparing()) return comparisonLines(user)
-      const { result, caption, isSummary } = moment()
-      if (result) return resultLines(result)
+      const [{ result, caption }, isSummary] = [moment(), showsSummary(moment())]
+      if (result && isSummary) return resultLines(result)
       return [`(${isSummary ? 'a chapter' : 'a row'}, no result) ${caption?.headline}`, ...(caption?.sentences ?? [])]
     },
   }

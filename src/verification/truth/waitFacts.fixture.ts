@@ -174,9 +174,9 @@ export const WAIT_FACTS: FieldChecks<WhyFacts, Situation> = {
   ),
   agents: check(
     'agents',
-    (agents, { world, why, facts: { agent = '', tasks = [] } }) =>
-      why === 'AgentsUnavailable'
-        ? agents.length > 1 && agents.includes(agent) && !agents.some((one) => world.isUsable(one))
+    (agents, { world, why, facts: { agent = '', unreachable, tasks = [] } }) =>
+      why === 'AgentsUnavailable' || unreachable
+        ? agents.length > 1 && agents.includes(unreachable ?? agent) && !agents.some((one) => world.isUsable(one))
         : agents.join() === [...new Set(tasks.map((task) => agentOfTask(world, task)))].sort().join(),
     (agents) => agents.slice(1),
   ),

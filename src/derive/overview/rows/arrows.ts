@@ -85,8 +85,17 @@ function stepNumber(context: RowContext, sentOrdinal: number): number | null {
 const isAccepted = (answer: OverviewRow | undefined): boolean =>
   answer?.events?.kind === 'accept' || Boolean(answer?.accepts?.length)
 
+/** A new instance's TASK_RUNNING that an outage has held up on the agent. It goes on with step 10. */
+export const isHeldStatus = ({
+  events,
+  hops,
+  taskState,
+}: Pick<Partial<OverviewRow>, 'events' | 'taskState'> & {
+  readonly hops: readonly Pick<OverviewArrow, 'step'>[]
+}): boolean => events?.kind === 'status' && taskState === 'TASK_RUNNING' && hops[0]?.step === LAUNCH_STEP.updateToMaster
+
 /**
- * Removes the step numbers that would confuse a reader who follows a launch from top to bottom:
+ * Removes the step numbers that would confuse a reader who follows a launch from top to bottom, except a held status's:
  * - all of them, unless the chapter is about an app or job (`workload`), a group, the cluster's start, or offers;
  * - that of a status update, if no row above it has shown a step of a launch;
  * - one that goes backwards within a launch, such as another offer (5) right after the ACCEPT (6). An offer that is
@@ -99,7 +108,7 @@ export function hideUnorderedStepNumbers(rows: readonly OverviewRow[], chapter: 
   let minNextStep = 0
   return rows.map((row, index) => {
     const step = row.hops[0]?.step ?? null
-    if (step === null) return row
+    if (step === null || isHeldStatus(row)) return row
     if (step === LAUNCH_STEP.offer && minNextStep >= LAUNCH_STEP.taskToAgent && isAccepted(rows[index + 1]))
       minNextStep = 0
     const isStatusUpdate = step >= LAUNCH_STEP.updateToAgent

@@ -6,7 +6,9 @@
  * A message is given by its `ordinal`, the index of the trace record that sends it.
  */
 import { stateChangeAt } from '../../history/records.ts'
+import type { Task } from '../../history/types.ts'
 import { findCauseChapter } from './causeChapters.ts'
+import { beginNextChapter } from './chapters.ts'
 import type { Scan } from './scan.ts'
 import { addTaskEvent } from './taskEvents.ts'
 import { addressedTasks, tasksOfExecutorMachine } from './tasks.ts'
@@ -18,6 +20,18 @@ function appendIfNextHop(scan: Scan, hops: number[], ordinal: number): void {
   if (scan.receiverOf(hops.at(-1) as number) === scan.senderOf(ordinal)) hops.push(ordinal)
 }
 
+/**
+ * Whether a kill gives up a lost launch, for which a sequel has done nothing but wait. The instances that follow get a
+ * chapter of their own, or they would be dated at the start of that wait.
+ */
+function endsWaitForLaunch(scan: Scan, task: Task, ordinal: number): boolean {
+  const { currentChapter: chapter, unansweredChapter, isAppOrBcsProcess } = scan.taskLog(task).workload
+  if (!chapter?.isSequel || chapter.hasEnded || unansweredChapter || !isAppOrBcsProcess) return false
+  const isOfLaunch = task.acceptOrdinal > chapter.root.firstOrdinal && task.acceptOrdinal < chapter.firstOrdinal
+  if (!isOfLaunch || scan.deliveryAt(task.acceptOrdinal, ordinal) !== 'lost') return false
+  return !chapter.events.some(({ kind }) => kind === 'kill' || kind === 'accept')
+}
+
 /** Reads any hop of a KILL or SHUTDOWN. If it has a cause such as an agent's return, that chapter shows it too. */
 export function scanKill(scan: Scan, ordinal: number): void {
   for (const task of addressedTasks(scan, ordinal)) {
@@ -25,6 +39,8 @@ export function scanKill(scan: Scan, ordinal: number): void {
     if (isFirstHop(scan, ordinal)) {
       const kind = taskLog.killOrdinals ? 'killAgain' : 'kill'
       taskLog.killOrdinals = [ordinal]
+      if (endsWaitForLaunch(scan, task, ordinal))
+        beginNextChapter(scan, taskLog.workload, ordinal, { origin: 'sequel' })
       addTaskEvent(scan, { ordinal, kind, messages: taskLog.killOrdinals, task }, findCauseChapter(scan, task, ordinal))
     } else if (taskLog.killOrdinals) {
       appendIfNextHop(scan, taskLog.killOrdinals, ordinal)
