@@ -71,6 +71,8 @@ export const TEXTS: Readonly<Record<string, Readonly<Record<string, string>>>> =
   },
   'agent/executorTermination.ts': {
     'Executor terminated': 'slave.cpp: sendExecutorTerminatedStatusUpdate',
+    'Container killed': 'slave/containerizer/docker.cpp: ____destroy',
+    'Container terminated': 'slave/containerizer/docker.cpp: ____destroy',
     'Executor did not register within': 'slave.cpp: registerExecutorTimeout',
     'Executor did not reregister within': 'slave.cpp: reregisterExecutorTimeout',
   },

@@ -126,7 +126,7 @@ export interface Api<Data, Sent = Bodies> {
   readonly context: object
   /** Random stream of the component, shared with its child machines. */
   readonly rng: RngState
-  /** Persistent storage of the process: survives its end. Plain data. */
+  /** Persistent storage of the process: survives its end, whose time the kernel stores as `endedAtMs`. Plain data. */
   readonly disk: Record<string, unknown>
   /** Cheaper machines and timers for things as numerous as offers. They are held by reference, not found by id. */
   readonly bulk: BulkApi

@@ -125,6 +125,8 @@ export function endProcess(sim: Sim, name: string): void {
   }
   while (process.childMachines.length > 0) removeInstance(sim, process.childMachines.at(-1) as Instance)
   world.processes.delete(name)
+  const disk = world.disks.get(name)
+  if (disk) disk['endedAtMs'] = world.now
   for (const { watcher, peer, at } of exitNotices) {
     if (!components.has(watcher)) enqueueJob(sim, at, { kind: 'exited', watcher, peer, cause, isPeerAlive: false })
   }

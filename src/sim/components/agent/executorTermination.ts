@@ -60,6 +60,12 @@ function storeReason(make: (api: AgentApi, executor: ExecutorEntry, event: SimEv
   }
 }
 
+/** Only the Docker containerizer has a message of its own. Source: docker.cpp, ____destroy. */
+function generalMessage({ info, pid, destroyed }: ExecutorEntry): string {
+  if (info.container?.type !== 'DOCKER' || pid === null) return 'Executor terminated'
+  return destroyed ? 'Container killed' : 'Container terminated'
+}
+
 /** Source: slave.cpp, executorTerminated, sendExecutorTerminatedStatusUpdate. */
 function reportTermination(api: AgentApi): void {
   const executor = currentExecutor(api)
@@ -70,7 +76,7 @@ function reportTermination(api: AgentApi): void {
   const status = termination?.status ?? (executor.destroyed || executor.launched.size > 0 ? 9 : 0)
   const state = termination?.state ?? 'TASK_FAILED'
   const reason = termination?.reason ?? 'REASON_EXECUTOR_TERMINATED'
-  const message = termination?.message ?? 'Executor terminated'
+  const message = termination?.message ?? generalMessage(executor)
   for (const taskId of [...executor.launched.keys(), ...executor.queued.keys()])
     handleStatusUpdate(api, makeUpdate(api, { frameworkId, taskId, state, reason, message, executorId }))
   if (!executor.isForCommandTask) sendExitedExecutor(api, frameworkId, executorId, status)

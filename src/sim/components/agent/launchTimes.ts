@@ -3,6 +3,7 @@
  *
  * Also keeps the agent's image cache, `data.images`, with a copy on its disk. An image enters the cache when its pull
  * starts, with the time at which the pull will end, so that later containers can wait for the same pull.
+ * A pull that has not ended when the agent stops is lost.
  *
  * A scenario can make steps of a launch fail. `failing.steps` lists them, for example `['pull']`.
  */
@@ -19,13 +20,18 @@ import { type FailingSteps, failingStepsOfExecutor, failuresOfCommand } from './
 export function prepareContainerLaunch(api: AgentApi, executor: ExecutorEntry): ExecutorMachineInput {
   const { frameworkId, executorId, info } = executor
   const failing = failingStepsOfExecutor(api, agentId(api), executor)
+  const docker = info.container?.type === 'DOCKER'
+  const pullMs = startPull(api, info.container, failing)
+  const fetchMs = drawFetchMs(api.rng, info.command, api.data.spec.fetchMs)
+  // The Docker containerizer fetches the URIs before it pulls.
+  if (pullMs !== null) storeImage(api, info.container, pullMs + (docker ? (fetchMs ?? 0) : 0))
   return {
     frameworkId,
     executorId,
     recovered: false,
-    docker: info.container?.type === 'DOCKER',
-    pullMs: startPull(api, info.container, failing),
-    fetchMs: drawFetchMs(api.rng, info.command, api.data.spec.fetchMs),
+    docker,
+    pullMs,
+    fetchMs,
     launchMs: nextInt(api.rng, ...api.data.spec.containerLaunchMs),
     failing: failing.steps,
   }
@@ -48,8 +54,23 @@ function startPull(api: AgentApi, container: ContainerInfo | undefined, failing:
   if (failing.steps.includes('pull')) return nextInt(api.rng, ...spec.fetchMs)
   const duration = nextInt(api.rng, ...spec.imagePullMs)
   images.set(image, api.now + duration)
-  agentDisk(api).images[image] = api.now + duration
   return duration
+}
+
+/** Notes on the disk when a container will have its image. The earliest time counts; a failing pull stores nothing. */
+function storeImage(api: AgentApi, container: ContainerInfo | undefined, inMs: number): void {
+  const image = container?.image ?? ''
+  const { images } = agentDisk(api)
+  if (api.data.images.has(image)) images[image] = Math.min(images[image] ?? Infinity, api.now + inMs)
+}
+
+/** Keeps the images that were complete when the agent stopped. Source: provisioner/docker/store.cpp, _get. */
+export function recoverImages(api: AgentApi): void {
+  const { images } = agentDisk(api)
+  for (const [image, pullEndsAt] of Object.entries(images)) {
+    if (pullEndsAt <= Number(api.disk['endedAtMs'])) api.data.images.set(image, pullEndsAt)
+    else delete images[image]
+  }
 }
 
 /** A cached image needs no pull, so it works on an agent whose pulls fail. A broken image never counts as cached. */
@@ -64,7 +85,9 @@ export function startNestedPulls(api: AgentApi, { info, queued }: ExecutorEntry)
     const failing = failuresOfCommand(api, agentId(api), command)
     const fails = failing.steps.includes('pull') && !usesCachedImage(api, container, failing)
     const ms = startPull(api, container, failing)
-    return ms === null ? [] : [{ taskId, image: container?.image ?? '', endsAt: api.now + ms, fails }]
+    if (ms === null) return []
+    storeImage(api, container, ms)
+    return [{ taskId, image: container?.image ?? '', endsAt: api.now + ms, fails }]
   })
 }
 

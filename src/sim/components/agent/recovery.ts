@@ -17,6 +17,7 @@ import { getOrAddFramework } from './launch.ts'
 import { agentDisk, forgetIdentity, type ExecutorFile, type FrameworkFile } from './disk.ts'
 import type { ExecutorMachineInput } from './executorMachine.ts'
 import { restoreInitialTasks } from './initialTasks.ts'
+import { recoverImages } from './launchTimes.ts'
 import { applyResourcesFlag } from './resourcesFlag.ts'
 import { recoverSandboxes } from './sandboxes.ts'
 import { taskRecord } from './tasks.ts'
@@ -26,7 +27,10 @@ import { usesHttpApi } from './executorApi.ts'
 /** Time to read the containers' state. Simplified: always 5 ms. */
 const CONTAINER_RECOVERY_MS = 5
 
-/** After a reboot a container's exit status is unknown. Source: slave.cpp, sendExecutorTerminatedStatusUpdate. */
+/**
+ * The containerizer knows no container from before a reboot, and none whose executor was never started. Source:
+ * slave.cpp, sendExecutorTerminatedStatusUpdate.
+ */
 const UNKNOWN_CONTAINER = {
   state: 'TASK_FAILED',
   reason: 'REASON_EXECUTOR_TERMINATED',
@@ -57,7 +61,8 @@ export const RECOVERY_EFFECTS = {
         api.link(executor.driver) // `executorExited` runs when this link breaks.
         askToReregister(api, executor)
       } else {
-        if (api.data.spec.rebooted === true) executor.termination = UNKNOWN_CONTAINER
+        const wasStarted = executor.pid !== null || executor.key in agentDisk(api).containers
+        if (api.data.spec.rebooted === true || !wasStarted) executor.termination = UNKNOWN_CONTAINER
         api.sendEvent(executor.machine, { type: 'containerEnded' })
       }
     }
@@ -91,10 +96,9 @@ function recoverFromScenario(api: AgentApi): void {
 }
 
 function recoverFromDisk(api: AgentApi): void {
-  const { slaveId, frameworks, images } = agentDisk(api)
+  const { slaveId, frameworks } = agentDisk(api)
   const { data } = api
-  // An image whose pull was interrupted by the restart counts as pulled from now on.
-  for (const [image, pullEndsAt] of Object.entries(images)) data.images.set(image, Math.min(pullEndsAt, api.now))
+  recoverImages(api)
   if (slaveId !== null) data.info = { ...data.info, id: slaveId }
   for (const file of Object.values(frameworks)) recoverFramework(api, file)
   destroyOrphans(api)

@@ -123,3 +123,35 @@ describe('a rolling upgrade', () => {
     expect(run.app('/web', 25_000).status).toBe('Running')
   })
 })
+
+describe('a restart of Marathon while the new instances are not ready', () => {
+  const framework = 'marathon'
+  const app = {
+    id: '/web',
+    ...FOREVER,
+    instances: 4,
+    portDefinitions: [{ port: 0, name: 'http' }],
+    readinessChecks: [{ portName: 'http', intervalSeconds: 5, timeoutSeconds: 2 }],
+    upgradeStrategy: { minimumHealthCapacity: 0.5, maximumOverCapacity: 0 },
+  }
+  const killsAfterRestart = (readyAfter: string) =>
+    runMarathon({
+      actions: [
+        submit(3000, app),
+        { atMs: 20_000, do: 'updateApp', framework, app: { id: '/web', env: { MESOSCOPE_READY_AFTER: readyAfter } } },
+        { atMs: 30_000, do: 'crashScheduler', framework },
+        { atMs: 35_000, do: 'restartScheduler', framework },
+      ],
+      untilMs: 60_000,
+    })
+      .times('KILL')
+      .filter((at) => at > 35_000)
+
+  it('keeps the old instances that the minimum health capacity needs', () => {
+    expect(killsAfterRestart('never')).toEqual([])
+  })
+
+  it('kills them once the new ones are ready', () => {
+    expect(killsAfterRestart('25').map((at) => at > 45_000)).toEqual([true, true])
+  })
+})

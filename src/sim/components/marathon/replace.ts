@@ -74,7 +74,11 @@ function beginReplacing(api: MarathonApi): void {
   const { app, version } = action.spec
   if (dropBackoff(data, action.spec)) refreshLauncher(api, app.id)
   const { asImplemented } = data.spec // Whether the scenario asks for the bugs of Marathon's last release.
-  const isConsideredHealthy = (instance: InstanceRecord): boolean => countsAsHealthy(instance, asImplemented)
+  // After a failover there are new instances already. The real Marathon counts an unready one only by a Mesos check.
+  const isNewAndUnready = (instance: InstanceRecord): boolean =>
+    instance.spec.version === version && app.readinessChecks.length > 0 && !isHealthyAndReady(data, instance)
+  const isConsideredHealthy = (instance: InstanceRecord): boolean =>
+    countsAsHealthy(instance, asImplemented) && (asImplemented || !isNewAndUnready(instance))
   const all = instancesOf(data, app.id)
   const wanted = all.filter(({ goal }) => goal === 'Running') // The others are being killed, and are not waited for.
   const old = wanted.filter(({ spec }) => spec.version !== version)
