@@ -29,8 +29,10 @@ for (const lang of ['en', 'zh'] as const) {
       }
       await expect(opening.thought).toBeVisible()
       await expect(page.locator('.sequence .number')).toHaveText(Array.from({ length: 12 }, (_, k) => String(k + 1)))
-      await expect(page.locator('.sequence .row')).toHaveCount(13)
-      await expect(page.locator('.sequence .row').last()).toHaveText(opening.word('means.running', { app: 'my-app' }))
+      await expect(page.locator('.sequence .row')).toHaveCount(12)
+      await expect(page.locator('.sequence .row').last()).toContainText(
+        opening.word('means.running', { app: 'my-app' }),
+      )
       // A text that is still fading in has less contrast.
       await page.waitForFunction(() => document.getAnimations().every(({ playState }) => playState === 'finished'))
       const { violations } = await axeOn(page).analyze()

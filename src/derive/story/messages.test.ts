@@ -17,7 +17,7 @@ const line = ({ step, from, to, meaning, app, offered, state }: StoryMessage): s
   `${step} ${from} > ${to}: ${[meaning, JSON.stringify(offered) ?? app, state].join(' ').trim()}`
 
 describe('the story of the first app', () => {
-  const { narrated: steps, laterUpdates } = narrated(FIRST_APP)
+  const steps = narrated(FIRST_APP)
 
   it('consists of the twelve steps, each with sender, receiver and meaning', () => {
     expect(steps.map(line)).toMatchInlineSnapshot(`
@@ -30,17 +30,6 @@ describe('the story of the first app', () => {
         "6 scheduler > master: accepts my-app",
         "7 master > agent: launches my-app",
         "8 agent > executor: launches my-app",
-        "9 executor > agent: reports my-app TASK_STARTING",
-        "10 agent > master: reports my-app TASK_STARTING",
-        "11 master > scheduler: reports my-app TASK_STARTING",
-        "12 scheduler > client: reports my-app TASK_STARTING",
-      ]
-    `)
-  })
-
-  it('repeats the reports for the running app', () => {
-    expect(laterUpdates.map(line)).toMatchInlineSnapshot(`
-      [
         "9 executor > agent: reports my-app TASK_RUNNING",
         "10 agent > master: reports my-app TASK_RUNNING",
         "11 master > scheduler: reports my-app TASK_RUNNING",
@@ -55,7 +44,7 @@ it('draws each message as the lab does', () => {
   if (!parsed.ok) throw new Error('the scenario is valid')
   const trace = runOf(parsed.value)
   const role = (n: number) => roleOf(trace.text(n), (id) => id === 'agent-1')
-  for (const { sent, kind } of storyOf(trace).narrated) {
+  for (const { sent, kind } of storyOf(trace)) {
     const name = trace.nameAt(sent)
     const entry = messageEntry(name, role(trace.from[sent] as number), role(trace.to[sent] as number))
     expect([name, entry?.kind]).toEqual([name, kind])

@@ -70,11 +70,7 @@ export function storyMessages(trace: TraceStore): readonly StoryMessage[] {
   return found
 }
 
-/** Steps 9 to 12 repeat for each state of the task. Only the first round is narrated; the rest are `laterUpdates`. */
-export function storyOf(trace: TraceStore): Readonly<Record<'narrated' | 'laterUpdates', readonly StoryMessage[]>> {
-  const messages = storyMessages(trace)
-  const firstState = messages.find(({ meaning }) => meaning === 'reports')?.state
-  const isLaterUpdate = ({ meaning, state }: StoryMessage): boolean => meaning === 'reports' && state !== firstState
-  const narrated = messages.filter((message) => !isLaterUpdate(message))
-  return { narrated, laterUpdates: messages.filter(isLaterUpdate) }
+/** Steps 9 to 12 repeat for each state of the task. As in the lab, the numbered round is that of TASK_RUNNING. */
+export function storyOf(trace: TraceStore): readonly StoryMessage[] {
+  return storyMessages(trace).filter(({ meaning, state }) => meaning !== 'reports' || state === 'TASK_RUNNING')
 }

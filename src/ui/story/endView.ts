@@ -24,13 +24,11 @@ function labLinkOf({ id, picture }: LabLink, index: number, { say }: StoryWords)
   return node
 }
 
-/** The sequence diagram for screen readers: the numbered steps as a list, and then the row "running". */
-function spokenRows({ sent, running }: Progress, words: StoryWords): readonly HTMLElement[] {
+/** The sequence diagram for screen readers. */
+function spokenRows({ sent }: Progress, words: StoryWords): HTMLElement {
   const list = element('ol', 'unseen')
   list.append(...sent.map((message) => element('li', '', `${words.fromTo(message)}${words.labelFor(message)}`)))
-  const [first, last] = [running[0], running.at(-1)]
-  if (!first || !last) return [list]
-  return [list, element('p', 'unseen', `${words.fromTo({ from: first.from, to: last.to })}${words.labelFor(first)}`)]
+  return list
 }
 
 /** Writes the content once for each language, so that the focus is kept. */
@@ -47,5 +45,5 @@ export function writeEnd(host: HTMLElement, progress: Progress, words: StoryWord
   const again = element('div', 'again')
   again.append(button('quiet', 'again', say('again')), button('quiet', 'share', say('share')))
   const [levels, kubernetes] = [element('p', 'levels', say('levels')), element('p', 'kubernetes', say('kubernetes'))]
-  host.replaceChildren(thought, levels, ...spokenRows(progress, words), doors, kubernetes, again)
+  host.replaceChildren(thought, levels, spokenRows(progress, words), doors, kubernetes, again)
 }

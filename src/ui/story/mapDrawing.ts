@@ -76,14 +76,14 @@ function messageMarks(message: StoryMessage, progress: Progress, placeOf: PlaceO
 }
 
 export function mapPicture(progress: Progress, placeOf: PlaceOf, words: StoryWords): SvgNode[] {
-  const { current, flying, hasExecutor, cpu, app } = progress
+  const { current, hasExecutor, cpu, app } = progress
   const idleLinks = LINKS.filter((link) => !link.every((role) => role === current?.from || role === current?.to))
   const wires = idleLinks.map(([from, to]) => {
     const isMissing = !hasExecutor && (from === 'executor' || to === 'executor')
     const d = `M${linkEnds(from, to, placeOf).join('L')}`
     return svgNode('path', { key: from, class: isMissing ? 'wire missing' : 'wire', d })
   })
-  const messages = (current ? [current] : flying).map((message) =>
+  const messages = (current ? [current] : []).map((message) =>
     svgNode('g', messageAttributes(message, progress), messageMarks(message, progress, placeOf, words)),
   )
   const label = cpu === 'pending' || cpu === 'running' ? app : ''

@@ -6,7 +6,7 @@ export interface StoryState {
   readonly phase: 'opening' | 'told' | 'end'
   /** Number of the explained message, 1 to `count`; 0 in the opening. */
   readonly n: number
-  /** Whether the message is in flight. At the end: whether the last reports are being animated. */
+  /** Whether the message is in flight. */
   readonly isMoving: boolean
   /** Whether the story continues automatically, at reading speed. */
   readonly isPlaying: boolean
@@ -25,9 +25,8 @@ const atMessage = (n: number): StoryState => ({ ...OPENING, phase: 'told', n })
 const atEnd = (n: number): StoryState => ({ ...OPENING, phase: 'end', n })
 
 function next(state: StoryState, count: number): StoryState {
-  if (state.phase === 'end') return { ...state, isMoving: false }
   if (state.n < count) return { ...atMessage(state.n + 1), isMoving: true, isPlaying: state.isPlaying }
-  return { ...atEnd(count), isMoving: true }
+  return atEnd(count)
 }
 
 /** Returns the state after an event, in a story with `count` messages. */

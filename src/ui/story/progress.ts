@@ -5,12 +5,10 @@ import type { StoryState } from './player.ts'
 export interface Progress {
   /** The numbered rows of the sequence. */
   readonly sent: readonly StoryMessage[]
-  /** The hops of the update "running", which the ending adds as one row. */
-  readonly running: readonly StoryMessage[]
   /** The message of the current step. The ending has none. */
   readonly current: StoryMessage | undefined
-  /** The messages that are being animated, one after another. */
-  readonly flying: readonly StoryMessage[]
+  /** Whether the current message is being animated. */
+  readonly isFlying: boolean
   readonly hasExecutor: boolean
   /** The state of the agent's only CPU. `pending`: it has a task that is not running yet. */
   readonly cpu: 'free' | 'offered' | 'pending' | 'running'
@@ -19,36 +17,22 @@ export interface Progress {
 }
 
 function cpuOf(arrived: readonly StoryMessage[], current: StoryMessage | undefined): Progress['cpu'] {
-  // The process is already running when its first status update reaches the client.
-  if (arrived.some(({ to }) => to === 'client')) return 'running'
+  if (current?.meaning === 'reports' || arrived.at(-1)?.meaning === 'reports') return 'running'
   if (arrived.some(({ to }) => to === 'agent')) return 'pending'
   const last = arrived.at(-1)?.meaning
   return current?.meaning === 'offers' || last === 'offers' || last === 'accepts' ? 'offered' : 'free'
 }
 
-export function progressOf(
-  { phase, n, isMoving }: StoryState,
-  narrated: readonly StoryMessage[],
-  laterUpdates: readonly StoryMessage[],
-): Progress {
-  const isEnd = phase === 'end'
-  const sent = isEnd ? narrated : narrated.slice(0, n)
-  const newest = isEnd ? laterUpdates : narrated.slice(n - 1, n)
-  const flying = isMoving ? newest : []
-  const current = isEnd ? undefined : newest[0]
-  const arrived = sent.filter((message) => !flying.includes(message))
+export function progressOf({ phase, n, isMoving }: StoryState, narrated: readonly StoryMessage[]): Progress {
+  const sent = phase === 'end' ? narrated : narrated.slice(0, n)
+  const current = phase === 'end' ? undefined : narrated[n - 1]
+  const arrived = sent.filter((message) => !isMoving || message !== current)
   const hasExecutor = arrived.some(({ to }) => to === 'executor')
-  const running = isEnd ? laterUpdates : []
-  return { sent, running, current, flying, hasExecutor, cpu: cpuOf(arrived, current), app: sent.at(-1)?.app }
+  return { sent, current, isFlying: isMoving, hasExecutor, cpu: cpuOf(arrived, current), app: sent.at(-1)?.app }
 }
 
 /** The SVG attributes that style and animate a message. Its key stays the same from the steps to the ending. */
-export function messageAttributes(message: StoryMessage, { current, flying }: Progress) {
-  const turn = flying.indexOf(message)
-  const classes = [message.kind, message === current && 'current', turn >= 0 && (current ? 'flying' : 'flying in-turn')]
-  return {
-    key: `${message.step} ${message.state}`,
-    class: `message ${classes.filter(Boolean).join(' ')}`,
-    style: `--turn: ${Math.max(0, turn)}`,
-  }
+export function messageAttributes(message: StoryMessage, { current, isFlying }: Progress) {
+  const classes = [message.kind, message === current && (isFlying ? 'current flying' : 'current')]
+  return { key: String(message.step), class: `message ${classes.filter(Boolean).join(' ')}` }
 }

@@ -3,7 +3,7 @@
  * - `opening`: the start screen. An `OpeningScene` plays a launch of its own there.
  * - `told`: the guided tour. The arrow of message number `state.n` (from 1) is animated (`state.isMoving`), and a card
  *   explains it.
- * - `end`: the TASK_RUNNING updates are animated (`state.isMoving` again), and then the whole launch is shown.
+ * - `end`: the whole launch is shown.
  */
 import { FIRST_MESSAGE, STEP_COUNT, type StoryMessage, storyOf } from '#derive/story/messages.ts'
 import type { LabHandover } from '#store/session/handover.ts'
@@ -25,19 +25,12 @@ import { addStepStyles } from './stepStyles.ts'
 import type { Lang } from '#content/locales/words.ts'
 
 const FLIGHT_MS = 1000
-const LATER_UPDATES_MS = 2300
-
-/** The end begins with the animation of the later updates, which still uses the layout of `told`. */
-const showsLaterUpdates = ({ phase, isMoving }: StoryState): boolean => phase === 'end' && isMoving
-const displayedPhase = (state: StoryState): StoryState['phase'] => (showsLaterUpdates(state) ? 'told' : state.phase)
 
 export class StoryPage {
   state: StoryState = OPENING
   words: StoryWords
   /** The messages that the tour explains. Only the first is known until the launch is simulated. */
   narrated: readonly StoryMessage[] = [FIRST_MESSAGE]
-  /** The TASK_RUNNING updates that follow those messages. They get no cards. */
-  private laterUpdates: readonly StoryMessage[] = []
   private cancelTimer: (() => void) | undefined
   readonly scene: OpeningScene
   readonly host: HTMLElement
@@ -64,9 +57,7 @@ export class StoryPage {
 
   /** Called when the launch is simulated: the story continues with the run's messages. */
   onRunFinished(): void {
-    const { narrated, laterUpdates } = storyOf(this.run.trace)
-    this.narrated = narrated
-    this.laterUpdates = laterUpdates
+    this.narrated = storyOf(this.run.trace)
     this.render()
     if (!this.state.isMoving) this.scheduleNext() // Playing may have been waiting for the messages.
   }
@@ -88,7 +79,7 @@ export class StoryPage {
     else if (!wasOpening) this.scene.start()
     if (phase !== before.phase) scrollTo(0, 0)
     // If the user presses Next again at the end, `data-settled` makes the CSS skip the rest of the entrance animation.
-    const staysAtEnd = displayedPhase(before) === 'end' && phase === 'end'
+    const staysAtEnd = before.phase === 'end' && phase === 'end'
     host.toggleAttribute('data-settled', staysAtEnd)
     this.render()
     this.scheduleNext()
@@ -97,14 +88,14 @@ export class StoryPage {
   /** Schedules a message's arrival or, while playing, the next message after the sentence's reading time. */
   private scheduleNext(): void {
     this.cancelTimer?.()
-    const { phase, isMoving, isPlaying, n } = this.state
+    const { isMoving, isPlaying, n } = this.state
     const sendAfter = (ms: number, event: StoryEvent): void => {
       this.cancelTimer = setVisibleTimeout(() => this.send(event), ms)
     }
     const message = this.narrated[n - 1]
     const newcomer = newcomerOf(this.narrated, n)
     const introduction = newcomer ? this.words.say(`meet.${newcomer}`) : ''
-    if (isMoving) sendAfter(phase === 'end' ? LATER_UPDATES_MS : FLIGHT_MS, { do: 'arrive' })
+    if (isMoving) sendAfter(FLIGHT_MS, { do: 'arrive' })
     else if (isPlaying && message)
       sendAfter(readingTimeMs(`${this.words.sentenceFor(message)} ${introduction}`), { do: 'next' })
   }
@@ -116,11 +107,11 @@ export class StoryPage {
 
   render(): void {
     const { host, state, words, narrated } = this
-    const phase = displayedPhase(state)
+    const { phase } = state
     this.showPhase(phase)
     if (phase === 'opening') return this.scene.render()
     setControls(host, state, STEP_COUNT, words)
-    const progress = progressOf(state, narrated, this.laterUpdates)
+    const progress = progressOf(state, narrated)
     if (phase === 'end') writeEnd(find(host, '.end'), progress, words)
     // The card comes first, because its explanation takes space from the drawings.
     const { n } = state

@@ -8,7 +8,7 @@ import { storyWords } from './storyWords.ts'
 
 const parsed = parseScenario(FIRST_APP)
 if (!parsed.ok) throw new Error('the scenario is valid')
-const { narrated } = storyOf(runOf(parsed.value))
+const narrated = storyOf(runOf(parsed.value))
 
 it('starts with the message that is animated while the simulator starts', () => {
   const { sent: _, delivered: __, ...first } = FIRST_MESSAGE

@@ -18,15 +18,13 @@ export type StoryKey = keyof TextsOf<'story'> | 'language'
 
 export type StoryWords = ReturnType<typeof storyWords>
 
-const taskStateKey = ({ state }: StoryMessage) => (state === 'TASK_RUNNING' ? 'running' : 'starting')
-
 /** The tour numbers the steps of a launch. This is the step in which the master makes its first offer. */
 const FIRST_OFFER_STEP = 2
 
 function labelKey(message: StoryMessage): StoryKey {
   // The tour's only decline happens because no app waits yet.
   if (message.meaning === 'declines') return 'means.nothingWaits'
-  if (message.meaning === 'reports') return `means.${taskStateKey(message)}`
+  if (message.meaning === 'reports') return 'means.running'
   return `means.${message.meaning}` as StoryKey
 }
 
@@ -49,7 +47,6 @@ export function storyWords(lang: Lang) {
   const amount = (size: CpusAndMemory): string => cpusAndMemoryText(words, size.cpus, size.memMb)
   const paramsOf = (message: StoryMessage): Params => ({
     ...(message.app && { app: message.app }),
-    ...(message.state && { state: say(`state.${taskStateKey(message)}`) }),
     ...(message.offered && { cpus: cpus(message.offered.cpus), amount: amount(message.offered) }),
   })
   return {
