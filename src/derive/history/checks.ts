@@ -1,4 +1,5 @@
 /** The reported results of a task's health and readiness checks. */
+import type { TraceStore } from '#model/trace/store.ts'
 import { reallyServes } from './service.ts'
 import { stepAt, stepsUntil } from './steps.ts'
 import type { Task, TaskStep } from './types.ts'
@@ -37,6 +38,18 @@ export function checkResultsUntil({ checks, steps }: Task, ordinal: number): Che
   const current = byState[state] ?? null
   const holder = checks?.checkers.includes('scheduler') ? 'scheduler' : 'master'
   return { goal, holder, results, current, isOver: current === null && state !== 'launching' }
+}
+
+/**
+ * What the master or the scheduler knows of a task's checks. Only the scheduler waits for them, and it hears the
+ * results of an executor's checks after the master.
+ */
+export function checkKnownTo(role: string, trace: TraceStore, task: Task, ordinal: number): ReportedCheck | null {
+  const { holder, current = null } = checkResultsUntil(task, ordinal) ?? {}
+  if (role === holder) return role === 'master' && current === 'unchecked' ? null : current
+  if (role !== 'scheduler') return null
+  const lastUpdate = task.records.findLast((record) => record <= ordinal && trace.seenBy(record) === 'scheduler')
+  return checkResultsUntil(task, lastUpdate ?? -1)?.current ?? null
 }
 
 /** Whether the process has died, turned unhealthy or recovered, and no check has reported that yet. */
