@@ -3,6 +3,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
+import type { TraceChunk } from '#model/trace/chunk.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { CLUSTER } from '#sim/components/index.ts'
 import type { Focus } from '#sim/kernel/definition.ts'
@@ -24,6 +25,8 @@ interface ReplayOptions {
   readonly bodies?: boolean
   /** The run halts at this many records; by default at the kernel's limit. */
   readonly maxRecords?: number
+  /** Receives each part of the trace, so that the page can read the run too. */
+  readonly onChunk?: (chunk: TraceChunk) => void
 }
 
 /** A run up to the moment that the user asks about (the question). */
@@ -42,13 +45,15 @@ export class Replay {
   events = 0
   readonly meter: EventMeter
   readonly focus: Focus | null
+  private readonly onChunk: ReplayOptions['onChunk']
 
-  private constructor(run: Run, trace: TraceStore, scenario: Scenario, { meter, focus }: ReplayOptions) {
+  private constructor(run: Run, trace: TraceStore, scenario: Scenario, { meter, focus, onChunk }: ReplayOptions) {
     this.run = run
     this.trace = trace
     this.scenario = scenario
     this.meter = meter ?? { events: 0 }
     this.focus = focus ?? null
+    this.onChunk = onChunk
   }
 
   /** A run at time 0. */
@@ -79,7 +84,9 @@ export class Replay {
       const eventCount = this.run.events - eventsBefore
       this.events += eventCount
       this.meter.events += eventCount
-      this.trace.append(this.run.takeChunk())
+      const chunk = this.run.takeChunk()
+      this.trace.append(chunk)
+      this.onChunk?.(chunk)
       yield
       const isStepFull = eventCount === eventsPerStep // If not, no event is left before `untilMs`.
       if (!canContinue || !isStepFull) return canContinue

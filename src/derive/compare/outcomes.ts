@@ -18,6 +18,7 @@ import {
 import type { ComponentState, InstanceCounts, Workload } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type Both, forBothSides, SIDES } from './chapters.ts'
+import { typicalTasksOf } from './contest.ts'
 
 export interface WorkloadOutcome {
   readonly workload: Workload
@@ -37,6 +38,8 @@ export interface WorkloadOutcome {
   /** Number of tasks with an unplanned end. */
   readonly failures: number
   readonly version: number
+  /** In a contest of short tasks, how many it typically runs. */
+  readonly typicalTasks: number | null
   /** The agents of its reachable live tasks, sorted. */
   readonly agents: readonly string[]
 }
@@ -50,6 +53,7 @@ const KINDS = [
   'presence',
   'running',
   'down',
+  'split',
   'wanted',
   'unconfirmed',
   'version',
@@ -81,7 +85,7 @@ export interface Outcomes {
 }
 
 /** Runs that reach the wanted count less than this apart count as equally fast. */
-const SAME_TIME_MS = 500
+export const SAME_TIME_MS = 500
 
 /** `divergesAtMs`: the runs are identical before this time. */
 export function compareOutcomes(moments: Both<TraceMoment>, divergesAtMs: number): Outcomes {
@@ -115,10 +119,11 @@ export function compareOutcomes(moments: Both<TraceMoment>, divergesAtMs: number
 }
 
 function outcomeOf(
-  { ordinal, at }: TraceMoment,
+  run: TraceMoment,
   workload: Workload,
   [fromMs, untilMs]: readonly [number, number],
 ): WorkloadOutcome | null {
+  const { ordinal, at } = run
   const steps = stepsUntil(workload.counts, ordinal)
   const counts = steps.at(-1)
   // A deleted app has no outcome, whereas a job keeps its outcome after it has finished.
@@ -149,6 +154,7 @@ function outcomeOf(
     outOfContactMs: durationOf(outOfContact),
     failures: tasks.filter(({ step }) => step?.state === 'ended' && !step.end.planned && step.atMs >= fromMs).length,
     version: stepAt(workload.versions, ordinal)?.number ?? 1,
+    typicalTasks: typicalTasksOf(run, workload),
     agents: [...new Set(live.map(({ agent }) => agent))].sort(),
   }
 }
@@ -160,6 +166,8 @@ function lastGainMs(levels: readonly Level[]): number | undefined {
 
 function findMainDifference({ left, right }: Both<WorkloadOutcome | null>): DifferenceKind | null {
   if (!left || !right) return 'presence'
+  if (left.typicalTasks !== null && right.typicalTasks !== null)
+    return left.typicalTasks === right.typicalTasks ? null : 'split'
   const areApart = (a: number | null, b: number | null): boolean =>
     a !== null && b !== null && Math.abs(a - b) >= SAME_TIME_MS
   const isSameWait =

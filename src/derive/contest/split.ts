@@ -34,7 +34,7 @@ const MIN_USUAL_SHARE = 1 / 3
  * Short tasks make the split wobble, and any one moment may fall into a gap between two of them. So a phase that has its
  * result, or is over, states its usual split, for as long as all teams wait.
  */
-function splitAt(
+export function splitAt(
   scan: Scan,
   { teams, plan, firstOrdinal, visibleFromOrdinal, end, previous }: Phase,
   ordinal: number,

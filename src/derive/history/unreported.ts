@@ -1,7 +1,9 @@
 /** An instance that serves is only called "started" until its scheduler has heard TASK_RUNNING. */
 import { getOrAdd } from '#base/collections.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { max } from 'd3'
 import { memoizePerTrace } from '../trace/perTrace.ts'
+import type { CensusRow } from './census.ts'
 import { reallyServes } from './service.ts'
 import { countStepsUntil } from './steps.ts'
 import type { ServiceStep, Task, Workload } from './types.ts'
@@ -39,4 +41,26 @@ const HAS_RUN = /^TASK_(?:RUNNING|FINISHED)$/
 
 function reportOf(trace: TraceStore, { records }: Task): number {
   return records.find((k) => trace.seenBy(k) === 'scheduler' && HAS_RUN.test(trace.nameAt(k))) ?? Infinity
+}
+
+/** Whether the status update that led to a task record says that the task is healthy. */
+function reportsHealthy(trace: TraceStore, record: number): boolean {
+  let update = record
+  while (update >= 0 && trace.typeOf(update) !== 'delivered') update = trace.cause[update] ?? -1
+  return update >= 0 && trace.bodyBoolean(trace.sentRecordOf(update), 'healthy') === true
+}
+
+/** The result of a health check that the executor runs reaches the scheduler in a further update. */
+function servingReportOf(trace: TraceStore, task: Task): number {
+  if (!task.checks?.checkers.includes('executor')) return reportOf(trace, task)
+  return task.records.find((k) => trace.seenBy(k) === 'scheduler' && reportsHealthy(trace, k)) ?? Infinity
+}
+
+/** When the last of some instances began to serve, and when their scheduler knew that of all. Infinity for never. */
+export function reportTimesOf(trace: TraceStore, instances: readonly CensusRow[]) {
+  const reports = instances.flatMap(({ tasks }) => tasks.map((task) => servingReportOf(trace, task)))
+  return {
+    servingMs: max(instances, ({ state, sinceMs }) => (state === 'serving' ? sinceMs : Infinity)) ?? Infinity,
+    reportedMs: trace.at[max(reports) ?? Infinity] ?? Infinity,
+  }
 }

@@ -13,11 +13,11 @@ export type BranchNameParam = Value | readonly string[] | { readonly key: string
 export type BranchNameParts = Readonly<Record<string, BranchNameParam>>
 
 /**
- * What a name is generated from: an action (on one target or on several `hosts`), a proposed fix, the key of a shared
+ * What a name is generated from: an action (on several `hosts`, or after a `step` of a launch), a proposed fix, the key of a shared
  * text or of a feature's text, or a template in each language.
  */
 export type BranchNameOrigin =
-  | { readonly is: 'action'; readonly action: Omit<Action, 'atMs'>; readonly hosts?: readonly string[] }
+  | Readonly<{ is: 'action'; action: Omit<Action, 'atMs'>; hosts?: readonly string[]; step?: number }>
   | ({ readonly is: 'fix' } & FixLabel)
   | { readonly is: 'key'; readonly key: string; readonly params: Params }
   | { readonly is: 'text'; readonly feature: Feature; readonly key: string; readonly parts: BranchNameParts }

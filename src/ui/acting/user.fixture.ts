@@ -1,10 +1,13 @@
 /** A user who reads the caption and follows its suggestions, below the browser. */
 import { forBothSides } from '#derive/compare/chapters.ts'
+import { editsBetween } from '#derive/compare/edits.ts'
+import { compareResults } from '#derive/compare/incidents.ts'
 import { compareOutcomes } from '#derive/compare/outcomes.ts'
 import { describedApp, suggestionsAt } from '#derive/experiments.ts'
 import { showsSummary } from '#derive/moment/summary.ts'
 import { replayToTest } from '#derive/replays.ts'
 import { resultLines } from '#derive/result/resultText.fixture.ts'
+import { DEFAULT_VIEW } from '#derive/view.ts'
 import { replayExperiments } from '#features/whatIf/ui/replays.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { simulateComparedBranch } from '#store/compare/comparedRun.ts'
@@ -45,12 +48,14 @@ function comparisonLines({ app, work }): readonly string[] {
   const nameOf = (id: string): string => (branches[id].parent ? branches[id].name : WORDS.t('branch.main'))
   const words = compareWords(WORDS.with('compare'), sideNames(WORDS, branches, { left, right }, nameOf))
   const outcomes = compareOutcomes(runs, identicalUntilMs(runs.left.document, runs.right.document))
-  const { headline, paragraphs } = summaryOf(words, runs, outcomes)
+  const edits = editsBetween(runs.left.document, runs.right.document)
+  const { causes, subjects } = compareResults(runs, edits, { ...DEFAULT_VIEW, figure: 'overview' }, WORDS)
+  const { headline, paragraphs } = summaryOf(words, runs, outcomes, subjects)
   const tables = outcomes.workloads.map((one) => {
     const rows = figureRows(words, one).map((row) => `[${row.label}: ${row.left.text} | ${row.right.text}]`)
     return `${workloadName(one.workload)} ${rows.join(' ')}`
   })
-  return [headline, ...tables, ...paragraphs]
+  return [headline, ...tables, ...Object.values(causes ?? {}), ...paragraphs]
 }
 
 export async function userOf(scenarioId = 'playground') {
@@ -69,7 +74,7 @@ export async function userOf(scenarioId = 'playground') {
       const replay = isSummary ? replayToTest(now, describedApp(now, { chapter, result })) : null
       const tested = replay ? await replayExperiments(app, replay, new AbortController().signal) : []
       const { experiments, mayCompare = false } = suggestionsAt(now, { chapter, result }, !isSummary, tested)
-      return experimentEntries(app, WORDS, now, experiments, { mayCompare })
+      return experimentEntries(app, WORDS, now, experiments, { mayCompare, result })
     },
     /** The caption, or the summary of the comparison. */
     read(): readonly string[] {

@@ -10,7 +10,13 @@ function measureLaterChoices(list: HTMLElement): void {
   list.style.setProperty('--later-choices', `${px}px`)
 }
 
-export function TryNext({ choices }: { readonly choices: readonly Choice[] }): ReactNode {
+interface TryNextProps {
+  readonly choices: readonly Choice[]
+  /** Whether more choices may be appended. */
+  readonly isGrowing?: boolean
+}
+
+export function TryNext({ choices, isGrowing }: TryNextProps): ReactNode {
   const { t } = useWords('caption')
   const list = useRef<HTMLFieldSetElement>(null)
   const isEmpty = choices.length === 0
@@ -23,7 +29,7 @@ export function TryNext({ choices }: { readonly choices: readonly Choice[] }): R
   }, [isEmpty])
   if (isEmpty) return null
   return (
-    <fieldset ref={list} className={styles.experiments}>
+    <fieldset ref={list} className={styles.experiments} data-growing={isGrowing || undefined}>
       <legend>{t('tryNext')}</legend>
       <ChoiceList choices={choices} />
     </fieldset>

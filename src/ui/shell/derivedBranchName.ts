@@ -4,7 +4,7 @@ import type { BranchNameOrigin } from '#store/session/branchName.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import type { Branch } from '#store/session/session.ts'
 import { actionLabel, hostsActionLabel } from '../acting/actionLabel.ts'
-import { featureSentence, formatBranchTemplate } from '../acting/branchName.ts'
+import { branchNameAfterStep, featureSentence, formatBranchTemplate } from '../acting/branchName.ts'
 import { fixText } from '../panels/explain/why/displayText.ts'
 
 /** Returns an empty text if a stored cause is damaged; the branch then keeps its name. */
@@ -20,6 +20,7 @@ function nameOf(words: Words, from: BranchNameOrigin, branch: Branch): string {
   switch (from.is) {
     case 'action': {
       const action = from.action as ActionDraft
+      if (from.step) return branchNameAfterStep(words, action, from.step).text
       if (!from.hosts) return actionLabel(words, action)
       return hostsActionLabel(words, action, { scenario: branch.scenario, at: branch.forkedAtMs ?? 0 }, from.hosts)
     }

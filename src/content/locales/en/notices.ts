@@ -6,6 +6,7 @@ export default {
   'notice.whatIf.unknownSubject': 'At this moment the run has no app, framework or role “{subject}”.',
   'notice.whatIf.noSubject': 'The setting “{setting}” does not apply to this app, framework or role.',
   'notice.whatIf.nothingRuns': 'What if needs an app or a job. Submit one, or play the run until it has one.',
+  'notice.whatIf.noCrash': 'To try another step, crash the master, the scheduler or an agent during a launch.',
   'notice.whatIf.hidden': 'What if would give the answer away. It opens once the cause is shown.',
   'notice.branched': 'Created the branch “{name}”. The original is kept.',
   'notice.onlyBranch': 'There is only one branch. To create another, go back in time and change something.',

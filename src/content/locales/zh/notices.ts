@@ -5,6 +5,7 @@ export default {
   'notice.whatIf.unknownSubject': '此刻的运行中没有名为“{subject}”的应用、框架或角色。',
   'notice.whatIf.noSubject': '设置“{setting}”不适用于这个应用、框架或角色。',
   'notice.whatIf.nothingRuns': '“如果……”需要一个应用或作业。请先提交一个，或播放到它出现。',
+  'notice.whatIf.noCrash': '要尝试其他步骤，请先在启动过程中让管理节点、调度器或代理进程崩溃。',
   'notice.whatIf.hidden': '“如果……”会泄露答案，原因揭晓后才能打开。',
   'notice.branched': '已建立分支：{name}。原来的运行保留。',
   'notice.onlyBranch': '只有一个分支。回到过去做一个操作，或修改场景，就有两个分支可以比较。',

@@ -19,7 +19,7 @@ const LAYERS = {
 } as const satisfies Record<string, (step: TrackStep) => number>
 
 interface TrackProps {
-  readonly outcome: Outcome
+  readonly outcome: Pick<Outcome, 'track' | 'marks' | 'wanted'>
   readonly startMs: number
   readonly endMs: number
   /** The count at the upper edge, which all rows share. */

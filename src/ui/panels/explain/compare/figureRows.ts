@@ -1,6 +1,6 @@
-/** The rows of the table in which a workload's figures of both runs stand side by side. */
+/** The rows of the table in which a workload's figures of both runs stand side by side. Equal rows are left out. */
 import { type Both, forBothSides, SIDES } from '#derive/compare/chapters.ts'
-import type { WorkloadComparison, WorkloadOutcome } from '#derive/compare/outcomes.ts'
+import { SAME_TIME_MS, type WorkloadComparison, type WorkloadOutcome } from '#derive/compare/outcomes.ts'
 import type { CompareWords } from './compareWords.ts'
 
 interface Cell {
@@ -9,6 +9,12 @@ interface Cell {
 }
 
 type Row = Both<Cell> & { readonly label: string }
+
+const differs = ({ left, right }: Row): boolean => left.text !== right.text
+
+/** If none differs, the first row shows the state of both runs. */
+const differing = (rows: readonly Row[]): readonly Row[] =>
+  rows.some(differs) ? rows.filter(differs) : rows.slice(0, 1)
 
 export function figureRows({ t, duration, number }: CompareWords, app: WorkloadComparison): readonly Row[] {
   const outcomes = SIDES.flatMap((side) => app[side] ?? [])
@@ -38,14 +44,24 @@ export function figureRows({ t, duration, number }: CompareWords, app: WorkloadC
   })
   const failed = row(t('figure.failed'), ({ failures }) => ({ text: number(failures), isTrouble: failures > 0 }))
   const most = row(t('figure.most'), ({ service }) => ({ text: number(service.most), isTrouble: false }))
-  if (isJob) return outcomes.some(({ counts }) => counts.wanted > 0) ? [serving, failed] : [failed]
+  const typical = row(t('figure.typical'), ({ typicalTasks }) => ({
+    text: number(typicalTasks ?? 0),
+    isTrouble: false,
+  }))
+  if (outcomes.every(({ typicalTasks }) => typicalTasks !== null)) return differing([typical, failed])
+  if (isJob) return differing(outcomes.some(({ counts }) => counts.wanted > 0) ? [serving, failed] : [failed])
+  const wasDegraded = outcomes.some(({ service }) => service.shortMs >= service.downMs + SAME_TIME_MS)
   // An app that has not served yet is waiting, not down.
   const hasServed = outcomes.every(({ service }) => service.most > 0)
-  return [
-    serving,
+  const losses = [
     ...(hasServed || outcomes.some(({ service }) => service.downMs > 0) ? [down] : []),
-    ...(outcomes.some(({ service }) => service.shortMs > service.downMs) ? [short] : []),
-    ...(outcomes.some(({ service, counts }) => service.most > counts.wanted) ? [most] : []),
-    ...(outcomes.length === 2 && since.left.text !== since.right.text ? [since] : []),
+    ...(wasDegraded ? [short] : []),
   ]
+  return differing([
+    serving,
+    ...losses,
+    ...(outcomes.some(({ service, counts }) => service.most > counts.wanted) ? [most] : []),
+    // The end of a loss says no more than its length.
+    ...(outcomes.length === 2 && !losses.some(differs) ? [since] : []),
+  ])
 }

@@ -67,7 +67,9 @@ export function useNavigation(comparison: Comparison) {
   }, [])
   const openChapter = (pair: ChapterPair): void => setChoice({ comparison, cursor, pair, difference: null })
   const isChosen = Boolean(choice?.difference) // Whether the user navigated to `marked`.
-  return { comparison, openChapterIds, marked, isChosen, goTo, step, openChapter }
+  // A difference is marked in the aligned rows, which take the place of the incidents for as long as it is chosen.
+  const incidents = isChosen ? null : comparison.incidents
+  return { comparison, incidents, openChapterIds, marked, isChosen, goTo, step, openChapter }
 }
 
 /** A link has the row that its sender selected, but not the pair that they opened for it. */

@@ -1,0 +1,34 @@
+/** Finds the result at which the run of a row pauses. */
+import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
+import { pauseOrdinal } from '#derive/loss/pause.ts'
+import type { Moment, MomentWords } from '#derive/moment/moment.ts'
+import { findOutcomeRecord } from '#derive/outcome.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { Subject } from '#features/whatIf/model/trial.ts'
+import { isLooping } from './outcome.ts'
+import type { Plan } from './plan.ts'
+import { isTeam } from './subjects.ts'
+import { trackOf } from './track.ts'
+
+export type RowPeriod = Pick<Plan, 'fromMs' | 'toMs' | 'lastChangeMs'> & { readonly target: Subject }
+
+/** The result of the last change, unless a timer changes the subject's service after that. */
+export function resultOrdinal(
+  { trace, scenario }: Pick<TraceMoment, 'trace' | 'scenario'>,
+  { target, fromMs, toMs, lastChangeMs }: RowPeriod,
+  words: MomentWords,
+  momentAt: (ordinal: number) => Moment,
+): number {
+  const end = { trace, scenario, at: toMs, ordinal: trace.ordinalAt(toMs) }
+  const usual = findOutcomeRecord(
+    pageOverviewOf(trace, scenario, words),
+    { ...end, at: Infinity },
+    { atMs: lastChangeMs },
+  )
+  const track = trackOf(end, target, fromMs)
+  const last = track.at(-1)
+  const keepsChanging = isTeam(target.workload) ? last && last.wanted > last.serving : isLooping(end, target)
+  const settledMs = Math.max(lastChangeMs, last?.atMs ?? 0)
+  if (usual !== null && (keepsChanging || (trace.at[usual] as number) >= settledMs)) return usual
+  return pauseOrdinal(trace, settledMs, momentAt)
+}
