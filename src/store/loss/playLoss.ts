@@ -66,7 +66,7 @@ export async function playLoss(
   const branch = await waitForRecords(opener.writer, { atMs }, { endsOnEdit: true, endsOnSeek: true })
   if (!branch) return
   const momentAt = (ordinal: number) => momentOf(store.getState(), words, cursorAtRecord(branch.trace, ordinal))
-  intents.playUntil(pauseOrdinal(branch.trace, answer.resultAtMs, momentAt))
+  intents.playTo({ ordinal: pauseOrdinal(branch.trace, answer.resultAtMs, momentAt), isFinal: true })
 }
 
 /** Undefined if the search fails, or if the user cancels it, moves on or edits the run. */

@@ -55,9 +55,8 @@ it('plays a launch as slowly again after a jump back to its start', async () => 
   const { app, launch, watch } = await playground()
   const start = app.store.getState().cursor
   const firstMs = await launch('/web')
-  const { ordinal } = app.store.getState().cursor
   app.playback.pauseAt(start)
-  app.intents.playUntil(ordinal)
+  app.intents.setPlaying(true)
   expect(Math.abs((await watch()) - firstMs)).toBeLessThan(1500)
 })
 

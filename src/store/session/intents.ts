@@ -16,6 +16,7 @@ import type { Cursor, Lang, Marker, Notice, Selection } from './session.ts'
 import { closeBranch, undoOrRedoOneStep } from './undo.ts'
 import { withActionAfter, applyAction, branchHere, edit, editFrom } from './userEdits.ts'
 import { isAtPresent, liveStore } from '../live/live.ts'
+import { startingFromCursor, type Target, targetAhead, targetOf } from '../playback/target.ts'
 import type { Settings } from '../persistence/settings.ts'
 import { compareWith } from '../compare/comparing.ts'
 
@@ -57,7 +58,9 @@ export function makeIntents(writer: SessionWriter, panels: OpenPanelsStore) {
     seek: (cursor: Cursor) => seek(writer, cursor),
     stopReplaying: () => stopWaiting(writer),
     setPlaying: (playing: boolean) => setPlaying(writer, playing),
-    /** Plays up to a record and stops there. */
+    /** Gives the branch a new target, and plays. */
+    playTo: (target: Omit<Target, 'from'> | null) => playTo(writer, target),
+    /** A step of several rows, up to a record. A pause forgets it. */
     playUntil: (ordinal: number) => writer.set({ playing: true, playUntil: ordinal }),
     setSpeed: (speed: number) => writer.set({ speed: Math.min(MAX_SPEED, Math.max(MIN_SPEED, speed)) }),
     setView: setView.bind(null, writer),
@@ -73,7 +76,15 @@ export function makeIntents(writer: SessionWriter, panels: OpenPanelsStore) {
 /** Each step pauses first, so a pause that changes nothing must not notify the panels. */
 function setPlaying(writer: SessionWriter, playing: boolean): void {
   const { session } = writer
-  if (session.playing !== playing || session.playUntil !== null) writer.set({ playing, playUntil: null })
+  if (session.playing === playing && session.playUntil === null) return
+  if (playing && targetOf(session)) playTo(writer, targetAhead(session))
+  else writer.set({ playing, playUntil: null })
+}
+
+function playTo(writer: SessionWriter, target: Omit<Target, 'from'> | null): void {
+  const { session } = writer
+  const branch = { ...currentBranch(session), target: target && startingFromCursor(session, target) }
+  writer.set({ playing: true, playUntil: null, branches: { ...session.branches, [branch.id]: branch } })
 }
 
 function seek(writer: SessionWriter, cursor: Cursor): void {

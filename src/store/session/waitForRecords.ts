@@ -1,12 +1,13 @@
 /** The one way to have the worker simulate further than it does by itself, and to wait for that. */
 import { isLive } from '../live/live.ts'
+import { targetOf } from '../playback/target.ts'
 import { type Branch, currentBranch, type Session } from './session.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 import { hasFailed, meetsNeed, type Need } from './simulated.ts'
 
 interface WaitOptions {
   readonly signal?: AbortSignal
-  /** Whether an edit cancels the wait. The growth of a live cluster's document is no edit. */
+  /** Whether an edit cancels the wait. A run that only grows, as a live cluster's does, is not edited. */
   readonly endsOnEdit?: boolean
   /** Whether a move of the cursor cancels the wait. */
   readonly endsOnSeek?: boolean
@@ -46,7 +47,9 @@ export function waitUntilOpen(writer: SessionWriter): Promise<void> {
 
 function cancelsWait(now: Session, start: Session, { signal, endsOnEdit, endsOnSeek }: WaitOptions): boolean {
   if (signal?.aborted || now.lifetime !== start.lifetime || now.current !== start.current) return true
-  if (endsOnEdit && !isLive(now) && currentBranch(now).epoch !== currentBranch(start).epoch) return true
+  const change = targetOf(now)?.change
+  const grows = isLive(now) || (change !== undefined && change === targetOf(start)?.change)
+  if (endsOnEdit && !grows && currentBranch(now).epoch !== currentBranch(start).epoch) return true
   return endsOnSeek === true && hasMoved(now, start)
 }
 

@@ -73,20 +73,24 @@ function menusAt({ app, moment }, rng) {
   ]
 }
 
+export function randomEntry(user, rng) {
+  const menus = menusAt(user, rng).map((menu) => menu.filter(({ disabledReason }) => !disabledReason))
+  return pick(
+    rng,
+    pick(
+      rng,
+      menus.filter(({ length }) => length > 0),
+    ),
+  )
+}
+
 export async function randomSession(seed: number, actionCount: number) {
   const rng = makeRng(seed, 'session')
   const user = await userOf()
   user.app.intents.setSpeed(MAX_SPEED)
   const pauses = []
   while (pauses.length < actionCount) {
-    const menus = menusAt(user, rng).map((menu) => menu.filter(({ disabledReason }) => !disabledReason))
-    const { label, run } = pick(
-      rng,
-      pick(
-        rng,
-        menus.filter(({ length }) => length > 0),
-      ),
-    )
+    const { label, run } = randomEntry(user, rng)
     const clickMs = user.at()
     run()
     const actionMs = Math.floor(user.at()) + 1

@@ -14,14 +14,16 @@ import type { App } from '#store/app.ts'
 import { findBranchByDocument } from '#store/links/opening.ts'
 import { isLive } from '#store/live/live.ts'
 import { momentOf } from '#store/playback/moment.ts'
-import { jumpBackToOutcome } from '#store/playback/outcome.ts'
+import { placeTarget } from '#store/playback/targetSearch.ts'
 import type { BranchName } from '#store/session/branchName.ts'
 import { openBranch } from '#store/session/openBranch.ts'
-import { type Branch, currentBranch, cursorAtRecord } from '#store/session/session.ts'
+import { type Branch, cursorAtRecord } from '#store/session/session.ts'
 import { waitForRecords } from '#store/session/waitForRecords.ts'
 
 /** A result is recognised only from the records that follow it. */
 const LOOK_AHEAD_MS = 10_000
+
+const UNKNOWN_RESULT = { ordinal: null, isFinal: false }
 
 const extended = (document: ScenarioDocument, { toMs }: Plan): ScenarioDocument => ({ ...document, untilMs: toMs })
 
@@ -78,22 +80,20 @@ async function simulatePeriod({ store, intents, opener }: App, plan: Plan, name:
   const simulate = () => waitForRecords(opener.writer, { atMs: plan.toMs + LOOK_AHEAD_MS }, { endsOnEdit: true })
   const branch = await simulate()
   if (!branch || !stopsTooEarly(branch, plan)) return branch
-  intents.edit(extended(branch.document, plan), name, store.getState().current)
+  const { current, playing } = store.getState()
+  intents.edit(extended(branch.document, plan), name, current)
+  if (playing) intents.playTo(UNKNOWN_RESULT)
   return simulate()
 }
 
 /** Playback starts at once, and learns where to pause when the period is simulated. */
 async function playToResult(app: App, plan: Plan, name: BranchName): Promise<void> {
-  const { store, intents, playback } = app
-  const change = { atMs: plan.lastChangeMs }
-  const { seen } = currentBranch(store.getState())
-  playback.outcomeSearches.add(change)
-  intents.setPlaying(true)
+  const { store, intents, opener } = app
+  const { current, lifetime } = store.getState()
+  intents.playTo(UNKNOWN_RESULT)
   const branch = await simulatePeriod(app, plan, name)
-  playback.outcomeSearches.delete(change)
-  if (!branch || !store.getState().playing) return
-  const ordinal = resultOrdinal(app, branch, plan)
-  const shownOrdinal = playback.status.getState().flight?.stop.ordinal ?? store.getState().cursor.ordinal
-  if (shownOrdinal > ordinal) jumpBackToOutcome(app, ordinal, seen)
-  else intents.playUntil(ordinal)
+  if (branch) return placeTarget(app, { ordinal: resultOrdinal(app, branch, plan), isFinal: true })
+  // After an action, the branch has that action's target.
+  if (!lifetime.aborted && !store.getState().branches[current]?.target?.change)
+    opener.writer.setBranch(current, { target: null })
 }
