@@ -62,12 +62,13 @@ for (const lang of ['en', 'zh'] as const) {
 
     const svg = (await save('share.svg')).bytes.toString()
     expect(svg).toContain(mesoscope.word('lane.master'))
-    expect(svg).toContain(mesoscope.word('message.launchTask'))
-    expect(svg).not.toContain('class=')
+    expect(svg).toContain('RunTaskMessage')
+    expect(svg).toContain(mesoscope.word('share.credit'))
+    expect(svg).not.toMatch(/class=|color\(srgb/)
     expect((await save('share.png')).bytes.subarray(1, 4).toString()).toBe('PNG')
     const mermaid = (await save('share.mermaid')).bytes.toString()
     expect(mermaid).toMatch(/^sequenceDiagram\n/)
-    expect(mermaid).toContain(mesoscope.word('message.acceptOffer'))
+    expect(mermaid).toContain('RunTaskMessage')
     expect((await save('share.plantuml')).bytes.toString()).toMatch(/^@startuml\n[\s\S]*@enduml\n$/)
     expect(JSON.parse((await save('share.file')).bytes.toString())).toMatchObject({ version: 1, seed: 12 })
 
@@ -227,7 +228,7 @@ test('Share opens a dialog with a preview and the link on one line', async ({ me
   await expect(mesoscope.dialog.locator('input[readonly]')).toHaveValue(/#\/s\/first-app/)
   await expect(mesoscope.dialog.getByRole('img', { name: mesoscope.word('share.preview') })).toHaveJSProperty(
     'naturalWidth',
-    1280,
+    900,
   )
   await expect(mesoscope.dialog).toContainText('The recipient needs Mesoscope running at')
 })

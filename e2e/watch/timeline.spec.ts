@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { CUT_OFF, FAILED_UPGRADE } from '../../src/derive/timeline/stories.fixture.ts'
 import { axeOn, violationsOf } from '../pages/axe.ts'
@@ -81,15 +80,6 @@ test('the timeline is resized and folded by keys, read as a table, and exported'
   await mesoscope.more('timeline.table')
   await expect(mesoscope.dialog.getByRole('row', { name: /the master has not noticed · 76 s/ })).toBeVisible()
   expect(await violationsOf(axeOn(page).include('[role=dialog]'))).toEqual([])
-  await page.keyboard.press('Escape')
-
-  await mesoscope.openExports()
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    mesoscope.dialog.getByRole('button', { name: 'SVG' }).click(),
-  ])
-  const svg = readFileSync(await download.path(), 'utf8')
-  for (const text of ['>/shop<', 'still running']) expect(svg).toContain(text)
   await page.keyboard.press('Escape')
 
   await mesoscope.more('timeline.fold')

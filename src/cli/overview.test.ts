@@ -45,7 +45,7 @@ describe('run', () => {
 
   it.each([
     ['mermaid', /^sequenceDiagram\n[^]*\n {2}p0->>p1: \(4\) run \/db/],
-    ['plantuml', /^@startuml\n[^]*\n== 7 s: \/db is waiting[^]*@enduml\n$/],
+    ['plantuml', /^@startuml\n[^]*\n== 7 s: Submit \/db · waiting[^]*@enduml\n$/],
   ])('draws the Overview in %s', async (format, shape) => {
     await shell.run('run', tooLarge(), '--format', format, '--view', 'overview')
     expect(shell.out).toMatch(shape)

@@ -11,6 +11,7 @@ export const SCENES = {
     isTranslated: true,
     options: { viewport: { width: 1120, height: 540 }, reducedMotion: 'no-preference' },
   },
+  steps: { play: steps, isTranslated: true, options: { deviceScaleFactor: 1.5 } },
   lesson: { play: lesson, isTranslated: true },
   presentation: {
     play: presentation,
@@ -154,6 +155,19 @@ async function launch({ page, url, labels, save }) {
   frames.push({ png: await page.screenshot({ animations: 'disabled' }), ms: 4000 })
   await clickRow(page, labels.accept)
   save('launch', { ...(await take(page)), frames })
+}
+
+/** The exported figure of the playground's launch. It is the handout's, which has steps 1 to 3 too. */
+async function steps({ page, url, labels, save }) {
+  await page.goto(`${url}#/s/playground`)
+  await playTo(page, labels.submit)
+  await press(page, labels.share)
+  await press(page, labels.handout)
+  await page.getByRole('button', { name: labels.print, disabled: false }).waitFor()
+  const figure = await page.locator('article figure image').getAttribute('href')
+  await page.goto('about:blank')
+  await page.setContent(`<img src="${figure}">`)
+  save('steps', { still: await page.locator('img').screenshot() })
 }
 
 /** Follows docs/guide.md. The README shows the picture `result` too. */

@@ -1,4 +1,4 @@
-/** The printed handout of a lesson. */
+/** The printed handout of a lesson or a run. */
 export default {
   title: 'Handout',
   print: 'Print',
@@ -22,6 +22,10 @@ export default {
   questions: 'Questions',
   answersTitle: 'Answers',
   words: 'Glossary',
-  none: 'The diagrams for this lesson could not be drawn.',
+  none: 'The diagrams could not be drawn.',
+  notDrawn: '{headline}: the diagram could not be drawn.',
+  earlier: 'Earlier in this run',
+  stepTitle: '{title}.',
+  noRunQr: 'The link to this run is too long for a QR code, so the handout has none.',
   drawingOf: 'Drawing picture {n} of {of}…',
 } as const

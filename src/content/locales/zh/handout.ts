@@ -21,6 +21,10 @@ export default {
   questions: '思考题',
   answersTitle: '答案',
   words: '术语',
-  none: '这里无法画出本课的运行。',
+  none: '无法绘制图。',
+  notDrawn: '{headline}：无法绘制图。',
+  earlier: '本次运行中更早的事件',
+  stepTitle: '{title}。',
+  noRunQr: '这次运行的链接太长，无法生成二维码，所以讲义中没有二维码。',
   drawingOf: '正在绘制第 {n} 张图，共 {of} 张…',
 }

@@ -9,6 +9,7 @@ import { type ReactNode, useCallback } from 'react'
 import { MAX_QR_LENGTH, Qr } from '#ui/widgets/Qr.tsx'
 import { useWords } from '#ui/widgets/context.ts'
 import { useResolved } from '#ui/widgets/useResolved.ts'
+import { FigureSheet, type Sheet } from './FigureSheet.tsx'
 import styles from './handout.module.css'
 import { shortLinkForTyping } from './typedLink.ts'
 
@@ -49,22 +50,50 @@ function Link({ lesson, pageUrl, includesSecrets }: HeadProps): ReactNode {
   )
 }
 
-export function Head(props: HeadProps): ReactNode {
-  const { t, lang } = useWords('handout')
+function NameAndDate(): ReactNode {
+  const { t } = useWords('handout')
+  return (
+    <p className={styles.who}>
+      {t('name')} <i /> {t('date')} <i />
+    </p>
+  )
+}
+
+/** The head of a page that a figure fills. */
+export function TitleLine({ title, children }: { readonly title: string; readonly children?: ReactNode }): ReactNode {
+  return (
+    <header className={styles.titleLine}>
+      <h1>{title}</h1>
+      <NameAndDate />
+      {children}
+    </header>
+  )
+}
+
+/** A `cover` is a page of its own, which takes the title. */
+export function Head({ cover, ...props }: HeadProps & { readonly cover: Sheet | undefined }): ReactNode {
+  const { lang } = useWords('handout')
   const lessonWords = useWords('lessons')
   const { id, summary, subtitle } = props.lesson
   const n = LESSONS.findIndex((entry) => entry.id === id) + 1
   const title = documentText(props.lesson.title, lang)
+  const name = n > 0 ? lessonWords.t('lesson.name', { n, title }) : title
   return (
-    <header className={styles.head}>
-      <div>
-        <h1>{n > 0 ? lessonWords.t('lesson.name', { n, title }) : title}</h1>
-        <p className={styles.written}>{documentText(summary ?? subtitle, lang)}</p>
-        <p className={styles.who}>
-          {t('name')} <i /> {t('date')} <i />
-        </p>
-      </div>
-      <Link {...props} />
-    </header>
+    <>
+      {cover ? (
+        <div className={styles.cover}>
+          <TitleLine title={name} />
+          <FigureSheet {...cover} />
+        </div>
+      ) : null}
+      <header className={styles.head}>
+        <div>
+          {cover ? null : <h1>{name}</h1>}
+          <p className={styles.written}>{documentText(summary ?? subtitle, lang)}</p>
+          {cover ? null : <NameAndDate />}
+        </div>
+        <Link {...props} />
+      </header>
+    </>
   )
 }

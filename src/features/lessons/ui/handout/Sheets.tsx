@@ -14,6 +14,7 @@ import { imageUrl, type Picture } from '#ui/pictures/picture.ts'
 import { TermList } from '#ui/widgets/TermList.tsx'
 import { useWords } from '#ui/widgets/context.ts'
 import { itemText } from '../challenge/goalText.ts'
+import type { Sheet } from './FigureSheet.tsx'
 import styles from './handout.module.css'
 import { Head, type HeadProps } from './Head.tsx'
 import { numberedTitles } from './numberedTitles.ts'
@@ -131,6 +132,7 @@ function partsAsDisplayed(lesson: Lesson): Part[] {
 }
 
 interface SheetsProps extends HeadProps, Pick<ReturnType<typeof usePictures>, 'trace' | 'scenario' | 'pictures'> {
+  readonly cover: Sheet | undefined
   readonly printsAnswers: boolean
   readonly hasWritingLines: boolean
 }

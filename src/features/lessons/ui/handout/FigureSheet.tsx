@@ -1,13 +1,14 @@
-/** The handout of the user's own run: a figure for each action, and under a launch the captions of its steps. */
+/** A figure on paper, with the captions of its steps and notes on its faults. */
 import type { ListedStep } from '#derive/figure/runFigures.ts'
 import type { ReactNode } from 'react'
 import { imageUrl, type Picture } from '#ui/pictures/picture.ts'
+import { useWords } from '#ui/widgets/context.ts'
 import styles from './handout.module.css'
 
 /** At this width, the smallest labels (12 px) have 8 pt on A4. */
 export const SHEET_FIGURE_PX = 792
-/** The height of a figure that a sheet of Letter can take. */
-const SHEET_PX = 1060
+/** The height of a figure that a sheet of Letter can take below the title. */
+const SHEET_PX = 1000
 
 type Slice = readonly [top: number, bottom: number]
 
@@ -24,32 +25,38 @@ function sheetsOf({ height, cuts }: Picture): readonly (readonly Slice[])[] {
   return sheets
 }
 
-interface ActionProps {
+export interface Sheet {
   readonly headline: string
-  readonly picture: Picture
+  /** Null if it could not be drawn. */
+  readonly picture: Picture | null
   readonly steps: readonly ListedStep[]
 }
 
-export function ActionSheet({ headline, picture, steps }: ActionProps): ReactNode {
+function Slices({ picture }: { readonly picture: Picture }): ReactNode {
   const { width, height } = picture
   const url = imageUrl(picture)
-  return (
-    <section className={styles.action} aria-label={headline}>
-      {sheetsOf(picture).map((slices, sheet) => (
-        <figure key={sheet}>
-          {slices.map(([top, bottom]) => (
-            <svg key={top} viewBox={`0 ${top} ${width} ${bottom - top}`}>
-              <image {...{ width, height }} href={url} />
-            </svg>
-          ))}
-        </figure>
+  return sheetsOf(picture).map((slices, sheet) => (
+    <figure key={sheet}>
+      {slices.map(([top, bottom]) => (
+        <svg key={top} viewBox={`0 ${top} ${width} ${bottom - top}`} aria-hidden>
+          <image {...{ width, height }} href={url} />
+        </svg>
       ))}
+    </figure>
+  ))
+}
+
+export function FigureSheet({ headline, picture, steps }: Sheet): ReactNode {
+  const { t } = useWords('handout')
+  return (
+    <section className={styles.figure} aria-label={headline}>
+      {picture ? <Slices picture={picture} /> : <p>{t('notDrawn', { headline })}</p>}
       <ol>
         {steps.map(({ id, number, headline: title, why }) => (
-          <li key={id} data-fault={number === '' || undefined}>
-            <b>{number || '✕'}</b>
+          <li key={id}>
+            <b>{number || '•'}</b>
             <span>
-              <strong>{title}.</strong> {why}
+              <strong>{t('stepTitle', { title })}</strong> {why}
             </span>
           </li>
         ))}

@@ -1,0 +1,87 @@
+/** The handout of the user's own run: a figure for each incident, or a comparison with both its runs. */
+import { handoutFigures, withNotes } from '#derive/figure/runFigures.ts'
+import { titleOf } from '#store/links/builtIn.ts'
+import { isPrivate } from '#store/links/privacy.ts'
+import { isLocalAddress } from '#store/links/publicAddress.ts'
+import { linkOf, sharedDocuments } from '#store/links/writeLink.ts'
+import { shownMoment } from '#store/playback/selectedRow.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
+import { Fragment, type ReactNode, useCallback, useState } from 'react'
+import { Privacy, useSharing } from '#ui/panels/share/dialog/Privacy.tsx'
+import { PublicAddress, useAddress } from '#ui/panels/share/dialog/PublicAddress.tsx'
+import { ComparisonLayout } from '#ui/pictures/ComparisonLayout.tsx'
+import { figuresOfPage } from '#ui/pictures/pageFigures.ts'
+import { CheckField } from '#ui/widgets/CheckField.tsx'
+import { useApp, useWords } from '#ui/widgets/context.ts'
+import { MAX_QR_LENGTH, Qr } from '#ui/widgets/Qr.tsx'
+import { useResolved } from '#ui/widgets/useResolved.ts'
+import { Bar } from './Bar.tsx'
+import { FigureSheet, SHEET_FIGURE_PX } from './FigureSheet.tsx'
+import styles from './handout.module.css'
+import { TitleLine } from './Head.tsx'
+import { Lines } from './Questions.tsx'
+import { planOfFigure, type SheetPlan, useFigureSheets } from './useFigureSheets.tsx'
+
+/** What the screen shows comes first. */
+function plansOf(session: Session): readonly SheetPlan[] {
+  const { words, view } = session
+  const page = session.comparedWith === null ? null : figuresOfPage(session, words)
+  if (page?.compared) {
+    const layout = <ComparisonLayout compared={page.compared} width={SHEET_FIGURE_PX} />
+    const figures = withNotes(
+      page.runs.map(({ figure }) => figure),
+      words,
+    )
+    return [
+      { headline: page.title, steps: [], layout },
+      ...figures.map((figure, index) => planOfFigure(figure, page.runs[index]?.name)),
+    ]
+  }
+  const plans = handoutFigures(shownMoment(session), view, words).map((figure) => planOfFigure(figure))
+  return [...plans.slice(-1), ...plans.slice(0, -1)]
+}
+
+export function RunHandout(): ReactNode {
+  const { t, lang, locale } = useWords('handout')
+  const [session] = useState(useApp().store.getState)
+  const [plans] = useState(() => plansOf(session))
+  const { sheets, isDone, renderer } = useFigureSheets(plans)
+  const [hasWritingLines, setWritingLines] = useState(false)
+  const address = useAddress()
+  const sharing = useSharing(sharedDocuments(session, null), isPrivate(session))
+  const { includesSecrets } = sharing
+  const fragment = useResolved(useCallback(() => linkOf(session, null, includesSecrets), [session, includesSecrets]))
+  // A code for localhost is of no use on paper.
+  const link = fragment && address.pageUrl && !isLocalAddress(address.pageUrl) ? address.pageUrl + fragment : ''
+  return (
+    <>
+      <Bar isDone={isDone} pictures={sheets.map(({ picture }) => picture)} total={plans.length}>
+        <CheckField label={t('lines')} checked={hasWritingLines} onChange={setWritingLines} />
+      </Bar>
+      <div className={styles.desk} aria-busy={!isDone}>
+        <div className={styles.form}>
+          <PublicAddress {...address} />
+          {sharing.isSensitive ? <Privacy {...sharing} /> : null}
+          {link.length > MAX_QR_LENGTH ? <p>{t('noRunQr')}</p> : null}
+        </div>
+        <article className={styles.paper} lang={locale}>
+          <TitleLine title={titleOf(currentBranch(session).document, lang) || 'Mesoscope'}>
+            {link && link.length <= MAX_QR_LENGTH ? (
+              <a className={styles.corner} href={link} aria-label={t('openRun')}>
+                <Qr text={link} sizePx={104} />
+              </a>
+            ) : null}
+          </TitleLine>
+          {sheets.map((sheet, index) => (
+            <Fragment key={index}>
+              {index === 1 && session.comparedWith === null ? <h2 className={styles.earlier}>{t('earlier')}</h2> : null}
+              <FigureSheet {...sheet} />
+              {hasWritingLines ? <Lines count={4} /> : null}
+            </Fragment>
+          ))}
+        </article>
+      </div>
+      {renderer}
+    </>
+  )
+}

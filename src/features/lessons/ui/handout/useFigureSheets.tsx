@@ -1,0 +1,34 @@
+/** Draws the figures of a handout off the screen, one by one. */
+import type { HandoutFigure } from '#derive/figure/runFigures.ts'
+import { type ReactNode, useState } from 'react'
+import { FigureLayout } from '#ui/pictures/FigureLayout.tsx'
+import { OffscreenRenderer } from '#ui/pictures/OffscreenRenderer.tsx'
+import type { Picture } from '#ui/pictures/picture.ts'
+import { SHEET_FIGURE_PX, type Sheet } from './FigureSheet.tsx'
+
+export interface SheetPlan extends Omit<Sheet, 'picture'> {
+  readonly layout: ReactNode
+}
+
+export function planOfFigure({ figure, steps }: HandoutFigure, name?: string): SheetPlan {
+  const isTight = steps.some(({ number }) => number !== '')
+  const layout = <FigureLayout {...{ figure, name, isTight }} width={SHEET_FIGURE_PX} />
+  return { headline: figure.heading.headline, steps, layout }
+}
+
+/** `plans` may only grow. The caller must render `renderer`, or drawing stalls. */
+export function useFigureSheets(plans: readonly SheetPlan[]) {
+  const [pictures, setPictures] = useState<readonly (Picture | null)[]>([])
+  const next = plans[pictures.length]
+  return {
+    sheets: plans
+      .slice(0, pictures.length)
+      .map((plan, index): Sheet => ({ ...plan, picture: pictures[index] ?? null })),
+    isDone: !next,
+    renderer: next ? (
+      <OffscreenRenderer key={pictures.length} onDrawn={(picture) => setPictures([...pictures, picture])}>
+        {next.layout}
+      </OffscreenRenderer>
+    ) : null,
+  }
+}
