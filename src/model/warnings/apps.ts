@@ -24,6 +24,7 @@ import { canonicalPath } from '../marathon/ids.ts'
 import { withinInstanceLimits } from '../marathon/instanceLimits.ts'
 import { parseRunSpec } from '../marathon/pod.ts'
 import { podOfAction } from '../marathon/podDocument.ts'
+import { bugsOfChange, releaseBugs } from '../marathon/releaseBugs.ts'
 import type { App } from '../marathon/shape.ts'
 import type { Action, JsonDocument, ScenarioDocument } from '../scenario/document.ts'
 import type { MarathonSpec, Scenario } from '../scenario/types.ts'
@@ -48,6 +49,8 @@ interface Marathon {
   readonly hosts: Hosts
   /** The valid apps that it has been sent so far, by id. An update is checked together with the app that it changes. */
   readonly apps: Map<string, App>
+  /** The ids of the apps that it starts with. */
+  readonly storedIds: ReadonlySet<string>
   /** The ids of the groups that it has been sent so far. */
   readonly groups: Set<string>
   /** Counts the instances of definitions that arrive together, such as the initial apps. */
@@ -69,6 +72,7 @@ export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Wa
       settings,
       hosts,
       apps: new Map(),
+      storedIds: new Set(spec.apps.map(idOf)),
       groups: new Set(),
       isRelevant: enforceRoleFilter(submitted),
     }
@@ -84,7 +88,7 @@ export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Wa
 
 const idOf = (app: JsonDocument): string => canonicalPath(String(app['id']))
 
-/** An imported cluster has hundreds of apps, most of which nobody is going to scale or upgrade. */
+/** An imported cluster has hundreds of apps, so these warnings wait for an action that changes one. */
 const concernsLaterChange = ({ code }: Warning): boolean => code === 'groupByScaled' || code.startsWith('upgradeHangs')
 
 /** Checks the apps and pods with which a Marathon starts. */
@@ -104,10 +108,27 @@ function* initialWarnings(spec: MarathonSpec, marathon: Marathon): Warnings {
 function actionWarnings(action: Action, marathon: Marathon): Warnings {
   if (action.do === 'submitApp') return prefixPaths('/app', newAppWarnings(action.app, marathon))
   if (action.do === 'updateApp') return prefixPaths('/app', updateWarnings(action.app, marathon))
+  if (action.do === 'scaleApp' || action.do === 'restartApp') {
+    const old = marathon.apps.get(canonicalPath(action.app))
+    if (!old) return []
+    const isRestart = action.do === 'restartApp'
+    marathon.apps.set(old.id, isRestart ? old : { ...old, instances: action.instances })
+    return withChangeWarnings([], old, marathon, isRestart)
+  }
   if (action.do === 'submitGroup')
     return prefixPaths('/group', groupWarnings(action.group, { ...marathon, batch: { instances: 0 } }))
   const pod = podOfAction(action) // Pods have no action of their own: they are the body of a REST request.
   return pod ? prefixPaths('/body', podWarnings(pod, marathon)) : []
+}
+
+/** Adds the bugs that the change of `old` has triggered, unless the app's own definition has a warning about them. */
+function withChangeWarnings(others: Warnings, old: App | undefined, marathon: Marathon, isRestart = false): Warnings {
+  const next = old && marathon.apps.get(old.id)
+  if (!next) return others
+  const warnings = [...others]
+  const known = [...warnings.map(({ code }) => code), ...(marathon.storedIds.has(old.id) ? [] : releaseBugs(next))]
+  const bugs = bugsOfChange(old, next, isRestart).filter((bug) => !known.includes(bug))
+  return [...warnings, ...bugs.map((bug) => warning(bug, ''))]
 }
 
 /** Validates a new app or pod by Marathon's rules. A valid app is added to `apps`, for the check of its updates. */
@@ -145,12 +166,13 @@ function skippedStepsOf(app: JsonDocument): SkippedSteps {
 }
 
 /** A refused update leaves the old app in place; `run.ts` warns of it during the simulation. */
-function* updateWarnings(update: JsonDocument, { settings, hosts, apps }: Marathon): Warnings {
+function* updateWarnings(update: JsonDocument, marathon: Marathon): Warnings {
+  const { settings, hosts, apps } = marathon
   const old = apps.get(idOf(update))
   const updated = old ? mergeAppUpdate(old, update, settings) : parseRunSpec(update, settings)
   if (updated.ok) apps.set(idOf(update), updated.value)
   const warnings = definitionWarnings(update, updated.ok ? updated.value : null)
-  yield* old ? forExistingApp(warnings) : warnings
+  yield* old ? withChangeWarnings(forExistingApp(warnings), old, marathon) : warnings
   yield* keyWarnings(update, 'app')
   yield* prefixPaths('/env', variableWarnings(update['env']))
   yield* hostWarnings(update, hosts)
@@ -171,7 +193,9 @@ function* groupWarnings(group: JsonDocument, marathon: Marathon): Warnings {
     const misplaced = 'id' in document ? misplacedAppErrors(member) : []
     if (misplaced.length > 0) yield refusalWarning(withAbsoluteId, misplaced)
     const settings = { ...marathon.settings, enforceRole: member.enforceRole }
-    for (const appWarning of newAppWarnings(withAbsoluteId, { ...marathon, settings }))
+    const old = marathon.apps.get(id)
+    const warnings = [...newAppWarnings(withAbsoluteId, { ...marathon, settings })]
+    for (const appWarning of withChangeWarnings(warnings, old, marathon))
       yield appWarning.code === 'appRefused' ? appWarning : { ...appWarning, path: path + appWarning.path }
     yield* prefixPaths(
       path,

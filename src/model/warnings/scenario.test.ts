@@ -199,3 +199,50 @@ describe('a BCS process', () => {
     expect(warningsOf({ ...cluster, actions }).map(({ code }) => code)).toEqual(codes)
   })
 })
+
+describe('a change that would hang on a real Marathon', () => {
+  const web = { id: '/web', cmd: 'sleep 9', instances: 3, portDefinitions: [{ port: 0, name: 'http' }] }
+  const upgradeStrategy = { minimumHealthCapacity: 0.5, maximumOverCapacity: 0 }
+  const checked = { ...web, upgradeStrategy, healthChecks: [{ protocol: 'HTTP', portIndex: 0 }] }
+  const spread = { ...web, constraints: [['hostname', 'GROUP_BY', '3']] }
+  const mesosChecks = { healthChecks: [{ protocol: 'MESOS_HTTP', portIndex: 0 }] }
+  const update = (keys) => ({ do: 'updateApp', app: { id: '/web', ...keys } })
+  const scale = (instances) => ({ do: 'scaleApp', app: '/web', instances })
+  const found = (apps, ...actions) =>
+    warningsOf({
+      frameworks: [{ id: 'm', kind: 'marathon', apps }],
+      actions: actions.map((action, i) => ({ atMs: 10_000 * (i + 1), framework: 'm', ...action })),
+    }).map(({ code, path: where }) => `${code} ${where}`)
+
+  it.each([
+    ['an upgrade', checked, update({ cmd: 'sleep 8' }), ['upgradeHangs /actions/0/app']],
+    ['a restart', checked, { do: 'restartApp', app: '/web' }, ['upgradeHangs /actions/0']],
+    ['a switch to Mesos checks', checked, update(mesosChecks), ['upgradeHangs /actions/0/app']],
+    [
+      'that switch in a group',
+      checked,
+      { do: 'submitGroup', group: { id: '/', apps: [{ ...checked, ...mesosChecks }] } },
+      ['upgradeHangs /actions/0/group/apps/0'],
+    ],
+    ['that switch with spare capacity', checked, update({ ...mesosChecks, upgradeStrategy: {} }), []],
+    ['an update of only the number of instances', checked, update({ instances: 2 }), []],
+    ['a scale-up with GROUP_BY', spread, scale(6), ['groupByScaled /actions/0']],
+    ['that scale-up as an update', spread, update({ instances: 6 }), ['groupByScaled /actions/0/app']],
+    ['a scale-up into empty groups', { ...spread, instances: 1 }, scale(3), []],
+    ['a scale-down', { ...spread, instances: 6 }, scale(4), []],
+  ])('is judged by the stored version: %s', (_, app, action, expected) => {
+    expect(found([app], action)).toEqual(expected)
+  })
+
+  it('does not repeat the warning of a submitted app, except at the switch that seems to cure it', () => {
+    expect(found([], { do: 'submitApp', app: checked }, update({ cmd: 'sleep 8' }), update(mesosChecks))).toEqual([
+      'upgradeHangs /actions/0/app/upgradeStrategy',
+      'upgradeHangs /actions/2/app',
+    ])
+  })
+
+  it('advises adding a health check, because a readiness check cannot be run by Mesos', () => {
+    const warnings = warningsOf(submitting({ ...web, upgradeStrategy, readinessChecks: [{ portName: 'http' }] }))
+    expect(warnings.map(warningText(wordsFor('en', 'warnings'))).join()).toContain('Adding a Mesos health check')
+  })
+})

@@ -43,7 +43,7 @@ export default {
   'spread.zones': 'evenly over the zones',
   'spread.attribute': 'evenly by {name}',
   'spread.note':
-    'GROUP_BY: if a group fails, its instances may wait for it. On a real Marathon 1.11, scaling up hangs until you restart the app.',
+    'GROUP_BY: if a group fails, its instances may wait for it. On a real Marathon 1.11, scaling up can hang once every group has an instance.',
   'spread.noRacks': 'by rack: set it in each agent’s Attributes',
   'spread.addRacks': 'by rack (adds racks)',
   'spread.racksOnSubmit': 'Submitting also puts the agents into racks a and b.',

@@ -40,15 +40,15 @@ export default {
   'warning.groupBy':
     'a real Marathon 1.11 finds no offer for this app; give GROUP_BY the number of values, such as "3"',
   'warning.groupByScaled':
-    'if you scale up an app with GROUP_BY, a real Marathon 1.11 finds no offer for the new instances until you restart the app',
+    'on a real Marathon 1.11, scaling up an app with GROUP_BY can hang once every group has an instance, until you restart the app',
   'warning.noExecutable':
     'on a real Marathon 1.11, every launch of this app fails: a container without an image needs cmd instead of args',
   'warning.twoProtocols':
     'for a Mesos container, a real Marathon 1.11 sends "udp,tcp" as one protocol, so the launch probably fails. It works here; use the container type DOCKER, or a pod',
   'warning.upgradeHangsAlone':
-    'on a real Marathon 1.11, upgrades of this app hang; let Mesos run the checks (MESOS_HTTP, MESOS_TCP or COMMAND)',
+    'on a real Marathon 1.11, upgrades of this app hang; add a Mesos health check (MESOS_HTTP, MESOS_TCP or COMMAND) before its first launch',
   'warning.upgradeHangs':
-    'on a real Marathon 1.11, upgrades of this app hang; raise maximumOverCapacity to allow one more instance, or let Mesos run the checks (MESOS_HTTP)',
+    'on a real Marathon 1.11, upgrades of this app hang; raise maximumOverCapacity to allow one more instance. Adding a Mesos health check (MESOS_HTTP) helps only before the first launch, or together with that spare capacity',
   'warning.placeholder': '{name} is a placeholder of a template: fill it in',
   'warning.templateLogic': '{name} is part of a template: render it first',
   'warning.groupMissing':

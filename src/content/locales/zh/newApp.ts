@@ -42,7 +42,7 @@ export default {
   'spread.zones': '均分到各可用区',
   'spread.attribute': '按 {name} 均分',
   'spread.note':
-    'GROUP_BY：其中一个失效后，它的实例可能要等它恢复。扩容时，真实的 Marathon 1.11 要等应用重启后才能找到邀约。',
+    'GROUP_BY：其中一个失效后，它的实例可能要等它恢复。在真实的 Marathon 1.11 中，每个分组都有实例之后，扩容可能卡住。',
   'spread.noRacks': '按机架：先在各代理节点的“属性”中设置',
   'spread.addRacks': '按机架（会新增机架）',
   'spread.racksOnSubmit': '提交时还会把代理节点分到机架 a 和 b。',

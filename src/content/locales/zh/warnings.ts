@@ -35,14 +35,15 @@ export default {
   'warning.customExecutor':
     '真实集群会把这个程序作为执行器启动，并把应用的命令作为它的参数。这里则由内置执行器运行命令',
   'warning.groupBy': '真实的 Marathon 1.11 找不到适合此应用的邀约；请为 GROUP_BY 写明取值的数量，例如 "3"',
-  'warning.groupByScaled': '使用 GROUP_BY 的应用扩容时，真实的 Marathon 1.11 无法为新增实例找到邀约，需要重启应用',
+  'warning.groupByScaled':
+    '在真实的 Marathon 1.11 中，每个分组都有实例之后，使用 GROUP_BY 的应用扩容可能卡住，需要重启应用',
   'warning.noExecutable': '在真实的 Marathon 1.11 中，此应用每次启动都会失败：没有镜像的容器需要使用 cmd，而不是 args',
   'warning.twoProtocols':
     '对于 Mesos 容器，真实的 Marathon 1.11 会把 "udp,tcp" 当作一个协议发送，启动很可能失败。这里可以正常运行；请改用 DOCKER 类型的容器或 Pod',
   'warning.upgradeHangsAlone':
-    '在真实的 Marathon 1.11 中，此应用升级会卡住；请改用由 Mesos 执行的检查（MESOS_HTTP、MESOS_TCP 或 COMMAND）',
+    '在真实的 Marathon 1.11 中，此应用升级会卡住；请在首次启动之前添加由 Mesos 执行的健康检查（MESOS_HTTP、MESOS_TCP 或 COMMAND）',
   'warning.upgradeHangs':
-    '在真实的 Marathon 1.11 中，此应用升级会卡住；请调高 maximumOverCapacity，使其至少能多容纳一个实例，或改用由 Mesos 执行的检查（MESOS_HTTP）',
+    '在真实的 Marathon 1.11 中，此应用升级会卡住；请调高 maximumOverCapacity，使其至少能多容纳一个实例。添加由 Mesos 执行的健康检查（MESOS_HTTP）只在首次启动之前有用，否则须同时留出这份余量',
   'warning.placeholder': '{name} 是模板中的占位符：请填入值',
   'warning.templateLogic': '{name} 是模板语法：请先渲染模板',
   'warning.groupMissing':
