@@ -11,7 +11,7 @@ import { offersOfMessage } from '../records/offers.ts'
 import type { RunIndex } from '../records/runIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
-import { subscriptionIn } from './suppression.ts'
+import { hasSeveralRoles, subscriptionIn } from './suppression.ts'
 
 interface FilterEnd {
   readonly ordinal: number
@@ -133,4 +133,11 @@ export function filterDurations(run: RunIndex, declines: readonly number[], curs
     if (filter) durations.add(filter === 'none' ? 0 : filter.untilMs - filter.fromMs)
   }
   return [...durations].sort((a, b) => a - b)
+}
+
+/** A filter holds for one role. These are the roles of the offers in some messages, if their framework has several. */
+export function filterRoles(trace: TraceStore, messages: readonly number[]): readonly string[] {
+  const offers = messages.flatMap((sent) => offersOfMessage(trace, sent).map(({ created }) => created))
+  const isWorthNaming = offers[0] && hasSeveralRoles(trace, offers[0].framework, messages[0] ?? 0)
+  return isWorthNaming ? [...new Set(offers.map(({ role }) => role))] : []
 }

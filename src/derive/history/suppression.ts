@@ -4,6 +4,7 @@ import { RECORD } from '#model/trace/records.ts'
 import { suppressedSeries } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import type { TraceMoment } from '../trace/moment.ts'
+import { seriesIndex } from '../trace/seriesIndex.ts'
 
 type Run = Pick<TraceMoment, 'trace' | 'scenario'>
 /** For each role of a framework, whether it is suppressed. */
@@ -25,6 +26,13 @@ export function lastSuppressionRecord(
   const index = series ? trace.pointIndexAt(series, ordinal) : -1
   if (!series || index < 0) return -1
   return series.ordinals[series.values.lastIndexOf(state === 'suppressed' ? 1 : 0, index)] ?? -1
+}
+
+/** Whether a framework has subscribed to more than one role up to a record. */
+export function hasSeveralRoles(trace: TraceStore, framework: string, ordinal: number): boolean {
+  const prefix = suppressedSeries(framework, '')
+  const all = seriesIndex(trace).withTopic('suppressed')
+  return all.filter(({ name, ordinals }) => name.startsWith(prefix) && (ordinals[0] as number) <= ordinal).length > 1
 }
 
 /** The last point of a role that `addFramework` or `updateFramework` has written. They write all current roles. */

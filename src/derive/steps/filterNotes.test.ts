@@ -156,3 +156,21 @@ describe('UPDATE_FRAMEWORK', () => {
     expect(textIds(playground([submit(app('/web', 1), 1000)], 2000))).toEqual(['updateSame'])
   })
 })
+
+it('names the role of a filter and of the next offer, if the scheduler has several', () => {
+  const apps = [app('/big', 8), app('/prod/big', 8, { role: 'prod' })]
+  const run = playground(
+    apps.map((one) => submit(one, 20_000)),
+    23_000,
+    ONE_AGENT,
+  )
+  for (const view of [DEPTHS.overview, MESSAGES]) {
+    const whys = stepThrough(run, view, WORDS).map(({ step }) => plain(step.why))
+    const promises = whys.filter((why) => why.includes('will not offer'))
+    expect(promises[0]).not.toContain('own filters')
+    expect(promises[1]).toContain('role prod')
+    expect(promises[1]).toContain('each role has its own filters')
+  }
+  const again = stepThrough(run, MESSAGES, WORDS).find(({ step }) => step.why.includes('offered again because'))
+  expect(plain(again.step.why)).toContain('only to role *')
+})

@@ -1,9 +1,9 @@
 /** What a step's caption says about decline filters. */
-import { filterDurations } from '../history/filters.ts'
+import { filterDurations, filterRoles } from '../history/filters.ts'
 import { repeatedOffersIn } from '../history/repeatedOffers.ts'
 import type { DiagramRow } from '../diagram/types.ts'
 import { cargoOf, frameworkOf } from '../records/cargo.ts'
-import { filterSentence, repeatedOfferSentences } from '../text/filterText.ts'
+import { filterRoleSentence, filterSentence, repeatedOfferSentences } from '../text/filterText.ts'
 import { frameworkName } from '../text/names.ts'
 import type { StepContext } from './explainRow.ts'
 
@@ -13,17 +13,19 @@ export function withFilterNotes({ run, words, cursor }: StepContext, row: Diagra
   const messages = (row.events?.records ?? row.records).filter((record) => run.isSent(record))
   const [first] = messages
   if (first === undefined) return why
+  const withNotes = (notes: readonly string[]): string => {
+    const roles = notes.some(Boolean) && filterRoleSentence(words, filterRoles(run.trace, messages))
+    return [why, ...notes, roles].filter(Boolean).join(words.gap)
+  }
   // A decline in the Overview has this sentence among its own texts.
   if (!row.events && run.trace.nameAt(first) === 'DECLINE') {
     const scheduler = frameworkName(frameworkOf(run, first) ?? '')
-    return [why, filterSentence(words, scheduler, filterDurations(run, messages, cursor))]
-      .filter(Boolean)
-      .join(words.gap)
+    return withNotes([filterSentence(words, scheduler, filterDurations(run, messages, cursor))])
   }
   if (cargoOf(run, first) !== 'offer') return why
   const shown = row.events && new Set(row.agents)
   const offers = messages
     .flatMap((sent) => repeatedOffersIn(run.trace, sent))
     .filter(({ agent }) => shown?.has(agent) ?? true)
-  return [why, ...repeatedOfferSentences(words, offers)].join(words.gap)
+  return withNotes(repeatedOfferSentences(words, offers))
 }

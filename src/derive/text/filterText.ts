@@ -22,6 +22,12 @@ export function filterSentence(words: Wording, scheduler: string, durationsMs: r
   return words.say(words.sentencesOf('arrows')[time ? 'filter.set' : 'filter.none'], { scheduler, time })
 }
 
+/** Follows either kind of sentence, for the result of `filterRoles`. */
+export function filterRoleSentence(words: Wording & Pick<Words, 'list'>, roles: readonly string[]): string {
+  const params = { roles: words.list(roles), count: roles.length }
+  return roles.length === 0 ? '' : words.say(words.sentencesOf('arrows')['filter.roles'], params)
+}
+
 /** One sentence for each reason. The offers are those of one framework. */
 export function repeatedOfferSentences(words: Words, offers: readonly RepeatedOffer[]): string[] {
   const { t } = words.with('arrows')

@@ -15,9 +15,9 @@
 import { getOrAdd } from '#base/collections.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import { type DeclineReason, declineReasonFinder } from '../../declineReason.ts'
-import { filterDurations } from '../../history/filters.ts'
+import { filterDurations, filterRoles } from '../../history/filters.ts'
 import { runIndex } from '../../records/runIndex.ts'
-import { filterSentence } from '../../text/filterText.ts'
+import { filterRoleSentence, filterSentence } from '../../text/filterText.ts'
 import { nonEmptyTexts } from '../phrases.ts'
 import { demandAt, type OfferRound } from '../scan/offers.ts'
 import { type RowContext, type RowTexts, rowTexts } from './rowTexts.ts'
@@ -49,7 +49,9 @@ export function declineRow(context: RowContext): RowTexts {
   const params = { scheduler, agents: phrases.agents(agents), reason }
   const declines = plan.events.flatMap(({ messages }) => messages)
   const durationsMs = filterDurations(runIndex(scan.trace, scan.scenario), declines, cursor)
-  const filter = filterSentence(phrases.words, scheduler, durationsMs)
+  const rule = filterSentence(phrases.words, scheduler, durationsMs)
+  const roles = rule && filterRoleSentence(phrases.words, filterRoles(scan.trace, declines))
+  const filter = roles ? rule + phrases.words.gap + roles : rule
   const texts = rowTexts(phrases, 'decline', params, [...reasonSentences(context, groups), filter])
   const offers = new Set(agents).size > 1 ? phrases.t('offers.count', { count: agents.length }) : params.agents
   const withoutReasons = groups.length > 1 && phrases.t('row.declineEach', { list: offers })
