@@ -132,3 +132,7 @@ export function stopDecisionOf({ steps }: Task, ordinal: number): TaskStep | und
 export function isForgotten({ workload, acceptOrdinal }: Task, ordinal: number): boolean {
   return acceptOrdinal >= 0 && acceptOrdinal < (stepAt(workload.dataLosses, ordinal)?.ordinal ?? -1)
 }
+
+/** Whether the newest version of a workload only restarts the one before. */
+export const isRestartAt = ({ versions }: Workload, ordinal: number): boolean =>
+  stepAt(versions, ordinal)?.cause === 'restart'

@@ -10,12 +10,12 @@ import type { Context } from './context.ts'
 
 const MAX_NAMED = 2
 
-/** Empty unless that constraint alone blocks the app, and an outage has left too few racks or zones for it. */
+/** Empty unless that constraint alone blocks the app, and an outage has left too few agents, racks or zones for it. */
 export function lostGroupText({ now, scan, phrases }: Context, workload: Workload): string {
   const { why, facts } = waitCauseAt(now, workload) ?? {}
   const unmet = why === 'UnfulfilledConstraint' ? facts?.needed : why === 'AgentsUnavailable' && facts?.excludedBy
   const [constraint = '', field = '', number] = /^([^:]+):GROUP_BY:(\d+)$/.exec(unmet || '') ?? []
-  const [kind, count] = [placeKindOf(field), Number(number)]
+  const [kind, count] = [/^@?hostname$/.test(field) ? 'agent' : placeKindOf(field), Number(number)]
   if (!kind || count < 2 || facts?.how === 'volume' || facts?.eligible || phrases.words.hidesCauses) return ''
   const agents = agentsStartedBy(now).flatMap((spec) => {
     const place = fieldAttribute(field, siteOf(spec))?.value
@@ -29,7 +29,7 @@ export function lostGroupText({ now, scan, phrases }: Context, workload: Workloa
   const places =
     lost.length > MAX_NAMED
       ? phrases.t(`groupBy.${kind}`, { count: lost.length })
-      : phrases.words.list(lost.map(([name]) => phrases.t(`hosts.${kind}`, { name })))
+      : phrases.words.list(lost.map(([name]) => (kind === 'agent' ? name : phrases.t(`hosts.${kind}`, { name }))))
   return phrases.t('groupBy.cause', {
     name: workload.id,
     groups: phrases.t(`groupBy.${kind}`, { count }),

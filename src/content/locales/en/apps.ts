@@ -25,6 +25,7 @@ export default {
   allOld: { one: '{all} (old version)', other: '{all} (all old)' },
   goneButServing: { one: 'deleted, but {count} is still serving', other: 'deleted, but {count} are still serving' },
   upgrading: 'upgrading',
+  restarting: 'restarting',
   upgradeStuckShort: 'upgrade stuck',
   upgradeStuck: 'the upgrade is stuck',
   upgradeStuckFor: 'the upgrade is stuck: {cause}',

@@ -21,6 +21,7 @@ export default {
   'census.but.unwanted': '{all}, but should have none',
   'census.at': '{all} at {at}',
   'census.allOld': '{all}, still the old version',
+  'census.noneRestarted': '{all}, not restarted yet',
   'census.someOld': '{all}, {old} old and {newest} new',
   'census.newWaits': 'The new version is still waiting.',
   'census.only': 'That instance is',

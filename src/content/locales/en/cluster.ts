@@ -141,6 +141,8 @@ export default {
   'bar.offeredTo': 'offered to {framework}',
   'bar.offered': 'offered',
   'bar.declinedBy': 'declined by {framework}',
+  'bar.returnedBy': 'the rest returned by {framework}',
+  'bar.returned': 'rest returned',
   'bar.declined': 'declined',
   'launch.none': 'Launch a task to see how long each phase takes.',
   'brief.ruledOut': 'ruled out',

@@ -24,6 +24,7 @@ export default {
   allOld: '{all}（都是旧版本）',
   goneButServing: '已删除，但仍有 {count} 个在服务',
   upgrading: '正在升级',
+  restarting: '正在重启',
   upgradeStuckShort: '升级卡住',
   upgradeStuck: '升级卡住了',
   upgradeStuckFor: '升级卡住了：{cause}',

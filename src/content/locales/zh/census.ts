@@ -14,6 +14,7 @@ export default {
   'census.but.unwanted': '{all}，但应当一个也没有',
   'census.at': '在 {at}，{all}',
   'census.allOld': '{all}，仍是旧版本',
+  'census.noneRestarted': '{all}，尚未重启',
   'census.someOld': '{all}，旧版本 {old} 个、新版本 {newest} 个',
   'census.newWaits': '新版本仍在等待。',
   'census.only': '该实例',

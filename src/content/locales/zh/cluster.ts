@@ -129,6 +129,8 @@ export default {
   'bar.offeredTo': '已提供给 {framework}',
   'bar.offered': '在邀约中',
   'bar.declinedBy': '{framework} 已拒绝',
+  'bar.returnedBy': '{framework} 退回了剩余部分',
+  'bar.returned': '剩余已退回',
   'bar.declined': '已拒绝',
   'launch.none': '任务启动后，这里会显示时间花在了哪里。',
   'brief.ruledOut': '不符合',

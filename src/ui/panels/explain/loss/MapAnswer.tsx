@@ -1,4 +1,5 @@
 /** One answer of the map, laid over the diagram at its row. */
+import { NORMAL_WAIT_MS } from '#derive/history/thresholds.ts'
 import type { AnswerText } from '#derive/loss/answerText.ts'
 import type { LossAnswer } from '#model/loss.ts'
 import type { ReactNode } from 'react'
@@ -42,6 +43,7 @@ export function MapAnswer({
         data-if-lost={id}
         data-delay-ms={delayMs ?? undefined}
         data-verdict={text?.verdict}
+        data-minor={(typeof delayMs === 'number' && delayMs < NORMAL_WAIT_MS) || undefined}
         onClick={onClick}
       >
         <i />

@@ -86,3 +86,9 @@ it('does not take a surplus instance for an old version', () => {
   const slow = { env: { MESOSCOPE_SHUTDOWN: '5' }, taskKillGracePeriodSeconds: 9 }
   expect(rowAfter(scale(1), 1000, slow)).toBe('runs: 2 serving instead of 1; 1 is being stopped')
 })
+
+it('calls a restart a restart', () => {
+  const checks = { cpus: 0.5, healthChecks: [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 8 }] }
+  const restart = { do: 'restartApp', framework, app: '/web', force: true }
+  expect(rowAfter(restart, 6500, checks, 'brief')).toContain('; restarting')
+})

@@ -3,6 +3,7 @@
  * For example: “3 of 3 serving (2 old); starting on agent-1”. What others believe is left to the track beside it.
  */
 import type { Words } from '#content/locales/words.ts'
+import { isRestartAt } from '#derive/history/steps.ts'
 import { frameworkName } from '#derive/text/names.ts'
 import {
   type AppState,
@@ -41,7 +42,8 @@ export function appStatusText(words: Words, app: AppState, cause: string | null)
   const rest = problemText(words, app, cause)
   const full = rest === null ? (placementText(words, app) ?? first) : t('and', { first, rest })
   if (!isUpgrading(app)) return { full, short, numbers }
-  const brief = t('and', { first: numbers, rest: t(isUpgradeStuck(app) ? 'upgradeStuckShort' : 'upgrading') })
+  const doing = isRestartAt(workload, counts.ordinal) ? 'restarting' : 'upgrading'
+  const brief = t('and', { first: numbers, rest: t(isUpgradeStuck(app) ? 'upgradeStuckShort' : doing) })
   return { full, brief, short, numbers }
 }
 

@@ -143,6 +143,19 @@ it('mentions a decline while its filter keeps a task waiting', () => {
   expect(textsOf(sceneAt(run, 20_000))).toContain('declined by reports')
 })
 
+it('does not call the filtered rest of an accepted offer declined', () => {
+  const tasks = [{ id: 'build', count: 9, cpus: 1, mem: 64, runMs: null, perOffer: 1 }]
+  const { value: scenario } = parseScenario({
+    version: 1,
+    agents: [{ id: 'agent-1', resources: 'cpus:4;mem:4096' }],
+    frameworks: [{ id: 'builds', kind: 'batch', refuseMs: 20_000, tasks }],
+    untilMs: 15_000,
+  })
+  const texts = textsOf(sceneAt({ scenario, trace: simulate(scenario).trace }, 10_000))
+  expect(texts).toContainEqual(expect.stringContaining('rest returned'))
+  expect(texts).not.toContainEqual(expect.stringContaining('declined'))
+})
+
 it('says that a task is stopping only once its agent has the kill', () => {
   const stop = { atMs: 21_000, do: 'scaleApp', framework: 'marathon', app: '/web', instances: 0 }
   const labelsAt = (run, at) => sceneAt(run, at).boxes.flatMap(({ label }) => label ?? [])

@@ -21,9 +21,10 @@ export interface Note extends Pick<Label, 'text' | 'tone'> {
   readonly offeredTo?: string
 }
 
-export function declineNote({ t }: ClusterWords, frameworkId: string): Note {
-  const text = t('bar.declinedBy', { framework: frameworkName(frameworkId) })
-  return { text, short: [text, t('bar.declined')] }
+export function declineNote({ t }: ClusterWords, frameworkId: string, isRest = false): Note {
+  const key = isRest ? 'bar.returned' : 'bar.declined'
+  const text = t(`${key}By`, { framework: frameworkName(frameworkId) })
+  return { text, short: [text, t(key)] }
 }
 
 /** Says whether the waiting instance fits on this agent. */
@@ -35,7 +36,7 @@ export function fitNote(words: ClusterWords, fit: Fit | null, agent: AgentView):
   if (hasRoom(candidate) && candidate.heldBy !== undefined) return null // It is on offer to another framework.
   if (hasRoom(candidate) && fit.filtered?.includes(agent.id))
     return {
-      ...declineNote(words, owner.framework),
+      ...declineNote(words, owner.framework, fit.accepted?.includes(agent.id)),
       text: words.t('fit.filtered', { name: ownerName(owner) }),
     }
   return { ...fitTexts(words, fit, candidate, agent), isMinor }

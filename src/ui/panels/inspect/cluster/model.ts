@@ -2,6 +2,7 @@
 import { getOrAdd } from '#base/collections.ts'
 import { type AgentView, agentViews } from '#derive/cluster/agents.ts'
 import type { Measure } from '#derive/cluster/amounts.ts'
+import { hasAcceptedLast } from '#derive/cluster/declines.ts'
 import { withHeadroom } from '#derive/cluster/headroom.ts'
 import { type TaskView, tasksOn } from '#derive/cluster/tasks.ts'
 import { type Waiting, waitingAt } from '#derive/cluster/waiting.ts'
@@ -25,6 +26,8 @@ export interface Fit extends Diagnosis {
   readonly candidates: readonly AgentCapacity[]
   /** Agents that are not offered to its framework, because it declined them. */
   readonly filtered?: readonly string[]
+  /** Those of them whose offer it accepted: the filter covers the rest of that offer. */
+  readonly accepted?: readonly string[]
 }
 
 export type ClusterModel = ReturnType<typeof clusterModel>
@@ -62,12 +65,14 @@ function fitOf(moment: TraceMoment, waiting: readonly Waiting[], selected: Owner
   const { why, facts, agents, filters } = explain(moment, subject)
   // An app in backoff waits because its tasks fail, not for resources, so its fit is not shown.
   if (why === 'Backoff') return null
+  const filtered = why === 'Filtered' ? filters.map(({ agent }) => agent) : []
   return {
     owner,
     why,
     facts,
     candidates: agents,
-    filtered: why === 'Filtered' ? filters.map(({ agent }) => agent) : [],
+    filtered,
+    accepted: filtered.filter((agent) => hasAcceptedLast(moment, agent, owner.framework)),
   }
 }
 
