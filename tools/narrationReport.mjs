@@ -50,6 +50,7 @@ export function narrationReport({ testResults }, exitCode) {
       [`### ${fullName}${document ? ` (${file})` : ''}`, '```', problem, '', command, '```'].join('\n'),
     ),
     ...rates.map(({ text }) => text),
+    `Results without a claim that the judge recognizes: ${results.filter(({ hasNoClaim }) => hasNoClaim).length}. They can fail only by an omission.`,
     ...errors.map((error) => `FAILED: ${error}`),
   ]
   return {

@@ -25,6 +25,11 @@ it('passes at 1%, and lists each wrong case with its scenario', () => {
   expect(scenarios.at(-1)).toEqual(['case-5.json', { seed: 4 }])
 })
 
+it('counts the results without a recognized claim', () => {
+  const { text } = reportOf([testOf(false, { results: [{ hasNoClaim: true }, { hasNoClaim: false }] })])
+  expect(text).toContain('Results without a claim that the judge recognizes: 1.')
+})
+
 it.each([
   ['Over 1% of the results', [results(6, 500), ...others(500, false)], {}],
   ['Over 1% of the cases', [results(0, 500), ...others(6, true)], {}],
