@@ -2,6 +2,8 @@
 import { once } from '#base/once.ts'
 import { withAction } from '#model/scenario/edit.ts'
 import { simulate } from '#sim/simulate.ts'
+import { rowContextOf } from '#ui/diagram/rowContext.ts'
+import { layoutRows } from '#ui/diagram/rowStack.ts'
 import { range } from 'd3'
 import { describe, expect, it } from 'vitest'
 import { chainAt } from '../charts/chain.ts'
@@ -111,9 +113,18 @@ describe('an interrupted launch', SLOW, () => {
     },
   )
 
+  it('keeps the label of Marathon’s restart at its lifeline in a narrow diagram', () => {
+    const { shown, columns } = drawn(momentOf(restart(breakAt(threeInstances(), 7, 'master'))), { ...TALL, width: 450 })
+    const rows = shown.stretches.flatMap((one) => one.rows).filter(({ label }) => label === 'Marathon is restarted')
+    const context = rowContextOf(WORDS.with('overview'), { columns, fromMs: 0, isOverview: true, times: 'gaps' })
+    const [{ label, marks }] = layoutRows(rows, context).rows
+    expect(Math.abs(label.left - marks[0].left)).toBeLessThan(columns.columnWidth)
+  })
+
   it('shows that Marathon was restarted before a late restart of the master', () => {
     const repaired = restart({ ...breakAt(threeInstances(), 7, 'master'), at: 37_000 })
     expect(diagramOf(repaired)).toMatch(/> The master crashes[^]*Marathon is restarted[^]*Marathon subscribes/)
+    expect(diagramOf(repaired)).toMatch(/The master crashes +\|{3}/)
     expect(brokenLaws(momentOf(repaired))).toEqual([])
   })
 
