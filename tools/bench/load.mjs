@@ -8,6 +8,10 @@ const OWN_SCENARIO =
   '#/d/hZBLDsIwDESvgmYdibYCRM2KA3AC1EVoDUSQj-IUFqh3R2kBwYrlWG_GHj9w4yjGO1CpoE_skoD2D5gOBFdCIbL4PrYsILShF1psLFtal3WFQb3J6h_ZKByjtnz38TKtuBiXrVZHnc7eQU1RH50tuk3Gu4nXaSegZVEUCp0HQfqDNWkbAr6yfxN1CKDXjXM5-4y2Niu5ModZXdd5EnoZH2DZgqrlSsE4SdqNXaphaIYn?v=1'
 /** The step in which the master makes its second offer. */
 const STEP = '#/s/first-app?v=1&view=overview&at=235'
+/** The default power failure, as Share writes it. */
+const SHARED_RESULT = 'POWER'
+/** The headline in the first paint, or else in the computed result. */
+const HEADLINE = '[data-preview] strong, [data-caption] [data-impact]'
 const NETWORK = { roundTripMs: 150, bytesPerSecond: (1.6 * 1024 * 1024) / 8 }
 
 async function phone(browser, { isServerSlow = false } = {}) {
@@ -49,18 +53,18 @@ async function untilFirstChapter(browser, url) {
   return { drawn, bytes: files.reduce((sum, file) => sum + gzipSync(file, { level: 9 }).length, 0) }
 }
 
-/** The time at which a link to a step shows the step's reason. `url`: a slow server. */
-async function untilReason(browser, url) {
+/** The time at which a link on a slow server has painted a text in an element that matches `selector`. */
+async function untilText(browser, link, selector) {
   const page = await phone(browser, { isServerSlow: true })
-  await page.addInitScript(() => {
+  await page.addInitScript((wanted) => {
     const observer = new MutationObserver(() => {
-      if (!document.querySelector('[data-why]')?.textContent) return
+      if (!document.querySelector(wanted)?.textContent) return
       observer.disconnect()
       requestAnimationFrame(() => setTimeout(() => (window.shownMs = performance.now())))
     })
     observer.observe(document, { childList: true, subtree: true })
-  })
-  await page.goto(url + STEP, { waitUntil: 'commit' })
+  }, selector)
+  await page.goto(link, { waitUntil: 'commit' })
   const shownMs = await (await page.waitForFunction(() => window.shownMs, null, { polling: 200 })).jsonValue()
   await page.context().close()
   return shownMs
@@ -100,7 +104,11 @@ async function visit(browser, url, slowUrl) {
     row('lab by a link: ready for interaction, mid phone', lab.ready),
     row('link with its own scenario: first chapter, mid phone', link.drawn),
     row('link with its own scenario: script before the first chapter', link.bytes / 1000, 'kB gzip'),
-    row('link to a step: its reason shown, mid phone, gzip', await untilReason(browser, slowUrl)),
+    row('link to a step: its reason shown, mid phone, gzip', await untilText(browser, slowUrl + STEP, '[data-why]')),
+    row(
+      'shared link: its headline readable, mid phone, gzip',
+      await untilText(browser, slowUrl + SHARED_RESULT, HEADLINE),
+    ),
   ]
 }
 
@@ -112,7 +120,7 @@ export async function prepareLoad(browser, folder) {
     if (!isWarm) {
       // A first visit fills the server's cache of compressed files.
       await once(browser, fast.url)
-      await untilReason(browser, slow.url)
+      await untilText(browser, slow.url + STEP, '[data-why]')
       isWarm = true
     }
     return visit(browser, fast.url, slow.url)

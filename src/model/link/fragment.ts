@@ -37,7 +37,7 @@ const FREE_TEXT = /^(?:m|title|note|ask)=/
 const WIDE_PUNCTUATION = /[\u2010-\u2027\u3000-\u303f\uff01-\uff65]|%E2%80%[9A]|%E3%80|%EF%B[CD]/i
 /** The parts of a link that are always ASCII. The others can contain a user's names. */
 const ASCII_PART =
-  /^(?:\/?[sd]\/.|(?:[vxctrklp]|seed|at|after|to|depth|lang|view|ts|follow|lesson)=.|panel=[am]|sel=(?:ev|ch|lost):)/
+  /^(?:\/?[sd]\/.|(?:[vxctrklph]|say|seed|at|after|to|depth|lang|view|ts|follow|lesson)=.|panel=[am]|sel=(?:ev|ch|lost):)/
 /** Plain, or as a browser escapes it. */
 const NON_ASCII = /\P{ASCII}|%[89A-Fa-f]/u
 const FINAL_PUNCTUATION = /(?<![.,:;!?*~'")\]>])[.,:;!?*~'")\]>]+$/
@@ -52,15 +52,23 @@ function withoutSentenceEnd(link: string): string {
   return link.slice(0, lastPairAt) + kept.replace(FINAL_PUNCTUATION, '')
 }
 
+/** Keys whose value is base64url that `intro.ts` checks, so that no damage to it can keep the run from opening. */
+const INTRO_KEY = /^(?:h|say)$/
+
 /** Parses a fragment with or without `#`, or a whole address. Null if it is not in our format. */
 export function parseFragment(text: string): RawLink | null {
-  const match = /^(?:[^#]*#)?\/?([sd])\/([^?#]+)(?:\?([^#]*))?$/.exec(withoutSentenceEnd(text.trim()))
+  const match = /^(?:[^#]*#)?\/?([sd])\/([^?#]+)(?:\?(.*))?$/s.exec(withoutSentenceEnd(text.trim()))
   if (!match) return null
   const [, kind, head = '', query = ''] = match
   const pairs = query.split('&').flatMap((pair) => (pair === '' ? [] : [pair.split(/=(.*)/s)])) // at the first `=`
+  if (pairs.some(([key = '', value = '']) => !INTRO_KEY.test(key) && (key + value).includes('#'))) return null
   try {
     const id = decodeURIComponent(head)
-    const params = Object.fromEntries(pairs.map(([key = '', value = '']) => [key, value].map(decodeURIComponent)))
+    const params = Object.fromEntries(
+      pairs.map(([key = '', value = '']) =>
+        INTRO_KEY.test(key) ? [key, value] : [key, value].map(decodeURIComponent),
+      ),
+    )
     return { source: kind === 's' ? { kind: 'builtIn', id } : { kind: 'packed', data: head }, params }
   } catch {
     return null // A percent escape is malformed.

@@ -12,7 +12,8 @@ import { isSingleRun } from './compareCommands.ts'
 import { LANE_COMMANDS, showsSequenceDiagram } from './laneCommands.ts'
 import { preferredFigure } from '../links/preferredView.ts'
 import { isLocalAddress, readPublicAddress, sharedAddress } from '../links/publicAddress.ts'
-import { isRedacted, linkOf } from '../links/writeLink.ts'
+import { sharedLinkOf } from '../links/sharedLink.ts'
+import { isRedacted } from '../links/writeLink.ts'
 import { copyPendingText } from '../session/clipboard.ts'
 import { chooseLevel, type Level, levelOf } from '../session/level.ts'
 import { closeDialog, openDialog } from '../session/openPanels.ts'
@@ -70,6 +71,7 @@ export const VIEW_COMMANDS: readonly Command[] = [
     settings: { run: dialogOpener('settings') },
     share: { keys: ['y'], run: dialogOpener('share') },
     copyLink: { keys: ['Y'], run: (app) => void copyLink(app) },
+    qrCode: { run: dialogOpener('qrCode') },
     editor: { run: dialogOpener('editor') },
     gallery: { run: ({ panels }) => openDialog(panels, 'learn', 'challenges') },
     logs: { run: dialogOpener('logs') },
@@ -104,7 +106,7 @@ async function currentLink({ store, panels, opener: { writer } }: App, pageUrl: 
   await waitForRecords(writer, { ordinal: store.getState().cursor.ordinal })
   const [session, openPanels] = [store.getState(), panels.getState()]
   const lesson = lessonForSharedLink(openPanels)
-  const fragment = await linkOf(session, lesson)
+  const fragment = await sharedLinkOf(session, openPanels)
   if (fragment === null) return null
   return { url: `${pageUrl}${fragment}`, isRedacted: isRedacted(session, lesson), isLocal: isLocalAddress(pageUrl) }
 }

@@ -1,5 +1,6 @@
 /** The browser's session history, and what the page stores in each entry. */
 import { isPlainObject } from '#base/json.ts'
+import { type Arrival, arrivalInHistory } from './arrival.ts'
 import { workspaceIdInHistory } from './workspaceAddress.ts'
 
 /** The browser drops a traversal without any event if another navigation interrupts it. */
@@ -15,6 +16,8 @@ export interface HistoryEntry {
   readonly depth: number
   /** Whether the fragment opens a full-page view. */
   readonly isFullPage: boolean
+  /** Set while the run is one that the user has received. */
+  readonly arrival: Arrival | null
 }
 
 type EntryChange = Partial<Omit<HistoryEntry, 'index'>>
@@ -26,7 +29,7 @@ function numberIn(state: unknown, key: string): number | null {
 
 export class HistoryEntries {
   /** The entry that the page shows. The browser may have moved to another one. */
-  current: HistoryEntry = { fragment: '', workspace: null, index: 0, depth: 0, isFullPage: false }
+  current: HistoryEntry = { fragment: '', workspace: null, index: 0, depth: 0, isFullPage: false, arrival: null }
   /** Whether no entry follows the current one. A page that has just loaded assumes so. */
   isLast = true
   private traversal: { readonly index: number; readonly finish: () => void } | null = null
@@ -45,6 +48,7 @@ export class HistoryEntries {
       index: numberIn(state, 'index') ?? this.current.index + 1,
       depth: numberIn(state, 'depth') ?? 0,
       isFullPage: isPlainObject(state) && state['isFullPage'] === true,
+      arrival: arrivalInHistory(state),
     }
   }
 
@@ -73,9 +77,9 @@ export class HistoryEntries {
 
   /** Moves to the browser's entry, and takes the address along, unless only one of the two has a full-page view. */
   adoptWithAddress(): void {
-    const { fragment, workspace, isFullPage } = this.current
+    const { fragment, workspace, isFullPage, arrival } = this.current
     this.adopt()
-    if (isFullPage === this.current.isFullPage) this.replace({ fragment, workspace })
+    if (isFullPage === this.current.isFullPage) this.replace({ fragment, workspace, arrival })
   }
 
   push(change: EntryChange): void {

@@ -18,8 +18,10 @@ export function parseAddress(text: string): string | null {
   if (typed === '' || typed.length > MAX_LENGTH || /\s/.test(typed)) return null
   // The lookahead keeps `host:8080` from counting as a scheme.
   const hasScheme = /^[a-z][a-z\d+-]*:(?!\d+(?:\/|$))/i.test(typed)
+  // A laptop in a classroom has no certificate.
+  const scheme = /^(?:\d+(?:\.\d+){3}|[\w-]+\.local)(?:[:/]|$)/.test(typed) ? 'http' : 'https'
   try {
-    const { protocol, origin, pathname } = new URL(hasScheme ? typed : `https://${typed}`)
+    const { protocol, origin, pathname } = new URL(hasScheme ? typed : `${scheme}://${typed}`)
     return protocol === 'http:' || protocol === 'https:' ? `${origin}${pathname}` : null
   } catch {
     return null

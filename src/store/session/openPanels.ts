@@ -13,6 +13,7 @@ export type DialogName =
   | 'help'
   | 'share'
   | 'shareLesson'
+  | 'qrCode'
   | 'settings'
   | 'learn'
   | 'scale'

@@ -4,6 +4,7 @@ import { ClosedLesson, useClosedLesson } from '#features/lessons/ui/lessons/Clos
 import { LessonSlot } from '#features/lessons/ui/lessons/LessonSlot.tsx'
 import { isPlayingRows } from '#store/playback/moment.ts'
 import { Caption } from '../caption/Caption.tsx'
+import { SharedRun } from '../caption/SharedRun.tsx'
 import { SkipButton } from '../caption/SkipButton.tsx'
 import { EditRemarkSlot } from '../editing/EditRemarkSlot.tsx'
 import { Button } from '../widgets/Button.tsx'
@@ -46,7 +47,12 @@ function CaptionBox(): ReactNode {
   return (
     <div className={styles.words} data-words="caption" data-open={isOpen || undefined} data-cut={isCut || undefined}>
       <ClosedLesson />
-      <div ref={view} className={styles.captionView} data-low={(height > 0 && height < LOW_PX) || undefined}>
+      <div
+        ref={view}
+        className={styles.captionView}
+        data-caption-view
+        data-low={(height > 0 && height < LOW_PX) || undefined}
+      >
         <div ref={text} className={styles.captionText}>
           <ErrorBoundary>
             <DeferredCaption />
@@ -55,6 +61,7 @@ function CaptionBox(): ReactNode {
         </div>
       </div>
       <SkipButton />
+      <SharedRun hasRoom={!isPhone || isOpen} isCut={isCut} />
       {isPhone && !isPlaying ? (
         <Button variant="link" className={styles.more} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {t(isOpen ? 'shell.less' : 'shell.more')}
@@ -65,12 +72,17 @@ function CaptionBox(): ReactNode {
   )
 }
 
-/** The lesson or challenge, else the caption. In a narrow embedded page only the Overview has a caption. */
+/** In a narrow embedded page only the Overview has a caption. */
+export function useFitsCaption(): boolean {
+  const isPhone = useScreenSize() === 'phone'
+  return useSession(({ embed, view }) => !embed || !isPhone || view.figure === 'overview')
+}
+
+/** The lesson or challenge, else the caption. */
 export function CaptionOrLesson(): ReactNode {
   const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
   const isPreview = useOpenPanels(({ editor }) => editor === 'preview')
-  const isPhone = useScreenSize() === 'phone'
-  const fitsCaption = useSession(({ embed, view }) => !embed || !isPhone || view.figure === 'overview')
+  const fitsCaption = useFitsCaption()
   const hasCaption = (useClosedLesson() !== null || fitsCaption) && !isInLesson
   // The slot is empty then, but it is what opens the lesson of the address.
   if (hasCaption)

@@ -26,6 +26,7 @@ const DIALOGS: Readonly<Record<DialogName, Lazy<DialogProps>>> = {
   help: lazily(async () => (await import('../panels/configure/help/Help.tsx')).Help),
   share: lazily(async () => (await import('../panels/share/dialog/Share.tsx')).Share),
   shareLesson: lazily(async () => (await import('#features/lessons/ui/editor/ShareLesson.tsx')).ShareLesson),
+  qrCode: lazily(async () => (await import('../panels/share/dialog/QrWindow.tsx')).QrDialog),
   settings: lazily(async () => (await import('../panels/configure/settings/SettingsDialog.tsx')).SettingsDialog),
   learn: lazily(async () => (await import('#features/lessons/ui/lessons/Learn.tsx')).Learn),
   scale: lazily(async () => (await import('../panels/act/scale/ScaleDialog.tsx')).ScaleDialog),

@@ -26,6 +26,12 @@ function byTag<T>(langs: readonly Lang[], of: (lang: Lang) => T): Readonly<Recor
   return Object.fromEntries(langs.map((lang) => [LANGUAGES[lang].tag, of(lang)]))
 }
 
+/** The texts of `shell/preview.js`. */
+function previewTexts(lang: Lang) {
+  const { share, caption } = TEXTS[lang]
+  return { tag: LANGUAGES[lang].tag, simulation: share['shared.simulation'], noteLabel: caption['shared.note'] }
+}
+
 export function firstPicture() {
   const en = textOf('en')
   const keys = [...template.matchAll(PLACEHOLDER)].map(([, key]) => key as string)
@@ -37,6 +43,7 @@ export function firstPicture() {
       cards: CARDS[lang].featured,
     })),
     loadErrors: byTag(LANGS, (lang) => TEXTS[lang].loadErrors),
+    preview: Object.fromEntries(LANGS.map((lang) => [lang, previewTexts(lang)])),
     tags: Object.fromEntries(LANGS.map((lang) => [lang, LANGUAGES[lang].tag])),
   }
 }

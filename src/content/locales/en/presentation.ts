@@ -5,6 +5,7 @@ export default {
   window: 'Notes window',
   blocked: 'The browser blocked the window, so the notes are shown here.',
   blank: 'Blank',
+  qrCode: 'QR code',
   blanked: 'The screen is blank. Press B to continue.',
   end: 'End the presentation',
   none: 'No notes for this part.',

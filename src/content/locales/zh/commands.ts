@@ -34,6 +34,7 @@ export default {
   'command.settings': '设置',
   'command.branch': '从这里分支',
   'command.copyLink': '复制此刻的链接',
+  'command.qrCode': '显示二维码（QR）',
   'command.share': '分享：链接、图片和文件',
   'command.escape': '关闭，或取消选择',
   'command.submit': '提交应用、作业或进程',

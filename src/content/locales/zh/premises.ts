@@ -1,6 +1,6 @@
 export default {
   begin: '点“播放”，或点“下一步”逐步查看。',
-  edited: '你修改过此场景，运行结果可能不同。',
+  edited: '此场景已被修改，运行结果可能不同。',
   'premise.first-app':
     'Marathon 按 DC/OS 文档中的十二个步骤，在一个代理节点上启动一个应用。请留意 Marathon 如何等待邀约：它不能自取资源，只能接受邀约。',
   'premise.racks': '/web 和 /db 按机架限制实例数，分布在机架 a 和 b。/api 每台主机一个实例，却全在机架 a。',

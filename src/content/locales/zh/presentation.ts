@@ -4,6 +4,7 @@ export default {
   window: '备注窗口',
   blocked: '浏览器拦截了弹出窗口，备注改为显示在这里。',
   blank: '黑屏',
+  qrCode: '二维码',
   blanked: '屏幕已黑。按 B 继续。',
   end: '结束演示',
   none: '这里没有备注。',

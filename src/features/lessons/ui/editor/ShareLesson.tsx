@@ -23,6 +23,7 @@ import { WEB_PAGE_LIMITS } from '#model/link/types.ts'
 import { sheetPicture } from '../handout/sheetPicture.ts'
 import { usePictures } from '../handout/usePictures.tsx'
 import { lessonFileName, saveLessonFile } from './lessonFiles.ts'
+import { findDraftProblems } from './problems.ts'
 import { useEditorWords } from './useEditor.ts'
 
 type Format = 'svg' | 'png'
@@ -111,8 +112,18 @@ function ShareDialog({ lesson, work }: { readonly lesson: Lesson } & Pick<WebPag
 
 export function ShareLesson(): ReactNode {
   const app = useApp()
+  const words = useEditorWords()
   const [{ draft }] = useState(() => lessonEditorStore(app).getState())
   const [lesson] = useState(() => draft && playableLesson(draft.lesson))
   if (!draft || !lesson) return null
+  const problems = findDraftProblems(words, draft.lesson)
+  if (problems.length > 0)
+    return (
+      <DialogFrame size="small" title={words.t('share.title')}>
+        <p role="alert">
+          {words.t('problems')} {problems.map(({ text }) => text).join(words.gap)}
+        </p>
+      </DialogFrame>
+    )
   return <ShareDialog lesson={lesson} work={[draft.id, branchKey(app.store.getState())]} />
 }

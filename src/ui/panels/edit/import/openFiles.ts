@@ -82,7 +82,11 @@ function openFiles(app: App, words: Words, input: ReadFilesResult, newCluster: b
   // A link, lesson or scenario is opened by itself; the other files are only listed in a notice.
   const standalone = link ?? lesson ?? scenario
   if (link?.found.kind === 'link')
-    void openLink(app.opener, link.found.fragment, { restore: false, isFromWebPage: link.found.isWebPage })
+    void openLink(app.opener, link.found.fragment, {
+      restore: false,
+      isPasted: true,
+      isFromWebPage: link.found.isWebPage,
+    })
   else if (lesson) void playLessonFile(app, lesson.text, lesson.name)
   else if (scenario) openDocument(app, words, scenario.name, scenario.text)
   else if (files.some(({ found }) => found.kind === 'cluster')) openCluster(app, words, files, notes)

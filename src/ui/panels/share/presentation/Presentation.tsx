@@ -56,6 +56,9 @@ function Toolbar({ notesWindow, showsNotesOverlay, onPress, openNotesWindow }: T
       <Button variant="bare" data-chord="b" onClick={() => onPress('blank')}>
         {t('blank')}
       </Button>
+      <Button variant="bare" onClick={() => runCommand(app, 'qrCode')}>
+        {t('qrCode')}
+      </Button>
       <IconButton icon="cross" label={t('end')} chord="Escape" onClick={() => onPress('end')} />
     </div>
   )

@@ -1,0 +1,36 @@
+/** What a link for other people has besides its run: the headline and the note, or the short address of a lesson. */
+import { withIntro } from '#model/link/intro.ts'
+import type { LinkIntro } from '#model/link/types.ts'
+import type { OpenPanels } from '../session/openPanels.ts'
+import { currentBranch, type Session } from '../session/session.ts'
+import { headlineOf } from './headline.ts'
+import { sameDocument } from './opening.ts'
+import { lessonForSharedLink } from './playingLesson.ts'
+import { isRedacted, linkOf } from './writeLink.ts'
+
+/** The sender's note is stored with the run, among the drafts of forms. */
+export const NOTE_DRAFT = 'shareNote'
+
+/** A headline could give away a lesson's answer, or quote a value that the link redacts. */
+export function introOf(session: Session, { lesson }: OpenPanels, includesSecrets = false): LinkIntro {
+  if (lesson) return {}
+  const headline = includesSecrets || !isRedacted(session, null) ? headlineOf(session) : null
+  return { ...headline, note: session.drafts[NOTE_DRAFT] ?? '' }
+}
+
+/** `?lesson=ID` for a built-in lesson that is at its first part, with its run unchanged. */
+function shortLessonLink(session: Session, { lesson, part }: OpenPanels): string | null {
+  if (lesson?.id === undefined || part > 0) return null
+  return sameDocument(lesson.scenario, currentBranch(session).document) ? `?lesson=${lesson.id}` : null
+}
+
+/** What follows the page's address in a link, without `introOf`. Null if the scenario is too large. */
+export async function plainLinkOf(session: Session, panels: OpenPanels, includesSecrets = false) {
+  return shortLessonLink(session, panels) ?? linkOf(session, lessonForSharedLink(panels), includesSecrets)
+}
+
+/** The same with the headline and the note, redacted. */
+export async function sharedLinkOf(session: Session, panels: OpenPanels): Promise<string | null> {
+  const link = await plainLinkOf(session, panels)
+  return link && withIntro(link, introOf(session, panels))
+}
