@@ -19,6 +19,8 @@ describe('the public address', () => {
     [' https://example.org/mesoscope/ ', 'https://example.org/mesoscope/'],
     ['example.org', 'https://example.org/'],
     ['trainer:8080/lab/', 'https://trainer:8080/lab/'],
+    ['192.168.1.20:8080', 'http://192.168.1.20:8080/'],
+    ['laptop.local', 'http://laptop.local/'],
     ['http://user:secret@example.org/?lesson=quota#/s/first-app', 'http://example.org/'],
     ['javascript:alert(1)', null],
     ['ftp://example.org', null],
