@@ -79,7 +79,7 @@ describe('the introduction', { tags: 'long' }, () => {
 
   it('reports a damaged note', async () => {
     const { session } = await recipientOf('#/s/first-app?v=1&say=%FF&at=240')
-    expect(session()).toMatchObject({ cursor: { ordinal: 240 }, notices: [{ key: 'notice.link.note' }] })
+    expect(session()).toMatchObject({ cursor: { ordinal: 240 }, notices: [{ params: { about: 'note' } }] })
   })
 })
 

@@ -29,9 +29,7 @@ export async function powerFailure(extra: JsonDocument = {}) {
   const web = submitApp(10_000, { id: '/web', cmd: 'sleep 100000', cpus: 1, mem: 128, instances: 3, ...extra })
   const actions = [web, { atMs: 20_000, do: 'powerOff', agent: 'agent-1' } as const]
   app.intents.edit({ ...currentBranch(session()).document, actions }, 'edit')
-  const jump = app.page.lines(0, 3000)
   work()
-  await jump
   app.playback.seekTime(110_000)
   work()
   return sender

@@ -28,8 +28,8 @@ function byTag<T>(langs: readonly Lang[], of: (lang: Lang) => T): Readonly<Recor
 
 /** The texts of `shell/preview.js`. */
 function previewTexts(lang: Lang) {
-  const { share, caption } = TEXTS[lang]
-  return { tag: LANGUAGES[lang].tag, simulation: share['shared.simulation'], noteLabel: caption['shared.note'] }
+  const { share, sharedRun } = TEXTS[lang]
+  return { tag: LANGUAGES[lang].tag, simulation: share['shared.simulation'], noteLabel: sharedRun.note }
 }
 
 export function firstPicture() {

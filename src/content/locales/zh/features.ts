@@ -37,6 +37,7 @@ import result from './result.ts'
 import runs from './runs.ts'
 import schedulerMessages from './schedulerMessages.ts'
 import search from './search.ts'
+import sharedRun from './sharedRun.ts'
 import stateMeanings from './stateMeanings.ts'
 import stepCaption from './stepCaption.ts'
 import steps from './steps.ts'
@@ -84,6 +85,7 @@ export default {
   runs,
   schedulerMessages,
   search,
+  sharedRun,
   stateMeanings,
   stepCaption,
   steps,

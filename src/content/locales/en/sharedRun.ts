@@ -1,0 +1,7 @@
+/** The introduction of a received link. Its setup and actions are in `share.ts`, which loads later. */
+export default {
+  title: 'Shared run of a simulated DC/OS cluster',
+  note: 'The sender writes:',
+  watch: 'Watch how it happened',
+  close: 'Close this introduction',
+} as const
