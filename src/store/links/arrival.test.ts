@@ -11,6 +11,7 @@ import { linkOf } from './writeLink.ts'
 
 type Page = Awaited<ReturnType<typeof recipientOf>>
 const share = ({ app, session }: Page) => sharedLinkOf(session(), app.panels.getState())
+const LESSON = { ...LOST_REPORT, id: 'lost-report' }
 const DOWN = /^\/web was down for \d+ s/
 
 describe('a link from Share', { tags: 'long' }, () => {
@@ -32,14 +33,14 @@ describe('a link from Share', { tags: 'long' }, () => {
   it('has neither headline nor note in a lesson', async () => {
     const sender = await powerFailure()
     sender.app.intents.setDraft(NOTE_DRAFT, 'Look')
-    sender.app.panels.setState({ lesson: LOST_REPORT })
+    sender.app.panels.setState({ lesson: LESSON })
     expect(await share(sender)).toMatch(/^(?!.*&(h|say)=).*&lesson=lost-report/)
   })
 
   it('is short for a built-in lesson until the learner goes on', async () => {
     const { app, session } = await recipientOf('')
     app.intents.openDocument(LOST_REPORT.scenario, { name: '', base: null })
-    const panels = { ...app.panels.getState(), lesson: LOST_REPORT }
+    const panels = { ...app.panels.getState(), lesson: LESSON }
     expect(await plainLinkOf(session(), panels)).toBe('?lesson=lost-report')
     expect(await plainLinkOf(session(), { ...panels, part: 1 })).toMatch(/^#.*&p=2/)
   })
