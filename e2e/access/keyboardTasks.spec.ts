@@ -135,7 +135,7 @@ test.describe('by keyboard alone', () => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write'])
     const keyboard = await opened(mesoscope)
     await keyboard.press('y')
-    await expect(mesoscope.dialog.getByRole('textbox').first()).toBeFocused()
+    await expect(mesoscope.dialog.getByRole('textbox', { name: mesoscope.word('share.link') })).toBeFocused()
     await keyboard.use(mesoscope.button('share.copy'))
     expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('#/s/first-app')
     await keyboard.press('Escape')

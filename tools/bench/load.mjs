@@ -8,8 +8,9 @@ const OWN_SCENARIO =
   '#/d/hZBLDsIwDESvgmYdibYCRM2KA3AC1EVoDUSQj-IUFqh3R2kBwYrlWG_GHj9w4yjGO1CpoE_skoD2D5gOBFdCIbL4PrYsILShF1psLFtal3WFQb3J6h_ZKByjtnz38TKtuBiXrVZHnc7eQU1RH50tuk3Gu4nXaSegZVEUCp0HQfqDNWkbAr6yfxN1CKDXjXM5-4y2Niu5ModZXdd5EnoZH2DZgqrlSsE4SdqNXaphaIYn?v=1'
 /** The step in which the master makes its second offer. */
 const STEP = '#/s/first-app?v=1&view=overview&at=235'
-/** The default power failure, as Share writes it. */
-const SHARED_RESULT = 'POWER'
+/** The default power failure, as Share writes it, without the checksum. */
+const SHARED_RESULT =
+  '#/s/playground?v=1&at=2148&t=106034&n=TASK_RUNNING&view=overview&h=L3dlYiB3YXMgZG93biBmb3IgODYgcwpBZnRlciBhZ2VudC0xIGxvc3QgcG93ZXI&x=Nc7BCsIwDAbgV5GcK2snXnrzAcQHGD10W6pFm5a2Y8jYu5uKnkK-H5J_GKSAzk7VRyoghg1svRbQSkqpBMwRNJRlDL5eUgIBLtuAa8xP9mCzrY9IzJZDvYGfmbsVR6YptKW8ENPBk_Pk67txWtp5AQED6LPqBXgq1dKE7Kd9F_8KPVeQvwoprphvzrVXd6TK9J1HBbsx5gM'
 /** The headline in the first paint, or else in the computed result. */
 const HEADLINE = '[data-preview] strong, [data-caption] [data-impact]'
 const NETWORK = { roundTripMs: 150, bytesPerSecond: (1.6 * 1024 * 1024) / 8 }
