@@ -43,9 +43,9 @@ const TOUR = [
   'Ship a broken version',
   'Roll back /web',
   'Power off agent-1',
+  'Restart agent-1',
   'Crash the master',
   'Restart the master',
-  'Restart agent-1',
   'Let two teams compete',
   'Raise the weight of builds',
 ]
@@ -116,6 +116,23 @@ test.describe('on a laptop', () => {
 
 test.describe('on a phone', () => {
   test.use({ viewport: PHONE, hasTouch: true })
+
+  test('a suggestion stays in its place when others arrive', async ({ mesoscope, page }) => {
+    const overview = new Overview(mesoscope)
+    const [restart, replay] = [overview.experiment('Restart agent-1'), overview.experiment('Replay with /web')]
+    const { promise: mayLoad, resolve: load } = Promise.withResolvers<void>()
+    await page.route('**/replays-*.js', (route) => mayLoad.then(() => route.continue()))
+    await overview.open()
+    await overview.example('plain')
+    await overview.experiment('Power off agent-1').tap()
+    await expect(restart).toBeVisible({ timeout: 50_000 })
+    await overview.paused()
+    await expect(replay).toBeHidden()
+    const before = await restart.boundingBox()
+    load()
+    await expect(replay).toBeVisible({ timeout: 30_000 })
+    expect(await restart.boundingBox()).toEqual(before)
+  })
 
   test('the experiments make the same tour', async ({ mesoscope, page }) => {
     test.setTimeout(180_000)

@@ -35,7 +35,7 @@ it('drains a host instead of powering it off, and compares both branches as far 
   expect(user.branch().leftOut).toEqual(LEFT_OUT)
   expect((await user.suggestions()).map(({ label }) => label)).toContain('Compare with before')
   startComparison(user.app, 'b0')
-  expect(user.read().join()).toContain('[Serving: 3 of 3 | 3 of 3]')
+  expect(user.read()[1]).toMatch(/^\/web \[Down: [^\]]+\]$/)
   expect(user.read()[0]).toMatch(/longer in “Power off agent-1”$/)
   expect(user.read().join()).not.toContain('agent-1 is')
   expect(user.at()).toBeGreaterThanOrEqual(user.seenMs)

@@ -3,7 +3,7 @@ import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { type BranchName, parseGeneratedName } from '#store/session/branchName.ts'
-import { branchNameFromAction, branchNameFromFeatureText } from '../acting/branchName.ts'
+import { branchNameAfterStep, branchNameFromAction, branchNameFromFeatureText } from '../acting/branchName.ts'
 import { derivedBranchName } from './derivedBranchName.ts'
 
 const english = makeWords('en', en)
@@ -22,6 +22,7 @@ describe('the name of a branch that the page made', () => {
       'Crash agent-1’s process',
       '让 agent-1 的代理进程崩溃',
     ],
+    [branchNameAfterStep(english, { do: 'crashMaster' }, 5), 'After step 5: Crash the master', '第 5 步之后：让管理节点崩溃'],
     [branchNameFromFeatureText(english, 'lessons', 'back'), 'back to the lesson', '回到课程'],
     [
       {

@@ -4,7 +4,9 @@ import { zh } from '#content/locales/zh/index.ts'
 import { agents, LOSE_UPDATE, marathonRun, submit } from '#derive/compare/compare.fixture.ts'
 import { compareOutcomes } from '#derive/compare/outcomes.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
+import { compareWithout } from '#store/compare/without.ts'
 import { expect, it } from 'vitest'
+import { userOf, WEB } from '../../../acting/user.fixture.ts'
 import { compareWords } from './compareWords.ts'
 import { editText } from './editText.ts'
 import { figureRows } from './figureRows.ts'
@@ -36,7 +38,7 @@ it('says that an app runs in one branch, and why it waits in the other', () => {
   const runs = [marathonRun(big, { agents: agents(13) }), marathonRun(big)] as const
   expect(told(...runs)).toEqual([
     '/big is running only in “mine”',
-    expect.stringMatching(/^\/big in “main”: By 40 s it has waited 28 s: .*6 CPUs/),
+    expect.stringMatching(/^\/big is waiting in “main”: .*6 CPUs/),
     '/web is the same in both.',
     'The branches differ in agents.agent-1.resources.',
   ])
@@ -72,13 +74,11 @@ it('says that the master still counts the task of a crashed agent', () => {
   expect(sentences).toContain('agent-1 is down only in “mine”.')
 })
 
-it('tells only what differs after the branch: a time out of contact, and the move', () => {
+it('tells only what differs after the branch: a time out of contact', () => {
   const start = [LOSE_UPDATE, { atMs: 20_000, do: 'addAgent', agent: agents(4, 4)[1] }]
   const run = (...more: object[]) => ({ ...marathonRun([...start, ...more], { untilMs: 150_000 }), at: 150_000 })
-  const [headline, inA, inB] = told(run({ atMs: 31_000, do: 'crashAgent', agent: 'agent-1' }), run())
+  const [headline] = told(run({ atMs: 31_000, do: 'crashAgent', agent: 'agent-1' }), run())
   expect(headline).toMatch(/^\/web was out of contact for [78]\d(\.\d)? s in “mine”$/)
-  expect(inA).toMatch(/It runs on agent-2\.$/)
-  expect(inB).toBe('/web in “main”: It runs on agent-1.')
 })
 
 it('says that an app exists in one branch only', () => {
@@ -92,10 +92,7 @@ it('begins with how long an app was down, not with what the master believed', ()
   const run = (...more: object[]) => ({ ...marathonRun([...start, ...more], { untilMs: 150_000 }), at: 150_000 })
   const runs = [run({ atMs: 20_000, do: 'powerOff', agent: 'agent-1' }), run()] as const
   const [, span] = /^\/web was down only in “mine”, for ([78]\d(?:\.\d)? s)$/.exec(told(...runs)[0])
-  expect(figures(...runs).slice(0, 2)).toEqual([
-    ['Serving', '1 of 1', '1 of 1'],
-    ['Down', span, 'never'],
-  ])
+  expect(figures(...runs)).toEqual([['Down', span, 'never']])
 })
 
 it('says that an app does not serve on a dead host, although the master still counts it', () => {
@@ -104,7 +101,6 @@ it('says that an app does not serve on a dead host, although the master still co
   expect(figures(...runs)).toEqual([
     ['Serving', '0 of 1', '1 of 1'],
     ['Down', '20 s so far', 'never'],
-    ['All running since', '–', expect.stringMatching(/^\d/)],
   ])
 })
 
@@ -138,6 +134,23 @@ it('does not repeat the action that a side is named after', () => {
   const sentences = told(marathonRun([{ atMs: 20_000, do: 'powerOff', agent: 'agent-1' }]), plain, words)
   expect(sentences.at(-1)).toBe('')
   expect(sentences.join()).not.toContain('agent-1 is down')
+})
+
+it('compares a contest by the typical split of its result', { tags: 'long' }, async () => {
+  const user = await userOf()
+  await user.act(WEB)
+  for (const label of ['Let two teams compete', 'Raise the weight of builds to 3']) {
+    const entries = await user.suggestions()
+    entries.find((entry) => entry.label === label).run()
+    await user.watch()
+  }
+  const [before, now] = user.moment().result.splits.map(({ parts }) => parts.map(({ tasks }) => tasks))
+  compareWithout(user.app, user.branch().document.actions.slice(-1), 'Weight 1')
+  const [headline, builds, reports, , ...causes] = user.read()
+  expect(headline).toMatch(/^builds typically runs more tasks in /)
+  expect(builds).toContain(`[Typical tasks: ${now[0]} | ${before[0]}]`)
+  expect(reports).toContain(`[Typical tasks: ${now[1]} | ${before[1]}]`)
+  expect(causes[0]).toContain('Divided by the weights 3 and 1')
 })
 
 it('tells two branches of one name apart', () => {

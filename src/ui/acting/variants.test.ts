@@ -1,0 +1,81 @@
+// @module-tag long
+import { suggestionsAt } from '#derive/experiments.ts'
+import { WORDS } from '#store/playback/watching.fixture.ts'
+import { expect, it } from 'vitest'
+import { sideNames } from '../panels/explain/compare/sideNames.ts'
+import { branchNameAfterStep } from './branchName.ts'
+import { experimentEntries } from './experimentMenu.ts'
+import { userOf, WEB } from './user.fixture.ts'
+
+const labelsOf = async (user): Promise<string[]> => (await user.suggestions()).map(({ label }) => label)
+
+async function choose(user, label: string): Promise<void> {
+  const entries = await user.suggestions()
+  entries.find((entry) => entry.label === label).run()
+  await user.watch()
+}
+
+async function afterFault(name: string) {
+  const user = await userOf()
+  await user.act(WEB)
+  await user.act({ do: name, agent: 'agent-1' })
+  return user
+}
+
+it('drains a host instead of powering it off, and compares the two incidents by their causes', async () => {
+  const user = await afterFault('powerOff')
+  expect(await labelsOf(user)).toEqual(['Restart agent-1', 'Replay with /web spread out', 'Drain it instead'])
+  await choose(user, 'Drain it instead')
+  expect(user.branch().document.actions.slice(1)).toEqual([{ do: 'drainAgent', agent: 'agent-1', atMs: 20_000 }])
+  expect((await labelsOf(user))[0]).toBe('Compare with the power-off')
+  await choose(user, 'Compare with the power-off')
+  expect(user.read()).toEqual([
+    expect.stringMatching(/^\/web was down .+ longer in “Power off agent-1”$/),
+    expect.stringMatching(/^\/web \[Down: 1[.\d]*\ss \| 86\ss\]$/),
+    expect.stringContaining('nobody waits for missed pings'),
+    expect.stringContaining('A dead host closes no connection'),
+  ])
+})
+
+it('powers a host off instead of draining it', async () => {
+  const user = await afterFault('drainAgent')
+  await choose(user, 'Power it off instead')
+  expect(user.read().join()).toMatch(/\/web was down for 86\ss/)
+  expect((await labelsOf(user))[0]).toBe('Compare with the drain')
+})
+
+it('only appends suggestions when the trial of a replay ends', async () => {
+  const user = await afterFault('powerOff')
+  const whileTesting = (): string[] => {
+    const { now, chapter, result } = user.moment()
+    const { experiments, mayCompare } = suggestionsAt(now, { chapter, result }, false, null)
+    const entries = experimentEntries(user.app, WORDS, now, experiments, { mayCompare, result, isTesting: true })
+    return entries.map(({ label }) => label)
+  }
+  expect(whileTesting()).toEqual((await labelsOf(user)).slice(0, 1))
+  await choose(user, 'Replay with /web spread out')
+  expect(whileTesting()).toEqual(['Compare with before', 'Restart agent-1'])
+  expect((await labelsOf(user)).slice(0, 2)).toEqual(whileTesting())
+})
+
+it('names a crash after its step, and does not say that an earlier one leaves out the same crash', async () => {
+  const user = await userOf()
+  await user.act(WEB)
+  const { trace } = user.branch()
+  const crashAfter = async (step: number): Promise<void> => {
+    const sent = Array.from({ length: trace.count }, (_, k) => k).findLast(
+      (k) => trace.typeOf(k) === 'sent' && trace.stepOf(k) === step && trace.at[k] < 11_050,
+    )
+    user.app.playback.seekTime(trace.due[sent])
+    user.app.intents.act({ do: 'crashMaster' }, branchNameAfterStep(WORDS, { do: 'crashMaster' }, step))
+    await user.watch()
+  }
+  await crashAfter(7)
+  await crashAfter(5)
+  const { branches } = user.app.store.getState()
+  expect([branches.b1.name, branches.b2.name]).toEqual(['After step 7: Crash the master', 'After step 5: Crash the master'])
+  expect(user.branch().leftOut ?? []).toEqual([])
+  const namesBeside = (right: string) => sideNames(WORDS, branches, { left: 'b2', right }, (id) => branches[id].name)
+  expect(namesBeside('b1')).toEqual({ left: 'After step 5', right: 'After step 7' })
+  expect(namesBeside('b0')).toEqual({ left: 'Crash the master', right: 'Before' })
+})
