@@ -1,5 +1,5 @@
 /** After an action, playing pauses at its result, and the caption offers what to try next. */
-import type { Locator, Page } from '@playwright/test'
+import type { Locator, Page, Route } from '@playwright/test'
 import { CountCheck } from '../pages/counts.ts'
 import { Keyboard } from '../pages/keyboard.ts'
 import type { Mesoscope } from '../pages/mesoscope.ts'
@@ -120,8 +120,7 @@ test.describe('on a phone', () => {
   test('a suggestion stays in its place when others arrive', async ({ mesoscope, page }) => {
     const overview = new Overview(mesoscope)
     const [restart, replay] = [overview.experiment('Restart agent-1'), overview.experiment('Replay with /web')]
-    const { promise: mayLoad, resolve: load } = Promise.withResolvers<void>()
-    await page.route('**/replays-*.js', (route) => mayLoad.then(() => route.continue()))
+    const request = new Promise<Route>((resolve) => void page.route('**/replays-*.js', resolve))
     await overview.open()
     await overview.example('plain')
     await overview.experiment('Power off agent-1').tap()
@@ -129,7 +128,7 @@ test.describe('on a phone', () => {
     await overview.paused()
     await expect(replay).toBeHidden()
     const before = await restart.boundingBox()
-    load()
+    await (await request).continue()
     await expect(replay).toBeVisible({ timeout: 30_000 })
     expect(await restart.boundingBox()).toEqual(before)
   })

@@ -1,4 +1,4 @@
-// Measures What if after a dead host, beside the plain simulation of the same runs in a worker of the same page.
+// Measures What if after a dead host and a crash, beside the plain simulation of the same runs in a worker of the same page.
 import { frames, open, quantile, row as drawingRow } from './inPage.mjs'
 
 const USUAL = [1, 2, 5, 10, 20]
@@ -21,8 +21,8 @@ const deadHost = (agents, instances, seed) => ({
 })
 
 /** The ms of each run. The question about an unknown offer does nothing but simulate. */
-function simulate(page, scenario, values) {
-  const texts = values.map((value) => JSON.stringify({ ...scenario, master: { maxAgentPingTimeouts: value } }))
+function simulate(page, scenarios) {
+  const texts = scenarios.map((scenario) => JSON.stringify(scenario))
   return page.evaluate(
     async ([url, documents, at]) => {
       const worker = (window.plainWorker ??= new Worker(url, { type: 'module' }))
@@ -35,14 +35,14 @@ function simulate(page, scenario, values) {
       }
       return times
     },
-    [page.workers()[0].url(), texts, END_MS],
+    [page.workers()[0].url(), texts, scenarios[0].untilMs],
   )
 }
 
 /** Ms from a click, or from a move of the slider, until no row is missing. */
 function untilDrawn(control, value) {
   return control.evaluate(async (element, position) => {
-    const selector = `[data-what-if][aria-busy=false] [data-chosen][data-value="${position ?? 5}"]`
+    const selector = `[data-what-if][aria-busy=false] :is([data-chosen], [data-worst])[data-value="${position ?? 5}"]`
     const isDrawn = new Promise((resolve) => {
       const observer = new MutationObserver(() => document.querySelector(selector) && resolve(observer.disconnect()))
       observer.observe(document.body, { subtree: true, childList: true, attributes: true })
@@ -78,7 +78,10 @@ async function smallCluster(page) {
     const dragged = await untilDrawn(page.getByRole('slider'), 19)
     await page.getByRole('button', { name: 'Done' }).click()
     await page.waitForTimeout(500)
-    const times = await simulate(page, scenario, [...USUAL, 19])
+    const times = await simulate(
+      page,
+      [...USUAL, 19].map((value) => ({ ...scenario, master: { maxAgentPingTimeouts: value } })),
+    )
     const run = times.pop()
     rounds.push({ rows, dragged, run, runs: times.reduce((a, b) => a + b) })
   }
@@ -106,6 +109,50 @@ async function smallCluster(page) {
       median(({ dragged, run }) => Math.max(0, dragged - 2 * FRAME_MS) / run),
     ),
   ]
+}
+
+/** A Docker app whose master crashes, and is restarted 7 s later. The rows of the steps cover ten minutes. */
+const crashAt = (atMs, seed) => {
+  const app = { id: '/web', container: { type: 'DOCKER', docker: { image: 'nginx' } }, mem: 512, instances: 2 }
+  const actions = [
+    { atMs: 10_000, do: 'submitApp', framework: 'marathon', app },
+    { atMs, do: 'crashMaster' },
+    { atMs: atMs + 7000, do: 'restartMaster' },
+  ]
+  return { ...deadHost(3, 2, seed), actions, untilMs: 617_000 }
+}
+
+async function crashSteps(page) {
+  const rounds = []
+  for (let seed = 0; seed < ROUNDS; seed += 1) {
+    await page.evaluate(
+      async (document) => {
+        await window.mesoscope.load(document)
+        const lines = (await window.mesoscope.lines(0, 80_000)).trim().split('\n')
+        await window.mesoscope.goto(lines.length - 1)
+      },
+      crashAt(12_000, seed),
+    )
+    await page.waitForTimeout(500)
+    const rows = await untilDrawn(page.getByRole('button', { name: 'What if it happened at another step?' }))
+    const faultTimes = await page
+      .locator('[data-fault-ms]')
+      .evaluateAll((all) => all.map(({ dataset }) => Number(dataset.faultMs)))
+    await page.getByRole('button', { name: 'Done' }).click()
+    await page.waitForTimeout(500)
+    const times = await simulate(
+      page,
+      faultTimes.map((atMs) => crashAt(atMs, seed)),
+    )
+    rounds.push({ rows, ratio: rows / times.reduce((a, b) => a + b) })
+  }
+  const [rows, ratio] = ['rows', 'ratio'].map((key) =>
+    quantile(
+      rounds.map((round) => round[key]),
+      0.5,
+    ),
+  )
+  return [row('the nine steps', 'ms', rows), row('ratio of the nine steps to their runs', '×', ratio)]
 }
 
 /** The heaps of the page and its workers after a garbage collection, in MiB. */
@@ -150,7 +197,7 @@ async function mediumCluster(browser, page) {
 
 export async function benchWhatIf(browser, url) {
   const { context, page } = await open(browser, url)
-  const rows = [...(await smallCluster(page)), ...(await mediumCluster(browser, page))]
+  const rows = [...(await smallCluster(page)), ...(await crashSteps(page)), ...(await mediumCluster(browser, page))]
   await context.close()
   return rows
 }

@@ -3,7 +3,6 @@ import { suggestionsAt } from '#derive/experiments.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { expect, it } from 'vitest'
 import { sideNames } from '../panels/explain/compare/sideNames.ts'
-import { branchNameAfterStep } from './branchName.ts'
 import { experimentEntries } from './experimentMenu.ts'
 import { userOf, WEB } from './user.fixture.ts'
 
@@ -67,13 +66,15 @@ it('names a crash after its step, and does not say that an earlier one leaves ou
       (k) => trace.typeOf(k) === 'sent' && trace.stepOf(k) === step && trace.at[k] < 11_050,
     )
     user.app.playback.seekTime(trace.due[sent])
-    user.app.intents.act({ do: 'crashMaster' }, branchNameAfterStep(WORDS, { do: 'crashMaster' }, step))
-    await user.watch()
+    await user.act({ do: 'crashMaster' })
   }
   await crashAfter(7)
   await crashAfter(5)
   const { branches } = user.app.store.getState()
-  expect([branches.b1.name, branches.b2.name]).toEqual(['After step 7: Crash the master', 'After step 5: Crash the master'])
+  expect([branches.b1.name, branches.b2.name]).toEqual([
+    'After step 7: Crash the master',
+    'After step 5: Crash the master',
+  ])
   expect(user.branch().leftOut ?? []).toEqual([])
   const namesBeside = (right: string) => sideNames(WORDS, branches, { left: 'b2', right }, (id) => branches[id].name)
   expect(namesBeside('b1')).toEqual({ left: 'After step 5', right: 'After step 7' })

@@ -1,13 +1,8 @@
 /** Opens the run of one row as a branch, and plays its period to the result. */
-import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { lacksInstances } from '#derive/history/service.ts'
-import { pauseOrdinal } from '#derive/loss/pause.ts'
-import { findOutcomeRecord } from '#derive/outcome.ts'
-import { isLooping } from '#features/whatIf/derive/outcome.ts'
 import type { Plan } from '#features/whatIf/derive/plan.ts'
-import { isTeam } from '#features/whatIf/derive/subjects.ts'
-import { trackOf } from '#features/whatIf/derive/track.ts'
+import { resultOrdinal, type RowPeriod } from '#features/whatIf/derive/rowResult.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { SettingValue } from '#model/settings/types.ts'
 import type { App } from '#store/app.ts'
@@ -25,38 +20,27 @@ const LOOK_AHEAD_MS = 10_000
 
 const UNKNOWN_RESULT = { ordinal: null, isFinal: false }
 
-const extended = (document: ScenarioDocument, { toMs }: Plan): ScenarioDocument => ({ ...document, untilMs: toMs })
+const extended = (document: ScenarioDocument, untilMs: number): ScenarioDocument => ({ ...document, untilMs })
 
-function documentOfRow(plan: Plan, value: SettingValue): ScenarioDocument {
-  const { document, place, toMs } = plan
-  const changed = value === place.value ? document : place.withValue(value)
-  return (changed.untilMs ?? Infinity) < toMs ? extended(changed, plan) : changed
+export function watchRow(app: App, plan: Plan, value: SettingValue, name: BranchName): Promise<void> {
+  const { document, place } = plan
+  return watchRun(app, { document: value === place.value ? document : place.withValue(value), period: plan }, name)
 }
 
-/** The result of the last change, unless a timer of the setting changes the subject's service after that. */
-function resultOrdinal({ store }: App, { trace, scenario }: Branch, plan: Plan): number {
-  const { target, fromMs, toMs, lastChangeMs } = plan
-  const { words } = store.getState()
-  const end = { trace, scenario, at: toMs, ordinal: trace.ordinalAt(toMs) }
-  const usual = findOutcomeRecord(
-    pageOverviewOf(trace, scenario, words),
-    { ...end, at: Infinity },
-    { atMs: lastChangeMs },
-  )
-  const track = trackOf(end, target, fromMs)
-  const last = track.at(-1)
-  const keepsChanging = isTeam(target.workload) ? last && last.wanted > last.serving : isLooping(end, target)
-  const settledMs = Math.max(lastChangeMs, last?.atMs ?? 0)
-  if (usual !== null && (keepsChanging || (trace.at[usual] as number) >= settledMs)) return usual
-  return pauseOrdinal(trace, settledMs, (ordinal) => momentOf(store.getState(), words, cursorAtRecord(trace, ordinal)))
+interface RowRun {
+  readonly document: ScenarioDocument
+  readonly period: RowPeriod
+  /** The run must last until then; by default until the end of the period. */
+  readonly endMs?: number
 }
 
-export async function watchRow(app: App, plan: Plan, value: SettingValue, name: BranchName): Promise<void> {
+export async function watchRun(app: App, run: RowRun, name: BranchName): Promise<void> {
   const { store, intents, playback } = app
-  const document = documentOfRow(plan, value)
+  const { period: plan, endMs = plan.toMs } = run
+  const document = (run.document.untilMs ?? Infinity) < endMs ? extended(run.document, endMs) : run.document
   const startMs = Math.max(0, plan.fromMs - 1)
   const find = (one: ScenarioDocument) => findBranchByDocument(store.getState(), one)
-  const existing = isLive(store.getState()) ? null : (find(document) ?? find(extended(document, plan)))
+  const existing = isLive(store.getState()) ? null : (find(document) ?? find(extended(document, endMs)))
   if (existing === null) {
     const details = openBranch(app, document, name, { pausedAtMs: startMs })
     if (details.length > 0) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
@@ -69,30 +53,38 @@ export async function watchRow(app: App, plan: Plan, value: SettingValue, name: 
 }
 
 /** A run without an end stops when only periodic timers are left, but one of them may still replace an instance. */
-function stopsTooEarly(branch: Branch, { toMs }: Plan): boolean {
+function stopsTooEarly(branch: Branch, { toMs }: RowPeriod): boolean {
   const last = branch.trace.count - 1
   if (branch.halted !== 'quiet' || (branch.trace.at[last] as number) >= toMs) return false
   return historyOf(branch).workloads.some((workload) => lacksInstances(workload, last))
 }
 
 /** Null if the user has meanwhile edited the branch or left it. */
-async function simulatePeriod({ store, intents, opener }: App, plan: Plan, name: BranchName): Promise<Branch | null> {
+async function simulatePeriod(
+  { store, intents, opener }: App,
+  plan: RowPeriod,
+  name: BranchName,
+): Promise<Branch | null> {
   const simulate = () => waitForRecords(opener.writer, { atMs: plan.toMs + LOOK_AHEAD_MS }, { endsOnEdit: true })
   const branch = await simulate()
   if (!branch || !stopsTooEarly(branch, plan)) return branch
   const { current, playing } = store.getState()
-  intents.edit(extended(branch.document, plan), name, current)
+  intents.edit(extended(branch.document, plan.toMs), name, current)
   if (playing) intents.playTo(UNKNOWN_RESULT)
   return simulate()
 }
 
 /** Playback starts at once, and learns where to pause when the period is simulated. */
-async function playToResult(app: App, plan: Plan, name: BranchName): Promise<void> {
+async function playToResult(app: App, plan: RowPeriod, name: BranchName): Promise<void> {
   const { store, intents, opener } = app
   const { current, lifetime } = store.getState()
   intents.playTo(UNKNOWN_RESULT)
   const branch = await simulatePeriod(app, plan, name)
-  if (branch) return placeTarget(app, { ordinal: resultOrdinal(app, branch, plan), isFinal: true })
+  if (branch) {
+    const { words } = store.getState()
+    const momentAt = (ordinal: number) => momentOf(store.getState(), words, cursorAtRecord(branch.trace, ordinal))
+    return placeTarget(app, { ordinal: resultOrdinal(branch, plan, words, momentAt), isFinal: true })
+  }
   // After an action, the branch has that action's target.
   if (!lifetime.aborted && !store.getState().branches[current]?.target?.change)
     opener.writer.setBranch(current, { target: null })
