@@ -65,7 +65,7 @@ test.describe('comparing two branches', () => {
     const compare = new ComparePage(mesoscope)
     await crashedBranch(mesoscope)
     await page.evaluate(() => window.mesoscope.pause())
-    await page.getByRole('radio').first().check()
+    await page.getByRole('radio', { name: mesoscope.word('depth.1') }).check()
     const { at } = await mesoscope.state()
     await page.keyboard.press('c')
     await expect(compare.outcomes).toBeVisible()

@@ -35,6 +35,9 @@ test('finds the worst step for a crash of the master, and compares it with anoth
   await expect(overview.caption.getByRole('heading')).toContainText(`after waiting ${time}`)
   await expect(page.getByRole('button', { name: 'Branch: After step 5: Crash the master' })).toBeVisible()
   await overview.experiment('Compare with before').click()
-  await expect(compare.outcomes.locator('[data-cause]')).toHaveText([/^After step 5.*accept was lost/, /^After step [67]/])
+  await expect(compare.outcomes.locator('[data-cause]')).toHaveText([
+    /^After step 5.*accept was lost/,
+    /^After step [67]/,
+  ])
   screen.expectNothingBroken()
 })

@@ -74,7 +74,9 @@ test('an action at a selected row announces its branch, and then creates it', as
   await expect(page.getByRole('menu')).toContainText(note)
   expect(await violationsOf(axeOn(page).include('[role=menu]:popover-open'))).toEqual([])
   await mesoscope.menuItem('Crash the master').click()
-  await expect(mesoscope.notices).toContainText(mesoscope.word('notice.branched', { name: 'Crash the master' }))
+  await expect(mesoscope.notices).toContainText(
+    mesoscope.word('notice.branched', { name: 'After step 6: Crash the master' }),
+  )
   expect((await mesoscope.state()).scenario).toMatchObject({ actions: [{}, { do: 'crashMaster', atMs: rowMs + 1 }] })
   await page.keyboard.press('b')
   await expect(mesoscope.notices.getByRole('listitem')).toHaveText([/“@ /])

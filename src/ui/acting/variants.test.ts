@@ -62,10 +62,10 @@ it('names a crash after its step, and does not say that an earlier one leaves ou
   await user.act(WEB)
   const { trace } = user.branch()
   const crashAfter = async (step: number): Promise<void> => {
-    const sent = Array.from({ length: trace.count }, (_, k) => k).findLast(
+    const sent = Array.from({ length: trace.count }, (_, k) => k).filter(
       (k) => trace.typeOf(k) === 'sent' && trace.stepOf(k) === step && trace.at[k] < 11_050,
     )
-    user.app.playback.seekTime(trace.due[sent])
+    user.app.playback.seekTime(Math.max(...sent.map((k) => trace.due[k])))
     await user.act({ do: 'crashMaster' })
   }
   await crashAfter(7)

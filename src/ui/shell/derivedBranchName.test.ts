@@ -22,7 +22,11 @@ describe('the name of a branch that the page made', () => {
       'Crash agent-1’s process',
       '让 agent-1 的代理进程崩溃',
     ],
-    [branchNameAfterStep(english, { do: 'crashMaster' }, 5), 'After step 5: Crash the master', '第 5 步之后：让管理节点崩溃'],
+    [
+      branchNameAfterStep(english, { do: 'crashMaster' }, 5),
+      'After step 5: Crash the master',
+      '第 5 步之后：让管理节点崩溃',
+    ],
     [branchNameFromFeatureText(english, 'lessons', 'back'), 'back to the lesson', '回到课程'],
     [
       {
