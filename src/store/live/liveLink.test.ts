@@ -79,6 +79,16 @@ describe('a page that follows a live cluster', () => {
     ])
   })
 
+  it('follows an idle cluster whose run grows before the page has caught up', async () => {
+    const { app, work } = await beside(240_000)
+    vi.advanceTimersByTime(2000)
+    for (let round = 0; round < 3; round += 1) {
+      work()
+      await new Promise((resolve) => setTimeout(resolve))
+    }
+    expect([app.store.getState().playing, liveStore.getState().followsPresent]).toEqual([true, true])
+  })
+
   it('extends its document every second while the simulation keeps up', async () => {
     const { opened, work, branch } = await beside()
     work()

@@ -1,7 +1,7 @@
 /** Starts playback of a live cluster, which the page simulates again in its worker and so may lag behind. */
 import type { App } from '../app.ts'
-import { currentBranch } from '../session/session.ts'
-import { isCatchingUpTo } from '../session/simulated.ts'
+import { type Branch, currentBranch } from '../session/session.ts'
+import { isCatchingUpTo, isSimulatedPast } from '../session/simulated.ts'
 import { waitForRecords } from '../session/waitForRecords.ts'
 import { liveStore } from './live.ts'
 
@@ -18,7 +18,10 @@ export async function playFrom({ intents, opener: { writer } }: App, atMs: numbe
   liveStore.setState({ followsPresent: true })
   seek()
   if (!mustWait) return intents.setPlaying(true)
-  if (await waitForRecords(writer, { atMs }, { signal, endsOnSeek: true })) {
+  // The run grows meanwhile, which replaces the record under the cursor. So only its time shows a move by the user.
+  const hasMoved = (): boolean => writer.session.cursor.at !== atMs
+  const until = (branch: Branch): boolean => hasMoved() || isSimulatedPast(branch, atMs)
+  if ((await waitForRecords(writer, { until }, { signal })) && !hasMoved()) {
     seek()
     intents.setPlaying(true)
   } else if (!signal.aborted) liveStore.setState({ followsPresent: false })
