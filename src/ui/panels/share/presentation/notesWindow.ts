@@ -39,6 +39,11 @@ export function useNotesWindow(onUserLeavesFullScreen: () => void) {
     if (!expectsExit.current) onUserLeavesFullScreen()
     expectsExit.current = false
   })
+  // If the browser has stayed in full screen, the presenter's next command shows that no exit is coming.
+  const expectNoExit = (): void => void (expectsExit.current = false)
+  useListener(window, 'keydown', expectNoExit, { capture: true })
+  useListener(window, 'pointerdown', expectNoExit, { capture: true })
+  useListener(popup, 'keydown', expectNoExit, { capture: true })
   const open = (title: string): void => {
     // The exit may come before `window.open` returns.
     expectsExit.current = true
