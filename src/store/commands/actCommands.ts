@@ -11,7 +11,9 @@ function openFaultMenu({ panels, store }: App): void {
   const { selection } = store.getState()
   const menuPosition = { x: Math.round(globalThis.innerWidth / 2), y: Math.round(globalThis.innerHeight / 3) }
   const openMenu = (what: ContextMenuState['what']): void => panels.setState({ menu: { what, ...menuPosition } })
-  if (selection?.kind === 'record') openMenu({ kind: 'message', ordinal: selection.ordinal })
+  // In a presentation, the selection is only the step that is being explained.
+  if (panels.getState().presenting) openMenu({ kind: 'faults' })
+  else if (selection?.kind === 'record') openMenu({ kind: 'message', ordinal: selection.ordinal })
   else openMenu(selection?.kind === 'component' ? { kind: 'lane', id: selection.id } : { kind: 'faults' })
 }
 

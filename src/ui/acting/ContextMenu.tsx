@@ -7,12 +7,14 @@ import { openStateChart } from '#store/session/machineChoice.ts'
 import type { ContextMenuState } from '#store/session/openPanels.ts'
 import { rowsOfOpenChapter, makeHasRowPredicate } from '#store/session/shownDiagram.ts'
 import { findShownCause, findShownEffect } from '#store/playback/causeAndEffect.ts'
+import { suspendPlayback } from '#store/playback/interruption.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { showDetails } from '#store/session/sidePanels.ts'
-import type { ReactNode } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import { useApp, useOpenPanels, useWords } from '../widgets/context.ts'
 import { MenuAt, type MenuGroup, type MenuAction } from '../widgets/Menu.tsx'
 import { faultMenu, componentActionMenu, messageActionMenu } from './actionMenus.ts'
+import { breakItMenu } from './breakMenu.ts'
 import { repairsMenu } from './repairMenu.ts'
 import { headingMenu } from './rackMenus.ts'
 import { placeName } from '../wording/placeName.ts'
@@ -66,6 +68,7 @@ function groupsOf(app: App, words: Words, what: ContextMenuState['what']): reado
   if (what.kind === 'message')
     return [...followMessageMenu(app, words, what.ordinal), ...messageActionMenu(app, words, what.ordinal)]
   if (what.kind === 'place') return headingMenu(app, words, what)
+  if (app.panels.getState().presenting) return breakItMenu(app, words)
   return [...repairsMenu(app, words), ...faultMenu(app, words)]
 }
 
@@ -73,6 +76,13 @@ export function ContextMenu(): ReactNode {
   const app = useApp()
   const words = useWords()
   const menu = useOpenPanels((s) => s.menu)
+  const presenting = useOpenPanels((s) => s.presenting)
+  const hasFaults = menu?.what.kind === 'faults'
+  useEffect(() => {
+    const resume = hasFaults ? suspendPlayback(app) : undefined
+    // The menu closes before the chosen entry runs.
+    return resume && (() => void setTimeout(resume))
+  }, [app, hasFaults])
   if (!menu) return null
   const { what, ...place } = menu
   const label =
@@ -80,5 +90,5 @@ export function ContextMenu(): ReactNode {
       ? placeName(words, what)
       : words.t(what.kind === 'faults' ? 'command.faults' : 'menu.selection')
   const close = (): void => app.panels.setState({ menu: null })
-  return <MenuAt {...place} label={label} groups={groupsOf(app, words, what)} onClose={close} />
+  return <MenuAt {...place} label={label} groups={groupsOf(app, words, what)} isLarge={presenting} onClose={close} />
 }
