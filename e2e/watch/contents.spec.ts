@@ -139,19 +139,19 @@ test.describe('at rest', () => {
   })
 })
 
-/** Presses Next, and notes the contents in each frame until the cursor has moved. */
-function framesOfNext(mesoscope: Mesoscope) {
-  return mesoscope.button('narration.next').evaluate(async (next: HTMLElement) => {
+/** Presses Next, and notes the contents in each frame until the cursor has moved, or else until they show `lastText`. */
+function framesOfNext(mesoscope: Mesoscope, lastText = '') {
+  return mesoscope.button('narration.next').evaluate(async (next: HTMLElement, last) => {
     const cursorOf = () => window.mesoscope.getState().record
     const [start, frames] = [cursorOf(), []]
     next.click()
-    while (cursorOf() === start) {
+    while (last ? !frames.at(-1)?.text.includes(last) : cursorOf() === start) {
       await new Promise(requestAnimationFrame)
       const card = document.querySelector('[data-contents]')
       if (card) frames.push({ x: card.getBoundingClientRect().x, text: card.ariaLabel })
     }
     return frames
-  })
+  }, lastText)
 }
 
 test('on Next, an accept travels from the scheduler to the master', async ({ mesoscope }) => {
@@ -195,8 +195,9 @@ test('missed pings fill up before the agent is marked unreachable', async ({ mes
   await openBefore(mesoscope, 'ACCEPT', { actions: [SUBMIT, { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }] })
   await mesoscope.goto(await mesoscope.find({ type: 'lost', name: 'PingSlaveMessage' }))
   await expect(contentsIn(page, 'wait')).toContainText('ping 1 of 5')
-  const missed = (await framesOfNext(mesoscope)).map(({ text }) => Number(/(\d) of 5 pings/.exec(text)?.[1] ?? 0))
+  const frames = await framesOfNext(mesoscope, '5 of 5 pings')
+  const missed = frames.map(({ text }) => Number(/(\d) of 5 pings/.exec(text)?.[1] ?? 0))
   expect(missed).toEqual(missed.toSorted((a, b) => a - b))
-  expect([missed[0] < 5, missed.at(-1)]).toEqual([true, 5])
+  expect(new Set(missed).size).toBeGreaterThan(2)
   await expect(contentsIn(page)).toBeInViewport({ ratio: 0.99 })
 })

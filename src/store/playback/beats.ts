@@ -33,6 +33,8 @@ export const NOTE = { flightMs: 250, restMs: 650 }
 export const HOP = { flightMs: 420, restMs: 180 }
 export const MINOR = { flightMs: 280, restMs: 100 }
 const ROUND = { flightMs: 140, restMs: 560 }
+/** At the even pace, more rows than this share the same time, and no wait takes longer than `waitMs`. */
+const EVEN_LIMIT = { rows: 15, waitMs: 900 }
 /** If rows would be shorter than this, only some of them are played. */
 const MIN_ROW_MS = 120
 /** The real ms for a wait of at least so many virtual ms. */
@@ -108,4 +110,14 @@ export function fitted(all: readonly RowBeat[], from: number, to: number | null,
   if (to !== null) beats.push(...waitBefore(to, rows.length))
   const factor = Math.min(1, Math.max(0, budgetMs) / durationOf(...beats))
   return beats.map((beat): Beat => ({ ...beat, flightMs: beat.flightMs * factor, restMs: beat.restMs * factor }))
+}
+
+/** The next row at the even pace, and the real ms of the wait before it. `end`: where the rows after it end. */
+export function evenBeat(next: PlaybackStop, end: number | undefined, course: Course): RowBeat & { waitMs: number } {
+  const from = course.now.ordinal
+  const ahead = end === undefined ? [] : rowsBetween(from, end, new Map(), { ...course, target: end }).rows
+  const rows = (ahead.length > 0 ? ahead : [{ stop: next }]).map(({ stop }) => ({ stop, ...EVEN }))
+  const beats = fitted(rows, from, null, EVEN_LIMIT.rows * durationOf(EVEN), course)
+  const index = beats.findIndex((beat) => 'stop' in beat)
+  return { ...(beats[index] as RowBeat), waitMs: Math.min(EVEN_LIMIT.waitMs, durationOf(...beats.slice(0, index))) }
 }

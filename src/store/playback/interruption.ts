@@ -20,7 +20,7 @@ export function suspendPlayback({ store, intents, panels, playback }: App): (() 
   const paused = store.getState()
   return () => {
     const now = store.getState()
-    const isBusy = now.playing || panels.getState().dialog || playback.status.getState().flight
+    const isBusy = now.playing || panels.getState().dialog || playback.status.getState().clock
     const isEdited = currentBranch(now).undo !== currentBranch(paused).undo
     if (isBusy || isEdited || now.cursor !== paused.cursor || now.selection !== paused.selection) return
     if (playUntil !== null) intents.playUntil(playUntil)

@@ -169,6 +169,28 @@ describe('steps', () => {
     expect([ordinal(), pace().flight]).toEqual([first.ordinal, null])
   })
 
+  it('runs the clock through a wait before the row, and completes both if Next is pressed again', async () => {
+    const { app, act, add, play, work, overview, ordinal, pace } = await playground()
+    add({})
+    await play()
+    act({ do: 'powerOff', agent: 'agent-1' })
+    work()
+    const gapMs = ({ ordinal: next }) =>
+      currentBranch(app.store.getState()).trace.at[next] - app.store.getState().cursor.at
+    app.playback.seekTime(200_000)
+    work()
+    app.playback.toStart()
+    let stop = overview().nextStop(-1)
+    for (; gapMs(stop) < 30_000; stop = overview().nextStop(stop.ordinal)) app.playback.jumpToRecord(stop.ordinal)
+    const wholeMs = gapMs(stop)
+    app.playback.step(1)
+    await vi.advanceTimersByTimeAsync(500)
+    expect(pace().flight).toBeNull()
+    expect(gapMs(stop) / wholeMs).toBeCloseTo(0.5, 1)
+    app.playback.step(1)
+    expect(ordinal()).toBe(stop.ordinal)
+  })
+
   it('drops a travelling message when the cursor is moved elsewhere', async () => {
     const { app, add, ordinal, pace } = await playground()
     add({})

@@ -1,7 +1,7 @@
 /** The one clock of a flight, so that a row's arrows and its contents move together, also across redraws. */
 import { getOrAdd } from '#base/collections.ts'
 import type { Flight } from '#store/playback/status.ts'
-import { easeSinInOut, now } from 'd3'
+import { now } from 'd3'
 import { stopTween, tween } from '../widgets/tween.ts'
 
 const startTimes = new WeakMap<Flight, number>()
@@ -17,9 +17,4 @@ export function followFlight(element: Element, flight: Flight | null, paint: (fr
   paint(done)
   if (flight && done < 1) tween(element, flight.durationMs - elapsedMs, (rest) => paint(done + (1 - done) * rest))
   return () => stopTween(element)
-}
-
-/** How far a row has come. It starts only after `waitPart` of its flight, in which the wait before it fills up. */
-export function rowProgress(fraction: number, waitPart: number): number {
-  return easeSinInOut(Math.max(0, (fraction - waitPart) / (1 - waitPart)))
 }

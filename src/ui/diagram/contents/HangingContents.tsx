@@ -28,18 +28,18 @@ export function HangingContents(props: HangingContentsProps): ReactNode {
   const { shown, atRest, layout, belowPx, strong, holder } = props
   const svg = useRef<SVGSVGElement>(null)
   const setting = { ...props, sceneId: useId().replaceAll(/\W/g, '') }
-  useLayoutEffect(() => (svg.current ? drawCard(svg.current, setting, shown, atRest) : undefined))
+  useLayoutEffect(() => (svg.current && atRest ? drawCard(svg.current, setting, shown, atRest) : undefined))
   const overhangPx = shown.isPast ? 0 : Math.max(0, (atRest?.bottom ?? 0) + MARGIN_PX - layout.height)
   // A later chapter stays below the room also of a row without contents, or it would move up and down as rows arrive.
   const roomPx = roomPxOf(shown.room, props.isOneLine)
   const keptPx = strong ? Math.max(0, hangingY(layout, strong) + roomPx - layout.height) : 0
   const style = { height: overhangPx, '--kept': `${keptPx}px`, '--below': `${belowPx}px` } as CSSProperties
-  if (!atRest && !shown.awaited) return <div className={styles.holder} style={style} />
+  if (!atRest) return <div className={styles.holder} style={style} />
   return (
     <div ref={holder} className={styles.holder} style={style}>
       {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a drawing, which `drawCard` names */}
       <svg ref={svg} className={`${sceneStyles.scene} ${styles.card}`} role="img" data-picture>
-        <Hatchings scene={atRest?.scene ?? null} sceneId={setting.sceneId} />
+        <Hatchings scene={atRest.scene} sceneId={setting.sceneId} />
         <g transform="translate(1 1)">
           <path data-outline />
           <g transform={`translate(0 ${POINTER_PX})`}>

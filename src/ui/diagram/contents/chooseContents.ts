@@ -5,7 +5,6 @@ import { needsSeveralLines } from '#derive/contents/declineCard.ts'
 import type { Contents } from '#derive/contents/types.ts'
 import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
 import type { Cursor } from '#derive/view.ts'
-import { WAIT_PART } from '#store/playback/pace.ts'
 import type { Flight } from '#store/playback/status.ts'
 
 /** In a shorter flight nobody could follow the contents, so they stand still. */
@@ -37,13 +36,10 @@ export interface ShownContents {
   readonly own: RowContents | null
   /** Set for the card of a wait that is over, which belongs to no current row. */
   readonly isPast?: true
-  /** The time up to which a wait has filled, and from which it fills during the flight. */
+  /** The time up to which a wait has filled. */
   readonly atMs: number
-  readonly fromMs: number
   /** Null if nothing moves. */
   readonly flight: Flight | null
-  /** The wait of the row above, which fills up before the strong row appears, in this part of the flight. */
-  readonly awaited: (RowContents & { readonly part: number }) | null
 }
 
 interface Choice extends Omit<ContentsRequest, 'at'> {
@@ -54,9 +50,6 @@ interface Choice extends Omit<ContentsRequest, 'at'> {
   readonly flight?: Flight | null | undefined
 }
 
-const hasArrived = ({ shape, completeOrdinal }: DiagramRow, ordinal: number): boolean =>
-  shape !== 'pause' && completeOrdinal <= ordinal
-
 /** A card is tall if it has a third rival, or a line below three bars. */
 function roomFor(contents: Contents): ShownContents['room'] {
   if (contents.kind === 'shares') return contents.rivals.length > 2 ? 'tall' : 'usual'
@@ -65,18 +58,6 @@ function roomFor(contents: Contents): ShownContents['room'] {
   if (contents.kind === 'accept' || contents.kind === 'decline')
     return contents.offers.length >= MAX_AGENTS ? 'tall' : 'usual'
   return 'offers' in contents && contents.offers.length > MAX_AGENTS ? 'tall' : 'usual'
-}
-
-function awaitedBefore(choice: Choice, before: Cursor, atMs: number): ShownContents['awaited'] {
-  const { body, strongIndex } = choice
-  if (atMs - before.at < MIN_FILLED_MS) return null
-  const above = body.slice(Math.max(0, strongIndex - 2), strongIndex).findLast((row) => hasArrived(row, before.ordinal))
-  const shown = above && contentsOf({ ...choice, ...before }, above)
-  if (!above || (shown?.kind !== 'wait' && shown?.kind !== 'check')) return null
-  if (shown.kind === 'wait' && shown.dueMs <= before.at) return null
-  // A wait is known in advance. The further failures of a check are known only from the records up to the new row.
-  const later = shown.kind === 'check' ? contentsOf({ ...choice, at: atMs }, above) : null
-  return { rowId: above.id, contents: later ?? shown, part: WAIT_PART }
 }
 
 /**
@@ -102,8 +83,6 @@ export function chooseContents(choice: Choice): ShownContents | null {
   const atMs = then < ordinal ? (trace.at[then] as number) : cursor.atMs
   const contents = row && (cursor.isPastRow ? openWaitAfter : contentsOf)({ ...choice, ordinal: then, at: atMs }, row)
   const isFlying = choice.flight && choice.flight.stop.rowId === row?.id && choice.flight.durationMs >= MIN_TRAVEL_MS
-  const before = isFlying ? cursor.before : undefined
-  const awaited = before ? awaitedBefore(choice, before, atMs) : null
   const room = contents ? roomFor(contents) : cursor.isPastRow ? 'none' : 'usual'
   const index = row && contents ? indexOfCardRow(choice, row, contents) : strongIndex
   const cardRow = index === strongIndex ? row : body.slice(index, index + 1)[0]
@@ -113,8 +92,6 @@ export function chooseContents(choice: Choice): ShownContents | null {
     room,
     own: cardRow && contents ? { rowId: cardRow.id, contents } : null,
     atMs,
-    fromMs: before?.at ?? atMs,
     flight: (isFlying && choice.flight) || null,
-    awaited,
   }
 }

@@ -2,17 +2,14 @@
 import { cardOf } from '#derive/contents/cardOf.ts'
 import type { Contents } from '#derive/contents/types.ts'
 import type { Words } from '#content/locales/words.ts'
-import { easeSinInOut, interpolateObject } from 'd3'
+import { easeSinInOut } from 'd3'
 import { drawScene } from '../../panels/inspect/cluster/drawScene.ts'
-import { followFlight, rowProgress } from '../flightClock.ts'
+import { followFlight } from '../flightClock.ts'
 import { setAttributes } from '../nodes.ts'
 import type { PlacedRow, RowLayout } from '../rowStack.ts'
 import { type CardRoom, type CardScene, layoutCard } from './cardLayout.ts'
 import type { RowContents, ShownContents } from './chooseContents.ts'
 import { cardOutline, type CardPlace, hangingY, maxCardWidth, placeCard, POINTER_PX } from './placeCard.ts'
-
-/** The last part of the time before a row appears, in which the wait above it makes way. */
-const LEAVE_PART = 0.25
 
 export interface CardSetting extends Omit<CardRoom, 'maxWidth'> {
   readonly words: Words
@@ -64,37 +61,13 @@ function moveCard(svg: SVGSVGElement, { width, height }: CardScene, place: CardP
 export function drawCard(
   svg: SVGSVGElement,
   setting: CardSetting & { readonly sceneId: string },
-  { own, awaited, flight, fromMs, atMs, isPast }: ShownContents,
-  atRest: Drawing | null,
+  { flight, isPast }: ShownContents,
+  { row, scene, kind, text, isCarried }: Drawing,
 ): () => void {
-  const waitPart = awaited?.part ?? 0
-  const fillPart = awaited ? waitPart * (1 - LEAVE_PART) : 1
-  const placeOf = ({ row, scene, isCarried }: Drawing, progress: number): CardPlace =>
-    placeCard(row, { cardWidth: scene.width, diagramWidth: setting.width, isCarried }, progress)
-  const goesOn = awaited !== null && atRest?.kind === awaited.contents.kind && !atRest.isCarried
-  /** A wait that has filled up moves on to the next row if that shows it too, and else fades. */
-  const leaving = (from: CardPlace, part: number): CardPlace =>
-    goesOn ? interpolateObject(from, placeOf(atRest, 1))(easeSinInOut(part)) : { ...from, opacity: 1 - part }
-
-  let drawn: CardScene | null = null
-  return followFlight(svg, flight, (fraction) => {
-    const isWaiting = fraction < waitPart
-    const filled = Math.min(1, fraction / fillPart)
-    const isFilling = isWaiting || (filled < 1 && atRest?.isCarried === false)
-    const drawing = isFilling
-      ? drawingOf(setting, isWaiting ? awaited : own, fromMs + (atMs - fromMs) * filled)
-      : atRest
-    svg.style.display = drawing ? '' : 'none'
-    setAttributes(svg, {
-      'data-contents': drawing && !isPast ? drawing.kind : null,
-      'aria-label': drawing?.text ?? null,
-    })
-    if (!drawing) return
-    if (drawn !== drawing.scene) drawScene(svg, drawing.scene, setting.sceneId, 0)
-    drawn = drawing.scene
-    const place = isWaiting
-      ? leaving(placeOf(drawing, 1), Math.max(0, (fraction - fillPart) / (waitPart - fillPart)))
-      : placeOf(drawing, goesOn ? 1 : rowProgress(fraction, waitPart))
-    moveCard(svg, drawing.scene, place, setting.layout.height)
-  })
+  setAttributes(svg, { 'data-contents': isPast ? null : kind, 'aria-label': text })
+  drawScene(svg, scene, setting.sceneId, 0)
+  const shape = { cardWidth: scene.width, diagramWidth: setting.width, isCarried }
+  return followFlight(svg, flight, (fraction) =>
+    moveCard(svg, scene, placeCard(row, shape, easeSinInOut(fraction)), setting.layout.height),
+  )
 }
