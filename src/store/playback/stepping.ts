@@ -3,9 +3,10 @@
  * them apart: that row is explained while it is selected, unless the selection has `showsResult`.
  */
 import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
+import { type Moment, momentAt } from '#derive/moment/moment.ts'
 import { pausesAfterChanges } from '#derive/moment/result.ts'
 import type { RowReference } from '#derive/moment/selectedRow.ts'
-import { playbackMoment, type Session } from '../session/session.ts'
+import { cursorAtRecord, playbackMoment, runAt, type Session } from '../session/session.ts'
 import { stopsIn } from '../session/shownDiagram.ts'
 import { momentOf } from './moment.ts'
 import { referenceOfStop, separatesResults } from './selectedRow.ts'
@@ -16,6 +17,16 @@ export function rowBeforeResult(session: Session): RowReference | null {
   const { now, isSummary } = momentOf(session, session.words)
   const stop = isSummary ? stopsIn(session).previousStop(now.ordinal + 1) : null
   return stop?.ordinal === now.ordinal ? referenceOfStop(session, stop) : null
+}
+
+/** Whether a moment only says again what its action's result has said. Next and Back pass over it. */
+export function repeatsResult(session: Session, { now, result }: Moment): boolean {
+  if (!result) return false
+  const { view, words } = session
+  const [pause = Infinity] = pausesAfterChanges(pageOverviewOf(now.trace, now.scenario, words), now)
+  if (pause >= now.ordinal) return false
+  const first = momentAt(runAt(session, cursorAtRecord(now.trace, pause)), view, words).result
+  return first?.headline === result.headline && first.period.change.atMs === result.period.change.atMs
 }
 
 /** The record of a result that lies between the cursor and the adjacent row, such as that of a long wait. */
