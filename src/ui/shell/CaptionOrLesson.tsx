@@ -61,7 +61,9 @@ function CaptionBox(): ReactNode {
         </div>
       </div>
       <SkipButton />
-      <SharedRun hasRoom={!isPhone || isOpen} isCut={isCut} />
+      <ErrorBoundary>
+        <SharedRun hasRoom={!isPhone || isOpen} isCut={isCut} />
+      </ErrorBoundary>
       {isPhone && !isPlaying ? (
         <Button variant="link" className={styles.more} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {t(isOpen ? 'shell.less' : 'shell.more')}
