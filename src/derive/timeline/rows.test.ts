@@ -38,6 +38,12 @@ function lastBarOf(run: SeenRun) {
   return [bar.variant, bar.text(run.at - bar.fromMs).labels[0].replaceAll('\u00a0', ' ')]
 }
 
+it('a compact track has the newest version right below its app', () => {
+  const rows = buildTimelineRows(seenRun(FAILED_UPGRADE), { ...FOLDED, isSelected: () => true, isCompact: true })
+  const versions = rows.slice(1).map(({ tasks }) => tasks.at(-1).version)
+  expect([rows[0].kind, versions[0], versions.at(-1)]).toEqual(['workload', 3, 1])
+})
+
 it('the track of a job draws the tasks that really run', () => {
   const frameworks = [{ id: 'etl', kind: 'batch', tasks: [{ id: 't', count: 3, cpus: 3 }] }]
   const run = seenRun({ ...threeAgents(50_000, [{ atMs: 20_000, do: 'powerOff', agent: 'agent-1' }]), frameworks })

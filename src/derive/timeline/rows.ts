@@ -57,6 +57,8 @@ export interface Unfolding {
   readonly isSubject: (workload: Workload) => boolean
   /** Number of workloads that get their own row. */
   readonly maxWorkloads: number
+  /** Only a few rows fit, as in a lesson on a phone. The newest version's instances then follow the workload's row. */
+  readonly isCompact?: boolean
 }
 
 export const FOLDED: Unfolding = {
@@ -144,10 +146,12 @@ function workloadRows(run: SeenRun, workload: Workload, unfolding: Unfolding): r
   const isOpen = unfolding.chosen[row.key] ?? unfolding.isSelected(workload)
   const content = (): RowContent => ({ notes: row.content().notes ?? [] })
   const details: TrackRow = { ...row, kind: 'details', key: `${row.key} details`, content }
+  const instances = isOpen ? instanceRows(run, workload) : []
+  const versionOf = ({ tasks = [] }: TrackRow): number => tasksUntil({ tasks }, run.ordinal).at(-1)?.version ?? 0
   return [
     { ...row, isOpen },
-    ...(isOpen || isHeadPointedAt(workload, unfolding) ? [details] : []),
-    ...(isOpen ? instanceRows(run, workload) : []),
+    ...((isOpen && !unfolding.isCompact) || isHeadPointedAt(workload, unfolding) ? [details] : []),
+    ...(unfolding.isCompact ? sort(instances, (one) => -versionOf(one)) : instances),
   ]
 }
 

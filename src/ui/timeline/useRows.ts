@@ -57,6 +57,7 @@ export function useRows(
           ownerKey(workloadOwner(workload)) === selectedKey || matchesTargets(targets, run)(workload),
         isSubject: (workload) => ownerKey(workloadOwner(workload)) === preferredKey,
         isPointedAt,
+        isCompact: isPhone && targets.length > 0,
         isRequested: (track) => showsAllTracks || targets.some((one) => 'track' in one && one.track === track),
       }
       return sides.length > 1 ? sideRows(run, unfolding, id, name) : buildTimelineRows(run, unfolding)
