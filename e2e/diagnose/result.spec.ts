@@ -106,6 +106,6 @@ test.describe('in a low window', () => {
     await overview.formButton('submit').click()
     await expectResult('was submitted', '/api is waiting', true)
     await choose('/web', 'Destroy /web')
-    await expectResult('request to destroy', /^\/api is running after waiting [\d.]+\ss$/, false)
+    await expectResult('request to destroy', /^\/api is running; \d of 11 instances waited [\d.]+\ss$/, false)
   })
 })

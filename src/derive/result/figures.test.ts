@@ -18,7 +18,7 @@ describe('a launch that had to wait', () => {
   it('gives the time of a lost launch in its headline', () => {
     const loss = { atMs: 9999, do: 'loseNext', from: 'master', to: 'agent-1', name: 'RunTaskMessage' }
     const run = ended(cluster([loss, web()], 330_000))
-    expect(run.lines[1]).toBe('/web is running after waiting 307 s')
+    expect(run.lines[1]).toBe('/web is running; 1 of 3 instances waited 307 s')
     expect(run.of('/web').flatMap(run.labelsOf)).toContain('/web dropped: its agent had no record of it')
   })
 
