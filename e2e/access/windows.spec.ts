@@ -214,6 +214,8 @@ test('on a laptop a comparison of three apps keeps its controls in view', async 
   await page.keyboard.press('c')
   await expect(compare.outcomes).toBeVisible()
   const check = new ScreenCheck(page, { wantsScrollSigns: true })
+  await check.look('the incidents', [compare.outcomes.locator('[data-cause]').first(), compare.button('close')])
+  await page.getByRole('radio', { name: mesoscope.word('depth.1') }).check()
   await check.look('the comparison', [compare.button('goFirst'), compare.difference, compare.button('close')])
   check.expectNothingBroken()
 })

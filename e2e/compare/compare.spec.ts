@@ -39,10 +39,13 @@ async function violations(page: Page, rules: readonly string[] = []): Promise<re
 }
 
 test.describe('comparing two branches', () => {
-  test('begins with the outcomes, marks the first differing row, and steps by key', async ({ mesoscope, page }) => {
+  test('begins with the outcomes and causes, and steps through the differing rows by key', async ({ mesoscope, page }) => {
     const compare = await openComparison(mesoscope)
     await expect(compare.outcomes.getByRole('heading')).toHaveText('/my-app is running only in “Before”')
     await expect(compare.outcomes).not.toContainText(/agent-1 is down|one more action/)
+    await expect(compare.outcomes.locator('[data-cause]').first()).toContainText('agent-1')
+    await expect(compare.region.locator('[data-marked]')).toHaveCount(0)
+    await page.keyboard.press('J')
     for (const side of [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'Before')]) {
       await expect(side.locator('[data-chapter] > [aria-expanded=true]')).toContainText('/my-app')
       await expect(side.locator('[data-marked]')).toBeInViewport()
@@ -101,6 +104,7 @@ test.describe('comparing two branches', () => {
   test('shows the selection, a state chart and the cluster of either side', async ({ mesoscope }) => {
     const compare = await openComparison(mesoscope)
     const [left, right] = [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'Before')]
+    await mesoscope.page.keyboard.press('J')
     await left.locator('[data-marked]').press('Enter')
     await expect(compare.details('Crash agent-1’s process')).toContainText('RunTaskMessage never reaches agent-1')
     await right.locator('[data-marked]').press('Enter')

@@ -57,11 +57,12 @@ export function figureRows({ t, duration, number }: CompareWords, app: WorkloadC
     ...(hasServed || outcomes.some(({ service }) => service.downMs > 0) ? [down] : []),
     ...(wasDegraded ? [short] : []),
   ]
+  const hasWaited = outcomes.some(({ service, counts }) => service.fewest < counts.wanted && service.shortMs === 0)
   return differing([
     serving,
     ...losses,
     ...(outcomes.some(({ service, counts }) => service.most > counts.wanted) ? [most] : []),
     // The end of a loss says no more than its length.
-    ...(outcomes.length === 2 && !losses.some(differs) ? [since] : []),
+    ...(outcomes.length === 2 && (hasWaited || !losses.some(differs)) ? [since] : []),
   ])
 }

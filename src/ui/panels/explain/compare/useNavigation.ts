@@ -42,6 +42,9 @@ export function useNavigation(comparison: Comparison) {
   const isAtEnd = cursor.at >= comparedUntilMs
   const defaultView = isAtEnd ? viewAtEnd : viewAtCursor
   const { openChapterIds, marked } = choice ? chosenView(choice) : defaultView(comparison, cursor)
+  const isChosen = Boolean(choice?.difference) // Whether the user navigated to `marked`.
+  // A difference is marked in the aligned rows, which take the place of the incidents for as long as it is chosen.
+  const incidents = isChosen ? null : comparison.incidents
   const goTo = (difference: Difference | undefined): void => {
     if (!difference) return
     const target = cursorShowing(comparison, difference)
@@ -53,6 +56,7 @@ export function useNavigation(comparison: Comparison) {
   }
   const adjacentDifference = (direction: 1 | -1): Difference | undefined => {
     // Under rules 1 and 2 the view does not follow the cursor, so a step starts from the marked difference instead.
+    if (marked && isAtEnd && incidents) return marked
     if (marked && (choice || isAtEnd)) return differences[differences.indexOf(marked) + direction] ?? marked
     if (direction === -1) return differences.findLast(({ atMs }) => atMs < cursor.at)
     if (isAtEnd) return differences[0] // Wraps around.
@@ -66,9 +70,6 @@ export function useNavigation(comparison: Comparison) {
     return () => comparisonStore.setState({ goToDifference: null })
   }, [])
   const openChapter = (pair: ChapterPair): void => setChoice({ comparison, cursor, pair, difference: null })
-  const isChosen = Boolean(choice?.difference) // Whether the user navigated to `marked`.
-  // A difference is marked in the aligned rows, which take the place of the incidents for as long as it is chosen.
-  const incidents = isChosen ? null : comparison.incidents
   return { comparison, incidents, openChapterIds, marked, isChosen, goTo, step, openChapter }
 }
 
