@@ -39,7 +39,10 @@ async function violations(page: Page, rules: readonly string[] = []): Promise<re
 }
 
 test.describe('comparing two branches', () => {
-  test('begins with the outcomes and causes, and steps through the differing rows by key', async ({ mesoscope, page }) => {
+  test('begins with the outcomes and causes, and steps through the differing rows by key', async ({
+    mesoscope,
+    page,
+  }) => {
     const compare = await openComparison(mesoscope)
     await expect(compare.outcomes.getByRole('heading')).toHaveText('/my-app is running only in “Before”')
     await expect(compare.outcomes).not.toContainText(/agent-1 is down|one more action/)

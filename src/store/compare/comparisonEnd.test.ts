@@ -1,5 +1,5 @@
 import { PLAYGROUND } from '#content/scenarios/playground.ts'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { WORDS, watching } from '../playback/watching.fixture.ts'
 import { addBranch } from '../session/branches.ts'
 import { simulateComparedBranch } from './comparedRun.ts'
@@ -52,4 +52,20 @@ it('runs until a power-off is noticed and its tasks are replaced', async () => {
   const { endS } = await endsOf([submit(), { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }], [submit()])
   expect(endS).toBeGreaterThan(95)
   expect(endS).toBeLessThan(115)
+})
+
+it('simulates as far as a comparison asks while the run is being extended', { tags: 'long' }, async () => {
+  const { app, work, branch } = await watching()
+  const actions = [submit(), { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }]
+  app.intents.openDocument({ ...PLAYGROUND, untilMs: 30_000, actions }, { name: 'left', base: null })
+  await vi.dynamicImportSettled()
+  work()
+  // A subscriber asks for more as soon as the store has the new document, which is before the worker has it.
+  const unsubscribe = app.store.subscribe(() => {
+    unsubscribe()
+    onTestFinished(app.opener.writer.lookAhead.request({ atMs: 80_000 }))
+  })
+  app.intents.extendRun()
+  for (let round = 0; round < 10; round += 1) work()
+  expect(branch().simulatedUntilMs).toBeGreaterThan(80_000)
 })

@@ -71,7 +71,8 @@ export class LookAhead {
   update(): void {
     const { branches, current, cursor, lifetime } = this.store.getState()
     const branch = branches[current]
-    if (!branch) return
+    // An edit changes the store before it reaches the worker, which then forgets any goal that it got in between.
+    if (!branch || !this.client().hasOpened(current, branch.epoch)) return
     const own = this.requests
       .getState()
       .filter((request) => request.lifetime === lifetime && request.branchId === current)

@@ -125,6 +125,10 @@ export class SimClient {
     if (openRun) openRun.held = { until, messages: [] }
   }
 
+  hasOpened(run: string, epoch: number): boolean {
+    return this.runs.get(run)?.epoch === epoch
+  }
+
   isHeldUntilGoal(run: string): boolean {
     return this.runs.get(run)?.held?.until === 'goal'
   }
