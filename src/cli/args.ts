@@ -70,7 +70,8 @@ export function choiceOption<T extends string>(args: Args, name: string, choices
 export function onlyPositional(args: Args, what: string): string {
   const [value, ...rest] = args.values
   if (value === undefined) throw new CliError(`${what}: it is missing`)
-  if (rest.length > 0) throw new CliError(`${rest[0]}: one word too many`)
+  if (rest.length > 0)
+    throw new CliError(`${rest[0]}: one word too many; to read several files, put them in one folder and name it`)
   return value
 }
 

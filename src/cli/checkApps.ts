@@ -86,13 +86,18 @@ function processErrorLines(file: ReadFile): readonly string[] {
   })
 }
 
+/** A saved API response is often one line. Its line number does not tell its apps apart, so a message names the app. */
+function appPrefix({ text }: ReadFile, apps: readonly ValidatedApp[], app: ValidatedApp | undefined): string {
+  return app?.id && apps.length > 1 && !text.trim().includes('\n') ? `${app.id}: ` : ''
+}
+
 /** Formats `file:line: path: message; advice`. YAML is checked as JSON; `sourceLineAt` gives the original line. */
-function errorLine(file: ReadFile, { line, offset, path, message, advice }: AppError): string {
+function errorLine(file: ReadFile, { line, offset, path, message, advice }: AppError, prefix = ''): string {
   const where = path === '' ? '' : `${path}: `
   const hint = advice
     ? `; ${sayOrFallback(`advice.${advice.key}`, advice.params, advice.key)}${optionHint(advice)}`
     : ''
-  return `${file.name}:${file.sourceLineAt?.(offset) ?? line}: ${where}${message}${hint}`
+  return `${file.name}:${file.sourceLineAt?.(offset) ?? line}: ${prefix}${where}${message}${hint}`
 }
 
 /** The apps and pods of a file, and its distinct errors in order of their lines. */
@@ -105,7 +110,8 @@ function validateFile(file: ReadFile, cluster: ClusterView) {
   const formatErrors = found.kind === 'foreign' && !found.pods ? [`${name}:1: ${say(`foreign.${found.what}`)}`] : []
   const { apps, problems: fileErrors } = validateAppsText(text, cluster, writtenTextIn([file]))
   const problems = [...fileErrors, ...apps.flatMap((app) => app.problems)].sort((a, b) => a.line - b.line)
-  const lines = problems.map((problem) => errorLine(file, problem))
+  const appOf = new Map(apps.flatMap((app) => app.problems.map((problem) => [problem, app] as const)))
+  const lines = problems.map((problem) => errorLine(file, problem, appPrefix(file, apps, appOf.get(problem))))
   return { apps, errorLines: new Set([...formatErrors, ...lines, ...placeholderErrors(file, apps, problems)]) }
 }
 
@@ -134,15 +140,15 @@ function servicePortOffset(text: string, { code, params }: Warning): number | nu
 }
 
 /** Makes a function that prints a warning with its line. The warning's path is relative to `app`, if one is given. */
-function warningPrinter({ name, text, sourceLineAt }: ReadFile): (warning: Warning, app?: ValidatedApp) => void {
+function warningPrinter(file: ReadFile, apps: readonly ValidatedApp[]): (warning: Warning, app?: ValidatedApp) => void {
+  const { name, text, sourceLineAt } = file
   const offsetOfPath = createOffsetFinder(text)
   return (warning, app) => {
     const pathInFile = (app?.definition.path ?? '') + warning.path
     const offset = servicePortOffset(text, warning) ?? offsetOfPath(pointerParts(pathInFile) ?? [])
     const line = sourceLineAt?.(offset) ?? lineNumberAt(text, offset)
-    printNote(
-      `${name}:${line}: warning: ${warning.path || (app?.id ?? '')}: ${warningText(wordsFor('en', 'warnings'))(warning)}`,
-    )
+    const where = warning.path ? appPrefix(file, apps, app) + warning.path : (app?.id ?? '')
+    printNote(`${name}:${line}: warning: ${where}: ${warningText(wordsFor('en', 'warnings'))(warning)}`)
   }
 }
 
@@ -157,7 +163,7 @@ function printWarnings(
   idsInAllFiles: KnownIds,
   isRelevant: (warning: Warning) => boolean,
 ): void {
-  const printWarning = warningPrinter(file)
+  const printWarning = warningPrinter(file, apps)
   for (const validated of apps) {
     const { app, definition } = validated
     for (const warning of keyWarnings(definition.document, definition.kind)) printWarning(warning, validated)
@@ -180,7 +186,7 @@ function printMissingGroups(
 ): void {
   const [group] = file.found.kind === 'group' ? definitionsIn(file) : []
   if (!group) return
-  const printWarning = warningPrinter(file)
+  const printWarning = warningPrinter(file, apps)
   const exists = (id: string): boolean => definitions.some((one) => one.kind === 'group' && one.id === id)
   for (const validated of apps)
     for (const warning of missingGroupWarnings(group.id, validated.app, defaultRole, exists))

@@ -72,6 +72,27 @@ it.each([CHECK, RUN, 'import'])('%s refuses 3,000 nested groups', async (command
     })
 })
 
+it('names the app of each error and warning in a file of one line', async () => {
+  const apps = ['/shop/db', '/shop/cache'].map((id) => app(id, { instances: -1, contraints: [] }))
+  const { out, notes } = await answer(CHECK, JSON.stringify({ id: '/shop', apps }))
+  for (const { id } of apps) {
+    expect(out).toContain(`input.json:1: ${id}: `)
+    expect(notes).toContain(`input.json:1: warning: ${id}: /contraints`)
+  }
+})
+
+it('asks for the whole response if a list of agents lies beside an app', async () => {
+  const agents = [{ id: 'm-S0', hostname: '192.0.2.11', resources: { cpus: 2 }, used_resources: { cpus: 1 } }]
+  expect(await shell.run('import', shell.file('nodes.json', agents), shell.file('web.json', app('/web')))).toBe(0)
+  expect(shell.problems.join()).toMatch(/Not used: nodes.json.* Import the whole response/)
+})
+
+it.each(['run', 'explain'])('%s says that several files go into one folder', async (command) => {
+  const files = ['a.json', 'b.json'].map((name) => shell.file(name, app('/web')))
+  expect(await shell.run(command, ...files, ...(command === 'explain' ? ['--app', '/web'] : []))).toBe(2)
+  expect(shell.problems.join()).toContain('b.json: one word too many; to read several files, put them in one folder')
+})
+
 describe('a group', () => {
   it('is refused with the line and the correction of an app that is not its child', async () => {
     const group = { id: '/shop', groups: [{ id: '/shop/data', apps: [app('/shop/cache')] }] }

@@ -39,7 +39,8 @@ export function scenarioFromFiles(files: readonly RecognisedFile[], notes = new 
 /** Tells the user if a file is ignored: it has another tool's format, is a recorded simulation run, or is not JSON. */
 function noteIfIgnored({ name, found }: RecognisedFile, notes: Notes): void {
   if (podsOf(found).length > 0) return // Marathon pods have the kind `foreign`, but are imported.
-  if (found.kind === 'foreign' || found.kind === 'unknown') notes.add('foreign', name)
+  if (found.kind === 'foreign' && found.what === 'dumpEntry') notes.add('dumpEntry', name)
+  else if (found.kind === 'foreign' || found.kind === 'unknown') notes.add('foreign', name)
   else if (found.kind === 'run') notes.add('run', name)
   else if (found.kind === 'notJson') notes.add('notJson', `${name} (${found.fault})`)
 }

@@ -24,6 +24,7 @@ export type NoteKey =
   | 'onlyFailedTasks'
   | 'offeredAgents'
   | 'foreign'
+  | 'dumpEntry'
   | 'run'
   | 'notJson'
   | 'besideScenario'

@@ -33,6 +33,8 @@ export default {
   'note.noAgents': 'No agent is listed in {names}. Import the response of GET /state or GET_AGENTS.',
   'note.noMarathon': 'The dump lists no Marathon, so these apps were left out: {names}',
   'note.marathonAdded': 'No framework is listed in {names}, so a Marathon was added for the apps.',
+  'note.dumpEntry':
+    'Not used: {names}. This is only a part of the master’s /slaves or /state response. Import the whole response.',
   'note.foreign': 'Neither an app nor a cluster: {names}',
   'note.run': 'These are recorded runs, which cannot be opened: {names}',
   'note.notJson': 'Left out, since it is not valid JSON: {names}',

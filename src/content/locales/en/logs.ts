@@ -257,6 +257,8 @@ export default {
   'advice.memoryLimit':
     'The process exceeded its container’s memory limit. Raise the app’s mem, or make the process use less.',
   'advice.hostMemory': 'The host itself ran out of memory, not only one container.',
+  'advice.agentLink':
+    'The executor lost its connection to the agent, or never had one. Either the agent stopped, or the container’s network cannot reach it.',
   'advice.agentRestart':
     'The agent stopped or restarted, and the executor did not reconnect. Tasks outlive that only with checkpointing, and if the agent is back in time.',
   'advice.pings':

@@ -17,6 +17,7 @@ export default {
   'note.noAgents': '{names} 没有列出代理节点。GET /state 和 GET_AGENTS 的应答会列出它们。',
   'note.noMarathon': '集群数据中没有 Marathon，因此未导入这些应用：{names}',
   'note.marathonAdded': '{names} 中没有列出框架，因此为这些应用添加了一个 Marathon。',
+  'note.dumpEntry': '未使用：{names}。这只是管理节点 /slaves 或 /state 响应的一部分，请导入完整的响应。',
   'note.foreign': '既不是应用也不是集群：{names}',
   'note.run': '这些是运行记录，无法打开：{names}',
   'note.notJson': '不是有效的 JSON，已略去：{names}',

@@ -223,6 +223,7 @@ export default {
   'advice.crash': '进程崩溃了。',
   'advice.memoryLimit': '进程超过了容器的内存上限。请调高应用的 mem，或减少进程的内存用量。',
   'advice.hostMemory': '耗尽内存的是整台主机，而不只是某个容器。',
+  'advice.agentLink': '执行器与代理节点的连接已断开，或从未建立。可能是代理节点停止了，也可能是容器的网络连不上它。',
   'advice.agentRestart': '代理节点停止或重启后，执行器没有重新连上。只有启用检查点且代理节点及时恢复，任务才能保留。',
   'advice.pings': '管理节点发给代理节点的 ping 连续超时（默认 75 秒）。它的任务被视为丢失或不可达。',
   'advice.tooLate': '代理节点没有及时重新注册。它的任务被视为丢失或不可达。',

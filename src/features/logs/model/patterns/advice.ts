@@ -75,7 +75,9 @@ export const ADVICE = [
   ['crash', EXIT, /with status 13[49]\b|signal (?:Segmentation|Aborted|Bus|Illegal)/],
   ['memoryLimit', ['out-of-memory'], /limit exceeded|limit of|cgroup|OOM detected|MEMCG|LIMIT/],
   ['hostMemory', ['out-of-memory'], /Out of memory: Kill/],
-  ['agentRestart', ['executor-exited'], /re-?register within|REREGISTRATION|exited \.\.\. shutting|Recovery timeout/],
+  ['agentRestart', ['executor-exited'], /re-?register within|REREGISTRATION|Recovery timeout/],
+  // Mesos writes this line also if the executor has never registered. Source: exec.cpp, exited.
+  ['agentLink', ['executor-exited'], /exited \.\.\. shutting/],
   ['pings', ['agent-lost'], /health check time/],
   ['tooLate', ['agent-lost'], /after removal|did not re-?register within/],
   ['operator', ['agent-lost'], /marked gone|BY_OPERATOR|Machine (?:is `)?DOWN/],
@@ -117,6 +119,7 @@ const BEFORE_UNUSED_OFFERS = /No matching offer|App ports are not|for app \[|\bc
 export function nextLogFor(finding: Finding) {
   const advice = adviceFor(finding)
   if (advice === 'dockerRun') return 'sandbox'
+  if (advice === 'agentLink') return 'agent'
   if (advice === 'masterChanged' || advice === 'notConfirmed') return 'master'
   if (unmetConstraints(finding.context ?? '').length > 0) return 'agents'
   const { nextLog } = CAUSES[finding.cause]

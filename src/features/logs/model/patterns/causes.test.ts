@@ -58,6 +58,7 @@ it.each([
   ['Command exited with status 1', null],
   ['Command exited with status 127', 'noCommand'],
   ['Out of memory: Kill process 7 (node)', 'hostMemory'],
+  ['Agent exited ... shutting down', 'agentLink'],
   ['Agent node-1 disconnected', 'agentDisconnected'],
   ["Executor 'e' of framework F1 exited with status 127", 'noExecutor'],
   ["Executor 'timeout-check' of framework F1 exited with status 2", null],
@@ -70,6 +71,7 @@ it.each([
   ['[2016-10-01 10:00:00,000] INFO Constraints for run spec [/shop] not satisfied.', 'agents'],
   ['[2020-10-01 10:00:00,000] INFO Constraints for run spec [/shop] not satisfied.', 'queue'],
   ['[2016-10-01 10:00:00,000] INFO Detected unhealthy task t on host h', 'sandbox'],
+  ['Agent exited ... shutting down', 'agent'],
 ])('points after "%s" to: %s', (line, next) => expect(nextLogFor(report(line).evidence[0])).toBe(next))
 
 it('reads the exit of Marathon 1.5 after a change of the master', () => {
