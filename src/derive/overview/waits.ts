@@ -23,7 +23,7 @@ import type { ChapterLog, Moment, WorkloadLog } from './scan/types.ts'
 const MIN_WAIT_MS = 3000
 const MAX_CACHED_ANSWERS = 8
 
-export interface SampledWait {
+export interface SampledWait extends Diagnosis {
   readonly why: Why
   /** Not before the chapter's start. */
   readonly fromMs: number
@@ -62,12 +62,12 @@ export function sampledWaitsInChapter(scan: Scan, chapter: ChapterLog, moment: M
   const history = workload && isDiagnosisDue ? historyToDiagnose(workload, moment) : undefined
   if (!history) return []
   return lastingWaitsOf(scan.traceMomentAt(moment), history, startMs).flatMap((wait) => {
-    const { why } = wait.step
+    const { why, facts } = wait.step
     if (why === null) return []
     const { toMs, open: isOpen } = wait
     const fromMs = Math.max(wait.fromMs, startMs)
     const minDurationMs = isTransient(why) ? NORMAL_WAIT_MS : MIN_WAIT_MS
-    return toMs - fromMs < minDurationMs ? [] : [{ why, fromMs, toMs, isOpen }]
+    return toMs - fromMs < minDurationMs ? [] : [{ why, facts, fromMs, toMs, isOpen }]
   })
 }
 

@@ -8,7 +8,7 @@
  */
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Diagnosis } from '../why/explain.ts'
-import { isObstacle } from './causeClasses.ts'
+import { isObstacle, isStalledLaunch } from './causeClasses.ts'
 import { LASTING_MS } from '../history/thresholds.ts'
 import type { RecordStamp, Span, Wait } from '../history/types.ts'
 
@@ -40,8 +40,9 @@ function isOfferDue({ why, facts }: Diagnosis): boolean {
   return why === 'NoOffers' && !facts.how && Boolean(facts.agent)
 }
 
-/** Whether an earlier cause still holds. A due offer ends a lack of offers, although both are `NoOffers`. */
+/** Whether an earlier cause still holds. A due offer ends a lack of offers, and a start ends a stall, under one code. */
 export function hasSameCause(earlier: Diagnosis, later: Diagnosis): boolean {
+  if (isStalledLaunch(earlier) && !isStalledLaunch(later)) return false
   return earlier.why === later.why && (isOfferDue(earlier) || !isOfferDue(later))
 }
 

@@ -29,7 +29,10 @@ export function shortfallsByChapter(scan: Scan, ordinal: number): ShortfallsByCh
     const outages = serviceOutagesOf(app, cursor).map((outage): Episode => [outage])
     for (const episode of [...outages, ...partialShortfallsOf(app, cursor)]) {
       const [first] = episode
-      const chapter = ownChapterOf(scan, own, episode.at(-1) ?? first, ordinal) ?? chapterOfCause(visible, first)
+      const hasAlike = (other: ChapterLog): boolean =>
+        (told.get(other)?.get(app) ?? []).some((one) => isOutage(one) === isOutage(first))
+      const chapter =
+        ownChapterOf(scan, own, episode.at(-1) ?? first, ordinal, hasAlike) ?? chapterOfCause(visible, first)
       const byApp = getOrAdd(told, chapter ?? scan.startChapter, () => new Map<Workload, Shortfall[]>())
       for (const one of episode) pushTo(byApp, app, one)
     }
@@ -61,16 +64,23 @@ function partialShortfallsOf(app: Workload, cursor: Cursor): readonly Episode[] 
 
 /**
  * The app's chapter in which a shortfall ends, unless that had its outcome before the shortfall began. If a later
- * request ends it, as a rollback does, it stays with the chapter in which it began.
+ * request ends it, as a rollback does, it stays with the chapter in which it began. It also stays if that chapter
+ * counts others of its kind (`hasAlike`), or the count would be too low.
  */
-function ownChapterOf(scan: Scan, chapters: readonly ChapterLog[], { fromMs, toMs }: Shortfall, ordinal: number) {
+function ownChapterOf(
+  scan: Scan,
+  chapters: readonly ChapterLog[],
+  { fromMs, toMs }: Shortfall,
+  ordinal: number,
+  hasAlike: (chapter: ChapterLog) => boolean,
+) {
   const chapterAt = (ms: number): ChapterLog | undefined => {
     const chapter = chapters.findLast(({ firstOrdinal }) => scan.timeOf(firstOrdinal) <= ms)
     return (chapter?.endAt(ordinal)?.atMs ?? Infinity) < fromMs ? undefined : chapter
   }
-  const last = chapterAt(toMs)
+  const [first, last] = [chapterAt(fromMs), chapterAt(toMs)]
   const isEndedByRequest = last?.root.origin === 'action' && scan.timeOf(last.root.firstOrdinal) > fromMs
-  return (isEndedByRequest && chapterAt(fromMs)) || last
+  return first && (isEndedByRequest || hasAlike(first)) ? first : last
 }
 
 /** The newest chapter that is about no app, such as a power-off that nobody has noticed yet. */

@@ -1,15 +1,16 @@
-/** Says why an upgrade has killed or spared the old instances, by the reason that Marathon recorded. */
+/** Says why an upgrade or a scale-down has killed or spared instances, by the reason that Marathon recorded. */
 import { oldServingCount } from '#model/headcount.ts'
 import { listOf } from '#base/json.ts'
 import type { CausePoint, UpgradeTrigger } from '#model/trace/causes.ts'
 import { causesSeries } from '#model/trace/series.ts'
 import { isAlive } from '../../history/instances.ts'
+import { serviceOutagesOf } from '../../history/service.ts'
 import { stepsUntil } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
 import { groupBy, tasksOf } from '../context.ts'
-import { endCauseOfStep, instanceCount, versionAt, versionCreatedBy } from '../facts.ts'
+import { endCauseOf, endCauseOfStep, instanceCount, versionAt, versionCreatedBy } from '../facts.ts'
 import type { OptionalTexts } from '../phrases.ts'
-import { definitionOf } from '../rows/rules.ts'
+import { definitionOf, scaleDownRuleText } from '../rows/rules.ts'
 import type { Scan } from '../scan/scan.ts'
 import { rescalingOf } from './versions.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
@@ -17,9 +18,10 @@ import type { WorkloadContext } from './workloadStatus.ts'
 export function upgradeKillSentences(context: WorkloadContext): OptionalTexts {
   const { phrases, counts, state, diagnosis } = context
   if (phrases.words.hidesCauses) return []
-  const scaleDown = scaleDownText(context)
-  if (scaleDown || (state !== 'failing' && state !== 'waiting')) return [scaleDown]
-  if (counts.running >= counts.wanted) return []
+  const scaleDown = scaleDownText(context) || killedBeforeQueuedText(context)
+  if (scaleDown) return [scaleDown]
+  const isTrouble = (state === 'failing' || state === 'waiting') && counts.running < counts.wanted
+  if (!isTrouble && !(state === 'running' && hasCausedOutage(context))) return []
   const isChecked = hasChecks(context)
   // An old instance that made way for a new one which had passed its checks is what everybody expects.
   const surprises = upgradeKills(context).flatMap(({ task, trigger }) =>
@@ -33,6 +35,21 @@ export function upgradeKillSentences(context: WorkloadContext): OptionalTexts {
   const awaitsCheck = state === 'failing' || diagnosis?.why === 'Unhealthy' || diagnosis?.why === 'NotReady'
   const doOldServe = counts.deploying && oldServingCount(context.census) > 0
   return [awaitsCheck && doOldServe && isChecked && phrases.t('tell.oldProtected')]
+}
+
+/** Whether a kill of the upgrade has taken the app down in this chapter. */
+function hasCausedOutage({ workload: { history }, chapter, cursor, moment }: WorkloadContext): boolean {
+  return (history ? serviceOutagesOf(history, { ordinal: cursor, at: moment.atMs }) : []).some(
+    ({ step: { task, ordinal } }) => task && ordinal >= chapter.firstOrdinal && endCauseOf(task, cursor) === 'upgrade',
+  )
+}
+
+function killedBeforeQueuedText(context: WorkloadContext): string {
+  const { workload, events, cursor } = context
+  const kill = events.find(
+    ({ kind, task, ordinal }) => kind === 'kill' && ordinal <= cursor && task && endCauseOf(task, ordinal) === 'scale',
+  )
+  return kill ? scaleDownRuleText(context, workload, kill.ordinal) : ''
 }
 
 /** An update that also scales down kills old instances before it launches any. Source: TaskReplaceActor.scala. */
