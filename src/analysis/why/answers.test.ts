@@ -38,6 +38,24 @@ it.each([
   ['rollback-leftover', /was down for 25.5 s.*\n50.0 s {2}Roll back/, 'old instance is running'],
   ['other-instances', '4 instances were assigned to agent-1', 'other instances'],
   ['outage-count', 'went down 5 times, first at 9.1 s, for 30 s in all', 'was down'],
+  ['outlasting-outage', /\[3.0–49.9 s\]\n +\/cart went down 3 times, first at 10 s/, 'first at 34.1 s'],
+  [
+    'lost-accept',
+    /3 launches have not reached agent-1 \[40.0–30.*\n30.* is running.*\n +The first accept was lost/,
+    /40.0 s {2}\/web is running/,
+  ],
+  [
+    'stalled-upgrade',
+    /35.0 s {2}\/web is waiting: .* out of contact \(6 serving.*\[35.0–74.9 s\][^]*77.4 s {2}\/web is running/,
+    '40.0 s',
+  ],
+  ['backoff-over', 'its launch has not reached agent-1 (1 of 3 running) [30.0–56.0 s]', 'delayed'],
+  [
+    'resumed-upgrade',
+    /\(from 110 s on\).*\n.*down for 25 s.* found more instances than wanted, and killed 2 old ones/,
+    'strategy',
+  ],
+  ['scale-back', /down for 37 s.* stops running ones before those that still wait for an offer/, 'upgrade'],
   ['master-down', 'Marathon exits on purpose after losing the master.', 'and is restarted'],
   ['partial-recovery', 'degraded since 35 s, at worst down to 0 of 4', ', down to'],
   ['all-hosts-off', /agent-1 and agent-2 are unavailable[^]*those agents are marked/, 'agent-1 is unavailable'],
@@ -137,4 +155,38 @@ describe('a scheduler without its stored data', () => {
     document.actions.unshift({ atMs: 2000, do: 'submitTasks', ...SHIPPER, tasks })
     expect(answer(document, 90, SHIPPER)).toMatchObject({ waiting: false, instances: { wanted: 0, serving: 2 } })
   })
+})
+
+it.each([
+  ['lost-accept', 20, WEB, 'Restart the master: if done now, 3 of 3 are running at 307.1 s', 'does not help'],
+  [
+    'stalled-upgrade',
+    50,
+    WEB,
+    'Restart agent-1: if done now, the 3 new instances are healthy',
+    'to pass the health check',
+  ],
+  [
+    'fix-omits-old',
+    40,
+    WEB,
+    '2 of 3 new instances are running at 46.5 s; the upgrade stays unfinished, and 1 old instance keeps serving',
+    'missing',
+  ],
+  ['kill-lasts', 50, WEB, 'Request 2 CPUs', 'Kill the old instance'],
+  ['backoff-over', 40, WEB, 'An offer was accepted, but the launch has not reached agent-1.', 'delayed'],
+  ['volume-untold', 40, DB, /in the end: Marathon counts .* persistent volume is bound to its agent/, '  '],
+  ['filter-end', 40, { framework: 'etl' }, 'filtered until 82 s', '60.9'],
+  [
+    'slow-check',
+    200,
+    WEB,
+    /The check timed out[^]*\n- Let Mesos run the health checks .*: if done now, 2 of 2 are healthy at 215.1 s\n/,
+    'assumed',
+  ],
+  ['cut-checks', 80, WEB, /run:\n- Let Mesos run the health checks .*: if done now, 3 of 3/, 'assumed to pass'],
+])('the answer for %s at %i s', (name, seconds, subject, right, wrong) => {
+  const { en } = answer(read(name), seconds, subject, FULL_BUDGET)
+  expect(en).toMatch(right)
+  expect(en).not.toMatch(wrong)
 })

@@ -9,7 +9,7 @@ export interface Budget {
   /** Whether test runs begin at the moment, so that only changes made by actions can be tried. */
   readonly fromMoment: boolean
   readonly maxRuns: number
-  /** How long a test run waits for each further instance, in virtual ms. A slow pull or start extends it. */
+  /** How long a test run waits for each further instance, in virtual ms. See also `extraHorizonMs`. */
   readonly horizonMs: number
   /** Virtual ms between two checks of a test run. */
   readonly stepMs: number

@@ -1,6 +1,6 @@
 /** Follows a trial to its end, and compares the ends of two trials. Waiting and every fix are measured in this way. */
 import { partitionPoint } from '#base/search.ts'
-import { durationOf, serviceIn } from '#derive/history/service.ts'
+import { durationOf, serviceIn, summarize } from '#derive/history/service.ts'
 import { MAX_EVENTS, MAX_EVENTS_PER_RUN } from './budget.ts'
 import { workloadsOf } from './displaced.ts'
 import { isFixedAt } from './improvement.ts'
@@ -74,6 +74,22 @@ function minWaitingMs(fixedAtMs: number, { waitStartMs, questionMs, workload }: 
 function downtimeMs({ owner, goal }: Plan, { replay }: Trial, untilMs: number): number {
   const levels = serviceIn(workloadsOf(replay, owner), goal.questionMs, untilMs)
   return durationOf(levels.filter(({ serving }) => serving === 0))
+}
+
+/** Whether fewer instances of any version serve in the end than if nobody acts. `changed` has run until `untilMs`. */
+export function* endsWithLessService(
+  { owner, goal }: Plan,
+  changed: Trial,
+  waiting: Trial,
+  { endMs, missing }: Ending,
+  untilMs: number,
+): Generator<void, boolean> {
+  if (missing === 0 || goal.workload.kind !== 'marathon') return false
+  yield* waiting.runUntil(untilMs)
+  const serviceOf = ({ replay }: Trial) =>
+    summarize(serviceIn(workloadsOf(replay, owner), endMs - goal.stepMs, untilMs))
+  const [withFix, without] = [serviceOf(changed), serviceOf(waiting)]
+  return withFix.most < Math.min(without.fewest, without.wanted)
 }
 
 /** A queue's count dips whenever a task ends, so its final service is the mean of the trial's last part. */

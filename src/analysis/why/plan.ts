@@ -24,7 +24,7 @@ import { sortChanges } from './changes/order.ts'
 import { findPodSettings } from './changes/pod.ts'
 import { type AppSettings, findAppSettings, findTaskSettings } from './changes/settings.ts'
 import { asActions, asUserWouldApply } from './changes/update.ts'
-import { requiredUptimeMs, slowLaunchExtraMs } from './trialDurations.ts'
+import { extraHorizonMs, requiredUptimeMs } from './trialDurations.ts'
 import type { TrialGoal } from './trial.ts'
 
 /** A proposed change, and the scenario with that change applied. */
@@ -158,7 +158,7 @@ function goalOf(problem: WaitProblem, root: WaitProblem, budget: Budget, tasksAt
     // An app that does not exist counts as wanted from the start.
     waitStartMs: since ?? failures?.atMs ?? 0,
     questionMs: at,
-    deadlineMs: at + budget.horizonMs + slowLaunchExtraMs(root),
+    deadlineMs: at + budget.horizonMs + extraHorizonMs(root),
     minUptimeMs: requiredUptimeMs(problem),
     stepMs: budget.stepMs,
   }

@@ -110,14 +110,17 @@ export function priceOf(
   const removes = [...new Set(parts.flatMap((part) => removedSettingOf(part) ?? []))]
   const missing = missingForGood(plan, comparison, ending)
   const rows = missing > 0 ? apps.flatMap((app) => censusAt(replay.momentAt(ending.endMs), app)) : []
-  const cutOff = rows.filter(({ state, reach, isOld }) => state === 'serving' && reach && !isOld).length
+  const serving = rows.filter(({ state }) => state === 'serving')
+  const cutOff = Math.min(serving.filter(({ reach, isOld }) => reach && !isOld).length, missing)
+  const old = Math.min(serving.filter(({ isOld }) => isOld).length, missing - cutOff)
   return {
     ...lostService(plan, comparison, displaced),
     safeguards: [...safeguards],
     ...(removes.length > 0 && { removes }),
     ...otherAppsOfRollback(plan, parts),
     missing,
-    ...(cutOff > 0 && { cutOff: Math.min(cutOff, missing) }),
+    ...(cutOff > 0 && { cutOff }),
+    ...(old > 0 && { old }),
   }
 }
 

@@ -6,6 +6,7 @@
 import { listOf, memberAt } from '#base/json.ts'
 import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { instanceBehavior } from '#derive/why/behavior.ts'
+import { hasReachedAgent, launchedTask } from '#derive/why/launchHops.ts'
 import { MEMORY_GROWTH_MS } from '#model/launchFailures.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
@@ -13,7 +14,7 @@ import type { AppPoint } from '#model/trace/series.ts'
 import { FULL_BUDGET } from './budget.ts'
 import type { WaitProblem } from './changes/change.ts'
 
-/** Upper limit of `slowLaunchExtraMs`, and of the failure times that `requiredUptimeMs` waits for. */
+/** Upper limit of `extraHorizonMs`, and of the failure times that `requiredUptimeMs` waits for. */
 const MAX_EXTRA_MS = 1_800_000
 /** Longest test run: the horizon, plus `MAX_EXTRA_MS` each for a slow launch, for the uptime and as a margin. */
 export const MAX_TEST_RUN_MS = FULL_BUDGET.horizonMs + 3 * MAX_EXTRA_MS
@@ -32,11 +33,26 @@ export function slowestContainerMs(moment: WaitProblem['moment'], appState: AppP
   return agentsStartedBy(moment).reduce((slowest, agent) => Math.max(slowest, containerStartMs(appState, agent)), 0)
 }
 
-/** Time that a slow pull, fetch or start adds to the horizon of a search. */
-export function slowLaunchExtraMs({ moment, workload: { appState } }: WaitProblem): number {
+/** Time until Marathon gives up the launches that have not reached their agents. Only then does it repeat them. */
+function launchTimeoutLeftMs({ moment, workload: { appState, framework, spec } }: WaitProblem): number {
+  if (spec?.kind !== 'marathon') return 0
+  const leftMs = (appState?.tasks ?? []).map(({ id, condition }) => {
+    const task = condition === 'Provisioned' && launchedTask(moment, framework, id)
+    const acceptMs = task && !hasReachedAgent(moment, task) ? moment.trace.at[task.acceptOrdinal] : undefined
+    return acceptMs === undefined ? 0 : acceptMs + spec.flags.taskLaunchConfirmTimeoutMs - moment.at
+  })
+  return Math.max(0, ...leftMs)
+}
+
+/** Time that a pending launch timeout and a slow pull, fetch or start add to the horizon of a search. */
+export function extraHorizonMs(problem: WaitProblem): number {
+  const {
+    moment,
+    workload: { appState },
+  } = problem
   if (!appState) return 0
   const launchMs = slowestContainerMs(moment, appState) + (instanceBehavior(moment, appState).startupMs ?? 0)
-  return launchMs < QUICK_LAUNCH_MS ? 0 : Math.min(launchMs, MAX_EXTRA_MS)
+  return Math.min(launchTimeoutLeftMs(problem) + (launchMs < QUICK_LAUNCH_MS ? 0 : launchMs), MAX_EXTRA_MS)
 }
 
 /** Longer than any time after which the app's process can fail by itself; 0 if it cannot. */

@@ -2,6 +2,7 @@
 import type { Params, TextsOf } from '#content/locales/words.ts'
 import type { Failures, Findings } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
+import { hasCheckTimedOut } from '../why/failures.ts'
 import { brokenText, rejectedRelaunchText } from './failureNotes.ts'
 import type { Formats } from './whyText.ts'
 
@@ -46,6 +47,7 @@ export function failureSentences(
   const quotesStatus = message !== '' && (kind !== 'health' || failures.reported)
   const endedGraceEarly = failures.wasHealthy && facts.timeout === 'gracePeriodSeconds'
   const verdict = [
+    hasCheckTimedOut(failures) && say('failures.checkTimedOut'),
     endedGraceEarly && say('failures.graceEnded', { s: timeoutSeconds }),
     rejectedRelaunchText(words, failures),
     broken && brokenText(words, failures),

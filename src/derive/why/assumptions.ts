@@ -33,7 +33,7 @@ export function checkOf(workload: PendingWorkload | null): Pick<Findings, 'check
 /** Whether new instances are on their way, so that any forecast rests on their checks. */
 export function awaitsChecks({ why, facts, instances, failures }: Findings): boolean {
   const isLaunching = why === 'Pulling' || why === 'Starting' || instances.unready !== undefined
-  return isLaunching && !failures && facts.check !== 'fails'
+  return isLaunching && !failures && facts.check !== 'fails' && facts.check !== 'unseen'
 }
 
 export function assumedChecksOf(

@@ -134,6 +134,10 @@ export function failuresAt(moment: TraceMoment, framework: string, appState: App
   return { ...failures, state, looping: isCrashLooping(moment, { framework, point: appState }), broken }
 }
 
+/** Marathon quotes the error of the check for which it kills. Source: HealthCheckWorker.scala, http, tcp. */
+export const hasCheckTimedOut = (failures: Failures | null): boolean =>
+  failures?.kind === 'health' && /idle-timeout|connect timed out/.test(failures.message)
+
 export function registrationTimeoutFacts(moment: TraceMoment, agent: string): WhyFacts {
   const flags = agentsStartedBy(moment).find(({ id, hostname }) => id === agent || hostname === agent)?.flags
   return flags ? { timeout: 'executorRegistrationTimeoutMs', timeoutMs: flags.executorRegistrationTimeoutMs } : {}

@@ -36,9 +36,12 @@ function isLaunchLost(moment: TraceMoment, task: Task): boolean {
   return false
 }
 
-/** Whether the agent has not heard of a task. */
+export const hasReachedAgent = (moment: TraceMoment, task: Task): boolean =>
+  recordsSeenBy(moment, task, 'agent').length > 0
+
+/** Whether the agent should have heard of a task by now, but has not. */
 export function isLaunchUndelivered(moment: TraceMoment, task: Task): boolean {
-  if (recordsSeenBy(moment, task, 'agent').length > 0) return false
+  if (hasReachedAgent(moment, task)) return false
   return isOverdue(moment, task.acceptOrdinal) || isLaunchLost(moment, task)
 }
 

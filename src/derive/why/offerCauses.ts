@@ -3,10 +3,12 @@
  * code, `facts` fill in its sentence, and `facts.how` selects a variant. The `search` for room has an entry in
  * `agentFits` for each agent, with its state (`snapshot`). A misfit is a need of an instance that an agent fails.
  */
+import { greatest } from 'd3'
 import { resourcesOf } from '#model/resources.ts'
 import { activeFilters, type DeclineFilter } from '../history/filters.ts'
 import { backoffCause, wasDelayedAt } from './backoff.ts'
 import { recordedStateAt } from './connections.ts'
+import { launchCause } from './launchCause.ts'
 import { isReviveLost, isSuppressed, reviveFacts } from './refusals.ts'
 import { returningAgent } from './agentSnapshots.ts'
 import { type AgentFit, canTakeInstance, type FitSearch } from './search.ts'
@@ -45,6 +47,8 @@ function recentBackoff(search: FitSearch, cause: Cause | null): Cause | null {
   const { moment, workload } = search
   const backoff = backoffCause(moment, workload, { justEnded: true })
   if (!backoff || cause?.facts.how === 'lost' || search.agentFits.length === 0 || noRoomCause(search)) return null
+  // The request for offers may be stuck behind an ACCEPT.
+  if (launchCause(moment, workload)?.facts.how === 'unheard') return null
   if (cause?.why !== 'Filtered') return backoff
   const isFilteredAnyway = (fit: AgentFit): boolean =>
     blockingFilters(search, fit).some(({ answerOrdinal }) => !wasDelayedAt(moment, workload, answerOrdinal))
@@ -93,7 +97,10 @@ function blockingFilters(search: FitSearch, { snapshot, free }: AgentFit): reado
 function hiddenByFilter(search: FitSearch): Cause | null {
   const { moment, agentFits } = search
   for (const fit of agentFits.filter(canTakeInstance)) {
-    const [filter] = blockingFilters(search, fit)
+    // The agent is offered to a role when the last of its filters has ended.
+    const filters = blockingFilters(search, fit)
+    const ofRole = filters.filter(({ declined }) => declined.role === filters[0]?.declined.role)
+    const filter = greatest(ofRole, ({ declined }) => declined.untilMs)
     if (!filter) continue
     const { agent, framework, role, untilMs } = filter.declined
     return { why: 'Filtered', facts: { agent, framework, untilMs, ...reviveFacts(moment, framework, role, untilMs) } }

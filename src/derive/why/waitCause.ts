@@ -70,7 +70,13 @@ export function upgradeCause(moment: TraceMoment, workload: PendingWorkload, { w
 function isPassing(moment: TraceMoment, { appState }: PendingWorkload, { why, facts: { how, check } }: Cause): boolean {
   if (why === 'Pulling' || why === 'Starting') return how === undefined || how === 'restarts'
   if (why !== 'Unhealthy' && why !== 'NotReady') return how === 'revives'
-  return (check ?? 'silent') === 'silent' && appState !== null && instanceBehavior(moment, appState).startupMs !== null
+  // The result of a check by Mesos comes through the master, so it is unknown while the agent is out of reach.
+  const isUnknown = why === 'Unhealthy' && check === 'cutOff' && !hasOnlyMarathonChecks(appState)
+  return (
+    (isUnknown || (check ?? 'silent') === 'silent') &&
+    appState !== null &&
+    instanceBehavior(moment, appState).startupMs !== null
+  )
 }
 
 /** An agent that is out of reach outranks a passing cause, and is named beside a lasting one. */
@@ -125,9 +131,12 @@ function marathonCheckCause(moment: TraceMoment, workload: PendingWorkload): Cau
   const cause = pendingCheck(moment, workload)
   if (!cause || !canStillPassCheck(cause.facts)) return null
   if (cause.why === 'NotReady') return cause // Marathon makes all readiness checks itself.
+  return hasOnlyMarathonChecks(appState) ? cause : null
+}
+
+function hasOnlyMarathonChecks(appState: AppPoint | null): boolean {
   const { healthChecks = [] } = (appState?.app ?? {}) as { readonly healthChecks?: readonly { protocol: string }[] }
-  const checksHealthItself = healthChecks.every(({ protocol }) => MARATHON_PROTOCOLS.includes(protocol))
-  return checksHealthItself ? cause : null
+  return healthChecks.every(({ protocol }) => MARATHON_PROTOCOLS.includes(protocol))
 }
 
 /** The scheduler is slow, is 'passed' over for its rivals, leaves an offer unanswered, or just awaits the next one. */

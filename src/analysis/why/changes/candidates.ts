@@ -19,7 +19,7 @@ import { repairs, rollBackAndRestoreCluster } from './repairs.ts'
 import { SCHEDULER_CHANGES } from './scheduler.ts'
 import { lowerDemands } from './amounts.ts'
 import { rollBack } from './upgrades.ts'
-import { relaxHealthChecks, withoutReadiness, LIFECYCLE_CHANGES } from './lifecycle.ts'
+import { checkOnAgent, relaxHealthChecks, withoutReadiness, LIFECYCLE_CHANGES } from './lifecycle.ts'
 import { raiseLimit, QUOTA_CHANGES } from './quotas.ts'
 
 const PROPOSERS_BY_CAUSE = { ...SCHEDULER_CHANGES, ...LIFECYCLE_CHANGES, ...CLUSTER_CHANGES, ...QUOTA_CHANGES }
@@ -44,7 +44,7 @@ function preventFailures(problem: WaitProblem): readonly Change[] {
     ...longerTimeouts(problem),
     ...repairLaunches(problem),
     ...(failures ? rollBack(problem) : []),
-    ...(failures?.kind === 'health' ? relaxHealthChecks(problem) : []),
+    ...(failures?.kind === 'health' ? [...checkOnAgent(problem), ...relaxHealthChecks(problem)] : []),
   ]
 }
 

@@ -5,6 +5,9 @@
  * `makeChange` takes the patch, the label's key and the label's parameters.
  */
 import { instanceBehavior } from '#derive/why/behavior.ts'
+import { hasCheckTimedOut } from '#derive/why/failures.ts'
+import { MARATHON_PROTOCOLS } from '#derive/why/placedCauses.ts'
+import { actsOn } from '#model/actions/traits.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { appIdOf, addActionOp, type WaitProblem, type Change, makeChange, type ChangesByCause } from './change.ts'
 import type { AppSettings } from './settings.ts'
@@ -104,10 +107,19 @@ function replaceNow(problem: WaitProblem): readonly Change[] {
 
 /** Turns HTTP into MESOS_HTTP, and so on. */
 function mesosChecks({ document, settings, workload }: WaitProblem): readonly Change[] {
-  const operations = (settings ? healthChecksOf(settings) : []).map(({ protocol = 'HTTP', path }) =>
-    setValueOp(document, [...path, 'protocol'], `MESOS_${protocol}`),
+  const operations = (settings && !settings.podPath ? healthChecksOf(settings) : []).flatMap(
+    ({ protocol = 'HTTP', path }) =>
+      MARATHON_PROTOCOLS.includes(protocol) ? setValueOp(document, [...path, 'protocol'], `MESOS_${protocol}`) : [],
   )
   return operations.length === 0 ? [] : [makeChange(operations, 'mesosChecks', { app: appIdOf(workload) })]
+}
+
+/** Mesos checks on the agent, so a slow or cut link to Marathon does not make its checks fail. */
+export function checkOnAgent(problem: WaitProblem): readonly Change[] {
+  const { moment, explanation } = problem
+  const hasSlowLink = moment.scenario.actions.some((action) => action.atMs <= moment.at && actsOn(action, 'latency'))
+  const mayBeNetwork = hasSlowLink || explanation.facts.check === 'unseen' || hasCheckTimedOut(explanation.failures)
+  return mayBeNetwork ? mesosChecks(problem) : []
 }
 
 /** The end of one old instance makes room for a new one, and from then on the upgrade goes on by itself. */
@@ -119,7 +131,7 @@ function killOldInstance(problem: WaitProblem): readonly Change[] {
 /** By the cause of the wait, or `cause.variant`. */
 export const LIFECYCLE_CHANGES: ChangesByCause = {
   Backoff: [resetOrDisableBackoff],
-  Unhealthy: [rollBack, relaxHealthChecks],
+  Unhealthy: [rollBack, checkOnAgent, relaxHealthChecks],
   NotReady: [rollBack, withoutReadiness],
   'KillUnanswered.slow': [shorterShutdown],
   'KillUnanswered.stuck': [shorterShutdown],

@@ -21,14 +21,17 @@ import { createActionListOnce, type Path } from './patchOps.ts'
 const RESET_VALUES: Fields = { constraints: [], healthChecks: [], readinessChecks: [], requirePorts: false }
 
 /** These settings act through instances that exist already, and an update does not reach those. */
-const NEEDED_BEFOREHAND: ReadonlySet<FixKind> = new Set(['shorterShutdown', 'replaceAtOnce', 'mesosChecks'])
+const NEEDED_BEFOREHAND: ReadonlySet<FixKind> = new Set(['shorterShutdown', 'replaceAtOnce'])
 
 /** A JSON pointer into an app, a pod or a BCS process. */
 const IN_DEFINITION = /^\/(?:actions\/\d+\/(?:app|group|body|process)|frameworks\/\d+\/(?:apps|pods))\//
 
 /** Keeps the edit of the past only where no request to the running cluster has its effect. */
 export function asUserWouldApply(problem: WaitProblem, change: Change): Change {
-  const isNeededBeforehand = change.correctsRequest || NEEDED_BEFOREHAND.has(change.label.does)
+  const { does } = change.label
+  // An upgrade stalls on the checks of its old instances.
+  const changesOldChecks = does === 'mesosChecks' && problem.explanation.why === 'OldVersion'
+  const isNeededBeforehand = change.correctsRequest || NEEDED_BEFOREHAND.has(does) || changesOldChecks
   return (!isNeededBeforehand && asActions(problem, change)) || change
 }
 
