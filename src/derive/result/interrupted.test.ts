@@ -1,4 +1,6 @@
 // @module-tag long
+import { FULL_BUDGET } from '#analysis/why/budget.ts'
+import { explainWithFixes } from '#analysis/why/explainWithFixes.ts'
 import { once } from '#base/once.ts'
 import { withAction } from '#model/scenario/edit.ts'
 import { simulate } from '#sim/simulate.ts'
@@ -7,16 +9,19 @@ import { layoutRows } from '#ui/diagram/rowStack.ts'
 import { range } from 'd3'
 import { describe, expect, it } from 'vitest'
 import { chainAt } from '../charts/chain.ts'
+import { summaryOverviewOf } from '../contest/summaryOverview.ts'
 import { WORDS } from '../diagram/diagram.fixture.ts'
 import { diagramStopsOf } from '../diagram/diagram.ts'
 import { historyOf } from '../history/history.ts'
 import { isStaleTaskBelief } from '../history/staleBeliefs.ts'
+import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
 import { drawn, drawnText, LAPTOP, TALL } from '../incident/drawn.fixture.ts'
 import { OVERVIEW } from '../incident/incident.fixture.ts'
 import { brokenLaws } from '../incident/laws.fixture.ts'
 import { recordOfChapter } from '../moment/chapterPlaces.ts'
 import { momentAt } from '../moment/moment.ts'
 import { scenarioOf } from '../overview/overview.fixture.ts'
+import { explain } from '../why/explain.ts'
 import { breakAt, DOCKER, FAULTS, LAUNCHES, restart } from './interrupted.fixture.ts'
 import { after, pauseAfter, START, submit } from './result.fixture.ts'
 
@@ -45,13 +50,36 @@ function statedCount(text: string, wanted: number): number {
   return Number(count ?? (text.includes('One instance is still running') ? 1 : Number.NaN))
 }
 
-function expectTruth({ trace, ordinal, at, document, result, lines }, wanted: number, step: number): void {
+const subjectOf = ({ scenario }) => ({ app: scenario.frameworks[0].kind === 'bcs' ? 'web' : '/web' })
+
+/** `explain` counts as the page does. In the summary, "is running" holds soon after its time, or gives a later one. */
+function expectTrueCommands(pause, message: string): void {
+  const { trace, scenario, ordinal } = pause
+  expect(explain(pause, subjectOf(pause)).instances.serving, message).toBe(liveInstances(trace, ordinal))
+  for (const { outcome, fromMs, toMs, title, remark } of summaryOverviewOf(trace, scenario, WORDS).chaptersAt(
+    ordinal,
+  )) {
+    if (outcome !== 'running' || /took|from/.test(remark)) continue
+    const [soon, end] = [Math.min(toMs, fromMs + NORMAL_WAIT_MS), toMs].map((ms) => trace.ordinalAt(ms))
+    expect(liveInstances(trace, soon), `${message}: ${title}`).toBeGreaterThanOrEqual(liveInstances(trace, end))
+  }
+}
+
+function expectRestartAsFix(pause, fault: string, step: number): void {
+  const answer = explainWithFixes(pause.document, pause, subjectOf(pause), { ...FULL_BUDGET, nextEvents: 0 })
+  const fixes = answer.fixes.map(({ does }) => does)
+  if (answer.waiting) expect(fixes, `step ${step}`).toContain(fault === 'master' ? 'restartMaster' : 'restartScheduler')
+}
+
+function expectTruth(pause, wanted: number, step: number): void {
+  const { trace, ordinal, at, document, result, lines } = pause
   const line = result.others.find(({ name }) => name.endsWith('web'))
   const text = line ? `${line.name}: ${line.text}` : `${result.headline}. ${result.detail}`
   const [live, message] = [liveInstances(trace, ordinal), `step ${step}: ${lines.join(' / ')}`]
   expect(text, message).toContain('web')
   expect(statedCount(text.replaceAll('\u00a0', ' '), wanted), message).toBe(live)
   expect(message).not.toMatch(/Meanwhile|more action/)
+  expectTrueCommands(pause, message)
   if (/is waiting|: waiting/.test(text))
     expect(liveInstances(simulate(scenarioOf({ ...document, untilMs: at + 400_000 })).trace), message).toBe(live)
 }
@@ -67,7 +95,9 @@ describe.each(Object.keys(LAUNCHES))('a fault at each step of a launch: %s', SLO
     expect(cases.length).toBeGreaterThanOrEqual(fault === 'executor' ? 3 : 6)
     for (const [step, pause] of cases) {
       expectTruth(pause, wanted, step)
-      if (fault === 'master' || fault === 'scheduler') expectTruth(restart(pause), wanted, step)
+      if (fault !== 'master' && fault !== 'scheduler') continue
+      expectTruth(restart(pause), wanted, step)
+      expectRestartAsFix(pause, fault, step)
     }
   })
 })
