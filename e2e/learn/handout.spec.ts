@@ -3,6 +3,7 @@ import { SAYING_NO } from '#features/lessons/content/lessons/saying-no.ts'
 import { nightlyIf } from '../nightly.ts'
 import { LessonPage } from '../pages/lesson.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
+import { Overview } from '../pages/overview.ts'
 import { axeOn } from '../pages/axe.ts'
 import { PHONE } from '../pages/windows.ts'
 import { expect, test } from '../test.ts'
@@ -105,4 +106,26 @@ test('the handout of lesson 9 has at most five pages, and no event numbers', asy
   await expect(mesoscope.dialog.getByRole('article')).not.toContainText(/event \d/)
   const paper = (await page.pdf({ format: 'A4' })).toString('latin1')
   expect(paper.match(/\/Type ?\/Page\b/g)?.length).toBeLessThanOrEqual(5)
+})
+
+test('the handout of a launch explains its twelve steps on one page', async ({ mesoscope, page }) => {
+  const overview = new Overview(mesoscope)
+  await overview.open()
+  await overview.example('plain')
+  await mesoscope.run('command.handout')
+  await expect(page.getByRole('button', { name: TEXTS.en.handout.print, exact: true })).toBeEnabled({ timeout: 45_000 })
+  await expect(mesoscope.dialog.getByRole('article')).toContainText(/Playground\s*Name\s+Date/)
+  await expect(mesoscope.dialog.getByRole('listitem')).toHaveCount(12)
+  for (const format of ['A4', 'Letter'])
+    expect((await page.pdf({ format })).toString('latin1').match(/\/Type ?\/Page\b/g), format).toHaveLength(1)
+})
+
+test('the handout of lesson 1 begins with all twelve steps', async ({ mesoscope }) => {
+  await mesoscope.open('', '?lesson=twelve-steps')
+  await mesoscope.run('command.handout')
+  const first = mesoscope.dialog.getByRole('article').locator('section').first()
+  await expect(first.locator('li > b')).toHaveText(
+    Array.from({ length: 12 }, (_, index) => `${index + 1}`),
+    { timeout: 60_000 },
+  )
 })

@@ -34,10 +34,17 @@ export function causeNotes({ moment, incident, sections }: RunFigure, words: Wor
   const row: DiagramRow | undefined = current?.rows[current.body.newest]
   const contents = row && (isSummary ? openWaitAfter : contentsOf)({ ...now, owner: chapter?.owner ?? null }, row)
   const rows = sections.flatMap((section) => section.rows)
+  const inOverview = stretches.flatMap((stretch) => stretch.rows)
+  /** Below the Overview, a card hangs from the last of its row's messages. */
+  const rowIdOf = (id: string): string | undefined => {
+    const own = inOverview[indexOfRow(inOverview, id)]
+    if (moment.view.figure === 'overview') return own?.id
+    return rows.findLast(({ records }) => records.some((record) => own?.records.includes(record)))?.id
+  }
   const cards = [...past, plan.pastWait, row && contents && { rowId: row.id, contents, atMs: now.at }]
   return new Map(
     cards.flatMap((card) => {
-      const id = card && CAUSES.has(card.contents.kind) && rows[indexOfRow(rows, card.rowId)]?.id
+      const id = card && CAUSES.has(card.contents.kind) && rowIdOf(card.rowId)
       return id ? [[id, cardOf(words, card.contents, card.atMs).text] as const] : []
     }),
   )

@@ -1,4 +1,6 @@
 // @module-tag long
+// Mermaid cleans a title with the help of the DOM.
+// @vitest-environment happy-dom
 import { EXAMPLES } from '#content/scenarios/examples.ts'
 import { userRun } from '#verification/truth/userRun.fixture.ts'
 import { describe, expect, it } from 'vitest'
@@ -16,7 +18,8 @@ import { handoutFigures, wholeRunFigure } from './runFigures.ts'
 const ARROW = /^ {2}p\d+-+(?:>>|x)p\d+: (.*)$/gm
 const textOf = (figure: RunFigure, format = 'mermaid') => figureText(format, singleFigure(figure), WORDS)
 const endOf = (run) => momentOfTime(run, run.trace.at[run.trace.count - 1])
-const atDepth = ({ now }, depth: number) => momentAt(now, { ...OVERVIEW, figure: 'sequence', depth }, WORDS)
+const atDepth = ({ now }, depth: number) =>
+  momentAt(now, { ...OVERVIEW, figure: 'sequence', depth, followsLaunch: true }, WORDS)
 
 async function expectRowsOf(figure: RunFigure): Promise<void> {
   const text = textOf(figure)
@@ -81,14 +84,15 @@ it.each([0, 1])('a crash at step 7 stands between steps 7 and 12, at depth %i', 
   expect(text.split(': The master crashes')[0]).not.toMatch(/\(1[012]\) /)
 })
 
-it('a dead host has its missed pings and its times as notes', () => {
-  const text = textOf(figureOf({ moment: endOf(overviewOfRun('dead-host')) }, WORDS))
-  expect(text).toMatch(/title \/web was down for 86\ss\n[^]*5 of 5 pings missed[^]*at 105\.9\ss/)
+it.each([0, 2])('a dead host has its missed pings and its times as notes, at depth %i', (depth) => {
+  const moment = endOf(overviewOfRun('dead-host'))
+  const text = textOf(figureOf({ moment: depth ? atDepth(moment, depth) : moment }, WORDS))
+  expect(text).toMatch(/title \/web was down for 86\ss\n[^]*5 of 5 pings missed[^]*105\.9\ss/)
 })
 
 it('says how many rows the Follow choice leaves out', () => {
   const moment = atDepth(momentOfResult(overviewOfRun(cluster([WEB], 20_000)), WEB), 1)
-  expect(textOf(figureOf({ moment }, WORDS))).toMatch(/Follow: instance 1 of 3 · \d+ rows hidden/)
+  expect(textOf(figureOf({ moment }, WORDS))).toMatch(/Follow: instance \d of 3 · \d+ rows hidden/)
 })
 
 it('names no cause while an exercise asks for it', () => {

@@ -9,9 +9,9 @@ import { FIGURE_PX, FigureFrame, FigureLayout, widthOfFigure } from './FigureLay
 import { OffscreenRenderer } from './OffscreenRenderer.tsx'
 import { figuresOfPage } from './pageFigures.ts'
 import type { Picture } from './picture.ts'
-import { showsChart, slideOfPage } from './slide.ts'
+import { showsChart, slideOfPage, titleOfSlide } from './slide.ts'
 
-/** `title` is empty for a picture without a figure's headline. */
+/** `title` is empty for a picture without a headline. */
 export type PagePicture = Picture & { readonly title: string }
 
 /** The caller must render `renderer`, or `draw` never ends. */
@@ -46,9 +46,10 @@ export function usePagePicture() {
       )
       return drawOffscreen(map, '')
     }
-    if (!shownFigure() || panels.getState().lesson || showsChart()) {
+    const { lesson } = panels.getState()
+    if (!shownFigure() || lesson || showsChart()) {
       const slide = slideOfPage(t('share.credit'))
-      return slide && { ...slide, title: '' }
+      return slide && { ...slide, title: lesson ? '' : titleOfSlide() }
     }
     const { compared, runs, title } = figuresOfPage(session, words)
     const figures = runs.map(({ figure }) => <FigureLayout key={title} figure={figure} width={widthOfFigure(figure)} />)

@@ -22,6 +22,9 @@ import { TitleLine } from './Head.tsx'
 import { Lines } from './Questions.tsx'
 import { planOfFigure, type SheetPlan, useFigureSheets } from './useFigureSheets.tsx'
 
+/** A longer link needs a larger QR code than the first page has room for. */
+const MAX_CORNER_LENGTH = 500
+
 /** What the screen shows comes first. */
 function plansOf(session: Session): readonly SheetPlan[] {
   const { words, view } = session
@@ -53,6 +56,13 @@ export function RunHandout(): ReactNode {
   const fragment = useResolved(useCallback(() => linkOf(session, null, includesSecrets), [session, includesSecrets]))
   // A code for localhost is of no use on paper.
   const link = fragment && address.pageUrl && !isLocalAddress(address.pageUrl) ? address.pageUrl + fragment : ''
+  const isInCorner = link.length <= MAX_CORNER_LENGTH
+  const code =
+    link && link.length <= MAX_QR_LENGTH ? (
+      <a className={isInCorner ? styles.corner : undefined} href={link} aria-label={t('openRun')}>
+        <Qr text={link} sizePx={150} />
+      </a>
+    ) : null
   return (
     <>
       <Bar isDone={isDone} pictures={sheets.map(({ picture }) => picture)} total={plans.length}>
@@ -66,11 +76,7 @@ export function RunHandout(): ReactNode {
         </div>
         <article className={styles.paper} lang={locale}>
           <TitleLine title={titleOf(currentBranch(session).document, lang) || 'Mesoscope'}>
-            {link && link.length <= MAX_QR_LENGTH ? (
-              <a className={styles.corner} href={link} aria-label={t('openRun')}>
-                <Qr text={link} sizePx={104} />
-              </a>
-            ) : null}
+            {isInCorner ? code : null}
           </TitleLine>
           {sheets.map((sheet, index) => (
             <Fragment key={index}>
@@ -79,6 +85,7 @@ export function RunHandout(): ReactNode {
               {hasWritingLines ? <Lines count={4} /> : null}
             </Fragment>
           ))}
+          {isInCorner ? null : code}
         </article>
       </div>
       {renderer}

@@ -1,0 +1,65 @@
+import { readFile } from 'node:fs/promises'
+import type { Key } from '../pages/dictionary.ts'
+import type { Mesoscope } from '../pages/mesoscope.ts'
+import { Overview } from '../pages/overview.ts'
+import { PHONE } from '../pages/windows.ts'
+import { expect, test } from '../test.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+async function saved(mesoscope: Mesoscope, key: Key) {
+  const [download] = await Promise.all([mesoscope.page.waitForEvent('download'), mesoscope.button(key).click()])
+  return { name: download.suggestedFilename(), text: await readFile(await download.path(), 'utf8') }
+}
+
+const textsOf = (svg: string): string => svg.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ')
+
+async function openDeadHost(mesoscope: Mesoscope): Promise<Overview> {
+  const overview = new Overview(mesoscope)
+  await overview.open('#/s/dead-host?v=1')
+  await overview.caption.getByRole('button', { name: 'Watch', exact: true }).click()
+  await overview.skipToResult()
+  return overview
+}
+
+test('the figure is named after its headline, and is the same from a dark phone', async ({ mesoscope, page }) => {
+  await openDeadHost(mesoscope)
+  await mesoscope.openExports()
+  const { name, text } = await saved(mesoscope, 'share.svg')
+  expect(name).toBe('web-was-down-for-86-s.svg')
+  expect(textsOf(text)).toMatch(/down for 86 s.*5 of 5 pings missed.*running.*Simulated with Mesoscope/)
+  await page.emulateMedia({ colorScheme: 'dark' })
+  await page.setViewportSize(PHONE)
+  const onPhone = (await saved(mesoscope, 'share.svg')).text
+  expect(textsOf(onPhone)).toBe(textsOf(text))
+  // The size and the background.
+  expect(onPhone.split('/>')[0]).toBe(text.split('/>')[0])
+})
+
+test('the figure is copied as an image and as Mermaid', async ({ mesoscope, page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await openDeadHost(mesoscope)
+  await mesoscope.openExports()
+  await mesoscope.button('share.copyImage').click()
+  await expect(mesoscope.button('share.copied')).toBeVisible()
+  expect(await page.evaluate(async () => (await navigator.clipboard.read())[0].types)).toEqual(['image/png'])
+  await mesoscope.button('share.copyMermaid').click()
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/^sequenceDiagram\n {2}title /)
+})
+
+test('a comparison is exported with both runs', async ({ mesoscope, page }) => {
+  const overview = new Overview(mesoscope)
+  await overview.open()
+  await overview.example('plain')
+  await page.getByRole('button', { name: 'Break it', exact: true }).click()
+  for (const name of [/^Drain…/, /agent-1/]) await mesoscope.menuItem(name).last().click()
+  await overview.skipToResult()
+  await page.getByRole('button', { name: /Power it off instead/ }).click()
+  await overview.skipToResult()
+  await page.getByRole('button', { name: /^Compare with/ }).click()
+  await expect(page.locator('[data-run]')).toHaveCount(2)
+  await mesoscope.openExports()
+  const { text: svg } = await saved(mesoscope, 'share.svg')
+  for (const text of [textsOf(svg), (await saved(mesoscope, 'share.mermaid')).text])
+    expect(text).toMatch(/agent-1 loses power[^]*pings missed[^]*Drain agent-1[^]*kill/)
+})
