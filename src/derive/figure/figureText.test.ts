@@ -1,6 +1,4 @@
 // @module-tag long
-// Mermaid cleans a title with the help of the DOM.
-// @vitest-environment happy-dom
 import { EXAMPLES } from '#content/scenarios/examples.ts'
 import { userRun } from '#verification/truth/userRun.fixture.ts'
 import { describe, expect, it } from 'vitest'
