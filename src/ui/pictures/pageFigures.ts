@@ -15,15 +15,14 @@ export interface PageFigures extends FigureSet {
 }
 
 function comparedFigures(compared: ShownComparison, sharedWords: MomentWords): PageFigures {
-  const { runs, outcomes, incidents, view } = compared.comparison
+  const { runs, outcomes, incidents, subjects, view } = compared.comparison
   const words = compareWords(sharedWords.with('compare'), compared.names)
-  const { headline, paragraphs } = summaryOf(words, runs, outcomes)
-  const tables = outcomes.workloads.flatMap((app) =>
-    figureRows(words, app).flatMap((row) => {
+  const { headline, paragraphs } = summaryOf(words, runs, outcomes, subjects)
+  const differing = outcomes.workloads.filter(({ mainDifference }) => mainDifference !== null)
+  const tables = differing.flatMap((app) =>
+    figureRows(words, app).map((row) => {
       const cells = SIDES.map((side) => `${row[side].text} (${words.names[side]})`).join(' · ')
-      return row.left.text === row.right.text
-        ? []
-        : `${workloadName(app.workload)} · ${row.label}${words.colon}${cells}`
+      return `${workloadName(app.workload)} · ${row.label}${words.colon}${cells}`
     }),
   )
   return {

@@ -11,7 +11,7 @@ import { type ReactNode, useCallback, useEffect, useEffectEvent, useMemo, useSta
 import { createPortal } from 'react-dom'
 import { Link } from '#ui/panels/share/dialog/Link.tsx'
 import { Privacy, useSharing } from '#ui/panels/share/dialog/Privacy.tsx'
-import { savePicture } from '#ui/panels/share/dialog/savePicture.ts'
+import { savePictureOrNotify } from '#ui/panels/share/dialog/savePicture.ts'
 import type { WebPage } from '#ui/panels/share/dialog/webPage.ts'
 import { Button, CommandButton } from '#ui/widgets/Button.tsx'
 import { DialogFrame } from '#ui/widgets/DialogFrame.tsx'
@@ -38,7 +38,7 @@ interface SaveProps {
 
 /** Draws each part (page) of the lesson off the screen, and then saves them all as one picture. */
 function SavePicture({ lesson, format, onDone }: SaveProps): ReactNode {
-  const words = useEditorWords()
+  const [app, words] = [useApp(), useEditorWords()]
   const { trace, pictures, isDone, offscreenRenderer } = usePictures(lesson)
   const save = useEffectEvent(async () => {
     const frames = lesson.parts.map(({ title, text, picture: pictureFromFile }, index) => {
@@ -47,7 +47,7 @@ function SavePicture({ lesson, format, onDone }: SaveProps): ReactNode {
       const picture = pictures[index] ?? BLANK_PICTURE
       return { caption, picture, isUntrusted: Boolean(pictureFromFile && pictures[index]) }
     })
-    await savePicture(`${lessonFileName(lesson)}.${format}`, sheetPicture(frames)).finally(onDone)
+    await savePictureOrNotify(app, `${lessonFileName(lesson)}.${format}`, sheetPicture(frames)).finally(onDone)
   })
   useEffect(() => {
     if (isDone) void save()
