@@ -14,9 +14,19 @@ function lazyFeaturesIn(file: string): string[] {
   return [...uses].map(([, feature]) => feature).filter((feature) => feature in lazyFeatures)
 }
 
-it('only code that loads through `lazily` or `withLazyTexts` uses the lazy texts', () => {
+function firstScreenFiles(): Set<string> {
   const files = new Set(['main.tsx'])
   for (const file of files) for (const next of unguardedImports(file)) if (/\.tsx?$/.test(next)) files.add(next)
+  return files
+}
+
+it('the first screen loads none of the export code', () => {
+  const exports = /^(derive\/figure|ui\/pictures|features\/lessons\/ui\/handout)\/|diagramSyntax/
+  expect([...firstScreenFiles()].filter((file) => exports.test(file))).toEqual([])
+})
+
+it('only code that loads through `lazily` or `withLazyTexts` uses the lazy texts', () => {
+  const files = firstScreenFiles()
   expect(files).toContain('ui/shell/TopBar.tsx')
   expect(lazyFeaturesIn('ui/panels/share/dialog/Share.tsx')).toContain('share')
   expect([...files].flatMap((file) => lazyFeaturesIn(file).map((feature) => `${file}: ${feature}`))).toEqual([])

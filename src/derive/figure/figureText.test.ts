@@ -17,7 +17,7 @@ const ARROW = /^ {2}p\d+-+(?:>>|x)p\d+: (.*)$/gm
 const textOf = (figure: RunFigure, format = 'mermaid') => figureText(format, singleFigure(figure), WORDS)
 const endOf = (run) => momentOfTime(run, run.trace.at[run.trace.count - 1])
 const atDepth = ({ now }, depth: number) =>
-  momentAt(now, { ...OVERVIEW, figure: 'sequence', depth, followsLaunch: true }, WORDS)
+  momentAt(now, { ...OVERVIEW, figure: 'sequence', depth, followsOne: true }, WORDS)
 
 async function expectRowsOf(figure: RunFigure): Promise<void> {
   const text = textOf(figure)

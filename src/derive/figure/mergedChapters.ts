@@ -3,7 +3,7 @@ import { sort, sum } from 'd3'
 import { unique } from '../overview/context.ts'
 import { diagramModelOf } from '../diagram/diagram.ts'
 import { mergedLanes, overviewLanes } from '../diagram/lanes.ts'
-import type { DiagramBody, Lane } from '../diagram/types.ts'
+import type { DiagramBody, DiagramRow, Lane } from '../diagram/types.ts'
 import type { Moment, MomentWords } from '../moment/moment.ts'
 
 /** A longer chapter keeps its last rows. */
@@ -27,7 +27,15 @@ export function mergedChapters({ now, view }: Moment, ids: readonly (string | un
   const model = diagramModelOf(now.trace, now.scenario, view, sharedWords)
   const lines = model.chaptersAt(now.ordinal).filter(({ id }) => ids.includes(id))
   const bodies = lines.map(({ id }) => model.bodyAt(id, now.ordinal))
-  const placed = sort(bodies.flatMap(placedRows), ({ ordinal }) => ordinal)
+  const all = sort(bodies.flatMap(placedRows), ({ ordinal }) => ordinal)
+  // Two launches may share an offer, which both their chapters show.
+  const drawn = new Set<number>()
+  const isNew = ({ records }: DiagramRow): boolean => {
+    const count = drawn.size
+    for (const record of records) drawn.add(record)
+    return records.length === 0 || drawn.size > count
+  }
+  const placed = all.filter(({ row }) => isNew(row))
   const sections = lines.map((line, index) => {
     const [from, to] = [index === 0 ? -1 : line.firstOrdinal, lines[index + 1]?.firstOrdinal]
     const below = placed.filter(({ ordinal }) => ordinal >= from && (to === undefined || ordinal < to))
@@ -38,9 +46,9 @@ export function mergedChapters({ now, view }: Moment, ids: readonly (string | un
     })
     return { line, rows }
   })
-  const lanes = bodies.reduce<readonly Lane[]>((all, body) => mergedLanes(all, body.lanes), [])
+  const lanes = bodies.reduce<readonly Lane[]>((merged, body) => mergedLanes(merged, body.lanes), [])
   const rows = placed.map(({ row }) => row)
-  const count = sum(bodies, (body) => body.count + body.hidden) - rows.length
+  const count = sum(bodies, (body) => body.count + body.hidden) - all.length
   const followed = bodies.flatMap(({ follow, hidden }) => (follow && hidden > 0 ? follow.current.label : []))
   return {
     lanes: lanes.length > 0 ? lanes : overviewLanes(words, now.scenario.frameworks, rows),
