@@ -15,7 +15,7 @@ export function lostGroupText({ now, scan, phrases }: Context, workload: Workloa
   const { why, facts } = waitCauseAt(now, workload) ?? {}
   const unmet = why === 'UnfulfilledConstraint' ? facts?.needed : why === 'AgentsUnavailable' && facts?.excludedBy
   const [constraint = '', field = '', number] = /^([^:]+):GROUP_BY:(\d+)$/.exec(unmet || '') ?? []
-  const [kind, count] = [/^@?hostname$/.test(field) ? 'agent' : placeKindOf(field), Number(number)]
+  const [kind, count] = [/^@?hostname$/.test(field) ? ('agent' as const) : placeKindOf(field), Number(number)]
   if (!kind || count < 2 || facts?.how === 'volume' || facts?.eligible || phrases.words.hidesCauses) return ''
   const agents = agentsStartedBy(now).flatMap((spec) => {
     const place = fieldAttribute(field, siteOf(spec))?.value

@@ -22,9 +22,8 @@ export interface Note extends Pick<Label, 'text' | 'tone'> {
 }
 
 export function declineNote({ t }: ClusterWords, frameworkId: string, isRest = false): Note {
-  const key = isRest ? 'bar.returned' : 'bar.declined'
-  const text = t(`${key}By`, { framework: frameworkName(frameworkId) })
-  return { text, short: [text, t(key)] }
+  const text = t(isRest ? 'bar.returnedBy' : 'bar.declinedBy', { framework: frameworkName(frameworkId) })
+  return { text, short: [text, t(isRest ? 'bar.returned' : 'bar.declined')] }
 }
 
 /** Says whether the waiting instance fits on this agent. */
