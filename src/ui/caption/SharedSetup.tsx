@@ -2,14 +2,15 @@
 import type { Words } from '#content/locales/words.ts'
 import { hostOf, isSameButForHost } from '#derive/overview/hostGroups.ts'
 import { cpusAndMemoryText } from '#derive/text/amounts.ts'
-import { ChangedSettings } from '#features/whatIf/ui/ChangedSettings.tsx'
 import { scalarMilli } from '#model/resources/arithmetic.ts'
 import type { Action, Scenario } from '#model/scenario/types.ts'
 import { actionTimes } from '#store/playback/recap.ts'
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
 import { actionLabel, hostsActionLabel } from '../acting/actionLabel.ts'
+import { ChangedSettings } from '../shell/lazyComponents.tsx'
 import { useBranch, useSessionShallow, useWords } from '../widgets/context.ts'
 import { Unbroken } from '../widgets/Unbroken.tsx'
+import { useSize } from '../widgets/useSize.ts'
 import styles from './sharedSetup.module.css'
 
 function hostsText(words: Words, { agents }: Scenario): string {
@@ -44,11 +45,13 @@ export function SharedSetup({ isCut }: { readonly isCut: boolean }): ReactNode {
   const scenario = useBranch((branch) => branch.scenario)
   const times = useSessionShallow(actionTimes)
   const details = useRef<HTMLDetailsElement>(null)
+  const { height } = useSize(details)
   const isChosen = useRef(false)
   useLayoutEffect(() => {
     const element = details.current
-    if (isCut && element && !isChosen.current && isAnswerCut(element.closest('[data-words]'))) element.open = false
-  }, [isCut])
+    if (isCut && height > 0 && element && !isChosen.current && isAnswerCut(element.closest('[data-words]')))
+      element.open = false
+  }, [isCut, height])
   return (
     <details ref={details} className={styles.setup} open data-shared-setup>
       <summary onClick={() => (isChosen.current = true)}>{words.t('shared.setup')}</summary>

@@ -69,8 +69,9 @@ export function Dialogs(): ReactNode {
   usePreloadDialogs()
   const { panels } = useApp()
   const open = useOpenPanels((s) => s.dialog)
+  const isEditingLesson = useOpenPanels(({ editor }) => editor !== null)
   if (!open) return null
-  const Shown = DIALOGS[open.name]
+  const Shown = DIALOGS[open.name === 'share' && isEditingLesson ? 'shareLesson' : open.name]
   return (
     <ErrorBoundary key={`${open.name} ${open.about ?? ''}`} onDismiss={() => closeDialog(panels)}>
       <Suspense fallback={<Loading />}>

@@ -12,6 +12,7 @@ import { createPortal } from 'react-dom'
 import { Link } from '#ui/panels/share/dialog/Link.tsx'
 import { Privacy, useSharing } from '#ui/panels/share/dialog/Privacy.tsx'
 import { savePictureOrNotify } from '#ui/panels/share/dialog/savePicture.ts'
+import { Share } from '#ui/panels/share/dialog/Share.tsx'
 import type { WebPage } from '#ui/panels/share/dialog/webPage.ts'
 import { Button, CommandButton } from '#ui/widgets/Button.tsx'
 import { DialogFrame } from '#ui/widgets/DialogFrame.tsx'
@@ -115,7 +116,8 @@ export function ShareLesson(): ReactNode {
   const words = useEditorWords()
   const [{ draft }] = useState(() => lessonEditorStore(app).getState())
   const [lesson] = useState(() => draft && playableLesson(draft.lesson))
-  if (!draft || !lesson) return null
+  // Until the lesson has a part, there is only the run to share.
+  if (!draft || !lesson || lesson.parts.length === 0) return <Share />
   const problems = findDraftProblems(words, draft.lesson)
   if (problems.length > 0)
     return (
