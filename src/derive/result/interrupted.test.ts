@@ -46,7 +46,9 @@ function liveInstances(trace, ordinal = trace.count - 1): number {
 function statedCount(text: string, wanted: number): number {
   if (/web (?:was down|stayed up)/.test(text)) return wanted
   if (text.includes('web is down')) return 0
-  const count = /(\d+) (?:of \d+ (?:serving|instances)|instances?(?: on|:| instead)|serving instead)/.exec(text)?.[1]
+  const count = /(\d+) (?:of \d+ (?:serving|instances(?! waited))|instances?(?: on|:| instead)|serving instead)/.exec(
+    text,
+  )?.[1]
   return Number(count ?? (text.includes('One instance is still running') ? 1 : Number.NaN))
 }
 
