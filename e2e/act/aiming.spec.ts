@@ -51,3 +51,36 @@ for (const [name, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE, pr
       .map((line) => JSON.parse(line))
     expect(records.find(({ type }) => type === 'action').at - records[0].at).toBe(1)
   })
+
+test('a presented crash stays in view, and has its result once', async ({ mesoscope, page }) => {
+  const overview = new Overview(mesoscope)
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await overview.open()
+  await overview.example('plain')
+  await mesoscope.run('command.present')
+  const press = async (key: string, headline: string) => {
+    await page.keyboard.press(key)
+    await expect(page.getByRole('heading', { name: headline })).toBeVisible()
+  }
+  await page
+    .locator('.row', { has: page.locator('.step', { hasText: '7' }) })
+    .locator('[data-row-label]')
+    .click()
+  await page.keyboard.press('x')
+  await page.getByRole('menuitem', { name: mesoscope.word('act.crash'), exact: true }).click()
+  await page.getByRole('menuitem', { name: 'Crash the master' }).click()
+  await expect(page.getByText('the process dies')).toBeVisible()
+  await press('ArrowRight', 'agent-1 starts 3 instances')
+  await press('ArrowRight', 'The executor reports')
+  await press('ArrowRight', 'Marathon does not know')
+  await press('ArrowRight', 'A status update is stuck')
+  const isOnTop = (line: Element) => {
+    const { x, y, width, height } = line.getBoundingClientRect()
+    return line.contains(document.elementFromPoint(x + width / 2, y + height / 2))
+  }
+  await expect.poll(() => page.getByRole('button', { name: 'The master crashes' }).evaluate(isOnTop)).toBe(true)
+  await page.screenshot({ path: '/tmp/playback/stuck.png' }) // SHOT
+  await press('ArrowRight', 'Marathon exits')
+  await press('ArrowLeft', 'A status update is stuck')
+})

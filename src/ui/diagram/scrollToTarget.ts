@@ -59,7 +59,11 @@ export function scrollToTarget(
 
   // Scroll a little further, so that the view does not begin with half a header or half a row.
   const listStart = -svgOffset
-  const headerStarts = [...area.querySelectorAll('[data-chapter]')].map((header) => topIn(area, header) - svgOffset)
+  const ownStart = topIn(area, svg.closest('li') ?? svg) - svgOffset
+  // The line of a fault that splits the chapter would lie under the sticky header.
+  const headerStarts = [...area.querySelectorAll('[data-chapter]')]
+    .map((header) => topIn(area, header) - svgOffset)
+    .map((y) => (y > ownStart && y < 0 ? y - headerPx : y))
   const rowStarts = drawn.layout.rows.map((row) => row.top - headerPx)
   const otherRows = [...area.querySelectorAll<SVGGElement>('[data-row]')].filter((row) => row.ownerSVGElement !== svg)
   const above = [
