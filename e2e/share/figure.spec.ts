@@ -61,5 +61,6 @@ test('a comparison is exported with both runs', async ({ mesoscope, page }) => {
   await mesoscope.openExports()
   const { text: svg } = await saved(mesoscope, 'share.svg')
   for (const text of [textsOf(svg), (await saved(mesoscope, 'share.mermaid')).text])
-    expect(text).toMatch(/Drain agent-1[^]*kill[^]*agent-1 loses power[^]*pings missed/)
+    for (const part of ['an operator drains agent-1', 'the host dies', '5 of 5 pings missed'])
+      expect(text).toContain(part)
 })
