@@ -80,7 +80,6 @@ test('a presented crash stays in view, and has its result once', async ({ mesosc
     return line.contains(document.elementFromPoint(x + width / 2, y + height / 2))
   }
   await expect.poll(() => page.getByRole('button', { name: 'The master crashes' }).evaluate(isOnTop)).toBe(true)
-  await page.screenshot({ path: '/tmp/playback/stuck.png' }) // SHOT
   await press('ArrowRight', 'Marathon exits')
   await press('ArrowLeft', 'A status update is stuck')
 })
