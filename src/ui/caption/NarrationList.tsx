@@ -19,7 +19,10 @@ export function useNarration(): Narration | null {
 /** The narration replaces the button that began it, and must not take the second half of a double click on that. */
 export const onSingleClick = (run: () => void) => (event: MouseEvent) => (event.detail > 1 ? undefined : run())
 
-const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' })
+/** Scrolling at once would cost a layout of its own. */
+function reveal(element: HTMLElement | null): void {
+  if (element) requestAnimationFrame(() => element.scrollIntoView({ block: 'nearest' }))
+}
 
 export function NarrationList({ narration }: { readonly narration: Narration }): ReactNode {
   const { title, lines, isCurrent } = narration
