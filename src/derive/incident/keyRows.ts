@@ -8,7 +8,7 @@
  *         /web running  10 11 12   or the status that the crash has held up
  */
 import type { DiagramRow } from '../diagram/types.ts'
-import { chaptersOfLaunch } from '../interruptedLaunch.ts'
+import { chaptersOfLaunch } from '../overview/launchChapters.ts'
 import { isHeldStatus } from '../overview/rows/arrows.ts'
 import { runIndex } from '../records/runIndex.ts'
 import type { IncidentPlan } from './incident.ts'
