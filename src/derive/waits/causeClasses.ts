@@ -18,8 +18,8 @@ const TRANSIENT_CAUSES: ReadonlySet<Why> = new Set([
 ])
 
 export const isLaunchPhase = (why: Why): boolean => LAUNCH_PHASES.has(why)
-/** A launch that has been lost on its way to the process, or whose status has not come back. */
+/** A launch that is stuck on its way to the process. If only its status is late ('started'), the process does run. */
 export const isStalledLaunch = ({ why, facts: { how } }: Pick<Findings, 'why' | 'facts'>): boolean =>
-  why === 'Starting' && how !== undefined && how !== 'restarts'
+  why === 'Starting' && how !== undefined && how !== 'restarts' && how !== 'started'
 export const isTransient = (why: Why): boolean => TRANSIENT_CAUSES.has(why)
 export const isObstacle = (why: Why): boolean => !isLaunchPhase(why) && !isTransient(why)
