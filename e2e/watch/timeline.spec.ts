@@ -66,7 +66,7 @@ test('the timeline scrubs without drawing anew, zooms, and explains a bar', asyn
   await expect(timeline).not.toContainText('Roll back')
 })
 
-test('the timeline is resized and folded by keys, read as a table, and exported', async ({ mesoscope, page }) => {
+test('the timeline is resized and folded by keys, and read as a table', async ({ mesoscope, page }) => {
   await openAtEnd(mesoscope, CUT_OFF)
   const timeline = page.locator('[data-timeline]')
   const height = async (): Promise<number> => (await timeline.boundingBox())?.height ?? 0
