@@ -152,10 +152,7 @@ test('the DRF picture explains the offer at the cursor, ends as the paper does, 
   await expect(order).toContainText(/Result with your changes: memory-hungry runs 3 tasks .* cpu-hungry runs 1 task /)
 })
 
-test('a click on an offer keeps the shares, and the saved picture has that offer', async ({
-  mesoscope,
-  page,
-}) => {
+test('a click on an offer keeps the shares, and the saved picture has that offer', async ({ mesoscope, page }) => {
   const cluster = new Cluster(mesoscope)
   await cluster.open('two-frameworks')
   await cluster.seek(6900)

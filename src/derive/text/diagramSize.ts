@@ -15,7 +15,7 @@ const textPx = (text: string): number =>
   PX.padding + PX.letter * text.replace(/<U\+\w+>/g, '.').replace(/\p{sc=Han}/gu, '..').length
 
 /** An estimate. Two neighbouring lifelines are as far apart as their names and the labels between them need. */
-export function plantUmlSize(text: string): { readonly width: number; readonly height: number } {
+function plantUmlSize(text: string): { readonly width: number; readonly height: number } {
   const lines = text.split('\n')
   const names = lines.flatMap((line) => /^participant "(.*)"/.exec(line)?.[1] ?? [])
   const gaps = names.map((name, index) => (textPx(name) + textPx(names[index + 1] ?? '')) / 2)
