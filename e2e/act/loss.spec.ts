@@ -29,7 +29,7 @@ test('the caption answers before the click, and the branch keeps its promise', a
   await button(mesoscope, 'Skip to the result').click()
   await expect(mesoscope.caption).toContainText('1 later action is left out', SLOW)
   await expect(mesoscope.caption).toContainText('launch timeout')
-  await expect(mesoscope.caption).toContainText('sees /web running at 316')
+  await expect(mesoscope.caption).toContainText(/is running after waiting 306\ss/)
   await expect(button(mesoscope, 'Compare the two runs')).toBeVisible()
   await button(mesoscope, 'Back to the run with it').click()
   expect(await mesoscope.state()).toMatchObject({ at: before.at, scenario: before.scenario })
