@@ -62,10 +62,10 @@ it('names a crash after its step, and does not say that an earlier one leaves ou
   await user.act(WEB)
   const { trace } = user.branch()
   const crashAfter = async (step: number): Promise<void> => {
-    const sent = Array.from({ length: trace.count }, (_, k) => k).filter(
-      (k) => trace.typeOf(k) === 'sent' && trace.stepOf(k) === step && trace.at[k] < 11_050,
+    const ordinal = trace.name.findLastIndex(
+      (_, k) => k < trace.count && trace.typeOf(k) === 'sent' && trace.stepOf(k) === step && trace.at[k] < 11_050,
     )
-    user.app.playback.seekTime(Math.max(...sent.map((k) => trace.due[k])))
+    user.app.playback.selectRow({ ordinal })
     await user.act({ do: 'crashMaster' })
   }
   await crashAfter(7)

@@ -14,7 +14,9 @@ import styles from './whatIf.module.css'
 import { timeText } from './wording.ts'
 
 export function StepView({ plan, chooser }: Readonly<{ plan: StepsPlan; chooser: ReactNode }>): ReactNode {
-  const [app, shared, words] = [useApp(), useWords(), useWords('whatIf')]
+  const app = useApp()
+  const shared = useWords()
+  const words = useWords('whatIf')
   const { t } = words
   const { question, fault, repair } = plan
   const asked = useWorkerAnswer({ kind: 'faultSteps' as const, ...question })
