@@ -80,7 +80,9 @@ test.describe('comparing two branches', () => {
         .locator('[data-run]')
         .nth(side)
         .locator('[data-chapter]')
-        .evaluateAll((all) => all.map((one) => Math.round(one.getBoundingClientRect().top)))
+        .evaluateAll((all) =>
+          all.map((one) => Math.round(one.getBoundingClientRect().top - all[0].getBoundingClientRect().top)),
+        )
     await expect(async () => expect(await topsIn(0)).toEqual(await topsIn(1))).toPass()
     await compare.button('close').click()
     expect((await mesoscope.state()).at).toBe(at)
@@ -117,6 +119,7 @@ test.describe('comparing two branches', () => {
     await mesoscope.page.keyboard.press('h')
     await expect(compare.details('Before').getByRole('heading').first()).toContainText('accept')
     await compare.region.getByRole('button', { name: compare.word('back') }).click()
+    await mesoscope.goto((await mesoscope.state()).records - 1)
     await compare.button('cluster', { side: '“Before”' }).click()
     await expect(compare.details('Before').getByRole('button', { name: /my-app.*running/ })).toHaveCount(1)
     await right.locator('[data-transition]').last().click()
@@ -154,7 +157,8 @@ test.describe('comparing two branches', () => {
     await elsewhere.page.goto(page.url())
     await elsewhere.ready()
     const again = new ComparePage(elsewhere)
-    await expect(again.side('left', 'Crash agent-1’s process')).toBeVisible()
+    // A link has the name of a branch, but not its origin.
+    await expect(again.side('left', 'After step 6: Crash agent-1’s…')).toBeVisible()
     await expect(again.side('right', 'Before')).toBeVisible()
     await expect(again.region).toContainText('only in “Before”')
     await elsewhere.page.context().close()
