@@ -76,6 +76,7 @@ export function ResizeEdge({ height }: { readonly height: number }): ReactNode {
     <div
       // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- an `hr` cannot take the focus
       role="separator"
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a separator that can be moved is a widget
       tabIndex={0}
       className={styles.edge}
       aria-label={t('resize')}

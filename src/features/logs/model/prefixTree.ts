@@ -1,3 +1,4 @@
+// oxlint-disable no-unused-private-class-members -- the rule misses reads on other nodes than `this`
 /** A prefix tree (trie) over character codes. Most nodes have one child, so children are a linked list, not a map. */
 export class PrefixTree<Value> {
   /** The values of the texts that end at this node. */
