@@ -69,7 +69,7 @@ for (const input of ['mouse', 'keyboard', 'phone'] as const)
       const share = async () => {
         await expect.poll(async () => (await mesoscope.state()).playing, { timeout: 90_000 }).toBe(false)
         await user.press(page.getByRole('banner').getByRole('button', { name: 'Share' }))
-        const link = mesoscope.dialog.getByRole('textbox').first()
+        const link = mesoscope.dialog.getByRole('textbox', { name: mesoscope.word('share.link') })
         await expect(link).toHaveValue(/#/)
         shared.set(await link.inputValue(), await scenario())
         await user.press(mesoscope.button('dialog.close'))
