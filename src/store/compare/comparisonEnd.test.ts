@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { WORDS, watching } from '../playback/watching.fixture.ts'
 import { addBranch } from '../session/branches.ts'
 import { simulateComparedBranch } from './comparedRun.ts'
-import { startComparison } from './comparing.ts'
+import { closeComparison, startComparison } from './comparing.ts'
 import { watchComparisonEnd } from './comparisonEnd.ts'
 
 const submit = (more = {}) => ({
@@ -68,4 +68,20 @@ it('simulates as far as a comparison asks while the run is being extended', { ta
   app.intents.extendRun()
   for (let round = 0; round < 10; round += 1) work()
   expect(branch().simulatedUntilMs).toBeGreaterThan(80_000)
+})
+
+it('closes at the moment from which it began, also if the run was extended meanwhile', async () => {
+  const { app, work, at } = await watching()
+  const document = { ...PLAYGROUND, untilMs: 30_000, actions: [submit()] }
+  app.intents.openDocument(document, { name: 'left', base: null })
+  work()
+  app.playback.seekTime(12_000)
+  startComparison(app, addBranch(app.opener.writer, { ...document, actions: [] }, 'right'))
+  app.intents.extendRun()
+  work()
+  app.playback.seekTime(40_000)
+  work()
+  expect(at()).toBe(40_000)
+  closeComparison(app)
+  expect(at()).toBe(12_000)
 })
