@@ -58,7 +58,7 @@ test.describe('with reduced motion', () => {
     await opening.link('scene.toLab').click()
     await overview.skipToResult()
     await expect(overview.caption).toContainText(/\/my-app is waiting.*5 CPUs/)
-    await expect(page).toHaveTitle('Who decides where? · Mesoscope')
+    await expect(page).toHaveTitle('/my-app is waiting · Mesoscope')
   })
 
   test('four cards are whole, the others follow, and one opens in a tab with its name', async ({ page }) => {
