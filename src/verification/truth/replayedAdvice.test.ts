@@ -50,17 +50,11 @@ describe('known to be wrong: scale-down-kills-last-instance', () => {
     expect(remedies.scaledDown).toBeUndefined())
 })
 
-describe('known to be wrong: unhealthy-without-power', () => {
-  let unhealthyOn: readonly string[] | undefined
-  // An exception must not pass as the expected failure.
-  beforeAll(() => {
-    const { why, facts } = explain(momentOf(savedRun('other/unhealthy-without-power').document, 22_000), {
-      app: '/web',
-    })
-    unhealthyOn = why === 'Unhealthy' ? facts.agents : []
-  }, 120_000)
-  it.fails('instances on a host without power are said to run and fail their checks', () =>
-    expect(unhealthyOn ?? []).not.toContain('n-2'))
+it('instances on a host without power are not said to fail their checks', () => {
+  const { why, facts } = explain(momentOf(savedRun('other/unhealthy-without-power').document, 22_000), { app: '/web' })
+  expect(why).toBe('Unreachable')
+  // Only the instances behind the cut link are still running.
+  expect(facts.agents ?? [facts.agent]).toEqual(['n-1'])
 })
 
 it('the replay rejects a time that is late or early, and another count', () => {
