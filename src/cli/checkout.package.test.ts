@@ -30,6 +30,15 @@ describe.skipIf(process.platform === 'win32')('a documented command in a checkou
     await expect(run('HOST=localhost PORT=70000 npm start -- --host localhost')).rejects.not.toThrow('variable HOST')
   })
 
+  it('the server for a classroom has the page, but no live cluster', async () => {
+    await whileServing('npm run build && npx vite preview --host localhost --port 8080', root, async (url) => {
+      const page = await textAt(url)
+      expect(page).toContain('<title>Mesoscope')
+      expect(page).not.toContain('name="mesoscope-live"')
+      expect((await fetch(new URL('v2/apps', url), { method: 'POST', body: '{}' })).status).toBe(404)
+    })
+  })
+
   it('npm run dev serves the page from its source', async () => {
     await whileServing('npm run dev', root, async (url) => expect(await textAt(url)).toContain('/@vite/client'))
   })

@@ -10,7 +10,7 @@ const SUM = /^cat hits-/
 /** Commands that `installed.package.test.ts` runs, in addition to the servers. */
 const OF_PACKAGE = /^(npm (pack|install)|curl |node \w+\.mjs$)/
 /** Commands that `checkout.package.test.ts` runs. */
-const OF_CHECKOUT = /^(npm (start|run (dev|build))$|(npm run|mesoscope) bench)/
+const OF_CHECKOUT = /^(npm (start|run (dev|build))$|npm run build && npx vite preview |(npm run|mesoscope) bench)/
 /** The first are this test run or parts of it; the others need a remote host, a Docker engine or a Kubernetes cluster. */
 const NOT_RUN = /^(npm test( -- --all)?$|npm run check$|rsync |docker |kubectl )/
 

@@ -6,11 +6,6 @@
  */
 export const SCENES = {
   tutorial: { play: tutorial, isTranslated: true },
-  launch: {
-    play: launch,
-    isTranslated: true,
-    options: { viewport: { width: 1120, height: 540 }, reducedMotion: 'no-preference' },
-  },
   steps: { play: steps, isTranslated: true, options: { deviceScaleFactor: 1.5 } },
   lesson: { play: lesson, isTranslated: true },
   presentation: {
@@ -134,28 +129,6 @@ async function playTo(page, name) {
 
 const clickRow = (page, label) => page.locator('[data-diagram]').getByText(label, { exact: true }).click()
 const clickStep = (page, step) => page.locator('.row .step', { hasText: String(step) }).click()
-
-const FRAME_MS = 170
-
-/** The launch of the playground's app as it plays, on a clock that moves only between two frames. */
-async function launch({ page, url, labels, save }) {
-  await page.clock.install()
-  await page.goto(`${url}#/s/playground`)
-  const submitButton = page.getByRole('button', { name: labels.submit })
-  await submitButton.waitFor()
-  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 2000)
-  await submitButton.dispatchEvent('click')
-  const frames = []
-  do {
-    await page.clock.runFor(FRAME_MS)
-    frames.push({ png: await page.screenshot({ animations: 'disabled' }), ms: FRAME_MS })
-  } while (frames.length < 10 || (await page.evaluate(() => window.mesoscope.getState().playing)))
-  await page.clock.resume()
-  await page.getByRole('button', { name: labels.powerOff }).waitFor()
-  frames.push({ png: await page.screenshot({ animations: 'disabled' }), ms: 4000 })
-  await clickRow(page, labels.accept)
-  save('launch', { ...(await take(page)), frames })
-}
 
 /** The exported figure of the playground's launch. It is the handout's, which has steps 1 to 3 too. */
 async function steps({ page, url, labels, save }) {
