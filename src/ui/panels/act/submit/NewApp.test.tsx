@@ -67,7 +67,7 @@ it.each([
   expect(screen.getByText('All 3 fit.')).toBeTruthy()
   for (const button of buttons) await press(button)
   expect(screen.getByText(note)).toBeTruthy()
-  expect(screen.getByText(/GROUP_BY.* a real Marathon 1\.11/)).toBeTruthy()
+  expect(screen.getByText(/GROUP_BY.* once every group has an instance/)).toBeTruthy()
   expect(screen.queryByText(/would have to wait|will wait/)).toBeNull()
   expect(branch().document).toEqual(PLAYGROUND)
 
