@@ -1,19 +1,18 @@
-/** The most that a PNG palette holds beside its transparent entry. */
-const COLOUR_COUNT = 255
+/** The most that a PNG palette holds. */
+const COLOUR_COUNT = 256
 
 const rgbOf = (pixel) => [pixel >> 16, (pixel >> 8) & 255, pixel & 255]
 
 /**
- * Reduces pictures to one palette, which makes a screenshot of the flat interface less than half as large.
- * Index 0 stays free for transparency.
+ * Reduces a picture to a palette, which makes a screenshot of the flat interface less than half as large.
  *
- * @param {Uint32Array[]} pictures pixels as 0xRRGGBB
- * @returns {{ palette: number[], pictures: Uint8Array[] }} RGB triples, and each picture's pixels as indexes
+ * @param {Uint32Array} pixels as 0xRRGGBB
+ * @returns {{ palette: number[], indexes: Uint8Array }} RGB triples, and each pixel's index
  */
-export function toPalette(pictures) {
+export function toPalette(pixels) {
   const counts = new Uint32Array(2 ** 24)
   const distinct = []
-  for (const pixels of pictures) for (const pixel of pixels) if (counts[pixel]++ === 0) distinct.push(pixel)
+  for (const pixel of pixels) if (counts[pixel]++ === 0) distinct.push(pixel)
 
   const colours = distinct.map((pixel) => ({
     pixel,
@@ -22,9 +21,9 @@ export function toPalette(pictures) {
     error: Infinity,
     index: 0,
   }))
-  const palette = [0, 0, 0]
+  const palette = []
   // Each round adds the colour whose pixels the palette serves worst.
-  for (let index = 1; index <= COLOUR_COUNT; index += 1) {
+  for (let index = 0; index < COLOUR_COUNT; index += 1) {
     const [r, g, b] = colours.reduce((worst, colour) => (colour.error > worst.error ? colour : worst)).rgb
     palette.push(r, g, b)
     for (const colour of colours) {
@@ -35,5 +34,5 @@ export function toPalette(pictures) {
 
   const indexOf = new Uint8Array(2 ** 24)
   for (const { pixel, index } of colours) indexOf[pixel] = index
-  return { palette, pictures: pictures.map((pixels) => new Uint8Array(pixels.map((pixel) => indexOf[pixel]))) }
+  return { palette, indexes: new Uint8Array(pixels.map((pixel) => indexOf[pixel])) }
 }

@@ -20,13 +20,13 @@ function deflateRows(pixels, size) {
 }
 
 export function encodePng({ still }) {
-  const { palette, pictures } = toPalette([decodePng(still)])
+  const { palette, indexes } = toPalette(decodePng(still))
   const [signature, size] = [still.subarray(0, 8), still.subarray(16, 24)]
   return Buffer.concat([
     signature,
     chunk('IHDR', size, Buffer.of(8, 3, 0, 0, 0)), // 8-bit palette, not interlaced
     chunk('PLTE', Buffer.from(palette)),
-    chunk('IDAT', deflateRows(pictures[0], size)),
+    chunk('IDAT', deflateRows(indexes, size)),
     chunk('IEND'),
   ])
 }
