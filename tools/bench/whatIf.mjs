@@ -133,12 +133,14 @@ async function crashSteps(page) {
       },
       crashAt(12_000, seed),
     )
+    // A pause lets the jump finish drawing, so that its work is not counted in the measurement.
     await page.waitForTimeout(500)
     const rows = await untilDrawn(page.getByRole('button', { name: 'What if it happened at another step?' }))
     const faultTimes = await page
       .locator('[data-fault-ms]')
       .evaluateAll((all) => all.map(({ dataset }) => Number(dataset.faultMs)))
     await page.getByRole('button', { name: 'Done' }).click()
+    // Likewise, closing the view must not slow down the runs that are timed next.
     await page.waitForTimeout(500)
     const times = await simulate(
       page,
