@@ -80,6 +80,19 @@ it('plays a round of offers to 30 frameworks in a few steps', async () => {
   expect(flights.length).toBeLessThan(stopsBetween(app, -1, Infinity).length / 4)
 })
 
+it('takes the rows before the cursor as shown when Play begins among the messages', async () => {
+  const { app, work, branch } = await watching()
+  app.intents.openDocument({ ...dataCentre(60, 30, 1), untilMs: 1900 }, { name: '', base: null })
+  work()
+  app.intents.setView({ figure: 'sequence', depth: 1 })
+  const rows = stopsBetween(app, -1, Infinity)
+  const from = rows.at(-28)
+  app.playback.pauseAt(cursorAtRecord(branch().trace, from))
+  app.intents.setPlaying(true)
+  await vi.advanceTimersByTimeAsync(50)
+  expect(app.playback.status.getState().flight?.stop.ordinal).toBeGreaterThan(rows.at(-20))
+})
+
 it('plays a round in one step although the worker is only a few of its rows ahead', () => {
   const ordinals = [0, 2000, 4000, 6000, 8000]
   const stopAt = (ordinal) => (ordinal === undefined ? null : { ordinal, topic: 'decline' })
