@@ -51,8 +51,10 @@ function reportsHealthy(trace: TraceStore, record: number): boolean {
 }
 
 /** The result of a health check that the executor runs reaches the scheduler in a further update. */
+export const sendsHealthUpdates = (task: Task): boolean => task.checks?.checkers.includes('executor') ?? false
+
 function servingReportOf(trace: TraceStore, task: Task): number {
-  if (!task.checks?.checkers.includes('executor')) return reportOf(trace, task)
+  if (!sendsHealthUpdates(task)) return reportOf(trace, task)
   return task.records.find((k) => trace.seenBy(k) === 'scheduler' && reportsHealthy(trace, k)) ?? Infinity
 }
 

@@ -1,9 +1,9 @@
 /** Reads from the history what a crash has done to a launch. */
 import { censusAt } from '#derive/history/census.ts'
 import { isDown, isShort, serviceIn, summarize } from '#derive/history/service.ts'
-import { reportTimesOf } from '#derive/history/unreported.ts'
+import { reportTimesOf, sendsHealthUpdates } from '#derive/history/unreported.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import type { StepEffect, StepRow, StepsQuestion } from '#features/whatIf/model/faultSteps.ts'
+import { isLateReport, type StepEffect, type StepRow, type StepsQuestion } from '#features/whatIf/model/faultSteps.ts'
 import type { TrackStep } from '#features/whatIf/model/trial.ts'
 import { MARKS } from './marks.ts'
 import { workloadsOf } from './subjects.ts'
@@ -21,7 +21,8 @@ export function launchTimesOf(end: TraceMoment, { target, fromMs }: StepsQuestio
     .flatMap((workload) => censusAt(end, workload))
     .filter(({ state, tasks }) => state === 'serving' && tasks[0].acceptOrdinal > end.trace.ordinalAt(fromMs - 1))
   const completeMs = levels.find(({ serving }) => serving >= wanted)?.fromMs ?? Infinity
-  return { levels, wanted, completeMs, ...reportTimesOf(end.trace, launched) }
+  const hasHealthUpdates = launched.some(({ tasks }) => tasks.some(sendsHealthUpdates))
+  return { levels, wanted, completeMs, hasHealthUpdates, ...reportTimesOf(end.trace, launched) }
 }
 
 function effectOf(times: ReturnType<typeof launchTimesOf>, fromMs: number, plannedMs: number): StepEffect {
@@ -38,7 +39,8 @@ function effectOf(times: ReturnType<typeof launchTimesOf>, fromMs: number, plann
   if (service.shortMs > 0)
     return lasting('degraded', service.isShort ? Infinity : service.shortMs, levels.findLast(isShort)?.toMs ?? 0)
   if (service.most > wanted) return { kind: 'duplicates', amount: service.most - wanted, atMs: Infinity }
-  return lateMs < ON_TIME_MS ? { kind: 'onTime', amount: 0, atMs: Infinity } : lasting('late', lateMs, reportedMs)
+  if (lateMs < ON_TIME_MS) return { kind: 'onTime', amount: 0, atMs: Infinity }
+  return lasting(times.hasHealthUpdates ? 'lateHealth' : 'late', lateMs, reportedMs)
 }
 
 /** Marks the new instances as unreported until `untilMs`. */
@@ -57,14 +59,14 @@ export function stepOutcomeAt(end: TraceMoment, question: StepsQuestion, planned
   const [effect, track] = [effectOf(times, fromMs, plannedMs), trackOf(end, target, fromMs)]
   return {
     effect,
-    track: effect.kind === 'late' ? withLateReport(track, effect.atMs) : track,
+    track: isLateReport(effect) ? withLateReport(track, effect.atMs) : track,
     marks: MARKS.missedPing(end, fromMs, target),
     wanted: times.wanted,
   } satisfies StepRow['outcome']
 }
 
 /** Time without any instance counts alike, whether the app is down or still waiting. */
-const RANKS = { onTime: 0, late: 1, duplicates: 2, degraded: 3, waits: 4, down: 4 } as const
+const RANKS = { onTime: 0, late: 1, lateHealth: 1, duplicates: 2, degraded: 3, waits: 4, down: 4 } as const
 
 export function isWorse(one: StepEffect, other: StepEffect | undefined): boolean {
   const higher = RANKS[one.kind] - RANKS[other?.kind ?? 'onTime']

@@ -4,7 +4,7 @@ import { momentAt } from '#derive/moment/moment.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { runOfStep, type StepsPlan } from '#features/whatIf/derive/faultSteps.ts'
 import { resultOrdinal } from '#features/whatIf/derive/rowResult.ts'
-import type { StepEffect, StepsAnswer } from '#features/whatIf/model/faultSteps.ts'
+import { isLateReport, type StepEffect, type StepsAnswer } from '#features/whatIf/model/faultSteps.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import type { Words } from '#content/locales/words.ts'
@@ -12,15 +12,16 @@ import { frameworkName } from '#ui/widgets/names.ts'
 import type { Cell } from './figures.ts'
 import { timeText, type WhatIfWords } from './wording.ts'
 
-export function effectCell(words: WhatIfWords, { question }: StepsPlan, { kind, amount }: StepEffect): Cell {
+export function effectCell(words: WhatIfWords, { question }: StepsPlan, effect: StepEffect): Cell {
   const { t } = words
+  const { kind, amount } = effect
   const scheduler = frameworkName(question.target.framework)
   if (kind === 'onTime') return { text: t('step.onTime'), isWords: true }
   if (kind === 'duplicates')
     return { text: t('step.duplicates', { count: amount ?? 0 }), tone: 'warning', isWords: true }
   const key = amount === null ? (`step.${kind}.open` as const) : (`step.${kind}` as const)
   const text = t(key, { scheduler, time: timeText(words, amount ?? 0) })
-  return kind === 'late' ? { text, tone: 'warning', isWords: true } : { text, tone: 'trouble' }
+  return isLateReport(effect) ? { text, tone: 'warning', isWords: true } : { text, tone: 'trouble' }
 }
 
 /** The result that Watch shows for the worst row. */

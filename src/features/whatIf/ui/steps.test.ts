@@ -57,9 +57,11 @@ const OUTCOMES: readonly (readonly [RegExp, string])[] = [
   [/but Marathon (does not know|does not count it yet|sees only)/, 'runs on time; Marathon does not know'],
 ]
 
-function outcomeIn(result: string): string {
+function outcomeIn(result: string, hasHealthCheck: boolean): string {
   const [pattern, text] = OUTCOMES.find(([one]) => one.test(result)) ?? []
-  return pattern ? result.match(pattern)[0].replace(pattern, text) : 'runs on time'
+  const outcome = pattern ? result.match(pattern)[0].replace(pattern, text) : 'runs on time'
+  if (!hasHealthCheck) return outcome
+  return outcome.replace('hears', 'sees it healthy').replace('does not know', 'does not see it healthy')
 }
 
 describe.each(['plain', 'docker'] as const)('for a %s app', (app) => {
@@ -73,7 +75,7 @@ describe.each(['plain', 'docker'] as const)('for a %s app', (app) => {
       for (const row of answer.rows) {
         const result = openedResult(plan, row)
         const { text } = effectCell(WORDS.with('whatIf'), plan, row.outcome.effect)
-        expect.soft(plain(text), `step ${row.step}: ${result}`).toBe(outcomeIn(result))
+        expect.soft(plain(text), `step ${row.step}: ${result}`).toBe(outcomeIn(result, app === 'docker'))
       }
     },
   )
