@@ -47,7 +47,7 @@ export function ChoiceList({ choices }: ListProps): ReactNode {
   return (
     <ul className={styles.list}>
       {choices.map((choice) => (
-        <li key={`${choice.label} ${choice.effect}`}>
+        <li key={`${choice.label} ${choice.effect}`} data-has-effect={choice.effect === undefined ? undefined : ''}>
           <ChoiceButton {...choice} />
         </li>
       ))}
