@@ -115,10 +115,12 @@ function exitsByItself(process: unknown, name: string): boolean {
 }
 
 /** Without the later actions, too, the wait gets better and stays so, and no more instances are missing than stated. */
-function helpsAlone(document: ScenarioDocument, subject: Subject, asked: Explanation, { change, price }: Fix): boolean {
+function helpsAlone(document: ScenarioDocument, subject: Subject, asked: Explanation, fix: Fix): boolean {
+  const { change, price, observed } = fix
   const patched = applyPatch(document, change)
   if (!patched.ok) return false
-  const untilMs = asked.at + FULL_BUDGET.horizonMs
+  // A fix may promise its instances for a later time, such as after Marathon's launch timeout.
+  const untilMs = Math.max(asked.at + FULL_BUDGET.horizonMs, observed?.atMs ?? 0)
   const alone = answersOf(
     withoutActionsAfter(document, asked.at, patched.value as ScenarioDocument),
     subject,
