@@ -61,7 +61,9 @@ function outcomeIn(result: string, hasHealthCheck: boolean): string {
   const [pattern, text] = OUTCOMES.find(([one]) => one.test(result)) ?? []
   const outcome = pattern ? result.match(pattern)[0].replace(pattern, text) : 'runs on time'
   if (!hasHealthCheck) return outcome
-  return outcome.replace('hears', 'sees it healthy').replace('does not know', 'does not see it healthy')
+  return outcome
+    .replace('Marathon hears', 'health report')
+    .replace('Marathon does not know', 'no health report arrives')
 }
 
 describe.each(['plain', 'docker'] as const)('for a %s app', (app) => {
