@@ -4,6 +4,7 @@
  * `stepAt` returns the step in force at an ordinal, which is the index of a trace record.
  */
 import { sameJson } from '#base/json.ts'
+import { sort } from 'd3'
 import { isDrained } from '../cluster/agents.ts'
 import { historyOf } from '../history/history.ts'
 import { durationOf, type Level, serviceIn, serviceSince, type ServiceSummary } from '../history/service.ts'
@@ -78,7 +79,7 @@ export interface ComponentComparison extends Both<readonly (ComponentState | 'dr
 }
 
 export interface Outcomes {
-  /** The most important difference first. */
+  /** The most important kind of difference first, and within a kind the largest difference in lost service. */
   readonly workloads: readonly WorkloadComparison[]
   /** Only those whose main (first) abnormal state, such as `down`, differs at the end. */
   readonly components: readonly ComponentComparison[]
@@ -113,9 +114,18 @@ export function compareOutcomes(moments: Both<TraceMoment>, divergesAtMs: number
     }),
   }))
   return {
-    workloads: workloads.sort((a, b) => rank(a) - rank(b)),
+    workloads: sort(
+      workloads,
+      rank,
+      (one) => -serviceGapMs(one, 'downMs'),
+      (one) => -serviceGapMs(one, 'shortMs'),
+    ),
     components: components.filter(({ left, right }) => left[0] !== right[0]),
   }
+}
+
+function serviceGapMs({ left, right }: WorkloadComparison, key: 'downMs' | 'shortMs'): number {
+  return left && right ? Math.abs(left.service[key] - right.service[key]) : 0
 }
 
 function outcomeOf(

@@ -95,6 +95,13 @@ it('begins with how long an app was down, not with what the master believed', ()
   expect(figures(...runs)).toEqual([['Down', span, 'never']])
 })
 
+it('names the app whose downtime differs most, as the diagrams show that one', () => {
+  const slow = submit(5000, { id: '/zoo', cpus: 0.5, container: { type: 'DOCKER', docker: { image: 'nginx' } } })
+  const start = [slow, { atMs: 20_000, do: 'addAgent', agent: agents(4, 4)[1] }]
+  const run = (...more: object[]) => ({ ...marathonRun([...start, ...more], { untilMs: 170_000 }), at: 170_000 })
+  expect(told(run({ atMs: 30_000, do: 'powerOff', agent: 'agent-1' }), run())[0]).toMatch(/^\/zoo was down only/)
+})
+
 it('says that an app does not serve on a dead host, although the master still counts it', () => {
   const runs = [marathonRun([{ atMs: 20_000, do: 'powerOff', agent: 'agent-1' }]), plain] as const
   expect(told(...runs)[0]).toBe('/web is running only in “main”')
