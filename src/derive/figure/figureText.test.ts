@@ -86,6 +86,7 @@ it.each([0, 2])('a dead host has its missed pings and its times as notes, at dep
   const moment = endOf(overviewOfRun('dead-host'))
   const text = textOf(figureOf({ moment: depth ? atDepth(moment, depth) : moment }, WORDS))
   expect(text).toMatch(/title \/web was down for 86\ss\n[^]*5 of 5 pings missed[^]*105\.9\ss/)
+  expect(text).toMatch(/After agent-1 lost power: \/web was down for 86\ss<br\/>It is running again/)
 })
 
 it('says how many rows the Follow choice leaves out', () => {
