@@ -80,7 +80,7 @@ describe('the result of a power-off', () => {
         "/web was down for 86 s",
         "It is running again, on agent-2.",
         "[85.9 s until the master noticed] [49 ms to relaunch]",
-        "A dead host closes no connection, so the master waits for missed pings: 5 × 15 s from the first unanswered one.",
+        "A dead host closes no connection, so the master waits for missed pings: the time to its next ping, plus 5 × 15 s.",
       ]
     `)
     expect(sum(phases, ({ ms }) => ms)).toBe(affected.downMs)
@@ -89,7 +89,7 @@ describe('the result of a power-off', () => {
   it('gives the number of pings and the interval of its own run', () => {
     const master = { maxAgentPingTimeouts: 3, agentPingTimeoutMs: 4000 }
     const { lines } = pauseAfter({ ...replaced.document, master }, replaced.result.period.change.atMs)
-    expect(lines.at(-1)).toContain('missed pings: 3 × 4 s from the first unanswered one')
+    expect(lines.at(-1)).toContain('missed pings: the time to its next ping, plus 3 × 4 s')
   })
 
   it('names the belief of the master while the outage lasts', () => {
