@@ -133,6 +133,34 @@ test.describe('on a phone', () => {
     expect(await restart.boundingBox()).toEqual(before)
   })
 
+  test('a repair stays in its place during the search for fixes', async ({ mesoscope, page }) => {
+    const overview = new Overview(mesoscope)
+    const restart = overview.experiment('Restart agent').first()
+    const request = new Promise<Route>((resolve) => void page.route('**/TryNextWithFixes-*.js', resolve))
+    await overview.open()
+    await mesoscope.setSpeed('16×')
+    await overview.openForm()
+    await overview.field('cpus').fill('3')
+    await overview.formButton('submit').tap()
+    await overview.skipToResult()
+    await overview.experiment('Power off agent').tap()
+    await expect(restart).toBeVisible({ timeout: 50_000 })
+    await overview.paused()
+    const places = await overview.caption.evaluateHandle((caption) => {
+      const seen = new Set<string>()
+      const record = (): void => {
+        const box = caption.querySelector('[data-controls] li')?.getBoundingClientRect()
+        if (box) seen.add([box.left, box.bottom].map(Math.round).join())
+        requestAnimationFrame(record)
+      }
+      record()
+      return seen
+    })
+    await (await request).continue()
+    await expect(overview.caption.locator('[data-has-effect]')).toBeAttached({ timeout: 50_000 })
+    expect(await places.evaluate((seen) => [...seen])).toHaveLength(1)
+  })
+
   test('the experiments make the same tour', async ({ mesoscope, page }) => {
     test.setTimeout(180_000)
     await takeTour(mesoscope, async (button) => {
