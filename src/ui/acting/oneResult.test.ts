@@ -51,6 +51,11 @@ const WAYS = {
   'a look at Break it': (user) => interrupt(user, suspendPlayback),
   Skip: (user) => (user.app.playback.skipToResult(), user.watch()),
   Next: (user, expected) => (user.app.playback.step(1), pressUntil(user, (playback) => playback.step(1), expected)),
+  'Play from the last row': async (user) => {
+    await user.watch()
+    if (user.app.playback.explainRowAtCursor()) runCommand(user.app, 'play')
+    await user.watch()
+  },
   'Next in Present': (user, expected) => pressUntil(user, (playback) => playback.playLaunchStep(false), expected),
   'Play in Present': async (user) => {
     await wait(user)
@@ -91,6 +96,11 @@ it('an action whose result lies beyond the end of the run', () =>
     app.playback.toEnd()
     work()
     return () => performUserAction(app, WORDS, { do: 'crashAgent', agent: 'agent-1' })
+  }))
+
+it('a fault whose first row is its last', () =>
+  expectOneResult('playground', 1, ({ app }) => {
+    return () => performUserAction(app, WORDS, { do: 'cutLink', between: ['marathon', 'master'] })
   }))
 
 it('a launch in the Messages diagram', () =>
