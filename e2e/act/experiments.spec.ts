@@ -15,6 +15,9 @@ const SCENARIO = {
   actions: [{ atMs: 5000, do: 'submitApp', framework: 'marathon', app: APP }],
 }
 
+/** Chromium counts two taps in one place as a double tap if they are at most 400 ms apart. */
+const DOUBLE_TAP_MS = 500
+
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test('a crashed Marathon is restarted from the caption, and a destroyed app leaves the list', async ({
@@ -167,6 +170,8 @@ test.describe('on a phone', () => {
       await expect(button).toBeInViewport({ ratio: 1 })
       await button.tap()
       await expect(page.getByRole('tooltip')).toHaveCount(0)
+      // The next suggestion often takes the same place, and the list ignores the second tap of a double tap.
+      await page.waitForTimeout(DOUBLE_TAP_MS)
     })
   })
 })
