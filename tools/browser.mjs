@@ -1,5 +1,5 @@
 // Finds a Chromium for tests or installs one. Tried in this order: environment variable, Playwright's own, the
-// system's, Playwright's download, and as root Debian's package, unless E2E_APT=0.
+// system's, Debian's package (as root, unless E2E_APT=0), and Playwright's download.
 import { spawnSync } from 'node:child_process'
 import { accessSync, constants, existsSync } from 'node:fs'
 import path from 'node:path'
@@ -76,7 +76,7 @@ async function download() {
   return result.status === 0 ? managed() : undefined
 }
 
-/** Installs the distribution's package with Chinese fonts, on Debian as root. */
+/** Installs the distribution's package and the Noto fonts, on Debian as root. */
 function debian() {
   if (aptObstacle() !== null) return undefined
   console.log('No browser found; installing Debian’s Chromium and Chinese fonts with apt-get (E2E_APT=0 forbids this).')
@@ -102,8 +102,9 @@ export async function findChromium() {
   const ways = [
     ['playwright-managed', managed],
     ['system', system],
-    ['playwright install', download],
+    // Before the download, which lacks the fonts that the layout tests need.
     ['apt-get', debian],
+    ['playwright install', download],
   ]
   for (const [how, find] of ways) {
     const file = await find()
