@@ -7,6 +7,7 @@ import { offline } from './tools/offline.mjs'
 import { contentPolicy } from './tools/policy.mjs'
 import { chunkName, CHUNKS, compileHints, preloadsOf, sharedWorker } from './tools/chunks.mjs'
 import { firstPaint } from './tools/firstPaint.mjs'
+import { font } from './tools/font.mjs'
 import { precompute } from './tools/precompute.mjs'
 import { previewPicture } from './tools/previewPicture.mjs'
 import { standaloneOnDemand } from './tools/standalone/build.mjs'
@@ -23,6 +24,7 @@ export default defineConfig({
     sharedWorker(),
     compileHints(),
     precompute(),
+    font(),
     firstPaint(),
     contentPolicy(),
     offline(),

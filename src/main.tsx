@@ -14,6 +14,7 @@ import { createRoot } from 'react-dom/client'
 import { takeSimulator } from './simulator.ts'
 import './ui/shell/base.css'
 import { Root } from './ui/shell/Root.tsx'
+import { settleFont } from './ui/theme/font.ts'
 import { ignoreDoubleClicksBehindButtons } from './ui/widgets/doubleClick.ts'
 import { enableFocusRecovery } from './ui/widgets/focusRecovery.ts'
 
@@ -66,5 +67,7 @@ export function openLab(words: Words, handover: LabHandover | null): PageApi {
 
 /** Opens the lab as the first page of a visit. `ui/shell/early.js` has chosen the language and requested its texts. */
 export async function openLabFirst(): Promise<PageApi> {
-  return openLab(await loadInitialWords(document.documentElement.dataset['dictionary'] as Lang), null)
+  const lang = document.documentElement.dataset['dictionary'] as Lang
+  const [words] = await Promise.all([loadInitialWords(lang), settleFont()])
+  return openLab(words, null)
 }

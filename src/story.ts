@@ -16,6 +16,7 @@ import { showAddressedPage, addStoryListeners } from './ui/story/input.ts'
 import { writeCards } from './ui/story/opening/gallery.ts'
 import { storyApi } from './ui/story/storyApi.ts'
 import { StoryPage } from './ui/story/storyPage.ts'
+import { loadFont, settleFont } from './ui/theme/font.ts'
 import { enableFocusRecovery } from './ui/widgets/focusRecovery.ts'
 
 /** Delay before the lab's files are loaded, so that they do not slow down the first messages. */
@@ -32,7 +33,7 @@ function labAddress({ builtInId, record, actionAtMs, lesson }: LabHandover): str
 /** Opens the lab. Its address is a new entry in the browser's history, so that Back returns to the story. */
 async function leave(story: StoryPage, removeListeners: () => void, handover: LabHandover): Promise<PageApi> {
   story.stopTimers()
-  const [{ openLab }, words] = await Promise.all([import('./main.tsx'), loadInitialWords(currentLang())])
+  const [{ openLab }, words] = await Promise.all([import('./main.tsx'), loadInitialWords(currentLang()), settleFont()])
   removeListeners()
   leaveStoryAddress(labAddress(handover))
   const worker = story.run.release()
@@ -69,6 +70,7 @@ export function openStory(): PageApi {
   const page = { ...api, ready: api.ready.then(() => new Promise<void>((resolve) => setTimeout(resolve))) }
   window.mesoscope = Object.assign(window.mesoscope ?? {}, page)
   story.start(phaseInAddress())
+  void loadFont().then(() => story.state.phase !== 'opening' && !lab && story.render())
   // The opening is painted before this script arrives, so the user may already have followed a link to a scenario.
   const builtInId = /^#\/s\/([\w-]+)(\?v=1)?$/.exec(location.hash)?.[1]
   if (builtInId) void openLab({ builtInId })

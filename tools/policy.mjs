@@ -10,7 +10,7 @@ const POLICY = {
   'worker-src': "'self'",
   'style-src': "'self' 'unsafe-inline'",
   'img-src': "'self' data: blob:",
-  'font-src': "'self'",
+  'font-src': "'self' data:",
   'connect-src': "'self'",
   'manifest-src': "'self'",
   'base-uri': "'none'",
@@ -24,6 +24,7 @@ export const STANDALONE_POLICY = {
   'worker-src': 'blob:',
   'style-src': "'unsafe-inline'",
   'img-src': 'data: blob:',
+  'font-src': 'data:',
   'base-uri': "'none'",
   'form-action': "'none'",
 }

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { root } from '../ensure.mjs'
+import { fontFace } from '../font.mjs'
 import { pageHtml } from './layout.mjs'
 import { navigationOf, renderMarkdown } from './markdown.mjs'
 
@@ -44,7 +45,7 @@ export function manualFiles() {
 
   return new Map([
     ...[...names].map(([source, name]) => [name, () => render(source, name)]),
-    ['manual.css', () => readText('src/ui/theme/tokens.css') + readText('tools/manual/manual.css')],
+    ['manual.css', () => fontFace('../') + readText('src/ui/theme/tokens.css') + readText('tools/manual/manual.css')],
     ['theme.js', () => readText('tools/manual/theme.js')],
   ])
 }

@@ -4,7 +4,8 @@ const TEXTS = {
   en: { manual: 'Manual', pages: 'All pages', sections: 'On this page', open: 'Open Mesoscope' },
   'zh-CN': { manual: '手册', pages: '全部页面', sections: '本页内容', open: '打开 Mesoscope' },
 }
-const POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; base-uri 'none'"
+const POLICY =
+  "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src 'self'; base-uri 'none'"
 
 /** @param {{ href: string, label: string, isCurrent?: boolean }[]} links */
 function linkList(links) {

@@ -2,6 +2,7 @@
 // of that script, and finds its entry by its name.
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
+import { FONT_MODULE, FONT_WEIGHTS } from '../font.mjs'
 
 const src = path.resolve(import.meta.dirname, '../../src')
 const ENTRY = '/standalone-entry.js'
@@ -22,7 +23,11 @@ function findWorkers() {
 /** The bundler still evaluates each `import()` only when it is called, so a worker runs no code of the page. */
 function entryCode() {
   return [
-    `if (typeof document === 'object') mesoscopeFile.started = import('/src/start.ts')`,
+    `import font from '${FONT_MODULE}?inline'`,
+    `if (typeof document === 'object') {`,
+    `document.fonts.add(new FontFace('Geist', 'url(' + font + ')', { weight: '${FONT_WEIGHTS}' }))`,
+    `mesoscopeFile.started = import('/src/start.ts')`,
+    `}`,
     ...findWorkers().map(({ name, entry }) => `else if (self.name === '${name}') import(${JSON.stringify(entry)})`),
   ].join('\n')
 }

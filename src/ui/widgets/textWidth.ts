@@ -24,6 +24,7 @@ function makeWidthOf(font: string): WidthOf {
   const context = document.createElement('canvas').getContext('2d')
   if (!context) return estimatedWidth
   context.font = `${font} ${getComputedStyle(document.documentElement).getPropertyValue('--font-sans')}`
+  context.textRendering = 'geometricPrecision'
   const cache = new Map<string, number>()
   return (text) => {
     if (cache.size > MAX_CACHED) cache.clear()
@@ -35,6 +36,11 @@ function makeWidthOf(font: string): WidthOf {
 export function textMeasurer(font: string): WidthOf {
   if (typeof document === 'undefined') return estimatedWidth
   return getOrAdd(measurers, `${document.documentElement.lang} ${font}`, () => makeWidthOf(font))
+}
+
+/** Forgets all widths, because the font has changed. */
+export function clearWidths(): void {
+  measurers.clear()
 }
 
 export function widthOf(text: string, font: string): number {

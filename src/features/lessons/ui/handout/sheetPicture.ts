@@ -42,7 +42,7 @@ export function sheetPicture(frames: readonly CaptionedPicture[]): Picture {
   const parts = frames.map(({ picture, isUntrusted }, n) => {
     const lines = wrapCaption(captions[n] ?? '', inner)
     const spans = lines.map((line, k) => `<tspan x="${GAP}" y="${y + 16 + k * LINE}">${escapeXml(line)}</tspan>`)
-    const title = `<text font-family="system-ui, sans-serif" font-size="16" fill="#1b2230">${spans.join('')}</text>`
+    const title = `<text font-family="Geist, Arial, sans-serif" font-size="16" fill="#1b2230">${spans.join('')}</text>`
     y += lines.length * LINE + GAP / 2
     const image = `<image width="${picture.width}" height="${picture.height}" href="${imageUrl(picture)}"/>`
     const drawn = `<g transform="translate(${GAP} ${y})">${isUntrusted ? image : prefixIds(picture.svg, n)}</g>`

@@ -4,7 +4,7 @@ import { lessonText } from '#model/lesson/text.ts'
 import type { App } from '#store/app.ts'
 import { sameDocument } from '#store/links/opening.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { fitsPng, type Picture, pngOf } from '../../../pictures/picture.ts'
+import { fitsPng, type Picture, pngOf, svgWithFont } from '../../../pictures/picture.ts'
 import { slideOfPage } from '../../../pictures/slide.ts'
 import { fileName, saveBlob, saveText } from './files.ts'
 
@@ -24,7 +24,7 @@ export const headlineFileName = (app: App, headline: string, extension: string):
 
 /** Returns the key of the reason if nothing was saved. */
 export async function savePicture(name: string, picture: Picture) {
-  if (name.endsWith('.svg')) return void saveText(name, 'image/svg+xml', picture.svg)
+  if (name.endsWith('.svg')) return void saveText(name, 'image/svg+xml', svgWithFont(picture))
   if (!fitsPng(picture)) return 'share.tooLargeForPng'
   return pngOf(picture).then(
     (png) => void saveBlob(name, png),
