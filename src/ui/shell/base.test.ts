@@ -14,7 +14,7 @@ describe('the shared classes', () => {
     ...found(read(file), /composes: ([a-z -]+) from global;/g),
     ...found(read(file), /className="([a-z -]+)"/g),
   ])
-  const styles = (read('ui/shell/base.css') + read('ui/theme/unseen.css')).replaceAll(/\/\*[\s\S]*?\*\//g, '')
+  const styles = (read('ui/shell/base.css') + read('ui/theme/unseen.css')).replaceAll(/\/\*[\s\S]*?\*\/|url\(.*\)/g, '')
 
   it('are exactly those that components and modules use', () => {
     expect(new Set(used)).toEqual(new Set(found(styles, /\.([a-z][a-z-]*)/g)))

@@ -107,11 +107,12 @@ describe.each(THEMES)('the palette in the %s theme', (_name, theme) => {
 
   it('writes text with a contrast of at least 4.5:1 on every background', () => {
     for (const text of ['text-1', 'text-2', 'text-3']) {
-      for (const ground of ['app', 'panel', 'canvas', 'raise', 'ahead', 'tint']) {
+      for (const ground of ['app', 'panel', 'canvas', 'raise', 'ahead', 'tint', 'well']) {
         expect(contrast(colour(text), colour(ground)), `${text} on ${ground}`).toBeGreaterThanOrEqual(4.5)
       }
     }
     expect(contrast(colour('text-quiet'), colour('canvas'))).toBeGreaterThanOrEqual(4.5)
+    expect(contrast(colour('text-1'), colour('thumb'))).toBeGreaterThanOrEqual(4.5)
     expect(contrast(colour('on-ink'), colour('ink'))).toBeGreaterThanOrEqual(7)
   })
 
