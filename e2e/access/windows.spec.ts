@@ -206,6 +206,7 @@ test('on a laptop a comparison of three apps keeps its controls in view', async 
   await toEnd(mesoscope)
   await mesoscope.goto(await mesoscope.find({ type: 'sent', name: 'RunTaskMessage' }))
   await page.keyboard.press('x')
+  await mesoscope.menuItem(mesoscope.word('act.crash')).click()
   await mesoscope
     .menuItem(mesoscope.actionLabel('crashAgent', { name: 'agent-1' }))
     .first()

@@ -111,6 +111,7 @@ test.describe('branches by touch', () => {
     await mesoscope.goto((await mesoscope.state()).records - 1)
     await mesoscope.goto(sent)
     await page.keyboard.press('x')
+    await mesoscope.menuItem(mesoscope.word('act.crash')).tap()
     await mesoscope.menuItem(/^Crash agent-1’s process/).tap()
     const menu = page.getByRole('button', { name: /^Branch:/ })
     await expect(menu).toHaveAccessibleName('Branch: Crash agent-1’s process, 2 in total')

@@ -15,6 +15,7 @@ async function crashedBranch(mesoscope: Mesoscope): Promise<void> {
   await mesoscope.goto((await mesoscope.state()).records - 1)
   await mesoscope.goto(sent)
   await mesoscope.page.keyboard.press('x')
+  await mesoscope.menuItem(mesoscope.word('act.crash')).click()
   await mesoscope
     .menuItem(mesoscope.actionLabel('crashAgent', { name: 'agent-1' }))
     .first()

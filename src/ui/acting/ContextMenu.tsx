@@ -13,9 +13,8 @@ import { showDetails } from '#store/session/sidePanels.ts'
 import { type ReactNode, useEffect } from 'react'
 import { useApp, useOpenPanels, useWords } from '../widgets/context.ts'
 import { MenuAt, type MenuGroup, type MenuAction } from '../widgets/Menu.tsx'
-import { faultMenu, componentActionMenu, messageActionMenu } from './actionMenus.ts'
+import { componentActionMenu, messageActionMenu } from './actionMenus.ts'
 import { breakItMenu } from './breakMenu.ts'
-import { repairsMenu } from './repairMenu.ts'
 import { headingMenu } from './rackMenus.ts'
 import { placeName } from '../wording/placeName.ts'
 
@@ -68,8 +67,7 @@ function groupsOf(app: App, words: Words, what: ContextMenuState['what']): reado
   if (what.kind === 'message')
     return [...followMessageMenu(app, words, what.ordinal), ...messageActionMenu(app, words, what.ordinal)]
   if (what.kind === 'place') return headingMenu(app, words, what)
-  if (app.panels.getState().presenting) return breakItMenu(app, words)
-  return [...repairsMenu(app, words), ...faultMenu(app, words)]
+  return breakItMenu(app, words)
 }
 
 export function ContextMenu(): ReactNode {

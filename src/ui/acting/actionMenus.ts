@@ -43,35 +43,24 @@ function crashExecutorGroup(app: App, words: Words): MenuGroup {
   return { label: words.t('lane.executor'), items }
 }
 
-/** Omits the hosts on which the faults would have no effect. */
-function agentFaultGroups(app: App, words: Words, faults: readonly AgentFault[]): readonly MenuGroup[] {
+/** Omits the hosts on which the fault would have no effect. */
+function agentFaultGroups(app: App, words: Words, fault: AgentFault): readonly MenuGroup[] {
   const { entryFor, ...status } = menuContext(app, words)
-  const draftsFor = (agent: string) =>
-    faults.map((name) => ({ do: name, agent })).filter((draft) => noEffectReason(draft, status) === null)
+  const draftFor = (agent: string) => ({ do: fault, agent })
   const agents = status.agents.filter(
-    (agent) => !status.poweredOff.has(agent) && !status.gone.has(agent) && draftsFor(agent).length > 0,
+    (agent) =>
+      !status.poweredOff.has(agent) && !status.gone.has(agent) && noEffectReason(draftFor(agent), status) === null,
   )
-  return groupsWithRanges(agents, (part) => [
-    { label: words.t('lane.agent'), items: part.flatMap(draftsFor).map(entryFor) },
-  ])
+  return groupsWithRanges(agents, (part) => [{ label: words.t('lane.agent'), items: part.map(draftFor).map(entryFor) }])
 }
 
 export function powerOffMenu(app: App, words: Words): readonly MenuGroup[] {
-  const groups = agentFaultGroups(app, words, ['powerOff'])
+  const groups = agentFaultGroups(app, words, 'powerOff')
   if (groups.some(({ items }) => items.length > 0)) return groups
   return [{ items: [{ label: words.t('act.title'), disabledReason: words.t('act.noneApplies') }] }]
 }
 
 export function crashMenu(app: App, words: Words): readonly MenuGroup[] {
-  return [...otherCrashGroups(app, words), ...agentFaultGroups(app, words, ['crashAgent'])]
-}
-
-/** The menu of the keyboard shortcut has crashes and power failures together. */
-export function faultMenu(app: App, words: Words): readonly MenuGroup[] {
-  return [...otherCrashGroups(app, words), ...agentFaultGroups(app, words, ['powerOff', 'crashAgent'])]
-}
-
-function otherCrashGroups(app: App, words: Words): readonly MenuGroup[] {
   const { scenario, entryFor } = menuContext(app, words)
   const { items: executorCrashes } = crashExecutorGroup(app, words)
   const executors = { label: words.t('act.crashExecutor'), isAction: true, submenu: () => [{ items: executorCrashes }] }
@@ -81,7 +70,8 @@ function otherCrashGroups(app: App, words: Words): readonly MenuGroup[] {
     ['master', [entryFor({ do: 'crashMaster' })]],
     ['executor', executorCrashes.length > 0 ? [executors] : []],
   ] as const
-  return itemsByLane.map(([lane, items]) => ({ label: words.t(`lane.${lane}`), items }))
+  const groups = itemsByLane.map(([lane, items]) => ({ label: words.t(`lane.${lane}`), items }))
+  return [...groups, ...agentFaultGroups(app, words, 'crashAgent')]
 }
 
 export function cutLinkMenu(app: App, words: Words): readonly MenuGroup[] {

@@ -10,7 +10,7 @@ import { WORDS } from '#store/playback/watching.fixture.ts'
 import { MAX_SPEED } from '#store/session/intents.ts'
 import { problemsOfSelecting } from '#store/playback/selecting.fixture.ts'
 import { actionContextAt } from './actionContext.ts'
-import { faultMenu, cutLinkMenu, drainAgentMenu } from './actionMenus.ts'
+import { crashMenu, cutLinkMenu, drainAgentMenu, powerOffMenu } from './actionMenus.ts'
 import { addAgentEntry, addTeams } from './additionMenu.ts'
 import { actionMenuEntry } from './perform.ts'
 import { repairsMenu } from './repairMenu.ts'
@@ -36,6 +36,9 @@ function randomApp(rng, id: string) {
   }
 }
 
+/** 0 for an entry that names no agent. */
+const agentNumber = ({ label }): number => Number(/agent-(\d+)/.exec(label)?.[1] ?? 0)
+
 /** The menus, each as often as it should be chosen. Drafts stand for what the forms submit. */
 function menusAt({ app, moment }, rng) {
   const { now } = moment()
@@ -46,7 +49,8 @@ function menusAt({ app, moment }, rng) {
   const submit = newId ? [form({ do: 'submitApp', framework, app: randomApp(rng, newId) })] : []
   if (now.scenario.actions.length === 0) return [submit]
   const tasks = actionContextAt(now).tasks.filter((task) => task.framework === framework)
-  const [crashes, repairs] = [itemsOf(faultMenu), itemsOf(repairsMenu)]
+  const crashes = [...itemsOf(powerOffMenu), ...itemsOf(crashMenu)].toSorted((a, b) => agentNumber(a) - agentNumber(b))
+  const repairs = itemsOf(repairsMenu)
   // Entries with dots open a form. The forms below include a broken update.
   const ofApps = apps.flatMap((one) => appMenuEntries(app, WORDS, one)).filter(({ label }) => !/…$|^Ship/.test(label))
   const rollbacks = ofApps.filter(({ label }) => label.startsWith('Roll back /'))
