@@ -37,7 +37,7 @@ export default {
   forApp: '{name}：{note}',
   forOldVersion: '旧版 {name}：{note}',
   'filter.unlessFreed': '过滤 {span}，除非空出更多资源',
-  'filter.orRevived': '或 {name} 重新接收邀约',
+  'filter.orRevived': '或 {name} 重新请求邀约',
   percent: '{n}%',
   role: '角色 {name}',
   'reason.share.dominant': '主导份额更低：{own}\u00a0<\u00a0{other}',

@@ -87,7 +87,7 @@ export default {
   'meaning.rescind': '管理节点撤回邀约',
   'term.reservation': '预留',
   'meaning.reservation': '为某个角色保留的资源',
-  'term.revive': '重新接收邀约',
+  'term.revive': '重新请求邀约',
   'meaning.revive': '清除过滤器，让管理节点再次发来邀约',
   'term.role': '角色',
   'meaning.role': '权重、配额和预留所针对的分组。多个框架可以共用一个角色',

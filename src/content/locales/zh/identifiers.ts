@@ -137,7 +137,7 @@ export default {
   'timer.registryGcInterval': '注册表清理周期',
   'timer.registryStore': '写入注册表',
   'timer.registryStoreTimeout': '写入注册表期限',
-  'timer.reviveInterval': '重新接收邀约间隔',
+  'timer.reviveInterval': '重新请求邀约间隔',
   'timer.reviveRepeat': '重发 REVIVE',
   'timer.scaleApps': '核对应用实例数',
   'timer.startGracePeriod': '启动宽限期',

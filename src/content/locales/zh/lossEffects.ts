@@ -8,7 +8,7 @@ export default {
   'repair.createTimeout': '执行器的请求在 {time}后超时。它报告任务失败，不再请求。',
   'repair.executorExit': '{time}后执行器退出，{by} 代它报告任务的结局。',
   'repair.executorGivesUp': '旧执行器忽略了这次启动：它为丢失的更新等待确认，{time}后才退出。',
-  'repair.revive': '{time}后 {by} 重复 revive，重新接收邀约。',
+  'repair.revive': '{time}后 {by} 重复 revive，重新请求邀约。',
   'repair.offerTimeout': '丢失 {time}后邀约超时，管理节点将其撤回。',
   'repair.registrationRetry': '注册没有得到回应，{time}后重试。',
   'repair.nextCheck': '{time}后进行下一次检查。',

@@ -41,7 +41,7 @@ export default {
   'refusal.appHasManyTasks': '{app} 有 {count} 个任务，请用 id 指定其中一个',
   'refusal.noTask': '{framework} 没有任务 {task}',
   'refusal.killAndScalePod': '{task} 属于一个 Pod，不能在一个请求中同时终止并缩容',
-  'refusal.marathonManagesRoles': '{framework} 自行决定何时暂停和重新接收邀约',
+  'refusal.marathonManagesRoles': '{framework} 自行决定何时暂停和重新请求邀约',
   'refusal.twoSchedulers': '{framework} 已有两个实例在运行',
   'refusal.answersOffersItself': '{framework} 只会自行答复邀约',
   'refusal.taskNotLaunched': '{task} 尚未启动',

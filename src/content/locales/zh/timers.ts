@@ -125,7 +125,7 @@ export default {
   'happens.launchTokens': '{scheduler} 可以继续启动任务',
   'purpose.launchTokens': '每次启动消耗一个令牌，以免同时启动过多。实例正常运行后归还一个，这个定时器则把令牌补满。',
   'happens.reviveInterval': '{scheduler} 可以再次开关邀约',
-  'purpose.reviveInterval': '每次重新接收邀约，管理节点都要重新分配，所以 Marathon 会合并变化，并保持一定间隔。',
+  'purpose.reviveInterval': '每次重新请求邀约，管理节点都要重新分配，所以 Marathon 会合并变化，并保持一定间隔。',
   'happens.reviveRepeat': '{scheduler} 检查是否仍需要邀约',
   'purpose.reviveRepeat': '对邀约的请求可能丢失，或被迟到的拒绝抵消。所以若仍有实例在等待，Marathon 会再请求一次。',
   'happens.backoff': '{span}的启动延迟结束',

@@ -8,7 +8,7 @@ export const LATE_INCIDENTS: readonly IncidentSource[] = [
     title: { en: 'The revive came too early', zh: 'REVIVE 来得太早' },
     story: {
       en: 'Occasionally an app did not start for two minutes, although its scheduler had revived offers immediately. The revive and a decline had been processed in the wrong order.',
-      zh: '偶尔有应用两分钟都不启动，尽管调度器马上重新接收邀约。REVIVE 和 DECLINE 的处理顺序颠倒了。',
+      zh: '偶尔有应用两分钟都不启动，尽管调度器马上重新请求邀约。REVIVE 和 DECLINE 的处理顺序颠倒了。',
     },
     rootCause: {
       en: 'REVIVE arrives at 3 s and clears all filters, but there are none yet. The DECLINE, still in flight, arrives at 4 s and sets a new 120 s filter. Without another revive, the task would start at about 125 s.',

@@ -6,7 +6,7 @@ export const SAYING_NO = lesson({
   id: 'saying-no',
   title: both('Saying no', '拒绝邀约'),
   subtitle: both('What does declining an offer cost?', '拒绝一份邀约，代价是什么？'),
-  summary: both('Declines, filters, suppress and revive.', '拒绝、过滤器、暂停与重新接收邀约。'),
+  summary: both('Declines, filters, suppress and revive.', '拒绝、过滤器、暂停与重新请求邀约。'),
   scenario: {
     version: 1,
     title: both('Lesson 2: saying no', '第 2 课：拒绝邀约'),
@@ -104,16 +104,16 @@ export const SAYING_NO = lesson({
       title: both('What if work arrives now?', '如果现在来了任务呢？'),
       text: both(
         'batch declines for another 5 seconds. Three things bring the agent back: the filter expires, more becomes free there than batch declined, or batch revives, which clears its filters.',
-        'batch 又拒绝了 5 秒。三种情况会让邀约再来：过滤器到期；节点上的空闲资源比拒绝时更多；或者 batch 重新接收邀约，从而清除自己的过滤器。',
+        'batch 又拒绝了 5 秒。三种情况会让邀约再来：过滤器到期；节点上的空闲资源比拒绝时更多；或者 batch 重新请求邀约，从而清除自己的过滤器。',
       ),
       task: {
-        text: both('Make batch revive its offers.', '让 batch 重新接收邀约。'),
+        text: both('Make batch revive its offers.', '让 batch 重新请求邀约。'),
         event: arrived('REVIVE', { from: 'driver:batch' }),
         solution: { do: 'revive', framework: 'batch' },
       },
       notes: both(
         'Virtual time stands still while you talk, so there is no hurry to revive.',
-        '倒计时走的是虚拟时间：重新接收邀约之前可以从容讲解。',
+        '倒计时走的是虚拟时间：重新请求邀约之前可以从容讲解。',
       ),
     },
     {
@@ -131,7 +131,7 @@ export const SAYING_NO = lesson({
       },
       notes: both(
         'Compare the two waits: almost six seconds for the filter, milliseconds after reviving.',
-        '比较两次等待：靠过滤器六秒，靠重新接收邀约只要几毫秒。',
+        '比较两次等待：靠过滤器六秒，靠重新请求邀约只要几毫秒。',
       ),
     },
     {
@@ -139,7 +139,7 @@ export const SAYING_NO = lesson({
       title: both('No more offers', '不再有邀约'),
       text: both(
         'From now on the allocator skips batch until it revives. That saves the master work and leaves the resources to other frameworks.',
-        '从现在起，分配器会跳过 batch，直到它重新接收邀约。这既减轻了管理节点的负担，也把资源留给了其他框架。',
+        '从现在起，分配器会跳过 batch，直到它重新请求邀约。这既减轻了管理节点的负担，也把资源留给了其他框架。',
       ),
       notes: both(
         'Suppressing is not a long filter: it never expires, and it also covers agents that join later.',
@@ -196,12 +196,12 @@ export const SAYING_NO = lesson({
         },
         explanation: both(
           'batch is still suppressed, and the master knows nothing of its task. A scheduler that suppresses must also revive.',
-          'batch 仍暂停接收邀约，而管理节点不知道它有任务。暂停接收的调度器，必须自己重新接收。',
+          'batch 仍暂停接收邀约，而管理节点不知道它有任务。暂停接收的调度器，必须自己重新请求邀约。',
         ),
       }),
       notes: both(
         'Come back to the show of hands. Then ask why Marathon needs no such help: it suppresses and revives by itself.',
-        '回到开头的表决。然后提问：Marathon 为什么不需要这样的操作？它会自己暂停和重新接收邀约。',
+        '回到开头的表决。然后提问：Marathon 为什么不需要这样的操作？它会自己暂停和重新请求邀约。',
       ),
     },
   ],
@@ -212,7 +212,7 @@ export const SAYING_NO = lesson({
     ),
     both(
       'SUPPRESS stops all offers. REVIVE brings them back and clears the filters.',
-      'SUPPRESS 停止所有邀约；REVIVE 重新接收邀约并清除过滤器。',
+      'SUPPRESS 停止所有邀约；REVIVE 重新请求邀约并清除过滤器。',
     ),
   ],
   next: { setting: 'declineFor', challenge: 'endless-no' },
@@ -244,7 +244,7 @@ export const SAYING_NO = lesson({
       ),
       explanation: both(
         'REVIVE clears the filters and triggers an allocation right away. SUPPRESS excludes the role from every allocation until it revives.',
-        'REVIVE 清除过滤器，并请求邀约，立即触发一次分配。SUPPRESS 让角色不再参加任何分配，没有期限，直到重新接收邀约。',
+        'REVIVE 清除过滤器，并请求邀约，立即触发一次分配。SUPPRESS 让角色不再参加任何分配，没有期限，直到重新请求邀约。',
       ),
     },
   ],

@@ -114,11 +114,11 @@ export const TWELVE_STEPS = lesson({
       title: both('5 · The master offers resources again', '5 · 管理节点再次发出资源邀约'),
       text: both(
         'Marathon has asked for offers again, which clears its filter. It still cannot say what it needs. The offer comes a second later, with the next allocation round.',
-        'Marathon 请求重新接收邀约，过滤器随之清除，但这个请求同样不带资源需求。一秒后，下一轮分配送来了邀约。',
+        'Marathon 重新请求邀约，过滤器随之清除，但这个请求同样不带资源需求。一秒后，下一轮分配送来了邀约。',
       ),
       notes: both(
         'Asking for offers again ends both the suppression and the filter. Lesson 2 is about that.',
-        '重新接收邀约时，暂停随即结束，过滤器也一并清除。第 2 课专门讲这个。',
+        '重新请求邀约时，暂停随即结束，过滤器也一并清除。第 2 课专门讲这个。',
       ),
     },
     {
@@ -297,7 +297,7 @@ export const TWELVE_STEPS = lesson({
       ),
       explanation: both(
         'At the master, and nobody asked: offers are pushed. A scheduler can only accept, decline, suppress and revive.',
-        '从管理节点出发，没有人请求：邀约是主动推送的。调度器只能接受、拒绝、暂停和重新接收邀约。',
+        '从管理节点出发，没有人请求：邀约是主动推送的。调度器只能接受、拒绝、暂停和重新请求邀约。',
       ),
     },
     {

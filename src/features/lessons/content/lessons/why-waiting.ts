@@ -96,11 +96,11 @@ export const WHY_WAITING = lesson({
       title: both('It runs without waiting for the filters', '无需等过滤器到期就运行了'),
       text: both(
         'The change made Marathon revive its offers, which cleared the 120-second filters. {app} was running on {agent} after {elapsed}.',
-        '这次变更让 Marathon 重新接收邀约，清除了 120 秒的过滤器。{elapsed}后，{app} 已在 {agent} 上运行。',
+        '这次变更让 Marathon 重新请求邀约，清除了 120 秒的过滤器。{elapsed}后，{app} 已在 {agent} 上运行。',
       ),
       notes: both(
         'The 120 seconds did not matter: any change to the app triggers a revive.',
-        '120 秒并不重要：修改应用会重新接收邀约。',
+        '120 秒并不重要：修改应用会重新请求邀约。',
       ),
     },
     {
@@ -166,7 +166,7 @@ export const WHY_WAITING = lesson({
       title: both('Released, and used right away', '资源一释放就被用上'),
       text: both(
         'With hoarder gone, {running:/web} of 3 instances are running. An offer timeout on the master would have shortened the wait.',
-        '移除 hoarder 后，3 个实例中有 {running:/web} 个在运行。若管理节点设置了邀约超时，等待就会缩短。',
+        '拆除 hoarder 后，3 个实例中有 {running:/web} 个在运行。若管理节点设置了邀约超时，等待就会缩短。',
       ),
       question: prediction({
         text: both(
