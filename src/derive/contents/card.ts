@@ -33,6 +33,8 @@ export interface Line {
   readonly pieces?: readonly Piece[]
   /** Set if the pieces are things to count and no amounts: the bar is then as long as their labels need. */
   readonly isCounted?: boolean
+  /** If the bar shows CPUs: how many it stands for. Offered and missing CPUs are then drawn as cells. */
+  readonly cpus?: number | undefined
   /** Right of the bar. */
   readonly note?: string
   readonly noteColor?: Owner | 'trouble'

@@ -39,6 +39,7 @@ export function offerCard(words: CardWords, { framework, offers }: Omit<OfferCon
   const bars = shown.map(({ agent, amounts }): Line => ({
     name: agent,
     pieces: onOffer(framework, 0, amounts[measure] / largest),
+    cpus: measure === 'cpus' ? largest : undefined,
     note: card.sizeText(words, amounts),
   }))
   const count = offers.length + unread
@@ -93,11 +94,12 @@ export function acceptCard(words: CardWords, { framework, offers, unread }: Acce
   const bars = shown.map((offer) => ({
     name: offer.agent,
     pieces: acceptedPieces(words, framework, offer, measure, full),
+    cpus: measure === 'cpus' ? full : undefined,
     note: restText(words, offer, measure),
   }))
   const count = offers.length + unread
   const total: Line[] = count > shown.length ? [{ name: words.t('accepted', { count }), style: 'quiet' }] : []
-  const [first = { name: '', pieces: [], note: '' }] = bars
+  const [first = { name: '', pieces: [], cpus: undefined, note: '' }] = bars
   const told = shown.map((offer, index) =>
     words.t('accept.text', {
       agent: offer.agent,
@@ -106,7 +108,13 @@ export function acceptCard(words: CardWords, { framework, offers, unread }: Acce
     }),
   )
   return {
-    lines: count === 1 ? [{ name: first.name, note: first.note }, { pieces: first.pieces }] : [...bars, ...total],
+    lines:
+      count === 1
+        ? [
+            { name: first.name, note: first.note },
+            { pieces: first.pieces, cpus: first.cpus },
+          ]
+        : [...bars, ...total],
     brief: count === 1 ? first : { ...first, note: words.t('more', { count: count - 1 }) },
     legend: card.groupsText(words, grouped(shown.flatMap(({ groups }) => groups))),
     text: card.sentence(words, [...told, total[0]?.name]),

@@ -4,11 +4,20 @@
  *     agent-1  [////////////////]  4 CPUs, 4 GB
  *     name     bar                 note
  */
-import type { Card, Line, Piece } from '#derive/contents/card.ts'
+import type { Card, Line } from '#derive/contents/card.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import { max } from 'd3'
-import { barScale, barSegment, firstTextThatFits, labelWidth } from '../../panels/inspect/cluster/bars.ts'
-import type { Box, Label, Scene } from '../../panels/inspect/cluster/scene.ts'
+import {
+  type Bar,
+  barScale,
+  barSegment,
+  cellsOf,
+  firstTextThatFits,
+  labelWidth,
+  MAX_CPU_CELLS,
+  withCpuCells,
+} from '../../panels/inspect/cluster/bars.ts'
+import type { Box, Label, Rect, Scene } from '../../panels/inspect/cluster/scene.ts'
 import { textWidth, truncate, widthOf } from '../../widgets/textWidth.ts'
 
 export interface CardScene extends Scene {
@@ -25,6 +34,8 @@ const PADDING_PX = { x: 12, y: 8, oneLine: 4 }
 const HEIGHT_PX = { text: 17, detail: 14, bar: 19, onlyBar: 24, gap: 3 }
 const BAR_PX = { alone: 250, named: 190, least: 56 }
 const BLOCK_PX = { least: 46, most: 76, padding: 10 }
+/** The width of one CPU, if the bar has room for it. */
+const CELL_PX = 48
 const GAP_PX = 9
 /** Text that is cut short keeps at most this part of the card, so that the bar has room. */
 const MAX_NAME_PART = 0.34
@@ -36,8 +47,15 @@ const nameWidth = (line: Line): number =>
 const noteWidth = ({ note = '', noteColor }: Line): number => (noteColor ? widthOf(note, '600 13px') : textWidth(note))
 const withGap = (px: number): number => (px > 0 ? Math.ceil(px) + GAP_PX : 0)
 
-function naturalBarWidth({ pieces = [], isCounted, name, note }: Line): number {
+/** The number of cells that give a bar its length, or 0. A bar with labels needs its full width for them. */
+function cellCount({ cpus = 0, pieces = [] }: Line): number {
+  return cpus <= MAX_CPU_CELLS && pieces.length > 0 && pieces.every(({ labels }) => !labels) ? cpus : 0
+}
+
+function naturalBarWidth(line: Line): number {
+  const { pieces = [], isCounted, name, note } = line
   if (pieces.length === 0) return 0
+  if (cellCount(line) > 0) return Math.min(BAR_PX.alone, cellCount(line) * CELL_PX)
   if (!isCounted) return name || note ? BAR_PX.named : BAR_PX.alone
   const label = max(pieces, ({ labels = [] }) => labelWidth(labels[0] ?? '')) ?? 0
   return pieces.length * Math.min(BLOCK_PX.most, Math.max(BLOCK_PX.least, label + BLOCK_PX.padding))
@@ -61,25 +79,30 @@ function columnsOf(lines: readonly Line[], room: number) {
       (line.name && line.note ? 0 : -GAP_PX),
   )
   const width = Math.min(room, Math.max(name + bar + note, ...textWidths))
-  // Amounts use all the width that a longer text gives them.
-  return { name, width, bar: bar === 0 || bars.some(({ isCounted }) => isCounted) ? bar : width - name - note, note }
+  // Other amounts use all the width that a longer text gives them.
+  const isFixed = bar === 0 || bars.some((line) => line.isCounted || cellCount(line) > 0)
+  const cell = Math.min(CELL_PX, bar / (max(bars, cellCount) || 1))
+  return { name, width, bar: isFixed ? bar : width - name - note, note, cell }
 }
 
-function pieceBoxes(
-  pieces: readonly Piece[],
-  key: string,
-  bar: Parameters<typeof barSegment>[0],
-  room: CardRoom,
-): Box[] {
+/** Outlines need more of a gap than the cluster's bars leave. */
+const withOutlineGap = <T extends Rect>(rect: T): T =>
+  rect.width > BLOCK_PX.padding ? { ...rect, width: rect.width - 1.5 } : rect
+
+function pieceBoxes({ pieces = [], cpus }: Line, bar: Bar, room: CardRoom): Box[] {
+  const total = cpus || 1
   return pieces.flatMap(({ from, size, look, color, labels = [], isStruck, isTrouble = false }, index): Box[] => {
-    const segment = barSegment(bar, from, size)
-    // Outlines need more of a gap than the cluster's bars leave.
-    const rect =
-      segment.width > BLOCK_PX.padding && look !== 'solid' && pieces.length > 1
-        ? { ...segment, width: segment.width - 1.5 }
-        : segment
+    const key = `${bar.key} ${index} ${look}`
     const paint = color === 'trouble' ? 'var(--trouble)' : room.colorOf(color)
-    const box = { key: `${key} ${index} ${look}`, ...rect, variant: look, color: paint, isTrouble }
+    const style = { variant: look, color: paint, isTrouble }
+    if (bar.hasCells && (look === 'hatched' || color === 'trouble'))
+      return cellsOf(bar, key, from * total, (from + size) * total).map((cell) => ({
+        ...withOutlineGap(cell),
+        ...style,
+      }))
+    const segment = barSegment(bar, from * total, size * total)
+    const rect = look !== 'solid' && pieces.length > 1 ? withOutlineGap(segment) : segment
+    const box = { key, ...rect, ...style }
     const label = firstTextThatFits(labels, rect)
     if (!isStruck) return [{ ...box, label }]
     const stroke = { x: rect.x + 3, y: rect.y + rect.height / 2, width: Math.max(1, rect.width - 6), height: 1.25 }
@@ -105,8 +128,9 @@ function layoutLines(lines: readonly Line[], room: CardRoom): CardScene {
     const height = pieces ? barHeight : isDetail ? HEIGHT_PX.detail : HEIGHT_PX.text
     if (index > 0) top += isDetail ? 1 : HEIGHT_PX.gap
     const y = top + height / 2
-    const bar = { scale: barScale(1, [barLeft, barLeft + columns.bar]), y: top, height }
-    if (pieces) boxes.push(...pieceBoxes(pieces, String(index), bar, room))
+    const scale = barScale(line.cpus, [barLeft, barLeft + (cellCount(line) * columns.cell || columns.bar)])
+    const bar: Bar = { key: String(index), measure: 'cpus', scale, y: top, height }
+    if (pieces) boxes.push(...pieceBoxes(line, line.cpus ? withCpuCells(bar, line.cpus) : bar, room))
 
     const noteRoom = pieces ? columns.note - GAP_PX : columns.width
     // A note in colour is the card's verdict. It is strong if it has the room.
@@ -122,7 +146,8 @@ function layoutLines(lines: readonly Line[], room: CardRoom): CardScene {
       : name
         ? ({ x: right, anchor: 'end' } as const)
         : { x: left }
-    const color = noteColor && { color: noteColor === 'trouble' ? 'var(--trouble)' : room.colorOf(noteColor) }
+    // Only the bar shows trouble in red.
+    const color = noteColor && noteColor !== 'trouble' && { color: room.colorOf(noteColor) }
     if (note)
       labels.push({
         key: `${index} note`,

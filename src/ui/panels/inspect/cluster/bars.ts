@@ -41,7 +41,7 @@ const LABEL_PADDING_PX = 4
 /** The offers to more frameworks than this are too narrow to tell apart, and share one box. */
 const MAX_SEPARATE_OFFERS = 12
 
-const MAX_CPU_CELLS = 16
+export const MAX_CPU_CELLS = 16
 const MIN_CELL_PX = 6
 
 /** Gives an agent's CPU bar a cell for each CPU, if there are few enough to count. */
@@ -51,7 +51,7 @@ export function withCpuCells(bar: Bar, total: number): Bar {
 }
 
 /** Splits a range at the bar's cell borders: 0.5 to 2 becomes 0.5 to 1 and 1 to 2. */
-function cellsOf(bar: Bar, key: string, from: number, to: number): (Rect & Pick<Box, 'key'>)[] {
+export function cellsOf(bar: Bar, key: string, from: number, to: number): (Rect & Pick<Box, 'key'>)[] {
   if (to <= from) return []
   if (!bar.hasCells) return [{ key, ...barSegment(bar, from, to - from) }]
   return range(Math.floor(from + ROUNDING_ERROR), to - ROUNDING_ERROR).map((cell) => {
