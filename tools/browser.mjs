@@ -28,6 +28,8 @@ const MAC = [
   '/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge',
 ]
 /** Chromium without a user interface, in which a test page needs a quarter of the time. */
+/** Chinese, and the two Latin fonts that `font.spec.ts` compares. */
+const FONTS = ['fonts-noto-cjk', 'fonts-dejavu-core', 'fonts-liberation']
 const SHELL = 'chromium-headless-shell'
 const isSeen = process.argv.some((word) => /^--(headed|ui|debug)$/.test(word))
 const LINUX = [
@@ -76,13 +78,13 @@ async function download() {
   return result.status === 0 ? managed() : undefined
 }
 
-/** Installs the distribution's package and the Noto fonts, on Debian as root. */
+/** Installs the distribution's package and the fonts, on Debian as root. */
 function debian() {
   if (aptObstacle() !== null) return undefined
-  console.log('No browser found; installing Debian’s Chromium and Chinese fonts with apt-get (E2E_APT=0 forbids this).')
+  console.log('No browser found; installing Debian’s Chromium and fonts with apt-get (E2E_APT=0 forbids this).')
   // Older Debian releases have only the complete browser.
   for (const name of isSeen ? ['chromium'] : [SHELL, 'chromium']) {
-    aptInstall([name, 'fonts-noto-cjk'])
+    aptInstall([name, ...FONTS])
     const found = system()
     if (found) return found
   }
@@ -90,7 +92,7 @@ function debian() {
 }
 
 const INSTALL_COMMAND = isDebian
-  ? `${isRoot ? '' : 'sudo '}apt-get install chromium fonts-noto-cjk`
+  ? `${isRoot ? '' : 'sudo '}apt-get install chromium ${FONTS.join(' ')}`
   : 'npx playwright install --with-deps chromium'
 
 export const NO_BROWSER = `The browser tests need Chromium or Chrome. To install it, run:\n  ${INSTALL_COMMAND}`
@@ -102,7 +104,7 @@ export async function findChromium() {
   const ways = [
     ['playwright-managed', managed],
     ['system', system],
-    // Before the download, which lacks the fonts that the layout tests need.
+    // Before the download, which has no Chinese font.
     ['apt-get', debian],
     ['playwright install', download],
   ]

@@ -15,6 +15,9 @@ const TYPES: Record<string, string> = {
   '.svg': 'image/svg+xml',
 }
 
+/** Runs in the page. */
+const hasFont = () => [...document.fonts].some(({ family, status }) => family === 'Geist' && status === 'loaded')
+
 /**
  * Serves the page below each prefix, without rewrite rules. Records every other request, and answers it with its path.
  * A prefix must come before those that contain it.
@@ -56,12 +59,14 @@ test('below a sub-path the story, the lab, links, licences and offline use work'
     const href = await mesoscope.dialog.getByRole('link', { name: /licences/ }).getAttribute('href')
     const licenses = await page.request.get(new URL(href ?? '', page.url()).href)
     expect(await licenses.text()).toMatch(/^react \S+ \(MIT\)$/m)
+    expect(await licenses.text()).toMatch(/^@fontsource-variable\/geist \S+ \(OFL-1.1\)$/m)
     await mesoscope.alone()
 
     expect(await page.evaluate(async () => (await navigator.serviceWorker.ready).scope)).toBe(host.url)
     host.close()
     await page.reload()
     await mesoscope.ready()
+    expect(await page.evaluate(hasFont)).toBe(true)
     await mesoscope.run('command.share')
     const link = mesoscope.dialog.getByRole('textbox', { name: /^Link/ })
     await expect.poll(() => link.inputValue()).toContain(`${host.url}#/s/first-app`)
@@ -78,6 +83,7 @@ test('below a sub-path the opening page and Help lead to the manual, which is no
     await page.getByRole('banner').getByRole('link', { name: 'Manual' }).click()
     await page.getByRole('navigation', { name: 'All pages' }).getByRole('link', { name: 'Warnings' }).click()
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Warnings')
+    await page.waitForFunction(hasFont)
     await page.getByRole('link', { name: 'Open Mesoscope' }).click()
     await expect(new Opening(page).question).toBeVisible()
 

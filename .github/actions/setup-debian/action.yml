@@ -1,5 +1,5 @@
 name: Set up Debian
-description: Installs three browsers, Chinese fonts and the npm packages in a Debian container.
+description: Installs three browsers, fonts and the npm packages in a Debian container.
 
 runs:
   using: composite
@@ -7,7 +7,8 @@ runs:
     - shell: bash
       run: |
         apt-get update -qq
-        apt-get install -qq chromium-headless-shell firefox-esr webkit2gtk-driver xvfb fonts-noto-cjk
+        apt-get install -qq chromium-headless-shell firefox-esr webkit2gtk-driver xvfb
+        apt-get install -qq fonts-noto-cjk fonts-dejavu-core fonts-liberation
         # Firefox and Git refuse folders that belong to another user, here the runner's.
         chown root "$HOME"
         git config --global --add safe.directory '*'
