@@ -59,7 +59,7 @@ for (const [title, later] of [
 
 for (const lang of ['en', 'zh'] as const) {
   const word = (key: keyof TextsOf<'why'>): string => String(TEXTS[lang].why[key])
-  test(`the reason why an app waits is shown, and a fix gets it running (${lang})${nightlyIf(lang === 'en')}`, async ({
+  test(`the reason why an app waits is shown, and a fix gets it running (${lang})${nightlyIf(lang === 'zh')}`, async ({
     page,
   }) => {
     const mesoscope = new Mesoscope(page, lang)

@@ -19,7 +19,7 @@ function withValues(text: string): RegExp {
 }
 
 for (const lang of ['en', 'zh'] as const) {
-  test.describe(`the handout, ${lang}${nightlyIf(lang === 'en')}`, () => {
+  test.describe(`the handout, ${lang}${nightlyIf(lang === 'zh')}`, () => {
     test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US', colorScheme: lang === 'zh' ? 'dark' : 'light' })
 
     test('is opened from the menu of the lesson, shows each part in its own view, and prints on A4 and Letter', async ({

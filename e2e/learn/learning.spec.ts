@@ -11,7 +11,7 @@ for (const [lang, colorScheme] of [
   ['en', 'light'],
   ['zh', 'dark'],
 ] as const) {
-  test.describe(`learning, ${lang}, ${colorScheme}${nightlyIf(lang === 'en')}`, () => {
+  test.describe(`learning, ${lang}, ${colorScheme}${nightlyIf(lang === 'zh')}`, () => {
     test.use({ colorScheme, locale: lang === 'zh' ? 'zh-CN' : 'en-US' })
 
     test('the list and a lesson have no axe violations', async ({ page }) => {

@@ -37,7 +37,7 @@ function notes(mesoscope: Mesoscope, page: Page = mesoscope.page) {
 }
 
 for (const lang of ['en', 'zh'] as const) {
-  test.describe(`the presentation, ${lang}${nightlyIf(lang === 'en')}`, () => {
+  test.describe(`the presentation, ${lang}${nightlyIf(lang === 'zh')}`, () => {
     test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US', colorScheme: lang === 'zh' ? 'dark' : 'light' })
 
     test('a lesson is presented to its end, one beat for each key press, with the notes of each step; Esc ends it', async ({

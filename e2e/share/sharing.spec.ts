@@ -52,7 +52,7 @@ async function run(mesoscope: Mesoscope, key: Key): Promise<void> {
 }
 
 for (const lang of ['en', 'zh'] as const) {
-  test(`a moment is exported as pictures and texts (${lang})${nightlyIf(lang === 'en')}`, async ({ page }) => {
+  test(`a moment is exported as pictures and texts (${lang})${nightlyIf(lang === 'zh')}`, async ({ page }) => {
     const mesoscope = new Mesoscope(page, lang)
     await mesoscope.open(`#/s/first-app?v=1&depth=1&lang=${lang}`)
     await mesoscope.goto(240)

@@ -184,7 +184,7 @@ test.describe('without motion', () => {
     ['en', 'light', 1366, 650],
     ['zh', 'dark', 390, 664],
   ] as const) {
-    test(`rows and caption are in view, and axe finds nothing: ${lang}, ${width} px${nightlyIf(lang === 'en')}`, async ({
+    test(`rows and caption are in view, and axe finds nothing: ${lang}, ${width} px${nightlyIf(lang === 'zh')}`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height })
