@@ -13,7 +13,7 @@ interface RoleBadgeProps {
 export function RoleBadge({ icon, color }: RoleBadgeProps): ReactNode {
   const tone = color ?? (icon === 'scheduler' ? 'var(--owner-7)' : `var(--lane-${icon})`)
   return (
-    <span className={styles.badge} style={{ '--badge': tone } as CSSProperties}>
+    <span data-badge className={styles.badge} style={{ '--badge': tone } as CSSProperties}>
       <Icon name={icon} />
     </span>
   )
