@@ -8,12 +8,24 @@ import type { BoxState } from '#derive/concept/boxStates.ts'
 import type { CSSProperties, ReactNode } from 'react'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import { useApp, useSession } from '../../../widgets/context.ts'
+import { RoleBadge } from '../../../widgets/RoleBadge.tsx'
+import type { ROLE_ICONS } from '../../../widgets/roleIcons.ts'
 import styles from './concept.module.css'
 import { boxDetail, boxLabel, boxName, boxPhase, boxStateText } from './words.ts'
 import type { FigureContext } from './useMessageAnimation.ts'
 
 /** Minimum width of a box that shows a detail, such as a task's id, with its name. */
 const MIN_DETAIL_WIDTH_PX = 124
+
+const ICONS: Partial<Record<BoxState['box']['role'], keyof typeof ROLE_ICONS>> = {
+  client: 'client',
+  scheduler: 'scheduler',
+  schedulers: 'scheduler',
+  master: 'master',
+  agent: 'agent',
+  agents: 'agent',
+  executor: 'executor',
+}
 
 interface BoxProps extends FigureContext {
   readonly state: BoxState
@@ -48,6 +60,7 @@ export function BoxButton({ state, layout, naming: textContext, onExpand }: BoxP
   const { t } = textContext.words
   const colorOf = useOwnerColor()
   const color = box.role === 'scheduler' ? colorOf({ framework: box.id, app: null }) : `var(${box.color})`
+  const icon = ICONS[box.role]
   const stateText = boxStateText(textContext, state)
   const rect = must(layout.rects.get(box.id), 'every box has its place')
   const isSmall = rect.width < MIN_DETAIL_WIDTH_PX
@@ -65,7 +78,6 @@ export function BoxButton({ state, layout, naming: textContext, onExpand }: BoxP
         type="button"
         className={styles.box}
         style={{ '--tone': color } as CSSProperties}
-        data-layer={box.layer}
         data-tight={isSmall || undefined}
         data-status={statusOf(state)}
         aria-pressed={group ? undefined : isSelected}
@@ -74,7 +86,10 @@ export function BoxButton({ state, layout, naming: textContext, onExpand }: BoxP
         onClick={() => (group ? onExpand(group) : intents.select({ kind: 'component', id: idToSelect(state) }))}
       >
         <span className={styles.name}>
-          <b>{boxName(textContext, state)}</b>
+          <b>
+            {icon ? <RoleBadge icon={icon} color={color} /> : null}
+            {boxName(textContext, state)}
+          </b>
           {detail === '' ? null : <span className="secondary">{detail}</span>}
         </span>
         {stateText === '' ? null : (

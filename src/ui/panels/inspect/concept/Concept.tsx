@@ -92,7 +92,7 @@ function Background({ layout, arrowLayer }: { layout: ConceptLayout; arrowLayer:
   return (
     <>
       {bands.map(({ layer, y, height: bandHeight }) => (
-        <div key={layer} className={styles.layer} data-layer={layer} style={{ top: y, height: bandHeight }}>
+        <div key={layer} className={styles.layer} style={{ top: y, height: bandHeight }}>
           <p style={narrow ? undefined : { width: nameWidth }}>{t(`concept.layer.${layer}`)}</p>
         </div>
       ))}
