@@ -4,6 +4,7 @@
  */
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import { type Lang, LANGS, LANGUAGES } from '#content/locales/languages.ts'
+import { ROLE_ICONS } from '../widgets/roleIcons.ts'
 import { CARDS } from './opening/cards.ts'
 import { SCENE_HTML } from './opening/sceneHtml.ts'
 import pageHtml from './story.html?raw'
@@ -18,7 +19,16 @@ function textOf(lang: Lang): (key: string) => string {
   }
 }
 
-const template = pageHtml.replace('<!-- scene -->', SCENE_HTML).replace('<!-- cards -->', () => CARDS.en.featured)
+/** A component's icon and name. */
+function nameHtml(_: string, role: keyof typeof ROLE_ICONS): string {
+  const badge = `<svg class="badge" viewBox="-3 -3 26 26" aria-hidden="true"><path d="${ROLE_ICONS[role]}"/></svg>`
+  return `<span class="named">${badge}<b data-word="${role}">{{${role}}}</b></span>`
+}
+
+const template = pageHtml
+  .replace('<!-- scene -->', SCENE_HTML)
+  .replace(/<!-- name:(\w+) -->/g, nameHtml)
+  .replace('<!-- cards -->', () => CARDS.en.featured)
 const PLACEHOLDER = /\{\{([\w.]+)\}\}/g
 
 /** One value per language, by its BCP 47 tag. */
@@ -26,7 +36,7 @@ function byTag<T>(langs: readonly Lang[], of: (lang: Lang) => T): Readonly<Recor
   return Object.fromEntries(langs.map((lang) => [LANGUAGES[lang].tag, of(lang)]))
 }
 
-/** The texts of `shell/preview.js`. */
+/** The texts of `shell/preview.ts`. */
 function previewTexts(lang: Lang) {
   const { share, sharedRun } = TEXTS[lang]
   return { tag: LANGUAGES[lang].tag, simulation: share['shared.simulation'], noteLabel: sharedRun.note }
