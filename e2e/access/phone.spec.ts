@@ -5,12 +5,12 @@ import { expect, test } from '../test.ts'
 test.use({ prefersDetails: true, viewport: PHONE, contextOptions: { reducedMotion: 'reduce' } })
 
 test.describe('on a phone', () => {
-  test('the caption explains the steps, and a button opens the panels', async ({ mesoscope, page }) => {
+  test('the caption explains the steps, and the play bar’s menu opens the panels', async ({ mesoscope, page }) => {
     await mesoscope.open()
     await mesoscope.nextStep()
     await mesoscope.nextStep()
     await expect(mesoscope.caption).toContainText(/offer/)
-    await mesoscope.button('transport.details').click()
+    await mesoscope.more('transport.details')
     await page.getByRole('tab', { name: mesoscope.word('sheet.cluster') }).click()
     await expect(new Cluster(mesoscope).picture).toContainText('agent-1')
     await page.getByRole('tab', { name: mesoscope.word('sheet.details') }).click()

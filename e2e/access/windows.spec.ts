@@ -128,7 +128,7 @@ for (const [name, windows] of Object.entries(WINDOWS)) {
     const withSheet = new Set<string>()
     await inEachWindow(async (size) => {
       await check.look(`the result of a fault, ${size}`, [next, headline])
-      if (await mesoscope.button('transport.details').isVisible()) withSheet.add(size)
+      if (await page.locator('footer [data-command=break]').isVisible()) withSheet.add(size)
     })
     await inEachWindow(async (size) => {
       if (!withSheet.has(size)) return
@@ -171,7 +171,7 @@ for (const [name, open] of Object.entries(FULL_RUNS)) {
       page.getByRole('complementary', { name: mesoscope.word('shell.left') }).locator('h2, p, button:visible'),
       page.getByRole('contentinfo').locator('li, button:visible'),
       page.getByRole('tab'),
-      new Cluster(mesoscope).button('do.addAgent'),
+      new Cluster(mesoscope).button('addMenu'),
     ])
     check.expectNothingBroken()
   })
@@ -262,6 +262,13 @@ test('at 320 px with a wide font, no name of a lane breaks, and the play bar’s
   expect(textHeights).toEqual([14, 14, 14, 14, 14])
   const [next, app] = await Promise.all(['narration.next', 'act.app'].map((key) => mesoscope.button(key).boundingBox()))
   expect(app.y).toBe(next.y)
+  const buttons = await page
+    .locator('footer button:visible')
+    .evaluateAll((all) =>
+      all.map((button) => ({ name: button.ariaLabel ?? button.textContent, box: button.getBoundingClientRect() })),
+    )
+  const onLine = buttons.filter(({ box }) => box.top >= next.y && box.right <= 320)
+  expect(onLine.map(({ name }) => name)).toEqual(['Back', 'Play', 'Next', 'Break it', 'App'])
 })
 
 for (const [lang, width, height, rows] of [

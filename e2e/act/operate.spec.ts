@@ -53,9 +53,8 @@ for (const lang of ['en', 'zh'] as const) {
 test.describe('on a phone', () => {
   test.use({ viewport: PHONE, hasTouch: true })
 
-  test('an agent is added from the sheet', async ({ mesoscope, page }) => {
+  test('an agent is added from Break it', async ({ mesoscope, page }) => {
     await mesoscope.open('#/s/first-app?v=1&at=60')
-    await mesoscope.button('transport.details').tap()
     await mesoscope.breakIt('act.more')
     await mesoscope.dialog
       .getByRole('combobox')

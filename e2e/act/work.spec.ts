@@ -29,7 +29,7 @@ for (const lang of ['en', 'zh'] as const) {
       const row = page.locator('[data-app=server]')
       // On a phone the list is in the sheet, which closes after each action.
       const showApps = async (): Promise<void> => {
-        if (lang === 'zh') await mesoscope.button('transport.details').click()
+        if (lang === 'zh') await mesoscope.more('transport.details')
       }
       await showApps()
       await expect(row).toContainText(written(lang, texts.running, { running: 1, wanted: 1 }))

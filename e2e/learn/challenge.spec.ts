@@ -1,4 +1,5 @@
 import type { Locator } from '@playwright/test'
+import { Cluster } from '../pages/cluster.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { LAPTOP, PHONE } from '../pages/windows.ts'
 import { expect, test } from '../test.ts'
@@ -35,7 +36,7 @@ test('a challenge is solved with the page’s controls, and stays marked in the 
   await expect(mesoscope.dialog).toContainText(mesoscope.word('fixesHidden'))
   await page.keyboard.press('Escape')
 
-  await page.getByRole('button', { name: 'Add agent', exact: true }).click()
+  await new Cluster(mesoscope).add('do.addAgent')
   await expect(status).toHaveText(mesoscope.word('goal.ruleBroken'))
   await card.getByRole('button', { name: mesoscope.word('goal.undo') }).click()
   await expect(status).toHaveText(mesoscope.word('goal.open'))
@@ -163,7 +164,7 @@ test('a revealed sample solution stays in view when the checklist grows', async 
 
 test('a wrong attempt plays to its outcome, and is named', async ({ mesoscope, page }) => {
   const card = await open(mesoscope, 'impossible-spread')
-  await page.getByRole('button', { name: 'Add agent', exact: true }).click()
+  await new Cluster(mesoscope).add('do.addAgent')
   await mesoscope.menuItem(/Rack b/).click()
   await expect(card.getByRole('status')).toHaveText('“Add agent-3” did not help')
   await expect(page.locator('[data-row]', { hasText: /declines agent-3/ })).toBeInViewport()

@@ -186,7 +186,7 @@ test('a run of your own is presented with large rows, its cluster and Try next',
   await expect(overview.experiment('Power off agent-1')).toBeInViewport({ ratio: 0.99 })
   const column = page.locator('[data-right-column]')
   expect(await column.locator('text').filter({ hasText: '4 CPUs' }).first().evaluate(fontPx)).toBeGreaterThanOrEqual(18)
-  await expect(column.getByRole('button', { name: TEXTS.en.cluster.editCluster })).toHaveCount(0)
+  await expect(column.getByRole('button', { name: TEXTS.en.cluster.addMenu, exact: true })).toHaveCount(0)
   await page.keyboard.press('Shift+M')
   const state = column.locator('[data-machine-row] [aria-current]').last()
   await expect(state).toBeInViewport({ ratio: 0.99 })

@@ -65,6 +65,12 @@ export class Cluster {
     return this.mesoscope.page.getByRole('button', { name: this.word(key), exact: true })
   }
 
+  /** Selects an entry of the menu Add. */
+  async add(key: 'do.addAgent' | 'add' | 'editCluster'): Promise<void> {
+    await this.button('addMenu').click()
+    await this.mesoscope.page.getByRole('menuitem', { name: this.word(key), exact: true }).click()
+  }
+
   controls(framework: string): Locator {
     return this.mesoscope.page
       .getByRole('group', { name: this.word('set.title', { name: framework }), exact: true })

@@ -158,16 +158,23 @@ export class Mesoscope {
     await entries.filter({ hasText: this.word(key) }).click()
   }
 
+  /** Whether a phone's sheet is closed, and opens from the play bar's menu. */
+  private async hasSheetInMenu(): Promise<boolean> {
+    const sheet = this.page.getByRole('complementary', { name: this.word('sheet.title') })
+    const hasSheet = await this.page.locator('footer[data-room=phone] [data-command=break]').isVisible()
+    return hasSheet && !(await this.button('transport.details').or(sheet).first().isVisible())
+  }
+
   /** Opens the sheet of a small window, if it is closed. */
   async openSheet(): Promise<void> {
     const closedSheet = this.button('transport.details').and(this.page.locator('[aria-expanded=false]'))
     if (await closedSheet.isVisible()) await closedSheet.click()
+    else if (await this.hasSheetInMenu()) await this.more('transport.details')
   }
 
   /** Selects an entry of “Break it”. */
   async breakIt(key: (Key & `act.${string}`) | { readonly label: string }): Promise<void> {
     const menu = this.page.getByRole('button', { name: this.labWord('break'), exact: true })
-    await this.openSheet()
     await menu.click()
     await this.page
       .getByRole('menuitem', { name: typeof key === 'string' ? this.word(key) : key.label, exact: true })

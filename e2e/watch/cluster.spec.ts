@@ -81,7 +81,7 @@ test('the keyboard selects a task and kills it, and an agent is drained', async 
   await cluster.agent('agent-2').click({ position: { x: 20, y: 12 } })
   await cluster.button('do.drainAgent').click()
   await expect(cluster.agent('agent-2')).toHaveAccessibleName(/drain/, { timeout: 40_000 })
-  await cluster.button('do.addAgent').click()
+  await cluster.add('do.addAgent')
   await expect(cluster.agent('agent-4')).toBeVisible({ timeout: 40_000 })
 })
 
@@ -168,7 +168,7 @@ test('a click on an offer keeps the shares, and the saved picture has that offer
   const svg = readFileSync(await (await download).path(), 'utf8')
   expect(svg).toMatch(/^<svg [^>]*viewBox="0 0 900 /)
   for (const text of ['>cpu-hungry gets', 'to cpu-hungry', '>Simulated with Mesoscope<']) expect(svg).toContain(text)
-  expect(svg).not.toContain(cluster.word('do.addAgent'))
+  expect(svg).not.toContain(`>${cluster.word('addMenu')}<`)
   await page.keyboard.press('Escape')
   await mesoscope.caption.getByRole('button', { name: /the source/ }).click()
   await expect(mesoscope.inspector).toBeVisible()
@@ -195,7 +195,7 @@ test.describe('on a phone, in Chinese', () => {
       .getByRole('button')
       .first()
       .tap()
-    await cluster.button('add').tap()
+    await cluster.add('add')
     await page.getByRole('menuitem', { name: cluster.word('add.batch') }).tap()
     const openSheet = async (): Promise<void> => {
       await expect(page.getByRole('tabpanel')).toBeHidden()

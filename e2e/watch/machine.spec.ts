@@ -73,7 +73,7 @@ test('the strips are in view below the cluster, follow a step, and open their ch
   const heading = page.locator('[data-machines-of]')
   await expect(heading).toHaveAttribute('data-machines-of', 'cluster')
   await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'ACCEPT' }))
-  await expect(heading).toContainText('an instance of /')
+  await expect(heading).toContainText('Who knows what about /')
   const task = await heading.getAttribute('data-machines-of')
   await expect(page.locator(`[data-machine-row="master/task:${task}"]`)).toContainText('in the master')
   const strips = page.locator('[data-machine-row]')

@@ -1,14 +1,15 @@
+import { Cluster } from '../pages/cluster.ts'
 import { Overview } from '../pages/overview.ts'
 import { expect, test } from '../test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('a click on a chapter shows its outcome, and its triangle only unfolds it', async ({ mesoscope, page }) => {
+test('a click on a chapter shows its outcome, and its triangle only unfolds it', async ({ mesoscope }) => {
   const overview = new Overview(mesoscope)
   await overview.open()
   await overview.example('plain')
   const launched = await mesoscope.state()
-  await page.getByRole('button', { name: 'Add agent' }).first().click()
+  await new Cluster(mesoscope).add('do.addAgent')
   await expect(overview.region).toContainText('4 active')
   await overview.skipToResult()
   const [added, headline] = [await mesoscope.state(), await overview.caption.getByRole('heading').first().innerText()]
@@ -37,7 +38,7 @@ test('a reload shows the caption of a pause, and that of a step at Messages', as
   }
   await overview.open()
   await overview.example('plain')
-  await page.getByRole('button', { name: 'Add agent' }).first().click()
+  await new Cluster(mesoscope).add('do.addAgent')
   await expect(overview.region).toContainText('4 active')
   await overview.skipToResult()
   await expectSameAfterReload()

@@ -1,7 +1,6 @@
 /** Tablet and phone: the side panels as tabs of a single sheet below the diagram. */
 import { SHEET_TABS, type SheetTab } from '#store/session/openPanels.ts'
 import type { ReactNode } from 'react'
-import { BreakMenu } from '../panels/act/buttons/BreakMenu.tsx'
 import { SubmitButton, useSubmittableWork } from '../panels/act/buttons/SubmitButton.tsx'
 import { ClusterColumn } from '../panels/inspect/cluster/ClusterColumn.tsx'
 import { TabContents } from '../panels/inspect/cluster/ColumnTabs.tsx'
@@ -18,12 +17,12 @@ import styles from './sheet.module.css'
 function AppsTab(): ReactNode {
   const { t } = useWords()
   const [, ...others] = useSubmittableWork()
+  if (others.length === 0) return null
   return (
     <section className={styles.actions} aria-label={t('act.title')}>
       {others.map((work) => (
         <SubmitButton key={work} work={work} isMain={false} />
       ))}
-      <BreakMenu />
     </section>
   )
 }

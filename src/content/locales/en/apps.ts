@@ -49,9 +49,9 @@ export default {
   'scheduler.down': '{framework} is down',
   'scheduler.removed': 'the master has removed {framework}',
   'scheduler.cutOff': '{framework} is cut off from the master',
-  'schedulerShort.down': '{framework} is down',
-  'schedulerShort.removed': '{framework} was removed',
-  'schedulerShort.cutOff': '{framework} is cut off',
+  'schedulerShort.down': '{framework} down',
+  'schedulerShort.removed': '{framework} removed',
+  'schedulerShort.cutOff': '{framework} cut off',
   checking: {
     one: '{count} is running, but has not passed its checks yet',
     other: '{count} are running, but have not passed their checks yet',

@@ -119,6 +119,7 @@ export default {
   'do.cutLink': 'Cut off',
   'do.healLink': 'Reconnect',
   'do.more': 'More actions',
+  addMenu: 'Add',
   editCluster: 'Edit cluster',
   whichRack: 'Add it to which rack?',
   'do.addAgent': 'Add agent',

@@ -113,6 +113,7 @@ export default {
   'do.cutLink': '断网',
   'do.healLink': '恢复连接',
   'do.more': '更多操作',
+  addMenu: '添加',
   editCluster: '编辑集群',
   whichRack: '添加到哪个机架？',
   'do.addAgent': '添加代理节点',

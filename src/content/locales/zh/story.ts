@@ -1,6 +1,6 @@
 export default {
   simulated:
-    'Apache Mesos 和 DC/OS 用来在主机集群上运行应用。这里用浏览器模拟了一个集群：启动应用，看清每条消息，再弄点故障试试。',
+    'Apache Mesos 和 DC/OS 用来在主机集群上运行应用。在这个模拟集群里启动一个应用，看清每条消息，再弄点故障试试。',
   question: '你想跑一个程序。\n在哪台机器上跑，\n谁说了算？',
   follow: '跟着看一次启动',
   submit: '提交自己的应用',

@@ -1,7 +1,7 @@
 /**
- * The way through the lab's own controls to an action. For `crashMaster` on a phone it has four stops:
+ * The way through the lab's own controls to an action. For `crashMaster` it has three stops:
  *
- *     Apps › Break it › Crash… › Crash the master
+ *     Break it › Crash… › Crash the master
  *
  * A control is found by its label, from the same dictionary entry that the control itself uses.
  */
@@ -72,7 +72,7 @@ function onAgentCard({ words }: Page, agent: string, action: CardAction): TaskRo
 
 function inBreakMenu(page: Page, ...entries: readonly Control[]): TaskRoute {
   const menu = { selector: '[data-command=break]', name: page.words.with('lab').t('break') }
-  return routeOf(page, [...throughSheet(page, 'apps'), menu, ...entries])
+  return routeOf(page, [menu, ...entries])
 }
 
 function onTrack(page: Page, ...controls: readonly Control[]): TaskRoute {
@@ -206,8 +206,9 @@ export function taskRoute(page: Page, action: LessonAction): TaskRoute {
     case 'setQuota':
       return inShares(page, action)
     case 'addAgent': {
-      const button = labelled('button', words.with('cluster').t('do.addAgent'))
-      return routeOf(page, [...throughSheet(page, 'cluster'), button], 'cluster')
+      const { t } = words.with('cluster')
+      const menu = { selector: '[data-command=add]', name: t('addMenu') }
+      return routeOf(page, [...throughSheet(page, 'cluster'), menu, menuItem(t('do.addAgent'))], 'cluster')
     }
     case 'loseNext':
       return onMessageRow(page, label)

@@ -55,7 +55,7 @@ function useFrameworkState(props: FrameworkProps): StatusText & { status: AppSta
   const isFinishedBatch = specOf(props)?.kind === 'batch' && wanted === 0
   if (outage !== null && !isFinishedBatch) {
     const isComplete = running > 0 && running >= wanted
-    const text = withSchedulerOutage(words, stated('runs', null), outage, framework, isComplete)
+    const text = withSchedulerOutage(words, stated('runs', null), outage, framework)
     return { ...text, status: isComplete ? 'runs' : 'unhealthy' }
   }
   if (dead > 0) return stated('unhealthy', t('dead', { count: dead }))

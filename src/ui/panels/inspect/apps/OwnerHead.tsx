@@ -25,9 +25,9 @@ export interface HeadItem {
 }
 
 /** A name is bold and a little larger, so it is this much wider than `textWidth` measures. */
-const NAME_SCALE = 1.24
+const NAME_SCALE = 1.17
 /** The room that is not text: toggle, icon, menu and gaps; and the padding of “Why?”. */
-const CHROME_PX = { head: 84, why: 16, gap: 8 }
+const CHROME_PX = { head: 80, why: 8, gap: 8 }
 const MAX_STATE_SHARE = 0.6
 const LINE_PX = 20
 /** Lines break between words, so a wrapped text cannot fill them. */

@@ -59,9 +59,9 @@ it.each([
   expect(rowAfter(action, afterMs)).toBe(text)
 })
 
-it('keeps the news when there is little room', () => {
-  expect(rowAfter(CRASH, 5000, {}, 'brief')).toBe('runs: 2 of 2; Marathon is down')
-  expect(rowAfter(CRASH, 5000, {}, 'short')).toBe('runs: Marathon is down')
+it('keeps the count when there is little room', () => {
+  expect(rowAfter(CRASH, 5000, {}, 'brief')).toBe('runs: 2 of 2; Marathon down')
+  expect(rowAfter(CRASH, 5000, {}, 'short')).toBe('runs: 2 of 2 running')
   expect(rowAfter(update({ cpus: 3 }), 30_000, {}, 'brief')).toBe('waits: 2 of 2; upgrade stuck')
 })
 

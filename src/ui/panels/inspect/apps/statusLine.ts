@@ -37,7 +37,7 @@ export function appStatusText(words: Words, app: AppState, cause: string | null)
   const first = withOldCount(words, app, short)
   if (schedulerOutage !== null) {
     const text = { full: first, short, numbers }
-    return withSchedulerOutage(words, text, schedulerOutage, workload.framework, serving === wanted)
+    return withSchedulerOutage(words, text, schedulerOutage, workload.framework)
   }
   const rest = problemText(words, app, cause)
   const full = rest === null ? (placementText(words, app) ?? first) : t('and', { first, rest })
@@ -47,13 +47,12 @@ export function appStatusText(words: Words, app: AppState, cause: string | null)
   return { full, brief, short, numbers }
 }
 
-/** If all instances serve, the outage is the news, so it stays when there is no room for the count. */
+/** The count stays in every form: tasks keep running without their scheduler, and the diagram shows the outage too. */
 export function withSchedulerOutage(
   words: Words,
   { full, short, numbers = short }: StatusText,
   outage: SchedulerOutage,
   id: string,
-  isComplete: boolean,
 ): StatusText {
   const { t } = words.with('apps')
   const framework = frameworkName(id)
@@ -61,7 +60,8 @@ export function withSchedulerOutage(
   return {
     full: t('and', { first: full, rest: t(`scheduler.${outage}`, { framework }) }),
     brief: t('and', { first: numbers, rest: remark }),
-    ...(isComplete ? { short: remark } : { short, numbers }),
+    short,
+    numbers,
   }
 }
 

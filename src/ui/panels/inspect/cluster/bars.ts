@@ -33,8 +33,8 @@ export interface Bar {
 export const MIN_LABELLED_HEIGHT = 18
 /** Narrower tasks of one owner are drawn as one block. */
 export const MIN_BLOCK_PX = 4
-/** Width of a bold text relative to a normal one. */
-const BOLD_WIDTH_FACTOR = 1.1
+/** Width of a label, which has medium weight, relative to a normal text. */
+const LABEL_WIDTH_FACTOR = 1.05
 const BLOCK_GAP_PX = 2
 export const ROUNDING_ERROR = 0.0005
 const LABEL_PADDING_PX = 4
@@ -103,7 +103,7 @@ export function endToEnd<T>(items: readonly T[], amountOf: (item: T) => number, 
   return placed
 }
 
-export const labelWidth = (text: string): number => textWidth(text) * BOLD_WIDTH_FACTOR + LABEL_PADDING_PX
+export const labelWidth = (text: string): number => textWidth(text) * LABEL_WIDTH_FACTOR + LABEL_PADDING_PX
 
 export function firstTextThatFits(texts: readonly string[], { width, height }: Rect): string | undefined {
   return height < MIN_LABELLED_HEIGHT ? undefined : texts.find((text) => labelWidth(text) <= width)

@@ -183,5 +183,5 @@ it('uses lines for as long as they fit, and then tiles with one scale', () => {
 it('gives a third resource its own line in a tall card', () => {
   const { labels } = sceneOf([{ id: 'a' }], { disk: 900 }, 316)
   const [mem, disk] = ['mem', 'disk'].map((name) => labels.find(({ key }) => key === `agent a ${name}`))
-  expect([disk.x - mem.x, disk.y - mem.y]).toEqual([0, 13])
+  expect([disk.x - mem.x, disk.y - mem.y]).toEqual([0, 17])
 })

@@ -18,7 +18,7 @@ import {
   LABEL_GAP,
   LOWEST_CARD,
   SIDE_PADDING,
-  TALLEST_CARD,
+  DEFAULT_CARD,
   TITLE_WIDTH_FACTOR,
 } from './cardShapes.ts'
 import { amountsText, CPUS_AND_MEM } from './clusterText.ts'
@@ -45,7 +45,7 @@ interface CardsFit {
  * that join later and a row for a waiting app, or two rivals' queues, so that it is the same at every moment.
  */
 export function fitCards(scenario: Scenario, room: number): CardsFit {
-  if (room === Infinity) return { shape: TALLEST_CARD, height: room, maxCards: MIN_AGENTS_FOR_TILES - 1 }
+  if (room === Infinity) return { shape: DEFAULT_CARD, height: room, maxCards: MIN_AGENTS_FOR_TILES - 1 }
   const agents = agentsStartedBy({ scenario, at: Infinity })
   const overflowing = { shape: LOWEST_CARD, height: room, maxCards: MAX_SCROLLING_CARDS }
   if (agents.length * cardPitch(LOWEST_CARD) > room) return overflowing

@@ -6,6 +6,8 @@ import { expect, it } from 'vitest'
 import { clusterModel } from './model.ts'
 import { agentBar } from './taskBlocks.ts'
 
+const ORDERS = { id: '/orders-api', cmd: 'sleep 1000', cpus: 1, mem: 64, instances: 2 }
+
 function clusterAfter(...actions) {
   const healthChecks = [{ protocol: 'HTTP', intervalSeconds: 5, timeoutSeconds: 1, maxConsecutiveFailures: 0 }]
   const app = { id: '/web', cmd: 'sleep 1000', cpus: 1, mem: 64, instances: 2, healthChecks }
@@ -40,6 +42,19 @@ it.each([
   ['solid', { do: 'cutLink', between: ['master', 'agent'] }],
 ])('draws tasks %s after %o', (variant, fault) => {
   expect(mergedBlock(clusterAfter({ atMs: 30_000, ...fault })).variant).toBe(variant)
+})
+
+it.each([
+  [60, ['/orders-api × 2']],
+  [38, ['orders-api']],
+  [22, ['orde…']],
+  [15, []],
+])('with %i px for each task, never cuts a name to two letters', (px, expected) => {
+  const model = clusterAfter({ atMs: 2000, do: 'submitApp', framework: 'marathon', app: ORDERS })
+  const view = { ...model, words: makeWords('en', en).with('cluster'), color: () => '', highlight: { owner: null } }
+  const bar = { key: 'bar', measure: 'cpus', scale: (cpus) => px * cpus, y: 0, height: 28 }
+  const boxes = agentBar(view, bar, model.agents[0]).filter(({ key }) => key.includes(ORDERS.id))
+  expect(boxes.flatMap(({ label }) => label ?? [])).toEqual(expected)
 })
 
 it('labels a job’s task with its framework, unless a lesson names the task', () => {

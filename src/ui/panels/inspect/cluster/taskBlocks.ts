@@ -18,7 +18,8 @@ import type { ClusterView } from './model.ts'
 import type { Box } from './scene.ts'
 import { executorFrames, inExecutorOrder } from './sharedExecutors.ts'
 
-const MAX_ABBREVIATION_LENGTH = 16
+/** Fewer letters than `min` would not identify an app; its colour and tooltip then do. */
+const ABBREVIATION_LENGTH = { min: 4, max: 16 }
 /** A small task is drawn this wide, so that it can be counted, while all such take at most a fraction of the bar. */
 const COUNTABLE = { px: 7, maxFraction: 0.4 }
 
@@ -70,8 +71,10 @@ function withSmallTasksWidened(bar: bars.Bar, tasks: readonly TaskView[], total:
  * if none of those has room for a full label, one label is laid across them all.
  */
 function groupBoxes(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[], groupFrom: number): Box[] {
-  const merged = mergedBox(view, bar, tasks, groupFrom)
-  if (tasks.length > 1 && merged.width < tasks.length * bars.MIN_BLOCK_PX) {
+  const { width } = bars.barSegment(bar, groupFrom, bars.sumOfTaskAmounts(tasks, bar))
+  const isCountable = tasks.length === 1 || width >= tasks.length * bars.MIN_BLOCK_PX
+  const merged = mergedBox(view, bar, tasks, groupFrom, isCountable)
+  if (!isCountable) {
     const isSelected = tasks.some(({ id }) => id === view.highlight.task)
     return [{ ...merged, isSelected, isTrouble: tasks.some((task) => hasTrouble(taskMarksAt(view.moment, task))) }]
   }
@@ -139,8 +142,17 @@ function taskBox(view: ClusterView, bar: bars.Bar, task: TaskView, from: number)
   }
 }
 
-/** One box for a group (the tasks of one owner and version), labelled like “/web × 3”. */
-function mergedBox(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[], from: number): Box {
+/**
+ * One box for a group (the tasks of one owner and version), labelled like “/web × 3”. If that is too long, the label
+ * keeps the name where the tasks can be counted, and else their number.
+ */
+function mergedBox(
+  view: ClusterView,
+  bar: bars.Bar,
+  tasks: readonly TaskView[],
+  from: number,
+  isCountable: boolean,
+): Box {
   const { words } = view
   const representative = tasks.find((task) => taskMarksAt(view.moment, task).isServing) ?? (tasks[0] as TaskView)
   const { owner } = representative
@@ -150,15 +162,13 @@ function mergedBox(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[],
   const instanceCount = new Set(tasks.map(({ id }) => parsePodTaskId(id)?.instance ?? id)).size
   const nameWithCount = `${ownerName(owner)} × ${instanceCount}`
   const withVersion = marks.version ? [words.series([nameWithCount, words.t(`version.${marks.version}`)])] : []
+  const shorter = isCountable || instanceCount === 1 ? shortForms(ownerName(owner)) : [`× ${instanceCount}`]
   return {
     key: `${bar.key} ${groupKey(representative, marks)}`,
     ...rect,
     variant: variantOf(bar, representative.state, marks),
     color: view.color(owner),
-    label: bars.firstTextThatFits(
-      [...withVersion, nameWithCount, instanceCount > 1 ? `× ${instanceCount}` : ownerName(owner)],
-      rect,
-    ),
+    label: bars.firstTextThatFits([...withVersion, nameWithCount, ...shorter], rect),
     tip: nameWithCount,
     target: { kind: 'owner', owner },
     isDimmed: bars.isDimmed(view, owner),
@@ -167,17 +177,16 @@ function mergedBox(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[],
 
 /** Replaces the labels of a group's boxes with that of its merged box, centred across them. */
 function withOverlayLabel(boxes: Box[], { tip: _tip, target: _target, ...merged }: Box): Box[] {
-  // A mere count would hide blocks that are wide enough to be counted.
-  if (merged.label === undefined || merged.label.startsWith('×')) return boxes
+  if (merged.label === undefined || boxes.length === 1) return boxes
   const [width, height] = [bars.labelWidth(merged.label), bars.MIN_LABELLED_HEIGHT]
   const rect = { x: merged.x + (merged.width - width) / 2, y: merged.y + (merged.height - height) / 2, width, height }
   return [...boxes.map((box) => ({ ...box, label: undefined })), { ...merged, ...rect, isOverlay: true }]
 }
 
-/** Ever shorter forms of a name: `/shop/cart`, `cart`, `car…`. An abbreviation keeps at least two letters. */
+/** Ever shorter forms of a name: `/shop/orders`, `orders`, `orde…`. */
 function shortForms(name: string): string[] {
   const lastSegment = name.slice(name.lastIndexOf('/') + 1)
-  const lengths = range(Math.min(lastSegment.length - 1, MAX_ABBREVIATION_LENGTH), 1, -1)
+  const lengths = range(Math.min(lastSegment.length - 1, ABBREVIATION_LENGTH.max), ABBREVIATION_LENGTH.min - 1, -1)
   return [name, lastSegment, ...lengths.map((length) => `${lastSegment.slice(0, length)}…`)]
 }
 
