@@ -19,15 +19,14 @@ function textOf(lang: Lang): (key: string) => string {
   }
 }
 
-/** A component's icon and name. */
-function nameHtml(_: string, role: keyof typeof ROLE_ICONS): string {
-  const badge = `<svg class="badge" viewBox="-3 -3 26 26" aria-hidden="true"><path d="${ROLE_ICONS[role]}"/></svg>`
-  return `<span class="named">${badge}<b data-word="${role}">{{${role}}}</b></span>`
+/** Replaces a comment such as `<!-- icon:master -->`. */
+function iconHtml(_: string, role: keyof typeof ROLE_ICONS): string {
+  return `<svg class="badge" data-role="${role}" viewBox="-3 -3 26 26" aria-hidden="true"><path d="${ROLE_ICONS[role]}"/></svg>`
 }
 
 const template = pageHtml
   .replace('<!-- scene -->', SCENE_HTML)
-  .replace(/<!-- name:(\w+) -->/g, nameHtml)
+  .replace(/<!-- icon:(\w+) -->/g, iconHtml)
   .replace('<!-- cards -->', () => CARDS.en.featured)
 const PLACEHOLDER = /\{\{([\w.]+)\}\}/g
 

@@ -4,7 +4,7 @@ export default {
   lesson: '学习相关课程',
   showed: '这次运行说明了什么',
   showRow: '回到那一步',
-  startHere: '其他集群和调度器',
+  startHere: '更多场景',
   details: '协议细节',
   'start.first-app': '启动应用的 12 个步骤',
   'start.docker-app': '来自 Docker 镜像的应用',
