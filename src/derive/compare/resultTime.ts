@@ -2,8 +2,7 @@
 import type { Scenario } from '#model/scenario/types.ts'
 import { max } from 'd3'
 import { historyOf } from '../history/history.ts'
-import { serviceAt } from '../history/service.ts'
-import { stepAt } from '../history/steps.ts'
+import { lacksInstances } from '../history/service.ts'
 import type { Workload } from '../history/types.ts'
 import { findOutcomeRecord } from '../outcome.ts'
 import type { Overview } from '../overview/chapter.ts'
@@ -24,10 +23,7 @@ export function lastChangeMs({ actions, frameworks }: Scenario, untilMs: number)
 
 /** The first record from `from` on at which all wanted instances serve and the master knows it; else Infinity. */
 function completeFrom(workload: Workload, from: number): number {
-  const isComplete = (ordinal: number): boolean => {
-    const { wanted = 0, running = 0 } = stepAt(workload.counts, ordinal) ?? {}
-    return Math.min(running, serviceAt(workload, ordinal)) >= wanted
-  }
+  const isComplete = (ordinal: number): boolean => !lacksInstances(workload, ordinal)
   if (isComplete(from)) return from
   const later = [...workload.counts, ...workload.service].map(({ ordinal }) => ordinal).filter((one) => one > from)
   return later.sort((a, b) => a - b).find(isComplete) ?? Infinity

@@ -50,11 +50,11 @@ function reportsHealthy(trace: TraceStore, record: number): boolean {
   return update >= 0 && trace.bodyBoolean(trace.sentRecordOf(update), 'healthy') === true
 }
 
-/** The result of a health check that the executor runs reaches the scheduler in a further update. */
-export const sendsHealthUpdates = (task: Task): boolean => task.checks?.checkers.includes('executor') ?? false
-
+/** An executor's check reaches the scheduler in a further update. The scheduler's own check is a step of the task. */
 function servingReportOf(trace: TraceStore, task: Task): number {
-  if (!sendsHealthUpdates(task)) return reportOf(trace, task)
+  const checkers = task.checks?.checkers ?? []
+  if (checkers.includes('scheduler')) return task.steps.find(({ state }) => state === 'running')?.ordinal ?? Infinity
+  if (!checkers.includes('executor')) return reportOf(trace, task)
   return task.records.find((k) => trace.seenBy(k) === 'scheduler' && reportsHealthy(trace, k)) ?? Infinity
 }
 

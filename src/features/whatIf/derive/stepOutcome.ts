@@ -1,46 +1,26 @@
-/** Reads from the history what a crash has done to a launch. */
-import { censusAt } from '#derive/history/census.ts'
-import { isDown, isShort, serviceIn, summarize } from '#derive/history/service.ts'
-import { reportTimesOf, sendsHealthUpdates } from '#derive/history/unreported.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
-import { isLateReport, type StepEffect, type StepRow, type StepsQuestion } from '#features/whatIf/model/faultSteps.ts'
+/** A row's outcome is the result that it opens. */
+import { must } from '#base/assert.ts'
+import { momentAt, type MomentWords } from '#derive/moment/moment.ts'
+import type { Verdict } from '#derive/result/types.ts'
+import { DEFAULT_VIEW } from '#derive/view.ts'
+import type { StepRow } from '#features/whatIf/model/faultSteps.ts'
 import type { TrackStep } from '#features/whatIf/model/trial.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import { TraceStore } from '#model/trace/store.ts'
+import { greatest } from 'd3'
+import { runOfStep, type StepsPlan } from './faultSteps.ts'
 import { MARKS } from './marks.ts'
+import { resultOrdinal } from './rowResult.ts'
 import { workloadsOf } from './subjects.ts'
 import { trackOf } from './track.ts'
 
-/** As for a lost message. */
-const ON_TIME_MS = 100
+/** Time without any instance counts alike, whether the app is down or waiting. A crash loop is the app's own fault. */
+const RANKS = { none: 0, failing: 1, unreported: 2, duplicates: 3, degraded: 4, waiting: 5, down: 5 } as const
 
-/** `completeMs`: when all instances served for the first time. Each time is Infinity if it has not come. */
-export function launchTimesOf(end: TraceMoment, { target, fromMs }: StepsQuestion) {
-  const workloads = workloadsOf(end, target)
-  const levels = serviceIn(workloads, fromMs, end.at, end.ordinal)
-  const wanted = levels.at(-1)?.wanted ?? 0
-  const launched = workloads
-    .flatMap((workload) => censusAt(end, workload))
-    .filter(({ state, tasks }) => state === 'serving' && tasks[0].acceptOrdinal > end.trace.ordinalAt(fromMs - 1))
-  const completeMs = levels.find(({ serving }) => serving >= wanted)?.fromMs ?? Infinity
-  const hasHealthUpdates = launched.some(({ tasks }) => tasks.some(sendsHealthUpdates))
-  return { levels, wanted, completeMs, hasHealthUpdates, ...reportTimesOf(end.trace, launched) }
-}
-
-function effectOf(times: ReturnType<typeof launchTimesOf>, fromMs: number, plannedMs: number): StepEffect {
-  const { levels, wanted, completeMs, servingMs, reportedMs } = times
-  const service = summarize(levels)
-  const lasting = (kind: StepEffect['kind'], ms: number, atMs: number): StepEffect =>
-    Number.isFinite(ms) ? { kind, amount: ms, atMs } : { kind, amount: null, atMs: Infinity }
-  const lateMs = reportedMs - servingMs
-  if (service.downMs > 0)
-    return lasting('down', service.isDown ? Infinity : service.downMs, levels.findLast(isDown)?.toMs ?? 0)
-  // As in a result, a wait lasts until the scheduler sees its end.
-  if (completeMs >= plannedMs + ON_TIME_MS)
-    return lasting('waits', completeMs + (lateMs < ON_TIME_MS ? Math.max(0, lateMs) : 0) - fromMs, completeMs)
-  if (service.shortMs > 0)
-    return lasting('degraded', service.isShort ? Infinity : service.shortMs, levels.findLast(isShort)?.toMs ?? 0)
-  if (service.most > wanted) return { kind: 'duplicates', amount: service.most - wanted, atMs: Infinity }
-  if (lateMs < ON_TIME_MS) return { kind: 'onTime', amount: 0, atMs: Infinity }
-  return lasting(times.hasHealthUpdates ? 'lateHealth' : 'late', lateMs, reportedMs)
+/** Positive if `one` is worse. Trouble that lasts is worse than trouble that is over. */
+export function compareVerdicts(one: Verdict, other: Verdict): number {
+  const sizeOf = ({ count, ms }: Verdict): number => count ?? ms ?? Number.MAX_SAFE_INTEGER
+  return RANKS[one.kind] - RANKS[other.kind] || sizeOf(one) - sizeOf(other)
 }
 
 /** Marks the new instances as unreported until `untilMs`. */
@@ -52,23 +32,41 @@ function withLateReport(track: readonly TrackStep[], untilMs: number): readonly 
   return untilMs === Infinity ? before : [...before, ...reported, ...track.slice(before.length)]
 }
 
-/** `plannedMs`: when all instances serve without the crash. */
-export function stepOutcomeAt(end: TraceMoment, question: StepsQuestion, plannedMs: number) {
-  const { target, fromMs } = question
-  const times = launchTimesOf(end, question)
-  const [effect, track] = [effectOf(times, fromMs, plannedMs), trackOf(end, target, fromMs)]
+export type StepOutcome = ReturnType<typeof stepOutcomeOf>
+
+export function stepOutcomeOf(plan: StepsPlan, row: StepRow, words: MomentWords) {
+  const { target, fromMs, toMs } = plan.question
+  const { document, periods } = runOfStep(plan, row)
+  const parsed = parseScenario({ ...document, untilMs: toMs })
+  const run = { trace: new TraceStore(), scenario: must(parsed.ok ? parsed.value : null, 'the scenario is valid') }
+  for (const chunk of row.chunks ?? []) run.trace.append(chunk)
+  const end = { ...run, ordinal: run.trace.count - 1, at: toMs }
+  const [app] = workloadsOf(end, target)
+  const at = (ordinal: number) =>
+    momentAt({ ...run, ordinal, at: run.trace.at[ordinal] ?? 0 }, { ...DEFAULT_VIEW, figure: 'overview' }, words)
+  const results = periods.map((period) => {
+    const { result, now } = at(resultOrdinal(run, period, words, at))
+    return {
+      period,
+      result,
+      atMs: now.at,
+      verdict: (app && result?.verdictOn(app)) ?? ({ kind: 'waiting' } as Verdict),
+    }
+  })
+  // The result of a repair omits trouble that was over before it.
+  const complete = results.filter((one) => one.verdict.ms !== undefined || one === results.at(-1))
+  const shown = must(
+    greatest(complete.toReversed(), (a, b) => compareVerdicts(a.verdict, b.verdict)),
+    'the crash has a result',
+  )
+  const track = trackOf(end, target, fromMs)
+  const wanted = track.at(-1)?.wanted ?? 0
+  const reportedMs = (track.find(({ serving }) => serving >= wanted)?.atMs ?? Infinity) + (shown.verdict.ms ?? Infinity)
   return {
-    effect,
-    track: isLateReport(effect) ? withLateReport(track, effect.atMs) : track,
+    ...shown,
+    step: row.step,
+    track: shown.verdict.kind === 'unreported' ? withLateReport(track, reportedMs) : track,
     marks: MARKS.missedPing(end, fromMs, target),
-    wanted: times.wanted,
-  } satisfies StepRow['outcome']
-}
-
-/** Time without any instance counts alike, whether the app is down or still waiting. */
-const RANKS = { onTime: 0, late: 1, lateHealth: 1, duplicates: 2, degraded: 3, waits: 4, down: 4 } as const
-
-export function isWorse(one: StepEffect, other: StepEffect | undefined): boolean {
-  const higher = RANKS[one.kind] - RANKS[other?.kind ?? 'onTime']
-  return higher > 0 || (higher === 0 && (one.amount ?? Infinity) > (other ? (other.amount ?? Infinity) : 0))
+    wanted,
+  }
 }

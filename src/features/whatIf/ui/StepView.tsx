@@ -1,6 +1,8 @@
 /** What if for a crash during a launch: the conclusion, beside a row for each step. */
+import { getOrAdd } from '#base/collections.ts'
 import type { StepsPlan } from '#features/whatIf/derive/faultSteps.ts'
-import { FAULT_STEP } from '#features/whatIf/model/faultSteps.ts'
+import { type StepOutcome, stepOutcomeOf } from '#features/whatIf/derive/stepOutcome.ts'
+import { FAULT_STEP, type StepRow } from '#features/whatIf/model/faultSteps.ts'
 import { closeWhatIf } from '#store/session/openWhatIf.ts'
 import { actionLabel } from '#ui/acting/actionLabel.ts'
 import { Button } from '#ui/widgets/Button.tsx'
@@ -18,11 +20,16 @@ export function StepView({ plan, chooser }: Readonly<{ plan: StepsPlan; chooser:
   const shared = useWords()
   const words = useWords('whatIf')
   const { t } = words
-  const { question, fault, repair } = plan
+  const { question, fault, restart } = plan
   const asked = useWorkerAnswer({ kind: 'faultSteps' as const, ...question })
-  const answer = asked.state === 'answered' ? asked.answer : null
-  const rows = answer?.rows ?? (asked.state === 'asking' ? asked.part?.rows : null)
-  const conclusion = useMemo(() => answer && conclusionOf(shared, plan, answer), [shared, plan, answer])
+  const rows = (asked.state === 'answered' ? asked.answer : asked.state === 'asking' && asked.part) || []
+  // Each partial answer repeats the finished rows.
+  const outcomeOf = useMemo(() => {
+    const known = new Map<number, StepOutcome>()
+    return (row: StepRow) => getOrAdd(known, row.step, () => stepOutcomeOf(plan, row, shared))
+  }, [plan, shared])
+  const outcomes = rows.filter(({ chunks }) => chunks).map(outcomeOf)
+  const conclusion = asked.state === 'answered' ? conclusionOf(words, plan, outcomes) : null
   const status = asked.state === 'failed' ? t('row.failed', { reason: asked.why }) : t('row.running')
   return (
     <div className={styles.view} data-what-if={FAULT_STEP} aria-busy={asked.state === 'asking'}>
@@ -35,12 +42,10 @@ export function StepView({ plan, chooser }: Readonly<{ plan: StepsPlan; chooser:
           <Unbroken text={conclusion?.cause ?? ''} />
         </p>
         <p className={styles.about}>
-          {repair
-            ? t('step.repair', {
-                action: actionLabel(words, repair.action),
-                time: timeText(words, repair.atMs - fault.atMs),
-              })
-            : t('step.noRepair', { time: timeText(words, question.toMs - question.fromMs) })}
+          {t(plan.isRestartAssumed ? 'step.assumedRepair' : 'step.repair', {
+            action: actionLabel(words, restart),
+            time: timeText(words, restart.atMs - fault.atMs),
+          })}
         </p>
       </div>
       <div className={styles.buttons}>
@@ -50,7 +55,7 @@ export function StepView({ plan, chooser }: Readonly<{ plan: StepsPlan; chooser:
         <header>
           <h2>{t('step.title', { action: actionLabel(words, fault.action) })}</h2>
         </header>
-        {rows ? <StepRows {...{ plan, rows }} worstSteps={conclusion?.steps ?? []} /> : null}
+        {rows.length > 0 ? <StepRows {...{ plan, rows, outcomes }} worstSteps={conclusion?.steps ?? []} /> : null}
       </div>
     </div>
   )

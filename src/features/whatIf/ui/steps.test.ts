@@ -2,102 +2,118 @@
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { momentAt } from '#derive/moment/moment.ts'
 import { scenarioOf } from '#derive/overview/overview.fixture.ts'
 import { breakAt, DOCKER, LAUNCHES } from '#derive/result/interrupted.fixture.ts'
 import { after, pauseAfter, resultOf, START, submit } from '#derive/result/result.fixture.ts'
+import { DEFAULT_VIEW } from '#derive/view.ts'
 import { runFaultSteps } from '#features/whatIf/analysis/runFaultSteps.ts'
 import { runOfStep, stepsPlanAt } from '#features/whatIf/derive/faultSteps.ts'
 import { resultOrdinal } from '#features/whatIf/derive/rowResult.ts'
-import { momentAt } from '#derive/moment/moment.ts'
-import { DEFAULT_VIEW } from '#derive/view.ts'
+import { stepOutcomeOf } from '#features/whatIf/derive/stepOutcome.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { withAction } from '#model/scenario/edit.ts'
 import { simulate } from '#sim/simulate.ts'
-import { describe, expect, it } from 'vitest'
-import { conclusionOf, effectCell } from './stepWording.ts'
+import { expect, it } from 'vitest'
+import { conclusionOf } from './stepWording.ts'
 
 const WORDS = makeWords('en', en)
+const launchOf = (app: object) => () => after(START, submit('/web', app))
 const APPS = {
-  plain: { instances: 2 },
-  docker: { ...DOCKER, instances: 2, healthChecks: [{ protocol: 'COMMAND', command: { value: 'true' } }] },
+  plain: launchOf({ instances: 2 }),
+  docker: launchOf({ ...DOCKER, instances: 2, healthChecks: [{ protocol: 'COMMAND', command: { value: 'true' } }] }),
+  failing: launchOf({ cmd: 'sleep 20; exit 1' }),
+  http: launchOf({
+    portDefinitions: [{ port: 0 }],
+    healthChecks: [{ protocol: 'HTTP', path: '/', intervalSeconds: 10 }],
+  }),
+  pod: LAUNCHES.pod,
+  process: LAUNCHES.process,
 }
-const plain = (text: string): string => text.replaceAll('\u00a0', ' ')
 
-/** The table after a crash at step 7. Its restart is the user's next action, or follows after a given time. */
-function tableOf(app: keyof typeof APPS, fault, restart: boolean | number) {
-  let run = breakAt(after(START, submit('/web', APPS[app])), 7, fault)
-  const { atMs, ...crash } = run.document.actions.at(-1)
-  const repair = { ...crash, do: TRAITS[crash.do].repair }
-  if (restart === true) run = after(run, repair)
-  else if (restart) run = pauseAfter(withAction(run.document, { ...repair, atMs: atMs + restart }), atMs + restart)
+/** The table after a crash at step 7, which the user repairs after `restartMs`, or not at all. */
+function tableOf(app: keyof typeof APPS, fault, restartMs?: number) {
+  let run = breakAt(APPS[app](), 7, fault)
+  const crash = run.document.actions.at(-1)
+  if (restartMs) {
+    const restart = { ...crash, do: TRAITS[crash.do].repair, atMs: crash.atMs + restartMs }
+    run = pauseAfter(withAction(run.document, restart), restart.atMs)
+  }
   const plan = stepsPlanAt(run, run.document)
   const steps = runFaultSteps(plan.document, plan.question)
   let next = steps.next()
   while (!next.done) next = steps.next()
-  return { plan, answer: next.value }
+  return { plan, rows: next.value, outcomes: next.value.map((row) => stepOutcomeOf(plan, row, WORDS)) }
 }
 
-function openedResult(plan, row) {
-  const { document, period, endMs } = runOfStep(plan, row)
+/** Simulates the row's document again, as Watch does. */
+function openedVerdict(plan, row, period) {
+  const { document, endMs } = runOfStep(plan, row)
   const scenario = scenarioOf({ ...document, untilMs: endMs })
   const { trace } = simulate(scenario)
   const nowAt = (ordinal: number) => ({ trace, scenario, ordinal, at: trace.at[ordinal] })
   const at = (ordinal: number) => momentAt(nowAt(ordinal), { ...DEFAULT_VIEW, figure: 'overview' }, WORDS)
-  return resultOf(nowAt(resultOrdinal({ trace, scenario }, period, WORDS, at))).lines.join(' | ')
+  const opened = resultOf(nowAt(resultOrdinal({ trace, scenario }, period, WORDS, at)))
+  return opened.result.verdictOn(historyOf(opened).workloads[0])
 }
 
-/** The outcome in the words of a row, read from the words of a result. The first that matches counts. */
-const OUTCOMES: readonly (readonly [RegExp, string])[] = [
-  [/\/web was down for (\S+ m?s)/, 'is down for $1'],
-  [/\/web is down/, 'is still down'],
-  [/\/web is running after waiting (\S+ s)/, 'waits $1'],
-  [/\/web is waiting|\/web: waiting/, 'is still waiting'],
-  [/has 4 instances instead of 2|had 2 duplicate/, 'runs on time; gets 2 duplicates'],
-  [/It served for (\S+ s) before its status reached Marathon/, 'runs on time; Marathon hears $1 late'],
-  [/but Marathon (does not know|does not count it yet|sees only)/, 'runs on time; Marathon does not know'],
-]
+/** The last column has the verdict from each listed step on: its kind, and its duration in seconds. */
+it.each([
+  ['plain', 'master', undefined, { 4: ['waiting', 25], 5: ['waiting', 301], 6: ['unreported', 25], 10: ['none'] }],
+  ['plain', 'scheduler', 300_000, { 4: ['waiting', 300], 5: ['unreported', 300], 11: ['none'] }],
+  ['plain', 'agent', 200_000, { 4: ['none'], 5: ['waiting', 81], 8: ['duplicates', 123] }],
+  [
+    'docker',
+    'master',
+    undefined,
+    { 4: ['waiting', 46], 5: ['waiting', 322], 6: ['unreported', 4], 8: ['unreported', 10] },
+  ],
+  ['failing', 'master', undefined, { 4: ['waiting', 25], 5: ['waiting', 302], 6: ['waiting', 37], 10: ['down', 16] }],
+  ['http', 'scheduler', undefined, { 4: ['waiting', 15], 5: ['unreported', 15] }],
+  ['pod', 'agent', undefined, { 4: ['none'], 5: ['waiting', 13], 6: ['waiting', 15], 9: ['none'] }],
+  ['process', 'agent', undefined, { 4: ['none'], 6: ['waiting'], 8: ['down'], 9: ['none'] }],
+] as const)(
+  'gives each row the verdict of the result that it opens: %s app, crash of the %s, restart after %s ms',
+  { timeout: 120_000 },
+  (app, fault, restartMs, expected) => {
+    const { plan, rows, outcomes } = tableOf(app, fault, restartMs)
+    expect(rows.map(({ step }) => step)).toEqual(
+      app === 'process' ? [4, 6, 7, 8, 9, 10, 11] : [4, 5, 6, 7, 8, 9, 10, 11, 12],
+    )
+    expect(rows.map(({ faultMs }) => faultMs)).toContain(plan.fault.atMs)
+    for (const [index, { step, verdict, period }] of outcomes.entries()) {
+      const [kind, seconds] = Object.entries(expected).findLast(([from]) => Number(from) <= step)[1]
+      expect.soft([verdict.kind, verdict.ms && Math.round(verdict.ms / 1000)], `step ${step}`).toEqual([kind, seconds])
+      expect.soft(openedVerdict(plan, rows[index], period), `step ${step}`).toEqual(verdict)
+    }
+  },
+)
 
-function outcomeIn(result: string, hasHealthCheck: boolean): string {
-  const [pattern, text] = OUTCOMES.find(([one]) => one.test(result)) ?? []
-  const outcome = pattern ? result.match(pattern)[0].replace(pattern, text) : 'runs on time'
-  if (!hasHealthCheck) return outcome
-  return outcome
-    .replace('Marathon hears', 'health report')
-    .replace('Marathon does not know', 'no health report arrives')
-}
-
-describe.each(['plain', 'docker'] as const)('for a %s app', (app) => {
-  it.each(['master', 'scheduler', 'agent'].flatMap((fault) => [false, true].map((restart) => [fault, restart])))(
-    'each row agrees with the result that it opens: crash of the %s, restart %s',
-    { timeout: 120_000 },
-    (fault, restart) => {
-      const { plan, answer } = tableOf(app, fault, restart)
-      expect(answer.rows.map(({ step }) => step)).toEqual([4, 5, 6, 7, 8, 9, 10, 11, 12])
-      expect(answer.rows.find(({ faultMs }) => faultMs === plan.fault.atMs)).toBeDefined()
-      for (const row of answer.rows) {
-        const result = openedResult(plan, row)
-        const { text } = effectCell(WORDS.with('whatIf'), plan, row.outcome.effect)
-        expect.soft(plain(text), `step ${row.step}: ${result}`).toBe(outcomeIn(result, app === 'docker'))
-      }
-    },
-  )
-})
-
-it('concludes with the worst step and the cause of its run, in both languages', () => {
-  const { plan, answer } = tableOf('plain', 'master', 7000)
-  const { headline, cause, steps } = conclusionOf(WORDS, plan, answer)
-  expect(plain(headline)).toMatch(/^Worst after step 5: \/web waits 30\d s$/)
+it('assumes a restart, and concludes with the worst step and its cause in both languages', () => {
+  const { plan, outcomes } = tableOf('plain', 'master')
+  expect(plan.document.actions.at(-1)).toEqual({ do: 'restartMaster', atMs: plan.fault.atMs + 10_000 })
+  const { headline, cause, steps } = conclusionOf(WORDS.with('whatIf'), plan, outcomes)
+  expect(headline).toMatch(/^Worst after step 5: \/web waits 301\ss$/)
   expect(cause).toContain('accept was lost')
   expect(steps).toEqual([5])
-  expect(conclusionOf(makeWords('zh', zh), plan, answer).headline).toMatch(/^第 5 步之后崩溃最严重/)
+  expect(conclusionOf(makeWords('zh', zh).with('whatIf'), plan, outcomes).headline).toMatch(/^第 5 步之后崩溃最严重/)
+})
+
+it('does not charge an app’s own crash loop to the crash', () => {
+  const { plan, outcomes } = tableOf('failing', 'scheduler')
+  expect(outcomes.map(({ verdict }) => verdict.kind)).toContain('failing')
+  expect(conclusionOf(WORDS.with('whatIf'), plan, outcomes).steps).toEqual([4])
 })
 
 it('names all steps that are equally bad', () => {
-  const { plan, answer } = tableOf('plain', 'master', false)
-  expect(conclusionOf(WORDS, plan, answer)).toMatchObject({
-    headline: 'Worst after steps 4 and 5: /web is still waiting',
-    cause: expect.stringContaining('no leading master'),
-  })
+  const { plan, outcomes } = tableOf('plain', 'agent', 200_000)
+  expect(conclusionOf(WORDS.with('whatIf'), plan, outcomes).steps).toEqual([5, 6, 7])
+})
+
+it('has a verdict on an app whose HTTP check a crashed Marathon has not run', () => {
+  const run = breakAt(APPS.http(), 12, 'scheduler')
+  expect(run.result.verdictOn(run.result.subject)).toEqual({ kind: 'unreported' })
 })
 
 it.each(['power', 'link', 'executor'] as const)('has no rows for a fault of the %s', (fault) => {
