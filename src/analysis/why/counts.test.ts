@@ -124,7 +124,7 @@ describe('a forecast or a fix', { tags: 'long' }, () => {
 
   it('names the cause that remains, and not one that passes', () => {
     const { en } = answer('passing-forecast', 40, { app: 'zone' })
-    expect(en).toMatch(/still be waiting in \d+ minutes\. The cause in the end: .*agent-1.*marked unreachable/)
+    expect(en).toMatch(/still be waiting in \d+ minutes\. Why it is still waiting then: .*agent-1.*marked unreachable/)
     expect(en).not.toContain('its next launch is delayed')
   })
 

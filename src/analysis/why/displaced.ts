@@ -1,15 +1,16 @@
 /**
  * Finds who fares worse with a fix than with waiting, by the census of both trials. An owner of tasks, which is an app
- * or a batch framework, is displaced if its final service is lower. `dips.ts` compares the lowest service.
+ * or a batch framework, is displaced if its final service is lower. `harm.ts` compares the lowest service.
  */
 import { pushTo } from '#base/collections.ts'
 import { realEndOf } from '#derive/history/census.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { reallyServes, serviceAt, serviceIn } from '#derive/history/service.ts'
-import { stepAt } from '#derive/history/steps.ts'
+import { stepAt, workloadOwner } from '#derive/history/steps.ts'
 import type { Task, Workload } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Owner } from '#derive/trace/owners.ts'
+import type { Harm } from '#model/fixes.ts'
 import { MAX_EVENTS } from './budget.ts'
 import type { Plan } from './plan.ts'
 import type { Trial } from './trial.ts'
@@ -28,7 +29,9 @@ export interface Comparison {
   readonly divergedAtMs: number
 }
 
-const appOf = ({ kind, id }: Workload): string | null => (kind === 'job' || kind === 'tasks' ? null : id)
+/** How many of its instances serve with the fix, and without. */
+export type Displaced = Owner & NonNullable<Harm['displaced']>
+
 export const isSameOwner = (a: Owner, b: Owner): boolean => a.app === b.app && a.framework === b.framework
 
 export function workloadsOf(
@@ -44,7 +47,8 @@ export function workloadsOf(
 export function affectedOwners({ changed, waiting, divergedAtMs }: Comparison): readonly Owner[] {
   const apps = new Map<string, (string | null)[]>()
   for (const workload of [changed, waiting].flatMap(({ replay }) => historyOf(replay).workloads))
-    if ((workload.service.at(-1)?.atMs ?? 0) >= divergedAtMs) pushTo(apps, workload.framework, appOf(workload))
+    if ((workload.service.at(-1)?.atMs ?? 0) >= divergedAtMs)
+      pushTo(apps, workload.framework, workloadOwner(workload).app)
   return [...apps].flatMap(([framework, ids]) => [...new Set(ids)].map((app) => ({ framework, app })))
 }
 
@@ -82,19 +86,23 @@ function* lastinglyBehind(
   suspects: readonly Owner[],
   fromMs: number,
 ) {
-  let behind = suspects
+  let behind = suspects.map((owner) => ({ ...owner, serving: 0, otherwise: 0 }))
   for (const afterMs of CONFIRM_AFTER_MS) {
     if (behind.length === 0 || afterMs > budget.horizonMs) break
     const atMs = fromMs + afterMs
     yield* changed.runUntil(atMs)
     yield* waiting.runUntil(atMs)
-    behind = behind.filter((owner) => isBehind(changed.replay.momentAt(atMs), waiting.replay.momentAt(atMs), owner))
+    const withFix = changed.replay.momentAt(atMs)
+    const without = waiting.replay.momentAt(atMs)
+    behind = behind
+      .filter((owner) => isBehind(withFix, without, owner))
+      .map((owner) => ({ ...owner, serving: servingOf(withFix, owner), otherwise: servingOf(without, owner) }))
   }
   return behind
 }
 
 /** Compares the runs at `endMs`. An owner that gets more only later if nobody acts is compared again at that time. */
-export function* findDisplaced(plan: Plan, comparison: Comparison, endMs: number): Generator<void, readonly Owner[]> {
+export function* findDisplaced(plan: Plan, comparison: Comparison, endMs: number): Generator<void, Displaced[]> {
   const { goal, budget, owner: subject } = plan
   const { changed, waiting } = comparison
   yield* changed.runUntil(endMs)
@@ -104,8 +112,8 @@ export function* findDisplaced(plan: Plan, comparison: Comparison, endMs: number
   while (waiting.moment.at < lastMs && waiting.replay.events <= MAX_EVENTS)
     yield* waiting.runUntil(waiting.moment.at + goal.stepMs)
   const owners = affectedOwners(comparison).filter((owner) => owner.app === null || !isSameOwner(owner, subject))
-  const displaced = [...(yield* lastinglyBehind(plan, comparison, owners, endMs))]
-  for (const owner of owners.filter((one) => !displaced.includes(one))) {
+  const displaced = yield* lastinglyBehind(plan, comparison, owners, endMs)
+  for (const owner of owners.filter((one) => !displaced.some((loser) => isSameOwner(loser, one)))) {
     const serving = servingOf(changed.replay.momentAt(endMs), owner)
     const gain = serviceIn(workloadsOf(waiting.replay, owner), endMs, Math.max(endMs, lastMs)).reduce((most, level) =>
       level.serving > most.serving ? level : most,

@@ -22,7 +22,9 @@ import { SAME_EVENT_MS } from '#model/next.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { type Budget, budgetOf, MAX_EVENTS } from './budget.ts'
 import type { WaitProblem } from './changes/change.ts'
+import { workloadsOf } from './displaced.ts'
 import { forkedTestRuns, runTo } from './forks.ts'
+import { harmsKey, harmTo } from './harm.ts'
 import { MAX_TEST_RUN_MS } from './trialDurations.ts'
 import { hasActionsAfter, withoutActionsAfter } from './laterActions.ts'
 import { searchNext } from './next.ts'
@@ -127,7 +129,10 @@ function* outlookWithoutFix(plan: Plan, unchanged: Trial): Generator<void, Parti
   const followsActions = problem.moment.scenario.actions.some(
     ({ atMs }) => atMs > goal.questionMs && atMs <= launchesAtMs,
   )
-  if (wanted !== null) return { scaledDown: { wanted, waitEndsAtMs: launchesAtMs } }
+  if (wanted !== null) {
+    const harms = workloadsOf(replay, plan.owner).map((app) => harmTo(moment, app, goal.questionMs))
+    return { scaledDown: { wanted, waitEndsAtMs: launchesAtMs, ...harmsKey(harms) } }
+  }
   if (!budget.fromMoment) yield* unchanged.runUntil(launchesAtMs + SAME_EVENT_MS)
   const observedAnyway = observeRise(plan, replay, launchesAtMs, launchesAtMs + SAME_EVENT_MS)
   return {

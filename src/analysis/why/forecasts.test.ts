@@ -20,7 +20,7 @@ describe('the forecast for an app', () => {
     const document = cluster([AGENT], [submit(3000, { id: '/web', instances: 3, ...more }), second, powerOff])
     const { next, en } = answerAt(document, 40, WEB)
     expect(next).toMatchObject({ event: 'markedUnreachable', outcome: 'more', running: 2, why: 'AgentsUnavailable' })
-    expect(en).toMatch(/2 of 3 are running at [\d.]+ s. .*The cause in the end: It cannot use agent-1/)
+    expect(en).toMatch(/2 of 3 are running at [\d.]+ s. .*Why it is still waiting then: It cannot use agent-1/)
   })
 
   it('has as its event the timeout that ends a lost launch, and not the download of the next one', () => {
@@ -29,7 +29,7 @@ describe('the forecast for an app', () => {
     const { next, en } = answerAt(document, 40, WEB)
     expect(next).toMatchObject({ event: 'launchTimeout', eventAtMs: 310_000 })
     expect(en).toContain(
-      'If you do nothing, it will still be waiting in an hour. The cause in the end: The master offered',
+      'If you do nothing, it will still be waiting in an hour. Why it is still waiting then: The master offered',
     )
   })
 

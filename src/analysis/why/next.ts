@@ -10,8 +10,11 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { LASTING_MS } from '#derive/history/thresholds.ts'
 import { keptPullAssumption } from './abortedPull.ts'
 import { keepsMoving, tasksAtOnceInMovingQueue } from './batchQueue.ts'
+import { lastRecordMs } from './betterCounts.ts'
 import type { Budget } from './budget.ts'
 import { courseOf } from './course.ts'
+import { workloadsOf } from './displaced.ts'
+import { harmsKey, harmTo } from './harm.ts'
 import { loopAt, withLoop } from './loop.ts'
 import { type Limits, withOutcome } from './outcome.ts'
 import { Replay } from './replay.ts'
@@ -38,6 +41,16 @@ export function* searchNext(
   const replay = runAtQuestion?.fork(unattended, { focus: runAtQuestion.focus }) ?? Replay.start(unattended)
   yield* replay.advance(Math.floor(original.at))
   const limits = { horizonMs: Math.floor(original.at) + NEXT_HORIZON_MS, eventLimit: replay.events + budget.nextEvents }
+  const forecast = yield* forecastOf(replay, original, budget, limits)
+  const future = replay.momentAt(lastRecordMs(replay))
+  const apps = workloadsOf(replay, {
+    framework: original.scheduler ?? '',
+    app: 'app' in original ? original.app : null,
+  })
+  return { ...forecast, ...harmsKey(apps.map((app) => harmTo(future, app, original.at))) }
+}
+
+function* forecastOf(replay: Replay, original: Explanation, budget: Budget, limits: Limits): Generator<void, Forecast> {
   const forecast = yield* watchWait(replay, original, budget, limits)
   const tasksAtOnce = tasksAtOnceInMovingQueue(replay, original, forecast.next)
   if (tasksAtOnce !== null && !forecast.next) return { ...forecast, tasksAtOnce }

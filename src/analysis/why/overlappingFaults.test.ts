@@ -65,7 +65,7 @@ it.each([
 it.each([
   ['deleted-runs', { app: 'lobby' }, 'That instance is on agent-1', /not running/],
   ['no-kill', { framework: 'etl' }, 'The master has removed etl.', /killed/],
-  ['wrong-agent', { app: '/web' }, 'The cause in the end: It cannot use agent-2', /marks the agent/],
+  ['wrong-agent', { app: '/web' }, 'Why it is still waiting then: It cannot use agent-2', /marks the agent/],
   ['second-host', { app: '/web' }, '2 instances died when agent-1 and agent-2 lost power', /one instance died/i],
   ['old-count', { app: '/web' }, 'still the old version', /1 old/],
   ['one-for-all', { app: '/web' }, 'wants to stop 2 instances on agent-1', /old instance/],

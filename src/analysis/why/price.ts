@@ -2,18 +2,16 @@
 import { censusAt } from '#derive/history/census.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepAt } from '#derive/history/steps.ts'
-import type { Owner } from '#derive/trace/owners.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { Why } from '#model/explanation.ts'
 import type { Fix, FixKind, FixLabel, Price, RemovedSetting, Safeguard } from '#model/fixes.ts'
 import { DOCKER_ONLY_SETTINGS } from '#model/marathon/dockerOnly.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
-import { dipsOf } from './dips.ts'
-import { affectedOwners, type Comparison, isSameOwner, workloadsOf } from './displaced.ts'
+import { affectedOwners, type Comparison, type Displaced, isSameOwner, workloadsOf } from './displaced.ts'
 import type { Ending } from './ending.ts'
+import { harmsKey, harmTo, lowsOf } from './harm.ts'
 import type { Plan } from './plan.ts'
-import { replacesVolume } from './volumes.ts'
 
 const SAFEGUARD_BY_KIND: Readonly<Partial<Record<FixKind, Safeguard>>> = {
   dropHealthChecks: 'healthCheck',
@@ -60,21 +58,33 @@ function otherAppsOfRollback({ problem: { moment, workload } }: Plan, parts: rea
   return { ...(reverts.length > 0 && { reverts }), ...(deletes.length > 0 && { deletes }) }
 }
 
-function lostService({ owner, goal }: Plan, comparison: Comparison, displaced: readonly Owner[]) {
-  const untilMs = Math.min(comparison.changed.moment.at, comparison.waiting.moment.at)
-  // A batch framework's count dips whenever a task ends.
-  const dipsFor = (one: Owner) => (one.app === null ? [] : dipsOf(comparison, one, goal.questionMs, untilMs))
-  const own = dipsFor(owner)
-  const stop = own.find(({ isStop }) => isStop)
-  const outageMs = Math.max(0, ...own.flatMap(({ fewest, durationMs }) => (fewest === 0 ? durationMs : [])))
-  const isOwnDipNamed = outageMs > 0 || own.every(({ fewest }) => stop && fewest >= stop.fewest)
-  const named = isOwnDipNamed ? [owner, ...displaced] : displaced
-  const degrades = affectedOwners(comparison)
-    .filter((one) => !named.some((other) => isSameOwner(one, other)) && dipsFor(one).length > 0)
-    .flatMap(({ app }) => app ?? [])
+/** The harm to each app, and the keys that sum it up. */
+function lostService({ owner, goal }: Plan, comparison: Comparison, losers: readonly Displaced[]) {
+  const { changed, waiting } = comparison
+  const future = changed.replay.momentAt(Math.min(changed.moment.at, waiting.moment.at))
+  const own = owner.app === null ? [] : workloadsOf(future, owner)
+  const others = affectedOwners(comparison)
+    .filter((one) => one.app !== null && !isSameOwner(one, owner) && !losers.some((loser) => isSameOwner(loser, one)))
+    .flatMap((one) => workloadsOf(future, one))
+    .flatMap((app) => harmTo(future, app, goal.questionMs, { comparison, isBystander: true }) ?? [])
+  const displaced = losers.flatMap(({ app, framework, ...counts }) => {
+    if (app === null) return []
+    // An app that a later action submits is not in this run.
+    const [workload] = workloadsOf(future, { app, framework })
+    const harm = workload && harmTo(future, workload, goal.questionMs, { comparison, isBystander: true })
+    return { app, outages: [], fewest: null, losesVolume: false, ...harm, displaced: counts }
+  })
+  const lows = own.flatMap((app) => lowsOf(future, app, goal.questionMs, comparison)).filter(({ isWorse }) => isWorse)
+  const [stop] = lows.filter(({ isStop }) => isStop).sort((a, b) => b.otherwise - b.serving - a.otherwise + a.serving)
+  const outages = lows.filter(({ serving }) => serving === 0)
+  const outageMs = Math.max(0, ...outages.map(({ fromMs, toMs }) => (toMs ?? future.at) - fromMs))
+  const isOwnDipNamed = outageMs > 0 || lows.every(({ serving }) => stop && serving >= stop.serving)
+  const degrades = others.filter(({ fewest }) => fewest).map(({ app }) => app)
+  if (!isOwnDipNamed && owner.app) degrades.push(owner.app)
   return {
+    ...harmsKey([...own.map((app) => harmTo(future, app, goal.questionMs, { comparison })), ...displaced, ...others]),
     outageMs,
-    ...(stop && { stops: { count: stop.serving - stop.fewest, serving: stop.serving } }),
+    ...(stop && { stops: { count: stop.otherwise - stop.serving, serving: stop.otherwise } }),
     ...(degrades.length > 0 && { degrades: degrades.sort() }),
   }
 }
@@ -99,14 +109,15 @@ export function priceOf(
   plan: Plan,
   label: FixLabel,
   comparison: Comparison,
-  displaced: readonly Owner[],
+  displaced: readonly Displaced[],
   ending: Ending,
 ): Price {
   const parts = [label, ...(label.also ?? [])]
   const { replay } = comparison.changed
   const apps = workloadsOf(replay, plan.owner)
   const safeguards = new Set(parts.flatMap((part) => safeguardOf(part) ?? []))
-  if (apps.some((app) => replacesVolume(replay, app, plan.goal.questionMs, ending.endMs))) safeguards.add('volumes')
+  const lost = lostService(plan, comparison, displaced)
+  if (lost.harms?.some(({ losesVolume }) => losesVolume)) safeguards.add('volumes')
   const removes = [...new Set(parts.flatMap((part) => removedSettingOf(part) ?? []))]
   const missing = missingForGood(plan, comparison, ending)
   const rows = missing > 0 ? apps.flatMap((app) => censusAt(replay.momentAt(ending.endMs), app)) : []
@@ -114,7 +125,7 @@ export function priceOf(
   const cutOff = Math.min(serving.filter(({ reach, isOld }) => reach && !isOld).length, missing)
   const old = Math.min(serving.filter(({ isOld }) => isOld).length, missing - cutOff)
   return {
-    ...lostService(plan, comparison, displaced),
+    ...lost,
     safeguards: [...safeguards],
     ...(removes.length > 0 && { removes }),
     ...otherAppsOfRollback(plan, parts),

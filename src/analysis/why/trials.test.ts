@@ -20,7 +20,7 @@ describe('a forecast', () => {
   it.each([
     ['no-change', 25, 'the app goes down at 40 s.'],
     ['lost-acknowledgements', 120, 'Marathon kills the task at its launch timeout, and the app goes down at 310 s.'],
-    ['wrong-host', 80, 'it ends up with 2 instances serving. The cause in the end: a-1 has enough resources'],
+    ['wrong-host', 80, 'it ends up with 2 instances serving. Why it is still waiting then: a-1 has enough resources'],
   ])('gives the final state: %s', (name, seconds, text) => {
     const { en } = answer(name, seconds, 0)
     expect(en).toContain(`If you do nothing, ${text}`)

@@ -174,13 +174,13 @@ function endsUpgradeAt(atMs: number, document: ScenarioDocument, asked: Explanat
   return !explain(end, asked).waiting && isUnderWay
 }
 
-function goesDownAt(atMs: number, document: ScenarioDocument, subject: Subject): boolean {
+function dropsAt(atMs: number, serving: number, document: ScenarioDocument, subject: Subject): boolean {
   const answerAt = answersOf(document, subject, Math.round(atMs) + ROUNDING_MS)
   const counts = Array.from(
     { length: 2 * ROUNDING_MS + 1 },
     (_, k) => answerAt(Math.round(atMs) - ROUNDING_MS - 1 + k).instances.serving,
   )
-  return counts[0] > 0 && counts.includes(0)
+  return counts[0] > serving && counts.includes(serving)
 }
 
 /** The tasks that the master has reported lost since the question. Not all are failures: some still run, or finished. */
@@ -193,14 +193,14 @@ function lostTaskCount(document: ScenarioDocument, asked: Explanation, atMs: num
 }
 
 const STATED_EVENT =
-  /(?:(?:(\d+) of (\d+)(?: new instances)?|(the (?:\d+ )?(?:new instances?|replacements?)))(?: is| are)? (?:running|serving|healthy|ready)(?: on (?:a )?reachable agents?)?|wait ends|ends the wait|lost for good) at ([\d,.]+) s/
+  /(?:(?:(\d+) of (\d+)(?: new instances)?|(the (?:\d+ )?(?:new instances?|replacements?)))(?: is| are)? (?:running|serving|healthy|ready)(?: on (?:a )?reachable agents?)?|wait ends|lost for good) at ([\d,.]+) s/
 
 const subjectOf = (asked: Explanation): Subject =>
   'app' in asked ? { app: asked.app } : { framework: asked.framework }
 
 /** A final count or cause holds beyond what the forecast has seen. Times in a cause may have moved on by then. */
 function endsAsStated({ text, document, asked, minutes = 0 }: Statement): boolean {
-  const cause = /The cause in the end: (.*?)(?: This assumes.*)?$/.exec(text)?.[1]
+  const cause = /Why it is still waiting then: (.*?)(?: This assumes.*)?$/.exec(text)?.[1]
   const serving = /ends up with (\d+)/.exec(text)?.[1]
   const waits = /still be waiting in (an hour|a minute|\d+)/.exec(text)?.[1]
   if (!cause && !serving && !waits) return true
@@ -225,7 +225,7 @@ function keepsFailing(document: ScenarioDocument, asked: Explanation): boolean {
 }
 
 export function holdsInReplay(statement: Statement): boolean {
-  const events = statement.text.replace(/ The cause in the end.*/, '').split(/; (?=the wait ends)/)
+  const events = statement.text.replace(/ Why it is still waiting then.*/, '').split(/; |(?<=\.) /)
   return (
     events.every((text) => !/ at [\d,.]+ s|again and again/.test(text) || happensAsStated({ ...statement, text })) &&
     endsAsStated(statement)
@@ -236,11 +236,10 @@ export function holdsInReplay(statement: Statement): boolean {
 function happensAsStated({ text, document, asked, fromMs }: Statement): boolean {
   const subject = subjectOf(asked)
   if (text.includes('again and again')) return !/\d/.test(text) && keepsFailing(document, asked)
-  const outage = /(?:goes down|starting) at ([\d,.]+) s/.exec(text)?.[1]
-  if (outage && !goesDownAt(Number(outage.replace(',', '')) * 1000, document, subject)) return false
+  const drop = /(?:goes down|starting|first|drops to (\d+) of \d+ instances serving) at ([\d,.]+) s/.exec(text)
+  if (drop) return dropsAt(Number(drop[2].replace(',', '')) * 1000, Number(drop[1] ?? 0), document, subject)
   const upgradeEnd = /upgrade finishes at ([\d,.]+) s/.exec(text)?.[1]
   if (upgradeEnd) return endsUpgradeAt(Number(upgradeEnd.replace(',', '')) * 1000, document, asked)
-  if (outage && !STATED_EVENT.test(text)) return true
   const [, count, total, complete, seconds = ''] = STATED_EVENT.exec(text) ?? []
   // "The replacements" and "the new instances" are all that are wanted.
   const [running, wanted] = complete ? [asked.instances.wanted, asked.instances.wanted] : [count, total]
