@@ -196,6 +196,9 @@ type FitFacts = {
   hasDeadline?: true
   /** An agent on which the instance fits once the app's own old instances there have ended. */
   oldOn?: string
+  /** Other apps whose instances on `stoppingOn` hold the room, although their kill was decided seconds ago. */
+  stopping?: string
+  stoppingOn?: string
   /** An agent that has room, but only in a role that the app does not accept. */
   unaccepted?: string
   /** For `UnfulfilledRole` and `OtherRole`: the fixed host ports that exist only in a role that the app cannot use. */

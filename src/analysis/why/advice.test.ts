@@ -84,7 +84,7 @@ describe('an upgrade without room', () => {
   it('stops the only instance last, and names the outage', () => {
     const { kinds, text } = answerAt(60, [web({ cpus: 4 }), update({ cmd: 'next' })], { agents: [agents(1)] })
     expect(kinds).toEqual(['addAgentLike', 'oldFirst'])
-    expect(text).toContain('the app is down for')
+    expect(text).toContain('/web is down for')
   })
 })
 

@@ -52,11 +52,11 @@ it.each([
   ['backoff-over', 'its launch has not reached agent-1 (1 of 3 running) [30.0–56.0 s]', 'delayed'],
   [
     'resumed-upgrade',
-    /\(from 110 s on\).*\n.*down for 25 s.* found more instances than wanted, and killed 2 old ones/,
+    /\(after waiting until 110 s\).*\n.*down for 25 s.* found more instances than the target of 2, and killed 2 old ones/,
     'strategy',
   ],
   ['scale-back', /down for 37 s.* stops running ones before those that still wait for an offer/, 'upgrade'],
-  ['master-down', 'Marathon exits on purpose after losing the master.', 'and is restarted'],
+  ['master-down', 'Marathon exits on purpose because the previous leader is gone.', 'and is restarted'],
   ['partial-recovery', 'degraded since 35 s, at worst down to 0 of 4', ', down to'],
   ['all-hosts-off', /agent-1 and agent-2 are unavailable[^]*those agents are marked/, 'agent-1 is unavailable'],
   ['lost-last-acknowledgement', 'node gets no acknowledgement, and repeats the update after 10 s', 'waiting'],
@@ -74,7 +74,7 @@ describe('an answer', () => {
     const { en, why } = answer(read('lost-kill'), 40, DB, FULL_BUDGET)
     expect(why).toBe('KillUnanswered')
     expect(en).toContain('Marathon wants to stop one instance on agent-1, but no kill can get through.')
-    expect(en).toContain('at 61.1 s; it first stops the only serving instance; the app is down for 1 s')
+    expect(en).toContain('at 61.1 s; /db is down for 1 s, starting at 60 s')
   })
 
   it('counts and ranks fixes by serving instances', () => {
@@ -97,10 +97,10 @@ describe('an answer', () => {
   it('warns that waiting loses a volume which the repair keeps', () => {
     const document = read('volume-cut-off')
     const { en, fixes } = answer(document, 40, DB, FULL_BUDGET)
-    expect(en).toContain('the upgrade finishes at 107.1 s. A replacement starts with a new, empty persistent volume')
+    expect(en).toContain('the upgrade finishes at 107.1 s. /db gets a new, empty persistent volume')
     expect(fixes).toMatchObject([{ does: 'healLink', price: { safeguards: [] } }])
     document.actions.push({ atMs: 35_000, do: 'healLink', between: ['master', 'agent-1'] })
-    expect(answer(document, 40, DB, ONLY_NEXT).en).toContain('at 61.1 s. The app is down for 1 s, starting at 60 s.\n')
+    expect(answer(document, 40, DB, ONLY_NEXT).en).toContain('at 61.1 s. /db is down for 1 s, starting at 60 s.\n')
   })
 
   it('has a fix for now during a long unreachable strategy, for an app and for a pod', () => {
@@ -175,7 +175,7 @@ it.each([
   ],
   ['kill-lasts', 50, WEB, 'Request 2 CPUs', 'Kill the old instance'],
   ['backoff-over', 40, WEB, 'An offer was accepted, but the launch has not reached agent-1.', 'delayed'],
-  ['volume-untold', 40, DB, /in the end: Marathon counts .* persistent volume is bound to its agent/, '  '],
+  ['volume-untold', 40, DB, /waiting then: Marathon counts .* persistent volume is bound to its agent/, '  '],
   ['filter-end', 40, { framework: 'etl' }, 'filtered until 82 s', '60.9'],
   [
     'slow-check',

@@ -1,6 +1,8 @@
 // @module-tag long
 /** Runs whose harm is easy to leave out of a forecast, a fix or a summary. */
 import { readFileSync } from 'node:fs'
+import { overviewOfRun } from '#derive/overview/overview.fixture.ts'
+import { summaryLines } from '#derive/overview/summary.ts'
 import { expect, it } from 'vitest'
 import { answerAt } from './answer.fixture.ts'
 import { FULL_BUDGET } from './budget.ts'
@@ -12,6 +14,12 @@ it.each([
   ['loop-after-restart', '/api', 49, 'it fails and is launched again and again. /api goes down at 78 s.'],
   ['scale-down-kills-serving', '/web', 30, 'scaled down to 2: /web is down for 65.1 s, starting at 40 s;'],
   ['empty-volume', '/db', 20.5, 'at 22.1 s. /db gets a new, empty persistent volume, without the old data.'],
+  [
+    'blocked-by-leftover',
+    '/new',
+    40,
+    'On agent-1, instances of /old are using the resources it needs, because their kill',
+  ],
 ])('explains %s', (name, app, seconds, text) => {
   const { en, zh } = answerAt(read(name), seconds, { app })
   expect(en.replaceAll('\u00a0', ' ')).toContain(text)
@@ -25,4 +33,33 @@ it('says that a displaced app has no instance left', () => {
     displaces: ['lobby'],
     price: { harms: [{ app: 'lobby', outages: [{ toMs: null }], displaced: { serving: 0, otherwise: 2 } }] },
   })
+})
+
+function summaryOf(name: string): string {
+  const { overview, end } = overviewOfRun(read(name))
+  return summaryLines(overview, end, ' ').join('\n').replaceAll('\u00a0', ' ')
+}
+
+it.each([
+  ['loop-omits-outage', 'Marathon found more instances than the target of 2, and killed 2 old'],
+  ['scale-down-kills-serving', 'Marathon killed 2 running instances, and kept 2 that had not started.'],
+  ['empty-volume', 'The new instance has an empty persistent volume, without the old data.'],
+  ['upgrade-end-untold', 'Version 2 of /web is running: 1 on agent-2, 1 on agent-3'],
+  ['daemon-grace', 'took 14.6 s, mostly waiting for its daemon’s grace period and next check'],
+  ['ping-rate-limit', /plus 5 × 15 s[^]*After 285.9 s.*\n.*and then for its agent removal rate limit.$/],
+])('sums up %s', (name, text) => expect(summaryOf(name)).toMatch(text))
+
+it.each([
+  ['back-while-cut', 'marks agent-1 unreachable', 'is back'],
+  ['ping-after-cut', 'agent-1 loses power', 'plus 5 × 15 s'],
+])('makes no false claim about %s', (name, fact, claim) => {
+  const summary = summaryOf(name)
+  expect(summary).toContain(fact)
+  expect(summary).not.toContain(claim)
+})
+
+it('does not call the volume of a scale-up a replacement', () => {
+  const document = read('empty-volume')
+  document.actions[1] = { atMs: 20_000, do: 'scaleApp', framework: 'marathon', app: '/db', instances: 2 }
+  expect(answerAt(document, 20.01, { app: '/db' })).toSatisfy(({ next, harms }) => next?.running === 2 && !harms)
 })

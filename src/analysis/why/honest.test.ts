@@ -80,7 +80,7 @@ describe('a change that harms another app', () => {
       ['offerPort', '/db'],
     ])
     expect(text).toContain(
-      'if done now, 1 of 1 is running at 15.1 s; clients can then no longer rely on a fixed port; /db gets fewer instances',
+      'if done now, 1 of 1 is running at 15.1 s; /db is left with 0 serving instances instead of 1; clients can then no longer rely on a fixed port',
     )
   })
 

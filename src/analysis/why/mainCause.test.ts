@@ -132,7 +132,7 @@ describe('a fix', () => {
   it('says how many serving instances it stops', () => {
     const actions = [web({ cpus: 2, instances: 4 }), ask(30_000, 'updateApp', { app: { id: '/web', cmd: 'next' } })]
     expect(answer(cluster([agents(2)], actions), 50, WEB, FIXES).en).toMatch(
-      /minimumHealthCapacity 0.75.*it first stops 1 of the 4 serving instances/,
+      /minimumHealthCapacity 0.75.*drops to 3 of 4 instances serving for 1 s/,
     )
   })
 })

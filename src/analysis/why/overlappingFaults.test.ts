@@ -46,7 +46,12 @@ it.each([
     /1 of 1 running/,
   ],
   ['untold-shortfall', 'degraded for 136 s from 25 s on, down to 3 of 4', 'waited: the quota limit', /81.1 s/],
-  ['no-cause', 'health check (from 22.2 s on)', 'waited: it has not passed its health check', /not fully running \[/],
+  [
+    'no-cause',
+    'health check (from 22.2 s on)',
+    'waited: it has not passed its health check',
+    /has not finished launching \[/,
+  ],
   [
     'false-constraint',
     'on agent-1 violates its constraint hostname:UNIQUE (from 8 s on; 1 of 3 running) [5.0–29.9 s]',

@@ -18,7 +18,7 @@ it.each([
   ['failure-count', '/web keeps failing: health check failed (4 failures)', /its executor ended/],
   [
     'replaced',
-    '1 old and 1 new) [30.0–70.0 s]\n          One of them is on agent-1, but Marathon does not count it.',
+    '1 old and 1 new) [30.0–70.0 s]\n          One of them is on agent-1, but Marathon does not know that it is serving.',
     /1 of 1/,
   ],
   ['restart-count', 'Marathon restarts. Marathon is connected again.\n', /instances of \/web are running/],

@@ -13,7 +13,7 @@ const failover = (backAtMs, ...actions) =>
 const waits = ({ of }) => of('/web').flatMap(({ why, fromMs }) => (why ? `${why} ${Math.floor(fromMs / 1000)}` : []))
 
 it('tells that Marathon exits in the chapter of the newest action on the master', () => {
-  const sentence = 'Marathon exits on purpose after losing the master'
+  const sentence = 'Marathon exits on purpose because the previous leader is gone'
   const told = (run) => run.of('master').map(({ title }) => title.includes(sentence))
   expect(told(failover(21_000))).toEqual([false, true])
   expect(told(failover(50_000))).toEqual([true, false])

@@ -185,7 +185,7 @@ describe('a fault that interrupts no service', () => {
       [
         "After the master restarted",
         "The cluster has a leader again",
-        "There was no leader for 10 s. Marathon exits on purpose after losing the master. Marathon is connected again.",
+        "There was no leader for 10 s. Marathon exits on purpose because the previous leader is gone. Marathon is connected again.",
         "Every app has all its instances.",
         "The master’s registry stores agents, quotas, weights and maintenance schedules. The master learns about tasks only when the agents register again.",
       ]

@@ -28,6 +28,7 @@ function placeholderOf(formats: NamingFormats, [name, value]: [string, unknown],
   switch (name) {
     case 'agent':
     case 'executorsOn':
+    case 'stoppingOn':
     case 'leftOn': // the agent on which a departed framework holds resources
       return [name, formats.names?.agent(text) ?? text]
     case 'one': // the two ends of a network link

@@ -8,6 +8,10 @@ import { isTerminal } from '#model/taskState.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { addResources, normalise, type Resources, resourcesOf, subtractResources, withRole } from '#model/resources.ts'
+import { historyOf } from '../history/history.ts'
+import { stepAt, stopDecisionOf } from '../history/steps.ts'
+import { LASTING_MS } from '../history/thresholds.ts'
+import type { Task } from '../history/types.ts'
 import { hasStarted, isSchedulerGone } from './connections.ts'
 import { agentsStartedBy } from './agentSnapshots.ts'
 import {
@@ -123,4 +127,26 @@ export function oldInstanceFacts(search: FitSearch): WhyFacts {
     return usedByOldTasks.length > 0 && fitsAfterFreeing(search, fit, usedByOldTasks.reduce(addResources))
   })
   return found ? { oldOn: found.snapshot.agent } : {}
+}
+
+/** Names another app (`stopping`) whose overdue kill would make room on an agent (`stoppingOn`). */
+export function hangingKillFacts(search: FitSearch): WhyFacts {
+  const { moment, workload, agentFits } = search
+  if (schedulerThrottleCause(search) || agentFits.filter(isActive).some(fitsIfOffersReturn)) return {}
+  const history = historyOf(moment)
+  const hangs = (task: Task): boolean =>
+    task.app !== '' &&
+    task.app !== workload.appState?.id &&
+    (stopDecisionOf(task, moment.ordinal)?.atMs ?? Infinity) + LASTING_MS <= moment.at &&
+    stepAt(task.steps, moment.ordinal)?.state !== 'ended'
+  for (const fit of agentFits.filter(isActive)) {
+    const tasks = history.tasksOn(fit.snapshot.agent).filter(hangs)
+    const freed = allocatableToRoles(
+      workload.roles,
+      tasks.flatMap(({ resources }) => resourcesOf(resources)),
+    )
+    if (tasks.length > 0 && fitsAfterFreeing(search, fit, normalise(freed)))
+      return { stopping: [...new Set(tasks.map(({ app }) => app))].join(', '), stoppingOn: fit.snapshot.agent }
+  }
+  return {}
 }

@@ -41,7 +41,7 @@ export const ENGLISH_REFUSALS = {
   'refusal.daemonRunning': 'the daemon of {agent} already runs',
   'refusal.processNotRunning': 'the process of {task} does not run',
   'refusal.noMemoryLimit': 'the process of {task} runs outside a container: nothing limits its memory',
-  'refusal.noDeployment': 'no deployment is at {app}',
+  'refusal.noDeployment': '{app} has no running deployment',
   'refusal.appHasNoTask': '{app} has no task now',
   'refusal.appHasManyTasks': '{app} has {count} tasks: name one of them by its id',
   'refusal.noTask': '{framework} has no task {task}',

@@ -80,3 +80,13 @@ it('names a crash after its step, and does not say that an earlier one leaves ou
   expect(namesBeside('b1')).toEqual({ left: 'After step 5', right: 'After step 7' })
   expect(namesBeside('b0')).toEqual({ left: 'Crash the master', right: 'Before' })
 })
+
+it('compares a power-off with the drain that it has replaced, whatever that drain’s options', async () => {
+  const user = await userOf()
+  await user.act(WEB)
+  await user.act({ do: 'drainAgent', agent: 'agent-1', markGone: true })
+  const entries = await user.suggestions()
+  entries.find(({ label }) => label === 'Power it off instead').run()
+  await user.watch()
+  expect((await user.suggestions()).map(({ label }) => label)).toContain('Compare with the drain')
+})

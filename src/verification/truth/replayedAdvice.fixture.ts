@@ -160,7 +160,7 @@ export function statementsOf(seed: number, draw = DRAWS[seed % DRAWS.length] as 
       },
       { text: withoutFixText(words, remedies, asked) ?? '', document, asked, fromMs: at },
       ...fixes,
-    ].filter(({ text }) => / at [\d,.]+ s|again and again|in the end|ends up|still be waiting/.test(text))
+    ].filter(({ text }) => / at [\d,.]+ s|again and again|waiting then|ends up|still be waiting/.test(text))
   }
   return []
 }

@@ -35,6 +35,13 @@ function isOwnTask({ workload, registration }: World, task: { taskId: string; fr
   return task.frameworkId === registration?.id && (workload.kind === 'job' || app === workload.id)
 }
 
+/** The other apps that have a live task on an agent. */
+function otherAppsOn(world: World, agent: string): readonly string[] {
+  return liveTasksOn(world, agent)
+    .filter((task) => !isOwnTask(world, task))
+    .flatMap(({ taskId }) => (ownerOfTaskId(taskId, 'marathon') ?? ownerOfTaskId(taskId, 'bcs'))?.app ?? [])
+}
+
 /** What Marathon's own matching asks of an offer for the instances that wait. */
 function marathonDemands({ marathon, waiting }: World) {
   return marathon ? waiting.map(({ spec }) => prepareRequirements(spec.app, marathon).demand) : []
@@ -275,6 +282,13 @@ export const ROOM_FACTS = {
     },
     other,
   ),
+  stopping: check(
+    'stopping',
+    (apps, { world, facts: { stoppingOn = '' } }) =>
+      names(apps).every((app) => otherAppsOn(world, stoppingOn).includes(app)),
+    other,
+  ),
+  stoppingOn: check('stoppingOn', (agent, { world }) => otherAppsOn(world, agent).length > 0, other),
   unaccepted: check(
     'unaccepted',
     (agent, { world }) => {

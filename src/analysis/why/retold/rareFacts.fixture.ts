@@ -165,6 +165,22 @@ export const RARE_FACTS: readonly Retold[] = [
     'UnfulfilledConstraint',
     { groups: 'west: 2, east: 1', fullGroup: 'west', eligible: 'small', lacks: 'cpus:0.5' },
   ),
+  row(
+    'the kill of a destroyed app cannot arrive',
+    cluster(
+      [agents(1)],
+      [
+        submit(2000, { id: '/old', cpus: 3 }),
+        act(10_000, 'cutOneWay', { from: 'master', to: 'n' }),
+        ask(15_000, 'destroyApp', { app: '/old' }),
+        web({ cpus: 3 }, 20_000),
+      ],
+    ),
+    WEB,
+    40,
+    'InsufficientCpus',
+    { stopping: '/old', stoppingOn: 'n' },
+  ),
   row('a real Marathon has given its reasons', cluster([agents(1)], [web(REPORTED)]), WEB, 30, 'InsufficientCpus', {
     reported: 'InsufficientCpus',
   }),

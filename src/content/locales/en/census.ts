@@ -55,8 +55,8 @@ export default {
   },
   'census.stopping': '{some} on {agents}, waiting to be stopped.',
   'census.uncounted': {
-    one: '{some} on {agents}, but {framework} does not count it.',
-    other: '{some} on {agents}, but {framework} does not count them.',
+    one: '{some} on {agents}, but {framework} does not know that it is serving.',
+    other: '{some} on {agents}, but {framework} does not know that they are serving.',
   },
   'census.forgotten': {
     one: '{some} on {agents}, but {framework} lost its stored data and no longer knows it.',

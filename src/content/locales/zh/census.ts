@@ -41,7 +41,7 @@ export default {
   'census.cutOff': '{some}在 {agents} 上，{reach}。',
   'census.cutOff.replaced': '{some}在 {agents} 上，{reach}，因此 {framework} 想另启实例来替换。',
   'census.stopping': '{some}在 {agents} 上等待停止。',
-  'census.uncounted': '{some}在 {agents} 上，但 {framework} 没有将其计入。',
+  'census.uncounted': '{some}在 {agents} 上，但 {framework} 不知道其正在服务。',
   'census.forgotten': '{some}在 {agents} 上，但 {framework} 丢失了存储的数据，已没有相应的记录。',
   'census.forgottenTasks':
     '{framework} 丢失存储的数据之前启动的 {count} 个任务仍在 {agents} 上运行，在任务结束或故障转移超时之前会一直占用资源。',

@@ -139,6 +139,7 @@ export default {
   'about.restartMaster':
     '新的管理节点从注册表中读到代理节点、配额、权重和维护计划。任务要等代理节点重新注册后才能得知。',
   'about.powerOff': '断电的主机不会关闭连接，管理节点只能等 ping 超时：到下一次 ping 的时间，再加 {pings} × {time}。',
+  'powerOff.rateLimit': '断电的主机不会关闭连接，管理节点要先等 ping 超时，再等代理节点移除限速放行。',
   'powerOff.noMaster': '此时没有主管理节点，所以无人察觉。下一个管理节点会给该代理节点 {time}来重新注册。',
   'powerOff.unwatched': '该代理节点本来就没有连接到管理节点，所以管理节点看不到任何变化。',
   'crashExecutor.docker': '在真实的代理节点上，Docker 容器会继续运行，而 Mesos 并不知道。在这里，它随执行器一起结束。',

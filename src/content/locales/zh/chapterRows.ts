@@ -201,7 +201,7 @@ export default {
   'kill.ignored': '被 {agents} 忽略',
   'tell.kill.ignored': '启动指令从未到达 {agents}，所以终止命令被忽略，也不会有状态更新。',
   'tell.kill': '命令经管理节点和代理节点传到执行器。',
-  'tell.kill.beforeQueued': '实例过多时，Marathon 先停止正在运行的实例，最后才放弃仍在等待邀约的实例。',
+  'tell.kill.beforeQueued': '实例过多时，Marathon 先停止正在运行的实例，最后才放弃仍在等待邀约或首个状态更新的实例。',
   'row.killAgain': '再次终止 {what}',
   'head.killAgain': '终止命令没有回音',
   'tell.killAgain': '没有更新确认任务已终止，所以 {scheduler} 重发命令。',

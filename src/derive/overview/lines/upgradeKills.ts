@@ -5,12 +5,12 @@ import type { CausePoint, UpgradeTrigger } from '#model/trace/causes.ts'
 import { causesSeries } from '#model/trace/series.ts'
 import { isAlive } from '../../history/instances.ts'
 import { serviceOutagesOf } from '../../history/service.ts'
-import { stepsUntil } from '../../history/steps.ts'
+import { stepAt, stepsUntil } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
 import { groupBy, tasksOf } from '../context.ts'
-import { endCauseOf, endCauseOfStep, instanceCount, versionAt, versionCreatedBy } from '../facts.ts'
+import { countsAt, endCauseOf, endCauseOfStep, instanceCount, versionAt, versionCreatedBy } from '../facts.ts'
 import type { OptionalTexts } from '../phrases.ts'
-import { definitionOf, scaleDownRuleText } from '../rows/rules.ts'
+import { definitionOf, unstartedCount } from '../rows/rules.ts'
 import type { Scan } from '../scan/scan.ts'
 import { rescalingOf } from './versions.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
@@ -24,14 +24,16 @@ export function upgradeKillSentences(context: WorkloadContext): OptionalTexts {
   if (!isTrouble && !(state === 'running' && hasCausedOutage(context))) return []
   const isChecked = hasChecks(context)
   // An old instance that made way for a new one which had passed its checks is what everybody expects.
-  const surprises = upgradeKills(context).flatMap(({ task, trigger }) =>
-    trigger && (trigger !== 'ready' || !isChecked) ? { task, trigger } : [],
+  const surprises = upgradeKills(context).flatMap(({ trigger, ...kill }) =>
+    trigger && (trigger !== 'ready' || !isChecked) ? { ...kill, trigger } : [],
   )
   const done = surprises.filter(({ task }) => !isAlive(task, context.cursor))
   if (surprises.length > 0)
-    return [...groupBy(done, ({ trigger }) => trigger)].map(([trigger, kills]) =>
-      phrases.t(`tell.oldGone.${trigger}`, { count: instanceCount(tasksOf(kills)) }),
-    )
+    return [...groupBy(done, ({ trigger }) => trigger)].map(([trigger, kills]) => {
+      const { ordinal = 0, isResumed } = kills[0] ?? {}
+      const params = { count: instanceCount(tasksOf(kills)), wanted: countsAt(context.workload, ordinal)?.wanted ?? 0 }
+      return phrases.t(`tell.oldGone.${trigger === 'surplus' && isResumed ? 'resumed' : trigger}`, params)
+    })
   const awaitsCheck = state === 'failing' || diagnosis?.why === 'Unhealthy' || diagnosis?.why === 'NotReady'
   const doOldServe = counts.deploying && oldServingCount(context.census) > 0
   return [awaitsCheck && doOldServe && isChecked && phrases.t('tell.oldProtected')]
@@ -44,12 +46,16 @@ function hasCausedOutage({ workload: { history }, chapter, cursor, moment }: Wor
   )
 }
 
-function killedBeforeQueuedText(context: WorkloadContext): string {
-  const { workload, events, cursor } = context
-  const kill = events.find(
+function killedBeforeQueuedText(context: WorkloadContext): string | false {
+  const { phrases, workload, events, cursor } = context
+  const kills = events.filter(
     ({ kind, task, ordinal }) => kind === 'kill' && ordinal <= cursor && task && endCauseOf(task, ordinal) === 'scale',
   )
-  return kill ? scaleDownRuleText(context, workload, kill.ordinal) : ''
+  const kept = kills[0] ? unstartedCount(context, workload, kills[0].ordinal) : 0
+  const stopped = kills.filter(({ task, ordinal }) => task && isAlive(task, ordinal) && !isAlive(task, cursor))
+  const count = instanceCount(tasksOf(stopped))
+  const fact = count > 0 && phrases.t('tell.keptUnstarted', { count, kept })
+  return kept > 0 && phrases.paragraph([fact, phrases.t('tell.kill.beforeQueued')])
 }
 
 /** An update that also scales down kills old instances before it launches any. Source: TaskReplaceActor.scala. */
@@ -73,7 +79,11 @@ function upgradeKills({ scan, workload, chapter, cursor }: WorkloadContext) {
     return ordinal >= startOrdinal && ordinal <= cursor && isAlive(task, ordinal) ? { task, ordinal } : []
   })
   if (kills.every(({ ordinal }) => ordinal < firstOrdinal)) return []
-  return kills.map(({ task, ordinal }) => ({ task, trigger: triggerOf(scan, task, ordinal) }))
+  const downs = scan.history.component(workload.framework)?.steps.filter(({ down }) => down) ?? []
+  return kills.map(({ task, ordinal }) => {
+    const isResumed = (stepAt(downs, ordinal)?.ordinal ?? -1) > (versionAt(workload, ordinal)?.ordinal ?? 0)
+    return { task, ordinal, isResumed, trigger: triggerOf(scan, task, ordinal) }
+  })
 }
 
 /** The note lies at the record of the decision. An instance that had ended by itself has none. */

@@ -9,7 +9,7 @@ import { countsAt, endCauseOf, instanceCount, isKilledOnReturn, isServing, taskS
 import type { ChapterEvent } from '../scan/types.ts'
 import { lastEventOf } from './plan.ts'
 import { type RowContext, type RowTexts, rowTexts } from './rowTexts.ts'
-import { scaleDownRuleText } from './rules.ts'
+import { unstartedCount } from './rules.ts'
 import { hasManyApps, partOfApp, taskTextParams } from './taskRows.ts'
 
 /** An agent without any task of the framework does not even answer. Source: slave.cpp, killTask. */
@@ -97,8 +97,9 @@ export function killRow(context: RowContext): RowTexts {
     )
     return { ...row, drawnLabel: phrases.withDetail(phrases.t('short.kill.asked', params), outcome), isTrouble: true }
   }
-  const rule = (cause === 'scale' || cause === 'surplus') && scaleDownRuleText(context, workload, firstEvent.ordinal)
-  const explanation = rule || killExplanation(context, task)
+  const sparesUnstarted =
+    (cause === 'scale' || cause === 'surplus') && unstartedCount(context, workload, firstEvent.ordinal) > 0
+  const explanation = sparesUnstarted ? phrases.t('tell.kill.beforeQueued') : killExplanation(context, task)
   if (hasManyApps(context) && isKilledOnReturn(task, firstEvent.ordinal))
     return {
       ...rowWith(reason, phrases.sentence(reason), explanation),

@@ -24,13 +24,10 @@ export function backoffRuleText(context: OverviewContext, workload: WorkloadLog,
   return context.phrases.t(factor > 1 ? 'tell.backoff.grows' : 'tell.backoff.stays', { factor: String(factor) })
 }
 
-/** Why scaling down kills running instances although others still wait for an offer; empty if none waits. */
-export function scaleDownRuleText(
-  { scan, phrases }: OverviewContext,
-  { framework, id }: WorkloadLog,
-  ordinal: number,
-): string {
-  return appAt(scan.trace, framework, id, ordinal)?.point.unmatched ? phrases.t('tell.kill.beforeQueued') : ''
+/** The instances that a scale-down kills last: they wait for an offer, or for their first status update. */
+export function unstartedCount({ scan }: OverviewContext, { framework, id }: WorkloadLog, ordinal: number): number {
+  const { unmatched = 0, tasks = [] } = appAt(scan.trace, framework, id, ordinal)?.point ?? {}
+  return unmatched + tasks.filter(({ condition, leaves }) => condition === 'Provisioned' && !leaves).length
 }
 
 /** What follows from a failed health check. With `maxConsecutiveFailures: 0`, Marathon's own checks never kill. */
