@@ -84,7 +84,9 @@ test.describe('by keyboard alone', () => {
     await mesoscope.open()
     await page.keyboard.press('?')
     await page.getByRole('tab', { name: mesoscope.word('help.keys') }).click()
-    await mesoscope.button('help.change', { name: mesoscope.word('command.deeper') }).click()
+    await page
+      .getByRole('button', { name: mesoscope.word('help.change', { name: mesoscope.word('command.deeper') }) })
+      .click()
     await page.keyboard.press('9')
     await page.keyboard.press('Escape')
     await page.keyboard.press('9')

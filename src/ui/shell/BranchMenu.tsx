@@ -42,17 +42,17 @@ export function BranchMenu({ compact }: { readonly compact: boolean }): ReactNod
   // A lesson names a branch after its question, which the top bar has no room for.
   const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
   const showsNumber = compact || (isInLesson && order.length > 1)
+  const number = `${order.indexOf(current) + 1}/${order.length}`
+  const label = t('branch.menu', { name, count: order.length })
   return (
     <Dropdown
       groups={groups}
       variant="bare"
       className={styles.branch}
-      aria-label={t('branch.menu', { name, count: order.length })}
+      aria-label={showsNumber && order.length > 1 ? `${label}, ${number}` : label}
     >
       <Icon name="branch" />
-      {compact && order.length === 1 ? null : (
-        <span>{showsNumber ? `${order.indexOf(current) + 1}/${order.length}` : name}</span>
-      )}
+      {compact && order.length === 1 ? null : <span>{showsNumber ? number : name}</span>}
     </Dropdown>
   )
 }

@@ -39,11 +39,13 @@ export function useShortcut(id: string): string | undefined {
   return keysOf(commandById(id), settings)[0]
 }
 
+/** A shortcut as this system writes it. */
+export const shortcutText = (chord: string): string => chordText(chord, /Mac|iPhone|iPad/.test(navigator.userAgent))
+
 export function Kbd({ chord }: { readonly chord: string | undefined }): ReactNode {
-  const isMac = /Mac|iPhone|iPad/.test(navigator.userAgent)
   return chord === undefined ? null : (
     <kbd className={styles.kbd} aria-hidden="true">
-      {chordText(chord, isMac)}
+      {shortcutText(chord)}
     </kbd>
   )
 }

@@ -1,12 +1,12 @@
 /** A framed list of things to do next, one button in each row. */
-import { type ReactNode, useId } from 'react'
+import type { ReactNode } from 'react'
 import styles from './choiceList.module.css'
 import { Icon } from './Icon.tsx'
 import { Unbroken } from './Unbroken.tsx'
 
 export interface Choice {
   readonly label: string
-  /** For screen readers, if it says more than the label. */
+  /** For screen readers, if it says more than the visible texts, which it must contain. */
   readonly name?: string
   /** What the choice achieved in a trial, and what it cost. */
   readonly effect?: string
@@ -19,21 +19,20 @@ interface ListProps {
 }
 
 function ChoiceButton(props: Choice): ReactNode {
-  const { label, name = label, effect, price, run } = props
-  const descriptionId = useId()
+  const { label, name, effect, price, run } = props
   const hasDescription = Boolean(effect ?? price)
   return (
     <button
       type="button"
       aria-label={name}
-      aria-describedby={hasDescription ? descriptionId : undefined}
       // The second click of a double click may land on the list of the next result.
       onClick={({ detail: clickCount }) => (clickCount > 1 ? undefined : run?.())}
     >
       <span>
         <Unbroken text={label} />
         {hasDescription ? (
-          <small id={descriptionId}>
+          <small>
+            {' '}
             {effect} {price ? <strong>{price}</strong> : null}
           </small>
         ) : null}

@@ -30,7 +30,6 @@ export default {
   'name.process': 'process {name}',
   'diagram.noRows': 'This chapter has no messages of its own so far. The Overview shows what happens in it.',
   'diagram.title': 'Sequence of messages',
-  'diagram.waiting': { one: '{count} update pending', other: '{count} updates pending' },
   'message.name': '{message}, {from} to {to}',
   'message.withStep': 'step {n}: {name}',
   'message.init': 'init',

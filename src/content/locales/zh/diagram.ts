@@ -29,7 +29,6 @@ export default {
   'name.process': '进程 {name}',
   'diagram.noRows': '到目前为止，本章还没有自己的消息。“概览”会显示其中发生了什么。',
   'diagram.title': '消息时序图',
-  'diagram.waiting': '{count} 个更新待确认',
   'message.name': '{message}，{from}到{to}',
   'message.withStep': '第 {n} 步：{name}',
   'message.init': '初始化',

@@ -5,9 +5,9 @@ import { COMMAND_GROUPS } from '#store/commands/command.ts'
 import { COMMANDS, keysOf } from '#store/commands/commands.ts'
 import { chordsOf } from '#store/commands/keys.ts'
 import { IS_STANDALONE, licensesUrl } from '#store/standalone.ts'
-import { type KeyboardEvent, type ReactNode, useState } from 'react'
+import { Fragment, type KeyboardEvent, type ReactNode, useState } from 'react'
 import { DiagramKey } from '../../../diagram/DiagramKey.tsx'
-import { Button, Kbd } from '../../../widgets/Button.tsx'
+import { Button, Kbd, shortcutText } from '../../../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { CheckField } from '../../../widgets/CheckField.tsx'
@@ -23,7 +23,7 @@ function ShortcutButton({ command }: { readonly command: Command }): ReactNode {
   const settings = useSession((session) => session.settings)
   const [isRecording, setRecording] = useState(false)
   const keys = keysOf(command, settings)
-  const keyCaps = keys.length === 0 ? t('help.none') : keys.map((chord) => <Kbd key={chord} chord={chord} />)
+  const note = isRecording ? t('help.press') : keys.length === 0 ? t('help.none') : null
   const onKeyDown = (event: KeyboardEvent): void => {
     if (!isRecording || IGNORED_KEYS.has(event.key)) return
     event.preventDefault()
@@ -37,12 +37,17 @@ function ShortcutButton({ command }: { readonly command: Command }): ReactNode {
     <Button
       variant="bare"
       className={styles.key}
-      aria-label={t('help.change', { name: t(command.name) })}
+      aria-label={`${t('help.change', { name: t(command.name) })}, ${note ?? keys.map(shortcutText).join(' ')}`}
       onClick={() => setRecording(true)}
       onKeyDown={onKeyDown}
       onBlur={() => setRecording(false)}
     >
-      {isRecording ? t('help.press') : keyCaps}
+      {note ??
+        keys.map((chord) => (
+          <Fragment key={chord}>
+            <Kbd chord={chord} />{' '}
+          </Fragment>
+        ))}
     </Button>
   )
 }

@@ -81,12 +81,8 @@ export function fixChoice(
     const branchName = { text, lang: words.lang, from: textInputs }
     applyFix(app, changed, branchName, atMs)
   }
-  const name = words.with('why').t('applyFix', { fix: text })
-  return {
-    label: text,
-    name,
-    effect: effectText(words, fix, cursor.at, now),
-    price: priceText(words, fix),
-    run: open,
-  }
+  const effect = effectText(words, fix, cursor.at, now)
+  const price = priceText(words, fix)
+  const name = words.with('why').t('applyFix', { fix: words.series([text, effect, price ?? ''].filter(Boolean)) })
+  return { label: text, name, effect, price, run: open }
 }

@@ -26,7 +26,7 @@ import type { Note } from './fitNote.ts'
 import { type ClusterView, MIN_AGENTS_FOR_TILES } from './model.ts'
 import { agentCardNotes, statusTone } from './notes.ts'
 import { PLACE_HEAD_HEIGHT, placesScene } from './places.ts'
-import { type Label, type Scene, stackVertically, onCard, shifted } from './scene.ts'
+import { ICON_PX, type Label, type Scene, stackVertically, onCard, shifted } from './scene.ts'
 import { agentBar } from './taskBlocks.ts'
 import { waitingHeight, waitingScene } from './waitingInstances.ts'
 
@@ -98,17 +98,19 @@ export function noteForms([first, second]: readonly Note[]): readonly string[] {
 
 /** An agent's name, its size if the bars lack it, and at the other end of that line the longest form of a note that fits. */
 function headLabels(view: ClusterView, layout: CardLayout, agent: AgentView, notes: readonly Note[]) {
-  const { title, left, right, hasAmounts } = layout
+  const { title, left, right, hasAmounts, hasIcon } = layout
+  const x = SIDE_PADDING + (hasIcon ? ICON_PX.size + ICON_PX.gap : 0)
   const key = `agent ${agent.id}`
   const [end, y] = [view.width - SIDE_PADDING, title > 0 ? title / 2 - 1 : layout.cpus / 2]
   const note = title > 0 ? notes[0] : sideNoteOf(view, agent, notes)
   const forms = title > 0 ? noteForms(notes) : (note?.short ?? [])
   const shortestPx = note ? Math.min(end / 2, textWidth(forms.at(-1) ?? '') + 2 * LABEL_GAP) : 0
-  const nameRoom = title > 0 ? end - SIDE_PADDING - shortestPx : left - SIDE_PADDING - LABEL_GAP
+  const nameRoom = title > 0 ? end - x - shortestPx : left - SIDE_PADDING - LABEL_GAP
   const name = truncate(agent.id, nameRoom / TITLE_WIDTH_FACTOR)
-  const noteRoom = end - LABEL_GAP - (title > 0 ? SIDE_PADDING + textWidth(name) * TITLE_WIDTH_FACTOR : right)
+  const noteRoom = end - LABEL_GAP - (title > 0 ? x + textWidth(name) * TITLE_WIDTH_FACTOR : right)
   const text = forms.find((form) => textWidth(form) <= noteRoom) ?? truncate(forms.at(-1) ?? '', noteRoom)
-  const labels: Label[] = [{ key, x: SIDE_PADDING, y, text: name, tone: 'title' }]
+  const icon = statusTone(agent.status) === 'trouble' ? 'trouble' : 'agent'
+  const labels: Label[] = [{ key, x, y, text: name, tone: 'title', icon: hasIcon ? icon : undefined }]
   const color = note?.offeredTo === undefined ? undefined : view.color({ framework: note.offeredTo, app: null })
   if (text) labels.push({ key: `${key} state`, x: end, y, text, anchor: 'end', tone: note?.tone, color })
   const sizeRoom = title > 0 && !hasAmounts ? noteRoom - LABEL_GAP - textWidth(text) : 0

@@ -5,17 +5,19 @@
  */
 import { group, local, select, type Selection } from 'd3'
 import { moveAttributes } from '../../../widgets/tween.ts'
-import type { Box, Label, Rect, Scene } from './scene.ts'
+import { ROLE_ICONS } from '../../../widgets/roleIcons.ts'
+import { type Box, ICON_PX, type Label, type Rect, type Scene } from './scene.ts'
 import { fillOf, labelColorOn } from '../../../theme/fills.ts'
 
 type Layer = Selection<SVGGElement, unknown, null, undefined>
 
-/** `svg` has the groups `data-layer` = `ground`, `boxes` and `labels`. A duration of 0 draws without transitions. */
+/** `svg` has the groups `data-layer` = `ground`, `boxes`, `labels` and `icons`. A duration of 0 draws without transitions. */
 export function drawScene(svg: SVGSVGElement, { boxes, labels }: Scene, sceneId: string, durationMs: number): void {
   const layer = (name: string): Layer => select(svg).select<SVGGElement>(`[data-layer=${name}]`)
   const byLayer = group(boxes, ({ variant }) => (variant === 'card' || variant === 'track' ? 'ground' : 'boxes'))
   for (const name of ['ground', 'boxes'] as const) drawBoxes(layer(name), byLayer.get(name) ?? [], sceneId, durationMs)
   drawLabels(layer('labels'), labels, durationMs)
+  drawAgentIcons(layer('icons'), labels)
 }
 
 /** Geometry that a node has or is moving to. */
@@ -62,6 +64,12 @@ function isButton({ ariaLabel, target }: Box): boolean {
 const opensMenu = ({ target }: Box): boolean => target?.kind === 'place'
 const expands = ({ target }: Box): boolean => target?.kind === 'agent' || target?.kind === 'group'
 
+/** Speech input needs the visible label in a button's name, even if that label is abbreviated. */
+function accessibleName({ ariaLabel, label = '' }: Box): string | null {
+  if (ariaLabel === undefined) return null
+  return ariaLabel.includes(label) ? ariaLabel : `${ariaLabel}, ${label}`
+}
+
 function ariaRoleOf(box: Box): string | null {
   if (isButton(box)) return 'button'
   return box.ariaLabel === undefined ? null : 'img'
@@ -95,7 +103,7 @@ function drawBoxes(layer: Layer, boxes: readonly Box[], sceneId: string, duratio
     .attr('data-overlay', ({ isOverlay, label }) => (isOverlay && label ? 'label' : booleanAttribute(isOverlay)))
     .attr('data-tip', ({ tip }) => tip ?? null)
     .attr('role', ariaRoleOf)
-    .attr('aria-label', ({ ariaLabel }) => ariaLabel ?? null)
+    .attr('aria-label', accessibleName)
     .attr('aria-pressed', (box) => (isButton(box) && !opensMenu(box) && !expands(box) ? box.isSelected === true : null))
     .attr('aria-expanded', (box) => (isButton(box) && expands(box) ? box.isSelected === true : null))
     .attr('aria-haspopup', (box) => (opensMenu(box) ? 'menu' : null))
@@ -136,4 +144,27 @@ function drawLabels(layer: Layer, labels: readonly Label[], durationMs: number):
     .attr('data-small', ({ isSmall }) => booleanAttribute(isSmall))
     .style('fill', ({ color }) => color ?? null)
     .each(({ y }, i, nodes) => move(nodes[i] as Element, { y }, durationMs))
+}
+
+/** The badge of `widgets/RoleBadge.tsx`, in SVG. */
+function drawAgentIcons(layer: Layer, labels: readonly Label[]): void {
+  const { size, gap } = ICON_PX
+  layer
+    .selectChildren<SVGGElement, Label>()
+    .data(
+      labels.filter(({ icon }) => icon !== undefined),
+      ({ key }) => key,
+    )
+    .join((enter) => {
+      const added = enter.append('g')
+      added.append('rect').attr('width', size).attr('height', size).attr('rx', 4)
+      added
+        .append('path')
+        .attr('d', ROLE_ICONS.agent)
+        .attr('transform', `translate(1.5 1.5) scale(${(size - 3) / 20})`)
+      return added
+    })
+    .filter(recordIfChanged)
+    .attr('data-icon', ({ icon }) => icon ?? null)
+    .attr('transform', ({ x, y }) => `translate(${x - size - gap} ${y - size / 2})`)
 }

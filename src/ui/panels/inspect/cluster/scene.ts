@@ -50,6 +50,8 @@ export interface Label {
   readonly y: number
   readonly text: string
   readonly tone?: 'title' | 'strong' | 'trouble' | undefined
+  /** An agent's icon before the text, which is red for an agent in trouble. */
+  readonly icon?: 'agent' | 'trouble' | undefined
   readonly anchor?: 'end'
   readonly isSmall?: boolean
   readonly color?: string | undefined
@@ -63,6 +65,7 @@ export interface Scene {
 
 export const TEXT_LINE_HEIGHT = 16
 export const CARD_PADDING = 10
+export const ICON_PX = { size: 14, gap: 5 }
 
 /** A scene's height is measured from y = 0, so it grows by `dy`. */
 export function shifted({ height, boxes, labels }: Scene, dx: number, dy: number): Scene {

@@ -187,7 +187,7 @@ function withOverlayLabel(boxes: Box[], { tip: _tip, target: _target, ...merged 
 function shortForms(name: string): string[] {
   const lastSegment = name.slice(name.lastIndexOf('/') + 1)
   const lengths = range(Math.min(lastSegment.length - 1, ABBREVIATION_LENGTH.max), ABBREVIATION_LENGTH.min - 1, -1)
-  return [name, lastSegment, ...lengths.map((length) => `${lastSegment.slice(0, length)}…`)]
+  return [name, lastSegment, ...lengths.map((length) => `${lastSegment.slice(0, length).replace(/[-_.]$/, '')}…`)]
 }
 
 /** Only a serving task, which has passed its checks and really runs, is drawn solid. */

@@ -82,16 +82,16 @@ export function BoxButton({ state, layout, naming: textContext, onExpand }: BoxP
         data-status={statusOf(state)}
         aria-pressed={group ? undefined : isSelected}
         aria-expanded={group ? false : undefined}
-        aria-label={boxLabel(textContext, state)}
+        aria-label={boxLabel(textContext, state, showsDetail)}
         onClick={() => (group ? onExpand(group) : intents.select({ kind: 'component', id: idToSelect(state) }))}
       >
         <span className={styles.name}>
           <b>
             {icon ? <RoleBadge icon={icon} color={color} /> : null}
             {boxName(textContext, state)}
-          </b>
+          </b>{' '}
           {detail === '' ? null : <span className="secondary">{detail}</span>}
-        </span>
+        </span>{' '}
         {stateText === '' ? null : (
           // A new key replays the CSS animation that announces a change of state.
           <span key={stateText} className={styles.pill}>
@@ -102,8 +102,8 @@ export function BoxButton({ state, layout, naming: textContext, onExpand }: BoxP
           <span className={styles.meter} aria-hidden="true">
             <i style={{ width: `${100 * Math.min(1, cpus.used / (cpus.total || 1))}%` }} />
           </span>
-        ) : null}
-        {offers > 0 ? <span className="muted">{t('concept.offers', { count: offers })}</span> : null}
+        ) : null}{' '}
+        {offers > 0 ? <span className="muted">{t('concept.offers', { count: offers })}</span> : null}{' '}
         {unacknowledgedUpdates > 0 ? (
           <span className="muted">{t('concept.waiting', { count: unacknowledgedUpdates })}</span>
         ) : null}

@@ -80,7 +80,7 @@ function drawChips(parent: HTMLElement, placedFlights: readonly PlacedFlight[], 
   // Each button has two spans: the number of the launch step, if any, and the message's name.
   buttons
     .selectAll('span')
-    .data((flight) => [flight.launchStep || '', picture.label(flight)])
+    .data((flight) => [flight.launchStep ? `${flight.launchStep} ` : '', picture.label(flight)])
     .join('span')
     .text(String)
 }

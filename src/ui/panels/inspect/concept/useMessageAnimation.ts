@@ -70,7 +70,8 @@ function pictureOf({ components, layout, naming }: FigureContext, session: Sessi
   const ariaLabel = (flight: Flight): string => {
     const from = messageEndpointName(naming, flight.from)
     const to = messageEndpointName(naming, flight.to)
-    const description = naming.words.t('message.name', { message: label(flight), from, to })
+    const message = flight.launchStep ? `${flight.launchStep} ${label(flight)}` : label(flight)
+    const description = naming.words.t('message.name', { message, from, to })
     return flight.phase === 'delivered' ? description : `${description}, ${naming.words.t(`phase.${flight.phase}`)}`
   }
   const colorOf = ({ phase, messageType, colorOwner }: Flight): string =>

@@ -95,17 +95,18 @@ export function boxStateText({ words }: BoxTextContext, boxState: BoxState): str
   }
 }
 
-/** Accessible name of a box: name, detail and state. */
-export function boxLabel(context: BoxTextContext, boxState: BoxState): string {
+/** Accessible name of a box: its visible texts in their order, then a detail without room, and its agent. */
+export function boxLabel(context: BoxTextContext, boxState: BoxState, showsDetail: boolean): string {
   const { box, waiting: unacknowledgedUpdates, offers } = boxState
   const { words } = context
-  const hostAgent = box.agent !== null && box.role !== 'agent' ? box.agent : ''
+  const detail = boxDetail(context, boxState)
   const parts = [
-    [boxName(context, boxState), boxDetail(context, boxState)].filter(Boolean).join(' '),
-    hostAgent,
+    [boxName(context, boxState), showsDetail ? detail : ''].filter(Boolean).join(' '),
     boxStateText(context, boxState),
     offers > 0 ? words.t('concept.offers', { count: offers }) : '',
-    unacknowledgedUpdates > 0 ? words.t('diagram.waiting', { count: unacknowledgedUpdates }) : '',
+    unacknowledgedUpdates > 0 ? words.t('concept.waiting', { count: unacknowledgedUpdates }) : '',
+    showsDetail ? '' : detail,
+    box.agent !== null && box.role !== 'agent' ? box.agent : '',
   ]
   return words.series(parts.filter(Boolean))
 }

@@ -6,6 +6,7 @@ import { amountText, partOfTotalText } from '#derive/text/amounts.ts'
 import type { QuotaPoint } from '#model/trace/series.ts'
 import type { ReactNode } from 'react'
 import { frameworkName } from '../../../widgets/names.ts'
+import { RoleBadge } from '../../../widgets/RoleBadge.tsx'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import { decidingShareText, type DrfWords, percent, resourceName, skipText, weightedText } from './drfText.ts'
 import styles from './shareCard.module.css'
@@ -155,6 +156,7 @@ export function ShareCard(props: CardProps): ReactNode {
       aria-label={`${index + 1}. ${frameworkName(framework)}${words.colon}${facts.filter(Boolean).join('; ')}`}
     >
       <div className={styles.head}>
+        <RoleBadge icon="scheduler" color={color} />
         <b>{frameworkName(framework)}</b> {hasOwnRoleName ? <i>{words.t('role', { role: entry.role })}</i> : null}{' '}
         <span>{badge}</span>
       </div>
