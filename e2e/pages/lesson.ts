@@ -89,7 +89,7 @@ export class LessonPage {
   private async fillForm(solution: LessonAction): Promise<void> {
     const { dialog, lang } = this.mesoscope
     await expect(dialog).toContainText(this.mesoscope.word('lesson.goal'))
-    const { newApp, operate, work, submit } = TEXTS[lang]
+    const { newApp, work, submit } = TEXTS[lang]
     if (solution.do === 'updateApp') {
       const { env, cmd, cpus, acceptedResourceRoles } = solution.app
       await expect(this.control).toBeFocused()
@@ -101,10 +101,6 @@ export class LessonPage {
     } else if (solution.do === 'submitApp') {
       await dialog.getByRole('textbox', { name: newApp.mem }).fill(String(solution.app.mem))
       await dialog.getByRole('textbox', { name: newApp.instances }).fill('1')
-    } else if (solution.do === 'setQuota') {
-      await expect(dialog.getByLabel(operate['key.role']).first()).toHaveValue(solution.role)
-      for (const key of ['guarantees', 'limits'])
-        await dialog.getByLabel(operate[`key.${key}`]).first().fill(solution[key])
     } else if (solution.do === 'submitProcess') {
       await dialog.getByLabel(work.name, { exact: true }).fill('game')
       await dialog.getByLabel(work.ignoresStop).check()

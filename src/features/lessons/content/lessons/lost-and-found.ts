@@ -1,9 +1,12 @@
-import type { FrameworkDocument } from '#model/scenario/document.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import type { FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import { arrived, filterInstalled, nthSincePreviousPart, sent, userAction } from './events.ts'
 import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
 /** The newest status update of each framework. */
-const BOTH_UPDATES = ['driver:aware', 'driver:unaware'].map((to) => lastRowOf(arrived('StatusUpdateMessage', { to })))
+const BOTH_UPDATES = ['driver:analytics', 'driver:billing'].map((to) =>
+  lastRowOf(arrived('StatusUpdateMessage', { to })),
+)
 
 const PATIENT = {
   kind: 'batch',
@@ -26,23 +29,23 @@ export const LOST_AND_FOUND = lesson({
     frameworks: [
       {
         ...PATIENT,
-        id: 'aware',
+        id: 'analytics',
         capabilities: ['PARTITION_AWARE'],
         startAtMs: 1000,
-        tasks: [{ id: 'new', cpus: 1, mem: 64, runMs: null }],
+        tasks: [{ id: 'indexer', cpus: 1, mem: 64, runMs: null }],
       },
-      { ...PATIENT, id: 'unaware', startAtMs: 3000, tasks: [{ id: 'old', cpus: 1, mem: 64, runMs: null }] },
+      { ...PATIENT, id: 'billing', startAtMs: 3000, tasks: [{ id: 'mailer', cpus: 1, mem: 64, runMs: null }] },
     ],
   },
   // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
       moment: { atMs: 5000 },
-      subjects: [...BOTH_UPDATES, highlight('task', 'new'), highlight('task', 'old')],
+      subjects: [...BOTH_UPDATES, highlight('task', 'indexer'), highlight('task', 'mailer')],
       title: both('Two frameworks, one agent', '两个框架，一个代理节点'),
       text: both(
-        'The framework “aware” has told the master that it is partition-aware: it can handle a task that is temporarily unreachable. The framework “unaware” has not. aware runs the task “new”, and unaware runs the task “old”.',
-        '框架 aware 向管理节点声明自己能感知网络分区，即能处理暂时联系不上的任务。框架 unaware 则没有声明。aware 运行任务 new，unaware 运行任务 old。',
+        'The framework analytics runs the task indexer, and the framework billing runs the task mailer. Only analytics has told the master that it is partition-aware: it can handle a task that is temporarily unreachable.',
+        '框架 analytics 运行任务 indexer，框架 billing 运行任务 mailer。只有 analytics 向管理节点声明自己能感知网络分区，即能处理暂时联系不上的任务。',
       ),
       notes: both(
         'The two frameworks differ only in the capability PARTITION_AWARE.',
@@ -53,8 +56,8 @@ export const LOST_AND_FOUND = lesson({
       subjects: [lastRowOf(sent('PingSlaveMessage')), highlight('agent', 'agent-1')],
       title: both('Everything is fine', '一切正常'),
       text: both(
-        'This was the master’s first ping. The next is due 15 seconds after it.',
-        '这是第一次 ping，此后每 15 秒一次。',
+        'This was the master’s first ping. It pings every 15 seconds (agent_ping_timeout).',
+        '这是第一次 ping，此后每 15 秒一次（agent_ping_timeout）。',
       ),
       question: prediction({
         text: both(
@@ -63,7 +66,7 @@ export const LOST_AND_FOUND = lesson({
         ),
         answers: [
           both('The agent kills both', '两个任务都被代理节点终止'),
-          both('Only “new” survives', '只有 new 存活'),
+          both('Only indexer survives', '只有 indexer 存活'),
           both('Both keep running', '两个任务都继续运行'),
         ],
         correct: 2,
@@ -85,8 +88,8 @@ export const LOST_AND_FOUND = lesson({
       subjects: [CURRENT_ROW, highlight('track', 'agent-1')],
       title: both('A ping goes unanswered', '一次 ping 未应答'),
       text: both(
-        'The agent’s track shows the cut, but the master has not noticed: one missed ping means nothing. By default, Mesos waits for five in a row, which takes 75 seconds. DC/OS waits for 20 pings, about five minutes.',
-        '从时间线可以看到，agent-1 的链路已断，但管理节点还没察觉：丢一次 ping 说明不了什么。Mesos 默认要等连续五次超时，共 75 秒；DC/OS 要等 20 次，约五分钟。',
+        'The link is cut, but one missed ping means nothing to the master. The flag max_agent_ping_timeouts says how many it waits for: five in Mesos (75 seconds), and 20 in DC/OS (five minutes).',
+        '链路已断，但对管理节点来说，丢一次 ping 说明不了什么。要等几次由参数 max_agent_ping_timeouts 决定：Mesos 默认五次（75 秒），DC/OS 是 20 次（五分钟）。',
       ),
       notes: both(
         'The lost ping is drawn with a cross. Nothing happens until four more are missed.',
@@ -107,12 +110,12 @@ export const LOST_AND_FOUND = lesson({
       ),
     },
     {
-      moment: nthSincePreviousPart(2, sent('slaveLost')),
-      subjects: [...BOTH_UPDATES, highlight('task', 'new'), highlight('task', 'old')],
+      moment: nthSincePreviousPart(2, arrived('slaveLost')),
+      subjects: [...BOTH_UPDATES, highlight('task', 'indexer'), highlight('task', 'mailer')],
       title: both('Lost does not mean dead', '丢失不等于已终止'),
       text: both(
-        '{elapsed:2} after the cut, the master marks the agent unreachable. aware gets TASK_UNREACHABLE, and unaware TASK_LOST. Yet both processes are still alive.',
-        '断网 {elapsed:2}后，管理节点把代理节点标记为不可达。aware 收到 TASK_UNREACHABLE，unaware 收到 TASK_LOST。但两个进程其实都还活着。',
+        '{elapsed:2} after the cut, the master marks the agent unreachable. The partition-aware analytics gets TASK_UNREACHABLE, and billing gets TASK_LOST. Yet both processes are still alive.',
+        '断网 {elapsed:2}后，管理节点把代理节点标记为不可达。能感知分区的 analytics 收到 TASK_UNREACHABLE，billing 收到 TASK_LOST。但两个进程其实都还活着。',
       ),
       notes: both(
         'Misconception 9: “lost means dead”. Nothing has changed on the agent.',
@@ -121,7 +124,7 @@ export const LOST_AND_FOUND = lesson({
     },
     {
       moment: { afterMs: 1000 },
-      subjects: [highlight('bar', 'new')],
+      subjects: [highlight('bar', 'indexer')],
       title: both('Wait or replace?', '等待还是替换？'),
       text: both(
         'A scheduler that starts replacements now may end up with duplicate tasks. The right choice depends on the app, so Marathon lets you configure the wait. Here, just repair the network.',
@@ -139,17 +142,17 @@ export const LOST_AND_FOUND = lesson({
     },
     {
       // The agent's resources are offered again after the updates. By then the repair's chapter is complete.
-      moment: filterInstalled('unaware'),
-      subjects: [...BOTH_UPDATES, highlight('bar', 'old')],
+      moment: filterInstalled('billing'),
+      subjects: [...BOTH_UPDATES, highlight('bar', 'mailer')],
       title: both('Both tasks are still running', '两个任务都还在运行'),
       text: both(
-        'With the agent back, both frameworks get TASK_RUNNING, even unaware.',
-        '代理节点回来后，两个框架都收到 TASK_RUNNING，unaware 也不例外。',
+        'With the agent back, both frameworks get TASK_RUNNING, even for the task that was lost.',
+        '代理节点回来后，两个框架都收到 TASK_RUNNING，“丢失”的任务也不例外。',
       ),
       question: prediction({
         text: both(
-          'Now agent-1 really loses power. Which update will unaware get?',
-          '假如 agent-1 这次真的断电，unaware 会收到什么？',
+          'Now agent-1 really loses power. Which update will billing get?',
+          '假如 agent-1 这次真的断电，billing 会收到什么？',
         ),
         answers: [
           both('TASK_FAILED, within seconds', 'TASK_FAILED，几秒之内'),
@@ -159,7 +162,7 @@ export const LOST_AND_FOUND = lesson({
         correct: 1,
         experiment: {
           actions: [{ do: 'powerOff', agent: 'agent-1' }],
-          moment: nthSincePreviousPart(2, sent('slaveLost')),
+          moment: nthSincePreviousPart(2, arrived('slaveLost')),
           subjects: [...BOTH_UPDATES, highlight('agent', 'agent-1')],
         },
         explanation: both(
@@ -215,3 +218,17 @@ export const LOST_AND_FOUND = lesson({
     },
   ],
 })
+
+const EARLIER_NAMES = { analytics: 'aware', billing: 'unaware', indexer: 'new', mailer: 'old' }
+
+const WITH_EARLIER_NAMES = JSON.parse(
+  Object.entries(EARLIER_NAMES).reduce(
+    (json, [name, old]) => json.replaceAll(name, old),
+    JSON.stringify(LOST_AND_FOUND),
+  ),
+) as Lesson
+
+/** Stored runs and links of 1.7 and earlier have other names for the frameworks and tasks. */
+export function lostAndFoundFor(run?: ScenarioDocument): Lesson {
+  return run?.frameworks.some(({ id }) => id === EARLIER_NAMES.billing) ? WITH_EARLIER_NAMES : LOST_AND_FOUND
+}

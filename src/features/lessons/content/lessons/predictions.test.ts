@@ -127,7 +127,7 @@ const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>) => un
     ['Both keep running', (r) => [r.states('agent'), r.count(sent('SIGTERM')), r.count(sent('slaveLost'))], ['', 0, 2]],
     [
       'TASK_LOST, over a minute later',
-      (r) => r.seconds(taskStateSeenBy('TASK_LOST', 'scheduler', { task: 'old' })) > 60,
+      (r) => r.seconds(taskStateSeenBy('TASK_LOST', 'scheduler', { task: 'mailer' })) > 60,
       true,
     ],
   ],

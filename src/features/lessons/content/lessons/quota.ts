@@ -1,16 +1,10 @@
+import type { Lesson, Part, Task } from '#model/lesson/document.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { arrived, nthSincePreviousPart, sent, taskStateSeenBy, userAction } from './events.ts'
 import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
-/**
- * Quota: guarantees are served first, resources are held back for them, and limits are enforced. Source:
- * docs/reference/mesos.md#allocation-round, #quota-and-reservations.
- */
-export const QUOTA = lesson({
-  id: 'quota',
-  title: both('Quota and roles', '配额与角色'),
-  subtitle: both('How does a role get what it was promised?', '承诺给一个角色的资源怎样兑现？'),
-  summary: both('Guarantees, headroom and limits.', '保证量、余量与上限。'),
-  scenario: {
+function cluster({ devTasks, prodAtMs }: Record<'devTasks' | 'prodAtMs', number>): ScenarioDocument {
+  return {
     version: 1,
     title: both('Lesson 4: quota and roles', '第 4 课：配额与角色'),
     seed: 4,
@@ -21,7 +15,7 @@ export const QUOTA = lesson({
         kind: 'batch',
         role: 'dev',
         refuseMs: 1000,
-        tasks: [{ id: 'd', count: 400, cpus: 2, mem: 512, runMs: 4000, perOffer: null }],
+        tasks: [{ id: 'd', count: devTasks, cpus: 2, mem: 512, runMs: 4000, perOffer: null }],
       },
       {
         id: 'prod',
@@ -29,10 +23,22 @@ export const QUOTA = lesson({
         role: 'prod',
         startAtMs: 1000,
         refuseMs: 1000,
-        tasks: [{ id: 'p', count: 3, cpus: 2, mem: 512, atMs: 20_000, runMs: null, perOffer: null }],
+        tasks: [{ id: 'p', count: 3, cpus: 2, mem: 512, atMs: prodAtMs, runMs: null, perOffer: null }],
       },
     ],
-  },
+  }
+}
+
+/**
+ * Quota: guarantees are served first, resources are held back for them, and limits are enforced. Source:
+ * docs/reference/mesos.md#allocation-round, #quota-and-reservations.
+ */
+export const QUOTA = lesson({
+  id: 'quota',
+  title: both('Quota and roles', '配额与角色'),
+  subtitle: both('How does a role get what it was promised?', '承诺给一个角色的资源怎样兑现？'),
+  summary: both('Guarantees, headroom and limits.', '保证量、余量与上限。'),
+  scenario: { ...cluster({ devTasks: 10, prodAtMs: 7000 }), roles: { prod: { quota: { limits: 'cpus:4' } } } },
   // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
@@ -40,8 +46,8 @@ export const QUOTA = lesson({
       subjects: [highlight('agent', 'node-1'), highlight('agent', 'node-2')],
       title: both('Two roles share two agents', '两个角色共享两个代理节点'),
       text: both(
-        'Mesos shares resources among roles. The role dev has a queue of 400 tasks that take four seconds each; its share counts what it uses and what it is offered (hatched). The role prod will have a few important tasks later.',
-        'Mesos 在角色之间分配资源。角色 dev 有 400 个任务在排队，每个运行四秒；它的份额包括正在使用的资源和邀约中的资源（斜线部分）。角色 prod 稍后才会有几个重要的任务。',
+        'Mesos shares resources among roles. The role dev has a queue of tasks that take four seconds each; its share counts what it uses and what it is offered (hatched). The role prod will have a few important tasks later.',
+        'Mesos 在角色之间分配资源。角色 dev 有一批任务在排队，每个运行四秒；它的份额包括正在使用的资源和邀约中的资源（斜线部分）。角色 prod 稍后才会有几个重要的任务。',
       ),
       notes: both(
         'Resources are shared between roles, and frameworks belong to roles. Use two of the audience’s teams instead of dev and prod.',
@@ -66,17 +72,14 @@ export const QUOTA = lesson({
       subjects: [CURRENT_ROW, highlight('agent', 'node-1'), highlight('agent', 'node-2')],
       title: both('prod comes too late', 'prod 来晚了'),
       text: both(
-        'prod has the lower share, but its offers contain no CPUs: dev is using all {cpus:dev}. An operator can set resources aside for prod with a quota.',
-        'prod 的份额更低，但它收到的邀约里没有 CPU：{cpus:dev} 个全被 dev 占用。运维人员可以用配额为 prod 留出资源。',
+        'prod has the lower share, but its offers contain no CPUs: dev is using all {cpus:dev}. A quota has two parts: a limit caps a role, and a guarantee sets resources aside for it.',
+        'prod 的份额更低，但它收到的邀约里没有 CPU：{cpus:dev} 个全被 dev 占用。配额有两部分：上限限制角色的用量，保证量则为它留出资源。',
       ),
       task: {
-        text: both(
-          'Give role prod a guarantee and a limit of 4 CPUs and 2 GB.',
-          '为角色 prod 保证 4 个 CPU 和 2 GB 内存，并以此为上限。',
-        ),
-        hint: both('Mesos writes that amount as cpus:4;mem:2048.', '这个数量在 Mesos 中写作 cpus:4;mem:2048。'),
+        text: both('Guarantee role prod 4 CPUs.', '为角色 prod 保证 4 个 CPU。'),
+        hint: both('Type the number.', '请直接输入数字。'),
         event: userAction('setQuota', { role: 'prod' }),
-        solution: { do: 'setQuota', role: 'prod', guarantees: 'cpus:4;mem:2048', limits: 'cpus:4;mem:2048' },
+        solution: { do: 'setQuota', role: 'prod', guarantees: 'cpus:4', limits: 'cpus:4' },
       },
       notes: both(
         'Ask what would help prod. A weight? It would come too late as well.',
@@ -144,12 +147,12 @@ export const QUOTA = lesson({
       ),
     },
     {
-      moment: { ...arrived('DECLINE', { from: 'driver:prod' }), fromMs: 25_000 },
-      subjects: [lastRowOf(sent('ACCEPT', { from: 'driver:dev' })), CURRENT_ROW, highlight('share', 'prod')],
+      moment: taskStateSeenBy('TASK_STAGING', 'master', { framework: 'dev' }),
+      subjects: [lastRowOf(sent('ACCEPT', { from: 'driver:dev' })), highlight('share', 'prod')],
       title: both('The limit caps the role', '上限封住了角色的用量'),
       text: both(
-        'prod has a third task, but with {cpus:prod} CPUs it has reached its limit. dev’s tasks have just ended, yet their CPUs go to dev again. prod’s offer has none.',
-        'prod 还有第三个任务，但 {cpus:prod} 个 CPU 已达上限。dev 的任务刚刚结束，空出的 CPU 却又给了 dev；prod 的邀约里没有 CPU。',
+        'prod has a third task, but with {cpus:prod} CPUs it has reached its limit. dev’s tasks have just ended, yet their CPUs go to dev again.',
+        'prod 还有第三个任务，但 {cpus:prod} 个 CPU 已达上限。dev 的任务刚刚结束，空出的 CPU 却又给了 dev。',
       ),
       question: prediction({
         text: both(
@@ -163,7 +166,7 @@ export const QUOTA = lesson({
         ],
         correct: 1,
         experiment: {
-          actions: [{ do: 'setQuota', role: 'prod', guarantees: 'cpus:4;mem:2048', limits: 'cpus:6;mem:4096' }],
+          actions: [{ do: 'setQuota', role: 'prod', guarantees: 'cpus:4', limits: 'cpus:6' }],
           moment: taskStateSeenBy('TASK_RUNNING', 'scheduler', { task: 'p-2' }),
           subjects: [CURRENT_ROW, highlight('track', 'shares')],
         },
@@ -220,3 +223,32 @@ export const QUOTA = lesson({
     },
   ],
 })
+
+const SET_WHOLE_QUOTA: Task = {
+  text: both(
+    'Give role prod a guarantee and a limit of 4 CPUs and 2 GB.',
+    '为角色 prod 保证 4 个 CPU 和 2 GB 内存，并以此为上限。',
+  ),
+  hint: both('Mesos writes that amount as cpus:4;mem:2048.', '这个数量在 Mesos 中写作 cpus:4;mem:2048。'),
+  event: userAction('setQuota', { role: 'prod' }),
+  solution: { do: 'setQuota', role: 'prod', guarantees: 'cpus:4;mem:2048', limits: 'cpus:4;mem:2048' },
+}
+
+function withWholeQuota(part: Part): Part {
+  const { task, question } = part
+  if (task) return { ...part, task: SET_WHOLE_QUOTA }
+  if (!question || question.predicts) return part
+  const actions = [{ do: 'setQuota', role: 'prod', guarantees: 'cpus:4;mem:2048', limits: 'cpus:6;mem:4096' }] as const
+  return { ...part, question: { ...question, answers: question.answers?.map((one) => ({ ...one, actions })) ?? [] } }
+}
+
+const WITHOUT_LIMIT: Lesson = {
+  ...QUOTA,
+  scenario: cluster({ devTasks: 400, prodAtMs: 20_000 }),
+  parts: QUOTA.parts.map(withWholeQuota),
+}
+
+/** Stored runs and links of 1.7 and earlier begin without a limit, which the learner sets with the guarantee. */
+export function quotaFor(run?: ScenarioDocument): Lesson {
+  return run && !run.roles?.['prod'] ? WITHOUT_LIMIT : QUOTA
+}

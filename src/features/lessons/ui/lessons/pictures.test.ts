@@ -65,7 +65,10 @@ describe('a lesson’s picture', { tags: 'long' }, () => {
 
   it('shows the time of a row that has joined another chapter, and of the row after it', async () => {
     const { rows } = await pictureOf(7, 1, { rowsInView: 20 })
-    expect(rows.slice(0, 2)).toMatchObject([{ label: 'new running on agent-1', showsTime: true }, { showsTime: true }])
+    expect(rows.slice(0, 2)).toMatchObject([
+      { label: 'indexer running on agent-1', showsTime: true },
+      { showsTime: true },
+    ])
   })
 
   it.each([

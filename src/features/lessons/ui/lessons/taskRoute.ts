@@ -8,6 +8,7 @@
 import type { Words } from '#content/locales/words.ts'
 import type { Workload } from '#derive/history/types.ts'
 import type { LessonAction } from '#model/lesson/document.ts'
+import { formatResources } from '#model/resources.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { submittableKinds } from '#store/session/work.ts'
 import { actionLabel } from '#ui/acting/actionLabel.ts'
@@ -135,10 +136,11 @@ function inShares(page: Page, action: LessonAction & { readonly do: 'setWeight' 
   const hasTasks = frameworks.some((one) => one.kind === 'batch' && one.tasks.length > 0)
   const quotas = labelled('summary', t(hasTasks ? 'set.quotaAndTasks' : 'set.quota'))
   // A stepper sets one of the two.
+  const changesLimit = action.limits !== formatResources(page.scenario.roles[action.role]?.quota?.limits ?? [])
   const field =
-    action.guarantees && action.limits
+    action.guarantees && changesLimit
       ? labelled('button', t('set.others'))
-      : labelled('label', t(action.limits ? 'set.limit' : 'set.guarantee'))
+      : labelled('label', t(changesLimit ? 'set.limit' : 'set.guarantee'))
   return via(quotas, { ...field, legend: t('set.title', { name }) })
 }
 
