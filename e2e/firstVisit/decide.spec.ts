@@ -50,7 +50,7 @@ test('opens from Learn, keeps its address through a reload, and fits a laptop', 
   const deciding = new Deciding(page)
   await page.setViewportSize({ width: 1366, height: 650 })
   await page.goto('/#/story/learn')
-  await page.getByRole('button', { name: mesoscope.word('learn.decide'), exact: true }).click()
+  await page.getByRole('button', { name: `Start: ${mesoscope.word('learn.decide')}`, exact: true }).click()
   await deciding.button('decline').click()
   await expect(page.getByText(deciding.word('later.revived'))).toBeVisible()
   await expect(page.getByText(deciding.word('master.hasAnswer'))).toBeInViewport({ ratio: 1 })

@@ -79,7 +79,7 @@ export default {
   'ending.noChallenge': 'There is no challenge “{id}”.',
   'lesson.seen': 'seen, {n} of {of} questions answered',
   'learn.course': 'First course',
-  'learn.course.text': 'New to Mesos? Take the first course: lessons {list}, about {minutes} minutes in total.',
+  'learn.course.text': 'New to Mesos? Take these five lessons in order, in about {minutes} minutes.',
   'topic.offers': 'Launches and offers',
   'topic.sharing': 'Sharing a cluster',
   'topic.tasks': 'Status updates and executors',

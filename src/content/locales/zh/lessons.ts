@@ -74,7 +74,7 @@ export default {
   'ending.noChallenge': '没有名为“{id}”的挑战。',
   'lesson.seen': '已看完，回答了 {n}/{of} 个问题',
   'learn.course': '入门课程',
-  'learn.course.text': '刚接触 Mesos？先学入门课程：第 {list} 课，共约 {minutes} 分钟。',
+  'learn.course.text': '刚接触 Mesos？按顺序学这五课，共约 {minutes} 分钟。',
   'topic.offers': '启动与邀约',
   'topic.sharing': '共享集群',
   'topic.tasks': '状态更新与执行器',

@@ -27,7 +27,7 @@ import type { Action } from '#model/scenario/document.ts'
 import { withAction } from '#model/scenario/edit.ts'
 import { CHALLENGES } from '../gallery/lessons.ts'
 import { taskStateSeenBy } from './events.ts'
-import { LESSONS, loadLessons } from './index.ts'
+import { FIRST_COURSE, LESSONS, loadLessons } from './index.ts'
 import { outcomeOf, played, scenarioOf, traceOf } from './runs.fixture.ts'
 import { TOPICS } from './topics.ts'
 
@@ -160,9 +160,9 @@ describe('the lessons', () => {
     expect(new Set(lessons.map(({ id }) => id)).size).toBe(LESSONS.length)
   })
 
-  it('and the challenges each belong to one topic', () => {
-    expect(TOPICS.flatMap((topic) => topic.lessons)).toEqual(LESSONS.map(({ id }) => id))
-    expect(TOPICS.flatMap((topic) => topic.challenges).toSorted()).toEqual(CHALLENGES.map(({ id }) => id).toSorted())
+  it('each belong to the first course or to one topic', () => {
+    const others = LESSONS.map(({ id }) => id).filter((id) => !FIRST_COURSE.includes(id))
+    expect(TOPICS.flatMap((topic) => topic.lessons)).toEqual(others)
   })
 
   it('keep the released numbers of their parts, which links and stored progress name', () => {

@@ -47,7 +47,7 @@ export function Gallery(): ReactNode {
   const progress = useStore(learnerProgressStore(useApp()), ({ lessons }) => lessons)
   const solved = CHALLENGES.filter(({ id }) => progress[id]?.done)
   return (
-    <div className={styles.gallery}>
+    <div>
       <p className="secondary">
         {t('gallery.note')}
         {gap}

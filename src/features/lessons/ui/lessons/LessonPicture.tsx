@@ -69,6 +69,13 @@ const REFUSAL = [message('offer', 1, 0), message('decline', 0, 1)]
 const PICTURE_BY_LESSON_ID: Readonly<Record<string, ReactNode>> = {
   'twelve-steps': sequenceDiagram(ALL_LANES, [...LAUNCH, message('status', 3, 2)]),
   'saying-no': sequenceDiagram(['scheduler', 'master'], [...REFUSAL, ...REFUSAL]),
+  // An app on its way into an offer.
+  decide: [
+    block('guaranteed', 10, 22, 18, 16),
+    <path key="into" data-paint="arrow" d="M33 30h12m-4-4l4 4-4 4" />,
+    block('capacity', 50, 12, 36, 36),
+    block('task', 54, 32, 14, 12),
+  ],
   // Two shares as bars; an arrow points at the lower one.
   'who-is-next': [
     block('capacity', 10, 12, 76, 14),

@@ -1,5 +1,4 @@
-/** Lists lessons and challenges by topic, then the user's own, with buttons to clear, export and import progress. */
-import { CHALLENGES } from '#features/lessons/content/gallery/lessons.ts'
+/** Lists the first course, the other lessons by topic and the user's own, with buttons that manage the progress. */
 import { type BuiltInLesson, FIRST_COURSE, loadLessons } from '#features/lessons/content/lessons/index.ts'
 import { documentText } from '#content/locales/documentText.ts'
 import { TOPICS } from '#features/lessons/content/lessons/topics.ts'
@@ -21,7 +20,7 @@ import { type ReactNode, use, useState } from 'react'
 import { useStore } from 'zustand'
 import { saveText } from '#ui/panels/share/dialog/files.ts'
 import { NOW_YOU_DECIDE } from '#ui/story/labLinks.ts'
-import { Button } from '#ui/widgets/Button.tsx'
+import { Button, IconButton } from '#ui/widgets/Button.tsx'
 import { Icon } from '#ui/widgets/Icon.tsx'
 import { askForFiles } from '#ui/widgets/askForFiles.ts'
 import { useApp, useWords } from '#ui/widgets/context.ts'
@@ -48,10 +47,16 @@ function ProgressButtons(): ReactNode {
   }
   return (
     <section className={styles.progress} aria-label={t('learn.progress')}>
-      <p className={styles.note}>{t('learn.progress.text')}</p>
-      <Button onClick={() => clearLearning(progressStore)}>{t('learn.progress.clear')}</Button>
-      <Button onClick={exportFile}>{t('learn.progress.export')}</Button>
-      <Button onClick={() => askForFiles('oneJsonFile', importFile)}>{t('learn.progress.import')}</Button>
+      <p className="muted grow">{t('learn.progress.text')}</p>
+      <Button variant="bare" onClick={() => clearLearning(progressStore)}>
+        {t('learn.progress.clear')}
+      </Button>
+      <Button variant="bare" onClick={exportFile}>
+        {t('learn.progress.export')}
+      </Button>
+      <Button variant="bare" onClick={() => askForFiles('oneJsonFile', importFile)}>
+        {t('learn.progress.import')}
+      </Button>
       {isFileInvalid ? <p role="alert">{t('learn.progress.refused')}</p> : null}
     </section>
   )
@@ -65,122 +70,109 @@ interface LessonItemProps {
   readonly isNext: boolean
 }
 
-/** A lesson in the list: its question, length, progress, and a button to start it. */
+/** A lesson's picture, title and progress. A click anywhere on it starts or continues the lesson. */
 function LessonItem({ lesson, n, progress, isNext }: LessonItemProps): ReactNode {
   const app = useApp()
   const { t, lang, colon } = useWords('lessons')
-  const title = t('lesson.name', { n, title: documentText(lesson.title, lang) })
-  const progressState = progressStateOf(lesson, progress)
+  const title = documentText(lesson.title, lang)
+  const name = t('lesson.name', { n, title })
+  const state = progressStateOf(lesson, progress)
   const isBegun = progress !== undefined && !progress.done
-  const actions = [
-    ...(isBegun ? [{ label: t('goOn'), run: () => void continueLesson(app, lesson) }] : []),
-    { label: t(progress ? 'lesson.again' : 'lesson.begin'), run: () => void beginLesson(app, lesson) },
-    { label: t('handout'), run: () => openDialog(app.panels, 'handout', lesson.id) },
-  ]
-  const state = progress?.done ? 'done' : isNext ? 'next' : 'ahead'
-  const notes = [t('minutes', { count: lessonMinutes(lesson) })]
-  if (progressState === 'seen')
-    notes.push(t('lesson.seen', { n: progress?.answered?.length ?? 0, of: scoredParts(lesson).length }))
-  else if (isBegun) notes.push(t('lesson.reached', { n: progress.reached, of: lesson.parts.length }))
-  if (progress?.done) notes.push(t('lesson.done'))
+  const action = t(isBegun ? 'goOn' : progress ? 'lesson.again' : 'lesson.begin')
+  const status = {
+    new: t('minutes', { count: lessonMinutes(lesson) }),
+    started: t('lesson.reached', { n: progress?.reached ?? 0, of: lesson.parts.length }),
+    seen: t('lesson.seen', { n: progress?.answered?.length ?? 0, of: scoredParts(lesson).length }),
+    completed: t('lesson.done'),
+  }[state]
   return (
-    <li className={styles.stop} data-state={state} data-lesson={lesson.id} data-progress={progressState}>
-      <span className={styles.place} aria-hidden="true">
-        {progress?.done ? <Icon name="check" /> : n}
-      </span>
+    <li className={styles.lesson} data-lesson={lesson.id} data-progress={state}>
       <LessonPicture id={lesson.id} />
       <div className={styles.about}>
-        <h4>{documentText(lesson.subtitle, lang)}</h4>
-        <p>{title}</p>
-        <p className={styles.note}>
-          {FIRST_COURSE.includes(lesson.id) ? <b className={styles.course}>{t('learn.course')}</b> : null}{' '}
-          {notes.join(' · ')}
+        <h4>{title}</h4>
+        <p>
+          {t('lesson.name', { n, title: status })}
+          {state === 'completed' ? <Icon name="check" /> : null}
         </p>
       </div>
-      <div className={styles.lessonActions}>
-        {actions.map(({ label, run }, i) => (
-          <Button
-            key={label}
-            variant={i > 0 ? 'bare' : isNext ? 'primary' : 'outline'}
-            data-first={i === 0 && isNext ? '' : undefined}
-            aria-label={`${label}${colon}${title}`}
-            onClick={run}
-          >
-            {label}
-          </Button>
-        ))}
-      </div>
+      <Button
+        variant={isNext ? 'primary' : 'outline'}
+        className={styles.start}
+        data-first={isNext ? '' : undefined}
+        aria-label={`${action}${colon}${name}`}
+        aria-description={documentText(lesson.subtitle, lang)}
+        onClick={() => void (isBegun ? continueLesson(app, lesson) : beginLesson(app, lesson))}
+      >
+        {action}
+      </Button>
+      <IconButton
+        icon="file"
+        className={styles.handout}
+        label={t('handout')}
+        aria-label={`${t('handout')}${colon}${name}`}
+        onClick={() => openDialog(app.panels, 'handout', lesson.id)}
+      />
     </li>
-  )
-}
-
-function TopicChallenges({ ids }: { readonly ids: readonly string[] }): ReactNode {
-  const app = useApp()
-  const { t, lang } = useWords('lessons')
-  const solved = useWords('gallery').t('gallery.solved')
-  const saved = useStore(learnerProgressStore(app), (state) => state.lessons)
-  if (ids.length === 0) return null
-  return (
-    <div className={styles.challenges}>
-      <span>{t('learn.challenges')}</span>
-      {CHALLENGES.filter(({ id }) => ids.includes(id)).map((challenge) => (
-        <Button
-          key={challenge.id}
-          aria-description={saved[challenge.id]?.done ? solved : undefined}
-          onClick={() => beginLesson(app, challenge)}
-        >
-          {saved[challenge.id]?.done ? <Icon name="check" /> : null}
-          {documentText(challenge.title, lang)}
-        </Button>
-      ))}
-    </div>
   )
 }
 
 function DecideEntry(): ReactNode {
   const app = useApp()
-  const { t } = useWords('lessons')
+  const { t, colon } = useWords('lessons')
   return (
-    <div className={styles.challenges}>
-      <Button onClick={() => void applyHandover(app, NOW_YOU_DECIDE)}>{t('learn.decide')}</Button>
-      <span>{t('learn.decide.text')}</span>
-    </div>
+    <li className={styles.lesson}>
+      <LessonPicture id="decide" />
+      <div className={styles.about}>
+        <h4>{t('learn.decide')}</h4>
+        <p>{t('learn.decide.text')}</p>
+      </div>
+      <Button
+        className={styles.start}
+        aria-label={`${t('lesson.begin')}${colon}${t('learn.decide')}`}
+        onClick={() => void applyHandover(app, NOW_YOU_DECIDE)}
+      >
+        {t('lesson.begin')}
+      </Button>
+    </li>
   )
 }
 
 export function Lessons(): ReactNode {
-  const { t, list } = useWords('lessons')
+  const { t } = useWords('lessons')
   const saved = useStore(learnerProgressStore(useApp()), (state) => state.lessons)
   const lessons = use(loadAllOnce())
-  const withIds = (ids: readonly string[]) => lessons.filter(({ id }) => ids.includes(id))
-  const numberOf = (lesson: BuiltInLesson): number => lessons.indexOf(lesson) + 1
-  const course = withIds(FIRST_COURSE)
+  const course = lessons.filter(({ id }) => FIRST_COURSE.includes(id))
+  const others = lessons.filter((lesson) => !course.includes(lesson))
   const firstIn = (state: ProgressState) =>
-    [...course, ...lessons].find((lesson) => progressStateOf(lesson, saved[lesson.id]) === state)
+    [...course, ...others].find((lesson) => progressStateOf(lesson, saved[lesson.id]) === state)
   const next = firstIn('started') ?? firstIn('new') ?? firstIn('seen')
+  const itemOf = (lesson: BuiltInLesson): ReactNode => (
+    <LessonItem
+      key={lesson.id}
+      lesson={lesson}
+      n={lessons.indexOf(lesson) + 1}
+      progress={saved[lesson.id]}
+      isNext={lesson === next}
+    />
+  )
   return (
     <>
-      <p className={styles.note}>
-        {t('learn.course.text', { list: list(course.map(numberOf).map(String)), minutes: sum(course, lessonMinutes) })}
-      </p>
-      {TOPICS.map((topic) => (
-        <section key={topic.id} className={styles.topic} aria-label={t(`topic.${topic.id}`)}>
-          <h3>{t(`topic.${topic.id}`)}</h3>
-          <ol>
-            {withIds(topic.lessons).map((lesson) => (
-              <LessonItem
-                key={lesson.id}
-                lesson={lesson}
-                n={numberOf(lesson)}
-                progress={saved[lesson.id]}
-                isNext={lesson === next}
-              />
-            ))}
-          </ol>
-          {topic.id === 'offers' ? <DecideEntry /> : null}
-          <TopicChallenges ids={topic.challenges} />
-        </section>
-      ))}
+      <section className={styles.course} aria-label={t('learn.course')}>
+        <h3>{t('learn.course')}</h3>
+        <p>{t('learn.course.text', { minutes: sum(course, lessonMinutes) })}</p>
+        <ol>{course.map(itemOf)}</ol>
+      </section>
+      <div className={styles.topics}>
+        {TOPICS.map(({ id: topic, lessons: ids }) => (
+          <section key={topic} aria-label={t(`topic.${topic}`)}>
+            <h3>{t(`topic.${topic}`)}</h3>
+            <ul>
+              {others.filter(({ id }) => ids.some((one) => one === id)).map(itemOf)}
+              {topic === 'offers' ? <DecideEntry /> : null}
+            </ul>
+          </section>
+        ))}
+      </div>
       <OwnLessons />
       <ProgressButtons />
     </>
