@@ -25,9 +25,6 @@ export default {
   'decline.time': 'How long to decline the offer for',
   'decline.about':
     'The master will not offer you {agent} during that time, unless more becomes free there or you ask for offers again.',
-  'layer.application': 'Application',
-  'layer.service': 'Service',
-  'layer.core': 'Core',
   master: 'Master',
   'master.awaitsAnswer': 'waiting for you',
   'master.hasAnswer': 'has your answer',

@@ -101,7 +101,7 @@ export function AllocatorQuestion(navigation: NavigationProps): ReactNode {
   const correctName = frameworkName(decision.framework)
   return (
     <div className={styles.told}>
-      <Intro title={t('allocator.title')}>
+      <Intro icon="master" title={t('allocator.title')}>
         <p>{t('allocator.about', { agent: NEW_AGENT, amount: words.amount(free) })}</p>
       </Intro>
       <Holdings

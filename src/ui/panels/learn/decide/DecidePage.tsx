@@ -1,7 +1,6 @@
 /**
  * The page “Now you decide”: the user first answers an offer as the scheduler, then chooses between two frameworks as
- * the allocator. It runs the scenario `you-decide`, and is drawn in three layers: application (the apps), service (the
- * scheduler) and core (the master).
+ * the allocator. It runs the scenario `you-decide`.
  */
 import {
   findSchedulerAnswer,
@@ -22,13 +21,14 @@ import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { Button, CommandButton } from '../../../widgets/Button.tsx'
 import { useApp } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
+import { RoleBadge } from '../../../widgets/RoleBadge.tsx'
 import { AllocatorQuestion } from './AllocatorQuestion.tsx'
 import styles from './decide.module.css'
 import { type DecideWords, useDecideWords } from './decideWords.ts'
 import { OfferCard, offerScaleStyle } from './OfferFigure.tsx'
 import { OfferQuestion } from './OfferQuestion.tsx'
 import { type AnsweredOffer, launchesSameApps, OfferResult, SchedulerCard } from './OfferResult.tsx'
-import { Intro, LayerLabel, type NavigationProps, NextButtons } from './pageParts.tsx'
+import { Intro, type NavigationProps, NextButtons } from './pageParts.tsx'
 import { useFirstDecision, useTraceAfter } from './useDecisionRun.ts'
 
 const isOfferToMarathon = ({ kind, framework }: Decision): boolean => kind === 'answer' && framework === 'marathon'
@@ -39,12 +39,12 @@ const SETTLE_MS = 10_000
 /** The page's stages, by the master's status: the scheduler question, its outcome, and the allocator question. */
 type Stage = { master: 'awaitsAnswer' } | { master: 'hasAnswer' | 'playedByUser'; answered: AnsweredOffer }
 
-function MasterLayer({ status }: { readonly status: Stage['master'] }): ReactNode {
+function MasterBox({ status }: { readonly status: Stage['master'] }): ReactNode {
   const { t } = useDecideWords()
   return (
     <div className={styles.core}>
-      <LayerLabel layer="core" />
       <div className={styles.master}>
+        <RoleBadge icon="master" />
         <b>{t('master')}</b>
         {t(`master.${status}`)}
       </div>
@@ -165,7 +165,7 @@ export function DecidePage(): ReactNode {
           <div className={styles.frame}>
             <div className={styles.page}>
               {content()}
-              <MasterLayer status={stage.master} />
+              <MasterBox status={stage.master} />
             </div>
           </div>
         </Dialog.Popup>

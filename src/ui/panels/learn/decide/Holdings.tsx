@@ -2,6 +2,7 @@
 import type { Contenders } from '#derive/decide/contenders.ts'
 import type { CSSProperties, ReactNode } from 'react'
 import { frameworkName } from '../../../widgets/names.ts'
+import { RoleBadge } from '../../../widgets/RoleBadge.tsx'
 import styles from './decide.module.css'
 import { type DecideWords, useDecideWords } from './decideWords.ts'
 import { useOwnerColor } from './useOwnerColor.ts'
@@ -26,7 +27,10 @@ export function Holdings({ contenders: { total, frameworks }, first, button }: H
     <ul className={styles.contenders}>
       {byName.map(({ used, framework, resource: dominant }) => (
         <li key={framework} style={colorOf({ framework, app: null })} data-first={framework === first || undefined}>
-          <h3>{t(framework === first ? 'holds.first' : 'holds', { framework: frameworkName(framework) })}</h3>
+          <h3>
+            <RoleBadge icon="scheduler" color="var(--color)" />
+            {t(framework === first ? 'holds.first' : 'holds', { framework: frameworkName(framework) })}
+          </h3>
           <div className={styles.gauges}>
             {GAUGES.map(({ resource, text, unit }) => {
               const fraction = used[resource] / (total[resource] || 1)

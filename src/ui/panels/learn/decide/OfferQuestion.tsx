@@ -7,7 +7,7 @@ import { Segmented } from '../../../widgets/Segmented.tsx'
 import { AppBlock } from './AppBlock.tsx'
 import styles from './decide.module.css'
 import { useDecideWords } from './decideWords.ts'
-import { Intro, LayerLabel } from './pageParts.tsx'
+import { Intro } from './pageParts.tsx'
 import { OfferFigure, offerScaleStyle } from './OfferFigure.tsx'
 import { useOwnerColor } from './useOwnerColor.ts'
 
@@ -78,7 +78,6 @@ export function OfferQuestion({ choice, onAnswer }: QuestionProps): ReactNode {
   return (
     <div className={styles.question} style={offerScaleStyle(choice)}>
       <fieldset className={styles.shelf} aria-label={waitingText}>
-        <LayerLabel layer="application" />
         <p className={styles.waits}>
           <b>{waitingText}</b>
           <span>{t('scale')}</span>
@@ -97,7 +96,7 @@ export function OfferQuestion({ choice, onAnswer }: QuestionProps): ReactNode {
           />
         ))}
       </fieldset>
-      <Intro title={t('scheduler.title')}>
+      <Intro icon="scheduler" title={t('scheduler.title')}>
         <p>{t('scheduler.about')}</p>
       </Intro>
       <div className={styles.card}>
