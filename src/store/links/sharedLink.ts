@@ -18,10 +18,11 @@ export function introOf(session: Session, { lesson }: OpenPanels, includesSecret
   return { ...headline, note: session.drafts[NOTE_DRAFT] ?? '' }
 }
 
-/** `?lesson=ID` for a built-in lesson that is at its first part, with its run unchanged. */
-function shortLessonLink(session: Session, { lesson, part }: OpenPanels): string | null {
-  if (lesson?.id === undefined || part > 0) return null
-  return sameDocument(lesson.scenario, currentBranch(session).document) ? `?lesson=${lesson.id}` : null
+/** `?lesson=ID` for a built-in lesson: at its first part with its run unchanged, or at the end of its presentation. */
+function shortLessonLink(session: Session, { lesson, part, presenting, isAtEnding }: OpenPanels): string | null {
+  if (lesson?.id === undefined) return null
+  const isAtStart = part === 0 && sameDocument(lesson.scenario, currentBranch(session).document)
+  return isAtStart || (presenting && isAtEnding) ? `?lesson=${lesson.id}` : null
 }
 
 /** What follows the page's address in a link, without `introOf`. Null if the scenario is too large. */

@@ -3,7 +3,7 @@
  * the page or in a separate window; B blanks the screen; Esc ends the presentation and restores the page.
  */
 import { pressNext } from '#features/lessons/store/learning/lessonNext.ts'
-import { pressBack } from '#features/lessons/store/learning/lessonPlay.ts'
+import { goToPart, pressBack } from '#features/lessons/store/learning/lessonPlay.ts'
 import { LessonRunner } from '#features/lessons/ui/lessons/LessonSlot.tsx'
 import { hasSubjectKind } from '#model/lesson/document.ts'
 import { runCommand } from '#store/commands/commands.ts'
@@ -100,6 +100,7 @@ export function Presentation(): ReactNode {
     if (command === 'end') return isWhatIf ? closeWhatIf(app) : end()
     if (command === 'blank' || isBlank) setBlank(!isBlank)
     else if (command === 'notes') setShowsNotesOverlay(!showsNotesOverlay)
+    else if (command === 'first') void (lesson ? goToPart(app, 0) : runCommand(app, 'toStart'))
     else if (lesson) void (command === 'forward' ? pressNext(app) : pressBack(app))
     else if (command === 'forward') app.playback.playLaunchStep(app.reducedMotion())
     else app.playback.previousLaunchStep()

@@ -2,7 +2,7 @@
 import { useApp } from '../../../widgets/context.ts'
 import { useListener } from '../../../widgets/useListener.ts'
 
-export type PresenterCommand = 'forward' | 'backward' | 'blank' | 'notes' | 'end'
+export type PresenterCommand = 'forward' | 'backward' | 'first' | 'blank' | 'notes' | 'end'
 
 const PRESSES: Readonly<Record<string, PresenterCommand>> = {
   PageDown: 'forward',
@@ -13,6 +13,7 @@ const PRESSES: Readonly<Record<string, PresenterCommand>> = {
   ArrowLeft: 'backward',
   ArrowUp: 'backward',
   p: 'backward',
+  Home: 'first',
   b: 'blank',
   B: 'blank',
   s: 'notes',
