@@ -23,6 +23,8 @@ const MIN_BAR_PX = 3
 /** Marks that are closer than this are drawn as one. */
 const MIN_MARK_GAP_PX = 8
 const GLYPH_PX = 12
+/** Space above a row that has no head. */
+const BARS_GAP_PX = 3
 /** A finger hits a mark from this far. */
 const REACH_PX = 20
 /** Space above the line of the highest DRF share. */
@@ -175,11 +177,25 @@ function shareCurves(lines: readonly ShareLine[], band: Band, { axis, seenMs }: 
   })
 }
 
-/** `isStacked`: there is no room for a column of heads, so each stands above its bars. */
-export function placeRows(rows: readonly TrackRow[], { isStacked = false } = {}): readonly PlacedRow[] {
+interface Placing {
+  /** There is no room for a column of heads, so each stands above its bars. */
+  readonly isStacked?: boolean
+  /** Which rows have only their bars, to save height. */
+  readonly hasNoHead?: (row: TrackRow) => boolean
+}
+
+export function placeRows(rows: readonly TrackRow[], { isStacked, hasNoHead }: Placing = {}): readonly PlacedRow[] {
   const placed: PlacedRow[] = []
-  for (const row of rows) placed.push(placeRow(row, bottomOfRows(placed), isStacked))
+  for (const row of rows) {
+    const top = bottomOfRows(placed)
+    placed.push(hasNoHead?.(row) ? placeBars(row, top) : placeRow(row, top, isStacked))
+  }
   return placed
+}
+
+function placeBars(row: TrackRow, top: number): PlacedRow {
+  const { bars } = HEIGHTS_PX[row.kind]
+  return { row, top, height: BARS_GAP_PX + bars, headHeight: 0, band: { y: top + BARS_GAP_PX, height: bars } }
 }
 
 export function placeRow(row: TrackRow, top: number, isStacked = false): PlacedRow {

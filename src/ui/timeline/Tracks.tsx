@@ -53,7 +53,9 @@ export function Tracks(props: TracksProps): ReactNode {
   const overlay = useScrollToTargets(rows, selection)
 
   const { scenes, scrollTop, bottom, setLastScrollTop } = useVisibleScenes(props)
-  const rowsWithHead = rowsBetween(rows, scrollTop - OVERSCAN_PX, bottom + OVERSCAN_PX)
+  const rowsWithHead = rowsBetween(rows, scrollTop - OVERSCAN_PX, bottom + OVERSCAN_PX).filter(
+    ({ headHeight }) => headHeight > 0,
+  )
 
   const [hovered, setHovered] = useState<PointedItem | null>(null)
   const [pinned, setPinned] = useState<PointedItem | null>(null)
@@ -78,7 +80,7 @@ export function Tracks(props: TracksProps): ReactNode {
   const zoomBand = span && { left: namesWidth + span.fromX, width: span.toX - span.fromX }
 
   return (
-    <div className={styles.tracks} style={{ height }}>
+    <div className={styles.tracks} style={{ height }} data-tall={rows.length > 2 || undefined}>
       <Picture {...{ scenes, context, namesWidth, width, height, scrollTop, selectedTask }} targets={lessonTargets} />
       <div
         ref={overlay}

@@ -64,6 +64,9 @@ export function useRows(
     })
     const isOfHead = ({ owner: of }: TrackRow): boolean => of !== null && isPointedAt(of.app ?? of.framework)
     const isSubject = (row: TrackRow): boolean => isOfHead(row) || targets.some((one) => holdsTarget({ row }, one))
-    return placeRows(hasOnlySubjects ? rows.filter(isSubject) : rows, { isStacked: isPhone })
+    // On a phone, all instances of a lesson's track fit only without their heads.
+    const hasNoHead = (row: TrackRow): boolean =>
+      isPhone && targets.length > 0 && row.kind === 'instance' && targets.every((one) => 'track' in one)
+    return placeRows(hasOnlySubjects ? rows.filter(isSubject) : rows, { isStacked: isPhone, hasNoHead })
   }, [sides, isShown, hasOnlySubjects, heads, maxWorkloads, isPhone, isReversed, view, selectedKey, preferredKey])
 }

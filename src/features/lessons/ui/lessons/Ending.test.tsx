@@ -25,7 +25,7 @@ async function showEnding(lesson: Lesson) {
 it('continues the first course with the main button, and offers the next lesson in the list too', async () => {
   await showEnding(WHO_IS_NEXT)
   expect((await screen.findByText(/^Next lesson/)).textContent).toBe('Next lesson: Lost and found')
-  expect((await screen.findByText(/^Lesson/)).textContent).toContain('Quota and roles')
+  expect((await screen.findByRole('button', { name: /^Lesson/ })).textContent).toContain('Quota and roles')
   expect(screen.queryByText(/first course/)).toBeNull()
 })
 
@@ -40,7 +40,7 @@ it('names the lessons left in the first course, until it is finished', async () 
 it('announces no takeaways in a lesson without any', async () => {
   await showEnding({ ...WHO_IS_NEXT, id: undefined, takeaways: [] })
   expect((await screen.findByRole('heading', { level: 3 })).textContent).toBe('End of the lesson')
-  expect(screen.queryByRole('list')).toBeNull()
+  expect(document.querySelector('[data-lesson-ending] > ul')).toBeNull()
 })
 
 it('calls no question skipped in a presentation', async () => {

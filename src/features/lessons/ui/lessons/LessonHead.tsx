@@ -32,7 +32,7 @@ export function LessonHead({ lesson, part }: { readonly lesson: Lesson; readonly
   const parts = [...lesson.parts.keys()]
   return (
     <div className={styles.head}>
-      <h2 className="subheading grow">{n > 0 ? t('lesson.name', { n, title }) : title || t('lesson.title')}</h2>
+      <h2 className="grow">{n > 0 ? t('lesson.name', { n, title }) : title || t('lesson.title')}</h2>
       {parts.length > 1 ? (
         <p className={styles.dots}>
           <span className="unseen">{t('lesson.step', { n: part + 1, of: parts.length })}</span>
