@@ -36,6 +36,20 @@ test('the figure is named after its headline, and is the same from a dark phone'
   expect(onPhone.split('/>')[0]).toBe(text.split('/>')[0])
 })
 
+test('the picture has the note as text, the setup and the collapsed relaunch, and is wide', async ({ mesoscope }) => {
+  await openDeadHost(mesoscope)
+  await mesoscope.openExports()
+  await mesoscope.dialog.getByRole('textbox', { name: mesoscope.word('share.note') }).fill('<b>Look</b> & see')
+  const { text } = await saved(mesoscope, 'share.svg')
+  expect(textsOf(text)).toMatch(
+    /&lt;b&gt;Look&lt;\/b&gt; &amp; see.*launch \/web × 3 on agent-2.*3 agents; Mesos. default/,
+  )
+  expect(text).not.toContain('accepts agent-2')
+  const [, width, height] = /viewBox="0 0 (\d+) (\d+)"/.exec(text)
+  expect(Number(width) / Number(height)).toBeGreaterThan(16 / 9)
+  expect((await saved(mesoscope, 'share.mermaid')).text).toContain('Note: #60;b#62;Look#60;/b#62; #38; see')
+})
+
 test('the figure is copied as an image and as Mermaid', async ({ mesoscope, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await openDeadHost(mesoscope)

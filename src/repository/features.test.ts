@@ -29,7 +29,13 @@ const IMPORTERS = {
     'ui/shell/Dialogs.tsx',
   ],
   sweep: ['cli/commands/index.ts', 'model/questions.ts', 'ui/shell/Dialogs.tsx', 'worker/questions.ts'],
-  whatIf: ['model/questions.ts', 'ui/caption/ResultWhatIf.tsx', 'ui/shell/lazyComponents.tsx', 'worker/questions.ts'],
+  whatIf: [
+    'model/questions.ts',
+    'ui/caption/ResultWhatIf.tsx',
+    'ui/pictures/annotations.ts',
+    'ui/shell/lazyComponents.tsx',
+    'worker/questions.ts',
+  ],
 }
 
 /** The layers of a feature that the compiler's projects include. */

@@ -23,8 +23,14 @@ export function resultNotes({ phases, splits, groups, rest }: Result, { colon, s
   ]
 }
 
+export interface CauseNote {
+  readonly text: string
+  /** Whether it is a timeout whose row is its consequence, such as a kill. */
+  readonly isEndedByRow: boolean
+}
+
 /** The cards that give a cause, by the id of their row. */
-export function causeNotes({ moment, incident, sections }: RunFigure, words: Words): ReadonlyMap<string, string> {
+export function causeNotes({ moment, incident, sections }: RunFigure, words: Words): ReadonlyMap<string, CauseNote> {
   if (!incident) return new Map()
   const { plan, stretches } = incident
   const { now, chapter, isSummary } = moment
@@ -45,7 +51,10 @@ export function causeNotes({ moment, incident, sections }: RunFigure, words: Wor
   return new Map(
     cards.flatMap((card) => {
       const id = card && CAUSES.has(card.contents.kind) && rowIdOf(card.rowId)
-      return id ? [[id, cardOf(words, card.contents, card.atMs).text] as const] : []
+      if (!id) return []
+      const { contents: wait, rowId, atMs } = card
+      const isEndedByRow = wait.kind === 'wait' && wait.dueMs <= (inOverview[indexOfRow(inOverview, rowId)]?.atMs ?? 0)
+      return [[id, { text: cardOf(words, wait, atMs).text, isEndedByRow }] as const]
     }),
   )
 }

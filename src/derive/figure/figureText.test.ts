@@ -89,6 +89,22 @@ it.each([0, 2])('a dead host has its missed pings and its times as notes, at dep
   expect(text).toMatch(/After agent-1 lost power: \/web was down for 86\ss<br\/>It is running again/)
 })
 
+it.each(['mermaid', 'plantuml'])('marks a lost message, and puts a timeout before its kill, in %s', (format) => {
+  const { trace } = overviewOfRun(cluster([WEB], 15_000))
+  const accept = trace.name.findIndex((name) => trace.text(name) === 'ACCEPT')
+  const restart = { atMs: 12_000, do: 'restartMaster' }
+  const run = overviewOfRun(cluster([WEB, { atMs: trace.at[accept], do: 'crashMaster' }, restart], 400_000))
+  const text = textOf(wholeRunFigure(momentOfResult(run, restart).now, WORDS), format)
+  expect(text).toMatch(/accepts agent-1 · lost\n[^]*launch timeout.*\n.*kill \/web/)
+})
+
+it('spans all lanes only with chapters, in Mermaid', () => {
+  const figure = figureOf({ moment: endOf(overviewOfRun('dead-host')) }, WORDS)
+  const text = figureText('mermaid', { ...singleFigure(figure), note: 'Look', setup: ['3 agents'] }, WORDS)
+  expect(text.match(/Note over p0,p4/g)).toHaveLength(figure.sections.length)
+  expect(text).toMatch(/Note: Look<br\/>3 agents · Simulated with Mesoscope\n/)
+})
+
 it('says how many rows the Follow choice leaves out', () => {
   const moment = atDepth(momentOfResult(overviewOfRun(cluster([WEB], 20_000)), WEB), 1)
   expect(textOf(figureOf({ moment }, WORDS))).toMatch(/Follow: instance \d of 3 · \d+ rows hidden/)
@@ -122,7 +138,7 @@ it.each(['end; #x <br>\nloop $$x$$', '%%{init: {"theme": "dark"}}%%'])('keeps th
     }),
   )
   for (const figure of [wholeRunFigure(moment.now, WORDS), figureOf({ moment: atDepth(moment, 3) }, WORDS)]) {
-    const set = { title: id, notes: [id], runs: [{ name: id, figure }] }
+    const set = { title: id, notes: [id], note: id, setup: [id], runs: [{ name: id, figure }] }
     const text = figureText('mermaid', set, WORDS)
     expect(await mermaid.parse(text)).toEqual({ diagramType: 'sequence', config: {} })
     expect(text).not.toMatch(/<br>|\$\$|\nloop|%%/)

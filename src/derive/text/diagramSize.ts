@@ -28,7 +28,7 @@ function plantUmlSize(text: string): { readonly width: number; readonly height: 
     const last = Math.max(left, right - 1)
     gaps[last] = (gaps[last] ?? 0) + Math.max(0, px - sum(gaps.slice(left, last + 1)))
   }
-  const boxes = lines.filter((line) => /^(r?note|==|\.\.\.|loop)/.test(line)).map((line) => line.split('\\n'))
+  const boxes = lines.filter((line) => /^(r?note|caption|==|\.\.\.|loop)/.test(line)).map((line) => line.split('\\n'))
   return {
     width: Math.max(sum(gaps) + textPx(names[0] ?? '') / 2, max(boxes.flat(), textPx) ?? 0),
     height:

@@ -2,16 +2,27 @@
 import { SIDES } from '#derive/compare/chapters.ts'
 import { figureOf } from '#derive/figure/figure.ts'
 import { type FigureSet, singleFigure } from '#derive/figure/figureText.ts'
-import { momentAt, type MomentWords } from '#derive/moment/moment.ts'
+import { type Moment, momentAt, type MomentWords } from '#derive/moment/moment.ts'
 import { momentOf } from '#store/playback/moment.ts'
 import type { Session } from '#store/session/session.ts'
+import { spareHeightIn } from '../diagram/incident/fitting.ts'
 import { type ShownComparison, shownFigure } from '../diagram/shownFigure.ts'
 import { compareWords } from '../panels/explain/compare/compareWords.ts'
 import { figureRows } from '../panels/explain/compare/figureRows.ts'
 import { summaryOf, workloadName } from '../panels/explain/compare/sentences.ts'
+import { annotationsOf } from './annotations.ts'
 
 export interface PageFigures extends FigureSet {
   readonly compared?: ShownComparison
+}
+
+/** A laptop's diagram. A smaller window collapses rows for which a slide has room. */
+const MIN_AREA = { width: 740, height: 460 }
+
+/** Collapses the rows as the page does. */
+function fitting({ now }: Moment, words: MomentWords, { width, height } = MIN_AREA) {
+  const area = { width: Math.max(width, MIN_AREA.width), height: Math.max(height, MIN_AREA.height) }
+  return spareHeightIn(area, words.with('overview'), now.scenario)
 }
 
 function comparedFigures(compared: ShownComparison, sharedWords: MomentWords): PageFigures {
@@ -31,12 +42,28 @@ function comparedFigures(compared: ShownComparison, sharedWords: MomentWords): P
     notes: [...tables, ...paragraphs],
     runs: SIDES.map((side) => {
       const moment = incidents?.[side] ?? momentAt(runs[side], view, sharedWords)
-      return { name: compared.names[side], figure: figureOf({ moment }, sharedWords) }
+      return {
+        name: compared.names[side],
+        figure: figureOf(
+          { moment, spareHeight: fitting(moment, sharedWords), isCompared: Boolean(incidents) },
+          sharedWords,
+        ),
+      }
     }),
   }
 }
 
 export function figuresOfPage(session: Session, words: MomentWords): PageFigures {
   const shown = shownFigure() ?? { moment: momentOf(session, words) }
-  return 'comparison' in shown ? comparedFigures(shown, words) : singleFigure(figureOf(shown, words))
+  if ('comparison' in shown)
+    return {
+      ...comparedFigures(shown, words),
+      ...annotationsOf(
+        session,
+        SIDES.map((side) => shown.names[side]),
+      ),
+    }
+  const figure = figureOf({ ...shown, spareHeight: fitting(shown.moment, words, shown.areaSize) }, words)
+  // The setup could give away the answer to an exercise.
+  return { ...singleFigure(figure), ...(words.hidesCauses ? {} : annotationsOf(session)) }
 }

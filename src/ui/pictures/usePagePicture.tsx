@@ -1,15 +1,19 @@
 /** Draws what the page shows. A lesson, What if, a state chart and the architecture have no figure, and give a slide. */
+import type { Annotations } from '#derive/figure/figureText.ts'
 import { type ReactNode, useState } from 'react'
 import { shownFigure } from '../diagram/shownFigure.ts'
 import { LossMap } from '../panels/explain/loss/LossMap.tsx'
 import { MapCaption } from '../panels/explain/loss/MapCaption.tsx'
 import { useApp, useWords } from '../widgets/context.ts'
+import { AnnotationsContext, annotationsOf } from './annotations.ts'
 import { ComparisonLayout } from './ComparisonLayout.tsx'
 import { FIGURE_PX, FigureFrame, FigureLayout, widthOfFigure } from './FigureLayout.tsx'
 import { OffscreenRenderer } from './OffscreenRenderer.tsx'
 import { figuresOfPage } from './pageFigures.ts'
 import type { Picture } from './picture.ts'
 import { showsChart, slideOfPage, titleOfSlide } from './slide.ts'
+
+const SLIDE_DIAGRAM_PX = 760
 
 /** `title` is empty for a picture without a headline. */
 export type PagePicture = Picture & { readonly title: string }
@@ -20,7 +24,7 @@ export function usePagePicture() {
   const words = useWords()
   const { t } = useWords('share')
   const [drawing, setDrawing] = useState({ count: 0, renderer: null as ReactNode })
-  const drawOffscreen = (layout: ReactNode, title: string) =>
+  const drawOffscreen = (layout: ReactNode, title: string, annotations: Annotations) =>
     new Promise<PagePicture | null>((resolve) => {
       const onDrawn = (picture: Picture | null): void => {
         setDrawing(({ count }) => ({ count, renderer: null }))
@@ -30,7 +34,7 @@ export function usePagePicture() {
         count: count + 1,
         renderer: (
           <OffscreenRenderer key={count} onDrawn={onDrawn}>
-            {layout}
+            <AnnotationsContext value={annotations}>{layout}</AnnotationsContext>
           </OffscreenRenderer>
         ),
       }))
@@ -44,16 +48,18 @@ export function usePagePicture() {
           <LossMap selection={selection} fixedWidth={FIGURE_PX} />
         </FigureFrame>
       )
-      return drawOffscreen(map, '')
+      return drawOffscreen(map, '', annotationsOf(session))
     }
     const { lesson } = panels.getState()
     if (!shownFigure() || lesson || showsChart()) {
-      const slide = slideOfPage(t('share.credit'))
+      const slide = slideOfPage(t('share.credit'), lesson ? {} : annotationsOf(session))
       return slide && { ...slide, title: lesson ? '' : titleOfSlide() }
     }
-    const { compared, runs, title } = figuresOfPage(session, words)
-    const figures = runs.map(({ figure }) => <FigureLayout key={title} figure={figure} width={widthOfFigure(figure)} />)
-    return drawOffscreen(compared ? <ComparisonLayout {...{ compared, runs }} /> : figures, title)
+    const { compared, runs, title, note, setup } = figuresOfPage(session, words)
+    const figures = runs.map(({ figure }) => (
+      <FigureLayout key={title} figure={figure} width={widthOfFigure(figure, SLIDE_DIAGRAM_PX)} isWide />
+    ))
+    return drawOffscreen(compared ? <ComparisonLayout {...{ compared, runs }} /> : figures, title, { note, setup })
   }
   return { draw, renderer: drawing.renderer }
 }

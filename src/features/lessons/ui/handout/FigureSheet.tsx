@@ -46,10 +46,16 @@ function Slices({ picture }: { readonly picture: Picture }): ReactNode {
   ))
 }
 
-export function FigureSheet({ headline, picture, steps }: Sheet): ReactNode {
+/** `title` shares the figure's page. A figure of one slice shrinks, if necessary, to leave room for its notes. */
+export function FigureSheet({ headline, picture, steps, title }: Sheet & { readonly title?: ReactNode }): ReactNode {
   const { t } = useWords('handout')
   return (
-    <section className={styles.figure} aria-label={headline}>
+    <section
+      className={styles.figure}
+      aria-label={headline}
+      data-one-page={(picture?.height ?? 0) <= SHEET_PX || undefined}
+    >
+      {title}
       {picture ? <Slices picture={picture} /> : <p>{t('notDrawn', { headline })}</p>}
       <ol>
         {steps.map(({ id, number, headline: title, why }) => (

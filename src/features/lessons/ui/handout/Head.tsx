@@ -59,11 +59,19 @@ function NameAndDate(): ReactNode {
   )
 }
 
+interface TitleLineProps {
+  readonly title: string
+  /** If given, it takes the title's place beside the name and date, and the title gets a line of its own. */
+  readonly above?: string
+  readonly children?: ReactNode
+}
+
 /** The head of a page that a figure fills. */
-export function TitleLine({ title, children }: { readonly title: string; readonly children?: ReactNode }): ReactNode {
+export function TitleLine({ title, above, children }: TitleLineProps): ReactNode {
   return (
     <header className={styles.titleLine}>
       <h1>{title}</h1>
+      {above === undefined ? null : <small>{above}</small>}
       <NameAndDate />
       {children}
     </header>

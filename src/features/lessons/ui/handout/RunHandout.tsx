@@ -1,6 +1,7 @@
 /** The handout of the user's own run: a figure for each incident, or a comparison with both its runs. */
+import type { Annotations } from '#derive/figure/figureText.ts'
 import { handoutFigures, withNotes } from '#derive/figure/runFigures.ts'
-import { titleOf } from '#store/links/builtIn.ts'
+import { PLAYGROUND, titleOf } from '#store/links/builtIn.ts'
 import { isPrivate } from '#store/links/privacy.ts'
 import { isLocalAddress } from '#store/links/publicAddress.ts'
 import { linkOf, sharedDocuments } from '#store/links/writeLink.ts'
@@ -9,6 +10,7 @@ import { currentBranch, type Session } from '#store/session/session.ts'
 import { Fragment, type ReactNode, useCallback, useState } from 'react'
 import { Privacy, useSharing } from '#ui/panels/share/dialog/Privacy.tsx'
 import { PublicAddress, useAddress } from '#ui/panels/share/dialog/PublicAddress.tsx'
+import { AnnotationsContext, annotationsOf } from '#ui/pictures/annotations.ts'
 import { ComparisonLayout } from '#ui/pictures/ComparisonLayout.tsx'
 import { figuresOfPage } from '#ui/pictures/pageFigures.ts'
 import { CheckField } from '#ui/widgets/CheckField.tsx'
@@ -25,6 +27,12 @@ import { planOfFigure, type SheetPlan, useFigureSheets } from './useFigureSheets
 /** A longer link needs a larger QR code than the first page has room for. */
 const MAX_CORNER_LENGTH = 500
 
+/** The first picture has the note and the setup, and leaves its headline to the handout's title. */
+function asFirst(plan: SheetPlan, { note, setup }: Annotations): SheetPlan {
+  const layout = <AnnotationsContext value={{ note, setup, hidesHeadline: true }}>{plan.layout}</AnnotationsContext>
+  return { ...plan, layout }
+}
+
 /** What the screen shows comes first. */
 function plansOf(session: Session): readonly SheetPlan[] {
   const { words, view } = session
@@ -36,12 +44,12 @@ function plansOf(session: Session): readonly SheetPlan[] {
       words,
     )
     return [
-      { headline: page.title, steps: [], layout },
+      asFirst({ headline: page.title, steps: [], layout, isSummary: true }, page),
       ...figures.map((figure, index) => planOfFigure(figure, page.runs[index]?.name)),
     ]
   }
   const plans = handoutFigures(shownMoment(session), view, words).map((figure) => planOfFigure(figure))
-  return [...plans.slice(-1), ...plans.slice(0, -1)]
+  return [...plans.slice(-1).map((plan) => asFirst(plan, annotationsOf(session))), ...plans.slice(0, -1)]
 }
 
 export function RunHandout(): ReactNode {
@@ -63,6 +71,18 @@ export function RunHandout(): ReactNode {
         <Qr text={link} sizePx={150} />
       </a>
     ) : null
+  const name = session.base === PLAYGROUND ? '' : titleOf(currentBranch(session).document, lang)
+  // A comparison's summary shares a page with its first run.
+  const summary = plans[0]?.isSummary ? sheets[0] : undefined
+  const earlier = !summary && <h2>{t('earlier')}</h2>
+  const title = (
+    <>
+      <TitleLine title={plans[0]?.headline || 'Mesoscope'} above={[name, plans[0]?.above].filter(Boolean).join(' · ')}>
+        {isInCorner ? code : null}
+      </TitleLine>
+      {summary ? <FigureSheet {...summary} /> : null}
+    </>
+  )
   return (
     <>
       <Bar isDone={isDone} pictures={sheets.map(({ picture }) => picture)} total={plans.length}>
@@ -75,13 +95,9 @@ export function RunHandout(): ReactNode {
           {link.length > MAX_QR_LENGTH ? <p>{t('noRunQr')}</p> : null}
         </div>
         <article className={styles.paper} lang={locale}>
-          <TitleLine title={titleOf(currentBranch(session).document, lang) || 'Mesoscope'}>
-            {isInCorner ? code : null}
-          </TitleLine>
-          {sheets.map((sheet, index) => (
+          {sheets.slice(summary ? 1 : 0).map((sheet, index) => (
             <Fragment key={index}>
-              {index === 1 && session.comparedWith === null ? <h2 className={styles.earlier}>{t('earlier')}</h2> : null}
-              <FigureSheet {...sheet} />
+              <FigureSheet {...sheet} title={index === 0 ? title : index === 1 && earlier} />
               {hasWritingLines ? <Lines count={4} /> : null}
             </Fragment>
           ))}

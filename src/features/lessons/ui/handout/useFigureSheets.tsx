@@ -8,12 +8,16 @@ import { SHEET_FIGURE_PX, type Sheet } from './FigureSheet.tsx'
 
 export interface SheetPlan extends Omit<Sheet, 'picture'> {
   readonly layout: ReactNode
+  /** The line above the headline. */
+  readonly above?: string
+  /** Whether it is the summary of a comparison. */
+  readonly isSummary?: boolean
 }
 
 export function planOfFigure({ figure, steps }: HandoutFigure, name?: string): SheetPlan {
   const isTight = steps.some(({ number }) => number !== '')
-  const layout = <FigureLayout {...{ figure, name, isTight }} width={SHEET_FIGURE_PX} />
-  return { headline: figure.heading.headline, steps, layout }
+  const layout = <FigureLayout {...{ figure, name, isTight }} isPart={name !== undefined} width={SHEET_FIGURE_PX} />
+  return { headline: figure.heading.headline, above: figure.heading.above, steps, layout }
 }
 
 /** `plans` may only grow. The caller must render `renderer`, or drawing stalls. */

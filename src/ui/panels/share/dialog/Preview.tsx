@@ -5,20 +5,23 @@ import { usePagePicture } from '../../../pictures/usePagePicture.tsx'
 import { useWords } from '../../../widgets/context.ts'
 import styles from './share.module.css'
 
-export function Preview(): ReactNode {
+const TYPING_PAUSE_MS = 400
+
+export function Preview({ note }: { readonly note: string }): ReactNode {
   const { t } = useWords('share')
   const { draw, renderer } = usePagePicture()
   const [picture, setPicture] = useState<Picture | null>()
   const paint = useEffectEvent(() => void draw().then(setPicture))
-  // Drawing takes a while, so it waits until the dialog is on the screen.
+  const delayMs = useEffectEvent(() => (picture ? TYPING_PAUSE_MS : 0))
+  // Drawing takes a while, so it waits until the dialog is on the screen, and for a pause in typing.
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined
-    const frame = requestAnimationFrame(() => (timer = setTimeout(paint)))
+    const frame = requestAnimationFrame(() => (timer = setTimeout(paint, delayMs())))
     return () => {
       cancelAnimationFrame(frame)
       clearTimeout(timer)
     }
-  }, [])
+  }, [note])
   if (picture === null) return null
   return (
     <div className={styles.preview}>

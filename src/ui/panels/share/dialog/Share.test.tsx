@@ -2,9 +2,9 @@
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { editLesson } from '#features/lessons/store/authoring/editorOpening.ts'
 import type { Part } from '#model/lesson/document.ts'
-import { openDialog } from '#store/session/openPanels.ts'
+import { closeDialog, openDialog } from '#store/session/openPanels.ts'
 import { act, screen, waitFor } from '@testing-library/react'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { renderInApp } from '../../../render.fixture.tsx'
 import { Dialogs } from '../../../shell/Dialogs.tsx'
 
@@ -18,6 +18,21 @@ it('shares the lesson while its editor is open', { tags: 'long' }, async () => {
   await shareWhileEditing([{ text: 'Look here.' }])
   const field = await screen.findByRole<HTMLInputElement>('textbox', { name: /link/i })
   await waitFor(() => expect(field.value).toContain('&l='))
+})
+
+it('pauses playback until it is closed, and offers Copy image only with ClipboardItem', { tags: 'long' }, async () => {
+  vi.stubGlobal('ClipboardItem', undefined)
+  onTestFinished(() => void vi.unstubAllGlobals())
+  const { app } = await renderInApp(<Dialogs />)
+  act(() => openDialog(app.panels, 'share'))
+  await screen.findByRole('button', { name: 'Copy link' })
+  expect(screen.queryByRole('button', { name: 'Copy image' })).toBeNull()
+  act(() => closeDialog(app.panels))
+  act(() => app.intents.setPlaying(true))
+  act(() => openDialog(app.panels, 'share'))
+  expect(app.store.getState().playing).toBe(false)
+  act(() => closeDialog(app.panels))
+  expect(app.store.getState().playing).toBe(true)
 })
 
 it('says what an unfinished lesson lacks, instead of making its link', { tags: 'long' }, async () => {
