@@ -92,19 +92,6 @@ function splitHeadline(phrases: Phrases, parts: readonly string[], { isUsual }: 
   return isUsual ? phrases.t('split.typical', { split }) : split
 }
 
-/** "Typically 5 tasks for builds (42% of CPUs), 4 for reports (50% of memory)" */
-export function splitWithShares(scan: Scan, phrases: Phrases, phase: Phase, cursor: number): string {
-  const ordinal = Math.min(cursor, phase.end - 1)
-  const split = splitAt(scan, phase, ordinal)
-  if (split.tasks.every((n) => n === 0)) return describeSplit(scan, phrases, phase, cursor).result
-  const counts = tasksByTeam(phrases, phase.teams, split.tasks)
-  const parts = standingsOf(scan, phase.teams, split, ordinal).map(({ share, dominant }, k) => {
-    const tasks = counts[k] ?? ''
-    return share > 0 ? phrases.t(`split.holding.${dominant}`, { tasks, n: phrases.percent(share) }) : tasks
-  })
-  return splitHeadline(phrases, parts, split)
-}
-
 /**
  * The split before a new weight or quota: the one that the phase before has stated, or else the last it had. Null if no
  * task was running yet, so that there is nothing to rebalance.

@@ -57,12 +57,12 @@ describe.each([
     }
   })
 
-  it('fits, loses no record, has no bars, and ends with the split', () => {
+  it('fits, loses no record, has no bars, and leaves the split to the result', () => {
     const { moment, rows, bars, fits } = result()
     expect(incidentProblems(moment)).toEqual([])
     expect(fits).toBe(true)
     expect(bars).toBeNull()
-    expect(labelsOf(rows).at(-1)).toMatch(/^Typically \d+ tasks for builds \(\d+% of CPUs\), \d+ for reports \(/)
+    expect(labelsOf(rows).filter((label) => label.includes('split'))).toEqual([])
   })
 
   it('leaves no accept behind when its rounds are expanded', () => {
@@ -81,7 +81,6 @@ it('shows the first offer after the cluster has filled', () => {
     'offers agent-3 and 1 more to builds',
     'builds launches 2 tasks',
     '22 more tasks finish, and their resources are offered again',
-    'Typically 5 tasks for builds (42% of CPUs), 4 for reports (50% of memory)',
   ])
   expect(even().card).toContain('2 tasks: 17% of the CPUs; reports: 63%, 5 tasks: 63% of the memory')
 })
@@ -137,5 +136,5 @@ it('collapses the featured launch before the line of the fault would scroll away
 
 it('names the resources in the card of one line too', () => {
   const { contents, pause } = even()
-  expect(cardOf(WORDS, contents, pause.at).brief.note).toBe('Lowest share: ✓ builds 17% CPUs · reports 63% memory')
+  expect(cardOf(WORDS, contents, pause.at).brief.note).toBe('Shares then: ✓ builds 17% CPUs · reports 63% memory')
 })

@@ -6,12 +6,11 @@
  *     offers agent-2 to builds                     with the card of its shares
  *     builds launches 2 tasks
  *     ( 22 more tasks finish, and their resources are offered again )
- *     Typically 5 tasks for builds (42% of CPUs), 4 for reports (50% of memory)
  */
 import { max, min, sum } from 'd3'
 import { contestOf, type Phase } from '../contest/contest.ts'
 import { type FeaturedOffer, featuredOffer } from './featuredOffer.ts'
-import { joinClauses, splitWithShares, tasksByTeam } from '../contest/split.ts'
+import { joinClauses, tasksByTeam } from '../contest/split.ts'
 import { labelledPause } from '../diagram/rows.ts'
 import type { DiagramRow } from '../diagram/types.ts'
 import { unique } from '../overview/context.ts'
@@ -28,8 +27,6 @@ export interface Featured extends FeaturedOffer {
   readonly finishRows: number
   /** Whether the offer's launch collapses into the later rounds. */
   readonly hidesLaunch?: true
-  /** The label of the last row. */
-  readonly split: string
 }
 
 type Options = IncidentContext & Pick<FoldOptions, 'expanded' | 'isRevealed'>
@@ -41,13 +38,12 @@ const taskCount = (rows: readonly DiagramRow[]): number => sum(rows, ({ tasks = 
 export const isCollapsedRounds = ({ fold }: DiagramRow): boolean => fold?.isRounds === true && !fold.isOpen
 
 /** The ways to show the last contest among the open chapters by one offer, the more detailed first. */
-export function featuredChoices({ scan, now, phrases }: IncidentContext, open: readonly OpenChapter[]): Featured[] {
+export function featuredChoices({ scan, now }: IncidentContext, open: readonly OpenChapter[]): Featured[] {
   const ownOf = ({ id }: Phase) => open.find(({ chapter }) => chapter.id === id)
   const phase = contestOf(scan)?.phases.findLast(ownOf)
   const offer = phase && featuredOffer(scan, now, phase, ownOf(phase)?.rows ?? [])
   if (!offer) return []
-  const split = splitWithShares(scan, phrases, phase, now.ordinal)
-  return [MAX_FINISH_ROWS, 0].map((finishRows) => ({ ...offer, finishRows, split }))
+  return [MAX_FINISH_ROWS, 0].map((finishRows) => ({ ...offer, finishRows }))
 }
 
 /** The card hangs below its offer like that of a past wait, but covers no time. */
@@ -127,17 +123,6 @@ function collapsed(options: Options, phase: Phase, rows: readonly DiagramRow[], 
     : [{ ...heading, members, records, atMs: max(members, (row) => row.atMs) ?? fromMs }]
 }
 
-/** Long after the first result, the row that stated it is no longer the last, and the split needs a new one. */
-function splitRow(
-  { scan, now }: Options,
-  { phase, split: label }: Featured,
-  stated: DiagramRow | undefined,
-): DiagramRow {
-  const ordinal = Math.min(now.ordinal, phase.end - 1)
-  const row = stated ?? { ...labelledPause(`${phase.id}/last-split`, label, ordinal), atMs: scan.timeOf(ordinal) }
-  return { ...row, label, drawnLabel: label, shape: 'note', phase: 'other', lane: null }
-}
-
 /** `rows`: those of the phase, with each launch but the featured one collapsed into its offer. */
 export function collapseRounds(
   rows: readonly DiagramRow[],
@@ -147,8 +132,7 @@ export function collapseRounds(
   const { phase, rowId } = featured
   if (!rows.some(({ id }) => id === rowId)) return rows
   const { start, shown } = featuredRows(options, rows, featured)
-  const stated = rows.slice(-1).find(({ id }) => id === `${phase.id}/split`)
-  const shownIds = new Set([...shown.map(({ id }) => id), stated?.id])
+  const shownIds = new Set(shown.map(({ id }) => id))
   const after = rows.slice(start).filter(({ id }) => !shownIds.has(id))
   const staysVisible = (row: DiagramRow): boolean =>
     shownIds.has(row.id) ||
@@ -163,5 +147,5 @@ export function collapseRounds(
       routine = []
     }
   }
-  return withSlopesKept(rows, [...result, splitRow(options, featured, stated)])
+  return withSlopesKept(rows, result)
 }
