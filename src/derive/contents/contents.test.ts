@@ -256,6 +256,19 @@ it.each([OVERVIEW, { depth: 2 }])('shows the tasks that an agent reports to a ne
   expect([...new Set(texts)]).toEqual(['Reported tasks: /web × 3; TASK_RUNNING; on agent-1'])
 })
 
+it('names at a result the shortage that an agent has now', () => {
+  const agents = [{ id: 'agent-1', resources: 'cpus:4;mem:4096;ports:[31000-32000]' }]
+  const actions = [
+    submit({ ...WEB, cpus: 1, mem: 1300 }),
+    submit({ ...WEB, id: '/big', cpus: 3, mem: 256, instances: 1 }, 20_000),
+    update({ id: '/web', instances: 2 }, 26_500),
+  ]
+  const run = playground(actions, 30_000, { agents })
+  const stop = contentsAtStops(run).find(({ contents }) => contents?.unmet?.app === '/big')
+  expect(textAt(run, stop, 26_000)).toContain('agent-1: 2 CPUs short')
+  expect(textAt(run, stop, 30_000)).toContain('agent-1: now 1 CPU short')
+})
+
 it('says on a decline which app got the other offer', () => {
   const run = playground([submit({ ...WEB, id: '/big', cpus: 6 }), submit(WEB)])
   const request = { ...run, ordinal: run.trace.ordinalAt(12_000), at: 12_000 }

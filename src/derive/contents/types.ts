@@ -88,6 +88,8 @@ export interface AcceptContents {
 export interface Declined extends Offered {
   /** Null if it is unknown or hidden. */
   readonly reason: DeclineReason | null
+  /** Set if the reason is the agent's current shortage, which differs from that at the decline. */
+  readonly hasChanged?: true
 }
 
 export interface DeclineContents {
