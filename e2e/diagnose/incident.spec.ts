@@ -4,6 +4,7 @@ import { TWO_APP_RUNS, twoApps } from '../../src/derive/incident/twoApps.fixture
 import { axeOn, violationsOf } from '../pages/axe.ts'
 import type { Mesoscope } from '../pages/mesoscope.ts'
 import { Overview } from '../pages/overview.ts'
+import { LAPTOP } from '../pages/windows.ts'
 import { expect, test } from '../test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -119,8 +120,36 @@ test('many chapters inside an open one are listed on request, and its first rows
   const actions = page.locator('[data-chapter]', { hasText: 'Set the weight' })
   await expect(actions).toHaveCount(26)
   await expect(row(page, /run \/api/)).toHaveCount(1)
-  await page.getByRole('button', { name: '14 earlier chapters' }).click()
+  await page.getByRole('button', { name: '14 earlier events' }).click()
   await expect(actions).toHaveCount(40)
+})
+
+test('a power failure among four apps has its cause and its outcome in view', async ({ mesoscope, page }) => {
+  const submits = [2, 3, 2, 3].map((instances, k) => ({
+    atMs: 10_000 * (k + 1),
+    do: 'submitApp',
+    framework: 'marathon',
+    app: { id: `/app-${k}`, cmd: 'serve', cpus: 1, mem: 128, instances },
+  }))
+  await page.setViewportSize(LAPTOP)
+  await new Overview(mesoscope).open('#/s/first-app?v=1')
+  await page.evaluate((document) => window.mesoscope.load(document), {
+    version: 1,
+    agents: [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }],
+    actions: [...submits, { atMs: 60_000, do: 'powerOff', agent: 'agent-3' }],
+    untilMs: 155_000,
+  })
+  await mesoscope.computed()
+  await mesoscope.goto((await mesoscope.state()).records - 1)
+  for (const text of [/the host dies/, /declines 2 offers/])
+    await expect(row(page, text)).toBeInViewport({ ratio: 0.95 })
+  await expect(page.locator('[data-contents=decline]')).toBeInViewport({ ratio: 0.99 })
+  await page.getByRole('button', { name: '5 earlier events' }).click()
+  await expect(page.locator('[data-chapter]', { hasText: 'Submit' })).toHaveCount(4)
+  // A click beside the name reaches the box too.
+  await page.locator('[data-head=executor]').click({ position: { x: 8, y: 36 } })
+  await expect(page.getByRole('toolbar', { name: 'State machines' })).toBeVisible()
 })
 
 test('the loss of a rack fits the window, and its declined rounds and other apps expand', async ({

@@ -35,6 +35,7 @@ for (const [input, activate] of Object.entries(INPUTS)) {
       const headline = mesoscope.caption.getByRole('heading').first()
       await expect(headline).toContainText('4 of 8')
       const { record } = await mesoscope.state()
+      await activate(overview.chapters.filter({ hasText: /\d+ earlier events/ }))
       for (const [i, [hasText, outcome]] of OUTCOMES.entries()) {
         const line = overview.chapters.filter({ hasText }).first()
         await line.evaluate((element) => element.scrollIntoView({ block: 'center' }))

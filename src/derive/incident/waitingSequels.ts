@@ -22,10 +22,11 @@ function onlyWaits(log: ChapterLog, chapter: Chapter, ordinal: number): boolean 
 
 /** Copies the getters, because a line is written only when it is read. */
 function withResultOf(chapter: Chapter, sequel: Chapter): Chapter {
-  const { result, isResultTrouble } = Object.getOwnPropertyDescriptors(sequel)
+  const { result, shortResult, isResultTrouble } = Object.getOwnPropertyDescriptors(sequel)
   return Object.defineProperties({} as Chapter, {
     ...Object.getOwnPropertyDescriptors(chapter),
     result,
+    ...(shortResult && { shortResult }),
     isResultTrouble,
   })
 }

@@ -85,7 +85,7 @@ function positionShowing(area: HTMLElement, chapterIds: readonly string[]): numb
   const faultLines = area.querySelectorAll('[data-interrupts]')
   const min = Math.max(...[...drawings, ...faultLines].map(bottomOf)) - area.clientHeight
   if (min > top + tailPx + ROUNDING_PX) return null
-  const starts = [...area.querySelectorAll('[data-chapter]')].map((chapter) => topIn(area, chapter))
+  const starts = [...area.querySelectorAll('ol > li')].map((item) => topIn(area, item))
   return Math.min(top, starts.find((y) => y >= min - ROUNDING_PX) ?? top)
 }
 
@@ -131,4 +131,4 @@ function bottomOfRoom({ from, to, room }: ScrollTarget, { layout, rows: rowWindo
 
 /** Height of the open chapter's sticky header, which stays above its rows. */
 export const headerHeightOf = (area: HTMLElement): number =>
-  (area.querySelector<HTMLElement>('[aria-expanded=true]')?.offsetHeight ?? 0) + HEADER_GAP_PX
+  (area.querySelector<HTMLElement>('[data-chapter] > [aria-expanded=true]')?.offsetHeight ?? 0) + HEADER_GAP_PX

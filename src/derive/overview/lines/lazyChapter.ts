@@ -10,6 +10,7 @@ const LINE_FIELDS = {
   toMs: (line, fromMs) => Math.max(fromMs, line.toMs ?? fromMs),
   label: (line) => line.label,
   result: (line) => line.result ?? '',
+  shortResult: (line) => (line.result && line.shortResult) || '',
   isResultTrouble: (line) => line.isResultTrouble ?? false,
   title: (line) => line.title,
   remark: (line) => line.remark ?? '',

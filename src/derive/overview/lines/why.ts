@@ -10,7 +10,7 @@
  * - `withheld`: an agent that has the resource, but where it is not offered
  */
 import type { Why } from '#model/explanation.ts'
-import { type INSUFFICIENT, insufficientResource, type ScalarName } from '#model/shortages.ts'
+import { INSUFFICIENT, insufficientResource, SCALARS, type ScalarName } from '#model/shortages.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import type { Workload } from '../../history/types.ts'
 import { sizeText } from '../../text/amounts.ts'
@@ -32,6 +32,19 @@ export function shortCauseText(phrases: Phrases, diagnosis: Diagnosis, workload:
     commonCaseText(phrases, why, facts) ??
     (isResourceShortage(why) ? shortageText(phrases, why, facts) : generalText(phrases, why, facts, workload.framework))
   )
+}
+
+/** `not enough CPUs`, for a narrow line. Empty unless resources or a constraint keep the app from every agent. */
+export function briefCauseText(phrases: Phrases, { why, facts }: Diagnosis): string {
+  if (phrases.words.hidesCauses || !why) return ''
+  const reasons = phrases.words.sentencesOf('arrows')
+  if (why === 'UnfulfilledConstraint') return reasons.UnfulfilledConstraint
+  if (!isResourceShortage(why) && why !== 'AgentsUnavailable') return ''
+  if (facts.constraint || facts.disk || facts.unaccepted || facts.how) return ''
+  if (facts.together?.includes(';')) return phrases.t('why.resources')
+  const name = facts.together?.split(':')[0] ?? insufficientResource(why) ?? facts.resource
+  const resource = SCALARS.find((one) => one === name)
+  return resource ? reasons[INSUFFICIENT[resource]] : ''
 }
 
 /** `agent-1 is unavailable, and no other agent offers 2 CPUs and 2 GB together` */

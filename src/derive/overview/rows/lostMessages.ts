@@ -1,4 +1,4 @@
-/** Counts the lost messages of a row of the Overview, and corrects its caption, which assumes that they arrive. */
+/** Counts a row's lost messages, and corrects its caption, which assumes that they arrive and that their sender is up. */
 import type { Caption, OverviewRow } from '../chapter.ts'
 import { ordinalsUntil, unique } from '../context.ts'
 import { type EventKind, isKind } from '../scan/eventKinds.ts'
@@ -29,6 +29,13 @@ export function partialLossOf({ scan, plan, cursor }: RowContext): OverviewRow['
     isKind(plan.kind, 'kill', 'killAgain', 'reloadCommand', 'restartCommand')
   const total = hasHops ? new Set(plan.events.map((event) => event.messages[0])).size : messages.length
   return count > 0 && count < total ? { count, total } : undefined
+}
+
+/** For messages whose sender has gone down. A headline that reports trouble, such as a failed task, stays. */
+export function captionInFlight({ phrases, kind }: RowContext, caption: Caption, isTrouble = false): Caption {
+  const what = (['offer', 'accept', 'decline', 'launch', 'status', 'kill'] as const).find((one) => one === kind)
+  const headline = isTrouble ? caption.headline : phrases.t(`head.inFlight.${what ?? 'other'}`)
+  return { headline, sentences: [phrases.t('tell.inFlight'), ...caption.sentences] }
 }
 
 export function captionWithLoss(context: RowContext, caption: Caption, loss: OverviewRow['partialLoss']): Caption {

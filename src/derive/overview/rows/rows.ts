@@ -7,8 +7,9 @@
  * `scan` is what we have read from the whole trace. A `round` is one message with offers, and its answers.
  */
 import { sort } from 'd3'
+import { hasOutlivedSender } from '../../history/inFlight.ts'
 import type { Owner } from '../../trace/owners.ts'
-import type { LaneId, OverviewArrow, OverviewRow } from '../chapter.ts'
+import type { Caption, LaneId, OverviewArrow, OverviewRow } from '../chapter.ts'
 import { ordinalsUntil, type OverviewContext, tasksOf, unique, ownerOfWorkload } from '../context.ts'
 import { truncateCaption } from '../phrases.ts'
 import { EVENT_TRAITS, isKind } from '../scan/eventKinds.ts'
@@ -17,10 +18,10 @@ import { rowsAndStopsOf } from '../stops.ts'
 import { arrowsOf, hideUnorderedStepNumbers } from './arrows.ts'
 import { completionsOf, type RowCompletion } from './completion.ts'
 import { describeRow } from './describeRow.ts'
-import { captionWithLoss, partialLossOf } from './lostMessages.ts'
+import { captionInFlight, captionWithLoss, partialLossOf } from './lostMessages.ts'
 import { planRows, type RowPlan } from './plan.ts'
 import { loopFrameOf } from './repeats.ts'
-import type { RowContext } from './rowTexts.ts'
+import type { RowContext, RowTexts } from './rowTexts.ts'
 import { decisionOfRound } from './shares.ts'
 
 /** The rows in the order in which their messages arrive. Rows with messages still in flight come last. */
@@ -55,11 +56,18 @@ function completeOrdinalsByPlanId({ scan, chapter, cursor }: OverviewContext, pl
 
 /** Usually one row. An offer may be split into a row per agent, of which the last keeps the plan's id. */
 export function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], completeOrdinal: number): OverviewRow[] {
-  const { phrases, cursor, chapter, plan, tasks } = context
+  const { scan, phrases, cursor, chapter, plan, tasks } = context
   const { round, update } = context.firstEvent
   const arrows = arrowsOf(context)
   const hasLostMessage = arrows.some(({ fate }) => fate === 'lost')
   const partialLoss = hasLostMessage ? partialLossOf(context) : undefined
+  const isSenderDown =
+    arrows.length > 0 &&
+    plan.events.every(({ messages }) => messages.some((sent) => hasOutlivedSender(scan.trace, sent, cursor)))
+  const captionOf = ({ caption, isTrouble }: RowTexts): Caption => {
+    if (hasLostMessage) return captionWithLoss(context, caption, partialLoss)
+    return isSenderDown ? captionInFlight(context, caption, isTrouble) : caption
+  }
   // The row also stands for the `folded` events, which repeat its own and get no rows.
   const ownRecords = plan.events.flatMap((event) => ordinalsOfEvent(event, cursor))
   const records = ownRecords.concat(
@@ -78,6 +86,7 @@ export function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], co
       ...(chapter.isLargeRound && { isLargeRound: chapter.isLargeRound }),
     },
     ...(partialLoss && { partialLoss }),
+    ...(isSenderDown && { hasOutlivedSender: true as const }),
     ...(update && { taskState: update.state }),
     ...(plan.kind === 'decline' && round && { accepts: round.accepts.filter((sent) => sent <= cursor) }),
     repeat: loopFrameOf(context, allPlans), // A frame around the row that counts the folded events: "3 more".
@@ -91,14 +100,14 @@ export function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], co
     label: texts.label,
     ...(texts.isRedundant && { isRedundant: true }),
     ...(texts.downloads && { downloads: texts.downloads }),
-    ...(texts.launchHeadline && { launchHeadline: texts.launchHeadline }),
-    drawnSentences: hasLostMessage ? undefined : texts.drawnSentences,
+    ...(texts.launchHeadline && !isSenderDown && { launchHeadline: texts.launchHeadline }),
+    drawnSentences: hasLostMessage || isSenderDown ? undefined : texts.drawnSentences,
     drawnLabel: texts.drawnLabel,
     shortLabel: phrases.truncateLabel(texts.shortLabel || texts.drawnLabel || texts.label),
     lane: commonFields.shape === 'note' ? (texts.lane ?? noteLane(context)) : null,
     isTrouble: texts.isTrouble || EVENT_TRAITS[plan.kind].isTrouble || hasLostMessage,
     agents: unique(texts.agents ?? tasks.map(({ agent }) => agent)),
-    caption: truncateCaption(hasLostMessage ? captionWithLoss(context, texts.caption, partialLoss) : texts.caption),
+    caption: truncateCaption(captionOf(texts)),
   }))
 }
 

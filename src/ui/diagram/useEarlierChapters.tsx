@@ -1,0 +1,29 @@
+/** One line in the list of chapters that stands for all those above the current ones. A click lists them. */
+import type { Chapter } from '#derive/overview/chapter.ts'
+import { useState } from 'react'
+import { useWords } from '../widgets/context.ts'
+import { Icon } from '../widgets/Icon.tsx'
+import styles from './diagram.module.css'
+
+/** Fewer chapters keep their own lines. */
+const MIN_COLLAPSED = 4
+
+/** Returns that line, if there is one, and how many chapters it hides. Without `currentIds`, nothing collapses. */
+export function useEarlierChapters(lines: readonly Chapter[], currentIds: readonly (string | undefined)[] = []) {
+  const { t } = useWords('overview')
+  const [isExpanded, setIsExpanded] = useState(false)
+  const count = lines.findIndex(({ id }) => currentIds.includes(id))
+  if (count < MIN_COLLAPSED) return { line: null, hiddenCount: 0 }
+  const line = (
+    <button
+      type="button"
+      className={`${styles.chapter} ${styles.earlier}`}
+      aria-expanded={isExpanded}
+      onClick={() => setIsExpanded(!isExpanded)}
+    >
+      <Icon name={isExpanded ? 'down' : 'right'} />
+      <span>{t('earlier', { count })}</span>
+    </button>
+  )
+  return { line, hiddenCount: isExpanded ? 0 : count }
+}
