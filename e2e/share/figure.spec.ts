@@ -27,7 +27,9 @@ test('the figure is named after its headline, and is the same from a dark phone'
   await mesoscope.openExports()
   const { name, text } = await saved(mesoscope, 'share.svg')
   expect(name).toBe('web-was-down-for-86-s.svg')
-  expect(textsOf(text)).toMatch(/down for 86 s.*5 of 5 pings missed.*running.*Simulated with Mesoscope/)
+  expect(textsOf(text)).toMatch(
+    /down for 86 s.*5 of 5 pings missed.*launch \/web × 3 on agent-2.*Simulated with Mesoscope/,
+  )
   await page.emulateMedia({ colorScheme: 'dark' })
   await page.setViewportSize(PHONE)
   const onPhone = (await saved(mesoscope, 'share.svg')).text

@@ -13,7 +13,8 @@ import { figuresOfPage } from './pageFigures.ts'
 import type { Picture } from './picture.ts'
 import { showsChart, slideOfPage, titleOfSlide } from './slide.ts'
 
-const SLIDE_DIAGRAM_PX = 760
+/** The Overview's labels are short, and a narrower picture has larger text on a slide. */
+const OVERVIEW_PX = 760
 
 /** `title` is empty for a picture without a headline. */
 export type PagePicture = Picture & { readonly title: string }
@@ -57,7 +58,12 @@ export function usePagePicture() {
     }
     const { compared, runs, title, note, setup } = figuresOfPage(session, words)
     const figures = runs.map(({ figure }) => (
-      <FigureLayout key={title} figure={figure} width={widthOfFigure(figure, SLIDE_DIAGRAM_PX)} isWide />
+      <FigureLayout
+        key={title}
+        figure={figure}
+        width={figure.moment.view.figure === 'overview' ? OVERVIEW_PX : widthOfFigure(figure)}
+        isWide
+      />
     ))
     return drawOffscreen(compared ? <ComparisonLayout {...{ compared, runs }} /> : figures, title, { note, setup })
   }
