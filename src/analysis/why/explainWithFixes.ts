@@ -7,6 +7,7 @@ import { canonicalPath } from '#model/marathon/ids.ts'
 import type { Explanation, Findings, Subject } from '#model/explanation.ts'
 import type { Remedies } from '#model/fixes.ts'
 import type { WrittenText } from '#model/import/writtenValues.ts'
+import { podDefinitions } from '#model/scenario/definitions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -56,7 +57,8 @@ export function isKnown(subject: Subject, document: ScenarioDocument, { series }
     isBcsProcess ||
     isInTrace ||
     countFailedInDump(document, subject) > 0 ||
-    findAppSettings(document, subject.app, /* untilMs */ Infinity) !== null
+    findAppSettings(document, subject.app, /* untilMs */ Infinity) !== null ||
+    podDefinitions(document, subject.app, /* untilMs */ Infinity, []).length > 0
   )
 }
 

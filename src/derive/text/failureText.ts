@@ -45,8 +45,9 @@ export function failureSentences(
   const how = kind === 'health' && state === 'TASK_KILLED' ? say('failure.killed', { cause }) : cause
   // After a failed health check, the message is Marathon's own note, or names only the signal.
   const quotesStatus = message !== '' && (kind !== 'health' || failures.reported)
-  const endedGraceEarly = failures.wasHealthy && facts.timeout === 'gracePeriodSeconds'
+  const endedGraceEarly = failures.wasHealthy && !failures.hostDown && facts.timeout === 'gracePeriodSeconds'
   const verdict = [
+    failures.hostDown && say(state === 'TASK_RUNNING' ? 'failures.hostDown.killing' : 'failures.hostDown'),
     hasCheckTimedOut(failures) && say('failures.checkTimedOut'),
     endedGraceEarly && say('failures.graceEnded', { s: timeoutSeconds }),
     rejectedRelaunchText(words, failures),

@@ -122,6 +122,12 @@ function stateAfterHealthKill(moment: TraceMoment, framework: string, { id, fail
   return step && (step.state === 'unreachable' ? 'TASK_UNREACHABLE' : 'TASK_RUNNING')
 }
 
+function isCheckOfDeadHost(moment: TraceMoment, { kind, reported, agent, atMs }: AppFailures): boolean {
+  if (kind !== 'health' || reported) return false
+  const steps = historyOf(moment).component(agent)?.steps ?? []
+  return stepAt(steps, Math.min(moment.ordinal, moment.trace.ordinalAt(atMs)))?.down === 'powerOff'
+}
+
 /** The failures in this run, or the one that a real Marathon `reported` in the imported app (`lastTaskFailure`). */
 export function failuresAt(moment: TraceMoment, framework: string, appState: AppPoint): Failures | null {
   const failures = appState.failures ?? importedFailure(moment, appState.id)
@@ -131,12 +137,13 @@ export function failuresAt(moment: TraceMoment, framework: string, appState: App
   // An app is broken if the scenario makes its program, image or files fail, so that no simulated setting can cure it.
   const broken = !failures.reported && !failures.wasHealthy && isScripted(failures, behavior)
   const state = stateAfterHealthKill(moment, framework, appState) ?? failures.state
-  return { ...failures, state, looping: isCrashLooping(moment, { framework, point: appState }), broken }
+  const looping = isCrashLooping(moment, { framework, point: appState })
+  return { ...failures, state, looping, broken, ...(isCheckOfDeadHost(moment, failures) && { hostDown: true }) }
 }
 
 /** Marathon quotes the error of the check for which it kills. Source: HealthCheckWorker.scala, http, tcp. */
 export const hasCheckTimedOut = (failures: Failures | null): boolean =>
-  failures?.kind === 'health' && /idle-timeout|connect timed out/.test(failures.message)
+  failures?.kind === 'health' && !failures.hostDown && /idle-timeout|connect timed out/.test(failures.message)
 
 export function registrationTimeoutFacts(moment: TraceMoment, agent: string): WhyFacts {
   const flags = agentsStartedBy(moment).find(({ id, hostname }) => id === agent || hostname === agent)?.flags

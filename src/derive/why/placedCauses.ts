@@ -75,11 +75,26 @@ const canStillPass = (reason: WhyFacts['check']): boolean => reason !== 'cutOff'
 /** Whether all instances that a `pendingCheck` waits for can still pass. */
 export const canStillPassCheck = ({ check, alsoOn }: WhyFacts): boolean => canStillPass(check) && !alsoOn
 
+/** Marathon has a state machine for each kill. */
+const killOf = (moment: TraceMoment, framework: string, { task }: PlacedInstance) =>
+  recordedStateAt(moment, `${framework}/kill:${task}`)
+
+/** A failed check leads at most to a kill. If nobody can confirm that kill, the check no longer decides anything. */
+function isPastChecking(moment: TraceMoment, framework: string, instance: PlacedInstance, reason: WhyFacts['check']) {
+  if (!instance.failedHealthCheck || canStillPass(reason)) return false
+  if (reason === 'cutOff') return true
+  return (
+    killOf(moment, framework, instance).state === 'issued' &&
+    pendingStopFacts(moment, framework, instance, []).check === 'ended'
+  )
+}
+
 /** Cause for an instance that runs but has not passed a check. It counts the instances in the same situation. */
 export function pendingCheck(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
   const staying = placed.filter(({ isOutgoing }) => !isOutgoing)
-  const unchecked = ['health', 'readiness'].flatMap((check) => staying.filter(({ lacks }) => lacks === check))
-  const reasons = new Map(unchecked.map((one) => [one, whyCheckIsPending(moment, framework, one)]))
+  const lacking = ['health', 'readiness'].flatMap((check) => staying.filter(({ lacks }) => lacks === check))
+  const reasons = new Map(lacking.map((one) => [one, whyCheckIsPending(moment, framework, one)]))
+  const unchecked = lacking.filter((one) => !isPastChecking(moment, framework, one, reasons.get(one)))
   const gone = unchecked.filter((one) => !canStillPass(reasons.get(one)))
   // If an instance on a working host does not pass its check either, repairing another host cannot help.
   const instance = unchecked.find((one) => canStillPass(reasons.get(one))) ?? gone[0]
@@ -133,12 +148,12 @@ function killUnanswered(moment: TraceMoment, workload: PendingWorkload): Cause |
   // An upgrade does not wait for the kill of a lost instance, so we blame that last, and only if no launch is queued.
   const notLost = placed.filter(({ stage }) => stage !== 'lost')
   const lost = awaitingOfferCount > 0 ? [] : placed.filter(({ stage }) => stage === 'lost')
-  // Marathon has a state machine for each kill.
-  const killOf = ({ task }: PlacedInstance) => recordedStateAt(moment, `${framework}/kill:${task}`)
   // If the kill has worked and only its status update is missing, `missedUpdate` reports that.
   const hasWorked = ({ task }: PlacedInstance): boolean =>
     endsMissedByScheduler.length > 0 && hasDied(taskHistoryStepAt(moment, framework, task))
-  const awaited = [...notLost, ...lost].filter((one) => killOf(one).state === 'issued' && !hasWorked(one))
+  const awaited = [...notLost, ...lost].filter(
+    (one) => killOf(moment, framework, one).state === 'issued' && !hasWorked(one),
+  )
   const [instance] = awaited
   if (!instance) return null
   const { agent, task } = instance
@@ -151,7 +166,7 @@ function killUnanswered(moment: TraceMoment, workload: PendingWorkload): Cause |
       ...(isReachable && { how: 'slow' }),
       ...pendingStopFacts(moment, framework, instance, awaited),
     },
-    since: killOf(instance).since,
+    since: killOf(moment, framework, instance).since,
   }
 }
 

@@ -75,7 +75,7 @@ function rejectionFacts(moment: TraceMoment, record: number, app: string): WhyFa
 function noSchedulerFacts(moment: TraceMoment, record: number, app: string): WhyFacts | null {
   const action = moment.trace.body(record)
   const framework = String(fieldOf(action, 'framework') ?? '')
-  const document = fieldOf(action, 'group') ?? fieldOf(action, 'app') ?? fieldOf(action, 'process')
+  const document = ['group', 'app', 'process', 'body'].map((key) => fieldOf(action, key)).find(Boolean)
   if (fieldOf(action, 'impossible') === undefined || !containsApp(moment, framework, document, app)) return null
   return { framework, how: 'unheard' }
 }

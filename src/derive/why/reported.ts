@@ -63,6 +63,10 @@ export function importedFacts(moment: TraceMoment, appId: string): WhyFacts {
   return reasons.length === 0 ? {} : { reported: [...new Set(reasons)].join(', ') }
 }
 
+/** Whether the saved `/v2/queue` lists the app as waiting. */
+export const hasWaitedInDump = (moment: TraceMoment, appId: string): boolean =>
+  'lastUnusedOffers' in documentAt(moment, appId)
+
 /** `app` is null for tasks of no app. */
 function failuresInDump({ frameworks }: Scenario | ScenarioDocument) {
   return frameworks.flatMap((spec) => {

@@ -98,5 +98,6 @@ export function declineReasons(entry: Fields): readonly string[] {
 function offerEvidence(entry: Fields): Fields {
   const ofOffers = objectsAt(entry, 'lastUnusedOffers').flatMap((offer) => textsAt(offer, 'reason'))
   const reason = new Set([...declineReasons(entry), ...ofOffers])
-  return reason.size === 0 ? {} : { lastUnusedOffers: [{ reason: [...reason] }] }
+  if (reason.size > 0) return { lastUnusedOffers: [{ reason: [...reason] }] }
+  return Number(entry['count']) > 0 ? { lastUnusedOffers: [] } : {} // It waits, but no offer has been declined.
 }

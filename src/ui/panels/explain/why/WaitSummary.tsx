@@ -2,7 +2,7 @@
 import { countStatement, countText, statusIn } from '#derive/text/censusText.ts'
 import { hasNoTasksLeft } from '#derive/text/failureText.ts'
 import { leadsWithCount, statusDetails } from '#derive/text/statusText.ts'
-import { assumptionTexts, factsWithoutFailureMessage, obstaclesText } from '#derive/text/whyText.ts'
+import { assumptionTexts, factsWithoutFailureMessage, obstaclesText, savedWaitText } from '#derive/text/whyText.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Explanation } from '#model/explanation.ts'
 import { isOrdinary } from '#model/headcount.ts'
@@ -39,7 +39,10 @@ export function WaitSummary({ explanation, owner }: Readonly<{ explanation: Expl
   if (hasNoTasksLeft(explanation) && statement === null) return <Heading text={words.t('noTasksLeft', { name })} />
   const { why, since } = explanation
   if (!explanation.waiting || why === null) {
-    const count = statement === null ? words.t('isWell', { name, all }) : words.t('count', { all: statement })
+    const ownCount = statement === null ? words.t('isWell', { name, all }) : words.t('count', { all: statement })
+    const count = explanation.waitedInDump
+      ? savedWaitText(words, explanation, name, countStatement(words, status, name))
+      : ownCount
     const sentences = isFailing && statement === null ? [] : [count, ...details, ...assumptionTexts(words, explanation)]
     return (
       <>
