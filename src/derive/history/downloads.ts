@@ -60,11 +60,11 @@ export class DownloadTracker {
     for (const task of tasks) pushTo(log.downloadWaitsByTask, task, wait)
   }
 
-  /** The machines of a process vanish with it, without a record of their own. */
-  onAgentStop(agent: string, hasLostPower: boolean): void {
+  /** The agent does all downloads, also a pod's. Their machines vanish without a record of their own. */
+  onAgentStop(agent: string): void {
     const { ordinal, atMs } = this.log
     for (const [machine, wait] of this.openWaitsByMachine) {
-      if (wait.tasks[0]?.agent !== agent || (!hasLostPower && CONTAINER_MACHINE.test(machine))) continue
+      if (wait.tasks[0]?.agent !== agent) continue
       wait.end = { ordinal, atMs, isAborted: true }
       this.openWaitsByMachine.delete(machine)
     }

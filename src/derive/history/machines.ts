@@ -141,7 +141,7 @@ export class StateChangeReader {
   private readAgent({ machine, newState }: StateChange): void {
     const { components } = this.writers
     if (newState !== NOT_RUNNING) return components.onProcessUp(machine, 'agent')
-    this.downloads.onAgentStop(machine, components.isPoweredOff(machine))
+    this.downloads.onAgentStop(machine)
     if (!components.isPoweredOff(machine))
       components.onProcessDown(machine, 'agent', this.isCausedByCrashAction() ? 'crash' : 'shutdown')
   }

@@ -81,6 +81,13 @@ describe('an image', () => {
   })
 })
 
+it.each(['a pod’s image', 'a pod’s file'])('%s is downloaded again after a crash of its agent', (name) => {
+  const run = runWithOutage(DOWNLOADS[name](30_000), 'crashAgent', 10_000, 30_000, 90_000)
+  expect(run.seen('agent').map(([, state]) => state)).toContain('TASK_FAILED')
+  expect(runningTimesMs(run)).toHaveLength(1)
+  expect(runningTimesMs(run)[0]).toBeGreaterThan(60_000)
+})
+
 describe('the message of a failed task', () => {
   const failuresOf = ({ records }) =>
     records.flatMap(({ type, name, to, body }) =>
@@ -94,6 +101,14 @@ describe('the message of a failed task', () => {
     expect(failuresOf(runWithOutage(document, 'crashAgent', 9000, 12_000, 20_000))[0]).toBe(
       'Abnormal executor termination: unknown container',
     )
+  })
+
+  it.each([
+    ['DOCKER', 'Executor did not register within 1mins; Container killed'],
+    ['MESOS', 'Executor did not register within 1mins'],
+  ])('after the registration timeout of a %s container is "%s"', (type, message) => {
+    const app = { container: { ...docker, type }, env: { MESOSCOPE_REGISTER: 'fail' } }
+    expect(failuresOf(tell({ ...withApp({ imagePullMs: 1000 }, app), untilMs: 70_000 }))).toEqual([message])
   })
 
   it.each([

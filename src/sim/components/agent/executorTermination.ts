@@ -28,12 +28,20 @@ export const TERMINATION_EFFECTS = {
   noteReregistrationTimeout: storeReason((api, executor) => ({
     state: stateOrLost(frameworkOf(api, executor).info, 'TASK_GONE'),
     reason: 'REASON_EXECUTOR_REREGISTRATION_TIMEOUT',
-    message: `Executor did not reregister within ${durationText(api.data.spec.flags.executorReregistrationTimeoutMs)}`,
+    message: timeoutMessage(
+      executor,
+      'Executor did not reregister within',
+      api.data.spec.flags.executorReregistrationTimeoutMs,
+    ),
   })),
-  noteRegistrationTimeout: storeReason((api) => ({
+  noteRegistrationTimeout: storeReason((api, executor) => ({
     state: 'TASK_FAILED',
     reason: 'REASON_EXECUTOR_REGISTRATION_TIMEOUT',
-    message: `Executor did not register within ${durationText(api.data.spec.flags.executorRegistrationTimeoutMs)}`,
+    message: timeoutMessage(
+      executor,
+      'Executor did not register within',
+      api.data.spec.flags.executorRegistrationTimeoutMs,
+    ),
   })),
   // The registration timeout has expired during a step of the container's launch.
   notePullTimedOut: storeReason((_api, executor) => interruptedLaunch('pull', executor)),
@@ -58,6 +66,12 @@ function storeReason(make: (api: AgentApi, executor: ExecutorEntry, event: SimEv
     const executor = currentExecutor(api)
     executor.termination = make(api, executor, event)
   }
+}
+
+/** The agent appends the containerizer's message to its own. Source: slave.cpp, sendExecutorTerminatedStatusUpdate. */
+function timeoutMessage({ info }: ExecutorEntry, text: string, timeoutMs: number): string {
+  const message = `${text} ${durationText(timeoutMs)}`
+  return info.container?.type === 'DOCKER' ? [message, 'Container killed'].join('; ') : message
 }
 
 /** Only the Docker containerizer has a message of its own. Source: docker.cpp, ____destroy. */

@@ -52,8 +52,8 @@ export interface ExecutorData {
   readonly input: ExecutorInput
   readonly traits: ExecutorTraits
   readonly tasks: Map<string, SupervisedTask>
-  /** Number of tasks whose nested containers are being launched. */
-  launching: number
+  /** The ids of the tasks whose nested containers are being launched. */
+  readonly launching: Set<string>
   /**
    * Whether a task was killed because it was unhealthy. An executor of task groups then reports all further ends as
    * unhealthy. Source: default_executor.cpp, waited.
@@ -76,7 +76,7 @@ function dataOf(input: ExecutorInput, traits: ExecutorTraits): ExecutorData {
   // Tasks imported from a real cluster's state have no groups, so those of a default executor count as one group.
   const group = traits.runsTaskGroups ? running.map(({ info }) => info.taskId) : null
   const tasks = new Map(running.map(({ info, process }) => [info.taskId, new SupervisedTask(info, process, group)]))
-  return { input, traits, tasks, launching: 0, hasKilledUnhealthyTask: false, postponed: [], unacknowledged: 0 }
+  return { input, traits, tasks, launching: new Set(), hasKilledUnhealthyTask: false, postponed: [], unacknowledged: 0 }
 }
 
 /** Defines a built-in executor. `traits`: its differences from the command executor. */

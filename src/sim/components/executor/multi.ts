@@ -63,6 +63,7 @@ export const defaultMachine = multi.createMachine({
         registered: { actions: 'resumeChecks' },
         launchTaskGroup: { actions: 'launchContainers' },
         containerLaunch: { actions: 'startGroupTasks' },
+        exited: { actions: 'abortLaunches' },
         exit: { actions: 'reportEndInGroup' },
         lastEnded: 'leaving', // Sent by `leave`.
         shutdown: 'shuttingDown',
@@ -88,29 +89,35 @@ function withTimerTask(act: (api: ExecutorApi, task: SupervisedTask, event: SimE
 
 /**
  * First half of a group's launch: sends TASK_STARTING, and waits until the agent has launched a nested container for
- * each task. So far the tasks are only counted in `launching`, and a KILL for them is ignored. Source:
+ * each task. So far the tasks are only listed in `launching`, and a KILL for them is ignored. Source:
  * default_executor.cpp, _launchGroup, kill.
  */
 function launchContainers(api: ExecutorApi, event: Received<'executor', 'launchTaskGroup'>): void {
   const { tasks } = event.body.taskGroup
+  const { agent } = api.data.input
+  if (!api.isUp(agent)) return abortLaunches(api)
+  api.link(agent) // The launch calls have a connection of their own.
   for (const { taskId } of tasks) sendStatus(api, taskId, 'TASK_STARTING')
   const launches = tasks.map((task) => beginNestedLaunch(api, task))
   const slowestMs = Math.max(...launches.map(({ durationMs }) => durationMs))
-  api.data.launching += tasks.length
+  for (const { taskId } of tasks) api.data.launching.add(taskId)
   api.startTimer(`containerLaunch ${tasks[0]?.taskId}`, slowestMs, { type: 'containerLaunch', launches })
 }
 
 /**
  * Second half of a group's launch: starts the tasks' processes. If one container has failed to launch, the rest of the
- * group is killed. If the agent is down, it has launched none, and the executor gives up. Simplified: nested containers
- * are forks. Source: default_executor.cpp, __launchGroup.
+ * group is killed. Simplified: nested containers are forks. Source: default_executor.cpp, __launchGroup.
  */
 function startGroupTasks(api: ExecutorApi, event: SimEvent): void {
   const launches = event['launches'] as readonly NestedLaunch[]
   const taskIds = launches.map(({ task }) => task.taskId)
-  for (const taskId of taskIds) endNestedLaunch(api, taskId)
-  if (!api.isUp(api.data.input.agent)) return leave(api)
-  api.data.launching -= launches.length
+  const { input, launching } = api.data
+  if (!api.isUp(input.agent)) return abortLaunches(api)
+  for (const taskId of taskIds) {
+    endNestedLaunch(api, taskId)
+    launching.delete(taskId)
+  }
+  if (launching.size === 0) api.unlink(input.agent)
   const started = launches.filter(({ error }) => error === null).map(({ task }) => forkTask(api, task, taskIds))
   for (const task of started) beginSupervising(api, task)
   if (started.length === launches.length) return
@@ -121,13 +128,19 @@ function startGroupTasks(api: ExecutorApi, event: SimEvent): void {
   leaveIfIdle(api)
 }
 
+/** The agent does the downloads, so they end with it, and the executor gives up. Source: default_executor.cpp, __launchGroup. */
+function abortLaunches(api: ExecutorApi): void {
+  for (const taskId of api.data.launching) endNestedLaunch(api, taskId)
+  leave(api)
+}
+
 /** Makes the default executor exit. The custom executor ignores this event, because it stays to wait for more tasks. */
 function leave(api: ExecutorApi): void {
   api.sendEvent(api.id, { type: 'lastEnded' })
 }
 
 function leaveIfIdle(api: ExecutorApi): void {
-  if (api.data.tasks.size === 0 && api.data.launching === 0) leave(api)
+  if (api.data.tasks.size === 0 && api.data.launching.size === 0) leave(api)
 }
 
 /**
@@ -173,6 +186,7 @@ const EFFECTS = {
   }),
   launchContainers: on('launchTaskGroup', launchContainers),
   startGroupTasks,
+  abortLaunches,
   /** Returns a framework message to its sender, as Mesos' example executors do. */
   echo: on('frameworkMessage', (api, { body: { data } }) => {
     api.send(api.data.input.driver, 'sendFrameworkMessage', { data })
