@@ -2,6 +2,7 @@
 import { parseArgs } from 'node:util'
 import type { Command } from './command.ts'
 import { CliError } from './cliError.ts'
+import { type CliContext, isFile } from './io.ts'
 
 export interface Args {
   readonly values: readonly string[]
@@ -67,12 +68,12 @@ export function choiceOption<T extends string>(args: Args, name: string, choices
   return found
 }
 
-export function onlyPositional(args: Args, what: string): string {
-  const [value, ...rest] = args.values
+export function onlyPositional(args: Args, what: string, context: CliContext): string {
+  const [value, extra] = args.values
   if (value === undefined) throw new CliError(`${what}: it is missing`)
-  if (rest.length > 0)
-    throw new CliError(`${rest[0]}: one word too many; to read several files, put them in one folder and name it`)
-  return value
+  if (extra === undefined) return value
+  const hint = isFile(context, extra) ? '; to read several files, put them in one folder and name it' : ''
+  throw new CliError(`${extra}: one word too many${hint}`)
 }
 
 /** Refuses values, for commands that have only options. */

@@ -107,12 +107,13 @@ function validateFile(file: ReadFile, cluster: ClusterView) {
     return { apps: [], errorLines: [`${name}:1: this is no app, group or list of apps`] }
   if (found.kind === 'processes') return { apps: [], errorLines: processErrorLines(file) }
   // A `foreign` file has another format than apps, such as Kubernetes or Compose. That is an error, except for pods.
-  const formatErrors = found.kind === 'foreign' && !found.pods ? [`${name}:1: ${say(`foreign.${found.what}`)}`] : []
+  if (found.kind === 'foreign' && !found.pods)
+    return { apps: [], errorLines: [`${name}:${file.post?.line ?? 1}: ${say(`foreign.${found.what}`)}`] }
   const { apps, problems: fileErrors } = validateAppsText(text, cluster, writtenTextIn([file]))
   const problems = [...fileErrors, ...apps.flatMap((app) => app.problems)].sort((a, b) => a.line - b.line)
   const appOf = new Map(apps.flatMap((app) => app.problems.map((problem) => [problem, app] as const)))
   const lines = problems.map((problem) => errorLine(file, problem, appPrefix(file, apps, appOf.get(problem))))
-  return { apps, errorLines: new Set([...formatErrors, ...lines, ...placeholderErrors(file, apps, problems)]) }
+  return { apps, errorLines: new Set([...lines, ...placeholderErrors(file, apps, problems)]) }
 }
 
 /** A YAML placeholder passes as a string, but is an error unless it is under a key that Marathon ignores. */

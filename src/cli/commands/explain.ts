@@ -66,7 +66,7 @@ async function computeExplanation(args: Args, given: LoadedScenario, subject: Su
 }
 
 async function explain(args: Args, context: CliContext): Promise<number> {
-  const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO'), context)
+  const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO', context), context)
   const format = choiceOption(args, 'format', ['json', 'text'], 'json')
   const words = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), 'chapters')
   const subject = subjectOf(args, given.document)

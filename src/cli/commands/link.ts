@@ -28,7 +28,7 @@ async function printLink(parts: LinkParts): Promise<void> {
 }
 
 async function link(args: Args, context: CliContext): Promise<number> {
-  const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO'), context)
+  const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO', context), context)
   // Unlike the CLI, the page has no default end, so late actions need no warning.
   printWarnings({ ...given.document, untilMs: given.document.untilMs ?? Infinity }, parseScenarioOrFail(given.document))
   const at = integerOption(args, 'at', 0, null)

@@ -55,7 +55,7 @@ function overviewFormatOf(args: Args, format: (typeof FORMATS)[number]): Overvie
 }
 
 async function printRun(args: Args, context: CliContext): Promise<number> {
-  const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO'), context)
+  const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO', context), context)
   const format = choiceOption(args, 'format', FORMATS, 'text')
   const overviewFormat = overviewFormatOf(args, format)
   const depth = Number(choiceOption(args, 'depth', ['1', '2', '3'], '3')) as Depth

@@ -14,7 +14,7 @@ import { print, type CliContext } from '../io.ts'
 const RECORDS_PER_CHUNK = 50_000
 
 async function printState(args: Args, context: CliContext): Promise<number> {
-  const { document } = await loadScenarioArg(onlyPositional(args, 'SCENARIO'), context)
+  const { document } = await loadScenarioArg(onlyPositional(args, 'SCENARIO', context), context)
   const at = secondsOption(args, 'at') ?? document.untilMs ?? DEFAULT_END_MS
   const scenario = parseScenarioOrFail({ ...document, untilMs: at })
   const run = startRun(scenario, {

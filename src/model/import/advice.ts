@@ -2,7 +2,7 @@
  * Picks a human-readable hint for a validation error of Marathon, such as "remove the quotes" for
  * `error.expected.jsnumber`. `AdviceKey` is a key of the texts in `content/locales/en/import.ts`.
  */
-import { isPlainObject } from '#base/json.ts'
+import { fieldOf, isPlainObject } from '#base/json.ts'
 import { dockerOnlySettings } from '../marathon/dockerOnly.ts'
 import { type Allowed, describeAllowed } from '../marathon/errors.ts'
 import { type JsonDeviations, unquotedJson } from './jsonDeviations.ts'
@@ -33,6 +33,8 @@ export type AdviceKey =
   | 'range'
   | 'command'
   | 'oneCommand'
+  | 'group'
+  | 'portName'
   | 'gpuContainer'
   | 'gpuContainerIgnores'
   | 'discovery'
@@ -78,6 +80,8 @@ const BY_PHRASE: readonly (readonly [string, AdviceKey])[] = [
   ['discovery is not allowed for Docker containers', 'discovery'],
 ]
 
+const GROUP_KEYS = ['apps', 'groups', 'pods']
+
 /** In seconds. */
 const CHECK_DEFAULTS = { health: { timeout: '20', interval: '60' }, readiness: { timeout: '10', interval: '30' } }
 
@@ -100,6 +104,8 @@ export function adviceFor(
   if (missing !== undefined) return advice('missing', { name: missing })
   if (error === 'error.path.missing') return advice('missing', { name: path.split('/').at(-1) ?? '' })
   const phraseKey = BY_PHRASE.find(([part]) => error.includes(part))?.[1]
+  const membersKey = phraseKey === 'command' && GROUP_KEYS.find((key) => Array.isArray(fieldOf(value, key)))
+  if (membersKey) return advice('group', { name: membersKey })
   if (phraseKey === 'command' && isPlainObject(value) && 'cmd' in value && 'args' in value) return advice('oneCommand')
   const ignored = phraseKey === 'gpuContainer' ? dockerOnlySettings(value) : []
   if (ignored.length > 0) return advice('gpuContainerIgnores', { keys: ignored.map((key) => `"${key}"`).join(', ') })

@@ -8,7 +8,7 @@ import { listDefinitions } from './members.ts'
 import type { ReadFile } from './readText.ts'
 import { hasAppsOrPods } from './recognise.ts'
 
-function isComplete(document: JsonDocument): boolean {
+export function isComplete(document: JsonDocument): boolean {
   return 'id' in document && ['cmd', 'args', 'container', 'containers'].some((key) => key in document)
 }
 
@@ -21,7 +21,7 @@ function isFragment(file: ReadFile, completeIds: ReadonlySet<string>): boolean {
   const { found, text } = file
   if (found.kind === 'notJson') return !/"(?:id|agents|slaves|procName)"/i.test(text)
   if (found.kind === 'cluster') return found.part === 'queue' && asList(found.value['queue']).length === 0
-  if (!hasAppsOrPods(found)) return found.kind === 'unknown'
+  if (!hasAppsOrPods(found)) return found.kind === 'unknown' || file.update !== undefined
   return appsAndPodsIn(file).every(
     ({ id, document }) => !isComplete(document) && (!('id' in document) || completeIds.has(id)),
   )

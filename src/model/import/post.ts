@@ -6,8 +6,9 @@
  *     {"id": "/web", "cpus": 4}             json
  *     12:00:01 INFO got {"cpus": 4}         other, because a log line only quotes JSON
  *
- * Nothing is parsed here, so that a malformed document is found too and its errors can be shown.
+ * No document is parsed here, so that a malformed one is found too and its errors can be shown.
  */
+import { parseOrUndefined } from '#base/json.ts'
 
 /** Texts with more characters than this are not searched for embedded documents. */
 export const MAX_POST_LENGTH = 1024 * 1024
@@ -20,6 +21,8 @@ export interface PostedDocument {
   /** The first `id` in the document; empty if there is none. */
   readonly id: string
   readonly isYaml: boolean
+  /** Whether it is the body of a PUT or PATCH, whose address has supplied its id. */
+  readonly isUpdate: boolean
 }
 
 /** A line that opens or closes a code block in Markdown, Jira or HTML. */
@@ -46,6 +49,16 @@ export function documentsInPost(given: string): readonly PostedDocument[] {
   const isProse = ({ kind, text }: Segment): boolean => kind === 'other' && PROSE_LINE.test(text)
   const isPost = hasFences || STARTS_WITH_PROSE.test(post) || segments.some(isProse)
   return isPost ? documentsIn(segments) : []
+}
+
+/** For a post without documents: what its JSON is instead. Null if the text may be one malformed document. */
+export function snippetKindIn(given: string): 'update' | 'other' | null {
+  const post = undoMailFormatting(given)
+  const blocks = post.split(FENCE)
+  if (blocks.length === 1 && !STARTS_WITH_PROSE.test(post)) return null
+  const snippets = blocks.flatMap((block) => [...jsonSpansIn(block)].map(({ start, end }) => block.slice(start, end)))
+  if (snippets.length === 0 || snippets.some((json) => parseOrUndefined(json) === undefined)) return null
+  return updatedAppIn(post) ? 'update' : 'other'
 }
 
 /** Whether a text seems to be a post with a document, but is too long to be searched. */
@@ -99,7 +112,10 @@ function idInRequest(segments: readonly Segment[], index: number): string | unde
     .slice(Math.max(0, index - 2), index)
     .flatMap(({ kind, text }) => (kind === 'other' ? text : []))
   const after = segments[index + 1]?.text.slice(0, MAX_REQUEST_LENGTH).split(/(?<!\\)\n/)[0] ?? ''
-  const request = `${before.join('').slice(-MAX_REQUEST_LENGTH)} ${after}`
+  return updatedAppIn(`${before.join('').slice(-MAX_REQUEST_LENGTH)} ${after}`)
+}
+
+function updatedAppIn(request: string): string | undefined {
   const paths = [...request.matchAll(/\/v2\/apps\/+([a-z0-9][a-z0-9./-]*[a-z0-9]|[a-z0-9])/g)]
   const path = /PUT|PATCH/.test(request) ? paths.at(-1)?.[1] : undefined
   return path && `/${path}`
@@ -116,7 +132,8 @@ function documentsIn(segments: readonly Segment[]): readonly PostedDocument[] {
     if (segment.kind !== 'other') {
       const pathId = hasIds || segment.kind === 'yaml' ? undefined : idInRequest(segments, k)
       const whole = pathId ? text.replace(/^\{/, `{"id": "${pathId}", `) : text
-      documents.push({ text: whole, line, id: ID.exec(whole)?.[1] ?? '', isYaml: segment.kind === 'yaml' })
+      const id = ID.exec(whole)?.[1] ?? ''
+      documents.push({ text: whole, line, id, isYaml: segment.kind === 'yaml', isUpdate: pathId !== undefined })
     }
     line += text.split('\n').length - 1
   }

@@ -2,10 +2,10 @@
 import { looksLikeLog } from '#features/logs/model/looksLikeLog.ts'
 import { firstTooDeep } from '../marathon/jsonText.ts'
 import { MAX_DEPTH } from '../scenario/plain.ts'
-import { withoutFragments } from './fragments.ts'
+import { isComplete, withoutFragments } from './fragments.ts'
 import { UnreadableFileError } from './input.ts'
 import { lineNumberAt } from './places.ts'
-import { documentsInPost, isOversizedPost, MAX_POST_LENGTH, type PostedDocument } from './post.ts'
+import { documentsInPost, isOversizedPost, MAX_POST_LENGTH, type PostedDocument, snippetKindIn } from './post.ts'
 import { hasAppsOrPods, type Recognised, recogniseText } from './recognise.ts'
 import type { Converted, YamlPlaceholder } from './yaml.ts'
 
@@ -21,10 +21,14 @@ export interface ReadFile {
   readonly post?: { readonly line: number; readonly log: string | null }
   /** On the first document of a post: the lines of the snippets that were skipped (fragments.ts). */
   readonly fragmentLines?: readonly number[]
+  /** For a `partialUpdate`: what it is for a cluster that has its app. */
+  readonly update?: Recognised
   /** For YAML: the placeholders that stand where a value should be. */
   readonly placeholders?: readonly YamlPlaceholder[]
   readonly yamlScalars?: Converted['yamlScalars']
 }
+
+const PARTIAL_UPDATE: Recognised = { kind: 'foreign', what: 'partialUpdate' }
 
 export const MB = 1024 * 1024
 /** The YAML parser needs about a second and 100 MB for each MB. */
@@ -67,7 +71,9 @@ async function readProse({ name, text, found }: ReadFile): Promise<readonly Read
     /\.ya?ml(?:\.gz)?$/i.test(name) || /^[ -]{0,20}(?:id|agents|apps|apiVersion):/m.test(text.slice(0, 20_000))
   if (mayBeYaml && beginsLikeYaml(text)) return [await readYaml(name, text)]
   if (isOversizedPost(text)) throw new UnreadableFileError({ why: 'postTooLarge', limit: MAX_POST_LENGTH / MB })
-  return [{ name, text, found }]
+  const snippetKind = text.length <= MAX_POST_LENGTH ? snippetKindIn(text) : null
+  if (snippetKind === null) return [{ name, text, found }]
+  return [{ name, text, found: snippetKind === 'update' ? PARTIAL_UPDATE : { kind: 'unknown' } }]
 }
 
 /** Definitions are walked recursively before the scenario parser can check their depth. */
@@ -78,14 +84,17 @@ function recogniseWithinDepth(text: string): Recognised {
   return found
 }
 
-async function readPosted(name: string, { text, line, isYaml }: PostedDocument, log: string | null): Promise<ReadFile> {
+async function readPosted(name: string, posted: PostedDocument, log: string | null): Promise<ReadFile> {
+  const { text, line, isYaml, isUpdate } = posted
   const post = { line, log }
   // Empty lines before the YAML give its errors the post's line numbers.
   if (isYaml) return { ...(await readYaml(name, '\n'.repeat(line - 1) + text)), post }
+  const found = recogniseWithinDepth(text)
+  const isPartial = isUpdate && found.kind === 'apps' && !found.apps.some(isComplete)
   return {
     name,
     text,
-    found: recogniseWithinDepth(text),
+    ...(isPartial ? { found: PARTIAL_UPDATE, update: found } : { found }),
     sourceLineAt: (offset) => line - 1 + lineNumberAt(text, offset),
     post,
   }

@@ -19,6 +19,7 @@ export type ClusterPart = 'state' | 'summary' | 'slaves' | 'frameworks' | 'roles
  * Metronome. `tasks`: a saved task list. `bcs`: a BCS document but no process. `log`: recognised by readText.ts.
  * `html`: a web page without a link. `damagedPage`: a saved web page whose link is cut off.
  * `dumpEntry`: an agent, framework or task that was cut out of a master's response.
+ * `partialUpdate`: a post's request that changes only some keys of an app.
  */
 export type ForeignFormat =
   | 'pod'
@@ -28,6 +29,7 @@ export type ForeignFormat =
   | 'kubernetes'
   | 'tasks'
   | 'dumpEntry'
+  | 'partialUpdate'
   | 'bcs'
   | 'log'
   | 'html'

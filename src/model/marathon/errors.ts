@@ -17,10 +17,13 @@ export interface Allowed {
   readonly isList?: true
   /** Set only if the refused value is a number or a boolean, which lacks its quotes. */
   readonly isString?: true
+  /** Set if the value names a port, but no port has a name. */
+  readonly portName?: string
 }
 
 /** Selects the text for a rule, and formats its values. */
-export function describeAllowed({ oneOf, min, max, isList, isString }: Allowed) {
+export function describeAllowed({ oneOf, min, max, isList, isString, portName }: Allowed) {
+  if (portName !== undefined) return { kind: 'portName', params: { name: portName } } as const
   if (oneOf) return { kind: 'choice', params: { values: oneOf.map((one) => JSON.stringify(one)).join(', ') } } as const
   if (isList) return { kind: 'list', params: {} } as const
   if (isString) return { kind: 'text', params: {} } as const

@@ -30,7 +30,8 @@ function upgradeBugs({ healthChecks, readinessChecks, check, instances }: App, n
   const isChecked = healthChecks.length > 0 || readinessChecks.length > 0 || check !== null
   if (!isChecked || healthChecks.some(isMesosLevel)) return []
   const capacity = Math.trunc(Math.max(1, next.instances) * (1 + next.upgradeStrategy.maximumOverCapacity))
-  if (capacity > Math.max(1, instances)) return []
+  // Marathon first kills the instances above the new number, healthy or not.
+  if (capacity > Math.max(1, Math.min(instances, next.instances))) return []
   return [forbidsOverCapacity(next) ? 'upgradeHangsAlone' : 'upgradeHangs']
 }
 
@@ -52,10 +53,18 @@ export function releaseBugs(app: App): readonly ReleaseBug[] {
   return bugs
 }
 
-/** The bugs that a change of a running app triggers. A change of anything but `instances` is an upgrade. */
+/** A change of anything but `instances` is an upgrade. */
+export const isUpgrade = (running: App, next: App): boolean =>
+  !sameJson({ ...running, instances: next.instances }, next)
+
+/** A resumed upgrade counts each instance that has passed a Mesos check, ready or not. Source: Instance.scala. */
+export const overcountsAfterFailover = ({ healthChecks, readinessChecks }: App): boolean =>
+  readinessChecks.length > 0 && healthChecks.some(isMesosLevel)
+
+/** The bugs that a change of a running app triggers. */
 export function bugsOfChange(running: App, next: App, isRestart = false): readonly ReleaseBug[] {
   if (running.instances === 0 || next.instances === 0) return []
-  if (isRestart || !sameJson({ ...running, instances: next.instances }, next)) return upgradeBugs(running, next)
+  if (isRestart || isUpgrade(running, next)) return upgradeBugs(running, next)
   // A group without an instance still takes one. Source: Constraints.scala, checkGroupBy.
   const exceedsGroups = next.constraints.some(
     ([, operator, groups]) => operator === 'GROUP_BY' && next.instances > Math.max(running.instances, Number(groups)),

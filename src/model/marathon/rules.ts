@@ -174,9 +174,10 @@ function checkReadiness(app: CanonicalApp, errors: ValidationErrors): void {
   errors.require(count <= 1, '/readinessChecks/size', `got ${count}, expected 1 or less`)
   app.readinessChecks.forEach((check, index) => {
     const path = `/readinessChecks(${index})`
-    const known = portsOf(app).some(({ name }) => name === check.portName)
+    const names = portsOf(app).flatMap(({ name }) => name ?? [])
+    const known = names.includes(check.portName)
     errors.require(known, `${path}/portName`, `No port definition reference for portName ${check.portName}`)
-    if (!known) errors.allow(`${path}/portName`, { oneOf: portsOf(app).flatMap(({ name }) => name ?? []) })
+    if (!known) errors.allow(`${path}/portName`, names.length > 0 ? { oneOf: names } : { portName: check.portName })
     errors.require(
       check.timeoutSeconds < check.intervalSeconds,
       `${path}/timeoutSeconds`,

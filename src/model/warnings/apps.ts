@@ -9,7 +9,7 @@
  * A warning's path starts at the definition (`/env/X`). Each caller extends it with `prefixPaths`, until it starts at
  * the scenario (`/actions/3/app/env/X`).
  */
-import { asList, asText } from '#base/json.ts'
+import { asList, asText, isPlainObject } from '#base/json.ts'
 import { objectAt, objectsAt } from '../import/dump/values.ts'
 import { type AppError, appErrorsOf, misplacedAppErrors } from '../import/validateApps.ts'
 import {
@@ -24,7 +24,7 @@ import { canonicalPath } from '../marathon/ids.ts'
 import { withinInstanceLimits } from '../marathon/instanceLimits.ts'
 import { parseRunSpec } from '../marathon/pod.ts'
 import { podOfAction } from '../marathon/podDocument.ts'
-import { bugsOfChange, releaseBugs } from '../marathon/releaseBugs.ts'
+import { bugsOfChange, isUpgrade, overcountsAfterFailover, releaseBugs } from '../marathon/releaseBugs.ts'
 import type { App } from '../marathon/shape.ts'
 import type { Action, JsonDocument, ScenarioDocument } from '../scenario/document.ts'
 import type { MarathonSpec, Scenario } from '../scenario/types.ts'
@@ -53,6 +53,8 @@ interface Marathon {
   readonly storedIds: ReadonlySet<string>
   /** The ids of the groups that it has been sent so far. */
   readonly groups: Set<string>
+  /** The upgraded apps that a real Marathon would miscount after its next restart. Null if this one does so too. */
+  readonly failoverRisks: Set<string> | null
   /** Counts the instances of definitions that arrive together, such as the initial apps. */
   readonly batch?: { instances: number }
   readonly isRelevant: (warning: Warning) => boolean
@@ -74,6 +76,7 @@ export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Wa
       apps: new Map(),
       storedIds: new Set(spec.apps.map(idOf)),
       groups: new Set(),
+      failoverRisks: spec.asImplemented ? null : new Set(),
       isRelevant: enforceRoleFilter(submitted),
     }
     marathons.set(spec.id, marathon)
@@ -83,6 +86,13 @@ export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Wa
   for (const [i, action] of (document.actions ?? []).entries()) {
     const marathon = marathons.get(action['framework'])
     if (marathon) yield* prefixPaths(`/actions/${i}`, actionWarnings(action, marathon)).filter(marathon.isRelevant)
+    // Marathon exits when it loses its master, and its supervisor restarts it.
+    const isResumed = action.do === 'restartScheduler' && !action.forgets
+    const restarted = action.do === 'restartMaster' ? [...marathons.values()] : isResumed && marathon ? [marathon] : []
+    for (const { failoverRisks } of restarted) {
+      for (const id of failoverRisks ?? []) yield warning('upgradeFailover', `/actions/${i}`, { id })
+      failoverRisks?.clear()
+    }
   }
 }
 
@@ -108,25 +118,51 @@ function* initialWarnings(spec: MarathonSpec, marathon: Marathon): Warnings {
 function actionWarnings(action: Action, marathon: Marathon): Warnings {
   if (action.do === 'submitApp') return prefixPaths('/app', newAppWarnings(action.app, marathon))
   if (action.do === 'updateApp') return prefixPaths('/app', updateWarnings(action.app, marathon))
-  if (action.do === 'scaleApp' || action.do === 'restartApp') {
+  if (action.do === 'restartApp') return restartWarnings(action.app, marathon)
+  if (action.do === 'scaleApp') {
     const old = marathon.apps.get(canonicalPath(action.app))
-    if (!old) return []
-    const isRestart = action.do === 'restartApp'
-    marathon.apps.set(old.id, isRestart ? old : { ...old, instances: action.instances })
-    return withChangeWarnings([], old, marathon, isRestart)
+    if (old) marathon.apps.set(old.id, { ...old, instances: action.instances })
+    return withChangeWarnings([], old, marathon)
   }
   if (action.do === 'submitGroup')
     return prefixPaths('/group', groupWarnings(action.group, { ...marathon, batch: { instances: 0 } }))
   const pod = podOfAction(action) // Pods have no action of their own: they are the body of a REST request.
-  return pod ? prefixPaths('/body', podWarnings(pod, marathon)) : []
+  if (pod) return prefixPaths('/body', podWarnings(pod, marathon))
+  return action.do === 'request' && action.method !== 'DELETE' ? requestWarnings(action, marathon) : []
+}
+
+/** A REST request gets the warnings of the action that would send it. */
+function* requestWarnings(request: Extract<Action, { do: 'request' }>, marathon: Marathon): Warnings {
+  const { method, path, query, body, list = [] } = request
+  const [, resource, idInPath] = /^\/v2\/(apps|groups)(\/.+?)?\/?$/.exec(path) ?? []
+  if (resource === 'groups' && body) {
+    const group = { ...body, id: canonicalPath(asText(body['id']) ?? '', idInPath) }
+    yield* prefixPaths('/body', groupWarnings(group, { ...marathon, batch: { instances: 0 } }))
+  }
+  if (resource !== 'apps') return
+  if (method === 'POST') {
+    if (idInPath?.endsWith('/restart')) yield* restartWarnings(idInPath.slice(0, -'/restart'.length), marathon)
+    else if (body && !idInPath) yield* prefixPaths('/body', newAppWarnings(body, marathon))
+    return
+  }
+  const isPartial = query?.['partialUpdate'] !== 'false'
+  if (body && idInPath) yield* prefixPaths('/body', updateWarnings({ ...body, id: idInPath }, marathon, isPartial))
+  for (const [i, update] of list.entries())
+    if (isPlainObject(update)) yield* prefixPaths(`/list/${i}`, updateWarnings(update, marathon, isPartial))
+}
+
+function restartWarnings(id: string, marathon: Marathon): Warnings {
+  return withChangeWarnings([], marathon.apps.get(canonicalPath(id)), marathon, /* isRestart */ true)
 }
 
 /** Adds the bugs that the change of `old` has triggered, unless the app's own definition has a warning about them. */
 function withChangeWarnings(others: Warnings, old: App | undefined, marathon: Marathon, isRestart = false): Warnings {
   const next = old && marathon.apps.get(old.id)
   if (!next) return others
+  if ((isRestart || isUpgrade(old, next)) && overcountsAfterFailover(next)) marathon.failoverRisks?.add(old.id)
   const warnings = [...others]
-  const known = [...warnings.map(({ code }) => code), ...(marathon.storedIds.has(old.id) ? [] : releaseBugs(next))]
+  const warnedOfOld = marathon.storedIds.has(old.id) ? [] : releaseBugs(old)
+  const known = [...warnings.map(({ code }) => code), ...releaseBugs(next).filter((bug) => warnedOfOld.includes(bug))]
   const bugs = bugsOfChange(old, next, isRestart).filter((bug) => !known.includes(bug))
   return [...warnings, ...bugs.map((bug) => warning(bug, ''))]
 }
@@ -166,10 +202,10 @@ function skippedStepsOf(app: JsonDocument): SkippedSteps {
 }
 
 /** A refused update leaves the old app in place; `run.ts` warns of it during the simulation. */
-function* updateWarnings(update: JsonDocument, marathon: Marathon): Warnings {
+function* updateWarnings(update: JsonDocument, marathon: Marathon, isPartial = true): Warnings {
   const { settings, hosts, apps } = marathon
   const old = apps.get(idOf(update))
-  const updated = old ? mergeAppUpdate(old, update, settings) : parseRunSpec(update, settings)
+  const updated = old && isPartial ? mergeAppUpdate(old, update, settings) : parseRunSpec(update, settings)
   if (updated.ok) apps.set(idOf(update), updated.value)
   const warnings = definitionWarnings(update, updated.ok ? updated.value : null)
   yield* old ? withChangeWarnings(forExistingApp(warnings), old, marathon) : warnings

@@ -8,7 +8,7 @@ import { DCOS_ROLE } from '../import/dcos.ts'
 import type { LocatedDefinition } from '../import/members.ts'
 import { IMAGE_PLACEHOLDER } from '../import/placeholders.ts'
 import { canonicalPath, groupsAbove, topLevelGroup } from '../marathon/ids.ts'
-import { isHostMode, isMesosLevel, lacksPort } from '../marathon/migrate.ts'
+import { hasVolumes, isHostMode, isMesosLevel, lacksPort } from '../marathon/migrate.ts'
 import { type ReleaseBug, releaseBugs } from '../marathon/releaseBugs.ts'
 import { servicePortOnly } from '../marathon/servicePorts.ts'
 import type { App } from '../marathon/shape.ts'
@@ -97,6 +97,12 @@ function* unmappedCheckWarnings(document: JsonDocument, app: App): Generator<War
   }
 }
 
+/** Marathon only validates this key, and adds it to saved apps that have a volume. Source: AppConversion.scala. */
+function residencyWarnings(document: JsonDocument, app: App): readonly Warning[] {
+  const isReplaced = !app.pod && !hasVolumes(app, 'persistent') && app.unreachableStrategy !== 'disabled'
+  return isReplaced && document['residency'] ? [warning('residency', '/residency')] : []
+}
+
 function* imageWarnings(document: JsonDocument): Generator<Warning> {
   const podImages = listOf(document, 'containers').map((_, k) => ['containers', String(k), 'image', 'id'])
   for (const keys of [['container', 'docker', 'image'], ...podImages])
@@ -170,7 +176,7 @@ export function definitionWarnings(document: JsonDocument, app: App | null): rea
     ...imageWarnings(document),
     ...requiredPortWarnings(document),
     ...healthCheckWarnings(document),
-    ...(app ? realClusterWarnings(document, app) : []),
+    ...(app ? [...residencyWarnings(document, app), ...realClusterWarnings(document, app)] : []),
   ]
 }
 

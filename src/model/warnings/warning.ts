@@ -7,6 +7,7 @@ import type { ReleaseBug } from '../marathon/releaseBugs.ts'
 
 export type WarningCode =
   | ReleaseBug
+  | 'upgradeFailover' // After a failover, a real Marathon counts unready instances, and so kills more old ones.
   | 'customExecutor' // An app names an executor, which is not simulated.
   | 'notSimulated'
   | 'needs' // The key has no effect without another key.
@@ -22,6 +23,7 @@ export type WarningCode =
   | 'unknownKey'
   | 'repeatedKey'
   | 'requiredPortZero'
+  | 'residency' // Without a persistent volume, the key does not keep an unreachable instance.
   | 'unknownVariable'
   | 'badVariable'
   | 'pinnedToId' // A constraint names an agent by its id instead of its host name.

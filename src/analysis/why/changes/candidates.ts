@@ -44,7 +44,9 @@ function preventFailures(problem: WaitProblem): readonly Change[] {
     ...longerTimeouts(problem),
     ...repairLaunches(problem),
     ...(failures ? rollBack(problem) : []),
-    ...(failures?.kind === 'health' ? [...checkOnAgent(problem), ...relaxHealthChecks(problem)] : []),
+    ...(failures?.kind === 'health' && !failures.hostDown
+      ? [...checkOnAgent(problem), ...relaxHealthChecks(problem)]
+      : []),
   ]
 }
 

@@ -80,6 +80,8 @@ export default {
     'This is a Kubernetes manifest. Write each container as a Marathon app: image, cpus, mem, ports.',
   'foreign.log': 'This is a log. `mesoscope logs FILE` shows how far each launch got.',
   'foreign.dumpEntry': 'This is only a part of the master’s /slaves or /state response. Import the whole response.',
+  'foreign.partialUpdate':
+    'This is only a partial update, not a complete app. Import the whole app: the response of GET /v2/apps/ID.',
   'foreign.tasks': 'This is a list of tasks. Import the apps instead: the response of GET /v2/apps.',
   'foreign.html': 'This HTML file contains no run: Mesoscope opens only the files from Share › Save as a web page.',
   'foreign.damagedPage': 'This saved web page is incomplete or damaged: ask its sender for a new copy.',
@@ -112,6 +114,9 @@ export default {
   'advice.range': 'write a number from {min} to {max}, not {value}',
   'advice.command': 'add "cmd", or a container with an image',
   'advice.oneCommand': 'keep "cmd" or "args", not both',
+  'advice.group': 'this entry has its own "{name}", so it is a group: list it under "groups" instead of "apps"',
+  'advice.portName':
+    'add "name": "{name}" to a port in "portDefinitions" or "portMappings"; "portName" is "http-api" by default',
   'advice.gpuContainer': 'GPUs need a container of "type": "MESOS"; it runs Docker images too',
   'advice.gpuContainerIgnores':
     'GPUs need a container of "type": "MESOS"; it runs Docker images too, but ignores {keys}',

@@ -18,6 +18,8 @@ export default {
   'warning.repeatedKey': 'this key is written twice, in line {earlier} and in line {line}; only the last value is used',
   'warning.requiredPortZero':
     'Marathon replaces a port of 0 by a service port (10000 and up), and "requirePorts" then demands that port on the host; name a port that the agents offer, or remove "requirePorts"',
+  'warning.residency':
+    'without a persistent volume, this key has no effect on unreachable instances; to keep Marathon from replacing them, set "unreachableStrategy": "disabled"',
   'warning.unknownVariable': 'Mesoscope knows no variable {name}',
   'warning.badVariable': 'this value of {name} is ignored; valid values look like {examples}',
   'warning.pinnedToId':
@@ -49,6 +51,8 @@ export default {
     'on a real Marathon 1.11, upgrades of this app hang; add a Mesos health check (MESOS_HTTP, MESOS_TCP or COMMAND) before its first launch',
   'warning.upgradeHangs':
     'on a real Marathon 1.11, upgrades of this app hang; raise maximumOverCapacity to allow one more instance. Adding a Mesos health check (MESOS_HTTP) helps only before the first launch, or together with that spare capacity',
+  'warning.upgradeFailover':
+    'if the upgrade of {id} is still running, a real Marathon 1.11 ignores its readiness check after this restart, and may kill more old instances than here; set "asImplemented": true to simulate that',
   'warning.placeholder': '{name} is a placeholder of a template: fill it in',
   'warning.templateLogic': '{name} is part of a template: render it first',
   'warning.groupMissing':

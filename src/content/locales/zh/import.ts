@@ -57,6 +57,7 @@ export default {
   'foreign.kubernetes': '这是 Kubernetes 清单。请把每个容器写成 Marathon 应用：image、cpus、mem、端口。',
   'foreign.log': '这是日志。`mesoscope logs FILE` 可以说明其中每次启动进行到了哪一步。',
   'foreign.dumpEntry': '这只是管理节点 /slaves 或 /state 应答的一部分。请导入完整的应答。',
+  'foreign.partialUpdate': '这只是部分更新，不是完整的应用。请导入完整的应用，即 GET /v2/apps/ID 的响应。',
   'foreign.tasks': '这是任务列表。请使用应用本身：GET /v2/apps 的应答。',
   'foreign.html': '这个 HTML 文件中没有运行：Mesoscope 只能打开通过“分享 › 保存为网页”得到的文件。',
   'foreign.damagedPage': '这个保存的网页不完整或已损坏，请让发送者再发一份。',
@@ -87,6 +88,9 @@ export default {
   'advice.range': '应填 {min} 到 {max} 之间的数，而不是 {value}',
   'advice.command': '加上 "cmd"，或带镜像的容器',
   'advice.oneCommand': '"cmd" 和 "args" 只保留一个',
+  'advice.group': '这一项有自己的 "{name}"，所以是应用组：请把它列在 "groups" 下，而不是 "apps" 下',
+  'advice.portName':
+    '请给 "portDefinitions" 或 "portMappings" 中的一个端口加上 "name": "{name}"；"portName" 默认为 "http-api"',
   'advice.gpuContainer': 'GPU 需要 "type": "MESOS" 的容器；它也能运行 Docker 镜像',
   'advice.gpuContainerIgnores': 'GPU 需要 "type": "MESOS" 的容器；它也能运行 Docker 镜像，但会忽略 {keys}',
   'advice.discovery': '把端口写成容器的 "portMappings"，去掉 "discovery"',

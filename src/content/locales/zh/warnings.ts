@@ -16,6 +16,8 @@ export default {
   'warning.repeatedKey': '这个键在第 {earlier} 行和第 {line} 行各写了一次；只有最后一个值生效',
   'warning.requiredPortZero':
     'Marathon 会把端口 0 换成服务端口（10000 起），而 "requirePorts" 随后要求主机提供这个端口；请写一个代理节点提供的端口，或去掉 "requirePorts"',
+  'warning.residency':
+    '没有持久卷时，这个键对不可达的实例不起作用；若不想让 Marathon 替换它们，请设置 "unreachableStrategy": "disabled"',
   'warning.unknownVariable': 'Mesoscope 不认识变量 {name}',
   'warning.badVariable': '{name} 的这个值会被忽略；有效值形如 {examples}',
   'warning.pinnedToId':
@@ -44,6 +46,8 @@ export default {
     '在真实的 Marathon 1.11 中，此应用升级会卡住；请在首次启动之前添加由 Mesos 执行的健康检查（MESOS_HTTP、MESOS_TCP 或 COMMAND）',
   'warning.upgradeHangs':
     '在真实的 Marathon 1.11 中，此应用升级会卡住；请调高 maximumOverCapacity，使其至少能多容纳一个实例。添加由 Mesos 执行的健康检查（MESOS_HTTP）只在首次启动之前有用，否则须同时留出这份余量',
+  'warning.upgradeFailover':
+    '如果 {id} 的升级仍在进行，真实的 Marathon 1.11 在这次重启后会忽略就绪检查，终止的旧实例可能比这里多；设置 "asImplemented": true 可以模拟这种行为',
   'warning.placeholder': '{name} 是模板中的占位符：请填入值',
   'warning.templateLogic': '{name} 是模板语法：请先渲染模板',
   'warning.groupMissing':

@@ -52,7 +52,7 @@ async function reportHit({ base }: LoadedScenario, hit: Hit): Promise<void> {
 }
 
 async function sweep(args: Args, context: CliContext): Promise<number> {
-  const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO'), context)
+  const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO', context), context)
   const document = withDefaultEnd(given.document)
   printWarnings(document, parseScenarioOrFail(document))
   warnOfSecrets(document, 'give it the output of `import --redact` to share the links')

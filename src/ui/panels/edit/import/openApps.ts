@@ -18,7 +18,7 @@ import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch, type Notice } from '#store/session/session.ts'
 import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { notifyOfWarnings } from './warnings.ts'
-import { mayHaveApps, submitAll, prepareSubmissions, type ValidatedImport } from './submitting.ts'
+import { asUpdateIfAppExists, mayHaveApps, submitAll, prepareSubmissions, type ValidatedImport } from './submitting.ts'
 
 const MAX_SEPARATE_NOTICES = 3
 
@@ -35,7 +35,8 @@ function reportUnknownFile(page: App, words: Words, { name, found }: ReadFile): 
 }
 
 /** Submits the files' apps, or reports that they have none. The caller shows all `notes` together in one notice. */
-export function openApps(page: App, words: Words, files: readonly ReadFile[], notes: Notes, inNewCluster: boolean) {
+export function openApps(page: App, words: Words, given: readonly ReadFile[], notes: Notes, inNewCluster: boolean) {
+  const files = inNewCluster ? given : given.map((file) => asUpdateIfAppExists(sessionForAction(page), file))
   const emptyAppLists = files.filter(({ found }) => found.kind === 'apps' && found.apps.length === 0)
   for (const { name } of emptyAppLists) notes.add('noApps', name)
   if (files.some(mayHaveApps))

@@ -81,6 +81,15 @@ function idOf(app: JsonDocument): string {
   return typeof app['id'] === 'string' ? canonicalPath(app['id']) : ''
 }
 
+/** A post's partial update can be used only if the open cluster has its app. */
+export function asUpdateIfAppExists(session: Session, file: ReadFile): ReadFile {
+  const { update } = file
+  if (update?.kind !== 'apps') return file
+  const marathon = currentBranch(session).scenario.frameworks.find(({ kind }) => kind === 'marathon')
+  const existing = marathon ? marathonViewAtCursor(session, marathon.id).apps : []
+  return update.apps.every((app) => existing.some(({ id }) => id === idOf(app))) ? { ...file, found: update } : file
+}
+
 /** A text that is not valid JSON counts too: it may be an app with a typo, which the user can correct. */
 export function mayHaveApps({ found }: ReadFile): boolean {
   return ['apps', 'group', 'processes', 'notJson'].includes(found.kind) || 'pods' in found
