@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { Questions } from '#worker/questions.ts'
 import { act, render, waitFor } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
@@ -48,6 +49,7 @@ it.each([
   ['group-fix', /role slave_public \(on DC\/OS 2, .*enforceRole to false on \/prod/],
   ['own-role', /It accepts only resources of role prod, and no suitable agent offers any/],
   ['system-port', /^(?!.*(?:Offer|agent with) port 53).*Use any free host port/],
+  ['saved-queue', /On the real cluster, .* was waiting: .*InsufficientPorts.*5 of 5.*import the master’s \/state/],
 ])('explains %s', async (name, expected) => {
   const { app, work } = await paste(readFileSync(path.join(INPUTS, `${name}.json`), 'utf8'))
   vi.spyOn(app.workers, 'ask').mockImplementation(answer)
@@ -70,4 +72,21 @@ it.each([true, false])('warns of slave_public in a group only if enforceRole is 
   const { app } = await paste(JSON.stringify({ id: '/prod', apps, ...(!isEnforced && { enforceRole: false }) }))
   const warnings = app.store.getState().notices.flatMap(({ details = [] }) => details.map(({ message }) => message))
   expect(warnings).toEqual(isEnforced ? [expect.stringContaining('DC/OS 2.1 and later refuse this')] : [])
+})
+
+it('uses the partial update in a post only for an app that exists', async () => {
+  const update = (id) => `I send:\ncurl -X PUT http://example.com/v2/apps/${id} -d '{"mem": 768}'`
+  const { app, work } = await paste(JSON.stringify({ id: '/web', cmd: 'sleep 1000' }))
+  app.playback.seekTime(20_000)
+  work()
+  await openText(app, words, update('other'))
+  expect(app.store.getState().notices.map(({ params }) => params.text)).toContainEqual(
+    expect.stringContaining('This is only a partial update'),
+  )
+  await openText(app, words, update('web'))
+  work()
+  expect(currentBranch(app.store.getState()).document.actions.at(-1)).toMatchObject({
+    do: 'updateApp',
+    app: { id: '/web', mem: 768 },
+  })
 })
