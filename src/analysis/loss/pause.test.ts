@@ -1,6 +1,6 @@
 // @module-tag long
 import { runOf } from '#derive/diagram/diagram.fixture.ts'
-import { pauseOrdinal } from '#derive/loss/pause.ts'
+import { pauseOrdinal } from '#derive/moment/findResult.ts'
 import { momentAtRecord } from '#derive/moment/moment.fixture.ts'
 import { expect, it } from 'vitest'
 import { launchIn } from './ask.fixture.ts'

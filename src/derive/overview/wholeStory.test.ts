@@ -95,7 +95,7 @@ it('the failure of an old instance is not that of the new version', () => {
 
 it('a kill names its option', () => {
   expect(summary(withVolume(act(30_000, 'killTask', { task: '/web', wipe: true })))).toMatch(
-    /with wipe.*without the data/s,
+    /with wipe.*without the old data/s,
   )
   expect(summary(cluster([web(), act(30_000, 'killTask', { task: '/web', scale: true })]))).toContain('and scale down')
   const request = { method: 'DELETE', path: '/v2/apps/web/tasks', query: { scale: 'true' } }
@@ -156,11 +156,11 @@ it('an agent that returns from maintenance is a new agent', () => {
 describe('an app that goes out of service', () => {
   it.each([
     [
-      'Marathon found more instances than wanted',
+      'After its restart, Marathon found more instances than the target of 3',
       [update(BROKEN), fault(45_000, 'crashMaster'), fault(50_000, 'restartMaster')],
     ],
     [
-      'Marathon found more instances than wanted',
+      'After its restart, Marathon found more instances than the target of 3',
       [update(BROKEN), act(45_000, 'crashScheduler'), act(50_000, 'restartScheduler')],
     ],
     ['Without a health check', [update({ cmd: 'exit 1' })]],

@@ -138,14 +138,15 @@ export function hangingKillFacts(search: FitSearch): WhyFacts {
     task.app !== '' &&
     task.app !== workload.appState?.id &&
     (stopDecisionOf(task, moment.ordinal)?.atMs ?? Infinity) + LASTING_MS <= moment.at &&
-    stepAt(task.steps, moment.ordinal)?.state !== 'ended'
-  for (const fit of agentFits.filter(isActive)) {
+    !/ended|unreachable/.test(stepAt(task.steps, moment.ordinal)?.state ?? '')
+  // An agent that the kill cannot reach is not active.
+  for (const fit of agentFits.filter((one) => isActive(one) || one.snapshot.availability === 'unreachable')) {
     const tasks = history.tasksOn(fit.snapshot.agent).filter(hangs)
     const freed = allocatableToRoles(
       workload.roles,
       tasks.flatMap(({ resources }) => resourcesOf(resources)),
     )
-    if (tasks.length > 0 && fitsAfterFreeing(search, fit, normalise(freed)))
+    if (tasks.length > 0 && !fitsIfOffersReturn(fit) && fitsAfterFreeing(search, fit, normalise(freed)))
       return { stopping: [...new Set(tasks.map(({ app }) => app))].join(', '), stoppingOn: fit.snapshot.agent }
   }
   return {}

@@ -10,8 +10,7 @@ import { combineCallbacks } from '#base/collections.ts'
 import type { Words } from '#content/locales/words.ts'
 import { type Both, forBothSides, type SideName, SIDES } from '#derive/compare/chapters.ts'
 import { editsBetween } from '#derive/compare/edits.ts'
-import { lastChangeMs, type ResultTime, resultTimeOf } from '#derive/compare/resultTime.ts'
-import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
+import { findResult, lastChangeMs, type ResultTime, whenRecovered } from '#derive/moment/findResult.ts'
 import { isLargeCluster } from '#model/scenario/size.ts'
 import type { App } from '../app.ts'
 import { furthestSeenMs } from '../session/seen.ts'
@@ -55,7 +54,7 @@ function resultSearch(words: Words, { scenario }: Branch, changesUntilMs: number
     if (result.isFinal || revision === searchedRevision) return result
     searchedRevision = revision
     const run = { trace, scenario, at: halted === null ? simulatedUntilMs : Infinity }
-    const { atMs, isFinal } = resultTimeOf(pageOverviewOf(trace, scenario, words), run, changeMs)
+    const { atMs, isFinal } = findResult(run, words, changeMs, whenRecovered(run, changeMs))
     const isLongEnough =
       run.at > changeMs + MAX_SEARCH_MS || trace.count > trace.ordinalAt(changeMs) + MAX_SEARCH_RECORDS
     // Until the worker has answered, the trace may be that of the parent.

@@ -1,7 +1,7 @@
 /** "Lose this message": makes the branch without the message and the later actions, and plays it to its result. */
 import type { Words } from '#content/locales/words.ts'
 import { patternKeysOf } from '#derive/records/messageTarget.ts'
-import { PAUSE_AFTER_MS, pauseOrdinal } from '#derive/loss/pause.ts'
+import { PAUSE_AFTER_MS, pauseOrdinal } from '#derive/moment/findResult.ts'
 import { findMessage } from '#derive/recovery/messages.ts'
 import { actionsWithLoss, type Launch, type Loss, type LossAnswer } from '#model/loss.ts'
 import type { Action } from '#model/scenario/types.ts'

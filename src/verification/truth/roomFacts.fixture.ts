@@ -14,6 +14,7 @@ import { prepareRequirements } from '#sim/components/marathon/fit.ts'
 import { instancesOf } from '#sim/components/marathon/data.ts'
 import { isTrueCause } from './causes.fixture.ts'
 import type { FieldChecks } from './fieldChecks.fixture.ts'
+import { STOPPING_FACTS } from './stoppingFacts.fixture.ts'
 import type { World } from './world.fixture.ts'
 import { type Situation, type Context, check, other, names, recordOf, frameworkOf } from './waitSituation.fixture.ts'
 
@@ -33,13 +34,6 @@ function liveTasksOn(world: World, agent: string) {
 function isOwnTask({ workload, registration }: World, task: { taskId: string; frameworkId: string }): boolean {
   const app = ownerOfTaskId(task.taskId, workload.kind === 'process' ? 'bcs' : 'marathon')?.app
   return task.frameworkId === registration?.id && (workload.kind === 'job' || app === workload.id)
-}
-
-/** The other apps that have a live task on an agent. */
-function otherAppsOn(world: World, agent: string): readonly string[] {
-  return liveTasksOn(world, agent)
-    .filter((task) => !isOwnTask(world, task))
-    .flatMap(({ taskId }) => (ownerOfTaskId(taskId, 'marathon') ?? ownerOfTaskId(taskId, 'bcs'))?.app ?? [])
 }
 
 /** What Marathon's own matching asks of an offer for the instances that wait. */
@@ -273,22 +267,7 @@ export const ROOM_FACTS = {
       ),
     other,
   ),
-  oldOn: check(
-    'oldOn',
-    (agent, { world }) => {
-      const newest = world.marathon?.store.apps.get(world.workload.id)?.configVersion
-      const old = world.instances.filter(({ goal, spec }) => goal !== 'Running' || spec.configVersion !== newest)
-      return old.some(({ task }) => task?.placement.agent === agent)
-    },
-    other,
-  ),
-  stopping: check(
-    'stopping',
-    (apps, { world, facts: { stoppingOn = '' } }) =>
-      names(apps).every((app) => otherAppsOn(world, stoppingOn).includes(app)),
-    other,
-  ),
-  stoppingOn: check('stoppingOn', (agent, { world }) => otherAppsOn(world, agent).length > 0, other),
+  ...STOPPING_FACTS,
   unaccepted: check(
     'unaccepted',
     (agent, { world }) => {

@@ -1,8 +1,6 @@
 /** Finds the result at which the run of a row pauses. */
-import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
-import { pauseOrdinal } from '#derive/loss/pause.ts'
+import { findResult } from '#derive/moment/findResult.ts'
 import type { Moment, MomentWords } from '#derive/moment/moment.ts'
-import { findOutcomeRecord } from '#derive/outcome.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Subject } from '#features/whatIf/model/trial.ts'
 import { isLooping } from './outcome.ts'
@@ -20,15 +18,12 @@ export function resultOrdinal(
   momentAt: (ordinal: number) => Moment,
 ): number {
   const end = { trace, scenario, at: toMs, ordinal: trace.ordinalAt(toMs) }
-  const usual = findOutcomeRecord(
-    pageOverviewOf(trace, scenario, words),
-    { ...end, at: Infinity },
-    { atMs: lastChangeMs },
-  )
   const track = trackOf(end, target, fromMs)
   const last = track.at(-1)
   const keepsChanging = isTeam(target.workload) ? last && last.wanted > last.serving : isLooping(end, target)
   const settledMs = Math.max(lastChangeMs, last?.atMs ?? 0)
-  if (usual !== null && (keepsChanging || (trace.at[usual] as number) >= settledMs)) return usual
-  return pauseOrdinal(trace, settledMs, momentAt)
+  return findResult({ ...end, at: Infinity }, words, lastChangeMs, (outcome) => ({
+    atMs: outcome !== null && keepsChanging ? 0 : settledMs,
+    isFinal: true,
+  })).recordIn(momentAt)
 }
