@@ -19,7 +19,7 @@ import styles from './words.module.css'
 import { DeferUntilRecordsArrive } from './DeferUntilDiagramDrawn.tsx'
 
 /** In a lower box the caption is set more densely. */
-const LOW_PX = 440
+const LOW_PX = 460
 
 /** An edit's remark resizes the box, which must not render the caption before the edited run has arrived. */
 const DeferredCaption = memo(function DeferredCaption(): ReactNode {
