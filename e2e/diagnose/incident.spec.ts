@@ -138,7 +138,7 @@ test('a power failure among four apps has its cause and its outcome in view', as
     agents: [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }],
     frameworks: [{ id: 'marathon', kind: 'marathon' }],
     actions: [...submits, { atMs: 60_000, do: 'powerOff', agent: 'agent-3' }],
-    untilMs: 155_000,
+    untilMs: 137_000,
   })
   await mesoscope.computed()
   await mesoscope.goto((await mesoscope.state()).records - 1)
