@@ -18,12 +18,8 @@ function answer(name: string, seconds: number, maxRuns = FULL_BUDGET.maxRuns, su
 
 describe('a forecast', () => {
   it.each([
-    ['no-change', 25, 'it ends up with 0 instances serving. /web goes down at 40 s.'],
-    [
-      'lost-acknowledgements',
-      120,
-      'it ends up with 0 instances serving. /web goes down at 310 s, when Marathon kills its task at the launch timeout.',
-    ],
+    ['no-change', 25, '/web goes down at 40 s.'],
+    ['lost-acknowledgements', 120, '/web goes down at 310 s, when Marathon kills its task at the launch timeout.'],
     ['wrong-host', 80, 'it ends up with 2 instances serving. Why it is still waiting then: a-1 has enough resources'],
   ])('gives the final state: %s', (name, seconds, text) => {
     const { en } = answer(name, seconds, 0)

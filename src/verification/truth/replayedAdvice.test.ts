@@ -24,8 +24,14 @@ it.each(SEEDS.slice(0, SEEDS.length / 4 + 1))('they hold after overlapping fault
 it('the replay rejects another final cause or count, and a loop that does not happen', () => {
   const [forecast] = statementsOf(30, shrinkingCluster)
   const { text } = forecast
-  expect(text).toContain('ends up with 2 instances serving. Why it is still waiting then: It cannot use n-1')
-  const texts = [text, text.replace('n-1', 'n-3'), text.replace('with 2', 'with 1'), 'It fails again and again.']
+  expect(text).toContain('/web goes down at 607.1 s. Why it is still waiting then: It cannot use n-1')
+  const texts = [
+    text,
+    text.replace('n-1', 'n-3'),
+    text.replace('607', '507'),
+    'It ends up with 7 instances serving.',
+    'It fails again and again.',
+  ]
   expect(texts.filter((one) => holdsInReplay({ ...forecast, text: one }))).toEqual([text])
 })
 

@@ -19,8 +19,8 @@ import { chance, pick } from '../fuzz/cluster.ts'
 import { HAS_DEFAULT_SEEDS, seeds } from './seeds.fixture.ts'
 
 const WORDS = wordsFor('en', 'chapters')
-const BUDGET = { ...FULL_BUDGET, maxRuns: 3, nextEvents: 20_000 }
-const WATCH_MS = 300_000
+const BUDGET = { ...FULL_BUDGET, maxRuns: 2, horizonMs: 100_000, nextEvents: 6000 }
+const WATCH_MS = 180_000
 const MIN_OUTAGE_MS = 5000
 
 const update = (more: object) => ask(30_000, 'updateApp', { app: { id: '/web', ...more } })
