@@ -105,6 +105,12 @@ it('spans all lanes only with chapters, in Mermaid', () => {
   expect(text).toMatch(/Note: Look<br\/>3 agents · Simulated with Mesoscope\n/)
 })
 
+it("has every instance's launch and the later fault in a whole run's messages, as the transcript copies them", () => {
+  const view = { ...OVERVIEW, figure: 'sequence', depth: 1, follow: { kind: 'all' } }
+  const text = textOf(wholeRunFigure(endOf(overviewOfRun('dead-host')).now, WORDS, view))
+  expect(text).toMatch(/SUBSCRIBE[^]*(RunTaskMessage[^]*){3}agent-1 loses power[^]*RunTaskMessage/)
+})
+
 it('says how many rows the Follow choice leaves out', () => {
   const moment = atDepth(momentOfResult(overviewOfRun(cluster([WEB], 20_000)), WEB), 1)
   expect(textOf(figureOf({ moment }, WORDS))).toMatch(/Follow: instance \d of 3 · \d+ rows hidden/)

@@ -20,7 +20,7 @@ function setupOf({ document, scenario }: Branch, atMs: number, words: Words): st
   const { t } = words.with('share')
   const added = scenario.actions.filter((action) => action.do === 'addAgent' && action.atMs <= atMs)
   const agents = t('shared.hosts', { count: scenario.agents.length + added.length })
-  const changed = changedSettings(words.with('whatIf'), redactForSharing(document).document)
+  const changed = [...new Set(changedSettings(words.with('whatIf'), redactForSharing(document).document))]
   const what = changed.slice(0, MAX_SETTINGS).join(' · ') || t('defaultSettings')
   const count = changed.length - MAX_SETTINGS
   return t('setup', { agents, settings: count > 0 ? t('shared.andMore', { what, count }) : what })

@@ -46,8 +46,13 @@ function Slices({ picture }: { readonly picture: Picture }): ReactNode {
   ))
 }
 
-/** `title` shares the figure's page. A figure of one slice shrinks, if necessary, to leave room for its notes. */
-export function FigureSheet({ headline, picture, steps, title }: Sheet & { readonly title?: ReactNode }): ReactNode {
+interface FigureSheetProps extends Sheet {
+  readonly title?: ReactNode
+  readonly children?: ReactNode
+}
+
+/** All of it shares a page: a figure of one slice shrinks, if necessary, to leave room for its notes. */
+export function FigureSheet({ headline, picture, steps, title, children }: FigureSheetProps): ReactNode {
   const { t } = useWords('handout')
   return (
     <section
@@ -67,6 +72,7 @@ export function FigureSheet({ headline, picture, steps, title }: Sheet & { reado
           </li>
         ))}
       </ol>
+      {children}
     </section>
   )
 }

@@ -7,7 +7,7 @@ import { isLocalAddress } from '#store/links/publicAddress.ts'
 import { linkOf, sharedDocuments } from '#store/links/writeLink.ts'
 import { shownMoment } from '#store/playback/selectedRow.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
-import { Fragment, type ReactNode, useCallback, useState } from 'react'
+import { type ReactNode, useCallback, useState } from 'react'
 import { Privacy, useSharing } from '#ui/panels/share/dialog/Privacy.tsx'
 import { PublicAddress, useAddress } from '#ui/panels/share/dialog/PublicAddress.tsx'
 import { AnnotationsContext, annotationsOf } from '#ui/pictures/annotations.ts'
@@ -96,10 +96,9 @@ export function RunHandout(): ReactNode {
         </div>
         <article className={styles.paper} lang={locale}>
           {sheets.slice(summary ? 1 : 0).map((sheet, index) => (
-            <Fragment key={index}>
-              <FigureSheet {...sheet} title={index === 0 ? title : index === 1 && earlier} />
+            <FigureSheet key={index} {...sheet} title={index === 0 ? title : index === 1 && earlier}>
               {hasWritingLines ? <Lines count={4} /> : null}
-            </Fragment>
+            </FigureSheet>
           ))}
           {isInCorner ? null : code}
         </article>

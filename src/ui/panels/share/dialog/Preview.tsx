@@ -25,7 +25,9 @@ export function Preview({ note }: { readonly note: string }): ReactNode {
   if (picture === null) return null
   return (
     <div className={styles.preview}>
-      {picture ? <img src={imageUrl(picture)} alt={t('share.preview')} /> : null}
+      {picture ? (
+        <img src={imageUrl(picture)} alt={t('share.preview')} data-tall={picture.height > picture.width} />
+      ) : null}
       {renderer}
     </div>
   )
