@@ -38,7 +38,7 @@ it('submits a plain app by default', async () => {
   expect(submitted()).toEqual({ id: '/web', cmd: 'sleep infinity', cpus: 1, mem: 512, instances: 3 })
 })
 
-it('fills in an example, keeps a typed name, and changes nothing before Submit', async () => {
+it('fills in an example, keeps a typed name and image, and changes nothing before Submit', async () => {
   const { branch, seek, submitted } = await open()
   await press('Crashing')
   expect(field('Name').value).toBe('/crash')
@@ -48,7 +48,8 @@ it('fills in an example, keeps a typed name, and changes nothing before Submit',
   expect([field('Name').value, field('Image').value, pressedExample()]).toEqual(['shop', 'nginx:1.27', 'Docker'])
   expect(screen.queryByText(/exits with code 1/)).toBeNull()
   fill(field('Image'), ' redis:7 ')
-  expect([pressedExample(), branch().document]).toEqual([undefined, PLAYGROUND])
+  await press('Docker')
+  expect([field('Image').value, pressedExample(), branch().document]).toEqual([' redis:7 ', 'Docker', PLAYGROUND])
 
   await press('Submit app')
   expect(submitted()).toMatchObject({ id: '/shop', container: { docker: { image: 'redis:7' } } })

@@ -39,11 +39,14 @@ export function exampleFields(example: AppExample, scenario: Scenario): ShortFie
   return { ...DEFAULT_SHORT_FIELDS, ...values[example] }
 }
 
-/** The example that the fields still show, under any name. An app crashes whatever its other fields are. */
+/** The example that the fields still show, under any name and with any image. An app crashes whatever its other fields are. */
 export function exampleOfFields(fields: ShortFields, scenario: Scenario): AppExample | undefined {
   if (fields.cmd === CRASH_COMMAND) return 'crash'
   const { name, isNamed } = fields
-  return APP_EXAMPLES.find((example) => sameJson({ ...exampleFields(example, scenario), name, isNamed }, fields))
+  return APP_EXAMPLES.find((example) => {
+    const expected = exampleFields(example, scenario)
+    return sameJson({ ...expected, name, isNamed, image: expected.image && (fields.image || expected.image) }, fields)
+  })
 }
 
 export function exampleAppDocument(example: Example, scenario: Scenario, takenNames: ReadonlySet<string>): AppJson {

@@ -94,7 +94,12 @@ export function useNewApp() {
     example: exampleOfFields(fields, scenario),
     chooseExample: (example: AppExample) => {
       const hasOwnName = typed.isNamed && typed.name.trim() !== ''
-      change({ ...exampleFields(example, scenario), ...(hasOwnName && { name: typed.name, isNamed: true }) })
+      const keepsImage = example === 'docker' && typed.image.trim() !== ''
+      change({
+        ...exampleFields(example, scenario),
+        ...(hasOwnName && { name: typed.name, isNamed: true }),
+        ...(keepsImage && { image: typed.image }),
+      })
     },
     submit: () => {
       if (earlier) return edited?.saveChecked({ ...earlier, app })
