@@ -17,6 +17,7 @@ export default {
   'repair.registrationRetry': 'The registration gets no answer, and is repeated after {time}.',
   'repair.nextCheck': 'The next check follows after {time}.',
   'repair.nextReport': 'The executor reports the state again after {time}.',
+  'repair.secondReport': 'The executor sends a second update with the same state right away.',
   'repair.nextUpdate': '{state} follows, and takes its place.',
   driverIgnores: 'The unregistered driver ignores the task.',
   onOffer: {

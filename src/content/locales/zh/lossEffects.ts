@@ -13,6 +13,7 @@ export default {
   'repair.registrationRetry': '注册没有得到回应，{time}后重试。',
   'repair.nextCheck': '{time}后进行下一次检查。',
   'repair.nextReport': '{time}后执行器再次报告该状态。',
+  'repair.secondReport': '执行器紧接着又发出一条状态相同的更新。',
   'repair.nextUpdate': '随后的 {state} 取代了它。',
   driverIgnores: '未注册的驱动会忽略任务。',
   onOffer: '{agents} 的邀约一直悬而未决：管理节点还在等答复，又没有设置邀约超时。',

@@ -37,9 +37,11 @@ export function completionText(phrases: Phrases, { completeAtMs }: LossEffects, 
 function repairTexts(phrases: Phrases, repair: Repair | null, lostAtMs: number): readonly string[] {
   if (!repair) return []
   const { kind, by, atMs, state = '', after = null } = repair
-  const time = roundedDuration(phrases, atMs - (after?.atMs ?? lostAtMs))
+  const delayMs = atMs - (after?.atMs ?? lostAtMs)
+  const time = roundedDuration(phrases, delayMs)
+  const key = kind === 'nextReport' && delayMs < 1 ? 'repair.secondReport' : (`repair.${kind}` as const)
   const params = { by: phrases.framework(by), time, state, at: phrases.timestamp(atMs) }
-  return [...repairTexts(phrases, after, lostAtMs), lossText(phrases, `repair.${kind}`, params)]
+  return [...repairTexts(phrases, after, lostAtMs), lossText(phrases, key, params)]
 }
 
 /** Whole seconds from 10 s on: the latencies of single messages do not matter there. */
