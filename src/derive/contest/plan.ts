@@ -10,7 +10,7 @@ import { groupBy } from '../overview/context.ts'
 import { completionsOf } from '../overview/rows/completion.ts'
 import { planRows, type RowPlan } from '../overview/rows/plan.ts'
 import { decisionOfRound } from '../overview/rows/shares.ts'
-import { DECISION, isDecision, rowTopic } from '../overview/rowTopic.ts'
+import { DECISION, isDecision, MAX_SINGLE_TURNS, rowTopic } from '../overview/rowTopic.ts'
 import type { OfferRound } from '../overview/scan/offers.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import { isStartingOrRunning } from '../overview/scan/taskEvents.ts'
@@ -193,8 +193,8 @@ function isUnfiltered(scan: Scan, round: OfferRound, tasks: readonly Task[]): bo
 }
 
 /**
- * The hops land on decisions, so that Fair shares has one to show. They pass over the exceptions to the rule of DRF,
- * which would puzzle someone who has not seen the rule yet. Next still stops at those.
+ * Playback takes each of the first decisions, and the rest in a few hops. The hops land on decisions, so that Fair shares
+ * has one to show, and pass over the exceptions to the rule of DRF. Next still stops at those.
  */
 function withShortcuts(
   stops: readonly PlaybackStop[],
@@ -204,11 +204,13 @@ function withShortcuts(
   const resultIndex = stops.findIndex(({ ordinal }) => ordinal === resultOrdinal)
   const stride = Math.ceil((resultIndex + 1 - ROWS_PLAYED) / HOPS)
   if (stride < 2) return stops
+  const decisions = stops.slice(0, resultIndex).map(isDecision)
   const plain = stops.slice(0, resultIndex).map(isPlainDecision)
-  const firstException = stops.slice(0, ROWS_PLAYED).findIndex((stop, n) => isDecision(stop) && !plain[n])
+  // The narration announces the hops at this decision.
+  const lastSingle = stops.indexOf(stops.filter(isDecision)[MAX_SINGLE_TURNS] ?? (stops[resultIndex] as PlaybackStop))
   return stops.map((stop, n) => {
-    if (n < (firstException < 0 ? ROWS_PLAYED : firstException) || n >= resultIndex) return stop
-    const index = plain.indexOf(true, n === firstException ? n : n + stride - 1)
+    if (n < ROWS_PLAYED || n >= resultIndex || (n <= lastSingle && decisions[n])) return stop
+    const index = n < lastSingle ? decisions.indexOf(true, n) : plain.indexOf(true, n + stride - 1)
     return { ...stop, shortcut: stops[index < 0 ? resultIndex : index] as PlaybackStop }
   })
 }

@@ -30,7 +30,7 @@ function withDecision(context: RowContext, row: OverviewRow): OverviewRow {
   const decision = decisionOfRound(context, round, agents)
   const order = decision && orderForGrant(context, decision.allocation, decision.grant)
   if (!order) return row
-  const { clause, figures, sentences, rules, lowest } = explainOrder(context, order)
+  const { clause, figures, sentences, rules, lowest, turn } = explainOrder(context, order)
   const params = { who: phrases.framework(round.framework), agent: order.grant.agent, count: round.offerCount - 1 }
   const offers = phrases.t(params.count === 0 ? 'contest.offer' : 'contest.offers', params)
   return {
@@ -41,6 +41,7 @@ function withDecision(context: RowContext, row: OverviewRow): OverviewRow {
     owner: { framework: round.framework, app: null },
     label: phrases.withDetail(offers, figures),
     drawnLabel: offers,
+    turnHeadline: turn,
     drawnSentences: row.hops.some(({ fate }) => fate === 'lost') ? undefined : rules,
     shortLabel: phrases.truncateLabel(offers),
     caption: truncateCaption(

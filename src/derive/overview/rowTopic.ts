@@ -1,6 +1,7 @@
 /** What a row tells, without its names and figures. Playback passes quickly over a topic that it has shown before. */
 import type { PlaybackStop } from './chapter.ts'
 import type { RowPlan } from './rows/plan.ts'
+import { beginsWave } from './rows/waves.ts'
 import { EVENT_TRAITS, type EventKind } from './scan/eventKinds.ts'
 import type { Scan } from './scan/scan.ts'
 import type { ChapterLog } from './scan/types.ts'
@@ -10,6 +11,12 @@ type HasTopic = Pick<PlaybackStop, 'topic'>
 /** The topic of an offer for which frameworks have competed. */
 export const DECISION = 'decision'
 
+/** So many decisions in a row are played and narrated one by one. */
+export const MAX_SINGLE_TURNS = 6
+
+/** The kill that begins a round of an upgrade. It is `folded` if its row also stands for later rounds. */
+export const isWave = ({ topic }: HasTopic): boolean => topic?.includes(' kill wave') ?? false
+export const isFoldedWave = ({ topic }: HasTopic): boolean => topic?.endsWith(' wave folded') ?? false
 export const isDecision = ({ topic }: HasTopic): boolean => topic?.startsWith(DECISION) ?? false
 export const isAction = ({ topic }: HasTopic): boolean => topic?.startsWith('action') ?? false
 
@@ -20,11 +27,13 @@ export function topicParts(stop: HasTopic) {
 }
 
 /** For example `app status TASK_RUNNING`, or `action powerOff`. */
-export function rowTopic(scan: Scan, { action, workload }: ChapterLog, { kind, events }: RowPlan): string {
+export function rowTopic(scan: Scan, chapter: ChapterLog, { kind, events, folded }: RowPlan): string {
+  const { action, workload } = chapter
   const [{ round, update, messages }] = events
   if (messages.some((sent) => scan.deliveryAt(sent) === 'lost')) return `lost ${kind}`
   if (kind === 'action') return `action ${action?.do}`
   if (kind === 'offer' && round?.allocation.isContested && round.accepts.length > 0) return DECISION
+  if (beginsWave(scan, chapter, events[0])) return `${workload?.kind} kill wave${folded.length > 0 ? ' folded' : ''}`
   // A decline of what a launch has left over says less than a decline of every offer.
   const variant = update?.state ?? (kind === 'decline' && round?.accepts.length === 0 ? 'all' : '')
   return `${workload?.kind ?? 'cluster'} ${kind} ${variant}`

@@ -4,13 +4,16 @@ import { makeRng } from '#base/rng.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { EXAMPLES } from '#content/scenarios/examples.ts'
+import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
+import { team } from '#model/scenario/team.ts'
 import { pick } from '#verification/fuzz/cluster.ts'
 import { randomApp } from '#verification/truth/userCluster.fixture.ts'
 import { range } from 'd3'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { play } from './example.ts'
+import { momentOf } from './moment.ts'
 import { playToOutcome } from './outcome.ts'
-import { watching } from './watching.fixture.ts'
+import { watching, WORDS } from './watching.fixture.ts'
 
 const framework = 'marathon'
 const submit = (id: string, more = {}) => ({
@@ -30,8 +33,13 @@ function expectReadable({ text, ms }): void {
 function expectInStep({ text, row, cursor, flights }): void {
   expect(cursor, text).toBeLessThan(row.completeOrdinal)
   expect(flights[0]?.rowId, text).toBe(row.id)
-  const news = flights.filter(({ rowId, topic }) => rowId !== row.id && /^action|^lost|accept|kill|FAILED/.test(topic))
-  expect(news, text).toEqual([])
+  // The sentence of an upgrade's round speaks for its launch too.
+  const news =
+    row.events?.kind === 'kill' && row.turnHeadline ? /^action|^lost|kill|FAILED/ : /^action|^lost|accept|kill|FAILED/
+  expect(
+    flights.filter(({ rowId, topic }) => rowId !== row.id && news.test(topic)),
+    text,
+  ).toEqual([])
 }
 
 async function viewer(scenarioId?: string) {
@@ -138,6 +146,67 @@ it.each(range(20))('narrates generated run %i from its cause on', async (seed) =
   ])
   for (const action of [submit('/web', randomApp(rng, '/web')), change])
     expect((await act(action)).shown.map(({ row }) => row.events?.kind)).toContain('action')
+})
+
+/** The contested offers that the diagram shows at the cursor. */
+function diagramTurns(app) {
+  const { now, chapter } = momentOf(app.store.getState(), WORDS)
+  const { rows } = pageOverviewOf(now.trace, now.scenario, WORDS).bodyAt(chapter.id, now.ordinal)
+  return rows.filter(({ events, decision }) => events?.kind === 'offer' && decision)
+}
+
+it('narrates the five turns of the example of fair shares with their shares', async () => {
+  const { app, watch } = await viewer('fair-shares')
+  play(app)
+  expect((await watch()).texts.filter((text) => text.includes(' is next'))).toEqual([
+    'analytics is next: tied at 0%',
+    'builds is next: share 0% < 22%',
+    'analytics is next: share 22% < 33%',
+    'builds is next: share 33% < 44%',
+    'analytics is next: share 44% < 67%',
+  ])
+})
+
+it.each(range(6))('narrates the turns of generated contest %i in order, or says that it sums them up', async (seed) => {
+  const rng = makeRng(seed, 'contest')
+  const { app, work, watch } = await viewer()
+  const duration = pick(rng, [{}, {}, { runMs: 8000 }])
+  const frameworks = ['a', 'b', 'c']
+    .slice(0, 2 + (seed % 2))
+    .map((id) => team(id, { count: 20, cpus: pick(rng, [1, 2, 3]), mem: pick(rng, [512, 2048, 4096]), ...duration }))
+  const agents = [{ id: 'agent', count: pick(rng, [1, 2]), resources: 'cpus:8;mem:16384' }]
+  const roles = { a: { weight: pick(rng, [1, 1, 2]) } }
+  const document = { version: 1, seed, agents, frameworks, roles, untilMs: 60_000 }
+  expect(app.intents.openDocument(document, { name: '', base: null })).toEqual([])
+  work()
+  playToOutcome(app, { atMs: 0 })
+  const told = (await watch()).shown.filter(({ row }) => row.turnHeadline)
+  const turns = diagramTurns(app)
+  expect(told.length).toBeGreaterThan(2)
+  expect(told.map(({ row }) => row.id)).toEqual(turns.slice(0, told.length).map(({ id }) => id))
+  const singles = told.filter(({ isSummary }) => !isSummary)
+  for (const { text, row } of singles) expect(text).toMatch(new RegExp(`^${row.owner.framework} is .*(%|skipped|only)`))
+  expect(told.slice(singles.length).map(({ text }) => text)).toEqual(
+    singles.length < turns.length ? ['Further turns are fast-forwarded'] : [],
+  )
+})
+
+it('narrates each round of a rolling upgrade', async () => {
+  const { app, watch } = await viewer('rolling-upgrade')
+  play(app)
+  expect((await watch()).texts.slice(1, -1)).toEqual([
+    ...[4, 3, 2].map((old) => `Marathon replaces 1 of ${old} old instances`),
+    'Marathon replaces the last old instance',
+  ])
+})
+
+it('says that it sums up the rounds of a long upgrade', async () => {
+  const { act } = await viewer()
+  const upgradeStrategy = { minimumHealthCapacity: 0.9, maximumOverCapacity: 0 }
+  await act(submit('/web', { instances: 10, upgradeStrategy }))
+  const { texts } = await act({ do: 'updateApp', framework, app: { id: '/web', cmd: 'serve 2' } })
+  expect(texts[1], texts.join('; ')).toBe('Marathon replaces 1 of 10 old instances')
+  expect(texts.filter((text) => text === 'Further rounds are fast-forwarded')).toHaveLength(1)
 })
 
 it('moves the cursor through the missed pings, so that every view follows the clock', async () => {

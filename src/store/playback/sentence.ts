@@ -13,6 +13,8 @@ export interface Sentence {
   readonly hopCount: number
   /** Whether it would be false beside the rows that follow. */
   readonly endsWithRow: boolean
+  /** Set if it stands for all further turns of a contest or rounds of an upgrade. */
+  readonly isSummary?: true
 }
 
 /** The usual limits for subtitles: 200 words a minute, or 6 Chinese characters a second. */
@@ -37,9 +39,12 @@ function travelText({ events, taskState, hops, owner, isTrouble }: OverviewRow, 
 export function sentenceOf(row: OverviewRow, isWholeLaunch: boolean, words: Words): Sentence {
   // Marathon's health events also travel as step 12, which the list has had by then.
   const isHealthEvent = row.events?.kind.includes('healthy')
-  const steps = isWholeLaunch || isHealthEvent ? [] : row.hops.flatMap(({ step }) => step ?? [])
+  const steps = isWholeLaunch || isHealthEvent || row.turnHeadline ? [] : row.hops.flatMap(({ step }) => step ?? [])
   const travel = travelText(row, words)
-  const text = (isWholeLaunch ? row.launchHeadline : travel) ?? row.caption.headline
+  const text =
+    (isWholeLaunch ? row.launchHeadline : travel) ??
+    (row.isTrouble ? undefined : row.turnHeadline) ??
+    row.caption.headline
   const step = [...new Set([steps[0], steps.at(-1)])].join('–')
   return {
     text,
@@ -49,4 +54,10 @@ export function sentenceOf(row: OverviewRow, isWholeLaunch: boolean, words: Word
     hopCount: travel ? row.hops.length : 0,
     endsWithRow: travel !== null,
   }
+}
+
+/** Takes the place of a sentence, and says that those like it are left out from here on. */
+export function summaryOf({ row }: Sentence, words: Words): Sentence {
+  const text = new Phrases(words).t(row.events?.kind === 'kill' ? 'wave.more' : 'turn.more')
+  return { text, step: '', row, readMs: readingMs(text), hopCount: 0, endsWithRow: false, isSummary: true }
 }

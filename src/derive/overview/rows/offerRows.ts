@@ -74,11 +74,12 @@ function contestedOfferRows(context: RowContext, round: OfferRound, offers: Offe
 /** Describes offers, and why their framework came first in DRF order. */
 function describeWithOrder(context: RowContext, round: OfferRound, offers: Offers, order: GrantOrder): RowTexts {
   const texts = describeOffers(context, round.framework, offers)
-  const { clause: whyFirst, sentences, rules } = explainOrder(context, order)
+  const { clause: whyFirst, turn, sentences, rules } = explainOrder(context, order)
   return {
     ...texts,
     caption: { headline: texts.caption.headline, sentences: [context.phrases.sentence(whyFirst), ...sentences] },
     drawnSentences: rules,
+    turnHeadline: turn,
     allocatorOrder: { stage: order.grant.stage, order: activeOrderEntries(order) },
   }
 }

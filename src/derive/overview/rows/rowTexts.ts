@@ -23,6 +23,7 @@ export interface RowTexts extends Partial<
     | 'drawnLabel'
     | 'drawnSentences'
     | 'launchHeadline'
+    | 'turnHeadline'
     | 'shortLabel'
     | 'lane'
     | 'isTrouble'

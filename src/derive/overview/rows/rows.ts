@@ -23,6 +23,7 @@ import { planRows, type RowPlan } from './plan.ts'
 import { loopFrameOf } from './repeats.ts'
 import type { RowContext, RowTexts } from './rowTexts.ts'
 import { decisionOfRound } from './shares.ts'
+import { waveHeadline } from './waves.ts'
 
 /** The rows in the order in which their messages arrive. Rows with messages still in flight come last. */
 export function buildChapterRows(context: OverviewContext): readonly OverviewRow[] {
@@ -101,6 +102,7 @@ export function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], co
     ...(texts.isRedundant && { isRedundant: true }),
     ...(texts.downloads && { downloads: texts.downloads }),
     ...(texts.launchHeadline && !isSenderDown && { launchHeadline: texts.launchHeadline }),
+    turnHeadline: isSenderDown ? undefined : (texts.turnHeadline ?? waveHeadline(context)),
     drawnSentences: hasLostMessage || isSenderDown ? undefined : texts.drawnSentences,
     drawnLabel: texts.drawnLabel,
     shortLabel: phrases.truncateLabel(texts.shortLabel || texts.drawnLabel || texts.label),

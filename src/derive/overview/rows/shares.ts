@@ -48,6 +48,8 @@ export interface OrderExplanation {
   readonly clause: string
   /** The clause without its figures, where it has some. */
   readonly headline?: string
+  /** The narration's sentence: `builds is next: share 0% < 22%`. */
+  readonly turn: string
   /** Its shortest form: `33 % < 44 %`, or a few words if no shares were compared. */
   readonly figures: string
   /** The full explanation. */
@@ -59,9 +61,11 @@ export interface OrderExplanation {
 export function explainOrder({ phrases }: OverviewContext, order: GrantOrder): OrderExplanation {
   const { entries, grant, winner: winnerIndex } = order
   const winner = entries[winnerIndex] as RankedFramework
+  const who = phrases.framework(winner.framework)
   if (grant.stage === QUOTA_STAGE)
     return {
-      clause: phrases.t('share.quota', { who: phrases.framework(winner.framework), role: grant.role }),
+      clause: phrases.t('share.quota', { who, role: grant.role }),
+      turn: phrases.withDetail(phrases.t('share.isNext', { who }), phrases.t('share.quotaFirst')),
       figures: phrases.t('share.quotaFirst'),
       sentences: [phrases.t('tell.quota')],
       rules: [phrases.t('tell.quota')],
@@ -83,13 +87,17 @@ function explainAgainstRival(phrases: Phrases, winner: RankedFramework, rival: R
   const figures = `${shareText(winnerNode)} ${criterion === 'share' ? '<' : '='} ${shareText(rivalNode)}`
   const who = phrases.framework(winner.framework)
   const holdings = [holdingsSentence(phrases, winnerNode, winner), holdingsSentence(phrases, rivalNode, rival)]
+  const valueOf = ({ share, weight }: SorterNodeShare): string => phrases.percent(share / weight)
+  const values = { who, own: valueOf(winnerNode), other: valueOf(rivalNode) }
   if (criterion === 'share') {
+    const turnKey = winnerNode.weight === 1 && rivalNode.weight === 1 ? 'turn.share' : 'turn.weighted'
     const rule = phrases.t(isWeighted ? 'tell.weighted' : 'tell.drf')
     const headline = phrases.t('head.lowerShare', { who })
     const looksEqual = shareText(winnerNode) === shareText(rivalNode)
     return {
       clause: looksEqual ? headline : phrases.t('share.by.share', { who, figures }),
       headline,
+      turn: phrases.t(values.own === values.other ? 'turn.close' : turnKey, values),
       ...(!looksEqual &&
         leafOf(winner).share === winnerNode.share && { lowest: isWeighted ? 'weightedShare' : 'share' }),
       figures: looksEqual ? phrases.t('share.isNext', { who }) : figures,
@@ -104,6 +112,7 @@ function explainAgainstRival(phrases: Phrases, winner: RankedFramework, rival: R
   return {
     clause: phrases.t(`share.by.${tieBreaker}`, { who, figures }),
     headline: phrases.t('head.tie', { who }),
+    turn: phrases.t('turn.tie', values),
     figures,
     sentences: [...holdings, rule],
     rules: [phrases.t('tell.drf'), rule],
@@ -119,8 +128,10 @@ function explainUnopposed(phrases: Phrases, winner: RankedFramework, skipped: Ra
     const reason = phrases.tOrEmpty(`skip.${skipReason}`) || phrases.t('skip.other')
     return phrases.t('share.skipped', { other: phrases.framework(framework), reason })
   })
+  const clause = phrases.t(skipped.length > 0 ? 'share.next' : 'share.alone', params)
   return {
-    clause: phrases.t(skipped.length > 0 ? 'share.next' : 'share.alone', params),
+    clause,
+    turn: clause,
     figures: phrases.t('share.isNext', { who }),
     sentences: [...skipSentences, holdingsSentence(phrases, leafOf(winner), winner)],
     rules: skipped.length > 0 ? skipSentences : [phrases.sentence(phrases.t('share.alone', params))],
