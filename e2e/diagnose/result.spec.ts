@@ -99,7 +99,7 @@ test.describe('in a low window', () => {
     await choose('/web', 'Roll back /web')
     await expectResult('was rolled back', '/web is running again', false)
     await choose('/web', 'Upgrade to version 4')
-    await expectResult('was updated', 'Version 4 of /web is running', false)
+    await expectResult('was updated', /^Version 4 of \/web is running(?: after .+)?$/, false)
 
     await overview.openForm()
     await page.getByLabel('Instances', { exact: true }).fill('11')

@@ -85,9 +85,9 @@ describe('a decline', () => {
   ])('names what is unmet for %j, also at the result', (app, text) => {
     const run = playground([submit({ ...WEB, ...app })])
     const stop = contentsAtStops(run).findLast(({ contents }) => contents?.kind === 'decline')
-    const card = `Declined: agent-1: ${text}; agent-2: ${text}; agent-3: ${text}; filtered for 120 s`
-    expect(stop.text).toBe(card)
-    expect(textAt(run, stop, 20_000)).toBe(`${card}, unless more becomes free or Marathon revives offers`)
+    const card = `Declined: agent-1: ${text}; agent-2: ${text}; agent-3: ${text}; filtered`
+    expect(stop.text).toBe(`${card} until Marathon asks again at 11.2 s`)
+    expect(textAt(run, stop, 20_000)).toBe(`${card} for 120 s, unless more becomes free or Marathon revives offers`)
     const hidden = contentsOf({ ...stop.request, hidesCauses: true }, stop.row)
     expect(hidden.unmet).toBeNull()
     expect(hidden.offers.map(({ reason }) => reason)).toEqual([null, null, null])
@@ -97,7 +97,7 @@ describe('a decline', () => {
     const frameworks = [{ id: 'marathon', kind: 'marathon', roles: ['web'] }]
     const run = playground([submit({ ...WEB, acceptedResourceRoles: ['web'] })], 20_000, { frameworks })
     expect(textsOf(run, 'decline').at(-1)).toBe(
-      'Declined: agent-1: wrong role; agent-2: wrong role; agent-3: wrong role; filtered for 120 s',
+      'Declined: agent-1: wrong role; agent-2: wrong role; agent-3: wrong role; filtered until Marathon asks again at 11.2 s',
     )
   })
 
@@ -114,7 +114,7 @@ describe('a decline', () => {
     const stop = contentsAtStops(playground([submit(app)], 12_000, { agents })).findLast(
       ({ row }) => row.shape === 'decline',
     )
-    expect(stop.text).toBe(`Declined: ${text}; filtered for 120 s`)
+    expect(stop.text).toBe(`Declined: ${text}; filtered until Marathon asks again at 11.2 s`)
     expect(stop.row.drawnLabel).toBe(`declines ${3 * count} offers`)
   })
 })

@@ -8,7 +8,9 @@ import { type DeclineReason, reasonsOfDeclines } from '../declineReason.ts'
 import { filterDurations } from '../history/filters.ts'
 import { groupBy } from '../overview/context.ts'
 import { findOffer } from '../trace/offers.ts'
-import { answeredOffers } from '../records/offers.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import { reviveFacts } from '../why/refusals.ts'
+import { answeredOffers, offersOfMessage } from '../records/offers.ts'
 import { grouped, instanceOf } from './instances.ts'
 import { frameworkOf, payloadOf } from '../records/cargo.ts'
 import type {
@@ -111,6 +113,12 @@ function rankOf(reason: DeclineReason | null): number {
   return reason.reason === 'UnfulfilledRole' ? 2 : 3
 }
 
+/** When the scheduler plans to clear the filters of its declines. */
+export function plannedReviveMs(moment: TraceMoment, framework: string, declines: readonly number[]) {
+  const role = offersOfMessage(moment.trace, declines[0] ?? 0)[0]?.created.role ?? '*'
+  return reviveFacts(moment, framework, role).revivesAtMs
+}
+
 export function declineContents(
   context: ContentsContext,
   messages: readonly [number, ...number[]],
@@ -142,6 +150,7 @@ export function declineContents(
     unmet,
     namesApps: !isJob && subjects.some((one) => one !== app),
     filterDurationsMs: filterDurations(run, answers, ordinal),
+    revivesAtMs: unmet && first === undefined ? plannedReviveMs(context, framework, answers) : undefined,
     taken: all.filter(({ groups }) => groups.every((group) => group.owner.app !== unmet?.app)),
   }
 }

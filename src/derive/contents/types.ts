@@ -103,6 +103,8 @@ export interface DeclineContents {
   readonly namesApps: boolean
   /** See `filterDurations`. */
   readonly filterDurationsMs: readonly number[]
+  /** Set if the scheduler is about to ask for offers again, which ends the filters early. */
+  readonly revivesAtMs?: number | undefined
   /** Set at a result, where no caption says what ends a filter early, so that the card does. */
   readonly statesRule?: true
   /** The offers of the same message that went to other apps than the one with the unmet need. */

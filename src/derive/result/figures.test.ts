@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { act, cluster, read, submit } from '../overview/chapters.fixture.ts'
 import { diagnose } from '../why/explain.ts'
-import { resultOf } from './result.fixture.ts'
+import { after, resultOf, START, submit as submitApp } from './result.fixture.ts'
 
 function ended(document) {
   const run = read(document)
@@ -22,9 +22,9 @@ describe('a launch that had to wait', () => {
     expect(run.of('/web').flatMap(run.labelsOf)).toContain('/web dropped: its agent had no record of it')
   })
 
-  it('gives no time if it only waited for its health check', () => {
+  it('does not say so if it only waited for its health check', () => {
     const healthChecks = [{ protocol: 'MESOS_HTTP', portIndex: 0, intervalSeconds: 5, timeoutSeconds: 3 }]
-    expect(ended(cluster([web({ healthChecks })])).lines[1]).toBe('/web is running')
+    expect(ended(cluster([web({ healthChecks })])).lines[1]).toBe('/web is running after 16.1 s')
   })
 })
 
@@ -90,3 +90,13 @@ it.each([
     expect(result.phases.find((phase) => phase.kind === kind).ms).toBeGreaterThan(70_000)
   },
 )
+
+it.each([1, 2, 3, 4, 5, 6])('the headline, the chapter and the bar give a launch one duration, seed %i', (seed) => {
+  const start = { ...START, document: { ...START.document, seed } }
+  const { result } = after(start, submitApp('/web', { container: { type: 'DOCKER', docker: { image: 'nginx' } } }))
+  const secondsIn = (text: string): number =>
+    Number(text.match(/([\d.]+)\s(m?)s$/)[1]) / (text.endsWith('ms') ? 1000 : 1)
+  const seconds = secondsIn(result.headline)
+  expect(secondsIn(result.chapter.result)).toBe(seconds)
+  expect(result.phases.reduce((total, { time }) => total + secondsIn(time), 0)).toBeCloseTo(seconds, 1)
+})

@@ -1,5 +1,6 @@
 /** The outage, shortfall, surplus or wait that a result reports. The diagram marks it with a bracket. */
 import { sum } from 'd3'
+import { IN_FLIGHT_MS } from '../history/steps.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { gapsOf, type Impact } from './impacts.ts'
 import { isWaiting, type Phase } from './phases.ts'
@@ -25,9 +26,9 @@ export function measureOfImpact(impact: Impact, now: TraceMoment): Measure {
     : { kind: 'degraded', periods, ms: shortMs }
 }
 
-/** Null for a launch that only waited for the next offer. */
+/** Null for a launch that was quick, or only waited for the next offer. */
 export function measureOfLaunch(phases: readonly Phase[], toMs: number): Measure | null {
   if (!phases.some(({ kind }) => isWaiting(kind) && kind !== 'offer' && kind !== 'stopping')) return null
   const ms = sum(phases, (phase) => phase.ms)
-  return { kind: 'waiting', periods: [{ fromMs: toMs - ms, toMs }], ms }
+  return ms < IN_FLIGHT_MS ? null : { kind: 'waiting', periods: [{ fromMs: toMs - ms, toMs }], ms }
 }

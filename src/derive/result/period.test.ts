@@ -88,7 +88,10 @@ it('a shortage that lasts comes before an outage that is over', () => {
 it('freed room is used before playback pauses', () => {
   const full = after(web, submit('/big', { cpus: 4 }), { do: 'scaleApp', ...MARATHON, app: '/web', instances: 10 })
   const freed = after(full, { do: 'destroyApp', ...MARATHON, app: '/big' })
-  expect(freed.result).toMatchObject({ headline: '/web is running', detail: expect.stringMatching(/^10 instances/) })
+  expect(freed.result).toMatchObject({
+    headline: expect.stringMatching(/^\/web is running after \d/),
+    detail: expect.stringMatching(/^10 instances/),
+  })
   expect(kindsOf(freed)).toContain('room')
 })
 

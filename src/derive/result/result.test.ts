@@ -39,7 +39,7 @@ describe('the result of a launch', () => {
     expect(web.lines).toMatchInlineSnapshot(`
       [
         "After /web was submitted",
-        "/web is running",
+        "/web is running after 1.1 s",
         "3 instances on agent-1.",
         "[1 s waiting for an offer] [92 ms starting]",
       ]
@@ -151,11 +151,16 @@ describe('among several apps', () => {
 
   it('trouble that an action has not changed is a line', { tags: 'long' }, () => {
     const { result } = after(bothDown, submit('/new', { cpus: 0.5 }))
-    expect(result).toMatchObject({ headline: '/new is running', others: [{ name: '/api' }, { name: '/db' }] })
+    expect(result).toMatchObject({
+      headline: expect.stringMatching(/^\/new is running after \d/),
+      others: [{ name: '/api' }, { name: '/db' }],
+    })
   })
 
   it('a crash loop does not take the headline of a later action', () => {
-    expect(after(START, submit('/x', { cmd: 'sleep 3; exit 1' }), submit('/y')).result.headline).toBe('/y is running')
+    expect(after(START, submit('/x', { cmd: 'sleep 3; exit 1' }), submit('/y')).result.headline).toMatch(
+      /^\/y is running after \d/,
+    )
   })
 
   it('five others get a line, and the rest a count', { tags: 'long' }, () => {
@@ -235,7 +240,7 @@ it('a rollback says why it replaces the healthy instances', () => {
   expect(lines).toMatchInlineSnapshot(`
     [
       "After /web was rolled back",
-      "Version 3 of /web is running",
+      "Version 3 of /web is running after 0.6 s",
       "3 instances: 2 on agent-1, 1 on agent-2.",
       "[63 ms until the old task was gone] [0.4 s waiting for an offer] [0.1 s starting]",
       "At least 3 instances of /web kept serving throughout.",
@@ -290,7 +295,7 @@ describe('a run without an end, in which no decline filter is left to wait for',
 
   it.each(['HTTP', 'MESOS_HTTP'])('waits for the results of a %s check', (protocol) => {
     const app = { healthChecks: [{ protocol }] }
-    expect(after(oneAgent, submit('/one', app)).result.headline).toBe('/one is running')
+    expect(after(oneAgent, submit('/one', app)).result.headline).toMatch(/^\/one is running after \d/)
     expect(runToHalt({ ...app, env: { MESOSCOPE_HEALTHY_AFTER: '200' } }).healthy).toBe(true)
     const replacement = runToHalt(app, { atMs: 400_000, do: 'setHealth', task: '/one', healthy: false })
     expect(replacement.since).toBeGreaterThan(400_000)
@@ -319,7 +324,7 @@ describe('an app that wants room in a contest', () => {
   const teams = pauseAfter(withTeams(web.document, { ...web, at: atMs - 1 }), atMs)
 
   it('is awaited while the tasks of the teams end', { tags: 'long' }, () => {
-    expect(after(teams, submit('/late', { instances: 1 })).result.headline).toBe('/late is running')
+    expect(after(teams, submit('/late', { instances: 1 })).result.headline).toMatch(/^\/late is running after \d/)
   })
 
   it('is told who holds the room, if it never gets enough', { tags: 'long' }, () => {
@@ -331,7 +336,7 @@ describe('an app that wants room in a contest', () => {
 it('a new agent is judged by the app that it has made room for, until the end of the run', () => {
   const agent = { id: 'agent-4', resources: 'cpus:8;mem:4096;ports:[31000-32000]' }
   const added = after(web, submit('/big', { cpus: 6 }), { do: 'addAgent', agent })
-  expect(atEnd({ ...added.document, untilMs: added.at + 60_000 }).result.headline).toBe('/big is running')
+  expect(atEnd({ ...added.document, untilMs: added.at + 60_000 }).result.headline).toMatch(/^\/big is running after \d/)
 })
 
 it('a process that outlives its task is not called gone', () => {

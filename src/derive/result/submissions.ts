@@ -42,5 +42,8 @@ export function submissionsLead(context: Context, leadOfChapter: (chapter: Chapt
   if (isRefused(chapter)) return { ...lead, headline: phrases.t('launches.refused', { name }) }
   if (!isRunning(worst) || running.length < 2) return lead
   const detail = () => phrases.t('launches.last', { name, result: chapter.result })
-  return { ...lead, headline: phrases.t('launches.headline', { count: running.length }), detail }
+  const outcome = phrases.t('launches.headline', { count: running.length })
+  const ms = phrases.words.hidesCauses ? 0 : lead.launchMs
+  const headline = ms ? phrases.t('launch.headline', { outcome, time: phrases.duration(ms) }) : outcome
+  return { ...lead, headline, detail }
 }

@@ -173,6 +173,8 @@ const offerIndex = memoizePerTrace((trace: TraceStore) => {
   return { byAgent, grow }
 })
 
+export const offeredAgents = (trace: TraceStore): readonly string[] => [...offerIndex(trace).byAgent.keys()]
+
 /** As `offersUntil`, for one agent. */
 export function* agentOffersUntil(trace: TraceStore, agent: string, ordinal: number): Generator<TracedOffer> {
   const positions = offerIndex(trace).byAgent.get(agent) ?? []

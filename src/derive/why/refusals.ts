@@ -34,6 +34,13 @@ const recentAllocationRuns = memoizePerMoment(({ trace, ordinal }) => {
   return (lastRead.runs = runs)
 })
 
+/** The time of the first periodic allocation from `fromMs` on. */
+export function nextAllocationMs(moment: TraceMoment, fromMs: number): number {
+  const intervalMs = moment.scenario.master.allocationIntervalMs
+  const lastMs = recentAllocationRuns(moment).at(-1)?.at ?? 0
+  return lastMs + Math.ceil((fromMs - lastMs) / intervalMs) * intervalMs
+}
+
 /** The newest refusal for each agent since the last batch, sorted by agent. */
 export function allocatorRefusals(moment: TraceMoment, framework: string): Findings['refusals'] {
   const newest = new Map<string, Findings['refusals'][number]>()

@@ -37,6 +37,15 @@ it.each([2, 5])('says why a weight of %d gains builds nothing', async (weight) =
   expect(isWeightWasted(user.moment().now)).toBe(true)
 })
 
+it('leads from the example of fair shares to the one in which a weight helps', async () => {
+  const user = await atFirstResult()
+  const [first] = await user.suggestions()
+  expect(first.label).toBe('Try weights in “One team counts double”')
+  first.run()
+  await user.watch()
+  expect(user.app.store.getState().base).toBe('weights')
+})
+
 it('replays the newest of the weights that came too late from the start', async () => {
   const user = await atFirstResult()
   await user.act(weightOf(2))

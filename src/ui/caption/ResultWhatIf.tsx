@@ -1,5 +1,5 @@
 /** What a result shows of What if. Each part loads when it is first needed. */
-import { isWeightedFromStart, isWeightWasted } from '#derive/contest/weights.ts'
+import { isWeightedFromStart } from '#derive/contest/weights.ts'
 import type { Experiment } from '#derive/experiments.ts'
 import type { Workload } from '#derive/history/types.ts'
 import { replayToTest } from '#derive/replays.ts'
@@ -19,9 +19,6 @@ import styles from './caption.module.css'
 
 const SuggestedSetting = lazily(async () => (await import('#features/whatIf/ui/SuggestedSetting.tsx')).SuggestedSetting)
 const BeforeAndNow = lazily(async () => (await import('#features/whatIf/ui/BeforeAndNow.tsx')).BeforeAndNow)
-const WeightExampleLink = lazily(
-  async () => (await import('#features/whatIf/ui/WeightExampleLink.tsx')).WeightExampleLink,
-)
 
 /** The link to the setting that the result depends on most. While it loads, its line is kept free. */
 export function WhatIfLink({ moment }: { readonly moment: Moment }): ReactNode {
@@ -34,10 +31,6 @@ export function WhatIfLink({ moment }: { readonly moment: Moment }): ReactNode {
       <SuggestedSetting now={moment.now} result={moment.result} fallback={<span />} />
     </div>
   )
-}
-
-export function WeightExample({ moment: { now, result } }: { readonly moment: Moment }): ReactNode {
-  return result?.splits.length === 1 && isWeightWasted(now) ? <WeightExampleLink /> : null
 }
 
 export function EarlierFigures({ moment: { now, result } }: { readonly moment: Moment }): ReactNode {

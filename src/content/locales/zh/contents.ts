@@ -37,6 +37,7 @@ export default {
   now: '现在{note}',
   forApp: '{name}：{note}',
   forOldVersion: '旧版 {name}：{note}',
+  'filter.untilRevived': '过滤至 {name} 在 {at} 秒再次请求邀约',
   'filter.unlessFreed': '过滤 {span}，除非空出更多资源',
   'filter.orRevived': '或 {name} 重新请求邀约',
   percent: '{n}%',
