@@ -35,7 +35,7 @@ const BAR = { y: TEXT_LINE_HEIGHT + 1, height: MIN_LABELLED_HEIGHT }
 const HEIGHT = BAR.y + BAR.height
 const TEXT_Y = TEXT_LINE_HEIGHT / 2
 
-/** A note, or else the agent's size, stands beside the name if it fits. An agent in trouble also has a red name. */
+/** A note, or else the agent's size, stands beside the name if it fits. If not, an agent in trouble has a red name. */
 function agentCell(view: ClusterView, agent: AgentView): Scene {
   const { words, width } = view
   const key = `agent ${agent.id}`
@@ -44,7 +44,6 @@ function agentCell(view: ClusterView, agent: AgentView): Scene {
     [0, width],
   )
   const name = truncate(agent.id, width)
-  const labels: Label[] = [{ key, x: 0, y: TEXT_Y, text: name, tone: statusTone(agent.status) ?? 'strong' }]
   const notes = agentCardNotes(words, view, agent).filter(
     ({ isMinor, offeredTo }) => !isMinor || offeredTo !== undefined,
   )
@@ -53,6 +52,8 @@ function agentCell(view: ClusterView, agent: AgentView): Scene {
   // At the end of the cell, the text would seem to belong to the next agent's name.
   const x = textWidth(name) + GAP
   const text = forms?.find((form) => x + textWidth(form) <= width)
+  const tone = (text ? undefined : statusTone(agent.status)) ?? 'strong'
+  const labels: Label[] = [{ key, x: 0, y: TEXT_Y, text: name, tone }]
   if (text) labels.push({ key: `${key} state`, x, y: TEXT_Y, text, tone: note?.tone })
   const ariaLabel = `${agent.id}${words.colon}${agentSummary(view, agent)}`
   const target = { kind: 'agent', agent: agent.id } as const

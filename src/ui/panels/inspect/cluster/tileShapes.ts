@@ -26,8 +26,8 @@ const SMALLEST_TILE: TileShape = { ...SMALL_TILE, width: 28 }
 const MAX_NAMED_TILES = 48
 /** The key above the tiles; below them a waiting row, and a legend of two lines. */
 const AROUND_TILES = 98
-/** Only the key, and a legend of one line. */
-const LEAST_AROUND_TILES = 44
+/** Only the key. */
+const LEAST_AROUND_TILES = 20
 
 export const tileHeight = ({ inset, name, cpus, mem }: TileShape): number => 2 * inset + name + cpus + BAR_GAP + mem
 export const columnsOf = (shape: TileShape, width: number): number => Math.max(1, Math.floor(width / shape.width))
@@ -60,7 +60,7 @@ export function fitTiles({ moment, width, room = Infinity, isInSheet }: ClusterV
     ...[130, 90, 66, 54, LOW_TILE.width].map((least) => withWholeNames(LOW_TILE, least)),
   ]
   const fits = fitsWith(AROUND_TILES)
-  // Long names stay whole even if the panel then scrolls while an app waits. A shortened name is better than none.
+  // Long names stay whole even if the legend then needs scrolling. A shortened name is better than none.
   const forLongNames = fits(NAMED_TILE) ? (named.findLast(fitsWith(LEAST_AROUND_TILES)) ?? NAMED_TILE) : undefined
   return named.find(fits) ?? forLongNames ?? [FLAT_TILE, SMALL_TILE].find(fits) ?? SMALLEST_TILE
 }
