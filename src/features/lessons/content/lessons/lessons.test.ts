@@ -23,7 +23,7 @@ import { simulateLesson, type LessonRun } from '#features/lessons/store/learning
 import { type Lesson, subjectsOf } from '#model/lesson/document.ts'
 import { viewOfPart } from '#model/lesson/lessonView.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
-import type { Action } from '#model/scenario/document.ts'
+import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { withAction } from '#model/scenario/edit.ts'
 import { CHALLENGES } from '../gallery/lessons.ts'
 import { taskStateSeenBy } from './events.ts'
@@ -264,6 +264,18 @@ it.each([
   const lesson = lessons.find((one) => one.id === id)
   const { model, cursor } = shownAt(lesson, await played(lesson), n - 1)
   expect(model.chaptersAt(cursor).map(({ label, result }) => `${label}: ${result}`)).toContain(line)
+})
+
+it.each([
+  ['quota', { frameworks: [{ id: 'dev' }, { id: 'prod' }] }],
+  ['lost-and-found', { frameworks: [{ id: 'aware' }, { id: 'unaware' }] }],
+])('a stored run of 1.7 gets a version of %s that plays to its last answer', { tags: 'long' }, async (id, stored) => {
+  const { load } = LESSONS.find((entry) => entry.id === id)
+  const lesson = await load(stored as ScenarioDocument)
+  expect(lesson.scenario).toMatchObject(stored)
+  expect(lesson.scenario.roles).toBeUndefined()
+  expect(await load((await load()).scenario)).toBe(await load())
+  expect(outcomeOf(await played(lesson), lesson.parts.at(-1).question.answers[0])).not.toBeNull()
 })
 
 it('does not call a task starting whose launch has just been lost', async () => {

@@ -24,7 +24,7 @@ export const LOST_AND_FOUND = lesson({
   scenario: {
     version: 1,
     title: both('Lesson 7: lost and found', '第 7 课：失而复得'),
-    seed: 8,
+    seed: 3,
     agents: [{ id: 'agent-1', resources: 'cpus:4;mem:4096;disk:10240;ports:[31000-32000]', startAtMs: 60 }],
     frameworks: [
       {
@@ -221,14 +221,15 @@ export const LOST_AND_FOUND = lesson({
 
 const EARLIER_NAMES = { analytics: 'aware', billing: 'unaware', indexer: 'new', mailer: 'old' }
 
-const WITH_EARLIER_NAMES = JSON.parse(
-  Object.entries(EARLIER_NAMES).reduce(
-    (json, [name, old]) => json.replaceAll(name, old),
-    JSON.stringify(LOST_AND_FOUND),
-  ),
-) as Lesson
+function withEarlierNames(current: Lesson): Lesson {
+  let json = JSON.stringify({ ...current, scenario: { ...current.scenario, seed: 8 } })
+  for (const [name, earlier] of Object.entries(EARLIER_NAMES)) json = json.replaceAll(name, earlier)
+  return JSON.parse(json) as Lesson
+}
 
-/** Stored runs and links of 1.7 and earlier have other names for the frameworks and tasks. */
+const EARLIER_LESSON = withEarlierNames(LOST_AND_FOUND)
+
+/** Stored runs and links of 1.7 and earlier have another seed, and other names for the frameworks and tasks. */
 export function lostAndFoundFor(run?: ScenarioDocument): Lesson {
-  return run?.frameworks.some(({ id }) => id === EARLIER_NAMES.billing) ? WITH_EARLIER_NAMES : LOST_AND_FOUND
+  return run?.frameworks.some(({ id }) => id === EARLIER_NAMES.billing) ? EARLIER_LESSON : LOST_AND_FOUND
 }
