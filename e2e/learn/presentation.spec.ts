@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { DRAINING } from '#features/lessons/content/lessons/draining.ts'
 import { LESSONS } from '#features/lessons/content/lessons/index.ts'
 import { TWELVE_STEPS } from '#features/lessons/content/lessons/twelve-steps.ts'
 import { TEXTS } from '#content/locales/allLanguages.ts'
@@ -82,6 +83,26 @@ test('B blanks the screen, and the next key press only shows it again', async ({
   await page.keyboard.press('PageDown')
   await expect(blank).toHaveCount(0)
   await expect(lesson.headline(1)).toBeVisible()
+})
+
+test('the closing page has the lesson’s short link as its QR code, and Home returns to part 1', async ({
+  mesoscope,
+  page,
+}) => {
+  const lesson = new LessonPage(mesoscope, DRAINING, 12)
+  await present(mesoscope, lesson)
+  await expect(async () => {
+    await page.keyboard.press('PageDown')
+    await expect(lesson.ending).toBeVisible({ timeout: 300 })
+  }).toPass({ intervals: [0] })
+  await bar(mesoscope).getByRole('button', { name: TEXTS.en.presentation.qrCode }).click()
+  await expect(page.locator('[data-qr-window]')).toContainText('?lesson=draining')
+  await page
+    .locator('[data-qr-window]')
+    .getByRole('button', { name: mesoscope.word('dialog.close') })
+    .click()
+  await page.keyboard.press('Home')
+  await expect(lesson.headline(0)).toBeVisible()
 })
 
 test('the notes open in a separate window that controls the page @everywhere', async ({ mesoscope, page }) => {
@@ -186,6 +207,7 @@ test('a run of your own is presented with large rows, its cluster and Try next',
   await expect(overview.experiment('Power off agent-1')).toBeInViewport({ ratio: 0.99 })
   const column = page.locator('[data-right-column]')
   expect(await column.locator('text').filter({ hasText: '4 CPUs' }).first().evaluate(fontPx)).toBeGreaterThanOrEqual(18)
+  await expect(column.getByText('its process')).toBeInViewport({ ratio: 0.99 })
   await expect(column.getByRole('button', { name: TEXTS.en.cluster.addMenu, exact: true })).toHaveCount(0)
   await page.keyboard.press('Shift+M')
   const state = column.locator('[data-machine-row] [aria-current]').last()
