@@ -10,6 +10,7 @@ import { watchRecap } from './recap.ts'
 import { watching, WORDS } from './watching.fixture.ts'
 
 const LAUNCH = [submit(10_000, { id: '/web', instances: 3 })]
+const NGINX = { id: '/nginx', container: { type: 'DOCKER', docker: { image: 'nginx:1.27' } } }
 const POWER_FAILURE = [...LAUNCH, { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }]
 const TWELVE = [
   ...LAUNCH,
@@ -75,6 +76,16 @@ it.each([{ figure: 'overview' }, { depth: 1 }])('Play replays at the last result
   runCommand(app, 'play')
   await watch()
   expect([Math.min(...times), Math.max(...times)]).toEqual([9999, shared.cursor.at])
+  expect(place()).toEqual(shared)
+})
+
+it('Play replays a launch whose status update stays stuck', async () => {
+  const { app, at, watch, place, shared } = await atResult([submit(10_000, NGINX), { atMs: 11_100, do: 'crashMaster' }])
+  const times = []
+  app.store.subscribe(() => times.push(at()))
+  runCommand(app, 'play')
+  await watch()
+  expect(Math.min(...times)).toBe(9999)
   expect(place()).toEqual(shared)
 })
 
