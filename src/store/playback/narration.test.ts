@@ -205,7 +205,7 @@ it('says that it sums up the rounds of a long upgrade', async () => {
   const upgradeStrategy = { minimumHealthCapacity: 0.9, maximumOverCapacity: 0 }
   await act(submit('/web', { instances: 10, upgradeStrategy }))
   const { texts } = await act({ do: 'updateApp', framework, app: { id: '/web', cmd: 'serve 2' } })
-  expect(texts[1], texts.join('; ')).toBe('Marathon replaces 1 of 10 old instances')
+  expect(texts.filter((text) => /^Marathon replaces \d of \d+ old instances$/.test(text)).length).toBeGreaterThan(1)
   expect(texts.filter((text) => text === 'Further rounds are fast-forwarded')).toHaveLength(1)
 })
 

@@ -1,5 +1,6 @@
 import { dataCentre } from '#content/scenarios/large.ts'
 import { withTeams } from '#derive/contest/teams.ts'
+import { MAX_SINGLE_TURNS } from '#derive/overview/rowTopic.ts'
 import { drfOrderForGrant } from '#derive/drf/order.ts'
 import { expect, it, vi } from 'vitest'
 import { cursorAtRecord, playbackMoment } from '../session/session.ts'
@@ -106,7 +107,7 @@ it('plays a round in one step although the worker is only a few of its rows ahea
   expect(rowsBetween(0, Infinity, new Map([['decline', 1]]), course).rows[0].stop.ordinal).toBe(8000)
 })
 
-it('plays only decisions that follow the plain rule when two teams begin to compete', { tags: 'long' }, async () => {
+it('fast-forwards a contest only to decisions that follow the plain rule', { tags: 'long' }, async () => {
   const { app, launch, watch, branch, work } = await playground()
   await launch('/web', { mem: 512, instances: 3 })
   app.intents.edit(withTeams(branch().document, playbackMoment(app.store.getState())), 'teams')
@@ -117,8 +118,9 @@ it('plays only decisions that follow the plain rule when two teams begin to comp
   const { trace } = branch()
   const skipReasons = flights
     .filter(({ stop }) => stop.topic === 'decision')
+    .slice(MAX_SINGLE_TURNS + 1)
     .map(({ stop }) => momentOf(app.store.getState(), WORDS, cursorAtRecord(trace, stop.ordinal)).decision)
     .map(({ allocation, grant }) => drfOrderForGrant(trace, allocation, grant).entries.map((one) => one.skipReason))
-  expect(skipReasons.length).toBeGreaterThan(3)
+  expect(skipReasons.length).toBeGreaterThan(2)
   expect(skipReasons.flat()).not.toContain('Filtered')
 })
