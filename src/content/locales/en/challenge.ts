@@ -81,7 +81,7 @@ export default {
   'item.no.healLink': 'Don’t repair cut links',
   'item.no.crashScheduler': 'Don’t stop the scheduler',
   'item.editEvents': 'Don’t add faults, roll back or edit the incident away',
-  'item.removeWork': 'Don’t remove apps, instances or frameworks, or shrink batch jobs',
+  'item.removeWork': 'Don’t remove apps, instances or frameworks, or shrink jobs',
   'item.realisticValues': 'Use realistic values',
   'forbidden.faults':
     'Don’t break links, tamper with messages or make tasks fail. If you stop a component, restart it before the next event.',

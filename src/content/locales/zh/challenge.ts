@@ -71,7 +71,7 @@ export default {
   'item.no.healLink': '不得修复断开的链路',
   'item.no.crashScheduler': '不得停止调度器',
   'item.editEvents': '不得制造新故障、回滚或改写事故本身',
-  'item.removeWork': '不得删除应用、实例或框架，也不得缩减批处理作业',
+  'item.removeWork': '不得删除应用、实例或框架，也不得缩减作业',
   'item.realisticValues': '取值要切合实际',
   'forbidden.faults': '不得切断链路、干扰消息或让任务失败。停止的组件必须在下一个事件之前重启。',
   'forbidden.events': '不得删除、移动或修改场景原有的事件，但可以修改应用的设置。',
