@@ -194,7 +194,8 @@ test.describe('comparing two branches', () => {
     await page.keyboard.press('c')
     await compare.region.getByRole('combobox').selectOption('b1')
     await expect(compare.outcomes.getByRole('heading')).toHaveText(/^\/web is running only in “.+”$/)
-    await expect(compare.outcomes.getByRole('row', { name: compare.word('figure.since') })).toContainText(/not yet31\d/)
+    const since = compare.outcomes.getByRole('figure', { name: compare.word('figure.since') })
+    await expect(since.getByRole('definition')).toHaveText(['not yet', /^31\d/])
     await expect.poll(async () => (await mesoscope.state()).at).toBeGreaterThan(315_000)
   })
 

@@ -35,7 +35,7 @@ export function StepView({ plan, chooser }: Readonly<{ plan: StepsPlan; chooser:
     <div className={styles.view} data-what-if={FAULT_STEP} aria-busy={asked.state === 'asking'}>
       {chooser}
       <div className={styles.setting} aria-live="polite">
-        <h2>
+        <h2 data-trouble={conclusion?.steps[0] ? true : undefined}>
           <Unbroken text={conclusion?.headline ?? status} />
         </h2>
         <p data-cause>

@@ -2,6 +2,8 @@
 import type { FeatureWords } from '#content/locales/words.ts'
 import { type Both, forBothSides } from '#derive/compare/chapters.ts'
 import { editsBetween } from '#derive/compare/edits.ts'
+import { Phrases } from '#derive/overview/phrases.ts'
+import { roundedTime } from '#derive/result/impactText.ts'
 import type { Action } from '#model/scenario/document.ts'
 import type { Branch } from '#store/session/session.ts'
 import { createContext, use, useMemo } from 'react'
@@ -14,6 +16,8 @@ export type CompareWords = FeatureWords<'compare'> & {
   /** For headings, and in quotation marks for sentences. */
   readonly names: Both<string>
   readonly quoted: Both<string>
+  /** A duration, rounded as in a result. */
+  readonly span: (ms: number) => string
 }
 
 /** A branch that a fix has made is named by a whole sentence. */
@@ -23,7 +27,8 @@ const shortened = (name: string): string =>
 export function compareWords(words: FeatureWords<'compare'>, branchNames: Both<string>): CompareWords {
   const short = forBothSides((side) => shortened(branchNames[side]))
   const names = short.left === short.right ? { left: `(1) ${short.left}`, right: `(2) ${short.right}` } : short
-  return { ...words, names, quoted: forBothSides((side) => words.t('quoted', { name: names[side] })) }
+  const span = (ms: number): string => roundedTime(new Phrases(words), ms)
+  return { ...words, names, span, quoted: forBothSides((side) => words.t('quoted', { name: names[side] })) }
 }
 
 /** The actions that only one side has, if its name says them all. The summary does not repeat them. */

@@ -1,53 +1,70 @@
-/** The rows of the table in which a workload's figures of both runs stand side by side. Equal rows are left out. */
-import { type Both, forBothSides, SIDES } from '#derive/compare/chapters.ts'
-import { SAME_TIME_MS, type WorkloadComparison, type WorkloadOutcome } from '#derive/compare/outcomes.ts'
+/** A workload's figures in both runs. Equal figures are left out, and the one of the headline comes first. */
+import { type Both, forBothSides, type SideName, SIDES } from '#derive/compare/chapters.ts'
+import {
+  type DifferenceKind,
+  SAME_TIME_MS,
+  type WorkloadComparison,
+  type WorkloadOutcome,
+} from '#derive/compare/outcomes.ts'
+import { sort } from 'd3'
 import type { CompareWords } from './compareWords.ts'
 
 interface Cell {
   readonly text: string
-  readonly isTrouble: boolean
+  /** The length of its bar, in the figure's unit. */
+  readonly size: number
+  /** The run with more of it is the worse one. Absent if the figure is neither good nor bad. */
+  readonly harm?: number
 }
 
-type Row = Both<Cell> & { readonly label: string }
+export type FigureRow = Both<Cell> & { readonly label: string; readonly worse: SideName | undefined }
 
-const differs = ({ left, right }: Row): boolean => left.text !== right.text
+const differs = ({ left, right }: FigureRow): boolean => left.text !== right.text
 
 /** If none differs, the first row shows the state of both runs. */
-const differing = (rows: readonly Row[]): readonly Row[] =>
+const differing = (rows: readonly FigureRow[]): readonly FigureRow[] =>
   rows.some(differs) ? rows.filter(differs) : rows.slice(0, 1)
 
-export function figureRows({ t, duration, number }: CompareWords, app: WorkloadComparison): readonly Row[] {
+function rowOf(
+  app: WorkloadComparison,
+  label: string,
+  cellOf: (outcome: WorkloadOutcome) => Cell,
+  absent = '–',
+): FigureRow {
+  const { left, right } = forBothSides((side): Cell => (app[side] ? cellOf(app[side]) : { text: absent, size: 0 }))
+  const gap = left.text === right.text ? 0 : (left.harm ?? NaN) - (right.harm ?? NaN)
+  return { label, left, right, worse: gap > 0 ? 'left' : gap < 0 ? 'right' : undefined }
+}
+
+export function figureRows({ t, span, number }: CompareWords, app: WorkloadComparison): readonly FigureRow[] {
   const outcomes = SIDES.flatMap((side) => app[side] ?? [])
-  const row = (label: string, cellOf: (outcome: WorkloadOutcome) => Cell, absent = '–'): Row => ({
-    label,
-    ...forBothSides((side) => (app[side] ? cellOf(app[side]) : { text: absent, isTrouble: false })),
-  })
+  const row = rowOf.bind(null, app)
+  const countCell = (count: number): Cell => ({ text: number(count), size: count })
   const timeCell = (ms: number, lasts: boolean): Cell => ({
-    text: ms === 0 ? t('figure.never') : lasts ? t('figure.soFar', { span: duration(ms) }) : duration(ms),
-    isTrouble: ms > 0,
+    text: ms === 0 ? t('figure.never') : lasts ? t('figure.soFar', { span: span(ms) }) : span(ms),
+    size: ms,
+    harm: ms,
   })
   const isJob = app.workload.kind === 'job'
   const serving = row(
     t(isJob ? 'figure.running' : 'figure.serving'),
     ({ service: { serving: count }, counts: { wanted } }) => ({
       text: wanted === 0 ? number(count) : t('figure.ofWanted', { count, wanted }),
-      isTrouble: !isJob && count < wanted,
+      size: count,
+      harm: isJob ? 0 : Math.max(0, wanted - count),
     }),
     t('figure.absent'),
   )
   const down = row(t('figure.down'), ({ service }) => timeCell(service.downMs, service.isDown))
   const short = row(t('figure.short'), ({ service }) => timeCell(service.shortMs, service.isShort))
   const since = row(t('figure.since'), ({ completeSinceMs: ms, service }) => {
-    if (ms === null) return { text: t('figure.notYet'), isTrouble: true }
+    if (ms === null) return { text: t('figure.notYet'), size: 0, harm: Infinity }
     // The master may still count instances that are dead.
-    return { text: service.isShort ? '–' : t('figure.at', { s: number(ms / 1000, 1) }), isTrouble: false }
+    return service.isShort ? { text: '–', size: 0 } : { text: span(ms), size: ms, harm: ms }
   })
-  const failed = row(t('figure.failed'), ({ failures }) => ({ text: number(failures), isTrouble: failures > 0 }))
-  const most = row(t('figure.most'), ({ service }) => ({ text: number(service.most), isTrouble: false }))
-  const typical = row(t('figure.typical'), ({ typicalTasks }) => ({
-    text: number(typicalTasks ?? 0),
-    isTrouble: false,
-  }))
+  const failed = row(t('figure.failed'), ({ failures }) => ({ ...countCell(failures), harm: failures }))
+  const most = row(t('figure.most'), ({ service }) => countCell(service.most))
+  const typical = row(t('figure.typical'), ({ typicalTasks }) => countCell(typicalTasks ?? 0))
   if (outcomes.every(({ typicalTasks }) => typicalTasks !== null)) return differing([typical, failed])
   if (isJob) return differing(outcomes.some(({ counts }) => counts.wanted > 0) ? [serving, failed] : [failed])
   const wasDegraded = outcomes.some(({ service }) => service.shortMs >= service.downMs + SAME_TIME_MS)
@@ -58,11 +75,13 @@ export function figureRows({ t, duration, number }: CompareWords, app: WorkloadC
     ...(wasDegraded ? [short] : []),
   ]
   const hasWaited = outcomes.some(({ service, counts }) => service.fewest < counts.wanted && service.shortMs === 0)
-  return differing([
+  const rows = differing([
     serving,
     ...losses,
     ...(outcomes.some(({ service, counts }) => service.most > counts.wanted) ? [most] : []),
     // The end of a loss says no more than its length.
     ...(outcomes.length === 2 && (hasWaited || !losses.some(differs)) ? [since] : []),
   ])
+  const byKind: Partial<Record<DifferenceKind, FigureRow>> = { down, missing: short, time: since }
+  return sort(rows, (one) => one !== byKind[app.mainDifference ?? 'running'])
 }
