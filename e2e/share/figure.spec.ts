@@ -76,6 +76,7 @@ test('a comparison is exported with both runs', async ({ mesoscope, page }) => {
   await expect(page.locator('[data-run]')).toHaveCount(2)
   await mesoscope.openExports()
   const { text: svg } = await saved(mesoscope, 'share.svg')
+  expect(textsOf(svg)).toMatch(/Power off agent-1\s*86\ss/)
   for (const text of [textsOf(svg), (await saved(mesoscope, 'share.mermaid')).text])
     for (const part of ['an operator drains agent-1', 'the host dies', '5 of 5 pings missed'])
       expect(text).toContain(part)

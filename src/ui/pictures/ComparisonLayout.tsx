@@ -1,4 +1,4 @@
-/** Lays out a comparison as a picture: its summary, above the figures of both runs. */
+/** Lays out a comparison as a picture: its summary beside the diagrams of both runs, as on the page. */
 import type { FigureSet } from '#derive/figure/figureText.ts'
 import { sum } from 'd3'
 import type { ReactNode } from 'react'
@@ -9,7 +9,7 @@ import { useOwnerColor } from '../widgets/useOwnerColor.ts'
 import { FigureFrame, FigureLayout, widthOfFigure } from './FigureLayout.tsx'
 import styles from './print.module.css'
 
-const SIDE_PX = 760
+const SIDE_PX = 600
 
 interface ComparisonProps {
   readonly compared: ShownComparison
@@ -26,7 +26,11 @@ export function ComparisonLayout({ compared, runs = [], width }: ComparisonProps
     </BranchNames>
   )
   return (
-    <FigureFrame width={width ?? sum(runs, ({ figure }) => widthOfFigure(figure, SIDE_PX))} heading={summary}>
+    <FigureFrame
+      width={width ?? sum(runs, ({ figure }) => widthOfFigure(figure, SIDE_PX))}
+      heading={summary}
+      isWide={runs.length > 0}
+    >
       <div className={styles.sides}>
         {runs.map(({ name, figure }, index) => (
           <FigureLayout key={index} {...{ name, figure, colorOf }} width={widthOfFigure(figure, SIDE_PX)} isPart />

@@ -97,7 +97,7 @@ it('assumes a restart, and concludes with the worst step and its cause in both l
   expect(headline).toMatch(/^Worst after step 5: \/web waits 301\ss$/)
   expect(cause).toContain('accept was lost')
   expect(steps).toEqual([5])
-  expect(conclusionOf(makeWords('zh', zh).with('whatIf'), plan, outcomes).headline).toMatch(/^第 5 步之后崩溃最严重/)
+  expect(conclusionOf(makeWords('zh', zh).with('whatIf'), plan, outcomes).headline).toMatch(/^第\s5\s步之后崩溃最严重/)
 })
 
 it('does not charge an app’s own crash loop to the crash', () => {
