@@ -6,9 +6,8 @@ import { stepAt, stepsUntil, workloadsUntil } from '#derive/history/steps.ts'
 import type { Workload } from '#derive/history/types.ts'
 import { measureUpgrade } from '#derive/history/upgradeMetrics.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { appAt } from '#derive/trace/seriesIndex.ts'
-import { isCrashLooping } from '#derive/why/failures.ts'
-import type { Outcome, Subject, TrackStep, Trial } from '#features/whatIf/model/trial.ts'
+import { keepsFailing } from '#derive/why/relaunching.ts'
+import type { Outcome, TrackStep, Trial } from '#features/whatIf/model/trial.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
 import { max, sum } from 'd3'
@@ -31,16 +30,12 @@ function thinned<T>(items: readonly T[], timeOf: (item: T) => number, lengthMs: 
   return items.filter((_, index) => index === 0 || pixels[index] !== pixels[index + 1])
 }
 
-export function isLooping(now: TraceMoment, { framework, workload }: Subject): boolean {
-  const app = appAt(now.trace, framework, workload.id, now.ordinal)
-  return app !== null && isCrashLooping(now, app)
-}
-
 type Completion = Pick<Outcome, 'runsAtMs' | 'reportedAtMs' | 'isUnderWay'>
 
 /** An instance that runs for a moment between two crashes does not make an app complete. */
 function completionOfApp(now: TraceMoment, { target, fromMs }: Trial, track: readonly TrackStep[]): Completion {
-  if (isLooping(now, target)) return { runsAtMs: null, reportedAtMs: null, isUnderWay: false }
+  const isLooping = workloadsOf(now, target).some((app) => keepsFailing(now, app))
+  if (isLooping) return { runsAtMs: null, reportedAtMs: null, isUnderWay: false }
   const current = ({ serving, old }: TrackStep): number => serving - old
   const since = (count: (step: TrackStep) => number): number | null => {
     // An app that is stopped on purpose was complete until then.
