@@ -78,7 +78,7 @@ it('tells only what differs after the branch: a time out of contact', () => {
   const start = [LOSE_UPDATE, { atMs: 20_000, do: 'addAgent', agent: agents(4, 4)[1] }]
   const run = (...more: object[]) => ({ ...marathonRun([...start, ...more], { untilMs: 150_000 }), at: 150_000 })
   const [headline] = told(run({ atMs: 31_000, do: 'crashAgent', agent: 'agent-1' }), run())
-  expect(headline).toMatch(/^\/web was out of contact for [78]\d(\.\d)? s in “mine”$/)
+  expect(headline).toBe('/web was out of contact for 90 s in “mine”')
 })
 
 it('says that an app exists in one branch only', () => {
@@ -109,6 +109,19 @@ it('says that an app does not serve on a dead host, although the master still co
     ['Serving', '0 of 1', '1 of 1'],
     ['Down', '20 s so far', 'never'],
   ])
+})
+
+it('marks only the worse run, and rounds the headline like the figures', () => {
+  const start = [{ atMs: 10_000, do: 'addAgent', agent: agents(4, 4)[1] }]
+  const run = (name: string) => ({
+    ...marathonRun([...start, { atMs: 20_000, do: name, agent: 'agent-1' }], { untilMs: 150_000 }),
+    at: 150_000,
+  })
+  const runs = { left: run('drainAgent'), right: run('powerOff') }
+  const [down] = figureRows(ENGLISH, compareOutcomes(runs, 20_000).workloads[0])
+  expect(down).toMatchObject({ label: 'Down', worse: 'right', right: { text: expect.stringMatching(/^\d\d s$/) } })
+  const gap = Math.round(Number.parseFloat(down.right.text) - Number.parseFloat(down.left.text))
+  expect(told(runs.left, runs.right)[0]).toBe(`/web was down ${gap} s longer in “main”`)
 })
 
 it('says that equal runs end the same way', () => {
