@@ -6,7 +6,6 @@ import {
   type WorkloadComparison,
   type WorkloadOutcome,
 } from '#derive/compare/outcomes.ts'
-import { sort } from 'd3'
 import type { CompareWords } from './compareWords.ts'
 
 interface Cell {
@@ -45,6 +44,8 @@ export function figureRows({ t, span, number }: CompareWords, app: WorkloadCompa
     size: ms,
     harm: ms,
   })
+  const momentCell = (ms: number | null): Cell =>
+    ms === null ? { text: t('figure.notYet'), size: 0, harm: Infinity } : { text: span(ms), size: ms, harm: ms }
   const isJob = app.workload.kind === 'job'
   const serving = row(
     t(isJob ? 'figure.running' : 'figure.serving'),
@@ -57,16 +58,27 @@ export function figureRows({ t, span, number }: CompareWords, app: WorkloadCompa
   )
   const down = row(t('figure.down'), ({ service }) => timeCell(service.downMs, service.isDown))
   const short = row(t('figure.short'), ({ service }) => timeCell(service.shortMs, service.isShort))
-  const since = row(t('figure.since'), ({ completeSinceMs: ms, service }) => {
-    if (ms === null) return { text: t('figure.notYet'), size: 0, harm: Infinity }
-    // The master may still count instances that are dead.
-    return service.isShort ? { text: '–', size: 0 } : { text: span(ms), size: ms, harm: ms }
-  })
+  // The master may still count instances that are dead.
+  const since = row(t('figure.since'), ({ completeSinceMs: ms, service }) =>
+    ms !== null && service.isShort ? { text: '–', size: 0 } : momentCell(ms),
+  )
   const failed = row(t('figure.failed'), ({ failures }) => ({ ...countCell(failures), harm: failures }))
   const most = row(t('figure.most'), ({ service }) => countCell(service.most))
   const typical = row(t('figure.typical'), ({ typicalTasks }) => countCell(typicalTasks ?? 0))
+  const contact = row(t('figure.contact'), ({ outOfContactMs }) => timeCell(outOfContactMs, false))
+  const report = row(t('figure.report'), ({ shortfallUntilMs }) => momentCell(shortfallUntilMs))
+  const byKind: Partial<Record<DifferenceKind, FigureRow>> = {
+    down,
+    missing: short,
+    time: since,
+    failures: failed,
+    contact,
+    report,
+  }
+  const leading = app.mainDifference && byKind[app.mainDifference]
+  const ordered = (rows: readonly FigureRow[]) => differing([...new Set(leading ? [leading, ...rows] : rows)])
   if (outcomes.every(({ typicalTasks }) => typicalTasks !== null)) return differing([typical, failed])
-  if (isJob) return differing(outcomes.some(({ counts }) => counts.wanted > 0) ? [serving, failed] : [failed])
+  if (isJob) return ordered(outcomes.some(({ counts }) => counts.wanted > 0) ? [serving, failed] : [failed])
   const wasDegraded = outcomes.some(({ service }) => service.shortMs >= service.downMs + SAME_TIME_MS)
   // An app that has not served yet is waiting, not down.
   const hasServed = outcomes.every(({ service }) => service.most > 0)
@@ -75,13 +87,11 @@ export function figureRows({ t, span, number }: CompareWords, app: WorkloadCompa
     ...(wasDegraded ? [short] : []),
   ]
   const hasWaited = outcomes.some(({ service, counts }) => service.fewest < counts.wanted && service.shortMs === 0)
-  const rows = differing([
+  return ordered([
     serving,
     ...losses,
     ...(outcomes.some(({ service, counts }) => service.most > counts.wanted) ? [most] : []),
     // The end of a loss says no more than its length.
     ...(outcomes.length === 2 && (hasWaited || !losses.some(differs)) ? [since] : []),
   ])
-  const byKind: Partial<Record<DifferenceKind, FigureRow>> = { down, missing: short, time: since }
-  return sort(rows, (one) => one !== byKind[app.mainDifference ?? 'running'])
 }
