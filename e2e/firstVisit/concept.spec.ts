@@ -66,11 +66,11 @@ test.describe('the concept figure of a large cluster', () => {
   test('groups further components, and opens the group on a click', async ({ mesoscope, page }) => {
     const figure = new ConceptFigure(mesoscope)
     await figure.openAt('large')
-    await expect(figure.box('framework-9 scheduler,')).toBeHidden()
+    await expect(figure.box('framework-9,')).toBeHidden()
     await figure.box(String.raw`\d+ more frameworks`).click()
-    await expect(figure.box('framework-9 scheduler,').first()).toBeVisible()
+    await expect(figure.box('framework-9,').first()).toBeVisible()
     await page.getByRole('button', { name: mesoscope.word('concept.fold') }).click()
-    await expect(figure.box('framework-9 scheduler,')).toBeHidden()
+    await expect(figure.box('framework-9,')).toBeHidden()
   })
 
   test('shows the name of the container if the app has an image', async ({ mesoscope }) => {
