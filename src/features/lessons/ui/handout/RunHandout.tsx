@@ -98,9 +98,9 @@ export function RunHandout(): ReactNode {
           {sheets.slice(summary ? 1 : 0).map((sheet, index) => (
             <FigureSheet key={index} {...sheet} title={index === 0 ? title : index === 1 && earlier}>
               {hasWritingLines ? <Lines count={4} /> : null}
+              {!isInCorner && sheet === sheets.at(-1) ? code : null}
             </FigureSheet>
           ))}
-          {isInCorner ? null : code}
         </article>
       </div>
       {renderer}
