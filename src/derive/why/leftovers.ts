@@ -129,25 +129,22 @@ export function oldInstanceFacts(search: FitSearch): WhyFacts {
   return found ? { oldOn: found.snapshot.agent } : {}
 }
 
-/** Names another app (`stopping`) whose overdue kill would make room on an agent (`stoppingOn`). */
+/** Names other apps (`stopping`) whose overdue kills would make room on an agent (`stoppingOn`). */
 export function hangingKillFacts(search: FitSearch): WhyFacts {
   const { moment, workload, agentFits } = search
   if (schedulerThrottleCause(search) || agentFits.filter(isActive).some(fitsIfOffersReturn)) return {}
   const history = historyOf(moment)
   const hangs = (task: Task): boolean =>
-    task.app !== '' &&
-    task.app !== workload.appState?.id &&
     (stopDecisionOf(task, moment.ordinal)?.atMs ?? Infinity) + LASTING_MS <= moment.at &&
+    !['', workload.appState?.id].includes(task.app) &&
     !/ended|unreachable/.test(stepAt(task.steps, moment.ordinal)?.state ?? '')
-  // An agent that the kill cannot reach is not active.
-  for (const fit of agentFits.filter((one) => isActive(one) || one.snapshot.availability === 'unreachable')) {
-    const tasks = history.tasksOn(fit.snapshot.agent).filter(hangs)
-    const freed = allocatableToRoles(
-      workload.roles,
-      tasks.flatMap(({ resources }) => resourcesOf(resources)),
-    )
-    if (tasks.length > 0 && !fitsIfOffersReturn(fit) && fitsAfterFreeing(search, fit, normalise(freed)))
-      return { stopping: [...new Set(tasks.map(({ app }) => app))].join(', '), stoppingOn: fit.snapshot.agent }
+  const usedBy = ({ framework, id }: Task) => resourcesOf(masterTaskLookup(moment, framework)(id)?.resources ?? '')
+  for (const fit of agentFits) {
+    const { agent, availability } = fit.snapshot
+    const tasks = /active|unreachable/.test(availability) ? history.tasksOn(agent).filter(hangs) : []
+    if (tasks.length === 0 || fitsIfOffersReturn(fit)) continue
+    if (fitsAfterFreeing(search, fit, normalise(allocatableToRoles(workload.roles, tasks.flatMap(usedBy)))))
+      return { stopping: [...new Set(tasks.map(({ app }) => app))].join(', '), stoppingOn: agent }
   }
   return {}
 }
