@@ -114,7 +114,7 @@ test('the handout of a launch explains its twelve steps on one page', async ({ m
   await overview.example('plain')
   await mesoscope.run('command.handout')
   await expect(page.getByRole('button', { name: TEXTS.en.handout.print, exact: true })).toBeEnabled({ timeout: 45_000 })
-  await expect(mesoscope.dialog.getByRole('heading', { level: 1 })).toHaveText('/web is running')
+  await expect(mesoscope.dialog.getByRole('heading', { level: 1 })).toHaveText(/^\/web is running after [\d.]+\ss$/)
   await expect(mesoscope.dialog.getByRole('article')).toContainText(/After \/web was submitted\s*Name\s+Date/)
   await expect(mesoscope.dialog.getByRole('listitem')).toHaveCount(12)
   await mesoscope.dialog.getByRole('textbox').fill('https://example.org/')

@@ -30,7 +30,7 @@ it.each([
     expect(Math.abs(seconds * 1000 - (atMs - now.at))).toBeLessThanOrEqual(500)
   }
   expect(reasons[0]).toBe('when Marathon asks again. Once it stops asking, offers come about every 120 s.')
-  expect(reasons[2]).toContain('when the decline filter ends')
+  expect(reasons[2]).toContain('after the decline filter ends')
 })
 
 it.each([{ do: 'crashScheduler', framework: 'marathon' }, { do: 'crashMaster' }])(
