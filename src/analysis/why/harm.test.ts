@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { overviewOfRun } from '#derive/overview/overview.fixture.ts'
 import { summaryLines } from '#derive/overview/summary.ts'
+import { foreseesNewHarm } from '#derive/text/nextText.ts'
 import { expect, it } from 'vitest'
 import { answerAt } from './answer.fixture.ts'
 import { FULL_BUDGET } from './budget.ts'
@@ -24,6 +25,13 @@ it.each([
   const { en, zh } = answerAt(read(name), seconds, { app })
   expect(en.replaceAll('\u00a0', ' ')).toContain(text)
   expect(zh).not.toMatch(/[{}]|undefined/)
+})
+
+it('warns in the caption of a loop only if it takes the old version down', () => {
+  const upgrade = answerAt(read('loop-omits-outage'), 35, { app: '/api' })
+  const document = read('../statements/next-attempt')
+  const loop = answerAt(document, document.untilMs / 1000, { app: '/api' })
+  expect([foreseesNewHarm(upgrade, upgrade), foreseesNewHarm(loop, loop)]).toEqual([true, false])
 })
 
 it('says that a displaced app has no instance left', () => {
