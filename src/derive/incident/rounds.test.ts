@@ -129,7 +129,7 @@ it('measures the split after a power failure from when the master has noticed it
 })
 
 it('collapses the featured launch before the line of the fault would scroll away', () => {
-  const { items } = drawn(shrunk().moment, { ...LAPTOP, height: 385 })
+  const { items } = drawn(shrunk().moment, { ...LAPTOP, height: 363 })
   const texts = items.map(({ text }) => text).join('\n')
   expect(texts).toMatch(/^agent-3 loses power\n[^]*\noffers agent-1 to builds\n\d+ more tasks finish/)
 })
