@@ -72,7 +72,7 @@ export class Keyboard {
         shape !== null && parseFloat(getComputedStyle(shape).strokeWidth) >= (shape.matches('.target') ? 2 : 3),
       ]
       const box = element.getBoundingClientRect()
-      const area = element.closest('header, main, aside, footer, section[aria-label]')
+      const area = element.closest('header:not(section *), main, aside, footer, section[aria-label]')
       return {
         name: element.getAttribute('aria-label') ?? element.textContent.trim().slice(0, 40),
         area: area?.getAttribute('aria-label') ?? area?.tagName.toLowerCase() ?? '',

@@ -30,8 +30,11 @@ export function useWheelZoom(element: RefObject<HTMLElement | null>, axis: TimeA
 }
 
 /** Whether the pointer is on the head of a row, which in a narrow window stands above the plot and not beside it. */
-export function isOnHead({ target }: PointerEvent): boolean {
-  return target instanceof Element && target.closest('li') !== null
+export function isOnHead({ target, pointerType, clientX, clientY }: PointerEvent): boolean {
+  if (!(target instanceof Element) || target.closest('li') === null) return false
+  if (pointerType !== 'touch' || target.closest('button') !== null) return true
+  // The browser gives a touch on a thin bar to the clickable head beside it.
+  return Boolean(document.elementFromPoint(clientX, clientY)?.closest('li'))
 }
 
 interface Gesture {
