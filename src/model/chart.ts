@@ -46,7 +46,7 @@ export interface NamedGuard {
 
 export type PictureGuard = NamedGuard | { readonly operator: string; readonly operands: readonly PictureGuard[] }
 
-/** A chart with the transitions of each state: `next[path]`, in the order in which they are tried. */
+/** A chart with each state's transitions that have a target: `next[path]`, in the order in which they are tried. */
 export interface Chart {
   /** Kind of the component, such as `master/offer`. */
   readonly kind: string

@@ -61,7 +61,9 @@ async function pack(_options, bundle) {
   const shell = withPolicy(shellOf(html, await loadErrors()), STANDALONE_POLICY, [script])
   const [before, after] = shell.split(PAYLOAD_TAG)
   const around = [before + PAYLOAD_TAG, after]
-  const payload = gzipSync(JSON.stringify({ around, script, styles, licenses }), { level: 9 }).toString('base64')
+  const texts = [...around, script, styles, licenses]
+  if (texts.some((text) => text.includes('\0'))) this.error('The payload’s parts must not contain their separator, NUL')
+  const payload = gzipSync(texts.join('\0'), { level: 9 }).toString('base64')
   this.emitFile({ type: 'asset', fileName: 'mesoscope.html', source: around.join(payload) })
 }
 

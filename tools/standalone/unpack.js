@@ -19,7 +19,7 @@ const unpack = async (payload) => {
   const binary = atob(payload)
   const bytes = new Uint8Array(binary.length)
   for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i)
-  return new Response(new Response(bytes).body.pipeThrough(new DecompressionStream('gzip'))).json()
+  return new Response(new Response(bytes).body.pipeThrough(new DecompressionStream('gzip'))).text()
 }
 // As on the served page, the lab's styles do not apply to the story.
 const addLabStyles = (textContent) => {
@@ -34,9 +34,10 @@ const start = async () => {
   const payloadElement = document.getElementById('payload') ?? fail('truncated')
   const payload = payloadElement.textContent
   payloadElement.remove()
-  const { around, script, styles, licenses } = await unpack(payload).catch(() => fail('truncated'))
+  const unpacked = await unpack(payload).catch(() => fail('truncated'))
+  const [before, after, script, styles, licenses] = unpacked.split('\0')
   // A copy is never made from the DOM, which shows the user's work.
-  file.template = () => around.join(payload)
+  file.template = () => before + payload + after
   file.scriptUrl = blobUrl(script, 'text/javascript')
   file.licensesUrl = blobUrl(licenses, 'text/plain')
   document.querySelector('a[rel~=license]')?.setAttribute('href', file.licensesUrl)

@@ -11,10 +11,11 @@ function chartFrom(kind: string, machine: AnyStateMachine): Chart {
   const picture = exportChart(machine)
   const parents = new Set(picture.states.map(({ parent }) => parent))
   const leaves = picture.states.filter(({ path }) => !parents.has(path))
+  const exitsOf = (path: string) => possibleTransitions(machine, path).filter(({ to }) => to !== null)
   return {
     kind,
     picture,
-    next: Object.fromEntries(leaves.map(({ path }) => [path, possibleTransitions(machine, path)])),
+    next: Object.fromEntries(leaves.map(({ path }) => [path, exitsOf(path)])),
   }
 }
 
