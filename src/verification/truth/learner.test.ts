@@ -35,9 +35,16 @@ it.each(RUNS)(
   },
 )
 
+function problemsOf(name: string): readonly string[] {
+  const { trace, scenario, found } = checkedRun(savedRun(`other/${name}`).scenario)
+  return found.length > 0 ? found : violations({ trace, scenario, overview: overviewIn('en', trace, scenario) })
+}
+
+it('a chapter and `explain` agree on an app whose agent has restarted, but not yet registered', () => {
+  expect(problemsOf('running-before-reregistration')).toEqual([])
+})
+
 const KNOWN_WRONG = {
-  'running-before-reregistration':
-    'a chapter says “running” at an agent’s restart, while `explain` waits for it to register',
   'backoff-of-old-version': 'the end of a backoff is that of an old version whose launch was lost',
   'unhealthy-without-check': 'a chapter waits for the loss of an unhealthy container that has no health check',
   'constraint-after-giving-up': 'after BCS has given up, a constraint is blamed on an agent that has just restarted',
@@ -47,8 +54,7 @@ describe.each(Object.entries(KNOWN_WRONG))('known to be wrong: %s', (name, reaso
   let problems: readonly string[]
   // An exception must not pass as the expected failure.
   beforeAll(() => {
-    const { trace, scenario, found } = checkedRun(savedRun(`other/${name}`).scenario)
-    problems = found.length > 0 ? found : violations({ trace, scenario, overview: overviewIn('en', trace, scenario) })
+    problems = problemsOf(name)
   }, 120_000)
   it.fails(`${reason}`, () => expect(problems).toEqual([]))
 })
