@@ -19,6 +19,7 @@ export interface TileShape {
 export const TILE_GAP = 4
 export const BAR_GAP = 2
 const NAMED_TILE: TileShape = { width: 66, inset: 5, name: 15, cpus: 10, mem: 6 }
+const MEDIUM_TILE: TileShape = { ...NAMED_TILE, inset: 4, mem: 4 }
 const LOW_TILE: TileShape = { width: 44, inset: 3, name: 14, cpus: 7, mem: 3 }
 const FLAT_TILE: TileShape = { width: 54, inset: 2, name: 0, cpus: 6, mem: 3 }
 const SMALL_TILE: TileShape = { width: 34, inset: 3, name: 0, cpus: 10, mem: 6 }
@@ -57,6 +58,7 @@ export function fitTiles({ moment, width, room = Infinity, isInSheet }: ClusterV
     }
   const named = [
     ...[130, 90, NAMED_TILE.width].map((least) => withWholeNames(NAMED_TILE, least)),
+    ...[130, 90].map((least) => withWholeNames(MEDIUM_TILE, least)),
     ...[130, 90, 66, 54, LOW_TILE.width].map((least) => withWholeNames(LOW_TILE, least)),
   ]
   const fits = fitsWith(AROUND_TILES)
