@@ -9,10 +9,10 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { addResources, normalise, type Resources, resourcesOf, subtractResources, withRole } from '#model/resources.ts'
 import { historyOf } from '../history/history.ts'
-import { stepAt, stopDecisionOf } from '../history/steps.ts'
+import { hasDied, stepAt, stopDecisionOf } from '../history/steps.ts'
 import { LASTING_MS } from '../history/thresholds.ts'
 import type { Task } from '../history/types.ts'
-import { hasStarted, isSchedulerGone } from './connections.ts'
+import { hasStarted, isSchedulerGone, stateInMaster } from './connections.ts'
 import { agentsStartedBy } from './agentSnapshots.ts'
 import {
   allocatableToRoles,
@@ -137,12 +137,15 @@ export function hangingKillFacts(search: FitSearch): WhyFacts {
   const hangs = (task: Task): boolean =>
     (stopDecisionOf(task, moment.ordinal)?.atMs ?? Infinity) + LASTING_MS <= moment.at &&
     !['', workload.appState?.id].includes(task.app) &&
-    !/ended|unreachable/.test(stepAt(task.steps, moment.ordinal)?.state ?? '')
+    !/ended|unreachable/.test(stepAt(task.steps, moment.ordinal)?.state ?? '') &&
+    !hasDied(stepAt(task.steps, moment.ordinal))
   const usedBy = ({ framework, id }: Task) => resourcesOf(masterTaskLookup(moment, framework)(id)?.resources ?? '')
   for (const fit of agentFits) {
     const { agent, availability } = fit.snapshot
     const tasks = /active|unreachable/.test(availability) ? history.tasksOn(agent).filter(hangs) : []
     if (tasks.length === 0 || fitsIfOffersReturn(fit)) continue
+    // A restarted master knows nothing of an agent's tasks until that agent registers again.
+    if (!stateInMaster(moment, 'agent', agent).state?.startsWith('registered')) continue
     if (fitsAfterFreeing(search, fit, normalise(allocatableToRoles(workload.roles, tasks.flatMap(usedBy)))))
       return { stopping: [...new Set(tasks.map(({ app }) => app))].join(', '), stoppingOn: agent }
   }
