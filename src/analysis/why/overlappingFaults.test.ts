@@ -26,7 +26,12 @@ function pageOf({ chapters, body }: ReturnType<typeof read>): string {
 
 it.each([
   ['lost-drain', 'The drain request to agent-1 is lost', 'the request never arrives', /loses|killed|drained/],
-  ['just-marked', 'assigned to agent-2, which is out of contact (from 21 s on;', 'assigned to agent-2', /just lost/],
+  [
+    'just-marked',
+    'assigned to agent-2, which the master cannot reach (from 21 s on;',
+    'assigned to agent-2',
+    /just lost/,
+  ],
   ['unsent-kill', '1 instance of lobby on agent-1 is running', '1 instance of lobby on agent-1 is running', /killed/],
   ['deleted-runs', 'has 1 instance serving, but should have none', '1 still serving', /killed/],
   ['no-kill', 'has removed its framework (from 35 s on;', 'The master has removed etl.', /killed/],

@@ -12,10 +12,11 @@ describe('the lines and rows of chapters', () => {
 
   it('do not call an app launching while it is unhealthy, or while its kill is unanswered', () => {
     const run = incident('dead-node')
-    const kill = run.body(run.of('/web').at(-1)).rows.find(({ label }) => label.includes('kill'))
+    const rows = run.of('/web').flatMap((chapter) => run.body(chapter).rows)
+    const kill = rows.find(({ label }) => label.includes('kill'))
     const killMs = run.trace.at[kill.records[0]]
     expect(titlesAt(run, 25_000).at(-1)).toBe('/web fails its health check on agent-1')
-    expect(titlesAt(run, killMs + 1000).at(-1)).toMatch(/It is waiting for an instance to stop\.$/)
+    expect(titlesAt(run, killMs + 1000).at(-1)).toMatch(/but an instance that must stop is out of reach on agent-1\.$/)
   })
 
   it('say that an offer is too small for the old version only', () => {
