@@ -58,7 +58,7 @@ const sumOver = (moment: TraceMoment, owner: Owner, countOf: (workload: Workload
 export const wantedBy = (moment: TraceMoment, owner: Owner): number =>
   sumOver(moment, owner, ({ counts }) => stepAt(counts, moment.ordinal)?.wanted ?? 0)
 
-const servingOf = (moment: TraceMoment, owner: Owner): number =>
+export const servingOf = (moment: TraceMoment, owner: Owner): number =>
   sumOver(moment, owner, (workload) => serviceAt(workload, moment.ordinal))
 
 function hasRunToItsEnd(moment: TraceMoment, task: Task): boolean {
