@@ -64,8 +64,22 @@ function downloadNote(words: ClusterWords, model: ClusterModel, agent: AgentView
   return { text, short: [text, words.t(`brief.${download.kind}`)] }
 }
 
+/** A status as a sentence and as a label. A host without power is more than an agent that is down. */
+export function statusTexts(
+  { t }: ClusterWords,
+  moment: ClusterModel['moment'],
+  agent: string,
+  status: Exclude<AgentStatus, 'active'>,
+) {
+  const isPoweredOff = stepAt(historyOf(moment).component(agent)?.steps ?? [], moment.ordinal)?.down === 'powerOff'
+  return isPoweredOff && status === 'down'
+    ? { text: t('note.poweredOff'), label: t('brief.poweredOff') }
+    : { text: t(`status.${status}.note`), label: t(`status.${status}`) }
+}
+
 /** What is the matter with an agent, and how many of its tasks are in another state than the master believes. */
-function statusNotes({ t }: ClusterWords, { moment, tasksOf }: ClusterModel, agent: AgentView): readonly Note[] {
+function statusNotes(words: ClusterWords, { moment, tasksOf }: ClusterModel, agent: AgentView): readonly Note[] {
+  const { t } = words
   const { status } = agent
   if (status === 'active') return []
   const discrepancies = tasksOf(agent).map((task) => taskMarksAt(moment, task).discrepancy)
@@ -74,13 +88,8 @@ function statusNotes({ t }: ClusterWords, { moment, tasksOf }: ClusterModel, age
     const short = [t(discrepancy === 'dead' ? 'brief.dead' : 'brief.stillRunning', { count })]
     return count > 0 ? [{ text: t(`tasks.${discrepancy}`, { count }), short }] : []
   })
-  const isPoweredOff = stepAt(historyOf(moment).component(agent.id)?.steps ?? [], moment.ordinal)?.down === 'powerOff'
-  const tone = statusTone(status)
-  const note =
-    isPoweredOff && status === 'down'
-      ? { text: t('note.poweredOff'), short: [t('brief.poweredOff')], tone }
-      : { text: t(`status.${status}.note`), short: [t(`status.${status}`)], tone }
-  return [note, ...counted]
+  const { text, label } = statusTexts(words, moment, agent.id, status)
+  return [{ text, short: [label], tone: statusTone(status) }, ...counted]
 }
 
 /** What happens on an agent right now: a download, or else its open offers. */

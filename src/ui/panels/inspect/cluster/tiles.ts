@@ -24,7 +24,7 @@ import { agentSummary, agentButtonProps, cardsScene } from './cards.ts'
 import { ownerName, CPUS_AND_MEM } from './clusterText.ts'
 import { groupCard } from './groupCard.ts'
 import { MIN_AGENTS_FOR_GROUPS, type ClusterView } from './model.ts'
-import { statusSign, statusTone } from './notes.ts'
+import { statusSign, statusTexts, statusTone } from './notes.ts'
 import { placesScene } from './places.ts'
 import { type Box, type Label, type Scene, stackVertically, combined, onCard, paragraph, shifted } from './scene.ts'
 import { BAR_GAP, columnsOf, fitTiles, TILE_GAP, tileForCount, tileHeight, type TileShape } from './tileShapes.ts'
@@ -89,7 +89,10 @@ function tileGrid(view: ClusterView, agents: readonly AgentView[], layout: TileL
 
 function tile(view: ClusterView, agent: AgentView, layout: TileLayout): Scene {
   const owners = [...new Set(view.tasksOf(agent).map(({ owner }) => ownerName(owner)))]
-  const button = agentButtonProps(view, agent.id, [agentSummary(view, agent), ...owners.slice(0, MAX_TOOLTIP_OWNERS)])
+  const { id, status } = agent
+  const summary =
+    status === 'active' ? agentSummary(view, agent) : statusTexts(view.words, view.moment, id, status).label
+  const button = agentButtonProps(view, agent.id, [summary, ...owners.slice(0, MAX_TOOLTIP_OWNERS)])
   const color = agent.status === 'active' ? undefined : 'var(--text-2)'
   const background = { color, isTrouble: statusTone(agent.status) === 'trouble' }
   const content = tileContent(view, agent, layout)
