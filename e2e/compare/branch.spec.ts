@@ -114,10 +114,10 @@ test.describe('branches by touch', () => {
     await mesoscope.menuItem(mesoscope.word('act.crash')).tap()
     await mesoscope.menuItem(/^Crash agent-1’s process/).tap()
     const menu = page.getByRole('button', { name: /^Branch:/ })
-    await expect(menu).toHaveAccessibleName('Branch: Crash agent-1’s process, 2 in total')
+    await expect(menu).toHaveAccessibleName('Branch: Crash agent-1’s process, 2 in total, 2/2')
     await menu.tap()
     await page.getByRole('menuitemradio', { name: mesoscope.word('branch.main') }).tap()
-    await expect(menu).toHaveAccessibleName('Branch: main, 2 in total')
+    await expect(menu).toHaveAccessibleName('Branch: main, 2 in total, 1/2')
   })
 })
 

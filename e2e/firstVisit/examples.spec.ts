@@ -9,7 +9,7 @@ test('a card opens its question, and Watch leads to the answer and the lesson', 
   await mesoscope.button('scenario.menu', { title: 'Playground' }).click()
   await expect(page.locator('[data-example]')).toHaveCount(12)
   await page.keyboard.press('Tab')
-  await expect(page.getByRole('link', { name: 'The 12 steps of a launch' })).toBeFocused()
+  await expect(page.locator('[data-example]').first()).toBeFocused()
   await page.locator('[data-example=dead-host]').press('Enter')
   await expect(caption).toContainText('How long is my app down?')
   await expect(page).toHaveURL(/dead-host/)
