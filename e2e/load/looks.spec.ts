@@ -20,7 +20,7 @@ test.describe('before the script is loaded', () => {
       }, theme)
       await firstPaint(page)
       const ground = await page.evaluate(() => getComputedStyle(document.body).backgroundColor)
-      expect(ground).toBe(theme === 'dark' ? 'rgb(12, 14, 18)' : 'rgb(245, 246, 248)')
+      expect(ground).toBe(theme === 'dark' ? 'rgb(11, 13, 17)' : 'rgb(244, 245, 247)')
     })
   }
 
