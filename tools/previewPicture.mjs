@@ -2,7 +2,7 @@
 // build has it only if MESOSCOPE_URL says where the page will be hosted.
 
 /** One of the manual's pictures. */
-const PICTURE = 'docs/pictures/result.png'
+const PICTURE = 'docs/pictures/launch.png'
 
 /** @param {string | undefined} pageUrl */
 export function previewPicture(pageUrl = process.env.MESOSCOPE_URL) {

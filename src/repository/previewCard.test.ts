@@ -10,7 +10,7 @@ it('has a title and a description for the preview card of a link', () => {
 })
 
 it.each(['', '/', '/index.html'])('names a picture of the manual below the address of the page%s', (end) => {
-  const picture = 'docs/pictures/result.png'
+  const picture = 'docs/pictures/launch.png'
   expect(pictureAt(`https://example.org/mesoscope${end}`)).toBe(`https://example.org/mesoscope/${picture}`)
   expect(readFileSync(picture).length).toBeGreaterThan(0)
 })

@@ -6,6 +6,7 @@
  */
 export const SCENES = {
   tutorial: { play: tutorial, isTranslated: true },
+  launch: { play: launch, isTranslated: true },
   steps: { play: steps, isTranslated: true, options: { deviceScaleFactor: 1.5 } },
   lesson: { play: lesson, isTranslated: true },
   presentation: {
@@ -130,6 +131,14 @@ async function playTo(page, name) {
 const clickRow = (page, label) => page.locator('[data-diagram]').getByText(label, { exact: true }).click()
 const clickStep = (page, step) => page.locator('.row .step', { hasText: String(step) }).click()
 
+/** The lab at the result of a launch from a Docker image. */
+async function launch({ page, url, labels, save }) {
+  await page.goto(`${url}#/s/playground`)
+  await page.getByText('Docker', { exact: true }).click()
+  await playTo(page, labels.submit)
+  save('launch', await take(page))
+}
+
 /** The exported figure of the playground's launch. It is the handout's, which has steps 1 to 3 too. */
 async function steps({ page, url, labels, save }) {
   await page.goto(`${url}#/s/playground`)
@@ -139,8 +148,11 @@ async function steps({ page, url, labels, save }) {
   await page.getByRole('button', { name: labels.print, disabled: false }).waitFor()
   const figure = await page.locator('article figure image').getAttribute('href')
   await page.goto('about:blank')
-  await page.setContent(`<img src="${figure}">`)
-  save('steps', { still: await page.locator('img').screenshot() })
+  // The figure's first line continues the handout's title, and is cropped.
+  await page.setContent(
+    `<p style="width: fit-content; overflow: hidden"><img style="margin-top: -26px" src="${figure}">`,
+  )
+  save('steps', { still: await page.locator('p').screenshot() })
 }
 
 /** Follows docs/guide.md. The README shows the picture `result` too. */
