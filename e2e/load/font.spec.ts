@@ -38,6 +38,7 @@ test('English labels are equally wide with only DejaVu Sans and with only Libera
   baseURL,
   viewport,
 }, info) => {
+  // The comparison needs both font files, which macOS and Windows lack. tools/browser.mjs installs them with Chromium.
   test.skip(!SYSTEM_FONTS.every((file) => existsSync(file)), 'needs Debian’s fonts-dejavu-core and fonts-liberation')
   const systems = []
   for (const [n, font] of SYSTEM_FONTS.entries()) {
