@@ -52,6 +52,32 @@ test('the picture has the note as text, the setup and the collapsed relaunch, an
   expect((await saved(mesoscope, 'share.mermaid')).text).toContain('Note: #60;b#62;Look#60;/b#62; #38; see')
 })
 
+test('the figure stays whole in a viewer that has only a wider font', async ({ mesoscope, page }) => {
+  await openDeadHost(mesoscope)
+  await mesoscope.openExports()
+  const { text } = await saved(mesoscope, 'share.svg')
+  const viewer = await page.context().newPage()
+  // Like librsvg, this viewer ignores `textLength`. The spacing makes the letters as wide as those of DejaVu Sans.
+  await viewer.setContent(text.replace(/ textLength="[^"]*"/g, ''))
+  const { checked, escaped } = await viewer.evaluate(async () => {
+    await document.fonts.load('12px Geist')
+    const contains = (outer, inner) =>
+      outer.left <= inner.left && outer.right >= inner.right && outer.top <= inner.top && outer.bottom >= inner.bottom
+    const boxes = [...document.querySelectorAll('rect')]
+      .map((rect) => rect.getBoundingClientRect())
+      .filter(({ height }) => height > 20)
+    const texts = [...document.querySelectorAll('text')]
+    const hasEscaped = (element) => {
+      const around = boxes.filter((box) => contains(box, element.getBoundingClientRect()))
+      element.style.letterSpacing = '0.07em'
+      return around.some((box) => !contains(box, element.getBoundingClientRect()))
+    }
+    return { checked: texts.length, escaped: texts.filter(hasEscaped).map(({ textContent }) => textContent) }
+  })
+  expect(checked).toBeGreaterThan(30)
+  expect(escaped).toEqual([])
+})
+
 test('the figure is copied as an image and as Mermaid', async ({ mesoscope, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await openDeadHost(mesoscope)

@@ -228,7 +228,7 @@ test('Share opens a dialog with a preview and the link on one line', async ({ me
   await expect(mesoscope.dialog.locator('input[readonly]')).toHaveValue(/#\/s\/first-app/)
   await expect(mesoscope.dialog.getByRole('img', { name: mesoscope.word('share.preview') })).toHaveJSProperty(
     'naturalWidth',
-    1100,
+    1132,
   )
   await expect(mesoscope.dialog).toContainText('The recipient needs Mesoscope running at')
 })

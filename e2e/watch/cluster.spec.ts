@@ -166,7 +166,7 @@ test('a click on an offer keeps the shares, and the saved picture has that offer
   const download = page.waitForEvent('download')
   await mesoscope.button('share.svg').click()
   const svg = readFileSync(await (await download).path(), 'utf8')
-  expect(svg).toMatch(/^<svg [^>]*viewBox="0 0 1100 /)
+  expect(svg).toMatch(/^<svg [^>]*viewBox="0 0 1132 /)
   for (const text of ['>cpu-hungry gets', 'to cpu-hungry', '>Simulated with Mesoscope<']) expect(svg).toContain(text)
   expect(svg).not.toContain(`>${cluster.word('addMenu')}<`)
   await page.keyboard.press('Escape')
