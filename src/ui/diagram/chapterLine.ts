@@ -1,6 +1,7 @@
 /** Fits a chapter's title and its remark into one line of the list. */
 import type { Chapter } from '#derive/overview/chapter.ts'
 import { widthOf } from '../widgets/textWidth.ts'
+import { hasLongName } from '../widgets/Unbroken.tsx'
 import { NARROW_PX } from './columns.ts'
 
 /** A line's height with one and with two lines of text. */
@@ -17,6 +18,14 @@ function fits(label: string, remark: string, width: number): boolean {
 /** The chapter's result, in its short form if the whole one would wrap. */
 export function fittedRemark({ label, result, shortResult }: Chapter, width: number): string {
   return shortResult && !fits(label, result, width) ? shortResult : result
+}
+
+/** Whether the remark goes below the title. That takes as many lines as if both wrapped side by side. */
+export function isStacked(label: string, remark: string, width: number): boolean {
+  if (fits(label, remark, width)) return false
+  return (
+    (fits(label, '', width) && fits('', remark, width)) || (width <= NARROW_PX && hasLongName(`${label} ${remark}`))
+  )
 }
 
 export function lineHeight(chapter: Chapter, width: number): number {
