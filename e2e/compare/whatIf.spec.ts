@@ -35,7 +35,8 @@ for (const [name, viewport] of Object.entries({ 'laptop @smoke': LAPTOP, phone: 
       await expect(wayIn(page)).toBeInViewport({ ratio: 1 })
       await wayIn(page).click()
       await complete(page)
-      await expect(rowsOf(page)).toContainText(['86 s', '26 s', '41 s', '86 s', '161 s', '311 s'])
+      await expect(rowsOf(page)).toHaveText([/26 s/, /41 s/, /86 s/, /161 s/, /311 s/])
+      await expect(viewOf(page).locator('[data-chosen]')).toContainText('this run')
       await expect(page.getByRole('contentinfo')).toBeHidden()
 
       const [slider, first] = [page.getByRole('slider'), viewOf(page).getByRole('row').nth(1)]
