@@ -37,6 +37,21 @@ function notes(mesoscope: Mesoscope, page: Page = mesoscope.page) {
   return page.getByRole('region', { name: mesoscope.word('lesson.notes'), exact: true })
 }
 
+test('a zoom of the timeline can be ended while presenting', async ({ mesoscope, page }) => {
+  await mesoscope.open('#/s/first-app?v=1&at=240')
+  await page.keyboard.press('Control+k')
+  await page.getByRole('dialog').getByRole('searchbox').fill('Present: full')
+  await page.keyboard.press('Enter')
+  await expect(bar(mesoscope)).toBeVisible()
+  await page.locator('[data-timeline]').getByRole('slider').first().hover()
+  await page.keyboard.down('Control')
+  await page.mouse.wheel(0, -600)
+  await page.keyboard.up('Control')
+  const wholeRun = page.getByRole('button', { name: 'Whole run' })
+  await wholeRun.click()
+  await expect(wholeRun).toBeHidden()
+})
+
 for (const lang of ['en', 'zh'] as const) {
   test.describe(`the presentation, ${lang}${nightlyIf(lang === 'zh')}`, () => {
     test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US', colorScheme: lang === 'zh' ? 'dark' : 'light' })
