@@ -107,7 +107,8 @@ function tileContent(view: ClusterView, agent: AgentView, layout: TileLayout): S
   const [nameY, statusY] = [inset + layout.name / 2 - 2, (height + layout.name) / 2]
   const line = { x: inset, tone: statusTone(agent.status) }
   const name = { ...line, key: `tile ${agent.id}`, y: nameY, text: truncate(agent.id, width - 2 * inset) }
-  if (agent.status === 'active') return { height, boxes: tileBars(view, agent, layout), labels: [name] }
+  if (agent.status === 'active')
+    return { height, boxes: tileBars(view, agent, layout), labels: [{ ...name, tone: 'strong' }] }
   if (view.tasksOf(agent).length > 0) {
     const room = width - 2 * inset - textWidth(name.text) - MIN_STATUS_MARGIN
     const forms = [agentSummary(view, agent), statusSign(agent.status)]

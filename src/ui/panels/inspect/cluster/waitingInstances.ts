@@ -8,13 +8,13 @@ import { amountsText, CPUS_AND_MEM, nonZeroAmountsText, ownerName } from './clus
 import type { ClusterView } from './model.ts'
 import { type Box, type Label, paragraph, type Scene, stackVertically } from './scene.ts'
 
-const BLOCK_HEIGHT = 22
-const GAP = 2
+const ROW_HEIGHT = 24
+const BLOCK = { y: 2, height: 20 }
 /** A row with a thin bar is as high as one without. */
 const LOW_BLOCK = { y: 1, height: 18 }
 const THIN_BAR = { y: 20, height: 4 }
 
-export const waitingHeight = (count: number): number => count * (GAP + BLOCK_HEIGHT)
+export const waitingHeight = (count: number): number => count * ROW_HEIGHT
 
 /** Thin bars for the resources other than CPUs of which no agent has enough left. */
 function scarceBars({ agents }: ClusterView, layout: CardLayout, { owner, need }: Waiting) {
@@ -46,7 +46,7 @@ function instanceScene(view: ClusterView, layout: CardLayout, waiting: Waiting, 
     ...boxOf({ ...bar, y: THIN_BAR.y + (n * THIN_BAR.height) / length, height: THIN_BAR.height / length }),
     variant: 'faded',
   }))
-  const block = boxOf({ ...layout.bars[0], ...(thin.length > 0 ? LOW_BLOCK : { y: GAP, height: BLOCK_HEIGHT }) })
+  const block = boxOf({ ...layout.bars[0], ...(thin.length > 0 ? LOW_BLOCK : BLOCK) })
   const amounts = [amountsText(words, need, CPUS_AND_MEM), amountText(words, 'cpus', need.cpus)].map((amount) =>
     count > 1 ? words.t('waiting.each', { amount }) : amount,
   )
@@ -67,13 +67,13 @@ function instanceScene(view: ClusterView, layout: CardLayout, waiting: Waiting, 
     : (firstTextThatFits(titles, block) ?? truncate(name, block.width * 0.85))
   const text = label ? size : (titles.find(fitsBeside) ?? truncate(name, width - x))
   const boxes = [{ ...block, label, ariaLabel: tip }, ...thin]
-  const labels = text ? [{ key: block.key, x, y: GAP + BLOCK_HEIGHT / 2, text }] : []
+  const labels = text ? [{ key: block.key, x, y: ROW_HEIGHT / 2, text }] : []
   return { height: waitingHeight(1), boxes, labels }
 }
 
 export function waitingScene(view: ClusterView, layout: CardLayout): Scene {
   const { t } = view.words
-  const title: Label = { key: 'waiting', x: 2, y: GAP + BLOCK_HEIGHT / 2, text: t('waiting.title') }
+  const title: Label = { key: 'waiting', x: 2, y: ROW_HEIGHT / 2, text: t('waiting.title') }
   const left = title.x + textWidth(title.text) + LABEL_GAP
   const rows = view.waiting.map((waiting) => instanceScene(view, layout, waiting, left))
   const more = { key: 'more waiting', x: left, text: t('waiting.more', { count: view.moreWaiting }) }
