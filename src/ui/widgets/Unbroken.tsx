@@ -7,7 +7,7 @@ import styles from './unbroken.module.css'
 
 /** A line may break on either side of an inline block, so a name takes its punctuation along. */
 const NAME = /[“(（]?(?<![\w./:@-])[\w./:@]+(?:-[\w./:@]+)+(?:’s)?[’”).,:;!?，。：；、）]*/
-const AMOUNT = /\d of \d+(?= instances)|\d (?:ms|s|min|MB|GB|CPUs?|for)\b|\d [秒个]/
+const AMOUNT = /\d × [\d.]+ [s秒]|\d of \d+(?= instances)|\d (?:ms|s|min|MB|GB|CPUs?|for)\b|\d [秒个]/
 const UNBREAKABLE = new RegExp(`(${NAME.source}|${AMOUNT.source})`)
 /** A longer name may be wider than its line. */
 const MAX_SHORT_LENGTH = 11
