@@ -4,6 +4,7 @@
  */
 import { lastAtMost } from '#base/search.ts'
 import { historyOf } from '#derive/history/history.ts'
+import type { Owner } from '#derive/trace/owners.ts'
 import { servingCountsAt } from '#derive/trace/seriesIndex.ts'
 import type { Subject } from '#model/explanation.ts'
 import { appSeries } from '#model/trace/series.ts'
@@ -12,6 +13,10 @@ import type { Replay } from './replay.ts'
 
 /** A subject with its framework, and the count to beat. An `Explanation` is one. */
 export type Waiter = Subject & { readonly scheduler: string | null; readonly instances: { readonly running: number } }
+
+export function ownerOfWaiter(wait: Waiter): Owner {
+  return { framework: wait.scheduler ?? '', app: 'app' in wait ? wait.app : null }
+}
 
 function sortedWithin(times: readonly number[], afterMs: number, untilMs: number): readonly number[] {
   return [...new Set(times)].filter((ms) => ms > afterMs && ms <= untilMs).sort((a, b) => a - b)

@@ -7,13 +7,20 @@ import { foreseesNewHarm } from '#derive/text/nextText.ts'
 import { expect, it } from 'vitest'
 import { answerAt } from './answer.fixture.ts'
 import { FULL_BUDGET } from './budget.ts'
+import { cluster, submit } from './incidents.fixture.ts'
+import { act, ask } from './retold/table.fixture.ts'
 
 const read = (name: string) => JSON.parse(readFileSync(new URL(`__cases__/harm/${name}.json`, import.meta.url), 'utf8'))
 
 it.each([
   ['loop-omits-outage', '/api', 35, 'it is killed and launched again and again. /api goes down at 55 s.'],
   ['loop-after-restart', '/api', 49, 'it fails and is launched again and again. /api goes down at 78 s.'],
-  ['scale-down-kills-serving', '/web', 30, 'scaled down to 2: /web is down for 65.1 s, starting at 40 s;'],
+  [
+    'scale-down-kills-serving',
+    '/web',
+    30,
+    'later actions, /web is down for 65.1 s, starting at 40 s; the wait ends at 105.6 s, because the app is scaled down to 2.',
+  ],
   ['empty-volume', '/db', 20.5, 'at 22.1 s. /db gets a new, empty persistent volume, without the old data.'],
   [
     'blocked-by-leftover',
@@ -25,6 +32,31 @@ it.each([
   const { en, zh } = answerAt(read(name), seconds, { app })
   expect(en.replaceAll('\u00a0', ' ')).toContain(text)
   expect(zh).not.toMatch(/[{}]|undefined/)
+})
+
+const agent = 'agent-1'
+const powerCycle = [act(60_000, 'powerOff', { agent }), act(90_000, 'restartAgent', { agent })]
+const web = { id: '/web', cmd: 'serve', cpus: 2, instances: 3 }
+const pod = {
+  id: '/web',
+  scaling: { kind: 'fixed', instances: 3 },
+  containers: [{ name: 'one', resources: { cpus: 1.5, mem: 64 }, exec: { command: { shell: 'serve' } } }],
+}
+
+it.each([
+  ['an app', [submit(2000, web), ...powerCycle], '/web is down for 35.1 s, starting at 60 s'],
+  ['a drain', [submit(2000, web), act(60_000, 'drainAgent', { agent })], '/web goes down at 60 s'],
+  [
+    'a pod',
+    [ask(2000, 'request', { method: 'POST', path: '/v2/pods', body: pod }), powerCycle[0]],
+    '/web goes down at 60 s',
+  ],
+  ['a harmless action', [submit(2000, web), act(60_000, 'crashMaster')], undefined],
+])('states the harm of later actions for %s', (_, actions, harm) => {
+  const { en } = answerAt(cluster([{ id: agent, resources: 'cpus:4;mem:4096;disk:1000' }], actions), 30, {
+    app: '/web',
+  })
+  expect(/With the scenario’s later actions, (.*)\./.exec(en.replaceAll('\u00a0', ' '))?.[1]).toBe(harm)
 })
 
 it('warns in the caption of a loop only if it takes the old version down', () => {

@@ -4,8 +4,11 @@ import { stepAt, workloadOwner } from '#derive/history/steps.ts'
 import type { ServiceStep, Span, Workload } from '#derive/history/types.ts'
 import { tasksOnReplacedVolumes } from '#derive/history/volumes.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { Owner } from '#derive/trace/owners.ts'
 import type { Dip, Harm } from '#model/fixes.ts'
+import { lastRecordMs } from './betterCounts.ts'
 import { type Comparison, workloadsOf } from './displaced.ts'
+import type { Replay } from './replay.ts'
 
 /** A fix's own actions are over within this time. */
 const ACTIONS_MS = 3000
@@ -78,8 +81,8 @@ export function harmTo(future: TraceMoment, app: Workload, questionMs: number, o
   return { app: app.id, outages, fewest, losesVolume }
 }
 
-/** The key `harms` of an answer, which is absent if there are none. */
-export function harmsKey(found: readonly (Harm | null)[]): { readonly harms?: readonly Harm[] } {
-  const harms = found.filter((harm) => harm !== null)
-  return harms.length > 0 ? { harms } : {}
+/** What the apps of the subject lose between a time and the end of what is simulated of a run. */
+export function harmsIn(run: Replay, owner: Owner, sinceMs: number): readonly Harm[] {
+  const future = run.momentAt(lastRecordMs(run))
+  return workloadsOf(run, owner).flatMap((app) => harmTo(future, app, sinceMs) ?? [])
 }

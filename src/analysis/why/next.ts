@@ -10,11 +10,10 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { LASTING_MS } from '#derive/history/thresholds.ts'
 import { keptPullAssumption } from './abortedPull.ts'
 import { keepsMoving, tasksAtOnceInMovingQueue } from './batchQueue.ts'
-import { lastRecordMs } from './betterCounts.ts'
 import type { Budget } from './budget.ts'
+import { ownerOfWaiter } from './changeTimes.ts'
 import { courseOf } from './course.ts'
-import { workloadsOf } from './displaced.ts'
-import { harmsKey, harmTo } from './harm.ts'
+import { harmsIn } from './harm.ts'
 import { loopAt, withLoop } from './loop.ts'
 import { type Limits, withOutcome } from './outcome.ts'
 import { Replay } from './replay.ts'
@@ -42,12 +41,8 @@ export function* searchNext(
   yield* replay.advance(Math.floor(original.at))
   const limits = { horizonMs: Math.floor(original.at) + NEXT_HORIZON_MS, eventLimit: replay.events + budget.nextEvents }
   const forecast = yield* forecastOf(replay, original, budget, limits)
-  const future = replay.momentAt(lastRecordMs(replay))
-  const apps = workloadsOf(replay, {
-    framework: original.scheduler ?? '',
-    app: 'app' in original ? original.app : null,
-  })
-  return { ...forecast, ...harmsKey(apps.map((app) => harmTo(future, app, original.at))) }
+  const harms = harmsIn(replay, ownerOfWaiter(original), original.at)
+  return { ...forecast, ...(harms.length > 0 && { harms }) }
 }
 
 function* forecastOf(replay: Replay, original: Explanation, budget: Budget, limits: Limits): Generator<void, Forecast> {

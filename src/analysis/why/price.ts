@@ -10,7 +10,7 @@ import { DOCKER_ONLY_SETTINGS } from '#model/marathon/dockerOnly.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { affectedOwners, type Comparison, type Displaced, isSameOwner, workloadsOf } from './displaced.ts'
 import type { Ending } from './ending.ts'
-import { harmsKey, harmTo, lowsOf } from './harm.ts'
+import { harmTo, lowsOf } from './harm.ts'
 import type { Plan } from './plan.ts'
 
 const SAFEGUARD_BY_KIND: Readonly<Partial<Record<FixKind, Safeguard>>> = {
@@ -81,8 +81,13 @@ function lostService({ owner, goal }: Plan, comparison: Comparison, losers: read
   const isOwnDipNamed = outageMs > 0 || lows.every(({ serving }) => stop && serving >= stop.serving)
   const degrades = others.filter(({ fewest }) => fewest).map(({ app }) => app)
   if (!isOwnDipNamed && owner.app) degrades.push(owner.app)
+  const harms = [
+    ...own.flatMap((app) => harmTo(future, app, goal.questionMs, { comparison }) ?? []),
+    ...displaced,
+    ...others,
+  ]
   return {
-    ...harmsKey([...own.map((app) => harmTo(future, app, goal.questionMs, { comparison })), ...displaced, ...others]),
+    ...(harms.length > 0 && { harms }),
     outageMs,
     ...(stop && { stops: { count: stop.otherwise - stop.serving, serving: stop.otherwise } }),
     ...(degrades.length > 0 && { degrades: degrades.sort() }),

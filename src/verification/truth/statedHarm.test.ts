@@ -10,7 +10,7 @@ import { wordsFor } from '#content/locales/allLanguages.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { durationOf, serviceOutagesOf } from '#derive/history/service.ts'
 import { priceText } from '#derive/text/fixText.ts'
-import { nextText } from '#derive/text/nextText.ts'
+import { nextText, withoutFixText } from '#derive/text/nextText.ts'
 import { explain } from '#derive/why/explain.ts'
 import { applyPatch } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -116,6 +116,36 @@ it.each(seeds(28, { nightly: 280 }))('a forecast and each fix state every outage
   expect([...omitted('forecast', nextText(WORDS, remedies, asked), waiting[0]), ...inFixes]).toEqual([])
 })
 
+/** The user asks just before the fault, which is then a later action, like its repair and a scale-down. */
+it.each(seeds(28, { nightly: 280 }))(
+  'an answer states every outage and lost volume of later actions: seed %i',
+  (seed) => {
+    const drawn = drawRun(seed).document
+    const requests = [[], [ask(32_000, 'scaleApp', { app: '/web', instances: 1, force: true })]]
+    const document = { ...drawn, actions: [...drawn.actions, ...requests[Math.floor(seed / 14) % 2]] }
+    const at = 30_900
+    const moment = momentOf({ ...document, untilMs: at }, at)
+    const asked = explain(moment, { app: '/web' })
+    expect(asked.waiting).toBe(true)
+    const remedies = findFixes(document, moment, asked, { ...FULL_BUDGET, maxRuns: 0, nextEvents: 20_000 })
+    const [harm] = harmIn(document, at)
+    const [unattended] = harmIn(withoutActionsAfter(document, at), at)
+    const later = withoutFixText(WORDS, remedies, asked) ?? ''
+    // What the app loses anyway may be left to the forecast.
+    const isAnyway = unattended.downMs > 0 || unattended.losesVolume
+    const text = isAnyway ? `${nextText(WORDS, remedies, asked)} ${later}` : later
+    expect(omitted(isAnyway ? 'forecast' : 'later action', text, harm)).toEqual([])
+  },
+)
+
 it.runIf(HAS_DEFAULT_SEEDS)('the runs have the harms that must be stated', () => {
-  expect([...seen]).toEqual(expect.arrayContaining(['forecast outage', 'forecast volume', 'fix outage']))
+  expect([...seen]).toEqual(
+    expect.arrayContaining([
+      'forecast outage',
+      'forecast volume',
+      'fix outage',
+      'later action outage',
+      'later action volume',
+    ]),
+  )
 })
