@@ -1,7 +1,7 @@
 // @module-tag long
-import { runOf } from '#derive/diagram/diagram.fixture.ts'
-import { pauseOrdinal } from '#derive/moment/findResult.ts'
-import { momentAtRecord } from '#derive/moment/moment.fixture.ts'
+import { runOf, WORDS } from '#derive/diagram/diagram.fixture.ts'
+import { findResult } from '#derive/moment/findResult.ts'
+import { DEFAULT_VIEW } from '#derive/view.ts'
 import { expect, it } from 'vitest'
 import { launchIn } from './ask.fixture.ts'
 import { APP } from './launches.fixture.ts'
@@ -11,8 +11,8 @@ const { ask } = launchIn(APP)
 function pauseAfterLosing(message) {
   const { branch, resultAtMs } = ask(message)
   const run = runOf({ ...branch, untilMs: resultAtMs + 30_000 })
-  const momentAt = (ordinal) => momentAtRecord(run, ordinal, { figure: 'overview' })
-  return momentAt(pauseOrdinal(run.trace, resultAtMs, momentAt))
+  const found = findResult({ ...run, at: Infinity }, WORDS, null, () => ({ atMs: resultAtMs, isFinal: true }))
+  return found.momentIn({ ...DEFAULT_VIEW, figure: 'overview' })
 }
 
 it.each([

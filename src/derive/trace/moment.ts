@@ -11,6 +11,13 @@ export interface TraceMoment {
   readonly at: number
 }
 
+export function momentOfRecord(
+  { trace, scenario }: Pick<TraceMoment, 'trace' | 'scenario'>,
+  ordinal: number,
+): TraceMoment {
+  return { trace, scenario, ordinal, at: trace.at[ordinal] ?? 0 }
+}
+
 /** The end of a period that lasts until `toMs`; `now` if that comes first. */
 export function lastMomentBefore(now: TraceMoment, toMs: number): TraceMoment {
   const { trace, scenario } = now

@@ -54,7 +54,7 @@ function resultSearch(words: Words, { scenario }: Branch, changesUntilMs: number
     if (result.isFinal || revision === searchedRevision) return result
     searchedRevision = revision
     const run = { trace, scenario, at: halted === null ? simulatedUntilMs : Infinity }
-    const { atMs, isFinal } = findResult(run, words, changeMs, whenRecovered(run, changeMs))
+    const { atMs, isFinal } = findResult(run, words, changeMs, whenRecovered())
     const isLongEnough =
       run.at > changeMs + MAX_SEARCH_MS || trace.count > trace.ordinalAt(changeMs) + MAX_SEARCH_RECORDS
     // Until the worker has answered, the trace may be that of the parent.

@@ -1,16 +1,15 @@
 /** "Lose this message": makes the branch without the message and the later actions, and plays it to its result. */
 import type { Words } from '#content/locales/words.ts'
 import { patternKeysOf } from '#derive/records/messageTarget.ts'
-import { PAUSE_AFTER_MS, pauseOrdinal } from '#derive/moment/findResult.ts'
+import { findResult, PAUSE_AFTER_MS } from '#derive/moment/findResult.ts'
 import { findMessage } from '#derive/recovery/messages.ts'
 import { actionsWithLoss, type Launch, type Loss, type LossAnswer } from '#model/loss.ts'
 import type { Action } from '#model/scenario/types.ts'
 import { createStore } from 'zustand/vanilla'
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
-import { momentOf } from '../playback/moment.ts'
 import type { BranchName } from '../session/branchName.ts'
-import { currentBranch, cursorAtRecord, type Selection, type Session } from '../session/session.ts'
+import { currentBranch, type Selection, type Session } from '../session/session.ts'
 import { editInNewBranch } from '../session/userEdits.ts'
 import { waitForRecords } from '../session/waitForRecords.ts'
 
@@ -65,8 +64,9 @@ export async function playLoss(
   const atMs = answer.resultAtMs + Math.max(...PAUSE_AFTER_MS)
   const branch = await waitForRecords(opener.writer, { atMs }, { endsOnEdit: true, endsOnSeek: true })
   if (!branch) return
-  const momentAt = (ordinal: number) => momentOf(store.getState(), words, cursorAtRecord(branch.trace, ordinal))
-  intents.playTo({ ordinal: pauseOrdinal(branch.trace, answer.resultAtMs, momentAt), isFinal: true })
+  // The worker has found the time of the result, so no outcome is awaited.
+  const found = findResult({ ...branch, at: atMs }, words, null, () => ({ atMs: answer.resultAtMs, isFinal: true }))
+  intents.playTo({ ordinal: found.momentIn(store.getState().view).now.ordinal, isFinal: true })
 }
 
 /** Undefined if the search fails, or if the user cancels it, moves on or edits the run. */

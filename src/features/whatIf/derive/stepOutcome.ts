@@ -1,6 +1,7 @@
 /** A row's outcome is the result that it opens. */
 import { must } from '#base/assert.ts'
-import { momentAt, type MomentWords } from '#derive/moment/moment.ts'
+import { findResult } from '#derive/moment/findResult.ts'
+import type { MomentWords } from '#derive/moment/moment.ts'
 import type { Verdict } from '#derive/result/types.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import type { StepRow } from '#features/whatIf/model/faultSteps.ts'
@@ -10,7 +11,7 @@ import { TraceStore } from '#model/trace/store.ts'
 import { greatest } from 'd3'
 import { runOfStep, type StepsPlan } from './faultSteps.ts'
 import { MARKS } from './marks.ts'
-import { resultOrdinal } from './rowResult.ts'
+import { whenSettled } from './rowResult.ts'
 import { workloadsOf } from './subjects.ts'
 import { trackOf } from './track.ts'
 
@@ -42,10 +43,9 @@ export function stepOutcomeOf(plan: StepsPlan, row: StepRow, words: MomentWords)
   for (const chunk of row.chunks ?? []) run.trace.append(chunk)
   const end = { ...run, ordinal: run.trace.count - 1, at: toMs }
   const [app] = workloadsOf(end, target)
-  const at = (ordinal: number) =>
-    momentAt({ ...run, ordinal, at: run.trace.at[ordinal] ?? 0 }, { ...DEFAULT_VIEW, figure: 'overview' }, words)
   const results = periods.map((period) => {
-    const { result, now } = at(resultOrdinal(run, period, words, at))
+    const found = findResult({ ...run, at: Infinity }, words, period.lastChangeMs, whenSettled(period))
+    const { result, now } = found.momentIn({ ...DEFAULT_VIEW, figure: 'overview' })
     return {
       period,
       result,

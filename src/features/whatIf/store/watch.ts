@@ -1,18 +1,18 @@
 /** Opens the run of one row as a branch, and plays its period to the result. */
 import { historyOf } from '#derive/history/history.ts'
 import { lacksInstances } from '#derive/history/service.ts'
+import { findResult } from '#derive/moment/findResult.ts'
 import type { Plan } from '#features/whatIf/derive/plan.ts'
-import { resultOrdinal, type RowPeriod } from '#features/whatIf/derive/rowResult.ts'
+import { type RowPeriod, whenSettled } from '#features/whatIf/derive/rowResult.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { SettingValue } from '#model/settings/types.ts'
 import type { App } from '#store/app.ts'
 import { findBranchByDocument } from '#store/links/opening.ts'
 import { isLive } from '#store/live/live.ts'
-import { momentOf } from '#store/playback/moment.ts'
 import { placeTarget } from '#store/playback/targetSearch.ts'
 import type { BranchName } from '#store/session/branchName.ts'
 import { openBranch } from '#store/session/openBranch.ts'
-import { type Branch, cursorAtRecord } from '#store/session/session.ts'
+import type { Branch } from '#store/session/session.ts'
 import { waitForRecords } from '#store/session/waitForRecords.ts'
 
 /** A result is recognised only from the records that follow it. */
@@ -81,9 +81,9 @@ async function playToResult(app: App, plan: RowPeriod, name: BranchName): Promis
   intents.playTo(UNKNOWN_RESULT)
   const branch = await simulatePeriod(app, plan, name)
   if (branch) {
-    const { words } = store.getState()
-    const momentAt = (ordinal: number) => momentOf(store.getState(), words, cursorAtRecord(branch.trace, ordinal))
-    return placeTarget(app, { ordinal: resultOrdinal(branch, plan, words, momentAt), isFinal: true })
+    const { words, view } = store.getState()
+    const found = findResult({ ...branch, at: Infinity }, words, plan.lastChangeMs, whenSettled(plan))
+    return placeTarget(app, { ordinal: found.momentIn(view).now.ordinal, isFinal: true })
   }
   // After an action, the branch has that action's target.
   if (!lifetime.aborted && !store.getState().branches[current]?.target?.change)

@@ -3,14 +3,14 @@ import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { momentAt } from '#derive/moment/moment.ts'
+import { findResult } from '#derive/moment/findResult.ts'
 import { scenarioOf } from '#derive/overview/overview.fixture.ts'
 import { breakAt, DOCKER, LAUNCHES } from '#derive/result/interrupted.fixture.ts'
 import { after, pauseAfter, resultOf, START, submit } from '#derive/result/result.fixture.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { runFaultSteps } from '#features/whatIf/analysis/runFaultSteps.ts'
 import { runOfStep, stepsPlanAt } from '#features/whatIf/derive/faultSteps.ts'
-import { resultOrdinal } from '#features/whatIf/derive/rowResult.ts'
+import { whenSettled } from '#features/whatIf/derive/rowResult.ts'
 import { stepOutcomeOf } from '#features/whatIf/derive/stepOutcome.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { withAction } from '#model/scenario/edit.ts'
@@ -52,9 +52,8 @@ function openedVerdict(plan, row, period) {
   const { document, endMs } = runOfStep(plan, row)
   const scenario = scenarioOf({ ...document, untilMs: endMs })
   const { trace } = simulate(scenario)
-  const nowAt = (ordinal: number) => ({ trace, scenario, ordinal, at: trace.at[ordinal] })
-  const at = (ordinal: number) => momentAt(nowAt(ordinal), { ...DEFAULT_VIEW, figure: 'overview' }, WORDS)
-  const opened = resultOf(nowAt(resultOrdinal({ trace, scenario }, period, WORDS, at)))
+  const found = findResult({ trace, scenario, at: Infinity }, WORDS, period.lastChangeMs, whenSettled(period))
+  const opened = resultOf(found.momentIn({ ...DEFAULT_VIEW, figure: 'overview' }).now)
   return opened.result.verdictOn(historyOf(opened).workloads[0])
 }
 
