@@ -9,11 +9,13 @@ import { isDrained } from '../cluster/agents.ts'
 import { historyOf } from '../history/history.ts'
 import { durationOf, type Level, serviceIn, serviceSince, type ServiceSummary } from '../history/service.ts'
 import {
-  troubledComponentsUntil,
+  failureAt,
+  statesAt,
   stepAt,
   stepsToSpans,
   stepsUntil,
   tasksUntil,
+  troubledComponentsUntil,
   workloadsUntil,
 } from '../history/steps.ts'
 import type { ComponentState, InstanceCounts, Workload } from '../history/types.ts'
@@ -107,7 +109,7 @@ export function compareOutcomes(moments: Both<TraceMoment>, divergesAtMs: number
   const components = [...new Set(componentsOfBoth.map(({ id }) => id))].map((id) => ({
     id,
     ...forBothSides((side) => {
-      const { states = [] } = stepAt(histories[side].component(id)?.steps ?? [], moments[side].ordinal) ?? {}
+      const states = statesAt(histories[side], id, moments[side].ordinal)
       if (states.join() === 'draining' && isDrained(moments[side], id)) return ['drained'] as const
       // What the master has removed cannot return, whether or not its process is down.
       return states.includes('removed') ? (['removed'] as const) : states
@@ -143,14 +145,14 @@ function outcomeOf(
   // Without any shortfall, both searches give -1, so it starts and ends at step 0.
   const lastShortfallIndex = steps.findLastIndex(hasShortfall)
   const shortfallStartIndex = steps.findLastIndex((step, i) => i < lastShortfallIndex && !hasShortfall(step)) + 1
-  const tasks = tasksUntil(workload, ordinal).map((task) => ({ agent: task.agent, step: stepAt(task.steps, ordinal) }))
+  const tasks = tasksUntil(workload, ordinal)
   const outOfContact = stepsToSpans(steps, { ordinal, at })
     .filter((span) => span.step.unconfirmed > 0)
     .map((span) => ({ fromMs: Math.max(fromMs, span.fromMs), toMs: Math.min(untilMs, span.toMs) }))
     .filter((period) => period.fromMs < period.toMs)
   const known = steps[lastShortfallIndex + 1]
   const [shortfallFromMs, shortfallUntilMs] = [(steps[shortfallStartIndex] as InstanceCounts).atMs, known?.atMs ?? null]
-  const live = tasks.filter(({ step }) => step?.state !== 'ended' && step?.state !== 'unreachable')
+  const live = tasks.filter((task) => !/ended|unreachable/.test(stepAt(task.steps, ordinal)?.state ?? ''))
   return {
     workload,
     counts,
@@ -162,7 +164,7 @@ function outcomeOf(
     isFirstShortfall: shortfallStartIndex === steps.findIndex(hasShortfall),
     service: serviceSince(workload, fromMs, { ordinal, at }),
     outOfContactMs: durationOf(outOfContact),
-    failures: tasks.filter(({ step }) => step?.state === 'ended' && !step.end.planned && step.atMs >= fromMs).length,
+    failures: tasks.filter((task) => (failureAt(task, ordinal)?.atMs ?? -1) >= fromMs).length,
     version: stepAt(workload.versions, ordinal)?.number ?? 1,
     typicalTasks: typicalTasksOf(run, workload),
     agents: [...new Set(live.map(({ agent }) => agent))].sort(),

@@ -4,9 +4,9 @@
  */
 import { actsOn, TRAITS } from '#model/actions/traits.ts'
 import { greatest } from 'd3'
-import { actionBehind, type Candidates, decisionOrdinal, endCauseOf } from './causes.ts'
+import { actionBehind, type Candidates, decisionOrdinal } from './causes.ts'
 import { contactActionsOn, outageFaultsOn, type Run } from './faults.ts'
-import { stepAt, stepsUntil, tasksUntil } from './steps.ts'
+import { endCauseOfStep, stepAt, stepsUntil, tasksUntil } from './steps.ts'
 import { LASTING_MS } from './thresholds.ts'
 import type { Task, UserAction } from './types.ts'
 
@@ -47,7 +47,7 @@ export function returnedAgentOf(task: Task, ordinal: number): string | undefined
     stepsUntil(steps, decision).findLast(
       ({ state }, k) => state !== 'unreachable' && steps[k - 1]?.state === 'unreachable',
     )?.ordinal
-  if (endCauseOf(stepAt(task.steps, ordinal)) !== 'surplus' || returnOrdinal(task)) return task.agent
+  if (endCauseOfStep(stepAt(task.steps, ordinal)) !== 'surplus' || returnOrdinal(task)) return task.agent
   const live = tasksUntil(task.workload, decision).filter(({ steps }) => stepAt(steps, decision)?.state !== 'ended')
   return greatest(live, returnOrdinal)?.agent
 }

@@ -13,6 +13,8 @@ import type {
   Component,
   ComponentState,
   ComponentStep,
+  EndCause,
+  EndStep,
   History,
   Span,
   RecordStamp,
@@ -51,9 +53,23 @@ export function stepsToSpans<Step extends RecordStamp>(
   })
 }
 
-/** Returns the key by which the UI selects and colours a workload. Batch jobs and loose `tasks` belong to no app. */
-export function workloadOwner({ framework, id, kind }: Workload): Owner {
-  return { framework, app: kind === 'job' || kind === 'tasks' ? null : id }
+/** Whether a workload is an app, a pod or a BCS process. The tasks of the others are meant to end. */
+export const isApp = ({ kind }: Pick<Workload, 'kind'>): boolean => kind !== 'job' && kind !== 'tasks'
+
+/** Returns the key by which the UI selects and colours a workload. */
+export function workloadOwner(workload: Workload): Owner {
+  return { framework: workload.framework, app: isApp(workload) ? workload.id : null }
+}
+
+/** The step with a task's end, if it has ended by a record, and that was not planned. */
+export function failureAt({ steps }: Task, ordinal: number): EndStep | undefined {
+  const step = stepAt(steps, ordinal)
+  return step?.state === 'ended' && !step.end.planned ? step : undefined
+}
+
+/** Why a task has ended or is about to be killed; null if it is neither. */
+export function endCauseOfStep(step: TaskStep | undefined): EndCause | null {
+  return step?.state === 'ended' ? step.end.cause : (step?.stopping ?? null)
 }
 
 /** Whether the process of a task has ended, even if the master does not know. */

@@ -1,9 +1,8 @@
 /** Which tasks have stopped serving in the master's view, when, and why. `endWording.ts` puts the reason into words. */
 import { masterStateAt } from '../history/instances.ts'
-import { stepAt, stepsUntil } from '../history/steps.ts'
+import { endCauseOfStep, stepAt, stepsUntil } from '../history/steps.ts'
 import type { EndCause, Task, TaskStep } from '../history/types.ts'
 import { ordinalsUntil } from './context.ts'
-import { endCauseOfStep } from './facts.ts'
 import type { Scan } from './scan/scan.ts'
 
 export type AgentOutage = 'maintenance' | 'shutdown' | 'unreachable'

@@ -7,10 +7,9 @@
  */
 import { historyOf } from '../history/history.ts'
 import { lacksInstances } from '../history/service.ts'
-import { workloadsUntil } from '../history/steps.ts'
+import { isApp, workloadsUntil } from '../history/steps.ts'
 import { keepsFailing } from '../why/relaunching.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { isApp } from './impacts.ts'
 
 const SETTLE_MS = 5000
 const HURRIED_MS = 500

@@ -6,7 +6,7 @@
 import { baseComponentOf, type Role, roleOf } from '#model/roles.ts'
 import type { AgentSpec, FrameworkSpec, Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { stepAt } from '../../history/steps.ts'
+import { statesAt } from '../../history/steps.ts'
 import type { ComponentState, History, Task } from '../../history/types.ts'
 import type { TraceMoment } from '../../trace/moment.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
@@ -159,8 +159,7 @@ export class Scan {
   }
 
   isAgentInState(agent: string, state: ComponentState, ordinal: number): boolean {
-    const stateChanges = this.history.component(agent)?.steps ?? []
-    return stepAt(stateChanges, ordinal)?.states.includes(state) ?? false
+    return statesAt(this.history, agent, ordinal).includes(state)
   }
 
   /** The chapter about the start of the cluster. The scanner opens it before it reads a record. */

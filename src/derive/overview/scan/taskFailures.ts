@@ -2,9 +2,10 @@
  * Records the failures of an app's tasks in the app's current chapter (an episode of the run in the Overview), where
  * they add up to a crash loop. A step is a change of a task's state, and `ordinal` its index in the trace.
  */
+import { endCauseOfStep } from '../../history/steps.ts'
 import type { EndCause, Task, TaskStep } from '../../history/types.ts'
 import { schedulerDisconnectionCause } from '../../why/connections.ts'
-import { endCauseOf, endCauseOfStep, launchKey, versionAt } from '../facts.ts'
+import { endCauseOf, launchKey, versionAt } from '../facts.ts'
 import { resolveCurrentChapter } from './chapters.ts'
 import { beginChapterAtIncident } from './incidentStart.ts'
 import type { Scan } from './scan.ts'

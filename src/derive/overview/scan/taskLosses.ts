@@ -6,8 +6,9 @@
  * at this very task (`actionChapter`). A step is a change of the task's state, and `ordinal` its index in the trace.
  */
 import { cutsOfChecks } from '../../history/causes.ts'
+import { endCauseOfStep } from '../../history/steps.ts'
 import type { EndCause, Task, TaskStep } from '../../history/types.ts'
-import { endCauseOfStep, isServing } from '../facts.ts'
+import { isServing } from '../facts.ts'
 import { chapterOfCause, findCauseChapter } from './causeChapters.ts'
 import { minStableRunMs, resolveCurrentChapter } from './chapters.ts'
 import { beginChapterAtIncident, SAME_FAULT_MS } from './incidentStart.ts'

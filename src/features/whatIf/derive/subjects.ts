@@ -2,14 +2,14 @@
 import { asText, fieldOf } from '#base/json.ts'
 import { launchKey } from '#derive/history/census.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { stepAt, stepsUntil, workloadsUntil } from '#derive/history/steps.ts'
+import { isApp, stepAt, stepsUntil, workloadsUntil } from '#derive/history/steps.ts'
 import type { EndCause, Workload } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import { appDefinitionAt } from '#derive/trace/seriesIndex.ts'
 import type { Subject } from '#features/whatIf/model/trial.ts'
 
-export const isTeam = ({ kind }: Pick<Workload, 'kind'>): boolean => kind === 'job' || kind === 'tasks'
+export const isTeam = (workload: Pick<Workload, 'kind'>): boolean => !isApp(workload)
 
 export const ownerOf = ({ framework, workload }: Subject): Owner => ({
   framework,
