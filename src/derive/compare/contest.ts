@@ -2,8 +2,8 @@
 import { contestOf } from '../contest/contest.ts'
 import { splitAt } from '../contest/split.ts'
 import { sharesText, standingsOf } from '../contest/standings.ts'
-import { jobsOfTeam } from '../contest/taskCounts.ts'
 import type { Workload } from '../history/types.ts'
+import { historiesOf } from '../overview/facts.ts'
 import { scanOf } from '../overview/overview.ts'
 import { Phrases } from '../overview/phrases.ts'
 import type { Formats } from '../text/whyText.ts'
@@ -22,7 +22,7 @@ function lastSplitOf({ trace, scenario, ordinal: end }: TraceMoment) {
 export function typicalTasksOf(run: TraceMoment, workload: Workload): number | null {
   const last = workload.kind === 'job' ? lastSplitOf(run) : null
   if (!last?.split.isMedian) return null
-  return last.split.tasks[last.teams.findIndex((team) => jobsOfTeam(team)[0] === workload)] ?? null
+  return last.split.tasks[last.teams.findIndex((team) => historiesOf(team.workload)[0] === workload)] ?? null
 }
 
 /** The dominant shares and weights behind the split. */

@@ -7,6 +7,7 @@ import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
 import type { Task } from '../history/types.ts'
 import type { PlaybackStop } from '../overview/chapter.ts'
 import { groupBy } from '../overview/context.ts'
+import { historiesOf } from '../overview/facts.ts'
 import { completionsOf } from '../overview/rows/completion.ts'
 import { planRows, type RowPlan } from '../overview/rows/plan.ts'
 import { decisionOfRound } from '../overview/rows/shares.ts'
@@ -16,7 +17,7 @@ import type { Scan } from '../overview/scan/scan.ts'
 import { isStartingOrRunning } from '../overview/scan/taskEvents.ts'
 import type { ChapterEvent, ChapterLog } from '../overview/scan/types.ts'
 import type { Phase } from './contest.ts'
-import { jobsOfTeam, queuedAt, usualCount } from './taskCounts.ts'
+import { queuedAt, usualCount } from './taskCounts.ts'
 
 /** Tasks that run for at most this long are replaced often enough for an average. */
 const MAX_SHORT_TASK_MS = 30_000
@@ -167,7 +168,7 @@ function findResult(
 function isTypicalAt(scan: Scan, teams: Bounds['teams'], fromMs: number, ordinal: number): boolean {
   if (teams.some((team) => queuedAt(team, ordinal) <= 0)) return true
   return teams.every((team) => {
-    const levels = serviceIn(jobsOfTeam(team), fromMs, scan.timeOf(ordinal), ordinal)
+    const levels = serviceIn(historiesOf(team.workload), fromMs, scan.timeOf(ordinal), ordinal)
     return levels.at(-1)?.serving === usualCount(levels)
   })
 }

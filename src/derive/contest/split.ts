@@ -6,6 +6,7 @@ import { LASTING_MS } from '../history/thresholds.ts'
 import type { Task } from '../history/types.ts'
 import type { Caption } from '../overview/chapter.ts'
 import { ownerOfWorkload } from '../overview/context.ts'
+import { historiesOf } from '../overview/facts.ts'
 import type { Phrases } from '../overview/phrases.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import type { Owner } from '../trace/owners.ts'
@@ -14,7 +15,7 @@ import { decidingOfferText } from './decidingOffer.ts'
 import { sharesText, type Split, type Standing, standingsOf, weightedShare, weightsText } from './standings.ts'
 import { starvedByWeight } from './starved.ts'
 import { limitText, type SplitContext, unevenSplit } from './unevenSplit.ts'
-import { jobsOfTeam, queuedAt, usualCount } from './taskCounts.ts'
+import { queuedAt, usualCount } from './taskCounts.ts'
 
 /** How many tasks each team of a contest runs. */
 export interface SplitBar {
@@ -50,7 +51,9 @@ export function splitAt(
   const isCutShort = isLongEnough && toMs - fromMs < (toMs - scan.timeOf(visibleFromOrdinal)) * MIN_USUAL_SHARE
   // Only the first phase can be measured as a whole: a later one begins with the split from before its action.
   const isWhole = isCutShort && !previous
-  const tasks = teams.map((team) => usualCount(serviceIn(jobsOfTeam(team), isWhole ? startMs : fromMs, toMs, ordinal)))
+  const tasks = teams.map((team) =>
+    usualCount(serviceIn(historiesOf(team.workload), isWhole ? startMs : fromMs, toMs, ordinal)),
+  )
   return { tasks, isMedian: fromMs < toMs, isUsual: isWhole || (isLongEnough && !isCutShort) }
 }
 
@@ -59,7 +62,7 @@ export function splitDate(scan: Scan, phrases: Phrases, phase: Phase, cursor: nu
   const ordinal = Math.min(cursor, phase.end - 1)
   if (splitAt(scan, phase, ordinal).isMedian) return ''
   const lastLevels = phase.teams.map((team) =>
-    serviceIn(jobsOfTeam(team), lineMs, scan.timeOf(ordinal), ordinal).at(-1),
+    serviceIn(historiesOf(team.workload), lineMs, scan.timeOf(ordinal), ordinal).at(-1),
   )
   const sinceMs = Math.max(...lastLevels.map((level) => level?.fromMs ?? 0))
   return sinceMs - lineMs > LASTING_MS ? phrases.t('remark.from', { at: phrases.timestamp(sinceMs) }) : ''

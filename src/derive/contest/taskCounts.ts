@@ -1,11 +1,7 @@
 /** How many tasks a framework in a contest typically runs, and how many it has queued. */
 import { cumsum, sort, sum } from 'd3'
 import { durationOf, type Level } from '../history/service.ts'
-import type { Workload } from '../history/types.ts'
 import type { WorkloadChapter } from '../overview/scan/types.ts'
-
-export const jobsOfTeam = ({ workload }: WorkloadChapter): readonly Workload[] =>
-  workload.jobParts.flatMap(({ received }) => received?.history ?? [])
 
 /** The median over time. */
 export function usualCount(levels: readonly Level[]): number {

@@ -1,8 +1,8 @@
 /** Puts the answer to "what if it were lost?" into words. */
 import type { Words } from '#content/locales/words.ts'
 import { JITTER_MS, type Launch, type LossAnswer } from '#model/loss.ts'
-import { Phrases } from '../overview/phrases.ts'
-import { lossSentences, roundedDuration } from '../overview/lines/lossText.ts'
+import { Phrases, roundedTime } from '../overview/phrases.ts'
+import { lossSentences } from '../overview/lines/lossText.ts'
 
 export interface AnswerText {
   readonly verdict: 'onTime' | 'later' | 'never' | 'notAtAll' | 'unknown'
@@ -19,7 +19,7 @@ export function answerText(words: Words, launch: Launch, { delayMs, runsOnTime, 
   const phrases = new Phrases(words)
   const never = effects.stall?.kind === 'request' ? 'notAtAll' : 'never'
   const verdict = delayMs === 'never' ? never : delayMs < JITTER_MS ? 'onTime' : 'later'
-  const time = delayMs === 'never' ? '' : roundedDuration(phrases, delayMs)
+  const time = delayMs === 'never' ? '' : roundedTime(phrases, delayMs)
   const params = { name: launch.name, scheduler: phrases.framework(launch.framework), time }
   const isOnlySeenLate = runsOnTime && (verdict === 'later' || verdict === 'never')
   const state = effects.awaitsHealth ? 'healthy.' : ''

@@ -16,6 +16,7 @@ import type { Span, Wait, Workload as WorkloadHistory } from '../history/types.t
 import { lastingWaitsOf, stretchesSince, waitCauseAt } from '../waits/waits.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { diagnose, type Diagnosis, explain } from '../why/explain.ts'
+import { historiesOf } from './facts.ts'
 import type { Scan } from './scan/scan.ts'
 import type { ChapterLog, Moment, WorkloadLog } from './scan/types.ts'
 
@@ -36,9 +37,8 @@ export interface SampledWait extends Diagnosis {
  * An app has one history. A batch job has one for each of its parts (kinds of task) that the scheduler has received,
  * and we diagnose the last part that still lacks tasks.
  */
-function historyToDiagnose({ history, jobParts }: WorkloadLog, { ordinal }: Moment): WorkloadHistory | undefined {
-  if (history) return history
-  const partHistories = jobParts.flatMap(({ received }) => received?.history ?? [])
+function historyToDiagnose(workload: WorkloadLog, { ordinal }: Moment): WorkloadHistory | undefined {
+  const partHistories = historiesOf(workload)
   const lacksTasks = (part: WorkloadHistory): boolean => {
     const counts = stepAt(part.counts, ordinal)
     return counts !== undefined && counts.running < counts.wanted

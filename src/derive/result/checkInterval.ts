@@ -3,14 +3,13 @@ import { lacksInstances } from '../history/service.ts'
 import type { Workload } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { appAt } from '../trace/seriesIndex.ts'
-import { processesOf } from '../why/behavior.ts'
+import { isMarathonProtocol, processesOf } from '../why/behavior.ts'
 import type { Phase } from './phases.ts'
 
 /** Marathon runs its first check after at most this long, whatever the interval is. */
 const FIRST_CHECK_SECONDS = 5
 /** A Mesos check that fails right after the start adds its short delay to the wait. */
 const SLACK_MS = 2000
-const MARATHON_PROTOCOLS: ReadonlySet<unknown> = new Set(['HTTP', 'HTTPS', 'TCP'])
 
 /** The interval of an app's health check, if `phase` was a single wait for that check's next run. */
 export function awaitedCheckIntervalMs(now: TraceMoment, workload: Workload, phase: Phase): number | null {
@@ -20,7 +19,7 @@ export function awaitedCheckIntervalMs(now: TraceMoment, workload: Workload, pha
   if (!point) return null
   for (const check of processesOf(point).flatMap(({ healthChecks }) => asObjects(healthChecks))) {
     const intervalMs = 1000 * Number(check['intervalSeconds'])
-    const delaySeconds = MARATHON_PROTOCOLS.has(check['protocol']) ? 0 : Number(check['delaySeconds'])
+    const delaySeconds = isMarathonProtocol(check['protocol']) ? 0 : Number(check['delaySeconds'])
     const firstCheckMs = 1000 * Math.max(FIRST_CHECK_SECONDS, delaySeconds)
     if (phase.ms > firstCheckMs + SLACK_MS && phase.ms <= intervalMs + SLACK_MS) return intervalMs
   }

@@ -7,10 +7,27 @@
  */
 import { groups, least, sort } from 'd3'
 import { causeKey, soleCause } from '../history/causes.ts'
+import { workloadOwner } from '../history/steps.ts'
+import { type Workload } from '../history/types.ts'
 import { ownerKey } from '../trace/owners.ts'
 import { causeLabel, deedText } from './change.ts'
 import type { Context } from './context.ts'
-import type { LineGroup, ResultLine } from './types.ts'
+import { type Blame, type LineGroup, type ResultLine } from './types.ts'
+
+export const lineOf = (
+  workload: Workload,
+  text: string,
+  isTrouble: boolean,
+  { isInherited, cause }: Blame = {},
+): ResultLine => ({
+  name: workload.id,
+  owner: workloadOwner(workload),
+  text,
+  affected: null,
+  isTrouble,
+  isInherited,
+  cause,
+})
 
 export const keyOf = ({ owner }: ResultLine): string => ownerKey(owner)
 

@@ -1,6 +1,6 @@
 /** Formats facts, the details of why a task waits or of a suggested remedy, for the placeholders of sentences. */
 import { naturalOrder } from '#base/naturalOrder.ts'
-import type { Params, Sentence } from '#content/locales/words.ts'
+import type { Params, Texts } from '#content/locales/words.ts'
 import type { FixFacts } from '#model/fixes.ts'
 import { SCALARS } from '#model/shortages.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
@@ -90,8 +90,12 @@ export function exactSizeText(formats: NamingFormats, mb: unknown): string {
   return sizeText(formats, Number(mb), { exact: true })
 }
 
-/** Returns a function that fills in the sentence with a given key, from the texts that explain waits. */
-export function whyTranslator({ sentencesOf, say }: Formats): (key: string, params?: Params) => string {
-  const texts = sentencesOf('why') as Readonly<Record<string, Sentence>>
-  return (key, params = {}) => say(texts[key] ?? key, params)
-}
+/** Returns a function that fills in a sentence of a feature by its key, which callers may compose from facts. */
+const translatorFor =
+  (feature: 'why' | 'census') =>
+  ({ sentencesOf, say }: Formats) => {
+    const texts: Texts = sentencesOf(feature)
+    return (key: string, params: Params = {}): string => say(texts[key] ?? key, params)
+  }
+export const whyTranslator = translatorFor('why')
+export const censusTranslator = translatorFor('census')

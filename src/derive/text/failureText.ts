@@ -3,7 +3,6 @@ import type { Params, TextsOf } from '#content/locales/words.ts'
 import type { Failures, Findings } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { hasCheckTimedOut } from '../why/failures.ts'
-import { brokenText, rejectedRelaunchText } from './failureNotes.ts'
 import type { Formats } from './whyText.ts'
 
 type Key = keyof TextsOf<'why'>
@@ -58,4 +57,15 @@ export function failureSentences(
     quotesStatus ? say('failures.message', { state, message }) : null,
     verdict.join(words.gap) || null,
   ]
+}
+
+/** What to check if the scenario itself makes the app fail. The run does not show why a real one would. */
+export function brokenText(words: Formats, { kind, container }: Failures): string {
+  if (kind === 'fetch' && container) return words.say(words.sentencesOf('why')['broken.artifacts'], { container })
+  const hasOwnText = kind === 'pull' || kind === 'fetch' || kind === 'health' || kind === 'finished'
+  return words.say(words.sentencesOf('why')[hasOwnText ? (`broken.${kind}` as const) : 'broken'], {})
+}
+
+export function rejectedRelaunchText(words: Formats, { rejectedRelaunches: count }: Failures): string | null {
+  return count ? words.say(words.sentencesOf('why')['failures.rejected'], { count }) : null
 }

@@ -1,7 +1,8 @@
 /** Chooses how the status of an answer begins, for `explain` and the Why? dialog. */
 import type { Findings, OutsideScheduler } from '#model/explanation.ts'
 import { oldServingCount } from '#model/headcount.ts'
-import { censusClauses, censusTranslator, statusIn } from './censusText.ts'
+import { censusClauses, statusIn } from './censusText.ts'
+import { censusTranslator } from './factText.ts'
 import { type NamingFormats, whyText } from './whyText.ts'
 
 /** Whether "is waiting" or "is not waiting" would mislead, so that the status is a `countStatement` instead. */

@@ -1,4 +1,5 @@
 /** Reads from the scenario how an app's simulated process behaves: when it is up, and whether it fails by itself. */
+import { fieldOf, listOf } from '#base/json.ts'
 import { type LaunchFailures, MEMORY_GROWTH_MS } from '#model/launchFailures.ts'
 import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
@@ -60,6 +61,12 @@ export function instanceBehavior(moment: TraceMoment, appState: AppPoint): Behav
 export function behaviorPerProcess(moment: TraceMoment, appState: AppPoint): readonly Behavior[] {
   return processesOf(appState).map((process) => behaviorOf(moment, appState.id, process))
 }
+
+/** The health checks that Marathon makes itself. Mesos makes all others. */
+export const isMarathonProtocol = (protocol: unknown): boolean => /^(?:HTTPS?|TCP)$/.test(String(protocol))
+
+export const hasOnlyMarathonChecks = (appState: AppPoint | null): boolean =>
+  listOf(appState?.app, 'healthChecks').every((check) => isMarathonProtocol(fieldOf(check, 'protocol')))
 
 const commandOf = ({ cmd, args = [] }: AppDocument): string => (cmd ?? commandOfArguments(args)) || 'sleep infinity'
 

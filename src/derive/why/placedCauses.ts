@@ -8,10 +8,10 @@
  * - `lacks`: the check, 'health' or 'readiness', that the instance has yet to pass
  * - `hold`: the scheduler's reason for not replacing the instance
  */
-import { fieldOf, listOf } from '#base/json.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { historyOf } from '../history/history.ts'
 import { hasDied } from '../history/steps.ts'
+import { hasOnlyMarathonChecks } from './behavior.ts'
 import { recordedStateAt, unreachableSince } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { PlacedInstance } from './instances.ts'
@@ -33,9 +33,6 @@ const CAUSES = [
   missedUpdate,
   stalledUpgrade,
 ]
-
-/** The health checks that Marathon makes itself. Mesos makes all others. */
-export const MARATHON_PROTOCOLS: readonly string[] = ['HTTP', 'HTTPS', 'TCP']
 
 export function placedCause(moment: TraceMoment, workload: PendingWorkload): Cause | null {
   return firstCause(CAUSES, moment, workload)
@@ -209,8 +206,7 @@ function stalledUpgrade(moment: TraceMoment, workload: PendingWorkload): Cause |
   const [first] = old
   const isReplacing = recordedStateAt(moment, `${framework}/replace:${appState.id}`).state === 'replacing'
   if (!first || !isReplacing || !old.every(isLeftAlone)) return null
-  const protocols = listOf(appState.app, 'healthChecks').map((check) => String(fieldOf(check, 'protocol')))
-  const isUnchecked = spec.asImplemented && protocols.every((protocol) => MARATHON_PROTOCOLS.includes(protocol))
+  const isUnchecked = spec.asImplemented && hasOnlyMarathonChecks(appState)
   const { agent, task } = first
   return { why: 'OldVersion', facts: { framework, agent, task, how: isUnchecked ? 'unchecked' : 'stalled' } }
 }

@@ -8,20 +8,13 @@ import type { AppPoint } from '#model/trace/series.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { appsAt } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
-import { instanceBehavior } from './behavior.ts'
+import { hasOnlyMarathonChecks, instanceBehavior } from './behavior.ts'
 import { recordedStateAt, runningScheduler, schedulerDisconnectionCause } from './connections.ts'
 import { lowerShareFacts } from './lowerShares.ts'
 import { offerCause } from './offerCauses.ts'
 import { frameworksNotAnswering, frameworksServedFirst, MAX_ANSWER_MS } from './offerHistory.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
-import {
-  canStillPassCheck,
-  MARATHON_PROTOCOLS,
-  notRescheduled,
-  pendingCheck,
-  placedCause,
-  stuckStopCause,
-} from './placedCauses.ts'
+import { canStillPassCheck, notRescheduled, pendingCheck, placedCause, stuckStopCause } from './placedCauses.ts'
 import { canTakeInstance, type FitSearch } from './search.ts'
 import { slowSchedulerCause } from './slow.ts'
 import { noRoomCause, tightLimitOfBcs } from './roomCauses.ts'
@@ -132,11 +125,6 @@ function marathonCheckCause(moment: TraceMoment, workload: PendingWorkload): Cau
   if (!cause || !canStillPassCheck(cause.facts)) return null
   if (cause.why === 'NotReady') return cause // Marathon makes all readiness checks itself.
   return hasOnlyMarathonChecks(appState) ? cause : null
-}
-
-function hasOnlyMarathonChecks(appState: AppPoint | null): boolean {
-  const { healthChecks = [] } = (appState?.app ?? {}) as { readonly healthChecks?: readonly { protocol: string }[] }
-  return healthChecks.every(({ protocol }) => MARATHON_PROTOCOLS.includes(protocol))
 }
 
 /** The scheduler is slow, is 'passed' over for its rivals, leaves an offer unanswered, or just awaits the next one. */

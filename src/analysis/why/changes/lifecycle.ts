@@ -4,9 +4,8 @@
  * scenario; `podPath` is set only for a pod. `appState` is what the scheduler recorded about the app (`workload`).
  * `makeChange` takes the patch, the label's key and the label's parameters.
  */
-import { instanceBehavior } from '#derive/why/behavior.ts'
+import { instanceBehavior, isMarathonProtocol } from '#derive/why/behavior.ts'
 import { hasCheckTimedOut } from '#derive/why/failures.ts'
-import { MARATHON_PROTOCOLS } from '#derive/why/placedCauses.ts'
 import { actsOn } from '#model/actions/traits.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { appIdOf, addActionOp, type WaitProblem, type Change, makeChange, type ChangesByCause } from './change.ts'
@@ -109,7 +108,7 @@ function replaceNow(problem: WaitProblem): readonly Change[] {
 function mesosChecks({ document, settings, workload }: WaitProblem): readonly Change[] {
   const operations = (settings && !settings.podPath ? healthChecksOf(settings) : []).flatMap(
     ({ protocol = 'HTTP', path }) =>
-      MARATHON_PROTOCOLS.includes(protocol) ? setValueOp(document, [...path, 'protocol'], `MESOS_${protocol}`) : [],
+      isMarathonProtocol(protocol) ? setValueOp(document, [...path, 'protocol'], `MESOS_${protocol}`) : [],
   )
   return operations.length === 0 ? [] : [makeChange(operations, 'mesosChecks', { app: appIdOf(workload) })]
 }

@@ -3,7 +3,7 @@ import type { Params, TextsOf } from '#content/locales/words.ts'
 import type { Launch, LossEffects, Repair, Stall } from '#model/loss.ts'
 import { agentOf } from '#model/roles.ts'
 import { shortCauseText } from './why.ts'
-import { nonEmptyTexts, type OptionalTexts, type Phrases } from '../phrases.ts'
+import { nonEmptyTexts, type OptionalTexts, type Phrases, roundedTime } from '../phrases.ts'
 
 export function lossText({ words }: Phrases, key: keyof TextsOf<'lossEffects'>, params: Params = {}): string {
   return words.say(words.sentencesOf('lossEffects')[key], params)
@@ -38,15 +38,10 @@ function repairTexts(phrases: Phrases, repair: Repair | null, lostAtMs: number):
   if (!repair) return []
   const { kind, by, atMs, state = '', after = null } = repair
   const delayMs = atMs - (after?.atMs ?? lostAtMs)
-  const time = roundedDuration(phrases, delayMs)
+  const time = roundedTime(phrases, delayMs)
   const key = kind === 'nextReport' && delayMs < 1 ? 'repair.secondReport' : (`repair.${kind}` as const)
   const params = { by: phrases.framework(by), time, state, at: phrases.timestamp(atMs) }
   return [...repairTexts(phrases, after, lostAtMs), lossText(phrases, key, params)]
-}
-
-/** Whole seconds from 10 s on: the latencies of single messages do not matter there. */
-export function roundedDuration(phrases: Phrases, ms: number): string {
-  return phrases.duration(ms < 10_000 ? ms : Math.round(ms / 1000) * 1000)
 }
 
 function openOfferText(phrases: Phrases, { onOffer, offerTimeoutMs }: LossEffects): string | null {

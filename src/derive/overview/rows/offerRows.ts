@@ -9,11 +9,10 @@
  * Text keys begin with their place: `row.` is the label, and `tell.` a sentence of the caption that explains the row.
  */
 import { naturalOrder } from '#base/naturalOrder.ts'
-import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
 import { firstGrantIndex, type GrantOrder } from '../../drf/order.ts'
 import { parseCpusAndMemory } from '../../story/amount.ts'
 import type { TraceMoment } from '../../trace/moment.ts'
-import { readSeriesAt } from '../../trace/seriesIndex.ts'
+import { quotasAt } from '../../why/quota.ts'
 import { allocatorRefusals } from '../../why/refusals.ts'
 import type { OptionalTexts } from '../phrases.ts'
 import type { OfferRound, OfferSummary } from '../scan/offers.ts'
@@ -126,9 +125,8 @@ function withheldSentences(context: RowContext, framework: string, offers: Offer
   ]
 }
 
-function isAtQuotaLimit({ trace, ordinal }: TraceMoment, role: string): boolean {
-  const series = trace.series.get(quotaSeries(role))
-  const quota = series && readSeriesAt<QuotaPoint | null>(trace, series, ordinal)?.body
+function isAtQuotaLimit(moment: TraceMoment, role: string): boolean {
+  const quota = quotasAt(moment).get(role)
   return Object.entries(quota?.limits ?? {}).some(([resource, limit]) => (quota?.consumed[resource] ?? 0) >= limit)
 }
 

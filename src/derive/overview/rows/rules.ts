@@ -4,11 +4,10 @@ import { stepsUntil } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
 import { appAt, appDefinitionAt } from '../../trace/seriesIndex.ts'
 import { stateIndex } from '../../trace/stateIndex.ts'
+import { isMarathonProtocol } from '../../why/behavior.ts'
 import type { OverviewContext } from '../context.ts'
 import type { WorkloadLog } from '../scan/types.ts'
 
-/** Protocols of the health checks that Marathon runs itself. */
-const MARATHON_PROTOCOL = /^(?:HTTPS?|TCP)$/
 /** How many states to look back from `unreachable` to find out whether the agent was registered or only recovered. */
 const MAX_STATES_BACK = 4
 
@@ -36,7 +35,7 @@ export function healthCheckRuleText(context: OverviewContext, tasks: readonly Ta
   const { workload } = scan.taskLog(tasks[0] as Task)
   const checks = asObjects(fieldOf(definitionOf(context, workload, ordinal), 'healthChecks'))
   const failuresUntilKill = checks.map(({ protocol = 'HTTP', maxConsecutiveFailures: limit }) => {
-    if (!MARATHON_PROTOCOL.test(String(protocol))) return Math.max(1, Number(limit))
+    if (!isMarathonProtocol(protocol)) return Math.max(1, Number(limit))
     // Marathon compares the limit with the failures before the present one. Source: HealthCheckActor.scala.
     return limit === 0 ? Infinity : Number(limit) + 1
   })
