@@ -42,6 +42,9 @@ const LARGE_CLUSTER_BUDGET: Budget = {
 export const MAX_EVENTS = 1_500_000
 export const MAX_EVENTS_PER_RUN = 500_000
 
+/** A forecast's run advances in slices, each twice as long as the one before, up to this. */
+export const MAX_SLICE_MS = 256_000
+
 /** A rough estimate of the size is enough, because `MAX_EVENTS` also limits a cluster that is taken for small. */
 export function budgetOf(scenario: Scenario): Budget {
   return isLargeCluster(scenario) ? LARGE_CLUSTER_BUDGET : FULL_BUDGET

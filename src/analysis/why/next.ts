@@ -10,7 +10,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { LASTING_MS } from '#derive/history/thresholds.ts'
 import { keptPullAssumption } from './abortedPull.ts'
 import { keepsMoving, tasksAtOnceInMovingQueue } from './batchQueue.ts'
-import type { Budget } from './budget.ts'
+import { type Budget, MAX_SLICE_MS } from './budget.ts'
 import { ownerOfWaiter } from './changeTimes.ts'
 import { courseOf } from './course.ts'
 import { harmsIn } from './harm.ts'
@@ -20,8 +20,6 @@ import { Replay } from './replay.ts'
 import { WaitObserver } from './waitObserver.ts'
 
 export const NEXT_HORIZON_MS = 3_600_000
-/** The run advances in slices, each twice as long as the one before, up to this. */
-const MAX_SLICE_MS = 256_000
 
 /**
  * `next` is null if nothing waits or nothing changes within an hour, and absent if the budget ends first. A given

@@ -13,8 +13,7 @@
  */
 import { lastAtMost, partitionPoint } from '#base/search.ts'
 import { isObstacle } from '#derive/waits/causeClasses.ts'
-import { historyOf } from '#derive/history/history.ts'
-import { stepAt } from '#derive/history/steps.ts'
+import { isApp, stepAt } from '#derive/history/steps.ts'
 import { LASTING_MS } from '#derive/history/thresholds.ts'
 import { type CauseSample, causeStartMs, type Stretch, withSample } from '#derive/waits/stretches.ts'
 import { checkOf } from '#derive/why/assumptions.ts'
@@ -24,6 +23,7 @@ import { isWaiting, type PlacedInstance } from '#derive/why/instances.ts'
 import { type Next, SAME_EVENT_MS } from '#model/next.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
 import { timesOfAnyChange, timesOfPossibleProgress, type Waiter } from './changeTimes.ts'
+import { workloadsOf } from './displaced.ts'
 import { loopAt } from './loop.ts'
 import { eventThatEndedCause } from './nextEvent.ts'
 import { countsAt, peakIn } from './observe.ts'
@@ -188,10 +188,8 @@ export class WaitObserver {
   private countLostTasks(untilMs: number): number {
     const { replay, original } = this
     const { ordinal } = replay.momentAt(untilMs)
-    return historyOf(replay)
-      .workloads.filter(
-        ({ framework, kind }) => framework === original.scheduler && (kind === 'job' || kind === 'tasks'),
-      )
+    return workloadsOf(replay, { framework: original.scheduler ?? '', app: null })
+      .filter((workload) => !isApp(workload))
       .flatMap(({ tasks }) => tasks.map(({ steps }) => stepAt(steps, ordinal)))
       .filter((step) => step?.state === 'ended' && step.end.cause === 'lost' && step.atMs > original.at).length
   }

@@ -10,6 +10,7 @@ import { unreachableSince } from './connections.ts'
 import { restartsWithoutData } from './forgetting.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { PlacedInstance } from './instances.ts'
+import { launchedTask } from './launchHops.ts'
 import { type Launch, launchedTasks, type Lookup } from './launchedTasks.ts'
 import { masterTaskLookup, isDeadUnnoticed } from './taskReality.ts'
 
@@ -62,8 +63,7 @@ function lostAcceptOf(
     for (let n = (job.count ?? 1) - 1; n >= 0; n -= 1) {
       const id = taskIdOf(job, n)
       if (taskInMaster(id)) continue
-      const launched = historyOf(moment).tasksWithId(id, ordinal)
-      const { acceptOrdinal = -1, agent = '' } = launched.findLast(({ framework }) => framework === spec.id) ?? {}
+      const { acceptOrdinal = -1, agent = '' } = launchedTask(moment, spec.id, id) ?? {}
       const outcome = trace.outcomeOrdinal[acceptOrdinal] ?? -1
       if (outcome > ordinal || trace.type[outcome] !== RECORD.lost) return undefined
       // A scheduler that restarts without its stored data launches its tasks anew.

@@ -99,7 +99,7 @@ function withExecutorShare({ workload }: FitSearch, reason: NoMatchReason, facts
 const isShortage = ({ reason }: Misfit): boolean => reason.startsWith('Insufficient')
 
 /** `cpus:2`, `mount:500` or `ports` */
-function needOf({ reason, disk, needed }: Misfit): string {
+export function needOf({ reason, disk, needed }: Misfit): string {
   return reason === 'InsufficientPorts' ? 'ports' : `${disk ?? insufficientResource(reason)}:${needed}`
 }
 

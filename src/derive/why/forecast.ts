@@ -6,7 +6,7 @@
 import { partitionPoint } from '#base/search.ts'
 import type { AgentCapacity } from '#model/explanation.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { formatDemand, demandOfApp, acceptedResources } from '#model/demand.ts'
+import { formatDemand, acceptedResources } from '#model/demand.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { afterLaunches } from './afterLaunches.ts'
 import { designAgent, type NewAgent } from './newAgent.ts'
@@ -15,7 +15,7 @@ import { demandOfMany, type Packing, packings, packedInstanceCount } from './pac
 import { type FitSearch, makeFitSearch } from './search.ts'
 import { offerHoardingFrameworks } from './offerHistory.ts'
 import { type AgentSnapshot, agentSnapshots } from './agentSnapshots.ts'
-import { emptyWorkloadOf } from './pendingWorkload.ts'
+import { emptyWorkloadOf, marathonNeeds } from './pendingWorkload.ts'
 import { noRoomCause } from './roomCauses.ts'
 import type { Cause } from './cause.ts'
 
@@ -49,10 +49,8 @@ export function forecast(moment: TraceMoment, request: ForecastRequest, document
   const { framework, app, candidates } = request
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
   if (spec?.kind !== 'marathon') return null
-  const demand = demandOfApp(app, spec.flags)
+  const { roles, demand } = marathonNeeds(spec, app)
   const wanted = demand.instances
-  const { role } = app as { readonly role?: string }
-  const roles = role === undefined ? spec.roles : [role]
   // Pretend that all instances await an offer, and test each agent as for a real wait. `search` has the results.
   const workload = { ...emptyWorkloadOf(spec), roles, wanted, awaitingOfferCount: wanted, demand }
   const search = makeFitSearch(moment, workload, demand, candidates)

@@ -1,8 +1,8 @@
 /** An agent can fail several checks at once. Views that name only one choose it here, so that they match the caption. */
 import type { Misfit } from '#model/explanation.ts'
-import { insufficientResource } from '#model/shortages.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { appsAt } from '../trace/seriesIndex.ts'
+import { needOf } from './declineFacts.ts'
 import { type Diagnosis, pendingWorkloadOf } from './explain.ts'
 import { noRoomCause } from './roomCauses.ts'
 import { makeFitSearch } from './search.ts'
@@ -14,8 +14,7 @@ const NO_CAUSE: Diagnosis = { why: null, facts: {} }
 export function mainMisfit<T extends Misfit>(misfits: readonly T[], { why, facts }: Diagnosis): T | undefined {
   // `together` lists the needs that no agent meets, as in `cpus:2;mount:500;ports`.
   const blamed = new Set((facts.together ?? facts.resource ?? '').split(';').map((need) => need.split(':')[0]))
-  const isBlamed = ({ reason, disk }: Misfit): boolean =>
-    blamed.has(reason === 'InsufficientPorts' ? 'ports' : (disk ?? insufficientResource(reason)))
+  const isBlamed = (misfit: Misfit): boolean => blamed.has(needOf(misfit).split(':')[0])
   // In a role that the app does not accept, every resource counts as missing, however much of it is free.
   const wrongRole = misfits.find(({ reason }) => reason === 'UnfulfilledRole')
   return wrongRole ?? misfits.find(({ reason }) => reason === why) ?? misfits.find(isBlamed) ?? misfits[0]

@@ -2,6 +2,7 @@
  * Designs the agents for the suggested fix "add an agent", so that all waiting instances have room. A `document` is a
  * scenario's JSON as the user writes it, and `scenario` its parsed form. A `demand` is resources and constraints.
  */
+import { isHostnameField } from '#model/marathon/hosts.ts'
 import { rollups } from 'd3'
 import { type PreparedConstraint, fieldAttribute, meetsConstraint, type Site } from '#model/marathon/constraints.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
@@ -60,8 +61,6 @@ export function designAgent(shortage: Shortage, scenario: Scenario, document: Sc
   return customAgent(demandPerAgent, traitsFor(shortage, scenario), count, scenario)
 }
 
-const isHostField = (field: string): boolean => field === 'hostname' || field === '@hostname'
-
 const valuesOf = (field: string, sites: readonly Site[]) =>
   new Set(sites.flatMap((site) => fieldAttribute(field, site)?.value ?? []))
 
@@ -90,7 +89,7 @@ function differingValues(shortage: Shortage): ReadonlyMap<string, readonly strin
     return operator === 'GROUP_BY' ? openGroups(constraint, shortage).slice(0, missing) : []
   }
   const entries = demand.constraints
-    .filter(({ field }) => !isHostField(field))
+    .filter(({ field }) => !isHostnameField(field))
     .map((constraint) => [constraint.field, valuesFor(constraint)] as const)
   return new Map(entries.filter(([, values]) => values.length > 1))
 }
@@ -162,7 +161,7 @@ function customAgent(demand: Demand, traits: Traits, count: number, scenario: Sc
 /** A constraint or a static port may limit the number of instances on one agent. */
 export function instancesPerAgent({ demand, missing }: Pick<Shortage, 'demand' | 'missing'>): number {
   if (demand.fixedPorts.length > 0) return 1
-  const perHost = demand.constraints.filter(({ field }) => isHostField(field))
+  const perHost = demand.constraints.filter(({ field }) => isHostnameField(field))
   if (perHost.some(({ operator }) => operator === 'UNIQUE')) return 1
   const limits = perHost.filter(({ operator }) => operator === 'MAX_PER').map(({ value }) => Number(value))
   return Math.max(1, Math.min(missing, ...limits))
@@ -172,7 +171,7 @@ export function instancesPerAgent({ demand, missing }: Pick<Shortage, 'demand' |
 function valueFor(constraint: PreparedConstraint, shortage: Shortage): string {
   const { field, operator, value } = constraint
   const { placed } = shortage
-  const [group] = operator === 'GROUP_BY' && !isHostField(field) ? openGroups(constraint, shortage) : []
+  const [group] = operator === 'GROUP_BY' && !isHostnameField(field) ? openGroups(constraint, shortage) : []
   if (group !== undefined) return group
   const requiresValue = operator === 'CLUSTER' || operator === 'IS' || operator === 'LIKE'
   // Turns a pattern into a value that matches: its first alternative without regex syntax. "(a.*|b)" gives "a".
@@ -206,7 +205,7 @@ function traitsFor(shortage: Shortage, { master }: Scenario, given?: ReadonlyMap
   const needsDomain = master.domain !== null || region !== undefined || zone !== undefined
   const isMadeUp = ({ field, operator }: PreparedConstraint): boolean =>
     ['UNIQUE', 'MAX_PER', 'GROUP_BY'].includes(operator) &&
-    !isHostField(field) &&
+    !isHostnameField(field) &&
     required.get(field) === unusedValues(field, shortage.placed, 1)[0]
   return {
     newField: demand.constraints.find(isMadeUp)?.field.replace('@', ''),

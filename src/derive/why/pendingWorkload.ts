@@ -2,6 +2,7 @@
  * Describes a workload in one form, so that the same code can diagnose why it waits. A workload is a Marathon app, a
  * process (app) of Tencent's BCS, or a batch framework's tasks. An `AppPoint` is an app's state at one moment.
  */
+import { fieldOf } from '#base/json.ts'
 import type { BatchSpec, FrameworkSpec, MarathonSpec } from '#model/scenario/types.ts'
 import type { AppPoint, AppTask } from '#model/trace/series.ts'
 import { type AppSnapshot, appsAt } from '../trace/seriesIndex.ts'
@@ -52,10 +53,10 @@ export function emptyWorkloadOf(spec: FrameworkSpec): PendingWorkload {
   }
 }
 
-function marathonNeeds({ flags, roles }: MarathonSpec, { outdated, app }: AppPoint) {
-  // Instances that were queued before an update of the app still ask for what its outdated definition says.
-  const document = (outdated?.document ?? app) as { readonly role?: string } | undefined
-  return { roles: document?.role === undefined ? roles : [document.role], demand: demandOfApp(document, flags) }
+/** What an app's definition asks for, and in which roles. */
+export function marathonNeeds({ flags, roles }: MarathonSpec, definition: unknown) {
+  const role = fieldOf(definition, 'role')
+  return { roles: typeof role === 'string' ? [role] : roles, demand: demandOfApp(definition, flags) }
 }
 
 function countAwaitingOffer({ unmatched, queued, gaveUp, wanted, tasks }: AppPoint): number {
@@ -70,9 +71,10 @@ function countAwaitingOffer({ unmatched, queued, gaveUp, wanted, tasks }: AppPoi
 export function appPendingWorkload(moment: TraceMoment, app: AppSnapshot): PendingWorkload {
   const { framework, point: appState } = app
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
+  // Instances that were queued before an update of the app still ask for what its outdated definition says.
   const { roles, demand } =
     spec?.kind === 'marathon'
-      ? marathonNeeds(spec, appState)
+      ? marathonNeeds(spec, appState.outdated?.document ?? appState.app)
       : { roles: spec?.roles ?? ['*'], demand: demandOfProcess(moment, framework, appState.id) }
   const awaitingOfferCount = countAwaitingOffer(appState)
   const awaitingReservation = appState.tasks.filter(({ hold }) => hold === 'reservation')
@@ -96,11 +98,7 @@ export function batchPendingWorkload(moment: TraceMoment, spec: BatchSpec, job?:
   const { missing, ...instances } = summarizeBatchTasks(moment, spec, job)
   const [firstJob] = missing
   return {
-    framework: spec.id,
-    spec,
-    kind: spec.kind,
-    roles: spec.roles,
-    appState: null,
+    ...emptyWorkloadOf(spec),
     awaitingOfferCount: missing.reduce((sum, { count }) => sum + count, 0),
     demand: firstJob ? demandOfTask(firstJob.task, firstJob.count) : null,
     firstJobId: firstJob?.task.id ?? null,

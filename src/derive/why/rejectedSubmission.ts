@@ -92,7 +92,7 @@ export function rejectedSubmissionFacts(moment: TraceMoment, app: string, fromOr
 }
 
 /** Marathon answers a request within this time. */
-const MAX_RESPONSE_MS = 1000
+export const MAX_RESPONSE_MS = 1000
 
 function updatesApp(moment: TraceMoment, framework: string, { action }: UserAction, app: string): boolean {
   if (action['framework'] !== framework) return false

@@ -16,7 +16,7 @@ function withRealHostname(site: Site, hosts: Hosts): Site {
   return { ...site, hostname: hosts.get(agentId) ?? agentId }
 }
 
-const isHostnameField = (field: string): boolean => field === 'hostname' || field === '@hostname'
+export const isHostnameField = (field: string): boolean => field === 'hostname' || field === '@hostname'
 
 const SELECTING_OPERATORS: ReadonlySet<string> = new Set(['CLUSTER', 'IS', 'LIKE', 'UNLIKE'])
 

@@ -39,13 +39,13 @@ export function shrinkProcesses(problem: WaitProblem, name: ScalarName, amount: 
   const submission = submissionOf(problem)
   const available = amount - executorShare(problem.workload, name)
   if (!submission || available <= 0 || (name !== 'cpus' && name !== 'mem')) return []
-  const { index, process, spec } = submission
+  const { process, spec } = submission
   const total = spec.processes.reduce((sum, one) => sum + one[name], 0)
   const hasTemplate = fieldInAnyCase(process, 'spec', 'template') !== undefined
   const [key, scale] = name === 'cpus' ? ['cpu', 1000] : ['memory', 1]
   return spec.processes.map((one, k) => {
     const place = hasTemplate ? ['spec', 'template', 'spec', 'processes', k] : ['spec']
-    const path = ['actions', index, 'process', ...pathAsWritten(process, [...place, 'resources', 'limits', key])]
+    const path = pathAsWritten(submission, [...place, 'resources', 'limits', key])
     // 1e-6 absorbs floating-point error.
     const lowered = Math.floor((one[name] * available * scale) / total + 1e-6) / scale
     return { part: one.procName, amount: lowered, operation: setValueOp(problem.document, path, String(lowered)) }

@@ -4,52 +4,31 @@ import { alternativesText, hasUsableOperand, OPERAND_TYPES, operandsOf } from '#
 import { fieldInAnyCase } from '#model/bcs/keyCase.ts'
 import type { ConstraintEntry } from '#model/bcs/process.ts'
 import { prepareConstraints, type Site } from '#model/marathon/constraints.ts'
-import { hostnamesAt } from '#model/marathon/hostnames.ts'
-import { distinctFieldValues } from '#model/marathon/hosts.ts'
 import { pathAsWritten, submissionOf } from './bcsDocument.ts'
 import { type Change, makeChange, type WaitProblem } from './change.ts'
-import { CORRECTION_COST, MAX_CORRECTIONS } from './constraints.ts'
+import { correctionsOf } from './constraints.ts'
 import { type Path, removeValueOp, setValueOp } from './patchOps.ts'
 
 /** Drops each constraint that rules out an agent, or changes it to a value that an agent has. */
 export function relaxBcsConstraints(problem: WaitProblem): readonly Change[] {
   const submission = problem.workload.kind === 'bcs' && submissionOf(problem)
   if (!submission) return []
-  const { index, process, spec } = submission
+  const { process, spec } = submission
   const unmet = new Set(Object.values(problem.workload.appState?.excluded ?? {}))
   const parent = fieldInAnyCase(process, 'spec', 'constraint') ? ['spec'] : []
   return spec.constraint.flatMap((entries, k) => {
     if (!unmet.has(alternativesText(entries))) return []
-    const path = [
-      'actions',
-      index,
-      'process',
-      ...pathAsWritten(process, [...parent, 'constraint', 'intersectionItem']),
-      k,
-    ]
+    const path = pathAsWritten(submission, [...parent, 'constraint', 'intersectionItem', k])
     const drop = makeChange([removeValueOp(path)], 'dropConstraint', { constraint: alternativesText(entries, ' ') })
     return [...entries.flatMap((entry) => corrections(problem, entry, path)), drop]
   })
 }
 
-function corrections(
-  { document, moment, explanation }: WaitProblem,
-  { name, operate }: ConstraintEntry,
-  path: Path,
-): readonly Change[] {
-  if (name !== explanation.facts.field || (operate !== 'CLUSTER' && operate !== 'LIKE')) return []
-  const nearlyFitting = explanation.agents.flatMap(({ agent, misfits }) => (misfits.length === 1 ? agent : []))
-  const values = distinctFieldValues(
-    name,
-    sitesOfAgents(moment, nearlyFitting),
-    hostnamesAt(moment.scenario, moment.at),
-  )
-  return values.slice(0, MAX_CORRECTIONS).map((value) => {
+function corrections(problem: WaitProblem, { name, operate }: ConstraintEntry, path: Path): readonly Change[] {
+  if (name !== problem.explanation.facts.field || (operate !== 'CLUSTER' && operate !== 'LIKE')) return []
+  return correctionsOf(problem, name, operate, (value) => {
     const unionData = [{ name, operate, type: OPERAND_TYPES.text, text: { value } }]
-    const facts = { constraint: `${name} ${operate} ${value}` }
-    return makeChange([setValueOp(document, path, { unionData })], 'correctConstraint', facts, {
-      cost: CORRECTION_COST,
-    })
+    return setValueOp(problem.document, path, { unionData })
   })
 }
 

@@ -10,12 +10,12 @@ export function submissionOf({ document, moment, workload }: WaitProblem) {
   return processSubmission(document, appIdOf(workload), moment.at)
 }
 
-/** The path with each key in the letter case that the document has. */
-export function pathAsWritten(document: unknown, path: Path): Path {
+/** From a path in a submitted process to one in the scenario, with each key in the letter case that it has there. */
+export function pathAsWritten({ index, process }: { index: number; process: unknown }, path: Path): Path {
   const written: string[] = []
   for (const key of path.map(String)) {
-    const parent = valueAt(document, written)
+    const parent = valueAt(process, written)
     written.push((isPlainObject(parent) && keyInAnyCase(Object.keys(parent), key)) || key)
   }
-  return written
+  return ['actions', index, 'process', ...written]
 }

@@ -9,12 +9,13 @@ import { agentsStartedBy, siteOf } from '#derive/why/agentSnapshots.ts'
 import { listsConstraint } from '#derive/why/declineFacts.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import { distinctFieldValues } from '#model/marathon/hosts.ts'
+import { type PatchOperation } from '#model/patch.ts'
 import { type WaitProblem, type Change, makeChange } from './change.ts'
 import type { AppSettings } from './settings.ts'
 import { removeValueOp, setValueOp } from './patchOps.ts'
 
-export const MAX_CORRECTIONS = 2
-export const CORRECTION_COST = 0.1
+const MAX_CORRECTIONS = 2
+const CORRECTION_COST = 0.1
 const APP_VALUE_INDEX = 2
 
 /** The constraints in an app's form, to which `values` has already converted those of a pod. */
@@ -43,21 +44,29 @@ export function dropUnmetConstraints(settings: AppSettings, unmetText: string): 
 
 /** Corrects a constraint that no agent meets: `rack IS x` becomes `rack IS a` if an agent in rack a fits otherwise. */
 export function correctConstraints(problem: WaitProblem, settings: AppSettings): readonly Change[] {
-  const { document, moment, explanation } = problem
-  const { field, needed: unmetText = '' } = explanation.facts
+  const { field, needed: unmetText = '' } = problem.explanation.facts
   const constraints = constraintsOf(settings)
   const index = constraints.findIndex((parts) => parts[0] === field && listsConstraint(unmetText, parts.join(':')))
   const [, operator] = constraints[index] ?? []
   if (field === undefined || operator === undefined) return []
-  // A misfit is a need that an agent does not meet. No agent meets the constraint, so a single misfit must be that.
+  const path = [...settings.pathOf('constraints'), index, settings.podPath ? 'value' : APP_VALUE_INDEX]
+  return correctionsOf(problem, field, operator, (value) => setValueOp(problem.document, path, value))
+}
+
+/** For a constraint that no agent meets: changes of its value to those of the agents that have no other misfit. */
+export function correctionsOf(
+  { moment, explanation }: WaitProblem,
+  field: string,
+  operator: string,
+  setValue: (value: string) => PatchOperation,
+): readonly Change[] {
   const nearlyFitting = new Set(explanation.agents.flatMap(({ agent, misfits }) => (misfits.length === 1 ? agent : [])))
   // A site is what constraints can test: an agent's hostname, region, zone and attributes.
   const sites = agentsStartedBy(moment).flatMap((spec) => (nearlyFitting.has(spec.id) ? siteOf(spec) : []))
   const offeredValues = distinctFieldValues(field, sites, hostnamesAt(moment.scenario, moment.at))
-  const path = [...settings.pathOf('constraints'), index, settings.podPath ? 'value' : APP_VALUE_INDEX]
   return offeredValues.slice(0, MAX_CORRECTIONS).map((value) => {
     const facts = { constraint: `${field} ${operator} ${value}` }
-    return makeChange([setValueOp(document, path, value)], 'correctConstraint', facts, { cost: CORRECTION_COST })
+    return makeChange([setValue(value)], 'correctConstraint', facts, { cost: CORRECTION_COST })
   })
 }
 

@@ -100,10 +100,12 @@ function registerAgain(problem: WaitProblem): readonly Change[] {
   return [makeChange([...healOperations, crash, restart], labelKey, { framework })]
 }
 
-export function restartApp(problem: WaitProblem): Change {
+export function restartApp(problem: WaitProblem, afterMs = 0): Change {
   const { framework } = problem.workload
   const app = appIdOf(problem.workload)
-  return makeChange([addActionOp(problem, { do: 'restartApp', framework, app, force: true })], 'restartApp', { app })
+  return makeChange([addActionOp(problem, { do: 'restartApp', framework, app, force: true }, afterMs)], 'restartApp', {
+    app,
+  })
 }
 
 /** Restarts an agent, which then reports its tasks to the master: a launch that never arrived is detected as lost. */
@@ -143,14 +145,12 @@ function endMaintenance(problem: WaitProblem, agent: string): Change {
  * also restart the app, which makes Marathon send a REVIVE.
  */
 function cancelMaintenance(problem: WaitProblem, agent: string): Change {
-  const { framework, appState } = problem.workload
   const cancel = addActionOp(problem, { do: 'cancelMaintenance', agent })
   // Marathon cannot restart a pod, so a pod waits for the filter to expire. 'only' selects a label without a restart.
-  const isPod = Boolean(embeddedPod(appState?.app))
+  const isPod = Boolean(embeddedPod(problem.workload.appState?.app))
   if (isPod) return makeChange([cancel], 'cancelMaintenance', { agent, how: 'only' })
-  const app = appIdOf(problem.workload)
-  const restart = addActionOp(problem, { do: 'restartApp', framework, app, force: true }, ACTION_GAP_MS)
-  return makeChange([cancel, restart], 'cancelMaintenance', { agent, app })
+  const { operations, label } = restartApp(problem, ACTION_GAP_MS)
+  return makeChange([cancel, ...operations], 'cancelMaintenance', { agent, ...label.facts })
 }
 
 /** Gives the master the fault domain of an agent, which it then no longer ignores. */

@@ -6,7 +6,7 @@
  *     page           label: result   The cluster starts: Marathon declines the offers: nothing to run
  *     command line   title           3 agents and Marathon join. Marathon has nothing to run and declines the offers.
  */
-import { formatResources, type Resource } from '#model/resources.ts'
+import { formatResources, type Resource, scalarMilli } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { cpusAndMemoryText } from '../../text/amounts.ts'
 import type { Caption } from '../chapter.ts'
@@ -47,12 +47,8 @@ function importLine({ phrases, scan: { scenario } }: OverviewContext): ChapterLi
   const all = agents.flatMap(({ resources }) => resources)
   const used = consumers.flatMap(({ resources }) => resources)
   const unused = (name: string, isReservedOnly = false): number => {
-    const sumMilli = (entries: readonly Resource[]): number =>
-      entries.reduce(
-        (sum, entry) => sum + (entry.name === name && !(isReservedOnly && entry.role === '*') ? entry.milli : 0),
-        0,
-      )
-    return Math.max(0, sumMilli(all) - sumMilli(used)) / 1000
+    const counted = (entries: readonly Resource[]) => entries.filter(({ role }) => !isReservedOnly || role !== '*')
+    return Math.max(0, scalarMilli(counted(all), name) - scalarMilli(counted(used), name)) / 1000
   }
   const unusedReserved = (name: string): number => Math.min(unused(name), unused(name, /* isReservedOnly */ true))
   const [reservedCpus, reservedMem] = [unusedReserved('cpus'), unusedReserved('mem')]
