@@ -5,8 +5,8 @@ import { suppressedSeries } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
+import { type Run } from './faults.ts'
 
-type Run = Pick<TraceMoment, 'trace' | 'scenario'>
 /** For each role of a framework, whether it is suppressed. */
 type Subscription = ReadonlyMap<string, boolean>
 

@@ -7,6 +7,7 @@
  * is the workload's following chapter, which playback shows from its `takeoverOrdinal` on. It is a sequel if it
  * continues this one, as the launch after a long wait does. A chapter's `rows` are those of its sequence diagram.
  */
+import { min } from 'd3'
 import { countsAt } from './facts.ts'
 import { isComplete } from './rows/completion.ts'
 import type { Scan } from './scan/scan.ts'
@@ -20,7 +21,7 @@ const TRANSIT_MS = 200
 export function findWorkloadSettledOrdinal(scan: Scan, chapter: ChapterLog): number | null {
   const endOrdinal = findChapterEnd(chapter)
   const thirdFailureOrdinal = findThirdFailure(scan, chapter)
-  const searchLimit = earliestOf(endOrdinal, thirdFailureOrdinal)
+  const searchLimit = min([endOrdinal, thirdFailureOrdinal], (ordinal) => ordinal) ?? null
   const stuckOrdinal = findStuckOrdinal(scan, chapter, searchLimit)
   if (stuckOrdinal !== null) return afterPendingRows(scan, chapter, stuckOrdinal)
   if (thirdFailureOrdinal !== null) return thirdFailureOrdinal
@@ -45,10 +46,6 @@ function findThirdFailure(scan: Scan, chapter: ChapterLog): number | null {
   // The chapter's diagram says "failed again" at the second failure, and once more at the third.
   const [_second, third] = rowsAndStopsOf(scan, chapter).rows.filter(({ kind }) => kind === 'failedAgain')
   return third && isComplete(third) ? third.completeOrdinal : null
-}
-
-function earliestOf(a: number | null, b: number | null): number | null {
-  return a !== null && b !== null ? Math.min(a, b) : (a ?? b)
 }
 
 /** Moves past the rows that complete just after a record, so that playback does not pause amid a status update. */

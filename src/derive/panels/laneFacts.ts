@@ -3,12 +3,12 @@
  * what is down. An ordinal is the index of a trace record.
  */
 import { lastAtMost } from '#base/search.ts'
+import { type Run } from '../history/faults.ts'
 import { componentsOf } from '../trace/components.ts'
 import { historyOf } from '../history/history.ts'
 import { troubledComponentsUntil, stepAt } from '../history/steps.ts'
 import type { ComponentStep } from '../history/types.ts'
 import type { LaneId } from '../overview/chapter.ts'
-import type { TraceMoment } from '../trace/moment.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
 import { type TaskCounts, taskCountsAt } from './taskCounts.ts'
@@ -24,8 +24,6 @@ export interface LaneFacts extends TaskCounts {
   /** Lanes of the frameworks that the master has removed. Their schedulers may still be running. */
   readonly removed: ReadonlySet<LaneId>
 }
-
-type Run = Pick<TraceMoment, 'trace' | 'scenario'>
 
 /** Each agent has a time series in the trace, which has this value while the agent is active. */
 const ACTIVE = 1

@@ -10,7 +10,7 @@ import type { ActionName } from '#model/actions/actions.ts'
 import type { Why } from '#model/explanation.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
-import type { Task, Workload } from '../../history/types.ts'
+import { type RecordStamp, type Task, type Workload } from '../../history/types.ts'
 import type { ChapterLog } from './chapterLog.ts'
 import type { EventKind } from './eventKinds.ts'
 import type { OfferRound } from './offers.ts'
@@ -94,10 +94,7 @@ export type ChapterOrigin =
   | 'idle' // Offers go round among frameworks of which none can use them.
 
 /** A time, together with the record that is the newest at that time. */
-export interface Moment {
-  readonly ordinal: number
-  readonly atMs: number
-}
+export type Moment = RecordStamp
 
 /** The moment that a finished chapter's summary describes. */
 export interface ChapterEnd extends Moment {
