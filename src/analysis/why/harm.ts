@@ -1,6 +1,6 @@
 /** Finds what an app loses in a simulated future: if nobody acts, with the scenario's later actions, or with a fix. */
 import { isPlannedOutage, serviceAt, serviceIn, serviceSpansOf, summarize } from '#derive/history/service.ts'
-import { stepAt, workloadOwner } from '#derive/history/steps.ts'
+import { endCauseOfStep, stepAt, workloadOwner } from '#derive/history/steps.ts'
 import type { ServiceStep, Span, Workload } from '#derive/history/types.ts'
 import { tasksOnReplacedVolumes } from '#derive/history/volumes.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
@@ -25,8 +25,7 @@ interface Low extends Dip {
 }
 
 function dipOf({ step, fromMs }: Span<ServiceStep>, toMs: number | null): Dip {
-  const task = stepAt(step.task?.steps ?? [], step.ordinal)
-  const isLaunchTimeout = (task?.state === 'ended' ? task.end.cause : task?.stopping) === 'overdue'
+  const isLaunchTimeout = endCauseOfStep(stepAt(step.task?.steps ?? [], step.ordinal)) === 'overdue'
   return { fromMs, toMs, serving: step.instances, wanted: step.wanted, ...(isLaunchTimeout && { isLaunchTimeout }) }
 }
 

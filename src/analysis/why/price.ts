@@ -2,6 +2,7 @@
 import { censusAt } from '#derive/history/census.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepAt } from '#derive/history/steps.ts'
+import { type Owner } from '#derive/trace/owners.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { Why } from '#model/explanation.ts'
@@ -63,15 +64,15 @@ function lostService({ owner, goal }: Plan, comparison: Comparison, losers: read
   const { changed, waiting } = comparison
   const future = changed.replay.momentAt(Math.min(changed.moment.at, waiting.moment.at))
   const own = owner.app === null ? [] : workloadsOf(future, owner)
+  // An app that a later action submits is not in this run, and so has no harm.
+  const harmsTo = (one: Owner, isBystander: boolean) =>
+    workloadsOf(future, one).flatMap((app) => harmTo(future, app, goal.questionMs, { comparison, isBystander }) ?? [])
   const others = affectedOwners(comparison)
-    .filter((one) => one.app !== null && !isSameOwner(one, owner) && !losers.some((loser) => isSameOwner(loser, one)))
-    .flatMap((one) => workloadsOf(future, one))
-    .flatMap((app) => harmTo(future, app, goal.questionMs, { comparison, isBystander: true }) ?? [])
+    .filter((one) => one.app !== null && ![owner, ...losers].some((known) => isSameOwner(known, one)))
+    .flatMap((one) => harmsTo(one, true))
   const displaced = losers.flatMap(({ app, framework, ...counts }) => {
     if (app === null) return []
-    // An app that a later action submits is not in this run.
-    const [workload] = workloadsOf(future, { app, framework })
-    const harm = workload && harmTo(future, workload, goal.questionMs, { comparison, isBystander: true })
+    const [harm] = harmsTo({ app, framework }, true)
     return { app, outages: [], fewest: null, losesVolume: false, ...harm, displaced: counts }
   })
   const lows = own.flatMap((app) => lowsOf(future, app, goal.questionMs, comparison)).filter(({ isWorse }) => isWorse)
@@ -81,11 +82,7 @@ function lostService({ owner, goal }: Plan, comparison: Comparison, losers: read
   const isOwnDipNamed = outageMs > 0 || lows.every(({ serving }) => stop && serving >= stop.serving)
   const degrades = others.filter(({ fewest }) => fewest).map(({ app }) => app)
   if (!isOwnDipNamed && owner.app) degrades.push(owner.app)
-  const harms = [
-    ...own.flatMap((app) => harmTo(future, app, goal.questionMs, { comparison }) ?? []),
-    ...displaced,
-    ...others,
-  ]
+  const harms = [...harmsTo(owner, false), ...displaced, ...others]
   return {
     ...(harms.length > 0 && { harms }),
     outageMs,

@@ -15,6 +15,9 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { AppSettings } from './settings.ts'
 import { type Path, setValueOp, createActionListOnce } from './patchOps.ts'
 
+/** Pause between two actions of one change, such as a crash and the restart. */
+export const ACTION_GAP_MS = 1000
+
 /** A change that might help, as a JSON Patch on the scenario. */
 export interface Change {
   readonly operations: readonly PatchOperation[]

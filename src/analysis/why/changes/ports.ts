@@ -18,9 +18,8 @@ import {
 } from '#model/resources.ts'
 import { resourcesOfFlag } from '#model/scenario/resourcesFlag.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
-import { addActionOp, type Change, makeChange, type WaitProblem } from './change.ts'
+import { ACTION_GAP_MS, addActionOp, type Change, makeChange, type WaitProblem } from './change.ts'
 
-const RESTART_DELAY_MS = 1000
 /** The Mesos agent itself listens here, so no task can. */
 const AGENT_PORT = 5051
 
@@ -101,7 +100,7 @@ export function offerPorts(problem: WaitProblem): readonly Change[] {
   if (!first) return []
   const operations = restarts.flatMap(({ agent, resources, newId }) => [
     addActionOp(problem, { do: 'crashAgent', agent }),
-    addActionOp(problem, { do: 'restartAgent', agent, resources, ...(newId && { newId }) }, RESTART_DELAY_MS),
+    addActionOp(problem, { do: 'restartAgent', agent, resources, ...(newId && { newId }) }, ACTION_GAP_MS),
   ])
   const port = [...new Set(restarts.flatMap(({ added }) => added))].join(', ')
   // A flag that names any ports replaces Mesos' default range, so the label gives the whole value.

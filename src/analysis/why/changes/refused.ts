@@ -8,12 +8,11 @@ import { asTexts } from '#base/json.ts'
 import { runningScheduler } from '#derive/why/connections.ts'
 import type { FixFacts } from '#model/fixes.ts'
 import { valueAt } from '#model/pointer.ts'
-import { addActionOp, type WaitProblem, type Change, makeChange, setInFrameworkOp } from './change.ts'
+import { ACTION_GAP_MS, addActionOp, type Change, makeChange, setInFrameworkOp, type WaitProblem } from './change.ts'
 import { gpuSupport, joinRole } from './scheduler.ts'
 import { correctRefusedDefinition } from './corrected.ts'
 
-/** Pauses between the actions of a change: from a crash to the restart, and from a restart to the submission. */
-const RESTART_DELAY_MS = 1000
+/** Pause from a restart to the submission. */
 const SUBMIT_DELAY_MS = 2000
 /** Time that a deletion takes beyond the stop of the processes. */
 const DELETION_MS = 10_000
@@ -67,12 +66,12 @@ export function restartAsNewFramework(problem: WaitProblem): readonly Change[] {
   const { framework, appState } = workload
   const crash =
     runningScheduler(moment, framework) === null ? [] : [addActionOp(problem, { do: 'crashScheduler', framework })]
-  const restart = addActionOp(problem, { do: 'restartScheduler', framework, forgets: true }, RESTART_DELAY_MS)
+  const restart = addActionOp(problem, { do: 'restartScheduler', framework, forgets: true }, ACTION_GAP_MS)
   // A batch framework has no app to submit again.
   if (!appState) return [makeChange([...crash, restart], 'restartAnew', { framework })]
   const submission = submissionOf(problem)
   if (!submission) return []
-  const submit = addActionOp(problem, submission, RESTART_DELAY_MS + SUBMIT_DELAY_MS)
+  const submit = addActionOp(problem, submission, ACTION_GAP_MS + SUBMIT_DELAY_MS)
   return [makeChange([...crash, restart, submit], 'restartAnewAndSubmit', { framework })]
 }
 

@@ -13,20 +13,18 @@ import { agentsStartedBy, hasLeftCluster, agentSnapshots } from '#derive/why/age
 import type { Site } from '#model/marathon/constraints.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
 import {
-  addActionOp,
+  ACTION_GAP_MS,
   actionChange,
+  addActionOp,
   appIdOf,
-  type WaitProblem,
   type Change,
-  makeChange,
   combineChanges,
+  makeChange,
+  type WaitProblem,
 } from './change.ts'
 import { anotherAgent } from './cluster.ts'
 import { setValueOp } from './patchOps.ts'
 import { isVersionFailing, rollBack, ROLLBACKS } from './upgrades.ts'
-
-/** Pause between two actions of one repair, such as a crash and the restart. */
-const ACTION_GAP_MS = 1000
 
 export function repairs(problem: WaitProblem): readonly Change[] {
   const { why, facts } = problem.explanation
