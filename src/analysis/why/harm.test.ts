@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import { overviewOfRun } from '#derive/overview/overview.fixture.ts'
 import { summaryLines } from '#derive/overview/summary.ts'
 import { foreseesNewHarm } from '#derive/text/nextText.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { expect, it } from 'vitest'
 import { answerAt } from './answer.fixture.ts'
 import { FULL_BUDGET } from './budget.ts'
@@ -75,8 +76,8 @@ it('says that a displaced app has no instance left', () => {
   })
 })
 
-function summaryOf(name: string): string {
-  const { overview, end } = overviewOfRun(read(name))
+function summaryOf(name: string, edit = (document: ScenarioDocument) => document): string {
+  const { overview, end } = overviewOfRun(edit(read(name)))
   return summaryLines(overview, end, ' ').join('\n').replaceAll('\u00a0', ' ')
 }
 
@@ -96,6 +97,24 @@ it.each([
   const summary = summaryOf(name)
   expect(summary).toContain(fact)
   expect(summary).not.toContain(claim)
+})
+
+it.each([
+  ['blocked-by-leftover', 3, act(30_000, 'powerOff', { agent }), 'At the end, /old has no instances left'],
+  ['blocked-by-leftover', 1, ask(20_000, 'cancelDeployment', { app: '/old' }), '/old has no running deployment.'],
+  [
+    'scale-down-kills-serving',
+    1,
+    ask(20_000, 'scaleApp', { app: '/web', instances: 3 }),
+    'It is waiting: 1 instance was assigned to agent-2, which the master cannot reach',
+  ],
+])('names its subject in %s with another action at index %i', (name, index, action, text) => {
+  const edit = (document: ScenarioDocument) => ({
+    ...document,
+    actions: document.actions?.with(index, action),
+    untilMs: 400_000,
+  })
+  expect(summaryOf(name, edit)).toContain(text)
 })
 
 it('does not call the volume of a scale-up a replacement', () => {
