@@ -152,7 +152,10 @@ function outcomeOf(
     .filter((period) => period.fromMs < period.toMs)
   const known = steps[lastShortfallIndex + 1]
   const [shortfallFromMs, shortfallUntilMs] = [(steps[shortfallStartIndex] as InstanceCounts).atMs, known?.atMs ?? null]
-  const live = tasks.filter((task) => !/ended|unreachable/.test(stepAt(task.steps, ordinal)?.state ?? ''))
+  const live = tasks.filter(({ steps }) => {
+    const state = stepAt(steps, ordinal)?.state
+    return state !== 'ended' && state !== 'unreachable'
+  })
   return {
     workload,
     counts,

@@ -6,7 +6,7 @@
  */
 import { lastAtMost } from '#base/search.ts'
 import type { Task } from '../../history/types.ts'
-import { ordinalsUntil, type OverviewContext, unique } from '../context.ts'
+import { type OverviewContext, unique } from '../context.ts'
 import { type Phrases, nonEmptyTexts } from '../phrases.ts'
 import { equalSharesCaption, firstOrderOf } from '../rows/shares.ts'
 import type { OfferRound } from '../scan/offers.ts'
@@ -48,7 +48,7 @@ function tallyAnswers(scan: Scan, rounds: readonly OfferRound[], cursor: number)
   let lastDeclined: OfferRound | undefined
 
   for (const round of rounds) {
-    if (ordinalsUntil(round.declines, cursor).length > 0) {
+    if (latestUntil(round.declines, cursor) > 0) {
       if (!firstDeclinedBy.has(round.framework)) firstDeclinedBy.set(round.framework, round)
       lastDeclined = round
     } else if (round.count('accepts', cursor) === 0 && mayHoldOffers(scan, round)) heldRounds.push(round)
@@ -70,6 +70,12 @@ function declineCount(
   return decliners
     .map(({ framework }) => scan.declineOrdinals.get(framework) ?? [])
     .reduce((sum, declines) => sum + lastAtMost(declines, last) - lastAtMost(declines, before), 0)
+}
+
+/** The last of some ascending ordinals that is not after the cursor, or 0. */
+export function latestUntil(ordinals: readonly number[], cursor: number): number {
+  const index = lastAtMost(ordinals, cursor)
+  return index < 0 ? 0 : (ordinals[index] as number)
 }
 
 /** The placeholder values that name the frameworks of some tasks or rounds. */

@@ -11,7 +11,7 @@
  * record, and `cursor` is the ordinal of the playback position.
  */
 import { shareSeries } from '#model/trace/series.ts'
-import { lastAtMost, partitionPoint } from '#base/search.ts'
+import { partitionPoint } from '#base/search.ts'
 import { seriesIndex } from '../../trace/seriesIndex.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { GrantOrder } from '../../drf/order.ts'
@@ -21,7 +21,7 @@ import { acceptedTasks, type LineContext, type OverviewContext } from '../contex
 import { nonEmptyTexts } from '../phrases.ts'
 import { activeOrderEntries, explainOrder, firstOrderOf, orderForRound, QUOTA_STAGE } from '../rows/shares.ts'
 import type { OfferRound } from '../scan/offers.ts'
-import { frameworkParams, idleLine, mayHoldOffers } from './idleLine.ts'
+import { frameworkParams, idleLine, latestUntil, mayHoldOffers } from './idleLine.ts'
 import { largeRoundLine } from './largeRoundLine.ts'
 import type { ChapterLine } from './line.ts'
 
@@ -160,11 +160,12 @@ function agentsWhileJoining(scan: Scan, ordinal: number): number {
 
 /** The latest message up to the cursor in any of these lists. */
 function latestOrdinal(lists: readonly (readonly number[])[], cursor: number): number {
-  return lists.reduce((latest, ordinals) => Math.max(latest, ordinals[lastAtMost(ordinals, cursor)] ?? 0), 0)
+  return lists.reduce((latest, ordinals) => Math.max(latest, latestUntil(ordinals, cursor)), 0)
 }
 
 function latestMessageOf({ sentOrdinal, accepts, declines, rescinds }: OfferRound, cursor: number): number {
-  return latestOrdinal([[sentOrdinal], accepts, declines, rescinds], cursor)
+  const answer = Math.max(latestUntil(accepts, cursor), latestUntil(declines, cursor), latestUntil(rescinds, cursor))
+  return Math.max(answer, sentOrdinal <= cursor ? sentOrdinal : 0)
 }
 
 function launchParams({ phrases }: OverviewContext, tasks: readonly Task[]) {
