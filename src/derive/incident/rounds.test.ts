@@ -78,7 +78,7 @@ it('shows the first offer after the cluster has filled', () => {
   expect(labelsOf(even().rows)).toEqual([
     'the first offers launch 4 tasks for builds, 5 for reports',
     '2 tasks of builds finish',
-    'offers agent-3 and 1 more to builds',
+    'offers agent-3 and 1 more agent to builds',
     'builds launches 2 tasks',
     '22 more tasks finish, and their resources are offered again',
   ])

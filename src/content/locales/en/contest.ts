@@ -7,7 +7,10 @@ export default {
   },
   'contest.label': '{names} compete',
   'contest.offer': 'offers {agent} to {who}',
-  'contest.offers': 'offers {agent} and {count} more to {who}',
+  'contest.offers': {
+    one: 'offers {agent} and {count} more agent to {who}',
+    other: 'offers {agent} and {count} more agents to {who}',
+  },
   'contest.gets': '{who} gets the offer',
   'contest.gets.share': '{who} gets the offer: its share is lowest',
   'contest.gets.weightedShare': '{who} gets the offer: its weighted share is lowest',
@@ -49,7 +52,7 @@ export default {
   'split.before': 'Before',
   'split.after': 'After',
   'split.limit': '{name} is limited by its quota of {limit}.',
-  'split.shares': 'A framework’s dominant share is its largest share of any resource: {parts}.',
+  'split.shares': 'A framework’s dominant share is its largest share of any resource. With this split, it is {parts}.',
   'split.starved':
     'Another {team} task would fit, but the weight sends the offers to {rival}, which declines them: its next task needs {needed}.',
   'split.fair': 'Dominant Resource Fairness (DRF) evens out shares, not numbers of tasks.',

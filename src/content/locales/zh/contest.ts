@@ -3,7 +3,7 @@ export default {
   'contest.earlier': '此前还有 {count} 行，后退即可查看',
   'contest.label': '{names} 竞争资源',
   'contest.offer': '给 {who} 的邀约：{agent}',
-  'contest.offers': '给 {who} 的邀约：{agent} 及另外 {count} 个节点',
+  'contest.offers': { other: '给 {who} 的邀约：{agent} 及另外 {count} 个节点' },
   'contest.gets': '{who} 得到邀约',
   'contest.gets.share': '{who} 得到邀约：它的份额最低',
   'contest.gets.weightedShare': '{who} 得到邀约：它的加权份额最低',
@@ -36,7 +36,7 @@ export default {
   'split.before': '之前',
   'split.after': '之后',
   'split.limit': '{name} 已达到 {limit}的上限。',
-  'split.shares': '主导份额是框架在各种资源中占比最大的那一项：{parts}。',
+  'split.shares': '主导份额是框架在各种资源中占比最大的那一项。按这一分配：{parts}。',
   'split.starved':
     '{team} 还放得下一个任务，但空闲资源提供给了权重更高的 {rival}，而它拒绝了：它的下一个任务需要 {needed}。',
   'split.fair': '主导资源公平（DRF）拉平的是份额，而不是任务数。',
