@@ -3,6 +3,10 @@ import { getOrAdd } from '#base/collections.ts'
 
 export type WidthOf = (text: string) => number
 
+/** The share of a line's width that lies left of its SVG `text-anchor`. */
+export const ANCHOR_SHARES = { start: 0, middle: 0.5, end: 1 }
+export type Anchor = keyof typeof ANCHOR_SHARES
+
 /** Estimated widths of letters at 12 px. */
 const LETTER_PX = 6.3
 const WIDE_LETTER_PX = 12
