@@ -65,9 +65,9 @@ async function open(link, scenario = DEAD_HOST) {
 it('keeps the last picture, aborts a stale trial, and reuses a known value', { tags: 'long' }, async () => {
   const { answerAll, pending, branch } = await open('what-if:missedPings')
   await answerAll()
-  expect(values()).toEqual(['5', '1', '2', '5', '10', '20'])
+  expect(values()).toEqual(['5', '1', '2', '10', '20'])
   expect(firstRow().textContent).toContain('86 s')
-  expect(firstRow().dataset.downMs).toBe(ownRow().dataset.downMs)
+  expect(firstRow()).toBe(ownRow())
   fill(screen.getByRole('slider'), '15')
   const stale = await pending()
   expect(stale.question.value).toBe(15)
@@ -77,6 +77,7 @@ it('keeps the last picture, aborts a stale trial, and reuses a known value', { t
   expect(stale.signal.aborted).toBe(true)
   await answerAll()
   await act(async () => stale.resolve(answerTo(stale.question)))
+  expect(values()).toEqual(['8', '1', '2', '5', '10', '20'])
   expect(firstRow().textContent).toContain('131 s')
   expect(firstRow().querySelectorAll('[data-mark]')).toHaveLength(8)
   fill(field(), '2')
@@ -107,7 +108,7 @@ it('says in its row that a trial has failed or is over the budget, and goes on',
   await answerAll()
   expect(screen.getAllByRole('row')[2].textContent).toContain('The simulation failed: out of memory')
   expect(screen.getAllByRole('row')[3].textContent).toContain('too large to simulate')
-  expect(values()).toEqual(['5', '5', '10', '20'])
+  expect(values()).toEqual(['5', '10', '20'])
 })
 
 it(
@@ -118,7 +119,7 @@ it(
     const single = web({ instances: 1, labels: { MARATHON_SINGLE_INSTANCE_APP: 'true' }, upgradeStrategy })
     const { answerAll } = await open('what-if:minimumHealthCapacity', { actions: [single] })
     await answerAll()
-    expect(screen.getAllByRole('row')).toHaveLength(3)
+    expect(screen.getAllByRole('row')).toHaveLength(2)
     fill(field(), '50')
     expect(screen.getByRole('alert').textContent).toMatch(/^This value was rejected: .*minimumHealthCapacity/)
     expect(screen.getByRole('button', { name: /^Watch it/ }).disabled).toBe(true)
@@ -210,7 +211,7 @@ it('computes the rows of a large cluster on request, and can be stopped', { tags
   const { signal } = await pending()
   expect(screen.getAllByRole('progressbar')).toHaveLength(1)
   await user.click(screen.getByRole('button', { name: 'Stop' }))
-  expect([signal.aborted, values()]).toEqual([true, ['5', '5']])
+  expect([signal.aborted, values()]).toEqual([true, ['5']])
 })
 
 it.each([
