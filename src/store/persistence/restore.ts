@@ -6,11 +6,12 @@ import type { Branch, Cursor } from '../session/session.ts'
 import { impliedOpened, type SavedBranch, type Workspace } from './workspace.ts'
 
 /** Empty if the document is invalid. `seen` is the index of the furthest trace record that the user has viewed. */
-function restoreBranch(saved: SavedBranch): Branch[] {
+function restoreBranch({ pendingChange: change, ...saved }: SavedBranch): Branch[] {
   const { id, name, document, cursor, seen = cursor.ordinal } = saved
   const parsed = parseScenario(document)
   if (!parsed.ok) return []
-  return [{ ...createBranch(id, name, { document, scenario: parsed.value }), ...saved, seen }]
+  const target = change ? { ordinal: null, isFinal: false, change, from: { ordinal: cursor.ordinal, seen } } : null
+  return [{ ...createBranch(id, name, { document, scenario: parsed.value }), ...saved, seen, target }]
 }
 
 /** Replaces the open workspace. `at`: cursor instead of the stored one. Returns false if no branch can be opened. */
@@ -21,7 +22,7 @@ export function restoreWorkspace(writer: SessionWriter, workspace: Workspace, at
   if (!current) return false
   const cursor = at ?? current.cursor
   // A link or an example starts a new viewing, in which the rest of the run is still unseen.
-  const shown = { ...current, cursor, seen: at ? -1 : current.seen }
+  const shown = at ? { ...current, cursor, seen: -1, target: null } : current
   replaceBranches(writer, shown, {
     branches: Object.fromEntries(branches.map((branch) => [branch.id, branch])),
     branchIds: branches.map((branch) => branch.id),

@@ -7,6 +7,7 @@
  * storyboard). A parser that returns a list gives one item, or none for invalid input, for use with `flatMap`.
  */
 import { asList, asObject, asObjects, asText, type Fields, isPlainObject } from '#base/json.ts'
+import type { Change } from '#derive/outcome.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { builtIn } from '../links/builtIn.ts'
@@ -42,6 +43,8 @@ export interface SavedBranch extends Pick<
   readonly seen?: number
   readonly undo?: readonly ScenarioDocument[]
   readonly redo?: readonly ScenarioDocument[]
+  /** The change whose result the cursor has not reached yet. Play pauses at that result. */
+  readonly pendingChange?: Change
 }
 
 /** A branch that was closed. It is stored so that the user can still bring it back after a reload. */
@@ -110,7 +113,9 @@ function toSavedBranch(branch: Branch, { ordinal, at }: Cursor): SavedBranch {
   const restarts = (branch.restarts ?? [])
     .map((one) => ({ ...one, editCount: one.editCount - droppedEdits }))
     .filter(({ editCount }) => editCount > 0)
+  const { target } = branch
   const optionalFields = {
+    ...(target?.change && (target.ordinal ?? Infinity) > ordinal && { pendingChange: target.change }),
     ...(restarts.length > 0 && { restarts }),
     ...(branch.leftOut?.length ? { leftOut: branch.leftOut } : {}),
     ...(frames ? { frames } : {}),
@@ -183,6 +188,12 @@ function parseRestart({ editCount, name, made, parent, forkedAtMs, cursor }: Fie
   }
 }
 
+function parsePendingChange(value: unknown): Pick<SavedBranch, 'pendingChange'> {
+  const { atMs, worksAtMs } = asObject(value) ?? {}
+  if (typeof atMs === 'number') return { pendingChange: { atMs } }
+  return typeof worksAtMs === 'number' ? { pendingChange: { worksAtMs } } : {}
+}
+
 function parseBranch(value: unknown): SavedBranch | null {
   if (!isPlainObject(value)) return null
   const { id, name, isNamed, parent, forkedAtMs, document, cursor, seen, markers, frames, undo, redo } = value
@@ -207,6 +218,7 @@ function parseBranch(value: unknown): SavedBranch | null {
     ...('leftOut' in value && {
       leftOut: parseLeftOut(parseUndoStack(undo)[0] ?? (document as ScenarioDocument), value['leftOut']),
     }),
+    ...parsePendingChange(value['pendingChange']),
     undo: parseUndoStack(undo),
     redo: parseUndoStack(redo),
   }
