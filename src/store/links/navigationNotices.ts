@@ -1,13 +1,16 @@
 /** Notices that say where the user's work is, after a navigation has taken it off the screen. */
 import { translatedText } from '#content/locales/documentText.ts'
 import { currentBranch, type Session } from '../session/session.ts'
+import { addRedoToBranch } from '../session/undo.ts'
 import { type Opener, openStoredWorkspace } from './opening.ts'
 
 /** `before` is the session before the browser's Back or Forward. */
 export function reportUndoneActions({ writer }: Opener, before: Session): void {
   if (before.lifetime.aborted || before.branchIds.length === 0) return
-  // Forward may have returned to that branch.
-  writer.set({ notices: writer.session.notices.filter(({ key }) => key !== 'notice.leftBranch') })
+  // These notices describe the previous navigation.
+  writer.set({
+    notices: writer.session.notices.filter(({ key }) => key !== 'notice.leftBranch' && key !== 'notice.undone'),
+  })
   const [left, shown] = [currentBranch(before), currentBranch(writer.session)]
   const count = (before.branches[shown.id]?.undo.length ?? 0) - shown.undo.length
   if (count > 0) {
@@ -15,8 +18,10 @@ export function reportUndoneActions({ writer }: Opener, before: Session): void {
     const { awaitedLinkOrdinal, cursor } = writer.session
     writer.setBranch(shown.id, { seen: Math.min(shown.seen, awaitedLinkOrdinal ?? cursor.ordinal) })
     writer.notify({ key: 'notice.undone', params: { count }, tone: 'info' })
-  } else if (left.parent === shown.id)
+  } else if (left.parent === shown.id) {
+    addRedoToBranch(writer, left)
     writer.notify({ key: 'notice.leftBranch', params: { name: left.name }, tone: 'info' })
+  }
 }
 
 /** For an address that names no run. */

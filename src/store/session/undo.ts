@@ -7,6 +7,7 @@
  *     the user closed a branch                        { to: 'undo', does: 'reopen' }, read "to undo, reopen it"
  *     Undo reopened that branch                       { to: 'redo', does: 'close' }
  *     Undo closed a branch to revert its creation     { to: 'redo', does: 'reopen' }
+ *     the browser's Back left a branch for its parent { to: 'redo', does: 'show' }
  *
  * To merge the two histories, a step stores in `edits` how many edits each branch had when the step was made. Say the
  * user edits A, closes B (`edits: { A: 1 }`), and edits A again. A now has 2 edits, so the first Undo reverts an edit.
@@ -44,7 +45,15 @@ function performBranchStep(writer: SessionWriter, step: BranchStep): void {
   const { branchSteps = [] } = writer.session
   writer.set({ branchSteps: branchSteps.filter((other) => other !== step) })
   if (step.does === 'reopen') reopen(writer, step)
+  else if (step.does === 'show') switchBranch(writer, step.branch.id)
   else closeBranch(writer, step.branch.id, /* reopenedBy */ 'undo')
+}
+
+/** Lets Redo return to a branch that the browser's Back has left open. */
+export function addRedoToBranch(writer: SessionWriter, branch: Branch): void {
+  const { branchIds, branchSteps = [] } = writer.session
+  writer.set({ branchSteps: branchSteps.filter((step) => step.does !== 'show' || step.branch.id !== branch.id) })
+  pushBranchStep(writer, 'redo', { does: 'show', branch, index: branchIds.indexOf(branch.id) })
 }
 
 function pushBranchStep(writer: SessionWriter, direction: Direction, step: Omit<BranchStep, 'edits' | 'to'>): void {
@@ -93,7 +102,9 @@ function reopen(writer: SessionWriter, step: BranchStep): void {
 
 /** The newest branch step in this direction, unless an edit of the current branch comes first. */
 function nextBranchStep(session: Session, direction: Direction): BranchStep | undefined {
-  const step = session.branchSteps?.findLast(({ to }) => to === direction)
+  const isPossible = ({ does, branch }: BranchStep): boolean =>
+    does !== 'show' || session.branches[branch.id]?.parent === session.current
+  const step = session.branchSteps?.findLast((one) => one.to === direction && isPossible(one))
   return step && isDue(step, currentBranch(session)) ? step : undefined
 }
 
@@ -106,7 +117,7 @@ function isDue(step: BranchStep, current: Branch): boolean {
   if (step.to === 'undo') return existedThen && editsNow <= editsThen
   // Redoing a closing: the branch must be on the screen, and have as many edits as when it was reopened.
   if (step.does === 'close') return step.branch.id === current.id && editsNow === editsThen
-  // Redoing a creation: all earlier edits must be redone first, as far as they still can be.
+  // Reopening or showing a branch: all earlier edits must be redone first, as far as they still can be.
   const areEarlierEditsRedone = existedThen && editsNow >= editsThen
   return areEarlierEditsRedone || current.redo.length === 0
 }
