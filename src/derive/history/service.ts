@@ -29,18 +29,39 @@ export interface Level {
   readonly wanted: number
 }
 
-/** The figures of a period's levels. */
+/** The lowest count of a period's shortfalls. If it is 0, these are the figures of the outages. */
+export interface LowestService {
+  readonly serving: number
+  /** If the app was scaled meanwhile, what it wanted for the longest part of `totalMs`. */
+  readonly wanted: number
+  readonly firstMs: number
+  /** How often the app fell to this count, and how long it stayed there in all. */
+  readonly times: number
+  readonly totalMs: number
+}
+
+/** An app's service in a period. A shortfall that is under way at the period's start counts from there. */
 export interface ServiceSummary {
+  /** Null if there was no shortfall. */
+  readonly lowest: LowestService | null
+  /** The start of the first shortfall, and the number of shortfalls. */
+  readonly firstFallMs: number | null
+  readonly falls: number
   /** The time without any instance, and the time with too few, which includes the former. */
   readonly downMs: number
   readonly shortMs: number
+  /** Wanted instances that did not serve, times the milliseconds. It includes those that had not started yet. */
+  readonly missedInstanceMs: number
+  /** The range of the count, also while the app was waiting or being scaled. */
   readonly fewest: number
   readonly most: number
   /** How many were wanted while the fewest served, and for how long. If the app was scaled then, the longest part. */
   readonly wanted: number
   readonly fewestMs: number
-  /** At the period's end. An app that is down is also short. */
+  /** The period's end, and the state then. An app that is down is also short. */
+  readonly toMs: number
   readonly serving: number
+  readonly finalWanted: number
   readonly isDown: boolean
   readonly isShort: boolean
 }
@@ -97,21 +118,45 @@ export function serviceIn(
   return [...levels, level]
 }
 
-export function summarize(levels: readonly Level[]): ServiceSummary {
-  const last = levels.at(-1) ?? { fromMs: 0, toMs: 0, ...NO_SERVICE }
-  const fewest = levels.reduce((least, { serving }) => Math.min(least, serving), last.serving)
-  const lowest = levels.filter(({ serving }) => serving === fewest)
+/** The number of unbroken periods that some levels form. */
+function countPeriods(levels: readonly Level[]): number {
+  return levels.filter(({ fromMs }, index) => fromMs !== levels[index - 1]?.toMs).length
+}
+
+function lowestAmong(levels: readonly Level[]): LowestService | null {
+  const serving = levels.reduce((least, level) => Math.min(least, level.serving), Infinity)
+  const lowest = levels.filter((level) => level.serving === serving)
+  const [first] = lowest
+  if (!first) return null
   const msByWanted = new Map<number, number>()
   for (const { wanted, fromMs, toMs } of lowest) msByWanted.set(wanted, (msByWanted.get(wanted) ?? 0) + toMs - fromMs)
-  const [wanted = 0, fewestMs = 0] = [...msByWanted].sort(([, a], [, b]) => b - a)[0] ?? []
+  const [wanted = 0] = [...msByWanted].sort(([, a], [, b]) => b - a)[0] ?? []
+  return { serving, wanted, firstMs: first.fromMs, times: countPeriods(lowest), totalMs: durationOf(lowest) }
+}
+
+/** The levels must be in order of time, and may have gaps. */
+export function summarize(levels: readonly Level[]): ServiceSummary {
+  const last = levels.at(-1) ?? { fromMs: 0, toMs: 0, ...NO_SERVICE }
+  const short = levels.filter(isShort)
+  const fewest = lowestAmong(levels)
   return {
-    downMs: durationOf(levels.filter(isDown)),
-    shortMs: durationOf(levels.filter(isShort)),
-    fewest,
+    lowest: lowestAmong(short),
+    firstFallMs: short[0]?.fromMs ?? null,
+    falls: countPeriods(short),
+    downMs: durationOf(short.filter(isDown)),
+    shortMs: durationOf(short),
+    missedInstanceMs: levels
+      .filter(({ serving, wanted }) => serving < wanted)
+      .reduce((total, { fromMs, toMs, serving, wanted }) => total + (wanted - serving) * (toMs - fromMs), 0),
+    fewest: fewest?.serving ?? 0,
     most: levels.reduce((most, { serving }) => Math.max(most, serving), 0),
-    wanted,
-    fewestMs,
+    wanted: fewest?.wanted ?? 0,
+    fewestMs: durationOf(
+      levels.filter(({ serving, wanted }) => serving === fewest?.serving && wanted === fewest.wanted),
+    ),
+    toMs: last.toMs,
     serving: last.serving,
+    finalWanted: last.wanted,
     isDown: isDown(last),
     isShort: isShort(last),
   }

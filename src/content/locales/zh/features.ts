@@ -37,6 +37,7 @@ import result from './result.ts'
 import runs from './runs.ts'
 import schedulerMessages from './schedulerMessages.ts'
 import search from './search.ts'
+import service from './service.ts'
 import sharedRun from './sharedRun.ts'
 import stateMeanings from './stateMeanings.ts'
 import stepCaption from './stepCaption.ts'
@@ -85,6 +86,7 @@ export default {
   runs,
   schedulerMessages,
   search,
+  service,
   sharedRun,
   stateMeanings,
   stepCaption,
