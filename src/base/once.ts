@@ -10,3 +10,13 @@ export function withLazyFields<T extends object, F extends Record<string, () => 
     Object.defineProperty(target, key, { enumerable: true, get: once(compute) })
   return target as Omit<T, keyof F> & { readonly [Key in keyof F]: ReturnType<F[Key]> }
 }
+
+/** Like React's `useMemo`: computes a value again only if its inputs differ from those of the last call. */
+export function lastValueCache<T>() {
+  let last: { readonly inputs: readonly unknown[]; readonly value: T } | undefined
+  return (inputs: readonly unknown[], compute: () => T): T => {
+    if (last?.inputs.length !== inputs.length || last.inputs.some((input, index) => input !== inputs[index]))
+      last = { inputs, value: compute() }
+    return last.value
+  }
+}

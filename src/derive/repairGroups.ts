@@ -1,7 +1,7 @@
 /** An event on several hosts, such as a rack that loses power, has one repair. */
 import { TRAITS } from '#model/actions/traits.ts'
-import { hostOf } from './overview/hostGroups.ts'
-import { groupBy } from './overview/context.ts'
+import { hostOf } from './cluster/hostGroups.ts'
+import { groupBy } from '#base/collections.ts'
 import { scanOf } from './overview/overview.ts'
 import type { UntimedAction } from './repairs.ts'
 import type { TraceMoment } from './trace/moment.ts'

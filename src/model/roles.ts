@@ -38,3 +38,8 @@ export function baseComponentOf(id: string): string {
 export function matchesComponent(name: unknown, component: string): boolean {
   return name === component || (component.startsWith('driver:') && name === baseComponentOf(component))
 }
+
+/** In BCS, the lane `daemons` stands for the process daemons, the processes that they start, and their package registry. */
+export function isDaemonRole(role: Role): boolean {
+  return role === 'daemon' || role === 'process' || role === 'registry'
+}

@@ -5,7 +5,7 @@ import { sharesText, standingsOf } from '../contest/standings.ts'
 import type { Workload } from '../history/types.ts'
 import { historiesOf } from '../overview/facts.ts'
 import { scanOf } from '../overview/overview.ts'
-import { Phrases } from '../overview/phrases.ts'
+import { Phrases } from '../text/phrases.ts'
 import type { Formats } from '../text/whyText.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 

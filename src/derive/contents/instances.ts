@@ -1,11 +1,10 @@
 /** Counts tasks as instances, and reads the tasks that a launch, a kill, a status update or an agent's report names. */
-import { getOrAdd } from '#base/collections.ts'
+import { getOrAdd, groupBy, unique } from '#base/collections.ts'
 import { asObjects, asText, memberAt } from '#base/json.ts'
 import type { DiagramRow } from '../diagram/types.ts'
 import { stepAt, workloadOwner } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
-import { groupBy, unique } from '../overview/context.ts'
-import { oneTaskPerInstance } from '../overview/facts.ts'
+import { oneTaskPerInstance } from '../history/census.ts'
 import { cargoOf, frameworkOf, payloadOf } from '../records/cargo.ts'
 import type { ContentsContext, Instances, ReportContents, StatusContents, TaskContents } from './types.ts'
 

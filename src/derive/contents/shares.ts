@@ -9,7 +9,7 @@ import { drfOrderForGrant, explainPrecedence, type RankedFramework, type SorterN
 import { quotaAt } from '../drf/quota.ts'
 import { stepAt } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
-import { groupBy } from '../overview/context.ts'
+import { groupBy } from '#base/collections.ts'
 import { agentsAt, seriesIndex } from '../trace/seriesIndex.ts'
 import { receivingFramework } from './offers.ts'
 import type { ContentsContext, Rival, SharesContents } from './types.ts'

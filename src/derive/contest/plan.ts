@@ -1,12 +1,11 @@
 /** Chooses the rows of a phase, where Next stops, and when its split is stated. */
-import { getOrAdd } from '#base/collections.ts'
+import { getOrAdd, groupBy } from '#base/collections.ts'
 import { max } from 'd3'
 import { drfOrderForGrant } from '../drf/order.ts'
 import { serviceIn } from '../history/service.ts'
 import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
 import type { Task } from '../history/types.ts'
 import type { PlaybackStop } from '../overview/chapter.ts'
-import { groupBy } from '../overview/context.ts'
 import { historiesOf } from '../overview/facts.ts'
 import { completionsOf } from '../overview/rows/completion.ts'
 import { planRows, type RowPlan } from '../overview/rows/plan.ts'

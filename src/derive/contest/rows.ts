@@ -1,9 +1,9 @@
 /** Writes the rows of a phase: the offers that a team uses, each with its decision, and the tasks that end. */
-import { getOrAdd } from '#base/collections.ts'
+import { getOrAdd, groupBy, unique } from '#base/collections.ts'
 import { sum } from 'd3'
-import type { Caption, OverviewRow } from '../overview/chapter.ts'
-import { eventsUntil, groupBy, ordinalsUntil, tasksOf, unique } from '../overview/context.ts'
-import { type Phrases, truncateCaption } from '../overview/phrases.ts'
+import { type Caption, type Phrases, truncateCaption } from '../text/phrases.ts'
+import type { OverviewRow } from '../overview/chapter.ts'
+import { eventsUntil, ordinalsUntil, tasksOf } from '../history/steps.ts'
 import { rowsOfPlan } from '../overview/rows/rows.ts'
 import type { RowContext } from '../overview/rows/rowTexts.ts'
 import { activeOrderEntries, decisionOfRound, explainOrder, orderForGrant } from '../overview/rows/shares.ts'

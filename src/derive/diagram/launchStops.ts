@@ -1,6 +1,6 @@
 /** Where a launch has completed each of its numbered steps: at the record that a click on the number selects. */
 import { sort } from 'd3'
-import { chaptersOfLaunch } from '../overview/launchChapters.ts'
+import { chaptersOfLaunch } from '../overview/facts.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import type { ChapterLog } from '../overview/scan/types.ts'
 import { rowsAndStopsOf } from '../overview/stops.ts'

@@ -1,6 +1,6 @@
 /** Below the Overview the page opens one chapter at a time. A figure has the rows of several, in the order of arrival. */
 import { sort, sum } from 'd3'
-import { unique } from '../overview/context.ts'
+import { unique } from '#base/collections.ts'
 import { diagramModelOf } from '../diagram/diagram.ts'
 import { mergedLanes, overviewLanes } from '../diagram/lanes.ts'
 import type { DiagramBody, DiagramRow, Lane } from '../diagram/types.ts'

@@ -6,7 +6,7 @@
  * the truth: the process is `dead`, or it lives, either `cutOff` from the master or `stillRunning` although given up.
  * A workload is an app, a pod or a batch job. Its `counts` are steps too, with its numbers of instances.
  */
-import { partitionPoint } from '#base/search.ts'
+import { lastAtMost, partitionPoint } from '#base/search.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { Cursor } from '../view.ts'
 import type {
@@ -152,3 +152,17 @@ export function isForgotten({ workload, acceptOrdinal }: Task, ordinal: number):
 /** Whether the newest version of a workload only restarts the one before. */
 export const isRestartAt = ({ versions }: Workload, ordinal: number): boolean =>
   stepAt(versions, ordinal)?.cause === 'restart'
+
+/** The entries of an ascending list of ordinals that are not after the cursor. */
+export function ordinalsUntil(ordinals: readonly number[], cursor: number): readonly number[] {
+  return (ordinals.at(-1) ?? -1) <= cursor ? ordinals : ordinals.slice(0, lastAtMost(ordinals, cursor) + 1)
+}
+
+export function eventsUntil<T extends { ordinal: number }>(events: readonly T[], cursor: number): readonly T[] {
+  const count = partitionPoint(0, events.length, (index) => (events[index] as T).ordinal <= cursor)
+  return count === events.length ? events : events.slice(0, count)
+}
+
+export function tasksOf(events: readonly { readonly task?: Task }[]): readonly Task[] {
+  return events.flatMap(({ task }) => task ?? [])
+}

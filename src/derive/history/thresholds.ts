@@ -38,3 +38,6 @@ export const MIN_AGENTS_OF_DATA_CENTRE = 300
 
 /** A deployment is stuck if its new instances all serve, and it has waited this long for old ones to stop. */
 export const STUCK_MS = 10_000
+
+/** A shorter wait for an offer gets no note. */
+export const NEGLIGIBLE_WAIT_MS = 50

@@ -3,6 +3,7 @@
  * simulator's log of records. Everything that changes is stored as an append-only list of steps, each valid until the
  * next. No step depends on a later record, so the steps up to the playback position (cursor) never reveal the future.
  */
+import type { ActionName } from '#model/actions/actions.ts'
 import type { Why } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import type { Action } from '#model/scenario/document.ts'
@@ -332,4 +333,11 @@ export interface Wait extends RecordStamp {
   readonly facts: WhyFacts
   /** The last moment at which the cause was found: `explain` at this record and time gives `why` and `facts`. */
   readonly diagnosedAt: RecordStamp
+}
+
+/** A user's action as the trace records it. If the simulator could not perform it, `impossible` says why. */
+export interface ActionBody {
+  readonly do: ActionName
+  readonly impossible?: string
+  readonly [key: string]: unknown
 }

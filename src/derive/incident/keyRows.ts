@@ -8,8 +8,8 @@
  *         /web running  10 11 12   or the status that the crash has held up
  */
 import type { DiagramRow } from '../diagram/types.ts'
-import { chaptersOfLaunch } from '../overview/launchChapters.ts'
-import { isHeldStatus } from '../overview/rows/arrows.ts'
+import { chaptersOfLaunch } from '../overview/facts.ts'
+import { isHeldStatus } from '../overview/rowTopic.ts'
 import { runIndex } from '../records/runIndex.ts'
 import type { IncidentPlan } from './incident.ts'
 import { ownRows } from './openRows.ts'

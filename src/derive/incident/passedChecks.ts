@@ -1,7 +1,7 @@
 /** Completes the label of a passed health check: how long it took, and how many instances have recovered with it. */
 import type { DiagramRow } from '../diagram/types.ts'
 import { IN_FLIGHT_MS, stepAt } from '../history/steps.ts'
-import { roundedTime } from '../overview/phrases.ts'
+import { roundedTime } from '../text/phrases.ts'
 import type { Result } from '../result/types.ts'
 import { isPassedCheck } from './launches.ts'
 import { lengthOf } from './reportedWaits.ts'

@@ -1,7 +1,7 @@
 /** The waits in a result's breakdown that are long enough for a row. The diagram uses their names and lengths. */
 import type { DiagramRow } from '../diagram/types.ts'
 import { IN_FLIGHT_MS } from '../history/steps.ts'
-import { roundedTime } from '../overview/phrases.ts'
+import { roundedTime } from '../text/phrases.ts'
 import type { Result, ResultPhase } from '../result/types.ts'
 import { downloadsIn, hasKind, LONG_PAUSE_MS } from './rowFacts.ts'
 import type { Wording } from './types.ts'

@@ -1,7 +1,7 @@
 import type { FeatureWords } from '#content/locales/words.ts'
 import type { DiagramBody, DiagramRow } from '../diagram/types.ts'
 import type { Chapter } from '../overview/chapter.ts'
-import type { Phrases } from '../overview/phrases.ts'
+import type { Phrases } from '../text/phrases.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { ViewOptions } from '../view.ts'

@@ -1,8 +1,8 @@
 /** Puts the answer to "what if it were lost?" into words. */
 import type { Words } from '#content/locales/words.ts'
 import { JITTER_MS, type Launch, type LossAnswer } from '#model/loss.ts'
-import { Phrases, roundedTime } from '../overview/phrases.ts'
-import { lossSentences } from '../overview/lines/lossText.ts'
+import { Phrases, roundedTime } from '../text/phrases.ts'
+import { lossSentences } from '../text/lossText.ts'
 
 export interface AnswerText {
   readonly verdict: 'onTime' | 'later' | 'never' | 'notAtAll' | 'unknown'

@@ -1,5 +1,5 @@
 import { losesMessage } from '#model/actions/traits.ts'
-import { isFault } from '../overview/scan/actions.ts'
+import { isFault } from '../overview/facts.ts'
 import type { Moment } from './moment.ts'
 
 /** Playback pauses at a message that the user has chosen to lose, whose chapter may have nothing to sum up yet. */

@@ -2,11 +2,11 @@
  * The input of the code that describes a chapter of the Overview (one cause and its outcome), and small helpers for
  * reading it. An ordinal is the index of a trace record, and a workload is an app or a job.
  */
-import { pushTo } from '#base/collections.ts'
-import { lastAtMost, partitionPoint } from '#base/search.ts'
+import { unique } from '#base/collections.ts'
+import { eventsUntil, tasksOf } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
 import type { Owner } from '../trace/owners.ts'
-import type { Phrases } from './phrases.ts'
+import type { Phrases } from '../text/phrases.ts'
 import type { Scan } from './scan/scan.ts'
 import type { ChapterEvent, ChapterLog, WorkloadLog } from './scan/types.ts'
 
@@ -25,20 +25,6 @@ export interface OverviewContext {
 export interface LineContext extends OverviewContext {
   /** The chapter's events up to the playback position, oldest first. */
   readonly events: readonly ChapterEvent[]
-}
-
-/** The entries of an ascending list of ordinals that are not after the cursor. */
-export function ordinalsUntil(ordinals: readonly number[], cursor: number): readonly number[] {
-  return (ordinals.at(-1) ?? -1) <= cursor ? ordinals : ordinals.slice(0, lastAtMost(ordinals, cursor) + 1)
-}
-
-export function eventsUntil<T extends { ordinal: number }>(events: readonly T[], cursor: number): readonly T[] {
-  const count = partitionPoint(0, events.length, (index) => (events[index] as T).ordinal <= cursor)
-  return count === events.length ? events : events.slice(0, count)
-}
-
-export function tasksOf(events: readonly { readonly task?: Task }[]): readonly Task[] {
-  return events.flatMap(({ task }) => task ?? [])
 }
 
 /** The distinct agents, frameworks or messages that some events are about. */
@@ -73,14 +59,4 @@ export function lastProgressOrdinal(scan: Scan, chapter: ChapterLog, cursor: num
 /** A workload that is no app, such as a batch job, has an empty id and belongs to its framework as a whole. */
 export function ownerOfWorkload({ framework, id }: WorkloadLog): Owner {
   return { framework, app: id === '' ? null : id }
-}
-
-export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): ReadonlyMap<K, readonly [T, ...T[]]> {
-  const groups = new Map<K, [T, ...T[]]>()
-  for (const item of items) pushTo(groups, keyOf(item), item)
-  return groups
-}
-
-export function unique<T>(items: Iterable<T>): T[] {
-  return [...new Set(items)]
 }

@@ -7,7 +7,7 @@
 import { failureKind, isLaunchFailure } from '#model/failureKind.ts'
 import type { Task } from '../history/types.ts'
 import type { AgentOutage, EndReason } from './lostTasks.ts'
-import type { Phrases } from './phrases.ts'
+import type { Phrases } from '../text/phrases.ts'
 
 /** What a status update says about a task. */
 export interface Report {

@@ -1,8 +1,7 @@
 /** Which tasks have stopped serving in the master's view, when, and why. `endWording.ts` puts the reason into words. */
 import { masterStateAt } from '../history/instances.ts'
-import { endCauseOfStep, stepAt, stepsUntil } from '../history/steps.ts'
+import { endCauseOfStep, ordinalsUntil, stepAt, stepsUntil } from '../history/steps.ts'
 import type { EndCause, Task, TaskStep } from '../history/types.ts'
-import { ordinalsUntil } from './context.ts'
 import type { Scan } from './scan/scan.ts'
 
 export type AgentOutage = 'maintenance' | 'shutdown' | 'unreachable'

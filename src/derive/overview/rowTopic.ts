@@ -1,5 +1,6 @@
 /** What a row tells, without its names and figures. Playback passes quickly over a topic that it has shown before. */
-import type { PlaybackStop } from './chapter.ts'
+import { LAUNCH_STEP } from '../trace/launchStep.ts'
+import type { OverviewArrow, OverviewRow, PlaybackStop } from './chapter.ts'
 import type { RowPlan } from './rows/plan.ts'
 import { beginsWave } from './rows/waves.ts'
 import { EVENT_TRAITS, type EventKind } from './scan/eventKinds.ts'
@@ -38,3 +39,12 @@ export function rowTopic(scan: Scan, chapter: ChapterLog, { kind, events, folded
   const variant = update?.state ?? (kind === 'decline' && round?.accepts.length === 0 ? 'all' : '')
   return `${workload?.kind ?? 'cluster'} ${kind} ${variant}`
 }
+
+/** A new instance's TASK_RUNNING that an outage has held up on the agent. It goes on with step 10. */
+export const isHeldStatus = ({
+  events,
+  hops,
+  taskState,
+}: Pick<Partial<OverviewRow>, 'events' | 'taskState'> & {
+  readonly hops: readonly Pick<OverviewArrow, 'step'>[]
+}): boolean => events?.kind === 'status' && taskState === 'TASK_RUNNING' && hops[0]?.step === LAUNCH_STEP.updateToMaster

@@ -12,10 +12,9 @@
  */
 import { min } from 'd3'
 import { memoizePerTrace } from '../trace/perTrace.ts'
-import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
+import { NEGLIGIBLE_WAIT_MS, NORMAL_WAIT_MS } from '../history/thresholds.ts'
 import { isQueue, keepsFailing } from '../why/relaunching.ts'
-import { eventsUntil } from './context.ts'
-import { NEGLIGIBLE_WAIT_MS } from './rows/derivedEvents.ts'
+import { eventsUntil } from '../history/steps.ts'
 import { isKind } from './scan/eventKinds.ts'
 import type { Scan } from './scan/scan.ts'
 import type { ChapterLog } from './scan/types.ts'

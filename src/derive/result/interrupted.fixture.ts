@@ -3,7 +3,7 @@ import { sampleProcess } from '#model/actions/samples.ts'
 import { withAction } from '#model/scenario/edit.ts'
 import { range } from 'd3'
 import { historyOf } from '../history/history.ts'
-import { LAUNCH_STEP } from '../overview/launchStep.ts'
+import { LAUNCH_STEP } from '../trace/launchStep.ts'
 import { after, pauseAfter, START, submit } from './result.fixture.ts'
 
 const container = (name: string) => ({ name, resources: { cpus: 0.5, mem: 64 }, exec: { command: { shell: 'serve' } } })

@@ -1,6 +1,6 @@
 import { behaviourInEnvironment } from '#model/process.ts'
 import type { Workload } from '../history/types.ts'
-import type { Phrases } from '../overview/phrases.ts'
+import type { Phrases } from '../text/phrases.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { appAt } from '../trace/seriesIndex.ts'
 import { processesOf } from '../why/behavior.ts'

@@ -2,8 +2,8 @@
 import type { Words, TextsOf } from '#content/locales/words.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import { whyImpossibleAt } from '#model/errors/refusal.ts'
-import { actionRemark } from '../overview/actionRemarks.ts'
-import { Phrases } from '../overview/phrases.ts'
+import { actionRemark } from '../text/actionRemarks.ts'
+import { Phrases } from '../text/phrases.ts'
 import type { RunIndex } from '../records/runIndex.ts'
 
 type Described<Key = keyof TextsOf<'chapterActions'>> = Key extends `about.${infer Name}` ? Name : never

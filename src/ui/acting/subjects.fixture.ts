@@ -2,7 +2,7 @@
 import { chainAt } from '#derive/charts/chain.ts'
 import { stepAt } from '#derive/history/steps.ts'
 import { momentAt } from '#derive/moment/moment.ts'
-import { Phrases } from '#derive/overview/phrases.ts'
+import { Phrases } from '#derive/text/phrases.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { DEFAULT_VIEW, type ViewOptions } from '#derive/view.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'

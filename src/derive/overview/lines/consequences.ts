@@ -4,7 +4,8 @@
  * framework or message that it is about, and its `ordinal` is the index of its trace record.
  */
 import { losesMessage } from '#model/actions/traits.ts'
-import { type LineContext, subjectsOf, tasksOf } from '../context.ts'
+import { type LineContext, subjectsOf } from '../context.ts'
+import { tasksOf } from '../../history/steps.ts'
 import { clusterEventParams, durationRange, eventExplanation, noticeKindOf } from '../rows/clusterRows.ts'
 import { type ClusterEventKind, EVENT_TRAITS, isKind } from '../scan/eventKinds.ts'
 import type { ChapterEvent } from '../scan/types.ts'

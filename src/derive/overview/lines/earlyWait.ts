@@ -13,7 +13,8 @@
 import type { Why } from '#model/explanation.ts'
 import { isLaunchPhase, isObstacle } from '../../waits/causeClasses.ts'
 import { NORMAL_WAIT_MS } from '../../history/thresholds.ts'
-import { lastProgressOrdinal, ordinalsUntil } from '../context.ts'
+import { lastProgressOrdinal } from '../context.ts'
+import { ordinalsUntil } from '../../history/steps.ts'
 import { diagnoseAt, type SampledWait, sampledWaitsInChapter } from '../waits.ts'
 import type { ChapterQuery } from './reportedWait.ts'
 

@@ -1,7 +1,7 @@
 import type { WorkloadLineParts } from './line.ts'
 import { isObstacle } from '../../waits/causeClasses.ts'
-import { nonEmptyTexts } from '../phrases.ts'
-import { shortCauseText } from './why.ts'
+import { nonEmptyTexts } from '../../text/phrases.ts'
+import { shortCauseText } from '../../text/shortCauseText.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** A continued chapter (`scan/continuations.ts`) still names what it has waited for: "…; waited: no agent has 2 CPUs". */

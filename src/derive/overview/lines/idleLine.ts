@@ -6,8 +6,9 @@
  */
 import { lastAtMost } from '#base/search.ts'
 import type { Task } from '../../history/types.ts'
-import { type OverviewContext, unique } from '../context.ts'
-import { type Phrases, nonEmptyTexts } from '../phrases.ts'
+import type { OverviewContext } from '../context.ts'
+import { unique } from '#base/collections.ts'
+import { type Phrases, nonEmptyTexts } from '../../text/phrases.ts'
 import { equalSharesCaption, firstOrderOf } from '../rows/shares.ts'
 import type { OfferRound } from '../scan/offers.ts'
 import type { Scan } from '../scan/scan.ts'

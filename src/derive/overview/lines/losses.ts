@@ -1,7 +1,7 @@
 /** Adds what came of a lost message to the line of the action that lost it, and to that of the launch that it hit. */
 import { isExpectedMessage } from '#model/actions/losses.ts'
 import { lossEffectsAt } from '../../recovery/effects.ts'
-import { completionText, lossSentences, lossText } from './lossText.ts'
+import { completionText, lossSentences, lossText } from '../../text/lossText.ts'
 import { isPartOfLaunch, lastOrdinalOfLaunch, launchChapterOf, launchOfChapter } from '../launches.ts'
 import { findMessage } from '../../recovery/messages.ts'
 import type { LineContext } from '../context.ts'

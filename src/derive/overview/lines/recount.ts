@@ -1,9 +1,9 @@
 /** A finished chapter keeps the count of its last moment. A result that quotes the chapter needs the current count. */
 import { censusAt, headcountOf } from '../../history/census.ts'
 import { serviceAt } from '../../history/service.ts'
-import { stepAt } from '../../history/steps.ts'
-import { eventsUntil, type OverviewContext } from '../context.ts'
-import { truncateCaption } from '../phrases.ts'
+import { eventsUntil, stepAt } from '../../history/steps.ts'
+import type { OverviewContext } from '../context.ts'
+import { truncateCaption } from '../../text/phrases.ts'
 import { withLossInLaunch } from './losses.ts'
 import { workloadLine } from './workloadLine.ts'
 import { workloadContext } from './workloadStatus.ts'

@@ -1,10 +1,9 @@
 /** Gives each shortfall of service to one chapter, so that a summary tells every outage, and tells it once. */
-import { getOrAdd, pushTo } from '#base/collections.ts'
+import { getOrAdd, groupBy, pushTo } from '#base/collections.ts'
 import { durationOf, serviceOutagesOf, type Shortfall, shortfallsOf } from '../../history/service.ts'
 import { NORMAL_WAIT_MS } from '../../history/thresholds.ts'
 import type { Workload } from '../../history/types.ts'
 import type { Cursor } from '../../view.ts'
-import { groupBy } from '../context.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog } from '../scan/types.ts'
 

@@ -9,7 +9,7 @@
 import { formatResources, type Resource, scalarMilli } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { cpusAndMemoryText } from '../../text/amounts.ts'
-import type { Caption } from '../chapter.ts'
+import type { Caption } from '../../text/phrases.ts'
 import { type LineContext, type OverviewContext, subjectsOf } from '../context.ts'
 import type { EventKind } from '../scan/eventKinds.ts'
 

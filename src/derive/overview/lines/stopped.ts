@@ -5,10 +5,9 @@
  * `moment` is the point of the run that is described, and an ordinal is the index of a trace record.
  */
 import { endedTasksAt } from '../../history/endedTasks.ts'
-import { IN_FLIGHT_MS } from '../../history/steps.ts'
+import { IN_FLIGHT_MS, tasksOf } from '../../history/steps.ts'
 import type { EndStep } from '../../history/types.ts'
 import { countStatement, countText } from '../../text/censusText.ts'
-import { tasksOf } from '../context.ts'
 import { quoteMesosStatus } from '../endWording.ts'
 import { countsAt, taskStepAt, versionAt } from '../facts.ts'
 import { type EndReason, lostTask } from '../lostTasks.ts'

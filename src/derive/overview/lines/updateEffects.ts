@@ -1,7 +1,7 @@
 /** Says where an accepted update of an app does something else than it seems to. */
 import { asObjects, fieldOf, memberAt } from '#base/json.ts'
 import type { FieldChange } from '#model/trace/causes.ts'
-import { unique } from '../context.ts'
+import { unique } from '#base/collections.ts'
 import { countsAt, versionCreatedBy } from '../facts.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 

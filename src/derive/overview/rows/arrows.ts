@@ -10,19 +10,19 @@
  *     4 to 8    an app is submitted, a second offer (5) is accepted (6), and the task travels to its executor
  *     9 to 12   a status update travels back to the client
  */
-import { shownStepOf } from '../../trace/launchStep.ts'
+import { LAUNCH_STEP, shownStepOf } from '../../trace/launchStep.ts'
 import { getOrAdd } from '#base/collections.ts'
 import { memberAt } from '#base/json.ts'
 import type { LaneId, OverviewArrow, OverviewRow } from '../chapter.ts'
-import { ordinalsUntil, type OverviewContext } from '../context.ts'
-import { countsAt } from '../facts.ts'
-import { isDaemonRole } from '../lanes.ts'
-import { LAUNCH_STEP } from '../launchStep.ts'
+import { isHeldStatus } from '../rowTopic.ts'
+import { ordinalsUntil } from '../../history/steps.ts'
+import type { OverviewContext } from '../context.ts'
+import { countsAt, onlyAddsInstances } from '../facts.ts'
+import { isDaemonRole } from '#model/roles.ts'
 import { hasLargeRounds } from '../scan/contests.ts'
 import { EVENT_TRAITS } from '../scan/eventKinds.ts'
 import { hostOfComponent } from '../scan/latestChapters.ts'
 import type { ChapterLog } from '../scan/types.ts'
-import { onlyAddsInstances } from './launchSteps.ts'
 import type { RowContext } from './rowTexts.ts'
 
 type Fate = OverviewArrow['fate']
@@ -84,15 +84,6 @@ function stepNumber(context: RowContext, sentOrdinal: number): number | null {
 
 const isAccepted = (answer: OverviewRow | undefined): boolean =>
   answer?.events?.kind === 'accept' || Boolean(answer?.accepts?.length)
-
-/** A new instance's TASK_RUNNING that an outage has held up on the agent. It goes on with step 10. */
-export const isHeldStatus = ({
-  events,
-  hops,
-  taskState,
-}: Pick<Partial<OverviewRow>, 'events' | 'taskState'> & {
-  readonly hops: readonly Pick<OverviewArrow, 'step'>[]
-}): boolean => events?.kind === 'status' && taskState === 'TASK_RUNNING' && hops[0]?.step === LAUNCH_STEP.updateToMaster
 
 /**
  * Removes the step numbers that would confuse a reader who follows a launch from top to bottom, except a held status's:

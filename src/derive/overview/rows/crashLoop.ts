@@ -6,9 +6,9 @@
  * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  */
 import { isTerminal } from '#model/taskState.ts'
-import { countStepsUntil } from '../../history/steps.ts'
-import { eventsUntil, type OverviewContext, tasksOf } from '../context.ts'
-import { launchKey } from '../facts.ts'
+import { countStepsUntil, eventsUntil, tasksOf } from '../../history/steps.ts'
+import type { OverviewContext } from '../context.ts'
+import { launchKey } from '../../history/census.ts'
 import { NO_MESSAGES, type Scan } from '../scan/scan.ts'
 import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 

@@ -18,7 +18,7 @@ import { type DeclineReason, declineReasonFinder } from '../../declineReason.ts'
 import { filterDurations, filterRoles } from '../../history/filters.ts'
 import { runIndex } from '../../records/runIndex.ts'
 import { filterRoleSentence, filterSentence } from '../../text/filterText.ts'
-import { nonEmptyTexts } from '../phrases.ts'
+import { nonEmptyTexts } from '../../text/phrases.ts'
 import { demandAt, type OfferRound } from '../scan/offers.ts'
 import { type RowContext, type RowTexts, rowTexts } from './rowTexts.ts'
 

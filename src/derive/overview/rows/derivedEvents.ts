@@ -10,11 +10,11 @@
  * button stops at each event, unless that `isSkippedByNext`.
  */
 import { max } from 'd3'
-import { NORMAL_WAIT_MS } from '../../history/thresholds.ts'
+import { NEGLIGIBLE_WAIT_MS, NORMAL_WAIT_MS } from '../../history/thresholds.ts'
 import { lastAtMost } from '#base/search.ts'
 import type { Task } from '../../history/types.ts'
 import { isBeingDeployed } from '../../why/waitCause.ts'
-import { eventsUntil, ordinalsUntil } from '../context.ts'
+import { eventsUntil, ordinalsUntil } from '../../history/steps.ts'
 import { countsAt, endCauseOf, hasEnded, hasTooFewRunning } from '../facts.ts'
 import { EVENT_TRAITS, type EventKind, isKind } from '../scan/eventKinds.ts'
 import type { OfferRound } from '../scan/offers.ts'
@@ -22,9 +22,6 @@ import { NO_MESSAGES, type Scan } from '../scan/scan.ts'
 import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 import { downloadEndMs } from './downloads.ts'
 import { diagnoseAt } from '../waits.ts'
-
-/** A shorter wait for an offer gets no note. */
-export const NEGLIGIBLE_WAIT_MS = 50
 
 type OptionalNote = ChapterEvent | null
 

@@ -5,7 +5,7 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { lastAtMost } from '#base/search.ts'
-import type { Phrases } from '../phrases.ts'
+import type { Phrases } from '../../text/phrases.ts'
 import { type EventKind, isClusterKind, isKind } from '../scan/eventKinds.ts'
 import { clusterRow } from './clusterRows.ts'
 import { killAgainRow, killRow } from './killRows.ts'

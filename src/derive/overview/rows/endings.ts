@@ -1,11 +1,11 @@
 /** Reads from a tracked status update why its task ends. `cursor` is the index of the last trace record shown. */
 import type { TaskStatus } from '#model/messages/objects.ts'
-import { endCauseOfStep } from '../../history/steps.ts'
+import { endCauseOfStep, ordinalsUntil } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
-import { ordinalsUntil, type OverviewContext } from '../context.ts'
+import type { OverviewContext } from '../context.ts'
 import { isHiddenByExercise, type Report, reportText, VAGUE_CAUSES } from '../endWording.ts'
 import { taskStepAt } from '../facts.ts'
-import { LAUNCH_STEP } from '../launchStep.ts'
+import { LAUNCH_STEP } from '../../trace/launchStep.ts'
 import { agentOutageAt } from '../lostTasks.ts'
 import type { TrackedUpdate } from '../scan/types.ts'
 

@@ -2,10 +2,10 @@
  * Writes the texts for the rows of the Overview in which a scheduler asks to kill tasks: why it does, and what became of
  * the request if it never reaches an executor. An ordinal is the index of a trace record.
  */
-import { stepAt } from '../../history/steps.ts'
+import { ordinalsUntil, stepAt } from '../../history/steps.ts'
 import type { EndCause, Task } from '../../history/types.ts'
-import { ordinalsUntil } from '../context.ts'
-import { countsAt, endCauseOf, instanceCount, isKilledOnReturn, isServing, taskStepAt } from '../facts.ts'
+import { countsAt, endCauseOf, isKilledOnReturn, isServing, taskStepAt } from '../facts.ts'
+import { instanceCount } from '../../history/census.ts'
 import type { ChapterEvent } from '../scan/types.ts'
 import { lastEventOf } from './plan.ts'
 import { type RowContext, type RowTexts, rowTexts } from './rowTexts.ts'

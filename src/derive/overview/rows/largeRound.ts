@@ -1,6 +1,6 @@
 /** The offers and answers of a large round, in which one row stands for the messages of all frameworks. */
 import { firstGrantIndex } from '../../drf/order.ts'
-import { unique } from '../context.ts'
+import { unique } from '#base/collections.ts'
 import type { OfferRound } from '../scan/offers.ts'
 import { type RowContext, type RowTexts, rowTexts } from './rowTexts.ts'
 import { activeOrderEntries, firstOrderOf } from './shares.ts'

@@ -1,5 +1,6 @@
 import { acceptedTasks } from '../context.ts'
-import { countsAt, instanceCount, versionCreatedBy } from '../facts.ts'
+import { countsAt, versionCreatedBy } from '../facts.ts'
+import { instanceCount } from '../../history/census.ts'
 import type { ChapterLog } from '../scan/types.ts'
 
 /**

@@ -1,6 +1,8 @@
 /** Counts a row's lost messages, and corrects its caption, which assumes that they arrive and that their sender is up. */
-import type { Caption, OverviewRow } from '../chapter.ts'
-import { ordinalsUntil, unique } from '../context.ts'
+import type { Caption } from '../../text/phrases.ts'
+import type { OverviewRow } from '../chapter.ts'
+import { ordinalsUntil } from '../../history/steps.ts'
+import { unique } from '#base/collections.ts'
 import { type EventKind, isKind } from '../scan/eventKinds.ts'
 import type { RowContext } from './rowTexts.ts'
 

@@ -4,7 +4,7 @@
  * Source: task_status_update_manager.cpp, timeout and resume.
  */
 import { textsIn } from '#model/trace/messageParts.ts'
-import { LAUNCH_STEP } from '../launchStep.ts'
+import { LAUNCH_STEP } from '../../trace/launchStep.ts'
 import type { Scan } from '../scan/scan.ts'
 import { CROSSING_MS } from '../scan/statuses.ts'
 import type { ChapterEvent } from '../scan/types.ts'

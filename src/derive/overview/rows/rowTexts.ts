@@ -1,8 +1,8 @@
 /** The input and the output of the functions that write the texts for one row of the Overview's sequence diagram. */
 import type { Task } from '../../history/types.ts'
-import type { Caption, OverviewRow } from '../chapter.ts'
+import type { Caption, OptionalTexts, ParamsFor, Phrases, TextKey } from '../../text/phrases.ts'
+import type { OverviewRow } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
-import type { OptionalTexts, ParamsFor, Phrases, TextKey } from '../phrases.ts'
 import type { EventKind } from '../scan/eventKinds.ts'
 import type { ChapterEvent } from '../scan/types.ts'
 import type { RowPlan } from './plan.ts'

@@ -8,7 +8,7 @@
  * The DRF sorters form a tree, with roles as inner nodes and frameworks as leaves. So the shares that decide between
  * two frameworks are those of their roles, unless both are in the same role.
  */
-import { getOrAdd } from '#base/collections.ts'
+import { getOrAdd, unique } from '#base/collections.ts'
 import { indexedAllocationAt } from '../../drf/allocationIndex.ts'
 import type { Decision } from '../../drf/decision.ts'
 import {
@@ -22,9 +22,8 @@ import {
 } from '../../drf/order.ts'
 import { skipReasonOf } from '../../drf/skips.ts'
 import { memoizePerTrace } from '../../trace/perTrace.ts'
-import type { Caption } from '../chapter.ts'
-import { type OverviewContext, unique } from '../context.ts'
-import type { Phrases } from '../phrases.ts'
+import type { Caption, Phrases } from '../../text/phrases.ts'
+import type { OverviewContext } from '../context.ts'
 import type { OfferRound } from '../scan/offers.ts'
 
 /** A framework that the allocator skips for these reasons wants no offers, and is left out of the order. */

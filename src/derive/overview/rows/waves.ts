@@ -1,6 +1,7 @@
 /** The rounds (waves) of an upgrade. Each begins with the kill of old instances. */
 import { TRANSIT_MS } from '../../history/steps.ts'
-import { instanceCount, taskStepAt, versionCreatedBy } from '../facts.ts'
+import { instanceCount } from '../../history/census.ts'
+import { taskStepAt, versionCreatedBy } from '../facts.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 import type { RowContext } from './rowTexts.ts'

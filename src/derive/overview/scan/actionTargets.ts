@@ -4,13 +4,13 @@ import { actsOn } from '#model/actions/traits.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
-import type { Task } from '../../history/types.ts'
+import type { ActionBody, Task } from '../../history/types.ts'
 import { hasEnded } from '../facts.ts'
 import { hostOfComponent } from './latestChapters.ts'
 import { appOfAction, groupOfAction } from './requests.ts'
 import type { Scan } from './scan.ts'
 import { tasksOfExecutor } from './tasks.ts'
-import type { ActionBody, WorkloadLog } from './types.ts'
+import type { WorkloadLog } from './types.ts'
 
 /** `addAgent` has a whole definition where other actions have an id. */
 export const agentIdOf = ({ agent }: ActionBody): string => String(fieldOf(agent, 'id') ?? agent)

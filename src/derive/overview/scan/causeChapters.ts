@@ -7,7 +7,7 @@ import { type Candidates, decisionOrdinal, drainsOf, soleCause } from '../../his
 import { lastContactChange, outageCandidates, returnCandidates, returnedAgentOf } from '../../history/contact.ts'
 import type { Task } from '../../history/types.ts'
 import { endCauseOf, isKilledOnReturn, taskStepAt } from '../facts.ts'
-import { LAUNCH_STEP } from '../launchStep.ts'
+import { LAUNCH_STEP } from '../../trace/launchStep.ts'
 import type { Scan } from './scan.ts'
 import type { ChapterLog } from './types.ts'
 

@@ -2,9 +2,10 @@
  * The same action on several agents in one millisecond has one chapter. Released links name a chapter for each action,
  * so every such id stays in `chaptersById`.
  */
-import { hostOf, isSameButForHost } from '../hostGroups.ts'
+import { hostOf, isSameButForHost } from '../../cluster/hostGroups.ts'
 import type { Scan } from './scan.ts'
-import type { ActionBody, ChapterLog } from './types.ts'
+import type { ActionBody } from '../../history/types.ts'
+import type { ChapterLog } from './types.ts'
 
 export const wasCarriedOut = (action: ActionBody | null): boolean => action?.impossible === undefined
 

@@ -5,7 +5,8 @@
  */
 import { agentOf, baseComponentOf } from '#model/roles.ts'
 import type { Scan } from './scan.ts'
-import type { ActionBody, ChapterLog } from './types.ts'
+import type { ActionBody } from '../../history/types.ts'
+import type { ChapterLog } from './types.ts'
 
 /** The two kinds of components that register with the master. */
 export type MemberKind = 'agent' | 'framework'

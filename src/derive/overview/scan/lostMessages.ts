@@ -13,7 +13,8 @@ import { chapterOfCause } from './causeChapters.ts'
 import type { EventKind } from './eventKinds.ts'
 import { hostOfComponent, linkIdOf } from './latestChapters.ts'
 import type { Scan } from './scan.ts'
-import type { ActionBody, ChapterLog, NewEvent } from './types.ts'
+import type { ActionBody } from '../../history/types.ts'
+import type { ChapterLog, NewEvent } from './types.ts'
 
 /** The master pings each agent from a component `observer:AGENT`. Marathon sends its checks to `task:ID`. */
 const OBSERVER_PREFIX = 'observer:'

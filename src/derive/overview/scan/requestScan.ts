@@ -15,7 +15,8 @@ import { countsAt, hasEnded, versionAt } from '../facts.ts'
 import { beginNextChapter, hasWorkload, resolveCurrentChapter } from './chapters.ts'
 import { appsOfBulkAction } from './requests.ts'
 import type { Scan } from './scan.ts'
-import type { ActionBody, ChapterLog, WorkloadLog } from './types.ts'
+import type { ActionBody } from '../../history/types.ts'
+import type { ChapterLog, WorkloadLog } from './types.ts'
 
 export function scanRequest(scan: Scan, ordinal: number): void {
   if (scan.senderOf(ordinal) !== 'client') return

@@ -8,7 +8,7 @@ import { listOf } from '#base/json.ts'
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import { podSummary } from '#model/marathon/podDocument.ts'
 import { appsOfGroup, idOfDefinition } from '../../trace/owners.ts'
-import type { ActionBody } from './types.ts'
+import type { ActionBody } from '../../history/types.ts'
 
 /** The collection and the rest of a path: `apps` and `/web/tasks/ID` for `/v2/apps/web/tasks/ID`. */
 const APP_ROUTE = /^\/v2\/(apps|pods|queue)(\/.*)?$/

@@ -6,7 +6,6 @@
  * an app or a batch job. A `ChapterLog` or `WorkloadLog` is what the scan has collected about a chapter or workload.
  * All lists are in ordinal order, and only grow.
  */
-import type { ActionName } from '#model/actions/actions.ts'
 import type { Why } from '#model/explanation.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
@@ -18,13 +17,6 @@ import type { Scan } from './scan.ts'
 import type { WorkloadLog } from './workloads.ts'
 
 export type { ChapterLog, WorkloadLog }
-
-/** A user's action as the trace records it. If the simulator could not perform it, `impossible` says why. */
-export interface ActionBody {
-  readonly do: ActionName
-  readonly impossible?: string
-  readonly [key: string]: unknown
-}
 
 /** A set of equal tasks that is submitted as part of a batch job. */
 export interface JobPart {

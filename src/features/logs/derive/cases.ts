@@ -12,7 +12,8 @@
  */
 import { pushTo } from '#base/collections.ts'
 import type { Say, TextsOf } from '#content/locales/words.ts'
-import type { Caption, Chapter } from '#derive/overview/chapter.ts'
+import type { Caption } from '#derive/text/phrases.ts'
+import type { Chapter } from '#derive/overview/chapter.ts'
 import { CAUSES, STEP, type Step, byPriority } from '#features/logs/model/causes.ts'
 import { adviceFor, nextLogFor, stepFor } from '#features/logs/model/patterns/advice.ts'
 import { unmetConstraints } from '#features/logs/model/quotedConstraints.ts'

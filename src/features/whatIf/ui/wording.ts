@@ -1,7 +1,7 @@
 /** Values, times and notes as the view writes them. */
 import { type FeatureWords, MINUTES_FROM_MS, type Words } from '#content/locales/words.ts'
 import { scanOf } from '#derive/overview/overview.ts'
-import { Phrases } from '#derive/overview/phrases.ts'
+import { Phrases } from '#derive/text/phrases.ts'
 import { afterText } from '#derive/result/change.ts'
 import { sizeText } from '#derive/text/amounts.ts'
 import type { Note } from '#features/whatIf/derive/circumstances.ts'

@@ -2,7 +2,7 @@
 import type { FeatureWords } from '#content/locales/words.ts'
 import { type Both, forBothSides } from '#derive/compare/chapters.ts'
 import { editsBetween } from '#derive/compare/edits.ts'
-import { Phrases, roundedTime } from '#derive/overview/phrases.ts'
+import { Phrases, roundedTime } from '#derive/text/phrases.ts'
 import type { Action } from '#model/scenario/document.ts'
 import type { Branch } from '#store/session/session.ts'
 import { createContext, use, useMemo } from 'react'

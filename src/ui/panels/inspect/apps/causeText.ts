@@ -1,7 +1,7 @@
 import type { Words } from '#content/locales/words.ts'
 import type { Workload } from '#derive/history/types.ts'
-import { shortCauseText } from '#derive/overview/lines/why.ts'
-import { Phrases } from '#derive/overview/phrases.ts'
+import { shortCauseText } from '#derive/text/shortCauseText.ts'
+import { Phrases } from '#derive/text/phrases.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { waitCauseAt } from '#derive/waits/waits.ts'
 

@@ -5,13 +5,11 @@ import { outageFaultsOn, type Run } from '../history/faults.ts'
 import { historyOf } from '../history/history.ts'
 import { usesDockerExecutor } from '../history/launches.ts'
 import { stepAt } from '../history/steps.ts'
-import type { Component } from '../history/types.ts'
-import { whyTranslator } from '../text/factText.ts'
+import type { ActionBody, Component } from '../history/types.ts'
+import { whyTranslator } from './factText.ts'
 import { hasNoFailover } from '../why/connections.ts'
 import { registrationAt } from '../why/registrations.ts'
-import { eventsUntil, type OverviewContext } from './context.ts'
 import type { Phrases } from './phrases.ts'
-import type { ActionBody } from './scan/types.ts'
 
 /** Empty if the action at this record has no remark, or the remark does not hold for the cluster as it was then. */
 export function actionRemark(run: Run, phrases: Phrases, ordinal: number): string {
@@ -25,13 +23,6 @@ export function actionRemark(run: Run, phrases: Phrases, ordinal: number): strin
   if (crashed && hasNoFailover({ trace: run.trace, scenario: run.scenario, ordinal }, crashed))
     return whyTranslator(phrases.words)('why.noFailover')
   return phrases.tOrEmpty(`about.${action.do}`, { scheduler: phrases.framework(String(action['framework'] ?? '')) })
-}
-
-/** The remark about a chapter's action, if it holds for all its hosts. */
-export function chapterRemark({ scan, phrases, chapter, cursor }: OverviewContext): string {
-  const remark = actionRemark(scan, phrases, chapter.firstOrdinal)
-  const others = eventsUntil(chapter.joinedActions, cursor)
-  return others.every(({ ordinal }) => actionRemark(scan, phrases, ordinal) === remark) ? remark : ''
 }
 
 /** Whether the master's messages do not arrive at an agent. */

@@ -12,11 +12,11 @@
 import type { Why } from '#model/explanation.ts'
 import { INSUFFICIENT, insufficientResource, SCALARS, type ScalarName } from '#model/shortages.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
-import type { Workload } from '../../history/types.ts'
-import { sizeText } from '../../text/amounts.ts'
-import { parsePortDemand, togetherText } from '../../text/whyText.ts'
-import type { Diagnosis } from '../../why/explain.ts'
-import type { Phrases } from '../phrases.ts'
+import type { Workload } from '../history/types.ts'
+import { sizeText } from './amounts.ts'
+import { parsePortDemand, togetherText } from './whyText.ts'
+import type { Diagnosis } from '../why/explain.ts'
+import type { Phrases } from './phrases.ts'
 
 type Shortage = (typeof INSUFFICIENT)[ScalarName] | 'ClusterFull'
 

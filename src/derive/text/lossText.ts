@@ -2,8 +2,8 @@
 import type { Params, TextsOf } from '#content/locales/words.ts'
 import type { Launch, LossEffects, Repair, Stall } from '#model/loss.ts'
 import { agentOf } from '#model/roles.ts'
-import { shortCauseText } from './why.ts'
-import { nonEmptyTexts, type OptionalTexts, type Phrases, roundedTime } from '../phrases.ts'
+import { shortCauseText } from './shortCauseText.ts'
+import { nonEmptyTexts, type OptionalTexts, type Phrases, roundedTime } from './phrases.ts'
 
 export function lossText({ words }: Phrases, key: keyof TextsOf<'lossEffects'>, params: Params = {}): string {
   return words.say(words.sentencesOf('lossEffects')[key], params)

@@ -1,9 +1,9 @@
 /**
- * Translates the texts of the run's summary (the Overview), and formats the names, amounts and lists in them. It builds
+ * Translates the texts of chapters and results, and formats the names, amounts and lists in them. It builds
  * on `words`, the basic formats of the user's language: `say` fills in a text's placeholders, `series` joins items as
  * "a, b, c", `list` joins them as "a, b and c", and `gap` separates sentences.
  */
-import { getOrAdd } from '#base/collections.ts'
+import { getOrAdd, groupBy, unique } from '#base/collections.ts'
 import { naturalOrder } from '#base/naturalOrder.ts'
 import { translatedRefusal } from '#content/locales/refusalText.ts'
 import type { Params, PlaceholderNames, Say, Sentence as Template, Value, TextsOf } from '#content/locales/words.ts'
@@ -11,13 +11,10 @@ import type { ActionRefusal } from '#model/errors/refusal.ts'
 import { quantities, resourcesOf } from '#model/resources.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import type { Task } from '../history/types.ts'
-import { amountText } from '../text/amounts.ts'
-import { frameworkName } from '../text/names.ts'
-import type { Formats } from '../text/whyText.ts'
-import type { Caption } from './chapter.ts'
-import { groupBy, unique } from './context.ts'
-import { oneTaskPerInstance } from './facts.ts'
-import type { WorkloadLog } from './scan/types.ts'
+import { amountText } from './amounts.ts'
+import { frameworkName } from './names.ts'
+import type { Formats } from './whyText.ts'
+import { oneTaskPerInstance } from '../history/census.ts'
 
 type Texts = TextsOf<'chapters'> &
   TextsOf<'chapterActions'> &
@@ -164,7 +161,7 @@ export class Phrases {
   }
 
   /** An app's id, or the framework's name for tasks that belong to no app. */
-  nameOf({ id, framework }: WorkloadLog): string {
+  nameOf({ id, framework }: { readonly id: string; readonly framework: string }): string {
     return id || frameworkName(framework)
   }
 
@@ -272,4 +269,12 @@ export const roundedTime = (phrases: Phrases, ms: number): string => phrases.dur
 
 export function repeatsTitle(title: string, sentence: string): boolean {
   return title.toLowerCase().includes(sentence.replace(/[.。]$/, '').toLowerCase())
+}
+
+/** A headline, and at most three sentences that explain it. */
+export interface Caption {
+  readonly headline: string
+  readonly sentences: readonly string[]
+  /** A general rule, without figures of the run. A result shows it last. */
+  readonly rule?: string
 }
