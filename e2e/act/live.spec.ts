@@ -238,7 +238,7 @@ test.describe('a live cluster', () => {
     await server.stop()
     const [output, link] = [
       ['run', '-', '--format', 'jsonl'],
-      ['link', '-'],
+      ['link', '-', '--no-redact'],
     ].map((words) => headless(words, session))
     expect(output).toContain('"task":"hello","agent":"private-')
     expect(output).toContain('"state":"TASK_FINISHED"')

@@ -16,18 +16,13 @@ describe.skipIf(process.platform === 'win32')('a documented command in a checkou
     expect(['index.html', 'sw.js', 'assets'].filter((name) => !existsSync(path.join(root, 'dist', name)))).toEqual([])
   })
 
-  it('npm start serves the page and the live cluster', async () => {
-    await whileServing('PORT=0 HOST=localhost npm start', root, async (url) => {
+  it('npm start serves the page and the live cluster on localhost, whatever HOST is', async () => {
+    await whileServing('PORT=0 HOST=127.0.0.2 npm start', root, async (url) => {
+      expect(new URL(url).hostname).toBe('localhost')
       expect(await textAt(url)).toContain('name="mesoscope-live"')
       expect(JSON.parse(await textAt(new URL('v2/apps', url)))).toEqual({ apps: [] })
       expect(await textAt(new URL('docs/', url))).toContain('href="guide.html"')
     })
-  })
-
-  // The invalid port ends the command before it listens.
-  it('npm start says when HOST chose the address', async () => {
-    await expect(run('HOST=localhost PORT=70000 npm start')).rejects.toThrow('from the environment variable HOST')
-    await expect(run('HOST=localhost PORT=70000 npm start -- --host localhost')).rejects.not.toThrow('variable HOST')
   })
 
   it('the server for a classroom has the page, but no live cluster', async () => {

@@ -70,7 +70,9 @@ describe('the arguments of the library', () => {
   ])('are checked: %#', (call, message) => expect(call).toThrow(message))
 
   it('are not repeated in errors', async () => {
-    const link = await simulate(withActions({ ...SCENARIO.actions[0], app: SECRET_APP })).link()
+    const link = await simulate(withActions({ ...SCENARIO.actions[0], app: SECRET_APP })).link(undefined, {
+      redact: false,
+    })
     const text = JSON.stringify(SECRET_APP)
     for (const input of [link, text, text.slice(0, -1), `env:\n  A: ${MARKER}`]) {
       const error = await Promise.resolve(input)

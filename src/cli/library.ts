@@ -10,6 +10,7 @@ import { attributeFlagWarnings } from '#model/warnings/attributes.ts'
 import { scenarioWarnings } from '#model/warnings/scenario.ts'
 import type { Warning } from '#model/warnings/warning.ts'
 import { BUILT_IN } from '#content/scenarios/index.ts'
+import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { jsonLine, recordAt } from '#model/trace/decode.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import { positionOf } from '#model/link/moment.ts'
@@ -176,10 +177,15 @@ export class Simulation {
     return Array.from({ length: this.count }, (_, i) => `${jsonLine(this.trace, i)}\n`).join('')
   }
 
-  /** The fragment that opens the page with this run, at record `i` if given. */
-  async link(i?: number): Promise<string> {
+  /**
+   * The fragment that opens the page with this run, at record `i` if given. Values that can hold secrets are replaced,
+   * unless `redact` is false.
+   */
+  async link(i?: number, options: { readonly redact?: boolean } = {}): Promise<string> {
+    checkOptions(options, ['redact'], 'boolean')
+    const document = options.redact === false ? this.scenario : redactForSharing(this.scenario).document
     const position = i === undefined ? null : positionOf(this.trace, this.record(i).i)
-    const link = await encodeLink({ document: this.scenario, position }, deflate)
+    const link = await encodeLink({ document, position }, deflate)
     if (!link.ok) throw new RangeError(link.error.message)
     return link.value
   }

@@ -22,15 +22,15 @@ export function checkChoice(what: string, value: unknown, known: readonly string
     throw new RangeError(`${formatArg(value)}: there is no such ${what}; ${hint(value, known)}`)
 }
 
-/** All options of the library are numbers. Their ranges are checked where they are used. */
-export function checkOptions(options: unknown, known: readonly string[]): void {
+/** All `known` options must have the given type. Ranges are checked where the options are used. */
+export function checkOptions(options: unknown, known: readonly string[], type: 'number' | 'boolean' = 'number'): void {
   if (!isPlainObject(options))
     throw new TypeError(`options: expected an object with ${known.join(' or ')}, found ${formatArg(options)}`)
   for (const [key, value] of Object.entries(options)) {
     if (!known.includes(key)) throw new TypeError(`${formatArg(key)}: there is no such option; ${hint(key, known)}`)
-    if (value !== undefined && value !== null && typeof value !== 'number')
+    if (value !== undefined && value !== null && typeof value !== type)
       throw new TypeError(
-        `${key}: expected a number, found ${typeof value === 'string' ? 'a string' : formatArg(value)}`,
+        `${key}: expected a ${type}, found ${typeof value === 'string' ? 'a string' : formatArg(value)}`,
       )
   }
 }

@@ -140,6 +140,7 @@ describe('bad input', () => {
     [['run', '#/d/AAAA'], /link/],
     [['fly'], /fly: there is no such command/],
     [['bench', 'allocator'], /bench: an installed package has no benchmarks/],
+    [['link', 'first-app', '--redact', '--no-redact'], /--no-redact: it cannot be used with --redact/],
     [['link', 'first-app', '--at', '999999'], /--at: the run has only \d+ records/],
     [['sweep', 'first-app', '--seeds', '1..3', '--find', 'count('], /--find: at \d+/],
     [['explain', 'first-app'], /--app/],
@@ -270,7 +271,7 @@ describe('input above the limits', () => {
       app: { id: `/app-${i}`, cmd: `echo ${Math.sin(i)} ${Math.cos(i)} ${Math.tan(i)}`, cpus: 0.1, mem: 32 },
     }))
     const scenario = { version: 1, agents: [{ id: 'a' }], frameworks: [{ id: 'm', kind: 'marathon' }], actions: apps }
-    await shell.run('link', shell.file('apps.json', { ...scenario, untilMs: 2000 }))
+    await shell.run('link', '--no-redact', shell.file('apps.json', { ...scenario, untilMs: 2000 }))
     const link = shell.out.trim()
     expect(link.length).toBeGreaterThan(4096)
     expect(await shell.run('run', link)).toBe(0)

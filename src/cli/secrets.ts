@@ -1,14 +1,20 @@
-/** Implements `--redact` for the commands that print a scenario. Without it, they warn about likely secrets. */
-import { likelySecretsIn, redactForSharing } from '#content/scenarios/redaction.ts'
+/** Implements `--redact` and `--no-redact`. Standard error names the places of values, never the values. */
+import { redactForSharing } from '#content/scenarios/redaction.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Replacement } from '#model/secrets/redact.ts'
 import { abbreviateNames } from '#model/import/note.ts'
 import type { Args } from './args.ts'
 import type { CommandOption } from './command.ts'
-import { printNote } from './cliError.ts'
+import { CliError, printNote } from './cliError.ts'
 
 export const REDACT: CommandOption = {
   about: 'replace every text that the run does not need, such as variables, credentials and commands',
+}
+
+/** The options of a command that makes links. */
+export const LINK_REDACTION: Readonly<Record<string, CommandOption>> = {
+  redact: { about: `${REDACT.about}; this is the default` },
+  'no-redact': { about: 'keep the original values, including any passwords' },
 }
 
 const MAX_PLACES = 50
@@ -24,21 +30,25 @@ function printPlaces(heading: string, places: readonly Replacement[]): void {
   if (places.length > MAX_PLACES) printNote(`  and ${places.length - MAX_PLACES} more`)
 }
 
-/** Names the places of likely secrets on standard error, never their values. */
-export function warnOfSecrets(document: ScenarioDocument, remedy: string): void {
-  printPlaces(`warning: the output contains likely secrets; ${remedy}:`, likelySecretsIn(document))
+export function warnOfSecrets(document: ScenarioDocument): void {
+  const likelySecrets = redactForSharing(document).replaced.filter(({ isLikelySecret }) => isLikelySecret)
+  printPlaces('warning: the output contains likely secrets; --redact replaces them:', likelySecrets)
 }
 
-/** The document to print. Standard error lists what was replaced and what remains, or else the likely secrets. */
-export function documentToShare(document: ScenarioDocument, { flags }: Args): ScenarioDocument {
-  if (!flags.has('redact')) {
-    warnOfSecrets(document, '--redact replaces them')
-    return document
-  }
+/** Returns the redacted document, and lists what was replaced and what remains. */
+export function redactAndReport(document: ScenarioDocument, heading = 'note: replaced:'): ScenarioDocument {
   const { replaced, remaining, document: redacted } = redactForSharing(document)
-  printPlaces('note: replaced:', replaced)
+  printPlaces(heading, replaced)
   const { hosts, apps, images, uris } = remaining
   for (const [what, names] of Object.entries({ 'host names': hosts, 'app ids': apps, images, addresses: uris }))
     if (names.length > 0) printNote(`note: ${what} remain: ${abbreviateNames(names, MAX_NAMES)}`)
   return redacted
+}
+
+/** The document for a link: redacted, unless the user has passed `--no-redact`. */
+export function documentToShare(document: ScenarioDocument, { flags }: Args): ScenarioDocument {
+  if (flags.has('redact') && flags.has('no-redact')) throw new CliError('--no-redact: it cannot be used with --redact')
+  if (flags.has('no-redact')) return document
+  if (!flags.has('redact') && redactForSharing(document).replaced.length === 0) return document
+  return redactAndReport(document, 'note: replaced these values; --no-redact keeps them:')
 }

@@ -29,16 +29,19 @@ function largeScenario(megabytes: number): string {
   })
 }
 
-it.each([[[]], [['--redact']]])('the file contains the link, with the options %j', async (options) => {
-  const words = ['link', shell.file('app.json', SECRET_APP), '--at', '50', ...options]
-  await shell.run(...words)
-  const link = shell.out.trim()
-  expect(await shell.run(...words, '--html', 'run.html')).toBe(0)
-  expect(linkIn(read('run.html'))).toBe(link)
-  const { position, scenario } = await savedLink()
-  expect(position.ordinal).toBe(50)
-  expect(JSON.stringify(scenario.document).includes(MARKER)).toBe(options.length === 0)
-})
+it.each([[[]], [['--redact']], [['--no-redact']]])(
+  'the file contains the link, with the options %j',
+  async (options) => {
+    const words = ['link', shell.file('app.json', SECRET_APP), '--at', '50', ...options]
+    await shell.run(...words)
+    const link = shell.out.trim()
+    expect(await shell.run(...words, '--html', 'run.html')).toBe(0)
+    expect(linkIn(read('run.html'))).toBe(link)
+    const { position, scenario } = await savedLink()
+    expect(position.ordinal).toBe(50)
+    expect(JSON.stringify(scenario.document).includes(MARKER)).toBe(options.includes('--no-redact'))
+  },
+)
 
 it('a saved web page is a SCENARIO', async () => {
   await shell.run('link', shell.file('app.json', SECRET_APP), '--html', 'run.html')
@@ -62,13 +65,13 @@ it('any text stays inside its attribute', () => {
 })
 
 it('saves a scenario that is too large for a link, up to its own limit', async () => {
-  expect(await shell.run('link', largeScenario(3))).toBe(2)
+  expect(await shell.run('link', largeScenario(3), '--no-redact')).toBe(2)
   expect(shell.problems.at(-1)).toContain('--html')
-  expect(await shell.run('link', 'large.json', '--html', 'run.html')).toBe(0)
+  expect(await shell.run('link', 'large.json', '--no-redact', '--html', 'run.html')).toBe(0)
   expect((await savedLink()).problems).toEqual([])
   expect(await shell.run('import', 'run.html')).toBe(0)
   expect(shell.out.length).toBeGreaterThan(3 * 2 ** 20)
-  expect(await shell.run('link', largeScenario(MAX_WEB_PAGE_MB), '--html', 'run.html')).toBe(2)
+  expect(await shell.run('link', largeScenario(MAX_WEB_PAGE_MB), '--no-redact', '--html', 'run.html')).toBe(2)
   expect(shell.problems.at(-1)).toContain('larger than 32 MB')
 })
 

@@ -3,7 +3,7 @@ import type { Args } from '../args.ts'
 import type { Command } from '../command.ts'
 import { CliError } from '../cliError.ts'
 import { loadScenarioFiles, loadScenarioArg, isLink, parseScenarioOrFail } from '../scenario.ts'
-import { documentToShare, REDACT } from '../secrets.ts'
+import { REDACT, redactAndReport, warnOfSecrets } from '../secrets.ts'
 import { printWarnings } from '../warnings.ts'
 import { print, type CliContext } from '../io.ts'
 
@@ -13,7 +13,9 @@ async function importFiles(args: Args, context: CliContext): Promise<number> {
   const isOneLink = more.length === 0 && isLink(first)
   const { document } = await (isOneLink ? loadScenarioArg(first, context) : loadScenarioFiles(args.values, context))
   printWarnings(document, parseScenarioOrFail(document))
-  await print(`${JSON.stringify(documentToShare(document, args), null, 1)}\n`)
+  const redacts = args.flags.has('redact')
+  if (!redacts) warnOfSecrets(document)
+  await print(`${JSON.stringify(redacts ? redactAndReport(document) : document, null, 1)}\n`)
   return 0
 }
 

@@ -11,7 +11,7 @@ import type { Command } from '../command.ts'
 import { CliError } from '../cliError.ts'
 import { loadScenarioArg, parseScenarioOrFail } from '../scenario.ts'
 import { writeWebPage } from '../webPage.ts'
-import { documentToShare, REDACT } from '../secrets.ts'
+import { documentToShare, LINK_REDACTION } from '../secrets.ts'
 import { printWarnings } from '../warnings.ts'
 import { print, type CliContext } from '../io.ts'
 
@@ -44,13 +44,13 @@ export const LINK: Command = {
   values: 'SCENARIO',
   options: {
     at: { value: 'N', about: 'ordinal of the record at which the page opens' },
-    redact: REDACT,
+    ...LINK_REDACTION,
     html: { value: 'FILE', about: 'write a web page instead: one file that opens without a server' },
   },
   examples: [
     ['link first-app --at 120', 'the fragment, `#…`, to append to the address of the page'],
-    ['link web.json --redact', 'a link without the app’s passwords, for a bug report'],
-    ['link web.json --redact --html run.html', 'a file for someone who has installed nothing'],
+    ['link web.json', 'a link without the app’s passwords, for a bug report'],
+    ['link web.json --html run.html', 'a file for someone who has installed nothing'],
   ],
   run: link,
 }

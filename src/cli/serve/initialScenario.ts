@@ -26,8 +26,8 @@ export async function loadInitialScenario(names: readonly string[], context: Cli
     names.length === 1 ? await loadScenarioArg(name, context) : await loadScenarioFiles(names, context)
   parseScenarioOrFail(document)
   // Keep real cluster data and secrets out of the URL. `base` is the built-in scenario that the document derives from.
-  const isPrivate =
-    base === null && (isImported || hasRunningTasks(document) || redactForSharing(document).replaced.length > 0)
+  const isRealCluster = base === null && (isImported || hasRunningTasks(document))
+  const isPrivate = isRealCluster || redactForSharing(document).replaced.length > 0
   const link = isPrivate ? null : await encodeLink({ document, base }, deflate)
   return { document, fragment: link?.ok ? link.value : '', isLiveShown: !link?.ok }
 }

@@ -10,8 +10,9 @@ import { deflate } from '#cli/deflate.ts'
 import { print, type CliContext } from '#cli/io.ts'
 import { Progress } from '#cli/progress.ts'
 import { loadScenarioArg, parseScenarioOrFail, type LoadedScenario } from '#cli/scenario.ts'
-import { warnOfSecrets } from '#cli/secrets.ts'
+import { documentToShare, LINK_REDACTION } from '#cli/secrets.ts'
 import { printWarnings } from '#cli/warnings.ts'
+import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { makePredicate, type Predicate } from '#features/sweep/analysis/predicate.ts'
 import { positionOfHit, shardOf, shrinkHit, runTrial, type Hit, type Shard } from '#features/sweep/analysis/sweep.ts'
 import { TypoFinder } from '#features/sweep/analysis/unknownNames.ts'
@@ -45,9 +46,10 @@ function parametersOf(args: Args, document: ScenarioDocument): readonly Paramete
   return read.value
 }
 
-async function reportHit({ base }: LoadedScenario, hit: Hit): Promise<void> {
+async function reportHit({ base }: LoadedScenario, hit: Hit, { flags }: Args): Promise<void> {
   const { seed, at, ordinal: record } = hit
-  const link = await encodeLink({ document: hit.document, base, position: positionOfHit(hit) }, deflate)
+  const { document } = flags.has('no-redact') ? hit : redactForSharing(hit.document)
+  const link = await encodeLink({ document, base, position: positionOfHit(hit) }, deflate)
   await print(`${JSON.stringify({ seed, at, link: link.ok ? link.value : '', record })}\n`)
 }
 
@@ -55,7 +57,7 @@ async function sweep(args: Args, context: CliContext): Promise<number> {
   const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO', context), context)
   const document = withDefaultEnd(given.document)
   printWarnings(document, parseScenarioOrFail(document))
-  warnOfSecrets(document, 'give it the output of `import --redact` to share the links')
+  documentToShare(document, args) // Reports the replaced values once. The search itself uses the original ones.
   const { size, seeds } = seedsOf(args)
   const typoCheck = new TypoFinder(args.options.get('find') ?? '')
   const evaluate = predicateOf(args)
@@ -80,7 +82,7 @@ async function sweep(args: Args, context: CliContext): Promise<number> {
     hitGroups.add(outcome.groupKey)
     if (isDuplicate && args.flags.has('distinct')) continue
     progress.clear()
-    await reportHit(given, args.flags.has('shrink') ? runToCompletion(shrinkHit(outcome, predicate)) : outcome)
+    await reportHit(given, args.flags.has('shrink') ? runToCompletion(shrinkHit(outcome, predicate)) : outcome, args)
   }
   progress.clear()
   for (const word of typoCheck.unknownNames()) printNote(`note: --find: no run has ${word}`)
@@ -99,6 +101,7 @@ export const SWEEP: Command = {
     shard: { value: 'I/N', about: 'only every N-th seed, the I-th of them' },
     distinct: { about: 'list similar runs only once' },
     shrink: { about: 'reduce each matching scenario to its necessary parts' },
+    ...LINK_REDACTION,
   },
   examples: [
     [
