@@ -98,7 +98,7 @@ function movesIn({ app, go, type }: Tab, below: (limit: number) => number) {
     return id
   }
   const act = (action: object): void => {
-    if (intents.act(action, 'edit').length === 0) playToOutcome(app)
+    if (intents.act(action, 'edit')) playToOutcome(app)
   }
   const travel = (by: number) => (): null => {
     go(by)

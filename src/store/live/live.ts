@@ -1,7 +1,8 @@
 /** State of the live cluster: the simulation that `mesoscope serve` runs in real time for HTTP clients such as curl. */
 import type { Action } from '#model/scenario/types.ts'
 import { createStore } from 'zustand/vanilla'
-import { currentBranch, type Session } from '../session/session.ts'
+import { hasSeenFuture } from '../session/seen.ts'
+import type { Session } from '../session/session.ts'
 
 /** A program's request to the cluster, such as `POST /v2/apps` by `curl`. */
 export interface LoggedApiRequest {
@@ -22,12 +23,17 @@ export interface LiveClusterState {
   readonly paused: boolean
   /** Whether the server refuses further changes because its run has grown too large. */
   readonly full: boolean
+  /** Whether the connection to the server has broken. The page keeps trying to reconnect. */
+  readonly isDisconnected: boolean
   /** Newest requests, in order of time. */
   readonly requests: readonly LoggedApiRequest[]
   /** Shows the live cluster or returns to its present; null without a live cluster. */
   readonly watch: (() => void) | null
-  /** Performs an action in the live cluster itself; null without a live cluster. */
-  readonly send: ((action: Omit<Action, 'atMs'>) => void) | null
+  /**
+   * Sends actions to the live cluster itself; null without one. Returns false if the server is known to be gone. A notice
+   * reports that, and any later failure. `onPerformed` gets the time of the first action.
+   */
+  readonly send: ((actions: readonly Omit<Action, 'atMs'>[], onPerformed?: (atMs: number) => void) => boolean) | null
 }
 
 export const liveStore = createStore<LiveClusterState>(() => ({
@@ -37,6 +43,7 @@ export const liveStore = createStore<LiveClusterState>(() => ({
   speed: 1,
   paused: false,
   full: false,
+  isDisconnected: false,
   requests: [],
   watch: null,
   send: null,
@@ -50,8 +57,8 @@ export function isLive(
   return shownIn !== null && shownIn.workspace === workspace && shownIn.branch === current
 }
 
-/** Whether the cursor is at the cluster's present, so that the user's actions are sent to the cluster. */
+/** Whether the user's actions are sent to the live cluster. They are, even while paused, until the user steps back. */
 export function isAtPresent(session: Session): boolean {
   const { followsPresent } = liveStore.getState()
-  return isLive(session) && (followsPresent || session.cursor.ordinal >= currentBranch(session).trace.count - 1)
+  return isLive(session) && (followsPresent || !hasSeenFuture(session))
 }

@@ -107,7 +107,7 @@ describe('a page that follows a live cluster', () => {
   ])('shows %s if an action does not reach the server', async (key, fetch) => {
     const { app } = await beside()
     vi.stubGlobal('fetch', fetch)
-    liveStore.getState().send(submitted(0, '/second'))
+    liveStore.getState().send([submitted(0, '/second')])
     await vi.waitFor(() => expect(app.store.getState().notices.at(-1)?.key).toBe(key))
   })
 

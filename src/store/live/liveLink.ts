@@ -21,6 +21,7 @@ const EXTEND_INTERVAL_MS = 1000
 const RECENT_EDIT_MS = 20_000
 const BEFORE_EDIT_MS = 20
 const MAX_REQUESTS = 20
+const UNREACHABLE = { key: 'notice.live.unreachable', params: {}, tone: 'error' } as const
 
 /** `full`: the run is too large for further edits. */
 type Clock = Pick<LiveClusterState, 'now' | 'speed' | 'paused' | 'full'>
@@ -31,6 +32,11 @@ interface ServerState extends Clock {
   /** Whether to show the cluster at once: its scenario is too large or too private to be passed in the URL. */
   readonly shown: boolean
   readonly version?: string
+}
+
+interface ActionsReply {
+  readonly done?: readonly { readonly atMs: number }[]
+  readonly message?: string
 }
 
 /** The service worker may have stored the page of another version, whose simulator can compute another run. */
@@ -79,8 +85,12 @@ export class LiveLink {
   connect(): void {
     listenWhileVisible((source) => this.listenTo(source))
     // The UI calls these through the store: `watch` opens the live cluster, and `send` performs an action on it.
-    liveStore.setState({ watch: () => void this.showCluster(), send: (action) => void this.send(action) })
+    liveStore.setState({
+      watch: () => void this.showCluster(),
+      send: (actions, onPerformed) => this.send(actions, onPerformed),
+    })
     setInterval(() => {
+      if (liveStore.getState().isDisconnected) return
       if (this.isClusterShown) this.mirror.loadIfMissing()
       this.extender.extendIfDue()
     }, EXTEND_INTERVAL_MS)
@@ -103,6 +113,7 @@ export class LiveLink {
       liveStore.setState({ requests: [...liveStore.getState().requests, request].slice(-MAX_REQUESTS) }),
     )
     onEvent('reset', () => this.onReset())
+    source.addEventListener('error', () => liveStore.setState({ isDisconnected: true }))
   }
 
   private onReset(): void {
@@ -116,7 +127,7 @@ export class LiveLink {
     this.serverVersion = version
     const hasMissedReset = clock.now < liveStore.getState().now
     this.setClock(clock)
-    liveStore.setState({ requests: requests.slice(-MAX_REQUESTS) })
+    liveStore.setState({ requests: requests.slice(-MAX_REQUESTS), isDisconnected: false })
     if (hasMissedReset && this.isClusterShown) return this.onReset()
     // The document may have grown during a reload or a lost connection.
     this.mirror.invalidate()
@@ -152,9 +163,13 @@ export class LiveLink {
 
   /** Opens the live cluster in the page, or returns to its present if it is open. */
   private async showCluster(): Promise<void> {
-    const document = await this.app.opener.writer.lifetimes.loadForOpening(this.mirror.load())
+    const { intents, store, opener } = this.app
+    const document = await opener.writer.lifetimes.loadForOpening(this.mirror.load().catch(() => null))
     if (document === 'superseded') return
-    const { intents, store } = this.app
+    if (!document) return intents.notify(UNREACHABLE)
+    // The user may be in a branch of the live cluster, which opening the cluster anew would close.
+    const { shownIn } = liveStore.getState()
+    if (shownIn?.workspace === store.getState().workspace) intents.switchBranch(shownIn.branch)
     for (const { key, n: id } of store.getState().notices) if (key === 'notice.live') intents.dismiss(id)
     const nowMs = document.untilMs ?? this.presentMs // The downloaded document ends at the server's present.
     if (this.isClusterShown) {
@@ -171,12 +186,33 @@ export class LiveLink {
     void playFrom(this.app, hasRecentEdit ? Math.max(0, newestEditMs - BEFORE_EDIT_MS) : nowMs)
   }
 
-  private async send(action: Omit<Action, 'atMs'>): Promise<void> {
+  private send(actions: readonly Omit<Action, 'atMs'>[], onPerformed?: (atMs: number) => void): boolean {
+    const { intents, store } = this.app
+    if (liveStore.getState().isDisconnected) {
+      intents.notify(UNREACHABLE)
+      return false
+    }
+    const { drafts, lifetime } = store.getState()
+    void this.post(actions).then((atMs) => {
+      if (lifetime.aborted) return
+      if (atMs !== null) return onPerformed?.(atMs)
+      // The form has meanwhile closed and cleared its draft.
+      for (const [form, text] of Object.entries({ ...drafts, ...store.getState().drafts })) intents.setDraft(form, text)
+    })
+    return true
+  }
+
+  /** Returns the time of the first action, or null after reporting a failure. */
+  private async post(actions: readonly Omit<Action, 'atMs'>[]): Promise<number | null> {
     const { notify } = this.app.intents
-    const response = await fetch('live/actions', { method: 'POST', body: JSON.stringify(action) }).catch(() => null)
-    if (!response) return notify({ key: 'notice.live.unreachable', params: {}, tone: 'error' })
-    if (response.ok) return
-    const { message = `HTTP ${response.status}` }: { message?: string } = await response.json().catch(() => ({}))
+    const response = await fetch('live/actions', { method: 'POST', body: JSON.stringify(actions) }).catch(() => null)
+    if (!response) {
+      notify(UNREACHABLE)
+      return null
+    }
+    const { done, message = `HTTP ${response.status}` }: ActionsReply = await response.json().catch(() => ({}))
+    if (response.ok && done?.[0]) return done[0].atMs
     notify({ key: 'notice.live.refused', params: { message }, tone: 'error' })
+    return null
   }
 }

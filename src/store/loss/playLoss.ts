@@ -58,8 +58,7 @@ export async function playLoss(
   const actions = actionsWithLoss(document.actions ?? [], action)
   const untilMs = Math.max(document.untilMs ?? 0, answer.resultAtMs + AFTER_RESULT_MS)
   lossStore.setState({ origin: { loss: action, selection: store.getState().selection } })
-  const details = editInNewBranch(opener.writer, { ...document, actions, untilMs }, name)
-  if (details.length > 0) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
+  if (!editInNewBranch(opener.writer, { ...document, actions, untilMs }, name)) return
   playback.seekTime(loss.atMs - 1)
   const atMs = answer.resultAtMs + Math.max(...PAUSE_AFTER_MS)
   const branch = await waitForRecords(opener.writer, { atMs }, { endsOnEdit: true, endsOnSeek: true })

@@ -68,7 +68,7 @@ async function viewer(scenarioId?: string) {
     return { ms, shown, texts: shown.map(({ step, text }) => `${step} ${text}`.trim().replaceAll('\u00a0', ' ')) }
   }
   const begin = (action): void => {
-    expect(app.intents.act(action, 'action')).toEqual([])
+    expect(app.intents.act(action, 'action')).toBe(true)
     playToOutcome(app)
   }
   const act = (action) => {

@@ -21,7 +21,7 @@ async function playground() {
   const overview = () => overviewOf(branch().trace, branch().scenario, WORDS)
   onTestFinished(app.playback.start())
   const ordinal = () => app.store.getState().cursor.ordinal
-  const act = (action) => expect(app.intents.act(action, 'action')).toEqual([])
+  const act = (action) => expect(app.intents.act(action, 'action')).toBe(true)
   const add = (more) => {
     act({ do: 'submitApp', framework: 'marathon', app: { id: '/a', cmd: 'sleep infinity', cpus: 1, mem: 64, ...more } })
     work()

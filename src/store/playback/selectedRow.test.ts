@@ -98,7 +98,7 @@ it('acts at the selected row in a new branch, and stays as it was if the action 
   const { app, session, row, end, branch } = await withAcceptSelected()
   afterSettling(app, WORDS, () => false)
   expect([session().cursor, selectedCursor(session())]).toEqual([end, row])
-  afterSettling(app, WORDS, () => app.intents.act({ do: 'crashMaster' }, 'crash').length === 0)
+  afterSettling(app, WORDS, () => app.intents.act({ do: 'crashMaster' }, 'crash'))
   expect(branch().scenario.actions).toContainEqual(expect.objectContaining({ do: 'crashMaster', atMs: row.at + 1 }))
   expect(session().branchIds).toHaveLength(2)
 })

@@ -33,7 +33,7 @@ it.each([53, 54, 55, 56])('pauses at every outcome, seed %i', async (seed) => {
   app.store.setState(({ settings }) => ({ speed: 16, settings: { ...settings, reducedMotion: seed % 2 === 0 } }))
   onTestFinished(app.playback.start())
   for (const action of ACTIONS) {
-    expect(app.intents.act(action, 'action')).toEqual([])
+    expect(app.intents.act(action, 'action')).toBe(true)
     playToOutcome(app)
     await vi.dynamicImportSettled()
     for (let turn = 0; app.store.getState().playing && turn < 5000; turn += 1) {

@@ -23,11 +23,11 @@ export function applyFix(app: App, changed: ScenarioDocument, name: BranchName, 
   if (changesPast || !isOwnRun || hasSeenFuture(acting)) {
     const actsNow = identicalUntilMs(document, changed) >= Math.floor(acting.cursor.at)
     const fixed = actsNow ? app.intents.leaveOutLater(acting, changed) : { document: changed, leftOut: [] }
-    const issues = openBranch(app, fixed.document, name, { atMs: worksAtMs })
-    if (issues.length === 0) app.opener.writer.setBranch(app.store.getState().current, { leftOut: fixed.leftOut })
+    if (openBranch(app, fixed.document, name, { atMs: worksAtMs }))
+      app.opener.writer.setBranch(app.store.getState().current, { leftOut: fixed.leftOut })
     return
   }
   app.playback.deselectRow()
-  const issues = app.intents.applyAction(withNewActionsAfter(session.cursor, document, changed), name)
-  if (issues.length === 0) playToOutcome(app, { worksAtMs })
+  if (app.intents.applyAction(withNewActionsAfter(session.cursor, document, changed), name))
+    playToOutcome(app, { worksAtMs })
 }

@@ -23,7 +23,7 @@ function watched(part?: 'diagram') {
   const panels = withDeferredUpdates(app.store, part)
   const listener = vi.fn()
   panels.subscribe(listener)
-  const edit = () => expect(app.intents.act({ do: 'crashMaster' }, 'Crash')).toEqual([])
+  const edit = () => expect(app.intents.act({ do: 'crashMaster' }, 'Crash')).toBe(true)
   return { app, work, workOneSlice, seek, edit, panels, listener }
 }
 

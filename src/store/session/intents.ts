@@ -5,10 +5,11 @@
  * simulates from it. The cursor is the user's position in that trace, and an ordinal is the index of a trace record.
  */
 import type { ViewOptions } from '#derive/view.ts'
-import type { Action, ParseIssue } from '#model/scenario/types.ts'
+import type { Action } from '#model/scenario/types.ts'
 import type { BranchName } from './branchName.ts'
 import { type LeaveOutLater, makeLeaveOutLater } from './laterActions.ts'
 import type { OpenPanelsStore } from './openPanels.ts'
+import type { OnRefused } from './refusal.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 import { extendEndedRun, openDocument, switchBranch } from './branches.ts'
 import { currentBranch, cursorAtRecord } from './session.ts'
@@ -30,7 +31,7 @@ export function makeIntents(writer: SessionWriter, panels: OpenPanelsStore) {
   return {
     openDocument: openDocument.bind(null, writer),
 
-    // These four edit the scenario, or return validation issues and change nothing. An edit that would overwrite what
+    // These four edit the scenario, and return false if it refuses (`refusal.ts`). An edit that would overwrite what
     // the user has watched goes into a new branch. `edit` takes effect at the cursor, `editFrom` at a given time.
     // After `act` and `applyAction`, that branch lacks the user's later actions.
     act: act.bind(null, writer, leaveOutLater),
@@ -129,23 +130,28 @@ function setDraft(writer: SessionWriter, form: string, text: string | null): voi
   writer.set({ drafts: text === null ? others : { ...others, [form]: text } })
 }
 
+export interface ActOptions {
+  /** How long the action's consequences may take to begin. */
+  readonly delayMs?: number
+  readonly onRefused?: OnRefused | undefined
+  /** Gets the time at which a live cluster has performed the action. */
+  readonly onPerformed?: (atMs: number) => void
+}
+
 /**
  * Adds an action, such as crashing an agent, to the scenario 1 ms after the cursor. If the page follows a live cluster
- * in real time, sends the action to that cluster instead. `delayMs`: how long its consequences may take to begin.
+ * in real time, sends the action to that cluster instead.
  */
 function act(
   writer: SessionWriter,
   leaveOutLater: LeaveOutLater,
   action: Omit<Action, 'atMs'>,
   newBranchName: BranchName,
-  delayMs = 0,
-): readonly ParseIssue[] {
+  { delayMs, onRefused, onPerformed }: ActOptions = {},
+): boolean {
   const { send } = liveStore.getState()
-  if (send && isAtPresent(writer.session)) {
-    send(action)
-    return []
-  }
+  if (send && isAtPresent(writer.session)) return send([action], onPerformed)
   const { cursor } = writer.session
   const document = withActionAfter(currentBranch(writer.session).document, action, cursor.at, delayMs)
-  return applyAction(writer, leaveOutLater, document, newBranchName)
+  return applyAction(writer, leaveOutLater, document, newBranchName, { onRefused })
 }

@@ -209,7 +209,7 @@ describe('Start again', () => {
     const original = branch().document
     const agents = [same, { ...shrunk, resources: 'cpus:1;mem:1024' }]
     const edited = withoutOrphans({ ...original, agents, frameworks: original.frameworks.slice(0, 1) }).document
-    expect(app.intents.edit(edited, 'edit')).toEqual([])
+    expect(app.intents.edit(edited, 'edit')).toBe(true)
     startAgain(app)
     expect(branch().document).toEqual({ ...original, agents: [same, edited.agents[1]] })
   })

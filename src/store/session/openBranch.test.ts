@@ -17,7 +17,7 @@ it('a branch opened at a moment stands on the record of its own run, not on one 
   const near = nearApp()
   near.app.intents.openDocument(TWO_FRAMEWORKS, { name: 'two', base: null })
   near.work()
-  expect(openBranch(near.app, other, 'other', { position })).toEqual([])
+  expect(openBranch(near.app, other, 'other', { position })).toBe(true)
   // The link codec is loaded before the worker answers.
   await Promise.resolve()
   await new Promise((resolve) => setTimeout(resolve, 0))

@@ -10,6 +10,7 @@ import type { BranchName } from './branchName.ts'
 import { unusedBranchId, createBranch, ifValid, PAUSED_AND_DESELECTED, switchToNewChild } from './branches.ts'
 import { seekToLinkPosition } from '../links/linkPosition.ts'
 import { playToOutcome } from '../playback/outcome.ts'
+import { acceptOrReport } from './refusal.ts'
 import { currentBranch, type Branch, type Cursor } from './session.ts'
 
 export type BranchPosition =
@@ -62,14 +63,14 @@ export function withNewActionsAfter(
   return actions ? { ...changed, actions } : changed
 }
 
-/** Opens the document as a child of the current branch. An invalid one changes nothing; its issues are returned. */
+/** Opens the document as a child of the current branch. Returns false if it is invalid; a notice then says why. */
 export function openBranch(app: App, changed: ScenarioDocument, name: BranchName, target: BranchPosition) {
   const { writer } = app.opener
   const { session } = writer
   const parent = currentBranch(session)
   const isFixInLesson = 'atMs' in target && app.panels.getState().lesson !== null
   const document = isFixInLesson ? withNewActionsAfter(session.cursor, parent.document, changed) : changed
-  return ifValid(document, (parsed) => {
+  const issues = ifValid(document, (parsed) => {
     const divergesAtMs = identicalUntilMs(parent.document, document)
     const cursor = openingCursor(parent, session.cursor, divergesAtMs, target)
     const branch: Branch = {
@@ -84,4 +85,5 @@ export function openBranch(app: App, changed: ScenarioDocument, name: BranchName
     if ('position' in target) void seekToLinkPosition(app.opener, target.position)
     else if ('atMs' in target && target.atMs >= divergesAtMs) playToOutcome(app, { worksAtMs: target.atMs })
   })
+  return acceptOrReport(writer, issues)
 }

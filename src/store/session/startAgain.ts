@@ -86,8 +86,7 @@ export function startAgain(app: App): void {
   intents.compareWith(null)
   intents.select(null)
   if (isLive(session) || sameDocument(restarted, document)) return app.playback.pauseAt(cursor)
-  const details = intents.edit(restarted, name, /* inPlaceId */ id)
-  if (details.length > 0) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
+  if (!intents.edit(restarted, name, /* inPlaceId */ id)) return
   // The run no longer has the change that it was named after, nor a "before" in its parent.
   const naming = parent === null ? { name, made } : restartedName(app.store.getState())
   crossRestart(opener.writer, { editCount: undo.length + 1, ...naming, parent: null, forkedAtMs: null, cursor })

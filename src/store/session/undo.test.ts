@@ -46,7 +46,7 @@ describe('undo', () => {
     const { intents, store, state, branch } = branched()
     intents.undo()
     intents.seek({ ordinal, at: branch().trace.at[ordinal] })
-    expect(intents.act({ do: 'crashAgent' }, 'invalid')).not.toEqual([])
+    expect(intents.act({ do: 'crashAgent' }, 'invalid')).toBe(false)
     expect(canUndoOrRedo(store.getState(), 'redo')).toBe(true)
     intents.act({ do: 'crashAgent', agent: TWO_FRAMEWORKS.agents[0].id }, 'agent')
     expect([state(), canUndoOrRedo(store.getState(), 'redo')]).toEqual([expected, false])

@@ -11,7 +11,5 @@ const AFTER_MS = 60_000
 /** Returns false if the scenario refuses the action; a notice then shows the reason. */
 export function branchWithDecision(app: App, action: Action, name: BranchName): boolean {
   const { document } = currentBranch(app.store.getState())
-  const issues = app.intents.editFrom(withActionAndAftermath(document, action, AFTER_MS), action.atMs, name)
-  if (issues.length > 0) app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
-  return issues.length === 0
+  return app.intents.editFrom(withActionAndAftermath(document, action, AFTER_MS), action.atMs, name)
 }

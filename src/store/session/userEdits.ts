@@ -1,16 +1,18 @@
 /**
  * Applies the user's edits of the scenario without destroying a run that they have watched. For example, a user watches
  * up to 30 s and crashes an agent: we edit the scenario in place. If they first go back to 10 s, the edit would replace
- * what they saw after that, so we put it in a new branch.
+ * what they saw after that, so we put it in a new branch. So we do with every edit of a live cluster, whose document
+ * belongs to the server.
  *
  * A branch is one variant of the scenario with its trace, the list of records that a web worker simulates. An ordinal
- * is an index in the trace. `branch.seen` is the highest ordinal viewed. An edit returns its validation issues.
+ * is an index in the trace. `branch.seen` is the highest ordinal viewed. `refusal.ts` says what an edit returns.
  * The cursor is the playback position. A branch's `document` is its JSON, and `scenario` is the parsed form of that.
  */
 import { forkWithIndexes } from '#derive/trace/perTrace.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs, withAction } from '#model/scenario/edit.ts'
 import type { Action } from '#model/scenario/types.ts'
+import { isLive } from '../live/live.ts'
 import type { BranchName } from './branchName.ts'
 import {
   applyNewEdit,
@@ -22,6 +24,7 @@ import {
   unusedBranchId,
 } from './branches.ts'
 import type { LeaveOutLater } from './laterActions.ts'
+import { acceptOrReport, type OnRefused } from './refusal.ts'
 import { hasSeenFuture } from './seen.ts'
 import { currentBranch, type Branch, type Session } from './session.ts'
 import type { SessionWriter } from './sessionWriter.ts'
@@ -51,7 +54,8 @@ export function withActionAndAftermath(document: ScenarioDocument, action: Actio
  * first edit created as `inPlaceId`, so that its later edits do not each create a branch.
  */
 export function edit(writer: SessionWriter, document: ScenarioDocument, name: BranchName, inPlaceId?: string | null) {
-  const createsBranch = hasSeenFuture(writer.session) && writer.session.current !== inPlaceId
+  const { session } = writer
+  const createsBranch = isLive(session) || (hasSeenFuture(session) && session.current !== inPlaceId)
   return createsBranch ? editInNewBranch(writer, document, name) : editInPlace(writer, document)
 }
 
@@ -62,36 +66,49 @@ function hasSeenRecordsFrom(session: Session, atMs: number): boolean {
 
 /** Applies an edit that takes effect at `atMs`, wherever the cursor is. */
 export function editFrom(writer: SessionWriter, document: ScenarioDocument, atMs: number, name: BranchName) {
-  const createsBranch = hasSeenRecordsFrom(writer.session, atMs)
+  const createsBranch = isLive(writer.session) || hasSeenRecordsFrom(writer.session, atMs)
   return createsBranch ? editInNewBranch(writer, document, name) : editInPlace(writer, document)
 }
 
-/** Applies a document that has gained an action of the user: at the cursor, or else with effect from `fromMs`. */
+export interface ActionOptions {
+  /** When the action takes effect; by default at the cursor. */
+  readonly fromMs?: number
+  readonly onRefused?: OnRefused | undefined
+}
+
+/** Applies a document that has gained an action of the user. */
 export function applyAction(
   writer: SessionWriter,
   leaveOutLater: LeaveOutLater,
   edited: ScenarioDocument,
   name: BranchName,
-  fromMs?: number,
-) {
+  { fromMs, onRefused }: ActionOptions = {},
+): boolean {
   const { session } = writer
-  const createsBranch = fromMs === undefined ? hasSeenFuture(session) : hasSeenRecordsFrom(session, fromMs)
-  if (!createsBranch) {
-    const issues = editInPlace(writer, edited)
-    if (issues.length === 0) setReturnPoint(writer, session.cursor)
-    return issues
+  const changesSeenRecords = fromMs === undefined ? hasSeenFuture(session) : hasSeenRecordsFrom(session, fromMs)
+  if (!changesSeenRecords && !isLive(session)) {
+    const isApplied = editInPlace(writer, edited, onRefused)
+    if (isApplied) setReturnPoint(writer, session.cursor)
+    return isApplied
   }
   const { document, leftOut } = leaveOutLater(session, edited)
-  return ifValid(document, (parsed) => forkAtCursor(writer, { ...parsed, leftOut }, name))
+  const issues = ifValid(document, (parsed) => forkAtCursor(writer, { ...parsed, leftOut }, name))
+  return acceptOrReport(writer, issues, onRefused)
 }
 
-export function editInNewBranch(writer: SessionWriter, document: ScenarioDocument, name: BranchName) {
-  return ifValid(document, (parsed) => forkAtCursor(writer, parsed, name))
+export function editInNewBranch(
+  writer: SessionWriter,
+  document: ScenarioDocument,
+  name: BranchName,
+  onRefused?: OnRefused,
+): boolean {
+  const issues = ifValid(document, (parsed) => forkAtCursor(writer, parsed, name))
+  return acceptOrReport(writer, issues, onRefused)
 }
 
-function editInPlace(writer: SessionWriter, document: ScenarioDocument) {
+function editInPlace(writer: SessionWriter, document: ScenarioDocument, onRefused?: OnRefused): boolean {
   const branch = currentBranch(writer.session)
-  return applyNewEdit(writer, [...branch.undo, branch.document], document)
+  return acceptOrReport(writer, applyNewEdit(writer, [...branch.undo, branch.document], document), onRefused)
 }
 
 /** Copies the current branch at the cursor into a new branch. */
@@ -106,7 +123,8 @@ function forkAtCursor(
   name: BranchName,
 ): void {
   const parent = currentBranch(writer.session)
-  const { cursor } = writer.session
+  const at = Math.min(writer.session.cursor.at, parsed.document.untilMs ?? Infinity)
+  const cursor = at < writer.session.cursor.at ? { at, ordinal: parent.trace.ordinalAt(at) } : writer.session.cursor
   const sameUntilMs = identicalUntilMs(parent.document, parsed.document)
   const unchangedRecordCount = countUnchangedRecords(parent.trace, sameUntilMs)
   // If the edit changes records up to the cursor, the unchanged ones alone would leave nothing to show there. The new

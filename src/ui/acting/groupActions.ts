@@ -44,10 +44,9 @@ function performGroupAction(app: App, words: Words, drafts: ActionGroup, label: 
     // The run is extended as it would be for one of the actions.
     const extended = withActionAfter(document, first as Omit<Action, 'atMs'>, atMs - 1, unnoticedMs(app, first))
     const actions = [...earlier, ...drafts.map((draft) => ({ ...draft, atMs }) as Action)]
-    const details = app.intents.applyAction({ ...extended, actions }, name)
-    if (details.length > 0) app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
-    else followAction(app, words, first, atMs, label)
-    return details.length === 0
+    if (!app.intents.applyAction({ ...extended, actions }, name)) return false
+    followAction(app, words, first, atMs, label)
+    return true
   })
 }
 

@@ -7,10 +7,9 @@ import { openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useRef, useState } from 'react'
 import { Button } from '../widgets/Button.tsx'
 import { useApp, useWords } from '../widgets/context.ts'
-import { useIsLive } from '../widgets/useIsLive.ts'
 import { useFocusWhileOpen } from '../widgets/focus.ts'
 import { useListener } from '../widgets/useListener.ts'
-import { applyEdit, refusalSentence } from './applyEdit.ts'
+import { applyFieldEdit, type Edit } from './applyEdit.ts'
 import { EditField } from './EditField.tsx'
 import styles from './editing.module.css'
 import { draftOfEntry, entryLabel } from './entries.ts'
@@ -36,15 +35,15 @@ function TimeField({ entry }: { readonly entry: TimedEntry }): ReactNode {
   const apply = (text: string, series?: object): string | null => {
     const s = parseAmountField('cpus', text.replace(/\s*[s秒]\s*$/, ''))
     if (s === null) return t('error.time')
-    const issues = applyEdit(app, words, {
+    const edit: Edit = {
       change: (current) => withEntryMoved(current, entry, Math.round(s * 1000)),
       describe: (shown) => shown.t('did.move', { action: entryLabel(shown, document, entry), s }),
       series,
-    })
-    const early = issues.find(({ cause }) => cause?.code === 'agentAddedLater')
-    if (!early) return refusalSentence(words, issues)
-    return t('error.beforeAgent', {
-      action: entryLabel(words, document, { list: 'actions', index: Number(early.path.split('/')[2]) }),
+    }
+    return applyFieldEdit(app, words, edit, ({ cause, path }) => {
+      if (cause?.code !== 'agentAddedLater') return null
+      const action = entryLabel(words, document, { list: 'actions', index: Number(path.split('/')[2]) })
+      return t('error.beforeAgent', { action })
     })
   }
   const next = (by: 1 | -1): string => String(Math.max(0, Math.round(seconds) + by))
@@ -72,7 +71,6 @@ export function ActionCard({ entries, x, y, names, onClose }: ActionCardProps): 
   const { t } = words
   const card = useRef<HTMLDivElement>(null)
   const document = useDocument()
-  const isLiveRun = useIsLive()
   const [chosen, setChosen] = useState(entries[0])
   const entry = entries.includes(chosen) ? chosen : entries[0]
   useFocusWhileOpen(card)
@@ -80,7 +78,7 @@ export function ActionCard({ entries, x, y, names, onClose }: ActionCardProps): 
   useListener(window, 'pointerdown', ({ target }) => !card.current?.contains(target as Node) && onClose())
   const draft = draftOfEntry(document, entry)
   // Editing a fault that the learner is to find would give it away.
-  const isEditable = !isLiveRun && !(names.hidesCauses && draft && isNetworkFault(draft))
+  const isEditable = !(names.hidesCauses && draft && isNetworkFault(draft))
   const labelOf = (one: TimedEntry): string => entryLabel(words, document, one, names.action)
   const id = `${entry.list}/${entry.index}`
   const button = (label: string, run: () => void): ReactNode => (
@@ -117,7 +115,6 @@ export function ActionCard({ entries, x, y, names, onClose }: ActionCardProps): 
         <h2>{labelOf(entry)}</h2>
       )}
       {isEditable ? <TimeField key={id} entry={entry} /> : null}
-      {isLiveRun ? <p className="muted">{t('live')}</p> : null}
       <div className={styles.buttons}>
         {isEditable && draft ? button(t('edit'), () => openDialog(app.panels, 'editAction', id)) : null}
         {isEditable ? button(t('delete'), () => removeEntry(app, words, entry)) : null}

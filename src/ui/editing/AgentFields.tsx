@@ -8,7 +8,7 @@ import { stepAmountField } from '../panels/act/submit/shortForm.ts'
 import { Button } from '../widgets/Button.tsx'
 import { useApp, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
-import { applyEdit, type Edit, refusalSentence } from './applyEdit.ts'
+import { applyFieldEdit, type Edit } from './applyEdit.ts'
 import { EditField } from './EditField.tsx'
 import styles from './editing.module.css'
 
@@ -29,10 +29,7 @@ function useSaveAgent() {
   const app = useApp()
   const words = useWords()
   return (agent: AgentDocument, describe: Edit['describe'], series?: object): string | null =>
-    refusalSentence(
-      words,
-      applyEdit(app, words, { change: (document) => withAgent(document, agent.id, agent), describe, series }),
-    )
+    applyFieldEdit(app, words, { change: (document) => withAgent(document, agent.id, agent), describe, series })
 }
 
 function AmountField({ agent, resource }: ResourceProps): ReactNode {

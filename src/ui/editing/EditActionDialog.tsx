@@ -66,13 +66,14 @@ export function EditActionDialog({ about }: { readonly about: string | null }): 
   const [expanded, showAllFields] = useState<ActionDraft | null>(null)
   const draft = expanded ?? draftOfEntry(document, entry)
   if (!draft) return null
-  const save: EditedAction['save'] = (changed) => {
-    const issues = applyEdit(app, words, {
+  const save: EditedAction['save'] = (changed, onRefused) => {
+    const isApplied = applyEdit(app, words, {
       change: (current) => withDraft(current, entry, changed),
       describe: (shown) => shown.t('did.change', { action: entryLabel(shown, document, entry) }),
+      onRefused,
     })
-    if (issues.length === 0) closeDialog(app.panels)
-    return issues
+    if (isApplied) closeDialog(app.panels)
+    return isApplied
   }
   const edited: EditedAction = {
     draft,
@@ -81,10 +82,6 @@ export function EditActionDialog({ about }: { readonly about: string | null }): 
     saveLabel: words.t('save'),
     isOfFramework: entry.list === 'frameworks',
     save,
-    saveChecked: (changed) => {
-      const details = save(changed)
-      if (details.length > 0) app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
-    },
     showAllFields,
   }
   return <EditedActionContext value={edited}>{formOf(edited, expanded === null)}</EditedActionContext>

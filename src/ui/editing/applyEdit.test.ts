@@ -29,7 +29,7 @@ async function opened(document) {
     for (let turn = 0; turn < 4; turn += 1) await Promise.resolve(work())
   }
   const edit = async (change, series?) => {
-    expect(applyEdit(app, words, { change, describe: () => '', series })).toEqual([])
+    expect(applyEdit(app, words, { change, describe: () => '', series })).toBe(true)
     await rest()
   }
   const records = (type, name?) => {

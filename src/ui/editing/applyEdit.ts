@@ -7,7 +7,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { actionsWithoutSubject, withoutOrphans } from '#model/scenario/orphans.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '#store/app.ts'
-import { isLive } from '#store/live/live.ts'
+import type { OnRefused } from '#store/session/refusal.ts'
 import { revise } from '#store/session/revise.ts'
 import { type Branch, currentBranch } from '#store/session/session.ts'
 import { refusedActions, reportMissingMessages, reportRefusals, reportSuffering } from './editNotices.ts'
@@ -24,6 +24,7 @@ export interface Edit {
   readonly series?: object | undefined
   /** Whether the edit removes something, so that what refers to it goes too. Otherwise such a reference is an error. */
   readonly removes?: boolean
+  readonly onRefused?: OnRefused | undefined
 }
 
 function baselineOf(branch: Branch, atMs: number): Baseline {
@@ -39,10 +40,9 @@ function baselineOf(branch: Branch, atMs: number): Baseline {
   }
 }
 
-/** Returns the errors of an edit that is refused; it then changes nothing. */
-export function applyEdit(app: App, words: Words, { change, describe, series, removes }: Edit): readonly ParseIssue[] {
+/** Returns false if the edit is refused; `onRefused` or else a notice then says why. */
+export function applyEdit(app: App, words: Words, { change, describe, series, removes, onRefused }: Edit): boolean {
   const session = app.store.getState()
-  if (isLive(session)) return [{ path: '', message: words.with('editing').t('live') }]
   const branch = currentBranch(session)
   const last = lastEditStore.getState()
   const amends =
@@ -62,19 +62,29 @@ export function applyEdit(app: App, words: Words, { change, describe, series, re
   const shiftsMessages =
     removes || !sameJson([edited.actions, edited.frameworks], [before.document.actions, before.document.frameworks])
   const document = shiftsMessages ? withAnchors(before.document, edited, before.anchors) : edited
-  if (sameJson(document, branch.document)) return []
-  const issues = revise(app.opener.writer, document, { amends })
-  if (issues.length > 0) return issues
+  if (sameJson(document, branch.document)) return true
+  if (!revise(app.opener.writer, document, { amends, onRefused })) return false
   lastEditStore.setState(sameJson(document, before.document) ? null : { document, before, describe, series }, true)
   const withoutSubject = actionsWithoutSubject(before.document, document)
   reportSuffering(app, words, 'removed', [...actions, ...others])
   reportSuffering(app, words, 'noSubject', withoutSubject)
   void reportRefusals(app, words, before, withoutSubject)
   void reportMissingMessages(app, words, before, edited)
-  return []
+  return true
 }
 
-/** The first of the issues as a sentence for a field; null if there is none. */
-export function refusalSentence(words: Words, [issue]: readonly ParseIssue[]): string | null {
-  return issue ? words.with('editing').t('error.refused', { why: translatedError(words, issue) }) : null
+/** Applies the edit of a field. Returns the sentence that the field shows if the edit is refused, or null. */
+export function applyFieldEdit(
+  app: App,
+  words: Words,
+  edit: Edit,
+  explain?: (issue: ParseIssue) => string | null,
+): string | null {
+  let sentence: string | null = null
+  const onRefused: OnRefused = ([issue]) => {
+    if (issue)
+      sentence = explain?.(issue) ?? words.with('editing').t('error.refused', { why: translatedError(words, issue) })
+  }
+  applyEdit(app, words, { ...edit, onRefused })
+  return sentence
 }

@@ -1,6 +1,6 @@
 /** Turns a form that makes an action into one that edits an earlier action. `EditActionDialog` provides it. */
-import type { ParseIssue } from '#model/scenario/types.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
+import type { OnRefused } from '#store/session/refusal.ts'
 import type { Session } from '#store/session/session.ts'
 import { createContext, useContext } from 'react'
 
@@ -12,10 +12,8 @@ export interface EditedAction {
   readonly saveLabel: string
   /** Whether the values are those of a framework, and so cannot go to another one. */
   readonly isOfFramework: boolean
-  /** Replaces the action and closes the dialog, or returns the errors. */
-  readonly save: (draft: ActionDraft) => readonly ParseIssue[]
-  /** `save` for a form that has checked its fields. Any error that remains goes into a notice. */
-  readonly saveChecked: (draft: ActionDraft) => void
+  /** Replaces the action and closes the dialog. If that is refused, `onRefused` or else a notice says why. */
+  readonly save: (draft: ActionDraft, onRefused?: OnRefused) => boolean
   /** Goes from a short form to the one with all fields. */
   readonly showAllFields: (draft: ActionDraft) => void
 }

@@ -97,18 +97,23 @@ it('names a later action that only the replay shows to have no effect', { tags: 
   await waitFor(() => expect(notices()).toEqual(['notice.edit.refused “Restart agent-2” at 31 s']))
 })
 
-it('says that the past of a live session cannot be edited', async () => {
-  const { app } = await show(
+it.each([
+  ['resizes an agent', (user) => user.type(field('CPUs'), '{ArrowUp}')],
+  ['deletes an action', (user) => user.click(button('Delete'))],
+])('%s of a live session in a branch', async (_, edit) => {
+  const { app, user } = await show(
     <>
       <AgentEditor id="agent-2" />
-      {card(0)}
+      {card(7)}
     </>,
   )
   onTestFinished(() => liveStore.setState({ shownIn: null }))
   act(() => liveStore.setState({ shownIn: { workspace: app.store.getState().workspace, branch: 'b0' } }))
-  expect(screen.getAllByText(/the past cannot be edited/)).toHaveLength(2)
-  expect(field('CPUs').closest('fieldset').disabled).toBe(true)
-  expect(screen.queryByRole('button', { name: 'Delete' })).toBeNull()
+  await edit(user)
+  const { branches, current, notices } = app.store.getState()
+  expect(branches.b0.document).toEqual(DOCUMENT)
+  expect(branches[current].document).not.toEqual(DOCUMENT)
+  expect(notices.map(({ key }) => key)).toEqual(['notice.branchedFromLive'])
 })
 
 it.each([

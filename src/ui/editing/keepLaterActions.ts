@@ -5,13 +5,12 @@ import { showOutcome } from '../acting/perform.ts'
 
 /** Puts back the actions that the branch has left out, as one step of Undo, and plays to the result of the last one. */
 export function keepLaterActions(app: App): void {
-  const { store, intents, playback, opener } = app
+  const { store, playback, opener } = app
   const { document, leftOut = [] } = currentBranch(store.getState())
   const [firstMs, lastMs] = [leftOut[0]?.atMs, leftOut.at(-1)?.atMs]
   if (firstMs === undefined || lastMs === undefined) return
   playback.deselectRow()
   if (store.getState().cursor.at >= firstMs) playback.seekTime(firstMs - 1)
-  const details = revise(opener.writer, { ...document, actions: [...(document.actions ?? []), ...leftOut] })
-  if (details.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
-  else showOutcome(app, lastMs)
+  if (revise(opener.writer, { ...document, actions: [...(document.actions ?? []), ...leftOut] }))
+    showOutcome(app, lastMs)
 }

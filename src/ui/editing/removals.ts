@@ -3,7 +3,6 @@ import type { Words } from '#content/locales/words.ts'
 import { withAgent } from '#model/scenario/agentEdits.ts'
 import { type TimedEntry, withoutEntry } from '#model/scenario/timedEntries.ts'
 import type { App } from '#store/app.ts'
-import { isLive } from '#store/live/live.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { actionLabel } from '../acting/actionLabel.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
@@ -11,9 +10,7 @@ import { frameworkName } from '../widgets/names.ts'
 import { applyEdit, type Edit } from './applyEdit.ts'
 
 function remove(app: App, words: Words, edit: Edit): void {
-  const details = applyEdit(app, words, { ...edit, removes: true })
-  if (details.length > 0) app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
-  else app.highlight.clear()
+  if (applyEdit(app, words, { ...edit, removes: true })) app.highlight.clear()
 }
 
 export function removeAgent(app: App, words: Words, name: string): void {
@@ -42,7 +39,6 @@ export function removalMenuEntry(app: App, words: Words, id: string): MenuAction
   const index = currentBranch(session).document.frameworks.findIndex((framework) => framework.id === id)
   return {
     label: t(index < 0 ? 'removeAgent' : 'removeFramework'),
-    disabledReason: isLive(session) ? t('live') : null,
     run: () => (index < 0 ? removeAgent(app, words, id) : removeEntry(app, words, { list: 'frameworks', index })),
   }
 }

@@ -18,8 +18,15 @@ const BEHIND_S = 5
 export function LiveBar(): ReactNode {
   const { t } = useWords('live')
   // `watch` returns to the present.
-  const { followsPresent, requests, watch, now, full } = useStore(liveStore)
+  const { followsPresent, requests, watch, now, full, isDisconnected } = useStore(liveStore)
   const behind = useSession((session) => (followsPresent ? Math.floor(playbackLagMs(session, now) / 1000) : 0))
+  if (isDisconnected)
+    return (
+      <section className={styles.bar} data-live data-disconnected aria-label={t('live.title')}>
+        <b>{t('live.disconnected')}</b>
+        <span role="alert">{t('live.reconnecting')}</span>
+      </section>
+    )
   const last = requests.at(-1)
   const isPresent = followsPresent && behind < BEHIND_S
   return (

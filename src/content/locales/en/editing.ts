@@ -2,7 +2,6 @@
 export default {
   fromStart: 'From the start of the run',
   from: 'From its start at {s} s',
-  live: 'In a live session the past cannot be edited.',
   'resource.cpus': 'CPUs',
   'resource.mem': 'Memory',
   'resource.disk': 'Disk',

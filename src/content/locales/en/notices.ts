@@ -9,6 +9,7 @@ export default {
   'notice.whatIf.noCrash': 'To try another step, crash the master, the scheduler or an agent during a launch.',
   'notice.whatIf.hidden': 'What if would give the answer away. It opens once the cause is shown.',
   'notice.branched': 'Created the branch “{name}”. The original is kept.',
+  'notice.branchedFromLive': 'Created the branch “{name}” in this page only. The live cluster is unchanged.',
   'notice.onlyBranch': 'There is only one branch. To create another, go back in time and change something.',
   'notice.unchanged': 'This update did not change {name}. Marathon keeps any setting that an update omits.',
   'notice.refused': 'This cannot be done:',

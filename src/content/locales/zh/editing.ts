@@ -1,7 +1,6 @@
 export default {
   fromStart: '从运行开始时起',
   from: '从它在 {s} 秒启动时起',
-  live: '实时会话中不能修改过去。',
   'resource.cpus': 'CPU',
   'resource.mem': '内存',
   'resource.disk': '磁盘',

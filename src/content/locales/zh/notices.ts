@@ -8,6 +8,7 @@ export default {
   'notice.whatIf.noCrash': '要尝试其他步骤，请先在启动过程中让管理节点、调度器或代理进程崩溃。',
   'notice.whatIf.hidden': '“如果……”会泄露答案，原因揭晓后才能打开。',
   'notice.branched': '已建立分支：{name}。原来的运行保留。',
+  'notice.branchedFromLive': '已在本页面建立分支：{name}。实时集群没有改变。',
   'notice.onlyBranch': '只有一个分支。回到过去做一个操作，或修改场景，就有两个分支可以比较。',
   'notice.unchanged': '这次更新没有改变 {name}。更新中未填写的配置项，Marathon 会保留原值。',
   'notice.refused': '无法执行此操作：',

@@ -42,8 +42,7 @@ export async function watchRun(app: App, run: RowRun, name: BranchName): Promise
   const find = (one: ScenarioDocument) => findBranchByDocument(store.getState(), one)
   const existing = isLive(store.getState()) ? null : (find(document) ?? find(extended(document, endMs)))
   if (existing === null) {
-    const details = openBranch(app, document, name, { pausedAtMs: startMs })
-    if (details.length > 0) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
+    if (!openBranch(app, document, name, { pausedAtMs: startMs })) return
   } else {
     intents.select(null)
     intents.switchBranch(existing)

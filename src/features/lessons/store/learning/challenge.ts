@@ -41,8 +41,7 @@ export function openSampleSolution(app: App, lesson: Lesson, solution: GoalSolut
   // If the cursor is past the solution's first change, it goes back to 1 ms before, so that the learner sees it.
   const atMs = Math.max(0, Math.min(changeAtMs, cursor.at) - 1)
   const name = { text: SAMPLE_BRANCH_NAME[documentLang(lang)], lang, from: SAMPLE_BRANCH_NAME }
-  openBranch(app, { ...solved, title: sampleTitle(lesson) }, name, { atMs })
-  return true
+  return openBranch(app, { ...solved, title: sampleTitle(lesson) }, name, { atMs })
 }
 
 /** Replaces the scenario of the current branch, without making a new branch. */

@@ -74,7 +74,7 @@ export class ImpatientUser {
 
   /** Performs an action as the page's forms and menus do; some of them start playing afterwards. */
   act(action: Omit<Action, 'atMs'>, plays: boolean): void {
-    expect(this.app.intents.act(action, 'by hand')).toEqual([])
+    expect(this.app.intents.act(action, 'by hand')).toBe(true)
     if (plays) this.app.intents.setPlaying(true)
   }
 

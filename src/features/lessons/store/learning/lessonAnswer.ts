@@ -108,12 +108,9 @@ export function branchNameFromText({ store }: App, text: LessonText, omit?: RegE
 export function performAction({ intents, store }: App, action: LessonAction, name: BranchName, delayMs = 0): boolean {
   const session = store.getState()
   const draft = action as Omit<Action, 'atMs'>
-  const errors =
-    delayMs === 0
-      ? intents.act(draft, name)
-      : intents.edit(withActionAfter(currentBranch(session).document, draft, session.cursor.at + delayMs), name)
-  if (errors.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: errors })
-  return errors.length === 0
+  return delayMs === 0
+    ? intents.act(draft, name)
+    : intents.edit(withActionAfter(currentBranch(session).document, draft, session.cursor.at + delayMs), name)
 }
 
 /** Makes a new branch and performs the answer's actions on it. Returns false if one was refused. */

@@ -32,8 +32,7 @@ export function returnToLesson(app: App, lesson: Lesson, newBranchName: BranchNa
   const { stop, undoFromMs } = returnPoint(app, lesson)
   const actions = (document.actions ?? []).filter((action) => action.atMs < undoFromMs || isScripted(lesson, action))
   app.playback.pauseAt(stop)
-  const issues = app.intents.edit({ ...lesson.scenario, actions }, newBranchName)
-  if (issues.length > 0) app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
+  app.intents.edit({ ...lesson.scenario, actions }, newBranchName)
 }
 
 /** Whether a document equals the lesson's scenario, apart from the learner's actions and the run's end time. */

@@ -35,13 +35,9 @@ function changeArrivalTime(app: App, words: Words, delivery: Delivery, newArriva
   const branchName = branchNameFromFeatureText(words, 'delivery', 'branch', nameParams)
   // Nothing else differs until the former or the new arrival.
   const differsFromMs = Math.min(newArrivalMs, delivery.arrivesAt ?? Infinity)
-  const issues = app.intents.applyAction(
-    withDelivery(document, trace, delivery.sent, newArrivalMs),
-    branchName,
-    differsFromMs,
-  )
-  if (issues.length > 0) app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
-  return issues.length === 0
+  return app.intents.applyAction(withDelivery(document, trace, delivery.sent, newArrivalMs), branchName, {
+    fromMs: differsFromMs,
+  })
 }
 
 /** Converts typed seconds to whole virtual ms; null if the text is not a time. */

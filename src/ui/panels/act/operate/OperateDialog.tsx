@@ -10,7 +10,7 @@ import { closeDialog } from '#store/session/openPanels.ts'
 import { actionMoment } from '#store/playback/selectedRow.ts'
 import { type ReactNode, useMemo, useState } from 'react'
 import { type ActionContext, actionContextAt } from '../../../acting/actionContext.ts'
-import { performOrReturnErrors } from '../../../acting/perform.ts'
+import { performUserAction } from '../../../acting/perform.ts'
 import { validActionTargets } from '../../../acting/actionTargets.ts'
 import { type EditedAction, useEditedAction } from '../../../editing/editedAction.ts'
 import { useApp, useWords } from '../../../widgets/context.ts'
@@ -130,11 +130,11 @@ function useActionForm(initialAction: ActionName, cluster: ActionContext) {
     const parsed = parseActionForm(name, fields, texts)
     if (!parsed.ok) return setErrors([{ path: parsed.key, message: words.t('notJson') }])
     const processErrors = bcsProcessErrors(parsed.act)
-    const refusals =
-      processErrors.length > 0
-        ? processErrors
-        : (edited?.save(parsed.act) ?? performOrReturnErrors(app, words, parsed.act))
-    if (refusals.length > 0) return setErrors(refusals)
+    if (processErrors.length > 0) return setErrors(processErrors)
+    const isApplied = edited
+      ? edited.save(parsed.act, setErrors)
+      : performUserAction(app, words, parsed.act, { onRefused: setErrors })
+    if (!isApplied) return
     clear()
     closeDialog(app.panels)
   }

@@ -28,13 +28,14 @@ import {
 } from './workForm.ts'
 
 /** Adds a batch framework with the job. */
-function addFramework(app: App, words: Words, draft: Extract<ActionDraft, { readonly do: 'submitTasks' }>): void {
-  afterSettling(app, words, (startAtMs) => {
+function addFramework(app: App, words: Words, draft: Extract<ActionDraft, { readonly do: 'submitTasks' }>): boolean {
+  return afterSettling(app, words, (startAtMs) => {
     const { document } = currentBranch(app.store.getState())
     const framework = { id: draft.framework, kind: 'batch', startAtMs, tasks: draft.tasks } as const
-    const issues = app.intents.applyAction(withLateFramework(document, framework), branchNameFromAction(words, draft))
-    if (issues.length === 0) showOutcome(app, startAtMs)
-    return issues.length === 0
+    if (!app.intents.applyAction(withLateFramework(document, framework), branchNameFromAction(words, draft)))
+      return false
+    showOutcome(app, startAtMs)
+    return true
   })
 }
 
@@ -59,9 +60,10 @@ export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
     setErrors(found)
     if (found.length > 0) return
     const draft = workAction(kind, fields, edited?.draft)
-    if (edited) return edited.saveChecked(draft)
-    if (!hasFramework && draft.do === 'submitTasks') addFramework(app, words, draft)
-    else if (!performUserAction(app, words, draft)) return
+    if (edited) return void edited.save(draft)
+    const needsFramework = !hasFramework && draft.do === 'submitTasks'
+    const isSubmitted = needsFramework ? addFramework(app, words, draft) : performUserAction(app, words, draft)
+    if (!isSubmitted) return
     clear()
     closeDialog(app.panels)
   }

@@ -50,7 +50,7 @@ export function ScaleDialog({ about }: { readonly about: string | null }): React
   const send = (): void => {
     const flag = force ? { force: true } : {}
     const request = { do: 'scaleApp', framework: chosen.framework, app: id, instances: Number(count), ...flag } as const
-    if (edited) return edited.saveChecked(request)
+    if (edited) return void edited.save(request)
     if (!performUserAction(app, words, request)) return
     clear()
     closeDialog(app.panels)

@@ -90,9 +90,9 @@ export function useAppDraft(idToUpdate: string | null) {
   const send = (): void => {
     if (!parsed.doc) return
     const request = buildRequest(parsed.doc)
-    if (edited) return edited.saveChecked(request)
+    if (edited) return void edited.save(request)
     const prepare = addsRacks && isAccepted ? withTwoRacks : undefined
-    if (!performUserAction(page, words, request, prepare)) return
+    if (!performUserAction(page, words, request, { prepare })) return
     // A refused text is kept as a draft, so that it can be corrected.
     if (isAccepted && isNew) clearSubmittedDrafts(page, 'full')
     else if (isAccepted) draft.clear()

@@ -102,9 +102,9 @@ export function useNewApp() {
       })
     },
     submit: () => {
-      if (earlier) return edited?.saveChecked({ ...earlier, app })
+      if (earlier) return void edited?.save({ ...earlier, app })
       const prepare = balance.addsRacks ? withTwoRacks : undefined
-      if (!performUserAction(page, words, { do: 'submitApp', framework, app }, prepare)) return
+      if (!performUserAction(page, words, { do: 'submitApp', framework, app }, { prepare })) return
       closeDialog(page.panels)
       clearSubmittedDrafts(page, 'short')
     },

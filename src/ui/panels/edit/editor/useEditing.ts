@@ -40,8 +40,7 @@ export function useEditing() {
   const editorBranch = useRef<string | null>(null)
   const simulate = (document: ScenarioDocument): void => {
     lastDocument.current = document
-    const issues = intents.edit(document, branchNameFromKey(words, 'editor.branch'), editorBranch.current)
-    if (issues.length > 0) return
+    if (!intents.edit(document, branchNameFromKey(words, 'editor.branch'), editorBranch.current)) return
     editorBranch.current = store.getState().current
     intents.setDraft(draftKey, null)
   }

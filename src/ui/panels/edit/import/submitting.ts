@@ -18,13 +18,16 @@ import { mergeAppUpdate, type ClusterView } from '#model/marathon/answer.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { withinInstanceLimits } from '#model/marathon/instanceLimits.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
-import type { JsonDocument } from '#model/scenario/document.ts'
+import type { JsonDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
 import type { RefusedApp, UnknownFile } from '#store/links/importPlan.ts'
+import { isAtPresent, liveStore } from '#store/live/live.ts'
+import { playToOutcome } from '#store/playback/outcome.ts'
+import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { afterSettling } from '#store/playback/settling.ts'
 import { withActionAfter } from '#store/session/userEdits.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
-import { currentBranch, type Session } from '#store/session/session.ts'
+import { currentBranch, cursorAtRecord, type Session } from '#store/session/session.ts'
 import { branchNameFromAction } from '../../../acting/branchName.ts'
 import { toIndentedJson } from '../../act/submit/indentedJson.ts'
 import { marathonViewAtCursor } from '../../act/submit/predictResponse.ts'
@@ -178,23 +181,52 @@ function groupOutcomes(file: ImportedFile, group: JsonDocument, cluster: Cluster
   return [...refused, ...accepted.map((app) => appSubmission(app, { isUpdate: isValidUpdate(app, cluster) }))]
 }
 
-/** Adds all requests to the scenario as the user's next action; returns false if the edit is invalid. */
-export function submitAll(page: App, words: Words, framework: string, validated: ValidatedImport): boolean {
-  if (validated.accepted.length + validated.processes.length === 0) return true
-  return afterSettling(page, words, () => submitAfterCursor(page, words, framework, validated))
+/** The state against which an import is validated. A live cluster gets it at its present, which playback may lag behind. */
+export function sessionForImport(page: App): Session {
+  const session = sessionForAction(page)
+  if (!isAtPresent(session)) return session
+  const { trace } = currentBranch(session)
+  return { ...session, cursor: cursorAtRecord(trace, trace.count - 1) }
 }
 
-function submitAfterCursor(page: App, words: Words, framework: string, { accepted, processes }: ValidatedImport) {
+function actionsOf(document: ScenarioDocument, framework: string, { accepted, processes }: ValidatedImport) {
+  const bcs = document.frameworks.find(({ kind }) => kind === 'bcs')?.id ?? ''
+  const requests = accepted.map(({ request, isUpdate }) => {
+    const name = request.do === 'submitApp' && isUpdate ? 'updateApp' : request.do
+    return { ...request, do: name, framework } as const
+  })
+  return [...requests, ...processes.map((process) => ({ do: 'submitProcess', framework: bcs, process }) as const)]
+}
+
+/**
+ * Submits all requests as the user's next action, and then calls `onSubmitted` with the time just before them. If that
+ * fails, a notice says why.
+ */
+export function submitAll(
+  page: App,
+  words: Words,
+  framework: string,
+  validated: ValidatedImport,
+  onSubmitted: (beforeMs: number) => void,
+): void {
+  const session = sessionForAction(page)
+  const actions = actionsOf(currentBranch(session).document, framework, validated)
+  if (actions.length === 0) return onSubmitted(session.cursor.at)
+  const { send } = liveStore.getState()
+  if (send && isAtPresent(session)) {
+    if (send(actions, (atMs) => onSubmitted(atMs - 1))) playToOutcome(page)
+  } else if (afterSettling(page, words, () => submitAfterCursor(page, words, framework, validated))) {
+    onSubmitted(session.cursor.at)
+  }
+}
+
+function submitAfterCursor(page: App, words: Words, framework: string, validated: ValidatedImport): boolean {
   const { store, intents } = page
+  const { accepted, processes } = validated
   const session = store.getState()
   let { document } = currentBranch(session)
-  for (const { request, isUpdate } of accepted) {
-    const actionName = request.do === 'submitApp' && isUpdate ? 'updateApp' : request.do
-    document = withActionAfter(document, { ...request, do: actionName, framework }, session.cursor.at)
-  }
-  const bcs = document.frameworks.find(({ kind }) => kind === 'bcs')?.id ?? ''
-  for (const process of processes)
-    document = withActionAfter(document, { do: 'submitProcess', framework: bcs, process }, session.cursor.at)
+  for (const action of actionsOf(document, framework, validated))
+    document = withActionAfter(document, action, session.cursor.at)
   document = withCapacityForDeployments(document, framework) // Raises Marathon's limit of running deployments.
   // If the edit forks the run, the new branch is named as if only the first app had been submitted.
   const firstSubmit = {
@@ -202,8 +234,7 @@ function submitAfterCursor(page: App, words: Words, framework: string, { accepte
     framework,
     app: { id: accepted[0]?.ids[0] ?? processNameOf(processes[0]) ?? '/' },
   } as ActionDraft
-  const errors = intents.applyAction(document, branchNameFromAction(words, firstSubmit))
-  if (errors.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: errors })
-  else intents.setPlaying(true)
-  return errors.length === 0
+  if (!intents.applyAction(document, branchNameFromAction(words, firstSubmit))) return false
+  intents.setPlaying(true)
+  return true
 }

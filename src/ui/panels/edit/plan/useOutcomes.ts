@@ -12,6 +12,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import type { ImportPlan } from '#store/links/importPlan.ts'
 import { useEffect } from 'react'
 import { useApp, useGrowingBranch, useWords } from '../../../widgets/context.ts'
+import { useIsLive } from '../../../widgets/useIsLive.ts'
 import { causeText } from '../../inspect/apps/causeText.ts'
 import { waitForRecords } from '#store/session/waitForRecords.ts'
 import { isSimulatedPast } from '#store/session/simulated.ts'
@@ -44,14 +45,16 @@ export function useOutcomes({ apps: appIds, changed: updatedIds, changedAtMs: up
   const updatedApps = history.workloads.filter(({ id }) => updatedIds.has(id))
   const upgradeById = new Map(updatedApps.map((workload) => [workload.id, measureUpgrade(workload, updateMs)]))
 
-  const lastSubmitMs = document.actions?.at(-1)?.atMs ?? 0
+  // A live cluster's later actions are those of its clients, and it cannot be simulated ahead.
+  const isLive = useIsLive()
+  const lastSubmitMs = isLive ? updateMs : (document.actions?.at(-1)?.atMs ?? 0)
   const upgradeEndsMs = [...upgradeById.values()].map((upgrade) => {
     if (upgrade === null) return updateMs // It has not started, so there is nothing to wait for yet.
     if (upgrade.tookMs === null) return lastSubmitMs + MAX_UPGRADE_MS // It has not finished, so we simulate on.
     return updateMs + upgrade.tookMs
   })
   const horizonMs = Math.max(lastSubmitMs + STARTUP_MS, ...upgradeEndsMs)
-  const settled = useSimulatedUntil(horizonMs)
+  const settled = useSimulatedUntil(horizonMs) && (!isLive || (document.untilMs ?? 0) >= horizonMs)
 
   // We ignore records beyond the horizon, so that the outcomes do not depend on how far the worker has run ahead.
   const atMs = Math.min(horizonMs, lastRecordMs(trace))

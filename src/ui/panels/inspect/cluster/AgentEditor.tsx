@@ -10,7 +10,6 @@ import { removeAgent } from '../../../editing/removals.ts'
 import { useDocument } from '../../../editing/useDocument.ts'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
-import { useIsLive } from '../../../widgets/useIsLive.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import { shortTaskId } from '../../../widgets/names.ts'
 import { useSize } from '../../../widgets/useSize.ts'
@@ -89,7 +88,6 @@ export function AgentEditor({ id }: { readonly id: string }): ReactNode {
   const app = useApp()
   const words = useWords('editing')
   const element = useRef<HTMLElement>(null)
-  const isLiveRun = useIsLive()
   const document = useDocument()
   const found = useMemo(() => findAgent(document, id), [document, id])
   // Undo may take the agent away.
@@ -104,19 +102,13 @@ export function AgentEditor({ id }: { readonly id: string }): ReactNode {
     <section ref={element} className={styles.agentEditor} aria-label={id} data-agent-editor={id}>
       <AgentActions id={id} />
       <header>
-        {isLiveRun ? (
-          <p>{words.t('live')}</p>
-        ) : (
-          <h3>{startsAtMs > 0 ? words.t('from', { s: words.number(startsAtMs / 1000, 1) }) : words.t('fromStart')}</h3>
-        )}
+        <h3>{startsAtMs > 0 ? words.t('from', { s: words.number(startsAtMs / 1000, 1) }) : words.t('fromStart')}</h3>
       </header>
-      <fieldset disabled={isLiveRun}>
-        <AgentFields agent={agent}>
-          <Button variant="link" onClick={() => removeAgent(app, words, id)}>
-            {words.t('removeAgent')}
-          </Button>
-        </AgentFields>
-      </fieldset>
+      <AgentFields agent={agent}>
+        <Button variant="link" onClick={() => removeAgent(app, words, id)}>
+          {words.t('removeAgent')}
+        </Button>
+      </AgentFields>
       <AgentTasks id={id} />
     </section>
   )
