@@ -119,3 +119,38 @@ describe('an app that fails immediately', () => {
     expect(run.lives('crash')[0]).toMatch(/Failed Provisioned/)
   })
 })
+
+describe('a launch delay that has ended', () => {
+  function scaleAfterFailure(cpus: number, agents?: readonly { id: string; resources: string }[]) {
+    const run = runMarathon({
+      agents,
+      actions: [
+        submit(1000, { id: '/web', cmd: './web', cpus, mem: 32 }),
+        { atMs: 30_000, do: 'failTask', task: '/web' },
+        { atMs: 90_000, do: 'scaleApp', framework: 'marathon', app: '/web', instances: 6 },
+      ],
+      untilMs: 110_000,
+    })
+    const launches = run.changes('marathon/instance:web').filter(({ to, at }) => to === 'Provisioned' && at > 90_000)
+    return { run, launchTimes: launches.map(({ at }) => at) }
+  }
+
+  it('lets Marathon fill an offer', () => {
+    const { run, launchTimes } = scaleAfterFailure(0.1)
+    expect(launchTimes).toEqual(Array(5).fill(launchTimes[0]))
+    expect(launchTimes[0]).toBeLessThan(91_000)
+    expect(run.times('ACCEPT').filter((at) => at > 90_000)).toHaveLength(1)
+  })
+
+  it('lets Marathon use all offers of a message', () => {
+    const agents = ['a', 'b', 'c'].map((id) => ({ id, resources: 'cpus:2;mem:4096;ports:[31000-31100]' }))
+    const { launchTimes } = scaleAfterFailure(1, agents)
+    expect(launchTimes).toEqual(Array(5).fill(launchTimes[0]))
+  })
+
+  it('starts again with the launch, for the instances that did not fit', () => {
+    const { run, launchTimes } = scaleAfterFailure(1)
+    expect(launchTimes).toHaveLength(3)
+    expect(run.app('/web', launchTimes[0])).toMatchObject({ delayUntilMs: launchTimes[0] + 1000 })
+  })
+})

@@ -48,10 +48,15 @@ export function updateBackoff(api: MarathonApi, { condition, spec }: InstanceRec
   const drained = reason === 'REASON_SLAVE_DRAINING' && (condition === 'Killed' || condition === 'Gone')
   if (drained) dropBackoff(data, spec)
   else if (DELAYING_CONDITIONS.has(condition)) addDelay(data, spec, api.now)
-  else if (PROGRESS_CONDITIONS.has(condition)) {
-    const delay = data.delays.get(keyOf(spec))
-    if (delay) delay.reference = api.now // As in Marathon, progress restarts the delay without growing it.
-  }
+  else if (PROGRESS_CONDITIONS.has(condition)) restartDelay(data, spec, api.now)
+}
+
+/** Progress restarts the delay without growing it. Returns false if there is no delay. */
+export function restartDelay(data: MarathonData, spec: RunSpec, now: SimTime): boolean {
+  const delay = data.delays.get(keyOf(spec))
+  if (!delay) return false
+  delay.reference = now
+  return true
 }
 
 /** Removes delays older than their maximum and returns the ids of the apps. */

@@ -28,6 +28,8 @@ export interface OfferRound {
   decisions: number
   /** Ids of instances that got a reservation from this offer. They are not asked again before it is stored. */
   readonly justReserved: Set<string>
+  /** The versions of apps that were launched on any offer of the same message. */
+  readonly launchedSpecs: Set<RunSpec>
   /** Returns the functions for pods, which are loaded on demand. */
   readonly podCode: () => PodCode
 }

@@ -74,9 +74,11 @@ function announceChange(
   status?: TaskStatus,
 ): void {
   applyReportedHealth(api, instance, status?.healthy)
-  if (isNewCondition) updateBackoff(api, instance, status?.reason ?? null)
+  // The backoff learns of a launch later, when the offers are answered: see `resourceOffers`.
+  const changesBackoff = isNewCondition && instance.condition !== 'Provisioned'
+  if (changesBackoff) updateBackoff(api, instance, status?.reason ?? null)
   syncLaunchQueue(api, instance)
-  if (isNewCondition && PROGRESS_CONDITIONS.has(instance.condition)) requestOffersAgain(api, instance)
+  if (changesBackoff && PROGRESS_CONDITIONS.has(instance.condition)) requestOffersAgain(api, instance.spec)
   // A pod's updates are published per container, where they arrive.
   if (status && !instance.spec.app.pod) publishStatusUpdate(api, instance, status)
   if (isNewCondition) publishAndRefundLaunchToken(api, instance)

@@ -23,7 +23,7 @@ import {
   nextOfferRequestNumber,
 } from './data.ts'
 import { markInstanceChanged } from './instanceCounts.ts'
-import type { InstanceRecord } from './store.ts'
+import type { InstanceRecord, RunSpec } from './store.ts'
 import { isScheduled } from './conditions.ts'
 import { emptyFunnel } from './funnel.ts'
 import { addRoleAndUpdateDemand, updateOfferDemand } from './revive.ts'
@@ -144,7 +144,7 @@ function setLaunchable(data: MarathonData, launcher: LauncherEntry, id: string, 
  * instance makes progress, all waiting instances with its configuration request offers again, unless in backoff.
  * Source: NotifyRateLimiterStepImpl.scala; RateLimiterActor.scala, AdvanceDelay; ReviveOffersState.scala, withoutDelay.
  */
-export function requestOffersAgain(api: MarathonApi, { spec }: InstanceRecord): void {
+export function requestOffersAgain(api: MarathonApi, spec: RunSpec): void {
   const { data } = api
   if (!data.spec.asImplemented || isDelayed(data, spec, api.now)) return
   for (const waiting of data.launchers.get(spec.app.id)?.versions.values() ?? [])

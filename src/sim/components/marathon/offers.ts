@@ -12,10 +12,12 @@ import { subtractResources } from '#model/resources.ts'
 import { declineFilters, type OfferAnswer, takeManualAnswer } from '../offerAnswers.ts'
 import { toResources, resourceText } from '../resourceText.ts'
 import { type LauncherEntry, type MarathonApi, type MarathonData, instanceMachineId, markAppChanged } from './data.ts'
-import type { InstanceRecord, TaskRecord } from './store.ts'
+import type { InstanceRecord, RunSpec, TaskRecord } from './store.ts'
+import { restartDelay } from './backoff.ts'
 import { type Fit, placementOf, type OfferRound, tryFit } from './fit.ts'
 import { countUnusedOffer, countUsedOffer } from './funnel.ts'
 import { forceExpunge } from './instances.ts'
+import { refreshLauncher, requestOffersAgain } from './launcher.ts'
 import {
   appsWithReservations,
   isResident,
@@ -30,12 +32,22 @@ import { requestedResources } from './ports.ts'
 import type { PodCode } from './podCode.ts'
 import { noteLaunch } from './causes.ts'
 
-/** The driver's callback. `podCode` returns the functions for pods, which are loaded on demand. */
+/**
+ * The driver's callback. `podCode` returns the functions for pods, which are loaded on demand.
+ *
+ * Launches restart their app's delay only after all offers are answered. Marathon matches the offers of a message in
+ * parallel, and stores an offer's launches once it is matched to the end; until then, the rate limiter knows of none.
+ */
 export function resourceOffers(api: MarathonApi, offers: readonly Offer[], podCode: () => PodCode): void {
   const { maxParallelOffers, maxQueuedOffers } = api.data.spec.flags
   const { matched, overflow } = inOrderOfMatching(offers, maxParallelOffers, maxQueuedOffers)
   for (const { id } of overflow) api.send(api.data.driver, 'declineOffer', { offerId: id, filters: {} })
-  for (const offer of matched) processOffer(api, offer, podCode)
+  const launchedSpecs = new Set<RunSpec>()
+  for (const offer of matched) processOffer(api, offer, { podCode, launchedSpecs })
+  for (const spec of launchedSpecs) {
+    if (restartDelay(api.data, spec, api.now)) refreshLauncher(api, spec.app.id)
+    requestOffersAgain(api, spec)
+  }
 }
 
 /**
@@ -48,11 +60,11 @@ export function inOrderOfMatching(offers: readonly Offer[], maxParallel: number,
 }
 
 /** Answers an offer. An ACCEPT has a filter of 0 s, so that the next allocation run offers the rest again. */
-function processOffer(api: MarathonApi, offer: Offer, podCode: () => PodCode): void {
+function processOffer(api: MarathonApi, offer: Offer, shared: Pick<OfferRound, 'podCode' | 'launchedSpecs'>): void {
   const { data } = api
   const rest = toResources(offer.resources)
   const placement = placementOf(offer)
-  const round: OfferRound = { offer, placement, rest, operations: [], decisions: 0, justReserved: new Set(), podCode }
+  const round: OfferRound = { offer, placement, rest, operations: [], decisions: 0, justReserved: new Set(), ...shared }
   const manualAnswer = takeManualAnswer(data.manualAnswers, offer.hostname)
   const isUsedForRelease = releaseReservations(api, round)
   if (!isUsedForRelease) {
@@ -191,6 +203,7 @@ function launch(api: MarathonApi, round: OfferRound, instance: InstanceRecord, {
     mesosHealthy: null,
   }
   noteLaunch(api, instance.spec, task)
+  round.launchedSpecs.add(instance.spec)
   api.sendEvent(instanceMachineId(data, instance.id), { type: 'provision', task })
   const { frameworkId } = data.store
   if (pod) round.operations.push(round.podCode().launchGroup({ pod, instance, task, frameworkId }, taken))
