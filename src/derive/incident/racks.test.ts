@@ -47,8 +47,9 @@ it.each(['rack-cut', 'rack-back', 'first-dead', 'batch'])(
   '%s keeps the ids that links to single hosts have',
   (name) => {
     const { trace, scenario } = runOf(name)
-    const idsOf = (mergesChapters: boolean) => [...scanOf(trace, scenario, mergesChapters).chaptersById.keys()]
-    expect(idsOf(true)).toEqual(idsOf(false))
+    const { history, chaptersById } = scanOf(trace, scenario)
+    const ids = history.actions.map(({ ordinal }) => `action-${ordinal}`)
+    expect([...chaptersById.keys()]).toEqual(expect.arrayContaining(ids))
   },
 )
 

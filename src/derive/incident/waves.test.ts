@@ -3,13 +3,11 @@ import { getOrAdd } from '#base/collections.ts'
 import { describe, expect, it } from 'vitest'
 import { WORDS } from '../diagram/diagram.fixture.ts'
 import { momentAt } from '../moment/moment.ts'
-import { mainRecordOf } from '../moment/selectedRow.ts'
 import { act, cluster, submit } from '../overview/chapters.fixture.ts'
 import { overviewOfRun } from '../overview/overview.fixture.ts'
-import { perAgentOverviewOf, scanOf } from '../overview/overview.ts'
+import { scanOf } from '../overview/overview.ts'
 import { drawn, drawnText } from './drawn.fixture.ts'
 import { incidentProblems, momentOfResult, momentOfTime, OVERVIEW } from './incident.fixture.ts'
-import { hasKind } from './rowFacts.ts'
 
 const docker = (image: string) => ({ container: { type: 'DOCKER', docker: { image } } })
 const hosts = (id: string, count: number, cpus = 3) => ({ id, count, resources: `cpus:${cpus};mem:4096` })
@@ -90,33 +88,24 @@ it('begins a further chapter after another action', () => {
   expect(ofApi(chapters)[2].fromMs).toBeGreaterThanOrEqual(70_000)
 })
 
-describe.each(['two waves', 'five waves', 'recovery'])('%s as `--format chapters` has it', (name) => {
-  const separate = () => perAgentOverviewOf(runOf(name).trace, runOf(name).scenario, WORDS)
-  const sequelOf = () => ofApi(separate().chaptersAt(runOf(name).end))[2]
-
-  it('keeps the chapter of the last launch, and all ids', () => {
-    const { trace, scenario } = runOf(name)
-    const idsOf = (mergesChapters: boolean) => [...scanOf(trace, scenario, mergesChapters).chaptersById.keys()]
-    expect(sequelOf().label).toMatch(/new instances? of \/api/)
-    expect(idsOf(true)).toEqual(idsOf(false))
-  })
-
-  it('opens a link to that chapter, or to one of its rows, at the same moment', () => {
+// Stored links name the chapter that followed a wait, its outcome, and its rows with their first and last records.
+describe.each([
+  ['two waves', 'sequel-2758', 3351, { 'accept-2768': 2780, 'launch-2776': 2792, 'pull-2797': 2799 }],
+  ['five waves', 'sequel-3993', 4359, { 'accept-4004': 4016, 'launch-4012': 4029, 'pull-4031': 4033 }],
+  ['recovery', 'sequel-3251', 3391, { 'accept-3263': 3275, 'launch-3271': 3292 }],
+])('a stored link to a merged chapter of %s', (name, chapterId, ordinal, rows) => {
+  it('opens that chapter, or one of its rows, at the same moment', () => {
     const { trace, scenario, end, chapters } = runOf(name)
     const open = (focus) => momentAt({ trace, scenario, ordinal: end, at: trace.at[end] }, OVERVIEW, WORDS, focus)
-    const [chapterId, mergedId] = [sequelOf().id, ofApi(chapters)[1].id]
-    const ordinal = separate().settledAt(chapterId)
+    const mergedId = ofApi(chapters)[1].id
+    expect(scanOf(trace, scenario).chaptersById.get(chapterId)?.id).toBe(mergedId)
     expect(open({ selectedChapter: { chapterId, ordinal } })).toMatchObject({
       chapter: { id: mergedId },
       now: { ordinal },
     })
-    const rows = separate()
-      .bodyAt(chapterId, end)
-      .rows.filter((row) => hasKind(row, 'offer', 'accept', 'launch', 'pull'))
-    expect(rows.length).toBeGreaterThan(2)
-    for (const row of rows) {
-      const moment = open({ selection: { ordinal: mainRecordOf(trace, row), rowId: row.id } })
-      expect([moment.chapter.id, moment.now.ordinal]).toEqual([mergedId, row.completeOrdinal])
+    for (const [row, completeOrdinal] of Object.entries(rows)) {
+      const moment = open({ selection: { ordinal: Number(row.split('-')[1]), rowId: `${chapterId}/${row}` } })
+      expect([moment.chapter.id, moment.now.ordinal]).toEqual([mergedId, completeOrdinal])
     }
   })
 })

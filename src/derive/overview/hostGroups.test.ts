@@ -6,7 +6,7 @@ import { momentAt } from '../moment/moment.ts'
 import { actionMarks } from '../timeline/actionMarks.ts'
 import { seenRun } from '../timeline/timeline.fixture.ts'
 import { read } from './chapters.fixture.ts'
-import { perAgentOverviewOf } from './overview.ts'
+import { overviewOf } from './overview.ts'
 import { chapterRecords } from './summary.ts'
 
 const AT_MS = 10_000
@@ -73,17 +73,14 @@ describe('the same action on several agents', () => {
     expect(run.settled(run.of('a-1').at(-1)).result).toBe('4 agents back in the cluster')
   })
 
-  it('keeps one chapter for each agent for programs, and a link to each opens the group at its time', () => {
-    const run = runOf([onHosts(5000, 'powerOff', ['a-1']), off()], 110_000)
-    const { trace, scenario, end } = run
-    const perAgent = perAgentOverviewOf(trace, scenario, WORDS)
-    const records = chapterRecords(perAgent, end).filter(({ fromMs }) => fromMs === AT_MS)
-    expect(records.map(({ subject }) => subject)).toEqual(['a-1', 'a-2', 'a-3', 'a-4'])
-    expect(new Set(records.map(({ toMs }) => toMs)).size).toBe(4)
-    for (const { id } of eventsOf({ chapters: perAgent.chaptersAt(end) })) {
-      const ordinal = perAgent.settledAt(id)
-      const reached = { trace, scenario, ordinal: end, at: trace.at[end] }
-      const { chapter, now } = momentAt(reached, OVERVIEW, WORDS, { selectedChapter: { ordinal, chapterId: id } })
+  it('is one chapter in the JSON too, and a stored link to each agent’s chapter opens the group at its time', () => {
+    const { trace, scenario, end } = runOf([onHosts(5000, 'powerOff', ['a-1']), off()], 110_000)
+    const records = chapterRecords(overviewOf(trace, scenario, WORDS), end).filter(({ fromMs }) => fromMs === AT_MS)
+    expect(records.map(({ label, subject }) => [label, subject])).toEqual([['3 hosts lose power', 'a-2']])
+    const outcomeOrdinals = { 'action-826': 826, 'action-827': 1912, 'action-830': 1968, 'action-833': 1893 }
+    const reached = { trace, scenario, ordinal: end, at: trace.at[end] }
+    for (const [chapterId, ordinal] of Object.entries(outcomeOrdinals)) {
+      const { chapter, now } = momentAt(reached, OVERVIEW, WORDS, { selectedChapter: { ordinal, chapterId } })
       expect([chapter.label, now.at]).toEqual(['3 hosts lose power', trace.at[ordinal]])
     }
   })

@@ -6,7 +6,7 @@ import { OVERVIEW } from '../incident/incident.fixture.ts'
 import { momentAt } from '../moment/moment.ts'
 import { act, cluster, read } from '../overview/chapters.fixture.ts'
 import { violations } from '../overview/laws.fixture.ts'
-import { overviewOf, perAgentOverviewOf } from '../overview/overview.ts'
+import { overviewOf } from '../overview/overview.ts'
 import { judge } from './blame.fixture.ts'
 import { after, pauseAfter, resultOf, resultOfCase, START, submit } from './result.fixture.ts'
 
@@ -44,8 +44,6 @@ describe('a cause', () => {
     expect(pause.result.headline).toBe('The master notices that agent-2 is missing')
     expect(pause.result.detail).toContain('the master has marked it unreachable')
     expect(appsByHeading(pause).Meanwhile).toEqual(['/db', '/web'])
-    const released = perAgentOverviewOf(pause.trace, pause.scenario, WORDS).chaptersAt(pause.ordinal)
-    expect(released.filter(({ id }) => id.startsWith('leave'))).toEqual([])
   })
 
   it('of a return is the repair, not a later call of the scheduler', () => {
@@ -202,7 +200,6 @@ describe('a finished chapter', () => {
     const run = read(document)
     expect(run.of('/web')[1]).toMatchObject({ outcome: 'running', result: expect.stringMatching(/^running after/) })
     expect(violations(run)).toEqual([])
-    expect(perAgentOverviewOf(run.trace, run.scenario, WORDS).chaptersAt(run.end).at(-1).outcome).toBe('waiting')
   })
 
   it('opens at its moment from a link that names a chapter which no longer exists', () => {

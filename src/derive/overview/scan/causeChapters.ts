@@ -14,11 +14,11 @@ import type { ChapterLog } from './types.ts'
 /** Reasons with which an agent that has restarted reports what became of its tasks. */
 const REASON_AFTER_RESTART = /^REASON_(?:(?:SLAVE|AGENT)_RESTARTED|EXECUTOR_REREGISTRATION_TIMEOUT)$/
 
-/** Null unless there is a single candidate. `--format chapters` must not gain a chapter, so it uses the last one's. */
-export function chapterOfCause({ causes, mergesChapters }: Scan, candidates: Candidates): ChapterLog | null {
+/** Null unless there is a single candidate. */
+export function chapterOfCause({ causes }: Scan, candidates: Candidates): ChapterLog | null {
   // The chapter of a lost or slow message shows only that message.
   const shown = candidates.findLast(({ action }) => !actsOn(action, 'message', 'latency'))
-  if (!shown || (mergesChapters && !soleCause([candidates]))) return null
+  if (!shown || !soleCause([candidates])) return null
   return causes.chaptersByActionOrRequest.get(shown.ordinal) ?? null
 }
 

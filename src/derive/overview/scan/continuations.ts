@@ -6,7 +6,7 @@
  *     launch     |-- chapter --------|-- sequel ------|
  *     upgrade    |-- chapter --------+----------------|
  *
- * `--format chapters` still has the sequels, and released links name them. So their ids stay in `chaptersById`.
+ * Stored links name the sequels, so their ids stay in `chaptersById`.
  */
 import type { Why } from '#model/explanation.ts'
 import { stepAt } from '../../history/steps.ts'
@@ -30,7 +30,7 @@ const isPlacementCause = (why: Why): boolean => isResourceShortage(why) || OTHER
 /** `nextWhy` is the cause that follows the chapter's recorded one; null if its last instance has been placed. */
 export function canContinue(scan: Scan, chapter: WorkloadChapter, ordinal: number, nextWhy: Why | null): boolean {
   const { workload, root, failures, recordedWait, firstOrdinal } = chapter
-  if (!scan.mergesChapters || !workload.isAppOrBcsProcess || failures.length > 0) return false
+  if (!workload.isAppOrBcsProcess || failures.length > 0) return false
   if (recordedWait && !isPlacementCause(recordedWait.why)) return false
   if (nextWhy && !isPlacementCause(nextWhy) && !(recordedWait && isLaunchPhase(nextWhy))) return false
   if ((stepAt(scan.history.actions, ordinal)?.atMs ?? 0) > scan.timeOf(firstOrdinal)) return false

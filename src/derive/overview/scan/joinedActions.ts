@@ -45,7 +45,7 @@ export function joinOrOpen(scan: Scan, action: ActionBody, ordinal: number, open
   const agent = hostOf(scan.scenario, action)
   if (agent === undefined) return open()
   if (action.do === 'addAgent') return joinAddition(scan, action, agent, ordinal) ?? open()
-  const group = scan.mergesChapters ? chapterOfEqualAction(scan, action, agent, ordinal) : null
+  const group = chapterOfEqualAction(scan, action, agent, ordinal)
   if (!group) return open()
   if (wasCarriedOut(action) && !wasCarriedOut(group.action)) {
     // The event begins with its first action that has an effect.

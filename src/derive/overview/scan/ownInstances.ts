@@ -12,7 +12,7 @@ import type { ProgressCheck, WorkloadChapter } from './types.ts'
 /** Whether the scheduler has nothing left to do, and is wrong only about instances that are not the chapter's. */
 export function waitsOnlyForOtherFault({ scan, moment }: ProgressCheck, chapter: WorkloadChapter): boolean {
   const [{ root, workload }, { ordinal }] = [chapter, moment]
-  if (!scan.mergesChapters || !countsAt(workload, ordinal)?.unconfirmed) return false
+  if (!countsAt(workload, ordinal)?.unconfirmed) return false
   const counts = schedulerCountsAt(scan, workload, ordinal)
   if (!counts || counts.serving < counts.wanted || deploymentHangsSinceMs(scan, workload, moment) !== null) return false
   if (schedulerDisconnectionCause(scan.traceMomentAt(moment), workload.framework) !== null) return false

@@ -24,8 +24,6 @@ export class Scan {
   scenario: Scenario
   agents: ReadonlyMap<string, AgentSpec>
   readonly frameworks: ReadonlyMap<string, FrameworkSpec>
-  /** False for `--format chapters`, which has a chapter for each agent of an action and for each cause of a wait. */
-  readonly mergesChapters: boolean
 
   /** In the order of their first records. `createChapter` adds to both collections. */
   readonly chapters: ChapterLog[] = []
@@ -53,8 +51,7 @@ export class Scan {
   firstSubmitOrdinal: number | null = null
   firstAcceptOrdinal: number | null = null
 
-  constructor(trace: TraceStore, scenario: Scenario, history: History, mergesChapters: boolean) {
-    this.mergesChapters = mergesChapters
+  constructor(trace: TraceStore, scenario: Scenario, history: History) {
     this.trace = trace
     this.history = history
     this.scenario = scenario

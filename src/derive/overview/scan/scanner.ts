@@ -64,8 +64,8 @@ export class Scanner {
   private failedChecksRead = 0
   recordsRead = 0
 
-  constructor(trace: TraceStore, scenario: Scenario, history: History, mergesChapters: boolean) {
-    this.scan = new Scan(trace, scenario, history, mergesChapters)
+  constructor(trace: TraceStore, scenario: Scenario, history: History) {
+    this.scan = new Scan(trace, scenario, history)
     this.offerScan = new OfferScan(this.scan)
     this.jobs = jobsOf(scenario)
     this.progress = new ChapterProgress(this.scan)
