@@ -117,13 +117,6 @@ const TEACHING: readonly View[] = [
 /** Views that replace the diagram or the whole page. */
 const ROOMS: readonly View[] = [
   {
-    name: 'concept figure',
-    open: async (mesoscope) => {
-      await mesoscope.run('command.nextView')
-      await expect(mesoscope.diagram).toHaveCount(0)
-    },
-  },
-  {
     name: 'two branches',
     open: async (mesoscope) => {
       await mesoscope.run('command.toEnd')

@@ -148,7 +148,7 @@ test.describe('without motion', () => {
       [page.url()]: 'overview',
       '/#/s/first-app?v=1&at=240': 'sequence',
       '/#/s/first-app?v=1&depth=2': 'sequence',
-      '/#/s/first-app?v=1&view=concept': 'concept',
+      '/#/s/first-app?v=1&view=concept': 'sequence',
       '/#/s/two-frameworks?v=1': 'overview',
       '/?embed=1#/s/first-app?v=1': 'sequence',
       '/?embed=1#/s/first-app?v=1&view=overview': 'overview',

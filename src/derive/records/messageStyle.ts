@@ -1,4 +1,4 @@
-/** The line and the colour of a single message, in the sequence diagram and in the concept figure. */
+/** The line and the colour of a single message in the sequence diagram. */
 import { textsIn } from '#model/trace/messageParts.ts'
 import type { Owner } from '../trace/owners.ts'
 import { cargoOf, frameworkOf } from './cargo.ts'

@@ -1,6 +1,15 @@
 import type { LessonDocument, LessonView } from './document.ts'
 
+/** Stored lessons may name the figure `concept`, which no longer exists. They open in the sequence diagram. */
+type PartView = Omit<LessonView, 'figure'> & { readonly figure?: Exclude<NonNullable<LessonView['figure']>, 'concept'> }
+
 /** View settings for one part (page) of a lesson: the lesson's own, overridden by each part up to this one. */
-export function viewOfPart({ view, parts }: Pick<LessonDocument, 'view' | 'parts'>, part: number): LessonView {
-  return Object.assign({}, view, ...parts.slice(0, part + 1).map((one) => one.view)) as LessonView
+export function viewOfPart({ view, parts }: Pick<LessonDocument, 'view' | 'parts'>, part: number): PartView {
+  const { figure, ...others } = Object.assign(
+    {},
+    view,
+    ...parts.slice(0, part + 1).map((one) => one.view),
+  ) as LessonView
+  if (figure === undefined) return others
+  return { ...others, figure: figure === 'concept' ? 'sequence' : figure }
 }

@@ -10,7 +10,6 @@ import { type Command, defineCommands, dialogOpener } from './command.ts'
 import { closeComparison, comparisonStore } from '../compare/comparing.ts'
 import { isSingleRun } from './compareCommands.ts'
 import { LANE_COMMANDS, showsSequenceDiagram } from './laneCommands.ts'
-import { preferredFigure } from '../links/preferredView.ts'
 import { isLocalAddress, readPublicAddress, sharedAddress } from '../links/publicAddress.ts'
 import { sharedLinkOf } from '../links/sharedLink.ts'
 import { isRedacted } from '../links/writeLink.ts'
@@ -42,7 +41,6 @@ export const VIEW_COMMANDS: readonly Command[] = [
       when: (app) => currentLevel(app) > OVERVIEW_LEVEL,
       run: (app) => chooseLevel(app, (currentLevel(app) - 1) as Level),
     },
-    nextView: { keys: ['v'], when: isSingleRun, run: toggleArchitecture },
     dialect: {
       when: (app) => currentLevel(app) > OVERVIEW_LEVEL,
       run: (app) => chooseDialect(app, nextOf(DIALECTS, app.store.getState().view.dialect)),
@@ -90,14 +88,6 @@ export function chooseDialect({ intents }: App, dialect: Dialect): void {
 /** The element after `value`; the first one after the last. */
 function nextOf<T>(list: readonly T[], value: T): T {
   return list[(list.indexOf(value) + 1) % list.length] as T
-}
-
-/** Switches between the architecture diagram (`concept`) and the kind of diagram that the user last chose. */
-function toggleArchitecture({ intents, store, opener: { storage } }: App): void {
-  const { view, embed: isEmbedded } = store.getState()
-  if (view.figure === 'concept') return intents.setView({ figure: preferredFigure(storage, isEmbedded) })
-  // The figure draws single messages. The Overview has no depth, so it leads to the least detailed one.
-  intents.setView({ figure: 'concept', depth: view.figure === 'overview' ? 1 : view.depth })
 }
 
 /** The link to the current moment of the run; null if it is too large. */

@@ -59,10 +59,10 @@ it('writes an entry for each of several runs that open at once', async () => {
   await bar.openEntry(() => open('First'))
   await open('Second')
   await open('Third')
-  app.intents.setView({ figure: 'concept' })
+  app.intents.setView({ depth: 3 })
   const pushState = vi.spyOn(page.history, 'pushState')
   await vi.waitFor(() => expect(entries).toEqual(workspaces), { timeout: 30_000 })
-  expect(pushState.mock.lastCall[2]).toContain('view=concept')
+  expect(pushState.mock.lastCall[2]).toContain('depth=3')
 })
 
 /** An address bar on a fake window, with the addresses of its history entries. */

@@ -1,12 +1,12 @@
 /**
  * Converts between what the page shows and the `LinkView` of a shared link. The diagram's options are:
- * - `figure`: the kind of diagram: `overview`, `sequence` or `concept` (the architecture). A link's key is `view`.
+ * - `figure`: the kind of diagram: `overview` or `sequence`. A link's key is `view`.
  * - `depth`: the sequence diagram's level of detail, 1 to 3. `hidden` lists its hidden lanes.
  * - `follow`: whether it shows the messages of one app instance, or all messages.
  *
  * The `Session` is the page's state, and markers are the user's bookmarks in the run.
  */
-import { DEFAULT_VIEW, type Figure, FIGURES, type ViewOptions } from '#derive/view.ts'
+import { DEFAULT_VIEW, type Figure, figureNamed, type ViewOptions } from '#derive/view.ts'
 import type { LinkView, DecodedLink } from '#model/link/types.ts'
 import { markersOf, markersText } from '../session/markers.ts'
 import type { Selection, Session } from '../session/session.ts'
@@ -95,6 +95,6 @@ export function viewFromLink(
   defaultFigure: Figure,
 ): Pick<ViewOptions, 'depth' | 'follow' | 'followsOne' | 'hidden' | 'figure'> {
   const { view: figureName, depth = DEFAULT_VIEW.depth, hidden = [] } = link.view
-  const figure = FIGURES.find((name) => name === figureName) ?? (impliesSequence(link) ? 'sequence' : defaultFigure)
+  const figure = figureNamed(figureName) ?? (impliesSequence(link) ? 'sequence' : defaultFigure)
   return { depth, ...followFromLink(link.view), hidden, figure }
 }

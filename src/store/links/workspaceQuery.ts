@@ -9,7 +9,7 @@
  *
  * The diagram's other options are written as in a shared link (`viewParams`).
  */
-import { DEFAULT_VIEW, FIGURES, type ViewOptions } from '#derive/view.ts'
+import { DEFAULT_VIEW, figureNamed, type ViewOptions } from '#derive/view.ts'
 import { positionParams, readPosition, readView, viewParams } from '#model/link/keys.ts'
 import type { LinkPosition } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -61,7 +61,7 @@ export function parseWorkspaceQuery(fragment: string): WorkspaceQuery {
   const { b: branch = null, doc: expectedHash, with: comparedWith = null } = params
   const linkView = readView(params, /* collected problems, ignored */ [])
   const { depth = DEFAULT_VIEW.depth, view: figureName, selection } = linkView
-  const figure = FIGURES.find((name) => name === figureName)
+  const figure = figureNamed(figureName)
   return {
     position: readPosition(params, /* collected problems, ignored */ []),
     view: figure ? { depth, ...followFromLink(linkView), figure } : null,

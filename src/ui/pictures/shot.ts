@@ -9,7 +9,7 @@ export interface Shot {
   readonly trace: TraceStore
   readonly scenario: Scenario
   readonly ordinal: number
-  /** Overrides of the default view. The architecture diagram (`concept`) is replaced by the sequence diagram. */
+  /** Overrides of the default view. */
   readonly view: Partial<ViewOptions>
   /** The lesson's part that the picture is for. The picture hides the causes that this part asks the learner for. */
   readonly lessonPart?: { readonly lesson: Lesson; readonly part: number }

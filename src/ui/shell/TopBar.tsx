@@ -34,11 +34,7 @@ function viewMenuGroups(app: App, words: Words): readonly MenuGroup[] {
     { label: t('panels'), items: SIDE_PANELS.flatMap((name) => entry(name, isPanelOpen(name, session))) },
     {
       label: t('views'),
-      items: [
-        ...entry('nextView', session.view.figure === 'concept'), // Checked while the architecture figure is shown.
-        ...DOCK_TABS.flatMap((name) => entry(name, tab === name)),
-        ...entry('whatIf'),
-      ],
+      items: [...DOCK_TABS.flatMap((name) => entry(name, tab === name)), ...entry('whatIf')],
     },
     { items: ['branch', 'palette', 'settings'].flatMap((id) => entry(id)) },
   ]

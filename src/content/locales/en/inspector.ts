@@ -1,4 +1,4 @@
-/** The inspector, the transcript and the concept figure. */
+/** The inspector and the transcript. */
 export default {
   'inspector.empty': 'Nothing has happened yet. Press Play, or select a message to see its content and cause.',
   'inspector.unselect': 'Clear the selection',
@@ -33,32 +33,4 @@ export default {
   'transcript.copy.markdown': 'Copy as Markdown',
   'transcript.copy.text': 'Copy as text',
   'transcript.copy.mermaid': 'Copy as Mermaid',
-
-  'concept.title': 'Concept figure: Application, Service, Core',
-  'concept.boxes': 'Components',
-  'concept.messages': 'Messages between the boxes',
-  'concept.layer.application': 'Application',
-  'concept.layer.service': 'Service',
-  'concept.layer.core': 'Core',
-  'concept.container': 'Docker container',
-  'concept.schedulers': { one: '{count} more framework', other: '{count} more frameworks' },
-  'concept.commandExecutor': 'command executor',
-  'concept.dockerExecutor': 'docker executor',
-  'concept.customExecutor': 'custom executor',
-  'concept.processExecutor': 'process-executor',
-  'concept.tasks': { one: '{count} task', other: '{count} tasks' },
-  'concept.offers': { one: '{count} open offer', other: '{count} open offers' },
-  'concept.partOn': '{part} on {agent}',
-  'concept.wire.rest': 'REST or GUI',
-  'concept.wire.schedulerApi': 'Scheduler API',
-  'concept.wire.bash': 'Bash or exec',
-  'concept.wire.executorApi': 'Executor API',
-  'concept.wire.internalApi': 'Internal API',
-  'concept.more': { one: '{count} more message is in flight.', other: '{count} more messages are in flight.' },
-  'concept.fold': 'Group the others again',
-  'concept.note':
-    'The DC/OS figure labels a Docker container’s executor “CMD Executor”; with the Docker containerizer of Mesos it is the docker executor.',
-  'concept.scheduler': 'scheduler',
-  'concept.close': 'Close the concept figure',
-  'concept.waiting': '{count} pending',
 } as const

@@ -19,7 +19,6 @@ export default {
   'phase.lost': 'lost',
   'state.notStarted': 'not started',
   'state.gone': 'gone',
-  'stateShort.cpus': '{used}/{total} CPU',
   'state.alive': { one: '{count} running', other: '{count} running' },
   'state.open': 'watching',
   'state.absent': 'unknown',

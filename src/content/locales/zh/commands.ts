@@ -57,7 +57,6 @@ export default {
   'command.storyboard': '编写课程',
   'command.editLesson': '编辑此课程的副本',
   'command.addMoment': '把此刻加入你的课程',
-  'command.nextView': '概念图',
   'command.until': '运行直到…',
   'command.mark': '在此添加标记',
   'command.unmark': '移除此处的标记',

@@ -18,7 +18,6 @@ export default {
   'phase.lost': '已丢失',
   'state.notStarted': '未启动',
   'state.gone': '已结束',
-  'stateShort.cpus': '{used}/{total} CPU',
   'state.alive': '{count} 个运行中',
   'state.open': '接收事件中',
   'state.absent': '未登记',

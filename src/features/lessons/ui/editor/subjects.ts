@@ -14,6 +14,7 @@ import { DEFAULT_VIEW } from '#derive/view.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { LessonView, Subject } from '#model/lesson/document.ts'
+import { viewOfPart } from '#model/lesson/lessonView.ts'
 import { allMachineChoices, machineName } from '#ui/panels/inspect/machine/choices.ts'
 import { componentName, frameworkName, shortTaskId, stateText } from '#ui/widgets/names.ts'
 import type { EditorWords } from './useEditor.ts'
@@ -86,7 +87,8 @@ function rowOptions(
   view: LessonView,
   chosen: readonly Subject[],
 ): SubjectOption[] {
-  const diagram = diagramModelOf(trace, scenario, { ...DEFAULT_VIEW, figure: 'overview', ...view }, words)
+  const partView = viewOfPart({ view, parts: [] }, 0)
+  const diagram = diagramModelOf(trace, scenario, { ...DEFAULT_VIEW, figure: 'overview', ...partView }, words)
   const openChapterId = diagram.defaultChapterAt(ordinal)
   if (openChapterId === null) return []
   const rows = diagram.bodyAt(openChapterId, ordinal)
