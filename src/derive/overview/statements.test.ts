@@ -282,3 +282,20 @@ it('a pod’s failing container is named, although the master rejects the relaun
   expect(text).toContain('The container log failed. Mesos reports TASK_FAILED')
   expect(text).toContain(`${launches - 1} relaunches then failed`)
 })
+
+it('names the serving instance that a scale-down kills while it keeps a dead one', () => {
+  const spread = web({ instances: 3, constraints: [['hostname', 'UNIQUE']] })
+  const scale = act(40_000, 'scaleApp', { app: '/web', instances: 2 })
+  expect(summary([spread, onAgent(20_000, 'powerOff', 'agent-2'), scale], 150_000)).toMatch(
+    /1 of 2 instances serving.*The scale-down killed 1 running instance on agent-[13]\./s,
+  )
+  expect(summary([spread, scale], 60_000)).not.toContain('The scale-down killed')
+})
+
+it('names only the hosts on which the lost instances ran', () => {
+  const scale = act(25_000, 'scaleApp', { app: '/web', instances: 3 })
+  const faults = [onAgent(20_000, 'powerOff'), onAgent(20_000, 'powerOff', 'agent-2')]
+  expect(summary([web({ cpus: 2 }), ...faults, scale], 150_000)).toContain(
+    '/web loses 2 instances on agent-1, and 1 that had not started',
+  )
+})

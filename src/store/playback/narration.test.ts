@@ -50,7 +50,7 @@ async function viewer(scenarioId?: string) {
   let current = null
   app.playback.status.subscribe(({ narration, flight }, before) => {
     const line = narration?.isCurrent ? narration.lines.at(-1) : undefined
-    if (narration !== before.narration) {
+    if (narration?.lines !== before.narration?.lines || narration?.isCurrent !== before.narration?.isCurrent) {
       if (current) current.ms = now() - current.fromMs
       current = line && { ...line, fromMs: now(), cursor: app.store.getState().cursor.ordinal, flights: [] }
       if (current) lines.push({ title: narration.title, current })
@@ -237,4 +237,14 @@ it('narrates nothing in a challenge', async () => {
   app.panels.setState({ lesson: { parts: [{ goal: {} }] } })
   const { ms, texts } = await act(submit('/web'))
   expect([ms > 0, texts]).toEqual([true, []])
+})
+
+it('names both apps in the title while the diagram alternates between their launches', async () => {
+  const { app, begin, watch } = await viewer()
+  const titles = new Set()
+  app.playback.status.subscribe(({ narration }) => narration && titles.add(narration.title))
+  app.intents.act(submit('/nginx', { container: { type: 'DOCKER', docker: { image: 'nginx' } } }), 'action')
+  begin(submit('/crash', { cmd: 'sleep 2; exit 1', instances: 1 }))
+  await watch()
+  expect([...titles].at(-1).split(' · ').toSorted()).toEqual(['Submit /crash', 'Submit /nginx'])
 })

@@ -1,5 +1,8 @@
 // @module-tag long
 import { suggestionsAt } from '#derive/experiments.ts'
+import { planAt } from '#features/whatIf/derive/plan.ts'
+import { watchRow } from '#features/whatIf/store/watch.ts'
+import { branchNameOf } from '#features/whatIf/ui/wording.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { expect, it } from 'vitest'
 import { sideNames } from '../panels/explain/compare/sideNames.ts'
@@ -89,4 +92,50 @@ it('compares a power-off with the drain that it has replaced, whatever that drai
   entries.find(({ label }) => label === 'Power it off instead').run()
   await user.watch()
   expect((await user.suggestions()).map(({ label }) => label)).toContain('Compare with the drain')
+})
+
+const nginx = (instances, more = {}) => ({
+  ...WEB,
+  app: {
+    id: '/nginx',
+    cpus: 1,
+    mem: 256,
+    instances,
+    container: { type: 'DOCKER', docker: { image: 'nginx' } },
+    ...more,
+  },
+})
+
+it.each([
+  ['has no resources left', nginx(9)],
+  ['has one instance per host', nginx(3, { constraints: [['hostname', 'UNIQUE']] })],
+])('offers the drain, and then the comparison, if the app is still waiting because it %s', async (_, submission) => {
+  const user = await userOf()
+  await user.act(submission)
+  await user.act({ do: 'powerOff', agent: 'agent-1' })
+  expect(await labelsOf(user)).toEqual(['Restart agent-1', 'Drain it instead'])
+  await choose(user, 'Drain it instead')
+  expect((await labelsOf(user))[0]).toBe('Compare with the power-off')
+})
+
+it('offers the drain after watching a row of What if', async () => {
+  const user = await afterFault('powerOff')
+  const { value: plan } = planAt(user.moment().now, user.branch().document, WORDS, { setting: 'missedPings' })
+  void watchRow(user.app, plan, 1, branchNameOf(WORDS.with('whatIf'), plan, 1))
+  await user.watch()
+  expect(await labelsOf(user)).toEqual(['Compare with before', 'Restart agent-1', 'Drain it instead'])
+})
+
+it('explains a longer degradation by the missed pings, and not by what kept the app up', async () => {
+  const user = await userOf()
+  await user.act(nginx(6))
+  await user.act({ do: 'powerOff', agent: 'agent-2' })
+  await choose(user, 'Drain it instead')
+  await choose(user, 'Compare with the power-off')
+  expect(user.read()).toEqual([
+    expect.stringMatching(/^\/nginx was degraded \d+\ss longer in “Power off agent-2”$/),
+    expect.stringContaining('Degraded'),
+    expect.stringContaining('nobody waits for missed pings'),
+    expect.stringContaining('A dead host closes no connection'),
+  ])
 })

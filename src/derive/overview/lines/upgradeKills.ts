@@ -19,7 +19,7 @@ import type { WorkloadContext } from './workloadStatus.ts'
 export function upgradeKillSentences(context: WorkloadContext): OptionalTexts {
   const { phrases, counts, state, diagnosis } = context
   if (phrases.words.hidesCauses) return []
-  const scaleDown = scaleDownText(context) || killedBeforeQueuedText(context)
+  const scaleDown = scaleDownText(context) || scaleKillsText(context)
   if (scaleDown) return [scaleDown]
   const isTrouble = (state === 'failing' || state === 'waiting') && counts.running < counts.wanted
   if (!isTrouble && !(state === 'running' && hasCausedOutage(context))) return []
@@ -47,8 +47,10 @@ function hasCausedOutage({ workload: { history }, chapter, cursor, moment }: Wor
   )
 }
 
-function killedBeforeQueuedText(context: WorkloadContext): string | false {
-  const { phrases, workload, events, cursor } = context
+/** Names the running instances that a scale-down has killed, if those that it kept do not all serve. */
+function scaleKillsText(context: WorkloadContext): string | false {
+  const { phrases, workload, events, census } = context
+  const cursor = census.moment.ordinal
   const kills = events.filter(
     ({ kind, task, ordinal }) => kind === 'kill' && ordinal <= cursor && task && endCauseOf(task, ordinal) === 'scale',
   )
@@ -56,7 +58,9 @@ function killedBeforeQueuedText(context: WorkloadContext): string | false {
   const stopped = kills.filter(({ task, ordinal }) => task && isAlive(task, ordinal) && !isAlive(task, cursor))
   const count = instanceCount(tasksOf(stopped))
   const fact = count > 0 && phrases.t('tell.keptUnstarted', { count, kept })
-  return kept > 0 && phrases.paragraph([fact, phrases.t('tell.kill.beforeQueued')])
+  if (kept > 0) return phrases.paragraph([fact, phrases.t('tell.kill.beforeQueued')])
+  if (count === 0 || census.serving >= census.wanted) return false
+  return phrases.t('tell.scaleKilled', { count, agents: phrases.agentsOf(tasksOf(stopped)) })
 }
 
 /** An update that also scales down kills old instances before it launches any. Source: TaskReplaceActor.scala. */
