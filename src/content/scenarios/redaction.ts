@@ -1,7 +1,7 @@
 /** Redacts possible secrets from a scenario before it is shared. Values of built-in scenarios are public, and stay. */
 import { getOrAdd } from '#base/collections.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { redact, type Redacted, redactVersions, replaceableValues, type Replacement } from '#model/secrets/redact.ts'
+import { redact, type Redacted, redactVersions, replaceableValues } from '#model/secrets/redact.ts'
 import { BUILT_IN } from './index.ts'
 
 let known: ReadonlySet<string> | null = null
@@ -19,8 +19,4 @@ export function redactForSharing(document: ScenarioDocument): Redacted {
 /** Redacts the documents of branches that are compared with each other. */
 export function redactTogether(documents: readonly ScenarioDocument[]): readonly ScenarioDocument[] {
   return redactVersions(documents, publicValues())
-}
-
-export function likelySecretsIn(document: ScenarioDocument): readonly Replacement[] {
-  return redactForSharing(document).replaced.filter(({ isLikelySecret }) => isLikelySecret)
 }

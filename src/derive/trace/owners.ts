@@ -91,6 +91,12 @@ function ownersByAppearance(scenario: Scenario): FirstAppearance[] {
   return [...frameworks, ...submitted].toSorted((a, b) => a.atMs - b.atMs)
 }
 
+/** The scenario's apps, pods and processes, and its frameworks that have none, in the order of their appearance. */
+export function workloadNames(scenario: Scenario): readonly string[] {
+  const workloads = ownersByAppearance(scenario).filter(({ picksFromEnd }) => !picksFromEnd)
+  return [...new Set(workloads.map(({ app, framework }) => app ?? framework))]
+}
+
 /**
  * Each owner gets the least used colour. Frameworks without apps are compared side by side in a contest, so each avoids
  * the colours that look like an earlier one's, unless no other colour is left.

@@ -161,3 +161,17 @@ export const KINDS = {
     },
   ),
 }
+
+/** The places that docs/privacy.md lists as remaining, by the end of their paths. */
+export const REMAINING_PATHS = new RegExp(
+  `/(?:${[
+    '(?:app|group|groups/n|apps/n|body|list/n)/id',
+    '(?:metadata|containers/n|ports/n|endpoints/n|portDefinitions/n|portMappings/n|networks/n)/name',
+    '(?:body/volumes/n|volumeMounts/n|readinessChecks/n|resources/n|framework_info|task_infos/n)/name',
+    'namespace|procName|portName|endpoint|networkNames/n|dvdi/driver|task_id/value|lastTaskFailure/host',
+    'role|acceptedResourceRoles/n|constraints/n/(?:n|fieldName|operator|value)',
+    'docker/image|image/id|uri|uris/n|uris/n/value|webui_url|(?:healthChecks/n|readinessChecks/n|http)/path',
+    '(?:parameters|labels)/n/key|(?:env|variables)/n/name',
+    'secret|secrets/db/source|nodeStageSecret/\\w+',
+  ].join('|')})$`,
+)

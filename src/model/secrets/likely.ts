@@ -1,6 +1,6 @@
 /**
- * Guesses whether a value in a scenario is a secret. If one is, the page warns before sharing, and does not write the
- * scenario into the address bar. A missed secret is still redacted, because redaction keeps only known harmless values.
+ * Guesses whether a value is a secret, for the warning of `import` and for the kinds in the report of replaced values.
+ * The guess never decides what is shared: redaction keeps only known harmless values.
  */
 
 const SECRET_NAME_PATTERNS = [

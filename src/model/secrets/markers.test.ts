@@ -8,23 +8,9 @@ import { recognise } from '../import/recognise.ts'
 import { checksumOf } from '../link/checksum.fixture.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { parseScenario } from '../scenario/parse.ts'
-import { KINDS } from './kinds.fixture.ts'
+import { KINDS, REMAINING_PATHS } from './kinds.fixture.ts'
 import { redact } from './redact.ts'
 import { MARKER } from './secrets.fixture.ts'
-
-/** The places that docs/privacy.md lists as remaining, by the end of their paths. */
-const LISTED = new RegExp(
-  `/(?:${[
-    '(?:app|group|groups/n|apps/n|body|list/n)/id',
-    '(?:metadata|containers/n|ports/n|endpoints/n|portDefinitions/n|portMappings/n|networks/n)/name',
-    '(?:body/volumes/n|volumeMounts/n|readinessChecks/n|resources/n|framework_info|task_infos/n)/name',
-    'namespace|procName|portName|endpoint|networkNames/n|dvdi/driver|task_id/value|lastTaskFailure/host',
-    'role|acceptedResourceRoles/n|constraints/n/(?:n|fieldName|operator|value)',
-    'docker/image|image/id|uri|uris/n|uris/n/value|webui_url|(?:healthChecks/n|readinessChecks/n|http)/path',
-    '(?:parameters|labels)/n/key|(?:env|variables)/n/name',
-    'secret|secrets/db/source|nodeStageSecret/\\w+',
-  ].join('|')})$`,
-)
 
 function markedPaths(value: unknown, path = ''): readonly string[] {
   if (typeof value === 'string') return value.includes(MARKER) ? [path] : []
@@ -75,7 +61,7 @@ describe.each(Object.entries(KINDS))('a random document like the %s', (_, scenar
     const holds = (pick: Pick): void => {
       const document = markedScenario(scenario, pick, 1)
       const { document: cleaned } = redact(document)
-      expect(markedPaths(cleaned).filter((path) => !LISTED.test(path))).toEqual([])
+      expect(markedPaths(cleaned).filter((path) => !REMAINING_PATHS.test(path))).toEqual([])
       expect(redact(cleaned).replaced).toEqual([])
     }
     fc.assert(fc.property(picks, holds), { seed: 1, numRuns: 60 })

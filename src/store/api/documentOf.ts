@@ -1,9 +1,7 @@
 /** Opens the argument of `window.mesoscope.load`: a scenario, Marathon apps or pods, or a dump of a real cluster. */
-import { redactForSharing } from '#content/scenarios/redaction.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import { openScenarioInput, type Opener } from '../links/opening.ts'
 import { markImported } from '../session/branches.ts'
-import { currentBranch } from '../session/session.ts'
 import { scenarioFromFiles } from '#model/import/gather.ts'
 import { recognise, recogniseText } from '#model/import/recognise.ts'
 import { plainDataError } from '#model/scenario/plain.ts'
@@ -16,12 +14,10 @@ export function documentOf(given: unknown): unknown {
   return isImported ? (scenarioFromFiles([{ name: 'document', found }])?.document ?? given) : given
 }
 
-/** Input that was converted or may hold secrets is marked as imported, which keeps it out of the page's URL. */
+/** Input that was converted is marked as imported, which keeps it out of the page's URL. */
 export function openApiInput(opener: Opener, given: unknown): readonly ParseIssue[] {
   const document = documentOf(given)
   const issues = openScenarioInput(opener, document)
-  if (issues.length > 0) return issues
-  const { replaced } = redactForSharing(currentBranch(opener.writer.session).document)
-  if (document !== given || replaced.length > 0) markImported(opener.writer)
-  return []
+  if (issues.length === 0 && document !== given) markImported(opener.writer)
+  return issues
 }

@@ -67,3 +67,11 @@ describe('window.mesoscope', () => {
     expect(() => nearApp().app.page.getState()).toThrow('No scenario is open yet: await mesoscope.ready first.')
   })
 })
+
+it('keeps the open run if a link is cut off, and says why in the error only', async () => {
+  const { app, work } = nearApp()
+  const works = setInterval(work, 1)
+  await app.page.load('docker-app').finally(() => clearInterval(works))
+  await expect(app.page.load('#/s/playground?v=1&x=Fc47Do')).rejects.toThrow('The link is truncated or altered')
+  expect(app.store.getState()).toMatchObject({ base: 'docker-app', notices: [] })
+})

@@ -43,7 +43,7 @@ export interface PageApi {
   readonly goto: (record: number) => Promise<void>
   readonly play: () => void
   readonly pause: () => void
-  /** Opens a link, the id of a built-in scenario, a document or its JSON text. Rejects with the errors found. */
+  /** Opens a link, the id of a built-in scenario, a document or its JSON text. On errors, rejects and changes nothing. */
   readonly load: (scenario: unknown) => Promise<void>
   /** JSON lines of the records `from` to `to`, inclusive; waits until they are simulated or the run ends or is left. */
   readonly lines: (from: number, to: number) => Promise<string>
@@ -105,12 +105,9 @@ async function loadText(opener: Opener, text: string): Promise<void> {
   throw new Error('/: neither a link, nor the id of a built-in scenario, nor JSON') // `/`: the root's JSON pointer.
 }
 
-/** `openLink` does not throw, but shows its errors as notices. Their serial numbers (`n`) tell which ones are new. */
 async function loadLink(opener: Opener, fragment: string): Promise<void> {
-  const lastSerial = opener.writer.session.notices.at(-1)?.n ?? 0
-  await openLink(opener, fragment, { restore: false }) // Ignores the user's saved work on this scenario.
-  const errors = opener.writer.session.notices.filter(({ n, key }) => n > lastSerial && key.startsWith('notice.link.'))
-  if (errors.length > 0) throw new Error(errors.map(({ key, params }) => `${key} ${params['about'] ?? ''}`).join('; '))
+  // Ignores the user's saved work on this scenario.
+  await openLink(opener, fragment, { restore: false, throwsOnProblems: true })
 }
 
 async function loadDocument(opener: Opener, documentOrJson: unknown): Promise<void> {

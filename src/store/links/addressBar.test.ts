@@ -90,14 +90,14 @@ it('adds no history entry for a selection', { tags: 'long' }, async () => {
   expect(entries).toHaveLength(1)
 })
 
-it('keeps a typed app in the address, unless it has a likely secret', { tags: 'long' }, async () => {
+it('keeps a typed app in the address, unless Share would replace a value', { tags: 'long' }, async () => {
   const { app, entries, shows } = await watched()
   const submit = (id, env) =>
-    app.intents.act({ do: 'submitApp', framework: 'marathon', app: { id, cmd: './run', env } }, id)
-  submit('/a', { LOG_LEVEL: 'debug' })
+    app.intents.act({ do: 'submitApp', framework: 'marathon', app: { id, cmd: 'sleep 60', env } }, id)
+  submit('/a', {})
   await vi.waitFor(() => expect(entries).toHaveLength(2), { timeout: 30_000 })
   expect(entries[1]).toMatch(/^#\/d\//)
-  submit('/b', { DB_PASSWORD: 'hunter2' })
+  submit('/b', { A: 'swordfish' })
   await shows(/^#\/kept\//)
   expect(entries).toHaveLength(3)
 })

@@ -1,5 +1,5 @@
 /** Notices that say where the user's work is, after a navigation has taken it off the screen. */
-import { translatedText } from '#content/locales/documentText.ts'
+import { runTitle } from '../persistence/runTitle.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 import { addRedoToBranch } from '../session/undo.ts'
 import { type Opener, openStoredWorkspace } from './opening.ts'
@@ -24,15 +24,16 @@ export function reportUndoneActions({ writer }: Opener, before: Session): void {
   }
 }
 
-/** For an address that names no run. */
+/** Points to the newest stored run besides the open one: in an empty playground, or after a link has replaced work. */
 export async function offerLatestRun(opener: Opener): Promise<void> {
   const { writer, persistence } = opener
-  if (!persistence.mayHaveWorkspaces()) return
+  if (writer.session.embed) return
   const { lifetime } = writer.session
-  const [latest] = await (await persistence.workspaceStore()).list()
+  const runs = await (await persistence.workspaceStore()).list()
   const { workspace, words } = writer.session
-  if (!latest || lifetime.aborted || latest.id === workspace) return
-  const name = translatedText(latest.title ?? undefined, words.lang) || words.t('scenario.untitled')
+  const latest = runs.find(({ id }) => id !== workspace)
+  if (!latest || lifetime.aborted) return
+  const name = runTitle(words, latest)
   const button = { label: 'notice.latestRun.open', run: () => void openStoredWorkspace(opener, latest.id) } as const
   writer.notify({ key: 'notice.latestRun', params: { name }, tone: 'info', button })
 }

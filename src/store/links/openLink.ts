@@ -7,6 +7,7 @@
  * A query may follow, with the view (the diagram's settings) and the position in the run. The `Opener` gives access to
  * the state of the page (`writer.session`) and to storage. A branch's `document` is its scenario as JSON.
  */
+import type { DecodedLink } from '#model/link/types.ts'
 import { workspaceIdInFragment } from './workspaceAddress.ts'
 import { FIRST_APP_ID, PLAYGROUND } from './builtIn.ts'
 import { decodeFragment } from './link.ts'
@@ -31,9 +32,8 @@ export async function openLink(opener: Opener, fragment: string, options: OpenLi
     return result
   }
   const workspaceId = workspaceIdInFragment(fragment)
-  const result = await (workspaceId === null
-    ? openScenarioLink(opener, fragment, options)
-    : openWorkspace(opener, workspaceId, fragment, options))
+  if (workspaceId === null) return openScenarioLink(opener, fragment, options)
+  const result = await openWorkspace(opener, workspaceId, fragment, options)
   if (result === 'missing') await openDefaultIfEmpty(opener)
   return result
 }
@@ -56,11 +56,26 @@ async function openScenarioLink(opener: Opener, fragment: string, options: OpenL
   const loaded = await opener.writer.lifetimes.loadForOpening(loading)
   if (loaded === 'superseded') return loaded
   const [link, workspace] = loaded
+  const { writer } = opener
+  if (options.throwsOnProblems && link.problems.length > 0) throw new Error(problemsText(opener, link))
+  writer.set({ notices: writer.session.notices.filter(({ key }) => !key.startsWith('notice.link.')) })
+  const result = await applyLink(opener, link, { ...options, workspace })
+  if (result === 'superseded') return result
+  if (result === 'missing') await openDefaultIfEmpty(opener)
+  // Only now, because opening a run removes the notices about links.
   for (const { code, about, issues, cause } of link.problems) {
     const details = issues ? { details: issues } : {}
-    opener.writer.notify({ key: `notice.link.${code}`, params: { about }, tone: 'error', cause, ...details })
+    writer.notify({ key: `notice.link.${code}`, params: { about }, tone: 'error', cause, ...details })
   }
-  return applyLink(opener, link, { ...options, workspace })
+  return result
+}
+
+function problemsText({ writer }: Opener, { problems }: DecodedLink): string {
+  const lines = problems.flatMap(({ code, about, issues = [] }) => [
+    writer.session.words.t(`notice.link.${code}`, { about }),
+    ...issues.map(({ path, message }) => `${path || '/'}: ${message}`),
+  ])
+  return lines.join('\n')
 }
 
 /** If two tabs edit one workspace, this tab may have saved its version under a new id. The history has the old id. */
@@ -70,13 +85,14 @@ async function currentIdOf({ persistence }: Opener, id: string): Promise<string>
 
 async function openWorkspace(opener: Opener, id: string, fragment: string, options: OpenLinkOptions) {
   const loaded = await opener.writer.lifetimes.loadForOpening(currentIdOf(opener, id))
+  const mayUndo = Boolean(options.workspace) && loaded === opener.writer.session.workspace
   const result = loaded === 'superseded' ? loaded : await openStoredWorkspace(opener, loaded)
   if (result === 'missing' && !STORES_WORK) return openEmbeddedInstead(opener, parseWorkspaceQuery(fragment), options)
   if (result === 'missing') opener.writer.notify({ key: 'notice.keep.elsewhere', params: {}, tone: 'error' })
   if (result !== 'opened') return result
   const query = parseWorkspaceQuery(fragment)
   if (options.isPageLoad) resumeAfterPageLoad(opener, query, options)
-  else returnToHistoryEntry(opener, query)
+  else returnToHistoryEntry(opener, query, { mayUndo })
   return result
 }
 
@@ -112,13 +128,19 @@ function resumeAfterPageLoad(opener: Opener, query: WorkspaceQuery, { savedPosit
   if (position) void seekToLinkPosition(opener, position)
 }
 
-/** After Back or Forward the URL decides: edits are undone or redone until the document has the hash in the URL. */
-function returnToHistoryEntry(opener: Opener, query: WorkspaceQuery): void {
+/**
+ * After Back or Forward the URL decides: edits are undone or redone until the document has the hash in the URL. A pasted
+ * address, or the entry of a workspace that was not open, undoes nothing.
+ */
+function returnToHistoryEntry(opener: Opener, query: WorkspaceQuery, { mayUndo }: { readonly mayUndo: boolean }): void {
   const { writer, intents } = opener
   if (query.branch !== null) switchBranch(writer, query.branch)
-  if (!query.matchesDocument(currentBranch(writer.session).document)) undoOrRedoTo(writer, query.matchesDocument)
+  const isSameDocument =
+    query.matchesDocument(currentBranch(writer.session).document) ||
+    undoOrRedoTo(writer, query.matchesDocument, { mayUndo })
   applyViewAndSelection(opener, query)
   intents.setPlaying(false)
+  if (!isSameDocument) return // The position belongs to another run.
   const hasQuery = query.view !== null
   if (query.position) void seekToLinkPosition(opener, query.position)
   else if (hasQuery) intents.seek(START_CURSOR) // A query omits the position if it is the start of the run.

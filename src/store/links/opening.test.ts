@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import { nearApp } from '../nearApp.fixture.ts'
+import { openBuiltIn } from './opening.ts'
 import { openLink } from './openLink.ts'
 
 async function opened(fragment: string) {
@@ -16,6 +17,13 @@ describe('opening a link', () => {
     const { session } = await opened(fragment)
     expect(session().notices).toMatchObject([{ key, params: { about: 'scenario' }, tone: 'error' }])
     expect(session().base).toBe('first-app')
+  })
+
+  it('forgets the problems of a link when another run opens', async () => {
+    const { app, session } = await opened('#/s/playground?v=1&x=Fc47Do')
+    expect(session().notices).toHaveLength(1)
+    openBuiltIn(app.opener, 'docker-app')
+    expect(session().notices).toEqual([])
   })
 
   it('goes to the nearest moment if the run has changed, and reports that', async () => {

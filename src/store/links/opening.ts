@@ -84,10 +84,10 @@ export function findBranchByDocument(session: Session, document: ScenarioDocumen
   return branches.find((branch) => sameDocument(branch.document, document))?.id ?? null
 }
 
-/** Switches to the branch that has this document, or undoes or redoes edits to reach it. False if neither works. */
-export function switchToDocument({ writer }: Opener, document: ScenarioDocument): boolean {
+/** Switches to the branch that has this document, or reaches it by `undoOrRedoTo`. False if neither works. */
+export function switchToDocument({ writer }: Opener, document: ScenarioDocument, { mayUndo = false } = {}): boolean {
   const branchId = findBranchByDocument(writer.session, document)
-  if (branchId === null) return undoOrRedoTo(writer, (other) => sameDocument(other, document))
+  if (branchId === null) return undoOrRedoTo(writer, (other) => sameDocument(other, document), { mayUndo })
   switchBranch(writer, branchId)
   return true
 }

@@ -10,8 +10,8 @@ export function lessonForSharedLink({ lesson, part }: OpenPanels): LinkLesson<Le
 }
 
 /**
- * The lesson for the address bar, including speaker notes, so that a reload loses nothing. Null for built-in lessons
- * and while the editor is open: those are restored separately.
+ * The lesson that a reload must restore, from the address or else from `sessionStorage`. Null for built-in lessons and
+ * while the editor is open: those are restored separately.
  */
 export function lessonForAddressBar({ editor, lesson, part }: OpenPanels): LinkLesson<Lesson> | null {
   return editor === null && lesson && lesson.id === undefined ? { source: lesson, part } : null

@@ -1,5 +1,5 @@
 /** Decides whether the page's URL may contain the open scenario. Described in docs/privacy.md. */
-import { likelySecretsIn } from '#content/scenarios/redaction.ts'
+import { redactForSharing } from '#content/scenarios/redaction.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { liveStore } from '../live/live.ts'
 import { branchInComparison } from '../compare/comparing.ts'
@@ -12,11 +12,11 @@ export function documentsOnScreen(session: Session): readonly ScenarioDocument[]
   return [currentBranch(session).document, ...(other ? [other.document] : [])]
 }
 
-/** Imported scenarios, live clusters and likely secrets are private; an unchanged built-in scenario never is. */
+/** Private are imported scenarios, live clusters, and values that Share replaces, but no unchanged built-in scenario. */
 export function isPrivate(session: Session): boolean {
   const isUserData = session.isImported === true || liveStore.getState().shownIn?.workspace === session.workspace
   const original = builtIn(session.base)
   return documentsOnScreen(session).some(
-    (document) => document !== original && (isUserData || likelySecretsIn(document).length > 0),
+    (document) => document !== original && (isUserData || redactForSharing(document).replaced.length > 0),
   )
 }

@@ -10,7 +10,7 @@
  * - `lesson`: the guided lesson that is playing. Its `source` is the id of a built-in lesson, or a whole custom lesson.
  */
 import { must } from '#base/assert.ts'
-import { likelySecretsIn, redactForSharing, redactTogether } from '#content/scenarios/redaction.ts'
+import { redactForSharing, redactTogether } from '#content/scenarios/redaction.ts'
 import { memoizePerTrace } from '#derive/trace/perTrace.ts'
 import { viewOfPart } from '#model/lesson/lessonView.ts'
 import { TraceChecksums } from '#model/link/checksum.ts'
@@ -138,17 +138,18 @@ export async function linkOf(
 }
 
 /**
- * The fragment for the address bar. It must reopen the exact scenario, so it is never redacted. A scenario that is
- * private or too large is addressed by its id in the browser's storage instead. An embedded page stores nothing, so it
- * then gets null and keeps its address.
+ * The fragment for the address bar. It must reopen the exact scenario, and must not contain more than a shared link. So
+ * a scenario that is private or too large is addressed by its id in the browser's storage. An embedded page then gets
+ * null and keeps its address.
  */
 export async function addressBarFragment(session: Session, lesson: PlayingLesson = null): Promise<string | null> {
-  const link = hasPrivateData(session, lesson) ? null : await linkOf(session, lesson, /* skipsRedaction */ true)
+  const link = hasPrivateData(session, lesson) ? null : await linkOf(session, lesson)
   return link ?? (session.embed ? null : workspaceAddressOf(session))
 }
 
-/** Whether the scenario is private (from a real cluster, or with likely secrets), or the lesson holds secrets. */
+/** Whether the scenario is private, or Share would replace a value in the lesson or leave out its speaker notes. */
 export function hasPrivateData(session: Session, lesson: PlayingLesson): boolean {
   if (isPrivate(session)) return true
-  return lesson !== null && sharedDocuments(session, lesson).some((document) => likelySecretsIn(document).length > 0)
+  if (!isCustomLesson(lesson)) return false
+  return lesson.source.parts.some(({ notes }) => notes !== undefined) || isRedacted(session, lesson)
 }

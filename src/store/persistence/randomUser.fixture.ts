@@ -1,12 +1,17 @@
 /**
- * A user that performs random actions: opens scenarios, edits, branches, marks, types, undoes and reloads, in several
- * tabs of one browser whose storage sometimes fails. Each created item contains a unique word, so that it can be found
- * in storage.
+ * A user that performs random actions: opens scenarios and earlier links and files, edits, branches, marks, types,
+ * undoes and reloads, in several tabs of one browser whose storage sometimes fails. Each created item contains a unique
+ * word, so that it can be found in storage.
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { makeRng, nextInt } from '#base/rng.ts'
 import type { App } from '../app.ts'
-import { openStoredWorkspace } from '../links/opening.ts'
+import { encodeLink } from '#model/link/encode.ts'
+import { deflate } from '../links/deflate.ts'
+import { openScenarioInput, openStoredWorkspace } from '../links/opening.ts'
+import { openLink } from '../links/openLink.ts'
+import { workspaceAddressOf } from '../links/workspaceQuery.ts'
+import { compressInThisThread } from '../tab.fixture.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { withMarker } from '../session/markers.ts'
 import { currentBranch, type SavedFrame } from '../session/session.ts'
@@ -65,6 +70,10 @@ export class RandomUser {
   readonly confirmed = new Set<string>()
   /** Words of items that the user deleted in one tab; other tabs may still show them. */
   private readonly thrownAway = new Set<string>()
+  /** Words of actions that the user undid. The next edit may discard these, and no others. */
+  private readonly undone = new Set<string>()
+  /** Earlier states, as the user has copied or saved them. */
+  private readonly copies: { readonly document: ScenarioDocument; readonly keptAddress: string }[] = []
   private readonly entries = new Map<string, unknown>()
   /** Words that a stored entry gave when it was opened; it is opened again after each write. */
   private readonly opened = new Map<unknown, readonly string[]>()
@@ -132,17 +141,42 @@ export class RandomUser {
   }
 
   /** Items that disappear through the user's own action count as deleted on purpose. */
-  private within(tab: Tab, act: (app: App) => void): void {
+  private within(tab: Tab, act: (app: App) => void, mayDelete = (_word: string) => true): void {
     const before = madeIn(tab)
     act(tab.app)
     const after = madeIn(tab)
-    for (const word of before) if (!after.has(word)) this.thrownAway.add(word)
+    for (const word of before) if (!after.has(word) && mayDelete(word)) this.thrownAway.add(word)
   }
 
   private edit(tab: Tab): void {
     const word = this.word()
     const app = { id: `/${word}`, cmd: 'sleep 9' }
-    this.within(tab, ({ intents }) => void intents.act({ do: 'submitApp', framework: 'marathon', app }, word))
+    const submit = ({ intents }: App) => void intents.act({ do: 'submitApp', framework: 'marathon', app }, word)
+    this.within(tab, submit, (lost) => this.undone.has(lost))
+    const session = tab.app.store.getState()
+    this.copies.push({ document: currentBranch(session).document, keptAddress: workspaceAddressOf(session) })
+  }
+
+  private undo({ app }: Tab): void {
+    const shownWords = () => wordsIn(currentBranch(app.store.getState()).document)
+    const before = shownWords()
+    app.intents.undo()
+    for (const word of before) if (!shownWords().includes(word)) this.undone.add(word)
+  }
+
+  /** Opens one of the last copies: as a link in the address bar, a dropped link, a `#/kept/` address or a file. */
+  private async openEarlier({ app }: Tab): Promise<void> {
+    const copy = this.copies.at(-1 - this.any(6))
+    if (!copy) return
+    const link = await encodeLink({ document: copy.document }, deflate)
+    if (!link.ok) throw new Error(link.error.message)
+    const ways = [
+      () => openLink(app.opener, link.value, { restore: true }),
+      () => openLink(app.opener, link.value, { restore: false, isPasted: true }),
+      () => openLink(app.opener, copy.keptAddress, { restore: true }),
+      () => openScenarioInput(app.opener, JSON.stringify(copy.document)),
+    ]
+    await ways[this.any(ways.length)]?.()
   }
 
   private seek({ app }: Tab): void {
@@ -163,7 +197,7 @@ export class RandomUser {
       () => intents.renameBranch(current, word),
       () => intents.setDraft(`form${this.any(3)}`, word),
       () => intents.branchHere(word),
-      () => intents.undo(),
+      () => this.undo(tab),
       () => intents.redo(),
       () => intents.closeBranch(current),
     ]
@@ -200,7 +234,8 @@ export class RandomUser {
     const tab = this.tabs[n] as Tab
     const dice = this.any(100)
     if (dice < 30) this.edit(tab)
-    else if (dice < 45) this.seek(tab)
+    else if (dice < 40) this.seek(tab)
+    else if (dice < 45) await this.openEarlier(tab)
     else if (dice < 70) this.small(tab)
     else if (dice < 85) await this.confirm(tab)
     else if (dice < 88) this.fresh(tab.app)
@@ -236,6 +271,7 @@ export class RandomUser {
 
 /** Runs random users, each in its own browser. Returns a sentence about the first lost item, or null. */
 export async function firstLoss(acts: number, seed: number): Promise<string | null> {
+  compressInThisThread()
   const each = 500
   for (let done = 0; done < acts; done += each) {
     const user = new RandomUser(seed + done)

@@ -6,8 +6,10 @@
  * history, markers (bookmarks in its run), and possibly frames (captioned pictures of the diagram, which form a
  * storyboard). A parser that returns a list gives one item, or none for invalid input, for use with `flatMap`.
  */
+import { getOrAdd } from '#base/collections.ts'
 import { asList, asObject, asObjects, asText, type Fields, isPlainObject } from '#base/json.ts'
 import type { Change } from '#derive/outcome.ts'
+import { workloadNames } from '#derive/trace/owners.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { builtIn } from '../links/builtIn.ts'
@@ -27,6 +29,8 @@ const BRANCH_ID = /^b\d{1,6}$/
 const MAX_FRAME_PX = 20_000
 /** Number of edits that can be undone after a reload. */
 const MAX_UNDO_EDITS = 50
+/** Number of apps in a run's name. A summary has one more, which shows that the list is cut. */
+export const MAX_LISTED_APPS = 3
 
 /** The fields of a branch that simulation cannot recompute. Entries of the first release lack the optional ones. */
 export interface SavedBranch extends Pick<
@@ -90,6 +94,19 @@ export interface WorkspaceSummary {
   readonly markers: number
   /** Hashes of the branches' documents. */
   readonly hashes: readonly number[]
+  /** The first apps and the number of actions of the current branch. Absent in entries of earlier releases. */
+  readonly apps?: readonly string[]
+  readonly actions?: number
+}
+
+/** Cached, because every move of the cursor saves the workspace. */
+const FIRST_APPS = new WeakMap<ScenarioDocument, readonly string[]>()
+
+function firstAppsOf(document: ScenarioDocument): readonly string[] {
+  return getOrAdd(FIRST_APPS, document, () => {
+    const parsed = parseScenario(document)
+    return parsed.ok ? workloadNames(parsed.value).slice(0, MAX_LISTED_APPS + 1) : []
+  })
 }
 
 export function summaryOf({ id, base, savedAtMs, current, branches }: Workspace): WorkspaceSummary {
@@ -102,6 +119,8 @@ export function summaryOf({ id, base, savedAtMs, current, branches }: Workspace)
     branches: branches.length,
     markers: branches.reduce((sum, { markers }) => sum + markers.length, 0),
     hashes: branches.map(({ document }) => documentHash(document)),
+    apps: shown ? firstAppsOf(shown.document) : [],
+    actions: shown?.document.actions?.length ?? 0,
   }
 }
 

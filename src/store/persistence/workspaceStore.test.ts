@@ -29,6 +29,18 @@ function storeWith(released: string, entries = new Map<string, unknown>()) {
   return { workspaceStore, quick, troubles }
 }
 
+it('adds the apps to a summary of an earlier release', async () => {
+  const actions = [{ atMs: 1, do: 'submitApp', framework: 'm', app: { id: 'web', cmd: 'sleep 9' } }]
+  const document = { ...DOCUMENT, frameworks: [{ id: 'm', kind: 'marathon' }], actions }
+  const entries = new Map<string, unknown>([
+    ['workspace/old', { version: 1, savedAtMs: 5, branches: [branch('b0', document)] }],
+    ['summary/old', { id: 'old', title: null, base: null, savedAtMs: 5, branches: 1, markers: 1, hashes: [] }],
+  ])
+  const runs = await storeWith('', entries).workspaceStore.list()
+  expect(runs).toMatchObject([{ id: 'old', savedAtMs: 5, apps: ['/web'], actions: 1 }])
+  expect(entries.get('summary/old')).toEqual(runs[0])
+})
+
 describe('branches stored by the released version', () => {
   it('are opened completely, and their storage entry stays unchanged', async () => {
     const branches = [branch('b0', DOCUMENT), branch('b1', { ...DOCUMENT, seed: 7 })]

@@ -103,12 +103,12 @@ export class WorkspaceStore {
     if (lastSeen?.snapshot === null) this.lastSeen.set(session.workspace, { ...lastSeen, snapshot: userWork(session) })
   }
 
-  /** Resolves when the session is stored or storing has failed. */
-  save(session: Session): Promise<void> {
+  /** Resolves when the session is stored or storing has failed. Skips an unchanged built-in scenario, unless `always`. */
+  save(session: Session, { always = false } = {}): Promise<void> {
     const snapshot = userWork(session)
     return this.enqueue(async () => {
       const id = this.currentIdOf(session.workspace)
-      if (!this.lastSeen.has(id) && !isWorthKeeping(session)) return
+      if (!always && !this.lastSeen.has(id) && !isWorthKeeping(session)) return
       await this.commitOrKeepForRetry({ workspace: this.workspaceOf(id, session), snapshot })
     })
   }
@@ -166,9 +166,26 @@ export class WorkspaceStore {
     return this.readWhenUpToDate(async () => {
       const saved = (await this.options.entryStorage.list('summary/').catch(() => [])) as readonly WorkspaceSummary[]
       const unsaved = [...this.failedWrites.values()].map(({ workspace }) => summaryOf(workspace))
-      const others = saved.filter(({ id }) => !this.failedWrites.has(id))
+      const written = saved.filter(({ id }) => !this.failedWrites.has(id))
+      const others = await Promise.all(
+        written.map(async (summary) => (summary.apps ? summary : this.completeSummary(summary))),
+      )
       return [...unsaved, ...others].toSorted((a, b) => b.savedAtMs - a.savedAtMs)
     })
+  }
+
+  /** Rewrites the summary that an earlier release has stored without the apps. */
+  private async completeSummary(summary: WorkspaceSummary): Promise<WorkspaceSummary> {
+    const { id } = summary
+    let completed = summary
+    const writing = this.options.entryStorage.change([`workspace/${id}`], ([stored]) => {
+      const workspace = parseWorkspace(stored, id)
+      if (!workspace) return {}
+      completed = summaryOf(workspace)
+      return { [`summary/${id}`]: completed }
+    })
+    await writing.catch(() => undefined) // The next list tries again.
+    return completed
   }
 
   /** Deletes a workspace at the user's request. */

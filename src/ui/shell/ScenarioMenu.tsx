@@ -4,6 +4,8 @@ import { PLAYGROUND, titleOf } from '#store/links/builtIn.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { App } from '#store/app.ts'
 import { resumeOrOpenBuiltIn, openStoredWorkspace } from '#store/links/opening.ts'
+import { offerLatestRun } from '#store/links/navigationNotices.ts'
+import { runTitle } from '#store/persistence/runTitle.ts'
 import type { WorkspaceSummary } from '#store/persistence/workspace.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { STORES_WORK } from '#store/standalone.ts'
@@ -11,7 +13,7 @@ import { type ReactNode, useState } from 'react'
 import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
 import { lazily } from '../widgets/lazily.tsx'
 import { Dropdown, type MenuGroup } from '../widgets/Menu.tsx'
-import { runNote, runTitle } from '../panels/navigate/runs/runText.ts'
+import { runNote } from '../panels/navigate/runs/runText.ts'
 import { chooseFiles } from './chooseFiles.ts'
 import { commandEntry } from './commandEntry.ts'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
@@ -32,26 +34,30 @@ const MAX_RECENT = 4
 
 /** Stored runs for the menu, and a function that reads them again before the menu opens. */
 function useRecentRuns(): readonly [readonly WorkspaceSummary[], () => void] {
-  const { opener, store } = useApp()
+  const { opener } = useApp()
   const [runs, setRuns] = useState<readonly WorkspaceSummary[]>([])
   const refresh = (): void => {
-    if (!opener.persistence.mayHaveWorkspaces()) return
     void opener.persistence
       .workspaceStore()
       .then((workspaceStore) => workspaceStore.list())
-      .then((all) => setRuns(all.filter(({ id }) => id !== store.getState().workspace).slice(0, MAX_RECENT)))
+      .then(setRuns)
   }
   return [runs, refresh]
 }
 
 function recentGroup(app: App, words: Words, runs: readonly WorkspaceSummary[]): MenuGroup {
-  const items = runs.map((run) => ({
+  const others = runs.filter(({ id }) => id !== app.store.getState().workspace)
+  const items = others.slice(0, MAX_RECENT).map((run) => ({
     label: runTitle(words, run),
     note: runNote(words, run, /* isOpen */ false),
     run: () => void openStoredWorkspace(app.opener, run.id),
   }))
   const all = { label: words.t('runs.all'), run: () => openDialog(app.panels, 'runs') }
   return { label: words.t(STORES_WORK ? 'command.runs' : 'runs.untilClosed'), items: [...items, all] }
+}
+
+async function openPlayground({ opener }: App): Promise<void> {
+  if ((await resumeOrOpenBuiltIn(opener, PLAYGROUND)) === 'opened') await offerLatestRun(opener)
 }
 
 export function ScenarioMenu(): ReactNode {
@@ -65,7 +71,7 @@ export function ScenarioMenu(): ReactNode {
   const playground = {
     label: titleOf(PLAYGROUND_DOCUMENT, lang),
     chosen: openBuiltInId === PLAYGROUND,
-    run: () => void resumeOrOpenBuiltIn(app.opener, PLAYGROUND),
+    run: () => void openPlayground(app),
   }
   const groups = (): readonly MenuGroup[] => [
     { items: [playground] },

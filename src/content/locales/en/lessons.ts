@@ -30,8 +30,13 @@ export default {
   'learn.progress': 'Progress',
   'learn.progress.text': 'Your progress is stored on this device only.',
   'learn.progress.clear': 'Clear',
+  'learn.progress.clear.question': 'Clear your progress in all lessons? This cannot be undone.',
   'learn.progress.export': 'Export',
   'learn.progress.import': 'Import',
+  'learn.progress.imported': {
+    one: 'Imported the progress of {count} lesson.',
+    other: 'Imported the progress of {count} lessons.',
+  },
   'learn.progress.refused': 'This file contains no lesson progress.',
   'lesson.title': 'Lesson',
   'lesson.name': 'Lesson {n} · {title}',

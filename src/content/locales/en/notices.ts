@@ -84,7 +84,7 @@ export default {
   },
   'notice.keep.aside': 'Some saved data could not be read. It was set aside in browser storage; nothing was deleted.',
   'notice.keep.elsewhere':
-    'This address works only in the browser that made it, because its scenario is private or too large for a link. Ask for a link from Share, or for the scenario file.',
+    'This run was deleted, or is stored in another browser. If someone sent you this address, ask for a link from Share, or for the scenario file.',
   'notice.keep.gone':
     'The run at this address is gone, because this file keeps changes only until you close or reload it. Showing the file’s default run instead.',
   'notice.keep.leave': 'Leave and lose your changes? To keep them, cancel and use Share › Save as a web page.',

@@ -5,8 +5,11 @@ export default {
   'runs.note': 'These runs are saved in this browser, each with its branches, markers and drafts.',
   'runs.inMemory':
     'This file keeps your runs only until you close or reload it. To keep a run, use Share › Save as a web page.',
+  'runs.actions': { one: '{count} action', other: '{count} actions' },
   'runs.size': { one: '{count} branch', other: '{count} branches' },
   'runs.markers': { one: '{count} marker', other: '{count} markers' },
   'runs.open': 'currently open',
   'runs.delete': 'Delete {name}',
+  'runs.delete.question': 'Delete “{name}”? This cannot be undone.',
+  'runs.delete.confirm': 'Delete',
 } as const

@@ -133,6 +133,7 @@ describe('secrets in a lesson', () => {
     await openLink(app.opener, '#/s/playground?v=1', { restore: false })
     const address = (own) => addressBarFragment(app.store.getState(), { source: lessonOf(own), part: 0 })
     expect(await address(parts.slice(0, 1))).toMatch(/^#\/kept\//)
+    expect(await address([{ text: 'Harmless', notes: 'The answer is B' }])).toMatch(/^#\/kept\//)
     expect(await address([{ text: 'Harmless' }])).toMatch(/&l=/)
   })
 })

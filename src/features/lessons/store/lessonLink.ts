@@ -18,6 +18,7 @@ import { goToPart } from './learning/lessonPlay.ts'
 import { beginLesson, endLesson, loadBuiltInLesson, withScenarioLoaded } from './learning/lessonOpening.ts'
 import type { App } from '#store/app.ts'
 import { lessonForAddressBar } from '#store/links/playingLesson.ts'
+import { hasPrivateData } from '#store/links/writeLink.ts'
 import { markImported } from '#store/session/branches.ts'
 import { currentBranch, type Cursor } from '#store/session/session.ts'
 
@@ -40,6 +41,15 @@ export async function playLinkedLesson(
   const partIndex = link.lesson?.part ?? 0
   if (positionReached) await playLessonOnOpenRun(app, lessonToPlay, partIndex)
   else beginLesson(app, lessonToPlay, { part: partIndex, keepWorkspace: true })
+  await storeRunOfPrivateLesson(app)
+}
+
+/** The address of a private lesson names its workspace, so a reload needs that even for an unchanged scenario. */
+async function storeRunOfPrivateLesson({ opener, store, panels }: App): Promise<void> {
+  const workspaceStore = await opener.persistence.workspaceStore()
+  const session = store.getState()
+  if (session.embed || !hasPrivateData(session, lessonForAddressBar(panels.getState()))) return
+  await workspaceStore.save(session, { always: true })
 }
 
 /**

@@ -103,7 +103,9 @@ function sanitizeLearning(value: Readonly<Record<string, unknown>>): Learning {
 /** Parses exported progress; returns null if the text is not valid. */
 export function parseLearning(text: string): Learning | null {
   const value = parseOrUndefined(text)
-  return isPlainObject(value) && value['version'] === FORMAT_VERSION ? sanitizeLearning(value) : null
+  if (!isPlainObject(value) || value['version'] !== FORMAT_VERSION) return null
+  // Scenarios and lessons have the same `version`.
+  return isPlainObject(value['lessons']) ? sanitizeLearning(value) : null
 }
 
 export function printLearning(learning: Learning): string {

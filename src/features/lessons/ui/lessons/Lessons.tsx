@@ -21,6 +21,7 @@ import { useStore } from 'zustand'
 import { saveText } from '#ui/panels/share/dialog/files.ts'
 import { NOW_YOU_DECIDE } from '#ui/story/labLinks.ts'
 import { Button, IconButton } from '#ui/widgets/Button.tsx'
+import { Confirm } from '#ui/widgets/Confirm.tsx'
 import { Icon } from '#ui/widgets/Icon.tsx'
 import { askForFiles } from '#ui/widgets/askForFiles.ts'
 import { useApp, useWords } from '#ui/widgets/context.ts'
@@ -37,18 +38,34 @@ const MAX_FILE_BYTES = 200_000
 function ProgressButtons(): ReactNode {
   const progressStore = learnerProgressStore(useApp())
   const { t } = useWords('lessons')
-  const [isFileInvalid, setFileInvalid] = useState(false)
+  const [message, setMessage] = useState('')
+  const [isConfirming, setConfirming] = useState(false)
   const exportFile = (): void =>
     saveText('mesoscope-progress.json', 'application/json', printLearning(progressStore.getState()))
   const importFile = async (chosen: File): Promise<void> => {
     const imported = chosen.size > MAX_FILE_BYTES ? null : parseLearning(await chosen.text())
-    setFileInvalid(imported === null)
-    if (imported) progressStore.setState((current) => withProgress(current, imported))
+    if (!imported) return setMessage(t('learn.progress.refused'))
+    progressStore.setState((current) => withProgress(current, imported))
+    setMessage(t('learn.progress.imported', { count: Object.keys(imported.lessons).length }))
   }
+  const clear = (): void => {
+    clearLearning(progressStore)
+    setMessage('')
+    setConfirming(false)
+  }
+  if (isConfirming)
+    return (
+      <Confirm
+        question={t('learn.progress.clear.question')}
+        confirmLabel={t('learn.progress.clear')}
+        onConfirm={clear}
+        onCancel={() => setConfirming(false)}
+      />
+    )
   return (
     <section className={styles.progress} aria-label={t('learn.progress')}>
       <p className="muted grow">{t('learn.progress.text')}</p>
-      <Button variant="bare" onClick={() => clearLearning(progressStore)}>
+      <Button variant="bare" onClick={() => setConfirming(true)}>
         {t('learn.progress.clear')}
       </Button>
       <Button variant="bare" onClick={exportFile}>
@@ -57,7 +74,7 @@ function ProgressButtons(): ReactNode {
       <Button variant="bare" onClick={() => askForFiles('oneJsonFile', importFile)}>
         {t('learn.progress.import')}
       </Button>
-      {isFileInvalid ? <p role="alert">{t('learn.progress.refused')}</p> : null}
+      {message ? <p role="alert">{message}</p> : null}
     </section>
   )
 }

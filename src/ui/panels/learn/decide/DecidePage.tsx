@@ -135,7 +135,7 @@ export function DecidePage(): ReactNode {
   const { t } = useDecideWords()
   const [stage, setStage] = useState<Stage>({ master: 'awaitsAnswer' })
   const tryAgain = (): void => {
-    if ('answered' in stage) switchToDocument(app.opener, stage.answered.document)
+    if ('answered' in stage) switchToDocument(app.opener, stage.answered.document, { mayUndo: true })
     setStage({ master: 'awaitsAnswer' })
   }
   const close = (): void => closeDialog(app.panels)

@@ -1,33 +1,46 @@
 /** List of the runs stored in this browser, the newest first; each can be opened or deleted. */
-import { openStoredWorkspace } from '#store/links/opening.ts'
+import { PLAYGROUND } from '#store/links/builtIn.ts'
+import { openBuiltIn, openStoredWorkspace } from '#store/links/opening.ts'
+import { runTitle } from '#store/persistence/runTitle.ts'
 import type { WorkspaceSummary } from '#store/persistence/workspace.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { STORES_WORK } from '#store/standalone.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
+import { Confirm } from '../../../widgets/Confirm.tsx'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
-import { runNote, runTitle } from './runText.ts'
+import { runNote } from './runText.ts'
 import styles from './runs.module.css'
 
 function Row({ run, forget }: { readonly run: WorkspaceSummary; readonly forget: (id: string) => void }): ReactNode {
   const { opener, panels } = useApp()
   const words = useWords('runs')
   const isOpen = useSession((session) => session.workspace === run.id)
+  const [isConfirming, setConfirming] = useState(false)
   const name = runTitle(words, run)
   const open = (): void => {
     void openStoredWorkspace(opener, run.id)
     closeDialog(panels)
   }
+  if (isConfirming)
+    return (
+      <li className={styles.row}>
+        <Confirm
+          question={words.t('runs.delete.question', { name })}
+          confirmLabel={words.t('runs.delete.confirm')}
+          onConfirm={() => forget(run.id)}
+          onCancel={() => setConfirming(false)}
+        />
+      </li>
+    )
   return (
     <li className={styles.row}>
       <button type="button" className={styles.open} onClick={open}>
         <span>{name}</span>
         <small>{runNote(words, run, isOpen)}</small>
       </button>
-      {isOpen ? null : (
-        <IconButton icon="trash" label={words.t('runs.delete', { name })} onClick={() => forget(run.id)} />
-      )}
+      <IconButton icon="trash" label={words.t('runs.delete', { name })} onClick={() => setConfirming(true)} />
     </li>
   )
 }
@@ -40,6 +53,8 @@ export function Runs(): ReactNode {
     void opener.persistence.workspaceStore().then(async (workspaceStore) => setRuns(await workspaceStore.list()))
   }, [opener])
   const forget = (id: string): void => {
+    // Leave the open run first, or the next autosave would store it again.
+    if (id === opener.writer.session.workspace) openBuiltIn(opener, PLAYGROUND)
     setRuns((before) => before?.filter((run) => run.id !== id) ?? null)
     void opener.persistence.workspaceStore().then((workspaceStore) => workspaceStore.forget(id))
   }
