@@ -49,7 +49,7 @@ it.each([
     /35.0 s {2}\/web is waiting: .* out of contact \(6 serving.*\[35.0–74.9 s\][^]*77.4 s {2}\/web is running/,
     '40.0 s',
   ],
-  ['backoff-over', 'its launch has not reached agent-1 (1 of 3 running) [30.0–56.0 s]', 'delayed'],
+  ['backoff-over', '2 launches have not reached agent-1 (1 of 3 running) [30.0–56.0 s]', 'delayed'],
   [
     'resumed-upgrade',
     /\(after waiting until 110 s\).*\n.*down for 25 s.* found more instances than the target of 2, and killed 2 old ones/,
@@ -174,7 +174,7 @@ it.each([
     'missing',
   ],
   ['kill-lasts', 50, WEB, 'Request 2 CPUs', 'Kill the old instance'],
-  ['backoff-over', 40, WEB, 'An offer was accepted, but the launch has not reached agent-1.', 'delayed'],
+  ['backoff-over', 40, WEB, 'The launches of 2 instances have not reached agent-1.', 'delayed'],
   ['volume-untold', 40, DB, /waiting then: Marathon counts .* persistent volume is bound to its agent/, '  '],
   ['filter-end', 40, { framework: 'etl' }, 'filtered until 82 s', '60.9'],
   [

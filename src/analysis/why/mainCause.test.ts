@@ -77,7 +77,7 @@ describe('failures', () => {
     [29, true],
     [100, false],
   ])('at %i s are a loop: %s', (seconds, looping) => {
-    expect(answer(shared('keeps-failing'), seconds).failures).toMatchObject({ count: 14, looping })
+    expect(answer(shared('keeps-failing'), seconds).failures).toMatchObject({ count: 5, looping })
   })
 
   it.each([16_010, 17_050, 21_210, 22_030, 23_000])('are all counted after Marathon has crashed at %i ms', (atMs) => {

@@ -63,8 +63,20 @@ it('the laws notice rows in the wrong order, and a missing wait', () => {
   expect(brokenLawsIn({ ...drawing, items }).join()).toMatch(/no row shows "40\ss without a master"/)
 })
 
+/** With one agent and one launch per offer, each replacement waits for a delay of its own. */
+const staggeredReboot = once(() => {
+  const { agents, frameworks, ...rest } = TWO_APP_RUNS.reboot
+  const flags = { maxInstancesPerOffer: 1 }
+  const document = {
+    ...rest,
+    agents: [{ id: 'agent-1', resources: agents[0].resources }],
+    frameworks: [{ ...frameworks[0], flags }],
+  }
+  return momentOfTime(overviewOfRun(document), 600_000)
+})
+
 it('keeps another app’s closed chapter at its time, also within an open one', () => {
-  const { shown } = drawn(endOf('reboot'))
+  const { shown } = drawn(staggeredReboot())
   expect(shown.lines.map(({ label }) => label)).toContain('A new instance of /web')
   const times = shown.chapters.map(({ fromMs }) => fromMs)
   expect(times).toEqual(times.toSorted((a, b) => a - b))
@@ -76,9 +88,9 @@ it('keeps the line of a closed cause in view', () => {
   expect(fits).toBe(true)
 })
 
-it.each(['mark-gone', 'reboot'])('ends the bracket of %s at the first passed check, which counts', (name) => {
+it('ends the bracket at the first passed check, which counts', () => {
   for (const area of [LAPTOP, TALL]) {
-    const { bars, items, placeOf } = drawn(endOf(name), area)
+    const { bars, items, placeOf } = drawn(staggeredReboot(), area)
     expect(items[placeOf(bars.bracket.extents[0].to)].text).toMatch(/passes its health check.*: 1 of 2 is healthy$/)
     expect(items.at(-1).text).toMatch(/: 2 of 2 are healthy$/)
   }

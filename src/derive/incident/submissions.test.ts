@@ -153,7 +153,6 @@ describe('a pull', () => {
   it.each([
     ['drain', 3, '4.5 s'],
     ['drain', 6, '3.6 s'],
-    ['mark-gone', 2, '6 s'],
   ])('has one row and one length, although a second launch joins it: %s, seed %i', (name, seed, time) => {
     const moment = resultOf(TWO_APP_RUNS[name], seed)
     expect(pullingOf(moment)).toBe(time)

@@ -35,8 +35,8 @@ describe('a summary', () => {
     ['later-victim', 'Rack c loses power. After 85.3 s', /is unreachable/],
     ['since-unchanged', '4 of 4 serving, 3 old and 1 new', /since/],
     ['late-free', 'At 70 s: It needs 3 CPUs on one agent, and none has any free.', /^ +It needs/m],
-    ['delay-over', 'its launch is delayed after a failure', /relaunch|starts \/crm\/api first/],
-    ['still-degraded', 'and has been down since 163 s.', /in all\./],
+    ['delay-over', 'keeps failing: its container did not start (24 failures', /relaunch|starts \/crm\/api first/],
+    ['still-degraded', 'and has been down since 159.1 s.', /in all\./],
     ['stillthere', 'Its failover timeout is 0', /Both are|loses 2/],
   ])('of %s says "%s"', (name, right, wrong) => {
     const { summary } = run(name)

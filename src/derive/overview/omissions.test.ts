@@ -32,9 +32,9 @@ describe('a summary', () => {
   it.each([
     [
       'keeps-failing',
-      /\(14 failures\) \[4.0–36.9 s\][^]*37.0 s {2}\/web is waiting: .*7 of 12 running.*\n +At 100 s: After a failure/,
+      /\(5 failures\) \[4.0–31.2 s\][^]*31.2 s {2}\/web is waiting: .*7 of 12 running.*\n +At 68 s: After a failure/,
     ],
-    ['long-shortfall', /down for 3.1 s, from 80 s on\.[^]*\/web was degraded for 70.1 s from 20 s on/],
+    ['long-shortfall', /down for 3.1 s, from 80 s on\.[^]*\/web was degraded for 66.1 s from 20 s on/],
     [
       'old-left',
       /Version 2 of \/web is running: 4 serving instead of 3, 1 old and 3 new .*\n +One old instance is on agent-3/,

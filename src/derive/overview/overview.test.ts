@@ -151,7 +151,7 @@ describe('a launch that fails', () => {
     const { of, body, overview } = read(cluster([submit(8000, app)], 45_000))
     const [job] = of('/job')
     const { rows } = body(job, overview.settledAt(job.id))
-    expect(rows.find(({ repeat }) => repeat).repeat.label).toBe('4 failures in total; delays: 1.2 s, 1.3 s, 1.5 s')
+    expect(rows.find(({ repeat }) => repeat).repeat.label).toBe('5 failures in total; delays: 1.2 s, 1.5 s, 1.8 s')
   })
 
   it('is not blamed on an earlier restart of the scheduler', () => {

@@ -54,7 +54,7 @@ it('a track stops being red once a later instance has outlived the failed ones',
   const run = seenRun(
     JSON.parse(readFileSync(new URL('../overview/__cases__/statements/keeps-failing.json', import.meta.url), 'utf8')),
   )
-  const variants = [29_000, 45_000, 55_000, 99_000].map((ms) => lastBarOf(seenUntil(run, ms))[0])
+  const variants = [29_000, 45_000, 55_000, 67_000].map((ms) => lastBarOf(seenUntil(run, ms))[0])
   expect(variants).toEqual(['missing', 'missing', 'starting', 'starting'])
 })
 

@@ -44,9 +44,11 @@ it('a chapter and `explain` agree on an app whose agent has restarted, but not y
   expect(problemsOf('running-before-reregistration')).toEqual([])
 })
 
+it.each(['backoff-of-old-version', 'unhealthy-without-check'])('the chapters and `explain` agree in %s', (name) => {
+  expect(problemsOf(name)).toEqual([])
+})
+
 const KNOWN_WRONG = {
-  'backoff-of-old-version': 'the end of a backoff is that of an old version whose launch was lost',
-  'unhealthy-without-check': 'a chapter waits for the loss of an unhealthy container that has no health check',
   'constraint-after-giving-up': 'after BCS has given up, a constraint is blamed on an agent that has just restarted',
 }
 

@@ -108,6 +108,6 @@ describe('a lesson’s picture', { tags: 'long' }, () => {
     const owner = { framework: 'marathon', app: '/web' }
     const { index, own } = chooseContents({ ...picture, owner, contentsCursor: { atMs: picture.at, isPastRow: true } })
     expect(own.contents).toMatchObject({ timer: 'backoff' })
-    expect(picture.rows[index].repeat.label).toMatch(/^20 failures/)
+    expect(picture.rows[index].repeat.label).toMatch(/^26 failures/)
   })
 })
