@@ -10,6 +10,12 @@ export function existingApps(trace: TraceStore, ordinal: number): readonly AppSn
   return appsAt(trace, ordinal).filter(({ point }) => point.gone !== true)
 }
 
+/** An app's id, with its framework if another one has the same id: `/web (marathon-2)`. */
+export function appName(apps: readonly AppSnapshot[], framework: string, id: string): string {
+  const isAmbiguous = apps.some((other) => other.point.id === id && other.framework !== framework)
+  return isAmbiguous ? `${id} (${framework})` : id
+}
+
 /** The app's latest snapshot, including its definition; null if there is none. */
 export function appPointOf({ trace, ordinal }: TraceMoment, { framework, app }: Owner): AppPoint | null {
   return app === null ? null : (appAt(trace, framework, app, ordinal)?.point ?? null)

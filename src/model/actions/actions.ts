@@ -87,7 +87,12 @@ function frameworkAction<K>(
 
 const TABLE = {
   submitApp: frameworkAction(['marathon'], { app: required(anyObject()), force }),
-  updateApp: frameworkAction(['marathon'], { app: required(anyObject({ requires: ['id'] })), force }),
+  /** `replace`: sends `partialUpdate=false`, so that omitted keys get their defaults. */
+  updateApp: frameworkAction(['marathon'], {
+    app: required(anyObject({ requires: ['id'] })),
+    force,
+    replace: optional(boolean()),
+  }),
   submitGroup: frameworkAction(['marathon'], { group: required(anyObject()), force }),
   scaleApp: frameworkAction(['marathon'], { app, instances: required(integer(0, 1_000_000)), force }),
   restartApp: frameworkAction(['marathon'], { app, force }),

@@ -15,7 +15,8 @@ export const ACTION_GROUPS = {
   },
   work: {
     submitApp: 'POST /v2/apps.',
-    updateApp: 'PUT /v2/apps/{id} with the changed keys.',
+    updateApp:
+      'PUT /v2/apps/{id} with the changed keys. With `replace`, `app` is the whole definition (`partialUpdate=false`).',
     submitGroup:
       'POST /v2/groups, or PUT for an existing group: deploys all its apps together, in the order of their dependencies.',
     scaleApp: 'PUT /v2/apps/{id} with another number of instances.',

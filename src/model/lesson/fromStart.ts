@@ -15,12 +15,17 @@ export function appliedFromStart(document: ScenarioDocument, original: ScenarioD
   const submitted = new Set(all.flatMap((action) => (action.do === 'submitApp' ? [action.app['id']] : [])))
   const isMerged = (action: Action): action is ActionOf<'updateApp'> =>
     action.do === 'updateApp' && !isOriginal(action) && submitted.has(action.app['id'])
-  const updates = all.filter(isMerged).map(({ app }) => app)
+  const updates = all.filter(isMerged)
   const actions = all
     .filter((action) => !isMerged(action))
     .map((action): Action => {
-      if (action.do === 'submitApp')
-        return { ...action, app: Object.assign({}, action.app, ...updates.filter(({ id }) => id === action.app['id'])) }
+      if (action.do === 'submitApp') {
+        const own = updates.filter(({ app }) => app['id'] === action.app['id'])
+        return {
+          ...action,
+          app: own.reduce((before, { app, replace }) => (replace ? app : { ...before, ...app }), action.app),
+        }
+      }
       return isOriginal(action) ? action : { ...action, atMs: Math.min(action.atMs ?? 0, START_MS) }
     })
   return sameJson(actions, all) ? null : { ...document, actions }

@@ -12,6 +12,8 @@ export interface Definition {
   readonly values: Fields
   /** Whether it is an update that keeps the keys that it omits. */
   readonly isPartial?: boolean
+  /** Whether it is an update that resets the keys that it omits. */
+  readonly isReplacement?: boolean
 }
 
 /** The entries of the list under a key of `parent`, which is at `path`. */
@@ -47,9 +49,11 @@ function definitionsInAction(action: Fields, path: Path, app: string): readonly 
   const group = action['group'] as Fields | undefined
   if (group) return definitionsInGroup(group, [...path, 'group'], '/', app)
   const values = action['app'] as Fields | undefined
-  const isPartial = action['do'] === 'updateApp'
-  if (!values || !(isPartial || action['do'] === 'submitApp')) return []
-  return [{ path: [...path, 'app'], values, isPartial }].filter((definition) => idOf(definition) === app)
+  const isUpdate = action['do'] === 'updateApp'
+  if (!values || !(isUpdate || action['do'] === 'submitApp')) return []
+  const isReplacement = action['replace'] === true
+  const definition = { path: [...path, 'app'], values, isPartial: isUpdate && !isReplacement, isReplacement }
+  return idOf(definition) === app ? [definition] : []
 }
 
 /** An update with only a `version` asks for a rollback, and defines nothing itself. */
@@ -73,7 +77,7 @@ export function allAppDefinitions(
   return [...stored.filter((one) => idOf(one) === app), ...sent.filter((one) => !isRollbackRequest(one))]
 }
 
-/** The app's last submission up to a time, and the updates since then. */
+/** The app's last whole definition up to a time, and the updates since then. */
 export function appDefinitions(...query: Parameters<typeof allAppDefinitions>): readonly Definition[] {
   const all = allAppDefinitions(...query)
   return all.slice(

@@ -77,8 +77,8 @@ function revisionsOf(definitions: readonly Definition[], field: Field, target: S
       if (restored) revisions.push({ ...restored, action: step.action, definition: null })
       continue
     }
-    const { values, isPartial } = step.definition
-    const startsAnew = creations.includes(step.action) || (workload?.kind === 'app' && !isPartial)
+    const { values, isPartial, isReplacement } = step.definition
+    const startsAnew = creations.includes(step.action) || (workload?.kind === 'app' && !isPartial && !isReplacement)
     const before = startsAnew ? undefined : revisions.at(-1)
     const given = Object.fromEntries(Object.entries(values).filter(([, member]) => member !== null))
     const whole = isPartial ? { ...before?.whole, ...given } : values

@@ -117,7 +117,7 @@ function* initialWarnings(spec: MarathonSpec, marathon: Marathon): Warnings {
 
 function actionWarnings(action: Action, marathon: Marathon): Warnings {
   if (action.do === 'submitApp') return prefixPaths('/app', newAppWarnings(action.app, marathon))
-  if (action.do === 'updateApp') return prefixPaths('/app', updateWarnings(action.app, marathon))
+  if (action.do === 'updateApp') return prefixPaths('/app', updateWarnings(action.app, marathon, !action.replace))
   if (action.do === 'restartApp') return restartWarnings(action.app, marathon)
   if (action.do === 'scaleApp') {
     const old = marathon.apps.get(canonicalPath(action.app))

@@ -42,8 +42,8 @@ export const SHEET_TABS = ['apps', 'cluster', ...COLUMN_TABS, 'details'] as cons
 export type SheetTab = (typeof SHEET_TABS)[number]
 
 export interface OpenPanels {
-  /** `about`: the dialog's argument, such as the message to deliver. */
-  readonly dialog: { readonly name: DialogName; readonly about: string | null } | null
+  /** `about`: the dialog's argument, such as the message to deliver. An app's id comes with its `framework`. */
+  readonly dialog: { readonly name: DialogName; readonly about: string | null; readonly framework?: string } | null
   /** Null until a tab is chosen in this run; `columnTabOf` gives the one that is shown. */
   readonly columnTab: ColumnTab | null
   /** The bottom sheet, which holds the side panels on narrow screens. */
@@ -125,6 +125,11 @@ export function makeOpenPanels(sheetSize: 'closed' | 'low'): OpenPanelsStore {
 
 export function openDialog(panels: OpenPanelsStore, name: DialogName, about: string | null = null): void {
   panels.setState({ dialog: { name, about }, menu: null })
+}
+
+/** Two frameworks may each have an app with this id. */
+export function openAppDialog(panels: OpenPanelsStore, name: DialogName, framework: string, id: string): void {
+  panels.setState({ dialog: { name, about: id, framework }, menu: null })
 }
 
 export function closeDialog(panels: OpenPanelsStore): void {

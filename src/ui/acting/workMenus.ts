@@ -7,7 +7,7 @@ import type { Words } from '#content/locales/words.ts'
 import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
 import { embeddedPod, podRequest } from '#model/marathon/podDocument.ts'
 import type { App } from '#store/app.ts'
-import { openDialog } from '#store/session/openPanels.ts'
+import { openAppDialog } from '#store/session/openPanels.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { brokenVersionOf } from '#derive/brokenVersion.ts'
@@ -38,8 +38,8 @@ export function appMenuEntries(page: App, words: Words, app: AppSnapshot): reado
   const entryFor = (action: 'restartApp' | 'resetDelay' | 'destroyApp'): MenuAction =>
     actionMenuEntry(page, words, { do: action, framework, app: id })
   return [
-    { label: t('apps.scale'), run: () => openDialog(page.panels, 'scale', id) },
-    { label: t('apps.edit'), run: () => openDialog(page.panels, 'submit', id) },
+    { label: t('apps.scale'), run: () => openAppDialog(page.panels, 'scale', framework, id) },
+    { label: t('apps.edit'), run: () => openAppDialog(page.panels, 'submit', framework, id) },
     ...versionEntries(page, words, app),
     // Marathon has no request that restarts a pod.
     ...(embeddedPod(definition) ? [] : [entryFor('restartApp')]),

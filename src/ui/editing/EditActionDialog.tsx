@@ -44,8 +44,8 @@ function formOf({ draft, session, title }: EditedAction, mayBeShort: boolean): R
   if (draft.do === 'updateApp') return <SubmitDialog about={canonicalPath(String(draft.app['id']))} />
   if (draft.do === 'request' && pod)
     return <SubmitDialog about={draft.method === 'POST' ? null : canonicalPath(String(pod['id']))} />
-  if (draft.do === 'scaleApp' && findAppAtCursor(session, draft.app)?.framework === draft.framework)
-    return <ScaleDialog about={draft.app} />
+  if (draft.do === 'scaleApp' && findAppAtCursor(session, draft.app, draft.framework))
+    return <ScaleDialog about={draft.app} framework={draft.framework} />
   if (draft.do === 'addAgent' && draft.agent.count === undefined)
     return (
       <DialogFrame title={title} size="small">

@@ -10,6 +10,8 @@ import styles from './dialogs.module.css'
 export interface DialogProps {
   /** Subject of the dialog, such as an app's id. */
   readonly about: string | null
+  /** The framework of that app. */
+  readonly framework?: string | undefined
 }
 
 const loadNewApp = async () => (await import('../panels/act/submit/NewAppDialog.tsx')).NewAppDialog
@@ -73,9 +75,12 @@ export function Dialogs(): ReactNode {
   if (!open) return null
   const Shown = DIALOGS[open.name === 'share' && isEditingLesson ? 'shareLesson' : open.name]
   return (
-    <ErrorBoundary key={`${open.name} ${open.about ?? ''}`} onDismiss={() => closeDialog(panels)}>
+    <ErrorBoundary
+      key={`${open.name} ${open.about ?? ''} ${open.framework ?? ''}`}
+      onDismiss={() => closeDialog(panels)}
+    >
       <Suspense fallback={<Loading />}>
-        <Shown about={open.about} fallback={<Loading />} />
+        <Shown about={open.about} framework={open.framework} fallback={<Loading />} />
       </Suspense>
     </ErrorBoundary>
   )

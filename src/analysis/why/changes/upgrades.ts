@@ -6,7 +6,6 @@ import { canRollBack, updateToDefinition } from '#derive/repairs.ts'
 import { appAt } from '#derive/trace/seriesIndex.ts'
 import { instanceBehavior } from '#derive/why/behavior.ts'
 import type { FixKind } from '#model/fixes.ts'
-import { embeddedPod, podRequest } from '#model/marathon/podDocument.ts'
 import { addActionOp, appIdOf, type Change, makeChange, type WaitProblem } from './change.ts'
 import { appDefinitions } from '#model/scenario/definitions.ts'
 import { actionsRefusedByLock } from './locked.ts'
@@ -64,10 +63,7 @@ function redeployGoodVersion(problem: WaitProblem): readonly Change[] {
   const good = isVersionFailing(problem) ? lastGoodVersion(problem) : null
   if (!good) return []
   const app = appIdOf(workload)
-  const pod = embeddedPod(good.definition)
-  const action = pod
-    ? { framework, ...podRequest({ ...pod, scaling: { kind: 'fixed', instances: wanted } }, app, /* force */ true) }
-    : updateToDefinition(framework, good.definition, wanted)
+  const action = updateToDefinition(framework, good.definition, wanted)
   const options = { cost: 1.1, supersededBy: ROLLBACKS }
   return [makeChange([addActionOp(problem, action)], 'rollBack', { app, version: good.version }, options)]
 }

@@ -23,6 +23,7 @@ export default {
   'key.executor': 'Executor',
   'key.instances': 'Instances',
   'key.force': 'Force: despite a running deployment, or a quota that does not fit',
+  'key.replace': 'Replace the whole definition',
   'key.scale': 'Also scale the app down',
   'key.weight': 'Weight',
   'key.guarantees': 'Guarantees',

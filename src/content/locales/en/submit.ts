@@ -8,6 +8,7 @@ export default {
   constraints: 'Enter one constraint per line, such as hostname, UNIQUE.',
   path: 'Start the path with /, as in /health.',
   other: 'Marathon does not accept this value: change it or leave it empty.',
+  idIsFixed: 'An edit cannot change the ID. To use another ID, submit a new app.',
   sendAnyway: 'Submit anyway',
   moreWarnings: { one: '1 more warning', other: '{count} more warnings' },
   drafted: 'Your draft was restored.',

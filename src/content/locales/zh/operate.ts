@@ -22,6 +22,7 @@ export default {
   'key.executor': '执行器',
   'key.instances': '实例数',
   'key.force': '强制执行：即使有部署正在进行，或配额不满足检查',
+  'key.replace': '替换整个定义',
   'key.scale': '同时缩减应用的实例数',
   'key.weight': '权重',
   'key.guarantees': '保证量',

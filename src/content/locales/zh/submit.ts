@@ -7,6 +7,7 @@ export default {
   constraints: '每行输入一个约束，例如 hostname, UNIQUE。',
   path: '路径以 / 开头，例如 /health。',
   other: 'Marathon 不接受此值：请修改或留空。',
+  idIsFixed: '编辑不能更改 ID。如需使用其他 ID，请提交一个新应用。',
   sendAnyway: '仍然提交',
   moreWarnings: '还有 {count} 条警告',
   drafted: '这是你上次留下的草稿。',

@@ -12,6 +12,7 @@ import { BEHAVIOUR_VARIABLES, parseCommand } from '#model/process.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { ActionRecord } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { replacedDefinition } from './replacedDefinition.ts'
 
 /** Options of actions (model/actions/actions.ts) that change the outcome. `impossible` marks a refused action. */
 const OPTIONS = ['forgets', 'takeover', 'markGone', 'count', 'impossible']
@@ -65,8 +66,11 @@ export function findUnaskedChange(trace: TraceStore, ordinal: number, solution: 
   if (solution.do !== 'updateApp') return null
   // The form sends the app's whole definition, so we compare it with the stored one.
   const stored = asObject(appDefinitionAt(trace, solution.framework, String(app['id']), ordinal - 1)) ?? {}
-  if (isTooLarge(trace, ordinal, { ...stored, ...app })) return { is: 'tooLarge' }
-  return unasked(Object.keys(app).find((key) => !(key in solution.app) && !sameJson(app[key], stored[key])))
+  const omitted = (action['replace'] ? replacedDefinition(stored, app) : null) ?? stored
+  const after = { ...omitted, ...app }
+  if (isTooLarge(trace, ordinal, after)) return { is: 'tooLarge' }
+  const keys = Object.keys({ ...app, ...stored })
+  return unasked(keys.find((key) => !(key in solution.app) && !sameJson(after[key], stored[key])))
 }
 
 /** Why an action of the right kind did not complete an exercise; null if that cannot be told. */

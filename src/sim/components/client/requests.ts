@@ -30,6 +30,11 @@ function appPath(app: unknown): string {
   return `/v2/apps${canonicalPath(String(app))}`
 }
 
+function updateRequest(event: SimEvent): NamedRequest {
+  const query = event['replace'] ? { ...forceQuery(event), partialUpdate: 'false' } : forceQuery(event)
+  return namedRequest('PUT /v2/apps/{id}', appPath(fieldOf(event['app'], 'id')), query, event['app'])
+}
+
 function killRequest(event: SimEvent): NamedRequest {
   const task = event['task'] as string
   const app = parseTaskId(task)?.app ?? '/unknown'
@@ -77,8 +82,7 @@ function processRequest(name: RequestName, suffix = '') {
 /** The request of each action. */
 export const REQUESTS: Readonly<Record<string, (event: SimEvent) => NamedRequest>> = {
   submitApp: (event) => namedRequest('POST /v2/apps', '/v2/apps', forceQuery(event), event['app']),
-  updateApp: (event) =>
-    namedRequest('PUT /v2/apps/{id}', appPath(fieldOf(event['app'], 'id')), forceQuery(event), event['app']),
+  updateApp: updateRequest,
   // `isThere`: the group exists already.
   submitGroup: (event) =>
     namedRequest(`${event['isThere'] ? 'PUT' : 'POST'} /v2/groups`, '/v2/groups', forceQuery(event), event['group']),

@@ -60,6 +60,13 @@ function writeIfChanged(api: MarathonApi, id: string): void {
   api.recordJsonPoint(appSeries(framework, id), /* value */ point.wanted, json)
 }
 
+/** Has the next point contain the document, also after an edit of a pod that has kept its version. */
+export function markDefinitionChanged(data: MarathonData, id: string): void {
+  const written = data.writtenPoints.get(id)
+  if (written) data.writtenPoints.set(id, { ...written, version: null })
+  data.changedApps.add(id)
+}
+
 /** A rerun records its own app. Without a fix it also records deploying apps, which may be what blocks its app. */
 function isInFocus({ focus, data }: MarathonApi, id: string): boolean {
   if (focus === null || focus.app === id) return true

@@ -12,6 +12,7 @@ import { set } from '#model/marathon/reader.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { killedInstanceJson } from './answers/pods.ts'
 import { answerWithError } from './apps.ts'
+import { markDefinitionChanged } from './appSeries.ts'
 import { instancesOf, type MarathonApi, nextVersion } from './data.ts'
 import { deploy, refuseChange, singleAppChange, updatedSpec, appRemovalChange } from './change.ts'
 import { validationContext } from './cluster.ts'
@@ -31,6 +32,7 @@ function deployPod(api: MarathonApi, request: Request, pod: App): void {
   const version = nextVersion(api)
   deploy(api, { request, ...singleAppChange(updatedSpec(podSpec(store, pod.id), pod, version)), version }, (plan) => {
     store.podIds.add(pod.id)
+    if (plan.affectedApps.length === 0) markDefinitionChanged(api.data, pod.id)
     publish(api, isPost ? 'pod_created_event' : 'pod_updated_event', { clientIp: request.from, uri: request.path })
     const headers = { ...(isPost ? { Location: pod.id } : {}), 'Marathon-Deployment-Id': plan.id }
     answer(api, request, isPost ? 201 : 200, podJson(pod, version), headers)

@@ -10,6 +10,7 @@ import { minimalDocument } from '#model/scenario/print.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { actionLabel } from '#ui/acting/actionLabel.ts'
+import { replacedDefinition } from '#features/lessons/derive/replacedDefinition.ts'
 import { appChangeTexts, settingText, valueText } from './changedFields.ts'
 import { timeText } from './goalText.ts'
 
@@ -31,6 +32,8 @@ function parameterTexts(words: Words, action: Action, trace: TraceStore): readon
   const stored = appAt(trace, action.framework, String(action.app['id']), trace.ordinalAt(action.atMs - 1))
   const before = asObject(stored?.point.app)
   if (!before) return []
+  const replaced = action.replace ? replacedDefinition(before, action.app) : null
+  if (replaced) return appChangeTexts(words, before, replaced)
   // An update may repeat the app's whole definition, or leave out what stays the same.
   const after = changedValues(before, action.app)
     .filter(({ right }) => right !== undefined)

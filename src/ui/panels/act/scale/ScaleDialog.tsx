@@ -1,23 +1,43 @@
 /** Dialog that scales a Marathon app. An app's `point` is its recorded state at the simulated time that is shown. */
-import { existingApps } from '#derive/cluster/apps.ts'
+import { appName, existingApps } from '#derive/cluster/apps.ts'
+import type { ActionKeys } from '#model/actions/actions.ts'
+import type { AppPoint } from '#model/trace/series.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { sessionForAction } from '#store/playback/selectedRow.ts'
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
 import { useEditedAction } from '../../../editing/editedAction.ts'
+import type { DialogProps } from '../../../shell/Dialogs.tsx'
+import { findAppAtCursor } from '../submit/documents.ts'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame, FormDialog } from '../../../widgets/DialogFrame.tsx'
 import { CheckField } from '../../../widgets/CheckField.tsx'
 import { SelectField, TextField } from '../../../widgets/Field.tsx'
 import { frameworkKindById } from '../../../acting/supportedActions.ts'
 import { performUserAction } from '../../../acting/perform.ts'
-import { fieldPropsFactory, useFieldsDraft } from '../../../widgets/useDraft.ts'
+import { useFieldsDraft } from '../../../widgets/useDraft.ts'
 
 /** Upper limit, above the capacity of any scenario. */
 const MAX_INSTANCES = 10_000
 
+/** A stored draft counts only while the app is as it was when the user typed it. */
+function useScaleDraft(name: string, point: AppPoint | undefined, earlier: ActionKeys['scaleApp'] | null) {
+  const { wanted = 0, deployments = [] } = point ?? {}
+  // Marathon refuses to change an app during a deployment, unless the request is forced.
+  const proposal = { count: String(wanted + 1), force: deployments.length > 0 }
+  const base = JSON.stringify(proposal)
+  const draft = useFieldsDraft(earlier ? null : `scale ${name}`, () => ({
+    count: String(earlier?.instances ?? ''),
+    force: earlier?.force === true,
+    base: '',
+  }))
+  const { count, force } = earlier || draft.fields.base === base ? draft.fields : proposal
+  const change = (part: Partial<typeof proposal>): void => draft.change({ count, force, base, ...part })
+  return { count, force, change, clear: draft.clear }
+}
+
 /** `about`: id of the app to scale, or null for the first app. */
-export function ScaleDialog({ about }: { readonly about: string | null }): ReactNode {
+export function ScaleDialog({ about, framework: frameworkOfApp }: DialogProps): ReactNode {
   const app = useApp()
   const words = useWords('scale')
   const { t } = words
@@ -28,17 +48,12 @@ export function ScaleDialog({ about }: { readonly about: string | null }): React
   const apps = existingApps(trace, session.cursor.ordinal).filter(
     ({ framework }) => frameworkKindById(scenario, framework) === 'marathon',
   )
-  const findApp = (id: string) => apps.find(({ point }) => point.id === id)
-  const defaultApp = about === null ? apps[0] : findApp(about)
-  const { fields, change, clear } = useFieldsDraft(earlier ? null : `scale ${about ?? ''}`, () => {
-    if (earlier) return { id: earlier.app, count: String(earlier.instances), force: earlier.force === true }
-    const { id = '', wanted = 0, deployments = [] } = defaultApp?.point ?? {}
-    // Marathon refuses to change an app during a deployment, unless the request is forced.
-    return { id, count: String(wanted + 1), force: deployments.length > 0 }
-  })
-  const { count, force } = fields
-  // A stored draft may name an app that no longer exists.
-  const chosen = findApp(fields.id) ?? defaultApp
+  const names = apps.map(({ framework, point }) => appName(apps, framework, point.id))
+  const [chosenName, setChosenName] = useState<string | null>(null)
+  const requested = about === null ? apps[0] : findAppAtCursor(session, about, frameworkOfApp)
+  const name = chosenName ?? (requested ? appName(apps, requested.framework, requested.point.id) : '')
+  const chosen = apps[names.indexOf(name)]
+  const { count, force, change, clear } = useScaleDraft(name, chosen?.point, earlier)
   if (!chosen) {
     return (
       <DialogFrame title={t('scale.title')} size="small">
@@ -57,7 +72,6 @@ export function ScaleDialog({ about }: { readonly about: string | null }): React
     // During a guided lesson, playback resumes; it pauses by itself at the lesson's next step.
     if (app.panels.getState().lesson !== null) app.intents.setPlaying(true)
   }
-  const field = fieldPropsFactory(fields, change)
   const isValid = /^\d+$/.test(count) && Number(count) <= MAX_INSTANCES
   return (
     <FormDialog
@@ -66,10 +80,11 @@ export function ScaleDialog({ about }: { readonly about: string | null }): React
       canSubmit={isValid}
       onSubmit={send}
     >
-      <SelectField label={t('scale.app')} {...field('id')} value={id} options={apps.map(({ point }) => point.id)} />
+      <SelectField label={t('scale.app')} value={name} options={names} onChange={setChosenName} />
       <TextField
         label={t('scale.instances')}
-        {...field('count')}
+        value={count}
+        onChange={(next) => change({ count: next })}
         type="number"
         min={0}
         max={MAX_INSTANCES}

@@ -9,6 +9,8 @@ import styles from './submit.module.css'
 interface AppFieldsProps {
   readonly doc: AppJson
   readonly errors: ReadonlyMap<string, readonly string[]>
+  readonly isUpdate?: boolean
+  readonly locksId?: boolean
   /** Applies an edit to the newest document, as two fields may change before the next render. */
   readonly onChange: (edit: (doc: AppJson) => AppJson) => void
 }
@@ -26,14 +28,20 @@ function adviceKey({ id, kind }: AppFormField) {
 }
 
 /** The text of a field. It stays as typed (`0.50`) while the document has the value that the text stands for (`0.5`). */
-function useFieldText(field: AppFormField, { doc, onChange }: AppFieldsProps) {
+function useFieldText(field: AppFormField, { doc, isUpdate, onChange }: AppFieldsProps) {
   const [typed, setTyped] = useState<{ readonly text: string; readonly normalized: string } | null>(null)
+  // Emptying a field removes more than its text, such as an image's container. Typing on brings that back.
+  const [emptied, setEmptied] = useState<{ readonly before: AppJson; readonly after: string } | null>(null)
   const documentText = field.read(doc)
   return {
     value: typed?.normalized === documentText ? typed.text : documentText,
     onChange: (text: string): void => {
-      setTyped({ text, normalized: field.read(field.write(doc, text)) })
-      onChange((newest) => field.write(newest, text))
+      const write = (app: AppJson): AppJson =>
+        field.write(emptied && JSON.stringify(app) === emptied.after ? emptied.before : app, text, isUpdate)
+      const after = write(doc)
+      setTyped({ text, normalized: field.read(after) })
+      setEmptied(text === '' ? { before: doc, after: JSON.stringify(after) } : null)
+      onChange(write)
     },
   }
 }
@@ -55,6 +63,7 @@ function FormField({ field, ...form }: AppFieldsProps & { readonly field: AppFor
     return (
       <TextField
         {...control}
+        readOnly={id === 'id' && form.locksId}
         placeholder={field.placeholder?.(form.doc)}
         inputMode={kind === 'number' ? 'decimal' : 'text'}
       />

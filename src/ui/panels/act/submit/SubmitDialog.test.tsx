@@ -114,7 +114,8 @@ it(
     expect(constraints.value).toBe('rack, GROUP_BY, 2')
     fill(constraints, '')
     await user.click(screen.getByRole('button', { name: 'Update app' }))
-    expect(branch().document.actions.at(-1)).toMatchObject({ do: 'updateApp', force: true, app: { constraints: [] } })
+    expect(branch().document.actions.at(-1)).toMatchObject({ do: 'updateApp', force: true, replace: true })
+    expect(branch().document.actions.at(-1).app).not.toHaveProperty('constraints')
   },
 )
 
@@ -127,7 +128,9 @@ it('shows the whole definition for an update, and resets a key that was removed'
   expect([readinessChecks.length, rest.portDefinitions.length, rest.backoffFactor]).toEqual([1, 1, undefined])
   fill(json, JSON.stringify(rest))
   await user.click(screen.getByRole('button', { name: 'Update app' }))
-  expect(branch().document.actions.findLast((action) => action.do === 'updateApp').app.readinessChecks).toEqual([])
+  expect(branch().document.actions.findLast((action) => action.do === 'updateApp')).toEqual(
+    expect.objectContaining({ replace: true, app: rest }),
+  )
 })
 
 describe('an earlier draft', () => {
@@ -139,7 +142,8 @@ describe('an earlier draft', () => {
 })
 
 it.each([
-  ['', true],
+  ['slave_public', true],
+  ['', false],
   ['*', false],
 ])(
   'in a challenge, an update to the roles "%s" is reported as no change: %s',

@@ -8,6 +8,7 @@ import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { useEditedAction } from '../../../editing/editedAction.ts'
+import type { DialogProps } from '../../../shell/Dialogs.tsx'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
@@ -30,17 +31,18 @@ import { type AppDraft, useAppDraft } from './useAppDraft.ts'
 import styles from './submit.module.css'
 
 /** Says whether Marathon would accept the app, going by its predicted `response`. */
-function Verdict({ draft: { response, isAccepted } }: { readonly draft: AppDraft }): ReactNode {
+function Verdict({ draft: { response, isAccepted, changesId } }: { readonly draft: AppDraft }): ReactNode {
   const words = useWords('submit')
   const { t } = words
   const appErrors = (response.errors.get(WHOLE_APP) ?? []).map((error) => explainErrorKeys(words, error))
+  const refusal = changesId
+    ? t('idIsFixed')
+    : t('submit.answer', { status: String(response.status), message: response.message })
   return (
     <div className={styles.verdict} data-good={isAccepted || undefined} aria-live="polite">
       <p>
         <Icon name={isAccepted ? 'check' : 'warning'} />
-        {isAccepted
-          ? t('submit.ready')
-          : t('submit.answer', { status: String(response.status), message: response.message })}
+        {isAccepted ? t('submit.ready') : refusal}
       </p>
       {appErrors.length > 0 ? (
         <ul className="bullets" aria-label={t('submit.atWhole')}>
@@ -64,7 +66,7 @@ interface TabProps {
   readonly showJson: () => void
 }
 
-function FormTab({ draft: { text, parsed, setText, response }, showJson }: TabProps): ReactNode {
+function FormTab({ draft: { text, parsed, setText, response, isNew, changesId }, showJson }: TabProps): ReactNode {
   const { t, list } = useWords('submit')
   if (parsed.doc === null || needsJsonTab(text)) {
     const reasonKey = isPodDocument(parsed.doc) ? 'submit.podInJson' : 'submit.quotesInJson'
@@ -83,7 +85,13 @@ function FormTab({ draft: { text, parsed, setText, response }, showJson }: TabPr
   const jsonOnlyKeys = keysWithoutField(parsed.doc)
   return (
     <>
-      <AppFields doc={parsed.doc} errors={response.errors} onChange={applyEdit} />
+      <AppFields
+        doc={parsed.doc}
+        errors={response.errors}
+        isUpdate={!isNew}
+        locksId={!isNew && !changesId}
+        onChange={applyEdit}
+      />
       {jsonOnlyKeys.length > 0 ? <p className="muted">{t('submit.unknown', { list: list(jsonOnlyKeys) })}</p> : null}
     </>
   )
@@ -108,12 +116,22 @@ function Examples({ onChoose }: { readonly onChoose: (text: string) => void }): 
   )
 }
 
-function MarathonSelect({ draft: { framework, setFramework } }: { readonly draft: AppDraft }): ReactNode {
+function MarathonSelect({ draft: { framework, setFramework, isNew } }: { readonly draft: AppDraft }): ReactNode {
   const scenario = useBranch((branch) => branch.scenario)
   const marathons = frameworksOf(scenario, 'marathon')
   const label = useWords('submit').t('submit.framework')
+  const isEarlierAction = useEditedAction() !== null
   if (marathons.length < 2) return null
-  return <SelectField label={label} hidesLabel value={framework} options={marathons} onChange={setFramework} />
+  return (
+    <SelectField
+      label={label}
+      hidesLabel
+      value={framework}
+      disabled={!isNew && !isEarlierAction}
+      options={marathons}
+      onChange={setFramework}
+    />
+  )
 }
 
 function TabContent({ draft, tab, showJson }: TabProps & { readonly tab: 'form' | 'json' }): ReactNode {
@@ -148,10 +166,10 @@ function TabContent({ draft, tab, showJson }: TabProps & { readonly tab: 'form' 
 }
 
 /** `about`: id of the app to update, or null for a new one. */
-export function SubmitDialog({ about }: { readonly about: string | null }): ReactNode {
+export function SubmitDialog({ about, framework: frameworkOfApp }: DialogProps): ReactNode {
   const { panels } = useApp()
   const { t } = useWords('submit')
-  const draft = useAppDraft(about)
+  const draft = useAppDraft(about, frameworkOfApp)
   const edited = useEditedAction()
   const { text, parsed, response, framework, isNew } = draft
   const [tab, setTab] = useState<'form' | 'json'>(() => (needsJsonTab(text) ? 'json' : 'form'))
@@ -176,7 +194,9 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
       {isNew ? null : <ForceField draft={draft} />}
       <Verdict draft={draft} />
       <Warnings draft={draft} forecast={forecast} />
-      {isRefused && parsed.doc !== null ? <Button onClick={draft.send}>{t('sendAnyway')}</Button> : null}
+      {isRefused && parsed.doc !== null && !draft.changesId ? (
+        <Button onClick={draft.send}>{t('sendAnyway')}</Button>
+      ) : null}
       <Button onClick={() => closeDialog(panels)}>{t('dialog.cancel')}</Button>
       <Button variant="primary" type="submit" form="submit-app" disabled={parsed.doc === null}>
         {edited?.saveLabel ?? t(isNew ? createLabelKey : 'submit.update')}

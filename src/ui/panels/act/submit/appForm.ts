@@ -2,8 +2,9 @@
  * Form fields of an app document. The document's text is the single source of truth: each field reads and writes its
  * own part and leaves the rest unchanged. An invalid value is stored as text, for Marathon's parser to report.
  */
-import { asList, asObject, isPlainObject, memberAt, parseOrUndefined, sameJson } from '#base/json.ts'
+import { asList, asObject, asObjects, isPlainObject, memberAt, parseOrUndefined, sameJson } from '#base/json.ts'
 import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresFromEnvironment } from '#model/launchFailures.ts'
+import { parseApp } from '#model/marathon/answer.ts'
 import { defaultUpgrade } from '#model/marathon/normalise.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
 import { greatest } from 'd3'
@@ -21,7 +22,7 @@ export interface AppFormField {
   /** The default that applies while the field is empty. */
   readonly placeholder?: (doc: AppJson) => string
   readonly read: (doc: AppJson) => string
-  readonly write: (doc: AppJson, text: string) => AppJson
+  readonly write: (doc: AppJson, text: string, isUpdate?: boolean) => AppJson
 }
 
 /** Returns a copy with a value at a path; undefined or [] removes the value and objects that become empty. */
@@ -120,14 +121,15 @@ const PORTS: AppFormField = {
       return portDefinitions.map((item) => textOf(memberAt(item, ['port']) ?? 0)).join(', ')
     return Array.isArray(ports) ? ports.map(textOf).join(', ') : textOf(ports)
   },
-  write: (doc, text) => {
+  write: (doc, text, isUpdate) => {
     const numbers = text.split(',').flatMap((part) => parseNumber(part.trim()) ?? [])
     if (doc['ports'] !== undefined) return withValue(doc, ['ports'], numbers)
     if (bridgePortsOf(doc) && !doc['portDefinitions'])
       return withBridgePorts(doc, numbers, doc['requirePorts'] ? 'same' : 'unchanged')
     const old = asList(doc['portDefinitions'])
     const definitions = numbers.map((port, i) => ({ ...(isPlainObject(old[i]) ? old[i] : { protocol: 'tcp' }), port }))
-    return withValue(doc, ['portDefinitions'], definitions)
+    // Without the key an app gets one port, so an update needs the empty list to remove its ports.
+    return isUpdate ? { ...doc, portDefinitions: definitions } : withValue(doc, ['portDefinitions'], definitions)
   },
 }
 
@@ -158,7 +160,24 @@ function hasDefaultContainer(doc: AppJson): boolean {
   return (!container && !networks) || sameJson({ container, networks }, containerKeys(image))
 }
 
-/** An image creates a Docker container. Clearing it removes the container unless it has other properties. */
+/** The app as a plain command. It keeps its ports, and a Mesos container if it has volumes. */
+function withoutImage(doc: AppJson): AppJson {
+  const { container, networks: _networks, ...plain } = doc
+  const { type: _type, docker: _docker, portMappings, ...others } = asObject(container) ?? {}
+  const needsContainer = Object.values(others).some((value) => !sameJson(value, []))
+  if (needsContainer)
+    return { ...doc, container: { type: 'MESOS', ...(portMappings ? { portMappings } : {}), ...others } }
+  if (!portMappings || doc['portDefinitions'] || doc['ports']) return plain
+  const portDefinitions = asObjects(portMappings).map(({ servicePort = 0, name, protocol, labels }) => ({
+    port: servicePort,
+    name,
+    protocol,
+    labels,
+  }))
+  return { ...plain, portDefinitions }
+}
+
+/** An image creates a Docker container. */
 const IMAGE: AppFormField = {
   ...textField('image', ['container', 'docker', 'image']),
   paths: ['/container'],
@@ -167,15 +186,13 @@ const IMAGE: AppFormField = {
       const { container: _container, networks: _networks, ...plain } = doc
       return text === '' ? plain : { ...doc, ...containerKeys(text) }
     }
-    if (text !== '') {
-      const withType =
-        memberAt(doc, ['container', 'type']) === undefined ? withValue(doc, ['container', 'type'], 'DOCKER') : doc
-      return withValue(withType, ['container', 'docker', 'image'], text)
-    }
-    const withoutImage = withValue(doc, ['container', 'docker', 'image'], undefined)
-    const { container } = withoutImage
-    const hasOnlyType = isPlainObject(container) && Object.keys(container).every((key) => key === 'type')
-    return hasOnlyType ? withValue(withoutImage, ['container'], undefined) : withoutImage
+    if (text === '') return withoutImage(doc)
+    const hasType = memberAt(doc, ['container', 'type']) !== undefined
+    return withValue(
+      hasType ? doc : withValue(doc, ['container', 'type'], 'DOCKER'),
+      ['container', 'docker', 'image'],
+      text,
+    )
   },
 }
 
@@ -247,6 +264,12 @@ function capacityField(id: string, key: 'minimumHealthCapacity' | 'maximumOverCa
   }
 }
 
+const PLAIN_APP = parseApp({ id: '/plain', cmd: 'true' })
+
+function resourceField(id: 'cpus' | 'mem' | 'disk' | 'gpus' | 'instances'): AppFormField {
+  return { ...numberField(id), placeholder: () => (PLAIN_APP.ok ? String(PLAIN_APP.value[id]) : '') }
+}
+
 /** A collapsible group of fields. It expands when one of its fields is not empty. */
 export interface Section {
   readonly id: 'basics' | 'resources' | 'network' | 'env' | 'behavior' | 'health' | 'upgrade'
@@ -255,7 +278,7 @@ export interface Section {
 
 export const SECTIONS: readonly Section[] = [
   { id: 'basics', fields: [textField('id'), textField('cmd'), ARGS, IMAGE] },
-  { id: 'resources', fields: ['cpus', 'mem', 'disk', 'gpus', 'instances'].map((id) => numberField(id)) },
+  { id: 'resources', fields: (['cpus', 'mem', 'disk', 'gpus', 'instances'] as const).map(resourceField) },
   { id: 'network', fields: [PORTS, REQUIRE_PORTS, textField('role'), ACCEPTED_ROLES, CONSTRAINTS] },
   {
     id: 'behavior',

@@ -3,7 +3,7 @@ import { err, type Result } from '#base/result.ts'
 import { pushTo } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
-import { EMPTY_CLUSTER, mergeAppUpdate, parseApp, type ClusterView } from '#model/marathon/answer.ts'
+import { EMPTY_CLUSTER, mergeAppUpdate, parseApp, replaceApp, type ClusterView } from '#model/marathon/answer.ts'
 import { type MarathonError, refusal } from '#model/marathon/errors.ts'
 import { withinInstanceLimits } from '#model/marathon/instanceLimits.ts'
 import { describeJsonError, isObject, parseJson } from '#model/marathon/jsonText.ts'
@@ -102,11 +102,19 @@ function validatePod(text: string, cluster: ClusterView, old: App | null): Resul
 const findDefinition = ({ apps, podSpecs = [] }: MarathonClusterView, id: string | null): App | undefined =>
   [...apps, ...podSpecs].find((app) => app.id === id)
 
-/** `oldId`: id of the app or pod that the document updates, or null for a new one. */
-export function predictResponse(text: string, cluster: MarathonClusterView, oldId: string | null): PredictedResponse {
+/** `oldId`: id of the app or pod that the document replaces, or null for a new one. `isPartial`: it is merged instead. */
+export function predictResponse(
+  text: string,
+  cluster: MarathonClusterView,
+  oldId: string | null,
+  isPartial = false,
+): PredictedResponse {
   const old = findDefinition(cluster, oldId)
   const isPod = old ? old.pod !== undefined : isPodDocument(parseAppJson(text).doc)
-  const validateApp = () => (old ? mergeAppUpdate(old, text, cluster) : parseApp(text, cluster))
+  const validateApp = () => {
+    if (!old) return parseApp(text, cluster)
+    return isPartial ? mergeAppUpdate(old, text, cluster) : replaceApp(old.id, text, cluster)
+  }
   const parsed = withinInstanceLimits(isPod ? validatePod(text, cluster, old ?? null) : validateApp())
   if (parsed.ok) return { status: old ? 200 : 201, message: '', errors: new Map(), errorTexts: [], app: parsed.value }
   return {
@@ -119,10 +127,9 @@ export function predictResponse(text: string, cluster: MarathonClusterView, oldI
   }
 }
 
-/** Whether Marathon would accept an update of an app or pod, but store the same definition as before. */
-export function changesNothing(update: unknown, cluster: MarathonClusterView, id: string): boolean {
+/** Whether Marathon would store the same definition as before. */
+export function changesNothing({ app }: PredictedResponse, cluster: MarathonClusterView, id: string): boolean {
   const old = findDefinition(cluster, id)
-  const { app } = predictResponse(JSON.stringify(update), cluster, id)
   const write = old?.pod ? podJson : appJson
   return old !== undefined && app !== null && sameJson(write(old), write(app))
 }

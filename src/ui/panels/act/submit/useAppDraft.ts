@@ -1,4 +1,6 @@
 /** State of the submit dialog: the JSON text of an app or pod, Marathon's predicted response to it, and sending it. */
+import { replacementOf } from '#derive/repairs.ts'
+import { canonicalPath } from '#model/marathon/ids.ts'
 import type { ClusterView } from '#model/marathon/answer.ts'
 import { isPodDocument, podOfAction, podRequest } from '#model/marathon/podDocument.ts'
 import { withTwoRacks } from '#model/scenario/racks.ts'
@@ -15,10 +17,11 @@ import { useDraft } from '../../../widgets/useDraft.ts'
 import { performUserAction } from '../../../acting/perform.ts'
 import { canAddRacks, hasRackConstraint } from './addedRacks.ts'
 import type { AppJson } from './appForm.ts'
-import { findAppAtCursor, appUpdateText, newAppText, withDefaultsForRemovedKeys } from './documents.ts'
+import { findAppAtCursor, newAppText } from './documents.ts'
 import { toIndentedJson } from './indentedJson.ts'
 import { clearSubmittedDrafts, NEW_APP_DRAFTS } from './newAppDrafts.ts'
 import { changesNothing, marathonViewAtCursor, predictResponse, parseAppJson } from './predictResponse.ts'
+import { useUpdateDraft } from './useUpdateDraft.ts'
 
 export type AppDraft = ReturnType<typeof useAppDraft>
 
@@ -41,23 +44,41 @@ function requestOf(draft: ActionDraft | undefined) {
     : null
 }
 
+interface RequestOptions {
+  readonly framework: string
+  /** Null for a new app or pod. */
+  readonly id: string | null
+  readonly force: boolean
+  readonly isPartial: boolean
+  readonly isPod: boolean
+}
+
+function buildRequest(definition: AppJson, { framework, id, force, isPartial, isPod }: RequestOptions): ActionDraft {
+  const flag = force ? { force } : {}
+  if (id === null && isPod) return { ...podRequest(definition, null, force), framework }
+  if (id === null) return { do: 'submitApp', framework, app: definition, ...flag }
+  if (isPartial) return { do: 'updateApp', framework, app: { ...definition, id }, ...flag }
+  return replacementOf({ framework, id, kind: isPod ? 'pod' : 'app' }, definition, force)
+}
+
 /** A lesson plays on to its next part. Its card replaces the caption, so a notice reports an update without effect. */
-function resumeLesson({ panels, intents }: App, request: ActionDraft, cluster: ClusterView, id: string | null): void {
+function resumeLesson({ panels, intents }: App, unchangedId: string | null): void {
   if (panels.getState().lesson === null) return
   intents.setPlaying(true)
-  if (id !== null && changesNothing(requestOf(request)?.app, cluster, id))
-    intents.notify({ key: 'notice.unchanged', params: { name: id }, tone: 'warning' })
+  if (unchangedId !== null) intents.notify({ key: 'notice.unchanged', params: { name: unchangedId }, tone: 'warning' })
 }
 
 /** `idToUpdate` is null for a new app. The text is kept as a draft while the dialog is closed. */
-export function useAppDraft(idToUpdate: string | null) {
+export function useAppDraft(idToUpdate: string | null, frameworkOfApp?: string) {
   const page = useApp() // This web application, not a Marathon app.
   const words = useWords()
   const edited = useEditedAction()
   const earlier = requestOf(edited?.draft)
   const session = edited?.session ?? sessionForAction(page)
   const isNew = idToUpdate === null
-  const [existing] = useState(() => (isNew ? undefined : findAppAtCursor(session, idToUpdate)))
+  const [existing] = useState(() =>
+    isNew ? undefined : findAppAtCursor(session, idToUpdate, earlier?.framework ?? frameworkOfApp),
+  )
   const [firstMarathon = ''] = frameworksOf(currentBranch(session).scenario, 'marathon')
   // Id of the Marathon that gets the request.
   const [framework, setFramework] = useState(earlier?.framework ?? existing?.framework ?? firstMarathon)
@@ -65,31 +86,29 @@ export function useAppDraft(idToUpdate: string | null) {
   const isDeploying = existing !== undefined && existing.point.deployments.length > 0
   const [force, setForce] = useState(earlier?.force ?? isDeploying)
   const prefill = isNew && !earlier ? session.drafts[NEW_APP_DRAFTS.prefill] : undefined
-  const form = isNew ? NEW_APP_DRAFTS.full : `update ${idToUpdate}`
-  const draft = useDraft(earlier ? null : form, () => {
-    if (earlier) return toIndentedJson(earlier.app)
-    return isNew ? (prefill ?? newAppText(session)) : appUpdateText(session, idToUpdate)
-  })
+  const ownDraft = useDraft(isNew && !earlier ? NEW_APP_DRAFTS.full : null, () =>
+    earlier ? toIndentedJson(earlier.app) : (prefill ?? newAppText(session)),
+  )
+  const updateDraft = useUpdateDraft(framework, earlier ? null : idToUpdate)
+  const draft = isNew || earlier ? ownDraft : updateDraft
   const parsed = parseAppJson(draft.text)
   const cluster = useMarathonView(framework)
-  const response = useMemo(() => predictResponse(draft.text, cluster, idToUpdate), [draft.text, cluster, idToUpdate])
-  const isAccepted = response.app !== null
+  // An earlier update is shown as it was sent.
+  const isPartial = earlier?.do === 'updateApp' && !earlier.replace
+  const response = useMemo(
+    () => predictResponse(draft.text, cluster, idToUpdate, isPartial),
+    [draft.text, cluster, idToUpdate, isPartial],
+  )
+  const isPod = isNew || earlier ? isPodDocument(parsed.doc) : cluster.pods.includes(idToUpdate)
+  const changesId = !isNew && canonicalPath(String(parsed.doc?.['id'] ?? idToUpdate)) !== idToUpdate
+  const isAccepted = response.app !== null && !changesId
   // Only the short form's Balance list asks for new racks; a constraint typed here is taken as it is.
   const addsRacks = [parseAppJson(prefill ?? '').doc, parsed.doc].every(hasRackConstraint) && canAddRacks(session)
 
-  const buildRequest = (definition: AppJson) => {
-    const isPod = isNew || earlier ? isPodDocument(definition) : cluster.pods.includes(idToUpdate)
-    if (isPod) return { ...podRequest(definition, idToUpdate, force), framework }
-    if (isNew) return { do: 'submitApp', framework, app: definition, ...(force ? { force } : {}) } as const
-    // Marathon keeps the old value of a key that an update omits, so a key that the user removed must be reset.
-    // An earlier update is shown as it was sent, and may be partial.
-    const update = earlier ? definition : withDefaultsForRemovedKeys(sessionForAction(page), idToUpdate, definition)
-    return { do: 'updateApp', framework, app: update, ...(force ? { force } : {}) } as const
-  }
   /** Sends the request, even one that Marathon will refuse, and closes the dialog. */
   const send = (): void => {
-    if (!parsed.doc) return
-    const request = buildRequest(parsed.doc)
+    if (!parsed.doc || changesId) return
+    const request = buildRequest(parsed.doc, { framework, id: idToUpdate, force, isPartial, isPod })
     if (edited) return void edited.save(request)
     const prepare = addsRacks && isAccepted ? withTwoRacks : undefined
     if (!performUserAction(page, words, request, { prepare })) return
@@ -97,11 +116,12 @@ export function useAppDraft(idToUpdate: string | null) {
     if (isAccepted && isNew) clearSubmittedDrafts(page, 'full')
     else if (isAccepted) draft.clear()
     closeDialog(page.panels)
-    if (isAccepted) resumeLesson(page, request, cluster, idToUpdate)
+    if (isAccepted) resumeLesson(page, !isNew && changesNothing(response, cluster, idToUpdate) ? idToUpdate : null)
   }
   return {
     ...draft,
     isNew,
+    changesId,
     parsed,
     framework,
     setFramework,

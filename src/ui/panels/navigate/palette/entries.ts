@@ -1,6 +1,6 @@
 /** What the palette lists: the commands, and the entries of the menus that act on the cluster and its apps. */
 import type { Words } from '#content/locales/words.ts'
-import { existingApps } from '#derive/cluster/apps.ts'
+import { appName, existingApps } from '#derive/cluster/apps.ts'
 import type { App } from '#store/app.ts'
 import { COMMANDS, keysOf } from '#store/commands/commands.ts'
 import { chooseLevel, LEVELS } from '#store/session/level.ts'
@@ -58,7 +58,9 @@ export function menuEntries(app: App, words: Words): readonly Entry[] {
   const apps = existingApps(trace, Math.min(session.cursor.ordinal, trace.count - 1)).slice(0, MAX_APPS)
   return [
     ...flattenMenu(itemsOf(breakItMenu(app, words)), words.with('lab').t('break')),
-    ...apps.flatMap((snapshot) => flattenMenu(appMenuEntries(app, words, snapshot), snapshot.point.id)),
+    ...apps.flatMap((snapshot) =>
+      flattenMenu(appMenuEntries(app, words, snapshot), appName(apps, snapshot.framework, snapshot.point.id)),
+    ),
     ...flattenMenu([addAgentEntry(app, words)], t('command.capacity')),
     ...flattenMenu(itemsOf(addFrameworkMenu(app, words)), words.with('drf').t('add')),
     ...(['setWeight', 'setQuota'] as const).map((name) => ({

@@ -95,6 +95,11 @@ describe('an app as a command', () => {
     expect(sharedApps({ ...SCENARIO, actions })[0]?.command).toContain("/v2/apps/web?force=true'")
   })
 
+  it('replaces the whole definition if the update did', () => {
+    const actions = [{ atMs: 3, do: 'updateApp', framework: 'marathon', app: { id: '/web' }, replace: true } as const]
+    expect(sharedApps({ ...SCENARIO, actions })[0]?.command).toContain("/v2/apps/web?partialUpdate=false'")
+  })
+
   it('sends a pod to /v2/pods, and omits its deletion', () => {
     const body = { id: '/pair', containers: [{ name: 'one' }] }
     const request = { atMs: 1, do: 'request', framework: 'marathon', body }

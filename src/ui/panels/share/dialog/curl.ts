@@ -39,7 +39,8 @@ export function sharedApps(scenario: ScenarioDocument) {
     }
     if (action.do !== 'submitApp' && action.do !== 'updateApp') return []
     const { app } = action
-    const query = action.force === true ? '?force=true' : ''
+    const flags = [action.force && 'force=true', action['replace'] && 'partialUpdate=false'].filter(Boolean)
+    const query = flags.length > 0 ? `?${flags.join('&')}` : ''
     const id = typeof app['id'] === 'string' ? app['id'] : ''
     if (action.do === 'submitApp') return [{ id, ...commandsOf('POST', `/v2/apps${query}`, app) }]
     const path = id.split('/').map(encodeURIComponent).join('/')

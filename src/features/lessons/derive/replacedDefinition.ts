@@ -1,0 +1,9 @@
+import type { Fields } from '#base/json.ts'
+import { EMPTY_CLUSTER, parseApp } from '#model/marathon/answer.ts'
+import { appJson } from '#model/marathon/write.ts'
+
+/** The app as Marathon prints it after `replacement` has replaced `stored`; null if that is not valid by itself. */
+export function replacedDefinition(stored: Fields, replacement: Fields): Fields | null {
+  const parsed = parseApp(replacement, { ...EMPTY_CLUSTER, defaultRole: String(stored['role']) })
+  return parsed.ok ? { ...appJson(parsed.value), version: stored['version'], versionInfo: stored['versionInfo'] } : null
+}
