@@ -58,6 +58,8 @@ export default {
   'set.weight': 'Weight of {name}',
   'set.guarantee': 'Guaranteed CPUs',
   'set.limit': 'CPU limit',
+  'set.notANumber': 'Enter a number above 0.',
+  'set.notACount': 'Enter a whole number above 0.',
   'set.none': 'none',
   'set.less': 'Decrease: {label}',
   'set.more': 'Increase: {label}',

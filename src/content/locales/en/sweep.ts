@@ -67,6 +67,7 @@ export default {
   linkOf: 'Copy the link to seed {seed}',
   noLink: 'This scenario is too large for a link.',
   command: 'Command-line equivalent',
+  saveScenario: 'Download {name}',
   copyCommand: 'Copy command',
   workers: { one: 'Uses {count} thread.', other: 'Uses {count} threads.' },
   branch: 'seed {seed}: {find}',

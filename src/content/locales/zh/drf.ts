@@ -54,6 +54,8 @@ export default {
   'set.weight': '{name} 的权重',
   'set.guarantee': '保证的 CPU',
   'set.limit': 'CPU 上限',
+  'set.notANumber': '请输入大于 0 的数。',
+  'set.notACount': '请输入大于 0 的整数。',
   'set.none': '无',
   'set.less': '减少：{label}',
   'set.more': '增加：{label}',

@@ -59,6 +59,7 @@ export default {
   linkOf: '复制种子 {seed} 的链接',
   noLink: '这个场景太大，放不进链接。',
   command: '等效的命令行',
+  saveScenario: '下载 {name}',
   copyCommand: '复制命令',
   workers: '使用 {count} 个线程搜索。',
   branch: '种子 {seed}：{find}',

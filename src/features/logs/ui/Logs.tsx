@@ -5,7 +5,7 @@ import { readingSummary, logSideNotes } from '#features/logs/derive/summary.ts'
 import type { LogAnswer, LogFileRef } from '#features/logs/model/request.ts'
 import { documentsInPost } from '#model/import/post.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
-import { type ReactNode, useEffect, useState } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import { useStore } from 'zustand'
 import { Button } from '#ui/widgets/Button.tsx'
 import { DialogFrame } from '#ui/widgets/DialogFrame.tsx'
@@ -16,7 +16,7 @@ import { useKeyedState } from '#ui/widgets/useKeyedState.ts'
 import { readableInWorker } from '#store/standalone.ts'
 import { Launches } from './Launches.tsx'
 import styles from './logs.module.css'
-import { openedLogs, openLogs } from './openLogs.ts'
+import { openedLogs, openLogs, pastedLog } from './openLogs.ts'
 
 /** The worker's result, or its progress: `part` is the fraction read so far. */
 function useParsedLogs(files: readonly LogFileRef[]): LogAnswer {
@@ -60,8 +60,9 @@ function PasteLog(): ReactNode {
   const app = useApp()
   const words = useWords('logs')
   const { t } = words
-  const [text, setText] = useState('')
+  const text = useStore(pastedLog)
   const openPasted = (): void => {
+    pastedLog.setState('')
     // A text that also quotes app definitions, such as a forum post, goes through the general import.
     if (documentsInPost(text).length === 0)
       return openLogs(app, [chosenFile(words.t('import.pasted'), new Blob([text]))])
@@ -70,7 +71,7 @@ function PasteLog(): ReactNode {
   }
   return (
     <div className="stack">
-      <TextField label={t('empty')} rows={10} value={text} onChange={setText} />
+      <TextField label={t('empty')} rows={10} value={text} onChange={(next) => pastedLog.setState(next)} />
       <p className="flex-wrap">
         <Button variant="primary" disabled={text.trim() === ''} onClick={openPasted}>
           {t('read')}

@@ -6,6 +6,9 @@ import { createStore } from 'zustand'
 
 export const openedLogs = createStore<{ readonly files: readonly LogFileRef[] }>(() => ({ files: [] }))
 
+/** The text in the dialog's field, which outlasts the dialog. */
+export const pastedLog = createStore<string>(() => '')
+
 /** Opens the log dialog with these files. If the dialog is already open, adds them to the files that it shows. */
 export function openLogs({ panels }: App, files: readonly LogFileRef[]): void {
   const before = panels.getState().dialog?.name === 'logs' ? openedLogs.getState().files : []

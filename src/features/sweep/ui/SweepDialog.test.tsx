@@ -4,6 +4,8 @@ import { act, screen } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
 import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
 import { fill, renderInApp } from '#ui/render.fixture.tsx'
+import { currentBranch } from '#store/session/session.ts'
+import { useSession } from '#ui/widgets/context.ts'
 import { useStore } from 'zustand'
 import { useThumbnails } from './Picture.tsx'
 import { searchStore } from './sweepSearch.ts'
@@ -50,4 +52,17 @@ it('simulates up to twelve thumbnails for each search', async () => {
   }
   run.mockRestore()
   act(() => searchStore.setState({ sweep: null }))
+})
+
+it('names a built-in scenario in the command only while it is unchanged', { tags: 'long' }, async () => {
+  const Reopened = () => <SweepDialog key={useSession((session) => currentBranch(session).epoch)} />
+  const { app, work } = await renderInApp(<Reopened />, { link: '#/s/playground?v=1' })
+  expect(screen.getByText(/ sweep playground /)).toBeTruthy()
+  expect(screen.queryByText('Download scenario.json')).toBeNull()
+  await act(async () => {
+    app.intents.act({ do: 'crashMaster' }, 'Crash')
+    work()
+  })
+  expect(await screen.findByText(/ sweep scenario\.json /)).toBeTruthy()
+  expect(screen.getByText('Download scenario.json')).toBeTruthy()
 })

@@ -1,8 +1,13 @@
 /** “Find me a run where…”: a sweep searches many seeds in workers and lists matching runs to open, shrink or share. */
 import { workerCountFor } from '#features/sweep/store/sweeping.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { printScenario } from '#model/scenario/print.ts'
+import { builtIn } from '#store/links/builtIn.ts'
+import { sameDocument } from '#store/links/opening.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type FormEvent, type ReactNode, useEffect } from 'react'
 import { useStore } from 'zustand'
+import { saveText } from '#ui/panels/share/dialog/files.ts'
 import { Button } from '#ui/widgets/Button.tsx'
 import { CopyButton } from '#ui/widgets/CopyButton.tsx'
 import { DialogFrame } from '#ui/widgets/DialogFrame.tsx'
@@ -10,6 +15,7 @@ import { useApp, useWords } from '#ui/widgets/context.ts'
 import { useScrollIntoView } from '#ui/widgets/useScrollIntoView.ts'
 import {
   adaptToScenario,
+  EXPORTED_FILE_NAME,
   sweepFormChoices,
   sweepCommandLine,
   type SweepDraft,
@@ -69,6 +75,34 @@ function useSweepDraft(): DraftForm {
   return { draft, choices, change }
 }
 
+interface CommandLineProps {
+  readonly draft: SweepDraft
+  readonly document: ScenarioDocument
+  /** Id of the built-in scenario that the document came from. */
+  readonly base: string | null
+}
+
+/** The command names a built-in scenario only while that is unchanged. Otherwise it needs the scenario as a file. */
+function CommandLine({ draft, document, base }: CommandLineProps): ReactNode {
+  const { t } = useWords('sweep')
+  const original = builtIn(base)
+  const isBuiltIn = original !== undefined && sameDocument(original, document)
+  const command = sweepCommandLine(draft, isBuiltIn ? base : null)
+  const save = (): void => saveText(EXPORTED_FILE_NAME, 'application/json', `${printScenario(document, 2)}\n`)
+  return (
+    <details className="secondary">
+      <summary>{t('command')}</summary>
+      <p>
+        <code>{command}</code>
+      </p>
+      <p className="flex-wrap">
+        <CopyButton text={command} label={t('copyCommand')} />
+        {isBuiltIn ? null : <Button onClick={save}>{t('saveScenario', { name: EXPORTED_FILE_NAME })}</Button>}
+      </p>
+    </details>
+  )
+}
+
 export function SweepDialog(): ReactNode {
   const app = useApp()
   const { t } = useWords('sweep')
@@ -79,7 +113,6 @@ export function SweepDialog(): ReactNode {
   const { document } = currentBranch(session)
   const fieldErrors = fieldErrorsOf(draft, document)
   const builtInScenarioId = session.base
-  const command = sweepCommandLine(draft, builtInScenarioId)
   const submit = (event: FormEvent): void => {
     event.preventDefault()
     if (hasNoErrors(fieldErrors)) startSearch(app, draft, document, builtInScenarioId)
@@ -104,13 +137,7 @@ export function SweepDialog(): ReactNode {
         </p>
         <Progress />
         <HitGroups />
-        <details className="secondary">
-          <summary>{t('command')}</summary>
-          <p>
-            <code>{command}</code>
-          </p>
-          <CopyButton text={command} label={t('copyCommand')} />
-        </details>
+        <CommandLine draft={draft} document={document} base={builtInScenarioId} />
       </form>
     </DialogFrame>
   )

@@ -141,8 +141,8 @@ export function parameterNamed(name: string): ParameterDraft {
   return { name, path: false, from, to }
 }
 
-/** File name for a scenario that is not built in, as in the page's export. */
-const EXPORTED_FILE_NAME = 'scenario.json'
+/** File name for a scenario that is not built in, or has been edited. */
+export const EXPORTED_FILE_NAME = 'scenario.json'
 
 /** The command that runs the same search. `builtInId`: id of the built-in scenario, if any. */
 export function sweepCommandLine(draft: SweepDraft, builtInId: string | null): string {

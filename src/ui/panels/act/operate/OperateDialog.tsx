@@ -28,6 +28,7 @@ import {
   TARGET_KEYS,
 } from './actionForm.ts'
 import { NewAgentInput } from './NewAgentInput.tsx'
+import { clearHandedOverDrafts, fullDraftKey } from './workDrafts.ts'
 import { WorkDialog } from './WorkDialog.tsx'
 
 function fieldName(words: Words, key: string): string {
@@ -115,7 +116,7 @@ function useActionForm(initialAction: ActionName, cluster: ActionContext) {
   const { document } = currentBranch(app.store.getState())
   const edited = useEditedAction()
   const [name, setName] = useState<ActionName>(initialAction)
-  const { text: draftJson, setText, clear } = useDraft(edited ? null : `operate ${name}`, () => '{}')
+  const { text: draftJson, setText, clear } = useDraft(edited ? null : fullDraftKey(name), () => '{}')
   const entered = useMemo(() => parseDraft(draftJson), [draftJson])
   const [errors, setErrors] = useState<readonly ParseIssue[]>([])
   const form = useMemo(
@@ -136,6 +137,7 @@ function useActionForm(initialAction: ActionName, cluster: ActionContext) {
       : performUserAction(app, words, parsed.act, { onRefused: setErrors })
     if (!isApplied) return
     clear()
+    if (!edited) clearHandedOverDrafts(app, name)
     closeDialog(app.panels)
   }
   const chooseAction = (next: ActionName): void => {

@@ -26,6 +26,7 @@ import {
   workFieldsOf,
   type WorkKind,
 } from './workForm.ts'
+import { clearHandedOverDrafts, prefillFullForm, shortDraftKey } from './workDrafts.ts'
 
 /** Adds a batch framework with the job. */
 function addFramework(app: App, words: Words, draft: Extract<ActionDraft, { readonly do: 'submitTasks' }>): boolean {
@@ -39,22 +40,23 @@ function addFramework(app: App, words: Words, draft: Extract<ActionDraft, { read
   })
 }
 
-export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
+function useWorkForm(kind: WorkKind) {
   const app = useApp()
   const words = useWords('work')
-  // A lesson may be about to ask what the note says.
-  const isExercise = useOpenPanels(({ isTaskOpen }) => isTaskOpen)
-  const { t } = words
   const scenario = useBranch((branch) => branch.scenario)
   const edited = useEditedAction()
   const earlier = edited && workFieldsOf(edited.draft)
-  const { fields, change, clear } = useFieldsDraft(
-    earlier ? null : `work ${kind}`,
-    () => earlier ?? initialWorkFields(scenario, kind),
-  )
+  const {
+    fields: typed,
+    change,
+    clear,
+  } = useFieldsDraft(earlier ? null : shortDraftKey(kind), () => earlier ?? initialWorkFields(scenario, kind))
   const [errors, setErrors] = useState<readonly WorkError[]>([])
   const frameworks = frameworksOf(scenario, FRAMEWORK_KIND[kind])
   const hasFramework = frameworks.length > 0
+  // The framework of a draft may have been removed or renamed since.
+  const framework = frameworks.includes(typed.framework) ? typed.framework : initialWorkFields(scenario, kind).framework
+  const fields = { ...typed, framework }
   const submit = (): void => {
     const found = workErrors(scenario, fields).filter((error) => error !== 'taken' || fields.name !== earlier?.name)
     setErrors(found)
@@ -65,12 +67,30 @@ export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
     const isSubmitted = needsFramework ? addFramework(app, words, draft) : performUserAction(app, words, draft)
     if (!isSubmitted) return
     clear()
+    clearHandedOverDrafts(app, draft.do)
     closeDialog(app.panels)
   }
-  const openFullForm = (): void =>
-    edited
-      ? edited.showAllFields(workAction(kind, fields, edited.draft))
-      : openDialog(app.panels, 'operate', kind === 'job' ? 'submitTasks' : 'submitProcess')
+  const openFullForm = (): void => {
+    // The full form has JSON, which cannot show a text that is no number.
+    const malformed = workErrors(scenario, fields).filter(
+      (error) => error !== 'name' && error !== 'taken' && Number.isNaN(Number(fields[error])),
+    )
+    if (malformed.length > 0) return setErrors(malformed)
+    const draft = workAction(kind, fields, edited?.draft)
+    if (edited) return edited.showAllFields(draft)
+    prefillFullForm(app, draft)
+    openDialog(app.panels, 'operate', draft.do)
+  }
+  return { fields, change, errors, frameworks, submit, openFullForm }
+}
+
+export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
+  const { t } = useWords('work')
+  // A lesson may be about to ask what the note says.
+  const isExercise = useOpenPanels(({ isTaskOpen }) => isTaskOpen)
+  const edited = useEditedAction()
+  const { fields, change, errors, frameworks, submit, openFullForm } = useWorkForm(kind)
+  const hasFramework = frameworks.length > 0
   const actions = hasFramework && <Button onClick={openFullForm}>{t('more')}</Button>
   const field = fieldPropsFactory(fields, change)
   const ignoresStop = { checked: fields.ignoresStop, onChange: (isOn: boolean) => change({ ignoresStop: isOn }) }

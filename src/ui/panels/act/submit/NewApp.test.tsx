@@ -101,3 +101,16 @@ it('carries its values into the full dialog, whose own edits last until the app 
   expect(submitted()).toEqual({ id: '/nginx', container, networks, cmd: './serve', cpus: 2, mem: 256, instances: 2 })
   expect(app.store.getState().drafts).toEqual({})
 })
+
+it('keeps typed amounts when an example is chosen, except the one that the example is about', async () => {
+  await open()
+  const amounts = () => ['CPUs', 'Memory', 'Instances'].map((name) => field(name).value)
+  fill(field('CPUs'), '0.5')
+  fill(field('Instances'), '9')
+  await press('Docker')
+  expect([amounts(), pressedExample()]).toEqual([['0.5', '256', '9'], 'Docker'])
+  await press('Too big')
+  expect([amounts(), pressedExample()]).toEqual([['6', '256', '9'], 'Too big'])
+  await press('Plain')
+  expect([amounts(), pressedExample()]).toEqual([['1', '512', '9'], 'Plain'])
+})

@@ -1,5 +1,4 @@
 /** Example apps offered by the short form (NewApp.tsx) and the full dialog (SubmitDialog.tsx). */
-import { sameJson } from '#base/json.ts'
 import { scalarMilli } from '#model/resources.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { AppJson } from './appForm.ts'
@@ -39,13 +38,36 @@ export function exampleFields(example: AppExample, scenario: Scenario): ShortFie
   return { ...DEFAULT_SHORT_FIELDS, ...values[example] }
 }
 
-/** The example that the fields still show, under any name and with any image. An app crashes whatever its other fields are. */
-export function exampleOfFields(fields: ShortFields, scenario: Scenario): AppExample | undefined {
+/** The fields whose values an example only proposes. Once the user has set one, examples leave it alone. */
+const PROPOSED_FIELDS = ['image', 'cpus', 'mem', 'instances', 'spread', 'hasHealthCheck'] as const
+
+/** The field that makes an example what it is, and that it therefore always sets. */
+const DEFINING_FIELD: Partial<Record<AppExample, string>> = { plain: 'image', big: 'cpus' }
+
+/** The example with the user's own values. `touched` names the fields that the user has set. */
+export function applyExample(example: AppExample, scenario: Scenario, fields: ShortFields, touched: readonly string[]) {
+  const isOwn = (key: (typeof PROPOSED_FIELDS)[number]) =>
+    touched.includes(key) && key !== DEFINING_FIELD[example] && String(fields[key]).trim() !== ''
+  const kept = PROPOSED_FIELDS.filter(isOwn)
+  const hasOwnName = fields.isNamed && fields.name.trim() !== ''
+  const applied: ShortFields = {
+    ...exampleFields(example, scenario),
+    ...Object.fromEntries(kept.map((key) => [key, fields[key]])),
+    ...(hasOwnName && { name: fields.name, isNamed: true }),
+  }
+  return { fields: applied, kept }
+}
+
+/** The example that would change nothing but the name. An app crashes whatever its other fields are. */
+export function exampleOfFields(
+  fields: ShortFields,
+  scenario: Scenario,
+  touched: readonly string[],
+): AppExample | undefined {
   if (fields.cmd === CRASH_COMMAND) return 'crash'
-  const { name, isNamed } = fields
   return APP_EXAMPLES.find((example) => {
-    const expected = exampleFields(example, scenario)
-    return sameJson({ ...expected, name, isNamed, image: expected.image && (fields.image || expected.image) }, fields)
+    const applied = applyExample(example, scenario, fields, touched).fields
+    return PROPOSED_FIELDS.every((key) => applied[key] === fields[key]) && applied.cmd === fields.cmd
   })
 }
 

@@ -1,4 +1,5 @@
 /** State of the short form for a new Marathon app: its fields and errors, how many instances would fit, submitting. */
+import { unique } from '#base/collections.ts'
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import type { Words } from '#content/locales/words.ts'
 import { parseAmountField } from '#model/amountText.ts'
@@ -14,7 +15,7 @@ import { useFieldsDraft } from '../../../widgets/useDraft.ts'
 import { agentsAtCursor, canAddRacks } from './addedRacks.ts'
 import type { AppJson } from './appForm.ts'
 import { takenNames } from './takenNames.ts'
-import { type AppExample, exampleFields, exampleOfFields } from './examples.ts'
+import { type AppExample, applyExample, exampleOfFields } from './examples.ts'
 import { clearSubmittedDrafts, NEW_APP_DRAFTS, prefillFullDialog } from './newAppDrafts.ts'
 import { emptyMarathonView, type PredictedResponse, predictResponse } from './predictResponse.ts'
 import { useForecast } from './Capacity.tsx'
@@ -69,10 +70,12 @@ export function useNewApp() {
   const words = useWords('newApp')
   const edited = useEditedAction()
   const earlier = edited?.draft.do === 'submitApp' ? edited.draft : null
-  const { fields: typed, change } = useFieldsDraft(
-    earlier ? null : NEW_APP_DRAFTS.short,
-    () => (earlier && shortFieldsOf(earlier.app)) ?? DEFAULT_SHORT_FIELDS,
-  )
+  // `touched` names the fields that the user has set, separated by spaces.
+  const { fields: typed, change } = useFieldsDraft(earlier ? null : NEW_APP_DRAFTS.short, () => ({
+    ...((earlier && shortFieldsOf(earlier.app)) ?? DEFAULT_SHORT_FIELDS),
+    touched: '',
+  }))
+  const touched = typed.touched.split(' ')
   const scenario = useBranch((branch) => branch.scenario)
   const framework = earlier?.framework ?? frameworksOf(scenario, 'marathon')[0] ?? ''
   // Needs no subscription to the store, as `useForecast` below rerenders the form when the cursor moves.
@@ -87,19 +90,15 @@ export function useNewApp() {
   return {
     ...balance,
     fields,
-    change,
+    change: (part: Partial<ShortFields>) =>
+      change({ ...part, touched: unique([...touched, ...Object.keys(part)]).join(' ') }),
     error,
     framework,
     forecast: useForecast(error ? null : response.app, framework, balance.addsRacks),
-    example: exampleOfFields(fields, scenario),
+    example: exampleOfFields(fields, scenario, touched),
     chooseExample: (example: AppExample) => {
-      const hasOwnName = typed.isNamed && typed.name.trim() !== ''
-      const keepsImage = example === 'docker' && typed.image.trim() !== ''
-      change({
-        ...exampleFields(example, scenario),
-        ...(hasOwnName && { name: typed.name, isNamed: true }),
-        ...(keepsImage && { image: typed.image }),
-      })
+      const applied = applyExample(example, scenario, typed, touched)
+      change({ ...applied.fields, touched: applied.kept.join(' ') })
     },
     submit: () => {
       if (earlier) return void edited?.save({ ...earlier, app })

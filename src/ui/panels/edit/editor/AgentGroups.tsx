@@ -1,16 +1,17 @@
-/** The form's agents, with one line for each group of equal agents. */
+/** The form's agents, with one line for each group, and below it the agents that differ from their group. */
+import { resourcesText } from '#derive/text/amounts.ts'
 import { attributesText, resourceValues, withAttributes, withResource } from '#model/scenario/agentEdits.ts'
 import type { AgentDocument } from '#model/scenario/document.ts'
 import { type ReactNode, type Ref, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
 import { FieldRow } from '../../../widgets/Field.tsx'
-import { useKeyedState } from '../../../widgets/useKeyedState.ts'
 import styles from './editor.module.css'
-import { Field, NumberAt, NumberField, RemoveAt, SpanAt, TextAt, useForm } from './Field.tsx'
-import { withNewAgent } from './formEdits.ts'
+import { EditButton, Field, NumberAt, NumberField, RemoveAt, SpanAt, TextAt, useForm } from './Field.tsx'
+import { withNewAgent, withValue, withValuePruningParent } from './formEdits.ts'
 import type { Path } from './replaceAt.ts'
 import { PagedList } from './PagedList.tsx'
+import { useRowKeys } from './useRowKeys.ts'
 
 const DEFAULT_IMAGE_PULL_MS = [2000, 8000] as const
 
@@ -32,15 +33,40 @@ function LaunchTimes({ path }: { readonly path: Path }): ReactNode {
   )
 }
 
+/** The agents of a group that were removed or edited one by one. */
+function Overrides({ group, path }: { readonly group: AgentDocument; readonly path: Path }): ReactNode {
+  const words = useWords('editor')
+  const { t } = words
+  const overrides = Object.entries(group.overrides ?? {}).filter(([number]) => Number(number) <= (group.count ?? 0))
+  const lines = overrides.map(([number, own]) => {
+    const name = `${group.id}-${number}`
+    const resources = own?.resources === undefined ? '' : resourcesText(words, own.resources)
+    const attributes = own?.attributes === undefined ? '' : attributesText({ ...group, ...own }) || t('noAttributes')
+    const values = words.series([resources, attributes].filter((text) => text !== ''))
+    return (
+      <li key={number} className={styles.override} aria-label={name}>
+        {own === null ? t('agentRemoved', { name }) : t('agentDiffers', { name, values })}{' '}
+        <EditButton
+          variant="link"
+          edit={(document) => withValuePruningParent(document, [...path, 'overrides', number], undefined)}
+        >
+          {t(own === null ? 'restoreAgent' : 'resetAgent')}
+        </EditButton>
+      </li>
+    )
+  })
+  return <PagedList>{lines}</PagedList>
+}
+
 function AgentRow({ agent, index }: { readonly agent: AgentDocument; readonly index: number }): ReactNode {
-  const { t, set, document } = useForm()
+  const { t, document } = useForm()
   // A scenario that sets the pull time of its only group is about that time.
   const [isExpanded, setExpanded] = useState(document.agents.length === 1 && agent.imagePullMs !== undefined)
   const path = ['agents', index]
   const malformed = useWords('editing').t('error.attributes')
-  const setAttributes = (text: string): string | null => {
+  const setAttributes = (text: string) => {
     const changed = withAttributes(agent, text)
-    return changed ? set(path, changed) : malformed
+    return changed ? withValue(document, path, changed) : malformed
   }
   return (
     <li aria-label={agent.id} data-agent-row>
@@ -52,23 +78,28 @@ function AgentRow({ agent, index }: { readonly agent: AgentDocument; readonly in
             key={key}
             label={t(key)}
             value={Number(resourceValues(agent).get(key) ?? 0)}
-            onChange={(amount = 0) => set(path, withResource(agent, key, String(amount)))}
+            edit={(amount) =>
+              amount === undefined
+                ? t('notANumber')
+                : withValue(document, path, withResource(agent, key, String(amount)))
+            }
           />
         ))}
-        <Field label={t('editor.attributes')} value={attributesText(agent)} wide onChange={setAttributes} />
+        <Field label={t('editor.attributes')} value={attributesText(agent)} wide edit={setAttributes} />
         <Button variant="link" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
           {t('moreSettings')}
         </Button>
         <RemoveAt path={path} label={t('editor.remove', { name: agent.id })} />
       </div>
+      <Overrides group={agent} path={path} />
       {isExpanded ? <LaunchTimes path={path} /> : null}
     </li>
   )
 }
 
 export function AgentGroups({ headingRef }: { readonly headingRef: Ref<HTMLHeadingElement> }): ReactNode {
-  const { t, document, change } = useForm()
-  const [refusal, setRefusal] = useKeyedState<string | null>(document)
+  const { t, document } = useForm()
+  const { rows } = useRowKeys(document.agents.map(({ id }) => id))
   return (
     <div className={styles.agents}>
       <h3 ref={headingRef} tabIndex={-1}>
@@ -77,15 +108,10 @@ export function AgentGroups({ headingRef }: { readonly headingRef: Ref<HTMLHeadi
       <p className="muted">{t('agentsNote')}</p>
       <PagedList>
         {document.agents.map((agent, index) => (
-          <AgentRow key={index} agent={agent} index={index} />
+          <AgentRow key={rows[index]?.key} agent={agent} index={index} />
         ))}
       </PagedList>
-      <Button onClick={() => setRefusal(change(withNewAgent(document)))}>{t('editor.addAgent')}</Button>
-      {refusal ? (
-        <p className="error-bar" role="alert">
-          {refusal}
-        </p>
-      ) : null}
+      <EditButton edit={withNewAgent}>{t('editor.addAgent')}</EditButton>
     </div>
   )
 }

@@ -1,16 +1,16 @@
 /** Form for a scenario's most used settings. `TextAt`, `NumberAt` and `RemoveAt` edit its JSON document at a path. */
 import { mesosDuration } from '#model/settings/flagSyntax.ts'
 import type { ReactNode, Ref } from 'react'
-import { Button } from '../../../widgets/Button.tsx'
 import { FieldRow } from '../../../widgets/Field.tsx'
 import styles from './editor.module.css'
-import { Field, NumberAt, NumberField, RemoveAt, SpanAt, TextAt, useForm } from './Field.tsx'
+import { EditButton, Field, NumberAt, NumberField, RemoveAt, SpanAt, TextAt, useForm } from './Field.tsx'
 import {
   withEntry,
   withNewFramework,
   withNewRole,
   withNewTeam,
   withRoleName,
+  withValue,
   withValuePruningParent,
 } from './formEdits.ts'
 import type { Path } from './replaceAt.ts'
@@ -18,6 +18,7 @@ import { FrameworkRow } from './FrameworkRow.tsx'
 import { PagedList } from './PagedList.tsx'
 import { SettingField } from './SettingField.tsx'
 import { AgentGroups } from './AgentGroups.tsx'
+import { useRowKeys } from './useRowKeys.ts'
 
 const DEFAULT_LATENCY_MS = [1, 5] as const
 
@@ -27,8 +28,9 @@ function Latency({ path }: { readonly path: Path }): ReactNode {
 }
 
 function Network(): ReactNode {
-  const { t, document, change } = useForm()
+  const { t, document } = useForm()
   const { links = [] } = document.network ?? {}
+  const { rows, forget } = useRowKeys(links.map(() => 'link'))
   const path = ['network', 'links']
   const newLink = { between: [document.agents[0]?.id ?? 'agent-1', 'master'], latencyMs: [100, 200] }
   return (
@@ -39,36 +41,40 @@ function Network(): ReactNode {
       </FieldRow>
       {links.length > 0 ? <p className="muted">{t('links')}</p> : null}
       <ul aria-label={t('links')}>
-        {links.map((_, n) => (
-          <li key={n}>
+        {rows.map(({ key }, n) => (
+          <li key={key}>
             <FieldRow>
               <TextAt path={[...path, n, 'between', 0]} label={`${t('between')} 1`} />
               <TextAt path={[...path, n, 'between', 1]} label={`${t('between')} 2`} />
               <Latency path={[...path, n, 'latencyMs']} />
-              <RemoveAt path={[...path, n]} label={t('removeLink', { n: n + 1 })} />
+              <RemoveAt path={[...path, n]} label={t('removeLink', { n: n + 1 })} onRemoved={() => forget(n)} />
             </FieldRow>
           </li>
         ))}
       </ul>
-      <Button onClick={() => void change(withEntry(document, path, newLink))}>{t('addLink')}</Button>
+      <EditButton edit={() => withEntry(document, path, newLink)}>{t('addLink')}</EditButton>
     </>
   )
 }
 
 function RoleRow({ name }: { readonly name: string }): ReactNode {
-  const { t, document, change, set } = useForm()
+  const { t, document } = useForm()
   const path = ['roles', name]
-  const { weight = '', quota } = document.roles?.[name] ?? {}
-  const setWeight = (text: string) => set([...path, 'weight'], text.trim() === '' ? undefined : Number(text))
+  const { weight, quota } = document.roles?.[name] ?? {}
+  const rename = (text: string) => withRoleName(document, name, text.trim()) ?? t('roleExists', { name: text.trim() })
   const setQuota = (key: string, text: string) =>
-    change(withValuePruningParent(document, [...path, 'quota', key], text.trim() || undefined))
+    withValuePruningParent(document, [...path, 'quota', key], text.trim() || undefined)
   return (
     <li>
       <FieldRow>
-        <Field label={t('name')} value={name} onChange={(next) => change(withRoleName(document, name, next))} />
-        <Field label={t('weight')} value={String(weight)} onChange={setWeight} />
+        <Field label={t('name')} value={name} edit={rename} />
+        <NumberField
+          label={t('weight')}
+          value={weight}
+          edit={(next) => withValue(document, [...path, 'weight'], next)}
+        />
         {(['guarantees', 'limits'] as const).map((key) => (
-          <Field key={key} label={t(key)} value={quota?.[key] ?? ''} wide onChange={(text) => setQuota(key, text)} />
+          <Field key={key} label={t(key)} value={quota?.[key] ?? ''} wide edit={(text) => setQuota(key, text)} />
         ))}
         <RemoveAt path={path} label={t('removeRole', { name })} />
       </FieldRow>
@@ -79,8 +85,11 @@ function RoleRow({ name }: { readonly name: string }): ReactNode {
 const DEFAULT_PING_MS = 15_000
 
 export function Form({ agentsRef }: { readonly agentsRef: Ref<HTMLHeadingElement> }): ReactNode {
-  const { t, document, change, set } = useForm()
+  const { t, document } = useForm()
   const { frameworks, roles = {}, seed = 0, untilMs } = document
+  const frameworkRows = useRowKeys(frameworks.map(({ id }) => id)).rows
+  // The document sorts roles by name, but a row must stay in its place while it is edited.
+  const roleRows = useRowKeys(Object.keys(roles)).rows.toSorted((a, b) => a.key - b.key)
   return (
     <div className={styles.form}>
       <p className="muted">{t('editor.elsewhere')}</p>
@@ -101,31 +110,31 @@ export function Form({ agentsRef }: { readonly agentsRef: Ref<HTMLHeadingElement
       <h3>{t('editor.frameworks')}</h3>
       <PagedList>
         {frameworks.map((framework, index) => (
-          <FrameworkRow key={index} framework={framework} index={index} />
+          <FrameworkRow key={frameworkRows[index]?.key} framework={framework} index={index} />
         ))}
       </PagedList>
       <FieldRow>
-        <Button onClick={() => void change(withNewTeam(document))}>{t('addTeam')}</Button>
-        <Button onClick={() => void change(withNewFramework(document))}>{t('editor.addFramework')}</Button>
+        <EditButton edit={withNewTeam}>{t('addTeam')}</EditButton>
+        <EditButton edit={withNewFramework}>{t('editor.addFramework')}</EditButton>
       </FieldRow>
       <p className="muted">{t('teamNote')}</p>
       <Network />
       <h3>{t('roles')}</h3>
       <p className="muted">{t('rolesNote')}</p>
       <ul aria-label={t('roles')}>
-        {Object.keys(roles).map((name) => (
-          <RoleRow key={name} name={name} />
+        {roleRows.map(({ key, name }) => (
+          <RoleRow key={key} name={name} />
         ))}
       </ul>
-      <Button onClick={() => void change(withNewRole(document))}>{t('addRole')}</Button>
+      <EditButton edit={withNewRole}>{t('addRole')}</EditButton>
       <h3>{t('editor.run')}</h3>
       <FieldRow>
-        <NumberField label={t('editor.seed')} value={seed} onChange={(next) => set(['seed'], next ?? 0)} />
+        <NumberField label={t('editor.seed')} value={seed} edit={(next) => ({ ...document, seed: next ?? 0 })} />
         <NumberField
           label={t('endsAt')}
           inSeconds
           value={untilMs ?? undefined}
-          onChange={(ms) => set(['untilMs'], ms ?? null)}
+          edit={(ms) => ({ ...document, untilMs: ms ?? null })}
         />
       </FieldRow>
     </div>

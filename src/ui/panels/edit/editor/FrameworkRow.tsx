@@ -1,10 +1,10 @@
 /** A framework in the scenario's form: its name and role, a batch framework's tasks, and its settings. */
 import type { FrameworkDocument } from '#model/scenario/document.ts'
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
 import { CheckField } from '../../../widgets/CheckField.tsx'
 import { FieldRow, SelectField } from '../../../widgets/Field.tsx'
 import styles from './editor.module.css'
-import { Field, NumberAt, NumberField, RemoveAt, useForm } from './Field.tsx'
+import { Field, NumberAt, NumberField, Refusable, RemoveAt, useForm } from './Field.tsx'
 import { withFrameworkId, withKind, withRoles, withTimeForTeams, withValue } from './formEdits.ts'
 import type { Path } from './replaceAt.ts'
 import { PagedList } from './PagedList.tsx'
@@ -20,12 +20,12 @@ interface TaskFieldsProps {
 }
 
 function TaskFields({ path, count, name }: TaskFieldsProps): ReactNode {
-  const { t, document, change } = useForm()
-  const setCount = (next?: number) => change(withTimeForTeams(withValue(document, [...path, 'count'], next)))
+  const { t, document } = useForm()
+  const setCount = (next?: number) => withTimeForTeams(withValue(document, [...path, 'count'], next))
   return (
     <li>
       <FieldRow>
-        <NumberField label={name === null ? t('tasks') : t('tasksNamed', { name })} value={count} onChange={setCount} />
+        <NumberField label={name === null ? t('tasks') : t('tasksNamed', { name })} value={count} edit={setCount} />
         <NumberAt path={[...path, 'cpus']} label={t('taskCpus')} fallback={1} />
         <NumberAt path={[...path, 'mem']} label={t('taskMem')} fallback={128} />
         <NumberAt path={[...path, 'perOffer']} label={t('perOffer')} />
@@ -34,22 +34,51 @@ function TaskFields({ path, count, name }: TaskFieldsProps): ReactNode {
   )
 }
 
-export function FrameworkRow({
-  framework,
-  index,
-}: Readonly<{ framework: FrameworkDocument; index: number }>): ReactNode {
-  const { t, document, change, set } = useForm()
+interface FrameworkProps {
+  readonly framework: FrameworkDocument
+  readonly index: number
+}
+
+/** Going back to a kind restores what only that kind has, such as a batch framework's tasks. */
+function KindField({ framework, index }: FrameworkProps): ReactNode {
+  const { t, document } = useForm()
+  const [formerByKind, setFormer] = useState<Readonly<Record<string, FrameworkDocument>>>({})
+  const options = [
+    ...new Set([...FRAMEWORK_KINDS, framework.kind, ...Object.values(formerByKind).map(({ kind }) => kind)]),
+  ]
+  return (
+    <Refusable>
+      {(apply) => (
+        <SelectField
+          label={t('editor.kind')}
+          value={framework.kind}
+          options={options}
+          onChange={(kind) => {
+            setFormer({ ...formerByKind, [framework.kind]: framework })
+            apply(withKind(document, index, kind, formerByKind[kind]))
+          }}
+        />
+      )}
+    </Refusable>
+  )
+}
+
+export function FrameworkRow({ framework, index }: FrameworkProps): ReactNode {
+  const { t, document } = useForm()
   const path = ['frameworks', index]
   const { id, kind, role, roles } = framework
   const tasks = kind === 'batch' ? (framework.tasks ?? []) : []
-  const setKind = (next: typeof kind) => change(withKind(document, index, next))
-  const setRole = (text: string) => change(withRoles(document, index, text))
+  const flagRole = kind === 'marathon' ? framework.flags?.mesosRole : undefined
   return (
     <li className={styles.divided} aria-label={id}>
       <FieldRow>
-        <Field label={t('editor.id')} value={id} onChange={(next) => change(withFrameworkId(document, index, next))} />
-        <SelectField label={t('editor.kind')} value={kind} options={FRAMEWORK_KINDS} onChange={setKind} />
-        <Field label={t('editor.role')} value={role ?? roles?.join(', ') ?? '*'} onChange={setRole} />
+        <Field label={t('editor.id')} value={id} edit={(next) => withFrameworkId(document, index, next.trim())} />
+        <KindField framework={framework} index={index} />
+        <Field
+          label={t('editor.role')}
+          value={role ?? roles?.join(', ') ?? flagRole ?? '*'}
+          edit={(text) => withRoles(document, index, text)}
+        />
         <RemoveAt path={path} label={t('editor.remove', { name: id })} />
       </FieldRow>
       <PagedList>
@@ -69,11 +98,15 @@ export function FrameworkRow({
         <SettingField id="launchTimeout" framework={id} isStaging />
       </FieldRow>
       {kind === 'batch' ? (
-        <CheckField
-          label={t('suppressWhenIdle')}
-          checked={framework.suppressWhenIdle ?? false}
-          onChange={(isOn) => set([...path, 'suppressWhenIdle'], isOn || undefined)}
-        />
+        <Refusable>
+          {(apply) => (
+            <CheckField
+              label={t('suppressWhenIdle')}
+              checked={framework.suppressWhenIdle ?? false}
+              onChange={(isOn) => apply(withValue(document, [...path, 'suppressWhenIdle'], isOn || undefined))}
+            />
+          )}
+        </Refusable>
       ) : null}
     </li>
   )

@@ -7,7 +7,7 @@ import { NumberField, useForm } from './Field.tsx'
 
 /** An entry of the table of settings, if the target has it. An empty field restores the program's default. */
 export function SettingField({ id, ...target }: SettingTarget & { readonly id: SettingId }): ReactNode {
-  const { t, document, change } = useForm()
+  const { t, document } = useForm()
   const settingName = useWords('whatIf').t(`name.${id}`)
   const { place: findPlace, unit, range } = SETTINGS[id]
   const place = findPlace(document, target)
@@ -22,7 +22,7 @@ export function SettingField({ id, ...target }: SettingTarget & { readonly id: S
       value={place.value ?? undefined}
       inSeconds={inSeconds}
       wide
-      onChange={(value) => change(place.withValue(value ?? place.defaults[0]?.value ?? null))}
+      edit={(value) => place.withValue(value ?? place.defaults[0]?.value ?? null)}
     />
   )
 }

@@ -12,6 +12,7 @@ import { type ReactNode, useMemo } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { ErrorList } from '../../../widgets/Field.tsx'
+import { useIsLive } from '../../../widgets/useIsLive.ts'
 import { challengeScenario, warningsIn } from '../import/warnings.ts'
 import styles from './editor.module.css'
 import type { Editing } from './useEditing.ts'
@@ -55,6 +56,7 @@ export function Status({ text, document, issues, write, discard, isCodeEditor }:
   const { opener } = useApp()
   const { t } = useWords('editor')
   const tImport = useWords('import').t
+  const isLive = useIsLive()
   const recognised = issues.length > 0 ? recogniseText(text) : null
   const importCandidate = recognised && IMPORT_KINDS.includes(recognised.kind) ? recognised : null
   // Of the foreign formats, only a file of Marathon pods can be run.
@@ -62,7 +64,7 @@ export function Status({ text, document, issues, write, discard, isCodeEditor }:
   const verdict = (): string => {
     if (isUnconvertible) return tImport(`foreign.${importCandidate.what}`)
     if (importCandidate) return t(importCandidate.kind === 'cluster' ? 'isCluster' : 'isApps')
-    return issues.length === 0 ? t('editor.good') : t('editor.bad', { count: issues.length })
+    return issues.length === 0 ? t(isLive ? 'goodLive' : 'editor.good') : t('editor.bad', { count: issues.length })
   }
   const convert = (): void => {
     // Pasted production data may hold secrets; a scenario that is marked as imported stays out of the page's URL.

@@ -92,24 +92,34 @@ export function withFrameworkId(document: ScenarioDocument, index: number, id: s
 
 const KEYS_KEPT_ACROSS_KINDS = ['id', 'kind', 'name', 'role', 'roles', 'startAtMs', 'stopAtMs']
 
-/** Changes the kind of a framework. It keeps its names, roles and lifetime, and gets the new kind's defaults. */
-export function withKind(document: ScenarioDocument, index: number, kind: FrameworkDocument['kind']): ScenarioDocument {
+/** Changes the kind of a framework. It keeps its names, roles and lifetime. Its other keys are those of `former`. */
+export function withKind(
+  document: ScenarioDocument,
+  index: number,
+  kind: FrameworkDocument['kind'],
+  former?: FrameworkDocument,
+): ScenarioDocument {
   const kept = Object.entries(document.frameworks[index] ?? {}).filter(([key]) => KEYS_KEPT_ACROSS_KINDS.includes(key))
-  return withValue(document, ['frameworks', index], { ...Object.fromEntries(kept), kind })
+  const restored = Object.entries(former ?? {}).filter(([key]) => !KEYS_KEPT_ACROSS_KINDS.includes(key))
+  return withValue(document, ['frameworks', index], { ...Object.fromEntries([...kept, ...restored]), kind })
 }
 
-/** Sets a framework's `role`, or its `roles` if the text is a list: `dev, prod`. */
+/** Sets a framework's `role`, or its `roles` if the text is a list: `dev, prod`. An empty text gives the default role. */
 export function withRoles(document: ScenarioDocument, index: number, text: string): ScenarioDocument {
-  const roles = text.split(',').map((role) => role.trim())
-  const { role: _role, roles: _roles, ...framework } = document.frameworks[index] ?? {}
-  const roleKeys = roles.length > 1 ? { roles } : { role: roles[0] }
-  return withValue(document, ['frameworks', index], { ...framework, ...roleKeys })
+  const path = ['frameworks', index]
+  const roles = text
+    .split(/[,，]/)
+    .map((role) => role.trim())
+    .filter((role) => role !== '')
+  const withoutFlag = withValuePruningParent(document, [...path, 'flags', 'mesosRole'], undefined)
+  const withRole = withValue(withoutFlag, [...path, 'role'], roles.length > 1 ? undefined : roles[0])
+  return withValue(withRole, [...path, 'roles'], roles.length > 1 ? roles : undefined)
 }
 
-/** Renames a role and keeps its position; returns the document unchanged if the name is taken. */
-export function withRoleName(document: ScenarioDocument, name: string, newName: string): ScenarioDocument {
+/** Renames a role; null if another role has the name. */
+export function withRoleName(document: ScenarioDocument, name: string, newName: string): ScenarioDocument | null {
   const roles = document.roles ?? {}
-  if (Object.hasOwn(roles, newName)) return document
+  if (newName !== name && Object.hasOwn(roles, newName)) return null
   const renamed = Object.entries(roles).map(([key, role]) => [key === name ? newName : key, role])
   return { ...document, roles: Object.fromEntries(renamed) }
 }

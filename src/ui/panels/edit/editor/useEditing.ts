@@ -1,13 +1,16 @@
 /** State of the edited text: valid text runs immediately, invalid text is kept as a draft. */
-import { translatedError } from '#content/locales/errorText.ts'
+import { sameJson } from '#base/json.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { isLive } from '#store/live/live.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { useEffect, useRef, useState } from 'react'
 import { branchNameFromKey } from '../../../acting/branchName.ts'
 import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
 import { createDebouncer } from './debouncer.ts'
 import { readScenarioCached } from './readScenarioCached.ts'
+import { refusalText } from './refusalText.ts'
 
 /** Pause in typing, ms, after which the scenario runs again. */
 const DEBOUNCE_MS = 250
@@ -15,6 +18,9 @@ const DEBOUNCE_MS = 250
 const LEGACY_DRAFT = 'scenario'
 
 export type Editing = ReturnType<typeof useEditing>
+
+const differsOnlyInEnd = (a: ScenarioDocument, b: ScenarioDocument): boolean =>
+  sameJson({ ...a, untilMs: 0 }, { ...b, untilMs: 0 })
 
 export function useEditing() {
   const { intents, store } = useApp()
@@ -31,14 +37,21 @@ export function useEditing() {
   const lastDocument = useRef(branchDocument)
   useEffect(() => {
     if (branchDocument === lastDocument.current) return
+    // A live cluster's document grows every second, which must not interrupt typing.
+    const hasGrown = () => debouncer.isPending() || differsOnlyInEnd(branchDocument, lastDocument.current)
+    if (isLive(store.getState()) && hasGrown()) return
     lastDocument.current = branchDocument
     debouncer.cancel()
     setText((before) => (readScenarioCached(before).ok ? printScenario(branchDocument, 2) : before))
-  }, [branchDocument, debouncer])
+  }, [branchDocument, debouncer, store])
 
   // The branch (variant of the scenario) that the last edit ran in. Passing it avoids a new branch for each edit.
   const editorBranch = useRef<string | null>(null)
-  const simulate = (document: ScenarioDocument): void => {
+  const simulate = (written: ScenarioDocument): void => {
+    const session = store.getState()
+    const hasOutdatedEnd = isLive(session) && written.untilMs === lastDocument.current.untilMs
+    const document = hasOutdatedEnd ? { ...written, untilMs: currentBranch(session).scenario.untilMs } : written
+    if (hasOutdatedEnd) setText(printScenario(document, 2))
     lastDocument.current = document
     if (!intents.edit(document, branchNameFromKey(words, 'editor.branch'), editorBranch.current)) return
     editorBranch.current = store.getState().current
@@ -64,14 +77,15 @@ export function useEditing() {
       debouncer.cancel()
       intents.setDraft(LEGACY_DRAFT, null)
       intents.setDraft(draftKey, null)
+      lastDocument.current = branchDocument
       setText(printScenario(branchDocument, 2))
     },
-    /** Replaces the document. Returns the reason if it is invalid; then nothing changes. */
-    change: (document: ScenarioDocument): string | null => {
+    /** Replaces the document. If it is invalid, changes nothing, calls `onRefused` and returns false. */
+    change: (document: ScenarioDocument, onRefused: (reason: string) => void): boolean => {
       const parsed = readScenario(document)
-      if (!parsed.ok) return parsed.error.map((issue) => `${issue.path}: ${translatedError(words, issue)}`).join('; ')
-      write(printScenario(document, 2))
-      return null
+      if (parsed.ok) write(printScenario(document, 2))
+      else onRefused(refusalText(words, document, parsed.error))
+      return parsed.ok
     },
   }
 }

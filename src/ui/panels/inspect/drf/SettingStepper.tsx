@@ -2,6 +2,7 @@
 import type { Setting } from '#derive/drf/settings.ts'
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react'
 import { Stepper } from '../../../widgets/Stepper.tsx'
+import styles from './drf.module.css'
 import { useDrfWords } from './drfText.ts'
 
 /** The buttons step through the `small` values, then through multiples of `step`: 0.1, 0.25, 0.5, 1, 2, 3… CPUs. */
@@ -54,10 +55,12 @@ export function SettingStepper({ setting, label, value, onChange }: StepperProps
   const [draft, setDraft] = useState<string>()
   const hasValidDraft = draft !== undefined && isValid(setting, parse(draft))
   const pendingValue = hasValidDraft ? parse(draft) : value
+  const [refusedText, setRefusedText] = useState<string>()
   const commit = (next: number | null): void => {
     if (next !== value) onChange(next)
     setDraft(undefined)
   }
+  const finish = (): void => (draft === undefined || hasValidDraft ? commit(pendingValue) : setRefusedText(draft))
   const commitIfComplete = useEffectEvent(() => hasValidDraft && looksComplete(draft) && commit(pendingValue))
   useEffect(() => {
     const timer = setTimeout(commitIfComplete, DEBOUNCE_MS)
@@ -69,15 +72,22 @@ export function SettingStepper({ setting, label, value, onChange }: StepperProps
     else if (isOptional(setting)) commit(null) // At once, because an empty draft never looks complete.
   }
   return (
-    <Stepper
-      label={label}
-      value={draft ?? value ?? ''}
-      onChange={setDraft}
-      steps={{ less: t('set.less', { label }), more: t('set.more', { label }), onStep }}
-      placeholder={isOptional(setting) ? t('set.none') : ''}
-      aria-invalid={draft !== undefined && !hasValidDraft}
-      onKeyDown={({ key }) => key === 'Enter' && commit(pendingValue)}
-      onBlur={() => commit(pendingValue)}
-    />
+    <>
+      <Stepper
+        label={label}
+        value={draft ?? value ?? ''}
+        onChange={setDraft}
+        steps={{ less: t('set.less', { label }), more: t('set.more', { label }), onStep }}
+        placeholder={isOptional(setting) ? t('set.none') : ''}
+        aria-invalid={draft !== undefined && !hasValidDraft}
+        onKeyDown={({ key }) => key === 'Enter' && finish()}
+        onBlur={finish}
+      />
+      {draft !== undefined && draft === refusedText ? (
+        <p className={styles.refusal} role="alert">
+          {t(setting === 'count' ? 'set.notACount' : 'set.notANumber')}
+        </p>
+      ) : null}
+    </>
   )
 }

@@ -1,0 +1,61 @@
+// @vitest-environment happy-dom
+// @module-tag long
+import { PLAYGROUND } from '#content/scenarios/playground.ts'
+import { openScenarioInput } from '#store/links/opening.ts'
+import { openDialog } from '#store/session/openPanels.ts'
+import { act, fireEvent, screen } from '@testing-library/react'
+import { expect, it } from 'vitest'
+import { fill, renderInApp } from '../../../render.fixture.tsx'
+import { useOpenPanels } from '../../../widgets/context.ts'
+import { OperateDialog } from './OperateDialog.tsx'
+
+function OpenDialog() {
+  const dialog = useOpenPanels((panels) => panels.dialog)
+  return dialog && <OperateDialog key={dialog.about} about={dialog.about} />
+}
+
+const field = (name) => screen.getByRole('textbox', { name })
+const press = (name) => act(async () => void fireEvent.click(screen.getByRole('button', { name })))
+
+async function open(kind) {
+  const page = await renderInApp(<OpenDialog />)
+  const reopen = () => act(async () => openDialog(page.app.panels, 'operate', kind))
+  await act(async () => {
+    openScenarioInput(page.app.opener, { ...PLAYGROUND, frameworks: ['batch', 'bcs'].map((id) => ({ id, kind: id })) })
+    page.work()
+    page.app.playback.seekTime(5000)
+    page.work()
+  })
+  await reopen()
+  return { ...page, reopen }
+}
+
+it.each([
+  ['job', { tasks: [{ id: 'nightly' }] }],
+  ['process', { process: { metadata: { name: 'nightly' } } }],
+])('hands the typed %s to the form with all fields', async (kind, action) => {
+  const { app, branch } = await open(kind)
+  fill(field('Name'), 'nightly')
+  await press('More…')
+  await press('Run')
+  expect(branch().document.actions).toMatchObject([action])
+  expect(app.store.getState().drafts).toEqual({})
+})
+
+it('keeps what was typed in the full form when More… is pressed again', async () => {
+  const { reopen } = await open('job')
+  await press('More…')
+  fill(field(/Tasks/), '[{ "id": "report", "gpus": 1 }]')
+  await reopen()
+  fill(field('Name'), 'train')
+  await press('More…')
+  expect(JSON.parse(field(/Tasks/).value)).toMatchObject([{ id: 'train', gpus: 1 }])
+})
+
+it('submits a draft to another framework if its own has been renamed', async () => {
+  const { app, branch } = await open('job')
+  fill(field('Name'), 'nightly')
+  await act(async () => app.intents.edit({ ...branch().document, frameworks: [{ id: 'jobs', kind: 'batch' }] }, 'edit'))
+  await press(/^Submit/)
+  expect(branch().document.actions).toMatchObject([{ framework: 'jobs' }])
+})
