@@ -7,6 +7,7 @@ import { getOrAdd } from '#base/collections.ts'
 import { once } from '#base/once.ts'
 import { resourcesOf } from '#model/resources.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
+import { initialCount } from '#model/scenario/arrivals.ts'
 import type { BatchSpec, MarathonSpec } from '#model/scenario/types.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import type { AppPoint, NoMatch } from '#model/trace/series.ts'
@@ -170,7 +171,7 @@ function finderForConstraints(moment: TraceMoment, spec: MarathonSpec, subject: 
 }
 
 function finderForBatch(moment: TraceMoment, spec: BatchSpec): ReasonFinder {
-  if (spec.tasks.reduce((sum, { count }) => sum + (count ?? 1), 0) > MAX_BATCH_TASKS) return ALWAYS_UNKNOWN
+  if (spec.tasks.reduce((sum, job) => sum + initialCount(job), 0) > MAX_BATCH_TASKS) return ALWAYS_UNKNOWN
   const [next] = summarizeBatchTasks(moment, spec).missing
   return next ? finderForCandidate({ id: next.task.id, demand: demandOfTask(next.task, next.count) }) : ALWAYS_IDLE
 }

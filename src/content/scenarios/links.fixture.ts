@@ -46,4 +46,5 @@ export const PRESET_LINKS: readonly string[] = [
   '#/s/short-partition?v=1',
   '#/s/scheduler-crash?v=1',
   '#/s/racks?v=1',
+  '#/s/running-cluster?v=1',
 ]

@@ -2,6 +2,7 @@
  * Lists the instances and tasks that wait for an offer at the playback position (`moment`), for the cluster panel.
  * For each app, the trace has a time series whose points are the scheduler's snapshots of that app.
  */
+import { initialCount } from '#model/scenario/arrivals.ts'
 import type { BatchSpec } from '#model/scenario/types.ts'
 import type { Series } from '#model/trace/store.ts'
 import type { Owner } from '../trace/owners.ts'
@@ -97,7 +98,7 @@ function waitingOfApp(moment: TraceMoment, series: Series): Waiting[] {
 
 /** Counts all tasks that the framework lacks. They may differ in size, so the need shown is that of the first. */
 function waitingOfBatch(moment: TraceMoment, spec: BatchSpec): Waiting[] {
-  const taskCount = spec.tasks.reduce((sum, { count }) => sum + (count ?? 1), 0)
+  const taskCount = spec.tasks.reduce((sum, job) => sum + initialCount(job), 0)
   if (taskCount > MAX_BATCH_TASKS || !hasStarted(moment, spec.id)) return []
   // Each entry is a task's definition, with the `count` of its copies that are missing.
   const { missing } = summarizeBatchTasks(moment, spec)

@@ -3,6 +3,7 @@ import { asObject, fieldOf } from '#base/json.ts'
 import { partitionPoint } from '#base/search.ts'
 import { type Demand, demandOfApp, demandOfTask } from '#model/demand.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
+import { initialCount, lastArrivalMs } from '#model/scenario/arrivals.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
 import { type Amounts, mapAmounts } from '../cluster/amounts.ts'
 import { stepAt, workloadOwner } from '../history/steps.ts'
@@ -104,7 +105,7 @@ function jobGroups(framework: string, specs: readonly TaskSpec[]): Groups {
     name: spec.id,
     version: null,
     change: 'added',
-    count: spec.group ? 1 : (spec.count ?? 1),
+    count: spec.group ? 1 : initialCount(spec),
     each: amountsOfDemand(demandOfTask(spec, spec.count ?? 1)),
   }))
 }
@@ -114,7 +115,7 @@ export function demandContents(context: ContentsContext, record: number): Reques
   const { run, scenario, history, owner, ordinal } = context
   const spec = scenario.frameworks.find(({ id }) => id === owner?.framework)
   if (spec?.kind === 'batch') {
-    const dueMsOf = ({ atMs }: TaskSpec): number => Math.max(atMs, spec.startAtMs)
+    const dueMsOf = (job: TaskSpec): number => Math.max(lastArrivalMs(job, run.timeOf(record)), spec.startAtMs)
     const dueMs = spec.tasks.reduce(
       (last, task) => (dueMsOf(task) > run.timeOf(record) ? last : Math.max(last, dueMsOf(task))),
       0,
@@ -131,8 +132,8 @@ export function demandContents(context: ContentsContext, record: number): Reques
 }
 
 /** A batch framework gets its tasks without a message. */
-export function submittedJobContents({ history }: ContentsContext, record: number): RequestContents | null {
+export function submittedJobContents({ history, run }: ContentsContext, record: number): RequestContents | null {
   const action = stepAt(history.actions, record)?.action
   if (action?.do !== 'submitTasks' || action.impossible !== undefined) return null
-  return requestOf(jobGroups(String(action['framework']), submittedTasks(action)))
+  return requestOf(jobGroups(String(action['framework']), submittedTasks({ ...action, atMs: run.timeOf(record) })))
 }

@@ -1,4 +1,5 @@
 /** How many tasks a framework in a contest typically runs, and how many it has queued. */
+import { initialCount } from '#model/scenario/arrivals.ts'
 import { cumsum, sort, sum } from 'd3'
 import { durationOf, type Level } from '../history/service.ts'
 import type { WorkloadChapter } from '../overview/scan/types.ts'
@@ -11,5 +12,7 @@ export function usualCount(levels: readonly Level[]): number {
 }
 
 export function queuedAt({ workload: { jobParts, tasks } }: WorkloadChapter, ordinal: number): number {
-  return sum(jobParts, ({ spec }) => spec.count ?? 1) - sum(tasks, ({ acceptOrdinal }) => +(acceptOrdinal <= ordinal))
+  return (
+    sum(jobParts, ({ spec }) => initialCount(spec)) - sum(tasks, ({ acceptOrdinal }) => +(acceptOrdinal <= ordinal))
+  )
 }

@@ -1,4 +1,5 @@
 /** Finds the launch that a chapter tells, or that a message is part of. */
+import { isRecurring } from '#model/scenario/arrivals.ts'
 import { fieldOf } from '#base/json.ts'
 import type { Launch } from '#model/loss.ts'
 import { appOfId } from '#model/taskOwner.ts'
@@ -21,6 +22,7 @@ export function launchOfChapter(scan: Scan, { root }: ChapterLog): Launch | null
   if (!workload || workload.kind === 'outside' || (kind !== 'launch' && kind !== 'change')) return null
   if (root.action?.impossible !== undefined || events[2]?.kind === 'refusal') return null
   const specs = workload.jobParts.map(({ spec }) => spec)
+  if (specs.some(isRecurring)) return null
   const request = events[1]?.kind === 'action' ? events[1].messages[0] : undefined
   return {
     framework: workload.framework,

@@ -1,6 +1,7 @@
 /** Counts the tasks of a batch framework: those that the scenario asks for, against those that the master knows. */
 import { getOrAdd } from '#base/collections.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
+import { arrivedJobs } from '#model/scenario/arrivals.ts'
 import type { BatchSpec, TaskSpec } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -95,7 +96,7 @@ function dueJobs(moment: TraceMoment, spec: BatchSpec): readonly TaskSpec[] {
       ? submittedTasks(action)
       : [],
   )
-  return [...spec.tasks, ...later].filter(({ atMs }) => atMs <= at)
+  return arrivedJobs([...spec.tasks, ...later], at)
 }
 
 const taskIdOf = ({ id, count }: TaskSpec, n: number): string => (count === null ? id : `${id}-${n}`)

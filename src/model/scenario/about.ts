@@ -208,6 +208,7 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'task.gpus': 'GPUs of each task.',
   'task.ports': 'Number of ports of each task.',
   'task.atMs': 'Time from which the task is wanted.',
+  'task.intervalMs': 'With `count`: the tasks arrive one at a time, at this interval.',
   'task.runMs': 'Run time of the task; null: until it is killed.',
   'task.exitCode': 'Exit code of the task.',
   'task.ignoreSigterm': 'The task ignores SIGTERM and runs until SIGKILL.',

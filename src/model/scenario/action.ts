@@ -7,6 +7,7 @@ import { TASKS } from './framework.ts'
 import { read } from './read.ts'
 import { repetitions } from './repeats.ts'
 import { type ObjectSpec, constant, ms, required, object, withDefault, variants } from './shape.ts'
+import { isRecurring } from './arrivals.ts'
 import type { Action, ActionOf, AgentSpec, TaskSpec } from './types.ts'
 
 /** An action on one message waits for it, so that `atMs`, the time from which it applies, is optional. */
@@ -46,5 +47,7 @@ export function addedAgent(action: ActionOf<'addAgent'>): AgentSpec {
 
 /** Tasks of a `submitTasks`, with defaults. Only for actions of a parsed scenario. */
 export function submittedTasks(action: ActionOf<'submitTasks'>): readonly TaskSpec[] {
-  return read(TASKS, action.tasks, /* path */ '', /* issues */ [])
+  const jobs: readonly TaskSpec[] = read(TASKS, action.tasks, /* path */ '', /* issues */ [])
+  // A recurring job has no backlog from the time before it was submitted.
+  return jobs.map((job) => (isRecurring(job) ? { ...job, atMs: Math.max(job.atMs, action.atMs) } : job))
 }

@@ -106,6 +106,7 @@ export const TASK = object({
   gpus: withDefault(integer(0, 1e6), 0),
   ports: withDefault(integer(0, 10_000), 0),
   atMs: withDefault(ms(), 0),
+  intervalMs: optional(ms(1)),
   runMs: withDefault(nullable(ms()), null),
   exitCode: withDefault(integer(0, 255), 0),
   ignoreSigterm: withDefault(boolean(), false),

@@ -92,6 +92,7 @@ const task = (id: string): fc.Arbitrary<TaskDocument> =>
     gpus: fc.nat(2),
     ports: fc.nat(3),
     atMs: ms,
+    intervalMs: fc.integer({ min: 1, max: 60_000 }),
     runMs: fc.option(ms),
     exitCode: fc.nat(255),
     ignoreSigterm: flag,

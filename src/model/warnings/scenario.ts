@@ -118,6 +118,8 @@ function* taskWarnings(tasks: readonly TaskDocument[], path: string, frameworkId
   const roles = context.scenario.frameworks.find(({ id }) => id === frameworkId)?.roles ?? []
   for (const [n, task] of tasks.entries()) {
     yield* afterEndWarnings(task.atMs, `${path}/${n}/atMs`, context)
+    if (task.intervalMs && !task.count) yield warning('needs', `${path}/${n}/intervalMs`, { key: 'count' })
+    if (task.intervalMs && task.group) yield warning('notWith', `${path}/${n}/intervalMs`, { key: 'group' })
     if ((task.exitCode ?? 0) !== 0 && !isSet(task.runMs))
       yield warning('needs', `${path}/${n}/exitCode`, { key: 'runMs' })
     if (task.reserve && roles.every((role) => role === '*'))

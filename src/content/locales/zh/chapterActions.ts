@@ -6,6 +6,7 @@ export default {
   'step.register': '新执行器无法注册',
   'step.exit': '新进程出错退出',
   'step.memory': '新任务超出内存上限',
+  'asked.every': '{name}，每 {time} 一个',
   'asked.one': '{name}（{amount}）',
   'asked.many': '{name} × {count}（每个 {amount}）',
   'do.submitApp': '提交 {name}',

@@ -7,6 +7,7 @@ export default {
   startHere: '更多场景',
   details: '协议细节',
   'start.first-app': '启动应用的 12 个步骤',
+  'start.running-cluster': '运行中的集群',
   'start.docker-app': '来自 Docker 镜像的应用',
   'start.racks': '三个机架，三个应用',
   'start.bcs-launch': '另一种调度器：腾讯 BCS',

@@ -4,6 +4,8 @@ export default {
   'premise.first-app':
     'Marathon 按 DC/OS 文档中的十二个步骤，在一个代理节点上启动一个应用。请留意 Marathon 如何等待邀约：它不能自取资源，只能接受邀约。',
   'premise.racks': '/web 和 /db 按机架限制实例数，分布在机架 a 和 b。/api 每台主机一个实例，却全在机架 a。',
+  'premise.running-cluster':
+    'Marathon 在四台主机上启动两个服务，批处理任务大约每 40 秒到达一个。集群运行时，你可以提交自己的应用，或让一台主机断电。',
   'premise.playground': '这是你自己的集群。提交一个应用，看它启动，再制造点故障。',
   'premise.docker-app':
     'Marathon 在一个资源充裕的代理节点上用 Docker 镜像运行 nginx。请留意邀约中未用的部分如何退回，以及任务如何等待镜像拉取。',

@@ -25,6 +25,7 @@ import { isKind } from './eventKinds.ts'
 import { waitsInSchedulerView } from './schedulerView.ts'
 import { beginChapterAtIncident } from './incidentStart.ts'
 import { outcomeOf } from './outcome.ts'
+import { expectsMoreTasks } from './recurringJobs.ts'
 import type { Scan } from './scan.ts'
 import type { ChapterEvent, ProgressCheck, Moment, WorkloadChapter, WorkloadLog } from './types.ts'
 
@@ -172,6 +173,7 @@ export function beginSequelIfJobEnded(scan: Scan, task: Task, scanOrdinal: numbe
   const end = chapter?.end
   if (!chapter || end?.state !== 'running') return
   if (countsAt(workload, scanOrdinal)?.wanted !== 0) return // The job has tasks left.
+  if (expectsMoreTasks(workload, scan.timeOf(scanOrdinal))) return
   const ranForMs = scan.timeOf(scanOrdinal) - end.atMs
   const hasEndedByItself = actionChapter === null // No action of the user, such as a kill, was aimed at the task.
   if (hasEndedByItself && ranForMs < minStableRunMs(scan, chapter, scanOrdinal)) chapter.reopen(scanOrdinal)

@@ -7,6 +7,7 @@ import { lastAtMost } from '#base/search.ts'
 import { type Demand, demandOfApp, demandOfTask, insufficientScalars } from '#model/demand.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import { resourcesOf } from '#model/resources.ts'
+import { arrivedJobs, isRecurring } from '#model/scenario/arrivals.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { isForgotten } from '../../history/steps.ts'
@@ -124,6 +125,7 @@ export function demandAt(scan: Scan, workload: WorkloadLog, ordinal: number): De
   const launchedIds = new Set(
     tasks.filter((task) => task.acceptOrdinal <= ordinal && !isForgotten(task, ordinal)).map((task) => task.id),
   )
-  const nextSpec = jobParts.find(({ spec }) => !launchedIds.has(lastTaskIdOf(spec)))?.spec
+  const specs = jobParts.flatMap(({ spec }) => (isRecurring(spec) ? arrivedJobs([spec], scan.timeOf(ordinal)) : spec))
+  const nextSpec = specs.find((spec) => !launchedIds.has(lastTaskIdOf(spec)))
   return nextSpec ? demandOfTask(nextSpec, nextSpec.count ?? 1) : null
 }

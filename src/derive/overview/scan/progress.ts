@@ -24,6 +24,7 @@ import {
 } from './chapterEnds.ts'
 import { canDiagnoseAll, diagnosisDelayMs } from './diagnosisBudget.ts'
 import { FinishedWorkloads } from './finishedWorkloads.ts'
+import { RecurringJobs } from './recurringJobs.ts'
 import type { Scan } from './scan.ts'
 import { beginJobAgainIfForgotten } from './schedulers.ts'
 import { scanTaskStep } from './taskSteps.ts'
@@ -40,6 +41,7 @@ export class ChapterProgress {
   private readonly unfinished = new Set<WorkloadLog>()
   /** Begins a new chapter for a finished workload if that changes again, or if its deployment hangs. */
   private readonly finishedWatcher = new FinishedWorkloads()
+  private readonly recurringJobs = new RecurringJobs()
   /** Workloads to check, by the ordinal of their next snapshot. */
   private readonly workloadsBySnapshotOrdinal = new Map<number, WorkloadLog[]>()
 
@@ -97,6 +99,7 @@ export class ChapterProgress {
 
   private onTick(check: ProgressCheck): void {
     this.finishedWatcher.beginChapters(check)
+    this.recurringJobs.beginChapters(check)
     for (const workload of this.unfinished) {
       this.finishIfDone(check, workload)
       endFailures(check, workload)
@@ -126,6 +129,7 @@ export class ChapterProgress {
     const { scan } = this
     const check = { ...this.newCheck(ordinal), isEndOfRun: true }
     this.finishedWatcher.beginChapters(check)
+    this.recurringJobs.beginChapters(check)
     for (const workload of scan.workloads.all()) {
       const chapter = unfinishedChapterOf(workload)
       if (chapter?.hadCrashLoop) endCrashLoopEarly(check, chapter)
@@ -196,6 +200,7 @@ export class ChapterProgress {
   private onWorkloadChange(workloadHistory: Workload, ordinal: number): void {
     const workload = this.scan.workloads.linkHistory(workloadHistory, ordinal) // Returns the scan's entry for it.
     if (workload.kind === 'job') beginJobAgainIfForgotten(this.scan, workload, ordinal)
+    this.recurringJobs.onChange(this.scan, workload, workloadHistory, ordinal)
     // Otherwise, only the changes of a batch job's tasks count.
     if (!workload.isAppOrBcsProcess) return
     this.scan.workloads.dueForCheck.add(workload)

@@ -7,6 +7,7 @@
  * workload (the app or job). If a scheduler wants tasks that no user has asked for, this "demand" begins a new chapter.
  */
 import { baseComponentOf } from '#model/roles.ts'
+import { isRecurring } from '#model/scenario/arrivals.ts'
 import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
 import type { Series } from '#model/trace/store.ts'
 import { stateChangeAt } from '../../history/records.ts'
@@ -117,7 +118,11 @@ export function beginJobAgainIfForgotten(scan: Scan, job: WorkloadLog, ordinal: 
 export function jobsOf({ frameworks }: Scenario): Job[] {
   const jobs = frameworks.flatMap((framework) => {
     if (framework.kind !== 'batch') return []
-    const byTime = groupBy(framework.tasks, ({ atMs }) => Math.max(atMs, framework.startAtMs))
+    // A framework's recurring jobs are one workload, from the first arrival on.
+    const recurringFromMs = Math.min(...framework.tasks.filter(isRecurring).map(({ atMs }) => atMs))
+    const byTime = groupBy(framework.tasks, (job) =>
+      Math.max(isRecurring(job) ? recurringFromMs : job.atMs, framework.startAtMs),
+    )
     return [...byTime].map(([dueMs, specs]) => ({ dueMs, framework: framework.id, specs }))
   })
   return jobs.sort((a, b) => a.dueMs - b.dueMs)

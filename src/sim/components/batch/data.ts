@@ -1,6 +1,7 @@
 /** State of the batch framework, a simple scheduler that launches a fixed list of tasks. */
 import type { SentBy } from '#model/messages/channels.ts'
 import type { Filters, Offer } from '#model/messages/objects.ts'
+import { arrivedCount, nextArrivalMs } from '#model/scenario/arrivals.ts'
 import type { AgentSpec, BatchSpec, TaskSpec } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { Api } from '../../kernel/definition.ts'
@@ -10,8 +11,8 @@ import type { OfferAnswers } from '../offerAnswers.ts'
 export interface Batch {
   readonly spec: TaskSpec
   next: number
-  /** Set once `takeNewlyDue` has returned the batch. A batch is due from its `spec.atMs` on. */
-  isRecordedAsDue?: true
+  /** How many of its tasks had arrived when `takeNewlyDue` last returned the batch. */
+  recordedCount: number
 }
 
 export interface LaunchedTask {
@@ -59,7 +60,7 @@ export function taskIdOf(spec: TaskSpec, index: number): string {
 }
 
 export function hasDueTask({ batches }: BatchStore, now: number): boolean {
-  return batches.some(({ spec, next }) => next < batchSize(spec) && spec.atMs <= now)
+  return batches.some(({ spec, next }) => next < arrivedCount(spec, now))
 }
 
 /** Initial store, with the tasks that run on agents when the scenario begins. */
@@ -79,7 +80,7 @@ export function initialStore(spec: BatchSpec, agents: readonly AgentSpec[]): Bat
 
 export function addBatches(store: BatchStore, tasks: readonly TaskSpec[]): void {
   for (const spec of tasks) {
-    store.batches.push({ spec, next: 0 })
+    store.batches.push({ spec, next: 0, recordedCount: 0 })
     store.unfinished += batchSize(spec)
   }
 }
@@ -102,27 +103,27 @@ export function countDue(store: BatchStore, now: number): { readonly pending: nu
   let pending = 0
   let nextAt: number | null = null
   for (const { spec, next } of store.batches) {
-    const left = batchSize(spec) - next
-    if (left === 0) continue
-    if (spec.atMs <= now) pending += left
-    else nextAt = nextAt === null ? spec.atMs : Math.min(nextAt, spec.atMs)
+    pending += arrivedCount(spec, now) - next
+    const arrivalMs = nextArrivalMs(spec, now)
+    if (arrivalMs !== null) nextAt = Math.min(nextAt ?? Infinity, arrivalMs)
   }
   return { pending, nextAt }
 }
 
-/** For each id with a batch that became due since the last call, the number of its due tasks that are not launched. */
+/** For each id with a task that became due since the last call, the number of its due tasks that are not launched. */
 export function takeNewlyDue({ batches }: BatchStore, now: number): ReadonlyMap<string, number> {
   const unlaunched = new Map<string, number>()
   for (const batch of batches) {
-    if (batch.isRecordedAsDue || batch.spec.atMs > now) continue
-    batch.isRecordedAsDue = true
+    const count = arrivedCount(batch.spec, now)
+    if (count === batch.recordedCount) continue
+    batch.recordedCount = count
     unlaunched.set(batch.spec.id, 0)
   }
   if (unlaunched.size === 0) return unlaunched
   // A second pass, because batches with the same id that became due earlier count too.
-  for (const { spec, next, isRecordedAsDue } of batches) {
+  for (const { spec, next, recordedCount } of batches) {
     const sum = unlaunched.get(spec.id)
-    if (isRecordedAsDue && sum !== undefined) unlaunched.set(spec.id, sum + batchSize(spec) - next)
+    if (sum !== undefined) unlaunched.set(spec.id, sum + recordedCount - next)
   }
   return unlaunched
 }

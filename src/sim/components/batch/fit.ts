@@ -11,10 +11,11 @@ import {
   subtractResources,
   toMilli,
 } from '#model/resources.ts'
+import { arrivedCount } from '#model/scenario/arrivals.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
 import { toResources } from '../resourceText.ts'
 import { takeAmount } from '../takeAmount.ts'
-import { batchSize, type Batch } from './data.ts'
+import type { Batch } from './data.ts'
 
 /** The minimum resources of a task group's default executor. Source: docs/reference/mesos.md#task-group-checks. */
 const GROUP_EXECUTOR = { cpus: 0.1, gpus: 0, mem: 32, disk: 10, ports: 0 }
@@ -43,8 +44,8 @@ export function firstFit(
   for (const batch of batches) {
     const { spec, next: launchedCount } = batch
     const pickedCount = picked?.filter((id) => id === spec.id).length ?? Infinity
-    const left = Math.min(pickedCount, batchSize(spec) - launchedCount)
-    if (left === 0 || spec.atMs > now) continue
+    const left = Math.min(pickedCount, arrivedCount(spec, now) - launchedCount)
+    if (left <= 0) continue
     const fitted = spec.group ? fitGroup(rest, spec, left) : fitSome(rest, spec, Math.min(left, spec.perOffer ?? left))
     rest = fitted.rest
     if (fitted.resources.length > 0) launches.push({ batch, first: launchedCount, ...fitted })
