@@ -1,6 +1,6 @@
 /** A figure on paper, with the captions of its steps and notes on its faults. */
 import type { ListedStep } from '#derive/figure/runFigures.ts'
-import type { ReactNode } from 'react'
+import type { CSSProperties, ReactNode } from 'react'
 import { imageUrl, type Picture } from '#ui/pictures/picture.ts'
 import { useWords } from '#ui/widgets/context.ts'
 import styles from './handout.module.css'
@@ -9,6 +9,8 @@ import styles from './handout.module.css'
 export const SHEET_FIGURE_PX = 792
 /** The height of a figure that a sheet of Letter can take below the title. */
 const SHEET_PX = 1000
+/** Up to this height, a figure leaves enough of the sheet for twelve steps and the lines for notes. */
+const UNSCALED_PX = 560
 
 type Slice = readonly [top: number, bottom: number]
 
@@ -36,9 +38,9 @@ function Slices({ picture }: { readonly picture: Picture }): ReactNode {
   const { width, height } = picture
   const url = imageUrl(picture)
   return sheetsOf(picture).map((slices, sheet) => (
-    <figure key={sheet}>
+    <figure key={sheet} style={{ '--height-ratio': height / width } as CSSProperties}>
       {slices.map(([top, bottom]) => (
-        <svg key={top} viewBox={`0 ${top} ${width} ${bottom - top}`} aria-hidden>
+        <svg key={top} viewBox={`0 ${top} ${width} ${bottom - top}`} preserveAspectRatio="xMinYMin" aria-hidden>
           <image {...{ width, height }} href={url} />
         </svg>
       ))}
@@ -51,14 +53,17 @@ interface FigureSheetProps extends Sheet {
   readonly children?: ReactNode
 }
 
-/** All of it shares a page: a figure of one slice shrinks, if necessary, to leave room for its notes. */
+/** A tall figure of one slice is scaled down, if necessary, so that its notes share its page. */
 export function FigureSheet({ headline, picture, steps, title, children }: FigureSheetProps): ReactNode {
   const { t } = useWords('handout')
+  const height = picture?.height ?? 0
+  const isOneSlice = height <= SHEET_PX
   return (
     <section
       className={styles.figure}
       aria-label={headline}
-      data-one-page={(picture?.height ?? 0) <= SHEET_PX || undefined}
+      data-one-page={isOneSlice || undefined}
+      data-scales={(isOneSlice && height > UNSCALED_PX) || undefined}
     >
       {title}
       {picture ? <Slices picture={picture} /> : <p>{t('notDrawn', { headline })}</p>}

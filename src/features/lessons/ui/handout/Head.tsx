@@ -90,8 +90,7 @@ export function Head({ cover, ...props }: HeadProps & { readonly cover: Sheet | 
     <>
       {cover ? (
         <div className={styles.cover}>
-          <TitleLine title={name} />
-          <FigureSheet {...cover} />
+          <FigureSheet {...cover} title={<TitleLine title={name} />} />
         </div>
       ) : null}
       <header className={styles.head}>
