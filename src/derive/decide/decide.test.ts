@@ -5,7 +5,14 @@ import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
 import { contendersAt, nextOfferedFramework, WEIGHT_AHEAD_MS, weightToBeFirst } from './contenders.ts'
 import { decisions } from './decisions.ts'
-import { findSchedulerAnswer, appStatesAt, lackingResource, offerChoice, leftoverResources } from './offerChoice.ts'
+import {
+  couldMarathonChoose,
+  findSchedulerAnswer,
+  appStatesAt,
+  lackingResource,
+  offerChoice,
+  leftoverResources,
+} from './offerChoice.ts'
 
 function ran(...more: readonly Action[]) {
   const document: ScenarioDocument = { ...YOU_DECIDE, actions: [...(YOU_DECIDE.actions ?? []), ...more] }
@@ -40,6 +47,11 @@ describe('the choice at an offer', () => {
       ['/train', 'cpus'],
       ['/web', null],
     ])
+  })
+
+  it('could be Marathon’s if no other app fits afterwards', () => {
+    const answers = [['/web', '/train'], ['/search', '/web'], ['/train'], []]
+    expect(answers.map((launch) => couldMarathonChoose(choice, launch))).toEqual([true, true, false, false])
   })
 
   it("returns Marathon's own answer", () => {

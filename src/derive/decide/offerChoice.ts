@@ -61,6 +61,12 @@ export function lackingResource({ cpus, memMb }: WaitingApp, leftover: CpusAndMe
   return memMb > leftover.memMb ? 'memory' : null
 }
 
+/** Marathon tries its apps in random order, so it can give any answer after which no other app fits. */
+export function couldMarathonChoose(choice: OfferChoice, launched: LaunchedApps): boolean {
+  const leftover = leftoverResources(choice, launched)
+  return choice.waiting.every((app) => launched.includes(app.id) || lackingResource(app, leftover) !== null)
+}
+
 /** Number of records after an offer's arrival in which the answer is searched. */
 const MAX_SEARCHED_RECORDS = 4000
 

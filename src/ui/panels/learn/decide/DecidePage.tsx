@@ -27,7 +27,7 @@ import styles from './decide.module.css'
 import { type DecideWords, useDecideWords } from './decideWords.ts'
 import { OfferCard, offerScaleStyle } from './OfferFigure.tsx'
 import { OfferQuestion } from './OfferQuestion.tsx'
-import { type AnsweredOffer, launchesSameApps, OfferResult, SchedulerCard } from './OfferResult.tsx'
+import { type AnsweredOffer, OfferResult, SchedulerCard, verdictTitleKey } from './OfferResult.tsx'
 import { Intro, type NavigationProps, NextButtons } from './pageParts.tsx'
 import { useFirstDecision, useTraceAfter } from './useDecisionRun.ts'
 
@@ -110,7 +110,7 @@ function Outcome({ answered, ...navigation }: NavigationProps & { readonly answe
   const later = trace && appStatesAt(trace, trace.ordinalAt(atMs + SETTLE_MS), choice.framework)
   return (
     <div className={styles.told} style={offerScaleStyle(choice)} data-compares aria-live="polite">
-      <Intro title={t(launchesSameApps(userLaunch, answered.schedulerLaunch) ? 'agrees.title' : 'differs.title')}>
+      <Intro title={t(verdictTitleKey(answered))}>
         <OfferResult {...answered} />
       </Intro>
       <SchedulerCard {...answered} />

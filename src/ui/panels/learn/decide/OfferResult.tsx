@@ -1,5 +1,5 @@
 /** Compares the user's answer to an offer with the simulated scheduler's. An empty launch list is a decline. */
-import type { LaunchedApps, OfferChoice } from '#derive/decide/offerChoice.ts'
+import { couldMarathonChoose, type LaunchedApps, type OfferChoice } from '#derive/decide/offerChoice.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { ReactNode } from 'react'
 import { frameworkName } from '../../../widgets/names.ts'
@@ -8,7 +8,7 @@ import { useDecideWords } from './decideWords.ts'
 import { OfferCard } from './OfferFigure.tsx'
 
 /** Whether two answers launch the same apps. */
-export function launchesSameApps(a: LaunchedApps, b: LaunchedApps | null): boolean {
+function launchesSameApps(a: LaunchedApps, b: LaunchedApps | null): boolean {
   return b !== null && a.toSorted().join('\n') === b.toSorted().join('\n')
 }
 
@@ -20,6 +20,11 @@ export interface AnsweredOffer {
   readonly atMs: number
   /** The scenario without the user's answer. */
   readonly document: ScenarioDocument
+}
+
+export function verdictTitleKey({ choice, userLaunch, schedulerLaunch }: AnsweredOffer) {
+  if (launchesSameApps(userLaunch, schedulerLaunch)) return 'agrees.title'
+  return couldMarathonChoose(choice, userLaunch) ? 'possible.title' : 'differs.title'
 }
 
 export function OfferResult({ choice, userLaunch, schedulerLaunch }: AnsweredOffer): ReactNode {
