@@ -1,7 +1,9 @@
 import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
+import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { expect, it } from 'vitest'
-import { endText } from './taskBars.ts'
+import { endText, taskBars } from './taskBars.ts'
+import { seenRun } from './timeline.fixture.ts'
 
 it.each([
   ['Command exited with status 1', '失败：以退出码 1 退出'],
@@ -9,4 +11,18 @@ it.each([
 ])('translates only the exit of the task itself: %s', (message, text) => {
   const run = { words: makeWords('zh', zh).with('timeline'), names: {} }
   expect(endText(run, { end: { cause: 'failed', message } })).toBe(text)
+})
+
+it('does not call a task starting while only its status update is late', () => {
+  const variantsAfter = (...faults) => {
+    const run = seenRun({ ...FIRST_APP, untilMs: 40_000, actions: [...FIRST_APP.actions, ...faults] })
+    const [task] = [...run.history.workloads.values()][0].tasks
+    return taskBars(run, task).map(({ variant, fromMs }) => `${variant} ${Math.round(fromMs / 1000)}`)
+  }
+  expect(variantsAfter().map((bar) => bar.split(' ')[0])).toEqual(['starting', 'serving'])
+  const crash = [
+    { atMs: 9050, do: 'crashMaster' },
+    { atMs: 14_050, do: 'restartMaster' },
+  ]
+  expect(variantsAfter(...crash)).toEqual(['starting 9', 'unconfirmed 9', 'serving 19'])
 })

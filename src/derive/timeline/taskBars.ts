@@ -8,7 +8,7 @@
  */
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { believerAt } from '../history/belief.ts'
-import { stepsToSpans } from '../history/steps.ts'
+import { IN_FLIGHT_MS, stepsToSpans } from '../history/steps.ts'
 import type { EndStep, Task, TaskState, TaskStep } from '../history/types.ts'
 import { believerName } from '../text/beliefText.ts'
 import { lastMomentBefore } from '../trace/moment.ts'
@@ -34,9 +34,22 @@ export function taskBars(run: SeenRun, task: Task): readonly Bar[] {
     const extendsLastBar = previousStep?.state === step.state && previousStep.discrepancy === step.discrepancy
     const start = extendsLastBar ? (bars.pop() as Bar) : { fromMs, ordinal: step.ordinal }
     const text = (): ItemText => barText(run, task, step, toMs)
-    bars.push({ ...start, variant, toMs, task, text })
+    const unreported = unreportedBar(run, task, step, toMs)
+    bars.push({ ...start, variant, toMs: unreported?.fromMs ?? toMs, task, text })
+    if (unreported) bars.push(unreported)
   }
   return bars
+}
+
+/** The part of a `launching` step in which the instance already serves, if its status update is held up. */
+function unreportedBar(run: SeenRun, task: Task, step: TaskStep, toMs: number): Bar | null {
+  const [serving] = task.launch.service
+  if (step.state !== 'launching' || step.discrepancy !== null || !serving) return null
+  const { atMs: fromMs, ordinal } = serving.ordinal > step.ordinal ? serving : step
+  if (Math.min(toMs, run.at) - fromMs < IN_FLIGHT_MS) return null
+  const labels = [run.words.t('fact.unreported'), run.words.t('task.running')] as const
+  const text = (): ItemText => ({ labels, detail: tooltipText(run, task, labels[0]) })
+  return { variant: 'unconfirmed', fromMs, toMs, ordinal, task, text }
 }
 
 /** The style of a step's bar; null if it gets none. A task that is lost but still runs is drawn as unreachable. */

@@ -60,6 +60,7 @@ export default {
   'task.alive': 'It has not ended.',
   'task.ended': 'Ended at {at}: {cause}.',
   'fact.cutOff': 'running, but cut off; {who} still counts it',
+  'fact.unreported': 'serving; status update delayed',
   'fact.dead': 'dead, but {who} still counts it',
   'fact.deadUnreachable': 'dead, and marked unreachable',
   'fact.stillRunning': 'marked unreachable, but still running',

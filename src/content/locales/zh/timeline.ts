@@ -56,6 +56,7 @@ export default {
   'task.alive': '它尚未结束。',
   'task.ended': '结束于 {at}：{cause}。',
   'fact.cutOff': '仍在运行，但已失联；{who}尚未察觉',
+  'fact.unreported': '服务中；状态更新延迟',
   'fact.dead': '已终止，但{who}仍计入它',
   'fact.deadUnreachable': '已终止，并被标记为不可达',
   'fact.stillRunning': '被标记为不可达，但仍在运行',
