@@ -123,7 +123,7 @@ test('a lesson continues where it was left, with the user’s own app', async ({
   await expect(lesson.headline(GOAL + 1)).toBeVisible()
   await lesson.region.getByRole('button', { name: mesoscope.word('lesson.close') }).click()
   await mesoscope.run('command.learn')
-  const title = mesoscope.word('lesson.name', { n: 1, title: TWELVE_STEPS.title.en })
+  const title = TWELVE_STEPS.title.en
   await mesoscope.dialog.getByRole('button', { name: `${TEXTS.en.lessons.goOn}: ${title}`, exact: true }).click()
   await expect(lesson.headline(GOAL + 1)).toBeVisible()
   await expect.poll(async () => JSON.stringify((await mesoscope.state()).scenario)).toContain('"/web"')

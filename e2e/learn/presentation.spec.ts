@@ -120,6 +120,24 @@ test('the closing page has the lesson’s short link as its QR code, and Home re
   await expect(lesson.headline(0)).toBeVisible()
 })
 
+test('End reaches the last part of a lesson with tasks, and Space in the notes window plays', async ({
+  mesoscope,
+  page,
+}) => {
+  const lesson = new LessonPage(mesoscope, TWO_ACKNOWLEDGEMENTS, 5)
+  await present(mesoscope, lesson)
+  const opened = page.waitForEvent('popup')
+  await bar(mesoscope).getByRole('button', { name: TEXTS.en.presentation.window, exact: true }).click()
+  const other = await opened
+  await expect(notes(mesoscope, other)).toBeVisible()
+  await other.keyboard.press('Space')
+  await expect(lesson.headline(1)).toBeVisible({ timeout: 40_000 })
+  await page.keyboard.press('End')
+  await expect(lesson.headline(10)).toBeVisible()
+  await expect(page.locator('[data-row][data-subject]').first()).toBeVisible()
+  expect((await mesoscope.state()).scenario.actions).toHaveLength(3)
+})
+
 test('the notes open in a separate window that controls the page @everywhere', async ({ mesoscope, page }) => {
   const lesson = new LessonPage(mesoscope, TWELVE_STEPS, 1)
   await present(mesoscope, lesson)

@@ -1,6 +1,7 @@
 /** Page object of a lesson, in the list and in the narration panel. */
 import { expect, type Locator } from '@playwright/test'
 import { TEXTS } from '#content/locales/allLanguages.ts'
+import { FIRST_COURSE } from '#features/lessons/content/lessons/index.ts'
 import type { Lesson, LessonAction } from '#model/lesson/document.ts'
 import type { Mesoscope } from './mesoscope.ts'
 
@@ -26,7 +27,9 @@ export class LessonPage {
   }
 
   get beginButton(): Locator {
-    const title = this.mesoscope.word('lesson.name', { n: this.number, title: this.lesson.title[this.mesoscope.lang] })
+    const plain = this.lesson.title[this.mesoscope.lang]
+    const numbered = this.mesoscope.word('lesson.name', { n: this.number, title: plain })
+    const title = FIRST_COURSE.includes(this.lesson.id) ? plain : numbered
     const begin = ['lesson.begin', 'lesson.again'] as const
     const colon = this.mesoscope.lang === 'zh' ? '：' : ': '
     const [first, again] = begin.map((key) =>

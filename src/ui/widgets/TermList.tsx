@@ -22,7 +22,9 @@ export function TermList({ terms, isBilingual = false, className }: TermListProp
         <div key={term.id}>
           <dt>
             {termText(words, term.id).name}{' '}
-            {isBilingual ? <span lang={LANGUAGES[other].tag}>{term[other]}</span> : null}
+            {isBilingual && term[other] !== termText(words, term.id).name ? (
+              <span lang={LANGUAGES[other].tag}>{term[other]}</span>
+            ) : null}
           </dt>
           <dd>
             {termText(words, term.id).meaning}

@@ -40,6 +40,7 @@ export default {
     'The lesson in this link is damaged or cut off, so only its scenario was opened. Ask for the whole link, or for the lesson file.',
   'notice.link.lessonTooLarge':
     'The lesson in this link is too large (over 64 KiB packed or 2 MiB unpacked), so only its scenario was opened. Ask for the lesson file.',
+  'notice.goalSkipped': 'You skipped a goal without reaching it. Press Back to try again.',
   'notice.link.unknownLesson': 'There is no built-in lesson “{about}”.',
   'notice.link.view': 'Some view settings in this link cannot be read: {about}.',
   'notice.stuck':

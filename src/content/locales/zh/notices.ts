@@ -36,6 +36,7 @@ export default {
   'notice.link.lessonDamaged': '此链接中的课程已损坏或被截断，因此只打开了它的场景。请索取完整链接或课程文件。',
   'notice.link.lessonTooLarge':
     '此链接中的课程过大（压缩后超过 64 KiB，或解压后超过 2 MiB），因此只打开了它的场景。请索取课程文件。',
+  'notice.goalSkipped': '你跳过了一个尚未达成的目标。可以返回上一部分再试。',
   'notice.link.unknownLesson': '没有名为“{about}”的内置课程。',
   'notice.link.view': '此链接中的部分视图设置无法读取：{about}。',
   'notice.stuck': '模拟器卡在事件 {event}（{seconds} 秒之后），已被停止。请撤销上一次更改，或打开其他场景。',

@@ -12,6 +12,7 @@
 import { type MomentSearch, searchMoment, searchPattern, RUN_START } from '#derive/subjects/momentSearch.ts'
 import type { Cursor } from '#derive/view.ts'
 import type { Lesson, Task } from '#model/lesson/document.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { findUnaskedChange } from './unaskedChanges.ts'
 
@@ -187,7 +188,7 @@ class PartScanner {
 }
 
 /** The ordinal of the action that caused a record, or -1. */
-function causingAction(trace: TraceStore, ordinal: number): number {
+export function causingAction(trace: TraceStore, ordinal: number): number {
   let i = ordinal
   while (i >= 0 && trace.typeOf(i) !== 'action') i = trace.cause[i] as number
   return i
@@ -196,6 +197,15 @@ function causingAction(trace: TraceStore, ordinal: number): number {
 /** Whether an action comes from the lesson's scenario and not from the user. */
 export function isScripted({ scenario }: Lesson, action: { readonly atMs: number; readonly do: string }): boolean {
   return (scenario.actions ?? []).some((scripted) => scripted.atMs === action.atMs && scripted.do === action.do)
+}
+
+/** A run's document without what the user did after a time. */
+export function withoutUserActionsAfter(lesson: Lesson, document: ScenarioDocument, atMs: number): ScenarioDocument {
+  if (!document.actions) return document
+  return {
+    ...document,
+    actions: document.actions.filter((action) => action.atMs <= atMs || isScripted(lesson, action)),
+  }
 }
 
 /** Like `await` for a search: suspends the calling generator, and tries again whenever that is resumed. */

@@ -147,8 +147,8 @@ export const EXECUTORS = lesson({
         },
       },
       notes: both(
-        'Holding offers makes one framework fast at the expense of all others. Lesson 10 comes back to that.',
-        '留住邀约对自己快，代价由别人承担。第 10 课会回到这个话题。',
+        'Holding offers makes one framework fast at the expense of all others. The lesson “Why is it waiting?” comes back to that.',
+        '留住邀约对自己快，代价由别人承担。“它为什么在等待？”一课会回到这个话题。',
       ),
     },
     {

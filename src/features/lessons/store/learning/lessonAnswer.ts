@@ -11,15 +11,16 @@ import { documentText } from '#content/locales/documentText.ts'
 import { giveAnswer } from './givenAnswers.ts'
 import { uncoverWhatIsPointedAt } from './uncover.ts'
 import { type MomentSearch, searchMoment } from '#derive/subjects/momentSearch.ts'
+import { findPartPositions, withoutUserActionsAfter } from '#features/lessons/derive/lessonProgress.ts'
 import { hasRightAnswer, judgingPart } from '#features/lessons/derive/questions.ts'
-import type { Answer, LessonAction, Question } from '#model/lesson/document.ts'
+import type { Answer, Lesson, LessonAction, Question } from '#model/lesson/document.ts'
 import { lessonText, type LessonText } from '#model/lesson/text.ts'
 import type { Action } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
 import type { BranchName } from '#store/session/branchName.ts'
 import type { ChosenAnswer, OpenPanels } from '#store/session/openPanels.ts'
-import { currentBranch, type Cursor } from '#store/session/session.ts'
-import { withActionAfter } from '#store/session/userEdits.ts'
+import { currentBranch, type Cursor, cursorAtRecord } from '#store/session/session.ts'
+import { editInNewBranch, withActionAfter } from '#store/session/userEdits.ts'
 import { playTo, simulateUntil } from './lessonSearch.ts'
 
 /** Virtual ms that an answer's run continues after its outcome. */
@@ -56,14 +57,17 @@ async function showAnswer(app: App, index: number): Promise<void> {
   const answer = question?.answers?.[index]
   undoAnswer(app) // The learner may have tried another answer before.
   const isTextOnly = !answer?.actions && !answer?.moment
-  if (!question || !answer || isTextOnly) return panels.setState({ answer: { index, from: null, stop: null } })
+  if (!lesson || !question || !answer || isTextOnly)
+    return panels.setState({ answer: { index, from: null, stop: null } })
 
   intents.setPlaying(false)
   uncoverWhatIsPointedAt(app, answer) // No panel may hide the agents or tasks that the answer points at.
-  const { current: branchId, cursor } = store.getState()
-  const choice: ChosenAnswer = { index, from: { branch: branchId, cursor }, stop: null }
+  const cursor = cursorOfQuestion(app, lesson, part)
+  const choice: ChosenAnswer = { index, from: { branch: store.getState().current, cursor }, stop: null }
   panels.setState({ answer: choice })
-  if (!performAnswerActions(app, question, answer)) return panels.setState({ answer: { ...choice, stop: cursor } })
+  app.playback.pauseAt(cursor)
+  if (!performAnswerActions(app, lesson, question, answer))
+    return panels.setState({ answer: { ...choice, stop: cursor } })
   if (!answer.moment) return intents.setPlaying(true)
 
   const outcomeCursor = await simulateUntil(app, outcomeSearch(app, answer, cursor), answer.moment)
@@ -73,6 +77,15 @@ async function showAnswer(app: App, index: number): Promise<void> {
   // The verdict waits for `stop`, so an outcome that never comes needs one too.
   panels.setState({ answer: { ...choice, stop: isFound ? outcomeCursor : store.getState().cursor } })
   if (isFound) playTo(app, outcomeCursor)
+}
+
+/** An answer runs from its part's stop or solved task, wherever the cursor is. With a goal, the learner picks the time. */
+function cursorOfQuestion({ store }: App, lesson: Lesson, part: number): Cursor {
+  const session = store.getState()
+  const { trace } = currentBranch(session)
+  const { stop, done = null } = findPartPositions(lesson, trace)[part] ?? {}
+  if (!stop || lesson.parts[part]?.goal) return session.cursor
+  return done === null ? stop : cursorAtRecord(trace, done)
 }
 
 /** Returns to the branch and the position at which the question was asked. */
@@ -113,8 +126,9 @@ export function performAction({ intents, store }: App, action: LessonAction, nam
     : intents.edit(withActionAfter(currentBranch(session).document, draft, session.cursor.at + delayMs), name)
 }
 
-/** Makes a new branch and performs the answer's actions on it. Returns false if one was refused. */
-function performAnswerActions(app: App, question: Question, { text, actions = [], delayMs, moment }: Answer): boolean {
+/** Performs the answer's actions on a new branch, without the learner's later ones. Returns false if one was refused. */
+function performAnswerActions(app: App, lesson: Lesson, question: Question, answer: Answer): boolean {
+  const { text, actions = [], delayMs, moment } = answer
   const { text: prompt, answers = [] } = question
   if (actions.length === 0) return true
   const { intents, store } = app
@@ -122,12 +136,13 @@ function performAnswerActions(app: App, question: Question, { text, actions = []
   // first sentence then, because the chosen answer may be wrong.
   const isPrediction = answers.length > 1 && answers.every((other) => sameJson(other.actions, actions))
   const name = isPrediction ? branchNameFromText(app, prompt, AFTER_FIRST_SENTENCE) : branchNameFromText(app, text)
-  intents.branchHere(name)
+  const asked = store.getState()
+  const document = withoutUserActionsAfter(lesson, currentBranch(asked).document, asked.cursor.at)
+  editInNewBranch(app.opener.writer, document, name)
   // A new branch comes with a notice that offers to go back. It is needless here, because `undoAnswer` goes back.
   for (const { n: id, key } of store.getState().notices) if (key === 'notice.branched') intents.dismiss(id)
   // A run without an end time stops once it is quiet, which would cut short a wait in which nothing is meant to happen.
   const { current, cursor } = store.getState()
-  const { document } = currentBranch(store.getState())
   if (moment && 'afterMs' in moment && typeof document.untilMs !== 'number')
     intents.edit({ ...document, untilMs: Math.floor(cursor.at) + moment.afterMs + AFTER_OUTCOME_MS }, name, current)
   // `every` stops at the first action that is refused.

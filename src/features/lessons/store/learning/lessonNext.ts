@@ -16,7 +16,7 @@ import { lessonProgress, TASK_EFFECT_MS } from '#features/lessons/derive/lessonP
 import { hasEnding } from '#features/lessons/derive/questions.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
-import { failedNextCount } from '#store/session/lessonStores.ts'
+import { failedNextCount, unsolvedGoal } from '#store/session/lessonStores.ts'
 import { currentBranch, type Cursor, cursorAtRecord } from '#store/session/session.ts'
 import { hasHiddenAnswer, revealAnswer, undoAnswer } from './lessonAnswer.ts'
 import { currentLessonProgress, goToPart } from './lessonPlay.ts'
@@ -55,7 +55,14 @@ function isPlayingToStop({ store }: App): boolean {
   return playing && playUntil !== null
 }
 
+function reportSkippedGoal({ panels, intents }: App): void {
+  const { lesson, part } = panels.getState()
+  if (lesson?.parts[part]?.goal !== unsolvedGoal.getState()) return
+  intents.notify({ key: 'notice.goalSkipped', params: {}, tone: 'warning' })
+}
+
 function showEnding(app: App): NextResult {
+  reportSkippedGoal(app)
   app.intents.setPlaying(false)
   undoAnswer(app)
   app.panels.setState({ isAtEnding: true })
@@ -106,6 +113,7 @@ async function playOnFrom(app: App, lesson: Lesson, partIndex: number): Promise<
   const stop = stopIfSimulated ?? (await simulateToPart(app, lesson, partIndex + 1))
   if (stop === 'cancelled') return 'handled'
   if (stop === 'missing') return playToStrayAction(app, lesson)
+  reportSkippedGoal(app)
   if (wouldShowNextPart(app, lesson, partIndex, stop)) playOrSkipTo(app, stop)
   else await goToPart(app, partIndex + 1)
   return 'handled'

@@ -11,7 +11,7 @@ import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
 import { isSimulatedPastCursor, playToNextPart } from './lessonNext.ts'
 import { currentLessonProgress, goToPart, showPart } from './lessonPlay.ts'
-import { dropFailedAttempts } from './reachPart.ts'
+import { repeatSolutionAtStop } from './reachPart.ts'
 
 /** Calls `onPlayBlocked` on an attempt to play past an unsolved exercise. Returns a function that unsubscribes. */
 export function syncLessonWithPlayback(app: App, lesson: Lesson, onPlayBlocked: () => void): () => void {
@@ -55,7 +55,7 @@ function completeAnswerWait({ panels, store, intents }: App): void {
 }
 
 function continueAfterTask(app: App, lesson: Lesson, part: number): Promise<unknown> {
-  return dropFailedAttempts(app, lesson, part) ? goToPart(app, part + 1) : playToNextPart(app)
+  return repeatSolutionAtStop(app, lesson, part) ? goToPart(app, part + 1) : playToNextPart(app)
 }
 
 function isSyncSuspended({ panels }: App, lesson: Lesson): boolean {

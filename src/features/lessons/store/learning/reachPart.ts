@@ -4,7 +4,13 @@
  * the user to crash an agent and part 3 stops at TASK_LOST, then a jump to part 3 must first crash that agent. For that
  * we perform the exercise's `solution`, a scenario action. Actions go to a branch, a named variant of the run.
  */
-import { findPartPositions, isScripted, TASK_EFFECT_MS } from '#features/lessons/derive/lessonProgress.ts'
+import {
+  causingAction,
+  findPartPositions,
+  isScripted,
+  TASK_EFFECT_MS,
+  withoutUserActionsAfter,
+} from '#features/lessons/derive/lessonProgress.ts'
 import type { Lesson, LessonAction, Task } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
@@ -26,13 +32,11 @@ export async function reachStopOfPart(app: App, lesson: Lesson, targetPart: numb
 
     const { document } = branchOf(app)
     const attempt = findAttempt(document, exercise, stop)
-    if (!attempt) {
-      app.playback.pauseAt(stop)
-      performSolution(app, lesson, part)
-    } else if (mustVerifyAttempts(lesson)) {
+    if (!attempt) performSolution(app, lesson, part)
+    else if (mustVerifyAttempts(lesson)) {
       if ((await simulateAttempt(app, lesson, part, attempt)) === 'cancelled') return 'cancelled'
       const wasEditedMeanwhile = branchOf(app).document !== document // A second jump may have added the solution.
-      if (!isSolved(app, lesson, part) && !wasEditedMeanwhile) solveOnNewBranch(app, lesson, attempt, exercise.solution)
+      if (!isSolved(app, lesson, part) && !wasEditedMeanwhile) solveOnNewBranch(app, lesson, exercise, stop)
     }
   }
   return simulateToPart(app, lesson, targetPart)
@@ -51,11 +55,13 @@ export function simulateToPart(app: App, lesson: Lesson, part: number): Promise<
   return simulateUntil(app, findStop, /* limits the search */ lesson.parts[part]?.moment)
 }
 
-/** Performs the solution of a part's exercise at the playback position. */
+/** Performs the solution of a part's exercise at the part's stop, wherever the cursor is. */
 export function performSolution(app: App, lesson: Lesson, part: number): void {
   const exercise = lesson.parts[part]?.task
-  if (!exercise) return
-  app.intents.setPlaying(false)
+  const stop = findPartPositions(lesson, branchOf(app).trace)[part]?.stop
+  if (!exercise || !stop) return
+  if (userActionsAfter(app, lesson, stop).length > 0) return solveOnNewBranch(app, lesson, exercise, stop)
+  app.playback.pauseAt(stop)
   performAction(app, exercise.solution, branchNameFor(app, exercise))
 }
 
@@ -64,7 +70,6 @@ const branchNameFor = (app: App, exercise: Task) => branchNameFromText(app, exer
 
 /** An action at `atMs` with which the user has tried to solve the exercise that was set at `stop`. */
 interface Attempt {
-  readonly exercise: Task
   readonly stop: Cursor
   readonly atMs: number
 }
@@ -72,7 +77,7 @@ interface Attempt {
 /** The first action after the stop counts as an attempt if it is of the same kind as the solution. */
 function findAttempt({ actions }: ScenarioDocument, exercise: Task, stop: Cursor): Attempt | null {
   const nextAction = actions?.find(({ atMs }) => atMs > stop.at)
-  return nextAction?.do === exercise.solution.do ? { exercise, stop, atMs: nextAction.atMs } : null
+  return nextAction?.do === exercise.solution.do ? { stop, atMs: nextAction.atMs } : null
 }
 
 /**
@@ -87,30 +92,35 @@ function simulateAttempt(app: App, lesson: Lesson, part: number, { atMs, stop }:
   return simulateUntil(app, () => (isOutcomeKnown() ? stop : null))
 }
 
-/** Keeps the user's failed attempt, and solves the exercise on a copy without the user's actions after `stop`. */
-function solveOnNewBranch(app: App, lesson: Lesson, { exercise, stop }: Attempt, solution: LessonAction): void {
+/** Keeps the user's run as it is, and solves the exercise on a copy without the user's actions after `stop`. */
+function solveOnNewBranch(app: App, lesson: Lesson, exercise: Task, stop: Cursor, solution = exercise.solution): void {
   app.playback.pauseAt(stop)
-  const { document } = branchOf(app)
-  const actions = (document.actions ?? []).filter((action) => action.atMs <= stop.at || isScripted(lesson, action))
   const name = branchNameFor(app, exercise)
-  editInNewBranch(app.opener.writer, { ...document, actions }, name)
+  editInNewBranch(app.opener.writer, withoutUserActionsAfter(lesson, branchOf(app).document, stop.at), name)
   performAction(app, solution, name)
 }
 
+function userActionsAfter(app: App, lesson: Lesson, stop: Cursor) {
+  return (branchOf(app).document.actions ?? []).filter((action) => action.atMs > stop.at && !isScripted(lesson, action))
+}
+
 /**
- * If the learner has solved an exercise of a built-in lesson only after failed attempts, repeats the successful action
- * on a branch without them, because the next parts describe that action alone. Returns whether it did.
+ * The next parts describe one action at the exercise's stop. If the learner has solved it at a later time, or after
+ * failed attempts, repeats the successful action alone at the stop. Returns whether it did.
  */
-export function dropFailedAttempts(app: App, lesson: Lesson, part: number): boolean {
-  const { document, trace } = branchOf(app)
+export function repeatSolutionAtStop(app: App, lesson: Lesson, part: number): boolean {
+  const { trace } = branchOf(app)
   const exercise = lesson.parts[part]?.task
   const { stop, done = null } = findPartPositions(lesson, trace)[part] ?? {}
-  if (lesson.id === undefined || !exercise || !stop || done === null) return false
-  const attempts = (document.actions ?? []).filter((action) => action.atMs > stop.at && !isScripted(lesson, action))
+  if (!exercise || !stop || done === null) return false
+  const attempts = userActionsAfter(app, lesson, stop)
   const last = attempts.at(-1)
-  if (!last || attempts.length === 1 || attempts.some((action) => action.do !== exercise.solution.do)) return false
+  if (!last || attempts.some((action) => action.do !== exercise.solution.do)) return false
   const { atMs, ...solution } = last
+  // A stored run may already contain the solution of a later exercise.
+  if (atMs !== trace.at[causingAction(trace, done)]) return false
+  if (attempts.length === 1 && atMs <= stop.at + 1) return false
   app.panels.setState({ isSeekingPart: true }) // Keeps the lesson from reacting to each of the edits.
-  solveOnNewBranch(app, lesson, { exercise, stop, atMs }, solution as LessonAction)
+  solveOnNewBranch(app, lesson, exercise, stop, solution as LessonAction)
   return true
 }

@@ -9,7 +9,7 @@ import { isSampleSolution } from '#features/lessons/store/learning/sampleSolutio
 import type { Lesson } from '#model/lesson/document.ts'
 import type { Goal } from '#model/lesson/goal.ts'
 import type { LessonText } from '#model/lesson/text.ts'
-import { explainedGoal } from '#store/session/lessonStores.ts'
+import { explainedGoal, unsolvedGoal } from '#store/session/lessonStores.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { canUndoOrRedo } from '#store/session/undo.ts'
 import { type ReactNode, type Ref, useEffect, useRef, useState } from 'react'
@@ -174,6 +174,10 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
   useMarkedDecline(failed?.action?.atMs)
   const outcome = result.isPlaying ? 'checking' : attempt.outcome
   const isSolved = outcome === 'solved'
+  useEffect(() => {
+    unsolvedGoal.setState(verdict?.solved === false ? goal : null, /* replace */ true)
+    return () => unsolvedGoal.setState(null, /* replace */ true)
+  }, [goal, verdict])
   const sample = useSampleSolution({ lesson, goal }, attempt)
   const panel = useOpeningFocus(lesson)
   const help = useHelp(goal, isSolved || sample.goBack !== null, sample.open)

@@ -31,7 +31,7 @@ it('continues the first course with the main button, and offers the next lesson 
 
 it('names the lessons left in the first course, until it is finished', async () => {
   const app = await showEnding(WHY_WAITING)
-  expect((await screen.findByText(/first course/)).textContent).toContain('1, 3, 7, and 9')
+  expect((await screen.findByText(/first course/)).textContent).toContain('“Lost and found”')
   const lessons = Object.fromEntries(FIRST_COURSE.map((id) => [id, { reached: 1, done: true }]))
   act(() => learnerProgressStore(app).setState({ lessons }))
   expect((await screen.findByText(/first course/)).textContent).toContain('finished')

@@ -12,6 +12,7 @@ it('begins with the first course, and lists every lesson once', async () => {
   const idsIn = (root: Element) =>
     [...root.querySelectorAll('[data-lesson]')].map((one) => one.getAttribute('data-lesson'))
   expect(idsIn(course)).toEqual(FIRST_COURSE)
+  expect(course.innerHTML).not.toMatch(/Lesson \d/)
   expect(idsIn(document.body)).toEqual([...new Set([...FIRST_COURSE, ...LESSONS.map(({ id }) => id)])])
 })
 

@@ -13,7 +13,9 @@ export const LessonRunner = lazily<{ readonly lesson: Lesson }>(
 
 async function openAtStart(app: App): Promise<void> {
   // A URL fragment (more than a bare `#`) links to a run, and takes precedence over `?lesson=`.
-  const lessonId = location.hash.length < 2 ? /[?&]lesson=([\w-]+)/.exec(location.search)?.[1] : undefined
+  const named = location.hash.length < 2 ? new URLSearchParams(location.search).get('lesson') : null
+  // Punctuation that follows a link in a text is no part of the id.
+  const lessonId = /^[\w-]+|.+/.exec(named ?? '')?.[0]
   if (lessonId === undefined && learnerProgressStore(app).getState().current === null) return
   const { lifetime } = app.store.getState()
   const {
@@ -22,6 +24,8 @@ async function openAtStart(app: App): Promise<void> {
     restoreLessonAfterReload,
   } = await import('#features/lessons/store/learning/lessonOpening.ts')
   const [lesson] = await Promise.all([lessonId === undefined ? null : loadLesson(lessonId), app.page.ready])
+  if (!lesson && named)
+    app.intents.notify({ key: 'notice.link.unknownLesson', params: { about: named }, tone: 'error' })
   if (!lesson) return restoreLessonAfterReload(app)
   if (!lifetime.aborted) beginLesson(app, lesson)
 }

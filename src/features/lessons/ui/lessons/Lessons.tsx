@@ -81,7 +81,8 @@ function ProgressButtons(): ReactNode {
 
 interface LessonItemProps {
   readonly lesson: BuiltInLesson
-  readonly n: number
+  /** Null in the first course, whose lessons are not consecutive. */
+  readonly n: number | null
   readonly progress: LessonRecord | undefined
   /** Whether this is the recommended lesson: one in progress, else the first unfinished one. */
   readonly isNext: boolean
@@ -92,7 +93,8 @@ function LessonItem({ lesson, n, progress, isNext }: LessonItemProps): ReactNode
   const app = useApp()
   const { t, lang, colon } = useWords('lessons')
   const title = documentText(lesson.title, lang)
-  const name = t('lesson.name', { n, title })
+  const numbered = (text: string): string => (n === null ? text : t('lesson.name', { n, title: text }))
+  const name = numbered(title)
   const state = progressStateOf(lesson, progress)
   const isBegun = progress !== undefined && !progress.done
   const action = t(isBegun ? 'goOn' : progress ? 'lesson.again' : 'lesson.begin')
@@ -108,7 +110,7 @@ function LessonItem({ lesson, n, progress, isNext }: LessonItemProps): ReactNode
       <div className={styles.about}>
         <h4>{title}</h4>
         <p>
-          {t('lesson.name', { n, title: status })}
+          {numbered(status)}
           {state === 'completed' ? <Icon name="check" /> : null}
         </p>
       </div>
@@ -167,7 +169,7 @@ export function Lessons(): ReactNode {
     <LessonItem
       key={lesson.id}
       lesson={lesson}
-      n={lessons.indexOf(lesson) + 1}
+      n={course.includes(lesson) ? null : lessons.indexOf(lesson) + 1}
       progress={saved[lesson.id]}
       isNext={lesson === next}
     />

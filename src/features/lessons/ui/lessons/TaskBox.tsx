@@ -89,7 +89,8 @@ export function TaskBox({ task, route, state, followsGuess, isPlayBlocked, forma
     `${isPlayBlocked} ${hasSheet}`,
   )
   // A hint may contain `{act}`, which stands for the name of the solution's action in the menus.
-  const hint = words.say(formatText(task.hint), { act: actionLabel(words, task.solution) })
+  // It is about the controls, so it needs a route to them.
+  const hint = route ? words.say(formatText(task.hint), { act: actionLabel(words, task.solution) }) : ''
   usePointAtControls(isOpen ? route : null)
 
   // Published in a store, so that a dialog that covers this box can repeat the task.

@@ -1,6 +1,7 @@
-/** Says whether an answer was right. After a wrong or skipped one it gives the right answer with its reason. */
+/** Says whether an answer was right. After a wrong or skipped one it gives the right answer. */
+import { sameJson } from '#base/json.ts'
 import type { LessonTextFormatter } from '#features/lessons/derive/placeholders.ts'
-import type { Lesson, Question } from '#model/lesson/document.ts'
+import type { Answer, Lesson, Question } from '#model/lesson/document.ts'
 import { useOpenPanels, useWords } from '#ui/widgets/context.ts'
 import type { ReactNode } from 'react'
 import styles from './question.module.css'
@@ -16,6 +17,13 @@ interface VerdictProps {
   readonly repeatsQuestion?: boolean
 }
 
+/** Whether an answer's explanation describes a run that choosing the other answer does not show. */
+function hasOwnRun(answer: Answer, other: Answer): boolean {
+  if (!answer.actions && !answer.moment) return false
+  const runOf = ({ actions = [], delayMs = 0, moment }: Answer) => [actions, delayMs, moment ?? null]
+  return !sameJson(runOf(answer), runOf(other))
+}
+
 export function Verdict({ question, index, formatText, isLater, repeatsQuestion }: VerdictProps): ReactNode {
   const { t, gap } = useWords('lessons')
   const { answers = [], explanation } = question
@@ -23,9 +31,8 @@ export function Verdict({ question, index, formatText, isLater, repeatsQuestion 
   const right = chosen?.correct ? chosen : answers.find(({ correct }) => correct)
   const verdict = chosen && right && (chosen === right ? 'right' : 'wrong')
   const missed = chosen === right ? undefined : right
-  const correction = missed
-    ? [t('rightAnswer', { answer: formatText(missed.text) }), formatText(missed.explanation)]
-    : []
+  const missedReason = missed && chosen && hasOwnRun(missed, chosen) ? t('otherRun') : formatText(missed?.explanation)
+  const correction = missed ? [t('rightAnswer', { answer: formatText(missed.text) }), missedReason] : []
   const reasons = [formatText(chosen?.explanation), formatText(explanation)]
   const guess = chosen && !missed ? t('guessed', { answer: formatText(chosen.text) }) : ''
   const sentences = (isLater || !chosen ? [guess, ...correction, ...reasons] : [...reasons, ...correction]).filter(

@@ -101,6 +101,8 @@ export function Presentation(): ReactNode {
     if (command === 'blank' || isBlank) setBlank(!isBlank)
     else if (command === 'notes') setShowsNotesOverlay(!showsNotesOverlay)
     else if (command === 'first') void (lesson ? goToPart(app, 0) : runCommand(app, 'toStart'))
+    else if (command === 'last') void (lesson ? goToPart(app, lesson.parts.length - 1) : runCommand(app, 'toEnd'))
+    else if (command === 'play') runCommand(app, 'play')
     else if (lesson) void (command === 'forward' ? pressNext(app) : pressBack(app))
     else if (command === 'forward') app.playback.playLaunchStep(app.reducedMotion())
     else app.playback.previousLaunchStep()

@@ -2,7 +2,7 @@
 import { useApp } from '../../../widgets/context.ts'
 import { useListener } from '../../../widgets/useListener.ts'
 
-export type PresenterCommand = 'forward' | 'backward' | 'first' | 'blank' | 'notes' | 'end'
+export type PresenterCommand = 'forward' | 'backward' | 'first' | 'last' | 'play' | 'blank' | 'notes' | 'end'
 
 const PRESSES: Readonly<Record<string, PresenterCommand>> = {
   PageDown: 'forward',
@@ -14,6 +14,7 @@ const PRESSES: Readonly<Record<string, PresenterCommand>> = {
   ArrowUp: 'backward',
   p: 'backward',
   Home: 'first',
+  End: 'last',
   b: 'blank',
   B: 'blank',
   s: 'notes',
@@ -33,8 +34,7 @@ export function presenterCommandForKey(
 
 export function usePresenterKeys(notesWindow: Window | null, onPress: (press: PresenterCommand) => void): void {
   const { panels } = useApp()
-  const onKeyDown = (event: KeyboardEvent): void => {
-    const press = presenterCommandForKey(event)
+  const handle = (event: KeyboardEvent, press: PresenterCommand | null): void => {
     const target = event.target as Element | null
     if (press === null || event.isComposing || panels.getState().dialog !== null) return
     if (target?.closest?.(KEY_HANDLING_ELEMENTS)) return
@@ -42,6 +42,10 @@ export function usePresenterKeys(notesWindow: Window | null, onPress: (press: Pr
     event.stopPropagation()
     onPress(press)
   }
-  useListener(window, 'keydown', onKeyDown, { capture: true })
-  useListener(notesWindow, 'keydown', onKeyDown, { capture: true })
+  const onPageKey = (event: KeyboardEvent): void => handle(event, presenterCommandForKey(event))
+  // The page's own shortcut for Play does not reach the notes window.
+  const onNotesKey = (event: KeyboardEvent): void =>
+    handle(event, event.key === ' ' ? 'play' : presenterCommandForKey(event))
+  useListener(window, 'keydown', onPageKey, { capture: true })
+  useListener(notesWindow, 'keydown', onNotesKey, { capture: true })
 }

@@ -1,0 +1,50 @@
+// @vitest-environment happy-dom
+import { act, screen } from '@testing-library/react'
+import { expect, it, onTestFinished } from 'vitest'
+import { FIRST_APP } from '#content/scenarios/first-app.ts'
+import { TERMS } from '#content/glossary/terms.ts'
+import { TWO_ACKNOWLEDGEMENTS } from '#features/lessons/content/lessons/two-acknowledgements.ts'
+import { beginLesson } from '#features/lessons/store/learning/lessonOpening.ts'
+import type { Part } from '#model/lesson/document.ts'
+import { renderInApp } from '#ui/render.fixture.tsx'
+import { TermList } from '#ui/widgets/TermList.tsx'
+import { LessonRunner } from './LessonRunner.tsx'
+import { LessonSlot } from './LessonSlot.tsx'
+import { Verdict } from './Verdict.tsx'
+
+async function play(...parts: Part[]) {
+  const lesson = { version: 1, kind: 'lesson', title: 'T', scenario: FIRST_APP, parts } as const
+  const page = await renderInApp(<LessonRunner lesson={lesson} />)
+  act(() => void beginLesson(page.app, lesson))
+  return page
+}
+
+it('does not describe the run of the right answer beside that of a wrong one', async () => {
+  const { question } = TWO_ACKNOWLEDGEMENTS.parts.at(-1)
+  await renderInApp(<Verdict question={question} index={0} formatText={(text) => text?.en ?? ''} />)
+  const verdict = (await screen.findByText(/Still staging/)).textContent
+  expect(verdict).toContain('“Kill it and launch another”. Choose it to see what would have happened.')
+  expect(verdict).not.toContain('is running')
+})
+
+it('gives no hint about the controls in a presentation', async () => {
+  const task = { text: 'Crash it.', hint: 'Right-click.', event: { type: 'action' }, solution: { do: 'crashMaster' } }
+  const { app } = await play({ task }, {})
+  await screen.findByText('Right-click.')
+  act(() => app.panels.setState({ presenting: true }))
+  expect(screen.queryByText('Right-click.')).toBeNull()
+})
+
+it('reports an unknown lesson in the address', async () => {
+  history.replaceState(null, '', '?lesson=nope')
+  onTestFinished(() => history.replaceState(null, '', '/'))
+  const { app } = await renderInApp(<LessonSlot />)
+  await expect
+    .poll(() => app.store.getState().notices, { timeout: 20_000 })
+    .toMatchObject([{ key: 'notice.link.unknownLesson', params: { about: 'nope' } }])
+})
+
+it('names a term once if it is the same in both languages', async () => {
+  await renderInApp(<TermList terms={TERMS.filter(({ id }) => id === 'cpus')} isBilingual />)
+  expect((await screen.findByText(/^cpus/)).textContent.trim()).toBe('cpus')
+})
