@@ -186,6 +186,23 @@ test.describe('a live cluster', () => {
       .toContain('"do":"crashAgent"')
   })
 
+  test('gets imported apps, and the bar says when it is gone', async ({ page }) => {
+    await server.post('v2/apps', WEB)
+    await openLab(page)
+    const live = page.getByRole('region', { name: 'Live cluster' })
+    await expect(live).toBeVisible()
+    const paste = (text: string) => {
+      const clipboardData = new DataTransfer()
+      clipboardData.setData('text/plain', text)
+      document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+    }
+    await page.evaluate(paste, JSON.stringify({ ...WEB, id: '/imported' }))
+    await expect(page.getByRole('region', { name: 'Notices' })).toContainText('Submitted: /imported')
+    await expect.poll(() => server.get('v2/apps')).toMatchObject({ apps: [{ id: '/web' }, { id: '/imported' }] })
+    await server.stop()
+    await expect(live).toContainText('Disconnected')
+  })
+
   test('has a bar that covers nothing, is up to date when quiet, and says that the session is full', async ({
     page,
   }) => {

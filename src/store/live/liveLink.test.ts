@@ -16,7 +16,7 @@ const submitted = (atMs: number, id: string) =>
 /** A page connected to a server whose cluster has one app, `now` ms after the start of the cluster. */
 async function beside(now = 3000) {
   const near = nearApp()
-  const heard = new Map<string, (event: { data: string }) => void>()
+  const heard = new Map<string, (event: { data: string }) => void>() // The last listener of each event.
   const addEventListener = (name: string, hear: (event: { data: string }) => void): void => void heard.set(name, hear)
   vi.stubGlobal(
     'EventSource',
@@ -49,7 +49,7 @@ describe('a page that follows a live cluster', () => {
     return () => {
       vi.useRealTimers()
       vi.unstubAllGlobals()
-      liveStore.setState({ shownIn: null, followsPresent: false })
+      liveStore.setState({ shownIn: null, followsPresent: false, isDisconnected: false, send: null, watch: null })
     }
   })
 
@@ -109,6 +109,47 @@ describe('a page that follows a live cluster', () => {
     vi.stubGlobal('fetch', fetch)
     liveStore.getState().send([submitted(0, '/second')])
     await vi.waitFor(() => expect(app.store.getState().notices.at(-1)?.key).toBe(key))
+  })
+
+  it('sends an action while paused, and gives its draft back if the server refuses it', async () => {
+    const { app, work, branch } = await beside()
+    work()
+    app.intents.setPlaying(false)
+    vi.advanceTimersByTime(5000)
+    work()
+    const before = branch().document
+    const fetch = vi.fn(async () => Response.json({ message: 'full' }, { status: 507 }))
+    vi.stubGlobal('fetch', fetch)
+    app.intents.setDraft('submit', 'typed')
+    expect(app.intents.act({ do: 'crashMaster' }, 'Crash')).toBe(true)
+    app.intents.setDraft('submit', null)
+    await vi.waitFor(() => expect(app.store.getState().drafts).toEqual({ submit: 'typed' }))
+    expect([fetch.mock.calls[0][1].body, branch().document]).toEqual(['[{"do":"crashMaster"}]', before])
+  })
+
+  it('opens a branch for any other edit, and returns from it to the live cluster', async () => {
+    const { app, work, branch } = await beside()
+    work()
+    const { id } = branch()
+    app.intents.edit({ ...branch().document, seed: 7 }, 'Seed', id)
+    vi.advanceTimersByTime(5000)
+    expect(branch()).toMatchObject({ parent: id, document: { seed: 7 } })
+    liveStore.getState().watch()
+    await vi.waitFor(() => expect(branch().id).toBe(id))
+    expect(app.store.getState().branchIds).toHaveLength(2)
+  })
+
+  it('stops its clock and refuses actions while the server is gone', async () => {
+    const { app, work, opened, tell } = await beside()
+    work()
+    opened.mockClear()
+    tell('error', null)
+    vi.advanceTimersByTime(5000)
+    expect(opened).not.toHaveBeenCalled()
+    expect(app.intents.act({ do: 'crashMaster' }, 'Crash')).toBe(false)
+    expect(app.store.getState().notices.at(-1).key).toBe('notice.live.unreachable')
+    tell('session', { now: 9000, speed: 1, paused: false, edits: 1, talks: [] })
+    expect(liveStore.getState().isDisconnected).toBe(false)
   })
 
   it.each([
