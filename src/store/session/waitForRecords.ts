@@ -11,6 +11,8 @@ interface WaitOptions {
   readonly endsOnEdit?: boolean
   /** Whether a move of the cursor cancels the wait. */
   readonly endsOnSeek?: boolean
+  /** Whether to wait until a live cluster has reached the needed time. Otherwise its present counts as its end. */
+  readonly waitsForLiveCluster?: boolean
 }
 
 /**
@@ -28,7 +30,8 @@ export async function waitForRecords(
   const isOver = (): boolean => {
     isCancelled ||= cancelsWait(writer.session, start, options)
     const branch = currentBranch(writer.session)
-    return isCancelled || hasFailed(branch) || meetsNeed(branch, need)
+    const isInFuture = options.waitsForLiveCluster && isLive(start) && (branch.document.untilMs ?? 0) < (need.atMs ?? 0)
+    return isCancelled || hasFailed(branch) || (!isInFuture && meetsNeed(branch, need))
   }
   // An edit may take records away again between their arrival and this function's turn.
   do {

@@ -15,8 +15,11 @@ export default {
   addRole: 'Add a role',
   removeRole: 'Remove role {name}',
   roleExists: 'There is already a role named {name}.',
-  blockedByAction:
-    'Nothing was changed, because an action depends on this. {why}. Edit or delete the action in the timeline first.',
+  blockedByAction: {
+    one: 'Nothing was changed, because {count} action depends on this: {list}. Edit or delete it in the timeline first.',
+    other:
+      'Nothing was changed, because {count} actions depend on this: {list}. Edit or delete them in the timeline first.',
+  },
   agentRemoved: '{name} is removed.',
   agentDiffers: '{name} has {values}.',
   noAttributes: 'no attributes',

@@ -14,7 +14,7 @@ export default {
   addRole: '添加角色',
   removeRole: '移除角色 {name}',
   roleExists: '已有名为 {name} 的角色。',
-  blockedByAction: '没有做任何更改，因为有操作依赖于它。{why}。请先在时间线中编辑或删除该操作。',
+  blockedByAction: '没有做任何更改，因为有 {count} 个操作依赖于它：{list}。请先在时间线中编辑或删除这些操作。',
   agentRemoved: '{name} 已移除。',
   agentDiffers: '{name}：{values}。',
   noAttributes: '没有属性',

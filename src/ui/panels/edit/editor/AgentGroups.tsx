@@ -58,6 +58,12 @@ function Overrides({ group, path }: { readonly group: AgentDocument; readonly pa
   return <PagedList>{lines}</PagedList>
 }
 
+/** The unreserved resource, or its only reservation if the agent has nothing else, like a public agent of DC/OS. */
+function mainResourceKey(agent: AgentDocument, name: string): string {
+  const [first, second] = [...resourceValues(agent).keys()].filter((key) => key === name || key.startsWith(`${name}(`))
+  return first !== undefined && second === undefined ? first : name
+}
+
 function AgentRow({ agent, index }: { readonly agent: AgentDocument; readonly index: number }): ReactNode {
   const { t, document } = useForm()
   // A scenario that sets the pull time of its only group is about that time.
@@ -77,11 +83,11 @@ function AgentRow({ agent, index }: { readonly agent: AgentDocument; readonly in
           <NumberField
             key={key}
             label={t(key)}
-            value={Number(resourceValues(agent).get(key) ?? 0)}
+            value={Number(resourceValues(agent).get(mainResourceKey(agent, key)) ?? 0)}
             edit={(amount) =>
               amount === undefined
                 ? t('notANumber')
-                : withValue(document, path, withResource(agent, key, String(amount)))
+                : withValue(document, path, withResource(agent, mainResourceKey(agent, key), String(amount)))
             }
           />
         ))}

@@ -84,8 +84,8 @@ export function Field({ label, value, wide = false, hint, inputMode, edit }: Fie
     else if (change(changed, refuse)) setTyped(null)
   }
   // The value is also applied if the form closes while the field has the focus.
-  const applyOnClose = useEffectEvent(apply)
-  useEffect(() => () => applyOnClose(), [])
+  const applyOnClose = useEffectEvent(() => error === undefined && apply())
+  useEffect(() => () => void applyOnClose(), [])
   return (
     <TextField
       {...{ label, error, hint, inputMode }}

@@ -109,6 +109,21 @@ it('lists the agents that differ from their group, and resets them', async () =>
   expect(close().agents).toEqual([group])
 })
 
+it('edits the CPUs of an agent that has only reserved ones', async () => {
+  const { close } = await open({ agents: [{ id: 'public', resources: 'cpus(edge):4;mem(edge):512' }] })
+  expect(values('CPUs')).toEqual(['4'])
+  enter(fields('CPUs')[0], '6')
+  expect(close().agents[0].resources).toBe('cpus(edge):6;mem(edge):512')
+})
+
+it('does not apply a refused value when its row is removed', async () => {
+  const { close } = await open({ roles: { a: { weight: 2 }, b: { weight: 3 } } })
+  enter(fields('Name')[1], 'a')
+  press('Remove role a')
+  press('Remove role b')
+  expect(close().roles ?? {}).toEqual({})
+})
+
 it('gives an emptied field its default, or asks for a value', async () => {
   const { close } = await open({ frameworks: [BATCH], network: { latencyMs: [20, 50] } })
   enter(fields('Role')[0], '')

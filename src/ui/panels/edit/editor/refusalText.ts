@@ -6,16 +6,25 @@ import type { ParseIssue } from '#model/scenario/types.ts'
 import { actionLabel } from '../../../acting/actionLabel.ts'
 
 const MAX_LISTED = 3
+/** The errors of an action whose agent or framework is gone, or has become unsuitable. */
+const LOST_TARGET: ReadonlySet<unknown> = new Set([
+  'unknownAgent',
+  'unknownFramework',
+  'unknownComponent',
+  'wrongFrameworkKind',
+])
 
-export function refusalText(words: Words, { actions }: ScenarioDocument, issues: readonly ParseIssue[]): string {
+export function refusalText(words: Words, { actions = [] }: ScenarioDocument, issues: readonly ParseIssue[]): string {
   const { t } = words.with('editing')
-  const actionAt = ({ path }: ParseIssue) => actions?.[Number(/^\/actions\/(\d+)/.exec(path)?.[1])]
-  const placeOf = (issue: ParseIssue): string => {
-    const action = actionAt(issue)
-    return action ? t('actionAt', { action: actionLabel(words, action), s: action.atMs / 1000 }) : issue.path
+  const shortened = (texts: readonly string[]): readonly string[] =>
+    texts.length > MAX_LISTED ? [...texts.slice(0, MAX_LISTED), t('more', { count: texts.length - MAX_LISTED })] : texts
+  const lostTargets = issues.filter(({ cause }) => LOST_TARGET.has(cause?.code))
+  const actionPaths = new Set(lostTargets.map(({ path }) => path.split('/', 3).join('/')))
+  const blocking = actions.filter((_, index) => actionPaths.has(`/actions/${index}`))
+  if (blocking.length === 0) {
+    const reasons = issues.map((issue) => `${issue.path}: ${translatedError(words, issue)}`)
+    return t('error.refused', { why: shortened(reasons).join('; ') })
   }
-  const reasons = issues.slice(0, MAX_LISTED).map((issue) => `${placeOf(issue)}: ${translatedError(words, issue)}`)
-  if (issues.length > MAX_LISTED) reasons.push(t('more', { count: issues.length - MAX_LISTED }))
-  const why = reasons.join('; ')
-  return issues.some(actionAt) ? words.with('editor').t('blockedByAction', { why }) : t('error.refused', { why })
+  const names = blocking.map((action) => t('actionAt', { action: actionLabel(words, action), s: action.atMs / 1000 }))
+  return words.with('editor').t('blockedByAction', { list: words.list(shortened(names)), count: blocking.length })
 }

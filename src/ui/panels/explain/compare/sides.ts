@@ -86,6 +86,7 @@ export function appForComparedBranch(app: App, otherId: string): App {
       // The real cursor belongs to the real current branch, so convert the position back.
       seek: (cursor) => intents.seek(equivalentCursor({ ...store.getState(), cursor }, app.store.getState().current)),
       act: afterSwitching(intents.act),
+      applyAction: afterSwitching(intents.applyAction),
       edit: afterSwitching(intents.edit),
       editFrom: afterSwitching(intents.editFrom),
       branchHere: afterSwitching(intents.branchHere),

@@ -1,0 +1,46 @@
+import { loadDictionary } from '#content/locales/index.ts'
+import { makeWords } from '#content/locales/words.ts'
+import { PLAYGROUND } from '#content/scenarios/playground.ts'
+import { liveStore } from '#store/live/live.ts'
+import { nearApp } from '#store/nearApp.fixture.ts'
+import { applyLiveDocument } from '#store/session/branches.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { openText } from '../panels/edit/import/openFiles.ts'
+import { performUserAction } from './perform.ts'
+
+const WORDS = makeWords('en', await loadDictionary('en'))
+
+function openLive() {
+  const { app, work } = nearApp()
+  app.intents.openDocument({ ...PLAYGROUND, untilMs: 5000 }, { name: '', base: null })
+  work()
+  const send = vi.fn(() => true)
+  const { workspace, current } = app.store.getState()
+  liveStore.setState({ shownIn: { workspace, branch: current }, followsPresent: true, send })
+  onTestFinished(() => liveStore.setState({ shownIn: null, followsPresent: false, send: null }))
+  return { app, work, send, noticeKeys: () => app.store.getState().notices.map(({ key }) => key) }
+}
+
+it('sends an import to a live cluster, and confirms it only when the server has', async () => {
+  const { app, send, noticeKeys } = openLive()
+  await openText(app, WORDS, '{ "id": "/web", "cmd": "sleep 9" }')
+  const [actions, onPerformed] = send.mock.calls[0]
+  expect(actions).toMatchObject([{ do: 'submitApp', framework: 'marathon', app: { id: '/web' } }])
+  expect([noticeKeys(), currentBranch(app.store.getState()).undo]).toEqual([[], []])
+  onPerformed(5001)
+  expect(noticeKeys()).toEqual(['notice.import.submitted'])
+})
+
+it('reports that a live Marathon has refused an action', async () => {
+  const { app, work, send, noticeKeys } = openLive()
+  const action = { do: 'submitApp', framework: 'marathon', app: { id: '/web' } }
+  performUserAction(app, WORDS, action)
+  send.mock.calls[0][1](5400)
+  await new Promise((resolve) => setTimeout(resolve))
+  applyLiveDocument(app.opener.writer, { ...PLAYGROUND, actions: [{ ...action, atMs: 5400 }], untilMs: 8000 })
+  await vi.waitFor(() => {
+    work()
+    expect(noticeKeys()).toEqual(['notice.actionRefused'])
+  })
+})
