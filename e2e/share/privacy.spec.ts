@@ -1,4 +1,7 @@
 /** No secret of an imported or live app reaches the address, the history, or anything made for others. */
+import { deflate } from '#cli/deflate.ts'
+import { FIRST_APP } from '#content/scenarios/first-app.ts'
+import { encodeLink } from '#model/link/encode.ts'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import path from 'node:path'
@@ -112,4 +115,22 @@ test('a request to a live cluster reaches neither the address nor a copied link'
   } finally {
     server.kill()
   }
+})
+
+test('speaker notes leave the address, and their lesson survives a reload', async ({ mesoscope, page }) => {
+  const parts = ['First', 'Second'].map((text, i) => ({
+    text,
+    notes: 'The answer is B',
+    moment: { atMs: 2000 + 8000 * i },
+  }))
+  const source = { kind: 'lesson', version: 1, title: 'Mine', scenario: FIRST_APP, parts }
+  const base = { id: 'first-app', document: FIRST_APP }
+  const link = await encodeLink({ document: FIRST_APP, base, lesson: { source, part: 1 } }, deflate)
+  await page.goto(`/${link.value}`)
+  await expect(page).toHaveURL(/#\/kept\//)
+  await mesoscope.kept('first-app')
+  await page.reload()
+  await expect(page.getByText('Second', { exact: true })).toBeVisible()
+  await expect(mesoscope.notices).toHaveText('')
+  await expect(page).toHaveURL(/#\/kept\//)
 })

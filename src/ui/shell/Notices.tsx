@@ -64,7 +64,11 @@ export function Notices(): ReactNode {
   const isSharing = useOpenPanels(({ dialog }) => dialog?.name === 'share' || dialog?.name === 'shareLesson')
   // Earlier notices would cover the link, so they wait until its dialog closes.
   const postponed = useMemo(() => (isSharing ? store.getState().notices : []), [store, isSharing])
-  const notices = useSession((session) => session.notices).filter((notice) => !postponed.includes(notice))
+  const hasDialog = useOpenPanels(({ dialog }) => dialog !== null)
+  // The offer of another run stays until it is closed, and would cover a dialog on a phone.
+  const isPostponed = (notice: Notice): boolean =>
+    postponed.includes(notice) || (hasDialog && notice.key === 'notice.latestRun')
+  const notices = useSession((session) => session.notices).filter((notice) => !isPostponed(notice))
   return (
     <section
       className={styles.notices}

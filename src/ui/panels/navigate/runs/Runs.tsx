@@ -53,14 +53,17 @@ export function Runs(): ReactNode {
     void opener.persistence.workspaceStore().then(async (workspaceStore) => setRuns(await workspaceStore.list()))
   }, [opener])
   const forget = (id: string): void => {
+    const { writer } = opener
     // Leave the open run first, or the next autosave would store it again.
-    if (id === opener.writer.session.workspace) openBuiltIn(opener, PLAYGROUND)
+    if (id === writer.session.workspace) openBuiltIn(opener, PLAYGROUND)
+    // That notice may offer the deleted run.
+    writer.set({ notices: writer.session.notices.filter(({ key }) => key !== 'notice.latestRun') })
     setRuns((before) => before?.filter((run) => run.id !== id) ?? null)
     void opener.persistence.workspaceStore().then((workspaceStore) => workspaceStore.forget(id))
   }
   const storedNote = runs?.length === 0 ? 'runs.none' : 'runs.note'
   return (
-    <DialogFrame title={t('command.runs')}>
+    <DialogFrame title={t('command.runs')} isStack>
       <p className="secondary">{t(STORES_WORK ? storedNote : 'runs.inMemory')}</p>
       <ol aria-label={t('command.runs')} aria-busy={runs === null}>
         {(runs ?? []).map((run) => (

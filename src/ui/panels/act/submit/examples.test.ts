@@ -1,0 +1,16 @@
+import { redactForSharing } from '#content/scenarios/redaction.ts'
+import { PLAYGROUND } from '#content/scenarios/playground.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import { submitOf, withSubmits } from '#model/import/submits.ts'
+import { expect, it } from 'vitest'
+import { APP_EXAMPLES, exampleAppDocument, exampleFields } from './examples.ts'
+import { appFromShortForm } from './shortForm.ts'
+
+it('the example apps need no redaction, so the address of a run with them is a link', () => {
+  const scenario = parseScenario(PLAYGROUND).value
+  const apps = APP_EXAMPLES.flatMap((example) =>
+    [false, true].map((hasHealthCheck) => appFromShortForm({ ...exampleFields(example, scenario), hasHealthCheck })),
+  )
+  const pod = exampleAppDocument('pod', scenario, new Set())
+  expect(redactForSharing(withSubmits(PLAYGROUND, [...apps, pod].map(submitOf))).replaced).toEqual([])
+})
