@@ -24,6 +24,7 @@ const LAB_AFTER_MS = 4000
 
 /** A step of the story opens in the sequence diagram, which has the same arrows; an action or lesson in the overview. */
 function labAddress({ builtInId, record, actionAtMs, lesson }: LabHandover): string {
+  if (builtInId === 'running-cluster') return `#/s/${builtInId}?v=1` // It has a view of its own.
   if (builtInId) return `#/s/${builtInId}?v=1&view=overview`
   const firstApp = '#/s/first-app?v=1'
   if (record !== undefined) return `${firstApp}&view=sequence`

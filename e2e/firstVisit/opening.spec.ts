@@ -3,7 +3,7 @@ import { axeOn } from '../pages/axe.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { Opening } from '../pages/opening.ts'
 import { Overview } from '../pages/overview.ts'
-import { PHONE } from '../pages/windows.ts'
+import { LAPTOP, PHONE } from '../pages/windows.ts'
 import { expect, test } from '../test.ts'
 
 for (const lang of ['en', 'zh'] as const) {
@@ -14,6 +14,24 @@ for (const lang of ['en', 'zh'] as const) {
         ? { locale: 'zh-CN', colorScheme: 'dark', contextOptions: { reducedMotion: 'reduce' } }
         : { locale: 'en-US', colorScheme: 'light' },
     )
+
+    test('has all three buttons in view, and the third opens the running cluster', async ({ page }) => {
+      const opening = new Opening(page, lang)
+      await opening.open()
+      for (const size of [LAPTOP, PHONE]) {
+        await page.setViewportSize(size)
+        for (const key of ['follow', 'submit', 'watch'] as const) {
+          const button = opening.link(key)
+          await expect(button).toBeInViewport({ ratio: 1 })
+          expect((await button.boundingBox())?.height).toBeGreaterThanOrEqual(44)
+          expect(await button.evaluate((link) => link.scrollWidth <= link.clientWidth)).toBe(true)
+        }
+      }
+      await opening.link('watch').click()
+      await expect.poll(async () => (await new Mesoscope(page, lang).state()).scenario).toBe('running-cluster')
+      await page.goBack()
+      await expect(opening.question).toBeVisible()
+    })
 
     test('shows one question, and leads through the launch to its end with the Next button @smoke @everywhere', async ({
       page,

@@ -4,6 +4,7 @@ export default {
   question: '你想跑一个程序。\n在哪台机器上跑，\n谁说了算？',
   follow: '跟着看一次启动',
   submit: '提交自己的应用',
+  watch: '观看运行中的集群',
   lab: '打开实验台',
   learn: '学习',
   examples: '示例',
