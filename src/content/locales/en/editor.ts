@@ -42,6 +42,7 @@ export default {
   tasksNamed: 'Tasks “{name}”',
   taskCpus: 'CPUs per task',
   taskMem: 'MB per task',
+  taskInterval: 'Arrival interval, s',
   perOffer: 'Most per offer',
   suppressWhenIdle: 'Suppress offers when nothing is left to launch',
   addTeam: 'Add a team',

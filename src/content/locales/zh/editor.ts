@@ -37,6 +37,7 @@ export default {
   tasksNamed: '“{name}”的任务数',
   taskCpus: '每个任务的 CPU',
   taskMem: '每个任务的内存（MB）',
+  taskInterval: '到达间隔（秒）',
   perOffer: '每份邀约最多启动',
   suppressWhenIdle: '没有任务要启动时抑制邀约',
   addTeam: '添加团队',

@@ -17,9 +17,10 @@ interface TaskFieldsProps {
   readonly count: number
   /** Tells a framework's kinds of tasks apart; null if it has only one. */
   readonly name: string | null
+  readonly isRecurring: boolean
 }
 
-function TaskFields({ path, count, name }: TaskFieldsProps): ReactNode {
+function TaskFields({ path, count, name, isRecurring }: TaskFieldsProps): ReactNode {
   const { t, document } = useForm()
   const setCount = (next?: number) => withTimeForTeams(withValue(document, [...path, 'count'], next))
   return (
@@ -29,6 +30,7 @@ function TaskFields({ path, count, name }: TaskFieldsProps): ReactNode {
         <NumberAt path={[...path, 'cpus']} label={t('taskCpus')} fallback={1} />
         <NumberAt path={[...path, 'mem']} label={t('taskMem')} fallback={128} />
         <NumberAt path={[...path, 'perOffer']} label={t('perOffer')} />
+        {isRecurring ? <NumberAt path={[...path, 'intervalMs']} label={t('taskInterval')} inSeconds /> : null}
       </FieldRow>
     </li>
   )
@@ -88,6 +90,7 @@ export function FrameworkRow({ framework, index }: FrameworkProps): ReactNode {
             path={[...path, 'tasks', n]}
             count={task.count ?? 1}
             name={tasks.length > 1 ? task.id : null}
+            isRecurring={task.intervalMs !== undefined}
           />
         ))}
       </PagedList>
