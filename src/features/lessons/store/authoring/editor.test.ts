@@ -3,6 +3,7 @@ import { loadLessons } from '#features/lessons/content/lessons/index.ts'
 import { viewOfPart } from '#model/lesson/lessonView.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
 import { describe, expect, it, vi } from 'vitest'
+import { subjectsOf } from '#model/lesson/document.ts'
 import { endLesson } from '../learning/lessonOpening.ts'
 import { decodeFragment } from '#store/links/link.ts'
 import { openLink } from '#store/links/openLink.ts'
@@ -139,8 +140,8 @@ describe('a part that is moved to an earlier moment', () => {
     ['drops a picked row that comes later', { subject: row(80) }, ['Early', row(20), undefined]],
     ['keeps everything of a stored lesson', { generated: undefined }, ['Late', row(9), true]],
   ])('%s', (_, edit, expected) => {
-    const [{ title, subject, showsResult }] = withMomentAndView(withPart(lesson, 0, edit), 0, shown).parts
-    expect([title, subject, showsResult]).toEqual(expected)
+    const [part] = withMomentAndView(withPart(lesson, 0, edit), 0, shown).parts
+    expect([part.title, ...subjectsOf(part), part.showsResult]).toEqual(expected)
   })
 })
 

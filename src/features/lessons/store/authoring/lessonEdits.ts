@@ -38,9 +38,9 @@ export function withPart(lesson: Lesson, index: number, changes: Changes<Part>):
   return { ...lesson, parts: lesson.parts.map((part, i) => (i === index ? changed(part) : part)) }
 }
 
-/** Subjects are what a part points at. A single one is written as `subject`, which older releases also read. */
+/** Subjects are what a part points at. They replace a single `subject` that a file may have. */
 export function partFieldsFor(subjects: readonly Subject[]): HasSubjects {
-  return subjects.length > 1 ? { subject: undefined, subjects } : { subject: subjects[0], subjects: undefined }
+  return { subject: undefined, subjects: subjects.length > 0 ? subjects : undefined }
 }
 
 /** The parts with their inherited views and moments written out, so that reordering the parts changes neither. */
