@@ -102,6 +102,8 @@ type GeneralFacts = {
   agent?: string
   /** For `AgentsUnavailable`: why `agent` cannot be used. */
   standing?: AgentAvailability
+  /** Beside a reason for declining: no agent is offered at all, and this is why `agent` is not. */
+  unusable?: AgentAvailability
   /** The waiting framework. For `HeldByOthers`: the frameworks that get the resources instead. */
   framework?: string
   /** One task for each instance that the cause applies to, and their number. `agent` and `task` name one of them. */

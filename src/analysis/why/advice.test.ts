@@ -26,8 +26,9 @@ const ONLY_FIXES = { ...FULL_BUDGET, nextEvents: 0 }
 const ONLY_NEXT = { ...FULL_BUDGET, maxRuns: 0 }
 
 function answerAt(seconds: number, actions: readonly object[], more = {}, budget = ONLY_FIXES) {
-  const document = cluster([agents(3, 'cpus:4;mem:4096;disk:9000')], actions, { untilMs: seconds * 1000, ...more })
-  const [moment, subject] = [momentOf(document, seconds * 1000), { app: '/web' }]
+  const document = cluster([agents(3, 'cpus:4;mem:4096;disk:9000')], actions, { untilMs: null, ...more })
+  const moment = momentOf({ ...document, untilMs: seconds * 1000 }, seconds * 1000)
+  const subject = { app: '/web' }
   const answer = explainWithFixes(document, moment, subject, budget)
   const text = explanationLines(wordsFor('en', 'chapters'), moment.scenario, subject, answer).join('\n')
   return { ...answer, text, kinds: answer.fixes.map(({ does }) => does) }
@@ -84,7 +85,7 @@ describe('an upgrade without room', () => {
   it('stops the only instance last, and names the outage', () => {
     const { kinds, text } = answerAt(60, [web({ cpus: 4 }), update({ cmd: 'next' })], { agents: [agents(1)] })
     expect(kinds).toEqual(['addAgentLike', 'oldFirst'])
-    expect(text).toContain('/web is down for')
+    expect(text).toContain('/web goes down at 60 s for 1.1 s')
   })
 })
 

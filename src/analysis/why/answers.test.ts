@@ -74,7 +74,7 @@ describe('an answer', () => {
     const { en, why } = answer(read('lost-kill'), 40, DB, FULL_BUDGET)
     expect(why).toBe('KillUnanswered')
     expect(en).toContain('Marathon wants to stop one instance on agent-1, but no kill can get through.')
-    expect(en).toContain('at 61.1 s; /db is down for 1 s, starting at 60 s')
+    expect(en).toContain('at 61.1 s; /db goes down at 60 s for 1 s')
   })
 
   it('counts and ranks fixes by serving instances', () => {
@@ -100,7 +100,7 @@ describe('an answer', () => {
     expect(en).toContain('the upgrade finishes at 107.1 s. /db gets a new, empty persistent volume')
     expect(fixes).toMatchObject([{ does: 'healLink', price: { safeguards: [] } }])
     document.actions.push({ atMs: 35_000, do: 'healLink', between: ['master', 'agent-1'] })
-    expect(answer(document, 40, DB, ONLY_NEXT).en).toContain('at 61.1 s. /db is down for 1 s, starting at 60 s.\n')
+    expect(answer(document, 40, DB, ONLY_NEXT).en).toContain('at 61.1 s. /db goes down at 60 s for 1 s.\n')
   })
 
   it('has a fix for now during a long unreachable strategy, for an app and for a pod', () => {

@@ -7,7 +7,7 @@
  * 3. Stop if the wait is about to end by itself, or is that of a healthy upgrade.
  * 4. Simulate each candidate in a test run, and keep those that beat waiting (`tryCandidates`). A `Trial` watches
  *    one test run for a launch. The result, `Remedies`, has the fixes and counts the candidates as `changesTried`.
- * 5. Find what the scenario's own later actions would do to the app (`harmsOfLaterActions`).
+ * 5. Find what the scenario's own later actions would do to the app (`laterHarmsOf`).
  *
  * The user may also ask about an app that has failed before, but runs at the question. Its explanation then has
  * `waiting: false` and no cause (`why: null`).
@@ -18,18 +18,18 @@
 import { runToCompletion } from '#base/steps.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Explanation, Why } from '#model/explanation.ts'
-import type { Harm, Remedies } from '#model/fixes.ts'
+import type { Remedies } from '#model/fixes.ts'
 import { SAME_EVENT_MS } from '#model/next.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { type Budget, budgetOf, MAX_EVENTS } from './budget.ts'
 import type { WaitProblem } from './changes/change.ts'
 import { forkedTestRuns, runTo } from './forks.ts'
-import { harmsIn } from './harm.ts'
 import { MAX_TEST_RUN_MS } from './trialDurations.ts'
-import { hasActionsAfter, withoutActionsAfter } from './laterActions.ts'
+import { hasActionsAfter, laterActionTimes, withoutActionsAfter } from './laterActions.ts'
+import { laterHarmsOf } from './laterHarms.ts'
 import { searchNext } from './next.ts'
 import { firstGainMs, gainSinceMs, observeRise, scaledDownTo } from './observe.ts'
-import { advanceWithin, isHealthyUpgrade } from './outcome.ts'
+import { isHealthyUpgrade } from './outcome.ts'
 import { type Plan, planSearch } from './plan.ts'
 import type { RunAtQuestion, Replay } from './replay.ts'
 import { Trial } from './trial.ts'
@@ -71,20 +71,21 @@ export function* searchFixes(
   if (!runs) return baseResult // The scenario is invalid.
   const eventLimit = runs.meter.events + MAX_EVENTS
   const isBudgetSpent = (): boolean => runs.meter.events > eventLimit
-  const unattendedRun = hasActionsAfter(document, moment.at)
-    ? runs.changed(withoutActionsAfter(document, moment.at))
-    : null
-  const unchanged = new Trial(runs.unchanged(), plan.goal)
-  const waiting = unattendedRun ? new Trial(unattendedRun, plan.goal) : unchanged
+  const trialUpTo = (lastActionMs: number): Trial => {
+    const run = hasActionsAfter(document, lastActionMs)
+      ? runs.changed(withoutActionsAfter(document, lastActionMs))
+      : null
+    return new Trial(run ?? runs.unchanged(), plan.goal)
+  }
+  const lastActionMs = laterActionTimes(document, moment.at).at(-1)
+  const waiting = trialUpTo(moment.at)
+  const unchanged = lastActionMs === undefined ? waiting : trialUpTo(lastActionMs)
   const search = { plan, runs, unchanged, waiting, isBudgetSpent, baseResult }
   const result = (yield* resultIfEndsSoon(search)) ?? (yield* resultOfTrials(search))
-  const laterHarms = explanation.waiting ? yield* harmsOfLaterActions(search) : []
-  if (laterHarms.length === 0) return result
-  return {
-    ...result,
-    laterHarms,
-    ...(result.scaledDown && { scaledDown: { ...result.scaledDown, harms: laterHarms } }),
-  }
+  const later = explanation.waiting || prediction.harms ? yield* laterHarmsOf(search) : {}
+  const { scaledDown } = result
+  if (!scaledDown || !later.laterHarms) return { ...result, ...later }
+  return { ...result, ...later, scaledDown: { ...scaledDown, harms: later.laterHarms } }
 }
 
 /** Runs `searchFixes` to its end without pausing. */
@@ -133,9 +134,7 @@ function* outlookWithoutFix(plan: Plan, unchanged: Trial): Generator<void, Parti
   if (foundMs === null) return {}
   const launchesAtMs = unchanged.hasOutlastedFailure ? gainSinceMs(plan, replay, goal.questionMs, foundMs) : foundMs
   const wanted = scaledDownTo(goal, replay, launchesAtMs)
-  const followsActions = problem.moment.scenario.actions.some(
-    ({ atMs }) => atMs > goal.questionMs && atMs <= launchesAtMs,
-  )
+  const followsActions = laterActionTimes(problem.document, goal.questionMs).some((atMs) => atMs <= launchesAtMs)
   if (wanted !== null) return { scaledDown: { wanted, waitEndsAtMs: launchesAtMs } }
   if (!budget.fromMoment) yield* unchanged.runUntil(launchesAtMs + SAME_EVENT_MS)
   const observedAnyway = observeRise(plan, replay, launchesAtMs, launchesAtMs + SAME_EVENT_MS)
@@ -144,19 +143,6 @@ function* outlookWithoutFix(plan: Plan, unchanged: Trial): Generator<void, Parti
     ...(observedAnyway && { observedAnyway }),
     ...(followsActions && { followsActions }),
   }
-}
-
-/** What the subject's apps lose in the unchanged run, from the first later action until well after the last one. */
-function* harmsOfLaterActions({ plan, unchanged }: Search): Generator<void, readonly Harm[]> {
-  const { problem, goal, budget, owner } = plan
-  const { replay, launchesAtMs } = unchanged
-  const lastMs = Math.max(goal.deadlineMs, launchesAtMs ?? 0)
-  const times = problem.moment.scenario.actions
-    .map(({ atMs }) => atMs)
-    .filter((ms) => ms > goal.questionMs && ms <= lastMs)
-  if (times.length === 0 || owner.app === null) return []
-  yield* advanceWithin(replay, Math.max(...times) + budget.horizonMs, replay.events + budget.nextEvents)
-  return harmsIn(replay, owner, Math.min(...times) - 1)
 }
 
 /** Tries the candidates, and then finds out when the wait would end without them. */

@@ -15,7 +15,7 @@ import { ownerOfWaiter } from './changeTimes.ts'
 import { courseOf } from './course.ts'
 import { harmsIn } from './harm.ts'
 import { loopAt, withLoop } from './loop.ts'
-import { type Limits, withOutcome } from './outcome.ts'
+import { followLoop, type Limits, withOutcome } from './outcome.ts'
 import { Replay } from './replay.ts'
 import { WaitObserver } from './waitObserver.ts'
 
@@ -31,19 +31,25 @@ export function* searchNext(
   budget: Budget,
   runAtQuestion?: Replay,
 ): Generator<void, Forecast> {
-  if (!original.waiting) return { next: null }
-  if (budget.nextEvents === 0) return {}
+  const isBetweenFailures = 'app' in original && original.failures?.looping === true
+  if (!original.waiting && !isBetweenFailures) return { next: null }
+  if (budget.nextEvents === 0) return original.waiting ? {} : { next: null }
   const actions = scenario.actions.filter(({ atMs }) => atMs <= original.at)
   const unattended = { ...scenario, actions, untilMs: original.at + NEXT_HORIZON_MS + 2 * LASTING_MS }
   const replay = runAtQuestion?.fork(unattended, { focus: runAtQuestion.focus }) ?? Replay.start(unattended)
   yield* replay.advance(Math.floor(original.at))
   const limits = { horizonMs: Math.floor(original.at) + NEXT_HORIZON_MS, eventLimit: replay.events + budget.nextEvents }
   const forecast = yield* forecastOf(replay, original, budget, limits)
-  const harms = harmsIn(replay, ownerOfWaiter(original), original.at)
+  const end = replay.momentAt(Math.min(replay.reachedMs, limits.horizonMs))
+  const harms = harmsIn(end, ownerOfWaiter(original), original.at)
   return { ...forecast, ...(harms.length > 0 && { harms }) }
 }
 
 function* forecastOf(replay: Replay, original: Explanation, budget: Budget, limits: Limits): Generator<void, Forecast> {
+  if (!original.waiting) {
+    yield* followLoop(replay, original, limits)
+    return { next: null }
+  }
   const forecast = yield* watchWait(replay, original, budget, limits)
   const tasksAtOnce = tasksAtOnceInMovingQueue(replay, original, forecast.next)
   if (tasksAtOnce !== null && !forecast.next) return { ...forecast, tasksAtOnce }

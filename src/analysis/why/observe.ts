@@ -64,7 +64,7 @@ export function observeRise(plan: Plan, run: Replay, fromMs: number, untilMs: nu
   const wait = waiterOf(plan)
   const peak = peakIn(run, wait, fromMs, untilMs)
   if (countsAt(run, wait, peak.atMs - 1).running >= peak.running) return null
-  const check = checkOf(pendingWorkloadOf(run.momentAt(peak.atMs), wait))
+  const check = checkOf(pendingWorkloadOf(run.momentAt(peak.atMs - 1), wait)) // The last check ends the deployment.
   const assumption = keptPullAssumption(run.momentAt(peak.atMs), wait, plan.goal.questionMs)
   return {
     ...withServing(run, plan.problem.explanation, peak),

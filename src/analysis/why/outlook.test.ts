@@ -11,13 +11,15 @@ const read = (name: string, folder = '.') =>
 
 it.each([
   ['early-end', 40, '/web', 57_400, 2],
-  ['doomed-attempt', 53, '/api', 91_800, 2],
+  ['doomed-attempt', 53, '/api', 91_600, 2],
   ['idle-action', 100, '/web', 121_200, 3],
 ])('%s: the launch without a fix is one that lasts', (name, seconds, app, atMs, running) => {
   const { launchesAnywayAtMs, observedAnyway, en } = answerAt(read(name), seconds, { app })
   expect(launchesAnywayAtMs).toBeCloseTo(atMs, -2)
   expect(observedAnyway?.running).toBe(running)
-  expect(en).not.toMatch(/later actions|Without a change/)
+  expect(en).not.toContain('Without a change')
+  // Only the loop loses service, until a later action ends it.
+  expect(en.includes('later actions')).toBe(name === 'doomed-attempt')
 })
 
 it('a task on a dead host was not killed', () => {

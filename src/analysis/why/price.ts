@@ -2,16 +2,15 @@
 import { censusAt } from '#derive/history/census.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepAt } from '#derive/history/steps.ts'
-import { type Owner } from '#derive/trace/owners.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { Why } from '#model/explanation.ts'
 import type { Fix, FixKind, FixLabel, Price, RemovedSetting, Safeguard } from '#model/fixes.ts'
 import { DOCKER_ONLY_SETTINGS } from '#model/marathon/dockerOnly.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
-import { affectedOwners, type Comparison, type Displaced, isSameOwner, workloadsOf } from './displaced.ts'
+import { type Comparison, type Displaced, workloadsOf } from './displaced.ts'
 import type { Ending } from './ending.ts'
-import { harmTo, lowsOf } from './harm.ts'
+import { lostService } from './fixHarm.ts'
 import type { Plan } from './plan.ts'
 
 const SAFEGUARD_BY_KIND: Readonly<Partial<Record<FixKind, Safeguard>>> = {
@@ -57,38 +56,6 @@ function otherAppsOfRollback({ problem: { moment, workload } }: Plan, parts: rea
   )
   const reverts = others.filter((id) => !deletes.includes(id))
   return { ...(reverts.length > 0 && { reverts }), ...(deletes.length > 0 && { deletes }) }
-}
-
-/** The harm to each app, and the keys that sum it up. */
-function lostService({ owner, goal }: Plan, comparison: Comparison, losers: readonly Displaced[]) {
-  const { changed, waiting } = comparison
-  const future = changed.replay.momentAt(Math.min(changed.moment.at, waiting.moment.at))
-  const own = owner.app === null ? [] : workloadsOf(future, owner)
-  // An app that a later action submits is not in this run, and so has no harm.
-  const harmsTo = (one: Owner, isBystander: boolean) =>
-    workloadsOf(future, one).flatMap((app) => harmTo(future, app, goal.questionMs, { comparison, isBystander }) ?? [])
-  const others = affectedOwners(comparison)
-    .filter((one) => one.app !== null && ![owner, ...losers].some((known) => isSameOwner(known, one)))
-    .flatMap((one) => harmsTo(one, true))
-  const displaced = losers.flatMap(({ app, framework, ...counts }) => {
-    if (app === null) return []
-    const [harm] = harmsTo({ app, framework }, true)
-    return { app, outages: [], fewest: null, losesVolume: false, ...harm, displaced: counts }
-  })
-  const lows = own.flatMap((app) => lowsOf(future, app, goal.questionMs, comparison)).filter(({ isWorse }) => isWorse)
-  const [stop] = lows.filter(({ isStop }) => isStop).sort((a, b) => b.otherwise - b.serving - a.otherwise + a.serving)
-  const outages = lows.filter(({ serving }) => serving === 0)
-  const outageMs = Math.max(0, ...outages.map(({ fromMs, toMs }) => (toMs ?? future.at) - fromMs))
-  const isOwnDipNamed = outageMs > 0 || lows.every(({ serving }) => stop && serving >= stop.serving)
-  const degrades = others.filter(({ fewest }) => fewest).map(({ app }) => app)
-  if (!isOwnDipNamed && owner.app) degrades.push(owner.app)
-  const harms = [...harmsTo(owner, false), ...displaced, ...others]
-  return {
-    ...(harms.length > 0 && { harms }),
-    outageMs,
-    ...(stop && { stops: { count: stop.otherwise - stop.serving, serving: stop.otherwise } }),
-    ...(degrades.length > 0 && { degrades: degrades.sort() }),
-  }
 }
 
 const NO_ROOM: ReadonlySet<Why | null> = new Set([...NO_MATCH_REASONS, 'QuotaLimit', 'Headroom', 'OtherRole'])

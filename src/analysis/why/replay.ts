@@ -43,6 +43,8 @@ export class Replay {
   private readonly run: Run
   /** Number of events that this run alone has simulated. */
   events = 0
+  /** The virtual time up to which `advance` has simulated this run. */
+  reachedMs = 0
   readonly meter: EventMeter
   readonly focus: Focus | null
   private readonly onChunk: ReplayOptions['onChunk']
@@ -87,8 +89,11 @@ export class Replay {
       const chunk = this.run.takeChunk()
       this.trace.append(chunk)
       this.onChunk?.(chunk)
-      yield
       const isStepFull = eventCount === eventsPerStep // If not, no event is left before `untilMs`.
+      const lastRecordMs = this.trace.at[this.trace.count - 1] ?? 0
+      const endMs = isStepFull || this.hasTooManyRecords ? lastRecordMs : (this.scenario.untilMs ?? Infinity)
+      this.reachedMs = Math.max(this.reachedMs, Math.min(untilMs, endMs))
+      yield
       if (!canContinue || !isStepFull) return canContinue
     }
   }

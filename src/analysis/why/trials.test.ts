@@ -18,8 +18,12 @@ function answer(name: string, seconds: number, maxRuns = FULL_BUDGET.maxRuns, su
 
 describe('a forecast', () => {
   it.each([
-    ['no-change', 25, '/web goes down at 40 s.'],
-    ['lost-acknowledgements', 120, '/web goes down at 310 s, when Marathon kills its task at the launch timeout.'],
+    ['no-change', 25, '/web goes down at 40 s, and is still down at 3,625 s.'],
+    [
+      'lost-acknowledgements',
+      120,
+      '/web goes down at 310 s, and is still down at 3,720 s; Marathon’s launch timeout kills its task at 310 s.',
+    ],
     ['wrong-host', 80, 'it ends up with 2 instances serving. Why it is still waiting then: a-1 has enough resources'],
   ])('gives the final state: %s', (name, seconds, text) => {
     const { en } = answer(name, seconds, 0)
@@ -38,14 +42,20 @@ describe('a forecast', () => {
     expect(next?.running).toBe(1)
     expect(en).toContain('If you do nothing, 2 of 3 new instances are healthy at 101.5 s.')
     expect(en).toContain('Restart agent-3: if done now, the 3 new instances are healthy at 99.5 s')
-    expect(en).toContain('healthy at 68.9 s; /web is down for 2.8 s, starting at 66 s; 1 instance is still missing')
+    expect(en).toContain(
+      'healthy at 68.9 s; /web goes down at 66 s for 2.8 s, is degraded for 199 s starting at 46 s, and has 2 of 3 instances at 245 s; 1 instance is still missing',
+    )
   })
 })
 
 describe('a fix', () => {
   it.each([
     ['sick-healthy', 32, 'agent-1: if done now, 1 of 1 is healthy at 38.1 s'],
-    ['past-fix', 60, 'healthy at 21.3 s; /web drops to 1 of 2 instances serving for 1.1 s; 1 instance is lost later'],
+    [
+      'past-fix',
+      60,
+      'healthy at 21.3 s; /web drops to 1 of 2 instances at 20 s, 3 times and for 171.2 s in all, and has 1 of 2 instances at 220 s; 1 instance is lost later',
+    ],
     ['rack-label', 20, 'Add 2 agents (1 with rack a and 1 with rack b), each with 4 CPUs'],
     ['power-off-and-cut', 120, '3 of 3 are serving at 122.6 s; 1 instance stays cut off'],
     ['hidden-fix', 100, 'Raise the limit of web to 3 CPUs: if done now, 3 of 3 are running at 101.1 s'],
@@ -106,5 +116,5 @@ it('names another app that loses its instance only for a while', () => {
   ]
   const { fixes, en } = answerAt(document, 30, WEB, FULL_BUDGET)
   expect(fixes.at(-1)).toMatchObject({ does: 'offerPort', displaces: [], price: { degrades: ['/db'] } })
-  expect(en).toContain('/db is down for 0.9 s, starting at 31 s')
+  expect(en).toContain('/db goes down at 31 s for 0.9 s')
 })

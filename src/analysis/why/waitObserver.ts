@@ -219,7 +219,7 @@ export class WaitObserver {
       scheduler: framework,
       running: serving,
       wanted,
-      ...checkOf(workload),
+      ...checkOf(pendingWorkloadOf(replay.momentAt(atMs - 1), original)), // The last check ends the deployment.
       facts,
     }
   }

@@ -9,6 +9,7 @@
  * The first 0 is neither, because an app that has not served yet is waiting.
  */
 import { partitionPoint } from '#base/search.ts'
+import type { LowestService, ServiceFigures } from '#model/service.ts'
 import type { Cursor } from '../view.ts'
 import { countStepsUntil, stepAt, stepsToSpans } from './steps.ts'
 import { isPlannedStop } from './taskEnd.ts'
@@ -29,39 +30,14 @@ export interface Level {
   readonly wanted: number
 }
 
-/** The lowest count of a period's shortfalls. If it is 0, these are the figures of the outages. */
-export interface LowestService {
-  readonly serving: number
-  /** If the app was scaled meanwhile, what it wanted for the longest part of `totalMs`. */
-  readonly wanted: number
-  readonly firstMs: number
-  /** How often the app fell to this count, and how long it stayed there in all. */
-  readonly times: number
-  readonly totalMs: number
-}
-
-/** An app's service in a period. A shortfall that is under way at the period's start counts from there. */
-export interface ServiceSummary {
-  /** Null if there was no shortfall. */
-  readonly lowest: LowestService | null
-  /** The start of the first shortfall, and the number of shortfalls. */
-  readonly firstFallMs: number | null
-  readonly falls: number
-  /** The time without any instance, and the time with too few, which includes the former. */
-  readonly downMs: number
-  readonly shortMs: number
-  /** Wanted instances that did not serve, times the milliseconds. It includes those that had not started yet. */
-  readonly missedInstanceMs: number
+export interface ServiceSummary extends ServiceFigures {
   /** The range of the count, also while the app was waiting or being scaled. */
   readonly fewest: number
   readonly most: number
   /** How many were wanted while the fewest served, and for how long. If the app was scaled then, the longest part. */
   readonly wanted: number
   readonly fewestMs: number
-  /** The period's end, and the state then. An app that is down is also short. */
-  readonly toMs: number
-  readonly serving: number
-  readonly finalWanted: number
+  /** At the period's end. An app that is down is also short. */
   readonly isDown: boolean
   readonly isShort: boolean
 }

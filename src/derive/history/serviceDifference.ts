@@ -1,5 +1,5 @@
 /** Compares the service of an app in two runs. Both summaries must cover the same period. */
-import type { ServiceSummary } from './service.ts'
+import type { ServiceFigures } from '#model/service.ts'
 
 /** Times that are less than this apart count as equal, because each message has a random latency. */
 const SAME_TIME_MS = 500
@@ -17,7 +17,7 @@ const FIGURES = [
   figure: string
   sign: number
   tolerance: number
-  read: (summary: ServiceSummary) => number
+  read: (summary: ServiceFigures) => number
 }[]
 
 export interface ServiceDifference {
@@ -30,7 +30,7 @@ export interface ServiceDifference {
 }
 
 /** The figures that differ, the most important first. Empty if the service is the same. */
-export function serviceDifferences(first: ServiceSummary, second: ServiceSummary): readonly ServiceDifference[] {
+export function serviceDifferences(first: ServiceFigures, second: ServiceFigures): readonly ServiceDifference[] {
   const differences: ServiceDifference[] = []
   for (const { figure, sign, tolerance, read } of FIGURES) {
     const one = read(first)
@@ -44,7 +44,7 @@ export function serviceDifferences(first: ServiceSummary, second: ServiceSummary
 }
 
 /** Positive if `first` is worse, and 0 if the service is the same. */
-export function compareService(first: ServiceSummary, second: ServiceSummary): number {
+export function compareService(first: ServiceFigures, second: ServiceFigures): number {
   const [main] = serviceDifferences(first, second)
   if (!main) return 0
   return main.isWorse ? 1 : -1

@@ -48,7 +48,7 @@ describe('the sentence', () => {
     ['0:3 20:2 50:0 65:3', '/api goes down at 50 s for 15 s, and is degraded for 45 s starting at 20 s'],
     [
       '0:3 50:0 65:3 120:2',
-      '/api goes down at 50 s for 15 s, is degraded 2 times for 495 s in all starting at 50 s, and has 2 of 3 instances at 600 s',
+      '/api goes down at 50 s for 15 s, is degraded 2 times for 495 s in all, and has 2 of 3 instances at 600 s',
     ],
   ])('states %s', (track, clause) => {
     expect(clauseOf(track)).toBe(clause)

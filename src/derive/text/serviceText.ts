@@ -7,7 +7,7 @@
  * A part is left out only if it follows from the others.
  */
 import type { Params, Words } from '#content/locales/words.ts'
-import type { LowestService, ServiceSummary } from '../history/service.ts'
+import type { LowestService, ServiceFigures } from '#model/service.ts'
 
 type ServiceWords = Pick<Words, 'say' | 'sentencesOf' | 'number'>
 /** `present` is for a simulated future. */
@@ -16,22 +16,25 @@ type Tense = 'present' | 'past'
 /** The instances of one launch start up to this far apart. */
 const SAME_LAUNCH_MS = 1000
 
-/** A clause that begins with the app's name, and has no full stop. Null if the app had no shortfall. */
+/**
+ * A clause that begins with the app's name, and has no full stop. Null if the app had no shortfall. `goesOn`: the
+ * trouble continues after the period, so its end is always stated.
+ */
 export function serviceClause(
   words: ServiceWords,
   app: string,
-  summary: ServiceSummary,
+  summary: ServiceFigures,
   tense: Tense = 'present',
+  goesOn = false,
 ): string | null {
-  const { lowest, firstFallMs, falls, shortMs, toMs, serving, finalWanted, isDown } = summary
+  const { lowest, firstFallMs, falls, shortMs, toMs, serving, finalWanted } = summary
+  const endsShort = serving < finalWanted
   if (!lowest || firstFallMs === null) return null
   const texts = words.sentencesOf('service')
   const seconds = (ms: number): string => words.number(ms / 1000, 1)
   const duration = (ms: number): string => seconds(Math.max(100, ms))
-  const say = (
-    part: 'down' | 'drops' | 'degraded' | 'degradedFrom' | 'degradedOften' | 'has' | 'stillDown',
-    params: Params,
-  ) => words.say(texts[`service.${tense}.${part}`], params)
+  const say = (part: 'down' | 'drops' | 'has' | 'stillDown', params: Params) =>
+    words.say(texts[`service.${tense}.${part}`], params)
 
   const fall = say(lowest.serving === 0 ? 'down' : 'drops', {
     count: lowest.serving,
@@ -39,22 +42,21 @@ export function serviceClause(
     at: seconds(lowest.firstMs),
   })
   const extent = { fall, count: lowest.times, s: duration(lowest.totalMs) }
-  const staysLowest = lastsToEnd(lowest, toMs) && summary.isShort && serving === lowest.serving
+  const staysLowest = lastsToEnd(lowest, toMs) && endsShort && serving === lowest.serving
   const parts = [staysLowest ? fall : words.say(texts['service.extent'], extent)]
 
   const fallsEarlier = lowest.firstMs - firstFallMs >= SAME_LAUNCH_MS
-  const staysDegraded = falls === 1 && summary.isShort
-  const degraded = { count: falls, s: duration(shortMs), at: seconds(firstFallMs) }
-  if (shortMs - lowest.totalMs >= SAME_LAUNCH_MS) {
-    if (falls > 1) parts.push(say('degradedOften', degraded))
-    else if (fallsEarlier) parts.push(say('degradedFrom', degraded))
-    else if (!staysDegraded) parts.push(say('degraded', degraded))
+  const isLonger = shortMs - lowest.totalMs >= SAME_LAUNCH_MS
+  const lastsFromLowest = falls === 1 && endsShort && !fallsEarlier
+  if (falls > lowest.times || (isLonger && !lastsFromLowest)) {
+    const degraded = words.say(texts[`service.${tense}.degraded`], { count: falls, s: duration(shortMs) })
+    parts.push(fallsEarlier ? words.say(texts['service.from'], { degraded, at: seconds(firstFallMs) }) : degraded)
   }
 
   // Totals of several falls mean nothing without the end of the period.
-  if (serving < finalWanted || falls > 1 || lowest.times > 1) {
+  if (goesOn || endsShort || falls > 1 || lowest.times > 1) {
     const end = { count: serving, wanted: finalWanted, at: seconds(toMs) }
-    parts.push(say(isDown && staysLowest ? 'stillDown' : 'has', end))
+    parts.push(say(serving === 0 && staysLowest ? 'stillDown' : 'has', end))
   }
   const [first = '', second = '', third = ''] = parts
   return words.say(texts[`service.parts.${parts.length as 1 | 2 | 3}`], { app, first, second, third })

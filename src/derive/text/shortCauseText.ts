@@ -26,12 +26,13 @@ export function shortCauseText(phrases: Phrases, diagnosis: Diagnosis, workload:
   if (phrases.words.hidesCauses) return phrases.t('why.hidden')
   const why = diagnosis.why ?? 'NoOffers'
   const { facts } = diagnosis
-  return (
+  const cause =
     unavailableAgentText(phrases, why, facts) ??
     combinedNeedOrDiskText(phrases, facts) ??
     commonCaseText(phrases, why, facts) ??
     (isResourceShortage(why) ? shortageText(phrases, why, facts) : generalText(phrases, why, facts, workload.framework))
-  )
+  const { words } = phrases
+  return facts.unusable ? words.say(words.sentencesOf('why').noAgentAvailable, { cause }) : cause
 }
 
 /** `not enough CPUs`, for a narrow line. Empty unless resources or a constraint keep the app from every agent. */
@@ -40,7 +41,7 @@ export function briefCauseText(phrases: Phrases, { why, facts }: Diagnosis): str
   const reasons = phrases.words.sentencesOf('arrows')
   if (why === 'UnfulfilledConstraint') return reasons.UnfulfilledConstraint
   if (!isResourceShortage(why) && why !== 'AgentsUnavailable') return ''
-  if (facts.constraint || facts.disk || facts.unaccepted || facts.how) return ''
+  if (facts.constraint || facts.disk || facts.unaccepted || facts.unusable || facts.how) return ''
   if (facts.together?.includes(';')) return phrases.t('why.resources')
   const name = facts.together?.split(':')[0] ?? insufficientResource(why) ?? facts.resource
   const resource = SCALARS.find((one) => one === name)

@@ -26,7 +26,10 @@ function assumedBcsChecks({ scenario, at }: TraceMoment, { id }: AppPoint): read
 /** The check that a count of serving instances includes, so that a text does not call them merely "running". */
 export function checkOf(workload: PendingWorkload | null): Pick<Findings, 'check'> {
   const processes = workload?.kind === 'marathon' && workload.appState ? processesOf(workload.appState) : []
-  if (processes.some(({ readinessChecks = [] }) => readinessChecks.length > 0)) return { check: 'readiness' }
+  // Marathon checks readiness only during a deployment.
+  const isDeploying = Boolean(workload?.appState?.deployments.length)
+  if (isDeploying && processes.some(({ readinessChecks = [] }) => readinessChecks.length > 0))
+    return { check: 'readiness' }
   return processes.some(({ healthChecks = [] }) => healthChecks.length > 0) ? { check: 'health' } : {}
 }
 

@@ -163,7 +163,8 @@ export function agentsOutOfReach(moment: TraceMoment): ReadonlySet<string> {
 
 /** Whether a cause names an agent as out of reach that the master has already marked unreachable. */
 export function blamesMarkedAgent(moment: TraceMoment, { facts }: Cause): boolean {
-  const agent = facts.standing === 'unreachable' || facts.check === 'cutOff' ? facts.agent : facts.unreachable
+  const agent =
+    (facts.standing ?? facts.unusable) === 'unreachable' || facts.check === 'cutOff' ? facts.agent : facts.unreachable
   const isMarked = (id: string): boolean => stateInMaster(moment, 'agent', id).state === 'unreachable'
   return agent !== undefined && (((facts.standing ?? facts.unreachable) && facts.agents) || [agent]).every(isMarked)
 }

@@ -14,6 +14,7 @@ import {
   preferActiveAgents,
   fitsIfOffersReturn,
   fitsWhenEmpty,
+  isActive,
   isOpenToRoles,
   type FitSearch,
   type AgentFit,
@@ -30,7 +31,11 @@ export function declinedOffersCause(search: FitSearch): Cause | null {
   const fewest = misfitsByAgent.reduce((min, { length }) => Math.min(min, length), Infinity)
   const misfitsOfClosest = misfitsByAgent.filter(({ length }) => length === fewest).flat()
   const why = NO_MATCH_REASONS.find((reason) => misfitsOfClosest.some((misfit) => misfit.reason === reason))
-  return why ? { why, facts: declineFacts(search, why, fits) } : null
+  if (!why) return null
+  const facts = declineFacts(search, why, fits)
+  const example = fits.find(({ snapshot }) => snapshot.agent === facts.agent)
+  if (!example || isActive(example)) return { why, facts }
+  return { why, facts: { ...facts, unusable: example.snapshot.availability } }
 }
 
 /** An agent's misfits, without the shortages that arise only because the app does not accept its resources' role. */

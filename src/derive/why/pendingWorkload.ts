@@ -76,7 +76,11 @@ export function appPendingWorkload(moment: TraceMoment, app: AppSnapshot): Pendi
     spec?.kind === 'marathon'
       ? marathonNeeds(spec, appState.outdated?.document ?? appState.app)
       : { roles: spec?.roles ?? ['*'], demand: demandOfProcess(moment, framework, appState.id) }
-  const awaitingOfferCount = countAwaitingOffer(appState)
+  const instances = summarizeInstances(moment, app)
+  // Such an instance delays nothing once all wanted instances of the newest version have an agent.
+  const newest = instances.placed.filter(({ isOutgoing, stage }) => !isOutgoing && stage !== 'lost')
+  const isSuperseded = appState.outdated !== undefined && newest.length >= appState.wanted
+  const awaitingOfferCount = isSuperseded ? 0 : countAwaitingOffer(appState)
   const awaitingReservation = appState.tasks.filter(({ hold }) => hold === 'reservation')
   return {
     framework,
@@ -89,7 +93,7 @@ export function appPendingWorkload(moment: TraceMoment, app: AppSnapshot): Pendi
     firstJobId: null,
     placedOn: appState.placedOn,
     appState,
-    ...summarizeInstances(moment, app),
+    ...instances,
   }
 }
 

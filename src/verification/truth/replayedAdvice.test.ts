@@ -24,7 +24,9 @@ it.each(SEEDS.slice(0, SEEDS.length / 4 + 1))('they hold after overlapping fault
 it('the replay rejects another final cause or count, and a loop that does not happen', () => {
   const [forecast] = statementsOf(30, shrinkingCluster)
   const { text } = forecast
-  expect(text).toContain('/web goes down at 607.1 s. Why it is still waiting then: It cannot use n-1')
+  expect(text).toContain(
+    '/web goes down at 607.1 s, and is still down at 617 s. Why it is still waiting then: It cannot use n-1',
+  )
   const texts = [
     text,
     text.replace('n-1', 'n-3'),
@@ -50,7 +52,7 @@ describe('known to be wrong: scale-down-kills-last-instance', () => {
     const { document } = savedRun('other/scale-down-kills-last-instance')
     const moment = momentOf(document, 69_501)
     const budget = { ...FULL_BUDGET, maxRuns: 4, horizonMs: 45_000, nextEvents: 1500 }
-    remedies = findFixes(document, moment, explain(moment, { app: '/web' }), budget)
+    remedies = findFixes({ ...document, untilMs: null }, moment, explain(moment, { app: '/web' }), budget)
   }, 120_000)
   it.fails('a scale-down is said to end a wait that an added agent ends', () =>
     expect(remedies.scaledDown).toBeUndefined())

@@ -183,6 +183,12 @@ const hasDisk = (world: World): boolean =>
   world.agents.some((agent) => world.specOf(agent.name)?.resources.some(({ name }) => name === 'disk'))
 
 export const ROOM_FACTS = {
+  unusable: check(
+    'unusable',
+    (unusable, { world, facts: { agent = '' } }) =>
+      !world.specs.some(({ id }) => world.isUsable(id)) && (unusable === 'unreachable') !== world.isReachable(agent),
+    (unusable) => (unusable === 'unreachable' ? 'deactivated' : 'unreachable'),
+  ),
   resource: check(
     'resource',
     (resource, { world, facts: { needed = '' } }) => isDemand(world, resource, milli(needed)),

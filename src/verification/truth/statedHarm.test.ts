@@ -62,7 +62,7 @@ function drawRun(seed: number) {
     act(faultMs, fault, target),
     ...(isRepaired ? [act(lastMs, repair, target)] : []),
   ]
-  const more = { ...frameworks(marathon({ role: 'apps' })), seed }
+  const more = { ...frameworks(marathon({ role: 'apps' })), seed, untilMs: null }
   const document = cluster([agents(2, 'cpus:3;mem:4096;disk:1000')], actions, more)
   return { document, at: lastMs + pick(rng, [300, 2000, 9000]) }
 }
@@ -90,7 +90,7 @@ const seen = new Set<string>()
 
 function omitted(source: string, text: string, { id, downMs, losesVolume }: Found): string[] {
   const claims = [
-    ['outage', downMs > 0, new RegExp(`${id} (?:is|goes) down`)],
+    ['outage', downMs > 0, new RegExp(`${id} goes down`)],
     ['volume', losesVolume, new RegExp(`${id} gets a new, empty|data in its persistent volumes is lost`)],
   ] as const
   const due = claims.filter(([, happens]) => happens)
@@ -102,7 +102,6 @@ it.each(seeds(28, { nightly: 280 }))('a forecast and each fix state every outage
   const { document, at } = drawRun(seed)
   const moment = momentOf({ ...document, untilMs: at }, at)
   const asked = explain(moment, { app: '/web' })
-  if (!asked.waiting) return
   const remedies = findFixes(document, moment, asked, BUDGET)
   const waiting = harmIn(document, at)
   const inFixes = remedies.fixes.flatMap((fix) => {

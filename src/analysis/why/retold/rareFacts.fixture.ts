@@ -52,6 +52,14 @@ export const RARE_FACTS: readonly Retold[] = [
     { count: 2 },
   ),
   row(
+    'the only agent is too small, and has crashed',
+    cluster([agents(1)], [web({ cpus: 99 }), act(20_000, 'crashAgent', { agent: 'n' })]),
+    WEB,
+    30,
+    'InsufficientCpus',
+    { unusable: 'unreachable' },
+  ),
+  row(
     'another app has the port',
     cluster([agents(1)], [submit(2000, { id: '/proxy', ...FIXED_PORT }), web(FIXED_PORT, 10_000)]),
     WEB,

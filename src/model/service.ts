@@ -1,0 +1,30 @@
+/** The figures of an app's service in a period. `derive/history/service.ts` counts them, and `explain` prints them. */
+
+/** The lowest count of a period's shortfalls. If it is 0, these are the figures of the outages. */
+export interface LowestService {
+  readonly serving: number
+  /** If the app was scaled meanwhile, what it wanted for the longest part of `totalMs`. */
+  readonly wanted: number
+  readonly firstMs: number
+  /** How often the app fell to this count, and how long it stayed there in all. */
+  readonly times: number
+  readonly totalMs: number
+}
+
+/** A shortfall that is under way at the period's start counts from there. */
+export interface ServiceFigures {
+  /** Null if there was no shortfall. */
+  readonly lowest: LowestService | null
+  /** The start of the first shortfall, and the number of shortfalls. */
+  readonly firstFallMs: number | null
+  readonly falls: number
+  /** The time without any instance, and the time with too few, which includes the former. */
+  readonly downMs: number
+  readonly shortMs: number
+  /** Wanted instances that did not serve, times the milliseconds. It includes those that had not started yet. */
+  readonly missedInstanceMs: number
+  /** The period's end, and the counts then. */
+  readonly toMs: number
+  readonly serving: number
+  readonly finalWanted: number
+}
