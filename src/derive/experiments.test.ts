@@ -96,7 +96,7 @@ describe('the experiments', () => {
     const waiting = act(launched, submit('/big', 6, 1))
     const moments = [waiting, act({ ...waiting, at: 30_000 }, { do: 'crashMaster' })]
     const subjects = moments.map((moment) => subjectToFix({ ...moment, result: resultAt(moment, WORDS) }))
-    expect(subjects).toEqual([{ app: '/big' }, null])
+    expect(subjects).toEqual([{ app: '/big', scheduler: 'marathon' }, null])
   })
 
   it('are aimed at the app in the headline, and ship a broken version only if it can launch', () => {

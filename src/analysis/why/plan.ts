@@ -22,7 +22,7 @@ import type { WaitProblem, Change } from './changes/change.ts'
 import { actionsRefusedByLock } from './changes/locked.ts'
 import { sortChanges } from './changes/order.ts'
 import { findPodSettings } from './changes/pod.ts'
-import { type AppSettings, findAppSettings, findTaskSettings } from './changes/settings.ts'
+import { actionsOfOtherFrameworks, type AppSettings, findAppSettings, findTaskSettings } from './changes/settings.ts'
 import { asActions, asUserWouldApply } from './changes/update.ts'
 import { extraHorizonMs, requiredUptimeMs } from './trialDurations.ts'
 import type { TrialGoal } from './trial.ts'
@@ -123,17 +123,17 @@ function settingsOf({ document, moment, explanation, workload }: Omit<WaitProble
   const app = waitingAppId(explanation, workload)
   if (!app) return firstJobId === null ? null : findTaskSettings(document, framework, firstJobId)
   // Requests that Marathon refused because a deployment locked the app have not changed its definition.
-  const refusedActions = actionsRefusedByLock(document, moment)
+  const ignored = [...actionsRefusedByLock(document, moment), ...actionsOfOtherFrameworks(document, framework)]
   const mayBePod = !appState || embeddedPod(appState.app) !== null
-  const pod = mayBePod ? findPodSettings(document, app, moment.at, refusedActions) : null
-  return pod ?? findAppSettings(document, app, moment.at, refusedActions)
+  const pod = mayBePod ? findPodSettings(document, app, moment.at, ignored) : null
+  return pod ?? findAppSettings(document, app, moment.at, ignored)
 }
 
 function problemOf(document: ScenarioDocument, moment: TraceMoment, explanation: Explanation): WaitProblem | null {
   const askedWorkload = pendingWorkloadOf(moment, explanation) ?? workloadOfRejectedApp(moment, explanation)
   // If the user asked about a framework, its workload sums up all its apps. We narrow it to the first waiting app.
   const workload = askedWorkload?.appState
-    ? pendingWorkloadOf(moment, { app: askedWorkload.appState.id })
+    ? pendingWorkloadOf(moment, { app: askedWorkload.appState.id, scheduler: askedWorkload.framework })
     : askedWorkload
   if (!workload) return null
   const problem = { document, moment, explanation, workload }
@@ -145,7 +145,7 @@ function rootProblemOf(problem: WaitProblem): WaitProblem {
   const { document, moment, explanation } = problem
   const dependency = explanation.facts.app
   if (explanation.why !== 'DeploymentWaits' || !dependency) return problem
-  return problemOf(document, moment, explain(moment, { app: dependency })) ?? problem
+  return problemOf(document, moment, explain(moment, { app: dependency, scheduler: explanation.scheduler })) ?? problem
 }
 
 function goalOf(problem: WaitProblem, root: WaitProblem, budget: Budget, tasksAtOnce?: number): TrialGoal {

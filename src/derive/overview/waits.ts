@@ -89,7 +89,9 @@ export const diagnoseAt = cachedPerWorkload(diagnose)
 
 /** How `explain` and `diagnose` address a workload: a batch job by its framework, and all others by their id. */
 export function explainSubjectOf(workload: WorkloadLog): Subject {
-  return workload.isAppOrBcsProcess ? { app: workload.id } : { framework: workload.framework }
+  return workload.isAppOrBcsProcess
+    ? { app: workload.id, scheduler: workload.framework }
+    : { framework: workload.framework }
 }
 
 /** Caches the newest answers for each workload: on a large cluster, one costs as much as reading 10,000 records. */

@@ -1,16 +1,34 @@
-/** The shared result of apps that are submitted together. It does not depend on their order. */
+/** The shared result of apps that are submitted or rolled back together, or of a job's killed tasks. It does not depend on their order. */
 import { greatest, sort } from 'd3'
 import type { Chapter } from '../overview/chapter.ts'
+import { hasEnded, memberChapters } from '../overview/facts.ts'
+import type { ChapterLog } from '../overview/scan/types.ts'
 import { submissionsOf } from './change.ts'
 import type { Context, Lead } from './context.ts'
 import { isStuck, workloadOfChapter } from './subject.ts'
 
 const isRefused = ({ outcome }: Chapter): boolean => outcome === 'refused'
 
+/** Stop in a job's menu kills each of its tasks with an action of its own. */
+export function killsLead(
+  { now, overview, phrases, change }: Context,
+  leadOfChapter: (chapter: Chapter) => Lead,
+): Lead | null {
+  const { actions } = change
+  const isDoneKill = ({ action, events: [first] }: ChapterLog): boolean =>
+    action?.do === 'killTask' && first?.task !== undefined && hasEnded(first.task, now.ordinal)
+  if (actions.length < 2 || !actions.every(isDoneKill)) return null
+  const last = overview.chaptersAt(now.ordinal).findLast(({ id }) => id === actions.at(-1)?.id)
+  return last ? { ...leadOfChapter(last), headline: phrases.t('kills.headline', { count: actions.length }) } : null
+}
+
 /** They are judged by one that is stuck or refused, or else by the slowest. */
 export function submissionsLead(context: Context, leadOfChapter: (chapter: Chapter) => Lead): Lead | null {
   const { now, scan, overview, phrases, change } = context
-  const submissions = submissionsOf(change, now.ordinal)
+  const rollback = change.actions.find(({ action }) => action?.do === 'cancelDeployment')
+  const submissions = rollback
+    ? [rollback, ...memberChapters(rollback, now.ordinal)]
+    : submissionsOf(change, now.ordinal)
   if (submissions.length < 2) return null
   const chapters = overview.chaptersAt(now.ordinal)
   const byId = new Map(chapters.map((one) => [one.id, one]))
@@ -40,6 +58,10 @@ export function submissionsLead(context: Context, leadOfChapter: (chapter: Chapt
   })
   const [lead, { name, chapter }] = [{ ...leadOfChapter(worst.chapter), peers }, worst]
   if (isRefused(chapter)) return { ...lead, headline: phrases.t('launches.refused', { name }) }
+  if (rollback && own.every((one) => one.chapter.outcome === 'stopped')) {
+    const detail = () => phrases.t('launches.removed', { names: phrases.truncatedList(sorted.map((one) => one.name)) })
+    return { ...lead, headline: phrases.t('launches.gone', { count: own.length }), detail, peers: [] }
+  }
   if (!isRunning(worst) || running.length < 2) return lead
   const detail = () => phrases.t('launches.last', { name, result: chapter.result })
   const outcome = phrases.t('launches.headline', { count: running.length })

@@ -2,6 +2,7 @@
  * Assigns colours to apps and frameworks in the order of their first appearance in the scenario, so that a later
  * arrival or departure changes no earlier colour.
  */
+import type { Subject } from '#model/explanation.ts'
 import { processIdOf } from '#model/bcs/processIds.ts'
 import { getOrAdd } from '#base/collections.ts'
 import { fieldOf, listOf } from '#base/json.ts'
@@ -14,6 +15,10 @@ export interface Owner {
   /** Id of an app, a pod or a process of Tencent's scheduler BCS; null for the framework as a whole. */
   readonly app: string | null
 }
+
+/** How `explain` addresses an owner. */
+export const subjectOf = ({ framework, app }: Owner): Subject =>
+  app === null ? { framework } : { app, scheduler: framework }
 
 /** The number of colours in the palette: the CSS variables `--owner-1` to `--owner-7`. */
 export const OWNER_COLORS = 7

@@ -123,13 +123,13 @@ export function makeOpenPanels(sheetSize: 'closed' | 'low'): OpenPanelsStore {
   }))
 }
 
-export function openDialog(panels: OpenPanelsStore, name: DialogName, about: string | null = null): void {
-  panels.setState({ dialog: { name, about }, menu: null })
-}
-
-/** Two frameworks may each have an app with this id. */
-export function openAppDialog(panels: OpenPanelsStore, name: DialogName, framework: string, id: string): void {
-  panels.setState({ dialog: { name, about: id, framework }, menu: null })
+export function openDialog(
+  panels: OpenPanelsStore,
+  name: DialogName,
+  about: string | null = null,
+  framework?: string,
+): void {
+  panels.setState({ dialog: { name, about, ...(framework && { framework }) }, menu: null })
 }
 
 export function closeDialog(panels: OpenPanelsStore): void {

@@ -1,4 +1,4 @@
-/** Performs one action on several hosts. They get it in the same millisecond and in one edit, which one Undo reverts. */
+/** Performs one action on several hosts or tasks. They get it in the same millisecond and in one edit, which one Undo reverts. */
 import type { Words } from '#content/locales/words.ts'
 import type { ActionGroup } from '#derive/repairGroups.ts'
 import type { ActionName } from '#model/actions/actions.ts'
@@ -7,9 +7,10 @@ import { goalItems } from '#model/lesson/goal.ts'
 import { MAX_ACTIONS } from '#model/scenario/table.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { App } from '#store/app.ts'
-import { isLive } from '#store/live/live.ts'
+import { isAtPresent, isLive, liveStore } from '#store/live/live.ts'
 import { actionMoment } from '#store/playback/selectedRow.ts'
 import { afterSettling } from '#store/playback/settling.ts'
+import type { BranchName } from '#store/session/branchName.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { withActionAfter } from '#store/session/userEdits.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
@@ -30,24 +31,32 @@ export function allowsGroupAction({ store, panels }: App, name: ActionName): boo
   )
 }
 
-function performGroupAction(app: App, words: Words, drafts: ActionGroup, label: string): void {
+export function performGroupAction(
+  app: App,
+  words: Words,
+  drafts: ActionGroup,
+  label: string,
+  name: BranchName = branchNameFromGroup(words, actionMoment(app), drafts),
+): void {
   const [first] = drafts
   if (drafts.length === 1) return void performUserAction(app, words, first)
+  const { send } = liveStore.getState()
+  if (send && isAtPresent(app.store.getState())) return void send(drafts as readonly Omit<Action, 'atMs'>[])
   const { document } = currentBranch(app.store.getState())
   const { actions: earlier = [] } = document
   if (earlier.length + drafts.length > MAX_ACTIONS) {
     const why = words.t('act.tooManyActions', { needed: drafts.length, used: earlier.length, max: MAX_ACTIONS })
     return app.intents.notify({ key: 'notice.actionImpossible', params: { action: label, why }, tone: 'error' })
   }
-  const name = branchNameFromGroup(words, actionMoment(app), drafts)
-  afterSettling(app, words, (atMs) => {
+  const act = (atMs: number): boolean => {
     // The run is extended as it would be for one of the actions.
     const extended = withActionAfter(document, first as Omit<Action, 'atMs'>, atMs - 1, unnoticedMs(app, first))
     const actions = [...earlier, ...drafts.map((draft) => ({ ...draft, atMs }) as Action)]
     if (!app.intents.applyAction({ ...extended, actions }, name)) return false
     followAction(app, words, first, atMs, label)
     return true
-  })
+  }
+  afterSettling(app, words, act, first)
 }
 
 export function groupActionEntry(

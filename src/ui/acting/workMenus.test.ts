@@ -1,11 +1,12 @@
 // @module-tag long
 import { existingApps } from '#derive/cluster/apps.ts'
+import { historyOf } from '#derive/history/history.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { expect, it } from 'vitest'
 import { actionLabel } from './actionLabel.ts'
 import { userOf, WEB } from './user.fixture.ts'
-import { appMenuEntries } from './workMenus.ts'
+import { appMenuEntries, jobKillMenu, taskMenuEntries } from './workMenus.ts'
 
 const container = { name: 'a', exec: { command: { shell: './serve' } }, resources: { cpus: 1, mem: 64 } }
 const POD = { framework: 'marathon', ...podRequest({ id: '/web', containers: [container] }) }
@@ -29,4 +30,63 @@ it.each([
   const rollback = branch().document.actions.at(-1)
   expect(actionLabel(WORDS, rollback)).toBe('Roll back /web')
   expect(actionLabel(WORDS, { ...rollback, force: true })).toBe('Cancel the deployment of /web')
+})
+
+const smallApp = (id, cpus) => ({ id, cmd: './serve', cpus, mem: 64 })
+
+it('says that a rollback undoes the deployment of the whole group', async () => {
+  const { app, act, watch, moment, read } = await userOf()
+  const group = { id: '/shop', apps: [smallApp('db', 0.5), smallApp('api', 0.5), smallApp('big', 99)] }
+  await act({ do: 'submitGroup', framework: 'marathon', group })
+  const db = existingApps(moment().now.trace, moment().now.ordinal).find(({ point }) => point.id === '/shop/db')
+  const entry = appMenuEntries(app, WORDS, db).find(({ label }) => label.startsWith('Roll back'))
+  expect(entry.label).toBe('Roll back /shop/db and 2 other apps')
+  entry.run()
+  await watch()
+  expect(read().slice(1, 3)).toEqual(['3 apps are gone', 'The rollback removed /shop/api, /shop/big, /shop/db.'])
+})
+
+async function jobOf(cpus, count) {
+  const user = await userOf()
+  const agents = [{ id: 'agent-1', resources: 'cpus:4;mem:4096' }]
+  const document = { version: 1, untilMs: null, agents, frameworks: [{ id: 'batch', kind: 'batch' }] }
+  user.app.intents.openDocument(document, { name: '', base: null })
+  user.work()
+  user.app.playback.seekTime(2000)
+  await user.act({
+    do: 'submitTasks',
+    framework: 'batch',
+    tasks: [{ id: 'report', cpus, mem: 32, count, runMs: null }],
+  })
+  const job = () => historyOf(user.moment().now).workload('report')
+  return { ...user, job, entry: jobKillMenu(user.app, WORDS, job())[0].items[0] }
+}
+
+it('stops all tasks of a job in one step', async () => {
+  const { app, watch, job, entry, branch, read } = await jobOf(1, 3)
+  expect(entry.label).toBe('Stop report')
+  entry.run()
+  await watch()
+  expect(job().tasks.map(({ steps }) => steps.at(-1).state)).toEqual(['ended', 'ended', 'ended'])
+  expect(read()[1]).toBe('3 tasks were killed')
+  app.intents.undo()
+  expect(branch().document.actions).toHaveLength(1)
+})
+
+it.each([
+  [2, { label: 'Kill the 2 launched tasks of report', isAction: true }],
+  [9, { label: 'Stop report', disabledReason: 'none of its tasks has been launched' }],
+])('does not promise to stop the waiting tasks of a job with %d CPUs each', async (cpus, expected) => {
+  expect((await jobOf(cpus, 3)).entry).toMatchObject(expected)
+})
+
+it.each([
+  ['an app', WEB, true],
+  ['a pod', POD, false],
+])('offers to kill and scale only where Marathon can: %s', async (_, submission, isOffered) => {
+  const { app, act, moment } = await userOf()
+  await act(submission)
+  const [{ id }] = historyOf(moment().now).workload('/web').tasks
+  const entries = taskMenuEntries(app, WORDS, { id, framework: 'marathon', isRunning: true })
+  expect(entries.some(({ label }) => label.includes('scale'))).toBe(isOffered)
 })

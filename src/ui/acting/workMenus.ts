@@ -5,9 +5,11 @@
 import { asObject } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
+import { parsePodTaskId } from '#model/marathon/ids.ts'
 import { embeddedPod, podRequest } from '#model/marathon/podDocument.ts'
 import type { App } from '#store/app.ts'
-import { openAppDialog } from '#store/session/openPanels.ts'
+import { isLive } from '#store/live/live.ts'
+import { openDialog } from '#store/session/openPanels.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { brokenVersionOf } from '#derive/brokenVersion.ts'
@@ -19,9 +21,11 @@ import { actionMoment } from '#store/playback/selectedRow.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
 import { shortTaskId } from '../widgets/names.ts'
 import { formatActionLabel } from './actionLabel.ts'
+import { branchNameFromFeatureText } from './branchName.ts'
+import { allowsGroupAction, performGroupAction } from './groupActions.ts'
 import { isActionSupportedBy, type FrameworkKind, frameworkKindById } from './supportedActions.ts'
 import { actionMenuEntry } from './perform.ts'
-import { repairEntry } from './repairMenu.ts'
+import { repairEntry, sharedRollbackLabel } from './repairMenu.ts'
 import { groupsWithRanges } from './targetRanges.ts'
 
 function frameworkKind(page: App, framework: string): FrameworkKind | undefined {
@@ -38,8 +42,8 @@ export function appMenuEntries(page: App, words: Words, app: AppSnapshot): reado
   const entryFor = (action: 'restartApp' | 'resetDelay' | 'destroyApp'): MenuAction =>
     actionMenuEntry(page, words, { do: action, framework, app: id })
   return [
-    { label: t('apps.scale'), run: () => openAppDialog(page.panels, 'scale', framework, id) },
-    { label: t('apps.edit'), run: () => openAppDialog(page.panels, 'submit', framework, id) },
+    { label: t('apps.scale'), run: () => openDialog(page.panels, 'scale', id, framework) },
+    { label: t('apps.edit'), run: () => openDialog(page.panels, 'submit', id, framework) },
     ...versionEntries(page, words, app),
     // Marathon has no request that restarts a pod.
     ...(embeddedPod(definition) ? [] : [entryFor('restartApp')]),
@@ -69,7 +73,8 @@ function versionEntries(page: App, words: Words, app: AppSnapshot): readonly Men
   if (rollback?.do === 'cancelDeployment') return rollbackEntries
   if (deployments.length > 0) {
     const cancel = { do: 'cancelDeployment', framework, app: id } as const
-    return [...rollbackEntries, actionMenuEntry(page, words, cancel, words.t('act.rollBackDeployment', { name: id }))]
+    const label = sharedRollbackLabel(page, words, framework, id) ?? words.t('act.rollBackDeployment', { name: id })
+    return [...rollbackEntries, actionMenuEntry(page, words, cancel, label)]
   }
   const version = countStepsUntil(workload?.versions ?? [], moment.ordinal) + 1
   const label = words.with('apps').t('apps.upgrade', { version })
@@ -99,7 +104,8 @@ export function taskMenuEntries(page: App, words: Words, task: MenuTask): readon
   const endingActions = isRunning ? (['failTask', 'exceedMemory', 'finishTask'] as const) : []
   const drafts: readonly ActionDraft[] = [
     kill,
-    ...(kind === 'marathon' ? [{ ...kill, scale: true }] : []),
+    // Marathon's request that kills an instance of a pod has no `scale`.
+    ...(kind === 'marathon' && !parsePodTaskId(id) ? [{ ...kill, scale: true }] : []),
     ...(hasVolume ? [{ ...kill, wipe: true }] : []),
     ...endingActions.map((name) => ({ do: name, task: id })),
   ]
@@ -108,7 +114,20 @@ export function taskMenuEntries(page: App, words: Words, task: MenuTask): readon
     .map((draft) => actionMenuEntry(page, words, draft, taskLabel(words, draft, shortTaskId(id))))
 }
 
-/** Kill for each live task of a job; several are in a submenu. */
+/** Kills all live tasks of a job. No action withdraws the tasks that are still waiting, so the label counts the others. */
+function stopJobEntry(page: App, words: Words, job: Workload, ids: readonly string[]): MenuAction {
+  const { id: name, framework, counts } = job
+  const waits = (stepAt(counts, actionMoment(page).ordinal)?.wanted ?? 0) > ids.length
+  const key = waits && ids.length > 0 ? 'apps.killLaunched' : 'apps.stopJob'
+  const params = { name, count: ids.length }
+  const label = words.with('apps').t(key, params)
+  const [first, ...others] = ids.map((task) => ({ do: 'killTask', framework, task }) as const)
+  if (!first) return { label, disabledReason: words.with('apps').t('apps.nothingLaunched') }
+  const branchName = branchNameFromFeatureText(words, 'apps', key, params)
+  return { label, isAction: true, run: () => performGroupAction(page, words, [first, ...others], label, branchName) }
+}
+
+/** Stop for a job as a whole, and Kill for each of its live tasks. */
 export function jobKillMenu(page: App, words: Words, job: Workload | undefined): readonly MenuGroup[] {
   if (!job || !isActionSupportedBy('killTask', frameworkKind(page, job.framework))) return []
   const { ordinal } = actionMoment(page)
@@ -117,6 +136,10 @@ export function jobKillMenu(page: App, words: Words, job: Workload | undefined):
     groupsWithRanges(ids, (part) => [
       { items: part.map((task) => actionMenuEntry(page, words, { do: 'killTask', framework: job.framework, task })) },
     ])
-  if (ids.length <= 1) return ids.flatMap(submenu)
-  return [{ items: [{ label: words.with('apps').t('apps.killTask'), isAction: true, submenu }] }]
+  if (ids.length === 1) return submenu()
+  if (ids.length === 0)
+    return stepAt(job.counts, ordinal)?.wanted ? [{ items: [stopJobEntry(page, words, job, ids)] }] : []
+  const stop =
+    isLive(page.store.getState()) || allowsGroupAction(page, 'killTask') ? [stopJobEntry(page, words, job, ids)] : []
+  return [{ items: [...stop, { label: words.with('apps').t('apps.killTask'), isAction: true, submenu }] }]
 }

@@ -14,7 +14,10 @@ export function WhyLink({ moment: { chapter, result } }: { readonly moment: Mome
   const [isEmbedded, hidesCauses] = [useSession(({ embed }) => embed), useHidesCauses()]
   const subject = chapter && subjectToFix({ chapter, result })
   if (!subject || isEmbedded || hidesCauses) return null
-  const open = (): void => openDialog(panels, 'why', 'app' in subject ? subject.app : subject.framework)
+  const open = (): void =>
+    'app' in subject
+      ? openDialog(panels, 'why', subject.app, subject.scheduler ?? undefined)
+      : openDialog(panels, 'why', subject.framework)
   return (
     <Button variant="link" className={styles.why} data-not-exported onClick={open}>
       {t('apps.why')}

@@ -20,7 +20,7 @@ import { volumesOf } from './amounts.ts'
 import { appIdOf, type Change, type WaitProblem } from './change.ts'
 import { actionsRefusedByLock } from './locked.ts'
 import { deleteAndSubmit } from './refused.ts'
-import { findAppSettings } from './settings.ts'
+import { actionsOfOtherFrameworks, findAppSettings } from './settings.ts'
 
 const ROLLOUT_KEYS = ['upgradeStrategy', 'healthChecks', 'readinessChecks'] as const
 
@@ -29,7 +29,8 @@ function definitionIn(document: ScenarioDocument, { moment, workload, settings }
   const [id, instances] = [appIdOf(workload), workload.wanted]
   if (settings?.podPath)
     return { ...(valueAt(document, settings.podPath.map(String)) as Fields), scaling: { kind: 'fixed', instances } }
-  return { ...findAppSettings(document, id, moment.at, actionsRefusedByLock(document, moment))?.values, id, instances }
+  const ignored = [...actionsRefusedByLock(document, moment), ...actionsOfOtherFrameworks(document, workload.framework)]
+  return { ...findAppSettings(document, id, moment.at, ignored)?.values, id, instances }
 }
 
 function parseDefinition({ workload }: WaitProblem, definition: Fields): App | null {

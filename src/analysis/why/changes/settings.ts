@@ -14,6 +14,11 @@ export interface AppSettings {
   readonly podPath?: Path
 }
 
+/** Indexes of the actions that go to another framework, which may have an app with the same id. */
+export function actionsOfOtherFrameworks({ actions = [] }: ScenarioDocument, framework: string): readonly number[] {
+  return [...actions.keys()].filter((index) => actions[index]?.['framework'] !== framework)
+}
+
 /** Returns the settings that the app with the id `app` has at `untilMs`. Refused actions had no effect on them. */
 export function findAppSettings(
   document: ScenarioDocument,

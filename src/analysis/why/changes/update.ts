@@ -14,7 +14,7 @@ import { resubmitProcess } from './bcs.ts'
 import { addActionOp, appIdOf, combineChanges, type WaitProblem, type Change } from './change.ts'
 import { submitAgain } from './refused.ts'
 import { mayUpdateFail, recreateIfUpdateFails } from './recreate.ts'
-import { findAppSettings } from './settings.ts'
+import { actionsOfOtherFrameworks, findAppSettings } from './settings.ts'
 import { createActionListOnce, type Path } from './patchOps.ts'
 
 /** An update cannot remove a key; it resets the key to one of these values. */
@@ -93,7 +93,8 @@ function appUpdateAction(problem: WaitProblem, operations: Change['operations'])
   if (settings.podPath) return podUpdateAction(problem, settings.podPath, operations)
   const patched = applyPatch(document, operations)
   const before = settings.values
-  const after = patched.ok && findAppSettings(patched.value as ScenarioDocument, id, moment.at)?.values
+  const ignored = actionsOfOtherFrameworks(document, workload.framework)
+  const after = patched.ok && findAppSettings(patched.value as ScenarioDocument, id, moment.at, ignored)?.values
   if (!after) return null
 
   const changedKeys = Object.keys({ ...before, ...after }).filter((key) => !sameJson(before[key], after[key]))

@@ -36,6 +36,7 @@ export default {
   'act.repair': 'Repair',
   'act.reconnect': 'Reconnect {name}',
   'act.rollBackDeployment': 'Roll back the current deployment of {name}',
+  'act.rollBackShared': { one: 'Roll back {name} and 1 other app', other: 'Roll back {name} and {count} other apps' },
   'act.rollBack': 'Roll back {name}',
   'act.killAndScale': 'Kill {name} and scale down',
   'act.killAndWipe': 'Kill {name} and wipe its volume',

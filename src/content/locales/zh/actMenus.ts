@@ -35,6 +35,7 @@ export default {
   'act.repair': '修复',
   'act.reconnect': '重新连接 {name}',
   'act.rollBackDeployment': '回滚 {name} 当前的部署',
+  'act.rollBackShared': '回滚 {name} 和另外 {count} 个应用',
   'act.rollBack': '回滚 {name}',
   'act.killAndScale': '终止 {name} 并缩容',
   'act.killAndWipe': '终止 {name} 并清除其卷',

@@ -25,6 +25,7 @@ export default {
   'do.request': '{method} {path}',
   'do.call': '{scheduler} 调用 {what}',
   'do.cancelDeployment': '取消 {name} 的部署',
+  'do.rollBack.shared': '回滚 {name} 和另外 {count} 个应用',
   'do.rollBack': '回滚 {name}',
   'do.submitTasks': '向 {scheduler} 提交任务',
   'do.submitProcess': '提交 {name}',

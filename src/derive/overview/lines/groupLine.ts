@@ -4,21 +4,17 @@
  * we combine the members' lines. `cursor` is the playback position.
  */
 import type { LineContext } from '../context.ts'
-import { countsAt } from '../facts.ts'
-import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
+import { countsAt, memberChapters } from '../facts.ts'
+import type { ChapterLog } from '../scan/types.ts'
 import { actionText } from './actionText.ts'
 import type { ChapterLine } from './line.ts'
 
 const MAX_TROUBLED_APPS_IN_CAPTION = 3
 
-/** Null if the chapter has no members so far. The chapter of a member begins with a `member` event. */
+/** Null if the chapter has no members so far. */
 export function groupLine(context: LineContext, lineOf: (member: ChapterLog) => ChapterLine): ChapterLine | null {
   const { scan, phrases, cursor, chapter } = context
-  const isRequestedHere = (first?: ChapterEvent) =>
-    first?.kind === 'member' && first.sinceOrdinal === chapter.firstOrdinal
-  const members = chapter.affectedChapters
-    .filter(({ visibleFromOrdinal, events }) => visibleFromOrdinal <= cursor && isRequestedHere(events[0]))
-    .map((member) => chapterWithOutcome(member, cursor))
+  const members = memberChapters(chapter, cursor).map((member) => chapterWithOutcome(member, cursor))
   if (!chapter.action || members.length === 0) return null
   const ownLines = members.map(lineOf)
   const toMs = ownLines.reduce((latestMs, line) => Math.max(latestMs, line.toMs ?? 0), 0)

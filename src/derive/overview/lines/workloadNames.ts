@@ -1,4 +1,5 @@
 /** Names a workload (an app or job) in the summary of an Overview chapter, which is one episode of a run. */
+import { memberChapters } from '../facts.ts'
 import { mentionedVersion } from './versions.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
@@ -31,6 +32,7 @@ export function nameAfterOpening(context: WorkloadContext): string {
   const { phrases, chapter, state } = context
   // After a job's loss, the opening names the framework. "It has no tasks left" would wrongly include its other jobs.
   if (chapter.origin === 'loss' && state === 'ended' && isOneOfSeveralJobs(context)) return workloadName(context)
+  if (memberChapters(chapter, context.cursor).length > 0) return nameWithVersion(context) // It has named several apps.
   const number = mentionedVersion(context)
   return number === null ? phrases.t('it') : phrases.t('version', { number })
 }

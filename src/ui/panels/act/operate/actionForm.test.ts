@@ -105,6 +105,12 @@ describe('the form of an action', () => {
     })
   })
 
+  it('sends an unchecked option that is on by default', () => {
+    const now = run(CLUSTERS.marathon, NOW).cluster
+    const { fields, texts } = buildActionForm(CLUSTERS.marathon, 'destroyApp', now, { force: 'false' })
+    expect(parseActionForm('destroyApp', fields, texts).act).toMatchObject({ force: false })
+  })
+
   it('converts the typed texts to numbers and lists, and omits empty ones', () => {
     const now = run(CLUSTERS.batch, 1000).cluster
     const weight = buildActionForm(CLUSTERS.batch, 'setWeight', now)?.fields ?? []

@@ -5,6 +5,7 @@
  * A target is what the action can apply to now, such as `{ framework: 'marathon', app: '/web' }`. The targets
  * supply the fields' choices, and the target that best matches the user's input prefills the other fields.
  */
+import { memberAt } from '#base/json.ts'
 import { type ActionGroup, ACTION_GROUPS } from '#model/actions/descriptions.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import { LAUNCH_STEPS } from '#model/launchFailures.ts'
@@ -67,7 +68,8 @@ export function buildEditForm(
   const keys = actionKeys(draft.do).map((field): ActionKey =>
     field.key in ENUM_VALUES ? { ...field, type: 'text' } : field,
   )
-  const own: FormTexts = Object.fromEntries(keys.map(({ key, type }) => [key, fieldText(values[key], type)]))
+  const valueOf = (key: string): unknown => values[key] ?? (isOnByDefault(draft.do, key) ? true : undefined)
+  const own: FormTexts = Object.fromEntries(keys.map(({ key, type }) => [key, fieldText(valueOf(key), type)]))
   const texts = { ...own, ...entered }
   const offered = buildActionForm(document, draft.do, cluster, texts)?.fields ?? []
   const fields = keys.map((field, n): ActionFormField => {
@@ -129,12 +131,16 @@ export function parseActionForm(name: ActionName, fields: readonly ActionFormFie
   const action: Record<string, unknown> = { do: name }
   for (const field of fields) {
     const text = texts[field.key] ?? ''
-    if (isLeftOut(field, text)) continue
+    if (isLeftOut(field, text) && !isOnByDefault(name, field.key)) continue
     const value = field.type === 'boolean' ? text === 'true' : fieldValue(text, field.type)
     if (value === undefined) return { ok: false, key: field.key } as const
     action[field.key] = value
   }
   return { ok: true, act: action as ActionDraft } as const
+}
+
+function isOnByDefault(name: ActionName, key: string): boolean {
+  return memberAt(ACTIONS[name].keys, [key, 'default']) === true
 }
 
 /** An unchecked or blank field adds no key to the action, but a required one gives `false` or a blank string. */

@@ -15,6 +15,7 @@ import { useApp, useGrowingBranch, useWords } from '../../../widgets/context.ts'
 import { useIsLive } from '../../../widgets/useIsLive.ts'
 import { causeText } from '../../inspect/apps/causeText.ts'
 import { waitForRecords } from '#store/session/waitForRecords.ts'
+import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { isSimulatedPast } from '#store/session/simulated.ts'
 
 /** Virtual ms after the last submit by which images are pulled and health checks have passed. */
@@ -32,9 +33,10 @@ export interface AppOutcome {
   readonly upgrade: Upgrade | null
 }
 
-/** Whether all wanted instances of an app run (none, if it is scaled to 0), and its deployment is over. */
+/** Whether all wanted instances of an app run (none, if it is scaled to 0), in the newest version. Its group may still be deploying. */
 export function isDeployed({ app }: Pick<AppOutcome, 'app'>): boolean {
-  return app !== null && !app.counts.deploying && ['runs', 'stopped'].includes(classifyAppStatus(app))
+  if (app === null || app.counts.old > 0 || app.counts.running < app.counts.wanted) return false
+  return ['runs', 'stopped'].includes(classifyAppStatus(app))
 }
 
 /** `settled`: whether the simulation has reached the horizon. Until then the outcomes are provisional. */
@@ -42,7 +44,9 @@ export function useOutcomes({ apps: appIds, changed: updatedIds, changedAtMs: up
   const words = useWords()
   const { trace, scenario, document } = useGrowingBranch()
   const history = historyOf({ trace, scenario })
-  const updatedApps = history.workloads.filter(({ id }) => updatedIds.has(id))
+  const [, ...otherMarathons] = frameworksOf(scenario, 'marathon') // An import goes to the first one.
+  const isTarget = ({ framework }: { readonly framework: string }): boolean => !otherMarathons.includes(framework)
+  const updatedApps = history.workloads.filter((workload) => updatedIds.has(workload.id) && isTarget(workload))
   const upgradeById = new Map(updatedApps.map((workload) => [workload.id, measureUpgrade(workload, updateMs)]))
 
   // A live cluster's later actions are those of its clients, and it cannot be simulated ahead.
@@ -59,11 +63,18 @@ export function useOutcomes({ apps: appIds, changed: updatedIds, changedAtMs: up
   // We ignore records beyond the horizon, so that the outcomes do not depend on how far the worker has run ahead.
   const atMs = Math.min(horizonMs, lastRecordMs(trace))
   const moment = { trace, scenario, at: atMs, ordinal: trace.ordinalAt(atMs) }
-  const snapshots = appsAt(trace, moment.ordinal)
+  const snapshots = appsAt(trace, moment.ordinal).filter(isTarget)
   const stateById = new Map(snapshots.map((snapshot) => [snapshot.point.id, appStateAt(moment, snapshot)]))
   const outcomes = appIds.map((id): AppOutcome => {
     const app = stateById.get(id) ?? null
-    const cause = settled && !isDeployed({ app }) ? causeText(words, moment, history.workload(id)) : null
+    const cause =
+      (settled || isLive) && !isDeployed({ app })
+        ? causeText(
+            words,
+            moment,
+            history.workloads.find((one) => one.id === id && isTarget(one)),
+          )
+        : null
     return { id, app, cause, upgrade: upgradeById.get(id) ?? null }
   })
   return { outcomes, settled }

@@ -70,13 +70,13 @@ export function ShortenedText({ text, width, isStrong = false, short = text }: S
   )
 }
 
-/** Opens the dialog “Why is it waiting?” for the app or framework `id`. */
-function WhyButton({ id, name }: { readonly id: string; readonly name: string }): ReactNode {
+/** Opens the dialog “Why is it waiting?” for an app or a framework. */
+function WhyButton({ owner, name }: { readonly owner: Owner; readonly name: string }): ReactNode {
   const { panels } = useApp()
   const { t } = useWords()
   const label = t('apps.whyOf', { name })
   const shortcut = useShortcut('why')
-  const open = (): void => openDialog(panels, 'why', id)
+  const open = (): void => openDialog(panels, 'why', owner.app ?? owner.framework, owner.framework)
   return (
     <Button
       variant="link"
@@ -174,7 +174,7 @@ export function OwnerHead({ item, owner, facts, children, ...head }: OwnerHeadPr
           <ShortenedText text={state.full} short={shortState} width={statePx} />
         </p>
       </div>
-      {hasWhy ? <WhyButton id={owner.app ?? owner.framework} name={name} /> : null}
+      {hasWhy ? <WhyButton owner={owner} name={name} /> : null}
       {children}
     </li>
   )

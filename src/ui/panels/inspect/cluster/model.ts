@@ -6,7 +6,7 @@ import { hasAcceptedLast } from '#derive/cluster/declines.ts'
 import { withHeadroom } from '#derive/cluster/headroom.ts'
 import { type TaskView, tasksOn } from '#derive/cluster/tasks.ts'
 import { type Waiting, waitingAt } from '#derive/cluster/waiting.ts'
-import type { Owner } from '#derive/trace/owners.ts'
+import { type Owner, subjectOf } from '#derive/trace/owners.ts'
 import { type Diagnosis, explain } from '#derive/why/explain.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { AgentCapacity } from '#model/explanation.ts'
@@ -61,8 +61,7 @@ function fitOf(moment: TraceMoment, waiting: readonly Waiting[], selected: Owner
   const selectedWaiting = selected && waitingAt(moment, 1, (other) => isHighlighted(selected, other)).shown[0]
   const { owner } = selectedWaiting ?? (selected?.app ? null : waiting[0]) ?? {}
   if (!owner) return null
-  const subject = owner.app === null ? { framework: owner.framework } : { app: owner.app }
-  const { why, facts, agents, filters } = explain(moment, subject)
+  const { why, facts, agents, filters } = explain(moment, subjectOf(owner))
   // An app in backoff waits because its tasks fail, not for resources, so its fit is not shown.
   if (why === 'Backoff') return null
   const filtered = why === 'Filtered' ? filters.map(({ agent }) => agent) : []
