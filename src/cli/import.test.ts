@@ -81,7 +81,7 @@ describe('saved apps', () => {
     await imported(state(framework('spark')), saved('a', '/a', '/b', '/c', '/d', '/e'))
     expect(notes()).toContain('left out: /a, /b, /c, /d, /e')
     await imported(state(framework('marathon')), saved('a', '/Bad'), shell.file('torn.json', '{"id": '))
-    expect(notes()).toMatch(/left out: \/Bad \(\/id: /)
+    expect(notes()).toMatch(/do not run: \/Bad \(\/id: /)
     expect(notes()).toMatch(/not valid JSON: torn\.json \(/)
   })
 })

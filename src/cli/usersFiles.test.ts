@@ -26,7 +26,7 @@ it.each([
   [RUN, 'repeated-key.json', 0, /line 4 .*line 6/],
   ['app --check', 'required-port.json', 0, /:4: warning: \/requirePorts: .*service port/],
   [`${EXPLAIN} /ledger`, 'required-port-run.json', 0, /Warning about \/requirePorts: .*service port/],
-  [RUN, 'bcs-process.json', 0, /ledger is running/],
+  [RUN, 'bcs-process.json', 0, /ledger is waiting: .* hostname:CLUSTER:node/],
   ['app --check', 'bcs-process.json', 0, /^$/],
   [RUN, 'bcs-port-name.json', 0, /ledger is running/],
   [RUN, 'bcs-hostname.json', 0, /ledger is running/],

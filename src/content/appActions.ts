@@ -8,7 +8,14 @@ export function submitApp(atMs: number, app: JsonDocument): Action {
 
 /** Health check over HTTP every 5 s, from 5 s after the start on. */
 export function healthCheck({ maxConsecutiveFailures }: { readonly maxConsecutiveFailures: number }): JsonDocument {
-  return { protocol: 'HTTP', gracePeriodSeconds: 5, intervalSeconds: 5, timeoutSeconds: 2, maxConsecutiveFailures }
+  return {
+    protocol: 'HTTP',
+    portIndex: 0,
+    gracePeriodSeconds: 5,
+    intervalSeconds: 5,
+    timeoutSeconds: 2,
+    maxConsecutiveFailures,
+  }
 }
 
 /** An app's keys for a port `http` and a readiness check on it every 5 s. */

@@ -19,7 +19,7 @@ describe('the details of a task', () => {
     const { live, get } = deployed({
       labels: { a: 'b' },
       portDefinitions: [{ name: 'http' }],
-      healthChecks: [{ protocol: 'MESOS_HTTP', path: '/health' }],
+      healthChecks: [{ protocol: 'MESOS_HTTP', portIndex: 0, path: '/health' }],
     })
     const [{ id, ports, ipAddresses }] = get('/v2/tasks')
     const details = {

@@ -65,6 +65,14 @@ function mergedRanges(text: string): string | null {
 
 const SMALLEST_NORMAL_DOUBLE = 2 ** -1022
 
+/** The first `name:value` with which an agent refuses to start, or null. */
+export function refusedAttribute(attributes: Readonly<Record<string, string>>): string | null {
+  const entry = Object.entries(attributes).find(([, value]) => valueInMesos(value) === null)
+  if (!entry) return null
+  const [name, value] = entry
+  return name.trim() === '' ? name : `${name}:${value}`
+}
+
 /** The value that an agent has if its `--attributes` give this text. Null if the agent refuses to start. */
 export function valueInMesos(given: string): string | null {
   const text = given.replaceAll(' ', '')

@@ -34,6 +34,7 @@ const PROBED: ScenarioDocument = {
         healthChecks: [
           {
             protocol: 'MESOS_HTTP',
+            portIndex: 0,
             path: '/',
             gracePeriodSeconds: 1,
             intervalSeconds: 1,

@@ -172,7 +172,7 @@ describe('the forecast', () => {
   it('does not call a suppression a revive', () => {
     const tcp = (intervalSeconds: number) => ({
       cmd: 'serve',
-      healthChecks: [{ protocol: 'TCP', intervalSeconds, timeoutSeconds: 1 }],
+      healthChecks: [{ protocol: 'TCP', portIndex: 0, intervalSeconds, timeoutSeconds: 1 }],
     })
     const apps = [
       { id: '/db', ...tcp(30), env: { MESOSCOPE_HEALTHY_AFTER: '5' } },

@@ -115,7 +115,7 @@ describe('the first fix', () => {
     ['HTTP', 360, 200],
     ['MESOS_HTTP', 360, 200],
   ])('of a slow start (%s, %i s) is a longer grace period, at %i s', (protocol, start, seconds) => {
-    const check = { protocol, path: '/', gracePeriodSeconds: 120, intervalSeconds: 5, timeoutSeconds: 3 }
+    const check = { portIndex: 0, protocol, path: '/', gracePeriodSeconds: 120, intervalSeconds: 5, timeoutSeconds: 3 }
     const result = ask(
       cluster([AGENT], [web({ env: { MESOSCOPE_HEALTHY_AFTER: `${start}` }, healthChecks: [check] })]),
       seconds,

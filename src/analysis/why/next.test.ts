@@ -122,7 +122,9 @@ describe('the scheduler’s own reason', () => {
   })
 
   it('is a failed check, not the grace period, if the instance had been healthy', () => {
-    const healthChecks = [{ protocol: 'HTTP', gracePeriodSeconds: 15, intervalSeconds: 5, maxConsecutiveFailures: 1 }]
+    const healthChecks = [
+      { protocol: 'HTTP', portIndex: 0, gracePeriodSeconds: 15, intervalSeconds: 5, maxConsecutiveFailures: 1 },
+    ]
     const { text } = answerAt(
       cluster([agents(1)], [web({ healthChecks }), act(30_000, 'setHealth', { task: '/web', healthy: false })]),
       60,

@@ -104,7 +104,7 @@ it('a group whose apps were all removed is not running', () => {
 const web = (app = {}) => submit(3000, { id: '/web', cpus: 1.5, instances: 6, ...app })
 const link = (atMs: number, name: string, end = 'master') => ({ atMs, do: name, between: [end, 'agent-1'] })
 const LOSE_KILLS = { atMs: 9000, do: 'loseNext', from: 'marathon', to: 'master', name: 'KILL', count: 20 }
-const CHECK = { protocol: 'HTTP', intervalSeconds: 2, timeoutSeconds: 1, maxConsecutiveFailures: 1 }
+const CHECK = { protocol: 'HTTP', portIndex: 0, intervalSeconds: 2, timeoutSeconds: 1, maxConsecutiveFailures: 1 }
 
 it.each([
   ['4 instances of /web are killed', /6 instances/, [web(), link(15_000, 'cutLink'), act(16_000, 'teardown')]],

@@ -97,7 +97,7 @@ it('shows the scheduler process that is in charge, before and after a takeover',
 
 it('marks a check result as out of date until the next check', () => {
   const setHealth = (atMs: number, healthy: boolean) => ({ atMs, do: 'setHealth', task: '/web', healthy })
-  const healthChecks = [{ protocol: 'HTTP', intervalSeconds: 30 }]
+  const healthChecks = [{ protocol: 'HTTP', portIndex: 0, intervalSeconds: 30 }]
   const at = boardOf([submit(2000, { healthChecks }), setHealth(50_000, false), setHealth(80_000, true)])
   const checks = [45_000, 60_000, 70_000, 85_000, 100_000].map((ms) => at(ms).check)
   expect(checks.map(({ stops, isOutOfDate }) => [stops.at(-1).state, isOutOfDate])).toEqual([

@@ -215,7 +215,7 @@ describe('a wait', () => {
 describe('a failing health check', () => {
   it.each([
     [{ protocol: 'COMMAND', command: { value: './healthy' }, delaySeconds: 1 }, 3],
-    [{ protocol: 'HTTP' }, 4],
+    [{ protocol: 'HTTP', portIndex: 0 }, 4],
   ])('of %j is one note in the grace period, and then counts up to its limit', (check, limit) => {
     const healthChecks = [{ ...check, intervalSeconds: 5, timeoutSeconds: 2, gracePeriodSeconds: 30 }]
     const run = playground([submit({ ...WEB, env: NEVER_HEALTHY, healthChecks })], 50_000)
@@ -232,7 +232,7 @@ describe('a failing health check', () => {
   })
 
   it('is no longer shown once it has passed', () => {
-    const healthChecks = [{ protocol: 'HTTP', intervalSeconds: 5, timeoutSeconds: 2 }]
+    const healthChecks = [{ protocol: 'HTTP', portIndex: 0, intervalSeconds: 5, timeoutSeconds: 2 }]
     const run = playground([submit({ ...WEB, env: { MESOSCOPE_HEALTHY_AFTER: '12' }, healthChecks })], 50_000)
     const note = contentsAtStops(run).find(({ row }) => row.events?.kind === 'checkFails')
     expect(textAt(run, note, 45_000)).toBeNull()

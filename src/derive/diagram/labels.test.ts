@@ -33,7 +33,7 @@ describe('placeholders in the names of messages', () => {
     const app = {
       id: '/web',
       portDefinitions: [{ port: 0 }],
-      healthChecks: [{ protocol: 'HTTP', path: '/health', intervalSeconds: 5, timeoutSeconds: 2 }],
+      healthChecks: [{ protocol: 'HTTP', portIndex: 0, path: '/health', intervalSeconds: 5, timeoutSeconds: 2 }],
     }
     const labels = labelsOf(cluster([submit(2000, app), act(20_000, 'destroyApp', { app: '/web' })], 25_000))
     expect(unfilled(labels)).toEqual([])

@@ -55,7 +55,7 @@ describe('the end of a task', () => {
     [
       'health',
       [
-        submit({ healthChecks: [{ protocol: 'TCP', intervalSeconds: 25 }] }),
+        submit({ healthChecks: [{ protocol: 'TCP', portIndex: 0, intervalSeconds: 25 }] }),
         act(40, 'setHealth', { ...task, healthy: false }),
       ],
     ],

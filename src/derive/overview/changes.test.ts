@@ -8,7 +8,9 @@ import { chapterHeading } from './summary.ts'
 
 const CHECKED = {
   portDefinitions: [{ port: 0 }],
-  healthChecks: [{ protocol: 'MESOS_HTTP', gracePeriodSeconds: 20, intervalSeconds: 5, maxConsecutiveFailures: 2 }],
+  healthChecks: [
+    { protocol: 'MESOS_HTTP', portIndex: 0, gracePeriodSeconds: 20, intervalSeconds: 5, maxConsecutiveFailures: 2 },
+  ],
 }
 
 /** The chapters after the start, with times in place of numbers of seconds. */

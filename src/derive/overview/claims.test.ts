@@ -121,7 +121,7 @@ describe.each(['mine', 'My Scheduler'])('an outside scheduler that subscribes as
 describe('a launch is timed until its checks have passed', () => {
   const check = { intervalSeconds: 2, timeoutSeconds: 1 }
   const app = { cmd: 'serve', portDefinitions: [{ port: 0, name: 'http-api' }] }
-  const healthChecks = [{ ...check, protocol: 'HTTP' }]
+  const healthChecks = [{ ...check, protocol: 'HTTP', portIndex: 0 }]
   const side = { ...container('side'), healthCheck: { ...check, exec: { command: { shell: 'true' } } } }
 
   it.each([

@@ -7,7 +7,7 @@ import { summaryLines } from './summary.ts'
 const on = (atMs, name, keys) => ({ atMs, do: name, ...keys })
 const check = (maxConsecutiveFailures) => ({
   portDefinitions: [{ port: 0 }],
-  healthChecks: [{ protocol: 'HTTP', gracePeriodSeconds: 5, intervalSeconds: 5, maxConsecutiveFailures }],
+  healthChecks: [{ protocol: 'HTTP', portIndex: 0, gracePeriodSeconds: 5, intervalSeconds: 5, maxConsecutiveFailures }],
 })
 const LINES = [
   'The cluster starts | Marathon declines the offers: nothing to run',

@@ -100,7 +100,7 @@ it('the waits of a group that is rolled back are told as they were before the ro
 })
 
 it('the timeline does not stretch the wait for offers over the first health check', () => {
-  const run = runOf([web({ healthChecks: [{ protocol: 'TCP', intervalSeconds: 5, timeoutSeconds: 2 }] })])
+  const run = runOf([web({ healthChecks: [{ protocol: 'TCP', portIndex: 0, intervalSeconds: 5, timeoutSeconds: 2 }] })])
   expect(timelineOf(run).workloads[0].waits.at(-1).why).toBe('Unhealthy')
 })
 

@@ -19,7 +19,7 @@ const DOCUMENT = {
     submit('/a', {
       instances: 2,
       cpus: 0.1,
-      healthChecks: [{ protocol: 'HTTP', intervalSeconds: 2, timeoutSeconds: 1 }],
+      healthChecks: [{ protocol: 'HTTP', portIndex: 0, intervalSeconds: 2, timeoutSeconds: 1 }],
     }),
     submit('/b', { cpus: 0.1 }),
     { atMs: 5000, do: 'submitProcess', framework: 'bcs', process: sampleProcess('game') },

@@ -294,7 +294,7 @@ describe('a run without an end, in which no decline filter is left to wait for',
   }
 
   it.each(['HTTP', 'MESOS_HTTP'])('waits for the results of a %s check', (protocol) => {
-    const app = { healthChecks: [{ protocol }] }
+    const app = { healthChecks: [{ portIndex: 0, protocol }] }
     expect(after(oneAgent, submit('/one', app)).result.headline).toMatch(/^\/one is running after \d/)
     expect(runToHalt({ ...app, env: { MESOSCOPE_HEALTHY_AFTER: '200' } }).healthy).toBe(true)
     const replacement = runToHalt(app, { atMs: 400_000, do: 'setHealth', task: '/one', healthy: false })
@@ -308,7 +308,9 @@ describe('a run without an end, in which no decline filter is left to wait for',
 
   it('ends although a check never passes', () => {
     const sick = { atMs: 12_000, do: 'setHealth', task: '/one', healthy: false }
-    expect(runToHalt({ healthChecks: [{ protocol: 'HTTP', maxConsecutiveFailures: 0 }] }, sick).healthy).toBe(false)
+    expect(
+      runToHalt({ healthChecks: [{ protocol: 'HTTP', portIndex: 0, maxConsecutiveFailures: 0 }] }, sick).healthy,
+    ).toBe(false)
   })
 })
 

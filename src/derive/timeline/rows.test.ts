@@ -139,7 +139,7 @@ describe('the rows of the timeline', () => {
   })
 
   it('call an instance cut off, not uncounted, while its kill cannot reach it', () => {
-    const app = { id: '/web', cmd: 'serve', healthChecks: [{ protocol: 'HTTP', intervalSeconds: 2 }] }
+    const app = { id: '/web', cmd: 'serve', healthChecks: [{ protocol: 'HTTP', portIndex: 0, intervalSeconds: 2 }] }
     const actions = [
       { atMs: 8000, do: 'submitApp', framework: 'marathon', app },
       ...['master', 'marathon'].map((end) => ({ atMs: 15_000, do: 'cutLink', between: ['agent-1', end] })),

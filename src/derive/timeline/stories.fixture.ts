@@ -14,6 +14,7 @@ export function threeAgents(untilMs: number, actions: Actions): ScenarioDocument
 
 const CHECK = {
   protocol: 'MESOS_HTTP',
+  portIndex: 0,
   path: '/',
   gracePeriodSeconds: 20,
   intervalSeconds: 5,

@@ -16,7 +16,7 @@ const update = (atMs: number, app: object) => ({
   force: true,
 })
 const UNIQUE = { instances: 2, constraints: [['hostname', 'UNIQUE']] }
-const NEVER_HEALTHY = { env: { MESOSCOPE_HEALTHY_AFTER: 'never' }, healthChecks: [{ protocol: 'TCP' }] }
+const NEVER_HEALTHY = { env: { MESOSCOPE_HEALTHY_AFTER: 'never' }, healthChecks: [{ protocol: 'TCP', portIndex: 0 }] }
 
 describe('the cause of a wait', () => {
   it.each([

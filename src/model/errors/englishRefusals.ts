@@ -24,6 +24,7 @@ export const ENGLISH_REFUSALS = {
   'refusal.badWeight': 'a weight must be above 0',
   'refusal.agentExists': '{agent} is there already',
   'refusal.noAgent': 'there is no agent {agent}',
+  'refusal.attributeRefused': '{agent} would not start: Mesos refuses its attribute "{entry}"',
   'refusal.agentResourcesChanged': '{agent} would not start: with other resources it must be new, or its host rebooted',
   'refusal.agentBelowReservations':
     '{agent} would not start: the new resources do not cover its reservations ({reserved})',

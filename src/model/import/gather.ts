@@ -15,6 +15,7 @@ import type { SavedApps } from './dump/savedApps.ts'
 import type { DumpedCluster } from './dump/read.ts'
 import { textAt } from './dump/values.ts'
 import { declineReasons, queueEntries, queuedRunSpec, withEvidence } from './evidence.ts'
+import { withReleaseBugs } from './marathonRelease.ts'
 import { Notes } from './note.ts'
 import { offeredAgents } from './offeredAgents.ts'
 import { processesIn, withProcesses } from './processes.ts'
@@ -32,8 +33,9 @@ export function scenarioFromFiles(files: readonly RecognisedFile[], notes = new 
   const withApps = cluster ? rebuildCluster(cluster, files, waiting, notes) : submitToNewCluster(files, waiting, notes)
   const processes = processesIn(files)
   const document = processes.length > 0 ? withProcesses(withApps ?? BCS_CLUSTER, processes) : withApps
+  if (!document) return null
   // Evidence is what the real Marathon reported about an app: its last task failure and its unused offers.
-  return document && { document: withEvidence(document, files, notes), notes }
+  return { document: withEvidence(withReleaseBugs(document, files, notes), files, notes), notes }
 }
 
 /** Tells the user if a file is ignored: it has another tool's format, is a recorded simulation run, or is not JSON. */
@@ -65,9 +67,9 @@ function rebuildCluster(cluster: DumpedCluster, files: readonly RecognisedFile[]
 
 /** A scenario with a `Submit` (a request to Marathon) for each app, pod or group. Null if there is none. */
 function submitToNewCluster(files: readonly RecognisedFile[], waiting: SavedApps, notes: Notes) {
-  // Saved responses such as `/roles` are of no use without the master's state. Only `/v2/queue` is useful alone.
+  // Saved responses such as `/roles` are of no use without the master's state. Only Marathon's are useful alone.
   for (const { name, found } of files)
-    if (found.kind === 'cluster' && found.part !== 'queue') notes.add('noState', name)
+    if (found.kind === 'cluster' && found.part !== 'queue' && found.part !== 'info') notes.add('noState', name)
   const submits = [...lastVersions(submitsOf(files, notes), notes)]
   const submittedIds = new Set(submits.flatMap(appsOfSubmit).map(idOf))
   for (const [id, app] of waiting) if (!submittedIds.has(id)) submits.push(submitOf(app))

@@ -50,11 +50,14 @@ export function listsFrameworks(files: readonly RecognisedFile[]): boolean {
   )
 }
 
+/** Stands in for the framework id of a Marathon that no response lists. */
+export const ADDED_MARATHON_ID = 'marathon'
+
 /** Gives a cluster of unknown frameworks a Marathon. Public agents show that it is the one of DC/OS. */
 export function withMarathon(cluster: DumpedCluster): DumpedCluster {
   const isDcos = cluster.agents.some(({ total }) => total.some(({ role }) => role === DCOS_ROLE))
   const marathon = {
-    id: 'marathon',
+    id: ADDED_MARATHON_ID,
     name: 'marathon',
     role: isDcos ? DCOS_ROLE : '*',
     capabilities: ['PARTITION_AWARE', 'REGION_AWARE', 'MULTI_ROLE', ...(isDcos ? ['GPU_RESOURCES'] : [])],

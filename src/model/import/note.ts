@@ -40,6 +40,7 @@ export type NoteKey =
   | 'appLeftOut'
   | 'appRepeated'
   | 'marathonGuessed'
+  | 'releaseBugs'
 
 export interface Note {
   readonly key: NoteKey

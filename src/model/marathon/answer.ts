@@ -19,7 +19,7 @@ import {
 import type { GroupDependencies } from './dependencies.ts'
 import { canonicalPath, groupsAbove, topLevelGroup } from './ids.ts'
 import { describeJsonError, parseJson } from './jsonText.ts'
-import { migrate } from './migrate.ts'
+import { migrate, withDefaultPortIndex } from './migrate.ts'
 import { assignServicePorts, normalise } from './normalise.ts'
 import { appDocument, appUpdateDocument, withDefaults } from './read.ts'
 import type { Reader } from './reader.ts'
@@ -27,7 +27,7 @@ import { checkCanonical, checkNormalised } from './rules.ts'
 import { checkDeprecated } from './rulesDeprecated.ts'
 import type { Settings } from './rulesFeatures.ts'
 import { checkAppInTree } from './rulesTree.ts'
-import type { App, RawApp } from './shape.ts'
+import type { App, AppUpdate, RawApp } from './shape.ts'
 import { checkResidentUpdate, applyUpdate } from './update.ts'
 import { createdApp } from './write.ts'
 
@@ -80,13 +80,17 @@ export function parsePostedApp(document: unknown, cluster: ClusterView): Result<
   })
 }
 
+/** Unlike `POST`, an update always gives its health checks a port. Source: AppNormalization.scala, forDeprecatedUpdates. */
+function readUpdate(document: unknown): AppUpdate {
+  const update = readBody(document, appUpdateDocument)
+  return { ...update, healthChecks: update.healthChecks?.map(withDefaultPortIndex) ?? null }
+}
+
 /** Handles `PUT /v2/apps/{id}` for a new app, or with `partialUpdate=false`, which drops the old members. */
 export function replaceApp(id: string, document: unknown, cluster = EMPTY_CLUSTER): Result<App, MarathonError> {
   const path = canonicalPath(id)
   const old = cluster.apps.find((app) => app.id === path) ?? null
-  return catchRejection(() =>
-    validateAndNormalise(withDefaults(readBody(document, appUpdateDocument), path), old, cluster),
-  )
+  return catchRejection(() => validateAndNormalise(withDefaults(readUpdate(document), path), old, cluster))
 }
 
 /**
@@ -94,9 +98,7 @@ export function replaceApp(id: string, document: unknown, cluster = EMPTY_CLUSTE
  * present ones (a container, a list) are replaced as a whole, never merged.
  */
 export function mergeAppUpdate(app: App, document: unknown, cluster = EMPTY_CLUSTER): Result<App, MarathonError> {
-  return catchRejection(() =>
-    validateAndNormalise(applyUpdate(app, readBody(document, appUpdateDocument)), app, cluster),
-  )
+  return catchRejection(() => validateAndNormalise(applyUpdate(app, readUpdate(document)), app, cluster))
 }
 
 export interface Answer {

@@ -3,11 +3,8 @@
  *
  * The simulation knows an agent by its id, such as `agent-1`, and puts that id into the `hostname` of the agent's
  * `Site` (its host, zone and attributes). A scenario may also give the agent a real host name, such as `10.0.0.7`.
- * `Hosts` maps ids to these names. A constraint can select the agent in both ways:
- * - `hostname LIKE 10.*` matches a real host name, so it is checked against the real host names.
- * - `hostname IS agent-1` matches only an id, so it is checked against the ids. Older scenarios rely on this.
+ * `Hosts` maps ids to these names. Constraints see only the host name, as in Marathon.
  */
-import { getOrAdd } from '#base/collections.ts'
 import { fieldAttribute, meetsConstraint, type PreparedConstraint, type Site } from './constraints.ts'
 import type { Hosts } from './hostnames.ts'
 
@@ -32,16 +29,11 @@ function matchesValue(constraint: PreparedConstraint, hostname: string): boolean
   return constraint.operator === 'UNLIKE' ? !isMet : isMet
 }
 
-const AGENT_ID_CACHE = new WeakMap<Hosts, Map<string, string | null>>()
-
 /** If the constraint's value matches no real host name but an agent's id, returns that id. Otherwise null. */
 export function agentIdUsedAsHostname(constraint: PreparedConstraint, hosts: Hosts): string | null {
   if (hosts.size === 0 || !selectsHosts(constraint)) return null
-  const cache = getOrAdd(AGENT_ID_CACHE, hosts, () => new Map<string, string | null>())
-  return getOrAdd(cache, `${constraint.operator} ${constraint.value}`, () => {
-    if ([...hosts.values()].some((hostname) => matchesValue(constraint, hostname))) return null
-    return [...hosts.keys()].find((agentId) => matchesValue(constraint, agentId)) ?? null
-  })
+  if ([...hosts.values()].some((hostname) => matchesValue(constraint, hostname))) return null
+  return [...hosts.keys()].find((agentId) => matchesValue(constraint, agentId)) ?? null
 }
 
 /** The distinct values that agents have for the field of a constraint. */
@@ -57,11 +49,7 @@ export function unmetConstraints(
   instances: number,
 ): readonly PreparedConstraint[] {
   return constraints.filter((constraint) => {
-    const needsRealHostnames =
-      hosts !== undefined &&
-      hosts.size > 0 &&
-      isHostnameField(constraint.field) &&
-      agentIdUsedAsHostname(constraint, hosts) === null
+    const needsRealHostnames = hosts !== undefined && hosts.size > 0 && isHostnameField(constraint.field)
     if (!needsRealHostnames) return !meetsConstraint(constraint, site, placed, instances)
     // A constraint that selects hosts ignores the other instances, so converting them would only cost time.
     const others = selectsHosts(constraint) ? [] : placed.map((other) => withRealHostname(other, hosts))

@@ -5,6 +5,7 @@
 import { conversionFailure } from './errors.ts'
 import { canonicalPath } from './ids.ts'
 import type {
+  App,
   Artifact,
   Container,
   HealthCheck,
@@ -74,6 +75,12 @@ export function migrate(app: RawApp, defaultRole: string): CanonicalApp {
 /** Whether the check probes a port, but does not say which. */
 export function lacksPort({ protocol, port, portIndex }: HealthCheck): boolean {
   return protocol !== 'COMMAND' && port === null && portIndex === null
+}
+
+/** Whether Marathon's own check goes to a port of the agent that is not mapped to the container. */
+export function isPortUnmapped(app: App, check: HealthCheck, hostPorts: readonly (number | null)[]): boolean {
+  if (isMesosLevel(check) || check.port === null || hostPorts.includes(check.port)) return false
+  return app.networks.some(({ mode }) => mode === 'container/bridge')
 }
 
 export function withDefaultPortIndex(check: HealthCheck): HealthCheck {

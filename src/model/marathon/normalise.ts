@@ -24,8 +24,9 @@ export function normalise(app: CanonicalApp, settings: Settings): App {
   const networks = withNetworkDefaults(app.networks, settings)
   const usesHostNetwork = isHostMode(networks)
   const isResident = hasVolumes(app, 'persistent')
+  const { residency: _residency, ...stored } = app
   return {
-    ...app,
+    ...stored,
     networks,
     container: completeContainer(app.container, networks),
     portDefinitions: usesHostNetwork ? (app.portDefinitions ?? []) : [],

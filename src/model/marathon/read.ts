@@ -144,7 +144,7 @@ export const time: Reader<string> = (value, at, errors) =>
 
 const pathId = text({ min: 1, pattern: matchesPathSchema })
 
-/** The field `residency` has no effect any more; only its type is checked. */
+/** Turns on the validation rules for resident apps, and is then dropped. */
 const residency = object({
   relaunchEscalationTimeoutSeconds: optional(seconds),
   taskLostBehavior: optional(enumValue('WAIT_FOREVER', 'RELAUNCH_AFTER_TIMEOUT')),
@@ -196,15 +196,11 @@ const APP_FIELDS = {
 }
 
 /** Parses a partial document, in which every field may be absent. */
-export const appUpdateDocument = converted(
-  object({ id: optional(pathId), ...APP_FIELDS }),
-  ({ residency: _residency, ...rest }) => rest,
-)
+export const appUpdateDocument = object({ id: optional(pathId), ...APP_FIELDS })
 
 /** Parses a complete document: `id` is required, and absent fields get their defaults. */
-export const appDocument: Reader<RawApp> = converted(
-  object({ id: pathId, ...APP_FIELDS }),
-  ({ residency: _residency, ...rest }) => withDefaults(rest, rest.id),
+export const appDocument: Reader<RawApp> = converted(object({ id: pathId, ...APP_FIELDS }), (app) =>
+  withDefaults(app, app.id),
 )
 
 /** An absent field keeps the group's current value, or is empty for a new group. Source: group.raml, GroupUpdate. */

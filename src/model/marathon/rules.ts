@@ -141,7 +141,7 @@ function checkRoles(app: CanonicalApp, validRoles: readonly string[], errors: Va
   const path = '/acceptedResourceRoles'
   errors.require(app.acceptedResourceRoles.length > 0, path, 'must not be empty')
   errors.require(
-    !hasVolumes(app, 'persistent') || app.acceptedResourceRoles.join() === '*',
+    !followsResidentRules(app) || app.acceptedResourceRoles.join() === '*',
     path,
     'A resident app must have `acceptedResourceRoles = ["*"]`.',
   )
@@ -194,12 +194,17 @@ function checkUpgrade(app: CanonicalApp, errors: ValidationErrors): void {
   const requireZero = (value: number, name: string) =>
     errors.require(value === 0, `/upgradeStrategy/${name}`, `got ${javaDouble(value)}, expected 0.0`)
   if (isSingleInstance) requireZero(minimumHealthCapacity, 'minimumHealthCapacity')
-  if (isSingleInstance || hasVolumes(app, 'persistent')) requireZero(maximumOverCapacity, 'maximumOverCapacity')
+  if (isSingleInstance || followsResidentRules(app)) requireZero(maximumOverCapacity, 'maximumOverCapacity')
+}
+
+/** A persistent volume implies `residency`. Source: AppNormalization.scala, forDeprecated. */
+function followsResidentRules(app: CanonicalApp): boolean {
+  return app.residency !== null || hasVolumes(app, 'persistent')
 }
 
 function checkResident(app: CanonicalApp, errors: ValidationErrors): void {
   const hasUnreachableStrategy = app.unreachableStrategy !== null && app.unreachableStrategy !== 'disabled'
-  const isConflict = hasVolumes(app, 'persistent') && hasUnreachableStrategy
+  const isConflict = followsResidentRules(app) && hasUnreachableStrategy
   errors.require(!isConflict, '/', 'unreachableStrategy must be disabled for resident tasks')
 }
 

@@ -34,7 +34,7 @@ export type AppUpdate = Readonly<Read<typeof app.appUpdateDocument>>
 export type RawApp = ReturnType<typeof app.withDefaults>
 
 /** The app as Marathon stores it. Source: AppDefinition.scala. */
-export interface App extends Omit<RawApp, 'container' | 'ports' | 'ipAddress' | 'uris' | 'version'> {
+export interface App extends Omit<RawApp, 'container' | 'ports' | 'ipAddress' | 'uris' | 'version' | 'residency'> {
   /** Only in the run spec of a pod (`pod.ts`). */
   readonly pod?: Pod
   readonly role: string

@@ -4,7 +4,7 @@
  */
 import { sameJson } from '#base/json.ts'
 import { type ValidationErrors, notValidAt, refusal, Rejection, validate } from './errors.ts'
-import { hasVolumes, isHostMode, migrate, canonicalContainer, withDefaultPortIndex } from './migrate.ts'
+import { hasVolumes, isHostMode, migrate, canonicalContainer } from './migrate.ts'
 import { withDefaults } from './read.ts'
 import { checkDeprecated } from './rulesDeprecated.ts'
 import { hostPorts } from './task.ts'
@@ -36,6 +36,7 @@ export function applyUpdate(app: App, update: AppUpdate): RawApp {
   return {
     ...app,
     ...given,
+    residency: update.residency,
     id: app.id,
     networks: setsNetworks ? networks : app.networks,
     fetch: update.fetch === null && update.uris === null ? app.fetch : fetch,
@@ -74,8 +75,7 @@ export function isConfigChange(from: App, to: App): boolean {
  * its constraints and accepted roles are sets. Source: PodDefinition.scala, isUpgrade.
  */
 function configOf(app: App): object {
-  // Any update fills in a missing `portIndex`. That changes nothing: as documented, such a check uses the first port.
-  if (!app.pod) return { ...app, instances: 0, healthChecks: app.healthChecks.map(withDefaultPortIndex) }
+  if (!app.pod) return { ...app, instances: 0 }
   const { executorResources: _resources, legacySharedCgroups: _cgroups, scheduling, ...rest } = app.pod
   const { backoff, upgrade, placement } = scheduling
   const constraints = placement.constraints.map((constraint) => JSON.stringify(constraint)).sort()

@@ -45,6 +45,8 @@ export interface Probe {
   readonly port: number | null
   /** Id of the waiting check; the task returns it in its answer. */
   readonly check: string
+  /** Set if `port` is a port of the host that is not mapped to the task. */
+  readonly unmapped?: true
 }
 
 /** A task's answer to a probe. */

@@ -7,7 +7,7 @@ import { type CodedError, coded } from '../errors/coded.ts'
 type Attributes = Readonly<Record<string, string>>
 
 /** The entries of the flag, without empty ones. */
-export const entriesOfFlag = (text: string): readonly string[] => text.split(/;|\r?\n/).filter((entry) => entry !== '')
+const entriesOfFlag = (text: string): readonly string[] => text.split(/;|\r?\n/).filter((entry) => entry !== '')
 
 /**
  * Names and values as they are written, with their spaces. A value may contain colons. A name may not repeat, because
@@ -16,7 +16,10 @@ export const entriesOfFlag = (text: string): readonly string[] => text.split(/;|
 export function splitAttributes(text: string): Result<Attributes, CodedError> {
   const attributes = new Map<string, string>()
   for (const entry of entriesOfFlag(text)) {
-    if (entry.trim() === '') continue
+    if (entry.trim() === '') {
+      attributes.set(entry, '') // The agent refuses to start with an entry of only spaces.
+      continue
+    }
     const [name = '', value = ''] = entry.split(/:(.*)/s, 2)
     if (!name.trim() || !value.trim() || attributes.has(name)) return err(coded('badAttributes'))
     attributes.set(name, value)

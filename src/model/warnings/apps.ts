@@ -18,7 +18,7 @@ import {
   type LocatedDefinition,
   submittedDefinitions,
 } from '../import/members.ts'
-import { type ClusterView, emptyClusterOf, mergeAppUpdate } from '../marathon/answer.ts'
+import { type ClusterView, emptyClusterOf, mergeAppUpdate, replaceApp } from '../marathon/answer.ts'
 import { type Hosts, hostnamesAt } from '../marathon/hostnames.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { withinInstanceLimits } from '../marathon/instanceLimits.ts'
@@ -205,7 +205,7 @@ function skippedStepsOf(app: JsonDocument): SkippedSteps {
 function* updateWarnings(update: JsonDocument, marathon: Marathon, isPartial = true): Warnings {
   const { settings, hosts, apps } = marathon
   const old = apps.get(idOf(update))
-  const updated = old && isPartial ? mergeAppUpdate(old, update, settings) : parseRunSpec(update, settings)
+  const updated = old && isPartial ? mergeAppUpdate(old, update, settings) : replaceApp(idOf(update), update, settings)
   if (updated.ok) apps.set(idOf(update), updated.value)
   const warnings = definitionWarnings(update, updated.ok ? updated.value : null)
   yield* old ? withChangeWarnings(forExistingApp(warnings), old, marathon) : warnings

@@ -1,7 +1,7 @@
 /** Warns of attributes that a real agent would read differently from how they are written, or would not start with. */
 import { asList, asObject, fieldOf } from '#base/json.ts'
-import { formatRanges, parseAttributeValue, valueInMesos } from '../attributes.ts'
-import { entriesOfFlag, splitAttributes } from '../scenario/attributesFlag.ts'
+import { formatRanges, parseAttributeValue, refusedAttribute, valueInMesos } from '../attributes.ts'
+import { splitAttributes } from '../scenario/attributesFlag.ts'
 import { childPath } from '../scenario/read.ts'
 import { warning, type Warning } from './warning.ts'
 
@@ -28,9 +28,10 @@ function* objectWarnings(path: string, attributes: unknown): Generator<Warning> 
   for (const [name, given] of Object.entries(asObject(attributes) ?? {})) {
     const [value, at] = [String(given), childPath(path, name)]
     const inMesos = valueInMesos(value)
-    if (name !== name.trim()) yield warning('attributeName', at, { name, trimmed: name.trim() })
-    if (inMesos === null) yield warning('attributeRefused', at, { entry: `${name}:${value}` })
-    else if (isChanged(value, inMesos)) yield warning('attributeDiffers', at, { value, inMesos })
+    if (name.trim() !== '' && name !== name.trim()) yield warning('attributeName', at, { name, trimmed: name.trim() })
+    const entry = refusedAttribute({ [name]: value })
+    if (entry !== null) yield warning('attributeRefused', at, { entry })
+    if (inMesos !== null && isChanged(value, inMesos)) yield warning('attributeDiffers', at, { value, inMesos })
   }
 }
 
@@ -42,7 +43,6 @@ export function attributeWarnings(document: unknown): readonly Warning[] {
 function* flagWarnings(path: string, flag: string): Generator<Warning> {
   const written = splitAttributes(flag)
   if (!written.ok) return
-  for (const entry of entriesOfFlag(flag)) if (entry.trim() === '') yield warning('attributeRefused', path, { entry })
   for (const [name, value] of Object.entries(written.value)) {
     const inMesos = valueInMesos(value)
     if (inMesos !== null && isChanged(value, inMesos)) yield warning('attributeChanged', path, { name, value, inMesos })

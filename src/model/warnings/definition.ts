@@ -8,7 +8,7 @@ import { DCOS_ROLE } from '../import/dcos.ts'
 import type { LocatedDefinition } from '../import/members.ts'
 import { IMAGE_PLACEHOLDER } from '../import/placeholders.ts'
 import { canonicalPath, groupsAbove, topLevelGroup } from '../marathon/ids.ts'
-import { hasVolumes, isHostMode, isMesosLevel, lacksPort } from '../marathon/migrate.ts'
+import { hasVolumes, isHostMode, isPortUnmapped, lacksPort } from '../marathon/migrate.ts'
 import { type ReleaseBug, releaseBugs } from '../marathon/releaseBugs.ts'
 import { servicePortOnly } from '../marathon/servicePorts.ts'
 import type { App } from '../marathon/shape.ts'
@@ -41,14 +41,16 @@ const PORT_MAPPING_PATHS = [
   ['container', 'docker', 'portMappings'],
 ]
 
+/** An app that lists no ports gets one of 0. */
+function writtenPorts({ ports, portDefinitions }: JsonDocument): readonly unknown[] {
+  return portDefinitions ? asObjects(portDefinitions).map(({ port }) => port ?? 0) : asList(ports ?? [0])
+}
+
 /** Source: AppNormalization.scala, maybeDropPortMappings; PortsMatcher.scala, createPortsResources. */
 function* portWarnings(document: JsonDocument, app: App): Generator<Warning> {
-  // The app seems to listen on its fixed service port, while its health check probes the random host port.
-  const servicePort = servicePortOnly(app)
+  // The app seems to listen on its fixed service port, while the task gets a random host port.
+  const servicePort = servicePortOnly(app, writtenPorts(document))
   if (servicePort !== null) yield warning('servicePort', '', { port: String(servicePort) })
-  // Marathon fills in the index only if the app declares ports. Source: AppNormalization.scala, forDeprecated.
-  if (app.healthChecks.some(lacksPort) && 'healthChecks' in document)
-    yield warning('checkWithoutPort', pointer('healthChecks', app.healthChecks.findIndex(lacksPort)))
   const keys = PORT_MAPPING_PATHS.find((path) => asObjects(valueAt(document, path)).length > 0)
   if (!keys) return
   const port = repeatedHostPort(app)
@@ -73,22 +75,26 @@ function* healthCheckWarnings(document: JsonDocument): Generator<Warning> {
 
 /** Marathon replaces a port of 0 by a service port, which `requirePorts` then demands. Source: PortsMatcher.scala. */
 export function requiredPortWarnings(document: JsonDocument): readonly Warning[] {
-  const { requirePorts, ports, portDefinitions, networks } = document
+  const { requirePorts, networks } = document
   const dockerNetwork = valueAt(document, ['container', 'docker', 'network']) ?? 'HOST'
   const usesHostNetwork = dockerNetwork === 'HOST' && asObjects(networks).every(({ mode }) => mode === 'host')
-  // An app that lists no ports gets one of 0.
-  const numbers = portDefinitions ? asObjects(portDefinitions).map(({ port }) => port ?? 0) : asList(ports ?? [0])
-  return requirePorts === true && usesHostNetwork && numbers.includes(0)
+  return requirePorts === true && usesHostNetwork && writtenPorts(document).includes(0)
     ? [warning('requiredPortZero', '/requirePorts')]
     : []
 }
 
-/** In bridge mode Marathon probes the agent's address, not the container's. Source: NetworkInfo.scala; HealthCheck.scala. */
-function* unmappedCheckWarnings(document: JsonDocument, app: App): Generator<Warning> {
-  if (!('healthChecks' in document) || !app.networks.some(({ mode }) => mode === 'container/bridge')) return
+/**
+ * Warns of health checks that cannot reach their port. Marathon fills in a missing `portIndex` only if the app declares
+ * ports, and in bridge mode it probes the agent's address, not the container's.
+ * Source: AppNormalization.scala, forDeprecated; NetworkInfo.scala; HealthCheck.scala.
+ */
+export function* checkPortWarnings(document: JsonDocument, app: App): Generator<Warning> {
+  if (!('healthChecks' in document)) return
+  if (app.healthChecks.some(lacksPort))
+    yield warning('checkWithoutPort', pointer('healthChecks', app.healthChecks.findIndex(lacksPort)))
   for (const [k, check] of app.healthChecks.entries()) {
     const { port, protocol } = check
-    if (isMesosLevel(check) || port === null || hostPorts(app).includes(port)) continue
+    if (!isPortUnmapped(app, check, hostPorts(app))) continue
     const index = Math.max(
       0,
       app.container?.portMappings?.findIndex(({ containerPort }) => containerPort === port) ?? 0,
@@ -171,7 +177,7 @@ function* realClusterWarnings(document: JsonDocument, app: App): Generator<Warni
 export function definitionWarnings(document: JsonDocument, app: App | null): readonly Warning[] {
   return [
     ...(app
-      ? [...portWarnings(document, app), ...unmappedCheckWarnings(document, app), ...groupRoleWarnings(document, app)]
+      ? [...portWarnings(document, app), ...checkPortWarnings(document, app), ...groupRoleWarnings(document, app)]
       : []),
     ...imageWarnings(document),
     ...requiredPortWarnings(document),

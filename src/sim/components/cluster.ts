@@ -2,6 +2,7 @@
  * Lists the components that every simulated cluster needs (`CORE`), and the processes that start with a scenario. Rarer
  * components and actions are in `parts/`, so that the page can load them on demand.
  */
+import { refusedAttribute } from '#model/attributes.ts'
 import { messageEntry } from '#model/messages/index.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { ClusterDefinition, Definition, ProcessPlan } from '../kernel/definition.ts'
@@ -28,7 +29,9 @@ const DEFINITIONS: readonly Definition[] = [
 type ScheduledProcess = ProcessPlan & { readonly startAtMs: number }
 
 function boot(scenario: Scenario): readonly ScheduledProcess[] {
-  const agents = scenario.agents.map((spec) => ({ ...agentProcess(spec), startAtMs: spec.startAtMs }))
+  const agents = scenario.agents
+    .filter(({ attributes }) => refusedAttribute(attributes) === null)
+    .map((spec) => ({ ...agentProcess(spec), startAtMs: spec.startAtMs }))
   const frameworks = scenario.frameworks.flatMap((spec): readonly ScheduledProcess[] => {
     const plan = frameworkProcess(spec)
     return plan ? [{ ...plan, startAtMs: spec.startAtMs }] : []

@@ -17,7 +17,7 @@ import { appStatusText } from '../panels/inspect/apps/statusLine.ts'
 import { userOf, WEB } from './user.fixture.ts'
 
 const framework = 'marathon'
-const CHECKED = { healthChecks: [{ protocol: 'HTTP', intervalSeconds: 2, gracePeriodSeconds: 3000 }] }
+const CHECKED = { healthChecks: [{ protocol: 'HTTP', portIndex: 0, intervalSeconds: 2, gracePeriodSeconds: 3000 }] }
 const breakVersion = { do: 'updateApp', framework, app: { id: '/web', env: { MESOSCOPE_HEALTHY_AFTER: 'never' } } }
 const link = (name: string) => ({ do: name, between: ['master', 'agent-1'] })
 

@@ -7,7 +7,14 @@ import { LOST_CHECKS, REASON_CHECKS } from './lostFacts.fixture.ts'
 import { SHORTFALL_CHECKS } from './shortfalls.fixture.ts'
 import { ENDED_CHECKS, INSTANCES_CHECKS } from './taskFacts.fixture.ts'
 
-const CHECK = { protocol: 'HTTP', intervalSeconds: 2, timeoutSeconds: 1, gracePeriodSeconds: 5, delaySeconds: 1 }
+const CHECK = {
+  protocol: 'HTTP',
+  portIndex: 0,
+  intervalSeconds: 2,
+  timeoutSeconds: 1,
+  gracePeriodSeconds: 5,
+  delaySeconds: 1,
+}
 
 describe.each([
   ['without', []],

@@ -53,7 +53,7 @@ function drawRun(seed: number) {
   const faultMs = nextInt(rng, 31_000, 38_000)
   const isRepaired = repair && (fault === 'crashScheduler' || chance(rng, 60))
   const lastMs = faultMs + (isRepaired ? pick(rng, [5000, 5000, 100_000]) : 0)
-  const check = { protocol: 'MESOS_HTTP', intervalSeconds: 5, timeoutSeconds: 2, gracePeriodSeconds: 30 }
+  const check = { protocol: 'MESOS_HTTP', portIndex: 0, intervalSeconds: 5, timeoutSeconds: 2, gracePeriodSeconds: 30 }
   const web = { id: '/web', cmd: 'serve', cpus: 1, instances: nextInt(rng, 1, 2), healthChecks: [check] }
   const actions = [
     submit(2000, { ...web, ...(chance(rng, fault === 'markAgentGone' ? 80 : 20) && RESIDENT) }),

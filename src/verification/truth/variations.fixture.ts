@@ -108,7 +108,7 @@ const WORKLOADS: readonly ((draft: Draft) => void)[] = [
       cmd: 'sleep 100000',
       cpus: pick(rng, [0.1, 9]),
       env: { MESOSCOPE_HEALTHY_AFTER: '15' },
-      healthChecks: [{ protocol: 'TCP' }],
+      healthChecks: [{ protocol: 'TCP', portIndex: 0 }],
     }
     act(0, 'submitGroup', {
       framework,
@@ -158,7 +158,7 @@ const WORKLOADS: readonly ((draft: Draft) => void)[] = [
       instances: 3,
       cpus: 0.1,
       constraints: [],
-      healthChecks: [{ protocol: 'TCP', intervalSeconds: 2 }],
+      healthChecks: [{ protocol: 'TCP', portIndex: 0, intervalSeconds: 2 }],
       upgradeStrategy: { minimumHealthCapacity: 1, maximumOverCapacity: 0 },
     })
     act(0, 'updateApp', { framework, app: { id: app['id'], env: { MESOSCOPE_HEALTHY_AFTER: '10' } }, force: true })

@@ -12,7 +12,14 @@ const app = (atMs: number, more: object = {}) => submit(atMs, { id: '/web', cpus
 const unhealthy = { env: { MESOSCOPE_HEALTHY_AFTER: 'never' } }
 const checked = {
   healthChecks: [
-    { protocol: 'HTTP', gracePeriodSeconds: 10, intervalSeconds: 5, timeoutSeconds: 2, maxConsecutiveFailures: 0 },
+    {
+      protocol: 'HTTP',
+      portIndex: 0,
+      gracePeriodSeconds: 10,
+      intervalSeconds: 5,
+      timeoutSeconds: 2,
+      maxConsecutiveFailures: 0,
+    },
   ],
 }
 const ready = {

@@ -19,7 +19,14 @@ const volume = {
 const checked = (healthyAfter: string) => ({
   env: { MESOSCOPE_HEALTHY_AFTER: healthyAfter },
   healthChecks: [
-    { protocol: 'HTTP', gracePeriodSeconds: 10, intervalSeconds: 5, timeoutSeconds: 2, maxConsecutiveFailures: 3 },
+    {
+      protocol: 'HTTP',
+      portIndex: 0,
+      gracePeriodSeconds: 10,
+      intervalSeconds: 5,
+      timeoutSeconds: 2,
+      maxConsecutiveFailures: 3,
+    },
   ],
 })
 const DISKS = 'cpus:4;mem:4096;disk:10000'

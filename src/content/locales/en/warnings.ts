@@ -9,7 +9,7 @@ export default {
   'warning.attributeChanged': 'Mesos reads the value "{value}" of {name} as "{inMesos}", and constraints see only that',
   'warning.attributeDiffers': 'a real agent reads "{value}" as "{inMesos}", and constraints see only that',
   'warning.attributeRefused':
-    'a real agent refuses to start with the attribute "{entry}". Write a name and a number, ranges such as [1-10], or text without brackets',
+    'the agent refuses to start with the attribute "{entry}". Write a name and a number, ranges such as [1-10], or text without brackets',
   'warning.attributeName':
     'Mesos keeps the space in the name "{name}", so a constraint on "{trimmed}" does not find this attribute; remove the space',
   'warning.unknownAgent': 'there is no agent "{id}"',
@@ -23,9 +23,9 @@ export default {
   'warning.unknownVariable': 'Mesoscope knows no variable {name}',
   'warning.badVariable': 'this value of {name} is ignored; valid values look like {examples}',
   'warning.pinnedToId':
-    'names the agent "{id}" by its id. That works here, but a real Marathon compares the host name and lets the app wait: write "{hostname}"',
+    'names the agent "{id}" by its id, but Marathon compares the host name, so the constraint never matches that agent; write "{hostname}"',
   'warning.servicePort':
-    'with host networking and without "requirePorts": true, {port} is only a service port: the task gets a random host port, and health checks go to that one',
+    'with host networking and without "requirePorts": true, {port} is only a service port: the task gets a random host port, and clients and health checks go to that one; set "requirePorts", or listen on $PORT0',
   'warning.portMappedTwice':
     'host port {port} is mapped twice, so the master rejects every task; for both protocols write one mapping with "protocol": "udp,tcp"',
   'warning.mappingsDropped':
@@ -33,10 +33,9 @@ export default {
   'warning.unknownDependency': 'no app or group here has the id "{id}", so Marathon ignores this dependency',
   'warning.dependencyOnApp':
     'Marathon ignores this dependency: "{id}" is an app, and a group can depend only on groups',
-  'warning.checkWithoutPort':
-    'the check names no port. Here it uses the first one, but on a real Marathon it never passes; add "portIndex": 0',
+  'warning.checkWithoutPort': 'the check names no port, so it never passes; add "portIndex": 0',
   'warning.checkPortUnmapped':
-    'in bridge mode, Marathon connects to port {port} of the agent, which is not mapped to the container. The check passes here, but fails on a real cluster; replace "port" with "portIndex": {index}, or use the protocol MESOS_{protocol}',
+    'in bridge mode, Marathon connects to port {port} of the agent, which is not mapped to the container, so the check fails; replace "port" with "portIndex": {index}, or use the protocol MESOS_{protocol}',
   'warning.customExecutor':
     'a real cluster starts this program as the executor, with the app’s command as its arguments. Here the built-in executor runs the command',
   'warning.groupBy':

@@ -20,6 +20,7 @@ export default {
   'refusal.badWeight': '权重必须大于 0',
   'refusal.agentExists': '{agent} 已存在',
   'refusal.noAgent': '没有代理节点 {agent}',
+  'refusal.attributeRefused': '{agent} 无法启动：Mesos 不接受它的属性 "{entry}"',
   'refusal.agentResourcesChanged': '{agent} 无法启动：资源变化后，它必须作为新节点注册，或先重启主机',
   'refusal.agentBelowReservations': '{agent} 无法启动：新的资源不足以容纳它的预留（{reserved}）',
   'refusal.poweredOff': '{agent} 已断电',

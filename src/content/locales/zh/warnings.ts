@@ -8,7 +8,7 @@ export default {
   'warning.attributeChanged': 'Mesos 把 {name} 的值 "{value}" 读作 "{inMesos}"，约束只能看到后者',
   'warning.attributeDiffers': '真实的代理节点会把 "{value}" 读作 "{inMesos}"，约束只能看到后者',
   'warning.attributeRefused':
-    '真实的代理节点遇到属性 "{entry}" 会拒绝启动。属性要有名称，值应为数字、[1-10] 这样的范围，或不含括号的文本',
+    '代理节点遇到属性 "{entry}" 会拒绝启动。属性要有名称，值应为数字、[1-10] 这样的范围，或不含括号的文本',
   'warning.attributeName': 'Mesos 会保留名称 "{name}" 中的空格，因此针对 "{trimmed}" 的约束找不到这个属性；请去掉空格',
   'warning.unknownAgent': '没有名为 "{id}" 的代理节点',
   'warning.unknownMessage': '没有名为 "{name}" 的消息，此操作没有作用',
@@ -21,19 +21,18 @@ export default {
   'warning.unknownVariable': 'Mesoscope 不认识变量 {name}',
   'warning.badVariable': '{name} 的这个值会被忽略；有效值形如 {examples}',
   'warning.pinnedToId':
-    '用标识 "{id}" 指定代理节点。这里仍然有效，但真实的 Marathon 比较的是主机名，应用会一直等待：请写 "{hostname}"',
+    '用标识 "{id}" 指定代理节点，但 Marathon 比较的是主机名，所以约束永远匹配不到该节点；请写 "{hostname}"',
   'warning.servicePort':
-    '使用主机网络且未设置 "requirePorts": true 时，{port} 只是服务端口：任务得到的是随机的主机端口，健康检查也会发往那个端口',
+    '使用主机网络且未设置 "requirePorts": true 时，{port} 只是服务端口：任务得到的是随机的主机端口，客户端和健康检查都会访问那个端口；请设置 "requirePorts"，或监听 $PORT0',
   'warning.portMappedTwice':
     '主机端口 {port} 被映射了两次，管理节点会拒绝每个任务；要同时使用两种协议，请只写一个映射并设置 "protocol": "udp,tcp"',
   'warning.mappingsDropped':
     '使用主机网络时 Marathon 会删除端口映射；要保留它们，请把主机网络改为 "networks": [{"mode": "container/bridge"}]',
   'warning.unknownDependency': '这里没有 ID 为 "{id}" 的应用或组，而 Marathon 会忽略不存在的依赖',
   'warning.dependencyOnApp': 'Marathon 会忽略此依赖："{id}" 是应用，而组只能依赖组',
-  'warning.checkWithoutPort':
-    '这个检查没有指定端口。这里会使用第一个端口，但在真实的 Marathon 上它永远不会通过；请加上 "portIndex": 0',
+  'warning.checkWithoutPort': '这个检查没有指定端口，所以永远不会通过；请加上 "portIndex": 0',
   'warning.checkPortUnmapped':
-    '桥接模式下，Marathon 连接的是代理节点的端口 {port}，而它没有映射到容器。这个检查在这里会通过，但在真实集群上会失败；请把 "port" 换成 "portIndex": {index}，或改用协议 MESOS_{protocol}',
+    '桥接模式下，Marathon 连接的是代理节点的端口 {port}，而它没有映射到容器，所以检查会失败；请把 "port" 换成 "portIndex": {index}，或改用协议 MESOS_{protocol}',
   'warning.customExecutor':
     '真实集群会把这个程序作为执行器启动，并把应用的命令作为它的参数。这里则由内置执行器运行命令',
   'warning.groupBy': '真实的 Marathon 1.11 找不到适合此应用的邀约；请为 GROUP_BY 写明取值的数量，例如 "3"',

@@ -26,7 +26,7 @@ const APPS = {
   failing: launchOf({ cmd: 'sleep 20; exit 1' }),
   http: launchOf({
     portDefinitions: [{ port: 0 }],
-    healthChecks: [{ protocol: 'HTTP', path: '/', intervalSeconds: 10 }],
+    healthChecks: [{ protocol: 'HTTP', portIndex: 0, path: '/', intervalSeconds: 10 }],
   }),
   pod: LAUNCHES.pod,
   process: LAUNCHES.process,

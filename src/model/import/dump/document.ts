@@ -10,13 +10,14 @@ import { CAPABILITIES } from '../../scenario/framework.ts'
 import { withExplicitPorts } from '../../scenario/leaves.ts'
 import { MAX_MS } from '../../scenario/shape.ts'
 import type { Notes } from '../note.ts'
+import { FIRST_SUBMIT_MS, submitOf } from '../submits.ts'
 import { countFailedTasks } from './failedTasks.ts'
 import { masterSettingsFromDump } from './flags.ts'
 import { allocateOnAgent, ROUNDING_ERROR_MILLI } from './freeResources.ts'
-import { marathonFlagsFor, savedOrGuessedApps } from './marathon.ts'
+import { type MarathonApps, marathonFlagsFor, savedOrGuessedApps } from './marathon.ts'
 import { UniqueIds } from './names.ts'
 import { type AgentDraft, type FrameworkDraft, placeTasksOf } from './placement.ts'
-import { appsByMarathon, type SavedApps, type MarathonResponses } from './savedApps.ts'
+import { appsByMarathon, type MarathonResponses } from './savedApps.ts'
 import type { DumpedCluster } from './read.ts'
 
 /** Data about the cluster from other documents. */
@@ -54,7 +55,15 @@ export function scenarioFromDump(cluster: DumpedCluster, extras: SupplementaryDa
   const savedApps = appsByMarathon(cluster.frameworks, extras, notes)
   for (const { dumped, id } of agents)
     if (scalarMilli(dumped.total, 'cpus') === 0 || scalarMilli(dumped.total, 'mem') === 0) notes.add('emptyAgent', id)
-  const frameworkDocuments = frameworks.map((draft) => frameworkDocument(draft, savedApps.get(draft.dumped), notes))
+  const frameworkDocuments: FrameworkDocument[] = []
+  for (const draft of frameworks) {
+    const saved = savedApps.get(draft.dumped)
+    const definitions = saved ? savedOrGuessedApps(draft.tasks, saved, draft.role, notes) : null
+    frameworkDocuments.push(frameworkDocument(draft, definitions, notes))
+    // Submitting a refused app keeps it in the scenario, so that the run shows the refusal and `explain` can fix it.
+    for (const app of definitions?.refused ?? [])
+      actions.push({ atMs: FIRST_SUBMIT_MS, framework: draft.id, ...submitOf(app) })
+  }
   const hasOwnerlessTasks = agents.some(({ tasks }) => tasks.some((task) => task.framework === unknownOwner.id))
   return {
     version: 1,
@@ -100,13 +109,13 @@ function agentDocument({ dumped, id, tasks, executors }: AgentDraft): AgentDocum
   }
 }
 
-/** `savedApps`: undefined if the framework is no Marathon. */
-function frameworkDocument(draft: FrameworkDraft, savedApps: SavedApps | undefined, notes: Notes): FrameworkDocument {
+/** `definitions`: null if the framework is no Marathon. */
+function frameworkDocument(draft: FrameworkDraft, definitions: MarathonApps | null, notes: Notes): FrameworkDocument {
   const { dumped: framework, id, role, tasks } = draft
   const { name, roles, active } = framework
   const failoverTimeoutMs = Math.min(MAX_MS, Math.round(framework.failoverTimeoutMs))
   const singleRole = role === '*' ? {} : { role }
-  const apps = savedApps ? savedOrGuessedApps(tasks, savedApps, role, notes) : null
+  const apps = definitions?.apps ?? null
   const failedTasks = countFailedTasks(framework, apps, notes)
   const common = {
     id,

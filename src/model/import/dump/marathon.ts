@@ -15,19 +15,26 @@ import { appErrorsOf } from '../validateApps.ts'
 import type { Notes } from '../note.ts'
 import type { PlacedTask } from './placement.ts'
 
-/** Documents for the apps and pods of all tasks, and for saved ones without tasks. */
+export interface MarathonApps {
+  /** Documents for the apps and pods of all tasks, and for saved ones without tasks. */
+  readonly apps: readonly JsonDocument[]
+  /** The saved apps and pods without tasks that Marathon refuses. */
+  readonly refused: readonly JsonDocument[]
+}
+
 export function savedOrGuessedApps(
   tasks: readonly PlacedTask[],
   saved: ReadonlyMap<string, JsonDocument>,
   role: string,
   notes: Notes,
-): readonly JsonDocument[] {
+): MarathonApps {
   const tasksByApp = new Map<string, PlacedTask[]>()
   for (const placed of tasks) {
     const id = (parseTaskId(placed.task.id) ?? parsePodTaskId(placed.task.id))?.app
     if (id !== undefined) pushTo(tasksByApp, id, placed)
   }
   const apps: JsonDocument[] = []
+  const refused: JsonDocument[] = []
   const cluster = { ...EMPTY_CLUSTER, defaultRole: role, features: new Set(DCOS_FEATURES) }
   for (const [id, app] of saved) {
     const parsed = parseRunSpec(app, cluster)
@@ -36,6 +43,7 @@ export function savedOrGuessedApps(
       const [error] = appErrorsOf(parsed.error, app, cluster)
       const reason = [error?.path, error?.message].filter(Boolean).join(': ')
       notes.add(tasksByApp.has(id) ? 'appRefused' : 'appLeftOut', `${id} (${reason})`)
+      if (!tasksByApp.has(id)) refused.push(app)
     }
   }
   const acceptedIds = new Set(apps.map(({ id }) => canonicalPath(String(id))))
@@ -46,7 +54,7 @@ export function savedOrGuessedApps(
     // If the user has imported no definitions, all are guessed, which needs no warning for each.
     if (saved.size > 0) notes.add('appGuessed', id)
   }
-  return apps
+  return { apps, refused }
 }
 
 /** The flags with which a Marathon in this role accepts the apps: those of DC/OS, only its features, or none. */

@@ -170,13 +170,13 @@ const APP_MEMBERS = {
   ],
   killSelection: KILL_SELECTION,
   unreachableStrategy: UNREACHABLE,
+  residency: { taskLostBehavior: oneOf('WAIT_FOREVER', 'RELAUNCH_AFTER_TIMEOUT') },
   version: VERSION,
 } as const satisfies CompleteAllowlist<Marathon.RawApp>
 
 export const APP: Rule = {
   ...APP_MEMBERS,
   ...IMPORTED_STATUS,
-  residency: { taskLostBehavior: oneOf('WAIT_FOREVER', 'RELAUNCH_AFTER_TIMEOUT') },
 }
 
 const POD_CHECK: Allowlist<PodCheck> = {

@@ -2,6 +2,7 @@
  * Implements the scenario actions that a user applies to agents, executors and tasks, such as crashing an agent.
  * `whyNot` returns the reason why an action is impossible right now, or null; `perform` carries it out.
  */
+import { refusedAttribute } from '#model/attributes.ts'
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import { addedAgent } from '#model/scenario/action.ts'
 import type { ActionName, ActionOf, AgentSpec } from '#model/scenario/types.ts'
@@ -38,11 +39,19 @@ const LAUNCH_PHASES: Readonly<Record<string, string>> = {
   'registering.starting': 'preparing',
 }
 
+/** An agent exits at its start if it cannot parse an attribute. Source: attributes.cpp, parse. */
+function refuseAttributes({ id, attributes }: AgentSpec): ActionRefusal | null {
+  const entry = refusedAttribute(attributes)
+  return entry === null ? null : refuse('attributeRefused', { agent: id, entry })
+}
+
 const restartAgent: ActionDefinition<ActionOf<'restartAgent'>> = {
   whyNot: (api, { agent, resources, rebooted, newId }) => {
     const spec = specOf(api, agent)
     if (!spec) return refuse('noAgent', { agent })
     if (api.processUp(agent)) return refuse('alreadyRunning', { id: agent })
+    const badAttribute = refuseAttributes(spec)
+    if (badAttribute) return badAttribute
     const change = resourcesChange(api, spec, resources)
     if (!change?.needsNewId) return null
     const mayChangeResources = rebooted === true || newId === true || api.isPoweredOff(agent)
@@ -106,7 +115,10 @@ export const MESOS_TASK_ACTIONS = { ...PROCESS_ACTIONS, failTask: orFailLaunch(P
 
 export const AGENT_ACTIONS = {
   addAgent: {
-    whyNot: (api, { agent: { id } }) => (api.processUp(id) ? refuse('agentExists', { agent: id }) : null),
+    whyNot: (api, action) => {
+      const { id } = action.agent
+      return api.processUp(id) ? refuse('agentExists', { agent: id }) : refuseAttributes(addedAgent(action))
+    },
     perform: (api, action) => api.startProcess(agentProcess(addedAgent(action))),
   },
   powerOff: {

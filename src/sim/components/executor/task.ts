@@ -131,7 +131,8 @@ function noteFinishedContainer(api: TaskApi): void {
 /** Answers a scheduler's health or readiness check, which arrives over the network. */
 function answerProbe(api: TaskApi, event: Received<'task', 'GET {path}' | 'connect'>): void {
   const { healthy, ready } = api.context as TaskProcess
-  const { check } = event.body
+  const { check, unmapped } = event.body
+  if (unmapped) return api.send(event.from ?? '', 'refused', { check }) // Nothing listens on that port of the host.
   const isReadinessCheck = check.includes('/readiness:') // `check` is the id of the scheduler's machine that asks.
   const passes = isReadinessCheck ? ready : healthy
   const [success, failure] = event.type === 'connect' ? (['connected', 'refused'] as const) : (['200', '503'] as const)

@@ -2,7 +2,14 @@ import { describe, expect, it } from 'vitest'
 import type { Action } from '#model/scenario/document.ts'
 import { FOREVER, submit, runMarathon, type Story } from './marathon.fixture.ts'
 
-const CHECK = { protocol: 'HTTP', path: '/', gracePeriodSeconds: 8, intervalSeconds: 20, maxConsecutiveFailures: 3 }
+const CHECK = {
+  protocol: 'HTTP',
+  portIndex: 0,
+  path: '/',
+  gracePeriodSeconds: 8,
+  intervalSeconds: 20,
+  maxConsecutiveFailures: 3,
+}
 const APP = { id: '/web', ...FOREVER, healthChecks: [CHECK] }
 
 /** Runs a story in which the first task is unhealthy from a given time on. */

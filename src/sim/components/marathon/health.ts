@@ -3,6 +3,7 @@
  * Source: HealthCheckActor.scala, HealthCheckWorker.scala; docs/reference/marathon.md#health-check-evaluation.
  */
 import { must } from '#base/assert.ts'
+import { isPortUnmapped, lacksPort } from '#model/marathon/migrate.ts'
 import type { HealthCheck } from '#model/marathon/shape.ts'
 import { formatIso } from '#base/units.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
@@ -28,6 +29,8 @@ const FAILURE_CAUSES: Readonly<Record<string, string>> = {
   503: '503 Service Unavailable',
   refused: 'ConnectException: Connection refused (Connection refused)',
 }
+
+const NO_PORT_CAUSE = "UnsupportedOperationException: Health check failed: unable to get the task's effectivePort"
 
 export const healthMachine = setupMachine<typeof HEALTH_EFFECTS>().createMachine({
   id: 'health',
@@ -86,7 +89,13 @@ function probeAll(api: MarathonApi): void {
   for (const instance of instancesOf(api.data, entry.app)) {
     if (!instance.task || instance.condition !== 'Running' || instance.spec.version !== entry.version) continue
     const task = instance.task.id
-    const probe = { port: portOf(instance, entry.check), check: api.id }
+    if (lacksPort(entry.check)) {
+      noteAnswer(api, task, /* passed */ false)
+      recordProbeResult(api, task, { passed: false, cause: NO_PORT_CAUSE })
+      continue
+    }
+    const unmapped = isPortUnmapped(instance.spec.app, entry.check, instance.task.hostPorts)
+    const probe = { port: portOf(instance, entry.check), check: api.id, ...(unmapped ? { unmapped } : {}) }
     if (protocol === 'TCP') api.send(`task:${task}`, 'connect', { path: null, ...probe })
     else api.send(`task:${task}`, 'GET {path}', { path: path ?? '/', ...probe })
     const freeTimer = probeTimerNames(entry.check, task).find((name) => api.timerDueAt(name) === null)

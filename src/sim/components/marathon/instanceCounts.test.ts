@@ -9,7 +9,7 @@ const READY = {
 }
 const HEALTH = {
   portDefinitions: [{ port: 0 }],
-  healthChecks: [{ protocol: 'HTTP', intervalSeconds: 3, timeoutSeconds: 1 }],
+  healthChecks: [{ protocol: 'HTTP', portIndex: 0, intervalSeconds: 3, timeoutSeconds: 1 }],
 }
 
 function pointsOf(app: object) {

@@ -15,7 +15,12 @@ const parsed = parseScenario({
   agents: [1, 2].map((n) => ({ id: `agent-${n}`, resources: 'cpus:3;mem:2048;ports:[31000-31100]' })),
   frameworks: [{ id: 'marathon', kind: 'marathon' }],
   actions: [
-    submit(3000, { id: '/web', ...FOREVER, instances: 2, healthChecks: [{ intervalSeconds: 5, timeoutSeconds: 2 }] }),
+    submit(3000, {
+      id: '/web',
+      ...FOREVER,
+      instances: 2,
+      healthChecks: [{ portIndex: 0, intervalSeconds: 5, timeoutSeconds: 2 }],
+    }),
     submit(4000, { id: '/crash', cmd: 'exit 1', cpus: 0.5, mem: 32 }),
     { atMs: 14_000, do: 'updateApp', framework: 'marathon', app: { id: '/web', mem: 64 } },
     { atMs: 18_000, do: 'crashScheduler', framework: 'marathon' },

@@ -2,6 +2,7 @@
 import { NANOS_PER_SECOND } from '#base/units.ts'
 import type { CommandInfo, ContainerInfo, HealthCheckInfo, TaskInfo } from '#model/messages/objects.ts'
 import { mesosTaskName } from '#model/marathon/ids.ts'
+import { lacksPort } from '#model/marathon/migrate.ts'
 import type { App, HealthCheck } from '#model/marathon/shape.ts'
 import { environment } from '#model/marathon/task.ts'
 import { bindPorts, networkFields } from './networks.ts'
@@ -77,9 +78,12 @@ function containerInfo(app: App, hostPorts: readonly number[]): ContainerInfo | 
 
 const MESOS_CHECKS = { COMMAND: 'COMMAND', MESOS_HTTP: 'HTTP', MESOS_HTTPS: 'HTTP', MESOS_TCP: 'TCP' } as const
 
-/** The one health check that the executor performs, or null. Source: docs/reference/marathon.md#health-check-fields. */
+/**
+ * The one health check that the executor performs, or null. A check without a port is not sent to Mesos, so it never
+ * has a result. Source: HealthCheck.scala, toMesos; docs/reference/marathon.md#health-check-fields.
+ */
 export function mesosCheck(app: App): HealthCheck | null {
-  return app.healthChecks.find(({ protocol }) => protocol in MESOS_CHECKS) ?? null
+  return app.healthChecks.find((check) => check.protocol in MESOS_CHECKS && !lacksPort(check)) ?? null
 }
 
 export function healthCheckInfo(check: HealthCheck | null): HealthCheckInfo | null {

@@ -10,9 +10,10 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { TraceRecord } from '#model/trace/records.ts'
+import { scenarioWarnings } from '#model/warnings/scenario.ts'
 import { explainWithFixes } from '#analysis/why/explainWithFixes.ts'
 import { INCIDENTS } from './index.ts'
-import { GALLERY_LINKS } from './links.fixture.ts'
+import { GALLERY_LINKS, LINKS_WITHOUT_PORT_INDEX } from './links.fixture.ts'
 import { MOMENTS } from './moments.fixture.ts'
 import { cured, curedRun, shown, type Played } from './runs.fixture.ts'
 
@@ -108,6 +109,12 @@ describe('the gallery', () => {
       expect(link.length).toBeLessThan(2000)
     },
   )
+
+  it.each(LINKS_WITHOUT_PORT_INDEX)('the earlier link of $id ($run) opens with a warning', async ({ link }) => {
+    const { problems, scenario } = await decodeLink(link, inflate, () => undefined)
+    const warnings = scenarioWarnings(scenario.document, parseScenario(scenario.document).value, Infinity)
+    expect([problems, warnings.map(({ code }) => code)]).toEqual([[], ['checkWithoutPort']])
+  })
 
   it('has a kept link for each of its runs', () => {
     const kept = GALLERY_LINKS.map(({ id, run }) => `${id} ${run}`)

@@ -130,12 +130,12 @@ export const GALLERY_LINKS: readonly KeptLink[] = [
   {
     id: 'sick-watchman',
     run: 'shows',
-    link: '#/d/pZLPixMxFMf_leF7zuJ0phbNnmRBPCgs2FuZQzbz3AmdJEPy0oplbgqCV0ERwf_Ave_fo_bfkLS7tR61x_fI5_N-ZYMVhWi8g5wIsOGeIDcgB4l5R8Vase6scsVaxYI7KqLRy8I7gsCbDhLbj9-2n95tv7z99flm-_XDz-_vf9zeYhRQ1-Q4Qi42MC0knG8zpH1yDFkLBIo-BU0REnpIUU7PLVk5LR_PzgcfOMpFPSnL8qyuyrJsMDYCr4KytPZhuRcvjctqq4LizjuIfalDnBGl2Xi3f6_4RYTMOoHWQyKmK2v4yTDgyP23UQ1D3shO_CB2Pj_VNkexJxqKWVnmzJDiboWWLOSkeiRgXGTldvPNBDpSPXcXHem73ofg2WvfQ-LZfH4JgeugNF1SML59Sdq7NkI-zB6msFL9cY6NJZ_4kKoErHp94V0kndis6KkyfQq5dj024yjuZ5-Vf4bXiZ8bt4TAFfGa8s0Xx5Pni51N0JxAVyfR9TGdv8IBz9v8x97_g69O5HP_jUBybPqdYpoV428?v=1&at=2500&t=79001&n=KILL&k=4894edc9',
+    link: '#/d/pZLNihNBFIVfpTnrGqx0x6A1KxkQBYUBswu9qKm-M12kq6qpn2QwNLgQfAMd3AjKbHWt7zOReQupNMa41Czv5Z6vzj11N1iRD9pZiAlD1LEjiA3IQmDeUtGS7GJbqJbUknyxlqFwK_Kdkw01YHjdQuDu3Y_7D1_vP9_8_Ph2e_Nt--XN9tPt9v13DAzyimwMEIsNdAMB6xoCg3LJRoiKwVNwySsKEFB9CmJ6asiIKX88O-2dj0Esqgnn_KQqOec1hprh0ktDa-eXI3ipbUYb6WVsnQUbn9rXWSJV1M6O8zK-DBAZx9A4CIR0YXR80vc4YP9NlH2fg9mBH4TW5VFlchU6or6YcZ47fQq7JA0ZiEn5iEHbEKXd7TdjGPM8y3GOXnrvolOug8Cz-fwcDHnp57ahawjOcOWlonPy2jWvSDnbBIiHmRrJr2R32IvakEtx3yoZjLw-czaQSlGv6KnUXfLZSTXUw8B-JzHjf6JQKb7QdgmGC4pryoewOMwh_9_JBPUR6vIodXWozoexl-ds_9H7f-jLI_XZf82QbNTdDjHNiOEX?v=1&at=2500&t=79001&n=KILL&k=21435ad4',
   },
   {
     id: 'sick-watchman',
     run: 'cures',
-    link: '#/d/pZLPixMxFMf_leF7zmJmWotmT7IgHhQW7K3MIZt57oROkiF504plbgqCV0ERwf_Ave_fo_bfkLS7tR61x_fI5_N-ZYMVxWSDhyoF2HJHUBuQh8K8pWKt2bRO-2KtU8EtFcmaZRE8QeBNC4Xtx2_bT--2X97--nyz_frh5_f3P25vMQroa_KcoBYb2AYKPjQZMmHwDDURiJTCEA0lKJh-SGp67sipqXw8O-9D5KQWk1JKeTappJQ1xlrgVdSO1iEu9-Kl9VntdNTcBg-xL3WIM6IN2-D37zW_SFBZJ9AEKKThyll-0vc4cv9t1H2fN7ITP0htyE-Ny1HqiPpiJmXO9EPardCRgyqrRwLWJ9Z-N99MoCXdcXvRkrnrvY-BgwkdFJ7N55cQuI7a0CVFG5qXZIJvEtTD7GGKK90d59g6CgMfUpWA068vgk9kBrYreqptN8Rcu5RjPY7ifviZ_DO9Gfi59UsIXBGvKR99cTx6PtlZifoEujqJnhzT-S8c8LzOf-z9P_jqRD73XwsMnm23U0yzYvwN?v=1&at=2791&t=100000&n=healLink&k=54db3e93',
+    link: '#/d/pZLNihNBFIVfpTnrGqzuxKA1KxkQBYUBswu9qKm-M12kq6qpn2QwNLgQfAMd3AjKbHWt7zOReQupNMa41Czv5Z6vzj11N1iRD9pZiJIh6tgRxAZkITBvqWhJdrEtVEtqSb5Yy1C4FfnOyYYaMLxuIXD37sf9h6_3n29-fny7vfm2_fJm--l2-_47BgZ5RTYGiMUGuoGAdQ2BQblkI8SEwVNwySsKEFB9CmJ6asiIKX88O-2dj0EsJiXn_GRScc5rDDXDpZeG1s4vR_BS24w20svYOgs2PrWvs0SqqJ0d52V8GSAyjqFxEAjpwuj4pO9xwP6bKPs-B7MDPwity6PK5Cp0RH0x4zx3-hR2SRoyEGX1iEHbEKXd7TdjGPM8y3GOXnrvolOug8Cz-fwcDHnp57ahawjOcOWlonPy2jWvSDnbBIiHmRrJr2R32IvakEtx36oYjLw-czaQSlGv6KnUXfLZScmHehjY7yhm_E8WKsUX2i7BcEFxTfkSFodB5A88KVEfoa6OUk8O1fky9vIc7j96_w99daQ--68Zko262yGmGTH8Ag?v=1&at=2789&t=100000&n=healLink&k=1c929d66',
   },
   {
     id: 'early-revive',
@@ -180,12 +180,12 @@ export const GALLERY_LINKS: readonly KeptLink[] = [
   {
     id: 'dead-node',
     run: 'shows',
-    link: '#/d/nZLBahRBEIZfZfnPHeyZXYN2TiEgggoBc1vm0NtTZpqd7h66a3bFZe4KevKqiN69BMFDfJ1sjr6C9GyMG8jJY1VXfVX1_73BimKywUMVAmy5JagNyEPhmW1bqsVk0fPEB57UpGsIvGmgcPXz4vry7fb7t9-_3l99-LG9-Lr99O768uP28xcMAvqcPCeo-Qa2htrFBwUEIqXQR0MJCqbrkyqOHDlVyHJ21IXISc2nhZTyYFpKKSsM4g6ivA8xGxEz-fjwXoRAYh35mF8kqPwgh0rgVdSO1iEud2surc9TnI6am-AhdlNv49yiDdvgd_V6pOUBAnWAQuoXzvJx12GPfZeouy6LO4IfrGkBAeNykFqibnIopcyprk-jG44cVFE-EmhIt9ycNGRutu1i4GBCC4WnZ2enEDiP2tApRRvql2SCrxPUQwHrmeJKt_s5to5Cz7epUsDp1yfBJzI92xU90bbtY9a3HKohO_Dv2r_nmp6fW7-EwIJ4TfnDzPdsdjoxRVT_2XwjWZVV7z3bdrRuOnr3Bw?v=1&at=743&t=34001&n=KILL&k=18b576ee',
+    link: '#/d/nZLPahRBEMZfZfnOHeyZXYN2TiEgigoBc1v20DtTZpqd7h66a3aDy5z1YBDxLAvevYigGCEv4ya5-QrSszFuICeP9XXVr_58vcScQjTeQWUCbLgmqCXIQeGpqWsqxWDa8sB5HpSkSwi8qqCw_vZl_e79-vWPy7M3F58__f75dn369ep8dXW--vX99PLsw8XHFToBfUyOI9R4CVNCbeKdDAKBom9DQREKRdNGle1ZsiqT-Wiv8YGjGg8zKeXOMJdSTtCJW4j8LsSoR4zkw907EQKRdeB9fh6h0oPsJgIvg7a08GG2GXNmXOpiddBceQex6XoTpxJdsPFuk697WmogUHooxHZqDe83DbbYt4m6adKVe_C9BU0hUNgUxJqoGexKKZPUtLG3xZKFyvIHAhXpmquDiorraZvg2Re-hsLjo6NDCKTFn7iSTqCkwHHQBR1SML58QYV3ZYS6L2AcU5jreltjY8m3fCPlAlafHHgXqWjZzOmRNnUb0rXzbtIlP_7t_nf5ouVnxs0gMCVeUPpH4y3TrY5MAZP_LL4-4CR50Do2dW_ksHfyDw?v=1&at=745&t=34001&n=KILL&k=1308cbcb',
   },
   {
     id: 'dead-node',
     run: 'cures',
-    link: '#/d/nZKxjhMxEEB_JZraJ7ybcAJfFZ2EkAApEumiLRzvkLWytlf2OEFE24MEFS0IQX_NCYni-J3LlfwCsjccOXQV5Yw9zzPzvIMN-qCdBVEwIE0tgtgBWhDwTLct1my0jDSyjkY1yhoYvGlAwPWPy5urt_uLb79-vr_-8H1_-XX_6d3N1cf95y_QMzAyEPpEkiu0NNN2NdcGXaQXAcRDznm683r6z2EAUfZsqAkgFjvQNYghPimAgcfgolcYQIDqYhDFmUEjCl5OzjrnKYjFuOCcn4xLznkFPbuDKO9DTDJiwh-f3otgEEh6mubO0wHvKwavvDS4dX49tLnWNr1ipJfUOAtsePU2TiVSkXZ2uC8zrcx7qB0ICHFpNE27Do7Yd4my69JCM_jBFpfAQJkUhBaxG51yzlOqiyG7NGhAFOUjBg3KlprzBtWh2847csq1IODpfD4DBisvFc7Qa1e_ROVsnSwx0JbQb2R7nKNB1W2qzCbPnQ2oIukNPpG6jR6zy6pPBv5O-2dcFem5tmtgsETaYvpuiyPNh-9T_WfxYWVV2nq0pNusbpzd_QY?v=1&at=944&t=31062&n=TASK_RUNNING&k=91a472a3',
+    link: '#/d/nZJBaxNBFMe_Svifpzi7iUWnp1AQRYWAuYUcJrvPZMjuzDLzNimGnPVgEfEsgd69iKBYoV_GtL35FWR2Y02lJ4_vzbzfvPd-s8KCfDDOQiUCbLggqBXIQuGpKQrKRWdSc8c67uSkcwi8mkFh-_Xz9t377evvV-dvLj-d_frxdnv65fpic32x-fnt9Or8w-XHDdYCpQ5MPiL1lCwPjJ0OTUmu5ucB6r6UMt456f9zGKDStWhrAtRoBZNDtfFBAgFPwdU-owCFrKqDSo5KKlUi095R5TwHNeomUsqDbiqlHGMtbiHSuxC9BtGTDw_vRAgE1p77TefxQK7HAi-9Lmnp_Lxtc25sfKXUXvPMWYj21Zs4luiMjbPtfd3Q0mYPuYNCqCel4X5VYY99m6irKi60Ad9b0gQCWRmDUBBVnUMpZUxVdWikllRCJekDgRnpgmfHM8p23VbesctcAYXHw-EAAnHwJzanEygpMPU6owF54_IXlDmbR2cCxjL5hS72c9yKu0mljddjZwNlNZsFPdKmqD01Zsfr6OPv7H-Gz2p-ZuwcAhPiJcVfONqTvvtM4_8s3i1wHB3Ulk3RiOw2Jn8D?v=1&at=951&t=31062&n=TASK_RUNNING&k=298452fa',
   },
   {
     id: 'never-ready',
@@ -196,5 +196,29 @@ export const GALLERY_LINKS: readonly KeptLink[] = [
     id: 'never-ready',
     run: 'cures',
     link: '#/d/jZE9TxwxEIb_yuqtjfAdcCJDhaCgASGFDl1hdgfWYv0he_ZQctouEhVVukhRyrQpUfJ3Eu5vRL5FB3SU88rzjOeZJRacsg0eNFEQKx2DlmAPwqGv-niTTMOVtEYqzwtOFfsmQ-FzC8LTr8e_jw-rP1-fvv9Yffvy7-F-9fsnBgVzw14y6HIJ24DGemsChcQ59KnmDEId-0y7B44d7eoPs4MYkmS63Jlorbd2plrrOYa5wnUyju9Cuh2Jt9YXpjPJSBs81DhjU5cWU4sNfnxv5DSDCk6hCSDk_spZOYwRr9hviSbG4mEN3r7jKyjUrhS5Y47VTOuSxD6vvTl2oMl0X6GscMzX1tuX-SUDaQVvHIPQisT1JxObxnrO-ajl-nm55zcJCjEFCXXoQDi5uDgviZGifbs0fsI47ewVVMF64bQw3UeuQzkU7ZWrOg69bKLpMB8GtfGy9yImcRaT3mFmdFJ26L3YrnBmWms9_Ac?v=1&at=811&t=26127&n=deployment_success&k=02c34b57',
+  },
+]
+
+/** Earlier links of incidents whose health check had no `portIndex`. They open, and warn that the check never passes. */
+export const LINKS_WITHOUT_PORT_INDEX: readonly KeptLink[] = [
+  {
+    id: 'sick-watchman',
+    run: 'shows',
+    link: '#/d/pZLPixMxFMf_leF7zuJ0phbNnmRBPCgs2FuZQzbz3AmdJEPy0oplbgqCV0ERwf_Ave_fo_bfkLS7tR61x_fI5_N-ZYMVhWi8g5wIsOGeIDcgB4l5R8Vase6scsVaxYI7KqLRy8I7gsCbDhLbj9-2n95tv7z99flm-_XDz-_vf9zeYhRQ1-Q4Qi42MC0knG8zpH1yDFkLBIo-BU0REnpIUU7PLVk5LR_PzgcfOMpFPSnL8qyuyrJsMDYCr4KytPZhuRcvjctqq4LizjuIfalDnBGl2Xi3f6_4RYTMOoHWQyKmK2v4yTDgyP23UQ1D3shO_CB2Pj_VNkexJxqKWVnmzJDiboWWLOSkeiRgXGTldvPNBDpSPXcXHem73ofg2WvfQ-LZfH4JgeugNF1SML59Sdq7NkI-zB6msFL9cY6NJZ_4kKoErHp94V0kndis6KkyfQq5dj024yjuZ5-Vf4bXiZ8bt4TAFfGa8s0Xx5Pni51N0JxAVyfR9TGdv8IBz9v8x97_g69O5HP_jUBybPqdYpoV428?v=1&at=2500&t=79001&n=KILL&k=4894edc9',
+  },
+  {
+    id: 'sick-watchman',
+    run: 'cures',
+    link: '#/d/pZLPixMxFMf_leF7zmJmWotmT7IgHhQW7K3MIZt57oROkiF504plbgqCV0ERwf_Ave_fo_bfkLS7tR61x_fI5_N-ZYMVxWSDhyoF2HJHUBuQh8K8pWKt2bRO-2KtU8EtFcmaZRE8QeBNC4Xtx2_bT--2X97--nyz_frh5_f3P25vMQroa_KcoBYb2AYKPjQZMmHwDDURiJTCEA0lKJh-SGp67sipqXw8O-9D5KQWk1JKeTappJQ1xlrgVdSO1iEu9-Kl9VntdNTcBg-xL3WIM6IN2-D37zW_SFBZJ9AEKKThyll-0vc4cv9t1H2fN7ITP0htyE-Ny1HqiPpiJmXO9EPardCRgyqrRwLWJ9Z-N99MoCXdcXvRkrnrvY-BgwkdFJ7N55cQuI7a0CVFG5qXZIJvEtTD7GGKK90d59g6CgMfUpWA068vgk9kBrYreqptN8Rcu5RjPY7ifviZ_DO9Gfi59UsIXBGvKR99cTx6PtlZifoEujqJnhzT-S8c8LzOf-z9P_jqRD73XwsMnm23U0yzYvwN?v=1&at=2791&t=100000&n=healLink&k=54db3e93',
+  },
+  {
+    id: 'dead-node',
+    run: 'shows',
+    link: '#/d/nZLBahRBEIZfZfnPHeyZXYN2TiEgggoBc1vm0NtTZpqd7h66a3bFZe4KevKqiN69BMFDfJ1sjr6C9GyMG8jJY1VXfVX1_73BimKywUMVAmy5JagNyEPhmW1bqsVk0fPEB57UpGsIvGmgcPXz4vry7fb7t9-_3l99-LG9-Lr99O768uP28xcMAvqcPCeo-Qa2htrFBwUEIqXQR0MJCqbrkyqOHDlVyHJ21IXISc2nhZTyYFpKKSsM4g6ivA8xGxEz-fjwXoRAYh35mF8kqPwgh0rgVdSO1iEud2surc9TnI6am-AhdlNv49yiDdvgd_V6pOUBAnWAQuoXzvJx12GPfZeouy6LO4IfrGkBAeNykFqibnIopcyprk-jG44cVFE-EmhIt9ycNGRutu1i4GBCC4WnZ2enEDiP2tApRRvql2SCrxPUQwHrmeJKt_s5to5Cz7epUsDp1yfBJzI92xU90bbtY9a3HKohO_Dv2r_nmp6fW7-EwIJ4TfnDzPdsdjoxRVT_2XwjWZVV7z3bdrRuOnr3Bw?v=1&at=743&t=34001&n=KILL&k=18b576ee',
+  },
+  {
+    id: 'dead-node',
+    run: 'cures',
+    link: '#/d/nZKxjhMxEEB_JZraJ7ybcAJfFZ2EkAApEumiLRzvkLWytlf2OEFE24MEFS0IQX_NCYni-J3LlfwCsjccOXQV5Yw9zzPzvIMN-qCdBVEwIE0tgtgBWhDwTLct1my0jDSyjkY1yhoYvGlAwPWPy5urt_uLb79-vr_-8H1_-XX_6d3N1cf95y_QMzAyEPpEkiu0NNN2NdcGXaQXAcRDznm683r6z2EAUfZsqAkgFjvQNYghPimAgcfgolcYQIDqYhDFmUEjCl5OzjrnKYjFuOCcn4xLznkFPbuDKO9DTDJiwh-f3otgEEh6mubO0wHvKwavvDS4dX49tLnWNr1ipJfUOAtsePU2TiVSkXZ2uC8zrcx7qB0ICHFpNE27Do7Yd4my69JCM_jBFpfAQJkUhBaxG51yzlOqiyG7NGhAFOUjBg3KlprzBtWh2847csq1IODpfD4DBisvFc7Qa1e_ROVsnSwx0JbQb2R7nKNB1W2qzCbPnQ2oIukNPpG6jR6zy6pPBv5O-2dcFem5tmtgsETaYvpuiyPNh-9T_WfxYWVV2nq0pNusbpzd_QY?v=1&at=944&t=31062&n=TASK_RUNNING&k=91a472a3',
   },
 ]

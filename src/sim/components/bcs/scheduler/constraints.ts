@@ -25,28 +25,17 @@ export function unmetConstraint(
   placed: readonly Placed[],
   hosts: Hosts = new Map(),
 ): string | null {
+  // A place's `hostname` is the agent's id. BCS compares the real host names, which `hosts` has.
   const withHostname = <T extends AgentPlace>(place: T): T => ({
     ...place,
     hostname: hosts.get(place.hostname) ?? place.hostname,
   })
   const isMet = (entry: ConstraintEntry): boolean =>
-    comparesHostnames(entry, hosts)
+    entry.name === 'hostname' && hosts.size > 0
       ? holds(entry, spec.id, withHostname(agent), placed.map(withHostname))
       : holds(entry, spec.id, agent, placed)
   const unmet = spec.constraint.find((entries) => !entries.some(isMet))
   return unmet ? alternativesText(unmet) : null
-}
-
-/**
- * A place's `hostname` is the agent's id, and `hosts` has the real host names, which BCS compares. An entry that names
- * only ids is compared with the ids, as for Marathon (model/marathon/hosts.ts).
- */
-function comparesHostnames(entry: ConstraintEntry, hosts: Hosts): boolean {
-  if (entry.name !== 'hostname' || hosts.size === 0) return false
-  const isPattern = entry.operate === 'LIKE' || entry.operate === 'UNLIKE'
-  const isNamed = (name: string): boolean =>
-    operandsOf(entry).some((operand) => (isPattern ? matches(operand, name) : operand === name))
-  return [...hosts.values()].some(isNamed) || ![...hosts.keys()].some(isNamed)
 }
 
 function holds(entry: ConstraintEntry, app: string, agent: AgentPlace, placed: readonly Placed[]): boolean {

@@ -24,7 +24,14 @@ function viewAt(untilMs: number, app: object, actions: readonly object[] = []) {
 }
 
 describe("the health of a task in Marathon's answers", () => {
-  const check = { path: '/', gracePeriodSeconds: 1, intervalSeconds: 5, timeoutSeconds: 2, maxConsecutiveFailures: 0 }
+  const check = {
+    portIndex: 0,
+    path: '/',
+    gracePeriodSeconds: 1,
+    intervalSeconds: 5,
+    timeoutSeconds: 2,
+    maxConsecutiveFailures: 0,
+  }
   const causeOf = (protocol: string, actions: readonly object[]) =>
     appAnswer(viewAt(40_000, { healthChecks: [{ ...check, protocol }] }, actions), '/web', new Set()) as {
       readonly app: { readonly tasks: readonly { readonly healthCheckResults: readonly object[] }[] }

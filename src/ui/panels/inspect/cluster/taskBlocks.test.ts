@@ -9,7 +9,9 @@ import { agentBar } from './taskBlocks.ts'
 const ORDERS = { id: '/orders-api', cmd: 'sleep 1000', cpus: 1, mem: 64, instances: 2 }
 
 function clusterAfter(...actions) {
-  const healthChecks = [{ protocol: 'HTTP', intervalSeconds: 5, timeoutSeconds: 1, maxConsecutiveFailures: 0 }]
+  const healthChecks = [
+    { protocol: 'HTTP', portIndex: 0, intervalSeconds: 5, timeoutSeconds: 1, maxConsecutiveFailures: 0 },
+  ]
   const app = { id: '/web', cmd: 'sleep 1000', cpus: 1, mem: 64, instances: 2, healthChecks }
   const { value: scenario } = parseScenario({
     version: 1,
