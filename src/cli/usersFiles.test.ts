@@ -26,7 +26,7 @@ it.each([
   [RUN, 'repeated-key.json', 0, /line 4 .*line 6/],
   ['app --check', 'required-port.json', 0, /:4: warning: \/requirePorts: .*service port/],
   [`${EXPLAIN} /ledger`, 'required-port-run.json', 0, /Warning about \/requirePorts: .*service port/],
-  [RUN, 'bcs-process.json', 0, /ledger is waiting: .* hostname:CLUSTER:node/],
+  [RUN, 'bcs-process.json', 0, /ledger is running/],
   ['app --check', 'bcs-process.json', 0, /^$/],
   [RUN, 'bcs-port-name.json', 0, /ledger is running/],
   [RUN, 'bcs-hostname.json', 0, /ledger is running/],
@@ -53,7 +53,12 @@ it.each([
   ['upper.json', 0, /ledger is running/, capitalised(textOf('bcs-process.json'))],
   ['process.yaml', 0, /ledger is running/, stringify(JSON.parse(textOf('bcs-process.json')))],
   ['post.txt', 0, /ledger is running/, `This never starts for me:\n\n${textOf('bcs-process.json')}`],
-  ['by-id.json', 0, /ledger is running/, textOf('bcs-hostname.json').replace(/"db7.example.org"(?=\s*\])/, '"node"')],
+  [
+    'by-id.json',
+    0,
+    /ledger is waiting: .* hostname:CLUSTER:node/,
+    textOf('bcs-hostname.json').replace(/"db7.example.org"(?=\s*\])/, '"node"'),
+  ],
   ['late.json', 0, /next health check of \/a/, JSON.stringify({ id: '/a', cmd: './a', healthChecks: [LATE_CHECK] })],
 ])('run %s', async (name, code, printed, text) => {
   expect(await answerTo(RUN, name, text)).toEqual({ code, printed: expect.stringMatching(printed) })
