@@ -41,7 +41,7 @@ export async function startApp(
   })
   saveSettingsOnChange(app) // Only now, because the language of a link is not the user's choice.
   if (continueFromStory) addressBar.scheduleUrlWrite() // The story's address does not name the run.
-  if (isPlainAddress) void offerLatestRun(app.opener)
+  if (isPlainAddress && app.opener.persistence.mayHaveWorkspaces()) void offerLatestRun(app.opener)
   await app.page.ready
   startAutosave(store, await app.opener.persistence.workspaceStore(), window)
   keepLessonThroughReload(app, window)
