@@ -29,6 +29,19 @@ function storeWith(released: string, entries = new Map<string, unknown>()) {
   return { workspaceStore, quick, troubles }
 }
 
+it('keeps the backup of a closing page when an older write finishes', async () => {
+  const { app } = nearApp()
+  const { workspaceStore, quick } = storeWith('')
+  app.intents.openDocument(DOCUMENT, { name: 'main', base: null })
+  const olderWrite = workspaceStore.save(app.store.getState())
+  app.intents.setDraft('form', 'typed last')
+  workspaceStore.backUpOnUnload(app.store.getState())
+  await olderWrite
+  expect(quick.get('mesoscope.leaving')).toContain('typed last')
+  await workspaceStore.save(app.store.getState())
+  expect(quick.has('mesoscope.leaving')).toBe(false)
+})
+
 it('adds the apps to a summary of an earlier release', async () => {
   const actions = [{ atMs: 1, do: 'submitApp', framework: 'm', app: { id: 'web', cmd: 'sleep 9' } }]
   const document = { ...DOCUMENT, frameworks: [{ id: 'm', kind: 'marathon' }], actions }

@@ -69,6 +69,8 @@ export class WorkspaceStore {
   private readonly forkedIds = new Map<string, string>()
   /** Workspaces whose last write failed. */
   private readonly failedWrites = new Map<string, PendingWrite>()
+  /** For each workspace, the snapshot that was last passed to `save` or backed up. */
+  private readonly newestWork = new Map<string, UserWork>()
   private queueTail: Promise<unknown> = Promise.resolve()
   private readonly options: WorkspaceStoreOptions
   private readonly migration: Promise<void>
@@ -106,6 +108,7 @@ export class WorkspaceStore {
   /** Resolves when the session is stored or storing has failed. Skips an unchanged built-in scenario, unless `always`. */
   save(session: Session, { always = false } = {}): Promise<void> {
     const snapshot = userWork(session)
+    this.newestWork.set(this.currentIdOf(session.workspace), snapshot)
     return this.enqueue(async () => {
       const id = this.currentIdOf(session.workspace)
       if (!always && !this.lastSeen.has(id) && !isWorthKeeping(session)) return
@@ -124,6 +127,7 @@ export class WorkspaceStore {
     const snapshot = this.lastSeen.get(id)?.snapshot
     const isSaved = snapshot && isSameWork(snapshot, userWork(session))
     if (isSaved || !isWorthKeeping(session)) return
+    this.newestWork.set(id, userWork(session))
     // The backup may be too large for `localStorage`. All that we can do then is hope that the normal write finishes.
     tryStorage(() => {
       this.unloadBackups.add(this.workspaceOf(id, session))
@@ -229,7 +233,8 @@ export class WorkspaceStore {
       await this.commit(write)
       this.failedWrites.delete(id)
       this.markHasWorkspaces()
-      this.unloadBackups.remove(id)
+      // A write that began before the page was hidden lacks the changes in the backup.
+      if (isSameWork(this.newestWork.get(id) ?? write.snapshot, write.snapshot)) this.unloadBackups.remove(id)
     } catch (error) {
       this.failedWrites.set(id, write)
       this.options.reportProblem(failureOf(error))
