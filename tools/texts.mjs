@@ -24,6 +24,7 @@ const LAZY_FEATURES = [
   'dialogs',
   'editor',
   'explain',
+  'flow',
   'gallery',
   'handout',
   'import',

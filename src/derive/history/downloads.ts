@@ -56,6 +56,7 @@ export class DownloadTracker {
     const download = kind === 'pull' ? getOrAdd(this.pulls, `${agent} ${image} ${dueMs}`, begin) : begin()
     const wait = { download, tasks, start: now, end: null }
     download.waits.push(wait)
+    log.downloadWaits.push(wait)
     this.openWaitsByMachine.set(machine, wait)
     for (const task of tasks) pushTo(log.downloadWaitsByTask, task, wait)
   }

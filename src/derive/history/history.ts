@@ -96,6 +96,7 @@ class HistoryReader extends HistoryLog {
       maintenance,
       events,
       processChanges,
+      downloadWaits: this.downloadWaits,
       workload: (id, framework) =>
         this.frameworks.find(framework, (found) => {
           const writer = found.workloads.get(id)

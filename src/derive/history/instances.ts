@@ -1,6 +1,6 @@
 /** Which instances there are, in whose view, and when. A count that a chapter prints is the length of such a list. */
 import type { TraceStore } from '#model/trace/store.ts'
-import { stepAt } from './steps.ts'
+import { stepAt, stepsUntil } from './steps.ts'
 import type { RecordStamp, Task, Workload } from './types.ts'
 
 export interface Instances {
@@ -68,4 +68,16 @@ export function periodOfSameProcesses({ tasks, counts }: Workload, ordinal: numb
     else if (change.ordinal <= now.ordinal) toMs = Math.min(toMs, change.atMs)
   }
   return { fromMs, toMs }
+}
+
+/** Whether the process of a task had ended by the time that the master marked the task unreachable. */
+export function hadDiedWhileUnreachable({
+  task,
+  ordinal,
+}: {
+  readonly task?: Task
+  readonly ordinal: number
+}): boolean {
+  if (!task) return false
+  return stepsUntil(task.steps, ordinal).some((step) => step.state === 'unreachable' && !isAlive(task, step.ordinal))
 }

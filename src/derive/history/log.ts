@@ -24,6 +24,7 @@ export class HistoryLog {
   readonly tasksById = new Map<string, Task[]>() // An id can be used more than once.
   /** Omits an executor whose id is that of its task, since `tasksById` covers it. */
   readonly tasksByExecutor = new Map<string, Task[]>()
+  readonly downloadWaits: DownloadWait[] = []
   readonly downloadWaitsByTask = new Map<Task, DownloadWait[]>()
   /** The scenario's agents and frameworks, by id. */
   readonly agentIds = new Set<string>()

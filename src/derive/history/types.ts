@@ -298,6 +298,8 @@ export interface History {
   readonly events: readonly HistoryEvent[]
   /** Ascending by ordinal. */
   readonly processChanges: readonly ProcessChange[]
+  /** In order of their start. */
+  readonly downloadWaits: readonly DownloadWait[]
   /** Without `framework`: the first workload with this id. */
   workload(id: string, framework?: string): Workload | undefined
   /** The newest task with this id in the whole trace. A framework may use an id again. */

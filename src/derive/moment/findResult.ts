@@ -55,7 +55,7 @@ export function lastChangeMs({ actions, frameworks }: Scenario, untilMs: number)
 }
 
 /** The first record from `from` on at which all wanted instances serve and the master knows it; else Infinity. */
-function completeFrom(workload: Workload, from: number): number {
+export function completeFrom(workload: Workload, from: number): number {
   const later = [...workload.counts, ...workload.service].map(({ ordinal }) => ordinal).filter((one) => one > from)
   return [from, ...later.sort((a, b) => a - b)].find((ordinal) => !lacksInstances(workload, ordinal)) ?? Infinity
 }

@@ -3,7 +3,8 @@
  * ordinal; the cursor is the record on screen. A branch is one variant of the scenario with its run. The `Opener`
  * gives access to the page's state (`writer.session`) and to the operations that change it (`intents`).
  */
-import type { Figure } from '#derive/view.ts'
+import type { ViewName } from '#derive/view.ts'
+import { showsFlow } from '../session/flow.ts'
 import { findLinkFragment } from '#model/link/linkText.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
@@ -27,7 +28,7 @@ export interface PageState {
   /** Virtual ms. */
   readonly at: number
   /** The kind of diagram. `depth` is the level of detail of the `sequence` diagram. */
-  readonly view: Figure
+  readonly view: ViewName
   readonly depth: Depth
   readonly playing: boolean
   readonly lang: Lang
@@ -74,7 +75,7 @@ function pageStateOf({ writer }: Opener): PageState {
     record: cursor.ordinal,
     records: trace.count,
     at: cursor.at,
-    view: view.figure,
+    view: showsFlow(session) ? 'flow' : view.figure,
     depth: view.depth,
     playing,
     lang,

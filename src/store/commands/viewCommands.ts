@@ -14,7 +14,8 @@ import { isLocalAddress, readPublicAddress, sharedAddress } from '../links/publi
 import { sharedLinkOf } from '../links/sharedLink.ts'
 import { isRedacted } from '../links/writeLink.ts'
 import { copyPendingText } from '../session/clipboard.ts'
-import { chooseLevel, type Level, levelOf } from '../session/level.ts'
+import { showsFlow } from '../session/flow.ts'
+import { chooseTab, type Level, levelOf } from '../session/level.ts'
 import { closeDialog, openDialog } from '../session/openPanels.ts'
 import { openWhatIf, closeWhatIf } from '../session/openWhatIf.ts'
 import { openDockTab } from '../session/dock.ts'
@@ -34,12 +35,17 @@ export const VIEW_COMMANDS: readonly Command[] = [
     deeper: {
       keys: ['P'],
       when: (app) => currentLevel(app) < MOST_DETAILED_LEVEL,
-      run: (app) => chooseLevel(app, (currentLevel(app) + 1) as Level),
+      run: (app) => chooseTab(app, (currentLevel(app) + 1) as Level),
     },
     shallower: {
       keys: ['p'],
       when: (app) => currentLevel(app) > OVERVIEW_LEVEL,
-      run: (app) => chooseLevel(app, (currentLevel(app) - 1) as Level),
+      run: (app) => chooseTab(app, (currentLevel(app) - 1) as Level),
+    },
+    nextView: {
+      keys: ['v'],
+      when: isSingleRun,
+      run: (app) => chooseTab(app, showsFlow(app.store.getState()) ? OVERVIEW_LEVEL : 'flow'),
     },
     dialect: {
       when: (app) => currentLevel(app) > OVERVIEW_LEVEL,

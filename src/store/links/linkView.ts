@@ -6,7 +6,7 @@
  *
  * The `Session` is the page's state, and markers are the user's bookmarks in the run.
  */
-import { DEFAULT_VIEW, type Figure, figureNamed, type ViewOptions } from '#derive/view.ts'
+import { DEFAULT_VIEW, nameOfView, type ViewName, viewNamed, type ViewOptions } from '#derive/view.ts'
 import type { LinkView, DecodedLink } from '#model/link/types.ts'
 import { markersOf, markersText } from '../session/markers.ts'
 import type { Selection, Session } from '../session/session.ts'
@@ -65,7 +65,7 @@ export function linkViewOf(session: Session): LinkView {
   return {
     ...(depth !== DEFAULT_VIEW.depth && { depth }),
     ...(hasChosenLanguage && { lang: session.lang }),
-    ...(!isFigureImplied && { view: figure }),
+    ...(!isFigureImplied && { view: nameOfView(session.view) }),
     ...(follow?.kind === 'all' && !showsAllByDefault && { follow: 'all' }),
     ...(figure === 'sequence' && showsAllByDefault && followsOne && follow?.kind !== 'all' && { follow: 'one' }),
     ...(selection !== undefined && { selection }),
@@ -90,11 +90,8 @@ export function followFromLink({ follow }: LinkView): Pick<ViewOptions, 'follow'
 }
 
 /** The view of a link, completed with defaults; invalid values are ignored. */
-export function viewFromLink(
-  link: DecodedLink,
-  defaultFigure: Figure,
-): Pick<ViewOptions, 'depth' | 'follow' | 'followsOne' | 'hidden' | 'figure'> {
+export function viewFromLink(link: DecodedLink, defaultView: ViewName): Partial<ViewOptions> {
   const { view: figureName, depth = DEFAULT_VIEW.depth, hidden = [] } = link.view
-  const figure = figureNamed(figureName) ?? (impliesSequence(link) ? 'sequence' : defaultFigure)
-  return { depth, ...followFromLink(link.view), hidden, figure }
+  const named = viewNamed(figureName) ?? viewNamed(impliesSequence(link) ? 'sequence' : defaultView)
+  return { depth, ...followFromLink(link.view), hidden, ...named }
 }

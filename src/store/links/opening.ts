@@ -57,10 +57,11 @@ export async function resumeOrOpenBuiltIn(opener: Opener, id: string): Promise<O
 
 const hasOpenScenario = ({ branchIds }: Session): boolean => branchIds.length > 0
 
-/** Starts playback if its cursor is still at time 0, before the first record of the trace. */
+/** Starts playback if its cursor is still at time 0, before the first record of the trace. Flow starts anywhere. */
 export function playFromStart({ writer, intents }: Opener): void {
-  const { cursor } = writer.session
-  if (hasOpenScenario(writer.session) && cursor.ordinal < 0 && cursor.at === 0) intents.setPlaying(true)
+  const { cursor, view } = writer.session
+  const isAtStart = cursor.ordinal < 0 && cursor.at === 0
+  if (hasOpenScenario(writer.session) && (isAtStart || view.isFlow)) intents.setPlaying(true)
 }
 
 /** Opens a scenario given as JSON text or value. An invalid one changes nothing; its issues are returned. */

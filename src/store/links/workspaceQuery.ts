@@ -9,7 +9,7 @@
  *
  * The diagram's other options are written as in a shared link (`viewParams`).
  */
-import { DEFAULT_VIEW, figureNamed, type ViewOptions } from '#derive/view.ts'
+import { DEFAULT_VIEW, nameOfView, viewNamed, type ViewOptions } from '#derive/view.ts'
 import { positionParams, readPosition, readView, viewParams } from '#model/link/keys.ts'
 import type { LinkPosition } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -50,7 +50,7 @@ export function workspaceAddressOf(session: Session): string {
     // A live cluster runs in real time, and its document grows every second, so a hash would soon be stale.
     ...(!isLive(session) && { doc: documentHash(document).toString(36) }),
     ...(position && positionParams(position)),
-    ...viewParams({ ...publicOptions, ...publicSelection, ...publicPanel, view: session.view.figure }),
+    ...viewParams({ ...publicOptions, ...publicSelection, ...publicPanel, view: nameOfView(session.view) }),
     ...(compared && { with: compared.id }),
   })
   return `${workspaceFragment(session.workspace)}?${query}`
@@ -61,10 +61,10 @@ export function parseWorkspaceQuery(fragment: string): WorkspaceQuery {
   const { b: branch = null, doc: expectedHash, with: comparedWith = null } = params
   const linkView = readView(params, /* collected problems, ignored */ [])
   const { depth = DEFAULT_VIEW.depth, view: figureName, selection } = linkView
-  const figure = figureNamed(figureName)
+  const named = viewNamed(figureName)
   return {
     position: readPosition(params, /* collected problems, ignored */ []),
-    view: figure ? { depth, ...followFromLink(linkView), figure } : null,
+    view: named ? { depth, ...followFromLink(linkView), ...named } : null,
     selection: parseSelection(selection),
     panel: linkView.panel,
     branch,

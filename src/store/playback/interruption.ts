@@ -1,6 +1,7 @@
 /** What breaks off the row that is being played, and a pause that ends by itself. */
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
+import { showsFlow } from '../session/flow.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 import { targetAhead, targetOf } from './target.ts'
 
@@ -24,6 +25,6 @@ export function suspendPlayback({ store, intents, panels, playback }: App): (() 
     const isEdited = currentBranch(now).undo !== currentBranch(paused).undo
     if (isBusy || isEdited || now.cursor !== paused.cursor || now.selection !== paused.selection) return
     if (playUntil !== null) intents.playUntil(playUntil)
-    else if (targetOf(now) === targetAhead(now)) intents.setPlaying(true)
+    else if (targetOf(now) === targetAhead(now) || showsFlow(now)) intents.setPlaying(true)
   }
 }

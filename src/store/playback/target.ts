@@ -1,6 +1,7 @@
 /** Where a branch's playback ends. It outlasts pauses and jumps, until Play passes it or an edit replaces its record. */
 import type { Change } from '#derive/outcome.ts'
 import type { Place } from '../links/arrival.ts'
+import { showsFlow } from '../session/flow.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 
 export interface Target {
@@ -37,16 +38,19 @@ export function targetAhead(session: Session): Target | null {
   return target && (target.ordinal ?? Infinity) > session.cursor.ordinal ? target : null
 }
 
+/** Flow plays on past a result. It only ends a recap. */
+const passesTarget = (session: Session): boolean => showsFlow(session) && !targetOf(session)?.recap
+
 /** Null while paused, and during a step of several rows. */
 export const playedTarget = (session: Session): Target | null =>
-  session.playing && session.playUntil === null ? targetOf(session) : null
+  session.playing && session.playUntil === null && !passesTarget(session) ? targetOf(session) : null
 
 export const currentLeg = (target: Target | null) =>
   target?.recap?.legs.find(({ ordinal }) => ordinal > target.from.ordinal)
 
 /** The record that playback, or a single step, must not pass. */
 export function endOfPlayback(session: Session): number | null {
-  if (!session.playing) return targetAhead(session)?.ordinal ?? null
+  if (!session.playing) return passesTarget(session) ? null : (targetAhead(session)?.ordinal ?? null)
   const target = playedTarget(session)
   return session.playUntil ?? (currentLeg(target) ?? target)?.ordinal ?? null
 }

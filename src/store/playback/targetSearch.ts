@@ -16,7 +16,7 @@ type Host = Pick<App, 'store' | 'intents' | 'playback' | 'opener'>
 /** An outcome is not looked for further than this beyond its change. */
 const MAX_SEARCH_MS = 900_000
 /** An app that runs may crash soon after, which puts off its outcome. So the search goes on this far beyond one. */
-const MAY_CHANGE_MS = 30_000
+export const MAY_CHANGE_MS = 30_000
 const STEP_MS = 30_000
 /** A run with so many records ahead of the cursor is simulated further only for a user who skips. */
 const BUSY_RECORDS = 10_000

@@ -1,4 +1,5 @@
 /** Applies a suggested fix, and plays to the moment at which it works. */
+import { editsBetween } from '#derive/compare/edits.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
 import type { App } from '../app.ts'
@@ -6,17 +7,29 @@ import { isLive } from '../live/live.ts'
 import { playToOutcome } from '../playback/outcome.ts'
 import { sessionForAction } from '../playback/selectedRow.ts'
 import type { BranchName } from './branchName.ts'
+import { showsFlow } from './flow.ts'
 import { openBranch, withNewActionsAfter } from './openBranch.ts'
 import { hasSeenFuture } from './seen.ts'
 import { currentBranch } from './session.ts'
+
+/** Flow plays on after a fix was tested, so the fix's actions move from then to now. */
+function withNewActionsFrom(nowMs: number, before: ScenarioDocument, changed: ScenarioDocument): ScenarioDocument {
+  const added = editsBetween(changed, before).left
+  const delayMs = nowMs - Math.min(...added.map(({ atMs = 0 }) => atMs))
+  if (!changed.actions || delayMs <= 0) return changed
+  const moved = added.map((action) => ({ ...action, atMs: (action.atMs ?? 0) + delayMs }))
+  return { ...changed, actions: [...changed.actions.filter((action) => !added.includes(action)), ...moved] }
+}
 
 /**
  * A fix that acts now is an action like any other, and creates a branch only where that would. A fix that changes the
  * past always does, and so does one in a lesson or a live session, whose run is not the user's to change.
  */
-export function applyFix(app: App, changed: ScenarioDocument, name: BranchName, worksAtMs: number): void {
+export function applyFix(app: App, tested: ScenarioDocument, name: BranchName, worksAtMs: number): void {
+  if (showsFlow(app.store.getState())) app.playback.completeRow()
   const session = app.store.getState()
   const { document } = currentBranch(session)
+  const changed = showsFlow(session) ? withNewActionsFrom(Math.floor(session.cursor.at), document, tested) : tested
   const changesPast = identicalUntilMs(document, changed) < Math.floor(session.cursor.at)
   const isOwnRun = !isLive(session) && app.panels.getState().lesson === null
   const acting = sessionForAction(app)

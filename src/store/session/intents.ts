@@ -105,11 +105,15 @@ function stopWaiting(writer: SessionWriter): void {
   seek(writer, cursorAtRecord(trace, trace.ordinalAt(simulatedUntilMs)))
 }
 
-/** Choosing a depth (level of detail) switches the kind of diagram (`figure`) from the Overview to the detailed one. */
+/**
+ * Choosing a depth (level of detail) switches the kind of diagram (`figure`) from the Overview to the detailed one.
+ * Choosing either leaves Flow.
+ */
 function setView(writer: SessionWriter, change: Partial<ViewOptions>): void {
   const { view } = writer.session
   const figure = view.figure === 'overview' && change.depth !== undefined ? 'sequence' : view.figure
-  writer.set({ view: { ...view, figure, ...change } })
+  const leavesFlow = view.isFlow && (change.figure ?? change.depth) !== undefined
+  writer.set({ view: { ...view, figure, ...(leavesFlow && { isFlow: false }), ...change } })
 }
 
 /**

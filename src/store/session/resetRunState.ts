@@ -1,6 +1,7 @@
 /** Forgets what belongs to one run when another is opened. `replaceBranches` resets the session's own fields. */
 import type { App } from '../app.ts'
 import { comparisonStore } from '../compare/comparing.ts'
+import { RUNNING_CLUSTER_ID } from '../links/builtIn.ts'
 import { machineChoice } from './machineChoice.ts'
 import type { DialogName } from './openPanels.ts'
 import { timelineView } from './timelineView.ts'
@@ -17,7 +18,11 @@ const RUN_DIALOGS: ReadonlySet<DialogName> = new Set([
   'premise',
 ])
 
-export function resetRunState({ highlight, panels, playback }: App): void {
+export function resetRunState({ highlight, panels, playback, store, intents }: App): void {
+  const { base, view, embed } = store.getState()
+  // Other built-in scenarios are written for the Overview.
+  if (base === RUNNING_CLUSTER_ID) intents.setView({ figure: 'overview', isFlow: true })
+  else if (base !== null && view.isFlow && !embed) intents.setView({ isFlow: false })
   highlight.clear()
   comparisonStore.setState({ side: 'left', seeksOutcome: false, selection: null, origin: null })
   machineChoice.setState(machineChoice.getInitialState())

@@ -17,6 +17,7 @@ import type { DiagramBody, DiagramStops } from '#derive/diagram/types.ts'
 import type { ViewOptions } from '#derive/view.ts'
 import type { Intents } from './intents.ts'
 import { currentBranch, type Session } from './session.ts'
+import { flowCodeOf } from '../playback/flowCode.ts'
 import { momentOf } from '../playback/moment.ts'
 
 /** Null before the first record. */
@@ -44,7 +45,7 @@ export function makeHasRowPredicate(session: Session): (ordinal: number) => bool
 /** A stop is a record on which the Next and Back buttons land. */
 export function stopsIn(session: Session): DiagramStops {
   const { trace, scenario } = currentBranch(session)
-  return diagramStopsOf(trace, scenario, session.view)
+  return flowCodeOf(session)?.stopsIn(session) ?? diagramStopsOf(trace, scenario, session.view)
 }
 
 /**

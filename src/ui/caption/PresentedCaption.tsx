@@ -1,4 +1,6 @@
 /** The caption in large type, for a presentation, with the experiments that may follow a result. */
+import { showsFlow } from '#store/session/flow.ts'
+import { FlowCaption } from '../flow/lazyParts.ts'
 import type { ReactNode } from 'react'
 import { useSession, useWords } from '../widgets/context.ts'
 import { useMoment } from '../widgets/useMoment.ts'
@@ -12,6 +14,10 @@ import { IfLostAnswer } from '../panels/explain/loss/IfLost.tsx'
 import { isPlayingRows } from '#store/playback/moment.ts'
 
 export function PresentedCaption(): ReactNode {
+  return useSession(showsFlow) ? <FlowCaption className={styles.presented} /> : <DiagramCaption />
+}
+
+function DiagramCaption(): ReactNode {
   const { t } = useWords('overview')
   const moment = useMoment()
   const { chapter, isSummary } = moment

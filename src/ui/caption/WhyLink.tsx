@@ -8,7 +8,11 @@ import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 import styles from './caption.module.css'
 
 /** Ends the explanation of a wait. It opens all the evidence, the fixes and the forecast. */
-export function WhyLink({ moment: { chapter, result } }: { readonly moment: Moment }): ReactNode {
+export function WhyLink({
+  moment: { chapter, result },
+}: {
+  readonly moment: Pick<Moment, 'chapter' | 'result'>
+}): ReactNode {
   const { panels } = useApp()
   const { t } = useWords()
   const [isEmbedded, hidesCauses] = [useSession(({ embed }) => embed), useHidesCauses()]

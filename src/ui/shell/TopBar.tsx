@@ -3,7 +3,7 @@ import type { Words } from '#content/locales/words.ts'
 import type { App } from '#store/app.ts'
 import { DOCK_TABS, dockStore } from '#store/session/dock.ts'
 import { isPanelOpen, SIDE_PANELS } from '#store/session/sidePanels.ts'
-import { chooseLevel, levelOf, LEVELS } from '#store/session/level.ts'
+import { chooseTab, flowObstacle, tabOf, TABS } from '#store/session/level.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import type { Session } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
@@ -44,10 +44,10 @@ function viewMenuGroups(app: App, words: Words): readonly MenuGroup[] {
 function overflowMenuGroups(app: App, words: Words, { showsDepths }: { showsDepths: boolean }): readonly MenuGroup[] {
   const { t } = words
   const entries = (ids: readonly string[]) => ids.flatMap((id) => commandEntry(app, words, id))
-  const levelEntries = LEVELS.map((level) => ({
+  const levelEntries = TABS.map((level) => ({
     label: t(`depth.${level}`),
-    chosen: level === levelOf(app.store.getState()),
-    run: () => chooseLevel(app, level),
+    chosen: level === tabOf(app.store.getState()),
+    run: () => chooseTab(app, level),
   }))
   return [
     ...(showsDepths || !hasDepths(app.store.getState()) ? [] : [{ label: t('depth.label'), items: levelEntries }]),
@@ -61,16 +61,18 @@ function overflowMenuGroups(app: App, words: Words, { showsDepths }: { showsDept
 function DepthSwitch(): ReactNode {
   const app = useApp()
   const { t } = useWords()
-  const level = useSession(levelOf)
+  const level = useSession(tabOf)
+  const fitsFlow = useSession((session) => flowObstacle(session) === null)
+  const obstacle = fitsFlow ? null : flowObstacle(app.store.getState())
   if (!useSession(hasDepths)) return <span className={styles.space} />
   return (
     <Segmented
       label={t('depth.label')}
       value={level}
-      options={LEVELS}
+      options={TABS}
       nameOf={(value) => t(`depth.${value}`)}
-      tipOf={(value) => t(`depth.tip.${value}`)}
-      onChange={(value) => chooseLevel(app, value)}
+      tipOf={(value) => (value === 'flow' && obstacle ? t(obstacle.key, obstacle.params) : t(`depth.tip.${value}`))}
+      onChange={(value) => chooseTab(app, value)}
     />
   )
 }

@@ -21,7 +21,7 @@ if (typeof document !== 'undefined') {
   })
 }
 
-const DIAGRAM = '[data-diagram]'
+const DIAGRAM = '[data-diagram], [data-flow] [role=listbox]'
 
 /** Focuses the diagram, which is a single tab stop in the middle of the page. */
 export function focusDiagram(): void {

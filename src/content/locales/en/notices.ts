@@ -59,6 +59,7 @@ export default {
   'notice.copiedLocal':
     'Copied. The recipient needs Mesoscope running at this local address. For anyone else, use Share › Save as a web page.',
   'notice.copied': 'Copied.',
+  'notice.tooManyForFlow': 'Flow shows up to {limit} hosts, and this cluster has {count}.',
   'notice.noRoom': 'This scenario or lesson is too large for a link. Save it as a web page.',
   'notice.import.unknown': '{name} is neither a scenario, an app definition, nor a Mesoscope link.',
   'notice.import.errors': 'The scenario {name} has errors and was not opened:',

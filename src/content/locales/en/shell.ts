@@ -15,6 +15,8 @@ export default {
   'broken.text': 'This part of the page crashed. Your run and branches are safe.',
   'broken.again': 'Try again',
   'depth.label': 'Depth',
+  'depth.flow': 'Flow',
+  'depth.tip.flow': 'The whole cluster and its hosts, in one running diagram',
   'depth.0': 'Overview',
   'depth.1': 'Messages',
   'depth.2': 'Inside',

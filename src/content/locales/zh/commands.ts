@@ -19,6 +19,7 @@ export default {
   'command.focus': '转到所选内容',
   'command.deeper': '显示更多细节',
   'command.shallower': '显示更少细节',
+  'command.nextView': '全景',
   'command.dialect': '标签：示意图、驱动、HTTP',
   'command.showLanes': '显示全部泳道',
   'command.inspector': '所选内容的详情',

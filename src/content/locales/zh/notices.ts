@@ -50,6 +50,7 @@ export default {
   'notice.copiedRedacted': '已复制，不含可能带有敏感信息的值。详情见“分享”。',
   'notice.copiedLocal': '已复制。接收者需要在这个本地地址上运行 Mesoscope。要发给其他人，请使用“分享 › 保存为网页”。',
   'notice.copied': '已复制。',
+  'notice.tooManyForFlow': '全景最多显示 {limit} 台主机，而此集群有 {count} 台。',
   'notice.noRoom': '此场景或课程太大，放不进链接。请保存为网页。',
   'notice.import.unknown': '{name} 既不是场景，也不是应用文档或 Mesoscope 链接。',
   'notice.import.errors': '场景 {name} 有错误，未打开：',

@@ -14,6 +14,8 @@ export default {
   'broken.text': '页面的这一部分出错了。运行和分支都没有丢失。',
   'broken.again': '重试',
   'depth.label': '深度',
+  'depth.flow': '全景',
+  'depth.tip.flow': '在一张持续运行的图中显示整个集群及其主机',
   'depth.0': '概览',
   'depth.1': '消息',
   'depth.2': '内部',

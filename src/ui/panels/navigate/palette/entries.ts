@@ -3,7 +3,7 @@ import type { Words } from '#content/locales/words.ts'
 import { appName, existingApps } from '#derive/cluster/apps.ts'
 import type { App } from '#store/app.ts'
 import { COMMANDS, keysOf } from '#store/commands/commands.ts'
-import { chooseLevel, LEVELS } from '#store/session/level.ts'
+import { chooseTab, TABS } from '#store/session/level.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { sessionForAction } from '#store/playback/selectedRow.ts'
@@ -68,10 +68,10 @@ export function menuEntries(app: App, words: Words): readonly Entry[] {
       place: words.with('drf').t('order.title'),
       run: () => openDialog(app.panels, 'operate', name),
     })),
-    ...LEVELS.map((level) => ({
+    ...TABS.map((level) => ({
       label: t(`depth.${level}`),
       place: t('depth.label'),
-      run: () => chooseLevel(app, level),
+      run: () => chooseTab(app, level),
     })),
     { label: t('scenario.file'), place: t('group.page'), run: () => chooseFiles(app, words) },
   ]

@@ -1,0 +1,38 @@
+/** The first launch of a run is narrated: each of its main rows gets a sentence, and the time to read it. */
+import { TRAITS } from '#model/actions/traits.ts'
+import { historyOf } from '../history/history.ts'
+import type { FlowSheet } from './sheet.ts'
+import type { FlowRow, FlowRowKind } from './types.ts'
+
+const LAUNCH_KINDS: readonly FlowRowKind[] = [
+  'revive',
+  'offer',
+  'decline',
+  'accept',
+  'launch',
+  'pull',
+  'fetch',
+  'status',
+]
+/** A launch that takes more rows, or longer, has run into something that its result explains. */
+const MAX_ROWS = 24
+const MAX_LAUNCH_MS = 30_000
+
+/** The indexes of the narrated rows. Each kind of row is narrated once. */
+export function narratedRows(sheet: FlowSheet): readonly number[] {
+  const [first] = historyOf(sheet.run).actions
+  if (!first || TRAITS[first.action.do].kind !== 'launch') return []
+  const start = sheet.indexOfRecord(first.ordinal)
+  if (start < 0) return []
+  const indexes = [start]
+  const kinds = new Set(LAUNCH_KINDS)
+  for (let index = start + 1; index < Math.min(sheet.rows.length, start + MAX_ROWS); index += 1) {
+    const { kind, isMinor, fromMs } = sheet.rows[index] as FlowRow
+    if (kind === 'action' || fromMs - first.atMs > MAX_LAUNCH_MS) break
+    if (!isMinor && kinds.delete(kind)) indexes.push(index)
+    if (!kinds.has('status')) break
+  }
+  return indexes
+}
+
+export const isNarrated = (sheet: FlowSheet, index: number): boolean => narratedRows(sheet).includes(index)

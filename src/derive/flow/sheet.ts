@@ -1,0 +1,154 @@
+/** The sheet of Flow: its rows, and where each moment of the run lies on it. It grows with the trace. */
+import { partitionPoint } from '#base/search.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import { RECORD } from '#model/trace/records.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { historyOf } from '../history/history.ts'
+import { type RunIndex, runIndex } from '../records/runIndex.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
+import type { Cursor } from '../view.ts'
+import { kindOfMessage, LATE_MS, partOfMessage } from './messages.ts'
+import { notesFrom } from './notes.ts'
+import { addPart, SAME_ROUTINE_MS } from './rows.ts'
+import type { FlowRow, RowPart } from './types.ts'
+
+const ROW_PX = { minor: 18, plain: 28, tags: 42 }
+const QUIET_PX_PER_MS = 0.0022
+/** Quiet time is drawn in proportion up to here, and then more and more compressed. */
+export const PROPORTIONAL_MS = 60_000
+/** In a long quiet time, reading can resume after every so many records. */
+const RESUME_RECORDS = 1000
+
+/** The height of the time since the last row. It does not depend on when the next row comes. */
+function quietPx(ms: number): number {
+  const compressedMs = ms > PROPORTIONAL_MS ? PROPORTIONAL_MS * (1 + Math.log(ms / PROPORTIONAL_MS)) : ms
+  return Math.max(0, compressedMs) * QUIET_PX_PER_MS
+}
+
+/** Whether a row has a tag with a verdict or a download on each of its hosts. */
+export function hasTags({ kind, isMinor, verdicts }: FlowRow): boolean {
+  return !isMinor && (kind === 'pull' || kind === 'fetch' || verdicts.some(({ reason }) => reason !== null))
+}
+
+function heightOf(row: FlowRow): number {
+  if (row.isMinor) return ROW_PX.minor
+  const isUnneeded = row.verdicts.length > 0 && row.verdicts.every(({ reason }) => reason?.kind === 'idle')
+  return hasTags(row) && !isUnneeded ? ROW_PX.tags : ROW_PX.plain
+}
+
+export const firstRecordOf = ({ records }: FlowRow): number => records[0] as number
+export const bottomOf = ({ top, height }: FlowRow): number => top + height
+
+export class FlowSheet {
+  readonly rows: FlowRow[] = []
+  run!: RunIndex
+  /** Rises whenever a row has changed. */
+  revision = 0
+  private recordsRead = 0
+  private lastPartMs = -Infinity
+  /** Records before which all rows are finished. */
+  private readonly resumePoints = [{ ordinal: 0, rowCount: 0 }]
+
+  resume(_trace: TraceStore, keptCount: number): boolean {
+    const { resumePoints, rows } = this
+    while (resumePoints.length > 1 && (resumePoints.at(-1)?.ordinal as number) >= keptCount) resumePoints.pop()
+    const { ordinal = 0, rowCount = 0 } = resumePoints.at(-1) ?? {}
+    rows.length = rowCount
+    for (const { rounds } of rows) while ((rounds.at(-1) ?? -1) >= ordinal) rounds.pop()
+    this.recordsRead = ordinal
+    this.lastPartMs = -Infinity
+    this.revision += 1
+    return true
+  }
+
+  /** Reads the new records, up to the first message that is still under way. */
+  read(trace: TraceStore, scenario: Scenario): void {
+    const run = runIndex(trace, scenario)
+    this.run = run
+    if (this.recordsRead >= trace.count) return
+    const notes = notesFrom(historyOf(run), this.recordsRead).reverse()
+    for (; this.recordsRead < trace.count; this.recordsRead += 1) {
+      const record = this.recordsRead
+      const kind = trace.type[record] === RECORD.sent ? kindOfMessage(run, record) : null
+      const isUnderWay = kind && run.arrivalOrLossOf(record) < 0
+      if (isUnderWay && (trace.due[record] as number) - run.timeOf(record) <= LATE_MS) return
+      const part = kind && partOfMessage(run, record, kind)
+      if (part || notes.at(-1)?.record === record || record % RESUME_RECORDS === 0) this.markResumePoint(record)
+      if (part) this.add(part)
+      while (notes.at(-1)?.record === record) this.add(notes.pop() as RowPart)
+    }
+  }
+
+  private markResumePoint(ordinal: number): void {
+    const isQuiet = this.run.timeOf(ordinal) - this.lastPartMs > SAME_ROUTINE_MS
+    const isNew = ordinal > (this.resumePoints.at(-1)?.ordinal ?? 0)
+    if (isQuiet && isNew) this.resumePoints.push({ ordinal, rowCount: this.rows.length })
+  }
+
+  private add(part: RowPart): void {
+    const { run, rows } = this
+    this.lastPartMs = Math.max(this.lastPartMs, run.timeOf(part.last))
+    this.revision += 1
+    for (let index = addPart(run, rows, part); index < rows.length; index += 1) {
+      const row = rows[index] as FlowRow
+      const above = rows[index - 1]
+      row.stop = above ? Math.max(row.last, this.recordAfter(above.stop)) : row.last
+      row.top = this.yBelow(above, row.fromMs)
+      row.height = heightOf(row)
+    }
+  }
+
+  /** Gives a row that overlaps the one above its own stop, if that takes no time. */
+  private recordAfter(stop: number): number {
+    const { at, count } = this.run.trace
+    return stop + 1 < count && at[stop + 1] === at[stop] ? stop + 1 : stop
+  }
+
+  private yBelow(row: FlowRow | undefined, atMs: number): number {
+    return row ? bottomOf(row) + quietPx(atMs - this.run.timeOf(row.stop)) : quietPx(atMs)
+  }
+
+  /** The index of the last row that meets a condition, which must hold for all rows above it too; or -1. */
+  lastIndex(holds: (row: FlowRow) => boolean): number {
+    return partitionPoint(0, this.rows.length, (index) => holds(this.rows[index] as FlowRow)) - 1
+  }
+
+  /** The index of the last row that is shown at a cursor. */
+  indexAt(ordinal: number): number {
+    return this.lastIndex(({ stop }) => stop <= ordinal)
+  }
+
+  /** The index of the row that has a record, or -1. */
+  indexOfRecord(record: number): number {
+    let index = this.lastIndex((row) => firstRecordOf(row) <= record)
+    while (this.rows[index]?.records.includes(record) === false && (this.rows[index] as FlowRow).stop >= record)
+      index -= 1
+    return this.rows[index]?.records.includes(record) ? index : -1
+  }
+
+  /** The lower end of the sheet at a cursor. */
+  yAt({ ordinal, at }: Cursor): number {
+    const index = this.indexAt(ordinal)
+    return Math.min(this.yBelow(this.rows[index], at), this.rows[index + 1]?.top ?? Infinity)
+  }
+
+  /** Where something happens that has no row. During a row's messages, that is the lower end of the row. */
+  yOfRecord(ordinal: number): number {
+    const index = this.lastIndex((row) => firstRecordOf(row) <= ordinal)
+    return Math.min(this.yBelow(this.rows[index], this.run.timeOf(ordinal)), this.rows[index + 1]?.top ?? Infinity)
+  }
+}
+
+const sheetOf = memoizePerTrace(() => new FlowSheet())
+
+export function flowSheetOf({
+  trace,
+  scenario,
+}: {
+  readonly trace: TraceStore
+  readonly scenario: Scenario
+}): FlowSheet {
+  const sheet = sheetOf(trace)
+  sheet.read(trace, scenario)
+  return sheet
+}

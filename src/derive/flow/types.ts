@@ -1,0 +1,88 @@
+import type { DeclineReason } from '../declineReason.ts'
+import type { AnsweredOffer } from '../records/offers.ts'
+import type { Owner } from '../trace/owners.ts'
+
+/** Changes of a component that no arrow shows. Each is the key of the Overview's texts for it. */
+export type NoteKind =
+  | 'agentDisconnected'
+  | 'agentUnreachable'
+  | 'agentRemoved'
+  | 'frameworkDisconnected'
+  | 'frameworkRemoved'
+  | 'abdicates'
+  | 'masterLeads'
+
+export type MessageKind =
+  | 'register'
+  | 'reregister'
+  | 'subscribe'
+  | 'revive'
+  | 'offer'
+  | 'rescind'
+  | 'accept'
+  | 'decline'
+  | 'launch'
+  | 'status'
+  | 'kill'
+  | 'ping'
+
+/** `repeat` counts rounds of offers that were declined as before. */
+export type FlowRowKind = MessageKind | NoteKind | 'action' | 'repeat' | 'pull' | 'fetch'
+
+/** A lane is `client`, `master`, or the id of a framework or an agent. */
+export interface FlowArrow {
+  readonly from: string
+  readonly to: string
+  readonly isLost: boolean
+  /** The id of the task that the message is about, if any. */
+  readonly task: string | null
+}
+
+export type AcceptReason =
+  | { readonly kind: 'firstFit' | 'nextFit' | 'volume' }
+  | { readonly kind: 'constraint'; readonly field: string; readonly operator: string }
+
+/** A scheduler's answer to the offer of one host. `reason` is null if the run does not show it. */
+export type Verdict = AnsweredOffer &
+  (
+    | { readonly isAccepted: true; readonly reason: AcceptReason | null; readonly tasks: readonly string[] }
+    | { readonly isAccepted: false; readonly reason: DeclineReason | null }
+  )
+
+/** What a record adds to the sheet. Parts with the same `key` share a row if they are close in time. */
+export interface RowPart {
+  readonly kind: FlowRowKind
+  readonly key: string
+  readonly record: number
+  /** The record at which its message arrives or is lost; otherwise `record`. */
+  readonly last: number
+  readonly framework: string | null
+  readonly owner: Owner | null
+  /** Routine and background jobs get lower rows, thinner lines and a faster pace. */
+  readonly isMinor: boolean
+  readonly arrow?: FlowArrow
+  /** The hosts that it is about, or the lane on which a note stands. */
+  readonly lanes?: readonly string[]
+  readonly tasks?: readonly string[]
+  readonly offers?: readonly AnsweredOffer[]
+  readonly verdicts?: readonly Verdict[]
+}
+
+export interface FlowRow extends Pick<RowPart, 'kind' | 'key' | 'framework' | 'owner' | 'isMinor'> {
+  /** Ascending, and never empty. */
+  readonly records: number[]
+  readonly arrows: FlowArrow[]
+  readonly lanes: string[]
+  readonly tasks: string[]
+  readonly offers: AnsweredOffer[]
+  readonly verdicts: Verdict[]
+  /** For a `repeat`: the last record of each round that it counts. */
+  readonly rounds: number[]
+  readonly fromMs: number
+  last: number
+  /** The record from which the row is shown. It never comes before that of the row above. */
+  stop: number
+  /** In px from the top of the sheet. */
+  top: number
+  height: number
+}

@@ -1,0 +1,106 @@
+/** Playback in Flow: its rows take their turns, and the time between them passes at a steady rate. */
+import type { DiagramStops } from '#derive/diagram/types.ts'
+import { isNarrated } from '#derive/flow/narration.ts'
+import { SAME_ROUTINE_MS } from '#derive/flow/rows.ts'
+import { firstRecordOf, type FlowSheet, flowSheetOf, PROPORTIONAL_MS } from '#derive/flow/sheet.ts'
+import type { FlowRow } from '#derive/flow/types.ts'
+import type { PlaybackStop } from '#derive/overview/chapter.ts'
+import { isLive, liveStore } from '../live/live.ts'
+import { currentBranch, type Session } from '../session/session.ts'
+import type { FlowCode } from './flowCode.ts'
+import { type Move, nextMove } from './nextMove.ts'
+import { targetAhead } from './target.ts'
+
+/** Real ms for a row. A narrated row also rests, so that its sentence can be read. */
+const ROW_MS = { step: 260, minor: 300, plain: 750, narrated: 1100, reading: 2100 }
+/** The cursor follows the quiet time in moves of so many real ms. */
+const QUIET_MOVE_MS = 250
+/** Virtual ms for each real ms. A download is slower, so that its progress can be seen. */
+const QUIET_SPEED = { usual: 10, download: 3 }
+/** A shorter quiet time is a part of the next row's animation. */
+const MIN_QUIET_MS = 300
+
+const sheetIn = (session: Session): FlowSheet => flowSheetOf(currentBranch(session))
+
+function stopsIn(session: Session): DiagramStops {
+  const sheet = sheetIn(session)
+  const stopOf = (row: FlowRow | undefined): PlaybackStop | null => {
+    if (!row) return null
+    return { ordinal: row.stop, chapterId: '', rowId: '', growsUntilMs: sheet.run.timeOf(row.stop) + SAME_ROUTINE_MS }
+  }
+  return {
+    nextStop: (ordinal) => stopOf(sheet.rows[sheet.indexAt(ordinal) + 1]),
+    previousStop: (ordinal) => stopOf(sheet.rows[sheet.indexAt(ordinal - 1)]),
+  }
+}
+
+function passTime(session: Session, untilMs: number): Move {
+  const { cursor, speed } = session
+  const sheet = sheetIn(session)
+  const last = sheet.rows[sheet.indexAt(cursor.ordinal)]
+  const quietMs = cursor.at - (last ? sheet.run.timeOf(last.stop) : 0)
+  const isDownloading = !last?.isMinor && (last?.kind === 'pull' || last?.kind === 'fetch')
+  // The sheet compresses a long quiet time, and keeps moving at the same rate.
+  const rate = speed * QUIET_SPEED[isDownloading ? 'download' : 'usual'] * Math.max(1, quietMs / PROPORTIONAL_MS)
+  const toMs = Math.min(untilMs, Math.ceil(cursor.at + QUIET_MOVE_MS * rate))
+  const { halted, simulatedUntilMs } = currentBranch(session)
+  // A row that begins before that time must be complete.
+  const knownMs = toMs + 2 * SAME_ROUTINE_MS
+  if (halted === null && simulatedUntilMs <= knownMs) return { kind: 'simulateUpTo', need: { atMs: knownMs } }
+  return { kind: 'passTime', toMs, durationMs: (toMs - cursor.at) / rate }
+}
+
+function moveToRow(session: Session, stop: PlaybackStop): Move {
+  const { cursor, playing } = session
+  const sheet = sheetIn(session)
+  const first = sheet.indexAt(cursor.ordinal) + 1
+  const row = sheet.rows[first] as FlowRow
+  const play = (flightMs: number, restMs = 0): Move => ({ kind: 'playRow', beat: { stop, flightMs, restMs } })
+  if (!playing) return play(ROW_MS.step)
+  // A live cluster has done its waiting already.
+  if (isLive(session) && liveStore.getState().followsPresent) return play(ROW_MS.minor)
+  if (row.fromMs - cursor.at > MIN_QUIET_MS) return passTime(session, row.fromMs - 1)
+  const last = Math.max(first, sheet.indexAt(stop.ordinal))
+  const count = last - first + 1
+  if (isNarrated(sheet, last)) return play(count * ROW_MS.narrated, ROW_MS.reading)
+  return play(count * ROW_MS[row.isMinor ? 'minor' : 'plain'])
+}
+
+/** Flow plays on as long as anything is left to happen: a row, an action, a result, or the end of the run. */
+function nextFlowMove(session: Session): Move {
+  const move = nextMove(session, stopsIn, true)
+  if (move.kind === 'animateRow') return moveToRow(session, move.stop)
+  if (!session.playing) return move
+  const { trace } = currentBranch(session)
+  const endMs = trace.at[trace.count - 1] ?? 0
+  const hasTimeLeft = session.cursor.at < endMs
+  if (move.kind === 'skipRecordsWithoutRows') return hasTimeLeft ? passTime(session, endMs) : move
+  if (move.kind === 'pauseAtEnd') return hasTimeLeft ? passTime(session, endMs) : move
+  return move.kind === 'pauseInQuietRun' && targetAhead(session) ? passTime(session, endMs) : move
+}
+
+/** The index of the selected row, if that is shown; otherwise -1. */
+export function selectedRowIndex(session: Session): number {
+  const { selection, cursor } = session
+  if (selection?.kind !== 'record') return -1
+  const sheet = sheetIn(session)
+  const index = sheet.indexOfRecord(sheet.run.trace.sentRecordOf(selection.ordinal))
+  return index <= sheet.indexAt(cursor.ordinal) ? index : -1
+}
+
+function adjacentRow(session: Session, direction: 1 | -1): number | null {
+  const sheet = sheetIn(session)
+  const last = sheet.indexAt(session.cursor.ordinal)
+  const selected = selectedRowIndex(session)
+  const index = selected < 0 ? last : selected + direction
+  const row = index <= last ? sheet.rows[index] : undefined
+  return row ? firstRecordOf(row) : null
+}
+
+function rowAtCursor(session: Session): number | null {
+  const sheet = sheetIn(session)
+  const row = sheet.rows[sheet.indexAt(session.cursor.ordinal)]
+  return row?.stop === session.cursor.ordinal ? firstRecordOf(row) : null
+}
+
+export const FLOW_CODE: FlowCode = { stopsIn, nextMove: nextFlowMove, adjacentRow, rowAtCursor }

@@ -1,0 +1,113 @@
+/** The view Flow: the whole cluster as one sequence diagram, which keeps running while the user acts on it. */
+import { hostsAt } from '#derive/flow/bars.ts'
+import { flowCodeStore } from '#store/playback/flowCode.ts'
+import { FLOW_CODE } from '#store/playback/flowMoves.ts'
+import { currentBranch } from '#store/session/session.ts'
+import {
+  type ComponentProps,
+  type MouseEvent,
+  type ReactNode,
+  type RefObject,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react'
+import { Button } from '../widgets/Button.tsx'
+import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
+import { Icon } from '../widgets/Icon.tsx'
+import { componentName } from '../widgets/names.ts'
+import { widthOf } from '../widgets/textWidth.ts'
+import { useListener } from '../widgets/useListener.ts'
+import { useOwnerColor } from '../widgets/useOwnerColor.ts'
+import { useSize } from '../widgets/useSize.ts'
+import styles from './flow.module.css'
+import { Heads } from './Heads.tsx'
+import { type Lanes, layOutLanes } from './lanes.ts'
+import { SheetView } from './sheetView.ts'
+
+function useLanes(width: number): Lanes {
+  const words = useWords()
+  // As text, so that an action on the same cluster keeps the lanes, and with them the rows that are drawn.
+  const frameworks = useBranch(({ scenario }) => JSON.stringify(scenario.frameworks.map(({ id }) => id)))
+  const hosts = useSession((session) => JSON.stringify(hostsAt(currentBranch(session).scenario, session.cursor.at)))
+  return useMemo(() => {
+    const nameWidthOf = (id: string): number => widthOf(componentName(words, id), '600 12px')
+    return layOutLanes(JSON.parse(frameworks), JSON.parse(hosts), width, nameWidthOf)
+  }, [frameworks, hosts, width, words])
+}
+
+/** The wheel and a finger look back along the sheet, or move the hosts sideways. */
+function useScrolling(paper: RefObject<HTMLElement | null>, scrollBy: (x: number, y: number) => void): void {
+  const touched = useRef<{ x: number; y: number } | null>(null)
+  useListener(paper, 'wheel', ({ deltaX, deltaY, shiftKey, ctrlKey }) => {
+    if (!ctrlKey) scrollBy(shiftKey ? deltaX + deltaY : deltaX, shiftKey ? 0 : deltaY)
+  })
+  useListener(paper, 'pointerdown', ({ clientX: x, clientY: y }) => (touched.current = { x, y }))
+  useListener(paper, 'pointermove', ({ pointerType, clientX: x, clientY: y }) => {
+    if (pointerType !== 'touch' || !touched.current) return
+    scrollBy(touched.current.x - x, touched.current.y - y)
+    touched.current = { x, y }
+  })
+}
+
+/** The page's commands for the arrow keys move its selection. */
+function Sheet(props: ComponentProps<'svg'>): ReactNode {
+  const app = useApp()
+  const { t } = useWords('flow')
+  const selectRow = ({ target }: MouseEvent): void => {
+    const records = (target as Element).closest('[data-records]')?.getAttribute('data-records')
+    if (records) app.playback.selectRow({ ordinal: Number.parseInt(records) })
+    else app.playback.deselectRow()
+  }
+  // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/prefer-tag-over-role
+  return <svg role="listbox" tabIndex={0} aria-label={t('sheet')} data-picture onClick={selectRow} {...props} />
+}
+
+export function Flow(): ReactNode {
+  const app = useApp()
+  const words = useWords('flow')
+  const colorOf = useOwnerColor()
+  const paper = useRef<HTMLDivElement>(null)
+  const svg = useRef<SVGSVGElement>(null)
+  const heads = useRef<HTMLDivElement>(null)
+  const view = useRef<SheetView | null>(null)
+  const { width, height } = useSize(paper)
+  const lanes = useLanes(width)
+  const [scrollX, setScrollX] = useState(0)
+  const [isLookingBack, setLookingBack] = useState(false)
+  useLayoutEffect(() => {
+    view.current = new SheetView(app, svg.current as SVGSVGElement, setLookingBack)
+    flowCodeStore.setState({ code: FLOW_CODE })
+    return view.current.start()
+  }, [app])
+  useLayoutEffect(() => {
+    if (width > 0) view.current?.setOptions({ lanes, words, colorOf, width, height, scrollX })
+  }, [lanes, words, colorOf, width, height, scrollX])
+  useScrolling(paper, (x, y) => {
+    heads.current?.scrollBy(x, 0)
+    view.current?.scrollBy(y)
+  })
+  return (
+    <section
+      className={styles.flow}
+      aria-label={words.t('depth.flow')}
+      data-flow
+      data-drawing
+      data-narrow={lanes.isNarrow || undefined}
+    >
+      <div ref={paper} className={styles.paper}>
+        <Sheet ref={svg} width={width} height={height} />
+        {isLookingBack ? (
+          <Button className={styles.toPresent} data-not-exported onClick={() => view.current?.scrollBy(Infinity)}>
+            <Icon name="down" />
+            {words.t('toPresent')}
+          </Button>
+        ) : null}
+      </div>
+      <div ref={heads} className={styles.heads} onScroll={({ currentTarget }) => setScrollX(currentTarget.scrollLeft)}>
+        {width > 0 ? <Heads lanes={lanes} /> : null}
+      </div>
+    </section>
+  )
+}

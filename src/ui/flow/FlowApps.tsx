@@ -1,0 +1,81 @@
+/** The apps beside Flow: each with its status, and with buttons that remove or add an instance. */
+import { existingApps } from '#derive/cluster/apps.ts'
+import { IN_FLIGHT_MS } from '#derive/history/steps.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { type AppState, appStateAt, classifyAppStatus } from '#derive/why/appState.ts'
+import { isLive } from '#store/live/live.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
+import type { ReactNode } from 'react'
+import { performUserAction } from '../acting/perform.ts'
+import { causeText } from '../panels/inspect/apps/causeText.ts'
+import { appStatusText } from '../panels/inspect/apps/statusLine.ts'
+import { blockStyle } from '../theme/fills.ts'
+import { useApp, useWords } from '../widgets/context.ts'
+import { useShownMoment } from '../widgets/moment.ts'
+import { useHidesCauses } from '../widgets/useHidesCauses.ts'
+import { useOwnerColor } from '../widgets/useOwnerColor.ts'
+import styles from './side.module.css'
+
+/** The count that the user last asked for. A second click comes before Marathon has heard of the first. */
+function requestedCount(session: Session, { workload, counts }: AppState): number {
+  const { at } = session.cursor
+  const pending = currentBranch(session)
+    .scenario.actions.filter((action) => action.do === 'scaleApp')
+    .filter(({ framework, app }) => framework === workload.framework && app === workload.id)
+    .findLast(({ atMs }) => atMs > at - IN_FLIGHT_MS && (atMs <= at + 1 || isLive(session)))
+  return pending?.instances ?? counts.wanted
+}
+
+function AppLine({ app, now }: { readonly app: AppState; readonly now: TraceMoment }): ReactNode {
+  const page = useApp()
+  const words = useWords('flow')
+  const { id, framework, kind } = app.workload
+  const color = useOwnerColor()({ framework, app: id })
+  const status = classifyAppStatus(app)
+  const cause = !useHidesCauses() && status === 'waits' ? causeText(words, now, app.workload) : null
+  const { full, short, numbers = short } = appStatusText(words, app, cause)
+  const isFine = status === 'runs' && app.serving === app.counts.wanted
+  const scale = (by: 1 | -1): void => {
+    const instances = requestedCount(page.store.getState(), app) + by
+    if (instances >= 0) performUserAction(page, words, { do: 'scaleApp', framework, app: id, instances, force: true })
+  }
+  return (
+    <li data-app={id} data-trouble={(app.serving < app.counts.wanted && status !== 'starts') || undefined}>
+      <i style={blockStyle(color)} />
+      <strong>{id}</strong>
+      <span className={styles.status}>{isFine ? short : full}</span>
+      <span className={styles.count}>{numbers}</span>
+      {kind === 'process' ? null : (
+        <span className={styles.scale} data-not-exported>
+          <button
+            type="button"
+            aria-label={words.t('fewer', { name: id })}
+            aria-disabled={app.counts.wanted === 0 || undefined}
+            onClick={() => scale(-1)}
+          >
+            −
+          </button>
+          <button type="button" aria-label={words.t('more', { name: id })} onClick={() => scale(1)}>
+            +
+          </button>
+        </span>
+      )}
+    </li>
+  )
+}
+
+export function FlowApps(): ReactNode {
+  const { t } = useWords('flow')
+  const now = useShownMoment()
+  const apps = existingApps(now.trace, now.ordinal)
+    .map((snapshot) => appStateAt(now, snapshot))
+    .filter((app) => app !== null)
+  if (apps.length === 0) return null
+  return (
+    <ul className={styles.apps} aria-label={t('apps')} data-flow-apps>
+      {apps.map((app) => (
+        <AppLine key={`${app.workload.framework} ${app.workload.id}`} app={app} now={now} />
+      ))}
+    </ul>
+  )
+}

@@ -1,0 +1,116 @@
+/** Draws what lies behind Flow's rows: the tasks as bars on their hosts' CPUs, and the times in which a component is down. */
+import type { TaskBar } from '#derive/flow/bars.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { reallyServes } from '#derive/history/service.ts'
+import { stepAt, stepsUntil, workloadOwner } from '#derive/history/steps.ts'
+import type { Task } from '#derive/history/types.ts'
+import { select } from 'd3'
+import { fillOf, trackOpacityOf } from '../theme/fills.ts'
+import { type Lane, placeCpus } from './lanes.ts'
+import { barTop, leftOf, markY, rowDuring, type Scene } from './scene.ts'
+
+type TaskLook = 'starting' | 'serving' | 'dead'
+
+/** A shorter part of a bar is left to the next one. */
+const MIN_PART_PX = 4
+/** What goes on reaches this far beyond the view, so that the sheet can move without being drawn again. */
+const OVERHANG_PX = 200
+
+export function lookAt(task: Task, ordinal: number): TaskLook {
+  if (stepAt(task.steps, ordinal)?.discrepancy === 'dead') return 'dead'
+  return reallyServes(task, ordinal) ? 'serving' : 'starting'
+}
+
+/** Where a record lies, or beyond the view if it has not been reached. */
+function yOrOpen({ sheet, known, nowY, bottomY }: Scene, ordinal: number): number {
+  const y = ordinal <= known.ordinal ? markY(sheet, ordinal) : Infinity
+  return y <= nowY ? y : Math.max(nowY, bottomY) + OVERHANG_PX
+}
+
+function partsOf(scene: Scene, bar: TaskBar) {
+  const { task, from, to } = bar
+  const changes = [...task.launch.service, ...task.steps].map(({ ordinal }) => ordinal)
+  const records = [from, ...changes.filter((ordinal) => ordinal > from && ordinal < to).sort((a, b) => a - b)]
+  const top = barTop(scene.sheet, bar)
+  const bottom = Math.max(top + MIN_PART_PX, yOrOpen(scene, to))
+  const parts: { look: TaskLook; top: number; bottom: number }[] = []
+  for (const record of records) {
+    const y = record === from ? top : Math.max(top, yOrOpen(scene, record))
+    const look = lookAt(task, record)
+    const last = parts.at(-1)
+    if (last && (last.look === look || bottom - y < MIN_PART_PX || y > scene.nowY)) continue
+    if (last) last.bottom = y
+    if (last && y - last.top < MIN_PART_PX) Object.assign(last, { look, bottom })
+    else parts.push({ look, top: y, bottom })
+  }
+  return parts
+}
+
+/** The path of a cross where a task has died or failed; empty if it has not. */
+function crossOf(scene: Scene, { task, to }: TaskBar, x: number): string {
+  const steps = stepsUntil(task.steps, Math.min(to, scene.known.ordinal))
+  const end = steps.find((step) => step.discrepancy === 'dead' || (step.state === 'ended' && !step.end.planned))
+  // The note of an action would cover it.
+  if (!end || rowDuring(scene.sheet, end.ordinal)?.kind === 'action') return ''
+  const y = markY(scene.sheet, end.ordinal)
+  return y <= scene.nowY ? `M${x - 4} ${y - 4}l8 8m0 -8l-8 8` : ''
+}
+
+function drawBar(element: SVGGElement, bar: TaskBar, scene: Scene): void {
+  const host = scene.lanes.byId.get(bar.task.agent) as Lane
+  const color = scene.colorOf(workloadOwner(bar.task.workload))
+  const places = bar.ranges.map((range) => placeCpus(scene.lanes, host, range))
+  const parts = partsOf(scene, bar).filter(({ bottom }) => bottom > scene.topY)
+  const group = select(element)
+    .attr('transform', `translate(${leftOf(scene, host)} 0)`)
+    .style('color', color)
+    .style('--fill', fillOf(color))
+    .style('--opacity', trackOpacityOf(color))
+  // A part that began hours ago would have thousands of dashes.
+  const topOf = (top: number): number => Math.max(top, Math.floor(scene.topY / OVERHANG_PX - 1) * OVERHANG_PX)
+  group
+    .selectAll('rect')
+    .data(places.flatMap((place) => parts.map((part) => ({ ...place, ...part }))))
+    .join('rect')
+    .attr('data-look', ({ look }) => look)
+    .attr('x', ({ x }) => x)
+    .attr('width', ({ width }) => width)
+    .attr('y', ({ top }) => topOf(top))
+    .attr('height', ({ top, bottom }) => bottom - topOf(top))
+    .attr('rx', 3)
+  const [{ x, width } = { x: 0, width: 0 }] = places
+  group
+    .selectAll('path')
+    .data([crossOf(scene, bar, x + width / 2)].filter(Boolean))
+    .join('path')
+    .attr('d', String)
+}
+
+export function drawBars(layer: SVGGElement, scene: Scene): void {
+  select(layer)
+    .selectAll<SVGGElement, TaskBar>('g')
+    .data(scene.bars, ({ task, from }) => `${task.id} ${from}`)
+    .join('g')
+    .each((bar, index, elements) => drawBar(elements[index] as SVGGElement, bar, scene))
+}
+
+/** `areHosts` chooses between the hosts and the other components, because only the hosts are clipped. */
+export function drawOutages(layer: SVGGElement, scene: Scene, areHosts: boolean): void {
+  const { sheet, lanes, known, nowY, topY } = scene
+  const outages = historyOf(sheet.run).components.flatMap(({ id, steps, kind }) => {
+    const lane = lanes.byId.get(id)
+    if (!lane || (kind === 'agent') !== areHosts) return []
+    return stepsUntil(steps, known.ordinal)
+      .map((step, index) => ({ step, lane, next: steps[index + 1]?.ordinal ?? Infinity }))
+      .filter(({ step }) => step.states.includes('down') || step.states.includes('cutOff'))
+      .map(({ step, next }) => ({ lane, top: markY(sheet, step.ordinal), bottom: yOrOpen(scene, next) }))
+  })
+  select(layer)
+    .selectAll('rect')
+    .data(outages.filter(({ top, bottom }) => top <= nowY && bottom > topY))
+    .join('rect')
+    .attr('x', ({ lane }) => leftOf(scene, lane))
+    .attr('width', ({ lane }) => lane.width)
+    .attr('y', ({ top }) => top)
+    .attr('height', ({ top, bottom }) => bottom - top)
+}

@@ -1,0 +1,156 @@
+/** Draws one row of Flow: its arrows, its label and its tags. A row without arrows is a note on a lane. */
+import { clamp } from '#base/clamp.ts'
+import { hasTags } from '#derive/flow/sheet.ts'
+import { isTroubleRow } from '#derive/flow/texts.ts'
+import type { FlowArrow, FlowRow } from '#derive/flow/types.ts'
+import { isSilentFault, TRAITS } from '#model/actions/traits.ts'
+import { easeSinInOut, select } from 'd3'
+import { wrap } from '../diagram/wrap.ts'
+import { textMeasurer } from '../widgets/textWidth.ts'
+import { drawTags } from './drawTags.ts'
+import { actionOfRow, labelOf, verdictLines } from './labels.ts'
+import { placeCpus } from './lanes.ts'
+import { arrowY, lifelineX, type Scene, visibleX } from './scene.ts'
+
+interface PlacedArrow {
+  readonly x1: number
+  readonly x2: number
+  readonly isLost: boolean
+  /** The hops of a status update or a kill follow each other. */
+  readonly hop: number
+}
+
+const NEUTRAL_KINDS: ReadonlySet<FlowRow['kind']> = new Set(['decline', 'revive', 'repeat', 'rescind', 'subscribe'])
+const LABEL_LINE_PX = 15
+const NOTE_PX = { height: 22, padding: 9 }
+
+/** An arrow about a task ends at the task's bar. */
+function endX(scene: Scene, lane: string, { task }: FlowArrow): number {
+  const host = scene.lanes.byId.get(lane)
+  const range =
+    host?.kind === 'agent' && scene.bars.findLast((bar) => bar.task.id === task && bar.task.agent === lane)?.ranges[0]
+  if (!host || !range) return lifelineX(scene, lane)
+  const { x, width } = placeCpus(scene.lanes, host, range)
+  return visibleX(scene, host, x + width / 2)
+}
+
+function placeArrows({ arrows, kind }: FlowRow, scene: Scene): readonly PlacedArrow[] {
+  const hopOf = ({ from }: FlowArrow, depth = 0): number => {
+    const before = arrows.find(({ to }) => to === from)
+    return before && depth < 3 ? 1 + hopOf(before, depth + 1) : 0
+  }
+  const placed = arrows
+    .filter(({ to }) => scene.lanes.byId.has(to))
+    .map((arrow, index) => ({
+      x1: endX(scene, arrow.from, arrow),
+      x2: endX(scene, arrow.to, arrow),
+      isLost: arrow.isLost,
+      hop: kind === 'repeat' ? index : hopOf(arrow),
+    }))
+  return [...new Map(placed.map((arrow) => [`${arrow.x1} ${arrow.x2} ${arrow.isLost}`, arrow])).values()]
+}
+
+/** Draws the arrows as far as they have come; `progress` runs from 0 to 1. Parallel arrows share their line. */
+export function drawArrows(element: SVGGElement, row: FlowRow, scene: Scene, progress: number): void {
+  const arrows = placeArrows(row, scene)
+  const hops = 1 + Math.max(0, ...arrows.map(({ hop }) => hop))
+  const y = arrowY(row) - row.top
+  const paths = { line: '', solid: '', lost: '' }
+  const reached: number[] = []
+  const dot = (x: number, r: number): string => `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`
+  const [length, half] = row.isMinor ? [6, 3] : [9, 4.5]
+  for (const { x1, x2, isLost, hop } of arrows) {
+    const part = clamp(progress * hops * 1.1 - hop, 0, 1)
+    if (part === 0) continue
+    const tip = x1 + (x2 - x1) * easeSinInOut(part)
+    const direction = Math.sign(x2 - x1)
+    reached.push(x1, part === 1 ? tip - direction * 4 : tip)
+    if (hop === 0 && row.kind !== 'repeat') paths.solid += dot(x1, row.isMinor ? 1.8 : 2.5)
+    if (part < 1) paths.solid += dot(tip, row.isMinor ? 3 : 4.5)
+    else if (isLost) paths.lost += `M${x2 - 5} ${y - 5}l10 10m0 -10l-10 10`
+    else paths.solid += `M${x2} ${y}l${-direction * length} ${-half}v${2 * half}z`
+  }
+  if (reached.length > 0) paths.line = `M${Math.min(...reached)} ${y}H${Math.max(...reached)}`
+  select(element)
+    .select('.arrows')
+    .selectAll('path')
+    .data(Object.entries(paths))
+    .join('path')
+    .attr('class', ([name]) => name)
+    .attr('d', ([, path]) => path || null)
+}
+
+function fontOf({ isMinor, arrows, kind }: FlowRow, { lanes }: Scene): string {
+  const weight = kind === 'action' || arrows.length === 0 ? 600 : 400
+  return `${isMinor ? 400 : weight} ${isMinor || lanes.isNarrow ? 12 : 13}px`
+}
+
+/** A label begins above the left end of its arrows, and moves left or wraps rather than running into the tags. */
+function placeLabel(row: FlowRow, scene: Scene, label: string) {
+  const { lanes, width } = scene
+  const widthOf = textMeasurer(fontOf(row, scene))
+  const ends = row.arrows.flatMap(({ from, to }) => (to === 'client' ? [from] : [from, to]))
+  const start = Math.min(...ends.map((id) => lifelineX(scene, id))) + 9
+  const hostsLeft = lanes.isSticky ? lanes.hostsLeft : lanes.hostsLeft - scene.scrollX
+  const isBesideTags = hasTags(row) || row.kind === 'offer'
+  const right = (isBesideTags && !row.isMinor ? hostsLeft : width) - 4
+  const lines = hasTags(row) ? wrap(label, Math.max(right - start, Math.min(right - 4, 150)), widthOf) : [label]
+  const x = Math.min(start, right - Math.max(...lines.map(widthOf)))
+  return { x: lanes.isSticky ? Math.max(4, x) : x, lines }
+}
+
+function drawLabel(element: SVGGElement, row: FlowRow, scene: Scene, label: string): void {
+  const { x, lines } = placeLabel(row, scene, label)
+  const baseline = arrowY(row) - row.top - (row.isMinor ? 4 : 7)
+  for (const [index, line] of lines.entries())
+    select(element)
+      .append('text')
+      .attr('class', 'label')
+      .attr('x', x)
+      .attr('y', baseline - (lines.length - 1 - index) * LABEL_LINE_PX)
+      .style('font', `${fontOf(row, scene)} var(--font-sans)`)
+      .text(line)
+}
+
+/** A note stands on its component's lifeline. What the master decides about another component stands on the master's. */
+function drawNote(element: SVGGElement, row: FlowRow, scene: Scene, label: string): void {
+  const isOnOwnLane = row.kind === 'action' || row.kind === 'abdicates'
+  const lane = isOnOwnLane && scene.lanes.byId.has(row.lanes[0] ?? '') ? (row.lanes[0] as string) : 'master'
+  const width = textMeasurer(fontOf(row, scene))(label) + 2 * NOTE_PX.padding
+  const left = Math.max(2, Math.min(lifelineX(scene, lane) - width / 2, scene.width - width - 2))
+  const note = select(element).append('g').attr('class', 'note').attr('transform', `translate(${left} 2)`)
+  note.append('rect').attr('width', width).attr('height', NOTE_PX.height).attr('rx', 7)
+  note
+    .append('text')
+    .attr('x', width / 2)
+    .attr('y', 15.5)
+    .style('font', `${fontOf(row, scene)} var(--font-sans)`)
+    .text(label)
+}
+
+function colorOfRow(row: FlowRow, { sheet, colorOf }: Scene): string {
+  const action = row.kind === 'action' ? actionOfRow(sheet.run, row)?.action : undefined
+  const isFault = action !== undefined && (TRAITS[action.do].kind === 'fault' || isSilentFault(action))
+  if (isFault || isTroubleRow(row)) return 'var(--trouble)'
+  return colorOf(NEUTRAL_KINDS.has(row.kind) ? null : row.owner)
+}
+
+/** Draws all but the arrows, which `drawArrows` animates. `clip` hides the hosts that are scrolled out of view. */
+export function drawRow(element: SVGGElement, row: FlowRow, scene: Scene, clip: string | null): void {
+  const { sheet, words } = scene
+  const label = labelOf(sheet.run, words, row, scene.known.ordinal)
+  const group = select(element)
+    .attr('transform', `translate(0 ${row.top})`)
+    .attr('data-kind', row.kind)
+    .attr('data-records', row.records.join(' '))
+    .attr('data-minor', row.isMinor || null)
+    .attr('role', 'option')
+    .attr('aria-label', [label, ...verdictLines(sheet.run, words, row)].join('; '))
+    .style('color', colorOfRow(row, scene))
+  group.selectChildren().remove()
+  group.append('rect').attr('class', 'hit').attr('y', 2).attr('width', scene.width).attr('height', row.height)
+  drawTags(group.append('g').attr('clip-path', clip).node() as SVGGElement, row, scene)
+  group.append('g').attr('class', 'arrows')
+  if (row.arrows.length > 0) drawLabel(element, row, scene, label)
+  else if (!hasTags(row)) drawNote(element, row, scene, label)
+}

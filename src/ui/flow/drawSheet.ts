@@ -1,0 +1,138 @@
+/** Draws the sheet of Flow. React owns the `<svg>`, D3 everything inside it. */
+import { bottomOf, firstRecordOf } from '#derive/flow/sheet.ts'
+import type { FlowRow } from '#derive/flow/types.ts'
+import { Phrases } from '#derive/text/phrases.ts'
+import { select } from 'd3'
+import { drawBars, drawOutages } from './drawBars.ts'
+import { drawArrows, drawRow } from './drawRow.ts'
+import { leftOf, type Scene } from './scene.ts'
+
+/** A row that follows a longer pause gets a line with its time. */
+const STAMP_AFTER_MS = 2000
+const CLIP_ID = 'flow-hosts'
+const ENDLESS_PX = 1e7
+
+export const idOfRow = (row: FlowRow): string => `flow-row-${firstRecordOf(row)}`
+
+function child(parent: Element, name: string): SVGGElement {
+  return select(parent)
+    .selectAll<SVGGElement, string>(`:scope > g.${name}`)
+    .data([name])
+    .join('g')
+    .attr('class', name)
+    .node() as SVGGElement
+}
+
+function drawLifelines(layer: SVGGElement, scene: Scene): void {
+  const { fixed, hosts, hostsLeft, isSticky } = scene.lanes
+  const middles = [...fixed, ...hosts].map((lane) => ({
+    lane,
+    x: Math.round(leftOf(scene, lane) + lane.width / 2) + 0.5,
+  }))
+  select(layer)
+    .selectAll('line')
+    .data(middles.filter(({ lane, x }) => lane.kind !== 'agent' || !isSticky || x > hostsLeft))
+    .join('line')
+    .attr('x1', ({ x }) => x)
+    .attr('x2', ({ x }) => x)
+    .attr('y2', scene.bottomY - scene.topY)
+}
+
+function drawTimes(layer: SVGGElement, scene: Scene, first: number, last: number): void {
+  const { sheet, words, lanes, width } = scene
+  const followsPause = (row: FlowRow, index: number): boolean =>
+    row.fromMs - (sheet.rows[first + index - 1]?.fromMs ?? -Infinity) > STAMP_AFTER_MS
+  const stamps = select(layer)
+    .selectAll<SVGGElement, FlowRow>('g')
+    .data(sheet.rows.slice(first, last + 1).filter(followsPause), firstRecordOf)
+    .join((enter) =>
+      enter
+        .append('g')
+        .call((stamp) => stamp.append('line'))
+        .call((stamp) => stamp.append('text')),
+    )
+    .attr('transform', ({ top }) => `translate(0 ${Math.round(top) + 0.5})`)
+  stamps.select('line').attr('x2', width)
+  stamps
+    .select('text')
+    .attr('x', 6)
+    .attr('y', -3)
+    .text(({ fromMs }) => (lanes.isNarrow ? '' : new Phrases(words).timestamp(Math.round(fromMs / 1000) * 1000)))
+}
+
+/** What each row's element was drawn for. */
+const DRAWN = new WeakMap<Element, { readonly inputs: readonly unknown[]; progress: number }>()
+
+/** Animates the arrows of the rows that the present is passing. */
+function advanceRow(element: SVGGElement, row: FlowRow, scene: Scene): void {
+  const drawn = DRAWN.get(element)
+  const progress = Math.min(1, (scene.nowY - row.top + 0.01) / row.height)
+  if (!drawn || drawn.progress === progress) return
+  drawn.progress = progress
+  drawArrows(element, row, scene, progress)
+}
+
+function updateRow(element: SVGGElement, row: FlowRow, scene: Scene, clip: string | null): void {
+  const { lanes, words, colorOf, scrollX, known, width } = scene
+  const changesWithTime = row.kind === 'repeat' || row.kind === 'pull' || row.kind === 'fetch'
+  const inputs = [row, row.top, row.records.length, lanes, width, words, colorOf, scrollX, changesWithTime && known.at]
+  if (!DRAWN.get(element)?.inputs.every((input, index) => input === inputs[index])) {
+    drawRow(element, row, scene, clip)
+    DRAWN.set(element, { inputs, progress: -1 })
+  }
+  select(element)
+    .attr('id', idOfRow(row))
+    .attr('aria-selected', row === scene.selected)
+  advanceRow(element, row, scene)
+}
+
+function drawClip(svg: SVGSVGElement, { lanes, scrollX, width }: Scene): string | null {
+  const isClipped = lanes.isSticky && scrollX > 0
+  select(svg)
+    .selectAll('clipPath')
+    .data(isClipped ? [CLIP_ID] : [])
+    .join((enter) =>
+      enter
+        .append('clipPath')
+        .attr('id', String)
+        .call((clip) => clip.append('rect')),
+    )
+    .select('rect')
+    .attr('x', lanes.hostsLeft)
+    .attr('y', -ENDLESS_PX)
+    .attr('width', width)
+    .attr('height', 2 * ENDLESS_PX)
+  return isClipped ? `url(#${CLIP_ID})` : null
+}
+
+/** All that a frame needs if no row and no bar has begun or ended since `drawSheet`. */
+export function moveSheet(svg: SVGSVGElement, scene: Scene): void {
+  select(svg)
+    .select('.moving')
+    .attr('transform', `translate(0 ${-scene.topY})`)
+    .selectAll<SVGGElement, FlowRow>('.rows > g')
+    .each((row, index, elements) => advanceRow(elements[index] as SVGGElement, row, scene))
+}
+
+export function drawSheet(svg: SVGSVGElement, scene: Scene): void {
+  const { sheet, known, nowY, topY, bottomY } = scene
+  const clip = drawClip(svg, scene)
+  drawLifelines(child(svg, 'lifelines'), scene)
+  const moving = child(svg, 'moving')
+  const first = sheet.lastIndex((row) => bottomOf(row) < topY) + 1
+  const last = Math.min(
+    sheet.indexAt(known.ordinal),
+    sheet.lastIndex(({ top }) => top < Math.min(nowY, bottomY)),
+  )
+  drawTimes(child(moving, 'times'), scene, first, last)
+  drawOutages(child(moving, 'outages'), scene, false)
+  const onHosts = select(child(moving, 'hosts')).attr('clip-path', clip).node() as SVGGElement
+  drawOutages(child(onHosts, 'outages'), scene, true)
+  drawBars(child(onHosts, 'bars'), scene)
+  select(child(moving, 'rows'))
+    .selectAll<SVGGElement, FlowRow>(':scope > g')
+    .data(sheet.rows.slice(first, last + 1), firstRecordOf)
+    .join('g')
+    .each((row, index, elements) => updateRow(elements[index] as SVGGElement, row, scene, clip))
+  moveSheet(svg, scene)
+}

@@ -1,0 +1,56 @@
+/** Finds the action that the left column of Flow follows, and its result. */
+import { getOrAdd } from '#base/collections.ts'
+import type { Words } from '#content/locales/words.ts'
+import { endOfReportedWait, type FlowResult, outcomeOfAction, resultOfAction } from '#derive/flow/explain.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { stepsUntil } from '#derive/history/steps.ts'
+import type { UserAction } from '#derive/history/types.ts'
+import { runIndex } from '#derive/records/runIndex.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { builtIn } from '#store/links/builtIn.ts'
+import { isLive } from '#store/live/live.ts'
+import { MAY_CHANGE_MS } from '#store/playback/targetSearch.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
+
+/** The user's last action. The scenario's own actions count only until the user has acted. */
+export function followedAction(now: TraceMoment, base: string | null): UserAction | undefined {
+  const script = builtIn(base)?.actions ?? []
+  const actions = stepsUntil(historyOf(now).actions, now.ordinal).filter(({ action }) => action.do !== 'call')
+  const isScripted = ({ action, atMs }: UserAction): boolean =>
+    script.some((one) => one.do === action.do && (one.atMs ?? 0) === atMs)
+  return actions.findLast((action) => !isScripted(action)) ?? actions.at(-1)
+}
+
+/** Remembers the results of one action in one version of a run, because playback asks several times a second. */
+export class ResultSearch {
+  private outcome: number | null = null
+  private searchedRevision = -1
+  private isFinal = false
+  private readonly results = new Map<number, FlowResult | null>()
+  private readonly atMs: number
+  private readonly words: Words
+
+  constructor(atMs: number, words: Words) {
+    this.atMs = atMs
+    this.words = words
+  }
+
+  /** Null until playback has reached the result. The result of a wait is replaced when that wait is over. */
+  resultAt(session: Session, cursor: number): FlowResult | null {
+    const { trace, scenario, halted, simulatedUntilMs, revision } = currentBranch(session)
+    if (!this.isFinal && revision !== this.searchedRevision) {
+      const at = halted === null || isLive(session) ? simulatedUntilMs : Infinity
+      this.outcome = outcomeOfAction({ trace, scenario, at }, this.words, this.atMs)
+      this.isFinal = this.outcome !== null && at > (trace.at[this.outcome] as number) + MAY_CHANGE_MS
+      this.searchedRevision = revision
+    }
+    const reached = (ordinal: number): FlowResult | null => {
+      if (ordinal > cursor) return null
+      return getOrAdd(this.results, ordinal, () =>
+        resultOfAction(runIndex(trace, scenario), this.words, this.atMs, ordinal),
+      )
+    }
+    const first = reached(this.outcome ?? Infinity)
+    return first && (reached(endOfReportedWait(first)) ?? first)
+  }
+}

@@ -1,0 +1,82 @@
+/** What the drawing of Flow's sheet needs to know, and the geometry that its parts share. */
+import type { Words } from '#content/locales/words.ts'
+import type { TaskBar } from '#derive/flow/bars.ts'
+import { bottomOf, firstRecordOf, type FlowSheet } from '#derive/flow/sheet.ts'
+import type { FlowRow } from '#derive/flow/types.ts'
+import type { Cursor } from '#derive/view.ts'
+import type { OwnerColor } from '../widgets/useOwnerColor.ts'
+import type { Lane, Lanes } from './lanes.ts'
+
+export interface Scene {
+  readonly sheet: FlowSheet
+  /** The bars in view. */
+  readonly bars: readonly TaskBar[]
+  readonly lanes: Lanes
+  readonly words: Words
+  readonly colorOf: OwnerColor
+  readonly width: number
+  /** How far the hosts are scrolled sideways. */
+  readonly scrollX: number
+  /** Nothing after this is drawn. While a row is animated, it is at the end of that row. */
+  readonly known: Cursor
+  /** The present, and the part of the sheet that is in view. */
+  readonly nowY: number
+  readonly topY: number
+  readonly bottomY: number
+  readonly selected: FlowRow | undefined
+}
+
+/** An arrow lies below its label, this far above the lower end of its row. */
+const ARROW_ABOVE_END_PX = { minor: 3, other: 7 }
+/** A launch is sent at most so many rows after the master has accepted its task. */
+const LAUNCH_SEARCH_ROWS = 30
+
+export const arrowY = (row: FlowRow): number => bottomOf(row) - ARROW_ABOVE_END_PX[row.isMinor ? 'minor' : 'other']
+
+/** The left edge of a lane's box on the screen. */
+export function leftOf({ lanes, scrollX }: Scene, lane: Lane): number {
+  return lane.kind !== 'agent' && lanes.isSticky ? lane.left : lane.left - scrollX
+}
+
+/** A host that is scrolled behind the master has its lifeline at that edge. A phone has no lane for the user. */
+export function lifelineX(scene: Scene, id: string): number {
+  const lane = scene.lanes.byId.get(id)
+  if (!lane) return 0
+  return visibleX(scene, lane, lane.width / 2)
+}
+
+export function visibleX(scene: Scene, lane: Lane, offset: number): number {
+  const x = leftOf(scene, lane) + offset
+  return lane.kind === 'agent' && scene.lanes.isSticky ? Math.max(scene.lanes.hostsLeft, x) : x
+}
+
+/** The row of the launch that begins a bar, if it has one. */
+function launchRowOf({ rows }: FlowSheet, before: number, { task }: TaskBar): FlowRow | undefined {
+  const candidates = rows.slice(Math.max(0, before - LAUNCH_SEARCH_ROWS), before + LAUNCH_SEARCH_ROWS)
+  return candidates.find((row) => row.kind === 'launch' && row.last > task.acceptOrdinal && row.tasks.includes(task.id))
+}
+
+/** A bar begins at the arrow of its launch. */
+export function barTop(sheet: FlowSheet, bar: TaskBar): number {
+  const isFirstBar = bar.from === bar.task.steps[0]?.ordinal
+  const launch =
+    isFirstBar &&
+    launchRowOf(
+      sheet,
+      sheet.lastIndex((row) => firstRecordOf(row) <= bar.from),
+      bar,
+    )
+  return launch ? arrowY(launch) : markY(sheet, bar.from)
+}
+
+/** The row whose messages are under way at a record, if any. */
+export function rowDuring(sheet: FlowSheet, ordinal: number): FlowRow | undefined {
+  const row = sheet.rows[sheet.lastIndex((one) => firstRecordOf(one) <= ordinal)]
+  return row && ordinal <= row.stop ? row : undefined
+}
+
+/** Where a record is marked on a lane: at the arrow of the row during which it happens, or else at its time. */
+export function markY(sheet: FlowSheet, ordinal: number): number {
+  const row = rowDuring(sheet, ordinal)
+  return row ? arrowY(row) : sheet.yOfRecord(ordinal)
+}
