@@ -1,6 +1,6 @@
 /**
  * Finds who fares worse with a fix than with waiting, by the census of both trials. An owner of tasks, which is an app
- * or a batch framework, is displaced if its final service is lower. `harm.ts` compares the lowest service.
+ * or a batch framework, is displaced if its final service is lower. `fixHarm.ts` compares the rest.
  */
 import { pushTo } from '#base/collections.ts'
 import { realEndOf } from '#derive/history/census.ts'

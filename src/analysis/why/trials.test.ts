@@ -22,7 +22,7 @@ describe('a forecast', () => {
     [
       'lost-acknowledgements',
       120,
-      '/web goes down at 310 s, and is still down at 3,720 s; Marathon’s launch timeout kills its task at 310 s.',
+      '/web goes down at 310 s, and is still down at 3,720 s; Marathon’s launch timeout kills a task at 310 s.',
     ],
     ['wrong-host', 80, 'it ends up with 2 instances serving. Why it is still waiting then: a-1 has enough resources'],
   ])('gives the final state: %s', (name, seconds, text) => {

@@ -225,7 +225,10 @@ function keepsFailing(document: ScenarioDocument, asked: Explanation): boolean {
 }
 
 export function holdsInReplay(statement: Statement): boolean {
-  const events = statement.text.replace(/ Why it is still waiting then.*/, '').split(/; |(?<=\.) /)
+  // The launch timeout repeats the time of its drop.
+  const events = statement.text
+    .replace(/ Why it is still waiting then.*|; Marathon’s launch timeout kills a task at [\d,.]+ s/g, '')
+    .split(/; |(?<=\.) /)
   return (
     events.every((text) => !/ at [\d,.]+ s|again and again/.test(text) || happensAsStated({ ...statement, text })) &&
     endsAsStated(statement)
@@ -236,7 +239,7 @@ export function holdsInReplay(statement: Statement): boolean {
 function happensAsStated({ text, document, asked, fromMs }: Statement): boolean {
   const subject = subjectOf(asked)
   if (text.includes('again and again')) return !/\d/.test(text) && keepsFailing(document, asked)
-  const drop = /(?:goes down|starting|first|drops to (\d+) of \d+ instances serving) at ([\d,.]+) s/.exec(text)
+  const drop = /(?:goes down|drops to (\d+) of \d+ instances) at ([\d,.]+) s/.exec(text)
   if (drop) return dropsAt(Number(drop[2].replace(',', '')) * 1000, Number(drop[1] ?? 0), document, subject)
   const upgradeEnd = /upgrade finishes at ([\d,.]+) s/.exec(text)?.[1]
   if (upgradeEnd) return endsUpgradeAt(Number(upgradeEnd.replace(',', '')) * 1000, document, asked)
