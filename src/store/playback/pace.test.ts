@@ -1,5 +1,6 @@
 import { dataCentre } from '#content/scenarios/large.ts'
 import { withTeams } from '#derive/contest/teams.ts'
+import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
 import { MAX_SINGLE_TURNS } from '#derive/overview/rowTopic.ts'
 import { drfOrderForGrant } from '#derive/drf/order.ts'
 import { expect, it, vi } from 'vitest'
@@ -110,17 +111,34 @@ it('plays a round in one step although the worker is only a few of its rows ahea
 it('fast-forwards a contest only to decisions that follow the plain rule', { tags: 'long' }, async () => {
   const { app, launch, watch, branch, work } = await playground()
   await launch('/web', { mem: 512, instances: 3 })
-  app.intents.edit(withTeams(branch().document, playbackMoment(app.store.getState())), 'teams')
+  const teams = withTeams(branch().document, playbackMoment(app.store.getState()))
+  // With a longer filter, exceptions also occur in the part that is fast-forwarded.
+  const frameworks = teams.frameworks.map((one) => (one.kind === 'batch' ? { ...one, refuseMs: 2000 } : one))
+  app.intents.edit({ ...teams, frameworks }, 'teams')
   work()
   const flights = flightsOf(app)
   playToOutcome(app)
   await watch()
-  const { trace } = branch()
-  const skipReasons = flights
-    .filter(({ stop }) => stop.topic === 'decision')
-    .slice(MAX_SINGLE_TURNS + 1)
-    .map(({ stop }) => momentOf(app.store.getState(), WORDS, cursorAtRecord(trace, stop.ordinal)).decision)
-    .map(({ allocation, grant }) => drfOrderForGrant(trace, allocation, grant).entries.map((one) => one.skipReason))
-  expect(skipReasons.length).toBeGreaterThan(2)
-  expect(skipReasons.flat()).not.toContain('Filtered')
+  const { trace, scenario } = branch()
+  const isFiltered = (ordinal) => {
+    const { allocation, grant } = momentOf(app.store.getState(), WORDS, cursorAtRecord(trace, ordinal)).decision
+    return drfOrderForGrant(trace, allocation, grant).entries.some(({ skipReason }) => skipReason === 'Filtered')
+  }
+  const played = flights.filter(({ stop }) => stop.topic === 'decision').map(({ stop }) => stop.ordinal)
+  const { nextStop } = pageOverviewOf(trace, scenario, WORDS)
+  const stops = []
+  for (let stop = nextStop(played[0] - 1); stop?.ordinal <= played.at(-1); stop = nextStop(stop.ordinal))
+    stops.push(stop)
+  const decisionsIn = (list) => list.filter((stop) => stop?.topic === 'decision').map(({ ordinal }) => ordinal)
+  const all = decisionsIn(stops)
+  // The first decisions are played one by one, exceptions included. Each later one is reached by a fast-forward.
+  const singleCount = MAX_SINGLE_TURNS + 1
+  expect(played.slice(0, singleCount)).toEqual(all.slice(0, singleCount))
+  const fastForwarded = played.slice(singleCount)
+  expect(fastForwarded.length).toBeGreaterThan(3)
+  expect(fastForwarded.filter(isFiltered)).toEqual([])
+  // Wherever playback is resumed, it passes over the later exceptions.
+  const exceptions = all.slice(singleCount).filter(isFiltered)
+  expect(exceptions).not.toEqual([])
+  expect(decisionsIn(stops.map(({ shortcut }) => shortcut)).filter((target) => exceptions.includes(target))).toEqual([])
 })
