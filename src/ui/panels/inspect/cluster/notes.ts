@@ -57,10 +57,11 @@ function downloadNote(words: ClusterWords, model: ClusterModel, agent: AgentView
   const { moment } = model
   const download = downloadOn(moment, model.tasksOf(agent))
   if (!download) return null
-  const time = words.duration(moment.at - download.sinceMs)
+  // The clock runs on while playback waits at a row, so an elapsed time would be out of date.
+  const seconds = words.number(download.sinceMs / 1000, 1)
   const name = ownerName(download.owner)
   const image = imageOf(moment, download.owner) ?? words.t('note.imageOf', { name })
-  const text = words.t(`note.${download.kind}`, { name, image, time })
+  const text = words.t(`note.${download.kind}`, { name, image, seconds })
   return { text, short: [text, words.t(`brief.${download.kind}`)] }
 }
 
