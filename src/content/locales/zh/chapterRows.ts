@@ -113,6 +113,8 @@ export default {
   'head.travels.client': '状态逐级传回给你',
   'head.travels.scheduler': '状态逐级传回 {scheduler}',
   'tell.accept': '任务在哪里运行由调度器决定，而不是管理节点。',
+  'tell.firstFit': 'Marathon 接受第一份合适的邀约；只有约束要求时，它才会把实例分散开。',
+  'tell.offerOrder': '在 Mesos 中邀约的顺序是任意的，这里按字母排序：{early} 排在 {late} 之前。',
   'tell.instance': '应用的每个实例就是一个 Mesos 任务。',
   'row.reserve': '在 {who} 上预留资源',
   'head.reserve': '{scheduler} 要先准备好卷',
