@@ -64,7 +64,9 @@ describe('a health check without a port', () => {
     const run = simulate(withCheck('MESOS_HTTP'))
     expect(deploymentsEnded(run)).toBe(0)
     expect(run.timeline().workloads[0].tasks).toHaveLength(1)
-    expect(await explanationOf(withCheck('MESOS_HTTP'))).toContain('the check names no port')
+    const explanation = await explanationOf(withCheck('MESOS_HTTP'))
+    expect(explanation).toContain('the check names no port')
+    expect(explanation).not.toContain('assumed to pass')
   })
 
   it('gets the first port from any update, which restarts the app', async () => {

@@ -36,6 +36,8 @@ export function failureKind({ state, reason, message, healthy }: EndStatus): Fai
   if (state === 'TASK_KILLED' && healthy === false) return 'health'
   // Before the patterns, because after a drain this status still has the message of the task's kill.
   if (state === 'TASK_GONE_BY_OPERATOR') return 'lost'
+  // The message only names the signal with which the executor has ended the task.
+  if (reason === 'REASON_MAX_COMPLETION_TIME_REACHED') return 'other'
   const text = `${reason ?? ''} ${message ?? ''}`.slice(0, MAX_MATCHED_CHARS)
   const found = PATTERNS.find(([, pattern]) => pattern.test(text))
   if (found) return found[0]

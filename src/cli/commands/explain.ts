@@ -54,8 +54,8 @@ async function computeExplanation(args: Args, given: LoadedScenario, subject: Su
     return searchWithProgress(document, paused, given.writtenText)
   }
   const { trace } = simulate(scenario)
+  warnAndCheckSubject(trace) // A warning says why a run ends earlier than its scenario.
   const at = requestedTimeMs(args, trace.at[trace.count - 1] ?? 0)
-  warnAndCheckSubject(trace)
   return explainWithFixes(
     document,
     { trace, scenario, ordinal: trace.ordinalAt(at), at },

@@ -37,7 +37,9 @@ export function deriveTaskEnd(known: TaskKnowledge, workloadKind: WorkloadKind, 
   const cause = causeOf(known, agentStates)
   // An app is meant to run for ever, so a clean exit is unplanned too.
   const planned = IS_PLANNED[cause] && !(cause === 'finished' && workloadKind === 'app')
-  return { cause, planned, status: known.status, reason: endReasonOf(known), message: known.endNote?.message ?? '' }
+  const reason = endReasonOf(known)
+  const end = { cause, planned, status: known.status, reason, message: known.endNote?.message ?? '' }
+  return known.isLaunchAborted && reason === 'REASON_EXECUTOR_TERMINATED' ? { ...end, isLaunchAborted: true } : end
 }
 
 function causeOf(known: TaskKnowledge, agentStates: AgentStates): EndCause {

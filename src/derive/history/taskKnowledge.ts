@@ -31,6 +31,8 @@ export interface TaskKnowledge {
   isUp: boolean
   /** Whether it is a container of a pod that has exited with 0. */
   hasFinished: boolean
+  /** Whether its pod's executor gave up its launch, because the agent had stopped. */
+  isLaunchAborted: boolean
   /** Those whose first passed check it waits for before it serves. `checks` has what they have reported. */
   unconvinced: readonly Checker[]
   /** What its checks ask of its process. */
@@ -60,6 +62,7 @@ export function initialKnowledge(process: TaskProcess): TaskKnowledge {
     checks: { executor: 'passed', scheduler: 'passed' },
     isUp: false,
     hasFinished: false,
+    isLaunchAborted: false,
     unconvinced: NONE,
     needs: NONE,
     isSeenRunning: false,
@@ -83,6 +86,7 @@ export function applyNote(known: TaskKnowledge, note: Note): void {
   }
   if (note.note === 'check' && note.by === 'scheduler') known.isSeenRunning = true
   if (note.note === 'finished') known.hasFinished = true
+  if (note.note === 'launchAborted') known.isLaunchAborted = true
   if (note.note === 'check') known.checks[note.by] = note.result
   if (note.note === 'kill') known.killCause ??= note.reason
   if (note.note === 'killAbandoned' && known.process.state !== 'dead') known.killCause = null

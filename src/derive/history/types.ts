@@ -147,6 +147,8 @@ export interface TaskEnd {
   readonly status: string
   readonly reason: string | null
   readonly message: string
+  /** Set if a pod's executor gave up the launch, because its agent had stopped. */
+  readonly isLaunchAborted?: true
 }
 
 /** The start or end of a task's Unix process, whether or not the master hears of it. */

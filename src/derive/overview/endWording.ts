@@ -44,6 +44,8 @@ export function reportText(phrases: Phrases, task: Task, report: Report, agent: 
     return phrases.t('end.invalid')
   // An agent reports REASON_EXECUTOR_TERMINATED even for a task that it never received. Source: slave.cpp, killTask.
   if (report.message === 'Cannot find executor') return phrases.t('end.unknownToAgent')
+  const isLaunchAborted = task.steps.some((step) => step.state === 'ended' && step.end.isLaunchAborted)
+  if (isLaunchAborted && reason === 'REASON_EXECUTOR_TERMINATED') return phrases.t('end.launchAborted')
   return phrases.tOrEmpty(`end.${reason}`) || messageText(phrases, task, report)
 }
 

@@ -7,9 +7,14 @@ import type { Formats } from './whyText.ts'
 
 type Key = keyof TextsOf<'why'>
 
-function causeKey(words: Formats, { kind, reason, wasHealthy, container }: Failures): Key {
+function causeKey(words: Formats, failures: Failures): Key {
+  const { kind, reason, message, wasHealthy, container } = failures
+  if (failures.launchAborted) return 'failure.launchAborted'
+  if (reason === 'REASON_MAX_COMPLETION_TIME_REACHED') return 'failure.timeLimit'
   if (reason === 'REASON_INVALID_OFFERS') return 'failure.offers'
-  const key = `failure.${wasHealthy ? 'turnedUnhealthy' : kind}` as const
+  const isSignal = kind === 'exit' && message.includes('terminated with signal')
+  const exactKind = isSignal ? 'signal' : kind
+  const key = `failure.${wasHealthy ? 'turnedUnhealthy' : exactKind}` as const
   const forContainer = `${key}.container`
   return container && forContainer in words.sentencesOf('why') ? (forContainer as Key) : key
 }

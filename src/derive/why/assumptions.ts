@@ -2,10 +2,13 @@
 import type { AssumedCheck, Findings } from '#model/explanation.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
 import type { AppPoint } from '#model/trace/series.ts'
+import { hostWarningsAt } from '#model/warnings/hosts.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { hasUnsimulatedCommand, processesOf } from './behavior.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 import { processSubmission } from './processSubmission.ts'
+
+const UNREACHABLE_CHECKS: ReadonlySet<string> = new Set(['checkWithoutPort', 'checkPortUnmapped'])
 
 function assumedMarathonChecks(appState: AppPoint): readonly AssumedCheck[] {
   const { healthyAfter, readyAfter } = BEHAVIOUR_VARIABLES
@@ -44,6 +47,9 @@ export function assumedChecksOf(
   { appState, kind }: PendingWorkload,
 ): Pick<Findings, 'assumedChecks'> {
   if (!appState) return {}
+  // A check that cannot reach its port never passes, and its warning says so.
+  if (hostWarningsAt(moment.scenario, appState.id, moment.at).some(({ code }) => UNREACHABLE_CHECKS.has(code)))
+    return {}
   const assumedChecks = kind === 'bcs' ? assumedBcsChecks(moment, appState) : assumedMarathonChecks(appState)
   return assumedChecks.length > 0 ? { assumedChecks } : {}
 }

@@ -6,7 +6,7 @@ import { type AppFailures, type AppPoint, appSeries } from '#model/trace/series.
 import { greatest } from 'd3'
 import { historyOf } from '../history/history.ts'
 import { stepAt, stepsToSpans } from '../history/steps.ts'
-import type { Task, TaskStep, Workload } from '../history/types.ts'
+import type { Task, TaskEnd, TaskStep, Workload } from '../history/types.ts'
 import { type AppSnapshot, servingConditionSince } from '../trace/seriesIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { importedFacts, importedFailure } from './reported.ts'
@@ -39,19 +39,22 @@ export function isCrashLooping(moment: TraceMoment, app: AppSnapshot): boolean {
   const { trace, ordinal, at } = moment
   const series = trace.series.get(appSeries(app.framework, app.point.id))
   const allServingSince = servingConditionSince(trace, series, ordinal, 'all')
-  if (hasOutlivedFailures(moment, app) || wasLostWithHost(moment, app, failures)) return false
+  if (hasOutlivedFailures(moment, app) || endWithExecutor(moment, app, failures)?.cause === 'lost') return false
   if (allServingSince === null) return true
   return !hasRecovered(at - (trace.at[allServingSince] ?? at), failures.ranMs) && hasReplacementFailed(moment, app)
 }
 
-/** A rebooted agent reports its dead tasks as TASK_FAILED, so only the history can tell them from crashes. */
-function wasLostWithHost(moment: TraceMoment, { framework, point }: AppSnapshot, failure: AppFailures): boolean {
-  if (failure.reason !== 'REASON_EXECUTOR_TERMINATED') return false
+/**
+ * The history's view of a failure whose reason is only that the executor ended; null for other failures. A rebooted
+ * agent reports its dead tasks in this way, so only the history can tell them from crashes.
+ */
+function endWithExecutor(moment: TraceMoment, { framework, point }: AppSnapshot, failure: AppFailures): TaskEnd | null {
+  if (failure.reason !== 'REASON_EXECUTOR_TERMINATED') return null
   const ends = (historyOf(moment).workload(point.id, framework)?.tasks ?? []).flatMap(({ agent, steps }) => {
     const step = agent === failure.agent ? stepAt(steps, moment.ordinal) : undefined
     return step?.state === 'ended' && step.end.reason === failure.reason && step.atMs <= failure.atMs ? step : []
   })
-  return greatest(ends, ({ ordinal }) => ordinal)?.end.cause === 'lost'
+  return greatest(ends, ({ ordinal }) => ordinal)?.end ?? null
 }
 
 /** Whether an instance that was launched after the last failure has stayed up, even if it was lost later. */
@@ -138,7 +141,15 @@ export function failuresAt(moment: TraceMoment, framework: string, appState: App
   const broken = !failures.reported && !failures.wasHealthy && isScripted(failures, behavior)
   const state = stateAfterHealthKill(moment, framework, appState) ?? failures.state
   const looping = isCrashLooping(moment, { framework, point: appState })
-  return { ...failures, state, looping, broken, ...(isCheckOfDeadHost(moment, failures) && { hostDown: true }) }
+  const end = endWithExecutor(moment, { framework, point: appState }, failures)
+  return {
+    ...failures,
+    state,
+    looping,
+    broken,
+    ...(isCheckOfDeadHost(moment, failures) && { hostDown: true }),
+    ...(end?.isLaunchAborted && { launchAborted: true }),
+  }
 }
 
 /** Marathon quotes the error of the check for which it kills. Source: HealthCheckWorker.scala, http, tcp. */

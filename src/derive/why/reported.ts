@@ -1,11 +1,11 @@
 /** Reads the evidence from a real cluster: an app's `lastTaskFailure` and `lastUnusedOffers`, a dump's `failedTasks`. */
 import type { Fields } from '#base/json.ts'
 import { appsInGroup } from '#model/import/apps.ts'
-import { objectAt, objectsAt, textAt, textsAt } from '#model/import/dump/values.ts'
+import { numberOf, objectAt, objectsAt, textAt, textsAt } from '#model/import/dump/values.ts'
 import { failureKind } from '#model/failureKind.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
-import type { Subject } from '#model/explanation.ts'
+import type { Findings, Subject } from '#model/explanation.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -24,7 +24,7 @@ function documentsOf(scenario: Scenario): Documents {
   if (cached?.actionCount === actions.length) return cached.documents
   const documents: Documents = new Map()
   const add = (atMs: number, app: Fields): void => {
-    const hasEvidence = 'lastTaskFailure' in app || 'lastUnusedOffers' in app
+    const hasEvidence = 'lastTaskFailure' in app || 'lastUnusedOffers' in app || 'queueDelay' in app
     // A shortcut: most scenarios have no evidence at all, and need no ids parsed.
     if (!hasEvidence && documents.size === 0) return
     const id = canonicalPath(textAt(app, 'id'))
@@ -54,7 +54,9 @@ export function importedFailure(moment: TraceMoment, appId: string): AppFailures
   const [state, message, agent] = [textAt(failure, 'state'), textAt(failure, 'message'), textAt(failure, 'host')]
   if (state === '') return null
   const kind = failureKind({ state, message })
-  return { count: 1, state, reason: null, message, kind, agent, atMs: 0, ranMs: 0, reported: true }
+  // Mesos quotes the standard error of Docker and of the fetcher, with its line ends.
+  const oneLine = message.replaceAll(/[\r\n]+/g, ' ').trim()
+  return { count: 1, state, reason: null, message: oneLine, kind, agent, atMs: 0, ranMs: 0, reported: true }
 }
 
 /** `reported`: the reasons for which the real Marathon declined its last offers. */
@@ -63,9 +65,13 @@ export function importedFacts(moment: TraceMoment, appId: string): WhyFacts {
   return reasons.length === 0 ? {} : { reported: [...new Set(reasons)].join(', ') }
 }
 
-/** Whether the saved `/v2/queue` lists the app as waiting. */
-export const hasWaitedInDump = (moment: TraceMoment, appId: string): boolean =>
-  'lastUnusedOffers' in documentAt(moment, appId)
+/** Empty unless the saved `/v2/queue` lists the app as waiting. */
+export function waitInDump(moment: TraceMoment, appId: string): Pick<Findings, 'waitedInDump' | 'delaySecondsInDump'> {
+  const app = documentAt(moment, appId)
+  const seconds = numberOf(objectAt(app, 'queueDelay')['timeLeftSeconds'])
+  if (seconds !== null) return { waitedInDump: true, delaySecondsInDump: seconds }
+  return 'lastUnusedOffers' in app ? { waitedInDump: true } : {}
+}
 
 /** `app` is null for tasks of no app. */
 function failuresInDump({ frameworks }: Scenario | ScenarioDocument) {

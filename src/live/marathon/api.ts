@@ -3,7 +3,8 @@ import { parseOrUndefined } from '#base/json.ts'
 import { parseApp } from '#model/marathon/answer.ts'
 import { type MarathonError } from '#model/marathon/errors.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
-import { dryRun, groupAnswer } from '#sim/components/marathon/answers/groups.ts'
+import { groupAnswer } from '#sim/components/marathon/answers/groups.ts'
+import { dryRun } from '#sim/components/marathon/groupRequests.ts'
 import { type MarathonView, marathonView } from '#sim/components/marathon/answers/view.ts'
 import { instanceIds } from '#sim/components/schedulerInstances.ts'
 import { sendRequest } from '../sendRequest.ts'
@@ -86,7 +87,7 @@ function answerGroupNoOp(view: MarathonView, { method, path, query }: HttpReques
   if (method === 'PATCH')
     return groupAnswer(view, id, []) ? { status: 200, text: '' } : messageReply(404, `Group '${id}' does not exist`)
   if (method !== 'PUT' || queryFlag(query, 'dryRun') !== true) return null
-  const steps = dryRun(view, id, body)
+  const steps = dryRun(view.data, id, body)
   return steps.ok ? jsonReply(steps.value) : errorReply(steps.error)
 }
 

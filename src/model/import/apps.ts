@@ -17,6 +17,7 @@ const STATUS_KEYS = new Set([
   'deployments',
   'lastTaskFailure',
   'lastUnusedOffers',
+  'queueDelay', // Added by `evidence.ts`.
   'readinessCheckResults',
   'taskStats',
 ])

@@ -1,13 +1,13 @@
 /**
- * Extracts evidence of why an app does not run from imported Marathon responses: declined offers and the last
- * failed task. The evidence goes into the app's JSON, under keys that Marathon ignores and `derive/why` reads.
+ * Extracts evidence of why an app does not run from imported Marathon responses: declined offers, a launch delay and the
+ * last failed task. The evidence goes into the app's JSON, under keys that Marathon ignores and `derive/why` reads.
  */
 import type { Fields } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { podOfAction } from '../marathon/podDocument.ts'
 import type { JsonDocument, ScenarioDocument } from '../scenario/document.ts'
 import { appsInGroup } from './apps.ts'
-import { objectAt, objectsAt, textAt, textsAt } from './dump/values.ts'
+import { numberOf, objectAt, objectsAt, textAt, textsAt } from './dump/values.ts'
 import { responsesOfKind } from './masterResponses.ts'
 import type { Notes } from './note.ts'
 import type { RecognisedFile } from './recognise.ts'
@@ -63,7 +63,11 @@ function evidenceIn(files: readonly RecognisedFile[], notes: Notes): EvidenceByI
   }
   for (const app of apps) add(app, failureEvidence(app))
   for (const entry of queueEntries(files))
-    add(queuedRunSpec(entry), { ...failureEvidence(queuedRunSpec(entry)), ...offerEvidence(entry) })
+    add(queuedRunSpec(entry), {
+      ...failureEvidence(queuedRunSpec(entry)),
+      ...offerEvidence(entry),
+      ...delayEvidence(entry),
+    })
   for (const [id, fields] of evidence)
     if ('lastTaskFailure' in fields)
       notes.add('failed', `${id} (${textAt(objectAt(fields, 'lastTaskFailure'), 'state')})`)
@@ -100,4 +104,15 @@ function offerEvidence(entry: Fields): Fields {
   const reason = new Set([...declineReasons(entry), ...ofOffers])
   if (reason.size > 0) return { lastUnusedOffers: [{ reason: [...reason] }] }
   return Number(entry['count']) > 0 ? { lastUnusedOffers: [] } : {} // It waits, but no offer has been declined.
+}
+
+/** Seconds that are left of the launch delay in an entry of the queue; 0 if there is none. Source: queue.raml. */
+export function delaySecondsLeft(entry: Fields): number {
+  const { overdue, timeLeftSeconds } = objectAt(entry, 'delay')
+  return String(overdue) === 'true' ? 0 : Math.max(0, numberOf(timeLeftSeconds) ?? 0)
+}
+
+function delayEvidence(entry: Fields): Fields {
+  const timeLeftSeconds = delaySecondsLeft(entry)
+  return timeLeftSeconds > 0 ? { queueDelay: { timeLeftSeconds } } : {}
 }

@@ -14,7 +14,7 @@ import { scenarioFromDump } from './dump/document.ts'
 import type { SavedApps } from './dump/savedApps.ts'
 import type { DumpedCluster } from './dump/read.ts'
 import { textAt } from './dump/values.ts'
-import { declineReasons, queueEntries, queuedRunSpec, withEvidence } from './evidence.ts'
+import { declineReasons, delaySecondsLeft, queueEntries, queuedRunSpec, withEvidence } from './evidence.ts'
 import { withReleaseBugs } from './marathonRelease.ts'
 import { Notes } from './note.ts'
 import { offeredAgents } from './offeredAgents.ts'
@@ -105,7 +105,9 @@ function waitingApps(files: readonly RecognisedFile[], notes: Notes): SavedApps 
     if (id === '') continue
     apps.set(canonicalPath(id), withoutStatusFields(app))
     const why = declineReasons(entry).join(', ')
-    notes.add('waits', why === '' ? id : `${id} (${why})`)
+    const delaySeconds = delaySecondsLeft(entry)
+    if (delaySeconds > 0) notes.add('delayed', `${id} (${delaySeconds} s)`)
+    else notes.add('waits', why === '' ? id : `${id} (${why})`)
   }
   return apps
 }

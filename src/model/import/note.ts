@@ -19,6 +19,7 @@ export type NoteKey =
   | 'inactiveAgent'
   | 'inactiveFramework'
   | 'waits'
+  | 'delayed'
   | 'failed'
   | 'failedTasks'
   | 'onlyFailedTasks'

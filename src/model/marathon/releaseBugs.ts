@@ -54,12 +54,7 @@ export function releaseBugs(app: App): readonly ReleaseBug[] {
 }
 
 /** A change of anything but `instances` is an upgrade. */
-export const isUpgrade = (running: App, next: App): boolean =>
-  !sameJson({ ...running, instances: next.instances }, next)
-
-/** A resumed upgrade counts each instance that has passed a Mesos check, ready or not. Source: Instance.scala. */
-export const overcountsAfterFailover = ({ healthChecks, readinessChecks }: App): boolean =>
-  readinessChecks.length > 0 && healthChecks.some(isMesosLevel)
+const isUpgrade = (running: App, next: App): boolean => !sameJson({ ...running, instances: next.instances }, next)
 
 /** The bugs that a change of a running app triggers. */
 export function bugsOfChange(running: App, next: App, isRestart = false): readonly ReleaseBug[] {

@@ -107,6 +107,8 @@ export type Note =
   | { readonly note: 'probe'; readonly task: string; readonly by: Checker; readonly result: CheckResult }
   /** The process of a pod's container exits with 0, so that the pod goes on without it. */
   | { readonly note: 'finished'; readonly task: string }
+  /** A pod's executor gives up the launch of a task, because its agent has stopped. */
+  | { readonly note: 'launchAborted'; readonly task: string }
   /** The scheduler decides to kill a task or, with `sibling`, the executor of its group does. */
   | {
       readonly note: 'kill'

@@ -24,7 +24,7 @@ import { canonicalPath } from '../marathon/ids.ts'
 import { withinInstanceLimits } from '../marathon/instanceLimits.ts'
 import { parseRunSpec } from '../marathon/pod.ts'
 import { podOfAction } from '../marathon/podDocument.ts'
-import { bugsOfChange, isUpgrade, overcountsAfterFailover, releaseBugs } from '../marathon/releaseBugs.ts'
+import { bugsOfChange, releaseBugs } from '../marathon/releaseBugs.ts'
 import type { App } from '../marathon/shape.ts'
 import type { Action, JsonDocument, ScenarioDocument } from '../scenario/document.ts'
 import type { MarathonSpec, Scenario } from '../scenario/types.ts'
@@ -53,8 +53,6 @@ interface Marathon {
   readonly storedIds: ReadonlySet<string>
   /** The ids of the groups that it has been sent so far. */
   readonly groups: Set<string>
-  /** The upgraded apps that a real Marathon would miscount after its next restart. Null if this one does so too. */
-  readonly failoverRisks: Set<string> | null
   /** Counts the instances of definitions that arrive together, such as the initial apps. */
   readonly batch?: { instances: number }
   readonly isRelevant: (warning: Warning) => boolean
@@ -76,7 +74,6 @@ export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Wa
       apps: new Map(),
       storedIds: new Set(spec.apps.map(idOf)),
       groups: new Set(),
-      failoverRisks: spec.asImplemented ? null : new Set(),
       isRelevant: enforceRoleFilter(submitted),
     }
     marathons.set(spec.id, marathon)
@@ -86,13 +83,6 @@ export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Wa
   for (const [i, action] of (document.actions ?? []).entries()) {
     const marathon = marathons.get(action['framework'])
     if (marathon) yield* prefixPaths(`/actions/${i}`, actionWarnings(action, marathon)).filter(marathon.isRelevant)
-    // Marathon exits when it loses its master, and its supervisor restarts it.
-    const isResumed = action.do === 'restartScheduler' && !action.forgets
-    const restarted = action.do === 'restartMaster' ? [...marathons.values()] : isResumed && marathon ? [marathon] : []
-    for (const { failoverRisks } of restarted) {
-      for (const id of failoverRisks ?? []) yield warning('upgradeFailover', `/actions/${i}`, { id })
-      failoverRisks?.clear()
-    }
   }
 }
 
@@ -159,7 +149,6 @@ function restartWarnings(id: string, marathon: Marathon): Warnings {
 function withChangeWarnings(others: Warnings, old: App | undefined, marathon: Marathon, isRestart = false): Warnings {
   const next = old && marathon.apps.get(old.id)
   if (!next) return others
-  if ((isRestart || isUpgrade(old, next)) && overcountsAfterFailover(next)) marathon.failoverRisks?.add(old.id)
   const warnings = [...others]
   const warnedOfOld = marathon.storedIds.has(old.id) ? [] : releaseBugs(old)
   const known = [...warnings.map(({ code }) => code), ...releaseBugs(next).filter((bug) => warnedOfOld.includes(bug))]

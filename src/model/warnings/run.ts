@@ -1,5 +1,6 @@
 /**
- * Warns about a scenario's actions that did nothing: they were impossible at their time, or got an HTTP error.
+ * Warns about a scenario's actions that did nothing: they were impossible at their time, or got an HTTP error. Also
+ * warns of upgrades that a real Marathon would resume differently, and of a run that stops early.
  *
  * We find them in the trace, the recording of the run. It has one array per field, so `trace.type[i]` is the type of
  * record `i`. Each record names the ordinal (index) of its `cause`, which links an action to its response:
@@ -12,10 +13,16 @@ import type { Action, ScenarioDocument } from '../scenario/document.ts'
 import type { TraceChunk } from '../trace/chunk.ts'
 import { TracePiece } from '../trace/piece.ts'
 import type { RecordColumns } from '../trace/readable.ts'
+import { stoppedAtBudgetMs } from '../trace/recordBudget.ts'
 import { RECORD } from '../trace/records.ts'
+import { ResumedUpgrades } from './resumedUpgrades.ts'
 import { warning, type Warning } from './warning.ts'
 
 const CLIENT = 'client'
+/** Marathon exits when it loses its master, and its supervisor restarts it. */
+const RESTARTS: readonly unknown[] = ['restartScheduler', 'restartMaster']
+
+const pathOfAction = (index: number): string => (index < 0 ? '/actions' : `/actions/${index}`)
 
 interface PerformedAction {
   readonly atMs: number
@@ -32,15 +39,21 @@ export class RunWarnings {
   readonly #awaitingResponse = new Map<number, PerformedAction>()
   /** Indexes of the actions that have a warning. */
   readonly #reported = new Set<number>()
+  readonly #resumedUpgrades: ResumedUpgrades
+  /** The latest action that has started a scheduler or the master again. */
+  #lastRestart: PerformedAction | null = null
 
-  constructor({ actions = [] }: ScenarioDocument) {
-    this.#actions = actions
+  constructor(document: ScenarioDocument) {
+    this.#actions = document.actions ?? []
+    this.#resumedUpgrades = new ResumedUpgrades(document)
   }
 
   /** Reads the next chunk of a trace that is streamed. The caller must pass all chunks, in order. */
   addChunk(chunk: TraceChunk): void {
     for (const text of chunk.strings) this.#strings.push(text)
-    if (this.#awaitingResponse.size > 0 || chunk.type.includes(RECORD.action))
+    const isLastChunk = chunk.type[chunk.count - 1] === RECORD.halted
+    const isWatching = this.#awaitingResponse.size > 0 || this.#resumedUpgrades.isWatching
+    if (isWatching || isLastChunk || chunk.type.includes(RECORD.action))
       this.addRecords(new TracePiece(chunk, this.#strings), chunk.first, chunk.count)
   }
 
@@ -49,10 +62,20 @@ export class RunWarnings {
     for (let i = 0; i < count; i += 1) {
       const type = trace.type[i]
       if (type === RECORD.action) this.#readAction(trace, i, first + i)
+      else if (type === RECORD.state && this.#resumedUpgrades.isWatching) this.#readState(trace, i)
       else if (this.#awaitingResponse.size > 0 && (type === RECORD.sent || type === RECORD.delivered))
         this.#readMessage(trace, i, first + i)
     }
+    const stoppedAtMs = stoppedAtBudgetMs(trace, count)
+    if (stoppedAtMs !== null) this.found.push(warning('stoppedEarly', '/untilMs', { at: stoppedAtMs / 1000 }))
     return this
+  }
+
+  #readState(trace: RecordColumns, i: number): void {
+    const id = this.#resumedUpgrades.read(trace, i)
+    if (id === null) return
+    const index = this.#lastRestart ? this.#indexOf(this.#lastRestart) : -1
+    this.found.push(warning('upgradeFailover', pathOfAction(index), { id }))
   }
 
   #readAction(trace: RecordColumns, i: number, ordinal: number): void {
@@ -61,6 +84,9 @@ export class RunWarnings {
     const maySendRequest = 'framework' in performed.fields // The client sends HTTP requests only to frameworks.
     if (refusal) this.found.push({ ...this.#warningFor('didNothing', performed), refusal })
     else if (maySendRequest) this.#awaitingResponse.set(ordinal, performed)
+    if (refusal || !RESTARTS.includes(performed.fields['do'])) return
+    this.#lastRestart = performed
+    if (performed.fields['forgets'] === true) this.#resumedUpgrades.forget()
   }
 
   #readMessage(trace: RecordColumns, i: number, ordinal: number): void {
@@ -79,19 +105,23 @@ export class RunWarnings {
     }
   }
 
-  #warningFor(code: Warning['code'], { atMs, fields }: PerformedAction, params: Warning['params'] = {}): Warning {
+  #indexOf({ atMs, fields }: PerformedAction): number {
     // The trace does not store an action's index in the scenario, so we search for an action with the same time and
     // fields. The field `impossible` is left out, because only the trace has it.
     const scenarioFields = Object.entries(fields).filter(([key]) => key !== 'impossible')
-    const index = this.#actions.findIndex(
+    return this.#actions.findIndex(
       (action, n) =>
         (action.atMs ?? 0) === atMs &&
         !this.#reported.has(n) &&
         scenarioFields.every(([key, value]) => sameJson(action[key], value)),
     )
+  }
+
+  #warningFor(code: Warning['code'], performed: PerformedAction, params: Warning['params'] = {}): Warning {
+    const index = this.#indexOf(performed)
     this.#reported.add(index)
-    const path = index < 0 ? '/actions' : `/actions/${index}`
-    return warning(code, path, { action: String(fields['do']), at: atMs / 1000, ...params })
+    const action = String(performed.fields['do'])
+    return warning(code, pathOfAction(index), { action, at: performed.atMs / 1000, ...params })
   }
 }
 

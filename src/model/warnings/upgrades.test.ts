@@ -49,19 +49,3 @@ describe('the warning that an upgrade hangs', () => {
     },
   )
 })
-
-describe('the warning about a failover during an upgrade', () => {
-  const unready = { ...APP, healthChecks: [{ protocol: 'MESOS_HTTP' }], readinessChecks: [{ portName: 'http' }] }
-  const restart = { do: 'restartScheduler' }
-
-  it.each([restart, { do: 'restartMaster' }])('is given once, at %j', (failover) => {
-    expect(warningsOf({ apps: [unready] }, UPDATE, failover, failover)).toEqual(['upgradeFailover /actions/1'])
-  })
-
-  it('is not given where the real Marathon would kill no more', () => {
-    expect(warningsOf({ apps: [unready] }, restart, UPDATE)).toEqual([])
-    expect(warningsOf({ apps: [unready] }, { do: 'scaleApp', app: '/web', instances: 5 }, restart)).toEqual([])
-    expect(warningsOf({ apps: [unready], asImplemented: true }, UPDATE, restart)).toEqual([])
-    expect(warningsOf({ apps: [{ ...unready, readinessChecks: [] }] }, UPDATE, restart)).toEqual([])
-  })
-})

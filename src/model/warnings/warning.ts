@@ -51,6 +51,7 @@ export type WarningCode =
   | 'appRepeated'
   | 'didNothing' // An action was impossible when it was due.
   | 'requestRefused'
+  | 'stoppedEarly' // The run has reached its budget of records.
 
 export interface Warning {
   readonly code: WarningCode

@@ -30,6 +30,7 @@ export default {
   'note.offeredAgents':
     'These agents have only the resources that they last offered to the waiting apps. To get the whole cluster, also import the response of GET /state: {names}',
   'note.waits': 'Waiting for offers in the dump: {names}',
+  'note.delayed': 'In backoff after task failures in the dump, with the delay that was left: {names}',
   'note.noAgents': 'No agent is listed in {names}. Import the response of GET /state or GET_AGENTS.',
   'note.noMarathon': 'The dump lists no Marathon, so these apps were left out: {names}',
   'note.marathonAdded': 'No framework is listed in {names}, so a Marathon was added for the apps.',

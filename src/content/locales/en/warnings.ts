@@ -51,7 +51,7 @@ export default {
   'warning.upgradeHangs':
     'on a real Marathon 1.11, upgrades of this app hang; raise maximumOverCapacity to allow one more instance. Adding a Mesos health check (MESOS_HTTP) helps only before the first launch, or together with that spare capacity',
   'warning.upgradeFailover':
-    'if the upgrade of {id} is still running, a real Marathon 1.11 ignores its readiness check after this restart, and may kill more old instances than here; set "asImplemented": true to simulate that',
+    'Marathon resumes the upgrade of {id} after this restart. A real Marathon 1.11 then ignores its readiness check, and may kill more old instances than here; set "asImplemented": true to simulate that',
   'warning.placeholder': '{name} is a placeholder of a template: fill it in',
   'warning.templateLogic': '{name} is part of a template: render it first',
   'warning.groupMissing':
@@ -78,6 +78,7 @@ export default {
     '{other} uses hostPort {port} too. BCS does not keep the two apart, and on one host real processes would collide',
   'warning.appRefused': 'Marathon refuses the app {id}: {errors}',
   'warning.appRepeated': 'is ignored: {id} is already in this list',
+  'warning.stoppedEarly': 'the run stopped at {at} s, at its limit of records; nothing later was simulated',
   'warning.didNothing': '{action} at {at} s did nothing: {reason}',
   'warning.requestRefused': '{action} at {at} s was refused with status {status}',
   'warning.meant': '{text}; did you mean "{meant}"?',

@@ -145,7 +145,7 @@ export default {
   'powerOff.noMaster': '此时没有主管理节点，所以无人察觉。下一个管理节点会给该代理节点 {time}来重新注册。',
   'powerOff.unwatched': '该代理节点本来就没有连接到管理节点，所以管理节点看不到任何变化。',
   'crashExecutor.docker': '在真实的代理节点上，Docker 容器会继续运行，而 Mesos 并不知道。在这里，它随执行器一起结束。',
-  'about.crashAgent': '只要框架启用了检查点，任务就不会随代理进程结束。',
+  'about.crashAgent': '只要框架启用了检查点，运行中的任务就不会随代理进程结束。',
   'about.cutLink': '两端都不会得到通知，只有收不到应答才可能发现链路断开。',
   'about.deactivateAgent': '它的任务继续运行，但它的资源不再参与分配。',
   'about.drainAgent': '代理节点会收到终止其任务的命令，它的资源不再参与分配。',

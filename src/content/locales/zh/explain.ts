@@ -7,6 +7,7 @@ export default {
   deleting: '在 {at}，{name} 仍在删除中。',
   deletingServes: '{name} 正在删除：{all}。',
   count: '{all}。',
+  stoppedEarly: '运行在 {at}达到记录数上限而停止，之后的情况没有模拟。',
   forNow: '目前：{cause}',
   ofBlocker: '以下改动针对 {name}。',
   fixes: '以下改动有效，每一项都在这次运行上试过：',

@@ -14,6 +14,7 @@ export default {
     '只有失败任务而没有运行中任务的应用未导入：它们已被删除，或正处于两次尝试之间，GET /v2/apps 的应答可以区分。失败任务数：{names}',
   'note.offeredAgents': '代理节点只有最近一次提供给等待中应用的资源。要得到完整集群，请加上 GET /state 的应答：{names}',
   'note.waits': '转储时正在等待邀约：{names}',
+  'note.delayed': '转储时因任务失败而处于退避中（括号内为剩余的延迟）：{names}',
   'note.noAgents': '{names} 没有列出代理节点。GET /state 和 GET_AGENTS 的应答会列出它们。',
   'note.noMarathon': '集群数据中没有 Marathon，因此未导入这些应用：{names}',
   'note.marathonAdded': '{names} 中没有列出框架，因此为这些应用添加了一个 Marathon。',

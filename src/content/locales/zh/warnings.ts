@@ -46,7 +46,7 @@ export default {
   'warning.upgradeHangs':
     '在真实的 Marathon 1.11 中，此应用升级会卡住；请调高 maximumOverCapacity，使其至少能多容纳一个实例。添加由 Mesos 执行的健康检查（MESOS_HTTP）只在首次启动之前有用，否则须同时留出这份余量',
   'warning.upgradeFailover':
-    '如果 {id} 的升级仍在进行，真实的 Marathon 1.11 在这次重启后会忽略就绪检查，终止的旧实例可能比这里多；设置 "asImplemented": true 可以模拟这种行为',
+    'Marathon 在这次重启后继续 {id} 的升级。真实的 Marathon 1.11 此时会忽略就绪检查，终止的旧实例可能比这里多；设置 "asImplemented": true 可以模拟这种行为',
   'warning.placeholder': '{name} 是模板中的占位符：请填入值',
   'warning.templateLogic': '{name} 是模板语法：请先渲染模板',
   'warning.groupMissing':
@@ -69,6 +69,7 @@ export default {
   'warning.fixedPortShared': '{other} 也使用 hostPort {port}。BCS 不会把两者分开，而真实的进程在同一主机上会冲突',
   'warning.appRefused': 'Marathon 拒绝应用 {id}：{errors}',
   'warning.appRepeated': '会被忽略：列表中已有 {id}',
+  'warning.stoppedEarly': '运行在第 {at} 秒达到记录数上限而停止，之后的情况没有模拟',
   'warning.didNothing': '{at} 秒时的 {action} 没有作用：{reason}',
   'warning.requestRefused': '{at} 秒时的 {action} 被拒绝，状态码 {status}',
   'warning.meant': '{text}；是想写 "{meant}" 吗？',

@@ -63,6 +63,8 @@ export class UnattributedFindings {
       // The new line may be stronger evidence, with a lower `minLines` than the first.
       first.linesNeeded = Math.min(first.linesNeeded - 1, entry.linesNeeded)
       first.isFinal ||= entry.isFinal
+      // The delay changes with each failure, and only the latest one is in force.
+      if (cause === 'backoff') entries.set(key, { ...first, finding: entry.finding })
     } else if (entries.size < MAX_UNATTRIBUTED) entries.set(key, entry)
   }
 

@@ -126,6 +126,7 @@ const CONTAINER: CompleteAllowlist<Marathon.RawContainer> = {
 /** What an import keeps of a real Marathon's reports (`import/evidence.ts`). */
 const IMPORTED_STATUS = {
   lastTaskFailure: { state: oneOf(...TASK_STATES), host: KEEP },
+  queueDelay: {},
   lastUnusedOffers: [{ reason: [oneOf(...NO_MATCH_REASONS)] }],
 } as const
 

@@ -95,12 +95,12 @@ function withTimerTask(act: (api: ExecutorApi, task: SupervisedTask, event: SimE
 function launchContainers(api: ExecutorApi, event: Received<'executor', 'launchTaskGroup'>): void {
   const { tasks } = event.body.taskGroup
   const { agent } = api.data.input
+  for (const { taskId } of tasks) api.data.launching.add(taskId)
   if (!api.isUp(agent)) return abortLaunches(api)
   api.link(agent) // The launch calls have a connection of their own.
   for (const { taskId } of tasks) sendStatus(api, taskId, 'TASK_STARTING')
   const launches = tasks.map((task) => beginNestedLaunch(api, task))
   const slowestMs = Math.max(...launches.map(({ durationMs }) => durationMs))
-  for (const { taskId } of tasks) api.data.launching.add(taskId)
   api.startTimer(`containerLaunch ${tasks[0]?.taskId}`, slowestMs, { type: 'containerLaunch', launches })
 }
 
@@ -130,7 +130,11 @@ function startGroupTasks(api: ExecutorApi, event: SimEvent): void {
 
 /** The agent does the downloads, so they end with it, and the executor gives up. Source: default_executor.cpp, __launchGroup. */
 function abortLaunches(api: ExecutorApi): void {
-  for (const taskId of api.data.launching) endNestedLaunch(api, taskId)
+  const { input, launching } = api.data
+  for (const taskId of launching) {
+    recordCause(api, { note: 'launchAborted', framework: input.framework, task: taskId })
+    endNestedLaunch(api, taskId)
+  }
   leave(api)
 }
 

@@ -1,14 +1,8 @@
 /** Groups as Marathon's REST interface shows them. Source: GroupsResource.scala, GroupInfoService.scala. */
 import { getOrAdd } from '#base/collections.ts'
-import { ok, type Result } from '#base/result.ts'
 import { formatIso, type SimTime } from '#base/units.ts'
-import type { MarathonError } from '#model/marathon/errors.ts'
-import { changeGroup } from '#model/marathon/group.ts'
 import { isBelow, segments } from '#model/marathon/ids.ts'
 import { appSpecs, type RunSpec } from '../store.ts'
-import { validationContext } from '../cluster.ts'
-import { withNewVersions } from '../groupRequests.ts'
-import { planSteps } from '../plan.ts'
 import { appInfo, parseEmbeds, type Embed } from './apps.ts'
 import type { MarathonView } from './view.ts'
 import { podStatus } from './pods.ts'
@@ -85,16 +79,6 @@ export function groupAnswer(view: MarathonView, id: string, embedValues: readonl
 export function groupApps(view: MarathonView, id: string, embedValues: readonly string[]): readonly object[] {
   const appEmbeds = parseEmbeds(embedValues.filter((word) => word.startsWith('group.apps.')))
   return appSpecs(view.data.store, id).map((spec) => appInfo(view, spec, appEmbeds))
-}
-
-/** The steps that a `PUT /v2/groups/{id}?dryRun=true` would take. Source: GroupsResource.scala, update. */
-export function dryRun({ data }: MarathonView, path: string, body: unknown): Result<object, MarathonError> {
-  const { store } = data
-  const change = changeGroup(body, validationContext(data), path)
-  if (!change.ok) return change
-  const target = withNewVersions(store.apps, change.value, store.lastVersion + 1)
-  const steps = planSteps({ original: store.apps, target, groups: change.value.dependencies })
-  return ok({ steps: steps.map((actions) => ({ actions })) })
 }
 
 /** `GET /v2/groups/{id}/versions`, newest first. */

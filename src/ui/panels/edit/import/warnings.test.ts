@@ -7,7 +7,8 @@ import { warningsIn } from './warnings.ts'
 const WORDS = makeWords('en', await loadDictionary('en'))
 
 it('hides the warnings of the untouched challenge, but not those that the learner causes', () => {
-  const { scenario } = CHALLENGES.find(({ id }) => id === 'sick-watchman')
+  const scenario = structuredClone(CHALLENGES.find(({ id }) => id === 'sick-watchman').scenario)
+  delete scenario.actions[0].app.healthChecks[0].portIndex
   const count = (document, challenge) => warningsIn(document, WORDS, '', challenge).details.length
   expect([count(scenario), count(scenario, scenario)]).toEqual([1, 0])
   const [submit] = scenario.actions
