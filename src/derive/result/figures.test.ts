@@ -50,7 +50,7 @@ it('counts a shortfall against the instances that were wanted then', () => {
   const agent = { id: 'large', resources: 'cpus:16;mem:4096;ports:[31000-32000]' }
   const run = ended(cluster([...actions, powerOff(40_000), { atMs: 150_000, do: 'addAgent', agent }], 160_000))
   expect(run.lines.join()).toContain('only 2 of 5 instances were serving')
-  expect(run.chapters.flatMap(({ id }) => run.overview.detailsAt(id, run.end)).join()).toContain('down to 2 of 5')
+  expect(run.chapters.flatMap(({ id }) => run.overview.detailsAt(id, run.end)).join()).toContain('dropped to 2 of 5')
 })
 
 it('names no phase of a few milliseconds beside a long one', () => {

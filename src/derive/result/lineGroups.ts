@@ -39,10 +39,12 @@ function markedAsOwn({ scan, now, phrases, period }: Context, { text, isOvercome
   return phrases.t('own.action', { event: deedText(scan, phrases, action, now.ordinal), effect: text })
 }
 
-/** A line has one heading. Inherited trouble that lasts gets it, and displaces the past damage of another action. */
-function withoutOlderCause(parts: readonly ResultLine[]): readonly ResultLine[] {
+/** A line has one heading. Inherited trouble that lasts gets it, so the past damage of another action gets its own line. */
+function splitByCause(parts: readonly ResultLine[]): readonly (readonly ResultLine[])[] {
   const lasting = parts.find(({ isInherited, isTrouble }) => isInherited && isTrouble)
-  return parts.filter(({ isTrouble, cause }) => !lasting || isTrouble || !cause || cause.atMs === lasting.cause?.atMs)
+  if (!lasting) return [parts]
+  const older = parts.filter(({ isTrouble, cause }) => !isTrouble && cause && cause.atMs !== lasting.cause?.atMs)
+  return [parts.filter((part) => !older.includes(part)), ...older.map((part) => [part])]
 }
 
 /** Like losses of two causes are added up. The sum has no single cause to stand under. */
@@ -67,8 +69,9 @@ function joinedText(context: Context, parts: readonly ResultLine[]): string {
 
 /** Keeps the order in which the apps first occur. */
 export function onePerApp(context: Context, lines: readonly ResultLine[]): readonly ResultLine[] {
-  return groups(lines, keyOf).map(([, alike]) => {
-    const parts = sort(withoutOlderCause(alike), ({ isInherited }) => !isInherited)
+  const partsOfLines = groups(lines, keyOf).flatMap(([, ofApp]) => splitByCause(ofApp))
+  return partsOfLines.map((alike) => {
+    const parts = sort(alike, ({ isInherited }) => !isInherited)
     const first = parts[0] as ResultLine
     if (alike.length === 1) return first
     const joint = jointTextOf(context, parts)

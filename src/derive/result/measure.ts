@@ -16,13 +16,13 @@ export interface Measure {
 }
 
 export function measureOfImpact(impact: Impact, now: TraceMoment): Measure {
-  const { severity, downMs, shortMs, fewest, fewestMs, expected, isOpen } = impact
+  const { severity, downMs, shortMs, lowest, fewestMs, isOpen } = impact
   const periods = gapsOf(impact, now)
   if (severity === 'isDown' || severity === 'wasDown') return { kind: 'down', periods, ms: downMs }
   if (isOpen) return { kind: 'degraded', periods, ms: null }
   const wasSteady = Math.round(fewestMs / 1000) === Math.round(shortMs / 1000)
   return wasSteady
-    ? { kind: 'serving', periods, ms: fewestMs, count: fewest, expected }
+    ? { kind: 'serving', periods, ms: fewestMs, count: lowest.serving, expected: lowest.wanted }
     : { kind: 'degraded', periods, ms: shortMs }
 }
 

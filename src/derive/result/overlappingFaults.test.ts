@@ -7,7 +7,9 @@ import { momentAt } from '../moment/moment.ts'
 import { act, cluster, read } from '../overview/chapters.fixture.ts'
 import { violations } from '../overview/laws.fixture.ts'
 import { overviewOf } from '../overview/overview.ts'
+import { Phrases } from '../text/phrases.ts'
 import { judge } from './blame.fixture.ts'
+import { onePerApp } from './lineGroups.ts'
 import { after, pauseAfter, resultOf, resultOfCase, START, submit } from './result.fixture.ts'
 
 const chapterLines = ({ trace, scenario, ordinal }): string[] =>
@@ -132,8 +134,17 @@ describe('a result', () => {
   })
 
   it('gives an app only the duration of its worst damage', () => {
-    const { text } = resultOfCase('restart-after-drain').result.others.find(({ name }) => name === '/web')
-    expect(text).toMatch(/^was degraded; was down for [\d.]+\ss; now 1 of 2/)
+    const part = (text, untimed, rank) => ({
+      owner: { framework: 'marathon', app: '/web' },
+      text,
+      untimed: { text: untimed, rank },
+    })
+    const parts = [
+      { ...part('was degraded for 70 s', 'was degraded', 3), isInherited: true },
+      part('was down for 2 s', 'was down', 2),
+    ]
+    const [{ text }] = onePerApp({ phrases: new Phrases(WORDS), period: { fault: {} } }, parts)
+    expect(text).toBe('was degraded; was down for 2 s due to the repaired fault')
   })
 
   it('does not headline the effect of an older fault', () => {
@@ -232,7 +243,7 @@ it.each([
   ['four-apps', 153_500, 'now 3 serving instead of 2; was degraded for 91 s due to the repaired fault'],
   ['four-apps', 269_000, 'Meanwhile: /cron: 1 serving instead of 0'],
   ['teardown-during-cut', 30_000, 'proc-1 is down'],
-  ['teardown-in-crash-loop', 35_000, '/db is still down Since /db was submitted'],
+  ['teardown-in-crash-loop', 35_000, '/db is still down No instance has been serving for 19 s.'],
   ['unrelated-launch-repair', 32_000, 'Since /web was submitted: /web: down again'],
   ['update-ends-crash-loop', 50_000, 'After /db was submitted, /db was short of instances.'],
   ['power-off-after-crash', 27_000, 'Meanwhile: /web: down again'],

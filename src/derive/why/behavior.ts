@@ -1,6 +1,6 @@
 /** Reads from the scenario how an app's simulated process behaves: when it is up, and whether it fails by itself. */
 import { fieldOf, listOf } from '#base/json.ts'
-import { type LaunchFailures, MEMORY_GROWTH_MS } from '#model/launchFailures.ts'
+import { failuresFromEnvironment, type LaunchFailures, MEMORY_GROWTH_MS, outOfMemoryMs } from '#model/launchFailures.ts'
 import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
 import { behaviourInEnvironment, commandOfArguments, isAssumedEndless, parseCommand } from '#model/process.ts'
@@ -12,6 +12,7 @@ interface AppDocument {
   /** Set for a pod's container. */
   readonly name?: string
   readonly cmd?: string | null
+  readonly mem?: number
   readonly args?: readonly string[]
   readonly env?: Readonly<Record<string, unknown>>
   readonly healthChecks?: readonly { readonly gracePeriodSeconds?: number }[]
@@ -70,6 +71,25 @@ export const hasOnlyMarathonChecks = (appState: AppPoint | null): boolean =>
 
 const commandOf = ({ cmd, args = [] }: AppDocument): string => (cmd ?? commandOfArguments(args)) || 'sleep infinity'
 
+/** When a process ends by itself, through its command or its environment. `ms` is Infinity if it never does. */
+function ownEndOf(process: AppDocument): { readonly ms: number; readonly fails: boolean } {
+  const { runMs, exitCode } = parseCommand(commandOf(process))
+  const failures = failuresFromEnvironment(process.env)
+  const ends = [
+    { ms: runMs ?? Infinity, fails: exitCode !== 0 },
+    { ms: failures.exit?.afterMs ?? Infinity, fails: failures.exit?.exitCode !== 0 },
+    { ms: outOfMemoryMs(failures, process.mem ?? Number.MAX_VALUE) ?? Infinity, fails: true },
+  ]
+  return ends.reduce((first, end) => (end.ms < first.ms ? end : first))
+}
+
+/** For how long an instance runs without any fault: until its first process fails, or its last one finishes. */
+export function ownLifetimeMs(definition: AppPoint['app']): number {
+  const ends = processesOf({ app: definition }).map(ownEndOf)
+  const failures = ends.filter(({ fails }) => fails)
+  return Math.min(...failures.map(({ ms }) => ms), Math.max(...ends.map(({ ms }) => ms)))
+}
+
 export function hasUnsimulatedCommand(appState: AppPoint): boolean {
   return processesOf(appState)
     .map(commandOf)
@@ -81,7 +101,7 @@ export function failedProcess(appState: AppPoint): AppDocument | undefined {
   return processesOf(appState).find(({ name }) => name === appState.failures?.container)
 }
 
-export function processesOf({ app: definition }: AppPoint): readonly AppDocument[] {
+export function processesOf({ app: definition }: Pick<AppPoint, 'app'>): readonly AppDocument[] {
   const pod = embeddedPod(definition) as PodDocument | null
   if (!pod) return [definition ?? {}]
   return pod.containers.map(({ name, environment, exec, image, healthCheck }) => {
@@ -115,7 +135,7 @@ export function behaviorOf({ scenario, at }: TraceMoment, id: string, process: A
 
   const { healthyAfterMs, readyAfterMs } = behaviourInEnvironment(environment)
   const startupMs = healthyAfterMs === null || readyAfterMs === null ? null : Math.max(healthyAfterMs, readyAfterMs)
-  const outOfMemoryMs = injected.memoryMb === null ? 0 : MEMORY_GROWTH_MS
+  const memoryKillMs = injected.memoryMb === null ? 0 : MEMORY_GROWTH_MS
   const errorExitMs = exit && exit.exitCode !== 0 ? exit.afterMs + 1 : 0 // + 1, because 0 means no failure.
-  return { ...injected, exit, startupMs, failsWithinMs: Math.max(outOfMemoryMs, errorExitMs) }
+  return { ...injected, exit, startupMs, failsWithinMs: Math.max(memoryKillMs, errorExitMs) }
 }
