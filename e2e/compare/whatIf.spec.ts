@@ -35,13 +35,13 @@ for (const [name, viewport] of Object.entries({ 'laptop @smoke': LAPTOP, phone: 
       await expect(wayIn(page)).toBeInViewport({ ratio: 1 })
       await wayIn(page).click()
       await complete(page)
-      await expect(rowsOf(page)).toHaveText([/this run.*86 s/, /26 s/, /41 s/, /161 s/, /311 s/])
+      await expect(rowsOf(page)).toHaveText([/26 s/, /41 s/, /this run.*86 s/, /161 s/, /311 s/])
       const tops = await rowsOf(page).evaluateAll((rows) => rows.map((row) => row.getBoundingClientRect().top))
-      expect(tops.toSorted((a, b) => a - b)).toEqual([1, 2, 0, 3, 4].map((index) => tops[index]))
+      expect(tops.toSorted((a, b) => a - b)).toEqual(tops)
       await expect(page.getByRole('contentinfo')).toBeHidden()
 
       const [slider, first] = [page.getByRole('slider'), viewOf(page).getByRole('row').nth(1)]
-      const [{ x, y, width, height }, place] = [await slider.boundingBox(), await rowsOf(page).nth(1).boundingBox()]
+      const [{ x, y, width, height }, place] = [await slider.boundingBox(), await rowsOf(page).first().boundingBox()]
       await page.mouse.move(x + 10, y + height / 2)
       await page.mouse.down()
       await page.mouse.move(x + 12 + ((width - 24) * 7) / 19, y + height / 2, { steps: 5 })

@@ -32,13 +32,13 @@ function answer(document: ScenarioDocument, seconds: number, subject: Subject, b
 }
 
 it.each([
-  ['lost-kill', /must stop is out of reach[^]*from 60 s on. Marathon repeats the kill after 30 s/, 'out of contact'],
+  ['lost-kill', /must stop is out of reach[^]*at 60 s for 1 s. Marathon repeats the kill after 30 s/, 'out of contact'],
   ['failing-no-count', '(11 failures; 2 of 3 running)', 'went down'],
   ['typical-split', 'Typically 6 tasks for ci, 3 for ml, 3 for bi [3.0–40.0 s]', '1 for bi'],
-  ['rollback-leftover', /was down for 25.5 s.*\n50.0 s {2}Roll back/, 'old instance is running'],
+  ['rollback-leftover', /went down at 25 s for 25.5 s.*\n50.0 s {2}Roll back/, 'old instance is running'],
   ['other-instances', '4 instances were assigned to agent-1', 'other instances'],
-  ['outage-count', 'went down 5 times, first at 9.1 s, for 30 s in all', 'was down'],
-  ['outlasting-outage', /\[3.0–49.9 s\]\n +\/cart went down 3 times, first at 10 s/, 'first at 34.1 s'],
+  ['outage-count', 'went down at 9.1 s, 5 times and for 30 s in all', 'was down'],
+  ['outlasting-outage', /\[3.0–49.9 s\]\n +\/cart went down at 10 s, 3 times/, 'down at 34.1 s'],
   [
     'lost-accept',
     /3 launches have not reached agent-1 \[40.0–30.*\n30.* is running.*\n +The first accept was lost/,
@@ -52,12 +52,12 @@ it.each([
   ['backoff-over', '2 launches have not reached agent-1 (1 of 3 running) [30.0–56.0 s]', 'delayed'],
   [
     'resumed-upgrade',
-    /\(after waiting until 110 s\).*\n.*down for 25 s.* found more instances than the target of 2, and killed 2 old ones/,
+    /\(after waiting until 110 s\).*\n.*down at 85 s for 25 s.* found more instances than the target of 2, and killed 2 old ones/,
     'strategy',
   ],
-  ['scale-back', /down for 37 s.* stops running ones before those that still wait for an offer/, 'upgrade'],
+  ['scale-back', /down at 80 s for 37 s.* stops running ones before those that still wait for an offer/, 'upgrade'],
   ['master-down', 'Marathon exits on purpose because the previous leader is gone.', 'and is restarted'],
-  ['partial-recovery', 'degraded since 35 s, at worst down to 0 of 4', ', down to'],
+  ['partial-recovery', 'was degraded for 45 s starting at 35 s, and had 2 of 4 instances at 80 s', 'dropped to'],
   ['all-hosts-off', /agent-1 and agent-2 are unavailable[^]*those agents are marked/, 'agent-1 is unavailable'],
   ['lost-last-acknowledgement', 'node gets no acknowledgement, and repeats the update after 10 s', 'waiting'],
   ['same-task-id', /25.0 s {2}shipper is running: 1 task on node.*\n +One task from before/, /health|waiting/],

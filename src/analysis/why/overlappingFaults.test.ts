@@ -50,7 +50,12 @@ it.each([
     'has not replaced the unreachable instance',
     /1 of 1 running/,
   ],
-  ['untold-shortfall', 'degraded for 136 s from 25 s on, down to 3 of 4', 'waited: the quota limit', /81.1 s/],
+  [
+    'untold-shortfall',
+    'dropped to 3 of 4 instances at 25 s, 3 times and for 136 s in all',
+    'waited: the quota limit',
+    /81.1 s/,
+  ],
   [
     'no-cause',
     'health check (from 22.2 s on)',

@@ -7,7 +7,15 @@ import { sameJson } from '#base/json.ts'
 import { sort } from 'd3'
 import { isDrained } from '../cluster/agents.ts'
 import { historyOf } from '../history/history.ts'
-import { durationOf, type Level, serviceIn, serviceSince, type ServiceSummary } from '../history/service.ts'
+import {
+  durationOf,
+  lacksInstances,
+  type Level,
+  serviceIn,
+  serviceSince,
+  type ServiceSummary,
+} from '../history/service.ts'
+import { serviceDifferences } from '../history/serviceDifference.ts'
 import {
   failureAt,
   statesAt,
@@ -51,6 +59,7 @@ export interface WorkloadOutcome {
  * The ways in which a workload can differ, the most important first. `presence`: it exists in one run only.
  * `unconfirmed`: instances that count as running, but are cut off or dead. `down`, `missing` and `contact`: the
  * total times above. `time`: the end of a shortfall that both runs have. `report`: when the master learned of that end.
+ * `lowest`, `missed`, `falls` and `firstFall` are the other figures of `ServiceSummary`.
  */
 const KINDS = [
   'presence',
@@ -61,8 +70,12 @@ const KINDS = [
   'unconfirmed',
   'version',
   'missing',
+  'lowest',
+  'missed',
   'contact',
   'time',
+  'falls',
+  'firstFall',
   'failures',
   'report',
   'agents',
@@ -97,9 +110,13 @@ export function compareOutcomes(moments: Both<TraceMoment>, divergesAtMs: number
   const workloadsOfBoth = SIDES.flatMap((side) => workloadsUntil(histories[side], moments[side].ordinal))
   const distinct = new Map(workloadsOfBoth.map((workload) => [`${workload.framework} ${workload.id}`, workload]))
   const workloads = [...distinct.values()].flatMap((workload): WorkloadComparison[] => {
+    const inRuns = forBothSides((side) => histories[side].workload(workload.id, workload.framework))
+    // One run may end earlier, which says nothing about a trouble that lasts in both.
+    const lastsInBoth = SIDES.every((side) => inRuns[side] && lacksInstances(inRuns[side], moments[side].ordinal))
     const sides = forBothSides((side) => {
-      const inThisRun = histories[side].workload(workload.id, workload.framework)
-      return inThisRun ? outcomeOf(moments[side], inThisRun, [divergesAtMs, sharedEndMs]) : null
+      const inThisRun = inRuns[side]
+      const run = lastsInBoth ? { ...moments[side], at: sharedEndMs } : moments[side]
+      return inThisRun ? outcomeOf(run, inThisRun, [divergesAtMs, sharedEndMs]) : null
     })
     return sides.left || sides.right ? [{ ...sides, workload, mainDifference: findMainDifference(sides) }] : []
   })
@@ -187,20 +204,26 @@ function findMainDifference({ left, right }: Both<WorkloadOutcome | null>): Diff
     a !== null && b !== null && Math.abs(a - b) >= SAME_TIME_MS
   const isSameWait =
     (left.isFirstShortfall && right.isFirstShortfall) || !areApart(left.shortfallFromMs, right.shortfallFromMs)
+  const isLater = isSameWait && areApart(left.completeSinceMs, right.completeSinceMs)
+  const figures = new Set(serviceDifferences(left.service, right.service).map(({ figure }) => figure))
   const differs: Partial<Record<DifferenceKind, boolean>> = {
-    // During an upgrade, more instances may serve than are wanted.
+    // A job has no wanted count in its service.
     running:
       Math.min(left.service.serving, left.counts.wanted) !== Math.min(right.service.serving, right.counts.wanted),
-    // One run may end earlier, which says nothing about a trouble that lasts in both.
-    down: !(left.service.isDown && right.service.isDown) && areApart(left.service.downMs, right.service.downMs),
+    down: figures.has('downMs'),
+    missing: figures.has('shortMs'),
+    lowest: figures.has('lowest'),
+    // A later launch misses instances too, but its time says more.
+    missed: figures.has('missedInstanceMs') && !isLater,
+    falls: figures.has('falls'),
+    firstFall: figures.has('firstFallMs'),
     wanted: left.counts.wanted !== right.counts.wanted,
     unconfirmed: left.counts.unconfirmed !== right.counts.unconfirmed,
     version: left.version !== right.version,
     failures: left.failures !== right.failures,
     contact: areApart(left.outOfContactMs, right.outOfContactMs),
-    time: isSameWait && areApart(left.completeSinceMs, right.completeSinceMs),
+    time: isLater,
     report: isSameWait && areApart(left.shortfallUntilMs ?? 0, right.shortfallUntilMs ?? 0),
-    missing: !(left.service.isShort && right.service.isShort) && areApart(left.service.shortMs, right.service.shortMs),
     agents: !sameJson(left.agents, right.agents),
   }
   return KINDS.find((kind) => differs[kind]) ?? null

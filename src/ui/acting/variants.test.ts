@@ -139,3 +139,16 @@ it('explains a longer degradation by the missed pings, and not by what kept the 
     expect.stringContaining('A dead host closes no connection'),
   ])
 })
+
+it('compares the service of two runs in which the app stays degraded', async () => {
+  const user = await userOf()
+  await user.act(nginx(9))
+  await user.act({ do: 'powerOff', agent: 'agent-1' })
+  await choose(user, 'Drain it instead')
+  await choose(user, 'Compare with the power-off')
+  const [headline, figures] = user.read()
+  expect(headline).toBe('/nginx lost more service in “Power off agent-1”')
+  expect(figures).toMatch(
+    /\[Instance-seconds missed: \d+ \| \d+\] \[At worst: 5 of 9 for [\d.]+\ss \| 5 of 9 for \d\d\ss\]/,
+  )
+})

@@ -43,7 +43,12 @@ export function falseFacts({
   const problem = (fact: object, fields: readonly string[]) => (fields.length > 0 ? `${fields}: ${shown(fact)}` : [])
   const untold = [...bounds].flatMap(([app, own]) =>
     certainOutageStarts(own)
-      .filter((ms) => !shortfalls.some((one) => one.app === app && one.fact.fromMs === ms && one.fact.fewest === 0))
+      .filter(
+        (ms) =>
+          !shortfalls.some(
+            (one) => one.app === app && one.fact.fromMs <= ms && ms <= one.fact.toMs && one.fact.fewest === 0,
+          ),
+      )
       .map((ms) => `the outage of ${app.id} at ${ms} ms is not told`),
   )
   return [

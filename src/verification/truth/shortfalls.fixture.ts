@@ -5,7 +5,6 @@
 import type { TraceStore } from '#model/trace/store.ts'
 import { startRun } from '#sim/simulate.ts'
 import type { Shortfall } from '#derive/history/service.ts'
-import { NORMAL_WAIT_MS } from '#derive/history/thresholds.ts'
 import type { Workload } from '#derive/history/types.ts'
 import type { FieldChecks } from './fieldChecks.fixture.ts'
 import { type Ledger, stateAfter } from './ledger.fixture.ts'
@@ -62,7 +61,7 @@ function timeWith(count: number, fact: Shortfall, bounds: ServiceBounds, side: '
 
 /** In an outage nothing serves, and in any shortfall fewer instances than once served and are wanted. */
 function isShortThroughout(fact: Shortfall, bounds: ServiceBounds): boolean {
-  const isOutage = fact.fewest === 0 && fact.toMs - fact.fromMs - fact.downMs <= NORMAL_WAIT_MS
+  const isOutage = fact.fewest === 0 && fact.toMs - fact.fromMs === fact.downMs
   const limitOf = ({ wanted = Infinity, toMs }: Bounds) => Math.min(wanted, isOutage ? 1 : mostBefore(bounds, toMs))
   return during(fact, bounds).every((one) => one.least < limitOf(one))
 }

@@ -1,8 +1,9 @@
 /** Gives each shortfall of service to one chapter, so that a summary tells every outage, and tells it once. */
 import { getOrAdd, groupBy, pushTo } from '#base/collections.ts'
-import { durationOf, serviceOutagesOf, type Shortfall, shortfallsOf } from '../../history/service.ts'
-import { NORMAL_WAIT_MS } from '../../history/thresholds.ts'
+import { durationOf, serviceIn, type Shortfall, shortfallsOf, summarize } from '../../history/service.ts'
 import type { Workload } from '../../history/types.ts'
+import type { Phrases } from '../../text/phrases.ts'
+import { serviceClause } from '../../text/serviceText.ts'
 import type { Cursor } from '../../view.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog } from '../scan/types.ts'
@@ -11,10 +12,6 @@ import type { ChapterLog } from '../scan/types.ts'
 const MIN_SHORTFALL_MS = 1000
 
 export type ShortfallsByChapter = ReadonlyMap<ChapterLog, ReadonlyMap<Workload, readonly Shortfall[]>>
-
-/** Whether no instance serves throughout. */
-export const isOutage = ({ fewest, downMs, fromMs, toMs }: Shortfall): boolean =>
-  fewest === 0 && downMs === toMs - fromMs
 
 export function shortfallsByChapter(scan: Scan, ordinal: number): ShortfallsByChapter {
   const cursor = scan.traceMomentAt(ordinal)
@@ -25,11 +22,9 @@ export function shortfallsByChapter(scan: Scan, ordinal: number): ShortfallsByCh
   const told = new Map<ChapterLog, Map<Workload, Shortfall[]>>()
   for (const app of scan.history.workloads) {
     const own = chaptersByApp.get(app)?.filter(({ takeoverOrdinal }) => takeoverOrdinal <= ordinal) ?? []
-    const outages = serviceOutagesOf(app, cursor).map((outage): Episode => [outage])
-    for (const episode of [...outages, ...partialShortfallsOf(app, cursor)]) {
+    for (const episode of episodesOf(app, cursor)) {
       const [first] = episode
-      const hasAlike = (other: ChapterLog): boolean =>
-        (told.get(other)?.get(app) ?? []).some((one) => isOutage(one) === isOutage(first))
+      const hasAlike = (other: ChapterLog): boolean => told.get(other)?.has(app) ?? false
       const chapter =
         ownChapterOf(scan, own, episode.at(-1) ?? first, ordinal, hasAlike) ?? chapterOfCause(visible, first)
       const byApp = getOrAdd(told, chapter ?? scan.startChapter, () => new Map<Workload, Shortfall[]>())
@@ -41,30 +36,35 @@ export function shortfallsByChapter(scan: Scan, ordinal: number): ShortfallsByCh
 
 type Episode = [Shortfall, ...Shortfall[]]
 
-/** Joins the shortfalls that are only a moment apart, as when an upgrade stops the next instance. Outages stay apart. */
-export function episodesOf(shortfalls: readonly Shortfall[]): readonly Episode[] {
+/** Joins the shortfalls that are only a moment apart, as when an upgrade stops the next instance. */
+function episodesOf(app: Workload, cursor: Cursor): readonly Episode[] {
   const episodes: Episode[] = []
-  for (const [index, one] of shortfalls.entries()) {
-    const previous = shortfalls[index - 1]
-    const continues = previous && !isOutage(one) && one.fromMs - previous.toMs < MIN_SHORTFALL_MS
-    if (continues) episodes.at(-1)?.push(one)
+  for (const one of shortfallsOf(app, cursor)) {
+    const episode = episodes.at(-1)
+    if (episode && one.fromMs - (episode.at(-1) as Shortfall).toMs < MIN_SHORTFALL_MS) episode.push(one)
     else episodes.push([one])
   }
-  return episodes
+  return episodes.filter(
+    (episode) => durationOf(episode) >= MIN_SHORTFALL_MS || episode.some(({ fewest }) => fewest === 0),
+  )
 }
 
-/** Omits a shortfall that exceeds its outages by no more than a launch may take. */
-function partialShortfallsOf(app: Workload, cursor: Cursor): readonly Episode[] {
-  const partial = shortfallsOf(app, cursor).filter(
-    ({ fewest, downMs, fromMs, toMs }) => fewest > 0 || toMs - fromMs - downMs > NORMAL_WAIT_MS,
-  )
-  return episodesOf(partial).filter((episode) => durationOf(episode) >= MIN_SHORTFALL_MS)
+/** States the shortfalls of an app that one chapter has got. */
+export function shortfallsText(
+  phrases: Phrases,
+  app: Workload,
+  shortfalls: readonly Shortfall[],
+  ordinal: number,
+): string {
+  const levels = shortfalls.flatMap(({ fromMs, toMs }) => serviceIn([app], fromMs, toMs, ordinal))
+  const clause = serviceClause(phrases.words, app.id, summarize(levels), 'past')
+  return clause ? phrases.sentence(clause) : ''
 }
 
 /**
  * The app's chapter in which a shortfall ends, unless that had its outcome before the shortfall began. If a later
  * request ends it, as a rollback does, it stays with the chapter in which it began. It also stays if that chapter
- * counts others of its kind (`hasAlike`), or the count would be too low.
+ * counts other shortfalls (`hasAlike`), or the count would be too low.
  */
 function ownChapterOf(
   scan: Scan,

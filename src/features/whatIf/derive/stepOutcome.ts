@@ -1,5 +1,7 @@
 /** A row's outcome is the result that it opens. */
 import { must } from '#base/assert.ts'
+import { serviceIn, summarize } from '#derive/history/service.ts'
+import { compareService } from '#derive/history/serviceDifference.ts'
 import { findResult } from '#derive/moment/findResult.ts'
 import type { MomentWords } from '#derive/moment/moment.ts'
 import type { Verdict } from '#derive/result/types.ts'
@@ -19,9 +21,17 @@ import { trackOf } from './track.ts'
 const RANKS = { none: 0, failing: 1, unreported: 2, duplicates: 3, degraded: 4, waiting: 5, down: 5 } as const
 
 /** Positive if `one` is worse. Trouble that lasts is worse than trouble that is over. */
-export function compareVerdicts(one: Verdict, other: Verdict): number {
+function compareVerdicts(one: Verdict, other: Verdict): number {
   const sizeOf = ({ count, ms }: Verdict): number => count ?? ms ?? Number.MAX_SAFE_INTEGER
   return RANKS[one.kind] - RANKS[other.kind] || sizeOf(one) - sizeOf(other)
+}
+
+/** Positive if `one` is worse. The verdict decides between equal service, because it also covers duplicates and reports. */
+export function compareSteps(one: StepOutcome, other: StepOutcome): number {
+  const hasLostService = [one, other].every(({ verdict }) => RANKS[verdict.kind] >= RANKS.degraded)
+  return (
+    (hasLostService ? compareService(one.service, other.service) : 0) || compareVerdicts(one.verdict, other.verdict)
+  )
 }
 
 /** Marks the new instances as unreported until `untilMs`. */
@@ -60,6 +70,7 @@ export function stepOutcomeOf(plan: StepsPlan, row: StepRow, words: MomentWords)
     'the crash has a result',
   )
   const track = trackOf(end, target, fromMs)
+  const service = summarize(serviceIn(app ? [app] : [], fromMs, toMs))
   const wanted = track.at(-1)?.wanted ?? 0
   const reportedMs = (track.find(({ serving }) => serving >= wanted)?.atMs ?? Infinity) + (shown.verdict.ms ?? Infinity)
   return {
@@ -68,5 +79,6 @@ export function stepOutcomeOf(plan: StepsPlan, row: StepRow, words: MomentWords)
     track: shown.verdict.kind === 'unreported' ? withLateReport(track, reportedMs) : track,
     marks: MARKS.missedPing(end, fromMs, target),
     wanted,
+    service,
   }
 }

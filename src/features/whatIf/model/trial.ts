@@ -1,4 +1,5 @@
 /** The question behind one row of What if, and its answer. Times are virtual ms. */
+import type { ServiceFigures } from '#model/service.ts'
 import type { SettingId } from '#model/settings/ids.ts'
 import type { SettingTarget, SettingValue } from '#model/settings/types.ts'
 
@@ -75,9 +76,7 @@ export interface Outcome {
   /** The times of the setting's marks; thinned out if they are too many to draw. */
   readonly marks: readonly number[]
   readonly markCount: number
-  readonly service: Readonly<
-    Record<'downMs' | 'shortMs' | 'fewest' | 'most' | 'serving', number> & Record<'isDown' | 'isShort', boolean>
-  >
+  readonly service: ServiceFigures & Readonly<Record<'fewest' | 'most', number> & Record<'isDown' | 'isShort', boolean>>
   /** At the end. */
   readonly wanted: number
   /** Since when all instances serve, and since when the master knows that. Null if that is not so at the end. */

@@ -76,7 +76,8 @@ function Side({
     <div>
       <dt>{label}</dt>
       {columns.map(({ id, head, owner, cellOf }) => {
-        const { text, tone, isWords } = cellOf(outcome)
+        const { text: figure, detail, tone, isWords } = cellOf(outcome)
+        const text = id === 'lowest' && detail ? `${figure} ${detail}` : figure
         return (
           <dd key={id} data-tone={tone}>
             {owner ? null : prefix}

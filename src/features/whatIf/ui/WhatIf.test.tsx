@@ -29,7 +29,7 @@ function answerTo(question, maxRecords?: number) {
 
 const view = () => document.querySelector('[data-what-if]')
 const values = () => [...document.querySelectorAll('[data-value]')].map((row) => row.dataset.value)
-const firstRow = () => screen.getAllByRole('row')[1]
+const sliderRow = () => document.querySelector('tr[data-chosen]')
 const ownRow = () => document.querySelector('[data-tag=own]').closest('tr')
 const field = () => screen.getByRole('spinbutton', { name: 'Value' })
 
@@ -65,23 +65,23 @@ async function open(link, scenario = DEAD_HOST) {
 it('keeps the last picture, aborts a stale trial, and reuses a known value', { tags: 'long' }, async () => {
   const { answerAll, pending, branch } = await open('what-if:missedPings')
   await answerAll()
-  expect(values()).toEqual(['5', '1', '2', '10', '20'])
-  expect(firstRow().textContent).toContain('86 s')
-  expect(firstRow()).toBe(ownRow())
+  expect(values()).toEqual(['1', '2', '5', '10', '20'])
+  expect(sliderRow().textContent).toContain('86 s')
+  expect(sliderRow()).toBe(ownRow())
   fill(screen.getByRole('slider'), '15')
   const stale = await pending()
   expect(stale.question.value).toBe(15)
-  expect(firstRow().textContent).toContain('86 s')
-  expect(firstRow().dataset.value).toBeUndefined()
+  expect(sliderRow().textContent).toContain('86 s')
+  expect(sliderRow().dataset.value).toBeUndefined()
   fill(field(), '8')
   expect(stale.signal.aborted).toBe(true)
   await answerAll()
   await act(async () => stale.resolve(answerTo(stale.question)))
   expect(values()).toEqual(['8', '1', '2', '5', '10', '20'])
-  expect(firstRow().textContent).toContain('131 s')
-  expect(firstRow().querySelectorAll('[data-mark]')).toHaveLength(8)
+  expect(sliderRow().textContent).toContain('131 s')
+  expect(sliderRow().querySelectorAll('[data-mark]')).toHaveLength(8)
   fill(field(), '2')
-  expect({ ...firstRow().dataset }).toMatchObject({ value: '2', least: '0', most: '3', running: '3' })
+  expect({ ...sliderRow().dataset }).toMatchObject({ value: '2', least: '0', most: '3', running: '3' })
   expect(branch().document).toEqual({ ...PLAYGROUND, ...DEAD_HOST })
 })
 
@@ -94,10 +94,10 @@ it('gives the reason for an invalid value, and waits longer for a large one', { 
   }
   fill(field(), '40')
   await answerAll()
-  expect(firstRow().textContent).toContain('10.2 min')
+  expect(sliderRow().textContent).toContain('10.2 min')
   fill(field(), '1000')
   await answerAll()
-  expect(firstRow().textContent).toContain('still down')
+  expect(sliderRow().textContent).toContain('still down')
 })
 
 it('says in its row that a trial has failed or is over the budget, and goes on', { tags: 'long' }, async () => {
@@ -106,8 +106,8 @@ it('says in its row that a trial has failed or is over the budget, and goes on',
   await answer(() => ({ ok: false, answer: 'out of memory' }))
   await answer((question) => answerTo(question, 100))
   await answerAll()
-  expect(screen.getAllByRole('row')[2].textContent).toContain('The simulation failed: out of memory')
-  expect(screen.getAllByRole('row')[3].textContent).toContain('too large to simulate')
+  expect(screen.getAllByRole('row')[1].textContent).toContain('The simulation failed: out of memory')
+  expect(screen.getAllByRole('row')[2].textContent).toContain('too large to simulate')
   expect(values()).toEqual(['5', '10', '20'])
 })
 
@@ -242,4 +242,14 @@ it('reads a replay that an earlier release has stored as a row', () => {
     fromMs: 20_000,
     lastChangeMs: 20_000,
   })
+})
+
+it('shows how long the app had its fewest instances if all rows stay degraded', { tags: 'long' }, async () => {
+  const { answerAll } = await open('what-if:missedPings', { actions: [web({ instances: 9 }), DEAD_HOST.actions[1]] })
+  await answerAll()
+  const worst = [...document.querySelectorAll('[data-value]')].map(
+    (row) => /5 of 9 for (\d+)/.exec(row.textContent)?.[1],
+  )
+  expect(worst).toEqual(['26', '41', '86', '161', '311'])
+  expect(view().textContent).not.toContain('No difference')
 })

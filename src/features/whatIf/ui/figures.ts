@@ -1,5 +1,6 @@
 /** The columns of figures beside the pictures. */
 import { MB_PER_GB } from '#derive/text/amounts.ts'
+import { compareService } from '#derive/history/serviceDifference.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Plan } from '#features/whatIf/derive/plan.ts'
 import { isTeam } from '#features/whatIf/derive/subjects.ts'
@@ -7,6 +8,7 @@ import type { Outcome } from '#features/whatIf/model/trial.ts'
 import { actsOn } from '#model/actions/traits.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
 import type { FigureId } from '#model/settings/types.ts'
+import { cross, least } from 'd3'
 import { frameworkName } from '#ui/widgets/names.ts'
 import { MINUTE_MS, roundTimeText, timeText, type WhatIfWords } from './wording.ts'
 
@@ -64,7 +66,10 @@ const isProcess = ({ target }: Plan): boolean => target.workload.kind === 'proce
 
 export const resourceOf = ({ setting }: Plan): 'cpus' | 'mem' => (SETTINGS[setting].unit === 'mem' ? 'mem' : 'cpus')
 
-const FIGURES: Readonly<Record<Exclude<FigureId, 'teams'>, Figure>> = {
+/** Each can be added to a setting's own figures, for rows whose service differs although those read the same. */
+const SERVICE_FIGURES = ['lowest', 'running', 'missed', 'falls', 'firstFall'] as const
+
+const FIGURES: Readonly<Record<Exclude<FigureId, 'teams'> | (typeof SERVICE_FIGURES)[number], Figure>> = {
   down: {
     cell: ({ service: { isDown, downMs, most } }, words) => {
       if (isDown) return inWords(words.t('stillDown'), 'trouble')
@@ -92,6 +97,21 @@ const FIGURES: Readonly<Record<Exclude<FigureId, 'teams'>, Figure>> = {
       actions.some((one) => actsOn(one, 'link')) || outcomes.some((one) => one.duplicates),
   },
   worst: { cell: ({ service, wanted }, words) => partOf(service.fewest, Math.max(wanted, service.fewest), words) },
+  lowest: {
+    cell: ({ service: { lowest } }, words) => {
+      if (!lowest) return inWords(words.t('neverShort'))
+      const detail = words.t('lasting', { time: timeText(words, lowest.totalMs) })
+      return { ...partOf(lowest.serving, lowest.wanted, words), detail }
+    },
+  },
+  missed: {
+    cell: ({ service: { missedInstanceMs: ms } }, { number }) => ({ text: number(ms / 1000, ms < 10_000 ? 1 : 0) }),
+  },
+  falls: { cell: ({ service }, { number }) => ({ text: number(service.falls) }) },
+  firstFall: {
+    cell: ({ service: { firstFallMs } }, words) =>
+      firstFallMs === null ? inWords(words.t('neverShort')) : { text: timeText(words, firstFallMs) },
+  },
   peak: { cell: ({ peak }, { number }) => ({ text: number(peak ?? 0) }) },
   completeAt: { cell: ({ runsAtMs }, words, plan) => moment(runsAtMs, words, plan) },
   runsAt: { cell: ({ runsAtMs }, words, plan) => moment(runsAtMs, words, plan) },
@@ -125,7 +145,9 @@ const FIGURES: Readonly<Record<Exclude<FigureId, 'teams'>, Figure>> = {
 }
 
 export function columnOf(words: WhatIfWords, plan: Plan, id: keyof typeof FIGURES): Column {
-  const head = words.t(id === 'runsAt' && isTeam(plan.target.workload) ? 'figure.startedAt' : `figure.${id}`)
+  const head = words.t(
+    id === 'runsAt' && isTeam(plan.target.workload) ? 'figure.startedAt' : `figure.${id === 'lowest' ? 'worst' : id}`,
+  )
   return { id, head, cellOf: (outcome) => FIGURES[id].cell(outcome, words, plan) }
 }
 
@@ -152,11 +174,34 @@ function teamColumn({ t, number }: WhatIfWords, framework: string): Column {
 export function columnsOf(words: WhatIfWords, plan: Plan, outcomes: readonly Outcome[]): readonly Column[] {
   const [first] = outcomes
   if (showsTeams(plan, first)) return first?.placement?.teams.map(({ framework }) => teamColumn(words, framework)) ?? []
-  return SETTINGS[plan.setting].figures
+  const columns = SETTINGS[plan.setting].figures
     .filter((id) => id !== 'teams')
     .map((id) => (id === 'down' && isTeam(plan.target.workload) ? 'running' : id)) // A job is never down.
     .filter((id) => FIGURES[id].isShown?.(plan, outcomes) ?? true)
     .map((id) => columnOf(words, plan, id))
+  const hidden = hiddenDifferences(columns, outcomes)
+  if (hidden === 0) return columns
+  const candidates = SERVICE_FIGURES.map((id) => [
+    // `lowest` is `worst` with its duration.
+    ...columns.filter((column) => id !== 'lowest' || column.id !== 'worst'),
+    columnOf(words, plan, id),
+  ])
+  const best = least(candidates, (one) => hiddenDifferences(one, outcomes)) ?? columns
+  return hiddenDifferences(best, outcomes) < hidden ? best : columns
+}
+
+/** Counts the pairs of rows whose service differs, but whose cells read the same. */
+function hiddenDifferences(columns: readonly Column[], outcomes: readonly Outcome[]): number {
+  const rows = outcomes.map((outcome) => ({
+    service: outcome.service,
+    cells: JSON.stringify(columns.map(({ cellOf }) => cellOf(outcome))),
+  }))
+  return cross(rows, rows).filter(([a, b]) => a.cells === b.cells && compareService(a.service, b.service) > 0).length
+}
+
+/** Whether the rows have the same service and the same figures. */
+export function areAllEqual(columns: readonly Column[], outcomes: readonly Outcome[]): boolean {
+  return !columns.some((column) => differsIn(column, outcomes)) && hiddenDifferences(columns, outcomes) === 0
 }
 
 export function differsIn({ cellOf }: Column, outcomes: readonly Outcome[]): boolean {

@@ -1,13 +1,17 @@
 /** The texts of the rows for a crash at each step, and their conclusion. */
 import { causeOf } from '#derive/compare/incidents.ts'
 import type { StepsPlan } from '#features/whatIf/derive/faultSteps.ts'
-import { compareVerdicts, type StepOutcome } from '#features/whatIf/derive/stepOutcome.ts'
+import { compareSteps, type StepOutcome } from '#features/whatIf/derive/stepOutcome.ts'
 import { frameworkName } from '#ui/widgets/names.ts'
 import { greatest } from 'd3'
 import type { Cell } from './figures.ts'
 import { timeText, type WhatIfWords } from './wording.ts'
 
-export function outcomeCell(words: WhatIfWords, { question }: StepsPlan, { verdict, result }: StepOutcome): Cell {
+export function outcomeCell(
+  words: WhatIfWords,
+  { question }: StepsPlan,
+  { verdict, result, service }: StepOutcome,
+): Cell {
   const { t } = words
   const { kind, ms, count = 0 } = verdict
   const { framework, workload } = question.target
@@ -21,7 +25,10 @@ export function outcomeCell(words: WhatIfWords, { question }: StepsPlan, { verdi
   if (kind === 'failing') return { text: t('step.failing'), isWords: true }
   if (kind === 'duplicates') return { ...fine, detail: t('step.duplicates', params) }
   const text = t(ms === undefined ? (`step.${kind}.open` as const) : (`step.${kind}` as const), params)
-  return kind === 'unreported' ? { ...fine, detail: text } : { text }
+  if (kind === 'unreported') return { ...fine, detail: text }
+  const { serving, finalWanted: wanted } = service
+  const isPartial = ms === undefined && serving > 0 && serving < wanted
+  return isPartial ? { text, detail: t('step.serving', { count: serving, wanted }) } : { text }
 }
 
 /** All steps with the same outcome as the worst are named with it. */
@@ -30,7 +37,7 @@ export function conclusionOf(words: WhatIfWords, plan: StepsPlan, outcomes: read
     const { text, detail } = outcomeCell(words, plan, one)
     return detail ? words.t('step.but', { text, detail }) : text
   }
-  const worst = greatest(outcomes, (a, b) => compareVerdicts(a.verdict, b.verdict))
+  const worst = greatest(outcomes, compareSteps)
   const outcome = worst ? textOf(worst) : words.t('step.onTime')
   const steps = outcomes.filter((one) => textOf(one) === outcome).map(({ step }) => step)
   const params = { name: plan.question.target.workload.id, outcome, count: steps.length }

@@ -6,6 +6,7 @@ import {
   type WorkloadComparison,
   type WorkloadOutcome,
 } from '#derive/compare/outcomes.ts'
+import { compareService } from '#derive/history/serviceDifference.ts'
 import type { CompareWords } from './compareWords.ts'
 
 interface Cell {
@@ -35,7 +36,33 @@ function rowOf(
   return { label, left, right, worse: gap > 0 ? 'left' : gap < 0 ? 'right' : undefined }
 }
 
-export function figureRows({ t, span, number }: CompareWords, app: WorkloadComparison): readonly FigureRow[] {
+/** The figures that tell two runs apart if their times and final counts are the same. */
+function serviceRows({ t, span, number }: CompareWords, app: WorkloadComparison) {
+  const row = rowOf.bind(null, app)
+  const lowest = row(t('figure.lowest'), ({ service }) => {
+    if (!service.lowest) return { text: t('figure.neverShort'), size: service.finalWanted, harm: 0 }
+    const { serving: count, wanted, totalMs } = service.lowest
+    return { text: t('figure.ofWantedFor', { count, wanted, span: span(totalMs) }), size: count, harm: wanted - count }
+  })
+  const missed = row(t('figure.missed'), ({ service: { missedInstanceMs: ms } }) => ({
+    text: number(ms / 1000, ms < 10_000 ? 1 : 0),
+    size: ms,
+    harm: ms,
+  }))
+  const falls = row(t('figure.falls'), ({ service }) => ({
+    text: number(service.falls),
+    size: service.falls,
+    harm: service.falls,
+  }))
+  const firstFall = row(t('figure.firstFall'), ({ service: { firstFallMs: ms } }) => ({
+    text: span(ms ?? 0),
+    size: ms ?? 0,
+  }))
+  return { lowest, missed, falls, firstFall }
+}
+
+export function figureRows(words: CompareWords, app: WorkloadComparison): readonly FigureRow[] {
+  const { t, span, number } = words
   const outcomes = SIDES.flatMap((side) => app[side] ?? [])
   const row = rowOf.bind(null, app)
   const countCell = (count: number): Cell => ({ text: number(count), size: count })
@@ -67,15 +94,9 @@ export function figureRows({ t, span, number }: CompareWords, app: WorkloadCompa
   const typical = row(t('figure.typical'), ({ typicalTasks }) => countCell(typicalTasks ?? 0))
   const contact = row(t('figure.contact'), ({ outOfContactMs }) => timeCell(outOfContactMs, false))
   const report = row(t('figure.report'), ({ shortfallUntilMs }) => momentCell(shortfallUntilMs))
-  const byKind: Partial<Record<DifferenceKind, FigureRow>> = {
-    down,
-    missing: short,
-    time: since,
-    failures: failed,
-    contact,
-    report,
-  }
-  const leading = app.mainDifference && byKind[app.mainDifference]
+  const byKind: Partial<Record<DifferenceKind, FigureRow>> = { down, missing: short, time: since, contact, report }
+  const details = serviceRows(words, app)
+  const leading = app.mainDifference && { ...byKind, ...details, failures: failed }[app.mainDifference]
   const ordered = (rows: readonly FigureRow[]) => differing([...new Set(leading ? [leading, ...rows] : rows)])
   if (outcomes.every(({ typicalTasks }) => typicalTasks !== null)) return differing([typical, failed])
   if (isJob) return ordered(outcomes.some(({ counts }) => counts.wanted > 0) ? [serving, failed] : [failed])
@@ -87,11 +108,14 @@ export function figureRows({ t, span, number }: CompareWords, app: WorkloadCompa
     ...(wasDegraded ? [short] : []),
   ]
   const hasWaited = outcomes.some(({ service, counts }) => service.fewest < counts.wanted && service.shortMs === 0)
-  return ordered([
+  const rows = [
     serving,
     ...losses,
     ...(outcomes.some(({ service, counts }) => service.most > counts.wanted) ? [most] : []),
     // The end of a loss says no more than its length.
     ...(outcomes.length === 2 && (hasWaited || !losses.some(differs)) ? [since] : []),
-  ])
+  ]
+  const hasOtherService = app.left && app.right && compareService(app.left.service, app.right.service) !== 0
+  if (!hasOtherService || [serving, ...losses, since].some(differs)) return ordered(rows)
+  return ordered([...rows, ...Object.values(details)])
 }
