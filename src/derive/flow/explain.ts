@@ -9,7 +9,7 @@ import type { OverviewRow } from '../overview/chapter.ts'
 import type { RunIndex } from '../records/runIndex.ts'
 import { resultAt } from '../result/result.ts'
 import type { Result } from '../result/types.ts'
-import { explainRecord } from '../steps/explainRecord.ts'
+import { explainEvent } from '../steps/explainRow.ts'
 import { type Caption, nonEmptyTexts, Phrases } from '../text/phrases.ts'
 import { momentOfRecord, type TraceMoment } from '../trace/moment.ts'
 import { DEFAULT_VIEW } from '../view.ts'
@@ -37,7 +37,7 @@ function headlineOf(run: RunIndex, phrases: Phrases, row: FlowRow): string {
   return phrases.tOrEmpty(`head.${state}`, params) || phrases.t(hasArrived ? 'head.status' : 'head.reported', params)
 }
 
-/** The sentences are the Overview's for the same row, or else its general ones, or else those of the message. */
+/** The sentences are the Overview's for the same row, or else its general ones, or else those of its first record. */
 export function explainFlowRow(run: RunIndex, words: Words, row: FlowRow, label: string): Caption {
   const phrases = new Phrases(words)
   const params = textParamsOf(run, phrases, row)
@@ -50,9 +50,8 @@ export function explainFlowRow(run: RunIndex, words: Words, row: FlowRow, label:
   const headline = own || phrases.capitalize(label)
   if (told && told.sentences.length > 0) return { headline, sentences: told.sentences }
   const general = phrases.tOrEmpty(`tell.${stateOfRow(row) || row.kind}`, params)
-  const message = row.records.find((record) => run.isSent(record))
-  const ofMessage = message === undefined ? null : explainRecord(run, words, message, row.stop)?.why
-  return { headline, sentences: nonEmptyTexts([general || ofMessage]) }
+  const ofRecord = general || explainEvent({ run, words, cursor: row.stop }, firstRecordOf(row), label)?.why
+  return { headline, sentences: nonEmptyTexts([ofRecord]) }
 }
 
 export interface FlowResult {
