@@ -356,3 +356,31 @@ test('eight tabs load, and a hidden tab catches up when it is shown', async ({ c
     await server.stop()
   }
 })
+
+test('Edit and Roll back replace the definition in the live cluster', async ({ page }) => {
+  const server = await LiveServer.start('--speed', '10')
+  try {
+    const mesoscope = new Mesoscope(page)
+    const stored = async () => (await server.get('v2/apps/web')).app
+    const choose = async (name: string | RegExp) => {
+      await expect.poll(() => server.get('v2/deployments')).toEqual([])
+      await expect(async () => {
+        await page.keyboard.press('Escape')
+        await page.locator('[data-app="/web"] [aria-haspopup=menu]').click()
+        // The page learns of the deployment's end a moment after the server.
+        await expect(mesoscope.menuItem(/^Upgrade/)).toBeVisible({ timeout: 1000 })
+        await mesoscope.menuItem(name).click({ timeout: 1000 })
+      }).toPass()
+    }
+    await Promise.all([page.waitForResponse('**/live/events'), page.goto(`${server.url}#/s/playground`)])
+    await server.post('v2/apps', { id: '/web', container: { type: 'DOCKER', docker: { image: 'nginx' } } })
+    await choose('Edit…')
+    await mesoscope.dialog.getByLabel('Command', { exact: true }).fill('./serve')
+    await mesoscope.dialog.getByRole('button', { name: 'Update app' }).click()
+    await expect.poll(stored).toMatchObject({ cmd: './serve' })
+    await choose('Roll back /web')
+    await expect.poll(stored).not.toHaveProperty('cmd')
+  } finally {
+    await server.stop()
+  }
+})

@@ -32,7 +32,7 @@ export function applyFix(app: App, tested: ScenarioDocument, name: BranchName, w
   const changed = showsFlow(session) ? withNewActionsFrom(Math.floor(session.cursor.at), document, tested) : tested
   const changesPast = identicalUntilMs(document, changed) < Math.floor(session.cursor.at)
   const isOwnRun = !isLive(session) && app.panels.getState().lesson === null
-  const acting = sessionForAction(app)
+  const acting = isLive(session) ? session : sessionForAction(app)
   if (changesPast || !isOwnRun || hasSeenFuture(acting)) {
     const actsNow = identicalUntilMs(document, changed) >= Math.floor(acting.cursor.at)
     const fixed = actsNow ? app.intents.leaveOutLater(acting, changed) : { document: changed, leftOut: [] }

@@ -5,7 +5,7 @@ import { nextAgent } from '#derive/cluster/nextAgent.ts'
 import { withTeams } from '#derive/contest/teams.ts'
 import type { App } from '#store/app.ts'
 import { afterSettling } from '#store/playback/settling.ts'
-import { currentBranch } from '#store/session/session.ts'
+import { currentBranch, playbackMoment } from '#store/session/session.ts'
 import { showColumnTab } from '#store/session/sidePanels.ts'
 import { actionMoment } from '#store/playback/selectedRow.ts'
 import { type RackOrZone, racksOf } from '#derive/cluster/places.ts'
@@ -29,7 +29,7 @@ export function addAgentEntry(app: App, words: Words): MenuAction {
 export function addTeams(app: App, words: Words): void {
   afterSettling(app, words, (atMs) => {
     const session = app.store.getState()
-    const document = withTeams(currentBranch(session).document, actionMoment(app))
+    const document = withTeams(currentBranch(session).document, playbackMoment(session))
     if (!document || !editScenario(app, words, document, { isAction: true })) return false
     showColumnTab(app, 'shares')
     showOutcome(app, atMs)

@@ -75,7 +75,7 @@ it('stops all tasks of a job in one step', async () => {
 
 it.each([
   [2, { label: 'Kill the 2 launched tasks of report', isAction: true }],
-  [9, { label: 'Stop report', disabledReason: 'none of its tasks has been launched' }],
+  [9, { label: 'Stop report', disabledReason: 'No task has been launched' }],
 ])('does not promise to stop the waiting tasks of a job with %d CPUs each', async (cpus, expected) => {
   expect((await jobOf(cpus, 3)).entry).toMatchObject(expected)
 })

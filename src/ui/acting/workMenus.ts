@@ -4,7 +4,7 @@
  */
 import { asObject } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
-import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
+import { appAt, type AppSnapshot } from '#derive/trace/seriesIndex.ts'
 import { parsePodTaskId } from '#model/marathon/ids.ts'
 import { embeddedPod, podRequest } from '#model/marathon/podDocument.ts'
 import type { App } from '#store/app.ts'
@@ -32,7 +32,9 @@ function frameworkKind(page: App, framework: string): FrameworkKind | undefined 
   return frameworkKindById(currentBranch(page.store.getState()).scenario, framework)
 }
 
-export function appMenuEntries(page: App, words: Words, app: AppSnapshot): readonly MenuAction[] {
+export function appMenuEntries(page: App, words: Words, shown: AppSnapshot): readonly MenuAction[] {
+  const { trace, ordinal } = actionMoment(page)
+  const app = appAt(trace, shown.framework, shown.point.id, ordinal) ?? shown
   const { framework, point } = app
   // The processes of the BCS framework need no menu, because the heads of their tracks have buttons.
   if (frameworkKind(page, framework) === 'bcs') return []

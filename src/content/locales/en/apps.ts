@@ -14,7 +14,7 @@ export default {
   'apps.scale': 'Scale…',
   'apps.stopJob': 'Stop {name}',
   'apps.killLaunched': 'Kill the {count} launched tasks of {name}',
-  'apps.nothingLaunched': 'none of its tasks has been launched',
+  'apps.nothingLaunched': 'No task has been launched',
   'apps.killTask': 'Kill a task…',
   'apps.edit': 'Edit…',
   'apps.upgrade': 'Upgrade to version {version}',

@@ -1,7 +1,8 @@
 // @vitest-environment happy-dom
 // @module-tag long
+import { liveStore } from '#store/live/live.ts'
 import { act, fireEvent, screen } from '@testing-library/react'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { fill } from '../../../render.fixture.tsx'
 import { ScaleDialog } from '../scale/ScaleDialog.tsx'
 import { containerKeys } from './bridgePorts.ts'
@@ -135,4 +136,17 @@ it('shows an edit of a pod that has kept its version', async () => {
   const { edit, stored } = await editorOf(POD)
   edit([['JSON', JSON.stringify({ ...POD, scheduling: { killSelection: 'OLDEST_FIRST' } })]])
   expect(stored().scheduling.killSelection).toBe('OLDEST_FIRST')
+})
+
+it('edits the present definition of a live cluster while playback lags behind', async () => {
+  const { app, scale, choose } = await editorOf(PLAIN)
+  const { cursor, workspace, current } = app.store.getState()
+  scale(6)
+  onTestFinished(() => liveStore.setState(liveStore.getInitialState()))
+  act(() => {
+    liveStore.setState({ shownIn: { workspace, branch: current }, followsPresent: true })
+    app.intents.seek(cursor)
+  })
+  choose('Edit')
+  expect(field('Instances').value).toBe('6')
 })

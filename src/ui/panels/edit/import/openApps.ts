@@ -13,18 +13,12 @@ import type { Notes } from '#model/import/note.ts'
 import type { App } from '#store/app.ts'
 import { openScenarioInput } from '#store/links/opening.ts'
 import { importPlanStore, type ImportPlan } from '#store/links/importPlan.ts'
+import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { markImported } from '#store/session/branches.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch, type Notice } from '#store/session/session.ts'
 import { notifyOfWarnings } from './warnings.ts'
-import {
-  asUpdateIfAppExists,
-  mayHaveApps,
-  sessionForImport,
-  submitAll,
-  prepareSubmissions,
-  type ValidatedImport,
-} from './submitting.ts'
+import { asUpdateIfAppExists, mayHaveApps, submitAll, prepareSubmissions, type ValidatedImport } from './submitting.ts'
 
 const MAX_SEPARATE_NOTICES = 3
 
@@ -42,7 +36,7 @@ function reportUnknownFile(page: App, words: Words, { name, found }: ReadFile): 
 
 /** Submits the files' apps, or reports that they have none. The caller shows all `notes` together in one notice. */
 export function openApps(page: App, words: Words, given: readonly ReadFile[], notes: Notes, inNewCluster: boolean) {
-  const files = inNewCluster ? given : given.map((file) => asUpdateIfAppExists(sessionForImport(page), file))
+  const files = inNewCluster ? given : given.map((file) => asUpdateIfAppExists(sessionForAction(page), file))
   const emptyAppLists = files.filter(({ found }) => found.kind === 'apps' && found.apps.length === 0)
   for (const { name } of emptyAppLists) notes.add('noApps', name)
   if (files.some(mayHaveApps))
@@ -67,7 +61,7 @@ function submitToOpenCluster(page: App, words: Words, files: readonly ReadFile[]
   const button = dcosButton(openInNewCluster)
   if (!marathon && files.some(needsMarathon))
     return page.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', button })
-  const submissions = prepareSubmissions(sessionForImport(page), marathon?.id ?? '', files, notes)
+  const submissions = prepareSubmissions(sessionForAction(page), marathon?.id ?? '', files, notes)
   markImported(page.opener.writer) // Imported apps may be private, and this mark keeps them out of the URL.
   submitAll(page, words, marathon?.id ?? '', submissions, (changedAtMs) => {
     notifyOfWarnings(page, words)

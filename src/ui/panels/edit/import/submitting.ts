@@ -27,7 +27,7 @@ import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { afterSettling } from '#store/playback/settling.ts'
 import { withActionAfter } from '#store/session/userEdits.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
-import { currentBranch, cursorAtRecord, type Session } from '#store/session/session.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
 import { branchNameFromAction } from '../../../acting/branchName.ts'
 import { toIndentedJson } from '../../act/submit/indentedJson.ts'
 import { marathonViewAtCursor } from '../../act/submit/predictResponse.ts'
@@ -179,14 +179,6 @@ function groupOutcomes(file: ImportedFile, group: JsonDocument, cluster: Cluster
   }
   const accepted = apps.filter((app) => !refused.some(({ id }) => id === idOf(app)))
   return [...refused, ...accepted.map((app) => appSubmission(app, { isUpdate: isValidUpdate(app, cluster) }))]
-}
-
-/** The state against which an import is validated. A live cluster gets it at its present, which playback may lag behind. */
-export function sessionForImport(page: App): Session {
-  const session = sessionForAction(page)
-  if (!isAtPresent(session)) return session
-  const { trace } = currentBranch(session)
-  return { ...session, cursor: cursorAtRecord(trace, trace.count - 1) }
 }
 
 function actionsOf(document: ScenarioDocument, framework: string, { accepted, processes }: ValidatedImport) {

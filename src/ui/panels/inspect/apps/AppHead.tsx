@@ -1,6 +1,7 @@
 /** The head of an app's track: name, state, menu, and “Why?” while the app waits. Unfolded, it has a line of details. */
 import { asTexts, fieldOf, memberAt } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
+import { appName, existingApps } from '#derive/cluster/apps.ts'
 import { serviceAt } from '#derive/history/service.ts'
 import { stepAt, workloadOwner } from '#derive/history/steps.ts'
 import type { Workload } from '#derive/history/types.ts'
@@ -9,6 +10,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
 import { appStateAt, classifyAppStatus, instancesOfKind } from '#derive/why/appState.ts'
 import type { AppPoint } from '#model/trace/series.ts'
+import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import type { ReactNode } from 'react'
 import { actionLabel } from '../../../acting/actionLabel.ts'
 import { performUserAction } from '../../../acting/perform.ts'
@@ -73,7 +75,8 @@ function useAppAtCursor({ moment, workload, snapshot }: AppProps) {
   const showsCause = useShowsCause(workloadOwner(workload))
   const isLessonAsking = useHasOpenQuestion() // “Why?” would give away the answer to the lesson's question.
   const state = snapshot && appStateAt(moment, snapshot)
-  const name = workload.id
+  const mayShareId = frameworksOf(moment.scenario, 'marathon').length > 1
+  const name = appName(mayShareId ? existingApps(moment.trace, moment.ordinal) : [], workload.framework, workload.id)
   if (!state) {
     const count = serviceAt(workload, moment.ordinal)
     const absence = words.t(stepAt(workload.counts, moment.ordinal) ? 'gone' : 'notYet')
@@ -104,7 +107,7 @@ export function AppHead(props: AppProps): ReactNode {
   const groups = () => [{ items: appMenuEntries(page, words, app.snapshot) }]
   return (
     <OwnerHead {...head} data-app={id}>
-      {isProcess ? null : <HeadMenu label={words.t('apps.menu', { name: id })} groups={groups} />}
+      {isProcess ? null : <HeadMenu label={words.t('apps.menu', { name: facts.name })} groups={groups} />}
       {isProcess && app.state.counts.wanted > 0 ? <ProcessButtons framework={framework} process={id} /> : null}
     </OwnerHead>
   )
