@@ -19,7 +19,7 @@ import type { FlowRow } from './types.ts'
 
 /** The Overview's row that has the first record of a row, unless that one stands for several repetitions. */
 function rowInOverview(run: RunIndex, words: Words, row: FlowRow): OverviewRow | null {
-  const ordinal = firstRecordOf(row)
+  const ordinal = run.trace.sentRecordOf(firstRecordOf(row))
   const now = momentOfRecord(run, run.trace.ordinalAt(run.timeOf(row.stop) + TRANSIT_MS))
   const view = { ...DEFAULT_VIEW, figure: 'overview', followsLaunch: true } as const
   const { isSelected, overviewRow } = momentAt(now, view, words, { selection: { ordinal } })

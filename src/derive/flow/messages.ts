@@ -10,11 +10,12 @@ import type { Task } from '../history/types.ts'
 import { hadDiedWhileUnreachable } from '../history/instances.ts'
 import { cargoOf, frameworkOf } from '../records/cargo.ts'
 import { ownerOfMessage } from '../records/instances.ts'
-import { answeredOffers, offersOfMessage } from '../records/offers.ts'
+import { type AnsweredOffer, answeredOffers, offersOfMessage } from '../records/offers.ts'
 import type { TraceParticipant } from '../records/participants.ts'
 import type { RunIndex } from '../records/runIndex.ts'
 import { momentOfRecord } from '../trace/moment.ts'
 import { ownerKey } from '../trace/owners.ts'
+import { appsAt } from '../trace/seriesIndex.ts'
 import type { FlowArrow, MessageKind, RowPart } from './types.ts'
 import { declineVerdicts } from './verdicts.ts'
 
@@ -31,8 +32,6 @@ const KIND_BY_NAME: ReadonlyMap<string, MessageKind> = new Map([
   ['REVIVE', 'revive'],
   ['RESCIND', 'rescind'],
   ['RescindResourceOfferMessage', 'rescind'],
-  ['PingSlaveMessage', 'ping'],
-  ['PongSlaveMessage', 'ping'],
 ])
 
 /** Null for what runs inside a host, such as an executor. */
@@ -40,6 +39,10 @@ function laneOf({ role, framework, program }: TraceParticipant): string | null {
   if (role === 'client') return 'client'
   if (framework) return framework
   return ['executor', 'daemon', 'registry'].includes(program) ? null : program
+}
+
+function arrowOf(run: RunIndex, sent: number, isLost: boolean): FlowArrow {
+  return { from: laneOf(run.from(sent)) ?? '', to: laneOf(run.to(sent)) ?? '', isLost, task: null }
 }
 
 /** Null for a message that Flow never draws. */
@@ -67,12 +70,33 @@ function isBackground(run: RunIndex, framework: string | null, ordinal: number):
 }
 
 /** Which of the master's consecutive unanswered pings a lost ping or pong is, counted from 1; null if it is none. */
-export function missedPingNumber(run: RunIndex, sent: number): number | null {
-  const now = momentOfRecord(run, Math.max(sent, run.arrivalOrLossOf(sent)))
-  const wait = pingWaitOfRecord({ ...now, run, history: historyOf(run), owner: null, hidesCauses: false }, sent)
+function missedPingNumber(run: RunIndex, lost: number): number | null {
+  const sent = run.sentRecordOf(lost)
+  const context = { ...momentOfRecord(run, lost), run, history: historyOf(run), owner: null, hidesCauses: false }
+  const wait = pingWaitOfRecord(context, sent)
   if (!wait) return null
   const number = Math.floor((run.timeOf(sent) - wait.fromMs) / run.scenario.master.agentPingTimeoutMs) + 1
   return number <= wait.parts ? number : null
+}
+
+/** A ping is drawn only if it or its pong is lost, and so from the record of that loss. Null for other losses. */
+export function partOfLoss(run: RunIndex, lost: number): RowPart | null {
+  const sent = run.sentRecordOf(lost)
+  const number = /^P[io]ngSlaveMessage$/.test(run.trace.nameAt(sent)) ? missedPingNumber(run, lost) : null
+  if (number === null) return null
+  const arrow = arrowOf(run, sent, true)
+  const lanes = [arrow.to === 'master' ? arrow.from : arrow.to]
+  return {
+    kind: 'ping',
+    key: `${number}`,
+    record: lost,
+    last: lost,
+    framework: null,
+    owner: null,
+    isMinor: false,
+    arrow,
+    lanes,
+  }
 }
 
 /** Whether the task's scheduler has this state already, as in a reconciliation or a health report. */
@@ -106,16 +130,22 @@ function taskPart(run: RunIndex, part: RowPart, arrow: FlowArrow): RowPart | nul
   }
 }
 
+/** What an outside scheduler wants is unknown, so it counts as idle only until its first launch. */
+function hasNothingToLaunch(run: RunIndex, sent: number, framework: string, offers: readonly AnsweredOffer[]): boolean {
+  const kind = run.scenario.frameworks.find(({ id }) => id === framework)?.kind
+  if (kind === 'bcs') return !appsAt(run.trace, sent).some((app) => app.framework === framework && app.point.queued > 0)
+  if (kind === 'external') return !workloadsUntil(historyOf(run), sent).some((one) => one.framework === framework)
+  const reasonOf = declineReasonFinder(momentOfRecord(run, sent), framework)
+  return offers.slice(0, 1).every((offer) => reasonOf(offer)?.kind === 'idle')
+}
+
 function offerPart(run: RunIndex, part: RowPart, framework: string): RowPart {
   const offers = offersOfMessage(run.trace, part.record).map(({ id, agent, created }) => ({
     id,
     agent,
     resources: created.resources,
   }))
-  const [first] = offers
-  const hasWork = workloadsUntil(historyOf(run), part.record).some((workload) => workload.framework === framework)
-  const reason = first && declineReasonFinder(momentOfRecord(run, part.record), framework)(first)
-  const isIdle = reason ? reason.kind === 'idle' : !hasWork
+  const isIdle = hasNothingToLaunch(run, part.record, framework, offers)
   const lanes = offers.map(({ agent }) => agent)
   return { ...part, key: isIdle ? `idle ${framework}` : framework, isMinor: part.isMinor || isIdle, lanes, offers }
 }
@@ -135,9 +165,7 @@ export function partOfMessage(run: RunIndex, record: number, kind: MessageKind |
   const outcome = run.arrivalOrLossOf(record)
   const isLate = (trace.due[record] as number) - run.timeOf(record) > LATE_MS
   const isLost = !isLate && (outcome < 0 || trace.typeOf(outcome) === 'lost')
-  // Most messages are answered pings.
-  if (kind === 'ping' && (!isLost || missedPingNumber(run, record) === null)) return null
-  const arrow = { from: laneOf(run.from(record)) ?? '', to: laneOf(run.to(record)) ?? '', isLost, task: null }
+  const arrow = arrowOf(run, record, isLost)
   const framework = frameworkOf(run, record)
   const last = isLate ? record : Math.max(record, outcome)
   const common = { record, last, framework, arrow, owner: framework === null ? null : { framework, app: null } }
@@ -155,12 +183,6 @@ export function partOfMessage(run: RunIndex, record: number, kind: MessageKind |
     case 'accept':
     case 'decline':
       return answerPart(run, part, framework ?? '')
-    case 'ping':
-      return {
-        ...part,
-        key: `${missedPingNumber(run, record)}`,
-        lanes: [arrow.to === 'master' ? arrow.from : arrow.to],
-      }
     case 'register':
     case 'reregister':
     case 'subscribe':

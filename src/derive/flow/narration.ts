@@ -1,4 +1,7 @@
-/** The first launch of a run is narrated: each of its main rows gets a sentence, and the time to read it. */
+/**
+ * Chooses the rows that the left column explains while Flow plays. The first launch of a run is narrated: each of its
+ * main rows gets a sentence, and the time to read it.
+ */
 import { TRAITS } from '#model/actions/traits.ts'
 import { historyOf } from '../history/history.ts'
 import type { FlowSheet } from './sheet.ts'
@@ -36,3 +39,21 @@ export function narratedRows(sheet: FlowSheet): readonly number[] {
 }
 
 export const isNarrated = (sheet: FlowSheet, index: number): boolean => narratedRows(sheet).includes(index)
+
+/** These rows usually stay the newest for long enough to be read. */
+const LASTING_KINDS = /ping|pull|fetch|status|Unreachable|Disconnected|Removed|abdicates|masterLeads|repeat/
+
+/** The row to explain while an action is under way. `first` is the index of its row, and `last` that of the newest. */
+export function rowOfProgress(sheet: FlowSheet, first: number, last: number): FlowRow | undefined {
+  const start = sheet.rows[first]
+  if (!start) return undefined
+  const narrated = narratedRows(sheet)
+  const app = start.owner?.app
+  for (let index = last; index > first; index -= 1) {
+    const row = sheet.rows[index] as FlowRow
+    const isAboutOtherApp = Boolean(app && row.owner?.app && row.owner.app !== app)
+    if (narrated[0] === first && narrated.includes(index)) return row
+    if (!row.isMinor && !isAboutOtherApp && LASTING_KINDS.test(row.kind)) return row
+  }
+  return start
+}

@@ -18,7 +18,7 @@ const MAX_ROW_MS = 3000
 /** A status update that is sent again is looked for in so many rows. */
 const RESEND_SEARCH_ROWS = 40
 /** Repeated rounds get a new row once the last one has moved this far up. */
-const REPEAT_PX = 240
+const REPEAT_PX = 320
 
 const SLOW_KINDS: ReadonlySet<FlowRow['kind']> = new Set(['register', 'reregister', 'ping', 'agentUnreachable'])
 const isIdle = ({ key }: Pick<FlowRow, 'key'>): boolean => key.startsWith('idle ')

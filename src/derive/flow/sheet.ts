@@ -7,7 +7,7 @@ import { historyOf } from '../history/history.ts'
 import { type RunIndex, runIndex } from '../records/runIndex.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { Cursor } from '../view.ts'
-import { kindOfMessage, LATE_MS, partOfMessage } from './messages.ts'
+import { kindOfMessage, LATE_MS, partOfLoss, partOfMessage } from './messages.ts'
 import { notesFrom } from './notes.ts'
 import { addPart, SAME_ROUTINE_MS } from './rows.ts'
 import type { FlowRow, RowPart } from './types.ts'
@@ -72,7 +72,8 @@ export class FlowSheet {
       const kind = trace.type[record] === RECORD.sent ? kindOfMessage(run, record) : null
       const isUnderWay = kind && run.arrivalOrLossOf(record) < 0
       if (isUnderWay && (trace.due[record] as number) - run.timeOf(record) <= LATE_MS) return
-      const part = kind && partOfMessage(run, record, kind)
+      const isLoss = trace.type[record] === RECORD.lost
+      const part = isLoss ? partOfLoss(run, record) : kind && partOfMessage(run, record, kind)
       if (part || notes.at(-1)?.record === record || record % RESUME_RECORDS === 0) this.markResumePoint(record)
       if (part) this.add(part)
       while (notes.at(-1)?.record === record) this.add(notes.pop() as RowPart)

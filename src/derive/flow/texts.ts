@@ -6,8 +6,7 @@ import type { Task } from '../history/types.ts'
 import type { RunIndex } from '../records/runIndex.ts'
 import { misfitText } from '../text/misfitText.ts'
 import { Phrases } from '../text/phrases.ts'
-import { LATE_MS, missedPingNumber } from './messages.ts'
-import { firstRecordOf } from './sheet.ts'
+import { LATE_MS } from './messages.ts'
 import type { FlowRow, Verdict } from './types.ts'
 
 export function tasksWithIds(run: RunIndex, ids: readonly string[], ordinal: number): readonly Task[] {
@@ -92,10 +91,8 @@ function plainLabel(run: RunIndex, words: Words, row: FlowRow, cursor: number): 
   const phrases = new Phrases(words)
   const params = textParamsOf(run, phrases, row)
   switch (row.kind) {
-    case 'ping': {
-      const number = missedPingNumber(run, firstRecordOf(row)) ?? 1
-      return t('label.ping', { number, limit: run.scenario.master.maxAgentPingTimeouts })
-    }
+    case 'ping':
+      return t('label.ping', { number: row.key, limit: run.scenario.master.maxAgentPingTimeouts })
     case 'repeat':
       return t('label.repeat', {
         count: Math.max(

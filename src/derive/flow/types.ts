@@ -24,10 +24,9 @@ export type MessageKind =
   | 'launch'
   | 'status'
   | 'kill'
-  | 'ping'
 
 /** `repeat` counts rounds of offers that were declined as before. */
-export type FlowRowKind = MessageKind | NoteKind | 'action' | 'repeat' | 'pull' | 'fetch'
+export type FlowRowKind = MessageKind | NoteKind | 'action' | 'ping' | 'repeat' | 'pull' | 'fetch'
 
 /** A lane is `client`, `master`, or the id of a framework or an agent. */
 export interface FlowArrow {

@@ -84,7 +84,13 @@ export function selectedRowIndex(session: Session): number {
   const { selection, cursor } = session
   if (selection?.kind !== 'record') return -1
   const sheet = sheetIn(session)
-  const index = sheet.indexOfRecord(sheet.run.trace.sentRecordOf(selection.ordinal))
+  // A message may be selected by its sending or by its loss.
+  const records = [
+    selection.ordinal,
+    sheet.run.trace.sentRecordOf(selection.ordinal),
+    sheet.run.arrivalOrLossOf(selection.ordinal),
+  ]
+  const index = Math.max(...records.map((record) => sheet.indexOfRecord(record)))
   return index <= sheet.indexAt(cursor.ordinal) ? index : -1
 }
 

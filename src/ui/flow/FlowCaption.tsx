@@ -1,16 +1,15 @@
 /** The left column's text in Flow: a selected row, or else the progress and then the result of the user's last action. */
 import { explainFlowRow, type FlowResult } from '#derive/flow/explain.ts'
-import { narratedRows } from '#derive/flow/narration.ts'
+import { narratedRows, rowOfProgress } from '#derive/flow/narration.ts'
 import { firstRecordOf, type FlowSheet, flowSheetOf } from '#derive/flow/sheet.ts'
 import type { FlowRow } from '#derive/flow/types.ts'
-import type { UserAction } from '#derive/history/types.ts'
 import { Phrases } from '#derive/text/phrases.ts'
 import type { App } from '#store/app.ts'
 import { play } from '#store/playback/example.ts'
 import { selectedRowIndex } from '#store/playback/flowMoves.ts'
 import { chooseTab } from '#store/session/level.ts'
 import { isLive } from '#store/live/live.ts'
-import { currentBranch, isAwaitingLink } from '#store/session/session.ts'
+import { currentBranch, isAwaitingLink, playbackMoment } from '#store/session/session.ts'
 import { memo, type ReactNode, useMemo } from 'react'
 import captionStyles from '../caption/caption.module.css'
 import { ExperimentsAt } from '../caption/Experiments.tsx'
@@ -19,15 +18,13 @@ import { WhyLink } from '../caption/WhyLink.tsx'
 import { WithTerms } from '../caption/WithTerms.tsx'
 import { Button } from '../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
-import { useActionMoment } from '../widgets/moment.ts'
+import { usePlaybackCursor, useRerenderOnRecordsUpTo } from '../widgets/moment.ts'
 import { Unbroken } from '../widgets/Unbroken.tsx'
 import { useFlight } from '../widgets/useMoment.ts'
 import { labelOf, verdictLines } from './labels.ts'
 import styles from './side.module.css'
 import { followedAction, ResultSearch } from './followedAction.ts'
 
-/** These rows stay the newest long enough to be read. The others are a part of their action. */
-const LASTING_KINDS = /ping|pull|fetch|Unreachable|Disconnected|Removed|abdicates|masterLeads|repeat/
 const KEY_LOOKS = ['free', 'offered', 'starting', 'serving', 'dead'] as const
 
 function openInOverview(app: App, ordinal: number, { isResult }: { readonly isResult: boolean }): void {
@@ -60,16 +57,17 @@ interface RowTextProps {
   readonly row: FlowRow
   /** The line above the headline. */
   readonly context: string
-  readonly listsVerdicts?: boolean
+  /** How much follows the headline. */
+  readonly detail: 'none' | 'sentences' | 'verdicts'
 }
 
-const RowText = memo(function RowText({ sheet, row, context, listsVerdicts = false }: RowTextProps): ReactNode {
+const RowText = memo(function RowText({ sheet, row, context, detail }: RowTextProps): ReactNode {
   const words = useWords()
   const { headline, sentences } = useMemo(
     () => explainFlowRow(sheet.run, words, row, labelOf(sheet.run, words, row, row.stop)),
     [sheet, words, row],
   )
-  const verdicts = listsVerdicts ? verdictLines(sheet.run, words, row) : []
+  const verdicts = detail === 'verdicts' ? verdictLines(sheet.run, words, row) : []
   return (
     <>
       <div className={captionStyles.place}>
@@ -78,9 +76,11 @@ const RowText = memo(function RowText({ sheet, row, context, listsVerdicts = fal
       <h2>
         <Unbroken text={headline} />
       </h2>
-      <p key={headline}>
-        <WithTerms text={sentences.join(words.gap)} />
-      </p>
+      {detail === 'none' ? null : (
+        <p key={headline}>
+          <WithTerms text={sentences.join(words.gap)} />
+        </p>
+      )}
       {verdicts.length > 0 ? (
         <ul className={styles.verdicts}>
           {verdicts.map((line, index) => (
@@ -92,18 +92,10 @@ const RowText = memo(function RowText({ sheet, row, context, listsVerdicts = fal
   )
 })
 
-/** The row to speak of while an action is under way. `last` is the index of the newest row. */
-function rowOfProgress(sheet: FlowSheet, action: UserAction, last: number): FlowRow | undefined {
-  const start = sheet.indexOfRecord(action.ordinal)
-  const narrated = narratedRows(sheet)
-  const told = narrated[0] === start ? narrated : []
-  const isTold = (row: FlowRow, index: number): boolean =>
-    index === 0 || told.includes(start + index) || (!row.isMinor && LASTING_KINDS.test(row.kind))
-  return start < 0 ? undefined : sheet.rows.slice(start, last + 1).findLast(isTold)
-}
-
 const ResultText = memo(function ResultText({ result }: FlowResult): ReactNode {
-  return <ResultView result={result} earlier={null} link={<WhyLink moment={{ chapter: result.chapter, result }} />} />
+  return (
+    <ResultView result={result} isPast earlier={null} link={<WhyLink moment={{ chapter: result.chapter, result }} />} />
+  )
 })
 
 const ResultControls = memo(function ResultControls({ now, result }: FlowResult): ReactNode {
@@ -150,31 +142,49 @@ function useResultOf(atMs: number | undefined, cursor: number): FlowResult | nul
   return useSession(() => search?.resultAt(store.getState(), Math.min(cursor, store.getState().cursor.ordinal)) ?? null)
 }
 
+/** Follows each row from the moment that it sets off, but the time between rows only a few times a second. */
+function useNow() {
+  const { store } = useApp()
+  useRerenderOnRecordsUpTo(usePlaybackCursor().ordinal)
+  const now = playbackMoment(store.getState())
+  const sheet = flowSheetOf(now)
+  const ordinal = Math.max(now.ordinal, useFlight()?.stop.ordinal ?? -1)
+  return { now, sheet, ordinal, last: sheet.indexAt(ordinal) }
+}
+
 function Texts(): ReactNode {
   const words = useWords('flow')
-  const now = useActionMoment()
+  const { now, sheet, ordinal, last } = useNow()
   const base = useSession((session) => session.base)
-  const sheet = flowSheetOf(now)
-  const selected = sheet.rows[useSession(selectedRowIndex)]
-  // A row is explained from the moment that it sets off.
-  const ordinal = Math.max(now.ordinal, useFlight()?.stop.ordinal ?? -1)
-  const last = sheet.indexAt(ordinal)
-  const action = followedAction({ ...now, ordinal: sheet.rows[last]?.stop ?? -1 }, base)
-  const outcome = useResultOf(action?.atMs, now.ordinal)
-  const isNarrating = narratedRows(sheet).includes(last) && sheet.rows[last]?.stop === ordinal
   const isPlaying = useSession(({ playing }) => playing)
-  const result = selected || (isNarrating && isPlaying) ? null : outcome
-  const row = selected ?? (action && rowOfProgress(sheet, action, last))
-  const start = action && sheet.rows[sheet.indexOfRecord(action.ordinal)]
-  const time = new Phrases(words).timestamp(row?.fromMs ?? 0)
-  const context = selected || !start || start === row ? time : labelOf(sheet.run, words, start, ordinal)
+  const selected = sheet.rows[useSession(selectedRowIndex)]
+  const { action, hasUserActed } = followedAction({ ...now, ordinal: sheet.rows[last]?.stop ?? -1 }, base)
+  const outcome = useResultOf(action?.atMs, now.ordinal)
+  const narrated = narratedRows(sheet)
+  const isReading = isPlaying && narrated.includes(last) && sheet.rows[last]?.stop === ordinal
+  const result = selected || isReading ? null : outcome
+  const first = action ? sheet.indexOfRecord(action.ordinal) : -1
+  const start = sheet.rows[first]
+  const row = selected ?? rowOfProgress(sheet, first, last)
+  const isStart = row === start
+  const context =
+    selected || !start || isStart
+      ? new Phrases(words).timestamp(row?.fromMs ?? 0)
+      : labelOf(sheet.run, words, start, ordinal)
+  // What a request's sentence says, such as that nothing is running yet, may no longer hold a few rows later.
+  const isOutdated = isStart && last > first && start?.arrows.length !== 0
   return (
     <>
       <div className={captionStyles.text} aria-live="polite" aria-atomic>
         {result ? (
           <ResultText {...result} />
         ) : row ? (
-          <RowText sheet={sheet} row={row} context={context} listsVerdicts={row === selected} />
+          <RowText
+            sheet={sheet}
+            row={row}
+            context={context}
+            detail={selected ? 'verdicts' : isOutdated ? 'none' : 'sentences'}
+          />
         ) : (
           <>
             <h2>{words.t('intro.title')}</h2>
@@ -184,9 +194,8 @@ function Texts(): ReactNode {
       </div>
       {selected ? <RowControls row={selected} /> : null}
       {result ? <ResultControls {...result} /> : null}
-      <Key
-        isOpen={!selected && !result && (!action || narratedRows(sheet)[0] === sheet.rows.indexOf(start as FlowRow))}
-      />
+      {result && !hasUserActed ? <small className={styles.hint}>{words.t('intro.text')}</small> : null}
+      <Key isOpen={!selected && !result && (!action || narrated[0] === first)} />
     </>
   )
 }

@@ -3,7 +3,8 @@ import { clamp } from '#base/clamp.ts'
 import { hasTags } from '#derive/flow/sheet.ts'
 import { isTroubleRow } from '#derive/flow/texts.ts'
 import type { FlowArrow, FlowRow } from '#derive/flow/types.ts'
-import { isSilentFault, TRAITS } from '#model/actions/traits.ts'
+import { Phrases } from '#derive/text/phrases.ts'
+import { TRAITS } from '#model/actions/traits.ts'
 import { easeSinInOut, select } from 'd3'
 import { wrap } from '../diagram/wrap.ts'
 import { textMeasurer } from '../widgets/textWidth.ts'
@@ -130,7 +131,7 @@ function drawNote(element: SVGGElement, row: FlowRow, scene: Scene, label: strin
 
 function colorOfRow(row: FlowRow, { sheet, colorOf }: Scene): string {
   const action = row.kind === 'action' ? actionOfRow(sheet.run, row)?.action : undefined
-  const isFault = action !== undefined && (TRAITS[action.do].kind === 'fault' || isSilentFault(action))
+  const isFault = action !== undefined && TRAITS[action.do].kind === 'fault'
   if (isFault || isTroubleRow(row)) return 'var(--trouble)'
   return colorOf(NEUTRAL_KINDS.has(row.kind) ? null : row.owner)
 }
@@ -152,5 +153,5 @@ export function drawRow(element: SVGGElement, row: FlowRow, scene: Scene, clip: 
   drawTags(group.append('g').attr('clip-path', clip).node() as SVGGElement, row, scene)
   group.append('g').attr('class', 'arrows')
   if (row.arrows.length > 0) drawLabel(element, row, scene, label)
-  else if (!hasTags(row)) drawNote(element, row, scene, label)
+  else if (!hasTags(row)) drawNote(element, row, scene, new Phrases(words).capitalize(label))
 }

@@ -26,6 +26,7 @@ interface Tag {
 const MIN_FULL_PX = 104
 const LINE_PX = 14
 const PADDING_PX = 3
+const MAX_HATCHED_PX = 28
 const MINOR_OFFER = { width: 22, height: 8 }
 
 function offerTags({ offers, isMinor }: FlowRow, { words }: Scene, width: number): readonly Tag[] {
@@ -102,7 +103,8 @@ function drawTag(element: SVGGElement, { host, look, lines, progress }: Tag, row
     .attr('width', width)
     .attr('height', height)
     .attr('rx', hasText ? 6 : 2)
-  const hatchedPx = hasText ? Math.min(18, (width - textWidth(lines[0] ?? '')) / 2) : width
+  const besideTextPx = scene.lanes.isNarrow ? 0 : clamp((width - textWidth(lines[0] ?? '')) / 2, 0, MAX_HATCHED_PX)
+  const hatchedPx = hasText ? besideTextPx : width
   if (look === 'offer') tag.append('path').attr('d', hatching(hatchedPx, height - 2))
   if (progress)
     tag
@@ -113,7 +115,7 @@ function drawTag(element: SVGGElement, { host, look, lines, progress }: Tag, row
   for (const [index, line] of lines.entries())
     tag
       .append('text')
-      .attr('x', width / 2 + (look === 'offer' ? Math.max(0, hatchedPx) / 3 : 0))
+      .attr('x', width / 2 + (look === 'offer' ? hatchedPx / 4 : 0))
       .attr('y', (index - (lines.length - 1) / 2) * LINE_PX + 4)
       .attr('data-heading', (index === 0 && lines.length > 1 && lane.width >= MIN_FULL_PX) || null)
       .text(truncate(line, width - 4))

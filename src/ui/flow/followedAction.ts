@@ -13,12 +13,13 @@ import { MAY_CHANGE_MS } from '#store/playback/targetSearch.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 
 /** The user's last action. The scenario's own actions count only until the user has acted. */
-export function followedAction(now: TraceMoment, base: string | null): UserAction | undefined {
+export function followedAction(now: TraceMoment, base: string | null) {
   const script = builtIn(base)?.actions ?? []
   const actions = stepsUntil(historyOf(now).actions, now.ordinal).filter(({ action }) => action.do !== 'call')
   const isScripted = ({ action, atMs }: UserAction): boolean =>
     script.some((one) => one.do === action.do && (one.atMs ?? 0) === atMs)
-  return actions.findLast((action) => !isScripted(action)) ?? actions.at(-1)
+  const own = actions.findLast((action) => !isScripted(action))
+  return { action: own ?? actions.at(-1), hasUserActed: own !== undefined }
 }
 
 /** Remembers the results of one action in one version of a run, because playback asks several times a second. */

@@ -28,7 +28,7 @@ export interface Lanes {
 }
 
 const NARROW_PX = 640
-const WIDE = { gap: 8, client: 76, scheduler: [96, 132], host: [112, 220], beforeHosts: 64, inset: 7 } as const
+const WIDE = { gap: 8, client: 76, scheduler: [96, 132], host: [112, 320], beforeHosts: 64, inset: 7 } as const
 const NARROW = { gap: 2, client: 0, scheduler: [48, 76], host: [54, 120], beforeHosts: 0, inset: 3 } as const
 /** Room for a label between the first scheduler and the hosts. */
 const MIN_FIXED_SHARE = 0.4

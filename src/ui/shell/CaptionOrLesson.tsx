@@ -3,12 +3,13 @@ import { type ReactNode, useRef, useState, memo } from 'react'
 import { ClosedLesson, useClosedLesson } from '#features/lessons/ui/lessons/ClosedLesson.tsx'
 import { LessonSlot } from '#features/lessons/ui/lessons/LessonSlot.tsx'
 import { isPlayingRows } from '#store/playback/moment.ts'
+import { showsFlow } from '#store/session/flow.ts'
 import { Caption } from '../caption/Caption.tsx'
 import { SharedRun } from '../caption/SharedRun.tsx'
 import { SkipButton } from '../caption/SkipButton.tsx'
 import { EditRemarkSlot } from '../editing/EditRemarkSlot.tsx'
 import { Button } from '../widgets/Button.tsx'
-import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
+import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
 import { useScreenSize } from '../widgets/media.ts'
 import { useListener } from '../widgets/useListener.ts'
@@ -40,12 +41,24 @@ function CaptionBox(): ReactNode {
   const [isOpen, setOpen] = useState(false)
   // An open caption takes the diagram's room, so it closes when there is something to watch.
   const isPlaying = useSession(isPlayingRows)
+  const isFlow = useSession(showsFlow)
+  const { intents } = useApp()
+  const toggle = (): void => {
+    if (isPlaying) intents.setPlaying(false)
+    setOpen(!isOpen)
+  }
   if (isOpen && (isPlaying || !isPhone)) setOpen(false)
   useListener(view, 'click', ({ target }) => {
     if (target instanceof Element && target.closest('[data-step-through]')) setOpen(false)
   })
   return (
-    <div className={styles.words} data-words="caption" data-open={isOpen || undefined} data-cut={isCut || undefined}>
+    <div
+      className={styles.words}
+      data-words="caption"
+      data-below-flow={isFlow || undefined}
+      data-open={isOpen || undefined}
+      data-cut={isCut || undefined}
+    >
       <ClosedLesson />
       <div
         ref={view}
@@ -64,8 +77,8 @@ function CaptionBox(): ReactNode {
       <ErrorBoundary>
         <SharedRun hasRoom={!isPhone || isOpen} isCut={isCut} />
       </ErrorBoundary>
-      {isPhone && !isPlaying ? (
-        <Button variant="link" className={styles.more} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+      {isPhone && (isFlow || !isPlaying) ? (
+        <Button variant="link" className={styles.more} aria-expanded={isOpen} onClick={toggle}>
           {t(isOpen ? 'shell.less' : 'shell.more')}
           <Icon name={isOpen ? 'down' : 'up'} />
         </Button>

@@ -53,7 +53,7 @@ export default {
   'verdict.accepted': 'accepted',
   'verdict.declined': 'declined',
   'intro.title': 'The whole cluster, over time',
-  'intro.text': 'Submit an app or power off a host at any time. Click a message to have it explained.',
+  'intro.text': 'You can submit work or power off a host at any time. Click a message to have it explained.',
   key: 'Key',
   'key.time': 'The newest message is at the bottom. The clock slows down while messages are in flight.',
   'key.free': 'a free CPU',

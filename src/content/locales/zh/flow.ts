@@ -52,7 +52,7 @@ export default {
   'verdict.accepted': '已接受',
   'verdict.declined': '已拒绝',
   'intro.title': '整个集群的运行过程',
-  'intro.text': '随时可以提交应用或让主机断电。点击消息可查看解释。',
+  'intro.text': '随时可以提交工作负载或让主机断电。点击消息可查看解释。',
   key: '图例',
   'key.time': '最新的消息在最下方。有消息在传输时，时钟会放慢。',
   'key.free': '空闲的 CPU',
