@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises'
+import type { Locator } from '@playwright/test'
 import type { Key } from '../pages/dictionary.ts'
 import type { Mesoscope } from '../pages/mesoscope.ts'
 import { Overview } from '../pages/overview.ts'
@@ -87,6 +88,46 @@ test('the figure is copied as an image and as Mermaid', async ({ mesoscope, page
   expect(await page.evaluate(async () => (await navigator.clipboard.read())[0].types)).toEqual(['image/png'])
   await mesoscope.button('share.copyMermaid').click()
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/^sequenceDiagram\n {2}title /)
+})
+
+test('a narrow laptop exports its collapsed launch, and Mermaid has the next offer', async ({ mesoscope, page }) => {
+  await page.setViewportSize({ width: 1280, height: 800 })
+  const overview = new Overview(mesoscope)
+  await overview.open('#/s/no-room?v=1')
+  await overview.caption.getByRole('button', { name: 'Watch', exact: true }).click()
+  await overview.skipToResult()
+  await expect(overview.region).toContainText(/launch \/web\s×\s3 on 3 agents/)
+  await mesoscope.openExports()
+  const { text: mermaid } = await saved(mesoscope, 'share.mermaid')
+  for (const text of [textsOf((await saved(mesoscope, 'share.svg')).text), mermaid]) {
+    expect(text).toMatch(/launch \/web\s×\s3 on 3 agents/)
+    expect(text).toContain('Next offer in')
+  }
+})
+
+test('an export keeps the chapters above a selected row, and ends at that row', async ({ mesoscope, page }) => {
+  const overview = new Overview(mesoscope)
+  await overview.open()
+  await overview.example('docker')
+  for (const label of ['Power off agent-1', 'Drain it instead']) {
+    await overview.experiment(label).click()
+    await expect(overview.experiment(label)).toBeHidden()
+    await overview.skipToResult()
+  }
+  const exportAt = async (row: Locator): Promise<string> => {
+    await row.click()
+    await expect(row).toHaveAttribute('aria-pressed', 'true')
+    await mesoscope.openExports()
+    const { text } = await saved(mesoscope, 'share.svg')
+    await page.keyboard.press('Escape')
+    return textsOf(text)
+  }
+  await overview.region.getByText('Show steps').click()
+  const whole = await exportAt(overview.rows.last())
+  for (const text of ['s Drain agent-1', 'an operator drains', 'accepts']) expect(whole).toContain(text)
+  const earlier = await exportAt(overview.rows.filter({ hasText: 'killed: the agent' }))
+  expect(earlier).toMatch(/an operator drains.*killed: the agent/)
+  expect(earlier).not.toMatch(/accepts|replaced on/)
 })
 
 test('a comparison is exported with both runs', async ({ mesoscope, page }) => {

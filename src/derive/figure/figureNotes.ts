@@ -12,10 +12,12 @@ import type { RunFigure } from './figure.ts'
 /** The other cards only repeat what their arrow carries. */
 const CAUSES: ReadonlySet<Contents['kind']> = new Set(['wait', 'check', 'decline', 'shares'])
 
-/** Where the time went, the split of the tasks, and the other apps. */
-export function resultNotes({ phases, splits, groups, rest }: Result, { colon, series }: Words): readonly string[] {
+/** The next offer, where the time went, the split of the tasks, and the other apps. */
+export function resultNotes(result: Result, { colon, gap, series }: Words): readonly string[] {
+  const { nextOffer, phases, splits, groups, rest } = result
   const labelled = (label: string, text: string): string => (label ? label + colon + text : text)
   return [
+    nextOffer ? nextOffer.when + gap + nextOffer.why : '',
     phases.map(({ time, label }) => `${time} ${label}`).join(' · '),
     ...splits.map(({ label, parts }) => labelled(label, series(parts.map(({ name, tasks }) => `${tasks} ${name}`)))),
     ...groups.flatMap(({ heading, lines }) => lines.map(({ name, text }) => labelled(heading, `${name} ${text}`))),

@@ -16,13 +16,11 @@ export interface PageFigures extends FigureSet {
   readonly compared?: ShownComparison
 }
 
-/** A laptop's diagram. A smaller window collapses rows for which a slide has room. */
-const MIN_AREA = { width: 740, height: 460 }
+const LAPTOP_AREA = { width: 740, height: 460 }
 
-/** Collapses the rows as the page does. */
-function fitting({ now }: Moment, words: MomentWords, { width, height } = MIN_AREA) {
-  const area = { width: Math.max(width, MIN_AREA.width), height: Math.max(height, MIN_AREA.height) }
-  return spareHeightIn(area, words.with('overview'), now.scenario)
+/** Where the page supplies no rows, they are collapsed as on a laptop. */
+function fitting({ now }: Moment, words: MomentWords) {
+  return spareHeightIn(LAPTOP_AREA, words.with('overview'), now.scenario)
 }
 
 function comparedFigures(compared: ShownComparison, sharedWords: MomentWords): PageFigures {
@@ -63,7 +61,7 @@ export function figuresOfPage(session: Session, words: MomentWords): PageFigures
         SIDES.map((side) => shown.names[side]),
       ),
     }
-  const figure = figureOf({ ...shown, spareHeight: fitting(shown.moment, words, shown.areaSize) }, words)
+  const figure = figureOf({ ...shown, spareHeight: fitting(shown.moment, words) }, words)
   // The setup could give away the answer to an exercise.
   return { ...singleFigure(figure), ...(words.hidesCauses ? {} : annotationsOf(session)) }
 }
