@@ -47,7 +47,7 @@ function unreportedBar(run: SeenRun, task: Task, step: TaskStep, toMs: number): 
   if (step.state !== 'launching' || step.discrepancy !== null || !serving) return null
   const { atMs: fromMs, ordinal } = serving.ordinal > step.ordinal ? serving : step
   if (Math.min(toMs, run.at) - fromMs < IN_FLIGHT_MS) return null
-  const labels = [run.words.t('fact.unreported'), run.words.t('task.running')] as const
+  const labels = [run.words.t('fact.unreported'), run.words.t('fact.short.unreported')] as const
   const text = (): ItemText => ({ labels, detail: tooltipText(run, task, labels[0]) })
   return { variant: 'unconfirmed', fromMs, toMs, ordinal, task, text }
 }

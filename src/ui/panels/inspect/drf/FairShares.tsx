@@ -86,7 +86,7 @@ function Shares({ now, decision, hasControls, isBrief = false }: SharesProps): R
   if (isBrief) return list
   return (
     <>
-      <p>
+      <p className={decided ? undefined : drfStyles.heldTitle}>
         {decided ? t('order.at', { agent: decided.grant.agent, s: words.number(then.at / 1000, 1) }) : t('order.held')}
       </p>
       {ahead > 0 ? <p>{t('more.ahead', { count: ahead })}</p> : null}
