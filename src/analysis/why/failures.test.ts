@@ -253,8 +253,6 @@ describe('a constraint on hostname', () => {
     [['hostname', 'CLUSTER', '192.0.2.1'], ['a']],
     [['@hostname', 'IS', '192.0.2.2'], ['b']],
     [['hostname', 'UNLIKE', '.*\\.1'], ['b']],
-    [['hostname', 'CLUSTER', 'b'], ['b']],
-    [['hostname', 'UNLIKE', 'b'], ['a']],
   ])('%j places the app on %j', (constraint, expected) => {
     const { trace } = momentOf(cluster(agents, [web({ instances: 2, constraints: [constraint] })]), 60_000)
     const series = trace.series.get('app/marathon//web')

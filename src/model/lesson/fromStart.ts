@@ -1,9 +1,18 @@
 /** Moves a learner's changes to the start of a run, to find out whether they only came too late. */
-import { sameJson } from '#base/json.ts'
-import type { Action, ActionOf, ScenarioDocument } from '../scenario/document.ts'
+import { asObjects, sameJson } from '#base/json.ts'
+import type { Action, ActionOf, JsonDocument, ScenarioDocument } from '../scenario/document.ts'
 
 /** The master and the schedulers of every built-in scenario take requests by then. */
 const START_MS = 1000
+
+/** Marathon gives the first port to an update's health check that names none, but not to that of a new app. */
+function withCheckPorts(update: JsonDocument): JsonDocument {
+  if (!Array.isArray(update['healthChecks'])) return update
+  const healthChecks = asObjects(update['healthChecks']).map((check) =>
+    check['protocol'] === 'COMMAND' || 'port' in check ? check : { portIndex: 0, ...check },
+  )
+  return { ...update, healthChecks }
+}
 
 /**
  * An update becomes part of its app's first definition, and any other added action happens at the start. Null if the
@@ -15,7 +24,7 @@ export function appliedFromStart(document: ScenarioDocument, original: ScenarioD
   const submitted = new Set(all.flatMap((action) => (action.do === 'submitApp' ? [action.app['id']] : [])))
   const isMerged = (action: Action): action is ActionOf<'updateApp'> =>
     action.do === 'updateApp' && !isOriginal(action) && submitted.has(action.app['id'])
-  const updates = all.filter(isMerged)
+  const updates = all.filter(isMerged).map((update) => ({ ...update, app: withCheckPorts(update.app) }))
   const actions = all
     .filter((action) => !isMerged(action))
     .map((action): Action => {

@@ -12,6 +12,7 @@ import { resultLines } from '#derive/result/resultText.fixture.ts'
 import { appAt } from '#derive/trace/seriesIndex.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { appStateAt } from '#derive/why/appState.ts'
+import { historyOf } from '#derive/history/history.ts'
 import { describe, expect, it } from 'vitest'
 import { appStatusText } from '../panels/inspect/apps/statusLine.ts'
 import { userOf, WEB } from './user.fixture.ts'
@@ -36,11 +37,25 @@ describe('in a long session', () => {
   }
 
   it('the recovery of an old instance does not hide a broken release', () => {
-    expect(linesAt(1_097_000).slice(0, 2)).toEqual(['After /shop was updated', 'Version 2 of /shop is unhealthy'])
-    expect(linesAt(1_097_000).join('\n')).toContain(
-      'After the request to drain agent-4:\n/shop: was degraded for 135 s',
-    )
-    const moment = momentAt(nowAt(1_103_500), { ...DEFAULT_VIEW, figure: 'overview' }, WORDS)
+    // The replacement passes its first health check at 1,095 s, during the upgrade.
+    const { tasks } = historyOf(nowAt(1_060_000)).workload('/shop', framework)
+    const failure = {
+      atMs: 1_060_000,
+      do: 'failTask',
+      task: tasks.findLast(({ steps }) => steps[0].atMs < 1_060_000).id,
+    }
+    const actions = [...LONG_SESSION.actions, failure].toSorted((a, b) => a.atMs - b.atMs)
+    const run = runOf({ ...LONG_SESSION, actions, untilMs: 1_104_000 })
+    const nowOfRun = (at: number) => ({
+      trace: run.trace,
+      scenario: run.scenario,
+      at,
+      ordinal: run.trace.ordinalAt(at),
+    })
+    const lines = resultLines(resultAt(nowOfRun(1_097_000), WORDS)).map((line) => line.replaceAll('\u00a0', ' '))
+    expect(lines.slice(0, 2)).toEqual(['After /shop was updated', 'Version 2 of /shop is unhealthy'])
+    expect(lines.join('\n')).toContain('/shop: was degraded for 35 s')
+    const moment = momentAt(nowOfRun(1_103_500), { ...DEFAULT_VIEW, figure: 'overview' }, WORDS)
     const rows = incidentAt(moment, 12).open.flatMap((chapter) => chapter.rows)
     expect(rows.find(({ label }) => label === 'old /shop passes its health check')).not.toHaveProperty('waited')
     expect(rows.map(({ label }) => label).join()).not.toContain('until the health check passes')
