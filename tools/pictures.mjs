@@ -20,6 +20,7 @@ if (!wanted.every((name) => scenes.has(name))) throw new Error(`The scenes are: 
 ensureDeps()
 const { requireChromium } = await import('./browser.mjs')
 const { serve } = await import('./bench/serve.mjs')
+const { encodeGif } = await import('./pictures/gif.mjs')
 const { chromium } = await import('playwright-core')
 if (!process.env.E2E_DIST) buildPage()
 
@@ -42,8 +43,8 @@ try {
       ...options,
     })
     const save = (name, picture) => {
-      const file = `docs/pictures/${nameIn(lang, name)}.png`
-      writeFileSync(path.join(root, file), encodePng(picture))
+      const file = `docs/pictures/${nameIn(lang, name)}.${picture.frames ? 'gif' : 'png'}`
+      writeFileSync(path.join(root, file), picture.frames ? encodeGif(picture) : encodePng(picture))
       console.log(file)
     }
     await play({ page, url: server.url, lang, labels: LABELS[lang], save })

@@ -35,7 +35,7 @@ describe('the rendered manual', () => {
   it('has no page or picture that cannot be reached from the index', () => {
     const reached = new Set(['index.html'])
     for (const page of reached) for (const { target } of linksOf(page)) reached.add(target)
-    expect([...files.keys()].filter((name) => /\.(html|png)$/.test(name) && !reached.has(name))).toEqual([])
+    expect([...files.keys()].filter((name) => /\.(html|png|gif)$/.test(name) && !reached.has(name))).toEqual([])
   })
 
   it('shows a link to a source file as text', () => {

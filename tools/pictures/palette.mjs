@@ -9,7 +9,7 @@ const rgbOf = (pixel) => [pixel >> 16, (pixel >> 8) & 255, pixel & 255]
  * @param {Uint32Array} pixels as 0xRRGGBB
  * @returns {{ palette: number[], indexes: Uint8Array }} RGB triples, and each pixel's index
  */
-export function toPalette(pixels) {
+export function toPalette(pixels, colourCount = COLOUR_COUNT) {
   const counts = new Uint32Array(2 ** 24)
   const distinct = []
   for (const pixel of pixels) if (counts[pixel]++ === 0) distinct.push(pixel)
@@ -23,7 +23,7 @@ export function toPalette(pixels) {
   }))
   const palette = []
   // Each round adds the colour whose pixels the palette serves worst.
-  for (let index = 0; index < COLOUR_COUNT; index += 1) {
+  for (let index = 0; index < colourCount; index += 1) {
     const [r, g, b] = colours.reduce((worst, colour) => (colour.error > worst.error ? colour : worst)).rgb
     palette.push(r, g, b)
     for (const colour of colours) {
@@ -34,5 +34,5 @@ export function toPalette(pixels) {
 
   const indexOf = new Uint8Array(2 ** 24)
   for (const { pixel, index } of colours) indexOf[pixel] = index
-  return { palette, indexes: new Uint8Array(pixels.map((pixel) => indexOf[pixel])) }
+  return { palette, indexes: new Uint8Array(pixels.length).map((_, at) => indexOf[pixels[at]]) }
 }

@@ -1,10 +1,12 @@
 // What the manual's pictures show. Nothing is tested here, so fixed waits are good enough.
+import { flow } from './flow.mjs'
 
 /**
  * A scene operates one page, and saves its pictures. `options` are those of Playwright's `newPage`. A translated scene
  * is played in each language.
  */
 export const SCENES = {
+  flow: { play: flow, isTranslated: true, options: { reducedMotion: 'no-preference' } },
   tutorial: { play: tutorial, isTranslated: true },
   launch: { play: launch, isTranslated: true },
   steps: { play: steps, isTranslated: true, options: { deviceScaleFactor: 1.5 } },
