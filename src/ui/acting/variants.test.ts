@@ -146,7 +146,8 @@ it('compares the service of two runs in which the app stays degraded', async () 
   await user.act({ do: 'powerOff', agent: 'agent-1' })
   await choose(user, 'Drain it instead')
   await choose(user, 'Compare with the power-off')
-  const [headline, figures] = user.read()
+  const [headline, figures, , cause] = user.read()
+  expect(cause).toContain('A dead host closes no connection')
   expect(headline).toBe('/nginx lost more service in “Power off agent-1”')
   expect(figures).toMatch(
     /\[Instance-seconds missed: \d+ \| \d+\] \[At worst: 5 of 9 for [\d.]+\ss \| 5 of 9 for \d\d\ss\]/,

@@ -39,10 +39,12 @@ function rowOf(
 /** The figures that tell two runs apart if their times and final counts are the same. */
 function serviceRows({ t, span, number }: CompareWords, app: WorkloadComparison) {
   const row = rowOf.bind(null, app)
+  const isSameCount = app.left?.service.lowest?.serving === app.right?.service.lowest?.serving
   const lowest = row(t('figure.lowest'), ({ service }) => {
-    if (!service.lowest) return { text: t('figure.neverShort'), size: service.finalWanted, harm: 0 }
+    if (!service.lowest) return { text: t('figure.neverShort'), size: 0, harm: 0 }
     const { serving: count, wanted, totalMs } = service.lowest
-    return { text: t('figure.ofWantedFor', { count, wanted, span: span(totalMs) }), size: count, harm: wanted - count }
+    const harm = isSameCount ? totalMs : wanted - count
+    return { text: t('figure.ofWantedFor', { count, wanted, span: span(totalMs) }), size: harm, harm }
   })
   const missed = row(t('figure.missed'), ({ service: { missedInstanceMs: ms } }) => ({
     text: number(ms / 1000, ms < 10_000 ? 1 : 0),
