@@ -31,6 +31,7 @@ test('a note reaches its recipient, below the result, and survives a reload', as
   await phone.goto(await field.inputValue())
   const introduction = phone.locator('[data-shared-run]')
   const watch = introduction.getByRole('button', { name: 'Watch how it happened' })
+  await expect(introduction).toContainText('Shared run of a simulated Mesos cluster')
   await expect(watch).toBeInViewport({ ratio: 1 })
   await expect(phone.locator('[data-caption] > [aria-live]')).toBeInViewport({ ratio: 0.99 })
   await expect(phone.locator('[data-preview]')).toHaveCount(0)

@@ -3,7 +3,8 @@ import { lacksInstances } from '../history/service.ts'
 import type { Workload } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { appAt } from '../trace/seriesIndex.ts'
-import { isMarathonProtocol, processesOf } from '../why/behavior.ts'
+import { processesOf } from '#model/marathon/appProcesses.ts'
+import { isMarathonProtocol } from '../why/behavior.ts'
 import type { Phase } from './phases.ts'
 
 /** Marathon runs its first check after at most this long, whatever the interval is. */

@@ -3,7 +3,7 @@ import type { Workload } from '../history/types.ts'
 import type { Phrases } from '../text/phrases.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { appAt } from '../trace/seriesIndex.ts'
-import { processesOf } from '../why/behavior.ts'
+import { processesOf } from '#model/marathon/appProcesses.ts'
 
 /** The start time and the grace period of an app whose health check has killed it before it could start; else null. */
 export function slowStartTimes(

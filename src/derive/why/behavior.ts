@@ -1,37 +1,12 @@
 /** Reads from the scenario how an app's simulated process behaves: when it is up, and whether it fails by itself. */
 import { fieldOf, listOf } from '#base/json.ts'
-import { failuresFromEnvironment, type LaunchFailures, MEMORY_GROWTH_MS, outOfMemoryMs } from '#model/launchFailures.ts'
+import { type LaunchFailures, MEMORY_GROWTH_MS } from '#model/launchFailures.ts'
 import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
-import { embeddedPod } from '#model/marathon/podDocument.ts'
-import { behaviourInEnvironment, commandOfArguments, isAssumedEndless, parseCommand } from '#model/process.ts'
+import { type AppDocument, commandOf, processesOf } from '#model/marathon/appProcesses.ts'
+import { behaviourInEnvironment, isAssumedEndless, parseCommand } from '#model/process.ts'
 import { UNKNOWN_COMMAND } from '#model/secrets/placeholders.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-
-interface AppDocument {
-  /** Set for a pod's container. */
-  readonly name?: string
-  readonly cmd?: string | null
-  readonly mem?: number
-  readonly args?: readonly string[]
-  readonly env?: Readonly<Record<string, unknown>>
-  readonly healthChecks?: readonly { readonly gracePeriodSeconds?: number }[]
-  readonly readinessChecks?: readonly object[]
-}
-
-interface PodDocument {
-  readonly environment?: AppDocument['env']
-  readonly containers: readonly {
-    readonly environment?: AppDocument['env']
-    readonly name: string
-    readonly healthCheck?: { readonly gracePeriodSeconds?: number }
-    readonly image?: object
-    readonly exec?: {
-      readonly command: { readonly shell?: string; readonly argv?: readonly string[] }
-      readonly overrideEntrypoint?: boolean
-    }
-  }[]
-}
 
 /** How an app's process behaves on every agent. Also has the launch `steps` that fail, `exit` and peak `memoryMb`. */
 export interface Behavior extends LaunchFailures {
@@ -69,27 +44,6 @@ export const isMarathonProtocol = (protocol: unknown): boolean => /^(?:HTTPS?|TC
 export const hasOnlyMarathonChecks = (appState: AppPoint | null): boolean =>
   listOf(appState?.app, 'healthChecks').every((check) => isMarathonProtocol(fieldOf(check, 'protocol')))
 
-const commandOf = ({ cmd, args = [] }: AppDocument): string => (cmd ?? commandOfArguments(args)) || 'sleep infinity'
-
-/** When a process ends by itself, through its command or its environment. `ms` is Infinity if it never does. */
-function ownEndOf(process: AppDocument): { readonly ms: number; readonly fails: boolean } {
-  const { runMs, exitCode } = parseCommand(commandOf(process))
-  const failures = failuresFromEnvironment(process.env)
-  const ends = [
-    { ms: runMs ?? Infinity, fails: exitCode !== 0 },
-    { ms: failures.exit?.afterMs ?? Infinity, fails: failures.exit?.exitCode !== 0 },
-    { ms: outOfMemoryMs(failures, process.mem ?? Number.MAX_VALUE) ?? Infinity, fails: true },
-  ]
-  return ends.reduce((first, end) => (end.ms < first.ms ? end : first))
-}
-
-/** For how long an instance runs without any fault: until its first process fails, or its last one finishes. */
-export function ownLifetimeMs(definition: AppPoint['app']): number {
-  const ends = processesOf({ app: definition }).map(ownEndOf)
-  const failures = ends.filter(({ fails }) => fails)
-  return Math.min(...failures.map(({ ms }) => ms), Math.max(...ends.map(({ ms }) => ms)))
-}
-
 export function hasUnsimulatedCommand(appState: AppPoint): boolean {
   return processesOf(appState)
     .map(commandOf)
@@ -99,23 +53,6 @@ export function hasUnsimulatedCommand(appState: AppPoint): boolean {
 /** The app, or the container that caused a pod's last failure. Undefined if the pod failed as a whole. */
 export function failedProcess(appState: AppPoint): AppDocument | undefined {
   return processesOf(appState).find(({ name }) => name === appState.failures?.container)
-}
-
-export function processesOf({ app: definition }: Pick<AppPoint, 'app'>): readonly AppDocument[] {
-  const pod = embeddedPod(definition) as PodDocument | null
-  if (!pod) return [definition ?? {}]
-  return pod.containers.map(({ name, environment, exec, image, healthCheck }) => {
-    const { shell = null, argv = [] } = exec?.command ?? {}
-    // Without an image, Mesos runs `argv` only with `overrideEntrypoint`. Otherwise the task fails, like `exit 1`.
-    const cmd = shell ?? (image || exec?.overrideEntrypoint ? null : 'exit 1')
-    return {
-      name,
-      healthChecks: healthCheck ? [healthCheck] : [],
-      cmd,
-      args: argv,
-      env: { ...pod.environment, ...environment },
-    }
-  })
 }
 
 /** Reads the command, the environment variables that script a simulated process, and `failLaunches` actions. */

@@ -11,7 +11,8 @@ import { type AppSnapshot, servingConditionSince } from '../trace/seriesIndex.ts
 import type { TraceMoment } from '../trace/moment.ts'
 import { importedFacts, importedFailure } from './reported.ts'
 import { agentsStartedBy } from './agentSnapshots.ts'
-import { type Behavior, behaviorOf, failedProcess, processesOf, instanceBehavior } from './behavior.ts'
+import { processesOf } from '#model/marathon/appProcesses.ts'
+import { type Behavior, behaviorOf, failedProcess, instanceBehavior } from './behavior.ts'
 
 const OOM_KILL_EXIT_CODE = 137
 /** Marathon measures a task's run time between two status updates, and the first may be late. */
