@@ -1,7 +1,7 @@
 /** Hands over from the story (the introductory page) to the lab (the full UI): opens a run, a moment, a dialog. */
 import type { Lesson } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import type { App } from '../app.ts'
+import { type App, autoplayFlow } from '../app.ts'
 import { runCommand } from '../commands/commands.ts'
 import { openScenarioInput } from '../links/opening.ts'
 import { playToOutcome } from '../playback/outcome.ts'
@@ -33,6 +33,7 @@ export async function applyHandover(app: App, handover: LabHandover): Promise<vo
   const { lifetime } = writer.session
   if (record !== undefined) await app.page.goto(record)
   if (lifetime.aborted) return
+  if (handover.builtInId !== undefined) autoplayFlow(app)
   if (actionAtMs !== undefined) {
     const branch = await waitForRecords(writer, { atMs: actionAtMs - 1 })
     if (!branch) return

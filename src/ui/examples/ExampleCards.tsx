@@ -1,4 +1,5 @@
 /** The cards in the lab's scenario menu. */
+import { autoplayFlow } from '#store/app.ts'
 import { resumeOrOpenBuiltIn } from '#store/links/opening.ts'
 import { type MouseEvent, type ReactNode, useLayoutEffect, useMemo, useRef } from 'react'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
@@ -6,7 +7,7 @@ import './cards.css'
 import { allCardsHtml } from './cardsHtml.ts'
 
 export function ExampleCards({ close }: { readonly close: () => void }): ReactNode {
-  const { opener } = useApp()
+  const app = useApp()
   const words = useWords('examples')
   const openId = useSession(({ base }) => base)
   const root = useRef<HTMLElement>(null)
@@ -25,7 +26,7 @@ export function ExampleCards({ close }: { readonly close: () => void }): ReactNo
     if (id === undefined || wantsNewTab) return
     event.preventDefault()
     close()
-    void resumeOrOpenBuiltIn(opener, id)
+    void resumeOrOpenBuiltIn(app.opener, id).then(() => autoplayFlow(app))
   }
   // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions -- the clicks are those of its links
   return <nav ref={root} aria-label={words.t('examples')} onClick={open} dangerouslySetInnerHTML={html} />

@@ -1,5 +1,7 @@
 /** The apps beside Flow: each with its status, and with buttons that remove or add an instance. */
 import { existingApps } from '#derive/cluster/apps.ts'
+import { serviceSince } from '#derive/history/service.ts'
+import { isBlocked } from '#derive/result/period.ts'
 import { IN_FLIGHT_MS } from '#derive/history/steps.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { type AppState, appStateAt, classifyAppStatus } from '#derive/why/appState.ts'
@@ -8,7 +10,7 @@ import { currentBranch, type Session } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { performUserAction } from '../acting/perform.ts'
 import { causeText } from '../panels/inspect/apps/causeText.ts'
-import { appStatusText } from '../panels/inspect/apps/statusLine.ts'
+import { appStatusText, problemText } from '../panels/inspect/apps/statusLine.ts'
 import { blockStyle } from '../theme/fills.ts'
 import { useApp, useWords } from '../widgets/context.ts'
 import { useShownMoment } from '../widgets/moment.ts'
@@ -32,18 +34,21 @@ function AppLine({ app, now }: { readonly app: AppState; readonly now: TraceMome
   const { id, framework, kind } = app.workload
   const color = useOwnerColor()({ framework, app: id })
   const status = classifyAppStatus(app)
-  const cause = !useHidesCauses() && status === 'waits' ? causeText(words, now, app.workload) : null
-  const { full, short, numbers = short } = appStatusText(words, app, cause)
-  const isFine = status === 'runs' && app.serving === app.counts.wanted
+  const isWaiting = status === 'waits' && isBlocked(now, app.workload)
+  const cause = !useHidesCauses() && isWaiting ? causeText(words, now, app.workload) : null
+  const isTrouble = isWaiting || app.isCrashLooping || serviceSince(app.workload, now.at, now).isShort
+  const { short, numbers = short } = appStatusText(words, app, cause)
+  // The sheet shows the steps of a plain launch.
+  const problem = isTrouble || status === 'unhealthy' ? problemText(words, app, cause) : null
   const scale = (by: 1 | -1): void => {
     const instances = requestedCount(page.store.getState(), app) + by
     if (instances >= 0) performUserAction(page, words, { do: 'scaleApp', framework, app: id, instances, force: true })
   }
   return (
-    <li data-app={id} data-trouble={(app.serving < app.counts.wanted && status !== 'starts') || undefined}>
+    <li data-app={id} data-trouble={isTrouble || undefined}>
       <i style={blockStyle(color)} />
       <strong>{id}</strong>
-      <span className={styles.status}>{isFine ? short : full}</span>
+      <span className={styles.status}>{short}</span>
       <span className={styles.count}>{numbers}</span>
       {kind === 'process' ? null : (
         <span className={styles.scale} data-not-exported>
@@ -60,6 +65,7 @@ function AppLine({ app, now }: { readonly app: AppState; readonly now: TraceMome
           </button>
         </span>
       )}
+      {problem ? <span className={styles.problem}>{problem}</span> : null}
     </li>
   )
 }

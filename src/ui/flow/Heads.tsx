@@ -24,6 +24,8 @@ import type { Lane, Lanes } from './lanes.ts'
 import { barTop } from './scene.ts'
 
 const MAX_QUEUED = 2
+/** A narrower box has no room for its state beside Restart. */
+const ROOMY_PX = 128
 
 interface HeadProps {
   readonly lane: Lane
@@ -83,6 +85,7 @@ function Head({ lane, now, children }: HeadProps): ReactNode {
       className={styles.head}
       style={{ left: lane.left, width: lane.width }}
       data-head={lane.id}
+      data-tight={lane.width < ROOMY_PX || undefined}
       data-host={lane.kind === 'agent' ? lane.id : undefined}
       data-trouble={
         step?.states.some((one) => one === 'down' || one === 'cutOff' || one === 'unreachable') || undefined

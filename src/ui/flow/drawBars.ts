@@ -2,7 +2,7 @@
 import type { TaskBar } from '#derive/flow/bars.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { reallyServes } from '#derive/history/service.ts'
-import { stepAt, stepsUntil, workloadOwner } from '#derive/history/steps.ts'
+import { stepAt, stepsUntil, IN_FLIGHT_MS, workloadOwner } from '#derive/history/steps.ts'
 import type { Task } from '#derive/history/types.ts'
 import { select } from 'd3'
 import { fillOf, trackOpacityOf } from '../theme/fills.ts'
@@ -29,8 +29,12 @@ function yOrOpen({ sheet, known, nowY, bottomY }: Scene, ordinal: number): numbe
 
 function partsOf(scene: Scene, bar: TaskBar) {
   const { task, from, to } = bar
+  const { run } = scene.sheet
   const changes = [...task.launch.service, ...task.steps].map(({ ordinal }) => ordinal)
-  const records = [from, ...changes.filter((ordinal) => ordinal > from && ordinal < to).sort((a, b) => a - b)]
+  // A process ends a moment before the master hears of it. That moment gets no part of its own.
+  const isLasting = (ordinal: number): boolean => to === Infinity || run.timeOf(to) - run.timeOf(ordinal) > IN_FLIGHT_MS
+  const later = changes.filter((ordinal) => ordinal > from && ordinal < to && isLasting(ordinal))
+  const records = [from, ...later.sort((a, b) => a - b)]
   const top = barTop(scene.sheet, bar)
   const bottom = Math.max(top + MIN_PART_PX, yOrOpen(scene, to))
   const parts: { look: TaskLook; top: number; bottom: number }[] = []

@@ -23,7 +23,7 @@ interface Tag {
 }
 
 /** A narrower host has no room for an app's name and a reason. */
-const MIN_FULL_PX = 104
+const MIN_FULL_PX = 80
 const LINE_PX = 14
 const PADDING_PX = 3
 const MAX_HATCHED_PX = 28
@@ -62,7 +62,8 @@ function downloadTags(row: FlowRow, { sheet, words, known }: Scene, width: numbe
     const { fromMs, toMs } = spanOfDownload(wait.download, known)
     const progress = clamp((toMs - fromMs) / Math.max(1, dueMs - fromMs), 0, 1)
     const percent = new Phrases(words).percent(progress)
-    const doing = width < MIN_FULL_PX ? percent : t('tag.progress', { doing: t(`tag.${kind}`), percent })
+    const full = t('tag.progress', { doing: t(`tag.${kind}`), percent })
+    const doing = textWidth(full) <= width ? full : percent
     return {
       host,
       look: 'download',
@@ -117,7 +118,7 @@ function drawTag(element: SVGGElement, { host, look, lines, progress }: Tag, row
       .append('text')
       .attr('x', width / 2 + (look === 'offer' ? hatchedPx / 4 : 0))
       .attr('y', (index - (lines.length - 1) / 2) * LINE_PX + 4)
-      .attr('data-heading', (index === 0 && lines.length > 1 && lane.width >= MIN_FULL_PX) || null)
+      .attr('data-heading', (index === 0 && lines.length > 1 && lane.width >= MIN_FULL_PX + 2 * PADDING_PX) || null)
       .text(truncate(line, width - 4))
 }
 

@@ -27,11 +27,11 @@ export interface Lanes {
   readonly isNarrow: boolean
 }
 
-const NARROW_PX = 640
-const WIDE = { gap: 8, client: 76, scheduler: [96, 132], host: [112, 320], beforeHosts: 64, inset: 7 } as const
-const NARROW = { gap: 2, client: 0, scheduler: [48, 76], host: [54, 120], beforeHosts: 0, inset: 3 } as const
+const NARROW_PX = 780
+const WIDE = { gap: 8, client: 76, scheduler: [96, 132], host: [88, 320], inset: 7 } as const
+const NARROW = { gap: 2, client: 0, scheduler: [48, 76], host: [54, 120], inset: 3 } as const
 /** Room for a label between the first scheduler and the hosts. */
-const MIN_FIXED_SHARE = 0.4
+const MIN_FIXED_SHARE = 0.44
 const MAX_STICKY_SHARE = 0.6
 
 const insetOf = ({ isNarrow }: Lanes): number => (isNarrow ? NARROW : WIDE).inset
@@ -53,12 +53,13 @@ export function layOutLanes(
     ...frameworks.map((id) => ({ id, kind: 'scheduler', width: boxOf(id) }) as const),
     { id: 'master', kind: 'master', width: boxOf('master') } as const,
   ]
-  const neededPx = boxes.reduce<number>((sum, box) => sum + box.width + gap, gap) + sizes.beforeHosts
+  const neededPx = boxes.reduce<number>((sum, box) => sum + box.width + gap, gap)
   const roomPerHost = (width - Math.max(neededPx, MIN_FIXED_SHARE * width)) / Math.max(1, hosts.length) - gap
   const hostWidth = Math.floor(clamp(roomPerHost, sizes.host[0], sizes.host[1]))
   const hostsPx = hosts.length * (hostWidth + gap)
   const hostsLeft = Math.max(neededPx, width - hostsPx)
-  const spread = (hostsLeft - neededPx) / boxes.length
+  // The last share of the spare width lies before the hosts, for the labels of their messages.
+  const spread = (hostsLeft - neededPx) / (boxes.length + 1)
   let left = gap
   const fixed = boxes.map((box): Lane => {
     const lane = { ...box, left: Math.round(left), cpus: 0 }

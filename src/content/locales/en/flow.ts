@@ -45,7 +45,7 @@ export default {
   'verdict.onePerHost': 'fits, one per host',
   'verdict.onePerHost.short': 'one per host',
   'verdict.hasOne': 'only one per host',
-  'verdict.hasOne.short': 'has one already',
+  'verdict.hasOne.short': 'one per host',
   'verdict.spread': 'fits, spread by {field}',
   'verdict.matches': 'fits, {field} matches',
   'verdict.unneeded': 'not needed',

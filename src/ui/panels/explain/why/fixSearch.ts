@@ -10,6 +10,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { App } from '#store/app.ts'
 import { applyFix } from '#store/session/applyFix.ts'
+import { showsFlow } from '#store/session/flow.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { currentBranch, type Cursor } from '#store/session/session.ts'
 import { useMemo } from 'react'
@@ -81,7 +82,7 @@ export function fixChoice(
     const branchName = { text, lang: words.lang, from: textInputs }
     applyFix(app, changed, branchName, atMs)
   }
-  const effect = effectText(words, fix, cursor.at, now)
+  const effect = effectText(words, fix, cursor.at, now, { hasClockMoved: showsFlow(app.store.getState()) })
   const price = priceText(words, fix)
   const name = words.with('why').t('applyFix', { fix: words.series([text, effect, price ?? ''].filter(Boolean)) })
   return { label: text, name, effect, price, run: open }

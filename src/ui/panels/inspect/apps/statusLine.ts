@@ -100,7 +100,7 @@ function placementText(words: Words, app: AppState): string | null {
 }
 
 /** The app's most serious problem, or null. */
-function problemText(words: Words, app: AppState, cause: string | null): string | null {
+export function problemText(words: Words, app: AppState, cause: string | null): string | null {
   const { t } = words.with('apps')
   const firstOf = (...kinds: readonly ('dead' | 'cutOff' | 'unhealthy' | 'checking' | 'leaving')[]) => {
     const kind = kinds.find((one) => countOf(app, one) > 0)
