@@ -106,7 +106,7 @@ export class RandomUser {
     if ((await mesoscope.page.locator('[data-row].selected').count()) > 0) await mesoscope.page.keyboard.press('Escape')
     await this.transport('Next').click()
     // Where no row is left, the first Next says so, and the second skips ahead.
-    const quiet = mesoscope.page.getByRole('status').filter({ hasText: 'Nothing changes from here on' })
+    const quiet = mesoscope.page.getByRole('status').filter({ hasText: 'so the run is paused' })
     await expect.poll(async () => (await record()) > before || quiet.isVisible(), this.steps.join('\n')).toBe(true)
     if ((await record()) === before) await this.transport('Next').click()
     await expect.poll(record, this.steps.join('\n')).toBeGreaterThan(before)
