@@ -122,6 +122,12 @@ test('the handout of a launch explains its twelve steps on one page', async ({ m
   await expect(mesoscope.dialog.getByRole('link', { name: TEXTS.en.handout.openRun }).locator('svg')).toBeVisible()
   for (const format of ['A4', 'Letter'])
     expect((await page.pdf({ format })).toString('latin1').match(/\/Type ?\/Page\b/g), format).toHaveLength(1)
+  // The drawing's background must not cover the QR code, which hangs into it.
+  await page.emulateMedia({ media: 'print' })
+  await page.setViewportSize({ width: 710, height: 1050 })
+  await mesoscope.dialog
+    .getByRole('link', { name: TEXTS.en.handout.openRun })
+    .click({ trial: true, position: { x: 20, y: 80 } })
 })
 
 test('the handout of lesson 1 begins with all twelve steps', async ({ mesoscope }) => {
