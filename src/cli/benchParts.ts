@@ -73,11 +73,12 @@ export const BENCH_PARTS: Readonly<Record<string, BenchPart>> = {
   live: { run: benchLive, headlines: matching(/^GET \/v2\/apps/, /× 100,/) },
   drawing: {
     measure: (context, name, checkouts) => benchPage(context, name, checkouts, JSON.stringify(CONTEST)),
-    groups: ['frames', 'edit', 'steps', 'result', 'contest', 'resize', 'tall', 'large', 'first'],
+    groups: ['frames', 'flow', 'edit', 'steps', 'result', 'contest', 'resize', 'tall', 'large', 'first'],
     headlines: matching(
       /^(playing|scrolling|large, playing): frames/,
       /^(edit at the cursor.*median|scrub.*95th|large: until all|large, scrub,.*median)/,
-      /times as long|longest task/,
+      /^flow.*(frames over|against a minute)/,
+      /times as long|contest.*longest task/,
     ),
   },
   overview: { measure: benchPage, headlines: matching(/^ratio/) },

@@ -3,6 +3,7 @@
 import { benchContest } from './contest.mjs'
 import { withCpuTime } from './cpuTime.mjs'
 import { benchEdit } from './edit.mjs'
+import { benchFlow } from './flow.mjs'
 import {
   arrowsDrawn,
   busyCluster,
@@ -111,6 +112,7 @@ async function slowFrames(browser, url) {
 
 export const DRAWING = {
   'drawing/frames': slowFrames,
+  'drawing/flow': benchFlow,
   'drawing/edit': edit,
   'drawing/steps': long,
   'drawing/result': benchResultStep,
