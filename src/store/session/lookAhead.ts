@@ -40,6 +40,12 @@ function usualGoal({ at, ordinal }: Cursor): Goal {
   return { untilMs: at + LOOK_AHEAD_MS, records: Math.max(0, ordinal) + LOOK_AHEAD_RECORDS }
 }
 
+/** Whether the worker is sure to simulate further without a request. */
+export function isLookingAhead({ simulatedUntilMs, trace }: Branch, cursor: Cursor): boolean {
+  const { untilMs, records } = usualGoal(cursor)
+  return simulatedUntilMs < untilMs - 2 * SLACK_MS && trace.count < records - 2 * SLACK_RECORDS
+}
+
 /** One goal cannot express a time and a record, so times are served first. */
 function goalFor(branch: Branch, cursor: Cursor, needs: readonly Need[]): Goal {
   if (isCatchingUpTo(branch, cursor.at)) return { untilMs: cursor.at + SLACK_MS, records: UNLIMITED }
