@@ -37,6 +37,8 @@ export function diagramProblems(page: Page, scenario: string): Promise<readonly 
         return view === 'overview' ? 0 : depth
       }
       await window.mesoscope.load(id)
+      if (window.mesoscope.getState().view === 'flow')
+        document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'v', bubbles: true }))
       const lines = (await window.mesoscope.lines(0, last)).trim().split('\n')
       const launch = lines.findIndex((line) => line.includes('"step":11'))
       const problems: string[] = []
