@@ -4,9 +4,11 @@ import { pageOverviewOf } from '../contest/pageOverview.ts'
 import { TRANSIT_MS } from '../history/steps.ts'
 import { completeFrom } from '../moment/findResult.ts'
 import { momentAt } from '../moment/moment.ts'
+import type { RowReference } from '../moment/selectedRow.ts'
 import { findOutcomeRecord, type SimulatedSoFar } from '../outcome.ts'
 import type { OverviewRow } from '../overview/chapter.ts'
 import type { RunIndex } from '../records/runIndex.ts'
+import { isBlocked } from '../result/period.ts'
 import { resultAt } from '../result/result.ts'
 import type { Result } from '../result/types.ts'
 import { explainEvent } from '../steps/explainRow.ts'
@@ -17,15 +19,25 @@ import { firstRecordOf } from './sheet.ts'
 import { stateOfRow, textParamsOf } from './texts.ts'
 import type { FlowRow } from './types.ts'
 
-/** The Overview's row that has the first record of a row, unless that one stands for several repetitions. */
+/** The Overview's row for the same event, if it has one. */
 function rowInOverview(run: RunIndex, words: Words, row: FlowRow): OverviewRow | null {
   const ordinal = run.trace.sentRecordOf(firstRecordOf(row))
   const now = momentOfRecord(run, run.trace.ordinalAt(run.timeOf(row.stop) + TRANSIT_MS))
   const view = { ...DEFAULT_VIEW, figure: 'overview', followsLaunch: true } as const
-  const { isSelected, overviewRow } = momentAt(now, view, words, { selection: { ordinal } })
-  if (!isSelected || !overviewRow) return null
-  const isSameKind = row.kind === 'action' || overviewRow.events?.kind === row.kind
-  return isSameKind && (!overviewRow.repeat || row.kind === 'ping') ? overviewRow : null
+  const { isSelected, overviewRow, chapter } = momentAt(now, view, words, { selection: { ordinal } })
+  if (!isSelected || !chapter) return null
+  if (row.kind === 'action' || overviewRow?.events?.kind === row.kind) return overviewRow
+  // A record that is no message selects the row of its cause, as a pull does that of its launch.
+  const isSame = ({ events, tasks }: OverviewRow): boolean =>
+    events?.kind === row.kind && row.arrows.length === 0 && row.tasks.every((id) => tasks.includes(id))
+  const { rows } = pageOverviewOf(run.trace, run.scenario, words).bodyAt(chapter.id, run.trace.count - 1)
+  return rows.find((one) => isSame(one) && (one.records[0] ?? -1) >= ordinal) ?? null
+}
+
+/** What to select in the Overview to see a row there. */
+export function referenceInOverview(run: RunIndex, words: Words, row: FlowRow): RowReference {
+  const found = row.arrows.length === 0 ? rowInOverview(run, words, row) : null
+  return { ordinal: firstRecordOf(row), rowId: found?.id }
 }
 
 function headlineOf(run: RunIndex, phrases: Phrases, row: FlowRow): string {
@@ -45,7 +57,9 @@ export function explainFlowRow(run: RunIndex, words: Words, row: FlowRow, label:
     const { t } = words.with('flow')
     return phrases.caption(t('head.repeat', params), t('tell.repeat'))
   }
-  const told = rowInOverview(run, words, row)?.caption
+  // A download's row is complete only later, and a repeated row speaks of its first round.
+  const found = row.kind === 'pull' || row.kind === 'fetch' ? null : rowInOverview(run, words, row)
+  const told = found?.repeat && row.kind !== 'ping' ? undefined : found?.caption
   const own = row.kind === 'action' ? told?.headline : headlineOf(run, phrases, row)
   const headline = own || phrases.capitalize(label)
   if (told && told.sentences.length > 0) return { headline, sentences: told.sentences }
@@ -75,3 +89,6 @@ export function endOfReportedWait({ now, result }: FlowResult): number {
   const ordinal = result.waiting && result.subject ? completeFrom(result.subject, now.ordinal) : Infinity
   return ordinal === Infinity ? ordinal : now.trace.ordinalAt((now.trace.at[ordinal] as number) + TRANSIT_MS)
 }
+
+export const reportsBlockedApp = ({ now, result }: FlowResult): boolean =>
+  Boolean(result.waiting && result.subject && isBlocked(now, result.subject))

@@ -1,8 +1,10 @@
 /** The left column's text in Flow: a selected row, or else the progress and then the result of the user's last action. */
-import { explainFlowRow, type FlowResult } from '#derive/flow/explain.ts'
+import { explainFlowRow, type FlowResult, referenceInOverview } from '#derive/flow/explain.ts'
 import { narratedRows, rowOfProgress } from '#derive/flow/narration.ts'
-import { firstRecordOf, type FlowSheet, flowSheetOf } from '#derive/flow/sheet.ts'
+import { type FlowSheet, flowSheetOf } from '#derive/flow/sheet.ts'
 import type { FlowRow } from '#derive/flow/types.ts'
+import type { UserAction } from '#derive/history/types.ts'
+import { TRAITS } from '#model/actions/traits.ts'
 import { Phrases } from '#derive/text/phrases.ts'
 import type { App } from '#store/app.ts'
 import { play } from '#store/playback/example.ts'
@@ -27,11 +29,10 @@ import { followedAction, ResultSearch } from './followedAction.ts'
 
 const KEY_LOOKS = ['free', 'offered', 'starting', 'serving', 'dead'] as const
 
-function openInOverview(app: App, ordinal: number, { isResult }: { readonly isResult: boolean }): void {
+function openInOverview(app: App, select: () => void): void {
   app.intents.setPlaying(false)
   chooseTab(app, 0)
-  app.playback.selectRow({ ordinal })
-  if (isResult) app.intents.select({ kind: 'chapter', ordinal })
+  select()
 }
 
 function Key({ isOpen }: { readonly isOpen: boolean }): ReactNode {
@@ -106,7 +107,10 @@ const ResultControls = memo(function ResultControls({ now, result }: FlowResult)
     <>
       <div className={styles.links}>
         <small>{words.t('resultAt', { time: new Phrases(words).timestamp(now.at) })}</small>
-        <Button variant="link" onClick={() => openInOverview(app, now.ordinal, { isResult: true })}>
+        <Button
+          variant="link"
+          onClick={() => openInOverview(app, () => app.intents.select({ kind: 'chapter', ordinal: now.ordinal }))}
+        >
           {words.t('inOverview')}
         </Button>
       </div>
@@ -115,29 +119,35 @@ const ResultControls = memo(function ResultControls({ now, result }: FlowResult)
   )
 })
 
-function RowControls({ row }: { readonly row: FlowRow }): ReactNode {
+function RowControls({ sheet, row }: Pick<RowTextProps, 'sheet' | 'row'>): ReactNode {
   const app = useApp()
-  const { t } = useWords('flow')
+  const words = useWords('flow')
+  const { t } = words
   return (
     <div className={styles.links}>
       <Button onClick={() => play(app)}>{t('resume')}</Button>
-      <Button variant="link" onClick={() => openInOverview(app, firstRecordOf(row), { isResult: false })}>
+      <Button
+        variant="link"
+        onClick={() => openInOverview(app, () => app.playback.selectRow(referenceInOverview(sheet.run, words, row)))}
+      >
         {t('inOverview')}
       </Button>
     </div>
   )
 }
 
-function useResultOf(atMs: number | undefined, cursor: number): FlowResult | null {
+function useResultOf(action: UserAction | undefined, cursor: number): FlowResult | null {
   const { store } = useApp()
   const words = useWords()
+  const atMs = action?.atMs
+  const isFault = action !== undefined && TRAITS[action.action.do].kind === 'fault'
   // A live cluster's document grows every second, but its past stays as it is.
   const version = useSession(
     (session) => `${session.workspace} ${session.current} ${isLive(session) || currentBranch(session).epoch}`,
   )
   const search = useMemo(
-    () => (version && atMs !== undefined ? new ResultSearch(atMs, words) : null),
-    [version, atMs, words],
+    () => (version && atMs !== undefined ? new ResultSearch(atMs, isFault, words) : null),
+    [version, atMs, isFault, words],
   )
   return useSession(() => search?.resultAt(store.getState(), Math.min(cursor, store.getState().cursor.ordinal)) ?? null)
 }
@@ -159,7 +169,7 @@ function Texts(): ReactNode {
   const isPlaying = useSession(({ playing }) => playing)
   const selected = sheet.rows[useSession(selectedRowIndex)]
   const { action, hasUserActed } = followedAction({ ...now, ordinal: sheet.rows[last]?.stop ?? -1 }, base)
-  const outcome = useResultOf(action?.atMs, now.ordinal)
+  const outcome = useResultOf(action, now.ordinal)
   const narrated = narratedRows(sheet)
   const isReading = isPlaying && narrated.includes(last) && sheet.rows[last]?.stop === ordinal
   const result = selected || isReading ? null : outcome
@@ -192,7 +202,7 @@ function Texts(): ReactNode {
           </>
         )}
       </div>
-      {selected ? <RowControls row={selected} /> : null}
+      {selected ? <RowControls sheet={sheet} row={selected} /> : null}
       {result ? <ResultControls {...result} /> : null}
       {result && !hasUserActed ? <small className={styles.hint}>{words.t('intro.text')}</small> : null}
       <Key isOpen={!selected && !result && (!action || narrated[0] === first)} />

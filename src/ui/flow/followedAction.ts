@@ -1,7 +1,13 @@
 /** Finds the action that the left column of Flow follows, and its result. */
 import { getOrAdd } from '#base/collections.ts'
 import type { Words } from '#content/locales/words.ts'
-import { endOfReportedWait, type FlowResult, outcomeOfAction, resultOfAction } from '#derive/flow/explain.ts'
+import {
+  endOfReportedWait,
+  type FlowResult,
+  outcomeOfAction,
+  reportsBlockedApp,
+  resultOfAction,
+} from '#derive/flow/explain.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
 import type { UserAction } from '#derive/history/types.ts'
@@ -11,6 +17,9 @@ import { builtIn } from '#store/links/builtIn.ts'
 import { isLive } from '#store/live/live.ts'
 import { MAY_CHANGE_MS } from '#store/playback/targetSearch.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
+
+/** By then, a request has had its first offers. */
+const EARLY_RESULT_MS = 6000
 
 /** The user's last action. The scenario's own actions count only until the user has acted. */
 export function followedAction(now: TraceMoment, base: string | null) {
@@ -29,9 +38,11 @@ export class ResultSearch {
   private isFinal = false
   private readonly results = new Map<number, FlowResult | null>()
   private readonly atMs: number
+  private readonly isFault: boolean
   private readonly words: Words
 
-  constructor(atMs: number, words: Words) {
+  constructor(atMs: number, isFault: boolean, words: Words) {
+    this.isFault = isFault
     this.atMs = atMs
     this.words = words
   }
@@ -52,6 +63,10 @@ export class ResultSearch {
       )
     }
     const first = reached(this.outcome ?? Infinity)
-    return first && (reached(endOfReportedWait(first)) ?? first)
+    if (first) return reached(endOfReportedWait(first)) ?? first
+    // The outcome of a wait that will end by itself is that end. Until then, the user needs its cause and its fixes.
+    const earlyMs = this.atMs + EARLY_RESULT_MS
+    const early = this.isFault || session.cursor.at <= earlyMs ? null : reached(trace.ordinalAt(earlyMs))
+    return early && reportsBlockedApp(early) ? early : null
   }
 }
