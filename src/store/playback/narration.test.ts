@@ -5,6 +5,7 @@ import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { EXAMPLES } from '#content/scenarios/examples.ts'
 import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
+import { scanOf } from '#derive/overview/overview.ts'
 import { team } from '#model/scenario/team.ts'
 import { pick } from '#verification/fuzz/cluster.ts'
 import { randomApp } from '#verification/truth/userCluster.fixture.ts'
@@ -240,11 +241,16 @@ it('narrates nothing in a challenge', async () => {
 })
 
 it('names both apps in the title while the diagram alternates between their launches', async () => {
-  const { app, begin, watch } = await viewer()
+  const { app, begin, watch, branch } = await viewer()
   const titles = new Set()
   app.playback.status.subscribe(({ narration }) => narration && titles.add(narration.title))
   app.intents.act(submit('/nginx', { container: { type: 'DOCKER', docker: { image: 'nginx' } } }), 'action')
   begin(submit('/crash', { cmd: 'sleep 2; exit 1', instances: 1 }))
-  await watch()
+  const { shown } = await watch()
+  const appOf = ({ chapterId }) => scanOf(branch().trace, branch().scenario).chaptersById.get(chapterId).workload?.id
+  const besideOtherApp = shown.filter(({ row, flights }) =>
+    flights.some((one) => appOf(one) && row.owner?.app && appOf(one) !== row.owner.app),
+  )
+  expect(besideOtherApp.map(({ text }) => text)).toEqual([])
   expect([...titles].at(-1).split(' · ').toSorted()).toEqual(['Submit /crash', 'Submit /nginx'])
 })
