@@ -126,6 +126,21 @@ test.describe('a live cluster', () => {
     await session
   }
 
+  test('is shown in Flow, whose buttons act on the server', async ({ page }) => {
+    const events = page.waitForResponse((response) => response.url().endsWith('/live/events'))
+    await page.goto(server.url)
+    await events
+    await server.post('v2/apps', WEB)
+    await expect(page).toHaveURL(/#\/kept\//)
+    await page.keyboard.press('v')
+    const serving = page.getByRole('img', { name: '/web: serving' })
+    await expect(serving).toHaveCount(2, { timeout: 30_000 })
+    await page.getByRole('button', { name: 'Add an instance of /web' }).click()
+    await expect(serving).toHaveCount(3, { timeout: 30_000 })
+    await page.screenshot({ path: '/tmp/leaks-f8.png' }) // SHOT
+    expect(await server.get('v2/apps/web')).toMatchObject({ app: { instances: 3 } })
+  })
+
   test('shows a launch requested by a client, immediately if the user has not touched the page @smoke', async ({
     page,
   }) => {

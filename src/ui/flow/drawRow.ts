@@ -146,12 +146,22 @@ export function drawRow(element: SVGGElement, row: FlowRow, scene: Scene, clip: 
     .attr('data-records', row.records.join(' '))
     .attr('data-minor', row.isMinor || null)
     .attr('role', 'option')
-    .attr('aria-label', [label, ...verdictLines(sheet.run, words, row)].join('; '))
+    .attr('aria-description', verdictLines(sheet.run, words, row).join('; ') || null)
     .style('color', colorOfRow(row, scene))
   group.selectChildren().remove()
   group.append('rect').attr('class', 'hit').attr('y', 2).attr('width', scene.width).attr('height', row.height)
-  drawTags(group.append('g').attr('clip-path', clip).node() as SVGGElement, row, scene)
   group.append('g').attr('class', 'arrows')
   if (row.arrows.length > 0) drawLabel(element, row, scene, label)
   else if (!hasTags(row)) drawNote(element, row, scene, new Phrases(words).capitalize(label))
+  drawTags(group.append('g').attr('clip-path', clip).node() as SVGGElement, row, scene)
+  nameRow(element, label)
+}
+
+/** A row's accessible name contains all its visible text. It starts with the label, which may be cut or not drawn. */
+function nameRow(element: SVGGElement, label: string): void {
+  const drawn = [...element.querySelectorAll('text')]
+  const texts = drawn.map(({ textContent }) => textContent)
+  element.setAttribute('aria-label', (texts[0] === label ? texts : [label, ...texts]).join(' '))
+  // Tools that read the row's text would otherwise run the words of two elements together.
+  for (const text of drawn) text.append(' ')
 }

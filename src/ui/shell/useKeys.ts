@@ -12,8 +12,8 @@ import { useListener } from '../widgets/useListener.ts'
 const TEXT_FIELDS = 'input:not([type=radio], [type=checkbox]), textarea, select, [contenteditable=true], .cm-editor'
 /** Elements that use all keys, for example letters to find an entry. */
 const USES_ALL_KEYS = '[role=menu], [role=menuitem], [role=menuitemradio], [role=dialog], [popover][data-wide]'
-/** Elements that use arrows, Home and End. */
-const USES_ARROWS = '[role=tab], [type=radio], [role=listbox]'
+/** Elements that use arrows, Home and End. Flow's list of rows leaves them to the page's commands. */
+const USES_ARROWS = '[role=tab], [type=radio], [role=listbox]:not([data-picture])'
 const PRESSABLE = 'button, a[href], summary, input, [role=button]'
 const SELECTION_COMMANDS = new Set(['selectNext', 'selectPrevious', 'effect', 'cause', 'deliver', 'faults'])
 const MOVE_KEYS = new Set(['ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End', 'PageUp', 'PageDown'])

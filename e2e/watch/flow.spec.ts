@@ -1,0 +1,177 @@
+/** The view Flow in a browser. `store/playback/flowMoves.test.ts` has the tests of its playback. */
+import { readFile, writeFile } from 'node:fs/promises'
+import { pathToFileURL } from 'node:url'
+import type { Page } from '@playwright/test'
+import { expectAccessible } from '../pages/accessible.ts'
+import { Mesoscope } from '../pages/mesoscope.ts'
+import { expect, test } from '../test.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+const LINK = '#/s/running-cluster?v=1'
+const NOTE = 'Look at agent-1.'
+
+const rowsOf = (page: Page) => page.locator('[data-flow] [data-records]')
+const selectedRowOf = (page: Page) => page.locator('[data-flow] [aria-selected=true]')
+const tasksOn = (page: Page, host: string) => page.locator(`[data-host="${host}"] [data-task]`)
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
+
+/** Opens the running cluster, paused at the moment that /web and /db are serving. */
+async function openFlow(mesoscope: Mesoscope, search = ''): Promise<void> {
+  const { page } = mesoscope
+  await page.goto(`/${search}${LINK}`)
+  await mesoscope.ready()
+  await expect(page.locator('[data-flow]')).toBeVisible()
+  expect(await mesoscope.state(), 'reduced motion').toMatchObject({ view: 'flow', playing: false })
+  const lines = (await page.evaluate(() => window.mesoscope.lines(0, 3000))).trim().split('\n')
+  await mesoscope.goto(lines.map((line) => JSON.parse(line)).findLast(({ at }) => at < 35_000).i)
+  await expect(page.locator('[data-flow] [data-task][data-look=serving]')).toHaveCount(4)
+}
+
+async function powerOffAndWait(mesoscope: Mesoscope): Promise<void> {
+  await mesoscope.setSpeed('16×')
+  await mesoscope.page.locator('[data-host="agent-1"]').getByRole('button', { name: 'Power off agent-1' }).click()
+  await expect(mesoscope.caption).toContainText(/After agent-1.*Result at/, { timeout: 30_000 })
+}
+
+test('the user scales an app and breaks a host while it plays @smoke', async ({ mesoscope, page }) => {
+  await openFlow(mesoscope)
+  await mesoscope.button('transport.play').click()
+  await button(page, 'Add an instance of /db').dblclick()
+  await mesoscope.setSpeed('16×')
+  await expect(page.getByRole('img', { name: '/db: serving' })).toHaveCount(3, { timeout: 30_000 })
+
+  await powerOffAndWait(mesoscope)
+  await expect(page.locator('[data-host="agent-1"]')).toContainText('powered off')
+  await expect(tasksOn(page, 'agent-1').and(page.locator('[data-look=serving]'))).toHaveCount(0)
+  await page.screenshot({ path: '/tmp/leaks-f1.png' }) // SHOT
+  await page.locator('[data-host="agent-1"]').getByRole('button', { name: /^Restart/ }).click()
+  await expect(page.locator('[data-host="agent-1"]')).not.toHaveAttribute('data-trouble')
+  expect(await mesoscope.state()).toMatchObject({ playing: true })
+  await expect(page.getByRole('button', { name: /^Branch:/ })).toHaveCount(0)
+})
+
+test('rows are selected and explained, and open in the Overview @everywhere', async ({ mesoscope, page }) => {
+  await openFlow(mesoscope)
+  const { record } = await mesoscope.state()
+  await rowsOf(page).nth(-2).click()
+  await expect(selectedRowOf(page)).toHaveCount(1)
+  const clicked = await selectedRowOf(page).getAttribute('data-records')
+  const headline = await mesoscope.caption.getByRole('heading').innerText()
+  await page.keyboard.press('ArrowUp')
+  await expect(selectedRowOf(page)).not.toHaveAttribute('data-records', clicked)
+  await expect(mesoscope.caption.getByRole('heading')).not.toHaveText(headline)
+  await page.keyboard.press('ArrowDown')
+  await expect(selectedRowOf(page)).toHaveAttribute('data-records', clicked)
+
+  await expect(page).toHaveURL(/view=flow.*sel=ev|sel=ev.*view=flow/)
+  await page.reload()
+  await expect(selectedRowOf(page)).toHaveAttribute('data-records', clicked)
+  await button(page, 'Open in the Overview').click()
+  await expect(mesoscope.rowOf(Number.parseInt(clicked))).toBeInViewport()
+  await expect(mesoscope.caption.getByRole('heading')).toHaveText(headline)
+
+  await page.keyboard.press('v')
+  await expect(rowsOf(page).first()).toBeVisible()
+  const first = await rowsOf(page).first().getAttribute('data-records')
+  await page.locator('[data-flow] [role=listbox]').hover()
+  await page.mouse.wheel(0, -400)
+  await expect(rowsOf(page).first()).not.toHaveAttribute('data-records', first)
+  await button(page, 'Back to the newest message').click()
+  await expect(rowsOf(page).first()).toHaveAttribute('data-records', first)
+  expect(await mesoscope.state()).toMatchObject({ view: 'flow', record })
+  await expectAccessible(page, { name: 'Flow' }, 'all')
+})
+
+test('a result is shared as a link, a picture and a web page', async ({ mesoscope, page, browser, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await openFlow(mesoscope)
+  await powerOffAndWait(mesoscope)
+  await mesoscope.button('transport.pause').click()
+  const headline = await mesoscope.caption.getByRole('heading').first().innerText()
+  await page.screenshot({ path: '/tmp/leaks-f2.png' }) // SHOT
+  await mesoscope.openExports()
+  const { record } = await mesoscope.state()
+  await mesoscope.dialog.getByRole('textbox', { name: mesoscope.word('share.note') }).fill(NOTE)
+  const field = mesoscope.dialog.getByRole('textbox', { name: 'Link', exact: true })
+  await expect(field).toHaveValue(/view=flow.*&say=/)
+  const save = async (key: 'share.svg' | 'share.png' | 'share.webPage', name: string): Promise<string> => {
+    const [download] = await Promise.all([page.waitForEvent('download'), mesoscope.button(key).click()])
+    await download.saveAs(test.info().outputPath(name))
+    return test.info().outputPath(name)
+  }
+  const svg = await readFile(await save('share.svg', 'flow.svg'), 'utf8')
+  await writeFile('/tmp/leaks-f3.png', await readFile(await save('share.png', 'f.png'))); await writeFile('/tmp/leaks-f.svg', svg) // SHOT
+  for (const text of ['agent-4', 'powered off', NOTE]) expect.soft(svg).toContain(text)
+  expect.soft(svg).not.toContain('>Restart<')
+  await mesoscope.button('share.copyImage').click()
+  const copiedTypes = () => page.evaluate(async () => (await navigator.clipboard.read())[0]?.types)
+  await expect.poll(copiedTypes).toEqual(['image/png'])
+
+  const addresses = [pathToFileURL(await save('share.webPage', 'flow.html')).href, await field.inputValue()]
+  const phone = await (await browser.newContext({ viewport: { width: 390, height: 664 } })).newPage()
+  const recipient = new Mesoscope(phone)
+  for (const address of addresses) {
+    await phone.goto(address)
+    await expect(phone.locator('[data-shared-run]')).toContainText(NOTE)
+    await expect(recipient.caption).toContainText(headline)
+    await phone.waitForTimeout(1000); await phone.screenshot({ path: `/tmp/leaks-f9${address[0]}.png` }) // SHOT
+    await expect.soft(rowsOf(phone).last()).toBeVisible({timeout:1500})
+    expect(await recipient.state()).toMatchObject({ view: 'flow', record, playing: false })
+  }
+  await phone.screenshot({ path: '/tmp/leaks-f4.png' }) // SHOT
+  await button(phone, 'Watch how it happened').click()
+  await expect.poll(async () => (await recipient.state()).record).toBeLessThan(record)
+  expect(await recipient.state()).toMatchObject({ view: 'flow', playing: true })
+  await phone.context().close()
+})
+
+test('a fix applies while it plays, and its result opens in the Overview', async ({ mesoscope, page }) => {
+  await openFlow(mesoscope)
+  await mesoscope.setSpeed('16×')
+  await button(page, 'Add an instance of /web').click()
+  await expect(page.getByRole('img', { name: '/web: serving' })).toHaveCount(4, { timeout: 30_000 })
+  await button(page, 'Add an instance of /web').click()
+  await expect(mesoscope.caption).toContainText(/scaled to 5.*Result at/, { timeout: 30_000 })
+  await page.waitForTimeout(3000); await page.screenshot({ path: '/tmp/leaks-f5.png' }); console.log(await mesoscope.caption.ariaSnapshot()) // SHOT
+  await mesoscope.caption.getByRole('button', { name: /^(Add|Remove) .*(agent|constraint)/ }).first().click({timeout:10000})
+  await expect(page.getByRole('img', { name: '/web: serving' })).toHaveCount(5, { timeout: 30_000 })
+  await expect(mesoscope.caption).toContainText('Result at', { timeout: 30_000 })
+  expect(await mesoscope.state()).toMatchObject({ view: 'flow', playing: true })
+  await expect(page.getByRole('button', { name: /^Branch:/ })).toHaveCount(0)
+  const headline = await mesoscope.caption.getByRole('heading').first().innerText()
+  await button(page, 'Open in the Overview').click()
+  await expect(page.locator('[data-flow]')).toHaveCount(0)
+  await expect(mesoscope.caption).toContainText(headline)
+  expect(await mesoscope.state()).toMatchObject({ view: 'overview', playing: false })
+})
+
+test('it works in a presentation and in an embedded page', async ({ mesoscope, page }) => {
+  const expectNextRow = async (): Promise<void> => {
+    await expect.soft(page.locator('[data-host="agent-4"]')).toBeInViewport({ ratio: 1, timeout: 1500 })
+    const last = await rowsOf(page).last().getAttribute('data-records')
+    await page.keyboard.press('ArrowRight')
+    await expect(rowsOf(page).last()).not.toHaveAttribute('data-records', last)
+  }
+  await openFlow(mesoscope)
+  await mesoscope.run('command.present')
+  await expect(mesoscope.button('top.share')).toHaveCount(0)
+  await page.waitForTimeout(800); await page.screenshot({ path: '/tmp/leaks-f6.png' }) // SHOT
+  await expectNextRow()
+  await page.keyboard.press('Escape')
+  await page.setViewportSize({ width: 1000, height: 500 })
+  await openFlow(mesoscope, '?embed=1')
+  await expectNextRow()
+  await page.screenshot({ path: '/tmp/leaks-f7.png' }) // SHOT
+})
+
+test('its code loads only when it is opened', async ({ mesoscope, page }) => {
+  const scripts: Promise<string>[] = []
+  page.on('response', (response) => response.url().endsWith('.js') && scripts.push(response.text()))
+  const hasFlowCode = async () => (await Promise.all(scripts)).some((text) => text.includes('data-flow-apps'))
+  await mesoscope.open('#/s/playground?v=1')
+  expect(await hasFlowCode()).toBe(false)
+  await page.keyboard.press('v')
+  await expect(page.locator('[data-host]')).toHaveCount(3)
+  expect(await hasFlowCode()).toBe(true)
+})
