@@ -137,7 +137,6 @@ test.describe('a live cluster', () => {
     await expect(serving).toHaveCount(2, { timeout: 30_000 })
     await page.getByRole('button', { name: 'Add an instance of /web' }).click()
     await expect(serving).toHaveCount(3, { timeout: 30_000 })
-    await page.screenshot({ path: '/tmp/leaks-f8.png' }) // SHOT
     expect(await server.get('v2/apps/web')).toMatchObject({ app: { instances: 3 } })
   })
 

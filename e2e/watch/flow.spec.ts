@@ -1,5 +1,5 @@
 /** The view Flow in a browser. `store/playback/flowMoves.test.ts` has the tests of its playback. */
-import { readFile, writeFile } from 'node:fs/promises'
+import { readFile } from 'node:fs/promises'
 import { pathToFileURL } from 'node:url'
 import type { Page } from '@playwright/test'
 import { expectAccessible } from '../pages/accessible.ts'
@@ -44,8 +44,10 @@ test('the user scales an app and breaks a host while it plays @smoke', async ({ 
   await powerOffAndWait(mesoscope)
   await expect(page.locator('[data-host="agent-1"]')).toContainText('powered off')
   await expect(tasksOn(page, 'agent-1').and(page.locator('[data-look=serving]'))).toHaveCount(0)
-  await page.screenshot({ path: '/tmp/leaks-f1.png' }) // SHOT
-  await page.locator('[data-host="agent-1"]').getByRole('button', { name: /^Restart/ }).click()
+  await page
+    .locator('[data-host="agent-1"]')
+    .getByRole('button', { name: /^Restart/ })
+    .click()
   await expect(page.locator('[data-host="agent-1"]')).not.toHaveAttribute('data-trouble')
   expect(await mesoscope.state()).toMatchObject({ playing: true })
   await expect(page.getByRole('button', { name: /^Branch:/ })).toHaveCount(0)
@@ -54,7 +56,10 @@ test('the user scales an app and breaks a host while it plays @smoke', async ({ 
 test('rows are selected and explained, and open in the Overview @everywhere', async ({ mesoscope, page }) => {
   await openFlow(mesoscope)
   const { record } = await mesoscope.state()
-  await rowsOf(page).nth(-2).click()
+  await page
+    .getByRole('option', { name: /^declines 3 agents/ })
+    .last()
+    .click()
   await expect(selectedRowOf(page)).toHaveCount(1)
   const clicked = await selectedRowOf(page).getAttribute('data-records')
   const headline = await mesoscope.caption.getByRole('heading').innerText()
@@ -89,21 +94,19 @@ test('a result is shared as a link, a picture and a web page', async ({ mesoscop
   await powerOffAndWait(mesoscope)
   await mesoscope.button('transport.pause').click()
   const headline = await mesoscope.caption.getByRole('heading').first().innerText()
-  await page.screenshot({ path: '/tmp/leaks-f2.png' }) // SHOT
   await mesoscope.openExports()
   const { record } = await mesoscope.state()
   await mesoscope.dialog.getByRole('textbox', { name: mesoscope.word('share.note') }).fill(NOTE)
   const field = mesoscope.dialog.getByRole('textbox', { name: 'Link', exact: true })
   await expect(field).toHaveValue(/view=flow.*&say=/)
-  const save = async (key: 'share.svg' | 'share.png' | 'share.webPage', name: string): Promise<string> => {
+  const save = async (key: 'share.svg' | 'share.webPage', name: string): Promise<string> => {
     const [download] = await Promise.all([page.waitForEvent('download'), mesoscope.button(key).click()])
     await download.saveAs(test.info().outputPath(name))
     return test.info().outputPath(name)
   }
   const svg = await readFile(await save('share.svg', 'flow.svg'), 'utf8')
-  await writeFile('/tmp/leaks-f3.png', await readFile(await save('share.png', 'f.png'))); await writeFile('/tmp/leaks-f.svg', svg) // SHOT
-  for (const text of ['agent-4', 'powered off', NOTE]) expect.soft(svg).toContain(text)
-  expect.soft(svg).not.toContain('>Restart<')
+  for (const text of ['agent-4', 'powered off', NOTE]) expect(svg).toContain(text)
+  expect(svg).not.toContain('>Restart<')
   await mesoscope.button('share.copyImage').click()
   const copiedTypes = () => page.evaluate(async () => (await navigator.clipboard.read())[0]?.types)
   await expect.poll(copiedTypes).toEqual(['image/png'])
@@ -115,11 +118,9 @@ test('a result is shared as a link, a picture and a web page', async ({ mesoscop
     await phone.goto(address)
     await expect(phone.locator('[data-shared-run]')).toContainText(NOTE)
     await expect(recipient.caption).toContainText(headline)
-    await phone.waitForTimeout(1000); await phone.screenshot({ path: `/tmp/leaks-f9${address[0]}.png` }) // SHOT
-    await expect.soft(rowsOf(phone).last()).toBeVisible({timeout:1500})
+    await expect(rowsOf(phone).last()).toBeVisible()
     expect(await recipient.state()).toMatchObject({ view: 'flow', record, playing: false })
   }
-  await phone.screenshot({ path: '/tmp/leaks-f4.png' }) // SHOT
   await button(phone, 'Watch how it happened').click()
   await expect.poll(async () => (await recipient.state()).record).toBeLessThan(record)
   expect(await recipient.state()).toMatchObject({ view: 'flow', playing: true })
@@ -133,8 +134,10 @@ test('a fix applies while it plays, and its result opens in the Overview', async
   await expect(page.getByRole('img', { name: '/web: serving' })).toHaveCount(4, { timeout: 30_000 })
   await button(page, 'Add an instance of /web').click()
   await expect(mesoscope.caption).toContainText(/scaled to 5.*Result at/, { timeout: 30_000 })
-  await page.waitForTimeout(3000); await page.screenshot({ path: '/tmp/leaks-f5.png' }); console.log(await mesoscope.caption.ariaSnapshot()) // SHOT
-  await mesoscope.caption.getByRole('button', { name: /^(Add|Remove) .*(agent|constraint)/ }).first().click({timeout:10000})
+  await mesoscope.caption
+    .getByRole('button', { name: /^(Add|Remove) .*(agent|constraint)/ })
+    .first()
+    .click()
   await expect(page.getByRole('img', { name: '/web: serving' })).toHaveCount(5, { timeout: 30_000 })
   await expect(mesoscope.caption).toContainText('Result at', { timeout: 30_000 })
   expect(await mesoscope.state()).toMatchObject({ view: 'flow', playing: true })
@@ -148,7 +151,7 @@ test('a fix applies while it plays, and its result opens in the Overview', async
 
 test('it works in a presentation and in an embedded page', async ({ mesoscope, page }) => {
   const expectNextRow = async (): Promise<void> => {
-    await expect.soft(page.locator('[data-host="agent-4"]')).toBeInViewport({ ratio: 1, timeout: 1500 })
+    await expect(page.locator('[data-host="agent-4"]')).toBeInViewport({ ratio: 1 })
     const last = await rowsOf(page).last().getAttribute('data-records')
     await page.keyboard.press('ArrowRight')
     await expect(rowsOf(page).last()).not.toHaveAttribute('data-records', last)
@@ -156,13 +159,11 @@ test('it works in a presentation and in an embedded page', async ({ mesoscope, p
   await openFlow(mesoscope)
   await mesoscope.run('command.present')
   await expect(mesoscope.button('top.share')).toHaveCount(0)
-  await page.waitForTimeout(800); await page.screenshot({ path: '/tmp/leaks-f6.png' }) // SHOT
   await expectNextRow()
   await page.keyboard.press('Escape')
   await page.setViewportSize({ width: 1000, height: 500 })
   await openFlow(mesoscope, '?embed=1')
   await expectNextRow()
-  await page.screenshot({ path: '/tmp/leaks-f7.png' }) // SHOT
 })
 
 test('its code loads only when it is opened', async ({ mesoscope, page }) => {
