@@ -117,6 +117,13 @@ const TEACHING: readonly View[] = [
 /** Views that replace the diagram or the whole page. */
 const ROOMS: readonly View[] = [
   {
+    name: 'flow',
+    open: async (mesoscope) => {
+      await mesoscope.run('command.nextView')
+      await expect(mesoscope.page.locator('[data-flow] [data-host]').first()).toBeVisible()
+    },
+  },
+  {
     name: 'two branches',
     open: async (mesoscope) => {
       await mesoscope.run('command.toEnd')
