@@ -92,13 +92,17 @@ function withKeyOfAction(run: RunIndex, part: RowPart): RowPart {
   return { ...part, key: `${cause}` }
 }
 
-/** The newest decline of each agent above a row, since the last action or accept; and the row that counts them. */
+/** The newest decline of each agent above a row, since the last action or round with an accept; and the row that counts them. */
 function earlierDeclines(rows: readonly FlowRow[], end: number, framework: string | null) {
   const byAgent = new Map<string, Verdict>()
+  let hasAccept = false
   for (let index = end - 1; index >= 0; index -= 1) {
     const row = rows[index] as FlowRow
-    if (row.kind === 'action' || (row.kind === 'accept' && row.framework === framework)) break
+    if (row.kind === 'action') break
     if (row.framework !== framework) continue
+    if (hasAccept && row.kind === 'offer') break
+    hasAccept ||= row.kind === 'accept'
+    if (row.kind === 'accept') continue
     for (const verdict of row.verdicts.toReversed())
       if (!byAgent.has(verdict.agent)) byAgent.set(verdict.agent, verdict)
     if (row.kind === 'repeat') return { byAgent, counter: row }

@@ -1,0 +1,124 @@
+import { en } from '#content/locales/en/index.ts'
+import { makeWords } from '#content/locales/words.ts'
+import { simulate } from '#sim/simulate.ts'
+import { describe, expect, it } from 'vitest'
+import { momentAt } from '../moment/moment.ts'
+import { scenarioOf } from '../overview/overview.fixture.ts'
+import { momentOfRecord } from '../trace/moment.ts'
+import { DEFAULT_VIEW } from '../view.ts'
+import { explainFlowRow, outcomeOfAction, referenceInOverview, resultOfAction } from './explain.ts'
+import { narratedRows } from './narration.ts'
+import { flowSheetOf } from './sheet.ts'
+import { rowLabel, verdictText } from './texts.ts'
+
+const WORDS = makeWords('en', en)
+const SPREAD = { instances: 3, constraints: [['hostname', 'UNIQUE']] }
+
+function submit(atMs, id, fields) {
+  return { atMs, do: 'submitApp', framework: 'marathon', app: { id, cmd: 'sleep 9999', cpus: 1, mem: 128, ...fields } }
+}
+
+function flowOf(actions, { untilMs = 60_000, frameworks = [] } = {}) {
+  const agents = [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }]
+  const marathon = { id: 'marathon', kind: 'marathon' }
+  const scenario = scenarioOf({ version: 1, agents, frameworks: [marathon, ...frameworks], actions, untilMs })
+  const { trace } = simulate(scenario)
+  const sheet = flowSheetOf({ trace, scenario })
+  const { run, rows } = sheet
+  const labelOf = (row) => (row.kind === 'action' ? 'action' : rowLabel(run, WORDS, row, Infinity))
+  const verdictsOf = (row) =>
+    row.verdicts.map((verdict) => `${verdict.agent} ${Object.values(verdictText(run, WORDS, row, verdict)).join(': ')}`)
+  const resultOf = (atMs) =>
+    resultOfAction(run, WORDS, atMs, outcomeOfAction({ trace, scenario, at: Infinity }, WORDS, atMs))
+  return { sheet, run, rows, labelOf, verdictsOf, resultOf }
+}
+
+describe('the rows of Flow', () => {
+  it('have one pair for the offers of the start, and narrate the first launch', () => {
+    const { sheet, rows, labelOf } = flowOf([submit(7000, '/web', SPREAD)])
+    const start = rows.filter(({ fromMs }) => fromMs < 7000).map(labelOf)
+    expect(start.filter((label) => /offers|declines/.test(label))).toEqual([
+      'offers 3 agents',
+      'declines 3 agents: not needed',
+    ])
+    expect(narratedRows(sheet).map((index) => labelOf(rows[index]))).toEqual([
+      'action',
+      'asks for offers again',
+      'offers 3 agents',
+      'accepts 3 agents',
+      'launch /web × 3',
+      '/web × 3 running',
+    ])
+  })
+
+  it('give the reason of the app that the user acted on last', () => {
+    const scale = { atMs: 30_000, do: 'scaleApp', framework: 'marathon', app: '/web', instances: 4 }
+    const { rows, verdictsOf } = flowOf([submit(7000, '/web', SPREAD), submit(15_000, '/big', { cpus: 5 }), scale])
+    const firstAfter = (atMs, kind) => verdictsOf(rows.find((row) => row.fromMs > atMs && row.kind === kind))
+    expect(firstAfter(7000, 'accept')).toContain('agent-2 /web: fits, one per host')
+    expect(firstAfter(15_000, 'decline')).toContain('agent-2 /big: 2 CPUs short')
+    expect(firstAfter(30_000, 'decline')).toContain('agent-2 /web: only one per host')
+  })
+
+  it('count the later rounds of a waiting app, also after some of its instances have launched', () => {
+    const { rows, labelOf } = flowOf(
+      [submit(7000, '/db', { cpus: 2 }), submit(15_000, '/big', { cpus: 3, instances: 4 })],
+      { untilMs: 150_000 },
+    )
+    const later = rows.filter(({ fromMs, kind }) => fromMs > 19_000 && kind !== 'revive')
+    expect(later.map(labelOf)).toEqual(['offered and declined 2 more times'])
+    expect(later[0].verdicts).toHaveLength(3)
+  })
+
+  it('count the missed pings, and say that a restarted host’s tasks had died', () => {
+    const actions = [
+      submit(7000, '/web', { cpus: 3 }),
+      { atMs: 20_000, do: 'powerOff', agent: 'agent-1' },
+      { atMs: 150_000, do: 'restartAgent', agent: 'agent-1' },
+    ]
+    const { rows, labelOf } = flowOf(actions, { untilMs: 170_000 })
+    const labels = rows.map(labelOf)
+    expect(labels.filter((label) => label.startsWith('ping'))).toEqual(
+      [1, 2, 3, 4, 5].map((n) => `ping ${n} of 5: no answer`),
+    )
+    expect(labels).toContain('marks agent-1 unreachable')
+    expect(labels).toContain('1 old instance of /web had died')
+    expect(labels).not.toContain('/web failed')
+  })
+})
+
+describe('the left column of Flow', () => {
+  it('keeps a result with its action when a framework joins meanwhile', () => {
+    const frameworks = [{ id: 'batch', kind: 'batch', startAtMs: 40_000, tasks: [{ id: 'job', cpus: 1, mem: 64 }] }]
+    const actions = [submit(7000, '/web', {}), { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }]
+    const { result } = flowOf(actions, { untilMs: 200_000, frameworks }).resultOf(20_000)
+    expect(result.after).toBe('After agent-1 lost power')
+    expect(result.headline).toMatch(/^\/web was down for \d+ s$/)
+  })
+
+  it('has the result of the second of two scalings in one millisecond', () => {
+    const scale = (instances) => ({
+      atMs: 30_000,
+      do: 'scaleApp',
+      framework: 'marathon',
+      app: '/web',
+      instances,
+      force: true,
+    })
+    const { result } = flowOf([submit(7000, '/web', { ...SPREAD, instances: 2 }), scale(3), scale(4)]).resultOf(30_000)
+    expect(result.headline).toBe('/web is waiting')
+    expect([result.detail, ...result.notes].join(' ')).toContain('hostname:UNIQUE')
+  })
+
+  it('explains a pull as a pull, also in the Overview', () => {
+    const container = { type: 'DOCKER', docker: { image: 'postgres:16' } }
+    const { run, rows } = flowOf([submit(7000, '/db', { container })])
+    const pull = rows.find(({ kind }) => kind === 'pull')
+    expect(explainFlowRow(run, WORDS, pull, '').headline).toBe('agent-1 pulls postgres:16')
+    const selection = referenceInOverview(run, WORDS, pull)
+    const end = momentOfRecord(run, run.trace.count - 1)
+    expect(momentAt(end, { ...DEFAULT_VIEW, figure: 'overview' }, WORDS, { selection }).overviewRow.events.kind).toBe(
+      'pull',
+    )
+  })
+})
