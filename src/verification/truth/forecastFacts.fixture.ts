@@ -221,7 +221,10 @@ export const FORECAST_FACTS: FieldChecks<Next, Future> = {
       const { marathon, workload } = worldAt(atMs)
       const app = marathon?.store.apps.get(workload.id)?.app
       if (!app || app.pod) return true
-      return check === (app.readinessChecks.length > 0 ? 'readiness' : app.healthChecks[0] && 'health')
+      // Marathon checks readiness only during a deployment, which the last check ends.
+      const deployments = [...(worldAt(atMs - 1).marathon?.store.deployments.values() ?? [])]
+      const isDeploying = deployments.some(({ affectedApps }) => affectedApps.includes(app.id))
+      return check === (isDeploying && app.readinessChecks.length > 0 ? 'readiness' : app.healthChecks[0] && 'health')
     },
     corrupt: ({ check, atMs }, { worldAt }) => {
       const { marathon, workload } = worldAt(atMs)
