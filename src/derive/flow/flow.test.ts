@@ -37,7 +37,8 @@ function drawnAt(sheet, cursor) {
 }
 
 const launchedIds = ({ body }) => (body.taskGroup?.tasks ?? [body.task]).map(({ taskId }) => taskId)
-const isLaunch = ({ type, from, name }) => type === 'sent' && from === 'master' && /^RunTask(?:Group)?Message$/.test(name)
+const isLaunch = ({ type, from, name }) =>
+  type === 'sent' && from === 'master' && /^RunTask(?:Group)?Message$/.test(name)
 
 describe.each(Object.keys(GENERATORS))('Flow in a %s run', (kind) => {
   describe.each(seeds(5, { nightly: 60 }))('of seed %i', (seed) => {
@@ -62,7 +63,8 @@ describe.each(Object.keys(GENERATORS))('Flow in a %s run', (kind) => {
       const { sheet, records } = run()
       const drawn = sheet.rows.flatMap((row) => row.records)
       expect(new Set(drawn).size).toBe(drawn.length)
-      const lastDrawn = Math.max(...drawn)
+      // The run may end while a message is under way.
+      const lastDrawn = records.findLast(({ at }) => at < records.at(-1).at - 1000).i
       const isAction = (record) => record.type === 'action' && record.do !== 'call'
       const wanted = records.filter((record) => record.i <= lastDrawn && (isAction(record) || isLaunch(record)))
       expect(wanted.filter(({ i }) => sheet.indexOfRecord(i) < 0)).toEqual([])
@@ -79,11 +81,15 @@ describe.each(Object.keys(GENERATORS))('Flow in a %s run', (kind) => {
       const hosts = hostsAt(scenario, Infinity)
       for (const bar of bars) {
         const { task, ranges, from } = bar
-        const launch = records.find((one) => isLaunch(one) && one.i > task.acceptOrdinal && launchedIds(one).includes(task.id))
+        const launch = records.find(
+          (one) => isLaunch(one) && one.i > task.acceptOrdinal && launchedIds(one).includes(task.id),
+        )
         if (launch && task.acceptOrdinal >= 0 && launch.at - records[from].at < 10) expect(task.agent).toBe(launch.to)
         const { cpus } = hosts.find(({ id }) => id === task.agent)
         for (const range of ranges) expect(0 <= range.from && range.from <= range.to && range.to <= cpus).toBe(true)
-        const others = bars.filter((one) => one !== bar && one.task.agent === task.agent && one.from <= from && from < one.to)
+        const others = bars.filter(
+          (one) => one !== bar && one.task.agent === task.agent && one.from <= from && from < one.to,
+        )
         const sizeOf = (one) => one.ranges.reduce((sum, range) => sum + range.to - range.from, 0)
         const wantedCpus = parseAmounts(task.resources).cpus
         if (task.resources === '' || others.reduce((sum, one) => sum + sizeOf(one), wantedCpus) > cpus + 1e-6) continue

@@ -49,6 +49,14 @@ it('plays on past the result of an action', async () => {
   expect(at()).toBeGreaterThan(200_000)
 })
 
+it('plays on while the master is down, because jobs still end and arrive', async () => {
+  const { act, pass, session, at } = await inFlow(62_000)
+  act({ do: 'crashMaster' })
+  await pass(200_000, () => at() > 200_000 || !session().playing)
+  expect(session().playing).toBe(true)
+  expect(at()).toBeGreaterThan(200_000)
+})
+
 it('pauses once nothing more will happen', async () => {
   const { act, watch, session, branch } = await inFlow(10_000, 'playground')
   act({ do: 'submitApp', framework: 'marathon', app: { id: '/web', cmd: 'sleep infinity', cpus: 1 } })

@@ -4,6 +4,7 @@ import { isNarrated } from '#derive/flow/narration.ts'
 import { SAME_ROUTINE_MS } from '#derive/flow/rows.ts'
 import { firstRecordOf, type FlowSheet, flowSheetOf, PROPORTIONAL_MS } from '#derive/flow/sheet.ts'
 import type { FlowRow } from '#derive/flow/types.ts'
+import { historyOf } from '#derive/history/history.ts'
 import type { PlaybackStop } from '#derive/overview/chapter.ts'
 import { isLive, liveStore } from '../live/live.ts'
 import { currentBranch, type Session } from '../session/session.ts'
@@ -66,7 +67,7 @@ function moveToRow(session: Session, stop: PlaybackStop): Move {
   return play(count * ROW_MS[row.isMinor ? 'minor' : 'plain'])
 }
 
-/** Flow plays on as long as anything is left to happen: a row, an action, a result, or the end of the run. */
+/** Flow plays on as long as anything is left to happen: a row, an event, a result, or the end of the run. */
 function nextFlowMove(session: Session): Move {
   const move = nextMove(session, stopsIn, true)
   if (move.kind === 'animateRow') return moveToRow(session, move.stop)
@@ -76,7 +77,10 @@ function nextFlowMove(session: Session): Move {
   const hasTimeLeft = session.cursor.at < endMs
   if (move.kind === 'skipRecordsWithoutRows') return hasTimeLeft ? passTime(session, endMs) : move
   if (move.kind === 'pauseAtEnd') return hasTimeLeft ? passTime(session, endMs) : move
-  return move.kind === 'pauseInQuietRun' && targetAhead(session) ? passTime(session, endMs) : move
+  if (move.kind !== 'pauseInQuietRun') return move
+  // Tasks end and jobs arrive without any message while the master is down.
+  const hasLaterEvent = (historyOf(currentBranch(session)).events.at(-1)?.step.ordinal ?? -1) > session.cursor.ordinal
+  return hasLaterEvent || targetAhead(session) ? passTime(session, endMs) : move
 }
 
 /** The index of the selected row, if that is shown; otherwise -1. */

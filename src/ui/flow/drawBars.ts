@@ -1,5 +1,7 @@
 /** Draws what lies behind Flow's rows: the tasks as bars on their hosts' CPUs, and the times in which a component is down. */
 import type { TaskBar } from '#derive/flow/bars.ts'
+import { realEndOf } from '#derive/history/census.ts'
+import { momentOfRecord } from '#derive/trace/moment.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { reallyServes } from '#derive/history/service.ts'
 import { stepAt, stepsUntil, IN_FLIGHT_MS, workloadOwner } from '#derive/history/steps.ts'
@@ -56,6 +58,7 @@ function crossOf(scene: Scene, { task, to }: TaskBar, x: number): string {
   const end = steps.find((step) => step.discrepancy === 'dead' || (step.state === 'ended' && !step.end.planned))
   // The note of an action would cover it.
   if (!end || rowDuring(scene.sheet, end.ordinal)?.kind === 'action') return ''
+  if (realEndOf(momentOfRecord(scene.sheet.run, end.ordinal), [task])?.end === 'finished') return ''
   const y = markY(scene.sheet, end.ordinal)
   return y <= scene.nowY ? `M${x - 4} ${y - 4}l8 8m0 -8l-8 8` : ''
 }
