@@ -4,7 +4,7 @@ import path from 'node:path'
 import { root } from '../ensure.mjs'
 import { fontFace } from '../font.mjs'
 import { pageHtml } from './layout.mjs'
-import { navigationOf, renderMarkdown } from './markdown.mjs'
+import { isAnimation, navigationOf, renderMarkdown } from './markdown.mjs'
 
 const INDEX = 'docs/README.md'
 const ROOT_PAGES = {
@@ -21,6 +21,7 @@ function namesBySource() {
   const docs = readdirSync(path.join(root, 'docs'), { recursive: true })
     .map((file) => file.replaceAll('\\', '/'))
     .filter((file) => !/(^|\/)\./.test(file) && statSync(path.join(root, 'docs', file)).isFile())
+    .filter((file) => !isAnimation(file))
     .map((file) => [`docs/${file}`, file.replace(/README\.md$/, 'index.html').replace(/\.md$/, '.html')])
   return new Map([...docs, ...Object.entries(ROOT_PAGES)])
 }

@@ -4,6 +4,9 @@ import { getHeadingList, gfmHeadingId } from 'marked-gfm-heading-id'
 
 const withoutTags = (html) => html.replaceAll(/<[^>]*>/g, '')
 
+/** The manual leaves out the READMEs' animations, which would add 3 MB to the package. */
+export const isAnimation = (file) => file.endsWith('.gif')
+
 /** Each cell carries its column's heading, which a phone shows when it stacks the cells of a row. */
 function table({ header, rows }) {
   const inline = ({ tokens }) => this.parser.parseInline(tokens)
@@ -36,6 +39,7 @@ export function renderMarkdown(markdown, hrefOf) {
     return Renderer.prototype.link.call(this, { ...token, href: href + anchor })
   }
   function image(token) {
+    if (isAnimation(token.href)) return ''
     const href = hrefOf(token.href) ?? token.href
     return `<a href="${href}">${Renderer.prototype.image.call(this, { ...token, href })}</a>`
   }

@@ -8,7 +8,6 @@ const TYPES = {
   '.css': 'text/css',
   '.js': 'text/javascript',
   '.png': 'image/png',
-  '.gif': 'image/gif',
 }
 
 export function manual() {
