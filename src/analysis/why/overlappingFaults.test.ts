@@ -112,7 +112,7 @@ const LOSE_KILLS = { atMs: 9000, do: 'loseNext', from: 'marathon', to: 'master',
 const CHECK = { protocol: 'HTTP', portIndex: 0, intervalSeconds: 2, timeoutSeconds: 1, maxConsecutiveFailures: 1 }
 
 it.each([
-  ['4 instances of /web are killed', /6 instances/, [web(), link(15_000, 'cutLink'), act(16_000, 'teardown')]],
+  ['4 instances of /web are killed', /(?<!of )6 instances/, [web(), link(15_000, 'cutLink'), act(16_000, 'teardown')]],
   [
     'Marathon asks the master to kill 2 leftover instances',
     /Marathon kills/,

@@ -52,7 +52,7 @@ describe('the form’s roles and links', () => {
     expect(withValue(DOCUMENT, ['roles', 'prod', 'weight'], undefined).roles).toEqual({ prod: {} })
     const more = withNewRole(quota)
     expect(Object.keys(withRoleName(more, 'prod', 'web').roles ?? {})).toEqual(['web', 'role-1'])
-    expect(withRoleName(more, 'prod', 'role-1')).toBe(more)
+    expect(withRoleName(more, 'prod', 'role-1')).toBeNull()
     expect(withValue(more, ['roles', 'prod'], undefined).roles).toEqual({ 'role-1': { weight: 1 } })
     for (const made of [quota, more]) expect(readScenario(made)).toMatchObject({ ok: true })
   })
