@@ -122,3 +122,11 @@ describe('the left column of Flow', () => {
     )
   })
 })
+
+it('does not give the cause of a decline away in an exercise', () => {
+  const { run, rows } = flowOf([submit(7000, '/big', { cpus: 6 })])
+  const row = rows.find(({ kind, fromMs }) => kind === 'decline' && fromMs > 7000)
+  const reasonIn = (words) => verdictText(run, words, row, row.verdicts[0]).reason
+  expect(reasonIn(WORDS)).toContain('CPU')
+  expect(reasonIn({ ...WORDS, hidesCauses: true })).toBe('declined')
+})

@@ -3,6 +3,7 @@ import type { Words } from '#content/locales/words.ts'
 import { historyOf } from '../history/history.ts'
 import { countStepsUntil } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
+import type { MomentWords } from '../moment/moment.ts'
 import type { RunIndex } from '../records/runIndex.ts'
 import { misfitText } from '../text/misfitText.ts'
 import { Phrases } from '../text/phrases.ts'
@@ -45,10 +46,15 @@ export function textParamsOf(run: RunIndex, phrases: Phrases, row: FlowRow) {
 }
 
 /** A few words for a decline's cause. With `isShort`, they fit a narrow host on two lines. */
-function declineText(words: Words, { reason }: Verdict & { readonly isAccepted: false }, isShort: boolean): string {
+function declineText(
+  words: MomentWords,
+  { reason }: Verdict & { readonly isAccepted: false },
+  isShort: boolean,
+): string {
   const { t } = words.with('flow')
   if (!reason) return t('verdict.declined')
   if (reason.kind === 'idle') return t(isShort ? 'verdict.unneeded.short' : 'verdict.unneeded')
+  if (words.hidesCauses) return t('verdict.declined')
   if (reason.kind === 'backoff') return new Phrases(words).t('lack.backoff')
   if (reason.needed === 'hostname:UNIQUE') return t(isShort ? 'verdict.hasOne.short' : 'verdict.hasOne')
   return misfitText(words, reason) || t('verdict.declined')
@@ -75,14 +81,14 @@ export function verdictText(run: RunIndex, words: Words, row: FlowRow, verdict: 
 }
 
 /** A decline without tags gives its reason in its label, if all hosts have the same. */
-function declineLabel(words: Words, phrases: Phrases, { verdicts, lanes, isMinor }: FlowRow): string {
+function declineLabel(words: MomentWords, phrases: Phrases, { verdicts, lanes, isMinor }: FlowRow): string {
   const agents = phrases.agentOrCount(lanes)
   const reasons = verdicts.map(({ reason }) => {
     if (reason?.kind === 'misfit') return words.with('arrows').maybe(reason.reason, {}, '')
     return reason?.kind === 'idle' ? phrases.t('lack.placed') : ''
   })
   const [reason] = reasons
-  const hasReason = isMinor && reason && reasons.every((other) => other === reason)
+  const hasReason = isMinor && !words.hidesCauses && reason && reasons.every((other) => other === reason)
   return hasReason ? phrases.t('row.decline', { agents, reason }) : words.with('flow').t('label.decline', { agents })
 }
 

@@ -3,6 +3,7 @@ import { flowSheetOf } from '#derive/flow/sheet.ts'
 import { performUserAction } from '#ui/acting/perform.ts'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { runCommand } from '../commands/commands.ts'
+import { applyFix } from '../session/applyFix.ts'
 import { chooseTab } from '../session/level.ts'
 import { flowCodeStore } from './flowCode.ts'
 import { FLOW_CODE, selectedRowIndex } from './flowMoves.ts'
@@ -143,4 +144,20 @@ it('says why it cannot show more than 24 hosts', async () => {
   expect(open(25)).not.toBe('flow')
   expect(app.store.getState().notices).toMatchObject([{ key: 'notice.tooManyForFlow', params: { count: 25 } }])
   expect(open(24)).toBe('flow')
+})
+
+it('does not go back in time for a fix that was tested before playback moved on', async () => {
+  const { app, pass, session, branch, at } = await inFlow(90_000)
+  app.playback.seekTime(60_000)
+  await pass(200)
+  const { document } = branch()
+  const tested = {
+    ...document,
+    actions: [...document.actions, { atMs: 40_000, do: 'addAgent', agent: { id: 'extra' } }],
+  }
+  applyFix(app, tested, 'Add an agent', 42_000)
+  await pass(200)
+  expect(session().branchIds).toHaveLength(2)
+  expect(branch().document.actions.at(-1).atMs).toBe(60_000)
+  expect(at()).toBeGreaterThanOrEqual(59_999)
 })

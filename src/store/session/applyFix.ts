@@ -12,24 +12,28 @@ import { openBranch, withNewActionsAfter } from './openBranch.ts'
 import { hasSeenFuture } from './seen.ts'
 import { currentBranch } from './session.ts'
 
-/** Flow plays on after a fix was tested, so the fix's actions move from then to now. */
-function withNewActionsFrom(nowMs: number, before: ScenarioDocument, changed: ScenarioDocument): ScenarioDocument {
-  const added = editsBetween(changed, before).left
+/** Flow plays on after a fix was tested, so the fix's actions move from then to now, by `delayMs`. */
+function withNewActionsFrom(nowMs: number, before: ScenarioDocument, tested: ScenarioDocument) {
+  const added = editsBetween(tested, before).left
   const delayMs = nowMs - Math.min(...added.map(({ atMs = 0 }) => atMs))
-  if (!changed.actions || delayMs <= 0) return changed
+  if (!tested.actions || delayMs <= 0) return { changed: tested, delayMs: 0 }
   const moved = added.map((action) => ({ ...action, atMs: (action.atMs ?? 0) + delayMs }))
-  return { ...changed, actions: [...changed.actions.filter((action) => !added.includes(action)), ...moved] }
+  const actions = [...tested.actions.filter((action) => !added.includes(action)), ...moved]
+  return { changed: { ...tested, actions }, delayMs }
 }
 
 /**
  * A fix that acts now is an action like any other, and creates a branch only where that would. A fix that changes the
  * past always does, and so does one in a lesson or a live session, whose run is not the user's to change.
  */
-export function applyFix(app: App, tested: ScenarioDocument, name: BranchName, worksAtMs: number): void {
+export function applyFix(app: App, tested: ScenarioDocument, name: BranchName, workedAtMs: number): void {
   if (showsFlow(app.store.getState())) app.playback.completeRow()
   const session = app.store.getState()
   const { document } = currentBranch(session)
-  const changed = showsFlow(session) ? withNewActionsFrom(Math.floor(session.cursor.at), document, tested) : tested
+  const { changed, delayMs } = showsFlow(session)
+    ? withNewActionsFrom(Math.floor(session.cursor.at), document, tested)
+    : { changed: tested, delayMs: 0 }
+  const worksAtMs = workedAtMs + delayMs
   const changesPast = identicalUntilMs(document, changed) < Math.floor(session.cursor.at)
   const isOwnRun = !isLive(session) && app.panels.getState().lesson === null
   const acting = isLive(session) ? session : sessionForAction(app)

@@ -18,6 +18,7 @@ import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
 import { componentName } from '../widgets/names.ts'
 import { widthOf } from '../widgets/textWidth.ts'
+import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 import { useListener } from '../widgets/useListener.ts'
 import { useOwnerColor } from '../widgets/useOwnerColor.ts'
 import { useSize } from '../widgets/useSize.ts'
@@ -66,7 +67,9 @@ function Sheet(props: ComponentProps<'svg'>): ReactNode {
 
 export function Flow(): ReactNode {
   const app = useApp()
-  const words = useWords('flow')
+  const plainWords = useWords('flow')
+  const hidesCauses = useHidesCauses()
+  const words = useMemo(() => ({ ...plainWords, hidesCauses }), [plainWords, hidesCauses])
   const colorOf = useOwnerColor()
   const paper = useRef<HTMLDivElement>(null)
   const svg = useRef<SVGSVGElement>(null)
