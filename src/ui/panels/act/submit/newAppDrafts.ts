@@ -33,3 +33,15 @@ export function clearSubmittedDrafts({ store, intents }: App, submitted: 'short'
   for (const form of isSameApp ? Object.values(NEW_APP_DRAFTS) : [NEW_APP_DRAFTS[submitted]])
     intents.setDraft(form, null)
 }
+
+/** Puts a refused import into the full dialog. If that replaces a draft, a notice offers to restore it. */
+export function replaceFullDraft({ store, intents }: App, text: string): void {
+  const before = store.getState().drafts[NEW_APP_DRAFTS.full]
+  intents.setDraft(NEW_APP_DRAFTS.full, text)
+  if (before === undefined || before === text) return
+  const button = {
+    label: 'notice.import.restoreDraft',
+    run: () => intents.setDraft(NEW_APP_DRAFTS.full, before),
+  } as const
+  intents.notify({ key: 'notice.import.replacedDraft', params: {}, tone: 'warning', button })
+}

@@ -5,14 +5,19 @@ import { currentBranch, playbackMoment, type Session } from '#store/session/sess
 /** Virtual ms within which a submitted app has reached Marathon. */
 const MAX_IN_FLIGHT_MS = 1000
 
-/** Ids of the apps at the playback cursor, and of submitted apps that have yet to reach Marathon. */
-export function takenNames(session: Session, { countsLater = true } = {}): ReadonlySet<string> {
+/** Ids of the apps at the playback cursor, and of submitted apps that have yet to reach `framework`, or any Marathon. */
+export function takenNames(session: Session, { countsLater = true, framework = '' } = {}): ReadonlySet<string> {
   const { document } = currentBranch(session)
   const { trace, ordinal, at } = playbackMoment(session)
+  const isRelevant = (owner: string): boolean => framework === '' || owner === framework
   const inFlight = (document.actions ?? []).flatMap((action) =>
-    action.do === 'submitApp' && countsLater && (action.atMs ?? 0) > at - MAX_IN_FLIGHT_MS
+    action.do === 'submitApp' &&
+    isRelevant(action.framework) &&
+    countsLater &&
+    (action.atMs ?? 0) > at - MAX_IN_FLIGHT_MS
       ? [String(action.app['id'])]
       : [],
   )
-  return new Set([...existingApps(trace, ordinal).map(({ point: snapshot }) => snapshot.id), ...inFlight])
+  const existing = existingApps(trace, ordinal).filter((app) => isRelevant(app.framework))
+  return new Set([...existing.map(({ point: snapshot }) => snapshot.id), ...inFlight])
 }

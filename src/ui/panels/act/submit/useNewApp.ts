@@ -80,7 +80,7 @@ export function useNewApp() {
   const framework = earlier?.framework ?? frameworksOf(scenario, 'marathon')[0] ?? ''
   // Needs no subscription to the store, as `useForecast` below rerenders the form when the cursor moves.
   const session = edited?.session ?? sessionForAction(page)
-  const taken = takenNames(session, { countsLater: !edited })
+  const taken = takenNames(session, { countsLater: !edited, framework })
   const { spread, valueCount, ...balance } = balanceOf(session, typed.spread, earlier?.app)
   const fields = { ...typed, spread, name: typed.isNamed ? typed.name : proposedName(taken, typed.name) }
   const app = appFromShortForm(fields, valueCount)

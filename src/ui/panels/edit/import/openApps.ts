@@ -17,6 +17,7 @@ import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { markImported } from '#store/session/branches.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch, type Notice } from '#store/session/session.ts'
+import { replaceFullDraft } from '../../act/submit/newAppDrafts.ts'
 import { notifyOfWarnings } from './warnings.ts'
 import { asUpdateIfAppExists, mayHaveApps, submitAll, prepareSubmissions, type ValidatedImport } from './submitting.ts'
 
@@ -56,7 +57,7 @@ function submitToOpenCluster(page: App, words: Words, files: readonly ReadFile[]
   const { frameworks } = currentBranch(page.store.getState()).scenario
   if (processesIn(files).length > 0 && !frameworks.some(({ kind }) => kind === 'bcs'))
     return openInDcos(page, words, files, notes)
-  const marathon = frameworks.find(({ kind }) => kind === 'marathon')
+  const [marathon, otherMarathon] = frameworks.filter(({ kind }) => kind === 'marathon')
   const openInNewCluster = (): void => openInDcos(page, words, files)
   const button = dcosButton(openInNewCluster)
   if (!marathon && files.some(needsMarathon))
@@ -65,6 +66,8 @@ function submitToOpenCluster(page: App, words: Words, files: readonly ReadFile[]
   markImported(page.opener.writer) // Imported apps may be private, and this mark keeps them out of the URL.
   submitAll(page, words, marathon?.id ?? '', submissions, (changedAtMs) => {
     notifyOfWarnings(page, words)
+    if (marathon && otherMarathon && submissions.accepted.length > 0)
+      page.intents.notify({ key: 'notice.import.firstMarathon', params: { name: marathon.id }, tone: 'warning' })
     showImportResult(page, submissions, { openInNewCluster, changedAtMs })
   })
 }
@@ -94,10 +97,11 @@ function openInDcos(page: App, words: Words, files: readonly ReadFile[], notes?:
 
 /** `openInNewCluster` is offered to the user as a button. It is null if the apps are in a new cluster already. */
 function showImportResult(
-  { intents, panels, store }: App,
+  page: App,
   { accepted, refused, processes, unknownFiles }: ValidatedImport,
   { openInNewCluster, changedAtMs }: Pick<ImportPlan, 'openInNewCluster' | 'changedAtMs'>,
 ): void {
+  const { intents, panels, store } = page
   const { scenario } = currentBranch(store.getState())
   const bcs = scenario.frameworks.find(({ kind }) => kind === 'bcs')?.id ?? ''
   const apps = [
@@ -113,7 +117,7 @@ function showImportResult(
   const [refusedApp] = refused
   if (refusedApp) {
     // The user can correct the app in the Submit dialog.
-    intents.setDraft('submit', refusedApp.text)
+    replaceFullDraft(page, refusedApp.text)
     return openDialog(panels, 'submit')
   }
   if (openInNewCluster && accepted.length === 1 && unknownFiles.length === 0) {

@@ -8,6 +8,7 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { Icon } from '../../../widgets/Icon.tsx'
+import { replaceFullDraft } from '../../act/submit/newAppDrafts.ts'
 import styles from './plan.module.css'
 import { type AppOutcome, isDeployed, useOutcomes } from './useOutcomes.ts'
 
@@ -48,11 +49,11 @@ function ImportedAppRow({ id, app, cause, upgrade, settled }: AppOutcome & { set
 }
 
 function RefusedAppRow({ app: { id, text, problems } }: { readonly app: RefusedApp }): ReactNode {
-  const { panels, intents } = useApp()
+  const page = useApp()
   const { t, maybe } = useWords('import')
   const openInSubmitDialog = (): void => {
-    intents.setDraft('submit', text)
-    openDialog(panels, 'submit')
+    replaceFullDraft(page, text)
+    openDialog(page.panels, 'submit')
   }
   const { path = '', message = '', advice = null } = problems[0] ?? {}
   const marathonError = [path === '/' ? '' : path, message].filter(Boolean).join(': ')
