@@ -1,6 +1,8 @@
 /** What the left column says in Flow: the explanation of a row, and the result of an action. */
 import type { Words } from '#content/locales/words.ts'
 import { pageOverviewOf } from '../contest/pageOverview.ts'
+import { historyOf } from '../history/history.ts'
+import { serviceSince } from '../history/service.ts'
 import { TRANSIT_MS } from '../history/steps.ts'
 import { completeFrom } from '../moment/findResult.ts'
 import { momentAt } from '../moment/moment.ts'
@@ -53,10 +55,9 @@ function headlineOf(run: RunIndex, phrases: Phrases, row: FlowRow): string {
 export function explainFlowRow(run: RunIndex, words: Words, row: FlowRow, label: string): Caption {
   const phrases = new Phrases(words)
   const params = textParamsOf(run, phrases, row)
-  if (row.kind === 'repeat') {
-    const { t } = words.with('flow')
-    return phrases.caption(t('head.repeat', params), t('tell.repeat'))
-  }
+  const { t } = words.with('flow')
+  if (row.kind === 'repeat') return phrases.caption(t('head.repeat', params), t('tell.repeat'))
+  if (row.kind === 'restarted') return phrases.caption(label, t('tell.restarted'))
   // A download's row is complete only later, and a repeated row speaks of its first round.
   const found = row.kind === 'pull' || row.kind === 'fetch' ? null : rowInOverview(run, words, row)
   const told = found?.repeat && row.kind !== 'ping' ? undefined : found?.caption
@@ -84,10 +85,16 @@ export function resultOfAction(run: RunIndex, words: Words, atMs: number, ordina
   return result && { now, result }
 }
 
-/** The record at which the wait that a result reports is over; Infinity if there is none, or it goes on. */
-export function endOfReportedWait({ now, result }: FlowResult): number {
-  const ordinal = result.waiting && result.subject ? completeFrom(result.subject, now.ordinal) : Infinity
-  return ordinal === Infinity ? ordinal : now.trace.ordinalAt((now.trace.at[ordinal] as number) + TRANSIT_MS)
+/** The records at which a wait or a loss of service ends that was still going on at a result. */
+export function endsOfOpenTrouble({ now, result }: FlowResult): readonly number[] {
+  const { trace, ordinal } = now
+  const waitEnd = result.waiting && result.subject ? completeFrom(result.subject, ordinal) : Infinity
+  const recoveries = historyOf(now)
+    .workloads.filter((workload) => serviceSince(workload, now.at, now).isShort)
+    .map(({ service }) => service.find((step) => step.ordinal > ordinal && step.instances >= step.expected)?.ordinal)
+  return [waitEnd, ...recoveries]
+    .filter((end): end is number => Number.isFinite(end))
+    .map((end) => trace.ordinalAt((trace.at[end] as number) + TRANSIT_MS))
 }
 
 export const reportsBlockedApp = ({ now, result }: FlowResult): boolean =>

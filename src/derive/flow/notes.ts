@@ -26,6 +26,7 @@ function noteKindOf({ kind, steps }: Component, step: ComponentStep): NoteKind |
   const before = stepAt(steps, step.ordinal - 1)
   if (kind === 'master') return before?.down === 'recovering' && !step.down ? 'masterLeads' : null
   if (step.down === 'restarting' && before?.down !== 'restarting') return 'abdicates'
+  if (before?.down === 'restarting' && !step.down) return 'restarted'
   const begun = step.states.filter((state) => !before?.states.includes(state))
   if (begun.includes('unreachable')) return 'agentUnreachable'
   if (begun.includes('removed')) return kind === 'agent' ? 'agentRemoved' : 'frameworkRemoved'

@@ -6,7 +6,9 @@ import { momentAt } from '../moment/moment.ts'
 import { scenarioOf } from '../overview/overview.fixture.ts'
 import { momentOfRecord } from '../trace/moment.ts'
 import { DEFAULT_VIEW } from '../view.ts'
-import { explainFlowRow, outcomeOfAction, referenceInOverview, resultOfAction } from './explain.ts'
+import { historyOf } from '../history/history.ts'
+import { serviceAt } from '../history/service.ts'
+import { endsOfOpenTrouble, explainFlowRow, outcomeOfAction, referenceInOverview, resultOfAction } from './explain.ts'
 import { narratedRows } from './narration.ts'
 import { flowSheetOf } from './sheet.ts'
 import { rowLabel, verdictText } from './texts.ts'
@@ -94,6 +96,18 @@ describe('the left column of Flow', () => {
     const { result } = flowOf(actions, { untilMs: 200_000, frameworks }).resultOf(20_000)
     expect(result.after).toBe('After agent-1 lost power')
     expect(result.headline).toMatch(/^\/web was down for \d+ s$/)
+  })
+
+  it('renews a result when a loss that it reports has ended', () => {
+    const actions = [
+      submit(7000, '/web', {}),
+      { atMs: 20_000, do: 'powerOff', agent: 'agent-1' },
+      { atMs: 30_000, do: 'deactivateAgent', agent: 'agent-3' },
+    ]
+    const { run, resultOf } = flowOf(actions, { untilMs: 200_000 })
+    const [end, ...others] = endsOfOpenTrouble(resultOf(30_000))
+    const [web] = historyOf(run).workloads
+    expect([serviceAt(web, resultOf(30_000).now.ordinal), serviceAt(web, end), others]).toEqual([0, 1, []])
   })
 
   it('has the result of the second of two scalings in one millisecond', () => {

@@ -28,7 +28,7 @@ export function isTroubleRow(row: FlowRow): boolean {
 /** The values for the placeholders of the Overview's texts about a row. */
 export function textParamsOf(run: RunIndex, phrases: Phrases, row: FlowRow) {
   const tasks = tasksWithIds(run, row.tasks, row.last)
-  const isAboutFramework = /^(?:subscribe|framework|abdicates)/.test(row.kind)
+  const isAboutFramework = /^(?:subscribe|framework|abdicates|restarted)/.test(row.kind)
   const scheduler = phrases.framework(row.framework ?? '')
   const components = phrases.namesOrCount(row.lanes, isAboutFramework ? 'frameworks' : 'agents')
   const instances = tasks.length > 0 ? new Set(tasks.map(({ launch }) => launch)).size : 0
@@ -109,6 +109,8 @@ function plainLabel(run: RunIndex, words: Words, row: FlowRow, cursor: number): 
           ),
         ),
       })
+    case 'restarted':
+      return t('label.restarted', params)
     case 'decline':
       return declineLabel(words, phrases, row)
     case 'accept':

@@ -2,7 +2,7 @@ import type { DeclineReason } from '../declineReason.ts'
 import type { AnsweredOffer } from '../records/offers.ts'
 import type { Owner } from '../trace/owners.ts'
 
-/** Changes of a component that no arrow shows. Each is the key of the Overview's texts for it. */
+/** Changes of a component that no arrow shows. Each but `restarted` is the key of the Overview's texts for it. */
 export type NoteKind =
   | 'agentDisconnected'
   | 'agentUnreachable'
@@ -11,6 +11,7 @@ export type NoteKind =
   | 'frameworkRemoved'
   | 'abdicates'
   | 'masterLeads'
+  | 'restarted'
 
 export type MessageKind =
   | 'register'

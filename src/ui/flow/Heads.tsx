@@ -25,7 +25,7 @@ import { barTop } from './scene.ts'
 
 const MAX_QUEUED = 2
 /** A narrower box has no room for its state beside Restart. */
-const ROOMY_PX = 128
+const ROOMY_PX = 132
 
 interface HeadProps {
   readonly lane: Lane
@@ -159,12 +159,7 @@ export function Heads({ lanes }: { readonly lanes: Lanes }): ReactNode {
       <ul aria-label={t('hosts')}>
         {lanes.hosts.map((host) => (
           <Head key={host.id} lane={host} now={now}>
-            <HostBlocks
-              lanes={lanes}
-              host={host}
-              bars={bars.filter(({ task }) => task.agent === host.id)}
-              ordinal={now.ordinal}
-            />
+            <HostBlocks lanes={lanes} host={host} bars={bars.filter(({ task }) => task.agent === host.id)} now={now} />
           </Head>
         ))}
       </ul>

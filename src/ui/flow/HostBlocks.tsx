@@ -1,6 +1,8 @@
 /** The CPUs of a host, with a block for each task on them. */
 import type { TaskBar } from '#derive/flow/bars.ts'
 import { workloadOwner } from '#derive/history/steps.ts'
+import { runIndex } from '#derive/records/runIndex.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
 import { range } from 'd3'
 import type { CSSProperties, ReactNode } from 'react'
 import { fillOf, labelColorOn } from '../theme/fills.ts'
@@ -21,17 +23,17 @@ interface HostBlocksProps {
   readonly lanes: Lanes
   readonly host: Lane
   readonly bars: readonly TaskBar[]
-  readonly ordinal: number
+  readonly now: TraceMoment
 }
 
-export function HostBlocks({ lanes, host, bars, ordinal }: HostBlocksProps): ReactNode {
+export function HostBlocks({ lanes, host, bars, now }: HostBlocksProps): ReactNode {
   const { t } = useWords('flow')
   const colorOf = useOwnerColor()
   const height = HEIGHT_PX[lanes.isNarrow ? 'narrow' : 'wide']
   const cellCpus = host.cpus > MAX_CELLS ? host.cpus : 1
   const cells = range(0, host.cpus, cellCpus).map((from) => ({ from, to: Math.min(host.cpus, from + cellCpus) }))
   const block = ({ task, ranges, from }: TaskBar): ReactNode => {
-    const look = lookAt(task, ordinal)
+    const look = lookAt(runIndex(now.trace, now.scenario), task, now.ordinal)
     const name = task.workload.id || task.id
     const color = colorOf(workloadOwner(task.workload))
     const places = ranges.map((cpus) => placeCpus(lanes, host, cpus))

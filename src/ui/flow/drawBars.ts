@@ -6,6 +6,7 @@ import { historyOf } from '#derive/history/history.ts'
 import { reallyServes } from '#derive/history/service.ts'
 import { stepAt, stepsUntil, IN_FLIGHT_MS, workloadOwner } from '#derive/history/steps.ts'
 import type { Task } from '#derive/history/types.ts'
+import type { RunIndex } from '#derive/records/runIndex.ts'
 import { select } from 'd3'
 import { fillOf, trackOpacityOf } from '../theme/fills.ts'
 import { type Lane, placeCpus } from './lanes.ts'
@@ -18,8 +19,14 @@ const MIN_PART_PX = 4
 /** What goes on reaches this far beyond the view, so that the sheet can move without being drawn again. */
 const OVERHANG_PX = 200
 
-export function lookAt(task: Task, ordinal: number): TaskLook {
-  if (stepAt(task.steps, ordinal)?.discrepancy === 'dead') return 'dead'
+/** A task that has finished is not dead, even if the master has not heard of its end. */
+function hasDiedUnnoticed(run: RunIndex, task: Task, ordinal: number): boolean {
+  if (stepAt(task.steps, ordinal)?.discrepancy !== 'dead') return false
+  return realEndOf(momentOfRecord(run, ordinal), [task])?.end !== 'finished'
+}
+
+export function lookAt(run: RunIndex, task: Task, ordinal: number): TaskLook {
+  if (hasDiedUnnoticed(run, task, ordinal)) return 'dead'
   return reallyServes(task, ordinal) ? 'serving' : 'starting'
 }
 
@@ -42,7 +49,7 @@ function partsOf(scene: Scene, bar: TaskBar) {
   const parts: { look: TaskLook; top: number; bottom: number }[] = []
   for (const record of records) {
     const y = record === from ? top : Math.max(top, yOrOpen(scene, record))
-    const look = lookAt(task, record)
+    const look = lookAt(run, task, record)
     const last = parts.at(-1)
     if (last && (last.look === look || bottom - y < MIN_PART_PX || y > scene.nowY)) continue
     if (last) last.bottom = y
@@ -55,10 +62,11 @@ function partsOf(scene: Scene, bar: TaskBar) {
 /** The path of a cross where a task has died or failed; empty if it has not. */
 function crossOf(scene: Scene, { task, to }: TaskBar, x: number): string {
   const steps = stepsUntil(task.steps, Math.min(to, scene.known.ordinal))
-  const end = steps.find((step) => step.discrepancy === 'dead' || (step.state === 'ended' && !step.end.planned))
+  const end = steps.find(
+    (step) => hasDiedUnnoticed(scene.sheet.run, task, step.ordinal) || (step.state === 'ended' && !step.end.planned),
+  )
   // The note of an action would cover it.
   if (!end || rowDuring(scene.sheet, end.ordinal)?.kind === 'action') return ''
-  if (realEndOf(momentOfRecord(scene.sheet.run, end.ordinal), [task])?.end === 'finished') return ''
   const y = markY(scene.sheet, end.ordinal)
   return y <= scene.nowY ? `M${x - 4} ${y - 4}l8 8m0 -8l-8 8` : ''
 }

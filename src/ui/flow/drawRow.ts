@@ -115,7 +115,7 @@ function drawLabel(element: SVGGElement, row: FlowRow, scene: Scene, label: stri
 
 /** A note stands on its component's lifeline. What the master decides about another component stands on the master's. */
 function drawNote(element: SVGGElement, row: FlowRow, scene: Scene, label: string): void {
-  const isOnOwnLane = row.kind === 'action' || row.kind === 'abdicates'
+  const isOnOwnLane = ['action', 'abdicates', 'restarted'].includes(row.kind)
   const lane = isOnOwnLane && scene.lanes.byId.has(row.lanes[0] ?? '') ? (row.lanes[0] as string) : 'master'
   const width = textMeasurer(fontOf(row, scene))(label) + 2 * NOTE_PX.padding
   const left = Math.max(2, Math.min(lifelineX(scene, lane) - width / 2, scene.width - width - 2))

@@ -2,7 +2,7 @@
 import { getOrAdd } from '#base/collections.ts'
 import type { Words } from '#content/locales/words.ts'
 import {
-  endOfReportedWait,
+  endsOfOpenTrouble,
   type FlowResult,
   outcomeOfAction,
   reportsBlockedApp,
@@ -17,6 +17,7 @@ import { builtIn } from '#store/links/builtIn.ts'
 import { isLive } from '#store/live/live.ts'
 import { MAY_CHANGE_MS } from '#store/playback/targetSearch.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
+import { max } from 'd3'
 
 /** By then, a request has had its first offers. */
 const EARLY_RESULT_MS = 6000
@@ -47,7 +48,7 @@ export class ResultSearch {
     this.words = words
   }
 
-  /** Null until playback has reached the result. The result of a wait is replaced when that wait is over. */
+  /** Null until playback has reached the result. It is renewed whenever a wait or a loss that it reports has ended. */
   resultAt(session: Session, cursor: number): FlowResult | null {
     const { trace, scenario, halted, simulatedUntilMs, revision } = currentBranch(session)
     if (!this.isFinal && revision !== this.searchedRevision) {
@@ -63,7 +64,7 @@ export class ResultSearch {
       )
     }
     const first = reached(this.outcome ?? Infinity)
-    if (first) return reached(endOfReportedWait(first)) ?? first
+    if (first) return reached(max(endsOfOpenTrouble(first).filter((end) => end <= cursor)) ?? Infinity) ?? first
     // The outcome of a wait that will end by itself is that end. Until then, the user needs its cause and its fixes.
     const earlyMs = this.atMs + EARLY_RESULT_MS
     const early = this.isFault || session.cursor.at <= earlyMs ? null : reached(trace.ordinalAt(earlyMs))

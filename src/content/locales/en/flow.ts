@@ -34,6 +34,8 @@ export default {
   'label.late': '{label} (delayed)',
   'head.repeat': '{scheduler} declines the same hosts again',
   'tell.repeat': 'A host is offered again when the decline filter expires, or when more resources become free there.',
+  'label.restarted': '{who} starts again',
+  'tell.restarted': 'Its supervisor has started a new process, which subscribes as soon as a master is the leader.',
   'tag.pull': 'pulls image',
   'tag.fetch': 'fetches files',
   'tag.progress': '{doing}: {percent}',
