@@ -32,7 +32,11 @@ export interface TaskBar {
 /** The scenario's hosts, and those that its actions have added by a time. */
 export function hostsAt({ agents, actions }: Scenario, atMs: number): readonly Host[] {
   const added = actions.filter((action) => action.do === 'addAgent').filter((action) => action.atMs <= atMs)
-  return [...agents, ...added.map(addedAgent)].map(({ id, resources }) => ({ id, cpus: amountsOf(resources).cpus }))
+  // An action that adds an existing id is refused.
+  const specs = [...agents, ...added.map(addedAgent)]
+  return specs
+    .filter(({ id }, index) => specs.findIndex((one) => one.id === id) === index)
+    .map(({ id, resources }) => ({ id, cpus: amountsOf(resources).cpus }))
 }
 
 /** Mesos counts CPUs in thousandths. */

@@ -12,7 +12,7 @@ import { performUserAction } from '../acting/perform.ts'
 import { causeText } from '../panels/inspect/apps/causeText.ts'
 import { appStatusText, problemText } from '../panels/inspect/apps/statusLine.ts'
 import { blockStyle } from '../theme/fills.ts'
-import { useApp, useWords } from '../widgets/context.ts'
+import { useApp, useOpenPanels, useWords } from '../widgets/context.ts'
 import { useShownMoment } from '../widgets/moment.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 import { useOwnerColor } from '../widgets/useOwnerColor.ts'
@@ -33,6 +33,7 @@ function AppLine({ app, now }: { readonly app: AppState; readonly now: TraceMome
   const words = useWords('flow')
   const { id, framework, kind } = app.workload
   const color = useOwnerColor()({ framework, app: id })
+  const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
   const status = classifyAppStatus(app)
   const isWaiting = status === 'waits' && isBlocked(now, app.workload)
   const cause = !useHidesCauses() && isWaiting ? causeText(words, now, app.workload) : null
@@ -50,7 +51,7 @@ function AppLine({ app, now }: { readonly app: AppState; readonly now: TraceMome
       <strong>{id}</strong>
       <span className={styles.status}>{short}</span>
       <span className={styles.count}>{numbers}</span>
-      {kind === 'process' ? null : (
+      {kind === 'process' || isInLesson ? null : (
         <span className={styles.scale} data-not-exported>
           <button
             type="button"
