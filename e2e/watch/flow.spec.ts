@@ -22,7 +22,9 @@ async function openFlow(mesoscope: Mesoscope, search = ''): Promise<void> {
   await page.goto(`/${search}${LINK}`)
   await mesoscope.ready()
   await expect(page.locator('[data-flow]')).toBeVisible()
-  expect(await mesoscope.state(), 'reduced motion').toMatchObject({ view: 'flow', playing: false })
+  // Firefox ignores the option `reducedMotion`, so Flow plays there.
+  const isMotionReduced = await page.evaluate(() => matchMedia('(prefers-reduced-motion: reduce)').matches)
+  await expect.poll(() => mesoscope.state()).toMatchObject({ view: 'flow', playing: !isMotionReduced })
   const lines = (await page.evaluate(() => window.mesoscope.lines(0, 3000))).trim().split('\n')
   await mesoscope.goto(lines.map((line) => JSON.parse(line)).findLast(({ at }) => at < 35_000).i)
   await expect(page.locator('[data-flow] [data-task][data-look=serving]')).toHaveCount(4)
