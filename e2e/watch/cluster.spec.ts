@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { axeOn, violationsOf } from '../pages/axe.ts'
 import { Cluster } from '../pages/cluster.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
+import { settled } from '../pages/settled.ts'
 import { PHONE } from '../pages/windows.ts'
 import { expect, test } from '../test.ts'
 
@@ -56,8 +57,13 @@ test('interrupted transitions end in the picture that reduced motion shows at on
       ),
     )
   await cluster.open(THREE_APPS)
+  // The timeline gains a row for each app, and takes that height from the cards.
+  await cluster.seek(51_200)
+  await expect(page.getByRole('button', { name: 'Instances of /db' })).toBeVisible()
   await cluster.seek(28_900)
+  await expect(cluster.agent('agent-3')).toHaveAccessibleName(/Pulling nginx/)
   await expect(cluster.tasks).toHaveCount(6)
+  await settled(page)
   const still = await geometry()
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   for (const atMs of [26_003, 51_200, 13_003, 25_500, 28_900]) await cluster.seek(atMs)
