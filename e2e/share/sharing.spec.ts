@@ -113,7 +113,11 @@ test('a pasted post gives its last app, with its warnings and the cause of its w
   await expect(mesoscope.notices).toContainText('Port 80 is outside')
   await page.evaluate(() => window.mesoscope.goto(600))
   await page.keyboard.press('u')
-  for (const text of ['It needs port 80', 'assumes a default DC/OS cluster', 'Offer port 80 on private-1'])
+  for (const text of [
+    'It needs port 80',
+    'assumes a default DC/OS cluster',
+    'Use any free host port, and set portIndex',
+  ])
     await expect(mesoscope.dialog).toContainText(text)
 })
 

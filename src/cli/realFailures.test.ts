@@ -96,6 +96,16 @@ it.each([
   expect([deploymentsEnded(run), codesOf(run)]).toEqual([count, codes])
 })
 
+it.each([
+  [31_080, /^- Set portIndex in the health check of \/web: /m],
+  [80, /^- Offer port 80 on box.* set portIndex in the health check of \/web/im],
+])('corrects an unmapped check in its fixes, with the host port %i', async (hostPort, fix) => {
+  const container = { docker: { image: 'nginx' }, portMappings: [{ containerPort: 3000, hostPort }] }
+  const healthChecks = [{ protocol: 'HTTP', port: 3000, ...TIMING }]
+  const app = { container, networks: [{ mode: 'container/bridge' }], healthChecks }
+  expect(await explanationOf(scenarioWith(app))).toMatch(fix)
+})
+
 describe('an agent with an attribute that Mesos refuses', () => {
   const attributes = { disks: '[ssd,hdd]' }
 

@@ -5,7 +5,7 @@
  */
 import { withResubmissions } from './bcs.ts'
 import { relaxBcsConstraints } from './bcsConstraints.ts'
-import type { WaitProblem, Change } from './change.ts'
+import { combineChanges, type WaitProblem, type Change } from './change.ts'
 import { anotherAgent, CLUSTER_CHANGES, stopHolders, withAddedAgent } from './cluster.ts'
 import { longerTimeouts, repairLaunches } from './failures.ts'
 import { releaseLeftovers } from './leftovers.ts'
@@ -19,7 +19,7 @@ import { repairs, rollBackAndRestoreCluster } from './repairs.ts'
 import { SCHEDULER_CHANGES } from './scheduler.ts'
 import { lowerDemands } from './amounts.ts'
 import { rollBack } from './upgrades.ts'
-import { checkOnAgent, relaxHealthChecks, withoutReadiness, LIFECYCLE_CHANGES } from './lifecycle.ts'
+import { checkOnAgent, correctCheckPorts, relaxHealthChecks, withoutReadiness, LIFECYCLE_CHANGES } from './lifecycle.ts'
 import { raiseLimit, QUOTA_CHANGES } from './quotas.ts'
 
 const PROPOSERS_BY_CAUSE = { ...SCHEDULER_CHANGES, ...LIFECYCLE_CHANGES, ...CLUSTER_CHANGES, ...QUOTA_CHANGES }
@@ -81,6 +81,18 @@ export function proposeChanges(problem: WaitProblem): readonly Change[] {
   if (mayLackCapacity) proposers.push(...CAPACITY_PROPOSERS)
   // `stopHolders` tears down the frameworks that hold offers. For `HeldByOthers` it is among the `causeProposers`.
   if (mayLackCapacity && why !== 'HeldByOthers') proposers.push(stopHolders)
-  const changes = proposers.flatMap((propose) => propose(problem))
+  const changes = withCheckPorts(
+    problem,
+    proposers.flatMap((propose) => propose(problem)),
+  )
   return problem.workload.kind === 'bcs' && why !== 'Backoff' ? withResubmissions(problem, changes) : changes
+}
+
+/** An app whose health check cannot reach its port never serves, so no other change helps without correcting that. */
+function withCheckPorts(problem: WaitProblem, changes: readonly Change[]): readonly Change[] {
+  const correction = correctCheckPorts(problem)
+  if (!correction) return changes
+  const isHeldByCheck = problem.workload.awaitingOfferCount === 0 || Boolean(problem.explanation.failures)
+  if (isHeldByCheck) return [correction, ...changes]
+  return changes.map((change) => combineChanges([change, correction]))
 }

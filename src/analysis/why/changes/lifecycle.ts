@@ -7,6 +7,7 @@
 import { instanceBehavior, isMarathonProtocol } from '#derive/why/behavior.ts'
 import { hasCheckTimedOut } from '#derive/why/failures.ts'
 import { actsOn } from '#model/actions/traits.ts'
+import { hostWarningsAt } from '#model/warnings/hosts.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { appIdOf, addActionOp, type WaitProblem, type Change, makeChange, type ChangesByCause } from './change.ts'
 import type { AppSettings } from './settings.ts'
@@ -102,6 +103,20 @@ function replaceNow(problem: WaitProblem): readonly Change[] {
   const { framework } = problem.workload
   const wipes = (facts.tasks ?? []).map((task) => addActionOp(problem, { do: 'killTask', framework, task, wipe: true }))
   return [makeChange(wipes, 'wipeUnreachable', { count: wipes.length })]
+}
+
+/** Points the health checks that cannot reach their port at one of the app's ports. Null if there is no such check. */
+export function correctCheckPorts({ document, moment, settings, workload }: WaitProblem): Change | null {
+  if (!settings || settings.podPath) return null
+  const app = appIdOf(workload)
+  const warnings = hostWarningsAt(moment.scenario, app, moment.at)
+  const operations = healthChecksOf(settings).flatMap(({ path }, index) => {
+    const unmapped = warnings.find((one) => one.path === `/healthChecks/${index}/port`)
+    if (!unmapped && !warnings.some((one) => one.path === `/healthChecks/${index}`)) return []
+    const setIndex = setValueOp(document, [...path, 'portIndex'], unmapped?.params['index'] ?? 0)
+    return unmapped ? [removeValueOp([...path, 'port']), setIndex] : [setIndex]
+  })
+  return operations.length === 0 ? null : makeChange(operations, 'checkPortIndex', { app })
 }
 
 /** Turns HTTP into MESOS_HTTP, and so on. */
