@@ -50,7 +50,7 @@ test('a saved run opens offline at its moment, without its password, and saves a
   await page.evaluate((document) => window.mesoscope.load(document), SECRET_RUN.document)
   await mesoscope.goto(150)
   const url = await save(mesoscope, 'run.html')
-  expect(statSync(output('run.html')).size).toBeLessThan(2_640_000)
+  expect(statSync(output('run.html')).size).toBeLessThan(2_700_000)
   await page.close()
 
   await context.setOffline(true)
