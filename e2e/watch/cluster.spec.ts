@@ -64,7 +64,6 @@ test('interrupted transitions end in the picture that reduced motion shows at on
   await expect(cluster.agent('agent-3')).toHaveAccessibleName(/Pulling nginx/)
   await expect(cluster.tasks).toHaveCount(6)
   await settled(page)
-  await settled(page) // The timeline's new tracks make the cards lower.
   const still = await geometry()
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   for (const atMs of [26_003, 51_200, 13_003, 25_500, 28_900]) await cluster.seek(atMs)
