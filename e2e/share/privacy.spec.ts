@@ -117,7 +117,7 @@ test('a request to a live cluster reaches neither the address nor a copied link'
   }
 })
 
-test('speaker notes leave the address, and their lesson survives a reload', async ({ mesoscope, page }) => {
+test('speaker notes leave the address, and their lesson survives a reload and Back', async ({ mesoscope, page }) => {
   const parts = ['First', 'Second'].map((text, i) => ({
     text,
     notes: 'The answer is B',
@@ -132,5 +132,12 @@ test('speaker notes leave the address, and their lesson survives a reload', asyn
   await page.reload()
   await expect(page.getByText('Second', { exact: true })).toBeVisible()
   await expect(mesoscope.notices).toHaveText('')
+  await expect(page).toHaveURL(/#\/kept\//)
+
+  await page.goto('/#/s/running-cluster?v=1')
+  await expect(page.locator('[data-flow]')).toBeVisible()
+  await expect(page.getByText('Second', { exact: true })).toHaveCount(0)
+  await page.goBack()
+  await expect(page.getByText('Second', { exact: true })).toBeVisible()
   await expect(page).toHaveURL(/#\/kept\//)
 })

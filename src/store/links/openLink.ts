@@ -91,8 +91,13 @@ async function openWorkspace(opener: Opener, id: string, fragment: string, optio
   if (result === 'missing') opener.writer.notify({ key: 'notice.keep.elsewhere', params: {}, tone: 'error' })
   if (result !== 'opened') return result
   const query = parseWorkspaceQuery(fragment)
-  if (options.isPageLoad) resumeAfterPageLoad(opener, query, options)
-  else returnToHistoryEntry(opener, query, { mayUndo })
+  if (options.isPageLoad) {
+    resumeAfterPageLoad(opener, query, options)
+    return result
+  }
+  const positionReached = returnToHistoryEntry(opener, query, { mayUndo })
+  const lesson = options.workspace && !mayUndo ? opener.leftLessons.get(loaded) : null
+  if (lesson) opener.openLesson({ lesson }, positionReached)
   return result
 }
 
@@ -130,9 +135,9 @@ function resumeAfterPageLoad(opener: Opener, query: WorkspaceQuery, { savedPosit
 
 /**
  * After Back or Forward the URL decides: edits are undone or redone until the document has the hash in the URL. A pasted
- * address, or the entry of a workspace that was not open, undoes nothing.
+ * address, or the entry of a workspace that was not open, undoes nothing. Returns the seek to the position, if any.
  */
-function returnToHistoryEntry(opener: Opener, query: WorkspaceQuery, { mayUndo }: { readonly mayUndo: boolean }): void {
+function returnToHistoryEntry(opener: Opener, query: WorkspaceQuery, { mayUndo }: { readonly mayUndo: boolean }) {
   const { writer, intents } = opener
   if (query.branch !== null) switchBranch(writer, query.branch)
   const isSameDocument =
@@ -140,10 +145,11 @@ function returnToHistoryEntry(opener: Opener, query: WorkspaceQuery, { mayUndo }
     undoOrRedoTo(writer, query.matchesDocument, { mayUndo })
   applyViewAndSelection(opener, query)
   intents.setPlaying(false)
-  if (!isSameDocument) return // The position belongs to another run.
+  if (!isSameDocument) return null // The position belongs to another run.
+  if (query.position) return seekToLinkPosition(opener, query.position)
   const hasQuery = query.view !== null
-  if (query.position) void seekToLinkPosition(opener, query.position)
-  else if (hasQuery) intents.seek(START_CURSOR) // A query omits the position if it is the start of the run.
+  if (hasQuery) intents.seek(START_CURSOR) // A query omits the position if it is the start of the run.
+  return null
 }
 
 function applyViewAndSelection({ intents }: Opener, { view, selection, comparedWith, panel }: WorkspaceQuery): void {

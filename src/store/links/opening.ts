@@ -4,7 +4,7 @@
  * scenario that a document was derived from. Links are opened by `openLink.ts`.
  */
 import { sameJson } from '#base/json.ts'
-import type { DecodedLink } from '#model/link/types.ts'
+import type { DecodedLink, LinkLesson } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
@@ -28,8 +28,13 @@ export interface Opener {
   readonly storage: LocalStorage
   readonly persistence: Persistence
   /** Called once a link's run is open. Starts the link's lesson or, if it has none, ends the current lesson. */
-  readonly openLesson: (link: DecodedLink, positionReached: Promise<void> | null) => void
+  readonly openLesson: (link: LessonParts, positionReached: Promise<void> | null) => void
+  /** By workspace: the user's own lesson that was playing when it was left. A `#/kept/` address does not hold it. */
+  readonly leftLessons: ReadonlyMap<string, LinkLesson<object> | null>
 }
+
+/** The parts of a link from which its lesson is made. */
+export type LessonParts = Pick<DecodedLink, 'lesson' | 'briefing' | 'position' | 'scenario'>
 
 /** `superseded`: the user has asked for another run while this one was loading. */
 export type OpeningResult = 'opened' | 'missing' | 'superseded'

@@ -11,12 +11,12 @@ import { coded } from '#model/errors/coded.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
 import { briefingLesson } from '#model/link/briefingLesson.ts'
-import type { DecodedLink } from '#model/link/types.ts'
 import { issueAt } from '#model/scenario/read.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import { goToPart } from './learning/lessonPlay.ts'
 import { beginLesson, endLesson, loadBuiltInLesson, withScenarioLoaded } from './learning/lessonOpening.ts'
 import type { App } from '#store/app.ts'
+import type { LessonParts } from '#store/links/opening.ts'
 import { lessonForAddressBar } from '#store/links/playingLesson.ts'
 import { hasPrivateData } from '#store/links/writeLink.ts'
 import { markImported } from '#store/session/branches.ts'
@@ -28,7 +28,7 @@ import { currentBranch, type Cursor } from '#store/session/session.ts'
  */
 export async function playLinkedLesson(
   app: App,
-  link: DecodedLink,
+  link: LessonParts,
   positionReached: Promise<void> | null,
 ): Promise<void> {
   if (!link.lesson && !link.briefing) return endLessonOfPreviousUrl(app)
@@ -61,7 +61,7 @@ function endLessonOfPreviousUrl(app: App): void {
 }
 
 /** A link holds a whole lesson, the id of a built-in one, or a briefing (the sender's note), made into a lesson. */
-async function lessonFromLink(app: App, { lesson, briefing, position, scenario }: DecodedLink): Promise<Lesson | null> {
+async function lessonFromLink(app: App, { lesson, briefing, position, scenario }: LessonParts): Promise<Lesson | null> {
   if (!lesson) return briefing && scenario ? briefingLesson(briefing, position ?? null, scenario.document) : null
   const { source } = lesson
   if (typeof source !== 'string') return readLessonOrReport(app, source, null)
