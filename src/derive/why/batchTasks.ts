@@ -18,7 +18,12 @@ import { masterTaskLookup, isDeadUnnoticed } from './taskReality.ts'
 /** A job is one `TaskSpec`. If 1 of its 5 tasks has ended and 2 are `placed`, 2 are `missing` and 4 are `wanted`. */
 export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, onlyJobId?: string) {
   const taskInMaster = launchLookup(moment, spec.id)
-  const { byJob, others } = launchedTasks(moment, spec.id, dueJobs(moment, spec), taskInMaster)
+  const { byJob, others } = launchedTasks(
+    moment,
+    spec.id,
+    arrivedJobs(knownJobs(moment, spec), moment.at),
+    taskInMaster,
+  )
   const launchedByJob = byJob.filter(({ job }) => onlyJobId === undefined || job.id === onlyJobId)
   const launched = ([] as Launch[]).concat(
     ...launchedByJob.map(({ tasks }) => tasks),
@@ -87,7 +92,8 @@ function countRunning(moment: TraceMoment, spec: BatchSpec, placed: readonly Pla
   return { serving, running: running.length, runningNewest: serving, runningOld: 0, endsMissedByMaster: dead }
 }
 
-function dueJobs(moment: TraceMoment, spec: BatchSpec): readonly TaskSpec[] {
+/** The jobs that a framework knows of at a moment, including those that are due later. */
+export function knownJobs(moment: TraceMoment, spec: BatchSpec): readonly TaskSpec[] {
   const { scenario, at } = moment
   // Submitted jobs are lost with the scheduler's stored data.
   const sinceMs = restartsWithoutData(moment, spec.id).findLast(({ action }) => !action['takeover'])?.atMs ?? 0
@@ -96,7 +102,7 @@ function dueJobs(moment: TraceMoment, spec: BatchSpec): readonly TaskSpec[] {
       ? submittedTasks(action)
       : [],
   )
-  return arrivedJobs([...spec.tasks, ...later], at)
+  return [...spec.tasks, ...later]
 }
 
 const taskIdOf = ({ id, count }: TaskSpec, n: number): string => (count === null ? id : `${id}-${n}`)
