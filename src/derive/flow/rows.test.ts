@@ -98,6 +98,26 @@ describe('the left column of Flow', () => {
     expect(result.headline).toMatch(/^\/web was down for \d+ s$/)
   })
 
+  it.each([
+    ['The cluster has a leader again', { atMs: 45_000, do: 'crashMaster' }, { atMs: 70_000, do: 'restartMaster' }],
+    ['The cluster has more capacity', { atMs: 64_000, do: 'addAgent', agent: { id: 'new', resources: 'cpus:4' } }],
+    ['/big is waiting', submit(70_000, '/big', { instances: 11 })],
+  ])('keeps the result “%s” although the tasks of a recurring job start meanwhile', (headline, ...actions) => {
+    const tasks = [{ id: 'job', cpus: 2, mem: 64, count: 100, atMs: 35_000, intervalMs: 30_000, runMs: 25_000 }]
+    const frameworks = [{ id: 'batch', kind: 'batch', startAtMs: 35_000, tasks }]
+    const flow = flowOf([submit(7000, '/web', SPREAD), ...actions], { untilMs: 300_000, frameworks })
+    expect(flow.resultOf(actions.at(-1).atMs).result.headline).toBe(headline)
+  })
+
+  it('does not say of a host that is back that the master loses it', () => {
+    const host = (atMs, name) => ({ atMs, do: name, agent: 'agent-3' })
+    const { result } = flowOf([host(20_000, 'powerOff'), host(45_000, 'restartAgent')]).resultOf(45_000)
+    expect([result.headline, result.detail]).toEqual([
+      'agent-3 has rejoined the cluster',
+      'The master trusts the agent’s list of running tasks.',
+    ])
+  })
+
   it('renews a result when a loss that it reports has ended', () => {
     const actions = [
       submit(7000, '/web', {}),
@@ -120,7 +140,7 @@ describe('the left column of Flow', () => {
       force: true,
     })
     const { result } = flowOf([submit(7000, '/web', { ...SPREAD, instances: 2 }), scale(3), scale(4)]).resultOf(30_000)
-    expect(result.headline).toBe('/web is waiting')
+    expect([result.after, result.headline]).toEqual(['After /web was scaled to 4', '/web is waiting'])
     expect([result.detail, ...result.notes].join(' ')).toContain('hostname:UNIQUE')
   })
 

@@ -153,8 +153,11 @@ function captionOf(context: LineContext, consequences: readonly Consequence[]): 
   const main = mainConsequence(consequences)
   // When agents return to a restarted master, the bigger news is that the cluster has a leader again.
   const masterLeads = main?.kind === 'agentBack' ? consequences.find(({ kind }) => kind === 'masterLeads') : undefined
-  // If we say that a returned agent's tasks were killed, we need not also say that the agent is back.
-  const isRedundant = ({ kind }: Consequence): boolean => kind === 'agentBack' && main?.kind === 'returnedTasksKilled'
+  // If we say that a returned agent's tasks were killed, we need not also say that the agent is back. And once it is
+  // back, the end of its old connection is no news.
+  const backOrdinal = consequences.find(({ kind }) => kind === 'agentBack')?.ordinal ?? -1
+  const isRedundant = ({ kind, ordinal }: Consequence): boolean =>
+    kind === 'agentDisconnected' ? ordinal < backOrdinal : kind === 'agentBack' && main?.kind === 'returnedTasksKilled'
   // Nor that tasks which have died with their agent are reported as lost.
   const haveDied = main?.kind === 'agentUnreachable' && consequences.some(({ kind }) => kind === 'tasksDie')
   const others = consequences.filter(
