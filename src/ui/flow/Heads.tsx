@@ -125,9 +125,11 @@ function Purpose({ lane, now }: HeadProps): ReactNode {
   )
   const purpose = lane.kind === 'client' || lane.kind === 'master' ? lane.kind : isBatch ? 'jobs' : 'apps'
   if (queued.length === 0) return <span className={styles.purpose}>{t(`does.${purpose}`)}</span>
+  // Each of several entries has one line, which is too short for a count.
+  const hasRoom = queued.length === 1
   return queued.map(({ name, count, app }, index) => (
     <b key={index} className={styles.queued} style={{ color: colorOf({ framework: lane.id, app }) }}>
-      {t('queued', { name: count > 1 ? `${name} × ${number(count)}` : name })}
+      {t('queued', { name: hasRoom && count > 1 ? `${name} × ${number(count)}` : name })}
     </b>
   ))
 }

@@ -22,7 +22,9 @@ const OVERHANG_PX = 200
 /** A task that has finished is not dead, even if the master has not heard of its end. */
 function hasDiedUnnoticed(run: RunIndex, task: Task, ordinal: number): boolean {
   if (stepAt(task.steps, ordinal)?.discrepancy !== 'dead') return false
-  return realEndOf(momentOfRecord(run, ordinal), [task])?.end !== 'finished'
+  // The executor reports how the process has ended a moment later.
+  const reported = run.trace.ordinalAt(run.timeOf(ordinal) + IN_FLIGHT_MS)
+  return realEndOf(momentOfRecord(run, reported), [task])?.end !== 'finished'
 }
 
 export function lookAt(run: RunIndex, task: Task, ordinal: number): TaskLook {
