@@ -79,7 +79,7 @@ describe.each(['app', 'pod', 'process'])('a harmless-looking value in the text f
     const { app } = nearApp()
     expect(alone.length).toBeGreaterThan(10)
     for (const scenario of [everywhere, inFreeTexts, ...alone]) {
-      expect(app.intents.openDocument(scenario, { name: '', base: null })).toEqual([])
+      expect(app.intents.openDocument(scenario, { name: '', base: null })).toBe(true)
       const session = app.store.getState()
       expect(await addressBarFragment(session)).toMatch(/^#\/kept\//)
       expect(await contentOf(await sharedLinkOf(session, app.panels.getState()))).not.toContain(PLANTED)

@@ -1,7 +1,7 @@
 /** Opens the argument of `window.mesoscope.load`: a scenario, Marathon apps or pods, or a dump of a real cluster. */
-import type { ParseIssue } from '#model/scenario/types.ts'
 import { openScenarioInput, type Opener } from '../links/opening.ts'
 import { markImported } from '../session/branches.ts'
+import type { OnRefused } from '../session/refusal.ts'
 import { scenarioFromFiles } from '#model/import/gather.ts'
 import { recognise, recogniseText } from '#model/import/recognise.ts'
 import { plainDataError } from '#model/scenario/plain.ts'
@@ -15,9 +15,7 @@ export function documentOf(given: unknown): unknown {
 }
 
 /** Input that was converted is marked as imported, which keeps it out of the page's URL. */
-export function openApiInput(opener: Opener, given: unknown): readonly ParseIssue[] {
+export function openApiInput(opener: Opener, given: unknown, onRefused: OnRefused): void {
   const document = documentOf(given)
-  const issues = openScenarioInput(opener, document)
-  if (issues.length === 0 && document !== given) markImported(opener.writer)
-  return issues
+  if (openScenarioInput(opener, document, onRefused) && document !== given) markImported(opener.writer)
 }

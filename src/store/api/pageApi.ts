@@ -114,8 +114,9 @@ async function loadLink(opener: Opener, fragment: string): Promise<void> {
 async function loadDocument(opener: Opener, documentOrJson: unknown): Promise<void> {
   const code = await opener.writer.lifetimes.loadForOpening(import('./documentOf.ts'))
   if (code === 'superseded') return
-  const issues = code.openApiInput(opener, documentOrJson)
-  if (issues.length > 0) throw new Error(issues.map(({ path, message }) => `${path}: ${message}`).join('\n'))
+  code.openApiInput(opener, documentOrJson, (issues) => {
+    throw new Error(issues.map(({ path, message }) => `${path}: ${message}`).join('\n'))
+  })
 }
 
 export function makePageApi(opener: Opener, playback: Playback, play: () => void): PageApi {

@@ -11,7 +11,7 @@ function opened(): NearApp {
     frameworks: [{ id: 'red', kind: 'batch', refuseMs: 100 }],
     untilMs: 8000,
   }
-  expect(near.app.intents.openDocument(document as never, { name: 'x', base: null })).toEqual([])
+  expect(near.app.intents.openDocument(document as never, { name: 'x', base: null })).toBe(true)
   near.work()
   near.app.intents.setView({ depth: 1 })
   return near

@@ -8,12 +8,12 @@ import type { DecodedLink, LinkLesson } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
-import type { ParseIssue } from '#model/scenario/types.ts'
 import type { Workspace } from '../persistence/workspace.ts'
 import { builtIn, initialCursorOf, reopeningCursorOf, titleOf } from './builtIn.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
 import { openDocument, switchBranch, undoOrRedoTo } from '../session/branches.ts'
 import type { Intents } from '../session/intents.ts'
+import { acceptOrReport, type OnRefused } from '../session/refusal.ts'
 import type { Persistence } from '../persistence/persistence.ts'
 import type { LocalStorage } from '../persistence/versioned.ts'
 import { restoreWorkspace } from '../persistence/restore.ts'
@@ -69,13 +69,13 @@ export function playFromStart({ writer, intents }: Opener): void {
   if (hasOpenScenario(writer.session) && (isAtStart || view.isFlow)) intents.setPlaying(true)
 }
 
-/** Opens a scenario given as JSON text or value. An invalid one changes nothing; its issues are returned. */
-export function openScenarioInput({ writer }: Opener, input: unknown): readonly ParseIssue[] {
+/** Opens a scenario given as JSON text or value. An invalid one changes nothing, and false is returned. */
+export function openScenarioInput({ writer }: Opener, input: unknown, onRefused?: OnRefused): boolean {
   const read = readScenario(input)
-  if (!read.ok) return read.error
+  if (!read.ok) return acceptOrReport(writer, read.error, onRefused)
   const { document } = read.value
   const name = titleOf(document, writer.session.lang) || document.frameworks.map(({ id }) => id).join(', ')
-  return openDocument(writer, document, { name, base: null })
+  return openDocument(writer, document, { name, base: null, onRefused })
 }
 
 /** Whether two documents are equal, apart from default values that one of them spells out. */

@@ -176,8 +176,7 @@ export class LiveLink {
       this.extender.extendNow()
       return void playFrom(this.app, nowMs)
     }
-    const issues = intents.openDocument(document, { name: '', base: null })
-    if (issues.length > 0) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
+    if (!intents.openDocument(document, { name: '', base: null })) return
     // `isLive` recognizes the cluster by these ids of the stored scenario and of its variant on the screen.
     const { workspace, current } = store.getState()
     liveStore.setState({ shownIn: { workspace, branch: current } })

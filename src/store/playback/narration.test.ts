@@ -178,7 +178,7 @@ it.each(range(6))('narrates the turns of generated contest %i in order, or says 
   const agents = [{ id: 'agent', count: pick(rng, [1, 2]), resources: 'cpus:8;mem:16384' }]
   const roles = { a: { weight: pick(rng, [1, 1, 2]) } }
   const document = { version: 1, seed, agents, frameworks, roles, untilMs: 60_000 }
-  expect(app.intents.openDocument(document, { name: '', base: null })).toEqual([])
+  expect(app.intents.openDocument(document, { name: '', base: null })).toBe(true)
   work()
   playToOutcome(app, { atMs: 0 })
   const told = (await watch()).shown.filter(({ row }) => row.turnHeadline)

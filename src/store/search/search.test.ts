@@ -22,7 +22,7 @@ function session(): Session {
     actions: [],
     untilMs: 8000,
   }
-  expect(app.intents.openDocument(document as never, { name: 'x', base: null })).toEqual([])
+  expect(app.intents.openDocument(document as never, { name: 'x', base: null })).toBe(true)
   work()
   app.intents.setView({ depth: 3 })
   return app.store.getState()
@@ -106,7 +106,7 @@ describe('searching the messages of a run', () => {
       name: 'StatusUpdateAcknowledgementMessage',
     }
     const document = { ...scenario, actions: [lose, ...(scenario.actions ?? [])], untilMs: 8000 }
-    expect(app.intents.openDocument(document, { name: '', base: null })).toEqual([])
+    expect(app.intents.openDocument(document, { name: '', base: null })).toBe(true)
     const search = new Search(app.store.getState(), 'is:lostAck', label)
     search.scan(Infinity)
     work()

@@ -205,7 +205,7 @@ describe('Start again', () => {
     })
     const [same, shrunk] = [agentOf('same'), agentOf('shrunk')]
     const frameworks = ['kept', 'etl'].map((id) => ({ id, kind: 'batch' }))
-    expect(openScenarioInput(app.opener, { version: 1, agents: [same, shrunk], frameworks })).toEqual([])
+    expect(openScenarioInput(app.opener, { version: 1, agents: [same, shrunk], frameworks })).toBe(true)
     const original = branch().document
     const agents = [same, { ...shrunk, resources: 'cpus:1;mem:1024' }]
     const edited = withoutOrphans({ ...original, agents, frameworks: original.frameworks.slice(0, 1) }).document

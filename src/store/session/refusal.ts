@@ -1,5 +1,5 @@
 /**
- * An edit returns only whether it was applied. If the scenario refuses it, a notice gives the reasons, unless the caller
+ * Editing or opening a scenario returns only whether it worked. If not, a notice gives the reasons, unless the caller
  * passes `onRefused` to show them itself.
  */
 import type { ParseIssue } from '#model/scenario/types.ts'

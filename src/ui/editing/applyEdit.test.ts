@@ -36,7 +36,7 @@ async function opened(document) {
     const { trace } = branch()
     return [...Array(trace.count).keys()].filter((i) => trace.typeOf(i) === type && (!name || trace.nameAt(i) === name))
   }
-  expect(app.intents.openDocument(document, { name: '', base: null })).toEqual([])
+  expect(app.intents.openDocument(document, { name: '', base: null })).toBe(true)
   app.intents.seek({ ordinal: -1, at: 35_000 })
   await rest()
   return {

@@ -113,11 +113,8 @@ export function isLessonText(text: string): boolean {
 
 export async function playLessonFile(app: App, text: string, fileName: string): Promise<void> {
   const lesson = await readLessonOrReport(app, text, fileName)
-  if (!lesson) return
-  const scenarioErrors = beginLesson(app, lesson)
-  const { writer: sessionWriter } = app.opener
   // A file may be private, and a scenario that is marked as imported is never written to the URL.
-  if (scenarioErrors.length === 0) markImported(sessionWriter)
+  if (lesson && beginLesson(app, lesson)) markImported(app.opener.writer)
 }
 
 /** Validates JSON text or a JSON value, and loads the built-in scenario that it may name. */

@@ -42,7 +42,7 @@ async function open(link, scenario = DEAD_HOST) {
     (question, { signal }) => new Promise((resolve) => asked.push({ question, signal, resolve })),
   )
   await act(async () => {
-    expect(openScenarioInput(app.opener, { ...PLAYGROUND, ...scenario })).toEqual([])
+    expect(openScenarioInput(app.opener, { ...PLAYGROUND, ...scenario })).toBe(true)
     work()
     app.playback.seekTime(30_000)
     work()

@@ -79,7 +79,7 @@ export const CASES = [
 export async function atResult({ document, pause, setting, subject }, seed = document.seed ?? 0) {
   const user = await userOf()
   const { opener, workers, store } = user.app
-  expect(openScenarioInput(opener, { ...document, seed })).toEqual([])
+  expect(openScenarioInput(opener, { ...document, seed })).toBe(true)
   user.work()
   store.setState({ speed: 16 })
   playToOutcome(user.app, pause)

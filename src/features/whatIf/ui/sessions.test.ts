@@ -64,7 +64,7 @@ it.each(SESSIONS)(
   async (_name, seed, makeSession) => {
     const { document, pauses } = await makeSession()
     const { app, work, watch, branch } = await watching()
-    expect(openScenarioInput(app.opener, document)).toEqual([])
+    expect(openScenarioInput(app.opener, document)).toBe(true)
     work()
     app.playback.seekTime(pauses.at(-1).at)
     work()

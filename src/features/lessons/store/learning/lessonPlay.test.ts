@@ -178,7 +178,7 @@ it.each(['workspace', 'link'])(
 it('plays a document with a built-in scenario, saves no progress for a copy, and ends with another run', async () => {
   const { app } = await opened(SAYING_NO)
   expect(await withScenarioLoaded({ ...lessonOf({}), scenario: 'nope' })).toBeNull()
-  expect(beginLesson(app, await withScenarioLoaded({ ...lessonOf({}), scenario: 'first-app' }))).toEqual([])
+  expect(beginLesson(app, await withScenarioLoaded({ ...lessonOf({}), scenario: 'first-app' }))).toBe(true)
   expect(app.panels.getState().lesson?.scenario).toBe(FIRST_APP)
   beginLesson(app, await withScenarioLoaded({ ...SAYING_NO, title: 'Mine' }))
   expect([app.panels.getState().lesson?.title, learnerProgressStore(app).getState().current]).toEqual(['Mine', null])

@@ -19,7 +19,7 @@ const ACTIONS = [
 async function open(keys = {}) {
   const page = await renderInApp(<Editor about={null} />)
   await act(async () => {
-    expect(openScenarioInput(page.app.opener, { ...PLAYGROUND, untilMs: 20_000, ...keys })).toEqual([])
+    expect(openScenarioInput(page.app.opener, { ...PLAYGROUND, untilMs: 20_000, ...keys })).toBe(true)
     page.work()
   })
   /** Closing the editor runs what is pending. */

@@ -77,13 +77,12 @@ const NOTICES_WITH_DCOS_BUTTON: ReadonlySet<string> = new Set(['notice.import.su
 /** Opens a standard DC/OS cluster and submits the apps one after the other. */
 function openInDcos(page: App, words: Words, files: readonly ReadFile[], notes?: Notes): void {
   // Apps are validated against the open cluster, so it is opened empty first, and then again with the valid apps.
-  const issues = openScenarioInput(page.opener, DCOS_CLUSTER)
-  if (issues.length > 0) return
+  openScenarioInput(page.opener, DCOS_CLUSTER)
   const submissions = prepareSubmissions(page.store.getState(), 'marathon', files, notes)
   const submits = submissions.accepted.map(({ request }) => request)
   const hasWork = submits.length + submissions.processes.length > 0
   const cluster = files.some(needsMarathon) ? withSubmits(DCOS_CLUSTER, submits) : BCS_CLUSTER
-  if (hasWork) openScenarioInput(page.opener, withProcesses(cluster, submissions.processes))
+  if (hasWork && !openScenarioInput(page.opener, withProcesses(cluster, submissions.processes))) return
   markImported(page.opener.writer)
   page.intents.setPlaying(hasWork)
   // Notices that offer to open a DC/OS cluster are now out of date.

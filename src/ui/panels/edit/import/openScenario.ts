@@ -14,11 +14,10 @@ import { waitForRecords } from '#store/session/waitForRecords.ts'
 
 /** Opens the scenario of a file, and reports it or its errors. Returns whether it is valid. */
 export function openDocument(app: App, words: Words, name: string, source: string | ScenarioDocument): boolean {
-  const errors = openScenarioInput(app.opener, source)
-  if (errors.length > 0) {
-    app.intents.notify({ key: 'notice.import.errors', params: { name }, tone: 'error', details: errors })
-    return false
-  }
+  const isOpened = openScenarioInput(app.opener, source, (details) =>
+    app.intents.notify({ key: 'notice.import.errors', params: { name }, tone: 'error', details }),
+  )
+  if (!isOpened) return false
   markImported(app.opener.writer)
   const { document } = currentBranch(app.store.getState())
   const title = titleOf(document, app.store.getState().lang) || name

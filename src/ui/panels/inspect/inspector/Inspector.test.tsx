@@ -33,7 +33,7 @@ async function renderSelected(panel, message: string, changes: object) {
   const OnceSelected = () => (useSession(({ selection }) => selection) ? panel : null)
   const { app, work, branch } = await renderInApp(<OnceSelected />)
   await act(async () => {
-    expect(openScenarioInput(app.opener, { ...branch().document, ...changes })).toEqual([])
+    expect(openScenarioInput(app.opener, { ...branch().document, ...changes })).toBe(true)
     work()
     const { trace } = branch()
     app.playback.jumpToRecord(trace.count - 1)
