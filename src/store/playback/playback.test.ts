@@ -106,6 +106,23 @@ describe('a followed live run', () => {
     expect(await played(60, { reducedMotion: true })).toBeGreaterThan(10 * usual)
   })
 
+  it('reaches a present that lies beyond what is simulated ahead', async () => {
+    const { app, work } = playingApp()
+    const { store, intents } = app
+    const idle = { version: 1, agents: [{ id: 'node', resources: 'cpus:4;mem:4096' }], untilMs: 200_000 }
+    intents.openDocument({ ...idle, frameworks: [] }, { name: '', base: null })
+    work()
+    const { workspace, current } = store.getState()
+    liveStore.setState({ shownIn: { workspace, branch: current }, followsPresent: true })
+    onTestFinished(() => liveStore.setState({ shownIn: null, followsPresent: false }))
+    intents.setPlaying(true)
+    for (let second = 0; second < 20; second += 1) {
+      await vi.advanceTimersByTimeAsync(1000)
+      work()
+    }
+    expect(store.getState().cursor.at).toBe(200_000)
+  })
+
   it('plays at the chosen speed if its messages can be watched', async () => {
     expect(await played(1, { untilMs: 14_000 })).toBe(await played(1, { untilMs: 14_000, follows: false }))
   })
