@@ -376,23 +376,23 @@ test('Edit and Roll back replace the definition in the live cluster', async ({ p
   try {
     const mesoscope = new Mesoscope(page)
     const stored = async () => (await server.get('v2/apps/web')).app
-    const choose = async (name: string | RegExp) => {
+    const choose = async (name: string, nextVersion: number) => {
       await expect.poll(() => server.get('v2/deployments')).toEqual([])
       await expect(async () => {
         await page.keyboard.press('Escape')
         await page.locator('[data-app="/web"] [aria-haspopup=menu]').click()
-        // The page learns of the deployment's end a moment after the server.
-        await expect(mesoscope.menuItem(/^Upgrade/)).toBeVisible({ timeout: 1000 })
+        // The page plays behind the server. This entry shows that it has reached the end of the last deployment.
+        await expect(mesoscope.menuItem(`Upgrade to version ${nextVersion}`)).toBeVisible({ timeout: 1000 })
         await mesoscope.menuItem(name).click({ timeout: 1000 })
       }).toPass()
     }
     await Promise.all([page.waitForResponse('**/live/events'), page.goto(`${server.url}#/s/playground`)])
     await server.post('v2/apps', { id: '/web', container: { type: 'DOCKER', docker: { image: 'nginx' } } })
-    await choose('Edit…')
+    await choose('Edit…', 2)
     await mesoscope.dialog.getByLabel('Command', { exact: true }).fill('./serve')
     await mesoscope.dialog.getByRole('button', { name: 'Update app' }).click()
     await expect.poll(stored).toMatchObject({ cmd: './serve' })
-    await choose('Roll back /web')
+    await choose('Roll back /web', 3)
     await expect.poll(stored).not.toHaveProperty('cmd')
   } finally {
     await server.stop()
