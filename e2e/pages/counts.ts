@@ -1,6 +1,7 @@
 /** Compares the numbers on the screen with the history of the same run, which the test simulates for itself. */
 import { BUILT_IN } from '#content/scenarios/index.ts'
 import { historyOf } from '#derive/history/history.ts'
+import { isAlive } from '#derive/history/instances.ts'
 import { serviceAt } from '#derive/history/service.ts'
 import { hasDied, stepAt, workloadsUntil } from '#derive/history/steps.ts'
 import type { History, Workload } from '#derive/history/types.ts'
@@ -62,7 +63,13 @@ function shownRecords({ state, selection, clock }: Screen, trace: TraceStore): n
 function disagreementsAt({ apps, executors, solid }: Screen, history: History, record: number): string[] {
   const workloads = workloadsUntil(history, record)
   const steps = history.tasks.flatMap((task) => stepAt(task.steps, record) ?? [])
-  const serving = steps.filter((step) => step.state === 'running' && !hasDied(step)).length
+  const served = history.tasks.filter((task) => {
+    const step = stepAt(task.steps, record)
+    return step?.state === 'running' && !hasDied(step)
+  })
+  const serving = served.length
+  // The steps show a process's exit only once its status update has arrived, or is held up.
+  const running = served.filter((task) => isAlive(task, record)).length
   const alive = steps.filter((step) => !hasDied(step)).length
   const found: string[] = []
   for (const [id, text] of apps) {
@@ -74,8 +81,8 @@ function disagreementsAt({ apps, executors, solid }: Screen, history: History, r
   if (solid !== null && solid !== serving) found.push(`cluster: ${solid} solid blocks, but ${serving} tasks serve`)
   for (const text of executors) {
     // A process that runs may not have passed its checks yet, or the master may not have heard of it.
-    const shown = Number(/\d+/.exec(text)?.[0] ?? serving)
-    if (shown < serving || shown > alive) found.push(`lane head: “${text}”, but ${serving} serve and ${alive} live`)
+    const shown = Number(/\d+/.exec(text)?.[0] ?? running)
+    if (shown < running || shown > alive) found.push(`lane head: “${text}”, but ${running} serve and ${alive} live`)
   }
   return found
 }

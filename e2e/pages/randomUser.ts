@@ -9,7 +9,7 @@ import { settled } from './settled.ts'
 const CONTROLS = ':is(button, [role=tab], [role=radio], input[type=radio]):not(:disabled, [aria-disabled=true])'
 /** Controls that leave the lab, its language or its playback bar, open a window or a file, or start a long search. */
 const AVOIDED =
-  /^(中文|Present|Print|Download|Save|Copy|Open a file|Choose|Learn|Mesoscope|Find me|Delete all|Erase)|story/i
+  /^(中文|Present|Preview|Print|Download|Save|Copy|Open a file|Choose|Learn|Mesoscope|Find me|Delete all|Erase)|story/i
 /** Clicks in one step: a button, then the entries of the menus and dialogs that it opens. */
 const MAX_CLICKS = 4
 
@@ -141,6 +141,7 @@ export class RandomUser {
       '[data-covered-view]',
       '[data-lesson-editor]',
       '[data-compare]',
+      '[data-flow]', // It has the hosts in its drawing, in place of the cluster's panel.
     ]
     const [open, place] = await page.evaluate((selectors) => {
       const box = document.querySelector('[data-drawing]')?.getBoundingClientRect()
