@@ -116,7 +116,7 @@ function queuedIn(now: TraceMoment, framework: string) {
     .filter(({ count }) => count > 0)
 }
 
-function Purpose({ lane, now }: HeadProps): ReactNode {
+function Purpose({ lane, now, isNarrow }: HeadProps & { readonly isNarrow: boolean }): ReactNode {
   const { t, number } = useWords('flow')
   const colorOf = useOwnerColor()
   const queued = lane.kind === 'scheduler' ? queuedIn(now, lane.id).slice(-MAX_QUEUED) : []
@@ -125,11 +125,14 @@ function Purpose({ lane, now }: HeadProps): ReactNode {
   )
   const purpose = lane.kind === 'client' || lane.kind === 'master' ? lane.kind : isBatch ? 'jobs' : 'apps'
   if (queued.length === 0) return <span className={styles.purpose}>{t(`does.${purpose}`)}</span>
-  // Each of several entries has one line, which is too short for a count.
-  const hasRoom = queued.length === 1
+  // Each of several entries has one line, which is too short for a count, and on a phone for more than the name.
+  const textOf = (name: string, count: number): string => {
+    if (queued.length > 1) return isNarrow ? name : t('queued', { name })
+    return t('queued', { name: count > 1 ? `${name} × ${number(count)}` : name })
+  }
   return queued.map(({ name, count, app }, index) => (
     <b key={index} className={styles.queued} style={{ color: colorOf({ framework: lane.id, app }) }}>
-      {t('queued', { name: hasRoom && count > 1 ? `${name} × ${number(count)}` : name })}
+      {textOf(name, count)}
     </b>
   ))
 }
@@ -154,7 +157,7 @@ export function Heads({ lanes }: { readonly lanes: Lanes }): ReactNode {
       >
         {lanes.fixed.map((lane) => (
           <Head key={lane.id} lane={lane} now={now}>
-            <Purpose lane={lane} now={now} />
+            <Purpose lane={lane} now={now} isNarrow={lanes.isNarrow} />
           </Head>
         ))}
       </ul>

@@ -16,16 +16,19 @@ import { arrowY, leftOf, type Scene } from './scene.ts'
 interface Tag {
   readonly host: string
   readonly look: 'offer' | 'accepted' | 'refused' | 'unneeded' | 'download'
-  /** The first of two lines is the heading. A minor offer has no text. */
+  /** The first of several lines is the heading. A minor offer has no text. */
   readonly lines: readonly string[]
   /** Of a download, from 0 to 1. */
   readonly progress?: number
 }
 
-/** A narrower host has no room for an app's name and a reason. */
-const MIN_FULL_PX = 80
+/** A narrower host gets a short reason, on two lines. */
+const MIN_FULL_PX = 82
 const LINE_PX = 14
 const PADDING_PX = 3
+const SIDE_PADDING_PX = 2
+/** Three lines move closer together, so that they fit their row. */
+const TIGHT = { linePx: 13, paddingPx: 1 }
 const MAX_HATCHED_PX = 28
 const MINOR_OFFER = { width: 22, height: 8 }
 
@@ -34,7 +37,7 @@ function offerTags({ offers, isMinor }: FlowRow, { words }: Scene, width: number
   return [...group(offers, ({ agent }) => agent)].map(([host, own]) => {
     const { cpus, mem } = sumAmounts(own.map(({ resources }) => parseAmounts(resources)))
     const full = words.series([phrases.amount('cpus', cpus), phrases.amount('mem', mem)])
-    const text = textWidth(full) <= width ? full : phrases.amount('cpus', cpus)
+    const text = textWidth(full) <= width ? full : words.with('flow').t('tag.cpus', { count: cpus })
     return { host, look: 'offer', lines: isMinor ? [] : [text] }
   })
 }
@@ -44,11 +47,10 @@ function verdictTag(row: FlowRow, verdict: Verdict, { sheet, words }: Scene, wid
   const { subject, reason } = verdictText(sheet.run, words, row, verdict, isShort)
   const look = verdict.isAccepted ? 'accepted' : subject ? 'refused' : 'unneeded'
   const fitting = textWidth(reason) <= width ? reason : verdictText(sheet.run, words, row, verdict, true).reason
-  if (subject && !isShort)
-    return { host: verdict.agent, look, lines: [`${verdict.isAccepted ? '✓' : '✕'} ${subject}`, fitting] }
   if (!subject) return { host: verdict.agent, look, lines: [fitting] }
-  const [first = '', ...rest] = wrap(reason, width, textWidth)
-  return { host: verdict.agent, look, lines: [first.trim(), rest.join('').trim()].filter(Boolean) }
+  const [first = '', ...rest] = isShort ? wrap(reason, width, textWidth) : [fitting]
+  const heading = `${verdict.isAccepted ? '✓' : '✕'} ${subject}`
+  return { host: verdict.agent, look, lines: [heading, first.trim(), rest.join('').trim()].filter(Boolean) }
 }
 
 function downloadTags(row: FlowRow, { sheet, words, known }: Scene, width: number): readonly Tag[] {
@@ -92,7 +94,8 @@ function drawTag(element: SVGGElement, { host, look, lines, progress }: Tag, row
   const lane = scene.lanes.byId.get(host) as Lane
   const hasText = lines.length > 0
   const width = hasText ? lane.width : MINOR_OFFER.width
-  const height = hasText ? lines.length * LINE_PX + 2 * PADDING_PX : MINOR_OFFER.height
+  const { linePx, paddingPx } = lines.length > 2 ? TIGHT : { linePx: LINE_PX, paddingPx: PADDING_PX }
+  const height = hasText ? lines.length * linePx + 2 * paddingPx : MINOR_OFFER.height
   const y = hasText ? row.height / 2 + 1 : arrowY(row) - row.top - 2
   const tag = select(element)
     .attr('data-tag', look)
@@ -117,13 +120,16 @@ function drawTag(element: SVGGElement, { host, look, lines, progress }: Tag, row
     tag
       .append('text')
       .attr('x', width / 2 + (look === 'offer' ? hatchedPx / 4 : 0))
-      .attr('y', (index - (lines.length - 1) / 2) * LINE_PX + 4)
-      .attr('data-heading', (index === 0 && lines.length > 1 && lane.width >= MIN_FULL_PX + 2 * PADDING_PX) || null)
-      .text(truncate(line, width - 4))
+      .attr('y', (index - (lines.length - 1) / 2) * linePx + 4)
+      .attr(
+        'data-heading',
+        (index === 0 && lines.length > 1 && lane.width >= MIN_FULL_PX + 2 * SIDE_PADDING_PX) || null,
+      )
+      .text(truncate(line, width - 2 * SIDE_PADDING_PX))
 }
 
 export function drawTags(element: SVGGElement, row: FlowRow, scene: Scene): void {
-  const width = (scene.lanes.hosts[0]?.width ?? 0) - 2 * PADDING_PX
+  const width = (scene.lanes.hosts[0]?.width ?? 0) - 2 * SIDE_PADDING_PX
   select(element)
     .selectAll<SVGGElement, Tag>('g')
     .data(tagsOf(row, scene, width).filter(({ host }) => scene.lanes.byId.has(host)))

@@ -36,6 +36,7 @@ export default {
   'tell.repeat': 'A host is offered again when the decline filter expires, or when more resources become free there.',
   'label.restarted': '{who} starts again',
   'tell.restarted': 'Its supervisor has started a new process, which subscribes as soon as a master is the leader.',
+  'tag.cpus': { one: '1 CPU', other: '{count} CPUs' },
   'tag.pull': 'pulls image',
   'tag.fetch': 'fetches files',
   'tag.progress': '{doing}: {percent}',

@@ -35,6 +35,7 @@ export default {
   'tell.repeat': '拒绝过滤器到期，或主机上空出更多资源时，管理节点会再次发出该主机的邀约。',
   'label.restarted': '{who} 重新启动',
   'tell.restarted': '它的监管程序启动了一个新进程。一旦有管理节点成为领导者，该进程就会订阅。',
+  'tag.cpus': '{count} CPU',
   'tag.pull': '拉取镜像',
   'tag.fetch': '下载文件',
   'tag.progress': '{doing}：{percent}',
