@@ -155,7 +155,7 @@ it('says that an added agent is in a new rack, without its made-up name', () => 
 it('lists a fix last that leaves instances missing, and says so', () => {
   const { kinds, text } = answerAt(30, [web({ cpus: 5, instances: 13 })])
   expect(kinds).toEqual(['addAgent', 'ask'])
-  expect(text).toContain('10 instances are still missing')
+  expect(text).toContain('it leaves 10 instances missing')
 })
 
 describe('the forecast', () => {

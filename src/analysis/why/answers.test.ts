@@ -81,7 +81,7 @@ describe('an answer', () => {
     const { en, fixes } = answer(read('equal-fixes'), 40, WEB, ONLY_FIXES)
     expect(en.split('\n').slice(-2)).toEqual([
       '- Restart agent-2: if done now, 3 of 3 are serving at 44.1 s; 1 instance stays cut off',
-      '- Repair the link between master and agent-1: if done now, 2 of 3 are serving at 40 s; 1 instance is still missing',
+      '- Repair the link between master and agent-1: if done now, 2 of 3 are serving at 40 s; it leaves 1 instance missing',
     ])
     expect(fixes[0]).toMatchObject({ observed: { running: 2, serving: 3 }, price: { missing: 1, cutOff: 1 } })
   })

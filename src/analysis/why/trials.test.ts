@@ -43,7 +43,7 @@ describe('a forecast', () => {
     expect(en).toContain('If you do nothing, 2 of 3 new instances are healthy at 101.5 s.')
     expect(en).toContain('Restart agent-3: if done now, the 3 new instances are healthy at 99.5 s')
     expect(en).toContain(
-      'healthy at 68.9 s; /web goes down at 66 s for 2.8 s, is degraded for 199 s starting at 46 s, and has 2 of 3 instances at 245 s; 1 instance is still missing',
+      'healthy at 68.9 s; /web goes down at 66 s for 2.8 s, is degraded for 199 s starting at 46 s, and has 2 of 3 instances at 245 s; it leaves 1 instance missing',
     )
   })
 })
