@@ -6,6 +6,7 @@ import { declineReasonFinder } from '../declineReason.ts'
 import { historyOf } from '../history/history.ts'
 import { taskStatusAt } from '../history/records.ts'
 import { isApp, stepsUntil, workloadOwner, workloadsUntil } from '../history/steps.ts'
+import { findFrameworkTask, findTaskOnAgent } from '../history/taskLookup.ts'
 import type { Task } from '../history/types.ts'
 import { hadDiedWhileUnreachable } from '../history/instances.ts'
 import { cargoOf, frameworkOf } from '../records/cargo.ts'
@@ -111,7 +112,11 @@ function taskPart(run: RunIndex, part: RowPart, arrow: FlowArrow): RowPart | nul
   const { kind, record } = part
   const history = historyOf(run)
   const ids = [...new Set(textsIn(run.trace, record, 'taskId'))]
-  const task = history.tasksWithId(ids[0] ?? '', record).at(-1)
+  const [id = ''] = ids
+  const task =
+    part.framework === null
+      ? findTaskOnAgent({ history, trace: run.trace }, record, arrow.to === 'master' ? arrow.from : arrow.to, id)
+      : findFrameworkTask(history, record, part.framework, id)
   if (!task) return null
   const state = kind === 'status' ? (reportedState(run.trace, record) ?? '') : ''
   if (UNDRAWN_STATES.has(state)) return null
@@ -155,8 +160,11 @@ function answerPart(run: RunIndex, part: RowPart, framework: string): RowPart {
   const lanes = answeredOffers(run, record).map(({ agent }) => agent)
   if (kind === 'decline') return { ...part, lanes, verdicts: declineVerdicts(run, record, framework) }
   const launched = historyOf(run).launchedBy(record)
-  const owner = ownerOfMessage(run, record) ?? (launched[0] ? workloadOwner(launched[0].workload) : part.owner)
-  return { ...part, key: owner ? ownerKey(owner) : framework, owner, lanes, tasks: launched.map(({ id }) => id) }
+  const [workload, ...others] = new Set(launched.map((task) => task.workload))
+  // An ACCEPT that only reserves resources launches nothing, but may name an app.
+  const named = workload ? workloadOwner(workload) : ownerOfMessage(run, record)
+  const owner = { framework, app: others.length === 0 ? (named?.app ?? null) : null }
+  return { ...part, key: ownerKey(owner), owner, lanes, tasks: launched.map(({ id }) => id) }
 }
 
 /** Null if the message adds nothing. Its outcome must be in the trace, unless it is late. */

@@ -8,10 +8,11 @@ import { momentOfRecord } from '../trace/moment.ts'
 import { DEFAULT_VIEW } from '../view.ts'
 import { historyOf } from '../history/history.ts'
 import { serviceAt } from '../history/service.ts'
+import { taskBarsOf } from './bars.ts'
 import { endsOfOpenTrouble, explainFlowRow, outcomeOfAction, referenceInOverview, resultOfAction } from './explain.ts'
 import { narratedRows } from './narration.ts'
 import { flowSheetOf } from './sheet.ts'
-import { rowLabel, verdictText } from './texts.ts'
+import { rowLabel, stateOfRow, tasksOfRow, verdictText } from './texts.ts'
 
 const WORDS = makeWords('en', en)
 const SPREAD = { instances: 3, constraints: [['hostname', 'UNIQUE']] }
@@ -70,6 +71,34 @@ describe('the rows of Flow', () => {
     const later = rows.filter(({ fromMs, kind }) => fromMs > 19_000 && kind !== 'revive')
     expect(later.map(labelOf)).toEqual(['offered and declined 2 more times'])
     expect(later[0].verdicts).toHaveLength(3)
+  })
+
+  it('keep the tasks of two frameworks apart, if they have the same id', () => {
+    const batch = (id, startAtMs, runMs) => ({
+      id,
+      kind: 'batch',
+      startAtMs,
+      tasks: [{ id: 'job', cpus: 3, mem: 64, runMs }],
+    })
+    const { sheet, run, rows } = flowOf([], { frameworks: [batch('early', 0, 20_000), batch('late', 8000, 30_000)] })
+    const hostOf = Object.fromEntries(taskBarsOf(run).map(({ task }) => [task.framework, task.agent]))
+    expect(hostOf.early).not.toBe(hostOf.late)
+    const drawn = rows
+      .filter(({ tasks }) => tasks.length > 0)
+      .map((row) => [
+        stateOfRow(row) || row.kind,
+        row.owner.framework,
+        ...row.lanes,
+        tasksOfRow(sheet.run, row)[0].agent,
+      ])
+    const row = (kind, framework) => [kind, framework, hostOf[framework], hostOf[framework]]
+    const start = (framework) => ['accept', 'launch', 'TASK_RUNNING'].map((kind) => row(kind, framework))
+    expect(drawn).toEqual([
+      ...start('early'),
+      ...start('late'),
+      row('TASK_FINISHED', 'early'),
+      row('TASK_FINISHED', 'late'),
+    ])
   })
 
   it('count the missed pings, and say that a restarted host’s tasks had died', () => {

@@ -70,11 +70,11 @@ function join(run: RunIndex, row: FlowRow, part: RowPart): void {
   row.verdicts.push(...(part.kind === 'accept' ? acceptVerdicts(run, part.record, isFirst) : (part.verdicts ?? [])))
 }
 
-function isResent(rows: readonly FlowRow[], { kind, key, arrow }: RowPart): boolean {
+function isResent(rows: readonly FlowRow[], { kind, key, framework, arrow }: RowPart): boolean {
   if (kind !== 'status') return false
   const sent = rows
     .slice(-RESEND_SEARCH_ROWS)
-    .findLast((row) => row.kind === kind && row.tasks.includes(arrow?.task ?? ''))
+    .findLast((row) => row.kind === kind && row.framework === framework && row.tasks.includes(arrow?.task ?? ''))
   const isSameHop = ({ task, to, isLost }: FlowRow['arrows'][number]): boolean =>
     task === arrow?.task && to === arrow.to && isLost === arrow.isLost
   return sent?.key === key && sent.arrows.some(isSameHop)

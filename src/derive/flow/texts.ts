@@ -2,6 +2,7 @@
 import type { Words } from '#content/locales/words.ts'
 import { historyOf } from '../history/history.ts'
 import { countStepsUntil } from '../history/steps.ts'
+import { findFrameworkTask } from '../history/taskLookup.ts'
 import type { Task } from '../history/types.ts'
 import type { MomentWords } from '../moment/moment.ts'
 import type { RunIndex } from '../records/runIndex.ts'
@@ -10,9 +11,9 @@ import { Phrases } from '../text/phrases.ts'
 import { LATE_MS } from './messages.ts'
 import type { FlowRow, Verdict } from './types.ts'
 
-export function tasksWithIds(run: RunIndex, ids: readonly string[], ordinal: number): readonly Task[] {
+export function tasksOfRow(run: RunIndex, row: FlowRow, ids: readonly string[] = row.tasks): readonly Task[] {
   const history = historyOf(run)
-  return ids.map((id) => history.tasksWithId(id, ordinal).at(-1)).filter((task) => task !== undefined)
+  return ids.flatMap((id) => findFrameworkTask(history, row.last, row.framework ?? '', id) ?? [])
 }
 
 /** The task state of a status row, such as `TASK_RUNNING`, or `hadDied`. */
@@ -27,7 +28,7 @@ export function isTroubleRow(row: FlowRow): boolean {
 
 /** The values for the placeholders of the Overview's texts about a row. */
 export function textParamsOf(run: RunIndex, phrases: Phrases, row: FlowRow) {
-  const tasks = tasksWithIds(run, row.tasks, row.last)
+  const tasks = tasksOfRow(run, row)
   const isAboutFramework = /^(?:subscribe|framework|abdicates|restarted)/.test(row.kind)
   const scheduler = phrases.framework(row.framework ?? '')
   const components = phrases.namesOrCount(row.lanes, isAboutFramework ? 'frameworks' : 'agents')
@@ -73,7 +74,7 @@ function acceptText(words: Words, { reason }: Verdict & { readonly isAccepted: t
 /** `subject`: the app or job that the verdict is about; empty if there is none. */
 export function verdictText(run: RunIndex, words: Words, row: FlowRow, verdict: Verdict, isShort = false) {
   if (verdict.isAccepted) {
-    const subject = new Phrases(words).tasks(tasksWithIds(run, verdict.tasks, row.last))
+    const subject = new Phrases(words).tasks(tasksOfRow(run, row, verdict.tasks))
     return { subject, reason: acceptText(words, verdict, isShort) }
   }
   const subject = verdict.reason && verdict.reason.kind !== 'idle' ? verdict.reason.subject : ''

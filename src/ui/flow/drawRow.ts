@@ -1,5 +1,6 @@
 /** Draws one row of Flow: its arrows, its label and its tags. A row without arrows is a note on a lane. */
 import { clamp } from '#base/clamp.ts'
+import type { TaskBar } from '#derive/flow/bars.ts'
 import { hasTags } from '#derive/flow/sheet.ts'
 import { isTroubleRow } from '#derive/flow/texts.ts'
 import type { FlowArrow, FlowRow } from '#derive/flow/types.ts'
@@ -26,16 +27,17 @@ const LABEL_LINE_PX = 15
 const NOTE_PX = { height: 22, padding: 9 }
 
 /** An arrow about a task ends at the task's bar. */
-function endX(scene: Scene, lane: string, { task }: FlowArrow): number {
+function endX(scene: Scene, lane: string, arrow: FlowArrow, framework: string | null): number {
   const host = scene.lanes.byId.get(lane)
-  const range =
-    host?.kind === 'agent' && scene.bars.findLast((bar) => bar.task.id === task && bar.task.agent === lane)?.ranges[0]
+  const isOfArrow = ({ task }: TaskBar): boolean =>
+    task.id === arrow.task && task.agent === lane && task.framework === framework
+  const range = host?.kind === 'agent' && scene.bars.findLast(isOfArrow)?.ranges[0]
   if (!host || !range) return lifelineX(scene, lane)
   const { x, width } = placeCpus(scene.lanes, host, range)
   return visibleX(scene, host, x + width / 2)
 }
 
-function placeArrows({ arrows, kind }: FlowRow, scene: Scene): readonly PlacedArrow[] {
+function placeArrows({ arrows, kind, framework }: FlowRow, scene: Scene): readonly PlacedArrow[] {
   const hopOf = ({ from }: FlowArrow, depth = 0): number => {
     const before = arrows.find(({ to }) => to === from)
     return before && depth < 3 ? 1 + hopOf(before, depth + 1) : 0
@@ -43,8 +45,8 @@ function placeArrows({ arrows, kind }: FlowRow, scene: Scene): readonly PlacedAr
   const placed = arrows
     .filter(({ to }) => scene.lanes.byId.has(to))
     .map((arrow, index) => ({
-      x1: endX(scene, arrow.from, arrow),
-      x2: endX(scene, arrow.to, arrow),
+      x1: endX(scene, arrow.from, arrow, framework),
+      x2: endX(scene, arrow.to, arrow, framework),
       isLost: arrow.isLost,
       hop: kind === 'repeat' ? index : hopOf(arrow),
     }))

@@ -1,7 +1,7 @@
 /** Draws the tags of a row: on each host an opaque card with its offer, the scheduler's verdict, or a download. */
 import { clamp } from '#base/clamp.ts'
 import { hasTags } from '#derive/flow/sheet.ts'
-import { tasksWithIds, verdictText } from '#derive/flow/texts.ts'
+import { tasksOfRow, verdictText } from '#derive/flow/texts.ts'
 import type { FlowRow, Verdict } from '#derive/flow/types.ts'
 import { parseAmounts, sumAmounts } from '#derive/cluster/amounts.ts'
 import { spanOfDownload } from '#derive/history/downloads.ts'
@@ -56,7 +56,7 @@ function verdictTag(row: FlowRow, verdict: Verdict, { sheet, words }: Scene, wid
 function downloadTags(row: FlowRow, { sheet, words, known }: Scene, width: number): readonly Tag[] {
   const { t } = words.with('flow')
   const history = historyOf(sheet.run)
-  const tasksByHost = group(tasksWithIds(sheet.run, row.tasks, row.last), ({ agent }) => agent)
+  const tasksByHost = group(tasksOfRow(sheet.run, row), ({ agent }) => agent)
   return [...tasksByHost].flatMap(([host, [task]]) => {
     const wait = task && history.downloadWaitsOf(task).find(({ start }) => row.records.includes(start.ordinal))
     if (!wait) return []

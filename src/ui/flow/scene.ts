@@ -53,7 +53,10 @@ export function visibleX(scene: Scene, lane: Lane, offset: number): number {
 /** The row of the launch that begins a bar, if it has one. */
 function launchRowOf({ rows }: FlowSheet, before: number, { task }: TaskBar): FlowRow | undefined {
   const candidates = rows.slice(Math.max(0, before - LAUNCH_SEARCH_ROWS), before + LAUNCH_SEARCH_ROWS)
-  return candidates.find((row) => row.kind === 'launch' && row.last > task.acceptOrdinal && row.tasks.includes(task.id))
+  return candidates.find(
+    ({ kind, framework, last, tasks }) =>
+      kind === 'launch' && framework === task.framework && last > task.acceptOrdinal && tasks.includes(task.id),
+  )
 }
 
 /** A bar begins at the arrow of its launch. */

@@ -15,6 +15,7 @@
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Operation } from '#model/messages/objects.ts'
 import { appOfId } from '#model/taskOwner.ts'
+import { findTaskOnAgent } from '../../history/taskLookup.ts'
 import { stateChangeAt } from '../../history/records.ts'
 import { unplacedCountAt } from '../facts.ts'
 import { LAUNCH_STEP } from '../../trace/launchStep.ts'
@@ -22,7 +23,7 @@ import { beginNextChapter } from './chapters.ts'
 import type { OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
 import { addLaunchEvent, type TaskEvent } from './taskEvents.ts'
-import { findTaskOnAgent, tasksOfExecutorMachine } from './tasks.ts'
+import { tasksOfExecutorMachine } from './tasks.ts'
 import type { ChapterLog, NewEvent, WorkloadLog } from './types.ts'
 
 type Accept = MessageBodies['ACCEPT']

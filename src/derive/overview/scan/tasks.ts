@@ -1,28 +1,15 @@
 /**
- * Finds the tasks that a trace record is about. A task id alone is not enough: two frameworks may use the same id, and
- * one framework may use it again. `ordinal` is the record's index; tasks launched after it are never returned.
+ * Finds the tasks that a trace record is about. `ordinal` is the record's index; later tasks are never returned.
  * `trace.bodyString` reads a field of the record's message.
  */
 import { agentOf } from '#model/roles.ts'
+import { findFrameworkTask, findTaskOnAgent } from '../../history/taskLookup.ts'
 import type { Task } from '../../history/types.ts'
 import { hasEnded } from '../facts.ts'
 import type { Scan } from './scan.ts'
 
 /** The driver of an executor is addressed as `execdriver:EXECUTOR@AGENT`. */
 const EXECUTOR_DRIVER = 'execdriver:'
-
-export function findFrameworkTask({ history }: Scan, ordinal: number, framework: string, id: string): Task | undefined {
-  return history.tasksWithId(id, ordinal).findLast((task) => task.framework === framework)
-}
-
-/** The task that a message to or from an agent is about. */
-export function findTaskOnAgent(scan: Scan, ordinal: number, agent: string, id: string): Task | undefined {
-  const withId = scan.history.tasksWithId(id, ordinal)
-  if (withId.length <= 1) return withId[0]
-  const frameworkId = scan.trace.bodyString(ordinal, 'frameworkId') // Mesos' id; `task.framework` is the scenario's.
-  const onAgent = withId.filter((task) => task.agent === agent)
-  return onAgent.findLast((task) => task.frameworkId === frameworkId) ?? onAgent.at(-1)
-}
 
 /** The tasks that have not ended, of the executor `EXECUTOR@AGENT`. */
 export function tasksOfExecutor(scan: Scan, ordinal: number, address: string): readonly Task[] {
@@ -46,7 +33,7 @@ export function addressedTasks(scan: Scan, ordinal: number): readonly Task[] {
   if (taskId !== undefined) {
     const task =
       receiver === 'master'
-        ? findFrameworkTask(scan, ordinal, scan.sendingFramework(ordinal), taskId)
+        ? findFrameworkTask(scan.history, ordinal, scan.sendingFramework(ordinal), taskId)
         : findTaskOnAgent(scan, ordinal, agentOf(receiver) ?? receiver, taskId)
     return task ? [task] : []
   }
