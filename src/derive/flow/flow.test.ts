@@ -82,7 +82,11 @@ describe.each(Object.keys(GENERATORS))('Flow in a %s run', (kind) => {
       for (const bar of bars) {
         const { task, ranges, from } = bar
         const launch = records.find(
-          (one) => isLaunch(one) && one.i > task.acceptOrdinal && launchedIds(one).includes(task.id),
+          (one) =>
+            isLaunch(one) &&
+            one.i > task.acceptOrdinal &&
+            one.body.frameworkId === task.frameworkId &&
+            launchedIds(one).includes(task.id),
         )
         if (launch && task.acceptOrdinal >= 0 && launch.at - records[from].at < 10) expect(task.agent).toBe(launch.to)
         const { cpus } = hosts.find(({ id }) => id === task.agent)

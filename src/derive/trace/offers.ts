@@ -5,6 +5,8 @@
  *     offer/O0    1 (11 s)   0 (11 s)   1 (60 s)   0 (60 s)
  *                 first-O0              second-O0
  *
+ * An inverse offer takes a number too, but has no series, so a master's numbers may have gaps.
+ *
  * Only this file reads these series by name or by point.
  */
 import { pushTo } from '#base/collections.ts'
@@ -23,6 +25,8 @@ interface Term {
   toOrdinal: number
   /** The number of offers that earlier masters have made. */
   readonly earlierOffers: number
+  /** Begins with the series of this master's offers, in the order of their creation. */
+  series: readonly Series[]
 }
 
 const keyOf = ({ name }: Series): string => name.slice(name.indexOf('/') + 1)
@@ -98,35 +102,65 @@ function creationIn(trace: TraceStore, series: Series, { fromOrdinal, toOrdinal 
   return (series.ordinals[index] ?? Infinity) < toOrdinal ? index : -1
 }
 
-/** A master's offers are in the first series of the topic, in the order of their creation. */
 function countInTerm(trace: TraceStore, term: Term, ordinal: number): number {
-  const all = seriesIndex(trace).withTopic('offer')
-  return partitionPoint(0, all.length, (n) => {
-    const series = all[n] as Series
+  return partitionPoint(0, term.series.length, (n) => {
+    const series = term.series[n] as Series
     const index = creationIn(trace, series, term)
     return index >= 0 && (series.ordinals[index] as number) <= ordinal
   })
 }
 
-/** Each master's first offer is in the first series. */
-const termsOf = memoizePerTrace((trace) => {
-  const terms: Term[] = []
-  let pointsRead = 0
-  function grow(): void {
-    const [series] = seriesIndex(trace).withTopic('offer')
-    for (; series && pointsRead < series.values.length; pointsRead += 1) {
-      if (series.values[pointsRead] !== 1) continue
-      const fromOrdinal = series.ordinals[pointsRead] as number
-      const previous = terms.at(-1)
-      if (previous) previous.toOrdinal = fromOrdinal
-      const sent = messageAfter(trace, fromOrdinal)
-      const id = (sent !== null && trace.bodyString(sent, 'id')) || ''
-      const earlierOffers = previous ? previous.earlierOffers + countInTerm(trace, previous, Infinity) : 0
-      terms.push({ idPrefix: idPrefixOf(id), fromOrdinal, toOrdinal: Infinity, earlierOffers })
-    }
+class Terms {
+  readonly terms: Term[] = []
+  private readonly trace: TraceStore
+  /** The record at which the newest master started. */
+  private masterStart = 0
+  private recordsRead = 0
+  private pointsRead = 0
+
+  constructor(trace: TraceStore) {
+    this.trace = trace
   }
-  return { terms, grow }
-})
+
+  grow(): void {
+    const { trace } = this
+    if (this.pointsRead === trace.pointCount) return
+    for (let i = this.recordsRead; i < trace.count; i += 1) {
+      if (trace.type[i] !== RECORD.state || trace.machineAt(i) !== 'master' || trace.oldStateAt(i) !== '') continue
+      this.readOffersBefore(i)
+      this.masterStart = i
+    }
+    this.readOffersBefore(Infinity)
+    this.recordsRead = trace.count
+    this.pointsRead = trace.pointCount
+  }
+
+  /** Adds or extends the term of the newest master, if that has made an offer. */
+  private readOffersBefore(end: number): void {
+    const { trace, terms, masterStart } = this
+    const createdAt = (one: Series): number => one.ordinals[trace.pointIndexAt(one, masterStart - 1) + 1] ?? Infinity
+    const previous = terms.findLast(({ fromOrdinal }) => fromOrdinal < masterStart)
+    const all = seriesIndex(trace).withTopic('offer')
+    // The series are in the order in which the first master has created them.
+    const series = previous
+      ? all.filter((one) => createdAt(one) < end).sort((a, b) => createdAt(a) - createdAt(b))
+      : all
+    const fromOrdinal = series[0] ? createdAt(series[0]) : Infinity
+    if (fromOrdinal >= end) return
+    const term = terms.at(-1)
+    if (term && term !== previous) {
+      term.series = series
+      return
+    }
+    if (previous) previous.toOrdinal = fromOrdinal
+    const sent = messageAfter(trace, fromOrdinal)
+    const id = (sent !== null && trace.bodyString(sent, 'id')) || ''
+    const earlierOffers = previous ? previous.earlierOffers + countInTerm(trace, previous, Infinity) : 0
+    terms.push({ idPrefix: idPrefixOf(id), fromOrdinal, toOrdinal: Infinity, earlierOffers, series })
+  }
+}
+
+const termsOf = memoizePerTrace((trace) => new Terms(trace))
 
 const idPrefixOf = (id: string): string => id.slice(0, id.lastIndexOf('-') + 1)
 
@@ -148,16 +182,15 @@ export function offerCountAt(trace: TraceStore, ordinal: number): number {
 /** The offer at a position in the order of creation, which must be below `offerCountAt`. */
 export function nthOffer(trace: TraceStore, position: number): TracedOffer {
   const term = termsOf(trace).terms.findLast(({ earlierOffers }) => earlierOffers <= position) as Term
-  const series = seriesIndex(trace).withTopic('offer')[position - term.earlierOffers] as Series
+  const series = term.series[position - term.earlierOffers] as Series
   return new TracedOffer(trace, term, series, creationIn(trace, series, term))
 }
 
 /** The offers that were made up to a record, the newest first. */
 export function* offersUntil(trace: TraceStore, ordinal: number): Generator<TracedOffer> {
-  const all = seriesIndex(trace).withTopic('offer')
   for (const term of termsOf(trace).terms.toReversed())
     for (let n = countInTerm(trace, term, ordinal) - 1; n >= 0; n -= 1) {
-      const series = all[n] as Series
+      const series = term.series[n] as Series
       yield new TracedOffer(trace, term, series, creationIn(trace, series, term))
     }
 }
