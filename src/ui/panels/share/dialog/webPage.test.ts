@@ -2,16 +2,14 @@ import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { SECRET_APP } from '#model/secrets/secrets.fixture.ts'
 import { nearApp } from '#store/nearApp.fixture.ts'
 import { confirmReload, markUnsaved, warnOfUnsavedWork } from '#store/persistence/unsavedWork.ts'
-import { expect, it, vi } from 'vitest'
+import { afterEach, expect, it, vi } from 'vitest'
 import { fileName } from './files.ts'
 import { runFileName } from './savePicture.ts'
 import { saveWebPage } from './webPage.ts'
 
-vi.mock('./files.ts', async (original) => ({ ...(await original()), saveText: vi.fn() }))
-vi.mock('#store/standalone.ts', async (original) => ({
-  ...(await original()),
-  loadTemplate: async () => '<html><meta name="mesoscope-link" content="" /></html>',
-}))
+const TEMPLATE = '<html><meta name="mesoscope-link" content="" /></html>'
+
+afterEach(() => vi.unstubAllGlobals())
 
 const SECRET = { ...FIRST_APP, actions: [{ atMs: 2000, do: 'submitApp', framework: 'marathon', app: SECRET_APP }] }
 
@@ -22,11 +20,15 @@ it.each([
   ['leaves out the speaker notes', { documents: [FIRST_APP], omitsNotes: true }, false],
 ])('a web page that %s', async (_, contents, countsAsSaved) => {
   const { store } = nearApp().app
+  const click = vi.fn()
+  vi.stubGlobal('fetch', async () => new Response(TEMPLATE))
+  vi.stubGlobal('document', { createElement: () => ({ click }) })
   const browser = { addEventListener: () => undefined, confirm: () => false }
   warnOfUnsavedWork(store, browser)
   markUnsaved(store, 'draft')
   const page = { fileName: 'a.html', createFragment: async () => '#/s/first-app', work: ['draft'], ...contents }
   expect(await saveWebPage(store, page)).toBe('saved')
+  expect(click).toHaveBeenCalledOnce()
   expect(confirmReload(store, browser)).toBe(countsAsSaved)
 })
 
