@@ -24,3 +24,25 @@ it.each([
   const pulls = run.body(run.chapters.at(-1)).rows.filter(({ downloads }) => downloads)
   expect(pulls.map(({ label }) => label.replaceAll('\u00a0', ' '))).toEqual(['n pulls nginx: 30 s'])
 })
+
+it.each([
+  ['has an image too', { image: 'nginx' }, ['early nginx', 'late redis']],
+  ['has no image', {}, ['late redis']],
+  ['is in a group', { group: true }, ['late redis']],
+])('gives a pull to its own task, if another framework’s task with that id %s', (_, early, expected) => {
+  const batch = (id, startAtMs, fields) => ({
+    id,
+    kind: 'batch',
+    startAtMs,
+    tasks: [{ id: 'job', cpus: 1, mem: 64, runMs: 60_000, ...fields }],
+  })
+  const frameworks = [batch('early', 0, early), batch('late', 8000, { image: 'redis' })]
+  const run = read({ ...cluster([], 45_000), agents, frameworks })
+  const pulling = historyOf(run).downloadWaits.flatMap(({ tasks }) => tasks)
+  expect(pulling.map(({ framework, image }) => `${framework} ${image}`)).toEqual(expected)
+  const jobs = run.chapters.filter(({ id }) => id.startsWith('demand'))
+  const rows = jobs.flatMap((chapter) => run.body(chapter).rows).filter(({ downloads }) => downloads)
+  expect(rows.map(({ label }) => label.replaceAll('\u00a0', ' '))).toEqual(
+    pulling.map(({ image }) => `n pulls ${image}: 30 s`),
+  )
+})

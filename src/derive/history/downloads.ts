@@ -9,7 +9,6 @@ import { getOrAdd, pushTo } from '#base/collections.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Cursor } from '../view.ts'
 import type { Appendable, HistoryLog } from './log.ts'
-import { stepAt } from './steps.ts'
 import type { Download, DownloadWait, History, Task } from './types.ts'
 
 /** An agent's state machine for an executor, and a default executor's for one container of a pod. */
@@ -72,12 +71,11 @@ export class DownloadTracker {
   }
 
   private tasksOf(machine: string): Task[] {
-    const { tasksByExecutor, tasksById, ordinal } = this.log
+    const { log } = this
     const container = CONTAINER_MACHINE.exec(machine)
-    const [, agent, id = ''] = container ?? EXECUTOR_MACHINE.exec(machine) ?? []
-    const candidates = (container ? undefined : tasksByExecutor.get(id)) ?? tasksById.get(id) ?? []
-    const onAgent = candidates.filter((task) => task.agent === agent)
-    return container ? onAgent.slice(-1) : onAgent.filter(({ steps }) => stepAt(steps, ordinal)?.state !== 'ended')
+    const [, agent = '', id = ''] = container ?? EXECUTOR_MACHINE.exec(machine) ?? []
+    if (!container) return log.liveTasksOfExecutor(agent, id, log.ordinal)
+    return (log.tasksById.get(id) ?? []).filter((task) => task.agent === agent).slice(-1)
   }
 
   /** The step that enters the state also arms its timer. */

@@ -4,7 +4,6 @@
  * is an index into it. All views read this one history.
  */
 import { memberAt } from '#base/json.ts'
-import { partitionPoint } from '#base/search.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import { addedAgent } from '#model/scenario/action.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -17,12 +16,12 @@ import { CHECKPOINT_RECORDS, ReaderCheckpoints } from '../trace/readerCheckpoint
 import { ComponentWriter } from './components.ts'
 import { Frameworks } from './frameworks.ts'
 import { launchRequests } from './launches.ts'
-import { HistoryLog } from './log.ts'
+import { HistoryLog, launchedUntil } from './log.ts'
 import { StateChangeReader } from './machines.ts'
 import { isEndStatus, taskStatusAt } from './records.ts'
 import { taskOfStatus } from './reusedIds.ts'
 import { TaskWriter } from './tasks.ts'
-import type { History, Task, UserAction } from './types.ts'
+import type { History, UserAction } from './types.ts'
 
 const readerOf = memoizePerTrace((trace) => new HistoryReader(trace))
 
@@ -41,18 +40,6 @@ export function hasHistoryCheckpoint(trace: TraceStore, recordCount: number): bo
 /** Steps, events, notes and the scenario never change. */
 function isConstant(object: object): boolean {
   return 'ordinal' in object || 'step' in object || 'note' in object || 'seed' in object
-}
-
-/** The record of a task's ACCEPT. A task that ran before the scenario began has none, so we use its first step. */
-function launchOrdinalOf(task: Task): number {
-  return task.acceptOrdinal >= 0 ? task.acceptOrdinal : (task.steps[0]?.ordinal ?? 0)
-}
-
-/** The tasks of a list that were launched up to a record. Lists are in order of launch. */
-function launchedUntil(tasks: readonly Task[] | undefined, ordinal: number): readonly Task[] {
-  if (!tasks) return []
-  const count = partitionPoint(0, tasks.length, (index) => launchOrdinalOf(tasks[index] as Task) <= ordinal)
-  return count === tasks.length ? tasks : tasks.slice(0, count)
 }
 
 /**
@@ -108,8 +95,8 @@ class HistoryReader extends HistoryLog {
       downloadWaitsOf: (task) => this.downloadWaitsByTask.get(task) ?? [],
       launchedBy: (acceptOrdinal) => this.tasksByAcceptOrdinal.get(acceptOrdinal) ?? [],
       tasksWithId: (id, ordinal) => launchedUntil(this.tasksById.get(id), ordinal),
-      // An executor that has the id of its task is only in `tasksById`.
-      tasksOfExecutor: (id, ordinal) => launchedUntil(this.tasksByExecutor.get(id) ?? this.tasksById.get(id), ordinal),
+      tasksOfExecutor: (id, ordinal) => this.tasksOfExecutor(id, ordinal),
+      liveTasksOfExecutor: (agent, key, ordinal) => this.liveTasksOfExecutor(agent, key, ordinal),
       frameworkName: (id) => this.frameworkName(id),
       frameworkIdOfName: (name) => this.frameworkIdOfName(name),
       component: (id) => this.componentWriter.component(id),

@@ -120,13 +120,10 @@ export class StateChangeReader {
     if (isProgramUp(oldState) && !isProgramUp(newState)) programs.onExit(machine, id)
   }
 
-  /** The machine is `task:ID`, or `task:ID~FRAMEWORK` if two frameworks use the id. The id itself may contain a `~`. */
+  /** The machine is `task:KEY`. */
   private parseProcessId(machine: string): ProcessId {
-    const name = machine.slice(machine.indexOf(':') + 1)
-    const tildeIndex = name.lastIndexOf('~')
-    const framework = name.slice(tildeIndex + 1)
-    const hasFramework = tildeIndex >= 0 && this.log.frameworkKinds.has(framework)
-    return hasFramework ? { taskId: name.slice(0, tildeIndex), framework } : { taskId: name }
+    const { id, framework } = this.log.parseKey(machine.slice(machine.indexOf(':') + 1))
+    return framework ? { taskId: id, framework } : { taskId: id }
   }
 
   /** A master that does not lead yet counts as recovering only after a crash, not at its first start. */

@@ -314,6 +314,8 @@ export interface History {
   tasksWithId(id: string, ordinal: number): readonly Task[]
   /** The same for the id of an executor, on any agent. */
   tasksOfExecutor(executor: string, ordinal: number): readonly Task[]
+  /** The tasks that have not ended, of one executor. `key` is the name of its machines; see `HistoryLog.parseKey`. */
+  liveTasksOfExecutor(agent: string, key: string, ordinal: number): readonly Task[]
   /** The master calls an external scheduler's framework by the name that it subscribed with, not by its id. */
   frameworkName(id: string): string
   frameworkIdOfName(name: string): string

@@ -5,7 +5,6 @@
 import { agentOf } from '#model/roles.ts'
 import { findFrameworkTask, findTaskOnAgent } from '../../history/taskLookup.ts'
 import type { Task } from '../../history/types.ts'
-import { hasEnded } from '../facts.ts'
 import type { Scan } from './scan.ts'
 
 /** The driver of an executor is addressed as `execdriver:EXECUTOR@AGENT`. */
@@ -15,9 +14,7 @@ const EXECUTOR_DRIVER = 'execdriver:'
 export function tasksOfExecutor(scan: Scan, ordinal: number, address: string): readonly Task[] {
   const separator = address.lastIndexOf('@')
   const [executor, agent] = [address.slice(0, separator), address.slice(separator + 1)]
-  return scan.history
-    .tasksOfExecutor(executor, ordinal)
-    .filter((task) => task.agent === agent && !hasEnded(task, ordinal))
+  return scan.history.liveTasksOfExecutor(agent, executor, ordinal)
 }
 
 /** The same for the state machine that an agent keeps of an executor, `AGENT/executor:EXECUTOR`. */
