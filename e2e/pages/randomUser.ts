@@ -138,6 +138,7 @@ export class RandomUser {
     const panels = [
       named('beside.title'),
       'main ~ aside',
+      '[data-right-column]',
       '[data-covered-view]',
       '[data-lesson-editor]',
       '[data-compare]',
