@@ -64,6 +64,8 @@ test('rows are selected and explained, and open in the Overview @everywhere', as
     .click()
   await expect(selectedRowOf(page)).toHaveCount(1)
   const clicked = await selectedRowOf(page).getAttribute('data-records')
+  await expect(page).toHaveURL(/view=flow.*sel=ev|sel=ev.*view=flow/)
+  const address = page.url()
   const headline = await mesoscope.caption.getByRole('heading').innerText()
   await page.keyboard.press('ArrowUp')
   await expect(selectedRowOf(page)).not.toHaveAttribute('data-records', clicked)
@@ -71,7 +73,7 @@ test('rows are selected and explained, and open in the Overview @everywhere', as
   await page.keyboard.press('ArrowDown')
   await expect(selectedRowOf(page)).toHaveAttribute('data-records', clicked)
 
-  await expect(page).toHaveURL(/view=flow.*sel=ev|sel=ev.*view=flow/)
+  await expect(page).toHaveURL(address)
   await page.reload()
   await expect(selectedRowOf(page)).toHaveAttribute('data-records', clicked)
   await button(page, 'Open in the Overview').click()
