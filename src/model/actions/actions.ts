@@ -49,6 +49,8 @@ const agent = required(nonEmptyText('agentId'))
 const app = required(nonEmptyText('appId'))
 /** The id of a task, or of an app that has exactly one task. */
 const task = required(nonEmptyText('taskId'))
+/** Two frameworks may use the same task id. */
+const anyTask = { framework: optional(nonEmptyText('frameworkId')), task }
 const component = required(nonEmptyText('componentId'))
 const force = withDefault(boolean(), false)
 /** Roles of the framework; absent for all its roles. */
@@ -124,12 +126,12 @@ const TABLE = {
     scale: withDefault(boolean(), false),
     wipe: withDefault(boolean(), false),
   }),
-  finishTask: { keys: { task, exitCode } },
-  failTask: { keys: { task, exitCode } },
-  exceedMemory: { keys: { task } },
+  finishTask: { keys: { ...anyTask, exitCode } },
+  failTask: { keys: { ...anyTask, exitCode } },
+  exceedMemory: { keys: anyTask },
   failLaunches: { keys: { step: required(choice(...LAUNCH_STEPS)), ...launchScope } },
   repairLaunches: { keys: launchScope },
-  setHealth: { keys: { task, healthy: required(boolean()) } },
+  setHealth: { keys: { ...anyTask, healthy: required(boolean()) } },
   /** Launches one task for each id in `launch`, or declines if it is empty. `refuseMs` defaults to the framework's. */
   answerOffer: frameworkAction(['marathon', 'batch'], {
     agent,

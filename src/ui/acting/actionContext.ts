@@ -3,6 +3,7 @@ import { agentsAt, tasksAt } from '#derive/trace/seriesIndex.ts'
 import { stateInMaster } from '#derive/why/connections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
+import { historyOf } from '#derive/history/history.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { executorsAt, clusterStatusAt } from '#store/session/possible.ts'
 
@@ -28,7 +29,8 @@ export function actionContextAt(moment: TraceMoment) {
     /** Tasks that have not ended, as the master sees them. */
     tasks: tasksAt(trace, ordinal)
       .filter(({ state }) => !isTerminal(state))
-      .slice(0, MAX_LISTED),
+      .slice(0, MAX_LISTED)
+      .map((task) => ({ ...task, framework: historyOf(moment).frameworkIdOfName(task.framework) })),
     /** Ids of the frameworks that are connected to the master. */
     connected: scenario.frameworks.map(({ id }) => id).filter(isConnected),
     nextMessage: nextMessageOfMaster(moment),

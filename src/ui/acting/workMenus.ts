@@ -99,8 +99,9 @@ function taskLabel(words: Words, draft: ActionDraft, name: string): string {
   return formatActionLabel(words, draft.do, { name })
 }
 
-export function taskMenuEntries(page: App, words: Words, task: MenuTask): readonly MenuAction[] {
-  const { id, framework, isRunning, hasVolume } = task
+export function taskActions(page: App, task: MenuTask): readonly ActionDraft[] {
+  const { id, isRunning, hasVolume } = task
+  const framework = historyOf(actionMoment(page)).frameworkIdOfName(task.framework)
   const kind = frameworkKind(page, framework)
   const kill = { do: 'killTask', framework, task: id } as const
   const endingActions = isRunning ? (['failTask', 'exceedMemory', 'finishTask'] as const) : []
@@ -109,11 +110,14 @@ export function taskMenuEntries(page: App, words: Words, task: MenuTask): readon
     // Marathon's request that kills an instance of a pod has no `scale`.
     ...(kind === 'marathon' && !parsePodTaskId(id) ? [{ ...kill, scale: true }] : []),
     ...(hasVolume ? [{ ...kill, wipe: true }] : []),
-    ...endingActions.map((name) => ({ do: name, task: id })),
+    ...endingActions.map((name) => ({ do: name, framework, task: id })),
   ]
-  return drafts
-    .filter((draft) => isActionSupportedBy(draft.do, kind))
-    .map((draft) => actionMenuEntry(page, words, draft, taskLabel(words, draft, shortTaskId(id))))
+  return drafts.filter((draft) => isActionSupportedBy(draft.do, kind))
+}
+
+export function taskMenuEntries(page: App, words: Words, task: MenuTask): readonly MenuAction[] {
+  const name = shortTaskId(task.id)
+  return taskActions(page, task).map((draft) => actionMenuEntry(page, words, draft, taskLabel(words, draft, name)))
 }
 
 /** Kills all live tasks of a job. No action withdraws the tasks that are still waiting, so the label counts the others. */

@@ -6,9 +6,10 @@ import { refusedAttribute } from '#model/attributes.ts'
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import { addedAgent } from '#model/scenario/action.ts'
 import type { ActionName, ActionOf, AgentSpec } from '#model/scenario/types.ts'
-import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
+import type { ActionApi, ActionDefinition, ActionTable, SimEvent } from '../../kernel/definition.ts'
 import { agentProcess } from './agent.ts'
 import { orFailLaunch } from './launchActions.ts'
+import { findRunningProcess, type NamedTask } from './lookUp.ts'
 import { exceedMemory } from './memory.ts'
 import { refuseBelowReservations, resourcesChange } from './resourcesFlag.ts'
 import { refuseNotRunning } from '../parts/notRunning.ts'
@@ -91,24 +92,28 @@ const crashExecutor: ActionDefinition<ActionOf<'crashExecutor'>> = {
   },
 }
 
-function refuseUnlessTaskRuns(api: ActionApi, { task }: { readonly task: string }): ActionRefusal | null {
-  return api.stateOf(`task:${task}`) === 'running' ? null : refuse('taskNotRunning', { task })
-}
-
-/** Actions that end the process of a task or set its health. `processOf` returns the id of that process. */
-export function processActions(processOf: (task: string) => string, whyNot: typeof refuseUnlessTaskRuns) {
-  const endWithExitCode = (defaultCode: number): ActionDefinition<ActionOf<'finishTask' | 'failTask'>> => ({
-    whyNot,
-    perform: (api, { task, exitCode = defaultCode }) => void api.sendEvent(processOf(task), { type: 'end', exitCode }),
+/** Actions that end the process of a task or set its health. `findProcess` returns its id if it is running. */
+export function processActions(
+  findProcess: (api: ActionApi, named: NamedTask) => string | undefined,
+  refusal: 'taskNotRunning' | 'processNotRunning',
+) {
+  const sending = <A extends ActionOf<'finishTask' | 'failTask' | 'setHealth'>>(
+    eventOf: (action: A) => SimEvent,
+  ): ActionDefinition<A> => ({
+    whyNot: (api, action) => (findProcess(api, action) ? null : refuse(refusal, { task: action.task })),
+    perform: (api, action) => {
+      const process = findProcess(api, action)
+      if (process) api.sendEvent(process, eventOf(action))
+    },
   })
-  const setHealth: ActionDefinition<ActionOf<'setHealth'>> = {
-    whyNot,
-    perform: (api, { task, healthy }) => void api.sendEvent(processOf(task), { type: 'setHealth', healthy }),
+  return {
+    finishTask: sending<ActionOf<'finishTask'>>(({ exitCode = 0 }) => ({ type: 'end', exitCode })),
+    failTask: sending<ActionOf<'failTask'>>(({ exitCode = 1 }) => ({ type: 'end', exitCode })),
+    setHealth: sending<ActionOf<'setHealth'>>(({ healthy }) => ({ type: 'setHealth', healthy })),
   }
-  return { finishTask: endWithExitCode(0), failTask: endWithExitCode(1), setHealth }
 }
 
-const PROCESS_ACTIONS = processActions((task) => `task:${task}`, refuseUnlessTaskRuns)
+const PROCESS_ACTIONS = processActions(findRunningProcess, 'taskNotRunning')
 
 /** Actions on tasks that are run by Mesos' own executors. `failTask` also works while the container is launched. */
 export const MESOS_TASK_ACTIONS = { ...PROCESS_ACTIONS, failTask: orFailLaunch(PROCESS_ACTIONS.failTask), exceedMemory }

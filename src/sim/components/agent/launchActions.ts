@@ -5,7 +5,7 @@ import { scopeIncludes, launchFaultsAt } from '#model/launchFaults.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
 import { failingStepsOfExecutor } from './launchFailures.ts'
-import { allExecutors, findExecutor } from './lookUp.ts'
+import { allExecutors, findExecutor, type NamedTask } from './lookUp.ts'
 
 /** The step that an executor's machine is in, by its state. */
 const STEP_BY_STATE: Readonly<Record<string, string>> = {
@@ -41,8 +41,8 @@ export const LAUNCH_ACTIONS: ActionTable<ActionWith<{ subject: 'launches' }>> = 
 }
 
 /** The executor machine that is launching a task's container, and its current step. Null if there is none. */
-function launchInProgress(api: ActionApi, task: string) {
-  const executor = findExecutor(api, ({ queued }) => queued.has(task))
+function launchInProgress(api: ActionApi, named: NamedTask) {
+  const executor = findExecutor(api, named, 'queued')
   if (!executor) return null
   const step = currentStep(api, executor.machine)
   return step === undefined ? null : { machine: executor.machine, step }
@@ -53,10 +53,10 @@ type FailTask = ActionDefinition<ActionOf<'failTask'>>
 /** Extends `failTask` to a task whose container is being launched: the current step fails. */
 export function orFailLaunch(failRunningTask: FailTask): FailTask {
   return {
-    whyNot: (api, action) => (launchInProgress(api, action.task) ? null : failRunningTask.whyNot(api, action)),
+    whyNot: (api, action) => (launchInProgress(api, action) ? null : failRunningTask.whyNot(api, action)),
     perform: (api, action) => {
       const isRunning = failRunningTask.whyNot(api, action) === null
-      const launch = launchInProgress(api, action.task)
+      const launch = launchInProgress(api, action)
       if (launch && !isRunning) api.sendEvent(launch.machine, { type: 'stepFailed', step: launch.step })
       else failRunningTask.perform(api, action)
     },

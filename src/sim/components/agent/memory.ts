@@ -14,7 +14,7 @@
 import { refuse } from '#model/errors/refusal.ts'
 import type { TaskInfo } from '#model/messages/objects.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
-import type { ActionApi, ActionDefinition, SimEvent } from '../../kernel/definition.ts'
+import type { ActionDefinition, SimEvent } from '../../kernel/definition.ts'
 import type { ExecutorData } from '../executor/data.ts'
 import {
   hasOwnCgroup,
@@ -24,7 +24,7 @@ import {
   memoryMb,
 } from '../executor/forcedFailures.ts'
 import { type AgentApi, agentId, type ExecutorEntry, currentExecutor, type Termination } from './data.ts'
-import { findExecutor } from './lookUp.ts'
+import { findExecutor, findRunningProcess } from './lookUp.ts'
 
 /** The status for tasks whose executor's container is out of memory. Its limit covers the executor and the tasks. */
 export function memoryLimitation({ info, launched }: ExecutorEntry): Termination {
@@ -58,25 +58,23 @@ export function memoryGrown(api: AgentApi, { taskId }: SimEvent): void {
   if (currentExecutor(api).launched.has(taskId as string)) api.sendEvent(api.id, { type: 'memoryLimit' })
 }
 
-/** Executor of a task, from the data of the task's agent; undefined if that agent is down. */
-const executorOfTask = (api: ActionApi, task: string) => findExecutor(api, ({ launched }) => launched.has(task))
-
 /** The user's action that makes a task run out of memory now. `whyNot` returns null if the action is possible. */
 export const exceedMemory: ActionDefinition<ActionOf<'exceedMemory'>> = {
-  whyNot: (api, { task }) => {
-    if (api.stateOf(`task:${task}`) !== 'running') return refuse('taskNotRunning', { task })
-    const executor = executorOfTask(api, task)
+  whyNot: (api, action) => {
+    const { task } = action
+    if (!findRunningProcess(api, action)) return refuse('taskNotRunning', { task })
+    const executor = findExecutor(api, action, 'launched') // There is none while the agent is down.
     return executor && api.stateOf(executor.machine) === 'running' ? null : refuse('containerNotWatched', { task })
   },
-  perform: (api, { task }) => {
-    const executor = executorOfTask(api, task)
-    if (!executor) return
+  perform: (api, action) => {
+    const executor = findExecutor(api, action, 'launched')
+    const process = findRunningProcess(api, action)
+    if (!executor || !process) return
     // The agent does not keep the TaskInfo of a launched task, so it is read from the simulated executor's own data.
     const executorData = api.dataOf(executor.component) as ExecutorData | null
-    const taskContainer = executorData?.tasks.get(task)?.info.container
-    if (executor.info.container?.type === 'DOCKER')
-      api.sendEvent(`task:${task}`, { type: 'end', exitCode: KILLED_STATUS })
-    else if (hasOwnCgroup(taskContainer)) api.sendEvent(`task:${task}`, { type: 'memoryLimit' })
+    const taskContainer = executorData?.tasks.get(action.task)?.info.container
+    if (executor.info.container?.type === 'DOCKER') api.sendEvent(process, { type: 'end', exitCode: KILLED_STATUS })
+    else if (hasOwnCgroup(taskContainer)) api.sendEvent(process, { type: 'memoryLimit' })
     else api.sendEvent(executor.machine, { type: 'memoryLimit' })
   },
 }

@@ -79,15 +79,15 @@ export const BCS_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconc
   },
 }
 
-function refuseIfNotRunning(api: ActionApi, { task }: { readonly task: string }): ActionRefusal | null {
+function findRunningProgram(api: ActionApi, { task }: { readonly task: string }): string | undefined {
   const state = api.stateOf(processId(task))
   // In the state `foreground`, the program runs too, but as a start script that has not returned.
-  return state === 'running' || state === 'foreground' ? null : refuse('processNotRunning', { task })
+  return state === 'running' || state === 'foreground' ? processId(task) : undefined
 }
 
 /** Actions on a task's OS process. Without a container it has no memory limit, so `exceedMemory` is always refused. */
 export const BCS_TASK_ACTIONS: ActionTable<'finishTask' | 'failTask' | 'exceedMemory' | 'setHealth'> = {
-  ...processActions(processId, refuseIfNotRunning),
+  ...processActions(findRunningProgram, 'processNotRunning'),
   exceedMemory: {
     whyNot: (_api, { task }) => refuse('noMemoryLimit', { task }),
     perform: () => undefined,

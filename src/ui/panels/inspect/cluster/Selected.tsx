@@ -10,11 +10,11 @@ import { isTerminal } from '#model/taskState.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import type { ReactNode } from 'react'
-import { isActionSupportedBy, frameworkKindById } from '../../../acting/supportedActions.ts'
+import { frameworkKindById } from '../../../acting/supportedActions.ts'
 import { performUserAction } from '../../../acting/perform.ts'
-import { taskMenuEntries } from '../../../acting/workMenus.ts'
+import { taskActions, taskMenuEntries } from '../../../acting/workMenus.ts'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
-import { useApp, useBranch } from '../../../widgets/context.ts'
+import { useApp } from '../../../widgets/context.ts'
 import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
 import { shortTaskId } from '../../../widgets/names.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
@@ -28,7 +28,7 @@ import { SceneView } from './SceneView.tsx'
 import { useSceneContext, useSubject } from './useCluster.ts'
 
 /** Kill and Fail have buttons; the task's menu is shown only if it has more entries than that. */
-const TASK_BUTTON_COUNT = 2
+const TASK_BUTTONS = ['killTask', 'failTask'] as const
 
 /** A button for each of the main actions, and optionally a menu with all actions. */
 export function Actions({
@@ -64,16 +64,14 @@ function Head({ title, isSelected }: { readonly title: string; readonly isSelect
   )
 }
 
-function TaskActions({ launch: { id: task, owner, states } }: { readonly launch: Launch }): ReactNode {
+function TaskActions({ launch: { id, owner, states } }: { readonly launch: Launch }): ReactNode {
   const app = useApp()
   const { words } = useSceneContext()
-  const { framework } = owner
-  const kind = useBranch(({ scenario }) => frameworkKindById(scenario, framework))
-  const isRunning = states.at(-1) === 'TASK_RUNNING'
-  const items = taskMenuEntries(app, words, { id: task, framework, isRunning })
-  const actions: ActionDraft[] = isActionSupportedBy('killTask', kind) ? [{ do: 'killTask', framework, task }] : []
-  if (isRunning && isActionSupportedBy('failTask', kind)) actions.push({ do: 'failTask', task })
-  return <Actions actions={actions} menu={items.length > TASK_BUTTON_COUNT ? () => [{ items }] : null} />
+  const task = { id, framework: owner.framework, isRunning: states.at(-1) === 'TASK_RUNNING' }
+  const all = taskActions(app, task)
+  const actions = TASK_BUTTONS.flatMap((name) => all.find((action) => action.do === name) ?? [])
+  const menu = () => [{ items: taskMenuEntries(app, words, task) }]
+  return <Actions actions={actions} menu={all.length > actions.length ? menu : null} />
 }
 
 type LaunchProps = { readonly moment: TraceMoment; readonly launch: Launch }
