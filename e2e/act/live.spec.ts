@@ -138,6 +138,8 @@ test.describe('a live cluster', () => {
     await page.getByRole('button', { name: 'Add an instance of /web' }).click()
     await expect(serving).toHaveCount(3, { timeout: 30_000 })
     expect(await server.get('v2/apps/web')).toMatchObject({ app: { instances: 3 } })
+    await page.getByRole('button', { name: 'Add an instance of /web' }).dblclick()
+    await expect.poll(() => server.get('v2/apps/web')).toMatchObject({ app: { instances: 5 } })
   })
 
   test('shows a launch requested by a client, immediately if the user has not touched the page @smoke', async ({

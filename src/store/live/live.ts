@@ -27,6 +27,8 @@ export interface LiveClusterState {
   readonly isDisconnected: boolean
   /** Newest requests, in order of time. */
   readonly requests: readonly LoggedApiRequest[]
+  /** The latest actions that this page sent, at their estimated times. The run contains them up to a second later. */
+  readonly sent: readonly Action[]
   /** Shows the live cluster or returns to its present; null without a live cluster. */
   readonly watch: (() => void) | null
   /**
@@ -45,6 +47,7 @@ export const liveStore = createStore<LiveClusterState>(() => ({
   full: false,
   isDisconnected: false,
   requests: [],
+  sent: [],
   watch: null,
   send: null,
 }))

@@ -7,6 +7,7 @@
  * events, and decides when the page shows the live cluster in place of another scenario.
  */
 import type { Action } from '#model/scenario/document.ts'
+import type { Action as TimedAction } from '#model/scenario/types.ts'
 import type { App } from '../app.ts'
 import { PLAYGROUND } from '../links/builtIn.ts'
 import { DocumentMirror } from './documentMirror.ts'
@@ -119,6 +120,7 @@ export class LiveLink {
   private onReset(): void {
     this.mirror.invalidate()
     this.extender.restart()
+    liveStore.setState({ sent: [] })
     if (this.isClusterShown) void this.showCluster()
   }
 
@@ -192,7 +194,10 @@ export class LiveLink {
       return false
     }
     const { drafts, lifetime } = store.getState()
+    const timed = actions.map((action) => ({ ...action, atMs: this.presentMs }) as TimedAction)
+    liveStore.setState(({ sent }) => ({ sent: [...sent, ...timed].slice(-MAX_REQUESTS) }))
     void this.post(actions).then((atMs) => {
+      if (atMs === null) liveStore.setState(({ sent }) => ({ sent: sent.filter((one) => !timed.includes(one)) }))
       if (lifetime.aborted) return
       if (atMs !== null) return onPerformed?.(atMs)
       // The form has meanwhile closed and cleared its draft.

@@ -1,11 +1,11 @@
 /** The apps beside Flow: each with its status, and with buttons that remove or add an instance. */
-import { existingApps } from '#derive/cluster/apps.ts'
+import { appName, existingApps } from '#derive/cluster/apps.ts'
 import { serviceSince } from '#derive/history/service.ts'
 import { isBlocked } from '#derive/result/period.ts'
 import { IN_FLIGHT_MS } from '#derive/history/steps.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { type AppState, appStateAt, classifyAppStatus } from '#derive/why/appState.ts'
-import { isLive } from '#store/live/live.ts'
+import { isLive, liveStore } from '#store/live/live.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { performUserAction } from '../acting/perform.ts'
@@ -21,14 +21,15 @@ import styles from './side.module.css'
 /** The count that the user last asked for. A second click comes before Marathon has heard of the first. */
 function requestedCount(session: Session, { workload, counts }: AppState): number {
   const { at } = session.cursor
-  const pending = currentBranch(session)
-    .scenario.actions.filter((action) => action.do === 'scaleApp')
+  const pending = [...currentBranch(session).scenario.actions, ...(isLive(session) ? liveStore.getState().sent : [])]
+    .filter((action) => action.do === 'scaleApp')
     .filter(({ framework, app }) => framework === workload.framework && app === workload.id)
+    .toSorted((a, b) => a.atMs - b.atMs)
     .findLast(({ atMs }) => atMs > at - IN_FLIGHT_MS && (atMs <= at + 1 || isLive(session)))
   return pending?.instances ?? counts.wanted
 }
 
-function AppLine({ app, now }: { readonly app: AppState; readonly now: TraceMoment }): ReactNode {
+function AppLine({ app, name, now }: Readonly<{ app: AppState; name: string; now: TraceMoment }>): ReactNode {
   const page = useApp()
   const words = useWords('flow')
   const { id, framework, kind } = app.workload
@@ -48,20 +49,20 @@ function AppLine({ app, now }: { readonly app: AppState; readonly now: TraceMome
   return (
     <li data-app={id} data-trouble={isTrouble || undefined}>
       <i style={blockStyle(color)} />
-      <strong>{id}</strong>
+      <strong>{name}</strong>
       <span className={styles.status}>{short}</span>
       <span className={styles.count}>{numbers}</span>
       {kind === 'process' || isInLesson ? null : (
         <span className={styles.scale} data-not-exported>
           <button
             type="button"
-            aria-label={words.t('fewer', { name: id })}
+            aria-label={words.t('fewer', { name })}
             aria-disabled={app.counts.wanted === 0 || undefined}
             onClick={() => scale(-1)}
           >
             −
           </button>
-          <button type="button" aria-label={words.t('more', { name: id })} onClick={() => scale(1)}>
+          <button type="button" aria-label={words.t('more', { name })} onClick={() => scale(1)}>
             +
           </button>
         </span>
@@ -74,15 +75,15 @@ function AppLine({ app, now }: { readonly app: AppState; readonly now: TraceMome
 export function FlowApps(): ReactNode {
   const { t } = useWords('flow')
   const now = useShownMoment()
-  const apps = existingApps(now.trace, now.ordinal)
-    .map((snapshot) => appStateAt(now, snapshot))
-    .filter((app) => app !== null)
+  const snapshots = existingApps(now.trace, now.ordinal)
+  const apps = snapshots.map((snapshot) => appStateAt(now, snapshot)).filter((app) => app !== null)
   if (apps.length === 0) return null
   return (
     <ul className={styles.apps} aria-label={t('apps')} data-flow-apps>
-      {apps.map((app) => (
-        <AppLine key={`${app.workload.framework} ${app.workload.id}`} app={app} now={now} />
-      ))}
+      {apps.map((app) => {
+        const { framework, id } = app.workload
+        return <AppLine key={`${framework} ${id}`} app={app} name={appName(snapshots, framework, id)} now={now} />
+      })}
     </ul>
   )
 }
