@@ -8,7 +8,7 @@ import type { SimClient } from '../simulator/simClient.ts'
 
 const MAX_OLDER_NOTICES = 3
 /** These only confirm what the user has just done, so the next notice replaces them. */
-const CONFIRMATION = /^notice\.(branched\w*|leftBranch|closed\.\w+|onlyBranch|until|copied)$/
+const CONFIRMATION = /^notice\.(branched|leftBranch|closed\.\w+|onlyBranch|until|copied)$/
 
 /** The position before the first trace record. */
 export const START_CURSOR: Cursor = { ordinal: -1, at: 0 }

@@ -27,11 +27,15 @@ export async function waitForRecords(
   const start = writer.session
   if (start.branchIds.length === 0) return null
   let isCancelled = false
+  const isInFuture = (): boolean =>
+    isLive(start) && (currentBranch(writer.session).document.untilMs ?? 0) < (need.atMs ?? 0)
+  // The worker cannot hurry a live cluster, so it gets no request until the cluster's clock has reached the time.
+  if (options.waitsForLiveCluster && isInFuture())
+    await waitForSession(writer, () => cancelsWait(writer.session, start, options) || !isInFuture(), options.signal)
   const isOver = (): boolean => {
     isCancelled ||= cancelsWait(writer.session, start, options)
     const branch = currentBranch(writer.session)
-    const isInFuture = options.waitsForLiveCluster && isLive(start) && (branch.document.untilMs ?? 0) < (need.atMs ?? 0)
-    return isCancelled || hasFailed(branch) || (!isInFuture && meetsNeed(branch, need))
+    return isCancelled || hasFailed(branch) || meetsNeed(branch, need)
   }
   // An edit may take records away again between their arrival and this function's turn.
   do {

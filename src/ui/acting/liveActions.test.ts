@@ -6,6 +6,7 @@ import { nearApp } from '#store/nearApp.fixture.ts'
 import { applyLiveDocument } from '#store/session/branches.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { removalMenuEntry } from '../editing/removals.ts'
 import { openText } from '../panels/edit/import/openFiles.ts'
 import { performUserAction } from './perform.ts'
 
@@ -38,9 +39,21 @@ it('reports that a live Marathon has refused an action', async () => {
   performUserAction(app, WORDS, action)
   send.mock.calls[0][1](5400)
   await new Promise((resolve) => setTimeout(resolve))
+  // A request would show the progress card until the cluster's clock has passed the response.
+  expect(app.opener.writer.lookAhead.requests.getState()).toEqual([])
   applyLiveDocument(app.opener.writer, { ...PLAYGROUND, actions: [{ ...action, atMs: 5400 }], untilMs: 8000 })
   await vi.waitFor(() => {
     work()
     expect(noticeKeys()).toEqual(['notice.actionRefused'])
   })
+})
+
+it('says that a removal has left the live cluster, beside what else it has removed', async () => {
+  const { app, work, noticeKeys } = openLive()
+  const actions = [{ atMs: 4000, do: 'powerOff', agent: 'agent-1' }]
+  applyLiveDocument(app.opener.writer, { ...PLAYGROUND, actions, untilMs: 8000 })
+  work()
+  removalMenuEntry(app, WORDS, 'agent-1').run()
+  await vi.waitFor(() => expect(noticeKeys()).toHaveLength(2))
+  expect(noticeKeys()[0]).toBe('notice.branchedFromLive')
 })
