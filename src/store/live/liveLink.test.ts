@@ -127,6 +127,18 @@ describe('a page that follows a live cluster', () => {
     expect([fetch.mock.calls[0][1].body, branch().document]).toEqual(['[{"do":"crashMaster"}]', before])
   })
 
+  it('shows an action on a cluster that was paused just before the end of the page’s run', async () => {
+    const { work, branch, tell } = await beside()
+    work()
+    vi.advanceTimersByTime(1000)
+    work()
+    const pausedAtMs = branch().document.untilMs - 200
+    tell('now', { now: pausedAtMs, speed: 1, paused: true })
+    tell('edit', submitted(pausedAtMs + 1, '/second'))
+    vi.advanceTimersByTime(1000)
+    expect(branch().document.actions).toHaveLength(2)
+  })
+
   it('opens a branch for any other edit, and returns from it to the live cluster', async () => {
     const { app, work, branch } = await beside()
     work()

@@ -130,7 +130,8 @@ export class LiveLink {
     const hasMissedReset = clock.now < liveStore.getState().now
     this.setClock(clock)
     liveStore.setState({ requests: requests.slice(-MAX_REQUESTS), isDisconnected: false })
-    if (hasMissedReset && this.isClusterShown) return this.onReset()
+    if (hasMissedReset) this.onReset()
+    if (hasMissedReset && this.isClusterShown) return
     // The document may have grown during a reload or a lost connection.
     this.mirror.invalidate()
     if (this.isClusterShown) this.mirror.loadInBackground()

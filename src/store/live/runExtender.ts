@@ -35,9 +35,9 @@ export function createRunExtender({ store, opener }: App, { visibleDocument, pre
     isWaitingForWorker = false
     if (branch.halted === 'budget') return // The run has reached its limit of records.
     const lastActionMs = document.actions?.at(-1)?.atMs ?? 0
-    const untilMs = Math.max(presentMs(), lastActionMs)
-    // This detects new actions too, because the server gives each one a later time, even while it is paused.
-    const hasClusterAdvanced = untilMs > extendedToMs
+    const untilMs = Math.max(presentMs(), lastActionMs, extendedToMs)
+    // The present is an estimate, so the run may already be past the time at which the server's clock was paused.
+    const hasClusterAdvanced = untilMs > extendedToMs || lastActionMs !== (branch.document.actions?.at(-1)?.atMs ?? 0)
     // Opening the cluster again replaces the page's document, which undoes the last extension.
     const isLastExtensionInPlace = branch.document.untilMs === extendedToMs
     if (!hasClusterAdvanced && isLastExtensionInPlace) return
