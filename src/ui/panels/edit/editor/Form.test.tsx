@@ -72,6 +72,19 @@ it.each([
   expect(close()).toBe(before)
 })
 
+it('says that an id is empty, instead of naming the actions that use the old one', async () => {
+  await open({ actions: ACTIONS })
+  for (const field of fields('ID')) enter(field, '')
+  expect(alerts()).toEqual([expect.stringMatching(/must not be empty/), expect.stringMatching(/must not be empty/)])
+})
+
+it('adds a link to the first agent that a group still has', async () => {
+  const { close } = await open({ agents: [{ id: 'node', count: 3, overrides: { 1: null } }] })
+  press('Add a link')
+  expect(alerts()).toEqual([])
+  expect(close().network.links).toMatchObject([{ between: ['node-2', 'master'] }])
+})
+
 it('restores the tasks of a batch framework when its kind changes back', async () => {
   const { close } = await open({ frameworks: [BATCH] })
   fill(fields('Kind')[0], 'marathon')

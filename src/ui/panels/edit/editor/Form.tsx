@@ -5,8 +5,8 @@ import { FieldRow } from '../../../widgets/Field.tsx'
 import styles from './editor.module.css'
 import { EditButton, Field, NumberAt, NumberField, RemoveAt, SpanAt, TextAt, useForm } from './Field.tsx'
 import {
-  withEntry,
   withNewFramework,
+  withNewLink,
   withNewRole,
   withNewTeam,
   withRoleName,
@@ -32,7 +32,6 @@ function Network(): ReactNode {
   const { links = [] } = document.network ?? {}
   const { rows, forget } = useRowKeys(links.map(() => 'link'))
   const path = ['network', 'links']
-  const newLink = { between: [document.agents[0]?.id ?? 'agent-1', 'master'], latencyMs: [100, 200] }
   return (
     <>
       <h3>{t('editor.network')}</h3>
@@ -52,7 +51,7 @@ function Network(): ReactNode {
           </li>
         ))}
       </ul>
-      <EditButton edit={() => withEntry(document, path, newLink)}>{t('addLink')}</EditButton>
+      <EditButton edit={withNewLink}>{t('addLink')}</EditButton>
     </>
   )
 }

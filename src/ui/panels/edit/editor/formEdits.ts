@@ -1,6 +1,6 @@
 /** The form's edits of a scenario's JSON document. Pure functions; keys unknown to the form are kept. */
 import { asList, memberAt } from '#base/json.ts'
-import { expandedIds } from '#model/scenario/agent.ts'
+import { agentIdsOf, expandedIds } from '#model/scenario/agent.ts'
 import type { FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import { team } from '#model/scenario/team.ts'
 import { sum } from 'd3'
@@ -122,6 +122,12 @@ export function withRoleName(document: ScenarioDocument, name: string, newName: 
   if (newName !== name && Object.hasOwn(roles, newName)) return null
   const renamed = Object.entries(roles).map(([key, role]) => [key === name ? newName : key, role])
   return { ...document, roles: Object.fromEntries(renamed) }
+}
+
+/** Adds a slow link between the first agent and the master. */
+export function withNewLink(document: ScenarioDocument): ScenarioDocument {
+  const [agent = 'agent-1'] = document.agents.flatMap(agentIdsOf)
+  return withEntry(document, ['network', 'links'], { between: [agent, 'master'], latencyMs: [100, 200] })
 }
 
 export function withNewRole(document: ScenarioDocument): ScenarioDocument {

@@ -21,8 +21,11 @@ export function refusalText(words: Words, { actions = [] }: ScenarioDocument, is
   const lostTargets = issues.filter(({ cause }) => LOST_TARGET.has(cause?.code))
   const actionPaths = new Set(lostTargets.map(({ path }) => path.split('/', 3).join('/')))
   const blocking = actions.filter((_, index) => actionPaths.has(`/actions/${index}`))
-  if (blocking.length === 0) {
-    const reasons = issues.map((issue) => `${issue.path}: ${translatedError(words, issue)}`)
+  // If the value itself is invalid, as an empty id is, deleting the actions would not help.
+  const otherIssues = issues.filter((issue) => !lostTargets.includes(issue))
+  if (blocking.length === 0 || otherIssues.length > 0) {
+    const shown = otherIssues.length > 0 ? otherIssues : issues
+    const reasons = shown.map((issue) => `${issue.path}: ${translatedError(words, issue)}`)
     return t('error.refused', { why: shortened(reasons).join('; ') })
   }
   const names = blocking.map((action) => t('actionAt', { action: actionLabel(words, action), s: action.atMs / 1000 }))
