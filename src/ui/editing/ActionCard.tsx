@@ -26,6 +26,8 @@ export interface PointedEntries {
   readonly y: number
 }
 
+const parseSeconds = (text: string): number | null => parseAmountField('cpus', text.replace(/\s*[s秒]\s*$/, ''))
+
 function TimeField({ entry }: { readonly entry: TimedEntry }): ReactNode {
   const app = useApp()
   const words = useWords('editing')
@@ -33,7 +35,7 @@ function TimeField({ entry }: { readonly entry: TimedEntry }): ReactNode {
   const document = useDocument()
   const seconds = timeOfEntry(document, entry) / 1000
   const apply = (text: string, series?: object): string | null => {
-    const s = parseAmountField('cpus', text.replace(/\s*[s秒]\s*$/, ''))
+    const s = parseSeconds(text)
     if (s === null) return t('error.time')
     const edit: Edit = {
       change: (current) => withEntryMoved(current, entry, Math.round(s * 1000)),
@@ -46,7 +48,7 @@ function TimeField({ entry }: { readonly entry: TimedEntry }): ReactNode {
       return t('error.beforeAgent', { action })
     })
   }
-  const next = (by: 1 | -1): string => String(Math.max(0, Math.round(seconds) + by))
+  const next = (text: string, by: 1 | -1): string => String(Math.max(0, Math.round(parseSeconds(text) ?? seconds) + by))
   return (
     <div className={styles.fields}>
       <EditField

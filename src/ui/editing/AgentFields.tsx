@@ -48,8 +48,10 @@ function AmountField({ agent, resource }: ResourceProps): ReactNode {
       words.t('did.resize', { name: agent.id, amount: amountText(words, resource, amount) })
     return amount === Number(value) ? null : save(withResource(agent, resource, String(amount)), describe, series)
   }
-  const next = (by: 1 | -1): string =>
-    kind === 'instances' ? String(Math.max(0, Number(value) + by)) : stepAmountField(kind, value, by)
+  const next = (text: string, by: 1 | -1): string => {
+    const from = parseAmountField(kind, text) ?? Number(value)
+    return kind === 'instances' ? String(Math.max(0, from + by)) : stepAmountField(kind, String(from), by)
+  }
   const steps = { less: t('decrease', { label }), more: t('increase', { label }), next }
   return <EditField {...{ label, value, steps, apply }} unit={kind === 'mem' ? t('unit.mb') : undefined} />
 }

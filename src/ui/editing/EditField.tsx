@@ -12,7 +12,8 @@ interface EditFieldProps {
   readonly value: string
   readonly unit?: string | undefined
   readonly placeholder?: string
-  readonly steps?: { readonly less: string; readonly more: string; readonly next: (by: 1 | -1) => string }
+  /** `next` steps from the field's text, which may be typed and invalid. */
+  readonly steps?: { readonly less: string; readonly more: string; readonly next: (text: string, by: 1 | -1) => string }
   /** Returns why the text is refused, or null. All steps of a field have the same `series`. */
   readonly apply: (text: string, series?: object) => string | null
 }
@@ -42,7 +43,7 @@ export function EditField({ value, unit, steps, apply, ...field }: EditFieldProp
     <>
       <Stepper
         {...field}
-        {...(steps && { steps: { ...steps, onStep: (by: 1 | -1) => commit(steps.next(by), input) } })}
+        {...(steps && { steps: { ...steps, onStep: (by: 1 | -1) => commit(steps.next(text, by), input) } })}
         ref={input}
         value={text}
         unit={/[a-z]/i.test(text) ? undefined : unit}

@@ -61,6 +61,17 @@ it('makes a series of presses one step of Undo, in place and at the same time', 
   expect(app.store.getState()).toMatchObject({ branchIds: ['b0'], cursor: { at: 20_000 } })
 })
 
+it.each([
+  ['CPUs', '20', '21', <AgentEditor key="agent" id="agent-2" />],
+  ['CPUs', 'many', '5', <AgentEditor key="agent" id="agent-2" />],
+  ['At', '15 s', '16', card(1)],
+])('steps from the typed text: %s, %s', { tags: 'long' }, async (name, typed, stepped, ui) => {
+  await show(ui)
+  fill(field(name), typed)
+  fireEvent.keyDown(field(name), { key: 'ArrowUp' })
+  expect(field(name).value).toBe(stepped)
+})
+
 it('takes the next step of a held key only when the last one has been replayed', { tags: 'long' }, async () => {
   const { work } = await show(<AgentEditor id="agent-2" />)
   for (const repeat of [false, true, true]) fireEvent.keyDown(field('CPUs'), { key: 'ArrowUp', repeat })
