@@ -1,7 +1,8 @@
 /** Input with − and + buttons for one numeric setting of a framework, such as its weight. */
 import type { Setting } from '#derive/drf/settings.ts'
-import { type ReactNode, useEffect, useEffectEvent, useState } from 'react'
+import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { Stepper } from '../../../widgets/Stepper.tsx'
+import { useListener } from '../../../widgets/useListener.ts'
 import styles from './drf.module.css'
 import { useDrfWords } from './drfText.ts'
 
@@ -66,6 +67,11 @@ export function SettingStepper({ setting, label, value, onChange }: StepperProps
     const timer = setTimeout(commitIfComplete, DEBOUNCE_MS)
     return () => clearTimeout(timer)
   }, [draft])
+  // A click elsewhere may close the panel or move the cursor before the delay has passed.
+  const input = useRef<HTMLInputElement>(null)
+  useListener(document, 'pointerdown', ({ target }) => {
+    if (hasValidDraft && !input.current?.parentElement?.contains(target as Node)) commit(pendingValue)
+  })
   const onStep = (by: 1 | -1): void => {
     const next = by === 1 ? stepUp(setting, pendingValue ?? 0) : stepDown(setting, pendingValue ?? 0)
     if (next !== undefined) setDraft(String(next))
@@ -74,13 +80,19 @@ export function SettingStepper({ setting, label, value, onChange }: StepperProps
   return (
     <>
       <Stepper
+        ref={input}
         label={label}
         value={draft ?? value ?? ''}
         onChange={setDraft}
         steps={{ less: t('set.less', { label }), more: t('set.more', { label }), onStep }}
         placeholder={isOptional(setting) ? t('set.none') : ''}
         aria-invalid={draft !== undefined && !hasValidDraft}
-        onKeyDown={({ key }) => key === 'Enter' && finish()}
+        onKeyDown={(event) => {
+          if (event.key === 'Enter') finish()
+          if (event.key !== 'Escape' || draft === undefined) return
+          event.stopPropagation()
+          setDraft(undefined)
+        }}
         onBlur={finish}
       />
       {draft !== undefined && draft === refusedText ? (
