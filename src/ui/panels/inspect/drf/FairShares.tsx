@@ -8,8 +8,10 @@ import { frameworkSettingsAt } from '#derive/drf/settings.ts'
 import { allocatorRecordAt } from '#derive/trace/allocatorRecord.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { recordedStateAt } from '#derive/why/connections.ts'
+import { isAtPresent } from '#store/live/live.ts'
+import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
-import { useOpenPanels } from '../../../widgets/context.ts'
+import { useOpenPanels, useSession } from '../../../widgets/context.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { useMoment } from '../../../widgets/useMoment.ts'
@@ -43,12 +45,13 @@ function arrange({ entries, winner }: DrfOrder) {
 interface SharesProps {
   readonly now: TraceMoment
   readonly decision: Decision | null
-  readonly hasControls: boolean
+  /** The moment whose settings the controls change; null for no controls. */
+  readonly controlled: TraceMoment | null
   /** Only the cards, in their brief form. */
   readonly isBrief?: boolean
 }
 
-function Shares({ now, decision, hasControls, isBrief = false }: SharesProps): ReactNode {
+function Shares({ now, decision, controlled, isBrief = false }: SharesProps): ReactNode {
   const words = useDrfWords()
   const { t } = words
   const { trace } = now
@@ -71,9 +74,9 @@ function Shares({ now, decision, hasControls, isBrief = false }: SharesProps): R
   const { cards, lines, ahead, behind } = arrange(order)
   const weightOf = ({ framework, role }: RankedFramework) => {
     const found = now.scenario.frameworks.find(({ id }) => id === framework)
-    if (!found || !hasControls) return undefined
+    if (!found || !controlled) return undefined
     const spec = { ...found, roles: [role] }
-    const value = frameworkSettingsAt(now, spec).weight ?? 1
+    const value = frameworkSettingsAt(controlled, spec).weight ?? 1
     return { value, stepper: <FrameworkSetting spec={spec} setting="weight" value={value} /> }
   }
   const list = (
@@ -103,21 +106,28 @@ function Shares({ now, decision, hasControls, isBrief = false }: SharesProps): R
       {cards.some((entry) => holdsOffers(view, entry)) ? <p>{t('hatched')}</p> : null}
       {decided ? <p>{explainGrant(words, decided).join(words.gap)}</p> : null}
       <PaperNote moment={now} />
-      {hasControls ? <FrameworkControls moment={now} withCard={cards.map(({ framework }) => framework)} /> : null}
+      {controlled ? <FrameworkControls moment={controlled} withCard={cards.map(({ framework }) => framework)} /> : null}
     </>
   )
+}
+
+/** The controls change a live cluster at its present, which playback may lag behind. */
+function useControlledMoment(now: TraceMoment): TraceMoment {
+  const live = useSession((session) => (isAtPresent(session) ? currentBranch(session).scenario : null))
+  return live ? { ...now, scenario: live, at: live.untilMs ?? now.at } : now
 }
 
 export function FairShares(): ReactNode {
   const { t } = useDrfWords()
   const moment = useMoment()
   const { decision, now, reached } = moment
+  const controlled = useControlledMoment(now)
   // A lesson's part may stop anywhere on an offer's way, and not only at its row.
   const isQuoted = useOpenPanels(({ lessonPanels }) => lessonPanels?.order === true)
   const shown = decision ?? (isQuoted ? latestDecision(now.trace, now.ordinal) : null)
   return (
     <section className={styles.section} aria-label={t('order.title')}>
-      <Shares now={now} decision={shown} hasControls={now.ordinal === reached.ordinal} />
+      <Shares now={now} decision={shown} controlled={now.ordinal === reached.ordinal ? controlled : null} />
       <Decisions {...now} ordinal={shown?.allocation ?? now.ordinal} />
     </section>
   )
@@ -129,7 +139,7 @@ export function QuotedShares({ isBrief = false }: { readonly isBrief?: boolean }
   const now = useShownMoment()
   return (
     <section className={styles.section} aria-label={t('order.title')}>
-      <Shares now={now} decision={latestDecision(now.trace, now.ordinal)} hasControls={false} isBrief={isBrief} />
+      <Shares now={now} decision={latestDecision(now.trace, now.ordinal)} controlled={null} isBrief={isBrief} />
     </section>
   )
 }
