@@ -38,12 +38,13 @@ function ImportedAppRow({ id, app, cause, upgrade, settled }: AppOutcome & { set
     if (tookMs !== null) return words.t('plan.upgraded', { seconds: Math.ceil(tookMs / 1000), least, most })
     return words.t(settled ? 'plan.upgradeStuck' : 'plan.upgrades', { fresh, wanted })
   }
+  const openWhy = (): void => openDialog(panels, 'why', id, app?.workload.framework)
   return (
     <li className={styles.row} data-state={state}>
       <Icon name={state === 'runs' ? 'check' : state === 'waits' ? 'warning' : 'info'} />
       <b>{id}</b>
       <span>{[upgradeText(), statusText()].filter(Boolean).join(' ')}</span>
-      {state === 'waits' ? <Button onClick={() => openDialog(panels, 'why', id)}>{words.t('apps.why')}</Button> : null}
+      {state === 'waits' ? <Button onClick={openWhy}>{words.t('apps.why')}</Button> : null}
     </li>
   )
 }
