@@ -4,7 +4,8 @@
  */
 import type { Words } from '#content/locales/words.ts'
 import { assumedPortsText } from '#derive/text/assumedPorts.ts'
-import { withSubmits } from '#model/import/submits.ts'
+import { appsInGroup } from '#model/import/apps.ts'
+import { podsOf, withSubmits } from '#model/import/submits.ts'
 import { BCS_CLUSTER, DCOS_CLUSTER } from '#model/import/dcos.ts'
 import { processIdOf } from '#model/bcs/processIds.ts'
 import { processesIn, withProcesses } from '#model/import/processes.ts'
@@ -35,11 +36,15 @@ function reportUnknownFile(page: App, words: Words, { name, found }: ReadFile): 
   else page.intents.notify({ key: 'notice.import.unknown', params: { name }, tone: 'error' })
 }
 
+function isEmptyList({ found }: ReadFile): boolean {
+  if (found.kind === 'group') return appsInGroup(found.group).length + podsOf(found).length === 0
+  return found.kind === 'apps' && found.apps.length === 0
+}
+
 /** Submits the files' apps, or reports that they have none. The caller shows all `notes` together in one notice. */
 export function openApps(page: App, words: Words, given: readonly ReadFile[], notes: Notes, inNewCluster: boolean) {
   const files = inNewCluster ? given : given.map((file) => asUpdateIfAppExists(sessionForAction(page), file))
-  const emptyAppLists = files.filter(({ found }) => found.kind === 'apps' && found.apps.length === 0)
-  for (const { name } of emptyAppLists) notes.add('noApps', name)
+  for (const { name } of files.filter(isEmptyList)) notes.add('noApps', name)
   if (files.some(mayHaveApps))
     return inNewCluster ? openInDcos(page, words, files, notes) : submitToOpenCluster(page, words, files, notes)
   for (const file of files) {

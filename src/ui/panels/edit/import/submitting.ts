@@ -4,6 +4,7 @@
  * A file's `found` is its parsed content, and `framework` is the id of the Marathon.
  */
 import type { Words } from '#content/locales/words.ts'
+import { existingApps } from '#derive/cluster/apps.ts'
 import { appsInGroup } from '#model/import/apps.ts'
 import type { ReadFile } from '#model/import/files.ts'
 import { lastVersions, submitsOf, type Submit, withCapacityForDeployments } from '#model/import/submits.ts'
@@ -18,7 +19,7 @@ import { mergeAppUpdate, type ClusterView } from '#model/marathon/answer.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { withinInstanceLimits } from '#model/marathon/instanceLimits.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
-import type { JsonDocument, ScenarioDocument } from '#model/scenario/document.ts'
+import type { JsonDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
 import type { RefusedApp, UnknownFile } from '#store/links/importPlan.ts'
 import { isAtPresent, liveStore } from '#store/live/live.ts'
@@ -155,9 +156,15 @@ function podOutcome(file: ImportedFile, pod: JsonDocument, cluster: ClusterView)
   return findRefusal(id, file, toIndentedJson(pod), cluster) ?? { ids: [id], request, isUpdate }
 }
 
+function hasMembers(group: JsonDocument, cluster: ClusterView): boolean {
+  const prefix = idOf(group).replace(/\/?$/, '/')
+  return [...cluster.apps.map(({ id }) => id), ...cluster.pods].some((id) => id.startsWith(prefix))
+}
+
 /**
- * Submits a group as a whole if all its apps are new and valid. Otherwise each app is created, updated or refused on
- * its own. The group's pods are ignored here, because `podOutcome` handles them.
+ * Submits a group as a whole if it is new and all its apps are valid. Otherwise each app is created, updated or refused
+ * on its own, because replacing a group deletes the members that the document omits.
+ * The group's pods are ignored here, because `podOutcome` handles them.
  */
 function groupOutcomes(file: ImportedFile, group: JsonDocument, cluster: ClusterView): readonly Outcome[] {
   const isWholeFile = file.found.kind === 'group' && idOf(file.found.group) === idOf(group)
@@ -166,7 +173,7 @@ function groupOutcomes(file: ImportedFile, group: JsonDocument, cluster: Cluster
   if (problems.length > 0) return [{ id: idOf(group), name: file.name, text, problems }]
   const notCreatable = verdicts.filter(({ app, definition }) => !app && definition.kind === 'app')
   const apps = appsInGroup(group)
-  if (notCreatable.length === 0)
+  if (notCreatable.length === 0 && !hasMembers(group, cluster))
     return [{ ids: apps.map(idOf), request: { do: 'submitGroup', group }, isUpdate: false }]
   const refused: RefusedApp[] = []
   for (const verdict of notCreatable) {
@@ -181,11 +188,22 @@ function groupOutcomes(file: ImportedFile, group: JsonDocument, cluster: Cluster
   return [...refused, ...accepted.map((app) => appSubmission(app, { isUpdate: isValidUpdate(app, cluster) }))]
 }
 
-function actionsOf(document: ScenarioDocument, framework: string, { accepted, processes }: ValidatedImport) {
+/** A deployment locks its apps and pods, so Marathon refuses to update them without `force`. */
+function lockedIds(session: Session, framework: string): ReadonlySet<string> {
+  const apps = existingApps(currentBranch(session).trace, session.cursor.ordinal)
+  const locked = apps.filter((app) => app.framework === framework && app.point.deployments.length > 0)
+  return new Set(locked.map(({ point }) => point.id))
+}
+
+function actionsOf(session: Session, framework: string, { accepted, processes }: ValidatedImport) {
+  const { document } = currentBranch(session)
+  const locked = lockedIds(session, framework)
   const bcs = document.frameworks.find(({ kind }) => kind === 'bcs')?.id ?? ''
-  const requests = accepted.map(({ request, isUpdate }) => {
-    const name = request.do === 'submitApp' && isUpdate ? 'updateApp' : request.do
-    return { ...request, do: name, framework } as const
+  const requests = accepted.map(({ ids: [id = ''], request, isUpdate }) => {
+    if (!isUpdate) return { ...request, framework }
+    const force = locked.has(id)
+    if (request.do === 'request') return { ...podRequest(request.body, id, force), framework }
+    return { ...request, do: 'updateApp', framework, ...(force && { force }) } as const
   })
   return [...requests, ...processes.map((process) => ({ do: 'submitProcess', framework: bcs, process }) as const)]
 }
@@ -202,7 +220,7 @@ export function submitAll(
   onSubmitted: (beforeMs: number) => void,
 ): void {
   const session = sessionForAction(page)
-  const actions = actionsOf(currentBranch(session).document, framework, validated)
+  const actions = actionsOf(session, framework, validated)
   if (actions.length === 0) return onSubmitted(session.cursor.at)
   const { send } = liveStore.getState()
   if (send && isAtPresent(session)) {
@@ -217,7 +235,7 @@ function submitAfterCursor(page: App, words: Words, framework: string, validated
   const { accepted, processes } = validated
   const session = store.getState()
   let { document } = currentBranch(session)
-  for (const action of actionsOf(document, framework, validated))
+  for (const action of actionsOf(session, framework, validated))
     document = withActionAfter(document, action, session.cursor.at)
   document = withCapacityForDeployments(document, framework) // Raises Marathon's limit of running deployments.
   // If the edit forks the run, the new branch is named as if only the first app had been submitted.

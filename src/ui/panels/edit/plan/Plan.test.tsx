@@ -1,6 +1,9 @@
 // @vitest-environment happy-dom
+import { PLAYGROUND } from '#content/scenarios/playground.ts'
+import { existingApps } from '#derive/cluster/apps.ts'
+import { openScenarioInput } from '#store/links/opening.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
-import { act, screen } from '@testing-library/react'
+import { act, fireEvent, screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { renderInApp } from '../../../render.fixture.tsx'
 import { openText } from '../import/openFiles.ts'
@@ -13,4 +16,59 @@ it('counts the running apps of a group whose deployment waits for another app', 
   for (let round = 0; round < 3; round += 1) await act(async () => work())
   expect(screen.getByRole('dialog').textContent).toContain('2 of 3 running.')
   expect(screen.getAllByRole('button', { name: 'Why?' })).toHaveLength(1)
+})
+
+const web = (cpus: number) => ({ id: '/web', cmd: './serve', cpus })
+const pod = (cpus: number) => ({
+  id: '/web',
+  containers: [{ name: 'a', exec: { command: { shell: './serve' } }, resources: { cpus, mem: 64 } }],
+})
+const shop = (id: string, cpus = 1) => ({ id: '/shop', apps: [{ ...web(cpus), id }] })
+
+/** Imports the definitions into the scenario, 20 s apart. */
+async function importInTurn(definitions: readonly object[], scenario = {}) {
+  const page = await renderInApp(<Plan />)
+  const { app, work } = page
+  await act(async () =>
+    expect(openScenarioInput(app.opener, { ...PLAYGROUND, untilMs: 200_000, ...scenario })).toBe(true),
+  )
+  for (const [n, definition] of definitions.entries()) {
+    await act(async () => {
+      work()
+      app.playback.seekTime(20_000 * (n + 1))
+      work()
+    })
+    await act(() => openText(app, WORDS, JSON.stringify(definition), false))
+    for (let round = 0; round < 3; round += 1) await act(async () => work())
+  }
+  return page
+}
+
+it.each([
+  ['an app', web],
+  ['a pod', pod],
+  ['a group', (cpus) => shop('web', cpus)],
+])('applies the corrected import of %s whose deployment is stuck', { tags: 'long' }, async (_, define) => {
+  await importInTurn([define(99), define(1)])
+  expect(screen.getByRole('dialog').textContent).toContain('1 of 1 running.')
+})
+
+it('keeps the apps of a group that a later import omits', { tags: 'long' }, async () => {
+  const { branch } = await importInTurn([shop('db'), shop('api')])
+  const { trace } = branch()
+  expect(existingApps(trace, trace.count - 1).map(({ point }) => point.id)).toEqual(['/shop/db', '/shop/api'])
+})
+
+it('says that a group without apps has none', { tags: 'long' }, async () => {
+  const { app } = await importInTurn([shop('db'), { id: '/shop', apps: [] }])
+  expect(app.store.getState().notices.at(-1).params.text).toContain('No app is listed')
+})
+
+it('asks why the imported app waits, and not another Marathon’s app of the same id', { tags: 'long' }, async () => {
+  const { app } = await importInTurn([web(99)], {
+    frameworks: ['first', 'second'].map((id) => ({ id, kind: 'marathon' })),
+    actions: [{ atMs: 2000, do: 'submitApp', framework: 'second', app: web(1) }],
+  })
+  fireEvent.click(screen.getByRole('button', { name: 'Why?' }))
+  expect(app.panels.getState().dialog).toEqual({ name: 'why', about: '/web', framework: 'first' })
 })
