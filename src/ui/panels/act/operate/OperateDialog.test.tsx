@@ -1,4 +1,6 @@
 // @vitest-environment happy-dom
+import { TEXTS } from '#content/locales/allLanguages.ts'
+import { ACTIONS } from '#model/actions/actions.ts'
 import { screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { fill, renderInApp } from '../../../render.fixture.tsx'
@@ -25,4 +27,24 @@ it('opens on the quota in a cluster that has only the default role', async () =>
   const { user, branch } = await renderInApp(<OperateDialog about="setQuota" />, { link: '#/s/playground?v=1' })
   await user.click(screen.getByRole('button', { name: 'Run' }))
   expect(branch().document.actions).toMatchObject([{ do: 'setQuota', role: 'new-role' }])
+})
+
+it.each([
+  ['submitGroup', 'Group (JSON)'],
+  ['submitApp', 'App'],
+  ['cutLink', 'Endpoints (JSON list of two)'],
+])('%s reports JSON of the wrong type at its field', { tags: 'long' }, async (name, label) => {
+  const { user, branch } = await renderInApp(<OperateDialog about={name} />, { link: '#/s/playground?v=1' })
+  const before = branch().document
+  for (const value of ['', 'null', '5', '[null]']) {
+    fill(screen.getByRole('textbox', { name: label }), value)
+    await user.click(screen.getByRole('button', { name: 'Run' }))
+    expect(screen.getByRole('alert').textContent, value).toContain(label)
+  }
+  expect(branch().document).toBe(before)
+})
+
+it('has a label for each key of each action', () => {
+  const keys = Object.values(ACTIONS).flatMap((action) => Object.keys(action.keys))
+  expect(keys.filter((key) => !(`key.${key}` in TEXTS.en.operate))).toEqual([])
 })

@@ -3,6 +3,8 @@ import { translatedError } from '#content/locales/errorText.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import { parseProcess } from '#model/bcs/process.ts'
+import { ACTION } from '#model/scenario/action.ts'
+import { read } from '#model/scenario/read.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -95,8 +97,11 @@ function Parameters({ form }: { readonly form: ReturnType<typeof useActionForm> 
   )
 }
 
-/** For `submitProcess`, the errors for which the BCS scheduler would refuse the process definition. */
-function bcsProcessErrors(action: ActionDraft): readonly ParseIssue[] {
+/** The errors in the action's own keys, or else those for which the BCS scheduler would refuse its process. */
+function errorsOf(action: ActionDraft): readonly ParseIssue[] {
+  const issues: ParseIssue[] = []
+  read(ACTION, { ...action, atMs: 0 }, '/actions/0', issues)
+  if (issues.length > 0) return issues
   const parsed = action.do === 'submitProcess' ? parseProcess(action.process) : null
   return parsed?.ok === false
     ? parsed.error.map(({ path, message, cause }) => ({ path: `process${path}`, message, ...(cause ? { cause } : {}) }))
@@ -130,8 +135,8 @@ function useActionForm(initialAction: ActionName, cluster: ActionContext) {
   const submit = (): void => {
     const parsed = parseActionForm(name, fields, texts)
     if (!parsed.ok) return setErrors([{ path: parsed.key, message: words.t('notJson') }])
-    const processErrors = bcsProcessErrors(parsed.act)
-    if (processErrors.length > 0) return setErrors(processErrors)
+    const found = errorsOf(parsed.act)
+    if (found.length > 0) return setErrors(found)
     const isApplied = edited
       ? edited.save(parsed.act, setErrors)
       : performUserAction(app, words, parsed.act, { onRefused: setErrors })
