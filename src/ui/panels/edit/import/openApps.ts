@@ -20,7 +20,14 @@ import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch, type Notice } from '#store/session/session.ts'
 import { replaceFullDraft } from '../../act/submit/newAppDrafts.ts'
 import { notifyOfWarnings } from './warnings.ts'
-import { asUpdateIfAppExists, mayHaveApps, submitAll, prepareSubmissions, type ValidatedImport } from './submitting.ts'
+import {
+  asUpdateIfAppExists,
+  mayHaveApps,
+  nameOfSubmission,
+  submitAll,
+  prepareSubmissions,
+  type ValidatedImport,
+} from './submitting.ts'
 
 const MAX_SEPARATE_NOTICES = 3
 
@@ -124,8 +131,8 @@ function showImportResult(
     replaceFullDraft(page, refusedApp.text)
     return openDialog(panels, 'submit')
   }
-  if (openInNewCluster && accepted.length === 1 && unknownFiles.length === 0) {
-    const name = apps[0] ?? '/' // A group may have no apps.
+  if (openInNewCluster && accepted[0] && accepted.length === 1 && unknownFiles.length === 0) {
+    const name = nameOfSubmission(accepted[0])
     const button = dcosButton(openInNewCluster)
     intents.notify({ key: 'notice.import.submitted', params: { name }, tone: 'info', button })
   }

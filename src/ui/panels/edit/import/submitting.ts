@@ -85,6 +85,11 @@ function idOf(app: JsonDocument): string {
   return typeof app['id'] === 'string' ? canonicalPath(app['id']) : ''
 }
 
+/** The id of the first app or pod, or else of the group that has none. */
+export function nameOfSubmission({ ids, request }: Submission): string {
+  return ids[0] ?? (request.do === 'submitGroup' ? idOf(request.group) : '/')
+}
+
 /** A post's partial update can be used only if the open cluster has its app. */
 export function asUpdateIfAppExists(session: Session, file: ReadFile): ReadFile {
   const { update } = file
@@ -242,7 +247,7 @@ function submitAfterCursor(page: App, words: Words, framework: string, validated
   const firstSubmit = {
     do: 'submitApp',
     framework,
-    app: { id: accepted[0]?.ids[0] ?? processNameOf(processes[0]) ?? '/' },
+    app: { id: accepted[0] ? nameOfSubmission(accepted[0]) : (processNameOf(processes[0]) ?? '/') },
   } as ActionDraft
   if (!intents.applyAction(document, branchNameFromAction(words, firstSubmit))) return false
   intents.setPlaying(true)

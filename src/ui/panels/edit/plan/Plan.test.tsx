@@ -72,3 +72,8 @@ it('asks why the imported app waits, and not another Marathon’s app of the sam
   fireEvent.click(screen.getByRole('button', { name: 'Why?' }))
   expect(app.panels.getState().dialog).toEqual({ name: 'why', about: '/web', framework: 'first' })
 })
+
+it('names a new group without apps as submitted', { tags: 'long' }, async () => {
+  const { app } = await importInTurn([{ id: '/shop', apps: [] }])
+  expect(app.store.getState().notices.find(({ key }) => key === 'notice.import.submitted').params.name).toBe('/shop')
+})
