@@ -77,3 +77,9 @@ it('names a new group without apps as submitted', { tags: 'long' }, async () => 
   const { app } = await importInTurn([{ id: '/shop', apps: [] }])
   expect(app.store.getState().notices.find(({ key }) => key === 'notice.import.submitted').params.name).toBe('/shop')
 })
+
+it('counts the instances serving from the start of a forced update', { tags: 'long' }, async () => {
+  const group = (cpus) => ({ id: '/shop', apps: [{ ...web(cpus), id: 'web', instances: 2 }] })
+  await importInTurn([group(99), group(1)])
+  expect(screen.getByRole('dialog').textContent).toContain('with 0 to 2 instances serving')
+})
