@@ -67,14 +67,16 @@ function Placeholders({ text, setText }: { text: string; setText: (text: string)
 
 /** The errors, with buttons that correct them. `listsErrors`: false if each field shows its own errors. */
 export function Corrections({ draft, listsErrors }: { draft: AppDraft; listsErrors: boolean }): ReactNode {
-  const { text, setText, cluster, framework } = draft
+  const { text, setText, framework, updatedId } = draft
+  // It is no error that the app of an update exists.
+  const cluster = { ...draft.cluster, apps: draft.cluster.apps.filter(({ id }) => id !== updatedId) }
   const { store, intents } = useApp()
   const words = useWords('import')
   const { doc } = draft.parsed
   const validated = validateAppsText(text, cluster)
   // The errors of the text as a whole, then those of each app in it.
   const errors = [validated, ...validated.apps].flatMap((part) => part.problems)
-  if (errors.length === 0) return null
+  if (errors.length === 0 || (updatedId !== null && draft.isAccepted)) return null
   // The Marathon settings under which the app would be accepted, if there are any.
   const acceptingSettings = doc === null ? null : settingsToAccept(doc, cluster)
   const isTemplate = errors.some(({ advice }) => advice?.key === 'placeholder')

@@ -66,7 +66,10 @@ interface TabProps {
   readonly showJson: () => void
 }
 
-function FormTab({ draft: { text, parsed, setText, response, isNew, changesId }, showJson }: TabProps): ReactNode {
+function FormTab({
+  draft: { text, parsed, setText, response, isNew, updatedId, changesId },
+  showJson,
+}: TabProps): ReactNode {
   const { t, list } = useWords('submit')
   if (parsed.doc === null || needsJsonTab(text)) {
     const reasonKey = isPodDocument(parsed.doc) ? 'submit.podInJson' : 'submit.quotesInJson'
@@ -88,7 +91,7 @@ function FormTab({ draft: { text, parsed, setText, response, isNew, changesId },
       <AppFields
         doc={parsed.doc}
         errors={response.errors}
-        isUpdate={!isNew}
+        isUpdate={updatedId !== null}
         locksId={!isNew && !changesId}
         onChange={applyEdit}
       />
@@ -171,7 +174,8 @@ export function SubmitDialog({ about, framework: frameworkOfApp }: DialogProps):
   const { t } = useWords('submit')
   const draft = useAppDraft(about, frameworkOfApp)
   const edited = useEditedAction()
-  const { text, parsed, response, framework, isNew } = draft
+  const { text, parsed, response, framework, updatedId } = draft
+  const isNew = updatedId === null
   const [tab, setTab] = useState<'form' | 'json'>(() => (needsJsonTab(text) ? 'json' : 'form'))
   const isRefused = !draft.isAccepted
   // An import opens a refused app here by saving it as a draft. The user typed nothing, so omit "draft restored".
@@ -188,7 +192,7 @@ export function SubmitDialog({ about, framework: frameworkOfApp }: DialogProps):
     field?.focus()
   }
   const createLabelKey = isPodDocument(parsed.doc) ? 'submit.doPod' : 'submit.do'
-  const title = about === null ? t('submit.title') : t('submit.updateTitle', { name: about })
+  const title = isNew ? t('submit.title') : t('submit.updateTitle', { name: updatedId })
   const footer = (
     <>
       {isNew ? null : <ForceField draft={draft} />}

@@ -1,5 +1,6 @@
 /** State of the submit dialog: the JSON text of an app or pod, Marathon's predicted response to it, and sending it. */
 import { replacementOf } from '#derive/repairs.ts'
+import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { ClusterView } from '#model/marathon/answer.ts'
 import { isPodDocument, podOfAction, podRequest } from '#model/marathon/podDocument.ts'
@@ -21,6 +22,7 @@ import { findAppAtCursor, newAppText } from './documents.ts'
 import { toIndentedJson } from './indentedJson.ts'
 import { clearSubmittedDrafts, NEW_APP_DRAFTS } from './newAppDrafts.ts'
 import { changesNothing, marathonViewAtCursor, predictResponse, parseAppJson } from './predictResponse.ts'
+import { useImportedUpdate } from './useImportedUpdate.ts'
 import { useUpdateDraft } from './useUpdateDraft.ts'
 
 export type AppDraft = ReturnType<typeof useAppDraft>
@@ -68,6 +70,13 @@ function resumeLesson({ panels, intents }: App, unchangedId: string | null): voi
   if (unchangedId !== null) intents.notify({ key: 'notice.unchanged', params: { name: unchangedId }, tone: 'warning' })
 }
 
+/** A deployment locks its app, so `force` is then on until the user turns it off. */
+function useForce(earlierForce: boolean | undefined, updated: AppSnapshot | undefined) {
+  const [chosen, setForce] = useState(earlierForce)
+  const isDeploying = updated !== undefined && updated.point.deployments.length > 0
+  return { force: chosen ?? isDeploying, setForce }
+}
+
 /** `idToUpdate` is null for a new app. The text is kept as a draft while the dialog is closed. */
 export function useAppDraft(idToUpdate: string | null, frameworkOfApp?: string) {
   const page = useApp() // This web application, not a Marathon app.
@@ -76,16 +85,13 @@ export function useAppDraft(idToUpdate: string | null, frameworkOfApp?: string) 
   const earlier = requestOf(edited?.draft)
   const session = edited?.session ?? sessionForAction(page)
   const isNew = idToUpdate === null
-  const [existing] = useState(() =>
-    isNew ? undefined : findAppAtCursor(session, idToUpdate, earlier?.framework ?? frameworkOfApp),
-  )
+  const owner = earlier?.framework ?? frameworkOfApp
+  const [existing] = useState(() => (isNew ? undefined : findAppAtCursor(session, idToUpdate, owner)))
   const [firstMarathon = ''] = frameworksOf(currentBranch(session).scenario, 'marathon')
   // Id of the Marathon that gets the request.
   const [framework, setFramework] = useState(earlier?.framework ?? existing?.framework ?? firstMarathon)
-  // A deployment locks its app, so an update then needs `force`.
-  const isDeploying = existing !== undefined && existing.point.deployments.length > 0
-  const [force, setForce] = useState(earlier?.force ?? isDeploying)
-  const prefill = isNew && !earlier ? session.drafts[NEW_APP_DRAFTS.prefill] : undefined
+  const drafts = isNew && !earlier ? session.drafts : {}
+  const prefill = drafts[NEW_APP_DRAFTS.prefill]
   const ownDraft = useDraft(isNew && !earlier ? NEW_APP_DRAFTS.full : null, () =>
     earlier ? toIndentedJson(earlier.app) : (prefill ?? newAppText(session)),
   )
@@ -93,13 +99,17 @@ export function useAppDraft(idToUpdate: string | null, frameworkOfApp?: string) 
   const draft = isNew || earlier ? ownDraft : updateDraft
   const parsed = parseAppJson(draft.text)
   const cluster = useMarathonView(framework)
-  // An earlier update is shown as it was sent.
-  const isPartial = earlier?.do === 'updateApp' && !earlier.replace
-  const response = useMemo(
-    () => predictResponse(draft.text, cluster, idToUpdate, isPartial),
-    [draft.text, cluster, idToUpdate, isPartial],
-  )
+  const importedId = useImportedUpdate(drafts[NEW_APP_DRAFTS.full], parsed.doc, cluster)
+  const updatedId = idToUpdate ?? importedId
+  const imported = importedId === null ? undefined : findAppAtCursor(session, importedId, framework)
+  const forceField = useForce(earlier?.force, existing ?? imported)
   const isPod = isNew || earlier ? isPodDocument(parsed.doc) : cluster.pods.includes(idToUpdate)
+  // An earlier update is shown as it was sent, and an import is merged into its app.
+  const isPartial = earlier ? earlier.do === 'updateApp' && !earlier.replace : importedId !== null && !isPod
+  const response = useMemo(
+    () => predictResponse(draft.text, cluster, updatedId, isPartial),
+    [draft.text, cluster, updatedId, isPartial],
+  )
   const changesId = !isNew && canonicalPath(String(parsed.doc?.['id'] ?? idToUpdate)) !== idToUpdate
   const isAccepted = response.app !== null && !changesId
   // Only the short form's Balance list asks for new racks; a constraint typed here is taken as it is.
@@ -108,7 +118,7 @@ export function useAppDraft(idToUpdate: string | null, frameworkOfApp?: string) 
   /** Sends the request, even one that Marathon will refuse, and closes the dialog. */
   const send = (): void => {
     if (!parsed.doc || changesId) return
-    const request = buildRequest(parsed.doc, { framework, id: idToUpdate, force, isPartial, isPod })
+    const request = buildRequest(parsed.doc, { framework, id: updatedId, force: forceField.force, isPartial, isPod })
     if (edited) return void edited.save(request)
     const prepare = addsRacks && isAccepted ? withTwoRacks : undefined
     if (!performUserAction(page, words, request, { prepare })) return
@@ -121,12 +131,12 @@ export function useAppDraft(idToUpdate: string | null, frameworkOfApp?: string) 
   return {
     ...draft,
     isNew,
+    updatedId,
     changesId,
     parsed,
     framework,
     setFramework,
-    force,
-    setForce,
+    ...forceField,
     cluster,
     response,
     isAccepted,

@@ -5,7 +5,9 @@ import { openScenarioInput } from '#store/links/opening.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { act, fireEvent, screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
-import { renderInApp } from '../../../render.fixture.tsx'
+import { fill, renderInApp } from '../../../render.fixture.tsx'
+import { useOpenPanels } from '../../../widgets/context.ts'
+import { SubmitDialog } from '../../act/submit/SubmitDialog.tsx'
 import { openText } from '../import/openFiles.ts'
 import { Plan } from './Plan.tsx'
 
@@ -26,8 +28,8 @@ const pod = (cpus: number) => ({
 const shop = (id: string, cpus = 1) => ({ id: '/shop', apps: [{ ...web(cpus), id }] })
 
 /** Imports the definitions into the scenario, 20 s apart. */
-async function importInTurn(definitions: readonly object[], scenario = {}) {
-  const page = await renderInApp(<Plan />)
+async function importInTurn(definitions: readonly object[], scenario = {}, ui = <Plan />) {
+  const page = await renderInApp(ui)
   const { app, work } = page
   await act(async () =>
     expect(openScenarioInput(app.opener, { ...PLAYGROUND, untilMs: 200_000, ...scenario })).toBe(true),
@@ -82,4 +84,23 @@ it('counts the instances serving from the start of a forced update', { tags: 'lo
   const group = (cpus) => ({ id: '/shop', apps: [{ ...web(cpus), id: 'web', instances: 2 }] })
   await importInTurn([group(99), group(1)])
   expect(screen.getByRole('dialog').textContent).toContain('with 0 to 2 instances serving')
+})
+
+function OpenSubmitDialog() {
+  return useOpenPanels(({ dialog }) => dialog?.name === 'submit') && <SubmitDialog about={null} />
+}
+
+it.each([
+  ['an app', web, 2, { do: 'updateApp', app: web(1) }],
+  ['a deploying app', web, 99, { do: 'updateApp', app: web(1), force: true }],
+  ['a pod', pod, 2, { do: 'request', method: 'PUT', body: pod(1) }],
+])('updates %s once its refused import is corrected', { tags: 'long' }, async (_, define, cpus, update) => {
+  const { user, branch, work } = await importInTurn([define(cpus), define(-1)], {}, <OpenSubmitDialog />)
+  await user.click(screen.getByRole('tab', { name: 'JSON' }))
+  fill(screen.getByRole('textbox', { name: 'JSON' }), JSON.stringify(define(1)))
+  expect(screen.getByRole('dialog').textContent).not.toContain('already exists')
+  await user.click(screen.getByRole('button', { name: 'Update app' }))
+  await act(async () => work())
+  expect(branch().document.actions.at(-1)).toMatchObject(update)
+  expect(branch().document.actions.at(-1)).not.toHaveProperty('replace')
 })
