@@ -43,6 +43,8 @@ function TimeField({ entry }: { readonly entry: TimedEntry }): ReactNode {
       series,
     }
     return applyFieldEdit(app, words, edit, ({ cause, path }) => {
+      if (cause?.code === 'stopBeforeStart')
+        return t('error.afterStop', { s: (document.frameworks[entry.index]?.stopAtMs ?? 0) / 1000 })
       if (cause?.code !== 'agentAddedLater') return null
       const action = entryLabel(words, document, { list: 'actions', index: Number(path.split('/')[2]) })
       return t('error.beforeAgent', { action })

@@ -41,9 +41,10 @@ function AmountField({ agent, resource }: ResourceProps): ReactNode {
   const label = maybe(`resource.${resource}`, {}, resource)
   const isRequired =
     MAIN_RESOURCES.includes(resource) && ![...values.keys()].some((key) => key.startsWith(`${resource}(`))
+  const errorKey = isRequired || kind === 'instances' ? (`error.${kind}` as const) : (`error.${kind}OrZero` as const)
   const apply = (text: string, series?: object): string | null => {
     const amount = parseAmountField(kind, text)
-    if (amount === null || (amount < MIN_AMOUNT && (isRequired || amount > 0))) return t(`error.${kind}`)
+    if (amount === null || (amount < MIN_AMOUNT && (isRequired || amount > 0))) return t(errorKey)
     const describe: Edit['describe'] = (words) =>
       words.t('did.resize', { name: agent.id, amount: amountText(words, resource, amount) })
     return amount === Number(value) ? null : save(withResource(agent, resource, String(amount)), describe, series)

@@ -36,10 +36,10 @@ function OnceOpen({ children }) {
   )
 }
 
-async function show(ui) {
+async function show(ui, changes = null) {
   const page = await renderInApp(<OnceOpen>{ui}</OnceOpen>)
   await act(async () => {
-    page.app.intents.openDocument(DOCUMENT, { name: 'main', base: null })
+    page.app.intents.openDocument(changes ? { ...DOCUMENT, ...changes } : DOCUMENT, { name: 'main', base: null })
     page.app.intents.seek({ ordinal: -1, at: 20_000 })
     page.work()
     page.work() // Having reached the cursor, the run looks ahead.
@@ -146,4 +146,23 @@ it.each([
   await user.click(button('Save'))
   expect(branch().document.actions).toEqual(ACTIONS.with(index, { ...ACTIONS[index], ...change }))
   expect(app.store.getState().drafts).toEqual({})
+})
+
+it('says that an emptied disk may be 0', { tags: 'long' }, async () => {
+  const { user } = await show(<AgentEditor id="agent-2" />)
+  await user.click(button('Disk, GPUs, ports'))
+  fill(field('Disk'), '')
+  await user.type(field('Disk'), '{Enter}')
+  expect(descriptionOf(field('Disk'))).toContain('such as 0,')
+})
+
+it('names the stop time of a framework that is moved past it', { tags: 'long' }, async () => {
+  const entries = [{ list: 'frameworks', index: 1 }]
+  const frameworks = DOCUMENT.frameworks.with(1, { id: 'batch', kind: 'batch', startAtMs: 5000, stopAtMs: 30_000 })
+  const { user } = await show(<ActionCard entries={entries} x={0} y={0} names={{}} onClose={() => {}} />, {
+    frameworks,
+  })
+  fill(field('At'), '35')
+  await user.type(field('At'), '{Enter}')
+  expect(descriptionOf(field('At'))).toContain('stops at 30 s')
 })
