@@ -125,6 +125,24 @@ test.describe('a live cluster', () => {
     await expect(mesoscope.button('transport.pause')).toBeVisible()
   })
 
+  test('keeps the fixes in Why? while its clock is running, and applies one in a branch', async ({
+    page,
+    mesoscope,
+  }) => {
+    await server.post('v2/apps', { id: '/big', cmd: 'sleep 600', cpus: 9 })
+    await server.post('live/clock', { advanceMs: 30_000 })
+    await openLab(page)
+    await page.getByRole('button', { name: 'Why is /big waiting?' }).click()
+    const fix = await mesoscope.dialog
+      .getByRole('button', { name: /apply this fix/ })
+      .first()
+      .elementHandle()
+    const { at } = await mesoscope.state()
+    await expect.poll(async () => (await mesoscope.state()).at).toBeGreaterThan(at + 3000)
+    await fix.click() // This fails if a new search has replaced the button.
+    await expect(mesoscope.notices).toContainText('The live cluster is unchanged')
+  })
+
   test('is offered to a user who is busy, continues while the user looks back, and returns to the present', async ({
     page,
   }) => {

@@ -19,6 +19,7 @@ import { ChoiceList } from '../../../widgets/ChoiceList.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { Unbroken } from '../../../widgets/Unbroken.tsx'
+import { useSteadyQuestion } from '../../../widgets/useSteadyQuestion.ts'
 import { fixChoice, type FixQuestion, useFixSearch } from './fixSearch.ts'
 
 export function Fixes(props: FixQuestion): ReactNode {
@@ -27,7 +28,8 @@ export function Fixes(props: FixQuestion): ReactNode {
   return isLessonChallenge ? <p className="muted">{t('fixesHidden')}</p> : <FixSearch {...props} />
 }
 
-function FixSearch(question: FixQuestion): ReactNode {
+function FixSearch(latest: FixQuestion): ReactNode {
+  const question = useSteadyQuestion(latest, JSON.stringify([latest.subject, latest.cursor]))
   const { subject, cursor } = question
   const app = useApp()
   const words = useWords('why')
