@@ -58,10 +58,15 @@ function failLaunchesMenu(app: App, words: Words): readonly MenuGroup[] {
     ({ framework }) => frameworkKindById(scenario, framework) === 'marathon',
   )
   const definitions = new Map(apps.map(({ point }) => [point.id, point.app]))
+  // The fault applies to every app with the id.
+  const nameOf = (id: string): string => {
+    const marathons = apps.flatMap(({ framework, point }) => (point.id === id ? framework : []))
+    return marathons.length > 1 ? `${id} (${words.list(marathons)})` : id
+  }
   const { agents } = clusterStatusAt({ trace, scenario, ...session.cursor })
   return [
     ...groupsWithRanges([...definitions.keys()], (ids) => [
-      { label: t('ofApp'), items: ids.map((id) => submenuEntry(id, { app: id }, definitions.get(id) ?? {})) },
+      { label: t('ofApp'), items: ids.map((id) => submenuEntry(nameOf(id), { app: id }, definitions.get(id) ?? {})) },
     ]),
     ...groupsWithRanges(agents, (ids) => [
       { label: t('onAgent'), items: ids.map((agent) => submenuEntry(agent, { agent }, null)) },

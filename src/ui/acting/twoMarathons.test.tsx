@@ -182,3 +182,9 @@ it('a draft that a refused import replaces can be restored', async () => {
   act(() => notices().at(-1).button.run())
   expect(app.store.getState().drafts.submit).toBe('typed')
 })
+
+it('Fail launches names both Marathons of an id, because it applies to both', async () => {
+  const { app } = await open()
+  const paths = leavesOf(breakItMenu(app, WORDS)).map(({ path }) => path)
+  expect(paths).toContain('Fail launches… › /web (marathon and second) › The container does not start')
+})
