@@ -45,12 +45,13 @@ function CopyLink({ run, seed }: { readonly run: ShownRun; readonly seed: number
   return <CopyButton label={t('link')} aria-label={t('linkOf', { seed: String(seed) })} text={createLink} />
 }
 
-function shrinkStatusText(words: Words, shrinkState: ShrinkState): string {
+export function shrinkStatusText(words: Words, shrinkState: ShrinkState): string {
   const { t, seconds } = words.with('sweep')
   if (shrinkState.state === 'working') return t('shrinking')
   if (shrinkState.state === 'failed') return t('shrinkFailed', { why: shrinkState.why })
   const { agents, frameworks, actions = [], untilMs } = shrinkState.document
-  const counts = { agents: agents.length, frameworks: frameworks.length, actions: actions.length }
+  const agentCount = agents.reduce((total, { count = 1 }) => total + count, 0)
+  const counts = { agents: agentCount, frameworks: frameworks.length, actions: actions.length }
   return t('shrunk', { ...counts, s: seconds(untilMs ?? 0) })
 }
 
