@@ -82,5 +82,6 @@ export default {
   'error.words': 'the correct form is {about}',
   'error.parameter': 'this scenario has no value “{about}”',
   'error.range': '“{about}” needs whole numbers within its limits, the smaller first',
+  'error.number': 'Enter a number, such as 10 or 2.5.',
   'error.seeds': 'Seeds: two whole numbers, the smaller first, at most {most} runs.',
 } as const

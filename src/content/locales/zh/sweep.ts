@@ -74,5 +74,6 @@ export default {
   'error.words': '应写作 {about}',
   'error.parameter': '这个场景没有参数“{about}”',
   'error.range': '“{about}”需要整数，先小后大，且不能过大',
+  'error.number': '请输入数字，例如 10 或 2.5。',
   'error.seeds': '种子：两个整数，先小后大，最多 {most} 次运行。',
 }

@@ -66,3 +66,16 @@ it('names a built-in scenario in the command only while it is unchanged', { tags
   expect(await screen.findByText(/ sweep scenario\.json /)).toBeTruthy()
   expect(screen.getByText('Download scenario.json')).toBeTruthy()
 })
+
+it.each([
+  ['waits', en.seconds],
+  ['share', en.percent],
+])('asks for the emptied number of the condition %s', { tags: 'long' }, async (kind, label) => {
+  const { user } = await renderInApp(<SweepDialog about={null} />, { link: '#/s/docker-app?v=1' })
+  await user.selectOptions(screen.getAllByRole('combobox')[0], kind)
+  fill(field(label), '')
+  expect(screen.getByRole('alert').textContent).toBe(en['error.number'])
+  expect(start().disabled).toBe(true)
+  fill(field(label), '2.5')
+  expect(start().disabled).toBe(false)
+})

@@ -14,6 +14,7 @@ import {
   type DraftForm,
   conditionExpression,
   KINDS,
+  lacksNumber,
   type ParameterDraft,
   parameterNamed,
   nextParameter,
@@ -52,12 +53,13 @@ function FieldError({ text, issue }: { readonly text: string; readonly issue: Sy
 function ConditionArguments({ draft, choices, change }: DraftForm): ReactNode {
   const { t } = useWords('sweep')
   const fieldProps = fieldPropsFactory(draft, change)
+  const isInvalid = lacksNumber(draft)
   switch (draft.kind) {
     case 'waits':
       return (
         <>
           <SelectField label={t('app')} {...fieldProps('app')} options={choices.apps} />
-          <TextField {...NUMERIC_PROPS} label={t('seconds')} {...fieldProps('seconds')} />
+          <TextField {...NUMERIC_PROPS} label={t('seconds')} {...fieldProps('seconds')} isInvalid={isInvalid} />
         </>
       )
     case 'share': {
@@ -66,7 +68,7 @@ function ConditionArguments({ draft, choices, change }: DraftForm): ReactNode {
         <>
           <SelectField label={t('role')} {...fieldProps('role')} options={choices.roles} />
           <SelectField label={t('framework')} {...fieldProps('framework')} {...frameworks} />
-          <TextField {...NUMERIC_PROPS} label={t('percent')} {...fieldProps('percent')} />
+          <TextField {...NUMERIC_PROPS} label={t('percent')} {...fieldProps('percent')} isInvalid={isInvalid} />
         </>
       )
     }
@@ -85,6 +87,7 @@ function ConditionArguments({ draft, choices, change }: DraftForm): ReactNode {
 export function SweepConditionFields({ draft, choices, errors, change }: FieldsProps): ReactNode {
   const { t } = useWords('sweep')
   const expression = conditionExpression(draft)
+  const issue = errors.number ? null : errors.find // A missing number has an error of its own.
   const kinds = KINDS.filter((kind) => kind !== 'waits' || choices.apps.length > 0)
   return (
     <fieldset className={styles.part}>
@@ -102,11 +105,16 @@ export function SweepConditionFields({ draft, choices, errors, change }: FieldsP
         />
         <ConditionArguments draft={draft} choices={choices} change={change} />
       </FieldRow>
+      {errors.number ? (
+        <p className="error-bar" role="alert">
+          {t('error.number')}
+        </p>
+      ) : null}
       <TextField
         label={t('expression')}
         className={styles.code}
         value={expression}
-        error={errors.find && <FieldError text={expression} issue={errors.find} />}
+        error={issue && <FieldError text={expression} issue={issue} />}
         onChange={(own) => change({ kind: 'own', own })}
       />
       <details className="secondary">

@@ -95,6 +95,12 @@ export function chosenState({ kind, state }: SweepDraft): string {
   return kind === 'task' && state === '' ? 'TASK_FAILED' : state
 }
 
+/** Whether the preset condition has a field for a number, and its text is none. */
+export function lacksNumber({ kind, seconds, percent }: SweepDraft): boolean {
+  if (kind !== 'waits' && kind !== 'share') return false
+  return !/^\s*\d+(?:\.\d+)?$/.test(kind === 'waits' ? seconds : percent)
+}
+
 /** The condition in the syntax of `mesoscope sweep --find`. */
 export function conditionExpression(draft: SweepDraft): string {
   const { kind, app, seconds, role, framework, percent, state, own } = draft

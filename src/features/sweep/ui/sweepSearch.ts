@@ -14,7 +14,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withDefaultEnd } from '#model/scenario/edit.ts'
 import type { App } from '#store/app.ts'
 import { createStore } from 'zustand/vanilla'
-import { conditionExpression, parametersExpression, type SweepDraft } from './draft.ts'
+import { conditionExpression, lacksNumber, parametersExpression, type SweepDraft } from './draft.ts'
 
 /** A scenario, and the moment at which its run meets the condition. */
 export interface ShownRun {
@@ -68,11 +68,12 @@ export function fieldErrorsOf(draft: SweepDraft, document: ScenarioDocument) {
     find: find.ok ? null : find.error,
     vary: vary.ok ? null : vary.error,
     seeds: !isSeedRangeValid,
+    number: lacksNumber(draft),
   }
 }
 
-export function hasNoErrors({ find, vary, seeds }: FieldErrors): boolean {
-  return find === null && vary === null && !seeds
+export function hasNoErrors({ find, vary, seeds, number }: FieldErrors): boolean {
+  return find === null && vary === null && !seeds && !number
 }
 
 /** Starts a search and stops the running one. */
