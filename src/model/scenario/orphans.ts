@@ -60,10 +60,22 @@ const appKey = (id: unknown): string => `app ${canonicalPath(String(id))}`
 const agentKeys = (agent: AgentDocument): readonly string[] => agentIdsOf(agent).map((one) => `host ${one}`)
 const hostKey = (component: string): string => `host ${agentOf(component) ?? baseComponentOf(component)}`
 
+/** The tasks of a job with a count are numbered, and share the key `task ID-#`. */
+function jobKey({ id, count }: { readonly id: string; readonly count?: number | null }): string {
+  return typeof count === 'number' ? `task ${id}-#` : `task ${id}`
+}
+
+/** A task id belongs to an app or to a job. */
+function taskKeys(id: string): readonly string[] {
+  const app = id.replace(/\.instance-.*/, '').replaceAll('_', '/')
+  return [appKey(app), `task ${id}`, `task ${id.replace(/-\d+$/, '-#')}`]
+}
+
 function subjectsCreatedBy(action: Action, actions: readonly Action[]): readonly string[] {
   if (action.do === 'submitApp') return [appKey(action.app['id'])]
   if (action.do === 'submitGroup') return listDefinitions(action.group).map(({ id }) => appKey(id))
   if (action.do === 'submitProcess') return [`process ${processIdOf({ actions }, action.framework, action.process)}`]
+  if (action.do === 'submitTasks') return action.tasks.map(jobKey)
   if (action.do === 'addAgent') return agentKeys(action.agent)
   const pod = podOfAction(action)
   return pod ? [appKey(pod['id'])] : []
@@ -74,14 +86,7 @@ function subjectsNeededBy(action: Action): readonly string[] {
   if (action.do === 'setWeight' || action.do === 'setQuota') return [`role ${action.role}`]
   if (action.do === 'closeConnection') return [action.of, action.peer].map(hostKey)
   if (typeof action['message'] === 'string') return [hostKey(action['message'].replace(/#\d+$/, ''))]
-  if ('task' in action)
-    return [
-      appKey(
-        String(action.task)
-          .replace(/\.instance-.*/, '')
-          .replaceAll('_', '/'),
-      ),
-    ]
+  if ('task' in action) return taskKeys(String(action.task))
   if ('process' in action && typeof action.process === 'string') return [`process ${action.process}`]
   return 'app' in action && typeof action.app === 'string' ? [appKey(action.app)] : []
 }
@@ -93,6 +98,9 @@ function subjectTimes({ agents, frameworks, actions = [] }: ScenarioDocument): R
     ...roles.map((one) => `role ${one}`),
   ])
   const times = new Map([...agents.flatMap(agentKeys), ...ofFrameworks].map((key) => [key, 0]))
+  for (const framework of frameworks)
+    if (framework.kind === 'batch')
+      for (const job of framework.tasks ?? []) times.set(jobKey(job), framework.startAtMs ?? 0)
   for (const action of actions)
     for (const key of subjectsCreatedBy(action, actions))
       times.set(key, Math.min(times.get(key) ?? Infinity, action.atMs ?? 0))

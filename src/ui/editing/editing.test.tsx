@@ -166,3 +166,17 @@ it('names the stop time of a framework that is moved past it', { tags: 'long' },
   await user.type(field('At'), '{Enter}')
   expect(descriptionOf(field('At'))).toContain('stops at 30 s')
 })
+
+it.each([
+  ['actions/3', 'job'],
+  ['frameworks/1', 'own-1'],
+])('names the kill of a task whose job is renamed in %s', { tags: 'long' }, async (about, task) => {
+  const tasks = [{ id: 'own', cpus: 1, mem: 64, count: 2 }]
+  const { user, notices } = await show(<EditActionDialog about={about} />, {
+    frameworks: DOCUMENT.frameworks.with(1, { id: 'batch', kind: 'batch', startAtMs: 5000, tasks }),
+    actions: [...ACTIONS, { atMs: 35_000, do: 'killTask', framework: 'batch', task }],
+  })
+  fill(field('Name'), 'other')
+  await user.click(button('Save'))
+  expect(notices()).toEqual([expect.stringMatching(/^notice.edit.noSubject “Kill .* at 35 s$/)])
+})
