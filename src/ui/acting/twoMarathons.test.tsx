@@ -188,3 +188,17 @@ it('Fail launches names both Marathons of an id, because it applies to both', as
   const paths = leavesOf(breakItMenu(app, WORDS)).map(({ path }) => path)
   expect(paths).toContain('Fail launches… › /web (marathon and second) › The container does not start')
 })
+
+it('a cancelled draft of a new app keeps its Marathon, until it is submitted', async () => {
+  const { show, cancel, added } = await open()
+  const marathon = () => screen.findByRole<HTMLSelectElement>('combobox', { name: 'Marathon' })
+  await show('submit')
+  fireEvent.change(await marathon(), { target: { value: 'second' } })
+  fill(field('ID'), '/mine')
+  await cancel()
+  await show('submit')
+  await submit()
+  expect(added()).toMatchObject([{ framework: 'second', app: { id: '/mine' } }])
+  await show('submit')
+  expect((await marathon()).value).toBe('marathon')
+})

@@ -9,7 +9,12 @@ import type { AppJson } from './appForm.ts'
 import { toIndentedJson } from './indentedJson.ts'
 import { parseAppJson } from './predictResponse.ts'
 
-export const NEW_APP_DRAFTS = { short: 'newApp', prefill: 'submitPrefill', full: 'submit' } as const
+export const NEW_APP_DRAFTS = {
+  short: 'newApp',
+  prefill: 'submitPrefill',
+  full: 'submit',
+  marathon: 'submitMarathon',
+} as const
 
 /** Applies to `draft` the keys that differ between `before` and `after`. */
 function withChangedKeys(draft: AppJson, before: AppJson, after: AppJson): AppJson {
@@ -32,12 +37,14 @@ export function clearSubmittedDrafts({ store, intents }: App, submitted: 'short'
   const isSameApp = NEW_APP_DRAFTS.prefill in store.getState().drafts
   for (const form of isSameApp ? Object.values(NEW_APP_DRAFTS) : [NEW_APP_DRAFTS[submitted]])
     intents.setDraft(form, null)
+  if (submitted === 'full') intents.setDraft(NEW_APP_DRAFTS.marathon, null)
 }
 
 /** Puts a refused import into the full dialog. If that replaces a draft, a notice offers to restore it. */
 export function replaceFullDraft({ store, intents }: App, text: string): void {
   const before = store.getState().drafts[NEW_APP_DRAFTS.full]
   intents.setDraft(NEW_APP_DRAFTS.full, text)
+  intents.setDraft(NEW_APP_DRAFTS.marathon, null) // An import goes to the first Marathon.
   if (before === undefined || before === text) return
   const button = {
     label: 'notice.import.restoreDraft',

@@ -8,7 +8,7 @@ import { withTwoRacks } from '#model/scenario/racks.ts'
 import type { App } from '#store/app.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
-import { currentBranch } from '#store/session/session.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { useMemo, useState } from 'react'
@@ -77,6 +77,14 @@ function useForce(earlierForce: boolean | undefined, updated: AppSnapshot | unde
   return { force: chosen ?? isDeploying, setForce }
 }
 
+/** The Marathon that gets the request. For a new app, which has no `owner` yet, the choice is part of the draft. */
+function useMarathon(session: Session, owner: string | undefined) {
+  const marathons = frameworksOf(currentBranch(session).scenario, 'marathon')
+  const initial = owner ?? marathons[0] ?? ''
+  const { text, setText } = useDraft(owner === undefined ? NEW_APP_DRAFTS.marathon : null, () => initial)
+  return { framework: marathons.includes(text) ? text : initial, setFramework: setText }
+}
+
 /** `idToUpdate` is null for a new app. The text is kept as a draft while the dialog is closed. */
 export function useAppDraft(idToUpdate: string | null, frameworkOfApp?: string) {
   const page = useApp() // This web application, not a Marathon app.
@@ -87,9 +95,7 @@ export function useAppDraft(idToUpdate: string | null, frameworkOfApp?: string) 
   const isNew = idToUpdate === null
   const owner = earlier?.framework ?? frameworkOfApp
   const [existing] = useState(() => (isNew ? undefined : findAppAtCursor(session, idToUpdate, owner)))
-  const [firstMarathon = ''] = frameworksOf(currentBranch(session).scenario, 'marathon')
-  // Id of the Marathon that gets the request.
-  const [framework, setFramework] = useState(earlier?.framework ?? existing?.framework ?? firstMarathon)
+  const { framework, setFramework } = useMarathon(session, earlier?.framework ?? existing?.framework)
   const drafts = isNew && !earlier ? session.drafts : {}
   const prefill = drafts[NEW_APP_DRAFTS.prefill]
   const ownDraft = useDraft(isNew && !earlier ? NEW_APP_DRAFTS.full : null, () =>
