@@ -8,6 +8,7 @@ import { expect, it } from 'vitest'
 import { fill, renderInApp } from '../../../render.fixture.tsx'
 import { useOpenPanels } from '../../../widgets/context.ts'
 import { OperateDialog } from './OperateDialog.tsx'
+import { workFieldsOf } from './workForm.ts'
 
 function OpenDialog() {
   const dialog = useOpenPanels((panels) => panels.dialog)
@@ -58,4 +59,9 @@ it('submits a draft to another framework if its own has been renamed', async () 
   await act(async () => app.intents.edit({ ...branch().document, frameworks: [{ id: 'jobs', kind: 'batch' }] }, 'edit'))
   await press(/^Submit/)
   expect(branch().document.actions).toMatchObject([{ framework: 'jobs' }])
+})
+
+it('shows the default size of a job whose document omits it', () => {
+  const fields = workFieldsOf({ do: 'submitTasks', framework: 'batch', tasks: [{ id: 'report' }] })
+  expect(fields).toMatchObject({ name: 'report', cpus: '1', mem: '128', seconds: '' })
 })

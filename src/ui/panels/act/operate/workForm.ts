@@ -2,7 +2,9 @@
 import { memberAt, sameJson } from '#base/json.ts'
 import { sampleProcess } from '#model/actions/samples.ts'
 import { processNameOf } from '#model/bcs/keyCase.ts'
-import type { Scenario } from '#model/scenario/types.ts'
+import { TASK } from '#model/scenario/framework.ts'
+import { read } from '#model/scenario/read.ts'
+import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { unusedName } from '../submit/shortForm.ts'
@@ -62,8 +64,9 @@ export function workErrors(scenario: Scenario, { name, cpus, mem, count, seconds
 export function workFieldsOf(draft: ActionDraft): WorkFields | null {
   if (draft.do === 'submitTasks') {
     const [task, second] = draft.tasks
-    if (!task || second || Array.isArray(task.runMs) || task.cpus === undefined || task.mem === undefined) return null
-    const { id: name, cpus, mem, runMs } = task
+    if (!task || second || Array.isArray(task.runMs)) return null
+    // A live cluster's document omits the values that are defaults.
+    const { id: name, cpus, mem, runMs } = read<TaskSpec>(TASK, task, /* path */ '', /* issues */ [])
     const count = task.count ?? 1
     const seconds = typeof runMs === 'number' ? String(runMs / 1000) : ''
     return count > MAX_COUNT
