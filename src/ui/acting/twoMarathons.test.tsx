@@ -8,6 +8,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { WorkDialog } from '../panels/act/operate/WorkDialog.tsx'
 import { appEditor } from '../panels/act/submit/editing.fixture.tsx'
 import { ShortForm } from '../panels/act/submit/NewApp.tsx'
+import { SubmitDialog } from '../panels/act/submit/SubmitDialog.tsx'
 import { openText } from '../panels/edit/import/openFiles.ts'
 import { fill } from '../render.fixture.tsx'
 import { componentActionMenu } from './actionMenus.ts'
@@ -19,7 +20,7 @@ const field = (name: string) => screen.getByLabelText<HTMLInputElement>(name)
 const submit = () => act(async () => void fireEvent.submit(document.querySelector('form')))
 
 async function open(first = '/web', second = '/web') {
-  const page = await appEditor({ newApp: ShortForm, job: () => <WorkDialog kind="job" /> })
+  const page = await appEditor({ newApp: ShortForm, submit: SubmitDialog, job: () => <WorkDialog kind="job" /> })
   const { app, branch } = page
   page.start(appOf(first), appOf(second))
   return {
