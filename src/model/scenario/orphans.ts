@@ -57,25 +57,35 @@ export function withoutOrphans(document: ScenarioDocument): Pruned {
 }
 
 const appKey = (id: unknown): string => `app ${canonicalPath(String(id))}`
+/** Two frameworks may use the same id. An action without `framework` needs the plain key. */
+const keyIn = (framework: unknown, key: string): string =>
+  typeof framework === 'string' ? `${key} of ${framework}` : key
 const agentKeys = (agent: AgentDocument): readonly string[] => agentIdsOf(agent).map((one) => `host ${one}`)
 const hostKey = (component: string): string => `host ${agentOf(component) ?? baseComponentOf(component)}`
 
-/** The tasks of a job with a count are numbered, and share the key `task ID-#`. */
-function jobKey({ id, count }: { readonly id: string; readonly count?: number | null }): string {
-  return typeof count === 'number' ? `task ${id}-#` : `task ${id}`
+type Job = { readonly id: string; readonly count?: number | null }
+
+/** The tasks of a job with a count are numbered from 1. They can be very many, so only the `named` ones get a key. */
+function jobKeys({ id, count }: Job, named: ReadonlySet<string>): readonly string[] {
+  if (typeof count !== 'number') return [`task ${id}`]
+  const isOfJob = (task: string): boolean => {
+    const [, job, number] = /^(.*)-([1-9]\d*)$/.exec(task) ?? []
+    return job === id && Number(number) <= count
+  }
+  return [...named].filter(isOfJob).map((task) => `task ${task}`)
 }
 
 /** A task id belongs to an app or to a job. */
 function taskKeys(id: string): readonly string[] {
   const app = id.replace(/\.instance-.*/, '').replaceAll('_', '/')
-  return [appKey(app), `task ${id}`, `task ${id.replace(/-\d+$/, '-#')}`]
+  return [appKey(app), `task ${id}`]
 }
 
-function subjectsCreatedBy(action: Action, actions: readonly Action[]): readonly string[] {
+function subjectsCreatedBy(action: Action, actions: readonly Action[], tasks: ReadonlySet<string>): readonly string[] {
   if (action.do === 'submitApp') return [appKey(action.app['id'])]
   if (action.do === 'submitGroup') return listDefinitions(action.group).map(({ id }) => appKey(id))
   if (action.do === 'submitProcess') return [`process ${processIdOf({ actions }, action.framework, action.process)}`]
-  if (action.do === 'submitTasks') return action.tasks.map(jobKey)
+  if (action.do === 'submitTasks') return action.tasks.flatMap((job) => jobKeys(job, tasks))
   if (action.do === 'addAgent') return agentKeys(action.agent)
   const pod = podOfAction(action)
   return pod ? [appKey(pod['id'])] : []
@@ -91,27 +101,35 @@ function subjectsNeededBy(action: Action): readonly string[] {
   return 'app' in action && typeof action.app === 'string' ? [appKey(action.app)] : []
 }
 
-/** The time from which each subject exists. */
-function subjectTimes({ agents, frameworks, actions = [] }: ScenarioDocument): ReadonlyMap<string, number> {
+/** The time from which each subject exists. `tasks`: the task ids that actions name. */
+function subjectTimes(
+  { agents, frameworks, actions = [] }: ScenarioDocument,
+  tasks: ReadonlySet<string>,
+): ReadonlyMap<string, number> {
   const ofFrameworks = frameworks.flatMap(({ id, role = '*', roles = [role] }) => [
     `host ${id}`,
     ...roles.map((one) => `role ${one}`),
   ])
   const times = new Map([...agents.flatMap(agentKeys), ...ofFrameworks].map((key) => [key, 0]))
+  const add = (framework: unknown, keys: readonly string[], atMs = 0): void => {
+    for (const key of [...keys, ...keys.map((one) => keyIn(framework, one))])
+      times.set(key, Math.min(times.get(key) ?? Infinity, atMs))
+  }
   for (const framework of frameworks)
     if (framework.kind === 'batch')
-      for (const job of framework.tasks ?? []) times.set(jobKey(job), framework.startAtMs ?? 0)
-  for (const action of actions)
-    for (const key of subjectsCreatedBy(action, actions))
-      times.set(key, Math.min(times.get(key) ?? Infinity, action.atMs ?? 0))
+      for (const job of framework.tasks ?? []) add(framework.id, jobKeys(job, tasks), framework.startAtMs)
+  for (const action of actions) add(action['framework'], subjectsCreatedBy(action, actions, tasks), action.atMs)
   return times
 }
 
 /** The actions of `after` whose subject existed at their time in `before`, and does not any more. */
 export function actionsWithoutSubject(before: ScenarioDocument, after: ScenarioDocument): readonly Action[] {
-  const [then, now] = [subjectTimes(before), subjectTimes(after)]
-  return (after.actions ?? []).filter((action) => {
+  const { actions = [] } = after
+  const tasks = new Set(actions.flatMap((action) => ('task' in action ? String(action.task) : [])))
+  const [then, now] = [subjectTimes(before, tasks), subjectTimes(after, tasks)]
+  return actions.filter((action) => {
     const exists = (times: typeof now, key: string): boolean => (times.get(key) ?? Infinity) <= (action.atMs ?? 0)
-    return subjectsNeededBy(action).some((key) => exists(then, key) && !exists(now, key))
+    const needed = subjectsNeededBy(action).map((key) => keyIn(action['framework'], key))
+    return needed.some((key) => exists(then, key) && !exists(now, key))
   })
 }
