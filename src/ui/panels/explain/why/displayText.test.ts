@@ -31,6 +31,11 @@ describe('the text of a cause', () => {
       { agent: 'agent-1', framework: 'hoarder' },
       'agent-1 has enough resources, but hoarder is holding its offer without responding.',
     ],
+    [
+      'HeldByOthers',
+      { agent: 'agent-1', framework: 'a, b' },
+      'agent-1 has enough resources, but a and b are holding its offers without responding.',
+    ],
     ['SchedulerGone', { framework: 'marathon', how: 'removed' }, 'The master has removed Marathon.'],
     ['Starting', { agent: 'agent-1' }, 'An offer was accepted, and it is starting on agent-1.'],
   ])('%s', (why, facts, text) => expect(whyText(english, why, facts, 'marathon')).toBe(text))
