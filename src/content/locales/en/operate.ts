@@ -48,6 +48,7 @@ export default {
   'key.message': 'Message ID',
   'key.nth': 'Number among the matching messages',
   'key.deliverMs': 'Arrives at, ms',
+  empty: 'Fill in “{field}”.',
   invalid: 'Check “{field}”: {why}.',
   notNow: '{name} (not possible now)',
   'key.step': 'Step that fails',

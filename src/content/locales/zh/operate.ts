@@ -47,6 +47,7 @@ export default {
   'key.message': '消息 ID',
   'key.nth': '第几条匹配的消息',
   'key.deliverMs': '送达时刻（毫秒）',
+  empty: '请填写“{field}”。',
   invalid: '请检查“{field}”：{why}。',
   notNow: '{name}（现在不可用）',
   'key.step': '失败的步骤',

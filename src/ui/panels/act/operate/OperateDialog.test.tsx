@@ -14,6 +14,7 @@ it('reports an invalid value at its field, and performs no action', { tags: 'lon
   await user.selectOptions(screen.getAllByRole('combobox')[0], 'setWeight')
   for (const [value, error] of [
     ['two', 'this is not valid JSON'],
+    ['', 'Fill in “Weight”.'],
     ['-2', '“Weight”: expected a number above 0'],
   ]) {
     fill(screen.getByRole('textbox', { name: 'Weight' }), value)

@@ -68,6 +68,7 @@ function describeError(words: Words, { path, message, cause }: ParseIssue) {
   // `/actions/3/app/cpus` is an error in the field `app`, at its property `cpus`.
   const [key = '', ...inside] = path.replace(/^\/(?:actions|frameworks)\/\d+\/?/, '').split('/')
   const field = [key === '' ? t('what') : fieldName(words, key), ...inside].join(' › ')
+  if (cause?.code === 'missingKey' && key !== '' && inside.length === 0) return { key, sentence: t('empty', { field }) }
   return { key, sentence: t('invalid', { field, why: translatedError(words, { message, cause }) }) }
 }
 
