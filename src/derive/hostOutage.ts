@@ -9,7 +9,7 @@ import { impactsSince } from './result/impacts.ts'
 import type { TraceMoment } from './trace/moment.ts'
 
 /** With `subject`, only that app counts. Null in a large cluster, in which the trial would take too long. */
-export function appDownWithItsHost(moment: TraceMoment, subject: Workload | null = null): string | null {
+export function appDownWithItsHost(moment: TraceMoment, subject: Workload | null = null): Workload | null {
   const fault = stepAt(historyOf(moment).actions, moment.ordinal)
   if (!fault || isLargeCluster(moment.scenario)) return null
   const { action, ordinal, atMs } = fault
@@ -19,12 +19,12 @@ export function appDownWithItsHost(moment: TraceMoment, subject: Workload | null
     tasksUntil(workload, ordinal - 1)
       .filter(({ steps }) => stepAt(steps, ordinal - 1)?.state === 'running')
       .every(({ agent }) => 'agent' in action && agent === action.agent)
-  const workload = impactsSince(moment, atMs).find(
+  const found = impactsSince(moment, atMs).find(
     (impact) =>
       impact.workload === (subject ?? impact.workload) &&
       impact.downMs > 0 &&
       ['app', 'pod'].includes(impact.workload.kind) &&
       wasOnThatHost(impact.workload),
-  )?.workload
-  return workload?.id ?? null
+  )
+  return found?.workload ?? null
 }

@@ -3,6 +3,7 @@
  * weight that came too late has a replay too.
  */
 import { isLargeCluster } from '#model/scenario/size.ts'
+import { appNameAt } from './cluster/apps.ts'
 import { lateWeightsAt } from './contest/weights.ts'
 import { isRollback } from './history/changes.ts'
 import { historyOf } from './history/history.ts'
@@ -15,12 +16,12 @@ import type { TraceMoment } from './trace/moment.ts'
 
 export interface Replay {
   readonly kind: 'spread' | 'startFirst' | 'weightFromStart'
-  /** For a weight, the role. */
+  /** The app's name in What if; for a weight, the role. */
   readonly app: string
 }
 
 /** The app that had all its instances until the last action upgraded or restarted it, and then had fewer. */
-function appDegradedByUpgrade(moment: TraceMoment, subject: Workload | null): string | null {
+function appDegradedByUpgrade(moment: TraceMoment, subject: Workload | null): Workload | null {
   const action = stepAt(historyOf(moment).actions, moment.ordinal)
   if (!action || isLargeCluster(moment.scenario)) return null
   const wasUpgraded = (workload: Workload): boolean => {
@@ -33,7 +34,7 @@ function appDegradedByUpgrade(moment: TraceMoment, subject: Workload | null): st
     ({ workload }) =>
       workload === (subject ?? workload) && ['app', 'pod'].includes(workload.kind) && wasUpgraded(workload),
   )
-  return impact?.workload.id ?? null
+  return impact?.workload ?? null
 }
 
 /** With `subject`, only that app counts. */
@@ -41,7 +42,6 @@ export function replayToTest(moment: TraceMoment, subject: Workload | null): Rep
   const late = subject ? null : lateWeightsAt(moment)
   if (late) return { kind: 'weightFromStart', app: late.role }
   const down = appDownWithItsHost(moment, subject)
-  if (down !== null) return { kind: 'spread', app: down }
-  const degraded = appDegradedByUpgrade(moment, subject)
-  return degraded === null ? null : { kind: 'startFirst', app: degraded }
+  const app = down ?? appDegradedByUpgrade(moment, subject)
+  return app && { kind: down ? 'spread' : 'startFirst', app: appNameAt(moment, app.framework, app.id) }
 }

@@ -12,6 +12,7 @@ export default {
   seconds: 'Seconds',
   role: 'Role',
   framework: 'Framework',
+  allMarathons: '{name} (all Marathons)',
   anyFramework: 'the whole role',
   percent: 'Percent',
   state: 'State',

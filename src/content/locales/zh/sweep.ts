@@ -11,6 +11,7 @@ export default {
   seconds: '秒',
   role: '角色',
   framework: '框架',
+  allMarathons: '{name}（所有 Marathon）',
   anyFramework: '整个角色',
   percent: '百分比',
   state: '状态',

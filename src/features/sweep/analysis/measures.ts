@@ -21,7 +21,7 @@ export interface Measurement {
 type Measure = (trace: TraceStore, args: readonly string[]) => Measurement
 
 export const MEASURES: Readonly<Record<MeasureName, Measure>> = {
-  waits: (trace, [app]) => longestWait(trace, app as string),
+  waits: longestWait,
   share: maxShare,
   count: (trace, [name]) => countRecords(trace, recordTypeMatcher(trace, 'sent', name)),
   lost: (trace, [name]) => countLost(trace, name),
@@ -62,8 +62,8 @@ function countLost(trace: TraceStore, name: string | undefined): Measurement {
 }
 
 /** Longest virtual time in ms during which the app wanted more instances than were running, healthy or not. */
-function longestWait(trace: TraceStore, app: string): Measurement {
-  const periods = seriesOfApp(trace, app).flatMap((series) => periodsBelowWanted(trace, series))
+function longestWait(trace: TraceStore, args: readonly string[]): Measurement {
+  const periods = seriesOfApp(trace, args).flatMap((series) => periodsBelowWanted(trace, series))
   const longest = periods.reduce((a, b) => (b.ms > a.ms ? b : a), { ms: 0, ordinal: lastOrdinal(trace) })
   // The first record after the moment at which any wait exceeded the bound.
   const firstOrdinalAbove = (bound: number): number => {

@@ -16,8 +16,8 @@ const KNOWN_NAMES: readonly string[] = [...new Set(MESSAGE_ENTRIES.map(({ name }
 const mayHaveTypo = ({ name, words: [argument] }: Call): boolean =>
   argument !== undefined && name !== 'share' && !KNOWN_NAMES.includes(argument)
 
-function occursIn(trace: TraceStore, { name: measure, words: [argument = ''] }: Call): boolean {
-  return measure === 'waits' ? seriesOfApp(trace, argument).length > 0 : trace.stringIndexOf(argument) >= 0
+function occursIn(trace: TraceStore, { name: measure, words }: Call): boolean {
+  return measure === 'waits' ? seriesOfApp(trace, words).length > 0 : trace.stringIndexOf(words[0] ?? '') >= 0
 }
 
 export class TypoFinder {
@@ -35,7 +35,8 @@ export class TypoFinder {
 
   /** Descriptions of the names that were in no run, with a similar known one. */
   unknownNames(): readonly string[] {
-    return this.unseenCalls.map(({ name, words: [argument = ''] }) => {
+    return this.unseenCalls.map(({ name, words }) => {
+      const argument = words.join(',')
       const suggestion = argument.startsWith('/') ? null : closestName(argument, KNOWN_NAMES)
       return `${argument}, named in ${name}(${argument})${suggestion === null ? '' : `; did you mean ${suggestion}?`}`
     })

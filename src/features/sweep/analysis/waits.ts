@@ -9,11 +9,13 @@ interface Period {
   readonly ordinal: number
 }
 
-/** The recorded states of an app, under each framework that has it. They are named `app/<framework>/<app id>`. */
-export function seriesOfApp(trace: TraceStore, app: string): readonly Series[] {
-  const idOf = ({ name }: Series) => /^app\/[^/]+\/(.*)/.exec(name)?.[1]
-  // The leading slash of a Marathon id may be left out.
-  return [...trace.series.values()].filter((series) => idOf(series) === app || idOf(series) === `/${app}`)
+/** The recorded states of an app, under one framework or each that has it. They are named `app/<framework>/<app id>`. */
+export function seriesOfApp(trace: TraceStore, [app, framework]: readonly string[]): readonly Series[] {
+  return [...trace.series.values()].filter(({ name }) => {
+    const [, owner, id] = /^app\/([^/]+)\/(.*)/.exec(name) ?? []
+    // The leading slash of a Marathon id may be left out.
+    return (id === app || id === `/${app}`) && owner === (framework ?? owner)
+  })
 }
 
 /** Periods in which fewer instances run than are wanted. The released measure ignores health and versions. */

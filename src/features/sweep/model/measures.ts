@@ -7,7 +7,10 @@ import { type Call, callsIn, type Expression, parsePredicate, type SyntaxIssue }
 
 /** `arity` is the minimum and maximum number of arguments, and `about` the help text. */
 export const MEASURE_SHAPES = {
-  waits: { arity: [1, 1], about: 'waits(/app): longest time in which the app wanted more than ran, in ms' },
+  waits: {
+    arity: [1, 2],
+    about: 'waits(/app[, FRAMEWORK]): longest time in which the app wanted more than ran, in ms',
+  },
   share: { arity: [1, 2], about: 'share(ROLE[, FRAMEWORK]): highest dominant share' },
   count: { arity: [1, 1], about: 'count(NAME): messages of that name' },
   lost: {

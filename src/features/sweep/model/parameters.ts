@@ -5,11 +5,14 @@
  *
  * ```
  * parameters = parameter { "," parameter }     parameter = name "=" number ".." number
- * name  = "latencyMs" | "losses" | "agents" | "refuseMs" [ "(" framework ")" ] | "instances(" app ")" | JSON pointer
+ * name  = "latencyMs" | "losses" | "agents" | "refuseMs" [ "(" framework ")" ] | "instances(" app [ "," framework ] ")"
+ *       | JSON pointer
  * ```
  */
+import { getOrAdd } from '#base/collections.ts'
 import { err, ok, type Result } from '#base/result.ts'
 import { makeRng, nextInt, type RngState } from '#base/rng.ts'
+import { canonicalPath } from '#model/marathon/ids.ts'
 import { applyPatch } from '#model/patch.ts'
 import { agentIdsOf } from '#model/scenario/agent.ts'
 import type { Action, AgentDocument, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
@@ -139,10 +142,12 @@ function withLosses(document: ScenarioDocument, count: number, _target: unknown,
   return { ...document, actions: [...(document.actions ?? []), ...losses] }
 }
 
-function isSubmitOf(action: Action, app: string | null): boolean {
-  if (action.do !== 'submitApp') return false
+/** `target` is `APP` or `APP,FRAMEWORK`. */
+function isSubmitOf(action: Action, target: string | null): boolean {
+  if (action.do !== 'submitApp' || target === null) return false
+  const [, app, framework = action.framework] = /^([^,]*?)(?:\s*,\s*(.*))?$/.exec(target) ?? []
   const id = String(action.app['id'] ?? '')
-  return id === app || `/${id}` === app
+  return (id === app || `/${id}` === app) && framework === action.framework
 }
 
 function withInstances(document: ScenarioDocument, instances: number, app: string | null): ScenarioDocument {
@@ -169,6 +174,9 @@ function withPointer(document: ScenarioDocument, path: string, value: number): R
 /** Captures the three parts of `NAME=LOW..HIGH`. */
 const PARAMETER =
   /^\s*(\/[^=]*|[A-Za-z]+(?:\([^()]+\))?)\s*=\s*(-?\d{1,12}(?:\.\d{1,3})?)\s*\.\.\s*(-?\d{1,12}(?:\.\d{1,3})?)\s*$/
+
+/** A comma outside of brackets. */
+const SEPARATOR = /,(?![^(]*\))/
 
 function issue(at: number, code: SyntaxCode, about: string, message: string): Result<never, SyntaxIssue> {
   return err({ at, code, about, message })
@@ -199,7 +207,7 @@ export function readParameters(text: string, document: ScenarioDocument): Result
   if (text.length > 2000) return issue(2000, 'long', '2000', 'longer than 2000 characters')
   const parameters: Parameter[] = []
   let at = 0
-  for (const part of text.split(',')) {
+  for (const part of text.split(SEPARATOR)) {
     const parameter = readParameter(part, at, document)
     if (!parameter.ok) return parameter
     if (parameters.some(({ name }) => name === parameter.value.name))
@@ -212,18 +220,30 @@ export function readParameters(text: string, document: ScenarioDocument): Result
     : ok(parameters)
 }
 
+/** The submitted apps as arguments. An id that several Marathons have is listed once for all, and once for each. */
+export function appArguments({ actions = [] }: ScenarioDocument, spell: (id: string) => string): readonly string[] {
+  const namesakes = new Map<string, Map<string, string>>()
+  for (const action of actions) {
+    if (action.do !== 'submitApp') continue
+    const id = String(action.app['id'] ?? '')
+    getOrAdd(namesakes, canonicalPath(id), () => new Map()).set(action.framework, spell(id))
+  }
+  return [...namesakes.values()].flatMap((ids) => {
+    const qualified = ids.size > 1 ? [...ids].map(([framework, id]) => `${id},${framework}`) : []
+    return [...new Set(ids.values()), ...qualified]
+  })
+}
+
 /** Names of the parameters that this scenario has, without JSON pointers. */
 export function parameterNames(document: ScenarioDocument): readonly string[] {
   const refusing = document.frameworks.filter((framework) => hasRefuseSetting(framework, null)).map(({ id }) => id)
-  const apps = (document.actions ?? []).flatMap((action) =>
-    action.do === 'submitApp' ? [`instances(${String(action.app['id'])})`] : [],
-  )
+  const apps = appArguments(document, (id) => id).map((app) => `instances(${app})`)
   return [
     'latencyMs',
     'losses',
     'agents',
     ...(refusing.length > 1 ? ['refuseMs'] : []),
     ...refusing.map((id) => `refuseMs(${id})`),
-    ...new Set(apps),
+    ...apps,
   ]
 }

@@ -1,8 +1,10 @@
 /** The form of a search over many seeds: the condition to find, the seeds, and the scenario parameters to vary. */
 import type { Say, TextsOf } from '#content/locales/words.ts'
+import { qualifiedAppName } from '#derive/cluster/apps.ts'
 import type { SyntaxIssue } from '#features/sweep/model/grammar.ts'
 import { MEASURE_SHAPES } from '#features/sweep/model/measures.ts'
 import { MAX_PARAMETERS } from '#features/sweep/model/parameters.ts'
+import { canonicalPath } from '#model/marathon/ids.ts'
 import { TASK_STATES } from '#model/taskState.ts'
 import type { ReactNode } from 'react'
 import { Button, IconButton } from '#ui/widgets/Button.tsx'
@@ -50,6 +52,13 @@ function FieldError({ text, issue }: { readonly text: string; readonly issue: Sy
   )
 }
 
+/** Shows the argument `/web,second` as the other menus name that app. */
+function appText(t: Say<TextsOf<'sweep'>>, argument: string, apps: readonly string[]): string {
+  const [id = '', framework] = argument.split(',')
+  if (framework !== undefined) return qualifiedAppName(framework, id)
+  return apps.some((app) => app.startsWith(`${canonicalPath(id)},`)) ? t('allMarathons', { name: id }) : id
+}
+
 function ConditionArguments({ draft, choices, change }: DraftForm): ReactNode {
   const { t } = useWords('sweep')
   const fieldProps = fieldPropsFactory(draft, change)
@@ -58,7 +67,12 @@ function ConditionArguments({ draft, choices, change }: DraftForm): ReactNode {
     case 'waits':
       return (
         <>
-          <SelectField label={t('app')} {...fieldProps('app')} options={choices.apps} />
+          <SelectField
+            label={t('app')}
+            {...fieldProps('app')}
+            options={choices.apps}
+            nameOf={(app) => appText(t, app, choices.apps)}
+          />
           <TextField {...NUMERIC_PROPS} label={t('seconds')} {...fieldProps('seconds')} isInvalid={isInvalid} />
         </>
       )
@@ -137,16 +151,16 @@ export function SweepConditionFields({ draft, choices, errors, change }: FieldsP
 }
 
 /** Translates the name of a parameter such as `refuseMs(marathon)`. */
-function parameterText(t: Say<TextsOf<'sweep'>>, parameter: string): string {
+function parameterText(t: Say<TextsOf<'sweep'>>, parameter: string, apps: readonly string[]): string {
   const [, setting, name] = /^([A-Za-z]+)(?:\((.+)\))?$/.exec(parameter) ?? []
   if (setting === 'latencyMs' || setting === 'losses' || setting === 'agents') return t(`parameter.${setting}`)
   if (setting === 'refuseMs') return name === undefined ? t('parameter.refuseMs') : t('parameter.refuseMsOf', { name })
-  return setting === 'instances' ? t('parameter.instances', { name: name ?? '' }) : parameter
+  return setting === 'instances' ? t('parameter.instances', { name: appText(t, name ?? '', apps) }) : parameter
 }
 
 interface RowProps {
   readonly parameter: ParameterDraft
-  readonly names: readonly string[]
+  readonly choices: DraftForm['choices']
   /** Null removes the row. */
   readonly change: (parameter: ParameterDraft | null) => void
 }
@@ -156,10 +170,10 @@ const PATH_OPTION = ' path'
 const EXAMPLE_PATH = { path: true, name: '/master/allocationIntervalMs' }
 
 /** If `parameter.path` is true, `parameter.name` is a JSON pointer into the scenario. */
-function ParameterRow({ parameter, names, change }: RowProps): ReactNode {
+function ParameterRow({ parameter, choices: { parameters: names, apps }, change }: RowProps): ReactNode {
   const { t } = useWords('sweep')
   const fieldProps = fieldPropsFactory(parameter, (part) => change({ ...parameter, ...part }))
-  const displayName = parameter.path ? parameter.name || t('parameter.path') : parameterText(t, parameter.name)
+  const displayName = parameter.path ? parameter.name || t('parameter.path') : parameterText(t, parameter.name, apps)
   return (
     <li>
       <FieldRow>
@@ -168,7 +182,7 @@ function ParameterRow({ parameter, names, change }: RowProps): ReactNode {
           label={t('parameter')}
           value={parameter.path ? PATH_OPTION : parameter.name}
           options={[...names, PATH_OPTION]}
-          nameOf={(name) => (name === PATH_OPTION ? t('parameter.path') : parameterText(t, name))}
+          nameOf={(name) => (name === PATH_OPTION ? t('parameter.path') : parameterText(t, name, apps))}
           onChange={(name) => change(name === PATH_OPTION ? { ...parameter, ...EXAMPLE_PATH } : parameterNamed(name))}
         />
         {parameter.path ? <TextField size="wide" label={t('path')} {...fieldProps('name')} /> : null}
@@ -205,7 +219,7 @@ export function SearchSpaceFields({ draft, choices, errors, change }: FieldsProp
         {parameters.length === 0 ? <p className="muted">{t('noParameters')}</p> : null}
         <ul className="stack">
           {parameters.map((row, i) => (
-            <ParameterRow key={i} parameter={row} names={choices.parameters} change={(next) => setParameter(i, next)} />
+            <ParameterRow key={i} parameter={row} choices={choices} change={(next) => setParameter(i, next)} />
           ))}
         </ul>
         {errors.vary ? (

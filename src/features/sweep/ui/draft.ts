@@ -1,6 +1,6 @@
 /** Form values of a sweep (a search over many seeds): the condition to find, the seeds, and the parameters to vary. */
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
-import { parameterNames } from '#features/sweep/model/parameters.ts'
+import { appArguments, parameterNames } from '#features/sweep/model/parameters.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { shellWord } from '#ui/panels/share/dialog/curl.ts'
@@ -30,12 +30,9 @@ export interface DraftForm {
 
 /** Choices that a scenario offers for the form. */
 export function sweepFormChoices(document: ScenarioDocument) {
-  const apps = (document.actions ?? []).flatMap((action) =>
-    action.do === 'submitApp' ? [canonicalPath(String(action.app['id'] ?? ''))] : [],
-  )
   const roles = document.frameworks.flatMap((framework) => framework.roles ?? [framework.role ?? '*'])
   return {
-    apps: [...new Set(apps)],
+    apps: appArguments(document, canonicalPath),
     roles: [...new Set(roles)],
     frameworks: document.frameworks.map(({ id }) => id),
     parameters: parameterNames(document),

@@ -45,5 +45,5 @@ export function settingsAt(
 export function subjectNamesAt(now: TraceMoment, document: ScenarioDocument, setting: SettingId): readonly string[] {
   const [has, triggers, all] = [settingTest(now, document), triggersOf(now, setting), subjectsAt(now)]
   const subjects = all.length > MAX_CHECKED_SUBJECTS ? all : all.filter((subject) => has(setting, subject, triggers))
-  return subjects.map(({ workload }) => workload.id)
+  return subjects.map(({ name }) => name)
 }

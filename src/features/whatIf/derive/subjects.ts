@@ -1,5 +1,6 @@
 /** The subjects of a run, and the tasks that they have lost. */
 import { asText, fieldOf } from '#base/json.ts'
+import { appNameAt, qualifiedAppName } from '#derive/cluster/apps.ts'
 import { launchKey } from '#derive/history/census.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { isApp, stepAt, stepsUntil, workloadsUntil } from '#derive/history/steps.ts'
@@ -16,11 +17,13 @@ export const ownerOf = ({ framework, workload }: Subject): Owner => ({
   app: isTeam(workload) ? null : workload.id,
 })
 
-export function subjectOf({ trace, scenario, ordinal }: TraceMoment, workload: Workload): Subject {
+export function subjectOf(now: TraceMoment, workload: Workload): Subject {
+  const { trace, scenario, ordinal } = now
   const { framework, kind, id } = workload
   const ownRole = asText(fieldOf(appDefinitionAt(trace, framework, id, ordinal), 'role'))
   const role = ownRole ?? scenario.frameworks.find((one) => one.id === framework)?.roles[0] ?? '*'
-  return { framework, role, workload: { kind, id: isTeam(workload) ? framework : id } }
+  if (isTeam(workload)) return { framework, role, workload: { kind, id: framework }, name: framework }
+  return { framework, role, workload: { kind, id }, name: appNameAt(now, framework, id) }
 }
 
 /** The oldest first. */
@@ -42,7 +45,9 @@ export function workloadsOf(now: TraceMoment, subject: Subject): readonly Worklo
 export function subjectsNamed(now: TraceMoment, subjects: readonly Subject[], name: string): readonly Subject[] {
   const job = historyOf(now).workload(name)
   return [
-    ...subjects.filter(({ workload: { id } }) => id === name || id === `/${name}`),
+    ...subjects.filter(({ framework, workload: { id } }) =>
+      [id, qualifiedAppName(framework, id)].some((one) => one === name || one === `/${name}`),
+    ),
     ...subjects.filter(({ framework, role }) => framework === name || role === name),
     ...subjects.filter(({ framework, workload }) => isTeam(workload) && framework === job?.framework),
   ]

@@ -6,7 +6,10 @@ import type { SettingTarget, SettingValue } from '#model/settings/types.ts'
 export const MAX_TRIAL_RECORDS = 2_000_000
 
 /** The app, pod or process that the rows are about, or all jobs of a batch framework, which then gives the id. */
-export type Subject = Required<Pick<SettingTarget, 'framework' | 'role' | 'workload'>>
+export type Subject = Required<Pick<SettingTarget, 'framework' | 'role' | 'workload'>> & {
+  /** Its id, with its framework if another one has the same id. */
+  readonly name: string
+}
 
 export interface Trial {
   readonly setting: SettingId
@@ -62,7 +65,7 @@ export interface Circumstances {
   readonly lackedBefore: number
   /** The subject's service from the start of the run to the period. */
   readonly earlier: ServiceTimes
-  /** The other apps that had too few or too many instances. `lacking` is counted at the end. */
+  /** The other apps that had too few or too many instances. `id` is a subject's name; `lacking` is counted at the end. */
   readonly others: readonly (ServiceTimes & Readonly<{ id: string; lacking: number }>)[]
   /** A team whose next task would fit into room that a rival is offered and declines. */
   readonly starved: { readonly team: string; readonly rival: string } | null

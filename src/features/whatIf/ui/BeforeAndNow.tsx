@@ -110,7 +110,7 @@ export function BeforeAndNow({ now, subject }: BeforeAndNowProps): ReactNode {
   const { plan, earlier, variant } = compared
   const startsNewFirst = variant === 'startFirst'
   const { setting, place, target } = plan
-  const prefix = subject && belongsTo(subject, target) ? '' : target.workload.id + words.colon
+  const prefix = subject && belongsTo(subject, target) ? '' : target.name + words.colon
   const all = columnsOf(words, plan, [before, after])
   const differing = all.filter((column) => differsIn(column, [before, after]))
   // An outage that only one of them has says more than any other figure.

@@ -253,3 +253,26 @@ it('shows how long the app had its fewest instances if all rows stay degraded', 
   expect(worst).toEqual(['26', '41', '86', '161', '311'])
   expect(view().textContent).not.toContain('No difference')
 })
+
+it('tells apart the apps of two Marathons that have one id, also in a watched row', { tags: 'long' }, async () => {
+  const frameworks = ['marathon', 'second'].map((id) => ({ id, kind: 'marathon' }))
+  const actions = [web({ cpus: 0.25 }), { ...web({ cpus: 0.5 }), atMs: 15_000, framework: 'second' }]
+  const { app, user, work, answerAll } = await open('what-if:cpus', { frameworks, actions })
+  const subjects = () => screen.getByRole<HTMLSelectElement>('combobox', { name: 'App or framework' })
+  expect([...subjects().options].map(({ text }) => text)).toEqual(['/web (marathon)', '/web (second)'])
+  for (const [name, cpus] of [
+    ['/web (marathon)', '0.25'],
+    ['/web (second)', '0.5'],
+  ]) {
+    await user.selectOptions(subjects(), name)
+    await answerAll()
+    expect([subjects().value, ownRow().dataset.value]).toEqual([name, cpus])
+  }
+  fill(field(), '1')
+  await answerAll()
+  await user.click(screen.getByRole('button', { name: /^Watch it with 1/ }))
+  await act(async () => work())
+  const { branches, current } = app.store.getState()
+  expect(branches[current].document.actions.map((action) => action.app.cpus)).toEqual([0.25, 1])
+  expect(watchedRowOf(branches[current])).toMatchObject({ setting: 'cpus', subject: '/web (second)' })
+})

@@ -118,3 +118,23 @@ describe('the replay that starts the new instances first', { tags: 'long' }, () 
     expect(replay).toBeUndefined()
   })
 })
+
+it('spreads the app of the Marathon whose host failed, if two have its id', async () => {
+  const user = await userOf()
+  const frameworks = ['marathon', 'second'].map((id) => ({ id, kind: 'marathon' }))
+  user.app.intents.openDocument({ ...user.branch().document, frameworks }, { name: '', base: null })
+  user.work()
+  user.app.playback.seekTime(5000)
+  await user.act(appWith({ constraints: [['hostname', 'UNIQUE']], cpus: 0.1, instances: 2 }))
+  await user.act({ ...appWith({ cpus: 0.5 }), framework: 'second' })
+  const [, agent] = /(agent-\d)/.exec(user.read().join(' '))
+  await user.act({ do: 'powerOff', agent })
+  const replay = (await user.suggestions()).find(({ label }) => label === 'Replay with /web (second) spread out')
+  replay.run()
+  await user.watch()
+  expect(user.branch().document.actions.map(({ app }) => app?.constraints)).toEqual([
+    [['hostname', 'UNIQUE']],
+    [['hostname', 'MAX_PER', '2']],
+    undefined,
+  ])
+})

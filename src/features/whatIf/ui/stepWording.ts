@@ -2,6 +2,7 @@
 import { causeOf } from '#derive/compare/incidents.ts'
 import type { StepsPlan } from '#features/whatIf/derive/faultSteps.ts'
 import { compareSteps, type StepOutcome } from '#features/whatIf/derive/stepOutcome.ts'
+import { belongsTo } from '#features/whatIf/derive/subjects.ts'
 import { frameworkName } from '#ui/widgets/names.ts'
 import { greatest } from 'd3'
 import type { Cell } from './figures.ts'
@@ -14,11 +15,11 @@ export function outcomeCell(
 ): Cell {
   const { t } = words
   const { kind, ms, count = 0 } = verdict
-  const { framework, workload } = question.target
+  const { framework } = question.target
   const params = { count, scheduler: frameworkName(framework), time: timeText(words, ms ?? 0) }
   // A result about another app does not say how long this launch took.
   const fine = {
-    text: t(result?.subject && result.subject.id !== workload.id ? 'step.runs' : 'step.onTime'),
+    text: t(result?.subject && !belongsTo(result.subject, question.target) ? 'step.runs' : 'step.onTime'),
     isWords: true,
   } as const
   if (kind === 'none') return fine
@@ -40,7 +41,7 @@ export function conclusionOf(words: WhatIfWords, plan: StepsPlan, outcomes: read
   const worst = greatest(outcomes, compareSteps)
   const outcome = worst ? textOf(worst) : words.t('step.onTime')
   const steps = outcomes.filter((one) => textOf(one) === outcome).map(({ step }) => step)
-  const params = { name: plan.question.target.workload.id, outcome, count: steps.length }
+  const params = { name: plan.question.target.name, outcome, count: steps.length }
   const cause = worst?.result && worst.verdict.kind !== 'none' ? causeOf(words, worst.result) : ''
   if (steps.length === outcomes.length) return { headline: words.t('step.same', params), steps: [], cause }
   return { headline: words.t('step.worst', { ...params, steps: words.list(steps.map(String)) }), steps, cause }

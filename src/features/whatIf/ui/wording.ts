@@ -70,11 +70,11 @@ export function eventText(words: Words, { opening, end }: RunEvent): string {
 
 /** What the setting does, and what it costs. */
 export function aboutText(words: WhatIfWords, { setting, target, facts }: Plan): string {
-  const { workload, framework, role, isStaging } = target
+  const { name, workload, framework, role, isStaging } = target
   const interval = roundTimeText(words, facts.master.agentPingTimeoutMs)
   const revive = roundTimeText(words, facts.reviveIntervalMs)
   const maxDelay = roundTimeText(words, facts.maxBackoffMs)
-  const params = { name: workload.id, framework: frameworkName(framework), role, interval, revive, maxDelay }
+  const params = { name, framework: frameworkName(framework), role, interval, revive, maxDelay }
   const variants = [workload.kind === 'process' && 'process', isStaging && 'staging', facts.isResident && 'resident']
   const texts = variants.map((variant) => variant && words.maybe(`about.${setting}.${variant}`, params, ''))
   return texts.find(Boolean) || words.maybe(`about.${setting}`, params, '')
@@ -115,7 +115,7 @@ export function noteText(words: WhatIfWords, { document }: Plan, note: Note): st
 export const rowParts = ({ setting, target, fromMs, lastChangeMs, toMs }: Plan) => ({
   lastChangeMs,
   setting,
-  app: target.workload.id,
+  app: target.name,
   fromMs,
   toMs,
 })
