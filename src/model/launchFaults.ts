@@ -12,8 +12,10 @@ import type { Action, ActionOf } from './scenario/types.ts'
 
 type FaultName = ActionWith<{ kind: 'fault'; subject: 'launches' }>
 type LaunchAction = Extract<Action, { do: ActionWith<{ subject: 'launches' }> }>
-/** An absent key stands for all agents, or for all apps. */
-type Scope = Pick<ActionOf<'repairLaunches'>, 'agent' | 'app'>
+/** An absent key stands for all agents, all frameworks or all apps. */
+export type LaunchScope = { readonly [Key in 'agent' | 'framework' | 'app']?: string | undefined }
+/** Where a launch takes place, and for whom. */
+export type LaunchSite = Readonly<Record<'agent' | 'framework', string>>
 
 interface Effect {
   readonly step: LaunchStep
@@ -21,7 +23,7 @@ interface Effect {
   readonly message?: string
 }
 
-export type LaunchFault = Scope & Effect
+export type LaunchFault = LaunchScope & Effect
 
 const EFFECTS: { readonly [A in FaultName]: (action: ActionOf<A>) => Effect } = {
   failLaunches: ({ step }) => ({ step }),
@@ -40,12 +42,10 @@ function faultActions(all: readonly Action[]): readonly LaunchAction[] {
   return actions
 }
 
-/** Whether the scope of a fault or repair includes the given agent and app. */
-export function scopeIncludes(
-  scope: Scope,
-  { agent, app }: { agent?: string | undefined; app?: string | undefined },
-): boolean {
+/** Whether the scope of a fault or repair includes the given agent, framework and app. */
+export function scopeIncludes(scope: LaunchScope, { agent, framework, app }: LaunchScope): boolean {
   if (scope.agent !== undefined && scope.agent !== agent) return false
+  if (scope.framework !== undefined && scope.framework !== framework) return false
   return scope.app === undefined || (app !== undefined && canonicalPath(scope.app) === canonicalPath(app))
 }
 
@@ -67,14 +67,16 @@ export interface FailingLaunch extends LaunchFailures {
   readonly faults: readonly LaunchFault[]
 }
 
-/** Failures of a launch on an agent, from the task's environment and from the faults. */
+/** Failures of a launch, from the task's environment and from the faults. */
 export function failuresOfLaunch(
   faults: readonly LaunchFault[],
-  agent: string,
+  { agent, framework }: LaunchSite,
   environment: Readonly<Record<string, string>> = {},
 ): FailingLaunch {
   const fromEnvironment = failuresFromEnvironment(environment)
-  const matching = faults.filter((fault) => scopeIncludes(fault, { agent, app: environment['MARATHON_APP_ID'] }))
+  const matching = faults.filter((fault) =>
+    scopeIncludes(fault, { agent, framework, app: environment['MARATHON_APP_ID'] }),
+  )
   const steps = new Set([...fromEnvironment.steps, ...matching.map(({ step }) => step)])
   return {
     faults: matching,

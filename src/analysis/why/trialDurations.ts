@@ -48,17 +48,20 @@ function launchTimeoutLeftMs({ moment, workload: { appState, framework, spec } }
 export function extraHorizonMs(problem: WaitProblem): number {
   const {
     moment,
-    workload: { appState },
+    workload: { framework, appState },
   } = problem
   if (!appState) return 0
-  const launchMs = slowestContainerMs(moment, appState) + (instanceBehavior(moment, appState).startupMs ?? 0)
+  const launchMs = slowestContainerMs(moment, appState) + (instanceBehavior(moment, framework, appState).startupMs ?? 0)
   return Math.min(launchTimeoutLeftMs(problem) + (launchMs < QUICK_LAUNCH_MS ? 0 : launchMs), MAX_EXTRA_MS)
 }
 
 /** Longer than any time after which the app's process can fail by itself; 0 if it cannot. */
-export function requiredUptimeMs({ moment, workload: { appState } }: Pick<WaitProblem, 'moment' | 'workload'>): number {
+export function requiredUptimeMs({
+  moment,
+  workload: { framework, appState },
+}: Pick<WaitProblem, 'moment' | 'workload'>): number {
   if (!appState) return 0
-  const { failsWithinMs } = instanceBehavior(moment, appState)
+  const { failsWithinMs } = instanceBehavior(moment, framework, appState)
   // If the scenario injects any launch fault, assume the slowest kind: a process that outgrows its memory.
   const faultMs = launchFaultsAt(moment.scenario.actions, moment.at).length > 0 ? MEMORY_GROWTH_MS : 0
   // For Marathon, a task that finishes has failed too. We add 1 ms because 0 would mean that it never finishes.

@@ -1,5 +1,6 @@
 /** The rows of Flow that come from the history: actions, changes of components, and downloads. */
 import { partitionPoint } from '#base/search.ts'
+import { targetFrameworkOf } from '#model/actions/traits.ts'
 import { stepAt, workloadOwner } from '../history/steps.ts'
 import type { Component, ComponentStep, DownloadWait, History, UserAction } from '../history/types.ts'
 import { ownerKey } from '../trace/owners.ts'
@@ -10,7 +11,7 @@ const noteAt = (record: number) => ({ record, last: record, framework: null, own
 function laneOfAction({ action }: UserAction): string {
   if (action.do === 'addAgent') return action.agent.id
   const ends = 'between' in action && Array.isArray(action.between) ? action.between : []
-  const named = [action['agent'], ...ends, action['from'], action['framework']]
+  const named = [action['agent'], ...ends, action['from'], targetFrameworkOf(action)]
   return named.find((id): id is string => typeof id === 'string' && id !== 'master') ?? 'master'
 }
 

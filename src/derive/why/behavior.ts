@@ -17,8 +17,8 @@ export interface Behavior extends LaunchFailures {
 }
 
 /** Combines an instance's processes: a pod fails with the first container that fails, and finishes with the last. */
-export function instanceBehavior(moment: TraceMoment, appState: AppPoint): Behavior {
-  const processes = behaviorPerProcess(moment, appState)
+export function instanceBehavior(moment: TraceMoment, framework: string, appState: AppPoint): Behavior {
+  const processes = behaviorPerProcess(moment, framework, appState)
   const exits = processes.flatMap(({ exit }) => exit ?? []).sort((a, b) => a.afterMs - b.afterMs)
   const peakMemories = processes.flatMap(({ memoryMb }) => memoryMb ?? [])
   const startupTimes = processes.flatMap(({ startupMs }) => startupMs ?? [])
@@ -34,8 +34,8 @@ export function instanceBehavior(moment: TraceMoment, appState: AppPoint): Behav
 }
 
 /** One for each process: that of an app, or those of a pod's containers. */
-export function behaviorPerProcess(moment: TraceMoment, appState: AppPoint): readonly Behavior[] {
-  return processesOf(appState).map((process) => behaviorOf(moment, appState.id, process))
+export function behaviorPerProcess(moment: TraceMoment, framework: string, appState: AppPoint): readonly Behavior[] {
+  return processesOf(appState).map((process) => behaviorOf(moment, framework, appState.id, process))
 }
 
 /** The health checks that Marathon makes itself. Mesos makes all others. */
@@ -56,14 +56,19 @@ export function failedProcess(appState: AppPoint): AppDocument | undefined {
 }
 
 /** Reads the command, the environment variables that script a simulated process, and `failLaunches` actions. */
-export function behaviorOf({ scenario, at }: TraceMoment, id: string, process: AppDocument): Behavior {
+export function behaviorOf(
+  { scenario, at }: TraceMoment,
+  framework: string,
+  id: string,
+  process: AppDocument,
+): Behavior {
   const textVariables = Object.entries(process.env ?? {}).filter(
     (entry): entry is [string, string] => typeof entry[1] === 'string',
   )
   const environment = { MARATHON_APP_ID: id, ...Object.fromEntries(textVariables) }
   const faults = launchFaultsAt(scenario.actions, at).filter((fault) => fault.app !== undefined)
   // A fault finds its app by MARATHON_APP_ID. Faults of one agent do not count here, so we name no agent.
-  const injected = failuresOfLaunch(faults, /* agent */ '', environment)
+  const injected = failuresOfLaunch(faults, { agent: '', framework }, environment)
 
   // The process ends with its command (`sleep 5; exit 1`), unless an injected exit comes first.
   const { runMs, exitCode } = parseCommand(commandOf(process))

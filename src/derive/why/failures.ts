@@ -137,7 +137,9 @@ export function failuresAt(moment: TraceMoment, framework: string, appState: App
   const failures = appState.failures ?? importedFailure(moment, appState.id)
   if (!failures) return null
   const process = failedProcess(appState)
-  const behavior = process ? behaviorOf(moment, appState.id, process) : instanceBehavior(moment, appState)
+  const behavior = process
+    ? behaviorOf(moment, framework, appState.id, process)
+    : instanceBehavior(moment, framework, appState)
   // An app is broken if the scenario makes its program, image or files fail, so that no simulated setting can cure it.
   const broken = !failures.reported && !failures.wasHealthy && isScripted(failures, behavior)
   const state = stateAfterHealthKill(moment, framework, appState) ?? failures.state

@@ -60,7 +60,11 @@ export function upgradeCause(moment: TraceMoment, workload: PendingWorkload, { w
 }
 
 /** Whether the cause is an ordinary part of a launch. A check that can never pass is not. */
-function isPassing(moment: TraceMoment, { appState }: PendingWorkload, { why, facts: { how, check } }: Cause): boolean {
+function isPassing(
+  moment: TraceMoment,
+  { framework, appState }: PendingWorkload,
+  { why, facts: { how, check } }: Cause,
+): boolean {
   if (why === 'Pulling' || why === 'Starting') return how === undefined || how === 'restarts'
   if (why !== 'Unhealthy' && why !== 'NotReady') return how === 'revives'
   // The result of a check by Mesos comes through the master, so it is unknown while the agent is out of reach.
@@ -68,7 +72,7 @@ function isPassing(moment: TraceMoment, { appState }: PendingWorkload, { why, fa
   return (
     (isUnknown || (check ?? 'silent') === 'silent') &&
     appState !== null &&
-    instanceBehavior(moment, appState).startupMs !== null
+    instanceBehavior(moment, framework, appState).startupMs !== null
   )
 }
 

@@ -49,8 +49,9 @@ const agent = required(nonEmptyText('agentId'))
 const app = required(nonEmptyText('appId'))
 /** The id of a task, or of an app that has exactly one task. */
 const task = required(nonEmptyText('taskId'))
-/** Two frameworks may use the same task id. */
-const anyTask = { framework: optional(nonEmptyText('frameworkId')), task }
+/** Two frameworks may use the same task id or app id. */
+const anyFramework = optional(nonEmptyText('frameworkId'))
+const anyTask = { framework: anyFramework, task }
 const component = required(nonEmptyText('componentId'))
 const force = withDefault(boolean(), false)
 /** Roles of the framework; absent for all its roles. */
@@ -60,8 +61,12 @@ const name = optional(nonEmptyText('messageName'))
 const exitCode = optional(integer(0, 255))
 /** Later repetitions of a call, in the compact form of `repeats.ts`. */
 const repeats = list(nonEmptyList(integer(-MAX_MS, MAX_MS), MAX_REPEAT_NUMBERS), MAX_REPEAT_NUMBERS)
-/** Launches on an agent, of an app, or both; without either key, all launches. */
-const launchScope = { agent: optional(nonEmptyText('agentId')), app: optional(nonEmptyText('appId')) }
+/** Each key narrows the launches; without any, all launches. */
+const launchScope = {
+  agent: optional(nonEmptyText('agentId')),
+  framework: anyFramework,
+  app: optional(nonEmptyText('appId')),
+}
 const labels = optional(map(nonEmptyText('name'), text('value', 1000), 100))
 const reservation = { agent, role: required(reservableRole()), resources: required(unreserved()), labels }
 

@@ -39,8 +39,9 @@ export const ACTION_GROUPS = {
       "Ends a task's process, with exit code 1 by default. If its container is still being launched, the pull, fetch or start fails.",
     exceedMemory: 'A task exceeds the memory of its container, and Mesos ends the container.',
     failLaunches:
-      'From now on, launches on the `agent` or of the `app` (without both: all launches) fail at the `step`. Running tasks are not affected.',
-    repairLaunches: 'Ends the `failLaunches` actions with this `agent` or `app`; without both, all of them.',
+      'From now on, launches on the `agent`, of the `framework` or of the `app` (without any: all launches) fail at the `step`. Running tasks are not affected.',
+    repairLaunches:
+      'Ends the `failLaunches` actions with this `agent`, `framework` or `app`; without any, all of them.',
     setHealth: 'Sets the result of the health checks of a task.',
   },
   agents: {

@@ -136,6 +136,11 @@ export function actsOnLaunches<A extends { readonly do: ActionName }>(
   return actsOn(action, 'launches')
 }
 
+/** The framework that an action is aimed at. That of a launch fault only selects the launches. */
+export function targetFrameworkOf(action: { readonly do: ActionName; readonly framework?: unknown }): string | null {
+  return typeof action.framework === 'string' && !actsOn(action, 'launches') ? action.framework : null
+}
+
 export function actsOn(action: { readonly do: ActionName }, ...subjects: readonly ActionSubject[]): boolean {
   return subjects.includes(TRAITS[action.do].subject)
 }

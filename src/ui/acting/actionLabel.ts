@@ -3,17 +3,25 @@ import { processIdOf, type WithActions } from '#model/bcs/processIds.ts'
 import type { Params, Words } from '#content/locales/words.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import { actsOnLaunches } from '#model/actions/traits.ts'
+import type { LaunchScope } from '#model/launchFaults.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
+import { qualifiedAppName } from '#derive/cluster/apps.ts'
 import { hostGroupName } from '#derive/cluster/hostGroups.ts'
 import { Phrases } from '#derive/text/phrases.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { componentName, frameworkName } from '../widgets/names.ts'
 import { actionName } from '../wording/actionName.ts'
 
+function launchScopeName({ agent, framework, app }: LaunchScope): string {
+  const name = app ?? agent
+  if (framework === undefined) return name ?? '*'
+  return name === undefined ? frameworkName(framework) : qualifiedAppName(framework, name)
+}
+
 /** Name of the component, app or message that an action affects. The most specific of its keys is tested first. */
 function subjectOf(words: Words, draft: ActionDraft, scenario: WithActions): string {
-  if (actsOnLaunches(draft)) return draft.app ?? draft.agent ?? '*'
+  if (actsOnLaunches(draft)) return launchScopeName(draft)
   if (draft.do === 'setWeight' || draft.do === 'setQuota') return draft.role
   if (draft.do === 'submitGroup') return String(draft.group['id'] ?? '/')
   if (draft.do === 'loseMessage' || draft.do === 'deliverAt') return draft.name ?? words.t('act.message')

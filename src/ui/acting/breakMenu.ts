@@ -1,11 +1,12 @@
 /** The menu “Break it”: repairs of faults, then a submenu for each kind of fault. */
 import type { Words } from '#content/locales/words.ts'
-import { existingApps } from '#derive/cluster/apps.ts'
+import { appName, existingApps } from '#derive/cluster/apps.ts'
 import { LAUNCH_STEPS, type LaunchStep } from '#model/launchFailures.ts'
 import { scopeIncludes, launchFaultsAt } from '#model/launchFaults.ts'
 import type { App } from '#store/app.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { clusterStatusAt } from '#store/session/possible.ts'
+import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { settlingNote } from '#store/playback/settling.ts'
@@ -14,11 +15,10 @@ import type { MenuGroup, MenuAction } from '../widgets/Menu.tsx'
 import { crashMenu, cutLinkMenu, drainAgentMenu, powerOffMenu } from './actionMenus.ts'
 import { repairsMenu } from './repairMenu.ts'
 import { actionMenuEntry } from './perform.ts'
-import { frameworkKindById } from './supportedActions.ts'
 import { rackSubmenuEntries } from './rackMenus.ts'
 import { groupsWithRanges } from './targetRanges.ts'
 
-type Scope = { readonly agent: string } | { readonly app: string }
+type Scope = { readonly agent: string } | { readonly framework?: string; readonly app: string }
 
 interface AppDefinition {
   readonly container?: { readonly docker?: unknown }
@@ -54,19 +54,20 @@ function failLaunchesMenu(app: App, words: Words): readonly MenuGroup[] {
     label,
     submenu: () => stepGroups(app, words, scope, definition),
   })
-  const apps = existingApps(trace, session.cursor.ordinal).filter(
-    ({ framework }) => frameworkKindById(scenario, framework) === 'marathon',
+  const marathons = frameworksOf(scenario, 'marathon')
+  const apps = existingApps(trace, session.cursor.ordinal).filter(({ framework }) => marathons.includes(framework))
+  const appEntries = new Map(
+    apps.map(({ framework, point }) => {
+      const name = marathons.length > 1 ? appName(apps, framework, point.id) : point.id
+      // Another Marathon may get an app with the same id later.
+      const scope = { ...(marathons.length > 1 && { framework }), app: point.id }
+      return [name, submenuEntry(name, scope, point.app ?? {})]
+    }),
   )
-  const definitions = new Map(apps.map(({ point }) => [point.id, point.app]))
-  // The fault applies to every app with the id.
-  const nameOf = (id: string): string => {
-    const marathons = apps.flatMap(({ framework, point }) => (point.id === id ? framework : []))
-    return marathons.length > 1 ? `${id} (${words.list(marathons)})` : id
-  }
   const { agents } = clusterStatusAt({ trace, scenario, ...session.cursor })
   return [
-    ...groupsWithRanges([...definitions.keys()], (ids) => [
-      { label: t('ofApp'), items: ids.map((id) => submenuEntry(nameOf(id), { app: id }, definitions.get(id) ?? {})) },
+    ...groupsWithRanges([...appEntries.keys()], (names) => [
+      { label: t('ofApp'), items: names.flatMap((name) => appEntries.get(name) ?? []) },
     ]),
     ...groupsWithRanges(agents, (ids) => [
       { label: t('onAgent'), items: ids.map((agent) => submenuEntry(agent, { agent }, null)) },

@@ -184,10 +184,26 @@ it('a draft that a refused import replaces can be restored', async () => {
   expect(app.store.getState().drafts.submit).toBe('typed')
 })
 
-it('Fail launches names both Marathons of an id, because it applies to both', async () => {
-  const { app } = await open()
-  const paths = leavesOf(breakItMenu(app, WORDS)).map(({ path }) => path)
-  expect(paths).toContain('Fail launches… › /web (marathon and second) › The container does not start')
+it('Fail launches and its repair are offered for each Marathon’s app', async () => {
+  const { app, added, settle } = await open()
+  const choose = (path: string) => {
+    act(() =>
+      leavesOf(breakItMenu(app, WORDS))
+        .find((one) => one.path === path)
+        .run(),
+    )
+    settle()
+  }
+  choose('Fail launches… › /web (second) › The container does not start')
+  choose('Fail launches… › /web (marathon) › The container does not start')
+  choose('Repair launches: /web (second)')
+  expect(added()).toMatchObject([
+    { do: 'failLaunches', framework: 'second', app: '/web' },
+    { do: 'failLaunches', framework: 'marathon', app: '/web' },
+    { do: 'repairLaunches', framework: 'second', app: '/web' },
+  ])
+  const repairs = leavesOf(breakItMenu(app, WORDS)).filter(({ path }) => path.startsWith('Repair launches'))
+  expect(repairs.map(({ path }) => path)).toEqual(['Repair launches: /web (marathon)'])
 })
 
 it('a cancelled draft of a new app keeps its Marathon, until it is submitted', async () => {

@@ -83,7 +83,7 @@ export function longerTimeouts(problem: WaitProblem): readonly Change[] {
 export function repairLaunches(problem: WaitProblem): readonly Change[] {
   const { framework, appState } = problem.workload
   const faults = launchFaultsAt(problem.moment.scenario.actions, problem.moment.at).filter(
-    (fault) => fault.app === undefined,
+    (fault) => fault.app === undefined && (fault.framework ?? framework) === framework,
   )
   if (!appState || faults.length === 0) return []
   const isMarathon = problem.workload.kind === 'marathon'

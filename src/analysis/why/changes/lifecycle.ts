@@ -52,7 +52,9 @@ export function relaxHealthChecks({ document, moment, settings, workload }: Wait
   const checks = settings ? healthChecksOf(settings) : []
   if (!settings || checks.length === 0) return []
   const app = appIdOf(workload)
-  const startupMs = workload.appState ? (instanceBehavior(moment, workload.appState).startupMs ?? 0) : 0
+  const startupMs = workload.appState
+    ? (instanceBehavior(moment, workload.framework, workload.appState).startupMs ?? 0)
+    : 0
   // 1.5 times the startup time, rounded up to whole minutes.
   const graceSeconds = Math.max(DEFAULT_HEALTH_GRACE_S, Math.ceil((1.5 * startupMs) / 60_000) * 60)
   const graceOperations = checks.flatMap(({ gracePeriodSeconds = DEFAULT_HEALTH_GRACE_S, path }) =>

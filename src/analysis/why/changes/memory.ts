@@ -62,8 +62,9 @@ function processesOf({ settings, workload: { demand } }: WaitProblem): readonly 
 
 /** Processes that use too much. One that leaks (`memoryMb` is infinite) is left out, because no amount is enough. */
 function overusesOf(problem: WaitProblem): readonly Overuse[] {
+  const { framework, appState } = problem.workload
   // How each process is simulated to behave, in the order of `processesOf`.
-  const behaviors = problem.workload.appState ? behaviorPerProcess(problem.moment, problem.workload.appState) : []
+  const behaviors = appState ? behaviorPerProcess(problem.moment, framework, appState) : []
   return processesOf(problem).flatMap((process, index) => {
     const usedMb = behaviors[index]?.memoryMb ?? 0
     const limit = objectAt(process.values, 'resourceLimits')['mem']

@@ -44,7 +44,7 @@ function lastGoodVersion(problem: WaitProblem): { readonly version: number; read
     const app = appAt(moment.trace, workload.framework, appIdOf(workload), successor.ordinal - 1)?.point
     const definition = asObject(app?.app)
     if (!app?.serving || !definition || successor.changes.length === 0) continue
-    const { exit } = instanceBehavior(moment, app)
+    const { exit } = instanceBehavior(moment, workload.framework, app)
     const staysUp = exit === null || (exit.exitCode === 0 && exit.afterMs > MIN_GOOD_RUN_MS)
     if (staysUp) return { version: successor.number - 1, definition }
   }
@@ -52,8 +52,12 @@ function lastGoodVersion(problem: WaitProblem): { readonly version: number; read
 }
 
 /** Whether the newest version would not work on any agent. */
-export function isVersionFailing({ moment, workload: { appState }, explanation: { failures } }: WaitProblem): boolean {
-  const neverComesUp = appState !== null && instanceBehavior(moment, appState).startupMs === null
+export function isVersionFailing({
+  moment,
+  workload: { framework, appState },
+  explanation: { failures },
+}: WaitProblem): boolean {
+  const neverComesUp = appState !== null && instanceBehavior(moment, framework, appState).startupMs === null
   return neverComesUp || failures?.broken === true || failures?.looping === true
 }
 

@@ -11,6 +11,7 @@
  * that only once per simulated second. A cursor and an ordinal are both indexes of trace records.
  */
 import { lastAtMost } from '#base/search.ts'
+import { targetFrameworkOf } from '#model/actions/traits.ts'
 import { affordableDiagnoses } from '../../history/thresholds.ts'
 import type { Owner } from '../../trace/owners.ts'
 import type { Chapter } from '../chapter.ts'
@@ -129,6 +130,6 @@ export class ChapterLineCache {
 export function ownerOfChapter({ workload, subject, origin, action }: ChapterLog): Owner | null {
   if (workload) return ownerOfWorkload(workload)
   // In a contest, frameworks compete for offers, and the subject is the one that wins.
-  const framework = origin === 'contest' ? subject : action?.['framework']
+  const framework = origin === 'contest' ? subject : action && targetFrameworkOf(action)
   return typeof framework === 'string' ? { framework, app: null } : null
 }

@@ -1,6 +1,6 @@
 /** Finds what the action at the trace record `ordinal` is aimed at: tasks, a workload (app or job), or a component. */
 import { fieldOf, listOf } from '#base/json.ts'
-import { actsOn } from '#model/actions/traits.ts'
+import { actsOn, targetFrameworkOf } from '#model/actions/traits.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
@@ -37,13 +37,13 @@ export function tasksNamedBy(scan: Scan, action: ActionBody, ordinal: number): r
 
 /** The workload that the action's chapter in the Overview is about; created if new. `task` is a task that it names. */
 export function ensureWorkloadOfAction(scan: Scan, action: ActionBody, task: Task | undefined): WorkloadLog | null {
-  const { framework } = action
+  const framework = targetFrameworkOf(action)
   if (task) {
     // A job does not replace a task, so there is no recovery to tell: the action gets a chapter without a workload.
     const { workload } = scan.taskLog(task)
     return workload.isAppOrBcsProcess ? workload : null
   }
-  if (typeof framework !== 'string') return null
+  if (framework === null) return null
   if (action.do === 'submitTasks')
     return scan.workloads.addJob(framework, submittedTasks(action as ActionOf<'submitTasks'>))
   const app = appOfAction(action, scan.scenario)
@@ -52,9 +52,10 @@ export function ensureWorkloadOfAction(scan: Scan, action: ActionBody, task: Tas
 
 /** What an action without a workload is about: `master`, or the id of a framework, a group, an agent or an app. */
 export function idOfTarget(scan: Scan, action: ActionBody, task: Task | undefined): string | null {
-  const { agent, framework, role, app } = action
+  const { agent, role, app } = action
+  const framework = targetFrameworkOf(action)
   if (task) return task.framework
-  if (typeof framework === 'string') return groupOfAction(action) ?? framework
+  if (framework !== null) return groupOfAction(action) ?? framework
   if (agent !== undefined) return agentIdOf(action)
   if (role !== undefined || actsOn(action, 'master')) return 'master' // It keeps the weights and quotas of roles.
   if (typeof app === 'string') return canonicalPath(app)

@@ -18,11 +18,11 @@ const currentStep = (api: ActionApi, machine: string) => STEP_BY_STATE[api.state
 
 /** Tells launches in progress which of their steps fail from now on. A failing step that has begun fails at once. */
 function updateLaunches(api: ActionApi): void {
-  for (const { agent, executor } of allExecutors(api)) {
+  for (const { site, executor } of allExecutors(api)) {
     const { machine } = executor
     const step = currentStep(api, machine)
     if (step === undefined) continue
-    const { steps } = failingStepsOfExecutor(api, agent, executor)
+    const { steps } = failingStepsOfExecutor(api, site, executor)
     const failsNow = steps.some((failing) => failing === step)
     api.sendEvent(machine, failsNow ? { type: 'stepFailed', step } : { type: 'faults', steps })
   }

@@ -3,27 +3,35 @@
  * error messages. Source: slave.cpp, executorLaunched; the messages are those of the fetcher and of both
  * containerizers.
  */
-import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
+import { failuresOfLaunch, launchFaultsAt, type LaunchSite } from '#model/launchFaults.ts'
 import type { CommandInfo } from '#model/messages/objects.ts'
 import type { ActionApi } from '../../kernel/definition.ts'
-import { type AgentApi, agentId, type ExecutorEntry, type Termination } from './data.ts'
+import { type AgentApi, agentId, type ExecutorEntry, frameworkOf, type Termination } from './data.ts'
+import { subscribedName } from './lookUp.ts'
 
 export type ScenarioClock = Pick<ActionApi, 'scenario' | 'now'>
 
+export function launchSiteOf(api: AgentApi, executor: ExecutorEntry): LaunchSite {
+  return { agent: agentId(api), framework: frameworkOf(api, executor).info.name }
+}
+
 /** The steps that a command's `MESOSCOPE_*` variables or a launch fault make fail if it is launched now. */
-export function failuresOfCommand({ scenario, now }: ScenarioClock, agent: string, command: CommandInfo | undefined) {
-  return failuresOfLaunch(launchFaultsAt(scenario.actions, now), agent, command?.environment)
+export function failuresOfCommand(api: ScenarioClock, site: LaunchSite, command: CommandInfo | undefined) {
+  const faults = launchFaultsAt(api.scenario.actions, api.now).map((fault) =>
+    fault.framework === undefined ? fault : { ...fault, framework: subscribedName(api, fault.framework) },
+  )
+  return failuresOfLaunch(faults, site, command?.environment)
 }
 
 export type FailingSteps = Pick<ReturnType<typeof failuresOfCommand>, 'steps' | 'isImageBroken'>
 
-function failuresOfExecutor(api: ScenarioClock, agent: string, { info, queued }: ExecutorEntry) {
-  return [info, ...queued.values()].map(({ command }) => failuresOfCommand(api, agent, command))
+function failuresOfExecutor(api: ScenarioClock, site: LaunchSite, { info, queued }: ExecutorEntry) {
+  return [info, ...queued.values()].map(({ command }) => failuresOfCommand(api, site, command))
 }
 
 /** Steps that fail for an executor and the tasks that wait for it. */
-export function failingStepsOfExecutor(api: ScenarioClock, agent: string, executor: ExecutorEntry): FailingSteps {
-  const all = failuresOfExecutor(api, agent, executor)
+export function failingStepsOfExecutor(api: ScenarioClock, site: LaunchSite, executor: ExecutorEntry): FailingSteps {
+  const all = failuresOfExecutor(api, site, executor)
   return {
     steps: [...new Set(all.flatMap(({ steps }) => steps))],
     isImageBroken: all.some(({ isImageBroken }) => isImageBroken),
@@ -61,7 +69,7 @@ function launchFailure(cause: string): Termination {
 }
 
 export function stepFailure(api: AgentApi, step: string, executor: ExecutorEntry): Termination {
-  const faults = failuresOfExecutor(api, agentId(api), executor).flatMap((launch) => launch.faults)
+  const faults = failuresOfExecutor(api, launchSiteOf(api, executor), executor).flatMap((launch) => launch.faults)
   return launchFailure(faults.find((fault) => fault.step === step)?.message ?? causeOf(step, executor))
 }
 

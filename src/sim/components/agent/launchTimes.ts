@@ -11,15 +11,15 @@ import { nextInt, type RngState } from '#base/rng.ts'
 import type { CommandInfo, ContainerInfo } from '#model/messages/objects.ts'
 import type { Span } from '#model/scenario/types.ts'
 import type { NestedPull } from '../executor/input.ts'
-import { type AgentApi, agentId, type ExecutorEntry, executorsOf } from './data.ts'
+import { type AgentApi, type ExecutorEntry, executorsOf } from './data.ts'
 import { agentDisk } from './disk.ts'
 import type { ExecutorMachineInput } from './executorMachine.ts'
-import { type FailingSteps, failingStepsOfExecutor, failuresOfCommand } from './launchFailures.ts'
+import { type FailingSteps, failingStepsOfExecutor, failuresOfCommand, launchSiteOf } from './launchFailures.ts'
 
 /** Starts to pull the executor's image, and returns the input of the state machine that simulates its launch. */
 export function prepareContainerLaunch(api: AgentApi, executor: ExecutorEntry): ExecutorMachineInput {
   const { frameworkId, executorId, info } = executor
-  const failing = failingStepsOfExecutor(api, agentId(api), executor)
+  const failing = failingStepsOfExecutor(api, launchSiteOf(api, executor), executor)
   const docker = info.container?.type === 'DOCKER'
   const pullMs = startPull(api, info.container, failing)
   const fetchMs = drawFetchMs(api.rng, info.command, api.data.spec.fetchMs)
@@ -79,10 +79,10 @@ function usesCachedImage({ data }: AgentApi, container: ContainerInfo | undefine
 }
 
 /** Begins to pull the images of the task groups that wait for a default executor. */
-export function startNestedPulls(api: AgentApi, { info, queued }: ExecutorEntry): readonly NestedPull[] {
-  if (info.type !== 'DEFAULT') return []
-  return [...queued.values()].flatMap(({ taskId, container, command }) => {
-    const failing = failuresOfCommand(api, agentId(api), command)
+export function startNestedPulls(api: AgentApi, executor: ExecutorEntry): readonly NestedPull[] {
+  if (executor.info.type !== 'DEFAULT') return []
+  return [...executor.queued.values()].flatMap(({ taskId, container, command }) => {
+    const failing = failuresOfCommand(api, launchSiteOf(api, executor), command)
     const fails = failing.steps.includes('pull') && !usesCachedImage(api, container, failing)
     const ms = startPull(api, container, failing)
     if (ms === null) return []

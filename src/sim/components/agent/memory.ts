@@ -23,7 +23,8 @@ import {
   outOfMemoryStatus,
   memoryMb,
 } from '../executor/forcedFailures.ts'
-import { type AgentApi, agentId, type ExecutorEntry, currentExecutor, type Termination } from './data.ts'
+import { type AgentApi, type ExecutorEntry, currentExecutor, type Termination } from './data.ts'
+import { launchSiteOf } from './launchFailures.ts'
 import { findExecutor, findRunningProcess } from './lookUp.ts'
 
 /** The status for tasks whose executor's container is out of memory. Its limit covers the executor and the tasks. */
@@ -47,7 +48,7 @@ function sharedMb({ info, launched, queued }: ExecutorEntry, { taskId }: TaskInf
  */
 export function watchMemory(api: AgentApi, executor: ExecutorEntry, task: TaskInfo): void {
   if (executor.info.container?.type === 'DOCKER' || hasOwnCgroup(task.container)) return
-  const delayMs = msUntilOutOfMemory(api, agentId(api), task, sharedMb(executor, task))
+  const delayMs = msUntilOutOfMemory(api, launchSiteOf(api, executor), task, sharedMb(executor, task))
   const timer = `memoryGrowth ${task.taskId}`
   if (delayMs !== null && api.timerDueAt(timer) === null)
     api.startTimer(timer, delayMs, { type: 'memoryGrowth', taskId: task.taskId })

@@ -1,5 +1,6 @@
 /** Computes when a task fails on purpose, as its `MESOSCOPE_*` env variables or the scenario's faults demand. */
 import { outOfMemoryMs, type ProcessExit } from '#model/launchFailures.ts'
+import type { LaunchSite } from '#model/launchFaults.ts'
 import type { ContainerInfo, TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import { scalarMilli } from '#model/resources.ts'
 import { failuresOfCommand, type ScenarioClock } from '../agent/launchFailures.ts'
@@ -41,8 +42,8 @@ export function outOfMemoryStatus(limitMb: number): Required<Pick<TaskStatus, 's
 }
 
 /** Time from a task's start until it exceeds its memory limit and `sharedMb` more, or null if it never does. */
-export function msUntilOutOfMemory(api: ScenarioClock, agent: string, task: TaskInfo, sharedMb = 0): number | null {
-  const failures = failuresOfCommand(api, agent, task.command)
+export function msUntilOutOfMemory(api: ScenarioClock, site: LaunchSite, task: TaskInfo, sharedMb = 0): number | null {
+  const failures = failuresOfCommand(api, site, task.command)
   return failures.memoryMb === null ? null : outOfMemoryMs(failures, memoryLimitMb(task) + sharedMb)
 }
 
@@ -50,8 +51,13 @@ export function msUntilOutOfMemory(api: ScenarioClock, agent: string, task: Task
  * The earliest exit that a variable or fault forces on the task, or null. Only Docker reports a memory kill as an exit;
  * the agent watches the memory of executors' containers (`../agent/memory.ts`).
  */
-export function forcedExit(api: ScenarioClock, agent: string, task: TaskInfo, isDocker: boolean): ProcessExit | null {
-  const { exit } = failuresOfCommand(api, agent, task.command)
-  const afterMs = isDocker ? msUntilOutOfMemory(api, agent, task) : null
+export function forcedExit(
+  api: ScenarioClock,
+  site: LaunchSite,
+  task: TaskInfo,
+  isDocker: boolean,
+): ProcessExit | null {
+  const { exit } = failuresOfCommand(api, site, task.command)
+  const afterMs = isDocker ? msUntilOutOfMemory(api, site, task) : null
   return afterMs !== null && afterMs < (exit?.afterMs ?? Infinity) ? { afterMs, exitCode: KILLED_STATUS } : exit
 }

@@ -89,9 +89,9 @@ function downloadsOf(api: ExecutorApi, task: TaskInfo): Downloads {
   const pullMs = pull ? Math.max(0, pull.endsAt - api.now) : null
   if (pull?.fails) return { pullMs, fetchMs: null, failing: 'pull' }
 
-  const { agent, fetchMs: msPerUri } = api.data.input
-  const fetchMs = drawFetchMs(api.rng, task.command, msPerUri)
-  const fetchFails = fetchMs !== null && failuresOfCommand(api, agent, task.command).steps.includes('fetch')
+  const { input } = api.data
+  const fetchMs = drawFetchMs(api.rng, task.command, input.fetchMs)
+  const fetchFails = fetchMs !== null && failuresOfCommand(api, input, task.command).steps.includes('fetch')
   return { pullMs, fetchMs, failing: fetchFails ? 'fetch' : null }
 }
 

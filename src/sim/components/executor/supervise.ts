@@ -98,8 +98,8 @@ export function forkTask(api: ExecutorApi, info: TaskInfo, group: readonly strin
 /** How the scenario's faults end a process early: with an exit code, or at the memory limit of its own cgroup. */
 function injectedFailures(api: ExecutorApi, info: TaskInfo): Pick<TaskProcessInput, 'exit' | 'memoryKillMs'> {
   const { input, traits } = api.data
-  const exit = forcedExit(api, input.agent, info, traits.docker)
-  const outOfMemoryAfterMs = hasOwnCgroup(info.container) ? msUntilOutOfMemory(api, input.agent, info) : null
+  const exit = forcedExit(api, input, info, traits.docker)
+  const outOfMemoryAfterMs = hasOwnCgroup(info.container) ? msUntilOutOfMemory(api, input, info) : null
   return { ...(exit && { exit }), ...(outOfMemoryAfterMs !== null && { memoryKillMs: outOfMemoryAfterMs }) }
 }
 

@@ -4,8 +4,7 @@ import { canonicalPath } from '#model/marathon/ids.ts'
 import { ownerOfTaskId } from '#model/taskOwner.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { ActionApi } from '../../kernel/definition.ts'
-import type { ExecutorApi } from '../executor/data.ts'
-import type { TaskProcess } from '../executor/task.ts'
+import { runningProcesses } from '../agent/lookUp.ts'
 import type { MasterData } from '../master/data.ts'
 import { currentScheduler, schedulerData } from '../schedulerInstances.ts'
 import { isActive } from './conditions.ts'
@@ -39,14 +38,8 @@ function knownTasks(api: ActionApi, framework: string, app: string): readonly st
   return onePerInstance(liveTasksAtMaster(api, framework), app)
 }
 
-function runningTasks(api: ActionApi, framework?: string): readonly string[] {
-  const processes = [...api.ids()].filter((id) => id.startsWith('task:') && api.stateOf(id) === 'running')
-  return processes.flatMap((id) => {
-    const { taskId, parent } = api.contextOf(id) as TaskProcess
-    const executor = api.dataOf(parent) as ExecutorApi['data'] | null
-    return framework === undefined || executor?.input.framework === framework ? taskId : []
-  })
-}
+const runningTasks = (api: ActionApi, framework?: string): readonly string[] =>
+  runningProcesses(api, framework).map(({ taskId }) => taskId)
 
 function liveTasksAtMaster(api: ActionApi, name: string): readonly string[] {
   const frameworks = (api.dataOf('master') as MasterData | null)?.frameworks.values() ?? []

@@ -46,7 +46,9 @@ export function buildActionForm(
   if (!defaultAction || !target) return null
   const choicesFor = (key: string): readonly string[] => {
     const isPartOfTarget = TARGET_KEYS.has(key) && key in target
-    return isPartOfTarget ? choicesFromTargets(name, targets, key, entered) : choicesFromCluster(document, key, cluster)
+    return isPartOfTarget
+      ? choicesFromTargets(name, targets, key, entered)
+      : choicesFromCluster(document, key, cluster, entered)
   }
   const fields = actionKeys(name).map((field): ActionFormField => {
     const enumValues = ENUM_VALUES[field.key]
@@ -106,8 +108,13 @@ function choicesFromTargets(name: ActionName, targets: readonly ActionTarget[], 
   return [...new Set(listed.map((target) => String(target[key])))]
 }
 
-function choicesFromCluster(document: ScenarioDocument, key: string, { agents, apps }: ActionContext) {
-  if (key === 'app') return apps.map((app) => app.point.id)
+function choicesFromCluster(document: ScenarioDocument, key: string, cluster: ActionContext, entered: FormTexts) {
+  const { agents, apps } = cluster
+  if (key === 'framework') return document.frameworks.map(({ id }) => id)
+  if (key === 'app') {
+    const listed = apps.filter(({ framework }) => framework === (entered['framework'] || framework))
+    return [...new Set(listed.map(({ point }) => point.id))]
+  }
   if (key === 'agent') return agents
   if (key === 'role') return rolesOf(document)
   if (!NETWORK_ENDPOINT_KEYS.has(key)) return []
