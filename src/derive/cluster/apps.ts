@@ -21,7 +21,9 @@ export function appName(apps: readonly AppSnapshot[], framework: string, id: str
 /** Like `appName`, but apps that were destroyed count too. */
 export function appNameAt({ trace, scenario, ordinal }: TraceMoment, framework: string, id: string): string {
   const namesakes = scenario.frameworks.flatMap((other) =>
-    other.id === framework ? [] : (appAt(trace, other.id, id, ordinal) ?? []),
+    other.id !== framework && (other.kind === 'marathon' || other.kind === 'bcs')
+      ? (appAt(trace, other.id, id, ordinal) ?? [])
+      : [],
   )
   return appName(namesakes, framework, id)
 }

@@ -16,6 +16,7 @@
  */
 import { once } from '#base/once.ts'
 import { sort } from 'd3'
+import { appNameAt } from '../cluster/apps.ts'
 import { firstOutageOrdinal, isDownAt, lacksInstances } from '../history/service.ts'
 import {
   hasDied,
@@ -191,9 +192,10 @@ function baseRow(kind: TrackRow['kind'], track: string, name: string, content: (
 }
 
 /** An app is named by its id. A job is named "framework: job", or just "framework" if that has no other job. */
-function workloadName({ history, ordinal, names, words }: SeenRun, workload: Workload): string {
+function workloadName(run: SeenRun, workload: Workload): string {
+  const { history, ordinal, names, words } = run
   const isApp = workloadOwner(workload).app !== null
-  if (isApp) return workload.id
+  if (isApp) return appNameAt(run, workload.framework, workload.id)
   const framework = names.component(workload.framework)
   const isSibling = (other: Workload): boolean => other !== workload && other.framework === workload.framework
   const isAlone = !workloadsUntil(history, ordinal).some(isSibling)

@@ -23,3 +23,25 @@ it('tells BCS processes of one name apart', () => {
     'Submit game.test',
   ])
 })
+
+it('adds the framework where two frameworks use an id', () => {
+  const pod = { id: '/web', containers: [] }
+  const actions = [
+    { do: 'submitGroup', framework: 'marathon', group: { id: '/', apps: [{ id: 'web', cmd: 'x' }] } },
+    { do: 'restartApp', framework: 'marathon', app: 'web' },
+    { do: 'submitApp', framework: 'marathon', app: { id: '/api' } },
+    { do: 'request', framework: 'second', method: 'POST', path: '/v2/pods', body: pod },
+    { do: 'failLaunches', framework: 'second', app: '/web', step: 'start' },
+    { do: 'submitTasks', framework: 'a', tasks: [{ id: 'etl' }] },
+    { do: 'submitTasks', framework: 'b', tasks: [{ id: 'etl' }] },
+  ]
+  expect(actions.map((action) => actionLabel(makeWords('en', en), action, { actions }))).toEqual([
+    'Submit / (marathon)',
+    'Restart web (marathon)',
+    'Submit /api',
+    'Submit /web (second)',
+    'Fail launches: /web (second)',
+    'Submit etl (a)',
+    'Submit etl (b)',
+  ])
+})

@@ -12,6 +12,7 @@ import { Phrases } from '#derive/text/phrases.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { componentName, frameworkName } from '../widgets/names.ts'
 import { actionName } from '../wording/actionName.ts'
+import { distinguishingFramework } from './sharedNames.ts'
 
 function launchScopeName({ agent, framework, app }: LaunchScope): string {
   const name = app ?? agent
@@ -49,10 +50,12 @@ export function formatActionLabel(words: Words, name: ActionName, params: Params
   return words.maybe(`actionLabel.${name}`, params, actionName(words, name))
 }
 
-/** Only with the action's `scenario` are BCS processes of one name told apart. */
+/** Only with the action's `scenario` are BCS processes of one name, or two frameworks' apps of one id, told apart. */
 export function actionLabel(words: Words, draft: ActionDraft, scenario: WithActions = {}): string {
   const pod = podOfAction(draft)
-  const name = pod ? String(pod['id'] ?? '') : subjectOf(words, draft, scenario)
+  const subject = pod ? String(pod['id'] ?? '') : subjectOf(words, draft, scenario)
+  const framework = actsOnLaunches(draft) ? undefined : distinguishingFramework(draft, scenario.actions ?? [])
+  const name = framework ? qualifiedAppName(framework, subject) : subject
   if (pod && draft.do === 'request')
     return formatActionLabel(words, draft.method === 'POST' ? 'submitApp' : 'updateApp', { name })
   if (draft.do === 'request') return `${draft.method} ${draft.path}`

@@ -22,7 +22,7 @@ export function refusedActions({ document, trace }: Branch, untilMs: number): re
 
 /** `suffering`: actions, and the names of other things. */
 export function reportSuffering(
-  { intents }: App,
+  { store, intents }: App,
   words: Words,
   kind: 'removed' | 'noSubject' | 'refused' | 'noMessage',
   suffering: readonly (Action | string)[],
@@ -30,10 +30,13 @@ export function reportSuffering(
 ): void {
   if (suffering.length === 0) return
   const { t } = words.with('editing')
+  const { document } = currentBranch(store.getState())
   const names = suffering
     .slice(0, MAX_NAMED)
     .map((one) =>
-      typeof one === 'string' ? one : t('actionAt', { action: actionLabel(words, one), s: (one.atMs ?? 0) / 1000 }),
+      typeof one === 'string'
+        ? one
+        : t('actionAt', { action: actionLabel(words, one, document), s: (one.atMs ?? 0) / 1000 }),
     )
   const rest = suffering.length > MAX_NAMED ? [t('more', { count: suffering.length - MAX_NAMED })] : []
   const list = words.list([...names, ...rest])

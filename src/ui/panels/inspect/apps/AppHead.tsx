@@ -1,7 +1,7 @@
 /** The head of an app's track: name, state, menu, and “Why?” while the app waits. Unfolded, it has a line of details. */
 import { asTexts, fieldOf, memberAt } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
-import { appName, existingApps } from '#derive/cluster/apps.ts'
+import { appNameAt } from '#derive/cluster/apps.ts'
 import { serviceAt } from '#derive/history/service.ts'
 import { stepAt, workloadOwner } from '#derive/history/steps.ts'
 import type { Workload } from '#derive/history/types.ts'
@@ -10,7 +10,6 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
 import { appStateAt, classifyAppStatus, instancesOfKind } from '#derive/why/appState.ts'
 import type { AppPoint } from '#model/trace/series.ts'
-import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import type { ReactNode } from 'react'
 import { actionLabel } from '../../../acting/actionLabel.ts'
 import { performUserAction } from '../../../acting/perform.ts'
@@ -75,8 +74,7 @@ function useAppAtCursor({ moment, workload, snapshot }: AppProps) {
   const showsCause = useShowsCause(workloadOwner(workload))
   const isLessonAsking = useHasOpenQuestion() // “Why?” would give away the answer to the lesson's question.
   const state = snapshot && appStateAt(moment, snapshot)
-  const mayShareId = frameworksOf(moment.scenario, 'marathon').length > 1
-  const name = appName(mayShareId ? existingApps(moment.trace, moment.ordinal) : [], workload.framework, workload.id)
+  const name = appNameAt(moment, workload.framework, workload.id)
   if (!state) {
     const count = serviceAt(workload, moment.ordinal)
     const absence = words.t(stepAt(workload.counts, moment.ordinal) ? 'gone' : 'notYet')
