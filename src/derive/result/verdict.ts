@@ -1,5 +1,6 @@
 /** What a result says about an app, in its headline or in the app's line, as data. */
-import { lacksInstances } from '../history/service.ts'
+import { lacksInstances, serviceAt } from '../history/service.ts'
+import { stepAt } from '../history/steps.ts'
 import type { Workload } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { keepsFailing } from '../why/relaunching.ts'
@@ -16,5 +17,7 @@ export function verdictOn(app: Workload, now: TraceMoment, lead: Lead, impacts: 
   const { kind, ms, count = 0, expected = 0 } = own?.measure?.() ?? {}
   if (ms) return kind === 'surplus' ? { kind: 'duplicates', ms, count: count - expected } : { kind: 'waiting', ms }
   if (keepsFailing(now, app)) return { kind: 'failing' }
-  return { kind: lacksInstances(app, now.ordinal) ? 'waiting' : 'none' }
+  if (!lacksInstances(app, now.ordinal)) return { kind: 'none' }
+  const { wanted = 0 } = stepAt(app.counts, now.ordinal) ?? {}
+  return { kind: serviceAt(app, now.ordinal) < wanted ? 'waiting' : 'unreported' }
 }

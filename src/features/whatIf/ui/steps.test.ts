@@ -23,6 +23,7 @@ const launchOf = (app: object) => () => after(START, submit('/web', app))
 const APPS = {
   plain: launchOf({ instances: 2 }),
   docker: launchOf({ ...DOCKER, instances: 2, healthChecks: [{ protocol: 'COMMAND', command: { value: 'true' } }] }),
+  image: launchOf({ ...DOCKER, instances: 2 }),
   failing: launchOf({ cmd: 'sleep 20; exit 1' }),
   http: launchOf({
     portDefinitions: [{ port: 0 }],
@@ -89,6 +90,12 @@ it.each([
   },
 )
 
+it('does not say that an app waits when only its status update is late', () => {
+  const { outcomes } = tableOf('image', 'agent')
+  const started = outcomes.filter(({ step }) => step >= 8)
+  expect(started.map(({ verdict }) => verdict.kind)).toEqual(['none', 'none', 'none', 'none', 'none'])
+})
+
 it('assumes a restart, and concludes with the worst step and its cause in both languages', () => {
   const { plan, outcomes } = tableOf('plain', 'master')
   expect(plan.document.actions.at(-1)).toEqual({ do: 'restartMaster', atMs: plan.fault.atMs + 10_000 })
@@ -113,6 +120,13 @@ it('names all steps that are equally bad', () => {
 it('has a verdict on an app whose HTTP check a crashed Marathon has not run', () => {
   const run = breakAt(APPS.http(), 12, 'scheduler')
   expect(run.result.verdictOn(run.result.subject)).toEqual({ kind: 'unreported' })
+})
+
+it('calls an app unreported while it serves on a crashed agent', () => {
+  const { trace, scenario, document } = breakAt(APPS.image(), 8, 'agent')
+  const at = document.actions.at(-1).atMs + 5000
+  const run = resultOf({ trace, scenario, at, ordinal: trace.ordinalAt(at) })
+  expect(run.result.verdictOn(historyOf(run).workloads[0])).toEqual({ kind: 'unreported' })
 })
 
 it.each(['power', 'link', 'executor'] as const)('has no rows for a fault of the %s', (fault) => {
