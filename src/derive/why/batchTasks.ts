@@ -1,5 +1,6 @@
 /** Counts the tasks of a batch framework: those that the scenario asks for, against those that the master knows. */
 import { getOrAdd } from '#base/collections.ts'
+import { taskIdOf } from '#model/jobTasks.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
 import { arrivedJobs } from '#model/scenario/arrivals.ts'
 import type { BatchSpec, TaskSpec } from '#model/scenario/types.ts'
@@ -104,8 +105,6 @@ export function knownJobs(moment: TraceMoment, spec: BatchSpec): readonly TaskSp
   )
   return [...spec.tasks, ...later]
 }
-
-const taskIdOf = ({ id, count }: TaskSpec, n: number): string => (count === null ? id : `${id}-${n}`)
 
 export function taskIdsOf(job: TaskSpec): readonly string[] {
   return Array.from({ length: job.count ?? 1 }, (_, n) => taskIdOf(job, n))

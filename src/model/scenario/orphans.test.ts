@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { actionsWithoutSubject } from './orphans.ts'
 
 const kill = (task: string, framework = 'a') => ({ atMs: 9000, do: 'killTask', framework, task })
-const KILLS = [kill('etl-2'), kill('etl-3'), kill('etl-10'), { atMs: 9000, do: 'failTask', task: 'etl-3' }]
+const KILLS = [kill('etl-0'), kill('etl-2'), kill('etl-3'), { atMs: 9000, do: 'failTask', task: 'etl-2' }]
 const JOBS = {
   'a framework': (job) => ({ frameworks: [{ id: 'a', kind: 'batch', tasks: [job] }], actions: KILLS }),
   'an action': (job) => ({

@@ -5,6 +5,7 @@
 import { memberAt } from '#base/json.ts'
 import { processIdOf } from '../bcs/processIds.ts'
 import { listDefinitions } from '../import/members.ts'
+import { hasTaskId, type Job } from '../jobTasks.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { podOfAction } from '../marathon/podDocument.ts'
 import { agentOf, baseComponentOf } from '../roles.ts'
@@ -63,16 +64,9 @@ const keyIn = (framework: unknown, key: string): string =>
 const agentKeys = (agent: AgentDocument): readonly string[] => agentIdsOf(agent).map((one) => `host ${one}`)
 const hostKey = (component: string): string => `host ${agentOf(component) ?? baseComponentOf(component)}`
 
-type Job = { readonly id: string; readonly count?: number | null }
-
-/** The tasks of a job with a count are numbered from 1. They can be very many, so only the `named` ones get a key. */
-function jobKeys({ id, count }: Job, named: ReadonlySet<string>): readonly string[] {
-  if (typeof count !== 'number') return [`task ${id}`]
-  const isOfJob = (task: string): boolean => {
-    const [, job, number] = /^(.*)-([1-9]\d*)$/.exec(task) ?? []
-    return job === id && Number(number) <= count
-  }
-  return [...named].filter(isOfJob).map((task) => `task ${task}`)
+/** A job can have very many tasks, so only the `named` ones get a key. */
+function jobKeys(job: Job, named: ReadonlySet<string>): readonly string[] {
+  return [...named].flatMap((task) => (hasTaskId(job, task) ? `task ${task}` : []))
 }
 
 /** A task id belongs to an app or to a job. */

@@ -86,3 +86,10 @@ it('reaches the task of an external scheduler that subscribed under another name
   user.work()
   expect(user.ended()).toEqual(['mine'])
 })
+
+it('says that a task is not launched yet only if its job will launch it', async () => {
+  const kills = ['etl-1', 'etl-2'].map((task) => ({ atMs: 5000, do: 'killTask', framework: 'a', task }))
+  const { now } = await open([batch('a', { count: 2, cpus: 4 })], kills)
+  const refusals = historyOf(now()).actions.map(({ action }) => action.impossible)
+  expect(refusals).toEqual(['etl-1 is not launched yet', 'task etl-2 does not run'])
+})

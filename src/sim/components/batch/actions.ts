@@ -1,5 +1,6 @@
 /** Scenario actions on the batch and offer-hoarding frameworks. `whyNot` returns why one is impossible now, or null. */
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
+import { hasTaskId } from '#model/jobTasks.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
@@ -13,13 +14,13 @@ export function notRegistered(api: ActionApi, { framework }: OnFramework): Actio
   return state === 'running.registered' || state === 'hoarding' ? null : refuse('notRegistered', { framework })
 }
 
-/** Returns the reason why a task cannot be killed: it is not launched yet. Ids unknown to the framework are allowed. */
+/** Returns the reason why a task cannot be killed: it is not launched. Ids of unknown jobs are allowed. */
 function notLaunched(api: ActionApi, { framework, task }: ActionOf<'killTask'>): ActionRefusal | null {
   const { store } = api.dataOf(currentScheduler(api, framework)) as BatchData
   if (store.tasks.has(task)) return null
-  const [, batchId = task] = /^(.*)-\d+$/.exec(task) ?? [] // Task ids are `BATCH-N`, or `BATCH` for a single task.
-  const isPlanned = store.batches.some(({ spec }) => spec.id === batchId || spec.id === task)
-  return isPlanned ? refuse('taskNotLaunched', { task }) : null
+  const jobs = store.batches.filter(({ spec }) => spec.id === task || spec.id === task.replace(/-\d+$/, ''))
+  if (jobs.length === 0) return null
+  return refuse(jobs.some(({ spec }) => hasTaskId(spec, task)) ? 'taskNotLaunched' : 'taskNotRunning', { task })
 }
 
 const submitTasks: ActionDefinition<ActionOf<'submitTasks'>> = {

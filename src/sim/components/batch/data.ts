@@ -1,4 +1,5 @@
 /** State of the batch framework, a simple scheduler that launches a fixed list of tasks. */
+import { taskIdOf } from '#model/jobTasks.ts'
 import type { SentBy } from '#model/messages/channels.ts'
 import type { Filters, Offer } from '#model/messages/objects.ts'
 import { arrivedCount, nextArrivalMs } from '#model/scenario/arrivals.ts'
@@ -53,10 +54,6 @@ export type BatchApi = Api<BatchData, SentBy['scheduler']>
 
 export function batchSize(spec: TaskSpec): number {
   return spec.count ?? 1
-}
-
-export function taskIdOf(spec: TaskSpec, index: number): string {
-  return spec.count === null ? spec.id : `${spec.id}-${index}`
 }
 
 export function hasDueTask({ batches }: BatchStore, now: number): boolean {

@@ -3,11 +3,12 @@
  * Reservations that are not needed any more are released by UNRESERVE from the next offer that contains them. Source:
  * docs/reference/mesos.md#operations, #quota-and-reservations; Mesos' example framework for dynamic reservations.
  */
+import { taskIdOf } from '#model/jobTasks.ts'
 import type { Offer, Operation } from '#model/messages/objects.ts'
 import { type Resources, addResources, formatResources, subtractResources, withRole } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { toResources } from '../resourceText.ts'
-import { type BatchStore, batchSize, taskIdOf } from './data.ts'
+import { type BatchStore, batchSize } from './data.ts'
 import type { Launch } from './fit.ts'
 
 export interface ReservationPlan {

@@ -1,8 +1,9 @@
 /** Builds the ExecutorInfo and TaskInfo of our batch framework. A batch is a set of equal tasks. */
 import { NANOS_PER_MS } from '#base/units.ts'
+import { taskIdOf } from '#model/jobTasks.ts'
 import type { ExecutorInfo, Operation, TaskInfo } from '#model/messages/objects.ts'
 import { formatCommand } from '#model/process.ts'
-import { taskIdOf, type BatchData } from './data.ts'
+import type { BatchData } from './data.ts'
 import type { Launch } from './fit.ts'
 import { HTTP_EXECUTOR } from '../executor/programs.ts'
 
