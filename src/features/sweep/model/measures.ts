@@ -9,7 +9,7 @@ import { type Call, callsIn, type Expression, parsePredicate, type SyntaxIssue }
 export const MEASURE_SHAPES = {
   waits: {
     arity: [1, 2],
-    about: 'waits(/app[, FRAMEWORK]): longest time in which the app wanted more than ran, in ms',
+    about: 'waits(/app), waits(/app, FRAMEWORK): longest time in which the app wanted more than ran, in ms',
   },
   share: { arity: [1, 2], about: 'share(ROLE[, FRAMEWORK]): highest dominant share' },
   count: { arity: [1, 1], about: 'count(NAME): messages of that name' },

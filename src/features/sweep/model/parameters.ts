@@ -145,9 +145,8 @@ function withLosses(document: ScenarioDocument, count: number, _target: unknown,
 /** `target` is `APP` or `APP,FRAMEWORK`. */
 function isSubmitOf(action: Action, target: string | null): boolean {
   if (action.do !== 'submitApp' || target === null) return false
-  const [, app, framework = action.framework] = /^([^,]*?)(?:\s*,\s*(.*))?$/.exec(target) ?? []
-  const id = String(action.app['id'] ?? '')
-  return (id === app || `/${id}` === app) && framework === action.framework
+  const [, app = '', framework = action.framework] = /^([^,]*?)(?:\s*,\s*(.*))?$/.exec(target) ?? []
+  return canonicalPath(String(action.app['id'] ?? '')) === canonicalPath(app) && framework === action.framework
 }
 
 function withInstances(document: ScenarioDocument, instances: number, app: string | null): ScenarioDocument {
