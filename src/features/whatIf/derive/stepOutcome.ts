@@ -2,7 +2,8 @@
 import { must } from '#base/assert.ts'
 import { serviceIn, summarize } from '#derive/history/service.ts'
 import { compareService } from '#derive/history/serviceDifference.ts'
-import { findResult } from '#derive/moment/findResult.ts'
+import { hasUnreportedInstance } from '#derive/history/unreported.ts'
+import { completeFrom, findResult } from '#derive/moment/findResult.ts'
 import type { MomentWords } from '#derive/moment/moment.ts'
 import type { Verdict } from '#derive/result/types.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
@@ -60,6 +61,7 @@ export function stepOutcomeOf(plan: StepsPlan, row: StepRow, words: MomentWords)
       period,
       result,
       atMs: now.at,
+      ordinal: now.ordinal,
       verdict: (app && result?.verdictOn(app)) ?? ({ kind: 'waiting' } as Verdict),
     }
   })
@@ -72,11 +74,17 @@ export function stepOutcomeOf(plan: StepsPlan, row: StepRow, words: MomentWords)
   const track = trackOf(end, target, fromMs)
   const service = summarize(serviceIn(app ? [app] : [], fromMs, toMs))
   const wanted = track.at(-1)?.wanted ?? 0
-  const reportedMs = (track.find(({ serving }) => serving >= wanted)?.atMs ?? Infinity) + (shown.verdict.ms ?? Infinity)
+  const servingMs = track.find(({ serving }) => serving >= wanted)?.atMs ?? Infinity
+  const isUnreported = shown.verdict.kind === 'unreported'
+  // The result of an agent's restart can come before the status updates that the agent has held.
+  const awaitsUpdate = app && hasUnreportedInstance(run.trace, app, shown.ordinal)
+  const completeMs = awaitsUpdate ? (run.trace.at[completeFrom(app, shown.ordinal)] ?? Infinity) : Infinity
+  const lateMs = shown.verdict.ms ?? completeMs - servingMs
   return {
     ...shown,
+    ...(isUnreported && Number.isFinite(lateMs) && { verdict: { ...shown.verdict, ms: lateMs } }),
     step: row.step,
-    track: shown.verdict.kind === 'unreported' ? withLateReport(track, reportedMs) : track,
+    track: isUnreported ? withLateReport(track, Number.isFinite(lateMs) ? servingMs + lateMs : Infinity) : track,
     marks: MARKS.missedPing(end, fromMs, target),
     wanted,
     service,

@@ -92,8 +92,12 @@ it.each([
 
 it('does not say that an app waits when only its status update is late', () => {
   const { outcomes } = tableOf('image', 'agent')
-  const started = outcomes.filter(({ step }) => step >= 8)
-  expect(started.map(({ verdict }) => verdict.kind)).toEqual(['none', 'none', 'none', 'none', 'none'])
+  const { verdict, track } = outcomes.find(({ step }) => step === 8)
+  expect([verdict.kind, Math.round(verdict.ms / 1000)]).toEqual(['unreported', 13])
+  expect(track.slice(-2).map(({ serving, unreported }) => [serving, unreported])).toEqual([
+    [2, 2],
+    [2, 0],
+  ])
 })
 
 it('assumes a restart, and concludes with the worst step and its cause in both languages', () => {
