@@ -54,8 +54,9 @@ export function endCrashLoopEarly(check: ProgressCheck, chapter: WorkloadChapter
   const { scan, moment } = check
   const lastFailure = chapter.failures.at(-1)
   if (!lastFailure || outcomeOf(check, chapter) !== 'crashLoop') return
-  const { failures } = explainAt(scan, chapter.workload, moment)
   const uptimeMs = moment.atMs - momentOfRecovery(check, chapter.workload, lastFailure.ordinal).atMs
+  if (uptimeMs <= LASTING_MS) return // Checked first, because an explanation looks at every agent.
+  const { failures } = explainAt(scan, chapter.workload, moment)
   if (!failures || failures.broken) return
   const hasNeverServed = failures.kind === 'health' && !failures.wasHealthy
   const { app, framework, agent } = lastFailure.task
