@@ -94,8 +94,8 @@ test.describe('comparing two branches', () => {
     const sides = [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'Before')] as const
     const lanesOf = (side: Locator) =>
       side.locator('[data-lane]').evaluateAll((all) => all.map(({ dataset }) => dataset['lane']))
-    for (const depth of ['depth.1', 'depth.3'] as const) {
-      await page.getByRole('radio', { name: mesoscope.word(depth) }).click()
+    for (const depth of [1, 3] as const) {
+      await mesoscope.chooseDepth(depth)
       await expect(compare.region.locator('[data-marked]').first()).toBeInViewport()
       expect(await lanesOf(sides[0])).toEqual(await lanesOf(sides[1]))
     }

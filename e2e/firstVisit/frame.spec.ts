@@ -24,7 +24,7 @@ test('a depth changes only the diagram, and a crashed scheduler looks dead at ea
   await expect(page.locator('[data-lane][data-down]')).toContainText('Marathon')
   const before = await frame()
   for (const depth of [1, 2, 3] as const) {
-    await page.getByRole('radio', { name: mesoscope.word(`depth.${depth}`) }).check()
+    await mesoscope.chooseDepth(depth)
     await expect(mesoscope.diagram).toBeVisible()
     await expect(page.locator('[data-diagram] [data-down]').first()).toContainText('Marathon')
     await expect.poll(frame).toEqual(before)

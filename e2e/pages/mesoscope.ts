@@ -140,6 +140,25 @@ export class Mesoscope {
     await this.page.getByRole('menuitem', { name }).click()
   }
 
+  /** Shows Messages with the detail of a depth. A narrow window has the tabs and the detail in its menu. */
+  async chooseDepth(depth: 1 | 2 | 3): Promise<void> {
+    const bar = this.page.getByRole('banner')
+    const tab = bar.getByRole('radio', { name: this.word('depth.1') })
+    const entry = (key: Key) => this.page.getByRole('menuitemradio', { name: new RegExp(`^${this.word(key)}`) })
+    await expect(bar).toBeVisible()
+    const hasTabs = await tab.isVisible()
+    if (hasTabs) await tab.check()
+    else {
+      await this.viewButton.click()
+      await entry('depth.1').click()
+    }
+    if ((await this.state()).depth === depth) return
+    await (hasTabs ? bar.getByRole('button', { name: this.word('depth.detail') }) : this.viewButton).click()
+    await entry(depth === 1 ? 'depth.basic' : `depth.${depth}`).click()
+    // The menu leaves the pointer on the diagram, whose tooltips would open.
+    await this.page.mouse.move(0, 0)
+  }
+
   /** Opens a panel through the “View” menu. */
   async show(panel: SidePanel): Promise<void> {
     await this.viewButton.click()

@@ -55,13 +55,7 @@ function depth(n: 1 | 2 | 3): View {
   return {
     name: `depth ${n}`,
     open: async (mesoscope) => {
-      const name = mesoscope.word(`depth.${n}`)
-      const radio = mesoscope.page.getByRole('radio', { name })
-      if (await radio.isVisible()) await radio.check()
-      else {
-        await mesoscope.viewButton.click()
-        await mesoscope.page.getByRole('menuitemradio', { name }).click()
-      }
+      await mesoscope.chooseDepth(n)
       await mesoscope.drawn()
     },
   }

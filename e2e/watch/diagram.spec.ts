@@ -27,7 +27,7 @@ async function afterLaunch(mesoscope: Mesoscope, depth: 1 | 2 | 3): Promise<void
   await mesoscope.open()
   await mesoscope.page.evaluate((scenario) => window.mesoscope.load(scenario), FIVE_INSTANCES)
   await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 12 }))
-  await mesoscope.page.getByRole('radio', { name: mesoscope.word(`depth.${depth}`) }).check()
+  await mesoscope.chooseDepth(depth)
   await expect(mesoscope.diagram).toBeVisible()
 }
 

@@ -128,7 +128,7 @@ test.describe('without motion', () => {
     await page.keyboard.press('i')
     await expect(mesoscope.inspector).toContainText('POST /v2/apps')
     const { record } = await mesoscope.state()
-    await page.getByRole('radio', { name: mesoscope.word('depth.2') }).check()
+    await mesoscope.chooseDepth(2)
     await expect(mesoscope.diagram).toBeVisible()
     expect(await mesoscope.state()).toMatchObject({ view: 'sequence', depth: 2, record })
   })

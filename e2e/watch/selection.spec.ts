@@ -29,7 +29,7 @@ test('Next leads from a selected row to the result at every depth, and the curso
   for (const depth of [0, 1, 2, 3] as const) {
     await page.getByRole('radio', { name: mesoscope.word('depth.0') }).check()
     await labelOf(mesoscope, /^offers/).click()
-    await page.getByRole('radio', { name: mesoscope.word(`depth.${depth}`) }).check()
+    if (depth !== 0) await mesoscope.chooseDepth(depth)
     await expect(mesoscope.clock).not.toHaveText(clock)
     await expect(page.getByRole('tab', { name: mesoscope.word('sheet.machines') })).toBeVisible()
     await mesoscope.button('narration.next').focus()
@@ -110,7 +110,7 @@ test('a selection stays in the chapter of a result, although another app’s cha
   await mesoscope.open(TWO_APPS_AFFECTED)
   const openChapter = page.locator('[data-diagram]').getByRole('button', { name: /loses 1 instance/, expanded: true })
   for (const depth of [0, 1] as const) {
-    await page.getByRole('radio', { name: mesoscope.word(`depth.${depth}`) }).check()
+    if (depth !== 0) await mesoscope.chooseDepth(depth)
     await labelOf(mesoscope, /^offers|^ResourceOffers/).click()
     await expect(headlineOf(mesoscope)).toContainText('offers 3 agents')
     do {

@@ -75,7 +75,7 @@ async function dense(browser, url) {
   const { context, page } = await open(browser, url, 4200)
   await load(page, launch(300), 20_000)
   await page.evaluate(() => window.mesoscope.goto(10_000))
-  await page.getByRole('radio', { name: 'Wire' }).click()
+  for (let depth = 1; depth <= 3; depth += 1) await page.keyboard.press('Shift+P')
   await page.getByRole('button', { name: /^Follow:/ }).click()
   await page.getByRole('menu').getByText('everything').click()
   const rows = [

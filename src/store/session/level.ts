@@ -1,6 +1,6 @@
 /**
- * The tabs of the diagram: Flow, and four levels of detail. 0 is the Overview, 1 messages between programs, 2 also calls
- * inside them, 3 everything.
+ * The views of the diagram: Flow, and four levels of detail. 0 is the Overview. The tab Messages has the other three:
+ * 1 messages between programs, 2 also calls inside them, 3 everything.
  */
 import type { Depth } from '#model/trace/records.ts'
 import type { App } from '../app.ts'
@@ -12,7 +12,8 @@ import type { Session } from './session.ts'
 /** 0: the Overview. */
 export type Level = 0 | Depth
 export type Tab = 'flow' | Level
-export const TABS: readonly Tab[] = ['flow', 0, 1, 2, 3]
+export const DEPTHS: readonly Depth[] = [1, 2, 3]
+export const TABS: readonly Tab[] = ['flow', 0, ...DEPTHS]
 
 export function levelOf(session: Session): Level {
   return session.view.figure === 'overview' ? 0 : session.view.depth

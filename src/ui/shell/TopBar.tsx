@@ -1,28 +1,22 @@
-/** The top bar: scenario, its branches (variants), level of detail (“depth”), search, menus and settings. */
+/** The top bar: scenario, its branches (variants), the tabs, search, menus and settings. */
 import type { Words } from '#content/locales/words.ts'
 import type { App } from '#store/app.ts'
 import { DOCK_TABS, dockStore } from '#store/session/dock.ts'
 import { isPanelOpen, SIDE_PANELS } from '#store/session/sidePanels.ts'
-import { chooseTab, flowObstacle, tabOf, TABS } from '#store/session/level.ts'
 import { openDialog } from '#store/session/openPanels.ts'
-import type { Session } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { Button, CommandButton, IconButton } from '../widgets/Button.tsx'
 import { useApp, useSession, useOpenPanels, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
 import { type ScreenSize, useMedia } from '../widgets/media.ts'
 import { Dropdown, MenuButton, type MenuGroup } from '../widgets/Menu.tsx'
-import { Segmented } from '../widgets/Segmented.tsx'
 import { BranchMenu } from './BranchMenu.tsx'
 import { commandEntry } from './commandEntry.ts'
 import { ScenarioMenu } from './ScenarioMenu.tsx'
 import { SearchBar } from './SearchBar.tsx'
 import styles from './topbar.module.css'
 import { RedoButton } from './UndoButtons.tsx'
-
-/** What if shows no diagram. */
-const hasDepths = ({ selection, comparedWith }: Session): boolean =>
-  selection?.kind !== 'whatIf' || comparedWith !== null
+import { ViewTabs, viewTabGroups } from './ViewTabs.tsx'
 
 /** The menu “View”: all panels and views of the run, with check marks for the open ones. */
 function viewMenuGroups(app: App, words: Words): readonly MenuGroup[] {
@@ -41,40 +35,15 @@ function viewMenuGroups(app: App, words: Words): readonly MenuGroup[] {
 }
 
 /** The menu of the controls that a narrow window has no room for. */
-function overflowMenuGroups(app: App, words: Words, { showsDepths }: { showsDepths: boolean }): readonly MenuGroup[] {
-  const { t } = words
+function overflowMenuGroups(app: App, words: Words, { showsTabs }: { showsTabs: boolean }): readonly MenuGroup[] {
   const entries = (ids: readonly string[]) => ids.flatMap((id) => commandEntry(app, words, id))
-  const levelEntries = TABS.map((level) => ({
-    label: t(`depth.${level}`),
-    chosen: level === tabOf(app.store.getState()),
-    run: () => chooseTab(app, level),
-  }))
   return [
-    ...(showsDepths || !hasDepths(app.store.getState()) ? [] : [{ label: t('depth.label'), items: levelEntries }]),
-    { items: entries(['search', 'learn']) },
+    ...(showsTabs ? [] : viewTabGroups(app, words)),
+    { items: entries(['search', 'learn', 'present']) },
     // Skip the first group, which toggles side panels: a narrow screen has those as tabs of its bottom sheet.
     ...viewMenuGroups(app, words).slice(1),
     { items: entries(['language', 'theme', 'help']) },
   ]
-}
-
-function DepthSwitch(): ReactNode {
-  const app = useApp()
-  const { t } = useWords()
-  const level = useSession(tabOf)
-  const fitsFlow = useSession((session) => flowObstacle(session) === null)
-  const obstacle = fitsFlow ? null : flowObstacle(app.store.getState())
-  if (!useSession(hasDepths)) return <span className={styles.space} />
-  return (
-    <Segmented
-      label={t('depth.label')}
-      value={level}
-      options={TABS}
-      nameOf={(value) => t(`depth.${value}`)}
-      tipOf={(value) => (value === 'flow' && obstacle ? t(obstacle.key, obstacle.params) : t(`depth.tip.${value}`))}
-      onChange={(value) => chooseTab(app, value)}
-    />
-  )
 }
 
 function WideControls(): ReactNode {
@@ -83,13 +52,16 @@ function WideControls(): ReactNode {
   const { t } = words.with('lab')
   return (
     <>
-      <DepthSwitch />
+      <ViewTabs />
       <CommandButton id="search" icon="search" />
       <Dropdown groups={() => viewMenuGroups(app, words)} variant="bare">
         {t('view')}
       </Dropdown>
       <CommandButton id="learn" variant="bare">
         {t('top.learn')}
+      </CommandButton>
+      <CommandButton id="present" variant="bare">
+        {t('top.present')}
       </CommandButton>
       <ShareButton />
       <CommandButton id="language" icon="globe" />
@@ -118,15 +90,15 @@ function ShareButton({ isCompact = false }: { readonly isCompact?: boolean }): R
 function NarrowControls({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
   const app = useApp()
   const words = useWords()
-  const showsDepths = useMedia('(min-width: 900px)')
+  const showsTabs = useMedia('(min-width: 900px)')
   return (
     <>
-      {showsDepths ? <DepthSwitch /> : <span className={styles.space} />}
+      {showsTabs ? <ViewTabs /> : <span className={styles.space} />}
       <RedoButton isCompact />
       <ShareButton isCompact={screenSize === 'phone'} />
       {screenSize === 'tablet' ? <CommandButton id="theme" icon="theme" /> : null}
       <MenuButton
-        groups={() => overflowMenuGroups(app, words, { showsDepths })}
+        groups={() => overflowMenuGroups(app, words, { showsTabs })}
         trigger={<IconButton icon="more" label={words.t('top.more')} />}
       />
     </>

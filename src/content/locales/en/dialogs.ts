@@ -4,7 +4,7 @@ export default {
   'help.keys': 'Keyboard shortcuts',
   'help.start.submit': 'Submit an app, and watch the cluster launch it.',
   'help.start.step':
-    'Press Back and Next to go through the launch. The caption explains the marked row; Messages, Inside and Wire show more rows.',
+    'Press Back and Next to go through the launch. The caption explains the marked row; the Messages tab shows more rows.',
   'help.start.change':
     'Change something: pick an experiment under Try next, click an agent’s name to resize it, or use Break it. Undo takes it back.',
   'help.start.learn':
