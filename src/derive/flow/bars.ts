@@ -1,17 +1,18 @@
 /** Places each task on the CPUs of its host. A task keeps its place for as long as it is there. */
-import { getOrAdd } from '#base/collections.ts'
-import { addedAgent } from '#model/scenario/action.ts'
-import type { Scenario } from '#model/scenario/types.ts'
+import { getOrAdd, groupBy } from '#base/collections.ts'
+import { agentViews } from '../cluster/agents.ts'
 import { amountsOf, parseAmounts } from '../cluster/amounts.ts'
 import { masterViewOfTask } from '../cluster/tasks.ts'
 import { historyOf } from '../history/history.ts'
 import type { History, Task, TaskStep } from '../history/types.ts'
 import type { RunIndex } from '../records/runIndex.ts'
-import { momentOfRecord } from '../trace/moment.ts'
+import { momentOfRecord, type TraceMoment } from '../trace/moment.ts'
 
 export interface Host {
   readonly id: string
   readonly cpus: number
+  /** In MB. */
+  readonly mem: number
 }
 
 /** In CPUs from the left edge of the host. */
@@ -24,19 +25,19 @@ export interface TaskBar {
   readonly task: Task
   /** Several if no free range of the host was long enough. */
   readonly ranges: readonly CpuRange[]
+  /** The size of its host when it was placed. A restart can change that. */
+  readonly hostCpus: number
   /** The records between which it is on the host. `to` is Infinity until the trace has its end. */
   readonly from: number
   to: number
 }
 
-/** The scenario's hosts, and those that its actions have added by a time. */
-export function hostsAt({ agents, actions }: Scenario, atMs: number): readonly Host[] {
-  const added = actions.filter((action) => action.do === 'addAgent').filter((action) => action.atMs <= atMs)
-  // An action that adds an existing id is refused.
-  const specs = [...agents, ...added.map(addedAgent)]
-  return specs
-    .filter(({ id }, index) => specs.findIndex((one) => one.id === id) === index)
-    .map(({ id, resources }) => ({ id, cpus: amountsOf(resources).cpus }))
+/** The hosts at a moment, in their sizes at that moment. A host whose agent starts later is listed from the beginning. */
+export function hostsAt(moment: TraceMoment): readonly Host[] {
+  const totals = new Map(moment.scenario.agents.map(({ id, resources }) => [id, amountsOf(resources)]))
+  // An action that adds an existing id is refused, so the first agent with an id counts.
+  for (const [id, [{ total }]] of groupBy(agentViews(moment), (agent) => agent.id)) totals.set(id, total)
+  return [...totals].map(([id, { cpus, mem }]) => ({ id, cpus, mem }))
 }
 
 /** Mesos counts CPUs in thousandths. */
@@ -80,7 +81,6 @@ export function taskBarsOf(run: RunIndex): readonly TaskBar[] {
   const history = historyOf(run)
   const placement = getOrAdd(PLACEMENTS, history, (): Placement => ({ bars: [], openByHost: new Map(), eventsRead: 0 }))
   if (placement.eventsRead === history.events.length) return placement.bars
-  const cpusByHost = new Map(hostsAt(run.scenario, Infinity).map(({ id, cpus }) => [id, cpus]))
   for (const event of history.events.slice(placement.eventsRead)) {
     if (event.kind !== 'task') continue
     const { task, step } = event
@@ -90,10 +90,12 @@ export function taskBarsOf(run: RunIndex): readonly TaskBar[] {
       own.to = step.ordinal
       open.splice(open.indexOf(own), 1)
     } else if (!own && isOnHost(step)) {
-      const resources = task.resources || (masterViewOfTask(momentOfRecord(run, step.ordinal), task)?.resources ?? '')
+      const moment = momentOfRecord(run, step.ordinal)
+      const resources = task.resources || (masterViewOfTask(moment, task)?.resources ?? '')
+      const hostCpus = hostsAt(moment).find(({ id }) => id === task.agent)?.cpus ?? 0
       const taken = open.flatMap(({ ranges }) => ranges)
-      const ranges = freeRanges(taken, parseAmounts(resources).cpus, cpusByHost.get(task.agent) ?? 0)
-      const bar = { task, ranges, from: step.ordinal, to: Infinity }
+      const ranges = freeRanges(taken, parseAmounts(resources).cpus, hostCpus)
+      const bar = { task, ranges, hostCpus, from: step.ordinal, to: Infinity }
       open.push(bar)
       placement.bars.push(bar)
     }

@@ -12,7 +12,9 @@ import { makeRng, nextInt } from '#base/rng.ts'
 import { describe, expect, it } from 'vitest'
 import { parseAmounts } from '../cluster/amounts.ts'
 import { scenarioOf } from '../overview/overview.fixture.ts'
-import { hostsAt, taskBarsOf } from './bars.ts'
+import { agentViews } from '../cluster/agents.ts'
+import { momentOfRecord } from '../trace/moment.ts'
+import { taskBarsOf } from './bars.ts'
 import { explainFlowRow } from './explain.ts'
 import { bottomOf, flowSheetOf } from './sheet.ts'
 import { rowLabel, verdictText } from './texts.ts'
@@ -76,9 +78,8 @@ describe.each(Object.keys(GENERATORS))('Flow in a %s run', (kind) => {
     })
 
     it('puts each task on the host that launched it, within its CPUs and beside the other tasks', () => {
-      const { sheet, scenario, records } = run()
+      const { sheet, records } = run()
       const bars = taskBarsOf(sheet.run)
-      const hosts = hostsAt(scenario, Infinity)
       for (const bar of bars) {
         const { task, ranges, from } = bar
         const launch = records.find(
@@ -89,7 +90,7 @@ describe.each(Object.keys(GENERATORS))('Flow in a %s run', (kind) => {
             launchedIds(one).includes(task.id),
         )
         if (launch && task.acceptOrdinal >= 0 && launch.at - records[from].at < 10) expect(task.agent).toBe(launch.to)
-        const { cpus } = hosts.find(({ id }) => id === task.agent)
+        const { cpus } = agentViews(momentOfRecord(sheet.run, from)).find(({ id }) => id === task.agent).total
         for (const range of ranges) expect(0 <= range.from && range.from <= range.to && range.to <= cpus).toBe(true)
         const others = bars.filter(
           (one) => one !== bar && one.task.agent === task.agent && one.from <= from && from < one.to,

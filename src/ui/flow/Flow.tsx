@@ -2,7 +2,7 @@
 import { hostsAt } from '#derive/flow/bars.ts'
 import { flowCodeStore } from '#store/playback/flowCode.ts'
 import { FLOW_CODE } from '#store/playback/flowMoves.ts'
-import { currentBranch } from '#store/session/session.ts'
+import { playbackMoment } from '#store/session/session.ts'
 import {
   type ComponentProps,
   type MouseEvent,
@@ -31,7 +31,7 @@ function useLanes(width: number): Lanes {
   const words = useWords()
   // As text, so that an action on the same cluster keeps the lanes, and with them the rows that are drawn.
   const frameworks = useBranch(({ scenario }) => JSON.stringify(scenario.frameworks.map(({ id }) => id)))
-  const hosts = useSession((session) => JSON.stringify(hostsAt(currentBranch(session).scenario, session.cursor.at)))
+  const hosts = useSession((session) => JSON.stringify(hostsAt(playbackMoment(session))))
   return useMemo(() => {
     const nameWidthOf = (id: string): number => widthOf(componentName(words, id), '600 12px')
     return layOutLanes(JSON.parse(frameworks), JSON.parse(hosts), width, nameWidthOf)

@@ -76,7 +76,9 @@ function crossOf(scene: Scene, { task, to }: TaskBar, x: number): string {
 function drawBar(element: SVGGElement, bar: TaskBar, scene: Scene): void {
   const host = scene.lanes.byId.get(bar.task.agent) as Lane
   const color = scene.colorOf(workloadOwner(bar.task.workload))
-  const places = bar.ranges.map((range) => placeCpus(scene.lanes, host, range))
+  // The bars from before a host was made smaller must still fit its lane.
+  const lane = { ...host, cpus: Math.max(host.cpus, bar.hostCpus) }
+  const places = bar.ranges.map((range) => placeCpus(scene.lanes, lane, range))
   const parts = partsOf(scene, bar).filter(({ bottom }) => bottom > scene.topY)
   const group = select(element)
     .attr('transform', `translate(${leftOf(scene, host)} 0)`)
