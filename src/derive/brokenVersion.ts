@@ -1,7 +1,7 @@
 /** Builds an update whose instances start but never become healthy. Simulated tasks read that from their environment. */
 import { asList, asObject, asObjects, type Fields, withMemberAt } from '#base/json.ts'
 import { embeddedPod, podRequest } from '#model/marathon/podDocument.ts'
-import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
+import { BEHAVIOUR_VARIABLES, HEALTH_COMMAND } from '#model/process.ts'
 import type { Workload } from './history/types.ts'
 import type { UntimedAction } from './repairs.ts'
 import type { TraceMoment } from './trace/moment.ts'
@@ -9,8 +9,8 @@ import { appDefinitionAt } from './trace/seriesIndex.ts'
 
 /** For a workload without health checks. A command needs no port, and the grace period keeps the upgrade stuck. */
 const TIMING = { delaySeconds: 1, intervalSeconds: 2, timeoutSeconds: 1, gracePeriodSeconds: 7200 }
-const APP_CHECK = { protocol: 'COMMAND', command: { value: './healthy' }, ...TIMING }
-const POD_CHECK = { exec: { command: { shell: './healthy' } }, ...TIMING }
+const APP_CHECK = { protocol: 'COMMAND', command: { value: HEALTH_COMMAND }, ...TIMING }
+const POD_CHECK = { exec: { command: { shell: HEALTH_COMMAND } }, ...TIMING }
 
 const neverHealthy = (variables: unknown) => ({ ...asObject(variables), [BEHAVIOUR_VARIABLES.healthyAfter]: 'never' })
 

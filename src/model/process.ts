@@ -9,6 +9,10 @@ export interface ProcessScript {
   readonly ignoresSigterm: boolean
 }
 
+/** What the menu entries for an upgrade and a broken version add to an app. Sharing keeps both. */
+export const VERSION_VARIABLE = 'DEPLOYED_VERSION'
+export const HEALTH_COMMAND = './healthy'
+
 const STEP = /^(?:sleep\s+(\d+(?:\.\d+)?|infinity)|exit\s+(\d{1,3})|true|false)$/
 const TRAP = /^trap\s+(?:''|"")\s+(?:SIG)?TERM$/
 

@@ -1,7 +1,7 @@
 /** Replaces possibly secret strings by `redacted-N`, in such a way that the redacted scenario simulates the same. */
 import { sameJson } from '#base/json.ts'
 import { isUri } from '../marathon/rulesDeprecated.ts'
-import { isShellCall, parseCommand } from '../process.ts'
+import { HEALTH_COMMAND, isShellCall, parseCommand } from '../process.ts'
 
 const PLACEHOLDER = /redacted-(\d{1,9})/g
 /** A placeholder may end in slashes and spaces, which make it as invalid as the value that it replaced. */
@@ -10,7 +10,6 @@ const SCHEME = /^[A-Za-z][\w+.:-]{0,40}:\/\//
 const IPV6_ADDRESS = /\[[^[]*\]/
 const COLON_WITHOUT_PORT = /:(?!\d+$)/
 const QUERY_AND_FRAGMENT = /(?<=[?#]).+/s
-const AFTER_EQUALS_SIGN = /(?<==).+/s
 
 /** The command of a task whose real command an import does not know. It runs until it is killed. */
 export const UNKNOWN_COMMAND = '# the command is not in the dump'
@@ -69,7 +68,8 @@ export class Placeholders {
   /** Keeps the simulated steps of a command: `login -p x && sleep 5` becomes `redacted-1 && sleep 5`. */
   redactCommand(command: string): string {
     // Marathon refuses a command of one character; a placeholder would make it valid.
-    if (command === UNKNOWN_COMMAND || command.length < 2) return command
+    if (command.length < 2) return command
+    if (command === UNKNOWN_COMMAND || command === HEALTH_COMMAND) return command
     const stepsAndSeparators = command.split(/(;|&&)/).map((part) => {
       if (part === ';' || part === '&&') return part
       const step = part.trim()
@@ -102,12 +102,6 @@ export class Placeholders {
   redactImage(image: string): string {
     const [, name = '', digest = ''] = /^(.*?)(@sha\d+:[\da-f]+)?$/s.exec(image) ?? []
     return name.includes('@') ? this.redactUri(name) + digest : image
-  }
-
-  /** Redacts an object's key. YAML can turn `PASSWORD=x` into a key without a value; the `x` is then replaced. */
-  redactKey(key: string, lacksValue: boolean): string {
-    const cleaned = this.redactUrisInText(key)
-    return lacksValue ? cleaned.replace(AFTER_EQUALS_SIGN, (value) => this.replace(value)) : cleaned
   }
 
   /** Replaces the credentials of all addresses within a text. */

@@ -7,16 +7,21 @@
  * The user is shown a report of the replaced values, grouped by `kind`, and of the names that remain.
  */
 import { fieldInAnyCase } from '../bcs/keyCase.ts'
+import { getOrAdd } from '#base/collections.ts'
 import { type Fields, isPlainObject } from '#base/json.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { childPath } from '../scenario/read.ts'
 import { SCENARIO_RULES } from './kept/scenario.ts'
 import { isLikelySecret, isSecretName } from './likely.ts'
+import { canBeName, isBase64Line } from './names.ts'
 import { Placeholders } from './placeholders.ts'
 import {
   APP_ID,
   ARGUMENTS,
   CREDENTIAL,
+  KEYS,
+  NAME,
+  type ObjectRules,
   REDACT,
   type RemainingKind,
   redactAs,
@@ -84,8 +89,6 @@ interface Position extends Pick<Replacement, 'path' | 'owner' | 'name'> {
 
 const ROOT: Position = { path: '', owner: '', name: '', key: '', parent: {} }
 
-type Rules = Readonly<Record<string, Rule | undefined>>
-
 /**
  * Replaces a value entirely, because it has no rule or the wrong type for its rule, such as a string for a list.
  * The `expected` rule and the key only decide under which kind the value is reported.
@@ -100,9 +103,9 @@ function fallbackRule(expected: Rule, at: Position): TextRule {
 }
 
 /** The rules for the members of an object, by key. */
-function memberRulesOf(rule: Rule, at: Position): Rules {
+function memberRulesOf(rule: Rule, at: Position): ObjectRules {
   const expectsTextOrList = rule instanceof TextRule || Array.isArray(rule)
-  return expectsTextOrList ? { '*': fallbackRule(rule, at) } : (rule as Rules)
+  return expectsTextOrList ? { '*': fallbackRule(rule, at) } : (rule as ObjectRules)
 }
 
 /**
@@ -119,7 +122,10 @@ function bcsConstraintsText(documents: readonly ScenarioDocument[]): string {
 /** A member is reported under its key, except that the value in `{ name: 'PIN', value: '1' }` is reported as `PIN`. */
 function reportedName(parent: Fields, key: string, parentName: string): string {
   if (key !== 'value') return key
-  return [parent['name'], parent['key']].find((text) => typeof text === 'string') ?? parentName
+  return (
+    [parent['name'], parent['key']].find((text): text is string => typeof text === 'string' && canBeName(text)) ??
+    parentName
+  )
 }
 
 class Redactor {
@@ -127,6 +133,7 @@ class Redactor {
   readonly remaining = { apps: new Set<string>(), images: new Set<string>(), uris: new Set<string>() }
   readonly placeholders: Placeholders
   readonly #bcsConstraints: string
+  readonly #objectsWithOnlyNames = new WeakMap<Fields, boolean>()
 
   constructor(documents: readonly ScenarioDocument[], publicValues: ReadonlySet<string>) {
     // The documents may contain placeholders already, whose numbers must not be used again.
@@ -171,17 +178,27 @@ class Redactor {
     return Object.fromEntries(Object.keys(object).map((key) => this.#redactMember(key, rules, inObject)))
   }
 
-  #redactMember(originalKey: string, rules: Rules, inObject: Position): [key: string, value: unknown] {
+  #redactMember(originalKey: string, rules: ObjectRules, inObject: Position): [key: string, value: unknown] {
     const { parent, path, name } = inObject
     const value = parent[originalKey]
     const ownRule = Object.hasOwn(rules, originalKey) && originalKey !== '*' ? rules[originalKey] : undefined
-    // An unknown key may itself hold a secret: YAML can turn `PASSWORD=x` into a key without a value.
-    const lacksValue = value === null || value === ''
-    const key = ownRule ? originalKey : this.placeholders.redactKey(originalKey, lacksValue)
+    const key = ownRule ? originalKey : this.#redactKey(originalKey, rules[KEYS] ?? NAME, parent)
     const at = { ...inObject, key, path: childPath(path, key), name: reportedName(parent, key, name) }
     if (key !== originalKey) this.#addReplacement('credential', at, originalKey)
     const rule = ownRule ?? rules['*'] ?? fallbackRule(REDACT, at)
     return [key, this.#walk(value, rule, at)]
+  }
+
+  /** An unknown key may itself hold a secret: YAML can turn `PASSWORD=x` into a key without a value. */
+  #redactKey(key: string, rule: TextRule, parent: Fields): string {
+    // The constraint `"key:value"` must go on matching its BCS label.
+    if (this.#bcsConstraints.includes(JSON.stringify(`${key}:`).slice(0, -1))) return key
+    const isPartOfPastedText = isBase64Line(key, parent[key]) && !this.#hasOnlyNames(parent)
+    return (isPartOfPastedText ? CREDENTIAL : rule).clean(key, this.placeholders)
+  }
+
+  #hasOnlyNames(object: Fields): boolean {
+    return getOrAdd(this.#objectsWithOnlyNames, object, () => Object.keys(object).every(canBeName))
   }
 
   /** Cleans a string. If the rule has a `remainingKind`, the report lists the cleaned string under that kind. */

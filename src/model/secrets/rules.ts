@@ -5,7 +5,9 @@
  */
 import type { Fields } from '#base/json.ts'
 import { mesosTaskName, parsePodTaskId, parseTaskId } from '../marathon/ids.ts'
+import { VERSION_VARIABLE } from '../process.ts'
 import { FRAMEWORK_LABEL, INSTANCE_LABEL } from '../reservations.ts'
+import { canBeName } from './names.ts'
 import type { Placeholders } from './placeholders.ts'
 
 /** The categories under which replaced values are reported to the user. */
@@ -49,8 +51,17 @@ export interface ValueContext {
 /** Picks the rule by the value or its context. */
 export type RuleSelector = (value: unknown, context: ValueContext) => Rule
 
-/** `[rule]` applies to each item of a list. In the rules of an object, the key `*` stands for all other keys. */
-export type Rule = TextRule | RuleSelector | readonly [Rule] | { readonly [key: string]: Rule | undefined }
+/** In the rules of an object: the rule for the text of those keys that have no rule of their own. By default `NAME`. */
+export const KEYS = Symbol('keys')
+
+/** The key `*` stands for all other keys. */
+export interface ObjectRules {
+  readonly [key: string]: Rule | undefined
+  readonly [KEYS]?: TextRule
+}
+
+/** `[rule]` applies to each item of a list. */
+export type Rule = TextRule | RuleSelector | readonly [Rule] | ObjectRules
 
 export function redactAs(kind: SecretKind): TextRule {
   return new TextRule(kind, (text, placeholders) => placeholders.replace(text))
@@ -86,6 +97,8 @@ export function oneOf(...words: readonly string[]): TextRule {
   return keepIf((text) => known.has(text.toLowerCase()))
 }
 
+/** The name of a variable, label, parameter or secret. */
+export const NAME = keepIf(canBeName, CREDENTIAL)
 export const NUMBER = keepIf((text) => Number.isFinite(Number(text)))
 export const BOOLEAN = oneOf('true', 'false')
 
@@ -121,7 +134,8 @@ const MARATHON_LABELS: ReadonlySet<unknown> = new Set([
 
 /** `MESOSCOPE_*` variables stay, because they set how the simulated process behaves. */
 export function variableValueRule(name: unknown): TextRule {
-  return typeof name === 'string' && name.startsWith('MESOSCOPE_') ? KEEP : redactAs('environment')
+  if (name === VERSION_VARIABLE) return keepIf((text) => /^\d{1,3}$/.test(text), redactAs('environment'))
+  return typeof name === 'string' && name.startsWith('MESOSCOPE_') && canBeName(name) ? KEEP : redactAs('environment')
 }
 
 export const labelValueRule = (name: unknown): TextRule => (MARATHON_LABELS.has(name) ? KEEP : redactAs('label'))

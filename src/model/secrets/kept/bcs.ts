@@ -17,6 +17,7 @@ import {
   COMMAND,
   CREDENTIAL,
   KEEP,
+  NAME,
   NUMBER,
   oneOf,
   redactAs,
@@ -47,7 +48,7 @@ const PROCESS = {
     { command: { value: COMMAND }, http: { portName: KEEP, path: URI, headers: CREDENTIAL }, tcp: { portName: KEEP } },
   ],
   resources: { limits: { cpu: NUMBER, memory: NUMBER, storage: NUMBER } },
-  env: [{ name: KEEP, value: variable }],
+  env: [{ name: NAME, value: variable }],
   secrets: [{ secretName: KEEP, items: SECRET_ITEMS }],
 } as const satisfies Allowlist<ParsedProcess>
 

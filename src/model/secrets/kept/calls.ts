@@ -16,6 +16,7 @@ import {
   keepIf,
   labelValueRule,
   KEEP,
+  NAME,
   NUMBER,
   oneOf,
   redactAs,
@@ -30,7 +31,7 @@ const ID = { value: KEEP }
 const DURATION = { nanoseconds: NUMBER }
 const KILL_POLICY = { grace_period: DURATION }
 const ruleByLabelKey: RuleSelector = (_, { parent }) => labelValueRule(parent['key'])
-const LABELS = { labels: [{ key: KEEP, value: ruleByLabelKey }] } as const
+const LABELS = { labels: [{ key: NAME, value: ruleByLabelKey }] } as const
 
 /** A custom executor gets its command as base64, or as plain text. It stays encoded if nothing is redacted. */
 const DATA = new TextRule('command', (text, placeholders) => {
@@ -67,13 +68,13 @@ const COMMAND_INFO: Rule = {
   arguments: ARGUMENTS,
   uris: [{ value: URI }],
   environment: {
-    variables: [{ name: KEEP, type: oneOf('VALUE', 'SECRET'), value: ruleByVariableName, secret: CREDENTIAL }],
+    variables: [{ name: NAME, type: oneOf('VALUE', 'SECRET'), value: ruleByVariableName, secret: CREDENTIAL }],
   },
 }
 
 const CONTAINER: Rule = {
   type: oneOf('DOCKER', 'MESOS'),
-  docker: { image: IMAGE, parameters: [{ key: KEEP, value: redactAs('parameter') }] },
+  docker: { image: IMAGE, parameters: [{ key: NAME, value: redactAs('parameter') }] },
   mesos: { image: { type: oneOf('DOCKER', 'APPC'), docker: { name: IMAGE } } },
 }
 

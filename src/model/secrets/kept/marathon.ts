@@ -29,6 +29,7 @@ import {
   keepIf,
   labelValueRule,
   KEEP,
+  NAME,
   NUMBER,
   oneOf,
   REDACT,
@@ -55,7 +56,7 @@ const CONSTRAINTS = [[KEEP]] as const
 const LIMITS = { cpus: oneOf('unlimited'), mem: oneOf('unlimited') }
 
 /** Kept: the name of an entry in a secret store is no secret, and Marathon compares such names with each other. */
-const SECRET_REFERENCE = { secret: KEEP }
+const SECRET_REFERENCE = { secret: NAME }
 const SECRETS = { '*': { source: KEEP } }
 const VARIABLE: RuleSelector = (value, { key }) =>
   isPlainObject(value) ? { ...SECRET_REFERENCE, '*': redactAs('environment') } : variableValueRule(key)
@@ -95,15 +96,15 @@ const VOLUME_OPTIONS: Rule = {
   'dvdi/iops': NUMBER,
   'dvdi/overwritefs': BOOLEAN,
   capability: { accessType: oneOf('mount', 'block'), accessMode: ACCESS_MODE, mountFlags: [CREDENTIAL] },
-  nodeStageSecret: { '*': KEEP },
-  nodePublishSecret: { '*': KEEP },
+  nodeStageSecret: { '*': NAME },
+  nodePublishSecret: { '*': NAME },
 }
 
 const VOLUME: Rule = {
   // The path of a persistent volume is kept, because it is part of the volume's id in Mesos.
   containerPath: (_, { parent }) => (parent['persistent'] ? KEEP : oneOf('.', '..')),
   mode: oneOf('RO', 'RW'),
-  secret: KEEP,
+  secret: NAME,
   persistent: PERSISTENT,
   external: { provider: oneOf('dvdi', 'csi'), options: VOLUME_OPTIONS },
 }
@@ -112,7 +113,7 @@ const CONTAINER: CompleteAllowlist<Marathon.RawContainer> = {
   type: oneOf('MESOS', 'DOCKER'),
   docker: {
     image: IMAGE,
-    parameters: [{ key: KEEP, value: redactAs('parameter') }],
+    parameters: [{ key: NAME, value: redactAs('parameter') }],
     pullConfig: SECRET_REFERENCE,
     credential: CREDENTIAL,
     network: oneOf('BRIDGE', 'HOST', 'NONE', 'USER'),
@@ -209,7 +210,7 @@ const POD_MEMBERS = {
   environment: ENVIRONMENT,
   labels: LABELS,
   secrets: SECRETS,
-  volumes: [{ name: KEPT_NAME, secret: KEEP, persistent: PERSISTENT }],
+  volumes: [{ name: KEPT_NAME, secret: NAME, persistent: PERSISTENT }],
   networks: [NETWORK],
   role: KEEP,
   linuxInfo: LINUX,

@@ -10,6 +10,7 @@
  *     (value, { key, parent }) => …    picks a rule by the value, its key, or the object that contains it
  *     untyped(APP)                     applies APP to embedded JSON, whose keys TypeScript cannot check
  */
+import { sameJson } from '#base/json.ts'
 import type { ActionKeys, ActionName } from '../../actions/actions.ts'
 import type { Noun } from '../../errors/coded.ts'
 import { parseLabels, labelsText } from '../../resources.ts'
@@ -22,6 +23,7 @@ import {
   IMAGE,
   labelValueRule,
   KEEP,
+  NAME,
   REDACT,
   type Rule,
   taskNameRule,
@@ -66,8 +68,10 @@ const LABELS_IN_BRACES = /\{([^{}]*:[^{}]*)\}/g
 const RESOURCES = new TextRule(/* reported as */ 'label', (text, placeholders) =>
   text.replace(LABELS_IN_BRACES, (original, labels: string) => {
     const pairs = Object.entries(parseLabels(labels))
-    const cleaned = pairs.map(([key, value]) => [key, labelValueRule(key).clean(value, placeholders)] as const)
-    const isSame = cleaned.every(([, value], i) => value === pairs[i]?.[1])
+    const cleaned = pairs.map(
+      ([key, value]) => [NAME.clean(key, placeholders), labelValueRule(key).clean(value, placeholders)] as const,
+    )
+    const isSame = sameJson(cleaned, pairs)
     return isSame ? original : `{${labelsText(Object.fromEntries(cleaned))}}`
   }),
 )

@@ -15,7 +15,7 @@
  */
 import { isPlainObject } from '#base/json.ts'
 import type { Spec, SpecOfKind } from '../../scenario/shape.ts'
-import { preserveTooLong, KEEP, oneOf, REDACT, type Rule, TextRule, preserveInvalidity } from '../rules.ts'
+import { preserveTooLong, KEEP, KEYS, NAME, oneOf, REDACT, type Rule, TextRule, preserveInvalidity } from '../rules.ts'
 
 /** Rule for a string that the allowlist does not name. */
 type DefaultRule = (spec: SpecOfKind<'text' | 'parsedText'>) => TextRule
@@ -43,7 +43,7 @@ export function rulesFromSchema(
     case 'list': // The allowlist of a list is `[itemRule]`.
       return [recurse(spec.of, allowlistAt(allowlist, 0))]
     case 'map':
-      return { '*': recurse(spec.of, allowlistAt(allowlist, '*')) }
+      return { '*': recurse(spec.of, allowlistAt(allowlist, '*')), [KEYS]: keyRule(spec.key, defaultRule) }
     case 'object':
       return mapValues(spec.keys, ({ shape }, key) => recurse(shape, allowlistAt(allowlist, key)))
     case 'variants': {
@@ -65,6 +65,12 @@ export function rulesFromSchema(
     case 'span':
       return REDACT // Rules change only strings, so this redacts a string that was written here by mistake.
   }
+}
+
+/** The keys of a map stay if the run needs them, as it needs roles and attributes, or else if they are names. */
+function keyRule(spec: Spec, defaultRule: DefaultRule): TextRule {
+  if (spec.kind !== 'text') return KEEP
+  return preserveRejection(spec, defaultRule(spec) === KEEP ? KEEP : NAME)
 }
 
 /**
