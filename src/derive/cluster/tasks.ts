@@ -87,7 +87,7 @@ export interface TaskMarks {
   readonly discrepancy: Discrepancy | null
 }
 
-function versionOf({ workload, version }: Task, ordinal: number): TaskMarks['version'] {
+export function versionOf({ workload, version }: Task, ordinal: number): TaskMarks['version'] {
   const newest = stepAt(workload.versions, ordinal)?.number ?? 1
   if (version < newest) return 'old'
   const oldInstanceCount = stepAt(workload.counts, ordinal)?.old ?? 0

@@ -59,19 +59,30 @@ export function readPosition(params: Params, problems: LinkProblem[]): LinkPosit
  * `all` if it shows the messages of all app instances instead of one. `markers` are the user's encoded bookmarks.
  */
 export function viewParams(settings: LinkView): Params {
-  const { depth, lang, view, timeScale, selection, hidden = [], follow, markers, panel } = settings
+  const { depth, lang, view, timeScale, selection, hidden = [], follow, markers, panel, open } = settings
   const hide = hidden.length === 0 ? undefined : hidden.join(',')
-  return paramsOf({ panel, depth, lang, view, ts: timeScale, sel: selection, hide, follow, m: markers || undefined })
+  return paramsOf({
+    panel,
+    open,
+    depth,
+    lang,
+    view,
+    ts: timeScale,
+    sel: selection,
+    hide,
+    follow,
+    m: markers || undefined,
+  })
 }
 
 /** The inverse of `viewParams`; appends invalid values to `problems`. */
 export function readView(params: Params, problems: LinkProblem[]): LinkView {
-  const { depth, lang, view, ts: timeScale, sel: selection, hide, follow, m: markers, panel } = params
+  const { depth, lang, view, ts: timeScale, sel: selection, hide, follow, m: markers, panel, open } = params
   const isValidDepth = depth === '1' || depth === '2' || depth === '3'
   if (depth !== undefined && !isValidDepth)
     problems.push(linkProblem('view', 'depth', `there is no depth "${depth.slice(0, 20)}"`))
   const textSettings: Record<string, string> = {}
-  for (const [name, value = ''] of Object.entries({ lang, view, timeScale, selection, follow, markers, panel })) {
+  for (const [name, value = ''] of Object.entries({ lang, view, timeScale, selection, follow, markers, panel, open })) {
     if (value.length > MAX_VALUE_LENGTH)
       problems.push(linkProblem('view', name, `the ${name} in this link is too long`))
     else if (value !== '') textSettings[name] = value

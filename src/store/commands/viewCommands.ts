@@ -15,6 +15,7 @@ import { sharedLinkOf } from '../links/sharedLink.ts'
 import { isRedacted } from '../links/writeLink.ts'
 import { copyPendingText } from '../session/clipboard.ts'
 import { showsFlow } from '../session/flow.ts'
+import { shownBox } from '../session/openBox.ts'
 import { chooseTab, type Level, levelOf } from '../session/level.ts'
 import { closeDialog, openDialog } from '../session/openPanels.ts'
 import { openWhatIf, closeWhatIf } from '../session/openWhatIf.ts'
@@ -125,7 +126,7 @@ function openMessageSearch({ panels }: App): void {
   panels.setState(({ find }) => ({ find: { ...find, open: true } }))
 }
 
-/** Closes the topmost dialog, menu or search; else clears a selection; else ends a comparison or closes a chart. */
+/** Closes the topmost dialog, menu, search or popover; else clears a selection; else ends a comparison or closes a chart. */
 function closeTopmost(app: App): void {
   const { panels, intents, store } = app
   const { dialog, menu, find: messageSearch } = panels.getState()
@@ -135,6 +136,7 @@ function closeTopmost(app: App): void {
   else if (menu) panels.setState({ menu: null })
   else if (messageSearch.open) panels.setState({ find: { open: false, text: '' } })
   else if (comparisonSelection) comparisonStore.setState({ selection: null })
+  else if (shownBox(store.getState())) intents.openBox(null)
   else if (store.getState().selection?.kind === 'whatIf') closeWhatIf(app)
   else if (store.getState().selection) intents.select(null)
   else if (agent !== null || task !== null) app.highlight.clear()

@@ -9,6 +9,7 @@
 import { DEFAULT_VIEW, nameOfView, type ViewName, viewNamed, type ViewOptions } from '#derive/view.ts'
 import type { LinkView, DecodedLink } from '#model/link/types.ts'
 import { markersOf, markersText } from '../session/markers.ts'
+import { openBoxText, shownBox } from '../session/openBox.ts'
 import type { Selection, Session } from '../session/session.ts'
 import { panelText } from './linkPanel.ts'
 
@@ -57,6 +58,7 @@ export function linkViewOf(session: Session): LinkView {
   const selection = selectionText(session.selection)
   const markers = markersText(markersOf(session))
   const panel = panelText()
+  const box = shownBox(session)
   const hasChosenLanguage = session.settings.lang !== null
   // Once playback has left the start, the link has a position, which implies `sequence` (see `impliesSequence`).
   const hasPosition = session.cursor.ordinal >= 0
@@ -70,6 +72,7 @@ export function linkViewOf(session: Session): LinkView {
     ...(figure === 'sequence' && showsAllByDefault && followsOne && follow?.kind !== 'all' && { follow: 'one' }),
     ...(selection !== undefined && { selection }),
     ...(panel !== undefined && { panel }),
+    ...(box && { open: openBoxText(box) }),
     ...(hidden.length > 0 && { hidden }),
     ...(markers !== '' && { markers }),
   }

@@ -37,8 +37,8 @@ export interface WorkspaceQuery {
 export function workspaceAddressOf(session: Session): string {
   const { document } = currentBranch(session)
   const position = cursorPosition(session)
-  // Hidden lanes, markers, a selected component, a row's or chart's id and What if's subject can name hosts and apps.
-  const { hidden: _hidden, markers: _markers, selection, panel, ...publicOptions } = linkViewOf(session)
+  // Hidden lanes, markers, a selected or open component, a row's or chart's id and What if's subject can be names.
+  const { hidden: _hidden, markers: _markers, open: _open, selection, panel, ...publicOptions } = linkViewOf(session)
   const publicPanel = panel ? { panel: panel.replace(/^chart:.*/s, 'machines') } : {}
   const publicSelection =
     selection && !selection.startsWith('of:')

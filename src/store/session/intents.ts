@@ -13,7 +13,7 @@ import type { OnRefused } from './refusal.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 import { extendEndedRun, openDocument, switchBranch } from './branches.ts'
 import { currentBranch, cursorAtRecord } from './session.ts'
-import type { Cursor, Lang, Marker, Notice, Selection } from './session.ts'
+import type { Cursor, Lang, Marker, Notice, OpenBox, Selection } from './session.ts'
 import { closeBranch, undoOrRedoOneStep } from './undo.ts'
 import { withActionAfter, applyAction, branchHere, edit, editFrom } from './userEdits.ts'
 import { isAtPresent, liveStore } from '../live/live.ts'
@@ -66,6 +66,7 @@ export function makeIntents(writer: SessionWriter, panels: OpenPanelsStore) {
     setSpeed: (speed: number) => writer.set({ speed: Math.min(MAX_SPEED, Math.max(MIN_SPEED, speed)) }),
     setView: setView.bind(null, writer),
     select: (selection: Selection | null) => writer.set({ selection }),
+    openBox: (openBox: OpenBox | null) => writer.set({ openBox }),
     setLang: (lang: Lang) => writer.set({ lang, settings: { ...writer.session.settings, lang } }),
     setSettings: (change: Partial<Settings>) => writer.set({ settings: { ...writer.session.settings, ...change } }),
     /** Shows a short message. It gets a serial number `n`, by which `dismiss` removes it. */

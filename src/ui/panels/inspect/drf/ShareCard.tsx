@@ -1,6 +1,6 @@
 /** One framework in the DRF order: its share of each resource, the dominant one, and the division by the weight. */
-import type { NamedAmounts, Usage } from '#derive/cluster/agents.ts'
-import { isStandardResource } from '#derive/cluster/amounts.ts'
+import type { Usage } from '#derive/cluster/agents.ts'
+import { offeredAmount } from '#derive/drf/offered.ts'
 import type { DrfOrder, HeldResource, RankedFramework, SorterNodeShare } from '#derive/drf/order.ts'
 import { amountText, partOfTotalText } from '#derive/text/amounts.ts'
 import type { QuotaPoint } from '#model/trace/series.ts'
@@ -31,24 +31,6 @@ interface CardProps {
   readonly weight?: { readonly value: number; readonly stepper: ReactNode } | undefined
 }
 
-/**
- * The offered part of a bar. The allocator charges a framework for its tasks and its offers together (`held`): with
- * 5 CPUs held and 3 used by tasks, 2 are offered. Because the allocator and the master learn of changes at different
- * moments, we also add up the offers themselves, and take the larger result.
- */
-function offeredAmount({ usage }: OrderView, { framework }: RankedFramework, amount: HeldResource): number {
-  // The master does not know yet what the current allocation run has offered.
-  const { resource, held, granted: justOffered } = amount
-  if (!isStandardResource(resource)) return Math.min(held, justOffered) // `usage` has no custom resources.
-  const amountIn = (byFramework: NamedAmounts): number => {
-    const [, amounts] = byFramework.find(([name]) => name === framework) ?? []
-    return amounts?.[resource] ?? 0
-  }
-  const heldButUnused = Math.round((held - amountIn(usage.usedBy)) * 1000) / 1000 // Rounds off floating-point errors.
-  const sumOfOffers = amountIn(usage.offeredTo) + justOffered
-  return Math.min(held, Math.max(heldButUnused, sumOfOffers))
-}
-
 /** Bars are drawn for CPUs, memory, every framework's dominant resource, and GPUs if any framework holds one. */
 function shownAmounts({ entries }: DrfOrder, { amounts }: RankedFramework): readonly HeldResource[] {
   const shown = new Set(['cpus', 'mem', ...entries.map(({ dominant }) => dominant)])
@@ -72,7 +54,7 @@ const heldText = (words: DrfWords, { resource, held, total }: HeldResource): str
 function ResourceRow({ view, entry, amount }: CardProps & { readonly amount: HeldResource }): ReactNode {
   const { words } = view
   const { resource, held, total } = amount
-  const offered = offeredAmount(view, entry, amount)
+  const offered = offeredAmount(view.usage, entry.framework, amount)
   const along = (value: number): string => `${Math.min(100, (100 * value) / total)}%`
   const isDominant = resource === entry.dominant
   const share = percent(words, held / total)
@@ -173,5 +155,5 @@ export function ShareCard(props: CardProps): ReactNode {
 }
 
 export function holdsOffers(view: OrderView, entry: RankedFramework): boolean {
-  return shownAmounts(view.order, entry).some((amount) => offeredAmount(view, entry, amount) > 0)
+  return shownAmounts(view.order, entry).some((amount) => offeredAmount(view.usage, entry.framework, amount) > 0)
 }
