@@ -15,6 +15,8 @@ import { createPortal } from 'react-dom'
 import { useStore } from 'zustand'
 import { Button, IconButton, useShortcut } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
+import { ActionButtons } from '../../../shell/ActionButtons.tsx'
+import { useSubmittableWork } from '../../act/buttons/SubmitButton.tsx'
 import { PresentedCaption } from '../../../shell/lazyComponents.tsx'
 import { SkipButton } from '../../../caption/SkipButton.tsx'
 import { Timeline } from '../../../timeline/Timeline.tsx'
@@ -85,6 +87,7 @@ export function Presentation(): ReactNode {
   const hasTimeline = useOpenPanels(({ lessonPanels }) => lessonPanels?.timeline === true) || !lesson
   const isWhatIf = useSession(({ selection }) => selection?.kind === 'whatIf')
   const screenSize = useScreenSize()
+  const workloadKinds = useSubmittableWork()
   const [isBlank, setBlank] = useState(false)
   const [showsNotesOverlay, setShowsNotesOverlay] = useState(false)
   const [startedAtMs] = useState(() => Date.now())
@@ -122,6 +125,7 @@ export function Presentation(): ReactNode {
             {lesson ? <LessonRunner lesson={lesson} /> : <PresentedCaption />}
           </div>
           <SkipButton />
+          {lesson ? null : <ActionButtons kinds={workloadKinds.slice(0, 1)} />}
           <Toolbar {...{ notesWindow, showsNotesOverlay, onPress, openNotesWindow }} />
         </aside>
       )}
