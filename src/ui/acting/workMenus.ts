@@ -55,7 +55,7 @@ export function appMenuEntries(page: App, words: Words, shown: AppSnapshot): rea
 }
 
 /** An update that changes nothing but one variable, so that Marathon replaces the instances as in any upgrade. */
-function upgradeOf({ framework, point: { id, app } }: AppSnapshot, version: number): ActionDraft {
+export function upgradeOf({ framework, point: { id, app } }: AppSnapshot, version: number): ActionDraft {
   const withVersion = (variables: unknown) => ({ ...asObject(variables), DEPLOYED_VERSION: String(version) })
   const pod = embeddedPod(app)
   if (pod) return { ...podRequest({ ...pod, environment: withVersion(pod['environment']) }, id), framework }
