@@ -3,7 +3,7 @@
  * weight that came too late has a replay too.
  */
 import { isLargeCluster } from '#model/scenario/size.ts'
-import { appNameAt } from './cluster/apps.ts'
+import { appName } from './trace/appName.ts'
 import { lateWeightsAt } from './contest/weights.ts'
 import { isRollback } from './history/changes.ts'
 import { historyOf } from './history/history.ts'
@@ -43,5 +43,5 @@ export function replayToTest(moment: TraceMoment, subject: Workload | null): Rep
   if (late) return { kind: 'weightFromStart', app: late.role }
   const down = appDownWithItsHost(moment, subject)
   const app = down ?? appDegradedByUpgrade(moment, subject)
-  return app && { kind: down ? 'spread' : 'startFirst', app: appNameAt(moment, app.framework, app.id) }
+  return app && { kind: down ? 'spread' : 'startFirst', app: appName(moment.scenario, app.framework, app.id) }
 }

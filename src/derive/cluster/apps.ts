@@ -10,24 +10,6 @@ export function existingApps(trace: TraceStore, ordinal: number): readonly AppSn
   return appsAt(trace, ordinal).filter(({ point }) => point.gone !== true)
 }
 
-export const qualifiedAppName = (framework: string, id: string): string => `${id} (${framework})`
-
-/** An app's id, with its framework if another one has the same id: `/web (marathon-2)`. */
-export function appName(apps: readonly AppSnapshot[], framework: string, id: string): string {
-  const isAmbiguous = apps.some((other) => other.point.id === id && other.framework !== framework)
-  return isAmbiguous ? qualifiedAppName(framework, id) : id
-}
-
-/** Like `appName`, but apps that were destroyed count too. */
-export function appNameAt({ trace, scenario, ordinal }: TraceMoment, framework: string, id: string): string {
-  const namesakes = scenario.frameworks.flatMap((other) =>
-    other.id !== framework && (other.kind === 'marathon' || other.kind === 'bcs')
-      ? (appAt(trace, other.id, id, ordinal) ?? [])
-      : [],
-  )
-  return appName(namesakes, framework, id)
-}
-
 /** The app's latest snapshot, including its definition; null if there is none. */
 export function appPointOf({ trace, ordinal }: TraceMoment, { framework, app }: Owner): AppPoint | null {
   return app === null ? null : (appAt(trace, framework, app, ordinal)?.point ?? null)

@@ -31,7 +31,7 @@ export function lostGroupText({ now, scan, phrases }: Context, workload: Workloa
       ? phrases.t(`groupBy.${kind}`, { count: lost.length })
       : phrases.words.list(lost.map(([name]) => (kind === 'agent' ? name : phrases.t(`hosts.${kind}`, { name }))))
   return phrases.t('groupBy.cause', {
-    name: workload.id,
+    name: phrases.nameOf(workload),
     groups: phrases.t(`groupBy.${kind}`, { count }),
     constraint,
     outage: phrases.t(areDown ? 'groupBy.down' : 'groupBy.unavailable', { places, count: lost.length }),

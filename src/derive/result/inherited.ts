@@ -36,7 +36,7 @@ export function inheritedSurplus(context: Context, app: Workload, waitCause: () 
   if (!isInherited || phrases.words.hidesCauses) return null
   const since = (cause && causeLabel(context, cause, 'since')) || phrases.t('when.meanwhile')
   const detail = (): string => {
-    const origin = phrases.t('impact.surplusThrough', { cause: since, name: app.id })
+    const origin = phrases.t('impact.surplusThrough', { cause: since, name: phrases.nameOf(app) })
     const status = { ...headcountAt(now, app), framework: app.framework, isBatch: false }
     return joinSentences(phrases, [
       phrases.sentence(phrases.withDetail(origin, countText(phrases.words, status))),

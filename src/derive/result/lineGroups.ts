@@ -9,18 +9,20 @@ import { groups, least, sort } from 'd3'
 import { causeKey, soleCause } from '../history/causes.ts'
 import { workloadOwner } from '../history/steps.ts'
 import { type Workload } from '../history/types.ts'
+import type { Phrases } from '../text/phrases.ts'
 import { ownerKey } from '../trace/owners.ts'
 import { causeLabel, deedText } from './change.ts'
 import type { Context } from './context.ts'
 import { type Blame, type LineGroup, type ResultLine } from './types.ts'
 
 export const lineOf = (
+  phrases: Phrases,
   workload: Workload,
   text: string,
   isTrouble: boolean,
   { isInherited, cause }: Blame = {},
 ): ResultLine => ({
-  name: workload.id,
+  name: phrases.nameOf(workload),
   owner: workloadOwner(workload),
   text,
   affected: null,

@@ -37,7 +37,9 @@ export function submissionsLead(context: Context, leadOfChapter: (chapter: Chapt
     const first = byId.get(id)
     const chapter = (first && !isRefused(first) && workload?.history && newest.get(workload.history)) || first
     const owner = { framework: workload?.framework ?? String(action?.['framework']), app: workload?.id ?? subject }
-    return chapter ? { name: owner.app || phrases.t('anApp'), owner, chapter } : []
+    return chapter
+      ? { name: owner.app ? phrases.nameOf({ ...owner, id: owner.app }) : phrases.t('anApp'), owner, chapter }
+      : []
   })
   if (own.some(({ chapter }) => chapter.outcome === null)) return null
   const isRunning = ({ chapter }: (typeof own)[number]): boolean => chapter.outcome === 'running'

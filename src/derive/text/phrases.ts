@@ -11,6 +11,7 @@ import type { ActionRefusal } from '#model/errors/refusal.ts'
 import { quantities, resourcesOf } from '#model/resources.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import type { Task } from '../history/types.ts'
+import { appName, type WithApps } from '../trace/appName.ts'
 import { amountText } from './amounts.ts'
 import { frameworkName } from './names.ts'
 import type { Formats } from './whyText.ts'
@@ -101,9 +102,12 @@ export class Phrases {
   /** Translates a key; the type checks the text's placeholders. */
   readonly t: Say<PlaceholderSources>
   private readonly tables: readonly Readonly<Record<string, Template | undefined>>[]
+  private readonly scenario: WithApps
 
-  constructor(words: Formats) {
+  /** Only with the `scenario` are two frameworks' apps of one id told apart. */
+  constructor(words: Formats, scenario: WithApps = {}) {
     this.words = words
+    this.scenario = scenario
     this.tables = (['chapters', 'chapterActions', 'chapterLines', 'chapterRows', 'contest', 'result'] as const).map(
       words.sentencesOf,
     )
@@ -160,17 +164,22 @@ export class Phrases {
     return frameworkName(id)
   }
 
-  /** An app's id, or the framework's name for tasks that belong to no app. */
+  /** An app's name, or the framework's name for tasks that belong to no app. */
   nameOf({ id, framework }: { readonly id: string; readonly framework: string }): string {
-    return id || frameworkName(framework)
+    return id ? appName(this.scenario, framework, id) : frameworkName(framework)
+  }
+
+  /** The name of a task's app. Empty if it has none. */
+  appOf(task: Task | undefined): string {
+    return task?.app ? appName(this.scenario, task.framework, task.app) : ''
   }
 
   /** Lists tasks in groups: `/web × 3, job × 2, etl-0`. `ageOf` marks an update's instances as old, new or by version. */
   tasks(tasks: readonly Task[], ageOf?: (task: Task) => 'old' | 'new' | 'version' | null): string {
     const groupName = (task: Task): string => {
-      const { id, app } = task
+      const app = this.appOf(task)
       // A batch task has no app, so `job-0` and `job-1` are grouped as `job`.
-      if (!app) return id.replace(/-\d+$/, '')
+      if (!app) return task.id.replace(/-\d+$/, '')
       const age = ageOf?.(task)
       return age ? this.t(`age.${age}`, { name: app, number: task.version }) : app
     }
@@ -185,7 +194,7 @@ export class Phrases {
   tasksAsSubject(tasks: readonly Task[]): string {
     const instances = oneTaskPerInstance(tasks) // An instance of a pod has several tasks.
     const count = instances.length
-    const [appId, ...otherApps] = unique(instances.map(({ app }) => app))
+    const [appId, ...otherApps] = unique(instances.map((task) => this.appOf(task)))
     if (otherApps.length > 0) return this.t('tasks', { count: unique(tasks).length })
     if (appId) return count > 1 ? this.t('instancesOf', { count, name: appId }) : appId
     if (count > 2) return this.t('tasks', { count })

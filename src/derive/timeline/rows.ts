@@ -16,7 +16,7 @@
  */
 import { once } from '#base/once.ts'
 import { sort } from 'd3'
-import { appNameAt } from '../cluster/apps.ts'
+import { appName } from '../trace/appName.ts'
 import { firstOutageOrdinal, isDownAt, lacksInstances } from '../history/service.ts'
 import {
   hasDied,
@@ -195,7 +195,7 @@ function baseRow(kind: TrackRow['kind'], track: string, name: string, content: (
 function workloadName(run: SeenRun, workload: Workload): string {
   const { history, ordinal, names, words } = run
   const isApp = workloadOwner(workload).app !== null
-  if (isApp) return appNameAt(run, workload.framework, workload.id)
+  if (isApp) return appName(run.scenario, workload.framework, workload.id)
   const framework = names.component(workload.framework)
   const isSibling = (other: Workload): boolean => other !== workload && other.framework === workload.framework
   const isAlone = !workloadsUntil(history, ordinal).some(isSibling)

@@ -3,7 +3,7 @@
  * arrival or departure changes no earlier colour.
  */
 import type { Subject } from '#model/explanation.ts'
-import { processIdOf } from '#model/bcs/processIds.ts'
+import { processIdOf, type WithActions } from '#model/bcs/processIds.ts'
 import { getOrAdd } from '#base/collections.ts'
 import { fieldOf, listOf } from '#base/json.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
@@ -58,7 +58,7 @@ function appsOfRequest({ method, path, body, list }: Extract<Action, { do: 'requ
 }
 
 /** Ids of the apps, pods or processes that an action may create. */
-function appsOfAction(scenario: Scenario, action: Action): string[] {
+export function appsOfAction(scenario: WithActions, action: Action): string[] {
   if (action.do === 'submitApp' || action.do === 'updateApp')
     return [idOfDefinition(action.app)].filter((id) => id !== null)
   if (action.do === 'submitGroup') return appsOfGroup(action.group, '/')

@@ -6,18 +6,17 @@ import { actsOnLaunches } from '#model/actions/traits.ts'
 import type { LaunchScope } from '#model/launchFaults.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
-import { qualifiedAppName } from '#derive/cluster/apps.ts'
+import { appName, idsOfAction, qualifiedAppName, type WithApps } from '#derive/trace/appName.ts'
 import { hostGroupName } from '#derive/cluster/hostGroups.ts'
 import { Phrases } from '#derive/text/phrases.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { componentName, frameworkName } from '../widgets/names.ts'
 import { actionName } from '../wording/actionName.ts'
-import { distinguishingFramework } from './sharedNames.ts'
 
 function launchScopeName({ agent, framework, app }: LaunchScope): string {
-  const name = app ?? agent
-  if (framework === undefined) return name ?? '*'
-  return name === undefined ? frameworkName(framework) : qualifiedAppName(framework, name)
+  if (app !== undefined) return app
+  if (framework === undefined) return agent ?? '*'
+  return agent === undefined ? frameworkName(framework) : qualifiedAppName(framework, agent)
 }
 
 /** Name of the component, app or message that an action affects. The most specific of its keys is tested first. */
@@ -51,11 +50,12 @@ export function formatActionLabel(words: Words, name: ActionName, params: Params
 }
 
 /** Only with the action's `scenario` are BCS processes of one name, or two frameworks' apps of one id, told apart. */
-export function actionLabel(words: Words, draft: ActionDraft, scenario: WithActions = {}): string {
+export function actionLabel(words: Words, draft: ActionDraft, scenario: WithApps = {}): string {
   const pod = podOfAction(draft)
   const subject = pod ? String(pod['id'] ?? '') : subjectOf(words, draft, scenario)
-  const framework = actsOnLaunches(draft) ? undefined : distinguishingFramework(draft, scenario.actions ?? [])
-  const name = framework ? qualifiedAppName(framework, subject) : subject
+  const framework = 'framework' in draft ? draft.framework : undefined
+  const ids = idsOfAction(scenario, { ...draft, atMs: 0 })
+  const name = framework ? appName(scenario, framework, subject, ids) : subject
   if (pod && draft.do === 'request')
     return formatActionLabel(words, draft.method === 'POST' ? 'submitApp' : 'updateApp', { name })
   if (draft.do === 'request') return `${draft.method} ${draft.path}`

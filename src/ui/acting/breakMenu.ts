@@ -1,6 +1,7 @@
 /** The menu “Break it”: repairs of faults, then a submenu for each kind of fault. */
 import type { Words } from '#content/locales/words.ts'
-import { appName, existingApps } from '#derive/cluster/apps.ts'
+import { existingApps } from '#derive/cluster/apps.ts'
+import { appName } from '#derive/trace/appName.ts'
 import { LAUNCH_STEPS, type LaunchStep } from '#model/launchFailures.ts'
 import { scopeIncludes, launchFaultsAt } from '#model/launchFaults.ts'
 import type { App } from '#store/app.ts'
@@ -58,7 +59,7 @@ function failLaunchesMenu(app: App, words: Words): readonly MenuGroup[] {
   const apps = existingApps(trace, session.cursor.ordinal).filter(({ framework }) => marathons.includes(framework))
   const appEntries = new Map(
     apps.map(({ framework, point }) => {
-      const name = marathons.length > 1 ? appName(apps, framework, point.id) : point.id
+      const name = appName(scenario, framework, point.id)
       // Another Marathon may get an app with the same id later.
       const scope = { ...(marathons.length > 1 && { framework }), app: point.id }
       return [name, submenuEntry(name, scope, point.app ?? {})]

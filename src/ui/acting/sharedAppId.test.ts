@@ -91,8 +91,8 @@ describe('a launch fault with a framework', () => {
       return lines.join('\n')
     }
     const named = await story({ framework: 'second', app: '/web' })
-    expect(named).toContain('Repair launches: /web (second)')
-    expect(named.replaceAll(/\/web(?:, second| \(second\))/g, '/web')).toBe(await story({ app: '/web' }))
+    expect(named).toContain('Repair launches: /web\n')
+    expect(named.replaceAll('/web, second', '/web')).toBe(await story({ app: '/web' }))
   })
 
   it('lists each app once in the form of all actions, and then those of the chosen Marathon', async () => {

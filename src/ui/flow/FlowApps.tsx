@@ -1,5 +1,6 @@
 /** The apps beside Flow: each with its status, and with buttons that remove or add an instance. */
-import { appName, existingApps } from '#derive/cluster/apps.ts'
+import { existingApps } from '#derive/cluster/apps.ts'
+import { appName } from '#derive/trace/appName.ts'
 import { serviceSince } from '#derive/history/service.ts'
 import { isBlocked } from '#derive/result/period.ts'
 import { IN_FLIGHT_MS } from '#derive/history/steps.ts'
@@ -82,7 +83,7 @@ export function FlowApps(): ReactNode {
     <ul className={styles.apps} aria-label={t('apps')} data-flow-apps>
       {apps.map((app) => {
         const { framework, id } = app.workload
-        return <AppLine key={`${framework} ${id}`} app={app} name={appName(snapshots, framework, id)} now={now} />
+        return <AppLine key={`${framework} ${id}`} app={app} name={appName(now.scenario, framework, id)} now={now} />
       })}
     </ul>
   )

@@ -57,7 +57,7 @@ export function shortfallsText(
   ordinal: number,
 ): string {
   const levels = shortfalls.flatMap(({ fromMs, toMs }) => serviceIn([app], fromMs, toMs, ordinal))
-  const clause = serviceClause(phrases.words, app.id, summarize(levels), 'past')
+  const clause = serviceClause(phrases.words, phrases.nameOf(app), summarize(levels), 'past')
   return clause ? phrases.sentence(clause) : ''
 }
 

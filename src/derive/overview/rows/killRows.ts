@@ -76,7 +76,7 @@ export function killRow(context: RowContext): RowTexts {
   const texts = rowTexts(phrases, 'kill', params)
   // In an upgrade, the label says "old" instead.
   const drawn = part && cause !== 'upgrade' ? phrases.t('short.kill', { what: part }) : (texts.drawnLabel as string)
-  const counted = part ? phrases.t('instancesOf', { count: params.count, name: task.app }) : params.who
+  const counted = part ? phrases.t('instancesOf', { count: params.count, name: phrases.appOf(task) }) : params.who
   const ignored = isIgnored(context)
   const headline =
     ignored || !isGettingThrough(context)

@@ -115,7 +115,10 @@ function inactiveStatusRow(context: RowContext, update: TrackedUpdate): RowTexts
   if (state === 'TASK_FAILED' && context.plan.events.every(hadDiedWhileUnreachable)) {
     const { app, workload } = firstEvent.task as Task
     const isOneApp = app !== '' && context.tasks.every((task) => task.workload === workload)
-    const drawnLabel = phrases.t(isOneApp ? 'short.hadDied.app' : 'short.hadDied', { ...all, name: app })
+    const drawnLabel = phrases.t(isOneApp ? 'short.hadDied.app' : 'short.hadDied', {
+      ...all,
+      name: phrases.nameOf(workload),
+    })
     return { label: labelWithCauses, drawnLabel, caption: { ...caption, headline: drawnLabel }, isTrouble: true }
   }
   if (isLaunchOnLostHost(scan, firstEvent) && !phrases.words.hidesCauses) {

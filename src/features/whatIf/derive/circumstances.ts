@@ -1,7 +1,7 @@
 /** A value can move an app away from a later fault, or harm another app. A row's notes say so. */
 import { launchKey } from '#derive/history/census.ts'
 import { refusalsOf } from '#derive/actionRefusal.ts'
-import { appNameAt } from '#derive/cluster/apps.ts'
+import { appName } from '#derive/trace/appName.ts'
 import { starvedTeam } from '#derive/contest/starved.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { durationOf, type Level, serviceIn, summarize } from '#derive/history/service.ts'
@@ -71,7 +71,7 @@ export function circumstancesAt(
     if (isTeam(workload) || own.includes(workload)) return []
     const times = serviceTimes(serviceIn([workload], fromMs, now.at, now.ordinal))
     return times.incompleteMs + times.surplusMs > 0
-      ? { id: appNameAt(now, workload.framework, workload.id), ...times, lacking: lackingAt([workload], now.at) }
+      ? { id: appName(now.scenario, workload.framework, workload.id), ...times, lacking: lackingAt([workload], now.at) }
       : []
   })
   const refusals = refusalsOf(now.trace, document)

@@ -1,6 +1,6 @@
 /** The subjects of a run, and the tasks that they have lost. */
 import { asText, fieldOf } from '#base/json.ts'
-import { appNameAt, qualifiedAppName } from '#derive/cluster/apps.ts'
+import { appName, qualifiedAppName } from '#derive/trace/appName.ts'
 import { launchKey } from '#derive/history/census.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { isApp, stepAt, stepsUntil, workloadsUntil } from '#derive/history/steps.ts'
@@ -23,7 +23,7 @@ export function subjectOf(now: TraceMoment, workload: Workload): Subject {
   const ownRole = asText(fieldOf(appDefinitionAt(trace, framework, id, ordinal), 'role'))
   const role = ownRole ?? scenario.frameworks.find((one) => one.id === framework)?.roles[0] ?? '*'
   if (isTeam(workload)) return { framework, role, workload: { kind, id: framework }, name: framework }
-  return { framework, role, workload: { kind, id }, name: appNameAt(now, framework, id) }
+  return { framework, role, workload: { kind, id }, name: appName(now.scenario, framework, id) }
 }
 
 /** The oldest first. */

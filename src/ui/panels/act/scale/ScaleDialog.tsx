@@ -1,5 +1,6 @@
 /** Dialog that scales a Marathon app. An app's `point` is its recorded state at the simulated time that is shown. */
-import { appName, existingApps } from '#derive/cluster/apps.ts'
+import { existingApps } from '#derive/cluster/apps.ts'
+import { appName } from '#derive/trace/appName.ts'
 import type { ActionKeys } from '#model/actions/actions.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -48,10 +49,10 @@ export function ScaleDialog({ about, framework: frameworkOfApp }: DialogProps): 
   const apps = existingApps(trace, session.cursor.ordinal).filter(
     ({ framework }) => frameworkKindById(scenario, framework) === 'marathon',
   )
-  const names = apps.map(({ framework, point }) => appName(apps, framework, point.id))
+  const names = apps.map(({ framework, point }) => appName(scenario, framework, point.id))
   const [chosenName, setChosenName] = useState<string | null>(null)
   const requested = about === null ? apps[0] : findAppAtCursor(session, about, frameworkOfApp)
-  const name = chosenName ?? (requested ? appName(apps, requested.framework, requested.point.id) : '')
+  const name = chosenName ?? (requested ? appName(scenario, requested.framework, requested.point.id) : '')
   const chosen = apps[names.indexOf(name)]
   const { count, force, change, clear } = useScaleDraft(name, chosen?.point, earlier)
   if (!chosen) {

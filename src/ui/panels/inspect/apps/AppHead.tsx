@@ -1,7 +1,7 @@
 /** The head of an app's track: name, state, menu, and “Why?” while the app waits. Unfolded, it has a line of details. */
 import { asTexts, fieldOf, memberAt } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
-import { appNameAt } from '#derive/cluster/apps.ts'
+import { appName } from '#derive/trace/appName.ts'
 import { serviceAt } from '#derive/history/service.ts'
 import { stepAt, workloadOwner } from '#derive/history/steps.ts'
 import type { Workload } from '#derive/history/types.ts'
@@ -74,7 +74,7 @@ function useAppAtCursor({ moment, workload, snapshot }: AppProps) {
   const showsCause = useShowsCause(workloadOwner(workload))
   const isLessonAsking = useHasOpenQuestion() // “Why?” would give away the answer to the lesson's question.
   const state = snapshot && appStateAt(moment, snapshot)
-  const name = appNameAt(moment, workload.framework, workload.id)
+  const name = appName(moment.scenario, workload.framework, workload.id)
   if (!state) {
     const count = serviceAt(workload, moment.ordinal)
     const absence = words.t(stepAt(workload.counts, moment.ordinal) ? 'gone' : 'notYet')

@@ -1,6 +1,7 @@
 /** What the palette lists: the commands, and the entries of the menus that act on the cluster and its apps. */
 import type { Words } from '#content/locales/words.ts'
-import { appName, existingApps } from '#derive/cluster/apps.ts'
+import { existingApps } from '#derive/cluster/apps.ts'
+import { appName } from '#derive/trace/appName.ts'
 import type { App } from '#store/app.ts'
 import { COMMANDS, keysOf } from '#store/commands/commands.ts'
 import { chooseTab, TABS } from '#store/session/level.ts'
@@ -54,12 +55,12 @@ function itemsOf(groups: readonly MenuGroup[]): readonly MenuAction[] {
 export function menuEntries(app: App, words: Words): readonly Entry[] {
   const { t } = words
   const session = sessionForAction(app)
-  const { trace } = currentBranch(session)
+  const { trace, scenario } = currentBranch(session)
   const apps = existingApps(trace, Math.min(session.cursor.ordinal, trace.count - 1)).slice(0, MAX_APPS)
   return [
     ...flattenMenu(itemsOf(breakItMenu(app, words)), words.with('lab').t('break')),
     ...apps.flatMap((snapshot) =>
-      flattenMenu(appMenuEntries(app, words, snapshot), appName(apps, snapshot.framework, snapshot.point.id)),
+      flattenMenu(appMenuEntries(app, words, snapshot), appName(scenario, snapshot.framework, snapshot.point.id)),
     ),
     ...flattenMenu([addAgentEntry(app, words)], t('command.capacity')),
     ...flattenMenu(itemsOf(addFrameworkMenu(app, words)), words.with('drf').t('add')),
