@@ -5,12 +5,16 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { once } from '#base/once.ts'
+import { partitionPoint } from '#base/search.ts'
 import { resourcesOf } from '#model/resources.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import { initialCount } from '#model/scenario/arrivals.ts'
 import type { BatchSpec, MarathonSpec } from '#model/scenario/types.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import type { AppPoint, NoMatch } from '#model/trace/series.ts'
+import { historyOf } from './history/history.ts'
+import { IN_FLIGHT_MS, stepAt } from './history/steps.ts'
+import type { Task } from './history/types.ts'
 import { offersDeclinedBeforeLaunch } from './records/matchingOrder.ts'
 import { frameworkOf } from './records/cargo.ts'
 import { type AnsweredOffer as DeclinedOffer, answeredOffers } from './records/offers.ts'
@@ -172,8 +176,21 @@ function finderForConstraints(moment: TraceMoment, spec: MarathonSpec, subject: 
 
 function finderForBatch(moment: TraceMoment, spec: BatchSpec): ReasonFinder {
   if (spec.tasks.reduce((sum, job) => sum + initialCount(job), 0) > MAX_BATCH_TASKS) return ALWAYS_UNKNOWN
-  const [next] = summarizeBatchTasks(moment, spec).missing
+  const [next] = waitingJobs(moment, spec)
   return next ? finderForCandidate({ id: next.task.id, demand: demandOfTask(next.task, next.count) }) : ALWAYS_IDLE
+}
+
+/** The jobs for which a batch scheduler needs an offer. It needs none for tasks whose ACCEPT is still under way. */
+export function waitingJobs(moment: TraceMoment, spec: BatchSpec) {
+  const { trace, ordinal, at } = moment
+  const history = historyOf(moment)
+  return summarizeBatchTasks(moment, spec).missing.filter(({ task: job, count }) => {
+    const accepted = history.workload(job.id, spec.id)?.acceptedTasks ?? []
+    const countUntil = (last: number): number =>
+      partitionPoint(0, accepted.length, (index) => (accepted[index] as Task).acceptOrdinal <= last)
+    const recent = accepted.slice(countUntil(trace.ordinalAt(at - IN_FLIGHT_MS)), countUntil(ordinal))
+    return count > recent.filter(({ steps }) => !stepAt(steps, ordinal)).length
+  })
 }
 
 function finderForCandidate({ id, demand }: Candidate): ReasonFinder {

@@ -5,7 +5,14 @@ import { parseAmounts, isStandardResource } from '../cluster/amounts.ts'
 import { skipReasonOf } from '../drf/skips.ts'
 import { indexedAllocationAt } from '../drf/allocationIndex.ts'
 import type { Decision } from '../drf/decision.ts'
-import { drfOrderForGrant, explainPrecedence, type RankedFramework, type SorterNodeShare } from '../drf/order.ts'
+import {
+  drfOrderForGrant,
+  explainPrecedence,
+  QUOTA_STAGE,
+  type RankedFramework,
+  type SorterNodeShare,
+  wantsOffers,
+} from '../drf/order.ts'
 import { quotaAt } from '../drf/quota.ts'
 import { stepAt } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
@@ -15,7 +22,6 @@ import { receivingFramework } from './offers.ts'
 import type { ContentsContext, Rival, SharesContents } from './types.ts'
 
 const MAX_RIVALS = 3
-const QUOTA_STAGE = 1
 /** Open offers are summed over all agents, which takes too long for more of them. */
 const MAX_SUMMED_AGENTS = 200
 /** From the allocator to the master, to the driver, to the scheduler: each hop has two records. */
@@ -27,9 +33,6 @@ const LIMITED_REASONS: ReadonlySet<string | null> = new Set([
   'QuotaLimit',
   'NothingAllocatable',
 ])
-
-const wantsOffers = ({ skipReason }: RankedFramework): boolean =>
-  skipReason !== 'Suppressed' && skipReason !== 'Inactive'
 
 /** The decision behind the first offer of a message; undefined if no frameworks have competed. */
 export function decisionOfOffers(context: ContentsContext, sent: number): Decision | undefined {

@@ -6,7 +6,9 @@ import type { OverviewRow } from '../overview/chapter.ts'
 import { eventsUntil, ordinalsUntil, tasksOf } from '../history/steps.ts'
 import { rowsOfPlan } from '../overview/rows/rows.ts'
 import type { RowContext } from '../overview/rows/rowTexts.ts'
-import { activeOrderEntries, decisionOfRound, explainOrder, orderForGrant } from '../overview/rows/shares.ts'
+import { orderForGrant } from '../drf/skips.ts'
+import { activeOrderEntries, decisionOfRound } from '../overview/rows/shares.ts'
+import { explainOrder } from '../text/orderText.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import type { Phase } from './contest.ts'
 import type { PlannedRow } from './plan.ts'
@@ -28,7 +30,7 @@ function withDecision(context: RowContext, row: OverviewRow): OverviewRow {
   if (!round) return row
   const agents = unique(round.accepts.flatMap((accept) => scan.history.launchedBy(accept)).map(({ agent }) => agent))
   const decision = decisionOfRound(context, round, agents)
-  const order = decision && orderForGrant(context, decision.allocation, decision.grant)
+  const order = decision && orderForGrant(context.scan, decision.allocation, decision.grant)
   if (!order) return row
   const { clause, figures, sentences, rules, lowest, turn } = explainOrder(context, order)
   const params = { who: phrases.framework(round.framework), agent: order.grant.agent, count: round.offerCount - 1 }

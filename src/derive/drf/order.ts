@@ -86,6 +86,20 @@ export interface GrantOrder extends DrfOrder {
   readonly grant: Grant
 }
 
+/** The allocator's first stage serves quota guarantees, before any fair shares. */
+export const QUOTA_STAGE = 1
+
+export const wantsOffers = ({ skipReason }: RankedFramework): boolean =>
+  skipReason !== 'Suppressed' && skipReason !== 'Inactive'
+
+/** The rivals that were ahead of a grant's winner but were passed over; without any, the nearest one that it beat. */
+export function rivalsOf({ entries, winner }: GrantOrder) {
+  const isRival = (entry: RankedFramework): boolean =>
+    entry.framework !== entries[winner]?.framework && wantsOffers(entry)
+  const skipped = entries.slice(0, winner).filter(isRival)
+  return { skipped, runnerUp: skipped.length > 0 ? undefined : entries.slice(winner + 1).find(isRival) }
+}
+
 /** The order in which the frameworks would be asked right after a record; null before the first has subscribed. */
 export function drfOrderAfter(trace: TraceStore, ordinal: number): DrfOrder | null {
   const sorters = sortersAt(trace, ordinal)
@@ -112,7 +126,7 @@ export function drfOrderForGrant(trace: TraceStore, allocationOrdinal: number, g
 /** Adds to each framework that was ahead of a grant's winner why it did not get the grant. */
 function withSkipReasons(skipped: readonly RankedFramework[], allocation: IndexedAllocation, { stage, agent }: Grant) {
   // The quota stage passes over a role without recording a refusal if the role has no unmet guarantee.
-  const isQuotaStage = stage === 1
+  const isQuotaStage = stage === QUOTA_STAGE
   const hasAllRefusals = allocation.record.refusalsOmitted === 0
   const defaultReason = isQuotaStage && hasAllRefusals ? 'NoGuarantee' : 'Unrecorded'
   // Once nothing is left for a role, the allocator does not visit its further frameworks, so they inherit that reason.

@@ -1,8 +1,10 @@
 /** Tells apart the two ways in which a framework comes to filter an agent. */
 import type { TraceStore } from '#model/trace/store.ts'
+import type { History } from '../history/types.ts'
 import { offersUntil } from '../trace/offers.ts'
-import type { RankedFramework } from './order.ts'
+import { drfOrderForGrant, type GrantOrder, type RankedFramework, wantsOffers } from './order.ts'
 
+export const MAX_EXPLAINED_SKIPS = 2
 /** How many offers before an allocation are searched for the one that has left a filter. */
 const MAX_SEARCHED_OFFERS = 2000
 
@@ -25,4 +27,21 @@ export function skipReasonOf(
     if (outcome?.framework === framework) return outcome.end === 'accepted' ? 'UnusedRest' : skipReason
   }
   return skipReason
+}
+
+/** The order for one grant, with the scenario's ids of the frameworks, and the exact reasons for its first skips. */
+export function orderForGrant(
+  { trace, history }: { readonly trace: TraceStore; readonly history: History },
+  allocation: number,
+  grant: number,
+): GrantOrder | null {
+  const order = drfOrderForGrant(trace, allocation, grant)
+  if (!order) return null
+  const explained = new Set(order.entries.slice(0, order.winner).filter(wantsOffers).slice(0, MAX_EXPLAINED_SKIPS))
+  const entries = order.entries.map((rank) => ({
+    ...rank,
+    framework: history.frameworkIdOfName(rank.framework),
+    skipReason: explained.has(rank) ? skipReasonOf(trace, allocation, order.grant.agent, rank) : rank.skipReason,
+  }))
+  return { ...order, entries }
 }

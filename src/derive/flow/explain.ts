@@ -18,7 +18,8 @@ import { type Caption, nonEmptyTexts, Phrases } from '../text/phrases.ts'
 import { momentOfRecord, type TraceMoment } from '../trace/moment.ts'
 import { DEFAULT_VIEW } from '../view.ts'
 import { firstRecordOf } from './sheet.ts'
-import { stateOfRow, textParamsOf } from './texts.ts'
+import { NO_CPUS } from './repeats.ts'
+import { awaitedCheckOf, checkResultOf, explainTurn, stateOfRow, textParamsOf } from './texts.ts'
 import type { FlowRow } from './types.ts'
 
 /** The Overview's row for the same event, if it has one. */
@@ -28,12 +29,22 @@ function rowInOverview(run: RunIndex, words: Words, row: FlowRow): OverviewRow |
   const view = { ...DEFAULT_VIEW, figure: 'overview', followsLaunch: true } as const
   const { isSelected, overviewRow, chapter } = momentAt(now, view, words, { selection: { ordinal } })
   if (!isSelected || !chapter) return null
-  if (row.kind === 'action' || overviewRow?.events?.kind === row.kind) return overviewRow
+  if (overviewRow?.events?.kind === row.kind) return overviewRow
   // A record that is no message selects the row of its cause, as a pull does that of its launch.
   const isSame = ({ events, tasks }: OverviewRow): boolean =>
-    events?.kind === row.kind && row.arrows.length === 0 && row.tasks.every((id) => tasks.includes(id))
+    events?.kind === row.kind &&
+    row.arrows.length === 0 &&
+    row.tasks.length > 0 &&
+    row.tasks.every((id) => tasks.includes(id))
   const { rows } = pageOverviewOf(run.trace, run.scenario, words).bodyAt(chapter.id, run.trace.count - 1)
   return rows.find((one) => isSame(one) && (one.records[0] ?? -1) >= ordinal) ?? null
+}
+
+/** Whether a row of the Overview is about nothing but a row's own messages, hosts and tasks. */
+function hasSameSubject({ repeat, tasks, agents }: OverviewRow, row: FlowRow): boolean {
+  if (row.kind === 'action' || row.kind === 'ping') return true
+  const hasOwnTasks = row.tasks.length === 0 || tasks.every((id) => row.tasks.includes(id))
+  return !repeat && hasOwnTasks && agents.every((id) => row.lanes.includes(id))
 }
 
 /** What to select in the Overview to see a row there. */
@@ -42,8 +53,7 @@ export function referenceInOverview(run: RunIndex, words: Words, row: FlowRow): 
   return { ordinal: firstRecordOf(row), rowId: found?.id }
 }
 
-function headlineOf(run: RunIndex, phrases: Phrases, row: FlowRow): string {
-  const params = textParamsOf(run, phrases, row)
+function headlineOf(phrases: Phrases, row: FlowRow, params: ReturnType<typeof textParamsOf>): string {
   const state = stateOfRow(row)
   if (state === 'hadDied') return ''
   if (state === '') return phrases.tOrEmpty(`head.${row.kind}`, params)
@@ -51,18 +61,38 @@ function headlineOf(run: RunIndex, phrases: Phrases, row: FlowRow): string {
   return phrases.tOrEmpty(`head.${state}`, params) || phrases.t(hasArrived ? 'head.status' : 'head.reported', params)
 }
 
-/** The sentences are the Overview's for the same row, or else its general ones, or else those of its first record. */
-export function explainFlowRow(run: RunIndex, words: Words, row: FlowRow, label: string): Caption {
-  const phrases = new Phrases(words)
+/** The explanations of rows that the Overview does not have, or has only as a part of another. */
+function ownExplanation(run: RunIndex, words: Words, row: FlowRow, label: string): Caption | null {
+  const phrases = new Phrases(words, run.scenario)
   const params = textParamsOf(run, phrases, row)
   const { t } = words.with('flow')
+  if (row.key === NO_CPUS) return phrases.caption(t('head.noCpus'), t('tell.noCpus'))
   if (row.kind === 'repeat') return phrases.caption(t('head.repeat', params), t('tell.repeat'))
   if (row.kind === 'restarted') return phrases.caption(label, t('tell.restarted'))
-  // A download's row is complete only later, and a repeated row speaks of its first round.
+  if (row.kind === 'healthy') {
+    const headline = checkResultOf(run, row) === 'ready' ? t('head.ready', params) : phrases.t('head.healthy', params)
+    return phrases.caption(headline, t('tell.checked'))
+  }
+  const awaited = awaitedCheckOf(run, row)
+  if (awaited) return phrases.caption(t(`head.awaits.${awaited}`, params), t('tell.checked'))
+  if (!row.turn) return null
+  const { by, clause, sentences, rules } = explainTurn(words, row.turn)
+  const headline = phrases.t(row.kind === 'offer' ? 'head.offer' : 'head.launches', params)
+  if (by === 'alone') return phrases.caption(headline, t('tell.alone', params))
+  return phrases.caption(headline, phrases.sentence(clause), ...(by === 'skip' ? rules : sentences))
+}
+
+/** Other rows have the Overview's sentences for the same records, or else its general ones, or those of a record. */
+export function explainFlowRow(run: RunIndex, words: Words, row: FlowRow, label: string): Caption {
+  const own = ownExplanation(run, words, row, label)
+  if (own) return own
+  const phrases = new Phrases(words, run.scenario)
+  const params = textParamsOf(run, phrases, row)
+  // A download's row is complete only later.
   const found = row.kind === 'pull' || row.kind === 'fetch' ? null : rowInOverview(run, words, row)
-  const told = found?.repeat && row.kind !== 'ping' ? undefined : found?.caption
-  const own = row.kind === 'action' ? told?.headline : headlineOf(run, phrases, row)
-  const headline = own || phrases.capitalize(label)
+  const told = found && hasSameSubject(found, row) ? found.caption : undefined
+  const headline =
+    (row.kind === 'action' ? told?.headline : headlineOf(phrases, row, params)) || phrases.capitalize(label)
   if (told && told.sentences.length > 0) return { headline, sentences: told.sentences }
   const general = phrases.tOrEmpty(`tell.${stateOfRow(row) || row.kind}`, params)
   const ofRecord = general || explainEvent({ run, words, cursor: row.stop }, firstRecordOf(row), label)?.why

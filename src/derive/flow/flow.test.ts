@@ -16,7 +16,7 @@ import { agentViews } from '../cluster/agents.ts'
 import { momentOfRecord } from '../trace/moment.ts'
 import { taskBarsOf } from './bars.ts'
 import { explainFlowRow } from './explain.ts'
-import { bottomOf, flowSheetOf } from './sheet.ts'
+import { bottomOf, flowSheetOf, referenceOf } from './sheet.ts'
 import { rowLabel, verdictText } from './texts.ts'
 
 const LANGUAGES = [makeWords('en', en), makeWords('zh', zh)]
@@ -63,8 +63,11 @@ describe.each(Object.keys(GENERATORS))('Flow in a %s run', (kind) => {
 
     it('draws every action and every launch once, with the hosts and tasks of the trace', () => {
       const { sheet, records } = run()
-      const drawn = sheet.rows.flatMap((row) => row.records)
+      // The decisions behind one message with offers share its record.
+      const drawn = sheet.rows.flatMap((row) => row.records.map((record) => `${record} ${referenceOf(row).rowId}`))
       expect(new Set(drawn).size).toBe(drawn.length)
+      const indexOf = ({ ordinal, rowId }) => sheet.indexOfRecord(ordinal, rowId)
+      expect(sheet.rows.map(referenceOf).map(indexOf)).toEqual([...sheet.rows.keys()])
       // The run may end while a message is under way.
       const lastDrawn = records.findLast(({ at }) => at < records.at(-1).at - 1000).i
       const isAction = (record) => record.type === 'action' && record.do !== 'call'

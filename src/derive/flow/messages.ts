@@ -2,28 +2,30 @@
 import { fieldOf } from '#base/json.ts'
 import { reportedState, textsIn } from '#model/trace/messageParts.ts'
 import { pingWaitOfRecord } from '../contents/waits.ts'
-import { declineReasonFinder } from '../declineReason.ts'
 import { historyOf } from '../history/history.ts'
 import { taskStatusAt } from '../history/records.ts'
-import { isApp, stepsUntil, workloadOwner, workloadsUntil } from '../history/steps.ts'
+import { workloadOwner } from '../history/steps.ts'
 import { findFrameworkTask, findTaskOnAgent } from '../history/taskLookup.ts'
 import type { Task } from '../history/types.ts'
 import { hadDiedWhileUnreachable } from '../history/instances.ts'
 import { cargoOf, frameworkOf } from '../records/cargo.ts'
 import { ownerOfMessage } from '../records/instances.ts'
-import { type AnsweredOffer, answeredOffers, offersOfMessage } from '../records/offers.ts'
+import { answeredOffers } from '../records/offers.ts'
 import type { TraceParticipant } from '../records/participants.ts'
 import type { RunIndex } from '../records/runIndex.ts'
-import { momentOfRecord } from '../trace/moment.ts'
+import { findOffer } from '../trace/offers.ts'
 import { ownerKey } from '../trace/owners.ts'
-import { appsAt } from '../trace/seriesIndex.ts'
-import type { FlowArrow, MessageKind, RowPart } from './types.ts'
-import { declineVerdicts } from './verdicts.ts'
+import { isBackgroundScheduler, isBackgroundTask } from './background.ts'
+import { contextAt, offerParts, turnsOfOffers } from './offers.ts'
+import type { FlowArrow, MessageKind, RowPart, Turn } from './types.ts'
 
 /** A message that takes longer is drawn when it is sent, so that it does not hold up the rows below it. */
 export const LATE_MS = 1000
 /** The bars show these states. */
 const UNDRAWN_STATES = new Set(['TASK_STAGING', 'TASK_STARTING', 'TASK_KILLING'])
+const UNDRAWN_BACKGROUND_STATES = new Set(['TASK_RUNNING', 'TASK_FINISHED'])
+/** These states come for all tasks of a host at once, so the apps share a row. */
+const HOST_STATES = new Set(['TASK_UNREACHABLE', 'TASK_LOST', 'TASK_GONE_BY_OPERATOR'])
 const ROUTINE_KINDS: ReadonlySet<MessageKind> = new Set(['register', 'subscribe', 'rescind'])
 
 const KIND_BY_NAME: ReadonlyMap<string, MessageKind> = new Map([
@@ -60,21 +62,10 @@ export function kindOfMessage(run: RunIndex, sent: number): MessageKind | 'reque
   return kind === undefined || kind === 'report' ? null : kind
 }
 
-/** A batch framework is in the background once an app exists, unless the user has submitted a job to it. */
-function isBackground(run: RunIndex, framework: string | null, ordinal: number): boolean {
-  if (run.scenario.frameworks.find(({ id }) => id === framework)?.kind !== 'batch') return false
-  const history = historyOf(run)
-  const hasUsersJob = stepsUntil(history.actions, ordinal).some(
-    ({ action }) => action.do === 'submitTasks' && action.framework === framework,
-  )
-  return !hasUsersJob && workloadsUntil(history, ordinal).some(isApp)
-}
-
 /** Which of the master's consecutive unanswered pings a lost ping or pong is, counted from 1; null if it is none. */
 function missedPingNumber(run: RunIndex, lost: number): number | null {
   const sent = run.sentRecordOf(lost)
-  const context = { ...momentOfRecord(run, lost), run, history: historyOf(run), owner: null, hidesCauses: false }
-  const wait = pingWaitOfRecord(context, sent)
+  const wait = pingWaitOfRecord(contextAt(run, lost), sent)
   if (!wait) return null
   const number = Math.floor((run.timeOf(sent) - wait.fromMs) / run.scenario.master.agentPingTimeoutMs) + 1
   return number <= wait.parts ? number : null
@@ -108,6 +99,13 @@ function isKnownState({ trace }: RunIndex, task: Task, state: string, sent: numb
     : taskStatusAt(trace, last).status === state
 }
 
+/** The decision behind the offer on which a task was launched, if schedulers competed for it. */
+function turnOfLaunch(run: RunIndex, { acceptOrdinal, framework, agent }: Task): Turn | undefined {
+  const [offer] = answeredOffers(run, acceptOrdinal)
+  const sent = offer && findOffer(run.trace, offer.id)?.messageOrdinal
+  return sent ? turnsOfOffers(run, sent, framework).find(({ order }) => order.grant.agent === agent) : undefined
+}
+
 function taskPart(run: RunIndex, part: RowPart, arrow: FlowArrow): RowPart | null {
   const { kind, record } = part
   const history = historyOf(run)
@@ -119,56 +117,46 @@ function taskPart(run: RunIndex, part: RowPart, arrow: FlowArrow): RowPart | nul
       : findFrameworkTask(history, record, part.framework, id)
   if (!task) return null
   const state = kind === 'status' ? (reportedState(run.trace, record) ?? '') : ''
-  if (UNDRAWN_STATES.has(state)) return null
+  const isMinor = isBackgroundTask(run, task, record)
+  if (UNDRAWN_STATES.has(state) || (isMinor && UNDRAWN_BACKGROUND_STATES.has(state))) return null
   if (kind === 'status' && arrow.to !== 'client' && isKnownState(run, task, state, record)) return null
   const owner = workloadOwner(task.workload)
   const hadDied = state === 'TASK_FAILED' && hadDiedWhileUnreachable({ task, ordinal: record })
+  const turn = kind === 'launch' && isMinor ? turnOfLaunch(run, task) : undefined
+  const subject = kind === 'launch' || HOST_STATES.has(state) ? task.framework : ownerKey(owner)
   return {
     ...part,
-    key: `${hadDied ? 'hadDied' : state} ${ownerKey(owner)}`,
+    key: `${hadDied ? 'hadDied' : state} ${subject} ${turn?.position ?? ''}`,
+    turn,
     framework: task.framework,
     owner,
-    isMinor: isBackground(run, task.framework, record),
+    isMinor,
     arrow: { ...arrow, task: task.id },
     lanes: [task.agent],
     tasks: ids,
   }
 }
 
-/** What an outside scheduler wants is unknown, so it counts as idle only until its first launch. */
-function hasNothingToLaunch(run: RunIndex, sent: number, framework: string, offers: readonly AnsweredOffer[]): boolean {
-  const kind = run.scenario.frameworks.find(({ id }) => id === framework)?.kind
-  if (kind === 'bcs') return !appsAt(run.trace, sent).some((app) => app.framework === framework && app.point.queued > 0)
-  if (kind === 'external') return !workloadsUntil(historyOf(run), sent).some((one) => one.framework === framework)
-  const reasonOf = declineReasonFinder(momentOfRecord(run, sent), framework)
-  return offers.slice(0, 1).every((offer) => reasonOf(offer)?.kind === 'idle')
-}
-
-function offerPart(run: RunIndex, part: RowPart, framework: string): RowPart {
-  const offers = offersOfMessage(run.trace, part.record).map(({ id, agent, created }) => ({
-    id,
-    agent,
-    resources: created.resources,
-  }))
-  const isIdle = hasNothingToLaunch(run, part.record, framework, offers)
-  const lanes = offers.map(({ agent }) => agent)
-  return { ...part, key: isIdle ? `idle ${framework}` : framework, isMinor: part.isMinor || isIdle, lanes, offers }
-}
-
 function answerPart(run: RunIndex, part: RowPart, framework: string): RowPart {
   const { kind, record } = part
-  const lanes = answeredOffers(run, record).map(({ agent }) => agent)
-  if (kind === 'decline') return { ...part, lanes, verdicts: declineVerdicts(run, record, framework) }
+  const offers = answeredOffers(run, record)
+  const answer = { ...part, offers, lanes: offers.map(({ agent }) => agent) }
+  if (kind === 'decline') return answer
   const launched = historyOf(run).launchedBy(record)
   const [workload, ...others] = new Set(launched.map((task) => task.workload))
   // An ACCEPT that only reserves resources launches nothing, but may name an app.
   const named = workload ? workloadOwner(workload) : ownerOfMessage(run, record)
-  const owner = { framework, app: others.length === 0 ? (named?.app ?? null) : null }
-  return { ...part, key: ownerKey(owner), owner, lanes, tasks: launched.map(({ id }) => id) }
+  return {
+    ...answer,
+    key: workload ? framework : `reserve ${framework}`,
+    owner: { framework, app: others.length === 0 ? (named?.app ?? null) : null },
+    isMinor: part.isMinor && launched.every((task) => isBackgroundTask(run, task, record)),
+    tasks: launched.map(({ id }) => id),
+  }
 }
 
-/** Null if the message adds nothing. Its outcome must be in the trace, unless it is late. */
-export function partOfMessage(run: RunIndex, record: number, kind: MessageKind | 'request'): RowPart | null {
+/** The message's outcome must be in the trace, unless it is late. */
+export function partsOfMessage(run: RunIndex, record: number, kind: MessageKind | 'request'): readonly RowPart[] {
   const { trace } = run
   const outcome = run.arrivalOrLossOf(record)
   const isLate = (trace.due[record] as number) - run.timeOf(record) > LATE_MS
@@ -178,27 +166,26 @@ export function partOfMessage(run: RunIndex, record: number, kind: MessageKind |
   const last = isLate ? record : Math.max(record, outcome)
   const common = { record, last, framework, arrow, owner: framework === null ? null : { framework, app: null } }
   if (kind === 'request')
-    return { ...common, kind: 'action', key: `${record}`, owner: ownerOfMessage(run, record), isMinor: false }
-  const isInBackground = isBackground(run, framework, record)
-  const part = { ...common, kind, key: framework ?? '', isMinor: isInBackground || ROUTINE_KINDS.has(kind) }
+    return [{ ...common, kind: 'action', key: `${record}`, owner: ownerOfMessage(run, record), isMinor: false }]
+  const part = { ...common, kind, key: framework ?? '', isMinor: ROUTINE_KINDS.has(kind) }
+  const isInBackground = (): boolean => isBackgroundScheduler(run, framework, record)
   switch (kind) {
     case 'launch':
     case 'status':
     case 'kill':
-      return taskPart(run, part, arrow)
+      return [taskPart(run, part, arrow)].filter((one) => one !== null)
     case 'offer':
-      return offerPart(run, part, framework ?? '')
+      return !isLost && isInBackground() ? [] : offerParts(run, part, framework ?? '')
     case 'accept':
     case 'decline':
-      return answerPart(run, part, framework ?? '')
+      return [answerPart(run, { ...part, isMinor: !isLost && isInBackground() }, framework ?? '')]
     case 'register':
     case 'reregister':
     case 'subscribe':
       // A component that is cut off tries again and again.
-      return isLost ? null : { ...part, lanes: [arrow.from] }
+      return isLost ? [] : [{ ...part, lanes: [arrow.from] }]
     case 'revive':
-      return isInBackground ? null : part
     case 'rescind':
-      return part
+      return isInBackground() ? [] : [part]
   }
 }

@@ -1,10 +1,16 @@
-/** The rows of Flow that come from the history: actions, changes of components, and downloads. */
+/** The rows of Flow that come from the history: actions, changes of components, downloads and health checks. */
 import { partitionPoint } from '#base/search.ts'
 import { targetFrameworkOf } from '#model/actions/traits.ts'
-import { stepAt, workloadOwner } from '../history/steps.ts'
-import type { Component, ComponentStep, DownloadWait, History, UserAction } from '../history/types.ts'
+import { failedChecksSeries } from '#model/trace/series.ts'
+import { hostOf, isSameButForHost } from '../cluster/hostGroups.ts'
+import { historyOf } from '../history/history.ts'
+import { countStepsUntil, stepAt, workloadOwner } from '../history/steps.ts'
+import type { Component, ComponentStep, Task, TaskStep, UserAction } from '../history/types.ts'
+import type { RunIndex } from '../records/runIndex.ts'
+import { taskOfFirstGraceFailure } from '../trace/failedChecks.ts'
 import { ownerKey } from '../trace/owners.ts'
-import type { NoteKind, RowPart } from './types.ts'
+import { isBackgroundTask } from './background.ts'
+import type { CheckKind, NoteKind, RowPart } from './types.ts'
 
 const noteAt = (record: number) => ({ record, last: record, framework: null, owner: null, isMinor: false })
 
@@ -15,12 +21,22 @@ function laneOfAction({ action }: UserAction): string {
   return named.find((id): id is string => typeof id === 'string' && id !== 'master') ?? 'master'
 }
 
-function actionPart(step: UserAction): RowPart {
-  const { action, ordinal, atMs } = step
-  // The same action on all hosts of a rack shares a row.
-  const isOnHost = typeof action['agent'] === 'string' || 'between' in action
-  const key = isOnHost ? `${action.do} ${atMs}` : `${ordinal}`
-  return { ...noteAt(ordinal), kind: 'action', key, lanes: [laneOfAction(step)] }
+/** The first action of the same millisecond that did the same to another host, with the same effect. */
+function firstOfHostGroup({ scenario }: RunIndex, actions: readonly UserAction[], step: UserAction): UserAction {
+  const { action, atMs } = step
+  let first = step
+  for (let index = countStepsUntil(actions, step.ordinal) - 2; actions[index]?.atMs === atMs; index -= 1) {
+    const earlier = actions[index] as UserAction
+    const hasSameEffect = (earlier.action.impossible === undefined) === (action.impossible === undefined)
+    if (hasSameEffect && isSameButForHost(scenario, earlier.action, action)) first = earlier
+    else if (hostOf(scenario, earlier.action) === hostOf(scenario, action)) break
+  }
+  return first
+}
+
+function actionPart(run: RunIndex, step: UserAction): RowPart {
+  const key = `${firstOfHostGroup(run, historyOf(run).actions, step).ordinal}`
+  return { ...noteAt(step.ordinal), kind: 'action', key, lanes: [laneOfAction(step)] }
 }
 
 function noteKindOf({ kind, steps }: Component, step: ComponentStep): NoteKind | null {
@@ -35,19 +51,33 @@ function noteKindOf({ kind, steps }: Component, step: ComponentStep): NoteKind |
   return null
 }
 
-function downloadPart({ download, tasks, start }: DownloadWait): RowPart | null {
-  const [task] = tasks
-  if (!task) return null
+function checkKindOf({ steps }: Task, { state, ordinal }: TaskStep): CheckKind | null {
+  const before = stepAt(steps, ordinal - 1)?.state
+  if (state === 'unhealthy') return before === state ? null : 'unhealthy'
+  return state === 'running' && (before === 'checking' || before === 'unhealthy') ? 'healthy' : null
+}
+
+function taskParts(run: RunIndex, kind: RowPart['kind'] | null, task: Task | undefined, record: number): RowPart[] {
+  if (!kind || !task || (kind !== 'unhealthy' && isBackgroundTask(run, task, record))) return []
   const owner = workloadOwner(task.workload)
-  return {
-    ...noteAt(start.ordinal),
-    kind: download.kind,
-    key: `${ownerKey(owner)} ${task.image}`,
-    framework: task.framework,
-    owner,
-    lanes: [task.agent],
-    tasks: [task.id],
+  const key = `${ownerKey(owner)} ${task.image}`
+  return [{ ...noteAt(record), kind, key, framework: task.framework, owner, lanes: [task.agent], tasks: [task.id] }]
+}
+
+/** No message reports a failure in the grace period. As in the Overview, only the first of a task is drawn. */
+function graceFailuresFrom(run: RunIndex, first: number): RowPart[] {
+  const series = run.trace.series.get(failedChecksSeries())
+  if (!series) return []
+  const parts: RowPart[] = []
+  for (let point = run.trace.pointIndexAt(series, first - 1) + 1; point < series.ordinals.length; point += 1) {
+    const ordinal = series.ordinals[point] as number
+    const task = historyOf(run)
+      .tasksWithId(taskOfFirstGraceFailure(run.trace, series, point) ?? '', ordinal)
+      .at(-1)
+    if (stepAt(task?.steps ?? [], ordinal)?.state !== 'ended')
+      parts.push(...taskParts(run, 'checkFails', task, ordinal))
   }
+  return parts
 }
 
 function itemsFrom<T>(items: readonly T[], ordinalOf: (item: T) => number, first: number): readonly T[] {
@@ -55,15 +85,19 @@ function itemsFrom<T>(items: readonly T[], ordinalOf: (item: T) => number, first
 }
 
 /** The notes from the record `first` on, in order. */
-export function notesFrom(history: History, first: number): RowPart[] {
-  const parts: RowPart[] = []
+export function notesFrom(run: RunIndex, first: number): RowPart[] {
+  const history = historyOf(run)
+  const parts = graceFailuresFrom(run, first)
   for (const event of itemsFrom(history.events, ({ step }) => step.ordinal, first)) {
     // A `call` stands for a message of an outside scheduler, which has its own row.
-    if (event.kind === 'action' && event.step.action.do !== 'call') parts.push(actionPart(event.step))
+    if (event.kind === 'action' && event.step.action.do !== 'call') parts.push(actionPart(run, event.step))
+    if (event.kind === 'task')
+      parts.push(...taskParts(run, checkKindOf(event.task, event.step), event.task, event.step.ordinal))
     if (event.kind !== 'component') continue
     const kind = noteKindOf(event.component, event.step)
     if (kind) parts.push({ ...noteAt(event.step.ordinal), kind, key: '', lanes: [event.component.id] })
   }
-  const downloads = itemsFrom(history.downloadWaits, ({ start }) => start.ordinal, first).map(downloadPart)
-  return [...parts, ...downloads.filter((part) => part !== null)].sort((a, b) => a.record - b.record)
+  for (const { download, tasks, start } of itemsFrom(history.downloadWaits, (wait) => wait.start.ordinal, first))
+    parts.push(...taskParts(run, download.kind, tasks[0], start.ordinal))
+  return parts.sort((a, b) => a.record - b.record)
 }

@@ -69,7 +69,7 @@ describe('the rows of Flow', () => {
       { untilMs: 150_000 },
     )
     const later = rows.filter(({ fromMs, kind }) => fromMs > 19_000 && kind !== 'revive')
-    expect(later.map(labelOf)).toEqual(['offered and declined 2 more times'])
+    expect(later.map(labelOf)).toEqual(['offered and declined 2 times: not enough CPUs'])
     expect(later[0].verdicts).toHaveLength(3)
   })
 

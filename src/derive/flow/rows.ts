@@ -6,9 +6,11 @@
  *                                                          accepts 2 agents
  *                                                          launch /web × 2
  */
+import { historyOf } from '../history/history.ts'
 import type { RunIndex } from '../records/runIndex.ts'
-import type { FlowRow, RowPart, Verdict } from './types.ts'
-import { acceptVerdicts, isSameVerdict } from './verdicts.ts'
+import { collapseRound, rowsSinceAction } from './repeats.ts'
+import type { FlowRow, RowPart } from './types.ts'
+import { acceptVerdicts, declineVerdicts } from './verdicts.ts'
 
 /** A part joins a row whose last message has arrived this recently. */
 const SAME_ROW_MS = 120
@@ -17,18 +19,19 @@ export const SAME_ROUTINE_MS = 1200
 const MAX_ROW_MS = 3000
 /** A status update that is sent again is looked for in so many rows. */
 const RESEND_SEARCH_ROWS = 40
-/** Repeated rounds get a new row once the last one has moved this far up. */
-const REPEAT_PX = 320
 
 const SLOW_KINDS: ReadonlySet<FlowRow['kind']> = new Set(['register', 'reregister', 'ping', 'agentUnreachable'])
 const isIdle = ({ key }: Pick<FlowRow, 'key'>): boolean => key.startsWith('idle ')
 const isAnswer = ({ kind }: Pick<FlowRow, 'kind'>): boolean => kind === 'accept' || kind === 'decline'
 
-/** An offer is not merged with those before an answer, nor an answer with those before an offer. */
+/** Whether a row may have caused a part, which then joins no row above it. Only a further hop of a message does. */
 function separates(row: FlowRow, part: RowPart): boolean {
   if (row.kind === 'action') return part.kind !== 'action'
-  if (row.framework !== part.framework || isIdle(part)) return false
-  return part.kind === 'offer' ? isAnswer(row) : isAnswer(part) && row.kind === 'offer'
+  if (isIdle(part)) return !row.isMinor
+  if (row.framework !== part.framework || isAnswer(part) || part.kind === 'offer') return false
+  if (part.tasks?.some((id) => row.tasks.includes(id))) return true
+  const isFurtherHop = part.kind === 'kill' ? part.arrow?.from === 'master' : part.arrow?.from !== part.lanes?.[0]
+  return row.kind === 'offer' && !((part.kind === 'status' || part.kind === 'kill') && isFurtherHop)
 }
 
 /** The index of the newest row since the last action that matches and is still recent; -1 if there is none. */
@@ -44,30 +47,44 @@ function findRecent(run: RunIndex, rows: readonly FlowRow[], part: RowPart, matc
 }
 
 function indexToJoin(run: RunIndex, rows: readonly FlowRow[], part: RowPart): number {
-  const index = findRecent(run, rows, part, ({ kind, key }) => kind === part.kind && key === part.key)
+  const index = findRecent(
+    run,
+    rows,
+    part,
+    (row) => row.kind === part.kind && row.key === part.key && row.isMinor === part.isMinor,
+  )
   const row = rows[index]
   if (!row || isIdle(part) || SLOW_KINDS.has(part.kind)) return index
   return run.timeOf(part.record) - run.timeOf(row.last) <= SAME_ROW_MS ? index : -1
 }
 
-function newRow(run: RunIndex, { kind, key, framework, owner, isMinor, record }: RowPart): FlowRow {
+function newRow(run: RunIndex, { kind, key, framework, owner, isMinor, turn, record }: RowPart): FlowRow {
   const lists = { records: [], arrows: [], lanes: [], tasks: [], offers: [], verdicts: [], rounds: [] }
   const place = { last: record, stop: record, top: 0, height: 0 }
-  return { kind, key, framework, owner, isMinor, fromMs: run.timeOf(record), ...lists, ...place }
+  return { kind, key, framework, owner, isMinor, turn, fromMs: run.timeOf(record), ...lists, ...place }
 }
 
 function join(run: RunIndex, row: FlowRow, part: RowPart): void {
   const addNew = (list: string[], items: readonly string[] = []): void => {
     list.push(...new Set(items.filter((item) => !list.includes(item))))
   }
-  row.records.push(part.record)
+  const { kind, record, framework, owner, arrow } = part
+  if (kind === 'accept') {
+    const earlier = row.records.flatMap((sent) => historyOf(run).launchedBy(sent))
+    row.verdicts.push(...acceptVerdicts(run, record, earlier))
+  }
+  if (kind === 'decline') row.verdicts.push(...declineVerdicts(run, record, framework ?? ''))
+  if (kind === 'offer') row.offers.push(...(part.offers ?? []))
+  // The launch of a background job also stands for its accept.
+  if (kind === 'launch' && part.isMinor && arrow)
+    row.arrows.push({ ...arrow, from: framework ?? '', to: 'master', isLost: false })
+  if (arrow && row.records.at(-1) !== record) row.arrows.push(arrow)
+  if (row.records.at(-1) !== record) row.records.push(record)
   row.last = Math.max(row.last, part.last)
-  if (part.arrow) row.arrows.push(part.arrow)
   addNew(row.lanes, part.lanes)
   addNew(row.tasks, part.tasks)
-  row.offers.push(...(part.offers ?? []))
-  const isFirst = row.verdicts.length === 0
-  row.verdicts.push(...(part.kind === 'accept' ? acceptVerdicts(run, part.record, isFirst) : (part.verdicts ?? [])))
+  if (kind === 'action') row.owner = owner ?? row.owner
+  else if (owner && owner.app !== row.owner?.app) row.owner = { ...owner, app: null }
 }
 
 function isResent(rows: readonly FlowRow[], { kind, key, framework, arrow }: RowPart): boolean {
@@ -92,79 +109,58 @@ function withKeyOfAction(run: RunIndex, part: RowPart): RowPart {
   return { ...part, key: `${cause}` }
 }
 
-/** The newest decline of each agent above a row, since the last action or round with an accept; and the row that counts them. */
-function earlierDeclines(rows: readonly FlowRow[], end: number, framework: string | null) {
-  const byAgent = new Map<string, Verdict>()
-  let hasAccept = false
-  for (let index = end - 1; index >= 0; index -= 1) {
-    const row = rows[index] as FlowRow
-    if (row.kind === 'action') break
-    if (row.framework !== framework) continue
-    if (hasAccept && row.kind === 'offer') break
-    hasAccept ||= row.kind === 'accept'
-    if (row.kind === 'accept') continue
-    for (const verdict of row.verdicts.toReversed())
-      if (!byAgent.has(verdict.agent)) byAgent.set(verdict.agent, verdict)
-    if (row.kind === 'repeat') return { byAgent, counter: row }
-  }
-  return { byAgent, counter: null }
+/** Marathon revives offers again and again while an app waits. */
+function isRevivedAgain(rows: readonly FlowRow[], { kind, framework }: RowPart): boolean {
+  if (kind !== 'revive') return false
+  const isOwnNews = (row: FlowRow): boolean =>
+    row.framework === framework && !/^(?:offer|decline|repeat)$/.test(row.kind)
+  return rowsSinceAction(rows, rows.length).find(isOwnNews)?.kind === 'revive'
 }
 
-/** If a round of offers has been declined for the same reasons as before, a count replaces its two rows. */
-function collapseRound(rows: FlowRow[], offerIndex: number, declines: FlowRow): void {
-  const offers = rows[offerIndex] as FlowRow
-  const isDeclined = offers.offers.every(({ id }) => declines.verdicts.some((verdict) => verdict.id === id))
-  if (!isDeclined || rows.indexOf(declines, offerIndex) < 0 || declines.arrows.some(({ isLost }) => isLost)) return
-  const { byAgent, counter } = earlierDeclines(rows, offerIndex, offers.framework)
-  if (!declines.verdicts.every((verdict) => isSameVerdict(verdict, byAgent.get(verdict.agent)))) return
-  rows.splice(rows.indexOf(declines, offerIndex), 1)
-  const records = [...offers.records, ...declines.records].sort((a, b) => a - b)
-  if (counter && offers.top - counter.top < REPEAT_PX) {
-    rows.splice(offerIndex, 1)
-    counter.rounds.push(declines.last)
-    return
-  }
-  for (const verdict of declines.verdicts) byAgent.set(verdict.agent, verdict)
-  const verdicts = [...byAgent.values()]
-  const lanes = [...byAgent.keys()]
-  const arrows = [...offers.arrows.slice(0, 1), ...declines.arrows.slice(0, 1)]
-  rows[offerIndex] = {
-    ...offers,
-    kind: 'repeat',
-    records,
-    arrows,
-    lanes,
-    verdicts,
-    last: declines.last,
-    rounds: [declines.last],
-    offers: [],
-  }
+/** An answer joins only those to the same message. That of a background scheduler is drawn only if its offer is. */
+function addAnswer(run: RunIndex, rows: FlowRow[], part: RowPart): number {
+  const offers = rows[findRecent(run, rows, part, (row) => row.offers.some(({ id }) => id === part.offers?.[0]?.id))]
+  if (!offers) return part.isMinor ? rows.length : addToRow(run, rows, part)
+  const round = offers.records[0]
+  const isUnneeded = part.kind === 'decline' && isIdle(offers)
+  const key = `${isUnneeded ? offers.key : part.key} ${round}`
+  const index = addToRow(run, rows, { ...part, key, isMinor: isUnneeded })
+  if (part.kind === 'accept') return index
+  const offerRows = rowsSinceAction(rows, index)
+    .filter((row) => row.kind === 'offer' && row.records[0] === round)
+    .reverse()
+  const first = rows.lastIndexOf(offerRows[0] as FlowRow)
+  if (first < 0) return index
+  collapseRound(rows, offerRows, rows[index] as FlowRow)
+  return first
 }
 
-function addDecline(run: RunIndex, rows: FlowRow[], part: RowPart): number {
-  const offerIndex = findRecent(run, rows, part, (row) => row.offers.some(({ id }) => id === part.verdicts?.[0]?.id))
-  const offers = rows[offerIndex]
-  const index = addToRow(run, rows, offers && isIdle(offers) ? { ...part, key: offers.key, isMinor: true } : part)
-  if (!offers) return index
-  collapseRound(rows, offerIndex, rows[index] as FlowRow)
-  return Math.min(index, offerIndex)
+/** A new row is the last one, unless it is an offer that was decided before those above it. */
+function placeOfNewRow(rows: readonly FlowRow[], { kind, turn }: RowPart): number {
+  if (kind !== 'offer' || !turn) return rows.length
+  let place = rows.length
+  for (let index = rows.length - 1; rows[index]?.kind === 'offer'; index -= 1) {
+    const above = rows[index]?.turn
+    if (above?.allocation === turn.allocation && above.position > turn.position) place = index
+  }
+  return place
 }
 
 function addToRow(run: RunIndex, rows: FlowRow[], part: RowPart): number {
   const found = indexToJoin(run, rows, part)
-  const index = found < 0 ? rows.push(newRow(run, part)) - 1 : found
-  const row = rows[index] as FlowRow
-  join(run, row, part)
-  if (part.kind === 'action' && part.owner) rows[index] = { ...row, owner: part.owner }
+  const index = found < 0 ? placeOfNewRow(rows, part) : found
+  if (found < 0) rows.splice(index, 0, newRow(run, part))
+  join(run, rows[index] as FlowRow, part)
   return index
 }
 
 /** Returns the index of the first row that may have changed. */
 export function addPart(run: RunIndex, rows: FlowRow[], part: RowPart): number {
-  if (part.kind === 'decline') return addDecline(run, rows, part)
+  if (isAnswer(part)) return addAnswer(run, rows, part)
   if (part.kind === 'action' && part.arrow) return addToRow(run, rows, withKeyOfAction(run, part))
   // Marathon's event for the user only ends a status update's way.
   const isOnlyAnEnd = part.kind === 'status' && part.arrow?.to === 'client'
-  const isSkipped = isResent(rows, part) || (isOnlyAnEnd && indexToJoin(run, rows, part) < 0)
+  const isSkipped =
+    isResent(rows, part) || isRevivedAgain(rows, part) || (isOnlyAnEnd && indexToJoin(run, rows, part) < 0)
   return isSkipped ? rows.length : addToRow(run, rows, part)
 }

@@ -2,7 +2,7 @@
 import type { Words } from '#content/locales/words.ts'
 import { agentViews, sumUsage } from '../cluster/agents.ts'
 import { offeredAmount } from '../drf/offered.ts'
-import { drfOrderAfter, type RankedFramework } from '../drf/order.ts'
+import { drfOrderAfter, wantsOffers } from '../drf/order.ts'
 import { historyOf } from '../history/history.ts'
 import { statesAt } from '../history/steps.ts'
 import { allocatorRecordAt } from '../trace/allocatorRecord.ts'
@@ -21,9 +21,6 @@ export interface SchedulerShare {
 
 /** Flow writes every share in whole percent. */
 export const shareText = (words: Pick<Words, 'number'>, share: number): string => `${words.number(100 * share, 0)}%`
-
-export const wantsOffers = ({ skipReason }: RankedFramework): boolean =>
-  skipReason !== 'Suppressed' && skipReason !== 'Inactive'
 
 /** Empty unless at least two schedulers want offers. One with several roles has its share in the first that does. */
 export function contestedSharesAt(now: TraceMoment): readonly SchedulerShare[] {

@@ -3,17 +3,18 @@ import { partitionPoint } from '#base/search.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { historyOf } from '../history/history.ts'
+import type { RowReference } from '../moment/selectedRow.ts'
 import { type RunIndex, runIndex } from '../records/runIndex.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { Cursor } from '../view.ts'
-import { kindOfMessage, LATE_MS, partOfLoss, partOfMessage } from './messages.ts'
+import { kindOfMessage, LATE_MS, partOfLoss, partsOfMessage } from './messages.ts'
 import { notesFrom } from './notes.ts'
+import { isUnneeded } from './repeats.ts'
 import { addPart, SAME_ROUTINE_MS } from './rows.ts'
 import type { FlowRow, RowPart } from './types.ts'
 
 const ROW_PX = { minor: 18, plain: 28, tags: 42 }
-const QUIET_PX_PER_MS = 0.0022
+const QUIET_PX_PER_MS = 0.001
 /** Quiet time is drawn in proportion up to here, and then more and more compressed. */
 export const PROPORTIONAL_MS = 60_000
 /** In a long quiet time, reading can resume after every so many records. */
@@ -25,18 +26,26 @@ function quietPx(ms: number): number {
   return Math.max(0, compressedMs) * QUIET_PX_PER_MS
 }
 
-/** Whether a row has a tag with a verdict or a download on each of its hosts. */
-export function hasTags({ kind, isMinor, verdicts }: FlowRow): boolean {
-  return !isMinor && (kind === 'pull' || kind === 'fetch' || verdicts.some(({ reason }) => reason !== null))
+export const isCheckRow = ({ kind }: FlowRow): boolean =>
+  kind === 'checkFails' || kind === 'unhealthy' || kind === 'healthy'
+
+/** Whether a row has a tag with a verdict, a download or the result of a check on each of its hosts. */
+export function hasTags(row: FlowRow): boolean {
+  if (row.kind === 'pull' || row.kind === 'fetch' || isCheckRow(row)) return true
+  return !row.isMinor && row.verdicts.some(({ reason }) => reason !== null)
 }
 
 function heightOf(row: FlowRow): number {
   if (row.isMinor) return ROW_PX.minor
-  const isUnneeded = row.verdicts.length > 0 && row.verdicts.every(({ reason }) => reason?.kind === 'idle')
-  return hasTags(row) && !isUnneeded ? ROW_PX.tags : ROW_PX.plain
+  return hasTags(row) && !isUnneeded(row) && row.kind !== 'healthy' ? ROW_PX.tags : ROW_PX.plain
 }
 
 export const firstRecordOf = ({ records }: FlowRow): number => records[0] as number
+/** What selects a row. The offers of one message differ in their decision. */
+export const referenceOf = (row: FlowRow): RowReference =>
+  row.kind === 'offer' && row.turn
+    ? { ordinal: firstRecordOf(row), rowId: `turn-${row.turn.position}` }
+    : { ordinal: firstRecordOf(row) }
 export const bottomOf = ({ top, height }: FlowRow): number => top + height
 
 export class FlowSheet {
@@ -66,16 +75,17 @@ export class FlowSheet {
     const run = runIndex(trace, scenario)
     this.run = run
     if (this.recordsRead >= trace.count) return
-    const notes = notesFrom(historyOf(run), this.recordsRead).reverse()
+    const notes = notesFrom(run, this.recordsRead).reverse()
     for (; this.recordsRead < trace.count; this.recordsRead += 1) {
       const record = this.recordsRead
       const kind = trace.type[record] === RECORD.sent ? kindOfMessage(run, record) : null
       const isUnderWay = kind && run.arrivalOrLossOf(record) < 0
       if (isUnderWay && (trace.due[record] as number) - run.timeOf(record) <= LATE_MS) return
-      const isLoss = trace.type[record] === RECORD.lost
-      const part = isLoss ? partOfLoss(run, record) : kind && partOfMessage(run, record, kind)
-      if (part || notes.at(-1)?.record === record || record % RESUME_RECORDS === 0) this.markResumePoint(record)
-      if (part) this.add(part)
+      const loss = trace.type[record] === RECORD.lost ? partOfLoss(run, record) : null
+      const parts = loss ? [loss] : kind ? partsOfMessage(run, record, kind) : []
+      if (parts.length > 0 || notes.at(-1)?.record === record || record % RESUME_RECORDS === 0)
+        this.markResumePoint(record)
+      for (const part of parts) this.add(part)
       while (notes.at(-1)?.record === record) this.add(notes.pop() as RowPart)
     }
   }
@@ -119,12 +129,18 @@ export class FlowSheet {
     return this.lastIndex(({ stop }) => stop <= ordinal)
   }
 
-  /** The index of the row that has a record, or -1. */
-  indexOfRecord(record: number): number {
-    let index = this.lastIndex((row) => firstRecordOf(row) <= record)
-    while (this.rows[index]?.records.includes(record) === false && (this.rows[index] as FlowRow).stop >= record)
-      index -= 1
-    return this.rows[index]?.records.includes(record) ? index : -1
+  /** The index of the first row that has a record, or of the one with the `rowId` of `referenceOf`; otherwise -1. */
+  indexOfRecord(record: number, rowId?: string): number {
+    const atMs = this.run.timeOf(record)
+    let found = -1
+    for (let index = this.lastIndex(({ fromMs }) => fromMs <= atMs); index >= 0; index -= 1) {
+      const row = this.rows[index] as FlowRow
+      if (row.stop < record) break
+      if (!row.records.includes(record)) continue
+      if (referenceOf(row).rowId === rowId) return index
+      found = index
+    }
+    return found
   }
 
   /** The lower end of the sheet at a cursor. */

@@ -1,15 +1,26 @@
 /** The labels of Flow's rows and the tags on its hosts. They use the Overview's texts wherever that has one. */
+import { groupBy, unique } from '#base/collections.ts'
 import type { Words } from '#content/locales/words.ts'
+import { rivalsOf } from '../drf/order.ts'
+import { instanceCount } from '../history/census.ts'
+import { checkResultsUntil } from '../history/checks.ts'
 import { historyOf } from '../history/history.ts'
-import { countStepsUntil } from '../history/steps.ts'
+import { ordinalsUntil, stepAt } from '../history/steps.ts'
 import { findFrameworkTask } from '../history/taskLookup.ts'
 import type { Task } from '../history/types.ts'
 import type { MomentWords } from '../moment/moment.ts'
 import type { RunIndex } from '../records/runIndex.ts'
+import { instancesAsSubject, partOfApp } from '../text/instanceText.ts'
 import { misfitText } from '../text/misfitText.ts'
+import { explainOrder, type OrderExplanation } from '../text/orderText.ts'
 import { Phrases } from '../text/phrases.ts'
+import { momentOfRecord } from '../trace/moment.ts'
 import { LATE_MS } from './messages.ts'
-import type { FlowRow, Verdict } from './types.ts'
+import { NO_CPUS } from './repeats.ts'
+import { shareText } from './shares.ts'
+import { firstRecordOf } from './sheet.ts'
+import type { FlowRow, Turn, Verdict } from './types.ts'
+import { versionLabel } from './versions.ts'
 
 export function tasksOfRow(run: RunIndex, row: FlowRow, ids: readonly string[] = row.tasks): readonly Task[] {
   const history = historyOf(run)
@@ -20,10 +31,37 @@ export function tasksOfRow(run: RunIndex, row: FlowRow, ids: readonly string[] =
 export const stateOfRow = ({ kind, key }: FlowRow): string => (kind === 'status' ? (key.split(' ')[0] ?? '') : '')
 
 const TROUBLE_STATES = /FAILED|LOST|UNREACHABLE|GONE|DROPPED|ERROR|hadDied/
-const TROUBLE_KINDS = /ping|Unreachable|Disconnected|abdicates/
+const TROUBLE_KINDS = /ping|Unreachable|Disconnected|abdicates|unhealthy/
 
 export function isTroubleRow(row: FlowRow): boolean {
   return TROUBLE_KINDS.test(row.kind) || TROUBLE_STATES.test(stateOfRow(row)) || row.arrows.some(({ isLost }) => isLost)
+}
+
+/** `/web × 3`, or `/web v2` during an upgrade. With `countsOne`, one instance of several is `/web × 1`. */
+export function tasksText(phrases: Phrases, row: FlowRow, tasks: readonly Task[], countsOne = false): string {
+  if (!tasks.every(({ app }) => app)) return phrases.tasks(tasks)
+  const ordinal = firstRecordOf(row)
+  const nameOf = (task: Task): string => `${phrases.appOf(task)} ${versionLabel(task, ordinal)}`.trim()
+  const names = [...groupBy(tasks, nameOf)].map(([name, group]) => {
+    const count = instanceCount(group)
+    const isCounted = count > 1 || (countsOne && (stepAt(group[0].workload.counts, ordinal)?.wanted ?? 0) > 1)
+    return isCounted ? `${name} × ${phrases.words.number(count)}` : name
+  })
+  return phrases.truncatedList(names)
+}
+
+/** The check that the tasks of a status row have yet to pass, although they are running. */
+export function awaitedCheckOf(run: RunIndex, row: FlowRow): 'healthy' | 'ready' | null {
+  if (stateOfRow(row) !== 'TASK_RUNNING') return null
+  const results = tasksOfRow(run, row).map((task) => checkResultsUntil(task, row.last))
+  return results.every((result) => result?.current === 'unchecked') ? (results[0]?.goal ?? null) : null
+}
+
+/** The result of a row's checks. A task with a readiness check passes only when it is `ready`. */
+export function checkResultOf(run: RunIndex, row: FlowRow): 'checkFails' | 'unhealthy' | 'healthy' | 'ready' {
+  if (row.kind === 'checkFails' || row.kind === 'unhealthy') return row.kind
+  const [task] = tasksOfRow(run, row)
+  return (task && checkResultsUntil(task, row.last)?.goal) ?? 'healthy'
 }
 
 /** The values for the placeholders of the Overview's texts about a row. */
@@ -32,14 +70,19 @@ export function textParamsOf(run: RunIndex, phrases: Phrases, row: FlowRow) {
   const isAboutFramework = /^(?:subscribe|framework|abdicates|restarted)/.test(row.kind)
   const scheduler = phrases.framework(row.framework ?? '')
   const components = phrases.namesOrCount(row.lanes, isAboutFramework ? 'frameworks' : 'agents')
-  const instances = tasks.length > 0 ? new Set(tasks.map(({ launch }) => launch)).size : 0
+  const instances = instanceCount(tasks)
   const countsHosts = row.kind === 'pull' || row.kind === 'fetch'
+  const moment = momentOfRecord(run, firstRecordOf(row))
+  const isEnd = row.kind === 'kill' || (row.kind === 'status' && stateOfRow(row) !== 'TASK_RUNNING')
+  const part = isEnd ? partOfApp(phrases, tasks, moment) : null
+  const subject = tasks.length > 0 && (part ?? instancesAsSubject(phrases, tasks, moment.ordinal))
+  const hasVersion = tasks.some((task) => versionLabel(task, moment.ordinal))
   return {
     scheduler,
     agents: phrases.agentOrCount(row.lanes),
-    what: phrases.tasks(tasks),
-    name: tasks[0]?.app ?? '',
-    who: tasks.length > 0 ? phrases.tasksAsSubject(tasks) : components || scheduler,
+    what: part && !hasVersion ? part : tasksText(phrases, row, tasks, isEnd || row.kind === 'status'),
+    name: phrases.appOf(tasks[0]),
+    who: subject || components || scheduler,
     count: (countsHosts ? 0 : instances) || row.lanes.length || row.records.length,
     state: phrases.tOrEmpty(`state.${stateOfRow(row)}`),
     image: tasks[0]?.image ?? '',
@@ -58,6 +101,7 @@ function declineText(
   if (words.hidesCauses) return t('verdict.declined')
   if (reason.kind === 'backoff') return new Phrases(words).t('lack.backoff')
   if (reason.needed === 'hostname:UNIQUE') return t(isShort ? 'verdict.hasOne.short' : 'verdict.hasOne')
+  if (isShort && reason.reason === 'UnfulfilledConstraint') return t('verdict.constraint')
   return misfitText(words, reason) || t('verdict.declined')
 }
 
@@ -68,57 +112,85 @@ function acceptText(words: Words, { reason }: Verdict & { readonly isAccepted: t
   if (reason.kind !== 'constraint') return t(`verdict.${reason.kind}${isShort ? '.short' : ''}`)
   const { field, operator } = reason
   if (operator === 'UNIQUE' && field.endsWith('hostname')) return t(`verdict.onePerHost${isShort ? '.short' : ''}`)
-  return t(['UNIQUE', 'GROUP_BY', 'MAX_PER'].includes(operator) ? 'verdict.spread' : 'verdict.matches', { field })
+  const rule = ['UNIQUE', 'GROUP_BY', 'MAX_PER'].includes(operator) ? 'spread' : 'allowed'
+  return t(`verdict.${rule}${isShort ? '.short' : ''}`, { field })
 }
 
 /** `subject`: the app or job that the verdict is about; empty if there is none. */
 export function verdictText(run: RunIndex, words: Words, row: FlowRow, verdict: Verdict, isShort = false) {
   if (verdict.isAccepted) {
-    const subject = new Phrases(words).tasks(tasksOfRow(run, row, verdict.tasks))
+    const subject = tasksText(new Phrases(words, run.scenario), row, tasksOfRow(run, row, verdict.tasks))
     return { subject, reason: acceptText(words, verdict, isShort) }
   }
-  const subject = verdict.reason && verdict.reason.kind !== 'idle' ? verdict.reason.subject : ''
+  const id = verdict.reason && verdict.reason.kind !== 'idle' ? verdict.reason.subject : ''
+  const subject = id && new Phrases(words, run.scenario).nameOf({ id, framework: row.framework ?? '' })
   return { subject, reason: declineText(words, verdict, isShort) }
 }
 
-/** A decline without tags gives its reason in its label, if all hosts have the same. */
-function declineLabel(words: MomentWords, phrases: Phrases, { verdicts, lanes, isMinor }: FlowRow): string {
-  const agents = phrases.agentOrCount(lanes)
+/** The reason for a row of declines that has no tags. Empty unless all its hosts have the same. */
+function commonReason(words: MomentWords, phrases: Phrases, { verdicts, isMinor }: FlowRow): string {
   const reasons = verdicts.map(({ reason }) => {
     if (reason?.kind === 'misfit') return words.with('arrows').maybe(reason.reason, {}, '')
-    return reason?.kind === 'idle' ? phrases.t('lack.placed') : ''
+    return reason ? phrases.t(reason.kind === 'idle' ? 'lack.placed' : 'lack.backoff') : ''
   })
-  const [reason] = reasons
-  const hasReason = isMinor && !words.hidesCauses && reason && reasons.every((other) => other === reason)
-  return hasReason ? phrases.t('row.decline', { agents, reason }) : words.with('flow').t('label.decline', { agents })
+  return isMinor && !words.hidesCauses && unique(reasons).length === 1 ? (reasons[0] ?? '') : ''
+}
+
+export function explainTurn(words: Words, { order }: Turn): OrderExplanation {
+  return explainOrder({ phrases: new Phrases(words), shareText: (share) => shareText(words, share) }, order)
+}
+
+/** Why the scheduler got an offer, in a few words. Empty unless schedulers competed for it. */
+export function turnReason(words: Words, { turn }: FlowRow): string {
+  if (!turn) return ''
+  const { t, maybe } = words.with('flow')
+  const phrases = new Phrases(words)
+  const { by, figures } = explainTurn(words, turn)
+  const { skipped } = rivalsOf(turn.order)
+  const others = phrases.namesOrCount(
+    skipped.map(({ framework }) => framework),
+    'frameworks',
+  )
+  const params = { figures, others, who: phrases.framework(turn.order.entries[turn.order.winner]?.framework ?? '') }
+  const general = t(`turn.${by}`, params)
+  return by === 'skip' && skipped.length === 1 ? maybe(`turn.skip.${skipped[0]?.skipReason}`, params, general) : general
+}
+
+function repeatLabel(words: MomentWords, phrases: Phrases, row: FlowRow, cursor: number): string {
+  const { t } = words.with('flow')
+  const count = Math.max(1, ordinalsUntil(row.rounds, cursor).length)
+  if (row.key !== NO_CPUS) return phrases.withDetail(t('label.repeat', { count }), commonReason(words, phrases, row))
+  return t(words.hidesCauses ? 'label.repeat' : 'label.noCpus', { count })
+}
+
+function statusLabel(run: RunIndex, words: Words, row: FlowRow, params: ReturnType<typeof textParamsOf>): string {
+  const phrases = new Phrases(words)
+  if (stateOfRow(row) === 'hadDied') return phrases.t(params.name ? 'short.hadDied.app' : 'short.hadDied', params)
+  const awaited = awaitedCheckOf(run, row)
+  return awaited ? words.with('flow').t(`label.awaits.${awaited}`, params) : phrases.t('row.status', params)
 }
 
 function plainLabel(run: RunIndex, words: Words, row: FlowRow, cursor: number): string {
   const { t } = words.with('flow')
-  const phrases = new Phrases(words)
+  const phrases = new Phrases(words, run.scenario)
   const params = textParamsOf(run, phrases, row)
   switch (row.kind) {
     case 'ping':
       return t('label.ping', { number: row.key, limit: run.scenario.master.maxAgentPingTimeouts })
     case 'repeat':
-      return t('label.repeat', {
-        count: Math.max(
-          1,
-          countStepsUntil(
-            row.rounds.map((ordinal) => ({ ordinal })),
-            cursor,
-          ),
-        ),
-      })
+      return repeatLabel(words, phrases, row, cursor)
+    case 'checkFails':
+    case 'unhealthy':
+    case 'healthy':
+      return checkResultOf(run, row) === 'ready' ? t('label.ready', params) : phrases.t(`row.${row.kind}`, params)
     case 'restarted':
       return t('label.restarted', params)
     case 'decline':
-      return declineLabel(words, phrases, row)
+      return phrases.withDetail(t('label.decline', params), commonReason(words, phrases, row))
     case 'accept':
       return row.tasks.length > 0 ? phrases.t('short.accept', params) : phrases.t('row.reserve', params)
     case 'status':
-      if (stateOfRow(row) !== 'hadDied') return phrases.t('row.status', params)
-      return phrases.t(params.name ? 'short.hadDied.app' : 'short.hadDied', params)
+      return statusLabel(run, words, row, params)
     default:
       return phrases.tOrEmpty(`short.${row.kind}`, params) || phrases.tOrEmpty(`row.${row.kind}`, params)
   }
@@ -127,7 +199,7 @@ function plainLabel(run: RunIndex, words: Words, row: FlowRow, cursor: number): 
 /** For every row but an action's, which is labelled like the action. */
 export function rowLabel(run: RunIndex, words: Words, row: FlowRow, cursor: number): string {
   const { t } = words.with('flow')
-  const label = plainLabel(run, words, row, cursor)
+  const label = new Phrases(words).withDetail(plainLabel(run, words, row, cursor), turnReason(words, row))
   if (row.kind !== 'ping' && row.arrows.some(({ isLost }) => isLost)) return t('label.lost', { label })
   const isLate = row.records.some((i) => run.isSent(i) && (run.trace.due[i] as number) - run.timeOf(i) > LATE_MS)
   return isLate ? t('label.late', { label }) : label

@@ -1,4 +1,6 @@
 import type { DeclineReason } from '../declineReason.ts'
+import type { Decision } from '../drf/decision.ts'
+import type { GrantOrder } from '../drf/order.ts'
 import type { AnsweredOffer } from '../records/offers.ts'
 import type { Owner } from '../trace/owners.ts'
 
@@ -26,8 +28,11 @@ export type MessageKind =
   | 'status'
   | 'kill'
 
-/** `repeat` counts rounds of offers that were declined as before. */
-export type FlowRowKind = MessageKind | NoteKind | 'action' | 'ping' | 'repeat' | 'pull' | 'fetch'
+/** The results of a task's checks, named like the Overview's texts. `checkFails` is in the grace period. */
+export type CheckKind = 'checkFails' | 'unhealthy' | 'healthy'
+
+/** `repeat` counts declined rounds of offers that tell nothing new. */
+export type FlowRowKind = MessageKind | NoteKind | CheckKind | 'action' | 'ping' | 'repeat' | 'pull' | 'fetch'
 
 /** A lane is `client`, `master`, or the id of a framework or an agent. */
 export interface FlowArrow {
@@ -42,12 +47,21 @@ export type AcceptReason =
   | { readonly kind: 'firstFit' | 'nextFit' | 'volume' }
   | { readonly kind: 'constraint'; readonly field: string; readonly operator: string }
 
-/** A scheduler's answer to the offer of one host. `reason` is null if the run does not show it. */
+/**
+ * A scheduler's answer to the offer of one host. An accept has a verdict for each app or job that it launches.
+ * `reason` is null if the run does not show it.
+ */
 export type Verdict = AnsweredOffer &
   (
     | { readonly isAccepted: true; readonly reason: AcceptReason | null; readonly tasks: readonly string[] }
     | { readonly isAccepted: false; readonly reason: DeclineReason | null }
   )
+
+/** The allocator's decision between schedulers. `position` is its place among the decisions of its allocation. */
+export interface Turn extends Decision {
+  readonly position: number
+  readonly order: GrantOrder
+}
 
 /** What a record adds to the sheet. Parts with the same `key` share a row if they are close in time. */
 export interface RowPart {
@@ -65,11 +79,13 @@ export interface RowPart {
   readonly lanes?: readonly string[]
   readonly tasks?: readonly string[]
   readonly offers?: readonly AnsweredOffer[]
-  readonly verdicts?: readonly Verdict[]
+  /** While schedulers compete: the decision behind an offer, or behind the launch of a background job. */
+  readonly turn?: Turn | undefined
 }
 
-export interface FlowRow extends Pick<RowPart, 'kind' | 'key' | 'framework' | 'owner' | 'isMinor'> {
-  /** Ascending, and never empty. */
+export interface FlowRow extends Pick<RowPart, 'kind' | 'key' | 'framework' | 'isMinor' | 'turn'> {
+  owner: Owner | null
+  /** Ascending, and never empty. Only the offers of one message share a record. */
   readonly records: number[]
   readonly arrows: FlowArrow[]
   readonly lanes: string[]

@@ -1,4 +1,5 @@
 /** Why a scheduler accepted or declined the offer of each host. */
+import { groupBy } from '#base/collections.ts'
 import { demandOfApp } from '#model/demand.ts'
 import { reasonsOfDeclines } from '../declineReason.ts'
 import { historyOf } from '../history/history.ts'
@@ -46,22 +47,16 @@ function acceptReason(run: RunIndex, sent: number, task: Task, isFirst: boolean)
   return { kind: isFirst ? 'firstFit' : 'nextFit' }
 }
 
-export function acceptVerdicts(run: RunIndex, sent: number, isFirst: boolean): readonly Verdict[] {
-  const launched = historyOf(run).launchedBy(sent)
-  const [task] = launched
-  const reason = task ? acceptReason(run, sent, task, isFirst) : null
-  const tasks = launched.map(({ id }) => id)
+/** `earlier`: the tasks that the scheduler has launched on other offers of the same round. */
+export function acceptVerdicts(run: RunIndex, sent: number, earlier: readonly Task[]): readonly Verdict[] {
   // The offers of one ACCEPT are all of one agent.
-  return answeredOffers(run, sent)
-    .slice(0, 1)
-    .map((offer) => ({ ...offer, isAccepted: true, reason, tasks }))
-}
-
-/** Whether two declines have the same cause. The missing amount may differ. */
-export function isSameVerdict(a: Verdict, b: Verdict | undefined): boolean {
-  const causeOf = ({ reason }: Verdict): string => {
-    if (reason?.kind === 'misfit') return `${reason.subject} ${reason.reason}`
-    return reason?.kind === 'backoff' ? `${reason.subject} backoff` : ''
-  }
-  return b !== undefined && causeOf(a) === causeOf(b)
+  const [offer] = answeredOffers(run, sent)
+  const launched = historyOf(run).launchedBy(sent)
+  if (!offer) return []
+  if (launched.length === 0) return [{ ...offer, isAccepted: true, reason: null, tasks: [] }]
+  return [...groupBy(launched, ({ workload }) => workload)].map(([workload, tasks]) => {
+    const isFirst = !earlier.some((task) => task.workload === workload)
+    const reason = acceptReason(run, sent, tasks[0], isFirst)
+    return { ...offer, isAccepted: true, reason, tasks: tasks.map(({ id }) => id) }
+  })
 }

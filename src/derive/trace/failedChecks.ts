@@ -2,7 +2,7 @@
 import { pushTo } from '#base/collections.ts'
 import { partitionPoint } from '#base/search.ts'
 import { failedChecksSeries } from '#model/trace/series.ts'
-import type { TraceStore } from '#model/trace/store.ts'
+import type { Series, TraceStore } from '#model/trace/store.ts'
 import { memoizePerTrace } from './perTrace.ts'
 
 const indexOf = memoizePerTrace((trace) => {
@@ -25,6 +25,9 @@ export function failedChecksOf(trace: TraceStore, taskId: string, ordinal: numbe
   return points.slice(0, count)
 }
 
-export function firstFailedCheckOf(trace: TraceStore, taskId: string): number | undefined {
-  return indexOf(trace).pointsByTask.get(taskId)?.[0]
+/** The id of a point's task, if the point is its first failure and lies in the grace period. */
+export function taskOfFirstGraceFailure(trace: TraceStore, series: Series, point: number): string | undefined {
+  if (series.values[point] !== 0) return undefined
+  const id = trace.pointMember(series, point, 'taskId') ?? ''
+  return indexOf(trace).pointsByTask.get(id)?.[0] === point ? id : undefined
 }

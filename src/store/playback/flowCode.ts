@@ -3,15 +3,16 @@ import { createStore } from 'zustand/vanilla'
 import { showsFlow } from '../session/flow.ts'
 import type { Session } from '../session/session.ts'
 import type { DiagramStops } from '#derive/diagram/types.ts'
+import type { RowReference } from '#derive/moment/selectedRow.ts'
 import type { Move } from './nextMove.ts'
 
 export interface FlowCode {
   readonly stopsIn: (session: Session) => DiagramStops
   readonly nextMove: (session: Session) => Move
-  /** The first record of the row above (-1) or below (1) the selected one, or else of the last row. */
-  readonly adjacentRow: (session: Session, direction: 1 | -1) => number | null
-  /** The first record of the row on which the cursor stands. */
-  readonly rowAtCursor: (session: Session) => number | null
+  /** The row above (-1) or below (1) the selected one, or else of the last row. */
+  readonly adjacentRow: (session: Session, direction: 1 | -1) => RowReference | null
+  /** The row on which the cursor stands. */
+  readonly rowAtCursor: (session: Session) => RowReference | null
 }
 
 export const flowCodeStore = createStore<{ readonly code: FlowCode | null }>(() => ({ code: null }))

@@ -2,9 +2,10 @@
 import type { DiagramStops } from '#derive/diagram/types.ts'
 import { isNarrated } from '#derive/flow/narration.ts'
 import { SAME_ROUTINE_MS } from '#derive/flow/rows.ts'
-import { firstRecordOf, type FlowSheet, flowSheetOf, PROPORTIONAL_MS } from '#derive/flow/sheet.ts'
+import { type FlowSheet, flowSheetOf, PROPORTIONAL_MS, referenceOf } from '#derive/flow/sheet.ts'
 import type { FlowRow } from '#derive/flow/types.ts'
 import { historyOf } from '#derive/history/history.ts'
+import type { RowReference } from '#derive/moment/selectedRow.ts'
 import type { PlaybackStop } from '#derive/overview/chapter.ts'
 import { isLive, liveStore } from '../live/live.ts'
 import { currentBranch, type Session } from '../session/session.ts'
@@ -94,23 +95,23 @@ export function selectedRowIndex(session: Session): number {
     sheet.run.trace.sentRecordOf(selection.ordinal),
     sheet.run.arrivalOrLossOf(selection.ordinal),
   ]
-  const index = Math.max(...records.map((record) => sheet.indexOfRecord(record)))
+  const index = Math.max(...records.map((record) => sheet.indexOfRecord(record, selection.rowId)))
   return index <= sheet.indexAt(cursor.ordinal) ? index : -1
 }
 
-function adjacentRow(session: Session, direction: 1 | -1): number | null {
+function adjacentRow(session: Session, direction: 1 | -1): RowReference | null {
   const sheet = sheetIn(session)
   const last = sheet.indexAt(session.cursor.ordinal)
   const selected = selectedRowIndex(session)
   const index = selected < 0 ? last : selected + direction
   const row = index <= last ? sheet.rows[index] : undefined
-  return row ? firstRecordOf(row) : null
+  return row ? referenceOf(row) : null
 }
 
-function rowAtCursor(session: Session): number | null {
+function rowAtCursor(session: Session): RowReference | null {
   const sheet = sheetIn(session)
   const row = sheet.rows[sheet.indexAt(session.cursor.ordinal)]
-  return row?.stop === session.cursor.ordinal ? firstRecordOf(row) : null
+  return row?.stop === session.cursor.ordinal ? referenceOf(row) : null
 }
 
 export const FLOW_CODE: FlowCode = { stopsIn, nextMove: nextFlowMove, adjacentRow, rowAtCursor }

@@ -57,8 +57,8 @@ function Sheet(props: ComponentProps<'svg'>): ReactNode {
   const app = useApp()
   const { t } = useWords('flow')
   const selectRow = ({ target }: MouseEvent): void => {
-    const records = (target as Element).closest('[data-records]')?.getAttribute('data-records')
-    if (records) app.playback.selectRow({ ordinal: Number.parseInt(records) })
+    const { records, rowId } = (target as Element).closest<SVGGElement>('[data-records]')?.dataset ?? {}
+    if (records) app.playback.selectRow({ ordinal: Number.parseInt(records), rowId })
     else app.playback.deselectRow()
   }
   // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/prefer-tag-over-role

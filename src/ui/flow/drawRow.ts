@@ -2,7 +2,7 @@
 import { clamp } from '#base/clamp.ts'
 import type { TaskBar } from '#derive/flow/bars.ts'
 import { hasTags } from '#derive/flow/sheet.ts'
-import { isTroubleRow } from '#derive/flow/texts.ts'
+import { isTroubleRow, turnReason } from '#derive/flow/texts.ts'
 import type { FlowArrow, FlowRow } from '#derive/flow/types.ts'
 import { Phrases } from '#derive/text/phrases.ts'
 import { TRAITS } from '#model/actions/traits.ts'
@@ -93,11 +93,14 @@ function placeLabel(row: FlowRow, scene: Scene, label: string) {
   const { lanes, width } = scene
   const widthOf = textMeasurer(fontOf(row, scene))
   const ends = row.arrows.flatMap(({ from, to }) => (to === 'client' ? [from] : [from, to]))
-  const start = Math.min(...ends.map((id) => lifelineX(scene, id))) + 9
+  const centered = lifelineX(scene, 'master') - widthOf(label) / 2
+  const start = ends.length > 0 ? Math.min(...ends.map((id) => lifelineX(scene, id))) + 9 : centered
   const hostsLeft = lanes.isSticky ? lanes.hostsLeft : lanes.hostsLeft - scene.scrollX
   const isBesideTags = hasTags(row) || row.kind === 'offer'
   const right = (isBesideTags && !row.isMinor ? hostsLeft : width) - 4
-  const lines = hasTags(row) ? wrap(label, Math.max(right - start, Math.min(right - 4, 150)), widthOf) : [label]
+  // An offer's tags show its hosts, so its reason is enough where the whole label does not fit.
+  const line = (row.kind === 'offer' && widthOf(label) > right - 4 && turnReason(scene.words, row)) || label
+  const lines = hasTags(row) ? wrap(label, Math.max(right - start, Math.min(right - 4, 150)), widthOf) : [line]
   const x = Math.min(start, right - Math.max(...lines.map(widthOf)))
   return { x: lanes.isSticky ? Math.max(4, x) : x, lines }
 }
@@ -153,7 +156,7 @@ export function drawRow(element: SVGGElement, row: FlowRow, scene: Scene, clip: 
   group.selectChildren().remove()
   group.append('rect').attr('class', 'hit').attr('y', 2).attr('width', scene.width).attr('height', row.height)
   group.append('g').attr('class', 'arrows')
-  if (row.arrows.length > 0) drawLabel(element, row, scene, label)
+  if (row.arrows.length > 0 || row.kind === 'repeat') drawLabel(element, row, scene, label)
   else if (!hasTags(row)) drawNote(element, row, scene, new Phrases(words).capitalize(label))
   drawTags(group.append('g').attr('clip-path', clip).node() as SVGGElement, row, scene)
   nameRow(element, label)

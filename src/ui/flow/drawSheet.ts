@@ -1,5 +1,5 @@
 /** Draws the sheet of Flow. React owns the `<svg>`, D3 everything inside it. */
-import { bottomOf, firstRecordOf } from '#derive/flow/sheet.ts'
+import { bottomOf, referenceOf } from '#derive/flow/sheet.ts'
 import type { FlowRow } from '#derive/flow/types.ts'
 import { Phrases } from '#derive/text/phrases.ts'
 import { select } from 'd3'
@@ -12,7 +12,7 @@ const STAMP_AFTER_MS = 2000
 const CLIP_ID = 'flow-hosts'
 const ENDLESS_PX = 1e7
 
-export const idOfRow = (row: FlowRow): string => `flow-row-${firstRecordOf(row)}`
+export const idOfRow = (row: FlowRow): string => ['flow-row', ...Object.values(referenceOf(row))].join('-')
 
 function child(parent: Element, name: string): SVGGElement {
   return select(parent)
@@ -44,7 +44,7 @@ function drawTimes(layer: SVGGElement, scene: Scene, first: number, last: number
     row.fromMs - (sheet.rows[first + index - 1]?.fromMs ?? -Infinity) > STAMP_AFTER_MS
   const stamps = select(layer)
     .selectAll<SVGGElement, FlowRow>('g')
-    .data(sheet.rows.slice(first, last + 1).filter(followsPause), firstRecordOf)
+    .data(sheet.rows.slice(first, last + 1).filter(followsPause), idOfRow)
     .join((enter) =>
       enter
         .append('g')
@@ -82,6 +82,7 @@ function updateRow(element: SVGGElement, row: FlowRow, scene: Scene, clip: strin
   }
   select(element)
     .attr('id', idOfRow(row))
+    .attr('data-row-id', referenceOf(row).rowId ?? null)
     .attr('aria-selected', row === scene.selected)
   advanceRow(element, row, scene)
 }
@@ -131,7 +132,7 @@ export function drawSheet(svg: SVGSVGElement, scene: Scene): void {
   drawBars(child(onHosts, 'bars'), scene)
   select(child(moving, 'rows'))
     .selectAll<SVGGElement, FlowRow>(':scope > g')
-    .data(sheet.rows.slice(first, last + 1), firstRecordOf)
+    .data(sheet.rows.slice(first, last + 1), idOfRow)
     .join('g')
     .each((row, index, elements) => updateRow(elements[index] as SVGGElement, row, scene, clip))
   moveSheet(svg, scene)

@@ -1,11 +1,12 @@
-/** Draws the tags of a row: on each host an opaque card with its offer, the scheduler's verdict, or a download. */
+/** Draws the tags of a row: on each host an opaque card with its offer, the scheduler's verdict, or a download or a check. */
 import { clamp } from '#base/clamp.ts'
-import { hasTags } from '#derive/flow/sheet.ts'
-import { tasksOfRow, verdictText } from '#derive/flow/texts.ts'
+import { hasTags, isCheckRow } from '#derive/flow/sheet.ts'
+import { checkResultOf, tasksOfRow, tasksText, verdictText } from '#derive/flow/texts.ts'
 import type { FlowRow, Verdict } from '#derive/flow/types.ts'
 import { parseAmounts, sumAmounts } from '#derive/cluster/amounts.ts'
 import { spanOfDownload } from '#derive/history/downloads.ts'
 import { historyOf } from '#derive/history/history.ts'
+import { workloadOwner } from '#derive/history/steps.ts'
 import { Phrases } from '#derive/text/phrases.ts'
 import { group, select } from 'd3'
 import { wrap } from '../diagram/wrap.ts'
@@ -15,15 +16,20 @@ import { arrowY, leftOf, type Scene } from './scene.ts'
 
 interface Tag {
   readonly host: string
-  readonly look: 'offer' | 'accepted' | 'refused' | 'unneeded' | 'download'
+  readonly look: 'offer' | 'accepted' | 'refused' | 'unneeded' | 'download' | 'check'
+  /** Set if it differs from the row's. */
+  readonly color?: string | undefined
   /** The first of several lines is the heading. A minor offer has no text. */
   readonly lines: readonly string[]
+  /** Set if the lines are about different apps, and so have no heading. */
+  readonly isList?: boolean
   /** Of a download, from 0 to 1. */
   readonly progress?: number
 }
 
 /** A narrower host gets a short reason, on two lines. */
 const MIN_FULL_PX = 82
+const MAX_LINES = 3
 const LINE_PX = 14
 const PADDING_PX = 3
 const SIDE_PADDING_PX = 2
@@ -42,15 +48,45 @@ function offerTags({ offers, isMinor }: FlowRow, { words }: Scene, width: number
   })
 }
 
-function verdictTag(row: FlowRow, verdict: Verdict, { sheet, words }: Scene, width: number): Tag {
-  const isShort = width < MIN_FULL_PX
-  const { subject, reason } = verdictText(sheet.run, words, row, verdict, isShort)
-  const look = verdict.isAccepted ? 'accepted' : subject ? 'refused' : 'unneeded'
-  const fitting = textWidth(reason) <= width ? reason : verdictText(sheet.run, words, row, verdict, true).reason
-  if (!subject) return { host: verdict.agent, look, lines: [fitting] }
-  const [first = '', ...rest] = isShort ? wrap(reason, width, textWidth) : [fitting]
-  const heading = `${verdict.isAccepted ? '✓' : '✕'} ${subject}`
-  return { host: verdict.agent, look, lines: [heading, first.trim(), rest.join('').trim()].filter(Boolean) }
+/** A host has several verdicts if its offer launches several apps. Each gets a line, unless all have one reason. */
+function verdictTag(row: FlowRow, verdicts: readonly Verdict[], { sheet, words, colorOf }: Scene, width: number): Tag {
+  const { agent: host, isAccepted } = verdicts[0] as Verdict
+  const textsOf = (isShort: boolean) => verdicts.map((one) => verdictText(sheet.run, words, row, one, isShort))
+  const isNarrow = width < MIN_FULL_PX
+  const short = textsOf(true)
+  const texts = isNarrow || textsOf(false).some(({ reason }) => textWidth(reason) > width) ? short : textsOf(false)
+  const subject = words.series(texts.map((text) => text.subject))
+  const look = isAccepted ? 'accepted' : subject ? 'refused' : 'unneeded'
+  const reason = texts[0]?.reason ?? ''
+  if (!subject) return { host, look, lines: [reason] }
+  const heading = `${isAccepted ? '✓' : '✕'} ${subject}`
+  if (texts.some((text) => text.reason !== reason)) {
+    const lines = short.map((text) => text.subject + words.colon + text.reason)
+    const fits = lines.length <= MAX_LINES && lines.every((line) => textWidth(line) <= width)
+    return {
+      host,
+      look,
+      lines: fits ? lines : texts.slice(0, MAX_LINES).map((text) => `✓ ${text.subject}`),
+      isList: true,
+    }
+  }
+  const [only, ...others] = verdicts
+  const [task] = only?.isAccepted && others.length === 0 ? tasksOfRow(sheet.run, row, only.tasks) : []
+  const [first = '', ...rest] = isNarrow ? wrap(reason, width, textWidth) : [reason]
+  const lines = [heading, first.trim(), rest.join('').trim()].filter(Boolean)
+  return { host, look, lines, color: task && colorOf(workloadOwner(task.workload)) }
+}
+
+/** A passed check takes one line, which leaves out the name if that does not fit. */
+function checkTags(row: FlowRow, { sheet, words }: Scene, width: number): readonly Tag[] {
+  const result = words.with('flow').t(`tag.${checkResultOf(sheet.run, row)}`)
+  return [...group(tasksOfRow(sheet.run, row), ({ agent }) => agent)].map(([host, tasks]) => {
+    const name = tasksText(new Phrases(words, sheet.run.scenario), row, tasks)
+    const oneLine = textWidth(`${name} ${result}`) <= width ? `${name} ${result}` : result
+    const [first = '', ...rest] = wrap(result, width, textWidth)
+    const lines = row.kind === 'healthy' ? [oneLine] : [name, first.trim(), rest.join('').trim()].filter(Boolean)
+    return { host, look: 'check', lines }
+  })
 }
 
 function downloadTags(row: FlowRow, { sheet, words, known }: Scene, width: number): readonly Tag[] {
@@ -79,8 +115,10 @@ function tagsOf(row: FlowRow, scene: Scene, width: number): readonly Tag[] {
   if (row.kind === 'offer') return offerTags(row, scene, width)
   if (!hasTags(row)) return []
   if (row.kind === 'pull' || row.kind === 'fetch') return downloadTags(row, scene, width)
-  const newest = new Map(row.verdicts.map((verdict) => [verdict.agent, verdict]))
-  return [...newest.values()].map((verdict) => verdictTag(row, verdict, scene, width))
+  if (isCheckRow(row)) return checkTags(row, scene, width)
+  // A host can be declined twice in a row, for the parts of its resources that two roles may use.
+  const byHost = [...group(row.verdicts, ({ agent }) => agent).values()]
+  return byHost.map((own) => verdictTag(row, row.kind === 'accept' ? own : own.slice(-1), scene, width))
 }
 
 /** Diagonal lines in a box whose left edge is at 0 and whose middle is at y = 0. */
@@ -90,7 +128,12 @@ function hatching(width: number, height: number): string {
   return path
 }
 
-function drawTag(element: SVGGElement, { host, look, lines, progress }: Tag, row: FlowRow, scene: Scene): void {
+function drawTag(
+  element: SVGGElement,
+  { host, look, color, lines, isList, progress }: Tag,
+  row: FlowRow,
+  scene: Scene,
+): void {
   const lane = scene.lanes.byId.get(host) as Lane
   const hasText = lines.length > 0
   const width = hasText ? lane.width : MINOR_OFFER.width
@@ -99,6 +142,7 @@ function drawTag(element: SVGGElement, { host, look, lines, progress }: Tag, row
   const y = hasText ? row.height / 2 + 1 : arrowY(row) - row.top - 2
   const tag = select(element)
     .attr('data-tag', look)
+    .style('color', color ?? '')
     .attr('transform', `translate(${leftOf(scene, lane) + (lane.width - width) / 2} ${y})`)
   tag.selectChildren().remove()
   tag
@@ -123,7 +167,7 @@ function drawTag(element: SVGGElement, { host, look, lines, progress }: Tag, row
       .attr('y', (index - (lines.length - 1) / 2) * linePx + 4)
       .attr(
         'data-heading',
-        (index === 0 && lines.length > 1 && lane.width >= MIN_FULL_PX + 2 * SIDE_PADDING_PX) || null,
+        (index === 0 && lines.length > 1 && !isList && lane.width >= MIN_FULL_PX + 2 * SIDE_PADDING_PX) || null,
       )
       .text(truncate(line, width - 2 * SIDE_PADDING_PX))
 }

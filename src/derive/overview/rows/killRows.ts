@@ -10,7 +10,7 @@ import type { ChapterEvent } from '../scan/types.ts'
 import { lastEventOf } from './plan.ts'
 import { type RowContext, type RowTexts, rowTexts } from './rowTexts.ts'
 import { unstartedCount } from './rules.ts'
-import { hasManyApps, partOfApp, taskTextParams } from './taskRows.ts'
+import { hasManyApps, partOfRowsApp, taskTextParams } from './taskRows.ts'
 
 /** An agent without any task of the framework does not even answer. Source: slave.cpp, killTask. */
 function isIgnoredByAgent({ scan, cursor }: RowContext, { task, messages }: ChapterEvent): boolean {
@@ -71,7 +71,7 @@ export function killRow(context: RowContext): RowTexts {
   const { workload } = scan.taskLog(task)
   const cause = endCauseOf(task, firstEvent.ordinal)
   const reason = reasonText(context, cause)
-  const part = partOfApp(context)
+  const part = partOfRowsApp(context)
   const params = { ...taskTextParams(context), ...(part && { who: part }) }
   const texts = rowTexts(phrases, 'kill', params)
   // In an upgrade, the label says "old" instead.

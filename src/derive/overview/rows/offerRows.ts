@@ -10,7 +10,9 @@
  */
 import { naturalOrder } from '#base/naturalOrder.ts'
 import { firstGrantIndex, type GrantOrder } from '../../drf/order.ts'
+import { orderForGrant } from '../../drf/skips.ts'
 import { parseCpusAndMemory } from '../../story/amount.ts'
+import { explainOrder } from '../../text/orderText.ts'
 import type { TraceMoment } from '../../trace/moment.ts'
 import { quotasAt } from '../../why/quota.ts'
 import { allocatorRefusals } from '../../why/refusals.ts'
@@ -19,7 +21,7 @@ import type { OfferRound, OfferSummary } from '../scan/offers.ts'
 import { rescindRow } from './clusterRows.ts'
 import { declineRow } from './declines.ts'
 import { type RowContext, type RowDescribers, type RowTexts, rowTexts } from './rowTexts.ts'
-import { activeOrderEntries, explainOrder, grantIndexesOf, orderForGrant, orderForRound } from './shares.ts'
+import { activeOrderEntries, grantIndexesOf, orderForRound } from './shares.ts'
 import { endedWaitRow, ongoingWaitRow } from './waitRows.ts'
 
 /** A round with more grants than this gets one row for all agents. */
@@ -64,7 +66,7 @@ function contestedOfferRows(context: RowContext, round: OfferRound, offers: Offe
   const wasOffered = ({ grant }: GrantOrder): boolean => offers.some(({ agent }) => agent === grant.agent)
   const allocation = round.allocation.ordinal
   return grantIndexes.flatMap((grant) => {
-    const order = orderForGrant(context, allocation, grant)
+    const order = orderForGrant(context.scan, allocation, grant)
     if (!order || !wasOffered(order)) return []
     return { ...describeWithOrder(context, round, [order.grant], order), decision: { allocation, grant } }
   })
@@ -135,7 +137,7 @@ function shareComparisonRow(context: RowContext): RowTexts {
   const { phrases, scan, firstEvent } = context
   const { allocation } = firstEvent.round as OfferRound
   const decision = { allocation: allocation.ordinal, grant: firstGrantIndex(scan.trace, allocation.ordinal) }
-  const order = orderForGrant(context, decision.allocation, decision.grant)
+  const order = orderForGrant(context.scan, decision.allocation, decision.grant)
   // For example, the clause "a has the lower share (33 % < 44 %)" with the figures "33 % < 44 %".
   const { clause = '', headline, figures = '', sentences = [], rules } = order ? explainOrder(context, order) : {}
   const caption = phrases.caption(headline ?? clause, headline && phrases.sentence(clause), ...sentences)

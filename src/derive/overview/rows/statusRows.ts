@@ -20,7 +20,7 @@ import { statusReportOf, taskStepAtUpdate, updateCauseText } from './endings.ts'
 import { stillPullingText } from './pullRows.ts'
 import { type RowContext, rowTexts, type RowTexts } from './rowTexts.ts'
 import { isLaunchOnLostHost } from './similarEvents.ts'
-import { partOfApp, taskTextParams } from './taskRows.ts'
+import { partOfRowsApp, taskTextParams } from './taskRows.ts'
 
 const ACTIVE_STATES = new Set(['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING', 'TASK_KILLING'])
 const MAX_SAMPLED_UPDATES = 20
@@ -87,7 +87,7 @@ function masterUpdateRemark(context: RowContext, update: TrackedUpdate): string 
 function inactiveStatusRow(context: RowContext, update: TrackedUpdate): RowTexts {
   const { phrases, scan, firstEvent, cursor } = context
   const { state, messages } = update
-  const part = partOfApp(context)
+  const part = partOfRowsApp(context)
   const all = taskTextParams(context)
   // A headline has no room for both the app's total and several agents.
   const hasRoom = state === 'TASK_KILLED' || context.tasks.every(({ agent }) => agent === firstEvent.task?.agent)

@@ -12,7 +12,7 @@ import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
 import type { Series } from '#model/trace/store.ts'
 import { stateChangeAt } from '../../history/records.ts'
 import { isForgotten } from '../../history/steps.ts'
-import { firstFailedCheckOf } from '../../trace/failedChecks.ts'
+import { taskOfFirstGraceFailure } from '../../trace/failedChecks.ts'
 import { groupBy } from '#base/collections.ts'
 import { hasEnded, hasTooFewRunning, versionAt } from '../facts.ts'
 import { beginNextChapter, resolveCurrentChapter } from './chapters.ts'
@@ -78,9 +78,8 @@ export function scanHealthEvent(scan: Scan, ordinal: number): void {
 
 /** A point of the series `failedChecks`. Of a task's failures in the grace period, only the first is an event. */
 export function scanFailedCheck(scan: Scan, ordinal: number, series: Series, point: number): void {
-  if (series.values[point] !== 0) return
-  const id = scan.trace.pointMember(series, point, 'taskId') ?? ''
-  const task = firstFailedCheckOf(scan.trace, id) === point ? scan.history.tasksWithId(id, ordinal).at(-1) : undefined
+  const id = taskOfFirstGraceFailure(scan.trace, series, point)
+  const task = id === undefined ? undefined : scan.history.tasksWithId(id, ordinal).at(-1)
   if (task && !hasEnded(task, ordinal)) addMinorTaskEvent(scan, { ordinal, kind: 'checkFails', task })
 }
 

@@ -1,0 +1,83 @@
+/** Counts the rounds of offers that tell nothing new, instead of drawing them. */
+import { unique } from '#base/collections.ts'
+import { parseAmounts } from '../cluster/amounts.ts'
+import type { FlowRow, Verdict } from './types.ts'
+
+/** Rounds get a new row once the last one has moved this far up. */
+const REPEAT_PX = 320
+/** What an accept leaves over is offered again within this time. */
+const LEFTOVER_MS = 2000
+/** What has been said so many rows earlier is said again. */
+const SEARCHED_ROWS = 100
+
+/** The key of the row that counts the rounds without CPUs, for all schedulers together. */
+export const NO_CPUS = 'noCpus'
+
+export const isUnneeded = ({ verdicts }: FlowRow): boolean =>
+  verdicts.length > 0 && verdicts.every(({ reason }) => reason?.kind === 'idle')
+
+/** Two declines with the same cause may differ in the missing amount. */
+function causeOf({ reason }: Verdict): string {
+  if (reason?.kind === 'misfit') return `${reason.subject} ${reason.reason}`
+  return reason?.kind === 'backoff' ? `${reason.subject} backoff` : (reason?.kind ?? '')
+}
+
+/** The rows above an index, nearest first, back to the last action. */
+export function rowsSinceAction(rows: readonly FlowRow[], end: number): readonly FlowRow[] {
+  const above = rows.slice(Math.max(0, end - SEARCHED_ROWS), end).reverse()
+  const action = above.findIndex(({ kind }) => kind === 'action')
+  return action < 0 ? above : above.slice(0, action)
+}
+
+/** Whether each host has been declined for the same cause before, in or after the last round with an accept. */
+function wasDeclinedBefore(above: readonly FlowRow[], { framework, verdicts }: FlowRow): boolean {
+  const causes = new Map<string, string>()
+  let hasAccept = false
+  for (const row of above.filter((one) => one.framework === framework)) {
+    if (hasAccept && row.kind === 'offer') break
+    hasAccept ||= row.kind === 'accept'
+    if (row.kind !== 'decline') continue
+    for (const verdict of row.verdicts) if (!causes.has(verdict.agent)) causes.set(verdict.agent, causeOf(verdict))
+  }
+  return verdicts.every((verdict) => causes.get(verdict.agent) === causeOf(verdict))
+}
+
+/** Null if the round is worth its own rows, as the unneeded offers of the start are. */
+function counterKeyOf(rows: readonly FlowRow[], index: number, declines: FlowRow): string | null {
+  const { verdicts, framework } = declines
+  if (!isUnneeded(declines) && verdicts.every(({ resources }) => parseAmounts(resources).cpus === 0)) return NO_CPUS
+  const above = rowsSinceAction(rows, index)
+  const followsAction = above.length < index
+  if (!(isUnneeded(declines) && followsAction) && !wasDeclinedBefore(above, declines)) return null
+  return [framework, ...unique(verdicts.map(causeOf)).sort()].join()
+}
+
+/** Replaces the rows of a round by a count, if all its offers have been declined and that is no news. */
+export function collapseRound(rows: FlowRow[], offerRows: readonly FlowRow[], declines: FlowRow): void {
+  const [first] = offerRows as readonly [FlowRow]
+  const isDeclined = ({ id }: { readonly id: string }): boolean => declines.verdicts.some((one) => one.id === id)
+  if (!offerRows.every(({ offers }) => offers.every(isDeclined)) || declines.arrows.some(({ isLost }) => isLost)) return
+  const index = rows.lastIndexOf(first)
+  const key = counterKeyOf(rows, index, declines)
+  if (key === null) return
+  for (const row of [...offerRows, declines]) rows.splice(rows.lastIndexOf(row), 1)
+  const isCounter = (row: FlowRow): boolean => row.kind === 'repeat' && row.key === key
+  const nearest = rowsSinceAction(rows, index).find((row) => isCounter(row) || row.kind === 'accept')
+  // That a scheduler does not need the rest after its launches is not even worth a count.
+  const isLeftover = nearest?.framework === first.framework && first.fromMs - nearest.fromMs <= LEFTOVER_MS
+  if (isLeftover && nearest.kind === 'accept' && isUnneeded(declines)) return
+  if (nearest && isCounter(nearest) && first.top - nearest.top < REPEAT_PX) {
+    nearest.rounds.push(declines.last)
+    return
+  }
+  rows.splice(index, 0, {
+    ...declines,
+    kind: 'repeat',
+    key,
+    isMinor: true,
+    fromMs: first.fromMs,
+    records: [...first.records, ...declines.records].sort((a, b) => a - b),
+    arrows: key === NO_CPUS ? [] : [...first.arrows.slice(0, 1), ...declines.arrows.slice(0, 1)],
+    rounds: [declines.last],
+  })
+}
