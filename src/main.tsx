@@ -46,7 +46,7 @@ async function showPage(app: App, browser: BrowserEnvironment, handover: LabHand
   await started
   if (!STORES_WORK && !embed) warnOfUnsavedWork(app.store, window)
   if (document.querySelector('meta[name="mesoscope-live"]') && !embed)
-    void import('#store/live/liveLink.ts').then(({ LiveLink }) => new LiveLink(app).connect())
+    void import('#store/live/liveLink.ts').then(({ LiveLink }) => new LiveLink(app).connect(handover))
   if (embed) serveParent(window, app.page)
   else if (HAS_SERVICE_WORKER) enableOfflineUse(window, app.intents, () => activityKey(app))
 }

@@ -2,11 +2,11 @@
  * Starts the story, the introductory page that shows the launch of one app step by step. On request it hands over to
  * the lab, the full simulator page. A `LabHandover` says where the lab continues.
  */
+import { combineCallbacks } from '#base/collections.ts'
 import { loadInitialWords } from '#content/locales/index.ts'
 import type { PageApi } from '#store/api/pageApi.ts'
 import type { LabHandover } from '#store/session/handover.ts'
 import { giveSimulator, takeSimulator } from './simulator.ts'
-import { onFirstEdit } from '#store/live/firstEdit.ts'
 import { parseStoryAddress } from '#store/links/storyAddress.ts'
 import { leaveStoryAddress } from '#store/links/storyHistory.ts'
 import { currentLang } from './ui/story/settings.ts'
@@ -14,6 +14,7 @@ import { prefetchLab } from './ui/story/prefetch.ts'
 import { startRun } from './ui/story/engine.ts'
 import { showAddressedPage, addStoryListeners } from './ui/story/input.ts'
 import { writeCards } from './ui/story/opening/gallery.ts'
+import { offerToResume } from './ui/story/opening/resume.ts'
 import { storyApi } from './ui/story/storyApi.ts'
 import { StoryPage } from './ui/story/storyPage.ts'
 import { loadFont, settleFont } from './ui/theme/font.ts'
@@ -64,7 +65,10 @@ export function openStory(): PageApi {
   let lab: Promise<PageApi> | null = null
   // The listeners open the lab, which in turn removes them.
   const openLab = (handover: LabHandover): Promise<PageApi> => (lab ??= leave(story, removeListeners, handover))
-  const removeListeners = addStoryListeners(story, openLab)
+  const removeListeners = combineCallbacks(
+    addStoryListeners(story, openLab),
+    offerToResume(host, () => phaseInAddress() === 'opening' && void openLab({ resumes: 'liveCluster' })),
+  )
   enableFocusRecovery()
   const api = storyApi(story, () => openLab(story.currentHandover()))
   // In a task of its own, so that programs see the story after it has drawn the finished run.
@@ -75,8 +79,6 @@ export function openStory(): PageApi {
   // The opening is painted before this script arrives, so the user may already have followed a link to a scenario.
   const builtInId = /^#\/s\/([\w-]+)(\?v=1)?$/.exec(location.hash)?.[1]
   if (builtInId) void openLab({ builtInId })
-  // Under `mesoscope serve`, the first API request that changes the cluster opens the lab.
-  if (phaseInAddress() === 'opening') onFirstEdit(() => void openLab({}))
   void run.failed.then((error) => {
     story.showFailure(error)
     void writeCards(host)

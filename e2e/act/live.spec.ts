@@ -79,12 +79,28 @@ test.describe('a live cluster', () => {
   })
   test.afterEach(() => server.stop())
 
-  /** Opens the lab, and waits until it has loaded a session that was changed before. */
+  /** Opens a session that was changed before, which the opening page offers. */
   async function openLab(page: Page): Promise<void> {
     const session = page.waitForResponse((response) => response.url().endsWith('/live'))
-    await page.goto(`${server.url}#/s/first-app?v=1`)
+    await page.goto(server.url)
+    await page.getByRole('button', { name: 'Open the live cluster' }).click()
     await session
   }
+
+  test('does not replace what was open before a reload', async ({ page, mesoscope }) => {
+    const live = page.getByRole('region', { name: 'Live cluster' })
+    await server.post('v2/apps', WEB)
+    await page.goto(`${server.url}#/s/playground?v=1`)
+    await mesoscope.ready()
+    await page.reload()
+    const watch = mesoscope.notices.getByRole('button', { name: 'Watch' })
+    await expect(watch).toBeVisible()
+    await expect(live).toHaveCount(0)
+    await watch.click()
+    await expect(page).toHaveURL(/#\/kept\//)
+    await page.reload()
+    await expect(live).toBeVisible()
+  })
 
   test('is shown in Flow, whose buttons act on the server', async ({ page }) => {
     const events = page.waitForResponse((response) => response.url().endsWith('/live/events'))

@@ -15,7 +15,7 @@ for (const lang of ['en', 'zh'] as const) {
         : { locale: 'en-US', colorScheme: 'light' },
     )
 
-    test('has all three buttons in view, and the third opens the running cluster', async ({ page }) => {
+    test('has all three buttons in view, and the second opens the running cluster', async ({ page }) => {
       const opening = new Opening(page, lang)
       await opening.open()
       for (const size of [LAPTOP, PHONE]) {
@@ -27,7 +27,7 @@ for (const lang of ['en', 'zh'] as const) {
           expect(await button.evaluate((link) => link.scrollWidth <= link.clientWidth)).toBe(true)
         }
       }
-      await opening.link('watch').click()
+      await page.locator('.go a').nth(1).click()
       await expect.poll(async () => (await new Mesoscope(page, lang).state()).scenario).toBe('running-cluster')
       await page.goBack()
       await expect(opening.question).toBeVisible()
@@ -213,16 +213,16 @@ test.describe('from the opening into the lab', () => {
     await expect(new Overview(new Mesoscope(page)).region).toBeVisible()
   })
 
-  test('a returning user gets the playground at the plain address', async ({ page }) => {
+  test('a returning user gets the opening page at the plain address', async ({ page }) => {
     const opening = new Opening(page)
     await opening.open()
     await opening.link('lab').click()
     await expect(new Overview(new Mesoscope(page)).region).toBeVisible()
     await page.goto('about:blank')
     await page.goto('/')
-    await expect(new Overview(new Mesoscope(page)).form).toBeVisible()
-    expect((await new Mesoscope(page).state()).scenario).toBe('playground')
-    await expect(new Overview(new Mesoscope(page)).region).toBeVisible()
+    await new Mesoscope(page).ready()
+    await expect(opening.question).toBeVisible()
+    await expect(page.getByRole('button', { name: opening.word('latestRun') })).toHaveCount(0)
   })
 })
 

@@ -84,7 +84,7 @@ test('a new version is reported, never reloads by itself, and is activated on re
     await page.evaluate(() => window.mesoscope.goto(100))
     await page.evaluate(() => document.documentElement.setAttribute('data-same', 'page'))
     const second = new Mesoscope(await page.context().newPage())
-    await second.page.goto(url)
+    await second.page.goto(`${url}#/s/first-app?v=1`)
     await second.ready()
     const noticeIn = ({ notices, word }: Mesoscope) =>
       notices.getByRole('listitem').filter({ hasText: word.call(mesoscope, 'notice.fresh') })

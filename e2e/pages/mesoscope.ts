@@ -39,18 +39,14 @@ export class Mesoscope {
   }
 
   /**
-   * Opens the lab, optionally with a link's fragment, and waits for its first records. At the plain address it opens as
-   * for a returning user. A scenario that starts to play is paused at its start. The opening and the Overview have their own page objects.
+   * Opens the lab at a link's fragment, or else at the first example, and waits for its first records. A scenario that
+   * starts to play is paused at its start. The opening and the Overview have their own page objects.
    */
   async open(fragment = '', search = ''): Promise<void> {
-    await this.page.addInitScript(() => {
-      try {
-        if (!localStorage.getItem('mesoscope.lab')) localStorage.setItem('mesoscope.lab', '1')
-      } catch {
-        // Storage is denied; the test then opens the lab by a link.
-      }
-    })
-    await this.page.goto(`/${search}${fragment}`)
+    const isDefault = fragment === '' && !/lesson|embed/.test(search)
+    // A change of the fragment alone would not load the page again.
+    if (isDefault && this.page.url() !== 'about:blank') await this.page.goto('about:blank')
+    await this.page.goto(`/${search}${isDefault ? '#/s/first-app?v=1' : fragment}`)
     await this.ready()
     if ((await this.state()).playing && !search.includes('lesson')) await this.goto(-1)
     const lesson = await LESSONS.find(({ id }) => id === new URLSearchParams(search).get('lesson'))?.load()

@@ -3,6 +3,7 @@ import path from 'node:path'
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import { LessonEditor } from '../pages/lessonEditor.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
+import { Opening } from '../pages/opening.ts'
 import { Overview } from '../pages/overview.ts'
 import { expect, test } from '../test.ts'
 
@@ -219,6 +220,7 @@ test('a browser with data of the released version opens with everything that the
   }, RELEASED)
   await page.goto('/')
   await mesoscope.ready()
+  await page.getByRole('button', { name: new Opening(page, 'zh').word('latestRun') }).click()
   await expect(new Overview(mesoscope).region).toBeVisible()
   await expect(page.locator('html[lang=zh-CN][data-theme=dark]')).toHaveCount(1)
   await page.getByRole('button', { name: /^分支/ }).click()

@@ -6,31 +6,25 @@
  */
 import { keepLessonThroughReload } from '#features/lessons/store/authoring/leaving.ts'
 import { type App, type BrowserEnvironment, mayAutoplay } from './app.ts'
-import { saveLabVisit, savePlaygroundVisit } from './links/preferredView.ts'
 import { startAutosave } from './persistence/autosave.ts'
 import { confirmReload } from './persistence/unsavedWork.ts'
 import { writeSettings } from './persistence/settings.ts'
-import type { SessionStore } from './session/session.ts'
 import { clearSavedPosition, readSavedPosition, savePosition } from './links/reloadPosition.ts'
 import { openLink } from './links/openLink.ts'
 import { AddressBar } from './links/addressBar.ts'
 import type { OpeningResult } from './links/opening.ts'
-import { PLAYGROUND } from './links/builtIn.ts'
 import { isStoryAddress } from './links/storyAddress.ts'
-import type { LocalStorage } from './persistence/versioned.ts'
+import { embeddedLink } from './standalone.ts'
 import { reportCursorStops } from './simulator/cursorStops.ts'
-import { offerLatestRun, reportUndoneActions } from './links/navigationNotices.ts'
+import { reportUndoneActions } from './links/navigationNotices.ts'
 
 /** `continueFromStory` moves to where the user left the story; null if the user does not come from there. */
 export async function startApp(
   app: App,
-  { window, storage }: BrowserEnvironment,
+  { window }: BrowserEnvironment,
   continueFromStory: (() => Promise<void>) | null = null,
 ): Promise<void> {
   const { store, client: workerClient } = app
-  const isEmbedded = store.getState().embed
-  const isPlainAddress = !window.location.hash && !new URLSearchParams(window.location.search).has('lesson')
-  if (!isEmbedded) recordVisits(store, storage)
   reportCursorStops(store, workerClient) // The simulation's worker saves its state wherever playback pauses.
   const addressBar = new AddressBar(app, window, (hash, workspace) => navigate(app, window, hash, workspace))
   await addressBar.openEntry(async (_, workspace) => {
@@ -41,18 +35,9 @@ export async function startApp(
   })
   saveSettingsOnChange(app) // Only now, because the language of a link is not the user's choice.
   if (continueFromStory) addressBar.scheduleUrlWrite() // The story's address does not name the run.
-  if (isPlainAddress && app.opener.persistence.mayHaveWorkspaces()) void offerLatestRun(app.opener)
   await app.page.ready
   startAutosave(store, await app.opener.persistence.workspaceStore(), window)
   keepLessonThroughReload(app, window)
-}
-
-/** Remembers that the user has seen the lab and its playground scenario. That decides what a bare URL opens later. */
-function recordVisits(store: SessionStore, storage: LocalStorage): void {
-  saveLabVisit(storage)
-  store.subscribe(({ base: builtInId }, before) => {
-    if (builtInId === PLAYGROUND && before.base !== PLAYGROUND) savePlaygroundVisit(storage)
-  })
 }
 
 /** `app.opener` bundles what opening a scenario needs, such as the browser's storage. */
@@ -86,8 +71,9 @@ function saveSettingsOnChange({ store, opener }: App): void {
 
 /** After Back or Forward, `workspace` is that of the history entry. It is null for a newly entered URL. */
 async function navigate(app: App, window: Window, hash: string, workspace: string | null): Promise<OpeningResult> {
-  if (!isStoryAddress(hash)) {
-    const before = app.store.getState()
+  const before = app.store.getState()
+  const isPlainAddress = /^#?\/?$/.test(hash) && workspace === null && !before.embed && !embeddedLink()
+  if (!isStoryAddress(hash) && !isPlainAddress) {
     const autoplay = workspace === null && mayAutoplay(app)
     const result = await openLink(app.opener, hash, { restore: true, workspace, autoplay })
     if (result === 'opened') reportUndoneActions(app.opener, before)

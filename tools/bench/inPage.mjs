@@ -62,10 +62,9 @@ export async function open(browser, url, height = 900) {
   const page = await context.newPage()
   await page.addInitScript(() => {
     localStorage.setItem('mesoscope.settings', JSON.stringify({ version: 1 }))
-    localStorage.setItem('mesoscope.lab', '1')
     localStorage.setItem('mesoscope.view', 'sequence')
   })
-  await page.goto(url)
+  await page.goto(`${url}#/s/first-app?v=1`)
   await page.evaluate(async () => {
     while (!window.mesoscope) await new Promise((resolve) => setTimeout(resolve, 10))
     await window.mesoscope.ready

@@ -30,7 +30,6 @@ async function take(page, options) {
 
 async function openLab(page, url) {
   await page.addInitScript(() => {
-    localStorage.setItem('mesoscope.lab', '1')
     localStorage.setItem('mesoscope.view', 'sequence')
   })
   await page.goto(url)
@@ -96,7 +95,7 @@ const HALF_FREE = {
 
 /** Shows the caption of a waiting app, with its fixes. */
 async function why({ page, url, save }) {
-  await openLab(page, url)
+  await openLab(page, `${url}#/s/first-app?v=1`)
   await page.getByRole('radio', { name: 'Overview' }).click()
   await page.evaluate(async (scenario) => {
     await window.mesoscope.load(scenario)

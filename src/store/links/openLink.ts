@@ -9,13 +9,12 @@
  */
 import type { DecodedLink } from '#model/link/types.ts'
 import { workspaceIdInFragment } from './workspaceAddress.ts'
-import { FIRST_APP_ID, PLAYGROUND } from './builtIn.ts'
+import { FIRST_APP_ID } from './builtIn.ts'
 import { decodeFragment } from './link.ts'
 import { embeddedLink, STORES_WORK } from '../standalone.ts'
 import { START_CURSOR } from '../session/sessionWriter.ts'
 import { switchBranch, undoOrRedoTo } from '../session/branches.ts'
 import { currentBranch } from '../session/session.ts'
-import { hasVisitedPlayground } from './preferredView.ts'
 import { openLinkedPanel } from './linkPanel.ts'
 import { seekToLinkPosition } from './linkPosition.ts'
 import { resumeOrOpenBuiltIn, type Opener, type OpeningResult, openStoredWorkspace, playFromStart } from './opening.ts'
@@ -27,7 +26,7 @@ export async function openLink(opener: Opener, fragment: string, options: OpenLi
   if (['', '#', '/', '#/'].includes(fragment)) {
     const embedded = embeddedLink()
     if (embedded) return openLink(opener, embedded, options)
-    const result = await openDefaultScenario(opener)
+    const result = await resumeOrOpenBuiltIn(opener, FIRST_APP_ID)
     if (result === 'opened' && options.autoplay) playFromStart(opener)
     return result
   }
@@ -39,13 +38,7 @@ export async function openLink(opener: Opener, fragment: string, options: OpenLi
 }
 
 export async function openDefaultIfEmpty(opener: Opener): Promise<void> {
-  if (opener.writer.session.branchIds.length === 0) await openDefaultScenario(opener)
-}
-
-/** A user who has been to the playground returns there, unless the page is embedded. Others get the first example. */
-function openDefaultScenario(opener: Opener): Promise<OpeningResult> {
-  const prefersPlayground = !opener.writer.session.embed && hasVisitedPlayground(opener.storage)
-  return resumeOrOpenBuiltIn(opener, prefersPlayground ? PLAYGROUND : FIRST_APP_ID)
+  if (opener.writer.session.branchIds.length === 0) await resumeOrOpenBuiltIn(opener, FIRST_APP_ID)
 }
 
 async function openScenarioLink(opener: Opener, fragment: string, options: OpenLinkOptions): Promise<OpeningResult> {

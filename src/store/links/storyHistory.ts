@@ -45,7 +45,7 @@ export function leaveStoryAddress(labAddress: string): void {
   writePlanned()
   // The lab takes over this entry, so that a reload does not add another one.
   if (parseStoryAddress(location.hash).is === 'decide' && tryWrite(labAddress, false)) return
-  // Back must find the opening, and from now on the lab opens at an address without a fragment, as it does at these.
+  // Back must find the opening, but these addresses lead on to the lab. So can the plain one, under `mesoscope serve`.
   const opensLab = ['submit', 'learn', 'waiting'].includes(parseStoryAddress(location.hash).is)
   if (opensLab || !isStoryAddress(location.hash)) tryWrite('#/story', false)
   if (!tryWrite(labAddress, true)) location.hash = labAddress

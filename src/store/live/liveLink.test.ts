@@ -34,7 +34,7 @@ async function beside(now = 3000) {
   const opened = vi.spyOn(near.app.client, 'open')
   near.app.intents.openDocument(CLUSTER, { name: '', base: 'first-app' })
   near.work()
-  new LiveLink(near.app).connect()
+  new LiveLink(near.app).connect({ resumes: 'liveCluster' })
   const tell = (name: string, data: unknown): void => heard.get(name)?.({ data: JSON.stringify(data) })
   tell('session', { now, speed: 1, paused: false, edits: 1, talks: [] })
   await vi.waitFor(() => expect(liveStore.getState().shownIn).not.toBeNull())

@@ -9,7 +9,8 @@
 import type { Action } from '#model/scenario/document.ts'
 import type { Action as TimedAction } from '#model/scenario/types.ts'
 import type { App } from '../app.ts'
-import { PLAYGROUND } from '../links/builtIn.ts'
+import { tryStorage } from '../persistence/failure.ts'
+import type { LabHandover } from '../session/handover.ts'
 import { DocumentMirror } from './documentMirror.ts'
 import { isLive, liveStore, type LiveClusterState, type LoggedApiRequest } from './live.ts'
 import { playFrom } from './playFrom.ts'
@@ -22,6 +23,8 @@ const EXTEND_INTERVAL_MS = 1000
 const RECENT_EDIT_MS = 20_000
 const BEFORE_EDIT_MS = 20
 const MAX_REQUESTS = 20
+/** Key in `sessionStorage`: whether the tab showed the live cluster when the page was left. */
+const WAS_SHOWN_KEY = 'mesoscope.wasLive'
 const UNREACHABLE = { key: 'notice.live.unreachable', params: {}, tone: 'error' } as const
 
 /** `full`: the run is too large for further edits. */
@@ -52,14 +55,9 @@ function warnOfOtherVersion({ intents }: App, server: string | undefined): void 
     .catch(() => null)
 }
 
-/** Whether the page shows a built-in scenario that the user is not working with, so that we may replace it. */
-function showsOnlyDemo({ store, playback }: App): boolean {
-  const { cursor, playing, branchIds, base: builtInId } = store.getState()
-  const hasNoUserVariants = branchIds.length === 1
-  const hasPlaybackStarted = cursor.ordinal >= 0
-  const isPausedByUser = hasPlaybackStarted && !playing && !playback.isAutoPaused
-  const isEmptyCluster = builtInId === PLAYGROUND
-  return builtInId !== null && hasNoUserVariants && (!isPausedByUser || isEmptyCluster)
+function isReload(): boolean {
+  const [navigation] = performance.getEntriesByType('navigation') as readonly PerformanceNavigationTiming[]
+  return navigation?.type === 'reload'
 }
 
 export class LiveLink {
@@ -67,7 +65,11 @@ export class LiveLink {
   private readonly mirror = new DocumentMirror()
   private readonly extender: ReturnType<typeof createRunExtender>
   private wasShownOrOffered = false
-  private hasUserInteracted = false
+  /** Whether a request may replace what the page shows: the user has neither touched nor reloaded it. */
+  private isUntouched = true
+  /** Whether the page was opened in order to show the cluster. */
+  private isRequested = false
+  private editsAtLoad: number | undefined
   private serverVersion: string | undefined
   private clockReceivedWallMs = 0
 
@@ -83,7 +85,14 @@ export class LiveLink {
     return isLive(this.app.store.getState())
   }
 
-  connect(): void {
+  /** `handover`: what the user chose on the opening page, if they come from there. */
+  connect(handover: LabHandover | null = null): void {
+    const wasShown = !handover && isReload() && tryStorage(() => sessionStorage.getItem(WAS_SHOWN_KEY)) === 'true'
+    this.isUntouched = !handover && !isReload()
+    this.isRequested = wasShown || handover?.resumes === 'liveCluster'
+    window.addEventListener('pagehide', () =>
+      tryStorage(() => sessionStorage.setItem(WAS_SHOWN_KEY, String(this.isClusterShown))),
+    )
     listenWhileVisible((source) => this.listenTo(source))
     // The UI calls these through the store: `watch` opens the live cluster, and `send` performs an action on it.
     liveStore.setState({
@@ -96,7 +105,7 @@ export class LiveLink {
       this.extender.extendIfDue()
     }, EXTEND_INTERVAL_MS)
     for (const name of ['pointerdown', 'keydown'])
-      window.addEventListener(name, () => (this.hasUserInteracted = true), { once: true, capture: true })
+      window.addEventListener(name, () => (this.isUntouched = false), { once: true, capture: true })
     this.app.store.subscribe((session, before) => {
       const hasJustPaused = before.playing && !session.playing
       if (hasJustPaused && liveStore.getState().followsPresent) liveStore.setState({ followsPresent: false })
@@ -127,6 +136,7 @@ export class LiveLink {
   private onConnected({ edits: editCount, talks: requests, shown, version, ...clock }: ServerState): void {
     if (version !== this.serverVersion) warnOfOtherVersion(this.app, version)
     this.serverVersion = version
+    this.editsAtLoad ??= editCount
     const hasMissedReset = clock.now < liveStore.getState().now
     this.setClock(clock)
     liveStore.setState({ requests: requests.slice(-MAX_REQUESTS), isDisconnected: false })
@@ -135,7 +145,7 @@ export class LiveLink {
     // The document may have grown during a reload or a lost connection.
     this.mirror.invalidate()
     if (this.isClusterShown) this.mirror.loadInBackground()
-    else if (editCount > 0 || shown) this.showOrOfferOnce()
+    else if (editCount > 0 || shown || this.isRequested) this.showOrOfferOnce(editCount > this.editsAtLoad)
   }
 
   private setClock(clock: Clock): void {
@@ -152,14 +162,19 @@ export class LiveLink {
   private onEdit(action: Action): void {
     this.mirror.addEdit(action)
     if (this.isClusterShown) this.extender.extendIfDue()
-    else this.showOrOfferOnce()
+    else this.showOrOfferOnce(true)
   }
 
-  /** Shows the cluster at once if the user has not touched the page yet; else offers it in a notice. */
-  private showOrOfferOnce(): void {
-    if (this.wasShownOrOffered) return
+  /** A new request plays at once in an untouched page. Otherwise a notice offers the cluster. */
+  private showOrOfferOnce(hasNewRequest: boolean): void {
+    const shows = this.isRequested || (hasNewRequest && this.isUntouched)
+    if (this.wasShownOrOffered && !shows) return
     this.wasShownOrOffered = true
-    if (!this.hasUserInteracted && showsOnlyDemo(this.app)) return void this.showCluster()
+    if (shows) {
+      this.isRequested = false
+      this.isUntouched = false
+      return void this.showCluster()
+    }
     const button = { label: 'notice.live.watch', run: () => void this.showCluster() } as const
     this.app.intents.notify({ key: 'notice.live', params: {}, tone: 'info', button })
   }

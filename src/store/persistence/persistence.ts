@@ -8,8 +8,7 @@ import { indexedDbStorage } from './indexedDb.ts'
 import { WorkspaceStore, type StorageProblem } from './workspaceStore.ts'
 import type { KeyValueStorage } from './storage.ts'
 import type { LocalStorage } from './versioned.ts'
-import { tryStorage } from './failure.ts'
-import { HAS_WORKSPACES_KEY, LEGACY_WORKSPACE_KEY } from './workspaceKeys.ts'
+import { mayHaveWorkspaces } from './workspaceKeys.ts'
 
 export type Persistence = ReturnType<typeof makePersistence>
 
@@ -47,8 +46,7 @@ export function makePersistence(writer: SessionWriter, panels: OpenPanelsStore, 
     /** Opens the underlying key-value storage, which also holds the user's own lessons. */
     entries,
     /** Whether there may be stored workspaces; a first visit does not wait for storage. */
-    mayHaveWorkspaces: () =>
-      [HAS_WORKSPACES_KEY, LEGACY_WORKSPACE_KEY].some((key) => tryStorage(() => storage.getItem(key))),
+    mayHaveWorkspaces: () => mayHaveWorkspaces(() => storage),
     reportProblem,
   }
 }

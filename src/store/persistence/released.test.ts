@@ -43,7 +43,7 @@ it('branches, markers, the storyboard and settings of the released version are r
     frames: [{ caption: 'The agent is gone', ordinal: 170, at: 6000, width: 868, height: 362 }],
   })
   expect(branches['b1']?.document.actions).toContainEqual({ do: 'crashAgent', agent: 'agent-1', atMs: 5001 })
-  expect({ ...settings, lang }).toMatchObject({ theme: 'dark', lang: 'zh', invited: true })
+  expect({ ...settings, lang }).toMatchObject({ theme: 'dark', lang: 'zh' })
 })
 
 it('progress of the released version is read, and its storage entries stay unchanged', () => {

@@ -9,7 +9,6 @@ const DEFAULT_SETTINGS: Settings = {
   keys: {},
   dialect: 'figure',
   reducedMotion: null,
-  invited: false,
   panels: {},
 }
 

@@ -18,8 +18,6 @@ export interface Settings {
   readonly dialect: Dialect
   /** Whether animations are off; null: as in the system's settings. */
   readonly reducedMotion: boolean | null
-  /** Set by earlier releases only; it marks a returning user (`ui/shell/early.js`). */
-  readonly invited: boolean
   /** Side panels that the user opened or closed. */
   readonly panels: PanelChoices
 }
@@ -51,7 +49,7 @@ function readPanelChoices(value: unknown): PanelChoices {
 /** A missing or invalid setting gets its default. */
 export function readSettings(store: LocalStorage): Settings {
   const saved = readVersioned(store, SETTINGS_KEY, VERSION) ?? {}
-  const { theme, lang, shortcuts, keys, dialect, reducedMotion, invited, panels } = saved
+  const { theme, lang, shortcuts, keys, dialect, reducedMotion, panels } = saved
   return {
     theme: oneOf(theme, ['system', 'light', 'dark'] as const, 'system'),
     lang: oneOf(lang, [...LANGS, null], null),
@@ -59,7 +57,6 @@ export function readSettings(store: LocalStorage): Settings {
     keys: readKeyBindings(keys),
     dialect: oneOf(dialect, DIALECTS, 'figure'),
     reducedMotion: oneOf(reducedMotion, [true, false, null] as const, null),
-    invited: invited === true,
     panels: readPanelChoices(panels),
   }
 }

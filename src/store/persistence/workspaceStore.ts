@@ -199,6 +199,9 @@ export class WorkspaceStore {
       const deletions = { [`workspace/${id}`]: undefined, [`summary/${id}`]: undefined }
       // The tombstone keeps the workspace of an earlier release from being migrated again.
       await this.options.entryStorage.change([], () => ({ ...deletions, ...tombstoneIfMigrated(id) }))
+      const left = await this.options.entryStorage.list('summary/').catch(() => null)
+      if (left?.length === 0 && this.failedWrites.size === 0)
+        tryStorage(() => this.options.storage.removeItem(HAS_WORKSPACES_KEY))
     })
   }
 

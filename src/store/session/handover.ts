@@ -3,7 +3,7 @@ import type { Lesson } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { type App, autoplayFlow } from '../app.ts'
 import { runCommand } from '../commands/commands.ts'
-import { openScenarioInput } from '../links/opening.ts'
+import { openScenarioInput, openStoredWorkspace } from '../links/opening.ts'
 import { playToOutcome } from '../playback/outcome.ts'
 import { openDialog, type DialogName } from './openPanels.ts'
 import { waitForRecords } from './waitForRecords.ts'
@@ -19,6 +19,8 @@ export interface LabHandover {
   readonly lesson?: () => Promise<Lesson>
   /** A built-in scenario to open in place of the story's. */
   readonly builtInId?: string
+  /** Continues with the latest stored run, or with the cluster of `mesoscope serve`. */
+  readonly resumes?: 'latestRun' | 'liveCluster'
   /** Whether the user came to submit an app. */
   readonly opensForm?: boolean
   readonly dialog?: { readonly name: DialogName; readonly about: string | null }
@@ -29,6 +31,10 @@ export interface LabHandover {
 export async function applyHandover(app: App, handover: LabHandover): Promise<void> {
   const { document, record, actionAtMs, opensForm, dialog, command } = handover
   if (document) openScenarioInput(app.opener, document)
+  if (handover.resumes === 'latestRun') {
+    const [latest] = await (await app.opener.persistence.workspaceStore()).list()
+    if (latest) await openStoredWorkspace(app.opener, latest.id)
+  }
   const { writer } = app.opener
   const { lifetime } = writer.session
   if (record !== undefined) await app.page.goto(record)

@@ -16,7 +16,7 @@ try {
 } catch {
   // The stored value is invalid: the system's settings apply.
 }
-const { theme, lang, reducedMotion, invited } = settings
+const { theme, lang, reducedMotion } = settings
 if (theme === 'dark' || theme === 'light') dataset.theme = theme
 if (typeof reducedMotion === 'boolean' ? reducedMotion : matchMedia('(prefers-reduced-motion: reduce)').matches)
   dataset.still = ''
@@ -26,14 +26,10 @@ const language = codes.find((code) => Object.keys(TAGS).includes(code)) ?? 'en'
 document.documentElement.lang = TAGS[language]
 const query = new URLSearchParams(location.search)
 if (query.get('embed') === '1') dataset.embed = ''
-// Links, embedded pages and lessons open the lab, and so do later visits of users who used it before.
-const hasUsedLab = readStored('mesoscope.lab') ?? readStored('mesoscope.branches') ?? invited
 // In a saved web page, the link inside the file stands in for an empty address.
 const fragment = /^#?\/?$/.test(location.hash) ? (window.mesoscopeFile?.link ?? '') : location.hash
-const isStory = /^#\/story\b/.test(fragment)
-const isPlain = fragment === ''
-const isFirstVisit = isPlain && (window.mesoscopeFile || !hasUsedLab) && !query.has('lesson')
-const opens = !query.has('embed') && (isStory || isFirstVisit) ? 'story' : 'lab'
+const isStory = /^#\/story\b/.test(fragment) || (fragment === '' && !query.has('lesson'))
+const opens = isStory && !query.has('embed') ? 'story' : 'lab'
 dataset.opens = opens
 const preload = ([rel, href]) => {
   const link = Object.assign(document.createElement('link'), { rel, href, crossOrigin: '' })

@@ -92,6 +92,8 @@ function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<str
     waiting: () => openLab(WAITING_APP),
     lab: () => openLab(story.state.phase === 'told' ? story.currentHandover() : OPEN_PLAYGROUND),
     submit: () => openLab(OPEN_APP_FORM),
+    latestRun: () => openLab({ resumes: 'latestRun' }),
+    liveCluster: () => openLab({ resumes: 'liveCluster' }),
     learn: () => openLab(OPEN_LESSON_LIST),
     share: (button) => void share(button, story, openLab),
     theme: toggleTheme,

@@ -5,6 +5,8 @@ export default {
   follow: '跟着看一次启动',
   submit: '提交自己的应用',
   watch: '观看运行中的集群',
+  latestRun: '继续最近的运行',
+  liveCluster: '打开实时集群',
   lab: '打开实验台',
   learn: '学习',
   examples: '示例',
