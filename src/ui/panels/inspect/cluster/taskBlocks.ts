@@ -73,7 +73,7 @@ function withSmallTasksWidened(bar: bars.Bar, tasks: readonly TaskView[], total:
 function groupBoxes(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[], groupFrom: number): Box[] {
   const { width } = bars.barSegment(bar, groupFrom, bars.sumOfTaskAmounts(tasks, bar))
   const isCountable = tasks.length === 1 || width >= tasks.length * bars.MIN_BLOCK_PX
-  const merged = mergedBox(view, bar, tasks, groupFrom, isCountable)
+  const merged = mergedBox(view, bar, tasks, groupFrom)
   if (!isCountable) {
     const isSelected = tasks.some(({ id }) => id === view.highlight.task)
     return [{ ...merged, isSelected, isTrouble: tasks.some((task) => hasTrouble(taskMarksAt(view.moment, task))) }]
@@ -144,15 +144,9 @@ function taskBox(view: ClusterView, bar: bars.Bar, task: TaskView, from: number)
 
 /**
  * One box for a group (the tasks of one owner and version), labelled like “/web × 3”. If that is too long, the label
- * keeps the name where the tasks can be counted, and else their number.
+ * keeps their number, because it hides the gaps between their blocks.
  */
-function mergedBox(
-  view: ClusterView,
-  bar: bars.Bar,
-  tasks: readonly TaskView[],
-  from: number,
-  isCountable: boolean,
-): Box {
+function mergedBox(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[], from: number): Box {
   const { words } = view
   const representative = tasks.find((task) => taskMarksAt(view.moment, task).isServing) ?? (tasks[0] as TaskView)
   const { owner } = representative
@@ -162,7 +156,9 @@ function mergedBox(
   const instanceCount = new Set(tasks.map(({ id }) => parsePodTaskId(id)?.instance ?? id)).size
   const nameWithCount = `${ownerName(owner)} × ${instanceCount}`
   const withVersion = marks.version ? [words.series([nameWithCount, words.t(`version.${marks.version}`)])] : []
-  const shorter = isCountable || instanceCount === 1 ? shortForms(ownerName(owner)) : [`× ${instanceCount}`]
+  const names = shortForms(ownerName(owner))
+  const counts = [...names.slice(1).map((name) => `${name} × ${instanceCount}`), `× ${instanceCount}`]
+  const shorter = instanceCount === 1 ? names : counts
   return {
     key: `${bar.key} ${groupKey(representative, marks)}`,
     ...rect,
