@@ -23,6 +23,9 @@ export interface CpuRange {
 
 export interface TaskBar {
   readonly task: Task
+  readonly cpus: number
+  /** In MB. */
+  readonly mem: number
   /** Several if no free range of the host was long enough. */
   readonly ranges: readonly CpuRange[]
   /** The size of its host when it was placed. A restart can change that. */
@@ -94,12 +97,18 @@ export function taskBarsOf(run: RunIndex): readonly TaskBar[] {
       const resources = task.resources || (masterViewOfTask(moment, task)?.resources ?? '')
       const hostCpus = hostsAt(moment).find(({ id }) => id === task.agent)?.cpus ?? 0
       const taken = open.flatMap(({ ranges }) => ranges)
-      const ranges = freeRanges(taken, parseAmounts(resources).cpus, hostCpus)
-      const bar = { task, ranges, hostCpus, from: step.ordinal, to: Infinity }
+      const { cpus, mem } = parseAmounts(resources)
+      const ranges = freeRanges(taken, cpus, hostCpus)
+      const bar = { task, cpus, mem, ranges, hostCpus, from: step.ordinal, to: Infinity }
       open.push(bar)
       placement.bars.push(bar)
     }
   }
   placement.eventsRead = history.events.length
   return placement.bars
+}
+
+/** The tasks that are on a host at a record. */
+export function barsAt(run: RunIndex, ordinal: number): readonly TaskBar[] {
+  return taskBarsOf(run).filter(({ from, to }) => from <= ordinal && ordinal < to)
 }

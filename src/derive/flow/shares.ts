@@ -13,7 +13,7 @@ export interface SchedulerShare {
   readonly framework: string
   /** From 0 to 1. The allocator counts what is offered as well as what is used. */
   readonly share: number
-  /** The part of `share` that is only offered. */
+  /** What its open offers add to `share`. */
   readonly offered: number
   /** Its role's weight; 1 if other frameworks add to the share that the weight divides. */
   readonly weight: number
@@ -33,12 +33,12 @@ export function contestedSharesAt(now: TraceMoment): readonly SchedulerShare[] {
   if (contenders.length < 2) return []
   const usage = sumUsage(agentViews(now))
   return contenders.map((entry) => {
-    const dominant = entry.amounts.find(({ resource }) => resource === entry.dominant)
+    const used = entry.amounts.map((one) => (one.held - offeredAmount(usage, entry.framework, one)) / one.total)
     const sharesRole = entries.some((other) => other !== entry && other.role === entry.role)
     return {
       framework: history.frameworkIdOfName(entry.framework),
       share: entry.share,
-      offered: dominant ? offeredAmount(usage, entry.framework, dominant) / dominant.total : 0,
+      offered: entry.share - Math.max(0, ...used),
       weight: sharesRole ? 1 : entry.weight,
     }
   })

@@ -1,4 +1,4 @@
-/** Who counts another number of instances than really serve. `text/beliefText.ts` prints the answer. */
+/** Who is wrong about a workload's instances. `text/beliefText.ts` prints a wrong count. */
 import type { TraceMoment } from '../trace/moment.ts'
 import { type CensusRow, censusAt, isRecentChange } from './census.ts'
 import { historyOf } from './history.ts'
@@ -35,18 +35,21 @@ function runningScheduler(moment: TraceMoment, framework: string): Believer | nu
   return statesAt(historyOf(moment), framework, moment.ordinal).includes('down') ? null : 'scheduler'
 }
 
+const serves = ({ state }: CensusRow): boolean => state === 'serving'
+
+/** Nobody is wrong about an instance whose status update is on its way, or that is shutting down as it was told to. */
+function isInTransition(moment: TraceMoment, row: CensusRow): boolean {
+  // Without a master, no status update is on its way.
+  const hasMaster = !statesAt(historyOf(moment), 'master', moment.ordinal).includes('down')
+  return !row.reach && ((hasMaster && isRecentChange(row, moment.at)) || (row.mustStop && serves(row)))
+}
+
 /** Null if the count is right, apart from status updates that are still on their way. */
 export function beliefAt(moment: TraceMoment, workload: Workload, rows = censusAt(moment, workload)): Belief | null {
   const { framework } = workload
   const statesOf = ({ tasks }: CensusRow) => tasks.map(({ steps }) => stepAt(steps, moment.ordinal)?.state)
-  const serves = ({ state }: CensusRow): boolean => state === 'serving'
-  // Without a master, no status update is on its way.
-  const hasMaster = !statesAt(historyOf(moment), 'master', moment.ordinal).includes('down')
-  // Nobody is wrong about an instance that is shutting down as it was told to.
-  const isInTransition = (row: CensusRow): boolean =>
-    !row.reach && ((hasMaster && isRecentChange(row, moment.at)) || (row.mustStop && serves(row)))
   const countOf = (believes: (row: CensusRow) => boolean): number =>
-    rows.filter((row) => (isInTransition(row) ? serves(row) : believes(row))).length
+    rows.filter((row) => (isInTransition(moment, row) ? serves(row) : believes(row))).length
   const serving = rows.filter(serves).length
 
   // Checks are the scheduler's business: for the master, an instance that has not passed them is running all the same.
@@ -61,4 +64,38 @@ export function beliefAt(moment: TraceMoment, workload: Workload, rows = censusA
   ] as const
   const [holder, count = serving] = opinions.find(([who, number]) => who !== null && number !== serving) ?? []
   return holder ? { holder, framework, count, serving } : null
+}
+
+export interface Mistake {
+  readonly holder: Believer
+  readonly thinks: 'runs' | 'starts' | 'lost'
+  readonly task: Task
+}
+
+/** The instances that the master or their scheduler is wrong about. */
+export function mistakesAt(moment: TraceMoment, workload: Workload): readonly Mistake[] {
+  const { framework } = workload
+  const mistakes: Mistake[] = []
+  for (const row of censusAt(moment, workload)) {
+    if (isInTransition(moment, row)) continue
+    const { belief, tasks } = row
+    const [task] = tasks
+    const step = stepAt(task.steps, moment.ordinal)
+    const hasEnded = row.state === 'ended'
+    const isGivenUp = step?.discrepancy === 'stillRunning'
+    const isLaunching = serves(row) && step?.state === 'launching'
+    const ofMaster = { runs: hasEnded && row.isRunningInMaster, starts: isLaunching, lost: isGivenUp }
+    const ofScheduler = {
+      runs: hasEnded && belief === 'serving',
+      starts: belief === 'pending' && !row.lacks && (isLaunching || (serves(row) && step?.state === 'running')),
+      lost: belief === 'unreachable' ? row.hasProcess : belief === 'unlisted' && isGivenUp,
+    }
+    for (const thinks of ['runs', 'starts', 'lost'] as const) {
+      if (ofMaster[thinks] && believerAt(moment, framework, tasks) === 'master')
+        mistakes.push({ holder: 'master', thinks, task })
+      if (ofScheduler[thinks] && runningScheduler(moment, framework))
+        mistakes.push({ holder: 'scheduler', thinks, task })
+    }
+  }
+  return mistakes
 }

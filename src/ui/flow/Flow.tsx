@@ -2,6 +2,7 @@
 import { hostsAt } from '#derive/flow/bars.ts'
 import { flowCodeStore } from '#store/playback/flowCode.ts'
 import { FLOW_CODE } from '#store/playback/flowMoves.ts'
+import { openBoxText } from '#store/session/openBox.ts'
 import { playbackMoment } from '#store/session/session.ts'
 import {
   type ComponentProps,
@@ -16,6 +17,7 @@ import {
 import { Button } from '../widgets/Button.tsx'
 import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
+import { lazily } from '../widgets/lazily.tsx'
 import { componentName } from '../widgets/names.ts'
 import { widthOf } from '../widgets/textWidth.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
@@ -24,8 +26,10 @@ import { useOwnerColor } from '../widgets/useOwnerColor.ts'
 import { useSize } from '../widgets/useSize.ts'
 import styles from './flow.module.css'
 import { Heads } from './Heads.tsx'
-import { type Lanes, layOutLanes } from './lanes.ts'
+import { hiddenHosts, type Lanes, layOutLanes } from './lanes.ts'
 import { SheetView } from './sheetView.ts'
+
+const Popover = lazily(async () => (await import('./Popover.tsx')).Popover)
 
 function useLanes(width: number): Lanes {
   const words = useWords()
@@ -60,9 +64,30 @@ function Sheet(props: ComponentProps<'svg'>): ReactNode {
     const { records, rowId } = (target as Element).closest<SVGGElement>('[data-records]')?.dataset ?? {}
     if (records) app.playback.selectRow({ ordinal: Number.parseInt(records), rowId })
     else app.playback.deselectRow()
+    if (!records) app.intents.openBox(null)
   }
   // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/prefer-tag-over-role
   return <svg role="listbox" tabIndex={0} aria-label={t('sheet')} data-picture onClick={selectRow} {...props} />
+}
+
+interface MoreHostsProps {
+  readonly lanes: Lanes
+  readonly width: number
+  readonly scrollX: number
+  readonly scrollBy: (px: number) => void
+}
+
+/** Says how many hosts are out of view, and scrolls to them. */
+function MoreHosts({ lanes, width, scrollX, scrollBy }: MoreHostsProps): ReactNode {
+  const { t } = useWords('flow')
+  const { before, after } = hiddenHosts(lanes, width, scrollX)
+  const pagePx = 0.8 * (width - (lanes.isSticky ? lanes.hostsLeft : 0))
+  return (
+    <div className={styles.moreHosts}>
+      {before > 0 ? <Button onClick={() => scrollBy(-pagePx)}>‹ {t('moreHosts', { count: before })}</Button> : null}
+      {after > 0 ? <Button onClick={() => scrollBy(pagePx)}>{t('moreHosts', { count: after })} ›</Button> : null}
+    </div>
+  )
 }
 
 export function Flow(): ReactNode {
@@ -77,6 +102,7 @@ export function Flow(): ReactNode {
   const view = useRef<SheetView | null>(null)
   const { width, height } = useSize(paper)
   const lanes = useLanes(width)
+  const box = useSession(({ openBox }) => openBox)
   const [scrollX, setScrollX] = useState(0)
   const [isLookingBack, setLookingBack] = useState(false)
   useLayoutEffect(() => {
@@ -107,10 +133,12 @@ export function Flow(): ReactNode {
             {words.t('toPresent')}
           </Button>
         ) : null}
+        <MoreHosts {...{ lanes, width, scrollX }} scrollBy={(px) => heads.current?.scrollBy(px, 0)} />
       </div>
       <div ref={heads} className={styles.heads} onScroll={({ currentTarget }) => setScrollX(currentTarget.scrollLeft)}>
         {width > 0 ? <Heads lanes={lanes} /> : null}
       </div>
+      {box && width > 0 ? <Popover key={openBoxText(box)} {...{ box, lanes, width, height, scrollX }} /> : null}
     </section>
   )
 }

@@ -1,72 +1,121 @@
-/** The CPUs of a host, with a block for each task on them. */
-import type { TaskBar } from '#derive/flow/bars.ts'
-import { workloadOwner } from '#derive/history/steps.ts'
-import { runIndex } from '#derive/records/runIndex.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
-import { range } from 'd3'
-import type { CSSProperties, ReactNode } from 'react'
+/** The CPUs of a host with its tasks on them, and below them its memory. */
+import { sameJson } from '#base/json.ts'
+import type { Block } from '#derive/flow/blocks.ts'
+import { partOfTotalText } from '#derive/text/amounts.ts'
+import { cumsum, greatest, range, sum } from 'd3'
+import { type CSSProperties, memo, type ReactNode } from 'react'
 import { fillOf, labelColorOn } from '../theme/fills.ts'
-import { useWords } from '../widgets/context.ts'
-import { textWidth, truncate } from '../widgets/textWidth.ts'
+import { useApp, useSession, useWords } from '../widgets/context.ts'
 import { useOwnerColor } from '../widgets/useOwnerColor.ts'
-import { lookAt } from './drawBars.ts'
-import styles from './heads.module.css'
-import { type Lane, type Lanes, placeCpus } from './lanes.ts'
+import { blockLabel, blockName, LINE_PX } from './blockLabel.ts'
+import styles from './blocks.module.css'
+import { type Lane, placeCpus } from './lanes.ts'
 
 /** A larger host has one plain strip instead of a cell for each CPU. */
 const MAX_CELLS = 16
-const HEIGHT_PX = { wide: 46, narrow: 38 }
-/** A narrower block has no room for its name, not even upright. */
-const MIN_NAMED_PX = 11
+const HEIGHT_PX = { wide: 41, narrow: 35 }
+const MEMORY = { gapPx: 3, heightPx: 4 }
+/** The mark between two tasks of a block, which leaves the middle to their name. */
+const NOTCH_PX = 5
 
 interface HostBlocksProps {
-  readonly lanes: Lanes
   readonly host: Lane
-  readonly bars: readonly TaskBar[]
-  readonly now: TraceMoment
+  readonly isNarrow: boolean
+  readonly blocks: readonly Block[]
 }
 
-export function HostBlocks({ lanes, host, bars, now }: HostBlocksProps): ReactNode {
+const colorsOf = (color: string) =>
+  ({ color, '--fill': fillOf(color), '--label': labelColorOn(color) }) as CSSProperties
+
+/** Keyboard users reach a task through its host's popover, which lists them. */
+function TaskBlock({ host, isNarrow, block }: Omit<HostBlocksProps, 'blocks'> & { readonly block: Block }): ReactNode {
+  const { intents } = useApp()
   const { t } = useWords('flow')
+  const { look, owner, tasks } = block
+  const openId = useSession(({ openBox }) => (openBox?.framework === owner.framework ? openBox.id : null))
+  const height = HEIGHT_PX[isNarrow ? 'narrow' : 'wide']
+  const placesOf = ({ ranges }: Pick<Block, 'ranges'>) =>
+    ranges.map((cpus) => ({ ...placeCpus({ isNarrow }, host, cpus), y: 1, height, rx: 3 }))
+  const rectsOf = (part: Pick<Block, 'ranges'>) => placesOf(part).map((place) => <rect key={place.x} {...place} />)
+  const { x = 0, width = 0 } = greatest(placesOf(block), (place) => place.width) ?? {}
+  const { lines, isUpright } = blockLabel(block, width, height)
+  const notches = tasks.slice(1).map((task) => {
+    const left = (placesOf(task)[0]?.x ?? 0) - (isNarrow ? 0.5 : 1)
+    return `M${left} 0v${NOTCH_PX}M${left} ${height + 2}v${-NOTCH_PX}`
+  })
+  const description = t(`task.${look}`, { name: blockName(block) })
+  return (
+    <g data-block={look} data-old={block.isOld || undefined} style={colorsOf(useOwnerColor()(owner))}>
+      {rectsOf(block)}
+      {width / tasks.length > NOTCH_PX ? <path d={notches.join('')} /> : null}
+      <g transform={`translate(${x + width / 2} ${1 + height / 2}) rotate(${isUpright ? -90 : 0})`} aria-hidden>
+        {lines.map((line, index) => (
+          <text key={index} y={4 + LINE_PX * (index - (lines.length - 1) / 2)}>
+            {line}
+          </text>
+        ))}
+      </g>
+      {tasks.map((task) => (
+        // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions
+        <g
+          key={task.id}
+          // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- it is a part of a drawing
+          role="img"
+          aria-label={description}
+          data-task={task.id}
+          data-look={look}
+          data-open={task.id === openId || undefined}
+          data-tip={task.id === openId ? undefined : description}
+          onClick={() => intents.openBox(task.id === openId ? null : { id: task.id, framework: owner.framework })}
+        >
+          {rectsOf(task)}
+        </g>
+      ))}
+    </g>
+  )
+}
+
+function Memory({ host, isNarrow, blocks: all }: HostBlocksProps): ReactNode {
+  const blocks = all.filter(({ look }) => look === 'serving' || look === 'starting')
+  const words = useWords('flow')
   const colorOf = useOwnerColor()
-  const height = HEIGHT_PX[lanes.isNarrow ? 'narrow' : 'wide']
+  const usedMb = sum(blocks, ({ mem }) => mem)
+  const ends = cumsum(blocks, ({ mem }) => mem)
+  const y = 1 + HEIGHT_PX[isNarrow ? 'narrow' : 'wide'] + MEMORY.gapPx
+  // A host can be overcommitted.
+  const scale = { ...host, cpus: Math.max(host.mem, usedMb) }
+  const rectOf = (from: number, to: number) => ({ ...placeCpus({ isNarrow }, scale, { from, to }), y, rx: 2 })
+  const description = words.t('memory', { used: partOfTotalText(words, 'mem', usedMb, host.mem) })
+  return (
+    // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- it is a part of a drawing
+    <g role="img" aria-label={description} data-tip={description} data-memory={usedMb}>
+      <rect {...rectOf(0, scale.cpus)} height={MEMORY.heightPx} />
+      {blocks.map(({ mem, look, isOld, owner }, index) => {
+        const to = ends[index] as number
+        const style = { fill: fillOf(colorOf(owner)), fillOpacity: look === 'serving' && !isOld ? 1 : 0.45 }
+        return <rect key={index} {...rectOf(to - mem, to)} height={MEMORY.heightPx} style={style} />
+      })}
+    </g>
+  )
+}
+
+function UnmemoizedBlocks(props: HostBlocksProps): ReactNode {
+  const { host, isNarrow, blocks } = props
+  const height = HEIGHT_PX[isNarrow ? 'narrow' : 'wide']
   const cellCpus = host.cpus > MAX_CELLS ? host.cpus : 1
   const cells = range(0, host.cpus, cellCpus).map((from) => ({ from, to: Math.min(host.cpus, from + cellCpus) }))
-  const block = ({ task, ranges, from }: TaskBar): ReactNode => {
-    const look = lookAt(runIndex(now.trace, now.scenario), task, now.ordinal)
-    const name = task.workload.id || task.id
-    const color = colorOf(workloadOwner(task.workload))
-    const places = ranges.map((cpus) => placeCpus(lanes, host, cpus))
-    const { x, width } = places.reduce((widest, place) => (place.width > widest.width ? place : widest))
-    const isLevel = textWidth(name) + 6 <= width || width > height
-    return (
-      <g
-        key={`${task.id} ${from}`}
-        data-task={task.id}
-        data-look={look}
-        // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- it is a part of a drawing
-        role="img"
-        aria-label={t(`task.${look}`, { name })}
-        data-tip={t(`task.${look}`, { name })}
-        style={{ color, '--fill': fillOf(color), '--label': labelColorOn(color) } as CSSProperties}
-      >
-        {places.map((place) => (
-          <rect key={place.x} {...place} y={1} height={height - 2} rx={3} />
-        ))}
-        {width < MIN_NAMED_PX ? null : (
-          <text transform={`translate(${x + width / 2} ${height / 2}) rotate(${isLevel ? 0 : -90})`} y={4}>
-            {truncate(name, (isLevel ? width : height) - 5)}
-          </text>
-        )}
-      </g>
-    )
-  }
   return (
-    <svg className={styles.blocks} width={host.width} height={height} data-picture>
+    <svg className={styles.blocks} width={host.width} height={height + MEMORY.gapPx + MEMORY.heightPx + 2} data-picture>
       {cells.map((cell) => (
-        <rect key={cell.from} {...placeCpus(lanes, host, cell)} y={1} height={height - 2} rx={3} />
+        <rect key={cell.from} {...placeCpus({ isNarrow }, host, cell)} y={1} height={height} rx={3} />
       ))}
-      {bars.map(block)}
+      {blocks.map((block) => (
+        <TaskBlock key={`${block.owner.framework} ${block.tasks[0]?.id}`} {...{ host, isNarrow, block }} />
+      ))}
+      <Memory {...props} />
     </svg>
   )
 }
+
+/** Most moves of playback change no host. */
+export const HostBlocks = memo(UnmemoizedBlocks, sameJson)

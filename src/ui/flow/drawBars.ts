@@ -1,36 +1,21 @@
 /** Draws what lies behind Flow's rows: the tasks as bars on their hosts' CPUs, and the times in which a component is down. */
 import type { TaskBar } from '#derive/flow/bars.ts'
-import { realEndOf } from '#derive/history/census.ts'
-import { momentOfRecord } from '#derive/trace/moment.ts'
+import { versionOf } from '#derive/cluster/tasks.ts'
+import { lookAt, type TaskLook } from '#derive/flow/blocks.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { reallyServes } from '#derive/history/service.ts'
-import { stepAt, stepsUntil, IN_FLIGHT_MS, workloadOwner } from '#derive/history/steps.ts'
-import type { Task } from '#derive/history/types.ts'
-import type { RunIndex } from '#derive/records/runIndex.ts'
+import { stepsUntil, IN_FLIGHT_MS, workloadOwner } from '#derive/history/steps.ts'
 import { select } from 'd3'
 import { fillOf, trackOpacityOf } from '../theme/fills.ts'
 import { type Lane, placeCpus } from './lanes.ts'
 import { barTop, leftOf, markY, rowDuring, type Scene } from './scene.ts'
 
-type TaskLook = 'starting' | 'serving' | 'dead'
+/** `old`: it serves, and its app has a newer version. */
+type BarLook = TaskLook | 'old'
 
 /** A shorter part of a bar is left to the next one. */
 const MIN_PART_PX = 4
 /** What goes on reaches this far beyond the view, so that the sheet can move without being drawn again. */
 const OVERHANG_PX = 200
-
-/** A task that has finished is not dead, even if the master has not heard of its end. */
-function hasDiedUnnoticed(run: RunIndex, task: Task, ordinal: number): boolean {
-  if (stepAt(task.steps, ordinal)?.discrepancy !== 'dead') return false
-  // The executor reports how the process has ended a moment later.
-  const reported = run.trace.ordinalAt(run.timeOf(ordinal) + IN_FLIGHT_MS)
-  return realEndOf(momentOfRecord(run, reported), [task])?.end !== 'finished'
-}
-
-export function lookAt(run: RunIndex, task: Task, ordinal: number): TaskLook {
-  if (hasDiedUnnoticed(run, task, ordinal)) return 'dead'
-  return reallyServes(task, ordinal) ? 'serving' : 'starting'
-}
 
 /** Where a record lies, or beyond the view if it has not been reached. */
 function yOrOpen({ sheet, known, nowY, bottomY }: Scene, ordinal: number): number {
@@ -41,17 +26,20 @@ function yOrOpen({ sheet, known, nowY, bottomY }: Scene, ordinal: number): numbe
 function partsOf(scene: Scene, bar: TaskBar) {
   const { task, from, to } = bar
   const { run } = scene.sheet
-  const changes = [...task.launch.service, ...task.steps].map(({ ordinal }) => ordinal)
+  const changes = [...task.launch.service, ...task.steps, ...task.processChanges, ...task.workload.versions].map(
+    ({ ordinal }) => ordinal,
+  )
   // A process ends a moment before the master hears of it. That moment gets no part of its own.
   const isLasting = (ordinal: number): boolean => to === Infinity || run.timeOf(to) - run.timeOf(ordinal) > IN_FLIGHT_MS
   const later = changes.filter((ordinal) => ordinal > from && ordinal < to && isLasting(ordinal))
   const records = [from, ...later.sort((a, b) => a - b)]
   const top = barTop(scene.sheet, bar)
   const bottom = Math.max(top + MIN_PART_PX, yOrOpen(scene, to))
-  const parts: { look: TaskLook; top: number; bottom: number }[] = []
+  const parts: { look: BarLook; top: number; bottom: number }[] = []
   for (const record of records) {
     const y = record === from ? top : Math.max(top, yOrOpen(scene, record))
-    const look = lookAt(run, task, record)
+    const plain = lookAt(run, task, record)
+    const look = plain === 'serving' && versionOf(task, record) === 'old' ? 'old' : plain
     const last = parts.at(-1)
     if (last && (last.look === look || bottom - y < MIN_PART_PX || y > scene.nowY)) continue
     if (last) last.bottom = y
@@ -65,7 +53,7 @@ function partsOf(scene: Scene, bar: TaskBar) {
 function crossOf(scene: Scene, { task, to }: TaskBar, x: number): string {
   const steps = stepsUntil(task.steps, Math.min(to, scene.known.ordinal))
   const end = steps.find(
-    (step) => hasDiedUnnoticed(scene.sheet.run, task, step.ordinal) || (step.state === 'ended' && !step.end.planned),
+    (step) => lookAt(scene.sheet.run, task, step.ordinal) === 'dead' || (step.state === 'ended' && !step.end.planned),
   )
   // The note of an action would cover it.
   if (!end || rowDuring(scene.sheet, end.ordinal)?.kind === 'action') return ''
@@ -79,7 +67,7 @@ function drawBar(element: SVGGElement, bar: TaskBar, scene: Scene): void {
   // The bars from before a host was made smaller must still fit its lane.
   const lane = { ...host, cpus: Math.max(host.cpus, bar.hostCpus) }
   const places = bar.ranges.map((range) => placeCpus(scene.lanes, lane, range))
-  const parts = partsOf(scene, bar).filter(({ bottom }) => bottom > scene.topY)
+  const parts = partsOf(scene, bar).filter(({ look, bottom }) => look !== 'ended' && bottom > scene.topY)
   const group = select(element)
     .attr('transform', `translate(${leftOf(scene, host)} 0)`)
     .style('color', color)

@@ -14,6 +14,7 @@ export interface Lane {
   readonly left: number
   readonly width: number
   readonly cpus: number
+  readonly mem: number
 }
 
 export interface Lanes {
@@ -28,13 +29,13 @@ export interface Lanes {
 }
 
 const NARROW_PX = 780
-const WIDE = { gap: 8, client: 76, scheduler: [96, 132], host: [88, 320], inset: 7 } as const
+const WIDE = { gap: 8, client: 76, scheduler: [102, 132], host: [98, 320], inset: 7 } as const
 const NARROW = { gap: 2, client: 0, scheduler: [48, 76], host: [54, 120], inset: 3 } as const
 /** Room for a label between the first scheduler and the hosts. */
 const MIN_FIXED_SHARE = 0.44
 const MAX_STICKY_SHARE = 0.6
 
-const insetOf = ({ isNarrow }: Lanes): number => (isNarrow ? NARROW : WIDE).inset
+const insetOf = ({ isNarrow }: Pick<Lanes, 'isNarrow'>): number => (isNarrow ? NARROW : WIDE).inset
 
 /** `nameWidthOf` measures the name of a scheduler or the master. */
 export function layOutLanes(
@@ -62,16 +63,15 @@ export function layOutLanes(
   const spread = (hostsLeft - neededPx) / (boxes.length + 1)
   let left = gap
   const fixed = boxes.map((box): Lane => {
-    const lane = { ...box, left: Math.round(left), cpus: 0 }
+    const lane = { ...box, left: Math.round(left), cpus: 0, mem: 0 }
     left += box.width + gap + spread
     return lane
   })
-  const hostLanes = hosts.map(({ id, cpus }, index): Lane => ({
-    id,
+  const hostLanes = hosts.map((host, index): Lane => ({
+    ...host,
     kind: 'agent',
     left: hostsLeft + index * (hostWidth + gap),
     width: hostWidth,
-    cpus,
   }))
   return {
     fixed,
@@ -84,10 +84,19 @@ export function layOutLanes(
   }
 }
 
+/** How many hosts are scrolled out of view, or mostly so, on either side. */
+export function hiddenHosts({ hosts, hostsLeft, isSticky }: Lanes, width: number, scrollX: number) {
+  const middles = hosts.map((host) => host.left + host.width / 2 - scrollX)
+  return {
+    before: middles.filter((x) => x < (isSticky ? hostsLeft : 0)).length,
+    after: middles.filter((x) => x > width).length,
+  }
+}
+
 const MIN_BLOCK_PX = 3
 
 /** Where some CPUs lie, from the left edge of their host's box. */
-export function placeCpus(lanes: Lanes, host: Lane, { from, to }: CpuRange) {
+export function placeCpus(lanes: Pick<Lanes, 'isNarrow'>, host: Lane, { from, to }: CpuRange) {
   const inset = insetOf(lanes)
   const cpuPx = (host.width - 2 * inset) / (host.cpus || 1)
   const gap = lanes.isNarrow ? 1 : 2

@@ -19,3 +19,10 @@ export function ignoreDoubleClicksBehindButtons(): void {
   for (const type of ['mousedown', 'click', 'dblclick'] as const)
     document.addEventListener(type, onMouseEvent, { capture: true })
 }
+
+/** For a button whose first click changes what it does, as Power off becomes Restart. */
+export const onSingleClick =
+  (run: () => unknown) =>
+  ({ detail }: { readonly detail: number }): void => {
+    if (detail < 2) run()
+  }

@@ -15,6 +15,7 @@ import { performUserAction } from '../../../acting/perform.ts'
 import { taskActions, taskMenuEntries } from '../../../acting/workMenus.ts'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useApp } from '../../../widgets/context.ts'
+import { onSingleClick } from '../../../widgets/doubleClick.ts'
 import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
 import { shortTaskId } from '../../../widgets/names.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
@@ -43,7 +44,7 @@ export function Actions({
   return (
     <div className="flex-wrap">
       {actions.map((action) => (
-        <Button key={action.do} onClick={() => void performUserAction(app, words, action)}>
+        <Button key={action.do} onClick={onSingleClick(() => performUserAction(app, words, action))}>
           {words.maybe(`do.${action.do}`, {}, action.do)}
         </Button>
       ))}
@@ -64,9 +65,11 @@ function Head({ title, isSelected }: { readonly title: string; readonly isSelect
   )
 }
 
-function TaskActions({ launch: { id, owner, states } }: { readonly launch: Launch }): ReactNode {
+/** Nothing for a task that has ended. */
+export function TaskActions({ launch: { id, owner, states } }: { readonly launch: Launch }): ReactNode {
   const app = useApp()
   const { words } = useSceneContext()
+  if (isTerminal(states.at(-1) ?? '')) return null
   const task = { id, framework: owner.framework, isRunning: states.at(-1) === 'TASK_RUNNING' }
   const all = taskActions(app, task)
   const actions = TASK_BUTTONS.flatMap((name) => all.find((action) => action.do === name) ?? [])
@@ -76,21 +79,27 @@ function TaskActions({ launch: { id, owner, states } }: { readonly launch: Launc
 
 type LaunchProps = { readonly moment: TraceMoment; readonly launch: Launch }
 
-function TaskDetails({ moment, launch }: LaunchProps): ReactNode {
+/** What there is to say about a task besides its state. */
+export function useTaskFacts(moment: TraceMoment, launch: Launch | null): readonly string[] {
   const { t } = useSceneContext().words
+  if (!launch) return []
   // `discrepancy` says how the real process differs from what the master believes.
   const { health, version, discrepancy, stop } = taskMarksAt(moment, launch)
   const hasEnded = isTerminal(launch.states.at(-1) ?? '')
-  const facts = [
-    t('selected.where', { task: shortTaskId(launch.id), agent: launch.agent }),
+  return [
     (discrepancy === 'dead' || discrepancy === 'stillRunning') && t(`fact.${discrepancy}`),
     stop && t(stop),
     ...(hasEnded ? [launch.reason] : [health && t(`health.${health}`), version && t(`version.${version}`)]),
-  ]
+  ].filter((fact): fact is string => Boolean(fact))
+}
+
+function TaskDetails({ moment, launch }: LaunchProps): ReactNode {
+  const { t } = useSceneContext().words
+  const place = t('selected.where', { task: shortTaskId(launch.id), agent: launch.agent })
   return (
     <>
-      <p>{facts.filter(Boolean).join(' · ')}</p>
-      {hasEnded ? null : <TaskActions launch={launch} />}
+      <p>{[place, ...useTaskFacts(moment, launch)].join(' · ')}</p>
+      <TaskActions launch={launch} />
       <TaskStrips framework={launch.owner.framework} id={launch.id} />
     </>
   )

@@ -49,9 +49,11 @@ interface SharesProps {
   readonly controlled: TraceMoment | null
   /** Only the cards, in their brief form. */
   readonly isBrief?: boolean
+  /** Only the cards, in whole percent. */
+  readonly isInFlow?: boolean
 }
 
-function Shares({ now, decision, controlled, isBrief = false }: SharesProps): ReactNode {
+function Shares({ now, decision, controlled, isBrief = false, isInFlow = false }: SharesProps): ReactNode {
   const words = useDrfWords()
   const { t } = words
   const { trace } = now
@@ -68,6 +70,7 @@ function Shares({ now, decision, controlled, isBrief = false }: SharesProps): Re
     order,
     words,
     isBrief,
+    digits: isInFlow ? 0 : undefined,
     usage: sumUsage(agentViews(then)),
     quotaOf: (role) => quotaAt(trace, then.ordinal, role),
   }
@@ -81,12 +84,12 @@ function Shares({ now, decision, controlled, isBrief = false }: SharesProps): Re
   }
   const list = (
     <ul className={drfStyles.cards} aria-label={t('order.list')}>
-      {(isBrief ? [...cards, ...lines] : cards).map((entry) => (
+      {(isBrief || isInFlow ? [...cards, ...lines] : cards).map((entry) => (
         <ShareCard key={keyOf(entry)} view={view} entry={entry} weight={weightOf(entry)} />
       ))}
     </ul>
   )
-  if (isBrief) return list
+  if (isBrief || isInFlow) return list
   return (
     <>
       <p className={decided ? undefined : drfStyles.heldTitle}>
@@ -131,6 +134,13 @@ export function FairShares(): ReactNode {
       <Decisions {...now} ordinal={shown?.allocation ?? now.ordinal} />
     </section>
   )
+}
+
+/** The shares and weights in the popover of Flow's master. */
+export function CurrentShares({ hasControls }: { readonly hasControls: boolean }): ReactNode {
+  const now = useShownMoment()
+  const controlled = useControlledMoment(now)
+  return <Shares now={now} decision={null} controlled={hasControls ? controlled : null} isInFlow />
 }
 
 /** The shares that a lesson's text quotes, without controls, for its card or its handout. */

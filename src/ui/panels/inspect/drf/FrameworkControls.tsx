@@ -48,7 +48,9 @@ export function FrameworkSetting({ spec: { id, roles }, setting, value }: Settin
   const onChange = (next: number | null): void => {
     const session = sessionForAction(app)
     if (!isTaskSetting(setting))
-      performUserAction(app, words, roleSettingAction(actionMoment(app), roles[0] ?? '*', setting, next))
+      performUserAction(app, words, roleSettingAction(actionMoment(app), roles[0] ?? '*', setting, next), {
+        staysPausedInFlow: true,
+      })
     else if (next !== null)
       editScenario(app, words, withTaskSetting(currentBranch(session).document, id, setting, next))
   }

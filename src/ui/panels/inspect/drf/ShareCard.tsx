@@ -22,6 +22,8 @@ export interface OrderView {
   readonly words: DrfWords
   /** A brief card has only the dominant resource, and a division only by a weight other than 1. */
   readonly isBrief: boolean
+  /** The decimals of every share; by default only a small share has one. */
+  readonly digits: number | undefined
 }
 
 interface CardProps {
@@ -57,7 +59,7 @@ function ResourceRow({ view, entry, amount }: CardProps & { readonly amount: Hel
   const offered = offeredAmount(view.usage, entry.framework, amount)
   const along = (value: number): string => `${Math.min(100, (100 * value) / total)}%`
   const isDominant = resource === entry.dominant
-  const share = percent(words, held / total)
+  const share = percent(words, held / total, view.digits)
   return (
     <div className={styles.resource} data-dominant={isDominant || undefined} data-tip={heldText(words, amount)}>
       <span>{resourceName(words, resource)}</span>
@@ -75,7 +77,12 @@ function ResourceRow({ view, entry, amount }: CardProps & { readonly amount: Hel
 }
 
 /** A weight belongs to a role, so it divides the role's share, which other frameworks may add to. */
-function Division({ view: { words, order }, entry, weight, role }: CardProps & { readonly role: SorterNodeShare }) {
+function Division({
+  view: { words, order, digits },
+  entry,
+  weight,
+  role,
+}: CardProps & { readonly role: SorterNodeShare }) {
   const { t } = words
   const isShared = order.entries.some((other) => other !== entry && other.sorterPath.includes(role))
   const stepper = weight?.stepper ?? <span>{words.number(role.weight)}</span>
@@ -87,11 +94,11 @@ function Division({ view: { words, order }, entry, weight, role }: CardProps & {
         {stepper}
       </div>
     )
-  const result = `= ${percent(words, role.share / role.weight)}`
+  const result = `= ${percent(words, role.share / role.weight, digits)}`
   const isOutdated = weight !== undefined && weight.value !== role.weight
   const text = isOutdated
-    ? t('division.earlier', { share: weightedText(words, role), weight: role.weight })
-    : t('division', { share: percent(words, role.share) })
+    ? t('division.earlier', { share: weightedText(words, role, digits), weight: role.weight })
+    : t('division', { share: percent(words, role.share, digits) })
   return (
     <div className={styles.division}>
       <span>{isShared ? t('roleShare', { role: role.name, share: text }) : text}</span>
@@ -124,11 +131,15 @@ export function ShareCard(props: CardProps): ReactNode {
   const notes = [
     ...sorterPath
       .slice(0, roleIndex)
-      .map((parent) => words.t('roleShare', { role: parent.name, share: weightedText(words, parent) })),
+      .map((parent) => words.t('roleShare', { role: parent.name, share: weightedText(words, parent, view.digits) })),
     ...quotaLines(view, entry.role),
   ]
   const index = order.entries.indexOf(entry)
-  const facts = [decidingShareText(words, order, entry), badge, ...amounts.map((amount) => heldText(words, amount))]
+  const facts = [
+    decidingShareText(words, order, entry, view.digits),
+    badge,
+    ...amounts.map((amount) => heldText(words, amount)),
+  ]
   return (
     <li
       className={styles.card}

@@ -37,10 +37,15 @@ export function weightedText(words: DrfWords, { share, weight }: SorterNodeShare
 }
 
 /** The share on a framework's card. If it is alone in a top-level role, it is divided by that role's weight. */
-export function decidingShareText(words: DrfWords, { entries }: DrfOrder, entry: RankedFramework): string {
+export function decidingShareText(
+  words: DrfWords,
+  { entries }: DrfOrder,
+  entry: RankedFramework,
+  digits?: number,
+): string {
   const isAloneInTopLevelRole =
     entry.sorterPath.length === 2 && entries.every((other) => other === entry || other.role !== entry.role)
-  return percent(words, isAloneInTopLevelRole ? entry.share / entry.weight : entry.share)
+  return percent(words, isAloneInTopLevelRole ? entry.share / entry.weight : entry.share, digits)
 }
 
 /** The allocator's first stage serves quota guarantees. */

@@ -12,7 +12,8 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { stateIndex } from '#derive/trace/stateIndex.ts'
 import { ownerOf } from '#model/roles.ts'
 import type { MachineChoice } from '#store/session/machineChoice.ts'
-import { useOpenPanels, useWords } from '../../../widgets/context.ts'
+import { shownBox } from '#store/session/openBox.ts'
+import { useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
 import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import { useArrivedMoment } from '../../../widgets/useMoment.ts'
@@ -40,7 +41,9 @@ export function useBoard(choice: BoardChoice) {
   const { trace, scenario, ordinal } = now
   const { owner, task } = useHighlight()
   const followed = useChain(moment)
-  const selected = owner && task !== null && taskAt(historyOf(now), owner.framework, task, ordinal)
+  const box = useSession(shownBox)
+  const clicked = box?.framework ? box : { id: task, framework: owner?.framework }
+  const selected = clicked.framework && clicked.id && taskAt(historyOf(now), clicked.framework, clicked.id, ordinal)
   const chain = chainOfMachines(now, choice.lines) ?? ((selected && chainOfTask(now, selected)) || followed)
   const groups = choice.showsAll
     ? allMachineChoices(words, trace, ordinal).map(({ component, choices }) =>

@@ -1,0 +1,80 @@
+import { simulate } from '#sim/simulate.ts'
+import { describe, expect, it } from 'vitest'
+import { historyOf } from '../history/history.ts'
+import { scenarioOf } from '../overview/overview.fixture.ts'
+import { runIndex } from '../records/runIndex.ts'
+import { momentOfRecord } from '../trace/moment.ts'
+import { barsAt } from './bars.ts'
+import { blocksOf, hostUseOf, lookAt } from './blocks.ts'
+import { wrongBeliefsAt } from './schedulers.ts'
+
+const MARATHON = { id: 'marathon', kind: 'marathon' }
+const WEB = { id: '/web', cmd: './serve', cpus: 1, mem: 512, instances: 3 }
+const SUBMIT = { atMs: 7000, do: 'submitApp', framework: 'marathon', app: WEB }
+
+function runOf(actions, untilMs, framework = MARATHON) {
+  const agents = [{ id: 'node', resources: 'cpus:8;mem:4096;ports:[31000-32000]' }]
+  const scenario = scenarioOf({ version: 1, agents, frameworks: [framework], actions, untilMs })
+  const run = runIndex(simulate(scenario).trace, scenario)
+  const at = (ms) => {
+    const ordinal = run.trace.ordinalAt(ms)
+    const bars = barsAt(run, ordinal)
+    return {
+      blocks: blocksOf(run, bars, ordinal),
+      use: hostUseOf(run, bars, ordinal),
+      beliefs: wrongBeliefsAt({ ...momentOfRecord(run, ordinal), at: ms }).map(
+        ({ holder, thinks, name }) => `${holder} ${thinks} ${name}`,
+      ),
+    }
+  }
+  return { run, at }
+}
+
+describe('the blocks of a host', () => {
+  it('join equal neighbours, and tell versions apart only during an upgrade', () => {
+    const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 10, intervalSeconds: 10 }]
+    const update = { atMs: 20_000, do: 'updateApp', framework: 'marathon', app: { id: '/web', healthChecks } }
+    const { at } = runOf([SUBMIT, update], 90_000)
+    expect(at(19_000).blocks).toMatchObject([{ name: '/web', count: 3, mem: 1536, version: '', look: 'serving' }])
+    expect(at(26_000).blocks).toMatchObject([
+      { count: 3, version: 'v1', isOld: true, look: 'serving' },
+      { count: 3, version: 'v2', isOld: false, look: 'starting' },
+    ])
+    expect(at(89_000).blocks).toMatchObject([{ count: 3, version: '', isOld: false, look: 'serving' }])
+  })
+
+  it.each([
+    ['finishes', 'ended', []],
+    ['loses power', 'dead', [{ atMs: 15_000, do: 'powerOff', agent: 'node' }]],
+  ])('draw a task that %s while the master is down as “%s”', (_, look, actions) => {
+    const batch = { id: 'batch', kind: 'batch', tasks: [{ id: 'job', cpus: 1, mem: 64, runMs: 20_000 }] }
+    const { run } = runOf([{ atMs: 10_000, do: 'crashMaster' }, ...actions], 40_000, batch)
+    const [task] = historyOf(run).tasks
+    const end = task.steps.find(({ discrepancy }) => discrepancy === 'dead')
+    expect(lookAt(run, task, end.ordinal)).toBe(look)
+  })
+})
+
+describe('truth and belief', () => {
+  it('differ from a power failure until the master notices it', () => {
+    const { at } = runOf([SUBMIT, { atMs: 20_000, do: 'powerOff', agent: 'node' }], 130_000)
+    expect(at(19_000).beliefs).toEqual([])
+    expect(at(50_000).beliefs).toEqual(['master runs /web', 'marathon runs /web'])
+    expect(at(50_000).use).toEqual({ real: { cpus: 0, mem: 0 }, counted: { cpus: 3, mem: 1536 } })
+    expect(at(129_000).beliefs).toEqual([])
+  })
+
+  it('differ the other way for a host that is only cut off', () => {
+    const { at } = runOf([SUBMIT, { atMs: 20_000, do: 'cutLink', between: ['master', 'node'] }], 130_000)
+    expect(at(50_000).beliefs).toEqual([])
+    expect(at(129_000).beliefs).toEqual(['master lost /web', 'marathon lost /web'])
+    expect(at(129_000).use).toEqual({ real: { cpus: 3, mem: 1536 }, counted: { cpus: 0, mem: 0 } })
+  })
+
+  it('agree throughout a launch and a scaling down', () => {
+    const scale = { atMs: 15_000, do: 'scaleApp', framework: 'marathon', app: '/web', instances: 1 }
+    const { run, at } = runOf([SUBMIT, scale], 30_000)
+    const times = new Set(run.trace.at.slice(0, run.trace.count))
+    expect([...times].flatMap((ms) => at(ms).beliefs)).toEqual([])
+  })
+})

@@ -1,0 +1,132 @@
+/** The popover's contents for a component: what it does, how it is, and what the user can do to it. */
+import { barsAt } from '#derive/flow/bars.ts'
+import { blocksOf, hostUseOf } from '#derive/flow/blocks.ts'
+import { queuedIn, wrongBeliefsAt } from '#derive/flow/schedulers.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { statesAt } from '#derive/history/steps.ts'
+import { runIndex } from '#derive/records/runIndex.ts'
+import { cpusAndMemoryText } from '#derive/text/amounts.ts'
+import { Phrases } from '#derive/text/phrases.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { clusterStatusAt, noEffectReason } from '#store/session/possible.ts'
+import { openSubmitForm } from '#store/session/work.ts'
+import type { ReactNode } from 'react'
+import { actionLabel } from '../acting/actionLabel.ts'
+import { componentActionMenu } from '../acting/actionMenus.ts'
+import { performUserAction } from '../acting/perform.ts'
+import { CurrentShares } from '../panels/inspect/drf/FairShares.tsx'
+import { blockStyle } from '../theme/fills.ts'
+import { Button } from '../widgets/Button.tsx'
+import { useApp, useOpenPanels, useWords } from '../widgets/context.ts'
+import { onSingleClick } from '../widgets/doubleClick.ts'
+import { Dropdown } from '../widgets/Menu.tsx'
+import { useHidesCauses } from '../widgets/useHidesCauses.ts'
+import { useOwnerColor } from '../widgets/useOwnerColor.ts'
+import { blockName } from './blockLabel.ts'
+import { beliefText, boxStateAt } from './boxState.ts'
+import type { Lane } from './lanes.ts'
+import styles from './popover.module.css'
+
+interface DetailsProps {
+  readonly lane: Lane
+  readonly now: TraceMoment
+}
+
+function HostUse({ lane, now }: DetailsProps): ReactNode {
+  const { intents } = useApp()
+  const words = useWords('flow')
+  const { t } = words
+  const colorOf = useOwnerColor()
+  const run = runIndex(now.trace, now.scenario)
+  const bars = barsAt(run, now.ordinal).filter(({ task }) => task.agent === lane.id)
+  const { real, counted } = hostUseOf(run, bars, now.ordinal)
+  const textOf = ({ cpus, mem }: typeof real): string => cpusAndMemoryText(words, cpus, mem)
+  const hasMaster = !statesAt(historyOf(now), 'master', now.ordinal).includes('down')
+  return (
+    <>
+      <dl>
+        <dt>{t('use.total')}</dt>
+        <dd>{textOf(lane)}</dd>
+        <dt>{t('use.real')}</dt>
+        <dd>{textOf(real)}</dd>
+        {hasMaster && textOf(counted) !== textOf(real) ? (
+          <>
+            <dt className={styles.belief}>{t('use.counted')}</dt>
+            <dd className={styles.belief}>{textOf(counted)}</dd>
+          </>
+        ) : null}
+      </dl>
+      <div className={styles.tasks}>
+        {blocksOf(run, bars, now.ordinal).flatMap((block) =>
+          block.tasks.map(({ id }) => (
+            <button
+              key={`${block.owner.framework} ${id}`}
+              type="button"
+              aria-label={t(`task.${block.look}`, { name: blockName(block) })}
+              onClick={() => intents.openBox({ id, framework: block.owner.framework })}
+            >
+              <i style={blockStyle(colorOf(block.owner))} />
+              {block.look === 'dead' || block.look === 'ended' ? <s>{blockName(block)}</s> : blockName(block)}
+            </button>
+          )),
+        )}
+      </div>
+    </>
+  )
+}
+
+function Actions({ lane, now }: DetailsProps): ReactNode {
+  const app = useApp()
+  const words = useWords('flow')
+  const { id, kind } = lane
+  if (kind === 'client')
+    return <Button onClick={() => openSubmitForm(app.panels, 'app')}>{words.t('act.newApp')}</Button>
+  const status = clusterStatusAt(now)
+  const crash = kind === 'master' ? ({ do: 'crashMaster' } as const) : undefined
+  const action = boxStateAt(lane, now, status).action ?? (crash && !noEffectReason(crash, status) ? crash : undefined)
+  return (
+    <>
+      {action ? (
+        <Button onClick={onSingleClick(() => performUserAction(app, words, action))}>
+          {actionLabel(words, action)}
+        </Button>
+      ) : null}
+      <Dropdown groups={() => componentActionMenu(app, words, id)}>{words.t('actions')}</Dropdown>
+    </>
+  )
+}
+
+export function ComponentDetails({ lane, now }: DetailsProps): ReactNode {
+  const words = useWords('flow')
+  const { t } = words
+  const phrases = new Phrases(words)
+  const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
+  const { purpose, states, isDown, isTrouble } = boxStateAt(lane, now, null)
+  const beliefs = useHidesCauses() ? [] : wrongBeliefsAt(now).filter(({ holder }) => holder === lane.id)
+  const queued = lane.kind === 'scheduler' && !isDown ? queuedIn(now, lane.id) : []
+  const waiting = queued.map(({ name, count }) => (count > 1 ? `${name} × ${words.number(count)}` : name))
+  const state = words.series(states.map((one) => t(`is.${one}`))) || t('is.running')
+  return (
+    <>
+      <p>{t(`about.${purpose}`)}</p>
+      {lane.kind === 'client' ? null : (
+        <p className={styles.fact} data-trouble={isTrouble || undefined}>
+          {state}
+          {waiting.length > 0 ? ` · ${t('queued', { name: phrases.truncatedList(waiting) })}` : null}
+        </p>
+      )}
+      {beliefs.map((belief, index) => (
+        <p key={index} className={styles.belief}>
+          {beliefText(words, belief)}
+        </p>
+      ))}
+      {lane.kind === 'agent' ? <HostUse lane={lane} now={now} /> : null}
+      {lane.kind === 'master' && !isDown ? <CurrentShares hasControls={!isInLesson} /> : null}
+      {isInLesson ? null : (
+        <div className="flex-wrap">
+          <Actions lane={lane} now={now} />
+        </div>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,93 @@
+/** The popover above a clicked box or task; on a phone, a sheet. It is not modal, so playback and its keys go on. */
+import { historyOf } from '#derive/history/history.ts'
+import { taskAt } from '#derive/history/steps.ts'
+import { clamp } from '#base/clamp.ts'
+import type { OpenBox } from '#store/session/session.ts'
+import { type CSSProperties, type ReactNode, type RefObject, useEffect, useRef } from 'react'
+import { IconButton } from '../widgets/Button.tsx'
+import { useApp, useWords } from '../widgets/context.ts'
+import { useShownMoment } from '../widgets/moment.ts'
+import { componentName } from '../widgets/names.ts'
+import { ComponentDetails } from './ComponentDetails.tsx'
+import type { Lanes } from './lanes.ts'
+import styles from './popover.module.css'
+import { TaskMachines } from './TaskMachines.tsx'
+
+const WIDTH_PX = 320
+const EDGE_PX = 6
+/** The pointer below the popover stays this far from its corners. */
+const POINTER_INSET_PX = 20
+
+interface PopoverProps {
+  readonly box: OpenBox
+  readonly lanes: Lanes
+  /** The size of the sheet above the boxes. */
+  readonly width: number
+  readonly height: number
+  readonly scrollX: number
+}
+
+/** Takes the focus if the user has opened it, and gives it to its box when it closes. A link leaves the focus alone. */
+function useFocusFromBox(popover: RefObject<HTMLElement | null>, laneId: string | undefined): void {
+  useEffect(() => {
+    const isOpenedByUser = navigator.userActivation?.isActive ?? false
+    if (!isOpenedByUser) return undefined
+    popover.current?.focus({ preventScroll: true })
+    return () => {
+      if (document.activeElement !== document.body) return
+      const button = document.querySelector<HTMLElement>(
+        `[data-flow] [data-head="${CSS.escape(laneId ?? '')}"] > button`,
+      )
+      button?.focus({ preventScroll: true })
+    }
+  }, [popover, laneId])
+}
+
+export function Popover({ box, lanes, width, height, scrollX }: PopoverProps): ReactNode {
+  const { intents } = useApp()
+  const words = useWords('flow')
+  const now = useShownMoment()
+  const popover = useRef<HTMLElement>(null)
+  const history = historyOf(now)
+  // Before its launch, a task is known only from later records.
+  const task = box.framework
+    ? (taskAt(history, box.framework, box.id, now.ordinal) ?? history.task(box.id, box.framework))
+    : undefined
+  const lane = lanes.byId.get(task?.agent ?? box.id)
+  useFocusFromBox(popover, lane?.id)
+  if (!lane || (box.framework && !task)) return null
+  const middle = lane.left + lane.width / 2 - (lane.kind === 'agent' || !lanes.isSticky ? scrollX : 0)
+  // It opens away from the labels, which lie between the schedulers and the hosts.
+  const reach = lane.width / 2 - 2 * POINTER_INSET_PX
+  const wanted = lane.kind === 'master' || lane.kind === 'agent' ? middle + reach : middle - reach - WIDTH_PX
+  const left = clamp(wanted, EDGE_PX, Math.max(EDGE_PX, width - WIDTH_PX - EDGE_PX))
+  const pointer = clamp(middle - left, POINTER_INSET_PX, WIDTH_PX - POINTER_INSET_PX)
+  const place = {
+    '--left': `${left}px`,
+    '--width': `${WIDTH_PX}px`,
+    '--room': `${height}px`,
+    '--pointer': `${pointer}px`,
+  }
+  const title = task
+    ? words.t('taskOn', { name: task.workload.id || task.id, host: task.agent })
+    : componentName(words, lane.id)
+  return (
+    <section
+      ref={popover}
+      className={styles.popover}
+      style={place as CSSProperties}
+      tabIndex={-1}
+      aria-label={title}
+      data-component={box.id}
+      data-not-exported
+    >
+      <header>
+        <h2>{title}</h2>
+        <IconButton icon="cross" label={words.t('dialog.close')} onClick={() => intents.openBox(null)} />
+      </header>
+      <div className={styles.content}>
+        {task ? <TaskMachines task={task} now={now} /> : <ComponentDetails lane={lane} now={now} />}
+      </div>
+    </section>
+  )
+}

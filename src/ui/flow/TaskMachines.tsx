@@ -1,0 +1,25 @@
+/** The popover's contents for a task: its state, its actions and its state machines, as in the Overview. */
+import { launchOfTask } from '#derive/cluster/launch.ts'
+import type { Task } from '#derive/history/types.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { ReactNode } from 'react'
+import { TaskActions, useTaskFacts } from '../panels/inspect/cluster/Selected.tsx'
+import { TaskStrips } from '../panels/inspect/machine/Strips.tsx'
+import { useWords } from '../widgets/context.ts'
+import styles from './popover.module.css'
+
+export function TaskMachines({ task, now }: { readonly task: Task; readonly now: TraceMoment }): ReactNode {
+  const { t } = useWords('flow')
+  const launch = launchOfTask(now, task.framework, task.id)
+  const facts = useTaskFacts(now, launch)
+  if (!launch) return <p>{t('notLaunched')}</p>
+  return (
+    <>
+      {facts.length > 0 ? <p className={styles.fact}>{facts.join(' · ')}</p> : null}
+      <div className={styles.machines}>
+        <TaskStrips framework={task.framework} id={task.id} hasLinkToAll />
+      </div>
+      <TaskActions launch={launch} />
+    </>
+  )
+}

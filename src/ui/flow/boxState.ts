@@ -1,0 +1,64 @@
+/** What a box and its popover both say about a component: its job, its state, and its main action. */
+import type { FeatureWords } from '#content/locales/words.ts'
+import type { WrongBelief } from '#derive/flow/schedulers.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { stepAt } from '#derive/history/steps.ts'
+import type { ComponentStep } from '#derive/history/types.ts'
+import { Phrases } from '#derive/text/phrases.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { type ActionDraft, type clusterStatusAt, noEffectReason } from '#store/session/possible.ts'
+import type { Lane } from './lanes.ts'
+
+type ClusterStatus = ReturnType<typeof clusterStatusAt>
+export type BoxState = ReturnType<typeof boxStateAt>
+
+function statesOf({ states, down }: ComponentStep) {
+  const isNamedDown = down === 'powerOff' || down === 'restarting' || down === 'recovering'
+  return states.map((state) => (state === 'down' && isNamedDown ? down : state))
+}
+
+/** Restart for whatever is down, and Power off for a host. The popover's menu has the other faults. */
+function actionOf({ id, kind }: Lane, status: ClusterStatus): ActionDraft | undefined {
+  const drafts: Record<typeof kind, readonly ActionDraft[]> = {
+    client: [],
+    master: [{ do: 'restartMaster' }],
+    scheduler: [{ do: 'restartScheduler', framework: id }],
+    agent: [
+      { do: 'restartAgent', agent: id },
+      { do: 'powerOff', agent: id },
+    ],
+  }
+  return drafts[kind].find((draft) => noEffectReason(draft, status) === null)
+}
+
+function purposeOf(
+  { id, kind }: Lane,
+  { scenario }: TraceMoment,
+): Exclude<Lane['kind'], 'scheduler'> | 'apps' | 'jobs' {
+  if (kind !== 'scheduler') return kind
+  const framework = scenario.frameworks.find((one) => one.id === id)?.kind
+  return framework === 'marathon' || framework === 'bcs' ? 'apps' : 'jobs'
+}
+
+/** Without `status`, there is no action. */
+export function boxStateAt(lane: Lane, now: TraceMoment, status: ClusterStatus | null) {
+  const step = stepAt(historyOf(now).component(lane.id)?.steps ?? [], now.ordinal)
+  const states = step ? statesOf(step) : []
+  return {
+    purpose: purposeOf(lane, now),
+    /** What is true comes before the master's view. */
+    states,
+    isDown: step?.states.includes('down') ?? false,
+    isTrouble: step?.states.some((one) => one === 'down' || one === 'cutOff' || one === 'unreachable') ?? false,
+    // A restarting Marathon comes back by itself.
+    action: status && states[0] !== 'restarting' ? actionOf(lane, status) : undefined,
+  }
+}
+
+/** `thinks /db runs on agent-1` */
+export function beliefText(words: FeatureWords<'flow'>, { thinks, name, hosts }: WrongBelief): string {
+  return words.t('thinks.where', {
+    belief: words.t(`thinks.${thinks}`, { name }),
+    hosts: new Phrases(words).agentOrCount(hosts),
+  })
+}
