@@ -56,8 +56,7 @@ function warnOfOtherVersion({ intents }: App, server: string | undefined): void 
 }
 
 function isReload(): boolean {
-  const [navigation] = performance.getEntriesByType('navigation') as readonly PerformanceNavigationTiming[]
-  return navigation?.type === 'reload'
+  return performance.getEntriesByType('navigation').some((entry) => 'type' in entry && entry.type === 'reload')
 }
 
 export class LiveLink {
