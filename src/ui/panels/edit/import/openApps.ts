@@ -14,6 +14,7 @@ import type { Notes } from '#model/import/note.ts'
 import type { App } from '#store/app.ts'
 import { openScenarioInput } from '#store/links/opening.ts'
 import { importPlanStore, type ImportPlan } from '#store/links/importPlan.ts'
+import { playToOutcome } from '#store/playback/outcome.ts'
 import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { markImported } from '#store/session/branches.ts'
 import { openDialog } from '#store/session/openPanels.ts'
@@ -96,7 +97,9 @@ function openInDcos(page: App, words: Words, files: readonly ReadFile[], notes?:
   const cluster = files.some(needsMarathon) ? withSubmits(DCOS_CLUSTER, submits) : BCS_CLUSTER
   if (hasWork && !openScenarioInput(page.opener, withProcesses(cluster, submissions.processes))) return
   markImported(page.opener.writer)
-  page.intents.setPlaying(hasWork)
+  const lastMs = currentBranch(page.store.getState()).scenario.actions.at(-1)?.atMs
+  if (hasWork && lastMs !== undefined) playToOutcome(page, { atMs: lastMs })
+  else page.intents.setPlaying(false)
   // Notices that offer to open a DC/OS cluster are now out of date.
   for (const { n: noticeId, key } of page.store.getState().notices)
     if (NOTICES_WITH_DCOS_BUTTON.has(key)) page.intents.dismiss(noticeId)

@@ -239,6 +239,7 @@ function submitAfterCursor(page: App, words: Words, framework: string, validated
   const { store, intents } = page
   const { accepted, processes } = validated
   const session = store.getState()
+  const atMs = Math.floor(session.cursor.at) + 1
   let { document } = currentBranch(session)
   for (const action of actionsOf(session, framework, validated))
     document = withActionAfter(document, action, session.cursor.at)
@@ -250,6 +251,6 @@ function submitAfterCursor(page: App, words: Words, framework: string, validated
     app: { id: accepted[0] ? nameOfSubmission(accepted[0]) : (processNameOf(processes[0]) ?? '/') },
   } as ActionDraft
   if (!intents.applyAction(document, branchNameFromAction(words, firstSubmit))) return false
-  intents.setPlaying(true)
+  playToOutcome(page, { atMs }, { extendsRun: true })
   return true
 }
