@@ -5,6 +5,7 @@ import { simulate } from '#sim/simulate.ts'
 import { fuzzRun } from '#verification/fuzz/fuzz.ts'
 import { describe, expect, it } from 'vitest'
 import { ADDED_KINDS, withFramework } from '../additions.ts'
+import { historyOf } from '../history/history.ts'
 import { nextAgent } from './nextAgent.ts'
 import { agentViews, reachableAgents } from './agents.ts'
 import { sumAmounts } from './amounts.ts'
@@ -150,6 +151,15 @@ describe('the cluster', () => {
       new Set(['old', 'new']),
       new Set([null]),
     ])
+  })
+
+  it('is that of the instance that was running last, even if a newer one was faster', () => {
+    const app = { ...web, cmd: undefined, instances: 6, container: docker }
+    const moments = [1, 2, 3, 4].map((seed) => run({ ...CLUSTER, seed, actions: [submit(3000, app)] })(69_000))
+    const endOf = ({ phases }) => phases.at(-1).toMs
+    const ends = moments.map((now) => historyOf(now).tasks.map(({ id }) => endOf(launchOfTask(now, 'marathon', id))))
+    expect(moments.map((now) => endOf(newestLaunch(now, () => true)))).toEqual(ends.map((all) => Math.max(...all)))
+    expect(ends.some((all) => all.at(-1) < Math.max(...all) - 500)).toBe(true)
   })
 
   it('tells the backoff of a retry from its wait for an offer', () => {

@@ -3,8 +3,9 @@
  * run's summary. `moment` is the playback position. `ordinal` and `launchOrdinal` are indexes of trace records.
  */
 import { isTerminal } from '#model/taskState.ts'
+import { greatest, max } from 'd3'
 import { historyOf } from '../history/history.ts'
-import { workloadOwner, taskAt, tasksUntil } from '../history/steps.ts'
+import { workloadOwner, stepAt, taskAt, tasksUntil } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
 import type { Owner } from '../trace/owners.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
@@ -12,6 +13,11 @@ import type { TraceMoment } from '../trace/moment.ts'
 import { healthCheckPhases } from './checks.ts'
 import { awaitedTask, DOWNLOAD_PHASES, launchStateMachineIds, masterViewOfTask } from './tasks.ts'
 import { MAX_CHANGES_READ, phaseStartsBeforeLaunch } from './launchWait.ts'
+
+/** The answers to one round of health checks arrive within this time. */
+const SAME_CHECK_MS = 100
+/** The scheduler may hear last of another task than the master. */
+export const MAX_LAUNCHES_READ = 10
 
 /**
  * `sending`: the task travels to its agent. `reporting`: its TASK_RUNNING travels to the scheduler. A BCS process runs
@@ -62,11 +68,46 @@ export function launchOfTask(moment: TraceMoment, framework: string, id: string)
   return task ? launchOf(moment, task) : null
 }
 
-/** The newest launch whose owner (its framework and app) matches; of a pod, that of its slowest container. */
+/** Of several launches, the one that has ended last. */
+export function lastToFinish<T>(
+  launches: readonly T[],
+  phasesOf: (launch: T) => readonly (Omit<Phase, 'kind'> & { readonly kind: string })[],
+): T | undefined {
+  const endMsOf = (launch: T): number => phasesOf(launch).at(-1)?.toMs ?? 0
+  // Marathon checks all instances at once. Of those that pass together, the last to start has decided when.
+  const lastMs = max(launches, endMsOf) ?? 0
+  const together = launches.filter((launch) => lastMs - endMsOf(launch) < SAME_CHECK_MS)
+  return greatest(
+    together,
+    (launch) => phasesOf(launch).find(({ kind }) => kind === 'health')?.fromMs ?? endMsOf(launch),
+  )
+}
+
+/** Of the live tasks of `newest`'s workload, the launch that is still under way or has ended last. */
+function lastLaunchBeside(moment: TraceMoment, newest: Task): Launch | null {
+  const changedAt = (task: Task): number => {
+    const step = stepAt(task.steps, moment.ordinal)
+    if (!step || step.state === 'ended') return -1
+    return step.state === 'launching' || step.state === 'checking' ? moment.ordinal : step.ordinal
+  }
+  if (changedAt(newest) < 0) return launchOf(moment, newest)
+  const live = tasksUntil(newest.workload, moment.ordinal).filter((task) => changedAt(task) >= 0)
+  const latest = live
+    .reverse()
+    .sort((a, b) => changedAt(b) - changedAt(a))
+    .slice(0, MAX_LAUNCHES_READ)
+  const launches = latest.flatMap((task) => launchOf(moment, task) ?? [])
+  return lastToFinish(launches, ({ phases }) => phases) ?? null
+}
+
+/**
+ * The last launch to end in the workload that has launched most recently and whose owner (its framework and app)
+ * matches, as in a result's headline. Of a pod, that of its slowest container.
+ */
 export function newestLaunch(moment: TraceMoment, matches: (owner: Owner) => boolean): Launch | null {
   const isCandidate = (task: Task) => matches(workloadOwner(task.workload)) && masterViewOfTask(moment, task)
   const newest = tasksUntil(historyOf(moment), moment.ordinal).findLast(isCandidate)
-  const launch = newest ? launchOf(moment, newest) : null
+  const launch = newest ? lastLaunchBeside(moment, newest) : null
   return launch && launch.awaited !== launch.id ? launchOfTask(moment, launch.owner.framework, launch.awaited) : launch
 }
 
