@@ -61,6 +61,7 @@ interface Row {
 }
 
 const onApp = { framework: 'marathon', app: '/web' }
+const onInstance = { framework: 'marathon', task: instance }
 const before = (name: ActionName, keys: Keys): readonly Action[] => [actionOf(6000, name, keys)]
 const restart = [actionOf(AT + 10, 'restartApp', onApp)]
 const brokenRestart = [...before('failLaunches', { step: 'start' }), ...restart]
@@ -110,6 +111,7 @@ const ROWS: readonly Row[] = [
   { do: 'destroyApp', in: MARATHON, keys: onApp, tells: /TASK_KILLED seen by client/ },
   { do: 'resetDelay', in: MARATHON, keys: onApp, tells: /client -> marathon DELETE \/v2\/queue/ },
   { do: 'submitTasks', in: BATCH, keys: tasks, tells: /f u: TASK_RUNNING seen by scheduler/ },
+  { do: 'stopJob', in: BATCH, keys: { framework: 'f', job: 't' }, tells: /TASK_KILLED seen by scheduler/ },
   {
     do: 'submitProcess',
     in: BCS,
@@ -124,12 +126,7 @@ const ROWS: readonly Row[] = [
   },
   { do: 'reloadProcess', in: BCS, keys: { framework: 'bcs', process: 'game' }, tells: /reload/i },
   { do: 'restartProcess', in: BCS, keys: { framework: 'bcs', process: 'game' }, tells: /restart/i },
-  {
-    do: 'killTask',
-    in: MARATHON,
-    keys: { framework: 'marathon', task: instance },
-    tells: /TASK_KILLED seen by client/,
-  },
+  { do: 'killTask', in: MARATHON, keys: onInstance, tells: /TASK_KILLED seen by client/ },
   {
     do: 'killTask',
     in: MARATHON,

@@ -1,7 +1,9 @@
 /** The shared result of apps that are submitted or rolled back together, or of a job's killed tasks. It does not depend on their order. */
 import { greatest, sort } from 'd3'
+import { stepAt } from '../history/steps.ts'
 import type { Chapter } from '../overview/chapter.ts'
 import { hasEnded, memberChapters } from '../overview/facts.ts'
+import { tasksNamedBy } from '../overview/scan/actionTargets.ts'
 import type { ChapterLog } from '../overview/scan/types.ts'
 import { submissionsOf } from './change.ts'
 import type { Context, Lead } from './context.ts'
@@ -9,17 +11,37 @@ import { isStuck, workloadOfChapter } from './subject.ts'
 
 const isRefused = ({ outcome }: Chapter): boolean => outcome === 'refused'
 
-/** Stop in a job's menu kills each of its tasks with an action of its own. */
-export function killsLead(
-  { now, overview, phrases, change }: Context,
-  leadOfChapter: (chapter: Chapter) => Lead,
-): Lead | null {
+/** For a stopped job whose tasks have all ended. */
+function stoppedJobLead({ now, scan, phrases }: Context, { action, firstOrdinal }: ChapterLog) {
+  if (action?.do !== 'stopJob' || action.impossible !== undefined) return null
+  const job = String(action['job'])
+  const killed = tasksNamedBy(scan, action, firstOrdinal)
+  if (!killed.every((task) => hasEnded(task, now.ordinal))) return null
+  const counts = scan.history.workload(job, String(action['framework']))?.counts ?? []
+  const withdrawn = (stepAt(counts, firstOrdinal - 1)?.wanted ?? 0) - killed.length
+  const sentences = [
+    killed.length > 0 && phrases.t('stoppedJob.killed', { count: killed.length }),
+    withdrawn > 0 && phrases.t('stoppedJob.withdrawn', { count: withdrawn }),
+    phrases.t('stoppedJob.noMore'),
+  ]
+  return {
+    headline: phrases.t('stoppedJob.headline', { job }),
+    detail: () => sentences.filter(Boolean).join(phrases.words.gap),
+  }
+}
+
+/** A job was stopped, or several tasks were killed at once, each with an action of its own. */
+export function killsLead(context: Context, leadOfChapter: (chapter: Chapter) => Lead): Lead | null {
+  const { now, overview, phrases, change } = context
   const { actions } = change
   const isDoneKill = ({ action, events: [first] }: ChapterLog): boolean =>
     action?.do === 'killTask' && first?.task !== undefined && hasEnded(first.task, now.ordinal)
-  if (actions.length < 2 || !actions.every(isDoneKill)) return null
-  const last = overview.chaptersAt(now.ordinal).findLast(({ id }) => id === actions.at(-1)?.id)
-  return last ? { ...leadOfChapter(last), headline: phrases.t('kills.headline', { count: actions.length }) } : null
+  const [first, second] = actions
+  const kills = second &&
+    actions.every(isDoneKill) && { headline: phrases.t('kills.headline', { count: actions.length }) }
+  const texts = first && !second ? stoppedJobLead(context, first) : kills
+  const last = texts && overview.chaptersAt(now.ordinal).findLast(({ id }) => id === actions.at(-1)?.id)
+  return last ? { ...leadOfChapter(last), ...texts } : null
 }
 
 /** They are judged by one that is stuck or refused, or else by the slowest. */

@@ -18,6 +18,7 @@ const EFFECTS: Readonly<Record<Undescribed | 'submitApp' | 'drainAgent', EffectK
   resetDelay: 'effect.request',
   request: 'effect.request',
   submitTasks: 'effect.request',
+  stopJob: 'effect.request',
   submitProcess: 'effect.request',
   stopProcess: 'effect.request',
   reloadProcess: 'effect.request',

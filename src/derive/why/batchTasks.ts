@@ -8,6 +8,7 @@ import { isTerminal } from '#model/taskState.ts'
 import { RECORD } from '#model/trace/records.ts'
 import { historyOf } from '../history/history.ts'
 import { taskAt } from '../history/steps.ts'
+import type { Task } from '../history/types.ts'
 import { unreachableSince } from './connections.ts'
 import { restartsWithoutData } from './forgetting.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -19,12 +20,8 @@ import { masterTaskLookup, isDeadUnnoticed } from './taskReality.ts'
 /** A job is one `TaskSpec`. If 1 of its 5 tasks has ended and 2 are `placed`, 2 are `missing` and 4 are `wanted`. */
 export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, onlyJobId?: string) {
   const taskInMaster = launchLookup(moment, spec.id)
-  const { byJob, others } = launchedTasks(
-    moment,
-    spec.id,
-    arrivedJobs(knownJobs(moment, spec), moment.at),
-    taskInMaster,
-  )
+  const jobs = arrivedJobs(knownJobs(moment, spec), moment.at)
+  const { byJob, others } = launchedTasks(moment, spec.id, jobs, taskInMaster)
   const launchedByJob = byJob.filter(({ job }) => onlyJobId === undefined || job.id === onlyJobId)
   const launched = ([] as Launch[]).concat(
     ...launchedByJob.map(({ tasks }) => tasks),
@@ -98,12 +95,32 @@ export function knownJobs(moment: TraceMoment, spec: BatchSpec): readonly TaskSp
   const { scenario, at } = moment
   // Submitted jobs are lost with the scheduler's stored data.
   const sinceMs = restartsWithoutData(moment, spec.id).findLast(({ action }) => !action['takeover'])?.atMs ?? 0
+  const history = historyOf(moment)
+  const stops = history.actions.filter(
+    ({ action, ordinal, atMs }) =>
+      action.do === 'stopJob' &&
+      action['framework'] === spec.id &&
+      !action.impossible &&
+      atMs >= sinceMs &&
+      ordinal <= moment.ordinal,
+  )
+  // A stopped job has only the tasks that it had launched.
+  const afterStops = (job: TaskSpec, submittedMs: number): TaskSpec => {
+    const stop = stops.find(({ action, atMs }) => action['job'] === job.id && atMs >= Math.max(submittedMs, job.atMs))
+    if (!stop) return job
+    const tasks = history.workload(job.id, spec.id)?.tasks ?? []
+    const acceptedMs = ({ acceptOrdinal }: Task): number => moment.trace.at[acceptOrdinal] ?? -1
+    const count = tasks.filter(
+      (task) => acceptedMs(task) >= Math.max(sinceMs, submittedMs) && acceptedMs(task) <= stop.atMs,
+    ).length
+    return count < (job.count ?? 1) ? { ...job, count } : job
+  }
   const later = scenario.actions.flatMap((action) =>
     action.do === 'submitTasks' && action.framework === spec.id && action.atMs >= sinceMs && action.atMs <= at
-      ? submittedTasks(action)
+      ? submittedTasks(action).map((job) => afterStops(job, action.atMs))
       : [],
   )
-  return [...spec.tasks, ...later]
+  return [...spec.tasks.map((job) => afterStops(job, 0)), ...later]
 }
 
 export function taskIdsOf(job: TaskSpec): readonly string[] {

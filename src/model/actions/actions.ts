@@ -122,6 +122,7 @@ const TABLE = {
   /** `force`: cancels without a deployment that restores the former state. */
   cancelDeployment: frameworkAction(['marathon'], { app, force }),
   submitTasks: frameworkAction(['batch'], { tasks: required(TASKS) }),
+  stopJob: frameworkAction(['batch'], { job: required(nonEmptyText('name')) }),
   submitProcess: frameworkAction(['bcs'], { process: required(anyObject()) }),
   stopProcess: frameworkAction(['bcs'], { process: required(nonEmptyText('processName')) }),
   reloadProcess: frameworkAction(['bcs'], { process: required(nonEmptyText('processName')) }),

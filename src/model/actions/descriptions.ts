@@ -27,6 +27,7 @@ export const ACTION_GROUPS = {
     cancelDeployment:
       'DELETE /v2/deployments/{id} for the deployment of the app: restores the previous state, or with force stops without restoring it.',
     submitTasks: 'Gives a batch framework more tasks.',
+    stopJob: 'Kills the launched tasks of a job, and withdraws those that are waiting or still to arrive.',
     submitProcess: 'Submits a BCS Process.',
     stopProcess: 'Stops a BCS Process.',
     reloadProcess: 'Runs the reload command of a BCS Process. No effect with `asImplemented`.',

@@ -73,6 +73,7 @@ export const ACTION_GENERATORS: Readonly<Record<ActionName, ActionGenerator>> = 
   submitTasks: onFramework('batch', (random) => ({
     tasks: [{ id: `x${random.atMs}`, cpus: 0.1, mem: 32, runMs: random.pick([null, 1000]) }],
   })),
+  stopJob: onFramework('batch', (random) => ({ job: random.task()?.task.replace(/-\d+$/, '') ?? 'job' })),
   submitProcess: onFramework('bcs', (random) => ({ process: random.process() })),
   stopProcess: onRandomProcess,
   reloadProcess: onRandomProcess,

@@ -38,6 +38,7 @@ export const SAMPLES: Readonly<Partial<Record<ActionName, Sample>>> = {
   request: () => ({ method: 'DELETE', path: '/v2/groups' }),
   call: () => ({ call: { type: 'SUBSCRIBE', subscribe: { framework_info: { user: 'root', name: 'mine' } } } }),
   submitTasks: (_, n) => ({ tasks: [{ id: `task-${n}`, cpus: 0.1, mem: 32 }] }),
+  stopJob: () => ({ job: 'task-1' }),
   submitProcess: (_, n) => ({ process: sampleProcess(`process-${n}`) }),
   failLaunches: () => ({ step: 'start' }),
   addAgent: ({ document }, n) => ({

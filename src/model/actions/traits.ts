@@ -63,6 +63,7 @@ const TABLE = {
   call: { kind: 'other', subject: 'scheduler' },
   cancelDeployment: { kind: 'change', subject: 'workload' },
   submitTasks: { kind: 'launch', subject: 'request' },
+  stopJob: { kind: 'kill', subject: 'request', hasLateEffects: true },
   submitProcess: { kind: 'launch', subject: 'workload' },
   stopProcess: { kind: 'kill', subject: 'workload' },
   reloadProcess: { kind: 'change', subject: 'workload' },

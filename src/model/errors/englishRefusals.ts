@@ -51,6 +51,7 @@ export const ENGLISH_REFUSALS = {
   'refusal.twoSchedulers': 'two instances of {framework} run already',
   'refusal.answersOffersItself': '{framework} answers its offers itself',
   'refusal.taskNotLaunched': '{task} is not launched yet',
+  'refusal.jobHasNoTasks': '{job} has no running or waiting tasks',
   'refusal.frameworkLeaving': '{framework} is leaving',
   'refusal.twoConnections': 'two connections of {framework} are open',
   'refusal.notConnected': '{framework} is not connected',

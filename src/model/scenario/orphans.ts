@@ -66,7 +66,7 @@ const hostKey = (component: string): string => `host ${agentOf(component) ?? bas
 
 /** A job can have very many tasks, so only the `named` ones get a key. */
 function jobKeys(job: Job, named: ReadonlySet<string>): readonly string[] {
-  return [...named].flatMap((task) => (hasTaskId(job, task) ? `task ${task}` : []))
+  return [`job ${job.id}`, ...[...named].flatMap((task) => (hasTaskId(job, task) ? `task ${task}` : []))]
 }
 
 /** A task id belongs to an app or to a job. */
@@ -90,6 +90,7 @@ function subjectsNeededBy(action: Action): readonly string[] {
   if (action.do === 'setWeight' || action.do === 'setQuota') return [`role ${action.role}`]
   if (action.do === 'closeConnection') return [action.of, action.peer].map(hostKey)
   if (typeof action['message'] === 'string') return [hostKey(action['message'].replace(/#\d+$/, ''))]
+  if (action.do === 'stopJob') return [`job ${action.job}`]
   if ('task' in action) return taskKeys(String(action.task))
   if ('process' in action && typeof action.process === 'string') return [`process ${action.process}`]
   return 'app' in action && typeof action.app === 'string' ? [appKey(action.app)] : []

@@ -184,6 +184,7 @@ const VALUES: Values = {
   task: fc.constantFrom('t', 't-0'),
   tasks,
   process: word,
+  job: word,
   executor: fc.constantFrom('t@a1', 'custom@a2'),
   role: fc.constantFrom('prod', 'eng/web'),
   roles: fc.subarray(['*', 'prod', 'dev']),

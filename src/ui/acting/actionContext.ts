@@ -4,6 +4,7 @@ import { stateInMaster } from '#derive/why/connections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { historyOf } from '#derive/history/history.ts'
+import { stepAt } from '#derive/history/steps.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { executorsAt, clusterStatusAt } from '#store/session/possible.ts'
 
@@ -26,6 +27,10 @@ export function actionContextAt(moment: TraceMoment) {
     at,
     /** Marathon's apps and the processes of BCS. */
     apps: existingApps(trace, ordinal),
+    /** The jobs that have running or waiting tasks. */
+    jobs: historyOf(moment)
+      .workloads.filter(({ kind, counts }) => kind === 'job' && stepAt(counts, ordinal)?.wanted)
+      .map(({ framework, id }) => ({ framework, job: id })),
     /** Tasks that have not ended, as the master sees them. */
     tasks: tasksAt(trace, ordinal)
       .filter(({ state }) => !isTerminal(state))

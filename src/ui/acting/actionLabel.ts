@@ -24,6 +24,7 @@ function subjectOf(words: Words, draft: ActionDraft, scenario: WithActions): str
   if (actsOnLaunches(draft)) return launchScopeName(draft)
   if (draft.do === 'setWeight' || draft.do === 'setQuota') return draft.role
   if (draft.do === 'submitGroup') return String(draft.group['id'] ?? '/')
+  if (draft.do === 'stopJob') return draft.job
   if (draft.do === 'loseMessage' || draft.do === 'deliverAt') return draft.name ?? words.t('act.message')
   if ('from' in draft) return ('name' in draft ? draft.name : undefined) ?? words.t('act.message')
   if ('task' in draft) return componentName(words, `task:${draft.task}`)

@@ -145,6 +145,7 @@ const FINDERS: Readonly<Partial<Record<ActionName, TargetFinder>>> = {
   loseMessage: ({ nextMessage }) => [{ message: nextMessage }],
   deliverAt: ({ nextMessage, at }) => [{ message: nextMessage, deliverMs: Math.floor(at) + DEFAULT_DELAY_MS }],
   stopProcess: findProcesses,
+  stopJob: ({ jobs, connected }) => jobs.filter(({ framework }) => connected.includes(framework)),
   reloadProcess: findProcesses,
   restartProcess: findProcesses,
   crashExecutor: ({ executors }) => executors.map((executor) => ({ executor })),

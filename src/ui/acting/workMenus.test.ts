@@ -1,6 +1,7 @@
 // @module-tag long
 import { existingApps } from '#derive/cluster/apps.ts'
 import { historyOf } from '#derive/history/history.ts'
+import { summarizeBatchTasks } from '#derive/why/batchTasks.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { expect, it } from 'vitest'
@@ -46,7 +47,7 @@ it('says that a rollback undoes the deployment of the whole group', async () => 
   expect(read().slice(1, 3)).toEqual(['3 apps are gone', 'The rollback removed /shop/api, /shop/big, /shop/db.'])
 })
 
-async function jobOf(cpus, count) {
+async function jobOf(spec) {
   const user = await userOf()
   const agents = [{ id: 'agent-1', resources: 'cpus:4;mem:4096' }]
   const document = { version: 1, untilMs: null, agents, frameworks: [{ id: 'batch', kind: 'batch' }] }
@@ -56,28 +57,32 @@ async function jobOf(cpus, count) {
   await user.act({
     do: 'submitTasks',
     framework: 'batch',
-    tasks: [{ id: 'report', cpus, mem: 32, count, runMs: null }],
+    tasks: [{ id: 'report', mem: 32, runMs: null, ...spec }],
   })
   const job = () => historyOf(user.moment().now).workload('report')
   return { ...user, job, entry: jobKillMenu(user.app, WORDS, job())[0].items[0] }
 }
 
-it('stops all tasks of a job in one step', async () => {
-  const { app, watch, job, entry, branch, read } = await jobOf(1, 3)
+it.each([
+  [{ cpus: 1, count: 3 }, /^3 tasks were killed. The job/],
+  [{ cpus: 2, count: 5 }, /^2 tasks were killed. 3 waiting tasks were withdrawn/],
+  [{ cpus: 9, count: 3 }, /^3 waiting tasks were withdrawn/],
+  [{ cpus: 1, count: 50, intervalMs: 3000, runMs: 1000 }, /no more tasks/],
+])('stops the job %j for good, in one step', async (spec, detail) => {
+  const { app, watch, work, moment, job, entry, branch, read } = await jobOf(spec)
   expect(entry.label).toBe('Stop report')
   entry.run()
   await watch()
-  expect(job().tasks.map(({ steps }) => steps.at(-1).state)).toEqual(['ended', 'ended', 'ended'])
-  expect(read()[1]).toBe('3 tasks were killed')
+  expect(read().slice(1, 3)).toEqual(['report has stopped', expect.stringMatching(detail)])
+  const launched = job().tasks.length
+  app.playback.seekTime(60_000)
+  work()
+  expect(job().tasks.map(({ steps }) => steps.at(-1).state)).toEqual(Array(launched).fill('ended'))
+  const { now } = moment()
+  expect(summarizeBatchTasks(now, now.scenario.frameworks[0]).wanted).toBe(0)
+  expect(jobKillMenu(app, WORDS, job())).toEqual([])
   app.intents.undo()
   expect(branch().document.actions).toHaveLength(1)
-})
-
-it.each([
-  [2, { label: 'Kill the 2 launched tasks of report', isAction: true }],
-  [9, { label: 'Stop report', disabledReason: 'No task has been launched' }],
-])('does not promise to stop the waiting tasks of a job with %d CPUs each', async (cpus, expected) => {
-  expect((await jobOf(cpus, 3)).entry).toMatchObject(expected)
 })
 
 it.each([

@@ -21,7 +21,6 @@ import { actionMoment } from '#store/playback/selectedRow.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
 import { shortTaskId } from '../widgets/names.ts'
 import { formatActionLabel } from './actionLabel.ts'
-import { branchNameFromFeatureText } from './branchName.ts'
 import { allowsGroupAction, performGroupAction } from './groupActions.ts'
 import { isActionSupportedBy, type FrameworkKind, frameworkKindById } from './supportedActions.ts'
 import { actionMenuEntry } from './perform.ts'
@@ -120,17 +119,18 @@ export function taskMenuEntries(page: App, words: Words, task: MenuTask): readon
   return taskActions(page, task).map((draft) => actionMenuEntry(page, words, draft, taskLabel(words, draft, name)))
 }
 
-/** Kills all live tasks of a job. No action withdraws the tasks that are still waiting, so the label counts the others. */
-function stopJobEntry(page: App, words: Words, job: Workload, ids: readonly string[]): MenuAction {
-  const { id: name, framework, counts } = job
-  const waits = (stepAt(counts, actionMoment(page).ordinal)?.wanted ?? 0) > ids.length
-  const key = waits && ids.length > 0 ? 'apps.killLaunched' : 'apps.stopJob'
-  const params = { name, count: ids.length }
-  const label = words.with('apps').t(key, params)
+/** Tasks that ran before the scenario began belong to no job, so each is killed with an action of its own. */
+function stopEntries(page: App, words: Words, job: Workload, ids: readonly string[]): readonly MenuAction[] {
+  const { id, kind, framework, counts } = job
+  if (kind === 'job') {
+    const hasTasks = ids.length > 0 || stepAt(counts, actionMoment(page).ordinal)?.wanted
+    return hasTasks ? [actionMenuEntry(page, words, { do: 'stopJob', framework, job: id })] : []
+  }
   const [first, ...others] = ids.map((task) => ({ do: 'killTask', framework, task }) as const)
-  if (!first) return { label, disabledReason: words.with('apps').t('apps.nothingLaunched') }
-  const branchName = branchNameFromFeatureText(words, 'apps', key, params)
-  return { label, isAction: true, run: () => performGroupAction(page, words, [first, ...others], label, branchName) }
+  const mayGroup = isLive(page.store.getState()) || allowsGroupAction(page, 'killTask')
+  if (!first || others.length === 0 || !mayGroup) return []
+  const label = formatActionLabel(words, 'stopJob', { name: id })
+  return [{ label, isAction: true, run: () => performGroupAction(page, words, [first, ...others], label) }]
 }
 
 /** Stop for a job as a whole, and Kill for each of its live tasks. */
@@ -142,10 +142,8 @@ export function jobKillMenu(page: App, words: Words, job: Workload | undefined):
     groupsWithRanges(ids, (part) => [
       { items: part.map((task) => actionMenuEntry(page, words, { do: 'killTask', framework: job.framework, task })) },
     ])
-  if (ids.length === 1) return submenu()
-  if (ids.length === 0)
-    return stepAt(job.counts, ordinal)?.wanted ? [{ items: [stopJobEntry(page, words, job, ids)] }] : []
-  const stop =
-    isLive(page.store.getState()) || allowsGroupAction(page, 'killTask') ? [stopJobEntry(page, words, job, ids)] : []
-  return [{ items: [...stop, { label: words.with('apps').t('apps.killTask'), isAction: true, submenu }] }]
+  const killMenu = { label: words.with('apps').t('apps.killTask'), isAction: true, submenu }
+  const kills = ids.length > 1 ? [killMenu] : submenu().flatMap(({ items }) => items)
+  const items = [...stopEntries(page, words, job, ids), ...kills]
+  return items.length > 0 ? [{ items }] : []
 }

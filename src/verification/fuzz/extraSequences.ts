@@ -70,6 +70,16 @@ const pause: ExtraSequence['steps'] = (rng, framework) => [
   step(rng, [500, 5000], 'revive', { framework }),
 ]
 
+/** A job is stopped, often with tasks that are waiting or still to arrive. */
+const stoppedJob: ExtraSequence['steps'] = (rng, framework) => {
+  const job = { id: 'queue', cpus: pick(rng, [0.1, 2]), mem: 32, count: 6, runMs: pick(rng, [null, 3000]) }
+  const tasks = [chance(rng, 30) ? { ...job, intervalMs: 2000 } : job]
+  return [
+    step(rng, [1000, 3000], 'submitTasks', { framework, tasks }),
+    step(rng, [500, 9000], 'stopJob', { framework, job: job.id }),
+  ]
+}
+
 const SEQUENCES: Readonly<Record<string, ExtraSequence>> = {
   pods: { kind: 'marathon', percent: 20, steps: podSteps },
   reregistration: { kind: 'marathon', percent: 40, steps: reregistration },
@@ -77,6 +87,7 @@ const SEQUENCES: Readonly<Record<string, ExtraSequence>> = {
   recovery: { kind: 'marathon', percent: 10, steps: recovery },
   reload: { kind: 'bcs', percent: 12, steps: reload },
   pause: { kind: 'batch', percent: 5, steps: pause },
+  stoppedJob: { kind: 'batch', percent: 5, steps: stoppedJob },
 }
 
 export function extraSteps(document: ScenarioDocument): readonly TimedStep[] {

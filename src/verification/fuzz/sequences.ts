@@ -124,7 +124,7 @@ const commands = oneOf('suppress', 'revive', 'reconcile', 'setQuota', 'setWeight
 const agents = oneOf('addAgent', 'unregisterAgent', 'markAgentGone', 'drainAgent')
 
 const SEQUENCES: readonly Sequence[] = [
-  oneOf(...ACTION_NAMES),
+  oneOf(...ACTION_NAMES.filter((name) => name !== 'stopJob')), // It needs a job, so `extraSequences.ts` has it.
   ...weighted(3, network),
   ...weighted(4, tasks),
   ...weighted(2, commands),

@@ -78,7 +78,10 @@ const CLAIMS: Readonly<Record<EndCause, (ended: Ended) => boolean>> = {
   user: (ended) =>
     wasKilled(ended) &&
     ended.actions.some(
-      (one) => one.do === 'killTask' || (one.do === 'request' && one.path.includes(ended.task.workload.id)),
+      (one) =>
+        one.do === 'killTask' ||
+        one.do === 'stopJob' ||
+        (one.do === 'request' && one.path.includes(ended.task.workload.id)),
     ),
   health: (ended) =>
     wasKilled(ended) && ended.actions.some((action) => /"healthChecks?":\[?\{/.test(JSON.stringify(action))),

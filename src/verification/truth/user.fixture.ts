@@ -14,8 +14,9 @@ import { chance, pick } from '../fuzz/cluster.ts'
 import { findActionTargets } from '../fuzz/seen.ts'
 import { randomApp, randomPod, RESOURCES } from './userCluster.fixture.ts'
 
-/** Only outside programs cause a `call`. */
-export const USER_ACTIONS = (Object.keys(TRAITS) as ActionName[]).filter((name) => name !== 'call')
+/** Only outside programs cause a `call`. Few clusters have a job, so `stopJob` is taken only when a test asks for it. */
+const DRAWN = (Object.keys(TRAITS) as ActionName[]).filter((name) => name !== 'call' && name !== 'stopJob')
+export const USER_ACTIONS: readonly ActionName[] = [...DRAWN, 'stopJob']
 
 /** Two of three draws take one of these. */
 const FREQUENT: readonly ActionName[] = [
@@ -43,6 +44,7 @@ const USUAL_ARGUMENTS = {
   request: ({ rng }) =>
     chance(rng, 40) && { method: 'PUT', path: '/v2/pods/pair', query: { force: 'true' }, body: randomPod(rng) },
   addAgent: ({ at }) => ({ agent: { id: `new-${at}`, resources: RESOURCES } }),
+  stopJob: () => ({ framework: 'prod', job: 'prod' }),
   cutLink: ({ link }) => ({ between: link }),
   cutOneWay: ({ rng, link: [a, b] }) => (chance(rng, 50) ? { from: a, to: b } : { from: b, to: a }),
   loseNext: ({ rng, agent }) =>
@@ -94,7 +96,7 @@ export class User {
   act(at: number): void {
     const { rng, pending } = this
     if (chance(rng, Math.min(70, 30 * pending.length)) && this.followUp(at)) return
-    while (!this.take(at, pick(rng, chance(rng, 67) ? FREQUENT : USER_ACTIONS), 2));
+    while (!this.take(at, pick(rng, chance(rng, 67) ? FREQUENT : DRAWN), 2));
   }
 
   /** Repairs or continues an earlier action. With a name, that is the latest one. */

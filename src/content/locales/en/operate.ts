@@ -20,6 +20,7 @@ export default {
   'key.task': 'Task',
   'key.tasks': 'Tasks (JSON list)',
   'key.process': 'Process',
+  'key.job': 'Job',
   'key.executor': 'Executor',
   'key.instances': 'Instances',
   'key.force': 'Force: despite a running deployment, or a quota that does not fit',

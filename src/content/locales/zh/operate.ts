@@ -19,6 +19,7 @@ export default {
   'key.task': '任务',
   'key.tasks': '任务（JSON 列表）',
   'key.process': '进程',
+  'key.job': '作业',
   'key.executor': '执行器',
   'key.instances': '实例数',
   'key.force': '强制执行：即使有部署正在进行，或配额不满足检查',

@@ -46,6 +46,7 @@ export default {
   'refusal.twoSchedulers': '{framework} 已有两个实例在运行',
   'refusal.answersOffersItself': '{framework} 只会自行答复邀约',
   'refusal.taskNotLaunched': '{task} 尚未启动',
+  'refusal.jobHasNoTasks': '{job} 没有正在运行或等待中的任务',
   'refusal.frameworkLeaving': '{framework} 正在退出',
   'refusal.twoConnections': '{framework} 已有两个连接',
   'refusal.notConnected': '{framework} 尚未连接',

@@ -24,10 +24,14 @@ export function endpointsOfAction(action: ActionBody): readonly string[] {
   return [...listOf(action, 'between'), from, sender, to, of, peer].filter((end) => typeof end === 'string')
 }
 
-/** The live tasks that an action names: by their executor, or in `task`, which holds the id of a task or of an app. */
+/** The live tasks that an action names: by their executor or job, or in `task`, which holds the id of a task or of an app. */
 export function tasksNamedBy(scan: Scan, action: ActionBody, ordinal: number): readonly Task[] {
   const { task: taskOrAppId, executor, framework } = action
   if (typeof executor === 'string') return tasksOfExecutor(scan, ordinal, executor)
+  if (action.do === 'stopJob') {
+    const tasks = scan.history.workload(String(action['job']), String(framework))?.tasks ?? []
+    return tasks.filter((task) => task.acceptOrdinal < ordinal && !hasEnded(task, ordinal))
+  }
   if (typeof taskOrAppId !== 'string') return []
   let tasks = scan.history.tasksWithId(taskOrAppId, ordinal)
   if (tasks.length === 0)

@@ -125,7 +125,9 @@ export function demandAt(scan: Scan, workload: WorkloadLog, ordinal: number): De
   const launchedIds = new Set(
     tasks.filter((task) => task.acceptOrdinal <= ordinal && !isForgotten(task, ordinal)).map((task) => task.id),
   )
-  const specs = jobParts.flatMap(({ spec }) => (isRecurring(spec) ? arrivedJobs([spec], scan.timeOf(ordinal)) : spec))
+  const specs = jobParts
+    .filter(({ isStopped }) => !isStopped)
+    .flatMap(({ spec }) => (isRecurring(spec) ? arrivedJobs([spec], scan.timeOf(ordinal)) : spec))
   const nextSpec = specs.find((spec) => !launchedIds.has(lastTaskIdOf(spec)))
   return nextSpec ? demandOfTask(nextSpec, nextSpec.count ?? 1) : null
 }

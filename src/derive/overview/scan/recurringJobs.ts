@@ -12,7 +12,7 @@ import type { Scan } from './scan.ts'
 import type { ProgressCheck, WorkloadLog } from './types.ts'
 
 export function expectsMoreTasks({ jobParts }: WorkloadLog, nowMs: number): boolean {
-  return jobParts.some(({ spec }) => isRecurring(spec) && nextArrivalMs(spec, nowMs) !== null)
+  return jobParts.some(({ spec, isStopped }) => !isStopped && isRecurring(spec) && nextArrivalMs(spec, nowMs) !== null)
 }
 
 export class RecurringJobs {

@@ -109,6 +109,7 @@ export function beginJobAgainIfForgotten(scan: Scan, job: WorkloadLog, ordinal: 
   const lastTask = job.tasks.length > job.forgottenTaskCount && job.tasks.at(-1)
   if (!lastTask || !isForgotten(lastTask, ordinal) || !hasTooFewRunning(job, ordinal)) return
   job.forgottenTaskCount = job.tasks.length
+  for (const part of job.jobParts) part.isStopped = false
   scan.workloads.setNeedsOffers(job, true)
   beginNextChapter(scan, job, ordinal, { origin: 'demand' }).addEvent({ ordinal, kind: 'demand' })
 }

@@ -21,6 +21,8 @@ export type { ChapterLog, WorkloadLog }
 /** A set of equal tasks that is submitted as part of a batch job. */
 export interface JobPart {
   readonly spec: TaskSpec
+  /** Whether the user has stopped it, as of the last scanned record. It then launches no more tasks. */
+  isStopped?: boolean
   /** Null until the submission reaches the scheduler. */
   received: {
     /** What happens to these tasks during the run. */

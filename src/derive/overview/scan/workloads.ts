@@ -116,6 +116,18 @@ export class WorkloadLogs {
     return job
   }
 
+  stopJob(framework: string, id: string): void {
+    for (const job of this.jobs) {
+      const parts = job.jobParts.filter(
+        ({ spec, received }) => received && job.framework === framework && spec.id === id,
+      )
+      for (const part of parts) part.isStopped = true
+      if (parts.length === 0) continue
+      job.cachedDemand = null
+      if (job.jobParts.every(({ isStopped }) => isStopped)) this.setNeedsOffers(job, false)
+    }
+  }
+
   /** Links a workload's history to its log from the trace record `ordinal` on, and returns the log. */
   linkHistory(history: Workload, ordinal: number): WorkloadLog {
     const { id, kind } = history

@@ -122,6 +122,15 @@ it('a shortcut counts only if the goal allows it', () => {
   expect(unmet({ conditions }, CLUSTER, [set('/seed', 7)])).toBe('editEvents:changed')
 })
 
+it('stopping a job of the lesson removes work, but stopping one’s own does not', () => {
+  const job = (id: string) => ({ id, cpus: 0.1, mem: 32, runMs: null })
+  const withJob = { ...CLUSTER, frameworks: [...CLUSTER.frameworks, { id: 'b', kind: 'batch', tasks: [job('etl')] }] }
+  const own = act(5000, 'submitTasks', { framework: 'b', tasks: [job('mine')] })
+  const stop = (id: string) => [own, act(9000, 'stopJob', { framework: 'b', job: id })]
+  expect(unmet({ conditions: [RUNS] }, withJob, stop('etl'))).toBe('removeWork:removed')
+  expect(unmet({ conditions: [RUNS] }, withJob, stop('mine'))).toBe('')
+})
+
 describe('availability counts what really serves', () => {
   const goal = only({ kind: 'available', app: '/web', count: 2 })
 

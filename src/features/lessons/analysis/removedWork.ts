@@ -17,6 +17,11 @@ export function findRemovedWork(run: JudgedRun, original: JudgedRun): Finding | 
     )
     if (reduced) return { is: 'changed', name: reduced.id }
   }
+  for (const action of addedActions(run.scenario, original.scenario)) {
+    if (action.do !== 'stopJob') continue
+    const isGiven = batchTaskSpecs(original.scenario, action.framework).some(({ id }) => id === action.job)
+    if (isGiven) return { is: 'removed', name: action.job }
+  }
   const apps = finalApps(run)
   for (const [name, { wanted }] of finalApps(original)) {
     const app = apps.get(name)

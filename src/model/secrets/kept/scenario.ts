@@ -104,6 +104,7 @@ const ACTION_BY_NAME: { readonly [A in ActionName]?: Allowlist<ActionKeys[A]> } 
   },
   call: { call: untyped(CALL) },
   submitTasks: { tasks: TASKS },
+  stopJob: { job: KEEP },
   submitProcess: { process: BCS_PROCESS },
   teardown: { frameworkId: KEEP },
   addAgent: { agent: AGENT },

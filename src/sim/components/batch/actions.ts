@@ -5,7 +5,7 @@ import { submittedTasks } from '#model/scenario/action.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
 import { currentScheduler, passToScheduler, type OnFramework } from '../schedulerInstances.ts'
-import type { BatchData } from './data.ts'
+import { type BatchData, isPendingBatchOf, liveTasksOf } from './data.ts'
 import { refuseNotRunning } from '../parts/notRunning.ts'
 
 export function notRegistered(api: ActionApi, { framework }: OnFramework): ActionRefusal | null {
@@ -33,7 +33,19 @@ const submitTasks: ActionDefinition<ActionOf<'submitTasks'>> = {
     void api.sendEvent(currentScheduler(api, action.framework), { tasks: submittedTasks(action), type: 'submitTasks' }),
 }
 
-export const BATCH_ACTIONS: ActionTable<'submitTasks'> = { submitTasks }
+function nothingToStop(api: ActionApi, { framework, job }: ActionOf<'stopJob'>): ActionRefusal | null {
+  const { store } = api.dataOf(currentScheduler(api, framework)) as BatchData
+  const isWaiting = store.batches.some((batch) => isPendingBatchOf(batch, job))
+  return isWaiting || liveTasksOf(store, job).length > 0 ? null : refuse('jobHasNoTasks', { job })
+}
+
+export const BATCH_ACTIONS: ActionTable<'submitTasks' | 'stopJob'> = {
+  submitTasks,
+  stopJob: {
+    whyNot: (api, action) => notRegistered(api, action) ?? nothingToStop(api, action),
+    perform: passToScheduler,
+  },
+}
 
 /** Actions that only make the scheduler send the Mesos call of that name. */
 export const PLAIN_SCHEDULER_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconcile'> = {

@@ -29,7 +29,9 @@ import {
   countDue,
   hasDueTask,
   addLaunchedTasks,
+  liveTasksOf,
   setTaskState,
+  withdrawUnlaunched,
 } from './data.ts'
 import * as calls from './calls.ts'
 import { firstFit } from './fit.ts'
@@ -190,6 +192,21 @@ function messageExecutor(api: BatchApi, slaveId: string): void {
     calls.message(api, CUSTOM_EXECUTOR, slaveId, messageToExecutor)
 }
 
+function killTask(api: BatchApi, task: string): void {
+  recordCause(api, { note: 'kill', framework: api.data.framework, task, reason: 'user' })
+  calls.kill(api, task)
+}
+
+function stopJob(api: BatchApi, job: string): void {
+  const { store, framework, spec } = api.data
+  withdrawUnlaunched(store, job)
+  recordCause(api, { note: 'job', framework, id: job, unlaunched: 0 })
+  for (const task of liveTasksOf(store, job)) killTask(api, task)
+  refreshDueTasks(api)
+  // Without a launched task, no status update will follow that lets the framework leave.
+  if (store.unfinished === 0 && spec.onDone !== null) leave(api, spec.onDone)
+}
+
 function leave(api: BatchApi, how: 'teardown' | 'disconnect'): void {
   calls.leave(api, how)
   api.sendEvent(api.id, { type: 'leave', awaitsAnswer: how === 'teardown' && api.data.spec.api === 'v1' })
@@ -212,11 +229,8 @@ export const BATCH_EFFECTS = {
     refreshDueTasks(api)
   },
   storeManualAnswer: (api, event) => storeManualAnswer(api.data.answers, event),
-  killTask: (api, event) => {
-    const task = event['task'] as string
-    recordCause(api, { note: 'kill', framework: api.data.framework, task, reason: 'user' })
-    calls.kill(api, task)
-  },
+  killTask: (api, event) => killTask(api, event['task'] as string),
+  stopJob: (api, event) => stopJob(api, event['job'] as string),
   suppress: (api, event) => calls.reviveOrSuppress(api, 'suppress', rolesOf(event)),
   revive: (api, event) => calls.reviveOrSuppress(api, 'revive', rolesOf(event)),
   reconcile: calls.reconcile,

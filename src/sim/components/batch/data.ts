@@ -1,5 +1,5 @@
 /** State of the batch framework, a simple scheduler that launches a fixed list of tasks. */
-import { taskIdOf } from '#model/jobTasks.ts'
+import { hasTaskId, taskIdOf } from '#model/jobTasks.ts'
 import type { SentBy } from '#model/messages/channels.ts'
 import type { Filters, Offer } from '#model/messages/objects.ts'
 import { arrivedCount, nextArrivalMs } from '#model/scenario/arrivals.ts'
@@ -26,7 +26,7 @@ export interface LaunchedTask {
 /** Persistent state. A scheduler needs it to fail over. */
 export interface BatchStore {
   frameworkId: string | null
-  readonly batches: Batch[]
+  batches: Batch[]
   /** Launched tasks by id. */
   readonly tasks: Map<string, LaunchedTask>
   /** The framework's current reservations as resource text, by `slaveId`. */
@@ -80,6 +80,28 @@ export function addBatches(store: BatchStore, tasks: readonly TaskSpec[]): void 
     store.batches.push({ spec, next: 0, recordedCount: 0 })
     store.unfinished += batchSize(spec)
   }
+}
+
+/** The ids of a job's launched tasks that have not ended. */
+export function liveTasksOf({ batches, tasks }: BatchStore, job: string): readonly string[] {
+  const specs = batches.map(({ spec }) => spec).filter(({ id }) => id === job)
+  const isOfJob = (task: string): boolean => specs.some((spec) => hasTaskId(spec, task))
+  return [...tasks].filter(([id, { state }]) => !isTerminal(state) && isOfJob(id)).map(([id]) => id)
+}
+
+/** Whether a batch belongs to the job, has begun, and has tasks that are waiting or still to arrive. */
+export function isPendingBatchOf({ spec, next, recordedCount }: Batch, job: string): boolean {
+  return spec.id === job && recordedCount > 0 && next < batchSize(spec)
+}
+
+/** Cuts a job down to the tasks that it has launched. */
+export function withdrawUnlaunched(store: BatchStore, job: string): void {
+  store.batches = store.batches.flatMap((batch) => {
+    const { spec, next } = batch
+    if (!isPendingBatchOf(batch, job)) return batch
+    store.unfinished -= batchSize(spec) - next
+    return next === 0 ? [] : { spec: { ...spec, count: next }, next, recordedCount: next }
+  })
 }
 
 /** Stores the next `count` tasks of a batch as launched on the offer's agent. */

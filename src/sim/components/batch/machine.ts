@@ -39,6 +39,7 @@ export const batchMachine = batch.createMachine({
             OFFERS: { actions: 'answerOffers' },
             INVERSE_OFFERS: { actions: 'answerInverseOffers' },
             killTask: { actions: 'killTask' },
+            stopJob: { actions: 'stopJob' },
             suppress: { actions: 'suppress' },
             revive: { actions: 'revive' },
             reconcile: { actions: 'reconcile' },
