@@ -7,6 +7,7 @@ import type { Words } from '#content/locales/words.ts'
 import { appAt, type AppSnapshot } from '#derive/trace/seriesIndex.ts'
 import { parsePodTaskId } from '#model/marathon/ids.ts'
 import { embeddedPod, podRequest } from '#model/marathon/podDocument.ts'
+import { VERSION_VARIABLE } from '#model/process.ts'
 import type { App } from '#store/app.ts'
 import { isLive } from '#store/live/live.ts'
 import { openDialog } from '#store/session/openPanels.ts'
@@ -55,7 +56,7 @@ export function appMenuEntries(page: App, words: Words, shown: AppSnapshot): rea
 
 /** An update that changes nothing but one variable, so that Marathon replaces the instances as in any upgrade. */
 export function upgradeOf({ framework, point: { id, app } }: AppSnapshot, version: number): ActionDraft {
-  const withVersion = (variables: unknown) => ({ ...asObject(variables), DEPLOYED_VERSION: String(version) })
+  const withVersion = (variables: unknown) => ({ ...asObject(variables), [VERSION_VARIABLE]: String(version) })
   const pod = embeddedPod(app)
   if (pod) return { ...podRequest({ ...pod, environment: withVersion(pod['environment']) }, id), framework }
   return { do: 'updateApp', framework, app: { id, env: withVersion(asObject(app)?.['env']) } }

@@ -110,7 +110,7 @@ const inAllActions = (page: Page): TaskRoute => inBreakMenu(page, menuItem(page.
 
 /** The section and the field of the app's form, for the keys whose field is not named after them. */
 const APP_FIELDS: Readonly<Record<string, readonly string[]>> = {
-  env: ['env', 'envLines'],
+  env: ['env', 'variables'],
   acceptedResourceRoles: ['placement', 'acceptedRoles'],
 }
 
@@ -119,7 +119,7 @@ function inAppForm(page: Page, app: Readonly<Record<string, unknown>>): TaskRout
   const [key = '', ...otherKeys] = Object.keys(app).filter((one) => one !== 'id')
   const ids = otherKeys.length > 0 ? [] : Object.hasOwn(APP_FIELDS, key) ? (APP_FIELDS[key] ?? []) : [key]
   const fields = ids.map((id) => ({
-    selector: '[role=dialog] :is(summary, label)',
+    selector: '[role=dialog] :is(summary, label, legend)',
     labels: [words.with('submit').maybe(`submit.${id}`, {}, id)],
   }))
   return onTrack(page, trackMenu(page, String(app['id'])), menuItem(words.with('apps').t('apps.edit')), ...fields)

@@ -21,6 +21,7 @@ import { ErrorList, SelectField, TextField } from '../../../widgets/Field.tsx'
 import { useDraft } from '../../../widgets/useDraft.ts'
 import { FormDialog } from '../../../widgets/DialogFrame.tsx'
 import { actionName } from '../../../wording/actionName.ts'
+import { fitsRows, VariableRows } from '../variables/VariableRows.tsx'
 import {
   type ActionFormField,
   supportedActionGroups,
@@ -53,6 +54,7 @@ function ParameterInput({ field, text, error, onText }: InputProps): ReactNode {
   if (type === 'boolean')
     return <CheckField label={label} checked={text === 'true'} onChange={(on) => onChange(String(on))} />
   if (type === 'json' && key === 'agent') return <NewAgentInput {...common} />
+  if (key === 'labels' && fitsRows(text)) return <VariableRows {...common} kind="label" errors={error ? [error] : []} />
   if (type === 'json' && text.includes('\n'))
     return <TextField {...common} rows={Math.min(10, text.split('\n').length)} />
   const mustBeChoice = TARGET_KEYS.has(key) && choices.length > 0

@@ -3,6 +3,7 @@ import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { SelectField, TextField } from '../../../widgets/Field.tsx'
+import { VariableRows } from '../variables/VariableRows.tsx'
 import { type AppJson, type AppFormField, type Section, SECTIONS } from './appForm.ts'
 import styles from './submit.module.css'
 
@@ -58,6 +59,8 @@ function FormField({ field, ...form }: AppFieldsProps & { readonly field: AppFor
     errors: errors.length > 0 ? [t(adviceKey(field)), ...errors] : [],
     size: kind === 'lines' || WIDE_FIELDS.has(id) ? ('wide' as const) : undefined,
   }
+  if (field.needsJson?.(form.doc)) return <TextField {...control} size="wide" rows={2} readOnly hint={t('needsJson')} />
+  if (kind === 'rows') return <VariableRows {...control} kind="variable" />
   if (kind === 'lines') return <TextField {...control} rows={2} />
   if (kind !== 'choice')
     return (

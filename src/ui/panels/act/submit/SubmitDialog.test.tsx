@@ -49,7 +49,7 @@ describe('the submit dialog', () => {
     await user.click(tab('JSON'))
     fill(field('JSON'), '{"id":"/x","cmd":"run","cpus":1.0,"env":{"PYTHON":"3.10"}}')
     await user.click(tab('Form'))
-    expect(field('Variables, one per line: NAME=value').value).toBe('PYTHON=3.10')
+    expect(field('Value of PYTHON').value).toBe('3.10')
   })
 
   it('warns about what Marathon accepts in silence', { tags: 'long' }, async () => {

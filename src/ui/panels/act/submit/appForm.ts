@@ -17,12 +17,14 @@ export interface AppFormField {
   readonly id: string
   /** Paths in Marathon's errors that belong to the field, without indexes. */
   readonly paths: readonly string[]
-  readonly kind: 'line' | 'lines' | 'number' | 'choice'
+  readonly kind: 'line' | 'lines' | 'rows' | 'number' | 'choice'
   readonly choices?: readonly string[]
   /** The default that applies while the field is empty. */
   readonly placeholder?: (doc: AppJson) => string
   readonly read: (doc: AppJson) => string
   readonly write: (doc: AppJson, text: string, isUpdate?: boolean) => AppJson
+  /** Whether an edit in the field would damage the rest of its value. The field is then read-only. */
+  readonly needsJson?: (doc: AppJson) => boolean
 }
 
 /** Returns a copy with a value at a path; undefined or [] removes the value and objects that become empty. */
@@ -79,7 +81,10 @@ function linesOf(value: unknown, print: (item: unknown) => string): string {
   return Array.isArray(value) ? value.map(print).join('\n') : JSON.stringify(value)
 }
 
-const ARGS = linesField('args', 'args', (texts) => texts)
+const ARGS: AppFormField = {
+  ...linesField('args', 'args', (texts) => texts),
+  needsJson: ({ args }) => asList(args).some((arg) => typeof arg === 'string' && /^\s*$|[\r\n]/.test(arg)),
+}
 
 /** Parses `field, OPERATOR, value`. The value may contain commas, as in the pattern `a{1,3}`. */
 function parseConstraint(text: string): string[] {
@@ -95,19 +100,14 @@ const CONSTRAINTS = linesField(
   (item) => (Array.isArray(item) ? item.map(textOf).join(', ') : textOf(item)),
 )
 
-/** Parses `NAME=value`. Objects such as `{"secret":"name"}` are kept as objects. */
-function parseVariable(text: string): [string, unknown] {
-  const [name = '', ...rest] = text.split('=')
-  const value = rest.join('=')
-  return [name.trim(), /^\{.*\}$/.test(value) ? (parseOrUndefined(value) ?? value) : value]
-}
-
-const ENV: AppFormField = {
-  ...linesField('envLines', 'env', (texts) => Object.fromEntries(texts.map(parseVariable))),
-  read: ({ env }) => {
-    const variables = Object.entries(asObject(env) ?? {}).map(([name, item]) => `${name}=${textOf(item)}`)
-    return isPlainObject(env) ? variables.join('\n') : textOf(env)
-  },
+/** Its text is the JSON of `env`, which the form shows as rows. */
+const VARIABLES: AppFormField = {
+  id: 'variables',
+  paths: ['/env'],
+  kind: 'rows',
+  read: ({ env }) => (sameJson(env ?? {}, {}) ? '' : JSON.stringify(env)),
+  write: (doc, text) => withValue(doc, ['env'], parseOrUndefined(text)),
+  needsJson: ({ env }) => !isPlainObject(env ?? {}),
 }
 
 /** Port numbers of `portDefinitions`; the other properties of a definition are kept by position. */
@@ -292,7 +292,7 @@ export const SECTIONS: readonly Section[] = [
     ],
   },
   // Typing in `behavior` sets variables, which expands `env`. So `env` comes second, or the focused field would jump.
-  { id: 'env', fields: [ENV] },
+  { id: 'env', fields: [VARIABLES] },
   {
     id: 'health',
     fields: [

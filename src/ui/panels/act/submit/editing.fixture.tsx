@@ -43,7 +43,8 @@ export async function appEditor(dialogs) {
         ...(isPodDocument(definition) ? podRequest(definition) : { do: 'submitApp', app: definition }),
       }))
       const agents = [{ id: 'agent', count: 2, resources: 'cpus:8;mem:8192;disk:9000;ports:[31000-31099]' }]
-      const frameworks = FRAMEWORKS.slice(0, definitions.length).map((id) => ({ id, kind: 'marathon' }))
+      const flags = { enableFeatures: ['secrets'] }
+      const frameworks = FRAMEWORKS.slice(0, definitions.length).map((id) => ({ id, kind: 'marathon', flags }))
       const document = { version: 1, untilMs: null, agents, frameworks, actions }
       act(() => void app.intents.openDocument(document, { name: '', base: null }))
       settle()

@@ -86,10 +86,10 @@ it('scales and edits the app of the Marathon whose menu was used', async () => {
 })
 
 it('keeps a cancelled edit, but not the values that have changed since', async () => {
-  const { edit, cancelEdit, scale, choose, settle, stored } = await editorOf(PLAIN)
+  const { edit, cancelEdit, scale, choose, settle, stored } = await editorOf({ ...PLAIN, env: { A: '0' } })
   cancelEdit([
     ['Memory, MB', '32'],
-    [/^Variables/, 'A=1'],
+    ['Value of A', '1'],
   ])
   scale(6)
   choose('Upgrade')
