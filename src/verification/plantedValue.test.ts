@@ -16,6 +16,8 @@ import { deflate } from '#store/links/deflate.ts'
 import { sharedLinkOf } from '#store/links/sharedLink.ts'
 import { addressBarFragment } from '#store/links/writeLink.ts'
 import { nearApp } from '#store/nearApp.fixture.ts'
+import { watching, WORDS } from '#store/playback/watching.fixture.ts'
+import { performUserAction } from '#ui/acting/perform.ts'
 import { runAsWebPage } from '#ui/panels/share/dialog/webPage.ts'
 
 /** No pattern would take this for a secret. */
@@ -99,6 +101,27 @@ describe.each(['app', 'pod', 'process'])('a harmless-looking value in the text f
     for (const link of [...(await linksOfCommands(inFreeTexts, ['--no-redact'])), ofLibrary])
       expect(await contentOf(link)).toContain(PLANTED)
   })
+})
+
+it.each([
+  ['a query', { do: 'request', method: 'POST', path: `/v2/apps/web/restart?token=${PLANTED}` }],
+  ['a key and a further line', { do: 'updateApp', app: { id: '/web', env: { [`A ${PLANTED}`]: `a\n${PLANTED}` } } }],
+])('a comparison’s link, its branch names and the address omit %s', async (_, action) => {
+  const { app, watch, work } = await watching('running-cluster')
+  const session = () => app.store.getState()
+  for (const atMs of [60_000, 30_000]) {
+    app.playback.seekTime(atMs)
+    work()
+  }
+  const original = session().current
+  performUserAction(app, WORDS, { ...action, framework: 'marathon' })
+  await watch()
+  app.intents.compareWith(original)
+  const shared = await contentOf(await sharedLinkOf(session(), app.panels.getState()))
+  expect(shared).toContain('"names"')
+  expect(shared).not.toContain(PLANTED)
+  const address = await addressBarFragment(session())
+  expect(address + JSON.stringify(await decodeLink(address, inflate, builtIn))).not.toContain(PLANTED)
 })
 
 it('`serve` does not open an address with the value, even for a changed built-in scenario', async () => {

@@ -50,7 +50,8 @@ export function detailsOf(context: LabelContext, sent: number, arrival: number |
 
 /** The app of an HTTP request, unless a path such as /v2/apps/{id} names it already. */
 function requestDetails(run: RunIndex, sent: number): string[] {
-  if (hasPathParameter(run.messageTypeOf(sent).name)) return []
+  const { name } = run.messageTypeOf(sent)
+  if (hasPathParameter(name) || name.endsWith('/v2/leader')) return []
   const [app] = appNamesIn(run.trace, sent)
   return app === undefined ? [] : [maskCredentials(app)]
 }

@@ -1,16 +1,32 @@
-/** Masks credentials in Mesos, Marathon and BCS messages that quote an app, for views exported as images. */
+/**
+ * Masks the values that Share replaces, wherever a label quotes a request or an error. The screen shows the masked
+ * labels too, because a picture can be a copy of it. `verification/plantedExports.test.ts` compares this with Share.
+ */
+import { canBeName } from './names.ts'
 
 const MASKS: readonly (readonly [RegExp, string])[] = [
   // `user:password@` before the host of a URI or an image; `name:tag@sha256:…` is not a credential.
   [/(:\/\/)[^\s/]+@|(?<![^\s'"])[^\s'"/:@]+:(?!\/\/)[^\s'"]*?@(?!sha\d+:)/g, '$1…@'],
-  [/(:\/\/[^\s?'"]+\?)[^\s'"]+/g, '$1…'],
-  // Marathon quotes the whole object in which a key is missing.
+  [/(:\/\/[^\s?#'"]+[?#])[^\s'"]+/g, '$1…'],
+  // A text that is a path or a request line.
+  [/^((?:[A-Z]+ )?\/[^\s?#]*[?#])\S.*/s, '$1…'],
+  // Marathon quotes the whole object in which a key is missing, and a value that should be an object.
   [/( is undefined on object: )\{.*\}/gs, '$1{…}'],
-  // The process-daemon of BCS quotes the command.
+  [/(^|: )["[].*["\]](?= is not an object)/gs, '$1…'],
+  [/'.*'(?= is an invalid resource limit)|(?<=positive integer instead of )[^;]+/gs, '…'],
+  // BCS quotes a value that it refuses, and its process-daemon quotes the command.
+  [/(, found )"(?:[^"\\]|\\.)*"/g, '$1"…"'],
   [/(fork\/exec \S+) .*(: no such file)/gs, '$1 …$2'],
 ]
 
 export function maskCredentials(text: string): string {
-  if (!/@|\?| on object: |fork\/exec/.test(text)) return text
+  if (!/[@?#]| object|, found "|resource limit|integer instead|fork\/exec/.test(text)) return text
   return MASKS.reduce((masked, [pattern, mask]) => masked.replace(pattern, mask), text)
+}
+
+/** Cuts the path of an error, such as `/env/TOKEN x`, at the first key that cannot be a name. */
+export function maskKeys(path: string): string {
+  const keys = path.split(/(?<=[/()"])/)
+  const index = keys.findIndex((key) => !canBeName(key.replace(/[/()"]$/, '')))
+  return index < 0 ? path : `${keys.slice(0, index).join('')}…`
 }

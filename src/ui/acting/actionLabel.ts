@@ -5,6 +5,7 @@ import type { ActionName } from '#model/actions/actions.ts'
 import { actsOnLaunches } from '#model/actions/traits.ts'
 import type { LaunchScope } from '#model/launchFaults.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
+import { maskCredentials } from '#model/secrets/mask.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { appName, idsOfAction, qualifiedAppName, type WithApps } from '#derive/trace/appName.ts'
 import { hostGroupName } from '#derive/cluster/hostGroups.ts'
@@ -59,7 +60,7 @@ export function actionLabel(words: Words, draft: ActionDraft, scenario: WithApps
   const name = framework ? appName(scenario, framework, subject, ids) : subject
   if (pod && draft.do === 'request')
     return formatActionLabel(words, draft.method === 'POST' ? 'submitApp' : 'updateApp', { name })
-  if (draft.do === 'request') return `${draft.method} ${draft.path}`
+  if (draft.do === 'request') return maskCredentials(`${draft.method} ${draft.path}`)
   if (draft.do === 'restartScheduler' && draft.takeover === true) return words.t('act.takeover', { name })
   if (draft.do === 'setHealth' && draft.healthy) return words.t('actionLabel.setHealth.yes', { name })
   if (draft.do === 'cancelDeployment' && draft.force !== true) return words.t('act.rollBack', { name })
