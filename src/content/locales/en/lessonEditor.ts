@@ -161,6 +161,10 @@ export default {
   'problem.unjudged': 'Part {n}: mark the correct answer, so that the prediction can be judged.',
   'problem.name': 'Part {n}: a condition of the goal lacks a name or a number.',
   'problem.solution': 'Part {n}: the solution no longer fits the scenario. Record it again, or remove it.',
+  'problem.placeholder': 'Part {n}: {typed} is not a placeholder. Did you mean {meant}?',
+  'problem.unreached':
+    'The run never reaches part {n}, so nobody can finish this lesson. Give that part another moment, or restore the task that leads to it.',
+  'problem.open': 'Open part {n}',
   'problem.other': 'Part {n}: {message}',
 
   'share.title': 'Share this lesson',

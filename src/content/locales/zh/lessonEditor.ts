@@ -160,6 +160,10 @@ export default {
   'problem.unjudged': '第 {n} 部分：请标出正确答案，预测才能判定。',
   'problem.name': '第 {n} 部分：目标的某个条件缺少名称或数量。',
   'problem.solution': '第 {n} 部分：解法已不适用于当前场景。请重新录制或将其删除。',
+  'problem.placeholder': '第 {n} 部分：{typed} 不是占位符。是否想写 {meant}？',
+  'problem.unreached':
+    '运行始终到不了第 {n} 部分，因此没有人能完成这门课程。请为该部分另选一个时刻，或恢复引出它的任务。',
+  'problem.open': '打开第 {n} 部分',
   'problem.other': '第 {n} 部分：{message}',
 
   'share.title': '分享这门课程',

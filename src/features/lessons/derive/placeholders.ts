@@ -13,6 +13,7 @@ import { agentsAt, appsAt, tasksAt } from '#derive/trace/seriesIndex.ts'
 import type { Cursor } from '#derive/view.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { LessonText } from '#model/lesson/text.ts'
+import { closestName } from '#model/scenario/closest.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -85,6 +86,20 @@ const PLACEHOLDERS = new Map<string, (context: Context, argument: string) => str
   ['weighted', (context, id) => shareText(context, id, { isWeighted: true })],
 ])
 
+const PLACEHOLDER = /\{(\w+)(?::([^{}\s]+))?\}/g
+
+const sortedLetters = (word: string): string => word.split('').toSorted().join('')
+
+/** The first misspelled placeholder, with its correction. Other words in braces, as in `/v2/apps/{id}`, are text. */
+export function findMistypedPlaceholder(text: string): { readonly typed: string; readonly meant: string } | null {
+  const names = [...PLACEHOLDERS.keys()]
+  for (const [typed, name = ''] of text.matchAll(PLACEHOLDER)) {
+    const meant = names.find((known) => sortedLetters(known) === sortedLetters(name)) ?? closestName(name, names)
+    if (meant !== null && meant !== name) return { typed, meant: typed.replace(name, meant) }
+  }
+  return null
+}
+
 /** Gives a text of a part in the user's language. A value that the run lacks reads `…`. */
 export type LessonTextFormatter = (text: LessonText | undefined) => string
 
@@ -92,7 +107,7 @@ export function partTextFormatter(words: Words, lesson: Lesson, trace: TraceStor
   const partPositions = findPartPositions(lesson, trace)
   const stop = partPositions[part]?.stop
   return (text) =>
-    documentText(text, words.lang).replace(/\{(\w+)(?::([^{}\s]+))?\}/g, (whole, name: string, argument?: string) => {
+    documentText(text, words.lang).replace(PLACEHOLDER, (whole, name: string, argument?: string) => {
       const valueOf = PLACEHOLDERS.get(name)
       if (!valueOf) return whole
       const value = stop ? valueOf({ words, trace, partPositions, partIndex: part, stop }, argument ?? '') : undefined

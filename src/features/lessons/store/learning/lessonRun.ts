@@ -1,6 +1,6 @@
 /** Simulates a lesson off screen. Each part (page) pauses the run at its `stop`, and may set an exercise (`task`). */
 import { findPartPositions, type PartPosition } from '#features/lessons/derive/lessonProgress.ts'
-import type { Lesson } from '#model/lesson/document.ts'
+import type { Lesson, Part } from '#model/lesson/document.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { withAction } from '#model/scenario/edit.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -16,6 +16,13 @@ export type RunScenario = (document: ScenarioDocument) => Promise<TraceStore | n
 /** Virtual ms to simulate ahead in search of a part, tried in order. Replacing a lost agent takes 90 s. */
 const LOOKAHEADS_MS = [12_000, 45_000, 100_000, 200_000, 1_200_000]
 
+/** The time that a part is known to wait for, given that of the part before it. */
+function dueMsOf(previousMs: number, { moment }: Part): number {
+  if (!moment) return previousMs
+  if ('afterMs' in moment) return previousMs + moment.afterMs
+  return Math.max(previousMs, ('type' in moment ? moment.fromMs : moment.atMs) ?? 0)
+}
+
 /** Returns a run that is long enough for a part to begin, or null if the part never begins. */
 async function simulateToPart(
   lesson: Lesson,
@@ -23,11 +30,9 @@ async function simulateToPart(
   { part, fromMs }: { readonly part: number; readonly fromMs: number },
   run: RunScenario,
 ): Promise<LessonRun | null> {
-  const partsSoFar = lesson.parts.slice(0, part + 1)
-  // A part's `moment` is either an event to wait for or a fixed time.
-  const fixedTimesMs = partsSoFar.map(({ moment }) => (moment && 'atMs' in moment ? moment.atMs : 0))
+  const dueMs = lesson.parts.slice(0, part + 1).reduce(dueMsOf, 0)
   for (const lookaheadMs of LOOKAHEADS_MS) {
-    const untilMs = Math.max(fromMs, ...fixedTimesMs) + lookaheadMs
+    const untilMs = Math.max(fromMs, dueMs) + lookaheadMs
     const trace = await run({ ...document, untilMs })
     const partPositions = trace ? findPartPositions(lesson, trace) : []
     const stop = partPositions[part]?.stop

@@ -10,7 +10,7 @@ import { waitForRecords } from '#store/session/waitForRecords.ts'
 
 /** Virtual ms to search for a record that matches a pattern: longer than the master's timeouts for an agent. */
 const SEARCH_WINDOW_MS = 1_200_000
-const MAX_SEARCHED_RECORDS = 500_000
+export const MAX_SEARCHED_RECORDS = 500_000
 /** Real ms after which playback towards a moment is cut short by a jump. */
 const MAX_PLAY_MS = 3000
 

@@ -1,12 +1,17 @@
 /** Dialog for sharing the lesson being edited: as a link, an embed, a file, a presentation, a handout or a picture. */
 import { partTextFormatter } from '#features/lessons/derive/placeholders.ts'
+import { openPart } from '#features/lessons/store/authoring/editorRun.ts'
 import { lessonEditorStore } from '#features/lessons/store/authoring/editorState.ts'
 import { playableLesson } from '#features/lessons/store/authoring/lessonEdits.ts'
+import { findUnreachedPart } from '#features/lessons/store/authoring/unreachedPart.ts'
+import { MAX_SEARCHED_RECORDS } from '#features/lessons/store/learning/lessonSearch.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { withoutNotes } from '#model/lesson/notes.ts'
 import { lessonDocuments } from '#store/links/lessonSecrets.ts'
 import { isPrivate } from '#store/links/privacy.ts'
 import { linkOfLesson } from '#store/links/writeLink.ts'
+import { closeDialog } from '#store/session/openPanels.ts'
+import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
 import { type ReactNode, useCallback, useEffect, useEffectEvent, useMemo, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { Link } from '#ui/panels/share/dialog/Link.tsx'
@@ -57,6 +62,36 @@ function SavePicture({ lesson, format, onDone }: SaveProps): ReactNode {
   return createPortal(offscreenRenderer, document.body)
 }
 
+/** The index of a part that no learner can reach, or null. Undefined until the check has ended. */
+function useUnreachedPart(lesson: Lesson): number | null | undefined {
+  const { makeWorker } = useApp()
+  const [unreached, setUnreached] = useState<number | null>()
+  useEffect(() => {
+    const runs = new OffscreenRuns(makeWorker)
+    const check = findUnreachedPart(lesson, (document) => runs.run(document, MAX_SEARCHED_RECORDS))
+    void check.then(setUnreached).finally(() => runs.stop())
+    return () => runs.stop()
+  }, [makeWorker, lesson])
+  return unreached
+}
+
+function UnreachedPart({ index }: { readonly index: number }): ReactNode {
+  const app = useApp()
+  const { t } = useEditorWords()
+  const open = (): void => {
+    closeDialog(app.panels)
+    openPart(app, index)
+  }
+  return (
+    <>
+      <p role="alert">{t('problem.unreached', { n: index + 1 })}</p>
+      <p>
+        <Button onClick={open}>{t('problem.open', { n: index + 1 })}</Button>
+      </p>
+    </>
+  )
+}
+
 function ShareDialog({ lesson, work }: { readonly lesson: Lesson } & Pick<WebPage, 'work'>): ReactNode {
   const { store } = useApp()
   const { t } = useEditorWords()
@@ -66,7 +101,9 @@ function ShareDialog({ lesson, work }: { readonly lesson: Lesson } & Pick<WebPag
   const [includesNotes, setIncludesNotes] = useState(false)
   const shared = useMemo(() => (includesNotes ? lesson : withoutNotes(lesson)), [lesson, includesNotes])
   const createFragment = useCallback(() => linkOfLesson(shared, includesSecrets), [shared, includesSecrets])
-  const fragment = useResolved(createFragment)
+  const link = useResolved(createFragment)
+  const unreached = useUnreachedPart(lesson)
+  const fragment = unreached === null ? link : undefined
   const hasNotes = lesson.parts.some(({ notes }) => notes)
   const webPage: WebPage = {
     fileName: `${lessonFileName(lesson)}.html`,
@@ -83,6 +120,12 @@ function ShareDialog({ lesson, work }: { readonly lesson: Lesson } & Pick<WebPag
       {t(format)}
     </Button>
   )
+  if (typeof unreached === 'number')
+    return (
+      <DialogFrame isStack size="small" title={t('share.title')}>
+        <UnreachedPart index={unreached} />
+      </DialogFrame>
+    )
   return (
     <DialogFrame
       isStack

@@ -1,5 +1,6 @@
 /** Validates a draft lesson before it is previewed or shared. */
 import { translatedError } from '#content/locales/errorText.ts'
+import { findMistypedPlaceholder } from '#features/lessons/derive/placeholders.ts'
 import { hasRightAnswer } from '#features/lessons/derive/questions.ts'
 import { nonBlankText, playableLesson } from '#features/lessons/store/authoring/lessonEdits.ts'
 import { solvedScenario } from '#features/lessons/store/learning/challenge.ts'
@@ -23,12 +24,20 @@ function problemKeyOf(part: Part, { scenario, parts }: Lesson) {
   return goal && !goal.conditions.every(isConditionComplete) ? 'problem.name' : null
 }
 
+/** The texts of a part that may contain placeholders, in both languages. */
+function textsOf({ title, text, question, task, goal }: Part): string {
+  const ofQuestion = [question, ...(question?.answers ?? [])].flatMap((one) => [one?.text, one?.explanation])
+  return JSON.stringify([title, text, ...ofQuestion, task?.text, task?.hint, goal?.cause, goal?.solution?.text])
+}
+
 /** Each problem has the index of its `part`, or null if it concerns the lesson as a whole. */
 export function findDraftProblems(words: EditorWords, lesson: Lesson) {
   const { t } = words
   const incompleteParts = lesson.parts.flatMap((part, index) => {
     const key = problemKeyOf(part, lesson)
-    return key ? [{ part: index, text: t(key, { n: index + 1 }) }] : []
+    if (key) return [{ part: index, text: t(key, { n: index + 1 }) }]
+    const typo = findMistypedPlaceholder(textsOf(part))
+    return typo ? [{ part: index, text: t('problem.placeholder', { n: index + 1, ...typo }) }] : []
   })
   const parsed = parseLesson(playableLesson(lesson))
   if (incompleteParts.length > 0 || parsed.ok) return incompleteParts
