@@ -98,6 +98,17 @@ it('keeps a cancelled edit, but not the values that have changed since', async (
   expect(stored()).toMatchObject({ mem: 32, instances: 6, env: { A: '1', DEPLOYED_VERSION: '2' } })
 })
 
+it('does not give the drafts of a destroyed app to a new app with its id', async () => {
+  const { app, edit, cancelEdit, settle, stored } = await editorOf(PLAIN)
+  cancelEdit([['Memory, MB', '32']])
+  act(() => void app.intents.act({ do: 'destroyApp', framework: 'marathon', app: '/web' }, 'destroy'))
+  settle()
+  act(() => void app.intents.act({ do: 'submitApp', framework: 'marathon', app: { ...PLAIN, cmd: './other' } }, 'new'))
+  settle()
+  edit([['CPUs', '1']])
+  expect(stored()).toMatchObject({ cmd: './other', cpus: 1, mem: 64 })
+})
+
 it('takes over a scaling into a draft that was stored without its base', async () => {
   const { app, edit, scale, stored } = await editorOf(PLAIN)
   scale(6)

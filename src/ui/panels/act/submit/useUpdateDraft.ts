@@ -2,11 +2,12 @@
  * The draft of an edit of an app or pod. It is stored with the definition that it started from (its base), so that it
  * takes over whatever has changed since: after an edit of `mem` was cancelled and the app scaled, it has both values.
  */
-import { asObject, isPlainObject, sameJson } from '#base/json.ts'
+import { asObject } from '#base/json.ts'
+import { mergeJson } from '#base/mergeJson.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { appDefinitionAt } from '#derive/trace/seriesIndex.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
-import { currentBranch } from '#store/session/session.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
 import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { type SetStateAction, useMemo, useState } from 'react'
 import { useApp, useSession } from '../../../widgets/context.ts'
@@ -15,20 +16,12 @@ import { appUpdateText } from './documents.ts'
 import { toIndentedJson } from './indentedJson.ts'
 import { emptyMarathonView, parseAppJson } from './predictResponse.ts'
 
-/** A three-way merge of JSON values. Where both sides have changed a value, `current` takes precedence. */
-function merge(base: unknown, draft: unknown, current: unknown): unknown {
-  if (sameJson(base, current)) return draft
-  const original = base ?? {}
-  if (!isPlainObject(original) || !isPlainObject(draft) || !isPlainObject(current)) return current
-  const keys = Object.keys({ ...draft, ...current })
-  return Object.fromEntries(keys.map((key) => [key, merge(original[key], draft[key], current[key])]))
-}
-
-/** Null while the draft is not valid JSON, and so cannot take over any change. */
+/** Where both sides have changed a value, `current` takes precedence. Null while the draft is not valid JSON. */
 function rebase(base: string, draft: string, current: string): string | null {
   if (base === current) return draft
   const { doc } = parseAppJson(draft)
-  return doc && toIndentedJson(merge(parseAppJson(base).doc, doc, parseAppJson(current).doc))
+  if (!doc) return null
+  return toIndentedJson(mergeJson(parseAppJson(base).doc, doc, parseAppJson(current).doc, (_base, _draft, now) => now))
 }
 
 /** The texts of the app's first and current definitions. A live cluster may change the app while the dialog is open. */
@@ -53,13 +46,23 @@ function useDefinitionTexts(framework: string, id: string | null) {
   }, [page, framework, id, printed])
 }
 
+/** How many apps have had this id, up to the cursor. */
+function creationCount(session: Session, framework: string, id: string): number {
+  const versions = historyOf(currentBranch(session)).workload(id, framework)?.versions ?? []
+  return versions.filter(({ cause, ordinal }) => cause === 'created' && ordinal <= session.cursor.ordinal).length
+}
+
 /** With null as `id`, the draft is not used. */
 export function useUpdateDraft(framework: string, id: string | null): Draft {
-  const { store, intents } = useApp()
+  const page = useApp()
+  const { store, intents } = page
   const isFirstMarathon = useSession(
     (session) => frameworksOf(currentBranch(session).scenario, 'marathon')[0] === framework,
   )
-  const form = isFirstMarathon ? `update ${id}` : `update ${id} of ${framework}`
+  const creations = useSession(() => (id === null ? 0 : creationCount(sessionForAction(page), framework, id)))
+  // An app that reuses the id of a destroyed one has its own draft.
+  const name = creations > 1 ? `${id} #${creations}` : id
+  const form = isFirstMarathon ? `update ${name}` : `update ${name} of ${framework}`
   const baseForm = `base of ${form}`
   const { current, first } = useDefinitionTexts(framework, id)
   const stored = useSession(({ drafts }) => drafts[form])

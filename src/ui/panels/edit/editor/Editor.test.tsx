@@ -7,7 +7,8 @@ import { makeWords } from '#content/locales/words.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { overviewOfRun } from '#derive/overview/overview.fixture.ts'
 import { openScenarioInput } from '#store/links/opening.ts'
-import { useSession, useWords, WordsContext } from '../../../widgets/context.ts'
+import { closeDialog, openDialog } from '#store/session/openPanels.ts'
+import { useOpenPanels, useSession, useWords, WordsContext } from '../../../widgets/context.ts'
 import { fill, renderInApp } from '../../../render.fixture.tsx'
 import { Editor } from './Editor.tsx'
 
@@ -145,4 +146,46 @@ it('shows a long list of agents in parts', { tags: 'long', timeout: 60_000 }, as
   act(() => void openScenarioInput(app.opener, { version: 1, agents, frameworks: [{ id: 'm', kind: 'marathon' }] }))
   fireEvent.click(screen.getByText('Show more (9 hidden)'))
   expect(document.querySelectorAll('[data-agent-row]')).toHaveLength(30)
+})
+
+const LATER = { do: 'submitApp', framework: 'marathon', app: { id: '/later', cmd: 'sleep 9' } }
+
+/** Leaves a draft with another seed and a syntax error, does `meanwhile`, and corrects the error in a reopened editor. */
+async function correctOldDraft(meanwhile) {
+  function Closable() {
+    return useOpenPanels(({ dialog }) => dialog) ? <Editor /> : null
+  }
+  const { app, branch } = await renderInApp(<Closable />, { link: '#/s/playground?v=1' })
+  const replaceText = (insert) =>
+    act(() => codeView().dispatch({ changes: { from: 0, to: codeView().state.doc.length, insert } }))
+  const text = JSON.stringify({ ...branch().document, seed: 77 })
+  act(() => openDialog(app.panels, 'editor'))
+  showJson()
+  replaceText(`${text}x`)
+  act(() => closeDialog(app.panels))
+  act(() => void meanwhile(app.intents, branch().document))
+  act(() => openDialog(app.panels, 'editor'))
+  replaceText(text)
+  act(() => closeDialog(app.panels))
+  return app.store.getState()
+}
+
+it('merges a corrected draft with the work done since', async () => {
+  const { branches, current, drafts } = await correctOldDraft((intents) => intents.act(LATER, 'later'))
+  expect(branches[current].document).toMatchObject({ seed: 77, actions: [LATER] })
+  expect(drafts).toEqual({})
+})
+
+it('gives a corrected draft its own branch if it conflicts with the work done since', async () => {
+  const { branches } = await correctOldDraft((intents, document) => intents.edit({ ...document, seed: 78 }, '', null))
+  expect(Object.values(branches).map(({ document }) => document.seed)).toEqual([78, 77])
+})
+
+it('keeps a refused value while the JSON is shown', async () => {
+  await renderInApp(<Editor />, { link: '#/s/playground?v=1' })
+  enterAll({ CPUs: 'many' })
+  showJson()
+  fireEvent.click(screen.getByRole('radio', { name: 'Form' }))
+  expect(screen.getByLabelText<HTMLInputElement>('CPUs').value).toBe('many')
+  expect(screen.getByRole('alert').textContent).toContain('Enter a number')
 })

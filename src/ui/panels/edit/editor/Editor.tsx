@@ -4,6 +4,7 @@ import type { ParseIssue } from '#model/scenario/types.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { Dialog } from '@base-ui/react/dialog'
 import {
+  Activity,
   type KeyboardEvent,
   type ReactNode,
   useCallback,
@@ -122,7 +123,9 @@ export function Editor({ about }: { readonly about: string | null }): ReactNode 
               onChange={setMode}
             />
           </DialogHead>
-          {mode === 'json' ? <JsonEditor text={editing.text} write={editing.write} /> : form}
+          {mode === 'json' ? <JsonEditor text={editing.text} write={editing.write} /> : null}
+          {/* The hidden form keeps its refused values. */}
+          <Activity mode={mode === 'form' ? 'visible' : 'hidden'}>{form}</Activity>
           <Status {...editing} isCodeEditor={mode === 'json'} />
         </Dialog.Popup>
       </Dialog.Portal>
