@@ -5,7 +5,7 @@ import { markImported } from '../session/branches.ts'
 import { closeIntroduction, isIntroducing, isReceivedRun } from './arrival.ts'
 import { decodeFragment } from './link.ts'
 import { powerFailure, recipientOf } from './received.fixture.ts'
-import { introOf, NOTE_DRAFT, plainLinkOf, sharedLinkOf } from './sharedLink.ts'
+import { introOf, plainLinkOf, setNote, sharedLinkOf } from './sharedLink.ts'
 import { tabTitle } from './tabTitle.ts'
 import { linkOf } from './writeLink.ts'
 
@@ -20,8 +20,19 @@ describe('a link from Share', { tags: 'long' }, () => {
     const link = (await share(sender)) ?? ''
     expect(link.length - ((await linkOf(sender.session())) ?? '').length).toBeLessThanOrEqual(100)
     expect((await decodeFragment(link)).intro?.headline).toMatch(DOWN)
-    sender.app.intents.setDraft(NOTE_DRAFT, 'Look')
+    setNote(sender.app.intents, sender.session(), 'Look')
     expect((await recipientOf(await share(sender))).session().arrival?.note).toBe('Look')
+  })
+
+  it('has a note only at the moment for which it was written', async () => {
+    const sender = await powerFailure()
+    const note = async () => (await decodeFragment(await share(sender))).intro?.note ?? ''
+    const { cursor } = sender.session()
+    setNote(sender.app.intents, sender.session(), 'Look')
+    sender.app.playback.seekTime(15_000)
+    expect(await note()).toBe('')
+    sender.app.intents.seek(cursor)
+    expect(await note()).toBe('Look')
   })
 
   it('has no headline if a value is redacted', async () => {
@@ -32,7 +43,7 @@ describe('a link from Share', { tags: 'long' }, () => {
 
   it('has neither headline nor note in a lesson', async () => {
     const sender = await powerFailure()
-    sender.app.intents.setDraft(NOTE_DRAFT, 'Look')
+    setNote(sender.app.intents, sender.session(), 'Look')
     sender.app.panels.setState({ lesson: LESSON })
     expect(await share(sender)).toMatch(/^(?!.*&(h|say)=).*&lesson=lost-report/)
   })

@@ -1,5 +1,5 @@
 import { MARKER, SECRET_APP } from '#model/secrets/secrets.fixture.ts'
-import { NOTE_DRAFT } from '#store/links/sharedLink.ts'
+import { setNote } from '#store/links/sharedLink.ts'
 import { expect, it } from 'vitest'
 import { userOf, WEB } from '../acting/user.fixture.ts'
 import { annotationsOf } from './annotations.ts'
@@ -7,7 +7,7 @@ import { annotationsOf } from './annotations.ts'
 it('has the note as typed, without control characters, and the default setup', async () => {
   const { app, act } = await userOf()
   await act(WEB)
-  app.intents.setDraft(NOTE_DRAFT, '<b>Look</b>\u0001here')
+  setNote(app.intents, app.store.getState(), '<b>Look</b>\u0001here')
   const expected = { note: '<b>Look</b> here', setup: ['3 agents; Mesos’ default settings'] }
   expect(annotationsOf(app.store.getState())).toEqual(expected)
 })

@@ -6,7 +6,7 @@ import { changedSettings } from '#features/whatIf/ui/ChangedSettings.tsx'
 import { sanitizeLinkText } from '#model/link/briefing.ts'
 import { MAX_INTRO_LENGTH } from '#model/link/intro.ts'
 import { branchInComparison } from '#store/compare/comparing.ts'
-import { NOTE_DRAFT } from '#store/links/sharedLink.ts'
+import { noteOf } from '#store/links/sharedLink.ts'
 import { shownCursor } from '#store/playback/selectedRow.ts'
 import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
 import { createContext } from 'react'
@@ -28,12 +28,12 @@ function setupOf({ document, scenario }: Branch, atMs: number, words: Words): st
 
 /** `names` are those of two compared runs: first the current one's. They are used only if the setups differ. */
 export function annotationsOf(session: Session, names: readonly string[] = []): Annotations {
-  const { words, drafts } = session
+  const { words } = session
   const branches = [currentBranch(session), branchInComparison(session)].filter((branch) => !!branch)
   const setups = branches.map((branch) => setupOf(branch, shownCursor(session).at, words))
   const named = setups.map((setup, index) => names[index] + words.colon + setup)
   return {
-    note: sanitizeLinkText(drafts[NOTE_DRAFT] ?? '', MAX_INTRO_LENGTH),
+    note: sanitizeLinkText(noteOf(session), MAX_INTRO_LENGTH),
     setup: new Set(setups).size > 1 && names.length > 0 ? named : setups.slice(0, 1),
   }
 }
