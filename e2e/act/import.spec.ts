@@ -34,7 +34,8 @@ test('forty files dropped together are listed one by one and run in a DC/OS clus
   await expect(rows.filter({ hasText: '/huge' })).toContainText(/Waiting, 0 of 1 running: .*CPUs/)
   await expect(rows.filter({ hasText: '/pod' })).toContainText('Running on')
   await expect(rows.filter({ hasText: '/short' })).toContainText(en['plan.crashLoop'])
-  await expect(mesoscope.notices.getByRole('listitem')).toHaveCount(0)
+  const hasNotText = mesoscope.word('notice.keep.private')
+  await expect(mesoscope.notices.getByRole('listitem').filter({ hasNotText })).toHaveCount(0)
   expect(await rows.count()).toBeGreaterThan(40)
 })
 

@@ -11,7 +11,7 @@ import { TEXTS } from '../../src/content/locales/allLanguages.ts'
 import { archive } from '../../src/model/import/zip.fixture.ts'
 import { MARKER, SECRET_APP, SECRET_DOCKER_APP, SECRET_STATE } from '../../src/model/secrets/secrets.fixture.ts'
 import { addresses, recordAddresses, unpacked } from '../pages/addresses.ts'
-import type { Mesoscope } from '../pages/mesoscope.ts'
+import { Mesoscope } from '../pages/mesoscope.ts'
 import { expect, test } from '../test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -44,6 +44,7 @@ test('a dropped app stays out of the address; reload and Back work', async ({ me
   await mesoscope.open(LINK)
   await drop(page, 'app.yaml', `id: /plain\ncmd: ./run ${MARKER}\ncpus: 0.1\n`)
   await expect(page).toHaveURL(/#\/kept\//)
+  await expect(mesoscope.notices).toContainText(mesoscope.word('notice.keep.private'))
   await page.goBack()
   await expect.poll(() => scenarioText(mesoscope)).not.toContain(MARKER)
   await page.goForward()
@@ -54,6 +55,30 @@ test('a dropped app stays out of the address; reload and Back work', async ({ me
   await mesoscope.goto(100)
   await expect(page).toHaveURL(/#\/kept\/.*at=100/)
   expect(await addresses(page)).not.toContain(MARKER)
+})
+
+test('a copied address opens the original here, and the redacted run for a colleague', async ({
+  mesoscope,
+  page,
+  browser,
+}) => {
+  await mesoscope.open(LINK)
+  const actions = [{ atMs: 2000, do: 'submitApp', framework: 'marathon', app: SECRET_APP }]
+  await page.evaluate((scenario) => window.mesoscope.load(scenario), { ...FIRST_APP, actions })
+  await mesoscope.goto(100)
+  await expect(page).toHaveURL(/at=100&.*&kept=/)
+  expect(await addresses(page)).not.toContain(MARKER)
+  for (const [context, text] of [
+    [page.context(), MARKER],
+    [await browser.newContext(), 'redacted-'],
+  ] as const) {
+    const other = new Mesoscope(await context.newPage())
+    await other.page.goto(page.url())
+    await other.ready()
+    expect(await scenarioText(other)).toContain(text)
+    await expect.poll(async () => (await other.state()).record).toBe(100)
+    await (context === page.context() ? other.page : context).close()
+  }
 })
 
 test('Share replaces the secrets of a bundle in everything made for others', async ({ mesoscope, page }) => {

@@ -83,7 +83,7 @@ describe.each(['app', 'pod', 'process'])('a harmless-looking value in the text f
     for (const scenario of [everywhere, inFreeTexts, ...alone]) {
       expect(app.intents.openDocument(scenario, { name: '', base: null })).toBe(true)
       const session = app.store.getState()
-      expect(await addressBarFragment(session)).toMatch(/^#\/kept\//)
+      expect(await contentOf(await addressBarFragment(session))).not.toContain(PLANTED)
       expect(await contentOf(await sharedLinkOf(session, app.panels.getState()))).not.toContain(PLANTED)
       expect(await contentOf(await runAsWebPage(app, session, null, false).createFragment())).not.toContain(PLANTED)
     }

@@ -90,7 +90,7 @@ it('adds no history entry for a selection', { tags: 'long' }, async () => {
   expect(entries).toHaveLength(1)
 })
 
-it('keeps a typed app in the address, unless Share would replace a value', { tags: 'long' }, async () => {
+it('keeps a typed app in the address, and refers to the original of a replaced value', { tags: 'long' }, async () => {
   const { app, entries, shows } = await watched()
   const submit = (id, env) =>
     app.intents.act({ do: 'submitApp', framework: 'marathon', app: { id, cmd: 'sleep 60', env } }, id)
@@ -98,7 +98,7 @@ it('keeps a typed app in the address, unless Share would replace a value', { tag
   await vi.waitFor(() => expect(entries).toHaveLength(2), { timeout: 30_000 })
   expect(entries[1]).toMatch(/^#\/d\//)
   submit('/b', { A: 'swordfish' })
-  await shows(/^#\/kept\//)
+  await shows(/^#\/d\/.*&kept=/)
   expect(entries).toHaveLength(3)
 })
 

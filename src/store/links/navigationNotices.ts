@@ -1,7 +1,8 @@
-/** Notices that say where the user's work is, after a navigation has taken it off the screen. */
+/** Notices that say where the user's work is, after a navigation or a change of the address. */
 import { runTitle } from '../persistence/runTitle.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 import { addRedoToBranch } from '../session/undo.ts'
+import { STORES_WORK } from '../standalone.ts'
 import { type Opener, openStoredWorkspace } from './opening.ts'
 
 /** `before` is the session before the browser's Back or Forward. */
@@ -22,6 +23,11 @@ export function reportUndoneActions({ writer }: Opener, before: Session): void {
     addRedoToBranch(writer, left)
     writer.notify({ key: 'notice.leftBranch', params: { name: left.name }, tone: 'info' })
   }
+}
+
+/** Nobody copies the address of a saved web page, so it needs no notice. */
+export function announcePrivateAddress({ writer }: Opener, { lifetime }: Session): void {
+  if (STORES_WORK && !lifetime.aborted) writer.notify({ key: 'notice.keep.private', params: {}, tone: 'info' })
 }
 
 /** Points to the newest stored run besides the open one: in an empty playground, or after a link has replaced work. */

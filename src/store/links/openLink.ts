@@ -2,7 +2,8 @@
  * Opens the fragment of a URL, and reports the parts that could not be opened. There are three kinds:
  * - an empty fragment opens the link inside a saved web page, or else the default scenario;
  * - `#/kept/ID` names a workspace: a scenario with the user's variants of it (branches), stored in this browser;
- * - any other fragment is a link that names or contains a scenario (`applyLink.ts`).
+ * - any other fragment is a link that names or contains a scenario (`applyLink.ts`). If it is redacted, it may refer to
+ *   its stored original (`originalRun.ts`).
  *
  * A query may follow, with the view (the diagram's settings) and the position in the run. The `Opener` gives access to
  * the state of the page (`writer.session`) and to storage. A branch's `document` is its scenario as JSON.
@@ -17,6 +18,7 @@ import { switchBranch, undoOrRedoTo } from '../session/branches.ts'
 import { currentBranch } from '../session/session.ts'
 import { openLinkedPanel } from './linkPanel.ts'
 import { seekToLinkPosition } from './linkPosition.ts'
+import { withOriginals } from './originalRun.ts'
 import { resumeOrOpenBuiltIn, type Opener, type OpeningResult, openStoredWorkspace, playFromStart } from './opening.ts'
 import { applyLink, type OpenLinkOptions } from './applyLink.ts'
 import { parseWorkspaceQuery, type WorkspaceQuery } from './workspaceQuery.ts'
@@ -43,7 +45,7 @@ export async function openDefaultIfEmpty(opener: Opener): Promise<void> {
 
 async function openScenarioLink(opener: Opener, fragment: string, options: OpenLinkOptions): Promise<OpeningResult> {
   const loading = Promise.all([
-    decodeFragment(fragment, options.isFromWebPage),
+    decodeFragment(fragment, options.isFromWebPage).then((link) => withOriginals(opener, link, fragment)),
     options.workspace ? currentIdOf(opener, options.workspace) : null,
   ])
   const loaded = await opener.writer.lifetimes.loadForOpening(loading)
@@ -54,7 +56,8 @@ async function openScenarioLink(opener: Opener, fragment: string, options: OpenL
   writer.set({ notices: writer.session.notices.filter(({ key }) => !key.startsWith('notice.link.')) })
   const result = await applyLink(opener, link, { ...options, workspace })
   if (result === 'superseded') return result
-  if (result === 'missing') await openDefaultIfEmpty(opener)
+  if (result !== 'opened') await openDefaultIfEmpty(opener)
+  if (result === 'deleted') writer.notify({ key: 'notice.keep.deleted', params: {}, tone: 'warning' })
   // Only now, because opening a run removes the notices about links.
   for (const { code, about, issues, cause } of link.problems) {
     const details = issues ? { details: issues } : {}

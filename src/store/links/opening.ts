@@ -36,11 +36,14 @@ export interface Opener {
 /** The parts of a link from which its lesson is made. */
 export type LessonParts = Pick<DecodedLink, 'lesson' | 'briefing' | 'position' | 'scenario'>
 
-/** `superseded`: the user has asked for another run while this one was loading. */
-export type OpeningResult = 'opened' | 'missing' | 'superseded'
+/**
+ * `superseded`: the user has asked for another run while this one was loading. `deleted`: the history entry is that of
+ * a run that the user has deleted.
+ */
+export type OpeningResult = 'opened' | 'missing' | 'superseded' | 'deleted'
 
 /** Opens a built-in scenario at its start, without the user's stored work. */
-export function openBuiltIn({ writer }: Opener, id: string): OpeningResult {
+export function openBuiltIn({ writer }: Pick<Opener, 'writer'>, id: string): OpeningResult {
   const document = builtIn(id)
   if (!document) return 'missing'
   openDocument(writer, document, { name: titleOf(document, writer.session.lang), base: id, at: initialCursorOf(id) })

@@ -12,11 +12,19 @@ export function documentsOnScreen(session: Session): readonly ScenarioDocument[]
   return [currentBranch(session).document, ...(other ? [other.document] : [])]
 }
 
-/** Private are imported scenarios, live clusters, and values that Share replaces, but no unchanged built-in scenario. */
+/** The documents on the screen that are not an unchanged built-in scenario. */
+function ownDocuments(session: Session): readonly ScenarioDocument[] {
+  return documentsOnScreen(session).filter((document) => document !== builtIn(session.base))
+}
+
+/** Whether the screen shows an imported scenario or a live cluster, of which even the names stay out of the URL. */
+export function showsRealData(session: Session): boolean {
+  const isFromOutside = session.isImported === true || liveStore.getState().shownIn?.workspace === session.workspace
+  return isFromOutside && ownDocuments(session).length > 0
+}
+
+/** Whether the screen shows real data, or values that Share replaces. */
 export function isPrivate(session: Session): boolean {
-  const isUserData = session.isImported === true || liveStore.getState().shownIn?.workspace === session.workspace
-  const original = builtIn(session.base)
-  return documentsOnScreen(session).some(
-    (document) => document !== original && (isUserData || redactForSharing(document).replaced.length > 0),
-  )
+  if (showsRealData(session)) return true
+  return ownDocuments(session).some((document) => redactForSharing(document).replaced.length > 0)
 }

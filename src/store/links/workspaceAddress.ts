@@ -1,6 +1,6 @@
 /**
  * Reads and writes the id of a workspace: a scenario with the user's changes, stored in this browser. Each history
- * entry holds that id. A scenario that is private or too large for a link also has it in the URL: `#/kept/ID`.
+ * entry holds that id. A scenario that is imported, live or too large for a link has it in the URL: `#/kept/ID`.
  */
 import { isPlainObject } from '#base/json.ts'
 

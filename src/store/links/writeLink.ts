@@ -22,12 +22,14 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { branchInComparison } from '../compare/comparing.ts'
 import { currentBranch, type Branch, type Session } from '../session/session.ts'
+import { STORES_WORK } from '../standalone.ts'
 import { findBuiltInOrigin, builtIn } from './builtIn.ts'
 import { deflate } from './deflate.ts'
 import { lessonDocuments, redactLesson } from './lessonSecrets.ts'
 import { linkViewOf } from './linkView.ts'
 import { workspaceAddressOf } from './workspaceQuery.ts'
-import { isPrivate, documentsOnScreen } from './privacy.ts'
+import { withReference } from './originalRun.ts'
+import { isPrivate, documentsOnScreen, showsRealData } from './privacy.ts'
 import { cursorPosition } from './linkPosition.ts'
 
 /** Cached checksums of a trace; rebuilt when an edit truncates the trace. */
@@ -142,17 +144,22 @@ export async function linkOf(
 
 /**
  * The fragment for the address bar. It must reopen the exact scenario, and must not contain more than a shared link. So
- * a scenario that is private or too large is addressed by its id in the browser's storage. An embedded page then gets
- * null and keeps its address.
+ * a redacted link also refers to the stored original. A run without a link is addressed by its id in the browser's
+ * storage. An embedded page then gets null and keeps its address.
  */
 export async function addressBarFragment(session: Session, lesson: PlayingLesson = null): Promise<string | null> {
-  const link = hasPrivateData(session, lesson) ? null : await linkOf(session, lesson)
-  return link ?? (session.embed ? null : workspaceAddressOf(session))
+  const link = staysOutOfAddress(session, lesson) ? null : await linkOf(session, lesson)
+  if (link === null) return session.embed ? null : workspaceAddressOf(session)
+  return isPrivate(session) ? withReference(link, session) : link
 }
 
-/** Whether the scenario is private, or Share would replace a value in the lesson or leave out its speaker notes. */
-export function hasPrivateData(session: Session, lesson: PlayingLesson): boolean {
-  if (isPrivate(session)) return true
+/** Whether the address must not hold even a redacted link. */
+export function staysOutOfAddress(session: Session, lesson: PlayingLesson): boolean {
+  if (showsRealData(session)) return true
+  // Without a stored original, a reload would replace the run by the redacted one.
+  if ((session.embed || !STORES_WORK) && isPrivate(session)) return true
   if (!isCustomLesson(lesson)) return false
-  return lesson.source.parts.some(({ notes }) => notes !== undefined) || isRedacted(session, lesson)
+  // A lesson's original is not stored with the run.
+  const isLessonRedacted = lessonDocuments(lesson.source).some((one) => redactForSharing(one).replaced.length > 0)
+  return isLessonRedacted || lesson.source.parts.some(({ notes }) => notes !== undefined)
 }

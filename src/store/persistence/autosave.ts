@@ -99,6 +99,8 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
   const listening = new AbortController()
   const { signal } = listening
   page.addEventListener('pagehide', onLeave, { signal })
+  // A save also finds out whether the run has been deleted in another tab.
+  page.addEventListener('focus', () => void flush(), { signal })
   // On phones, the only sign that the page may close is that it is hidden, so that counts as leaving.
   const onVisibilityChange = (): void => (page.document.visibilityState === 'hidden' ? onLeave() : undefined)
   page.document.addEventListener('visibilitychange', onVisibilityChange, { signal })

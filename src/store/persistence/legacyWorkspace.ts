@@ -6,8 +6,7 @@ import { parseOrUndefined } from '#base/json.ts'
 import { hashText } from '#base/rng.ts'
 import { tryStorage } from './failure.ts'
 import { withLegacyStoryboards } from './legacyStoryboards.ts'
-import { LEGACY_WORKSPACE_KEY } from './workspaceKeys.ts'
-import type { Puts } from './storage.ts'
+import { LEGACY_WORKSPACE_KEY, tombstoneKey } from './workspaceKeys.ts'
 import { backUpUnreadable } from './versioned.ts'
 import { entriesOf, isFromNewerVersion, parseWorkspace, type Workspace } from './workspace.ts'
 import type { WorkspaceStoreOptions } from './workspaceStore.ts'
@@ -34,11 +33,6 @@ export async function migrateLegacyWorkspace(
   const workspace = withLegacyStoryboards(parsed, storage)
   const entries = entriesOf({ ...workspace, savedAtMs: nowMs() })
   await entryStorage
-    .change([`workspace/${id}`, `forgotten/${id}`], ([stored, tombstone]) => (stored || tombstone ? {} : entries))
+    .change([`workspace/${id}`, tombstoneKey(id)], ([stored, tombstone]) => (stored || tombstone ? {} : entries))
     .catch(() => onWriteFailed(workspace))
-}
-
-/** The entry to write when the user deletes a workspace, so that the next page load does not migrate it again. */
-export function tombstoneIfMigrated(id: string): Puts {
-  return id.startsWith(ID_PREFIX) ? { [`forgotten/${id}`]: true } : {}
 }

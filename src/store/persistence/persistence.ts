@@ -1,5 +1,7 @@
 /** Gives lazy access to the stored workspaces (scenarios with the user's changes), and reports storage problems. */
 import { once } from '#base/once.ts'
+import { PLAYGROUND } from '../links/builtIn.ts'
+import { openBuiltIn } from '../links/opening.ts'
 import { randomStorageId } from '../session/branches.ts'
 import { openDialog, type OpenPanelsStore } from '../session/openPanels.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
@@ -36,10 +38,23 @@ export function makePersistence(writer: SessionWriter, panels: OpenPanelsStore, 
     const notice = { key: `notice.keep.${problem}`, params: { count }, tone, ...buttonFor(problem, panels) } as const
     queueMicrotask(() => writer.notify(notice))
   }
+  /** Leaves a run that another tab has deleted. */
+  const onDeleted = (id: string): void => {
+    if (writer.session.workspace !== id) return
+    openBuiltIn({ writer }, PLAYGROUND)
+    writer.notify({ key: 'notice.keep.deleted', params: {}, tone: 'warning' })
+  }
   const entries = once(async () => options.entryStorage ?? indexedDbStorage(window))
   const openWorkspaceStore = async (): Promise<WorkspaceStore> => {
     const entryStorage = await entries()
-    return new WorkspaceStore({ entryStorage, storage, nowMs: Date.now, freshId: randomStorageId, reportProblem })
+    return new WorkspaceStore({
+      entryStorage,
+      storage,
+      nowMs: Date.now,
+      freshId: randomStorageId,
+      reportProblem,
+      onDeleted,
+    })
   }
   return {
     workspaceStore: once(openWorkspaceStore),

@@ -1,9 +1,10 @@
 /**
  * A user that performs random actions: opens scenarios and earlier links and files, edits, branches, marks, types,
- * undoes and reloads, in several tabs of one browser whose storage sometimes fails. Each created item contains a unique
- * word, so that it can be found in storage.
+ * undoes, reloads, deletes runs and corrects old drafts, in several tabs of one browser whose storage sometimes fails.
+ * Each created item contains a unique word, so that it can be found in storage.
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { printScenario } from '#model/scenario/print.ts'
 import { makeRng, nextInt } from '#base/rng.ts'
 import type { App } from '../app.ts'
 import { encodeLink } from '#model/link/encode.ts'
@@ -14,7 +15,9 @@ import { workspaceAddressOf } from '../links/workspaceQuery.ts'
 import { compressInThisThread } from '../tab.fixture.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { withMarker } from '../session/markers.ts'
+import { rebaseDraft } from '../session/rebaseDraft.ts'
 import { currentBranch, type SavedFrame } from '../session/session.ts'
+import { editInNewBranch } from '../session/userEdits.ts'
 import { WorkspaceStore } from './workspaceStore.ts'
 import { startAutosave, type Autosave } from './autosave.ts'
 import { memoryStorage } from './memoryStorage.ts'
@@ -72,6 +75,7 @@ export class RandomUser {
   private readonly thrownAway = new Set<string>()
   /** Words of actions that the user undid. The next edit may discard these, and no others. */
   private readonly undone = new Set<string>()
+  private readonly deletedIds = new Set<string>()
   /** Earlier states, as the user has copied or saved them. */
   private readonly copies: { readonly document: ScenarioDocument; readonly keptAddress: string }[] = []
   private readonly entries = new Map<string, unknown>()
@@ -135,9 +139,42 @@ export class RandomUser {
   }
 
   private async confirm(tab: Tab): Promise<void> {
-    const made = madeIn(tab)
+    const made = this.showsDeletedRun(tab) ? [] : madeIn(tab)
     await tab.persistence.flush()
-    if (tab.workspaceStore.hasSavedAll) for (const word of made) this.confirmed.add(word)
+    if (!tab.workspaceStore.hasSavedAll) return
+    for (const word of made) this.confirmed.add(word)
+    if (this.showsDeletedRun(tab)) throw new Error('A tab still shows a deleted run after saving it')
+  }
+
+  private showsDeletedRun({ app, workspaceStore }: Tab): boolean {
+    return this.deletedIds.has(workspaceStore.currentIdOf(app.store.getState().workspace))
+  }
+
+  /** Deletes the run of any tab, without telling that tab. */
+  private async deleteRun({ workspaceStore }: Tab): Promise<void> {
+    if (this.isFailing) return
+    const id = (this.tabs[this.any(this.tabs.length)] as Tab).app.store.getState().workspace
+    await workspaceStore.list() // Recovers the backups, as the list of runs does.
+    for (const word of wordsIn(this.entries.get(`workspace/${id}`))) this.thrownAway.add(word)
+    await workspaceStore.forget(id)
+    this.deletedIds.add(id)
+  }
+
+  /** Leaves a draft of the scenario with one more agent, or applies the draft that was left. */
+  private draft(tab: Tab): void {
+    const { store, intents, opener } = tab.app
+    const { document } = currentBranch(store.getState())
+    const base = store.getState().drafts['base']
+    if (base === undefined) return void this.within(tab, () => intents.setDraft('base', printScenario(document, 2)))
+    const begun = JSON.parse(base) as ScenarioDocument
+    const written = { ...begun, agents: [...begun.agents, { id: this.word() }] }
+    const merged = rebaseDraft(base, written, document)
+    const lost = wordsIn(document).filter((word) => !wordsIn(merged ?? document).includes(word))
+    if (lost.length > 0) throw new Error(`A draft has overwritten ${lost.join(' ')}`)
+    const apply = () =>
+      merged ? intents.edit(merged, 'draft', null) : editInNewBranch(opener.writer, written, 'draft')
+    this.within(tab, apply, (word) => this.undone.has(word))
+    this.within(tab, () => intents.setDraft('base', null))
   }
 
   /** Items that disappear through the user's own action count as deleted on purpose. */
@@ -210,7 +247,7 @@ export class RandomUser {
    */
   private async reload(n: number): Promise<void> {
     const tab = this.tabs[n] as Tab
-    const made = madeIn(tab)
+    const made = this.showsDeletedRun(tab) ? [] : madeIn(tab)
     tab.workspaceStore.backUpOnUnload(tab.app.store.getState())
     tab.persistence.stop()
     if (!this.isFailing && tab.workspaceStore.hasSavedAll) for (const word of made) this.confirmed.add(word)
@@ -233,7 +270,9 @@ export class RandomUser {
     const n = this.any(this.tabs.length)
     const tab = this.tabs[n] as Tab
     const dice = this.any(100)
-    if (dice < 30) this.edit(tab)
+    if (dice < 28) this.edit(tab)
+    else if (dice < 32) this.draft(tab)
+    else if (dice < 33) await this.deleteRun(tab)
     else if (dice < 40) this.seek(tab)
     else if (dice < 45) await this.openEarlier(tab)
     else if (dice < 70) this.small(tab)
@@ -256,6 +295,7 @@ export class RandomUser {
     })
     const found = new Set<string>()
     for (const { id } of await workspaceStore.list()) {
+      if (this.deletedIds.has(id)) throw new Error('A deleted run has come back')
       const entry = this.entries.get(`workspace/${id}`)
       const words = this.opened.get(entry) ?? wordsIn(await workspaceStore.open(id))
       this.opened.set(entry, words)

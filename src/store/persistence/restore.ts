@@ -2,7 +2,7 @@
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
 import { createBranch, replaceBranches } from '../session/branches.ts'
-import type { Branch, Cursor } from '../session/session.ts'
+import type { Branch, BranchStep, Cursor } from '../session/session.ts'
 import { impliedOpened, type SavedBranch, type Workspace } from './workspace.ts'
 
 /** Empty if the document is invalid. `seen` is the index of the furthest trace record that the user has viewed. */
@@ -14,9 +14,21 @@ function restoreBranch({ pendingChange: change, ...saved }: SavedBranch): Branch
   return [{ ...createBranch(id, name, { document, scenario: parsed.value }), ...saved, seen, target }]
 }
 
+/** Undo or Redo can bring closed branches back, and Redo returns to those that Back has left. */
+function restoreSteps({ closed = [], left = [] }: Workspace, branches: readonly Branch[]): BranchStep[] {
+  const reopening = closed.flatMap((step) =>
+    restoreBranch(step.branch).map((branch): BranchStep => ({ ...step, does: 'reopen', branch })),
+  )
+  const showing = left.flatMap(({ id, edits }): BranchStep[] => {
+    const branch = branches.find((one) => one.id === id)
+    return branch ? [{ to: 'redo', does: 'show', branch, index: branches.indexOf(branch), edits }] : []
+  })
+  return [...reopening, ...showing]
+}
+
 /** Replaces the open workspace. `at`: cursor instead of the stored one. Returns false if no branch can be opened. */
 export function restoreWorkspace(writer: SessionWriter, workspace: Workspace, at: Cursor | null = null): boolean {
-  const { id, base, drafts, isImported = false, closed = [] } = workspace
+  const { id, base, drafts, isImported = false } = workspace
   const branches = workspace.branches.flatMap(restoreBranch)
   const current = branches.find((branch) => branch.id === workspace.current) ?? branches[0]
   if (!current) return false
@@ -31,10 +43,7 @@ export function restoreWorkspace(writer: SessionWriter, workspace: Workspace, at
     opened: workspace.opened ?? impliedOpened(workspace),
     workspace: id,
     isImported,
-    // Undo or redo can bring closed branches back.
-    branchSteps: closed.flatMap((step) =>
-      restoreBranch(step.branch).map((branch) => ({ ...step, does: 'reopen', branch })),
-    ),
+    branchSteps: restoreSteps(workspace, branches),
     drafts,
   })
   return true

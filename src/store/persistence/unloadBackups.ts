@@ -7,6 +7,7 @@ import { tryStorage } from './failure.ts'
 import type { KeyValueStorage } from './storage.ts'
 import type { LocalStorage } from './versioned.ts'
 import { editionOf, entriesOf, parseWorkspace, type Workspace, WORKSPACE_VERSION } from './workspace.ts'
+import { tombstoneKey } from './workspaceKeys.ts'
 import { hashText } from '#base/rng.ts'
 
 const KEY = 'mesoscope.leaving'
@@ -44,9 +45,10 @@ export class UnloadBackups {
       if (workspace) {
         // Tabs that the browser restores together all find the backup. So they must agree on the id of a fork.
         const forkId = `${hashText(JSON.stringify(backup)).toString(36)}-${workspace.savedAtMs.toString(36)}`
-        await database.change([`workspace/${workspace.id}`, `workspace/${forkId}`], ([stored, fork]) => {
+        const keys = [`workspace/${workspace.id}`, `workspace/${forkId}`, tombstoneKey(workspace.id)]
+        await database.change(keys, ([stored, fork, tombstone]) => {
           const isRecovered = fork !== undefined || hasSameWork(parseWorkspace(stored, workspace.id), workspace)
-          if (isRecovered || !this.read().some((other) => sameJson(other, backup))) return {}
+          if (tombstone || isRecovered || !this.read().some((other) => sameJson(other, backup))) return {}
           // `edition` counts a workspace's saves, so an equal one means that no save has come between.
           const isUnchanged = stored === undefined || editionOf(stored) === workspace.edition
           const isChangedBySameTab = asObject(stored)?.['tab'] === backup['tab']

@@ -79,6 +79,8 @@ export interface Workspace {
   /** Whether the scenario comes from the user's files or from a live session, and must thus stay out of the URL. */
   readonly isImported?: boolean
   readonly closed?: readonly ClosedBranch[]
+  /** The branches that the browser's Back has left, and to which Redo returns. */
+  readonly left?: readonly { readonly id: string; readonly edits: ClosedBranch['edits'] }[]
   /** Stored branches that this release cannot parse. They are written back unchanged, so that no work is lost. */
   readonly unread: readonly unknown[]
 }
@@ -160,9 +162,19 @@ export function savedWork(session: Session): Omit<Workspace, 'id' | 'edition' | 
   const closed = branchSteps
     .filter((step) => step.does === 'reopen')
     .map(({ to, index, edits, branch }) => ({ to, index, edits, branch: toSavedBranch(branch, branch.cursor) }))
+  const left = branchSteps.filter((step) => step.does === 'show').map(({ branch, edits }) => ({ id: branch.id, edits }))
   // An imported document can have megabytes, so it is not stored twice.
   const isImplied = !opened || opened === impliedOpened({ base, branches })
-  return { base, ...(!isImplied && { opened }), current, branches, drafts, isImported, closed }
+  return {
+    base,
+    ...(!isImplied && { opened }),
+    current,
+    branches,
+    drafts,
+    isImported,
+    closed,
+    ...(left.length > 0 && { left }),
+  }
 }
 
 function integerOr(value: unknown, fallback: number): number {
@@ -243,13 +255,15 @@ function parseBranch(value: unknown): SavedBranch | null {
   }
 }
 
+/** The stored undo stacks are cut to `MAX_UNDO_EDITS`, so their recorded lengths must be too. */
+function parseEditCounts(value: unknown): ClosedBranch['edits'] {
+  const undoLengths = Object.entries(asObject(value) ?? {})
+  return Object.fromEntries(undoLengths.map(([id, count]) => [id, Math.min(integerOr(count, 0), MAX_UNDO_EDITS)]))
+}
+
 function parseClosedBranch(value: Fields): ClosedBranch[] {
   const branch = parseBranch(value['branch'])
-  const undoLengths = Object.entries(asObject(value['edits']) ?? {})
-  // The stored undo stacks are cut to `MAX_UNDO_EDITS`, so their recorded lengths must be too.
-  const edits = Object.fromEntries(
-    undoLengths.map(([id, count]) => [id, Math.min(integerOr(count, 0), MAX_UNDO_EDITS)]),
-  )
+  const edits = parseEditCounts(value['edits'])
   const to = value['to'] === 'redo' ? 'redo' : 'undo'
   return branch ? [{ branch, to, index: integerOr(value['index'], 0), edits }] : []
 }
@@ -280,6 +294,7 @@ export function parseWorkspace(value: unknown, id: string): Workspace | null {
     drafts: Object.fromEntries(drafts.filter((entry): entry is [string, string] => typeof entry[1] === 'string')),
     isImported: value['isImported'] === true,
     closed: asObjects(value['closed']).flatMap(parseClosedBranch),
+    left: asObjects(value['left']).map((step) => ({ id: String(step['id']), edits: parseEditCounts(step['edits']) })),
     unread: [...asList(value['unread']), ...unreadable],
   }
 }

@@ -9,17 +9,19 @@
  * - A failed write. The workspace then stays in `failedWrites`, where reads find it, until a retry succeeds.
  * - Closing the page during a write. We then leave a backup in `localStorage`, which the next read recovers.
  *
+ * A deleted workspace leaves a tombstone, which stops the writes of all tabs.
+ *
  * A save that only moves the playback position is no edit. To tell the two apart, we compare snapshots (`UserWork`):
  * lists of all values that the user can edit.
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { sameDocument } from '../links/opening.ts'
 import type { Session } from '../session/session.ts'
-import { HAS_WORKSPACES_KEY } from './workspaceKeys.ts'
+import { HAS_WORKSPACES_KEY, tombstoneKey } from './workspaceKeys.ts'
 import type { KeyValueStorage } from './storage.ts'
 import { isSameWork, isWorthKeeping, type UserWork, userWork } from './userWork.ts'
 import { type StorageFailure, failureOf, tryStorage } from './failure.ts'
-import { migrateLegacyWorkspace, tombstoneIfMigrated } from './legacyWorkspace.ts'
+import { migrateLegacyWorkspace } from './legacyWorkspace.ts'
 import { UnloadBackups } from './unloadBackups.ts'
 import type { LocalStorage } from './versioned.ts'
 import {
@@ -59,6 +61,8 @@ export interface WorkspaceStoreOptions {
   readonly nowMs: () => number
   readonly freshId: () => string
   readonly reportProblem: (problem: StorageProblem, count?: number) => void
+  /** Called when a save finds that the workspace has been deleted. */
+  readonly onDeleted?: (id: string) => void
 }
 
 export class WorkspaceStore {
@@ -197,12 +201,16 @@ export class WorkspaceStore {
     return this.enqueue(async () => {
       this.failedWrites.delete(id)
       const deletions = { [`workspace/${id}`]: undefined, [`summary/${id}`]: undefined }
-      // The tombstone keeps the workspace of an earlier release from being migrated again.
-      await this.options.entryStorage.change([], () => ({ ...deletions, ...tombstoneIfMigrated(id) }))
+      await this.options.entryStorage.change([], () => ({ ...deletions, [tombstoneKey(id)]: true }))
       const left = await this.options.entryStorage.list('summary/').catch(() => null)
       if (left?.length === 0 && this.failedWrites.size === 0)
         tryStorage(() => this.options.storage.removeItem(HAS_WORKSPACES_KEY))
     })
+  }
+
+  /** Whether the user has deleted a workspace, in any tab. */
+  isDeleted(id: string): Promise<boolean> {
+    return this.enqueue(async () => (await this.readEntry(tombstoneKey(id))) !== undefined)
   }
 
   /** Runs reads and writes one after the other, so that reads see all earlier writes. */
@@ -235,7 +243,6 @@ export class WorkspaceStore {
     try {
       await this.commit(write)
       this.failedWrites.delete(id)
-      this.markHasWorkspaces()
       // A write that began before the page was hidden lacks the changes in the backup.
       if (isSameWork(this.newestWork.get(id) ?? write.snapshot, write.snapshot)) this.unloadBackups.remove(id)
     } catch (error) {
@@ -271,11 +278,15 @@ export class WorkspaceStore {
   private async commit(write: PendingWrite): Promise<void> {
     const formerId = write.workspace.id
     let saved = null as Workspace | null // The cast is needed because TypeScript misses the callback's assignment.
-    await this.options.entryStorage.change([`workspace/${formerId}`], ([stored]) => {
-      saved = this.workspaceToWrite(write, stored)
+    let isDeleted = false
+    await this.options.entryStorage.change([`workspace/${formerId}`, tombstoneKey(formerId)], ([stored, tombstone]) => {
+      isDeleted = tombstone !== undefined
+      saved = isDeleted ? null : this.workspaceToWrite(write, stored)
       return saved ? entriesOf({ ...saved, tab: this.tabId }) : {}
     })
+    if (isDeleted) this.options.onDeleted?.(formerId)
     if (!saved) return
+    this.markHasWorkspaces()
     this.lastSeen.set(saved.id, { edition: saved.edition, unread: saved.unread, snapshot: write.snapshot })
     if (saved.id !== formerId) this.forkedIds.set(formerId, saved.id)
   }

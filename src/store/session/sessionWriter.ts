@@ -84,8 +84,10 @@ export class SessionWriter {
   /** Shows a notice (a toast), which replaces one with the same text. `n` is its id. */
   notify(notice: Omit<Notice, 'n'>): void {
     this.lastNoticeId += 1
+    // The notice of a private address belongs to the action that was just confirmed.
+    const isOutdated = (key: string): boolean => CONFIRMATION.test(key) && notice.key !== 'notice.keep.private'
     const others = this.session.notices.filter(
-      ({ key, params }) => !CONFIRMATION.test(key) && (key !== notice.key || !sameJson(params, notice.params)),
+      ({ key, params }) => !isOutdated(key) && (key !== notice.key || !sameJson(params, notice.params)),
     )
     this.set({ notices: [...others.slice(-MAX_OLDER_NOTICES), { ...notice, n: this.lastNoticeId }] })
   }

@@ -90,6 +90,8 @@ export default {
   'notice.keep.aside': 'Some saved data could not be read. It was set aside in browser storage; nothing was deleted.',
   'notice.keep.elsewhere':
     'This run was deleted, or is stored in another browser. If someone sent you this address, ask for a link from Share, or for the scenario file.',
+  'notice.keep.deleted': 'The run that was open here has been deleted.',
+  'notice.keep.private': 'This page’s address works only in your browser. To send the run to someone, use Share.',
   'notice.keep.gone':
     'The run at this address is gone, because this file keeps changes only until you close or reload it. Showing the file’s default run instead.',
   'notice.keep.leave': 'Leave and lose your changes? To keep them, cancel and use Share › Save as a web page.',

@@ -18,7 +18,7 @@ import { beginLesson, endLesson, loadBuiltInLesson, withScenarioLoaded } from '.
 import type { App } from '#store/app.ts'
 import type { LessonParts } from '#store/links/opening.ts'
 import { lessonForAddressBar } from '#store/links/playingLesson.ts'
-import { hasPrivateData } from '#store/links/writeLink.ts'
+import { staysOutOfAddress } from '#store/links/writeLink.ts'
 import { markImported } from '#store/session/branches.ts'
 import { currentBranch, type Cursor } from '#store/session/session.ts'
 
@@ -48,7 +48,7 @@ export async function playLinkedLesson(
 async function storeRunOfPrivateLesson({ opener, store, panels }: App): Promise<void> {
   const workspaceStore = await opener.persistence.workspaceStore()
   const session = store.getState()
-  if (session.embed || !hasPrivateData(session, lessonForAddressBar(panels.getState()))) return
+  if (session.embed || !staysOutOfAddress(session, lessonForAddressBar(panels.getState()))) return
   await workspaceStore.save(session, { always: true })
 }
 
