@@ -33,7 +33,7 @@ async function openFlow(mesoscope: Mesoscope, search = ''): Promise<void> {
 async function powerOffAndWait(mesoscope: Mesoscope): Promise<void> {
   await mesoscope.setSpeed('16×')
   await mesoscope.page.locator('[data-host="agent-1"]').getByRole('button', { name: 'Power off agent-1' }).click()
-  await expect(mesoscope.caption).toContainText(/After agent-1.*Result at/, { timeout: 30_000 })
+  await expect(mesoscope.caption).toContainText(/After agent-1.* (was|were) (down|degraded)/, { timeout: 30_000 })
 }
 
 test('the user scales an app and breaks a host while it plays @smoke', async ({ mesoscope, page }) => {
@@ -137,13 +137,13 @@ test('a fix applies while it plays, and its result opens in the Overview', async
   await button(page, 'Add an instance of /web').click()
   await expect(page.getByRole('img', { name: '/web: serving' })).toHaveCount(4, { timeout: 30_000 })
   await button(page, 'Add an instance of /web').click()
-  await expect(mesoscope.caption).toContainText(/scaled to 5.*Result at/, { timeout: 30_000 })
+  await expect(mesoscope.caption).toContainText(/After \/web was scaled to 5/, { timeout: 30_000 })
   await mesoscope.caption
     .getByRole('button', { name: /^(Add|Remove) .*(agent|constraint)/ })
     .first()
     .click()
   await expect(page.getByRole('img', { name: '/web: serving' })).toHaveCount(5, { timeout: 30_000 })
-  await expect(mesoscope.caption).toContainText('Result at', { timeout: 30_000 })
+  await expect(mesoscope.caption).toContainText(/^After .*\/web is running/, { timeout: 30_000 })
   expect(await mesoscope.state()).toMatchObject({ view: 'flow', playing: true })
   await expect(page.getByRole('button', { name: /^Branch:/ })).toHaveCount(0)
   const headline = await mesoscope.caption.getByRole('heading').first().innerText()

@@ -179,6 +179,8 @@ type FitFacts = {
   near?: string
   /** Needs of which every agent lacks at least one, such as `cpus:2;mem:2048`, `ports`, `mount:MB` or `path:MB`. */
   together?: string
+  /** Further resources of which no agent has enough free, such as `mem:2048`. */
+  alsoShort?: string
   /** An agent that has more of the missing resource, but does not offer it to this workload. */
   withheld?: string
   /** Equal to `withheld`, but set only if the resource is withheld because it is reserved for other roles. */

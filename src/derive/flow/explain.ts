@@ -1,21 +1,14 @@
-/** What the left column says in Flow: the explanation of a row, and the result of an action. */
+/** The explanation of a row in Flow's left column. */
 import type { Words } from '#content/locales/words.ts'
 import { pageOverviewOf } from '../contest/pageOverview.ts'
-import { historyOf } from '../history/history.ts'
-import { serviceSince } from '../history/service.ts'
 import { TRANSIT_MS } from '../history/steps.ts'
-import { completeFrom } from '../moment/findResult.ts'
 import { momentAt } from '../moment/moment.ts'
 import type { RowReference } from '../moment/selectedRow.ts'
-import { findOutcomeRecord, type SimulatedSoFar } from '../outcome.ts'
 import type { OverviewRow } from '../overview/chapter.ts'
 import type { RunIndex } from '../records/runIndex.ts'
-import { isBlocked } from '../result/period.ts'
-import { resultAt } from '../result/result.ts'
-import type { Result } from '../result/types.ts'
 import { explainEvent } from '../steps/explainRow.ts'
 import { type Caption, nonEmptyTexts, Phrases } from '../text/phrases.ts'
-import { momentOfRecord, type TraceMoment } from '../trace/moment.ts'
+import { momentOfRecord } from '../trace/moment.ts'
 import { DEFAULT_VIEW } from '../view.ts'
 import { firstRecordOf } from './sheet.ts'
 import { NO_CPUS } from './repeats.ts'
@@ -98,34 +91,3 @@ export function explainFlowRow(run: RunIndex, words: Words, row: FlowRow, label:
   const ofRecord = general || explainEvent({ run, words, cursor: row.stop }, firstRecordOf(row), label)?.why
   return { headline, sentences: nonEmptyTexts([ofRecord]) }
 }
-
-export interface FlowResult {
-  readonly now: TraceMoment
-  readonly result: Result
-}
-
-export function outcomeOfAction(run: SimulatedSoFar, words: Words, atMs: number): number | null {
-  return findOutcomeRecord(pageOverviewOf(run.trace, run.scenario, words), run, { atMs })
-}
-
-/** The result of the action at `atMs`, as of a record. The scenario's later events do not take it over. */
-export function resultOfAction(run: RunIndex, words: Words, atMs: number, ordinal: number): FlowResult | null {
-  const now = momentOfRecord(run, ordinal)
-  const result = resultAt(now, words, undefined, atMs)
-  return result && { now, result }
-}
-
-/** The records at which a wait or a loss of service ends that was still going on at a result. */
-export function endsOfOpenTrouble({ now, result }: FlowResult): readonly number[] {
-  const { trace, ordinal } = now
-  const waitEnd = result.waiting && result.subject ? completeFrom(result.subject, ordinal) : Infinity
-  const recoveries = historyOf(now)
-    .workloads.filter((workload) => serviceSince(workload, now.at, now).isShort)
-    .map(({ service }) => service.find((step) => step.ordinal > ordinal && step.instances >= step.expected)?.ordinal)
-  return [waitEnd, ...recoveries]
-    .filter((end): end is number => Number.isFinite(end))
-    .map((end) => trace.ordinalAt((trace.at[end] as number) + TRANSIT_MS))
-}
-
-export const reportsBlockedApp = ({ now, result }: FlowResult): boolean =>
-  Boolean(result.waiting && result.subject && isBlocked(now, result.subject))

@@ -1,9 +1,10 @@
 /**
- * Chooses the rows that the left column explains while Flow plays. The first launch of a run is narrated: each of its
- * main rows gets a sentence, and the time to read it.
+ * Chooses the rows that the left column explains until a result is due. The first launch of a run is narrated: each
+ * of its main rows gets a sentence, and the time to read it.
  */
 import { TRAITS } from '#model/actions/traits.ts'
 import { historyOf } from '../history/history.ts'
+import type { Change } from '../result/change.ts'
 import type { FlowSheet } from './sheet.ts'
 import type { FlowRow, FlowRowKind } from './types.ts'
 
@@ -43,17 +44,19 @@ export const isNarrated = (sheet: FlowSheet, index: number): boolean => narrated
 /** These rows usually stay the newest for long enough to be read. */
 const LASTING_KINDS = /ping|pull|fetch|status|Unreachable|Disconnected|Removed|abdicates|masterLeads|repeat/
 
-/** The row to explain while an action is under way. `first` is the index of its row, and `last` that of the newest. */
-export function rowOfProgress(sheet: FlowSheet, first: number, last: number): FlowRow | undefined {
+/** The row to explain while a change is under way. `first` is the index of its row, and `last` that of the newest. */
+export function rowOfProgress(sheet: FlowSheet, change: Change, first: number, last: number): FlowRow | undefined {
   const start = sheet.rows[first]
   if (!start) return undefined
   const narrated = narratedRows(sheet)
   const app = start.owner?.app
+  // If several schedulers have got work at once, the news is who gets the offers.
+  const isContested = new Set(change.actions.map(({ action }) => action?.['framework']).filter(Boolean)).size > 1
   for (let index = last; index > first; index -= 1) {
     const row = sheet.rows[index] as FlowRow
     const isAboutOtherApp = Boolean(app && row.owner?.app && row.owner.app !== app)
-    if (narrated[0] === first && narrated.includes(index)) return row
-    if (!row.isMinor && !isAboutOtherApp && LASTING_KINDS.test(row.kind)) return row
+    const isNews = isContested ? row.kind === 'offer' : !isAboutOtherApp && LASTING_KINDS.test(row.kind)
+    if ((narrated[0] === first && narrated.includes(index)) || (isNews && !row.isMinor)) return row
   }
   return start
 }

@@ -2,15 +2,18 @@ import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
+import { pageOverviewOf } from '../contest/pageOverview.ts'
 import { momentAt } from '../moment/moment.ts'
 import { scenarioOf } from '../overview/overview.fixture.ts'
+import { findOutcomeRecord } from '../outcome.ts'
+import { scanOf } from '../overview/overview.ts'
+import { lastChangeAt } from '../result/change.ts'
 import { momentOfRecord } from '../trace/moment.ts'
 import { DEFAULT_VIEW } from '../view.ts'
-import { historyOf } from '../history/history.ts'
-import { serviceAt } from '../history/service.ts'
 import { taskBarsOf } from './bars.ts'
-import { endsOfOpenTrouble, explainFlowRow, outcomeOfAction, referenceInOverview, resultOfAction } from './explain.ts'
+import { explainFlowRow, referenceInOverview } from './explain.ts'
 import { narratedRows } from './narration.ts'
+import { dueResultAt } from './result.ts'
 import { flowSheetOf } from './sheet.ts'
 import { rowLabel, stateOfRow, tasksOfRow, verdictText } from './texts.ts'
 
@@ -31,8 +34,14 @@ function flowOf(actions, { untilMs = 60_000, frameworks = [] } = {}) {
   const labelOf = (row) => (row.kind === 'action' ? 'action' : rowLabel(run, WORDS, row, Infinity))
   const verdictsOf = (row) =>
     row.verdicts.map((verdict) => `${verdict.agent} ${Object.values(verdictText(run, WORDS, row, verdict)).join(': ')}`)
-  const resultOf = (atMs) =>
-    resultOfAction(run, WORDS, atMs, outcomeOfAction({ trace, scenario, at: Infinity }, WORDS, atMs))
+  const resultOf = (atMs) => {
+    const ordinal = findOutcomeRecord(
+      pageOverviewOf(trace, scenario, WORDS),
+      { trace, scenario, at: Infinity },
+      { atMs },
+    )
+    return { result: dueResultAt(momentOfRecord(run, ordinal), WORDS, lastChangeAt(scanOf(trace, scenario), ordinal)) }
+  }
   return { sheet, run, rows, labelOf, verdictsOf, resultOf }
 }
 
@@ -119,8 +128,9 @@ describe('the rows of Flow', () => {
 })
 
 describe('the left column of Flow', () => {
-  it('keeps a result with its action when a framework joins meanwhile', () => {
-    const frameworks = [{ id: 'batch', kind: 'batch', startAtMs: 40_000, tasks: [{ id: 'job', cpus: 1, mem: 64 }] }]
+  it('keeps a result with its action when background jobs begin meanwhile', () => {
+    const tasks = [{ id: 'job', cpus: 1, mem: 64, count: 100, atMs: 40_000, intervalMs: 30_000, runMs: 25_000 }]
+    const frameworks = [{ id: 'batch', kind: 'batch', startAtMs: 40_000, tasks }]
     const actions = [submit(7000, '/web', {}), { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }]
     const { result } = flowOf(actions, { untilMs: 200_000, frameworks }).resultOf(20_000)
     expect(result.after).toBe('After agent-1 lost power')
@@ -145,18 +155,6 @@ describe('the left column of Flow', () => {
       'agent-3 has rejoined the cluster',
       'The master trusts the agent’s list of running tasks.',
     ])
-  })
-
-  it('renews a result when a loss that it reports has ended', () => {
-    const actions = [
-      submit(7000, '/web', {}),
-      { atMs: 20_000, do: 'powerOff', agent: 'agent-1' },
-      { atMs: 30_000, do: 'deactivateAgent', agent: 'agent-3' },
-    ]
-    const { run, resultOf } = flowOf(actions, { untilMs: 200_000 })
-    const [end, ...others] = endsOfOpenTrouble(resultOf(30_000))
-    const [web] = historyOf(run).workloads
-    expect([serviceAt(web, resultOf(30_000).now.ordinal), serviceAt(web, end), others]).toEqual([0, 1, []])
   })
 
   it('has the result of the second of two scalings in one millisecond', () => {

@@ -1,6 +1,6 @@
 /** The shared result of apps that are submitted or rolled back together, or of a job's killed tasks. It does not depend on their order. */
-import { greatest, sort } from 'd3'
-import { stepAt } from '../history/steps.ts'
+import { greatest, max, sort } from 'd3'
+import { IN_FLIGHT_MS, stepAt } from '../history/steps.ts'
 import type { Chapter } from '../overview/chapter.ts'
 import { hasEnded, memberChapters } from '../overview/facts.ts'
 import { tasksNamedBy } from '../overview/scan/actionTargets.ts'
@@ -74,7 +74,14 @@ export function submissionsLead(context: Context, leadOfChapter: (chapter: Chapt
     ({ name }) => name,
   )
   const running = sorted.filter(isRunning)
-  const worst = sorted.find(isBad) ?? greatest(running, ({ chapter }) => chapter.toMs) ?? sorted[0]
+  // Of launches that end almost together, the one that ends last need not be the one whose stated time is longest.
+  const lastMs = max(running, ({ chapter }) => chapter.toMs) ?? 0
+  const slowest = () =>
+    greatest(
+      sort(running, ({ chapter }) => -chapter.toMs).filter(({ chapter }) => lastMs - chapter.toMs < IN_FLIGHT_MS),
+      ({ chapter }) => leadOfChapter(chapter).launchMs ?? 0,
+    )
+  const worst = sorted.find(isBad) ?? slowest() ?? sorted[0]
   if (!worst) return null
   const peers = sorted.flatMap((one) => {
     const { name, owner, chapter } = one

@@ -48,6 +48,8 @@ function placeholderOf(formats: NamingFormats, [name, value]: [string, unknown],
       return ['timeout', Number(value) / 1000]
     case 'resources':
       return ['amount', capacityText(formats, text)]
+    case 'alsoShort':
+      return [name, capacityText(formats, text)]
     case 'mb':
       return ['amount', exactSizeText(formats, value)]
     case 'needed': // without a `resource`, it is no amount but a list of ports, roles or constraints

@@ -7,7 +7,8 @@ import { partitionPoint } from '#base/search.ts'
 import { ordinaryMilli, insufficientScalars } from '#model/demand.ts'
 import { withoutLabels } from '#model/reservations.ts'
 import { withoutVolumes, addResources, formatMilli, type Resource, type Resources } from '#model/resources.ts'
-import { SCALARS, type ScalarName } from '#model/shortages.ts'
+import { insufficientResource, SCALARS, type ScalarName } from '#model/shortages.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import { stateInMaster } from './connections.ts'
 import { declinedOffersCause } from './declined.ts'
 import { missingPortFacts, unacceptedRoleFacts, unmetNeedsFacts, withheldFacts } from './declineFacts.ts'
@@ -164,6 +165,17 @@ function clusterFull(search: FitSearch): Cause | null {
   const needed = formatMilli(demand.scalars[resource])
   // `withheldFacts` names an agent that has more than that unused, but reserved for or offered to others.
   return { why: 'ClusterFull', facts: { resource, needed, offered, ...withheldFacts(search, resource, offered) } }
+}
+
+/** `alsoShort`: the resources besides that of a shortage of which no active agent has enough free. */
+export function otherShortageFacts({ agentFits, demand }: FitSearch, { why, facts }: Cause): WhyFacts {
+  const named = why === 'ClusterFull' ? facts.resource : insufficientResource(why)
+  const free = agentFits.filter(isActive).map(({ ifOffersReturn }) => ifOffersReturn.free)
+  if (!named || facts.together || free.length === 0) return {}
+  const needs = SCALARS.filter(
+    (name) => name !== named && free.every((resources) => ordinaryMilli(resources, name) < demand.scalars[name]),
+  ).map((name) => `${name}:${formatMilli(demand.scalars[name])}`)
+  return needs.length > 0 ? { alsoShort: needs.join(';') } : {}
 }
 
 /** Cause if an agent has room, but the allocator does not offer it, or offers only a part because of a quota. */

@@ -7,6 +7,7 @@ import { applyFix } from '../session/applyFix.ts'
 import { chooseTab } from '../session/level.ts'
 import { flowCodeStore } from './flowCode.ts'
 import { FLOW_CODE, selectedRowIndex } from './flowMoves.ts'
+import { watchRecap } from './recap.ts'
 import { watching, WORDS } from './watching.fixture.ts'
 
 const TICK_MS = 50
@@ -160,4 +161,20 @@ it('does not go back in time for a fix that was tested before playback moved on'
   expect(session().branchIds).toHaveLength(2)
   expect(branch().document.actions.at(-1).atMs).toBe(60_000)
   expect(at()).toBeGreaterThanOrEqual(59_999)
+})
+
+it('reaches the first request of the running cluster within two seconds', async () => {
+  const { app, pass, at } = await inFlow(0)
+  app.intents.setPlaying(true)
+  await pass(2000)
+  expect(at()).toBeGreaterThanOrEqual(6999)
+})
+
+it('begins a replay at the action that the result is about', async () => {
+  const { app, act, pass, at, branch } = await inFlow(40_000)
+  act(POWER_OFF)
+  await pass(200_000, () => at() > 135_000)
+  app.intents.setPlaying(false)
+  watchRecap(app)
+  expect(at()).toBe(branch().document.actions.at(-1).atMs - 1)
 })

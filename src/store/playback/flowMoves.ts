@@ -14,13 +14,14 @@ import { type Move, nextMove } from './nextMove.ts'
 import { targetAhead } from './target.ts'
 
 /** Real ms for a row. A narrated row also rests, so that its sentence can be read. */
-const ROW_MS = { step: 260, minor: 300, plain: 750, narrated: 1100, reading: 2100 }
+const ROW_MS = { opening: 120, step: 260, minor: 300, plain: 750, narrated: 1100, reading: 2100 }
 /** The cursor follows the quiet time in moves of so many real ms. */
 const QUIET_MOVE_MS = 250
 /** Virtual ms for each real ms. A download is slower, so that its progress can be seen. */
-const QUIET_SPEED = { usual: 10, download: 3 }
+const QUIET_SPEED = { opening: 30, usual: 10, download: 3 }
 /** A shorter quiet time is a part of the next row's animation. */
 const MIN_QUIET_MS = 300
+const MAX_OPENING_MS = 10_000
 
 const sheetIn = (session: Session): FlowSheet => flowSheetOf(currentBranch(session))
 
@@ -36,14 +37,21 @@ function stopsIn(session: Session): DiagramStops {
   }
 }
 
+/** Whether the cluster is only starting, and the scenario's first action is about to come. */
+function isOpening(session: Session): boolean {
+  const firstMs = currentBranch(session).scenario.actions[0]?.atMs ?? Infinity
+  return firstMs <= MAX_OPENING_MS && session.cursor.at < firstMs - 1
+}
+
 function passTime(session: Session, untilMs: number): Move {
   const { cursor, speed } = session
   const sheet = sheetIn(session)
   const last = sheet.rows[sheet.indexAt(cursor.ordinal)]
   const quietMs = cursor.at - (last ? sheet.run.timeOf(last.stop) : 0)
   const isDownloading = !last?.isMinor && (last?.kind === 'pull' || last?.kind === 'fetch')
+  const pace = isDownloading ? 'download' : isOpening(session) ? 'opening' : 'usual'
   // The sheet compresses a long quiet time, and keeps moving at the same rate.
-  const rate = speed * QUIET_SPEED[isDownloading ? 'download' : 'usual'] * Math.max(1, quietMs / PROPORTIONAL_MS)
+  const rate = speed * QUIET_SPEED[pace] * Math.max(1, quietMs / PROPORTIONAL_MS)
   const toMs = Math.min(untilMs, Math.ceil(cursor.at + QUIET_MOVE_MS * rate))
   const { halted, simulatedUntilMs } = currentBranch(session)
   // A row that begins before that time must be complete.
@@ -65,6 +73,7 @@ function moveToRow(session: Session, stop: PlaybackStop): Move {
   const last = Math.max(first, sheet.indexAt(stop.ordinal))
   const count = last - first + 1
   if (isNarrated(sheet, last)) return play(count * ROW_MS.narrated, ROW_MS.reading)
+  if (isOpening(session)) return play(count * ROW_MS.opening)
   return play(count * ROW_MS[row.isMinor ? 'minor' : 'plain'])
 }
 

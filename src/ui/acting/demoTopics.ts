@@ -13,6 +13,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { appAt } from '#derive/trace/seriesIndex.ts'
 import type { App } from '#store/app.ts'
 import { actionMoment } from '#store/playback/selectedRow.ts'
+import { showsFlow } from '#store/session/flow.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
 import { branchNameFromFeatureText } from './branchName.ts'
 import type { ExperimentEntry } from './experimentMenu.ts'
@@ -25,6 +26,7 @@ type Actions = () => ActionGroup
 const HEALTH_CHECK = { protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 5, intervalSeconds: 5 }
 /** One instance at a time. An old one stops first, so that the upgrade also finishes in a full cluster. */
 const UPGRADE_STRATEGY = { minimumHealthCapacity: 0.6, maximumOverCapacity: 0 }
+const SETTLING_MS = 1000
 
 function submitApp(id: string, instances: number, mem: number): UntimedAction {
   return { do: 'submitApp', framework: 'marathon', app: { id, cmd: './serve', cpus: 1, mem, instances } }
@@ -72,13 +74,29 @@ function tooBig(moment: TraceMoment): Actions | null {
 const TOPICS = { lostHost, competition, upgrade, tooBig }
 export type Topic = keyof typeof TOPICS
 
+/**
+ * The scenario's own launches come first, and the last of them is that of /db. Flow does not make the user watch that
+ * one: once /web is serving, a topic skips ahead.
+ */
+function topicMoment(page: App): TraceMoment | null {
+  const moment = actionMoment(page)
+  const startOf = (id: string) =>
+    historyOf(moment)
+      .workload(id)
+      ?.service.find(({ instances }) => instances > 0)
+  const db = startOf('/db')
+  if (!db) return null
+  if (db.ordinal <= moment.ordinal) return moment
+  if (!showsFlow(page.store.getState()) || (startOf('/web')?.ordinal ?? Infinity) > moment.ordinal) return null
+  const at = db.atMs + SETTLING_MS
+  return { ...moment, at, ordinal: moment.trace.ordinalAt(at) }
+}
+
 /** Cheap enough to be called at every frame. */
 export function nextTopic(page: App): Topic | null {
   if (page.store.getState().base !== 'running-cluster' || page.panels.getState().lesson !== null) return null
-  const moment = actionMoment(page)
-  // The scenario's own launches come first, and the last of them is that of /db.
-  const dbStart = workloadAt(moment, '/db')?.service.find(({ instances }) => instances > 0)
-  if (!dbStart || dbStart.ordinal > moment.ordinal || !canDeploy(moment, 'marathon')) return null
+  const moment = topicMoment(page)
+  if (!moment || !canDeploy(moment, 'marathon')) return null
   const topics = Object.keys(TOPICS) as Topic[]
   return topics.find((topic) => TOPICS[topic](moment) !== null) ?? null
 }
@@ -87,6 +105,8 @@ export function topicEntry(page: App, words: Words, topic: Topic): MenuAction {
   const key = `topic.${topic}` as const
   const label = words.with('caption').t(key)
   const run = (): void => {
+    const at = topicMoment(page)?.at ?? 0
+    if (at > actionMoment(page).at) page.playback.seekTime(at)
     const actions = TOPICS[topic](actionMoment(page))
     if (actions) performGroupAction(page, words, actions(), label, branchNameFromFeatureText(words, 'caption', key))
   }

@@ -4,6 +4,7 @@ import type { Experiment } from '#derive/experiments.ts'
 import type { Workload } from '#derive/history/types.ts'
 import { replayToTest } from '#derive/replays.ts'
 import type { Moment } from '#derive/moment/moment.ts'
+import type { Result } from '#derive/result/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { exampleOf } from '#store/links/builtIn.ts'
 import { isLive } from '#store/live/live.ts'
@@ -25,10 +26,13 @@ export function WhatIfLink({ moment }: { readonly moment: Moment }): ReactNode {
   const isPlaying = useSession(isPlayingRows)
   const isScrubbing = useOpenPanels(({ scrubbing }) => scrubbing)
   const isHidden = useHidesCauses() || isPlaying || isScrubbing || moment.isArriving || moment.chapter?.kind === 'start'
-  if (isHidden || !moment.result) return null
+  return isHidden || !moment.result ? null : <WhatIfLinkAt now={moment.now} result={moment.result} />
+}
+
+export function WhatIfLinkAt({ now, result }: { readonly now: TraceMoment; readonly result: Result }): ReactNode {
   return (
     <div className={styles.whatIf} data-what-if-link data-not-exported>
-      <SuggestedSetting now={moment.now} result={moment.result} fallback={<span />} />
+      <SuggestedSetting now={now} result={result} fallback={<span />} />
     </div>
   )
 }

@@ -1,31 +1,33 @@
-/** The left column's text in Flow: a selected row, or else the progress and then the result of the user's last action. */
-import { explainFlowRow, type FlowResult, referenceInOverview } from '#derive/flow/explain.ts'
+/** The left column's text in Flow: a selected row, or else the progress and then the result of the last change. */
+import { explainFlowRow, referenceInOverview } from '#derive/flow/explain.ts'
 import { narratedRows, rowOfProgress } from '#derive/flow/narration.ts'
 import { type FlowSheet, flowSheetOf } from '#derive/flow/sheet.ts'
 import type { FlowRow } from '#derive/flow/types.ts'
-import type { UserAction } from '#derive/history/types.ts'
-import { TRAITS } from '#model/actions/traits.ts'
 import { Phrases } from '#derive/text/phrases.ts'
 import type { App } from '#store/app.ts'
 import { play } from '#store/playback/example.ts'
 import { selectedRowIndex } from '#store/playback/flowMoves.ts'
 import { chooseTab } from '#store/session/level.ts'
-import { isLive } from '#store/live/live.ts'
+import { builtIn } from '#store/links/builtIn.ts'
 import { currentBranch, isAwaitingLink, playbackMoment } from '#store/session/session.ts'
 import { memo, type ReactNode, useMemo } from 'react'
+import { nextTopic, topicEntry } from '../acting/demoTopics.ts'
 import captionStyles from '../caption/caption.module.css'
 import { ExperimentsAt } from '../caption/Experiments.tsx'
 import { ResultView } from '../caption/ResultView.tsx'
+import { WhatIfLinkAt } from '../caption/ResultWhatIf.tsx'
+import { TryNext } from '../caption/TryNext.tsx'
 import { WhyLink } from '../caption/WhyLink.tsx'
 import { WithTerms } from '../caption/WithTerms.tsx'
 import { Button } from '../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
 import { usePlaybackCursor, useRerenderOnRecordsUpTo } from '../widgets/moment.ts'
 import { Unbroken } from '../widgets/Unbroken.tsx'
+import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 import { useFlight } from '../widgets/useMoment.ts'
 import { labelOf, verdictLines } from './labels.ts'
 import styles from './side.module.css'
-import { followedAction, ResultSearch } from './followedAction.ts'
+import { type FlowResult, useFlowResult } from './useFlowResult.ts'
 
 const KEY_LOOKS = ['free', 'offered', 'starting', 'serving', 'dead'] as const
 
@@ -93,39 +95,53 @@ const RowText = memo(function RowText({ sheet, row, context, detail }: RowTextPr
   )
 })
 
-const ResultText = memo(function ResultText({ result }: FlowResult): ReactNode {
-  return (
-    <ResultView result={result} isPast earlier={null} link={<WhyLink moment={{ chapter: result.chapter, result }} />} />
-  )
+const ResultText = memo(function ResultText({ result }: Pick<FlowResult, 'result'>): ReactNode {
+  const isPlaying = useSession(({ playing }) => playing)
+  const link = <WhyLink moment={{ chapter: result.chapter, result }} />
+  return <ResultView result={result} isPast={isPlaying} earlier={null} link={link} />
 })
 
 const ResultControls = memo(function ResultControls({ now, result }: FlowResult): ReactNode {
   const app = useApp()
-  const words = useWords('flow')
+  const { t } = useWords('flow')
   const isEmbedded = useSession(({ embed }) => embed)
+  const selectResult = (): void => app.intents.select({ kind: 'chapter', ordinal: app.store.getState().cursor.ordinal })
   return (
     <>
-      <div className={styles.links}>
-        <small>{words.t('resultAt', { time: new Phrases(words).timestamp(now.at) })}</small>
-        <Button
-          variant="link"
-          onClick={() => openInOverview(app, () => app.intents.select({ kind: 'chapter', ordinal: now.ordinal }))}
-        >
-          {words.t('inOverview')}
+      {isEmbedded ? null : <ExperimentsAt moment={now} chapter={result.chapter} result={result} isAtRow={false} />}
+      {useHidesCauses() ? null : <WhatIfLinkAt now={now} result={result} />}
+      <div className={styles.links} data-overview-link>
+        <Button variant="link" onClick={() => openInOverview(app, selectResult)}>
+          {t('inOverview')}
         </Button>
       </div>
-      {isEmbedded ? null : <ExperimentsAt moment={now} chapter={result.chapter} result={result} isAtRow={false} />}
     </>
   )
 })
+
+/** Offers the first topic while the scenario's own launches are still being narrated. */
+function FirstTopic(): ReactNode {
+  const app = useApp()
+  const words = useWords('caption')
+  const topic = useSession(({ embed }) => (embed ? null : nextTopic(app)))
+  return topic ? (
+    <div className={captionStyles.controls} data-controls>
+      <TryNext choices={[topicEntry(app, words, topic)]} isGrowing={false} />
+    </div>
+  ) : null
+}
 
 function RowControls({ sheet, row }: Pick<RowTextProps, 'sheet' | 'row'>): ReactNode {
   const app = useApp()
   const words = useWords('flow')
   const { t } = words
+  // A live cluster does not pause for a selection.
+  const isPlaying = useSession(({ playing }) => playing)
   return (
     <div className={styles.links}>
-      <Button onClick={() => play(app)}>{t('resume')}</Button>
+      <Button onClick={() => (isPlaying ? app.playback.deselectRow() : play(app))}>
+        {t(isPlaying ? 'deselect' : 'resume')}
+      </Button>
       <Button
         variant="link"
         onClick={() => openInOverview(app, () => app.playback.selectRow(referenceInOverview(sheet.run, words, row)))}
@@ -134,22 +150,6 @@ function RowControls({ sheet, row }: Pick<RowTextProps, 'sheet' | 'row'>): React
       </Button>
     </div>
   )
-}
-
-function useResultOf(action: UserAction | undefined, cursor: number): FlowResult | null {
-  const { store } = useApp()
-  const words = useWords()
-  const atMs = action?.atMs
-  const isFault = action !== undefined && TRAITS[action.action.do].kind === 'fault'
-  // A live cluster's document grows every second, but its past stays as it is.
-  const version = useSession(
-    (session) => `${session.workspace} ${session.current} ${isLive(session) || currentBranch(session).epoch}`,
-  )
-  const search = useMemo(
-    () => (version && atMs !== undefined ? new ResultSearch(atMs, isFault, words) : null),
-    [version, atMs, isFault, words],
-  )
-  return useSession(() => search?.resultAt(store.getState(), Math.min(cursor, store.getState().cursor.ordinal)) ?? null)
 }
 
 /** Follows each row from the moment that it sets off, but the time between rows only a few times a second. */
@@ -165,29 +165,30 @@ function useNow() {
 function Texts(): ReactNode {
   const words = useWords('flow')
   const { now, sheet, ordinal, last } = useNow()
-  const base = useSession((session) => session.base)
+  const hasUserActed = useSession(
+    (session) => currentBranch(session).scenario.actions.length > (builtIn(session.base)?.actions?.length ?? 0),
+  )
   const isPlaying = useSession(({ playing }) => playing)
   const selected = sheet.rows[useSession(selectedRowIndex)]
-  const { action, hasUserActed } = followedAction({ ...now, ordinal: sheet.rows[last]?.stop ?? -1 }, base)
-  const outcome = useResultOf(action, now.ordinal)
+  const { change, current, announced } = useFlowResult(now, sheet, ordinal)
   const narrated = narratedRows(sheet)
   const isReading = isPlaying && narrated.includes(last) && sheet.rows[last]?.stop === ordinal
-  const result = selected || isReading ? null : outcome
-  const first = action ? sheet.indexOfRecord(action.ordinal) : -1
+  const result = selected || isReading ? null : current
+  const first = change.actions.length > 0 ? sheet.indexOfRecord(change.ordinal) : -1
   const start = sheet.rows[first]
-  const row = selected ?? rowOfProgress(sheet, first, last)
+  const row = selected ?? rowOfProgress(sheet, change, first, last)
   const isStart = row === start
   const context =
     selected || !start || isStart
       ? new Phrases(words).timestamp(row?.fromMs ?? 0)
       : labelOf(sheet.run, words, start, ordinal)
-  // What a request's sentence says, such as that nothing is running yet, may no longer hold a few rows later.
+  // What a request's sentence says, such as that it waits for an offer, may no longer hold a few rows later.
   const isOutdated = isStart && last > first && start?.arrows.length !== 0
   return (
     <>
-      <div className={captionStyles.text} aria-live="polite" aria-atomic>
+      <div className={captionStyles.text} aria-live={result && result !== announced ? 'off' : 'polite'} aria-atomic>
         {result ? (
-          <ResultText {...result} />
+          <ResultText result={result.result} />
         ) : row ? (
           <RowText
             sheet={sheet}
@@ -203,9 +204,10 @@ function Texts(): ReactNode {
         )}
       </div>
       {selected ? <RowControls sheet={sheet} row={selected} /> : null}
-      {result ? <ResultControls {...result} /> : null}
+      {result && announced ? <ResultControls {...announced} /> : null}
+      {result || selected || hasUserActed ? null : <FirstTopic />}
       {result && !hasUserActed ? <small className={styles.hint}>{words.t('intro.text')}</small> : null}
-      <Key isOpen={!selected && !result && (!action || narrated[0] === first)} />
+      <Key isOpen={!selected && !result && (!start || narrated[0] === first)} />
     </>
   )
 }

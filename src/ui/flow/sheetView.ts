@@ -4,6 +4,7 @@ import { combineCallbacks } from '#base/collections.ts'
 import { taskBarsOf } from '#derive/flow/bars.ts'
 import { bottomOf, type FlowSheet, flowSheetOf } from '#derive/flow/sheet.ts'
 import type { App } from '#store/app.ts'
+import { isAtSharedMoment } from '#store/links/arrival.ts'
 import { selectedRowIndex } from '#store/playback/flowMoves.ts'
 import { currentBranch, type Cursor, cursorAtRecord, isAwaitingLink, playbackMoment } from '#store/session/session.ts'
 import { isCatchingUpTo } from '#store/session/simulated.ts'
@@ -32,6 +33,8 @@ export class SheetView {
   private move: { readonly cause: object; readonly timer: Timer } | null = null
   private known: Cursor = { ordinal: -1, at: 0 }
   private isUpdateDue = false
+  /** A link's rows arrive after its selection, and the sheet's height settles later still. */
+  private isRevealDue = true
   private readonly app: App
   private readonly svg: SVGSVGElement
   private readonly onLookBack: (isLookingBack: boolean) => void
@@ -48,7 +51,8 @@ export class SheetView {
         const hasActed = session.branches[session.current]?.undo !== before.branches[before.current]?.undo
         const hasJumped = session.cursor !== before.cursor && !session.playing
         if (hasActed || hasJumped || (session.playing && !before.playing)) this.hold(null)
-        if (session.selection !== before.selection) queueMicrotask(() => this.revealSelection())
+        if (session.selection !== before.selection || session.arrival?.place !== before.arrival?.place)
+          this.isRevealDue = true
         this.scheduleUpdate()
       }),
       this.app.playback.status.subscribe(() => this.scheduleUpdate()),
@@ -58,10 +62,9 @@ export class SheetView {
   }
 
   setOptions(options: SheetOptions): void {
-    const isFirst = this.options === null
+    if (options.height !== this.options?.height) this.isRevealDue = true
     this.options = options
     this.update()
-    if (isFirst) this.revealSelection()
   }
 
   /** Looks back or forward without moving the cursor. */
@@ -77,10 +80,16 @@ export class SheetView {
     this.heldY = y
   }
 
-  private revealSelection(): void {
+  /** Scrolls to the selected row. At a shared moment without one, it keeps the last important row in view. */
+  private reveal(): void {
     const { scene } = this
-    const row = scene && this.options && scene.sheet.rows[selectedRowIndex(this.app.store.getState())]
-    if (!scene || !row) return
+    const session = this.app.store.getState()
+    if (!scene || !this.isRevealDue) return
+    const { rows } = scene.sheet
+    const shared = isAtSharedMoment(session) ? rows.slice(0, scene.sheet.indexAt(session.cursor.ordinal) + 1) : []
+    const row = scene.selected ?? shared.findLast(({ isMinor }) => !isMinor)
+    this.isRevealDue = !scene.selected && session.selection?.kind === 'record' && !session.playing
+    if (!row) return
     if (row.top < scene.topY + LIFT_PX) this.scrollBy(row.top - scene.topY - LIFT_PX)
     else if (this.heldY !== null && bottomOf(row) > this.heldY) this.scrollBy(bottomOf(row) - this.heldY)
   }
@@ -119,6 +128,7 @@ export class SheetView {
     if (!cause) this.nowY = toY
     else this.move ??= { cause, timer: this.animate(toY, cause.durationMs + SLACK_MS) }
     this.draw()
+    this.reveal()
   }
 
   private animate(toY: number, durationMs: number): Timer {

@@ -1,5 +1,5 @@
 /** The box with the caption or the lesson. On a phone it is low, and More opens the rest of a caption that it cuts. */
-import { type ReactNode, useRef, useState, memo } from 'react'
+import { type ReactNode, useEffect, useRef, useState, memo } from 'react'
 import { ClosedLesson, useClosedLesson } from '#features/lessons/ui/lessons/ClosedLesson.tsx'
 import { LessonSlot } from '#features/lessons/ui/lessons/LessonSlot.tsx'
 import { isPlayingRows } from '#store/playback/moment.ts'
@@ -48,6 +48,10 @@ function CaptionBox(): ReactNode {
     setOpen(!isOpen)
   }
   if (isOpen && (isPlaying || !isPhone)) setOpen(false)
+  // A closed caption shows its first lines.
+  useEffect(() => {
+    if (isPhone && !isOpen && view.current) view.current.scrollTop = 0
+  }, [isPhone, isOpen, isPlaying])
   useListener(view, 'click', ({ target }) => {
     if (target instanceof Element && target.closest('[data-step-through]')) setOpen(false)
   })

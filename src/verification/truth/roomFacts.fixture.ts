@@ -49,7 +49,7 @@ function jobFits({ batch, workload, now }: World, resource: string, amount: numb
 }
 
 /** Whether one more launch, with its executor and volumes, takes exactly so many thousandths of a resource. */
-function isDemand(world: World, resource: string, amount: number): boolean {
+export function isDemand(world: World, resource: string, amount: number): boolean {
   const name = SCALARS.find((one) => one === resource)
   if (!name || amount <= 0) return false
   if (world.batch) return jobFits(world, name, amount) && !jobFits(world, name, amount - 1)

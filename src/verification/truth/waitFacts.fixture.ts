@@ -5,6 +5,7 @@
 import { windowValues } from '#base/window.ts'
 import { ownerOfTaskId } from '#model/taskOwner.ts'
 import { isTerminal } from '#model/taskState.ts'
+import { resourcesOf } from '#model/resources.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import type { AllocatorData } from '#sim/components/allocator/data.ts'
 import { isScheduled } from '#sim/components/marathon/conditions.ts'
@@ -12,7 +13,7 @@ import { simulate } from '#sim/simulate.ts'
 import { executorStates, isTrueCause } from './causes.fixture.ts'
 import type { FieldChecks } from './fieldChecks.fixture.ts'
 import { isAlive, type World } from './world.fixture.ts'
-import { ROOM_FACTS } from './roomFacts.fixture.ts'
+import { isDemand, ROOM_FACTS } from './roomFacts.fixture.ts'
 import {
   type Situation,
   type Field,
@@ -322,6 +323,16 @@ export const WAIT_FACTS: FieldChecks<WhyFacts, Situation> = {
   ),
 
   ...ROOM_FACTS,
+  alsoShort: check(
+    'alsoShort',
+    (needs, { world }) =>
+      resourcesOf(needs).every(
+        ({ name, milli: needed }) =>
+          isDemand(world, name, needed) &&
+          world.agents.every((one) => !world.isUsable(one.name) || world.freeOn(one, name) < needed),
+      ),
+    (needs) => needs.replace(/(?<=:)[\d.]+/, (amount) => `${Number(amount) + 1}`),
+  ),
   portHolder: check(
     'portHolder',
     (holder, { world, facts }) =>

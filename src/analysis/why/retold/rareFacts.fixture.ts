@@ -118,6 +118,9 @@ export const RARE_FACTS: readonly Retold[] = [
     'InsufficientDisk',
     { disk: 'mount' },
   ),
+  row('it lacks CPUs and memory', cluster([WITH_DISK], [web({ cpus: 6, mem: 6144 })]), WEB, 30, 'InsufficientCpus', {
+    alsoShort: 'mem:6144',
+  }),
   row('a stopped app keeps its reservation', cluster([WITH_DISK], STOPPED_DB, IN_ROLE), WEB, 60, 'InsufficientCpus', {
     reservedOn: 'n',
   }),

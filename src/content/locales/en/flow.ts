@@ -120,7 +120,7 @@ export default {
   'key.starting': 'a task that is not serving yet',
   'key.serving': 'a serving task, as wide as its CPUs',
   'key.dead': 'a dead task that the master still counts',
-  resultAt: 'Result at {time}',
+  deselect: 'Close',
   resume: 'Continue',
   inOverview: 'Open in the Overview',
   toPresent: 'Back to the newest message',

@@ -130,7 +130,7 @@ export default {
   'drawn.closeConnection': '一端关闭连接',
   'drawn.setLatency': '消息用时 {latency} 毫秒',
   'drawn.messageFault': '网络故障已设定',
-  'about.submitApp': '现在还没有任何东西运行：{scheduler} 需要先得到邀约。',
+  'about.submitApp': '{scheduler} 需要先得到邀约，才能启动任务。',
   'about.updateApp': '如果定义有变，{scheduler} 按应用的升级策略替换实例。',
   'about.restartApp': '{scheduler} 按应用的升级策略替换实例。',
   'about.scaleApp': '{scheduler} 启动或终止实例，直到数量符合要求。',

@@ -111,7 +111,7 @@ export default {
   'key.starting': '尚未提供服务的任务',
   'key.serving': '正在提供服务的任务，宽度对应其 CPU 数',
   'key.dead': '已终止但管理节点仍计算在内的任务',
-  resultAt: '{time} 时的结果',
+  deselect: '关闭',
   resume: '继续',
   inOverview: '在概览中打开',
   toPresent: '回到最新的消息',

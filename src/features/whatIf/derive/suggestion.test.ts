@@ -6,6 +6,7 @@ import { suggestedSetting } from './suggestion.ts'
 it.each([
   ['CPUs', { cpus: 6 }, 'cpus'],
   ['memory', { mem: 8192 }, 'mem'],
+  ['both CPUs and memory', { cpus: 6, mem: 8192 }, null],
   ['a port', { requirePorts: true, portDefinitions: [{ port: 80 }] }, null],
 ])('suggests a request only if it can end a wait for %s', (_, needs, setting) => {
   const app = { id: '/web', cmd: './serve', cpus: 1, mem: 128, ...needs }

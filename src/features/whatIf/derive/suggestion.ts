@@ -2,8 +2,10 @@
 import { historyOf } from '#derive/history/history.ts'
 import { serviceAt } from '#derive/history/service.ts'
 import { isProcessRunning, stepAt, stepsUntil, workloadsUntil } from '#derive/history/steps.ts'
+import { LASTING_MS } from '#derive/history/thresholds.ts'
 import type { Span, Task, Version, Wait, Workload } from '#derive/history/types.ts'
 import { periodAt } from '#derive/result/period.ts'
+import { isWaiting } from '#derive/result/phases.ts'
 import type { Result } from '#derive/result/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { appAt } from '#derive/trace/seriesIndex.ts'
@@ -83,6 +85,7 @@ export function awaitedLaunch(now: TraceMoment, subject: Subject, fromMs: number
 }
 
 export function situationOfCause({ why, facts }: Partial<Pick<Wait, 'why' | 'facts'>>): Situation | undefined {
+  if (facts?.alsoShort) return undefined // No single setting would help.
   if (why === 'ClusterFull') return facts?.resource === 'mem' ? 'lacksMemory' : 'lacksCpus'
   return why ? SITUATION_OF_WAIT[why] : undefined
 }
@@ -117,6 +120,17 @@ function hitsEmptyHost(now: TraceMoment, action: Action, ordinal: number): boole
   return host !== null && !historyOf(now).tasksOn(host).some(wasHit)
 }
 
+/** What lies behind the largest part of an outage. */
+function situationOfLargestPhase(now: TraceMoment, subject: Subject, result: Result): Situation | false | undefined {
+  const phase = greatest(result.phases, ({ ms }) => ms)
+  const fromMs = phase?.spans[0]?.fromMs ?? 0
+  if (!phase || phase.ms < LASTING_MS) return undefined
+  if (phase.kind !== 'notice' && phase.kind !== 'unnoticed')
+    return isWaiting(phase.kind) && situationOfWait(now, subject, fromMs)
+  const actions = stepsUntil(historyOf(now).actions, now.trace.ordinalAt(fromMs))
+  return actions.some(({ action }) => situationOfFault(now, action) === 'silentHost') && 'silentHost'
+}
+
 /** What has happened to the subject in the result's period, the most telling first. */
 export function situationsAt(now: TraceMoment, subject: Subject, result: Result | null): readonly Situation[] {
   const { fromMs, actions } = periodAt(now)
@@ -127,6 +141,7 @@ export function situationsAt(now: TraceMoment, subject: Subject, result: Result 
   // A smaller request does not help an app that is waiting for a port or for the master.
   const obstacle = workload && result?.waiting && result.subject === workload ? waitCauseAt(now, workload) : null
   const situations: readonly (Situation | false | null | undefined)[] = [
+    result?.affected && result.subject === workload && situationOfLargestPhase(now, subject, result),
     ...actions.map(
       ({ action, ordinal }) =>
         action.impossible === undefined && !hitsEmptyHost(now, action, ordinal) && situationOfFault(now, action),

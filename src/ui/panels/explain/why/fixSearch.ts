@@ -80,7 +80,7 @@ export function fixChoice(
     // A new branch is named after the fix. We keep what `fixText` needs, to write the name again in another language.
     const textInputs = { is: 'fix', does: fix.does, facts: fix.facts, ...(fix.also && { also: fix.also }) } as const
     const branchName = { text, lang: words.lang, from: textInputs }
-    applyFix(app, changed, branchName, atMs)
+    applyFix(app, changed, branchName, atMs, Math.floor(cursor.at))
   }
   const effect = effectText(words, fix, cursor.at, now, { hasClockMoved: showsFlow(app.store.getState()) })
   const price = priceText(words, fix)

@@ -1,0 +1,122 @@
+// @module-tag long
+import { RUNNING_CLUSTER } from '#content/scenarios/running-cluster.ts'
+import { simulate } from '#sim/simulate.ts'
+import { randomLcg } from 'd3'
+import { describe, expect, it } from 'vitest'
+import { pageOverviewOf } from '../contest/pageOverview.ts'
+import { WORDS } from '../diagram/diagram.fixture.ts'
+import { findOutcomeRecord } from '../outcome.ts'
+import { scenarioOf } from '../overview/overview.fixture.ts'
+import { scanOf } from '../overview/overview.ts'
+import { lastChangeAt } from '../result/change.ts'
+import { resultOf, submit } from '../result/result.fixture.ts'
+import { resultLines } from '../result/resultText.fixture.ts'
+import { dueResultAt, isOpen } from './result.ts'
+
+const framework = 'marathon'
+const powerOff = (atMs, agent = 'agent-1') => ({ atMs, do: 'powerOff', agent })
+const train = (atMs) => ({
+  atMs,
+  do: 'submitTasks',
+  framework: 'batch',
+  tasks: [{ id: 'train', count: 8, cpus: 1, mem: 512, runMs: 15_000 }],
+})
+const competition = (atMs) => [{ ...submit('/api', { instances: 3, mem: 512 }), atMs }, train(atMs)]
+const update = (atMs, app) => ({ atMs, do: 'updateApp', framework, app })
+const plain = (text) => text.replaceAll('\u00a0', ' ')
+
+function runningCluster(untilMs, ...actions) {
+  const scenario = scenarioOf({ ...RUNNING_CLUSTER, actions: [...RUNNING_CLUSTER.actions, ...actions], untilMs })
+  const { trace } = simulate(scenario)
+  const momentAt = (at) => ({ trace, scenario, at, ordinal: trace.ordinalAt(at) })
+  const resultIn = (now) => dueResultAt(now, WORDS, lastChangeAt(scanOf(trace, scenario), now.ordinal))
+  const linesIn = (now) => (resultIn(now) ? resultLines(resultIn(now)).map(plain) : [])
+  return { trace, scenario, momentAt, resultIn, linesIn, linesAt: (at) => linesIn(momentAt(at)) }
+}
+
+describe('the result in Flow', () => {
+  it.each([1, 2, 3])('has the text of the Overview at every result, seed %i', (seed) => {
+    const random = randomLcg(seed / 7)
+    const steps = [
+      (atMs) => [powerOff(atMs, `agent-${1 + Math.floor(4 * random())}`)],
+      (atMs) => [update(atMs, { id: '/web', env: { VERSION: '2' } })],
+      (atMs) => [
+        { atMs, do: 'crashMaster' },
+        { atMs: atMs + 9000, do: 'restartMaster' },
+      ],
+      (atMs) => [{ ...submit('/big', { cpus: 3, instances: 2 }), atMs }],
+      competition,
+    ]
+    const shuffled = steps.map((step) => ({ step, key: random() })).sort((a, b) => a.key - b.key)
+    const actions = shuffled.flatMap(({ step }, n) => step(40_000 + 50_000 * n + Math.floor(35_000 * random())))
+    const { trace, scenario, momentAt, linesIn } = runningCluster(400_000, ...actions)
+    const overview = pageOverviewOf(trace, scenario, WORDS)
+    const pauses = scenario.actions
+      .map(({ atMs }) => findOutcomeRecord(overview, { trace, scenario, at: Infinity }, { atMs }))
+      .filter((ordinal) => ordinal !== null)
+      .map((ordinal) => ({ trace, scenario, ordinal, at: trace.at[ordinal] }))
+    const later = actions.flatMap(({ atMs }) => [momentAt(atMs + 7500), momentAt(atMs + 14_500)])
+    const results = [...pauses, ...later].map((now) => resultOf(now)).filter(({ result }) => result)
+    // A newer request is narrated first.
+    const due = results.filter(
+      ({ at, result }) => !actions.some(({ atMs }) => atMs > at - 6000 && atMs <= at) || !isOpen(result),
+    )
+    expect(due.length).toBeGreaterThan(12)
+    for (const { lines, ...now } of due) expect(linesIn(now), `at ${now.at}`).toEqual(lines)
+  })
+
+  it('keeps counting while it is open, and a later change replaces it', () => {
+    const { linesAt, resultIn, momentAt } = runningCluster(140_000, powerOff(40_000), {
+      ...submit('/big', { cpus: 6, mem: 6144 }),
+      atMs: 130_000,
+    })
+    expect(linesAt(50_000)).toContain('[10 s so far, and the master has not noticed]')
+    expect(linesAt(100_000)).toContain('[60 s so far, and the master has not noticed]')
+    expect([100_000, 129_000].map((at) => isOpen(resultIn(momentAt(at))))).toEqual([true, false])
+    expect(linesAt(138_000).slice(0, 2)).toEqual(['After /big was submitted', '/big is waiting'])
+    expect(linesAt(138_000).join(' ')).toMatch(/It needs 6 CPUs.*It also needs 6 GB, which no agent has free/)
+  })
+
+  it('stays with the submitted apps when the background jobs begin, and names the slowest', () => {
+    const docker = { container: { type: 'DOCKER', docker: { image: 'nginx' } } }
+    const apps = [submit('/api', docker), submit('/cache', docker)].map((action) => ({ ...action, atMs: 30_000 }))
+    expect(runningCluster(60_000, ...apps).linesAt(50_000)[0]).toBe('After 2 apps were submitted')
+  })
+
+  it('is about the shares if two schedulers compete', () => {
+    const { linesAt } = runningCluster(140_000, ...competition(70_000))
+    expect(linesAt(77_000)).toMatchInlineSnapshot(`
+      [
+        "After /api was submitted and batch got new tasks",
+        "Marathon and batch compete for offers",
+        "The dominant shares are 31% for Marathon and 69% for batch.",
+        "/api: waiting: no agent has 1 CPU free",
+        "Under Dominant Resource Fairness (DRF), the lowest dominant share gets the offer.",
+        "Mesos does not kill tasks to rebalance. Shares change as tasks end.",
+      ]
+    `)
+    expect(linesAt(90_000)).toMatchInlineSnapshot(`
+      [
+        "After /api was submitted and batch got new tasks",
+        "Marathon and batch competed for offers",
+        "When /api had to wait, the dominant shares were 38% for Marathon and 63% for batch.",
+        "/api: running on agent-2 and agent-3",
+        "batch got 3 offers while Marathon was not asking.",
+        "Marathon got 3 offers while batch was not asking.",
+      ]
+    `)
+    expect(linesAt(100_000)).toEqual(linesAt(90_000))
+    expect(runningCluster(190_000, powerOff(40_000), ...competition(150_000)).linesAt(185_000)).toMatchInlineSnapshot(`
+      [
+        "After /api was submitted and batch got new tasks",
+        "Marathon and batch competed for offers",
+        "When /api had to wait, the dominant shares were 42% for Marathon and 58% for batch.",
+        "/api: running on agent-2 and agent-4",
+        "batch got 3 offers while Marathon was not asking.",
+        "batch won an offer with the lower share, 0% vs. 42%.",
+        "Marathon won an offer with the lower share, 42% vs. 67%.",
+        "Marathon got 2 offers while batch was not asking.",
+      ]
+    `)
+  })
+})

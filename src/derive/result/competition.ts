@@ -1,0 +1,104 @@
+/** The result of giving work to two schedulers at once, if an app then has to wait for the other's tasks. */
+import { rollups } from 'd3'
+import { drfOrderAfter, drfOrderForGrant, explainPrecedence, type SorterNodeShare } from '../drf/order.ts'
+import type { AllocationRecord } from '#model/trace/records.ts'
+import { unique } from '#base/collections.ts'
+import { lacksInstances } from '../history/service.ts'
+import { stepsUntil, tasksUntil, workloadOwner } from '../history/steps.ts'
+import type { Task } from '../history/types.ts'
+import type { Chapter } from '../overview/chapter.ts'
+import { isObstacle } from '../waits/causeClasses.ts'
+import { waitsOf } from '../waits/waits.ts'
+import type { Context, Lead } from './context.ts'
+import { workloadOfChapter } from './subject.ts'
+
+/** Why a task's scheduler got its offer, and the other did not. Null for a rarer reason, such as a quota. */
+function reasonForOffer({ scan, phrases }: Context, { framework, agent, acceptOrdinal }: Task, rival: string) {
+  const grantIndexIn = (ordinal: number): number =>
+    (scan.trace.body(ordinal) as AllocationRecord).grants.findIndex(
+      (grant) => grant.framework === framework && grant.agent === agent,
+    )
+  const allocation = stepsUntil(scan.history.allocations, acceptOrdinal).findLast(
+    ({ ordinal }) => grantIndexIn(ordinal) >= 0,
+  )
+  if (!allocation) return null
+  const order = drfOrderForGrant(scan.trace, allocation.ordinal, grantIndexIn(allocation.ordinal))
+  const winner = order?.entries[order.winner]
+  const other = order?.entries.find((entry) => entry.framework === rival)
+  const offer = {
+    id: `${allocation.ordinal} ${agent}`,
+    who: phrases.framework(framework),
+    rival: phrases.framework(rival),
+    low: '',
+    high: '',
+  }
+  if (!winner || !other || other.skipReason === 'Suppressed') return { ...offer, reason: 'alone' } as const
+  if (other.skipReason !== null)
+    return other.skipReason === 'Filtered' ? ({ ...offer, reason: 'declined' } as const) : null
+  const { by, first, second } = explainPrecedence(winner, other)
+  const figure = ({ share, weight }: SorterNodeShare): string => phrases.percent(share / weight)
+  const byShare = first.weight === 1 && second.weight === 1 ? 'share' : 'weightedShare'
+  return { ...offer, reason: by === 'share' ? byShare : 'tie', low: figure(first), high: figure(second) } as const
+}
+
+/** "Marathon got 2 offers with the lower share, first at 31% vs. 69%." Only offers that were used count. */
+function offerSentences(context: Context, tasks: readonly Task[], frameworks: readonly string[]): readonly string[] {
+  const offers = tasks
+    .toSorted((a, b) => a.acceptOrdinal - b.acceptOrdinal)
+    .map((task) => reasonForOffer(context, task, frameworks.find((one) => one !== task.framework) as string))
+    .filter((offer) => offer !== null)
+  const sentenceOf = (group: typeof offers): string => {
+    const first = group[0] as (typeof offers)[number]
+    return context.phrases.t(`competition.${first.reason}`, {
+      ...first,
+      count: unique(group.map(({ id }) => id)).length,
+    })
+  }
+  return rollups(offers, sentenceOf, ({ who, reason }) => `${who} ${reason}`).map(([, sentence]) => sentence)
+}
+
+export function competitionLead(context: Context, leadOfChapter: (chapter: Chapter) => Lead): Lead | null {
+  const { now, scan, overview, phrases, change } = context
+  const launches = change.actions.filter(({ kind }) => kind === 'launch')
+  const workloads = launches.flatMap((launch) => workloadOfChapter(scan, launch) ?? [])
+  const frameworks = unique(workloads.map(({ framework }) => framework))
+  if (frameworks.length !== 2 || phrases.words.hidesCauses) return null
+  const waits = workloads.flatMap((app) => waitsOf(now, app).map(({ step }) => ({ app, ...step })))
+  const wait = waits.find(({ facts }) => facts.turnover?.split(', ').some((id) => frameworks.includes(id)))
+  if (!wait) return null
+  const { app } = wait
+  const isOver = !lacksInstances(app, now.ordinal)
+  const { why, facts } = waits.findLast((one) => one.app === app) ?? wait
+  if (!isOver && why && isObstacle(why) && !facts.turnover) return null
+  const chapter = overview.chaptersAt(now.ordinal).findLast((one) => workloadOfChapter(scan, one) === app)
+  if (!chapter || chapter.outcome === 'failing') return null
+
+  const lead = leadOfChapter(chapter)
+  const names = phrases.words.list(frameworks.map((id) => phrases.framework(id)))
+  const shares = (): string => {
+    const entries = drfOrderAfter(scan.trace, isOver ? wait.diagnosedAt.ordinal : now.ordinal)?.entries ?? []
+    const parts = frameworks.map((id) => {
+      const share = entries.find(({ framework }) => framework === id)?.share ?? 0
+      return phrases.t('split.part', { name: phrases.framework(id), n: phrases.percent(share) })
+    })
+    const params = { name: phrases.nameOf(app), parts: phrases.words.list(parts) }
+    return phrases.t(isOver ? 'competition.sharesThen' : 'competition.shares', params)
+  }
+  const launched = () =>
+    workloads
+      .flatMap((one) => tasksUntil(one, scan.trace.ordinalAt(chapter.toMs)))
+      .filter((task) => task.acceptOrdinal > change.ordinal)
+  return {
+    ...lead,
+    headline: phrases.t(isOver ? 'competition.over' : 'competition.open', { names }),
+    isTrouble: false,
+    detail: shares,
+    briefDetail: undefined,
+    phases: () => [],
+    notes: () =>
+      isOver ? offerSentences(context, launched(), frameworks) : [phrases.t('tell.drf'), phrases.t('split.noKill')],
+    peers: [
+      { name: phrases.nameOf(app), owner: workloadOwner(app), text: chapter.result, affected: null, isTrouble: false },
+    ],
+  }
+}

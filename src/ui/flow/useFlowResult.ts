@@ -1,0 +1,83 @@
+/**
+ * Keeps Flow's result up to date. A result is too costly for every frame, so during playback it is renewed once a
+ * second, and only if it is open or an important row has arrived.
+ */
+import { dueResultAt, isOpen } from '#derive/flow/result.ts'
+import type { FlowSheet } from '#derive/flow/sheet.ts'
+import { scanOf } from '#derive/overview/overview.ts'
+import { lastChangeAt } from '#derive/result/change.ts'
+import type { Result } from '#derive/result/types.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { isLive } from '#store/live/live.ts'
+import { LOOK_AHEAD_MS } from '#store/session/lookAhead.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { useEffect, useState } from 'react'
+import { useSession, useWords } from '../widgets/context.ts'
+import { useHidesCauses } from '../widgets/useHidesCauses.ts'
+
+export interface FlowResult {
+  readonly now: TraceMoment
+  readonly result: Result
+}
+
+interface Kept {
+  /** Another topic is shown at once. */
+  readonly topic: string
+  readonly renewal: string
+  readonly current: FlowResult | null
+  /** The first with the current headline. Try next, its searches and a screen reader do not follow the counting. */
+  readonly announced: FlowResult | null
+}
+
+const RENEW_MS = 1000
+
+/** Rises once a second while `isOn`. */
+function useSeconds(isOn: boolean): number {
+  const [count, setCount] = useState(0)
+  useEffect(() => {
+    if (!isOn) return undefined
+    const timer = setInterval(() => setCount((last) => last + 1), RENEW_MS)
+    return () => clearInterval(timer)
+  }, [isOn])
+  return count
+}
+
+/** `ordinal` includes the row in flight, so that an action ends the last result as soon as it sets off. */
+export function useFlowResult(now: TraceMoment, sheet: FlowSheet, ordinal: number) {
+  const words = useWords()
+  const hidesCauses = useHidesCauses()
+  const isPlaying = useSession(({ playing }) => playing)
+  // Whether a chapter is complete shows only in the records that follow it.
+  const knownMs = useSession(
+    (session) => session.playing || Math.min(currentBranch(session).simulatedUntilMs, now.at + LOOK_AHEAD_MS),
+  )
+  // A live cluster's document grows every second, but its past stays as it is.
+  const run = useSession(
+    (session) => `${session.workspace} ${session.current} ${isLive(session) || currentBranch(session).epoch}`,
+  )
+  const seconds = useSeconds(isPlaying)
+  const [kept, setKept] = useState<Kept>({ topic: '', renewal: '', current: null, announced: null })
+  const change = lastChangeAt(scanOf(now.trace, now.scenario), ordinal)
+  const position = `${now.ordinal} ${now.at}`
+  const topic = [run, words.lang, hidesCauses, change.ordinal, knownMs, isPlaying || position].join()
+  const last = kept.current
+  const hasNews = (since: TraceMoment): boolean =>
+    since.at > now.at ||
+    sheet.rows.slice(sheet.indexAt(since.ordinal) + 1, sheet.indexAt(now.ordinal) + 1).some(({ isMinor }) => !isMinor)
+  const renewal = last ? String(seconds) : position
+  const isSameTopic = kept.topic === topic
+  if (isSameTopic && kept.renewal === renewal) return { change, ...kept }
+  if (isSameTopic && last && !isOpen(last.result) && !hasNews(last.now)) return { change, ...kept }
+
+  const result = dueResultAt(now, hidesCauses ? { ...words, hidesCauses } : words, change)
+  const current = result && { now, result }
+  const isCounting = isSameTopic && last && last.now.at <= now.at && last.result.headline === result?.headline
+  const next = {
+    topic,
+    renewal: result ? String(seconds) : position,
+    current,
+    announced: isCounting ? kept.announced : current,
+  }
+  setKept(next)
+  return { change, ...next }
+}
