@@ -155,6 +155,13 @@ function answerPart(run: RunIndex, part: RowPart, framework: string): RowPart {
   }
 }
 
+/** Once a scheduler has launched something, its requests for offers are routine. */
+function hasLaunched(run: RunIndex, framework: string | null, ordinal: number): boolean {
+  return historyOf(run).workloads.some(
+    (one) => one.framework === framework && (one.acceptedTasks[0]?.acceptOrdinal ?? Infinity) < ordinal,
+  )
+}
+
 /** The message's outcome must be in the trace, unless it is late. */
 export function partsOfMessage(run: RunIndex, record: number, kind: MessageKind | 'request'): readonly RowPart[] {
   const { trace } = run
@@ -186,6 +193,6 @@ export function partsOfMessage(run: RunIndex, record: number, kind: MessageKind 
       return isLost ? [] : [{ ...part, lanes: [arrow.from] }]
     case 'revive':
     case 'rescind':
-      return isInBackground() ? [] : [part]
+      return isInBackground() ? [] : [{ ...part, isMinor: part.isMinor || hasLaunched(run, framework, record) }]
   }
 }

@@ -63,9 +63,9 @@ export function collapseRound(rows: FlowRow[], offerRows: readonly FlowRow[], de
   for (const row of [...offerRows, declines]) rows.splice(rows.lastIndexOf(row), 1)
   const isCounter = (row: FlowRow): boolean => row.kind === 'repeat' && row.key === key
   const nearest = rowsSinceAction(rows, index).find((row) => isCounter(row) || row.kind === 'accept')
-  // That a scheduler does not need the rest after its launches is not even worth a count.
-  const isLeftover = nearest?.framework === first.framework && first.fromMs - nearest.fromMs <= LEFTOVER_MS
-  if (isLeftover && nearest.kind === 'accept' && isUnneeded(declines)) return
+  // That nobody can use what a launch has left over is not even worth a count.
+  const isLeftover = nearest?.kind === 'accept' && first.fromMs - nearest.fromMs <= LEFTOVER_MS
+  if (isLeftover && (key === NO_CPUS || (nearest.framework === first.framework && isUnneeded(declines)))) return
   if (nearest && isCounter(nearest) && first.top - nearest.top < REPEAT_PX) {
     nearest.rounds.push(declines.last)
     return

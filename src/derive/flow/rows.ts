@@ -27,7 +27,7 @@ const isAnswer = ({ kind }: Pick<FlowRow, 'kind'>): boolean => kind === 'accept'
 /** Whether a row may have caused a part, which then joins no row above it. Only a further hop of a message does. */
 function separates(row: FlowRow, part: RowPart): boolean {
   if (row.kind === 'action') return part.kind !== 'action'
-  if (isIdle(part)) return !row.isMinor
+  if (isIdle(part)) return !row.isMinor || row.kind === 'revive'
   if (row.framework !== part.framework || isAnswer(part) || part.kind === 'offer') return false
   if (part.tasks?.some((id) => row.tasks.includes(id))) return true
   const isFurtherHop = part.kind === 'kill' ? part.arrow?.from === 'master' : part.arrow?.from !== part.lanes?.[0]

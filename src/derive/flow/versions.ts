@@ -1,6 +1,14 @@
 import { versionOf } from '../cluster/tasks.ts'
-import type { Task } from '../history/types.ts'
+import { stepAt } from '../history/steps.ts'
+import type { Task, Workload } from '../history/types.ts'
+
+/** Whether the deployment of a later version is still under way, even if its last old instance has stopped. */
+function isUpgrading({ versions, counts }: Workload, ordinal: number): boolean {
+  const newest = stepAt(versions, ordinal)
+  if (!newest || newest.number === 1 || !stepAt(counts, ordinal)?.deploying) return false
+  return !counts.some((step) => newest.ordinal < step.ordinal && step.ordinal <= ordinal && !step.deploying)
+}
 
 /** `v1`, `v2`, … while a task's app is being upgraded; otherwise empty. */
 export const versionLabel = (task: Task, ordinal: number): string =>
-  versionOf(task, ordinal) ? `v${task.version}` : ''
+  versionOf(task, ordinal) || isUpgrading(task.workload, ordinal) ? `v${task.version}` : ''

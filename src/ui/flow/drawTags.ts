@@ -38,6 +38,11 @@ const TIGHT = { linePx: 13, paddingPx: 1 }
 const MAX_HATCHED_PX = 28
 const MINOR_OFFER = { width: 22, height: 8 }
 
+function onTwoLines(text: string, width: number): readonly string[] {
+  const [first = '', ...rest] = wrap(text, width, textWidth)
+  return [first.trim(), rest.join('').trim()].filter(Boolean)
+}
+
 function offerTags({ offers, isMinor }: FlowRow, { words }: Scene, width: number): readonly Tag[] {
   const phrases = new Phrases(words)
   return [...group(offers, ({ agent }) => agent)].map(([host, own]) => {
@@ -59,7 +64,6 @@ function verdictTag(row: FlowRow, verdicts: readonly Verdict[], { sheet, words, 
   const look = isAccepted ? 'accepted' : subject ? 'refused' : 'unneeded'
   const reason = texts[0]?.reason ?? ''
   if (!subject) return { host, look, lines: [reason] }
-  const heading = `${isAccepted ? '✓' : '✕'} ${subject}`
   if (texts.some((text) => text.reason !== reason)) {
     const lines = short.map((text) => text.subject + words.colon + text.reason)
     const fits = lines.length <= MAX_LINES && lines.every((line) => textWidth(line) <= width)
@@ -72,8 +76,11 @@ function verdictTag(row: FlowRow, verdicts: readonly Verdict[], { sheet, words, 
   }
   const [only, ...others] = verdicts
   const [task] = only?.isAccepted && others.length === 0 ? tasksOfRow(sheet.run, row, only.tasks) : []
-  const [first = '', ...rest] = isNarrow ? wrap(reason, width, textWidth) : [reason]
-  const lines = [heading, first.trim(), rest.join('').trim()].filter(Boolean)
+  // The border tells the answer too, so the mark gives way to the name.
+  const marked = `${isAccepted ? '✓' : '✕'} ${subject}`
+  const reasonLines = isNarrow ? onTwoLines(reason, width) : [reason]
+  const heading = textWidth(marked) <= width ? [marked] : onTwoLines(subject, width)
+  const lines = [...(heading.length + reasonLines.length > MAX_LINES ? [subject] : heading), ...reasonLines]
   return { host, look, lines, color: task && colorOf(workloadOwner(task.workload)) }
 }
 
@@ -83,8 +90,7 @@ function checkTags(row: FlowRow, { sheet, words }: Scene, width: number): readon
   return [...group(tasksOfRow(sheet.run, row), ({ agent }) => agent)].map(([host, tasks]) => {
     const name = tasksText(new Phrases(words, sheet.run.scenario), row, tasks)
     const oneLine = textWidth(`${name} ${result}`) <= width ? `${name} ${result}` : result
-    const [first = '', ...rest] = wrap(result, width, textWidth)
-    const lines = row.kind === 'healthy' ? [oneLine] : [name, first.trim(), rest.join('').trim()].filter(Boolean)
+    const lines = row.kind === 'healthy' ? [oneLine] : [name, ...onTwoLines(result, width)]
     return { host, look: 'check', lines }
   })
 }
@@ -102,12 +108,9 @@ function downloadTags(row: FlowRow, { sheet, words, known }: Scene, width: numbe
     const percent = new Phrases(words).percent(progress)
     const full = t('tag.progress', { doing: t(`tag.${kind}`), percent })
     const doing = textWidth(full) <= width ? full : percent
-    return {
-      host,
-      look: 'download',
-      lines: [(kind === 'pull' && task.image) || task.app || task.id, doing],
-      progress,
-    } as const
+    const name = (kind === 'pull' && task.image) || task.app || task.id
+    const shortName = textWidth(name) <= width ? name : name.replace(/^.+\/|[:@][^/]*$/g, '')
+    return { host, look: 'download', lines: [shortName, doing], progress } as const
   })
 }
 
