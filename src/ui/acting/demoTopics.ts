@@ -71,6 +71,16 @@ function tooBig(moment: TraceMoment): Actions | null {
   return workloadAt(moment, '/cache') ? null : () => [submitApp('/cache', 1, 6144)]
 }
 
+/** A topic's work that has not ended after this time is stuck. */
+const TOPIC_MS = 60_000
+
+/** The next topic waits for the job and the upgrade, so that two stories are not told at once. */
+function isTopicUnderWay(moment: TraceMoment): boolean {
+  const lastActionMs = stepAt(historyOf(moment).actions, moment.ordinal)?.atMs ?? 0
+  const countsOf = (id: string) => stepAt(workloadAt(moment, id)?.counts ?? [], moment.ordinal)
+  return moment.at < lastActionMs + TOPIC_MS && Boolean(countsOf('train')?.wanted || countsOf('/web')?.deploying)
+}
+
 const TOPICS = { lostHost, competition, upgrade, tooBig }
 export type Topic = keyof typeof TOPICS
 
@@ -96,7 +106,7 @@ function topicMoment(page: App): TraceMoment | null {
 export function nextTopic(page: App): Topic | null {
   if (page.store.getState().base !== 'running-cluster' || page.panels.getState().lesson !== null) return null
   const moment = topicMoment(page)
-  if (!moment || !canDeploy(moment, 'marathon')) return null
+  if (!moment || !canDeploy(moment, 'marathon') || isTopicUnderWay(moment)) return null
   const topics = Object.keys(TOPICS) as Topic[]
   return topics.find((topic) => TOPICS[topic](moment) !== null) ?? null
 }
