@@ -1,90 +1,148 @@
-/** The apps beside Flow: each with its status, and with buttons that remove or add an instance. */
+/** The apps and jobs beside Flow, with the status, the menu and the “Why?” that their tracks have in the Overview. */
 import { existingApps } from '#derive/cluster/apps.ts'
-import { appName } from '#derive/trace/appName.ts'
+import { historyOf } from '#derive/history/history.ts'
 import { serviceSince } from '#derive/history/service.ts'
+import { stepAt, workloadOwner, workloadsUntil } from '#derive/history/steps.ts'
+import type { Workload } from '#derive/history/types.ts'
 import { isBlocked } from '#derive/result/period.ts'
-import { IN_FLIGHT_MS } from '#derive/history/steps.ts'
+import { appName } from '#derive/trace/appName.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { type AppState, appStateAt, classifyAppStatus } from '#derive/why/appState.ts'
-import { isLive, liveStore } from '#store/live/live.ts'
-import { currentBranch, type Session } from '#store/session/session.ts'
-import type { ReactNode } from 'react'
-import { performUserAction } from '../acting/perform.ts'
+import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
+import { isUpgrading } from '#derive/why/appState.ts'
+import { keepsArriving } from '#derive/why/relaunching.ts'
+import { suspendPlayback } from '#store/playback/interruption.ts'
+import type { ComponentProps, ReactNode } from 'react'
+import { componentActionMenu } from '../acting/actionMenus.ts'
+import { actionMenuEntry } from '../acting/perform.ts'
+import { appMenuEntries, jobKillMenu } from '../acting/workMenus.ts'
+import { PROCESS_ACTIONS, useAppAtCursor } from '../panels/inspect/apps/AppHead.tsx'
 import { causeText } from '../panels/inspect/apps/causeText.ts'
-import { appStatusText, problemText } from '../panels/inspect/apps/statusLine.ts'
+import { useFrameworkFacts } from '../panels/inspect/apps/FrameworkHead.tsx'
+import { type HeadFacts, HeadMenu, WhyButton } from '../panels/inspect/apps/OwnerHead.tsx'
+import { problemText, withOldCount } from '../panels/inspect/apps/statusLine.ts'
 import { blockStyle } from '../theme/fills.ts'
 import { useApp, useOpenPanels, useWords } from '../widgets/context.ts'
+import type { MenuGroup } from '../widgets/Menu.tsx'
 import { useShownMoment } from '../widgets/moment.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 import { useOwnerColor } from '../widgets/useOwnerColor.ts'
+import { ScaleButtons } from './ScaleButtons.tsx'
 import styles from './side.module.css'
 
-/** The count that the user last asked for. A second click comes before Marathon has heard of the first. */
-function requestedCount(session: Session, { workload, counts }: AppState): number {
-  const { at } = session.cursor
-  const pending = [...currentBranch(session).scenario.actions, ...(isLive(session) ? liveStore.getState().sent : [])]
-    .filter((action) => action.do === 'scaleApp')
-    .filter(({ framework, app }) => framework === workload.framework && app === workload.id)
-    .toSorted((a, b) => a.atMs - b.atMs)
-    .findLast(({ atMs }) => atMs > at - IN_FLIGHT_MS && (atMs <= at + 1 || isLive(session)))
-  return pending?.instances ?? counts.wanted
+interface LineProps extends ComponentProps<'li'> {
+  readonly workload: Workload
+  readonly facts: HeadFacts
+  /** Null for a recurring job that is not held up. */
+  readonly status: string | null
+  readonly problem?: string | null
+  readonly menu: () => readonly MenuGroup[]
 }
 
-function AppLine({ app, name, now }: Readonly<{ app: AppState; name: string; now: TraceMoment }>): ReactNode {
+function Line({ workload, facts, status, problem, menu, children, ...item }: LineProps): ReactNode {
   const page = useApp()
-  const words = useWords('flow')
-  const { id, framework, kind } = app.workload
-  const color = useOwnerColor()({ framework, app: id })
-  const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
-  const status = classifyAppStatus(app)
-  const isWaiting = status === 'waits' && isBlocked(now, app.workload)
-  const cause = !useHidesCauses() && isWaiting ? causeText(words, now, app.workload) : null
-  const isTrouble = isWaiting || app.isCrashLooping || serviceSince(app.workload, now.at, now).isShort
-  const { short, numbers = short } = appStatusText(words, app, cause)
-  // The sheet shows the steps of a plain launch.
-  const problem = isTrouble || status === 'unhealthy' ? problemText(words, app, cause) : null
-  const scale = (by: 1 | -1): void => {
-    const instances = requestedCount(page.store.getState(), app) + by
-    if (instances >= 0) performUserAction(page, words, { do: 'scaleApp', framework, app: id, instances, force: true })
-  }
+  const { t } = useWords('apps')
+  const { name, state, hasWhy } = facts
+  const owner = workloadOwner(workload)
+  const why = hasWhy ? <WhyButton owner={owner} name={name} /> : null
   return (
-    <li data-app={id} data-trouble={isTrouble || undefined}>
-      <i style={blockStyle(color)} />
+    <li {...item} data-routine={status === null || undefined}>
+      <i style={blockStyle(useOwnerColor()(owner))} />
       <strong>{name}</strong>
-      <span className={styles.status}>{short}</span>
-      <span className={styles.count}>{numbers}</span>
-      {kind === 'process' || isInLesson ? null : (
-        <span className={styles.scale} data-not-exported>
-          <button
-            type="button"
-            aria-label={words.t('fewer', { name })}
-            aria-disabled={app.counts.wanted === 0 || undefined}
-            onClick={() => scale(-1)}
-          >
-            −
-          </button>
-          <button type="button" aria-label={words.t('more', { name })} onClick={() => scale(1)}>
-            +
-          </button>
+      {status === null ? null : <span className={styles.status}>{status}</span>}
+      {status === null ? null : <span className={styles.count}>{state.numbers ?? state.short}</span>}
+      {problem ? null : why}
+      <span className={styles.buttons} data-not-exported>
+        {children}
+        <HeadMenu label={t('apps.menu', { name })} groups={menu} onOpen={() => suspendPlayback(page)} />
+      </span>
+      {problem ? (
+        <span className={styles.problem}>
+          <span>{problem}</span> {why}
         </span>
-      )}
-      {problem ? <span className={styles.problem}>{problem}</span> : null}
+      ) : null}
     </li>
   )
+}
+
+type WorkloadProps = Readonly<{ now: TraceMoment; workload: Workload }>
+
+function AppLine({ now, workload, snapshot }: WorkloadProps & { readonly snapshot: AppSnapshot }): ReactNode {
+  const page = useApp()
+  const words = useWords()
+  const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
+  const hidesCauses = useHidesCauses()
+  const { app, facts } = useAppAtCursor({ moment: now, workload, snapshot })
+  if (!app) return null
+  const { id, framework, kind } = workload
+  const isWaiting = facts.status === 'waits' && isBlocked(now, workload)
+  const cause = isWaiting && !hidesCauses ? causeText(words, now, workload) : null
+  const isTrouble = isWaiting || app.state.isCrashLooping || serviceSince(workload, now.at, now).isShort
+  // The sheet shows the steps of a plain launch.
+  const problem = isTrouble || facts.status === 'unhealthy' ? problemText(words, app.state, cause) : null
+  const processEntries = () =>
+    PROCESS_ACTIONS.map((name) => actionMenuEntry(page, words, { do: name, framework, process: id }))
+  return (
+    <Line
+      data-app={id}
+      data-trouble={isTrouble || undefined}
+      workload={workload}
+      facts={{ ...facts, hasWhy: facts.hasWhy && problem !== null }}
+      status={isUpgrading(app.state) ? withOldCount(words, app.state, facts.state.short) : facts.state.short}
+      problem={problem}
+      menu={() => [{ items: kind === 'process' ? processEntries() : appMenuEntries(page, words, snapshot) }]}
+    >
+      {kind === 'process' || isInLesson ? null : <ScaleButtons snapshot={snapshot} name={facts.name} />}
+    </Line>
+  )
+}
+
+function JobLine({ now, workload }: WorkloadProps): ReactNode {
+  const page = useApp()
+  const words = useWords('apps')
+  const { id, framework } = workload
+  const name = appName(now.scenario, framework, id)
+  const facts = useFrameworkFacts({ moment: now, framework, name, workload })
+  const hasWhy = facts.hasWhy && (facts.status === 'unhealthy' || isBlocked(now, workload))
+  return (
+    <Line
+      data-job={id}
+      data-trouble={facts.status === 'unhealthy' || undefined}
+      workload={workload}
+      facts={{ ...facts, hasWhy }}
+      status={keepsArriving(now, workload) && !hasWhy ? null : facts.state.short}
+      menu={() => [...jobKillMenu(page, words, workload), ...componentActionMenu(page, words, framework)]}
+    />
+  )
+}
+
+/** A finished job stays until the next action, so that no button moves from under the pointer. */
+function listedJobs(now: TraceMoment): readonly Workload[] {
+  const history = historyOf(now)
+  const lastAction = stepAt(history.actions, now.ordinal)?.ordinal ?? -1
+  const jobs = workloadsUntil(history, now.ordinal).filter(({ kind }) => kind === 'job')
+  const recurring = jobs.filter((job) => keepsArriving(now, job))
+  const others = jobs.filter((job) => {
+    const counts = stepAt(job.counts, now.ordinal)
+    return counts && !recurring.includes(job) && (counts.wanted > 0 || counts.ordinal > lastAction)
+  })
+  return [...others, ...recurring]
 }
 
 export function FlowApps(): ReactNode {
   const { t } = useWords('flow')
   const now = useShownMoment()
-  const snapshots = existingApps(now.trace, now.ordinal)
-  const apps = snapshots.map((snapshot) => appStateAt(now, snapshot)).filter((app) => app !== null)
-  if (apps.length === 0) return null
+  const history = historyOf(now)
+  const apps = existingApps(now.trace, now.ordinal).flatMap((snapshot) => {
+    const { framework, point } = snapshot
+    const workload = history.workload(point.id, framework)
+    return workload ? <AppLine key={`${framework} ${point.id}`} {...{ now, workload, snapshot }} /> : []
+  })
+  const jobs = listedJobs(now).map((job) => <JobLine key={`${job.framework} ${job.id}`} now={now} workload={job} />)
+  if (apps.length + jobs.length === 0) return null
   return (
     <ul className={styles.apps} aria-label={t('apps')} data-flow-apps>
-      {apps.map((app) => {
-        const { framework, id } = app.workload
-        return <AppLine key={`${framework} ${id}`} app={app} name={appName(now.scenario, framework, id)} now={now} />
-      })}
+      {apps}
+      {jobs}
     </ul>
   )
 }

@@ -1,5 +1,6 @@
 /** Dialog that scales a Marathon app. An app's `point` is its recorded state at the simulated time that is shown. */
 import { existingApps } from '#derive/cluster/apps.ts'
+import { isUnsafeToOverride } from '#derive/cluster/deployments.ts'
 import { appName } from '#derive/trace/appName.ts'
 import type { ActionKeys } from '#model/actions/actions.ts'
 import type { AppPoint } from '#model/trace/series.ts'
@@ -22,10 +23,15 @@ import { useFieldsDraft } from '../../../widgets/useDraft.ts'
 const MAX_INSTANCES = 10_000
 
 /** A stored draft counts only while the app is as it was when the user typed it. */
-function useScaleDraft(name: string, point: AppPoint | undefined, earlier: ActionKeys['scaleApp'] | null) {
+function useScaleDraft(
+  name: string,
+  point: AppPoint | undefined,
+  earlier: ActionKeys['scaleApp'] | null,
+  isUnsafe: boolean,
+) {
   const { wanted = 0, deployments = [] } = point ?? {}
   // Marathon refuses to change an app during a deployment, unless the request is forced.
-  const proposal = { count: String(wanted + 1), force: deployments.length > 0 }
+  const proposal = { count: String(wanted + 1), force: deployments.length > 0 && !isUnsafe }
   const base = JSON.stringify(proposal)
   const draft = useFieldsDraft(earlier ? null : `scale ${name}`, () => ({
     count: String(earlier?.instances ?? ''),
@@ -54,7 +60,8 @@ export function ScaleDialog({ about, framework: frameworkOfApp }: DialogProps): 
   const requested = about === null ? apps[0] : findAppAtCursor(session, about, frameworkOfApp)
   const name = chosenName ?? (requested ? appName(scenario, requested.framework, requested.point.id) : '')
   const chosen = apps[names.indexOf(name)]
-  const { count, force, change, clear } = useScaleDraft(name, chosen?.point, earlier)
+  const isUnsafe = chosen !== undefined && isUnsafeToOverride({ trace, scenario, ...session.cursor }, chosen)
+  const { count, force, change, clear } = useScaleDraft(name, chosen?.point, earlier, isUnsafe)
   if (!chosen) {
     return (
       <DialogFrame title={t('scale.title')} size="small">
@@ -93,6 +100,7 @@ export function ScaleDialog({ about, framework: frameworkOfApp }: DialogProps): 
         data-first
       />
       <CheckField label={t('scale.force')} checked={force} onChange={(next) => change({ force: next })} />
+      {isUnsafe ? <small>{t('scale.unsafe', { name })}</small> : null}
     </FormDialog>
   )
 }

@@ -23,7 +23,7 @@ import styles from './heads.module.css'
 import { Details, type HeadItem, HeadMenu, OwnerHead, useShowsCause } from './OwnerHead.tsx'
 import { appStatusText } from './statusLine.ts'
 
-const PROCESS_ACTIONS = ['reloadProcess', 'restartProcess', 'stopProcess'] as const
+export const PROCESS_ACTIONS = ['reloadProcess', 'restartProcess', 'stopProcess'] as const
 
 /** Reload, Restart and Stop in the head of a process, which is the BCS scheduler's equivalent of an app. */
 function ProcessButtons({ framework, process }: Readonly<{ framework: string; process: string }>): ReactNode {
@@ -69,7 +69,7 @@ interface AppProps {
 }
 
 /** How the app is at the cursor. `app` is null before its submission and after its end, when it has a track too. */
-function useAppAtCursor({ moment, workload, snapshot }: AppProps) {
+export function useAppAtCursor({ moment, workload, snapshot }: Omit<AppProps, 'item'>) {
   const words = useWords('apps')
   const showsCause = useShowsCause(workloadOwner(workload))
   const isLessonAsking = useHasOpenQuestion() // “Why?” would give away the answer to the lesson's question.

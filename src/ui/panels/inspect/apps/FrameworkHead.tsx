@@ -16,15 +16,15 @@ import { causeText } from './causeText.ts'
 import { Details, type HeadFacts, type HeadItem, HeadMenu, OwnerHead, useShowsCause } from './OwnerHead.tsx'
 import { type StatusText, withSchedulerOutage } from './statusLine.ts'
 
-interface FrameworkProps {
-  readonly item: HeadItem
+interface Subject {
   readonly moment: TraceMoment
   readonly framework: string
   readonly name: string
   readonly workload: Workload | undefined
 }
+type FrameworkProps = Subject & { readonly item: HeadItem }
 
-const specOf = ({ moment, framework }: FrameworkProps) => moment.scenario.frameworks.find(({ id }) => id === framework)
+const specOf = ({ moment, framework }: Subject) => moment.scenario.frameworks.find(({ id }) => id === framework)
 
 /** Serving tasks are called running. A job wants a task until the master has heard that it finished, but we do not. */
 function taskCounts(moment: TraceMoment, workload: Workload | undefined) {
@@ -36,7 +36,7 @@ function taskCounts(moment: TraceMoment, workload: Workload | undefined) {
   return { running, wanted: wanted - finished, dead: instancesOfKind({ instances }, 'dead').length }
 }
 
-function useFrameworkState(props: FrameworkProps): StatusText & { status: AppStatus } {
+function useFrameworkState(props: Subject): StatusText & { status: AppStatus } {
   const { moment, framework, workload } = props
   const words = useWords('apps')
   const { t } = words
@@ -68,7 +68,7 @@ function useFrameworkState(props: FrameworkProps): StatusText & { status: AppSta
   return stated('waits', cause === null ? null : t('waitsFor', { cause }))
 }
 
-function useFacts(props: FrameworkProps): HeadFacts {
+export function useFrameworkFacts(props: Subject): HeadFacts {
   const { status, ...state } = useFrameworkState(props)
   const hasWhy = specOf(props)?.kind === 'batch' && (status === 'waits' || status === 'unhealthy')
   return { name: props.name, status, state, hasWhy }
@@ -78,7 +78,7 @@ export function FrameworkHead(props: FrameworkProps): ReactNode {
   const { item, framework } = props
   const app = useApp()
   const words = useWords('apps')
-  const facts = useFacts(props)
+  const facts = useFrameworkFacts(props)
   return (
     <OwnerHead
       data-framework={framework}
@@ -102,5 +102,5 @@ export function FrameworkDetails({
 }: FrameworkProps & { readonly note: string | undefined }): ReactNode {
   const { t, series } = useWords('drf')
   const role = t('role', { role: series(specOf(props)?.roles ?? []) })
-  return <Details item={props.item} facts={useFacts(props)} more={[note, role]} />
+  return <Details item={props.item} facts={useFrameworkFacts(props)} more={[note, role]} />
 }

@@ -7,7 +7,7 @@ import type { ComponentProps, CSSProperties, ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { Button, IconButton, useShortcut } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
-import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
+import { MenuButton } from '../../../widgets/Menu.tsx'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
@@ -71,7 +71,7 @@ export function ShortenedText({ text, width, isStrong = false, short = text }: S
 }
 
 /** Opens the dialog “Why is it waiting?” for an app or a framework. */
-function WhyButton({ owner, name }: { readonly owner: Owner; readonly name: string }): ReactNode {
+export function WhyButton({ owner, name }: { readonly owner: Owner; readonly name: string }): ReactNode {
   const { panels } = useApp()
   const { t } = useWords()
   const label = t('apps.whyOf', { name })
@@ -92,11 +92,10 @@ function WhyButton({ owner, name }: { readonly owner: Owner; readonly name: stri
   )
 }
 
-export function HeadMenu({
-  label,
-  groups,
-}: Readonly<{ label: string; groups: () => readonly MenuGroup[] }>): ReactNode {
-  return <MenuButton trigger={<IconButton icon="more" label={label} data-not-exported />} groups={groups} />
+type HeadMenuProps = Pick<ComponentProps<typeof MenuButton>, 'groups' | 'onOpen'> & { readonly label: string }
+
+export function HeadMenu({ label, ...menu }: HeadMenuProps): ReactNode {
+  return <MenuButton trigger={<IconButton icon="more" label={label} data-not-exported />} {...menu} />
 }
 
 /** Passes a click on the head's text to its name, which is the control for keyboards and screen readers. */

@@ -79,7 +79,7 @@ function countText(words: Words, app: AppState): string {
   return t(UNUSUAL_KINDS.some((kind) => countOf(app, kind) > 0) ? 'serving' : verbOf(app), { running, wanted })
 }
 
-function withOldCount(words: Words, app: AppState, all: string): string {
+export function withOldCount(words: Words, app: AppState, all: string): string {
   const count = countOf(app, 'old')
   return count === 0 ? all : words.with('apps').t(count === app.serving ? 'allOld' : 'someOld', { all, count })
 }

@@ -1,0 +1,54 @@
+/** − and + beside an app in Flow. */
+import { isUnsafeToOverride } from '#derive/cluster/deployments.ts'
+import { IN_FLIGHT_MS } from '#derive/history/steps.ts'
+import { appAt, type AppSnapshot } from '#derive/trace/seriesIndex.ts'
+import { isLive, liveStore } from '#store/live/live.ts'
+import { actionMoment } from '#store/playback/selectedRow.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
+import type { ReactNode } from 'react'
+import { performUserAction } from '../acting/perform.ts'
+import { Button } from '../widgets/Button.tsx'
+import { useApp, useWords } from '../widgets/context.ts'
+import styles from './side.module.css'
+
+/** The count that the user has just asked for. A second click comes before Marathon has heard of the first. */
+function pendingCount(session: Session, { framework, point }: AppSnapshot): number | undefined {
+  const { at } = session.cursor
+  return [...currentBranch(session).scenario.actions, ...(isLive(session) ? liveStore.getState().sent : [])]
+    .filter((action) => action.do === 'scaleApp')
+    .filter((action) => action.framework === framework && action.app === point.id)
+    .toSorted((a, b) => a.atMs - b.atMs)
+    .findLast(({ atMs }) => atMs > at - IN_FLIGHT_MS && (atMs <= at + 1 || isLive(session)))?.instances
+}
+
+export function ScaleButtons({ snapshot, name }: Readonly<{ snapshot: AppSnapshot; name: string }>): ReactNode {
+  const page = useApp()
+  const words = useWords('flow')
+  const scale = (by: 1 | -1): void => {
+    const moment = actionMoment(page)
+    const app = appAt(moment.trace, snapshot.framework, snapshot.point.id, moment.ordinal) ?? snapshot
+    const { id, wanted, deployments } = app.point
+    const pending = pendingCount(page.store.getState(), app)
+    const instances = (pending ?? wanted) + by
+    // Only a launch or a scaling is overridden. During an upgrade, Marathon refuses the request and says why.
+    const force = (pending !== undefined || deployments.length > 0) && !isUnsafeToOverride(moment, app)
+    const request = { do: 'scaleApp', framework: app.framework, app: id, instances } as const
+    if (instances >= 0) performUserAction(page, words, force ? { ...request, force } : request)
+  }
+  return (
+    <>
+      <Button
+        variant="icon"
+        className={styles.scale}
+        aria-label={words.t('fewer', { name })}
+        aria-disabled={snapshot.point.wanted === 0 || undefined}
+        onClick={() => scale(-1)}
+      >
+        −
+      </Button>
+      <Button variant="icon" className={styles.scale} aria-label={words.t('more', { name })} onClick={() => scale(1)}>
+        +
+      </Button>
+    </>
+  )
+}
