@@ -1,7 +1,4 @@
-/**
- * English texts of the parsers' errors, by code. Programs match them, so a released text must not change. The
- * translations are in `content/locales/<lang>/errors.ts`.
- */
+/** English texts of the parsers' errors, by code. The translations are in `content/locales/<lang>/errors.ts`. */
 import { JSON_TOKENS } from '#base/jsonSyntax.ts'
 
 export const ENGLISH_ERRORS = {
