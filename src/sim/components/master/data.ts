@@ -164,6 +164,12 @@ export interface LeaderSession {
   diedAt: number | null
 }
 
+/** An agent that is to be marked unreachable once the rate limit permits it. */
+export interface Removal {
+  readonly slaveId: string
+  readonly after: 'missedPings' | 'disconnection' | 'failover'
+}
+
 export class MasterData {
   /** Also kept on the simulated disk, which stands in for ZooKeeper. */
   session: LeaderSession = { diedAt: null }
@@ -212,6 +218,7 @@ export class MasterData {
   readonly quotas = new Map<string, QuotaRecord>()
   /** The earliest time at which `--agent_removal_rate_limit` lets another agent be marked unreachable. */
   nextPermitMs = 0
+  readonly removalQueue: Removal[] = []
 
   // The remaining fields serve the simulator, and have no counterpart in Mesos.
   /** Speeds up `offers.ts`: the agents that the allocator last offered, in order. It mostly repeats that order. */

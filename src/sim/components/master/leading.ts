@@ -48,6 +48,8 @@ export const LEADING_EFFECTS = {
   inverseOfferTimeout: maintenance.inverseOfferTimeout,
   markUnreachable: on('markUnreachable', observers.markUnreachable),
   ponged: on('ponged', observers.ponged),
+  awaitPermit: observers.awaitPermit,
+  grantPermit: observers.grantPermit,
   exited: agents.exited,
   storeRegistry: registrar.storeRegistry,
   registryStored: registrar.registryStored,

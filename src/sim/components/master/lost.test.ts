@@ -297,4 +297,27 @@ describe('the rate limit of removals', () => {
     )
     expect(lost).toEqual(['master/agent:a1 3 s', 'master/agent:a2 13 s'])
   })
+
+  it('gives the permit of a cancelled removal to the next agent', () => {
+    const unanswered = { a1: 99, a2: 5, a3: 99, a4: 99 }
+    const agents = Object.keys(unanswered)
+    const { records } = play({
+      agents,
+      frameworks: [],
+      master: { agentPingTimeoutMs: 1000, maxAgentPingTimeouts: 2, agentRemovalRateLimit: '1/10secs' },
+      says: agents.map((agent, n) => registerAgent(10 + n, agent)),
+      actions: Object.entries(unanswered).map(([to, count]) => ({
+        atMs: 500,
+        do: 'loseNext',
+        from: `observer:${to}`,
+        to,
+        count,
+      })),
+      untilMs: 40_000,
+    })
+    const lost = records.flatMap((record) =>
+      record.type === 'state' && record.to === 'unreachable' ? [`${record.of} ${Math.round(record.at / 1000)} s`] : [],
+    )
+    expect(lost).toEqual(['master/agent:a1 3 s', 'master/agent:a3 13 s', 'master/agent:a4 23 s'])
+  })
 })

@@ -11,8 +11,9 @@
 import type { SentBy } from '#model/messages/channels.ts'
 import type { Api, Effects, NetworkView } from '../../kernel/definition.ts'
 import type { MessageEvent, Received } from '../../kernel/handlers.ts'
-import type { MasterApi } from './data.ts'
+import type { MasterApi, Removal } from './data.ts'
 import { observerId, sendToAgentMachine } from './lookUp.ts'
+import type { AgentContext } from './machines/agent.ts'
 import type { ObserverContext, ObserverInput } from './machines/observer.ts'
 
 export interface ObserverData extends ObserverInput {
@@ -52,23 +53,19 @@ export function missesPings({ agent }: ObserverData, view: NetworkView): boolean
 
 /** Request to mark an agent unreachable, from its observer or from the master itself. */
 interface RemovalRequest {
-  readonly agent: string
   readonly slaveId: string
-  /** Whether the rate limit permits the removal already. */
-  readonly permitted?: boolean
   /** Set for an agent recovered from the registry after a failover: the request is void once the agent is back. */
-  readonly unlessReregistered?: boolean | undefined
+  readonly unlessReregistered?: boolean
 }
 
-/** Step 2. If the request must wait for its permit, a timer brings it back to this function with `permitted` set. */
+const PERMIT_TIMER = 'agentRemovalRateLimit'
+
+/** Step 2. */
 export function markUnreachable(api: MasterApi, event: MessageEvent<'markUnreachable', RemovalRequest>): void {
-  const { agent, slaveId, permitted, unlessReregistered } = event.body
-  if (unlessReregistered && !api.data.recovered.has(slaveId)) return
-  const waitMs = permitted ? 0 : reservePermit(api)
-  if (waitMs > 0) {
-    const body: RemovalRequest = { agent, slaveId, permitted: true, unlessReregistered }
-    api.startTimer(permitTimerName(agent), waitMs, { type: 'markUnreachable', body })
-  } else sendToAgentMachine(api, slaveId, { type: 'markUnreachable' })
+  const { slaveId, unlessReregistered } = event.body
+  const removal: Removal = { slaveId, after: unlessReregistered ? 'failover' : 'missedPings' }
+  if (queueRemoval(api, removal)) awaitPermit(api)
+  else remove(api, removal)
 }
 
 /**
@@ -77,25 +74,52 @@ export function markUnreachable(api: MasterApi, event: MessageEvent<'markUnreach
  * Source: master.cpp, agentReregisterTimeout.
  */
 export function removeWhenPermitted(api: MasterApi): void {
-  const waitMs = reservePermit(api)
-  if (waitMs > 0) api.startTimer('agentRemovalRateLimit', waitMs, { type: 'notBack' })
-  else api.sendEvent(api.id, { type: 'notBack' })
+  const removal: Removal = { slaveId: (api.context as AgentContext).id, after: 'disconnection' }
+  // The timer belongs to the master, not to this agent's machine.
+  if (queueRemoval(api, removal)) api.sendEvent('master', { type: 'awaitPermit' })
+  else remove(api, removal)
 }
 
-function permitTimerName(agent: string): string {
-  return `agentRemovalRateLimit/${agent}`
+/** Returns false if the removal need not wait, and then takes its permit. Source: limiter.hpp, acquire. */
+function queueRemoval(api: MasterApi, removal: Removal): boolean {
+  const { removalQueue, nextPermitMs } = api.data
+  const mustWait = removalQueue.length > 0 || api.now < nextPermitMs
+  if (mustWait) removalQueue.push(removal)
+  else takePermit(api)
+  return mustWait
 }
 
-/** Takes the next of the evenly spaced permits, and returns the ms until it. Source: libprocess RateLimiter. */
-function reservePermit(api: MasterApi): number {
-  const limit = api.scenario.master.agentRemovalRateLimit
-  if (!limit) return 0
-  const permitAtMs = Math.max(api.now, api.data.nextPermitMs)
-  api.data.nextPermitMs = permitAtMs + Math.ceil(limit.perMs / limit.count)
-  return permitAtMs - api.now
+function takePermit({ data, now, scenario }: MasterApi): void {
+  const limit = scenario.master.agentRemovalRateLimit
+  if (limit) data.nextPermitMs = now + Math.ceil(limit.perMs / limit.count)
 }
 
-/** The agent has answered a ping after all: cancels the removal that waits for a permit. */
+export function awaitPermit(api: MasterApi): void {
+  if (api.data.removalQueue.length > 0 && api.timerDueAt(PERMIT_TIMER) === null)
+    api.startTimer(PERMIT_TIMER, api.data.nextPermitMs - api.now, { type: 'grantPermit' })
+}
+
+export function grantPermit(api: MasterApi): void {
+  takePermit(api)
+  remove(api, api.data.removalQueue.shift() as Removal) // The timer runs only while the queue has an entry.
+  awaitPermit(api)
+}
+
+function remove(api: MasterApi, { slaveId, after }: Removal): void {
+  if (after === 'failover' && !api.data.recovered.has(slaveId)) return
+  sendToAgentMachine(api, slaveId, { type: after === 'disconnection' ? 'notBack' : 'markUnreachable' })
+}
+
+/**
+ * The agent has answered a ping after all: its observer's request leaves the queue, and the later ones move up. The
+ * master's own requests use up their permit even if the agent is back. Source: master.cpp, SlaveObserver::pong;
+ * limiter.hpp, _acquire; MESOS-8386.
+ */
 export function ponged(api: MasterApi, event: Received<'master', 'ponged'>): void {
-  api.cancelTimer(permitTimerName(event.body.agent))
+  const { removalQueue } = api.data
+  const index = removalQueue.findIndex(
+    ({ slaveId, after }) => slaveId === event.body.slaveId && after === 'missedPings',
+  )
+  if (index >= 0) removalQueue.splice(index, 1)
+  if (removalQueue.length === 0) api.cancelTimer(PERMIT_TIMER)
 }

@@ -149,6 +149,6 @@ export function recoveredAgentsTimeout(api: MasterApi, event: SimEvent): void {
   const { data, scenario } = api
   const expected = event['expected'] as number
   if (data.recovered.size > scenario.master.recoveryAgentRemovalLimit * expected) return exitFatally(api)
-  for (const [slaveId, { name: agent }] of data.recovered)
-    api.sendEvent(api.id, { type: 'markUnreachable', body: { agent, slaveId, unlessReregistered: true } })
+  for (const slaveId of data.recovered.keys())
+    api.sendEvent(api.id, { type: 'markUnreachable', body: { slaveId, unlessReregistered: true } })
 }
