@@ -1,5 +1,6 @@
 /** Reads a command's arguments: values in order, `--name value` and `--name=value` options, flags, and `--`. */
 import { parseArgs } from 'node:util'
+import { MAX_MS } from '#model/scenario/shape.ts'
 import type { Command } from './command.ts'
 import { CliError } from './cliError.ts'
 import { type CliContext, isFile } from './io.ts'
@@ -56,8 +57,10 @@ export function integerOption<T extends number | null>(
 export function secondsOption(args: Args, name: string): number | null {
   const text = args.options.get(name)
   if (text === undefined) return null
-  if (!/^\d+(\.\d+)?$/.test(text)) throw new CliError(`--${name}: '${text}' is not a number of seconds`)
-  return Math.round(Number(text) * 1000)
+  if (!/^\d+(\.\d+)?(e[+-]?\d+)?$/i.test(text)) throw new CliError(`--${name}: '${text}' is not a number of seconds`)
+  const ms = Math.round(Number(text) * 1000)
+  if (ms > MAX_MS) throw new CliError(`--${name}: '${text}' is above the limit of ${MAX_MS / 1000} seconds`)
+  return ms
 }
 
 export function choiceOption<T extends string>(args: Args, name: string, choices: readonly T[], otherwise: T): T {

@@ -136,6 +136,7 @@ describe('bad input', () => {
     [['run', 'torn'], /torn: not JSON at line 2, column 1: /],
     [['run', 'first-app', '--depth', '4'], /--depth: '4' is none of 1, 2, 3/],
     [['run', 'first-app', '--nonsense'], /--nonsense: there is no such option/],
+    [['run', 'first-app', '--until', '1e15'], /--until: '1e15' is above the limit of 1000000000 seconds/],
     [['run', 'first-app', '--until', 'soon'], /--until: 'soon' is not a number of seconds/],
     [['run', '#/d/AAAA'], /link/],
     [['fly'], /fly: there is no such command/],

@@ -92,7 +92,8 @@ describe('a session', () => {
 it('is not full after a batch that no session could hold', () => {
   const live = session()
   const request = { do: 'submitApp', framework: 'marathon', app: { id: '/web', cmd: 'x'.repeat(50_000) } }
-  expect([live.checkBatch(Array(41).fill(request)).why, live.isFull]).toEqual(['full', false])
+  const { message } = live.checkBatch(Array(41).fill(request)) as { message: string }
+  expect([message, live.isFull]).toEqual(['the request is too large: a whole session may grow by 2 MB', false])
 })
 
 it('forgets a message whose listener leaves while it is in flight', () => {

@@ -25,6 +25,7 @@ import { ExternalFrameworks } from './scheduler/externalFrameworks.ts'
 const MIN_FREE_CHARACTERS = 200
 
 export const SESSION_FULL_MESSAGE = 'this session is as long as it may get; POST /live/reset begins a new one'
+const TOO_LARGE_MESSAGE = `the request is too large: a whole session may grow by ${MAX_ADDED_CHARACTERS / 1e6} MB`
 
 /** An action as a program sends it, without `atMs`: it is performed immediately. */
 export type ActionRequest = Readonly<Record<string, unknown>> & { readonly do: string }
@@ -174,7 +175,8 @@ export class Session extends LiveRun {
   private enforceSizeLimit(entries: readonly LogEntry[]): Refusal | null {
     if (!this.isTraceFull && this.sessionDocument.fits(entries)) return null
     const wouldFitEmptySession = storedLength(entries) <= MAX_ADDED_CHARACTERS
-    if (wouldFitEmptySession) this.hitSizeLimit = true
+    if (!wouldFitEmptySession) return { why: 'full', message: TOO_LARGE_MESSAGE }
+    this.hitSizeLimit = true
     return { why: 'full', message: SESSION_FULL_MESSAGE }
   }
 
