@@ -89,6 +89,9 @@ it.each([
   [{ protocol: 'TCP', port: 80 }, 0, ['checkPortUnmapped']],
   [{ protocol: 'HTTP', port: 31_080 }, 1, []],
   [{ protocol: 'MESOS_HTTP', port: 80 }, 1, []],
+  [{ protocol: 'MESOS_HTTP', port: 8080 }, 1, []],
+  [{ protocol: 'MESOS_HTTP', port: 31_080 }, 0, ['checkOnHostPort']],
+  [{ protocol: 'MESOS_TCP', port: 31_080 }, 0, ['checkOnHostPort']],
 ])('in bridge mode, the check %j lets %i deployments end', (check, count, codes) => {
   const container = { docker: { image: 'nginx' }, portMappings: [{ containerPort: 80, hostPort: 31_080 }] }
   const app = { container, networks: [{ mode: 'container/bridge' }], healthChecks: [{ ...check, ...TIMING }] }
@@ -104,6 +107,52 @@ it.each([
   const healthChecks = [{ protocol: 'HTTP', port: 3000, ...TIMING }]
   const app = { container, networks: [{ mode: 'container/bridge' }], healthChecks }
   expect(await explanationOf(scenarioWith(app))).toMatch(fix)
+})
+
+describe('a Mesos check on a host port', () => {
+  const mappedTo = (containerPort: number) => {
+    const portMappings = [{ containerPort: 22 }, { containerPort, hostPort: 31_500 }]
+    const healthChecks = [{ protocol: 'MESOS_HTTP', port: 31_500, ...TIMING }]
+    const networks = [{ mode: 'container/bridge' }]
+    return scenarioWith({ container: { docker: { image: 'nginx' }, portMappings }, networks, healthChecks })
+  }
+
+  it.each([0, 31_500])('passes if the container port is %i', (containerPort) => {
+    const run = simulate(mappedTo(containerPort))
+    expect([deploymentsEnded(run), codesOf(run)]).toEqual([1, []])
+  })
+
+  it('is corrected by the index of its mapping', async () => {
+    const text = await explanationOf(mappedTo(80))
+    expect(text).toContain('replace "port" with "portIndex": 1')
+    expect(text).toMatch(/^- Set portIndex in the health check of \/web: /m)
+  })
+})
+
+describe('an agent with a host name of its own', () => {
+  const killOn = (host: string) => {
+    const kill = act(20_000, 'request', {
+      method: 'DELETE',
+      path: '/v2/apps/web/tasks',
+      query: { host, scale: 'true' },
+    })
+    return simulate(scenarioWith({}, { hostname: '10.0.0.7' }, [kill]))
+  }
+
+  it('is selected by that name, and not by its id', () => {
+    const killsOn = (host: string) =>
+      killOn(host)
+        .ofType('sent')
+        .filter(({ name }) => name === 'KILL').length
+    expect(['10.0.0.7', 'box'].map(killsOn)).toEqual([1, 0])
+  })
+
+  it('has that name in events and in HOST, and its id in the records', () => {
+    const run = killOn('10.0.0.7')
+    const hosts = JSON.stringify(run.ofType('sent')).match(/"host":"[^"]*"/gi)
+    expect(new Set(hosts)).toEqual(new Set(['"HOST":"10.0.0.7"', '"host":"10.0.0.7"']))
+    expect(new Set(run.ofType('task').map(({ agent }) => agent))).toEqual(new Set(['box']))
+  })
 })
 
 describe('an agent with an attribute that Mesos refuses', () => {
@@ -168,6 +217,55 @@ describe('an import', () => {
     await shell.run('import', ...filesOf(documents))
     expect(JSON.parse(shell.out).frameworks.map(({ asImplemented }) => asImplemented)).toEqual(expected)
     expect(shell.problems.join().includes('known bugs of Marathon 1.11')).toBe(expected.includes(true))
+  })
+
+  const configured = (config: object) => ({ ...info('1.8.222', 'F1'), marathon_config: config })
+
+  it.each([
+    ['agents', [{ slaves: [agent] }], 'prod'],
+    ['no cluster', [], 'prod'],
+    ['a state, which has the role', [stateWith('F1')], undefined],
+  ])('of /v2/info with %s uses its role and flags', async (_, cluster, role) => {
+    const config = { mesos_role: 'prod', decline_offer_duration: 30_000, max_instances_per_offer: 2, launch_token: 100 }
+    await shell.run('import', ...filesOf([APP, ...cluster, configured(config)]))
+    const [marathon] = JSON.parse(shell.out).frameworks
+    expect(marathon.role).toBe(role)
+    expect(marathon.flags).toMatchObject({ declineOfferDurationMs: 30_000, maxInstancesPerOffer: 2 })
+    expect(marathon.flags).not.toHaveProperty('launchTokens')
+  })
+
+  it('runs an app on resources that are reserved for the role in /v2/info', async () => {
+    const slaves = [{ ...agent, reserved_resources: { prod: agent.resources }, unreserved_resources: {} }]
+    await shell.run('import', ...filesOf([{ apps: [APP] }, { slaves }, configured({ mesos_role: 'prod' })]))
+    expect(await explanationOf(JSON.parse(shell.out))).toContain('/web is not waiting: 1 of 1 running')
+  })
+
+  it('names the settings of /v2/info that are invalid', async () => {
+    const config = { max_instances_per_offer: 0, local_port_min: 30_000, local_port_max: 40_000, mesos_user: null }
+    await shell.run('import', ...filesOf([APP, configured(config)]))
+    expect(JSON.parse(shell.out).frameworks[0].flags).toMatchObject({ maxInstancesPerOffer: 100, localPortMin: 30_000 })
+    expect(shell.problems.join()).toMatch(/were not used: max_instances_per_offer$/)
+  })
+
+  it('of Marathon 1.10 warns that its upgrades hang too', async () => {
+    const upgradeStrategy = { minimumHealthCapacity: 0.5, maximumOverCapacity: 0 }
+    const app = { ...APP, instances: 2, healthChecks: [{ protocol: 'HTTP', portIndex: 0 }], upgradeStrategy }
+    await shell.run('import', ...filesOf([app, info('1.10.26', 'F1')]))
+    expect(shell.problems.join()).toContain('on a real Marathon 1.10 or 1.11, upgrades of this app hang')
+  })
+
+  const pools = (text: (value: string) => unknown) =>
+    ['web', 'batch'].map((value) => ({ name: 'pool', type: 'TEXT', text: text(value) }))
+  const offer = { agentId: 'S0', hostname: 'box', resources: [{ name: 'cpus', scalar: 4 }], attributes: pools(String) }
+  const agentInfo = { id: { value: 'S0' }, hostname: 'box', attributes: pools((value) => ({ value })) }
+
+  it.each([
+    ['a queue', { queue: [{ count: 1, app: APP, lastUnusedOffers: [{ offer }] }] }],
+    ['GET_AGENTS', { type: 'GET_AGENTS', get_agents: { agents: [{ agent_info: agentInfo }] } }],
+  ])('of %s keeps the first value of a repeated attribute', async (_, document) => {
+    await shell.run('import', ...filesOf([document]))
+    expect(JSON.parse(shell.out).agents[0].attributes).toEqual({ pool: 'web' })
+    expect(shell.problems.join()).toContain('the others were left out: box (pool:batch)')
   })
 
   it('keeps a saved app that Marathon refuses, so that explain says why', async () => {

@@ -9,7 +9,12 @@ import { hasUnsimulatedCommand } from './behavior.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 import { processSubmission } from './processSubmission.ts'
 
-const UNREACHABLE_CHECKS: ReadonlySet<string> = new Set(['checkWithoutPort', 'checkPortUnmapped'])
+const UNREACHABLE_CHECKS: ReadonlySet<string> = new Set(['checkWithoutPort', 'checkPortUnmapped', 'checkOnHostPort'])
+
+/** A check that cannot reach its port never passes, and its warning says so. */
+export function hasUnreachableCheck({ scenario, at }: TraceMoment, { id }: AppPoint): boolean {
+  return hostWarningsAt(scenario, id, at).some(({ code }) => UNREACHABLE_CHECKS.has(code))
+}
 
 function assumedMarathonChecks(appState: AppPoint): readonly AssumedCheck[] {
   const { healthyAfter, readyAfter } = BEHAVIOUR_VARIABLES
@@ -47,10 +52,7 @@ export function assumedChecksOf(
   moment: TraceMoment,
   { appState, kind }: PendingWorkload,
 ): Pick<Findings, 'assumedChecks'> {
-  if (!appState) return {}
-  // A check that cannot reach its port never passes, and its warning says so.
-  if (hostWarningsAt(moment.scenario, appState.id, moment.at).some(({ code }) => UNREACHABLE_CHECKS.has(code)))
-    return {}
+  if (!appState || hasUnreachableCheck(moment, appState)) return {}
   const assumedChecks = kind === 'bcs' ? assumedBcsChecks(moment, appState) : assumedMarathonChecks(appState)
   return assumedChecks.length > 0 ? { assumedChecks } : {}
 }

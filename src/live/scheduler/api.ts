@@ -10,6 +10,7 @@
 import { parseOrUndefined } from '#base/json.ts'
 import { err, ok, type Result } from '#base/result.ts'
 import { makeRng, nextUuid, type RngState } from '#base/rng.ts'
+import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import { readCall } from '#model/scheduler/calls.ts'
 import { withoutNulls } from '#model/scheduler/reader.ts'
 import { driverIdOf, freeInstanceId } from '#sim/components/external/external.ts'
@@ -114,7 +115,10 @@ export class SchedulerApi {
       if (!added.ok) return textReply(400, added.error.map(({ message }) => message).join('; '))
     }
     const serverInfo = serverInfoFor(request, this.session)
-    const connection = new Connection(scenarioId, component, nextUuid(this.streamIdRng), serverInfo)
+    const connection = new Connection(scenarioId, component, nextUuid(this.streamIdRng), serverInfo, () => {
+      const { scenario, now } = this.session.view()
+      return hostnamesAt(scenario, now)
+    })
     return this.sendSubscribe(connection, json)
   }
 

@@ -2,6 +2,7 @@
  * Streams the simulated master's events to a real scheduler as RecordIO: each record is a length and a JSON text.
  * Source: common/recordio.hpp; docs of the scheduler HTTP API.
  */
+import type { Hosts } from '#model/marathon/hostnames.ts'
 import { bytesOfText } from '#base/platform.ts'
 import type { MasterInfo } from '#model/messages/objects.ts'
 import { eventJson, masterInfoJson } from '#model/scheduler/events.ts'
@@ -20,6 +21,10 @@ interface ServedEvent {
   readonly update?: { readonly status: { readonly source: string; readonly task_id: { readonly value: string } } }
 }
 
+interface Offers {
+  readonly offers: readonly { readonly hostname: string }[]
+}
+
 export class Connection {
   /** Id of the framework in the scenario. */
   readonly scenarioId: string
@@ -30,10 +35,12 @@ export class Connection {
   mesosId = ''
   hasReceivedEvent = false
   private readonly served: LiveServerInfo
+  private readonly hosts: () => Hosts
   private sink: Sink | null = null
   private readonly waiting: string[] = []
 
-  constructor(scenarioId: string, component: string, streamId: string, served: LiveServerInfo) {
+  constructor(scenarioId: string, component: string, streamId: string, served: LiveServerInfo, hosts: () => Hosts) {
+    this.hosts = hosts
     this.served = served
     this.scenarioId = scenarioId
     this.component = component
@@ -42,13 +49,22 @@ export class Connection {
 
   /** Handles an event; those that arrive before the stream is open are queued. */
   readonly onEvent = ({ name, body }: DeliveredMessage): void => {
-    const event = eventJson(name, body)
+    const event = eventJson(name, name === 'OFFERS' ? this.withHostnames(body as Offers) : body)
     if (!event) return
     this.hasReceivedEvent = true
     if (name === 'SUBSCRIBED') this.mesosId = (body as { readonly frameworkId: string }).frameworkId
     const record = encodeRecordIo(this.withAddresses(event, body))
     if (this.sink) this.sink.write(record)
     else this.waiting.push(record)
+  }
+
+  /** A simulated offer has the agent's id in place of its host name. */
+  private withHostnames(body: Offers): Offers {
+    const hosts = this.hosts()
+    return {
+      ...body,
+      offers: body.offers.map((offer) => ({ ...offer, hostname: hosts.get(offer.hostname) ?? offer.hostname })),
+    }
   }
 
   /** Adds the addresses of the master and of a task's container. */

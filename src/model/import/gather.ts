@@ -15,7 +15,7 @@ import type { SavedApps } from './dump/savedApps.ts'
 import type { DumpedCluster } from './dump/read.ts'
 import { textAt } from './dump/values.ts'
 import { declineReasons, delaySecondsLeft, queueEntries, queuedRunSpec, withEvidence } from './evidence.ts'
-import { withReleaseBugs } from './marathonRelease.ts'
+import { roleInInfo, withMarathonInfo } from './marathonInfo.ts'
 import { Notes } from './note.ts'
 import { offeredAgents } from './offeredAgents.ts'
 import { processesIn, withProcesses } from './processes.ts'
@@ -35,7 +35,7 @@ export function scenarioFromFiles(files: readonly RecognisedFile[], notes = new 
   const document = processes.length > 0 ? withProcesses(withApps ?? BCS_CLUSTER, processes) : withApps
   if (!document) return null
   // Evidence is what the real Marathon reported about an app: its last task failure and its unused offers.
-  return { document: withEvidence(withReleaseBugs(document, files, notes), files, notes), notes }
+  return { document: withEvidence(withMarathonInfo(document, files, notes), files, notes), notes }
 }
 
 /** Tells the user if a file is ignored: it has another tool's format, is a recorded simulation run, or is not JSON. */
@@ -59,7 +59,7 @@ function rebuildCluster(cluster: DumpedCluster, files: readonly RecognisedFile[]
   const needsMarathon = apps.some(({ size }) => size > 0) && !listsFrameworks(files)
   if (needsMarathon) for (const { name, found } of files) if (found.kind === 'cluster') notes.add('marathonAdded', name)
   return scenarioFromDump(
-    needsMarathon ? withMarathon(cluster) : cluster,
+    needsMarathon ? withMarathon(cluster, roleInInfo(files)) : cluster,
     { apps, frameworkIds, roles: rolesIn(responsesOfKind(files, 'roles')) },
     notes,
   )
@@ -75,7 +75,7 @@ function submitToNewCluster(files: readonly RecognisedFile[], waiting: SavedApps
   for (const [id, app] of waiting) if (!submittedIds.has(id)) submits.push(submitOf(app))
   if (submits.length === 0) return null
   // A saved `/v2/queue` may list unused offers. Their agents then replace the default ones.
-  const agents = offeredAgents(queueEntries(files))
+  const agents = offeredAgents(queueEntries(files), notes)
   if (agents.length === 0) return withSubmits(DCOS_CLUSTER, submits)
   for (const { id } of agents) notes.add('offeredAgents', id)
   // The offers were made to the waiting apps, so these apps are submitted first.

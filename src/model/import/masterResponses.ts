@@ -54,12 +54,12 @@ export function listsFrameworks(files: readonly RecognisedFile[]): boolean {
 export const ADDED_MARATHON_ID = 'marathon'
 
 /** Gives a cluster of unknown frameworks a Marathon. Public agents show that it is the one of DC/OS. */
-export function withMarathon(cluster: DumpedCluster): DumpedCluster {
+export function withMarathon(cluster: DumpedCluster, role: string | undefined): DumpedCluster {
   const isDcos = cluster.agents.some(({ total }) => total.some(({ role }) => role === DCOS_ROLE))
   const marathon = {
     id: ADDED_MARATHON_ID,
     name: 'marathon',
-    role: isDcos ? DCOS_ROLE : '*',
+    role: role ?? (isDcos ? DCOS_ROLE : '*'),
     capabilities: ['PARTITION_AWARE', 'REGION_AWARE', 'MULTI_ROLE', ...(isDcos ? ['GPU_RESOURCES'] : [])],
     failover_timeout: 604_800,
   }

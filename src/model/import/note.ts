@@ -42,6 +42,8 @@ export type NoteKey =
   | 'appRepeated'
   | 'marathonGuessed'
   | 'releaseBugs'
+  | 'invalidFlags'
+  | 'attributeRepeated'
 
 export interface Note {
   readonly key: NoteKey
@@ -55,6 +57,7 @@ const MAX_NAMES: Readonly<Partial<Record<NoteKey, number>>> = {
   taskWithoutAgent: 3,
   unreachable: 3,
   usedWithoutTasks: 3,
+  attributeRepeated: 3,
   unneeded: 50,
 }
 

@@ -4,10 +4,11 @@ import { formatResources, mergeRanges, normalise, type Range, type Resource, toM
 import type { AgentDocument } from '../scenario/document.ts'
 import { withExplicitPorts } from '../scenario/leaves.ts'
 import { UniqueIds } from './dump/names.ts'
-import { objectAt, objectsAt, numberOf, textAt } from './dump/values.ts'
+import { firstAttributes, objectAt, objectsAt, numberOf, textAt } from './dump/values.ts'
+import type { Notes } from './note.ts'
 
 /** The agents that made unused offers, each with the resources of its newest offer. */
-export function offeredAgents(queueEntries: readonly Fields[]): readonly AgentDocument[] {
+export function offeredAgents(queueEntries: readonly Fields[], notes: Notes): readonly AgentDocument[] {
   const unused = queueEntries.flatMap((entry) => objectsAt(entry, 'lastUnusedOffers'))
   const offers = unused
     .toSorted((a, b) => Date.parse(textAt(a, 'timestamp')) - Date.parse(textAt(b, 'timestamp')) || 0)
@@ -20,14 +21,18 @@ export function offeredAgents(queueEntries: readonly Fields[]): readonly AgentDo
     const hostname = textAt(offer, 'hostname') || agentId
     const id = uniqueIds.idFor(hostname)
     const text = formatResources(normalise(objectsAt(offer, 'resources').flatMap(resourceOf)))
-    const attributes = objectsAt(offer, 'attributes').flatMap((attribute) => {
+    const entries = objectsAt(offer, 'attributes').flatMap((attribute) => {
       const value = attribute['text'] ?? attribute['scalar']
-      return typeof value === 'string' || typeof value === 'number' ? [[textAt(attribute, 'name'), String(value)]] : []
+      return typeof value === 'string' || typeof value === 'number'
+        ? [[textAt(attribute, 'name'), String(value)] as const]
+        : []
     })
+    const { attributes, repeatedAttributes } = firstAttributes(entries)
+    for (const attribute of repeatedAttributes) notes.add('attributeRepeated', `${id} (${attribute})`)
     return {
       id,
       resources: withExplicitPorts(text), // An offer without ports must not get an agent's default range.
-      ...(attributes.length === 0 ? {} : { attributes: Object.fromEntries(attributes) as Record<string, string> }),
+      ...(entries.length === 0 ? {} : { attributes }),
       ...(hostname === id || hostname === '' ? {} : { hostname }),
     }
   })

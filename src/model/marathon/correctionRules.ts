@@ -77,6 +77,9 @@ function correctionElsewhere(definition: Fields, { keys, text }: AppError): Corr
   if (text.startsWith('GPU resources only work with the Mesos')) return { keys: ['container', 'type'], after: 'MESOS' }
   if (text.startsWith('unreachableStrategy must be disabled'))
     return { keys: [...('containers' in definition ? ['scheduling'] : []), 'unreachableStrategy'], after: 'disabled' }
+  // The default strategy is refused only for an app that allows no other capacities than 0.
+  if (keys[0] === 'upgradeStrategy' && !definition['upgradeStrategy'] && text.endsWith('expected 0.0'))
+    return { keys: ['upgradeStrategy'], after: { minimumHealthCapacity: 0, maximumOverCapacity: 0 } }
   if (text.startsWith('UNIQUE') && keys[0] === 'scheduling') {
     const { value: _value, ...constraint } = asObject(valueAt(definition, keys)) ?? {}
     return { keys, after: constraint }

@@ -29,6 +29,7 @@ function corrected(definition: Record<string, unknown>, file = { text: JSON.stri
 it.each([
   [strategy(0), strategy(0, 1)],
   [strategy('50%', 0), strategy(0.5, 0)],
+  [{ labels: { MARATHON_SINGLE_INSTANCE_APP: 'true' } }, strategy(0, 0)],
   [{ ...strategy(0), labels: { MARATHON_SINGLE_INSTANCE_APP: 'true' } }, strategy(0, 0)],
   [{ constraints: [RACK, [...UNIQUE, '']] }, { constraints: [RACK, UNIQUE] }],
   [{ constraints: UNIQUE }, { constraints: [UNIQUE] }],

@@ -8,6 +8,7 @@ export type Hosts = ReadonlyMap<string, string>
 
 /** Every offer needs the host names, so they are cached per scenario. */
 const CACHES = new WeakMap<Scenario, ReturnType<typeof newCache>>()
+const AGENTS_BY_HOSTNAME = new WeakMap<Hosts, ReadonlyMap<string, string>>()
 
 /** The host names change only at the `additions` of agents, so the number of past additions identifies a result. */
 function newCache({ actions }: Scenario) {
@@ -19,6 +20,14 @@ function newCache({ actions }: Scenario) {
 
 function hostsOf(agents: readonly AgentSpec[]): Hosts {
   return new Map(agents.flatMap(({ id, hostname }) => (hostname === null || hostname === id ? [] : [[id, hostname]])))
+}
+
+/** The id of the newest agent with a host name. */
+export function agentWithHostname(hosts: Hosts, hostname: string): string {
+  return (
+    getOrAdd(AGENTS_BY_HOSTNAME, hosts, () => new Map([...hosts].map(([id, name]) => [name, id]))).get(hostname) ??
+    hostname
+  )
 }
 
 /** The host names at a virtual time, with those of the agents added until then. */

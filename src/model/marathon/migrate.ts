@@ -48,6 +48,10 @@ export function hasVolumes(app: Pick<CanonicalApp, 'container'>, kind: Volume['k
   return app.container?.volumes.some((volume) => volume.kind === kind) ?? false
 }
 
+export function isSingleInstance({ labels }: Pick<App, 'labels'>): boolean {
+  return labels['MARATHON_SINGLE_INSTANCE_APP'] === 'true'
+}
+
 /** Name of the network in the old `ipAddress` that stands for the bridge: the default of `mesos_bridge_name`. */
 const MESOS_BRIDGE = 'mesos-bridge'
 
@@ -77,10 +81,20 @@ export function lacksPort({ protocol, port, portIndex }: HealthCheck): boolean {
   return protocol !== 'COMMAND' && port === null && portIndex === null
 }
 
-/** Whether Marathon's own check goes to a port of the agent that is not mapped to the container. */
+/**
+ * Whether a check's `port` is on the wrong side of the port mappings. Marathon connects to the agent. Mesos connects
+ * inside the container, which may listen on undeclared ports, so only a mapping's host port is known to be wrong.
+ * Source: HealthCheck.scala, effectivePort; docker/executor.cpp, launchHealthCheck.
+ */
 export function isPortUnmapped(app: App, check: HealthCheck, hostPorts: readonly (number | null)[]): boolean {
-  if (isMesosLevel(check) || check.port === null || hostPorts.includes(check.port)) return false
-  return app.networks.some(({ mode }) => mode === 'container/bridge')
+  const { port } = check
+  if (port === null) return false
+  if (!isMesosLevel(check))
+    return !hostPorts.includes(port) && app.networks.some(({ mode }) => mode === 'container/bridge')
+  const mappings = app.container?.portMappings ?? []
+  // The container port 0 stands for the host port.
+  const isContainerPort = mappings.some(({ containerPort, hostPort }) => (containerPort || hostPort) === port)
+  return !isContainerPort && mappings.some(({ hostPort }) => hostPort === port && port > 0)
 }
 
 export function withDefaultPortIndex(check: HealthCheck): HealthCheck {

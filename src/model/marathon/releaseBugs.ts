@@ -2,9 +2,9 @@
  * Finds the bugs of Marathon's last release that a valid app would trigger. The simulated Marathon has most of them with
  * `asImplemented` (docs/reference/differences.md#marathon-as-documented-and-as-implemented).
  */
-import { sameJson } from '#base/json.ts'
-import { hasVolumes, isMesosLevel } from './migrate.ts'
+import { hasVolumes, isMesosLevel, isSingleInstance } from './migrate.ts'
 import type { App } from './shape.ts'
+import { isConfigChange } from './update.ts'
 
 /**
  * `groupBy`: GROUP_BY without a number matches no offer. `groupByScaled`: with a number, a scale-up fills only empty
@@ -37,7 +37,7 @@ function upgradeBugs({ healthChecks, readinessChecks, check, instances }: App, n
 
 /** Whether Marathon refuses any `maximumOverCapacity` but 0. Source: UpgradeStrategy.scala. */
 function forbidsOverCapacity(app: App): boolean {
-  const isSingle = !app.pod && app.labels['MARATHON_SINGLE_INSTANCE_APP'] === 'true'
+  const isSingle = !app.pod && isSingleInstance(app)
   return isSingle || hasVolumes(app, 'persistent') || hasVolumes(app, 'external')
 }
 
@@ -53,13 +53,10 @@ export function releaseBugs(app: App): readonly ReleaseBug[] {
   return bugs
 }
 
-/** A change of anything but `instances` is an upgrade. */
-const isUpgrade = (running: App, next: App): boolean => !sameJson({ ...running, instances: next.instances }, next)
-
 /** The bugs that a change of a running app triggers. */
 export function bugsOfChange(running: App, next: App, isRestart = false): readonly ReleaseBug[] {
   if (running.instances === 0 || next.instances === 0) return []
-  if (isRestart || isUpgrade(running, next)) return upgradeBugs(running, next)
+  if (isRestart || isConfigChange(running, next)) return upgradeBugs(running, next)
   // A group without an instance still takes one. Source: Constraints.scala, checkGroupBy.
   const exceedsGroups = next.constraints.some(
     ([, operator, groups]) => operator === 'GROUP_BY' && next.instances > Math.max(running.instances, Number(groups)),

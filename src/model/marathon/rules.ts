@@ -7,12 +7,12 @@
 import { constraintError } from './constraints.ts'
 import { type ValidationErrors, javaDouble } from './errors.ts'
 import { isValidSegment, RESERVED_SEGMENTS, SEGMENT_PATTERN, segments } from './ids.ts'
-import { type CanonicalApp, hasVolumes, isMesosLevel } from './migrate.ts'
+import { type CanonicalApp, hasVolumes, isMesosLevel, isSingleInstance } from './migrate.ts'
 import { checkContainer, checkPortDefinitions, checkNetworks } from './rulesContainer.ts'
 import { isUri } from './rulesDeprecated.ts'
 import { checkCsiApp, checkDvdiApp } from './rulesExternal.ts'
 import { requireFeature, requireSecretsFeature, type Settings } from './rulesFeatures.ts'
-import type { App, HealthCheck } from './shape.ts'
+import type { App, HealthCheck, UpgradeStrategy } from './shape.ts'
 
 /** Stage 4: rules for a canonical app, one whose deprecated fields have been migrated. */
 export function checkCanonical(
@@ -187,14 +187,21 @@ function checkReadiness(app: CanonicalApp, errors: ValidationErrors): void {
 }
 
 function checkUpgrade(app: CanonicalApp, errors: ValidationErrors): void {
-  const isSingleInstance = app.labels['MARATHON_SINGLE_INSTANCE_APP'] === 'true'
-  errors.require(!isSingleInstance || app.instances <= 1, '/', 'Single instance app may only have one instance')
-  if (app.upgradeStrategy === null) return
-  const { minimumHealthCapacity, maximumOverCapacity } = app.upgradeStrategy
-  const requireZero = (value: number, name: string) =>
-    errors.require(value === 0, `/upgradeStrategy/${name}`, `got ${javaDouble(value)}, expected 0.0`)
-  if (isSingleInstance) requireZero(minimumHealthCapacity, 'minimumHealthCapacity')
-  if (isSingleInstance || followsResidentRules(app)) requireZero(maximumOverCapacity, 'maximumOverCapacity')
+  errors.require(!isSingleInstance(app) || app.instances <= 1, '/', 'Single instance app may only have one instance')
+  if (app.upgradeStrategy)
+    checkCapacities(app.upgradeStrategy, isSingleInstance(app), followsResidentRules(app), errors)
+}
+
+function checkCapacities(
+  strategy: UpgradeStrategy,
+  isSingle: boolean,
+  isResident: boolean,
+  errors: ValidationErrors,
+): void {
+  const requireZero = (name: keyof UpgradeStrategy) =>
+    errors.require(strategy[name] === 0, `/upgradeStrategy/${name}`, `got ${javaDouble(strategy[name])}, expected 0.0`)
+  if (isSingle) requireZero('minimumHealthCapacity')
+  if (isSingle || isResident) requireZero('maximumOverCapacity')
 }
 
 /** A persistent volume implies `residency`. Source: AppNormalization.scala, forDeprecated. */
@@ -242,6 +249,7 @@ function checkId(id: string, at: string, errors: ValidationErrors): void {
 export function checkNormalised(app: App, errors: ValidationErrors): void {
   // Stage 4 tests only the ports of Marathon's own checks; this one also tests those of Mesos (portIndexIsValid).
   app.healthChecks.forEach((check, index) => checkPortIndex(check, app, `/healthChecks(${index})`, errors))
+  checkCapacities(app.upgradeStrategy, isSingleInstance(app), hasVolumes(app, 'persistent'), errors)
   const strategy = app.unreachableStrategy
   if (strategy !== 'disabled') {
     const { inactiveAfterSeconds: inactive, expungeAfterSeconds: expunge } = strategy

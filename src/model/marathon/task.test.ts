@@ -68,7 +68,7 @@ describe('the environment', () => {
       'PORT1=31006',
       'PORT_9000=31005',
       'PORT_10000=31006',
-      'PORT_HTTP_API=31006',
+      'PORT_HTTP-API=31006',
       'PORTS=31005,31006',
     ])
   })

@@ -86,7 +86,7 @@ function addPorts(app: App, assignedHostPorts: readonly (number | null)[], varia
   declared.forEach(({ number, name }, index) => {
     const port = String(effective[index])
     variables.set(`PORT_${number === 0 ? port : number}`, port)
-    if (name !== null) variables.set(`PORT_${variableName(name)}`, port)
+    if (name !== null) variables.set(`PORT_${name.toUpperCase()}`, port)
   })
   variables.set('PORTS', effective.join(','))
 }

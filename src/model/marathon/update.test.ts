@@ -116,6 +116,19 @@ describe('a change', () => {
   it('of anything but the number of instances is a configuration change, whatever the order of members', () => {
     expect(isConfigChange(web, { ...web, instances: 9 })).toBe(false)
     expect(isConfigChange(web, { ...web, env: { B: '2', A: '1' } })).toBe(false)
+    const sets = {
+      constraints: [
+        ['hostname', 'UNIQUE'],
+        ['tier', 'IS', 'web'],
+      ],
+      healthChecks: [{ path: '/a' }, { path: '/b' }],
+      dependencies: ['/a', '/b'],
+      acceptedResourceRoles: ['*', '*'],
+    }
+    const reversed = Object.fromEntries(Object.entries(sets).map(([key, list]) => [key, list.toReversed()]))
+    expect(isConfigChange(app({ ...CMD, ...sets }), app({ ...CMD, ...reversed, acceptedResourceRoles: ['*'] }))).toBe(
+      false,
+    )
     expect(isConfigChange(web, { ...web, labels: { a: 'b' } })).toBe(true)
     expect(isConfigChange(web, { ...web, healthChecks: app({ ...CMD, healthChecks: [{}] }).healthChecks })).toBe(true)
   })

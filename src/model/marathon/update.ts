@@ -2,7 +2,7 @@
  * Merges a partial update into an app, and decides whether it is an upgrade. Source: AppConversion.scala,
  * appUpdateRamlReader; AppNormalization.scala, forDeprecatedUpdates; AppDefinition.scala, isUpgrade.
  */
-import { sameJson } from '#base/json.ts'
+import { fieldOf, sameJson } from '#base/json.ts'
 import { type ValidationErrors, notValidAt, refusal, Rejection, validate } from './errors.ts'
 import { hasVolumes, isHostMode, migrate, canonicalContainer } from './migrate.ts'
 import { withDefaults } from './read.ts'
@@ -67,19 +67,34 @@ function asRawContainer(container: Container | null): RawContainer | null {
  * backoff and a rolling upgrade.
  */
 export function isConfigChange(from: App, to: App): boolean {
-  return !sameJson(configOf(from), configOf(to))
+  return from !== to && !sameJson(configOf(from), configOf(to))
+}
+
+/** The lists that are sets in Marathon: their order does not count. Source: AppDefinition.scala, PodDefinition.scala. */
+const SETS: ReadonlySet<string> = new Set(['constraints', 'healthChecks', 'dependencies', 'acceptedResourceRoles'])
+
+const asSet = (list: readonly unknown[]) => [...new Set(list.map((entry) => JSON.stringify(entry)))].sort()
+
+function withSets(fields: object): object {
+  const entries = Object.entries(fields)
+  return Object.fromEntries(entries.map(([key, value]) => [key, SETS.has(key) && value ? asSet(value) : value]))
+}
+
+/** Whether a changed field, such as `healthChecks.0.path`, is in a list that has only been reordered. */
+export function isReordering(from: App, to: App, path: string): boolean {
+  const key = path.replace('scheduling.placement.', '').split('.')[0] ?? ''
+  return SETS.has(key) && sameJson(fieldOf(configOf(from), key), fieldOf(configOf(to), key))
 }
 
 /**
- * A pod is not restarted for `executorResources`, `unreachableStrategy`, `killSelection` or `legacySharedCgroups`, and
- * its constraints and accepted roles are sets. Source: PodDefinition.scala, isUpgrade.
+ * A pod is not restarted for `executorResources`, `unreachableStrategy`, `killSelection` or `legacySharedCgroups`.
+ * Source: PodDefinition.scala, isUpgrade.
  */
 function configOf(app: App): object {
-  if (!app.pod) return { ...app, instances: 0 }
+  if (!app.pod) return withSets({ ...app, instances: 0 })
   const { executorResources: _resources, legacySharedCgroups: _cgroups, scheduling, ...rest } = app.pod
   const { backoff, upgrade, placement } = scheduling
-  const constraints = placement.constraints.map((constraint) => JSON.stringify(constraint)).sort()
-  return { ...rest, backoff, upgrade, constraints, roles: placement.acceptedResourceRoles.toSorted() }
+  return withSets({ ...rest, backoff, upgrade, ...placement })
 }
 
 /**

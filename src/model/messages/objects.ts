@@ -100,6 +100,8 @@ export interface HealthCheckInfo {
   readonly timeoutSeconds: number
   readonly consecutiveFailures: number
   readonly gracePeriodSeconds: number
+  /** Set by the simulator if nothing listens on the check's port inside the container. */
+  readonly unmapped?: true
 }
 
 export interface TaskInfo {

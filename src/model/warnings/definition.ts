@@ -8,7 +8,7 @@ import { DCOS_ROLE } from '../import/dcos.ts'
 import type { LocatedDefinition } from '../import/members.ts'
 import { IMAGE_PLACEHOLDER } from '../import/placeholders.ts'
 import { canonicalPath, groupsAbove, topLevelGroup } from '../marathon/ids.ts'
-import { hasVolumes, isHostMode, isPortUnmapped, lacksPort } from '../marathon/migrate.ts'
+import { hasVolumes, isHostMode, isMesosLevel, isPortUnmapped, lacksPort } from '../marathon/migrate.ts'
 import { type ReleaseBug, releaseBugs } from '../marathon/releaseBugs.ts'
 import { servicePortOnly } from '../marathon/servicePorts.ts'
 import type { App } from '../marathon/shape.ts'
@@ -85,7 +85,7 @@ export function requiredPortWarnings(document: JsonDocument): readonly Warning[]
 
 /**
  * Warns of health checks that cannot reach their port. Marathon fills in a missing `portIndex` only if the app declares
- * ports, and in bridge mode it probes the agent's address, not the container's.
+ * ports, and in bridge mode it probes the agent's address, not the container's. Mesos does the opposite.
  * Source: AppNormalization.scala, forDeprecated; NetworkInfo.scala; HealthCheck.scala.
  */
 export function* checkPortWarnings(document: JsonDocument, app: App): Generator<Warning> {
@@ -95,11 +95,11 @@ export function* checkPortWarnings(document: JsonDocument, app: App): Generator<
   for (const [k, check] of app.healthChecks.entries()) {
     const { port, protocol } = check
     if (!isPortUnmapped(app, check, hostPorts(app))) continue
-    const index = Math.max(
-      0,
-      app.container?.portMappings?.findIndex(({ containerPort }) => containerPort === port) ?? 0,
-    )
-    yield warning('checkPortUnmapped', pointer('healthChecks', k, 'port'), { port: String(port), index, protocol })
+    const [code, side] = isMesosLevel(check)
+      ? (['checkOnHostPort', 'hostPort'] as const)
+      : (['checkPortUnmapped', 'containerPort'] as const)
+    const index = Math.max(0, app.container?.portMappings?.findIndex((mapping) => mapping[side] === port) ?? 0)
+    yield warning(code, pointer('healthChecks', k, 'port'), { port: String(port), index, protocol })
   }
 }
 

@@ -52,6 +52,9 @@ export default {
   'note.appLeftOut': 'Marathon refuses these saved apps, so they do not run: {names}',
   'note.appRepeated': 'Defined more than once, so the last version is used: {names}',
   'note.releaseBugs': 'Simulated with the known bugs of Marathon 1.11 ("asImplemented": true): {names}',
+  'note.invalidFlags': 'These settings in /v2/info are invalid, and were not used: {names}',
+  'note.attributeRepeated':
+    'Marathon compares only the first value of a repeated attribute, so the others were left out: {names}',
   'note.marathonGuessed': 'These apps have no tasks, so their Marathon was guessed: {names}',
   sentence: '{text}.',
   'unread.tooLarge': '{name} is larger than {limit} MB and was not read.',

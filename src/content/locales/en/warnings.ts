@@ -34,6 +34,8 @@ export default {
   'warning.dependencyOnApp':
     'Marathon ignores this dependency: "{id}" is an app, and a group can depend only on groups',
   'warning.checkWithoutPort': 'the check names no port, so it never passes; add "portIndex": 0',
+  'warning.checkOnHostPort':
+    'Mesos runs this check inside the container, but {port} is a host port, so the check fails; use the container port, or replace "port" with "portIndex": {index}',
   'warning.checkPortUnmapped':
     'in bridge mode, Marathon connects to port {port} of the agent, which is not mapped to the container, so the check fails; replace "port" with "portIndex": {index}, or use the protocol MESOS_{protocol}',
   'warning.customExecutor':
@@ -47,9 +49,9 @@ export default {
   'warning.twoProtocols':
     'for a Mesos container, a real Marathon 1.11 sends "udp,tcp" as one protocol, so the launch probably fails. It works here; use the container type DOCKER, or a pod',
   'warning.upgradeHangsAlone':
-    'on a real Marathon 1.11, upgrades of this app hang; add a Mesos health check (MESOS_HTTP, MESOS_TCP or COMMAND) before its first launch',
+    'on a real Marathon 1.10 or 1.11, upgrades of this app hang; add a Mesos health check (MESOS_HTTP, MESOS_TCP or COMMAND) before its first launch',
   'warning.upgradeHangs':
-    'on a real Marathon 1.11, upgrades of this app hang; raise maximumOverCapacity to allow one more instance. Adding a Mesos health check (MESOS_HTTP) helps only before the first launch, or together with that spare capacity',
+    'on a real Marathon 1.10 or 1.11, upgrades of this app hang; raise maximumOverCapacity to allow one more instance. Adding a Mesos health check (MESOS_HTTP) helps only before the first launch, or together with that spare capacity',
   'warning.upgradeFailover':
     'Marathon resumes the upgrade of {id} after this restart. A real Marathon 1.11 then ignores its readiness check, and may kill more old instances than here; set "asImplemented": true to simulate that',
   'warning.placeholder': '{name} is a placeholder of a template: fill it in',

@@ -35,6 +35,8 @@ export default {
   'note.appLeftOut': 'Marathon 拒绝这些保存的应用，因此它们不会运行：{names}',
   'note.appRepeated': '定义了多次，使用最后一个版本：{names}',
   'note.releaseBugs': '按 Marathon 1.11 的已知缺陷模拟（"asImplemented": true）：{names}',
+  'note.invalidFlags': '/v2/info 中的这些设置无效，未被采用：{names}',
+  'note.attributeRepeated': '对于重复的属性，Marathon 只比较第一个值，因此其余的值已被略去：{names}',
   'note.marathonGuessed': '这些应用没有任务，所属的 Marathon 是推测的：{names}',
   sentence: '{text}。',
   'unread.tooLarge': '{name} 超过 {limit} MB，未读取。',

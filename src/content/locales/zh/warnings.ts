@@ -31,6 +31,8 @@ export default {
   'warning.unknownDependency': '这里没有 ID 为 "{id}" 的应用或组，而 Marathon 会忽略不存在的依赖',
   'warning.dependencyOnApp': 'Marathon 会忽略此依赖："{id}" 是应用，而组只能依赖组',
   'warning.checkWithoutPort': '这个检查没有指定端口，所以永远不会通过；请加上 "portIndex": 0',
+  'warning.checkOnHostPort':
+    'Mesos 在容器内执行这个检查，而 {port} 是主机端口，所以检查会失败；请改用容器端口，或把 "port" 换成 "portIndex": {index}',
   'warning.checkPortUnmapped':
     '桥接模式下，Marathon 连接的是代理节点的端口 {port}，而它没有映射到容器，所以检查会失败；请把 "port" 换成 "portIndex": {index}，或改用协议 MESOS_{protocol}',
   'warning.customExecutor':
@@ -42,9 +44,9 @@ export default {
   'warning.twoProtocols':
     '对于 Mesos 容器，真实的 Marathon 1.11 会把 "udp,tcp" 当作一个协议发送，启动很可能失败。这里可以正常运行；请改用 DOCKER 类型的容器或 Pod',
   'warning.upgradeHangsAlone':
-    '在真实的 Marathon 1.11 中，此应用升级会卡住；请在首次启动之前添加由 Mesos 执行的健康检查（MESOS_HTTP、MESOS_TCP 或 COMMAND）',
+    '在真实的 Marathon 1.10 或 1.11 中，此应用升级会卡住；请在首次启动之前添加由 Mesos 执行的健康检查（MESOS_HTTP、MESOS_TCP 或 COMMAND）',
   'warning.upgradeHangs':
-    '在真实的 Marathon 1.11 中，此应用升级会卡住；请调高 maximumOverCapacity，使其至少能多容纳一个实例。添加由 Mesos 执行的健康检查（MESOS_HTTP）只在首次启动之前有用，否则须同时留出这份余量',
+    '在真实的 Marathon 1.10 或 1.11 中，此应用升级会卡住；请调高 maximumOverCapacity，使其至少能多容纳一个实例。添加由 Mesos 执行的健康检查（MESOS_HTTP）只在首次启动之前有用，否则须同时留出这份余量',
   'warning.upgradeFailover':
     'Marathon 在这次重启后继续 {id} 的升级。真实的 Marathon 1.11 此时会忽略就绪检查，终止的旧实例可能比这里多；设置 "asImplemented": true 可以模拟这种行为',
   'warning.placeholder': '{name} 是模板中的占位符：请填入值',

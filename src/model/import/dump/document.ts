@@ -43,6 +43,7 @@ export function scenarioFromDump(cluster: DumpedCluster, extras: SupplementaryDa
   const agentsByMesosId = new Map<string, AgentDraft>()
   for (const dumped of cluster.agents) {
     const id = uniqueIds.idFor(dumped.hostname || dumped.id)
+    for (const attribute of dumped.repeatedAttributes) notes.add('attributeRepeated', `${id} (${attribute})`)
     agentsByMesosId.set(dumped.id, { dumped, id, free: dumped.total, allocations: [], tasks: [], executors: [] })
   }
   const agents = [...agentsByMesosId.values()]

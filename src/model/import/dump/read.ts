@@ -9,7 +9,7 @@ import { type Fields, isPlainObject } from '#base/json.ts'
 import { parseDiskSource } from '../../diskJson.ts'
 import { normalise, type Resources, scalarMilli, subtractResources, withRole } from '../../resources.ts'
 import type { Domain } from '../../scenario/types.ts'
-import { booleanAt, objectAt, objectsAt, numberOf, textAt, textsAt } from './values.ts'
+import { booleanAt, firstAttributes, objectAt, objectsAt, numberOf, textAt, textsAt } from './values.ts'
 import {
   parseSummaryResources,
   parseAnyResources,
@@ -90,7 +90,7 @@ function agentOf(agent: Fields) {
     reserved: normalise(reservationsByRole.flatMap(dynamicReservations)),
     /** Used resources, without roles; null if the dump does not contain them. */
     used: 'used_resources' in agent ? parseSummaryResources(agent['used_resources']) : null,
-    attributes: Object.fromEntries(attributes.map(([name, value]) => [name, String(value)])),
+    ...firstAttributes(attributes.map(([name, value]) => [name, String(value)])),
     domain: domainOf(agent['domain']),
     active: booleanAt(agent, 'active', true),
     deactivated: booleanAt(agent, 'deactivated', false),
@@ -171,7 +171,9 @@ function agentOfOperatorApi(agent: Fields): DumpedAgent {
   if (!('agent_info' in agent)) return agentOf(agent)
   const info = objectAt(agent, 'agent_info')
   const total = agent['total_resources'] ?? info['resources']
-  const attributes = objectsAt(info, 'attributes').map((entry) => [textAt(entry, 'name'), attributeText(entry)])
+  const attributes = objectsAt(info, 'attributes').map(
+    (entry) => [textAt(entry, 'name'), attributeText(entry)] as const,
+  )
   return {
     ...agentOf(agent),
     id: textAt(info, 'id'),
@@ -179,7 +181,7 @@ function agentOfOperatorApi(agent: Fields): DumpedAgent {
     total: parseProtobufResources(total),
     reserved: dynamicReservations(total),
     used: 'allocated_resources' in agent ? withRole(parseProtobufResources(agent['allocated_resources']), '*') : null,
-    attributes: Object.fromEntries(attributes),
+    ...firstAttributes(attributes),
     domain: domainOf(info['domain']),
   }
 }

@@ -41,3 +41,13 @@ export function durationMs(text: unknown): number | null {
   const match = typeof text === 'string' ? /^(\d+(?:\.\d+)?)(ns|us|ms|secs|mins|hrs|days|weeks)$/.exec(text) : null
   return match ? Math.round(Number(match[1]) * (DURATION_UNITS_MS[match[2] ?? ''] ?? 0)) : null
 }
+
+/** Mesos allows an attribute name twice, and Marathon compares only its first value. Source: Constraints.scala. */
+export function firstAttributes(entries: readonly (readonly [name: string, value: string])[]) {
+  const isFirst = ([name]: readonly string[], index: number) => entries.findIndex(([other]) => other === name) === index
+  const repeated = entries.filter((entry, index) => !isFirst(entry, index))
+  return {
+    attributes: Object.fromEntries(entries.filter(isFirst)),
+    repeatedAttributes: repeated.map((entry) => entry.join(':')),
+  }
+}

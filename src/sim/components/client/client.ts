@@ -1,4 +1,5 @@
 /** The simulated user's HTTP client. It subscribes to each Marathon's event stream and sends the user's requests. */
+import { agentWithHostname, hostnamesAt } from '#model/marathon/hostnames.ts'
 import type { SentBy } from '#model/messages/channels.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Api, Definition, Effects, ProcessPlan } from '../../kernel/definition.ts'
@@ -57,7 +58,8 @@ export const CLIENT_EFFECTS = {
   recordTaskState: on('status_update_event', (api, event) => {
     const { taskId, taskStatus, host } = event.body
     const framework = frameworkOf(event.from ?? '')
-    api.recordTask({ framework, task: taskId, agent: host, state: taskStatus, seenBy: 'client', reason: null })
+    const agent = agentWithHostname(hostnamesAt(api.scenario, api.now), host)
+    api.recordTask({ framework, task: taskId, agent, state: taskStatus, seenBy: 'client', reason: null })
   }),
   connectionLost: (api, event) => {
     api.sendEvent(connectionOf(frameworkOf(event.peer ?? '')), { type: 'lost' })

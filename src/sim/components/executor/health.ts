@@ -52,7 +52,7 @@ export function runHealthCheck(api: ExecutorApi, task: SupervisedTask, series: n
   if (!healthCheck || task.killed || isPaused(api)) return 'silent'
   armCheck(api, task, healthCheck.intervalSeconds, series)
   const process = api.contextOf(task.process) as TaskProcess | null
-  const passes = process?.healthy === true
+  const passes = process?.healthy === true && !healthCheck.unmapped
   noteProbe(api, task, passes)
   return passes ? countSuccess(task) : countFailure(api, task, healthCheck)
 }

@@ -6,7 +6,7 @@ import { fieldChanges } from '#model/fieldChanges.ts'
 import { isMesosLevel } from '#model/marathon/migrate.ts'
 import { podJson, healthCheckOf } from '#model/marathon/writePod.ts'
 import type { App } from '#model/marathon/shape.ts'
-import { isConfigChange } from '#model/marathon/update.ts'
+import { isConfigChange, isReordering } from '#model/marathon/update.ts'
 import { appJson } from '#model/marathon/write.ts'
 import type { Checker, CheckResult, DefinitionNote, FieldChange, WorkloadNote } from '#model/trace/causes.ts'
 import { recordCause } from '../causes.ts'
@@ -53,7 +53,9 @@ function definitionNoteOf(
   const { app, configVersion: key } = spec
   if (!before) return { key, cause: 'created', changes: [] }
   if (!isConfigChange(before.app, app)) return { key, cause: 'restart', changes: [] }
-  const changes = fieldChanges(documentOf(before.app), documentOf(app)).filter((change) => !isFilledInPortIndex(change))
+  const changes = fieldChanges(documentOf(before.app), documentOf(app)).filter(
+    (change) => !isFilledInPortIndex(change) && !isReordering(before.app, app, change.path),
+  )
   if (!isRollback) return { key, cause: 'update', changes }
   const earlier = api.data.store.versions.get(app.id)?.findLast((stored) => !isConfigChange(stored.app, app))
   return { key, cause: 'rollback', changes, ...(earlier && { restores: earlier.configVersion }) }

@@ -152,5 +152,7 @@ export function updatedSpec(before: RunSpec | undefined, app: App, version: numb
     return { app, version, lastScalingAt: version, configVersion: version }
   // Some edits of a pod do not count as a config change. They keep the version, and affect only later instances.
   if (before.app.instances === app.instances) return app.pod ? { ...before, app } : before
-  return { app, version, lastScalingAt: version, configVersion: before.configVersion }
+  // The instances refer to their health checks by index, so a new order of them is not stored.
+  const scaled = { ...app, healthChecks: before.app.healthChecks }
+  return { app: scaled, version, lastScalingAt: version, configVersion: before.configVersion }
 }

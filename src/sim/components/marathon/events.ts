@@ -21,7 +21,7 @@ export function publishInstanceChanged(api: MarathonApi, instance: InstanceRecor
     condition,
     runSpecId: spec.app.id,
     agentId: place?.slaveId ?? null,
-    host: place?.agent ?? null,
+    host: place?.hostname ?? null,
     runSpecVersion: formatIso(spec.version),
   })
 }
@@ -35,7 +35,7 @@ export function publishStatusUpdate(api: MarathonApi, instance: InstanceRecord, 
     taskStatus: status.state,
     message: status.message ?? '',
     appId: spec.app.id,
-    host: task.placement.agent,
+    host: task.placement.hostname,
     ipAddresses: [],
     ports: task.hostPorts.filter((port) => port !== null),
     version: formatIso(spec.version),

@@ -61,7 +61,7 @@ function storeLastFailure({ data, now }: MarathonApi, { spec, task }: InstanceRe
   if (!task) return
   data.store.failures.set(spec.app.id, {
     appId: spec.app.id,
-    host: task.placement.agent,
+    host: task.placement.hostname,
     message: status.message ?? '',
     slaveId: task.placement.slaveId,
     state: status.state,

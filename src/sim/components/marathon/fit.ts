@@ -74,8 +74,9 @@ export function prepareRequirements(app: App, { spec: marathon }: MarathonData) 
   }))
 }
 
-export function placementOf({ hostname, slaveId, domain, attributes }: Offer): Placement {
-  return { agent: hostname, slaveId, region: domain?.region ?? null, zone: domain?.zone ?? null, attributes }
+export function placementOf(api: MarathonApi, { hostname: agent, slaveId, domain, attributes }: Offer): Placement {
+  const hostname = hostnamesAt(api.scenario, api.now).get(agent) ?? agent
+  return { agent, hostname, slaveId, region: domain?.region ?? null, zone: domain?.zone ?? null, attributes }
 }
 
 /** Converts the stored description of an agent to the form that constraints test, with parsed attributes. */

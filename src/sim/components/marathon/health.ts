@@ -134,7 +134,7 @@ function killUnhealthy(api: MarathonApi, instance: InstanceRecord, order: KillOr
     instanceId: id,
     version: formatIso(spec.version),
     reason,
-    host: task?.placement.agent,
+    host: task?.placement.hostname,
     slaveId: task?.placement.slaveId,
     timestamp: formatIso(order.previousFailureAt ?? api.now),
   })
@@ -169,7 +169,7 @@ export const HEALTH_EFFECTS = {
 function timeoutText(check: HealthCheck, instance: InstanceRecord | undefined): string {
   if (!instance || check.protocol === 'TCP') return 'SocketTimeoutException: connect timed out'
   const { timeoutSeconds } = check
-  const address = `${instance.task?.placement.agent}:${portOf(instance, check)}`
+  const address = `${instance.task?.placement.hostname}:${portOf(instance, check)}`
   const duration = `${timeoutSeconds} ${timeoutSeconds === 1 ? 'second' : 'seconds'}`
   return `TCP idle-timeout encountered on connection to [${address}], no bytes passed in the last ${duration}`
 }

@@ -75,8 +75,15 @@ function* storedApps(marathon: MarathonSpec, podCode: () => PodCode): Generator<
   }
 }
 
-function placementOn({ id, agentId, domain, attributes }: AgentSpec): Placement {
-  return { agent: id, slaveId: agentId ?? '', region: domain?.region ?? null, zone: domain?.zone ?? null, attributes }
+function placementOn({ id, hostname, agentId, domain, attributes }: AgentSpec): Placement {
+  return {
+    agent: id,
+    hostname: hostname ?? id,
+    slaveId: agentId ?? '',
+    region: domain?.region ?? null,
+    zone: domain?.zone ?? null,
+    attributes,
+  }
 }
 
 /** Host ports of a task, dealt out in the order of the app's declarations; null for one that needs no host port. */

@@ -63,7 +63,7 @@ export function inOrderOfMatching(offers: readonly Offer[], maxParallel: number,
 function processOffer(api: MarathonApi, offer: Offer, shared: Pick<OfferRound, 'podCode' | 'launchedSpecs'>): void {
   const { data } = api
   const rest = toResources(offer.resources)
-  const placement = placementOf(offer)
+  const placement = placementOf(api, offer)
   const round: OfferRound = { offer, placement, rest, operations: [], decisions: 0, justReserved: new Set(), ...shared }
   const manualAnswer = takeManualAnswer(data.manualAnswers, offer.hostname)
   const isUsedForRelease = releaseReservations(api, round)

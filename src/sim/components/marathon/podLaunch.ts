@@ -121,7 +121,7 @@ function environment(launch: PodLaunch, container: PodContainer, taskId: string)
     ...Object.fromEntries(
       declared.flatMap(([name, value]) => (typeof value === 'string' ? [[name, value] as const] : [])),
     ),
-    HOST: task.placement.agent,
+    HOST: task.placement.hostname,
     MESOS_TASK_ID: taskId,
     MESOS_EXECUTOR_ID: podExecutorId(instance.id),
     MARATHON_APP_ID: pod.id,

@@ -135,9 +135,9 @@ export function reserve(api: MarathonApi, round: OfferRound, instance: InstanceR
   const { app } = instance.spec
   const volumes = makeVolumes(api, app, round.rest)
   const labels = labelsOf(data, instance.id)
-  const { agent, slaveId } = round.placement
+  const { agent, hostname, slaveId } = round.placement
   const timeoutAt = api.now + data.spec.flags.taskReservationTimeoutMs
-  instance.reservation = { agent, slaveId, labels: labelsText(labels), volumes, timeoutAt }
+  instance.reservation = { agent, hostname, slaveId, labels: labelsText(labels), volumes, timeoutAt }
   markInstanceChanged(data, instance)
   data.unusedReservations.add(instance.id) // Watched until the launch or the timeout.
   round.justReserved.add(instance.id) // Not matched with this offer again.

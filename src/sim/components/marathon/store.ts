@@ -10,8 +10,10 @@ export type Goal = 'Running' | 'Stopped' | 'Decommissioned'
 
 /** The agent that an instance was launched on. */
 export interface Placement {
-  /** The agent's id in the scenario, which is also its host name. */
+  /** The agent's id in the scenario. */
   readonly agent: string
+  /** The name that Marathon's API reports and matches. */
+  readonly hostname: string
   readonly slaveId: string
   readonly region: string | null
   readonly zone: string | null
@@ -77,6 +79,7 @@ export interface LocalVolume {
 /** Resources reserved on an agent for an instance of a resident app. Source: Reservation.scala. */
 export interface ReservationRecord {
   readonly agent: string
+  readonly hostname: string
   readonly slaveId: string
   /** Labels of the reserved resources, as text. */
   readonly labels: string

@@ -2,7 +2,7 @@
 import { NANOS_PER_SECOND } from '#base/units.ts'
 import type { CommandInfo, ContainerInfo, HealthCheckInfo, TaskInfo } from '#model/messages/objects.ts'
 import { mesosTaskName } from '#model/marathon/ids.ts'
-import { lacksPort } from '#model/marathon/migrate.ts'
+import { isPortUnmapped, lacksPort } from '#model/marathon/migrate.ts'
 import type { App, HealthCheck } from '#model/marathon/shape.ts'
 import { environment } from '#model/marathon/task.ts'
 import { bindPorts, networkFields } from './networks.ts'
@@ -23,7 +23,7 @@ export function taskInfo(launch: Launch): TaskInfo {
   const name = mesosTaskName(app.id)
   const ports = task.hostPorts.filter((port) => port !== null)
   const container = containerInfo(app, ports)
-  const healthCheck = healthCheckInfo(mesosCheck(app))
+  const healthCheck = healthCheckInfo(mesosCheck(app), launch)
   return {
     name,
     taskId: task.id,
@@ -55,7 +55,7 @@ function commandLine(
 
 function commandInfo({ spec, task, mesosUser, asImplemented = false }: Launch): CommandInfo {
   const { app, version } = spec
-  const context = { taskId: task.id, host: task.placement.agent, version, hostPorts: task.hostPorts }
+  const context = { taskId: task.id, host: task.placement.hostname, version, hostPorts: task.hostPorts }
   const variables = environment(app, context).map(({ name, value }) => [name, value] as const)
   const user = app.user ?? mesosUser
   return {
@@ -86,7 +86,7 @@ export function mesosCheck(app: App): HealthCheck | null {
   return app.healthChecks.find((check) => check.protocol in MESOS_CHECKS && !lacksPort(check)) ?? null
 }
 
-export function healthCheckInfo(check: HealthCheck | null): HealthCheckInfo | null {
+export function healthCheckInfo(check: HealthCheck | null, launch?: Launch): HealthCheckInfo | null {
   if (!check) return null
   return {
     type: MESOS_CHECKS[check.protocol as keyof typeof MESOS_CHECKS],
@@ -95,6 +95,7 @@ export function healthCheckInfo(check: HealthCheck | null): HealthCheckInfo | nu
     timeoutSeconds: check.timeoutSeconds,
     consecutiveFailures: check.maxConsecutiveFailures,
     gracePeriodSeconds: check.gracePeriodSeconds,
+    ...(launch && isPortUnmapped(launch.spec.app, check, launch.task.hostPorts) && { unmapped: true }),
   }
 }
 

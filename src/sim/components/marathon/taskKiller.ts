@@ -21,7 +21,7 @@ export function taskBody(instance: InstanceRecord): object {
   const shown = {
     id: task?.id ?? '',
     appId: spec.app.id,
-    host: task?.placement.agent ?? null,
+    host: task?.placement.hostname ?? null,
     slaveId: task?.placement.slaveId ?? null,
     state: task?.state ?? 'TASK_STAGING',
     role: spec.app.role,
@@ -79,7 +79,7 @@ export function deleteTasksOfApp(api: MarathonApi, request: Request): void {
   const app = canonicalPath(request.path.slice('/v2/apps'.length, -'/tasks'.length))
   if (!appSpec(api.data.store, app)) return refuse(api, request, 404, `App '${app}' does not exist`)
   const { host = '*' } = request.query ?? {}
-  const victims = instancesOf(api.data, app).filter(({ task }) => host === '*' || task?.placement.agent === host)
+  const victims = instancesOf(api.data, app).filter(({ task }) => host === '*' || task?.placement.hostname === host)
   killAll(api, request, new Map([[app, victims]]))
 }
 

@@ -23,7 +23,14 @@ function instance(
   id: string,
   { condition, stagedAt = 0, startedAt = null, since = 0, rack = 'a' }: InstanceOptions,
 ): InstanceRecord {
-  const placement = { agent: `h-${id}`, slaveId: `S-${id}`, region: null, zone: null, attributes: { rack } }
+  const placement = {
+    agent: `h-${id}`,
+    hostname: `h-${id}`,
+    slaveId: `S-${id}`,
+    region: null,
+    zone: null,
+    attributes: { rack },
+  }
   const task = { id: `${id}.1`, placement, hostPorts: [], stagedAt, startedAt, state: null, mesosHealthy: null }
   return {
     id,

@@ -1,4 +1,5 @@
 /** Marathon's `GET /v2/info`. `served` is set if the simulator listens on a real port. Source: InfoResource.scala. */
+import { INFO_FLAGS } from '#model/marathon/infoFlags.ts'
 import { hostAndPort } from '../../served.ts'
 import type { MarathonData } from '../data.ts'
 import type { MarathonView } from './view.ts'
@@ -45,24 +46,8 @@ export function infoAnswer(view: MarathonView): object {
       executor: '//cmd',
       hostname: served?.ip ?? data.id,
       mesos_leader_ui_url: `http://${served ? leaderOf(view) : 'master:5050'}/`,
-      mesos_user: flags.mesosUser,
-      launch_token: flags.launchTokens,
-      launch_token_refresh_interval: flags.launchTokenRefreshIntervalMs,
       master: 'zk://zk-1:2181/mesos',
-      max_instances_per_offer: flags.maxInstancesPerOffer,
-      mesos_heartbeat_failure_threshold: flags.mesosHeartbeatFailureThreshold,
-      mesos_heartbeat_interval: flags.mesosHeartbeatIntervalMs,
-      offer_matching_timeout: flags.offerMatchingTimeoutMs,
-      reconciliation_initial_delay: flags.reconciliationInitialDelayMs,
-      reconciliation_interval: flags.reconciliationIntervalMs,
-      scale_apps_initial_delay: flags.scaleAppsInitialDelayMs,
-      scale_apps_interval: flags.scaleAppsIntervalMs,
-      task_launch_confirm_timeout: flags.taskLaunchConfirmTimeoutMs,
-      task_launch_timeout: flags.taskLaunchTimeoutMs,
-      task_lost_expunge_initial_delay: flags.taskLostExpungeInitialDelayMs,
-      task_lost_expunge_interval: flags.taskLostExpungeIntervalMs,
-      task_reservation_timeout: flags.taskReservationTimeoutMs,
-      maintenance_mode: flags.maintenanceMode,
+      ...Object.fromEntries(Object.entries(INFO_FLAGS).map(([name, flag]) => [name, flags[flag]])),
     },
     zookeeper_config: {
       zk: 'zk://zk-1:2181/marathon',

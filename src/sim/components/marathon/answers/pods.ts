@@ -53,7 +53,7 @@ function instanceStatus(instance: InstanceRecord) {
     ...instanceState(instance, isUnhealthy),
     statusSince: since,
     conditions: [],
-    agentHostname: (task?.placement ?? reservation)?.agent,
+    agentHostname: (task?.placement ?? reservation)?.hostname,
     agentId: (task?.placement ?? reservation)?.slaveId,
     agentRegion: task?.placement.region ?? undefined,
     agentZone: task?.placement.zone ?? undefined,
@@ -154,7 +154,7 @@ function terminationHistory({ store }: MarathonData, pod: string, instances: rea
 export function killedInstanceJson({ id, spec, task, condition, goal, since }: InstanceRecord): object {
   return {
     instanceId: id,
-    ...(task ? { agentInfo: { host: task.placement.agent, agentId: task.placement.slaveId } } : {}),
+    ...(task ? { agentInfo: { host: task.placement.hostname, agentId: task.placement.slaveId } } : {}),
     runSpecVersion: formatIso(spec.version),
     state: { condition, goal, since: formatIso(since) },
     role: spec.app.role,

@@ -24,9 +24,9 @@ function offersSummary(launcher: LauncherEntry | undefined): object {
 }
 
 /** The unused offers. The simulated Marathon stores only agent, reasons and time of an offer. */
-function lastUnused(launcher: LauncherEntry | undefined): readonly object[] {
+function lastUnused(launcher: LauncherEntry | undefined, hosts: MarathonView['hosts']): readonly object[] {
   return [...(launcher?.lastUnusedOffers.values() ?? [])].map(({ agent, at, reasons }) => ({
-    offer: { hostname: agent },
+    offer: { hostname: hosts.get(agent) ?? agent },
     reason: reasons.map(({ reason }) => reason),
     timestamp: formatIso(at),
   }))
@@ -38,7 +38,7 @@ function delayJson(until: SimTime | null, now: SimTime): object {
   return { timeLeftSeconds: Math.max(0, seconds), overdue: until === null || seconds < 0 }
 }
 
-function queueItem({ data, now }: MarathonView, id: string, withOffers: boolean): object | null {
+function queueItem({ data, now, hosts }: MarathonView, id: string, withOffers: boolean): object | null {
   const queued = queuedInstances(data, id)
   const [first] = queued
   const spec = data.store.apps.get(id) ?? first?.spec
@@ -50,7 +50,7 @@ function queueItem({ data, now }: MarathonView, id: string, withOffers: boolean)
     delay: delayJson(delayedUntil(data, spec), now),
     since: formatIso(Math.min(...queued.map(({ since }) => since))),
     processedOffersSummary: offersSummary(launcher),
-    ...(withOffers ? { lastUnusedOffers: lastUnused(launcher) } : {}),
+    ...(withOffers ? { lastUnusedOffers: lastUnused(launcher, hosts) } : {}),
     [spec.app.pod ? 'pod' : 'app']: specJson(spec),
   }
 }
