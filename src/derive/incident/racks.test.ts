@@ -43,15 +43,19 @@ it.each(['rack-off', 'batch', 'too-many'])('%s shows one declined round, below a
   expect(text).toContain(`${messages.length} rounds declined`)
 })
 
-it.each(['rack-cut', 'rack-back', 'first-dead', 'batch'])(
-  '%s keeps the ids that links to single hosts have',
-  (name) => {
-    const { trace, scenario } = runOf(name)
-    const { history, chaptersById } = scanOf(trace, scenario)
-    const ids = history.actions.map(({ ordinal }) => `action-${ordinal}`)
-    expect([...chaptersById.keys()]).toEqual(expect.arrayContaining(ids))
-  },
-)
+// There is no scan without merged chapters to compare with, so the number of losses is given here.
+it.each([
+  ['rack-cut', 5],
+  ['rack-back', 5],
+  ['first-dead', 5],
+  ['batch', 7],
+])('%s keeps the ids that links to single hosts have', (name, lossCount) => {
+  const { trace, scenario } = runOf(name)
+  const { history, chaptersById } = scanOf(trace, scenario)
+  const idsOf = (origin: string) => [...chaptersById.keys()].filter((id) => id.startsWith(`${origin}-`))
+  expect(idsOf('action')).toEqual(history.actions.map(({ ordinal }) => `action-${ordinal}`))
+  expect(idsOf('loss')).toHaveLength(lossCount)
+})
 
 it('lists the chapters of other apps only when their line is expanded', () => {
   const moment = resultOf('rack-off')

@@ -7,9 +7,7 @@ import { momentAt } from '../moment/moment.ts'
 import { act, cluster, read } from '../overview/chapters.fixture.ts'
 import { violations } from '../overview/laws.fixture.ts'
 import { overviewOf } from '../overview/overview.ts'
-import { Phrases } from '../text/phrases.ts'
 import { judge } from './blame.fixture.ts'
-import { onePerApp } from './lineGroups.ts'
 import { after, pauseAfter, resultOf, resultOfCase, START, submit } from './result.fixture.ts'
 
 const chapterLines = ({ trace, scenario, ordinal }): string[] =>
@@ -134,17 +132,18 @@ describe('a result', () => {
   })
 
   it('gives an app only the duration of its worst damage', () => {
-    const part = (text, untimed, rank) => ({
-      owner: { framework: 'marathon', app: '/web' },
-      text,
-      untimed: { text: untimed, rank },
-    })
-    const parts = [
-      { ...part('was degraded for 70 s', 'was degraded', 3), isInherited: true },
-      part('was down for 2 s', 'was down', 2),
+    const constraints = [
+      ['hostname', 'LIKE', 'agent-[12]'],
+      ['hostname', 'UNIQUE'],
     ]
-    const [{ text }] = onePerApp({ phrases: new Phrases(WORDS), period: { fault: {} } }, parts)
-    expect(text).toBe('was degraded; was down for 2 s due to the repaired fault')
+    const actions = [
+      ...['/db', '/web'].map((id) => ({ atMs: 5000, ...submit(id, { instances: 2, constraints }) })),
+      { atMs: 20_000, do: 'powerOff', agent: 'agent-1' },
+      { atMs: 30_000, do: 'powerOff', agent: 'agent-2' },
+      { atMs: 50_000, do: 'restartAgent', agent: 'agent-1' },
+    ]
+    const { lines } = pauseAfter({ ...START.document, actions }, 50_000)
+    expect(lines).toContain('/db: was down for 24 s; now 1 of 2; was degraded due to the repaired fault')
   })
 
   it('does not headline the effect of an older fault', () => {
