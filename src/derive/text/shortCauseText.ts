@@ -32,7 +32,9 @@ export function shortCauseText(phrases: Phrases, diagnosis: Diagnosis, workload:
     commonCaseText(phrases, why, facts) ??
     (isResourceShortage(why) ? shortageText(phrases, why, facts) : generalText(phrases, why, facts, workload.framework))
   const { words } = phrases
-  return facts.unusable ? words.say(words.sentencesOf('why').noAgentAvailable, { cause }) : cause
+  const text = facts.unusable ? words.say(words.sentencesOf('why').noAgentAvailable, { cause }) : cause
+  if (!facts.gaveUp || why === 'NotRescheduled') return text
+  return text + phrases.t('semicolon') + generalText(phrases, 'NotRescheduled', {}, workload.framework)
 }
 
 /** `not enough CPUs`, for a narrow line. Empty unless resources or a constraint keep the app from every agent. */

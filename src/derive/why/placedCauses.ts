@@ -8,10 +8,13 @@
  * - `lacks`: the check, 'health' or 'readiness', that the instance has yet to pass
  * - `hold`: the scheduler's reason for not replacing the instance
  */
+import { asObjects } from '#base/json.ts'
+import { processesOf } from '#model/marathon/appProcesses.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { historyOf } from '../history/history.ts'
 import { hasDied } from '../history/steps.ts'
-import { hasOnlyMarathonChecks } from './behavior.ts'
+import { hasUnreachableCheck } from './assumptions.ts'
+import { hasOnlyMarathonChecks, instanceBehavior, isMarathonProtocol } from './behavior.ts'
 import { recordedStateAt, unreachableSince } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { PlacedInstance } from './instances.ts'
@@ -86,8 +89,26 @@ function isPastChecking(moment: TraceMoment, framework: string, instance: Placed
   )
 }
 
+/** A shorter wait for the next health check needs no explanation. */
+const LONG_INTERVAL_MS = 30_000
+
+/** The interval of the health check, if the process would pass now and only waits for the next one. */
+function checkIntervalFacts(moment: TraceMoment, workload: PendingWorkload, task: string): Pick<WhyFacts, 'ms'> {
+  const { kind, framework, appState } = workload
+  if (kind !== 'marathon' || !appState) return {}
+  const runningMs = moment.at - recordedStateAt(moment, `task:${task}`).since
+  const intervals = processesOf(appState)
+    .flatMap(({ healthChecks }) => asObjects(healthChecks))
+    .filter(({ protocol, delaySeconds }) => isMarathonProtocol(protocol) || runningMs > Number(delaySeconds) * 1000)
+    .map(({ intervalSeconds }) => Number(intervalSeconds) * 1000)
+  const ms = Math.max(...intervals)
+  if (ms < LONG_INTERVAL_MS || hasUnreachableCheck(moment, appState)) return {}
+  return runningMs >= (instanceBehavior(moment, framework, appState).startupMs ?? Infinity) ? { ms } : {}
+}
+
 /** Cause for an instance that runs but has not passed a check. It counts the instances in the same situation. */
-export function pendingCheck(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
+export function pendingCheck(moment: TraceMoment, workload: PendingWorkload): Cause | null {
+  const { placed, framework } = workload
   const staying = placed.filter(({ isOutgoing }) => !isOutgoing)
   const lacking = ['health', 'readiness'].flatMap((check) => staying.filter(({ lacks }) => lacks === check))
   const reasons = new Map(lacking.map((one) => [one, whyCheckIsPending(moment, framework, one)]))
@@ -100,7 +121,8 @@ export function pendingCheck(moment: TraceMoment, { placed, framework }: Pending
   const reason = reasons.get(instance)
   const alike = unchecked.filter((peer) => peer.lacks === lacks && reasons.get(peer) === reason)
   const facts = { framework, agent, task, ...countedTasks(alike, gone), ...(reason && { check: reason }) }
-  return { why: lacks === 'health' ? 'Unhealthy' : 'NotReady', facts }
+  const interval = reason === 'silent' && checkIntervalFacts(moment, workload, task)
+  return { why: lacks === 'health' ? 'Unhealthy' : 'NotReady', facts: { ...facts, ...interval } }
 }
 
 /** BCS does not launch a taskgroup again: its restart 'policy' does not cover this end, or 'maxtimes' is used up. */

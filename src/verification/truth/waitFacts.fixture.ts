@@ -16,32 +16,24 @@ import { isAlive, type World } from './world.fixture.ts'
 import { isDemand, ROOM_FACTS } from './roomFacts.fixture.ts'
 import {
   type Situation,
-  type Field,
   type Context,
   type Value,
   check,
+  flag,
   other,
   names,
   recordOf,
   frameworkOf,
   hasNoFailover,
+  appOf,
+  isTrueDuration,
 } from './waitSituation.fixture.ts'
-
-/** A flag is corrupted by setting it where it is missing, in a situation that surely does not have it. */
-function flag(field: Field, holds: (context: Context) => boolean, isSurelyFalse: (context: Context) => boolean) {
-  return {
-    holds: (facts: WhyFacts, state: Situation) => facts[field] === undefined || holds({ ...state, facts }),
-    corrupt: (facts: WhyFacts, state: Situation) =>
-      (facts[field] === undefined && isSurelyFalse({ ...state, facts })) || undefined,
-  }
-}
 
 const RESPONSE_MS = 100
 
 const occurrences = <T>(list: readonly T[], item: T): number => list.filter((one) => one === item).length
 const lettersOf = (path = ''): string => path.replaceAll(/\W/g, '')
 const later = (ms: number): number => ms + 1001
-const appOf = ({ marathon, workload }: World) => marathon?.store.apps.get(workload.id)?.app
 const policyOf = ({ bcs, workload }: World) => bcs?.store.apps.get(workload.id)?.spec.restartPolicy
 const instanceWith = ({ instances }: World, task = '') => instances.find((one) => one.task?.id === task)
 /** The agent on which the scheduler has one of the workload's tasks. */
@@ -268,16 +260,7 @@ export const WAIT_FACTS: FieldChecks<WhyFacts, Situation> = {
     (ms, { world }) => [...(world.marathon?.revive.writtenForecasts.values() ?? [])].includes(ms),
     later,
   ),
-  ms: check(
-    'ms',
-    (ms, { world, facts: { how } }) => {
-      if (how === 'expires') return ms === world.view.scenario.master.offerTimeoutMs
-      if (how === 'slow') return ms === frameworkOf(world, world.workload.framework)?.callbackMs
-      const strategy = appOf(world)?.unreachableStrategy
-      return typeof strategy === 'object' && ms === strategy.inactiveAfterSeconds * 1000
-    },
-    later,
-  ),
+  ms: check('ms', isTrueDuration, later),
   factor: check(
     'factor',
     (factor, { world }) => factor === appOf(world)?.backoffFactor,

@@ -8,7 +8,7 @@ export interface Situation {
   readonly why: Why
 }
 
-export type Field = keyof WhyFacts
+type Field = keyof WhyFacts
 export type Context = Situation & { readonly facts: WhyFacts }
 export type Value<F extends Field> = NonNullable<WhyFacts[F]>
 
@@ -38,3 +38,27 @@ export const hasNoFailover = ({ world: { view, workload } }: Context): boolean =
       spec.id === workload.framework &&
       (spec.kind === 'marathon' ? spec.flags : spec.kind === 'batch' ? spec : null)?.failoverTimeoutMs === 0,
   )
+
+export const appOf = ({ marathon, workload }: World) => marathon?.store.apps.get(workload.id)?.app
+
+/** Whether `ms` is the value of the setting behind the wait. */
+export function isTrueDuration(ms: number, { world, why, facts: { how } }: Context): boolean {
+  const app = appOf(world)
+  if (why === 'Unhealthy') {
+    const checks = app?.pod?.containers.map(({ healthCheck }) => healthCheck) ?? app?.healthChecks ?? []
+    return checks.some((one) => one?.intervalSeconds === ms / 1000)
+  }
+  if (how === 'expires') return ms === world.view.scenario.master.offerTimeoutMs
+  if (how === 'slow') return ms === frameworkOf(world, world.workload.framework)?.callbackMs
+  const strategy = app?.unreachableStrategy
+  return typeof strategy === 'object' && ms === strategy.inactiveAfterSeconds * 1000
+}
+
+/** A flag is corrupted by setting it where it is missing, in a situation that surely does not have it. */
+export function flag(field: Field, holds: (context: Context) => boolean, isSurelyFalse: (context: Context) => boolean) {
+  return {
+    holds: (facts: WhyFacts, state: Situation) => facts[field] === undefined || holds({ ...state, facts }),
+    corrupt: (facts: WhyFacts, state: Situation) =>
+      (facts[field] === undefined && isSurelyFalse({ ...state, facts })) || undefined,
+  }
+}

@@ -6,7 +6,7 @@
 import { withResubmissions } from './bcs.ts'
 import { relaxBcsConstraints } from './bcsConstraints.ts'
 import { combineChanges, type WaitProblem, type Change } from './change.ts'
-import { anotherAgent, CLUSTER_CHANGES, stopHolders, withAddedAgent } from './cluster.ts'
+import { anotherAgent, CLUSTER_CHANGES, fewestAgents, stopHolders, withAddedAgent } from './cluster.ts'
 import { longerTimeouts, repairLaunches } from './failures.ts'
 import { releaseLeftovers } from './leftovers.ts'
 import { forceLockedRequest } from './locked.ts'
@@ -58,7 +58,7 @@ const CAPACITY_PROPOSERS = [
   relaxBcsConstraints,
   offerPorts,
   recreateStuckApp,
-  anotherAgent,
+  fewestAgents,
   raiseLimit, // Of the role's quota.
   addAgentAndRelaxChecks,
 ]

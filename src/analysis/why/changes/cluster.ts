@@ -4,6 +4,7 @@
  * The `workload` is the waiting app or batch job, `demand` is what one launch of it needs, and "now" is the `moment`
  * that the user asks about. `callbackMs` is the time that a scheduler takes to process a message.
  */
+import { sameJson } from '#base/json.ts'
 import { designAgent } from '#derive/why/newAgent.ts'
 import { agentSnapshots, agentsStartedBy, sitesOfAgents } from '#derive/why/agentSnapshots.ts'
 import { runningScheduler } from '#derive/why/connections.ts'
@@ -58,6 +59,17 @@ export function anotherAgent(problem: WaitProblem): readonly Change[] {
   const operations = agents.map((agent) => addActionOp(problem, { do: 'addAgent', agent }))
   const madeUp = newField && facts['what'] ? { newField } : {}
   return [makeChange(operations, does, { ...madeUp, ...facts }, { cost: COSTS.anotherAgent })]
+}
+
+/** An upgrade may need resources for only one instance, because each one that it replaces frees them for the next. */
+export function fewestAgents(problem: WaitProblem): readonly Change[] {
+  const { workload } = problem
+  const forAll = anotherAgent(problem)
+  if (workload.runningOld === 0 || forAll.length === 0) return forAll
+  const forOne = anotherAgent({ ...problem, workload: { ...workload, awaitingOfferCount: 1 } })
+  if (sameJson(forOne, forAll)) return forAll
+  const supersededBy = forOne.map(({ label }) => label.does)
+  return [...forOne, ...forAll.map((change) => ({ ...change, supersededBy }))]
 }
 
 /** A new host may replace a lost one, but cannot share the name of one that is still in the cluster. */

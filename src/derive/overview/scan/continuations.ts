@@ -19,6 +19,7 @@ import type { WorkloadChapter } from './types.ts'
 
 const OTHER_PLACEMENT_CAUSES: ReadonlySet<Why> = new Set([
   'AgentsUnavailable',
+  'InsufficientPorts',
   'MinAllocatable',
   'UnfulfilledConstraint',
   'NoOffers',
