@@ -85,8 +85,8 @@ it('explains a refused pod', async () => {
 })
 
 it.each([
-  [4, /stop 2 old instances first .*drops to 3 of 4 .*; later upgrades stop 2 at once/],
-  [2, /stop all old instances first .*drops to 1 of 2 (?!.*later upgrades)/],
+  [4, /stop 2 old instances first .*has only 3 of 4 .*; later upgrades stop 2 at once/],
+  [2, /stop all old instances first .*has only 1 of 2 (?!.*later upgrades)/],
 ])('says how many of %i instances later upgrades stop', async (instances, sentence) => {
   const healthChecks = [{ protocol: 'MESOS_HTTP', intervalSeconds: 5, timeoutSeconds: 2, delaySeconds: 0 }]
   const upgradeStrategy = { minimumHealthCapacity: 0.8, maximumOverCapacity: 0 }

@@ -1,5 +1,15 @@
 /** The figures of an app's service in a period. `derive/history/service.ts` counts them, and `explain` prints them. */
 
+/** A period with fewer serving instances. `toMs` is null if it lasts as far as the run was simulated. */
+export interface ServicePeriod {
+  readonly fromMs: number
+  readonly toMs: number | null
+  /** The lowest count. `varies` is set if more instances served for part of the period. */
+  readonly serving: number
+  readonly wanted: number
+  readonly varies?: true
+}
+
 /** The lowest count of a period's shortfalls. If it is 0, these are the figures of the outages. */
 export interface LowestService {
   readonly serving: number

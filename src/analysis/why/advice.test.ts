@@ -85,7 +85,7 @@ describe('an upgrade without room', () => {
   it('stops the only instance last, and names the outage', () => {
     const { kinds, text } = answerAt(60, [web({ cpus: 4 }), update({ cmd: 'next' })], { agents: [agents(1)] })
     expect(kinds).toEqual(['addAgentLike', 'oldFirst'])
-    expect(text).toContain('/web goes down at 60 s for 1.1 s')
+    expect(text).toContain('/web is down from 60 s to 61.1 s')
   })
 })
 

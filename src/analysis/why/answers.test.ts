@@ -32,13 +32,25 @@ function answer(document: ScenarioDocument, seconds: number, subject: Subject, b
 }
 
 it.each([
-  ['lost-kill', /must stop is out of reach[^]*at 60 s for 1 s. Marathon repeats the kill after 30 s/, 'out of contact'],
-  ['failing-no-count', '(11 failures; 2 of 3 running)', 'went down'],
+  [
+    'lost-kill',
+    /must stop is out of reach[^]*from 60 s to 61.1 s. Marathon repeats the kill after 30 s/,
+    'out of contact',
+  ],
+  ['failing-no-count', '(11 failures; 2 of 3 running)', 'was down'],
   ['typical-split', 'Typically 6 tasks for ci, 3 for ml, 3 for bi [3.0–40.0 s]', '1 for bi'],
-  ['rollback-leftover', /went down at 25 s for 25.5 s.*\n50.0 s {2}Roll back/, 'old instance is running'],
+  ['rollback-leftover', /was down from 25 s to 50.6 s.*\n50.0 s {2}Roll back/, 'old instance is running'],
   ['other-instances', '4 instances were assigned to agent-1', 'other instances'],
-  ['outage-count', 'went down at 9.1 s, 5 times and for 30 s in all', 'was down'],
-  ['outlasting-outage', /\[3.0–49.9 s\]\n +\/cart went down at 10 s, 3 times/, 'down at 34.1 s'],
+  [
+    'outage-count',
+    'was down from 9.1 s to 11.3 s, from 29.1 s to 38 s, from 40 s to 47.1 s, and 2 other times',
+    /was down from[^]*was down from/,
+  ],
+  [
+    'outlasting-outage',
+    /\[3.0–49.9 s\]\n +\/cart was down from 10 s to 17.1 s, .* and from 34.1 s to 70.1 s/,
+    'down from 34.1 s',
+  ],
   [
     'lost-accept',
     /3 launches have not reached agent-1 \[40.0–30.*\n30.* is running.*\n +The first accept was lost/,
@@ -52,12 +64,16 @@ it.each([
   ['backoff-over', '2 launches have not reached agent-1 (1 of 3 running) [30.0–56.0 s]', 'delayed'],
   [
     'resumed-upgrade',
-    /\(after waiting until 110 s\).*\n.*down at 85 s for 25 s.* found more instances than the target of 2, and killed 2 old ones/,
+    /\(after waiting until 110 s\).*\n.*down from 85 s to 110 s.* found more instances than the target of 2, and killed 2 old ones/,
     'strategy',
   ],
-  ['scale-back', /down at 80 s for 37 s.* stops running ones before those that still wait for an offer/, 'upgrade'],
+  ['scale-back', /down from 80 s to 117 s.* stops running ones before those that still wait for an offer/, 'upgrade'],
   ['master-down', 'Marathon exits on purpose because the previous leader is gone.', 'and is restarted'],
-  ['partial-recovery', 'was degraded for 45 s starting at 35 s, and had 2 of 4 instances at 80 s', 'dropped to'],
+  [
+    'partial-recovery',
+    /2 of 4 instances from 35 s to 36 s[^]*down from 36 s to 55 s, and had only 2 of 4 instances from 55.1 s on/,
+    'instances at 80 s',
+  ],
   ['all-hosts-off', /agent-1 and agent-2 are unavailable[^]*those agents are marked/, 'agent-1 is unavailable'],
   ['lost-last-acknowledgement', 'node gets no acknowledgement, and repeats the update after 10 s', 'waiting'],
   ['same-task-id', /25.0 s {2}shipper is running: 1 task on node.*\n +One task from before/, /health|waiting/],
@@ -74,7 +90,7 @@ describe('an answer', () => {
     const { en, why } = answer(read('lost-kill'), 40, DB, FULL_BUDGET)
     expect(why).toBe('KillUnanswered')
     expect(en).toContain('Marathon wants to stop one instance on agent-1, but no kill can get through.')
-    expect(en).toContain('at 61.1 s; /db goes down at 60 s for 1 s')
+    expect(en).toContain('at 61.1 s; /db is down from 60 s to 61.1 s')
   })
 
   it('counts and ranks fixes by serving instances', () => {
@@ -100,7 +116,7 @@ describe('an answer', () => {
     expect(en).toContain('the upgrade finishes at 107.1 s. /db gets a new, empty persistent volume')
     expect(fixes).toMatchObject([{ does: 'healLink', price: { safeguards: [] } }])
     document.actions.push({ atMs: 35_000, do: 'healLink', between: ['master', 'agent-1'] })
-    expect(answer(document, 40, DB, ONLY_NEXT).en).toContain('at 61.1 s. /db goes down at 60 s for 1 s.\n')
+    expect(answer(document, 40, DB, ONLY_NEXT).en).toContain('at 61.1 s. /db is down from 60 s to 61 s.\n')
   })
 
   it('has a fix for now during a long unreachable strategy, for an app and for a pod', () => {

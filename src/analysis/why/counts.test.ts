@@ -118,7 +118,9 @@ describe('a forecast or a fix', { tags: 'long' }, () => {
   it('mentions an outage on the way, also in the JSON', () => {
     const { en, zh: _zh, ...json } = answer('forecast-hides-drop', 45)
     expect(en).toContain('/web has 3 of 3 instances serving at 45 s, still the old version.')
-    expect(en).toContain('2 of 3 new instances are healthy at 91.1 s. /web goes down at 90 s for 1.1 s, and has 2 of 3')
+    expect(en).toContain(
+      '2 of 3 new instances are healthy at 91.1 s. /web is down from 90 s to 91.1 s, and has only 2 of 3',
+    )
     expect(publicAnswer(json).harms).toMatchObject([{ app: '/web', outages: [{ serving: 0 }], losesVolume: false }])
     expect(Object.keys(json).filter((key) => !(key in publicAnswer(json)))).toEqual(['census', 'course'])
   })

@@ -9,10 +9,11 @@ import {
 } from '#derive/history/service.ts'
 import { workloadOwner } from '#derive/history/steps.ts'
 import type { Workload } from '#derive/history/types.ts'
+import { appKeys } from '#derive/trace/appName.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Harm, Price } from '#model/fixes.ts'
 import { affectedOwners, type Comparison, type Displaced, isSameOwner, workloadsOf } from './displaced.ts'
-import { isClearlyLonger, lossIn, type LostService, NO_LOSS, volumesLostAfter } from './harm.ts'
+import { harmTo, isClearlyLonger, lossIn, type LostService, NO_LOSS, volumesLostAfter } from './harm.ts'
 import type { Plan } from './plan.ts'
 
 /** A fix's own actions are over within this time. */
@@ -83,7 +84,7 @@ function costTo(futures: Futures, app: Workload, isSubject: boolean) {
   const [same] = workloadsOf(without, workloadOwner(app))
   const usualVolumes = same && !isSubject ? volumesLostAfter(without, same, questionMs) : 0
   const losesVolume = volumesLostAfter(withFix, app, questionMs) > usualVolumes
-  const harm: Harm = { app: app.id, ...(worse ?? (isStatedAnyway ? sinceQuestion : NO_LOSS)), losesVolume }
+  const harm = harmTo(withFix, app, worse ?? (isStatedAnyway ? sinceQuestion : NO_LOSS), losesVolume)
   const leftByStop = stops ? stops.serving - stops.count : Infinity
   return { harm, stops, leftByStop, fewest: Math.min(lower?.fewest?.serving ?? Infinity, leftByStop) }
 }
@@ -108,7 +109,7 @@ export function lostService({ owner, goal }: Plan, comparison: Comparison, loser
     if (app === null) continue
     // An app that a later action submits is not in this run.
     const [known] = workloadsOf(withFix, { app, framework })
-    const none = { app, ...NO_LOSS, losesVolume: false }
+    const none = { ...appKeys(withFix.scenario, framework, app), ...NO_LOSS, losesVolume: false }
     displaced.push({ ...(known ? costTo(futures, known, false).harm : none), displaced: counts })
   }
   const harms = [...(own ? [own.harm] : []), ...displaced, ...others].filter(isHarmed)

@@ -14,23 +14,13 @@ import { act, ask } from './retold/table.fixture.ts'
 const read = (name: string) => JSON.parse(readFileSync(new URL(`__cases__/harm/${name}.json`, import.meta.url), 'utf8'))
 
 it.each([
-  [
-    'loop-omits-outage',
-    '/api',
-    35,
-    'it is killed and launched again and again. /api goes down at 55 s, and is still down',
-  ],
-  [
-    'loop-after-restart',
-    '/api',
-    49,
-    'it fails and is launched again and again. /api goes down at 78 s, and is still down',
-  ],
+  ['loop-omits-outage', '/api', 35, 'it is killed and launched again and again. /api is down from 55 s on.'],
+  ['loop-after-restart', '/api', 49, 'it fails and is launched again and again. /api is down from 78 s on.'],
   [
     'scale-down-kills-serving',
     '/web',
     30,
-    'later actions, /web goes down at 40 s for 65.1 s; the wait ends at 105.6 s, because the app is scaled down to 2.',
+    'later actions, /web is down from 40 s to 105.1 s; the wait ends at 105.6 s, because the app is scaled down to 2.',
   ],
   ['empty-volume', '/db', 20.5, 'at 22.1 s. /db gets a new, empty persistent volume, without the old data.'],
   [
@@ -55,16 +45,12 @@ const pod = {
 }
 
 it.each([
-  ['an app', [submit(2000, web), ...powerCycle], '/web goes down at 60 s for 35 s, and has 2 of 3 instances at 240 s'],
-  [
-    'a drain',
-    [submit(2000, web), act(60_000, 'drainAgent', { agent })],
-    '/web goes down at 60 s, and is still down at 210 s',
-  ],
+  ['an app', [submit(2000, web), ...powerCycle], '/web is down from 60 s to 95 s'],
+  ['a drain', [submit(2000, web), act(60_000, 'drainAgent', { agent })], '/web is down from 60 s on'],
   [
     'a pod',
     [ask(2000, 'request', { method: 'POST', path: '/v2/pods', body: pod }), powerCycle[0]],
-    '/web goes down at 60 s, and is still down at 210 s',
+    '/web is down from 60 s on',
   ],
   ['a harmless action', [submit(2000, web), act(60_000, 'crashMaster')], undefined],
 ])('states the harm of later actions for %s', (_, actions, harm) => {
@@ -87,9 +73,7 @@ it('warns in the caption of a loop only if it takes the old version down', () =>
 
 it('says that a displaced app has no instance left', () => {
   const { en, fixes } = answerAt(read('fewer-means-none'), 40, { app: '/web' }, FULL_BUDGET)
-  expect(en).toContain(
-    'lobby goes down at 41.2 s, and is still down at 180.1 s; lobby is left with 0 serving instances instead of 2',
-  )
+  expect(en).toContain('lobby is down from 41.2 s on; lobby is left with 0 serving instances instead of 2')
   expect(fixes.at(-1)).toMatchObject({
     displaces: ['lobby'],
     price: { harms: [{ app: 'lobby', outages: [{ toMs: null }], displaced: { serving: 0, otherwise: 2 } }] },

@@ -1,12 +1,15 @@
 /** Finds what an app loses in a simulated future: if nobody acts, with the scenario's later actions, or with a fix. */
+import { lostPeriods } from '#derive/history/lostPeriods.ts'
 import { isShort, type Level, serviceIn, summarize } from '#derive/history/service.ts'
 import { endCauseOfStep, stepAt, workloadOwner } from '#derive/history/steps.ts'
 import type { Workload } from '#derive/history/types.ts'
 import { tasksOnReplacedVolumes } from '#derive/history/volumes.ts'
+import { appKeys } from '#derive/trace/appName.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Dip, Harm } from '#model/fixes.ts'
 import { workloadsOf } from './displaced.ts'
+import { loopStartMs } from './loop.ts'
 
 /** Two runs drift apart by chance, so a time differs clearly only by this much, and by this share. */
 const MIN_GAP_MS = 4000
@@ -15,8 +18,8 @@ const MIN_GAP_SHARE = 0.1
 export const isClearlyLonger = (ms: number, otherMs: number): boolean =>
   ms - otherMs >= Math.max(MIN_GAP_MS, otherMs * MIN_GAP_SHARE)
 
-export type LostService = Pick<Harm, 'service' | 'outages' | 'fewest'>
-export const NO_LOSS: LostService = { service: null, outages: [], fewest: null }
+export type LostService = Pick<Harm, 'periods' | 'service' | 'outages' | 'fewest'>
+export const NO_LOSS: LostService = { periods: [], service: null, outages: [], fewest: null }
 
 /** The unbroken periods that some levels form. */
 function dipsOf(app: Workload, levels: readonly Level[], last: Level | undefined): readonly Dip[] {
@@ -46,6 +49,7 @@ export function lossIn(app: Workload, levels: readonly Level[]): LostService {
   const lowestLevels = period.filter((level) => isShort(level) && level.serving === lowest?.serving)
   const dips = dipsOf(app, lowestLevels, period.at(-1))
   return {
+    periods: lostPeriods(period),
     service: { lowest, firstFallMs, falls, downMs, shortMs, missedInstanceMs, toMs, serving, finalWanted },
     outages: lowest?.serving === 0 ? dips : [],
     fewest: dips[0] ?? null,
@@ -60,14 +64,19 @@ export function volumesLostAfter(future: TraceMoment, app: Workload, questionMs:
   return tasksOnReplacedVolumes(future, app).length - tasksOnReplacedVolumes(question, app).length
 }
 
+export function harmTo(future: TraceMoment, app: Workload, loss: LostService, losesVolume: boolean): Harm {
+  const [first] = loss.periods
+  const loopFromMs = first && loopStartMs(future, app, first.fromMs)
+  const keys = appKeys(future.scenario, app.framework, app.id)
+  return { ...keys, ...loss, ...(loopFromMs !== undefined && { loopFromMs }), losesVolume }
+}
+
 /** What the owner's apps lose between the question and `future`. A batch framework's count dips whenever a task ends. */
 export function harmsIn(future: TraceMoment, owner: Owner, questionMs: number): readonly Harm[] {
   return workloadsOf(future, owner)
     .filter((workload) => workloadOwner(workload).app !== null)
-    .map((app) => ({
-      app: app.id,
-      ...lossAfter(future, app, questionMs),
-      losesVolume: volumesLostAfter(future, app, questionMs) > 0,
-    }))
+    .map((app) =>
+      harmTo(future, app, lossAfter(future, app, questionMs), volumesLostAfter(future, app, questionMs) > 0),
+    )
     .filter(({ service, losesVolume }) => service !== null || losesVolume)
 }

@@ -1,7 +1,11 @@
 /** Recognises that an app goes round in a circle if nobody acts: launch, failure, launch. */
+import { failureAt, stepAt } from '#derive/history/steps.ts'
+import type { Task, Workload } from '#derive/history/types.ts'
+import { appAt } from '#derive/trace/seriesIndex.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
+import { reallyServes, serviceAt } from '#derive/history/service.ts'
 import { diagnose, explain, pendingWorkloadOf } from '#derive/why/explain.ts'
-import { failuresAt } from '#derive/why/failures.ts'
+import { failuresAt, hasRecovered } from '#derive/why/failures.ts'
 import type { Explanation, Why } from '#model/explanation.ts'
 import { isLaunchFailure } from '#model/failureKind.ts'
 import type { Loop, Next } from '#model/next.ts'
@@ -49,6 +53,25 @@ export function lastingLoop(end: TraceMoment, original: Explanation): Loop | nul
   const roundMs = ((failures.atMs - original.at) * instances.wanted) / count
   const goesOn = count > instances.wanted && (why === 'Backoff' || end.at - failures.atMs < 2 * roundMs)
   return goesOn ? { kind: failures.kind, failures: count } : null
+}
+
+/** When an instance first serves and then fails, from `fromMs` on, if the app is still in that loop at the `end`. */
+export function loopStartMs(end: TraceMoment, app: Workload, fromMs: number): number | undefined {
+  const point = appAt(end.trace, app.framework, app.id, end.ordinal)?.point
+  if (!point?.failures || point.restartPolicy?.maxtimes) return undefined
+  const newest = stepAt(app.versions, end.ordinal)?.number
+  const hasFailed = (task: Task): boolean =>
+    task.version === newest && (failureAt(task, end.ordinal)?.end.cause ?? 'lost') !== 'lost'
+  const drop = app.service.find(
+    ({ atMs, ordinal, task }) => atMs >= fromMs && task && !reallyServes(task, ordinal) && hasFailed(task),
+  )
+  const failures = drop && failuresAt(end, app.framework, point)
+  if (!failures || !(failures.looping || failures.broken)) return undefined
+  const isRelaunched =
+    serviceAt(app, end.ordinal) > 0 ||
+    !hasRecovered(end.at - failures.atMs, failures.ranMs) ||
+    PHASES.has(diagnose(end, { app: app.id, scheduler: app.framework }).why)
+  return isRelaunched ? drop.atMs : undefined
 }
 
 /** Time for the launch of another attempt, and for the report of its end. */

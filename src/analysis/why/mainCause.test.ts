@@ -132,7 +132,7 @@ describe('a fix', () => {
   it('says how many serving instances it stops', () => {
     const actions = [web({ cpus: 2, instances: 4 }), ask(30_000, 'updateApp', { app: { id: '/web', cmd: 'next' } })]
     expect(answer(cluster([agents(2)], actions), 50, WEB, FIXES).en).toMatch(
-      /minimumHealthCapacity 0.75.*drops to 3 of 4 instances at 50 s, 4 times and for 3.9 s in all/,
+      /minimumHealthCapacity 0.75.*has only 3 of 4 instances from 50 s to 54 s/,
     )
   })
 })

@@ -31,7 +31,7 @@ export function* searchNext(
   budget: Budget,
   runAtQuestion?: Replay,
 ): Generator<void, Forecast> {
-  const isBetweenFailures = 'app' in original && original.failures?.looping === true
+  const isBetweenFailures = 'app' in original && (original.failures?.looping || original.failures?.broken)
   if (!original.waiting && !isBetweenFailures) return { next: null }
   if (budget.nextEvents === 0) return original.waiting ? {} : { next: null }
   const actions = scenario.actions.filter(({ atMs }) => atMs <= original.at)

@@ -2,6 +2,7 @@
 import { partitionPoint } from '#base/search.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { serviceAt, serviceIn, summarize } from '#derive/history/service.ts'
+import { appKeys } from '#derive/trace/appName.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
 import { checkOf } from '#derive/why/assumptions.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
@@ -70,7 +71,7 @@ export function observeRise(plan: Plan, run: Replay, fromMs: number, untilMs: nu
     ...withServing(run, plan.problem.explanation, peak),
     ...check,
     ...assumption,
-    ...('app' in wait && !('app' in plan.problem.explanation) && { app: wait.app }),
+    ...('app' in wait && !('app' in plan.problem.explanation) && appKeys(run.scenario, wait.scheduler ?? '', wait.app)),
   }
 }
 

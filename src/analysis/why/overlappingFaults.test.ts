@@ -50,12 +50,7 @@ it.each([
     'has not replaced the unreachable instance',
     /1 of 1 running/,
   ],
-  [
-    'untold-shortfall',
-    'dropped to 3 of 4 instances at 25 s, 3 times and for 136 s in all',
-    'waited: the quota limit',
-    /81.1 s/,
-  ],
+  ['untold-shortfall', 'had only 3 of 4 instances from 25 s to 161.1 s', 'waited: the quota limit', /81.1 s/],
   [
     'no-cause',
     'health check (from 22.2 s on)',

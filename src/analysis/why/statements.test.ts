@@ -114,9 +114,9 @@ describe('a forecast', () => {
   it.each([
     ['next-attempt', 85.6],
     ['fix-time', 17.1],
-  ])('tells the loop in %s without a time, and has the next attempt as data', (name, seconds) => {
+  ])('tells the loop in %s without the time of its next attempt, and has the next attempt as data', (name, seconds) => {
     const { en, next } = answer(read(name), '/api', ONLY_NEXT)
-    expect(en).toMatch(/\nIf you do nothing, it is killed and launched again and again. \/api goes down/)
+    expect(en).toMatch(/\nIf you do nothing, \/api is down from [\d.]+ s to [\d.]+ s, and again and again after that/)
     expect(next.outcome).toBe('retries')
     expect(next.atMs / 1000).toBeCloseTo(seconds, 1)
   })
@@ -154,8 +154,8 @@ describe('the first fix', () => {
     ['spread', '/ledger', /^Add an agent with zone east, .*: if done now, 8 of 8 are running at 60.6 s$/],
     ['bothroles', '/ledger', /^Also accept resources of role edge: if done now, 6 of 6 are running at 61.1 s$/],
     ['idle', 'blue', /^Have red suppress offers while idle: if done now, 9 of 9 are running at 65.1 s$/],
-    ['bcsfit', 'ledger', /^Request 1.99 CPUs, and delete and resubmit it: if done now, 2 of 2 .* ledger goes down at/],
-    ['bcs-quota', 'arena', /^Raise the limit .* delete and resubmit it: if done now, 4 of 4 .* arena goes down at/],
+    ['bcsfit', 'ledger', /^Request 1.99 CPUs, and delete and resubmit it: if done now, 2 of 2 .* ledger is down from/],
+    ['bcs-quota', 'arena', /^Raise the limit .* delete and resubmit it: if done now, 4 of 4 .* arena is down from/],
   ])('in %s', (name, id, text) => expect(firstFix(read(name), id)).toMatch(text))
 
   it('adds an agent to the smallest group of a GROUP_BY without a number', () => {
@@ -183,7 +183,7 @@ describe('the first fix', () => {
 it('stops the running instances for a smaller request, whose update would hang behind them', () => {
   const document = cluster([agents(1)], [submit(2000, { id: '/web', cpus: 1, instances: 6 })])
   expect(answer(document, '/web', ONLY_FIXES).en).toMatch(
-    /Request 0.6 CPUs, and let upgrades stop all old instances first \(minimumHealthCapacity 0\): if done now, 6 of 6 .* \/web goes down/,
+    /Request 0.6 CPUs, and let upgrades stop all old instances first \(minimumHealthCapacity 0\): if done now, 6 of 6 .* \/web is down from/,
   )
 })
 

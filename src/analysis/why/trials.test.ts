@@ -18,12 +18,8 @@ function answer(name: string, seconds: number, maxRuns = FULL_BUDGET.maxRuns, su
 
 describe('a forecast', () => {
   it.each([
-    ['no-change', 25, '/web goes down at 40 s, and is still down at 3,625 s.'],
-    [
-      'lost-acknowledgements',
-      120,
-      '/web goes down at 310 s, and is still down at 3,720 s; Marathon’s launch timeout kills a task at 310 s.',
-    ],
+    ['no-change', 25, '/web is down from 40 s on.'],
+    ['lost-acknowledgements', 120, '/web is down from 310 s on; Marathon’s launch timeout kills a task at 310 s.'],
     ['wrong-host', 80, 'it ends up with 2 instances serving. Why it is still waiting then: a-1 has enough resources'],
   ])('gives the final state: %s', (name, seconds, text) => {
     const { en } = answer(name, seconds, 0)
@@ -43,7 +39,7 @@ describe('a forecast', () => {
     expect(en).toContain('If you do nothing, 2 of 3 new instances are healthy at 101.5 s.')
     expect(en).toContain('Restart agent-3: if done now, the 3 new instances are healthy at 99.5 s')
     expect(en).toContain(
-      'healthy at 68.9 s; /web goes down at 66 s for 2.8 s, is degraded for 199 s starting at 46 s, and has 2 of 3 instances at 245 s; it leaves 1 instance missing',
+      'healthy at 68.9 s; /web has only 2 of 3 instances from 46 s to 66 s, is down from 66 s to 68.8 s, and has only 2 of 3 instances from 68.9 s on; it leaves 1 instance missing',
     )
   })
 })
@@ -54,7 +50,7 @@ describe('a fix', () => {
     [
       'past-fix',
       60,
-      'healthy at 21.3 s; /web drops to 1 of 2 instances at 20 s, 3 times and for 171.2 s in all, and has 1 of 2 instances at 220 s; 1 instance is lost later',
+      'healthy at 21.3 s; /web has only 1 of 2 instances from 20 s to 21.3 s and from 50 s on; 1 instance is lost later',
     ],
     ['rack-label', 20, 'Add 2 agents (1 with rack a and 1 with rack b), each with 4 CPUs'],
     ['power-off-and-cut', 120, '3 of 3 are serving at 122.6 s; 1 instance stays cut off'],
@@ -116,5 +112,5 @@ it('names another app that loses its instance only for a while', () => {
   ]
   const { fixes, en } = answerAt(document, 30, WEB, FULL_BUDGET)
   expect(fixes.at(-1)).toMatchObject({ does: 'offerPort', displaces: [], price: { degrades: ['/db'] } })
-  expect(en).toContain('/db goes down at 31 s for 0.9 s')
+  expect(en).toContain('/db is down from 31 s to 31.9 s')
 })

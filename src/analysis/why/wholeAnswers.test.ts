@@ -17,9 +17,9 @@ function ask(document, seconds: number, budget = ONLY_NEXT) {
 }
 
 it.each([
-  [75, 'If you do nothing, /api goes down at 78.4 s, 3 times and for 13 s in all, and has 0 of 3 instances at 105 s.'],
-  [80, 'again and again. /api goes down at 89.4 s, 4 times and for '],
-])('counts the outages of a crash loop, asked at %i s', (seconds, text) => {
+  [75, 'If you do nothing, /api is down from 78.4 s to 82.5 s, and again and again after that'],
+  [80, 'If you do nothing, /api is down from 89.4 s to 95.6 s, and again and again after that'],
+])('says that the outages of a crash loop go on, asked at %i s', (seconds, text) => {
   expect(ask(read('memory-loop'), seconds).en).toContain(text)
 })
 
@@ -33,17 +33,24 @@ it('counts all outages of a loop that a later action repairs', () => {
   expect(laterHarms[0].outages.length).toBeGreaterThan(3)
 })
 
-it('adds up two equally deep dips of a fix, and counts a deletion as an outage', () => {
+it('joins two equally deep dips of a fix, and counts a deletion as an outage', () => {
   const { en, fixes } = ask(read('two-equal-dips'), 70, FULL_BUDGET)
-  expect(en).toContain('/web drops to 1 of 3 instances at 70 s, 2 times and for 8.6 s in all, is degraded for 11.1 s')
-  expect(en).toMatch(/delete and resubmit it: .* at 87.7 s; \/web goes down at 70 s for /)
+  expect(en).toContain('/web has as few as 1 of 3 instances from 70 s to 81.1 s')
+  expect(en).toMatch(/delete and resubmit it: .* at 87.7 s; \/web is down from 70 s to 80.6 s/)
   expect(fixes.at(-1).price.outageMs).toBeGreaterThan(10_000)
 })
 
 it('names a displaced app before those with an outage', () => {
   const { harms } = ask(read('memory-loop'), 85)
   const down = ['/a', '/b', '/c'].map((app) => ({ ...harms[0], app }))
-  const displaced = { app: '/d', service: null, outages: [], fewest: null, displaced: { serving: 1, otherwise: 2 } }
+  const displaced = {
+    app: '/d',
+    periods: [],
+    service: null,
+    outages: [],
+    fewest: null,
+    displaced: { serving: 1, otherwise: 2 },
+  }
   const clauses = harmClauses(wordsFor('en', 'chapters'), [...down, { ...displaced, losesVolume: false }])
   expect(clauses[0]).toBe('/d is left with 1 serving instance instead of 2')
   expect(clauses.at(-1)).toBe('/c also loses instances')

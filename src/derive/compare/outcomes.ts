@@ -3,6 +3,7 @@
  * component (such as an agent). A run's history has their states over time as lists of steps, one for each change.
  * `stepAt` returns the step in force at an ordinal, which is the index of a trace record.
  */
+import type { ServicePeriod } from '#model/service.ts'
 import { sameJson } from '#base/json.ts'
 import { sort } from 'd3'
 import { isDrained } from '../cluster/agents.ts'
@@ -26,6 +27,9 @@ import {
   troubledComponentsUntil,
   workloadsUntil,
 } from '../history/steps.ts'
+import { lostPeriods } from '../history/lostPeriods.ts'
+import { frameworkName } from '../text/names.ts'
+import { appName } from '../trace/appName.ts'
 import type { ComponentState, InstanceCounts, Workload } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type Both, forBothSides, SIDES } from './chapters.ts'
@@ -42,8 +46,9 @@ export interface WorkloadOutcome {
   readonly completeSinceMs: number | null
   /** Whether that period is the wait for its first start. */
   readonly isFirstShortfall: boolean
-  /** The next three fields count only from the time at which the runs diverge. */
+  /** The next four fields count only from the time at which the runs diverge. */
   readonly service: ServiceSummary
+  readonly periods: readonly ServicePeriod[]
   /** Total time in which instances were cut off or dead without the master knowing. */
   readonly outOfContactMs: number
   /** Number of tasks with an unplanned end. */
@@ -85,6 +90,7 @@ export type DifferenceKind = (typeof KINDS)[number]
 /** A side is null if the workload does not exist in that run. */
 export interface WorkloadComparison extends Both<WorkloadOutcome | null> {
   readonly workload: Workload
+  readonly name: string
   /** The most important difference; null if there is none. */
   readonly mainDifference: DifferenceKind | null
 }
@@ -118,7 +124,8 @@ export function compareOutcomes(moments: Both<TraceMoment>, divergesAtMs: number
       const run = lastsInBoth ? { ...moments[side], at: sharedEndMs } : moments[side]
       return inThisRun ? outcomeOf(run, inThisRun, [divergesAtMs, sharedEndMs]) : null
     })
-    return sides.left || sides.right ? [{ ...sides, workload, mainDifference: findMainDifference(sides) }] : []
+    const name = nameInBoth(moments, workload)
+    return sides.left || sides.right ? [{ ...sides, workload, name, mainDifference: findMainDifference(sides) }] : []
   })
   const rank = ({ mainDifference }: WorkloadComparison): number =>
     mainDifference ? KINDS.indexOf(mainDifference) : KINDS.length
@@ -141,6 +148,12 @@ export function compareOutcomes(moments: Both<TraceMoment>, divergesAtMs: number
     ),
     components: components.filter(({ left, right }) => left[0] !== right[0]),
   }
+}
+
+/** An id may be ambiguous in only one of the runs. */
+function nameInBoth(moments: Both<TraceMoment>, { id, framework }: Workload): string {
+  if (id === '') return frameworkName(framework)
+  return SIDES.map((side) => appName(moments[side].scenario, framework, id)).find((name) => name !== id) ?? id
 }
 
 function serviceGapMs({ left, right }: WorkloadComparison, key: 'downMs' | 'shortMs'): number {
@@ -183,6 +196,7 @@ function outcomeOf(
       : null,
     isFirstShortfall: shortfallStartIndex === steps.findIndex(hasShortfall),
     service: serviceSince(workload, fromMs, { ordinal, at }),
+    periods: lostPeriods(serviceIn([workload], 0, at, ordinal)).filter(({ toMs }) => (toMs ?? Infinity) > fromMs),
     outOfContactMs: durationOf(outOfContact),
     failures: tasks.filter((task) => (failureAt(task, ordinal)?.atMs ?? -1) >= fromMs).length,
     version: stepAt(workload.versions, ordinal)?.number ?? 1,

@@ -28,7 +28,7 @@ const post = (kind, definition) =>
 
 describe('a summary', () => {
   it.each([
-    ['no-task', '/web went down at 35 s, and was still down', /No effect/],
+    ['no-task', '/web was down from 35 s on.', /No effect/],
     ['not-marked', 'At 170 s: The master does not currently list agent-1 as unreachable.', /not marked/],
     ['late-split', '0 tasks for etl, 8 for train (from 129.1 s on)', /20 tasks for etl, 0 for train \(/],
     ['executor-blamed', '52.8 s  A new instance of /web is running on agent-1', /executor|loses 1/],
@@ -36,7 +36,7 @@ describe('a summary', () => {
     ['since-unchanged', '4 of 4 serving, 3 old and 1 new', /since/],
     ['late-free', 'At 70 s: It needs 3 CPUs on one agent, and none has any free.', /^ +It needs/m],
     ['delay-over', 'keeps failing: its container did not start (24 failures', /relaunch|starts \/crm\/api first/],
-    ['still-degraded', 'and had 0 of 3 instances at 170 s.', /in all\./],
+    ['still-degraded', 'from 159.1 s on, and 4 other times.', /to 170 s/],
     ['stillthere', 'Its failover timeout is 0', /Both are|loses 2/],
   ])('of %s says "%s"', (name, right, wrong) => {
     const { summary } = run(name)
@@ -55,7 +55,7 @@ describe('a summary', () => {
       { atMs: 110_000, do: 'failTask', task: '/web' },
     ]
     const { summary } = run('no-task', (one) => Object.assign(one, { actions, untilMs: 120_000 }))
-    expect(summary).toContain('/web went down at 110 s, and was still down')
+    expect(summary).toContain('/web was down from 110 s on.')
   })
 
   it.each([1, 2, 3])('gives the count that held during an ended wait, and no details (seed %i)', (seed) => {

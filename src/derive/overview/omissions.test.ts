@@ -34,7 +34,7 @@ describe('a summary', () => {
       'keeps-failing',
       /\(5 failures\) \[4.0–31.2 s\][^]*31.2 s {2}\/web is waiting: .*7 of 12 running.*\n +At 68 s: After a failure/,
     ],
-    ['long-shortfall', /down at 80 s for 3.1 s, and was degraded for 66.1 s starting at 20 s/],
+    ['long-shortfall', /from 20 s to 80 s[^]*down from 80 s to 83.1 s, and had only 1 of 3 .* to 86.1 s/],
     [
       'old-left',
       /Version 2 of \/web is running: 4 serving instead of 3, 1 old and 3 new .*\n +One old instance is on agent-3/,

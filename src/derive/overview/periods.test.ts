@@ -42,7 +42,7 @@ it('counts the missed pings when pongs come too late', () => {
 describe('a shortfall', () => {
   it('is told after a drain', () => {
     expect(summary([web(), onAgent(20_000, 'drainAgent'), onAgent(100_000, 'reactivateAgent')], 120_000)).toMatch(
-      /dropped to 2 of 3 instances at 20 s for 81(\.1)? s\./,
+      /had only 2 of 3 instances from 20 s to 101(\.1)? s\./,
     )
   })
 
@@ -50,8 +50,8 @@ describe('a shortfall', () => {
     const app = submit(2000, { id: '/ledger', instances: 3, constraints: [['hostname', 'UNIQUE']] })
     const actions = [app, onAgent(30_000, 'powerOff', 'n-2'), { ...scale(50_000, 2), app: '/ledger' }]
     const text = summary(actions, 120_000, { agents: [{ id: 'n', count: 3, resources: 'cpus:4;mem:8192' }] })
-    expect(text.match(/degraded.*/g)).toEqual([
-      'degraded 2 times for 76 s in all starting at 30 s, and had 2 of 2 instances at 106 s.',
+    expect(text.match(/\/ledger (?:had|was) .*? s\./g)).toEqual([
+      '/ledger had as few as 1 of 2 instances from 30 s to 106 s.',
     ])
   })
 })

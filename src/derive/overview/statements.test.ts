@@ -34,19 +34,19 @@ describe('an outage', () => {
   it('of a crash loop is told from its first time, with their number', { tags: 'long' }, () => {
     const text = summary([web({ instances: 1 }), update(20_000, { cmd: 'sleep 2; exit 1' })], 119_000)
     expect(text).toContain(
-      '/web went down at 23.1 s, 14 times and for 69.9 s in all, and had 0 of 1 instances at 119 s.',
+      '/web was down from 23.1 s to 27 s, from 63.3 s to 72.1 s, from 114.1 s on, and 11 other times.',
     )
   })
 
   it('is told once if the host dies at the moment of the launch’s result', () => {
     const text = summary([web(), onAgent(7101, 'powerOff')], 40_000, QUICK_PINGS)
-    expect(text.match(/(?:was|went) down.*/g)).toEqual([expect.stringMatching(/at 7.1 s for 1\d(\.\d)? s/)])
+    expect(text.match(/(?:was|went) down.*/g)).toEqual([expect.stringMatching(/from 7.1 s to 21 s/)])
   })
 
   it('that nobody has noticed stands below its fault', () => {
     const { overview, trace, of } = read(cluster([web(), onAgent(20_000, 'powerOff')], 60_000))
     const details = overview.detailsAt(of('agent-1')[0].id, trace.ordinalAt(30_000))
-    expect(details[0]).toMatch(/^\/web went down at 20\ss, and was still down at 30\ss\./)
+    expect(details[0]).toMatch(/^\/web was down from 20\ss on\./)
   })
 
   it('is measured against the count that was wanted then, not against a later scaling', () => {
@@ -55,13 +55,13 @@ describe('an outage', () => {
       onAgent(20_000, 'powerOff'),
     ]
     const text = summary([...actions, act(60_000, 'scaleApp', { app: '/web', instances: 6 })], 120_000)
-    expect(text).toMatch(/dropped to 2 of 3 instances at 20 s/)
+    expect(text).toMatch(/had only 2 of 3 instances from 20 s/)
   })
 
   it('of some instances is told with their number', () => {
     const spread = web({ constraints: [['hostname', 'UNIQUE']], instances: 3 })
     expect(summary([spread, onAgent(20_000, 'powerOff')], 50_000, QUICK_PINGS)).toContain(
-      '/web dropped to 2 of 3 instances at 20 s, and had 2 of 3 instances at 50 s.',
+      '/web had only 2 of 3 instances from 20 s on.',
     )
   })
 })
@@ -214,7 +214,10 @@ describe('overlapping faults', () => {
   it('give an outage its own start and length inside a longer shortfall', () => {
     const losses = [1, 2, 3].map((k) => onAgent(k * 20_000, 'powerOff', `agent-${k}`))
     const text = summary([web(UNIQUE), ...losses, onAgent(80_000, 'restartAgent')], 100_000, QUICK_PINGS)
-    expect(text).toMatch(/went down at 60 s for 2\d(\.\d)? s, was degraded for 80 s starting at 20 s/)
+    expect(text).toMatch(/agent-1 loses power.*\n +\/web had as few as 1 of 3 instances from 20 s to 60 s\./)
+    expect(text).toMatch(
+      /agent-3 loses power.*\n +\/web was down from 60 s to 82.5 s, and had only 1 of 3 .* 82.5 s on\./,
+    )
     expect(text).toContain('1 of 3 serving since 40 s')
   })
 

@@ -74,7 +74,7 @@ it('a BCS process that was restarted while the master was down has not kept runn
   ]
   const run = read({ ...cluster(actions, 90_000), frameworks: [{ id: 'bcs', kind: 'bcs' }] })
   expect(run.of('gate').at(-1).title).toContain('was stopped and started')
-  expect(summaryLines(run.overview, run.end, ' ').join()).toMatch(/went down at [\d.]+\ss for \d(\.\d)?\ss/)
+  expect(summaryLines(run.overview, run.end, ' ').join()).toMatch(/was down from 4\d(\.\d)?\ss to 4\d(\.\d)?\ss/)
 })
 
 it('a deletion that hangs is a wait', () => {
@@ -171,13 +171,13 @@ describe('an app that goes out of service', () => {
   ])('in an upgrade is told with the reason: %s (%#)', (reason, actions) => {
     const document = cluster([web(), ...actions], 110_000)
 
-    expect(summary(document)).toContain('/web went down')
+    expect(summary(document)).toContain('/web was down from')
     expect(lastCaption(document)).toContain(reason)
   })
 
   it('is told if its host dies, but not if only the agent does', () => {
     const after = (name) => summary(cluster([web(), fault(20_000, name, AGENT)], 130_000))
-    expect(after('powerOff')).toMatch(/went down at [\d.]+\ss for [78]\d/)
+    expect(after('powerOff')).toMatch(/was down from 20\ss to 106\ss/)
     expect(after('crashAgent')).not.toMatch(/(?:was|went) down/)
   })
 })

@@ -50,7 +50,7 @@ it('counts a shortfall against the instances that were wanted then', () => {
   const agent = { id: 'large', resources: 'cpus:16;mem:4096;ports:[31000-32000]' }
   const run = ended(cluster([...actions, powerOff(40_000), { atMs: 150_000, do: 'addAgent', agent }], 160_000))
   expect(run.lines.join()).toContain('only 2 of 5 instances were serving')
-  expect(run.chapters.flatMap(({ id }) => run.overview.detailsAt(id, run.end)).join()).toContain('dropped to 2 of 5')
+  expect(run.chapters.flatMap(({ id }) => run.overview.detailsAt(id, run.end)).join()).toContain('had only 2 of 5')
 })
 
 it('names no phase of a few milliseconds beside a long one', () => {
@@ -99,4 +99,11 @@ it.each([1, 2, 3, 4, 5, 6])('the headline, the chapter and the bar give a launch
   const seconds = secondsIn(result.headline)
   expect(secondsIn(result.chapter.result)).toBe(seconds)
   expect(result.phases.reduce((total, { time }) => total + secondsIn(time), 0)).toBeCloseTo(seconds, 1)
+})
+
+it('tells the worst of a loss while the app still lacks an instance', () => {
+  const agents = [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }]
+  const run = ended({ ...cluster([web({ instances: 9 }), powerOff(30_000)], 130_000), agents })
+  expect(run.lines[1]).toBe('/web has only 8 of 9 instances')
+  expect(run.lines.join()).toMatch(/\/web had only 5 of 9 instances from 30 s to 106 s\./)
 })

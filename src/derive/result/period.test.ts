@@ -37,7 +37,7 @@ describe.each([
       after: 'After /web was rolled back',
       headline: '/web is running again',
       isTrouble: false,
-      detail: expect.stringMatching(/it has been down \d times/),
+      detail: expect.stringMatching(/^\/web was down from 23.1\ss to .*, and from 33.3\ss to 34(\.1)?\ss\./),
       period: { fromMs: lastActionMs(failing) },
     })
   })

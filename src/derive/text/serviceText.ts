@@ -1,67 +1,83 @@
 /**
- * States a `ServiceSummary`. The pattern has three parts: the lowest count, all degraded time, and the final count.
+ * States lost service as periods (`history/lostPeriods.ts`):
  *
- *     /api goes down at 92.4 s, 6 times and for 71 s in all, is degraded for 200 s starting at 60 s, and has 2 of 5
- *     instances at 600 s
- *
- * A part is left out only if it follows from the others.
+ *     /web is down from 50 s to 65 s, and has only 2 of 3 instances from 65 s on
+ *     /api is down from 54.1 s to 58 s, and again and again after that, because it keeps failing
  */
-import type { Params, Words } from '#content/locales/words.ts'
-import type { LowestService, ServiceFigures } from '#model/service.ts'
+import type { Params, TextsOf, Words } from '#content/locales/words.ts'
+import type { ServicePeriod } from '#model/service.ts'
+import { greatest, least } from 'd3'
+import type { Workload } from '../history/types.ts'
+import type { Phrases } from './phrases.ts'
 
-type ServiceWords = Pick<Words, 'say' | 'sentencesOf' | 'number'>
-/** `present` is for a simulated future. */
-type Tense = 'present' | 'past'
+type ServiceWords = Pick<Words, 'say' | 'sentencesOf' | 'number' | 'list'>
+type Periods = readonly ServicePeriod[]
 
-/** The instances of one launch start up to this far apart. */
-const SAME_LAUNCH_MS = 1000
-
-/**
- * A clause that begins with the app's name, and has no full stop. Null if the app had no shortfall. `goesOn`: the
- * trouble continues after the period, so its end is always stated.
- */
-export function serviceClause(
-  words: ServiceWords,
-  app: string,
-  summary: ServiceFigures,
-  tense: Tense = 'present',
-  goesOn = false,
-): string | null {
-  const { lowest, firstFallMs, falls, shortMs, toMs, serving, finalWanted } = summary
-  const endsShort = serving < finalWanted
-  if (!lowest || firstFallMs === null) return null
-  const texts = words.sentencesOf('service')
-  const seconds = (ms: number): string => words.number(ms / 1000, 1)
-  const duration = (ms: number): string => seconds(Math.max(100, ms))
-  const say = (part: 'down' | 'drops' | 'has' | 'stillDown', params: Params) =>
-    words.say(texts[`service.${tense}.${part}`], params)
-
-  const fall = say(lowest.serving === 0 ? 'down' : 'drops', {
-    count: lowest.serving,
-    wanted: lowest.wanted,
-    at: seconds(lowest.firstMs),
-  })
-  const extent = { fall, count: lowest.times, s: duration(lowest.totalMs) }
-  const staysLowest = lastsToEnd(lowest, toMs) && endsShort && serving === lowest.serving
-  const parts = [staysLowest ? fall : words.say(texts['service.extent'], extent)]
-
-  const fallsEarlier = lowest.firstMs - firstFallMs >= SAME_LAUNCH_MS
-  const isLonger = shortMs - lowest.totalMs >= SAME_LAUNCH_MS
-  const lastsFromLowest = falls === 1 && endsShort && !fallsEarlier
-  if (falls > lowest.times || (isLonger && !lastsFromLowest)) {
-    const degraded = words.say(texts[`service.${tense}.degraded`], { count: falls, s: duration(shortMs) })
-    parts.push(fallsEarlier ? words.say(texts['service.from'], { degraded, at: seconds(firstFallMs) }) : degraded)
-  }
-
-  // Totals of several falls mean nothing without the end of the period.
-  if (goesOn || endsShort || falls > 1 || lowest.times > 1) {
-    const end = { count: serving, wanted: finalWanted, at: seconds(toMs) }
-    parts.push(say(serving === 0 && staysLowest ? 'stillDown' : 'has', end))
-  }
-  const [first = '', second = '', third = ''] = parts
-  return words.say(texts[`service.parts.${parts.length as 1 | 2 | 3}`], { app, first, second, third })
+interface Options {
+  /** `present` is for a simulated future. */
+  readonly tense?: 'present' | 'past'
+  /** From this time on, the periods repeat without end. */
+  readonly loopFromMs?: number | undefined
 }
 
-function lastsToEnd({ firstMs, times, totalMs }: LowestService, toMs: number): boolean {
-  return times === 1 && firstMs + totalMs >= toMs
+const MAX_PERIODS = 3
+
+const endOf = ({ toMs }: ServicePeriod): number => toMs ?? Infinity
+const lowestOf = (periods: Periods) => least(periods, ({ serving }) => serving)
+
+/** The longest that has ended, the last and the lowest, and then the earliest. */
+function mainPeriods(periods: Periods): Periods {
+  const longest = greatest(periods, ({ fromMs, toMs }) => (toMs ?? fromMs) - fromMs)
+  const fewest = lowestOf(periods)?.serving
+  const lowest = [longest, periods.at(-1)].find((period) => period?.serving === fewest) ?? lowestOf(periods)
+  const chosen = [...new Set([longest, periods.at(-1), lowest, ...periods])].slice(0, MAX_PERIODS)
+  return periods.filter((period) => chosen.includes(period))
+}
+
+/** Of a loop, only its first period and the first with its lowest count. */
+function withoutRepeats(periods: Periods, loopFromMs: number): Periods {
+  const loop = periods.filter((period) => endOf(period) > loopFromMs)
+  const lowest = lowestOf(loop)
+  return periods.filter((period) => endOf(period) <= loopFromMs || period === loop[0] || period === lowest)
+}
+
+/** A clause that begins with the app's name, and has no full stop. Null if there is no period. */
+export function serviceClause(words: ServiceWords, app: string, all: Periods, options: Options = {}): string | null {
+  if (all.length === 0) return null
+  const { tense = 'present', loopFromMs } = options
+  const say = (key: keyof TextsOf<'service'>, params: Params) => words.say(words.sentencesOf('service')[key], params)
+  const seconds = (ms: number): string => words.number(ms / 1000, 1)
+  const spanOf = ({ fromMs, toMs }: ServicePeriod): string => {
+    const from = seconds(fromMs)
+    if (toMs === null) return say(loopFromMs === undefined ? 'service.span.open' : 'service.span.start', { from })
+    return say(seconds(toMs) === from ? 'service.span.brief' : 'service.span', { from, to: seconds(toMs) })
+  }
+  const kindOf = ({ serving, varies }: ServicePeriod) => (serving === 0 ? 'down' : varies ? 'asFewAs' : 'only')
+  const stateOf = (period: ServicePeriod, when: string): string =>
+    say(`service.${tense}.${kindOf(period)}`, { count: period.serving, wanted: period.wanted, when })
+
+  const periods = loopFromMs === undefined ? all : withoutRepeats(all, loopFromMs)
+  const stated = mainPeriods(periods)
+  // Neighbours with the same count share their verb.
+  const parts: { readonly first: ServicePeriod; readonly spans: string[] }[] = []
+  for (const period of stated) {
+    const last = parts.at(-1)
+    if (last && stateOf(last.first, '') === stateOf(period, '')) last.spans.push(spanOf(period))
+    else parts.push({ first: period, spans: [spanOf(period)] })
+  }
+  const others = periods.filter((period) => !stated.includes(period))
+  const alike = parts.findLast(({ first }) => others.every((other) => stateOf(other, '') === stateOf(first, '')))
+  if (others.length > 0) alike?.spans.push(say('service.span.others', { count: others.length }))
+  const texts = parts.map(({ first, spans }) => stateOf(first, words.list(spans)))
+  if (!alike) texts.push(say(`service.${tense}.others`, { count: others.length }))
+  const joined = texts.reduce((one, other, index) =>
+    say(index === texts.length - 1 ? 'service.and' : 'service.comma', { one, other }),
+  )
+  return say(loopFromMs === undefined ? 'service.clause' : 'service.loop', { app, periods: joined })
+}
+
+/** The service that an app has lost so far. Empty if none. */
+export function serviceSentence(phrases: Phrases, app: Workload, periods: Periods): string {
+  const clause = serviceClause(phrases.words, phrases.nameOf(app), periods, { tense: 'past' })
+  return clause ? phrases.sentence(clause) : ''
 }

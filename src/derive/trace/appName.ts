@@ -69,5 +69,11 @@ export function appName(scenario: WithApps, framework: string, name: string, ids
   const { byId } = indexOf(scenario)
   const [own = framework] = framework.split('~') // `marathon~2` is a later registration of `marathon`.
   const isAmbiguous = ids.some((id) => [...(byId.get(id) ?? NONE)].some((other) => other !== own))
-  return isAmbiguous ? qualifiedAppName(own, name) : name
+  return own && isAmbiguous ? qualifiedAppName(own, name) : name
+}
+
+/** The keys by which an answer refers to an app. */
+export function appKeys(scenario: WithApps, framework: string, app: string): { app: string; name?: string } {
+  const name = appName(scenario, framework, app)
+  return name === app ? { app } : { app, name }
 }

@@ -17,7 +17,7 @@ import { WORDS, watching } from '#store/playback/watching.fixture.ts'
 import { appFromShortForm, DEFAULT_SHORT_FIELDS } from '../panels/act/submit/shortForm.ts'
 import { compareWords } from '../panels/explain/compare/compareWords.ts'
 import { figureRows } from '../panels/explain/compare/figureRows.ts'
-import { summaryOf, workloadName } from '../panels/explain/compare/sentences.ts'
+import { summaryOf } from '../panels/explain/compare/sentences.ts'
 import { sideNames } from '../panels/explain/compare/sideNames.ts'
 import { experimentEntries } from './experimentMenu.ts'
 import { performUserAction } from './perform.ts'
@@ -53,7 +53,7 @@ function comparisonLines({ app, work }): readonly string[] {
   const { headline, paragraphs } = summaryOf(words, runs, outcomes, subjects)
   const tables = outcomes.workloads.map((one) => {
     const rows = figureRows(words, one).map((row) => `[${row.label}: ${row.left.text} | ${row.right.text}]`)
-    return `${workloadName(one.workload)} ${rows.join(' ')}`
+    return `${one.name} ${rows.join(' ')}`
   })
   return [headline, ...tables, ...Object.values(causes ?? {}), ...paragraphs]
 }

@@ -9,7 +9,7 @@ import { spareHeightIn } from '../diagram/incident/fitting.ts'
 import { type ShownComparison, shownFigure } from '../diagram/shownFigure.ts'
 import { compareWords } from '../panels/explain/compare/compareWords.ts'
 import { figureRows } from '../panels/explain/compare/figureRows.ts'
-import { summaryOf, workloadName } from '../panels/explain/compare/sentences.ts'
+import { summaryOf } from '../panels/explain/compare/sentences.ts'
 import { annotationsOf } from './annotations.ts'
 
 export interface PageFigures extends FigureSet {
@@ -31,7 +31,7 @@ function comparedFigures(compared: ShownComparison, sharedWords: MomentWords): P
   const tables = differing.flatMap((app) =>
     figureRows(words, app).map((row) => {
       const cells = SIDES.map((side) => `${row[side].text} (${words.names[side]})`).join(' · ')
-      return `${workloadName(app.workload)} · ${row.label}${words.colon}${cells}`
+      return `${app.name} · ${row.label}${words.colon}${cells}`
     }),
   )
   return {

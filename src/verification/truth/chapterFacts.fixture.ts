@@ -3,6 +3,8 @@ import { wordsFor } from '#content/locales/allLanguages.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { chapterFacts } from '#derive/overview/overview.ts'
 import { historyOf } from '#derive/history/history.ts'
+import { MIN_PERIOD_MS } from '#derive/history/lostPeriods.ts'
+import { shortfallsOf } from '#derive/history/service.ts'
 import { falseFields } from './fieldChecks.fixture.ts'
 import { runWithLedger } from './ledger.fixture.ts'
 import { LOST_CHECKS, REASON_CHECKS } from './lostFacts.fixture.ts'
@@ -19,13 +21,15 @@ export function factsOfRun(scenario: Scenario) {
   const isUnique = ({ id }: { id: string }): boolean => history.tasksWithId(id, trace.count).length === 1
   const facts = chapters.flat().flatMap((chapter) => chapter.facts.filter(({ tasks }) => tasks.every(isUnique)))
   const bounds = serviceBoundsOf(history.workloads, trace, ledger)
-  const told = chapters.at(-1)?.flatMap(({ shortfalls }) => shortfalls) ?? []
+  const told = chapters.at(-1)?.flatMap(({ periods }) => periods) ?? []
+  const end = { ordinal: trace.count - 1, at: trace.at[trace.count - 1] }
   return {
     trace,
     instances: facts.flatMap((fact) => (fact.kind === 'instances' ? { fact, state: ledger } : [])),
     ended: facts.flatMap((fact) => (fact.kind === 'ended' ? { fact, state: ledger } : [])),
     lost: facts.flatMap((fact) => (fact.kind === 'lost' ? { fact, state: ledger } : [])),
-    shortfalls: told.flatMap(([app, all]) => all.map((fact) => ({ app, fact, state: bounds.get(app) ?? [] }))),
+    shortfalls: [...bounds].flatMap(([app, state]) => shortfallsOf(app, end).map((fact) => ({ app, fact, state }))),
+    told,
     bounds,
   }
 }
@@ -36,21 +40,24 @@ export function falseFacts({
   ended,
   lost,
   shortfalls,
+  told,
   bounds,
 }: ReturnType<typeof factsOfRun>): readonly string[] {
   const shown = (fact: object): string =>
     JSON.stringify(fact, (key, value) => (key === 'task' || key === 'workload' || value?.steps ? value?.id : value))
   const problem = (fact: object, fields: readonly string[]) => (fields.length > 0 ? `${fields}: ${shown(fact)}` : [])
-  const untold = [...bounds].flatMap(([app, own]) =>
-    certainOutageStarts(own)
-      .filter(
-        (ms) =>
-          !shortfalls.some(
-            (one) => one.app === app && one.fact.fromMs <= ms && ms <= one.fact.toMs && one.fact.fewest === 0,
-          ),
-      )
-      .map((ms) => `the outage of ${app.id} at ${ms} ms is not told`),
-  )
+  const untold = [...bounds].flatMap(([app, own]) => {
+    const outages = told
+      .flatMap(([one, periods]) => (one === app ? periods : []))
+      .filter(({ serving }) => serving === 0)
+    // Outages that are less than a second apart are told as one.
+    const isJoined = (ms: number): boolean =>
+      own.some(({ least, toMs }) => least === 0 && toMs < ms && ms - toMs < MIN_PERIOD_MS) &&
+      outages.some(({ fromMs, toMs }) => fromMs < ms && ms <= (toMs ?? Infinity))
+    return certainOutageStarts(own)
+      .filter((ms) => !outages.some(({ fromMs }) => fromMs === ms) && !isJoined(ms))
+      .map((ms) => `the outage of ${app.id} at ${ms} ms is not told`)
+  })
   return [
     ...new Set([
       ...instances.flatMap(({ fact, state }) => problem(fact, falseFields(INSTANCES_CHECKS, fact, state))),

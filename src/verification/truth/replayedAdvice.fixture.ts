@@ -14,7 +14,7 @@ import { hasForecast, nextText, withoutFixText } from '#derive/text/nextText.ts'
 import { whyText } from '#derive/text/whyText.ts'
 import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { stepAt } from '#derive/history/steps.ts'
+import { endCauseOfStep, stepAt } from '#derive/history/steps.ts'
 import { chance, pick } from '../fuzz/cluster.ts'
 import { answersOf } from './experiments.fixture.ts'
 import { userRun } from './userRun.fixture.ts'
@@ -160,7 +160,7 @@ export function statementsOf(seed: number, draw = DRAWS[seed % DRAWS.length] as 
       },
       { text: withoutFixText(words, remedies, asked) ?? '', document, asked, fromMs: at },
       ...fixes,
-    ].filter(({ text }) => / at [\d,.]+ s|again and again|waiting then|ends up|still be waiting/.test(text))
+    ].filter(({ text }) => / (?:at|from) [\d,.]+ s|again and again|waiting then|ends up|still be waiting/.test(text))
   }
   return []
 }
@@ -174,13 +174,28 @@ function endsUpgradeAt(atMs: number, document: ScenarioDocument, asked: Explanat
   return !explain(end, asked).waiting && isUnderWay
 }
 
-function dropsAt(atMs: number, serving: number, document: ScenarioDocument, subject: Subject): boolean {
-  const answerAt = answersOf(document, subject, Math.round(atMs) + ROUNDING_MS)
-  const counts = Array.from(
-    { length: 2 * ROUNDING_MS + 1 },
-    (_, k) => answerAt(Math.round(atMs) - ROUNDING_MS - 1 + k).instances.serving,
+/** The count changes at each stated time, and a period has its count within a second of its start. */
+function periodsHold(text: string, document: ScenarioDocument, subject: Subject): boolean {
+  const msOf = (seconds: string): number => Math.round(Number(seconds.replace(',', '')) * 1000)
+  const times = [...text.matchAll(/([\d,.]+) s\b/g)].map(([, seconds]) => msOf(seconds))
+  const answerAt = answersOf(document, subject, Math.max(...times) + 1000)
+  const countsAround = (ms: number): readonly number[] =>
+    Array.from({ length: 2 * ROUNDING_MS + 2 }, (_, k) => answerAt(ms - ROUNDING_MS - 1 + k).instances.serving)
+  const starts = [...text.matchAll(/(?:is down|only (\d+) of \d+ instances) (?:from|at) ([\d,.]+) s/g)]
+  return (
+    times.every((ms) => new Set(countsAround(ms)).size > 1) &&
+    starts.every(([, count = 0, from]) =>
+      [...countsAround(msOf(from)), answerAt(msOf(from) + 1000).instances.serving].includes(Number(count)),
+    )
   )
-  return counts[0] > serving && counts.includes(serving)
+}
+
+/** Whether a task that Marathon has given up on stops serving at that time. */
+function timesOutAt(atMs: number, document: ScenarioDocument): boolean {
+  const endMs = Math.round(atMs) + ROUNDING_MS
+  return historyOf(momentOf({ ...document, untilMs: endMs + 1 }, endMs)).tasks.some(({ steps }) =>
+    steps.some((step) => Math.abs(step.atMs - atMs) <= ROUNDING_MS && endCauseOfStep(step) === 'overdue'),
+  )
 }
 
 /** The tasks that the master has reported lost since the question. Not all are failures: some still run, or finished. */
@@ -225,22 +240,24 @@ function keepsFailing(document: ScenarioDocument, asked: Explanation): boolean {
 }
 
 export function holdsInReplay(statement: Statement): boolean {
-  // The launch timeout repeats the time of its drop.
-  const events = statement.text
-    .replace(/ Why it is still waiting then.*|; Marathon’s launch timeout kills a task at [\d,.]+ s/g, '')
-    .split(/; |(?<=\.) /)
+  const events = statement.text.replace(/ Why it is still waiting then.*/, '').split(/; |(?<=\.) /)
   return (
-    events.every((text) => !/ at [\d,.]+ s|again and again/.test(text) || happensAsStated({ ...statement, text })) &&
-    endsAsStated(statement)
+    events.every(
+      (text) => !/ (?:at|from) [\d,.]+ s|again and again/.test(text) || happensAsStated({ ...statement, text }),
+    ) && endsAsStated(statement)
   )
 }
 
-/** What is stated holds at its time, and did not in the seconds before. A loop has no time, and goes on. */
+/** What is stated holds at its time, and did not in the seconds before. A loop goes on. */
 function happensAsStated({ text, document, asked, fromMs }: Statement): boolean {
   const subject = subjectOf(asked)
-  if (text.includes('again and again')) return !/\d/.test(text) && keepsFailing(document, asked)
-  const drop = /(?:goes down|drops to (\d+) of \d+ instances) at ([\d,.]+) s/.exec(text)
-  if (drop) return dropsAt(Number(drop[2].replace(',', '')) * 1000, Number(drop[1] ?? 0), document, subject)
+  const isLoop = text.includes('again and again')
+  if (isLoop && !keepsFailing(document, asked)) return false
+  if (/is down |has (?:only|as few as) \d/.test(text)) return periodsHold(text, document, subject)
+  if (isLoop) return !/\d/.test(text)
+  const timeout = /launch timeout kills a task at ([\d,.]+) s/.exec(text)?.[1]
+  if (timeout)
+    return timesOutAt(Number(timeout.replace(',', '')) * 1000, document) && periodsHold(text, document, subject)
   const upgradeEnd = /upgrade finishes at ([\d,.]+) s/.exec(text)?.[1]
   if (upgradeEnd) return endsUpgradeAt(Number(upgradeEnd.replace(',', '')) * 1000, document, asked)
   const [, count, total, complete, seconds = ''] = STATED_EVENT.exec(text) ?? []

@@ -1,5 +1,7 @@
 // @module-tag long
+import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
+import { answerAt } from '#analysis/why/answer.fixture.ts'
 import { FULL_BUDGET } from '#analysis/why/budget.ts'
 import { findFixes } from '#analysis/why/fixes.ts'
 import { momentOf } from '#analysis/why/incidents.fixture.ts'
@@ -24,9 +26,7 @@ it.each(SEEDS.slice(0, SEEDS.length / 4 + 1))('they hold after overlapping fault
 it('the replay rejects another final cause or count, and a loop that does not happen', () => {
   const [forecast] = statementsOf(30, shrinkingCluster)
   const { text } = forecast
-  expect(text).toContain(
-    '/web goes down at 607.1 s, and is still down at 617 s. Why it is still waiting then: It cannot use n-1',
-  )
+  expect(text).toContain('/web is down from 607.1 s on. Why it is still waiting then: It cannot use n-1')
   const texts = [
     text,
     text.replace('n-1', 'n-3'),
@@ -35,6 +35,21 @@ it('the replay rejects another final cause or count, and a loop that does not ha
     'It fails again and again.',
   ]
   expect(texts.filter((one) => holdsInReplay({ ...forecast, text: one }))).toEqual([text])
+})
+
+it('the replay rejects another time for a launch timeout', () => {
+  const document = JSON.parse(
+    readFileSync(new URL('../../analysis/why/__cases__/trials/lost-acknowledgements.json', import.meta.url), 'utf8'),
+  )
+  const asked = answerAt(document, 120, { app: '/web' })
+  const holdsAt = (seconds: number): boolean =>
+    holdsInReplay({
+      text: `Marathon’s launch timeout kills a task at ${seconds} s.`,
+      document,
+      asked,
+      fromMs: asked.at,
+    })
+  expect([309, 310, 311].filter(holdsAt)).toEqual([310])
 })
 
 it('they hold if a later kill cuts a failing attempt short', () => {

@@ -90,7 +90,7 @@ const seen = new Set<string>()
 
 function omitted(source: string, text: string, { id, downMs, losesVolume }: Found): string[] {
   const claims = [
-    ['outage', downMs > 0, new RegExp(`${id} goes down`)],
+    ['outage', downMs > 0, new RegExp(`${id} (?:(?!; |\\. ).)*?is down (?:from|at|for a moment)`)],
     ['volume', losesVolume, new RegExp(`${id} gets a new, empty|data in its persistent volumes is lost`)],
   ] as const
   const due = claims.filter(([, happens]) => happens)

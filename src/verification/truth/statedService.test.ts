@@ -11,6 +11,7 @@ import { act, agents, ask } from '#analysis/why/retold/table.fixture.ts'
 import { makeRng, nextInt } from '#base/rng.ts'
 import { wordsFor } from '#content/locales/allLanguages.ts'
 import { historyOf } from '#derive/history/history.ts'
+import { lostPeriods } from '#derive/history/lostPeriods.ts'
 import { priceText } from '#derive/text/fixText.ts'
 import { nextText, withoutFixText } from '#derive/text/nextText.ts'
 import { serviceClause } from '#derive/text/serviceText.ts'
@@ -85,7 +86,8 @@ function countProcesses(document, afterMs: number, toMs: number) {
   const timeOf = (holds) => sum(period.filter(holds), ({ ms }) => ms)
   const countOf = (holds) => period.filter((state, k) => holds(state) && (k === 0 || !holds(period[k - 1]))).length
   const { atMs: firstMs, wanted } = period.find(isLowest)
-  return {
+  const levels = period.map((one) => ({ ...one, fromMs: one.atMs, toMs: one.atMs + one.ms, expected: one.usual }))
+  const service = {
     lowest: { serving: fewest, wanted, firstMs, times: countOf(isLowest), totalMs: timeOf(isLowest) },
     firstFallMs: period[0].atMs,
     falls: countOf(isShort),
@@ -96,17 +98,18 @@ function countProcesses(document, afterMs: number, toMs: number) {
     serving: period.at(-1).serving,
     finalWanted: period.at(-1).wanted,
   }
+  return { service, periods: lostPeriods(levels) }
 }
 
 const seen = new Set<string>()
 
-function expectStated(source: string, text: string, stated, counted): void {
-  expect(stated ?? null, source).toEqual(counted)
+function expectStated(source: string, text: string, harm, counted): void {
+  expect(harm?.service ?? null, source).toEqual(counted?.service ?? null)
   if (!counted) return
-  const clauses = [false, true].map((goesOn) => serviceClause(WORDS, '/web', counted, 'present', goesOn))
-  expect(text, source).toSatisfy(() => clauses.some((clause) => text.includes(clause)))
-  seen.add(`${source} ${counted.downMs > 0 ? 'outage' : 'drop'}`)
-  if (counted.falls > 1 || counted.lowest.times > 1) seen.add(`${source} repeated`)
+  const { service, periods } = counted
+  expect(text, source).toContain(serviceClause(WORDS, '/web', periods, { loopFromMs: harm.loopFromMs }))
+  seen.add(`${source} ${service.downMs > 0 ? 'outage' : 'drop'}`)
+  if (service.falls > 1 || service.lowest.times > 1) seen.add(`${source} repeated`)
 }
 
 it.each(seeds(20, { nightly: 200 }))('the stated service is that of the processes: seed %i', (seed) => {
@@ -118,29 +121,30 @@ it.each(seeds(20, { nightly: 200 }))('the stated service is that of the processe
   expect(remedies.followedUntilMs).toBeUndefined()
 
   const unattended = withoutActionsAfter(document, QUESTION_MS)
-  const forecast = remedies.harms?.[0].service
-  const foreseen = countProcesses(unattended, QUESTION_MS, forecast?.toMs ?? END_MS)
+  const forecast = remedies.harms?.[0]
+  const foreseen = countProcesses(unattended, QUESTION_MS, forecast?.service?.toMs ?? END_MS)
   expectStated('forecast', nextText(WORDS, remedies, asked), forecast, foreseen)
 
-  const later = remedies.laterHarms?.[0].service
+  const later = remedies.laterHarms?.[0]
   const counted = countProcesses(document, QUESTION_MS, END_MS)
-  if (later || !counted) {
+  if (later?.service || !counted) {
     expectStated('later', withoutFixText(WORDS, remedies, asked), later, counted)
   } else {
-    const anyway = countProcesses(unattended, QUESTION_MS, END_MS)
+    const anyway = countProcesses(unattended, QUESTION_MS, END_MS)?.service
     expect(anyway).toMatchObject({
-      lowest: { serving: counted.lowest.serving },
-      serving: counted.serving,
-      falls: counted.falls,
+      lowest: { serving: counted.service.lowest.serving },
+      serving: counted.service.serving,
+      falls: counted.service.falls,
     })
-    expect(Math.abs(anyway.downMs - counted.downMs)).toBeLessThan(4000 + anyway.downMs / 10)
+    expect(Math.abs(anyway.downMs - counted.service.downMs)).toBeLessThan(4000 + anyway.downMs / 10)
   }
 
   for (const fix of remedies.fixes) {
     const fixed = withoutActionsAfter(document, QUESTION_MS, applyPatch(document, fix.change).value)
-    const price = fix.price.harms?.[0].service
-    if (price) expectStated('fix', priceText(WORDS, fix), price, countProcesses(fixed, fix.fromMs - 1, price.toMs))
-    else expect(countProcesses(fixed, QUESTION_MS, fix.launchesAtMs)?.downMs ?? 0).toBe(0)
+    const price = fix.price.harms?.[0]
+    if (price?.service)
+      expectStated('fix', priceText(WORDS, fix), price, countProcesses(fixed, fix.fromMs - 1, price.service.toMs))
+    else expect(countProcesses(fixed, QUESTION_MS, fix.launchesAtMs)?.service.downMs ?? 0).toBe(0)
   }
 })
 

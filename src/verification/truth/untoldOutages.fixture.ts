@@ -15,11 +15,15 @@ export function untoldOutages({ trace, scenario }): readonly string[] {
       const at = open ? toMs : toMs - 1
       const { affected, others, period } = resultAt({ trace, scenario, ordinal: trace.ordinalAt(at), at }, WORDS)
       const told = [affected, ...others.map((line) => line.affected)].find((app) => app?.id === workload.id)
-      // A chapter with several outages of an app gives the time of the first.
-      const sentences = [...summary.matchAll(new RegExp(`${workload.id} (?:was|went) down.*`, 'g'))]
+      // A sentence gives three periods at most, and counts the others.
+      const sentences = [...summary.matchAll(new RegExp(`${workload.id} (?:was down|had only|had as few as) .*`, 'g'))]
+      const msOf = (text: string): number => 1000 * Number(text.replaceAll(',', ''))
       const isInSummary = sentences.some(([text]) => {
-        const toldMs = 1000 * Number(/(?:from|at) ([\d,.]+)\ss/.exec(text)?.[1].replaceAll(',', ''))
-        return text.includes('times') ? toldMs <= fromMs + 50 : Math.abs(toldMs - fromMs) <= 50
+        const outages = [...text.matchAll(/was down ((?:(?!had |\. ).)*)/g)].map(([, spans]) => spans).join()
+        const spans = [...outages.matchAll(/(?:from|at) ([\d,.]+)\ss(?: to ([\d,.]+)\ss| (on))?/g)]
+        const covers = ([, from, to = from, on]: RegExpExecArray): boolean =>
+          msOf(from) <= fromMs + 50 && (on !== undefined || msOf(to) >= toMs - 50)
+        return / other times?\b/.test(text) || spans.some(covers)
       })
       const downMs = sum(serviceOutagesOf(workload, { ordinal: trace.ordinalAt(at), at }), (outage) =>
         Math.max(0, outage.toMs - Math.max(period.fromMs, outage.fromMs)),

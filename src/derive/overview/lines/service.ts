@@ -1,34 +1,44 @@
-/** Gives each shortfall of service to one chapter, so that a summary tells every outage, and tells it once. */
+/** Gives each period of lost service to one chapter, so that a summary tells every outage, and tells it once. */
 import { getOrAdd, groupBy, pushTo } from '#base/collections.ts'
-import { durationOf, serviceIn, type Shortfall, shortfallsOf, summarize } from '../../history/service.ts'
+import { once } from '#base/once.ts'
+import { actsOn } from '#model/actions/traits.ts'
+import type { ServicePeriod } from '#model/service.ts'
+import { greatest } from 'd3'
+import { type Damage, lossesOf } from '../../history/damage.ts'
+import { lostPeriods, MIN_PERIOD_MS } from '../../history/lostPeriods.ts'
+import { durationOf, serviceIn, type Shortfall, shortfallsOf } from '../../history/service.ts'
 import type { Workload } from '../../history/types.ts'
-import type { Phrases } from '../../text/phrases.ts'
-import { serviceClause } from '../../text/serviceText.ts'
 import type { Cursor } from '../../view.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog } from '../scan/types.ts'
 
-/** An app that still has instances may lack some for this long without a word. */
-const MIN_SHORTFALL_MS = 1000
+export type PeriodsByChapter = ReadonlyMap<ChapterLog, ReadonlyMap<Workload, readonly ServicePeriod[]>>
 
-export type ShortfallsByChapter = ReadonlyMap<ChapterLog, ReadonlyMap<Workload, readonly Shortfall[]>>
-
-export function shortfallsByChapter(scan: Scan, ordinal: number): ShortfallsByChapter {
+export function periodsByChapter(scan: Scan, ordinal: number): PeriodsByChapter {
   const cursor = scan.traceMomentAt(ordinal)
   const visible = scan.chapters.filter(
     ({ visibleFromOrdinal, kind }) => visibleFromOrdinal <= ordinal && kind !== 'offer',
   )
   const chaptersByApp = groupBy(visible, ({ workload }) => workload?.history ?? null)
-  const told = new Map<ChapterLog, Map<Workload, Shortfall[]>>()
+  const told = new Map<ChapterLog, Map<Workload, ServicePeriod[]>>()
+  const hasFault = scan.history.actions.some(({ action }) => !actsOn(action, 'workload', 'request'))
   for (const app of scan.history.workloads) {
     const own = chaptersByApp.get(app)?.filter(({ takeoverOrdinal }) => takeoverOrdinal <= ordinal) ?? []
+    const losses = once(() => (hasFault ? lossesOf(cursor, app) : []))
     for (const episode of episodesOf(app, cursor)) {
       const [first] = episode
+      const last = episode.at(-1) ?? first
       const hasAlike = (other: ChapterLog): boolean => told.get(other)?.has(app) ?? false
-      const chapter =
-        ownChapterOf(scan, own, episode.at(-1) ?? first, ordinal, hasAlike) ?? chapterOfCause(visible, first)
-      const byApp = getOrAdd(told, chapter ?? scan.startChapter, () => new Map<Workload, Shortfall[]>())
-      for (const one of episode) pushTo(byApp, app, one)
+      const usual =
+        ownChapterOf(scan, own, last, ordinal, hasAlike) ?? chapterOfCause(visible, first) ?? scan.startChapter
+      let chapter = usual
+      for (const period of lostPeriods(serviceIn([app], first.fromMs, last.toMs, ordinal))) {
+        // A period that begins with a partial recovery has no loss of its own, and stays with the one before.
+        const loss = losses().findLast(({ fromMs }) => fromMs === period.fromMs)
+        if (loss) chapter = chapterOfFault(visible, loss, usual) ?? usual
+        const byApp = getOrAdd(told, chapter, () => new Map<Workload, ServicePeriod[]>())
+        pushTo(byApp, app, period)
+      }
     }
   }
   return told
@@ -36,29 +46,29 @@ export function shortfallsByChapter(scan: Scan, ordinal: number): ShortfallsByCh
 
 type Episode = [Shortfall, ...Shortfall[]]
 
-/** Joins the shortfalls that are only a moment apart, as when an upgrade stops the next instance. */
+/** Joins the shortfalls that are only a moment apart. An app that still has instances may briefly lack some. */
 function episodesOf(app: Workload, cursor: Cursor): readonly Episode[] {
   const episodes: Episode[] = []
   for (const one of shortfallsOf(app, cursor)) {
     const episode = episodes.at(-1)
-    if (episode && one.fromMs - (episode.at(-1) as Shortfall).toMs < MIN_SHORTFALL_MS) episode.push(one)
+    if (episode && one.fromMs - (episode.at(-1) as Shortfall).toMs < MIN_PERIOD_MS) episode.push(one)
     else episodes.push([one])
   }
   return episodes.filter(
-    (episode) => durationOf(episode) >= MIN_SHORTFALL_MS || episode.some(({ fewest }) => fewest === 0),
+    (episode) => durationOf(episode) >= MIN_PERIOD_MS || episode.some(({ fewest }) => fewest === 0),
   )
 }
 
-/** States the shortfalls of an app that one chapter has got. */
-export function shortfallsText(
-  phrases: Phrases,
-  app: Workload,
-  shortfalls: readonly Shortfall[],
-  ordinal: number,
-): string {
-  const levels = shortfalls.flatMap(({ fromMs, toMs }) => serviceIn([app], fromMs, toMs, ordinal))
-  const clause = serviceClause(phrases.words, phrases.nameOf(app), summarize(levels), 'past')
-  return clause ? phrases.sentence(clause) : ''
+/**
+ * The chapter of the fault or drain that ended the instances which a period lacks. Undefined if there is none, or if
+ * `own` follows from it. An update may be under way meanwhile, and only keep the instances from being replaced.
+ */
+function chapterOfFault(chapters: readonly ChapterLog[], { candidates, step }: Damage, own: ChapterLog) {
+  const earlier = candidates.filter(({ ordinal }) => ordinal <= step.ordinal)
+  const cause = greatest(earlier, ({ ordinal }) => ordinal)
+  if (!cause || actsOn(cause.action, 'workload', 'request')) return undefined
+  const root = chapters.findLast(({ origin, firstOrdinal }) => origin === 'action' && firstOrdinal <= cause.ordinal)
+  return root === own.root ? undefined : root
 }
 
 /**

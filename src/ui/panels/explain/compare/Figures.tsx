@@ -1,23 +1,22 @@
 /** Figures of a workload in both compared runs. Each is a pair of bars on one scale, and the worse bar is red. */
 import { SIDES } from '#derive/compare/chapters.ts'
+import type { WorkloadComparison } from '#derive/compare/outcomes.ts'
 import { workloadOwner } from '#derive/history/steps.ts'
-import type { Workload } from '#derive/history/types.ts'
 import type { ReactNode } from 'react'
 import { blockStyle } from '../../../theme/fills.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import styles from './compare.module.css'
 import { useCompareWords } from './compareWords.ts'
 import type { FigureRow } from './figureRows.ts'
-import { workloadName } from './sentences.ts'
 
 interface FiguresProps {
-  readonly workload: Workload
+  readonly app: WorkloadComparison
   readonly rows: readonly FigureRow[]
   /** The figures that the headline is about are large. */
   readonly isLeading?: true
 }
 
-export function Figures({ workload, rows, isLeading }: FiguresProps): ReactNode {
+export function Figures({ app: { workload, name }, rows, isLeading }: FiguresProps): ReactNode {
   const { names } = useCompareWords()
   const color = useOwnerColor()(workloadOwner(workload))
   return rows.map((row) => {
@@ -26,7 +25,7 @@ export function Figures({ workload, rows, isLeading }: FiguresProps): ReactNode 
       <figure key={row.label} className={styles.figure} data-figures={workload.id} data-leading={isLeading}>
         <figcaption>
           <i style={blockStyle(color)} />
-          <b>{workloadName(workload)}</b> · {row.label}
+          <b>{name}</b> · {row.label}
         </figcaption>
         <dl>
           {SIDES.map((side) => (

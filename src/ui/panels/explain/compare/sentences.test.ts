@@ -176,3 +176,11 @@ it('compares a contest by the typical split of its result', { tags: 'long' }, as
 it('tells two branches of one name apart', () => {
   expect(compareWords(ENGLISH, { left: 'x', right: 'x' }).quoted).toEqual({ left: '“(1) x”', right: '“(2) x”' })
 })
+
+it('states a loss that both runs have, although its figures are left out', () => {
+  const balanced = submit(10_000, { id: '/api', cpus: 0.5, instances: 6, constraints: [['hostname', 'GROUP_BY', '3']] })
+  const runWith = (name: string) =>
+    marathonRun([balanced, { atMs: 25_000, do: name, agent: 'agent-3' }], { agents: agents(4, 4, 4), untilMs: 120_000 })
+  const text = told(runWith('drainAgent'), runWith('powerOff')).join('\n').replaceAll('\u00a0', ' ')
+  expect(text).toContain('In both runs, /api had only 4 of 6 instances from 25 s on.')
+})
