@@ -1,8 +1,6 @@
 // @module-tag long
 import { figureText, singleFigure } from '#derive/figure/figureText.ts'
 import { handoutFigures, wholeRunFigure } from '#derive/figure/runFigures.ts'
-import { explainFlowRow } from '#derive/flow/explain.ts'
-import { flowSheetOf } from '#derive/flow/sheet.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { KINDS } from '#model/secrets/kinds.fixture.ts'
@@ -10,7 +8,8 @@ import { redact } from '#model/secrets/redact.ts'
 import { simulate } from '#sim/simulate.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { actionLabel } from '#ui/acting/actionLabel.ts'
-import { labelOf } from '#ui/flow/labels.ts'
+import { flowFigureAt, flowNotes, flowText } from '#ui/flow/flowFigure.ts'
+import { fixBranchName } from '#ui/panels/explain/why/displayText.ts'
 import { expect, it } from 'vitest'
 
 const PLANTED = 'lavender'
@@ -33,13 +32,13 @@ function* plantings(value) {
 function exportedTexts(scenario): readonly string[] {
   const { trace } = simulate(scenario)
   const now = { trace, scenario, ordinal: trace.count - 1, at: trace.at[trace.count - 1] }
-  const { rows, run } = flowSheetOf(now)
+  const flow = flowFigureAt(now, WORDS)
   return [
     ...scenario.actions.map((action) => actionLabel(WORDS, action)),
     ...VIEWS.map((view) => figureText('mermaid', singleFigure(wholeRunFigure(now, WORDS, view)), WORDS)),
     ...handoutFigures(now, VIEWS[0], WORDS).map(({ figure, steps }) => JSON.stringify([figure.heading, steps])),
-    ...rows.map((row) => labelOf(run, WORDS, row, now.ordinal)),
-    ...rows.map((row) => JSON.stringify(explainFlowRow(run, WORDS, row, ''))),
+    flowText('plantuml', flow, {}, WORDS),
+    JSON.stringify(flowNotes(flow, WORDS)),
   ]
 }
 
@@ -82,4 +81,9 @@ it.each([
   }
   expect(count).toBeGreaterThan(0)
   expect([...leaks]).toEqual([])
+})
+
+it('a branch that is named after a correction omits its text', () => {
+  const nameFor = (value) => fixBranchName(WORDS, { does: 'correctValue', facts: { key: 'args', value } })
+  expect([`["${PLANTED}"]`, '5'].map(nameFor)).toEqual(['Set args to …', 'Set args to 5'])
 })

@@ -1,6 +1,6 @@
 /** What the drawing of Flow's sheet needs to know, and the geometry that its parts share. */
 import type { Words } from '#content/locales/words.ts'
-import type { TaskBar } from '#derive/flow/bars.ts'
+import { type TaskBar, taskBarsOf } from '#derive/flow/bars.ts'
 import { bottomOf, firstRecordOf, type FlowSheet } from '#derive/flow/sheet.ts'
 import type { FlowRow } from '#derive/flow/types.ts'
 import type { Cursor } from '#derive/view.ts'
@@ -82,4 +82,17 @@ export function rowDuring(sheet: FlowSheet, ordinal: number): FlowRow | undefine
 export function markY(sheet: FlowSheet, ordinal: number): number {
   const row = rowDuring(sheet, ordinal)
   return row ? arrowY(row) : sheet.yOfRecord(ordinal)
+}
+
+export function barsInView(view: Pick<Scene, 'sheet' | 'lanes' | 'known' | 'topY' | 'nowY'>): readonly TaskBar[] {
+  const { sheet, lanes, known, topY, nowY } = view
+  const oldest = sheet.rows[sheet.lastIndex((row) => bottomOf(row) < topY) - 1]?.records[0] ?? -1
+  return taskBarsOf(sheet.run).filter(
+    (bar) =>
+      bar.to >= oldest &&
+      bar.from <= known.ordinal &&
+      lanes.byId.has(bar.task.agent) &&
+      (bar.to > known.ordinal || markY(sheet, bar.to) > topY) &&
+      barTop(sheet, bar) <= nowY,
+  )
 }

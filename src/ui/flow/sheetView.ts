@@ -1,7 +1,6 @@
 /** Keeps the sheet of Flow in step with playback. Playback says where the present is going, and this moves it there. */
 import { clamp } from '#base/clamp.ts'
 import { combineCallbacks } from '#base/collections.ts'
-import { taskBarsOf } from '#derive/flow/bars.ts'
 import { bottomOf, type FlowSheet, flowSheetOf } from '#derive/flow/sheet.ts'
 import type { App } from '#store/app.ts'
 import { isAtSharedMoment } from '#store/links/arrival.ts'
@@ -10,7 +9,7 @@ import { currentBranch, type Cursor, cursorAtRecord, isAwaitingLink, playbackMom
 import { isCatchingUpTo } from '#store/session/simulated.ts'
 import { type Timer, timer } from 'd3'
 import { drawSheet, idOfRow, moveSheet } from './drawSheet.ts'
-import { barTop, markY, type Scene } from './scene.ts'
+import { barsInView, type Scene } from './scene.ts'
 
 export interface SheetOptions extends Pick<Scene, 'lanes' | 'words' | 'colorOf' | 'width' | 'scrollX'> {
   readonly height: number
@@ -158,15 +157,7 @@ export class SheetView {
     const sheet = this.currentSheet()
     if (!sheet || !options) return
     const positions = this.positions(options)
-    const oldest = sheet.rows[sheet.lastIndex((row) => bottomOf(row) < positions.topY) - 1]?.records[0] ?? -1
-    const bars = taskBarsOf(sheet.run).filter(
-      (bar) =>
-        bar.to >= oldest &&
-        bar.from <= known.ordinal &&
-        options.lanes.byId.has(bar.task.agent) &&
-        (bar.to > known.ordinal || markY(sheet, bar.to) > positions.topY) &&
-        barTop(sheet, bar) <= this.nowY,
-    )
+    const bars = barsInView({ ...positions, sheet, lanes: options.lanes, known })
     const selected = sheet.rows[selectedRowIndex(this.app.store.getState())]
     this.scene = { ...options, ...positions, sheet, bars, known, selected }
     this.drawnY = this.nowY

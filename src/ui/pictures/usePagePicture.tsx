@@ -1,4 +1,4 @@
-/** Draws what the page shows. A lesson, What if, a state chart and the architecture have no figure, and give a slide. */
+/** Draws what the page shows. Flow, a lesson, What if and a state chart give a slide, which copies the screen. */
 import type { Annotations } from '#derive/figure/figureText.ts'
 import { type ReactNode, useState } from 'react'
 import { shownFigure } from '../diagram/shownFigure.ts'

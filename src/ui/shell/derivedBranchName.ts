@@ -5,7 +5,7 @@ import type { ActionDraft } from '#store/session/possible.ts'
 import type { Branch } from '#store/session/session.ts'
 import { actionLabel, hostsActionLabel } from '../acting/actionLabel.ts'
 import { branchNameAfterStep, featureSentence, formatBranchTemplate } from '../acting/branchName.ts'
-import { fixText } from '../panels/explain/why/displayText.ts'
+import { fixBranchName } from '../panels/explain/why/displayText.ts'
 
 /** Returns an empty text if a stored cause is damaged; the branch then keeps its name. */
 export function derivedBranchName(words: Words, from: BranchNameOrigin, branch: Branch): string {
@@ -25,7 +25,7 @@ function nameOf(words: Words, from: BranchNameOrigin, branch: Branch): string {
       return hostsActionLabel(words, action, { scenario: branch.scenario, at: branch.forkedAtMs ?? 0 }, from.hosts)
     }
     case 'fix':
-      return fixText(words, from)
+      return fixBranchName(words, from)
     case 'key':
       return words.maybe(from.key, from.params, '')
     case 'text':

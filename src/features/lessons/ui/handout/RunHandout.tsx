@@ -1,13 +1,16 @@
 /** The handout of the user's own run: a figure for each incident, or a comparison with both its runs. */
 import type { Annotations } from '#derive/figure/figureText.ts'
-import { handoutFigures, withNotes } from '#derive/figure/runFigures.ts'
+import { type HandoutFigure, handoutFigures, withNotes } from '#derive/figure/runFigures.ts'
 import { PLAYGROUND, titleOf } from '#store/links/builtIn.ts'
 import { isPrivate } from '#store/links/privacy.ts'
 import { isLocalAddress } from '#store/links/publicAddress.ts'
 import { linkOf, sharedDocuments } from '#store/links/writeLink.ts'
 import { shownMoment } from '#store/playback/selectedRow.ts'
+import { showsFlow } from '#store/session/flow.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { type ReactNode, useCallback, useState } from 'react'
+import { flowFigureAt, flowFigureOfPage, flowNotes } from '#ui/flow/flowFigure.ts'
+import { FlowFigureLayout } from '#ui/flow/FlowFigureLayout.tsx'
 import { Privacy, useSharing } from '#ui/panels/share/dialog/Privacy.tsx'
 import { PublicAddress, useAddress } from '#ui/panels/share/dialog/PublicAddress.tsx'
 import { AnnotationsContext, annotationsOf } from '#ui/pictures/annotations.ts'
@@ -33,22 +36,33 @@ function asFirst(plan: SheetPlan, { note, setup }: Annotations): SheetPlan {
   return { ...plan, layout }
 }
 
+function flowPlansOf(session: Session, incidents: readonly HandoutFigure[]): readonly SheetPlan[] {
+  const { words } = session
+  const earlier = incidents.slice(0, -1).map(({ figure }) => flowFigureAt(figure.moment.now, words))
+  return [...earlier, flowFigureOfPage(session, words)].map((figure) => ({
+    ...figure.heading,
+    steps: flowNotes(figure, words),
+    layout: <FlowFigureLayout figure={figure} width={SHEET_FIGURE_PX} />,
+  }))
+}
+
 /** What the screen shows comes first. */
 function plansOf(session: Session): readonly SheetPlan[] {
   const { words, view } = session
   const page = session.comparedWith === null ? null : figuresOfPage(session, words)
   if (page?.compared) {
     const layout = <ComparisonLayout compared={page.compared} width={SHEET_FIGURE_PX} />
-    const figures = withNotes(
+    const sides = withNotes(
       page.runs.map(({ figure }) => figure),
       words,
     )
     return [
       asFirst({ headline: page.title, steps: [], layout, isSummary: true }, page),
-      ...figures.map((figure, index) => planOfFigure(figure, page.runs[index]?.name)),
+      ...sides.map((figure, index) => planOfFigure(figure, page.runs[index]?.name)),
     ]
   }
-  const plans = handoutFigures(shownMoment(session), view, words).map((figure) => planOfFigure(figure))
+  const figures = handoutFigures(shownMoment(session), view, words)
+  const plans = showsFlow(session) ? flowPlansOf(session, figures) : figures.map((figure) => planOfFigure(figure))
   return [...plans.slice(-1).map((plan) => asFirst(plan, annotationsOf(session))), ...plans.slice(0, -1)]
 }
 

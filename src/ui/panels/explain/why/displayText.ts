@@ -26,3 +26,12 @@ export function whyText(
 export function fixText(words: Words, label: FixLabel): string {
   return fixes.fixText(withDisplayNames(words), label)
 }
+
+/** A branch's name goes into links and pictures, so it omits a corrected value that contains text. */
+export function fixBranchName(words: Words, fix: FixLabel): string {
+  const masked = <Part extends FixLabel>(part: Part): Part =>
+    part.does === 'correctValue' && String(part.facts['value']).includes('"')
+      ? { ...part, facts: { ...part.facts, value: '…' } }
+      : part
+  return fixText(words, { ...masked(fix), ...(fix.also && { also: fix.also.map(masked) }) })
+}

@@ -18,7 +18,7 @@ import type { Choice } from '../../../widgets/ChoiceList.tsx'
 import { useApp } from '../../../widgets/context.ts'
 import { useKeyedState } from '../../../widgets/useKeyedState.ts'
 import { useWorkerAnswer } from '../../../widgets/useWorkerAnswer.ts'
-import { fixText } from './displayText.ts'
+import { fixBranchName, fixText } from './displayText.ts'
 
 /** Virtual ms that the run continues after the waiting task has launched. */
 const RUN_PAST_LAUNCH_MS = 30_000
@@ -79,7 +79,7 @@ export function fixChoice(
     const changed = extendPastLaunch(patched.value as ScenarioDocument, atMs)
     // A new branch is named after the fix. We keep what `fixText` needs, to write the name again in another language.
     const textInputs = { is: 'fix', does: fix.does, facts: fix.facts, ...(fix.also && { also: fix.also }) } as const
-    const branchName = { text, lang: words.lang, from: textInputs }
+    const branchName = { text: fixBranchName(words, fix), lang: words.lang, from: textInputs }
     applyFix(app, changed, branchName, atMs, Math.floor(cursor.at))
   }
   const effect = effectText(words, fix, cursor.at, now, { hasClockMoved: showsFlow(app.store.getState()) })
