@@ -152,7 +152,8 @@ export function turnReason(words: Words, { turn }: FlowRow): string {
     'frameworks',
   )
   const params = { figures, others, who: phrases.framework(turn.order.entries[turn.order.winner]?.framework ?? '') }
-  const general = t(`turn.${by}`, params)
+  const isFirstToAsk = by === 'alone' && turn.order.entries.some(({ skipReason }) => skipReason === 'Suppressed')
+  const general = t(isFirstToAsk ? 'turn.first' : `turn.${by}`, params)
   return by === 'skip' && skipped.length === 1 ? maybe(`turn.skip.${skipped[0]?.skipReason}`, params, general) : general
 }
 

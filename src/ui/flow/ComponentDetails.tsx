@@ -2,6 +2,7 @@
 import { barsAt } from '#derive/flow/bars.ts'
 import { blocksOf, hostUseOf } from '#derive/flow/blocks.ts'
 import { queuedIn, wrongBeliefsAt } from '#derive/flow/schedulers.ts'
+import { decisionShownAt } from '#derive/flow/shares.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { statesAt } from '#derive/history/steps.ts'
 import { runIndex } from '#derive/records/runIndex.ts'
@@ -121,7 +122,9 @@ export function ComponentDetails({ lane, now }: DetailsProps): ReactNode {
         </p>
       ))}
       {lane.kind === 'agent' ? <HostUse lane={lane} now={now} /> : null}
-      {lane.kind === 'master' && !isDown ? <CurrentShares hasControls={!isInLesson} /> : null}
+      {lane.kind === 'master' && !isDown ? (
+        <CurrentShares decision={decisionShownAt(now)} hasControls={!isInLesson} />
+      ) : null}
       {isInLesson ? null : (
         <div className="flex-wrap">
           <Actions lane={lane} now={now} />

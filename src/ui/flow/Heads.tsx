@@ -2,7 +2,7 @@
 import { barsAt } from '#derive/flow/bars.ts'
 import { blocksOf } from '#derive/flow/blocks.ts'
 import { queuedIn, wrongBeliefsAt } from '#derive/flow/schedulers.ts'
-import { contestedSharesAt } from '#derive/flow/shares.ts'
+import { contestedSharesAt, decisionShownAt } from '#derive/flow/shares.ts'
 import { flowSheetOf } from '#derive/flow/sheet.ts'
 import { clusterStatusAt } from '#store/session/possible.ts'
 import { playbackMoment } from '#store/session/session.ts'
@@ -27,7 +27,7 @@ export function Heads({ lanes }: { readonly lanes: Lanes }): ReactNode {
   const now = playbackMoment(useApp().store.getState())
   const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
   const beliefs = useHidesCauses() ? [] : wrongBeliefsAt(now)
-  const shares = contestedSharesAt(now)
+  const shares = contestedSharesAt(now, decisionShownAt(now))
   const status = isInLesson ? null : clusterStatusAt(now)
   const sheet = flowSheetOf(now)
   const nowY = sheet.yAt(now)

@@ -222,7 +222,7 @@ describe.each(seeds(6, { nightly: 60 }))('the rows of a busy run of seed %i', (s
       const figures = /(\d+)% [<=] (\d+)%/.exec(label)
       if (!figures) {
         const isSkipped = (host) => allocation.refusals.some((one) => one.framework === rival && one.agent === host)
-        if (label.includes('is asking')) expect(label).toContain(`only ${NAMES[winner]} is`)
+        if (/is asking|asked first/.test(label)) expect(label).toContain(` ${NAMES[winner]} `)
         else if (!label.includes('slightly'))
           expect([label, hosts.every(isSkipped)]).toEqual([expect.stringContaining(NAMES[rival]), true])
         continue

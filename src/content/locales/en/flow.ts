@@ -59,13 +59,14 @@ export default {
   'turn.close': 'slightly lower share',
   'turn.tie': 'wins a tie, {figures}',
   'turn.quota': 'quota comes first',
+  'turn.first': '{who} asked first',
   'turn.alone': 'only {who} is asking',
   'turn.skip': '{others} skipped',
   'turn.skip.Filtered': '{others} has declined',
   'turn.skip.UnusedRest': 'left over by {others}',
   'turn.skip.QuotaLimit': '{others} is at its quota',
   'tell.alone':
-    'Another scheduler has work too, but is not asking for offers at this moment, so {scheduler} has no rival.',
+    'Another scheduler has work too, but the master had no request for offers from it, so {scheduler} had no rival.',
   'head.noCpus': 'The offers have no CPUs',
   'tell.noCpus':
     'The master also offers a host that has only memory or disk left. Schedulers that need CPUs decline it.',

@@ -137,10 +137,13 @@ export function FairShares(): ReactNode {
 }
 
 /** The shares and weights in the popover of Flow's master. */
-export function CurrentShares({ hasControls }: { readonly hasControls: boolean }): ReactNode {
+export function CurrentShares({
+  decision,
+  hasControls,
+}: Pick<SharesProps, 'decision'> & { readonly hasControls: boolean }): ReactNode {
   const now = useShownMoment()
   const controlled = useControlledMoment(now)
-  return <Shares now={now} decision={null} controlled={hasControls ? controlled : null} isInFlow />
+  return <Shares now={now} decision={decision} controlled={hasControls ? controlled : null} isInFlow />
 }
 
 /** The shares that a lesson's text quotes, without controls, for its card or its handout. */
