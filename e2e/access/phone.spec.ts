@@ -52,3 +52,18 @@ test('on a phone, fixes leave room for the explanation, and More shows them', as
   await page.locator('[data-words] > [aria-expanded]').click()
   await expect(fixes.last()).toBeInViewport({ ratio: 1 })
 })
+
+test('on a phone, the state machines leave the headline in view, and Apps leaves the diagram', async ({
+  mesoscope,
+  page,
+}) => {
+  await mesoscope.open('#/s/dead-host?v=1&view=overview')
+  await mesoscope.scrubber.press('End')
+  await expect(mesoscope.caption.locator('[data-controls] li').first()).toBeVisible({ timeout: 30_000 })
+  await mesoscope.openSheet()
+  await expect(page.getByRole('main')).toBeVisible()
+  await page.goBack()
+  await mesoscope.run('command.machine')
+  await expect(page.locator('[data-covered-view]')).toBeVisible()
+  await mesoscope.caption.getByRole('heading').first().click({ trial: true, timeout: 5000 })
+})
