@@ -235,7 +235,7 @@ test('a lesson is presented, embedded, saved as a file, and found in the Learn l
   const file = (await editor.saved('saveFile')).toString()
   expect(JSON.parse(file)).toMatchObject({ kind: 'lesson', title: 'Mine', scenario: 'first-app' })
 
-  await editor.button('share.present').click()
+  await mesoscope.dialog.getByRole('button', { name: editor.word('share.present'), exact: true }).click()
   const slide = page.getByRole('complementary', { name: TEXTS.en.presentation.name })
   await expect(slide).toContainText(MARKUP)
   await expect.poll(async () => (await mesoscope.state()).record).toBe(120)
