@@ -171,6 +171,12 @@ describe('the rows of the timeline', () => {
     expect([first.band.y, second.top]).toEqual([first.headHeight, first.band.y + first.band.height])
   })
 
+  it('leave room for a lesson’s frame below the last bars', () => {
+    const rows = placeRows(buildTimelineRows(cutOff, FOLDED), { isStacked: true, hasNoHead: () => true })
+    const { band } = rows.at(-1)
+    expect(bottomOfRows(rows) - (band.y + band.height)).toBeGreaterThan(2)
+  })
+
   it('unfold for a selection, and stay folded if the user says so', () => {
     const kinds = (...given: Parameters<typeof buildTimelineRows>) =>
       buildTimelineRows(...given).map(({ kind }) => kind)

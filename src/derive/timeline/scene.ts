@@ -23,7 +23,7 @@ const MIN_BAR_PX = 3
 /** Marks that are closer than this are drawn as one. */
 const MIN_MARK_GAP_PX = 8
 const GLYPH_PX = 12
-/** Space above a row that has no head. */
+/** Space above a row that has no head, and below the last row. */
 const BARS_GAP_PX = 3
 /** A finger hits a mark from this far. */
 const REACH_PX = 20
@@ -188,14 +188,15 @@ export function placeRows(rows: readonly TrackRow[], { isStacked, hasNoHead }: P
   const placed: PlacedRow[] = []
   for (const row of rows) {
     const top = bottomOfRows(placed)
-    placed.push(hasNoHead?.(row) ? placeBars(row, top) : placeRow(row, top, isStacked))
+    placed.push(hasNoHead?.(row) ? placeBars(row, top, row === rows.at(-1)) : placeRow(row, top, isStacked))
   }
   return placed
 }
 
-function placeBars(row: TrackRow, top: number): PlacedRow {
+function placeBars(row: TrackRow, top: number, isLast: boolean): PlacedRow {
   const { bars } = HEIGHTS_PX[row.kind]
-  return { row, top, height: BARS_GAP_PX + bars, headHeight: 0, band: { y: top + BARS_GAP_PX, height: bars } }
+  const height = bars + BARS_GAP_PX * (isLast ? 2 : 1)
+  return { row, top, height, headHeight: 0, band: { y: top + BARS_GAP_PX, height: bars } }
 }
 
 export function placeRow(row: TrackRow, top: number, isStacked = false): PlacedRow {
