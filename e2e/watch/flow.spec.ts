@@ -180,3 +180,14 @@ test('its code loads only when it is opened', async ({ mesoscope, page }) => {
   await expect(page.locator('[data-host]')).toHaveCount(3)
   expect(await hasFlowCode()).toBe(true)
 })
+
+test('the handout has Flow’s headline, its rows and a lifeline for each host', async ({ mesoscope, page }) => {
+  await openFlow(mesoscope)
+  const headline = await mesoscope.caption.getByRole('heading').innerText()
+  await mesoscope.run('command.handout')
+  const handout = page.getByRole('dialog', { name: 'Handout' })
+  await expect(handout.getByRole('button', { name: 'Print', exact: true })).toBeEnabled({ timeout: 30_000 })
+  await expect(handout.getByRole('article').getByRole('heading').first()).toHaveText(headline)
+  const picture = decodeURIComponent(await handout.locator('image').first().getAttribute('href'))
+  for (const text of ['>agent-1<', '>agent-4<', '>Submit /db']) expect(picture).toContain(text)
+})

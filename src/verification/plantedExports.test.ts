@@ -32,13 +32,13 @@ function* plantings(value) {
 function exportedTexts(scenario): readonly string[] {
   const { trace } = simulate(scenario)
   const now = { trace, scenario, ordinal: trace.count - 1, at: trace.at[trace.count - 1] }
-  const flow = flowFigureAt(now, WORDS)
+  const flow = flowFigureAt(now, WORDS, { minPx: Infinity })
   return [
     ...scenario.actions.map((action) => actionLabel(WORDS, action)),
     ...VIEWS.map((view) => figureText('mermaid', singleFigure(wholeRunFigure(now, WORDS, view)), WORDS)),
     ...handoutFigures(now, VIEWS[0], WORDS).map(({ figure, steps }) => JSON.stringify([figure.heading, steps])),
     flowText('plantuml', flow, {}, WORDS),
-    JSON.stringify(flowNotes(flow, WORDS)),
+    JSON.stringify(flowNotes(flow, WORDS, new Set())),
   ]
 }
 

@@ -1,6 +1,8 @@
 /** Draws a figure of Flow for the handout. The names stand above their lifelines, so that each sheet can repeat them. */
 import { hostsAt } from '#derive/flow/bars.ts'
 import { bottomOf } from '#derive/flow/sheet.ts'
+import type { FlowRow } from '#derive/flow/types.ts'
+import { select } from 'd3'
 import type { ReactNode } from 'react'
 import { FigureFrame, FigureHeading } from '../pictures/FigureLayout.tsx'
 import { useWords } from '../widgets/context.ts'
@@ -28,6 +30,15 @@ export function FlowFigureLayout(props: { readonly figure: FlowFigure; readonly 
   const height = nowY + MARGIN_PX - topY
   const view = { sheet, lanes, known: now, topY, nowY, bottomY: topY + height }
   const scene = { ...view, bars: barsInView(view), words, colorOf, width, scrollX: 0, selected: undefined }
+  const draw = (svg: SVGSVGElement | null): void => {
+    if (!svg) return
+    drawSheet(svg, scene)
+    // An earlier row may reach into the margin.
+    select(svg)
+      .selectAll<SVGGElement, FlowRow>('.rows > g')
+      .filter((row) => !rows.includes(row))
+      .remove()
+  }
   return (
     <FigureFrame {...{ width, footnotes }} heading={<FigureHeading {...{ heading, result }} />}>
       <ul className={styles.names}>
@@ -38,7 +49,7 @@ export function FlowFigureLayout(props: { readonly figure: FlowFigure; readonly 
         ))}
       </ul>
       <div className={styles.paper} style={{ height }}>
-        <svg data-picture ref={(svg) => void (svg && drawSheet(svg, scene))} width={width} height={height} />
+        <svg data-picture ref={draw} width={width} height={height} />
       </div>
     </FigureFrame>
   )

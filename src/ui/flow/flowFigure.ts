@@ -29,7 +29,7 @@ export interface FlowFigure {
   readonly footnotes: readonly string[]
 }
 
-/** A figure has at least the rows of a laptop's screen. */
+/** The page's figure has at least the rows of a laptop's screen. */
 const SCREEN_PX = 520
 const MAX_ROWS = 200
 
@@ -39,8 +39,8 @@ function rowHeading({ run }: FlowSheet, words: MomentWords, row: FlowRow | undef
   return { above: '', headline, text: words.hidesCauses ? '' : sentences.join(words.gap) }
 }
 
-/** `selectedIndex` is that of a selected row, or -1. */
-export function flowFigureAt(now: TraceMoment, words: MomentWords, selectedIndex = -1): FlowFigure {
+/** Begins at the cause of its heading, or earlier to fill `minPx`, and ends at a selected row. */
+export function flowFigureAt(now: TraceMoment, words: MomentWords, { selectedIndex = -1, minPx = 0 } = {}): FlowFigure {
   const sheet = flowSheetOf(now)
   const last = sheet.indexAt(now.ordinal)
   const selected = sheet.rows[selectedIndex]
@@ -51,7 +51,7 @@ export function flowFigureAt(now: TraceMoment, words: MomentWords, selectedIndex
     ? resultHeading(result, words)
     : rowHeading(sheet, words, selected ?? rowOfProgress(sheet, change, changeIndex, last))
   const from = result ? Math.min(result.firstOrdinal, result.period.ordinal) : change.ordinal
-  const screenTop = (selected?.top ?? sheet.yAt(now)) - SCREEN_PX
+  const screenTop = (selected?.top ?? sheet.yAt(now)) - minPx
   const first = 1 + sheet.lastIndex((row) => firstRecordOf(row) < from && row.top < screenTop)
   const wanted = sheet.rows.slice(first, 1 + (selected ? selectedIndex : last))
   const count = wanted.length - MAX_ROWS
@@ -60,16 +60,22 @@ export function flowFigureAt(now: TraceMoment, words: MomentWords, selectedIndex
 }
 
 export const flowFigureOfPage = (session: Session, words: MomentWords): FlowFigure =>
-  flowFigureAt(playbackMoment(session), words, selectedRowIndex(session))
+  flowFigureAt(playbackMoment(session), words, { selectedIndex: selectedRowIndex(session), minPx: SCREEN_PX })
 
-/** For a handout: explains the first important row of each kind. */
-export function flowNotes({ sheet, rows }: FlowFigure, words: MomentWords): readonly ListedStep[] {
-  const important = rows.filter(({ isMinor }) => !isMinor)
-  return important
-    .filter((row) => row === important.find(({ kind }) => kind === row.kind))
-    .map((row) => ({ id: row.kind, number: '', ...rowHeading(sheet, words, row) }))
-    .map(({ id, number, headline, text }) => ({ id, number, headline, why: text }))
-    .filter(({ why }) => why !== '')
+/** For a handout: explains the first important row of each kind that `explained` lacks, and adds the kind to it. */
+export function flowNotes(
+  { sheet, rows }: FlowFigure,
+  words: MomentWords,
+  explained: Set<string>,
+): readonly ListedStep[] {
+  const notes: ListedStep[] = []
+  for (const row of rows) {
+    if (row.isMinor || explained.has(row.kind)) continue
+    explained.add(row.kind)
+    const { headline, text: why } = rowHeading(sheet, words, row)
+    if (why) notes.push({ id: row.kind, number: '', headline, why })
+  }
+  return notes
 }
 
 export function flowText(

@@ -39,11 +39,14 @@ function asFirst(plan: SheetPlan, { note, setup }: Annotations): SheetPlan {
 function flowPlansOf(session: Session, incidents: readonly HandoutFigure[]): readonly SheetPlan[] {
   const { words } = session
   const earlier = incidents.slice(0, -1).map(({ figure }) => flowFigureAt(figure.moment.now, words))
-  return [...earlier, flowFigureOfPage(session, words)].map((figure) => ({
+  const explained = new Set<string>()
+  // The page's figure is printed first, so it gets the notes.
+  const plans = [flowFigureOfPage(session, words), ...earlier].map((figure) => ({
     ...figure.heading,
-    steps: flowNotes(figure, words),
+    steps: flowNotes(figure, words, explained),
     layout: <FlowFigureLayout figure={figure} width={SHEET_FIGURE_PX} />,
   }))
+  return [...plans.slice(1), ...plans.slice(0, 1)]
 }
 
 /** What the screen shows comes first. */
