@@ -262,7 +262,7 @@ export class World {
     const round = {
       offer: {} as Offer,
       rest,
-      placement: placementOf({ hostname: name, slaveId: id, domain, attributes } as Offer),
+      placement: placementOf(api, { hostname: name, slaveId: id, domain, attributes } as Offer),
     } as OfferRound
     if (isResident(first.spec.app)) {
       const turn = decideResidentOffer(api, round, this.waiting)
