@@ -65,12 +65,13 @@ describe('an upgrade whose old instances are in its way', () => {
   })
 })
 
-it('each wait of a launch that BCS has abandoned says so', async () => {
+it('an ended wait says that BCS has abandoned the launch, and keeps the case of its name', async () => {
   const submission = submitProcess('zone', 3, { resources: { limits: { cpu: 3, memory: 128 } } })
   const actions = [{ atMs: 5000, ...submission }, act(70, 'powerOff', { agent: 'agent-1' })]
   const agents = [{ id: 'agent', count: 2, resources: RESOURCES }]
   const text = await summaryOf(cluster(actions, { agents, frameworks: [{ id: 'bcs', kind: 'bcs' }], untilMs: 200_000 }))
   expect(text).toContain('zone is waiting: no agent has 3.01 CPUs free; bcs has abandoned the launch')
+  expect(text).not.toMatch(/from 6 s on|Zone/)
 })
 
 it('a line that counts missing instances has no launch time', async () => {

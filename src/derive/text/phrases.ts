@@ -11,7 +11,7 @@ import type { ActionRefusal } from '#model/errors/refusal.ts'
 import { quantities, resourcesOf } from '#model/resources.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import type { Task } from '../history/types.ts'
-import { appName, type WithApps } from '../trace/appName.ts'
+import { appName, isAppId, type WithApps } from '../trace/appName.ts'
 import { amountText } from './amounts.ts'
 import { frameworkName } from './names.ts'
 import type { Formats } from './whyText.ts'
@@ -127,7 +127,8 @@ export class Phrases {
 
   /** Capitalizes only a common first word such as "the". Any other might be a name, which must keep its case. */
   capitalize(label: string): string {
-    return beginsWithCommonWord(this.words, label) ? label.charAt(0).toUpperCase() + label.slice(1) : label
+    const isCommon = beginsWithCommonWord(this.words, label) && !isAppId(this.scenario, label.replace(/ .*/s, ''))
+    return isCommon ? label.charAt(0).toUpperCase() + label.slice(1) : label
   }
 
   /** Capitalizes a label, and adds a full stop if it has none. */

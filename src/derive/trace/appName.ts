@@ -62,6 +62,8 @@ function indexOf(scenario: WithApps): Index {
 /** The ids that several frameworks use. */
 export const ambiguousIds = (scenario: WithApps): readonly string[] => indexOf(scenario).ambiguous
 
+export const isAppId = (scenario: WithApps, id: string): boolean => indexOf(scenario).byId.has(id)
+
 export const qualifiedAppName = (framework: string, id: string): string => `${id} (${framework})`
 
 /** `ids`: what the name stands for, if it is that of a group or is not spelled in full. */
