@@ -48,10 +48,10 @@ it.each([
 
 it.each([
   [60, ['/orders-api × 2']],
-  [38, ['orders-api']],
-  [22, ['orde…']],
-  [15, []],
-])('with %i px for each task, never cuts a name to two letters', (px, expected) => {
+  [38, ['order… × 2']],
+  [22, ['× 2']],
+  [15, ['× 2']],
+])('with %i px for each task, keeps the count, and never cuts a name to two letters', (px, expected) => {
   const model = clusterAfter({ atMs: 2000, do: 'submitApp', framework: 'marathon', app: ORDERS })
   const view = { ...model, words: makeWords('en', en).with('cluster'), color: () => '', highlight: { owner: null } }
   const bar = { key: 'bar', measure: 'cpus', scale: (cpus) => px * cpus, y: 0, height: 28 }
