@@ -1,5 +1,5 @@
 // Measures the view Flow while `running-cluster` plays: slow frames, and what a frame and an action cost after a
-// simulated minute and after an hour.
+// simulated minute and after an hour. Then the same while two schedulers compete, with the master's popover open.
 import { longestTask, withCpuTime } from './cpuTime.mjs'
 import { frames, open, quantile, row } from './inPage.mjs'
 
@@ -10,10 +10,38 @@ const AFTER_ACTION_SECONDS = 1.5
 const MINUTE_MS = 60_000
 const HOUR_MS = 3_600_000 + MINUTE_MS
 
+const endlessJob = (id, runMs) => ({
+  id,
+  kind: 'batch',
+  role: id,
+  startAtMs: 15_000,
+  tasks: [{ id, count: 100_000, cpus: 1, mem: 512, runMs }],
+})
+const COMPETITION = {
+  version: 1,
+  agents: [{ id: 'agent', count: 4, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }],
+  frameworks: [{ id: 'marathon', kind: 'marathon' }, endlessJob('builds', 40_000), endlessJob('reports', 55_000)],
+  actions: [
+    { atMs: 7000, do: 'submitApp', framework: 'marathon', app: { id: '/web', cmd: './serve', cpus: 1, instances: 3 } },
+  ],
+  untilMs: 2 * HOUR_MS,
+}
+
+async function openCompetition(page) {
+  await page.evaluate((scenario) => window.mesoscope.load(scenario), COMPETITION)
+  await page.getByRole('radio', { name: 'Flow' }).check({ force: true })
+  const box = page.locator('[data-flow] [data-head=master]')
+  await box.click()
+  // Builds before 1.10 have no popover.
+  if ((await box.locator('[aria-expanded]').count()) > 0) await page.locator('[data-component=master]').waitFor()
+}
+
 /** Opens Flow, and plays from the first record at or after a time. */
-async function playFrom(browser, url, atMs) {
-  const { context, page } = await open(browser, `${url}#/s/running-cluster?v=1&view=flow`)
-  await page.locator('[data-flow]').waitFor({ timeout: 10_000 })
+async function playFrom(browser, url, atMs, prepare) {
+  const { context, page } = await open(browser, url)
+  await page.goto(`${url}#/s/running-cluster?v=1&view=flow`)
+  await page.locator('[data-flow]').waitFor()
+  await prepare?.(page)
   await page.evaluate(async (ms) => {
     const CHUNK = 500
     for (let from = 0; ; from += CHUNK) {
@@ -41,15 +69,15 @@ function countFrames(page, seconds) {
 /** Adds an instance of /web, or removes it again. A click in the page saves the checks of Playwright's own. */
 function scale(page, turn) {
   return page.evaluate(
-    (index) => {
-      document.querySelectorAll('[data-flow-apps] [data-app="/web"] button')[index].click()
+    (verb) => {
+      document.querySelector(`[data-flow-apps] [aria-label="${verb} an instance of /web"]`).click()
     },
-    1 - (turn % 2),
+    turn % 2 === 0 ? 'Add' : 'Remove',
   )
 }
 
-async function measureAt(browser, url, atMs) {
-  const { context, page } = await playFrom(browser, url, atMs)
+async function measureAt(browser, url, atMs, prepare) {
+  const { context, page } = await playFrom(browser, url, atMs, prepare)
   const { result: frameCount, cpuMs } = await withCpuTime(page, () => countFrames(page, SECONDS))
   const slowShare = await frames(page, SECONDS)
   const actions = []
@@ -86,6 +114,8 @@ export async function benchFlow(browser, url) {
   return [
     ...rowsOf('after a minute', early),
     ...rowsOf('after an hour', late),
+    ...rowsOf('competition after a minute', await measureAt(browser, url, MINUTE_MS, openCompetition)),
+    ...rowsOf('competition after an hour', await measureAt(browser, url, HOUR_MS, openCompetition)),
     row('flow, an hour against a minute: a frame', '×', late.frameMs / early.frameMs),
     row('flow, an hour against a minute: an action', '×', late.actionMs / early.actionMs),
     row('flow, an hour against a minute: an action’s longest task', '×', late.longestMs / early.longestMs),
