@@ -2,7 +2,6 @@
 import { sum } from 'd3'
 import { versionOf } from '../cluster/tasks.ts'
 import { realEndOf } from '../history/census.ts'
-import { isAlive } from '../history/instances.ts'
 import { reallyServes } from '../history/service.ts'
 import { IN_FLIGHT_MS, stepAt, workloadOwner } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
@@ -14,6 +13,8 @@ import { versionLabel } from './versions.ts'
 
 /** The master still counts a task that is `dead` or `ended`. An ended one has finished, or its end is being reported. */
 export type TaskLook = 'starting' | 'serving' | 'dead' | 'ended'
+
+export const usesResources = (look: TaskLook): boolean => look === 'starting' || look === 'serving'
 
 export function lookAt(run: RunIndex, task: Task, ordinal: number): TaskLook {
   if (stepAt(task.steps, ordinal)?.discrepancy === 'dead') {
@@ -77,7 +78,7 @@ export function hostUseOf(run: RunIndex, bars: readonly TaskBar[], ordinal: numb
     cpus: Math.round(1000 * sum(some, ({ cpus }) => cpus)) / 1000,
     mem: sum(some, ({ mem }) => mem),
   })
-  const isReal = ({ task }: TaskBar): boolean => isAlive(task, ordinal) || lookAt(run, task, ordinal) === 'starting'
+  const isReal = ({ task }: TaskBar): boolean => usesResources(lookAt(run, task, ordinal))
   const isCounted = ({ task }: TaskBar): boolean => stepAt(task.steps, ordinal)?.discrepancy !== 'stillRunning'
   return { real: totalOf(bars.filter(isReal)), counted: totalOf(bars.filter(isCounted)) }
 }

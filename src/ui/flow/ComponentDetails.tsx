@@ -1,6 +1,6 @@
 /** The popover's contents for a component: what it does, how it is, and what the user can do to it. */
 import { barsAt } from '#derive/flow/bars.ts'
-import { blocksOf, hostUseOf } from '#derive/flow/blocks.ts'
+import { blocksOf, hostUseOf, usesResources } from '#derive/flow/blocks.ts'
 import { queuedIn, wrongBeliefsAt } from '#derive/flow/schedulers.ts'
 import { decisionShownAt } from '#derive/flow/shares.ts'
 import { historyOf } from '#derive/history/history.ts'
@@ -67,7 +67,7 @@ function HostUse({ lane, now }: DetailsProps): ReactNode {
               onClick={() => intents.openBox({ id, framework: block.owner.framework })}
             >
               <i style={blockStyle(colorOf(block.owner))} />
-              {block.look === 'dead' || block.look === 'ended' ? <s>{blockName(block)}</s> : blockName(block)}
+              {usesResources(block.look) ? blockName(block) : <s>{blockName(block)}</s>}
             </button>
           )),
         )}
@@ -83,8 +83,10 @@ function Actions({ lane, now }: DetailsProps): ReactNode {
   if (kind === 'client')
     return <Button onClick={() => openSubmitForm(app.panels, 'app')}>{words.t('act.newApp')}</Button>
   const status = clusterStatusAt(now)
-  const crash = kind === 'master' ? ({ do: 'crashMaster' } as const) : undefined
-  const action = boxStateAt(lane, now, status).action ?? (crash && !noEffectReason(crash, status) ? crash : undefined)
+  const crash =
+    kind === 'master' ? ({ do: 'crashMaster' } as const) : ({ do: 'crashScheduler', framework: id } as const)
+  const canCrash = kind !== 'agent' && noEffectReason(crash, status) === null
+  const action = boxStateAt(lane, now, status).action ?? (canCrash ? crash : undefined)
   return (
     <>
       {action ? (
@@ -97,25 +99,32 @@ function Actions({ lane, now }: DetailsProps): ReactNode {
   )
 }
 
+export function ComponentState({ lane, now }: DetailsProps): ReactNode {
+  const words = useWords('flow')
+  const { states, isTrouble } = boxStateAt(lane, now, null)
+  if (lane.kind === 'client') return null
+  return (
+    <span className={styles.state} data-trouble={isTrouble || undefined}>
+      {words.series(states.map((one) => words.t(`is.${one}`))) || words.t('is.running')}
+    </span>
+  )
+}
+
 export function ComponentDetails({ lane, now }: DetailsProps): ReactNode {
   const words = useWords('flow')
   const { t } = words
   const phrases = new Phrases(words)
   const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
-  const { purpose, states, isDown, isTrouble } = boxStateAt(lane, now, null)
+  const { purpose, isDown } = boxStateAt(lane, now, null)
   const beliefs = useHidesCauses() ? [] : wrongBeliefsAt(now).filter(({ holder }) => holder === lane.id)
   const queued = lane.kind === 'scheduler' && !isDown ? queuedIn(now, lane.id) : []
   const waiting = queued.map(({ name, count }) => (count > 1 ? `${name} × ${words.number(count)}` : name))
-  const state = words.series(states.map((one) => t(`is.${one}`))) || t('is.running')
   return (
     <>
       <p>{t(`about.${purpose}`)}</p>
-      {lane.kind === 'client' ? null : (
-        <p className={styles.fact} data-trouble={isTrouble || undefined}>
-          {state}
-          {waiting.length > 0 ? ` · ${t('queued', { name: phrases.truncatedList(waiting) })}` : null}
-        </p>
-      )}
+      {waiting.length > 0 ? (
+        <p className={styles.fact}>{t('queued', { name: phrases.truncatedList(waiting) })}</p>
+      ) : null}
       {beliefs.map((belief, index) => (
         <p key={index} className={styles.belief}>
           {beliefText(words, belief)}

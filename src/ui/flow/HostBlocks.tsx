@@ -1,6 +1,6 @@
 /** The CPUs of a host with its tasks on them, and below them its memory. */
 import { sameJson } from '#base/json.ts'
-import type { Block } from '#derive/flow/blocks.ts'
+import { type Block, usesResources } from '#derive/flow/blocks.ts'
 import { partOfTotalText } from '#derive/text/amounts.ts'
 import { cumsum, greatest, range, sum } from 'd3'
 import { type CSSProperties, memo, type ReactNode } from 'react'
@@ -76,7 +76,7 @@ function TaskBlock({ host, isNarrow, block }: Omit<HostBlocksProps, 'blocks'> & 
 }
 
 function Memory({ host, isNarrow, blocks: all }: HostBlocksProps): ReactNode {
-  const blocks = all.filter(({ look }) => look === 'serving' || look === 'starting')
+  const blocks = all.filter(({ look }) => usesResources(look))
   const words = useWords('flow')
   const colorOf = useOwnerColor()
   const usedMb = sum(blocks, ({ mem }) => mem)
@@ -88,7 +88,7 @@ function Memory({ host, isNarrow, blocks: all }: HostBlocksProps): ReactNode {
   const description = words.t('memory', { used: partOfTotalText(words, 'mem', usedMb, host.mem) })
   return (
     // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- it is a part of a drawing
-    <g role="img" aria-label={description} data-tip={description} data-memory={usedMb}>
+    <g role="img" aria-label={description} data-memory={usedMb}>
       <rect {...rectOf(0, scale.cpus)} height={MEMORY.heightPx} />
       {blocks.map(({ mem, look, isOld, owner }, index) => {
         const to = ends[index] as number

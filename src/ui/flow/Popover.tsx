@@ -1,22 +1,30 @@
 /** The popover above a clicked box or task; on a phone, a sheet. It is not modal, so playback and its keys go on. */
+import { taskBarsOf } from '#derive/flow/bars.ts'
+import { versionLabel } from '#derive/flow/versions.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { taskAt } from '#derive/history/steps.ts'
+import type { Task } from '#derive/history/types.ts'
+import { runIndex } from '#derive/records/runIndex.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
 import { clamp } from '#base/clamp.ts'
+import { dockStore } from '#store/session/dock.ts'
 import type { OpenBox } from '#store/session/session.ts'
 import { type CSSProperties, type ReactNode, type RefObject, useEffect, useRef } from 'react'
+import { useStore } from 'zustand'
 import { IconButton } from '../widgets/Button.tsx'
 import { useApp, useWords } from '../widgets/context.ts'
 import { useShownMoment } from '../widgets/moment.ts'
 import { componentName } from '../widgets/names.ts'
-import { ComponentDetails } from './ComponentDetails.tsx'
-import type { Lanes } from './lanes.ts'
+import { blockName } from './blockLabel.ts'
+import { ComponentDetails, ComponentState } from './ComponentDetails.tsx'
+import { type Lane, type Lanes, placeCpus } from './lanes.ts'
 import styles from './popover.module.css'
-import { TaskMachines } from './TaskMachines.tsx'
+import { TaskMachines, TaskState } from './TaskMachines.tsx'
 
 const WIDTH_PX = 320
 const EDGE_PX = 6
 /** The pointer below the popover stays this far from its corners. */
-const POINTER_INSET_PX = 20
+const POINTER_INSET_PX = 18
 
 interface PopoverProps {
   readonly box: OpenBox
@@ -43,11 +51,23 @@ function useFocusFromBox(popover: RefObject<HTMLElement | null>, laneId: string 
   }, [popover, laneId])
 }
 
+/** A popover opens away from the labels, which lie between the schedulers and the master. */
+const opensRight = ({ kind }: Lane): boolean => kind === 'master' || kind === 'agent'
+
+/** What the popover points at, from the box's left edge: a task's block, or else the box's nearer corner. */
+function targetIn(lanes: Lanes, lane: Lane, task: Task | undefined, now: TraceMoment): number {
+  const range = task && taskBarsOf(runIndex(now.trace, now.scenario)).find((bar) => bar.task === task)?.ranges[0]
+  if (!range) return opensRight(lane) ? lane.width - POINTER_INSET_PX : POINTER_INSET_PX
+  const { x, width } = placeCpus(lanes, lane, range)
+  return x + width / 2
+}
+
 export function Popover({ box, lanes, width, height, scrollX }: PopoverProps): ReactNode {
   const { intents } = useApp()
   const words = useWords('flow')
   const now = useShownMoment()
   const popover = useRef<HTMLElement>(null)
+  const dockTab = useStore(dockStore, ({ tab }) => tab)
   const history = historyOf(now)
   // Before its launch, a task is known only from later records.
   const task = box.framework
@@ -56,21 +76,18 @@ export function Popover({ box, lanes, width, height, scrollX }: PopoverProps): R
   const lane = lanes.byId.get(task?.agent ?? box.id)
   useFocusFromBox(popover, lane?.id)
   if (!lane || (box.framework && !task)) return null
-  const middle = lane.left + lane.width / 2 - (lane.kind === 'agent' || !lanes.isSticky ? scrollX : 0)
-  // It opens away from the labels, which lie between the schedulers and the hosts.
-  const reach = lane.width / 2 - 2 * POINTER_INSET_PX
-  const wanted = lane.kind === 'master' || lane.kind === 'agent' ? middle + reach : middle - reach - WIDTH_PX
+  const target = lane.left + targetIn(lanes, lane, task, now) - (lane.kind === 'agent' || !lanes.isSticky ? scrollX : 0)
+  const wanted = opensRight(lane) ? target - POINTER_INSET_PX : target + POINTER_INSET_PX - WIDTH_PX
   const left = clamp(wanted, EDGE_PX, Math.max(EDGE_PX, width - WIDTH_PX - EDGE_PX))
-  const pointer = clamp(middle - left, POINTER_INSET_PX, WIDTH_PX - POINTER_INSET_PX)
+  const pointer = clamp(target - left, POINTER_INSET_PX, WIDTH_PX - POINTER_INSET_PX)
   const place = {
     '--left': `${left}px`,
     '--width': `${WIDTH_PX}px`,
     '--room': `${height}px`,
     '--pointer': `${pointer}px`,
   }
-  const title = task
-    ? words.t('taskOn', { name: task.workload.id || task.id, host: task.agent })
-    : componentName(words, lane.id)
+  const name = task ? blockName({ name: task.workload.id || task.id, version: versionLabel(task, now.ordinal) }) : ''
+  const title = task ? words.t('taskOn', { name, host: task.agent }) : componentName(words, lane.id)
   return (
     <section
       ref={popover}
@@ -79,10 +96,14 @@ export function Popover({ box, lanes, width, height, scrollX }: PopoverProps): R
       tabIndex={-1}
       aria-label={title}
       data-component={box.id}
+      data-dock={dockTab ?? undefined}
       data-not-exported
     >
       <header>
-        <h2>{title}</h2>
+        <div>
+          <h2>{title}</h2>
+          {task ? <TaskState task={task} now={now} /> : <ComponentState lane={lane} now={now} />}
+        </div>
         <IconButton icon="cross" label={words.t('dialog.close')} onClick={() => intents.openBox(null)} />
       </header>
       <div className={styles.content}>

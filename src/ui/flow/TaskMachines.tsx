@@ -8,14 +8,22 @@ import { TaskStrips } from '../panels/inspect/machine/Strips.tsx'
 import { useWords } from '../widgets/context.ts'
 import styles from './popover.module.css'
 
-export function TaskMachines({ task, now }: { readonly task: Task; readonly now: TraceMoment }): ReactNode {
+interface TaskProps {
+  readonly task: Task
+  readonly now: TraceMoment
+}
+
+export function TaskState({ task, now }: TaskProps): ReactNode {
+  const facts = useTaskFacts(now, launchOfTask(now, task.framework, task.id))
+  return facts.length > 0 ? <span className={styles.state}>{facts.join(' · ')}</span> : null
+}
+
+export function TaskMachines({ task, now }: TaskProps): ReactNode {
   const { t } = useWords('flow')
   const launch = launchOfTask(now, task.framework, task.id)
-  const facts = useTaskFacts(now, launch)
   if (!launch) return <p>{t('notLaunched')}</p>
   return (
     <>
-      {facts.length > 0 ? <p className={styles.fact}>{facts.join(' · ')}</p> : null}
       <div className={styles.machines}>
         <TaskStrips framework={task.framework} id={task.id} hasLinkToAll />
       </div>

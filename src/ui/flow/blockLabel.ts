@@ -7,7 +7,8 @@ const MARGIN_PX = 1
 /** Fewer letters would not identify an app. Its colour, tooltip and popover then do. */
 const MIN_LETTERS = 6
 
-export const blockName = ({ name, version }: Block): string => (version ? `${name} ${version}` : name)
+export const blockName = ({ name, version }: Pick<Block, 'name' | 'version'>): string =>
+  version ? `${name} ${version}` : name
 
 /** The version and the count are kept before the name, which the block's colour also gives. */
 export function blockLabel({ name, version, count }: Block, width: number, height: number) {

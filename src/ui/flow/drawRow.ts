@@ -101,7 +101,9 @@ function placeLabel(row: FlowRow, scene: Scene, label: string) {
   // An offer's tags show its hosts, so its reason is enough where the whole label does not fit.
   const line = (row.kind === 'offer' && widthOf(label) > right - 4 && turnReason(scene.words, row)) || label
   const lines = hasTags(row) ? wrap(label, Math.max(right - start, Math.min(right - 4, 150)), widthOf) : [line]
-  const x = Math.min(start, right - Math.max(...lines.map(widthOf)))
+  // The master's popover begins to the right of its lifeline, and must not cover the reason for an offer.
+  const end = row.turn && !lanes.isNarrow ? lifelineX(scene, 'master') + 9 : right
+  const x = Math.min(start, end - Math.max(...lines.map(widthOf)))
   return { x: lanes.isSticky ? Math.max(4, x) : x, lines }
 }
 

@@ -42,6 +42,14 @@ function arrange({ entries, winner }: DrfOrder) {
   return { cards, lines, ahead, behind: entries.length - ahead - shown.length }
 }
 
+function weightControl(controlled: TraceMoment | null, { framework, role }: RankedFramework) {
+  const found = controlled?.scenario.frameworks.find(({ id }) => id === framework)
+  if (!found || !controlled) return undefined
+  const spec = { ...found, roles: [role] }
+  const value = frameworkSettingsAt(controlled, spec).weight ?? 1
+  return { value, stepper: <FrameworkSetting spec={spec} setting="weight" value={value} /> }
+}
+
 interface SharesProps {
   readonly now: TraceMoment
   readonly decision: Decision | null
@@ -70,26 +78,28 @@ function Shares({ now, decision, controlled, isBrief = false, isInFlow = false }
     order,
     words,
     isBrief,
+    showsAllResources: isInFlow,
     digits: isInFlow ? 0 : undefined,
     usage: sumUsage(agentViews(then)),
     quotaOf: (role) => quotaAt(trace, then.ordinal, role),
   }
   const { cards, lines, ahead, behind } = arrange(order)
-  const weightOf = ({ framework, role }: RankedFramework) => {
-    const found = now.scenario.frameworks.find(({ id }) => id === framework)
-    if (!found || !controlled) return undefined
-    const spec = { ...found, roles: [role] }
-    const value = frameworkSettingsAt(controlled, spec).weight ?? 1
-    return { value, stepper: <FrameworkSetting spec={spec} setting="weight" value={value} /> }
-  }
   const list = (
     <ul className={drfStyles.cards} aria-label={t('order.list')}>
       {(isBrief || isInFlow ? [...cards, ...lines] : cards).map((entry) => (
-        <ShareCard key={keyOf(entry)} view={view} entry={entry} weight={weightOf(entry)} />
+        <ShareCard key={keyOf(entry)} view={view} entry={entry} weight={weightControl(controlled, entry)} />
       ))}
     </ul>
   )
-  if (isBrief || isInFlow) return list
+  if (isBrief) return list
+  const rest = behind > 0 ? <p>{t('more.behind', { count: behind })}</p> : null
+  if (isInFlow)
+    return (
+      <>
+        {list}
+        {rest}
+      </>
+    )
   return (
     <>
       <p className={decided ? undefined : drfStyles.heldTitle}>
@@ -105,7 +115,7 @@ function Shares({ now, decision, controlled, isBrief = false, isInFlow = false }
           })}
         </p>
       ))}
-      {behind > 0 ? <p>{t('more.behind', { count: behind })}</p> : null}
+      {rest}
       {cards.some((entry) => holdsOffers(view, entry)) ? <p>{t('hatched')}</p> : null}
       {decided ? <p>{explainGrant(words, decided).join(words.gap)}</p> : null}
       <PaperNote moment={now} />

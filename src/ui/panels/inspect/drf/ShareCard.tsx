@@ -22,6 +22,8 @@ export interface OrderView {
   readonly words: DrfWords
   /** A brief card has only the dominant resource, and a division only by a weight other than 1. */
   readonly isBrief: boolean
+  /** Whether every resource has a bar, so that the cards keep their height while the dominant one changes. */
+  readonly showsAllResources: boolean
   /** The decimals of every share; by default only a small share has one. */
   readonly digits: number | undefined
 }
@@ -123,7 +125,7 @@ export function ShareCard(props: CardProps): ReactNode {
   const { framework, sorterPath, skipReason } = entry
   const color = useOwnerColor()({ framework, app: null })
   const roleIndex = sorterPath.findIndex(({ name }) => name === entry.role)
-  const amounts = shownAmounts(order, entry)
+  const amounts = view.showsAllResources ? entry.amounts : shownAmounts(order, entry)
   const role = sorterPath[roleIndex] as SorterNodeShare
   const drawn = view.isBrief ? amounts.filter(({ resource }) => resource === (entry.dominant ?? 'cpus')) : amounts
   const hasOwnRoleName = entry.role !== framework && entry.role !== '*'

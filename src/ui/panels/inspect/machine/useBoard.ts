@@ -3,7 +3,7 @@ import { boardAt } from '#derive/charts/board.ts'
 import { componentGroup, groupsOfChain, isGroupOfLane, type MachineGroup } from '#derive/charts/boardGroups.ts'
 import { boardStepAt } from '#derive/charts/boardStep.ts'
 import { chainOfMachines, chainOfTask } from '#derive/charts/chain.ts'
-import { resolveLaneToMachine, withTaskReactions } from '#derive/charts/changedMachine.ts'
+import { resolveLaneToMachine, withReactions } from '#derive/charts/changedMachine.ts'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { taskAt } from '#derive/history/steps.ts'
@@ -12,6 +12,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { stateIndex } from '#derive/trace/stateIndex.ts'
 import { ownerOf } from '#model/roles.ts'
 import type { MachineChoice } from '#store/session/machineChoice.ts'
+import { showsFlow } from '#store/session/flow.ts'
 import { shownBox } from '#store/session/openBox.ts'
 import { useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
 import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
@@ -37,7 +38,7 @@ function extraGroups(now: TraceMoment, groups: readonly MachineGroup[], { lane, 
 export function useBoard(choice: BoardChoice) {
   const words = useWords()
   const moment = useArrivedMoment()
-  const now = withTaskReactions(moment.now)
+  const now = withReactions(moment.now, useSession(showsFlow))
   const { trace, scenario, ordinal } = now
   const { owner, task } = useHighlight()
   const followed = useChain(moment)

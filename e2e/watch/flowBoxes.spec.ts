@@ -1,0 +1,144 @@
+/** Flow's boxes and their popovers. `derive/flow/blocks.test.ts` and `shares.test.ts` check their facts. */
+import type { Page } from '@playwright/test'
+import { expectAccessible } from '../pages/accessible.ts'
+import type { Mesoscope } from '../pages/mesoscope.ts'
+import { expect, test } from '../test.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+const WEB = { id: '/web', cmd: './serve', cpus: 1, mem: 512, instances: 3 }
+const POWER_OFF = { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }
+const COMPETITION = [
+  { atMs: 20_000, do: 'submitTasks', framework: 'batch', tasks: [{ id: 'train', count: 30, cpus: 1, mem: 256 }] },
+  { atMs: 25_000, do: 'submitApp', framework: 'marathon', app: { ...WEB, id: '/api' } },
+]
+
+const boxOf = (page: Page, id: string) => page.locator(`[data-flow] [data-head="${id}"]`)
+const popoverOf = (page: Page) => page.locator('[data-flow] [data-component]')
+
+async function goToTime(mesoscope: Mesoscope, atMs: number): Promise<void> {
+  const lines = (await mesoscope.page.evaluate(() => window.mesoscope.lines(0, 3000))).trim().split('\n')
+  await mesoscope.goto(lines.map((line) => JSON.parse(line)).findLast(({ at }) => at <= atMs).i)
+}
+
+/** Opens Flow, paused at a time, on a cluster whose first host has three instances of /web. */
+async function openAt(mesoscope: Mesoscope, atMs: number, actions: readonly object[] = [], hosts = 2): Promise<void> {
+  const { page } = mesoscope
+  await mesoscope.open('#/s/playground?v=1')
+  await page.evaluate((scenario) => window.mesoscope.load(scenario), {
+    version: 1,
+    agents: [{ id: 'agent', count: hosts, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }],
+    frameworks: [
+      { id: 'marathon', kind: 'marathon' },
+      { id: 'batch', kind: 'batch', role: 'batch', suppressWhenIdle: true, tasks: [] },
+    ],
+    actions: [{ atMs: 7000, do: 'submitApp', framework: 'marathon', app: WEB }, ...actions],
+    untilMs: 120_000,
+  })
+  await page.keyboard.press('v')
+  await expect(boxOf(page, 'master')).toBeVisible()
+  await goToTime(mesoscope, atMs)
+}
+
+test('the boxes and a host’s popover tell truth from belief', async ({ mesoscope, page }) => {
+  await openAt(mesoscope, 15_000, [POWER_OFF])
+  await expect(boxOf(page, 'agent-1')).toContainText('/web× 3')
+  await expect(boxOf(page, 'agent-1').locator('[data-memory]')).toHaveAttribute('data-memory', '1536')
+  await expect(boxOf(page, 'master')).not.toContainText(/thinks|share/)
+  await boxOf(page, 'agent-1').getByRole('button', { name: 'agent-1', exact: true }).press('Enter')
+  await expect(popoverOf(page)).toBeFocused()
+  await expect(popoverOf(page)).not.toContainText('Master’s view')
+
+  await mesoscope.button('narration.next').click()
+  await expect(popoverOf(page)).toContainText('powered off')
+  await expect(popoverOf(page)).toContainText('Used by tasks0 CPUs, 0 MBMaster’s view3 CPUs, 1.5 GB')
+  for (const id of ['marathon', 'master']) await expect(boxOf(page, id)).toContainText('thinks /web runs')
+  await expectAccessible(page, { name: 'a host’s popover' }, 'all')
+
+  await popoverOf(page)
+    .getByRole('button', { name: /^\/web: dead/ })
+    .first()
+    .press('Enter')
+  await expect(popoverOf(page)).toContainText(/in the master.*out of date/)
+  await page.keyboard.press('Escape')
+  await expect(popoverOf(page)).toHaveCount(0)
+  await expect(boxOf(page, 'agent-1').getByRole('button', { name: 'agent-1', exact: true })).toBeFocused()
+})
+
+test('a task keeps its state machines while it plays, and in a link', async ({ mesoscope, page }) => {
+  await openAt(mesoscope, 15_000, [POWER_OFF])
+  const task = boxOf(page, 'agent-1').locator('[data-task]').last()
+  const id = await task.getAttribute('data-task')
+  await task.click()
+  await expect(popoverOf(page)).toHaveAttribute('data-component', id)
+  await expect(popoverOf(page)).not.toContainText('out of date')
+  await mesoscope.button('transport.play').click()
+  await expect(popoverOf(page)).toContainText('out of date', { timeout: 30_000 })
+  await mesoscope.button('transport.pause').click()
+  await expect(page).toHaveURL(/open=task/)
+  await page.reload()
+  await expect(popoverOf(page)).toHaveAttribute('data-component', id)
+  await expectAccessible(page, { name: 'a task’s popover' }, 'all')
+
+  await popoverOf(page)
+    .getByRole('button', { name: /in the master/ })
+    .click()
+  const chart = page.locator('[data-machine]')
+  await expect(chart).toBeVisible()
+  const flow = await page.locator('[data-flow]').boundingBox()
+  expect((await chart.boundingBox()).x).toBeGreaterThanOrEqual(flow.x + flow.width)
+})
+
+test('competing schedulers show their shares, and a weight changes without playing', async ({ mesoscope, page }) => {
+  await openAt(mesoscope, 28_000, COMPETITION)
+  await boxOf(page, 'master').click()
+  // They have 3 and 5 of the 8 CPUs.
+  for (const [id, share] of Object.entries({ marathon: '38%', batch: '63%' })) {
+    await expect(boxOf(page, id)).toContainText(`waitingshare ${share}`)
+    await expect(popoverOf(page).locator(`[data-share=${id}]`)).toContainText(`${share} dominant`)
+  }
+  await expectAccessible(page, { name: 'the master’s popover' }, 'all')
+  await popoverOf(page).locator('[data-share=batch]').getByRole('button').last().dblclick()
+  await expect(boxOf(page, 'batch')).toContainText('63% ÷ 3')
+  const { playing, scenario } = await mesoscope.state()
+  expect(playing).toBe(false)
+  expect(scenario.actions.filter((action) => action.do === 'setWeight')).toMatchObject([{ weight: 3 }])
+})
+
+for (const width of [1366, 390])
+  test(`at ${width} px, a double click powers a host off once, and no notice covers it`, async ({
+    mesoscope,
+    page,
+  }) => {
+    await openAt(mesoscope, 40_000, [{ ...POWER_OFF, agent: 'agent-2' }])
+    await page.setViewportSize({ width, height: 660 })
+    // An action in the past creates a branch, and a notice says so.
+    await goToTime(mesoscope, 15_000)
+    const box = boxOf(page, 'agent-1')
+    await box.getByRole('button', { name: 'Power off agent-1' }).dblclick({ delay: 80 })
+    const notice = await page.locator('li[data-tone]').first().boundingBox()
+    expect(notice.y + notice.height).toBeLessThan((await box.boundingBox()).y)
+    await expect(box).toHaveAttribute('data-trouble')
+    const { scenario } = await mesoscope.state()
+    expect(scenario.actions.filter(({ agent }) => agent === 'agent-1')).toMatchObject([{ do: 'powerOff' }])
+  })
+
+test('hosts that are out of view are counted, and a narrow dead host says so', async ({ mesoscope, page }) => {
+  await page.setViewportSize({ width: 1280, height: 650 })
+  await openAt(mesoscope, 25_000, [POWER_OFF], 9)
+  await expect(boxOf(page, 'agent-1').getByText('powered off')).toBeVisible()
+  await expect(boxOf(page, 'agent-9')).not.toBeInViewport()
+  await page.getByRole('button', { name: /more hosts ›/ }).click()
+  await expect(boxOf(page, 'agent-9')).toBeInViewport()
+  await expect(page.getByRole('button', { name: /‹ \d more hosts/ })).toBeVisible()
+})
+
+test('on a phone, a popover is a sheet above the play buttons', async ({ mesoscope, page }) => {
+  await openAt(mesoscope, 15_000)
+  await page.setViewportSize({ width: 390, height: 664 })
+  await boxOf(page, 'marathon').click()
+  await expect(popoverOf(page)).toBeInViewport({ ratio: 0.99 })
+  await mesoscope.button('narration.back').click()
+  await popoverOf(page).getByRole('button', { name: 'Close' }).click()
+  await expect(popoverOf(page)).toHaveCount(0)
+})
