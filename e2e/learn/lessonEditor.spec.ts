@@ -310,6 +310,20 @@ test('a built-in lesson opens in the editor, also at a part after its tasks', as
   await expect(editor.player).toContainText('My own ending')
 })
 
+test('a lesson is not shared if a removed task leaves a part unreachable', async ({ mesoscope, page }) => {
+  const editor = new LessonEditor(mesoscope)
+  await page.goto('/?lesson=lost-and-found')
+  await editor.player.getByRole('button', { name: TEXTS.en.lessons.menu }).click()
+  await mesoscope.menuItem(mesoscope.word('command.editLesson')).click()
+  await editor.parts.nth(1).click()
+  await editor.button('task.remove').click()
+  await editor.button('share').click()
+  await expect(mesoscope.dialog).toContainText(editor.word('problem.unreached', { n: 3 }), { timeout: 60_000 })
+  await expect(mesoscope.dialog.getByRole('textbox')).toHaveCount(0)
+  await editor.button('problem.open', 3).click()
+  await expect(editor.field('part.title')).toBeVisible()
+})
+
 test('a click picks a track, a bar or a state, and the handout prints the chart', async ({ mesoscope, page }) => {
   const editor = new LessonEditor(mesoscope)
   await new Overview(mesoscope).open('#/s/first-app?v=1&view=overview')

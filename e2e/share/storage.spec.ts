@@ -167,8 +167,10 @@ test.describe('a run', () => {
     await mesoscope.open()
     await page.evaluate((scenario) => {
       const odd = (): string => Array.from(crypto.getRandomValues(new Uint32Array(24)), (n) => n.toString(36)).join('')
-      const app = (n: number) => ({ id: `/svc-${n}`, cmd: 'sleep 9', cpus: 0.01, mem: 1, env: { A: odd() } })
-      const actions = Array.from({ length: 700 }, (_, n) => ({
+      // Redaction keeps constraints, so the redacted link is too large as well.
+      const constraints = () => Array.from({ length: 12 }, () => ['hostname', 'UNLIKE', odd()])
+      const app = (n: number) => ({ id: `/svc-${n}`, cmd: 'sleep 9', cpus: 0.01, mem: 1, constraints: constraints() })
+      const actions = Array.from({ length: 70 }, (_, n) => ({
         atMs: 2000 + n,
         do: 'submitApp',
         framework: 'marathon',
