@@ -42,6 +42,10 @@ function arrange({ entries, winner }: DrfOrder) {
   return { cards, lines, ahead, behind: entries.length - ahead - shown.length }
 }
 
+function undecidedOrderAt({ trace, ordinal }: TraceMoment): DrfOrder {
+  return { entries: drfOrderAfter(trace, allocatorRecordAt(trace, ordinal))?.entries ?? [], winner: -1 }
+}
+
 function weightControl(controlled: TraceMoment | null, { framework, role }: RankedFramework) {
   const found = controlled?.scenario.frameworks.find(({ id }) => id === framework)
   if (!found || !controlled) return undefined
@@ -67,10 +71,7 @@ function Shares({ now, decision, controlled, isBrief = false, isInFlow = false }
   const { trace } = now
   const decided = decision && drfOrderForGrant(trace, decision.allocation, decision.grant)
   const then = decided ? { ...now, ordinal: decision.allocation, at: trace.at[decision.allocation] as number } : now
-  const order = decided ?? {
-    entries: drfOrderAfter(trace, allocatorRecordAt(trace, now.ordinal))?.entries ?? [],
-    winner: -1,
-  }
+  const order = decided ?? undecidedOrderAt(now)
   if (order.entries.length === 0) return <p>{t('next.noFramework')}</p>
   if (recordedStateAt(then, 'master').state === '') return <p data-lead>{t('next.noMaster')}</p>
 
