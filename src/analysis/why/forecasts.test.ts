@@ -35,7 +35,9 @@ describe('the forecast for an app', () => {
 
   it('is a loop if the first instances will fail too', { tags: 'long' }, () => {
     const document = cluster([AGENT], [submit(3000, { id: '/web', cmd: 'sleep 3; exit 1', cpus: 3, instances: 2 })])
-    expect(answerAt(document, 4, WEB).en).toContain('If you do nothing, it fails and is launched again and again.')
+    expect(answerAt(document, 4, WEB).en).toMatch(
+      /If you do nothing, \/web is down from 10.1\ss to 11.3\ss, and again and again after that/,
+    )
   })
 
   it('does not credit later actions in its text', { tags: 'long' }, () => {
