@@ -131,6 +131,25 @@ test('a result is shared as a link, a picture and a web page', async ({ mesoscop
   await phone.context().close()
 })
 
+test('an outage has the figure for DC/OS in both views, and a reload shows an old row', async ({ mesoscope, page }) => {
+  await openFlow(mesoscope)
+  await powerOffAndWait(mesoscope)
+  await mesoscope.button('transport.pause').click()
+  const link = mesoscope.caption.getByRole('button', { name: /limit of 20: down for 3\d\d\ss/ })
+  await expect(link).toBeVisible({ timeout: 30_000 })
+  await button(page, 'Open in the Overview').click()
+  await expect(page.locator('[data-flow]')).toHaveCount(0)
+  await expect(link).toBeVisible({ timeout: 30_000 })
+
+  await page.keyboard.press('v')
+  await page.locator('[data-flow] [role=listbox]').hover()
+  await page.mouse.wheel(0, -100_000)
+  await page.getByRole('option', { name: /^Submit \/web/ }).click()
+  await expect(page).toHaveURL(/sel=ev/)
+  await page.reload()
+  await expect(selectedRowOf(page)).toBeInViewport()
+})
+
 test('a fix applies while it plays, and its result opens in the Overview', async ({ mesoscope, page }) => {
   await openFlow(mesoscope)
   await mesoscope.setSpeed('16×')

@@ -77,10 +77,15 @@ describe('the result in Flow', () => {
     expect(linesAt(138_000).join(' ')).toMatch(/It needs 6 CPUs.*It also needs 6 GB, which no agent has free/)
   })
 
-  it('stays with the submitted apps when the background jobs begin, and names the slowest', () => {
+  it('stays with the submitted apps when the background jobs begin', () => {
     const docker = { container: { type: 'DOCKER', docker: { image: 'nginx' } } }
     const apps = [submit('/api', docker), submit('/cache', docker)].map((action) => ({ ...action, atMs: 30_000 }))
     expect(runningCluster(60_000, ...apps).linesAt(50_000)[0]).toBe('After 2 apps were submitted')
+  })
+
+  it('does not forget that a job has ended when a background job starts', () => {
+    const { linesAt } = runningCluster(140_000, train(70_000))
+    for (const at of [90_000, 100_000, 131_000, 135_000]) expect(linesAt(at)[1]).toContain('has no tasks left')
   })
 
   it('is about the shares if two schedulers compete', () => {

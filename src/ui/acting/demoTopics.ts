@@ -85,19 +85,17 @@ const TOPICS = { lostHost, competition, upgrade, tooBig }
 export type Topic = keyof typeof TOPICS
 
 /**
- * The scenario's own launches come first, and the last of them is that of /db. Flow does not make the user watch that
- * one: once /web is serving, a topic skips ahead.
+ * The scenario's own launches come first, and the last of them is that of /db. Flow does not make the user wait for
+ * it: once the first offer is accepted, a topic skips ahead.
  */
 function topicMoment(page: App): TraceMoment | null {
   const moment = actionMoment(page)
-  const startOf = (id: string) =>
-    historyOf(moment)
-      .workload(id)
-      ?.service.find(({ instances }) => instances > 0)
-  const db = startOf('/db')
+  const history = historyOf(moment)
+  const db = history.workload('/db')?.service.find(({ instances }) => instances > 0)
   if (!db) return null
   if (db.ordinal <= moment.ordinal) return moment
-  if (!showsFlow(page.store.getState()) || (startOf('/web')?.ordinal ?? Infinity) > moment.ordinal) return null
+  const firstAccept = history.workload('/web')?.tasks[0]?.acceptOrdinal ?? Infinity
+  if (!showsFlow(page.store.getState()) || firstAccept > moment.ordinal) return null
   const at = db.atMs + SETTLING_MS
   return { ...moment, at, ordinal: moment.trace.ordinalAt(at) }
 }

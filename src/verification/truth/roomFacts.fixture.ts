@@ -6,13 +6,10 @@ import { insufficientResource, SCALARS } from '#model/shortages.ts'
 import { ownerOfTaskId } from '#model/taskOwner.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
-import { batchSize } from '#sim/components/batch/data.ts'
-import { firstFit } from '#sim/components/batch/fit.ts'
-import { needsOf } from '#sim/components/bcs/scheduler/fit.ts'
 import { isLive } from '#sim/components/marathon/conditions.ts'
-import { prepareRequirements } from '#sim/components/marathon/fit.ts'
 import { instancesOf } from '#sim/components/marathon/data.ts'
 import { isTrueCause } from './causes.fixture.ts'
+import { isDemand, marathonDemands, portDemands } from './demands.fixture.ts'
 import type { FieldChecks } from './fieldChecks.fixture.ts'
 import { STOPPING_FACTS } from './stoppingFacts.fixture.ts'
 import type { World } from './world.fixture.ts'
@@ -34,38 +31,6 @@ function liveTasksOn(world: World, agent: string) {
 function isOwnTask({ workload, registration }: World, task: { taskId: string; frameworkId: string }): boolean {
   const app = ownerOfTaskId(task.taskId, workload.kind === 'process' ? 'bcs' : 'marathon')?.app
   return task.frameworkId === registration?.id && (workload.kind === 'job' || app === workload.id)
-}
-
-/** What Marathon's own matching asks of an offer for the instances that wait. */
-function marathonDemands({ marathon, waiting }: World) {
-  return marathon ? waiting.map(({ spec }) => prepareRequirements(spec.app, marathon).demand) : []
-}
-
-/** Whether a job's next launch fits an offer with this much of one resource, and plenty of all others. */
-function jobFits({ batch, workload, now }: World, resource: string, amount: number): boolean {
-  const job = batch?.store.batches.filter((one) => one.spec.id === workload.id && one.next < batchSize(one.spec)) ?? []
-  const scalars = SCALARS.map((name) => `${name}:${name === resource ? amount / 1000 : 1e9}`)
-  return firstFit(job, `${scalars.join(';')};ports:[1-60000]`, now).length > 0
-}
-
-/** Whether one more launch, with its executor and volumes, takes exactly so many thousandths of a resource. */
-export function isDemand(world: World, resource: string, amount: number): boolean {
-  const name = SCALARS.find((one) => one === resource)
-  if (!name || amount <= 0) return false
-  if (world.batch) return jobFits(world, name, amount) && !jobFits(world, name, amount - 1)
-  const process = world.bcs?.store.apps.get(world.workload.id)?.spec
-  if (process) return name !== 'gpus' && toMilli(needsOf(process)[name]) === amount
-  return marathonDemands(world).some(({ scalars }) => scalars[name] === amount)
-}
-
-/** The fixed ports and the number of dynamic ones that one more launch takes. */
-function portDemands(world: World) {
-  const process = world.bcs?.store.apps.get(world.workload.id)?.spec
-  const jobs = world.batch?.store.batches.filter(({ spec }) => spec.id === world.workload.id) ?? []
-  const counts = process
-    ? [needsOf(process).ports]
-    : jobs.map(({ spec }) => spec.ports * (spec.group ? batchSize(spec) : 1))
-  return [...marathonDemands(world), ...counts.map((anyPorts) => ({ fixedPorts: [], anyPorts }))]
 }
 
 function isTrueNeed(needed: string, { world, why, facts }: Context): boolean {
@@ -222,6 +187,16 @@ export const ROOM_FACTS = {
         isDemand(world, name, needed),
       ),
     (together) => (together.includes('cpus') ? together.replace(/(?<=cpus:)[\d.]+/, slightlyMore) : undefined),
+  ),
+  alsoShort: check(
+    'alsoShort',
+    (needs, { world }) =>
+      resourcesOf(needs).every(
+        ({ name, milli: needed }) =>
+          isDemand(world, name, needed) &&
+          world.agents.every((one) => !world.isUsable(one.name) || world.freeOn(one, name) < needed),
+      ),
+    (needs) => needs.replace(/(?<=:)[\d.]+/, more),
   ),
   withheld: check(
     'withheld',

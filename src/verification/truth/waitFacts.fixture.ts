@@ -5,7 +5,6 @@
 import { windowValues } from '#base/window.ts'
 import { ownerOfTaskId } from '#model/taskOwner.ts'
 import { isTerminal } from '#model/taskState.ts'
-import { resourcesOf } from '#model/resources.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import type { AllocatorData } from '#sim/components/allocator/data.ts'
 import { isScheduled } from '#sim/components/marathon/conditions.ts'
@@ -13,7 +12,7 @@ import { simulate } from '#sim/simulate.ts'
 import { executorStates, isTrueCause } from './causes.fixture.ts'
 import type { FieldChecks } from './fieldChecks.fixture.ts'
 import { isAlive, type World } from './world.fixture.ts'
-import { isDemand, ROOM_FACTS } from './roomFacts.fixture.ts'
+import { ROOM_FACTS } from './roomFacts.fixture.ts'
 import {
   type Situation,
   type Context,
@@ -306,16 +305,6 @@ export const WAIT_FACTS: FieldChecks<WhyFacts, Situation> = {
   ),
 
   ...ROOM_FACTS,
-  alsoShort: check(
-    'alsoShort',
-    (needs, { world }) =>
-      resourcesOf(needs).every(
-        ({ name, milli: needed }) =>
-          isDemand(world, name, needed) &&
-          world.agents.every((one) => !world.isUsable(one.name) || world.freeOn(one, name) < needed),
-      ),
-    (needs) => needs.replace(/(?<=:)[\d.]+/, (amount) => `${Number(amount) + 1}`),
-  ),
   portHolder: check(
     'portHolder',
     (holder, { world, facts }) =>

@@ -1,5 +1,5 @@
 import { read } from '#derive/overview/chapters.fixture.ts'
-import { resultOf } from '#derive/result/result.fixture.ts'
+import { pauseAfter, resultOf } from '#derive/result/result.fixture.ts'
 import { expect, it } from 'vitest'
 import { suggestedSetting } from './suggestion.ts'
 
@@ -38,4 +38,21 @@ it.each([
   const { trace, scenario, end } = read(document)
   const now = { trace, scenario, ordinal: end, at: trace.at[end] }
   expect(suggestedSetting(now, document, resultOf(now).result)).toBe(setting)
+})
+
+it('suggests the setting behind the largest part of an outage, not that of the last action', () => {
+  const app = { id: '/web', cmd: './serve', cpus: 3, mem: 128 }
+  const document = {
+    version: 1,
+    agents: [{ id: 'agent', resources: 'cpus:4;mem:4096' }],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }],
+    actions: [
+      { atMs: 2000, do: 'submitApp', framework: 'marathon', app },
+      { atMs: 20_000, do: 'powerOff', agent: 'agent' },
+      { atMs: 125_000, do: 'addAgent', agent: { id: 'spare', resources: 'cpus:4;mem:4096' } },
+    ],
+  }
+  const now = pauseAfter(document, 125_000)
+  expect(now.lines.join(' ')).toContain('until the master noticed')
+  expect(suggestedSetting(now, document, now.result)).toBe('missedPings')
 })
