@@ -162,6 +162,7 @@ describe('a page that follows a live cluster', () => {
     expect(app.store.getState().notices.at(-1).key).toBe('notice.live.unreachable')
     tell('session', { now: 9000, speed: 1, paused: false, edits: 1, talks: [] })
     expect(liveStore.getState().isDisconnected).toBe(false)
+    expect(app.store.getState().notices.map(({ key }) => key)).not.toContain('notice.live.unreachable')
   })
 
   it.each([

@@ -125,6 +125,10 @@ export class LiveLink {
     source.addEventListener('error', () => liveStore.setState({ isDisconnected: true }))
   }
 
+  private dismiss(noticeKey: string): void {
+    for (const { key, n } of this.app.store.getState().notices) if (key === noticeKey) this.app.intents.dismiss(n)
+  }
+
   private onReset(): void {
     this.mirror.invalidate()
     this.extender.restart()
@@ -139,6 +143,7 @@ export class LiveLink {
     const hasMissedReset = clock.now < liveStore.getState().now
     this.setClock(clock)
     liveStore.setState({ requests: requests.slice(-MAX_REQUESTS), isDisconnected: false })
+    this.dismiss(UNREACHABLE.key)
     if (hasMissedReset) this.onReset()
     if (hasMissedReset && this.isClusterShown) return
     // The document may have grown during a reload or a lost connection.
@@ -187,7 +192,7 @@ export class LiveLink {
     // The user may be in a branch of the live cluster, which opening the cluster anew would close.
     const { shownIn } = liveStore.getState()
     if (shownIn?.workspace === store.getState().workspace) intents.switchBranch(shownIn.branch)
-    for (const { key, n: id } of store.getState().notices) if (key === 'notice.live') intents.dismiss(id)
+    this.dismiss('notice.live')
     const nowMs = document.untilMs ?? this.presentMs // The downloaded document ends at the server's present.
     if (this.isClusterShown) {
       this.extender.extendNow()
