@@ -18,14 +18,14 @@ export async function filesInZip(archive: Input): Promise<readonly Input[]> {
   const entries = await reader.getEntries().catch(() => {
     throw new UnreadableFileError({ why: 'damaged' })
   })
-  return entries
-    .filter((entry): entry is FileEntry => !entry.directory && !isHiddenPath(entry.filename))
-    .map((entry) => ({
-      name: `${archive.name}/${entry.filename}`,
-      size: entry.uncompressedSize,
-      isInside: true,
-      bytes: (from, to) => unpack(entry, from, to),
-    }))
+  const files = entries.filter((entry): entry is FileEntry => !entry.directory && !isHiddenPath(entry.filename))
+  if (files.length === 0) throw new UnreadableFileError({ why: 'empty' })
+  return files.map((entry) => ({
+    name: `${archive.name}/${entry.filename}`,
+    size: entry.uncompressedSize,
+    isInside: true,
+    bytes: (from, to) => unpack(entry, from, to),
+  }))
 }
 
 class InputReader extends Reader<Input> {

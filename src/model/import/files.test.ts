@@ -36,6 +36,10 @@ describe('files', () => {
     })
   })
 
+  it('include an archive without files, which is called empty', async () => {
+    expect(await outcomes(input('a.zip', archive([])))).toEqual({ 'a.zip': 'empty' })
+  })
+
   it('above the limit are refused unread, and the others are read', async () => {
     const large = { ...input('large.json', '{}', true), size: 2 ** 21, bytes: () => Promise.reject(new Error()) }
     const packed = gzipSync(' '.repeat(2 ** 21))
