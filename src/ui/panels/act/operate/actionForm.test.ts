@@ -157,6 +157,20 @@ describe.each([
   })
 })
 
+it('accepts the name of a stopped process, until it is used again', () => {
+  const { scenario } = run(CLUSTERS.bcs, 0)
+  const fields = { ...initialWorkFields(scenario, 'process'), name: 'game' }
+  const errorsIn = (document) => workErrors(run(document, 0).scenario, fields)
+  const stopped = withAction(CLUSTERS.bcs, {
+    atMs: NOW,
+    do: 'stopProcess',
+    framework: fields.framework,
+    process: 'game',
+  })
+  expect(errorsIn(stopped)).toEqual([])
+  expect(errorsIn(withAction(stopped, { ...workAction('process', fields), atMs: NOW + 30_000 }))).toEqual(['taken'])
+})
+
 describe('a refusal', () => {
   it.each([
     [CLUSTERS.marathon, { do: 'restartApp', framework: 'f', app: '/big' }, 409, /locked by one or more deployments/],

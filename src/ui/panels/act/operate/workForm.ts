@@ -46,12 +46,27 @@ export function initialWorkFields(scenario: Scenario, kind: WorkKind) {
   }
 }
 
-export function workErrors(scenario: Scenario, { name, cpus, mem, count, seconds }: WorkFields): readonly WorkError[] {
+/** BCS forgets a process that was stopped, so its name can be used again. */
+function isStoppedProcess({ actions }: Scenario, framework: string, name: string): boolean {
+  const isAboutIt = (action: Scenario['actions'][number]): boolean =>
+    (action.do === 'stopProcess' || action.do === 'submitProcess') &&
+    action.framework === framework &&
+    (action.process === name || processNameOf(action.process) === name)
+  return (
+    actions
+      .filter(isAboutIt)
+      .toSorted((a, b) => a.atMs - b.atMs)
+      .at(-1)?.do === 'stopProcess'
+  )
+}
+
+export function workErrors(scenario: Scenario, fields: WorkFields): readonly WorkError[] {
+  const { framework, name, cpus, mem, count, seconds } = fields
   const isWhole = (text: string, min: number, max: number): boolean =>
     Number.isInteger(Number(text)) && Number(text) >= min && Number(text) <= max
   const checks: readonly (readonly [WorkError, boolean])[] = [
     ['name', /^[A-Za-z][A-Za-z0-9-]*$/.test(name)],
-    ['taken', !takenNames(scenario).has(name)],
+    ['taken', !takenNames(scenario).has(name) || isStoppedProcess(scenario, framework, name)],
     ['cpus', Number.isFinite(Number(cpus)) && Number(cpus) >= MIN_CPUS],
     ['mem', isWhole(mem, MIN_MEM_MB, Infinity)],
     ['count', isWhole(count, 1, MAX_COUNT)],
