@@ -69,6 +69,13 @@ it.each(['node-2', 'old', 'late-3'])('restores the document when a value of %s i
   expect(printScenario(set(shrunk, (agent) => withAttributes(agent, '')))).toBe(printScenario(DOCUMENT))
 })
 
+it('frees the names of the last agents of a group', () => {
+  const document = { version: 1, agents: [{ id: 'node', count: 4 }], frameworks: [] }
+  const without = (...ids) => ids.reduce((edited, id) => withAgent(edited, id, null), document).agents
+  expect(without('node-3')).toEqual([{ id: 'node', count: 4, overrides: { 3: null } }])
+  expect(without('node-3', 'node-4')).toEqual([{ id: 'node', count: 2 }])
+})
+
 it('adds at most 200 characters to a link for one of 10,000 agents', async () => {
   const agents = [{ id: 'agent', count: 10_000, resources: 'cpus:4;mem:4096;disk:20000;ports:[31000-32000]' }]
   const document = { version: 1, agents, frameworks: [{ id: framework, kind: 'marathon' }] }

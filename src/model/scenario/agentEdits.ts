@@ -46,8 +46,11 @@ function changedEntry(entry: AgentDocument, id: string, changed: AgentDocument |
   if (entry.count === undefined) return changed ? [isSame ? entry : changed] : []
   const number = id.slice(entry.id.length + 1)
   const { overrides: { [number]: _former, ...others } = {}, ...group } = entry
-  const overrides = isSame ? others : { ...others, [number]: changes }
-  const result = Object.keys(overrides).length > 0 ? { ...group, overrides } : group
+  const overrides = { ...others, ...(!isSame && { [number]: changes }) }
+  // Removing the last agents shortens the group, so that their names are free for new ones.
+  let { count } = entry
+  while (!changed && overrides[count] === null) delete overrides[count--]
+  const result = { ...group, count, ...(Object.keys(overrides).length > 0 && { overrides }) }
   return agentIdsOf(result).length > 0 ? [result] : []
 }
 
