@@ -75,3 +75,12 @@ it('keeps the open run if a link is cut off, and says why in the error only', as
   await expect(app.page.load('#/s/playground?v=1&x=Fc47Do')).rejects.toThrow('The link is truncated or altered')
   expect(app.store.getState()).toMatchObject({ base: 'docker-app', notices: [] })
 })
+
+it('loads the link of a built-in lesson', { tags: 'long' }, async () => {
+  const { app, work } = nearApp()
+  const works = setInterval(work, 1)
+  await app.page.load('https://example.org/m/?lesson=quota').finally(() => clearInterval(works))
+  expect(app.panels.getState().lesson.id).toBe('quota')
+  await expect(app.page.load('?lesson=nope')).rejects.toThrow('nope')
+  expect(app.panels.getState().lesson.id).toBe('quota')
+})

@@ -88,9 +88,12 @@ function ordinalOf(given: number): number {
   return Math.trunc(Number(given)) || 0
 }
 
-async function load(opener: Opener, scenario: unknown): Promise<void> {
+/** Downloads a built-in lesson, and returns the function that opens it; null if no lesson has the id. */
+type FetchLesson = (id: string) => Promise<(() => void) | null>
+
+async function load(opener: Opener, scenario: unknown, fetchLesson: FetchLesson): Promise<void> {
   try {
-    await (typeof scenario === 'string' ? loadText(opener, scenario) : loadDocument(opener, scenario))
+    await (typeof scenario === 'string' ? loadText(opener, scenario, fetchLesson) : loadDocument(opener, scenario))
   } catch (error) {
     await openDefaultIfEmpty(opener) // This call may have superseded the page's first opening.
     throw error
@@ -98,17 +101,25 @@ async function load(opener: Opener, scenario: unknown): Promise<void> {
   await waitUntilOpen(opener.writer)
 }
 
-async function loadText(opener: Opener, text: string): Promise<void> {
+async function loadText(opener: Opener, text: string, fetchLesson: FetchLesson): Promise<void> {
   const fragment = findLinkFragment(text)
   if (fragment !== null) return loadLink(opener, fragment)
   if (openBuiltIn(opener, text) !== 'missing') return
   if (STARTS_LIKE_JSON.test(text)) return loadDocument(opener, text)
+  const lessonId = /[?&]lesson=([\w-]+)/.exec(text)?.[1]
+  if (lessonId) return loadLesson(opener, lessonId, fetchLesson)
   throw new Error('/: neither a link, nor the id of a built-in scenario, nor JSON') // `/`: the root's JSON pointer.
 }
 
 async function loadLink(opener: Opener, fragment: string): Promise<void> {
   // Ignores the user's saved work on this scenario.
   await openLink(opener, fragment, { restore: false, throwsOnProblems: true })
+}
+
+async function loadLesson({ writer }: Opener, id: string, fetchLesson: FetchLesson): Promise<void> {
+  const open = await writer.lifetimes.loadForOpening(fetchLesson(id))
+  if (open === null) throw new Error(writer.session.words.t('notice.link.unknownLesson', { about: id }))
+  if (open !== 'superseded') open()
 }
 
 async function loadDocument(opener: Opener, documentOrJson: unknown): Promise<void> {
@@ -119,7 +130,7 @@ async function loadDocument(opener: Opener, documentOrJson: unknown): Promise<vo
   })
 }
 
-export function makePageApi(opener: Opener, playback: Playback, play: () => void): PageApi {
+export function makePageApi(opener: Opener, playback: Playback, play: () => void, fetchLesson: FetchLesson): PageApi {
   const { intents, writer } = opener
   return {
     ready: waitUntilOpen(writer),
@@ -132,7 +143,7 @@ export function makePageApi(opener: Opener, playback: Playback, play: () => void
     },
     play,
     pause: () => intents.setPlaying(false),
-    load: (scenario) => load(opener, scenario),
+    load: (scenario) => load(opener, scenario, fetchLesson),
     lines: async (from, to) => {
       const [first, last] = [ordinalOf(from), ordinalOf(to)]
       const { trace } = currentBranch(writer.session) // It grows in place.
