@@ -62,6 +62,8 @@ export function actionLabel(words: Words, draft: ActionDraft, scenario: WithApps
     return formatActionLabel(words, draft.method === 'POST' ? 'submitApp' : 'updateApp', { name })
   if (draft.do === 'request') return maskCredentials(`${draft.method} ${draft.path}`)
   if (draft.do === 'restartScheduler' && draft.takeover === true) return words.t('act.takeover', { name })
+  if (draft.do === 'setWeight' && draft.weight !== undefined)
+    return words.t(name === '*' ? 'act.defaultWeight' : 'act.weight', { name, weight: draft.weight })
   if (draft.do === 'setHealth' && draft.healthy) return words.t('actionLabel.setHealth.yes', { name })
   if (draft.do === 'cancelDeployment' && draft.force !== true) return words.t('act.rollBack', { name })
   if (draft.do === 'healLink' && draft.between.includes('master')) {

@@ -4,6 +4,7 @@ import { planAt, questionOf } from '#features/whatIf/derive/plan.ts'
 import { playToOutcome } from '#store/playback/outcome.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { expect, it } from 'vitest'
+import { actionLabel } from './actionLabel.ts'
 import { userOf } from './user.fixture.ts'
 
 const REPLAY = 'Replay with this weight from the start'
@@ -67,4 +68,9 @@ it.each([
   const servingWith = async (value: number) =>
     (await user.app.workers.ask(questionOf(plan, value))).answer.outcome.service.serving
   expect([plan.place.value, await servingWith(1), await servingWith(3)]).toEqual([2, 3, 4])
+})
+
+it('names the new weight in the label of the action', () => {
+  expect(actionLabel(WORDS, weightOf(2))).toBe('Set the weight of role analytics to 2')
+  expect(actionLabel(WORDS, { ...weightOf(2), role: '*' })).toBe('Set the weight of the default role to 2')
 })

@@ -16,6 +16,8 @@ export default {
   'act.cutHint': 'Between',
   'act.nextOfKind': 'The next message of this type',
   'act.message': 'message',
+  'act.weight': 'Set the weight of role {name} to {weight}',
+  'act.defaultWeight': 'Set the weight of the default role to {weight}',
   'act.takeover': 'Start a second {name}',
   'act.thisMessage': 'This message',
   'act.deliver': 'Deliver at…',

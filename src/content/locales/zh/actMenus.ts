@@ -15,6 +15,8 @@ export default {
   'act.cutHint': '链路两端',
   'act.nextOfKind': '同类的下一条消息',
   'act.message': '消息',
+  'act.weight': '把角色 {name} 的权重设为 {weight}',
+  'act.defaultWeight': '把默认角色的权重设为 {weight}',
   'act.takeover': '再启动一个 {name}',
   'act.thisMessage': '这条消息',
   'act.deliver': '改变送达时间…',

@@ -47,7 +47,7 @@ export const TWELVE_STEPS = lesson({
       question: prediction({
         text: both('How will Marathon get resources for its apps?', 'Marathon 会怎样为应用获得资源？'),
         answers: [
-          both('It asks the master for them', '向管理节点申请'),
+          both('It tells the master how much it needs', '告诉管理节点需要多少资源'),
           both('It waits to be offered some', '等邀约送上门'),
           both('It asks each of the agents in turn', '逐个询问代理节点'),
         ],

@@ -5,7 +5,7 @@ import { confirmReload, markUnsaved, warnOfUnsavedWork } from '#store/persistenc
 import { afterEach, expect, it, vi } from 'vitest'
 import { fileName } from './files.ts'
 import { runFileName } from './savePicture.ts'
-import { saveWebPage } from './webPage.ts'
+import { runAsWebPage, saveWebPage } from './webPage.ts'
 
 const TEMPLATE = '<html><meta name="mesoscope-link" content="" /></html>'
 
@@ -40,6 +40,13 @@ it.each([
   ['𠮷'.repeat(100), '𠮷'.repeat(60)],
 ])('names a file after the title %s', (title, name) => {
   expect(fileName(title)).toBe(name)
+})
+
+it('names a saved page after its headline', () => {
+  const { app } = nearApp()
+  app.intents.openDocument(FIRST_APP, { name: '', base: null })
+  const page = runAsWebPage(app, app.store.getState(), null, false, { headline: '/db was down for 82 s' })
+  expect(page.fileName).toBe('db-was-down-for-82-s.html')
 })
 
 it('names a learner’s file after the challenge, and not like the task', () => {
