@@ -13,6 +13,8 @@ const CURSOR_SAVE_MS = 500
 const PLAYING_SAVE_MS = 5000
 /** After a write, the next one waits this many times its duration, so large workspaces are written less often. */
 const BACKOFF_FACTOR = 10
+/** A write also seems slow if the page was busy meanwhile, which must not leave later edits unsaved for minutes. */
+const MAX_BACKOFF_MS = 10_000
 /** The parts of a session in which the user's work can change. */
 const USER_WORK_KEYS = ['branches', 'drafts', 'branchSteps', 'isImported'] as const
 
@@ -46,7 +48,7 @@ function createSaver(store: SessionStore, workspaceStore: WorkspaceStore) {
   const save = async (session: Session): Promise<void> => {
     const startMs = Date.now()
     await workspaceStore.save(session)
-    backoffUntilMs = Date.now() + (Date.now() - startMs) * BACKOFF_FACTOR
+    backoffUntilMs = Date.now() + Math.min((Date.now() - startMs) * BACKOFF_FACTOR, MAX_BACKOFF_MS)
     const { workspace } = store.getState()
     // After a conflict with another tab, the workspace was saved under a new id.
     const currentId = workspaceStore.currentIdOf(workspace)
