@@ -211,7 +211,7 @@ test('on a laptop a comparison of three apps keeps its controls in view', async 
     .menuItem(mesoscope.actionLabel('crashAgent', { name: 'agent-1' }))
     .first()
     .click()
-  await expect(page).toHaveURL(/b=b1/)
+  await expect(page).toHaveURL(/kept=\w+\.b1\./)
   await page.keyboard.press('c')
   await expect(compare.outcomes).toBeVisible()
   const check = new ScreenCheck(page, { wantsScrollSigns: true })

@@ -113,7 +113,7 @@ test.describe('on a laptop', () => {
     await expect(page.locator('[data-app="/api"]')).toContainText('3 of 3 running')
     await overview.skipToResult()
     await expect(overview.caption).toContainText('/api')
-    await expect(page).not.toHaveURL(/b=b1/)
+    await expect(page).not.toHaveURL(/kept=\w+\.b1\./)
   })
 })
 
