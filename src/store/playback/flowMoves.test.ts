@@ -1,6 +1,5 @@
 // @module-tag long
 import { flowSheetOf } from '#derive/flow/sheet.ts'
-import { nextTopic, topicEntry } from '#ui/acting/demoTopics.ts'
 import { performUserAction } from '#ui/acting/perform.ts'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { runCommand } from '../commands/commands.ts'
@@ -169,19 +168,6 @@ it('reaches the first request of the running cluster within two seconds', async 
   app.intents.setPlaying(true)
   await pass(2000)
   expect(at()).toBeGreaterThanOrEqual(6999)
-})
-
-it('offers the first topic within 15 seconds, and skips the launch of /db for it', async () => {
-  const { app, pass, at, branch, session } = await inFlow(0)
-  app.intents.setPlaying(true)
-  await pass(15_000, () => nextTopic(app) !== null)
-  expect(nextTopic(app)).toBe('lostHost')
-  expect(at()).toBeLessThan(22_000)
-  topicEntry(app, WORDS, 'lostHost').run()
-  await pass(1000)
-  expect(branch().document.actions.at(-1)).toMatchObject({ do: 'powerOff', agent: 'agent-1' })
-  expect(branch().document.actions.at(-1).atMs).toBeGreaterThan(28_000)
-  expect(session()).toMatchObject({ playing: true, branchIds: [expect.anything()] })
 })
 
 it('begins a replay at the action that the result is about', async () => {

@@ -10,10 +10,9 @@ import type { Workload } from '#derive/history/types.ts'
 import type { ActionGroup } from '#derive/repairGroups.ts'
 import type { UntimedAction } from '#derive/repairs.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { appAt } from '#derive/trace/seriesIndex.ts'
+import { agentsAt, appAt } from '#derive/trace/seriesIndex.ts'
 import type { App } from '#store/app.ts'
 import { actionMoment } from '#store/playback/selectedRow.ts'
-import { showsFlow } from '#store/session/flow.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
 import { branchNameFromFeatureText } from './branchName.ts'
 import type { ExperimentEntry } from './experimentMenu.ts'
@@ -26,7 +25,6 @@ type Actions = () => ActionGroup
 const HEALTH_CHECK = { protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 5, intervalSeconds: 5 }
 /** One instance at a time. An old one stops first, so that the upgrade also finishes in a full cluster. */
 const UPGRADE_STRATEGY = { minimumHealthCapacity: 0.6, maximumOverCapacity: 0 }
-const SETTLING_MS = 1000
 
 function submitApp(id: string, instances: number, mem: number): UntimedAction {
   return { do: 'submitApp', framework: 'marathon', app: { id, cmd: './serve', cpus: 1, mem, instances } }
@@ -50,7 +48,9 @@ function competition(moment: TraceMoment): Actions | null {
   const batch = moment.scenario.frameworks.find(({ id }) => id === 'batch')
   if (batch?.kind !== 'batch' || moment.at < batch.startAtMs || !canDeploy(moment, 'batch')) return null
   if (workloadAt(moment, '/api') || workloadAt(moment, 'train')) return null
-  const tasks = [{ id: 'train', count: 8, cpus: 1, mem: 512, runMs: 15_000 }]
+  // More tasks than fit at once, so that both schedulers still want offers when the first ones end.
+  const count = 4 * agentsAt(moment.trace, moment.ordinal).length
+  const tasks = [{ id: 'train', count, cpus: 1, mem: 512, runMs: 12_000 }]
   // With a fourth instance, three hosts would leave no room for the recurring jobs and the upgrade.
   return () => [submitApp('/api', 3, 512), { do: 'submitTasks', framework: 'batch', tasks }]
 }
@@ -71,40 +71,31 @@ function tooBig(moment: TraceMoment): Actions | null {
   return workloadAt(moment, '/cache') ? null : () => [submitApp('/cache', 1, 6144)]
 }
 
-/** A topic's work that has not ended after this time is stuck. */
-const TOPIC_MS = 60_000
+/** A topic that has not ended after this time is stuck. A lost host takes about 90 s. */
+const TOPIC_MS = 100_000
 
-/** The next topic waits for the job and the upgrade, so that two stories are not told at once. */
+/** The next topic waits for /db, the job and the upgrade, so that two stories are not told at once. */
 function isTopicUnderWay(moment: TraceMoment): boolean {
   const lastActionMs = stepAt(historyOf(moment).actions, moment.ordinal)?.atMs ?? 0
+  if (moment.at >= lastActionMs + TOPIC_MS) return false
   const countsOf = (id: string) => stepAt(workloadAt(moment, id)?.counts ?? [], moment.ordinal)
-  return moment.at < lastActionMs + TOPIC_MS && Boolean(countsOf('train')?.wanted || countsOf('/web')?.deploying)
+  const db = stepAt(workloadAt(moment, '/db')?.service ?? [], moment.ordinal)
+  // The last of the scenario's own launches is that of /db.
+  return (
+    !db ||
+    db.instances < db.expected ||
+    Boolean(countsOf('train')?.wanted || countsOf('/web')?.deploying || countsOf('/db')?.deploying)
+  )
 }
 
 const TOPICS = { lostHost, competition, upgrade, tooBig }
 export type Topic = keyof typeof TOPICS
 
-/**
- * The scenario's own launches come first, and the last of them is that of /db. Flow does not make the user wait for
- * it: once the first offer is accepted, a topic skips ahead.
- */
-function topicMoment(page: App): TraceMoment | null {
-  const moment = actionMoment(page)
-  const history = historyOf(moment)
-  const db = history.workload('/db')?.service.find(({ instances }) => instances > 0)
-  if (!db) return null
-  if (db.ordinal <= moment.ordinal) return moment
-  const firstAccept = history.workload('/web')?.tasks[0]?.acceptOrdinal ?? Infinity
-  if (!showsFlow(page.store.getState()) || firstAccept > moment.ordinal) return null
-  const at = db.atMs + SETTLING_MS
-  return { ...moment, at, ordinal: moment.trace.ordinalAt(at) }
-}
-
 /** Cheap enough to be called at every frame. */
 export function nextTopic(page: App): Topic | null {
   if (page.store.getState().base !== 'running-cluster' || page.panels.getState().lesson !== null) return null
-  const moment = topicMoment(page)
-  if (!moment || !canDeploy(moment, 'marathon') || isTopicUnderWay(moment)) return null
+  const moment = actionMoment(page)
+  if (!canDeploy(moment, 'marathon') || isTopicUnderWay(moment)) return null
   const topics = Object.keys(TOPICS) as Topic[]
   return topics.find((topic) => TOPICS[topic](moment) !== null) ?? null
 }
@@ -113,8 +104,6 @@ export function topicEntry(page: App, words: Words, topic: Topic): MenuAction {
   const key = `topic.${topic}` as const
   const label = words.with('caption').t(key)
   const run = (): void => {
-    const at = topicMoment(page)?.at ?? 0
-    if (at > actionMoment(page).at) page.playback.seekTime(at)
     const actions = TOPICS[topic](actionMoment(page))
     if (actions) performGroupAction(page, words, actions(), label, branchNameFromFeatureText(words, 'caption', key))
   }
