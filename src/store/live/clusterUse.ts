@@ -1,12 +1,18 @@
 /** Lets the opening page notice that clients use the cluster of `mesoscope serve`. */
-import { listenWhileVisible } from './serverEvents.ts'
+import { tryStorage } from '../persistence/failure.ts'
+import { listenWhileVisible, WAS_SHOWN_KEY } from './serverEvents.ts'
 
 /** Calls `offer` once the cluster has been changed, and `show` if that happens before the first click or key press. */
 export function watchClusterUse(offer: () => void, show: () => void): () => void {
   if (!document.querySelector('meta[name="mesoscope-live"]')) return () => undefined
+  // This page opens a link by a reload, after which the cluster must not come back.
+  tryStorage(() => sessionStorage.removeItem(WAS_SHOWN_KEY))
   let isUntouched = true
   let editsAtLoad: number | undefined
-  const onEdit = (): void => (isUntouched ? show() : offer())
+  const onEdit = (): void => {
+    offer()
+    if (isUntouched) show()
+  }
   for (const name of ['pointerdown', 'keydown'])
     window.addEventListener(name, () => (isUntouched = false), { once: true, capture: true })
   return listenWhileVisible((source) => {

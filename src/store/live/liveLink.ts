@@ -15,7 +15,7 @@ import { DocumentMirror } from './documentMirror.ts'
 import { isLive, liveStore, type LiveClusterState, type LoggedApiRequest } from './live.ts'
 import { playFrom } from './playFrom.ts'
 import { createRunExtender } from './runExtender.ts'
-import { listenWhileVisible } from './serverEvents.ts'
+import { listenWhileVisible, WAS_SHOWN_KEY } from './serverEvents.ts'
 
 /** Interval at which the document is extended to the present. */
 const EXTEND_INTERVAL_MS = 1000
@@ -23,8 +23,6 @@ const EXTEND_INTERVAL_MS = 1000
 const RECENT_EDIT_MS = 20_000
 const BEFORE_EDIT_MS = 20
 const MAX_REQUESTS = 20
-/** Key in `sessionStorage`: whether the tab showed the live cluster when the page was left. */
-const WAS_SHOWN_KEY = 'mesoscope.wasLive'
 const UNREACHABLE = { key: 'notice.live.unreachable', params: {}, tone: 'error' } as const
 
 /** `full`: the run is too large for further edits. */

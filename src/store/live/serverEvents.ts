@@ -1,4 +1,6 @@
 const RETRY_MS = 3000
+/** Key in `sessionStorage`: whether the tab showed the live cluster when the page was left. */
+export const WAS_SHOWN_KEY = 'mesoscope.wasLive'
 
 /**
  * Listens to the events of `mesoscope serve` while the tab is visible. A browser opens at most six HTTP/1.1 connections
