@@ -16,18 +16,23 @@ export interface WithActions {
 
 const namespaceOf = (process: unknown) => String(fieldInAnyCase(process, 'metadata', 'namespace') ?? DEFAULT_NAMESPACE)
 
-function isAbout(action: Action, framework: string, name: string): boolean {
-  if (!('process' in action) || action['framework'] !== framework) return false
-  return action.process === name || processNameOf(action.process) === name
+/** The actions that submit or stop the processes of one name, in the order of their times. */
+export function submitsAndStops({ actions = [] }: WithActions, framework: string, name: string) {
+  return actions
+    .filter((action) => action.do === 'submitProcess' || action.do === 'stopProcess')
+    .filter(
+      (action) => action.framework === framework && [action.process, processNameOf(action.process)].includes(name),
+    )
+    .sort((a, b) => a.atMs - b.atMs)
 }
 
 /** The id of a Process document that a scenario submits; null if it has no name. */
-export function processIdOf({ actions = [] }: WithActions, framework: string, process: unknown): string | null {
+export function processIdOf(scenario: WithActions, framework: string, process: unknown): string | null {
   const name = processNameOf(process)
   if (name === null) return null
   const idsByNamespace = new Map<string, string>()
   let isNameInUse = false
-  for (const action of actions.filter((one) => isAbout(one, framework, name)).sort((a, b) => a.atMs - b.atMs)) {
+  for (const action of submitsAndStops(scenario, framework, name)) {
     if (action.do === 'stopProcess') isNameInUse = false
     if (action.do !== 'submitProcess') continue
     const namespace = namespaceOf(action.process)

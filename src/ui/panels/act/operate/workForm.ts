@@ -2,6 +2,7 @@
 import { memberAt, sameJson } from '#base/json.ts'
 import { sampleProcess } from '#model/actions/samples.ts'
 import { processNameOf } from '#model/bcs/keyCase.ts'
+import { submitsAndStops } from '#model/bcs/processIds.ts'
 import { TASK } from '#model/scenario/framework.ts'
 import { read } from '#model/scenario/read.ts'
 import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
@@ -46,27 +47,15 @@ export function initialWorkFields(scenario: Scenario, kind: WorkKind) {
   }
 }
 
-/** BCS forgets a process that was stopped, so its name can be used again. */
-function isStoppedProcess({ actions }: Scenario, framework: string, name: string): boolean {
-  const isAboutIt = (action: Scenario['actions'][number]): boolean =>
-    (action.do === 'stopProcess' || action.do === 'submitProcess') &&
-    action.framework === framework &&
-    (action.process === name || processNameOf(action.process) === name)
-  return (
-    actions
-      .filter(isAboutIt)
-      .toSorted((a, b) => a.atMs - b.atMs)
-      .at(-1)?.do === 'stopProcess'
-  )
-}
-
 export function workErrors(scenario: Scenario, fields: WorkFields): readonly WorkError[] {
   const { framework, name, cpus, mem, count, seconds } = fields
+  // BCS forgets a process that was stopped, so its name can be used again.
+  const isFreed = submitsAndStops(scenario, framework, name).at(-1)?.do === 'stopProcess'
   const isWhole = (text: string, min: number, max: number): boolean =>
     Number.isInteger(Number(text)) && Number(text) >= min && Number(text) <= max
   const checks: readonly (readonly [WorkError, boolean])[] = [
     ['name', /^[A-Za-z][A-Za-z0-9-]*$/.test(name)],
-    ['taken', !takenNames(scenario).has(name) || isStoppedProcess(scenario, framework, name)],
+    ['taken', !takenNames(scenario).has(name) || isFreed],
     ['cpus', Number.isFinite(Number(cpus)) && Number(cpus) >= MIN_CPUS],
     ['mem', isWhole(mem, MIN_MEM_MB, Infinity)],
     ['count', isWhole(count, 1, MAX_COUNT)],
