@@ -58,7 +58,7 @@ test.describe('at 200% zoom', () => {
   })
 
   test('Next shows a question before it skips it', async ({ mesoscope }) => {
-    const lesson = new LessonPage(mesoscope, WHO_IS_NEXT, 3)
+    const lesson = new LessonPage(mesoscope, WHO_IS_NEXT)
     await mesoscope.open('', '?lesson=who-is-next')
     const answer = lesson.answer(0, { isRight: true })
     await expect(answer).not.toBeInViewport()

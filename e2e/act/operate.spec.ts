@@ -20,7 +20,7 @@ for (const lang of ['en', 'zh'] as const) {
 
     test('the tasks of the lesson on weights are completed by actions', async ({ page }) => {
       const mesoscope = new Mesoscope(page, lang)
-      const lesson = new LessonPage(mesoscope, WHO_IS_NEXT, 3)
+      const lesson = new LessonPage(mesoscope, WHO_IS_NEXT)
       const { dialog } = mesoscope
       const choose = (name: ActionName) =>
         dialog

@@ -20,7 +20,7 @@ test('a card opens its question, and Watch leads to the answer and the lesson', 
   await expect(caption).toContainText(/How long is my app down\?.*\/web was down for 86\ss/)
   await expect(caption).toBeFocused()
   await lesson.click()
-  await expect(page.getByRole('banner')).toContainText('Lesson 7: lost and found')
+  await expect(page.getByRole('banner')).toContainText('Lesson: lost and found')
 })
 
 test('an example with stored work opens at its question again', async ({ mesoscope, page }) => {

@@ -27,7 +27,7 @@ for (const lang of ['en', 'zh'] as const) {
     }) => {
       test.setTimeout(120_000)
       const mesoscope = new Mesoscope(page, lang)
-      const lesson = new LessonPage(mesoscope, SAYING_NO, 2)
+      const lesson = new LessonPage(mesoscope, SAYING_NO)
       await mesoscope.open('', `?lesson=${SAYING_NO.id}`)
       await expect(lesson.headline(0)).toBeVisible()
       await lesson.region.getByRole('button', { name: TEXTS[lang].lessons.menu, exact: true }).click()
@@ -71,7 +71,7 @@ for (const lang of ['en', 'zh'] as const) {
 test('a handout is available in the list for a lesson that is not open', async ({ mesoscope }) => {
   await mesoscope.open()
   await mesoscope.button('top.learn').click()
-  const name = `${TEXTS.en.lessons.handout}: ${mesoscope.word('lesson.name', { n: 2, title: SAYING_NO.title.en })}`
+  const name = `${TEXTS.en.lessons.handout}: ${SAYING_NO.title.en}`
   await mesoscope.dialog.getByRole('button', { name, exact: true }).click()
   await expect(mesoscope.dialog.getByRole('heading', { name: withValues(SAYING_NO.parts[0].title.en) })).toBeVisible()
   await mesoscope.page.keyboard.press('Escape')
@@ -99,7 +99,7 @@ test('the handout has the result that a part shows', async ({ mesoscope }) => {
   })
 })
 
-test('the handout of lesson 9 has at most five pages, and no event numbers', async ({ mesoscope, page }) => {
+test('the handout of the lesson on upgrades has at most five pages, and no event numbers', async ({ mesoscope, page }) => {
   await mesoscope.open('', '?lesson=rolling-upgrades')
   await mesoscope.run('command.handout')
   await expect(page.getByRole('button', { name: TEXTS.en.handout.print, exact: true })).toBeEnabled({ timeout: 45_000 })
@@ -130,7 +130,7 @@ test('the handout of a launch explains its twelve steps on one page', async ({ m
     .click({ trial: true, position: { x: 20, y: 80 } })
 })
 
-test('the handout of lesson 1 begins with all twelve steps', async ({ mesoscope }) => {
+test('the handout of the first lesson begins with all twelve steps', async ({ mesoscope }) => {
   await mesoscope.open('', '?lesson=twelve-steps')
   await mesoscope.run('command.handout')
   const first = mesoscope.dialog.getByRole('article').locator('section').first()

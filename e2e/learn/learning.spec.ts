@@ -16,7 +16,7 @@ for (const [lang, colorScheme] of [
 
     test('the list and a lesson have no axe violations', async ({ page }) => {
       const mesoscope = new Mesoscope(page, lang)
-      const lesson = new LessonPage(mesoscope, SAYING_NO, 2)
+      const lesson = new LessonPage(mesoscope, SAYING_NO)
       const findings = (): Promise<readonly string[]> => violationsOf(axeOn(page))
       await mesoscope.open()
       await mesoscope.button('top.learn').click()

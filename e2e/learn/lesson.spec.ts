@@ -15,7 +15,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test.describe('lesson 1', () => {
   test('is completed by mouse, with the app submitted in its dialog @smoke', async ({ mesoscope }) => {
-    const lesson = new LessonPage(mesoscope, TWELVE_STEPS, 1)
+    const lesson = new LessonPage(mesoscope, TWELVE_STEPS)
     await mesoscope.open()
     await mesoscope.button('command.learn').or(mesoscope.button('top.learn')).first().click()
     await lesson.beginButton.click()
@@ -44,7 +44,7 @@ test.describe('lesson 1', () => {
   })
 
   test('is completed by keyboard alone', async ({ mesoscope, page }) => {
-    const lesson = new LessonPage(mesoscope, TWELVE_STEPS, 1)
+    const lesson = new LessonPage(mesoscope, TWELVE_STEPS)
     await mesoscope.open()
     await page.keyboard.press('ControlOrMeta+k')
     await expect(mesoscope.dialog.getByRole('searchbox')).toBeFocused()
@@ -69,7 +69,7 @@ test.describe('lesson 1', () => {
 
     test('is played to its end by touch, in Chinese', async ({ page }) => {
       const mesoscope = new Mesoscope(page, 'zh')
-      const lesson = new LessonPage(mesoscope, TWELVE_STEPS, 1)
+      const lesson = new LessonPage(mesoscope, TWELVE_STEPS)
       await page.addInitScript(() =>
         localStorage.setItem('mesoscope.settings', JSON.stringify({ version: 1, lang: 'zh' })),
       )
@@ -95,7 +95,7 @@ test('a lesson is controlled by the presenter keys, open again after a reload, a
   mesoscope,
   page,
 }) => {
-  const second = new LessonPage(mesoscope, SAYING_NO, 2)
+  const second = new LessonPage(mesoscope, SAYING_NO)
   await mesoscope.open()
   await mesoscope.button('top.learn').click()
   await second.beginButton.click()
@@ -113,7 +113,7 @@ test('a lesson is controlled by the presenter keys, open again after a reload, a
 })
 
 test('a lesson continues where it was left, with the user’s own app', async ({ mesoscope }) => {
-  const lesson = new LessonPage(mesoscope, TWELVE_STEPS, 1)
+  const lesson = new LessonPage(mesoscope, TWELVE_STEPS)
   await mesoscope.open('', `?lesson=${TWELVE_STEPS.id}`)
   for (let step = 0; step < GOAL; step += 1) {
     await expect(lesson.headline(step)).toBeVisible()
@@ -133,7 +133,7 @@ test('the user makes a decision at the end, sees its outcome, and tries the othe
   mesoscope,
   page,
 }) => {
-  const lesson = new LessonPage(mesoscope, LOST_AND_FOUND, 7)
+  const lesson = new LessonPage(mesoscope, LOST_AND_FOUND)
   const { answers, explanation } = LOST_AND_FOUND.parts.at(-1).question
   await mesoscope.open('', `?lesson=${LOST_AND_FOUND.id}`)
   for (const [step, { task, question }] of LOST_AND_FOUND.parts.slice(0, -1).entries()) {
@@ -155,7 +155,7 @@ test('a guess survives a reload, a skipped question leaves the lesson seen, and 
   mesoscope,
   page,
 }) => {
-  const lesson = new LessonPage(mesoscope, DRAINING, 12)
+  const lesson = new LessonPage(mesoscope, DRAINING)
   await mesoscope.open('', `?lesson=${DRAINING.id}`)
   await lesson.next.click()
   await lesson.answer(1, { isRight: true }).click()

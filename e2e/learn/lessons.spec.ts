@@ -67,7 +67,7 @@ for (const { lang, ...screen } of SCREENS) {
       test(`${lesson.id}${nightlyIf(isRepeat)}`, async ({ page }) => {
         test.setTimeout(180_000)
         const mesoscope = new Mesoscope(page, lang)
-        const shown = new LessonPage(mesoscope, lesson, index + 1)
+        const shown = new LessonPage(mesoscope, lesson)
         const check = new ScreenCheck(page, { wantsScrollSigns: true })
         const last = lesson.parts.length - 1
         await mesoscope.open('', `?lesson=${lesson.id}`)
@@ -133,7 +133,7 @@ test('a lesson keeps its text, the shares and Next in view in a narrow window an
   page,
 }) => {
   const index = lessons.findIndex(({ id }) => id === 'who-is-next')
-  const shown = new LessonPage(mesoscope, lessons[index], index + 1)
+  const shown = new LessonPage(mesoscope, lessons[index])
   const check = new ScreenCheck(page, { wantsScrollSigns: true })
   for (const [width, height, search] of [
     [683, 650, ''],
@@ -196,7 +196,7 @@ test('step 10 marks only the agent, the master and their arrow, and its card poi
   mesoscope,
   page,
 }) => {
-  const shown = new LessonPage(mesoscope, lessons[0], 1)
+  const shown = new LessonPage(mesoscope, lessons[0])
   await mesoscope.open('', '?lesson=twelve-steps')
   for (let n = 0; n < 10; n += 1) {
     await expect(shown.headline(n)).toBeVisible()

@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test'
 import { DRAINING } from '#features/lessons/content/lessons/draining.ts'
-import { LESSONS } from '#features/lessons/content/lessons/index.ts'
 import { TWELVE_STEPS } from '#features/lessons/content/lessons/twelve-steps.ts'
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import { TWO_ACKNOWLEDGEMENTS } from '#features/lessons/content/lessons/two-acknowledgements.ts'
@@ -61,7 +60,7 @@ for (const lang of ['en', 'zh'] as const) {
     }) => {
       test.setTimeout(120_000)
       const mesoscope = new Mesoscope(page, lang)
-      const lesson = new LessonPage(mesoscope, TWELVE_STEPS, 1)
+      const lesson = new LessonPage(mesoscope, TWELVE_STEPS)
       await present(mesoscope, lesson)
       await expect.poll(() => isFullScreen(page)).toBe(true)
       await expect(page.getByRole('banner')).toHaveCount(0)
@@ -88,7 +87,7 @@ for (const lang of ['en', 'zh'] as const) {
 }
 
 test('B blanks the screen, and the next key press only shows it again', async ({ mesoscope, page }) => {
-  const lesson = new LessonPage(mesoscope, TWELVE_STEPS, 1)
+  const lesson = new LessonPage(mesoscope, TWELVE_STEPS)
   await present(mesoscope, lesson)
   await page.keyboard.press('PageDown')
   await expect(lesson.headline(1)).toBeVisible()
@@ -104,7 +103,7 @@ test('the closing page has the lesson’s short link as its QR code, and Home re
   mesoscope,
   page,
 }) => {
-  const lesson = new LessonPage(mesoscope, DRAINING, 12)
+  const lesson = new LessonPage(mesoscope, DRAINING)
   await present(mesoscope, lesson)
   await expect(async () => {
     await page.keyboard.press('PageDown')
@@ -124,7 +123,7 @@ test('End reaches the last part of a lesson with tasks, and Space in the notes w
   mesoscope,
   page,
 }) => {
-  const lesson = new LessonPage(mesoscope, TWO_ACKNOWLEDGEMENTS, 5)
+  const lesson = new LessonPage(mesoscope, TWO_ACKNOWLEDGEMENTS)
   await present(mesoscope, lesson)
   const opened = page.waitForEvent('popup')
   await bar(mesoscope).getByRole('button', { name: TEXTS.en.presentation.window, exact: true }).click()
@@ -139,7 +138,7 @@ test('End reaches the last part of a lesson with tasks, and Space in the notes w
 })
 
 test('the notes open in a separate window that controls the page @everywhere', async ({ mesoscope, page }) => {
-  const lesson = new LessonPage(mesoscope, TWELVE_STEPS, 1)
+  const lesson = new LessonPage(mesoscope, TWELVE_STEPS)
   await present(mesoscope, lesson)
   const opened = page.waitForEvent('popup')
   await bar(mesoscope).getByRole('button', { name: TEXTS.en.presentation.window, exact: true }).click()
@@ -156,7 +155,7 @@ test('the notes open in a separate window that controls the page @everywhere', a
 })
 
 test('the presentation goes on if the browser is slow to open the notes window', async ({ mesoscope, page }) => {
-  const lesson = new LessonPage(mesoscope, TWELVE_STEPS, 1)
+  const lesson = new LessonPage(mesoscope, TWELVE_STEPS)
   await present(mesoscope, lesson)
   await expect.poll(() => isFullScreen(page)).toBe(true)
   await page.evaluate(() => {
@@ -187,11 +186,7 @@ test('text, lanes and buttons have the same size on the wall at every resolution
   ]) {
     const page = await browser.newPage({ viewport, baseURL: baseURL ?? '', locale: 'en-US', reducedMotion: 'reduce' })
     const mesoscope = new Mesoscope(page)
-    const lesson = new LessonPage(
-      mesoscope,
-      TWO_ACKNOWLEDGEMENTS,
-      LESSONS.findIndex(({ id }) => id === TWO_ACKNOWLEDGEMENTS.id) + 1,
-    )
+    const lesson = new LessonPage(mesoscope, TWO_ACKNOWLEDGEMENTS)
     await present(mesoscope, lesson)
     // The lanes' heads change their height once the diagram has its new width.
     await expect(page.locator('[data-lane][data-subject]')).toBeVisible()

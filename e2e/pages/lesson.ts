@@ -1,7 +1,6 @@
 /** Page object of a lesson, in the list and in the narration panel. */
 import { expect, type Locator } from '@playwright/test'
 import { TEXTS } from '#content/locales/allLanguages.ts'
-import { FIRST_COURSE } from '#features/lessons/content/lessons/index.ts'
 import type { Lesson, LessonAction } from '#model/lesson/document.ts'
 import type { Mesoscope } from './mesoscope.ts'
 
@@ -14,12 +13,10 @@ export function withAnyValues(text: string): RegExp {
 export class LessonPage {
   readonly mesoscope: Mesoscope
   readonly lesson: Lesson
-  private readonly number: number
 
-  constructor(mesoscope: Mesoscope, lesson: Lesson, number: number) {
+  constructor(mesoscope: Mesoscope, lesson: Lesson) {
     this.mesoscope = mesoscope
     this.lesson = lesson
-    this.number = number
   }
 
   get region(): Locator {
@@ -27,9 +24,7 @@ export class LessonPage {
   }
 
   get beginButton(): Locator {
-    const plain = this.lesson.title[this.mesoscope.lang]
-    const numbered = this.mesoscope.word('lesson.name', { n: this.number, title: plain })
-    const title = FIRST_COURSE.includes(this.lesson.id) ? plain : numbered
+    const title = this.lesson.title[this.mesoscope.lang]
     const begin = ['lesson.begin', 'lesson.again'] as const
     const colon = this.mesoscope.lang === 'zh' ? '：' : ': '
     const [first, again] = begin.map((key) =>

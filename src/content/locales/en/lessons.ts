@@ -39,7 +39,6 @@ export default {
   },
   'learn.progress.refused': 'This file contains no lesson progress.',
   'lesson.title': 'Lesson',
-  'lesson.name': 'Lesson {n} · {title}',
   'lesson.step': 'Part {n} of {of}',
   'lesson.close': 'Exit the lesson',
   'lesson.terms': 'New terms',

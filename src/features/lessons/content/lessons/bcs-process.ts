@@ -21,7 +21,7 @@ export const BCS_PROCESS = lesson({
     'process-executor 与 process-daemon：启动、重新加载、重启和停止。',
   ),
   scenario: {
-    title: both('Lesson 15: a process in BCS', '第 15 课：BCS 中的进程'),
+    title: both('Lesson: a process in BCS', '课程：BCS 中的进程'),
     ...bcsCluster({ checkPhaseMs: 4000, shutdownGraceMs: 60_000 }),
     actions: [{ atMs: 4000, do: 'submitProcess', framework: 'bcs', process: GAME }],
   },

@@ -13,7 +13,7 @@ export const CRASHES = lesson({
   summary: both('What survives, and for how long.', '崩溃后什么还在运行，能维持多久。'),
   scenario: {
     version: 1,
-    title: both('Lesson 8: crashes', '第 8 课：崩溃'),
+    title: both('Lesson: crashes', '课程：崩溃'),
     seed: 8,
     agents: [{ id: 'agent-1', resources: 'cpus:4;mem:4096;disk:10240;ports:[31000-32000]' }],
     frameworks: [

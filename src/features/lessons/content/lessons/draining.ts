@@ -10,7 +10,7 @@ export const DRAINING = lesson({
   summary: both('Draining, and why two instances are not enough.', '排空节点，以及为什么两个实例还不够。'),
   scenario: {
     version: 1,
-    title: both('Lesson 12: taking a machine down', '第 12 课：让一台机器下线'),
+    title: both('Lesson: taking a machine down', '课程：让一台机器下线'),
     seed: 13,
     agents: [{ id: 'node', count: 2, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }],
     frameworks: [{ id: 'marathon', kind: 'marathon' }],

@@ -12,7 +12,7 @@ export const DRIVER_PATH = lesson({
   ),
   scenario: {
     version: 1,
-    title: both("Lesson 14: the driver's path", '第 14 课：驱动的调用路径'),
+    title: both("Lesson: the driver's path", '课程：驱动的调用路径'),
     seed: 14,
     network: { latencyMs: [5, 5] },
     agents: [{ id: 'agent-1', resources: 'cpus:4;mem:4096' }],

@@ -15,7 +15,7 @@ export const EXECUTORS = lesson({
   ),
   scenario: {
     version: 1,
-    title: both('Lesson 6: executors', '第 6 课：执行器'),
+    title: both('Lesson: executors', '课程：执行器'),
     seed: 9,
     agents: [
       {

@@ -176,14 +176,8 @@ describe('the lessons', () => {
     }
   })
 
-  it('have their number in the title of their scenario', () => {
-    for (const [n, { id, scenario }] of lessons.entries()) {
-      const { en, zh } = scenario.title as { readonly en: string; readonly zh: string }
-      expect([en, zh], id).toEqual([
-        expect.stringMatching(`^Lesson ${n + 1}: `),
-        expect.stringMatching(`^第 ${n + 1} 课：`),
-      ])
-    }
+  it('name no lesson by a number', () => {
+    for (const lesson of lessons) expect(JSON.stringify(lesson), lesson.id).not.toMatch(/lesson \d|第 \d+ 课/i)
   })
 
   // Source: docs/reference/mesos.md#misconceptions.

@@ -23,7 +23,7 @@ export const LOST_AND_FOUND = lesson({
   summary: both('A partition, and the TASK_LOST that comes back.', '网络分区，以及会回来的 TASK_LOST。'),
   scenario: {
     version: 1,
-    title: both('Lesson 7: lost and found', '第 7 课：失而复得'),
+    title: both('Lesson: lost and found', '课程：失而复得'),
     seed: 3,
     agents: [{ id: 'agent-1', resources: 'cpus:4;mem:4096;disk:10240;ports:[31000-32000]', startAtMs: 60 }],
     frameworks: [

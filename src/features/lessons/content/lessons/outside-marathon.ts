@@ -12,7 +12,7 @@ export const OUTSIDE_MARATHON = lesson({
   summary: both('A limit that trims offers, and an agent that has disappeared.', '削减邀约的上限，以及失联的节点。'),
   scenario: {
     version: 1,
-    title: both('Lesson 11: look behind Marathon', '第 11 课：看看 Marathon 背后'),
+    title: both('Lesson: look behind Marathon', '课程：看看 Marathon 背后'),
     seed: 11,
     roles: { dev: { quota: { limits: 'cpus:2;mem:4096' } } },
     agents: [

@@ -6,7 +6,7 @@ import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './p
 function cluster({ devTasks, prodAtMs }: Record<'devTasks' | 'prodAtMs', number>): ScenarioDocument {
   return {
     version: 1,
-    title: both('Lesson 4: quota and roles', '第 4 课：配额与角色'),
+    title: both('Lesson: quota and roles', '课程：配额与角色'),
     seed: 4,
     agents: [{ id: 'node', count: 2, resources: 'cpus:4;mem:4096' }],
     frameworks: [

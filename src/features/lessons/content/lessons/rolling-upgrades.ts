@@ -13,7 +13,7 @@ export const ROLLING_UPGRADES = lesson({
   ),
   scenario: {
     version: 1,
-    title: both('Lesson 9: upgrades, health and backoff', '第 9 课：升级、健康与退避'),
+    title: both('Lesson: upgrades, health and backoff', '课程：升级、健康与退避'),
     seed: 9,
     agents: [{ id: 'agent-1', resources: 'cpus:8;mem:8192;disk:10240;ports:[31000-32000]' }],
     frameworks: [{ id: 'marathon', kind: 'marathon' }],

@@ -9,7 +9,7 @@ export const SAYING_NO = lesson({
   summary: both('Declines, filters, suppress and revive.', '拒绝、过滤器、暂停与重新请求邀约。'),
   scenario: {
     version: 1,
-    title: both('Lesson 2: saying no', '第 2 课：拒绝邀约'),
+    title: both('Lesson: saying no', '课程：拒绝邀约'),
     seed: 2,
     agents: [{ id: 'agent-1', resources: 'cpus:4;mem:4096;disk:10240;ports:[31000-32000]' }],
     frameworks: [

@@ -23,7 +23,7 @@ export const STATE_MACHINES = lesson({
   ),
   scenario: {
     version: 1,
-    title: both('Lesson 16: one task, three views', '第 16 课：一个任务，三种视角'),
+    title: both('Lesson: one task, three views', '课程：一个任务，三种视角'),
     seed: 16,
     untilMs: 1_800_000,
     agents: [{ id: 'agent-1', resources: 'cpus:4;mem:4096;ports:[31000-32000]' }],

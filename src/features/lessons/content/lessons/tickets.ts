@@ -23,7 +23,7 @@ export const TICKETS = lesson({
   ),
   scenario: {
     version: 1,
-    title: both('Lesson 13: three tickets', '第 13 课：三张工单'),
+    title: both('Lesson: three tickets', '课程：三张工单'),
     seed: 12,
     agents: [
       { id: 'private', resources: 'cpus:1;mem:2048;ports:[31000-32000]' },

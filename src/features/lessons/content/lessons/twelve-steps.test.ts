@@ -29,7 +29,8 @@ it.each(['/my-app', '/web', '/a', '/b'])('offers within a second, and follows th
 
 it('continues a run of release 1.5 after a reload and from a link, and starts over on the new scenario', async () => {
   const { app, work } = nearApp()
-  const released = { ...TWELVE_STEPS.scenario, seed: FIRST_APP.seed, actions: [{ ...solution, atMs: 638 }] }
+  const title = { en: 'Lesson 1: the 12 steps', zh: '第 1 课：十二个步骤' }
+  const released = { ...TWELVE_STEPS.scenario, title, seed: FIRST_APP.seed, actions: [{ ...solution, atMs: 638 }] }
   app.intents.openDocument(released, { name: 'Lesson 1', base: null })
   learnerProgressStore(app).setState({ current: 'twelve-steps' })
   await restoreLessonAfterReload(app)

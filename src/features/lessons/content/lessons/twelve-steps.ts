@@ -10,7 +10,7 @@ const { actions: _, untilMs: __, ...cluster } = FIRST_APP
 const SUBMIT_MS = 8000
 /** With this seed the master sees TASK_STARTING first, so step 10 changes its state. */
 const SEED = 5
-const TITLE = both('Lesson 1: the 12 steps', '第 1 课：十二个步骤')
+const TITLE = both('Lesson: the 12 steps', '课程：十二个步骤')
 
 /** One hop of the task's TASK_RUNNING. */
 const runningUpdate = (from: string, to: string) =>
@@ -117,8 +117,8 @@ export const TWELVE_STEPS = lesson({
         'Marathon 重新请求邀约，过滤器随之清除，但这个请求同样不带资源需求。一秒后，下一轮分配送来了邀约。',
       ),
       notes: both(
-        'Asking for offers again ends both the suppression and the filter. Lesson 2 is about that.',
-        '重新请求邀约时，暂停随即结束，过滤器也一并清除。第 2 课专门讲这个。',
+        'Asking for offers again ends both the suppression and the filter. The lesson “Saying no” is about that.',
+        '重新请求邀约时，暂停随即结束，过滤器也一并清除。“拒绝邀约”一课专门讲这个。',
       ),
     },
     {
@@ -175,8 +175,8 @@ export const TWELVE_STEPS = lesson({
         explanation: both('An executor talks only to its agent.', '执行器只与自己的代理节点通信。'),
       }),
       notes: both(
-        'Nobody asked for this executor; the agent started it for the command. Lesson 6 shows the other kinds.',
-        '这个执行器不用指定，代理节点会自动启动它来运行命令。其他执行器见第 6 课。',
+        'Nobody asked for this executor; the agent started it for the command. The lesson “Executors” shows the other kinds.',
+        '这个执行器不用指定，代理节点会自动启动它来运行命令。其他执行器见“执行器”一课。',
       ),
     },
     {
@@ -202,8 +202,8 @@ export const TWELVE_STEPS = lesson({
         '代理节点逐条转发更新，并不断重发，直到调度器确认为止。此时管理节点已知道任务在运行，Marathon 却仍显示“启动中”。',
       ),
       notes: both(
-        'The master can know even earlier: the agent attaches the task’s “latest state” to each update. Lesson 5 drops an update on purpose.',
-        '管理节点还可能知道得更早：代理节点会在每条更新里附上任务的“最新状态”。第 5 课会故意丢弃一条更新。',
+        'The master can know even earlier: the agent attaches the task’s “latest state” to each update. The lesson “Two acknowledgements” drops an update on purpose.',
+        '管理节点还可能知道得更早：代理节点会在每条更新里附上任务的“最新状态”。“两次确认”一课会故意丢弃一条更新。',
       ),
     },
     {
@@ -211,8 +211,8 @@ export const TWELVE_STEPS = lesson({
       subjects: [runningUpdate('master', 'driver:marathon')],
       title: both('11 · The master forwards it to the scheduler', '11 · 管理节点转发给调度器'),
       text: both(
-        'The master passes the update on to the framework that owns the task. The scheduler stores the new state and acknowledges it. Lesson 5 shows the acknowledgements.',
-        '管理节点把更新转发给任务所属的框架。调度器保存新状态后回复确认，确认的过程见第 5 课。',
+        'The master passes the update on to the framework that owns the task. The scheduler stores the new state and acknowledges it. The lesson “Two acknowledgements” shows how.',
+        '管理节点把更新转发给任务所属的框架。调度器保存新状态后回复确认，确认的过程见“两次确认”一课。',
       ),
       notes: both(
         'The master only forwards; it decides nothing here. The acknowledgement takes the same path back.',

@@ -11,7 +11,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
   summary: both('How status travels, and what a lost message does.', '状态如何传递，丢失一条消息会怎样。'),
   scenario: {
     version: 1,
-    title: both('Lesson 5: two acknowledgements', '第 5 课：两次确认'),
+    title: both('Lesson: two acknowledgements', '课程：两次确认'),
     seed: 6,
     agents: [{ id: 'agent-1', resources: 'cpus:4;mem:4096;disk:10240;ports:[31000-32000]' }],
     frameworks: [

@@ -11,7 +11,7 @@ export const WHO_IS_NEXT = lesson({
   title: both('Who is next', '轮到谁'),
   subtitle: both('Who gets offered the free resources?', '空闲资源先给谁？'),
   summary: both("DRF with the paper's example, ties and weights.", 'DRF：论文中的例子、平局与权重。'),
-  scenario: { ...scenarioOfDrfPaper, title: both('Lesson 3: who is next', '第 3 课：轮到谁') },
+  scenario: { ...scenarioOfDrfPaper, title: both('Lesson: who is next', '课程：轮到谁') },
   // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {

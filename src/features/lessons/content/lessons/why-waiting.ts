@@ -18,7 +18,7 @@ export const WHY_WAITING = lesson({
   ),
   scenario: {
     version: 1,
-    title: both('Lesson 10: why is it waiting?', '第 10 课：它为什么在等待？'),
+    title: both('Lesson: why is it waiting?', '课程：它为什么在等待？'),
     seed: 10,
     agents: [
       { id: 'agent-1', resources: AGENT_RESOURCES, attributes: { rack: 'a' } },

@@ -1,6 +1,5 @@
 /** The head of a handout: title, summary, lines for name and date, and the link to the lesson. */
 import { documentText } from '#content/locales/documentText.ts'
-import { LESSONS } from '#features/lessons/content/lessons/index.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { isLocalAddress } from '#store/links/publicAddress.ts'
 import { withoutNotes } from '#model/lesson/notes.ts'
@@ -81,21 +80,18 @@ export function TitleLine({ title, above, children }: TitleLineProps): ReactNode
 /** A `cover` is a page of its own, which takes the title. */
 export function Head({ cover, ...props }: HeadProps & { readonly cover: Sheet | undefined }): ReactNode {
   const { lang } = useWords('handout')
-  const lessonWords = useWords('lessons')
-  const { id, summary, subtitle } = props.lesson
-  const n = LESSONS.findIndex((entry) => entry.id === id) + 1
+  const { summary, subtitle } = props.lesson
   const title = documentText(props.lesson.title, lang)
-  const name = n > 0 ? lessonWords.t('lesson.name', { n, title }) : title
   return (
     <>
       {cover ? (
         <div className={styles.cover}>
-          <FigureSheet {...cover} title={<TitleLine title={name} />} />
+          <FigureSheet {...cover} title={<TitleLine title={title} />} />
         </div>
       ) : null}
       <header className={styles.head}>
         <div>
-          {cover ? null : <h1>{name}</h1>}
+          {cover ? null : <h1>{title}</h1>}
           <p className={styles.written}>{documentText(summary ?? subtitle, lang)}</p>
           {cover ? null : <NameAndDate />}
         </div>

@@ -22,10 +22,9 @@ async function showEnding(lesson: Lesson) {
   return app
 }
 
-it('continues the first course with the main button, and offers the next lesson in the list too', async () => {
+it('continues the first course with the main button', async () => {
   await showEnding(WHO_IS_NEXT)
   expect((await screen.findByText(/^Next lesson/)).textContent).toBe('Next lesson: Lost and found')
-  expect((await screen.findByRole('button', { name: /^Lesson/ })).textContent).toContain('Quota and roles')
   expect(screen.queryByText(/first course/)).toBeNull()
 })
 

@@ -1,19 +1,20 @@
 // @vitest-environment happy-dom
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { FIRST_COURSE, LESSONS } from '#features/lessons/content/lessons/index.ts'
+import { FIRST_COURSE, lessonAfter, LESSONS } from '#features/lessons/content/lessons/index.ts'
 import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'
 import { renderInApp } from '#ui/render.fixture.tsx'
 import { Learn } from './Learn.tsx'
 
-it('begins with the first course, and lists every lesson once', async () => {
+it('begins with the first course, and lists every lesson once, in the order of Next lesson', async () => {
   await renderInApp(<Learn about={null} />)
   const course = await screen.findByRole('region', { name: 'First course' }, { timeout: 20_000 })
   const idsIn = (root: Element) =>
     [...root.querySelectorAll('[data-lesson]')].map((one) => one.getAttribute('data-lesson'))
   expect(idsIn(course)).toEqual(FIRST_COURSE)
-  expect(course.innerHTML).not.toMatch(/Lesson \d/)
+  expect(document.body.innerHTML).not.toMatch(/Lesson \d/)
   expect(idsIn(document.body)).toEqual([...new Set([...FIRST_COURSE, ...LESSONS.map(({ id }) => id)])])
+  expect(idsIn(document.body).map((id) => lessonAfter(id))).toEqual([...idsIn(document.body).slice(1), undefined])
 })
 
 it('exports, clears and imports the progress, and refuses other files', async () => {

@@ -1,6 +1,5 @@
 /** The head of a lesson's card: title, progress, menu. */
 import { documentText } from '#content/locales/documentText.ts'
-import { LESSONS } from '#features/lessons/content/lessons/index.ts'
 import { restartLesson, endLesson } from '#features/lessons/store/learning/lessonOpening.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { commandById, runCommand } from '#store/commands/commands.ts'
@@ -27,12 +26,11 @@ export function LessonHead({ lesson, part }: { readonly lesson: Lesson; readonly
     { items: [{ label: t('lesson.again'), run: () => void restartLesson(app, lesson) }] },
   ]
   const isEmbedded = useSession((session) => session.embed)
-  const n = LESSONS.findIndex(({ id }) => id === lesson.id) + 1 // 0 if the lesson is not in the built-in course.
   const title = documentText(lesson.title, lang)
   const parts = [...lesson.parts.keys()]
   return (
     <div className={styles.head}>
-      <h2 className="grow">{n > 0 ? t('lesson.name', { n, title }) : title || t('lesson.title')}</h2>
+      <h2 className="grow">{title || t('lesson.title')}</h2>
       {parts.length > 1 ? (
         <p className={styles.dots}>
           <span className="unseen">{t('lesson.step', { n: part + 1, of: parts.length })}</span>

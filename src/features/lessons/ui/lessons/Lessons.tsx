@@ -81,20 +81,16 @@ function ProgressButtons(): ReactNode {
 
 interface LessonItemProps {
   readonly lesson: BuiltInLesson
-  /** Null in the first course, whose lessons are not consecutive. */
-  readonly n: number | null
   readonly progress: LessonRecord | undefined
   /** Whether this is the recommended lesson: one in progress, else the first unfinished one. */
   readonly isNext: boolean
 }
 
 /** A lesson's picture, title and progress. A click anywhere on it starts or continues the lesson. */
-function LessonItem({ lesson, n, progress, isNext }: LessonItemProps): ReactNode {
+function LessonItem({ lesson, progress, isNext }: LessonItemProps): ReactNode {
   const app = useApp()
   const { t, lang, colon } = useWords('lessons')
   const title = documentText(lesson.title, lang)
-  const numbered = (text: string): string => (n === null ? text : t('lesson.name', { n, title: text }))
-  const name = numbered(title)
   const state = progressStateOf(lesson, progress)
   const isBegun = progress !== undefined && !progress.done
   const action = t(isBegun ? 'goOn' : progress ? 'lesson.again' : 'lesson.begin')
@@ -110,7 +106,7 @@ function LessonItem({ lesson, n, progress, isNext }: LessonItemProps): ReactNode
       <div className={styles.about}>
         <h4>{title}</h4>
         <p>
-          {numbered(status)}
+          {status}
           {state === 'completed' ? <Icon name="check" /> : null}
         </p>
       </div>
@@ -118,7 +114,7 @@ function LessonItem({ lesson, n, progress, isNext }: LessonItemProps): ReactNode
         variant={isNext ? 'primary' : 'outline'}
         className={styles.start}
         data-first={isNext ? '' : undefined}
-        aria-label={`${action}${colon}${name}`}
+        aria-label={`${action}${colon}${title}`}
         aria-description={documentText(lesson.subtitle, lang)}
         onClick={() => void (isBegun ? continueLesson(app, lesson) : beginLesson(app, lesson))}
       >
@@ -128,7 +124,7 @@ function LessonItem({ lesson, n, progress, isNext }: LessonItemProps): ReactNode
         icon="file"
         className={styles.handout}
         label={t('handout')}
-        aria-label={`${t('handout')}${colon}${name}`}
+        aria-label={`${t('handout')}${colon}${title}`}
         onClick={() => openDialog(app.panels, 'handout', lesson.id)}
       />
     </li>
@@ -169,7 +165,6 @@ export function Lessons(): ReactNode {
     <LessonItem
       key={lesson.id}
       lesson={lesson}
-      n={course.includes(lesson) ? null : lessons.indexOf(lesson) + 1}
       progress={saved[lesson.id]}
       isNext={lesson === next}
     />
