@@ -99,7 +99,10 @@ test('the handout has the result that a part shows', async ({ mesoscope }) => {
   })
 })
 
-test('the handout of the lesson on upgrades has at most five pages, and no event numbers', async ({ mesoscope, page }) => {
+test('the handout of the lesson on upgrades has at most five pages, and no event numbers', async ({
+  mesoscope,
+  page,
+}) => {
   await mesoscope.open('', '?lesson=rolling-upgrades')
   await mesoscope.run('command.handout')
   await expect(page.getByRole('button', { name: TEXTS.en.handout.print, exact: true })).toBeEnabled({ timeout: 45_000 })
@@ -138,4 +141,22 @@ test('the handout of the first lesson begins with all twelve steps', async ({ me
     Array.from({ length: 12 }, (_, index) => `${index + 1}`),
     { timeout: 60_000 },
   )
+})
+
+test('the handout of a run does not break its page inside a loop', async ({ mesoscope, page }) => {
+  await mesoscope.open('#/s/no-room?v=1&view=overview')
+  await mesoscope.run('command.toEnd')
+  await expect.poll(() => mesoscope.state()).toMatchObject({ at: 30_000 })
+  await mesoscope.run('command.handout')
+  await expect(page.getByRole('button', { name: TEXTS.en.handout.print, exact: true })).toBeEnabled({ timeout: 45_000 })
+  const slice = mesoscope.dialog.locator('figure + figure > svg').last()
+  const { breakY, offerY } = await slice.evaluate((svg: SVGSVGElement) => {
+    const holder = document.body.appendChild(document.createElement('div'))
+    holder.innerHTML = decodeURIComponent(svg.querySelector('image').href.baseVal.replace(/^[^,]*,/, ''))
+    // The last offer is the first row of the loop that ends the figure.
+    const offer = [...holder.querySelectorAll('text')].findLast((text) => /^offers\s3\sagents/.test(text.textContent))
+    const origin = holder.firstElementChild.getBoundingClientRect().top
+    return { breakY: svg.viewBox.baseVal.y, offerY: offer.getBoundingClientRect().top - origin }
+  })
+  expect(breakY).toBeLessThan(offerY)
 })

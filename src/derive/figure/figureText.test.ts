@@ -161,6 +161,12 @@ describe('a handout', () => {
     expect(numbersOf(figures[0])).toContain('7')
   })
 
+  it('lists the steps in order if offers follow the launch', () => {
+    const run = overviewOfRun(cluster([submit(10_000, { id: '/web', cpus: 2.5, instances: 9 })], 30_000))
+    const [figure] = handoutFigures(endOf(run).now, OVERVIEW, WORDS)
+    expect(numbersOf(figure)).toEqual(Array.from({ length: 12 }, (_, index) => `${index + 1}`))
+  })
+
   it('has one figure for each incident, and explains each step once', () => {
     const actions = [
       WEB,

@@ -1,48 +1,22 @@
 /**
- * A challenge is a lesson in which the learner must reach a goal by changing the scenario. These are its commands: show
- * the sample solution, play to a time, retry, and open the next challenge.
+ * A challenge is a lesson in which the learner must reach a goal by changing the scenario. These are its commands:
+ * play to a time, retry, and open the next challenge.
  *
  * A branch is a variant of the scenario with its own simulated run. The first (root) branch starts with the lesson's
  * scenario. The cursor is the playback position: the index of a trace record (`ordinal`) and a time in ms (`at`).
  */
 import { sameJson } from '#base/json.ts'
-import { documentLang } from '#content/locales/languages.ts'
 import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
 import { attemptOutcomeMs } from '#features/lessons/derive/attempt.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import type { GoalSolution } from '#model/lesson/goal.ts'
-import { applyPatch } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { identicalUntilMs } from '#model/scenario/edit.ts'
-import { parseScenario } from '#model/scenario/parse.ts'
 import type { App } from '#store/app.ts'
-import { openBranch } from '#store/session/openBranch.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { learnerProgressStore } from './learning.ts'
 import { beginLesson } from './lessonOpening.ts'
 import { goToPart } from './lessonPlay.ts'
 import { playTo, simulateUntil } from './lessonSearch.ts'
-import { SAMPLE_BRANCH_NAME, sampleTitle } from './sampleSolution.ts'
-
-/** The scenario with a solution's change; null if the change does not apply or makes the scenario invalid. */
-export function solvedScenario(scenario: ScenarioDocument, { change }: GoalSolution): ScenarioDocument | null {
-  const patched = applyPatch(scenario, change)
-  return patched.ok && parseScenario(patched.value).ok ? (patched.value as ScenarioDocument) : null
-}
-
-/** Opens the sample solution as a new branch. Returns false if the solution does not apply to the scenario. */
-export function openSampleSolution(app: App, lesson: Lesson, solution: GoalSolution): boolean {
-  const { scenario } = lesson
-  const solved = solvedScenario(scenario, solution)
-  if (!solved) return false
-  const { lang, cursor } = app.store.getState()
-  const changeAtMs = identicalUntilMs(scenario, solved)
-  // If the cursor is past the solution's first change, it goes back to 1 ms before, so that the learner sees it.
-  const atMs = Math.max(0, Math.min(changeAtMs, cursor.at) - 1)
-  const name = { text: SAMPLE_BRANCH_NAME[documentLang(lang)], lang, from: SAMPLE_BRANCH_NAME }
-  return openBranch(app, { ...solved, title: sampleTitle(lesson) }, name, { atMs })
-}
 
 /** Replaces the scenario of the current branch, without making a new branch. */
 function editInPlace({ store, intents }: App, scenario: ScenarioDocument): void {

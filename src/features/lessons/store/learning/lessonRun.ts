@@ -17,7 +17,7 @@ export type RunScenario = (document: ScenarioDocument) => Promise<TraceStore | n
 const LOOKAHEADS_MS = [12_000, 45_000, 100_000, 200_000, 1_200_000]
 
 /** The time that a part is known to wait for, given that of the part before it. */
-function dueMsOf(previousMs: number, { moment }: Part): number {
+export function dueMsOf(previousMs: number, { moment }: Part): number {
   if (!moment) return previousMs
   if ('afterMs' in moment) return previousMs + moment.afterMs
   return Math.max(previousMs, ('type' in moment ? moment.fromMs : moment.atMs) ?? 0)
@@ -54,7 +54,9 @@ export async function simulateLesson(
     const reached = await simulateToPart(lesson, document, { part, fromMs }, run)
     if (!reached) return null
     fromMs = reached.partPositions[part]?.stop?.at ?? 0
-    document = withAction(document, { ...task.solution, atMs: fromMs + 1 } as Action)
+    // A goal's recorded solution may contain the action already.
+    if (reached.partPositions[part]?.done === null)
+      document = withAction(document, { ...task.solution, atMs: fromMs + 1 } as Action)
   }
   return lesson.parts[last] ? simulateToPart(lesson, document, { part: last, fromMs }, run) : null
 }

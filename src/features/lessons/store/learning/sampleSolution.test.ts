@@ -4,8 +4,7 @@ import { linkOf } from '#store/links/writeLink.ts'
 import { nearApp } from '#store/nearApp.fixture.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { expect, it, vi } from 'vitest'
-import { openSampleSolution, solvedScenario } from './challenge.ts'
-import { isSampleSolution } from './sampleSolution.ts'
+import { isSampleSolution, openSampleSolution, solvedScenario } from './sampleSolution.ts'
 
 const [CHALLENGE] = CHALLENGES
 const { solution } = CHALLENGE.parts[0].goal

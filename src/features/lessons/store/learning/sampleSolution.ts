@@ -1,18 +1,45 @@
 /**
- * Marks a challenge's sample solution in the title of its scenario. The mark therefore stays through further edits,
+ * Opens a sample solution, and marks it in the title of its scenario. The mark therefore stays through further edits,
  * Undo, links and files, and goes when the learner starts again. A learner can remove it: it is no protection.
  */
 import { sameJson } from '#base/json.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { type Bilingual, lessonText } from '#model/lesson/text.ts'
+import { documentLang } from '#content/locales/languages.ts'
+import type { GoalSolution } from '#model/lesson/goal.ts'
+import { applyPatch } from '#model/patch.ts'
+import { identicalUntilMs } from '#model/scenario/edit.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import { openBranch } from '#store/session/openBranch.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { App } from '#store/app.ts'
 import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
 
 /** Do not reword these texts: links, files and the branches that are saved in browsers contain them. */
 const MARK: Bilingual = { en: '(sample solution)', zh: '（参考解法）' }
-export const SAMPLE_BRANCH_NAME = { is: 'sentence', en: 'Sample solution', zh: '参考解法' } as const
+const SAMPLE_BRANCH_NAME = { is: 'sentence', en: 'Sample solution', zh: '参考解法' } as const
 
 export function sampleTitle({ title }: Lesson): Bilingual {
   return { en: `${lessonText(title, 'en')} ${MARK.en}`, zh: `${lessonText(title, 'zh')}${MARK.zh}` }
+}
+
+/** The scenario with a solution's change; null if the change does not apply or makes the scenario invalid. */
+export function solvedScenario(scenario: ScenarioDocument, { change }: GoalSolution): ScenarioDocument | null {
+  const patched = applyPatch(scenario, change)
+  return patched.ok && parseScenario(patched.value).ok ? (patched.value as ScenarioDocument) : null
+}
+
+/** Opens the sample solution as a new branch. Returns false if the solution does not apply to the scenario. */
+export function openSampleSolution(app: App, lesson: Lesson, solution: GoalSolution): boolean {
+  const { scenario } = lesson
+  const solved = solvedScenario(scenario, solution)
+  if (!solved) return false
+  const { lang, cursor } = app.store.getState()
+  const changeAtMs = identicalUntilMs(scenario, solved)
+  // If the cursor is past the solution's first change, it goes back to 1 ms before, so that the learner sees it.
+  const atMs = Math.max(0, Math.min(changeAtMs, cursor.at) - 1)
+  const name = { text: SAMPLE_BRANCH_NAME[documentLang(lang)], lang, from: SAMPLE_BRANCH_NAME }
+  return openBranch(app, { ...solved, title: sampleTitle(lesson) }, name, { atMs })
 }
 
 /** Branches that were stored before 1.2 are marked only by their generated name. */

@@ -3,9 +3,9 @@
  * `verdict` on each condition, the overall `outcome` (`watched`: solved by the sample solution), and help on request.
  */
 import { documentText } from '#content/locales/documentText.ts'
-import { openNextChallenge, openSampleSolution, playToTime } from '#features/lessons/store/learning/challenge.ts'
+import { openNextChallenge, playToTime } from '#features/lessons/store/learning/challenge.ts'
 import { revealedHelp, saveRevealedHelp } from '#features/lessons/store/learning/revealedHelp.ts'
-import { isSampleSolution } from '#features/lessons/store/learning/sampleSolution.ts'
+import { isSampleSolution, openSampleSolution } from '#features/lessons/store/learning/sampleSolution.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { Goal } from '#model/lesson/goal.ts'
 import type { LessonText } from '#model/lesson/text.ts'

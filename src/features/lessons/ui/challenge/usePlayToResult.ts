@@ -1,22 +1,10 @@
 /** Plays an attempt at a challenge up to the moment at which its goal holds, or at which it has failed. */
 import { firstMissMs, type LastAttempt } from '#features/lessons/derive/attempt.ts'
+import { REPORT_MS, resultTimeMs } from '#features/lessons/store/learning/goalResult.ts'
 import { playToOutcomeOfAttempt, playToTime } from '#features/lessons/store/learning/challenge.ts'
 import type { Goal, Verdict } from '#model/lesson/goal.ts'
-import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { useEffect, useState } from 'react'
 import { useApp, useBranch, useOpenPanels, useSession } from '#ui/widgets/context.ts'
-
-/** A goal holds as soon as a process runs. Its status updates should arrive too before playback pauses. */
-const REPORT_MS = 200
-
-/** Time by which the goal's conditions are met and the run's events are over. */
-function resultTimeMs({ actions = [] }: ScenarioDocument, { conditions }: Goal, { items }: Verdict): number {
-  return [
-    ...items.map(({ finding }) => (finding?.is === 'reached' ? finding.atMs + REPORT_MS : 0)),
-    ...conditions.map((condition) => ('fromMs' in condition ? (condition.fromMs ?? 0) : 0)),
-    ...actions.map(({ atMs = 0 }) => atMs),
-  ].reduce((a, b) => Math.max(a, b), 0)
-}
 
 /**
  * Plays once after each attempt, but not for the run that opens, and not while a dialog covers the page.

@@ -1,15 +1,10 @@
 /** Hooks that have a worker simulate a scenario and judge whether it meets a challenge's goal. */
+import { endlessText } from '#features/lessons/store/learning/goalResult.ts'
 import type { Goal, Verdict } from '#model/lesson/goal.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { printScenario } from '#model/scenario/print.ts'
 import { useMemo } from 'react'
 import { useBranch } from '#ui/widgets/context.ts'
 import { type WorkerAnswer, useWorkerAnswer } from '#ui/widgets/useWorkerAnswer.ts'
-
-/** Drops `untilMs`, which the judge ignores, so that extending the run does not trigger a new verdict. */
-function endlessText(document: ScenarioDocument): string {
-  return printScenario({ ...document, untilMs: null })
-}
 
 /** Judges the current branch, or else `other`, again after every edit. `original`: the lesson's own scenario. */
 export function useVerdict(

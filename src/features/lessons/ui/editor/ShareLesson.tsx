@@ -45,10 +45,10 @@ interface SaveProps {
 /** Draws each part (page) of the lesson off the screen, and then saves them all as one picture. */
 function SavePicture({ lesson, format, onDone }: SaveProps): ReactNode {
   const [app, words] = [useApp(), useEditorWords()]
-  const { trace, pictures, isDone, offscreenRenderer } = usePictures(lesson)
+  const { printedLesson, runOf, pictures, isDone, offscreenRenderer } = usePictures(lesson)
   const save = useEffectEvent(async () => {
-    const frames = lesson.parts.map(({ title, text, picture: pictureFromFile }, index) => {
-      const formatText = partTextFormatter(words, lesson, trace, index)
+    const frames = printedLesson.parts.map(({ title, text, picture: pictureFromFile }, index) => {
+      const formatText = partTextFormatter(words, printedLesson, runOf(index).trace, index)
       const caption = [formatText(title), formatText(text)].filter(Boolean).join(' — ')
       const picture = pictures[index] ?? BLANK_PICTURE
       return { caption, picture, isUntrusted: Boolean(pictureFromFile && pictures[index]) }

@@ -1,8 +1,11 @@
 /** Prints a lesson's questions on its handout, and the sheet of answers. */
 import type { LessonTextFormatter } from '#features/lessons/derive/placeholders.ts'
+import { solvedScenario } from '#features/lessons/store/learning/sampleSolution.ts'
 import type { Lesson, Question } from '#model/lesson/document.ts'
+import type { TraceStore } from '#model/trace/store.ts'
 import { useWords } from '#ui/widgets/context.ts'
 import type { ReactNode } from 'react'
+import { changeTexts } from '../challenge/changeText.ts'
 import styles from './handout.module.css'
 
 /** Ruled lines for handwriting. */
@@ -51,22 +54,25 @@ interface AnswersProps {
   readonly headings: readonly string[]
   /** Returns the function that translates a part's texts and fills in their placeholders. */
   readonly formatOf: (part: number) => LessonTextFormatter
+  readonly runOf: (part: number) => { readonly trace: TraceStore }
 }
 
-export function Answers({ lesson, headings, formatOf }: AnswersProps): ReactNode {
-  const { t } = useWords('handout')
+export function Answers({ lesson, headings, formatOf, runOf }: AnswersProps): ReactNode {
+  const words = useWords('handout')
   const ofParts = lesson.parts.map(({ question, goal }, n) => {
     const format = formatOf(n)
     const lines = [...(question ? solutionOf(question, format) : []), format(goal?.cause), format(goal?.solution?.text)]
-    return { label: headings[n], lines }
+    const solved = goal?.solution && solvedScenario(lesson.scenario, goal.solution)
+    const changes = solved ? changeTexts(words, lesson.scenario, solved, runOf(n).trace) : []
+    return { label: headings[n], lines: [...lines, ...changes] }
   })
   const ofReview = (lesson.review ?? []).map((question, n) => ({
-    label: t('question', { n: n + 1 }),
+    label: words.t('question', { n: n + 1 }),
     lines: solutionOf(question, formatOf(0)),
   }))
   return (
     <section className={styles.answers}>
-      <h2>{t('answersTitle')}</h2>
+      <h2>{words.t('answersTitle')}</h2>
       {[...ofParts, ...ofReview].map(({ label, lines }, n) =>
         lines.some(Boolean) ? (
           <p key={n} className={styles.written}>

@@ -64,12 +64,15 @@ interface PartProps {
   readonly hasWritingLines: boolean
 }
 
-function PrintedResult({ result: { headline, phases } }: { readonly result: Result }): ReactNode {
+/** Leaves out a headline that the part's heading has already. */
+function PrintedResult({ result, heading }: { readonly result: Result; readonly heading: string }): ReactNode {
   const { colon, series } = useWords()
+  const phases = series(result.phases.map(({ time, label }) => `${time} ${label}`))
+  if (heading.includes(result.headline)) return phases && <p>{phases}</p>
   return (
     <p>
-      <strong>{headline}</strong>
-      {phases.length > 0 ? colon + series(phases.map(({ time, label }) => `${time} ${label}`)) : null}
+      <strong>{result.headline}</strong>
+      {phases && colon + phases}
     </p>
   )
 }
@@ -98,7 +101,7 @@ function PartSheet({ part, heading, answered, picture, stop, result, format, has
       ) : null}
       <div className={styles.explanation}>
         <p className={styles.written}>{format(part.text)}</p>
-        {result ? <PrintedResult result={result} /> : null}
+        {result ? <PrintedResult result={result} heading={heading} /> : null}
         {answered.map((asked) => (
           <p key={asked}>
             <strong>{t('checkPrediction')}</strong> {asked}
@@ -131,21 +134,22 @@ function partsAsDisplayed(lesson: Lesson): Part[] {
   })
 }
 
-interface SheetsProps extends HeadProps, Pick<ReturnType<typeof usePictures>, 'trace' | 'scenario' | 'pictures'> {
+interface SheetsProps extends HeadProps, Pick<ReturnType<typeof usePictures>, 'printedLesson' | 'runOf' | 'pictures'> {
   readonly cover: Sheet | undefined
   readonly printsAnswers: boolean
   readonly hasWritingLines: boolean
 }
 
-export function Sheets({ trace, scenario, pictures, printsAnswers, hasWritingLines, ...head }: SheetsProps): ReactNode {
+export function Sheets(props: SheetsProps): ReactNode {
+  const { printedLesson: lesson, runOf, pictures, printsAnswers, hasWritingLines, ...head } = props
   const words = useWords('handout')
-  const { lesson } = head
-  const formatOf = (index: number): LessonTextFormatter => partTextFormatter(words, lesson, trace, index)
-  const resultOf = (index: number): Result | null => {
-    const stop = stopOfPart(lesson, trace, index)
+  const formatOf = (index: number): LessonTextFormatter => partTextFormatter(words, lesson, runOf(index).trace, index)
+  const results = lesson.parts.map(({ showsResult }, index) => {
+    const { trace, scenario } = runOf(index)
+    const stop = showsResult ? stopOfPart(lesson, trace, index) : null
     return scenario && stop && resultAt({ trace, scenario, ...stop }, words)
-  }
-  const titles = lesson.parts.map(({ title }, index) => formatOf(index)(title))
+  })
+  const titles = lesson.parts.map(({ title }, index) => formatOf(index)(title) || (results[index]?.headline ?? ''))
   const headings = numberedTitles(titles).map((heading, n) => (titles[n] ? heading : words.t('part', { n: n + 1 })))
   const parts = partsAsDisplayed(lesson)
   return (
@@ -158,8 +162,8 @@ export function Sheets({ trace, scenario, pictures, printsAnswers, hasWritingLin
           heading={headings[index] ?? ''}
           answered={predictionsJudgedAt(lesson, index).map((asked) => formatOf(asked)(parts[asked]?.question?.text))}
           picture={pictures[index] ?? null}
-          stop={stopOfPart(lesson, trace, index)}
-          result={part.showsResult ? resultOf(index) : null}
+          stop={stopOfPart(lesson, runOf(index).trace, index)}
+          result={results[index] ?? null}
           format={formatOf(index)}
         />
       ))}
@@ -186,7 +190,7 @@ export function Sheets({ trace, scenario, pictures, printsAnswers, hasWritingLin
           </ul>
         </section>
       ) : null}
-      {printsAnswers ? <Answers lesson={{ ...lesson, parts }} headings={headings} formatOf={formatOf} /> : null}
+      {printsAnswers ? <Answers lesson={{ ...lesson, parts }} {...{ headings, formatOf, runOf }} /> : null}
     </article>
   )
 }

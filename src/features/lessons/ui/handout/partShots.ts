@@ -8,10 +8,13 @@ import { linesOfSubjects, machineOfSubject, timelineTargets } from '#derive/subj
 import type { Figure } from '#derive/view.ts'
 import { findPartPositions } from '#features/lessons/derive/lessonProgress.ts'
 import { stopOfPart } from '#features/lessons/store/authoring/editorRun.ts'
+import { fitToSolution } from '#features/lessons/store/learning/goalResult.ts'
+import { solvedScenario } from '#features/lessons/store/learning/sampleSolution.ts'
 import { simulateLesson, type RunScenario } from '#features/lessons/store/learning/lessonRun.ts'
 import { highlightedSubjectsOf, type Lesson, type Subject } from '#model/lesson/document.ts'
 import { viewOfPart } from '#model/lesson/lessonView.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
+import type { App } from '#store/app.ts'
 import { sameDocument } from '#store/links/opening.ts'
 import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
 import type { Shot } from '#ui/pictures/shot.ts'
@@ -23,7 +26,7 @@ export type SimulatedLesson = Pick<Branch, 'trace' | 'scenario'>
  * Reuses the run that is open in the page if it reaches every part, and else simulates the lesson with its exercises
  * solved. If that fails, an incomplete open run is better than none.
  */
-export async function simulateLessonForPrint(
+async function simulateLessonForPrint(
   lesson: Lesson,
   session: Session,
   run: RunScenario,
@@ -36,6 +39,23 @@ export async function simulateLessonForPrint(
   const parsed = simulated && parseScenario(simulated.document)
   if (simulated && parsed?.ok) return { trace: simulated.trace, scenario: parsed.value }
   return isOpen ? branch : null
+}
+
+/** The run of each part, and the lesson as it is printed. After a goal, both follow its recorded solution. */
+export async function simulateParts(app: App, original: Lesson, run: RunScenario) {
+  let [lesson, scenario] = [original, original.scenario]
+  const runs: (SimulatedLesson | null)[] = []
+  for (const [n, { goal }] of original.parts.entries()) {
+    const isLast = n === original.parts.length - 1
+    const solved = !isLast && goal?.solution ? solvedScenario(original.scenario, goal.solution) : null
+    const fitted = await fitToSolution(app, lesson, n, solved)
+    if (!fitted && !isLast) continue
+    const section = { ...lesson, scenario, parts: lesson.parts.slice(0, n + 1) }
+    const simulated = await simulateLessonForPrint(section, app.store.getState(), run)
+    while (runs.length <= n) runs.push(simulated)
+    ;[lesson, scenario] = [fitted ?? lesson, solved ?? scenario]
+  }
+  return { lesson, runs }
 }
 
 /** The panel beside the diagram: the DRF order for a framework's share, the cluster for an app, agent or task. */

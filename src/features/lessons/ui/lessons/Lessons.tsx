@@ -162,12 +162,7 @@ export function Lessons(): ReactNode {
     [...course, ...others].find((lesson) => progressStateOf(lesson, saved[lesson.id]) === state)
   const next = firstIn('started') ?? firstIn('new') ?? firstIn('seen')
   const itemOf = (lesson: BuiltInLesson): ReactNode => (
-    <LessonItem
-      key={lesson.id}
-      lesson={lesson}
-      progress={saved[lesson.id]}
-      isNext={lesson === next}
-    />
+    <LessonItem key={lesson.id} lesson={lesson} progress={saved[lesson.id]} isNext={lesson === next} />
   )
   return (
     <>
