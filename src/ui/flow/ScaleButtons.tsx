@@ -2,6 +2,8 @@
 import { isUnsafeToOverride } from '#derive/cluster/deployments.ts'
 import { IN_FLIGHT_MS } from '#derive/history/steps.ts'
 import { appAt, type AppSnapshot } from '#derive/trace/seriesIndex.ts'
+import { targetFrameworkOf } from '#model/actions/traits.ts'
+import type { Action } from '#model/scenario/types.ts'
 import { isLive, liveStore } from '#store/live/live.ts'
 import { actionMoment } from '#store/playback/selectedRow.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
@@ -11,15 +13,17 @@ import { Button } from '../widgets/Button.tsx'
 import { useApp, useWords } from '../widgets/context.ts'
 import styles from './side.module.css'
 
-/** The count that the user has just asked for. A second click comes before Marathon has heard of the first. */
-function pendingCount(session: Session, { framework, point }: AppSnapshot): number | undefined {
+/** The requests that Marathon may not have heard of yet, as at the second click of a double click. */
+function pendingRequests(session: Session, framework: string): readonly Action[] {
   const { at } = session.cursor
   return [...currentBranch(session).scenario.actions, ...(isLive(session) ? liveStore.getState().sent : [])]
-    .filter((action) => action.do === 'scaleApp')
-    .filter((action) => action.framework === framework && action.app === point.id)
+    .filter((action) => targetFrameworkOf(action) === framework)
+    .filter(({ atMs }) => atMs > at - IN_FLIGHT_MS && (atMs <= at + 1 || isLive(session)))
     .toSorted((a, b) => a.atMs - b.atMs)
-    .findLast(({ atMs }) => atMs > at - IN_FLIGHT_MS && (atMs <= at + 1 || isLive(session)))?.instances
 }
+
+const mayUpgrade = (action: Action): boolean =>
+  action.do === 'request' ? action.method !== 'POST' : ['updateApp', 'restartApp', 'submitGroup'].includes(action.do)
 
 export function ScaleButtons({ snapshot, name }: Readonly<{ snapshot: AppSnapshot; name: string }>): ReactNode {
   const page = useApp()
@@ -28,10 +32,12 @@ export function ScaleButtons({ snapshot, name }: Readonly<{ snapshot: AppSnapsho
     const moment = actionMoment(page)
     const app = appAt(moment.trace, snapshot.framework, snapshot.point.id, moment.ordinal) ?? snapshot
     const { id, wanted, deployments } = app.point
-    const pending = pendingCount(page.store.getState(), app)
+    const requests = pendingRequests(page.store.getState(), app.framework)
+    const pending = requests.filter((one) => one.do === 'scaleApp').findLast((one) => one.app === id)?.instances
     const instances = (pending ?? wanted) + by
     // Only a launch or a scaling is overridden. During an upgrade, Marathon refuses the request and says why.
-    const force = (pending !== undefined || deployments.length > 0) && !isUnsafeToOverride(moment, app)
+    const isUnsafe = requests.some(mayUpgrade) || isUnsafeToOverride(moment, app)
+    const force = (pending !== undefined || deployments.length > 0) && !isUnsafe
     const request = { do: 'scaleApp', framework: app.framework, app: id, instances } as const
     if (instances >= 0) performUserAction(page, words, force ? { ...request, force } : request)
   }
