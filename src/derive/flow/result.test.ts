@@ -88,6 +88,15 @@ describe('the result in Flow', () => {
     for (const at of [90_000, 100_000, 131_000, 135_000]) expect(linesAt(at)[1]).toContain('has no tasks left')
   })
 
+  it('does not report an earlier competition for an app that is submitted again', () => {
+    const destroy = { atMs: 110_000, do: 'destroyApp', framework, app: '/api' }
+    const job = { ...train(150_000), tasks: [{ id: 'tiny', cpus: 0.1, mem: 32, runMs: 1000 }] }
+    const again = [{ ...submit('/api', { instances: 1 }), atMs: 150_000 }, job]
+    const lines = runningCluster(170_000, ...competition(70_000), destroy, ...again).linesAt(160_000)
+    expect(lines[0]).toBe('After /api was submitted and batch got new tasks')
+    expect(lines[1]).not.toContain('compete')
+  })
+
   it('is about the shares if two schedulers compete', () => {
     const { linesAt } = runningCluster(140_000, ...competition(70_000))
     expect(linesAt(77_000)).toMatchInlineSnapshot(`

@@ -63,7 +63,9 @@ export function competitionLead(context: Context, leadOfChapter: (chapter: Chapt
   const workloads = launches.flatMap((launch) => workloadOfChapter(scan, launch) ?? [])
   const frameworks = unique(workloads.map(({ framework }) => framework))
   if (frameworks.length !== 2 || phrases.words.hidesCauses) return null
-  const waits = workloads.flatMap((app) => waitsOf(now, app).map(({ step }) => ({ app, ...step })))
+  const waits = workloads
+    .flatMap((app) => waitsOf(now, app).map(({ step }) => ({ app, ...step })))
+    .filter(({ diagnosedAt }) => diagnosedAt.ordinal >= change.ordinal)
   const wait = waits.find(({ facts }) => facts.turnover?.split(', ').some((id) => frameworks.includes(id)))
   if (!wait) return null
   const { app } = wait
