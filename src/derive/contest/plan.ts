@@ -61,6 +61,7 @@ export function planPhase(scan: Scan, phase: Bounds): PhasePlan {
   const settledMs = scan.timeOf(Math.min(visibleFromOrdinal, scan.trace.count - 1))
   const steadyFromMs = longestMs <= MAX_SHORT_TASK_MS ? settledMs + longestMs + roundMs : null
 
+  const isInPhase = ({ ordinal }: ChapterEvent): boolean => ordinal >= firstOrdinal && ordinal < end
   const rows: PlannedRow[] = []
   const declined: OfferRound[] = []
   const add = (chapter: ChapterLog, plan: RowPlan): void =>
@@ -74,8 +75,7 @@ export function planPhase(scan: Scan, phase: Bounds): PhasePlan {
   for (const team of teams) {
     const chapters = scan.chapters.filter(({ workload }) => workload === team.workload)
     const shown: ChapterEvent[] = []
-    for (const event of new Set(chapters.flatMap(({ events }) => events))) {
-      if (event.ordinal < firstOrdinal || event.ordinal >= end) continue
+    for (const event of new Set(chapters.flatMap(({ events }) => events.filter(isInPhase)))) {
       if (event.kind === 'offer' && event.round?.accepts.length === 0) declined.push(event.round)
       else if (event.kind === 'offer' || (event.task && (steadyFromMs === null || !isLaunchDetail(event))))
         shown.push(event)

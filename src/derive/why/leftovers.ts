@@ -135,8 +135,9 @@ export function hangingKillFacts(search: FitSearch): WhyFacts {
   if (schedulerThrottleCause(search) || agentFits.filter(isActive).some(fitsIfOffersReturn)) return {}
   const history = historyOf(moment)
   const hangs = (task: Task): boolean =>
+    task.app !== '' &&
+    task.app !== workload.appState?.id &&
     (stopDecisionOf(task, moment.ordinal)?.atMs ?? Infinity) + LASTING_MS <= moment.at &&
-    !['', workload.appState?.id].includes(task.app) &&
     !/ended|unreachable/.test(stepAt(task.steps, moment.ordinal)?.state ?? '') &&
     !hasDied(stepAt(task.steps, moment.ordinal))
   const usedBy = ({ framework, id }: Task) => resourcesOf(masterTaskLookup(moment, framework)(id)?.resources ?? '')
