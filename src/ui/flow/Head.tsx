@@ -68,21 +68,13 @@ function Queue({ lane, queued, isNarrow }: HeadProps): ReactNode {
   )
 }
 
-function Share({
-  framework,
-  share,
-  offered,
-  weight,
-  isNarrow,
-}: SchedulerShare & Pick<HeadProps, 'isNarrow'>): ReactNode {
+function Share({ framework, share, offered, weight, isNarrow }: SchedulerShare & { isNarrow: boolean }): ReactNode {
   const words = useWords('flow')
-  const { t } = words
-  const figure = shareText(words, share)
   return (
     <span className={styles.share} style={{ color: useOwnerColor()({ framework, app: null }) }}>
       <span>
-        {isNarrow ? null : `${t('share')} `}
-        <b>{figure}</b>
+        {isNarrow ? null : `${words.t('share')} `}
+        <b>{shareText(words, share)}</b>
         {weight === 1 ? null : ` ÷ ${words.number(weight)}`}
       </span>
       <span>

@@ -6,6 +6,7 @@ import { contestedSharesAt, decisionShownAt } from '#derive/flow/shares.ts'
 import { flowSheetOf } from '#derive/flow/sheet.ts'
 import { clusterStatusAt } from '#store/session/possible.ts'
 import { playbackMoment } from '#store/session/session.ts'
+import { groupBy } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
 import { memo, type ReactNode } from 'react'
 import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
@@ -32,21 +33,19 @@ export function Heads({ lanes }: { readonly lanes: Lanes }): ReactNode {
   const sheet = flowSheetOf(now)
   const nowY = sheet.yAt(now)
   const bars = barsAt(sheet.run, now.ordinal).filter((bar) => barTop(sheet, bar) <= nowY)
-  const headOf = (lane: Lane): ReactNode => {
-    const ownBars = bars.filter(({ task }) => task.agent === lane.id)
-    return (
-      <MemoizedHead
-        key={lane.id}
-        lane={lane}
-        isNarrow={lanes.isNarrow}
-        {...boxStateAt(lane, now, status)}
-        blocks={blocksOf(sheet.run, ownBars, now.ordinal)}
-        queued={lane.kind === 'scheduler' ? queuedIn(now, lane.id) : []}
-        belief={beliefs.find(({ holder }) => holder === lane.id)}
-        share={shares.find(({ framework }) => framework === lane.id)}
-      />
-    )
-  }
+  const barsByHost = groupBy(bars, ({ task }) => task.agent)
+  const headOf = (lane: Lane): ReactNode => (
+    <MemoizedHead
+      key={lane.id}
+      lane={lane}
+      isNarrow={lanes.isNarrow}
+      {...boxStateAt(lane, now, status)}
+      blocks={blocksOf(sheet.run, barsByHost.get(lane.id) ?? [], now.ordinal)}
+      queued={lane.kind === 'scheduler' ? queuedIn(now, lane.id) : []}
+      belief={beliefs.find(({ holder }) => holder === lane.id)}
+      share={shares.find(({ framework }) => framework === lane.id)}
+    />
+  )
   return (
     <div className={styles.row} style={{ width: lanes.totalWidth }}>
       <ul

@@ -1,9 +1,8 @@
 /** The CPUs of a host with its tasks on them, and below them its memory. */
-import { sameJson } from '#base/json.ts'
 import { type Block, usesResources } from '#derive/flow/blocks.ts'
 import { partOfTotalText } from '#derive/text/amounts.ts'
 import { cumsum, greatest, range, sum } from 'd3'
-import { type CSSProperties, memo, type ReactNode } from 'react'
+import type { CSSProperties, ReactNode } from 'react'
 import { fillOf, labelColorOn } from '../theme/fills.ts'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
 import { useOwnerColor } from '../widgets/useOwnerColor.ts'
@@ -99,7 +98,7 @@ function Memory({ host, isNarrow, blocks: all }: HostBlocksProps): ReactNode {
   )
 }
 
-function UnmemoizedBlocks(props: HostBlocksProps): ReactNode {
+export function HostBlocks(props: HostBlocksProps): ReactNode {
   const { host, isNarrow, blocks } = props
   const height = HEIGHT_PX[isNarrow ? 'narrow' : 'wide']
   const cellCpus = host.cpus > MAX_CELLS ? host.cpus : 1
@@ -116,6 +115,3 @@ function UnmemoizedBlocks(props: HostBlocksProps): ReactNode {
     </svg>
   )
 }
-
-/** Most moves of playback change no host. */
-export const HostBlocks = memo(UnmemoizedBlocks, sameJson)

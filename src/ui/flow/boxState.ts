@@ -31,13 +31,10 @@ function actionOf({ id, kind }: Lane, status: ClusterStatus): ActionDraft | unde
   return drafts[kind].find((draft) => noEffectReason(draft, status) === null)
 }
 
-function purposeOf(
-  { id, kind }: Lane,
-  { scenario }: TraceMoment,
-): Exclude<Lane['kind'], 'scheduler'> | 'apps' | 'jobs' {
+function purposeOf({ id, kind }: Lane, { scenario }: TraceMoment) {
   if (kind !== 'scheduler') return kind
   const framework = scenario.frameworks.find((one) => one.id === id)?.kind
-  return framework === 'marathon' || framework === 'bcs' ? 'apps' : 'jobs'
+  return framework === 'marathon' || framework === 'bcs' ? ('apps' as const) : ('jobs' as const)
 }
 
 /** Without `status`, there is no action. */
