@@ -87,3 +87,15 @@ it('a branch that is named after a correction omits its text', () => {
   const nameFor = (value) => fixBranchName(WORDS, { does: 'correctValue', facts: { key: 'args', value } })
   expect([`["${PLANTED}"]`, '5'].map(nameFor)).toEqual(['Set args to …', 'Set args to 5'])
 })
+
+it.each([{}, { env: { A: 'b' } }])('an accepted update does not name a variable that Share replaces: %j', (before) => {
+  const app = { id: '/web', cmd: 'sleep 99', ...before }
+  const update = {
+    ...UPDATE,
+    app: { id: '/web', labels: { a: 'b' }, env: { ...before.env, [`TOKEN ${PLANTED}`]: 'x' } },
+  }
+  const actions = [{ ...submit(SUBMIT_APP), app }, update]
+  const texts = exportedTexts(parseScenario({ ...KINDS.app, actions, untilMs: 7000 }).value).join('\n')
+  expect(texts.match(/Update \/web: .*/)[0]).toContain('env')
+  expect(texts).not.toContain(PLANTED)
+})

@@ -2,6 +2,7 @@
 import { fieldOf, isPlainObject, sameJson } from '#base/json.ts'
 import type { FieldChange } from '#model/trace/causes.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
+import { canBeName } from '#model/secrets/names.ts'
 import type { Version } from './types.ts'
 
 export interface ChangedField {
@@ -15,10 +16,10 @@ function fieldsOf({ path, from, to }: FieldChange): readonly ChangedField[] {
   const [member = path, key] = path.split('.')
   if (path.endsWith('.image')) return [{ name: 'image' }]
   if (member === 'env') {
-    if (key) return [{ name: key }]
-    // The path is `env` rather than `env.PORT`: the whole environment was added or removed.
-    const variables = [from, to].flatMap((env) => (isPlainObject(env) ? Object.keys(env) : []))
-    return (variables.length > 0 ? variables : [member]).map((name) => ({ name }))
+    // If the path is `env` rather than `env.PORT`, the whole environment was added or removed.
+    const keys = key ? [key] : [from, to].flatMap((env) => (isPlainObject(env) ? Object.keys(env) : []))
+    // A key that cannot be a name may be a secret.
+    return (keys.length > 0 ? keys : [member]).map((name) => ({ name: [path, name].every(canBeName) ? name : member }))
   }
   const isNumber = key === undefined && typeof from === 'number' && typeof to === 'number'
   return [isNumber ? { name: member, values: [from, to] } : { name: member }]

@@ -8,6 +8,7 @@ import { spanOfDownload } from '#derive/history/downloads.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { workloadOwner } from '#derive/history/steps.ts'
 import { Phrases } from '#derive/text/phrases.ts'
+import { maskCredentials } from '#model/secrets/mask.ts'
 import { group, select } from 'd3'
 import { wrap } from '../diagram/wrap.ts'
 import { textWidth, truncate } from '../widgets/textWidth.ts'
@@ -108,7 +109,7 @@ function downloadTags(row: FlowRow, { sheet, words, known }: Scene, width: numbe
     const percent = new Phrases(words).percent(progress)
     const full = t('tag.progress', { doing: t(`tag.${kind}`), percent })
     const doing = textWidth(full) <= width ? full : percent
-    const name = (kind === 'pull' && task.image) || task.app || task.id
+    const name = (kind === 'pull' && maskCredentials(task.image ?? '')) || task.app || task.id
     const shortName = textWidth(name) <= width ? name : name.replace(/^.+\/|[:@][^/]*$/g, '')
     return { host, look: 'download', lines: [shortName, doing], progress } as const
   })

@@ -37,7 +37,7 @@ export function parsePasted(text: string): readonly (readonly [name: string, val
   for (const line of text.split(/\r?\n/)) {
     const last = variables.at(-1)
     const [, indent = '', name = '', value = ''] = ASSIGNMENT.exec(line) ?? []
-    const isEndOfBase64 = last !== undefined && last.lines.length > 1 && value === '=' && isBase64Line(name, value)
+    const isEndOfBase64 = value === '=' && isBase64Line(name, value)
     if (last && (isUnfinished(last) || indentOf(line) > last.indent || isEndOfBase64)) last.lines.push(line)
     else if (name && canBeName(name)) variables.push({ name, indent: indent.length, lines: [value] })
     else if (/^\s*#/.test(line)) continue
