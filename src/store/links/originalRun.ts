@@ -13,7 +13,6 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import { branchInComparison } from '../compare/comparing.ts'
 import { documentHash } from '../persistence/documentHash.ts'
-import type { SavedBranch } from '../persistence/workspace.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 import type { Opener } from './opening.ts'
 
@@ -30,26 +29,28 @@ export function referenceIn(fragment: string): string | undefined {
   return parseFragment(fragment)?.params['kept']
 }
 
-/** Empty if this browser does not have the workspace. */
-async function branchesOf({ writer, persistence }: Opener, workspace: string): Promise<readonly SavedBranch[]> {
+/** The open and the closed branches. Both are empty if this browser does not have the workspace. */
+async function branchesOf({ writer, persistence }: Opener, workspace: string) {
   const workspaceStore = await persistence.workspaceStore()
   const id = workspaceStore.currentIdOf(workspace)
-  if (id === writer.session.workspace) return Object.values(writer.session.branches)
-  return (await workspaceStore.open(id))?.branches ?? []
+  const { session } = writer
+  if (id !== session.workspace) return (await workspaceStore.open(id)) ?? { branches: [], closed: [] }
+  return { branches: Object.values(session.branches), closed: session.branchSteps }
 }
 
-/** The link with the original documents, if this browser has them. Otherwise the link as it is. */
+/** The link with the original documents, if this browser has them. Never in an embed, whose parent could read them. */
 export async function withOriginals(opener: Opener, link: DecodedLink, fragment: string): Promise<DecodedLink> {
   const [workspace, branchId, hash, comparedId] = referenceIn(fragment)?.split('.') ?? []
   const { scenario, compared, position, ...rest } = link
-  if (!workspace || !scenario) return link
-  const branches = await branchesOf(opener, workspace)
-  const branch = branches.find(({ id }) => id === branchId)
-  if (!branch) return link
-  const { document, undo = [], redo = [] } = branch
+  if (!workspace || !scenario || opener.writer.session.embed) return link
+  const { branches, closed = [] } = await branchesOf(opener, workspace)
   // Edits that differ only in a redacted value have one hash. The newest is the one that the address was written for.
-  const original = [document, ...undo.toReversed(), ...redo].find((one) => redactedHash(one) === hash)
-  const parsed = readScenario(original ?? document)
+  const original = [...branches, ...closed.map(({ branch }) => branch)]
+    .flatMap(({ id, document, undo = [], redo = [] }) =>
+      id === branchId ? [document, ...undo.toReversed(), ...redo] : [],
+    )
+    .find((one) => redactedHash(one) === hash)
+  const parsed = readScenario(original ?? branches.find(({ id }) => id === branchId)?.document)
   if (!parsed.ok) return link
   const other = branches.find(({ id }) => id === comparedId)
   return {

@@ -54,7 +54,6 @@ export function Runs(): ReactNode {
   }, [opener])
   const forget = (id: string): void => {
     const { writer } = opener
-    // Leave the open run first, or the next autosave would store it again.
     if (id === writer.session.workspace) openBuiltIn(opener, PLAYGROUND)
     // That notice may offer the deleted run.
     writer.set({ notices: writer.session.notices.filter(({ key }) => key !== 'notice.latestRun') })
