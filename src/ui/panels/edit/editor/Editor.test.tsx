@@ -181,6 +181,15 @@ it('gives a corrected draft its own branch if it conflicts with the work done si
   expect(Object.values(branches).map(({ document }) => document.seed)).toEqual([78, 77])
 })
 
+it('keeps the draft of a branch that is shown while the editor is open', async () => {
+  const { app } = await renderInApp(<Editor />, { link: '#/s/playground?v=1' })
+  act(() => app.intents.branchHere('copy'))
+  act(() => void app.intents.act(LATER, 'later'))
+  act(() => app.intents.setDraft('editor b0', '{ unfinished'))
+  act(() => app.intents.switchBranch('b0'))
+  expect(app.store.getState().drafts).toEqual({ 'editor b0': '{ unfinished' })
+})
+
 it('keeps a refused value while the JSON is shown', async () => {
   await renderInApp(<Editor />, { link: '#/s/playground?v=1' })
   enterAll({ CPUs: 'many' })

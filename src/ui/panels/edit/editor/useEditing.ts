@@ -53,11 +53,13 @@ function useScenarioDraft(branchDocument: ScenarioDocument) {
       setText(next)
       save(next)
     },
+    /** False after a switch to another branch or run, whose own draft must stay. */
+    isStored: (): boolean => store.getState().drafts[draftKey] === text,
     /** Ends the draft, and makes `document` the base of the next one. */
-    settle: (document: ScenarioDocument, { keepsText = false } = {}): void => {
+    settle: (document: ScenarioDocument, { keepsText = false, clearsDraft = true } = {}): void => {
       base.current = printScenario(document, 2)
       if (!keepsText) setText(base.current)
-      save(null)
+      if (clearsDraft) save(null)
     },
   }
 }
@@ -66,14 +68,14 @@ export function useEditing() {
   const { intents, store, opener } = useApp()
   const words = useWords()
   const branchDocument = useBranch((branch) => branch.document)
-  const { text, rebase, type, settle } = useScenarioDraft(branchDocument)
+  const { text, rebase, type, isStored, settle } = useScenarioDraft(branchDocument)
   const parsedText = readScenarioCached(text)
   const [debouncer] = useState(() => createDebouncer(DEBOUNCE_MS))
   useEffect(() => () => debouncer.flush(), [debouncer])
 
   // A change from outside (an action, undo, another branch) replaces a valid text and cancels its pending run.
   const lastDocument = useRef(branchDocument)
-  const replaceValidText = useEffectEvent(() => parsedText.ok && settle(branchDocument))
+  const replaceValidText = useEffectEvent(() => parsedText.ok && settle(branchDocument, { clearsDraft: isStored() }))
   useEffect(() => {
     if (branchDocument === lastDocument.current) return
     // A live cluster's document grows every second, which must not interrupt typing.
