@@ -39,8 +39,6 @@ export function narratedRows(sheet: FlowSheet): readonly number[] {
   return indexes
 }
 
-export const isNarrated = (sheet: FlowSheet, index: number): boolean => narratedRows(sheet).includes(index)
-
 /** These rows usually stay the newest for long enough to be read. */
 const LASTING_KINDS = /ping|pull|fetch|status|Unreachable|Disconnected|Removed|abdicates|masterLeads|repeat/
 

@@ -145,27 +145,20 @@ export class FlowSheet {
   }
 
   /** The lower end of the sheet at a cursor. */
-  yAt({ ordinal, at }: Cursor): number {
-    const index = this.indexAt(ordinal)
+  yAt({ ordinal, at }: Cursor, index = this.indexAt(ordinal)): number {
     return Math.min(this.yBelow(this.rows[index], at), this.rows[index + 1]?.top ?? Infinity)
   }
 
   /** Where something happens that has no row. During a row's messages, that is the lower end of the row. */
   yOfRecord(ordinal: number): number {
     const index = this.lastIndex((row) => firstRecordOf(row) <= ordinal)
-    return Math.min(this.yBelow(this.rows[index], this.run.timeOf(ordinal)), this.rows[index + 1]?.top ?? Infinity)
+    return this.yAt({ ordinal, at: this.run.timeOf(ordinal) }, index)
   }
 }
 
 const sheetOf = memoizePerTrace(() => new FlowSheet())
 
-export function flowSheetOf({
-  trace,
-  scenario,
-}: {
-  readonly trace: TraceStore
-  readonly scenario: Scenario
-}): FlowSheet {
+export function flowSheetOf({ trace, scenario }: Pick<RunIndex, 'trace' | 'scenario'>): FlowSheet {
   const sheet = sheetOf(trace)
   sheet.read(trace, scenario)
   return sheet

@@ -1,6 +1,7 @@
 /** The labels of Flow's rows and the tags on its hosts. They use the Overview's texts wherever that has one. */
 import { groupBy, unique } from '#base/collections.ts'
 import type { Words } from '#content/locales/words.ts'
+import type { DeclineReason } from '../declineReason.ts'
 import { rivalsOf } from '../drf/order.ts'
 import { instanceCount } from '../history/census.ts'
 import { checkResultsUntil } from '../history/checks.ts'
@@ -19,7 +20,7 @@ import { LATE_MS } from './messages.ts'
 import { NO_CPUS } from './repeats.ts'
 import { shareText } from './shares.ts'
 import { firstRecordOf } from './sheet.ts'
-import type { FlowRow, Turn, Verdict } from './types.ts'
+import type { AcceptReason, FlowRow, Turn, Verdict } from './types.ts'
 import { versionLabel } from './versions.ts'
 
 export function tasksOfRow(run: RunIndex, row: FlowRow, ids: readonly string[] = row.tasks): readonly Task[] {
@@ -90,11 +91,7 @@ export function textParamsOf(run: RunIndex, phrases: Phrases, row: FlowRow) {
 }
 
 /** A few words for a decline's cause. With `isShort`, they fit a narrow host on two lines. */
-function declineText(
-  words: MomentWords,
-  { reason }: Verdict & { readonly isAccepted: false },
-  isShort: boolean,
-): string {
+function declineText(words: MomentWords, reason: DeclineReason | null, isShort: boolean): string {
   const { t } = words.with('flow')
   if (!reason) return t('verdict.declined')
   if (reason.kind === 'idle') return t(isShort ? 'verdict.unneeded.short' : 'verdict.unneeded')
@@ -105,7 +102,7 @@ function declineText(
   return misfitText(words, reason) || t('verdict.declined')
 }
 
-function acceptText(words: Words, { reason }: Verdict & { readonly isAccepted: true }, isShort: boolean): string {
+function acceptText(words: Words, reason: AcceptReason | null, isShort: boolean): string {
   const { t } = words.with('flow')
   if (!reason) return t('verdict.accepted')
   if (reason.kind === 'volume') return t('verdict.volume')
@@ -120,11 +117,11 @@ function acceptText(words: Words, { reason }: Verdict & { readonly isAccepted: t
 export function verdictText(run: RunIndex, words: Words, row: FlowRow, verdict: Verdict, isShort = false) {
   if (verdict.isAccepted) {
     const subject = tasksText(new Phrases(words, run.scenario), row, tasksOfRow(run, row, verdict.tasks))
-    return { subject, reason: acceptText(words, verdict, isShort) }
+    return { subject, reason: acceptText(words, verdict.reason, isShort) }
   }
   const id = verdict.reason && verdict.reason.kind !== 'idle' ? verdict.reason.subject : ''
   const subject = id && new Phrases(words, run.scenario).nameOf({ id, framework: row.framework ?? '' })
-  return { subject, reason: declineText(words, verdict, isShort) }
+  return { subject, reason: declineText(words, verdict.reason, isShort) }
 }
 
 /** The reason for a row of declines that has no tags. Empty unless all its hosts have the same. */

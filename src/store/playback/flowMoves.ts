@@ -1,6 +1,6 @@
 /** Playback in Flow: its rows take their turns, and the time between them passes at a steady rate. */
 import type { DiagramStops } from '#derive/diagram/types.ts'
-import { isNarrated } from '#derive/flow/narration.ts'
+import { narratedRows } from '#derive/flow/narration.ts'
 import { SAME_ROUTINE_MS } from '#derive/flow/rows.ts'
 import { type FlowSheet, flowSheetOf, PROPORTIONAL_MS, referenceOf } from '#derive/flow/sheet.ts'
 import type { FlowRow } from '#derive/flow/types.ts'
@@ -72,7 +72,7 @@ function moveToRow(session: Session, stop: PlaybackStop): Move {
   if (row.fromMs - cursor.at > MIN_QUIET_MS) return passTime(session, row.fromMs - 1)
   const last = Math.max(first, sheet.indexAt(stop.ordinal))
   const count = last - first + 1
-  if (isNarrated(sheet, last)) return play(count * ROW_MS.narrated, ROW_MS.reading)
+  if (narratedRows(sheet).includes(last)) return play(count * ROW_MS.narrated, ROW_MS.reading)
   if (isOpening(session)) return play(count * ROW_MS.opening)
   return play(count * ROW_MS[row.isMinor ? 'minor' : 'plain'])
 }

@@ -41,8 +41,7 @@ export function leftOf({ lanes, scrollX }: Scene, lane: Lane): number {
 /** A host that is scrolled behind the master has its lifeline at that edge. A phone has no lane for the user. */
 export function lifelineX(scene: Scene, id: string): number {
   const lane = scene.lanes.byId.get(id)
-  if (!lane) return 0
-  return visibleX(scene, lane, lane.width / 2)
+  return lane ? visibleX(scene, lane, lane.width / 2) : 0
 }
 
 export function visibleX(scene: Scene, lane: Lane, offset: number): number {
