@@ -3,7 +3,7 @@ import { hostsAt } from '#derive/flow/bars.ts'
 import { bottomOf } from '#derive/flow/sheet.ts'
 import type { FlowRow } from '#derive/flow/types.ts'
 import { select } from 'd3'
-import type { ReactNode } from 'react'
+import { Fragment, type ReactNode } from 'react'
 import { FigureFrame, FigureHeading } from '../pictures/FigureLayout.tsx'
 import { useWords } from '../widgets/context.ts'
 import { componentName } from '../widgets/names.ts'
@@ -18,29 +18,38 @@ import { barsInView } from './scene.ts'
 const MARGIN_PX = 16
 
 export function FlowFigureLayout(props: { readonly figure: FlowFigure; readonly width: number }): ReactNode {
-  const { now, sheet, heading, result, rows, footnotes } = props.figure
+  const { now, sheet, heading, result, parts, gapText } = props.figure
   const words = useWords()
   const colorOf = useOwnerColor()
   const frameworks = now.scenario.frameworks.map(({ id }) => id)
   const lanes = layOutLanes(frameworks, hostsAt(now), props.width, () => 0)
   const width = lanes.totalWidth
-  const lastRow = rows.at(-1)
-  const topY = (rows[0]?.top ?? 0) - MARGIN_PX
-  const nowY = lastRow ? bottomOf(lastRow) : 0
-  const height = nowY + MARGIN_PX - topY
-  const view = { sheet, lanes, known: now, topY, nowY, bottomY: topY + height }
-  const scene = { ...view, bars: barsInView(view), words, colorOf, width, scrollX: 0, selected: undefined }
-  const draw = (svg: SVGSVGElement | null): void => {
-    if (!svg) return
-    drawSheet(svg, scene)
-    // An earlier row may reach into the margin.
-    select(svg)
-      .selectAll<SVGGElement, FlowRow>('.rows > g')
-      .filter((row) => !rows.includes(row))
-      .remove()
+  const drawPart = (rows: readonly FlowRow[], index: number): ReactNode => {
+    const lastRow = rows.at(-1)
+    const topY = (rows[0]?.top ?? 0) - MARGIN_PX
+    const nowY = lastRow ? bottomOf(lastRow) : 0
+    const height = nowY + MARGIN_PX - topY
+    const view = { sheet, lanes, known: now, topY, nowY, bottomY: topY + height }
+    const draw = (svg: SVGSVGElement | null): void => {
+      if (!svg) return
+      drawSheet(svg, { ...view, bars: barsInView(view), words, colorOf, width, scrollX: 0, selected: undefined })
+      // An earlier row may reach into the margin.
+      select(svg)
+        .selectAll<SVGGElement, FlowRow>('.rows > g')
+        .filter((row) => !rows.includes(row))
+        .remove()
+    }
+    return (
+      <Fragment key={index}>
+        {index > 0 ? <p className={styles.gap}>{gapText}</p> : null}
+        <div className={styles.paper} style={{ height }}>
+          <svg data-picture ref={draw} width={width} height={height} />
+        </div>
+      </Fragment>
+    )
   }
   return (
-    <FigureFrame {...{ width, footnotes }} heading={<FigureHeading {...{ heading, result }} />}>
+    <FigureFrame width={width} heading={<FigureHeading {...{ heading, result }} />}>
       <ul className={styles.names}>
         {[...lanes.byId.values()].map((lane) => (
           <li key={lane.id} style={{ left: lane.left, width: lane.width }} data-head>
@@ -48,9 +57,7 @@ export function FlowFigureLayout(props: { readonly figure: FlowFigure; readonly 
           </li>
         ))}
       </ul>
-      <div className={styles.paper} style={{ height }}>
-        <svg data-picture ref={draw} width={width} height={height} />
-      </div>
+      {parts.map(drawPart)}
     </FigureFrame>
   )
 }

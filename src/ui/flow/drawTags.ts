@@ -65,13 +65,15 @@ function verdictTag(row: FlowRow, verdicts: readonly Verdict[], { sheet, words, 
   const look = isAccepted ? 'accepted' : subject ? 'refused' : 'unneeded'
   const reason = texts[0]?.reason ?? ''
   if (!subject) return { host, look, lines: [reason] }
+  const fits = (lines: readonly string[]): boolean => lines.every((line) => textWidth(line) <= width)
   if (texts.some((text) => text.reason !== reason)) {
-    const lines = short.map((text) => text.subject + words.colon + text.reason)
-    const fits = lines.length <= MAX_LINES && lines.every((line) => textWidth(line) <= width)
+    const names = short.map((text) => text.subject)
+    const choices = [short.map((text) => text.subject + words.colon + text.reason), names.map((name) => `✓ ${name}`)]
+    const lines = choices.find(fits) ?? names
     return {
       host,
       look,
-      lines: fits ? lines : texts.slice(0, MAX_LINES).map((text) => `✓ ${text.subject}`),
+      lines: lines.length > MAX_LINES ? [...lines.slice(0, MAX_LINES - 1), '…'] : lines,
       isList: true,
     }
   }
@@ -80,7 +82,7 @@ function verdictTag(row: FlowRow, verdicts: readonly Verdict[], { sheet, words, 
   // The border tells the answer too, so the mark gives way to the name.
   const marked = `${isAccepted ? '✓' : '✕'} ${subject}`
   const reasonLines = isNarrow ? onTwoLines(reason, width) : [reason]
-  const heading = textWidth(marked) <= width ? [marked] : onTwoLines(subject, width)
+  const heading = fits([marked]) ? [marked] : onTwoLines(subject, width)
   const lines = [...(heading.length + reasonLines.length > MAX_LINES ? [subject] : heading), ...reasonLines]
   return { host, look, lines, color: task && colorOf(workloadOwner(task.workload)) }
 }

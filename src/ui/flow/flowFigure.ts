@@ -6,7 +6,7 @@ import { explainFlowRow } from '#derive/flow/explain.ts'
 import { rowOfProgress } from '#derive/flow/narration.ts'
 import { dueResultAt } from '#derive/flow/result.ts'
 import { firstRecordOf, type FlowSheet, flowSheetOf } from '#derive/flow/sheet.ts'
-import { isTroubleRow } from '#derive/flow/texts.ts'
+import { isTroubleRow, tasksOfRow } from '#derive/flow/texts.ts'
 import type { FlowRow } from '#derive/flow/types.ts'
 import type { MomentWords } from '#derive/moment/moment.ts'
 import { scanOf } from '#derive/overview/overview.ts'
@@ -25,13 +25,14 @@ export interface FlowFigure {
   readonly sheet: FlowSheet
   readonly heading: Heading
   readonly result: Result | null
-  readonly rows: readonly FlowRow[]
-  readonly footnotes: readonly string[]
+  /** All rows, or the first and the last ones of a long figure. `gapText` then counts those between them. */
+  readonly parts: readonly (readonly FlowRow[])[]
+  readonly gapText: string
 }
 
 /** The page's figure has at least the rows of a laptop's screen. */
 const SCREEN_PX = 520
-const MAX_ROWS = 200
+const PART_ROWS = 100
 
 function rowHeading({ run }: FlowSheet, words: MomentWords, row: FlowRow | undefined): Heading {
   if (!row) return { above: '', headline: words.with('flow').t('intro.title'), text: '' }
@@ -53,29 +54,32 @@ export function flowFigureAt(now: TraceMoment, words: MomentWords, { selectedInd
   const from = result ? Math.min(result.firstOrdinal, result.period.ordinal) : change.ordinal
   const screenTop = (selected?.top ?? sheet.yAt(now)) - minPx
   const first = 1 + sheet.lastIndex((row) => firstRecordOf(row) < from && row.top < screenTop)
-  const wanted = sheet.rows.slice(first, 1 + (selected ? selectedIndex : last))
-  const count = wanted.length - MAX_ROWS
-  const footnotes = count > 0 ? [words.with('overview').t('follow.hidden', { count })] : []
-  return { now, sheet, heading, result, rows: wanted.slice(-MAX_ROWS), footnotes }
+  const rows = sheet.rows.slice(first, 1 + (selected ? selectedIndex : last))
+  const count = rows.length - 2 * PART_ROWS
+  const parts = count > 0 ? [rows.slice(0, PART_ROWS), rows.slice(-PART_ROWS)] : [rows]
+  return { now, sheet, heading, result, parts, gapText: words.with('overview').t('follow.hidden', { count }) }
 }
 
 export const flowFigureOfPage = (session: Session, words: MomentWords): FlowFigure =>
   flowFigureAt(playbackMoment(session), words, { selectedIndex: selectedRowIndex(session), minPx: SCREEN_PX })
 
 /** For a handout: explains the first important row of each kind that `explained` lacks, and adds the kind to it. */
-export function flowNotes(
-  { sheet, rows }: FlowFigure,
-  words: MomentWords,
-  explained: Set<string>,
-): readonly ListedStep[] {
-  const notes: ListedStep[] = []
-  for (const row of rows) {
-    if (row.isMinor || explained.has(row.kind)) continue
+export function flowNotes({ sheet, parts }: FlowFigure, words: MomentWords, explained: Set<string>): ListedStep[] {
+  return parts.flat().flatMap((row) => {
+    if (row.isMinor || explained.has(row.kind)) return []
     explained.add(row.kind)
     const { headline, text: why } = rowHeading(sheet, words, row)
-    if (why) notes.push({ id: row.kind, number: '', headline, why })
-  }
-  return notes
+    return why ? { id: row.kind, number: '', headline, why } : []
+  })
+}
+
+/** The text formats label each arrow and note, so one on a host counts only what that host has. */
+function rowOnHost({ run }: FlowSheet, row: FlowRow, ends: readonly string[]): FlowRow {
+  const lanes = row.lanes.filter((id) => ends.includes(id))
+  if (lanes.length === 0 || row.kind === 'action') return row
+  const tasks = tasksOfRow(run, row).flatMap(({ id, agent }) => (lanes.includes(agent) ? id : []))
+  const arrows = row.arrows.filter(({ from, to }) => lanes.includes(from) || lanes.includes(to))
+  return { ...row, lanes, tasks, arrows }
 }
 
 export function flowText(
@@ -84,35 +88,31 @@ export function flowText(
   annotations: Pick<DiagramFrame, 'note' | 'setup'>,
   words: MomentWords,
 ): string {
-  const { now, sheet, heading, result, rows, footnotes } = figure
-  const laneIds = [
-    'client',
-    ...now.scenario.frameworks.map(({ id }) => id),
-    'master',
-    ...hostsAt(now).map(({ id }) => id),
-  ]
-  const lanes = new Map(laneIds.map((id) => [id, componentName(words, id)]))
+  const { now, sheet, heading, result, parts, gapText } = figure
+  const components = [{ id: 'client' }, ...now.scenario.frameworks, { id: 'master' }, ...hostsAt(now)]
+  const lanes = new Map(components.map(({ id }) => [id, componentName(words, id)]))
   const title = heading.headline
-  const frame = { ...annotations, title, texts: headingTexts(heading, result, title, words), footnotes, lanes }
-  return diagramText(format, frame, words, ({ syntax, ids }) =>
-    rows.flatMap((row, index) => {
+  const frame = { ...annotations, title, texts: headingTexts(heading, result, title, words), footnotes: [], lanes }
+  return diagramText(format, frame, words, ({ syntax, ids }) => {
+    const idOf = (lane = ''): string => ids.get(lane) ?? (ids.get('master') as string)
+    const linesOf = (row: FlowRow, index: number, rows: readonly FlowRow[]): readonly string[] => {
       const time = timeText(words, row.fromMs)
-      const isNewTime = time !== timeText(words, rows[index - 1]?.fromMs ?? -1000)
-      const label = labelOf(sheet.run, words, row, now.ordinal)
-      const text = syntax.escaped((isNewTime ? time + words.colon : '') + label)
-      const idsOf = (names: readonly string[]) => names.flatMap((name) => ids.get(name) ?? [])
+      const stamp = time === timeText(words, rows[index - 1]?.fromMs ?? -1000) ? '' : time + words.colon
+      const textOn = (...ends: string[]): string =>
+        syntax.escaped(stamp + labelOf(sheet.run, words, rowOnHost(sheet, row, ends), now.ordinal))
       const isDashed = row.kind === 'status' || row.kind === 'decline'
-      const arrows = row.arrows.flatMap(({ from, to, isLost }) => {
-        const [sender, receiver] = idsOf([from, to])
-        return sender && receiver ? syntax.arrow(sender, receiver, { isDashed, isLost }, text) : []
-      })
+      const arrows = row.arrows
+        .filter(({ from, to }) => ids.has(from) && ids.has(to))
+        .map(({ from, to, isLost }) => syntax.arrow(idOf(from), idOf(to), { isDashed, isLost }, textOn(from, to)))
       const verdicts = row.isMinor ? [] : verdictLines(sheet.run, words, row)
-      const notes = verdicts.map((line, i) =>
-        syntax.note(ids.get(row.verdicts[i]?.agent ?? '') ?? 'p0', syntax.escaped(line)),
-      )
+      const notes = verdicts.map((line, i) => syntax.note(idOf(row.verdicts[i]?.agent), syntax.escaped(line)))
       if (arrows.length > 0) return [...new Set(arrows), ...notes]
-      const over = idsOf(row.lanes.some((lane) => ids.has(lane)) ? row.lanes : ['master'])
-      return over.flatMap((id) => (isTroubleRow(row) ? syntax.trouble([id], text) : syntax.note(id, text)))
-    }),
-  )
+      const over = row.kind === 'repeat' ? [] : row.lanes.filter((lane) => ids.has(lane))
+      return (over.length > 0 ? over : ['master']).flatMap((lane) =>
+        isTroubleRow(row) ? syntax.trouble([idOf(lane)], textOn(lane)) : syntax.note(idOf(lane), textOn(lane)),
+      )
+    }
+    const gap = syntax.pause(idOf('master'), syntax.escaped(gapText))
+    return parts.flatMap((rows, index) => [...(index > 0 ? [gap] : []), ...rows.flatMap(linesOf)])
+  })
 }

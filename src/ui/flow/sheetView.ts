@@ -1,6 +1,7 @@
 /** Keeps the sheet of Flow in step with playback. Playback says where the present is going, and this moves it there. */
 import { clamp } from '#base/clamp.ts'
 import { combineCallbacks } from '#base/collections.ts'
+import { rowsSinceAction } from '#derive/flow/repeats.ts'
 import { bottomOf, type FlowSheet, flowSheetOf } from '#derive/flow/sheet.ts'
 import type { App } from '#store/app.ts'
 import { isAtSharedMoment } from '#store/links/arrival.ts'
@@ -79,14 +80,15 @@ export class SheetView {
     this.heldY = y
   }
 
-  /** Scrolls to the selected row. At a shared moment without one, it keeps the last important row in view. */
+  /** Scrolls to the selected row. At a shared moment without one, it shows an outage's last ping, or the last news. */
   private reveal(): void {
     const { scene } = this
     const session = this.app.store.getState()
     if (!scene || !this.isRevealDue) return
     const { rows } = scene.sheet
     const shared = isAtSharedMoment(session) ? rows.slice(0, scene.sheet.indexAt(session.cursor.ordinal) + 1) : []
-    const row = scene.selected ?? shared.findLast(({ isMinor }) => !isMinor)
+    const ping = rowsSinceAction(shared, shared.length).find(({ kind }) => kind === 'ping')
+    const row = scene.selected ?? ping ?? shared.findLast(({ isMinor }) => !isMinor)
     this.isRevealDue = !scene.selected && session.selection?.kind === 'record' && !session.playing
     if (!row) return
     if (row.top < scene.topY + LIFT_PX) this.scrollBy(row.top - scene.topY - LIFT_PX)

@@ -1,0 +1,78 @@
+// @vitest-environment happy-dom
+// @module-tag long
+/** What Flow's sheet and its exports show of the running cluster. */
+import { RUNNING_CLUSTER } from '#content/scenarios/running-cluster.ts'
+import { hostsAt } from '#derive/flow/bars.ts'
+import { scenarioOf } from '#derive/overview/overview.fixture.ts'
+import { placeOf } from '#store/links/arrival.ts'
+import { WORDS } from '#store/playback/watching.fixture.ts'
+import { playbackMoment } from '#store/session/session.ts'
+import { simulate } from '#sim/simulate.ts'
+import { expect, it } from 'vitest'
+import { renderInApp } from '../render.fixture.tsx'
+import { flowFigureAt, flowText } from './flowFigure.ts'
+import { FlowFigureLayout } from './FlowFigureLayout.tsx'
+import { layOutLanes } from './lanes.ts'
+import { SheetView } from './sheetView.ts'
+
+const submit = (atMs, app) => ({ atMs, do: 'submitApp', framework: 'marathon', app })
+const clusterWith = (untilMs, actions) => ({
+  ...RUNNING_CLUSTER,
+  untilMs,
+  actions: [...RUNNING_CLUSTER.actions, ...actions],
+})
+
+async function pageAt(atMs, actions) {
+  const { app, work } = await renderInApp(null)
+  app.intents.openDocument(clusterWith(200_000, actions), { name: '', base: null })
+  for (let round = 0; round < 4; round += 1) {
+    work()
+    app.intents.setPlaying(false)
+    app.playback.seekTime(atMs)
+  }
+  return app
+}
+
+function drawOnPhone(app, height) {
+  const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg')
+  const lanes = layOutLanes(['marathon', 'batch'], hostsAt(playbackMoment(app.store.getState())), 390, () => 50)
+  const options = { lanes, words: WORDS, colorOf: () => 'red', width: 390, height, scrollX: 0 }
+  new SheetView(app, svg, () => undefined).setOptions(options)
+  return (selector) => [...svg.querySelectorAll(selector)].map(({ textContent }) => textContent.trim())
+}
+
+it('a link to the result of an outage shows the last ping on a phone', async () => {
+  const app = await pageAt(170_000, [{ atMs: 36_000, do: 'powerOff', agent: 'agent-1' }])
+  expect(drawOnPhone(app, 250)('[data-kind=ping]')).toEqual([])
+  app.store.setState((session) => ({ arrival: { headline: '', note: '', place: placeOf(session) } }))
+  expect(drawOnPhone(app, 250)('[data-kind=ping]')).toContain('ping 5 of 5: no answer')
+})
+
+it('a phone’s tag for two apps has their whole names', async () => {
+  const app = { id: '/mailer', cmd: './serve', cpus: 0.1, mem: 32 }
+  const apps = [app, { ...app, id: '/search', constraints: [['hostname', 'UNIQUE']] }].map((one) => submit(32_000, one))
+  expect(drawOnPhone(await pageAt(38_000, apps), 2000)('[data-tag=accepted]').join()).toContain('/search /mailer')
+})
+
+function figureAtEnd(untilMs, actions) {
+  const scenario = scenarioOf(clusterWith(untilMs, actions))
+  const { trace } = simulate(scenario)
+  return flowFigureAt({ trace, scenario, at: untilMs, ordinal: trace.ordinalAt(untilMs) }, WORDS)
+}
+
+it('a long export keeps its cause and its newest rows', async () => {
+  const app = { id: '/crash', cmd: 'exit 1', cpus: 0.1, mem: 32, backoffFactor: 1 }
+  const figure = figureAtEnd(200_000, [submit(40_000, app)])
+  expect(flowText('mermaid', figure, {}, WORDS)).toMatch(/Submit \/crash[^]*: \d+ rows hidden\n[^]*: 19\d(\.\d)?\ss: /)
+  await renderInApp(<FlowFigureLayout figure={figure} width={900} />)
+  expect(document.querySelectorAll('[data-records]')).toHaveLength(200)
+  expect(document.body.textContent).toMatch(/Submit \/crash.*rows hidden/)
+})
+
+it('an exported arrow counts only the tasks of its own host', () => {
+  const app = { id: '/api', cmd: './serve', cpus: 1, mem: 32, instances: 6 }
+  const figure = figureAtEnd(36_000, [submit(32_000, app)])
+  const launches = [...flowText('mermaid', figure, {}, WORDS).matchAll(/->>p\d: .*launch \/api(?: × (\d))?$/gm)]
+  expect(launches.length).toBeGreaterThan(1)
+  expect(launches.reduce((sum, [, count = '1']) => sum + Number(count), 0)).toBe(6)
+})
