@@ -1,4 +1,5 @@
 /** Recognises that an app goes round in a circle if nobody acts: launch, failure, launch. */
+import { lossCandidates } from '#derive/history/causes.ts'
 import { failureAt, stepAt } from '#derive/history/steps.ts'
 import type { Task, Workload } from '#derive/history/types.ts'
 import { appAt } from '#derive/trace/seriesIndex.ts'
@@ -6,6 +7,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { reallyServes, serviceAt } from '#derive/history/service.ts'
 import { diagnose, explain, pendingWorkloadOf } from '#derive/why/explain.ts'
 import { failuresAt, hasRecovered } from '#derive/why/failures.ts'
+import { actsOn } from '#model/actions/traits.ts'
 import type { Explanation, Why } from '#model/explanation.ts'
 import { isLaunchFailure } from '#model/failureKind.ts'
 import type { Loop, Next } from '#model/next.ts'
@@ -55,15 +57,17 @@ export function lastingLoop(end: TraceMoment, original: Explanation): Loop | nul
   return goesOn ? { kind: failures.kind, failures: count } : null
 }
 
-/** When an instance first serves and then fails, from `fromMs` on, if the app is still in that loop at the `end`. */
+/** When a serving instance first fails by itself, from `fromMs` on, if the app is still in that loop at the `end`. */
 export function loopStartMs(end: TraceMoment, app: Workload, fromMs: number): number | undefined {
   const point = appAt(end.trace, app.framework, app.id, end.ordinal)?.point
-  if (!point?.failures || point.restartPolicy?.maxtimes) return undefined
+  if (!point?.failures || point.wanted === 0 || point.restartPolicy?.maxtimes) return undefined
   const newest = stepAt(app.versions, end.ordinal)?.number
-  const hasFailed = (task: Task): boolean =>
-    task.version === newest && (failureAt(task, end.ordinal)?.end.cause ?? 'lost') !== 'lost'
+  const hasFailed = (task: Task, ordinal: number): boolean =>
+    task.version === newest &&
+    (failureAt(task, end.ordinal)?.end.cause ?? 'lost') !== 'lost' &&
+    !lossCandidates(end, task, ordinal).some(({ action }) => actsOn(action, 'task'))
   const drop = app.service.find(
-    ({ atMs, ordinal, task }) => atMs >= fromMs && task && !reallyServes(task, ordinal) && hasFailed(task),
+    ({ atMs, ordinal, task }) => atMs >= fromMs && task && !reallyServes(task, ordinal) && hasFailed(task, ordinal),
   )
   const failures = drop && failuresAt(end, app.framework, point)
   if (!failures || !(failures.looping || failures.broken)) return undefined

@@ -39,6 +39,25 @@ it('does not credit waiting with the update that ends a loop', () => {
   )
 })
 
+it.each([{ do: 'scaleApp', instances: 0 }, { do: 'destroyApp' }])('ends a loop at a later $do', (action) => {
+  const document = withAction(read('loop-ends'), { atMs: 100_000, framework: 'marathon', app: '/api', ...action })
+  const { en } = answerAt(document, 50, { app: '/api' }, FULL_BUDGET)
+  expect(en.match(/again and again/g)).toHaveLength(1)
+})
+
+it('does not take the failures that later actions cause for a loop', () => {
+  const { actions, ...rest } = read('loop-ends')
+  const submit = { ...actions[0], app: { id: '/api', cmd: './serve' } }
+  const crashes = [100, 200, 300].map((s) => ({ atMs: s * 1000, do: 'failTask', framework: 'marathon', task: '/api' }))
+  const { en } = answerAt(
+    { ...rest, actions: [submit, ...crashes], untilMs: 310_000 },
+    100.5,
+    { app: '/api' },
+    FULL_BUDGET,
+  )
+  expect(plain(en)).toMatch(/later actions, \/api is down from 200 s to [\d.]+ s and from 300 s to [\d.]+ s\./)
+})
+
 it('gives the real end of a shortfall, in a forecast as in the summary', () => {
   const answer = answerAt(read('back-at'), 40, { app: '/web' }, FULL_BUDGET)
   expect(plain(answer.en)).toContain('/web has only 1 of 2 instances from 60 s to 82.1 s.')
