@@ -69,7 +69,8 @@ export function serviceClause(words: ServiceWords, app: string, all: Periods, op
   const alike = parts.findLast(({ first }) => others.every((other) => stateOf(other, '') === stateOf(first, '')))
   if (others.length > 0) alike?.spans.push(say('service.span.others', { count: others.length }))
   const texts = parts.map(({ first, spans }) => stateOf(first, words.list(spans)))
-  if (!alike) texts.push(say(`service.${tense}.others`, { count: others.length }))
+  const rest = lowestOf(others)?.serving === 0 ? 'mixed' : 'others'
+  if (!alike) texts.push(say(`service.${tense}.${rest}`, { count: others.length }))
   const joined = texts.reduce((one, other, index) =>
     say(index === texts.length - 1 ? 'service.and' : 'service.comma', { one, other }),
   )

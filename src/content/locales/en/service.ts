@@ -13,8 +13,10 @@ export default {
   'service.present.only': 'has only {count} of {wanted} instances {when}',
   'service.present.asFewAs': 'has as few as {count} of {wanted} instances {when}',
   'service.present.others': { one: 'is degraded one other time', other: 'is degraded {count} other times' },
+  'service.present.mixed': 'is down or degraded {count} other times',
   'service.past.down': 'was down {when}',
   'service.past.only': 'had only {count} of {wanted} instances {when}',
   'service.past.asFewAs': 'had as few as {count} of {wanted} instances {when}',
   'service.past.others': { one: 'was degraded one other time', other: 'was degraded {count} other times' },
+  'service.past.mixed': 'was down or degraded {count} other times',
 } as const

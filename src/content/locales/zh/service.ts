@@ -12,8 +12,10 @@ export default {
   'service.present.only': '{when}只有 {count}/{wanted} 个实例',
   'service.present.asFewAs': '{when}最少时只有 {count}/{wanted} 个实例',
   'service.present.others': { other: '另有 {count} 次实例不足' },
+  'service.present.mixed': '另有 {count} 次中断服务或实例不足',
   'service.past.down': '{when}中断了服务',
   'service.past.only': '{when}只有 {count}/{wanted} 个实例',
   'service.past.asFewAs': '{when}最少时只有 {count}/{wanted} 个实例',
   'service.past.others': { other: '另有 {count} 次实例不足' },
+  'service.past.mixed': '另有 {count} 次中断服务或实例不足',
 } as const
