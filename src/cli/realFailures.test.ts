@@ -247,6 +247,13 @@ describe('an import', () => {
     expect(shell.problems.join()).toMatch(/were not used: max_instances_per_offer$/)
   })
 
+  it('uses the failover timeout of /v2/info, and names the settings that have no key', async () => {
+    const config = { failover_timeout: 60, env_vars_prefix: 'X_', webui_url: null, mesos_role: 'prod', ha: false }
+    await shell.run('import', ...filesOf([APP, configured(config)]))
+    expect(JSON.parse(shell.out).frameworks[0].flags.failoverTimeoutMs).toBe(60_000)
+    expect(shell.problems.join()).toMatch(/no key in a scenario, and were not used: env_vars_prefix, ha$/)
+  })
+
   it('of Marathon 1.10 warns that its upgrades hang too', async () => {
     const upgradeStrategy = { minimumHealthCapacity: 0.5, maximumOverCapacity: 0 }
     const app = { ...APP, instances: 2, healthChecks: [{ protocol: 'HTTP', portIndex: 0 }], upgradeStrategy }

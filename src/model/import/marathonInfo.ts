@@ -28,33 +28,33 @@ function readFlags(flags: Fields): Fields | null {
   return issues.length === 0 && all.localPortMin <= all.localPortMax ? all : null
 }
 
-/** Sets the flags in which the response differs from the Marathon. Invalid values get a note. */
+/** The settings that have a scenario key. */
+const FLAGS = { ...INFO_FLAGS, failover_timeout: 'failoverTimeoutMs' }
+
+/** Sets the flags in which the response differs from the Marathon. The settings that it cannot use get a note. */
 function withFlags(marathon: MarathonDocument, config: Fields, notes: Notes): MarathonDocument {
   const given: Record<string, unknown> = {}
-  for (const [name, flag] of Object.entries(INFO_FLAGS))
-    given[flag] = flag === 'mesosUser' ? config[name] : (numberOf(config[name]) ?? config[name])
+  for (const [name, value] of Object.entries(config)) {
+    const flag = Object.hasOwn(FLAGS, name) && FLAGS[name as keyof typeof FLAGS]
+    const number = flag === 'mesosUser' ? null : numberOf(value)
+    if (flag) given[flag] = number === null ? value : number * (name === 'failover_timeout' ? 1000 : 1)
+    else if (value !== null && name !== 'mesos_role') notes.add('unusedFlags', name)
+  }
   const current = readFlags({ ...marathon.flags })
   // The apps of a dump keep the features with which they were accepted.
   if ((marathon.apps?.length || marathon.pods) && given['enableFeatures'])
     given['enableFeatures'] = unique([current, given].flatMap((flags) => asTexts(flags?.['enableFeatures'])))
-  const changed = Object.entries(INFO_FLAGS).filter(
-    ([, flag]) => !sameJson(given[flag] ?? current?.[flag], current?.[flag]),
-  )
-  const accepted = changed.filter(([name, flag]) => {
-    // The limits of the service ports are valid only together.
-    const ports = flag.startsWith('localPort') && {
-      localPortMin: given['localPortMin'],
-      localPortMax: given['localPortMax'],
-    }
-    const isValid = readFlags({ ...ports, [flag]: given[flag] }) !== null
-    if (!isValid) notes.add('invalidFlags', name)
-    return isValid
-  })
-  if (accepted.length === 0) return marathon
-  return {
-    ...marathon,
-    flags: { ...marathon.flags, ...Object.fromEntries(accepted.map(([, flag]) => [flag, given[flag]])) },
+  // The limits of the service ports are valid only together.
+  const { localPortMin, localPortMax } = given
+  let configured = marathon
+  for (const [name, flag] of Object.entries(FLAGS)) {
+    if (sameJson(given[flag] ?? current?.[flag], current?.[flag])) continue
+    const setting = { [flag]: given[flag] }
+    const isValid = readFlags(flag.startsWith('localPort') ? { localPortMin, localPortMax } : setting)
+    if (isValid) configured = { ...configured, flags: { ...configured.flags, ...setting } }
+    else notes.add('invalidFlags', name)
   }
+  return configured
 }
 
 /** The role of a Marathon that no response of the master lists. */

@@ -43,6 +43,8 @@ export type NoteKey =
   | 'marathonGuessed'
   | 'releaseBugs'
   | 'invalidFlags'
+  | 'unusedFlags'
+  | 'keysKept'
   | 'attributeRepeated'
 
 export interface Note {

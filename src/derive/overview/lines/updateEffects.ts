@@ -1,39 +1,20 @@
 /** Says where an accepted update of an app does something else than it seems to. */
-import { asObject, asObjects, fieldOf, memberAt } from '#base/json.ts'
+import { asObjects, fieldOf, memberAt } from '#base/json.ts'
 import type { FieldChange } from '#model/trace/causes.ts'
 import { unique } from '#base/collections.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
+import { omittedKeys } from '#model/marathon/omittedKeys.ts'
 import { countsAt, versionCreatedBy } from '../facts.ts'
 import { definitionOf } from '../rows/rules.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
-/** The lists and maps of an app that are empty by default. */
-const OPTIONAL_KEYS = [
-  'env',
-  'labels',
-  'constraints',
-  'healthChecks',
-  'readinessChecks',
-  'dependencies',
-  'secrets',
-  'fetch',
-]
-
-/** An update keeps the keys that it omits. That surprises a user who deletes one and sends the whole definition again. */
 export function omittedKeysText(context: WorkloadContext): string | false {
-  const { phrases, chapter, workload, cursor, state } = context
-  if (chapter.action?.do !== 'updateApp' || state === 'requested') return false
-  const sent = asObject(chapter.action['app']) ?? {}
+  const { phrases, chapter, workload, state } = context
+  if (chapter.action?.do !== 'updateApp' || chapter.action['replace'] || state === 'requested') return false
   const before = definitionOf(context, workload, chapter.firstOrdinal)
-  // A partial update has only what it changes.
-  const repeatsValue = ['cmd', 'cpus', 'mem'].some((key) => sent[key] && sent[key] === fieldOf(before, key))
-  if (!repeatsValue || !(sent['cmd'] || sent['args'] || sent['container']) || embeddedPod(before)) return false
-  const after = asObject(definitionOf(context, workload, cursor)) ?? {}
-  const isSent = (key: string): boolean => Boolean(sent[key] ?? (key === 'fetch' && sent['uris']))
-  const keys = OPTIONAL_KEYS.filter((key) => !isSent(key) && Object.keys(after[key] ?? {}).length > 0)
-  const [first] = keys
-  if (!first) return false
-  const example = `"${first}": ${Array.isArray(after[first]) ? '[]' : '{}'}`
+  const keys = omittedKeys(before, chapter.action['app'])
+  if (!keys[0] || embeddedPod(before)) return false
+  const example = `"${keys[0]}": ${Array.isArray(fieldOf(before, keys[0])) ? '[]' : '{}'}`
   return phrases.t('tell.omitted', { keys: phrases.words.list(keys), count: keys.length, example })
 }
 

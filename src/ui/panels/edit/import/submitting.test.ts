@@ -1,5 +1,6 @@
 import { marathonRun } from '#derive/compare/compare.fixture.ts'
 import { readPasted } from '#model/import/files.ts'
+import { Notes } from '#model/import/note.ts'
 import { expect, it } from 'vitest'
 import { prepareSubmissions } from './submitting.ts'
 
@@ -19,6 +20,18 @@ it('updates an existing app of a group that has a refused app', async () => {
     { ids: ['/web'], isUpdate: true },
     { ids: ['/new'], isUpdate: false },
   ])
+})
+
+it.each([
+  [{}, [{ key: 'keysKept', params: { count: 1, names: '/db (env, constraints)' } }]],
+  [{ env: {}, constraints: [] }, []],
+])('names the settings that a repeated import with %j leaves in place', async (keys, expected) => {
+  const first = { ...app('/db'), env: { DEBUG: '1' }, constraints: [['rack', 'IS', 'a']] }
+  const b0 = marathonRun([{ atMs: 5000, do: 'submitApp', framework: 'marathon', app: first }])
+  const { files } = await readPasted('db.json', JSON.stringify({ ...app('/db'), ...keys }))
+  const notes = new Notes()
+  prepareSubmissions({ branches: { b0 }, current: 'b0', cursor: b0 }, 'marathon', files, notes)
+  expect(notes.all()).toEqual(expected)
 })
 
 it('reports a refused pod with a relative id once', async () => {

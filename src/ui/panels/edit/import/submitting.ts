@@ -18,6 +18,7 @@ import { type WrittenText, writtenTextIn } from '#model/import/writtenValues.ts'
 import { mergeAppUpdate, type ClusterView } from '#model/marathon/answer.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { withinInstanceLimits } from '#model/marathon/instanceLimits.ts'
+import { omittedKeys } from '#model/marathon/omittedKeys.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import type { JsonDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
@@ -73,8 +74,14 @@ export function prepareSubmissions(
       ? refusalOfBrokenJson(file, cluster)
       : submits.filter((submit) => latest.has(submit)).flatMap((submit) => outcomesOf(file, submit, cluster)),
   )
+  const accepted = outcomes.filter((outcome) => 'request' in outcome)
+  for (const { ids, request } of accepted) {
+    const existing = cluster.apps.find(({ id }) => id === ids[0])
+    const kept = request.do === 'submitApp' ? omittedKeys(existing, request.app) : []
+    if (kept.length > 0) notes.add('keysKept', `${ids[0]} (${kept.join(', ')})`)
+  }
   return {
-    accepted: outcomes.filter((outcome) => 'request' in outcome),
+    accepted,
     refused: outcomes.filter((outcome) => 'problems' in outcome),
     processes: processesIn(files),
     unknownFiles: files.filter((file) => !mayHaveApps(file)).map(unknownFile),
