@@ -27,6 +27,14 @@ it.each([
   expect(copy.set.has(copy.map.get('a'))).toBe(true)
 })
 
+it('shares immutable objects with the original, also as values of a map', () => {
+  const original = data()
+  const copy = lazyCopy(original, (object) => 'list' in object)
+  expect(copy.map).not.toBe(original.map)
+  expect(copy.map.get('a')).toBe(original.map.get('a'))
+  expect(copy.set.has(original.map.get('a'))).toBe(true)
+})
+
 it('does not read the values of a map that nobody asks for', () => {
   const trap = {
     get read() {

@@ -1,10 +1,10 @@
 /**
  * A deep copy of plain data (objects, arrays, maps, sets, typed arrays) in which the values of maps are copied at their
  * first use. Shared references and cycles are kept; symbol keys are left out. The original must not change while the
- * copy is in use.
+ * copy is in use. Objects for which `isImmutable` holds are shared with the original.
  */
-export function lazyCopy<T>(root: T): T {
-  return new Copier().copy(root)
+export function lazyCopy<T>(root: T, isImmutable: (object: object) => boolean = () => false): T {
+  return new Copier(isImmutable).copy(root)
 }
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
@@ -18,6 +18,11 @@ class Copier {
   readonly #copies = new Map<object, object>()
   /** Copies that have no members yet. A list instead of recursion, because linked data is deep. */
   readonly #unfilled: (readonly [original: object, copy: object])[] = []
+  readonly #isImmutable: (object: object) => boolean
+
+  constructor(isImmutable: (object: object) => boolean) {
+    this.#isImmutable = isImmutable
+  }
 
   copy<T>(value: T): T {
     const result = this.#startCopy(value)
@@ -27,7 +32,7 @@ class Copier {
 
   /** Returns the value's copy. A new copy is still empty, and is queued to be filled. */
   #startCopy<T>(value: T): T {
-    if (!isObject(value)) return value
+    if (!isObject(value) || this.#isImmutable(value)) return value
     let copy = this.#copies.get(value)
     if (copy === undefined) {
       copy = this.#emptyLike(value)
@@ -48,7 +53,7 @@ class Copier {
     if (Array.isArray(original)) for (const item of original) (copy as unknown[]).push(this.#startCopy(item))
     else if (original instanceof Set) for (const item of original) (copy as Set<unknown>).add(this.#startCopy(item))
     else if (original instanceof Map) this.#fillMap(original, copy)
-    else this.#fillObject(original, copy as Record<string, unknown>)
+    else this.#fillObject(original as Record<string, unknown>, copy as Record<string, unknown>)
   }
 
   #fillMap(original: ReadonlyMap<unknown, unknown>, copy: object): void {
@@ -57,9 +62,9 @@ class Copier {
     else copy.overlay(original)
   }
 
-  #fillObject(original: object, copy: Record<string, unknown>): void {
-    for (const [key, member] of Object.entries(original)) {
-      const value = this.#startCopy(member)
+  #fillObject(original: Record<string, unknown>, copy: Record<string, unknown>): void {
+    for (const key of Object.keys(original)) {
+      const value = this.#startCopy(original[key])
       // Assigning to this key would set the prototype instead of creating a property.
       if (key === '__proto__')
         Object.defineProperty(copy, key, { value, enumerable: true, writable: true, configurable: true })

@@ -22,6 +22,8 @@ export interface Resource {
   readonly source?: string
 }
 
+export const isResource = (object: object): object is Resource => 'milli' in object && 'revocable' in object
+
 /** Normalised list: sorted, with one non-empty entry per (name, role, revocable, labels, source, volume). */
 export type Resources = readonly Resource[]
 

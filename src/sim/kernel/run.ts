@@ -13,6 +13,7 @@ import { lazyCopy } from '#base/lazyCopy.ts'
 import { assert } from '#base/assert.ts'
 import { englishRefusal } from '#model/errors/refusal.ts'
 import type { Halt } from '#model/protocol.ts'
+import { isResource } from '#model/resources.ts'
 import type { Action, FrameworkSpec, Scenario } from '#model/scenario/types.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
 import { compiledStepper } from '../charts/compile.ts'
@@ -127,7 +128,7 @@ export class Run {
    */
   fork(scenario: Scenario, options: RunOptions = {}): Run {
     const { cluster, world, recorder } = this.sim
-    return new Run(scenario, cluster, options, { world: lazyCopy(world), recorder: recorder.fork() })
+    return new Run(scenario, cluster, options, { world: lazyCopy(world, isResource), recorder: recorder.fork() })
   }
 
   get now(): number {
