@@ -36,7 +36,19 @@ export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, onlyJo
   const wanted = placed.length + missing.reduce((sum, { count }) => sum + count, 0)
   const isDone = wanted === 0 && hasLaunched && launched.every(({ state }) => state === 'TASK_FINISHED')
   const lostAcceptOn = lostAcceptOf(moment, spec, missing, taskInMaster)
-  return { wanted, placed, missing, isDone, lostAcceptOn, ...countRunning(moment, spec, placed) }
+  const { running, serving, dead } = countRunning(moment, spec, placed)
+  // A job is never upgraded, so all its tasks have the newest version.
+  const instances = {
+    wanted,
+    placed,
+    isDone,
+    serving,
+    running,
+    runningNewest: serving,
+    runningOld: 0,
+    endsMissedByMaster: dead,
+  }
+  return { instances, missing, lostAcceptOn }
 }
 
 /** The master's view of the tasks, with those that it has rejected: it keeps no entry for them, but they have ended. */
@@ -85,9 +97,7 @@ function countRunning(moment: TraceMoment, spec: BatchSpec, placed: readonly Pla
     getOrAdd(reachability, agent, () => unreachableSince(moment, agent) === null),
   )
   const dead = reachable.filter((task) => isDeadUnnoticed(moment, spec.id, task))
-  const serving = reachable.length - dead.length
-  // These fields are shared with apps. A job is never upgraded, so all its tasks have the newest version.
-  return { serving, running: running.length, runningNewest: serving, runningOld: 0, endsMissedByMaster: dead }
+  return { running: running.length, serving: reachable.length - dead.length, dead }
 }
 
 /** The jobs that a framework knows of at a moment, including those that are due later. */

@@ -134,12 +134,12 @@ export function hangingKillFacts(search: FitSearch): WhyFacts {
   const { moment, workload, agentFits } = search
   if (schedulerThrottleCause(search) || agentFits.filter(isActive).some(fitsIfOffersReturn)) return {}
   const history = historyOf(moment)
-  const hangs = (task: Task): boolean =>
-    task.app !== '' &&
-    task.app !== workload.appState?.id &&
-    (stopDecisionOf(task, moment.ordinal)?.atMs ?? Infinity) + LASTING_MS <= moment.at &&
-    !/ended|unreachable/.test(stepAt(task.steps, moment.ordinal)?.state ?? '') &&
-    !hasDied(stepAt(task.steps, moment.ordinal))
+  const hangs = (task: Task): boolean => {
+    if (task.app === '' || task.app === workload.appState?.id) return false
+    const step = stepAt(task.steps, moment.ordinal)
+    if (step?.state === 'ended' || step?.state === 'unreachable' || hasDied(step)) return false
+    return (stopDecisionOf(task, moment.ordinal)?.atMs ?? Infinity) + LASTING_MS <= moment.at
+  }
   const usedBy = ({ framework, id }: Task) => resourcesOf(masterTaskLookup(moment, framework)(id)?.resources ?? '')
   for (const fit of agentFits) {
     const { agent, availability } = fit.snapshot

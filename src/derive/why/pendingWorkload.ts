@@ -99,15 +99,14 @@ export function appPendingWorkload(moment: TraceMoment, app: AppSnapshot): Pendi
 
 /** A batch framework. Its `missing` tasks, which have not ended and are unknown to the master, await offers. */
 export function batchPendingWorkload(moment: TraceMoment, spec: BatchSpec, job?: string): PendingWorkload {
-  const { missing, ...instances } = summarizeBatchTasks(moment, spec, job)
+  const { missing, lostAcceptOn, instances } = summarizeBatchTasks(moment, spec, job)
   const [firstJob] = missing
-  return {
-    ...emptyWorkloadOf(spec),
+  return Object.assign(emptyWorkloadOf(spec), instances, {
+    lostAcceptOn,
     awaitingOfferCount: missing.reduce((sum, { count }) => sum + count, 0),
     demand: firstJob ? demandOfTask(firstJob.task, firstJob.count) : null,
     firstJobId: firstJob?.task.id ?? null,
-    ...instances,
-  }
+  })
 }
 
 /** A framework with apps: its first waiting or failing app, but with the instance counts of all apps. */

@@ -79,7 +79,7 @@ it.each([
   work()
   expect(job().tasks.map(({ steps }) => steps.at(-1).state)).toEqual(Array(launched).fill('ended'))
   const { now } = moment()
-  expect(summarizeBatchTasks(now, now.scenario.frameworks[0]).wanted).toBe(0)
+  expect(summarizeBatchTasks(now, now.scenario.frameworks[0]).instances.wanted).toBe(0)
   expect(jobKillMenu(app, WORDS, job())).toEqual([])
   app.intents.undo()
   expect(branch().document.actions).toHaveLength(1)
