@@ -113,10 +113,7 @@ describe('the result in Flow', () => {
       [
         "After /api was submitted and batch got new tasks",
         "Marathon and batch competed for offers",
-        "When /api had to wait, the dominant shares were 38% for Marathon and 63% for batch.",
-        "/api: running on agent-2 and agent-3",
-        "batch got 3 offers while Marathon was not asking.",
-        "Marathon got 3 offers while batch was not asking.",
+        "batch got 3 offers while Marathon was not asking. Marathon got 3 offers while batch was not asking.",
       ]
     `)
     expect(linesAt(100_000)).toEqual(linesAt(90_000))
@@ -124,12 +121,7 @@ describe('the result in Flow', () => {
       [
         "After /api was submitted and batch got new tasks",
         "Marathon and batch competed for offers",
-        "When /api had to wait, the dominant shares were 42% for Marathon and 58% for batch.",
-        "/api: running on agent-2 and agent-4",
-        "batch got 3 offers while Marathon was not asking.",
-        "batch won an offer with the lower share, 0% vs. 42%.",
-        "Marathon won an offer with the lower share, 42% vs. 67%.",
-        "Marathon got 2 offers while batch was not asking.",
+        "batch got 3 offers while Marathon was not asking. batch won an offer with the lower share, 0% vs. 42%. Marathon won an offer with the lower share, 42% vs. 67%. Marathon got 2 offers while batch was not asking.",
       ]
     `)
   })

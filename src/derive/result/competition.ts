@@ -78,13 +78,12 @@ export function competitionLead(context: Context, leadOfChapter: (chapter: Chapt
   const lead = leadOfChapter(chapter)
   const names = phrases.words.list(frameworks.map((id) => phrases.framework(id)))
   const shares = (): string => {
-    const entries = drfOrderAfter(scan.trace, isOver ? wait.diagnosedAt.ordinal : now.ordinal)?.entries ?? []
+    const entries = drfOrderAfter(scan.trace, now.ordinal)?.entries ?? []
     const parts = frameworks.map((id) => {
       const share = entries.find(({ framework }) => framework === id)?.share ?? 0
       return phrases.t('split.part', { name: phrases.framework(id), n: phrases.percent(share) })
     })
-    const params = { name: phrases.nameOf(app), parts: phrases.words.list(parts) }
-    return phrases.t(isOver ? 'competition.sharesThen' : 'competition.shares', params)
+    return phrases.t('competition.shares', { parts: phrases.words.list(parts) })
   }
   const launched = () =>
     workloads
@@ -94,13 +93,20 @@ export function competitionLead(context: Context, leadOfChapter: (chapter: Chapt
     ...lead,
     headline: phrases.t(isOver ? 'competition.over' : 'competition.open', { names }),
     isTrouble: false,
-    detail: shares,
+    detail: isOver ? () => offerSentences(context, launched(), frameworks).join(phrases.words.gap) : shares,
     briefDetail: undefined,
     phases: () => [],
-    notes: () =>
-      isOver ? offerSentences(context, launched(), frameworks) : [phrases.t('tell.drf'), phrases.t('split.noKill')],
-    peers: [
-      { name: phrases.nameOf(app), owner: workloadOwner(app), text: chapter.result, affected: null, isTrouble: false },
-    ],
+    notes: () => (isOver ? [] : [phrases.t('tell.drf'), phrases.t('split.noKill')]),
+    peers: isOver
+      ? []
+      : [
+          {
+            name: phrases.nameOf(app),
+            owner: workloadOwner(app),
+            text: chapter.result,
+            affected: null,
+            isTrouble: false,
+          },
+        ],
   }
 }
