@@ -82,7 +82,9 @@ async function currentIdOf({ persistence }: Opener, id: string): Promise<string>
 async function openWorkspace(opener: Opener, id: string, fragment: string, options: OpenLinkOptions) {
   const loaded = await opener.writer.lifetimes.loadForOpening(currentIdOf(opener, id))
   const mayUndo = Boolean(options.workspace) && loaded === opener.writer.session.workspace
-  const result = loaded === 'superseded' ? loaded : await openStoredWorkspace(opener, loaded)
+  // Copied addresses contain the id, and the parent of an embed can read the open run.
+  const isForeign = opener.writer.session.embed && loaded !== opener.writer.session.workspace
+  const result = loaded === 'superseded' ? loaded : isForeign ? 'missing' : await openStoredWorkspace(opener, loaded)
   if (result === 'missing' && !STORES_WORK) return openEmbeddedInstead(opener, parseWorkspaceQuery(fragment), options)
   if (result === 'missing') opener.writer.notify({ key: 'notice.keep.elsewhere', params: {}, tone: 'error' })
   if (result !== 'opened') return result
