@@ -2,7 +2,7 @@
 import type { Words } from '#content/locales/words.ts'
 import { agentViews, sumUsage } from '../cluster/agents.ts'
 import type { Decision } from '../drf/decision.ts'
-import { offeredAmount } from '../drf/offered.ts'
+import { offeredAmount } from '../cluster/offered.ts'
 import { drfOrderAfter, drfOrderForGrant, wantsOffers } from '../drf/order.ts'
 import { historyOf } from '../history/history.ts'
 import { statesAt, TRANSIT_MS } from '../history/steps.ts'

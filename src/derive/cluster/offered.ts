@@ -1,6 +1,6 @@
-import type { NamedAmounts, Usage } from '../cluster/agents.ts'
-import { isStandardResource } from '../cluster/amounts.ts'
-import type { HeldResource } from './order.ts'
+import type { NamedAmounts, Usage } from './agents.ts'
+import { isStandardResource } from './amounts.ts'
+import type { HeldResource } from '../drf/order.ts'
 
 /**
  * The part of a held resource that is only offered. The allocator charges a framework for its tasks and its offers
