@@ -32,7 +32,13 @@ function freeName(taken: ReadonlySet<string>, stem: string, first: number): stri
 export function nextAgentId(scenario: Scenario, count = 1, wanted?: string): string {
   const taken = new Set([...takenNames(scenario)].flatMap((id) => (count > 1 ? [id, id.replace(/-\d+$/, '')] : id)))
   if (wanted !== undefined && !taken.has(wanted)) return wanted
-  return freeName(taken, stemOf(scenario.agents[0]?.id) ?? 'agent', scenario.agents.length + 1)
+  const { agents } = scenario
+  const stem = stemOf(agents[0]?.id) ?? 'agent'
+  // A group's numbers have gaps where agents were removed.
+  const lastNumber = agents.every(({ id }) => stemOf(id) === stem)
+    ? Number(agents.at(-1)?.id.slice(stem.length + 1))
+    : 0
+  return freeName(taken, stem, Math.max(agents.length, lastNumber || 0) + 1)
 }
 
 /** Continues the numbering of a rack whose hosts have a prefix of their own: `b-4` after `b-1` to `b-3`. */
