@@ -1,10 +1,11 @@
 /** The caption during Play: a list that grows by one sentence at each turn. */
 import { isPlayingRows } from '#store/playback/moment.ts'
 import type { Narration } from '#store/playback/narration.ts'
-import type { MouseEvent, ReactNode } from 'react'
+import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { colorVariables } from '../theme/fills.ts'
 import { useApp, useOpenPanels, useSession } from '../widgets/context.ts'
+import { onSingleClick } from '../widgets/doubleClick.ts'
 import { useScreenSize } from '../widgets/media.ts'
 import { Unbroken } from '../widgets/Unbroken.tsx'
 import { useOwnerColor } from '../widgets/useOwnerColor.ts'
@@ -15,9 +16,6 @@ export function useNarration(): Narration | null {
   const narration = useStore(useApp().playback.status, (status) => status.narration)
   return useSession(isPlayingRows) ? narration : null
 }
-
-/** The narration replaces the button that began it, and must not take the second half of a double click on that. */
-export const onSingleClick = (run: () => void) => (event: MouseEvent) => (event.detail > 1 ? undefined : run())
 
 /** Scrolling at once would cost a layout of its own. */
 function reveal(element: HTMLElement | null): void {

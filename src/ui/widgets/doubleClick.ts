@@ -20,7 +20,7 @@ export function ignoreDoubleClicksBehindButtons(): void {
     document.addEventListener(type, onMouseEvent, { capture: true })
 }
 
-/** For a button whose first click changes what it does, as Power off becomes Restart. */
+/** For a button that can appear or change at the first click of a double click, as Power off becomes Restart. */
 export const onSingleClick =
   (run: () => unknown) =>
   ({ detail }: { readonly detail: number }): void => {

@@ -6,6 +6,7 @@ import type { FeatureWords } from '#content/locales/words.ts'
 import { isStandardResource, parseAmounts } from '#derive/cluster/amounts.ts'
 import {
   explainPrecedence,
+  QUOTA_STAGE,
   type SorterNodeShare,
   type GrantOrder,
   type DrfOrder,
@@ -48,8 +49,6 @@ export function decidingShareText(
   return percent(words, isAloneInTopLevelRole ? entry.share / entry.weight : entry.share, digits)
 }
 
-/** The allocator's first stage serves quota guarantees. */
-const QUOTA_STAGE = 1
 const REASONS_WITH_OWN_TEXT = ['Filtered', 'Suppressed', 'Served', 'NoGuarantee', 'Unrecorded'] as const
 
 /** Why the allocator skipped a framework. A reason without any text is shown by its code. */
