@@ -1,5 +1,5 @@
 # The page behind nginx: docker build -t mesoscope . && docker run -p 8080:80 mesoscope
-FROM node:22-alpine AS build
+FROM node:26-alpine AS build
 WORKDIR /mesoscope
 COPY . .
 RUN npm ci
@@ -8,7 +8,7 @@ FROM build AS package
 RUN npm pack --pack-destination /tmp
 
 # The command: docker build --target command -t mesoscope-command . && docker run mesoscope-command run first-app
-FROM node:22-alpine AS command
+FROM node:26-alpine AS command
 COPY --from=package /tmp/*.tgz /tmp/
 RUN npm install --global --ignore-scripts /tmp/*.tgz && rm /tmp/*.tgz
 USER node

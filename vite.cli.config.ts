@@ -10,7 +10,7 @@ export default defineConfig({
     ssr: true,
     outDir: 'node_modules/.mesoscope',
     emptyOutDir: false,
-    target: 'node20',
+    target: 'node26',
     minify: false,
     rollupOptions: {
       input: { main: 'src/cli/main.ts', runThread: 'src/cli/runThread.ts', library: 'src/cli/library.ts' },

@@ -4,9 +4,8 @@ import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 
-const [major, minor] = process.versions.node.split('.').map(Number)
-if (!((major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22)) {
-  console.error(`Node ${process.versions.node} is too old: Mesoscope needs 20.19 or newer, or 22.12 or newer.`)
+if (Number.parseInt(process.versions.node) < 26) {
+  console.error(`Node ${process.versions.node} is too old: Mesoscope needs 26 or newer.`)
   process.exit(1)
 }
 const root = path.dirname(import.meta.dirname)

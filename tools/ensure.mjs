@@ -2,15 +2,13 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { fileURLToPath } from 'node:url'
 
-export const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
-
-const [major, minor] = process.versions.node.split('.').map(Number)
-if (!((major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22)) {
-  console.error(`Node ${process.versions.node} is too old: Mesoscope needs 20.19 or newer, or 22.12 or newer.`)
+if (Number.parseInt(process.versions.node) < 26) {
+  console.error(`Node ${process.versions.node} is too old: Mesoscope needs 26 or newer.`)
   process.exit(1)
 }
+
+export const root = path.dirname(import.meta.dirname)
 
 function npm(args) {
   const cli = process.env.npm_execpath // set by npm itself: no npm.cmd or shell trouble on Windows
@@ -69,4 +67,4 @@ export function run(bin, args, options = {}) {
   })
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) ensureDeps()
+if (import.meta.main) ensureDeps()

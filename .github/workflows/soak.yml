@@ -12,7 +12,7 @@ jobs:
   soak:
     runs-on: ubuntu-latest
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init --ipc=host
     timeout-minutes: 180
     strategy:
@@ -50,7 +50,7 @@ jobs:
   narration:
     runs-on: ubuntu-latest
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init
     timeout-minutes: 90
     steps:
