@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { fromBase64url, toBase64url } from './base64url.ts'
 
@@ -14,8 +14,8 @@ describe('base64url', () => {
     expect(fromBase64url(text)).toEqual(Uint8Array.from(bytes))
   })
 
-  it("agrees with the platform's implementation on any bytes", () => {
-    fc.assert(
+  it("agrees with the platform's implementation on any bytes", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         const text = Buffer.from(bytes).toString('base64url')
         expect(toBase64url(bytes)).toBe(text)

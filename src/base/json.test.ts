@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { sameJson } from './json.ts'
 import { jsonError } from './jsonSyntax.ts'
@@ -20,7 +20,7 @@ describe('jsonMistake', () => {
     expect(jsonError(text)).toBe(`not JSON at ${sentence}`)
   })
 
-  it('accepts the same texts as JSON.parse', () => {
+  it('accepts the same texts as JSON.parse', async () => {
     const isJson = (text: string): boolean => {
       try {
         JSON.parse(text)
@@ -35,7 +35,7 @@ describe('jsonMistake', () => {
         const place = at % (text.length + 1)
         return text.slice(0, place) + put + text.slice(place + 1)
       })
-    fc.assert(fc.property(fc.oneof(fc.json(), broken), (text) => (jsonError(text) === null) === isJson(text)))
+    await fc.assert(fc.property(fc.oneof(fc.json(), broken), (text) => (jsonError(text) === null) === isJson(text)))
   })
 })
 
@@ -56,7 +56,7 @@ describe('sameJson', () => {
     expect(sameJson(b, a)).toBe(false)
   })
 
-  it('is true for a value and its copy', () => {
-    fc.assert(fc.property(fc.jsonValue(), (value) => sameJson(value, JSON.parse(JSON.stringify(value)))))
+  it('is true for a value and its copy', async () => {
+    await fc.assert(fc.property(fc.jsonValue(), (value) => sameJson(value, JSON.parse(JSON.stringify(value)))))
   })
 })

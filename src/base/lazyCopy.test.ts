@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { lazyCopy } from './lazyCopy.ts'
 
@@ -53,7 +53,7 @@ it('does not read the values of a map that nobody asks for', () => {
   expect([...copy.keys()]).toEqual(['trap', 'own'])
 })
 
-it('a copied map behaves like a map under any sequence of operations, and leaves its original alone', () => {
+it('a copied map behaves like a map under any sequence of operations, and leaves its original alone', async () => {
   const key = fc.integer({ min: 0, max: 7 })
   const operation = fc.tuple(fc.constantFrom('get', 'has', 'set', 'set', 'delete', 'delete', 'keys', 'values'), key)
   const entries = () => new Map([1, 2, 3, 4].map((k) => [k, { k }]))
@@ -67,5 +67,5 @@ it('a copied map behaves like a map under any sequence of operations, and leaves
     for (const one of operations) expect(apply(copy, one)).toEqual(apply(plain, one))
     expect([[...copy], [...original]]).toEqual([[...plain], [...entries()]])
   })
-  fc.assert(property, { seed: 1, numRuns: 300 })
+  await fc.assert(property, { seed: 1, numRuns: 300 })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { partitionPoint, lastAtMost } from './search.ts'
 
@@ -7,8 +7,8 @@ const ascending = fc
   .map((list) => list.sort((a, b) => a - b))
 
 describe('binary search', () => {
-  it('finds the last entry that is not greater than the value, as a linear search would', () => {
-    fc.assert(
+  it('finds the last entry that is not greater than the value, as a linear search would', async () => {
+    await fc.assert(
       fc.property(ascending, fc.integer({ min: -60, max: 60 }), (list, value) => {
         expect(lastAtMost(list, value)).toBe(list.findLastIndex((entry) => entry <= value))
       }),
@@ -20,8 +20,8 @@ describe('binary search', () => {
     expect(lastAtMost([], 9)).toBe(-1)
   })
 
-  it('finds the first index at which the condition is false, within a range', () => {
-    fc.assert(
+  it('finds the first index at which the condition is false, within a range', async () => {
+    await fc.assert(
       fc.property(ascending, fc.integer({ min: -60, max: 60 }), fc.nat(40), (list, value, nth) => {
         const low = Math.min(nth, list.length)
         const expected = list.findIndex((entry, i) => i >= low && entry >= value)

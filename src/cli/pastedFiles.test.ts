@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { yamlAsJson } from '#model/import/yaml.ts'
@@ -47,9 +47,9 @@ describe('a YAML template', () => {
     expect(await answer(CHECK, 'id: /a # {{x}}\ncmd: docker ps --format {{.ID}}\nversion: {{v}}')).toEqual(SILENT)
   })
 
-  it('changes no string of ordinary YAML', () => {
+  it('changes no string of ordinary YAML', async () => {
     const text = fc.string({ unit: fc.constantFrom('{{', '}}', '{', '}', '$', 'x', ' ', '"', "'", '\n', ': ') })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(text), (args) => {
         const converted = yamlAsJson(stringify({ args }))
         expect([JSON.parse(converted.text), converted.placeholders]).toEqual([parse(stringify({ args })), []])

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
@@ -81,11 +81,11 @@ it('redacts a process alike in any letter case', () => {
   expect(JSON.stringify(upper)).not.toContain('hunter2')
 })
 
-it('finds exactly the repeated key among any values', () => {
+it('finds exactly the repeated key among any values', async () => {
   const property = fc.property(fc.json({ maxDepth: 4 }), fc.json({ maxDepth: 4 }), (first, second) => {
     expect(repeatedKeyWarnings(`[{"k": ${first},\n"\\u006b": ${second}}, {"k": 1}]`)).toEqual([
       { code: 'repeatedKey', path: '/0/k', params: { earlier: 1, line: 2 } },
     ])
   })
-  fc.assert(property, { seed: 1 })
+  await fc.assert(property, { seed: 1 })
 })

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, expect, it } from 'vitest'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { decodeLink } from '#model/link/decode.ts'
@@ -58,10 +58,10 @@ it.each([
   expect(shell.problems).toEqual([expect.stringMatching(`page.html: .*${reason}`)])
 })
 
-it('any text stays inside its attribute', () => {
+it('any text stays inside its attribute', async () => {
   const text = fc.string({ unit: fc.constantFrom('"', '<', '>', '&', '&#34;', '$&', "$'", '</script>', 'a', '课') })
   const template = read('dist/mesoscope.html')
-  fc.assert(fc.property(text, (fragment) => linkIn(webPageWithLink(template, fragment)) === fragment))
+  await fc.assert(fc.property(text, (fragment) => linkIn(webPageWithLink(template, fragment)) === fragment))
 })
 
 it('saves a scenario that is too large for a link, up to its own limit', async () => {

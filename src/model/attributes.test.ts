@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { parseAttributeValue, valueInMesos } from './attributes.ts'
 import { attributeJson } from './scheduler/events.ts'
@@ -27,13 +27,13 @@ it.each(['[ssd,hdd]', '{ssd,hdd}', '[1-5,7]', 'a[0]', 'a{b}', 'a)', ' ', '1e-320
   },
 )
 
-it('reads its own result unchanged', () => {
+it('reads its own result unchanged', async () => {
   const isStable = (written: string): void => {
     const value = valueInMesos(written)
     if (value !== null) expect(valueInMesos(value)).toBe(value)
   }
   const texts = fc.oneof(fc.stringMatching(/^[\d .e+x[\]{},-]{1,8}$/), fc.stringMatching(/^\[(\d\d?-\d\d?,){1,4}\]$/))
-  fc.assert(fc.property(texts, isStable), { seed: 1, numRuns: 500 })
+  await fc.assert(fc.property(texts, isStable), { seed: 1, numRuns: 500 })
 })
 
 it('gives ranges their type in an offer', () => {

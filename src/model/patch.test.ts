@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { sameJson } from '#base/json.ts'
 import { type PatchOperation, applyPatch, makePatch, parsePatch } from './patch.ts'
@@ -79,10 +79,10 @@ describe('makePatch', () => {
     expect(makePatch([1, 3], [1, 2, 3])).toEqual([{ op: 'add', path: '/1', value: 2 }])
   })
 
-  it('turns any document into any other', () => {
+  it('turns any document into any other', async () => {
     const near = fc.array(fc.constantFrom(1, 2, { a: 1 }, { a: 1, b: [1] }, [1, 2]), { maxLength: 6 })
     const value = fc.oneof(near, fc.jsonValue({ maxDepth: 3 }))
-    fc.assert(
+    await fc.assert(
       fc.property(value, value, (from, to) => {
         const found = applyPatch(from, makePatch(from, to))
         return found.ok && sameJson(found.value, to)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { errorText } from './errors/text.ts'
 import {
@@ -89,8 +89,8 @@ describe('ranges', () => {
   const numbers = (of: readonly Range[]): Set<number> =>
     new Set(of.flatMap(([low, high]) => Array.from({ length: high - low + 1 }, (_, i) => low + i)))
 
-  it('are subtracted as sets of numbers, in any order', () => {
-    fc.assert(
+  it('are subtracted as sets of numbers, in any order', async () => {
+    await fc.assert(
       fc.property(ranges, ranges, (from, taken) => {
         const holes = numbers(taken)
         const rest = new Set([...numbers(from)].filter((each) => !holes.has(each)))
@@ -99,8 +99,8 @@ describe('ranges', () => {
     )
   })
 
-  it('contain other ranges if every number is within', () => {
-    fc.assert(
+  it('contain other ranges if every number is within', async () => {
+    await fc.assert(
       fc.property(ranges, ranges, (whole, part) => {
         const all = numbers(whole)
         const isWithin = [...numbers(part)].every((each) => all.has(each))

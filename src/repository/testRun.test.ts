@@ -1,12 +1,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it, onTestFinished } from 'vitest'
 import { playwrightCounts, Tally } from '../../tools/tally.mjs'
 
-it('gives a property test the same inputs each time', () => {
-  expect(fc.sample(fc.string(), 20)).toEqual(fc.sample(fc.string(), 20))
+it('gives a property test the same inputs each time', async () => {
+  expect(await fc.sample(fc.string(), 20)).toEqual(await fc.sample(fc.string(), 20))
 })
 
 it('counts a browser test that passed at its retry as passed, and a run that broke off as failed', () => {

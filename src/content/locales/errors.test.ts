@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { applyPatch } from '#model/patch.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
@@ -66,9 +66,9 @@ const scenario = (keys: object) => ({ version: 1, agents: [], frameworks: [], ..
 const agent = (keys: object) => scenario({ agents: [{ id: 'a', ...keys }] })
 
 describe("a parser's error", () => {
-  it('has a code, and is Chinese, for every damaged scenario', { tags: 'long' }, () => {
+  it('has a code, and is Chinese, for every damaged scenario', { tags: 'long' }, async () => {
     let count = 0
-    fc.assert(
+    await fc.assert(
       fc.property(aScenarioDocument, fc.nat(), WRONG, (document, nth, wrong) => {
         const places = placesOf(document)
         for (const issue of issuesOf(damaged(document, places[nth % places.length] as Path, wrong))) {

@@ -1,5 +1,5 @@
 import { MESSAGE_ENTRIES } from '#model/messages/index.ts'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { en } from './en/index.ts'
 import { TEXTS, wordsFor } from './allLanguages.ts'
@@ -72,7 +72,7 @@ describe('formatting', () => {
     ['zh', 'zh-CN', makeWords('zh', zh)],
   ] as const
 
-  it.each(BOTH)('in %s writes numbers, times and plurals as Intl does', (lang, locale, words) => {
+  it.each(BOTH)('in %s writes numbers, times and plurals as Intl does', async (lang, locale, words) => {
     const number = new Intl.NumberFormat(locale, { maximumFractionDigits: 3 })
     const clock = new Intl.NumberFormat(locale, {
       minimumFractionDigits: 3,
@@ -80,20 +80,20 @@ describe('formatting', () => {
       useGrouping: false,
     })
     const plurals = new Intl.PluralRules(locale)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.maxSafeInteger(), fc.integer(), fc.constantFrom(0, -0, 999, 1000, -1000)), (value) => {
         expect(words.number(value)).toBe(number.format(value))
       }),
     )
     const decimal = fc.tuple(fc.integer(), fc.nat(9)).map(([digits, shift]) => digits / 10 ** shift)
     const edges = fc.constantFrom(1.005, 0.5, -0.0001, 999.9996, 1e-6, 1e-7, 999_999_999.9999)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.double(), decimal, edges), fc.nat(6), (value, digits) => {
         expect(words.number(value, digits)).toBe(value.toLocaleString(locale, { maximumFractionDigits: digits }))
       }),
       { numRuns: 2000 },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.nat(), fc.double({ min: 0, max: 1e11, noNaN: true })), (ms) => {
         expect(words.seconds(ms)).toBe(clock.format(Math.floor(ms) / 1000))
       }),

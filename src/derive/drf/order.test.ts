@@ -4,7 +4,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { shareSeries } from '#model/trace/series.ts'
 import { simulate } from '#sim/simulate.ts'
 import { fuzzRun } from '#verification/fuzz/fuzz.ts'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { explainPrecedence, firstGrantIndex, drfOrderForGrant, drfOrderAfter } from './order.ts'
 import { indexedAllocationAt } from './allocationIndex.ts'
@@ -100,7 +100,7 @@ describe('drfOrderForGrant', () => {
     expect(ordersOf(run({ ...TWO_FRAMEWORKS, frameworks: TWO_FRAMEWORKS.frameworks.slice(1) }))).toEqual([])
   })
 
-  it('explains every grant with weights, nested roles, reservations and quota', () => {
+  it('explains every grant with weights, nested roles, reservations and quota', async () => {
     const reasons = new Set()
     const explains = (document) => {
       const trace = run(document)
@@ -109,7 +109,7 @@ describe('drfOrderForGrant', () => {
         for (const { skipReason } of order.entries) reasons.add(skipReason)
       }
     }
-    fc.assert(fc.property(cluster, explains), { numRuns: 40, seed: 29 })
+    await fc.assert(fc.property(cluster, explains), { numRuns: 40, seed: 29 })
     expect([...reasons]).toEqual(expect.arrayContaining(['Filtered', 'QuotaLimit', 'NoGuarantee', 'Served']))
   })
 
@@ -130,7 +130,7 @@ describe('drfOrderAfter', () => {
   const shown = ({ entries }) =>
     entries.map(({ framework: id, role, share, amounts }) => [id, role, share, amounts.map(({ held }) => held)])
 
-  it('is, just before a run, the order that the run starts with', () => {
+  it('is, just before a run, the order that the run starts with', async () => {
     let count = 0
     const agrees = (document) => {
       const trace = run(document)
@@ -142,7 +142,7 @@ describe('drfOrderAfter', () => {
         count += 1
       }
     }
-    fc.assert(fc.property(cluster, agrees), { numRuns: 40, seed: 31 })
+    await fc.assert(fc.property(cluster, agrees), { numRuns: 40, seed: 31 })
     expect(count).toBeGreaterThan(50)
   })
 

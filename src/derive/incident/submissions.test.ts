@@ -1,5 +1,5 @@
 // @module-tag long
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { act } from '../overview/chapters.fixture.ts'
 import { overviewOfRun } from '../overview/overview.fixture.ts'
@@ -53,22 +53,25 @@ const SUBMISSIONS = fc.record({
   seed: fc.integer({ min: 1, max: 1000 }),
 })
 
-it.each(seeds(1))('a submission and a scale-up have one row per step and round, and all numbers: seed %i', (seed) => {
-  const check = (submission: Submission): void => {
-    for (const drawing of resultsOf(submission)) {
-      const [text, played] = [drawnText(drawing), playedRows(drawing)]
-      const rounds = played.filter((row) => hasKind(row, 'offer')).length
-      const steps = played.filter(({ tasks }) => tasks.length > 0).map(stepOf)
-      for (const step of steps) expect(steps.filter((one) => one === step).length, text).toBeLessThanOrEqual(rounds)
-      expect(numbersOf(drawing), text).toEqual(ALL_STEPS)
-      expect([...brokenLawsIn(drawing), ...barsSolidTooEarly(drawing).map(({ name }) => name)], text).toEqual([])
-      if (rounds > 1) continue
-      expect(drawing.fits, text).toBe(true)
-      expect(drawing.plan.folding, text).not.toBe('declines')
+it.each(seeds(1))(
+  'a submission and a scale-up have one row per step and round, and all numbers: seed %i',
+  async (seed) => {
+    const check = (submission: Submission): void => {
+      for (const drawing of resultsOf(submission)) {
+        const [text, played] = [drawnText(drawing), playedRows(drawing)]
+        const rounds = played.filter((row) => hasKind(row, 'offer')).length
+        const steps = played.filter(({ tasks }) => tasks.length > 0).map(stepOf)
+        for (const step of steps) expect(steps.filter((one) => one === step).length, text).toBeLessThanOrEqual(rounds)
+        expect(numbersOf(drawing), text).toEqual(ALL_STEPS)
+        expect([...brokenLawsIn(drawing), ...barsSolidTooEarly(drawing).map(({ name }) => name)], text).toEqual([])
+        if (rounds > 1) continue
+        expect(drawing.fits, text).toBe(true)
+        expect(drawing.plan.folding, text).not.toBe('declines')
+      }
     }
-  }
-  fc.assert(fc.property(SUBMISSIONS, check), { seed, numRuns: 30, endOnFailure: true })
-})
+    await fc.assert(fc.property(SUBMISSIONS, check), { seed, numRuns: 30, endOnFailure: true })
+  },
+)
 
 it.each(['docker', 'fetch', 'pod', 'group', 'process'] as const)(
   '%s plays the same rows on six hosts as on one',

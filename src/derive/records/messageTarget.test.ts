@@ -2,7 +2,7 @@ import { PLAYGROUND } from '#content/scenarios/playground.ts'
 import { sampleProcess } from '#model/actions/samples.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { patternKeysOf, targetOf, withMessageName } from './messageTarget.ts'
 
@@ -55,9 +55,9 @@ it('finds the name of a message that an action gives only by its id', () => {
   expect(withMessageName(trace, { ...action, message: 'master#99999' }).name).toBeUndefined()
 })
 
-it('has the simulator lose or delay the message that its id would', { tags: 'long' }, () => {
+it('has the simulator lose or delay the message that its id would', { tags: 'long' }, async () => {
   const cases = fc.tuple(fc.constantFrom(...messages), fc.constantFrom(0, 1, 2500), fc.boolean())
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ([sent, earlierMs, isLoss]) => {
       const atMs = Math.max(0, trace.at[sent] - earlierMs)
       const action = isLoss ? { do: 'loseMessage' } : { do: 'deliverAt', deliverMs: trace.at[sent] + 700 }

@@ -1,5 +1,5 @@
 // @module-tag long
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { EMPTY_CLUSTER, parseApp } from '#model/marathon/answer.ts'
 import { appJson } from '#model/marathon/write.ts'
@@ -85,7 +85,7 @@ describe('the forecast', () => {
     { requiredKeys: ['instances'] },
   )
 
-  it('agrees with the run, for any ports, roles and constraints', () => {
+  it('agrees with the run, for any ports, roles and constraints', async () => {
     const property = fc.property(fc.array(anAgent, { minLength: 1, maxLength: 3 }), anApp, (drawn, app) => {
       const agents = drawn.map(({ cpus, role, extra, ports, rack, hostname }, k) => ({
         id: `agent-${k}`,
@@ -99,6 +99,6 @@ describe('the forecast', () => {
       expect(rest === null).toBe(fit === wanted)
       if (!app.constraints?.length) expect(fitAtBest).toBe(fit)
     })
-    fc.assert(property, { seed: 33, numRuns: 120 })
+    await fc.assert(property, { seed: 33, numRuns: 120 })
   })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { formatResources, parseLabels, labelsText, resourcesOf, scalar } from '#model/resources.ts'
 import { Cluster } from '../cluster.ts'
@@ -30,13 +30,13 @@ function cluster(frameworks: readonly object[] = [], agent: object = {}) {
   return { live, listed, reserve: send('RESERVE_RESOURCES'), unreserve: send('UNRESERVE_RESOURCES') }
 }
 
-it('any labels survive the text of resources', () => {
+it('any labels survive the text of resources', async () => {
   const word = fc.string({ unit: fc.constantFrom(...'a2c%,;:(){}[] \n界') })
   const survives = fc.property(fc.dictionary(word, word), (labels) => {
     const [read] = resourcesOf(formatResources([{ ...scalar('cpus', 1, 'a'), labels: labelsText(labels) }]))
     expect(parseLabels(read?.labels ?? '')).toEqual(labels)
   })
-  fc.assert(survives, { seed: 1 })
+  await fc.assert(survives, { seed: 1 })
 })
 
 describe("an operator's reservations", () => {

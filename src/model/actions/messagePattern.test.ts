@@ -1,11 +1,11 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { parseScenario } from '../scenario/parse.ts'
 import { matchesPattern, withoutGeneratedIds } from './messagePattern.ts'
 
-it('matches an end like the regular expression of its wildcards', () => {
+it('matches an end like the regular expression of its wildcards', async () => {
   const text = (...units) => fc.string({ unit: fc.constantFrom(...units), maxLength: 7 })
-  fc.assert(
+  await fc.assert(
     fc.property(text('a', 'b', '*'), text('a', 'b'), (pattern, from) => {
       const matches = matchesPattern({ name: 'M', from: pattern, to: 'x' }, { name: 'M', from, to: 'x' })
       expect(matches).toBe(new RegExp(`^${pattern.replaceAll('*', '.*')}$`).test(from))
@@ -22,10 +22,10 @@ it.each([
   expect(withoutGeneratedIds(component)).toBe(pattern)
 })
 
-it('accepts either an id or a whole pattern', () => {
+it('accepts either an id or a whole pattern', async () => {
   const values = { message: 'master#1', name: 'ACCEPT', from: 'executor:*@a', to: 'master', nth: 2 }
   const names = Object.keys(values)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.boolean(), fc.subarray(names), (isLoss, given) => {
       const keys = Object.fromEntries(given.map((key) => [key, values[key]]))
       const action = isLoss ? { do: 'loseMessage', ...keys } : { do: 'deliverAt', deliverMs: 5, ...keys }

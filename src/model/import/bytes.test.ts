@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { textOfBytes } from './bytes.ts'
 
@@ -37,7 +37,7 @@ describe('the text of a file', () => {
     expect(textOfBytes(Uint8Array.from([1, 0, 0, 0, 9, 9]))).toMatchObject({ error: { why: 'binary' } })
   })
 
-  it("accepts the same bytes as the platform's UTF-8 decoder", () => {
+  it("accepts the same bytes as the platform's UTF-8 decoder", async () => {
     const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
     const isText = (bytes: Uint8Array): boolean => {
       try {
@@ -48,7 +48,7 @@ describe('the text of a file', () => {
       }
     }
     const byte = fc.oneof(fc.integer({ min: 0x80, max: 0xff }), fc.constantFrom(0x41, 0xed, 0xe0, 0xf4, 0xa0, 0x9f))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(byte, { maxLength: 6 }), (rest) => {
         const bytes = Uint8Array.from([0x22, ...rest])
         expect(textOfBytes(bytes).ok).toBe(isText(bytes))

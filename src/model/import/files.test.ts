@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib'
 import { TextReader, Uint8ArrayWriter, ZipWriter } from '@zip.js/zip.js'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { readFiles, readPasted } from './files.ts'
 import { archive, bundle } from './zip.fixture.ts'
@@ -110,7 +110,7 @@ describe('a zip archive', () => {
       const { files } = await readFiles([input('z', damaged)], 1)
       for (const { name, text } of files) if (name !== 'z') expect(text).toBe(APP)
     }
-    const property = fc.asyncProperty(fc.nat(zip.length - 1), fc.nat(255), fc.boolean(), holds)
+    const property = fc.property(fc.nat(zip.length - 1), fc.nat(255), fc.boolean(), holds)
     await fc.assert(property, { seed: 1, numRuns: 200 })
   })
 })

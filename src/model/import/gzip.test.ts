@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, expect, it, vi } from 'vitest'
 import { gunzip, gunzipStream } from './gzip.ts'
 
@@ -12,7 +12,7 @@ it('gives each member of joined files its own stream, wherever the chunks end', 
   })
   vi.stubGlobal('DecompressionStream', opened)
   const files = fc.array(fc.string({ maxLength: 200 }), { minLength: 1, maxLength: 4 })
-  const property = fc.asyncProperty(files, fc.integer({ min: 1, max: 60 }), async (texts, size) => {
+  const property = fc.property(files, fc.integer({ min: 1, max: 60 }), async (texts, size) => {
     // Every second member has the flag FTEXT.
     const joined = Buffer.concat(texts.map((text, k) => gzipSync(text).fill(k % 2, 3, 4)))
     const chunks = Array.from({ length: Math.ceil(joined.length / size) }, (_, k) =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { EMPTY_CLUSTER } from '../marathon/answer.ts'
 import { fillPlaceholders } from './jsonDeviations.ts'
@@ -30,8 +30,8 @@ it.each([
   expect(filled(yaml(`${key}: {{v}}`), value)[key]).toEqual(expected)
 })
 
-it('gives valid JSON for any value, and keeps a string as typed', () => {
-  fc.assert(
+it('gives valid JSON for any value, and keeps a string as typed', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...FORMS), fc.oneof(fc.string(), fc.json({ maxDepth: 2 })), (form, value) => {
       expect(filled(yaml(`cpus: ${form}\nargs: ${form}\nenv:\n  A: ${form}`), value).env.A).toBe(value)
     }),

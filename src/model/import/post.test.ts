@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { readPasted } from './files.ts'
 import { validateAppsText } from './validateApps.ts'
@@ -61,9 +61,9 @@ it('reads YAML with no-break spaces, and names one in JSON', async () => {
   expect([found.fault.endsWith('found U+00A0'), problems[0].advice.key]).toEqual([true, 'noBreakSpace'])
 })
 
-it('finds in any text only documents that begin in their line', () => {
+it('finds in any text only documents that begin in their line', async () => {
   const piece = fc.oneof(fc.string(), fc.constantFrom(JSON_TEXT, YAML, LOG, '```', '{"', '}', 'Some words'))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece), (pieces) => {
       const lines = pieces.join('\n').split('\n')
       for (const { text, line } of documentsInPost(lines.join('\n')))

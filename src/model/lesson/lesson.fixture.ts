@@ -1,5 +1,5 @@
 /** Random valid lessons for property tests. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { RECORD_TYPES } from '../trace/records.ts'
 
 const optional = { requiredKeys: [], noNullPrototype: true }

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { fits } from '../scenario/schema.fixture.ts'
 import { documentSchema } from '../scenario/schema.ts'
@@ -31,9 +31,9 @@ function damaged(value: unknown, [turn, ...turns]: readonly number[], other: unk
 }
 
 describe('parseLesson', () => {
-  it('returns a valid lesson unchanged, from text too, and the schema accepts it', { tags: 'long' }, () => {
+  it('returns a valid lesson unchanged, from text too, and the schema accepts it', { tags: 'long' }, async () => {
     const schema = lessonSchema()
-    fc.assert(
+    await fc.assert(
       fc.property(aLesson, (lesson) => {
         expect(parseLesson(lesson)).toEqual({ ok: true, value: lesson })
         expect(parseLesson(`\ufeff${JSON.stringify(lesson, null, 1)}`)).toEqual({ ok: true, value: lesson })
@@ -43,9 +43,9 @@ describe('parseLesson', () => {
     )
   })
 
-  it('answers a damaged lesson with coded errors, or accepts it as the schema does', { tags: 'long' }, () => {
+  it('answers a damaged lesson with coded errors, or accepts it as the schema does', { tags: 'long' }, async () => {
     const schema = lessonSchema()
-    fc.assert(
+    await fc.assert(
       fc.property(aLesson, fc.array(fc.nat(), { minLength: 1 }), fc.jsonValue(), (lesson, turns, other) => {
         const parsed = parseLesson(damaged(lesson, turns, other))
         const isAnswered = parsed.ok
@@ -57,8 +57,8 @@ describe('parseLesson', () => {
     )
   })
 
-  it('refuses a text that is cut off', () => {
-    fc.assert(
+  it('refuses a text that is cut off', async () => {
+    await fc.assert(
       fc.property(aLesson, fc.nat(), (lesson, n) => {
         const text = JSON.stringify(lesson)
         expect(parseLesson(text.slice(0, n % text.length)).ok).toBe(false)

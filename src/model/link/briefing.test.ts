@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parseLesson } from '../lesson/parse.ts'
 import { MAX_BRIEFING_LENGTHS, readBriefing, sanitizeLinkText } from './briefing.ts'
@@ -47,9 +47,9 @@ describe('the briefing in a link', () => {
     expect(readBriefing({ note: 'x'.repeat(9999) })?.note).toHaveLength(MAX_BRIEFING_LENGTHS.note)
   })
 
-  it('is a valid lesson, whatever its texts', () => {
+  it('is a valid lesson, whatever its texts', async () => {
     const words = fc.string({ unit: 'binary', maxLength: 400 })
-    fc.assert(
+    await fc.assert(
       fc.property(words, words, words, (title, note, ask) => {
         const briefing = readBriefing({ title, note, ask, to: '9' })
         expect(parseLesson(briefingLesson(briefing, null, FIRST_APP_THEN)).ok).toBe(true)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { decodeLink } from './decode.ts'
 import { MAX_INTRO_LENGTH, withIntro } from './intro.ts'
@@ -35,9 +35,9 @@ describe('the headline and the note of a link', () => {
       expect((await open(withIntro(`${LINK}&${key}`, { headline: 'The answer', note: 'Hi' }))).intro).toBeUndefined()
   })
 
-  it('are cut and cleaned, whatever the sender writes', () =>
-    fc.assert(
-      fc.asyncProperty(anyText, anyText, anyText, async (headline, above, note) => {
+  it('are cut and cleaned, whatever the sender writes', async () =>
+    await fc.assert(
+      fc.property(anyText, anyText, anyText, async (headline, above, note) => {
         const intro = await expectSameRun(withIntro(LINK, { headline, above, note }))
         expect(intro?.isNoteDamaged).toBeUndefined()
       }),
@@ -49,7 +49,7 @@ describe('the headline and the note of a link', () => {
     const punctuation = fc.string({ unit: fc.constantFrom(...'%#?=/+ .-_AE4\n，') })
     const value = fc.oneof(bytes, punctuation, anyText).map((text) => text.replaceAll('&', ''))
     return fc.assert(
-      fc.asyncProperty(value, value, fc.boolean(), async (h, say, isLast) => {
+      fc.property(value, value, fc.boolean(), async (h, say, isLast) => {
         const pairs = `h=${h}&say=${say}`
         await expectSameRun(isLast ? `${LINK}&${pairs}` : LINK.replace('&view', () => `&${pairs}&view`))
       }),

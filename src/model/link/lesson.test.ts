@@ -1,5 +1,5 @@
 import { toBase64url } from '#base/base64url.ts'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { bytesOfText } from '#base/platform.ts'
 import { describe, expect, it } from 'vitest'
 import { parseLesson } from '../lesson/parse.ts'
@@ -85,14 +85,17 @@ describe('a lesson in a link', () => {
     expect(await linkOf({ ...LESSON, title: 'x'.repeat(3_000_000) })).toBe('lessonTooLarge')
   })
 
-  it('gives a lesson or a problem for any JSON', { tags: 'long' }, () =>
-    fc.assert(
-      fc.asyncProperty(fc.oneof(fc.jsonValue(), fc.record({ scenario: fc.jsonValue() })), async (value) => {
-        const { lesson, problems } = await open(await packed(JSON.stringify(value)))
-        expect(problems).toHaveLength(lesson ? 0 : 1)
-        expect(parseLesson(lesson?.source).ok).toBe(false)
-      }),
-      { seed: 32, numRuns: 100 },
-    ),
+  it(
+    'gives a lesson or a problem for any JSON',
+    { tags: 'long' },
+    async () =>
+      await fc.assert(
+        fc.property(fc.oneof(fc.jsonValue(), fc.record({ scenario: fc.jsonValue() })), async (value) => {
+          const { lesson, problems } = await open(await packed(JSON.stringify(value)))
+          expect(problems).toHaveLength(lesson ? 0 : 1)
+          expect(parseLesson(lesson?.source).ok).toBe(false)
+        }),
+        { seed: 32, numRuns: 100 },
+      ),
   )
 })

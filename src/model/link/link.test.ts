@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { bytesOfText } from '#base/platform.ts'
 import { describe, expect, it } from 'vitest'
 import { toBase64url } from '#base/base64url.ts'
@@ -121,7 +121,7 @@ describe('the link of a document', () => {
     })
     const edited = fc.tuple(aScenarioDocument, fc.array(anAction, { maxLength: 2 }), fc.nat(9), fc.boolean())
     await fc.assert(
-      fc.asyncProperty(edited, view, fc.option(position), async ([base, actions, seed, named], seen, at) => {
+      fc.property(edited, view, fc.option(position), async ([base, actions, seed, named], seen, at) => {
         const document = { ...actions.filter((one) => one.do !== 'addAgent').reduce(withAction, base), seed }
         const parts = {
           document,
@@ -220,7 +220,7 @@ describe('a broken link', () => {
       fc.string().map((text) => `#/d/${text}`),
     )
     await fc.assert(
-      fc.asyncProperty(wild, async (link) => {
+      fc.property(wild, async (link) => {
         const opened = await open(link)
         return opened.scenario !== undefined || opened.problems.length > 0
       }),

@@ -1,5 +1,5 @@
 /** Links in GitHub's Markdown, and in programs that take the rest of a sentence for a part of the link. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { marked } from 'marked'
 import { describe, expect, it } from 'vitest'
 import type { Lesson } from '../lesson/document.ts'
@@ -61,7 +61,7 @@ const aLink: fc.Arbitrary<LinkParts> = fc.record(
 describe('a link in a sentence', () => {
   it('opens unchanged, whether Markdown removes the end of the sentence or it stays', { tags: 'long' }, async () => {
     await fc.assert(
-      fc.asyncProperty(aLink, fc.constantFrom(...SENTENCE_ENDS), async (parts, end) => {
+      fc.property(aLink, fc.constantFrom(...SENTENCE_ENDS), async (parts, end) => {
         const link = await linkOf(parts)
         expect(link).toMatch(/[\da-z]$/i)
         expect(linkInMarkdown(`See ${link} for more.`)).toBe(link)
@@ -88,7 +88,7 @@ describe('a link in a sentence', () => {
     const links = [...ends.map((end) => `${PAGE}#/s/first-app${end}`), ...packed]
     const words = fc.string({ unit: fc.constantFrom(...'链接，a2。é') }).map((rest) => `这个${rest}`)
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom(...links), words, async (link, rest) => {
+      fc.property(fc.constantFrom(...links), words, async (link, rest) => {
         for (const posted of [link + rest, new URL(link + rest).href])
           expect(await open(posted)).toEqual(await open(link))
       }),

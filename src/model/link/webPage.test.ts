@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { readFiles } from '../import/files.ts'
 import { archive } from '../import/zip.fixture.ts'
@@ -28,19 +28,19 @@ const fragments = fc
   .map(({ id, params }) => formatFragment({ source: { kind: 'builtIn', id }, params }))
 
 describe('the link in a web page', () => {
-  it('is read as it was written', () => {
+  it('is read as it was written', async () => {
     const readsBack = (fragment: string) => linkInWebPage(webPageWithLink(TEMPLATE, fragment)).value === fragment
-    fc.assert(fc.property(fragments, readsBack), { seed: 1 })
+    await fc.assert(fc.property(fragments, readsBack), { seed: 1 })
   })
 
-  it('is whole or refused, wherever the file is cut off', () => {
+  it('is whole or refused, wherever the file is cut off', async () => {
     const check = (fragment: string, cut: number): void => {
       const page = webPageWithLink(TEMPLATE, fragment)
       const length = cut % page.length
       const link = linkInWebPage(page.slice(0, length))
       expect(link.value).toBe(length > page.indexOf('" />') ? fragment : undefined)
     }
-    fc.assert(fc.property(fragments, fc.nat(), check), { seed: 1 })
+    await fc.assert(fc.property(fragments, fc.nat(), check), { seed: 1 })
   })
 
   it.each([

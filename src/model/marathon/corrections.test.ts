@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { validateAppsText } from '../import/validateApps.ts'
 import { writtenTextIn } from '../import/writtenValues.ts'
@@ -138,7 +138,7 @@ function mistakesFor(value, key) {
   return [String(value), [value], -1 - value, value + 3, value * 100, withUnit[key] ?? `${value * 100}%`]
 }
 
-it('restores the original meaning with any correction of a spoilt value', () => {
+it('restores the original meaning with any correction of a spoilt value', async () => {
   const counts = { corrected: 0, refused: 0 }
   const restores = fc.property(VALID_APPS, fc.nat(), fc.nat(), (app, place, mistake) => {
     const values = valuesIn(app)
@@ -151,7 +151,7 @@ it('restores the original meaning with any correction of a spoilt value', () => 
     counts[isCorrected ? 'corrected' : 'refused'] += 1
     if (isCorrected) expect(parseApp(corrected(spoilt)), JSON.stringify([keys, value])).toEqual(parseApp(app))
   })
-  fc.assert(restores, { numRuns: 600 })
+  await fc.assert(restores, { numRuns: 600 })
   expect(Math.min(counts.corrected, counts.refused)).toBeGreaterThan(50)
 })
 
@@ -182,7 +182,7 @@ const PLACES = pick(
 it.each([
   ['JSON', JSON_SCALARS, (text: string) => ({ text })],
   ['YAML', YAML_SCALARS, yamlAsJson],
-])('restores every digit of a string that has lost its quotes in %s', (_format, scalars, read) => {
+])('restores every digit of a string that has lost its quotes in %s', async (_format, scalars, read) => {
   const restores = fc.property(scalars, PLACES, (value, place) => {
     const app = { ...APP, ...place(value) }
     const file = read(JSON.stringify(app, null, 1).replace(`"${value}"`, value))
@@ -193,5 +193,5 @@ it.each([
     ])
     expect(correctDefinition(spoilt, EMPTY_CLUSTER)).toEqual([])
   })
-  fc.assert(restores, { numRuns: 80, seed: 1 })
+  await fc.assert(restores, { numRuns: 80, seed: 1 })
 })

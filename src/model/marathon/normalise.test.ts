@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { answerPostApp } from './answer.ts'
 import { CMD, DOCKER, app, refusal } from './documents.fixture.ts'
@@ -257,8 +257,8 @@ describe('the printed app', () => {
     killSelection: maybe(fc.constantFrom('OLDEST_FIRST', 'youngest_first')),
   })
 
-  it('reads back as the same app', { tags: 'long' }, () => {
-    fc.assert(
+  it('reads back as the same app', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(document, (each) => {
         const first = app(each)
         expect(app(appJson(first))).toEqual(first)
@@ -269,7 +269,7 @@ describe('the printed app', () => {
     )
   })
 
-  it('never throws, whatever the document', () => {
+  it('never throws, whatever the document', async () => {
     const anything = fc
       .record({ id: fc.constant('/a') })
       .chain((base) =>
@@ -293,7 +293,7 @@ describe('the printed app', () => {
           )
           .map((rest) => ({ ...base, ...rest })),
       )
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.json(),

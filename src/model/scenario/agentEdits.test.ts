@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { encodeLink } from '../link/encode.ts'
 import { deflate } from '../link/platform.fixture.ts'
@@ -38,11 +38,11 @@ function idsOf(document) {
   return [...agents, ...actions.flatMap((action) => (action.do === 'addAgent' ? action.agent : []))].map(({ id }) => id)
 }
 
-it('changes or removes one agent, and the others keep their names, order and sizes', { tags: 'long' }, () => {
+it('changes or removes one agent, and the others keep their names, order and sizes', { tags: 'long' }, async () => {
   const edits = fc.array(fc.tuple(fc.nat(), fc.nat(3)), { maxLength: 7 })
   const cpusOf = (document) =>
     idsOf(document).map((id) => [id, resourceValues(findAgent(document, id).agent).get('cpus')])
-  fc.assert(
+  await fc.assert(
     fc.property(edits, (steps) => {
       let document = DOCUMENT
       const expected = new Map(cpusOf(document))
@@ -85,12 +85,12 @@ it('adds at most 200 characters to a link for one of 10,000 agents', async () =>
     expect(await lengthOf(withAgent(document, 'agent-17', agent))).toBeLessThan((await lengthOf(document)) + 200)
 })
 
-it('reads any `overrides` like the agents written one by one', () => {
+it('reads any `overrides` like the agents written one by one', async () => {
   const own = fc.record({ resources: fc.constant('cpus:8'), attributes: fc.constant({ a: 'b' }) }, { requiredKeys: [] })
   const overrides = fc.dictionary(fc.constantFrom('1', '2', '3', '7'), fc.option(own))
   const group = { resources: 'cpus:2', attributes: { rack: 'r' } }
   const agentsOf = (agents) => parseScenario(printScenario({ version: 1, agents, frameworks: [] })).value.agents
-  fc.assert(
+  await fc.assert(
     fc.property(overrides, (given) => {
       const singles = [1, 2, 3].flatMap((n) => (given[n] === null ? [] : { id: `n-${n}`, ...group, ...given[n] }))
       expect(agentsOf([{ id: 'n', count: 3, ...group, overrides: given }])).toEqual(agentsOf(singles))
@@ -139,12 +139,12 @@ it('keeps reservations, mounts and the absence of ports', () => {
   expect(withResource(agent, 'cpus', '3').resources).toBe('cpus:3;cpus(prod):2;disk[MOUNT:/a]:5;ports:[]')
 })
 
-it('reads attributes, and reads back what it prints', () => {
+it('reads attributes, and reads back what it prints', async () => {
   const read = (text) => withAttributes({ id: 'a' }, text)
   expect(read(' rack : b, url:a:80; set:{x,y};').attributes).toEqual({ rack: 'b', url: 'a:80', set: '{x,y}' })
   expect(['', 'rack', 'rack:', ':a', 'a:1;a:2'].map(read)).toEqual([{ id: 'a' }, null, null, null, null])
   const texts = fc.string({ unit: fc.constantFrom('a', 'b:c', ':', ';', ',', ' ') }).filter(read)
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (text) => void expect(read(attributesText(read(text)))).toEqual(read(text))),
     { seed: 1 },
   )

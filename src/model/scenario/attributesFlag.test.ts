@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { parseAttributes } from './attributesFlag.ts'
 import { readScenario } from './parse.ts'
@@ -33,11 +33,11 @@ it('applies the limits of the object form', () => {
   expect(readScenario(documentWith(text)).error[0].cause.code).toBe('tooManyEntries')
 })
 
-it('reads back any attributes', () => {
+it('reads back any attributes', async () => {
   const attributes = fc.dictionary(fc.stringMatching(/^[\w./-]+$/), fc.stringMatching(/^[a-z][\w:,{}-]*$/))
   const readsBack = (given: Record<string, string>): void => {
     const pairs = Object.entries(given)
     expect(Object.entries(parseAttributes(pairs.map((pair) => pair.join(':')).join(';')).value)).toEqual(pairs)
   }
-  fc.assert(fc.property(attributes, readsBack), { seed: 1 })
+  await fc.assert(fc.property(attributes, readsBack), { seed: 1 })
 })

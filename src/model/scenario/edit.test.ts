@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Action, ScenarioDocument } from './document.ts'
 import { identicalUntilMs, withAction } from './edit.ts'
@@ -44,8 +44,8 @@ describe('identicalUntilMs', () => {
     expect(identicalUntilMs({ ...DOCUMENT, title: 'x' }, DOCUMENT)).toBe(Infinity)
   })
 
-  it('is symmetric, and never later than the time of an added action', () => {
-    fc.assert(
+  it('is symmetric, and never later than the time of an added action', async () => {
+    await fc.assert(
       fc.property(aScenarioDocument, anAction, (document, action) => {
         const edited = withAction(document, action)
         expect(identicalUntilMs(document, document)).toBe(Infinity)

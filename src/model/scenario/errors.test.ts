@@ -1,5 +1,5 @@
 // @module-tag long
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parseScenario } from './parse.ts'
 import { aScenarioDocument } from './scenario.fixture.ts'
@@ -272,7 +272,7 @@ describe('the errors of a document', () => {
     ])
   })
 
-  it('are exactly one, at its path, for a valid document with one additional key', () => {
+  it('are exactly one, at its path, for a valid document with one additional key', async () => {
     const place = fc.constantFrom(
       [],
       ['master'],
@@ -281,7 +281,7 @@ describe('the errors of a document', () => {
       ['agents', '1', 'flags'],
       ['frameworks', '1'],
     )
-    fc.assert(
+    await fc.assert(
       fc.property(aScenarioDocument, place, (document, path) => {
         const copy = JSON.parse(JSON.stringify(document)) as Record<string, unknown>
         let at: Record<string, unknown> = copy
@@ -295,7 +295,7 @@ describe('the errors of a document', () => {
     )
   })
 
-  it('are reported as issues for any value, never as an exception', () => {
+  it('are reported as issues for any value, never as an exception', async () => {
     const action = fc.record({ do: fc.constantFrom(...ACTION_NAMES), agent: fc.jsonValue(), between: fc.jsonValue() })
     const shape = fc.record({
       version: fc.constant(1),
@@ -305,7 +305,7 @@ describe('the errors of a document', () => {
       network: fc.jsonValue(),
       actions: fc.array(action),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.anything(), shape), (value) => {
         const found = parseScenario(value)
         return found.ok || found.error.length > 0

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parseScenario } from './parse.ts'
 import { minimalDocument, printScenario } from './print.ts'
@@ -38,8 +38,8 @@ describe('printScenario', () => {
     expect(JSON.parse(printScenario(invalid))).toEqual(invalid)
   })
 
-  it('prints the same bytes for the same scenario', { tags: 'long' }, () => {
-    fc.assert(
+  it('prints the same bytes for the same scenario', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(aScenarioDocument, (document) => {
         const parsed = parseScenario(document)
         const again = parseScenario(printScenario(document))
@@ -51,8 +51,8 @@ describe('printScenario', () => {
     )
   })
 
-  it('prints a minimal document', () => {
-    fc.assert(
+  it('prints a minimal document', async () => {
+    await fc.assert(
       fc.property(aScenarioDocument, (document) => {
         const minimal = minimalDocument(document)
         expect(JSON.stringify(minimalDocument(minimal))).toBe(JSON.stringify(minimal))

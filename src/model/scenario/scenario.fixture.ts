@@ -2,7 +2,7 @@
  * Random valid scenarios for property tests: every kind of entry and every action, with keys absent or with any
  * value, and a selection of flags of each shape.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type ActionName, ACTION_NAMES, ACTIONS } from '../actions/actions.ts'
 import type { Action, AgentDocument, FrameworkDocument, ScenarioDocument, TaskDocument } from './document.ts'
 import type { Key } from './shape.ts'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { isPlainObject } from '#base/json.ts'
 import { fits } from './schema.fixture.ts'
@@ -10,8 +10,8 @@ import { ACTION_NAMES } from '../actions/actions.ts'
 const SCHEMA = scenarioSchema()
 
 describe('scenarioSchema', () => {
-  it('accepts every scenario that the parser accepts', () => {
-    fc.assert(
+  it('accepts every scenario that the parser accepts', async () => {
+    await fc.assert(
       fc.property(aScenarioDocument, (document) => {
         expect(parseScenario(document).ok).toBe(true)
         expect(fits(SCHEMA, document)).toBe(true)

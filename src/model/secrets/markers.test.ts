@@ -1,5 +1,5 @@
 // @module-tag long
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { isPlainObject } from '#base/json.ts'
 import { simulate } from '#sim/simulate.ts'
@@ -44,7 +44,7 @@ function markedScenario(scenario: (typeof KINDS)[keyof typeof KINDS], pick: Pick
   return { ...scenario, actions } as ScenarioDocument
 }
 
-const picks = fc.infiniteStream(fc.noBias(fc.nat(1_000_000))).map((numbers): Pick => {
+const picks = fc.iterator(fc.noBias(fc.nat(1_000_000))).map((numbers): Pick => {
   return (...choices) => choices[numbers.next().value % choices.length] as (typeof choices)[number]
 })
 
@@ -57,27 +57,27 @@ function runOf(document: ScenarioDocument) {
 }
 
 describe.each(Object.entries(KINDS))('a random document like the %s', (_, scenario) => {
-  it('keeps markers only at the listed places', () => {
+  it('keeps markers only at the listed places', async () => {
     const holds = (pick: Pick): void => {
       const document = markedScenario(scenario, pick, 1)
       const { document: cleaned } = redact(document)
       expect(markedPaths(cleaned).filter((path) => !REMAINING_PATHS.test(path))).toEqual([])
       expect(redact(cleaned).replaced).toEqual([])
     }
-    fc.assert(fc.property(picks, holds), { seed: 1, numRuns: 60 })
+    await fc.assert(fc.property(picks, holds), { seed: 1, numRuns: 60 })
   })
 
-  it('keeps its run, whether it is accepted or refused', () => {
+  it('keeps its run, whether it is accepted or refused', async () => {
     const holds = (pick: Pick): void => {
       const document = markedScenario(scenario, pick, 40)
       expect(runOf(redact(document).document)).toEqual(runOf(document))
     }
     expect(runOf(redact(scenario as ScenarioDocument).document)).toEqual(runOf(scenario as ScenarioDocument))
-    fc.assert(fc.property(picks, holds), { seed: 1, numRuns: 12 })
+    await fc.assert(fc.property(picks, holds), { seed: 1, numRuns: 12 })
   })
 })
 
-it('a random dump keeps markers only in its names', () => {
+it('a random dump keeps markers only in its names', async () => {
   const holds = (pick: Pick): void => {
     const text = (): string => pick(MARKER, `load http://u:${MARKER}@h/x`, `--password=${MARKER}`)
     const labels = { labels: [{ key: 'owner', value: text() }] }
@@ -95,5 +95,5 @@ it('a random dump keeps markers only in its names', () => {
     expect(markedPaths(cleaned)).toEqual([])
     expect(runOf(cleaned)).toEqual(runOf(short))
   }
-  fc.assert(fc.property(picks, holds), { seed: 1, numRuns: 6 })
+  await fc.assert(fc.property(picks, holds), { seed: 1, numRuns: 6 })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { writeUtf8 } from '#base/utf8.ts'
 import { memberFlag, memberText } from './memberText.ts'
@@ -25,8 +25,10 @@ it('a boolean is read at any depth, and not from a text that spells it', () => {
 describe('a text in the bytes of a body', () => {
   const text = fc.oneof(fc.string({ unit: 'binary' }), fc.constantFrom('agent', '"agent":"x"', '\\', '节点-1'))
 
-  it('equals the parsed member, whatever the other members contain', () => {
-    fc.assert(fc.property(text, text, (role, agent) => agentIn({ role, agents: role, agent, end: role }) === agent))
+  it('equals the parsed member, whatever the other members contain', async () => {
+    await fc.assert(
+      fc.property(text, text, (role, agent) => agentIn({ role, agents: role, agent, end: role }) === agent),
+    )
   })
 
   it('is undefined if the member is missing or no text', () => {

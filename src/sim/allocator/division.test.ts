@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type DivisionUser, divide } from './division.ts'
 import { quantitiesOf } from './quantities.ts'
@@ -46,10 +46,10 @@ describe('fair division', () => {
     ])
   })
 
-  it('never exceeds the capacity, and leaves no user that could have more', () => {
+  it('never exceeds the capacity, and leaves no user that could have more', async () => {
     const demand = fc.record({ cpus: fc.integer({ min: 0, max: 5 }), mem: fc.integer({ min: 0, max: 5 }) })
     const users = fc.array(fc.tuple(demand, fc.integer({ min: 1, max: 3 })), { minLength: 1, maxLength: 5 })
-    fc.assert(
+    await fc.assert(
       fc.property(users, fc.constantFrom('drf' as const, 'asset' as const), (list, policy) => {
         const all = list.map(([{ cpus, mem }, weight], i) => user(`u${i}`, `cpus:${cpus};mem:${mem}`, weight))
         const tasks = divide(policy, capacity, all)

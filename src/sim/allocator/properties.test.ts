@@ -1,5 +1,5 @@
 // @module-tag long
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { cloneData } from '#base/platform.ts'
 import { addResources, formatResources } from '#model/resources.ts'
@@ -16,8 +16,8 @@ const choices = fc.array(fc.tuple(number, number, number, number), { minLength: 
 const seeds = fc.nat({ max: 1000 })
 
 describe('the allocator, compared with the slow reference allocator', () => {
-  it('makes the same grants and refusals after any sequence of commands', () => {
-    fc.assert(
+  it('makes the same grants and refusals after any sequence of commands', async () => {
+    await fc.assert(
       fc.property(choices, seeds, fc.boolean(), (operations, seed, excludesGpus) => {
         const pair = makePair(seed, excludesGpus ? ['gpus'] : [])
         for (const operation of operations) {
@@ -48,9 +48,9 @@ describe('the allocator, compared with the slow reference allocator', () => {
 })
 
 describe('the random operations', () => {
-  it('reach both stages and every refusal reason', () => {
+  it('reach both stages and every refusal reason', async () => {
     const met = new Set<string>()
-    for (const operations of fc.sample(choices, { numRuns: 250, seed: 7 })) {
+    for (const operations of await fc.sample(choices, { numRuns: 250, seed: 7 })) {
       const pair = makePair(1, [])
       for (const operation of operations) act(pair, operation)
       queueBatch(pair.fast)
@@ -63,8 +63,8 @@ describe('the random operations', () => {
 })
 
 describe('the allocator', () => {
-  it('gives the same plans for the same commands and seed, also from a copy of its state', () => {
-    fc.assert(
+  it('gives the same plans for the same commands and seed, also from a copy of its state', async () => {
+    await fc.assert(
       fc.property(choices, seeds, fc.nat({ max: 20 }), (operations, seed, cut) => {
         const pair = makePair(seed, [])
         for (const operation of operations.slice(0, cut)) act(pair, operation)
@@ -79,8 +79,8 @@ describe('the allocator', () => {
     )
   })
 
-  it('offers no resource twice: held and free resources add up to the total, unless the total was reduced', () => {
-    fc.assert(
+  it('offers no resource twice: held and free resources add up to the total, unless the total was reduced', async () => {
+    await fc.assert(
       fc.property(choices, seeds, (operations, seed) => {
         const pair = makePair(seed, [])
         for (const operation of operations) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { and, assign, cancel, not, setup } from 'xstate'
 import type { ChartEvent } from './stepper.ts'
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 import type { AnyStateMachine } from 'xstate'
 import { compiledStepper } from './compile.ts'
@@ -17,14 +17,14 @@ export interface SameSteps {
  * ignored event returns the same state object. An error of one stepper must be thrown by the other too. A failure
  * prints the shrunk events.
  */
-export function expectSameSteps(
+export async function expectSameSteps(
   machine: AnyStateMachine,
   arbitraryEvents: fc.Arbitrary<ChartEvent>,
   how: SameSteps = {},
-): void {
+): Promise<void> {
   const grades = { oracle: oracleStepper(machine), compiled: compiledStepper(machine) }
   const events = fc.array(arbitraryEvents, { maxLength: how.maxEvents ?? 30 })
-  fc.assert(
+  await fc.assert(
     fc.property(events, (list) => {
       walkBoth(grades, how.input, list)
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { dropFirst, findEntries, makeQueue, moveEntry, peekEntry, putEntry } from './queue.ts'
 import type { QueueEntry } from './world.ts'
@@ -25,8 +25,8 @@ function drained(queue: ReturnType<typeof makeQueue>): readonly (readonly [at: n
 }
 
 describe('the event queue', () => {
-  it('returns entries by time, and entries of the same time in the order of queueing', () => {
-    fc.assert(
+  it('returns entries by time, and entries of the same time in the order of queueing', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(8), { maxLength: 40 }), (times) => {
         const expected = times.map((at, seq) => [at, seq] as const).sort((a, b) => a[0] - b[0] || a[1] - b[1])
         expect(drained(queueOf(...times))).toEqual(expected)

@@ -1,7 +1,7 @@
 import { TraceStore } from '#model/trace/store.ts'
 import { jsonLine } from '#model/trace/decode.ts'
 import type { Action } from '#model/scenario/types.ts'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { oracleStepper } from '../charts/reference.fixture.ts'
 import { Run } from './run.ts'
@@ -146,8 +146,8 @@ describe('properties of the kernel', () => {
     return aToyScenario({ seed, actions })
   }
 
-  it('a run resumed from any checkpoint equals the run from the start', { tags: 'long' }, () => {
-    fc.assert(
+  it('a run resumed from any checkpoint equals the run from the start', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(fc.nat(1000), someActions, fc.nat(60), (seed, requests, events) => {
         const scenario = scenarioOf(seed, requests)
         const whole = toyLines(scenario)
@@ -191,8 +191,8 @@ describe('properties of the kernel', () => {
     expect(Array.from({ length: trace.count }, (_, i) => jsonLine(trace, i))).toEqual(whole)
   })
 
-  it('an edit at t changes nothing before t', () => {
-    fc.assert(
+  it('an edit at t changes nothing before t', async () => {
+    await fc.assert(
       fc.property(fc.nat(1000), fc.integer({ min: 1, max: 450 }), (seed, at) => {
         const plain = toyLines(aToyScenario({ seed }))
         const edited = toyLines(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { fitColumns } from './columns.ts'
 import { layoutRows } from './rowStack.ts'
@@ -137,8 +137,8 @@ const anyRow = fc
 it(
   'keeps labels and marks inside their row and apart, and arrows whole and pointing at their receiver',
   { tags: 'long' },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(fc.array(anyRow, { maxLength: 8 }), fc.integer({ min: 320, max: 1200 }), (rows, width) => {
         const columns = fitColumns(LANES, { ...FIT, width })
         const layout = layoutRows(rows, {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { reduceStory, readingTimeMs, OPENING, type StoryEvent, type StoryState } from './player.ts'
 
@@ -34,14 +34,14 @@ describe('Back', () => {
   })
 })
 
-it('the state stays valid for every sequence of events', () => {
+it('the state stays valid for every sequence of events', async () => {
   const events = fc.oneof(
     fc.constantFrom<StoryEvent>(
       ...(['next', 'back', 'arrive', 'play', 'pause', 'more', 'whole', 'leave'] as const).map((name) => ({ do: name })),
     ),
     fc.integer({ min: -3, max: 40 }).map((n): StoryEvent => ({ do: 'go', n })),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(events, { maxLength: 60 }), (pressed) => {
       const { phase, n, isPlaying } = run(pressed)
       if (phase === 'opening') expect(n).toBe(0)

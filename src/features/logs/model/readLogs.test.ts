@@ -1,7 +1,7 @@
 import { wordsFor } from '#content/locales/allLanguages.ts'
 import { buildLogCaption, logChapters } from '#features/logs/derive/cases.ts'
 import { logRows } from '#features/logs/derive/rows.ts'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { LogCollector } from './collector.ts'
@@ -104,9 +104,9 @@ describe('logs as people have them', () => {
     (line) => `> ${line}`,
   ]
 
-  it('gives the same result for any prefix, wrapping, line end and size of pieces', () => {
+  it('gives the same result for any prefix, wrapping, line end and size of pieces', async () => {
     const wrapping = fc.oneof(fc.constant(null), fc.constant('words'), fc.constantFrom(72, 80, 100, 120, 132))
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.subarray(FRAMES),
         wrapping,
@@ -159,12 +159,12 @@ describe('logs as people have them', () => {
     expect(unreadable.map(({ reason }) => reason.why)).toEqual(['tooLarge', 'damaged'])
   })
 
-  it('reads any text without an error, and takes no document for a log', () => {
+  it('reads any text without an error, and takes no document for a log', async () => {
     const piece = fc.oneof(
       fc.string(),
       fc.constantFrom(...AGENT_LOG.flatMap((line) => line.split(' ')), '\n', '__proto__'),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 80 }), (pieces) => {
         const { files } = report(pieces.join(' '))
         expect(files[0].understood).toBeLessThanOrEqual(files[0].lines)

@@ -5,7 +5,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import type { Action, Scenario } from '#model/scenario/types.ts'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { makePredicate } from './predicate.ts'
 
@@ -118,8 +118,8 @@ describe('an error in a predicate', () => {
     expect(made.error.message).toContain(message)
   })
 
-  it('never throws and always ends, whatever the text', () => {
-    fc.assert(fc.property(fc.string({ maxLength: 200 }), (text) => void parsePredicate(text)))
+  it('never throws and always ends, whatever the text', async () => {
+    await fc.assert(fc.property(fc.string({ maxLength: 200 }), (text) => void parsePredicate(text)))
     const deep = parsePredicate('('.repeat(900))
     expect(deep.ok).toBe(false)
   })

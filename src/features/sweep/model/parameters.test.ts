@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
@@ -70,7 +70,7 @@ describe('a parameter', () => {
     expect(new Set(alone.map((action) => JSON.stringify(action))).size).toBe(5)
   })
 
-  it('creates valid scenarios, and is parsed as it was printed', () => {
+  it('creates valid scenarios, and is parsed as it was printed', async () => {
     const names = parameterNames(DOCUMENT)
     expect(names).toEqual([
       'latencyMs',
@@ -83,7 +83,7 @@ describe('a parameter', () => {
     ])
     const bound = fc.integer({ min: 1, max: 50 })
     const parameter = fc.tuple(fc.constantFrom(...names), bound, bound)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(parameter, { selector: ([name]) => name, maxLength: 7 }), fc.nat(), (all, seed) => {
         const parameters = all.map(([name, a, b]): Parameter => ({ name, from: Math.min(a, b), to: Math.max(a, b) }))
         expect(
@@ -115,7 +115,7 @@ describe('an error in a parameter', () => {
     if (!read.ok) expect([read.error.at, read.error.message]).toEqual([at, expect.stringContaining(message)])
   })
 
-  it('never throws, whatever the text', () => {
-    fc.assert(fc.property(fc.string({ maxLength: 80 }), (text) => void readParameters(text, DOCUMENT)))
+  it('never throws, whatever the text', async () => {
+    await fc.assert(fc.property(fc.string({ maxLength: 80 }), (text) => void readParameters(text, DOCUMENT)))
   })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compiledStepper } from '../../charts/compile.ts'
 import { expectSameSteps } from '../../charts/same.fixture.ts'
@@ -234,7 +234,7 @@ describe('machines of schedulers and drivers', () => {
     ['library', libraryMachine],
     ['batch', batchMachine],
     ['hoarder', hoarderMachine],
-  ] as const)('%s has equal steps in both steppers', (_kind, machine) => {
-    expectSameSteps(machine, eventsOf(machine), { input: {}, runs: 30 })
+  ] as const)('%s has equal steps in both steppers', async (_kind, machine) => {
+    await expectSameSteps(machine, eventsOf(machine), { input: {}, runs: 30 })
   })
 })

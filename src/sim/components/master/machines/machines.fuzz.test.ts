@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, it } from 'vitest'
 import type { AnyStateMachine } from 'xstate'
 import { expectSameSteps } from '../../../charts/same.fixture.ts'
@@ -34,10 +34,10 @@ const INPUTS: readonly (readonly [machine: AnyStateMachine, input: unknown])[] =
 describe('the charts of the master’s process', () => {
   it.each(INPUTS.map(([machine, input]) => ({ id: machine.id, machine, input })))(
     'step alike: $id',
-    ({ machine, input }) => {
+    async ({ machine, input }) => {
       const events = machine.events.filter((type) => type !== '*')
       const any = fc.tuple(fc.constantFrom(...events), facts).map(([type, more]) => ({ ...more, type }))
-      expectSameSteps(machine, any, { input })
+      await expectSameSteps(machine, any, { input })
     },
   )
 })

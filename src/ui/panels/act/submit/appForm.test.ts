@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type AppJson, fieldOfPath, SECTIONS, keysWithoutField } from './appForm.ts'
 import { predictResponse, parseAppJson } from './predictResponse.ts'
@@ -13,10 +13,10 @@ function field(id: string) {
 }
 
 describe('a field', () => {
-  it('shows the value written to it, regardless of the rest of the document', () => {
+  it('shows the value written to it, regardless of the rest of the document', async () => {
     const documents = fc.dictionary(fc.constantFrom('id', 'labels', 'cpus', 'container'), fc.jsonValue())
     const lines = FIELDS.filter(({ kind, id }) => kind === 'line' && id !== 'ports')
-    fc.assert(
+    await fc.assert(
       fc.property(documents, fc.constantFrom(...lines), fc.stringMatching(/^[a-z/]{1,8}$/), (document, one, text) => {
         expect(one.read(one.write(document as AppJson, text))).toBe(text)
       }),

@@ -6,7 +6,7 @@ import { isConfigChange } from '#model/marathon/update.ts'
 import { appJson } from '#model/marathon/write.ts'
 import { podJson } from '#model/marathon/writePod.ts'
 import { act } from '@testing-library/react'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { appEditor } from './editing.fixture.tsx'
 import { useAppDraft } from './useAppDraft.ts'
@@ -112,7 +112,7 @@ it.each([
     settle()
   }
   let rollbacks = 0
-  fc.assert(
+  await fc.assert(
     fc.property(definitions, definitions, (a, b) => {
       start(a)
       const storedA = stored()

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 // @module-tag long
 import { fireEvent, screen } from '@testing-library/react'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { renderInApp } from '../../../render.fixture.tsx'
 import { OperateDialog } from '../operate/OperateDialog.tsx'
@@ -37,7 +37,10 @@ it('Edit changes one of any variables, and leaves the others as they were', asyn
     settle()
     expect(stored().env).toEqual({ ...env, CHANGED: typed })
   }
-  fc.assert(fc.property(variables, fc.constantFrom('x', 'A=1\nB=2', '{"a":1}', ''), holds), { seed: 1, numRuns: 12 })
+  await fc.assert(fc.property(variables, fc.constantFrom('x', 'A=1\nB=2', '{"a":1}', ''), holds), {
+    seed: 1,
+    numRuns: 12,
+  })
 })
 
 it('adds a row with the focus on its name, and fills rows from pasted lines', async () => {
