@@ -88,7 +88,7 @@ describe('a fix', () => {
   it('is not offered if it finishes after waiting does', () => {
     const { en, fixes } = answer('slower-fix', 95)
     expect(en).toContain('If you do nothing, the upgrade finishes at 129.1 s.')
-    expect(fixes.map(({ does }) => does)).toEqual(['offerTimeout', 'addAgent', 'endMaintenance'])
+    expect(fixes.map(({ does }) => does)).toEqual(['offerTimeout', 'addAgentLike', 'endMaintenance'])
   })
 })
 
