@@ -20,6 +20,12 @@ function isUnfinished({ lines }: Variable): boolean {
   return lacksQuote || text.lastIndexOf('-----BEGIN') > text.lastIndexOf('-----END')
 }
 
+/** Whether a line such as `Zm8=` pads the long base64 text above it to a multiple of four, and so is no empty variable. */
+function padsBase64({ lines }: Variable, line: string): boolean {
+  const base64 = /[A-Za-z\d+/]{32,}=$/.exec(lines.join('') + line)?.[0]
+  return base64 !== undefined && base64.length % 4 === 0
+}
+
 function valueOf(variable: Variable): string {
   const { lines } = variable
   if (isYamlBlock(variable)) {
@@ -37,7 +43,7 @@ export function parsePasted(text: string): readonly (readonly [name: string, val
   for (const line of text.split(/\r?\n/)) {
     const last = variables.at(-1)
     const [, indent = '', name = '', value = ''] = ASSIGNMENT.exec(line) ?? []
-    const isEndOfBase64 = value === '=' && isBase64Line(name, value)
+    const isEndOfBase64 = isBase64Line(name, value) && (value === '=' || (last && padsBase64(last, line)))
     if (last && (isUnfinished(last) || indentOf(line) > last.indent || isEndOfBase64)) last.lines.push(line)
     else if (name && canBeName(name)) variables.push({ name, indent: indent.length, lines: [value] })
     else if (/^\s*#/.test(line)) continue
