@@ -22,8 +22,8 @@ export function Tabs<T extends string>(props: TabsProps<T>): ReactNode {
     if (!next) return
     event.preventDefault()
     event.stopPropagation()
-    onChange(next)
     document.getElementById(`${id}${next}`)?.focus()
+    onChange(next)
   }
   return (
     <div className={styles.tabs}>

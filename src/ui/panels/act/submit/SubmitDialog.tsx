@@ -6,7 +6,7 @@ import { importPlanStore } from '#store/links/importPlan.ts'
 import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
-import { type FormEvent, type ReactNode, useState } from 'react'
+import { type FormEvent, type ReactNode, useRef, useState } from 'react'
 import { useEditedAction } from '../../../editing/editedAction.ts'
 import type { DialogProps } from '../../../shell/Dialogs.tsx'
 import { Button } from '../../../widgets/Button.tsx'
@@ -168,6 +168,11 @@ function TabContent({ draft, tab, showJson }: TabProps & { readonly tab: 'form' 
   )
 }
 
+/** Two rows with one name are not both in the draft's text. As on Submit, the browser then shows the row's error. */
+function reportRowsValidity(form: HTMLFormElement | null): boolean {
+  return [...(form?.querySelectorAll('input') ?? [])].every((one) => !one.validity.customError || one.reportValidity())
+}
+
 /** `about`: id of the app to update, or null for a new one. */
 export function SubmitDialog({ about, framework: frameworkOfApp }: DialogProps): ReactNode {
   const { panels } = useApp()
@@ -177,6 +182,7 @@ export function SubmitDialog({ about, framework: frameworkOfApp }: DialogProps):
   const { text, parsed, response, framework, updatedId } = draft
   const isNew = updatedId === null
   const [tab, setTab] = useState<'form' | 'json'>(() => (needsJsonTab(text) ? 'json' : 'form'))
+  const form = useRef<HTMLFormElement>(null)
   const isRefused = !draft.isAccepted
   // An import opens a refused app here by saving it as a draft. The user typed nothing, so omit "draft restored".
   const isImported = importPlanStore.getState().refused.some((app) => app.text === text)
@@ -199,7 +205,7 @@ export function SubmitDialog({ about, framework: frameworkOfApp }: DialogProps):
       <Verdict draft={draft} />
       <Warnings draft={draft} forecast={forecast} />
       {isRefused && parsed.doc !== null && !draft.changesId ? (
-        <Button onClick={draft.send}>{t('sendAnyway')}</Button>
+        <Button onClick={() => reportRowsValidity(form.current) && draft.send()}>{t('sendAnyway')}</Button>
       ) : null}
       <Button onClick={() => closeDialog(panels)}>{t('dialog.cancel')}</Button>
       <Button variant="primary" type="submit" form="submit-app" disabled={parsed.doc === null}>
@@ -209,14 +215,14 @@ export function SubmitDialog({ about, framework: frameworkOfApp }: DialogProps):
   )
   return (
     <DialogFrame title={edited?.title ?? title} actions={footer}>
-      <form id="submit-app" onSubmit={submit}>
+      <form ref={form} id="submit-app" onSubmit={submit}>
         {isImported ? null : <DraftNote draft={draft} />}
         <Tabs
           label={t('submit.title')}
           value={tab}
           options={['form', 'json']}
           nameOf={(value) => t(`submit.${value}`)}
-          onChange={setTab}
+          onChange={(next) => reportRowsValidity(form.current) && setTab(next)}
           aside={<MarathonSelect draft={draft} />}
         >
           <TabContent draft={draft} tab={tab} showJson={() => setTab('json')} />

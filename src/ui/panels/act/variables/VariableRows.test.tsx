@@ -2,7 +2,7 @@
 // @module-tag long
 import { fireEvent, screen } from '@testing-library/react'
 import * as fc from 'fast-check'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { renderInApp } from '../../../render.fixture.tsx'
 import { OperateDialog } from '../operate/OperateDialog.tsx'
 import { appEditor } from '../submit/editing.fixture.tsx'
@@ -61,6 +61,19 @@ it('refuses a name that another row has, and keeps that row while the user types
   fill('Name in row 1', 'BC')
   expect(field('Name in row 1').validationMessage).toBe('')
   expect(sent().env).toEqual({ BC: '1', B: '2' })
+})
+
+it('stays in the form while two rows have one name, because JSON would lose one', async () => {
+  const { user } = await editing({ env: { A: '1', B: '2' } })
+  const [form, json] = screen.getAllByRole('tab')
+  const reported = vi.spyOn(field('Name in row 1'), 'reportValidity')
+  fill('Name in row 1', 'B')
+  await user.click(json)
+  expect(screen.getByRole('tab', { selected: true })).toBe(form)
+  expect(reported).toHaveBeenCalledOnce()
+  fill('Name in row 1', 'C')
+  await user.click(json)
+  expect(screen.getByRole('tab', { selected: true })).toBe(json)
 })
 
 it('edits a reference to a secret as JSON', async () => {
