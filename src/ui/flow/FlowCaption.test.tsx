@@ -1,0 +1,72 @@
+// @vitest-environment happy-dom
+// @module-tag long
+import { flowSheetOf } from '#derive/flow/sheet.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { chooseTab } from '#store/session/level.ts'
+import { playbackMoment } from '#store/session/session.ts'
+import { act, screen } from '@testing-library/react'
+import { expect, it, vi } from 'vitest'
+import { TaskStrips } from '../panels/inspect/machine/Strips.tsx'
+import { renderInApp } from '../render.fixture.tsx'
+import { useSession } from '../widgets/context.ts'
+import { FlowCaption } from './FlowCaption.tsx'
+
+const submit = (atMs, app) => ({ atMs, do: 'submitApp', framework: 'marathon', app: { cmd: 'sleep 9999', ...app } })
+const WEB = submit(2000, { id: '/web', cpus: 1 })
+
+function Page() {
+  const box = useSession(({ openBox }) => openBox)
+  return box ? <TaskStrips {...box} /> : <FlowCaption className="" />
+}
+
+async function flowAt(atMs, actions) {
+  const { app, work, user } = await renderInApp(<Page />)
+  const agents = [{ id: 'agent', count: 2, resources: 'cpus:4;mem:4096' }]
+  const document = { version: 1, untilMs: 300_000, agents, frameworks: [{ id: 'marathon', kind: 'marathon' }], actions }
+  await act(async () => {
+    app.intents.openDocument(document, { name: '', base: null })
+    chooseTab(app, 'flow')
+    app.intents.setPlaying(false)
+    work()
+    app.playback.seekTime(atMs)
+    work()
+  })
+  const now = playbackMoment(app.store.getState())
+  const launch = flowSheetOf(now).rows.find(({ kind }) => kind === 'launch')
+  const selectLaunch = () => act(async () => app.playback.selectRow({ ordinal: launch.records[0] }))
+  return { app, user, now, selectLaunch }
+}
+
+it('a task’s popover stays at the present, like its box, while an earlier row is selected', async () => {
+  const { app, now, selectLaunch } = await flowAt(20_000, [WEB])
+  const [{ id, framework }] = historyOf(now).tasks
+  await act(async () => app.intents.openBox({ id, framework }))
+  const atPresent = document.body.textContent
+  expect(atPresent).toMatch(/running/i)
+  await selectLaunch()
+  expect(document.body.textContent).toBe(atPresent)
+})
+
+it('offers to wait only until that time has passed, although the headline stays', async () => {
+  const job = submit(2000, { id: '/job', cpus: 4, instances: 2 })
+  const { app } = await flowAt(30_000, [job, submit(10_000, { id: '/big', cpus: 4, instances: 2 })])
+  const next = { event: 'taskEnds', outcome: 'more', atMs: 50_000, running: 1, wanted: 2, why: null }
+  vi.spyOn(app.workers, 'knownReply').mockReturnValue({
+    ok: true,
+    answer: { fixes: [], launchesAnywayAtMs: null, next },
+  })
+  act(() => app.store.setState({ playing: true }))
+  await screen.findByText(/^Wait until 50/)
+  act(() => app.store.setState({ cursor: { ...app.store.getState().cursor, at: 51_000 } }))
+  expect(screen.queryByText(/^Wait until/)).toBeNull()
+})
+
+it('a selected row offers Continue only while paused, which a live cluster is not', async () => {
+  const { app, user, selectLaunch } = await flowAt(20_000, [WEB])
+  await selectLaunch()
+  expect(screen.queryByText('Continue')).not.toBeNull()
+  act(() => app.store.setState({ playing: true }))
+  expect(screen.queryByText('Continue')).toBeNull()
+  await user.click(screen.getByText('Close'))
+  expect(app.store.getState()).toMatchObject({ selection: null, playing: true })
+})
