@@ -46,6 +46,16 @@ function flowOf(actions, { untilMs = 60_000, frameworks = [] } = {}) {
 }
 
 describe('the rows of Flow', () => {
+  it.each([
+    [1, '(1 message lost)'],
+    [2, '(2 messages lost)'],
+    [3, '(message lost)'],
+  ])('say so if %i of three launches are lost', (count, ending) => {
+    const lose = (n) => ({ atMs: 6000, do: 'loseNext', from: 'master', to: `agent-${n}`, name: 'RunTaskMessage' })
+    const { rows, labelOf } = flowOf([...[1, 2, 3].slice(0, count).map(lose), submit(7000, '/web', SPREAD)])
+    expect(labelOf(rows.find(({ kind }) => kind === 'launch')).replaceAll('\u00a0', ' ')).toContain(ending)
+  })
+
   it('have one pair for the offers of the start, and narrate the first launch', () => {
     const { sheet, rows, labelOf } = flowOf([submit(7000, '/web', SPREAD)])
     const start = rows.filter(({ fromMs }) => fromMs < 7000).map(labelOf)

@@ -198,7 +198,8 @@ function plainLabel(run: RunIndex, words: Words, row: FlowRow, cursor: number): 
 export function rowLabel(run: RunIndex, words: Words, row: FlowRow, cursor: number): string {
   const { t } = words.with('flow')
   const label = new Phrases(words).withDetail(plainLabel(run, words, row, cursor), turnReason(words, row))
-  if (row.kind !== 'ping' && row.arrows.some(({ isLost }) => isLost)) return t('label.lost', { label })
+  const count = row.kind === 'ping' ? 0 : row.arrows.filter(({ isLost }) => isLost).length
+  if (count > 0) return t(count < row.arrows.length ? 'label.someLost' : 'label.lost', { label, count })
   const isLate = row.records.some((i) => run.isSent(i) && (run.trace.due[i] as number) - run.timeOf(i) > LATE_MS)
   return isLate ? t('label.late', { label }) : label
 }

@@ -28,7 +28,8 @@ const STATE_WORDS = {
   TASK_UNKNOWN: /unknown$/,
 }
 
-const plain = (text: string): string => text.replace(/\s/g, ' ').replace(/ \((?:message lost|delayed)\)$/, '')
+const plain = (text: string): string =>
+  text.replace(/\s/g, ' ').replace(/ \((?:(?:\d+ )?messages? lost|delayed)\)$/, '')
 const workOf = (taskId: string) => APPS[taskId.split('.')[0]] ?? JOBS[taskId.split('-')[0]]
 const hostsText = (hosts) => (unique(hosts).length === 1 ? hosts[0] : `${unique(hosts).length} agents`)
 const launchedBy = ({ body }) => body.operations.flatMap(({ taskInfos }) => taskInfos)

@@ -81,6 +81,7 @@ export default {
   'head.ready': { one: '{who} is ready', other: '{who} are ready' },
   'tell.checked': 'A deployment waits until its new instances have passed their checks.',
   'label.lost': '{label} (message lost)',
+  'label.someLost': { one: '{label} (1 message lost)', other: '{label} ({count} messages lost)' },
   'label.late': '{label} (delayed)',
   'head.repeat': '{scheduler} has no use for these offers',
   'tell.repeat': 'A host is offered again when the decline filter expires, or when more resources become free there.',

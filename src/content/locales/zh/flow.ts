@@ -72,6 +72,7 @@ export default {
   'head.ready': '{who} 已就绪',
   'tell.checked': '部署会一直等到新实例通过检查。',
   'label.lost': '{label}（消息丢失）',
+  'label.someLost': { other: '{label}（{count} 条消息丢失）' },
   'label.late': '{label}（延迟）',
   'head.repeat': '{scheduler} 用不上这些邀约',
   'tell.repeat': '拒绝过滤器到期，或主机上空出更多资源时，管理节点会再次发出该主机的邀约。',
