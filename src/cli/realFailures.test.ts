@@ -219,6 +219,14 @@ describe('an import', () => {
     expect(shell.problems.join().includes('known bugs of Marathon 1.11')).toBe(expected.includes(true))
   })
 
+  it.each([
+    ['F1', false],
+    ['F9', true],
+  ])('of /v2/info with the id %s says that no Marathon matches: %s', async (id, isNoted) => {
+    await shell.run('import', ...filesOf([stateWith('F1'), info('1.8.222', id)]))
+    expect(/matches no imported Marathon.*1\.json/.test(shell.problems.join())).toBe(isNoted)
+  })
+
   const configured = (config: object) => ({ ...info('1.8.222', 'F1'), marathon_config: config })
 
   it.each([

@@ -69,7 +69,10 @@ export function withMarathonInfo(
   notes: Notes,
 ): ScenarioDocument {
   const infos = responsesOfKind(files, 'info')
-  const isOnlyMarathon = document.frameworks.filter(({ kind }) => kind === 'marathon').length === 1
+  const marathons = document.frameworks.filter((framework) => framework.kind === 'marathon')
+  const isOnlyMarathon = marathons.length === 1
+  const isUnmatched = (info: JsonDocument): boolean => !marathons.some((one) => isInfoOf(info, one, isOnlyMarathon))
+  for (const file of files) if (responsesOfKind([file], 'info').some(isUnmatched)) notes.add('infoUnmatched', file.name)
   const frameworks = document.frameworks.map((framework) => {
     if (framework.kind !== 'marathon') return framework
     const info = infos.findLast((one) => isInfoOf(one, framework, isOnlyMarathon))

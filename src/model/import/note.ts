@@ -44,6 +44,7 @@ export type NoteKey =
   | 'releaseBugs'
   | 'invalidFlags'
   | 'unusedFlags'
+  | 'infoUnmatched'
   | 'keysKept'
   | 'attributeRepeated'
 

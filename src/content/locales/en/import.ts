@@ -53,6 +53,7 @@ export default {
   'note.appRepeated': 'Defined more than once, so the last version is used: {names}',
   'note.releaseBugs': 'Simulated with the known bugs of Marathon 1.11 ("asImplemented": true): {names}',
   'note.invalidFlags': 'These settings in /v2/info are invalid, and were not used: {names}',
+  'note.infoUnmatched': 'A /v2/info that matches no imported Marathon was not used: {names}',
   'note.unusedFlags': 'These settings in /v2/info have no key in a scenario, and were not used: {names}',
   'note.keysKept': 'Marathon keeps the settings that an update omits. To remove them, edit the app: {names}',
   'note.attributeRepeated':
