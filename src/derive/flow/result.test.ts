@@ -83,6 +83,14 @@ describe('the result in Flow', () => {
     expect(runningCluster(60_000, ...apps).linesAt(50_000)[0]).toBe('After 2 apps were submitted')
   })
 
+  it('calls the app with the longest stated time the last', () => {
+    // The launch of /api ends last, but its stated time is the shorter one.
+    const apps = [submit('/api', { cpus: 0.1, instances: 2 }), submit('/cache', { cpus: 0.1 })]
+    const lines = runningCluster(38_000, ...apps.map((app) => ({ ...app, atMs: 29_622 }))).linesAt(37_000)
+    expect(lines).toContain('The last was /cache, running after 0.5 s.')
+    expect(lines).toContain('/api: running after 0.4 s')
+  })
+
   it('does not forget that a job has ended when a background job starts', () => {
     const { linesAt } = runningCluster(140_000, train(70_000))
     for (const at of [90_000, 100_000, 131_000, 135_000]) expect(linesAt(at)[1]).toContain('has no tasks left')
