@@ -123,9 +123,9 @@ export function Editor({ about }: { readonly about: string | null }): ReactNode 
               onChange={setMode}
             />
           </DialogHead>
-          {mode === 'json' ? <JsonEditor text={editing.text} write={editing.write} /> : null}
-          {/* The hidden form keeps its refused values. */}
+          {/* The hidden form keeps its refused values. It comes first, because Tab leaves from the last field. */}
           <Activity mode={mode === 'form' ? 'visible' : 'hidden'}>{form}</Activity>
+          {mode === 'json' ? <JsonEditor text={editing.text} write={editing.write} /> : null}
           <Status {...editing} isCodeEditor={mode === 'json'} />
         </Dialog.Popup>
       </Dialog.Portal>
