@@ -1,4 +1,5 @@
 /** Keys for presenting, in the page and in the notes window. Remote controls send Page Down and Page Up, or arrows. */
+import { shownBox } from '#store/session/openBox.ts'
 import { useApp } from '../../../widgets/context.ts'
 import { useListener } from '../../../widgets/useListener.ts'
 
@@ -33,11 +34,12 @@ export function presenterCommandForKey(
 }
 
 export function usePresenterKeys(notesWindow: Window | null, onPress: (press: PresenterCommand) => void): void {
-  const { panels } = useApp()
+  const { panels, store } = useApp()
   const handle = (event: KeyboardEvent, press: PresenterCommand | null): void => {
     const target = event.target as Element | null
     if (press === null || event.isComposing || panels.getState().dialog !== null) return
     if (target?.closest?.(KEY_HANDLING_ELEMENTS)) return
+    if (press === 'end' && event.view === window && shownBox(store.getState())) return // Escape closes the popover first.
     event.preventDefault()
     event.stopPropagation()
     onPress(press)
