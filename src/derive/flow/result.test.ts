@@ -112,7 +112,6 @@ describe('the result in Flow', () => {
         "After /api was submitted and batch got new tasks",
         "Marathon and batch compete for offers",
         "The dominant shares are 31% for Marathon and 69% for batch.",
-        "/api: waiting: no agent has 1 CPU free",
         "Under Dominant Resource Fairness (DRF), the lowest dominant share gets the offer.",
         "Mesos does not kill tasks to rebalance. Shares change as tasks end.",
       ]

@@ -4,7 +4,7 @@ import { drfOrderAfter, drfOrderForGrant, explainPrecedence, type SorterNodeShar
 import type { AllocationRecord } from '#model/trace/records.ts'
 import { unique } from '#base/collections.ts'
 import { lacksInstances } from '../history/service.ts'
-import { stepsUntil, tasksUntil, workloadOwner } from '../history/steps.ts'
+import { stepsUntil, tasksUntil } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
 import type { Chapter } from '../overview/chapter.ts'
 import { isObstacle } from '../waits/causeClasses.ts'
@@ -97,16 +97,6 @@ export function competitionLead(context: Context, leadOfChapter: (chapter: Chapt
     briefDetail: undefined,
     phases: () => [],
     notes: () => (isOver ? [] : [phrases.t('tell.drf'), phrases.t('split.noKill')]),
-    peers: isOver
-      ? []
-      : [
-          {
-            name: phrases.nameOf(app),
-            owner: workloadOwner(app),
-            text: chapter.result,
-            affected: null,
-            isTrouble: false,
-          },
-        ],
+    peers: [],
   }
 }

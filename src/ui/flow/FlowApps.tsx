@@ -18,7 +18,7 @@ import { appMenuEntries, jobKillMenu } from '../acting/workMenus.ts'
 import { PROCESS_ACTIONS, useAppAtCursor } from '../panels/inspect/apps/AppHead.tsx'
 import { causeText } from '../panels/inspect/apps/causeText.ts'
 import { useFrameworkFacts } from '../panels/inspect/apps/FrameworkHead.tsx'
-import { type HeadFacts, HeadMenu, WhyButton } from '../panels/inspect/apps/OwnerHead.tsx'
+import { type HeadFacts, HeadMenu, openWhy, WhyButton } from '../panels/inspect/apps/OwnerHead.tsx'
 import { problemText, withOldCount } from '../panels/inspect/apps/statusLine.ts'
 import { blockStyle } from '../theme/fills.ts'
 import { useApp, useOpenPanels, useWords } from '../widgets/context.ts'
@@ -44,6 +44,9 @@ function Line({ workload, facts, status, problem, menu, children, ...item }: Lin
   const { name, state, hasWhy } = facts
   const owner = workloadOwner(workload)
   const why = hasWhy ? <WhyButton owner={owner} name={name} /> : null
+  // A phone has no room for the button.
+  const whyEntry = { label: t('apps.whyOf', { name }), run: () => openWhy(page.panels, owner) }
+  const groups = () => (hasWhy ? [{ items: [whyEntry] }, ...menu()] : menu())
   return (
     <li {...item} data-routine={status === null || undefined}>
       <i style={blockStyle(useOwnerColor()(owner))} />
@@ -53,7 +56,7 @@ function Line({ workload, facts, status, problem, menu, children, ...item }: Lin
       {problem ? null : why}
       <span className={styles.buttons} data-not-exported>
         {children}
-        <HeadMenu label={t('apps.menu', { name })} groups={menu} onOpen={() => suspendPlayback(page)} />
+        <HeadMenu label={t('apps.menu', { name })} groups={groups} onOpen={() => suspendPlayback(page)} />
       </span>
       {problem ? (
         <span className={styles.problem}>
@@ -102,14 +105,16 @@ function JobLine({ now, workload }: WorkloadProps): ReactNode {
   const { id, framework } = workload
   const name = appName(now.scenario, framework, id)
   const facts = useFrameworkFacts({ moment: now, framework, name, workload })
-  const hasWhy = facts.hasWhy && (facts.status === 'unhealthy' || isBlocked(now, workload))
+  const isRecurring = keepsArriving(now, workload)
+  // A recurring job stays in the background unless it is held up. Its host shows a task that has died.
+  const hasWhy = facts.hasWhy && (facts.status === 'unhealthy' ? !isRecurring : isBlocked(now, workload))
   return (
     <Line
       data-job={id}
       data-trouble={facts.status === 'unhealthy' || undefined}
       workload={workload}
       facts={{ ...facts, hasWhy }}
-      status={keepsArriving(now, workload) && !hasWhy ? null : facts.state.short}
+      status={isRecurring && !hasWhy ? null : facts.state.short}
       menu={() => [...jobKillMenu(page, words, workload), ...componentActionMenu(page, words, framework)]}
     />
   )

@@ -2,7 +2,7 @@
 import type { Owner } from '#derive/trace/owners.ts'
 import type { AppStatus } from '#derive/why/appState.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
-import { openDialog } from '#store/session/openPanels.ts'
+import { openDialog, type OpenPanelsStore } from '#store/session/openPanels.ts'
 import type { ComponentProps, CSSProperties, ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { Button, IconButton, useShortcut } from '../../../widgets/Button.tsx'
@@ -71,12 +71,14 @@ export function ShortenedText({ text, width, isStrong = false, short = text }: S
 }
 
 /** Opens the dialog “Why is it waiting?” for an app or a framework. */
+export const openWhy = (panels: OpenPanelsStore, { app, framework }: Owner): void =>
+  openDialog(panels, 'why', app ?? framework, framework)
+
 export function WhyButton({ owner, name }: { readonly owner: Owner; readonly name: string }): ReactNode {
   const { panels } = useApp()
   const { t } = useWords()
   const label = t('apps.whyOf', { name })
   const shortcut = useShortcut('why')
-  const open = (): void => openDialog(panels, 'why', owner.app ?? owner.framework, owner.framework)
   return (
     <Button
       variant="link"
@@ -85,7 +87,7 @@ export function WhyButton({ owner, name }: { readonly owner: Owner; readonly nam
       data-tip={label}
       data-chord={shortcut}
       data-not-exported
-      onClick={open}
+      onClick={() => openWhy(panels, owner)}
     >
       {t('apps.why')}
     </Button>
