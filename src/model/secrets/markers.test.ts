@@ -44,7 +44,7 @@ function markedScenario(scenario: (typeof KINDS)[keyof typeof KINDS], pick: Pick
   return { ...scenario, actions } as ScenarioDocument
 }
 
-const picks = fc.iterator(fc.noBias(fc.nat(1_000_000))).map((numbers): Pick => {
+const picks = fc.iterator(fc.noBias(fc.nat(1_000_000)), { minLength: Infinity }).map((numbers): Pick => {
   return (...choices) => choices[numbers.next().value % choices.length] as (typeof choices)[number]
 })
 
