@@ -1,6 +1,7 @@
 /** Commands for teaching: handout, presentation, the lesson editor. */
 import type { App } from '#store/app.ts'
 import { type Command, defineCommands } from '#store/commands/command.ts'
+import { showsFlow } from '#store/session/flow.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 
@@ -11,9 +12,9 @@ function canEdit({ store, panels }: App): boolean {
   return branchIds.length > 0 && !embed && !panels.getState().presenting
 }
 
-function togglePresentation({ panels, intents }: App): void {
+function togglePresentation({ store, panels, intents }: App): void {
   const { presenting } = panels.getState()
-  intents.setPlaying(false)
+  if (!showsFlow(store.getState())) intents.setPlaying(false)
   panels.setState({ presenting: !presenting, dialog: null, menu: null })
   const { fullscreenElement, documentElement } = document
   // If the browser refuses full screen, the presentation stays in the window.
