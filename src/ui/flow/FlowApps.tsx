@@ -34,6 +34,7 @@ interface LineProps extends ComponentProps<'li'> {
   readonly facts: HeadFacts
   /** Null for a recurring job that is not held up. */
   readonly status: string | null
+  /** An app has Why? only beside its problem, and in its menu. */
   readonly problem?: string | null
   readonly menu: () => readonly MenuGroup[]
 }
@@ -44,7 +45,6 @@ function Line({ workload, facts, status, problem, menu, children, ...item }: Lin
   const { name, state, hasWhy } = facts
   const owner = workloadOwner(workload)
   const why = hasWhy ? <WhyButton owner={owner} name={name} /> : null
-  // A phone has no room for the button.
   const whyEntry = { label: t('apps.whyOf', { name }), run: () => openWhy(page.panels, owner) }
   const groups = () => (hasWhy ? [{ items: [whyEntry] }, ...menu()] : menu())
   return (
@@ -53,7 +53,7 @@ function Line({ workload, facts, status, problem, menu, children, ...item }: Lin
       <strong>{name}</strong>
       {status === null ? null : <span className={styles.status}>{status}</span>}
       {status === null ? null : <span className={styles.count}>{state.numbers ?? state.short}</span>}
-      {problem ? null : why}
+      {problem === undefined ? why : null}
       <span className={styles.buttons} data-not-exported>
         {children}
         <HeadMenu label={t('apps.menu', { name })} groups={groups} onOpen={() => suspendPlayback(page)} />
@@ -80,8 +80,9 @@ function AppLine({ now, workload, snapshot }: WorkloadProps & { readonly snapsho
   const isWaiting = facts.status === 'waits' && isBlocked(now, workload)
   const cause = isWaiting && !hidesCauses ? causeText(words, now, workload) : null
   const isTrouble = isWaiting || app.state.isCrashLooping || serviceSince(workload, now.at, now).isShort
-  // The sheet shows the steps of a plain launch.
-  const problem = isTrouble || facts.status === 'unhealthy' ? problemText(words, app.state, cause) : null
+  // The sheet and the boxes show launches, checks and dead instances.
+  const { isCrashLooping, isHanging } = app.state
+  const problem = isWaiting || isCrashLooping || isHanging ? problemText(words, app.state, cause) : null
   const processEntries = () =>
     PROCESS_ACTIONS.map((name) => actionMenuEntry(page, words, { do: name, framework, process: id }))
   return (
@@ -89,7 +90,7 @@ function AppLine({ now, workload, snapshot }: WorkloadProps & { readonly snapsho
       data-app={id}
       data-trouble={isTrouble || undefined}
       workload={workload}
-      facts={{ ...facts, hasWhy: facts.hasWhy && problem !== null }}
+      facts={facts}
       status={isUpgrading(app.state) ? withOldCount(words, app.state, facts.state.short) : facts.state.short}
       problem={problem}
       menu={() => [{ items: kind === 'process' ? processEntries() : appMenuEntries(page, words, snapshot) }]}
