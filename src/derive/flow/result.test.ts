@@ -1,7 +1,7 @@
 // @module-tag long
 import { RUNNING_CLUSTER } from '#content/scenarios/running-cluster.ts'
 import { simulate } from '#sim/simulate.ts'
-import { randomLcg } from 'd3'
+import { randomLcg, range } from 'd3'
 import { describe, expect, it } from 'vitest'
 import { pageOverviewOf } from '../contest/pageOverview.ts'
 import { WORDS } from '../diagram/diagram.fixture.ts'
@@ -15,18 +15,20 @@ import { dueResultAt, isOpen } from './result.ts'
 
 const framework = 'marathon'
 const powerOff = (atMs, agent = 'agent-1') => ({ atMs, do: 'powerOff', agent })
-const train = (atMs) => ({
+const train = (atMs, count = 8) => ({
   atMs,
   do: 'submitTasks',
   framework: 'batch',
-  tasks: [{ id: 'train', count: 8, cpus: 1, mem: 512, runMs: 15_000 }],
+  tasks: [{ id: 'train', count, cpus: 1, mem: 512, runMs: 15_000 }],
 })
 const competition = (atMs) => [{ ...submit('/api', { instances: 3, mem: 512 }), atMs }, train(atMs)]
 const update = (atMs, app) => ({ atMs, do: 'updateApp', framework, app })
 const plain = (text) => text.replaceAll('\u00a0', ' ')
 
-function runningCluster(untilMs, ...actions) {
-  const scenario = scenarioOf({ ...RUNNING_CLUSTER, actions: [...RUNNING_CLUSTER.actions, ...actions], untilMs })
+const runningCluster = (untilMs, ...actions) => runOf(RUNNING_CLUSTER, untilMs, actions)
+
+function runOf(document, untilMs, actions) {
+  const scenario = scenarioOf({ ...document, actions: [...document.actions, ...actions], untilMs })
   const { trace } = simulate(scenario)
   const momentAt = (at) => ({ trace, scenario, at, ordinal: trace.ordinalAt(at) })
   const resultIn = (now) => dueResultAt(now, WORDS, lastChangeAt(scanOf(trace, scenario), now.ordinal))
@@ -94,6 +96,23 @@ describe('the result in Flow', () => {
   it('does not forget that a job has ended when a background job starts', () => {
     const { linesAt } = runningCluster(140_000, train(70_000))
     for (const at of [90_000, 100_000, 131_000, 135_000]) expect(linesAt(at)[1]).toContain('has no tasks left')
+  })
+
+  const containers = [{ name: 'main', resources: { cpus: 1, mem: 128 }, exec: { command: { shell: 'serve' } } }]
+  const tasks = [{ id: 'index', cpus: 1, mem: 128, runMs: 300_000 }]
+  it.each([
+    ['an app', submit('/api', { instances: 4 })],
+    ['a pod', { do: 'request', framework, method: 'POST', path: '/v2/pods', body: { id: '/api', containers } }],
+    ['a job', { do: 'submitTasks', framework: 'search', tasks }],
+  ])('does not return to the wait of %s while an older job launches tasks', (_, request) => {
+    const search = { id: 'search', kind: 'batch', role: 'search', suppressWhenIdle: true }
+    const document = { ...RUNNING_CLUSTER, frameworks: [...RUNNING_CLUSTER.frameworks, search] }
+    const { linesAt, momentAt } = runOf(document, 125_000, [train(40_000, 30), { ...request, atMs: 42_000 }])
+    const headlinesAt = (at) => [linesAt(at)[1], resultOf(momentAt(at)).lines[1]]
+    const [waiting] = headlinesAt(50_000)
+    expect(waiting).toMatch(/(\/api|search) is waiting$/)
+    const running = waiting.replace('is waiting', 'is running after waiting 14 s')
+    for (const at of range(58_000, 125_000, 4000)) expect(headlinesAt(at), `at ${at}`).toEqual([running, running])
   })
 
   it('does not report an earlier competition for an app that is submitted again', () => {

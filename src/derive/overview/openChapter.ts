@@ -31,5 +31,9 @@ export function defaultOpenChapter(
   // An older chapter has got a row since the action. It stays open until it has its outcome.
   const hasLingered = scan.timeOf(cursor) - scan.timeOf(lastRow.ordinal) >= LINGER_MS
   const isDone = hasLingered && (settledAt(scan, rowChapter) ?? Infinity) <= cursor
-  return isDone ? actionChapter.id : rowChapter.id
+  if (!isDone) return rowChapter.id
+  // The action's own chapter may report a wait that is over, so we return to the newest chapter of its workload.
+  let newest = actionChapter
+  while (newest.next && newest.nextChapterAt(cursor)) newest = newest.next
+  return newest.id
 }
