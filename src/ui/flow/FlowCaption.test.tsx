@@ -47,7 +47,7 @@ it('a task’s popover stays at the present, like its box, while an earlier row 
   expect(document.body.textContent).toBe(atPresent)
 })
 
-it('offers to wait only until that time has passed, although the headline stays', async () => {
+it('offers to wait only outside Flow, and only until that time has passed', async () => {
   const job = submit(2000, { id: '/job', cpus: 4, instances: 2 })
   const { app } = await flowAt(30_000, [job, submit(10_000, { id: '/big', cpus: 4, instances: 2 })])
   const next = { event: 'taskEnds', outcome: 'more', atMs: 50_000, running: 1, wanted: 2, why: null }
@@ -55,6 +55,12 @@ it('offers to wait only until that time has passed, although the headline stays'
     ok: true,
     answer: { fixes: [], launchesAnywayAtMs: null, next },
   })
+  act(() => chooseTab(app, 0))
+  act(() => app.store.setState({ playing: true }))
+  await screen.findByText(/^Wait until 50/)
+  act(() => chooseTab(app, 'flow'))
+  expect(screen.queryByText(/^Wait until/)).toBeNull()
+  act(() => chooseTab(app, 0))
   act(() => app.store.setState({ playing: true }))
   await screen.findByText(/^Wait until 50/)
   act(() => app.store.setState({ cursor: { ...app.store.getState().cursor, at: 51_000 } }))
