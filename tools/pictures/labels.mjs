@@ -2,7 +2,6 @@
 export const LABELS = {
   en: {
     ownApp: 'Submit your own app',
-    newApp: /^New app$/,
     submit: /^Submit app$/,
     accept: 'accepts agent-1',
     close: /^Close/,
@@ -25,7 +24,6 @@ export const LABELS = {
   },
   'zh-CN': {
     ownApp: '提交自己的应用',
-    newApp: /^新应用$/,
     submit: /^提交应用$/,
     accept: '接受 agent-1',
     close: /^关闭/,
