@@ -8,16 +8,20 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { renderInApp } from '../../../render.fixture.tsx'
 import { Dialogs } from '../../../shell/Dialogs.tsx'
 
-async function shareWhileEditing(parts: readonly Part[]): Promise<void> {
-  const { app } = await renderInApp(<Dialogs />)
+async function shareWhileEditing(parts: readonly Part[]): Promise<() => void> {
+  const { app, work } = await renderInApp(<Dialogs />)
   await act(() => editLesson(app, { version: 1, kind: 'lesson', title: 'Mine', scenario: FIRST_APP, parts }, {}))
   act(() => openDialog(app.panels, 'share'))
+  return work
 }
 
 it('shares the lesson while its editor is open', { tags: 'long' }, async () => {
-  await shareWhileEditing([{ text: 'Look here.' }])
+  const work = await shareWhileEditing([{ text: 'Look here.' }])
   const field = await screen.findByRole<HTMLInputElement>('textbox', { name: /link/i })
-  await waitFor(() => expect(field.value).toContain('&l='))
+  await waitFor(() => {
+    work() // The lesson is played through first.
+    expect(field.value).toContain('&l=')
+  })
 })
 
 it('pauses playback until it is closed, and offers Copy image only with ClipboardItem', { tags: 'long' }, async () => {
