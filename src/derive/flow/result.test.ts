@@ -115,6 +115,17 @@ describe('the result in Flow', () => {
     for (const at of range(58_000, 125_000, 4000)) expect(headlinesAt(at), `at ${at}`).toEqual([running, running])
   })
 
+  it('states what a job needs itself while other jobs of its framework wait', () => {
+    const index = { ...train(42_000), tasks: [{ id: 'index', cpus: 0.5, mem: 128, runMs: 300_000 }] }
+    const { linesAt } = runningCluster(65_000, train(40_000, 30), index)
+    // At 60 s, a background task of 2 CPUs joins the queue.
+    for (const at of [50_000, 60_000])
+      expect(linesAt(at).slice(1), `at ${at}`).toEqual([
+        'Job “index” of batch is waiting',
+        'It needs 0.5 CPUs on one agent, and none has any free.',
+      ])
+  })
+
   it('does not report an earlier competition for an app that is submitted again', () => {
     const destroy = { atMs: 110_000, do: 'destroyApp', framework, app: '/api' }
     const job = { ...train(150_000), tasks: [{ id: 'tiny', cpus: 0.1, mem: 32, runMs: 1000 }] }

@@ -84,7 +84,7 @@ export function stretchesBetween(
 
 /** Why a workload waits at a moment, with the details on each agent and on its failures. */
 export const explainAt = cachedPerWorkload<Explanation>(explain)
-/** Only the cause of the wait, which is cheaper. */
+/** Only the cause of the wait, which is cheaper. For a job, it leaves out the other jobs of its framework. */
 export const diagnoseAt = cachedPerWorkload(diagnose)
 
 /** How `explain` and `diagnose` address a workload: a batch job by its framework, and all others by their id. */
@@ -95,13 +95,14 @@ export function explainSubjectOf(workload: WorkloadLog): Subject {
 }
 
 /** Caches the newest answers for each workload: on a large cluster, one costs as much as reading 10,000 records. */
-function cachedPerWorkload<T>(compute: (moment: TraceMoment, subject: Subject) => T) {
+function cachedPerWorkload<T>(compute: (moment: TraceMoment, subject: Subject, jobIds?: readonly string[]) => T) {
   const answersOf = memoizePerTrace(() => new WeakMap<WorkloadLog, Map<string, T>>())
   return (scan: Scan, workload: WorkloadLog, ordinalOrMoment: number | Moment): T => {
     const cache = getOrAdd(answersOf(scan.trace), workload, () => new Map<string, T>())
     const moment = scan.traceMomentAt(ordinalOrMoment)
     const key = `${moment.ordinal} ${moment.at}`
-    const found = cache.get(key) ?? compute(moment, explainSubjectOf(workload))
+    const jobIds = workload.kind === 'job' ? workload.jobParts.map(({ spec }) => spec.id) : undefined
+    const found = cache.get(key) ?? compute(moment, explainSubjectOf(workload), jobIds)
     // Inserting the key again keeps the map in order of last use.
     cache.delete(key)
     cache.set(key, found)

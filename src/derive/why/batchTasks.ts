@@ -18,15 +18,12 @@ import { type Launch, launchedTasks, type Lookup } from './launchedTasks.ts'
 import { masterTaskLookup, isDeadUnnoticed } from './taskReality.ts'
 
 /** A job is one `TaskSpec`. If 1 of its 5 tasks has ended and 2 are `placed`, 2 are `missing` and 4 are `wanted`. */
-export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, onlyJobId?: string) {
+export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, jobIds?: readonly string[]) {
   const taskInMaster = launchLookup(moment, spec.id)
   const jobs = arrivedJobs(knownJobs(moment, spec), moment.at)
   const { byJob, others } = launchedTasks(moment, spec.id, jobs, taskInMaster)
-  const launchedByJob = byJob.filter(({ job }) => onlyJobId === undefined || job.id === onlyJobId)
-  const launched = ([] as Launch[]).concat(
-    ...launchedByJob.map(({ tasks }) => tasks),
-    onlyJobId === undefined ? others : [],
-  )
+  const launchedByJob = byJob.filter(({ job }) => !jobIds || jobIds.includes(job.id))
+  const launched = ([] as Launch[]).concat(...launchedByJob.map(({ tasks }) => tasks), jobIds ? [] : others)
   const hasLaunched = launched.length > 0 || launchedByJob.some(({ skipped }) => skipped > 0)
 
   const missing = launchedByJob

@@ -98,8 +98,8 @@ export function appPendingWorkload(moment: TraceMoment, app: AppSnapshot): Pendi
 }
 
 /** A batch framework. Its `missing` tasks, which have not ended and are unknown to the master, await offers. */
-export function batchPendingWorkload(moment: TraceMoment, spec: BatchSpec, job?: string): PendingWorkload {
-  const { missing, lostAcceptOn, instances } = summarizeBatchTasks(moment, spec, job)
+export function batchPendingWorkload(moment: TraceMoment, spec: BatchSpec, jobs?: readonly string[]): PendingWorkload {
+  const { missing, lostAcceptOn, instances } = summarizeBatchTasks(moment, spec, jobs)
   const [firstJob] = missing
   return Object.assign(emptyWorkloadOf(spec), instances, {
     lostAcceptOn,

@@ -92,7 +92,7 @@ function reportForPastCause(query: ChapterQuery, wait: Omit<RecordedWait, 'visib
   const { scan, workload, now } = query
   const stretches = stretchesBetween(scan, workload, wait.diagnosedAt.atMs, now)
   const last = stretches.findLast(({ step }) => hasSameCause(wait, step))?.step ?? wait
-  // The history diagnoses one job, and a chapter the job's whole framework, so the two may differ.
+  // The history diagnoses one part of a job, and a chapter all its parts, so the two may differ.
   const sighting = [last.diagnosedAt, wait.diagnosedAt].find(
     (moment) => moment.atMs < now.atMs && causeHoldsAt(query, wait, moment),
   )
