@@ -3,25 +3,26 @@ import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { editLesson } from '#features/lessons/store/authoring/editorOpening.ts'
 import type { Part } from '#model/lesson/document.ts'
 import { closeDialog, openDialog } from '#store/session/openPanels.ts'
+import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
 import { act, screen, waitFor } from '@testing-library/react'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { renderInApp } from '../../../render.fixture.tsx'
 import { Dialogs } from '../../../shell/Dialogs.tsx'
 
-async function shareWhileEditing(parts: readonly Part[]): Promise<() => void> {
-  const { app, work } = await renderInApp(<Dialogs />)
+async function shareWhileEditing(parts: readonly Part[]): Promise<void> {
+  const { app, work, branch } = await renderInApp(<Dialogs />)
   await act(() => editLesson(app, { version: 1, kind: 'lesson', title: 'Mine', scenario: FIRST_APP, parts }, {}))
+  act(work)
+  // Share plays the lesson through in another worker, which would never answer here.
+  const run = vi.spyOn(OffscreenRuns.prototype, 'run').mockResolvedValue(branch().trace)
+  onTestFinished(() => run.mockRestore())
   act(() => openDialog(app.panels, 'share'))
-  return work
 }
 
 it('shares the lesson while its editor is open', { tags: 'long' }, async () => {
-  const work = await shareWhileEditing([{ text: 'Look here.' }])
+  await shareWhileEditing([{ text: 'Look here.' }])
   const field = await screen.findByRole<HTMLInputElement>('textbox', { name: /link/i })
-  await waitFor(() => {
-    work() // The lesson is played through first.
-    expect(field.value).toContain('&l=')
-  })
+  await waitFor(() => expect(field.value).toContain('&l='))
 })
 
 it('pauses playback until it is closed, and offers Copy image only with ClipboardItem', { tags: 'long' }, async () => {
