@@ -92,9 +92,18 @@ export class LessonPage {
       const { env, cmd, cpus, acceptedResourceRoles } = solution.app
       await expect(this.control).toBeFocused()
       await expect(this.control).toBeInViewport()
-      if (env) await dialog.locator('summary[data-task-control]').click()
-      const value = env ? Object.entries(env)[0].join('=') : String(cmd ?? cpus ?? acceptedResourceRoles)
-      await dialog.locator(':is(input, textarea)[data-task-control]').fill(value)
+      if (env) {
+        await dialog.locator('summary[data-task-control]').click()
+        await dialog.locator('button[data-task-control]').click()
+        const [name, value] = Object.entries(env)[0]
+        const { keyboard } = this.mesoscope.page
+        await keyboard.type(name)
+        await keyboard.press('Tab')
+        await keyboard.type(String(value))
+      } else {
+        const value = String(cmd ?? cpus ?? acceptedResourceRoles)
+        await dialog.locator(':is(input, textarea)[data-task-control]').fill(value)
+      }
       if (solution.force) await dialog.getByLabel(submit['submit.force']).check()
     } else if (solution.do === 'submitApp') {
       await dialog.getByRole('textbox', { name: newApp.mem }).fill(String(solution.app.mem))

@@ -101,7 +101,7 @@ export const ROLLING_UPGRADES = lesson({
       }),
       task: {
         text: both('Update the app /web: set the variable RELEASE to 2.', '更新应用 /web：把变量 RELEASE 设为 2。'),
-        hint: both('Under “Environment”, enter RELEASE=2.', '在“环境”中填入 RELEASE=2。'),
+        hint: both('Under “Environment”, click “Add a variable”.', '在“环境”中点击“添加变量”。'),
         event: userAction('updateApp', { 'app.env.RELEASE': '*' }),
         solution: { do: 'updateApp', framework: 'marathon', app: { id: '/web', env: { RELEASE: '2' } } },
       },

@@ -110,17 +110,17 @@ const inAllActions = (page: Page): TaskRoute => inBreakMenu(page, menuItem(page.
 
 /** The section and the field of the app's form, for the keys whose field is not named after them. */
 const APP_FIELDS: Readonly<Record<string, readonly string[]>> = {
-  env: ['env', 'variables'],
-  acceptedResourceRoles: ['placement', 'acceptedRoles'],
+  env: ['submit.env', 'rows.add.variable'],
+  acceptedResourceRoles: ['submit.placement', 'submit.acceptedRoles'],
 }
 
 function inAppForm(page: Page, app: Readonly<Record<string, unknown>>): TaskRoute {
   const { words } = page
   const [key = '', ...otherKeys] = Object.keys(app).filter((one) => one !== 'id')
-  const ids = otherKeys.length > 0 ? [] : Object.hasOwn(APP_FIELDS, key) ? (APP_FIELDS[key] ?? []) : [key]
+  const ids = otherKeys.length > 0 ? [] : Object.hasOwn(APP_FIELDS, key) ? (APP_FIELDS[key] ?? []) : [`submit.${key}`]
   const fields = ids.map((id) => ({
-    selector: '[role=dialog] :is(summary, label, legend)',
-    labels: [words.with('submit').maybe(`submit.${id}`, {}, id)],
+    selector: '[role=dialog] :is(summary, label, fieldset button)',
+    labels: [words.with('submit').maybe(id, {}, key)],
   }))
   return onTrack(page, trackMenu(page, String(app['id'])), menuItem(words.with('apps').t('apps.edit')), ...fields)
 }
