@@ -105,7 +105,7 @@ test('a lesson is controlled by the presenter keys, open again after a reload, a
   await page.keyboard.press('PageUp')
   await expect(second.headline(0)).toBeVisible()
   await page.keyboard.press('PageDown')
-  await expect(page).toHaveURL(/#./)
+  await expect(page).not.toHaveURL(/first-app/)
   await page.reload()
   await expect(second.region).toBeVisible()
   await second.region.getByRole('button', { name: mesoscope.word('lesson.close') }).click()
@@ -148,7 +148,7 @@ test('the user makes a decision at the end, sees its outcome, and tries the othe
   const saved = page.waitForEvent('download')
   await lesson.region.getByRole('button', { name: TEXTS.en.lessons.menu, exact: true }).click()
   await mesoscope.menuItem(TEXTS.en.lessons.keep).click()
-  expect((await saved).suggestedFilename()).toMatch(/^lesson-7.*\.png$/)
+  expect((await saved).suggestedFilename()).toBe('lesson-lost-and-found.png')
 })
 
 test('a guess survives a reload, a skipped question leaves the lesson seen, and What if returns to the ending', async ({

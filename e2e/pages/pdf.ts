@@ -21,13 +21,14 @@ function boxOf({ str, transform: [, , , , left, baseline], width, height }): Tex
 
 /** The texts of each page. */
 export async function readPdf(pdf: Buffer): Promise<TextBox[][]> {
-  const document = await getDocument({ data: new Uint8Array(pdf), verbosity: 0 }).promise
+  const loading = getDocument({ data: new Uint8Array(pdf), verbosity: 0 })
+  const document = await loading.promise
   const pages: TextBox[][] = []
   for (let n = 1; n <= document.numPages; n += 1) {
     const { items } = await (await document.getPage(n)).getTextContent()
     pages.push(items.filter(({ str }) => str.trim() !== '').map(boxOf))
   }
-  await document.destroy()
+  await loading.destroy()
   return pages
 }
 
