@@ -1,4 +1,5 @@
 /** A user who clicks whatever the page offers. It knows no view, so it also tries those that are added later. */
+import { isDeepStrictEqual } from 'node:util'
 import { makeRng, nextInt, type RngState } from '#base/rng.ts'
 import { expect, type Locator } from '@playwright/test'
 import { CountCheck } from './counts.ts'
@@ -104,12 +105,17 @@ export class RandomUser {
     if (before >= branchedAt) return
     // From a selected last row, Next would show the result, which has the same record.
     if ((await mesoscope.page.locator('[data-row].selected').count()) > 0) await mesoscope.page.keyboard.press('Escape')
+    await this.nextUntil(async () => (await record()) > before)
+  }
+
+  /** Where no row is left, the first Next says so, and the second skips ahead. */
+  private async nextUntil(hasMoved: () => Promise<boolean>): Promise<void> {
+    const steps = this.steps.join('\n')
+    const quiet = this.mesoscope.page.getByRole('status').filter({ hasText: 'so the run is paused' })
     await this.transport('Next').click()
-    // Where no row is left, the first Next says so, and the second skips ahead.
-    const quiet = mesoscope.page.getByRole('status').filter({ hasText: 'so the run is paused' })
-    await expect.poll(async () => (await record()) > before || quiet.isVisible(), this.steps.join('\n')).toBe(true)
-    if ((await record()) === before) await this.transport('Next').click()
-    await expect.poll(record, this.steps.join('\n')).toBeGreaterThan(before)
+    await expect.poll(async () => (await hasMoved()) || quiet.isVisible(), steps).toBe(true)
+    if (!(await hasMoved())) await this.transport('Next').click()
+    await expect.poll(hasMoved, steps).toBe(true)
   }
 
   private async closeOverlays(): Promise<void> {
@@ -162,8 +168,7 @@ export class RandomUser {
     // The address may lack the selection, so only the button shows that a step has ended it.
     const position = async () => [page.url(), (await this.mesoscope.state()).record, await returnButton.isVisible()]
     const before = await position()
-    await this.transport('Next').click()
-    await expect.poll(position, this.steps.join('\n')).not.toEqual(before)
+    await this.nextUntil(async () => !isDeepStrictEqual(await position(), before))
     // The step may reach the furthest moment, which removes the button.
     await expect(async () => {
       if (await returnButton.isVisible()) await returnButton.click({ timeout: 2000 })
