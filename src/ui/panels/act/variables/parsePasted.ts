@@ -22,8 +22,9 @@ function isUnfinished({ lines }: Variable): boolean {
 
 /** Whether a line such as `Zm8=` pads the long base64 text above it to a multiple of four, and so is no empty variable. */
 function padsBase64({ lines }: Variable, line: string): boolean {
-  const base64 = /[A-Za-z\d+/]{32,}=$/.exec(lines.join('') + line)?.[0]
-  return base64 !== undefined && base64.length % 4 === 0
+  // Base64 is wrapped at 60 characters or more. A shorter token or a hexadecimal one is complete.
+  const above = /[A-Za-z\d+/]{60,}$/.exec(lines.join(''))?.[0] ?? ''
+  return /[^\da-f]/i.test(above) && (above + line).length % 4 === 0
 }
 
 function valueOf(variable: Variable): string {
