@@ -4,9 +4,18 @@ import { withoutNotes } from '#model/lesson/notes.ts'
 import type { LinkLesson } from '#model/link/types.ts'
 import type { OpenPanels } from '../session/openPanels.ts'
 
+const ORIGINALS = new WeakMap<Lesson, Lesson>()
+
+/** A presentation may play a copy that is fitted to a solution. Links and the editor use the lesson as it was written. */
+export const asWritten = (lesson: Lesson): Lesson => ORIGINALS.get(lesson) ?? lesson
+
+export function markAsCopy(copy: Lesson, of: Lesson): void {
+  ORIGINALS.set(copy, asWritten(of))
+}
+
 /** The lesson for a link to others, without speaker notes. A built-in lesson is named by its id. */
 export function lessonForSharedLink({ lesson, part }: OpenPanels): LinkLesson<Lesson> | null {
-  return lesson && { source: lesson.id ?? withoutNotes(lesson), part }
+  return lesson && { source: lesson.id ?? withoutNotes(asWritten(lesson)), part }
 }
 
 /**
@@ -14,5 +23,5 @@ export function lessonForSharedLink({ lesson, part }: OpenPanels): LinkLesson<Le
  * while the editor is open: those are restored separately.
  */
 export function lessonForAddressBar({ editor, lesson, part }: OpenPanels): LinkLesson<Lesson> | null {
-  return editor === null && lesson && lesson.id === undefined ? { source: lesson, part } : null
+  return editor === null && lesson && lesson.id === undefined ? { source: asWritten(lesson), part } : null
 }

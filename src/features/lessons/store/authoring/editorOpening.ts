@@ -14,6 +14,7 @@ import { combineCallbacks } from '#base/collections.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { beginLesson, endLesson, restoreStepNumbers } from '../learning/lessonOpening.ts'
 import type { App } from '#store/app.ts'
+import { asWritten } from '#store/links/playingLesson.ts'
 import { sameDocument } from '#store/links/opening.ts'
 import { isLive } from '#store/live/live.ts'
 import { randomStorageId, markImported } from '#store/session/branches.ts'
@@ -93,7 +94,7 @@ export async function openLessonEditor(app: App): Promise<void> {
 export async function editPlayingLesson(app: App): Promise<void> {
   const { lesson, part, editor } = app.panels.getState()
   if (editor === 'preview') endPreview(app)
-  else if (lesson) await editLesson(app, lesson, { part })
+  else if (lesson) await editLesson(app, asWritten(lesson), { part })
 }
 
 /** Opens the editor if necessary. Its footer sees `isNewPartRequested` and adds a part at the cursor. */
@@ -149,6 +150,7 @@ function onSessionChange(app: App, session: Session, before: Session): void {
 function onPanelsChange(app: App, { lesson, editor }: OpenPanels, before: OpenPanels): void {
   if (lesson === before.lesson) return
   if (lesson === null) return resumeWriting(app, before.part)
+  if (before.lesson && asWritten(lesson) === asWritten(before.lesson)) return
   const isPreviewStarting = editor === 'preview' && before.lesson === null
   if (!isPreviewStarting) closeEditor(app)
 }

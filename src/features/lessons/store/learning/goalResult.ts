@@ -4,6 +4,7 @@ import type { Goal, Verdict } from '#model/lesson/goal.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { App } from '#store/app.ts'
+import { markAsCopy } from '#store/links/playingLesson.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { waitForRecords } from '#store/session/waitForRecords.ts'
 import { dueMsOf } from './lessonRun.ts'
@@ -61,6 +62,7 @@ export async function presentSolution(app: App, lesson: Lesson, goalPart: number
   const latest = app.panels.getState()
   if (!fitted || latest.lesson !== lesson || latest.part !== part) return lesson
   if (!own) openSampleSolution(app, lesson, solution)
+  markAsCopy(fitted, lesson)
   app.panels.setState({ lesson: fitted })
   await waitForRecords(app.opener.writer, { atMs: 0 }) // A new branch begins with the records of the unsolved run.
   return fitted
