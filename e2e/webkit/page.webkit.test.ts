@@ -20,18 +20,20 @@ function dialogBody(): { shown: number; whole: number; text: string } | null {
     : null
 }
 
-/** Leaves the page inside the transaction that stores an app; further requests keep the transaction open until then. */
-function leaveDuring(method: 'get' | 'put', app: string): void {
+/** Keeps the transaction that stores an app open with further requests, and then sets `data-storing` on the page. */
+function holdTransaction(method: 'get' | 'put', app: string): void {
   const original = IDBObjectStore.prototype[method]
   IDBObjectStore.prototype[method] = function (this: IDBObjectStore, ...args: [IDBValidKey]) {
     const prolong = (): void => void (this.count().onsuccess = prolong)
     if (JSON.stringify(window.mesoscope.getState().scenario).includes(app)) {
       prolong()
-      location.href = 'about:blank'
+      document.documentElement.dataset['storing'] = app
     }
     return original.apply(this, args)
   }
 }
+
+const hasApp = (app: string): boolean => JSON.stringify(window.mesoscope.getState().scenario).includes(app)
 
 /** Whether a branch of a stored workspace contains a text. */
 function isStored(text: string): Promise<boolean> {
@@ -59,6 +61,13 @@ describe.skipIf(!isInstalled)('the page in Safari’s engine', () => {
     await server?.close()
   })
 
+  /** A dialog takes the focus a frame after it appears. Keys pressed before then do not reach its field. */
+  async function typeAppName(name: string): Promise<void> {
+    await browser.until('the focus in the form', () => document.activeElement?.matches('[role=dialog] input'))
+    await browser.type(name)
+    expect(await browser.run(() => (document.activeElement as HTMLInputElement).value)).toContain(name)
+  }
+
   it('plays the story to its end', async () => {
     await browser.open(server.url)
     await browser.click(TEXTS.en.story.follow)
@@ -78,25 +87,23 @@ describe.skipIf(!isInstalled)('the page in Safari’s engine', () => {
     await browser.press('n')
     const body = await browser.until('the dialog', dialogBody)
     expect(body.shown).toBeGreaterThan(Math.min(200, body.whole - 1))
-    await browser.type('/safari')
+    await typeAppName('/safari')
     await browser.press('Enter')
-    await browser.until('the app', () => {
-      const { scenario } = window.mesoscope.getState()
-      return JSON.stringify(scenario).includes('safari')
-    })
+    await browser.until('the app', hasApp, 'safari')
   })
 
   it.each(['get', 'put'] as const)('opens with the work of a page that was left during a stored %s', async (method) => {
     const address = `${server.url}#/s/first-app?v=1&at=20`
+    const app = `/left-${method}`
     await browser.open(address)
     await browser.press('n')
-    await browser.until('the dialog', dialogBody)
-    await browser.type(`/left-${method}`)
-    await browser.run(leaveDuring, method, `left-${method}`)
+    await typeAppName(app)
+    await browser.run(holdTransaction, method, app)
     await browser.press('Enter')
-    await browser.until('the next page', () => location.href === 'about:blank')
+    await browser.until('the app', hasApp, app)
+    await browser.until('the open transaction', () => document.documentElement.dataset['storing'])
     await browser.open(address)
-    await browser.until('the stored app', isStored, `left-${method}`)
+    await browser.until('the stored app', isStored, app)
   })
 
   it.each([
