@@ -103,9 +103,7 @@ test.describe('a live cluster', () => {
   })
 
   test('is shown in Flow, whose buttons act on the server', async ({ page }) => {
-    const events = page.waitForResponse((response) => response.url().endsWith('/live/events'))
-    await page.goto(server.url)
-    await events
+    await server.open(page)
     await server.post('v2/apps', WEB)
     await expect(page).toHaveURL(/#\/kept\//)
     await page.keyboard.press('v')
@@ -121,9 +119,7 @@ test.describe('a live cluster', () => {
   test('shows a launch requested by a client, immediately if the user has not touched the page @smoke', async ({
     page,
   }) => {
-    const events = page.waitForResponse((response) => response.url().endsWith('/live/events'))
-    await page.goto(server.url)
-    await events
+    await server.open(page)
     await server.post('v2/apps', WEB)
     const live = page.getByRole('region', { name: 'Live cluster' })
     await expect(live).toContainText('curl: POST /v2/apps')
@@ -131,9 +127,7 @@ test.describe('a live cluster', () => {
   })
 
   test('explains a result and a selected row while its clock is running', async ({ page, mesoscope }) => {
-    const events = page.waitForResponse((response) => response.url().endsWith('/live/events'))
-    await page.goto(server.url)
-    await events
+    await server.open(page)
     await server.post('v2/apps', { id: '/big', cmd: 'sleep 600', cpus: 9 })
     await expect(mesoscope.caption).toContainText(/is waiting.*9.CPUs/, { timeout: 30_000 })
     await mesoscope.rows.locator('[data-row-label]').filter({ hasText: 'run /big' }).click()
@@ -162,9 +156,7 @@ test.describe('a live cluster', () => {
   test('is offered to a user who is busy, continues while the user looks back, and returns to the present', async ({
     page,
   }) => {
-    const events = page.waitForResponse((response) => response.url().endsWith('/live/events'))
-    await page.goto(`${server.url}#/s/first-app?v=1`)
-    await events
+    await server.open(page, '#/s/first-app?v=1')
     await page.keyboard.press('Shift')
     await server.post('v2/apps', WEB)
     await page.getByRole('region', { name: 'Notices' }).getByRole('button', { name: 'Watch' }).click()
@@ -178,9 +170,7 @@ test.describe('a live cluster', () => {
   })
 
   test("performs the user's actions at its present", async ({ page }) => {
-    const events = page.waitForResponse((response) => response.url().endsWith('/live/events'))
-    await page.goto(`${server.url}#/s/first-app?v=1`)
-    await events
+    await server.open(page, '#/s/first-app?v=1')
     // The link has begun to play by itself, which does not count as a use of the page.
     await expect.poll(async () => (await new Mesoscope(page).state()).record).toBeGreaterThan(0)
     await server.post('v2/apps', WEB)
@@ -382,7 +372,7 @@ test('Edit and Roll back replace the definition in the live cluster', async ({ p
         await mesoscope.menuItem(name).click({ timeout: 1000 })
       }).toPass()
     }
-    await Promise.all([page.waitForResponse('**/live/events'), page.goto(`${server.url}#/s/playground`)])
+    await server.open(page, '#/s/playground')
     await server.post('v2/apps', { id: '/web', container: { type: 'DOCKER', docker: { image: 'nginx' } } })
     await choose('Edit…', 2)
     await mesoscope.dialog.getByLabel('Command', { exact: true }).fill('./serve')

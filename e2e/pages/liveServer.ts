@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import path from 'node:path'
+import type { Page } from '@playwright/test'
 import { test } from '../test.ts'
 
 export const root = path.resolve(import.meta.dirname, '../..')
@@ -22,6 +23,13 @@ export class LiveServer {
     const child = spawn(process.execPath, args, { cwd: root, env })
     const line = await new Promise<string>((resolve) => child.stdout.once('data', (text) => resolve(String(text))))
     return new LiveServer(child, /http:\S+/.exec(line)?.[0] ?? '')
+  }
+
+  /** Opens the page and waits until it listens to the server. It only offers a cluster that was changed before then. */
+  async open(page: Page, fragment = ''): Promise<void> {
+    const events = page.waitForResponse((response) => response.url().endsWith('/live/events'))
+    await page.goto(`${this.url}${fragment}`)
+    await events
   }
 
   async post<T = Record<string, unknown>>(where: string, body: unknown): Promise<T> {

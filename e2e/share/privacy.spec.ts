@@ -2,22 +2,19 @@
 import { deflate } from '#cli/deflate.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { encodeLink } from '#model/link/encode.ts'
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
-import path from 'node:path'
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { TEXTS } from '../../src/content/locales/allLanguages.ts'
 import { archive } from '../../src/model/import/zip.fixture.ts'
 import { MARKER, SECRET_APP, SECRET_DOCKER_APP, SECRET_STATE } from '../../src/model/secrets/secrets.fixture.ts'
 import { addresses, recordAddresses, unpacked } from '../pages/addresses.ts'
+import { LiveServer } from '../pages/liveServer.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { expect, test } from '../test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 test.beforeEach(({ page }) => recordAddresses(page))
 
-const ROOT = path.resolve(import.meta.dirname, '../..')
 const LINK = '#/s/first-app?v=1&at=300'
 
 async function drop(page: Page, name: string, content: string | Uint8Array): Promise<void> {
@@ -121,14 +118,11 @@ test('Share replaces the secrets of a bundle in everything made for others', asy
 
 test('a request to a live cluster reaches neither the address nor a copied link', async ({ mesoscope, page }) => {
   test.slow()
-  const server = spawn(process.execPath, ['tools/mesoscope.mjs', 'serve', '--port', '0'], { cwd: ROOT })
+  const server = await LiveServer.start()
   try {
-    const [line] = await once(server.stdout, 'data')
-    const url = /http:\S+/.exec(String(line))[0]
-    const headers = { 'content-type': 'application/json' }
-    await page.goto(`${url}#/s/first-app?v=1`)
+    await server.open(page, '#/s/first-app?v=1')
     await mesoscope.ready()
-    await fetch(new URL('/v2/apps', url), { method: 'POST', headers, body: JSON.stringify(SECRET_APP) })
+    await server.post('v2/apps', SECRET_APP)
     await expect.poll(() => scenarioText(mesoscope)).toContain(MARKER)
     await expect(page).toHaveURL(/#\/kept\//)
     await mesoscope.run('command.share')
@@ -136,9 +130,9 @@ test('a request to a live cluster reaches neither the address nor a copied link'
     await expect(field).toHaveValue(/#\/d\//)
     expect(unpacked(await field.inputValue())).toContain('DB_PASSWORD')
     expect(unpacked(await field.inputValue()) + (await addresses(page))).not.toContain(MARKER)
-    expect(await (await fetch(new URL('/live', url))).text()).toContain(MARKER)
+    expect(JSON.stringify(await server.get('live'))).toContain(MARKER)
   } finally {
-    server.kill()
+    await server.stop()
   }
 })
 
