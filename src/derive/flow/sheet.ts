@@ -32,13 +32,13 @@ export const isCheckRow = ({ kind }: FlowRow): boolean =>
 /** Whether a row has a tag with a verdict, a download or the result of a check on each of its hosts. */
 export function hasTags(row: FlowRow): boolean {
   if (row.kind === 'pull' || row.kind === 'fetch' || isCheckRow(row)) return true
-  return !row.isMinor && row.verdicts.some(({ reason }) => reason !== null)
+  return !row.isMinor && !isUnneeded(row) && row.verdicts.some(({ reason }) => reason !== null)
 }
 
 function heightOf(row: FlowRow): number {
   if (row.isMinor) return ROW_PX.minor
   if (row.kind === 'ping') return ROW_PX.ping
-  return hasTags(row) && !isUnneeded(row) && row.kind !== 'healthy' ? ROW_PX.tags : ROW_PX.plain
+  return hasTags(row) && row.kind !== 'healthy' ? ROW_PX.tags : ROW_PX.plain
 }
 
 export const firstRecordOf = ({ records }: FlowRow): number => records[0] as number

@@ -19,7 +19,7 @@ import { momentOfRecord } from '../trace/moment.ts'
 import { LATE_MS } from './messages.ts'
 import { NO_CPUS } from './repeats.ts'
 import { shareText } from './shares.ts'
-import { firstRecordOf } from './sheet.ts'
+import { firstRecordOf, hasTags } from './sheet.ts'
 import type { AcceptReason, FlowRow, Turn, Verdict } from './types.ts'
 import { versionLabel } from './versions.ts'
 
@@ -125,12 +125,12 @@ export function verdictText(run: RunIndex, words: Words, row: FlowRow, verdict: 
 }
 
 /** The reason for a row of declines that has no tags. Empty unless all its hosts have the same. */
-function commonReason(words: MomentWords, phrases: Phrases, { verdicts, isMinor }: FlowRow): string {
-  const reasons = verdicts.map(({ reason }) => {
+function commonReason(words: MomentWords, phrases: Phrases, row: FlowRow): string {
+  const reasons = row.verdicts.map(({ reason }) => {
     if (reason?.kind === 'misfit') return words.with('arrows').maybe(reason.reason, {}, '')
     return reason ? phrases.t(reason.kind === 'idle' ? 'lack.placed' : 'lack.backoff') : ''
   })
-  return isMinor && !words.hidesCauses && unique(reasons).length === 1 ? (reasons[0] ?? '') : ''
+  return !hasTags(row) && !words.hidesCauses && unique(reasons).length === 1 ? (reasons[0] ?? '') : ''
 }
 
 export function explainTurn(words: Words, { order }: Turn): OrderExplanation {

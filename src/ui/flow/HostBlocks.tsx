@@ -1,7 +1,7 @@
 /** The CPUs of a host with its tasks on them, and below them its memory. */
 import { type Block, usesResources } from '#derive/flow/blocks.ts'
 import { partOfTotalText } from '#derive/text/amounts.ts'
-import { cumsum, greatest, range, sum } from 'd3'
+import { greatest, range, sum } from 'd3'
 import type { CSSProperties, ReactNode } from 'react'
 import { fillOf, labelColorOn } from '../theme/fills.ts'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
@@ -14,8 +14,6 @@ import { type Lane, placeCpus } from './lanes.ts'
 const MAX_CELLS = 16
 const HEIGHT_PX = { wide: 41, narrow: 35 }
 const MEMORY = { gapPx: 3, heightPx: 4 }
-/** The mark between two tasks of a block, which leaves the middle to their name. */
-const NOTCH_PX = 5
 
 interface HostBlocksProps {
   readonly host: Lane
@@ -38,15 +36,10 @@ function TaskBlock({ host, isNarrow, block }: Omit<HostBlocksProps, 'blocks'> & 
   const rectsOf = (part: Pick<Block, 'ranges'>) => placesOf(part).map((place) => <rect key={place.x} {...place} />)
   const { x = 0, width = 0 } = greatest(placesOf(block), (place) => place.width) ?? {}
   const { lines, isUpright } = blockLabel(block, width, height)
-  const notches = tasks.slice(1).map((task) => {
-    const left = (placesOf(task)[0]?.x ?? 0) - (isNarrow ? 0.5 : 1)
-    return `M${left} 0v${NOTCH_PX}M${left} ${height + 2}v${-NOTCH_PX}`
-  })
   const description = t(`task.${look}`, { name: blockName(block) })
   return (
     <g data-block={look} data-old={block.isOld || undefined} style={colorsOf(useOwnerColor()(owner))}>
       {rectsOf(block)}
-      {width / tasks.length > NOTCH_PX ? <path d={notches.join('')} /> : null}
       <g transform={`translate(${x + width / 2} ${1 + height / 2}) rotate(${isUpright ? -90 : 0})`} aria-hidden>
         {lines.map((line, index) => (
           <text key={index} y={4 + LINE_PX * (index - (lines.length - 1) / 2)}>
@@ -77,23 +70,17 @@ function TaskBlock({ host, isNarrow, block }: Omit<HostBlocksProps, 'blocks'> & 
 function Memory({ host, isNarrow, blocks: all }: HostBlocksProps): ReactNode {
   const blocks = all.filter(({ look }) => usesResources(look))
   const words = useWords('flow')
-  const colorOf = useOwnerColor()
   const usedMb = sum(blocks, ({ mem }) => mem)
-  const ends = cumsum(blocks, ({ mem }) => mem)
   const y = 1 + HEIGHT_PX[isNarrow ? 'narrow' : 'wide'] + MEMORY.gapPx
   // A host can be overcommitted.
   const scale = { ...host, cpus: Math.max(host.mem, usedMb) }
-  const rectOf = (from: number, to: number) => ({ ...placeCpus({ isNarrow }, scale, { from, to }), y, rx: 2 })
+  const rectUpTo = (to: number) => ({ ...placeCpus({ isNarrow }, scale, { from: 0, to }), y, rx: 2 })
   const description = words.t('memory', { used: partOfTotalText(words, 'mem', usedMb, host.mem) })
   return (
     // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- it is a part of a drawing
     <g role="img" aria-label={description} data-memory={usedMb}>
-      <rect {...rectOf(0, scale.cpus)} height={MEMORY.heightPx} />
-      {blocks.map(({ mem, look, isOld, owner }, index) => {
-        const to = ends[index] as number
-        const style = { fill: fillOf(colorOf(owner)), fillOpacity: look === 'serving' && !isOld ? 1 : 0.45 }
-        return <rect key={index} {...rectOf(to - mem, to)} height={MEMORY.heightPx} style={style} />
-      })}
+      <rect {...rectUpTo(scale.cpus)} height={MEMORY.heightPx} />
+      {usedMb > 0 ? <rect {...rectUpTo(usedMb)} height={MEMORY.heightPx} data-used /> : null}
     </g>
   )
 }
