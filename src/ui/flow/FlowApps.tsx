@@ -5,9 +5,12 @@ import { serviceSince } from '#derive/history/service.ts'
 import { stepAt, workloadOwner, workloadsUntil } from '#derive/history/steps.ts'
 import type { Workload } from '#derive/history/types.ts'
 import { isBlocked } from '#derive/result/period.ts'
+import { Phrases } from '#derive/text/phrases.ts'
+import { briefCauseText } from '#derive/text/shortCauseText.ts'
 import { appName } from '#derive/trace/appName.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
+import { waitCauseAt } from '#derive/waits/waits.ts'
 import { isUpgrading } from '#derive/why/appState.ts'
 import { keepsArriving } from '#derive/why/relaunching.ts'
 import { suspendPlayback } from '#store/playback/interruption.ts'
@@ -16,7 +19,6 @@ import { componentActionMenu } from '../acting/actionMenus.ts'
 import { actionMenuEntry } from '../acting/perform.ts'
 import { appMenuEntries, jobKillMenu } from '../acting/workMenus.ts'
 import { PROCESS_ACTIONS, useAppAtCursor } from '../panels/inspect/apps/AppHead.tsx'
-import { causeText } from '../panels/inspect/apps/causeText.ts'
 import { useFrameworkFacts } from '../panels/inspect/apps/FrameworkHead.tsx'
 import { type HeadFacts, HeadMenu, openWhy, WhyButton } from '../panels/inspect/apps/OwnerHead.tsx'
 import { problemText, withOldCount } from '../panels/inspect/apps/statusLine.ts'
@@ -78,7 +80,8 @@ function AppLine({ now, workload, snapshot }: WorkloadProps & { readonly snapsho
   if (!app) return null
   const { id, framework, kind } = workload
   const isWaiting = facts.status === 'waits' && isBlocked(now, workload)
-  const cause = isWaiting && !hidesCauses ? causeText(words, now, workload) : null
+  const diagnosis = isWaiting && !hidesCauses ? waitCauseAt(now, workload) : null
+  const cause = (diagnosis && briefCauseText(new Phrases(words), diagnosis)) || null
   const isTrouble = isWaiting || app.state.isCrashLooping || serviceSince(workload, now.at, now).isShort
   // The sheet and the boxes show launches, checks and dead instances.
   const { isCrashLooping, isHanging } = app.state
