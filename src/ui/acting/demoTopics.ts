@@ -91,13 +91,19 @@ function isTopicUnderWay(moment: TraceMoment): boolean {
 const TOPICS = { lostHost, competition, upgrade, tooBig }
 export type Topic = keyof typeof TOPICS
 
-/** Cheap enough to be called at every frame. */
-export function nextTopic(page: App): Topic | null {
+/** The first topic that the demo has yet to show. Cheap enough to be called at every frame. */
+export function remainingTopic(page: App): Topic | null {
   if (page.store.getState().base !== 'running-cluster' || page.panels.getState().lesson !== null) return null
   const moment = actionMoment(page)
-  if (!canDeploy(moment, 'marathon') || isTopicUnderWay(moment)) return null
+  if (!canDeploy(moment, 'marathon')) return null
   const topics = Object.keys(TOPICS) as Topic[]
   return topics.find((topic) => TOPICS[topic](moment) !== null) ?? null
+}
+
+/** The topic that Try next offers now. */
+export function nextTopic(page: App): Topic | null {
+  const topic = remainingTopic(page)
+  return topic && !isTopicUnderWay(actionMoment(page)) ? topic : null
 }
 
 export function topicEntry(page: App, words: Words, topic: Topic): MenuAction {
@@ -110,7 +116,7 @@ export function topicEntry(page: App, words: Words, topic: Topic): MenuAction {
   return { label, isAction: true, run }
 }
 
-/** Experiments that any result may suggest. A topic takes their place. */
+/** Experiments that any result may suggest. A topic takes their place, also while it waits for its turn. */
 const GENERAL_EXPERIMENTS: ReadonlySet<string | undefined> = new Set(['crash', 'cutLink', 'brokenVersion'])
 
 /** The entries of Try next that stay before a topic. */
