@@ -166,6 +166,7 @@ test('a fix applies while it plays, and its result opens in the Overview', async
   expect(await mesoscope.state()).toMatchObject({ view: 'flow', playing: true })
   await expect(page.getByRole('button', { name: /^Branch:/ })).toHaveCount(0)
   const headline = await mesoscope.caption.getByRole('heading').first().innerText()
+  await mesoscope.button('transport.pause').click()
   await button(page, 'Open in the Overview').click()
   await expect(page.locator('[data-flow]')).toHaveCount(0)
   await expect(mesoscope.caption).toContainText(headline)

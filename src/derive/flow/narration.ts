@@ -40,7 +40,8 @@ export function narratedRows(sheet: FlowSheet): readonly number[] {
 }
 
 /** These rows usually stay the newest for long enough to be read. */
-const LASTING_KINDS = /ping|pull|fetch|status|Unreachable|Disconnected|Removed|abdicates|masterLeads|repeat/
+const LASTING_KINDS =
+  /ping|pull|fetch|status|healthy|checkFails|Unreachable|Disconnected|Removed|abdicates|masterLeads|repeat/
 
 /** The row to explain while a change is under way. `first` is the index of its row, and `last` that of the newest. */
 export function rowOfProgress(sheet: FlowSheet, change: Change, first: number, last: number): FlowRow | undefined {

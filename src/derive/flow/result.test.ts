@@ -11,7 +11,7 @@ import { scanOf } from '../overview/overview.ts'
 import { lastChangeAt } from '../result/change.ts'
 import { resultOf, submit } from '../result/result.fixture.ts'
 import { resultLines } from '../result/resultText.fixture.ts'
-import { dueResultAt, isOpen } from './result.ts'
+import { dueResultAt, isOpen, isUnfinished } from './result.ts'
 
 const framework = 'marathon'
 const powerOff = (atMs, agent = 'agent-1') => ({ atMs, do: 'powerOff', agent })
@@ -27,11 +27,13 @@ const plain = (text) => text.replaceAll('\u00a0', ' ')
 
 const runningCluster = (untilMs, ...actions) => runOf(RUNNING_CLUSTER, untilMs, actions)
 
-function runOf(document, untilMs, actions) {
+const playingCluster = (untilMs, ...actions) => runOf(RUNNING_CLUSTER, untilMs, actions, true)
+
+function runOf(document, untilMs, actions, isPlaying = false) {
   const scenario = scenarioOf({ ...document, actions: [...document.actions, ...actions], untilMs })
   const { trace } = simulate(scenario)
   const momentAt = (at) => ({ trace, scenario, at, ordinal: trace.ordinalAt(at) })
-  const resultIn = (now) => dueResultAt(now, WORDS, lastChangeAt(scanOf(trace, scenario), now.ordinal))
+  const resultIn = (now) => dueResultAt(now, WORDS, lastChangeAt(scanOf(trace, scenario), now.ordinal), isPlaying)
   const linesIn = (now) => (resultIn(now) ? resultLines(resultIn(now)).map(plain) : [])
   return { trace, scenario, momentAt, resultIn, linesIn, linesAt: (at) => linesIn(momentAt(at)) }
 }
@@ -77,6 +79,36 @@ describe('the result in Flow', () => {
     expect([100_000, 129_000].map((at) => isOpen(resultIn(momentAt(at))))).toEqual([true, false])
     expect(linesAt(138_000).slice(0, 2)).toEqual(['After /big was submitted', '/big is waiting'])
     expect(linesAt(138_000).join(' ')).toMatch(/It needs 6 CPUs.*It also needs 6 GB, which no agent has free/)
+  })
+
+  it('gives only the state and its main cause in brief', () => {
+    const big = { ...submit('/big', { mem: 6144 }), atMs: 130_000 }
+    const { resultIn, momentAt } = runningCluster(190_000, powerOff(40_000), big, ...competition(150_000))
+    const briefAt = (at) => plain(resultIn(momentAt(at)).brief.join(' '))
+    expect([70_000, 129_000, 140_000].map((at) => isUnfinished(resultIn(momentAt(at))))).toEqual([true, false, true])
+    expect(briefAt(70_000)).toBe('No instance has been serving for 30 s. The master still counts 1 as serving.')
+    expect(briefAt(140_000)).toBe('No agent offers 6 GB.')
+    expect(briefAt(157_000)).toBe('Under Dominant Resource Fairness (DRF), the lowest dominant share gets the offer.')
+  })
+
+  const check = (value) => ({ protocol: 'COMMAND', command: { value }, delaySeconds: 5, intervalSeconds: 5 })
+  const upgrade = (app) =>
+    update(40_000, { id: '/web', upgradeStrategy: { minimumHealthCapacity: 0.6, maximumOverCapacity: 0 }, ...app })
+
+  it('waits during playback for the end of an upgrade that keeps replacing instances', () => {
+    const { linesAt } = playingCluster(90_000, upgrade({ healthChecks: [check('true')] }))
+    const headlines = range(41_000, 90_000, 500).map((at) => linesAt(at)[1])
+    expect([...new Set(headlines)]).toEqual([undefined, 'Version 2 of /web is running'])
+    expect(headlines.indexOf('Version 2 of /web is running')).toBeGreaterThan(30)
+  })
+
+  it.each([
+    ['does not fit', { cpus: 5 }],
+    ['keeps crashing', { cmd: 'exit 1', healthChecks: [check('true')] }],
+    ['fails its health check', { healthChecks: [check('false')] }],
+  ])('does not wait for an upgrade whose new version %s', (_, app) => {
+    const { linesAt } = playingCluster(120_000, upgrade(app))
+    for (const at of range(66_000, 120_000, 2000)) expect(linesAt(at)[0], `at ${at}`).toBe('After /web was updated')
   })
 
   it('stays with the submitted apps when the background jobs begin', () => {

@@ -3,7 +3,7 @@ import { stepAt } from '../history/steps.ts'
 import type { Task, Workload } from '../history/types.ts'
 
 /** Whether the deployment of a later version is still under way, even if its last old instance has stopped. */
-function isUpgrading({ versions, counts }: Workload, ordinal: number): boolean {
+export function isUpgrading({ versions, counts }: Workload, ordinal: number): boolean {
   const newest = stepAt(versions, ordinal)
   if (!newest || newest.number === 1 || !stepAt(counts, ordinal)?.deploying) return false
   return !counts.some((step) => newest.ordinal < step.ordinal && step.ordinal <= ordinal && !step.deploying)

@@ -95,6 +95,8 @@ export function competitionLead(context: Context, leadOfChapter: (chapter: Chapt
     isTrouble: false,
     detail: isOver ? () => offerSentences(context, launched(), frameworks).join(phrases.words.gap) : shares,
     briefDetail: undefined,
+    // The shares change with every offer, and Flow's boxes show them.
+    brief: () => [phrases.t('tell.drf')],
     phases: () => [],
     notes: () => (isOver ? [] : [phrases.t('tell.drf'), phrases.t('split.noKill')]),
     peers: [],

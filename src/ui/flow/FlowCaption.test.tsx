@@ -5,7 +5,7 @@ import { historyOf } from '#derive/history/history.ts'
 import { chooseTab } from '#store/session/level.ts'
 import { playbackMoment } from '#store/session/session.ts'
 import { act, screen } from '@testing-library/react'
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { TaskStrips } from '../panels/inspect/machine/Strips.tsx'
 import { renderInApp } from '../render.fixture.tsx'
 import { useSession } from '../widgets/context.ts'
@@ -65,6 +65,35 @@ it('offers to wait only outside Flow, and only until that time has passed', asyn
   await screen.findByText(/^Wait until 50/)
   act(() => app.store.setState({ cursor: { ...app.store.getState().cursor, at: 51_000 } }))
   expect(screen.queryByText(/^Wait until/)).toBeNull()
+})
+
+it('an unfinished result is brief while it plays, and whole when paused', async () => {
+  const { app } = await flowAt(60_000, [WEB, { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }])
+  const partsShown = () =>
+    [/No instance has been serving/, /Marathon does not know/, /so far/, /in the Overview/].map((text) =>
+      text.test(document.body.textContent),
+    )
+  expect(partsShown()).toEqual([true, true, true, true])
+  act(() => app.store.setState({ playing: true }))
+  expect(partsShown()).toEqual([true, false, false, false])
+})
+
+it('a task’s new status renews the result at once', async () => {
+  const db = submit(2000, {
+    id: '/db',
+    container: { type: 'DOCKER', docker: { image: 'postgres:16' } },
+    healthChecks: [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 10 }],
+  })
+  const { app, now } = await flowAt(40_000, [db])
+  const playAt = (at) =>
+    act(async () => app.store.setState({ playing: true, cursor: { at, ordinal: now.trace.ordinalAt(at) } }))
+  // This stops the renewal that comes once a second.
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  onTestFinished(() => void vi.useRealTimers())
+  await playAt(10_000)
+  await screen.findByRole('heading', { name: '/db is launching' })
+  await playAt(40_000)
+  await screen.findByRole('heading', { name: /is running/ })
 })
 
 it('a selected row offers Continue only while paused, which a live cluster is not', async () => {

@@ -1,6 +1,7 @@
 /** The left column's text in Flow: a selected row, or else the progress and then the result of the last change. */
 import { explainFlowRow, referenceInOverview } from '#derive/flow/explain.ts'
 import { narratedRows, rowOfProgress } from '#derive/flow/narration.ts'
+import { isUnfinished } from '#derive/flow/result.ts'
 import { type FlowSheet, flowSheetOf } from '#derive/flow/sheet.ts'
 import type { FlowRow } from '#derive/flow/types.ts'
 import { Phrases } from '#derive/text/phrases.ts'
@@ -98,23 +99,27 @@ const RowText = memo(function RowText({ sheet, row, context, detail }: RowTextPr
 const ResultText = memo(function ResultText({ result }: Pick<FlowResult, 'result'>): ReactNode {
   const isPlaying = useSession(({ playing }) => playing)
   const link = <WhyLink moment={{ chapter: result.chapter, result }} />
-  return <ResultView result={result} isPast={isPlaying} earlier={null} link={link} />
+  const length = isPlaying && isUnfinished(result) ? 'brief' : 'full'
+  return <ResultView result={result} length={length} isPast={isPlaying} earlier={null} link={link} />
 })
 
 const ResultControls = memo(function ResultControls({ now, result }: FlowResult): ReactNode {
   const app = useApp()
   const { t } = useWords('flow')
   const isEmbedded = useSession(({ embed }) => embed)
+  const isPlaying = useSession(({ playing }) => playing)
   const selectResult = (): void => app.intents.select({ kind: 'chapter', ordinal: app.store.getState().cursor.ordinal })
   return (
     <>
       {isEmbedded ? null : <ExperimentsAt moment={now} chapter={result.chapter} result={result} isAtRow={false} />}
       {useHidesCauses() ? null : <WhatIfLinkAt now={now} result={result} />}
-      <div className={styles.links} data-overview-link>
-        <Button variant="link" onClick={() => openInOverview(app, selectResult)}>
-          {t('inOverview')}
-        </Button>
-      </div>
+      {isPlaying ? null : (
+        <div className={styles.links} data-overview-link>
+          <Button variant="link" onClick={() => openInOverview(app, selectResult)}>
+            {t('inOverview')}
+          </Button>
+        </div>
+      )}
     </>
   )
 })

@@ -1,9 +1,9 @@
 /**
  * Keeps Flow's result up to date. A result is too costly for every frame, so during playback it is renewed once a
- * second, and only if it is open or an important row has arrived.
+ * second, and only if it is open or an important row has arrived. A task's new status renews it at once.
  */
 import { dueResultAt, isOpen } from '#derive/flow/result.ts'
-import type { FlowSheet } from '#derive/flow/sheet.ts'
+import { type FlowSheet, isCheckRow } from '#derive/flow/sheet.ts'
 import { scanOf } from '#derive/overview/overview.ts'
 import { lastChangeAt } from '#derive/result/change.ts'
 import type { Result } from '#derive/result/types.ts'
@@ -42,6 +42,11 @@ function useSeconds(isOn: boolean): number {
   return count
 }
 
+function importantRowsBetween(sheet: FlowSheet, from: TraceMoment, to: TraceMoment) {
+  const rows = sheet.rows.slice(sheet.indexAt(from.ordinal) + 1, sheet.indexAt(to.ordinal) + 1)
+  return rows.filter(({ isMinor }) => !isMinor)
+}
+
 /** `ordinal` includes the row in flight, so that an action ends the last result as soon as it sets off. */
 export function useFlowResult(now: TraceMoment, sheet: FlowSheet, ordinal: number) {
   const words = useWords()
@@ -61,15 +66,15 @@ export function useFlowResult(now: TraceMoment, sheet: FlowSheet, ordinal: numbe
   const position = `${now.ordinal} ${now.at}`
   const topic = [run, words.lang, hidesCauses, change.ordinal, knownMs, isPlaying || position].join()
   const last = kept.current
-  const hasNews = (since: TraceMoment): boolean =>
-    since.at > now.at ||
-    sheet.rows.slice(sheet.indexAt(since.ordinal) + 1, sheet.indexAt(now.ordinal) + 1).some(({ isMinor }) => !isMinor)
+  const news = last ? importantRowsBetween(sheet, last.now, now) : []
+  const hasNewStatus = news.some((row) => row.kind === 'status' || isCheckRow(row))
   const renewal = last ? String(seconds) : position
   const isSameTopic = kept.topic === topic
-  if (isSameTopic && kept.renewal === renewal) return { change, ...kept }
-  if (isSameTopic && last && !isOpen(last.result) && !hasNews(last.now)) return { change, ...kept }
+  if (isSameTopic && kept.renewal === renewal && !hasNewStatus) return { change, ...kept }
+  const isSettled = last && !isOpen(last.result) && last.now.at <= now.at && news.length === 0
+  if (isSameTopic && isSettled) return { change, ...kept }
 
-  const result = dueResultAt(now, hidesCauses ? { ...words, hidesCauses } : words, change)
+  const result = dueResultAt(now, hidesCauses ? { ...words, hidesCauses } : words, change, isPlaying)
   const current = result && { now, result }
   const isCounting = isSameTopic && last && last.now.at <= now.at && last.result.headline === result?.headline
   const next = {

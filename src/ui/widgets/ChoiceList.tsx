@@ -20,7 +20,7 @@ interface ListProps {
 
 function ChoiceButton(props: Choice): ReactNode {
   const { label, name, effect, price, run } = props
-  const hasDescription = Boolean(effect ?? price)
+  const hasDescription = Boolean(effect || price)
   return (
     <button
       type="button"
