@@ -1,8 +1,9 @@
 /**
  * Keeps Flow's result up to date. A result is too costly for every frame, so during playback it is renewed once a
- * second, and only if it is open or an important row has arrived. A task's new status renews it at once.
+ * second, and only if it is open or an important row has arrived. A task's new status renews it at once, and an
+ * outage follows the clock.
  */
-import { dueResultAt, isOpen } from '#derive/flow/result.ts'
+import { dueResultAt, isOpen, isUnfinished } from '#derive/flow/result.ts'
 import { type FlowSheet, isCheckRow } from '#derive/flow/sheet.ts'
 import { scanOf } from '#derive/overview/overview.ts'
 import { lastChangeAt } from '#derive/result/change.ts'
@@ -30,6 +31,8 @@ interface Kept {
 }
 
 const RENEW_MS = 1000
+/** An outage states its duration in seconds, which people compare with the clock. In virtual ms. */
+const MAX_LAG_MS = 1000
 
 /** Rises once a second while `isOn`. */
 function useSeconds(isOn: boolean): number {
@@ -68,9 +71,11 @@ export function useFlowResult(now: TraceMoment, sheet: FlowSheet, ordinal: numbe
   const last = kept.current
   const news = last ? importantRowsBetween(sheet, last.now, now) : []
   const hasNewStatus = news.some((row) => row.kind === 'status' || isCheckRow(row))
+  const isOutage = last?.result.affected && isUnfinished(last.result)
+  const isBehindClock = isOutage && now.at - last.now.at >= MAX_LAG_MS
   const renewal = last ? String(seconds) : position
   const isSameTopic = kept.topic === topic
-  if (isSameTopic && kept.renewal === renewal && !hasNewStatus) return { change, ...kept }
+  if (isSameTopic && kept.renewal === renewal && !hasNewStatus && !isBehindClock) return { change, ...kept }
   const isSettled = last && !isOpen(last.result) && last.now.at <= now.at && news.length === 0
   if (isSameTopic && isSettled) return { change, ...kept }
 
