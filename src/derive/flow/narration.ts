@@ -4,9 +4,11 @@
  */
 import { TRAITS } from '#model/actions/traits.ts'
 import { historyOf } from '../history/history.ts'
+import { stepAt } from '../history/steps.ts'
 import type { Change } from '../result/change.ts'
 import type { FlowSheet } from './sheet.ts'
 import type { FlowRow, FlowRowKind } from './types.ts'
+import { upgradingApps } from './versions.ts'
 
 const LAUNCH_KINDS: readonly FlowRowKind[] = [
   'revive',
@@ -42,6 +44,13 @@ export function narratedRows(sheet: FlowSheet): readonly number[] {
 /** These rows usually stay the newest for long enough to be read. */
 const LASTING_KINDS =
   /ping|pull|fetch|status|healthy|checkFails|Unreachable|Disconnected|Removed|abdicates|masterLeads|repeat/
+
+/** How far the change's upgrade has come. Null unless it upgrades one app, and is still under way. */
+export function upgradeProgressAt({ actions }: Change, ordinal: number) {
+  const [app, ...others] = upgradingApps(actions, ordinal)
+  const counts = app && others.length === 0 ? stepAt(app.counts, ordinal) : undefined
+  return counts ? { count: Math.min(counts.running, counts.wanted), wanted: counts.wanted } : null
+}
 
 /** The row to explain while a change is under way. `first` is the index of its row, and `last` that of the newest. */
 export function rowOfProgress(sheet: FlowSheet, change: Change, first: number, last: number): FlowRow | undefined {

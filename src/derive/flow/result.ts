@@ -8,7 +8,7 @@ import { resultAt } from '../result/result.ts'
 import type { Result } from '../result/types.ts'
 import type { Formats } from '../text/whyText.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { isUpgrading } from './versions.ts'
+import { upgradingApps } from './versions.ts'
 
 /** By then, a request has had its first offers. */
 const MAX_NARRATION_MS = 6000
@@ -17,10 +17,7 @@ const MAX_ROUND_MS = 15_000
 
 /** Playback narrates such an upgrade to its end, because its result would announce a new loss in each round. */
 function isUpgradeProgressing({ at, ordinal }: TraceMoment, { actions }: Change): boolean {
-  return actions.some(({ workload }) => {
-    const app = workload?.history
-    return app && isUpgrading(app, ordinal) && at < (stepAt(app.counts, ordinal)?.atMs ?? 0) + MAX_ROUND_MS
-  })
+  return upgradingApps(actions, ordinal).some((app) => at < (stepAt(app.counts, ordinal)?.atMs ?? 0) + MAX_ROUND_MS)
 }
 
 /** Null while the rows that follow a change are narrated, and while nothing has been asked of the cluster. */

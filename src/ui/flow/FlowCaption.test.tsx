@@ -78,22 +78,48 @@ it('an unfinished result is brief while it plays, and whole when paused', async 
   expect(partsShown()).toEqual([true, false, false, false])
 })
 
+const PATIENT = { timeout: 20_000 }
+const pageText = () => document.body.textContent.replaceAll('\u00a0', ' ')
+
+/** Plays on from a later moment, without the renewal of the result that comes once a second. */
+async function playingFlow(untilMs, actions) {
+  const { app, now } = await flowAt(untilMs, actions)
+  const intervals = vi.spyOn(globalThis, 'setInterval').mockReturnValue(0)
+  onTestFinished(() => intervals.mockRestore())
+  return (at) =>
+    act(async () => app.store.setState({ playing: true, cursor: { at, ordinal: now.trace.ordinalAt(at) } }))
+}
+
+it('the duration of an outage follows the clock', async () => {
+  const playAt = await playingFlow(60_000, [WEB, { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }])
+  for (const seconds of [31, 34]) {
+    await playAt(20_000 + 1000 * seconds)
+    await expect.poll(pageText, PATIENT).toContain(`has been serving for ${seconds} s`)
+  }
+})
+
+it('the narration of an upgrade counts the replaced instances', async () => {
+  const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 5 }]
+  const app = { id: '/web', healthChecks, upgradeStrategy: { minimumHealthCapacity: 0.6, maximumOverCapacity: 0 } }
+  const upgrade = { atMs: 20_000, do: 'updateApp', framework: 'marathon', app }
+  const playAt = await playingFlow(60_000, [submit(2000, { id: '/web', cpus: 1, instances: 3 }), upgrade])
+  await playAt(23_000)
+  await expect.poll(pageText, PATIENT).toContain('Update /web: 0 of 3 replaced')
+  await playAt(29_000)
+  await expect.poll(pageText, PATIENT).toContain('Update /web: 1 of 3 replaced')
+})
+
 it('a task’s new status renews the result at once', async () => {
   const db = submit(2000, {
     id: '/db',
     container: { type: 'DOCKER', docker: { image: 'postgres:16' } },
     healthChecks: [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 10 }],
   })
-  const { app, now } = await flowAt(40_000, [db])
-  const playAt = (at) =>
-    act(async () => app.store.setState({ playing: true, cursor: { at, ordinal: now.trace.ordinalAt(at) } }))
-  // This stops the renewal that comes once a second.
-  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
-  onTestFinished(() => void vi.useRealTimers())
+  const playAt = await playingFlow(40_000, [db])
   await playAt(10_000)
-  await screen.findByRole('heading', { name: '/db is launching' })
+  await expect.poll(pageText, PATIENT).toContain('/db is launching')
   await playAt(40_000)
-  await screen.findByRole('heading', { name: /is running/ })
+  await expect.poll(pageText, PATIENT).toContain('/db is running')
 })
 
 it('a selected row offers Continue only while paused, which a live cluster is not', async () => {

@@ -1,6 +1,6 @@
 /** The left column's text in Flow: a selected row, or else the progress and then the result of the last change. */
 import { explainFlowRow, referenceInOverview } from '#derive/flow/explain.ts'
-import { narratedRows, rowOfProgress } from '#derive/flow/narration.ts'
+import { narratedRows, rowOfProgress, upgradeProgressAt } from '#derive/flow/narration.ts'
 import { isUnfinished } from '#derive/flow/result.ts'
 import { type FlowSheet, flowSheetOf } from '#derive/flow/sheet.ts'
 import type { FlowRow } from '#derive/flow/types.ts'
@@ -183,10 +183,12 @@ function Texts(): ReactNode {
   const start = sheet.rows[first]
   const row = selected ?? rowOfProgress(sheet, change, first, last)
   const isStart = row === start
+  const phrases = new Phrases(words)
+  const progress = upgradeProgressAt(change, now.ordinal)
   const context =
     selected || !start || isStart
-      ? new Phrases(words).timestamp(row?.fromMs ?? 0)
-      : labelOf(sheet.run, words, start, ordinal)
+      ? phrases.timestamp(row?.fromMs ?? 0)
+      : phrases.withDetail(labelOf(sheet.run, words, start, ordinal), progress ? words.t('replaced', progress) : '')
   // What a request's sentence says, such as that it waits for an offer, may no longer hold a few rows later.
   const isOutdated = isStart && last > first && start?.arrows.length !== 0
   return (
