@@ -277,3 +277,20 @@ test('without a lesson, the twelve steps are presented, from the palette', async
   await page.keyboard.press('Escape')
   await expect(bar(mesoscope)).toHaveCount(0)
 })
+
+test.describe('in a run of your own', () => {
+  test.beforeEach(async ({ mesoscope }) => {
+    const overview = new Overview(mesoscope)
+    await overview.open()
+    await overview.example('plain')
+    await mesoscope.run('command.present')
+    await expect(bar(mesoscope)).toBeVisible()
+  })
+
+  test('a closed dialog leaves the focus on no button, which Space would press', async ({ mesoscope, page }) => {
+    await page.keyboard.press('ControlOrMeta+k')
+    await expect(page.getByRole('searchbox', { name: mesoscope.word('palette.label') })).toBeFocused()
+    await page.keyboard.press('Escape')
+    await expect(page.getByRole('complementary', { name: TEXTS.en.presentation.name })).toBeFocused()
+  })
+})

@@ -119,7 +119,8 @@ export function Presentation(): ReactNode {
   return (
     <>
       {isWhatIf ? null : (
-        <aside ref={ref} tabIndex={-1} className={styles.explanation} aria-label={t('name')}>
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- else a closing dialog focuses its first button
+        <aside ref={ref} tabIndex={0} className={styles.explanation} aria-label={t('name')}>
           <h1 className="unseen">Mesoscope</h1>
           <div className={`${styles.scroll} scroll-shadows`}>
             {lesson ? <LessonRunner lesson={lesson} /> : <PresentedCaption />}
