@@ -293,4 +293,20 @@ test.describe('in a run of your own', () => {
     await page.keyboard.press('Escape')
     await expect(page.getByRole('complementary', { name: TEXTS.en.presentation.name })).toBeFocused()
   })
+
+  test('the notes have the headline on the wall, and announce the next one', async ({ mesoscope, page }) => {
+    await page.keyboard.press('s')
+    const headline = notes(mesoscope).getByRole('heading')
+    await expect(headline).toContainText('/web is running')
+    await new Overview(mesoscope).experiment('Power off agent-1').click()
+    await expect(headline).toContainText('host')
+    for (const topic of [/ping/, /unreachable/]) {
+      const next = notes(mesoscope).getByText(/^Next: /)
+      await expect(next).toContainText(topic)
+      const announced = (await next.innerText()).replace('Next: ', '')
+      await page.keyboard.press('ArrowRight')
+      await expect(mesoscope.caption.getByRole('heading')).toHaveText(announced)
+      await expect(headline).toHaveText(announced)
+    }
+  })
 })

@@ -1,5 +1,4 @@
 /** Indexes the messages of a run that are among the twelve launch steps of the DC/OS figure. Grows with the trace. */
-import { IntColumn } from '#derive/trace/columns.ts'
 import { memoizePerTrace } from '#derive/trace/perTrace.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -9,9 +8,7 @@ export type LaunchStepNumber = (typeof LAUNCH_STEP_NUMBERS)[number]
 
 export class LaunchSteps {
   private nextRecord = 0
-  /** Ordinals (trace indexes) of `sent` records that carry a step, ascending. */
-  private readonly sent = new IntColumn(/* initial capacity */ 64)
-  /** Ordinal of the first `delivered` record of each step. */
+  /** Ordinal (trace index) of the first `delivered` record of each step. */
   private readonly firstArrivals = new Map<number, number>()
   private readonly trace: TraceStore
 
@@ -23,16 +20,9 @@ export class LaunchSteps {
     const { trace, firstArrivals } = this
     for (let i = this.nextRecord; i < trace.count; i += 1) {
       const step = trace.stepOf(i) // 1 to 12, or 0 if the record is not a launch step.
-      if (step > 0 && trace.type[i] === RECORD.sent) this.sent.push(i)
       if (step > 0 && trace.type[i] === RECORD.delivered && !firstArrivals.has(step)) firstArrivals.set(step, i)
     }
     this.nextRecord = trace.count
-  }
-
-  /** Ordinal of the newest `sent` of a step at or before a record, or -1. */
-  at(ordinal: number): number {
-    const k = this.sent.lastAtMost(ordinal)
-    return k < 0 ? -1 : this.sent.at(k)
   }
 
   /** Ordinal of the first arrival of `step` in the trace, or -1. */

@@ -1,6 +1,5 @@
 /** Headlines and explanations of the twelve steps, for the story and “Learn”. */
 export default {
-  'step.0.headline': 'An idle cluster.',
   'step.1.headline': 'You find the scheduler.',
   'step.1.text':
     'Before anything can start, the client needs the scheduler’s address. It looks it up, for example through Mesos-DNS, or lets the DC/OS CLI do it. Meanwhile the scheduler has registered with the Mesos master as a framework.',

@@ -1,5 +1,4 @@
 export default {
-  'step.0.headline': '空闲的集群。',
   'step.1.headline': '你找到调度器。',
   'step.1.text':
     '启动进程之前，客户端必须知道调度器的地址。它可以通过 Mesos-DNS 解析，也可以交给 DC/OS 命令行处理。与此同时，调度器已作为框架在 Mesos 管理节点上注册。',

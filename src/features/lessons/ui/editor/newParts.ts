@@ -3,7 +3,7 @@ import { documentText } from '#content/locales/documentText.ts'
 import type { Words } from '#content/locales/words.ts'
 import { momentAt } from '#derive/moment/moment.ts'
 import type { Result } from '#derive/result/types.ts'
-import { stepAt } from '#derive/steps/step.ts'
+import { headlineOf } from '#derive/steps/step.ts'
 import { momentOfRecord, currentMomentAndView } from '#features/lessons/store/authoring/editorRun.ts'
 import { lessonEditorStore } from '#features/lessons/store/authoring/editorState.ts'
 import { changeLesson } from '#features/lessons/store/authoring/draftChanges.ts'
@@ -36,12 +36,8 @@ export function launchStepParts(words: Words, trace: TraceStore): readonly Part[
     }))
 }
 
-/** The headline of the result or caption on the screen, or else the name of its row or chapter. */
 function shownHeadline(words: Words, session: Session): string {
-  const moment = momentOf(session, words)
-  const { result, caption, row, chapter } = moment
-  const explanation = moment.isSummary ? (result ?? caption) : stepAt(moment, session.view.figure, words)
-  return explanation?.headline || row?.label || chapter?.label || words.with('lessonEditor').t('part.atStart')
+  return headlineOf(momentOf(session, words), words) || words.with('lessonEditor').t('part.atStart')
 }
 
 /** Numbers a headline that other parts have already: "/web is running (2)". */

@@ -1,11 +1,15 @@
 /** The presenter's notes: text for the current step, the next headline, a clock. */
+import type { Words } from '#content/locales/words.ts'
+import { momentAt } from '#derive/moment/moment.ts'
+import { headlineOf } from '#derive/steps/step.ts'
 import { usePartTexts, useProgress } from '#features/lessons/ui/lessons/useLesson.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { launchStepsIn, type LaunchStepNumber } from '#store/playback/launchSteps.ts'
-import { currentBranch } from '#store/session/session.ts'
+import { sessionAsShown } from '#store/playback/selectedRow.ts'
+import { currentBranch, cursorAtRecord, runAt, type Session } from '#store/session/session.ts'
+import { findLaunchStep, stopsIn } from '#store/session/shownDiagram.ts'
 import { type ReactNode, useEffect, useState } from 'react'
-import { useApp, useWords } from '../../../widgets/context.ts'
-import { useShownCursor } from '../../../widgets/moment.ts'
+import { useApp, useSession, useWords } from '../../../widgets/context.ts'
+import { useMoment } from '../../../widgets/useMoment.ts'
 import styles from './presentation.module.css'
 
 const twoDigits = (n: number): string => String(n).padStart(2, '0')
@@ -71,21 +75,25 @@ function LessonNotes({ lesson }: { readonly lesson: Lesson }): ReactNode {
 
 const FORWARD = 1
 
-/** Without a lesson, the slides are the twelve numbered messages of a task's launch. Step 0 precedes the first. */
-function LaunchStepNotes(): ReactNode {
-  const { t } = useWords()
-  const { playback, store } = useApp()
-  const { ordinal } = useShownCursor('atOnce')
-  const { trace } = currentBranch(store.getState())
-  const stepNumberAt = (record: number): number => {
-    const lastStepMessage = launchStepsIn(trace).at(record)
-    return lastStepMessage < 0 ? 0 : trace.stepOf(lastStepMessage)
-  }
-  const headlineOf = (step: number): string => t(`step.${step as 0 | LaunchStepNumber}.headline`)
-  // Where the next key press would take the cursor; this call does not move it.
-  const nextStop = playback.findLaunchStep(FORWARD)
-  const next = nextStop && headlineOf(nextStop.step ?? stepNumberAt(nextStop.ordinal))
-  return <SlideNotes headline={headlineOf(stepNumberAt(ordinal))} next={next} />
+/** The record at which the next key press stops. After the last numbered step, it moves by one row. */
+function nextStopOf(session: Session): number | undefined {
+  const stop = findLaunchStep(session, FORWARD) ?? stopsIn(session).nextStop(session.cursor.ordinal)
+  return stop?.ordinal
+}
+
+function headlineOfRowAt(session: Session, ordinal: number, words: Words): string {
+  const now = runAt(session, cursorAtRecord(currentBranch(session).trace, ordinal))
+  return headlineOf(momentAt(now, session.view, words, { isArriving: true }), words) ?? ''
+}
+
+/** Without a lesson, the slides are the rows and results of the run. */
+function RunNotes(): ReactNode {
+  const words = useWords()
+  const { store } = useApp()
+  const headline = headlineOf(useMoment(), words) ?? words.with('overview').t('before')
+  const nextStop = useSession((session) => nextStopOf(sessionAsShown(session)))
+  const next = nextStop === undefined ? null : headlineOfRowAt(store.getState(), nextStop, words)
+  return <SlideNotes headline={headline} next={next} />
 }
 
 interface NotesProps {
@@ -98,7 +106,7 @@ export function Notes({ lesson, startedAtMs }: NotesProps): ReactNode {
   const { t } = useWords('lessons')
   return (
     <section className={styles.notes} aria-label={t('lesson.notes')}>
-      {lesson ? <LessonNotes lesson={lesson} /> : <LaunchStepNotes />}
+      {lesson ? <LessonNotes lesson={lesson} /> : <RunNotes />}
       <Clock startedAtMs={startedAtMs} />
     </section>
   )
