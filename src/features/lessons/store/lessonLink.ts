@@ -17,7 +17,7 @@ import { goToPart } from './learning/lessonPlay.ts'
 import { beginLesson, endLesson, loadBuiltInLesson, withScenarioLoaded } from './learning/lessonOpening.ts'
 import type { App } from '#store/app.ts'
 import type { LessonParts } from '#store/links/opening.ts'
-import { lessonForAddressBar } from '#store/links/playingLesson.ts'
+import { asWritten, lessonForAddressBar } from '#store/links/playingLesson.ts'
 import { staysOutOfAddress } from '#store/links/writeLink.ts'
 import { markImported } from '#store/session/branches.ts'
 import { currentBranch, type Cursor } from '#store/session/session.ts'
@@ -37,7 +37,7 @@ export async function playLinkedLesson(
   if (!lesson || lifetime.aborted) return
   // Reuse an equal open lesson, so that the browser's Back and Forward keep the answers that the learner revealed.
   const openLesson = app.panels.getState().lesson
-  const lessonToPlay = openLesson && sameJson(openLesson, lesson) ? openLesson : lesson
+  const lessonToPlay = openLesson && sameJson(asWritten(openLesson), lesson) ? openLesson : lesson
   const partIndex = link.lesson?.part ?? 0
   if (positionReached) await playLessonOnOpenRun(app, lessonToPlay, partIndex)
   else beginLesson(app, lessonToPlay, { part: partIndex, keepWorkspace: true })

@@ -6,10 +6,11 @@ import { nearApp } from '#store/nearApp.fixture.ts'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { editLesson, editPlayingLesson, previewLesson } from '../authoring/editorOpening.ts'
 import { lessonEditorStore } from '../authoring/editorState.ts'
+import { playLinkedLesson } from '../lessonLink.ts'
 import { presentSolution } from './goalResult.ts'
 import { beginLesson } from './lessonOpening.ts'
 
-const solution = { text: 'Wait.', change: [] }
+const solution = { text: 'Wait.', change: [{ op: 'add', path: '/seed', value: 2 }] }
 const parts = [
   { text: 'Fix it.', goal: { conditions: [{ kind: 'instances', app: '/web', count: 1 }], solution } },
   { text: 'Done.', moment: { atMs: 1000 }, title: 'It waits', generated: ['title'] },
@@ -34,6 +35,14 @@ it('shares and edits the lesson as it was written, after a presentation has pass
   expect(lessonForAddressBar(app.panels.getState()).source.parts).toEqual(parts)
   await editPlayingLesson(app)
   expect(lessonEditorStore(app).getState().draft.lesson.parts[1].title).toBe('It waits')
+})
+
+it('keeps the presented lesson when Back opens its address again', async () => {
+  const app = await presentedPastGoal((page) => beginLesson(page, LESSON))
+  const presented = app.panels.getState().lesson
+  await playLinkedLesson(app, { lesson: lessonForAddressBar(app.panels.getState()) }, Promise.resolve())
+  expect(app.store.getState().notices).toEqual([])
+  expect(app.panels.getState().lesson).toBe(presented)
 })
 
 it('keeps the editor open while its draft is presented past a goal', async () => {
