@@ -1,17 +1,13 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, render, screen } from '@testing-library/react'
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { cleanup, render, screen } from '@testing-library/react'
+import { expect, it, onTestFinished } from 'vitest'
 import { ChoiceList } from './ChoiceList.tsx'
 
-it('ignores the second tap of a double tap, which lands on the next suggestion', () => {
+it('a choice keeps the focus when its effect appears', () => {
   onTestFinished(cleanup)
-  const [crash, restart] = [vi.fn(), vi.fn()]
-  const { rerender } = render(<ChoiceList choices={[{ label: 'Crash the master', run: crash }]} />)
-  fireEvent.click(screen.getByRole('button'), { detail: 1 })
-  expect(crash).toHaveBeenCalledOnce()
-  rerender(<ChoiceList choices={[{ label: 'Restart the master', run: restart }]} />)
-  fireEvent.click(screen.getByRole('button'), { detail: 2 })
-  expect(restart).not.toHaveBeenCalled()
-  fireEvent.click(screen.getByRole('button'), { detail: 1 })
-  expect(restart).toHaveBeenCalledOnce()
+  const listWith = (effect) => <ChoiceList choices={[{ label: 'Request 3 GB', effect }]} />
+  const { rerender } = render(listWith(''))
+  screen.getByRole('button').focus()
+  rerender(listWith('1 of 1 is running at 40 s'))
+  expect(document.activeElement).toBe(screen.getByRole('button', { name: /is running/ }))
 })

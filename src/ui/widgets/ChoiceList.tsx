@@ -46,7 +46,7 @@ export function ChoiceList({ choices }: ListProps): ReactNode {
   return (
     <ul className={styles.list}>
       {choices.map((choice) => (
-        <li key={`${choice.label} ${choice.effect}`} data-has-effect={choice.effect === undefined ? undefined : ''}>
+        <li key={choice.name ?? choice.label} data-has-effect={choice.effect === undefined ? undefined : ''}>
           <ChoiceButton {...choice} />
         </li>
       ))}
