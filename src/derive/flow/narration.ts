@@ -6,9 +6,10 @@ import { TRAITS } from '#model/actions/traits.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
 import type { Change } from '../result/change.ts'
+import type { TraceMoment } from '../trace/moment.ts'
 import type { FlowSheet } from './sheet.ts'
 import type { FlowRow, FlowRowKind } from './types.ts'
-import { upgradingApps } from './versions.ts'
+import { upgradesSince } from './versions.ts'
 
 const LAUNCH_KINDS: readonly FlowRowKind[] = [
   'revive',
@@ -46,9 +47,9 @@ const LASTING_KINDS =
   /ping|pull|fetch|status|healthy|checkFails|Unreachable|Disconnected|Removed|abdicates|masterLeads|repeat/
 
 /** How far the change's upgrade has come. Null unless it upgrades one app, and is still under way. */
-export function upgradeProgressAt({ actions }: Change, ordinal: number) {
-  const [app, ...others] = upgradingApps(actions, ordinal)
-  const counts = app && others.length === 0 ? stepAt(app.counts, ordinal) : undefined
+export function upgradeProgressAt(now: TraceMoment, change: Change) {
+  const [app, ...others] = upgradesSince(now, change.ordinal)
+  const counts = app && others.length === 0 ? stepAt(app.counts, now.ordinal) : undefined
   return counts ? { count: Math.min(counts.running, counts.wanted), wanted: counts.wanted } : null
 }
 

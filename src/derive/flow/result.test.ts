@@ -11,6 +11,7 @@ import { scanOf } from '../overview/overview.ts'
 import { lastChangeAt } from '../result/change.ts'
 import { resultOf, submit } from '../result/result.fixture.ts'
 import { resultLines } from '../result/resultText.fixture.ts'
+import { upgradeProgressAt } from './narration.ts'
 import { dueResultAt, isOpen, isUnfinished } from './result.ts'
 
 const framework = 'marathon'
@@ -79,36 +80,6 @@ describe('the result in Flow', () => {
     expect([100_000, 129_000].map((at) => isOpen(resultIn(momentAt(at))))).toEqual([true, false])
     expect(linesAt(138_000).slice(0, 2)).toEqual(['After /big was submitted', '/big is waiting'])
     expect(linesAt(138_000).join(' ')).toMatch(/It needs 6 CPUs.*It also needs 6 GB, which no agent has free/)
-  })
-
-  it('gives only the state and its main cause in brief', () => {
-    const big = { ...submit('/big', { mem: 6144 }), atMs: 130_000 }
-    const { resultIn, momentAt } = runningCluster(190_000, powerOff(40_000), big, ...competition(150_000))
-    const briefAt = (at) => plain(resultIn(momentAt(at)).brief.join(' '))
-    expect([70_000, 129_000, 140_000].map((at) => isUnfinished(resultIn(momentAt(at))))).toEqual([true, false, true])
-    expect(briefAt(70_000)).toBe('No instance has been serving for 30 s. The master still counts 1 as serving.')
-    expect(briefAt(140_000)).toBe('No agent offers 6 GB.')
-    expect(briefAt(157_000)).toBe('Under Dominant Resource Fairness (DRF), the lowest dominant share gets the offer.')
-  })
-
-  const check = (value) => ({ protocol: 'COMMAND', command: { value }, delaySeconds: 5, intervalSeconds: 5 })
-  const upgrade = (app) =>
-    update(40_000, { id: '/web', upgradeStrategy: { minimumHealthCapacity: 0.6, maximumOverCapacity: 0 }, ...app })
-
-  it('waits during playback for the end of an upgrade that keeps replacing instances', () => {
-    const { linesAt } = playingCluster(90_000, upgrade({ healthChecks: [check('true')] }))
-    const headlines = range(41_000, 90_000, 500).map((at) => linesAt(at)[1])
-    expect([...new Set(headlines)]).toEqual([undefined, 'Version 2 of /web is running'])
-    expect(headlines.indexOf('Version 2 of /web is running')).toBeGreaterThan(30)
-  })
-
-  it.each([
-    ['does not fit', { cpus: 5 }],
-    ['keeps crashing', { cmd: 'exit 1', healthChecks: [check('true')] }],
-    ['fails its health check', { healthChecks: [check('false')] }],
-  ])('does not wait for an upgrade whose new version %s', (_, app) => {
-    const { linesAt } = playingCluster(120_000, upgrade(app))
-    for (const at of range(66_000, 120_000, 2000)) expect(linesAt(at)[0], `at ${at}`).toBe('After /web was updated')
   })
 
   it('stays with the submitted apps when the background jobs begin', () => {
@@ -193,5 +164,89 @@ describe('the result in Flow', () => {
         "batch got 3 offers while Marathon was not asking. batch won an offer with the lower share, 0% vs. 42%. Marathon won an offer with the lower share, 42% vs. 67%. Marathon got 2 offers while batch was not asking.",
       ]
     `)
+  })
+})
+
+describe('the result while Flow plays', () => {
+  const briefIn = ({ resultIn, momentAt }, at) => plain(resultIn(momentAt(at)).brief.join(' '))
+
+  it('gives only the state and its main cause in brief', () => {
+    const big = { ...submit('/big', { mem: 6144 }), atMs: 130_000 }
+    const run = playingCluster(190_000, powerOff(40_000), big, ...competition(150_000))
+    expect([70_000, 129_000, 140_000].map((at) => isUnfinished(run.resultIn(run.momentAt(at))))).toEqual([
+      true,
+      false,
+      true,
+    ])
+    expect(briefIn(run, 70_000)).toBe('No instance has been serving for 30 s. The master still counts 1 as serving.')
+    expect(briefIn(run, 140_000)).toBe('No agent offers 6 GB.')
+    expect(briefIn(run, 157_000)).toBe(
+      'Under Dominant Resource Fairness (DRF), the lowest dominant share gets the offer.',
+    )
+  })
+
+  it.each([
+    ['crashMaster', 40_000, /no leading master/],
+    ['crashScheduler', 55_000, /Marathon is still down/],
+  ])('keeps %s as the cause of an outage in brief', (fault, powerOffMs, cause) => {
+    const crash = { atMs: 40_000, do: fault, ...(fault === 'crashScheduler' && { framework }) }
+    expect(briefIn(playingCluster(160_000, crash, powerOff(powerOffMs)), 100_000)).toMatch(cause)
+  })
+
+  it.each([
+    ['crashMaster', 'restartMaster', {}],
+    ['crashAgent', 'restartAgent', { agent: 'agent-1' }],
+    ['crashScheduler', 'restartScheduler', { framework }],
+    ['cutLink', 'healLink', { between: ['master', 'agent-1'] }],
+  ])('is finished after %s and %s', (fault, repair, target) => {
+    const actions = [fault, repair].map((name, index) => ({ atMs: 40_000 + 10_000 * index, do: name, ...target }))
+    const { resultIn, momentAt } = playingCluster(120_000, ...actions)
+    expect(isUnfinished(resultIn(momentAt(110_000)))).toBe(false)
+  })
+
+  const check = { protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 5, intervalSeconds: 5 }
+  const rolling = { healthChecks: [check], upgradeStrategy: { minimumHealthCapacity: 0.6, maximumOverCapacity: 0 } }
+  const upgrade = (app) => update(40_000, { id: '/web', ...rolling, ...app })
+  const headlinesOf = ({ linesAt }, fromMs, toMs) => range(fromMs, toMs, 500).map((at) => linesAt(at)[1])
+
+  it('waits for the end of an upgrade that keeps replacing instances', () => {
+    const headlines = headlinesOf(playingCluster(90_000, upgrade()), 41_000, 90_000)
+    expect([...new Set(headlines)]).toEqual([undefined, 'Version 2 of /web is running'])
+    expect(headlines.indexOf('Version 2 of /web is running')).toBeGreaterThan(30)
+  })
+
+  it('waits for the upgrade of a group, and counts its replaced instances', () => {
+    const request = (atMs, method, path) => {
+      const app = { id: '/shop/api', cmd: `./serve ${atMs}`, cpus: 0.1, mem: 16, instances: 3, ...rolling }
+      return { atMs, do: 'request', framework, method, path, body: { id: '/shop', apps: [app] } }
+    }
+    const run = playingCluster(90_000, request(30_000, 'POST', '/v2/groups'), request(60_000, 'PUT', '/v2/groups/shop'))
+    const now = run.momentAt(67_000)
+    expect(run.resultIn(now)).toBeNull()
+    expect(upgradeProgressAt(now, lastChangeAt(scanOf(now.trace, now.scenario), now.ordinal))).toEqual({
+      count: 1,
+      wanted: 3,
+    })
+  })
+
+  it.each([
+    ['does not fit', { cpus: 5 }, 47_000],
+    ['crashes after 10 s', { cmd: 'sleep 10; exit 1' }, 52_000],
+    ['never becomes healthy', { env: { MESOSCOPE_HEALTHY_AFTER: 'never' } }, 56_000],
+  ])('does not wait for an upgrade whose new version %s', (_, app, fromMs) => {
+    const headlines = headlinesOf(playingCluster(100_000, upgrade(app)), fromMs, 100_000)
+    expect(headlines).not.toContain(undefined)
+    expect(headlines).toEqual(headlinesOf(runningCluster(100_000, upgrade(app)), fromMs, 100_000))
+  })
+
+  it('does not hide an app that its upgrade has taken down', () => {
+    const upgradeStrategy = { minimumHealthCapacity: 0, maximumOverCapacity: 0 }
+    const run = playingCluster(70_000, upgrade({ upgradeStrategy, healthChecks: [{ ...check, delaySeconds: 12 }] }))
+    expect(run.linesAt(49_000)[1]).toBe('/web is down')
+  })
+
+  it('does not hide a request that is refused during an upgrade', () => {
+    const scale = { atMs: 46_000, do: 'scaleApp', framework, app: '/web', instances: 4 }
+    expect(playingCluster(70_000, upgrade(), scale).linesAt(54_000)[1]).toMatch(/rejects/)
   })
 })

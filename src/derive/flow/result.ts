@@ -1,23 +1,32 @@
 /** When Flow shows a result. What it then says is the Overview's result at that moment. */
 import { TRAITS } from '#model/actions/traits.ts'
 import { pageOverviewOf } from '../contest/pageOverview.ts'
-import { stepAt } from '../history/steps.ts'
+import { serviceAt } from '../history/service.ts'
+import { failureAt, stepAt } from '../history/steps.ts'
+import type { Task, Workload } from '../history/types.ts'
 import { findOutcomeRecord } from '../outcome.ts'
 import type { Change } from '../result/change.ts'
 import { resultAt } from '../result/result.ts'
 import type { Result } from '../result/types.ts'
 import type { Formats } from '../text/whyText.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { upgradingApps } from './versions.ts'
+import { upgradesSince } from './versions.ts'
 
 /** By then, a request has had its first offers. */
 const MAX_NARRATION_MS = 6000
 /** A round of an upgrade that takes longer is held up by something, which the result explains. */
 const MAX_ROUND_MS = 15_000
 
-/** Playback narrates such an upgrade to its end, because its result would announce a new loss in each round. */
-function isUpgradeProgressing({ at, ordinal }: TraceMoment, { actions }: Change): boolean {
-  return upgradingApps(actions, ordinal).some((app) => at < (stepAt(app.counts, ordinal)?.atMs ?? 0) + MAX_ROUND_MS)
+/** Playback narrates an upgrade that goes well to its end, because its result would announce a new loss in each round. */
+function isUpgradeProgressing(now: TraceMoment, change: Change): boolean {
+  const { at, ordinal } = now
+  const hasFailed = (task: Task): boolean => task.acceptOrdinal > change.ordinal && Boolean(failureAt(task, ordinal))
+  const isProgressing = (app: Workload): boolean =>
+    at < (stepAt(app.counts, ordinal)?.atMs ?? 0) + MAX_ROUND_MS &&
+    serviceAt(app, ordinal) > 0 &&
+    !app.tasks.some(hasFailed)
+  const apps = upgradesSince(now, change.ordinal)
+  return apps.length > 0 && apps.every(isProgressing)
 }
 
 /** Null while the rows that follow a change are narrated, and while nothing has been asked of the cluster. */
@@ -38,8 +47,11 @@ export function dueResultAt(now: TraceMoment, words: Formats, change: Change, is
 /** Whether what its headline is about is still going on. */
 export function isUnfinished({ isTrouble, subject, verdictOn, waiting, chapter }: Result): boolean {
   const isOver = subject !== null && verdictOn(subject).ms !== undefined
-  return (isTrouble && !isOver) || waiting !== null || chapter.outcome === null
+  // The chapter of a component never gets an outcome.
+  const isAppUnderWay = chapter.outcome === null && Boolean(chapter.owner?.app)
+  return (isTrouble && !isOver) || waiting !== null || isAppUnderWay
 }
 
 /** Whether its text can change by the mere passing of time. */
-export const isOpen = (result: Result): boolean => isUnfinished(result) || result.others.some((line) => line.isTrouble)
+export const isOpen = (result: Result): boolean =>
+  isUnfinished(result) || result.chapter.outcome === null || result.others.some((line) => line.isTrouble)

@@ -1,8 +1,8 @@
-import { unique } from '#base/collections.ts'
 import { versionOf } from '../cluster/tasks.ts'
+import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
 import type { Task, Workload } from '../history/types.ts'
-import type { ChapterLog } from '../overview/scan/types.ts'
+import type { TraceMoment } from '../trace/moment.ts'
 
 /** Whether the deployment of a later version is still under way, even if its last old instance has stopped. */
 function isUpgrading({ versions, counts }: Workload, ordinal: number): boolean {
@@ -11,10 +11,10 @@ function isUpgrading({ versions, counts }: Workload, ordinal: number): boolean {
   return !counts.some((step) => newest.ordinal < step.ordinal && step.ordinal <= ordinal && !step.deploying)
 }
 
-/** The apps of some actions that are being upgraded. */
-export function upgradingApps(actions: readonly ChapterLog[], ordinal: number): readonly Workload[] {
-  const apps = actions.map(({ workload }) => workload?.history ?? null).filter((app) => app !== null)
-  return unique(apps).filter((app) => isUpgrading(app, ordinal))
+/** The apps whose upgrade has begun since a record, and is still under way. */
+export function upgradesSince(now: TraceMoment, sinceOrdinal: number): readonly Workload[] {
+  const hasBegun = ({ versions }: Workload): boolean => (stepAt(versions, now.ordinal)?.ordinal ?? -1) >= sinceOrdinal
+  return historyOf(now).workloads.filter((app) => hasBegun(app) && isUpgrading(app, now.ordinal))
 }
 
 /** `v1`, `v2`, … while a task's app is being upgraded; otherwise empty. */

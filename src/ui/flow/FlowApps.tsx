@@ -6,7 +6,7 @@ import { stepAt, workloadOwner, workloadsUntil } from '#derive/history/steps.ts'
 import type { Workload } from '#derive/history/types.ts'
 import { isBlocked } from '#derive/result/period.ts'
 import { Phrases } from '#derive/text/phrases.ts'
-import { briefCauseText } from '#derive/text/shortCauseText.ts'
+import { briefCauseText, shortCauseText } from '#derive/text/shortCauseText.ts'
 import { appName } from '#derive/trace/appName.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
@@ -81,7 +81,8 @@ function AppLine({ now, workload, snapshot }: WorkloadProps & { readonly snapsho
   const { id, framework, kind } = workload
   const isWaiting = facts.status === 'waits' && isBlocked(now, workload)
   const diagnosis = isWaiting && !hidesCauses ? waitCauseAt(now, workload) : null
-  const cause = (diagnosis && briefCauseText(new Phrases(words), diagnosis)) || null
+  const phrases = new Phrases(words)
+  const cause = diagnosis && (briefCauseText(phrases, diagnosis) || shortCauseText(phrases, diagnosis, workload))
   const isTrouble = isWaiting || app.state.isCrashLooping || serviceSince(workload, now.at, now).isShort
   // The sheet and the boxes show launches, checks and dead instances.
   const { isCrashLooping, isHanging } = app.state

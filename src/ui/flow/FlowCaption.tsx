@@ -114,7 +114,7 @@ const ResultControls = memo(function ResultControls({ now, result }: FlowResult)
       {isEmbedded ? null : <ExperimentsAt moment={now} chapter={result.chapter} result={result} isAtRow={false} />}
       {useHidesCauses() ? null : <WhatIfLinkAt now={now} result={result} />}
       {isPlaying ? null : (
-        <div className={styles.links} data-overview-link>
+        <div className={styles.links}>
           <Button variant="link" onClick={() => openInOverview(app, selectResult)}>
             {t('inOverview')}
           </Button>
@@ -184,7 +184,7 @@ function Texts(): ReactNode {
   const row = selected ?? rowOfProgress(sheet, change, first, last)
   const isStart = row === start
   const phrases = new Phrases(words)
-  const progress = upgradeProgressAt(change, now.ordinal)
+  const progress = upgradeProgressAt({ ...now, ordinal }, change)
   const context =
     selected || !start || isStart
       ? phrases.timestamp(row?.fromMs ?? 0)
