@@ -1,11 +1,14 @@
 // Measures the first draw of the diagram in a separate page, for runs of any length and in comparison with other
 // libraries.
+import { execFileSync } from 'node:child_process'
 import path from 'node:path'
 import { busyCluster, launch, quantile, row } from './inPage.mjs'
 
 const DOCUMENT = busyCluster(3_600_000)
 
 export async function buildDrawings(checkout, outDir) {
+  // A baseline with other dependencies has none installed yet.
+  execFileSync(process.execPath, ['tools/ensure.mjs'], { cwd: checkout, stdio: ['ignore', 'ignore', 'inherit'] })
   const { build } = await import('vite')
   const { default: react } = await import('@vitejs/plugin-react')
   await build({
