@@ -73,7 +73,8 @@ export default defineConfig({
       : []),
   ],
   webServer: {
-    command: `node tools/build.mjs ${buildOptions} && node node_modules/vite/bin/vite.js preview --config e2e/preview.config.ts --port ${port} --strictPort --outDir ${dist}`,
+    // Vite's lock would refuse a parallel run, and one that follows another at once.
+    command: `node tools/build.mjs ${buildOptions} && node node_modules/vite/bin/vite.js preview --config e2e/preview.config.ts --port ${port} --strictPort --bypass-lock --outDir ${dist}`,
     timeout: 300_000,
     url: `http://localhost:${port}`,
     reuseExistingServer: false,
