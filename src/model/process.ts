@@ -1,6 +1,6 @@
 /**
- * Behaviour of a task's process, parsed from its command: `sleep N`, `exit N`, `true` and `false` joined by `;` or
- * `&&` are simulated, a leading `trap '' TERM;` ignores SIGTERM, any other command runs until it is killed.
+ * Behaviour of a task's process, parsed from its command: `sleep N`, `exit N`, `true`, `false` and a plain `echo`, joined
+ * by `;` or `&&`, are simulated, a leading `trap '' TERM;` ignores SIGTERM, any other command runs until it is killed.
  */
 export interface ProcessScript {
   /** Run time in ms, or null if the process runs until it is killed. */
@@ -15,18 +15,42 @@ export const HEALTH_COMMAND = './healthy'
 
 const STEP = /^(?:sleep\s+(\d+(?:\.\d+)?|infinity)|exit\s+(\d{1,3})|true|false)$/
 const TRAP = /^trap\s+(?:''|"")\s+(?:SIG)?TERM$/
+/** Text in which the shell sees no operators: a quotation, or an escaped character. */
+const QUOTED = /'[^']*'|"(?:\\.|[^"\\])*"|\\./gs
+const QUOTED_OR_SEPARATOR = new RegExp(`${QUOTED.source}|(;|&&)`, 'gs')
+
+/** Splits a command at the separators outside quotes: `a; b && c` gives `['a', ';', ' b ', '&&', ' c']`. */
+export function splitCommand(command: string): readonly string[] {
+  const parts: string[] = []
+  let start = 0
+  for (const { 1: separator, index } of command.matchAll(QUOTED_OR_SEPARATOR)) {
+    if (!separator) continue
+    parts.push(command.slice(start, index), separator)
+    start = index + separator.length
+  }
+  return [...parts, command.slice(start)]
+}
+
+/** The words of an `echo` that starts no other program, and so ends at once. Null for any other step. */
+export function echoedWords(step: string): string | null {
+  const words = /^echo(?:[ \t]+|$)(.*)$/s.exec(step)?.[1]
+  if (words === undefined) return null
+  // Double quotes do not prevent a command substitution.
+  const unquoted = words.replace(QUOTED, (text) => (text.startsWith('"') && /\$\(|`/.test(text) ? '`' : '_'))
+  return /[|&`()<'"\\\n]|(?:^|\s)#/.test(unquoted.replace(/>&\d/g, '')) ? null : words
+}
 
 /** Without a command, an image's entry point runs. Its duration is unknown, so it runs until it is killed. */
 export function parseCommand(command = 'sleep infinity'): ProcessScript {
-  const parts = command.split(/;|&&/).map((part) => part.trim())
-  const separators = command.match(/;|&&/g) ?? []
+  const parts = splitCommand(command).map((part) => part.trim())
   const ignoresSigterm = TRAP.test(parts[0] ?? '')
   let runMs = 0
   let exitCode = 0
   for (const [n, part] of parts.entries()) {
-    if (part === '' || (n === 0 && ignoresSigterm)) continue
-    if (exitCode !== 0 && separators[n - 1] === '&&') continue
-    const match = STEP.exec(part)
+    const isSeparator = n % 2 === 1
+    if (isSeparator || part === '' || (n === 0 && ignoresSigterm)) continue
+    if (exitCode !== 0 && parts[n - 1] === '&&') continue
+    const match = STEP.exec(echoedWords(part) === null ? part : 'true')
     const [, sleepSeconds, exitArgument] = match ?? []
     if (!match || sleepSeconds === 'infinity') return { runMs: null, exitCode: 0, ignoresSigterm }
     if (sleepSeconds !== undefined) runMs += Math.round(Number(sleepSeconds) * 1000)

@@ -97,7 +97,7 @@ describe('a cause', () => {
 })
 
 it.each([
-  ['echo started; sleep 5', true],
+  ['./start; sleep 5', true],
   ['sleep infinity', false],
 ])('says whether it only assumes that “%s” keeps running', (cmd, assumes) => {
   const { en } = answer(cluster([agents(1)], [submit(2000, { id: '/web', cmd })]), '/web')

@@ -130,7 +130,7 @@ function behaviourOf({ startCmd, stopCmd, simulate }: ParsedProcess): Behaviour 
   }
 }
 
-/** Behaviour of a command made of `sleep N` and `exit N`, or null for other commands. */
+/** Behaviour of a command made of simulated steps such as `sleep N`, or null for other commands. */
 function simulateCommand(command: string): { readonly runMs: number; readonly exitCode: number } | null {
   const { runMs, exitCode } = parseCommand(command)
   return runMs === null || command.trim() === '' ? null : { runMs, exitCode }

@@ -1,7 +1,7 @@
 /** Replaces possibly secret strings by `redacted-N`, in such a way that the redacted scenario simulates the same. */
 import { sameJson } from '#base/json.ts'
 import { isUri } from '../marathon/rulesDeprecated.ts'
-import { HEALTH_COMMAND, isShellCall, parseCommand } from '../process.ts'
+import { echoedWords, HEALTH_COMMAND, isShellCall, parseCommand, splitCommand } from '../process.ts'
 
 const PLACEHOLDER = /redacted-(\d{1,9})/g
 /** A placeholder may end in slashes and spaces, which make it as invalid as the value that it replaced. */
@@ -14,8 +14,9 @@ const QUERY_AND_FRAGMENT = /(?<=[?#]).+/s
 /** The command of a task whose real command an import does not know. It runs until it is killed. */
 export const UNKNOWN_COMMAND = '# the command is not in the dump'
 
-/** Whether the simulator acts on a step of a command, such as `sleep 5` or `exit 1`. */
+/** Whether the simulator acts on a step of a command, such as `sleep 5` or `exit 1`. It ignores an `echo`'s words. */
 function isSimulated(step: string): boolean {
+  if (echoedWords(step)) return false
   const endsByItself = parseCommand(step).runMs !== null // An unknown command runs forever.
   return endsByItself || /^sleep\s+infinity$/.test(step)
 }
@@ -70,10 +71,12 @@ export class Placeholders {
     // Marathon refuses a command of one character; a placeholder would make it valid.
     if (command.length < 2) return command
     if (command === UNKNOWN_COMMAND || command === HEALTH_COMMAND) return command
-    const stepsAndSeparators = command.split(/(;|&&)/).map((part) => {
+    const stepsAndSeparators = splitCommand(command).map((part) => {
       if (part === ';' || part === '&&') return part
       const step = part.trim()
-      return isSimulated(step) ? part : part.replace(step, () => this.replace(step))
+      if (isSimulated(step)) return part
+      const secret = echoedWords(step) ?? step
+      return part.replace(step, () => step.slice(0, -secret.length) + this.replace(secret))
     })
     return stepsAndSeparators.join('')
   }
@@ -82,7 +85,7 @@ export class Placeholders {
   redactArguments(words: readonly string[]): readonly string[] {
     if (isShellCall(words)) return [...words.slice(0, 2), ...words.slice(2).map((word) => this.redactCommand(word))]
     const line = words.join(' ')
-    const isFullySimulated = line.split(/;|&&/).every((step) => isSimulated(step.trim()))
+    const isFullySimulated = splitCommand(line).every((step) => isSimulated(step.trim()))
     if (isFullySimulated) return words
     // Redacting word by word keeps the shape of the list. But in `['exit', '1;', 'secret']` it would destroy the step
     // `exit 1`. Such a list becomes a single word instead: `['exit 1; redacted-1']`.

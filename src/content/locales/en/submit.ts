@@ -89,7 +89,8 @@ export default {
   'submit.backoff': 'Backoff, s',
   'submit.backoffFactor': 'Backoff factor',
   'submit.maxDelay': 'Maximum launch delay, s',
-  'submit.hint.cmd': 'sleep N and exit N, joined by ; or &&, are simulated. Any other command runs until it is killed.',
+  'submit.hint.cmd':
+    'sleep N, exit N and echo, joined by ; or &&, are simulated. Any other command runs until it is killed.',
   'submit.example': 'Use an example',
   'submit.doPod': 'Submit pod',
   'submit.quotesInJson': 'The form would change the digits of a number that needs quotes. Add them in the JSON first.',

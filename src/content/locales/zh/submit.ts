@@ -88,7 +88,7 @@ export default {
   'submit.backoff': '退避（秒）',
   'submit.backoffFactor': '退避倍数',
   'submit.maxDelay': '最长启动延迟（秒）',
-  'submit.hint.cmd': '会模拟 sleep N 和 exit N（可用 ; 或 && 连接）；其他命令视为一直运行，直到被终止。',
+  'submit.hint.cmd': '会模拟 sleep N、exit N 和 echo（可用 ; 或 && 连接）；其他命令视为一直运行，直到被终止。',
   'submit.example': '使用示例',
   'submit.doPod': '提交 pod',
   'submit.quotesInJson': '有一个数字需要加引号，表单会改变它的写法。请先在 JSON 中加上引号。',
