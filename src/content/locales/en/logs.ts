@@ -76,6 +76,7 @@ export default {
   'log.marathon': 'the scheduler’s log',
   'log.sandbox': 'stderr and stdout in the task’s sandbox',
   'log.docker': 'the agent’s log and the Docker daemon’s',
+  'log.zookeeperAddress': 'the zk:// address in the program’s --zk or --master',
   'log.zookeeper': 'ZooKeeper’s log',
   'log.queue': 'Marathon’s /v2/queue?embed=lastUnusedOffers (since 1.4)',
   'log.kernel': 'the kernel’s log on the agent (dmesg)',
@@ -215,6 +216,8 @@ export default {
   'advice.cgroups':
     'The agent cannot use the cgroups that its Linux launcher needs. Give it root and the host’s /sys/fs/cgroup. On a test machine, --launcher=posix (since Mesos 0.25) works too, but not with isolators that need cgroups or namespaces, such as filesystem/linux.',
   'advice.addressInUse': 'Another process listens on that port, perhaps an earlier copy of this program.',
+  'advice.zookeeperName':
+    'A host name in the zk:// address does not resolve, so no connection was tried. Check its spelling and DNS.',
   'advice.hostname':
     'The host’s name and address do not resolve to each other. Add them to DNS or /etc/hosts, or set both explicitly.',
   'advice.libmesos':

@@ -65,6 +65,7 @@ export default {
   'log.marathon': '调度器的日志',
   'log.sandbox': '任务沙箱中的 stderr 和 stdout',
   'log.docker': '代理节点和 Docker 守护进程的日志',
+  'log.zookeeperAddress': '该程序的 --zk 或 --master 中的 zk:// 地址',
   'log.zookeeper': 'ZooKeeper 的日志',
   'log.queue': 'Marathon 的 /v2/queue?embed=lastUnusedOffers（1.4 起）',
   'log.kernel': '代理节点的内核日志（dmesg）',
@@ -191,6 +192,7 @@ export default {
   'advice.cgroups':
     '代理节点无法使用 Linux 启动器所需的 cgroups。请给它 root 权限和主机的 /sys/fs/cgroup。在测试机上也可以用 --launcher=posix（Mesos 0.25 起），但不能同时使用依赖 cgroups 或命名空间的隔离器，如 filesystem/linux。',
   'advice.addressInUse': '另一个进程占用了该端口，可能是这个程序先前的实例。',
+  'advice.zookeeperName': 'zk:// 地址中的主机名无法解析，所以根本没有尝试连接。请检查拼写和 DNS。',
   'advice.hostname': '主机名和地址无法互相解析。请把它们加入 DNS 或 /etc/hosts，或显式设置两者。',
   'advice.libmesos':
     'libmesos 不存在，或对该调度器来说版本太旧。请在该主机安装它支持的 Mesos 版本，并让 MESOS_NATIVE_JAVA_LIBRARY 指向该库。',

@@ -26,6 +26,7 @@ export const ADVICE = [
   ['cgroups', ['agent-start-failed'], /create Linux launcher: .*(?:cgroup|hierarchy)/],
   ['addressInUse', ['address-unusable'], /Address already in use/],
   ['hostname', ['address-unusable'], /obtain the IP address|get hostname/],
+  ['zookeeperName', ['no-leader'], /getaddrinfo: |zookeeper_init(?: failed)?: No such file/],
   ['libmesos', ['scheduler-exited'], /Failed to load|java\.library\.path/],
   ['aborted', ['scheduler-exited'], /Asked to abort/],
   ['masterAddress', ['master-unreachable'], /master detector/],
@@ -119,6 +120,7 @@ const BEFORE_UNUSED_OFFERS = /No matching offer|App ports are not|for app \[|\bc
 export function nextLogFor(finding: Finding) {
   const advice = adviceFor(finding)
   if (advice === 'dockerRun') return 'sandbox'
+  if (advice === 'zookeeperName') return 'zookeeperAddress'
   if (advice === 'agentLink') return 'agent'
   if (advice === 'masterChanged' || advice === 'notConfirmed') return 'master'
   if (unmetConstraints(finding.context ?? '').length > 0) return 'agents'

@@ -74,6 +74,16 @@ it.each([
   ['Agent exited ... shutting down', 'agent'],
 ])('points after "%s" to: %s', (line, next) => expect(nextLogFor(report(line).evidence[0])).toBe(next))
 
+it.each([
+  '2021-03-04 09:12:01,152:7(0x7f3a1c7f8700):ZOO_ERROR@getaddrs@613: getaddrinfo: No such file or directory',
+  'W0304 09:12:01.152400    12 zookeeper.cpp:124] zookeeper_init failed: No such file or directory ; retrying in 1 second',
+  'F0304 09:22:01.152400    12 zookeeper.cpp:132] Failed to create ZooKeeper, zookeeper_init: No such file or directory [2]',
+])('blames the host name in the zk:// address for "%s"', (line) => {
+  const [finding] = report(line).evidence
+  expect(finding).toMatchObject({ cause: 'no-leader', isGuess: false })
+  expect([adviceFor(finding), nextLogFor(finding)]).toEqual(['zookeeperName', 'zookeeperAddress'])
+})
+
 it('reads the exit of Marathon 1.5 after a change of the master', () => {
   const log = [
     'Disconnected (mesosphere.marathon.MarathonScheduler:1)',

@@ -260,11 +260,17 @@ export const CLUSTER_PATTERNS: readonly CausePattern[] = [
       'zookeeper.cpp',
       'Failed to create ZooKeeper, zookeeper_init: No such file or directory [2]',
     ],
+    [
+      'zookeeper_init failed: ',
+      'zookeeper.cpp',
+      'zookeeper_init failed: No such file or directory ; retrying in 1 second',
+    ],
+    ['ZOO_ERROR@getaddrs', 'ZooKeeper’s C client', 'ZOO_ERROR@getaddrs@613: getaddrinfo: No such file or directory'],
   ]),
   // One server of several may be down without harm.
   ...guessedCause('no-leader', null, [
     [
-      'ZOO_ERROR@(?:handle_socket_error_msg|getaddrs)',
+      'ZOO_ERROR@handle_socket_error_msg',
       'ZooKeeper’s C client',
       'ZOO_ERROR@handle_socket_error_msg@1697: Socket [10.0.0.1:2181] zk retcode=-4',
     ],
