@@ -65,6 +65,27 @@ describe('a batch framework', () => {
     },
   )
 
+  describe.each(['v0', 'v1'] as const)('that starts suppressed and suppresses when idle, over %s', (api) => {
+    const framework = { api, role: 'etl', suppressedRoles: ['etl'], suppressWhenIdle: true, refuseMs: 0 }
+    const submit = (atMs: number) => ({ atMs, do: 'submitTasks', framework: 'fw', tasks: [SHORT] })
+    const answersIn = (story: Story) =>
+      said(recordsOf(story)).flatMap((call) => /ACCEPT|DECLINE|SUPPRESS|REVIVE/.exec(call) ?? [])
+
+    it('asks for offers only once tasks are submitted', () => {
+      expect(answersIn({ framework })).toEqual([])
+      expect(answersIn({ framework, actions: [submit(5000)] })).toEqual(['REVIVE', 'ACCEPT', 'SUPPRESS'])
+    })
+
+    it('launches the tasks that are due at its start', () => {
+      expect(answersIn({ framework: { ...framework, tasks: [SHORT] } })).toEqual(['ACCEPT', 'SUPPRESS'])
+    })
+
+    it('launches tasks that were submitted while the master was down', () => {
+      const actions = [{ atMs: 2000, do: 'crashMaster' }, submit(5000), { atMs: 6000, do: 'restartMaster' }]
+      expect(answersIn({ framework, actions, untilMs: 60_000 })).toContain('ACCEPT')
+    })
+  })
+
   it('declines offers without a waiting task, each time the filter has expired', () => {
     expect(said(recordsOf({ framework: { refuseMs: 2000 } }))).toEqual([
       '1000 SUBSCRIBE',

@@ -55,6 +55,7 @@ function start(api: BatchApi, event: Started<SchedulerInput<BatchStore>>): void 
   const isFreshStart = openStore(api, event)
   if (isFreshStart) recordCause(api, { note: 'fresh', framework })
   data.driver = `driver:${api.id}`
+  data.isIdle = startsIdle(spec) && !hasDueTask(data.store, api.now)
   startDriver(api, spec.api === 'v0' ? 'driver' : 'library', { ...subscription(data), implicitAcknowledgements: true })
   refreshDueTasks(api)
   scheduleTeardown(api, spec.stopAtMs)
@@ -75,11 +76,19 @@ function refreshDueTasks(api: BatchApi): void {
   if (pending > 0 && api.data.isIdle) setIdle(api, false)
 }
 
-/** Suppresses or revives offers. Roles that the scenario suppresses from the start are left as they are. */
+/** With `suppressWhenIdle`, suppressing all roles from the start means that the framework waits for its first task. */
+function startsIdle({ suppressWhenIdle, roles, suppressedRoles }: BatchData['spec']): boolean {
+  return suppressWhenIdle && roles.every((role) => suppressedRoles.includes(role))
+}
+
+/** The roles that stay suppressed while the framework has tasks to launch. */
+const unusedRoles = (spec: BatchData['spec']): readonly string[] => (startsIdle(spec) ? [] : spec.suppressedRoles)
+
+/** Suppresses or revives offers. */
 function setIdle(api: BatchApi, isIdle: boolean): void {
-  const { roles, suppressedRoles } = api.data.spec
+  const { spec } = api.data
   api.data.isIdle = isIdle
-  const activeRoles = roles.filter((role) => !suppressedRoles.includes(role))
+  const activeRoles = spec.roles.filter((role) => !unusedRoles(spec).includes(role))
   calls.reviveOrSuppress(api, isIdle ? 'suppress' : 'revive', activeRoles)
 }
 
@@ -92,8 +101,9 @@ function noteRegistered(
   if (requestResources !== null) calls.request(api, resourceText(requestResources))
 }
 
-function subscription({ spec, store }: BatchData) {
-  const { suppressedRoles, offerConstraints } = spec
+function subscription({ spec, store, isIdle }: BatchData) {
+  const { offerConstraints } = spec
+  const suppressedRoles = isIdle ? spec.suppressedRoles : unusedRoles(spec)
   const constraints = Object.keys(offerConstraints).length === 0 ? {} : { offerConstraints }
   return { frameworkInfo: frameworkInfo(spec, store.frameworkId), suppressedRoles, ...constraints }
 }
