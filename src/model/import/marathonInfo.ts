@@ -6,7 +6,7 @@ import type { JsonDocument, MarathonDocument, ScenarioDocument } from '../scenar
 import { MARATHON_FLAGS } from '../scenario/framework.ts'
 import { read } from '../scenario/read.ts'
 import type { ParseIssue } from '../scenario/types.ts'
-import { objectAt, numberOf, textAt } from './dump/values.ts'
+import { booleanAt, objectAt, numberOf, textAt } from './dump/values.ts'
 import { ADDED_MARATHON_ID, responsesOfKind } from './masterResponses.ts'
 import type { Notes } from './note.ts'
 import type { RecognisedFile } from './recognise.ts'
@@ -31,13 +31,19 @@ function readFlags(flags: Fields): Fields | null {
 /** The settings that have a scenario key. */
 const FLAGS = { ...INFO_FLAGS, failover_timeout: 'failoverTimeoutMs' }
 
+/** Numbers and booleans may be in quotes. */
+function unquotedSetting(config: Fields, name: string): unknown {
+  const number = numberOf(config[name])
+  if (number === null) return booleanAt(config, name, config[name])
+  return name === 'failover_timeout' ? number * 1000 : number
+}
+
 /** Sets the flags in which the response differs from the Marathon. The settings that it cannot use get a note. */
 function withFlags(marathon: MarathonDocument, config: Fields, notes: Notes): MarathonDocument {
   const given: Record<string, unknown> = {}
   for (const [name, value] of Object.entries(config)) {
     const flag = Object.hasOwn(FLAGS, name) && FLAGS[name as keyof typeof FLAGS]
-    const number = flag === 'mesosUser' ? null : numberOf(value)
-    if (flag) given[flag] = number === null ? value : number * (name === 'failover_timeout' ? 1000 : 1)
+    if (flag) given[flag] = flag === 'mesosUser' ? value : unquotedSetting(config, name)
     else if (value !== null && name !== 'mesos_role') notes.add('unusedFlags', name)
   }
   const current = readFlags({ ...marathon.flags })

@@ -31,7 +31,7 @@ export function numberOf(value: unknown): number | null {
 }
 
 /** A boolean, also in quotes. */
-export function booleanAt(value: Fields, key: string, otherwise: boolean): boolean {
+export function booleanAt<T = boolean>(value: Fields, key: string, otherwise: T): boolean | T {
   const text = String(value[key]).toLowerCase()
   return text === 'true' || text === 'false' ? text === 'true' : otherwise
 }
