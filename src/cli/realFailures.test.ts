@@ -100,6 +100,21 @@ it.each([
 })
 
 it.each([
+  [{ protocol: 'HTTP', portIndex: 0 }, { containerPort: 80, hostPort: 0 }, ['checkOnContainerNetwork']],
+  [{ protocol: 'TCP' }, { containerPort: 80, hostPort: 31_080 }, ['checkOnContainerNetwork']],
+  [{ protocol: 'HTTP', port: 31_080 }, { containerPort: 80, hostPort: 31_080 }, ['checkOnContainerNetwork']],
+  [{ protocol: 'HTTP', port: 80 }, { containerPort: 80, hostPort: 0 }, []],
+  [{ protocol: 'MESOS_HTTP', portIndex: 0 }, { containerPort: 80, hostPort: 0 }, []],
+  [{ protocol: 'HTTP', portIndex: 0 }, { containerPort: 80 }, []],
+  [{ protocol: 'HTTP', portIndex: 0 }, { containerPort: 0, hostPort: 0 }, []],
+  [{ protocol: 'HTTP', portIndex: 0 }, { containerPort: 31_080, hostPort: 31_080 }, []],
+])('on a container network, the check %j of the mapping %j has the warnings %j', (check, mapping, codes) => {
+  const container = { docker: { image: 'nginx' }, portMappings: [mapping] }
+  const app = { container, networks: [{ mode: 'container', name: 'dcos' }], healthChecks: [{ ...check, ...TIMING }] }
+  expect(codesOf(simulate(scenarioWith(app)))).toEqual(codes)
+})
+
+it.each([
   [31_080, /^- Set portIndex in the health check of \/web: /m],
   [80, /^- Offer port 80 on box.* set portIndex in the health check of \/web/im],
 ])('corrects an unmapped check in its fixes, with the host port %i', async (hostPort, fix) => {

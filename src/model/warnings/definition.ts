@@ -11,7 +11,7 @@ import { canonicalPath, groupsAbove, topLevelGroup } from '../marathon/ids.ts'
 import { hasVolumes, isHostMode, isMesosLevel, isPortUnmapped, lacksPort } from '../marathon/migrate.ts'
 import { type ReleaseBug, releaseBugs } from '../marathon/releaseBugs.ts'
 import { servicePortOnly } from '../marathon/servicePorts.ts'
-import type { App } from '../marathon/shape.ts'
+import type { App, HealthCheck } from '../marathon/shape.ts'
 import { hostPorts, repeatedHostPort } from '../marathon/task.ts'
 import { unknownKeysOf } from '../marathon/unknownKeys.ts'
 import { pointer, valueAt } from '../pointer.ts'
@@ -94,6 +94,9 @@ export function* checkPortWarnings(document: JsonDocument, app: App): Generator<
     yield warning('checkWithoutPort', pointer('healthChecks', app.healthChecks.findIndex(lacksPort)))
   for (const [k, check] of app.healthChecks.entries()) {
     const { port, protocol } = check
+    const missedPort = missedContainerPort(app, check)
+    if (missedPort)
+      yield warning('checkOnContainerNetwork', pointer('healthChecks', k), { port: String(missedPort), protocol })
     if (!isPortUnmapped(app, check, hostPorts(app))) continue
     const [code, side] = isMesosLevel(check)
       ? (['checkOnHostPort', 'hostPort'] as const)
@@ -101,6 +104,22 @@ export function* checkPortWarnings(document: JsonDocument, app: App): Generator<
     const index = Math.max(0, app.container?.portMappings?.findIndex((mapping) => mapping[side] === port) ?? 0)
     yield warning(code, pointer('healthChecks', k, 'port'), { port: String(port), index, protocol })
   }
+}
+
+/**
+ * On a container network, Marathon's own check goes to the container's address, but to a mapping's host port. Returns
+ * the container port that it misses. Source: HealthCheckWorker.scala, check; NetworkInfo.scala, computePortAssignments.
+ */
+function missedContainerPort(app: App, check: HealthCheck): number | null {
+  if (app.pod || check.protocol === 'COMMAND' || isMesosLevel(check)) return null
+  if (!app.networks.some(({ mode }) => mode === 'container')) return null
+  const mappings = app.container?.portMappings ?? []
+  if (mappings.some(({ containerPort }) => containerPort === check.port)) return null
+  const mapping = mappings.find(({ hostPort }, k) =>
+    check.port === null ? k === check.portIndex : hostPort === check.port,
+  )
+  if (!mapping || mapping.hostPort === null || mapping.hostPort === mapping.containerPort) return null
+  return mapping.containerPort || null // The container port 0 stands for the host port.
 }
 
 /** Marathon only validates this key, and adds it to saved apps that have a volume. Source: AppConversion.scala. */

@@ -34,6 +34,7 @@ export type WarningCode =
   | 'dependencyOnApp' // A group depends on an app, which Marathon ignores.
   | 'killsAtOnce' // In a health check that Mesos runs, a limit of 0 failures does not mean "never kill".
   | 'checkWithoutPort'
+  | 'checkOnContainerNetwork' // Marathon's own check goes to the container's address, but to a host port.
   | 'checkOnHostPort' // A check by Mesos, which runs inside the container, goes to a mapping's host port.
   | 'checkPortUnmapped' // In bridge mode, Marathon's own check goes to a host port that is not mapped.
   | 'placeholder' // A variable of a template was not filled in.

@@ -34,6 +34,8 @@ export default {
   'warning.dependencyOnApp':
     'Marathon ignores this dependency: "{id}" is an app, and a group can depend only on groups',
   'warning.checkWithoutPort': 'the check names no port, so it never passes; add "portIndex": 0',
+  'warning.checkOnContainerNetwork':
+    'on a container network, Marathon checks the host port at the container’s address, where nothing listens, so the check fails on a real cluster; use the protocol MESOS_{protocol} with "portIndex", or check only "port": {port}',
   'warning.checkOnHostPort':
     'Mesos runs this check inside the container, but {port} is a host port, so the check fails; use the container port, or replace "port" with "portIndex": {index}',
   'warning.checkPortUnmapped':

@@ -31,6 +31,8 @@ export default {
   'warning.unknownDependency': '这里没有 ID 为 "{id}" 的应用或组，而 Marathon 会忽略不存在的依赖',
   'warning.dependencyOnApp': 'Marathon 会忽略此依赖："{id}" 是应用，而组只能依赖组',
   'warning.checkWithoutPort': '这个检查没有指定端口，所以永远不会通过；请加上 "portIndex": 0',
+  'warning.checkOnContainerNetwork':
+    '在容器网络上，Marathon 检查的是容器地址上的主机端口，那里没有程序监听，所以在真实集群上检查会失败；请改用协议 MESOS_{protocol} 和 "portIndex"，或只检查 "port": {port}',
   'warning.checkOnHostPort':
     'Mesos 在容器内执行这个检查，而 {port} 是主机端口，所以检查会失败；请改用容器端口，或把 "port" 换成 "portIndex": {index}',
   'warning.checkPortUnmapped':
