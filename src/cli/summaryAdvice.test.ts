@@ -106,6 +106,83 @@ describe('an update that omits a key', () => {
     expect(text).toContain('Version 2 is running')
     expect(text).not.toContain('omits')
   })
+
+  it('has no such remark after a PUT that replaces the app', async () => {
+    const put = { framework: 'marathon', method: 'PUT', path: '/v2/apps/web', body: APP }
+    const text = await summaryOf(
+      cluster([submit({ env }), act(30, 'request', { ...put, query: { partialUpdate: 'false' } })]),
+    )
+    expect(text).toContain('Version 2 is running')
+    expect(text).not.toContain('omits')
+  })
+
+  const image = { cmd: undefined, cpus: 0.5, container: { type: 'DOCKER', docker: { image: 'example/proxy:2' } } }
+
+  it.each([
+    ['cmd', './proxy --debug'],
+    ['args', ['--debug']],
+    ['user', 'nobody'],
+    ['acceptedResourceRoles', ['*']],
+    ['upgradeStrategy', { minimumHealthCapacity: 0.5, maximumOverCapacity: 0 }],
+  ])('says that only replacing the app removes %s', async (key, value) => {
+    const text = await summaryOf(cluster([submit({ ...image, [key]: value }), update(image)]))
+    expect(text).toContain(`The update omits ${key}, so Marathon keeps it. To remove it, replace the app.`)
+    expect(text).not.toMatch(/new image tag|Version 2/)
+  })
+
+  it.each([
+    ['cmd', { cmd: './web' }, { args: ['./web'] }],
+    ['args', { cmd: undefined, args: ['./web'] }, { cmd: './web' }],
+  ])('names the kept %s that makes Marathon refuse it', async (key, before, sent) => {
+    const text = await summaryOf(cluster([submit(before), update(sent)]))
+    expect(text).toContain("must either contain one of 'cmd' or 'args'")
+    expect(text).toContain(`The update omits ${key}, so Marathon keeps it. To remove it, replace the app.`)
+  })
+
+  it('does not name the default strategy of an app with a volume', async () => {
+    const volumes = [{ containerPath: 'data', mode: 'RW', persistent: { size: 10 } }]
+    const app = { ...APP, container: { type: 'MESOS', volumes } }
+    const frameworks = [{ id: 'marathon', kind: 'marathon', role: 'db' }]
+    expect(await summaryOf(cluster([submit(app), update(app)], { frameworks }))).toContain('The definition is unchanged')
+  })
+
+  it.each([
+    [{ uris: [] }, 'omits fetch, so Marathon keeps it. To remove it, send "fetch": []', false],
+    [{ fetch: [] }, 'fetch changed', true],
+  ])('removes the files only with an empty fetch: %j', async (sent, sentence, restarts) => {
+    const text = await summaryOf(
+      cluster([submit({ uris: ['https://example.org/a.tgz'] }), update({ ...APP, ...sent })]),
+    )
+    expect(text).toContain(sentence)
+    expect(text.includes('Version 2')).toBe(restarts)
+  })
+})
+
+it('launches a command with an echo again after it has ended', async () => {
+  const text = await summaryOf(cluster([submit({ cmd: 'echo good morning; sleep 8' })]))
+  expect(text).toMatch(/\/web finishes .*launched again/)
+})
+
+describe('a scale-down', () => {
+  const scale = (seconds: number, instances: number) =>
+    act(seconds, 'scaleApp', { framework: 'marathon', app: '/web', instances })
+
+  it.each([
+    [{}, 2, 'Marathon killed the newest instance (killSelection).'],
+    [{}, 1, 'Marathon killed the 2 newest instances (killSelection).'],
+    [{ killSelection: 'OLDEST_FIRST' }, 2, 'Marathon killed the oldest instance (killSelection).'],
+  ])('of %j to %i says that age chose the instances', async (app, instances, sentence) => {
+    expect(await summaryOf(cluster([submit(app), scale(15, 3), scale(30, instances)]))).toContain(sentence)
+  })
+
+  it.each([
+    ['a constraint chose', { constraints: [['hostname', 'GROUP_BY']] }, 2],
+    ['no instance is left', {}, 0],
+    ['the third instance still waits', { constraints: [['hostname', 'LIKE', 'agent-1']], cpus: 2 }, 1],
+  ])('does not name killSelection if %s', async (_, app, instances) => {
+    const forced = { ...scale(30, instances), force: true }
+    expect(await summaryOf(cluster([submit(app), scale(15, 3), forced]))).not.toContain('killSelection')
+  })
 })
 
 it.each([

@@ -39,7 +39,8 @@ export function applyUpdate(app: App, update: AppUpdate): RawApp {
     residency: update.residency,
     id: app.id,
     networks: setsNetworks ? networks : app.networks,
-    fetch: update.fetch === null && update.uris === null ? app.fetch : fetch,
+    // An empty `uris` counts as not given. Source: AppNormalization.scala, normalizeFetch.
+    fetch: update.fetch === null && !update.uris?.length ? app.fetch : fetch,
     healthChecks: update.healthChecks === null ? app.healthChecks : healthChecks,
     container: asRawContainer(canonicalContainer(updateAsApp) ?? app.container),
     portDefinitions: updatedPortDefinitions(app, update),

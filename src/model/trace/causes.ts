@@ -24,6 +24,9 @@ export type KillReason = 'upgrade' | 'scale' | 'surplus' | 'destroy' | 'user' | 
  */
 export type UpgradeTrigger = 'ready' | 'capacity' | 'surplus'
 
+/** The instances that a scale-down has killed, if only their age (`killSelection`) chose them. */
+export type KilledAge = 'newest' | 'oldest'
+
 /** Why an app has a new version. A `restart` does not change the app's document. */
 export type VersionCause = 'created' | 'update' | 'rollback' | 'restart'
 
@@ -115,6 +118,7 @@ export type Note =
       readonly task: string
       readonly reason: KillReason | 'sibling'
       readonly trigger?: UpgradeTrigger
+      readonly age?: KilledAge
     }
   /** The scheduler no longer tries to kill a task, because it has become unreachable. */
   | { readonly note: 'killAbandoned'; readonly task: string }

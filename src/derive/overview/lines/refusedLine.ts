@@ -4,10 +4,12 @@
  * record, and `cursor` is the ordinal of the playback position. line.ts shows where each field of a summary appears.
  */
 import { whyImpossibleAt } from '#model/errors/refusal.ts'
+import { conflictingKeys } from '#model/marathon/omittedKeys.ts'
 import type { LineContext } from '../context.ts'
 import { briefRefusal, refusalText } from '../rows/openingRows.ts'
 import { actionText } from './actionText.ts'
 import type { ChapterLine } from './line.ts'
+import { keptKeysText } from './updateEffects.ts'
 
 /** The action, its HTTP request (both of kind `action`) and any refusal are a chapter's first events. */
 const OPENING_EVENT_COUNT = 3
@@ -32,12 +34,13 @@ function schedulerRefusalLine(context: LineContext, responseOrdinal: number): Ch
   const scheduler = phrases.framework(String(chapter.action?.['framework']))
   const fullMessage = refusalText(context, responseOrdinal)
   const statement = phrases.t('line.refused', { scheduler, message: briefRefusal(context, responseOrdinal) })
+  const keptKey = keptKeysText(context, conflictingKeys)
   return {
     ...sharedFields(context, statement, responseOrdinal),
     result: phrases.t('brief.rejected'),
-    caption: () => phrases.caption(phrases.t('head.rejected', { scheduler }), phrases.sentence(fullMessage)),
+    caption: () => phrases.caption(phrases.t('head.rejected', { scheduler }), phrases.sentence(fullMessage), keptKey),
     // The statement may have shortened the scheduler's message, which we then add in full.
-    details: () => (statement.includes(fullMessage) ? [] : [fullMessage]),
+    details: () => [!statement.includes(fullMessage) && fullMessage, keptKey],
   }
 }
 

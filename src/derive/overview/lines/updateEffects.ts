@@ -3,19 +3,26 @@ import { asObjects, fieldOf, memberAt } from '#base/json.ts'
 import type { FieldChange } from '#model/trace/causes.ts'
 import { unique } from '#base/collections.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
-import { omittedKeys } from '#model/marathon/omittedKeys.ts'
+import { EMPTIABLE_KEYS, omittedKeys } from '#model/marathon/omittedKeys.ts'
+import type { OverviewContext } from '../context.ts'
 import { countsAt, versionCreatedBy } from '../facts.ts'
 import { definitionOf } from '../rows/rules.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 export function omittedKeysText(context: WorkloadContext): string | false {
-  const { phrases, chapter, workload, state } = context
-  if (chapter.action?.do !== 'updateApp' || chapter.action['replace'] || state === 'requested') return false
-  const before = definitionOf(context, workload, chapter.firstOrdinal)
-  const keys = omittedKeys(before, chapter.action['app'])
+  return context.state !== 'requested' && keptKeysText(context, omittedKeys)
+}
+
+/** Says that Marathon keeps the keys which `findKeys` picks from the app and the chapter's update. */
+export function keptKeysText(context: OverviewContext, findKeys: typeof omittedKeys): string | false {
+  const { phrases, chapter } = context
+  if (chapter.action?.do !== 'updateApp' || chapter.action['replace'] || !chapter.workload) return false
+  const before = definitionOf(context, chapter.workload, chapter.firstOrdinal)
+  const keys = findKeys(before, chapter.action['app'])
   if (!keys[0] || embeddedPod(before)) return false
   const example = `"${keys[0]}": ${Array.isArray(fieldOf(before, keys[0])) ? '[]' : '{}'}`
-  return phrases.t('tell.omitted', { keys: phrases.words.list(keys), count: keys.length, example })
+  const text = keys.every((key) => EMPTIABLE_KEYS.includes(key)) ? 'tell.omitted' : 'tell.omitted.replace'
+  return phrases.t(text, { keys: phrases.words.list(keys), count: keys.length, example })
 }
 
 /** Marathon creates no version for the same definition, whatever `forcePullImage` says. Source: GroupVersioningUtil.scala. */

@@ -1,7 +1,7 @@
 /** Says why an upgrade or a scale-down has killed or spared instances, by the reason that Marathon recorded. */
 import { oldServingCount } from '#model/headcount.ts'
 import { listOf } from '#base/json.ts'
-import type { CausePoint, UpgradeTrigger } from '#model/trace/causes.ts'
+import type { CausePoint } from '#model/trace/causes.ts'
 import { causesSeries } from '#model/trace/series.ts'
 import { isAlive } from '../../history/instances.ts'
 import { serviceOutagesOf } from '../../history/service.ts'
@@ -47,7 +47,7 @@ function hasCausedOutage({ workload: { history }, chapter, cursor, moment }: Wor
   )
 }
 
-/** Names the running instances that a scale-down has killed, if those that it kept do not all serve. */
+/** Names the running instances that a scale-down has killed, if those that it kept do not all serve or age chose them. */
 function scaleKillsText(context: WorkloadContext): string | false {
   const { phrases, workload, events, census } = context
   const cursor = census.moment.ordinal
@@ -59,8 +59,11 @@ function scaleKillsText(context: WorkloadContext): string | false {
   const count = instanceCount(tasksOf(stopped))
   const fact = count > 0 && phrases.t('tell.keptUnstarted', { count, kept })
   if (kept > 0) return phrases.paragraph([fact, phrases.t('tell.kill.beforeQueued')])
-  if (count === 0 || census.serving >= census.wanted) return false
-  return phrases.t('tell.scaleKilled', { count, agents: phrases.agentsOf(tasksOf(stopped)) })
+  if (!stopped[0]?.task) return false
+  if (census.serving < census.wanted)
+    return phrases.t('tell.scaleKilled', { count, agents: phrases.agentsOf(tasksOf(stopped)) })
+  const age = killNoteOf(context.scan, stopped[0].task, 'scale')?.age
+  return age ? phrases.t(`tell.scaleKilled.${age}`, { count: instanceCount(tasksOf(kills)) }) : false
 }
 
 /** An update that also scales down kills old instances before it launches any. Source: TaskReplaceActor.scala. */
@@ -87,16 +90,17 @@ function upgradeKills({ scan, workload, chapter, cursor }: WorkloadContext) {
   const downs = scan.history.component(workload.framework)?.steps.filter(({ down }) => down) ?? []
   return kills.map(({ task, ordinal }) => {
     const isResumed = (stepAt(downs, ordinal)?.ordinal ?? -1) > (versionAt(workload, ordinal)?.ordinal ?? 0)
-    return { task, ordinal, isResumed, trigger: triggerOf(scan, task, ordinal) }
+    return { task, ordinal, isResumed, trigger: killNoteOf(scan, task, 'upgrade')?.trigger }
   })
 }
 
 /** The note lies at the record of the decision. An instance that had ended by itself has none. */
-function triggerOf({ trace }: Scan, task: Task, ordinal: number): UpgradeTrigger | undefined {
+function killNoteOf({ trace }: Scan, task: Task, cause: 'upgrade' | 'scale') {
+  const ordinal = task.steps.find((step) => endCauseOfStep(step) === cause)?.ordinal ?? -1
   const notes = trace.series.get(causesSeries())
   for (let k = notes ? trace.pointIndexAt(notes, ordinal) : -1; notes?.ordinals[k] === ordinal; k -= 1) {
     const note = trace.pointBody(notes, k) as CausePoint
-    if (note.note === 'kill' && note.task === task.id && note.trigger) return note.trigger
+    if (note.note === 'kill' && note.task === task.id && (note.trigger ?? note.age)) return note
   }
   return undefined
 }

@@ -4,7 +4,7 @@
  * processes.
  */
 import { processIdOf, type WithActions } from '#model/bcs/processIds.ts'
-import { listOf } from '#base/json.ts'
+import { fieldOf, listOf } from '#base/json.ts'
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import { podSummary } from '#model/marathon/podDocument.ts'
 import { appsOfGroup, idOfDefinition } from '../../trace/owners.ts'
@@ -38,7 +38,8 @@ export function normalizeRequestAction(action: ActionBody): ActionBody {
   const { id: _id, instances, ...otherFields } = (body ?? {}) as Readonly<Record<string, unknown>>
   const setsOnlyInstances = typeof instances === 'number' && Object.keys(otherFields).length === 0
   if (setsOnlyInstances) return { ...action, do: 'scaleApp', app, instances }
-  return { ...action, do: 'updateApp', app: { ...(body as object), id: app } }
+  const replace = fieldOf(action['query'], 'partialUpdate') === 'false'
+  return { ...action, do: 'updateApp', app: { ...(body as object), id: app }, replace }
 }
 
 /** Id of the one app or process that an action names, or null. `app` and `process` hold an id or a definition. */

@@ -7,7 +7,7 @@ import { isLive } from './conditions.ts'
 import { type MarathonApi, type MarathonData, endMachine, subjectIdOf } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { unfinishedTaskIds } from './podState.ts'
-import type { KillReason, UpgradeTrigger } from '#model/trace/causes.ts'
+import type { KilledAge, KillReason, UpgradeTrigger } from '#model/trace/causes.ts'
 import { recordCause } from '../causes.ts'
 
 /** The kill of one task. It waits while `killChunkSize` kills are unanswered, then is sent repeatedly. */
@@ -31,9 +31,9 @@ export function noteKillReason(
   api: MarathonApi,
   { task }: InstanceRecord,
   reason: KillReason,
-  trigger?: UpgradeTrigger,
+  details?: { readonly trigger: UpgradeTrigger } | { readonly age: KilledAge },
 ): void {
-  const about = { framework: api.data.framework, reason, ...(trigger && { trigger }) }
+  const about = { framework: api.data.framework, reason, ...details }
   for (const id of task ? unfinishedTaskIds(task) : []) recordCause(api, { note: 'kill', task: id, ...about })
 }
 

@@ -120,7 +120,7 @@ function startMore(api: MarathonApi, action: ActionOnSpec): void {
 function killNext(api: MarathonApi, { killQueue }: ActionOnSpec, trigger: UpgradeTrigger): void {
   const next = api.data.store.instances.get(killQueue.shift() ?? '')
   if (!next) return
-  noteKillReason(api, next, 'upgrade', trigger)
+  noteKillReason(api, next, 'upgrade', { trigger })
   retire(api, next, 'upgrade')
 }
 

@@ -13,8 +13,9 @@ import type { InstanceRecord, RunSpec } from './store.ts'
 import { isActive, isEndedOrUnreachable, isScheduled, isTerminalCondition } from './conditions.ts'
 import { endAction } from './deployment.ts'
 import { retire, schedule } from './instances.ts'
+import { noteKillReason } from './kills.ts'
 import { type ActionOnSpec, FIRST_CHECK, runningAction } from './progress.ts'
-import { chooseVictims } from './victims.ts'
+import { chooseVictims, decidingAge } from './victims.ts'
 
 /**
  * Delay of the first check for missing instances, and interval of the following ones. Source: TaskStartActor.scala,
@@ -73,7 +74,10 @@ export function killSurplusInstances(
   const requested = instances.filter(({ id }) => requestedVictims.includes(id))
   const others = instances.filter(({ id }) => !requestedVictims.includes(id))
   const surplus = Math.max(0, instances.length - spec.app.instances - requested.length)
-  const victims = [...requested, ...(surplus === 0 ? [] : chooseVictims(spec, others, surplus))]
+  const chosen = surplus === 0 ? [] : chooseVictims(spec, others, surplus)
+  const age = decidingAge(spec, others, chosen)
+  if (age) for (const victim of chosen) noteKillReason(api, victim, reason, { age })
+  const victims = [...requested, ...chosen]
   for (const victim of victims) retire(api, victim, requested.includes(victim) ? 'user' : reason)
   return victims
 }

@@ -3,6 +3,7 @@
  * selectInstancesToKill; docs/reference/marathon.md#killing.
  */
 import { fieldAttribute } from '#model/marathon/constraints.ts'
+import type { KilledAge } from '#model/trace/causes.ts'
 import { siteOf } from './fit.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
 
@@ -15,6 +16,20 @@ export function chooseVictims(
   const balanced = victimsForBalance(spec, instances, count)
   const rest = instances.filter((instance) => !balanced.has(instance)).toSorted(byKillOrder(spec))
   return [...balanced, ...rest].slice(0, count)
+}
+
+/** Which age `killSelection` preferred. Null if a constraint or a condition decided, or if there was no choice. */
+export function decidingAge(
+  spec: RunSpec,
+  instances: readonly InstanceRecord[],
+  victims: readonly InstanceRecord[],
+): KilledAge | null {
+  const lastVictim = victims.at(-1)
+  if (!lastVictim || spec.app.constraints.some(([, operator]) => operator === 'GROUP_BY')) return null
+  if (instances.some((one) => one.condition !== lastVictim.condition || ageCountsFrom(one) === null)) return null
+  const firstSurvivor = instances.toSorted(byKillOrder(spec))[victims.length]
+  if (!firstSurvivor || ageCountsFrom(firstSurvivor) === ageCountsFrom(lastVictim)) return null
+  return spec.app.killSelection === 'YOUNGEST_FIRST' ? 'newest' : 'oldest'
 }
 
 const CONDITIONS_IN_KILL_ORDER = ['Unreachable', 'Staging', 'Starting', 'Running']
