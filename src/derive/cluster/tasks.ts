@@ -122,7 +122,7 @@ export function taskMarksAt(moment: TraceMoment, { id, owner }: TaskRef): TaskMa
   }
 }
 
-const executorStateMachineId = (agent: string, executor: string): string => `${agent}/executor:${executor}`
+export const executorStateMachineId = (agent: string, executor: string): string => `${agent}/executor:${executor}`
 
 function executorIdOf(moment: TraceMoment, { id, owner }: TaskRef): string {
   return taskAt(historyOf(moment), owner.framework, id, moment.ordinal)?.executor ?? id

@@ -13,7 +13,7 @@ import { isUnneeded } from './repeats.ts'
 import { addPart, SAME_ROUTINE_MS } from './rows.ts'
 import type { FlowRow, RowPart } from './types.ts'
 
-const ROW_PX = { minor: 18, ping: 24, plain: 28, tags: 42 }
+const ROW_PX = { minor: 18, ping: 24, plain: 28, tags: 42, download: 68 }
 const QUIET_PX_PER_MS = 0.0005
 /** Quiet time is drawn in proportion up to here, and then more and more compressed. */
 export const PROPORTIONAL_MS = 60_000
@@ -38,6 +38,7 @@ export function hasTags(row: FlowRow): boolean {
 function heightOf(row: FlowRow): number {
   if (row.isMinor) return ROW_PX.minor
   if (row.kind === 'ping') return ROW_PX.ping
+  if (row.kind === 'pull' || row.kind === 'fetch') return ROW_PX.download
   return hasTags(row) && row.kind !== 'healthy' ? ROW_PX.tags : ROW_PX.plain
 }
 

@@ -1,11 +1,14 @@
 /** Chooses the text on a block of tasks. */
 import type { Block } from '#derive/flow/blocks.ts'
+import { range } from 'd3'
 import { widthOf } from '../widgets/textWidth.ts'
 
 export const LINE_PX = 13
 const MARGIN_PX = 1
+/** A name is turned upright rather than cut to fewer letters. */
+const ENOUGH_LETTERS = 6
 /** Fewer letters would not identify an app. Its colour, tooltip and popover then do. */
-const MIN_LETTERS = 6
+const MIN_LETTERS = 3
 
 export const blockName = ({ name, version }: Pick<Block, 'name' | 'version'>): string =>
   version ? `${name} ${version}` : name
@@ -17,14 +20,15 @@ export function blockLabel({ name, version, count }: Block, width: number, heigh
   const times = count > 1 ? `× ${count}` : ''
   const detail = [version, times].filter(Boolean).join(' ')
   const lastSegment = name.slice(name.lastIndexOf('/') + 1)
-  const abbreviations = Array.from(
-    { length: Math.max(0, lastSegment.length - 1 - MIN_LETTERS) },
-    (_, cut) => `${lastSegment.slice(0, -2 - cut)}…`,
-  )
-  for (const form of [name, lastSegment, ...abbreviations]) {
-    const lines = [form, detail].filter(Boolean)
-    if (fits(lines, width, height)) return { lines, isUpright: false }
-    if (!detail && fits(lines, height, width)) return { lines, isUpright: true }
+  const abbreviations = (longest: number, shortest: number): string[] =>
+    range(longest, shortest - 1, -1).map((letters) => `${lastSegment.slice(0, letters)}…`)
+  const longest = lastSegment.length - 2
+  const clear = [name, lastSegment, ...abbreviations(longest, ENOUGH_LETTERS)]
+  for (const forms of [clear, abbreviations(Math.min(longest, ENOUGH_LETTERS - 1), MIN_LETTERS)]) {
+    const level = forms.map((form) => [form, detail].filter(Boolean)).find((lines) => fits(lines, width, height))
+    if (level) return { lines: level, isUpright: false }
+    const upright = detail ? undefined : forms.find((form) => fits([form], height, width))
+    if (upright) return { lines: [upright], isUpright: true }
   }
   const lines = [version, times.replace(' ', '')].filter(Boolean)
   if (fits(lines, width, height)) return { lines, isUpright: false }

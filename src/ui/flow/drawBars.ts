@@ -6,7 +6,7 @@ import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil, IN_FLIGHT_MS, workloadOwner } from '#derive/history/steps.ts'
 import { select } from 'd3'
 import { fillOf, trackOpacityOf } from '../theme/fills.ts'
-import { type Lane, placeCpus } from './lanes.ts'
+import { type Lane, placeCpus, scaleFor } from './lanes.ts'
 import { barTop, leftOf, markY, rowDuring, type Scene } from './scene.ts'
 
 /** `old`: it serves, and its app has a newer version. */
@@ -65,8 +65,8 @@ function drawBar(element: SVGGElement, bar: TaskBar, scene: Scene): void {
   const host = scene.lanes.byId.get(bar.task.agent) as Lane
   const color = scene.colorOf(workloadOwner(bar.task.workload))
   // The bars from before a host was made smaller must still fit its lane.
-  const lane = { ...host, cpus: Math.max(host.cpus, bar.hostCpus) }
-  const places = bar.ranges.map((range) => placeCpus(scene.lanes, lane, range))
+  const scale = scaleFor(host, Math.max(host.cpus, bar.hostCpus))
+  const places = bar.ranges.map((range) => placeCpus(scene.lanes, scale, range))
   const parts = partsOf(scene, bar).filter(({ look, bottom }) => look !== 'ended' && bottom > scene.topY)
   const group = select(element)
     .attr('transform', `translate(${leftOf(scene, host)} 0)`)
