@@ -7,7 +7,7 @@ import { type App, makeApp, type BrowserEnvironment } from '#store/app.ts'
 import { startApp } from '#store/startApp.ts'
 import { enableOfflineUse } from '#store/persistence/offline.ts'
 import type { LocalStorage } from '#store/persistence/versioned.ts'
-import { applyHandover, type LabHandover } from '#store/session/handover.ts'
+import type { LabHandover } from '#store/session/handover.ts'
 import { HAS_SERVICE_WORKER, pageStorage, STORES_WORK } from '#store/standalone.ts'
 import { warnOfUnsavedWork } from '#store/persistence/unsavedWork.ts'
 import { createRoot } from 'react-dom/client'
@@ -38,7 +38,7 @@ function activityKey({ store }: App): string {
 
 async function showPage(app: App, browser: BrowserEnvironment, handover: LabHandover | null): Promise<void> {
   const { embed } = app.store.getState()
-  const started = startApp(app, browser, handover && (() => applyHandover(app, handover)))
+  const started = startApp(app, browser, handover)
   const root = document.getElementById('root')
   ignoreDoubleClicksBehindButtons()
   enableFocusRecovery()

@@ -24,7 +24,8 @@ import { enableFocusRecovery } from './ui/widgets/focusRecovery.ts'
 const LAB_AFTER_MS = 4000
 
 /** A step of the story opens in the sequence diagram, which has the same arrows; an action or lesson in the overview. */
-function labAddress({ builtInId, record, actionAtMs, lesson }: LabHandover): string {
+function labAddress({ builtInId, record, actionAtMs, lesson, lessonId }: LabHandover): string {
+  if (lessonId) return '#/' // The lab writes the address of the lesson's run.
   if (builtInId === 'running-cluster') return `#/s/${builtInId}?v=1` // It has a view of its own.
   if (builtInId) return `#/s/${builtInId}?v=1&view=overview`
   const firstApp = '#/s/first-app?v=1'

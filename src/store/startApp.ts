@@ -5,7 +5,7 @@
  * with the user's changes. It is stored locally, and each browser history entry holds a workspace's id.
  */
 import { keepLessonThroughReload } from '#features/lessons/store/authoring/leaving.ts'
-import { type App, type BrowserEnvironment, mayAutoplay } from './app.ts'
+import { type App, type BrowserEnvironment, fetchLesson, mayAutoplay } from './app.ts'
 import { startAutosave } from './persistence/autosave.ts'
 import { confirmReload } from './persistence/unsavedWork.ts'
 import { writeSettings } from './persistence/settings.ts'
@@ -15,50 +15,66 @@ import { AddressBar } from './links/addressBar.ts'
 import type { OpeningResult } from './links/opening.ts'
 import { isStoryAddress } from './links/storyAddress.ts'
 import { embeddedLink } from './standalone.ts'
+import { applyHandover, type LabHandover } from './session/handover.ts'
 import { reportCursorStops } from './simulator/cursorStops.ts'
 import { reportUndoneActions } from './links/navigationNotices.ts'
 
-/** `continueFromStory` moves to where the user left the story; null if the user does not come from there. */
+/** `handover` says where the user left the story; null if the user does not come from there. */
 export async function startApp(
   app: App,
   { window }: BrowserEnvironment,
-  continueFromStory: (() => Promise<void>) | null = null,
+  handover: LabHandover | null = null,
 ): Promise<void> {
   const { store, client: workerClient } = app
   reportCursorStops(store, workerClient) // The simulation's worker saves its state wherever playback pauses.
   const addressBar = new AddressBar(app, window, (hash, workspace) => navigate(app, window, hash, workspace))
   await addressBar.openEntry(async (_, workspace) => {
-    const result = await openInitialLink(app, window, workspace, continueFromStory !== null)
+    const result = await openInitialLink(app, window, workspace, handover)
     // What the story hands over belongs to this entry, so that one Back returns to the story.
-    if (result !== 'superseded') await continueFromStory?.()
+    if (result !== 'superseded' && handover) await applyHandover(app, handover)
     return result
   })
   saveSettingsOnChange(app) // Only now, because the language of a link is not the user's choice.
-  if (continueFromStory) addressBar.scheduleUrlWrite() // The story's address does not name the run.
+  if (handover) addressBar.scheduleUrlWrite() // The story's address does not name the run.
   await app.page.ready
   startAutosave(store, await app.opener.persistence.workspaceStore(), window)
   keepLessonThroughReload(app, window)
 }
 
+/** A fragment (more than a bare `#`) links to a run, and takes precedence over `?lesson=ID`. */
+function lessonInAddress({ hash, search }: Location): string | undefined {
+  const named = hash.length < 2 ? new URLSearchParams(search).get('lesson') : null
+  // Punctuation that follows a link in a text is no part of the id.
+  return /^[\w-]+|.+/.exec(named ?? '')?.[0]
+}
+
 /** `app.opener` bundles what opening a scenario needs, such as the browser's storage. */
-function openInitialLink(
+async function openInitialLink(
   app: App,
   window: Window,
   workspace: string | null,
-  isFromStory: boolean,
+  handover: LabHandover | null,
 ): Promise<OpeningResult> {
-  const { hash, search } = window.location
   // A reload keeps the playback position. It stays saved until the page is ready, in case of a second quick reload.
   window.addEventListener('pagehide', () => savePosition(window, app.store.getState()))
   void app.page.ready.then(() => clearSavedPosition(window))
-  return openLink(app.opener, hash, {
+  const lessonId = handover ? handover.lessonId : lessonInAddress(window.location)
+  const openLesson = lessonId && (await app.opener.writer.lifetimes.loadForOpening(fetchLesson(app, lessonId)))
+  if (openLesson === 'superseded') return openLesson
+  if (openLesson) {
+    openLesson()
+    return 'opened'
+  }
+  const result = await openLink(app.opener, window.location.hash, {
     restore: true, // Continues the user's stored work on the scenario, if there is any.
     workspace,
     isPageLoad: true,
     savedPosition: readSavedPosition(window),
     // The story and lessons (guided tours of a scenario) set the playback position themselves.
-    autoplay: mayAutoplay(app) && !isFromStory && !new URLSearchParams(search).has('lesson'),
+    autoplay: mayAutoplay(app) && !handover && !new URLSearchParams(window.location.search).has('lesson'),
   })
+  if (lessonId) app.intents.notify({ key: 'notice.link.unknownLesson', params: { about: lessonId }, tone: 'error' })
+  return result
 }
 
 function saveSettingsOnChange({ store, opener }: App): void {

@@ -26,7 +26,7 @@ function selfContained(html) {
     .replace(/<a\s[^>]*\bdata-served-only\b[\s\S]*?<\/a\s*>/g, '')
     .replace('href="./third-party-licenses.txt"', '')
     .replaceAll('./icon.svg', `data:image/svg+xml;base64,${icon}`)
-  const [reference] = /\b(?:src|href)="(?!#|data:|https:)[^"]*"/.exec(page) ?? []
+  const [reference] = /\b(?:src|href)="(?![#?]|data:|https:)[^"]*"/.exec(page) ?? []
   if (reference)
     throw new Error(`The standalone page refers to another file: ${reference}. See src/store/standalone.ts`)
   return page

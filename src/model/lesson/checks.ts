@@ -85,6 +85,8 @@ export function checkLesson(lesson: LessonDocument, issues: Issues): void {
   checkPartNumbers(lesson, issues)
   for (const [n, part] of parts.entries()) checkPart(part, `/parts/${n}`, issues)
   for (const [n, question] of review.entries()) checkQuestion(question, `/review/${n}`, issues)
+  for (const [n, { actions }] of (next?.choices ?? []).entries())
+    for (const [k, action] of actions.entries()) checkAction(action, `/next/choices/${n}/actions/${k}`, issues)
   if (typeof scenario === 'string') return // The id of a built-in scenario.
   const parsed = readScenario(scenario)
   if (parsed.ok) return

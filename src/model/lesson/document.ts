@@ -7,7 +7,7 @@ import type { ActionKeys, ActionName } from '../actions/actions.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import type { Written } from '../scenario/shape.ts'
 import type { RecordType } from '../trace/records.ts'
-import type { ANSWER, LESSON, PART, PICTURE, QUESTION, TASK, VIEW } from './shape.ts'
+import type { ANSWER, CALLOUT, ENDING_CHOICE, LESSON, PART, PICTURE, QUESTION, TASK, VIEW } from './shape.ts'
 
 // `Written` is the JSON that a schema accepts. The schemas in `shape.ts` explain their keys.
 export type LessonView = Written<typeof VIEW>
@@ -15,6 +15,8 @@ export type Answer = Written<typeof ANSWER>
 export type Question = Written<typeof QUESTION>
 export type Task = Written<typeof TASK> // An exercise for the learner, not a Mesos task.
 export type StoredPicture = Written<typeof PICTURE>
+export type Callout = Written<typeof CALLOUT>
+export type EndingChoice = Written<typeof ENDING_CHOICE>
 export type Part = Written<typeof PART>
 export type LessonDocument = Written<typeof LESSON>
 

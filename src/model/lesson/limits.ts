@@ -4,6 +4,7 @@ export const LESSON_LIMITS = {
   megabytes: 16,
   parts: 50,
   answers: 8,
+  callouts: 4,
   subjects: 8,
   /** Actions per answer. */
   actions: 20,

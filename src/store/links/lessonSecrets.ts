@@ -1,22 +1,23 @@
 /**
  * Replaces the secrets in a lesson by placeholders before it is shared. Apps with secrets can be in its scenario, and
- * in three other holders:
+ * in four other holders:
  * - an `Answer` to a quiz question, in one of the `parts` (pages) or in the closing `review`, may have actions;
  * - a `Task` (an exercise, not a Mesos task) has one action as its solution;
- * - a `Goal` (an open-ended exercise) may have a patch of the scenario as its solution.
+ * - a `Goal` (an open-ended exercise) may have a patch of the scenario as its solution;
+ * - an `EndingChoice` has actions.
  *
  * The redactor accepts only whole scenarios. So we build a variant of the scenario for each holder, redact all
  * variants together, and read the actions or the patch back from each redacted variant.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { redactTogether } from '#content/scenarios/redaction.ts'
-import type { Answer, Lesson, LessonAction, Part, Question, Task } from '#model/lesson/document.ts'
+import type { Answer, EndingChoice, Lesson, LessonAction, Part, Question, Task } from '#model/lesson/document.ts'
 import type { Goal } from '#model/lesson/goal.ts'
 import { applyPatch, makePatch } from '#model/patch.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 
-type SecretHolder = Answer | Task | Goal
+type SecretHolder = Answer | Task | Goal | EndingChoice
 type Variants = ReadonlyMap<SecretHolder, ScenarioDocument>
 
 interface RedactedScenarios {
@@ -49,7 +50,7 @@ export function lessonDocuments(lesson: Lesson): readonly ScenarioDocument[] {
 
 const variantsOf = (lesson: Lesson): Variants => getOrAdd(VARIANTS, lesson, () => buildVariants(lesson))
 
-function buildVariants({ scenario, parts, review = [] }: Lesson): Variants {
+function buildVariants({ scenario, parts, review = [], next }: Lesson): Variants {
   const variants = new Map<SecretHolder, ScenarioDocument>()
   const addAnswers = ({ answers = [] }: Question): void => {
     for (const answer of answers) if (answer.actions) variants.set(answer, withActions(scenario, answer.actions))
@@ -62,6 +63,7 @@ function buildVariants({ scenario, parts, review = [] }: Lesson): Variants {
     if (solved.ok && parseScenario(solved.value).ok) variants.set(goal, solved.value as ScenarioDocument)
   }
   for (const question of review) addAnswers(question)
+  for (const choice of next?.choices ?? []) variants.set(choice, withActions(scenario, choice.actions))
   return variants
 }
 
@@ -82,7 +84,9 @@ function rebuildLesson(lesson: Lesson, redacted: RedactedScenarios): Lesson {
     ...(part.goal && { goal: rebuildGoal(part.goal, redacted) }),
   }))
   const review = lesson.review?.map((question) => rebuildQuestion(question, redacted))
-  return { ...lesson, scenario: redacted.scenario, parts, ...(review && { review }) }
+  const choices = lesson.next?.choices?.map((choice) => ({ ...choice, actions: redactedActionsOf(choice, redacted) }))
+  const next = choices && { ...lesson.next, choices }
+  return { ...lesson, scenario: redacted.scenario, parts, ...(review && { review }), ...(next && { next }) }
 }
 
 function rebuildQuestion(question: Question, redacted: RedactedScenarios): Question {

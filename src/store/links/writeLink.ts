@@ -126,7 +126,8 @@ export async function linkOfLesson(
   const { scenario: document } = lesson
   const base = findBuiltInOrigin(document)
   const firstPart = 0 // A lesson is a sequence of parts, which have nothing to do with `LinkParts`.
-  const { figure: diagramKind } = viewOfPart(lesson, firstPart)
+  const { figure, isFlow } = viewOfPart(lesson, firstPart)
+  const diagramKind = isFlow ? 'flow' : figure
   const viewParams = diagramKind ? { view: diagramKind } : {}
   const parts = { document, base, view: viewParams, lesson: { source: lesson, part: firstPart } }
   return encodeFragment(parts, skipsRedaction, limits)

@@ -17,6 +17,8 @@ export interface LabHandover {
   readonly actionAtMs?: number
   /** Loads a lesson to play. */
   readonly lesson?: () => Promise<Lesson>
+  /** A built-in lesson to open in place of any other run. */
+  readonly lessonId?: string
   /** A built-in scenario to open in place of the story's. */
   readonly builtInId?: string
   /** Continues with the latest stored run, or with the cluster of `mesoscope serve`. */

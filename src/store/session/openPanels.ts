@@ -62,6 +62,8 @@ export interface OpenPanels {
   readonly givenAnswers: GivenAnswers
   /** Whether the lesson's closing page is shown. `part` is then the last part. */
   readonly isAtEnding: boolean
+  /** Whether a lesson in Flow goes on by itself, after the time to read each part. */
+  readonly isAutoplaying: boolean
   /** Whether the lesson waits for an action. An embedded page then has the controls that it otherwise leaves out. */
   readonly isTaskOpen: boolean
   /** Presentation mode: only the diagram and its caption, in large type; each key press plays one step. */
@@ -114,6 +116,7 @@ export function makeOpenPanels(sheetSize: 'closed' | 'low'): OpenPanelsStore {
     answer: null,
     givenAnswers: {},
     isAtEnding: false,
+    isAutoplaying: false,
     isTaskOpen: false,
     presenting: false,
     editor: null,

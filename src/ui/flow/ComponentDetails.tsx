@@ -18,10 +18,11 @@ import { performUserAction } from '../acting/perform.ts'
 import { CurrentShares } from '../panels/inspect/drf/FairShares.tsx'
 import { blockStyle } from '../theme/fills.ts'
 import { Button } from '../widgets/Button.tsx'
-import { useApp, useOpenPanels, useWords } from '../widgets/context.ts'
+import { useApp, useWords } from '../widgets/context.ts'
 import { onSingleClick } from '../widgets/doubleClick.ts'
 import { Dropdown } from '../widgets/Menu.tsx'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
+import { useMayAct } from '../widgets/useMayAct.ts'
 import { useOwnerColor } from '../widgets/useOwnerColor.ts'
 import { blockName } from './blockLabel.ts'
 import { beliefText, boxStateAt } from './boxState.ts'
@@ -114,7 +115,7 @@ export function ComponentDetails({ lane, now }: DetailsProps): ReactNode {
   const words = useWords('flow')
   const { t } = words
   const phrases = new Phrases(words)
-  const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
+  const mayAct = useMayAct()
   const { purpose, isDown } = boxStateAt(lane, now, null)
   const beliefs = useHidesCauses() ? [] : wrongBeliefsAt(now).filter(({ holder }) => holder === lane.id)
   const queued = lane.kind === 'scheduler' && !isDown ? queuedIn(now, lane.id) : []
@@ -132,13 +133,13 @@ export function ComponentDetails({ lane, now }: DetailsProps): ReactNode {
       ))}
       {lane.kind === 'agent' ? <HostUse lane={lane} now={now} /> : null}
       {lane.kind === 'master' && !isDown ? (
-        <CurrentShares decision={decisionShownAt(now)} hasControls={!isInLesson} />
+        <CurrentShares decision={decisionShownAt(now)} hasControls={mayAct} />
       ) : null}
-      {isInLesson ? null : (
+      {mayAct ? (
         <div className="flex-wrap">
           <Actions lane={lane} now={now} />
         </div>
-      )}
+      ) : null}
     </>
   )
 }

@@ -24,6 +24,8 @@ export interface Scene {
   readonly topY: number
   readonly bottomY: number
   readonly selected: FlowRow | undefined
+  /** In a lesson, the rows up to this record belong to earlier parts. */
+  readonly earlierUntil?: number
 }
 
 /** An arrow lies below its label, this far above the lower end of its row. */
@@ -34,7 +36,7 @@ const LAUNCH_SEARCH_ROWS = 30
 export const arrowY = (row: FlowRow): number => bottomOf(row) - ARROW_ABOVE_END_PX[row.isMinor ? 'minor' : 'other']
 
 /** The left edge of a lane's box on the screen. */
-export function leftOf({ lanes, scrollX }: Scene, lane: Lane): number {
+export function leftOf({ lanes, scrollX }: Pick<Scene, 'lanes' | 'scrollX'>, lane: Lane): number {
   return lane.kind !== 'agent' && lanes.isSticky ? lane.left : lane.left - scrollX
 }
 

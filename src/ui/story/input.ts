@@ -89,6 +89,7 @@ function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<str
     // A card. The story itself tells the first app.
     scenario: ({ dataset: { scenario: builtInId = '' } }) =>
       builtInId === 'first-app' ? dispatch(story, { do: 'next' }) : openLab({ builtInId }),
+    lesson: ({ dataset: { lesson: lessonId = '' } }) => openLab({ lessonId }),
     waiting: () => openLab(WAITING_APP),
     lab: () => openLab(story.state.phase === 'told' ? story.currentHandover() : OPEN_PLAYGROUND),
     submit: () => openLab(OPEN_APP_FORM),

@@ -4,7 +4,7 @@ export default {
   question: '你想跑一个程序。\n在哪台机器上跑，\n谁说了算？',
   follow: '跟着看一次启动',
   submit: '提交自己的应用',
-  watch: '观看运行中的集群',
+  watch: '观看演示',
   latestRun: '继续最近的运行',
   liveCluster: '打开实时集群',
   lab: '打开实验台',

@@ -55,7 +55,9 @@ export function lessonProgress(lesson: Lesson, trace: TraceStore, screen: Screen
   const hasGoal = lesson.parts[shownIndex]?.goal !== undefined
   const followsCursor = !isPinned && !hasGoal && canFollowCursor(trace, positions, screen)
   const index = followsCursor ? partIndexAt(positions, cursorOrdinal, shownIndex) : shownIndex
-  const allowsAnyAction = isPinned || isFreePlay(lesson, index)
+  const allowsAnyAction = isPinned || isAtOrAfterGoal(lesson, index)
+  // The last part invites experiments, but its text still depends on the run before it.
+  const freeFrom = isFreePlay(lesson, index) ? (positions[index]?.stop?.ordinal ?? -1) : Infinity
   return {
     part: index,
     partPositions: positions,
@@ -63,7 +65,7 @@ export function lessonProgress(lesson: Lesson, trace: TraceStore, screen: Screen
     next: positions[index + 1]?.stop ?? null,
     strayActions: allowsAnyAction
       ? []
-      : strayActions.filter((action) => shouldReportStray(trace, action, cursorOrdinal)),
+      : strayActions.filter((action) => action < freeFrom && shouldReportStray(trace, action, cursorOrdinal)),
   }
 }
 
@@ -90,8 +92,12 @@ function partIndexAt(positions: readonly PartPosition[], ordinal: number, shownI
 }
 
 /** Whether the user may change the run at a part: at the last one, and from the first goal on. */
-export function isFreePlay({ parts }: Lesson, partIndex: number): boolean {
-  return partIndex === parts.length - 1 || parts.slice(0, partIndex + 1).some(({ goal }) => goal)
+export function isFreePlay(lesson: Lesson, partIndex: number): boolean {
+  return partIndex === lesson.parts.length - 1 || isAtOrAfterGoal(lesson, partIndex)
+}
+
+function isAtOrAfterGoal({ parts }: Lesson, partIndex: number): boolean {
+  return parts.slice(0, partIndex + 1).some(({ goal }) => goal)
 }
 
 function taskState(doneOrdinal: number | null, cursorOrdinal: number): LessonProgress['task'] {

@@ -45,6 +45,11 @@ function usedResources({ trace, stop }: Context, framework: string) {
   return sumAmounts(usageByAgent.map((byFramework) => parseAmounts(byFramework.get(framework) ?? '')))
 }
 
+/** The CPUs of the agents that the master has registered. */
+function totalCpus({ trace, stop }: Context): number {
+  return sumAmounts(agentsAt(trace, stop.ordinal).map(({ point }) => parseAmounts(point.total))).cpus
+}
+
 /** A framework's dominant share as the DRF panel shows it: before the offer that is under way, or else now. */
 function shareText(
   { words, trace, stop }: Context,
@@ -81,6 +86,7 @@ const PLACEHOLDERS = new Map<string, (context: Context, argument: string) => str
       tasksAt(trace, stop.ordinal).filter(({ framework, state }) => framework === id && !isTerminal(state)).length,
   ],
   ['cpus', (context, id) => usedResources(context, id).cpus],
+  ['totalCpus', totalCpus],
   ['mem', (context, id) => Math.round(usedResources(context, id).mem / MB_PER_TENTH_GB) / 10],
   ['share', (context, id) => shareText(context, id)],
   ['weighted', (context, id) => shareText(context, id, { isWeighted: true })],

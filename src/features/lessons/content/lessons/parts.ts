@@ -35,7 +35,8 @@ interface Prediction {
   readonly experiment?: Pick<Answer, 'actions' | 'moment' | 'subjects'>
   /** The number of that part, if it is not the next one. */
   readonly judgedAt?: number
-  readonly explanation: Bilingual
+  /** Absent if the part that judges it explains the answer. */
+  readonly explanation?: Bilingual
 }
 
 export function prediction({ answers, correct, experiment, ...question }: Prediction): Question {

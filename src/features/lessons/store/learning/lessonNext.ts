@@ -13,9 +13,10 @@
  * press Next again or go elsewhere during any `await` below.
  */
 import { lessonProgress, TASK_EFFECT_MS } from '#features/lessons/derive/lessonProgress.ts'
-import { hasEnding } from '#features/lessons/derive/questions.ts'
+import { hasEnding, judgingPart } from '#features/lessons/derive/questions.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
+import { showsFlow } from '#store/session/flow.ts'
 import { failedNextCount, unsolvedGoal } from '#store/session/lessonStores.ts'
 import { currentBranch, type Cursor, cursorAtRecord } from '#store/session/session.ts'
 import { hasHiddenAnswer, revealAnswer, undoAnswer } from './lessonAnswer.ts'
@@ -42,6 +43,14 @@ export async function advanceLesson(app: App): Promise<NextResult> {
     return 'handled'
   }
   return isBeforeEnding(app) ? showEnding(app) : playToNextPart(app)
+}
+
+/** In Flow, a guess plays its answer if the next part has it, and no exercise comes first. */
+export function isGuessPlayedAtOnce({ store, panels }: App): boolean {
+  const { lesson, part } = panels.getState()
+  if (!lesson || !showsFlow(store.getState()) || store.getState().playing) return false
+  const { task, goal } = lesson.parts[part] ?? {}
+  return judgingPart(lesson, part) === part + 1 && !task && !goal
 }
 
 function isBeforeEnding(app: App): boolean {

@@ -67,6 +67,15 @@ const LAUNCH = [message('offer', 1, 0), message('launch', 0, 1), message('launch
 const REFUSAL = [message('offer', 1, 0), message('decline', 0, 1)]
 
 const PICTURE_BY_LESSON_ID: Readonly<Record<string, ReactNode>> = {
+  // Three hosts of different sizes, with the tasks of two schedulers.
+  demo: [
+    block('capacity', 7, 18, 10, 24),
+    block('capacity', 20, 18, 44, 24),
+    block('secondShare', 22, 20, 26, 20),
+    block('firstShare', 49, 20, 13, 20),
+    block('capacity', 67, 18, 22, 24),
+    block('firstShare', 69, 20, 13, 20),
+  ],
   'twelve-steps': sequenceDiagram(ALL_LANES, [...LAUNCH, message('status', 3, 2)]),
   'saying-no': sequenceDiagram(['scheduler', 'master'], [...REFUSAL, ...REFUSAL]),
   // An app on its way into an offer.

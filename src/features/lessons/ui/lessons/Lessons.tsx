@@ -1,5 +1,5 @@
 /** Lists the first course, the other lessons by topic and the user's own, with buttons that manage the progress. */
-import { type BuiltInLesson, FIRST_COURSE, loadLessons } from '#features/lessons/content/lessons/index.ts'
+import { type BuiltInLesson, DEMO_ID, FIRST_COURSE, loadLessons } from '#features/lessons/content/lessons/index.ts'
 import { documentText } from '#content/locales/documentText.ts'
 import { TOPICS } from '#features/lessons/content/lessons/topics.ts'
 import { lessonMinutes } from '#features/lessons/derive/lessonMinutes.ts'
@@ -157,7 +157,7 @@ export function Lessons(): ReactNode {
   const saved = useStore(learnerProgressStore(useApp()), (state) => state.lessons)
   const lessons = use(loadAllOnce())
   const course = lessons.filter(({ id }) => FIRST_COURSE.includes(id))
-  const others = lessons.filter((lesson) => !course.includes(lesson))
+  const others = lessons.filter((lesson) => !course.includes(lesson) && lesson.id !== DEMO_ID)
   const firstIn = (state: ProgressState) =>
     [...course, ...others].find((lesson) => progressStateOf(lesson, saved[lesson.id]) === state)
   const next = firstIn('started') ?? firstIn('new') ?? firstIn('seen')
@@ -166,6 +166,7 @@ export function Lessons(): ReactNode {
   )
   return (
     <>
+      <ul className={styles.demo}>{lessons.filter(({ id }) => id === DEMO_ID).map(itemOf)}</ul>
       <section className={styles.course} aria-label={t('learn.course')}>
         <h3>{t('learn.course')}</h3>
         <p>{t('learn.course.text', { minutes: sum(course, lessonMinutes) })}</p>

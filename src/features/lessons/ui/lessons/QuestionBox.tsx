@@ -2,6 +2,7 @@
 import type { LessonTextFormatter } from '#features/lessons/derive/placeholders.ts'
 import { type displayedAnswers, hasRightAnswer } from '#features/lessons/derive/questions.ts'
 import { chooseAnswer, revealAnswer, undoAnswer } from '#features/lessons/store/learning/lessonAnswer.ts'
+import { isGuessPlayedAtOnce, playToNextPart } from '#features/lessons/store/learning/lessonNext.ts'
 import type { Question } from '#model/lesson/document.ts'
 import type { ReactNode } from 'react'
 import { Button } from '#ui/widgets/Button.tsx'
@@ -42,6 +43,10 @@ export function QuestionBox(props: QuestionProps): ReactNode {
   const { index, isJudged } = useChoice(props)
   const isPlayed = usePlayedAnswer() !== null
   const box = useScrollIntoView<HTMLDivElement>(isJudged, index)
+  const choose = async (n: number): Promise<void> => {
+    await chooseAnswer(app, n)
+    if (isGuessPlayedAtOnce(app)) await playToNextPart(app)
+  }
   const markOf = (n: number): 'guess' | 'right' | 'wrong' | undefined => {
     if (!isJudged) return n === index ? 'guess' : undefined
     if (answers[n]?.correct) return 'right'
@@ -59,7 +64,7 @@ export function QuestionBox(props: QuestionProps): ReactNode {
               aria-pressed={n === index}
               aria-description={mark && t(`mark.${mark}`)}
               data-mark={mark}
-              onClick={() => void chooseAnswer(app, n)}
+              onClick={() => void choose(n)}
             >
               {formatText(answer.text)}
               {mark === 'guess' ? <small aria-hidden="true">{t('mark.guess')}</small> : null}

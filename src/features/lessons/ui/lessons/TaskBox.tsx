@@ -6,6 +6,7 @@ import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
 import type { LessonTextFormatter } from '#features/lessons/derive/placeholders.ts'
 import { pressNext } from '#features/lessons/store/learning/lessonNext.ts'
 import type { Task } from '#model/lesson/document.ts'
+import { showsFlow } from '#store/session/flow.ts'
 import { taskReminderStore } from '#store/session/lessonStores.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type MouseEvent, type ReactNode, useEffect, useMemo } from 'react'
@@ -27,6 +28,7 @@ export function useTaskRoute(task: Task | undefined): TaskRoute | null {
   const presenting = useOpenPanels((panels) => panels.presenting)
   const isDesktop = useScreenSize() === 'desktop'
   const hasSheet = useSession(({ embed }) => embed || !isDesktop)
+  const isFlow = useSession(showsFlow)
   const workloads = useSessionShallow((session) =>
     task ? workloadsUntil(historyOf(currentBranch(session)), session.cursor.ordinal) : [],
   )
@@ -37,8 +39,9 @@ export function useTaskRoute(task: Task | undefined): TaskRoute | null {
     return diagramSubjects(displayedRun(session, words), [{ kind: 'row', match }]).records[0] ?? -1
   })
   return useMemo(
-    () => (task && !presenting ? taskRoute({ words, scenario, hasSheet, workloads, message }, task.solution) : null),
-    [task, presenting, words, scenario, hasSheet, workloads, message],
+    () =>
+      task && !presenting ? taskRoute({ words, scenario, hasSheet, isFlow, workloads, message }, task.solution) : null,
+    [task, presenting, words, scenario, hasSheet, isFlow, workloads, message],
   )
 }
 

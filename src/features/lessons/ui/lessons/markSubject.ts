@@ -11,11 +11,12 @@ import {
 import { taskOfSubjects } from '#features/lessons/derive/subjectTask.ts'
 import type { Subject } from '#model/lesson/document.ts'
 import { dockStore } from '#store/session/dock.ts'
+import { showsFlow } from '#store/session/flow.ts'
 import { NO_SUBJECTS, diagramSubjectsStore, subjectTaskStore } from '#store/session/lessonStores.ts'
 import { machineChoice, openMachines, openStateChart } from '#store/session/machineChoice.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { pointAtTimeline } from '#store/session/timelineView.ts'
-import { lineSelector, panelSelector, stateSelector } from './selectors.ts'
+import { flowSelectors, lineSelector, panelSelector, stateSelector } from './selectors.ts'
 import { markElements } from './markElements.ts'
 import './subject.css'
 
@@ -63,13 +64,16 @@ function openMachinePanel({ trace, cursor }: DisplayedRun, subjects: readonly Su
  */
 export function markSubjects(session: Session, words: Words, subjects: readonly Subject[]): () => void {
   const shown = displayedRun(session, words)
+  const isFlow = showsFlow(session)
   const inTimeline = timelineTargets(shown, shown.cursor, subjects)
-  const apps = subjects.flatMap((subject) => (subject.kind === 'app' ? subject.id : []))
+  const apps = subjects.flatMap((subject) => (subject.kind === 'app' && !isFlow ? subject.id : []))
   pointAtTimeline(inTimeline, apps)
   subjectTaskStore.setState({ task: taskOfSubjects(shown, subjects) })
   const panel = openMachinePanel(shown, subjects)
   const isInDiagram = showInDiagram(shown, subjects)
-  const selectors = subjects.flatMap((subject) => panelSelector(subject) ?? [])
+  const selectors = isFlow
+    ? flowSelectors(shown.trace, subjects, diagramSubjectsStore.getState().records)
+    : subjects.flatMap((subject) => panelSelector(subject) ?? [])
   if (panel) selectors.push(...panel.selectors)
   // Panels may render later, so only this callback knows whether the fallback is needed.
   const unmark = markElements(selectors, (markedCount) => {

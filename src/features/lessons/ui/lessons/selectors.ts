@@ -1,5 +1,6 @@
 /** CSS selectors of the elements that a lesson highlights (its subjects), on the page and in the printed handout. */
 import type { Subject } from '#model/lesson/document.ts'
+import type { TraceStore } from '#model/trace/store.ts'
 
 /** Selects by an attribute such as `data-agent`; a value that ends in `*` is a prefix. */
 export function attributeSelector(kind: string, id: string): string {
@@ -16,6 +17,20 @@ export function panelSelector(subject: Subject): string | null {
   const { kind } = subject
   if (kind === 'app') return `${attributeSelector('app', subject.id)}, ${attributeSelector('framework', subject.id)}`
   return kind === 'agent' || kind === 'task' || kind === 'share' ? attributeSelector(kind, subject.id) : null
+}
+
+/** In Flow, a component's box stands for its lane, its state and its share. `records` are those of the row subjects. */
+export function flowSelectors(trace: TraceStore, subjects: readonly Subject[], records: readonly number[]): string[] {
+  const rows = records.map((record) => {
+    const either = [record, trace.sentRecordOf(record)].map((one) => `[data-records~="${one}"]`)
+    return `[data-flow] :is(${either.join(', ')})`
+  })
+  const others = subjects.flatMap((subject) => {
+    const { kind } = subject
+    const isBox = kind === 'agent' || kind === 'lane' || kind === 'share' || kind === 'state'
+    return isBox ? attributeSelector('head', subject.id.replace(/\/.*/, '')) : (panelSelector(subject) ?? [])
+  })
+  return [...rows, ...others]
 }
 
 /** Selects a machine's line in the wide panel. */

@@ -39,6 +39,7 @@ interface Page {
   readonly scenario: Scenario
   /** Whether the side panels are tabs of a sheet. */
   readonly hasSheet: boolean
+  readonly isFlow?: boolean
   /** Those with a track so far, oldest first. */
   readonly workloads: readonly Workload[]
   /** For an action on a message: the record of the newest such message, whose row has the action in its menu. */
@@ -61,8 +62,20 @@ function throughSheet({ words: { t }, hasSheet }: Page, tab: 'apps' | 'cluster' 
 
 type CardAction = 'drainAgent' | 'reactivateAgent' | 'powerOff' | 'restartAgent' | 'cutLink' | 'healLink'
 
-function onAgentCard({ words }: Page, agent: string, action: CardAction): TaskRoute {
-  const button = words.with('cluster').t(`do.${action}`)
+/** Flow has Power off and Restart on a host's box, and the other actions in its popover. */
+function onFlowBox(page: Page, agent: string, action: LessonAction): TaskRoute {
+  const { words } = page
+  const box = attributeSelector('head', agent)
+  const label = actionLabel(words, action)
+  if (action.do === 'powerOff' || action.do === 'restartAgent') return routeOf(page, [labelled(`${box} button`, label)])
+  const menu = labelled('[data-flow] [aria-haspopup]', words.with('flow').t('actions'))
+  return routeOf(page, [{ selector: `${box} > button`, name: agent }, menu, menuItem(label)])
+}
+
+function onAgentCard(page: Page, agent: string, action: LessonAction & { readonly do: CardAction }): TaskRoute {
+  if (page.isFlow) return onFlowBox(page, agent, action)
+  const { words } = page
+  const button = words.with('cluster').t(`do.${action.do}`)
   const card = attributeSelector('agent-editor', agent)
   return {
     controls: [{ selector: attributeSelector('agent', agent) }, labelled(`${card} button`, button)],
@@ -77,6 +90,7 @@ function inBreakMenu(page: Page, ...entries: readonly Control[]): TaskRoute {
 }
 
 function onTrack(page: Page, ...controls: readonly Control[]): TaskRoute {
+  if (page.isFlow) return routeOf(page, controls)
   return routeOf(page, [...throughSheet(page, 'apps'), ...controls], page.hasSheet ? null : 'timeline')
 }
 
@@ -99,7 +113,7 @@ function onLink(page: Page, action: LessonAction & { readonly do: 'cutLink' | 'h
   const [a, b] = action.between
   const agent = scenario.agents.find(({ id }) => id === a || id === b)
   const isToMaster = a === 'master' || b === 'master'
-  if (agent && isToMaster) return onAgentCard(page, agent.id, action.do)
+  if (agent && isToMaster) return onAgentCard(page, agent.id, action)
   const label = actionLabel(words, action)
   const entry = { ...menuItem(label), labels: [label, actionLabel(words, { ...action, between: [b, a] })] }
   if (action.do === 'healLink') return inBreakMenu(page, entry)
@@ -160,7 +174,23 @@ function onMessageRow({ message = -1 }: Page, label: string): TaskRoute {
 
 const WORK_OF_ACTION = { submitApp: 'app', submitTasks: 'job', submitProcess: 'process' } as const
 
+/** Their controls are in panels that Flow does not have. */
+const NOT_IN_FLOW: ReadonlySet<LessonAction['do']> = new Set([
+  'reloadProcess',
+  'restartProcess',
+  'stopProcess',
+  'revive',
+  'suppress',
+  'reconcile',
+  'teardown',
+  'setWeight',
+  'setQuota',
+  'addAgent',
+  'loseNext',
+])
+
 export function taskRoute(page: Page, action: LessonAction): TaskRoute {
+  if (page.isFlow && NOT_IN_FLOW.has(action.do)) return inAllActions(page)
   const { words, scenario } = page
   const label = actionLabel(words, action)
   switch (action.do) {
@@ -191,7 +221,7 @@ export function taskRoute(page: Page, action: LessonAction): TaskRoute {
     case 'reactivateAgent':
     case 'powerOff':
     case 'restartAgent':
-      return onAgentCard(page, action.agent, action.do)
+      return onAgentCard(page, action.agent, action)
     case 'cutLink':
     case 'healLink':
       return onLink(page, action)

@@ -1,6 +1,7 @@
 /** Brings what a lesson's part points at (its subjects) into view: opens their panels, and highlights them. */
 import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
 import { type Lesson, type Part, hasSubjectKind, highlightedSubjectsOf, type Subject } from '#model/lesson/document.ts'
+import { showsFlow } from '#store/session/flow.ts'
 import { useApp, useOpenPanels, useSession, useWords } from '#ui/widgets/context.ts'
 import { useEffect, useLayoutEffect, useMemo } from 'react'
 import { markSubjects } from './markSubject.ts'
@@ -19,6 +20,7 @@ export function useShowSubjectPanels(
 ): void {
   const { panels } = useApp()
   const isPresenting = useOpenPanels(({ presenting }) => presenting)
+  const isFlow = useSession(showsFlow)
   const keepsWholePage = goal !== undefined && !isPresenting
   useLayoutEffect(() => {
     const has = (...kinds: Subject['kind'][]): boolean => hasSubjectKind({ subjects }, ...kinds)
@@ -30,14 +32,16 @@ export function useShowSubjectPanels(
       timeline: has('track', 'bar', 'app') || taskPanel === 'timeline',
       isTaskInCluster: taskPanel === 'cluster',
     }
-    panels.setState({ lessonPanels: keepsWholePage ? null : used })
+    // Flow has the hosts and the shares in its boxes. Its list of apps takes the cluster's place.
+    const usedInFlow = { ...used, order: false, cluster: has('app'), timeline: has('track', 'bar') }
+    panels.setState({ lessonPanels: keepsWholePage ? null : isFlow ? usedInFlow : used })
     // The lab opens on the shares wherever frameworks compete, which would distract from a lesson on something else.
     const mayShowShares = keepsWholePage || lesson.parts.some((part) => hasSubjectKind(part, 'share'))
     const { columnTab } = panels.getState()
     const tab = used.order || taskPanel === 'shares' ? 'shares' : mayShowShares || columnTab ? null : 'machines'
     if (tab) panels.setState({ columnTab: tab })
     return () => panels.setState((now) => ({ lessonPanels: null, ...(now.columnTab === tab && { columnTab }) }))
-  }, [panels, lesson, isPresenting, keepsWholePage, subjects, taskPanel])
+  }, [panels, lesson, isPresenting, isFlow, keepsWholePage, subjects, taskPanel])
 }
 
 /** Marks the subjects of the part, or of the chosen answer's outcome, while the run stands there. Returns them. */

@@ -8,6 +8,7 @@ import { LessonRunner } from '#features/lessons/ui/lessons/LessonSlot.tsx'
 import { hasSubjectKind } from '#model/lesson/document.ts'
 import { runCommand } from '#store/commands/commands.ts'
 import { dockStore } from '#store/session/dock.ts'
+import { showsFlow } from '#store/session/flow.ts'
 import type { App } from '#store/app.ts'
 import { closeWhatIf } from '#store/session/openWhatIf.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
@@ -21,6 +22,7 @@ import { PresentedCaption } from '../../../shell/lazyComponents.tsx'
 import { SkipButton } from '../../../caption/SkipButton.tsx'
 import { Timeline } from '../../../timeline/Timeline.tsx'
 import { useScreenSize } from '../../../widgets/media.ts'
+import { useIsPlaying } from '../../../widgets/useIsPlaying.ts'
 import { Notes } from './Notes.tsx'
 import { type NotesWindow, useNotesWindow } from './notesWindow.ts'
 import styles from './presentation.module.css'
@@ -38,7 +40,7 @@ interface ToolbarProps {
 function Toolbar({ notesWindow, showsNotesOverlay, onPress, openNotesWindow }: ToolbarProps): ReactNode {
   const { t } = useWords('presentation')
   const app = useApp()
-  const playing = useSession((session) => session.playing)
+  const playing = useIsPlaying()
   return (
     <div className={styles.bar} role="toolbar" aria-label={t('name')}>
       <IconButton
@@ -69,10 +71,11 @@ function Toolbar({ notesWindow, showsNotesOverlay, onPress, openNotesWindow }: T
 function useProjectorSize(): void {
   const lesson = useOpenPanels((panels) => panels.lesson)
   const screenSize = useScreenSize()
-  const leavesRoomForChart = lesson?.parts.some((part) => hasSubjectKind(part, 'chart', 'machines')) ?? false
+  const isFlowLesson = useSession(showsFlow) && lesson !== null
+  const isWide = isFlowLesson || (lesson?.parts.some((part) => hasSubjectKind(part, 'chart', 'machines')) ?? false)
   // Beside a chart the diagram has too little width for larger rows.
   const hasChart = useStore(dockStore, ({ tab }) => tab === 'machine')
-  useEnlarged({ leavesRoomForChart, hasLargeRows: !hasChart && screenSize !== 'phone' })
+  useEnlarged({ isWide, hasLargeRows: !hasChart && !isFlowLesson && screenSize !== 'phone' })
 }
 
 function endPresentation(app: App): void {

@@ -1,0 +1,71 @@
+/** Connects a lesson's card with Flow: whether the part's text describes the picture, and what the sheet shows of it. */
+import { sameJson } from '#base/json.ts'
+import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
+import { advanceLesson } from '#features/lessons/store/learning/lessonNext.ts'
+import { dueMsOf } from '#features/lessons/store/learning/lessonRun.ts'
+import { usesLessonScenario } from '#features/lessons/store/learning/lessonUndo.ts'
+import type { Lesson, LessonAction, Part } from '#model/lesson/document.ts'
+import { showsFlow } from '#store/session/flow.ts'
+import { flowLessonStore } from '#store/session/lessonStores.ts'
+import { useLayoutEffect, useMemo } from 'react'
+import { useApp, useBranch, useOpenPanels, useSession } from '#ui/widgets/context.ts'
+import { usePartTexts } from './useLesson.ts'
+
+/** `between`: the run is not at the part's moment. `offScript`: it is not the run that the lesson describes. */
+export type PartPlace = 'atPart' | 'between' | 'offScript'
+
+/** Outside Flow, the text always stays. So does that of an exercise, which the learner needs while the run moves. */
+export function usePartPlace(lesson: Lesson, { part, partPositions, task, strayActions }: LessonProgress): PartPlace {
+  const isFlow = useSession(showsFlow)
+  const document = useBranch((branch) => branch.document)
+  const isOwnScenario = useMemo(() => usesLessonScenario(lesson, document), [lesson, document])
+  const isPinned = useOpenPanels(({ answer, isAtEnding }) => Boolean(answer?.from) || isAtEnding)
+  const isAtStop = useSession(
+    ({ playing, cursor }) => !playing && cursor.ordinal === partPositions[part]?.stop?.ordinal,
+  )
+  const { parts } = lesson
+  if (!isFlow || isPinned || parts.length === 1 || parts[part]?.goal || task === 'open') return 'atPart'
+  const followsGoal = parts.slice(0, part).some(({ goal }) => goal)
+  if (strayActions.length > 0 || (!isOwnScenario && !followsGoal)) return 'offScript'
+  return isAtStop ? 'atPart' : 'between'
+}
+
+/** The first action that the scenario performs on the way to the next part. */
+function nextScriptedAction({ scenario, parts }: Lesson, { part, partPositions, next, task }: LessonProgress) {
+  const stop = partPositions[part]?.stop
+  const nextPart = parts[part + 1]
+  if (!stop || !nextPart || task === 'open') return null
+  const untilMs = next?.at ?? dueMsOf(stop.at, nextPart)
+  const action = scenario.actions?.find(({ atMs }) => atMs > stop.at && atMs <= untilMs)
+  if (!action) return null
+  const { atMs: _atMs, ...untimed } = action
+  return untimed as LessonAction
+}
+
+function earlierUntilOf({ parts }: Lesson, { part, partPositions }: LessonProgress, place: PartPlace, ordinal: number) {
+  if (parts[part]?.goal || place === 'offScript') return -1
+  const stop = partPositions[part]?.stop?.ordinal ?? Infinity
+  const hasLeft = ordinal > stop || (place === 'between' && ordinal === stop)
+  return hasLeft ? stop : (partPositions[part - 1]?.stop?.ordinal ?? -1)
+}
+
+export function useFlowSheet(lesson: Lesson, progress: LessonProgress, place: PartPlace): void {
+  const app = useApp()
+  const format = usePartTexts(lesson, progress.part)
+  const isShown = useOpenPanels(({ answer, isAtEnding }) => !answer?.from && !isAtEnding) && place === 'atPart'
+  const { callouts = [] } = lesson.parts[progress.part] as Part
+  const earlierUntil = useSession(({ cursor }) => earlierUntilOf(lesson, progress, place, cursor.ordinal))
+  const action = isShown ? nextScriptedAction(lesson, progress) : null
+  const labels = isShown
+    ? callouts.map(({ lane, title, text }) => ({ lane, title: format(title), text: format(text) }))
+    : []
+  // The card renders at each move of the cursor, and Flow must not follow unless something has changed.
+  useLayoutEffect(() => {
+    const shown = flowLessonStore.getState()
+    if (sameJson([shown.earlierUntil, shown.callouts, shown.next?.action ?? null], [earlierUntil, labels, action]))
+      return
+    const next = action && { action, press: () => void advanceLesson(app) }
+    flowLessonStore.setState({ earlierUntil, callouts: labels, next })
+  })
+  useLayoutEffect(() => () => flowLessonStore.setState(flowLessonStore.getInitialState()), [])
+}

@@ -1,0 +1,51 @@
+/** Explains one row of Flow. */
+import { explainFlowRow } from '#derive/flow/explain.ts'
+import type { FlowSheet } from '#derive/flow/sheet.ts'
+import type { FlowRow } from '#derive/flow/types.ts'
+import { memo, type ReactNode, useMemo } from 'react'
+import captionStyles from '../caption/caption.module.css'
+import { WithTerms } from '../caption/WithTerms.tsx'
+import { useWords } from '../widgets/context.ts'
+import { Unbroken } from '../widgets/Unbroken.tsx'
+import { labelOf, verdictLines } from './labels.ts'
+import styles from './side.module.css'
+
+export interface RowTextProps {
+  readonly sheet: FlowSheet
+  readonly row: FlowRow
+  /** The line above the headline. */
+  readonly context: string
+  /** How much follows the headline. */
+  readonly detail: 'none' | 'sentences' | 'verdicts'
+}
+
+export const RowText = memo(function RowText({ sheet, row, context, detail }: RowTextProps): ReactNode {
+  const words = useWords()
+  const { headline, sentences } = useMemo(
+    () => explainFlowRow(sheet.run, words, row, labelOf(sheet.run, words, row, row.stop)),
+    [sheet, words, row],
+  )
+  const verdicts = detail === 'verdicts' ? verdictLines(sheet.run, words, row) : []
+  return (
+    <>
+      <div className={captionStyles.place}>
+        <Unbroken text={context} />
+      </div>
+      <h2>
+        <Unbroken text={headline} />
+      </h2>
+      {detail === 'none' ? null : (
+        <p key={headline}>
+          <WithTerms text={sentences.join(words.gap)} />
+        </p>
+      )}
+      {verdicts.length > 0 ? (
+        <ul className={styles.verdicts}>
+          {verdicts.map((line, index) => (
+            <li key={index}>{line}</li>
+          ))}
+        </ul>
+      ) : null}
+    </>
+  )
+})

@@ -1,0 +1,15 @@
+import { hasEnding } from '#features/lessons/derive/questions.ts'
+import { useOpenPanels } from './context.ts'
+
+/** Whether Flow offers its controls. A lesson has them only for a task or a goal, and once it has ended. */
+export function useMayAct(): boolean {
+  return useOpenPanels(({ lesson, part, isTaskOpen, isAtEnding }) => {
+    if (!lesson || isTaskOpen || isAtEnding || lesson.parts[part]?.goal) return true
+    return part === lesson.parts.length - 1 && !hasEnding(lesson)
+  })
+}
+
+/** Flow's list of apps has their menus, so an exercise needs it too. */
+export function useShowsFlowApps(): boolean {
+  return useOpenPanels(({ lessonPanels, isTaskOpen }) => lessonPanels?.cluster !== false || isTaskOpen)
+}
