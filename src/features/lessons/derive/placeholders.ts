@@ -45,9 +45,10 @@ function usedResources({ trace, stop }: Context, framework: string) {
   return sumAmounts(usageByAgent.map((byFramework) => parseAmounts(byFramework.get(framework) ?? '')))
 }
 
-/** The CPUs of the agents that the master has registered. */
+/** The CPUs of the agents that the master considers active. */
 function totalCpus({ trace, stop }: Context): number {
-  return sumAmounts(agentsAt(trace, stop.ordinal).map(({ point }) => parseAmounts(point.total))).cpus
+  const agents = agentsAt(trace, stop.ordinal).filter(({ active }) => active)
+  return sumAmounts(agents.map(({ point }) => parseAmounts(point.total))).cpus
 }
 
 /** A framework's dominant share as the DRF panel shows it: before the offer that is under way, or else now. */
