@@ -1,29 +1,27 @@
 /**
  * Finds why a scheduler declined an offer. All views use this module, so that they give the same reason. A demand is
  * what one instance needs. A misfit (type `NoMatch`) is a need that an offer does not meet, such as too few CPUs.
- * An `AppPoint` is the snapshot that Marathon has recorded of an app at one point in time.
+ * Marathon records its own reasons while it matches an offer. Those of other schedulers are computed here.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { once } from '#base/once.ts'
 import { partitionPoint } from '#base/search.ts'
 import { resourcesOf } from '#model/resources.ts'
-import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import { initialCount } from '#model/scenario/arrivals.ts'
-import type { BatchSpec, MarathonSpec } from '#model/scenario/types.ts'
-import { insufficientResource } from '#model/shortages.ts'
-import type { AppPoint, NoMatch } from '#model/trace/series.ts'
+import type { BatchSpec, FrameworkSpec } from '#model/scenario/types.ts'
+import { type DeclinePoint, declinesSeries, type NoMatch, type WaitingApp } from '#model/trace/series.ts'
+import type { Series, TraceStore } from '#model/trace/store.ts'
 import { historyOf } from './history/history.ts'
 import { IN_FLIGHT_MS, stepAt } from './history/steps.ts'
 import type { Task } from './history/types.ts'
-import { offersDeclinedBeforeLaunch } from './records/matchingOrder.ts'
 import { frameworkOf } from './records/cargo.ts'
 import { type AnsweredOffer as DeclinedOffer, answeredOffers } from './records/offers.ts'
 import type { RunIndex } from './records/runIndex.ts'
-import { appAt, appsAt } from './trace/seriesIndex.ts'
-import { type Demand, demandOfApp, demandOfTask, misfitsOf } from '#model/demand.ts'
-import type { TraceMoment } from './trace/moment.ts'
-import { agentsStartedBy, siteOf, sitesOfAgents } from './why/agentSnapshots.ts'
+import { appsAt } from './trace/seriesIndex.ts'
+import { type Demand, demandOfTask, misfitsOf } from '#model/demand.ts'
+import { momentOfRecord, type TraceMoment } from './trace/moment.ts'
+import { memoizePerTrace } from './trace/perTrace.ts'
 import { summarizeBatchTasks } from './why/batchTasks.ts'
+import type { Diagnosis } from './why/explain.ts'
 import { diagnoseAtDecline, mainMisfit } from './why/mainMisfit.ts'
 import { demandOfProcess } from './why/processDemand.ts'
 
@@ -45,139 +43,98 @@ interface Candidate {
   readonly demand: Demand | null
 }
 
-/** Null if the trace does not show the reason, as for an outside scheduler or a decline that the user chose. */
-type ReasonFinder = (offer: DeclinedOffer) => DeclineReason | null
+/** One reason for each waiting app or job. Empty if the trace shows none, as for a decline that the user chose. */
+type ReasonsFinder = (offer: DeclinedOffer) => readonly DeclineReason[]
 
-const ALWAYS_IDLE: ReasonFinder = () => ({ kind: 'idle' })
-const ALWAYS_UNKNOWN: ReasonFinder = () => null
+const IDLE: readonly DeclineReason[] = [{ kind: 'idle' }]
 const NO_PLACEMENT_INFO = {
   site: { hostname: '', attributes: {}, region: null, zone: null },
   placed: [],
   mastersRegion: null,
 }
-const MILLI_PER_UNIT = 1000
 /** A batch framework with more tasks gets no reason, because finding it reads all its tasks. */
 const MAX_BATCH_TASKS = 2000
 
-/** The reason for each offer that the calls `declines` return: for `app`, or else for whatever is waiting. */
+/** The reasons for each offer that the calls `declines` return. */
 export function reasonsOfDeclines(
   run: RunIndex,
   declines: readonly number[],
-  app: string | null,
-): readonly (DeclinedOffer & { readonly reason: DeclineReason | null })[] {
-  const finders = new Map<number, ReasonFinder>()
+): readonly (DeclinedOffer & { readonly reasons: readonly DeclineReason[] })[] {
+  const finders = new Map<number, ReasonsFinder>()
   return declines.flatMap((sent) => {
     const offers = answeredOffers(run, sent)
     // BCS returns the pieces of an agent together, to be offered them as one. Their sizes are not the reason.
     if (new Set(offers.map(({ agent }) => agent)).size < offers.length)
-      return offers.map((offer) => ({ ...offer, reason: null }))
-    const moment = { trace: run.trace, scenario: run.scenario, ordinal: sent, at: run.timeOf(sent) }
-    const framework = frameworkOf(run, sent) ?? ''
-    const reasonOf = getOrAdd(finders, moment.at, () =>
-      declineReasonFinder(moment, framework, candidateOf(moment, framework, app)),
-    )
-    return offers.map((offer) => ({ ...offer, reason: reasonOf(offer) }))
+      return offers.map((offer) => ({ ...offer, reasons: [] }))
+    const moment = momentOfRecord(run, sent)
+    const reasonsOf = getOrAdd(finders, moment.at, () => reasonsFinder(moment, frameworkOf(run, sent) ?? ''))
+    return offers.map((offer) => ({ ...offer, reasons: reasonsOf(offer) }))
   })
 }
 
-/** The app to judge offers by. Marathon and a batch framework know what they wait for; BCS has to be told. */
-function candidateOf(moment: TraceMoment, framework: string, app: string | null): Candidate | undefined {
-  const { trace, scenario, ordinal } = moment
-  if (scenario.frameworks.find(({ id }) => id === framework)?.kind !== 'bcs')
-    return app === null ? undefined : { id: app, demand: null }
-  const waiting = appsAt(trace, ordinal).filter((one) => one.framework === framework && one.point.queued > 0)
-  const id = (waiting.find(({ point }) => point.id === app) ?? waiting[0])?.point.id
-  return id === undefined ? undefined : { id, demand: demandOfProcess(moment, framework, id) }
+/** For a view with space for one reason: that of the app that it is about, or else the first misfit. */
+export function mainReason(reasons: readonly DeclineReason[], app?: string | null): DeclineReason | null {
+  const own = reasons.find((reason) => reason.kind !== 'idle' && reason.subject === app)
+  return own ?? reasons.find(({ kind }) => kind === 'misfit') ?? reasons[0] ?? null
 }
 
-/** Finds why a framework declines offers at a moment; without `candidate`, for whatever it has waiting. */
-export function declineReasonFinder(moment: TraceMoment, framework: string, candidate?: Candidate): ReasonFinder {
+/** Finds the main reason for each offer that a framework declines at a moment. */
+export function declineReasonFinder(moment: TraceMoment, framework: string, candidate?: Candidate) {
+  const reasonsOf = reasonsFinder(moment, framework, candidate)
+  return (offer: DeclinedOffer): DeclineReason | null => mainReason(reasonsOf(offer), candidate?.id)
+}
+
+function reasonsFinder(moment: TraceMoment, framework: string, candidate?: Candidate): ReasonsFinder {
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
-  if (spec?.kind === 'marathon') return finderForMarathon(moment, spec, candidate)
-  if (candidate) return finderForCandidate(candidate)
-  return spec?.kind === 'batch' ? finderForBatch(moment, spec) : ALWAYS_UNKNOWN
+  if (spec?.kind === 'marathon') return finderForMarathon(moment, framework)
+  const waiting = candidate?.demand ? [candidate] : waitingWork(moment, spec)
+  if (!waiting) return () => (candidate ? IDLE : [])
+  const checks = waiting.flatMap(({ id, demand }) => (demand ? [{ id, misfitOf: makeResourceCheck(demand) }] : []))
+  if (checks.length === 0) return () => IDLE
+  return (offer) =>
+    checks.flatMap(({ id, misfitOf }): DeclineReason[] => {
+      const misfit = misfitOf(offer)
+      return misfit ? [{ ...misfit, kind: 'misfit', subject: id }] : []
+    })
 }
 
-/** If several apps wait, the first misfit is the reason. Without any misfit, it is the first other reason. */
-function finderForMarathon(moment: TraceMoment, spec: MarathonSpec, candidate?: Candidate): ReasonFinder {
-  const { trace, ordinal } = moment
-  const candidateApp = candidate && appAt(trace, spec.id, candidate.id, ordinal)
-  const apps = candidateApp ? [candidateApp] : appsAt(trace, ordinal).filter((app) => app.framework === spec.id)
-  const waiting = apps.filter(({ point }) => waitsForOffer(point)).map(({ point }) => finderForApp(point, spec, moment))
-  const placed = apps
-    .filter(({ point }) => isJustPlaced(point))
-    .map(({ point }) => finderForPlaced(point, spec, moment))
-  return (offer) => {
-    const reasons = [...waiting, ...placed].flatMap((find) => find(offer) ?? [])
-    const idle = waiting.length === 0 ? ({ kind: 'idle' } as const) : null
-    return reasons.find(({ kind }) => kind === 'misfit') ?? reasons[0] ?? idle
-  }
+/** For each of Marathon's logs of declines, the index of each offer's point. */
+const declineIndexes = memoizePerTrace(() => new Map<Series, Map<string, number>>())
+
+function waitingAppsAtDecline(trace: TraceStore, framework: string, offer: string): readonly WaitingApp[] {
+  const series = trace.series.get(declinesSeries(framework))
+  if (!series) return []
+  const indexes = getOrAdd(declineIndexes(trace), series, () => new Map())
+  for (let i = indexes.size; i < series.points.length; i += 1)
+    indexes.set(trace.pointMember(series, i, 'offer') ?? '', i)
+  const index = indexes.get(offer)
+  return index === undefined ? [] : (trace.pointBody(series, index) as DeclinePoint).apps
 }
 
-/** For an app whose last instance has just been placed. It has seen only the offers that were matched before that. */
-function finderForPlaced(snapshot: AppPoint, spec: MarathonSpec, moment: TraceMoment): ReasonFinder {
-  const misfitOf = finderForApp(snapshot, spec, moment)
-  let seen: ReadonlySet<string> | undefined
-  return (offer) => {
-    const misfit = misfitOf(offer)
-    if (!misfit) return null
-    seen ??= offersDeclinedBeforeLaunch(moment, spec.id, snapshot.id)
-    return seen.has(offer.id) ? misfit : null
-  }
-}
-
-function finderForApp(snapshot: AppPoint, spec: MarathonSpec, moment: TraceMoment): ReasonFinder {
-  const { id: subject, offers: unusedOffers = [], tasks, delayUntilMs } = snapshot
-  const recordedMisfits = new Map(unusedOffers.map(({ offer, reasons }) => [offer, reasons]))
-  const diagnosis = once(() => diagnoseAtDecline(moment, subject))
-  const demand = demandOfApp(snapshot.app, spec.flags)
-  const firstMisfitOf = makeResourceCheck(demand)
-  const constraintFinder = once(() => finderForConstraints(moment, spec, subject))
-  const isBackingOff = waitsForOffer(snapshot) && (delayUntilMs ?? 0) > moment.at
-  const hasQueuedOldInstance = tasks.some(({ leaves: isOld, condition }) => isOld && condition === 'Scheduled')
-  const reasonFor = (offer: DeclinedOffer, misfit: NoMatch): DeclineReason => {
-    const isOldVersion = hasQueuedOldInstance && isAboutOlderVersion(misfit, demand, firstMisfitOf(offer))
-    return { ...misfit, kind: 'misfit', subject, ...(isOldVersion && { isOldVersion }) }
+function finderForMarathon(moment: TraceMoment, framework: string): ReasonsFinder {
+  const diagnoses = new Map<string, Diagnosis>()
+  const reasonOf = ({ id: subject, reasons = [], isOldVersion, isDelayed }: WaitingApp): DeclineReason[] => {
+    if (isDelayed) return [{ kind: 'backoff', subject }]
+    const diagnosis = () => getOrAdd(diagnoses, subject, () => diagnoseAtDecline(moment, subject))
+    const misfit = reasons.length > 1 ? mainMisfit(reasons, diagnosis()) : reasons[0]
+    return misfit ? [{ ...misfit, kind: 'misfit', subject, ...(isOldVersion && { isOldVersion }) }] : []
   }
   return (offer) => {
-    // Marathon records its reason only for the newest unused offer of each agent. For others we work it out.
-    const misfits = recordedMisfits.get(offer.id) ?? []
-    const recorded = misfits.length > 1 ? mainMisfit(misfits, diagnosis()) : misfits[0]
-    if (recorded) return reasonFor(offer, recorded)
-    if (isBackingOff) return { kind: 'backoff', subject }
-    const computed = firstMisfitOf(offer)
-    return computed ? reasonFor(offer, computed) : constraintFinder()(offer)
+    const apps = waitingAppsAtDecline(moment.trace, framework, offer.id)
+    return apps.length > 0 ? apps.flatMap(reasonOf) : IDLE
   }
 }
 
-function isJustPlaced(snapshot: AppPoint): boolean {
-  return !waitsForOffer(snapshot) && snapshot.tasks.some(({ condition }) => condition === 'Provisioned')
-}
-
-/** For an offer without a recorded reason: tests the constraints as they stood before this round of offers. */
-function finderForConstraints(moment: TraceMoment, spec: MarathonSpec, subject: string): ReasonFinder {
-  const { trace, scenario, at } = moment
-  const before = appAt(trace, spec.id, subject, trace.ordinalAt(at - 1))?.point
-  const demand = before && waitsForOffer(before) && demandOfApp(before.app, spec.flags)
-  if (!demand || demand.constraints.length === 0) return ALWAYS_UNKNOWN
-  const agents = new Map(agentsStartedBy(moment).map((agent) => [agent.id, agent]))
-  const placement = {
-    ...NO_PLACEMENT_INFO,
-    placed: sitesOfAgents(moment, before.placedOn),
-    hosts: hostnamesAt(scenario, at),
+/** The jobs or BCS processes that need an offer. Null if the trace does not show them. */
+function waitingWork(moment: TraceMoment, spec: FrameworkSpec | undefined): readonly Candidate[] | null {
+  if (spec?.kind === 'batch') {
+    if (spec.tasks.reduce((sum, job) => sum + initialCount(job), 0) > MAX_BATCH_TASKS) return null
+    return waitingJobs(moment, spec).map(({ task, count }) => ({ id: task.id, demand: demandOfTask(task, count) }))
   }
-  return (offer) => {
-    const agent = agents.get(offer.agent)
-    const misfits = agent ? misfitsOf(demand, resourcesOf(offer.resources), { ...placement, site: siteOf(agent) }) : []
-    const unmet = misfits.find(({ reason }) => reason === 'UnfulfilledConstraint') as NoMatch | undefined
-    return unmet ? { ...unmet, kind: 'misfit', subject } : null
-  }
-}
-
-function finderForBatch(moment: TraceMoment, spec: BatchSpec): ReasonFinder {
-  if (spec.tasks.reduce((sum, job) => sum + initialCount(job), 0) > MAX_BATCH_TASKS) return ALWAYS_UNKNOWN
-  const [next] = waitingJobs(moment, spec)
-  return next ? finderForCandidate({ id: next.task.id, demand: demandOfTask(next.task, next.count) }) : ALWAYS_IDLE
+  const queued = appsAt(moment.trace, moment.ordinal)
+    .filter(({ framework, point }) => framework === spec?.id && point.queued > 0)
+    .map(({ framework, point: { id } }) => ({ id, demand: demandOfProcess(moment, framework, id) }))
+  return queued.length > 0 ? queued : null
 }
 
 /** The jobs for which a batch scheduler needs an offer. It needs none for tasks whose ACCEPT is still under way. */
@@ -193,15 +150,6 @@ export function waitingJobs(moment: TraceMoment, spec: BatchSpec) {
   })
 }
 
-function finderForCandidate({ id, demand }: Candidate): ReasonFinder {
-  if (!demand) return ALWAYS_IDLE
-  const firstMisfitOf = makeResourceCheck(demand)
-  return (offer) => {
-    const misfit = firstMisfitOf(offer)
-    return misfit ? { ...misfit, kind: 'misfit', subject: id } : null
-  }
-}
-
 /** Checks only an offer's resources. Most agents of a large cluster offer the same, so the answers are cached. */
 function makeResourceCheck(demand: Demand): (offer: DeclinedOffer) => NoMatch | undefined {
   const cache = new Map<string, NoMatch | undefined>()
@@ -213,19 +161,4 @@ function makeResourceCheck(demand: Demand): (offer: DeclinedOffer) => NoMatch | 
     }
     return cache.get(resources)
   }
-}
-
-/**
- * Marathon does not record which version of an app a misfit is about, so we infer it. "Needs 4 CPUs" is about an older
- * version if the newest needs 2. So is an unaccepted role, unless the newest version has the same misfit.
- */
-function isAboutOlderVersion(misfit: NoMatch, newestDemand: Demand, newestMisfit: NoMatch | undefined): boolean {
-  if (misfit.reason === 'UnfulfilledRole') return newestMisfit?.reason !== 'UnfulfilledRole'
-  const resource = insufficientResource(misfit.reason)
-  return resource !== undefined && newestDemand.scalars[resource] / MILLI_PER_UNIT !== Number(misfit.needed)
-}
-
-/** `unmatched` counts the queued instances that still lack an offer. A snapshot without it means all of them. */
-function waitsForOffer({ queued, unmatched }: AppPoint): boolean {
-  return (unmatched ?? queued) > 0
 }

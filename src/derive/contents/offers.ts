@@ -6,7 +6,7 @@ import { greatest } from 'd3'
 import { NO_AMOUNTS, parseAmounts, mapAmounts, subtractAmounts, sumAmounts } from '../cluster/amounts.ts'
 import { type DeclineReason, reasonsOfDeclines } from '../declineReason.ts'
 import { filterDurations } from '../history/filters.ts'
-import { groupBy } from '#base/collections.ts'
+import { groupBy, unique } from '#base/collections.ts'
 import { findOffer } from '../trace/offers.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { reviveFacts } from '../why/refusals.ts'
@@ -108,9 +108,20 @@ export function acceptContents(
 }
 
 /** Of an agent's offers for several roles, one in a role that the app accepts says most. */
-function rankOf(reason: DeclineReason | null): number {
-  if (reason?.kind !== 'misfit') return reason ? 1 : 0
-  return reason.reason === 'UnfulfilledRole' ? 2 : 3
+function rankOf(reason: DeclineReason): number {
+  if (reason.kind !== 'misfit') return 0
+  return reason.reason === 'UnfulfilledRole' ? 1 : 2
+}
+
+/** One reason for each app that has declined an agent's offers; only that of `app` if it is among them. */
+function reasonsOfAgent(all: readonly DeclineReason[], app: string | null): readonly (DeclineReason | null)[] {
+  const byApp = groupBy(
+    all.filter((reason) => reason.kind !== 'idle'),
+    ({ subject }) => subject,
+  )
+  if (byApp.size === 0) return [all[0] ?? null]
+  const own = byApp.get(app ?? '')
+  return (own ? [own] : [...byApp.values()]).map((reasons) => greatest(reasons, rankOf) ?? null)
 }
 
 /** When the scheduler plans to clear the filters of its declines. */
@@ -128,13 +139,14 @@ export function declineContents(
   const { run, owner, ordinal } = context
   const answers = messages.slice(0, MAX_READ_DECLINES)
   const app = owner?.framework === framework ? owner.app : null
-  const declined = reasonsOfDeclines(run, answers, app)
+  const declined = reasonsOfDeclines(run, answers)
   if (declined.length === 0) return null
   const explained = groupBy(context.hidesCauses ? [] : declined, ({ agent }) => agent)
-  const offers = byAgent(declined).map((offer) => ({
-    ...offer,
-    reason: greatest(explained.get(offer.agent) ?? [], ({ reason }) => rankOf(reason))?.reason ?? null,
-  }))
+  const offers = byAgent(declined).flatMap((offer) => {
+    const all = (explained.get(offer.agent) ?? []).flatMap(({ reasons }) => reasons)
+    return reasonsOfAgent(all, app).map((reason) => ({ ...offer, reason }))
+  })
+  const names = unique(offers.flatMap(({ reason }) => (reason && reason.kind !== 'idle' ? reason.subject : [])))
   const subjects = offers.flatMap(({ reason }) => (reason?.kind === 'misfit' ? reason.subject : []))
   const subject = greatest(groupBy(subjects, String).values(), (alike) => alike.length)?.[0]
   const isJob = context.scenario.frameworks.find(({ id }) => id === framework)?.kind === 'batch'
@@ -148,7 +160,7 @@ export function declineContents(
     offers,
     unread: messages.length - answers.length,
     unmet,
-    namesApps: !isJob && subjects.some((one) => one !== app),
+    namesApps: names.length > 1 || (!isJob && names.some((one) => one !== app)),
     filterDurationsMs: filterDurations(run, answers, ordinal),
     revivesAtMs: unmet && first === undefined ? plannedReviveMs(context, framework, answers) : undefined,
     taken: all.filter(({ groups }) => groups.every((group) => group.owner.app !== unmet?.app)),

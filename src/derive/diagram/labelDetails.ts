@@ -10,7 +10,7 @@ import { maskCredentials } from '#model/secrets/mask.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import { answeredOffer, appNamesIn, textsIn } from '#model/trace/messageParts.ts'
 import { appOfId } from '#model/taskOwner.ts'
-import { type DeclineReason, reasonsOfDeclines } from '../declineReason.ts'
+import { type DeclineReason, mainReason, reasonsOfDeclines } from '../declineReason.ts'
 import { filterDurations } from '../history/filters.ts'
 import { roleChangesOf } from '../history/suppression.ts'
 import { parseCpusAndMemory } from '../story/amount.ts'
@@ -89,7 +89,7 @@ function answerDetails(context: LabelContext, sent: number, arrival: number | nu
   if (run.messageTypeOf(sent).kind !== 'decline' || run.isInternalCall(sent)) return [agent]
   // Causes are hidden during an exercise in which the user is to find them.
   if (words.hidesCauses) return [agent, ...filterDetails(context, sent, arrival)]
-  const reason = reasonsOfDeclines(run, [sent], null)[0]?.reason
+  const reason = mainReason(reasonsOfDeclines(run, [sent])[0]?.reasons ?? [])
   return [agent, ...(reason ? [declineReasonText(words, reason)] : []), ...filterDetails(context, sent, arrival)]
 }
 

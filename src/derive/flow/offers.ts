@@ -18,6 +18,7 @@ import type { RunIndex } from '../records/runIndex.ts'
 import { momentOfRecord } from '../trace/moment.ts'
 import { appsAt } from '../trace/seriesIndex.ts'
 import { targetFrameworkOf, TRAITS } from '#model/actions/traits.ts'
+import { queuedIn } from './schedulers.ts'
 import type { RowPart, Turn } from './types.ts'
 
 /** A scheduler stores a request within this time. */
@@ -34,6 +35,7 @@ const hasQueuedInstance = (run: RunIndex, framework: string, ordinal: number): b
 function hasNothingToLaunch(run: RunIndex, sent: number, framework: string, offers: readonly AnsweredOffer[]): boolean {
   const kind = run.scenario.frameworks.find(({ id }) => id === framework)?.kind
   if (kind === 'bcs') return !hasQueuedInstance(run, framework, sent)
+  if (kind === 'marathon') return queuedIn(momentOfRecord(run, sent), framework).length === 0
   if (kind === 'external') return !workloadsUntil(historyOf(run), sent).some((one) => one.framework === framework)
   const reasonOf = declineReasonFinder(momentOfRecord(run, sent), framework)
   return offers.slice(0, 1).every((offer) => reasonOf(offer)?.kind === 'idle')

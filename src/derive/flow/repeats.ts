@@ -1,5 +1,5 @@
 /** Counts the rounds of offers that tell nothing new, instead of drawing them. */
-import { unique } from '#base/collections.ts'
+import { groupBy, unique } from '#base/collections.ts'
 import { parseAmounts } from '../cluster/amounts.ts'
 import type { FlowRow, Verdict } from './types.ts'
 
@@ -29,17 +29,20 @@ export function rowsSinceAction(rows: readonly FlowRow[], end: number): readonly
   return action < 0 ? above : above.slice(0, action)
 }
 
-/** Whether each host has been declined for the same cause before, in or after the last round with an accept. */
-function wasDeclinedBefore(above: readonly FlowRow[], { framework, verdicts }: FlowRow): boolean {
+const causesOf = (verdicts: readonly Verdict[]): string => unique(verdicts.map(causeOf)).sort().join()
+const byHost = ({ verdicts }: FlowRow) => [...groupBy(verdicts, ({ agent }) => agent)]
+
+/** Whether each host has been declined for the same causes before, in or after the last round with an accept. */
+function wasDeclinedBefore(above: readonly FlowRow[], declines: FlowRow): boolean {
   const causes = new Map<string, string>()
   let hasAccept = false
-  for (const row of above.filter((one) => one.framework === framework)) {
+  for (const row of above.filter((one) => one.framework === declines.framework)) {
     if (hasAccept && row.kind === 'offer') break
     hasAccept ||= row.kind === 'accept'
     if (row.kind !== 'decline') continue
-    for (const verdict of row.verdicts) if (!causes.has(verdict.agent)) causes.set(verdict.agent, causeOf(verdict))
+    for (const [host, verdicts] of byHost(row)) if (!causes.has(host)) causes.set(host, causesOf(verdicts))
   }
-  return verdicts.every((verdict) => causes.get(verdict.agent) === causeOf(verdict))
+  return byHost(declines).every(([host, verdicts]) => causes.get(host) === causesOf(verdicts))
 }
 
 /** Null if the round is worth its own rows, as the unneeded offers of the start are. */
@@ -49,7 +52,7 @@ function counterKeyOf(rows: readonly FlowRow[], index: number, declines: FlowRow
   const above = rowsSinceAction(rows, index)
   const followsAction = above.length < index
   if (!(isUnneeded(declines) && followsAction) && !wasDeclinedBefore(above, declines)) return null
-  return [framework, ...unique(verdicts.map(causeOf)).sort()].join()
+  return `${framework},${causesOf(verdicts)}`
 }
 
 /** Replaces the rows of a round by a count, if all its offers have been declined and that is no news. */

@@ -48,8 +48,8 @@ export type AcceptReason =
   | { readonly kind: 'constraint'; readonly field: string; readonly operator: string }
 
 /**
- * A scheduler's answer to the offer of one host. An accept has a verdict for each app or job that it launches.
- * `reason` is null if the run does not show it.
+ * A scheduler's answer to the offer of one host. An accept has a verdict for each app or job that it launches, and
+ * a decline for each that is waiting. `reason` is null if the run does not show it.
  */
 export type Verdict = AnsweredOffer &
   (

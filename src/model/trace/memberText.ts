@@ -12,6 +12,7 @@ export type TextKey =
   | 'id'
   | 'instanceId'
   | 'message'
+  | 'offer'
   | 'reason'
   | 'seenBy'
   | 'state'

@@ -16,6 +16,7 @@
  * | `app/FRAMEWORK/APP` | instances wanted | `AppPoint`: the scheduler's view |
  * | `instances/SCHEDULER/APP` | position in the list | an entry of a large app's `tasks`, whenever it changes (`instanceLog.ts`) |
  * | `unused/SCHEDULER/APP` | 1 | `UnusedOffer`: a log, from which a large app's `AppPoint`s get their `offers` |
+ * | `declines/FRAMEWORK` | 1 | `DeclinePoint`: a log of the offers that Marathon declines while an app is waiting |
  * | `updates/AGENT/TASK` | status updates waiting in the agent's stream | |
  * | `suppressed/FRAMEWORK/ROLE` | 1 suppressed, 0 not | |
  * | `revive/FRAMEWORK/ROLE` | virtual ms at which Marathon will ask for offers again; 0 if it has no such plan | |
@@ -37,6 +38,7 @@ export const agentSeries = (agent: string): string => `agent/${agent}`
 /** If a framework has registered again under a new id, `framework` has a suffix from that id: `marathon~0003`. */
 export const taskSeries = (framework: string, task: string): string => `task/${framework}/${task}`
 export const appSeries = (framework: string, app: string): string => `app/${framework}/${app}`
+export const declinesSeries = (framework: string): string => `declines/${framework}`
 export const updatesSeries = (agent: string, task: string): string => `updates/${agent}/${task}`
 export const suppressedSeries = (framework: string, role: string): string => `suppressed/${framework}/${role}`
 export const reviveSeries = (framework: string, role: string): string => `revive/${framework}/${role}`
@@ -169,6 +171,21 @@ export interface UnusedOffer {
   readonly resources: string
   /** Reasons in the funnel's order; empty if Marathon records none (an agent of a foreign region). */
   readonly reasons: readonly NoMatch[]
+}
+
+/** What Marathon's matching has found for an app that was waiting when an offer was declined. */
+export interface WaitingApp {
+  readonly id: string
+  /** Absent if the app was not matched with the offer, as during backoff or without launch tokens. */
+  readonly reasons?: readonly NoMatch[]
+  /** Set if the matched instance was queued before the app was updated. */
+  readonly isOldVersion?: true
+  readonly isDelayed?: true
+}
+
+export interface DeclinePoint {
+  readonly offer: string
+  readonly apps: readonly WaitingApp[]
 }
 
 /** A scheduler's snapshot of an app, a pod or a BCS process. */

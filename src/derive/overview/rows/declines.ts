@@ -98,7 +98,8 @@ function groupDeclinesByReason(context: RowContext): readonly DeclineGroup[] {
       const reason = reasonFor(offer)
       // Misfits get a group for each unmet need, unless the user has to find the cause.
       const isSplitByNeed = reason?.kind === 'misfit' && !context.phrases.words.hidesCauses
-      const key = isSplitByNeed ? reason.reason : (reason?.kind ?? '')
+      const subject = reason?.kind === 'idle' || context.phrases.words.hidesCauses ? '' : reason?.subject
+      const key = `${subject} ${isSplitByNeed ? reason.reason : reason?.kind}`
       const group = getOrAdd(groups, key, () => ({ agents: [], reasons: [] }))
       group.agents.push(offer.agent)
       group.reasons.push(reason)
@@ -124,12 +125,16 @@ function describeReasons(context: RowContext, reasons: readonly (DeclineReason |
   const { framework } = context.firstEvent.round as OfferRound
   const isBatch = context.scan.frameworks.get(framework)?.kind === 'batch'
   const subjectName = isBatch ? phrases.framework(framework) : first.subject
-  const workloadName = workload ? phrases.nameOf(workload) : subjectName // The app or job that waits.
+  // After the chapter's own instances have been placed, other apps or jobs may still be waiting.
+  const isOther = workload ? workload.id !== first.subject : false
+  const named = (note: string): string =>
+    isOther ? phrases.words.say(phrases.words.sentencesOf('contents').forApp, { note, name: first.subject }) : note
+  const workloadName = workload && !isOther ? phrases.nameOf(workload) : subjectName // The app or job that waits.
   if (first.kind === 'backoff')
-    return { brief: phrases.t('lack.backoff'), full: phrases.t('no.backoff', { name: workloadName }) }
+    return { brief: named(phrases.t('lack.backoff')), full: phrases.t('no.backoff', { name: workloadName }) }
   const name = first.isOldVersion ? phrases.t('no.oldVersion', { name: workloadName }) : workloadName
   const lack = phrases.words.sentencesOf('arrows')[first.reason]
-  const brief = first.isOldVersion ? phrases.t('lack.oldVersion', { lack }) : lack
+  const brief = named(first.isOldVersion ? phrases.t('lack.oldVersion', { lack }) : lack)
   const misfits = reasons.filter((reason) => reason?.kind === 'misfit')
   return { brief, full: misfitText(context, name, misfits) || brief }
 }

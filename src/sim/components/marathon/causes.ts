@@ -9,8 +9,10 @@ import type { App } from '#model/marathon/shape.ts'
 import { isConfigChange, isReordering } from '#model/marathon/update.ts'
 import { appJson } from '#model/marathon/write.ts'
 import type { Checker, CheckResult, DefinitionNote, FieldChange, WorkloadNote } from '#model/trace/causes.ts'
+import { declinesSeries, type WaitingApp } from '#model/trace/series.ts'
 import { recordCause } from '../causes.ts'
-import { isInDeployment, type MarathonApi } from './data.ts'
+import { isInDeployment, type LauncherEntry, type MarathonApi } from './data.ts'
+import type { OfferRound } from './fit.ts'
 import { updateCounts } from './instanceCounts.ts'
 import type { InstanceRecord, RunSpec, TaskRecord } from './store.ts'
 import { isGone, unpassedCheck } from './appStatus.ts'
@@ -102,6 +104,26 @@ export function noteLaunch(api: MarathonApi, { app, configVersion: key }: RunSpe
     const about = { framework: api.data.framework, task: id }
     recordCause(api, { note: 'launch', ...about, key, checkers, ...(needs.length > 0 && { needs }) })
   }
+}
+
+/** Limits the size of a trace in which hundreds of apps decline thousands of offers. The newest apps are kept. */
+const MAX_APPS_PER_DECLINE = 50
+
+/** Records why each app that is still waiting does not use an offer. A rerun for one app's diagnosis needs no record. */
+export function recordDecline(
+  api: MarathonApi,
+  offer: string,
+  launchers: readonly LauncherEntry[],
+  mismatches?: OfferRound['mismatches'],
+): void {
+  if (!api.recordsSeries || api.focus !== null) return
+  const apps = launchers
+    .filter(({ scheduled }) => scheduled.size > 0)
+    .slice(-MAX_APPS_PER_DECLINE)
+    .map(({ app: id, launchable }): WaitingApp =>
+      launchable.size > 0 ? { id, ...mismatches?.get(id) } : { id, isDelayed: true },
+    )
+  if (apps.length > 0) api.recordPoint(declinesSeries(api.data.framework), 1, { offer, apps })
 }
 
 function checkResultOf(api: MarathonApi, instance: InstanceRecord): CheckResult {

@@ -13,6 +13,7 @@ import type { App } from '#model/marathon/shape.ts'
 import { hostPorts } from '#model/marathon/task.ts'
 import type { Offer, Operation } from '#model/messages/objects.ts'
 import type { Resources } from '#model/resources.ts'
+import type { WaitingApp } from '#model/trace/series.ts'
 import { type MarathonApi, type MarathonData, instancesOf } from './data.ts'
 import type { InstanceRecord, Placement, RunSpec } from './store.ts'
 import { isLost, isScheduled } from './conditions.ts'
@@ -28,6 +29,8 @@ export interface OfferRound {
   decisions: number
   /** Ids of instances that got a reservation from this offer. They are not asked again before it is stored. */
   readonly justReserved: Set<string>
+  /** Why each app that was asked could not use the offer, by app id. */
+  readonly mismatches: Map<string, Omit<WaitingApp, 'id'>>
   /** The versions of apps that were launched on any offer of the same message. */
   readonly launchedSpecs: Set<RunSpec>
   /** Returns the functions for pods, which are loaded on demand. */

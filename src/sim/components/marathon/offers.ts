@@ -30,7 +30,7 @@ import {
 import { taskInfo } from './taskInfo.ts'
 import { requestedResources } from './ports.ts'
 import type { PodCode } from './podCode.ts'
-import { noteLaunch } from './causes.ts'
+import { noteLaunch, recordDecline } from './causes.ts'
 
 /**
  * The driver's callback. `podCode` returns the functions for pods, which are loaded on demand.
@@ -41,9 +41,13 @@ import { noteLaunch } from './causes.ts'
 export function resourceOffers(api: MarathonApi, offers: readonly Offer[], podCode: () => PodCode): void {
   const { maxParallelOffers, maxQueuedOffers } = api.data.spec.flags
   const { matched, overflow } = inOrderOfMatching(offers, maxParallelOffers, maxQueuedOffers)
-  for (const { id } of overflow) api.send(api.data.driver, 'declineOffer', { offerId: id, filters: {} })
+  const launchers = [...api.data.launchers.values()].filter(({ scheduled }) => scheduled.size > 0)
+  for (const { id } of overflow) {
+    recordDecline(api, id, launchers)
+    api.send(api.data.driver, 'declineOffer', { offerId: id, filters: {} })
+  }
   const launchedSpecs = new Set<RunSpec>()
-  for (const offer of matched) processOffer(api, offer, { podCode, launchedSpecs })
+  for (const offer of matched) processOffer(api, offer, launchers, { podCode, launchedSpecs })
   for (const spec of launchedSpecs) {
     if (restartDelay(api.data, spec, api.now)) refreshLauncher(api, spec.app.id)
     requestOffersAgain(api, spec)
@@ -60,11 +64,25 @@ export function inOrderOfMatching(offers: readonly Offer[], maxParallel: number,
 }
 
 /** Answers an offer. An ACCEPT has a filter of 0 s, so that the next allocation run offers the rest again. */
-function processOffer(api: MarathonApi, offer: Offer, shared: Pick<OfferRound, 'podCode' | 'launchedSpecs'>): void {
+function processOffer(
+  api: MarathonApi,
+  offer: Offer,
+  launchers: readonly LauncherEntry[],
+  shared: Pick<OfferRound, 'podCode' | 'launchedSpecs'>,
+): void {
   const { data } = api
   const rest = toResources(offer.resources)
   const placement = placementOf(api, offer)
-  const round: OfferRound = { offer, placement, rest, operations: [], decisions: 0, justReserved: new Set(), ...shared }
+  const round: OfferRound = {
+    offer,
+    placement,
+    rest,
+    operations: [],
+    decisions: 0,
+    justReserved: new Set(),
+    mismatches: new Map(),
+    ...shared,
+  }
   const manualAnswer = takeManualAnswer(data.manualAnswers, offer.hostname)
   const isUsedForRelease = releaseReservations(api, round)
   if (!isUsedForRelease) {
@@ -77,6 +95,7 @@ function processOffer(api: MarathonApi, offer: Offer, shared: Pick<OfferRound, '
   // If only launch tokens were missing, Mesos' short default filter brings the offer back soon.
   const lacksTokens = data.launchableApps.size > 0 && data.launchTokens <= 0
   const filters = lacksTokens ? {} : { refuseSeconds: data.spec.flags.declineOfferDurationMs / 1000 }
+  recordDecline(api, offer.id, launchers, round.mismatches)
   api.send(data.driver, 'declineOffer', { offerId: offer.id, filters: declineFilters(manualAnswer, filters) })
 }
 
@@ -134,9 +153,14 @@ function matchLauncher(api: MarathonApi, round: OfferRound, launcher: LauncherEn
   const { offer } = round
   const waiting = candidateInstances(api.data, launcher, round)
   const decision = decideOffer(api, round, waiting)
-  if (decision === null) return false
+  if (decision === null) {
+    round.mismatches.set(launcher.app, { reasons: [{ reason: 'UnfulfilledRole' }] }) // The offer is for another role.
+    return false
+  }
   if (decision.kind === 'none') {
     const { reasons } = decision.result
+    const isOldVersion = waiting.at(-1)?.spec.configVersion !== api.data.store.apps.get(launcher.app)?.configVersion
+    round.mismatches.set(launcher.app, { reasons, ...(isOldVersion && { isOldVersion }) })
     const resources = resourceText(round.rest)
     countUnusedOffer(launcher, { offer: offer.id, agent: offer.hostname, at: api.now, resources, reasons })
     markAppChanged(api.data, launcher.app)
