@@ -1,12 +1,19 @@
 /** A seeded run with several apps, two schedulers, upgrades, a resized host and two faults, and what its trace says. */
 import { makeRng, nextInt, shuffle } from '#base/rng.ts'
+import { scenarioOf } from '#derive/overview/overview.fixture.ts'
+import { shownStepOf } from '#derive/trace/launchStep.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Grant, TraceRecord } from '#model/trace/records.ts'
+import { simulate } from '#sim/simulate.ts'
+import { range } from 'd3'
 
 export const APPS = {
   web: { id: '/web', cpus: 1, mem: 512, constraints: [['hostname', 'UNIQUE']] },
   db: { id: '/db', cpus: 2, mem: 1024, constraints: [] },
   api: { id: '/api', cpus: 1, mem: 1536, constraints: [['hostname', 'UNLIKE', 'agent-2']] },
+  wide: { id: '/wide', cpus: 6, mem: 128, constraints: [] },
+  deep: { id: '/deep', cpus: 0.5, mem: 6000, constraints: [] },
+  spread: { id: '/spread', cpus: 0.5, mem: 128, constraints: [['rack', 'UNIQUE']] },
 }
 export const JOBS = { train: { id: 'train', cpus: 1, mem: 256 }, report: { id: 'report', cpus: 1, mem: 512 } }
 
@@ -63,6 +70,45 @@ export function busyRun(seed: number): ScenarioDocument {
     ],
     actions: actions.sort((a, b) => a.atMs - b.atMs),
   } as ScenarioDocument
+}
+
+const LAUNCH_MS = 20_000
+
+/**
+ * /wide waits for CPUs and /deep for memory, and /spread has one instance for each rack. Then /web is launched, and a
+ * fault follows the first message of one of its steps, from 4 to 12.
+ */
+export function interruptedRun(seed: number, step: number): ScenarioDocument {
+  const rng = makeRng(seed, `interrupted run ${step}`)
+  const submit = (atMs: number, app: object, instances: number) => ({
+    atMs,
+    do: 'submitApp',
+    framework: 'marathon',
+    app: { ...app, cmd: './serve', instances, portDefinitions: [] },
+  })
+  const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, intervalSeconds: 10 }]
+  const actions: object[] = [
+    submit(7000, APPS.spread, 2),
+    submit(nextInt(rng, 7000, 9000), APPS.wide, 1),
+    submit(9000, APPS.deep, 1),
+    submit(LAUNCH_MS, { ...APPS.web, healthChecks }, nextInt(rng, 2, 3)),
+  ]
+  const agents = ['a', 'b'].map((id) => ({ id, count: 2, resources: 'cpus:4;mem:4096', attributes: { rack: id } }))
+  const frameworks = [{ id: 'marathon', kind: 'marathon' }]
+  const plain = { version: 1, seed, untilMs: 30_000, agents, frameworks, actions }
+  const { trace } = simulate(scenarioOf(plain))
+  const sent = range(trace.count).find((i) => trace.at[i] >= LAUNCH_MS && shownStepOf(trace, i) === step)
+  const agent = shuffle(rng, ['a-1', 'a-2', 'b-1', 'b-2'])[0]
+  const faults = [
+    [{ do: 'crashMaster' }, { do: 'restartMaster' }],
+    ['cutLink', 'healLink'].map((name) => ({ do: name, between: [agent, 'master'] })),
+    ['crashScheduler', 'restartScheduler'].map((name) => ({ do: name, framework: 'marathon' })),
+    ['powerOff', 'restartAgent'].map((name) => ({ do: name, agent })),
+  ]
+  const [fault, repair] = faults[(seed + step) % faults.length] as object[]
+  const faultMs = trace.at[sent] + 1
+  actions.push({ ...fault, atMs: faultMs }, { ...repair, atMs: faultMs + nextInt(rng, 1, 100) ** 2 * 10 })
+  return { ...plain, untilMs: 180_000 } as ScenarioDocument
 }
 
 export const amountOf = (resources: string, name: string): number =>

@@ -6,12 +6,13 @@ import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { explainFlowRow } from '#derive/flow/explain.ts'
 import { flowSheetOf } from '#derive/flow/sheet.ts'
-import { scenarioOf } from '#derive/overview/overview.fixture.ts'
+import { overviewIn, scenarioOf } from '#derive/overview/overview.fixture.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { simulate } from '#sim/simulate.ts'
 import { seeds } from '#verification/truth/seeds.fixture.ts'
+import { range } from 'd3'
 import { describe, expect, it } from 'vitest'
-import { amountOf, APPS, busyRun, JOBS, sharesBefore } from './busyRun.fixture.ts'
+import { amountOf, APPS, busyRun, interruptedRun, JOBS, sharesBefore } from './busyRun.fixture.ts'
 import { labelOf, verdictLines } from './labels.ts'
 
 const WORDS = makeWords('en', en)
@@ -36,14 +37,20 @@ const launchedBy = ({ body }) => body.operations.flatMap(({ taskInfos }) => task
 const statusOf = ({ body }) => body.update?.status
 const schedulerOf = ({ from, to }) => `${from} ${to}`.match(/driver:(\w+)/)[1]
 
-function read(seed: number) {
-  const scenario = scenarioOf(busyRun(seed))
+function read(document) {
+  const scenario = scenarioOf(document)
   const { trace } = simulate(scenario)
   const records = Array.from({ length: trace.count }, (_, i) => recordAt(trace, i))
   const sent = (name: string) => records.filter((record) => record.type === 'sent' && record.name === name)
   const { run, rows } = flowSheetOf({ trace, scenario })
   const offers = sent('ResourceOffersMessage').flatMap(({ i, body }) => body.offers.map((offer) => ({ ...offer, i })))
-  const launches = sent('ACCEPT').flatMap((accept) => launchedBy(accept).map((task) => ({ ...task, i: accept.i })))
+  const launches = sent('ACCEPT').flatMap((accept) =>
+    launchedBy(accept).map((task) => ({
+      ...task,
+      i: accept.i,
+      host: offers.find(({ id }) => id === accept.body.offerIds[0]).hostname,
+    })),
+  )
   const shown = rows.map((row, index) => {
     const label = labelOf(run, WORDS, row, Infinity)
     return {
@@ -58,6 +65,8 @@ function read(seed: number) {
     }
   })
   return {
+    scenario,
+    trace,
     records,
     launches,
     rowsOf: (...kinds) => shown.filter(({ kind }) => kinds.includes(kind)),
@@ -96,10 +105,71 @@ function expectTasks(text: string, taskIds: readonly string[], launches): void {
   else expect([...left], text).toEqual([])
 }
 
+/** The apps whose launchers had an instance to place when Marathon declined an offer. */
+function waitingAtDecline(records, offerId: string): string[] {
+  const call = records.findIndex(({ name, body }) => name === 'declineOffer' && body?.offerId === offerId)
+  const changes = records
+    .slice(0, call)
+    .filter(({ type, of }) => type === 'state' && of.startsWith('marathon/launcher:'))
+  const states = new Map(changes.map(({ of, to }) => [of.split(':')[1], to]))
+  return [...states.keys()].filter((app) => ['matching', 'backingOff'].includes(states.get(app)))
+}
+
+function expectTrueReason({ launches }, { hostname, resources, slaveId }, decline, name: string, reason: string): void {
+  const message = `${hostname}: ${name}, ${reason}`
+  const work = APPS[name.slice(1)] ?? JOBS[name]
+  const [, amount, unit] = /^([\d.,]+) (CPU|MB|GB).* short$/.exec(reason) ?? []
+  const resource = unit === 'CPU' ? 'cpus' : 'mem'
+  const missing = (work[resource] - amountOf(resources, resource)) / (unit === 'GB' ? 1024 : 1)
+  const placed = launches.filter(({ taskId, i }) => workOf(taskId) === work && i < decline.i)
+  if (unit) expect(Number(amount.replace(',', '')), message).toBeCloseTo(missing, 0.9)
+  else if (reason === 'only one per host')
+    expect([name, placed.some((task) => task.slaveId === slaveId)], message).toEqual(['/web', true])
+  else if (reason === 'blocked by rack:UNIQUE')
+    expect([name, placed.some(({ host }) => host[0] === hostname[0])], message).toEqual(['/spread', true])
+  else if (reason !== 'launch delayed') expect([name, hostname], message).toEqual(['/api', 'agent-2'])
+}
+
+function expectTrueDeclines(run): void {
+  for (const { lines, own, label } of run.rowsOf('decline', 'repeat')) {
+    const unread = [...lines]
+    for (const decline of own.filter(({ name }) => name === 'DECLINE')) {
+      const [offer] = run.answeredBy([decline])
+      const waiting = schedulerOf(decline) === 'marathon' ? waitingAtDecline(run.records, offer.id) : null
+      const count = waiting
+        ? Math.max(1, waiting.length)
+        : unread.filter((line) => line.startsWith(offer.hostname)).length
+      const parts = unread.splice(0, count).map((line) => /^(\S+): (?:(\/\w+|train|report), )?(.*)$/.exec(line))
+      const named = parts.map(([, host, name, reason]) => `${host} ${name ?? reason}`)
+      const expected = (waiting?.length ? waiting : ['not needed']).map((name) => `${offer.hostname} ${name}`)
+      if (waiting) expect(named.toSorted(), label).toEqual(expected.toSorted())
+      for (const [, , name, reason] of parts) if (name) expectTrueReason(run, offer, decline, name, reason)
+    }
+    expect(unread, label).toEqual([])
+    const [, common] = /: (not enough \w+)$/.exec(label) ?? []
+    if (common)
+      for (const line of lines) expect(line, label).toMatch(common.endsWith('CPUs') ? /CPUs? short$/ : /B.* short$/)
+  }
+}
+
+/** No row of the Overview joins the hops of a status update from before and after an outage. */
+function expectTimelyUpdates({ trace, scenario, records }): void {
+  const overview = overviewIn('en', trace, scenario)
+  const end = trace.count - 1
+  const taskOf = ({ i }) => trace.bodyString(i, 'taskId')
+  for (const row of overview.chaptersAt(end).flatMap(({ id }) => overview.bodyAt(id, end).rows)) {
+    const hops = row.records.map((i) => records[i]).filter(({ type, step }) => type === 'sent' && step >= 9)
+    for (const hop of hops) {
+      const before = hops.findLast((one) => one.i < hop.i && one.step === hop.step - 1 && taskOf(one) === taskOf(hop))
+      expect(hop.at - (before ?? hop).at, row.label).toBeLessThanOrEqual(1000)
+    }
+  }
+}
+
 const subsetsOf = (items) => items.reduce((sets, item) => [...sets, ...sets.map((set) => [...set, item])], [[]])
 
 describe.each(seeds(6, { nightly: 60 }))('the rows of a busy run of seed %i', (seed) => {
-  const run = once(() => read(seed))
+  const run = once(() => read(busyRun(seed)))
 
   it('name the tasks, versions and states of their own messages', () => {
     const { rowsOf, launches } = run()
@@ -172,24 +242,9 @@ describe.each(seeds(6, { nightly: 60 }))('the rows of a busy run of seed %i', (s
     }
   })
 
-  it('give a reason for a decline that holds for that offer', () => {
-    const { rowsOf, answeredBy, launches } = run()
-    for (const { lines, own } of rowsOf('decline', 'repeat'))
-      for (const [index, line] of lines.entries()) {
-        const { hostname, resources, slaveId } = answeredBy(own)[index]
-        const [, name, reason] = /^\S+: (?:(\/\w+|train|report), )?(.*)$/.exec(line)
-        if (!name) continue
-        const work = APPS[name.slice(1)] ?? JOBS[name]
-        const [, amount, unit] = /^([\d.,]+) (CPU|MB|GB).* short$/.exec(reason) ?? []
-        const resource = unit === 'CPU' ? 'cpus' : 'mem'
-        const missing = (work[resource] - amountOf(resources, resource)) / (unit === 'GB' ? 1024 : 1)
-        if (unit) expect(Number(amount.replace(',', '')), line).toBeCloseTo(missing, 0.9)
-        else if (reason === 'only one per host') {
-          const isThere = (task) => task.name === 'web' && task.slaveId === slaveId && task.i < own.at(-1).i + 200
-          expect([name, launches.some(isThere)], line).toEqual(['/web', true])
-        } else if (reason !== 'launch delayed') expect([name, hostname], line).toEqual(['/api', 'agent-2'])
-      }
-  })
+  it('give each waiting app a reason for a decline that holds for that offer', () => expectTrueDeclines(run()))
+
+  it('show a status update in the Overview when it is sent', () => expectTimelyUpdates(run()))
 
   it('count only whole rounds of declines, each once', () => {
     const { rowsOf, answeredBy, records } = run()
@@ -257,5 +312,16 @@ describe.each(seeds(6, { nightly: 60 }))('the rows of a busy run of seed %i', (s
         const above = indexOf('accept', accept.i) ?? (workOf(body.task.taskId) === JOBS.report ? -1 : Infinity)
         expect(above, label).toBeLessThan(index)
       }
+  })
+})
+
+describe.each(seeds(2, { nightly: 20 }))('the rows of an interrupted launch of seed %i', (seed) => {
+  it.each(range(4, 13))('agree with the trace after a fault at step %i', (step) => {
+    const run = read(interruptedRun(seed, step))
+    const lines = run.rowsOf('decline').flatMap((row) => row.lines)
+    for (const reason of [/wide, .* CPUs short/, /deep, .*B.* short/, /spread, blocked by rack/])
+      expect(lines).toContainEqual(expect.stringMatching(reason))
+    expectTrueDeclines(run)
+    expectTimelyUpdates(run)
   })
 })
