@@ -197,7 +197,7 @@ test('missed pings fill up before the agent is marked unreachable', async ({ mes
   await mesoscope.goto(await mesoscope.find({ type: 'lost', name: 'PingSlaveMessage' }))
   await expect(contentsIn(page, 'wait')).toContainText('ping 1 of 5')
   const frames = await framesOfNext(mesoscope, '5 of 5 pings')
-  const missed = frames.map(({ text }) => Number(/(\d) of 5 pings/.exec(text)?.[1] ?? 0))
+  const missed = frames.map(({ text }) => Number(/(\d) of 5/.exec(text)?.[1] ?? 0))
   expect(missed).toEqual(missed.toSorted((a, b) => a - b))
   expect(new Set(missed).size).toBeGreaterThan(2)
   await expect(contentsIn(page)).toBeInViewport({ ratio: 0.99 })

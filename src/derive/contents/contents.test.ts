@@ -166,10 +166,10 @@ describe('a wait', () => {
   it('counts missed pings until the agent is unreachable', () => {
     const run = playground([submit(WEB), { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }], 140_000)
     expect(textsOf(run, 'wait')).toEqual([
-      'Waiting: waiting for ping 1 of 5, 15 s each',
+      'Waiting: ping 1 of 5: no answer, 15 s each',
       'Waiting: 5 of 5 pings missed, 15 s each',
     ])
-    expect(textAt(run, pingsOf(run), 80_000)).toBe('Waiting: 3 of 5 pings missed, 15 s each')
+    expect(textAt(run, pingsOf(run), 80_000)).toBe('Waiting: ping 4 of 5: no answer, 15 s each')
     expect(textsOf(run, 'wait', { depth: 3, follow: { kind: 'all' } }).length).toBeGreaterThan(0)
   })
 
@@ -182,7 +182,7 @@ describe('a wait', () => {
       ],
       100_000,
     )
-    expect(textAt(run, pingsOf(run), 49_000)).toBe('Waiting: 1 of 5 pings missed, 15 s each')
+    expect(textAt(run, pingsOf(run), 49_000)).toBe('Waiting: ping 2 of 5: no answer, 15 s each')
     expect(textAt(run, pingsOf(run), 70_000)).toBeNull()
   })
 

@@ -9,7 +9,8 @@ const CROSS = ['✕']
 
 function pingsCard(words: CardWords, { fromMs, dueMs, parts }: WaitContents, filled: number): Card {
   const missed = Math.floor(filled * parts + 1e-9)
-  const name = missed === 0 ? words.t('pings.first', { parts }) : words.t('pings', { missed, parts })
+  const name =
+    missed < parts ? words.t('pings.open', { number: missed + 1, parts }) : words.t('pings', { missed, parts })
   const slots = parts > card.MAX_BLOCKS ? 1 : parts
   const pieces = range(slots).flatMap((slot): Piece[] => {
     const [from, size, own] = [slot / slots, 1 / slots, clamp(filled * slots - slot, 0, 1)]

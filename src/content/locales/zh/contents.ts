@@ -87,7 +87,7 @@ export default {
   'skip.other': '跳过：这里没有可给它的资源',
   pings: 'ping 已连续超时 {missed}/{parts} 次',
   'pings.each': '每次 {time}',
-  'pings.first': '等待第 1 次 ping 的应答，共 {parts} 次',
+  'pings.open': 'ping {number}/{parts}：无应答',
   'wait.registrationTimeout': '执行器注册超时',
   'wait.launchTimeout': '启动超时',
   'wait.filter': '拒绝过滤器',
