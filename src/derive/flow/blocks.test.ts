@@ -67,7 +67,7 @@ describe('truth and belief', () => {
   it('differ the other way for a host that is only cut off', () => {
     const { at } = runOf([SUBMIT, { atMs: 20_000, do: 'cutLink', between: ['master', 'node'] }], 130_000)
     expect(at(50_000).beliefs).toEqual([])
-    expect(at(129_000).beliefs).toEqual(['master lost /web', 'marathon lost /web'])
+    expect(at(129_000).beliefs).toEqual(['master unreachable /web', 'marathon unreachable /web'])
     expect(at(129_000).use).toEqual({ real: { cpus: 3, mem: 1536 }, counted: { cpus: 0, mem: 0 } })
   })
 
@@ -77,4 +77,13 @@ describe('truth and belief', () => {
     const times = new Set(run.trace.at.slice(0, run.trace.count))
     expect([...times].flatMap((ms) => at(ms).beliefs)).toEqual([])
   })
+})
+
+it.each([
+  [['PARTITION_AWARE'], 'unreachable'],
+  [[], 'lost'],
+])('a scheduler with the capabilities %j takes a cut-off task to be %s', (capabilities, belief) => {
+  const batch = { id: 'batch', kind: 'batch', capabilities, tasks: [{ id: 'job', cpus: 1, mem: 64, runMs: null }] }
+  const { at } = runOf([{ atMs: 5000, do: 'cutLink', between: ['node', 'master'] }], 120_000, batch)
+  expect(at(110_000).beliefs).toEqual([`master ${belief} job`, `batch ${belief} job`])
 })

@@ -68,7 +68,7 @@ export function beliefAt(moment: TraceMoment, workload: Workload, rows = censusA
 
 export interface Mistake {
   readonly holder: Believer
-  readonly thinks: 'runs' | 'starts' | 'lost'
+  readonly thinks: 'runs' | 'starts' | 'unreachable' | 'lost'
   readonly task: Task
 }
 
@@ -90,11 +90,11 @@ export function mistakesAt(moment: TraceMoment, workload: Workload): readonly Mi
       starts: belief === 'pending' && !row.lacks && (isLaunching || (serves(row) && step?.state === 'running')),
       lost: belief === 'unreachable' ? row.hasProcess : belief === 'unlisted' && isGivenUp,
     }
-    for (const thinks of ['runs', 'starts', 'lost'] as const) {
-      if (ofMaster[thinks] && believerAt(moment, framework, tasks) === 'master')
+    for (const kind of ['runs', 'starts', 'lost'] as const) {
+      const thinks = kind === 'lost' && step?.state === 'unreachable' ? 'unreachable' : kind
+      if (ofMaster[kind] && believerAt(moment, framework, tasks) === 'master')
         mistakes.push({ holder: 'master', thinks, task })
-      if (ofScheduler[thinks] && runningScheduler(moment, framework))
-        mistakes.push({ holder: 'scheduler', thinks, task })
+      if (ofScheduler[kind] && runningScheduler(moment, framework)) mistakes.push({ holder: 'scheduler', thinks, task })
     }
   }
   return mistakes

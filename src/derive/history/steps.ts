@@ -166,3 +166,7 @@ export function eventsUntil<T extends { ordinal: number }>(events: readonly T[],
 export function tasksOf(events: readonly { readonly task?: Task }[]): readonly Task[] {
   return events.flatMap(({ task }) => task ?? [])
 }
+
+/** The master reports a task as lost even while its process keeps running on an unreachable agent. */
+export const isRealEnd = (step: TaskStep): step is EndStep =>
+  step.state === 'ended' && step.discrepancy !== 'stillRunning'

@@ -2,8 +2,8 @@ import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { expect, it } from 'vitest'
-import { endText, taskBars } from './taskBars.ts'
-import { seenRun } from './timeline.fixture.ts'
+import { endMark, endText, taskBars } from './taskBars.ts'
+import { seenRun, seenUntil } from './timeline.fixture.ts'
 
 it.each([
   ['Command exited with status 1', '失败：以退出码 1 退出'],
@@ -25,4 +25,21 @@ it('does not call a task starting while only its status update is late', () => {
     { atMs: 14_050, do: 'restartMaster' },
   ]
   expect(variantsAfter(...crash)).toEqual(['starting 9', 'unconfirmed 9', 'serving 19'])
+})
+
+it('marks a lost task as failed only once its process has ended', () => {
+  const run = seenRun({
+    version: 1,
+    agents: [{ id: 'node', resources: 'cpus:4;mem:4096' }],
+    frameworks: [{ id: 'batch', kind: 'batch', tasks: [{ id: 'mailer', cpus: 1, mem: 64, runMs: null }] }],
+    actions: [
+      { atMs: 5000, do: 'cutLink', between: ['node', 'master'] },
+      { atMs: 120_000, do: 'powerOff', agent: 'node' },
+    ],
+    untilMs: 130_000,
+  })
+  const [task] = run.history.tasks
+  expect(taskBars(seenUntil(run, 110_000), task).at(-1).variant).toBe('unreachable')
+  expect(endMark(seenUntil(run, 110_000), task)).toEqual([])
+  expect(endMark(run, task)).toMatchObject([{ variant: 'failed', fromMs: 120_000 }])
 })

@@ -8,7 +8,7 @@
  */
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { believerAt } from '../history/belief.ts'
-import { IN_FLIGHT_MS, stepsToSpans } from '../history/steps.ts'
+import { IN_FLIGHT_MS, isRealEnd, stepsToSpans, stepsUntil } from '../history/steps.ts'
 import type { EndStep, Task, TaskState, TaskStep } from '../history/types.ts'
 import { believerName } from '../text/beliefText.ts'
 import { lastMomentBefore } from '../trace/moment.ts'
@@ -114,9 +114,12 @@ export function endText({ words, names }: Pick<SeenRun, 'words' | 'names'>, { en
   return `${cause}${words.colon}${code ? words.with('chapters').t('end.exit', { code }) : maskCredentials(end.message)}`
 }
 
-/** The mark at the task's end, as a list that is empty while the task lives. */
+/** The mark at the task's end, as a list that is empty while the task lives, even if the master has reported it lost. */
 export function endMark(run: SeenRun, task: Task): readonly Mark[] {
-  const step = taskEndAsOf(task, run.ordinal)
+  const reported = taskEndAsOf(task, run.ordinal)?.ordinal ?? Infinity
+  const step = stepsUntil(task.steps, run.ordinal)
+    .filter(isRealEnd)
+    .find(({ ordinal }) => ordinal >= reported)
   if (!step) return []
   const { cause, planned } = step.end
   const text = (): ItemText => {
