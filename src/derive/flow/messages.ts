@@ -130,7 +130,8 @@ function taskPart(run: RunIndex, part: RowPart, arrow: FlowArrow): RowPart | nul
     turn,
     framework: task.framework,
     owner,
-    isMinor,
+    // The death was drawn when it happened. Its late report is no new failure.
+    isMinor: isMinor || hadDied,
     arrow: { ...arrow, task: task.id },
     lanes: [task.agent],
     tasks: ids,
