@@ -33,3 +33,10 @@ it('ends at a selected row, and explains it', async () => {
   expect(text('mermaid').title).toMatch(/ping/i)
   expect(text('mermaid').text).toMatch(/Power off agent-1[^]*ping 1 of 5: no answer\n$/)
 })
+
+it.each(['mermaid', 'plantuml'])('%s lets the master forward a status after all hosts have sent it', async (format) => {
+  const { app, rows, text } = await afterPowerFailure()
+  app.playback.selectRow(referenceOf(rows.find(({ kind, lanes }) => kind === 'status' && lanes.length === 3)))
+  const counts = [...text(format).text.matchAll(/\/web ×\s(\d) running/g)].map(([, count]) => Number(count))
+  expect(counts.slice(-5)).toEqual([1, 1, 1, 3, 3])
+})

@@ -7,7 +7,7 @@ import { rowOfProgress } from '#derive/flow/narration.ts'
 import { dueResultAt } from '#derive/flow/result.ts'
 import { firstRecordOf, type FlowSheet, flowSheetOf } from '#derive/flow/sheet.ts'
 import { isTroubleRow, tasksOfRow } from '#derive/flow/texts.ts'
-import type { FlowRow } from '#derive/flow/types.ts'
+import type { FlowArrow, FlowRow } from '#derive/flow/types.ts'
 import type { MomentWords } from '#derive/moment/moment.ts'
 import { scanOf } from '#derive/overview/overview.ts'
 import { lastChangeAt } from '#derive/result/change.ts'
@@ -82,6 +82,12 @@ function rowOnHost({ run }: FlowSheet, row: FlowRow, ends: readonly string[]): F
   return { ...row, lanes, tasks, arrows }
 }
 
+/** Equal arrows are written once, so the master forwards the status updates after all hosts have sent theirs. */
+function inOrderOfHops({ kind, arrows, framework }: FlowRow): FlowRow['arrows'] {
+  const hopOf = ({ to }: FlowArrow): number => ['master', framework, 'client'].indexOf(to)
+  return kind === 'status' ? arrows.toSorted((a, b) => hopOf(a) - hopOf(b)) : arrows
+}
+
 export function flowText(
   format: ExportFormat,
   figure: FlowFigure,
@@ -101,7 +107,7 @@ export function flowText(
       const textOn = (...ends: string[]): string =>
         syntax.escaped(stamp + labelOf(sheet.run, words, rowOnHost(sheet, row, ends), now.ordinal))
       const isDashed = row.kind === 'status' || row.kind === 'decline'
-      const arrows = row.arrows
+      const arrows = inOrderOfHops(row)
         .filter(({ from, to }) => ids.has(from) && ids.has(to))
         .map(({ from, to, isLost }) => syntax.arrow(idOf(from), idOf(to), { isDashed, isLost }, textOn(from, to)))
       const verdicts = row.isMinor ? [] : verdictLines(sheet.run, words, row)
