@@ -1,4 +1,5 @@
 /** Flow's boxes and their popovers. `derive/flow/blocks.test.ts` and `shares.test.ts` check their facts. */
+import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { expectAccessible } from '../pages/accessible.ts'
 import type { Mesoscope } from '../pages/mesoscope.ts'
@@ -131,6 +132,54 @@ test('hosts that are out of view are counted, and a narrow dead host says so', a
   await page.getByRole('button', { name: /more hosts ›/ }).click()
   await expect(boxOf(page, 'agent-9')).toBeInViewport()
   await expect(page.getByRole('button', { name: /‹ \d more hosts/ })).toBeVisible()
+})
+
+test('a link scrolls to the host of its popover', async ({ mesoscope, page }) => {
+  await page.setViewportSize({ width: 1280, height: 650 })
+  await openAt(mesoscope, 25_000, [], 9)
+  await boxOf(page, 'agent-9').getByRole('button', { name: 'agent-9', exact: true }).press('Enter')
+  await expect(page).toHaveURL(/open=.*agent-9/)
+  await page.reload()
+  await expect(popoverOf(page)).toContainText('agent-9')
+  await expect(boxOf(page, 'agent-9')).toBeInViewport({ ratio: 0.9 })
+})
+
+test('a popover shows the moment of a selected row', async ({ mesoscope, page }) => {
+  await openAt(mesoscope, 25_000, [POWER_OFF])
+  await page.getByRole('option', { name: /^\/web ×\s3 running/ }).click()
+  await boxOf(page, 'agent-1').getByRole('button', { name: 'agent-1', exact: true }).press('Enter')
+  await expect(popoverOf(page).locator('header')).toContainText(/running\s*at 8/)
+  await expect(popoverOf(page)).toContainText('Used by tasks3 CPUs')
+  await expect(popoverOf(page).getByRole('button', { name: 'Restart agent-1' })).toBeVisible()
+})
+
+test('a picture has the open popover, and strikes dead tasks through', async ({ mesoscope, page }) => {
+  await openAt(mesoscope, 25_000, [POWER_OFF])
+  await boxOf(page, 'agent-1').getByRole('button', { name: 'agent-1', exact: true }).press('Enter')
+  await mesoscope.openExports()
+  const [download] = await Promise.all([page.waitForEvent('download'), mesoscope.button('share.svg').click()])
+  const svg = await readFile(await download.path(), 'utf8')
+  expect(svg).toContain('Master’s view')
+  expect(svg).not.toContain('Restart agent-1')
+  // The host's block, and the three tasks in the popover.
+  expect(svg.match(/text-decoration="line-through"[^>]*>\/web</g)).toHaveLength(4)
+})
+
+test('a pod’s tasks are named after their containers', async ({ mesoscope, page }) => {
+  const container = (name: string) => ({ name, resources: { cpus: 0.25, mem: 64 }, exec: { command: { shell: 'x' } } })
+  const body = { id: '/shop', containers: ['api', 'proxy'].map(container) }
+  await openAt(
+    mesoscope,
+    20_000,
+    [{ atMs: 12_000, do: 'request', framework: 'marathon', method: 'POST', path: '/v2/pods', body }],
+    1,
+  )
+  await boxOf(page, 'agent-1').getByRole('button', { name: 'agent-1', exact: true }).press('Enter')
+  await expect(popoverOf(page)).toContainText('/shop (api)')
+  await popoverOf(page)
+    .getByRole('button', { name: /^\/shop \(proxy\)/ })
+    .click()
+  await expect(popoverOf(page).getByRole('heading').first()).toHaveText('/shop (proxy) on agent-1')
 })
 
 test('on a phone, a popover is a sheet above the play buttons', async ({ mesoscope, page }) => {

@@ -1,14 +1,15 @@
 /** The popover's contents for a component: what it does, how it is, and what the user can do to it. */
+import type { Decision } from '#derive/drf/decision.ts'
 import { barsAt } from '#derive/flow/bars.ts'
-import { blocksOf, hostUseOf, usesResources } from '#derive/flow/blocks.ts'
+import { type Block, blocksOf, hostUseOf, usesResources } from '#derive/flow/blocks.ts'
 import { queuedIn, wrongBeliefsAt } from '#derive/flow/schedulers.ts'
-import { decisionShownAt } from '#derive/flow/shares.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { statesAt } from '#derive/history/steps.ts'
 import { runIndex } from '#derive/records/runIndex.ts'
 import { cpusAndMemoryText } from '#derive/text/amounts.ts'
 import { Phrases } from '#derive/text/phrases.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
+import { parsePodTaskId } from '#model/marathon/ids.ts'
 import { clusterStatusAt, noEffectReason } from '#store/session/possible.ts'
 import { openSubmitForm } from '#store/session/work.ts'
 import type { ReactNode } from 'react'
@@ -32,6 +33,12 @@ import styles from './popover.module.css'
 interface DetailsProps {
   readonly lane: Lane
   readonly now: TraceMoment
+}
+
+/** The tasks of a pod differ in their container: `/shop v2 (web)`. */
+export function taskName(block: Pick<Block, 'name' | 'version'>, id: string): string {
+  const container = parsePodTaskId(id)?.container
+  return container ? `${blockName(block)} (${container})` : blockName(block)
 }
 
 function HostUse({ lane, now }: DetailsProps): ReactNode {
@@ -64,11 +71,11 @@ function HostUse({ lane, now }: DetailsProps): ReactNode {
             <button
               key={`${block.owner.framework} ${id}`}
               type="button"
-              aria-label={t(`task.${block.look}`, { name: blockName(block) })}
+              aria-label={t(`task.${block.look}`, { name: taskName(block, id) })}
               onClick={() => intents.openBox({ id, framework: block.owner.framework })}
             >
               <i style={blockStyle(colorOf(block.owner))} />
-              {usesResources(block.look) ? blockName(block) : <s>{blockName(block)}</s>}
+              {usesResources(block.look) ? taskName(block, id) : <s>{taskName(block, id)}</s>}
             </button>
           )),
         )}
@@ -111,7 +118,13 @@ export function ComponentState({ lane, now }: DetailsProps): ReactNode {
   )
 }
 
-export function ComponentDetails({ lane, now }: DetailsProps): ReactNode {
+interface ComponentDetailsProps extends DetailsProps {
+  /** Where actions happen. `now` is earlier while a row is selected. */
+  readonly present: TraceMoment
+  readonly decision: Decision | null
+}
+
+export function ComponentDetails({ lane, now, present, decision }: ComponentDetailsProps): ReactNode {
   const words = useWords('flow')
   const { t } = words
   const phrases = new Phrases(words)
@@ -133,11 +146,11 @@ export function ComponentDetails({ lane, now }: DetailsProps): ReactNode {
       ))}
       {lane.kind === 'agent' ? <HostUse lane={lane} now={now} /> : null}
       {lane.kind === 'master' && !isDown ? (
-        <CurrentShares decision={decisionShownAt(now)} hasControls={mayAct} />
+        <CurrentShares now={now} decision={decision} hasControls={mayAct && now.ordinal === present.ordinal} />
       ) : null}
       {mayAct ? (
-        <div className="flex-wrap">
-          <Actions lane={lane} now={now} />
+        <div className="flex-wrap" data-not-exported>
+          <Actions lane={lane} now={present} />
         </div>
       ) : null}
     </>

@@ -1,22 +1,24 @@
 /** The popover above a clicked box or task; on a phone, a sheet. It is not modal, so playback and its keys go on. */
 import { taskBarsOf } from '#derive/flow/bars.ts'
+import { decisionShownAt } from '#derive/flow/shares.ts'
+import { flowSheetOf } from '#derive/flow/sheet.ts'
 import { versionLabel } from '#derive/flow/versions.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { taskAt } from '#derive/history/steps.ts'
 import type { Task } from '#derive/history/types.ts'
 import { runIndex } from '#derive/records/runIndex.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import { momentOfRecord, type TraceMoment } from '#derive/trace/moment.ts'
 import { clamp } from '#base/clamp.ts'
+import { selectedRowIndex } from '#store/playback/flowMoves.ts'
 import { dockStore } from '#store/session/dock.ts'
 import type { OpenBox } from '#store/session/session.ts'
 import { type CSSProperties, type ReactNode, type RefObject, useEffect, useRef } from 'react'
 import { useStore } from 'zustand'
 import { IconButton } from '../widgets/Button.tsx'
-import { useApp, useWords } from '../widgets/context.ts'
+import { useApp, useSession, useWords } from '../widgets/context.ts'
 import { useShownMoment } from '../widgets/moment.ts'
 import { componentName } from '../widgets/names.ts'
-import { blockName } from './blockLabel.ts'
-import { ComponentDetails, ComponentState } from './ComponentDetails.tsx'
+import { ComponentDetails, ComponentState, taskName } from './ComponentDetails.tsx'
 import { type Lane, type Lanes, placeCpus } from './lanes.ts'
 import styles from './popover.module.css'
 import { TaskMachines, TaskState } from './TaskMachines.tsx'
@@ -62,10 +64,34 @@ function targetIn(lanes: Lanes, lane: Lane, task: Task | undefined, now: TraceMo
   return x + width / 2
 }
 
+/** `target`: what the popover points at, from the sheet's left edge. */
+function placeAt(target: number, lane: Lane, width: number, height: number): CSSProperties {
+  const wanted = opensRight(lane) ? target - POINTER_INSET_PX : target + POINTER_INSET_PX - WIDTH_PX
+  const left = clamp(wanted, EDGE_PX, Math.max(EDGE_PX, width - WIDTH_PX - EDGE_PX))
+  const pointer = clamp(target - left, POINTER_INSET_PX, WIDTH_PX - POINTER_INSET_PX)
+  return {
+    '--left': `${left}px`,
+    '--width': `${WIDTH_PX}px`,
+    '--room': `${height}px`,
+    '--pointer': `${pointer}px`,
+  } as CSSProperties
+}
+
+/** The moment of the selected row, whose explanation stands beside the popover; otherwise the present. */
+function useMomentOfRow(present: TraceMoment) {
+  const sheet = flowSheetOf(present)
+  const index = useSession(selectedRowIndex)
+  const row = sheet.rows[index]
+  if (!row) return { now: present, isPast: false, decision: decisionShownAt(present) }
+  const now = momentOfRecord(present, row.stop)
+  return { now, isPast: now.ordinal < present.ordinal, decision: row.kind === 'offer' ? (row.turn ?? null) : null }
+}
+
 export function Popover({ box, lanes, width, height, scrollX }: PopoverProps): ReactNode {
   const { intents } = useApp()
   const words = useWords('flow')
-  const now = useShownMoment()
+  const present = useShownMoment()
+  const { now, isPast, decision } = useMomentOfRow(present)
   const popover = useRef<HTMLElement>(null)
   const dockTab = useStore(dockStore, ({ tab }) => tab)
   const history = historyOf(now)
@@ -77,37 +103,40 @@ export function Popover({ box, lanes, width, height, scrollX }: PopoverProps): R
   useFocusFromBox(popover, lane?.id)
   if (!lane || (box.framework && !task)) return null
   const target = lane.left + targetIn(lanes, lane, task, now) - (lane.kind === 'agent' || !lanes.isSticky ? scrollX : 0)
-  const wanted = opensRight(lane) ? target - POINTER_INSET_PX : target + POINTER_INSET_PX - WIDTH_PX
-  const left = clamp(wanted, EDGE_PX, Math.max(EDGE_PX, width - WIDTH_PX - EDGE_PX))
-  const pointer = clamp(target - left, POINTER_INSET_PX, WIDTH_PX - POINTER_INSET_PX)
-  const place = {
-    '--left': `${left}px`,
-    '--width': `${WIDTH_PX}px`,
-    '--room': `${height}px`,
-    '--pointer': `${pointer}px`,
-  }
-  const name = task ? blockName({ name: task.workload.id || task.id, version: versionLabel(task, now.ordinal) }) : ''
+  const isScrolledAway = target > width || target < (lane.kind === 'agent' && lanes.isSticky ? lanes.hostsLeft : 0)
+  const name = task
+    ? taskName({ name: task.workload.id || task.id, version: versionLabel(task, now.ordinal) }, task.id)
+    : ''
   const title = task ? words.t('taskOn', { name, host: task.agent }) : componentName(words, lane.id)
   return (
     <section
       ref={popover}
       className={styles.popover}
-      style={place as CSSProperties}
+      style={placeAt(target, lane, width, height)}
       tabIndex={-1}
       aria-label={title}
       data-component={box.id}
+      data-detached={isScrolledAway || undefined}
       data-dock={dockTab ?? undefined}
-      data-not-exported
+      data-popover
     >
       <header>
         <div>
           <h2>{title}</h2>
           {task ? <TaskState task={task} now={now} /> : <ComponentState lane={lane} now={now} />}
+          {isPast ? (
+            <time className={styles.state}>{words.t('inspector.at', { s: words.number(now.at / 1000, 1) })}</time>
+          ) : null}
         </div>
-        <IconButton icon="cross" label={words.t('dialog.close')} onClick={() => intents.openBox(null)} />
+        <IconButton
+          data-not-exported
+          icon="cross"
+          label={words.t('dialog.close')}
+          onClick={() => intents.openBox(null)}
+        />
       </header>
       <div className={styles.content}>
-        {task ? <TaskMachines task={task} now={now} /> : <ComponentDetails lane={lane} now={now} />}
+        {task ? <TaskMachines task={task} now={now} /> : <ComponentDetails {...{ lane, now, present, decision }} />}
       </div>
     </section>
   )
