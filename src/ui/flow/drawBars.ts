@@ -3,7 +3,7 @@ import type { TaskBar } from '#derive/flow/bars.ts'
 import { versionOf } from '#derive/cluster/tasks.ts'
 import { lookAt, type TaskLook } from '#derive/flow/blocks.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { stepsUntil, IN_FLIGHT_MS, workloadOwner } from '#derive/history/steps.ts'
+import { stepsUntil, IN_FLIGHT_MS, isRealEnd, workloadOwner } from '#derive/history/steps.ts'
 import { select } from 'd3'
 import { fillOf, trackOpacityOf } from '../theme/fills.ts'
 import { type Lane, placeCpus, scaleFor } from './lanes.ts'
@@ -53,7 +53,7 @@ function partsOf(scene: Scene, bar: TaskBar) {
 function crossOf(scene: Scene, { task, to }: TaskBar, x: number): string {
   const steps = stepsUntil(task.steps, Math.min(to, scene.known.ordinal))
   const end = steps.find(
-    (step) => lookAt(scene.sheet.run, task, step.ordinal) === 'dead' || (step.state === 'ended' && !step.end.planned),
+    (step) => lookAt(scene.sheet.run, task, step.ordinal) === 'dead' || (isRealEnd(step) && !step.end.planned),
   )
   // The note of an action would cover it.
   if (!end || rowDuring(scene.sheet, end.ordinal)?.kind === 'action') return ''
