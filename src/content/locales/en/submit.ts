@@ -73,7 +73,7 @@ export default {
   'rows.unnamed': 'row {n}',
   'rows.remove': 'Remove {name}',
   'rows.duplicate': 'Another row has this name.',
-  'rows.pasteHint': 'You can paste NAME=value lines into a name field.',
+  'rows.pasteHint': 'You can paste NAME=value lines, YAML or JSON into a name field.',
   needsJson: 'The form cannot edit this value. Use the JSON tab.',
   'submit.protocol': 'Protocol',
   'submit.protocolNone': 'none',

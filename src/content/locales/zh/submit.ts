@@ -72,7 +72,7 @@ export default {
   'rows.unnamed': '第 {n} 行',
   'rows.remove': '删除 {name}',
   'rows.duplicate': '另一行已使用此名称。',
-  'rows.pasteHint': '可以把多行“名称=值”粘贴到名称框中。',
+  'rows.pasteHint': '可以把多行“名称=值”、YAML 或 JSON 粘贴到名称框中。',
   needsJson: '表单无法编辑此值。请使用 JSON 标签页。',
   'submit.protocol': '协议',
   'submit.protocolNone': '无',

@@ -54,6 +54,14 @@ it('adds a row with the focus on its name, and fills rows from pasted lines', as
   expect(sent().env).toEqual({ A: '2', DB_PASSWORD: 'x', KEY: 'a\nb' })
 })
 
+it('keeps pasted lines together if one of them is no variable', async () => {
+  const { user } = await editing({})
+  await user.click(screen.getByText('Add a variable'))
+  await user.paste('REDIS_PASSWORD:\nc3VwZXJzZWM=')
+  expect(field('Name in row 1').value).toBe('')
+  expect(field(/^Value of/).value).toBe('REDIS_PASSWORD:\nc3VwZXJzZWM=')
+})
+
 it('refuses a name that another row has, and keeps that row while the user types on', async () => {
   const { sent } = await editing({ env: { A: '1', B: '2' } })
   fill('Name in row 1', 'B')

@@ -51,11 +51,12 @@ function VariableRow({ row, rows, setRows, onRemove }: RowProps): ReactNode {
   const name = row.name || t('rows.unnamed', { n: index + 1 })
   const error = isDuplicate(rows, row) ? t('rows.duplicate') : ''
   const paste = (event: ClipboardEvent): void => {
-    const pasted = new Map(parsePasted(event.clipboardData.getData('text')))
-    const isOnlyName = [...pasted].every(([pastedName, text]) => pastedName === '' && !text.includes('\n'))
-    if (isOnlyName) return
+    const text = event.clipboardData.getData('text')
+    const variables = parsePasted(text)
+    if (!variables && !text.trim().includes('\n')) return
     event.preventDefault()
-    setRows(withPasted(rows, row, pasted))
+    // A name field would join the lines, so they go into the value field.
+    setRows(withPasted(rows, row, new Map(variables ?? [['', text]])))
   }
   return (
     // The browser does not submit a form with a duplicate, whose value would be lost.

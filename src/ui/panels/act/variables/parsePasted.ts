@@ -1,55 +1,72 @@
-/** Splits pasted text, such as a `.env` file or a piece of YAML, into variables. */
-import { canBeName, isBase64Line } from '#model/secrets/names.ts'
+/** Reads variables from pasted `.env` lines, YAML or JSON. */
+import { parse as parseDotenv } from 'dotenv'
+import { isMap, isScalar, isSeq, parseDocument } from 'yaml'
 
-/** `NAME=value`, `export NAME=value`, `- NAME=value` or `NAME: value`. */
-const ASSIGNMENT = /^(\s*)(?:export\s+|-\s+)?([^\s=:]+)(?:=|\s+=\s*|:\s+|:$)(.*)$/s
+/** A value is a text, or a reference such as `{ secret: 'db' }`. */
+type Variable = readonly [name: string, value: unknown]
 
-interface Variable {
-  readonly name: string
-  readonly indent: number
-  readonly lines: string[]
+const LIST_KEYS = new Set<unknown>(['env', 'environment', 'labels'])
+
+/** Null if YAML would drop a part of the text as a tag or an anchor, or would join unquoted lines. */
+function textOf(node: unknown, yaml: string): string | null {
+  if (!isScalar(node) || node.tag || node.anchor || !node.range) return null
+  const isJoined = node.type === 'PLAIN' && yaml.slice(node.range[0], node.range[1]).includes('\n')
+  return isJoined ? null : String(node.value)
 }
 
-const indentOf = (line: string): number => line.search(/\S|$/)
-const isYamlBlock = ({ lines }: Variable): boolean => /^\|-?$/.test(lines[0] ?? '') && lines.length > 1
-
-/** Whether the value has an opening quote or the first line of a PEM block, but not yet its end. */
-function isUnfinished({ lines }: Variable): boolean {
-  const text = lines.join('\n')
-  const lacksQuote = /^["']/.test(text) && !text.includes(text.charAt(0), 1)
-  return lacksQuote || text.lastIndexOf('-----BEGIN') > text.lastIndexOf('-----END')
+function variablesOf(node: unknown, yaml: string): readonly (Variable | null)[] {
+  // Docker Compose lists variables as `- NAME=value`.
+  if (isSeq(node))
+    return node.items.map((item) => {
+      const [, name, value] = /^([^\s=]+)=(.*)$/s.exec(textOf(item, yaml) ?? '') ?? []
+      return name ? [name, value] : null
+    })
+  if (!isMap(node)) return []
+  return node.items.flatMap(({ key, value }) => {
+    const name = textOf(key, yaml) ?? ''
+    if (LIST_KEYS.has(name) && !isScalar(value)) return value ? variablesOf(value, yaml) : [null]
+    const isSecret = isMap(value) && value.has('secret')
+    const content: unknown = isSecret ? value.toJSON() : textOf(value, yaml)
+    return [/^[^\s=]+$/.test(name) && content !== null ? [name, content] : null]
+  })
 }
 
-/** Whether a line such as `Zm8=` pads the long base64 text above it to a multiple of four, and so is no empty variable. */
-function padsBase64({ lines }: Variable, line: string): boolean {
-  // Base64 is wrapped at 60 characters or more. A shorter token or a hexadecimal one is complete.
-  const above = /[A-Za-z\d+/]{60,}$/.exec(lines.join(''))?.[0] ?? ''
-  return /[^\da-f]/i.test(above) && (above + line).length % 4 === 0
+/** JSON is YAML too. The failsafe schema keeps `3.10` and `0755` as they are written. */
+function fromYaml(yaml: string): readonly Variable[] | null {
+  const { contents, errors } = parseDocument(yaml, { schema: 'failsafe' })
+  const variables = errors.length === 0 ? variablesOf(contents, yaml) : []
+  return variables.length > 0 && variables.every((variable) => variable !== null) ? variables : null
 }
 
-function valueOf(variable: Variable): string {
-  const { lines } = variable
-  if (isYamlBlock(variable)) {
-    const indent = indentOf(lines[1] ?? '')
-    const dedented = lines.slice(1).map((line) => line.slice(Math.min(indent, indentOf(line))))
-    return dedented.join('\n').trimEnd()
+// dotenv would cut `PASSWORD=a#b` at the `#`, and skip `Logging:Level=Debug`. Words stand in for those characters.
+const HASH = '__mesoscope_hash__'
+const COLON = '__mesoscope_colon__'
+const mask = (text: string): string => text.replace(/(?<=[^\s"'`])#/g, HASH).replace(/(?<=\w):(?=\w)/g, COLON)
+const unmask = (text: string): string => text.replaceAll(HASH, '#').replaceAll(COLON, ':')
+
+function fromDotenv(text: string): readonly Variable[] | null {
+  const masked = mask(text)
+  const variables = parseDotenv(masked)
+  const values = Object.values(variables)
+  // dotenv silently skips the lines that it does not understand.
+  const wasRead = (line: string): boolean => {
+    if (/^\s*(#|$)/.test(line)) return true
+    if (Object.keys(parseDotenv(line)).some((name) => Object.hasOwn(variables, name))) return true
+    const withoutClosingQuote = line.replace(/["'`]\s*(#[^"'`]*)?$/, '')
+    return values.some((value) => value.includes('\n') && value.includes(withoutClosingQuote))
   }
-  const text = lines.join('\n').replace(/\n\s*$/, '')
-  return /^(["'])((?:(?!\1).)*)\1\s*$/s.exec(text)?.[2] ?? text
+  const lines = masked.split('\n')
+  if (values.length === 0 || !lines.every(wasRead)) return null
+  // The padding of base64, as in `Zg==` or a lone `Zm8=`, assigns nothing.
+  if (Object.keys(variables).some((name) => lines.includes(`${name}==`) || text.trim() === `${name}=`)) return null
+  return Object.entries(variables).map(([name, value]) => [unmask(name), unmask(value)])
 }
 
-/** A line that assigns nothing continues the value above it. Text before the first name gets an empty name. */
-export function parsePasted(text: string): readonly (readonly [name: string, value: string])[] {
-  const variables: Variable[] = []
-  for (const line of text.split(/\r?\n/)) {
-    const last = variables.at(-1)
-    const [, indent = '', name = '', value = ''] = ASSIGNMENT.exec(line) ?? []
-    const isEndOfBase64 = isBase64Line(name, value) && (value === '=' || (last && padsBase64(last, line)))
-    if (last && (isUnfinished(last) || indentOf(line) > last.indent || isEndOfBase64)) last.lines.push(line)
-    else if (name && canBeName(name)) variables.push({ name, indent: indent.length, lines: [value] })
-    else if (/^\s*#/.test(line)) continue
-    else if (last) last.lines.push(line)
-    else if (line.trim()) variables.push({ name: '', indent: indentOf(line), lines: [line] })
-  }
-  return variables.map((variable) => [variable.name, valueOf(variable)])
+/** Null unless one format accounts for every line. */
+export function parsePasted(pasted: string): readonly Variable[] | null {
+  const text = pasted.replace(/\r\n?/g, '\n')
+  // A selection that starts at the first name lacks that line's indentation.
+  const indent = /\n( *)\S/.exec(text)?.[1] ?? ''
+  const isJsonWithoutBraces = text.trimStart().startsWith('"')
+  return fromYaml(text) ?? fromYaml(isJsonWithoutBraces ? `{${text}}` : indent + text) ?? fromDotenv(text)
 }

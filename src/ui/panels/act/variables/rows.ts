@@ -45,13 +45,13 @@ export function withText(row: Row, text: string): Row {
 }
 
 /** A name that has a row already gets the new value there. The others fill `target` if it is blank, and follow it. */
-export function withPasted(rows: readonly Row[], target: Row, pasted: ReadonlyMap<string, string>): readonly Row[] {
+export function withPasted(rows: readonly Row[], target: Row, pasted: ReadonlyMap<string, unknown>): readonly Row[] {
   const isNew = (name: string): boolean => name === '' || !rows.some((row) => row.name === name)
   const added = [...pasted].filter(([name]) => isNew(name)).map((entry) => newRow(...entry))
   const [first, ...others] = added
   return rows.flatMap((row) => {
-    const text = row.name === '' ? undefined : pasted.get(row.name)
-    const updated = text === undefined ? row : withText(row, text)
+    const value = row.name === '' ? undefined : pasted.get(row.name)
+    const updated = value === undefined ? row : { ...newRow(row.name, value), key: row.key, namedAt: row.namedAt }
     if (row !== target) return updated
     return first && isBlank(row) ? [{ ...first, key: row.key }, ...others] : [updated, ...added]
   })
