@@ -1,13 +1,16 @@
 /** A lesson's labels for the boxes. They step down from left to right, so that no line crosses a text. */
-import { flowLessonStore } from '#store/session/lessonStores.ts'
+import type { FlowLesson } from '#store/session/lessonStores.ts'
 import type { ReactNode } from 'react'
-import { useStore } from 'zustand'
 import styles from './lesson.module.css'
 import type { Lanes } from './lanes.ts'
 import { leftOf } from './scene.ts'
 
-export function Callouts(view: { readonly lanes: Lanes; readonly scrollX: number }): ReactNode {
-  const callouts = useStore(flowLessonStore, (lesson) => lesson.callouts)
+interface CalloutsProps extends Pick<FlowLesson, 'callouts'> {
+  readonly lanes: Lanes
+  readonly scrollX: number
+}
+
+export function Callouts({ callouts, ...view }: CalloutsProps): ReactNode {
   if (callouts.length === 0) return null
   const xOf = (id: string): number => {
     const lane = view.lanes.byId.get(id)

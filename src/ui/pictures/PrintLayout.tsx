@@ -21,6 +21,7 @@ import { type ReactNode, useMemo } from 'react'
 import { createStore } from 'zustand/vanilla'
 import { Diagram, type DiagramProps } from '../diagram/Diagram.tsx'
 import { useIncident } from '../diagram/incident/useIncident.ts'
+import { FlowShot } from '../flow/FlowShot.tsx'
 import { Cluster } from '../panels/inspect/cluster/Cluster.tsx'
 import { QuotedShares } from '../panels/inspect/drf/FairShares.tsx'
 import { AppContext, useApp, useWords } from '../widgets/context.ts'
@@ -54,7 +55,8 @@ export function PrintLayout({ shot }: { readonly shot: Shot }): ReactNode {
   return (
     <AppContext value={frozenApp}>
       <div className={styles.sheet}>
-        {isTimelineOrChartOnly ? null : (
+        {shot.flow ? <FlowShot {...shot.flow} width={WIDTH_PX} /> : null}
+        {isTimelineOrChartOnly || shot.flow ? null : (
           <div className={styles.overview}>
             <DiagramShot shot={shot} width={panel ? WIDTH_PX - PANEL_PX : WIDTH_PX} />
             {panel ? (

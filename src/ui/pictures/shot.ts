@@ -3,6 +3,7 @@ import type { ViewOptions } from '#derive/view.ts'
 import type { Lesson, Subject } from '#model/lesson/document.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import type { FlowLesson } from '#store/session/lessonStores.ts'
 
 /** Describes an exported picture: the run up to index `ordinal` of its event log (`trace`), and what to show of it. */
 export interface Shot {
@@ -13,6 +14,8 @@ export interface Shot {
   readonly view: Partial<ViewOptions>
   /** The lesson's part that the picture is for. The picture hides the causes that this part asks the learner for. */
   readonly lessonPart?: { readonly lesson: Lesson; readonly part: number }
+  /** Makes Flow the picture. */
+  readonly flow?: Omit<FlowLesson, 'next'>
   /** What is highlighted in the diagram. */
   readonly subjects?: readonly Subject[]
   /** Drawn beside the diagram: the agents, or the frameworks' DRF order. */

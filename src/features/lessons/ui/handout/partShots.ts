@@ -4,9 +4,11 @@
  * A part is one page of a lesson. It pauses the run at one event, its `stop`, and points at some things, its
  * `subjects`. The picture shows the sequence diagram up to that event, and the views in which the subjects appear.
  */
+import type { Words } from '#content/locales/words.ts'
 import { linesOfSubjects, machineOfSubject, timelineTargets } from '#derive/subjects/lessonSubject.ts'
 import type { Figure } from '#derive/view.ts'
 import { findPartPositions } from '#features/lessons/derive/lessonProgress.ts'
+import { partTextFormatter } from '#features/lessons/derive/placeholders.ts'
 import { stopOfPart } from '#features/lessons/store/authoring/editorRun.ts'
 import { fitToSolution } from '#features/lessons/store/learning/goalResult.ts'
 import { solvedScenario } from '#features/lessons/store/learning/sampleSolution.ts'
@@ -18,7 +20,7 @@ import type { App } from '#store/app.ts'
 import { sameDocument } from '#store/links/opening.ts'
 import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
 import type { Shot } from '#ui/pictures/shot.ts'
-import { lineSelector, panelSelector, stateSelector } from '../lessons/selectors.ts'
+import { flowSelectors, lineSelector, panelSelector, stateSelector } from '../lessons/selectors.ts'
 
 export type SimulatedLesson = Pick<Branch, 'trace' | 'scenario'>
 
@@ -64,8 +66,23 @@ function sidePanelFor(subjects: readonly Subject[]): Pick<Shot, 'panel'> {
   return subjects.some(({ kind }) => ['app', 'agent', 'task'].includes(kind)) ? { panel: 'cluster' } : {}
 }
 
+function flowOfPart(lesson: Lesson, part: number, { trace }: SimulatedLesson, words: Words): Shot['flow'] {
+  const format = partTextFormatter(words, lesson, trace, part)
+  const { callouts = [] } = lesson.parts[part] ?? {}
+  return {
+    earlierUntil: part === 0 ? -1 : (stopOfPart(lesson, trace, part - 1)?.ordinal ?? -1),
+    callouts: callouts.map(({ lane, title, text }) => ({ lane, title: format(title), text: format(text) })),
+  }
+}
+
 /** Null if there is nothing to show. `defaultFigure` is the kind of diagram to draw unless the lesson chooses one. */
-export function shotOfPart(lesson: Lesson, part: number, run: SimulatedLesson, defaultFigure: Figure): Shot | null {
+export function shotOfPart(
+  lesson: Lesson,
+  part: number,
+  run: SimulatedLesson,
+  defaultFigure: Figure,
+  words: Words,
+): Shot | null {
   const { trace, scenario } = run
   const ordinal = stopOfPart(lesson, trace, part)?.ordinal ?? -1 // Index of the last event to show; -1 for none.
   const subjects = highlightedSubjectsOf(lesson.parts[part] ?? {})
@@ -81,14 +98,19 @@ export function shotOfPart(lesson: Lesson, part: number, run: SimulatedLesson, d
     : subjects.length === 1 && (showsTimeline || Boolean(machineId))
   if (ordinal < 0 && !omitsDiagram) return null
 
-  const selectorsToOutline = subjects.flatMap((subject) => panelSelector(subject) ?? [])
+  const view = { figure: defaultFigure, ...viewOfPart(lesson, part) }
+  const flow = view.isFlow && !omitsDiagram ? flowOfPart(lesson, part, run, words) : undefined
+  const selectorsToOutline = flow
+    ? flowSelectors(trace, subjects, [])
+    : subjects.flatMap((subject) => panelSelector(subject) ?? [])
   if (lines) selectorsToOutline.push(...lines.map(lineSelector))
   if (machineId) selectorsToOutline.push(stateSelector(chartSubject.state))
   return {
     trace,
     scenario,
     ordinal,
-    view: { figure: defaultFigure, ...viewOfPart(lesson, part) },
+    view,
+    ...(flow ? { flow } : {}),
     lessonPart: { lesson, part },
     // The renderer adds the diagram to a timeline or chart only if it gets `subjects` to highlight in the diagram.
     ...(omitsDiagram ? {} : { subjects }),

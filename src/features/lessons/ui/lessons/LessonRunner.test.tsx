@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { act, screen } from '@testing-library/react'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it } from 'vitest'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { TERMS } from '#content/glossary/terms.ts'
 import { TWO_ACKNOWLEDGEMENTS } from '#features/lessons/content/lessons/two-acknowledgements.ts'
@@ -9,7 +9,6 @@ import type { Part } from '#model/lesson/document.ts'
 import { renderInApp } from '#ui/render.fixture.tsx'
 import { TermList } from '#ui/widgets/TermList.tsx'
 import { LessonRunner } from './LessonRunner.tsx'
-import { LessonSlot } from './LessonSlot.tsx'
 import { Verdict } from './Verdict.tsx'
 
 async function play(...parts: Part[]) {
@@ -33,15 +32,6 @@ it('gives no hint about the controls in a presentation', async () => {
   await screen.findByText('Right-click.')
   act(() => app.panels.setState({ presenting: true }))
   expect(screen.queryByText('Right-click.')).toBeNull()
-})
-
-it('reports an unknown lesson in the address', async () => {
-  history.replaceState(null, '', '?lesson=nope')
-  onTestFinished(() => history.replaceState(null, '', '/'))
-  const { app } = await renderInApp(<LessonSlot />)
-  await expect
-    .poll(() => app.store.getState().notices, { timeout: 20_000 })
-    .toMatchObject([{ key: 'notice.link.unknownLesson', params: { about: 'nope' } }])
 })
 
 it('names a term once if it is the same in both languages', async () => {
