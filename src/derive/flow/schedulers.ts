@@ -8,6 +8,7 @@ import type { Workload } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { appsAt } from '../trace/seriesIndex.ts'
 import { summarizeBatchTasks } from '../why/batchTasks.ts'
+import { hasStarted } from '../why/connections.ts'
 
 export interface QueuedWork {
   readonly name: string
@@ -16,8 +17,15 @@ export interface QueuedWork {
   readonly app: string | null
 }
 
+/** A scheduler has a box and a lifeline from its start on. One that is due shows them before its first record. */
+export function isSchedulerShown(now: TraceMoment, framework: string): boolean {
+  const startAtMs = now.scenario.frameworks.find(({ id }) => id === framework)?.startAtMs ?? 0
+  return startAtMs <= now.at || hasStarted(now, framework)
+}
+
 /** What a scheduler has waiting for an offer. */
 export function queuedIn(now: TraceMoment, framework: string): readonly QueuedWork[] {
+  if (!isSchedulerShown(now, framework)) return []
   const spec = now.scenario.frameworks.find(({ id }) => id === framework)
   if (spec?.kind === 'batch')
     return summarizeBatchTasks(now, spec).missing.map(({ task, count }) => ({ name: task.id, count, app: null }))

@@ -29,9 +29,9 @@ function quietPx(ms: number): number {
 export const isCheckRow = ({ kind }: FlowRow): boolean =>
   kind === 'checkFails' || kind === 'unhealthy' || kind === 'healthy'
 
-/** Whether a row has a tag with a verdict, a download or the result of a check on each of its hosts. */
+/** Whether a row has a tag with a verdict, a download, a filter or the result of a check on each of its hosts. */
 export function hasTags(row: FlowRow): boolean {
-  if (row.kind === 'pull' || row.kind === 'fetch' || isCheckRow(row)) return true
+  if (row.kind === 'pull' || row.kind === 'fetch' || row.kind === 'filtered' || isCheckRow(row)) return true
   return !row.isMinor && !isUnneeded(row) && row.verdicts.some(({ reason }) => reason !== null)
 }
 

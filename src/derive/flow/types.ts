@@ -31,8 +31,17 @@ export type MessageKind =
 /** The results of a task's checks, named like the Overview's texts. `checkFails` is in the grace period. */
 export type CheckKind = 'checkFails' | 'unhealthy' | 'healthy'
 
-/** `repeat` counts declined rounds of offers that tell nothing new. */
-export type FlowRowKind = MessageKind | NoteKind | CheckKind | 'action' | 'ping' | 'repeat' | 'pull' | 'fetch'
+/** `repeat` counts declined rounds of offers that tell nothing new. `filtered`: new work waits for a decline filter. */
+export type FlowRowKind =
+  | MessageKind
+  | NoteKind
+  | CheckKind
+  | 'action'
+  | 'ping'
+  | 'repeat'
+  | 'pull'
+  | 'fetch'
+  | 'filtered'
 
 /** A lane is `client`, `master`, or the id of a framework or an agent. */
 export interface FlowArrow {

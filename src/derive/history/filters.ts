@@ -10,6 +10,7 @@ import type { Series, TraceStore } from '#model/trace/store.ts'
 import { offersOfMessage } from '../records/offers.ts'
 import type { RunIndex } from '../records/runIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
+import { seriesIndex } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import { hasSeveralRoles, subscriptionIn } from './suppression.ts'
 
@@ -91,6 +92,18 @@ export function activeFilters(moment: TraceMoment, framework: string, role: stri
   return latestFilters(moment, framework, role, agent).filter(
     (filter) => filter.untilMs > moment.at && !filter.endAt(moment.ordinal),
   )
+}
+
+/** The active filters of a framework, for all its roles and on all agents. */
+export function activeFiltersOf(moment: TraceMoment, framework: string): DeclineFilter[] {
+  const { trace } = moment
+  return seriesIndex(trace)
+    .withTopic('filter')
+    .filter(({ name }) => name.startsWith(`filter/${framework}/`) && name.endsWith('/0'))
+    .flatMap((series) => {
+      const { role, agent } = trace.pointBody(series, 0) as FilterPoint
+      return activeFilters(moment, framework, role, agent)
+    })
 }
 
 export type FilterPeriod = Pick<DeclineFilter, 'fromMs' | 'untilMs' | 'endAt'>

@@ -9,7 +9,7 @@ import type { Series, TraceStore } from '#model/trace/store.ts'
 import { memoizePerTrace } from './perTrace.ts'
 import { appDocument, readAppPoint, readAppSummary } from '#model/trace/appPoints.ts'
 
-const TOPICS = ['app', 'offer', 'agent', 'task', 'share', 'updates', 'quota', 'suppressed'] as const
+const TOPICS = ['app', 'offer', 'agent', 'task', 'share', 'updates', 'quota', 'suppressed', 'filter'] as const
 type Topic = (typeof TOPICS)[number]
 
 /** The series of a trace by topic. Memoized; rebuilt when an edit truncates the trace. */

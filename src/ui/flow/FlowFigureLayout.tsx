@@ -1,5 +1,6 @@
 /** Draws a figure of Flow for the handout. The names stand above their lifelines, so that each sheet can repeat them. */
 import { hostsAt } from '#derive/flow/bars.ts'
+import { isSchedulerShown } from '#derive/flow/schedulers.ts'
 import { bottomOf } from '#derive/flow/sheet.ts'
 import type { FlowRow } from '#derive/flow/types.ts'
 import { select } from 'd3'
@@ -21,7 +22,7 @@ export function FlowFigureLayout(props: { readonly figure: FlowFigure; readonly 
   const { now, sheet, heading, result, parts, gapText } = props.figure
   const words = useWords()
   const colorOf = useOwnerColor()
-  const frameworks = now.scenario.frameworks.map(({ id }) => id)
+  const frameworks = now.scenario.frameworks.map(({ id }) => id).filter((id) => isSchedulerShown(now, id))
   const lanes = layOutLanes(frameworks, hostsAt(now), props.width, () => 0)
   const width = lanes.totalWidth
   const drawPart = (rows: readonly FlowRow[], index: number): ReactNode => {

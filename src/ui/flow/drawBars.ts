@@ -7,15 +7,13 @@ import { stepsUntil, IN_FLIGHT_MS, isRealEnd, workloadOwner } from '#derive/hist
 import { select } from 'd3'
 import { fillOf, trackOpacityOf } from '../theme/fills.ts'
 import { type Lane, placeCpus, scaleFor } from './lanes.ts'
-import { barTop, leftOf, markY, rowDuring, type Scene } from './scene.ts'
+import { barTop, leftOf, markY, OVERHANG_PX, rowDuring, type Scene } from './scene.ts'
 
 /** `old`: it serves, and its app has a newer version. */
 type BarLook = TaskLook | 'old'
 
 /** A shorter part of a bar is left to the next one. */
 const MIN_PART_PX = 4
-/** What goes on reaches this far beyond the view, so that the sheet can move without being drawn again. */
-const OVERHANG_PX = 200
 
 /** Where a record lies, or beyond the view if it has not been reached. */
 function yOrOpen({ sheet, known, nowY, bottomY }: Scene, ordinal: number): number {

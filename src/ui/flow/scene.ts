@@ -1,8 +1,8 @@
 /** What the drawing of Flow's sheet needs to know, and the geometry that its parts share. */
-import type { Words } from '#content/locales/words.ts'
 import { type TaskBar, taskBarsOf } from '#derive/flow/bars.ts'
 import { bottomOf, firstRecordOf, type FlowSheet } from '#derive/flow/sheet.ts'
 import type { FlowRow } from '#derive/flow/types.ts'
+import type { MomentWords } from '#derive/moment/moment.ts'
 import type { Cursor } from '#derive/view.ts'
 import type { OwnerColor } from '../widgets/useOwnerColor.ts'
 import type { Lane, Lanes } from './lanes.ts'
@@ -12,7 +12,7 @@ export interface Scene {
   /** The bars in view. */
   readonly bars: readonly TaskBar[]
   readonly lanes: Lanes
-  readonly words: Words
+  readonly words: MomentWords
   readonly colorOf: OwnerColor
   readonly width: number
   /** How far the hosts are scrolled sideways. */
@@ -28,6 +28,8 @@ export interface Scene {
   readonly earlierUntil?: number
 }
 
+/** What goes on reaches this far beyond the view, so that the sheet can move without being drawn again. */
+export const OVERHANG_PX = 200
 /** An arrow lies below its label, this far above the lower end of its row. */
 const ARROW_ABOVE_END_PX = { minor: 3, other: 7 }
 /** A launch is sent at most so many rows after the master has accepted its task. */
