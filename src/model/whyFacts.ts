@@ -86,6 +86,7 @@ interface VariantsByCause {
     | 'recovers' // A restarted master makes no offers until enough agents are back.
     | 'returning' // The agent has not registered with the restarted master yet.
     | 'unscheduled' // The scheduler is not looking for offers yet.
+    | 'cancelled' // The same, because the deployment was cancelled before it reached the app.
     | 'expires' // The master rescinds offers before the scheduler answers.
     | 'slow' // The scheduler handles its messages late.
     | 'unanswered' // The master has had no answer to an earlier offer.

@@ -290,9 +290,9 @@ it('names the serving instance that a scale-down kills while it keeps a dead one
   const spread = web({ instances: 3, constraints: [['hostname', 'UNIQUE']] })
   const scale = act(40_000, 'scaleApp', { app: '/web', instances: 2 })
   expect(summary([spread, onAgent(20_000, 'powerOff', 'agent-2'), scale], 150_000)).toMatch(
-    /1 of 2 instances serving.*The scale-down killed 1 running instance on agent-[13]\./s,
+    /1 of 2 instances serving.*too many instances, and killed 1 running instance on agent-[13]\./s,
   )
-  expect(summary([spread, scale], 60_000)).not.toContain('The scale-down killed')
+  expect(summary([spread, scale], 60_000)).not.toContain('too many instances, and killed')
 })
 
 it('names only the hosts on which the lost instances ran', () => {

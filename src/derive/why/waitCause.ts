@@ -5,6 +5,8 @@
  */
 import type { Resources } from '#model/resources.ts'
 import type { AppPoint } from '#model/trace/series.ts'
+import { historyOf } from '../history/history.ts'
+import { stepsUntil } from '../history/steps.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { appsAt } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
@@ -45,7 +47,16 @@ export function waitCause(moment: TraceMoment, workload: PendingWorkload, fitSea
     (fitSearch && unusedRoomCause(fitSearch)) // An agent has room, but nothing is launched on it.
   if (cause) return withUnreachableAgents(moment, workload, cause)
   // If no stage is blocked, the scheduler has yet to queue the instances ('unscheduled'), or no agent can be offered.
-  return { why: 'NoOffers', facts: awaitingOfferCount === 0 ? { framework, how: 'unscheduled' } : {} }
+  const how = wasCancelledBeforeLaunch(moment, workload) ? 'cancelled' : 'unscheduled'
+  return { why: 'NoOffers', facts: awaitingOfferCount === 0 ? { framework, how } : {} }
+}
+
+/** Whether a deployment was to launch the app, and was cancelled while it still waited for other apps. */
+function wasCancelledBeforeLaunch(moment: TraceMoment, { framework, appState }: PendingWorkload): boolean {
+  if (!appState || appState.deployments.length > 0) return false
+  const workload = historyOf(moment).workload(appState.id, framework)
+  if (!workload || workload.acceptedTasks.some(({ acceptOrdinal }) => acceptOrdinal <= moment.ordinal)) return false
+  return stepsUntil(workload.counts, moment.ordinal).some(({ deploying, wanted }) => deploying && wanted > 0)
 }
 
 /**

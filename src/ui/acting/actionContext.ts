@@ -1,8 +1,9 @@
 /** Collects what a user's action can refer to at a moment of the run: apps, tasks, agents and frameworks. */
-import { agentsAt, tasksAt } from '#derive/trace/seriesIndex.ts'
+import { agentsAt, type AppSnapshot, tasksAt } from '#derive/trace/seriesIndex.ts'
 import { stateInMaster } from '#derive/why/connections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
+import { isForcedByDefault } from '#derive/cluster/deployments.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepAt } from '#derive/history/steps.ts'
 import { isTerminal } from '#model/taskState.ts'
@@ -27,6 +28,7 @@ export function actionContextAt(moment: TraceMoment) {
     at,
     /** Marathon's apps and the processes of BCS. */
     apps: existingApps(trace, ordinal),
+    isForcedByDefault: (app: AppSnapshot) => isForcedByDefault(moment, app),
     /** The jobs that have running or waiting tasks. */
     jobs: historyOf(moment)
       .workloads.filter(({ kind, counts }) => kind === 'job' && stepAt(counts, ordinal)?.wanted)

@@ -52,17 +52,14 @@ const noTarget: TargetFinder = () => [{}]
 const findAgents: TargetFinder = (cluster) => cluster.agents.map((agent) => ({ agent }))
 
 /** Creates a finder over all apps. `paramsOf` returns the action's parameters for an app, or null to skip it. */
-function appFinder(paramsOf: (app: AppPoint) => ActionTarget | null): TargetFinder {
-  return ({ apps, scenario, down }, name) =>
-    apps.flatMap(({ framework, point }) => {
-      const params = isActionSupportedBy(name, frameworkKindById(scenario, framework)) && paramsOf(point)
+function appFinder(paramsOf: (app: AppPoint, force: boolean) => ActionTarget | null): TargetFinder {
+  return ({ apps, scenario, down, isForcedByDefault }, name) =>
+    apps.flatMap((app) => {
+      const { framework, point } = app
+      const params =
+        isActionSupportedBy(name, frameworkKindById(scenario, framework)) && paramsOf(point, isForcedByDefault(app))
       return params && !down.has(framework) ? [{ framework, ...params }] : []
     })
-}
-
-/** Marathon refuses to change an app during its deployment, unless the change is forced. */
-function forceIfDeploying({ deployments }: AppPoint): ActionTarget {
-  return { force: deployments.length > 0 }
 }
 
 const isPod = ({ app: definition }: AppPoint): boolean => Boolean(embeddedPod(definition))
@@ -127,11 +124,9 @@ function rolesOf({ scenario }: ActionContext): readonly string[] {
 
 /** Some finders also propose form values, such as one more instance. `defaultFinder` covers the rest. */
 const FINDERS: Readonly<Partial<Record<ActionName, TargetFinder>>> = {
-  updateApp: appFinder((app) =>
-    isPod(app) ? null : { app: { id: app.id, instances: app.wanted + 1 }, ...forceIfDeploying(app) },
-  ),
-  scaleApp: appFinder((app) => ({ app: app.id, instances: app.wanted + 1, ...forceIfDeploying(app) })),
-  restartApp: appFinder((app) => (isPod(app) ? null : { app: app.id, ...forceIfDeploying(app) })),
+  updateApp: appFinder((app, force) => (isPod(app) ? null : { app: { id: app.id, instances: app.wanted + 1 }, force })),
+  scaleApp: appFinder((app, force) => ({ app: app.id, instances: app.wanted + 1, force })),
+  restartApp: appFinder((app, force) => (isPod(app) ? null : { app: app.id, force })),
   destroyApp: appFinder(({ id }) => ({ app: id, force: true })),
   resetDelay: appFinder(({ id, queued }) => (queued > 0 ? { app: id } : null)),
   cancelDeployment: appFinder(({ id, deployments }) => (deployments.length > 0 ? { app: id } : null)),

@@ -14,6 +14,7 @@ import { openDialog } from '#store/session/openPanels.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { brokenVersionOf } from '#derive/brokenVersion.ts'
+import { isForcedByDefault } from '#derive/cluster/deployments.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { countStepsUntil, stepAt } from '#derive/history/steps.ts'
 import type { Workload } from '#derive/history/types.ts'
@@ -33,22 +34,22 @@ function frameworkKind(page: App, framework: string): FrameworkKind | undefined 
 }
 
 export function appMenuEntries(page: App, words: Words, shown: AppSnapshot): readonly MenuAction[] {
-  const { trace, ordinal } = actionMoment(page)
-  const app = appAt(trace, shown.framework, shown.point.id, ordinal) ?? shown
+  const moment = actionMoment(page)
+  const app = appAt(moment.trace, shown.framework, shown.point.id, moment.ordinal) ?? shown
   const { framework, point } = app
   // The processes of the BCS framework need no menu, because the heads of their tracks have buttons.
   if (frameworkKind(page, framework) === 'bcs') return []
   const { t } = words.with('apps')
   const { id, app: definition, queued, delayUntilMs } = point
   const isInBackoff = queued > 0 && delayUntilMs !== null
-  const entryFor = (action: 'restartApp' | 'resetDelay' | 'destroyApp'): MenuAction =>
-    actionMenuEntry(page, words, { do: action, framework, app: id })
+  const entryFor = (action: 'restartApp' | 'resetDelay' | 'destroyApp', force = false): MenuAction =>
+    actionMenuEntry(page, words, { do: action, framework, app: id, ...(force && { force }) })
   return [
     { label: t('apps.scale'), run: () => openDialog(page.panels, 'scale', id, framework) },
     { label: t('apps.edit'), run: () => openDialog(page.panels, 'submit', id, framework) },
     ...versionEntries(page, words, app),
     // Marathon has no request that restarts a pod.
-    ...(embeddedPod(definition) ? [] : [entryFor('restartApp')]),
+    ...(embeddedPod(definition) ? [] : [entryFor('restartApp', isForcedByDefault(moment, app))]),
     ...(isInBackoff ? [entryFor('resetDelay')] : []),
     entryFor('destroyApp'),
   ]

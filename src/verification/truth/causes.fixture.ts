@@ -309,6 +309,8 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
     instances.some(({ spec }) => spec.configVersion !== marathon.store.apps.get(id)?.configVersion),
   NoOffers: (world, { agent, how }) => {
     if (how === 'unscheduled') return world.bcs === null && !world.instances.some(isScheduled)
+    if (how === 'cancelled')
+      return !world.marathon.store.locks.has(world.workload.id) && !world.instances.some(isScheduled)
     if (how === 'acceptLost') return hasLostAccept(world, agent)
     const { master, frameworks } = world.view.scenario
     const callbackMs = frameworks.find(({ id }) => id === world.workload.framework)?.callbackMs ?? 0

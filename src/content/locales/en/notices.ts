@@ -82,7 +82,7 @@ export default {
   'notice.keep.full':
     'Browser storage is full, so new changes will be lost when you close the page. Delete old runs, or save the scenario as a file.',
   'notice.keep.refused':
-    'Browser storage is blocked, so your changes will be lost when you close the page. Copy the link, or save the scenario as a file.',
+    'Browser storage is blocked, so your changes will be lost when you close the page. Save the scenario as a file to keep them.',
   'notice.keep.unread': {
     one: 'This version cannot read {count} branch of this run. It is kept unchanged.',
     other: 'This version cannot read {count} branches of this run. They are kept unchanged.',
@@ -104,5 +104,7 @@ export default {
   'notice.live.unreachable': 'The cluster did not answer. Is mesoscope serve still running?',
   'notice.live.refused': 'The cluster rejected this: {message}',
   'notice.actionImpossible': '“{action}” had no effect: {why}.',
+  'notice.unsafeToOverride':
+    'A deployment is upgrading {name}, or changes other apps too. Without force, Marathon refuses the request. With force, that deployment is never finished.',
   'notice.actionRefused': '“{action}” was refused with status {status}: {why}.',
 } as const

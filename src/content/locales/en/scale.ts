@@ -4,8 +4,6 @@ export default {
   'scale.app': 'App',
   'scale.instances': 'Instances',
   'scale.force': 'Override a deployment in progress (force)',
-  'scale.unsafe':
-    'A deployment is upgrading {name}, or changes other apps too. Without force, Marathon refuses to scale. With force, that deployment is never finished.',
   'scale.invalid': 'Enter a whole number from 0 to {max}.',
   'scale.do': 'Scale',
   'scale.none': 'There is no app at this moment. Submit one first.',

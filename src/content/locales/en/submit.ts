@@ -20,6 +20,7 @@ export default {
   'submit.framework': 'Marathon',
   'submit.do': 'Submit app',
   'submit.update': 'Update app',
+  'submit.locked': 'Marathon would refuse this update, because a deployment has locked the app.',
   'submit.force': 'Override a deployment in progress (force)',
   'submit.answer': 'Marathon would respond with {status}: {message}',
   'submit.ready': 'Marathon would accept this.',

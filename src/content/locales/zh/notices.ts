@@ -71,7 +71,7 @@ export default {
   'notice.fresh.use': '使用新版本',
   'notice.until': '{s} 秒：{what}。',
   'notice.keep.full': '浏览器的存储空间已满。关闭页面后，现在所做的内容就会丢失：请删除旧的运行，或把场景保存为文件。',
-  'notice.keep.refused': '浏览器不允许本页保存内容。关闭页面后，所做的内容就会丢失：请复制链接，或把场景保存为文件。',
+  'notice.keep.refused': '浏览器不允许本页保存内容。关闭页面后，所做的内容就会丢失：请把场景保存为文件。',
   'notice.keep.unread': '此版本无法读取这次运行的 {count} 个分支。它们按原样保留。',
   'notice.keep.aside': '部分已保存的数据无法读取，已在浏览器中另行备份，没有删除任何内容。',
   'notice.keep.elsewhere':
@@ -89,5 +89,7 @@ export default {
   'notice.live.unreachable': '集群没有响应。mesoscope serve 是否仍在运行？',
   'notice.live.refused': '集群拒绝了此操作：{message}',
   'notice.actionImpossible': '“{action}”没有生效：{why}。',
+  'notice.unsafeToOverride':
+    '有一个部署正在升级 {name}，或同时在更改其他应用。不用 force，Marathon 会拒绝该请求；用了 force，该部署就不会再完成。',
   'notice.actionRefused': '“{action}”被拒绝，状态码 {status}：{why}。',
 }

@@ -3,8 +3,6 @@ export default {
   'scale.app': '应用',
   'scale.instances': '实例数',
   'scale.force': '即使正在部署也执行（force）',
-  'scale.unsafe':
-    '有一个部署正在升级 {name}，或同时在更改其他应用。不用 force，Marathon 会拒绝扩缩；用了 force，该部署就不会再完成。',
   'scale.invalid': '请输入 0 到 {max} 之间的整数。',
   'scale.do': '扩缩',
   'scale.none': '此刻没有应用。请先提交一个。',

@@ -19,6 +19,7 @@ export default {
   'submit.framework': 'Marathon',
   'submit.do': '提交应用',
   'submit.update': '更新应用',
+  'submit.locked': '有部署锁定了该应用，Marathon 会拒绝此更新。',
   'submit.force': '即使正在部署也执行（force）',
   'submit.answer': 'Marathon 会返回 {status}：{message}',
   'submit.ready': '填写有效，Marathon 会受理。',

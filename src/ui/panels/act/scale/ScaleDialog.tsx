@@ -100,7 +100,7 @@ export function ScaleDialog({ about, framework: frameworkOfApp }: DialogProps): 
         data-first
       />
       <CheckField label={t('scale.force')} checked={force} onChange={(next) => change({ force: next })} />
-      {isUnsafe ? <small>{t('scale.unsafe', { name })}</small> : null}
+      {isUnsafe ? <small>{t('notice.unsafeToOverride', { name })}</small> : null}
     </FormDialog>
   )
 }

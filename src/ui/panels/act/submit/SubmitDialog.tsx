@@ -31,7 +31,7 @@ import { type AppDraft, useAppDraft } from './useAppDraft.ts'
 import styles from './submit.module.css'
 
 /** Says whether Marathon would accept the app, going by its predicted `response`. */
-function Verdict({ draft: { response, isAccepted, changesId } }: { readonly draft: AppDraft }): ReactNode {
+function Verdict({ draft: { response, isAccepted, changesId, isLocked } }: { readonly draft: AppDraft }): ReactNode {
   const words = useWords('submit')
   const { t } = words
   const appErrors = (response.errors.get(WHOLE_APP) ?? []).map((error) => explainErrorKeys(words, error))
@@ -42,7 +42,7 @@ function Verdict({ draft: { response, isAccepted, changesId } }: { readonly draf
     <div className={styles.verdict} data-good={isAccepted || undefined} aria-live="polite">
       <p>
         <Icon name={isAccepted ? 'check' : 'warning'} />
-        {isAccepted ? t('submit.ready') : refusal}
+        {isAccepted ? t('submit.ready') : isLocked ? t('submit.locked') : refusal}
       </p>
       {appErrors.length > 0 ? (
         <ul className="bullets" aria-label={t('submit.atWhole')}>
@@ -160,7 +160,7 @@ function TabContent({ draft, tab, showJson }: TabProps & { readonly tab: 'form' 
           rows={20}
           value={text}
           onChange={setText}
-          isInvalid={!draft.isAccepted}
+          isInvalid={!draft.isAccepted && !draft.isLocked}
           errors={isNew ? [] : response.errorTexts.map((error) => explainErrorKeys(words, error))}
         />
       )}
@@ -192,6 +192,7 @@ export function SubmitDialog({ about, framework: frameworkOfApp }: DialogProps):
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
     if (!isRefused) return draft.send()
+    if (draft.isLocked) return document.querySelector<HTMLElement>('input[form=submit-app]')?.focus()
     // An error of the app as a whole belongs to no field; then the first field gets the focus.
     const find = (selector: string) => event.currentTarget.querySelector<HTMLElement>(selector)
     const field = find('[aria-invalid=true]') ?? find('input, textarea')
@@ -233,12 +234,14 @@ export function SubmitDialog({ about, framework: frameworkOfApp }: DialogProps):
   )
 }
 
-/** It is ticked by default during a deployment, so it must be in view when the user sends the update. */
-function ForceField({ draft: { force, setForce } }: { readonly draft: AppDraft }): ReactNode {
+/** It can be ticked by default, so it must be in view when the user sends the update. */
+function ForceField({ draft }: { readonly draft: AppDraft }): ReactNode {
+  const { force, setForce, isUnsafeToOverride, updatedId } = draft
   const { t } = useWords('submit')
   return (
     <div className={styles.force}>
       <CheckField label={t('submit.force')} form="submit-app" checked={force} onChange={setForce} />
+      {isUnsafeToOverride ? <small>{t('notice.unsafeToOverride', { name: updatedId ?? '' })}</small> : null}
     </div>
   )
 }

@@ -1,6 +1,5 @@
 /** State of the submit dialog: the JSON text of an app or pod, Marathon's predicted response to it, and sending it. */
 import { replacementOf } from '#derive/repairs.ts'
-import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { ClusterView } from '#model/marathon/answer.ts'
 import { isPodDocument, podOfAction, podRequest } from '#model/marathon/podDocument.ts'
@@ -22,6 +21,7 @@ import { findAppAtCursor, newAppText } from './documents.ts'
 import { toIndentedJson } from './indentedJson.ts'
 import { clearSubmittedDrafts, NEW_APP_DRAFTS } from './newAppDrafts.ts'
 import { changesNothing, marathonViewAtCursor, predictResponse, parseAppJson } from './predictResponse.ts'
+import { useForce } from './useForce.ts'
 import { useImportedUpdate } from './useImportedUpdate.ts'
 import { useUpdateDraft } from './useUpdateDraft.ts'
 
@@ -70,13 +70,6 @@ function resumeLesson({ panels, intents }: App, unchangedId: string | null): voi
   if (unchangedId !== null) intents.notify({ key: 'notice.unchanged', params: { name: unchangedId }, tone: 'warning' })
 }
 
-/** A deployment locks its app, so `force` is then on until the user turns it off. */
-function useForce(earlierForce: boolean | undefined, updated: AppSnapshot | undefined) {
-  const [chosen, setForce] = useState(earlierForce)
-  const isDeploying = updated !== undefined && updated.point.deployments.length > 0
-  return { force: chosen ?? isDeploying, setForce }
-}
-
 /** The Marathon that gets the request. For a new app, which has no `owner` yet, the choice is part of the draft. */
 function useMarathon(session: Session, owner: string | undefined) {
   const marathons = frameworksOf(currentBranch(session).scenario, 'marathon')
@@ -107,8 +100,6 @@ export function useAppDraft(idToUpdate: string | null, frameworkOfApp?: string) 
   const cluster = useMarathonView(framework)
   const importedId = useImportedUpdate(drafts[NEW_APP_DRAFTS.full], parsed.doc, cluster)
   const updatedId = idToUpdate ?? importedId
-  const imported = importedId === null ? undefined : findAppAtCursor(session, importedId, framework)
-  const forceField = useForce(earlier?.force, existing ?? imported)
   const isPod = isNew || earlier ? isPodDocument(parsed.doc) : cluster.pods.includes(idToUpdate)
   // An earlier update is shown as it was sent, and an import is merged into its app.
   const isPartial = earlier ? earlier.do === 'updateApp' && !earlier.replace : importedId !== null && !isPod
@@ -117,7 +108,8 @@ export function useAppDraft(idToUpdate: string | null, frameworkOfApp?: string) 
     [draft.text, cluster, updatedId, isPartial],
   )
   const changesId = !isNew && canonicalPath(String(parsed.doc?.['id'] ?? idToUpdate)) !== idToUpdate
-  const isAccepted = response.app !== null && !changesId
+  const forceField = useForce({ framework, id: updatedId, response, cluster }, earlier?.force)
+  const isAccepted = response.app !== null && !changesId && !forceField.isLocked
   // Only the short form's Balance list asks for new racks; a constraint typed here is taken as it is.
   const addsRacks = [parseAppJson(prefill ?? '').doc, parsed.doc].every(hasRackConstraint) && canAddRacks(session)
 

@@ -3,8 +3,9 @@
  * those that Marathon would accept and those that it would refuse; `submitAll` then adds the accepted ones to the run.
  * A file's `found` is its parsed content, and `framework` is the id of the Marathon.
  */
+import { fieldOf } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
-import { existingApps } from '#derive/cluster/apps.ts'
+import { isForcedByDefault } from '#derive/cluster/deployments.ts'
 import { appsInGroup } from '#model/import/apps.ts'
 import type { ReadFile } from '#model/import/files.ts'
 import { lastVersions, submitsOf, type Submit, withCapacityForDeployments } from '#model/import/submits.ts'
@@ -29,10 +30,11 @@ import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { afterSettling } from '#store/playback/settling.ts'
 import { withActionAfter } from '#store/session/userEdits.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
-import { currentBranch, type Session } from '#store/session/session.ts'
+import { currentBranch, playbackMoment, type Session } from '#store/session/session.ts'
 import { branchNameFromAction } from '../../../acting/branchName.ts'
+import { findAppAtCursor } from '../../act/submit/documents.ts'
 import { toIndentedJson } from '../../act/submit/indentedJson.ts'
-import { marathonViewAtCursor } from '../../act/submit/predictResponse.ts'
+import { isNewVersion, marathonViewAtCursor, predictResponse } from '../../act/submit/predictResponse.ts'
 
 export interface Submission {
   /** Ids of the app, the pod, or the apps of a group. */
@@ -200,20 +202,21 @@ function groupOutcomes(file: ImportedFile, group: JsonDocument, cluster: Cluster
   return [...refused, ...accepted.map((app) => appSubmission(app, { isUpdate: isValidUpdate(app, cluster) }))]
 }
 
-/** A deployment locks its apps and pods, so Marathon refuses to update them without `force`. */
-function lockedIds(session: Session, framework: string): ReadonlySet<string> {
-  const apps = existingApps(currentBranch(session).trace, session.cursor.ordinal)
-  const locked = apps.filter((app) => app.framework === framework && app.point.deployments.length > 0)
-  return new Set(locked.map(({ point }) => point.id))
+/** Whether the update of an existing app or pod overrides its deployment. */
+function isForced(session: Session, framework: string, id: string, definition: unknown): boolean {
+  const app = findAppAtCursor(session, id, framework)
+  if (!app || app.point.deployments.length === 0) return false
+  const cluster = marathonViewAtCursor(session, framework)
+  const response = predictResponse(JSON.stringify(definition), cluster, id, !cluster.pods.includes(id))
+  return isForcedByDefault(playbackMoment(session), app, { isNewVersion: isNewVersion(response, cluster, id) })
 }
 
 function actionsOf(session: Session, framework: string, { accepted, processes }: ValidatedImport) {
   const { document } = currentBranch(session)
-  const locked = lockedIds(session, framework)
   const bcs = document.frameworks.find(({ kind }) => kind === 'bcs')?.id ?? ''
   const requests = accepted.map(({ ids: [id = ''], request, isUpdate }) => {
     if (!isUpdate) return { ...request, framework }
-    const force = locked.has(id)
+    const force = isForced(session, framework, id, fieldOf(request, request.do === 'request' ? 'body' : 'app'))
     if (request.do === 'request') return { ...podRequest(request.body, id, force), framework }
     return { ...request, do: 'updateApp', framework, ...(force && { force }) } as const
   })
