@@ -167,8 +167,8 @@ describe('secrets', () => {
   it('are in no output of --redact, packed or not', async () => {
     expect(await printed('import', '--redact', ...files())).not.toContain(MARKER)
     const link = await printed('link', '--redact', '--at', '100', 'apps.json')
-    expect(await printed('import', link.trim())).toMatch(/"DB_PASSWORD": "redacted-\d+"/)
-    expect(shell.out + notes()).not.toContain(MARKER)
+    expect(await printed('import', link.trim())).toMatch(/"redacted-\d+": "redacted-\d+"/)
+    expect(shell.out + notes()).not.toMatch(new RegExp(`${MARKER}|DB_PASSWORD`))
     expect(notes()).toContain('host names remain: node0.corp.example')
   })
 

@@ -20,7 +20,7 @@ export const LINK_REDACTION: Readonly<Record<string, CommandOption>> = {
 const MAX_PLACES = 50
 const MAX_NAMES = 10
 
-function printPlaces(heading: string, places: readonly Replacement[]): void {
+function printPlaces(heading: string, places: readonly Pick<Replacement, 'path' | 'owner' | 'name'>[]): void {
   if (places.length === 0) return
   printNote(heading)
   for (const { path, owner, name } of places.slice(0, MAX_PLACES)) {
@@ -38,7 +38,9 @@ export function warnOfSecrets(document: ScenarioDocument): void {
 /** Returns the redacted document, and lists what was replaced and what remains. */
 export function redactAndReport(document: ScenarioDocument, heading = 'note: replaced:'): ScenarioDocument {
   const { replaced, remaining, document: redacted } = redactForSharing(document)
-  printPlaces(heading, replaced)
+  // A replaced key may be a secret, and standard error often ends up in a log.
+  const places = new Map(replaced.map(({ redactedPath: path, owner }) => [path, { path, owner, name: '' }]))
+  printPlaces(heading, [...places.values()])
   const { hosts, apps, images, uris } = remaining
   for (const [what, names] of Object.entries({ 'host names': hosts, 'app ids': apps, images, addresses: uris }))
     if (names.length > 0) printNote(`note: ${what} remain: ${abbreviateNames(names, MAX_NAMES)}`)

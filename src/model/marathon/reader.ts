@@ -86,9 +86,13 @@ function missingMemberError(name: string, value: Json): string {
   return isObject(value) ? `'${name}' is undefined on object: ${whole}` : `${whole} is not an object`
 }
 
+/** The members of all object readers that have been defined. Sharing keeps these keys. */
+export const MEMBER_NAMES = new Set<string>()
+
 /** Lenient reader for an object: it ignores unknown members and reads any other JSON value as having no members. */
 export function object<M extends Members>(members: M, onMissing = missingMemberError): Reader<Values<M>> {
   const entries = Object.entries(members)
+  for (const [name] of entries) MEMBER_NAMES.add(name)
   return (value, path, errors) => {
     const readMember = (name: string, member: Members[string]): unknown => {
       const given = isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined

@@ -14,7 +14,7 @@ type Dvdi = Extract<Volume, { readonly kind: 'external' }>
 
 const LOWER_CASE_NAME = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?$/
 /** Name of an option: namespace, slash, name. */
-const OPTION_KEY = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?\/[A-Za-z0-9](?:[-A-Za-z0-9._:]*[A-Za-z0-9])?$/
+export const OPTION_KEY = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?\/[A-Za-z0-9](?:[-A-Za-z0-9._:]*[A-Za-z0-9])?$/
 const DRIVER_KEY = 'dvdi/driver'
 
 function requireMatch(value: string | null, pattern: RegExp, path: string, errors: ValidationErrors): void {

@@ -1,9 +1,10 @@
 /** Known name that was probably meant, or null: at most a third of its letters differ. */
-export function closestName(name: string, known: readonly string[]): string | null {
+export function closestName(name: string, known: readonly string[], maxEdits = Infinity): string | null {
   if (name.length > 60) return null // Bounds the cost of the edit distance.
   let best: string | null = null
-  let fewestEdits = Infinity
+  let fewestEdits = maxEdits + 1
   for (const candidate of known) {
+    if (Math.abs(name.length - candidate.length) > maxEdits) continue
     const edits = distance(name.toLowerCase(), candidate.toLowerCase())
     if (edits < fewestEdits && edits <= Math.max(1, Math.floor(candidate.length / 3))) {
       fewestEdits = edits

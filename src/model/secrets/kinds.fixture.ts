@@ -171,7 +171,5 @@ export const REMAINING_PATHS = new RegExp(
     'namespace|procName|portName|endpoint|networkNames/n|dvdi/driver|task_id/value|lastTaskFailure/host',
     'role|acceptedResourceRoles/n|constraints/n/(?:n|fieldName|operator|value)',
     'docker/image|image/id|uri|uris/n|uris/n/value|webui_url|(?:healthChecks/n|readinessChecks/n|http)/path',
-    '(?:parameters|labels)/n/key|(?:env|variables)/n/name',
-    'secret|secrets/db/source|nodeStageSecret/\\w+',
   ].join('|')})$`,
 )

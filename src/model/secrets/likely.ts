@@ -42,3 +42,6 @@ export function isLikelySecret(name: string, value: string): boolean {
   if (isSecretName(`${name} ${value}`)) return true
   return SECRET_VALUE_PATTERNS.some((pattern) => pattern.test(value)) || hasRandomWord(value)
 }
+
+/** Whether a name is followed by a secret value, as in the key `DB_PASSWORD=x`. */
+export const hasLikelySecret = (name: string): boolean => /[\s=:]/.test(name) && isLikelySecret('', name)

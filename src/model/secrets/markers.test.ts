@@ -64,7 +64,7 @@ describe.each(Object.entries(KINDS))('a random document like the %s', (_, scenar
       expect(markedPaths(cleaned).filter((path) => !REMAINING_PATHS.test(path))).toEqual([])
       expect(redact(cleaned).replaced).toEqual([])
     }
-    await fc.assert(fc.property(picks, holds), { seed: 1, numRuns: 60 })
+    await fc.assert(fc.property(picks, holds), { seed: 1, numRuns: 60, endOnFailure: true })
   })
 
   it('keeps its run, whether it is accepted or refused', async () => {
@@ -73,7 +73,7 @@ describe.each(Object.entries(KINDS))('a random document like the %s', (_, scenar
       expect(runOf(redact(document).document)).toEqual(runOf(document))
     }
     expect(runOf(redact(scenario as ScenarioDocument).document)).toEqual(runOf(scenario as ScenarioDocument))
-    await fc.assert(fc.property(picks, holds), { seed: 1, numRuns: 12 })
+    await fc.assert(fc.property(picks, holds), { seed: 1, numRuns: 12, endOnFailure: true })
   })
 })
 
@@ -95,5 +95,5 @@ it('a random dump keeps markers only in its names', async () => {
     expect(markedPaths(cleaned)).toEqual([])
     expect(runOf(cleaned)).toEqual(runOf(short))
   }
-  await fc.assert(fc.property(picks, holds), { seed: 1, numRuns: 6 })
+  await fc.assert(fc.property(picks, holds), { seed: 1, numRuns: 6, endOnFailure: true })
 })

@@ -1,4 +1,5 @@
 /** Replaces possibly secret strings by `redacted-N`, in such a way that the redacted scenario simulates the same. */
+import { getOrAdd } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
 import { isUri } from '../marathon/rulesDeprecated.ts'
 import { echoedWords, HEALTH_COMMAND, isShellCall, parseCommand, splitCommand } from '../process.ts'
@@ -9,10 +10,19 @@ const WHOLE_PLACEHOLDER = /^redacted-\d{1,9}[/ ]*$/
 const SCHEME = /^[A-Za-z][\w+.:-]{0,40}:\/\//
 const IPV6_ADDRESS = /\[[^[]*\]/
 const COLON_WITHOUT_PORT = /:(?!\d+$)/
-const QUERY_AND_FRAGMENT = /(?<=[?#]).+/s
+/** A query, a fragment, a parameter such as `;jsessionid=1`, or a further word. */
+const AFTER_FILE_NAME = /(?<=[?#;\s]).+/s
+/** What lies between the first and the last slash of the path. */
+const DIRECTORIES = /(?<=^[^/?#;\s]*\/)[^?#;\s]+(?=\/)/
 
 /** The command of a task whose real command an import does not know. It runs until it is killed. */
 export const UNKNOWN_COMMAND = '# the command is not in the dump'
+
+/** Numbers the placeholders of a text in the order in which they first appear. */
+export function withRenumberedPlaceholders(text: string): string {
+  const numbers = new Map<string, number>()
+  return text.replace(PLACEHOLDER, (old) => `redacted-${getOrAdd(numbers, old, () => numbers.size + 1)}`)
+}
 
 /** Whether the simulator acts on a step of a command, such as `sleep 5` or `exit 1`. It ignores an `echo`'s words. */
 function isSimulated(step: string): boolean {
@@ -94,28 +104,37 @@ export class Placeholders {
     return behavesTheSame ? wordByWord : [this.redactCommand(line)]
   }
 
-  /** Replaces a URI's user, password, query and fragment. A trailing space keeps an invalid URI invalid. */
+  /** Keeps only a URI's scheme, host and file name. A trailing space keeps an invalid URI invalid. */
   redactUri(uri: string): string {
     const [scheme = ''] = SCHEME.exec(uri) ?? []
     const replaced = scheme + this.#redactAfterScheme(uri.slice(scheme.length))
     return isUri(replaced) && !isUri(uri) ? `${replaced} ` : replaced
   }
 
-  /** Replaces credentials before the registry of an image. `name:tag@sha256:…` has none. */
-  redactImage(image: string): string {
-    const [, name = '', digest = ''] = /^(.*?)(@sha\d+:[\da-f]+)?$/s.exec(image) ?? []
-    return name.includes('@') ? this.redactUri(name) + digest : image
+  redactRequestPath(path: string): string {
+    return this.#redactCredentials(path)
   }
 
-  /** Replaces the credentials of all addresses within a text. */
+  /** Replaces credentials before the registry of an image, and text after it. `name:tag@sha256:…` has none. */
+  redactImage(image: string): string {
+    const [, name = '', digest = ''] = /^(.*?)(@sha\d+:[\da-f]+)?$/s.exec(image) ?? []
+    const [scheme = ''] = SCHEME.exec(name) ?? []
+    return scheme + this.#redactCredentials(name.slice(scheme.length)) + digest
+  }
+
+  /** Redacts all URIs within a text. */
   redactUrisInText(text: string): string {
     return text.replace(/:\/\/(\S+)/g, (_, address: string) => `://${this.#redactAfterScheme(address)}`)
   }
 
-  /** `ann:secret@host/a?token=1` becomes `redacted-1@host/a?redacted-2`. */
+  /** `ann:secret@host/a/b/c.tgz?token=1` becomes `redacted-1@host/redacted-3/c.tgz?redacted-2`. */
   #redactAfterScheme(address: string): string {
+    return this.#redactCredentials(address).replace(DIRECTORIES, (text) => this.replace(text))
+  }
+
+  #redactCredentials(address: string): string {
     const userInfo = userInfoOf(address)
     const rest = address.slice(userInfo.length)
-    return this.replace(userInfo) + rest.replace(QUERY_AND_FRAGMENT, (text) => this.replace(text))
+    return this.replace(userInfo) + rest.replace(AFTER_FILE_NAME, (text) => this.replace(text))
   }
 }

@@ -7,13 +7,12 @@
  * The user is shown a report of the replaced values, grouped by `kind`, and of the names that remain.
  */
 import { fieldInAnyCase } from '../bcs/keyCase.ts'
-import { getOrAdd } from '#base/collections.ts'
 import { type Fields, isPlainObject } from '#base/json.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { childPath } from '../scenario/read.ts'
+import { defaultKeyRule } from './kept/keys.ts'
 import { SCENARIO_RULES } from './kept/scenario.ts'
-import { isLikelySecret, isSecretName } from './likely.ts'
-import { canBeName, isBase64Line } from './names.ts'
+import { hasLikelySecret, isLikelySecret, isSecretName } from './likely.ts'
 import { Placeholders } from './placeholders.ts'
 import {
   APP_ID,
@@ -30,11 +29,13 @@ import {
   TextRule,
 } from './rules.ts'
 
-/** The location of a replaced value, without the value itself. */
+/** The location of a replaced value. Only the owner of the scenario may see `path` and `name`, which have its keys. */
 export interface Replacement {
   readonly kind: SecretKind
   /** JSON pointer into the scenario. */
   readonly path: string
+  /** The same in the redacted scenario. */
+  readonly redactedPath: string
   /** Id of the app or group; empty for other values. */
   readonly owner: string
   /** Name of the variable, label or parameter, or else the value's key. */
@@ -81,13 +82,13 @@ export function replaceableValues(documents: readonly ScenarioDocument[]): Reado
 }
 
 /** Where the walk is in the document. */
-interface Position extends Pick<Replacement, 'path' | 'owner' | 'name'> {
+interface Position extends Pick<Replacement, 'path' | 'redactedPath' | 'owner' | 'name'> {
   readonly key: string
   /** The innermost object around the value. */
   readonly parent: Fields
 }
 
-const ROOT: Position = { path: '', owner: '', name: '', key: '', parent: {} }
+const ROOT: Position = { path: '', redactedPath: '', owner: '', name: '', key: '', parent: {} }
 
 /**
  * Replaces a value entirely, because it has no rule or the wrong type for its rule, such as a string for a list.
@@ -100,6 +101,10 @@ function fallbackRule(expected: Rule, at: Position): TextRule {
   // A rule such as `URI` reports the password that it cuts out as a credential, but the value as a whole is none.
   const cutsOutPasswords = expected.kind === 'credential'
   return cutsOutPasswords ? REDACT : redactAs(expected.kind)
+}
+
+function inside(at: Position, key: string | number, redactedKey: string | number): Position {
+  return { ...at, path: childPath(at.path, key), redactedPath: childPath(at.redactedPath, redactedKey) }
 }
 
 /** The rules for the members of an object, by key. */
@@ -122,10 +127,7 @@ function bcsConstraintsText(documents: readonly ScenarioDocument[]): string {
 /** A member is reported under its key, except that the value in `{ name: 'PIN', value: '1' }` is reported as `PIN`. */
 function reportedName(parent: Fields, key: string, parentName: string): string {
   if (key !== 'value') return key
-  return (
-    [parent['name'], parent['key']].find((text): text is string => typeof text === 'string' && canBeName(text)) ??
-    parentName
-  )
+  return [parent['name'], parent['key']].find((text) => typeof text === 'string') ?? parentName
 }
 
 class Redactor {
@@ -133,7 +135,6 @@ class Redactor {
   readonly remaining = { apps: new Set<string>(), images: new Set<string>(), uris: new Set<string>() }
   readonly placeholders: Placeholders
   readonly #bcsConstraints: string
-  readonly #objectsWithOnlyNames = new WeakMap<Fields, boolean>()
 
   constructor(documents: readonly ScenarioDocument[], publicValues: ReadonlySet<string>) {
     // The documents may contain placeholders already, whose numbers must not be used again.
@@ -165,7 +166,7 @@ class Redactor {
       return words
     }
     const itemRule: Rule = Array.isArray(rule) ? rule[0] : fallbackRule(rule, at)
-    return list.map((value, i) => this.#walk(value, itemRule, { ...at, path: childPath(at.path, i) }))
+    return list.map((value, i) => this.#walk(value, itemRule, inside(at, i, i)))
   }
 
   #redactObject(object: Fields, rule: Rule, at: Position): Fields {
@@ -178,27 +179,14 @@ class Redactor {
     return Object.fromEntries(Object.keys(object).map((key) => this.#redactMember(key, rules, inObject)))
   }
 
-  #redactMember(originalKey: string, rules: ObjectRules, inObject: Position): [key: string, value: unknown] {
-    const { parent, path, name } = inObject
-    const value = parent[originalKey]
-    const ownRule = Object.hasOwn(rules, originalKey) && originalKey !== '*' ? rules[originalKey] : undefined
-    const key = ownRule ? originalKey : this.#redactKey(originalKey, rules[KEYS] ?? NAME, parent)
-    const at = { ...inObject, key, path: childPath(path, key), name: reportedName(parent, key, name) }
-    if (key !== originalKey) this.#addReplacement('credential', at, originalKey)
+  #redactMember(key: string, rules: ObjectRules, inObject: Position): [key: string, value: unknown] {
+    const { parent, name } = inObject
+    const ownRule = Object.hasOwn(rules, key) && key !== '*' ? rules[key] : undefined
+    const redactedKey = ownRule ? key : (rules[KEYS] ?? defaultKeyRule(rules)).clean(key, this.placeholders)
+    const at = { ...inside(inObject, key, redactedKey), key, name: reportedName(parent, key, name) }
+    if (redactedKey !== key) this.#addReplacement(NAME.kind, at, key)
     const rule = ownRule ?? rules['*'] ?? fallbackRule(REDACT, at)
-    return [key, this.#walk(value, rule, at)]
-  }
-
-  /** An unknown key may itself hold a secret: YAML can turn `PASSWORD=x` into a key without a value. */
-  #redactKey(key: string, rule: TextRule, parent: Fields): string {
-    // The constraint `"key:value"` must go on matching its BCS label.
-    if (this.#bcsConstraints.includes(JSON.stringify(`${key}:`).slice(0, -1))) return key
-    const isPartOfPastedText = isBase64Line(key, parent[key]) && !this.#hasOnlyNames(parent)
-    return (isPartOfPastedText ? CREDENTIAL : rule).clean(key, this.placeholders)
-  }
-
-  #hasOnlyNames(object: Fields): boolean {
-    return getOrAdd(this.#objectsWithOnlyNames, object, () => Object.keys(object).every(canBeName))
+    return [redactedKey, this.#walk(parent[key], rule, at)]
   }
 
   /** Cleans a string. If the rule has a `remainingKind`, the report lists the cleaned string under that kind. */
@@ -222,8 +210,9 @@ class Redactor {
     return 0
   }
 
-  #addReplacement(kind: SecretKind, { path, owner, name }: Position, value: string): void {
-    const isLikely = kind === 'credential' || isLikelySecret(name, value)
-    this.replaced.push({ kind, path, owner, name, isLikelySecret: isLikely })
+  #addReplacement(kind: SecretKind, { path, redactedPath, owner, name }: Position, value: string): void {
+    const isName = kind === NAME.kind
+    const isLikely = isName ? hasLikelySecret(value) : kind === 'credential' || isLikelySecret(name, value)
+    this.replaced.push({ kind, path, redactedPath, owner, name: isName ? value : name, isLikelySecret: isLikely })
   }
 }

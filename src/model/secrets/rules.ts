@@ -5,13 +5,11 @@
  */
 import type { Fields } from '#base/json.ts'
 import { mesosTaskName, parsePodTaskId, parseTaskId } from '../marathon/ids.ts'
-import { VERSION_VARIABLE } from '../process.ts'
-import { FRAMEWORK_LABEL, INSTANCE_LABEL } from '../reservations.ts'
-import { canBeName } from './names.ts'
+import { closestName } from '../scenario/closest.ts'
 import type { Placeholders } from './placeholders.ts'
 
 /** The categories under which replaced values are reported to the user. */
-export const SECRET_KINDS = ['environment', 'label', 'credential', 'command', 'parameter', 'other'] as const
+export const SECRET_KINDS = ['environment', 'label', 'credential', 'command', 'parameter', 'name', 'other'] as const
 export type SecretKind = (typeof SECRET_KINDS)[number]
 
 /** The categories under which the user is shown the names that were not redacted. */
@@ -51,7 +49,7 @@ export interface ValueContext {
 /** Picks the rule by the value or its context. */
 export type RuleSelector = (value: unknown, context: ValueContext) => Rule
 
-/** In the rules of an object: the rule for the text of those keys that have no rule of their own. By default `NAME`. */
+/** In the rules of an object: the rule for the text of those keys that have no rule of their own. Default: `kept/keys.ts`. */
 export const KEYS = Symbol('keys')
 
 /** The key `*` stands for all other keys. */
@@ -84,6 +82,8 @@ function keepExceptCredentials(clean: Clean, remainingKind?: RemainingKind): Tex
 export const KEEP = keepExceptCredentials((text, placeholders) => placeholders.redactUrisInText(text))
 export const APP_ID = keepExceptCredentials(KEEP.clean, 'apps')
 export const URI = keepExceptCredentials((text, placeholders) => placeholders.redactUri(text), 'uris')
+/** The path of a request to Marathon names its route and its app, so only its query is replaced. */
+export const REQUEST_PATH = keepExceptCredentials((text, placeholders) => placeholders.redactRequestPath(text))
 export const IMAGE = keepExceptCredentials((text, placeholders) => placeholders.redactImage(text), 'images')
 
 /** Keeps a text that passes the test; otherwise `rule` applies. */
@@ -97,8 +97,14 @@ export function oneOf(...words: readonly string[]): TextRule {
   return keepIf((text) => known.has(text.toLowerCase()))
 }
 
-/** The name of a variable, label, parameter or secret. */
-export const NAME = keepIf(canBeName, CREDENTIAL)
+/** More edits would leave room for a short password. */
+const MAX_TYPOS = 2
+
+export const isNearMiss = (text: string, known: readonly string[]): boolean =>
+  closestName(text, known, MAX_TYPOS) !== null
+
+/** A key, or the name of a variable, label, parameter or secret. A pasted secret can end up in any of them. */
+export const NAME = redactAs('name')
 export const NUMBER = keepIf((text) => Number.isFinite(Number(text)))
 export const BOOLEAN = oneOf('true', 'false')
 
@@ -120,25 +126,6 @@ export function preserveTooLong(length: number, rule: TextRule): TextRule {
     return text.length > length ? cleaned.padEnd(length + 1, ' ') : cleaned
   })
 }
-
-/** Labels that Marathon itself reads. Source: Apps.scala, AppValidation.scala, ResourceMatcher.scala, TaskLabels.scala. */
-const MARATHON_LABELS: ReadonlySet<unknown> = new Set([
-  'MARATHON_SINGLE_INSTANCE_APP',
-  'GPU_SCHEDULING_BEHAVIOR',
-  'DCOS_PACKAGE_FRAMEWORK_NAME',
-  'DCOS_MIGRATION_API_VERSION',
-  'DCOS_MIGRATION_API_PATH',
-  FRAMEWORK_LABEL,
-  INSTANCE_LABEL,
-])
-
-/** `MESOSCOPE_*` variables stay, because they set how the simulated process behaves. */
-export function variableValueRule(name: unknown): TextRule {
-  if (name === VERSION_VARIABLE) return keepIf((text) => /^\d{1,3}$/.test(text), redactAs('environment'))
-  return typeof name === 'string' && name.startsWith('MESOSCOPE_') && canBeName(name) ? KEEP : redactAs('environment')
-}
-
-export const labelValueRule = (name: unknown): TextRule => (MARATHON_LABELS.has(name) ? KEEP : redactAs('label'))
 
 /** A task's name is kept only if the task's id contains it anyway: some frameworks use the command as the name. */
 export function taskNameRule(id: unknown): TextRule {

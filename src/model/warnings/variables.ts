@@ -10,7 +10,7 @@ const NUMBER = { pattern: /^\d+(?:\.\d+)?$/, examples: '"1", "30"' }
 const SECONDS_OR_NEVER = { pattern: /^(?:\d+(?:\.\d+)?|never)$/, examples: '"30", "never"' }
 
 /** The valid values of the environment variables with which an app sets how its simulated process behaves. */
-const VARIABLES = new Map<string, { readonly pattern: RegExp; readonly examples: string }>([
+export const VARIABLES = new Map<string, { readonly pattern: RegExp; readonly examples: string }>([
   [BEHAVIOUR_VARIABLES.healthyAfter, SECONDS_OR_NEVER],
   [BEHAVIOUR_VARIABLES.readyAfter, SECONDS_OR_NEVER],
   [BEHAVIOUR_VARIABLES.shutdown, NUMBER],

@@ -17,22 +17,26 @@ import {
   COMMAND,
   CREDENTIAL,
   KEEP,
+  keepIf,
+  KEYS,
   NAME,
   NUMBER,
   oneOf,
   redactAs,
   URI,
-  variableValueRule,
 } from '../rules.ts'
 import { rulesFromSchema } from './shapes.ts'
+import { VARIABLE_NAME, variableValueRule } from './variables.ts'
 
 /** Keeps a label's value only if `constraints`, the JSON text of the placement constraints, contains `"key:value"`. */
 const label: RuleSelector = (value, { key, constraints }) =>
   constraints.includes(JSON.stringify(`${key}:${String(value)}`)) ? KEEP : redactAs('label')
-const LABELS = { '*': label }
+const LABELS: RuleSelector = (_, { constraints }) => ({
+  '*': label,
+  [KEYS]: keepIf((key) => constraints.includes(JSON.stringify(`${key}:`).slice(0, -1)), NAME),
+})
 /** The rule for an `env` value depends on the variable's name; `parent` is the `{ name, value }` object. */
 const variable: RuleSelector = (_, { parent }) => variableValueRule(fieldInAnyCase(parent, 'name'))
-const SECRET_ITEMS = [{ dataKey: KEEP }] as const
 
 const PROCESS = {
   procName: KEEP,
@@ -48,8 +52,8 @@ const PROCESS = {
     { command: { value: COMMAND }, http: { portName: KEEP, path: URI, headers: CREDENTIAL }, tcp: { portName: KEEP } },
   ],
   resources: { limits: { cpu: NUMBER, memory: NUMBER, storage: NUMBER } },
-  env: [{ name: NAME, value: variable }],
-  secrets: [{ secretName: KEEP, items: SECRET_ITEMS }],
+  env: [{ name: VARIABLE_NAME, value: variable }],
+  secrets: [{ secretName: NAME, items: [{ dataKey: NAME }] }],
 } as const satisfies Allowlist<ParsedProcess>
 
 const COMMON = {

@@ -1,37 +1,40 @@
 /**
  * Says which strings of a scheduler API call stay when a scenario is shared: those that the simulated master acts on.
  * The rules mirror the JSON: `[rule]` applies to a list's items; a function picks a rule by its `parent` object.
- * A string without a rule becomes a placeholder. `NUMBER` and `oneOf` keep only a string of the expected form.
+ * A key or a string without a rule becomes a placeholder. `NUMBER` and `oneOf` keep only a string of the expected form.
  */
 import { isPlainObject } from '#base/json.ts'
+import { matchesPathSchema } from '../../marathon/ids.ts'
 import { CAPABILITIES } from '../../scenario/framework.ts'
 import { textFromBytes, uuidFromBytes } from '../../scheduler/bytes.ts'
 import { CALL_TYPES } from '../../scheduler/calls.ts'
 import {
   ARGUMENTS,
+  BOOLEAN,
   type RuleSelector,
   COMMAND,
   CREDENTIAL,
   IMAGE,
   keepIf,
-  labelValueRule,
   KEEP,
   NAME,
   NUMBER,
   oneOf,
+  REDACT,
   redactAs,
   type Rule,
   taskNameRule,
   TextRule,
   URI,
-  variableValueRule,
 } from '../rules.ts'
+import { APP_ID_VARIABLE, RESERVATION_LABEL, VARIABLE_NAME, variableValueRule } from './variables.ts'
 
 const ID = { value: KEEP }
 const DURATION = { nanoseconds: NUMBER }
 const KILL_POLICY = { grace_period: DURATION }
-const ruleByLabelKey: RuleSelector = (_, { parent }) => labelValueRule(parent['key'])
-const LABELS = { labels: [{ key: NAME, value: ruleByLabelKey }] } as const
+const ruleByLabelKey: RuleSelector = (_, { parent }) => RESERVATION_LABEL.valueFor(parent['key'])
+const RESERVATION_LABELS = { labels: [{ key: RESERVATION_LABEL.name, value: ruleByLabelKey }] } as const
+const LABELS = { labels: [{ key: NAME, value: redactAs('label') }] } as const
 
 /** A custom executor gets its command as base64, or as plain text. It stays encoded if nothing is redacted. */
 const DATA = new TextRule('command', (text, placeholders) => {
@@ -40,7 +43,7 @@ const DATA = new TextRule('command', (text, placeholders) => {
   return cleaned === command ? text : cleaned
 })
 
-const RESERVATION = { type: oneOf('STATIC', 'DYNAMIC'), role: KEEP, labels: LABELS }
+const RESERVATION = { type: oneOf('STATIC', 'DYNAMIC'), role: KEEP, principal: REDACT, labels: RESERVATION_LABELS }
 const RESOURCES: Rule = [
   {
     name: KEEP,
@@ -48,6 +51,8 @@ const RESOURCES: Rule = [
     scalar: { value: NUMBER },
     ranges: { range: [{ begin: NUMBER, end: NUMBER }] },
     role: KEEP,
+    set: { item: [REDACT] },
+    revocable: {},
     allocation_info: { role: KEEP },
     reservation: RESERVATION,
     reservations: [RESERVATION],
@@ -59,22 +64,23 @@ const RESOURCES: Rule = [
   },
 ]
 
-/** `MARATHON_APP_ID` is kept, because the scenario action `failLaunches` finds an app's tasks by it. */
 const ruleByVariableName: RuleSelector = (_, { parent: { name } }) =>
-  name === 'MARATHON_APP_ID' ? KEEP : variableValueRule(name)
+  name === APP_ID_VARIABLE ? keepIf(matchesPathSchema, redactAs('environment')) : variableValueRule(name)
 
 const COMMAND_INFO: Rule = {
   value: COMMAND,
+  shell: BOOLEAN,
+  user: REDACT,
   arguments: ARGUMENTS,
   uris: [{ value: URI }],
   environment: {
-    variables: [{ name: NAME, type: oneOf('VALUE', 'SECRET'), value: ruleByVariableName, secret: CREDENTIAL }],
+    variables: [{ name: VARIABLE_NAME, type: oneOf('VALUE', 'SECRET'), value: ruleByVariableName, secret: CREDENTIAL }],
   },
 }
 
 const CONTAINER: Rule = {
   type: oneOf('DOCKER', 'MESOS'),
-  docker: { image: IMAGE, parameters: [{ key: NAME, value: redactAs('parameter') }] },
+  docker: { image: IMAGE, force_pull_image: BOOLEAN, parameters: [{ key: NAME, value: redactAs('parameter') }] },
   mesos: { image: { type: oneOf('DOCKER', 'APPC'), docker: { name: IMAGE } } },
 }
 
@@ -129,6 +135,9 @@ const ANY_PAYLOAD: Rule = {
     id: ID,
     name: KEEP,
     hostname: KEEP,
+    user: REDACT,
+    principal: REDACT,
+    checkpoint: BOOLEAN,
     webui_url: URI,
     role: KEEP,
     roles: [KEEP],

@@ -13,6 +13,7 @@ import { isPlainObject } from '#base/json.ts'
 import { isValidExecutor, isName } from '../../marathon/ids.ts'
 import { isTimeText } from '../../marathon/read.ts'
 import type { Pod, PodCheck, PodContainer } from '../../marathon/readPod.ts'
+import { OPTION_KEY } from '../../marathon/rulesExternal.ts'
 import type * as Marathon from '../../marathon/shape.ts'
 import { TASK_STATES } from '../../taskState.ts'
 import { NO_MATCH_REASONS } from '../../trace/series.ts'
@@ -27,8 +28,8 @@ import {
   CREDENTIAL,
   IMAGE,
   keepIf,
-  labelValueRule,
   KEEP,
+  KEYS,
   NAME,
   NUMBER,
   oneOf,
@@ -38,8 +39,9 @@ import {
   TextRule,
   URI,
   preserveInvalidity,
-  variableValueRule,
 } from '../rules.ts'
+import { isKnownKey } from './keys.ts'
+import { APP_LABEL, VARIABLE_NAME, variableValueRule } from './variables.ts'
 
 const MAX_PATH_LENGTH = 1024
 const REDACTED_PATH = preserveTooLong(MAX_PATH_LENGTH, REDACT)
@@ -55,14 +57,17 @@ const UNREACHABLE = oneOf('disabled')
 const CONSTRAINTS = [[KEEP]] as const
 const LIMITS = { cpus: oneOf('unlimited'), mem: oneOf('unlimited') }
 
-/** Kept: the name of an entry in a secret store is no secret, and Marathon compares such names with each other. */
+/** A secret's name and its references get the same placeholder, so they still match. */
 const SECRET_REFERENCE = { secret: NAME }
-const SECRETS = { '*': { source: KEEP } }
+const SECRETS = untyped({ '*': { source: NAME }, [KEYS]: NAME })
+const SECRET_REFERENCES = { '*': NAME, [KEYS]: NAME }
 const VARIABLE: RuleSelector = (value, { key }) =>
   isPlainObject(value) ? { ...SECRET_REFERENCE, '*': redactAs('environment') } : variableValueRule(key)
-const ENVIRONMENT: RuleSelector = (value) => (isPlainObject(value) ? { '*': VARIABLE } : redactAs('environment'))
-const LABEL: RuleSelector = (_, { key }) => labelValueRule(key)
-const LABELS: RuleSelector = (value) => (isPlainObject(value) ? { '*': LABEL } : redactAs('label'))
+const ENVIRONMENT: RuleSelector = (value) =>
+  isPlainObject(value) ? { '*': VARIABLE, [KEYS]: VARIABLE_NAME } : redactAs('environment')
+const LABEL: RuleSelector = (_, { key }) => APP_LABEL.valueFor(key)
+const LABELS: RuleSelector = (value) =>
+  isPlainObject(value) ? { '*': LABEL, [KEYS]: APP_LABEL.name } : redactAs('label')
 
 const SHELL_OR_ARGV = { shell: COMMAND, argv: ARGUMENTS }
 const ARTIFACT: Allowlist<Marathon.Artifact> = { uri: BOUNDED_URI, destPath: REDACTED_PATH }
@@ -88,16 +93,22 @@ const UNKNOWN_ACCESS_MODE = new TextRule('other', (mode, placeholders) => {
 })
 const ACCESS_MODE = keepIf(isCsiAccessMode, UNKNOWN_ACCESS_MODE)
 
+/** The name of a dvdi option is valid only with a namespace. */
+const OPTION_NAME = NAME.withClean((key, placeholders) =>
+  OPTION_KEY.test(key) ? `dvdi/${placeholders.replace(key.replace(/^dvdi\//, ''))}` : placeholders.replace(key),
+)
+
 /** The options of both providers of external volumes. */
 const VOLUME_OPTIONS: Rule = {
+  [KEYS]: keepIf((key) => isKnownKey(key, {}), OPTION_NAME),
   'dvdi/driver': KEPT_NAME,
   'dvdi/volumetype': REDACTED_NAME,
   'dvdi/newfstype': REDACTED_NAME,
   'dvdi/iops': NUMBER,
   'dvdi/overwritefs': BOOLEAN,
   capability: { accessType: oneOf('mount', 'block'), accessMode: ACCESS_MODE, mountFlags: [CREDENTIAL] },
-  nodeStageSecret: { '*': NAME },
-  nodePublishSecret: { '*': NAME },
+  nodeStageSecret: SECRET_REFERENCES,
+  nodePublishSecret: SECRET_REFERENCES,
 }
 
 const VOLUME: Rule = {
@@ -126,8 +137,8 @@ const CONTAINER: CompleteAllowlist<Marathon.RawContainer> = {
 
 /** What an import keeps of a real Marathon's reports (`import/evidence.ts`). */
 const IMPORTED_STATUS = {
-  lastTaskFailure: { state: oneOf(...TASK_STATES), host: KEEP },
-  queueDelay: {},
+  lastTaskFailure: { state: oneOf(...TASK_STATES), host: KEEP, message: REDACT },
+  queueDelay: { timeLeftSeconds: REDACT },
   lastUnusedOffers: [{ reason: [oneOf(...NO_MATCH_REASONS)] }],
 } as const
 
@@ -244,10 +255,11 @@ export function requestBodyRule(path: unknown): Rule {
   return resource === 'groups' ? GROUP : REDACT
 }
 
-export const QUERY: Readonly<Record<string, Rule>> = {
-  force: BOOLEAN,
-  scale: BOOLEAN,
-  wipe: BOOLEAN,
-  partialUpdate: BOOLEAN,
-  host: KEEP,
-}
+export const QUERY: ReadonlyMap<string, Rule> = new Map([
+  ['force', BOOLEAN],
+  ['scale', BOOLEAN],
+  ['wipe', BOOLEAN],
+  ['partialUpdate', BOOLEAN],
+  ['dryRun', BOOLEAN],
+  ['host', KEEP],
+])

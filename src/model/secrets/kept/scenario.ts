@@ -21,19 +21,21 @@ import { type Allowlist, untyped } from '../allowlist.ts'
 import {
   type RuleSelector,
   IMAGE,
-  labelValueRule,
   KEEP,
+  keepIf,
+  KEYS,
   NAME,
   REDACT,
+  REQUEST_PATH,
   type Rule,
   taskNameRule,
   TextRule,
-  URI,
 } from '../rules.ts'
 import { BCS_PROCESS } from './bcs.ts'
 import { CALL } from './calls.ts'
 import { APP, requestBodyRule, GROUP, POD, QUERY } from './marathon.ts'
 import { rulesFromSchema } from './shapes.ts'
+import { RESERVATION_LABEL } from './variables.ts'
 
 /** These kinds of text are kept because they name a part of the cluster, or decide where a task runs. */
 const KEPT_TEXT_KINDS: ReadonlySet<Noun> = new Set<Noun>([
@@ -64,12 +66,16 @@ const KEPT_TEXT_KINDS: ReadonlySet<Noun> = new Set<Noun>([
 
 const LABELS_IN_BRACES = /\{([^{}]*:[^{}]*)\}/g
 
-/** Keeps a text of resources, except for the labels of reservations: `{owner:ann}` becomes `{owner:redacted-1}`. */
+/** Keeps a text of resources, except for the labels of reservations: `{owner:ann}` becomes `{redacted-1:redacted-2}`. */
 const RESOURCES = new TextRule(/* reported as */ 'label', (text, placeholders) =>
   text.replace(LABELS_IN_BRACES, (original, labels: string) => {
     const pairs = Object.entries(parseLabels(labels))
     const cleaned = pairs.map(
-      ([key, value]) => [NAME.clean(key, placeholders), labelValueRule(key).clean(value, placeholders)] as const,
+      ([key, value]) =>
+        [
+          RESERVATION_LABEL.name.clean(key, placeholders),
+          RESERVATION_LABEL.valueFor(key).clean(value, placeholders),
+        ] as const,
     )
     const isSame = sameJson(cleaned, pairs)
     return isSame ? original : `{${labelsText(Object.fromEntries(cleaned))}}`
@@ -80,8 +86,8 @@ const AGENT: Allowlist<AgentDocument> = {
   tasks: [{ name: (_, { parent }) => taskNameRule(parent['id']), image: IMAGE }],
 }
 const TASKS = [{ image: IMAGE }] as const
-const ruleByLabelName: RuleSelector = (_, { key }) => labelValueRule(key)
-const RESERVATION = { labels: { '*': ruleByLabelName } }
+const ruleByLabelName: RuleSelector = (_, { key }) => RESERVATION_LABEL.valueFor(key)
+const RESERVATION = { labels: untyped({ '*': ruleByLabelName, [KEYS]: RESERVATION_LABEL.name }) }
 const ruleByRequestPath: RuleSelector = (_, { parent }) => requestBodyRule(parent['path'])
 
 const FRAMEWORK_BY_KIND: { readonly [F in FrameworkDocument as F['kind']]: Allowlist<F> } = {
@@ -97,8 +103,8 @@ const ACTION_BY_NAME: { readonly [A in ActionName]?: Allowlist<ActionKeys[A]> } 
   updateApp: { app: untyped(APP) },
   submitGroup: { group: untyped(GROUP) },
   request: {
-    path: URI,
-    query: { '*': (_, { key }) => (Object.hasOwn(QUERY, key) ? QUERY[key] : undefined) ?? REDACT },
+    path: REQUEST_PATH,
+    query: untyped({ '*': (_, { key }) => QUERY.get(key) ?? REDACT, [KEYS]: keepIf((key) => QUERY.has(key), NAME) }),
     body: ruleByRequestPath,
     list: [ruleByRequestPath],
   },

@@ -15,7 +15,18 @@
  */
 import { isPlainObject } from '#base/json.ts'
 import type { Spec, SpecOfKind } from '../../scenario/shape.ts'
-import { preserveTooLong, KEEP, KEYS, NAME, oneOf, REDACT, type Rule, TextRule, preserveInvalidity } from '../rules.ts'
+import {
+  preserveTooLong,
+  KEEP,
+  KEYS,
+  NAME,
+  type ObjectRules,
+  oneOf,
+  REDACT,
+  type Rule,
+  TextRule,
+  preserveInvalidity,
+} from '../rules.ts'
 
 /** Rule for a string that the allowlist does not name. */
 type DefaultRule = (spec: SpecOfKind<'text' | 'parsedText'>) => TextRule
@@ -43,7 +54,10 @@ export function rulesFromSchema(
     case 'list': // The allowlist of a list is `[itemRule]`.
       return [recurse(spec.of, allowlistAt(allowlist, 0))]
     case 'map':
-      return { '*': recurse(spec.of, allowlistAt(allowlist, '*')), [KEYS]: keyRule(spec.key, defaultRule) }
+      return {
+        '*': recurse(spec.of, allowlistAt(allowlist, '*')),
+        [KEYS]: keyRule(spec.key, allowlist, defaultRule),
+      }
     case 'object':
       return mapValues(spec.keys, ({ shape }, key) => recurse(shape, allowlistAt(allowlist, key)))
     case 'variants': {
@@ -67,10 +81,11 @@ export function rulesFromSchema(
   }
 }
 
-/** The keys of a map stay if the run needs them, as it needs roles and attributes, or else if they are names. */
-function keyRule(spec: Spec, defaultRule: DefaultRule): TextRule {
+/** The keys of a map stay if the run needs them, as it needs roles and attributes, or if the allowlist says so. */
+function keyRule(spec: Spec, allowlist: Rule | undefined, defaultRule: DefaultRule): TextRule {
   if (spec.kind !== 'text') return KEEP
-  return preserveRejection(spec, defaultRule(spec) === KEEP ? KEEP : NAME)
+  const listed = (allowlist as ObjectRules | undefined)?.[KEYS]
+  return preserveRejection(spec, listed ?? (defaultRule(spec) === KEEP ? KEEP : NAME))
 }
 
 /**
