@@ -19,7 +19,14 @@ import { currentBranch } from '../session/session.ts'
 import { openLinkedPanel } from './linkPanel.ts'
 import { seekToLinkPosition } from './linkPosition.ts'
 import { withOriginals } from './originalRun.ts'
-import { resumeOrOpenBuiltIn, type Opener, type OpeningResult, openStoredWorkspace, playFromStart } from './opening.ts'
+import {
+  resumeOrOpenBuiltIn,
+  type Opener,
+  type OpeningResult,
+  openStoredWorkspace,
+  playFromStart,
+  sameDocument,
+} from './opening.ts'
 import { applyLink, type OpenLinkOptions } from './applyLink.ts'
 import { parseWorkspaceQuery, type WorkspaceQuery } from './workspaceQuery.ts'
 
@@ -58,7 +65,10 @@ async function openScenarioLink(opener: Opener, fragment: string, options: OpenL
   if (result === 'superseded') return result
   if (result !== 'opened') await openDefaultIfEmpty(opener)
   if (result === 'deleted') writer.notify({ key: 'notice.keep.deleted', params: {}, tone: 'warning' })
-  // Only now, because opening a run removes the notices about links.
+  // Only now, because opening a run removes the notices about links. After a reload, newer stored work may have opened.
+  const { document } = currentBranch(writer.session)
+  if (link.lacksOriginals && link.scenario && sameDocument(document, link.scenario.document))
+    writer.notify({ key: 'notice.link.redacted', params: {}, tone: 'warning' })
   for (const { code, about, issues, cause } of link.problems) {
     const details = issues ? { details: issues } : {}
     writer.notify({ key: `notice.link.${code}`, params: { about }, tone: 'error', cause, ...details })

@@ -1,62 +1,81 @@
 /**
  * The address of a run with redacted values is the link that Share would give, and a reference to the stored original:
  *
- *     #/s/playground?v=1&x=PACKED&kept=WORKSPACE.BRANCH.HASH[.COMPARED_BRANCH]
+ *     #/s/playground?v=1&x=PACKED&kept=WORKSPACE.BRANCH.[COMPARED_BRANCH]
  *
- * HASH tells the branch's edits apart. It is that of the redacted document: with a hash of the original, a recipient
- * could test guesses of a password.
+ * An original is used only if the link is its redacted form, so that an address opens the same run in every browser.
+ * The reference has nothing of the original: with its hash, a recipient could test guesses of a password.
  */
-import { redactForSharing } from '#content/scenarios/redaction.ts'
+import { redactTogether } from '#content/scenarios/redaction.ts'
 import { parseFragment } from '#model/link/fragment.ts'
 import type { DecodedLink } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
+import { printScenario } from '#model/scenario/print.ts'
+import { withRenumberedPlaceholders } from '#model/secrets/placeholders.ts'
 import { branchInComparison } from '../compare/comparing.ts'
-import { documentHash } from '../persistence/documentHash.ts'
-import { currentBranch, type Session } from '../session/session.ts'
-import type { Opener } from './opening.ts'
-
-const redactedHash = (document: ScenarioDocument): string =>
-  documentHash(redactForSharing(document).document).toString(36)
+import type { Session } from '../session/session.ts'
+import { type Opener, sameDocument } from './opening.ts'
 
 export function withReference(link: string, session: Session): string {
-  const { id, document } = currentBranch(session)
-  const parts = [session.workspace, id, redactedHash(document), branchInComparison(session)?.id]
-  return `${link}&kept=${parts.filter(Boolean).join('.')}`
+  return `${link}&kept=${session.workspace}.${session.current}.${branchInComparison(session)?.id ?? ''}`
 }
 
 export function referenceIn(fragment: string): string | undefined {
   return parseFragment(fragment)?.params['kept']
 }
 
-/** The open and the closed branches. Both are empty if this browser does not have the workspace. */
+/** The open and the closed branches; none if this browser does not have the workspace. */
 async function branchesOf({ writer, persistence }: Opener, workspace: string) {
   const workspaceStore = await persistence.workspaceStore()
   const id = workspaceStore.currentIdOf(workspace)
   const { session } = writer
-  if (id !== session.workspace) return (await workspaceStore.open(id)) ?? { branches: [], closed: [] }
-  return { branches: Object.values(session.branches), closed: session.branchSteps }
+  const open = { branches: Object.values(session.branches), closed: session.branchSteps }
+  const { branches = [], closed = [] } = (id === session.workspace ? open : await workspaceStore.open(id)) ?? {}
+  return [...branches, ...closed.map(({ branch }) => branch)]
 }
 
+/** `before`: the documents that the link has redacted before this one. */
+function findOriginal(
+  linked: ScenarioDocument,
+  versions: readonly ScenarioDocument[],
+  before: readonly ScenarioDocument[] = [],
+): ScenarioDocument | undefined {
+  const redacted = (document: ScenarioDocument) => redactTogether([...before, document]).at(-1) as ScenarioDocument
+  // An address from an earlier release has fewer placeholders, so it is redacted again.
+  const linkedText = withRenumberedPlaceholders(printScenario(redacted(linked)))
+  const isOriginal = (version: ScenarioDocument): boolean => {
+    const shared = redacted(version)
+    return sameDocument(shared, linked) || withRenumberedPlaceholders(printScenario(shared)) === linkedText
+  }
+  // A user can add `seed=` to an address.
+  const withSeed = ({ seed: _seed, ...version }: ScenarioDocument): ScenarioDocument =>
+    linked.seed === undefined ? version : { ...version, seed: linked.seed }
+  return versions.find(isOriginal) ?? versions.map(withSeed).find(isOriginal)
+}
+
+/** `lacksOriginals`: this browser has the workspace, but no longer the run that the link contains. */
+type LinkWithOriginals = DecodedLink & { readonly lacksOriginals?: true }
+
 /** The link with the original documents, if this browser has them. Never in an embed, whose parent could read them. */
-export async function withOriginals(opener: Opener, link: DecodedLink, fragment: string): Promise<DecodedLink> {
-  const [workspace, branchId, hash, comparedId] = referenceIn(fragment)?.split('.') ?? []
-  const { scenario, compared, position, ...rest } = link
+export async function withOriginals(opener: Opener, link: DecodedLink, fragment: string): Promise<LinkWithOriginals> {
+  const [workspace, branchId, ...rest] = referenceIn(fragment)?.split('.') ?? []
+  const { scenario, compared } = link
   if (!workspace || !scenario || opener.writer.session.embed) return link
-  const { branches, closed = [] } = await branchesOf(opener, workspace)
-  // Edits that differ only in a redacted value have one hash. The newest is the one that the address was written for.
-  const original = [...branches, ...closed.map(({ branch }) => branch)]
-    .flatMap(({ id, document, undo = [], redo = [] }) =>
-      id === branchId ? [document, ...undo.toReversed(), ...redo] : [],
-    )
-    .find((one) => redactedHash(one) === hash)
-  const parsed = readScenario(original ?? branches.find(({ id }) => id === branchId)?.document)
-  if (!parsed.ok) return link
-  const other = branches.find(({ id }) => id === comparedId)
+  const branches = await branchesOf(opener, workspace)
+  if (branches.length === 0) return link
+  // Edits that differ only in a redacted value have one link. The newest is the one that the address was written for.
+  const versionsOf = (wanted?: string) =>
+    branches
+      .filter(({ id }) => id === wanted)
+      .flatMap(({ document, undo = [], redo = [] }) => [document, ...undo.toReversed(), ...redo])
+  const own = findOriginal(scenario.document, versionsOf(branchId))
+  const other = own && compared && findOriginal(compared.document, versionsOf(rest.at(-1)), [own])
+  const parsed = readScenario(own)
+  if (!parsed.ok || (compared && !other)) return { ...link, lacksOriginals: true }
   return {
-    ...rest,
+    ...link,
     scenario: { ...parsed.value, base: scenario.base },
-    ...(original && position && { position }),
-    ...(compared && other && { compared: { document: other.document, names: [null, compared.names[1]] } }),
+    ...(compared && other && { compared: { document: other, names: [null, compared.names[1]] } }),
   }
 }

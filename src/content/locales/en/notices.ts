@@ -33,6 +33,8 @@ export default {
   'notice.link.unknownScenario': 'There is no built-in scenario “{about}”.',
   'notice.link.operations': 'The changes in this link no longer apply to the scenario: {about}',
   'notice.link.scenario': 'The scenario in this link has errors ({about}):',
+  'notice.link.redacted':
+    'This version of the run is no longer stored, so values that could hold secrets are replaced by placeholders.',
   'notice.link.position': 'The position in this link cannot be read, so the run opens at its start.',
   'notice.link.compared': 'The branch that this link compares with cannot be read: {about}',
   'notice.link.lesson': 'The lesson in this link has errors, so only its scenario was opened:',

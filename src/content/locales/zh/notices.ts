@@ -30,6 +30,7 @@ export default {
   'notice.link.unknownScenario': '没有名为“{about}”的内置场景。',
   'notice.link.operations': '此链接中的改动已不适用于该场景：{about}',
   'notice.link.scenario': '此链接中的场景有错误（{about}）：',
+  'notice.link.redacted': '此版本的运行已不再保存，因此可能含有敏感信息的值已替换为占位符。',
   'notice.link.position': '此链接中的时刻无法读取；从头开始。',
   'notice.link.compared': '此链接中用于比较的分支无法读取：{about}',
   'notice.link.lesson': '此链接中的课程有错误，因此只打开了它的场景：',
