@@ -97,13 +97,13 @@ test('Share replaces the secrets of a bundle in everything made for others', asy
   const field = page.getByRole('textbox', { name: new RegExp(`^${mesoscope.word('share.link')}`) })
   await expect(field).toHaveValue(/#\/d\//)
   const link = await field.inputValue()
-  expect(unpacked(link)).toContain('DB_PASSWORD')
+  expect(unpacked(link)).toContain('/billing')
   const fields = await mesoscope.dialog.getByRole('textbox').evaluateAll((all) => all.map((one) => one.value))
   const texts = [...fields.map(unpacked), await addresses(page)]
   for (const key of ['share.svg', 'share.mermaid', 'share.plantuml', 'share.lines'])
     texts.push(await saved(mesoscope, key))
-  expect(texts.at(-1)).toContain('DB_PASSWORD')
-  for (const text of texts) expect(text.includes(MARKER)).toBe(false)
+  expect(texts.at(-1)).toContain('/billing')
+  for (const text of texts) expect(text.includes(MARKER) || text.includes('DB_PASSWORD')).toBe(false)
 
   await expect(mesoscope.dialog).toContainText(TEXTS.en.privacy.fileWarning)
   expect(await saved(mesoscope, 'share.file')).toContain(`${MARKER}-env`)
@@ -114,6 +114,54 @@ test('Share replaces the secrets of a bundle in everything made for others', asy
   await mesoscope.open(new URL(link).hash)
   await expect.poll(async () => (await mesoscope.state()).record).toBe(900)
   await expect(mesoscope.notices.getByRole('listitem')).toHaveCount(0)
+})
+
+const KEY = `PIN_${MARKER}`
+const submit = (env: object) => ({
+  atMs: 2000,
+  do: 'submitApp',
+  framework: 'marathon',
+  app: { id: '/db', cmd: 'sleep 99', cpus: 0.1, mem: 32, env },
+})
+
+/** The page's text, and that of its pictures. */
+async function printedText(page: Page): Promise<string> {
+  const images = await page.locator('article img').evaluateAll((all) => all.map(({ src }) => decodeURIComponent(src)))
+  return images.join() + (await page.locator('article').innerText())
+}
+
+for (const view of ['overview', 'flow'])
+  test(`the screen names a refused key, and no export of the view ${view} does`, async ({ mesoscope, page }) => {
+    const link = await encodeLink({ document: { ...FIRST_APP, actions: [submit({ [KEY]: 5 })] } }, deflate)
+    await mesoscope.open(`${link.value}&view=${view}&t=5000`)
+    await expect(page.locator('[data-caption]')).toContainText(KEY)
+    await mesoscope.openExports()
+    const picture = await saved(mesoscope, 'share.svg')
+    expect(picture).toContain('redacted-1')
+    const texts = [picture, await saved(mesoscope, 'share.mermaid'), await page.title(), await addresses(page)]
+    expect(texts.join()).not.toContain(MARKER)
+    await page.keyboard.press('Escape')
+    await expect(page.locator('[data-caption]')).toContainText(KEY)
+  })
+
+test('the picture and the handout of a comparison omit a replaced key', async ({ mesoscope, page }) => {
+  const [document, other] = [{ [KEY]: '' }, {}].map((env) => ({ ...FIRST_APP, actions: [submit(env)] }))
+  const link = await encodeLink({ document, compared: { document: other, names: [null, 'Corrected'] } }, deflate)
+  await page.goto(`/${link.value}`)
+  await expect(page.locator('main')).toContainText(KEY)
+  await mesoscope.openExports()
+  const picture = await saved(mesoscope, 'share.svg')
+  expect(picture).toContain('env.redacted-1')
+  expect(picture + (await saved(mesoscope, 'share.mermaid'))).not.toContain(MARKER)
+  await mesoscope.dialog.getByRole('checkbox', { name: TEXTS.en.privacy.includeOriginal }).check()
+  expect(await saved(mesoscope, 'share.svg')).toContain(KEY)
+
+  await mesoscope.button('command.handout').click()
+  await expect.poll(() => printedText(page)).toContain('env.redacted-1')
+  expect(await printedText(page)).not.toContain(MARKER)
+  await page.keyboard.press('Escape')
+  await expect(page.locator('main')).toContainText(KEY)
+  expect(await scenarioText(mesoscope)).toContain(KEY)
 })
 
 test('a request to a live cluster reaches neither the address nor a copied link', async ({ mesoscope, page }) => {
@@ -128,7 +176,7 @@ test('a request to a live cluster reaches neither the address nor a copied link'
     await mesoscope.run('command.share')
     const field = page.getByRole('textbox', { name: new RegExp(`^${mesoscope.word('share.link')}`) })
     await expect(field).toHaveValue(/#\/d\//)
-    expect(unpacked(await field.inputValue())).toContain('DB_PASSWORD')
+    expect(unpacked(await field.inputValue())).toContain('/billing')
     expect(unpacked(await field.inputValue()) + (await addresses(page))).not.toContain(MARKER)
     expect(JSON.stringify(await server.get('live'))).toContain(MARKER)
   } finally {

@@ -63,7 +63,7 @@ test('a saved run opens offline at its moment, without its password, and saves a
   context.on('console', (message) => message.type() === 'error' && problems.push(message.text()))
   await open(recipient, url)
   await isAt(recipient, 150)
-  expect(await scenarioText(recipient)).toContain('"DB_PASSWORD":"redacted-')
+  expect(await scenarioText(recipient)).toMatch(/"env":\{"redacted-\d+":"redacted-/)
   expect(await scenarioText(recipient)).not.toContain(MARKER)
   await reload(recipient)
   await isAt(recipient, 150)

@@ -1,6 +1,6 @@
 /** Redacts possible secrets from a scenario before it is shared. Values of built-in scenarios are public, and stay. */
 import { getOrAdd } from '#base/collections.ts'
-import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { redact, type Redacted, redactVersions, replaceableValues } from '#model/secrets/redact.ts'
 import { BUILT_IN } from './index.ts'
 
@@ -19,4 +19,10 @@ export function redactForSharing(document: ScenarioDocument): Redacted {
 /** Redacts the documents of branches that are compared with each other. */
 export function redactTogether(documents: readonly ScenarioDocument[]): readonly ScenarioDocument[] {
   return redactVersions(documents, publicValues())
+}
+
+/** Redacts an action that is not in a scenario yet. */
+export function redactAction<A extends Omit<Action, 'atMs'>>(action: A): A {
+  const document: ScenarioDocument = { version: 1, agents: [], frameworks: [], actions: [action as unknown as Action] }
+  return redact(document, publicValues()).document.actions?.[0] as unknown as A
 }

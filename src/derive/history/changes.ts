@@ -2,7 +2,6 @@
 import { fieldOf, isPlainObject, sameJson } from '#base/json.ts'
 import type { FieldChange } from '#model/trace/causes.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
-import { canBeName } from '#model/secrets/names.ts'
 import type { Version } from './types.ts'
 
 export interface ChangedField {
@@ -18,8 +17,7 @@ function fieldsOf({ path, from, to }: FieldChange): readonly ChangedField[] {
   if (member === 'env') {
     // If the path is `env` rather than `env.PORT`, the whole environment was added or removed.
     const keys = key ? [key] : [from, to].flatMap((env) => (isPlainObject(env) ? Object.keys(env) : []))
-    // A key that cannot be a name may be a secret.
-    return (keys.length > 0 ? keys : [member]).map((name) => ({ name: [path, name].every(canBeName) ? name : member }))
+    return (keys.length > 0 ? keys : [member]).map((name) => ({ name }))
   }
   const isNumber = key === undefined && typeof from === 'number' && typeof to === 'number'
   return [isNumber ? { name: member, values: [from, to] } : { name: member }]

@@ -1,5 +1,4 @@
 /** Finds out why a submitted app or its update does not exist: the scheduler rejected it, or none was running. */
-import { maskKeys } from '#model/secrets/mask.ts'
 import { processIdOf } from '#model/bcs/processIds.ts'
 import { fieldOf, listOf } from '#base/json.ts'
 import type { Findings } from '#model/explanation.ts'
@@ -32,7 +31,7 @@ export function errorsOf(trace: TraceStore, responseOrdinal: number): { message:
     const errors = message === undefined ? listOf(detail, 'errors') : [message]
     return errors.map((error) => ({ path: String(fieldOf(detail, 'path') ?? '/'), error: String(error) }))
   })
-  const messages = details.map(({ path, error }) => (path === '/' ? error : `${maskKeys(path)}: ${error}`))
+  const messages = details.map(({ path, error }) => (path === '/' ? error : `${path}: ${error}`))
   return {
     message: messages.length > 0 ? messages.join('; ') : String(fieldOf(body, 'message') ?? ''),
     paths: [...new Set(details.map(({ path }) => path))].join(' '),

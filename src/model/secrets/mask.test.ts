@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { maskCredentials, maskKeys } from './mask.ts'
+import { maskCredentials } from './mask.ts'
 
 it.each([
   ["pull bot:hunter2@registry.example/a:1': exited", "pull …@registry.example/a:1': exited"],
@@ -12,8 +12,3 @@ it.each([
   ['/container: "hunter2" is not an object', '/container: … is not an object'],
   ['nginx:1@sha256:ab12 on web@agent-1?', 'nginx:1@sha256:ab12 on web@agent-1?'],
 ])('masks %s', (text, expected) => expect(maskCredentials(text)).toBe(expected))
-
-it.each([
-  ['/env/TOKEN a/b/secret', '/env/…'],
-  ['/volumes(0)/external/options("dvdi/driver")', '/volumes(0)/external/options("dvdi/driver")'],
-])('masks the path %s', (path, expected) => expect(maskKeys(path)).toBe(expected))

@@ -1,8 +1,7 @@
 /**
- * Masks the values that Share replaces, wherever a label quotes a request or an error. The screen shows the masked
- * labels too, because a picture can be a copy of it. `verification/plantedExports.test.ts` compares this with Share.
+ * Masks credentials on the screen, which may be on a projector, wherever a label quotes a request or an error. Exports
+ * do not rely on this: they are made from the redacted run (`store/links/redactedSession.ts`).
  */
-import { canBeName } from './names.ts'
 
 const MASKS: readonly (readonly [RegExp, string])[] = [
   // `user:password@` before the host of a URI or an image; `name:tag@sha256:…` is not a credential.
@@ -22,11 +21,4 @@ const MASKS: readonly (readonly [RegExp, string])[] = [
 export function maskCredentials(text: string): string {
   if (!/[@?#]| object|, found "|resource limit|integer instead|fork\/exec/.test(text)) return text
   return MASKS.reduce((masked, [pattern, mask]) => masked.replace(pattern, mask), text)
-}
-
-/** Cuts the path of an error, such as `/env/TOKEN x`, at the first key that cannot be a name. */
-export function maskKeys(path: string): string {
-  const keys = path.split(/(?<=[/()"])/)
-  const index = keys.findIndex((key) => !canBeName(key.replace(/[/()"]$/, '')))
-  return index < 0 ? path : `${keys.slice(0, index).join('')}…`
 }

@@ -1,5 +1,6 @@
 /** The caption in large type, for a presentation, with the experiments that may follow a result. */
 import { showsFlow } from '#store/session/flow.ts'
+import { Exportable } from '../pictures/Exportable.tsx'
 import { FlowCaption } from '../flow/lazyParts.ts'
 import type { ReactNode } from 'react'
 import { useSession, useWords } from '../widgets/context.ts'
@@ -14,7 +15,8 @@ import { IfLostAnswer } from '../panels/explain/loss/IfLost.tsx'
 import { isPlayingRows } from '#store/playback/moment.ts'
 
 export function PresentedCaption(): ReactNode {
-  return useSession(showsFlow) ? <FlowCaption className={styles.presented} /> : <DiagramCaption />
+  const isFlow = useSession(showsFlow)
+  return <Exportable>{isFlow ? <FlowCaption className={styles.presented} /> : <DiagramCaption />}</Exportable>
 }
 
 function DiagramCaption(): ReactNode {

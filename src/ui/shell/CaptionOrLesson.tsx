@@ -8,6 +8,7 @@ import { Caption } from '../caption/Caption.tsx'
 import { SharedRun } from '../caption/SharedRun.tsx'
 import { SkipButton } from '../caption/SkipButton.tsx'
 import { EditRemarkSlot } from '../editing/EditRemarkSlot.tsx'
+import { Exportable } from '../pictures/Exportable.tsx'
 import { Button } from '../widgets/Button.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
@@ -25,9 +26,11 @@ const LOW_PX = 460
 /** An edit's remark resizes the box, which must not render the caption before the edited run has arrived. */
 const DeferredCaption = memo(function DeferredCaption(): ReactNode {
   return (
-    <DeferUntilRecordsArrive>
-      <Caption />
-    </DeferUntilRecordsArrive>
+    <Exportable>
+      <DeferUntilRecordsArrive>
+        <Caption />
+      </DeferUntilRecordsArrive>
+    </Exportable>
   )
 })
 

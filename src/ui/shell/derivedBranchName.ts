@@ -3,8 +3,13 @@ import type { Words } from '#content/locales/words.ts'
 import type { BranchNameOrigin } from '#store/session/branchName.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import type { Branch } from '#store/session/session.ts'
-import { actionLabel, hostsActionLabel } from '../acting/actionLabel.ts'
-import { branchNameAfterStep, featureSentence, formatBranchTemplate } from '../acting/branchName.ts'
+import { hostsActionLabel } from '../acting/actionLabel.ts'
+import {
+  branchNameAfterStep,
+  branchNameFromAction,
+  featureSentence,
+  formatBranchTemplate,
+} from '../acting/branchName.ts'
 import { fixBranchName } from '../panels/explain/why/displayText.ts'
 
 /** Returns an empty text if a stored cause is damaged; the branch then keeps its name. */
@@ -21,7 +26,7 @@ function nameOf(words: Words, from: BranchNameOrigin, branch: Branch): string {
     case 'action': {
       const action = from.action as ActionDraft
       if (from.step) return branchNameAfterStep(words, action, from.step).text
-      if (!from.hosts) return actionLabel(words, action)
+      if (!from.hosts) return branchNameFromAction(words, action).text
       return hostsActionLabel(words, action, { scenario: branch.scenario, at: branch.forkedAtMs ?? 0 }, from.hosts)
     }
     case 'fix':

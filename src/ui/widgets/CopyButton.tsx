@@ -1,5 +1,5 @@
 /** A button that copies a text to the clipboard and confirms it. A notice reports if the browser refuses. */
-import { copyText } from '#store/session/clipboard.ts'
+import { copyPendingText, copyText } from '#store/session/clipboard.ts'
 import { type ComponentProps, type ReactNode, useState } from 'react'
 import { Button } from './Button.tsx'
 import { useApp, useWords } from './context.ts'
@@ -16,9 +16,11 @@ export function CopyButton({ label, text, 'aria-label': name, ...button }: CopyB
   const [copied, setCopied] = useState<string | null>(null)
   const isCopied = typeof text === 'string' ? copied === text : copied !== null
   const copy = async (): Promise<void> => {
-    const value = typeof text === 'string' ? text : await text()
+    const pending = typeof text === 'string' ? text : text()
+    const isWritten = typeof pending === 'string' ? copyText(pending) : copyPendingText(pending)
+    const value = await pending
     if (value === null) return
-    if (await copyText(value)) setCopied(value)
+    if (await isWritten) setCopied(value)
     else intents.notify({ key: 'notice.notCopied', params: {}, tone: 'warning' })
   }
   return (

@@ -18,6 +18,7 @@ export default {
   'kind.credential': 'Credentials',
   'kind.command': 'Commands',
   'kind.parameter': 'Docker parameters',
+  'kind.name': 'Names and keys',
   'kind.other': 'Other values',
   remains: 'Still included',
   'remains.hosts': 'Host names',
@@ -25,7 +26,8 @@ export default {
   'remains.images': 'Images',
   'remains.uris': 'Addresses',
   remainsToo:
-    'Also titles, your markers, lesson texts, roles, attributes, constraints, paths of health checks and persistent volumes, references to a secret store, and the names of frameworks, tasks, containers, ports, networks, checks, volumes, variables, labels and keys.',
+    'Also titles, your markers, lesson texts, roles, attributes, constraints, paths of requests and persistent volumes, and the names of frameworks, tasks, containers, ports, networks, checks and volumes.',
   fileWarning: 'The scenario file is your own complete copy: it keeps the original values, including any passwords.',
-  linesFailed: 'The run could not be simulated again, so nothing was saved.',
+  preparing: 'Simulating the run without its secrets…',
+  exportFailed: 'The run could not be simulated without its secrets, so it cannot be exported.',
 } as const

@@ -11,6 +11,7 @@ export default {
   'kind.credential': '凭据',
   'kind.command': '命令',
   'kind.parameter': 'Docker 参数',
+  'kind.name': '名称和键',
   'kind.other': '其他值',
   remains: '仍然包含',
   'remains.hosts': '主机名',
@@ -18,7 +19,8 @@ export default {
   'remains.images': '镜像',
   'remains.uris': '地址',
   remainsToo:
-    '还有标题、你的标记、课程文字、角色、属性、约束、健康检查和持久卷的路径、对密钥库的引用，以及框架、任务、容器、端口、网络、检查、卷、变量、标签和键的名称。',
+    '还有标题、你的标记、课程文字、角色、属性、约束、请求和持久卷的路径，以及框架、任务、容器、端口、网络、检查和卷的名称。',
   fileWarning: '场景文件是你自己的完整副本：保留所有原始值，包括密码。',
-  linesFailed: '无法重新模拟此运行，未保存任何内容。',
+  preparing: '正在模拟不含敏感信息的运行…',
+  exportFailed: '无法模拟不含敏感信息的运行，因此无法导出。',
 }

@@ -11,13 +11,14 @@ import { currentBranch, type Session } from '#store/session/session.ts'
 import { type ReactNode, useCallback, useState } from 'react'
 import { flowFigureAt, flowFigureOfPage, flowNotes } from '#ui/flow/flowFigure.ts'
 import { FlowFigureLayout } from '#ui/flow/FlowFigureLayout.tsx'
-import { Privacy, useSharing } from '#ui/panels/share/dialog/Privacy.tsx'
+import { ExportStatus, Privacy, useSharing } from '#ui/panels/share/dialog/Privacy.tsx'
 import { PublicAddress, useAddress } from '#ui/panels/share/dialog/PublicAddress.tsx'
 import { AnnotationsContext, annotationsOf } from '#ui/pictures/annotations.ts'
 import { ComparisonLayout } from '#ui/pictures/ComparisonLayout.tsx'
 import { figuresOfPage } from '#ui/pictures/pageFigures.ts'
+import { useExportedApp } from '#ui/pictures/useExportedApp.ts'
 import { CheckField } from '#ui/widgets/CheckField.tsx'
-import { useApp, useWords } from '#ui/widgets/context.ts'
+import { AppContext, useApp, useWords } from '#ui/widgets/context.ts'
 import { MAX_QR_LENGTH, Qr } from '#ui/widgets/Qr.tsx'
 import { useResolved } from '#ui/widgets/useResolved.ts'
 import { Bar } from './Bar.tsx'
@@ -70,9 +71,21 @@ function plansOf(session: Session): readonly SheetPlan[] {
 }
 
 export function RunHandout(): ReactNode {
-  const { t, lang, locale } = useWords('handout')
   const [session] = useState(useApp().store.getState)
-  const [plans] = useState(() => plansOf(session))
+  const exported = useExportedApp(session)
+  if (!exported) return <ExportStatus hasFailed={exported === null} />
+  return (
+    <AppContext value={exported}>
+      <RunSheets session={session} />
+    </AppContext>
+  )
+}
+
+/** The figures show the context's redacted run. `session` is the original, whose values the link may include. */
+function RunSheets({ session }: { readonly session: Session }): ReactNode {
+  const { t, lang, locale } = useWords('handout')
+  const [redacted] = useState(useApp().store.getState)
+  const [plans] = useState(() => plansOf(redacted))
   const { sheets, isDone, renderer } = useFigureSheets(plans)
   const [hasWritingLines, setWritingLines] = useState(false)
   const address = useAddress()
@@ -88,7 +101,7 @@ export function RunHandout(): ReactNode {
         <Qr text={link} sizePx={150} />
       </a>
     ) : null
-  const name = session.base === PLAYGROUND ? '' : titleOf(currentBranch(session).document, lang)
+  const name = session.base === PLAYGROUND ? '' : titleOf(currentBranch(redacted).document, lang)
   // A comparison's summary shares a page with its first run.
   const summary = plans[0]?.isSummary ? sheets[0] : undefined
   const earlier = !summary && <h2>{t('earlier')}</h2>

@@ -70,3 +70,9 @@ export function Privacy({ redacted, includesSecrets, setIncludesSecrets }: Retur
     </section>
   )
 }
+
+/** Stands in for the exports until the redacted run is drawn. */
+export function ExportStatus({ hasFailed }: { readonly hasFailed: boolean }): ReactNode {
+  const { t } = useWords('privacy')
+  return <output>{t(hasFailed ? 'exportFailed' : 'preparing')}</output>
+}

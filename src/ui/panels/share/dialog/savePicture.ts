@@ -3,6 +3,8 @@ import { sameJson } from '#base/json.ts'
 import { lessonText } from '#model/lesson/text.ts'
 import type { App } from '#store/app.ts'
 import { sameDocument } from '#store/links/opening.ts'
+import { hasReplacedTexts } from '#store/links/redactedSession.ts'
+import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { fitsPng, type Picture, pngOf, svgWithFont } from '../../../pictures/picture.ts'
 import { slideOfPage } from '../../../pictures/slide.ts'
@@ -40,6 +42,8 @@ export async function savePictureOrNotify({ store, intents }: App, name: string,
 }
 
 export async function saveDiagram(app: App): Promise<void> {
+  // Only the Share dialog draws the redacted run.
+  if (hasReplacedTexts(app.store.getState())) return openDialog(app.panels, 'share')
   const credit = app.store.getState().words.with('share').t('share.credit')
   await savePictureOrNotify(app, runFileName(app, 'png'), slideOfPage(credit))
 }
