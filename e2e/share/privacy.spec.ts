@@ -126,22 +126,24 @@ const submit = (env: object) => ({
 
 /** The page's text, and that of its pictures. */
 async function printedText(page: Page): Promise<string> {
-  const images = await page.locator('article img').evaluateAll((all) => all.map(({ src }) => decodeURIComponent(src)))
+  const urls = await page.locator('article image').evaluateAll((all) => all.map((one) => one.getAttribute('href')))
+  const images = urls.map(decodeURIComponent)
   return images.join() + (await page.locator('article').innerText())
 }
 
 for (const view of ['overview', 'flow'])
-  test(`the screen names a refused key, and no export of the view ${view} does`, async ({ mesoscope, page }) => {
-    const link = await encodeLink({ document: { ...FIRST_APP, actions: [submit({ [KEY]: 5 })] } }, deflate)
-    await mesoscope.open(`${link.value}&view=${view}&t=5000`)
-    await expect(page.locator('[data-caption]')).toContainText(KEY)
+  test(`the screen names a changed variable, and no export of the view ${view} does`, async ({ mesoscope, page }) => {
+    const update = { ...submit({}), atMs: 8000, do: 'updateApp', app: { id: '/db', env: { [KEY]: '' } } }
+    const link = await encodeLink({ document: { ...FIRST_APP, actions: [submit({}), update] } }, deflate)
+    await page.goto(`/${link.value}&view=${view}&at=9999&t=8500`)
+    await expect(page.locator('main')).toContainText(KEY)
     await mesoscope.openExports()
     const picture = await saved(mesoscope, 'share.svg')
     expect(picture).toContain('redacted-1')
     const texts = [picture, await saved(mesoscope, 'share.mermaid'), await page.title(), await addresses(page)]
     expect(texts.join()).not.toContain(MARKER)
     await page.keyboard.press('Escape')
-    await expect(page.locator('[data-caption]')).toContainText(KEY)
+    await expect(page.locator('main')).toContainText(KEY)
   })
 
 test('the picture and the handout of a comparison omit a replaced key', async ({ mesoscope, page }) => {

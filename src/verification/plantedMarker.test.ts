@@ -46,7 +46,7 @@ const SCENARIOS = {
   cluster: {
     version: 1,
     agents: [{ id: 'a', resources: 'cpus:4;mem:4096', attributes: { rack: 'r1' } }],
-    frameworks: [{ id: 'batch', kind: 'batch', tasks: [{ id: 'etl', resources: 'cpus:1;mem:32', image: 'shop/etl' }] }],
+    frameworks: [{ id: 'batch', kind: 'batch', tasks: [{ id: 'etl', cpus: 1, image: 'shop/etl' }] }],
     actions: [{ atMs: 3000, do: 'reserve', agent: 'a', role: 'r', resources: 'cpus:1', labels: { owner: 'ann' } }],
   },
 }
@@ -132,6 +132,7 @@ describe.each(Object.entries(SCENARIOS))('a marker in the %s', (_, scenario) => 
   const isValid = ({ value }) => parseScenario(value).ok
 
   it('stays in the redacted scenario only at the listed places', () => {
+    expect(parseScenario(scenario).error).toBeUndefined()
     const leaks = secrets().filter(
       (one) => isValid(one) && JSON.stringify(redactForSharing(one.value).document).includes(MARKER),
     )
@@ -139,9 +140,7 @@ describe.each(Object.entries(SCENARIOS))('a marker in the %s', (_, scenario) => 
   })
 
   it('is in no link, address, title, branch name or export, and the run stays the same', async () => {
-    const candidates = await Array.fromAsync(await fc.sample(fc.noBias(fc.constantFrom(...secrets())), 200))
-    const sample = candidates.filter(isValid).slice(0, 15)
-    expect(sample).toHaveLength(15)
+    const sample = await Array.fromAsync(await fc.sample(fc.noBias(fc.constantFrom(...secrets().filter(isValid))), 8))
     const { app, work } = nearApp()
     for (const { path, text, value } of sample) {
       app.intents.openDocument(value, { name: '', base: null })

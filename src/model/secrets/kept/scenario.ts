@@ -52,7 +52,6 @@ const KEPT_TEXT_KINDS: ReadonlySet<Noun> = new Set<Noun>([
   'processName',
   'componentId',
   'messageId',
-  'messageName',
   'hostname',
   'region',
   'zone',
@@ -63,6 +62,11 @@ const KEPT_TEXT_KINDS: ReadonlySet<Noun> = new Set<Noun>([
   'resourceNames',
   'featureNames',
 ])
+
+/** A request to an unknown route is named after its whole path, as in `POST /v2/other?token=x`. */
+const MESSAGE_NAME = KEEP.withClean((name, placeholders) =>
+  name.replace(/\/.*/s, (path) => placeholders.redactRequestPath(path)),
+)
 
 const LABELS_IN_BRACES = /\{([^{}]*:[^{}]*)\}/g
 
@@ -121,6 +125,7 @@ const ACTION_BY_NAME: { readonly [A in ActionName]?: Allowlist<ActionKeys[A]> } 
 /** The rule for a string that no allowlist names. A `parsedText` has its own grammar, such as resources or a rate. */
 function defaultRule({ kind, what: textKind }: SpecOfKind<'text' | 'parsedText'>): TextRule {
   if (kind === 'parsedText') return textKind === 'resources' ? RESOURCES : KEEP
+  if (textKind === 'messageName') return MESSAGE_NAME
   return KEPT_TEXT_KINDS.has(textKind) ? KEEP : REDACT
 }
 
