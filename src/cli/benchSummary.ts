@@ -1,4 +1,4 @@
-/** Benchmarks `run --format summary`, each in a new process, on an app with many instances and on two long queues. */
+/** Benchmarks `run --format summary`, each in a new process, on one large app, on many apps and on two long queues. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -32,6 +32,35 @@ const LARGE_APP: ScenarioDocument = {
   untilMs: 400_000,
 }
 
+function submitChecked(index: number) {
+  const healthChecks = [{ protocol: 'MESOS_HTTP', portIndex: 0, delaySeconds: 2, intervalSeconds: 10 }]
+  const app = { id: `/app-${index}`, cmd: 'serve', cpus: 0.5, mem: 256, instances: 10, healthChecks }
+  // Marathon refuses more than 100 deployments at a time.
+  return { atMs: 5000 + 150 * index, do: 'submitApp', framework: marathon.id, app } as const
+}
+
+/** 400 apps with health checks, and ten actions. */
+const MANY_APPS: ScenarioDocument = {
+  version: 1,
+  seed: 1,
+  agents: [{ id: 'agent', count: 100, resources: 'cpus:32;mem:32768;disk:20000;ports:[31000-32000]' }],
+  frameworks: [marathon],
+  actions: [
+    ...Array.from({ length: 400 }, (_, index) => submitChecked(index)),
+    { atMs: 80_000, do: 'powerOff', agent: 'agent-1' },
+    { atMs: 90_000, do: 'scaleApp', framework: marathon.id, app: '/app-1', instances: 20 },
+    { atMs: 100_000, do: 'cutLink', between: ['master', 'agent-2'] },
+    { atMs: 110_000, do: 'drainAgent', agent: 'agent-3' },
+    { atMs: 120_000, do: 'updateApp', framework: marathon.id, app: { id: '/app-2', cmd: 'serve2' } },
+    { atMs: 190_000, do: 'healLink', between: ['master', 'agent-2'] },
+    { atMs: 210_000, do: 'crashScheduler', framework: marathon.id },
+    { atMs: 220_000, do: 'restartScheduler', framework: marathon.id },
+    { atMs: 240_000, do: 'crashMaster' },
+    { atMs: 250_000, do: 'restartMaster' },
+  ],
+  untilMs: 300_000,
+}
+
 /** Two batch frameworks that compete for three agents for twenty minutes. */
 export const CONTEST: ScenarioDocument = {
   version: 1,
@@ -44,6 +73,7 @@ export const CONTEST: ScenarioDocument = {
 
 export const SUMMARY_CASES: Readonly<Record<string, ScenarioDocument>> = {
   'app-3000': LARGE_APP,
+  'apps-400': MANY_APPS,
   'contest-20min': CONTEST,
   'contest-60min': { ...CONTEST, untilMs: 3_600_000 },
 }
@@ -56,9 +86,17 @@ export function benchSummary(checkout: string, name: string): readonly BenchRow[
     const file = path.join(folder, `${name}.json`)
     writeFileSync(file, JSON.stringify(SUMMARY_CASES[name]))
     const { seconds, mib } = measureProgram(program, 'run', file, '--format', 'summary')
+    const state = measureProgram(program, 'state', file)
     return [
       { bench: 'summary', case: `${name}: processor time`, unit: 's', value: seconds },
       { bench: 'summary', case: `${name}: most memory`, unit: 'MiB', value: mib },
+      {
+        bench: 'summary',
+        case: `${name}: processor time against state`,
+        unit: '×',
+        value: seconds / state.seconds,
+      },
+      { bench: 'summary', case: `${name}: memory against state`, unit: '×', value: mib / state.mib },
     ]
   } finally {
     rmSync(folder, { recursive: true, force: true })

@@ -1,19 +1,20 @@
 /** When a wait counts, and how much work its diagnosis may take. Chapters, the timeline and `explain` share these. */
 import type { Scenario } from '#model/scenario/types.ts'
+import { appIdCount } from '../trace/appName.ts'
 
 /** A wait, or a new cause of one, counts once it has lasted this long. */
 export const LASTING_MS = 4000
 /** A launch without problems may wait this long: Marathon asks for offers within 5 s, the allocator takes 1 s. */
 export const NORMAL_WAIT_MS = 7000
 
-/** A diagnosis visits every agent, so a cluster with more agents is sampled less often. */
-const SMALL_CLUSTER_AGENTS = 100
+/** Each waiting app is diagnosed, and that visits every agent. So a run with more of either is sampled less often. */
+const SMALL_RUN_SIZE = 100
 /** The visits that we spend on diagnosing everything once: while reading a run, and at each move of the cursor. */
 const MAX_AGENT_VISITS = { scan: 1000, cursor: 400 }
 
-/** 1 in a small cluster. With 300 agents, samples are three times as far apart. */
-export function samplingFactor({ agents }: Scenario): number {
-  return Math.max(1, Math.ceil(agents.length / SMALL_CLUSTER_AGENTS))
+/** 1 in a small run. With 300 agents or 300 apps, samples are three times as far apart. */
+export function samplingFactor(scenario: Scenario): number {
+  return Math.max(1, Math.ceil(Math.max(scenario.agents.length, appIdCount(scenario)) / SMALL_RUN_SIZE))
 }
 
 export function isSampledCoarsely(scenario: Scenario): boolean {

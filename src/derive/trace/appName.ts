@@ -62,6 +62,8 @@ function indexOf(scenario: WithApps): Index {
 /** The ids that several frameworks use. */
 export const ambiguousIds = (scenario: WithApps): readonly string[] => indexOf(scenario).ambiguous
 
+export const appIdCount = (scenario: WithApps): number => indexOf(scenario).byId.size
+
 export const isAppId = (scenario: WithApps, id: string): boolean => indexOf(scenario).byId.has(id)
 
 export const qualifiedAppName = (framework: string, id: string): string => `${id} (${framework})`

@@ -26,7 +26,8 @@ const recentAllocationRuns = memoizePerMoment(({ trace, ordinal }) => {
   const lastRead = lastReadOf(trace)
   const runs: AllocationRun[] = []
   for (let i = ordinal; i >= 0 && runs.length < MAX_RUNS; i -= 1) {
-    if (trace.type[i] !== RECORD.allocation) continue
+    i = trace.type.lastIndexOf(RECORD.allocation, i)
+    if (i < 0) break
     const { refusals, trigger } = lastRead.runs.find((run) => run.ordinal === i) ?? (trace.body(i) as AllocationRecord)
     runs.push({ ordinal: i, at: trace.at[i] as number, refusals, trigger })
     if (trigger.includes('batch')) break
