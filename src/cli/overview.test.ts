@@ -13,12 +13,13 @@ function withApp(app) {
 const tooLarge = () => shell.file('large.json', withApp({ cpus: 3 }))
 
 describe('run', () => {
-  it('prints a summary of a line or two for each chapter', async () => {
+  it('prints a summary of a line for each chapter', async () => {
     expect(await shell.run('run', tooLarge(), '--format', 'summary')).toBe(0)
     const lines = shell.out.trimEnd().split('\n')
-    expect(lines).toHaveLength(4)
-    expect(lines[2]).toMatch(/^7\.0 s {2}\/db is waiting: no agent has 3 CPUs free/)
-    expect(lines[3]).toMatch(/^ {9}\S.*3 CPUs on one agent/)
+    expect(lines).toEqual([
+      expect.stringMatching(/ join$/),
+      expect.stringMatching(/^7\.0 s {2}\/db is waiting: no agent has 3 CPUs free/),
+    ])
   })
 
   it('prints the summary in Chinese', async () => {

@@ -42,7 +42,11 @@ describe('a dead host with a health check', () => {
   it.each([[[]], [failoverAt(40_000)], [failoverAt(100_000)]])('waits for the master: %j', async (actions) => {
     for (const command of [EXPLAIN, RUN]) {
       const { out } = await answer(command, deadHost(actions))
-      expect(out).toContain('The master has not marked host-1 unreachable yet')
+      expect(out).toContain(
+        command === RUN
+          ? 'host-1 lost power, and Marathon does not know yet'
+          : 'The master has not marked host-1 unreachable yet',
+      )
       expect(out).not.toMatch(/pass the health check|timeoutSeconds|grace period|in a row|Remove the health check/)
     }
   })

@@ -206,7 +206,7 @@ describe('a deletion hangs', () => {
   it('while Marathon is down', () => {
     const { text } = answerAt(50, [stubborn, destroy, ask(44_000, 'crashScheduler', {})], { agents: [agents(1)] })
     expect(text).toContain('/web is being deleted: 1 still serving at 50 s')
-    expect(text).toContain('Restart Marathon: if done now, the wait ends at')
+    expect(text).toContain('Restart Marathon: if done now, the deployment ends at')
   })
 
   it('without a break when Marathon restarts', () => {

@@ -74,7 +74,7 @@ it.each([
     /2 of 4 instances from 35 s to 36 s[^]*down from 36 s to 55 s, and had only 2 of 4 instances from 55.1 s on/,
     'instances at 80 s',
   ],
-  ['all-hosts-off', /agent-1 and agent-2 are unavailable[^]*those agents are marked/, 'agent-1 is unavailable'],
+  ['all-hosts-off', 'agent-1 and agent-2 are unavailable', 'agent-1 is unavailable'],
   ['lost-last-acknowledgement', 'node gets no acknowledgement, and repeats the update after 10 s', 'waiting'],
   ['same-task-id', /25.0 s {2}shipper is running: 1 task on node.*\n +One task from before/, /health|waiting/],
   ['relaunch', /25.0 s {2}shipper is running: 2 tasks on node-1.*\n +2 tasks from before.* on node-2/, 'waiting'],

@@ -1,9 +1,10 @@
 /** Recognises a batch queue that moves: its tasks start as others end. A fix must then raise their number at once. */
 import { historyOf } from '#derive/history/history.ts'
 import { serviceIn, summarize } from '#derive/history/service.ts'
+import { isApp, stepAt } from '#derive/history/steps.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { Explanation } from '#model/explanation.ts'
-import type { Forecast } from '#model/fixes.ts'
+import type { Course, Forecast } from '#model/fixes.ts'
 import { type Next, SAME_EVENT_MS } from '#model/next.ts'
 import { lastRecordMs } from './betterCounts.ts'
 import type { Replay } from './replay.ts'
@@ -17,11 +18,36 @@ function mostAtOnce(run: Replay, framework: string, fromMs: number, toMs: number
   return summarize(serviceIn(jobs, fromMs, toMs)).most
 }
 
-function startsTask(run: Replay, scheduler: string | null, afterMs: number, untilMs = Infinity): boolean {
-  return historyOf(run).tasks.some(({ framework, launch }) => {
-    const startMs = launch.service[0]?.atMs ?? 0
-    return framework === scheduler && startMs > afterMs && startMs <= untilMs
+/** When the tasks of a framework start, in ascending order. */
+export function startTimes(run: Replay, scheduler: string | null, afterMs: number, untilMs = Infinity): number[] {
+  const tasks = historyOf(run).tasks.filter(({ framework }) => framework === scheduler)
+  return tasks
+    .map(({ launch }) => launch.service[0]?.atMs ?? 0)
+    .filter((ms) => ms > afterMs && ms <= untilMs)
+    .sort((a, b) => a - b)
+}
+
+const startsTask = (...args: Parameters<typeof startTimes>): boolean => startTimes(...args).length > 0
+
+/** When the tasks of a batch framework are lost, between the question and a time. */
+export function lossTimes(run: Replay, { at, scheduler }: Explanation, untilMs: number): number[] {
+  const { ordinal } = run.momentAt(untilMs)
+  return historyOf(run).tasks.flatMap(({ framework, workload, steps }) => {
+    const step = framework === scheduler && !isApp(workload) ? stepAt(steps, ordinal) : undefined
+    return step?.state === 'ended' && step.end.cause === 'lost' && step.atMs > at ? step.atMs : []
   })
+}
+
+/** What has become of a queue by `endMs`. */
+export function queueEnd(run: Replay, asked: Explanation, endMs: number, isWaiting: boolean) {
+  const { at, scheduler } = asked
+  const losses = lossTimes(run, asked, endMs)
+
+  const queueEmptyAtMs = isWaiting ? undefined : startTimes(run, scheduler, at, endMs).at(-1)
+  return {
+    ...(queueEmptyAtMs !== undefined && { queueEmptyAtMs }),
+    ...(losses.length > 0 && { lostTasks: { count: losses.length, atMs: losses.reduce((a, b) => Math.max(a, b)) } }),
+  } satisfies Partial<Course>
 }
 
 /** Null unless the subject is a queue that moves. `run` has gone on without actions until `next`, or as far as it could. */

@@ -104,7 +104,7 @@ it.each([
 })
 
 it.each([
-  ['blocked-by-leftover', 3, act(30_000, 'powerOff', { agent }), 'At the end, /old has no instances left'],
+  ['blocked-by-leftover', 3, act(30_000, 'powerOff', { agent }), 'Destroy /old. It is gone'],
   ['blocked-by-leftover', 1, ask(20_000, 'cancelDeployment', { app: '/old' }), '/old has no running deployment.'],
   [
     'scale-down-kills-serving',

@@ -5,6 +5,7 @@ import { endCauseOfStep, stepAt, workloadOwner } from '#derive/history/steps.ts'
 import type { Workload } from '#derive/history/types.ts'
 import { tasksOnReplacedVolumes } from '#derive/history/volumes.ts'
 import { appKeys } from '#derive/trace/appName.ts'
+import { appAt } from '#derive/trace/seriesIndex.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Dip, Harm } from '#model/fixes.ts'
@@ -68,7 +69,13 @@ export function harmTo(future: TraceMoment, app: Workload, loss: LostService, lo
   const [first] = loss.periods
   const loopFromMs = first && loopStartMs(future, app, first.fromMs)
   const keys = appKeys(future.scenario, app.framework, app.id)
-  return { ...keys, ...loss, ...(loopFromMs !== undefined && { loopFromMs }), losesVolume }
+  const finishes = appAt(future.trace, app.framework, app.id, future.ordinal)?.point.failures?.kind === 'finished'
+  return {
+    ...keys,
+    ...loss,
+    ...(loopFromMs !== undefined && { loopFromMs, ...(finishes && { finishes }) }),
+    losesVolume,
+  }
 }
 
 /** What the owner's apps lose between the question and `future`. A batch framework's count dips whenever a task ends. */

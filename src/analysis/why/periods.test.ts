@@ -35,7 +35,7 @@ it('does not credit waiting with the update that ends a loop', () => {
   expect(en).not.toContain('Without a change')
   expect(en.match(/again and again/g)).toHaveLength(1)
   expect(plain(en)).toMatch(
-    /later actions, \/api is down from 54.1 s to 57.1 s, .* from 96.1 s to 100.1 s, and one other time\./,
+    /later actions, \/api is down from 54.1 s to 57.1 s, from [^,]*, from [^,]*, and from 96.1 s to 100.1 s\./,
   )
 })
 

@@ -13,7 +13,6 @@
  */
 import { lastAtMost, partitionPoint } from '#base/search.ts'
 import { isObstacle } from '#derive/waits/causeClasses.ts'
-import { isApp, stepAt } from '#derive/history/steps.ts'
 import { LASTING_MS } from '#derive/history/thresholds.ts'
 import { type CauseSample, causeStartMs, type Stretch, withSample } from '#derive/waits/stretches.ts'
 import { checkOf } from '#derive/why/assumptions.ts'
@@ -23,7 +22,7 @@ import { isWaiting, type PlacedInstance } from '#derive/why/instances.ts'
 import { type Next, SAME_EVENT_MS } from '#model/next.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
 import { timesOfAnyChange, timesOfPossibleProgress, type Waiter } from './changeTimes.ts'
-import { workloadsOf } from './displaced.ts'
+import { lossTimes } from './batchQueue.ts'
 import { loopAt } from './loop.ts'
 import { eventThatEndedCause } from './nextEvent.ts'
 import { countsAt, peakIn } from './observe.ts'
@@ -184,16 +183,6 @@ export class WaitObserver {
     return eventThatEndedCause(end, record, original, this.diagnoseAt(endMs - 1))
   }
 
-  /** The tasks of a batch framework that are lost between the question and a time. */
-  private countLostTasks(untilMs: number): number {
-    const { replay, original } = this
-    const { ordinal } = replay.momentAt(untilMs)
-    return workloadsOf(replay, { framework: original.scheduler ?? '', app: null })
-      .filter((workload) => !isApp(workload))
-      .flatMap(({ tasks }) => tasks.map(({ steps }) => stepAt(steps, ordinal)))
-      .filter((step) => step?.state === 'ended' && step.end.cause === 'lost' && step.atMs > original.at).length
-  }
-
   /** The change begins at `fromMs`. If it is progress, it is complete at `progressMs`. */
   private describeChange(fromMs: number, progressMs?: number): Next {
     const atMs = progressMs ?? fromMs
@@ -208,7 +197,8 @@ export class WaitObserver {
       progressMs !== undefined || serving > original.instances.running,
     )
     const loop = outcome === 'cause' || outcome === 'retries' ? loopAt(replay.momentAt(atMs), original) : null
-    const lostTasks = outcome === 'ends' && serving <= original.instances.running ? this.countLostTasks(atMs) : 0
+    const lostTasks =
+      outcome === 'ends' && serving <= original.instances.running ? lossTimes(replay, original, atMs).length : 0
     return {
       atMs,
       why,

@@ -1,10 +1,13 @@
+import { groupBy } from '#base/collections.ts'
 import type { Why } from '#model/explanation.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { stepAt } from '../history/steps.ts'
 import { LASTING_MS } from '../history/thresholds.ts'
 import { isTransient } from '../waits/causeClasses.ts'
 import type { Chapter, Overview } from '../overview/chapter.ts'
-import { overviewOf } from '../overview/overview.ts'
+import { overviewOf, scanOf } from '../overview/overview.ts'
+import type { Scan } from '../overview/scan/scan.ts'
 import type { Formats } from '../text/whyText.ts'
 import { pageOverviewOf } from './pageOverview.ts'
 
@@ -12,19 +15,35 @@ import { pageOverviewOf } from './pageOverview.ts'
 const isBriefWait = ({ outcome, why, fromMs, toMs }: Chapter): boolean =>
   outcome === 'waiting' && toMs - fromMs < LASTING_MS && (!why || isTransient(why as Why))
 
+/** Whether two frameworks lack tasks. What a hoarder or an outside scheduler wants is unknown, so these always count. */
+function isContested({ history, scenario }: Scan, ordinal: number): boolean {
+  const frameworks = new Set(
+    scenario.frameworks.filter(({ kind }) => kind === 'hoarder' || kind === 'external').map(({ id }) => id),
+  )
+  for (const { counts, framework } of history.workloads) {
+    const { running = 0, wanted = 0 } = stepAt(counts, ordinal) ?? {}
+    if (running < wanted) frameworks.add(framework)
+  }
+  return frameworks.size > 1
+}
+
 /** The page's chapters. A summary has no tracks beside it, so a team that has ended or waits keeps its last chapter. */
 export function summaryOverviewOf(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
   const page = pageOverviewOf(trace, scenario, words)
   const chaptersAt = (cursor: number): readonly Chapter[] => {
+    const scan = scanOf(trace, scenario)
     const shown = page.chaptersAt(cursor)
     const shownIds = new Set(shown.map(({ id }) => id))
-    const ofJobs = overviewOf(trace, scenario, words)
+    const hidden = overviewOf(trace, scenario, words)
       .chaptersAt(cursor)
-      .filter(({ kind, owner }) => kind !== 'offer' && owner?.app === null)
-      .filter((chapter) => !isBriefWait(chapter))
-    const lastOfTeams = new Map(ofJobs.flatMap((one) => (shownIds.has(one.id) ? [] : [[one.subject, one] as const])))
-    const ends = [...lastOfTeams.values()].filter(({ outcome }) => outcome !== null && outcome !== 'running')
-    return [...shown, ...ends].sort((a, b) => a.firstOrdinal - b.firstOrdinal)
+      .filter(({ id, kind, owner }) => kind !== 'offer' && owner?.app === null && !shownIds.has(id))
+    const ends = [...groupBy(hidden, ({ subject }) => subject).values()]
+      .flatMap((ofTeam) => ofTeam.findLast((chapter) => !isBriefWait(chapter)) ?? [])
+      .filter(({ outcome }) => outcome !== null && outcome !== 'running')
+    // Only a phase of a contest has no subject.
+    const isNews = ({ kind, subject, firstOrdinal }: Chapter): boolean =>
+      kind !== 'offer' || subject === null || isContested(scan, firstOrdinal)
+    return [...shown.filter(isNews), ...ends].sort((a, b) => a.firstOrdinal - b.firstOrdinal)
   }
   return { ...page, chaptersAt }
 }

@@ -30,13 +30,15 @@ interface Group {
   toMs: number
 }
 
-function groupsOf(levels: readonly Level[], leftFromMs: number): readonly Group[] {
+function groupsOf(levels: readonly Level[], leftFromMs: number, startsMs: ReadonlySet<number>): readonly Group[] {
   const groups: Group[] = []
   for (const level of levels.filter(isShort)) {
     const kind = level.serving === 0 ? 'down' : level.fromMs >= leftFromMs ? 'left' : 'degraded'
     const index = kind === 'down' ? groups.findLastIndex((group) => group.kind === kind) : groups.length - 1
     const group = groups[index]
-    if (group?.kind === kind && level.fromMs - group.toMs < MIN_PERIOD_MS) {
+    const isNewCause =
+      kind === 'degraded' && startsMs.has(level.fromMs) && level.serving < (group?.levels.at(-1)?.serving ?? 0)
+    if (group?.kind === kind && !isNewCause && level.fromMs - group.toMs < MIN_PERIOD_MS) {
       groups.length = index + 1
       group.levels.push(level)
       group.toMs = level.toMs
@@ -45,9 +47,13 @@ function groupsOf(levels: readonly Level[], leftFromMs: number): readonly Group[
   return groups
 }
 
-/** `isOpen`: the last level is a shortfall that goes on. */
-export function lostPeriods(levels: readonly Level[], isOpen = levels.slice(-1).some(isShort)): ServicePeriod[] {
-  const groups = groupsOf(levels, isOpen ? steadySinceMs(levels) : Infinity)
+/** `isOpen`: the last level is a shortfall that goes on. At each of `startsMs`, another cause lowers the count. */
+export function lostPeriods(
+  levels: readonly Level[],
+  isOpen = levels.slice(-1).some(isShort),
+  startsMs: ReadonlySet<number> = new Set(),
+): ServicePeriod[] {
+  const groups = groupsOf(levels, isOpen ? steadySinceMs(levels) : Infinity, startsMs)
   // Instances stop and start a moment apart, which is no period of its own.
   const isTransition = (group: Group, index: number): boolean =>
     group.kind === 'degraded' &&

@@ -93,9 +93,8 @@ export class ProcessTracker {
       const newest = tasks.get(id.taskId)
       const tracked = newest && taskWhere(newest, ({ processMachine }) => processMachine === machine)
       if (!tracked || !matches(tracked.known.process)) return undefined
-      // BCS' daemon may stop a process long after its task has ended.
-      const outlivesTask = tracked.task.workload.kind === 'process' && tracked.known.process.state === 'alive'
-      return outlivesTask || !hasEndedForGood(tracked.known) ? tracked : undefined
+      // A process may outlive its task, after a teardown or under BCS' daemon.
+      return tracked.known.process.state === 'alive' || !hasEndedForGood(tracked.known) ? tracked : undefined
     })
   }
 

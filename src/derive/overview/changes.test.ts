@@ -42,7 +42,7 @@ describe('an update', () => {
     )
     expect(lines[2]).toMatch(/^Roll back \/shop\. Version 3 is running/)
     expect([update.outcome, update.toMs, rollback.outcome]).toEqual(['failing', 119_999, 'running'])
-    expect(details(rollback)).toContain('At least 3 instances of /shop kept serving throughout.')
+    expect(details(rollback)).toEqual(['Version 3 is a copy of version 1.'])
     expect(body(rollback).rows.filter(({ isTrouble }) => isTrouble)).toEqual([])
     expect(body(rollback).rows.findLast(({ label }) => label.startsWith('kill v1')).label).toMatch(/replacing 3 of 3$/)
     const verbs = body(rollback).rows.flatMap(({ label }) => /^(?:kill|launch) \w+/.exec(label) ?? [])
@@ -58,7 +58,7 @@ describe('an update', () => {
     expect(waiting.lines[1]).toMatch(
       /^Update \/shop: mem 128 → 256\. Version 2 is waiting: .* beside the old instances/,
     )
-    expect(waiting.details(waiting.chapters[1]).join(' ')).toContain('It needs 2 CPUs on one agent')
+    expect(waiting.details(waiting.chapters[1]).join(' ')).toContain('old instances are using the resources it needs')
     const { chapters, lines } = told(actions, 90_000)
     expect(lines[1]).toMatch(/Version 2 is running: .* waited: no agent has 2 CPUs free beside the old instances/)
     expect(chapters.map(({ outcome }) => outcome)).toEqual(['running', 'running'])

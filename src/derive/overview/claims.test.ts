@@ -29,12 +29,12 @@ const post = (kind, definition) =>
 describe('a summary', () => {
   it.each([
     ['no-task', '/web was down from 35 s on.', /No effect/],
-    ['not-marked', 'At 170 s: The master does not currently list agent-1 as unreachable.', /not marked/],
+    ['not-marked', 'That instance is on agent-1, which the master cannot reach.', /not marked|currently list/],
     ['late-split', '0 tasks for etl, 8 for train (from 129.1 s on)', /20 tasks for etl, 0 for train \(/],
     ['executor-blamed', '52.8 s  A new instance of /web is running on agent-1', /executor|loses 1/],
     ['later-victim', 'Rack c loses power. After 85.3 s', /is unreachable/],
     ['since-unchanged', '4 of 4 serving, 3 old and 1 new', /since/],
-    ['late-free', 'At 70 s: It needs 3 CPUs on one agent, and none has any free.', /^ +It needs/m],
+    ['late-free', 'no agent has 3 CPUs free [15.0–70.0 s]', /It needs/],
     ['delay-over', 'keeps failing: its container did not start (24 failures', /relaunch|starts \/crm\/api first/],
     ['still-degraded', 'from 159.1 s on, and 4 other times.', /to 170 s/],
     ['stillthere', 'Its failover timeout is 0', /Both are|loses 2/],

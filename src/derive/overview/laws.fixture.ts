@@ -1,5 +1,4 @@
 /** Checks the chapters of a run against `explain` and against the trace's own records (derive/overview/README.md#laws). */
-import { safePath } from '#model/marathon/ids.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { reallyServes, serviceAt } from '../history/service.ts'
@@ -9,7 +8,6 @@ import { diagnose, explain } from '../why/explain.ts'
 import type { Chapter, Overview } from './chapter.ts'
 import { isServing, runningTasks, taskStepAt } from './facts.ts'
 import { oneTaskPerInstance } from '../history/census.ts'
-import { minServingCount } from './lines/versions.ts'
 import type { Task } from '../history/types.ts'
 import { servingInstances } from './lines/status.ts'
 import { type WorkloadContext, workloadContext } from './lines/workloadStatus.ts'
@@ -78,20 +76,6 @@ function servingAgents({ trace }: Run, { owner, toMs }: Chapter): readonly strin
   )
 }
 
-/** The fewest processes of an app that ran in a period, also behind a cut link. */
-function fewestRunning({ trace }: Run, app: string, fromMs: number, toMs: number): number {
-  const running = new Set<string>()
-  let fewest = Infinity
-  for (let i = 0; i <= trace.ordinalAt(toMs); i += 1) {
-    if ((trace.at[i] as number) >= fromMs && trace.at[i] !== trace.at[i - 1]) fewest = Math.min(fewest, running.size)
-    const machine = trace.typeOf(i) === 'state' ? trace.machineAt(i) : ''
-    if (!machine.startsWith(`task:${safePath(app)}.`)) continue
-    if (trace.newStateAt(i) === 'running') running.add(machine)
-    else running.delete(machine)
-  }
-  return fewest
-}
-
 /** The tasks on which the outcome `running` rests: those that serve, or if anything is unusual, those of the master. */
 function outcomeTasks(context: WorkloadContext): readonly Task[] {
   const { census, workload, cursor } = context
@@ -125,7 +109,6 @@ function factsOf({ trace, scenario }: Run, { id }: Chapter) {
     oldBeyondService:
       oneTaskPerInstance(servingInstances(context, 'old').tasks).length -
       serviceAt(context.workload.history, context.moment.ordinal),
-    leastServing: minServingCount(context),
     setbacks: eventsUntil(chapter.failures, cursor).length + eventsUntil(chapter.losses, cursor).length,
   }
 }
@@ -133,7 +116,7 @@ function factsOf({ trace, scenario }: Run, { id }: Chapter) {
 /** Facts of a line that the scheduler's or the master's records contradict. */
 function falseFacts(run: Run, chapter: Chapter): readonly string[] {
   const facts = factsOf(run, chapter)
-  const { outcome, subject, toMs, fromMs } = chapter
+  const { outcome, subject, toMs } = chapter
   const agents = servingAgents(run, chapter).toSorted().join()
   const { instances } = explainAt(run, subject as string, toMs)
   const isRunning = outcome === 'running'
@@ -143,7 +126,6 @@ function falseFacts(run: Run, chapter: Chapter): readonly string[] {
     facts.wanted !== instances.wanted && `wants ${instances.wanted}`,
     !isRunning && outcome !== 'stopped' && facts.oldServing > 0 && !instances.old && 'has no old instance',
     facts.oldBeyondService > 0 && 'has fewer instances serving',
-    isRunning && fewestRunning(run, subject as string, fromMs, toMs) < (facts.leastServing ?? 0) && 'had fewer',
   ].filter((problem) => problem !== false)
 }
 

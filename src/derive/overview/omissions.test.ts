@@ -32,7 +32,7 @@ describe('a summary', () => {
   it.each([
     [
       'keeps-failing',
-      /\(5 failures\) \[4.0–31.2 s\][^]*31.2 s {2}\/web is waiting: .*7 of 12 running.*\n +At 68 s: After a failure/,
+      /\(5 failures\) \[4.0–31.2 s\][^]*31.2 s {2}\/web is waiting: its launch is delayed.*7 of 12 running/,
     ],
     ['long-shortfall', /from 20 s to 80 s[^]*down from 80 s to 83.1 s, and had only 1 of 3 .* to 86.1 s/],
     [
@@ -46,7 +46,7 @@ describe('a summary', () => {
 
   it('explains a hanging stop while it lasts', () => {
     expect(summary({ ...stored('also-waiting'), untilMs: 80_000 })).toMatch(
-      /At 80 s: 2 instances on agent-1 and agent-2 must stop.* locked against changes\.$/m,
+      /not reached 2 instances on agent-1 and agent-2 .*\n.*hanging since .* locked against changes\.$/m,
     )
   })
 

@@ -46,7 +46,7 @@ describe('the chapters of three apps', () => {
 
   it('have one line each', () => {
     expect(chapters.map(({ fromMs, title, outcome, why }) => [fromMs, title, outcome, why])).toEqual([
-      [0, '3 agents and Marathon join. Marathon has nothing to run and declines the offers.', null, null],
+      [0, '3 agents and Marathon join', null, null],
       [12_000, '/web is running: 3 instances on agent-1', 'running', null],
       [25_000, '/api is running: 2 on agent-2, 1 on agent-3', 'running', null],
       [45_000, '/db is waiting: no agent has 3 CPUs free', 'waiting', 'InsufficientCpus'],
@@ -266,7 +266,7 @@ it.each([
   ['idea-6-two-acknowledgements', /repeats the update after 10 s/],
   ['idea-10-crashes', /After 10 s the master removes the framework/],
   ['bcs-orphan', /an orphan/],
-  ['half-the-cluster-free', /2 CPUs on one agent, and none has more than 1 free/],
+  ['half-the-cluster-free', /no agent has 2 CPUs free/],
   ['sick-watchman', /\/shop loses 6 instances on .*health check failed/],
 ])('the chapters of %s tell its point', (id, point) => {
   const { chapters, overview, end } = overviewOfRun(INCIDENTS.find((one) => one.id === id)?.document ?? id)

@@ -51,7 +51,8 @@ describe('a shortfall', () => {
     const actions = [app, onAgent(30_000, 'powerOff', 'n-2'), { ...scale(50_000, 2), app: '/ledger' }]
     const text = summary(actions, 120_000, { agents: [{ id: 'n', count: 3, resources: 'cpus:4;mem:8192' }] })
     expect(text.match(/\/ledger (?:had|was) .*? s\./g)).toEqual([
-      '/ledger had as few as 1 of 2 instances from 30 s to 106 s.',
+      '/ledger had only 2 of 3 instances from 30 s to 50 s.',
+      '/ledger had only 1 of 2 instances from 50 s to 106 s.',
     ])
   })
 })

@@ -92,7 +92,7 @@ it('a deployment that hangs on an old instance gets a chapter, and playing ends 
 
 it('the summary prints both times of a wait', () => {
   const { overview, end } = read(cluster([submit(5000, { id: '/big', cpus: 6 })], 30_000))
-  expect(summaryLines(overview, end, ' ')[2]).toMatch(/^5\.0 s {2}\/big is waiting: .* \[5\.0–30\.0 s\]$/)
+  expect(summaryLines(overview, end, ' ')[1]).toMatch(/^5\.0 s {2}\/big is waiting: .* \[5\.0–30\.0 s\]$/)
 })
 
 it('a group is done once its broken app has been corrected', () => {

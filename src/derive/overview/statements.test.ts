@@ -214,7 +214,8 @@ describe('overlapping faults', () => {
   it('give an outage its own start and length inside a longer shortfall', () => {
     const losses = [1, 2, 3].map((k) => onAgent(k * 20_000, 'powerOff', `agent-${k}`))
     const text = summary([web(UNIQUE), ...losses, onAgent(80_000, 'restartAgent')], 100_000, QUICK_PINGS)
-    expect(text).toMatch(/agent-1 loses power.*\n +\/web had as few as 1 of 3 instances from 20 s to 60 s\./)
+    expect(text).toMatch(/agent-1 loses power.*\n +\/web had only 2 of 3 instances from 20 s to 40 s\./)
+    expect(text).toMatch(/agent-2 loses power.*\n +\/web had only 1 of 3 instances from 40 s to 60 s\./)
     expect(text).toMatch(
       /agent-3 loses power.*\n +\/web was down from 60 s to 82.5 s, and had only 1 of 3 .* 82.5 s on\./,
     )
@@ -244,8 +245,8 @@ describe('overlapping faults', () => {
     ]
     const actions = [act(3000, 'submitGroup', { group: { id: '/s', apps } }), onAgent(20_000, 'powerOff')]
     const text = summary(actions, 80_000, QUICK_PINGS)
-    expect(text).toContain('Its deployment is still waiting for /s/api.')
-    expect(text).not.toContain('starts /s/api first')
+    expect(text).toContain('is waiting for /s/api')
+    expect(text).not.toMatch(/starts \/s\/api first|earlier step/)
   })
 })
 

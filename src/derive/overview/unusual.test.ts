@@ -205,7 +205,7 @@ it.each([
     { from: 'marathon', to: 'master', name: 'KILL' },
     { from: 'master', to: agent, name: 'KillTaskMessage' },
   ].map((hop) => [
-    'must stop, but the kill has not reached it',
+    'the kill has not reached an instance',
     [{ atMs: 15_000, do: 'loseNext', ...hop }, act(20_000, 'scaleApp', { app: '/web', instances: 1 })],
   ]),
 ])('tasks that run on are not told as stopping or gone: %s', (text, actions) => {

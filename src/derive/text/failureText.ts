@@ -19,10 +19,10 @@ function causeKey(words: Formats, failures: Failures): Key {
   return container && forContainer in words.sentencesOf('why') ? (forContainer as Key) : key
 }
 
-function failureCountKey({ reported, launched, count }: Failures): Key {
+function failureCountKey({ reported, launched, count, kind }: Failures): Key {
   if (reported) return 'failures.reported' // Imported from a real Marathon; this run does not repeat it.
   // Only a batch framework has a count of launched tasks.
-  if (launched === undefined) return 'failures'
+  if (launched === undefined) return kind === 'finished' ? 'failures.finished' : 'failures'
   return launched === count ? 'failures.allTasks' : 'failures.tasks'
 }
 

@@ -22,9 +22,9 @@ export function harmClauses(words: NamingFormats, harms: readonly Harm[] = []): 
   const sorted = harms.toSorted(worstFirst)
   const clauses: (string | null)[] = []
   for (const harm of sorted.slice(0, MAX_APPS)) {
-    const { periods, loopFromMs, fewest, displaced, losesVolume } = harm
+    const { periods, fewest, displaced, losesVolume } = harm
     const app = nameOf(harm)
-    clauses.push(serviceClause(words, app, periods, { loopFromMs }))
+    clauses.push(serviceClause(words, app, periods, harm))
     if (fewest?.isLaunchTimeout) clauses.push(say('harm.timesOut', { at: words.number(fewest.fromMs / 1000, 1) }))
     if (displaced)
       clauses.push(say('harm.displaced', { app, count: displaced.serving, otherwise: displaced.otherwise }))

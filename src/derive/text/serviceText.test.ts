@@ -57,7 +57,7 @@ describe('the sentence', () => {
     ],
     [
       '0:3 10:1 12:3 20:0 22:3 30:2 50:3 70:2 72:3',
-      '/api is down from 20 s to 22 s, has only 2 of 3 instances from 30 s to 50 s and from 70 s to 72 s, and is degraded one other time',
+      '/api has only 1 of 3 instances from 10 s to 12 s, is down from 20 s to 22 s, and has only 2 of 3 instances from 30 s to 50 s and from 70 s to 72 s',
     ],
     [
       '0:3 10:2 12:3 20:0 22:3 30:2 50:3 60:0 62:3 70:2 72:3',

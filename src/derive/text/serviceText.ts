@@ -6,7 +6,7 @@
  */
 import type { Params, TextsOf, Words } from '#content/locales/words.ts'
 import type { ServicePeriod } from '#model/service.ts'
-import { greatest, least } from 'd3'
+import { greatest, least, sort } from 'd3'
 import type { Workload } from '../history/types.ts'
 import type { Phrases } from './phrases.ts'
 
@@ -18,15 +18,18 @@ interface Options {
   readonly tense?: 'present' | 'past'
   /** From this time on, the periods repeat without end. */
   readonly loopFromMs?: number | undefined
+  readonly finishes?: true
 }
 
 const MAX_PERIODS = 3
+const MAX_APPS = 3
 
 const endOf = ({ toMs }: ServicePeriod): number => toMs ?? Infinity
 const lowestOf = (periods: Periods) => least(periods, ({ serving }) => serving)
 
 /** The longest that has ended, the last and the lowest, and then the earliest. */
 function mainPeriods(periods: Periods): Periods {
+  if (periods.length <= MAX_PERIODS + 1) return periods // A count of one would be as long as its period.
   const longest = greatest(periods, ({ fromMs, toMs }) => (toMs ?? fromMs) - fromMs)
   const fewest = lowestOf(periods)?.serving
   const lowest = [longest, periods.at(-1)].find((period) => period?.serving === fewest) ?? lowestOf(periods)
@@ -74,11 +77,21 @@ export function serviceClause(words: ServiceWords, app: string, all: Periods, op
   const joined = texts.reduce((one, other, index) =>
     say(index === texts.length - 1 ? 'service.and' : 'service.comma', { one, other }),
   )
-  return say(loopFromMs === undefined ? 'service.clause' : 'service.loop', { app, periods: joined })
+  const loopKey = options.finishes ? 'service.loop.finishes' : 'service.loop'
+  return say(loopFromMs === undefined ? 'service.clause' : loopKey, { app, periods: joined })
 }
 
 /** The service that an app has lost so far. Empty if none. */
 export function serviceSentence(phrases: Phrases, app: Workload, periods: Periods): string {
   const clause = serviceClause(phrases.words, phrases.nameOf(app), periods, { tense: 'past' })
   return clause ? phrases.sentence(clause) : ''
+}
+
+/** Of many apps, it names those that had the fewest instances, and counts the others. */
+export function serviceSentences(phrases: Phrases, apps: readonly (readonly [Workload, Periods])[]): readonly string[] {
+  const { words } = phrases
+  const count = apps.length - MAX_APPS
+  const named = count > 0 ? sort(apps, ([, periods]) => lowestOf(periods)?.serving).slice(0, MAX_APPS) : apps
+  const sentences = named.map(([app, periods]) => serviceSentence(phrases, app, periods))
+  return count > 0 ? [...sentences, words.say(words.sentencesOf('service')['service.otherApps'], { count })] : sentences
 }

@@ -103,17 +103,17 @@ function shortageText(phrases: Phrases, why: Shortage, facts: WhyFacts): string 
 /** The text `why.CAUSE.VARIANT` if there is one, and otherwise `why.CAUSE`. The facts fill its placeholders. */
 function generalText(phrases: Phrases, why: Exclude<Why, Shortage>, facts: WhyFacts, ownFramework: string): string {
   const agent = facts.agents ? phrases.agents(facts.agents) : (facts.agent ?? '')
-  const { role = '', others = '', needed = '', policy = '', how = '' } = facts
+  const { role = '', others = '', needed = '', policy = '', how = '', app = '' } = facts
   // The cause may name other frameworks, such as those that hold the offers.
   const frameworks = (facts.framework ?? ownFramework).split(', ')
   // `count` selects the plural form: it counts the agents that are the subject, or instances, or else frameworks.
   const count =
     why === 'Pulling' || why === 'AgentsUnavailable' ? (facts.agents?.length ?? 1) : (facts.count ?? frameworks.length)
   const framework = phrases.namesOrCount(frameworks, 'frameworks')
-  const params = { agent, role, others, needed, policy, count, framework }
+  const params = { agent, role, others, needed, policy, count, framework, app }
   // In these variants the scheduler knows that the instance is unreachable, but has not replaced it.
   const isKnownToScheduler = why === 'Unreachable' && /^(?:strategy|overdue|expunge|forever|volume)$/.test(how)
   if (isKnownToScheduler && facts.returned) return phrases.t('why.Unreachable.returned', params)
-  const variant = isKnownToScheduler ? 'known' : (facts.direction ?? facts.check ?? how)
+  const variant = isKnownToScheduler ? 'known' : (facts.direction ?? facts.check ?? (how || (app && 'app')))
   return phrases.tOrEmpty(`why.${why}.${variant}`, params) || phrases.tUnchecked(`why.${why}`, params)
 }

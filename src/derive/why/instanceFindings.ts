@@ -6,7 +6,7 @@ import type { TraceMoment } from '../trace/moment.ts'
 import { outsideSchedulerAt } from './outsideScheduler.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 
-export type InstanceFindings = Pick<Findings, 'instances' | 'census'>
+export type InstanceFindings = Pick<Findings, 'instances' | 'census'> & Partial<Pick<Findings, 'facts'>>
 
 /** The census of an app, or of all workloads of a framework. An app that no scheduler has may have left tasks behind. */
 export function censusOf(moment: TraceMoment, subject: Subject, framework?: string): readonly CensusRow[] {

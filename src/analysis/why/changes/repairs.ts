@@ -34,7 +34,7 @@ export function repairs(problem: WaitProblem): readonly Change[] {
     ...restoreCluster(problem),
     ...(isOutOfSync ? registerAgain(problem) : []),
     ...recoverLostLaunch(problem),
-    ...restartDepartedAgents(problem),
+    ...withLinkRepairs(problem, restartDepartedAgents(problem)),
     ...restartDaemons(problem),
   ]
 }
@@ -51,11 +51,21 @@ export function rollBackAndRestoreCluster(problem: WaitProblem): readonly Change
 /** Repairs links and agents. If the master or the scheduler is down, each of these repairs includes its restart. */
 function restoreCluster(problem: WaitProblem): readonly Change[] {
   const restart = controlPlaneRestart(problem)
-  const changes = [...linkRepairs(problem), ...makeAgentsAvailable(problem)]
+  const changes = [...linkRepairs(problem), ...withLinkRepairs(problem, makeAgentsAvailable(problem))]
   if (!restart) return changes
   // A batch framework may have filled the cluster already. Its queued tasks then need a new agent besides the restart.
   if (problem.workload.kind === 'batch') changes.push(...anotherAgent(problem))
   return [restart, ...changes.map((change) => combineChanges([restart, change]))]
+}
+
+/** Adds each repair of an agent once more, together with that of its cut links. */
+function withLinkRepairs(problem: WaitProblem, agentRepairs: readonly Change[]): readonly Change[] {
+  const links = linkRepairs(problem)
+  return agentRepairs.flatMap((repair) => {
+    const { agent } = repair.label.facts
+    const own = links.filter(({ label: { facts } }) => facts['one'] === agent || facts['other'] === agent)
+    return own.length > 0 ? [repair, combineChanges([...own, repair])] : repair
+  })
 }
 
 /** Restarts the master or the scheduler, if one is down. */

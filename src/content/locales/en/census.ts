@@ -53,7 +53,7 @@ export default {
     one: '{some} on {agents}, {reach}, so {framework} wants to replace it.',
     other: '{some} on {agents}, {reach}, so {framework} wants to replace them.',
   },
-  'census.stopping': '{some} on {agents}, waiting to be stopped.',
+  'census.stopping': '{some} on {agents}, although a stop was requested.',
   'census.uncounted': {
     one: '{some} on {agents}, but {framework} does not know that it is serving.',
     other: '{some} on {agents}, but {framework} does not know that they are serving.',

@@ -40,7 +40,7 @@ export default {
   'census.reach.unregistered': '相应节点尚未重新注册',
   'census.cutOff': '{some}在 {agents} 上，{reach}。',
   'census.cutOff.replaced': '{some}在 {agents} 上，{reach}，因此 {framework} 想另启实例来替换。',
-  'census.stopping': '{some}在 {agents} 上等待停止。',
+  'census.stopping': '{some}仍在 {agents} 上，尽管已请求停止。',
   'census.uncounted': '{some}在 {agents} 上，但 {framework} 不知道其正在服务。',
   'census.forgotten': '{some}在 {agents} 上，但 {framework} 丢失了存储的数据，已没有相应的记录。',
   'census.forgottenTasks':

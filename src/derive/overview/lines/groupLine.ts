@@ -4,34 +4,29 @@
  * we combine the members' lines. `cursor` is the playback position.
  */
 import type { LineContext } from '../context.ts'
-import { countsAt, memberChapters } from '../facts.ts'
+import { memberChapters } from '../facts.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import { actionText } from './actionText.ts'
 import type { ChapterLine } from './line.ts'
 
 const MAX_TROUBLED_APPS_IN_CAPTION = 3
 
+type LineOf = (member: ChapterLog) => ChapterLine
+
 /** Null if the chapter has no members so far. */
-export function groupLine(context: LineContext, lineOf: (member: ChapterLog) => ChapterLine): ChapterLine | null {
-  const { scan, phrases, cursor, chapter } = context
-  const members = memberChapters(chapter, cursor).map((member) => chapterWithOutcome(member, cursor))
+export function groupLine(context: LineContext, lineOf: LineOf): ChapterLine | null {
+  const { phrases, cursor, chapter } = context
+  const members = memberChapters(chapter, cursor).map((member) => chapterWithOutcome(member, cursor, lineOf))
   if (!chapter.action || members.length === 0) return null
-  const ownLines = members.map(lineOf)
-  const toMs = ownLines.reduce((latestMs, line) => Math.max(latestMs, line.toMs ?? 0), 0)
-  // An app that was done early may have been removed before the last one had its outcome.
-  const lines = ownLines.map((line, k): ChapterLine => {
-    const workload = line.outcome === 'running' && members[k]?.workload
-    const isRemoved = workload && countsAt(workload, Math.min(cursor, scan.trace.ordinalAt(toMs)))?.wanted === 0
-    return isRemoved ? { ...line, outcome: 'stopped' } : line
-  })
-  const running = lines.filter(({ outcome }) => outcome === 'running').length
-  const stopped = lines.filter(({ outcome }) => outcome === 'stopped').length
+  const lines = members.map(lineOf)
+  const toMs = lines.reduce((latestMs, line) => Math.max(latestMs, line.toMs ?? 0), 0)
+  const done = lines.filter(({ outcome }) => outcome === 'running' || outcome === 'stopped').length
   const troubled = lines.filter(({ isTrouble }) => isTrouble).slice(0, MAX_TROUBLED_APPS_IN_CAPTION)
   // If a chapter continues earlier ones, the user's action is in the first of them, its `root`.
   const isCancelled = members.some((member) => member.root.action?.do === 'cancelDeployment')
   const label = actionText(context)
-  const result = phrases.t(resultKey(stopped, isCancelled), { done: running, stopped, count: lines.length })
-  const progress = running + stopped < lines.length ? 'underWay' : 'done'
+  const result = phrases.t(isCancelled ? 'line.group.cancelled' : 'line.group', { done, count: lines.length })
+  const progress = done < lines.length ? 'underWay' : 'done'
   const headlineKey = `head.group.${troubled.length > 0 ? 'stuck' : progress}` as const
   return {
     label,
@@ -42,6 +37,7 @@ export function groupLine(context: LineContext, lineOf: (member: ChapterLog) => 
     ...combinedOutcome(lines),
     // The members' lines change without any event in this chapter, so the line must not be cached.
     dependsOnTime: true,
+    details: () => [], // Each app has its own line.
     caption: () =>
       phrases.caption(
         isCancelled ? result : phrases.t(headlineKey),
@@ -50,16 +46,12 @@ export function groupLine(context: LineContext, lineOf: (member: ChapterLog) => 
   }
 }
 
-function resultKey(stoppedCount: number, isCancelled: boolean) {
-  if (isCancelled) return 'line.group.cancelled'
-  return stoppedCount > 0 ? 'line.group.stopped' : 'line.group'
-}
-
-/** The chapter that has an app's outcome: a continuation (sequel) or a later request may have taken over. */
-function chapterWithOutcome(chapter: ChapterLog, cursor: number): ChapterLog {
+/** The chapter that has an app's outcome: a sequel or a later request may have taken over, unless that removes the app. */
+function chapterWithOutcome(chapter: ChapterLog, cursor: number, lineOf: LineOf): ChapterLog {
   const next = chapter.nextChapterAt(cursor)
-  const isTakenOver = next && (next.isSequel || chapter.endAt(cursor)?.state === 'interrupted')
-  return isTakenOver ? chapterWithOutcome(next, cursor) : chapter
+  if (!next || !(next.isSequel || chapter.endAt(cursor)?.state === 'interrupted')) return chapter
+  const isRemoval = !next.isSequel && next.action?.do !== 'cancelDeployment' && lineOf(next).outcome === 'stopped'
+  return isRemoval ? chapter : chapterWithOutcome(next, cursor, lineOf)
 }
 
 /** One failing or waiting app decides the group's outcome. Otherwise the group has none until every app has one. */

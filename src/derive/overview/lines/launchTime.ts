@@ -5,13 +5,15 @@
  * to wait long for an offer, its launch gets a second chapter (`isSequel`), which has no time of its own.
  * An ordinal is the index of a trace record, and `moment` is the point that the summary describes.
  */
+import { sum } from 'd3'
+import { unique } from '#base/collections.ts'
 import { launchOfTask } from '../../cluster/launch.ts'
 import type { Task } from '../../history/types.ts'
 import { isSampledCoarsely } from '../../history/thresholds.ts'
 
 import { acceptedTasks } from '../context.ts'
 import { runningTasks, taskStepAt } from '../facts.ts'
-
+import { stretchesBetween } from '../waits.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** A shorter time needs no explanation. */
@@ -34,8 +36,22 @@ export function describeLaunchTime(context: WorkloadContext): LaunchTime | null 
   const { fromMs, toMs } = launchPeriod(context)
   const durationMs = toMs - fromMs
   const time = phrases.duration(durationMs)
-  const mostly = durationMs >= NOTABLE_DELAY_MS && dominantPhaseText(context, lastToRun, durationMs)
+  const mostly =
+    durationMs >= NOTABLE_DELAY_MS &&
+    (dependencyText(context, durationMs) || dominantPhaseText(context, lastToRun, durationMs))
   return { time, remark: mostly ? phrases.t('remark.mostly', { time, mostly }) : phrases.t('remark.took', { time }) }
+}
+
+/** Names the apps that a group's deployment has started first, if that took more than half of `totalMs`. */
+function dependencyText({ scan, phrases, workload, chapter, moment }: WorkloadContext, totalMs: number): string {
+  if (chapter.events[0]?.kind !== 'member' || phrases.words.hidesCauses) return ''
+  const waits = stretchesBetween(scan, workload, moment.atMs - totalMs, moment).filter(
+    ({ step }) => step.why === 'DeploymentWaits' && step.facts.app,
+  )
+  if (sum(waits, ({ fromMs, toMs }) => toMs - fromMs) <= totalMs / 2) return ''
+  return phrases.t('phase.dependency', {
+    apps: phrases.truncatedList(unique(waits.flatMap(({ step }) => step.facts.app ?? []))),
+  })
 }
 
 /** Names the work on the agent, such as a pull, if it took more than half of `totalMs` within the chapter. */

@@ -3,7 +3,7 @@ import { getOrAdd, groupBy, pushTo } from '#base/collections.ts'
 import { once } from '#base/once.ts'
 import { actsOn } from '#model/actions/traits.ts'
 import type { ServicePeriod } from '#model/service.ts'
-import { greatest } from 'd3'
+import { greatest, pairs } from 'd3'
 import { type Damage, lossesOf } from '../../history/damage.ts'
 import { lostPeriods, MIN_PERIOD_MS } from '../../history/lostPeriods.ts'
 import { durationOf, serviceIn, type Shortfall, shortfallsOf } from '../../history/service.ts'
@@ -25,6 +25,7 @@ export function periodsByChapter(scan: Scan, ordinal: number): PeriodsByChapter 
   for (const app of scan.history.workloads) {
     const own = chaptersByApp.get(app)?.filter(({ takeoverOrdinal }) => takeoverOrdinal <= ordinal) ?? []
     const losses = once(() => (hasFault ? lossesOf(cursor, app) : []))
+    const newCauseTimes = once(() => timesOfNewCauses(losses()))
     for (const episode of episodesOf(app, cursor)) {
       const [first] = episode
       const last = episode.at(-1) ?? first
@@ -32,7 +33,8 @@ export function periodsByChapter(scan: Scan, ordinal: number): PeriodsByChapter 
       const usual =
         ownChapterOf(scan, own, last, ordinal, hasAlike) ?? chapterOfCause(visible, first) ?? scan.startChapter
       let chapter = usual
-      for (const period of lostPeriods(serviceIn([app], first.fromMs, last.toMs, ordinal))) {
+      const levels = serviceIn([app], first.fromMs, last.toMs, ordinal)
+      for (const period of lostPeriods(levels, undefined, newCauseTimes())) {
         // A period that begins with a partial recovery has no loss of its own, and stays with the one before.
         const loss = losses().findLast(({ fromMs }) => fromMs === period.fromMs)
         if (loss) chapter = chapterOfFault(visible, loss, usual) ?? usual
@@ -42,6 +44,17 @@ export function periodsByChapter(scan: Scan, ordinal: number): PeriodsByChapter 
     }
   }
   return told
+}
+
+const causeOf = ({ candidates, step }: Damage) =>
+  greatest(
+    candidates.filter(({ ordinal }) => ordinal <= step.ordinal),
+    ({ ordinal }) => ordinal,
+  )
+
+/** When an instance is lost for another reason than the one before it. */
+function timesOfNewCauses(losses: readonly Damage[]): ReadonlySet<number> {
+  return new Set(pairs(losses).flatMap(([before, loss]) => (causeOf(before) === causeOf(loss) ? [] : loss.fromMs)))
 }
 
 type Episode = [Shortfall, ...Shortfall[]]
@@ -63,9 +76,8 @@ function episodesOf(app: Workload, cursor: Cursor): readonly Episode[] {
  * The chapter of the fault or drain that ended the instances which a period lacks. Undefined if there is none, or if
  * `own` follows from it. An update may be under way meanwhile, and only keep the instances from being replaced.
  */
-function chapterOfFault(chapters: readonly ChapterLog[], { candidates, step }: Damage, own: ChapterLog) {
-  const earlier = candidates.filter(({ ordinal }) => ordinal <= step.ordinal)
-  const cause = greatest(earlier, ({ ordinal }) => ordinal)
+function chapterOfFault(chapters: readonly ChapterLog[], loss: Damage, own: ChapterLog) {
+  const cause = causeOf(loss)
   if (!cause || actsOn(cause.action, 'workload', 'request')) return undefined
   const root = chapters.findLast(({ origin, firstOrdinal }) => origin === 'action' && firstOrdinal <= cause.ordinal)
   return root === own.root ? undefined : root

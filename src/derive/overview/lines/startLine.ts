@@ -4,7 +4,7 @@
  * to it. An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  *
  *     page           label: result   The cluster starts: Marathon declines the offers: nothing to run
- *     command line   title           3 agents and Marathon join. Marathon has nothing to run and declines the offers.
+ *     command line   title           3 agents and Marathon join
  */
 import { formatResources, type Resource, scalarMilli } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
@@ -28,15 +28,16 @@ export function startLine(context: LineContext): ChapterLine {
   const label = phrases.t('line.start')
   const joinedText = joinText(context)
   const holdsText = heldRound && phrases.t('line.holds', { who: phrases.framework(heldRound.framework), count: 1 })
-  const declinesText = (form: 'brief' | 'line') =>
-    declinedRound && phrases.t(`${form}.nothingToRun`, { scheduler: phrases.framework(declinedRound.framework) })
+  const declinesText =
+    declinedRound && phrases.t('brief.nothingToRun', { scheduler: phrases.framework(declinedRound.framework) })
   return {
     label,
-    result: holdsText ?? declinesText('brief') ?? joinedText ?? '',
-    title: phrases.paragraph([joinedText ?? label, declinesText('line'), holdsText]),
-    // The time of the last fact in the title.
+    result: holdsText ?? declinesText ?? joinedText ?? '',
+    title: phrases.paragraph([joinedText ?? label, holdsText]),
+    // The time of the last fact in the line.
     toMs: scan.timeOf(Math.max(lastJoin?.ordinal ?? 0, declinedRound?.declines[0] ?? 0, heldRound?.sentOrdinal ?? 0)),
     caption: () => startCaption(context),
+    details: () => [requestText(context)],
   }
 }
 
@@ -90,7 +91,14 @@ function sendersOf(events: readonly ChapterEvent[], ...kinds: readonly EventKind
   return subjectsOf(events.filter(({ kind }) => kinds.includes(kind)))
 }
 
-function startCaption({ scan, phrases, events, cursor }: LineContext): Caption {
+/** A scheduler may ask for resources with Mesos' REQUEST call, which the allocator ignores. */
+function requestText({ phrases, events }: LineContext): string | false {
+  const [requester] = sendersOf(events, 'request')
+  return requester !== undefined && phrases.t('tell.asked', { scheduler: phrases.framework(requester) })
+}
+
+function startCaption(context: LineContext): Caption {
+  const { scan, phrases, events, cursor } = context
   const agentCount = sendersOf(events, 'register').length
   const hasAgents = agentCount > 0
   const dueAgents = scan.scenario.agents.filter(({ startAtMs }) => startAtMs === 0)
@@ -98,13 +106,9 @@ function startCaption({ scan, phrases, events, cursor }: LineContext): Caption {
     agentCount < dueAgents.length &&
     dueAgents.some(({ flags }) => scan.timeOf(cursor) < flags.registrationBackoffFactorMs)
   const headline = isFilling ? 'head.registering' : 'head.cluster'
-  // A scheduler may ask for resources with Mesos' REQUEST call, which the allocator ignores; we say so.
-  const [requester] = sendersOf(events, 'request')
-
   return phrases.caption(
     phrases.t(hasAgents ? headline : 'head.noAgents'),
-    requester !== undefined && phrases.t('tell.asked', { scheduler: phrases.framework(requester) }),
-
+    requestText(context),
     hasAgents && phrases.t('tell.cluster'),
   )
 }

@@ -38,7 +38,11 @@ export function statusConsequences(context: LineContext): readonly Consequence[]
     if (!step || isStale || (step.state === 'unreachable' && chapter.losses.length > 0)) return ''
     return hasMissedTeardown(task, ordinal) ? '' : masterStateAt(scan.trace, task, ordinal)
   }
-  const tasks = unique(tasksOf(reports)).filter((task) => stateOf(task) !== '')
+  // The master answers a reconciliation with the last state that it has forwarded, even if it knows of an end.
+  const reportedEnds = new Set(tasksOf(reports.filter(({ update }) => !update || isTerminal(update.state))))
+  const tasks = unique(tasksOf(reports)).filter((task) =>
+    isTerminal(stateOf(task)) ? reportedEnds.has(task) : stateOf(task) !== '',
+  )
   const earlier = earlierEnds(
     context,
     tasks.filter((task) => EXIT_STATE.test(stateOf(task))),

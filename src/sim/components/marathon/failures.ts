@@ -21,15 +21,12 @@ const FAILED_STATES: ReadonlySet<string> = new Set([
   'TASK_UNKNOWN',
 ])
 
-/** Run time below which a task that exits with code 0 counts as a failure: Marathon expects it to keep running. */
-const SHORT_RUN_MS = 30_000
-
 export function noteIfFailed(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
   const { state, healthy } = status
   if (FAILED_STATES.has(state)) storeLastFailure(api, instance, status)
   if (instance.task?.isCountedAsFailure && isTerminal(state)) noteEndOfKilledTask(api, instance, status)
-  const isShortRun = state === 'TASK_FINISHED' && api.now - (instance.task?.startedAt ?? api.now) < SHORT_RUN_MS
-  if (FAILED_STATES.has(state) || isShortRun || (state === 'TASK_KILLED' && healthy === false))
+  // Marathon expects a task to keep running, so an exit with code 0 counts too.
+  if (FAILED_STATES.has(state) || state === 'TASK_FINISHED' || (state === 'TASK_KILLED' && healthy === false))
     countFailure(api, instance, status, failureKind(status))
 }
 
@@ -117,7 +114,7 @@ function countedFailures({ store }: MarathonData, app: string): AppFailures | nu
   return history && history.configVersion === store.apps.get(app)?.configVersion ? history.failures : null
 }
 
-/** Failures of the app's current configuration. A single task that finished early does not count. */
+/** Failures of the app's current configuration. A single task that finished does not count. */
 export function failuresOf(data: MarathonData, app: string): AppFailures | null {
   const failures = countedFailures(data, app)
   return failures?.kind === 'finished' && failures.count === 1 ? null : failures
