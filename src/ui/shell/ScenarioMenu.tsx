@@ -5,6 +5,7 @@ import type { Words } from '#content/locales/words.ts'
 import type { App } from '#store/app.ts'
 import { resumeOrOpenBuiltIn, openStoredWorkspace } from '#store/links/opening.ts'
 import { offerLatestRun } from '#store/links/navigationNotices.ts'
+import { liveStore } from '#store/live/live.ts'
 import { runTitle } from '#store/persistence/runTitle.ts'
 import type { WorkspaceSummary } from '#store/persistence/workspace.ts'
 import { openDialog } from '#store/session/openPanels.ts'
@@ -12,8 +13,9 @@ import { STORES_WORK } from '#store/standalone.ts'
 import { type ReactNode, useState } from 'react'
 import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
 import { lazily } from '../widgets/lazily.tsx'
-import { Dropdown, type MenuGroup } from '../widgets/Menu.tsx'
+import { Dropdown, type MenuAction, type MenuGroup } from '../widgets/Menu.tsx'
 import { runNote } from '../panels/navigate/runs/runText.ts'
+import { dcosTimeoutsEntry } from '../editing/dcosTimeoutsEntry.ts'
 import { chooseFiles } from './chooseFiles.ts'
 import { commandEntry } from './commandEntry.ts'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
@@ -60,6 +62,11 @@ async function openPlayground({ opener }: App): Promise<void> {
   if ((await resumeOrOpenBuiltIn(opener, PLAYGROUND)) === 'opened') await offerLatestRun(opener)
 }
 
+function liveClusterEntry({ t }: Words): readonly MenuAction[] {
+  const { watch } = liveStore.getState()
+  return watch ? [{ label: t('scenario.live'), run: watch }] : []
+}
+
 export function ScenarioMenu(): ReactNode {
   const app = useApp()
   const words = useWords()
@@ -74,13 +81,14 @@ export function ScenarioMenu(): ReactNode {
     run: () => void openPlayground(app),
   }
   const groups = (): readonly MenuGroup[] => [
-    { items: [playground] },
+    { items: [playground, ...liveClusterEntry(words)] },
     ...(runs.length === 0 ? [] : [recentGroup(app, words, runs)]),
     {
       items: [
         ...(openBuiltInId === null
           ? []
           : [{ label: t('scenario.about'), run: () => openDialog(app.panels, 'premise') }]),
+        dcosTimeoutsEntry(app, words),
         ...commandEntry(app, words, 'editor'),
         { label: t('scenario.file'), run: () => chooseFiles(app, words) },
         ...commandEntry(app, words, 'logs'),

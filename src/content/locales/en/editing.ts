@@ -50,6 +50,8 @@ export default {
   'did.remove': 'The run was replayed without {name}.',
   'did.delete': 'The run was replayed without “{action}”.',
   'did.move': '“{action}” now happens at {s} s.',
+  'did.dcosOn': 'The run was replayed with the DC/OS timeouts.',
+  'did.dcosOff': 'The run was replayed without the DC/OS timeouts.',
   'did.change': '“{action}” was changed.',
   'effect.none': 'As many instances run as before.',
   'effect.one': '{name} has {now} running instead of {before}.',

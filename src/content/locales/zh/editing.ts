@@ -46,6 +46,8 @@ export default {
   'did.remove': '已去掉 {name} 并重新运行。',
   'did.delete': '已去掉“{action}”并重新运行。',
   'did.move': '“{action}”现在发生在 {s} 秒。',
+  'did.dcosOn': '已按 DC/OS 的超时设置重新运行。',
+  'did.dcosOff': '已取消 DC/OS 的超时设置并重新运行。',
   'did.change': '“{action}”已修改。',
   'effect.none': '运行中的实例数与之前相同。',
   'effect.one': '{name} 有 {now} 个在运行，之前是 {before} 个。',
