@@ -53,6 +53,26 @@ describe('a page that follows a live cluster', () => {
     }
   })
 
+  it.each([
+    [5000, ['notice.live']],
+    [300_000, []],
+  ])('is offered only after a recent request: at %i ms', (now, keys) => {
+    const { app } = nearApp()
+    const heard = new Map()
+    vi.stubGlobal(
+      'EventSource',
+      class {
+        addEventListener = (name, hear) => heard.set(name, hear)
+      },
+    )
+    vi.stubGlobal('document', Object.assign(new EventTarget(), { hidden: false, querySelector: () => null }))
+    vi.stubGlobal('window', { addEventListener: () => undefined })
+    new LiveLink(app).connect()
+    const talks = [{ atMs: 2000, who: 'curl', what: 'POST /v2/apps', status: 201 }]
+    heard.get('session')({ data: JSON.stringify({ now, speed: 1, paused: false, edits: 1, talks }) })
+    expect(app.store.getState().notices.map(({ key }) => key)).toEqual(keys)
+  })
+
   it('does not restart its run before the run has reached its known end', async () => {
     const { opened, work, branch, tell } = await beside()
     vi.advanceTimersByTime(5000)

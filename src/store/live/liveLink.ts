@@ -21,6 +21,8 @@ import { listenWhileVisible, WAS_SHOWN_KEY } from './serverEvents.ts'
 const EXTEND_INTERVAL_MS = 1000
 /** If the cluster is opened this soon after an edit, playback starts just before the edit, to show its effect. */
 const RECENT_EDIT_MS = 20_000
+/** A page that is loaded later after the last request gets no notice. */
+const RECENT_REQUEST_MS = 60_000
 const BEFORE_EDIT_MS = 20
 const MAX_REQUESTS = 20
 const UNREACHABLE = { key: 'notice.live.unreachable', params: {}, tone: 'error' } as const
@@ -31,8 +33,6 @@ type Clock = Pick<LiveClusterState, 'now' | 'speed' | 'paused' | 'full'>
 interface ServerState extends Clock {
   readonly talks: readonly LoggedApiRequest[]
   readonly edits: number
-  /** Whether to show the cluster at once: its scenario is too large or too private to be passed in the URL. */
-  readonly shown: boolean
   readonly version?: string
 }
 
@@ -134,7 +134,7 @@ export class LiveLink {
     if (this.isClusterShown) void this.showCluster()
   }
 
-  private onConnected({ edits: editCount, talks: requests, shown, version, ...clock }: ServerState): void {
+  private onConnected({ edits: editCount, talks: requests, version, ...clock }: ServerState): void {
     if (version !== this.serverVersion) warnOfOtherVersion(this.app, version)
     this.serverVersion = version
     this.editsAtLoad ??= editCount
@@ -144,10 +144,12 @@ export class LiveLink {
     this.dismiss(UNREACHABLE.key)
     if (hasMissedReset) this.onReset()
     if (hasMissedReset && this.isClusterShown) return
+    const hasNewEdit = editCount > this.editsAtLoad
+    const hasRecentRequest = requests.some(({ atMs }) => clock.now - atMs < RECENT_REQUEST_MS)
     // The document may have grown during a reload or a lost connection.
     this.mirror.invalidate()
     if (this.isClusterShown) this.mirror.loadInBackground()
-    else if (editCount > 0 || shown || this.isRequested) this.showOrOfferOnce(editCount > this.editsAtLoad)
+    else if (this.isRequested || hasNewEdit || (editCount > 0 && hasRecentRequest)) this.showOrOfferOnce(hasNewEdit)
   }
 
   private setClock(clock: Clock): void {

@@ -12,9 +12,10 @@ const SHORT_MS = 8000
 const LONG_MS = 20_000
 const MAX_DETAILS = 8
 
-/** How long a notice shows, ms; null until it is closed. One with a button stays, unless it reports an import. */
+/** How long a notice shows, ms; null until it is closed. One with a button stays, unless it only reports an event. */
 function lifetimeOf({ key, tone, button, details }: Notice): number | null {
-  if (tone === 'error' || (button && !key.startsWith('notice.import.'))) return null
+  const isReport = key === 'notice.live' || key.startsWith('notice.import.')
+  if (tone === 'error' || (button && !isReport)) return null
   return tone === 'info' && !button && !details ? SHORT_MS : LONG_MS
 }
 
@@ -65,9 +66,9 @@ export function Notices(): ReactNode {
   // Earlier notices would cover the link, so they wait until its dialog closes.
   const postponed = useMemo(() => (isSharing ? store.getState().notices : []), [store, isSharing])
   const hasDialog = useOpenPanels(({ dialog }) => dialog !== null)
-  // The offer of another run stays until it is closed, and would cover a dialog on a phone.
+  // The offer of another run would cover the dialog's buttons.
   const isPostponed = (notice: Notice): boolean =>
-    postponed.includes(notice) || (hasDialog && notice.key === 'notice.latestRun')
+    postponed.includes(notice) || (hasDialog && ['notice.latestRun', 'notice.live'].includes(notice.key))
   const notices = useSession((session) => session.notices).filter((notice) => !isPostponed(notice))
   return (
     <section

@@ -99,7 +99,7 @@ export default {
   'notice.keep.leave': 'Leave and lose your changes? To keep them, cancel and use Share › Save as a web page.',
   'notice.keep.runs': 'Recent runs',
   'notice.keep.share': 'Share',
-  'notice.live': 'A client is sending requests to the live cluster.',
+  'notice.live': 'A client has sent a request to the live cluster.',
   'notice.live.version':
     'This page is version {page}, but the server is {server}. The run may differ until the page is updated.',
   'notice.live.watch': 'Watch',

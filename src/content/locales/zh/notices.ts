@@ -84,7 +84,7 @@ export default {
   'notice.keep.leave': '要离开并放弃修改吗？如需保留，请取消，然后使用“分享 › 保存为网页”。',
   'notice.keep.runs': '最近的运行',
   'notice.keep.share': '分享',
-  'notice.live': '有程序正在与实时集群通信。',
+  'notice.live': '有客户端向实时集群发送了请求。',
   'notice.live.version': '此页面的版本是 {page}，而服务器是 {server}。页面更新之前，显示的运行可能不同。',
   'notice.live.watch': '观看',
   'notice.live.unreachable': '集群没有响应。mesoscope serve 是否仍在运行？',
