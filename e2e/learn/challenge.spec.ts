@@ -185,3 +185,10 @@ test('a duplicate task is killed from the menu of its job, after an attempt that
   await mesoscope.menuItem('Kill task j1').click()
   await expect(status).toHaveText(mesoscope.word('goal.solved'))
 })
+
+test('Why? does not give away the fix in a warning', async ({ mesoscope, page }) => {
+  await open(mesoscope, 'port-10000')
+  await page.getByRole('button', { name: /^Why/ }).first().click()
+  await expect(mesoscope.dialog).toContainText('Suggested fixes are hidden')
+  await expect(mesoscope.dialog).not.toContainText('remove "requirePorts"')
+})

@@ -24,8 +24,12 @@ import { fixChoice, type FixQuestion, useFixSearch } from './fixSearch.ts'
 
 export function Fixes(props: FixQuestion): ReactNode {
   const { t } = useWords('why')
-  const isLessonChallenge = useOpenPanels(({ lesson, part }) => lesson?.parts[part]?.goal !== undefined)
-  return isLessonChallenge ? <p className="muted">{t('fixesHidden')}</p> : <FixSearch {...props} />
+  return useHidesFixes() ? <p className="muted">{t('fixesHidden')}</p> : <FixSearch {...props} />
+}
+
+/** At a lesson's goal or in a challenge, the learner is to find the fix. */
+export function useHidesFixes(): boolean {
+  return useOpenPanels(({ lesson, part }) => lesson?.parts[part]?.goal !== undefined)
 }
 
 function FixSearch(latest: FixQuestion): ReactNode {
