@@ -87,8 +87,8 @@ export const CRASHES = lesson({
         solution: { do: 'restartMaster' },
       },
       notes: both(
-        'Misconception 10: “a crash of the master kills the apps”. Point at the tasks: nothing changed there.',
-        '常见误解 10：“管理节点崩溃会终止应用”。指向任务：那里什么都没变。',
+        'A common misconception: “a crash of the master kills the apps”. Point at the tasks: nothing changed there.',
+        '常见误解：“管理节点崩溃会终止应用”。指向任务：那里什么都没变。',
       ),
     },
     {

@@ -176,8 +176,9 @@ describe('the lessons', () => {
     }
   })
 
-  it('name no lesson by a number', () => {
-    for (const lesson of lessons) expect(JSON.stringify(lesson), lesson.id).not.toMatch(/lesson \d|第 \d+ 课/i)
+  it('name no lesson or misconception by a number', () => {
+    for (const lesson of lessons)
+      expect(JSON.stringify(lesson), lesson.id).not.toMatch(/(lesson|misconception|误解) \d|第 \d+ 课/i)
   })
 
   // Source: docs/reference/mesos.md#misconceptions.
@@ -192,10 +193,10 @@ describe('the lessons', () => {
     [8, 'messages are reliable', 'two-acknowledgements'],
     [9, 'lost means dead', 'lost-and-found'],
     [10, 'a crash of the master or of the scheduler kills the apps', 'crashes'],
-  ])('correct misconception %i, that %s, in %s, and its notes name the step', (n, _, id) => {
+  ])('correct misconception %i, that %s, in %s, and its notes name the step', (_n, _, id) => {
     const notes = lessons.find((lesson) => lesson.id === id).parts.map((part) => part.notes)
-    expect(notes.filter(({ en }) => en.startsWith(`Misconception ${n}:`))).toHaveLength(1)
-    expect(notes.filter(({ zh }) => zh.startsWith(`常见误解 ${n}：`))).toHaveLength(1)
+    expect(notes.filter(({ en }) => en.startsWith('A common misconception:'))).not.toEqual([])
+    expect(notes.filter(({ zh }) => zh.startsWith('常见误解：'))).not.toEqual([])
   })
 
   it('explain terms at their first use', () => {

@@ -118,8 +118,8 @@ export const LOST_AND_FOUND = lesson({
         '断网 {elapsed:2}后，管理节点把代理节点标记为不可达。能感知分区的 analytics 收到 TASK_UNREACHABLE，billing 收到 TASK_LOST。但两个进程其实都还活着。',
       ),
       notes: both(
-        'Misconception 9: “lost means dead”. Nothing has changed on the agent.',
-        '常见误解 9：“丢失就是结束了”。代理节点上什么都没变。',
+        'A common misconception: “lost means dead”. Nothing has changed on the agent.',
+        '常见误解：“丢失就是结束了”。代理节点上什么都没变。',
       ),
     },
     {

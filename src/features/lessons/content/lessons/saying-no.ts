@@ -68,8 +68,8 @@ export const SAYING_NO = lesson({
         'batch 拒绝时没有指定时长，于是 Mesos 使用默认值：设置一个过滤器，5 秒内不再把这些资源提供给它。',
       ),
       notes: both(
-        'Misconception 4: “declining is free”. The price is five seconds without this agent.',
-        '常见误解 4：“拒绝没有代价”。代价是五秒内得不到这个代理节点。',
+        'A common misconception: “declining is free”. The price is five seconds without this agent.',
+        '常见误解：“拒绝没有代价”。代价是五秒内得不到这个代理节点。',
       ),
     },
     {

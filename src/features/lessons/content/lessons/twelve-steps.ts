@@ -68,8 +68,8 @@ export const TWELVE_STEPS = lesson({
         'Marathon 已注册为框架，但并未提出资源需求。管理节点的分配器选出一个框架，给它发一份资源邀约，列出某个代理节点的空闲资源。',
       ),
       notes: both(
-        'Misconception 1: “the scheduler asks for resources”. Let the class find where the arrow starts.',
-        '常见误解 1：“调度器申请资源”。让学员找出箭头的起点。',
+        'A common misconception: “the scheduler asks for resources”. Let the class find where the arrow starts.',
+        '常见误解：“调度器申请资源”。让学员找出箭头的起点。',
       ),
     },
     {
@@ -152,8 +152,8 @@ export const TWELVE_STEPS = lesson({
         '注意箭头的起点。调度器从不直接让代理节点启动任务，必须经过管理节点。管理节点确认邀约仍然有效、资源足够，才会下发任务。',
       ),
       notes: both(
-        'Misconception 2: “the scheduler tells the agent”. Follow the arrow back: it begins at the master.',
-        '常见误解 2：“调度器通知代理节点”。顺着箭头往回看：它从管理节点出发。',
+        'A common misconception: “the scheduler tells the agent”. Follow the arrow back: it begins at the master.',
+        '常见误解：“调度器通知代理节点”。顺着箭头往回看：它从管理节点出发。',
       ),
     },
     {

@@ -77,8 +77,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
         '代理节点保存了 TASK_STARTING，并向执行器的驱动确认。这与调度器无关，它还没有收到这条更新。',
       ),
       notes: both(
-        'Misconception 6: “the scheduler acknowledges to the executor”. Ask who sent this one.',
-        '常见误解 6：“调度器向执行器确认”。提问：这一条是谁发的？',
+        'A common misconception: “the scheduler acknowledges to the executor”. Ask who sent this one.',
+        '常见误解：“调度器向执行器确认”。提问：这一条是谁发的？',
       ),
     },
     {
@@ -133,8 +133,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
         '第一个任务已完成。这条更新一到，管理节点就释放它的资源，此时调度器甚至还不知情。',
       ),
       notes: both(
-        'Misconception 7: “resources are free when the scheduler acknowledges”. Look at the cluster picture before you go on.',
-        '常见误解 7：“调度器确认后资源才释放”。继续之前先看集群图。',
+        'A common misconception: “resources are free when the scheduler acknowledges”. Look at the cluster picture before you go on.',
+        '常见误解：“调度器确认后资源才释放”。继续之前先看集群图。',
       ),
     },
     {
@@ -197,8 +197,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
         solution: { do: 'loseNext', from: 'master', to: 'agent-1', name: 'RunTaskMessage' },
       },
       notes: both(
-        'Misconception 8: “messages are reliable”. Only status updates are retried. Ask what happens to a launch.',
-        '常见误解 8：“消息是可靠的”。关于任务的消息中只有这一种是。提问：启动消息丢了会怎样？',
+        'A common misconception: “messages are reliable”. Only status updates are retried. Ask what happens to a launch.',
+        '常见误解：“消息是可靠的”。关于任务的消息中只有这一种是。提问：启动消息丢了会怎样？',
       ),
     },
     {

@@ -50,8 +50,8 @@ export const WHO_IS_NEXT = lesson({
         '双方的主导份额都是 {share:memory-hungry}，也都没收到过邀约，于是由角色名决定：A 在 B 之前。一份邀约包含节点的全部空闲资源，不按任务切分，所以多轮分配后才趋于公平。',
       ),
       notes: both(
-        'Misconception 5: “DRF hands out task-sized slices”. The whole agent is offered, and the framework uses it for one task.',
-        '常见误解 5：“DRF 按任务切分”。邀约包含节点的全部空闲资源，只是这个框架每次只启动一个任务。',
+        'A common misconception: “DRF hands out task-sized slices”. The whole agent is offered, and the framework uses it for one task.',
+        '常见误解：“DRF 按任务切分”。邀约包含节点的全部空闲资源，只是这个框架每次只启动一个任务。',
       ),
     },
     {

@@ -134,8 +134,8 @@ export const WHY_WAITING = lesson({
         solution: { do: 'scaleApp', framework: 'marathon', app: '/web', instances: 3 },
       },
       notes: both(
-        'Misconception 3: “an offer is free until it is accepted”. The hatched part of an agent is offered: nobody else can have it.',
-        '常见误解 3：“接受之前邀约是空闲的”。代理节点中带斜线的部分已在邀约里，别人得不到。',
+        'A common misconception: “an offer is free until it is accepted”. The hatched part of an agent is offered: nobody else can have it.',
+        '常见误解：“接受之前邀约是空闲的”。代理节点中带斜线的部分已在邀约里，别人得不到。',
       ),
     },
     {
