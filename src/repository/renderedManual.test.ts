@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { builtIn } from '#store/links/builtIn.ts'
 import { describe, expect, it } from 'vitest'
 import { manualFiles } from '../../tools/manual/files.mjs'
 
@@ -10,7 +11,7 @@ const APP_FILES = ['../', '../icon.svg']
 
 /** The local links of a page, with their targets as paths in the manual. */
 function linksOf(page: string) {
-  return [...(pages.get(page) ?? '').matchAll(/ (?:href|src)="(?!https?:)([^"#]*)#?([^"]*)"/g)].map(
+  return [...(pages.get(page) ?? '').matchAll(/ (?:href|src)="(?!https?:)([^"#?]*)[^"#]*#?([^"]*)"/g)].map(
     ([, file = '', anchor = '']) => ({
       page,
       file,
@@ -29,7 +30,8 @@ describe('the rendered manual', () => {
   })
 
   it('links only to existing headings', () => {
-    expect(links.filter(({ target, anchor }) => anchor && !pages.get(target)?.includes(` id="${anchor}"`))).toEqual([])
+    const toHeadings = links.filter(({ target, anchor }) => anchor && !APP_FILES.includes(target))
+    expect(toHeadings.filter(({ target, anchor }) => !pages.get(target)?.includes(` id="${anchor}"`))).toEqual([])
   })
 
   it('has no page or picture that cannot be reached from the index', () => {
@@ -37,6 +39,19 @@ describe('the rendered manual', () => {
     for (const page of reached) for (const { target } of linksOf(page)) reached.add(target)
     expect([...files.keys()].filter((name) => /\.(html|png|gif)$/.test(name) && !reached.has(name))).toEqual([])
   })
+
+  it.each(['teach', 'teach.zh-CN', 'kubernetes', 'kubernetes.zh-CN'])(
+    'links from %s to runs of its own page',
+    (name) => {
+      const html = pages.get(`${name}.html`)
+      const idsAfter = (start: RegExp) => [...html.matchAll(start)].map(([, id]) => id)
+      const lessons = idsAfter(/href="\.\.\/\?lesson=([\w-]+)/g)
+      const scenarios = idsAfter(/href="\.\.\/#\/s\/([\w-]+)/g)
+      expect(html).not.toContain('href="http://localhost')
+      expect(lessons.length + scenarios.length).toBeGreaterThanOrEqual(4)
+      expect(scenarios.filter((id) => !builtIn(id))).toEqual([])
+    },
+  )
 
   it('shows a link to a source file as text', () => {
     expect(pages.get('hosting.html')).toContain('The Dockerfile serves')

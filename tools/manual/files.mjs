@@ -37,10 +37,11 @@ export function manualFiles() {
     if (!source.endsWith('.md')) return readFileSync(path.join(root, source))
     // Every address is relative, so that the manual works under any path.
     const hrefTo = (target) => '../'.repeat(name.split('/').length - 1) + target
-    const page = renderMarkdown(readText(source), (link) => {
+    const hrefOf = (link) => {
       const target = nameOfLink(source, link)
       return target && hrefTo(target)
-    })
+    }
+    const page = renderMarkdown(readText(source), hrefOf, hrefTo('../'))
     return pageHtml({ ...page, name, hrefTo, navigation, version })
   }
 

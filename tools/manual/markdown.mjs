@@ -2,6 +2,9 @@
 import { Marked, Renderer } from 'marked'
 import { getHeadingList, gfmHeadingId } from 'marked-gfm-heading-id'
 
+/** The Markdown links to a run on the classroom server. The manual links to the page that it comes with. */
+const LOCAL_PAGE = 'http://localhost:8080/'
+
 const withoutTags = (html) => html.replaceAll(/<[^>]*>/g, '')
 
 /** The manual leaves out the READMEs' animations, which would add 3 MB to the package. */
@@ -29,10 +32,13 @@ const html = ({ text }) => text.replaceAll(/<!--[^]*?-->/g, '').replaceAll('<', 
  * @param {string} markdown
  * @param {(link: string) => string | undefined} hrefOf the address of a linked file. A link to a file that is not in
  *   the manual, such as source code, becomes text.
+ * @param {string} pageHref the address of Mesoscope's page
  * @returns {{ title: string, sections: { id: string, label: string }[], body: string }} all texts as HTML
  */
-export function renderMarkdown(markdown, hrefOf) {
+export function renderMarkdown(markdown, hrefOf, pageHref) {
   function link(token) {
+    if (token.href.startsWith(LOCAL_PAGE) && token.text !== token.href)
+      return Renderer.prototype.link.call(this, { ...token, href: pageHref + token.href.slice(LOCAL_PAGE.length) })
     const [file, anchor = ''] = token.href.split(/(#.*)/)
     const href = file === '' || URL.canParse(file) ? file : hrefOf(file)
     if (href === undefined) return this.parser.parseInline(token.tokens)

@@ -22,7 +22,6 @@ const KUBERNETES: Readonly<Record<string, string>> = {
   constraint: 'nodeSelector, affinity',
   cpus: 'CPU request',
   deployment: 'rollout',
-  executor: 'kubelet, container runtime',
   failover: 'leader election',
   framework: 'controller, operator',
   grace: 'terminationGracePeriodSeconds, startup probe',
