@@ -43,7 +43,7 @@ export function writeEnd(host: HTMLElement, progress: Progress, words: StoryWord
   const doors = element('nav', 'doors')
   doors.append(...LAB_LINKS.map((door, i) => labLinkOf(door, i, words)))
   const again = element('div', 'again')
-  again.append(button('quiet', 'again', say('again')), button('quiet', 'share', say('share')))
+  again.append(...(['back', 'again', 'share'] as const).map((action) => button('quiet', action, say(action))))
   const [levels, kubernetes] = [element('p', 'levels', say('levels')), element('p', 'kubernetes', say('kubernetes'))]
   host.replaceChildren(thought, levels, spokenRows(progress, words), doors, kubernetes, again)
 }
