@@ -3,6 +3,7 @@
  * Base UI's tooltip would add too much to the first download (docs/adr/0006-widgets.md).
  */
 import { type ReactNode, useId, useState } from 'react'
+import { useEscape } from '../widgets/useEscape.ts'
 import styles from './term.module.css'
 import { Definition } from './Definition.tsx'
 
@@ -27,6 +28,7 @@ export function Term({ id, children, onClick }: TermProps): ReactNode {
   const show = ({ currentTarget }: { readonly currentTarget: Element }): void =>
     setBox(currentTarget.getBoundingClientRect())
   const hide = (): void => setBox(null)
+  useEscape(box ? hide : undefined, { isTooltip: true })
   const left = box ? Math.max(HALF_PX, Math.min(innerWidth - HALF_PX, box.left + box.width / 2)) : 0
   return (
     <>
@@ -42,7 +44,6 @@ export function Term({ id, children, onClick }: TermProps): ReactNode {
         }}
         onPointerLeave={(event) => (event.pointerType === 'mouse' ? hide() : undefined)}
         onBlur={hide}
-        onKeyDown={(event) => (event.key === 'Escape' ? hide() : undefined)}
       >
         {children}
       </button>

@@ -8,6 +8,7 @@ import { type ReactNode, useRef, useState } from 'react'
 import { Button } from '../widgets/Button.tsx'
 import { useApp, useWords } from '../widgets/context.ts'
 import { useFocusWhileOpen } from '../widgets/focus.ts'
+import { useEscape } from '../widgets/useEscape.ts'
 import { useListener } from '../widgets/useListener.ts'
 import { applyFieldEdit, type Edit } from './applyEdit.ts'
 import { EditField } from './EditField.tsx'
@@ -78,7 +79,7 @@ export function ActionCard({ entries, x, y, names, onClose }: ActionCardProps): 
   const [chosen, setChosen] = useState(entries[0])
   const entry = entries.includes(chosen) ? chosen : entries[0]
   useFocusWhileOpen(card)
-  useListener(window, 'keydown', ({ key }) => key === 'Escape' && onClose())
+  useEscape(onClose)
   useListener(window, 'pointerdown', ({ target }) => !card.current?.contains(target as Node) && onClose())
   const draft = draftOfEntry(document, entry)
   // Editing a fault that the learner is to find would give it away.

@@ -12,6 +12,7 @@ import type { TrackRow, SeenRun } from '#derive/timeline/types.ts'
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
 import { Button } from '../widgets/Button.tsx'
 import { useApp } from '../widgets/context.ts'
+import { useEscape } from '../widgets/useEscape.ts'
 import { useListener } from '../widgets/useListener.ts'
 import styles from './timeline.module.css'
 
@@ -65,7 +66,7 @@ export function ItemCard({ pointed, onClose }: ItemCardProps): ReactNode {
   const card = useRef<HTMLDivElement>(null)
   // In the top layer it is placed in the window, even where the timeline is enlarged.
   useLayoutEffect(() => card.current?.showPopover(), [])
-  useListener(window, 'keydown', ({ key }) => key === 'Escape' && onClose?.())
+  useEscape(onClose)
   useListener(window, 'pointerdown', ({ target }) => !card.current?.contains(target as Node) && onClose?.())
   const { item, row, run } = pointed
   const { t } = run.words

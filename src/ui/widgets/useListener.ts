@@ -4,7 +4,7 @@ type Events = WindowEventMap & DocumentEventMap
 
 /** Listens to a DOM event while the component is mounted. The listener always sees the newest props and state. */
 export function useListener<K extends keyof Events>(
-  target: Window | Document | RefObject<Element | null> | null,
+  target: Window | Document | Element | RefObject<Element | null> | null,
   type: K,
   listener: (event: Events[K]) => unknown,
   { capture = false } = {},

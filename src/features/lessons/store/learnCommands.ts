@@ -19,7 +19,14 @@ function togglePresentation({ store, panels, intents }: App): void {
   const { fullscreenElement, documentElement } = document
   // If the browser refuses full screen, the presentation stays in the window.
   if (presenting && fullscreenElement) void document.exitFullscreen().catch(() => undefined)
-  else if (!presenting) void documentElement.requestFullscreen?.().catch(() => undefined)
+  else if (!presenting) void enterFullScreen(documentElement).catch(() => undefined)
+}
+
+/** With the lock, Escape reaches the page and closes only the topmost thing. Holding it still leaves full screen. */
+async function enterFullScreen(element: HTMLElement): Promise<void> {
+  const { keyboard } = navigator as { readonly keyboard?: { readonly lock: (keys: string[]) => Promise<void> } }
+  await element.requestFullscreen()
+  await keyboard?.lock(['Escape'])
 }
 
 export const LEARN_COMMANDS: readonly Command[] = defineCommands('page', {

@@ -27,7 +27,9 @@ import { Notes } from './Notes.tsx'
 import { type NotesWindow, useNotesWindow } from './notesWindow.ts'
 import styles from './presentation.module.css'
 import { useEnlarged } from './useEnlarged.ts'
-import { type PresenterCommand, usePresenterKeys } from './usePresenterKeys.ts'
+import { isCovered, type PresenterCommand, usePresenterKeys } from './usePresenterKeys.ts'
+import { useShrinkToFit } from './useShrinkToFit.ts'
+import { useEscape } from '../../../widgets/useEscape.ts'
 import { useCloseOnBack } from '../../../widgets/useCloseOnBack.ts'
 
 interface ToolbarProps {
@@ -68,6 +70,21 @@ function Toolbar({ notesWindow, showsNotesOverlay, onPress, openNotesWindow }: T
   )
 }
 
+/** A lesson has its own. */
+function StepButtons({ onPress }: Pick<ToolbarProps, 'onPress'>): ReactNode {
+  const { t } = useWords()
+  return (
+    <div className={styles.steps}>
+      <Button variant="outline" onClick={() => onPress('backward')}>
+        {t('narration.back')}
+      </Button>
+      <Button variant="outline" onClick={() => onPress('forward')}>
+        {t('narration.next')}
+      </Button>
+    </div>
+  )
+}
+
 function useProjectorSize(): void {
   const lesson = useOpenPanels((panels) => panels.lesson)
   const screenSize = useScreenSize()
@@ -95,9 +112,14 @@ export function Presentation(): ReactNode {
   const [showsNotesOverlay, setShowsNotesOverlay] = useState(false)
   const [startedAtMs] = useState(() => Date.now())
   const end = (): void => endPresentation(app)
-  const notesWindow = useNotesWindow(end)
+  // Some browsers use Escape to leave full screen, even if the user meant to close a dialog or a definition.
+  const notesWindow = useNotesWindow(() => (isCovered(app) ? undefined : end()))
   useCloseOnBack(true, end)
   useProjectorSize()
+  useEscape(showsNotesOverlay ? () => setShowsNotesOverlay(false) : undefined)
+  useEscape(isBlank ? () => setBlank(false) : undefined)
+  const textBox = useRef<HTMLDivElement>(null)
+  useShrinkToFit(textBox, !lesson && !isWhatIf && screenSize === 'desktop')
   // Moves the focus away from the diagram, as its focus ring would be projected.
   const ref = useRef<HTMLElement>(null)
   useEffect(() => ref.current?.focus({ preventScroll: true }), [])
@@ -125,7 +147,7 @@ export function Presentation(): ReactNode {
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- else a closing dialog focuses its first button
         <aside ref={ref} tabIndex={0} className={styles.explanation} aria-label={t('name')}>
           <h1 className="unseen">Mesoscope</h1>
-          <div className={`${styles.scroll} scroll-shadows`}>
+          <div ref={textBox} className={`${styles.scroll} scroll-shadows`}>
             {lesson ? <LessonRunner lesson={lesson} /> : <PresentedCaption />}
           </div>
           <SkipButton />
@@ -136,6 +158,7 @@ export function Presentation(): ReactNode {
       {hasTimeline && !isWhatIf ? (
         <div className={styles.timeline} data-lesson-tracks={lesson ? '' : undefined}>
           <Timeline screenSize={screenSize} />
+          {lesson ? null : <StepButtons onPress={onPress} />}
         </div>
       ) : null}
       {notesWindow.blocked ? <output className={styles.blocked}>{t('blocked')}</output> : null}

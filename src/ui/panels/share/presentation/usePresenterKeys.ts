@@ -1,6 +1,8 @@
 /** Keys for presenting, in the page and in the notes window. Remote controls send Page Down and Page Up, or arrows. */
+import type { App } from '#store/app.ts'
 import { shownBox } from '#store/session/openBox.ts'
 import { useApp } from '../../../widgets/context.ts'
+import { hasOpenLayer } from '../../../widgets/useEscape.ts'
 import { useListener } from '../../../widgets/useListener.ts'
 
 export type PresenterCommand = 'forward' | 'backward' | 'first' | 'last' | 'play' | 'blank' | 'notes' | 'end'
@@ -33,13 +35,19 @@ export function presenterCommandForKey(
   return PRESSES[event.key] ?? null
 }
 
+/** Whether something lies above the presentation, which Escape closes first. */
+export function isCovered({ panels, store }: App): boolean {
+  const { dialog, menu } = panels.getState()
+  return dialog !== null || menu !== null || shownBox(store.getState()) !== null || hasOpenLayer()
+}
+
 export function usePresenterKeys(notesWindow: Window | null, onPress: (press: PresenterCommand) => void): void {
-  const { panels, store } = useApp()
+  const app = useApp()
   const handle = (event: KeyboardEvent, press: PresenterCommand | null): void => {
     const target = event.target as Element | null
-    if (press === null || event.isComposing || panels.getState().dialog !== null) return
+    if (press === null || event.isComposing || app.panels.getState().dialog !== null) return
     if (target?.closest?.(KEY_HANDLING_ELEMENTS)) return
-    if (press === 'end' && event.view === window && shownBox(store.getState())) return // Escape closes the popover first.
+    if (press === 'end' && event.view === window && isCovered(app)) return
     event.preventDefault()
     event.stopPropagation()
     onPress(press)
