@@ -1,0 +1,142 @@
+/** What a trainer uses in front of a class, besides the lessons. */
+import type { Page } from '@playwright/test'
+import { withIntro } from '#model/link/intro.ts'
+import type { Mesoscope } from '../pages/mesoscope.ts'
+import { Opening } from '../pages/opening.ts'
+import { Overview } from '../pages/overview.ts'
+import { LAPTOP, PHONE } from '../pages/windows.ts'
+import { expect, test } from '../test.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+const toolbar = (page: Page) => page.getByRole('toolbar', { name: 'Presentation' })
+
+async function present(mesoscope: Mesoscope): Promise<void> {
+  await mesoscope.page.getByRole('button', { name: 'Present', exact: true }).click()
+  await expect(toolbar(mesoscope.page)).toBeVisible()
+}
+
+test('Escape closes a definition, and leaves its step selected', async ({ mesoscope, page }) => {
+  await mesoscope.open('#/s/first-app?v=1&at=400&sel=ev:240.step&view=overview')
+  const heading = mesoscope.caption.getByRole('heading').first()
+  const step = await heading.innerText()
+  const term = mesoscope.caption.getByRole('button', { name: /^(offer|master|task|scheduler)$/ }).first()
+  for (const open of [() => term.hover(), () => term.click()]) {
+    await open()
+    await expect(page.getByRole('tooltip')).toBeVisible()
+    await page.keyboard.press('Escape')
+    await expect(page.getByRole('tooltip')).toHaveCount(0)
+    await expect(heading).toHaveText(step)
+  }
+  await page.keyboard.press('Escape')
+  await expect(heading).not.toHaveText(step)
+})
+
+test('in Present, Escape closes a definition, then the notes, then the presentation', async ({ mesoscope, page }) => {
+  await mesoscope.open('#/s/first-app?v=1&at=240&view=overview')
+  await present(mesoscope)
+  await page.keyboard.press('s')
+  const notes = page.getByRole('region', { name: mesoscope.word('lesson.notes'), exact: true })
+  await expect(notes).toBeVisible()
+  await mesoscope.caption
+    .getByRole('button', { name: /^(offer|master|task|scheduler)$/ })
+    .first()
+    .click()
+  for (const layer of [page.getByRole('tooltip'), notes, toolbar(page)]) {
+    await expect(layer).toBeVisible()
+    await page.keyboard.press('Escape')
+    await expect(layer).toHaveCount(0)
+  }
+})
+
+for (const viewport of [LAPTOP, PHONE]) {
+  test(`Present has Back and Next without a lesson, at ${viewport.width} px`, async ({ mesoscope, page }) => {
+    await page.setViewportSize(viewport)
+    await mesoscope.open('#/s/first-app?v=1&at=240&view=overview')
+    await mesoscope.run('command.present')
+    await expect(toolbar(page)).toBeVisible()
+    const record = async () => (await mesoscope.state()).record
+    for (const name of ['Back', 'Next']) {
+      const button = page.getByRole('button', { name, exact: true })
+      await expect(button).toBeInViewport({ ratio: 0.99 })
+    }
+    await page.getByRole('button', { name: 'Back', exact: true }).click()
+    await page.getByRole('button', { name: 'Back', exact: true }).click()
+    await expect.poll(record).toBeLessThan(240)
+    const earlier = await record()
+    await page.getByRole('button', { name: 'Next', exact: true }).click()
+    await expect.poll(record).toBeGreaterThan(earlier)
+  })
+}
+
+test('Present shows a whole result, with the figure for DC/OS', async ({ mesoscope, page }) => {
+  test.slow()
+  await page.setViewportSize(LAPTOP)
+  await page.goto('/#/s/running-cluster?v=1')
+  await mesoscope.ready()
+  await mesoscope.setSpeed('16×')
+  await mesoscope.button('transport.play').click()
+  await present(mesoscope)
+  await page.getByRole('button', { name: 'Power off the host of /db', exact: true }).click({ timeout: 60_000 })
+  const figure = mesoscope.caption.getByRole('button', { name: /DC\/OS/ })
+  await expect(figure).toBeVisible({ timeout: 60_000 })
+  await page.keyboard.press('Space')
+  await expect(mesoscope.caption.getByRole('button', { name: /Overview/ })).toBeVisible()
+  await expect(figure).toBeInViewport({ ratio: 0.99 })
+  await expect(mesoscope.caption.locator('[data-result]')).toBeInViewport({ ratio: 0.99 })
+})
+
+test('the DC/OS timeouts make a dead host’s outage longer, and Undo takes them back', async ({ mesoscope, page }) => {
+  await mesoscope.open('#/s/dead-host?v=1')
+  await page.getByRole('button', { name: /^Scenario:/ }).click()
+  await page.getByRole('menuitemcheckbox', { name: 'Use DC/OS timeouts' }).click()
+  await expect(page.locator('[data-edit-remark]')).toContainText('DC/OS')
+  await page.keyboard.press('End')
+  await expect(new Overview(mesoscope).caption).toContainText(/was down for 5 min|was down for 3\d\d s/)
+  await page.getByRole('button', { name: 'Undo', exact: true }).click()
+  await page.getByRole('button', { name: /^Scenario:/ }).click()
+  await expect(page.getByRole('menuitemcheckbox', { name: 'Use DC/OS timeouts' })).not.toBeChecked()
+})
+
+test('an example keeps its question and Watch in Flow', async ({ mesoscope, page }) => {
+  await mesoscope.open('#/s/dead-host?v=1')
+  await expect(mesoscope.caption).toContainText('How long is my app down?')
+  await page.getByRole('banner').getByText('Flow', { exact: true }).click()
+  await expect(page.locator('[data-flow]')).toBeVisible()
+  await expect(mesoscope.caption).toContainText('How long is my app down?')
+  await mesoscope.setSpeed('16×')
+  await page.locator('[data-watch]').click()
+  await expect(mesoscope.caption).toContainText('/web was down for', { timeout: 40_000 })
+})
+
+test('the tour’s last screen has Back', async ({ page }) => {
+  const opening = new Opening(page)
+  await opening.open('#/story/end')
+  await expect(opening.thought).toBeVisible()
+  await opening.button('back').click()
+  await expect(page).toHaveURL(/#\/story\/12$/)
+})
+
+test.describe('a shared run in Flow, on a phone', () => {
+  test.use({ viewport: PHONE })
+  const link = (keys: string) =>
+    withIntro(`#/s/dead-host?v=1&view=flow&${keys}`, { headline: '', note: 'This hit us on Tuesday.' })
+
+  test('has only one link in the caption’s last line during a replay', async ({ mesoscope, page }) => {
+    await page.goto(`/${link('at=2100')}`)
+    await mesoscope.ready()
+    await page.getByRole('button', { name: 'Watch how it happened' }).click()
+    const skip = page.getByRole('button', { name: 'Skip to the result' })
+    await expect(skip).toBeVisible()
+    const whatIf = page.locator('[data-what-if-link] button')
+    await expect(whatIf).toBeAttached({ timeout: 30_000 })
+    expect((await skip.isVisible()) && (await whatIf.isVisible())).toBe(false)
+  })
+
+  test('shows the sender’s note beside an open box', async ({ mesoscope, page }) => {
+    await page.goto(`/${link('at=2100&open=master')}`)
+    await mesoscope.ready()
+    await expect(page.locator('[data-component=master]')).toBeVisible()
+    await page.locator('[data-shared-note]').click({ trial: true, timeout: 10_000 })
+  })
+})
