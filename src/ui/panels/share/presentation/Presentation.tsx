@@ -85,6 +85,17 @@ function StepButtons({ onPress }: Pick<ToolbarProps, 'onPress'>): ReactNode {
   )
 }
 
+function TextBox(): ReactNode {
+  const lesson = useOpenPanels((panels) => panels.lesson)
+  const box = useRef<HTMLDivElement>(null)
+  useShrinkToFit(box, useScreenSize() === 'desktop' && !lesson)
+  return (
+    <div ref={box} className={`${styles.scroll} scroll-shadows`}>
+      {lesson ? <LessonRunner lesson={lesson} /> : <PresentedCaption />}
+    </div>
+  )
+}
+
 function useProjectorSize(): void {
   const lesson = useOpenPanels((panels) => panels.lesson)
   const screenSize = useScreenSize()
@@ -93,6 +104,13 @@ function useProjectorSize(): void {
   // Beside a chart the diagram has too little width for larger rows.
   const hasChart = useStore(dockStore, ({ tab }) => tab === 'machine')
   useEnlarged({ isWide, hasLargeRows: !hasChart && !isFlowLesson && screenSize !== 'phone' })
+}
+
+/** Whether an overlay is open. Escape closes it. */
+function useOverlay() {
+  const [isOpen, setOpen] = useState(false)
+  useEscape(isOpen ? () => setOpen(false) : undefined)
+  return [isOpen, setOpen] as const
 }
 
 function endPresentation(app: App): void {
@@ -108,18 +126,14 @@ export function Presentation(): ReactNode {
   const isWhatIf = useSession(({ selection }) => selection?.kind === 'whatIf')
   const screenSize = useScreenSize()
   const workloadKinds = useSubmittableWork()
-  const [isBlank, setBlank] = useState(false)
-  const [showsNotesOverlay, setShowsNotesOverlay] = useState(false)
+  const [isBlank, setBlank] = useOverlay()
+  const [showsNotesOverlay, setShowsNotesOverlay] = useOverlay()
   const [startedAtMs] = useState(() => Date.now())
   const end = (): void => endPresentation(app)
   // Some browsers use Escape to leave full screen, even if the user meant to close a dialog or a definition.
   const notesWindow = useNotesWindow(() => (isCovered(app) ? undefined : end()))
   useCloseOnBack(true, end)
   useProjectorSize()
-  useEscape(showsNotesOverlay ? () => setShowsNotesOverlay(false) : undefined)
-  useEscape(isBlank ? () => setBlank(false) : undefined)
-  const textBox = useRef<HTMLDivElement>(null)
-  useShrinkToFit(textBox, !lesson && !isWhatIf && screenSize === 'desktop')
   // Moves the focus away from the diagram, as its focus ring would be projected.
   const ref = useRef<HTMLElement>(null)
   useEffect(() => ref.current?.focus({ preventScroll: true }), [])
@@ -147,9 +161,7 @@ export function Presentation(): ReactNode {
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- else a closing dialog focuses its first button
         <aside ref={ref} tabIndex={0} className={styles.explanation} aria-label={t('name')}>
           <h1 className="unseen">Mesoscope</h1>
-          <div ref={textBox} className={`${styles.scroll} scroll-shadows`}>
-            {lesson ? <LessonRunner lesson={lesson} /> : <PresentedCaption />}
-          </div>
+          <TextBox />
           <SkipButton />
           {lesson ? null : <ActionButtons kinds={workloadKinds.slice(0, 1)} />}
           <Toolbar {...{ notesWindow, showsNotesOverlay, onPress, openNotesWindow }} />
