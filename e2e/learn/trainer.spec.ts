@@ -20,7 +20,7 @@ test('Escape closes a definition, and leaves its step selected', async ({ mesosc
   await mesoscope.open('#/s/first-app?v=1&at=400&sel=ev:240.step&view=overview')
   const heading = mesoscope.caption.getByRole('heading').first()
   const step = await heading.innerText()
-  const term = mesoscope.caption.getByRole('button', { name: /^(offer|master|task|scheduler)$/ }).first()
+  const term = mesoscope.caption.getByRole('button', { name: 'allocation round' })
   for (const open of [() => term.hover(), () => term.click()]) {
     await open()
     await expect(page.getByRole('tooltip')).toBeVisible()
@@ -72,12 +72,11 @@ for (const viewport of [LAPTOP, PHONE]) {
 test('Present shows a whole result, with the figure for DC/OS', async ({ mesoscope, page }) => {
   test.slow()
   await page.setViewportSize(LAPTOP)
-  await page.goto('/#/s/running-cluster?v=1')
+  await page.goto('/#/s/running-cluster?v=1&view=flow&at=2500')
   await mesoscope.ready()
   await mesoscope.setSpeed('16×')
-  await mesoscope.button('transport.play').click()
   await present(mesoscope)
-  await page.getByRole('button', { name: 'Power off the host of /db', exact: true }).click({ timeout: 60_000 })
+  await page.getByRole('button', { name: 'Power off agent-1', exact: true }).click()
   const figure = mesoscope.caption.getByRole('button', { name: /DC\/OS/ })
   await expect(figure).toBeVisible({ timeout: 60_000 })
   await page.keyboard.press('Space')
