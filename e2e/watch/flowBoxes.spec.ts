@@ -93,14 +93,16 @@ test('a task keeps its state machines while it plays, and in a link', async ({ m
 test('competing schedulers show their shares, and a weight changes without playing', async ({ mesoscope, page }) => {
   await openAt(mesoscope, 28_000, COMPETITION)
   await boxOf(page, 'master').click()
-  // They have 3 and 5 of the 8 CPUs.
-  for (const [id, share] of Object.entries({ marathon: '38%', batch: '63%' })) {
-    await expect(boxOf(page, id)).toContainText(`waitingshare ${share}`)
+  for (const [id, cpus, share] of [
+    ['marathon', 3, '38%'],
+    ['batch', 5, '63%'],
+  ] as const) {
+    await expect(boxOf(page, id)).toContainText(`waitingshare ${cpus} of 8 CPUs`)
     await expect(popoverOf(page).locator(`[data-share=${id}]`)).toContainText(`${share} dominant`)
   }
   await expectAccessible(page, { name: 'the master’s popover' }, 'all')
   await popoverOf(page).locator('[data-share=batch]').getByRole('button').last().dblclick()
-  await expect(boxOf(page, 'batch')).toContainText('63% ÷ 3')
+  await expect(boxOf(page, 'batch')).toContainText(/5 of 8( CPUs)? ÷ 3/)
   const { playing, scenario } = await mesoscope.state()
   expect(playing).toBe(false)
   expect(scenario.actions.filter((action) => action.do === 'setWeight')).toMatchObject([{ weight: 3 }])

@@ -2,9 +2,9 @@
  * The parts for a message with offers. The allocator sorts the schedulers anew for each host, so while they compete,
  * a message has a part for each decision:
  *
- *     to batch: agent-1, agent-3        offers agent-1: lower share, 0% < 31%
- *     to Marathon: agent-2              offers agent-2: lower share, 31% < 50%
- *                                       offers agent-3: lower share, 50% < 56%
+ *     to batch: agent-1, agent-3        offers agent-1: lower share, 0 vs. 5 of 16 CPUs
+ *     to Marathon: agent-2              offers agent-2: lower share, 5 vs. 8 of 16 CPUs
+ *                                       offers agent-3: lower share, 8 vs. 9 of 16 CPUs
  */
 import { decisionOfOffers } from '../contents/shares.ts'
 import { declineReasonFinder, waitingJobs } from '../declineReason.ts'
