@@ -13,7 +13,7 @@ import { isUnneeded } from './repeats.ts'
 import { addPart, SAME_ROUTINE_MS } from './rows.ts'
 import type { FlowRow, RowPart } from './types.ts'
 
-const ROW_PX = { minor: 18, ping: 24, plain: 28, tags: 42, download: 68 }
+const ROW_PX = { minor: 18, ping: 24, plain: 28, tags: 42, download: 54 }
 const QUIET_PX_PER_MS = 0.0005
 /** Quiet time is drawn in proportion up to here, and then more and more compressed. */
 export const PROPORTIONAL_MS = 60_000

@@ -5,7 +5,7 @@ export type AmountWords = Pick<Words, 'sentencesOf' | 'say' | 'number' | 'series
 
 export const MB_PER_GB = 1024
 /** From this size on, GB are used even if the number has to be rounded. */
-const ROUNDED_FROM_MB = 10 * MB_PER_GB
+export const ROUNDED_FROM_MB = 10 * MB_PER_GB
 
 interface Options {
   /** Never round, for sentences that compare two amounts which may be close. */

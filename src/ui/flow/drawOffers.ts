@@ -11,14 +11,14 @@ import { firstRecordOf } from '#derive/flow/sheet.ts'
 import type { FlowRow } from '#derive/flow/types.ts'
 import { cpusAndMemoryText } from '#derive/text/amounts.ts'
 import { greatest, type Selection } from 'd3'
-import { textWidth } from '../widgets/textWidth.ts'
+import { textWidth, truncate } from '../widgets/textWidth.ts'
 import { type Lane, type Place, placeCpus } from './lanes.ts'
 import { arrowY, type Scene } from './scene.ts'
 
 /** Its origin is at the left edge of the host's lane, and at the top of the row. */
 export type TagGroup = Selection<SVGGElement, unknown, null, undefined>
 
-const HEIGHT_PX = { offer: 20, minor: 7, request: 18, narrowRequest: 14 }
+const HEIGHT_PX = { offer: 20, minor: 7, request: 13, narrowRequest: 6 }
 const HATCH_STEP_PX = 6
 const TEXT_MARGIN_PX = 3
 const LINE_PX = 13
@@ -63,7 +63,7 @@ export function drawOffer(tag: TagGroup, host: Lane, row: FlowRow, scene: Scene)
   if (row.isMinor) return
   const short = words.with('flow').t('tag.cpus', { count: cpus })
   const widest = greatest(places, ({ width }) => width) ?? { x: 0, width: host.width }
-  const fits = (text: string): boolean => textWidth(text) + 2 * TEXT_MARGIN_PX <= widest.width
+  const fits = (text: string): boolean => textWidth(text) + TEXT_MARGIN_PX + 1 <= widest.width
   const inside = [cpusAndMemoryText(words, cpus, mem), short].find(fits)
   const width = textWidth(short) + 2 * TEXT_MARGIN_PX
   const hasRoomOnRight = host.width - widest.x - widest.width > widest.x
@@ -72,7 +72,6 @@ export function drawOffer(tag: TagGroup, host: Lane, row: FlowRow, scene: Scene)
 }
 
 export interface CpuRequest {
-  readonly name: string
   readonly neededCpus: number
   readonly offeredCpus: number
 }
@@ -87,28 +86,26 @@ function placeRequest({ lanes }: Scene, host: Lane, offer: Place | undefined, cp
   return { x: fitsOnRight ? left : Math.max(x, left + (offer?.width ?? 0) - shownPx), width: shownPx }
 }
 
-export const requestFitsName = ({ name, neededCpus }: CpuRequest, { cpuPx, width }: Lane): boolean =>
-  textWidth(name) + 2 <= Math.min(width, neededCpus * cpuPx)
-
 export function drawRequest(
   tag: TagGroup,
   host: Lane,
   row: FlowRow,
   scene: Scene,
-  { name, neededCpus, offeredCpus, reason }: CpuRequest & { readonly reason: readonly string[] },
+  { neededCpus, offeredCpus, lines }: CpuRequest & { readonly lines: readonly string[] },
 ): void {
   const last = freePlaces(scene, row, host, offeredCpus).at(-1)
   // The parts of a fragmented offer are put together, so that the two widths can be compared.
   const { x, width } = placeCpus(scene.lanes, host, { from: 0, to: offeredCpus })
   const offer = last && { x: Math.max(x, last.x + last.width - width), width }
   const request = placeRequest(scene, host, offer, neededCpus)
-  const height = HEIGHT_PX[reason.length > 1 ? 'narrowRequest' : 'request']
-  const top = reason.length > 1 ? 2 : 5
-  drawBox(tag, request, top, height).attr('class', 'missing')
+  const height = HEIGHT_PX[lines.length > 2 ? 'narrowRequest' : 'request']
+  const linePx = lines.length > 2 ? LINE_PX - 1 : LINE_PX
+  const top = 2
+  drawBox(tag, request, top, height).attr('data-request', neededCpus)
   const offerColor = scene.colorOf({ framework: row.framework ?? '', app: null })
   if (offer) drawHatched(tag.append('g').attr('class', 'offered').style('color', offerColor), offer, top, height)
-  drawBox(tag, request, top, height).attr('data-request', neededCpus)
-  drawText(tag, host, request, top + height / 2 + 4, name).attr('data-heading', true)
-  for (const [index, line] of reason.entries())
-    drawText(tag, host, request, top + height + LINE_PX * (index + 1) - (reason.length > 1 ? 1 : -1), line)
+  for (const [index, line] of lines.entries()) {
+    const text = drawText(tag, host, request, top + height + linePx * (index + 1), truncate(line, host.width))
+    text.attr('data-heading', index === 0 || null)
+  }
 }
