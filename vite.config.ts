@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
+import { browserDotenv } from './tools/browserDotenv.mjs'
 import { licenses } from './tools/licenses.mjs'
 import { manual } from './tools/manual/plugin.mjs'
 import { offline } from './tools/offline.mjs'
@@ -21,6 +22,7 @@ export default defineConfig({
   define: { 'import.meta.env.VERSION': JSON.stringify(version) },
   plugins: [
     react(),
+    browserDotenv(),
     sharedWorker(),
     compileHints(),
     precompute(),

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
+import { browserDotenv } from './tools/browserDotenv.mjs'
 import { firstPaint } from './tools/firstPaint.mjs'
 import { licenses } from './tools/licenses.mjs'
 import { precompute } from './tools/precompute.mjs'
@@ -14,7 +15,7 @@ export default defineConfig({
   mode: 'standalone',
   base: './',
   define: { 'import.meta.env.VERSION': JSON.stringify(version) },
-  plugins: [react(), oneScript(), precompute(), firstPaint(), licenses().write, oneFile()],
+  plugins: [react(), browserDotenv(), oneScript(), precompute(), firstPaint(), licenses().write, oneFile()],
   build: {
     target: 'es2023',
     emptyOutDir: false,

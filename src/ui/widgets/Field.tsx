@@ -1,6 +1,6 @@
 /** The fields of all forms: a label, a control, and optionally a hint and errors, linked for screen readers. */
 import { Field } from '@base-ui/react/field'
-import { type ComponentProps, createElement, type InputHTMLAttributes, type ReactNode, useId } from 'react'
+import { type ComponentProps, createElement, type InputHTMLAttributes, type ReactNode, useId, useState } from 'react'
 import styles from './field.module.css'
 
 /** Further attributes, such as `inputMode` or `onBlur`, go to the control. */
@@ -38,19 +38,28 @@ function LabelledControl({ tag, className = '', ...field }: FieldProps<string> &
 }
 
 interface TextFieldProps extends FieldProps<string> {
-  /** Makes it a field of several lines. */
+  /** Makes it a field of several lines. So does a value with a line break, which an `<input>` would remove. */
   readonly rows?: number | undefined
   readonly suggestions?: readonly string[]
 }
 
 const NO_TYPING_AIDS = { autoComplete: 'off', autoCapitalize: 'off', autoCorrect: 'off', spellCheck: false }
 
-export function TextField({ suggestions = [], ...field }: TextFieldProps): ReactNode {
+const MAX_VISIBLE_LINES = 6
+
+/** The `rows` of a field that grows with its text. */
+export const rowsFor = (text: string): number => Math.min(MAX_VISIBLE_LINES, text.split('\n').length)
+
+export function TextField({ suggestions = [], rows: givenRows, ...field }: TextFieldProps): ReactNode {
   const id = useId()
+  // It stays a textarea, because another element would lose the focus.
+  const [hadLineBreak, setHadLineBreak] = useState(false)
+  if (!hadLineBreak && /[\r\n]/.test(field.value)) setHadLineBreak(true)
+  const rows = givenRows ?? (hadLineBreak ? rowsFor(field.value) : undefined)
   const list = suggestions.length > 0 ? id : undefined
   return (
     <>
-      <LabelledControl tag={field.rows ? 'textarea' : 'input'} {...NO_TYPING_AIDS} list={list} {...field} />
+      <LabelledControl tag={rows ? 'textarea' : 'input'} {...{ ...NO_TYPING_AIDS, list, rows }} {...field} />
       {list ? <datalist id={list}>{optionsOf(suggestions)}</datalist> : null}
     </>
   )

@@ -11,6 +11,7 @@ export default {
   'notice.branched': 'Created the branch “{name}”. The original is kept.',
   'notice.branchedFromLive': 'Created the branch “{name}” in this page only. The live cluster is unchanged.',
   'notice.onlyBranch': 'There is only one branch. To create another, go back in time and change something.',
+  'notice.notApplied': '{field}: “{text}” was not applied. {why}',
   'notice.unchanged': 'This update did not change {name}. Marathon keeps any setting that an update omits.',
   'notice.refused': 'This cannot be done:',
   'notice.edit.removed': 'Also removed: {list}. Undo restores everything.',

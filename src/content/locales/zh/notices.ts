@@ -10,6 +10,7 @@ export default {
   'notice.branched': '已建立分支：{name}。原来的运行保留。',
   'notice.branchedFromLive': '已在本页面建立分支：{name}。实时集群没有改变。',
   'notice.onlyBranch': '只有一个分支。回到过去做一个操作，或修改场景，就有两个分支可以比较。',
+  'notice.notApplied': '{field}：“{text}”没有生效。{why}',
   'notice.unchanged': '这次更新没有改变 {name}。更新中未填写的配置项，Marathon 会保留原值。',
   'notice.refused': '无法执行此操作：',
   'notice.edit.removed': '一并移除：{list}。撤销可全部恢复。',

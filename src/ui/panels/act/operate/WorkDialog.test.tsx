@@ -65,3 +65,22 @@ it('shows the default size of a job whose document omits it', () => {
   const fields = workFieldsOf({ do: 'submitTasks', framework: 'batch', tasks: [{ id: 'report' }] })
   expect(fields).toMatchObject({ name: 'report', cpus: '1', mem: '128', seconds: '' })
 })
+
+it('accepts the name of a job again once it has been stopped', async () => {
+  const { app, branch, work, reopen } = await open('job')
+  const playOn = () =>
+    act(async () => {
+      const atMs = app.store.getState().cursor.at + 10_000
+      for (const step of [work, () => app.playback.seekTime(atMs), work]) step()
+    })
+  await press(/^Submit/)
+  await playOn()
+  await reopen()
+  fill(field('Name'), 'report')
+  await press(/^Submit/)
+  expect(screen.getByRole('alert').textContent).toMatch(/already in use/)
+  await act(async () => void app.intents.act({ do: 'stopJob', framework: 'batch', job: 'report' }, 'stop'))
+  await playOn()
+  await press(/^Submit/)
+  expect(branch().document.actions.map((action) => action.do)).toEqual(['submitTasks', 'stopJob', 'submitTasks'])
+})

@@ -2,6 +2,7 @@
 import type { Words } from '#content/locales/words.ts'
 import { withLateFramework } from '#derive/additions.ts'
 import type { App } from '#store/app.ts'
+import { actionMoment } from '#store/playback/selectedRow.ts'
 import { afterSettling } from '#store/playback/settling.ts'
 import { closeDialog, openDialog } from '#store/session/openPanels.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
@@ -19,6 +20,7 @@ import { fieldPropsFactory, useFieldsDraft } from '../../../widgets/useDraft.ts'
 import { FormDialog } from '../../../widgets/DialogFrame.tsx'
 import {
   FRAMEWORK_KIND,
+  hasJobStopped,
   initialWorkFields,
   workAction,
   type WorkError,
@@ -58,7 +60,8 @@ function useWorkForm(kind: WorkKind) {
   const framework = frameworks.includes(typed.framework) ? typed.framework : initialWorkFields(scenario, kind).framework
   const fields = { ...typed, framework }
   const submit = (): void => {
-    const found = workErrors(scenario, fields).filter((error) => error !== 'taken' || fields.name !== earlier?.name)
+    const mayReuseName = fields.name === earlier?.name || (!edited && hasJobStopped(actionMoment(app), fields))
+    const found = workErrors(scenario, fields).filter((error) => error !== 'taken' || !mayReuseName)
     setErrors(found)
     if (found.length > 0) return
     const draft = workAction(kind, fields, edited?.draft)

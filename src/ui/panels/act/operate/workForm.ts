@@ -1,5 +1,8 @@
 /** The short form for a batch job or a process of the BCS scheduler: its fields, checks and resulting action. */
 import { memberAt, sameJson } from '#base/json.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { stepAt, stepsUntil } from '#derive/history/steps.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
 import { sampleProcess } from '#model/actions/samples.ts'
 import { processNameOf } from '#model/bcs/keyCase.ts'
 import { submitsAndStops } from '#model/bcs/processIds.ts'
@@ -45,6 +48,17 @@ export function initialWorkFields(scenario: Scenario, kind: WorkKind) {
     seconds: kind === 'job' ? '30' : '',
     ignoresStop: false,
   }
+}
+
+/** Whether a job was stopped and has no task left, so that a new job may use its name and its tasks' ids. */
+export function hasJobStopped(moment: TraceMoment, { framework, name }: WorkFields): boolean {
+  const history = historyOf(moment)
+  const wasStopped = stepsUntil(history.actions, moment.ordinal).some(
+    ({ action }) => action.do === 'stopJob' && action['framework'] === framework && action['job'] === name,
+  )
+  const job = history.workload(name, framework)
+  if (!wasStopped || !job || stepAt(job.counts, moment.ordinal)?.wanted) return false
+  return job.tasks.every(({ steps }) => (stepAt(steps, moment.ordinal)?.state ?? 'ended') === 'ended')
 }
 
 export function workErrors(scenario: Scenario, fields: WorkFields): readonly WorkError[] {

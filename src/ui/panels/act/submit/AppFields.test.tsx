@@ -2,7 +2,7 @@
 import { screen } from '@testing-library/react'
 import { useState } from 'react'
 import { expect, it } from 'vitest'
-import { renderInApp } from '../../../render.fixture.tsx'
+import { fill, renderInApp } from '../../../render.fixture.tsx'
 import { AppFields } from './AppFields.tsx'
 import { SECTIONS } from './appForm.ts'
 
@@ -27,4 +27,49 @@ it('keeps a section open after its error is fixed, and opens a closed section ag
   section.open = false
   await user.click(screen.getByText('Toggle the error'))
   expect(section.open).toBe(true)
+})
+
+async function formOf(initial) {
+  const form = { doc: initial }
+  function Form() {
+    const [doc, setDoc] = useState(initial)
+    form.doc = doc
+    return <AppFields doc={doc} errors={new Map()} onChange={setDoc} />
+  }
+  return Object.assign(form, await renderInApp(<Form />))
+}
+
+it('keeps the lines of a script that is pasted into Command', async () => {
+  const form = await formOf({})
+  await form.user.click(screen.getByLabelText('Command'))
+  await form.user.paste('set -e\n# start\nsleep 1000')
+  expect(form.doc.cmd).toBe('set -e\n# start\nsleep 1000')
+})
+
+it('keeps the lines of any other text, and does not edit a constraint that has several', async () => {
+  await formOf({ env: { MESOSCOPE_SHUTDOWN: '1\n2' }, role: 'a\nb', constraints: [['rack', 'LIKE', 'a\nb']] })
+  expect(screen.getByLabelText('Role').value).toBe('a\nb')
+  expect(screen.getByLabelText(/^Constraints/).readOnly).toBe(true)
+})
+
+it('drops what another protocol cannot have, and restores it when the protocol changes back', async () => {
+  const check = { protocol: 'COMMAND', command: { value: 'true' }, intervalSeconds: 30 }
+  const form = await formOf({ healthChecks: [check] })
+  const protocol = screen.getByDisplayValue('COMMAND')
+  fill(protocol, 'HTTP')
+  expect(form.doc.healthChecks).toEqual([{ protocol: 'HTTP', portIndex: 0, intervalSeconds: 30 }])
+  expect(screen.queryByLabelText('Check command')).toBeNull()
+  fill(protocol, 'TCP')
+  fill(protocol, 'COMMAND')
+  expect(form.doc.healthChecks).toEqual([check])
+})
+
+it('makes a COMMAND check from an HTTP check, or from a command alone', async () => {
+  const form = await formOf({ healthChecks: [{ protocol: 'HTTP', path: '/ping', port: 80 }] })
+  const protocol = screen.getByDisplayValue('HTTP')
+  fill(protocol, 'COMMAND')
+  expect(form.doc.healthChecks).toEqual([{ protocol: 'COMMAND' }])
+  fill(protocol, '')
+  fill(screen.getByLabelText('Check command'), 'true')
+  expect(form.doc.healthChecks).toEqual([{ protocol: 'COMMAND', command: { value: 'true' } }])
 })

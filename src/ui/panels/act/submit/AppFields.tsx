@@ -1,8 +1,8 @@
 /** The fields of an app's form, in sections, each with Marathon's original error message. */
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
-import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
+import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
-import { SelectField, TextField } from '../../../widgets/Field.tsx'
+import { rowsFor, SelectField, TextField } from '../../../widgets/Field.tsx'
 import { VariableRows } from '../variables/VariableRows.tsx'
 import { type AppJson, type AppFormField, type Section, SECTIONS } from './appForm.ts'
 import styles from './submit.module.css'
@@ -16,7 +16,7 @@ interface AppFieldsProps {
   readonly onChange: (edit: (doc: AppJson) => AppJson) => void
 }
 
-const WIDE_FIELDS = new Set(['id', 'cmd', 'image', 'healthCommand'])
+const WIDE_FIELDS = new Set(['id', 'image'])
 
 const WHOLE_NUMBERS = new Set(['gpus', 'instances', 'interval', 'timeout', 'grace', 'failures'])
 
@@ -31,20 +31,31 @@ function adviceKey({ id, kind }: AppFormField) {
 /** The text of a field. It stays as typed (`0.50`) while the document has the value that the text stands for (`0.5`). */
 function useFieldText(field: AppFormField, { doc, isUpdate, onChange }: AppFieldsProps) {
   const [typed, setTyped] = useState<{ readonly text: string; readonly normalized: string } | null>(null)
-  // Emptying a field removes more than its text, such as an image's container. Typing on brings that back.
-  const [emptied, setEmptied] = useState<{ readonly before: AppJson; readonly after: string } | null>(null)
+  // Emptying a field removes more than its text, such as an image's container, and so does another protocol. Typing on,
+  // or choosing again, brings that back.
+  const [removal, setRemoval] = useState<{ readonly before: AppJson; readonly after: string } | null>(null)
   const documentText = field.read(doc)
+  const restored = (app: AppJson): AppJson => (removal && JSON.stringify(app) === removal.after ? removal.before : app)
   return {
     value: typed?.normalized === documentText ? typed.text : documentText,
     onChange: (text: string): void => {
-      const write = (app: AppJson): AppJson =>
-        field.write(emptied && JSON.stringify(app) === emptied.after ? emptied.before : app, text, isUpdate)
+      const write = (app: AppJson): AppJson => field.write(restored(app), text, isUpdate)
       const after = write(doc)
       setTyped({ text, normalized: field.read(after) })
-      setEmptied(text === '' ? { before: doc, after: JSON.stringify(after) } : null)
+      setRemoval(
+        text === '' || field.id === 'protocol' ? { before: restored(doc), after: JSON.stringify(after) } : null,
+      )
       onChange(write)
     },
   }
+}
+
+/** Enter submits a command of one line, as in the other fields. Shift+Enter begins a second line. */
+function submitOnEnter(event: KeyboardEvent<HTMLInputElement>): void {
+  const { value, form } = event.currentTarget
+  if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing || value.includes('\n')) return
+  event.preventDefault()
+  form?.requestSubmit()
 }
 
 function FormField({ field, ...form }: AppFieldsProps & { readonly field: AppFormField }): ReactNode {
@@ -57,10 +68,12 @@ function FormField({ field, ...form }: AppFieldsProps & { readonly field: AppFor
     ...useFieldText(field, form),
     hint: maybe(`submit.hint.${id}`, {}, ''),
     errors: errors.length > 0 ? [t(adviceKey(field)), ...errors] : [],
-    size: kind === 'lines' || WIDE_FIELDS.has(id) ? ('wide' as const) : undefined,
+    size: kind === 'lines' || kind === 'script' || WIDE_FIELDS.has(id) ? ('wide' as const) : undefined,
   }
+  if (field.isUnused?.(form.doc) && control.value === '' && errors.length === 0) return null
   if (field.needsJson?.(form.doc)) return <TextField {...control} size="wide" rows={2} readOnly hint={t('needsJson')} />
-  if (kind === 'rows') return <VariableRows {...control} kind="variable" />
+  if (kind === 'rows') return <VariableRows {...control} kind={id === 'labels' ? 'label' : 'variable'} />
+  if (kind === 'script') return <TextField {...control} rows={rowsFor(control.value)} onKeyDown={submitOnEnter} />
   if (kind === 'lines') return <TextField {...control} rows={2} />
   if (kind !== 'choice')
     return (

@@ -114,3 +114,8 @@ it('keeps typed amounts when an example is chosen, except the one that the examp
   await press('Plain')
   expect([amounts(), pressedExample()]).toEqual([['1', '512', '9'], 'Plain'])
 })
+
+it('opens with a size that fits a small cluster', async () => {
+  await renderInApp(<Forms />, { link: '#/s/first-app?v=1&t=5000' })
+  expect([field('Memory').value, field('Instances').value, pressedExample()]).toEqual(['128', '1', 'Plain'])
+})

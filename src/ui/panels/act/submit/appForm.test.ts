@@ -15,7 +15,7 @@ function field(id: string) {
 describe('a field', () => {
   it('shows the value written to it, regardless of the rest of the document', async () => {
     const documents = fc.dictionary(fc.constantFrom('id', 'labels', 'cpus', 'container'), fc.jsonValue())
-    const lines = FIELDS.filter(({ kind, id }) => kind === 'line' && id !== 'ports')
+    const lines = FIELDS.filter(({ kind, id }) => (kind === 'line' || kind === 'script') && id !== 'ports')
     await fc.assert(
       fc.property(documents, fc.constantFrom(...lines), fc.stringMatching(/^[a-z/]{1,8}$/), (document, one, text) => {
         expect(one.read(one.write(document as AppJson, text))).toBe(text)
@@ -26,14 +26,14 @@ describe('a field', () => {
   it('leaves all other fields unchanged', () => {
     const document: AppJson = {
       id: '/a',
-      labels: { team: 'x' },
+      user: 'x',
       container: { type: 'DOCKER', docker: { image: 'a', privileged: true } },
     }
     expect(field('image').write(document, 'b')).toEqual({
       ...document,
       container: { type: 'DOCKER', docker: { image: 'b', privileged: true } },
     })
-    expect(keysWithoutField(document)).toEqual(['labels'])
+    expect(keysWithoutField(document)).toEqual(['user'])
   })
 
   it('removes its key when it is cleared, together with objects that become empty', () => {

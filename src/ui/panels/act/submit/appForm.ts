@@ -2,7 +2,16 @@
  * Form fields of an app document. The document's text is the single source of truth: each field reads and writes its
  * own part and leaves the rest unchanged. An invalid value is stored as text, for Marathon's parser to report.
  */
-import { asList, asObject, asObjects, isPlainObject, memberAt, parseOrUndefined, sameJson } from '#base/json.ts'
+import {
+  asList,
+  asObject,
+  asObjects,
+  asTexts,
+  isPlainObject,
+  memberAt,
+  parseOrUndefined,
+  sameJson,
+} from '#base/json.ts'
 import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresFromEnvironment } from '#model/launchFailures.ts'
 import { parseApp } from '#model/marathon/answer.ts'
 import { defaultUpgrade } from '#model/marathon/normalise.ts'
@@ -17,7 +26,7 @@ export interface AppFormField {
   readonly id: string
   /** Paths in Marathon's errors that belong to the field, without indexes. */
   readonly paths: readonly string[]
-  readonly kind: 'line' | 'lines' | 'rows' | 'number' | 'choice'
+  readonly kind: 'line' | 'script' | 'lines' | 'rows' | 'number' | 'choice'
   readonly choices?: readonly string[]
   /** The default that applies while the field is empty. */
   readonly placeholder?: (doc: AppJson) => string
@@ -25,6 +34,8 @@ export interface AppFormField {
   readonly write: (doc: AppJson, text: string, isUpdate?: boolean) => AppJson
   /** Whether an edit in the field would damage the rest of its value. The field is then read-only. */
   readonly needsJson?: (doc: AppJson) => boolean
+  /** Whether another field's value rules this one out. It is then hidden while it is empty. */
+  readonly isUnused?: (doc: AppJson) => boolean
 }
 
 /** Returns a copy with a value at a path; undefined or [] removes the value and objects that become empty. */
@@ -93,21 +104,23 @@ function parseConstraint(text: string): string[] {
   return [...parts.slice(0, 2), ...value].map((part) => part.trim())
 }
 
-const CONSTRAINTS = linesField(
-  'constraints',
-  'constraints',
-  (texts) => texts.map(parseConstraint),
-  (item) => (Array.isArray(item) ? item.map(textOf).join(', ') : textOf(item)),
-)
+const printConstraint = (item: unknown): string => (Array.isArray(item) ? item.map(textOf).join(', ') : textOf(item))
 
-/** Its text is the JSON of `env`, which the form shows as rows. */
-const VARIABLES: AppFormField = {
-  id: 'variables',
-  paths: ['/env'],
-  kind: 'rows',
-  read: ({ env }) => (sameJson(env ?? {}, {}) ? '' : JSON.stringify(env)),
-  write: (doc, text) => withValue(doc, ['env'], parseOrUndefined(text)),
-  needsJson: ({ env }) => !isPlainObject(env ?? {}),
+const CONSTRAINTS: AppFormField = {
+  ...linesField('constraints', 'constraints', (texts) => texts.map(parseConstraint), printConstraint),
+  needsJson: ({ constraints }) => asTexts(asList(constraints).flat()).some((part) => /^\s|\s$|[\r\n]/.test(part)),
+}
+
+/** Its text is the JSON of an object, which the form shows as rows. */
+function rowsField(id: string, key: 'env' | 'labels'): AppFormField {
+  return {
+    id,
+    paths: [`/${key}`],
+    kind: 'rows',
+    read: (doc) => (sameJson(doc[key] ?? {}, {}) ? '' : JSON.stringify(doc[key])),
+    write: (doc, text) => withValue(doc, [key], parseOrUndefined(text)),
+    needsJson: (doc) => !isPlainObject(doc[key] ?? {}),
+  }
 }
 
 /** Port numbers of `portDefinitions`; the other properties of a definition are kept by position. */
@@ -208,8 +221,30 @@ const PROTOCOL: AppFormField = {
     const check = memberAt(doc, HEALTH_CHECK)
     return check === undefined ? '' : textOf(memberAt(check, ['protocol']) ?? 'HTTP')
   },
-  write: (doc, text) =>
-    text === '' ? withValue(doc, HEALTH_CHECK, undefined) : withValue(doc, [...HEALTH_CHECK, 'protocol'], text),
+  write: (doc, text) => {
+    if (text === '') return withValue(doc, HEALTH_CHECK, undefined)
+    const unused = text === 'COMMAND' ? ['path', 'port'] : text.includes('HTTP') ? ['command'] : ['command', 'path']
+    const kept = Object.entries(asObject(memberAt(doc, HEALTH_CHECK)) ?? {}).filter(([key]) => !unused.includes(key))
+    return withValue(doc, HEALTH_CHECK, { ...Object.fromEntries(kept), protocol: text })
+  },
+}
+
+const HEALTH_PATH: AppFormField = {
+  ...textField('path', [...HEALTH_CHECK, 'path']),
+  isUnused: (doc) => /TCP|COMMAND/.test(PROTOCOL.read(doc)),
+}
+
+const COMMAND_PATH = [...HEALTH_CHECK, 'command', 'value']
+
+/** A command makes a new check a COMMAND check; Marathon's default is HTTP. */
+const HEALTH_COMMAND: AppFormField = {
+  ...textField('healthCommand', COMMAND_PATH),
+  kind: 'script',
+  write: (doc, text) => {
+    if (text === '') return withValue(doc, COMMAND_PATH, undefined)
+    return withValue(PROTOCOL.read(doc) === '' ? PROTOCOL.write(doc, 'COMMAND') : doc, COMMAND_PATH, text)
+  },
+  isUnused: (doc) => /TCP|HTTP/.test(PROTOCOL.read(doc)),
 }
 
 /** Makes a field also name the port of the health check: Marathon fills it in only for an app that declares ports. */
@@ -277,7 +312,7 @@ export interface Section {
 }
 
 export const SECTIONS: readonly Section[] = [
-  { id: 'basics', fields: [textField('id'), textField('cmd'), ARGS, IMAGE] },
+  { id: 'basics', fields: [textField('id'), { ...textField('cmd'), kind: 'script' }, ARGS, IMAGE] },
   { id: 'resources', fields: (['cpus', 'mem', 'disk', 'gpus', 'instances'] as const).map(resourceField) },
   { id: 'network', fields: [PORTS, REQUIRE_PORTS, textField('role'), ACCEPTED_ROLES, CONSTRAINTS] },
   {
@@ -292,13 +327,13 @@ export const SECTIONS: readonly Section[] = [
     ],
   },
   // Typing in `behavior` sets variables, which expands `env`. So `env` comes second, or the focused field would jump.
-  { id: 'env', fields: [VARIABLES] },
+  { id: 'env', fields: [rowsField('variables', 'env'), rowsField('labels', 'labels')] },
   {
     id: 'health',
     fields: [
       PROTOCOL,
-      textField('path', [...HEALTH_CHECK, 'path']),
-      textField('healthCommand', [...HEALTH_CHECK, 'command', 'value']),
+      HEALTH_PATH,
+      HEALTH_COMMAND,
       numberField('interval', [...HEALTH_CHECK, 'intervalSeconds']),
       numberField('timeout', [...HEALTH_CHECK, 'timeoutSeconds']),
       numberField('grace', [...HEALTH_CHECK, 'gracePeriodSeconds']),

@@ -1,14 +1,16 @@
 // @vitest-environment happy-dom
 import { editableDefinition } from '#derive/repairs.ts'
+import { withMemberAt } from '#base/json.ts'
 import { EMPTY_CLUSTER } from '#model/marathon/answer.ts'
 import { parseRunSpec } from '#model/marathon/pod.ts'
 import { isConfigChange } from '#model/marathon/update.ts'
 import { appJson } from '#model/marathon/write.ts'
 import { podJson } from '#model/marathon/writePod.ts'
-import { act } from '@testing-library/react'
+import { act, fireEvent, screen } from '@testing-library/react'
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { appEditor } from './editing.fixture.tsx'
+import { SubmitDialog } from './SubmitDialog.tsx'
 import { useAppDraft } from './useAppDraft.ts'
 
 const RUNS = process.env['SOAK'] ? 100 : 15
@@ -131,3 +133,52 @@ it.each([
   )
   expect(rollbacks).toBeGreaterThan(RUNS / 4)
 })
+
+/** Texts that a careless form would trim, split or join. */
+const awkwardText = fc
+  .array(oneOf('a', ' ', '\n', ', ', '# b', '"', '\\', '=', '\t', 'é'), { minLength: 1, maxLength: 6 })
+  .map((parts) => `x${parts.join('')}y`)
+
+const AWKWARD_APP = fc.tuple(APP, awkwardText, awkwardText, awkwardText, awkwardText).map(([app, a, b, c, d]) => ({
+  ...app,
+  ...(app.args ? { args: [a, b] } : { cmd: a }),
+  env: { ...app.env, TEXT: b, MESOSCOPE_SHUTDOWN: '1' },
+  labels: { ...app.labels, note: c },
+  constraints: [['hostname', 'UNLIKE', c.replaceAll('\\', '')]],
+  healthChecks: [
+    { protocol: 'COMMAND', command: { value: d }, delaySeconds: 1 },
+    { protocol: 'COMMAND', command: { value: 'true' }, intervalSeconds: 30 },
+  ],
+}))
+
+/** A field's label, and the path of its value. The user types one more digit at the end of the field. */
+const TYPED_FIELDS = {
+  Command: ['cmd'],
+  CPUs: ['cpus'],
+  'Memory, MB': ['mem'],
+  Instances: ['instances'],
+  'Check command': ['healthChecks', 0, 'command', 'value'],
+  'Value of TEXT': ['env', 'TEXT'],
+  'Value of note': ['labels', 'note'],
+}
+
+it.each(Object.entries(TYPED_FIELDS))(
+  'typing into %s in Edit changes nothing else',
+  { tags: 'long' },
+  async (label, path) => {
+    const { start, choose, settle, stored } = await appEditor({ submit: SubmitDialog })
+    const apps = AWKWARD_APP.filter((app) => label !== 'Command' || app.cmd)
+    const holds = (app) => {
+      start(app)
+      const before = stored()
+      choose('Edit')
+      const field = screen.getByLabelText(label)
+      fireEvent.change(field, { target: { value: `${field.value}1` } })
+      fireEvent.submit(document.querySelector('form'))
+      settle()
+      const old = path.reduce((value, key) => value[key], before)
+      expect(stored()).toEqual(withMemberAt(before, path, typeof old === 'number' ? Number(`${old}1`) : `${old}1`))
+    }
+    await fc.assert(fc.property(apps, holds), { numRuns: Math.ceil(RUNS / 3), endOnFailure: true })
+  },
+)

@@ -1,4 +1,5 @@
 import { redactForSharing } from '#content/scenarios/redaction.ts'
+import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { PLAYGROUND } from '#content/scenarios/playground.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { submitOf, withSubmits } from '#model/import/submits.ts'
@@ -13,4 +14,10 @@ it('the example apps need no redaction, so the address of a run with them is a l
   )
   const pod = exampleAppDocument('pod', scenario, new Set())
   expect(redactForSharing(withSubmits(PLAYGROUND, [...apps, pod].map(submitOf))).replaced).toEqual([])
+})
+
+it.each(['plain', 'docker', 'crash'])('the example “%s” fits the first lesson’s only agent', (example) => {
+  const { cpus, mem, instances } = exampleFields(example, parseScenario(FIRST_APP).value)
+  expect(instances * cpus).toBeLessThanOrEqual(1)
+  expect(instances * mem).toBe(128)
 })

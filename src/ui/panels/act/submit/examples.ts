@@ -23,19 +23,28 @@ const POD = {
   ],
 }
 
-function largestAgentCpus({ agents }: Scenario): number {
-  return agents.reduce((most, { resources }) => Math.max(most, scalarMilli(resources, 'cpus') / 1000), 0)
+function largestAgentAmount({ agents }: Scenario, name: 'cpus' | 'mem'): number {
+  return agents.reduce((most, { resources }) => Math.max(most, scalarMilli(resources, name) / 1000), 0)
+}
+
+/** If no agent is large enough for an instance, the example becomes one instance of the largest agent's size. */
+function fittedToAgents(fields: ShortFields, scenario: Scenario): ShortFields {
+  const cpus = Math.min(Number(fields.cpus), largestAgentAmount(scenario, 'cpus') || Infinity)
+  const mem = Math.min(Number(fields.mem), largestAgentAmount(scenario, 'mem') || Infinity)
+  if (cpus === Number(fields.cpus) && mem === Number(fields.mem)) return fields
+  return { ...fields, cpus: String(cpus), mem: String(mem), instances: '1' }
 }
 
 export function exampleFields(example: AppExample, scenario: Scenario): ShortFields {
-  const tooManyCpus = String(Math.floor(largestAgentCpus(scenario)) + 2)
+  const tooManyCpus = String(Math.floor(largestAgentAmount(scenario, 'cpus')) + 2)
   const values: Record<AppExample, Partial<ShortFields>> = {
     plain: {},
     docker: { name: '/nginx', image: 'nginx:1.27', mem: '256', instances: '2', hasHealthCheck: true },
     big: { name: '/too-big', cpus: tooManyCpus, mem: '256', instances: '1' },
     crash: { name: '/crash', cmd: CRASH_COMMAND, cpus: '0.5', mem: '128', instances: '1' },
   }
-  return { ...DEFAULT_SHORT_FIELDS, ...values[example] }
+  const fields = { ...DEFAULT_SHORT_FIELDS, ...values[example] }
+  return example === 'big' ? fields : fittedToAgents(fields, scenario)
 }
 
 /** The fields whose values an example only proposes. Once the user has set one, examples leave it alone. */

@@ -15,18 +15,11 @@ import { useFieldsDraft } from '../../../widgets/useDraft.ts'
 import { agentsAtCursor, canAddRacks } from './addedRacks.ts'
 import type { AppJson } from './appForm.ts'
 import { takenNames } from './takenNames.ts'
-import { type AppExample, applyExample, exampleOfFields } from './examples.ts'
+import { type AppExample, applyExample, exampleFields, exampleOfFields } from './examples.ts'
 import { clearSubmittedDrafts, NEW_APP_DRAFTS, prefillFullDialog } from './newAppDrafts.ts'
 import { emptyMarathonView, type PredictedResponse, predictResponse } from './predictResponse.ts'
 import { useForecast } from './Capacity.tsx'
-import {
-  AMOUNTS,
-  appFromShortForm,
-  DEFAULT_SHORT_FIELDS,
-  proposedName,
-  type ShortFields,
-  shortFieldsOf,
-} from './shortForm.ts'
+import { AMOUNTS, appFromShortForm, proposedName, type ShortFields, shortFieldsOf } from './shortForm.ts'
 import { spreadChoices, spreadOf } from './spread.ts'
 
 /** The first of these errors: an amount that is no number, a name that is taken, a refusal by Marathon. */
@@ -70,13 +63,13 @@ export function useNewApp() {
   const words = useWords('newApp')
   const edited = useEditedAction()
   const earlier = edited?.draft.do === 'submitApp' ? edited.draft : null
+  const scenario = useBranch((branch) => branch.scenario)
   // `touched` names the fields that the user has set, separated by spaces.
   const { fields: typed, change } = useFieldsDraft(earlier ? null : NEW_APP_DRAFTS.short, () => ({
-    ...((earlier && shortFieldsOf(earlier.app)) ?? DEFAULT_SHORT_FIELDS),
+    ...((earlier && shortFieldsOf(earlier.app)) ?? exampleFields('plain', scenario)),
     touched: '',
   }))
   const touched = typed.touched.split(' ')
-  const scenario = useBranch((branch) => branch.scenario)
   const framework = earlier?.framework ?? frameworksOf(scenario, 'marathon')[0] ?? ''
   // Needs no subscription to the store, as `useForecast` below rerenders the form when the cursor moves.
   const session = edited?.session ?? sessionForAction(page)

@@ -4,12 +4,10 @@ import { type ClipboardEvent, type ReactNode, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
-import { ErrorList, TextField } from '../../../widgets/Field.tsx'
+import { ErrorList, rowsFor, TextField } from '../../../widgets/Field.tsx'
 import { parsePasted } from './parsePasted.ts'
 import { isDuplicate, newRow, objectOf, type Row, rowsOf, withName, withPasted, withText } from './rows.ts'
 import styles from './variables.module.css'
-
-const MAX_VISIBLE_LINES = 6
 
 interface VariableRowsProps {
   readonly kind: 'variable' | 'label'
@@ -74,7 +72,7 @@ function VariableRow({ row, rows, setRows, onRemove }: RowProps): ReactNode {
         label={t('rows.valueOf', { name })}
         hidesLabel
         placeholder={t('rows.value')}
-        rows={Math.min(MAX_VISIBLE_LINES, row.text.split('\n').length)}
+        rows={rowsFor(row.text)}
         value={row.text}
         onChange={(text) => setRows(rows.with(index, withText(row, text)))}
       />

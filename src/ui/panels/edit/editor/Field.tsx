@@ -7,7 +7,7 @@ import { memberAt } from '#base/json.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { createContext, type ReactNode, useContext, useEffect, useEffectEvent, useState } from 'react'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
-import { useWords } from '../../../widgets/context.ts'
+import { useApp, useWords } from '../../../widgets/context.ts'
 import { TextField } from '../../../widgets/Field.tsx'
 import { useKeyedState } from '../../../widgets/useKeyedState.ts'
 import styles from './editor.module.css'
@@ -72,27 +72,34 @@ interface Typed {
 }
 
 export function Field({ label, value, wide = false, hint, inputMode, edit }: FieldProps<string>): ReactNode {
+  const { intents } = useApp()
   const { change } = useFormContext()
   const [typed, setTyped] = useState<Typed | null>(null)
   if (typed && typed.replaces !== value) setTyped(null)
   const { text: shown = value, error } = typed ?? {}
-  const apply = (): void => {
-    if (typed === null || typed.text === value) return setTyped(null)
-    const refuse = (reason: string): void => setTyped({ ...typed, error: reason })
-    const changed = edit(typed.text)
+  const apply = (
+    refuse = (reason: string): void => setTyped({ text: shown, replaces: value, error: reason }),
+  ): void => {
+    if (shown === value) return setTyped(null)
+    const changed = edit(shown)
     if (typeof changed === 'string') refuse(changed)
     else if (change(changed, refuse)) setTyped(null)
   }
-  // The value is also applied if the form closes while the field has the focus.
-  const applyOnClose = useEffectEvent(() => error === undefined && apply())
-  useEffect(() => () => void applyOnClose(), [])
+  // The value is also applied if the form closes while the field has the focus. A notice then reports a refusal.
+  const applyOnClose = useEffectEvent(() => {
+    const report = (why: string): void =>
+      void intents.notify({ key: 'notice.notApplied', params: { field: label, text: shown, why }, tone: 'warning' })
+    if (error === undefined) apply(report)
+    else report(error)
+  })
+  useEffect(() => () => applyOnClose(), [])
   return (
     <TextField
       {...{ label, error, hint, inputMode }}
       value={shown}
       size={wide ? 'wide' : undefined}
       onChange={(text) => setTyped({ text, replaces: value })}
-      onBlur={apply}
+      onBlur={() => apply()}
       onKeyDown={({ key }) => key === 'Enter' && apply()}
     />
   )

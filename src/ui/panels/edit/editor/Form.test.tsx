@@ -177,3 +177,13 @@ it('edits a live cluster in a branch, although its document grows meanwhile', as
   expect(app.store.getState().branches[live.id].document.agents).toEqual(PLAYGROUND.agents)
   expect(app.store.getState().notices.at(-1).key).toBe('notice.branchedFromLive')
 })
+
+it.each([
+  ['has been refused', enter],
+  ['is still being typed', fill],
+])('says on closing that a mistyped value which %s was not applied', async (_, type) => {
+  const { app, close } = await open()
+  type(fields(/^Memory/)[0], '8 GB')
+  close()
+  expect(app.store.getState().notices).toMatchObject([{ key: 'notice.notApplied', params: { text: '8 GB' } }])
+})
