@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { screen } from '@testing-library/react'
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { expect, it } from 'vitest'
 import { fill, renderInApp } from '../../../render.fixture.tsx'
 import { AppFields } from './AppFields.tsx'
@@ -33,7 +33,7 @@ async function formOf(initial) {
   const form = { doc: initial }
   function Form() {
     const [doc, setDoc] = useState(initial)
-    form.doc = doc
+    useEffect(() => void Object.assign(form, { doc }), [doc])
     return <AppFields doc={doc} errors={new Map()} onChange={setDoc} />
   }
   return Object.assign(form, await renderInApp(<Form />))

@@ -1,5 +1,8 @@
 /** The search for fixes, which the caption and the Why? dialog share. A worker simulates one change after another. */
+import { memberAt } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
+import { existingApps } from '#derive/cluster/apps.ts'
+import { isUnsafeToOverride } from '#derive/cluster/deployments.ts'
 import { effectText, priceText } from '#derive/text/fixText.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
 import { type InstanceFindings, instanceFindings } from '#derive/why/instanceFindings.ts'
@@ -12,7 +15,7 @@ import type { App } from '#store/app.ts'
 import { applyFix } from '#store/session/applyFix.ts'
 import { showsFlow } from '#store/session/flow.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
-import { currentBranch, type Cursor } from '#store/session/session.ts'
+import { currentBranch, type Cursor, runAt } from '#store/session/session.ts'
 import { useMemo } from 'react'
 import type { Choice } from '../../../widgets/ChoiceList.tsx'
 import { useApp } from '../../../widgets/context.ts'
@@ -62,14 +65,23 @@ function useInstancesAt(subject: Subject, { ordinal, at }: Cursor): InstanceFind
   }, [trace, scenario, ordinal, at, subject])
 }
 
+/** Says that a fix's forced request would leave the other apps of a group's deployment unfinished. */
+function overrideNote(app: App, words: Words, { subject, cursor }: FixQuestion, fix: Fix): string | null {
+  const isForced = fix.change.some(
+    (op) => memberAt(op, ['value', 'force']) || memberAt(op, ['value', 'query', 'force']),
+  )
+  if (!isForced || !('app' in subject)) return null
+  const moment = runAt(app.store.getState(), cursor)
+  const waiting = existingApps(moment.trace, moment.ordinal).find(
+    ({ framework, point }) => point.id === subject.app && framework === (subject.scheduler ?? framework),
+  )
+  const isUnsafe = waiting && isUnsafeToOverride(moment, waiting, { isNewVersion: true })
+  return isUnsafe ? words.with('why').t('cancelsGroup') : null
+}
+
 /** A list entry that applies the fix. */
-export function fixChoice(
-  app: App,
-  words: Words,
-  { document, cursor }: FixQuestion,
-  fix: Fix,
-  now: InstanceFindings,
-): Choice {
+export function fixChoice(app: App, words: Words, question: FixQuestion, fix: Fix, now: InstanceFindings): Choice {
+  const { document, cursor } = question
   const text = fixText(words, fix)
   const open = (): void => {
     const patched = applyPatch(document, fix.change)
@@ -83,7 +95,7 @@ export function fixChoice(
     applyFix(app, changed, branchName, atMs, Math.floor(cursor.at))
   }
   const effect = effectText(words, fix, cursor.at, now, { hasClockMoved: showsFlow(app.store.getState()) })
-  const price = priceText(words, fix)
+  const price = [priceText(words, fix), overrideNote(app, words, question, fix)].filter(Boolean).join(words.gap) || null
   const name = words.with('why').t('applyFix', { fix: words.series([text, effect, price ?? ''].filter(Boolean)) })
   return { label: text, name, effect, price, run: open }
 }
