@@ -80,6 +80,7 @@ export default {
   'error.many': 'unexpected extra “{about}”',
   'error.long': 'longer than {about} characters',
   'error.measure': 'unknown metric “{about}”',
+  'error.state': 'unknown task state “{about}”',
   'error.words': 'the correct form is {about}',
   'error.parameter': 'this scenario has no value “{about}”',
   'error.range': '“{about}” needs whole numbers within its limits, the smaller first',

@@ -72,6 +72,7 @@ export default {
   'error.many': '“{about}”是多余的',
   'error.long': '超过 {about} 个字符',
   'error.measure': '未知的指标“{about}”',
+  'error.state': '未知的任务状态“{about}”',
   'error.words': '应写作 {about}',
   'error.parameter': '这个场景没有参数“{about}”',
   'error.range': '“{about}”需要整数，先小后大，且不能过大',

@@ -30,7 +30,17 @@ export type Expression =
   | { readonly kind: 'compare'; readonly left: Value; readonly operator: Operator; readonly right: Value }
 
 /** Selects an error's translation. `letter`: a bad character. `many`: a surplus token. `words`: wrong arity. */
-export type SyntaxCode = 'letter' | 'missing' | 'value' | 'many' | 'long' | 'measure' | 'words' | 'parameter' | 'range'
+export type SyntaxCode =
+  | 'letter'
+  | 'missing'
+  | 'value'
+  | 'many'
+  | 'long'
+  | 'measure'
+  | 'words'
+  | 'state'
+  | 'parameter'
+  | 'range'
 
 /** Offset in the text, from 0, and the error. */
 export interface SyntaxIssue {

@@ -3,6 +3,7 @@
  * file lists the functions (measures) of predicates and checks their arguments; `features/sweep/analysis` computes them.
  */
 import { err, type Result } from '#base/result.ts'
+import { TASK_STATES } from '#model/taskState.ts'
 import { type Call, callsIn, type Expression, parsePredicate, type SyntaxIssue } from './grammar.ts'
 
 /** `arity` is the minimum and maximum number of arguments, and `about` the help text. */
@@ -40,7 +41,12 @@ function issueOf({ name, words: args, at }: Call): SyntaxIssue | null {
   }
   const { arity, about } = MEASURE_SHAPES[name]
   const [fewest, most]: readonly [number, number] = arity
-  return args.length < fewest || args.length > most ? { at, message: about, code: 'words', about } : null
+  if (args.length < fewest || args.length > most) return { at, message: about, code: 'words', about }
+  const [state = ''] = args
+  const takesState = name === 'task' || (name === 'lost' && state.startsWith('TASK_'))
+  if (!takesState || TASK_STATES.includes(state)) return null
+  const message = `there is no task state '${state}'; there are ${TASK_STATES.join(', ')}`
+  return { at, message, code: 'state', about: state }
 }
 
 /** Parses a predicate and checks its measures, or returns the position and the error. */

@@ -40,6 +40,12 @@ describe('the form of a search', () => {
     expect([one.name, two.name, nextParameter(names, [one, two]).path]).toEqual(['latencyMs', 'losses', true])
   })
 
+  it.each(['task(TASK_RUNING)', 'task(running)', 'lost(TASK_RUNING) > 0'])('rejects the task state in %s', (own) => {
+    const document = BUILT_IN[0]?.document as ScenarioDocument
+    const draft: SweepDraft = { ...defaultSweepDraft(sweepFormChoices(document)), kind: 'own', own }
+    expect(fieldErrorsOf(draft, document).find).toMatchObject({ code: 'state' })
+  })
+
   it('rejects seeds that are invalid, reversed or too many', () => {
     const document = BUILT_IN[0]?.document as ScenarioDocument
     const draft = defaultSweepDraft(sweepFormChoices(document))
