@@ -8,20 +8,12 @@ import { sameJson } from '#base/json.ts'
 import { sort } from 'd3'
 import { isDrained } from '../cluster/agents.ts'
 import { historyOf } from '../history/history.ts'
-import {
-  durationOf,
-  lacksInstances,
-  type Level,
-  serviceIn,
-  serviceSince,
-  type ServiceSummary,
-} from '../history/service.ts'
+import { lacksInstances, type Level, serviceIn, serviceSince, type ServiceSummary } from '../history/service.ts'
 import { serviceDifferences } from '../history/serviceDifference.ts'
 import {
   failureAt,
   statesAt,
   stepAt,
-  stepsToSpans,
   stepsUntil,
   tasksUntil,
   troubledComponentsUntil,
@@ -46,11 +38,9 @@ export interface WorkloadOutcome {
   readonly completeSinceMs: number | null
   /** Whether that period is the wait for its first start. */
   readonly isFirstShortfall: boolean
-  /** The next four fields count only from the time at which the runs diverge. */
+  /** The next three fields count only from the time at which the runs diverge. */
   readonly service: ServiceSummary
   readonly periods: readonly ServicePeriod[]
-  /** Total time in which instances were cut off or dead without the master knowing. */
-  readonly outOfContactMs: number
   /** Number of tasks with an unplanned end. */
   readonly failures: number
   readonly version: number
@@ -62,8 +52,8 @@ export interface WorkloadOutcome {
 
 /**
  * The ways in which a workload can differ, the most important first. `presence`: it exists in one run only.
- * `unconfirmed`: instances that count as running, but are cut off or dead. `down`, `missing` and `contact`: the
- * total times above. `time`: the end of a shortfall that both runs have. `report`: when the master learned of that end.
+ * `unconfirmed`: instances that count as running, but are cut off or dead. `down` and `missing`: the total times
+ * in `service`. `time`: the end of a shortfall that both runs have. `report`: when the master learned of that end.
  * `lowest`, `missed`, `falls` and `firstFall` are the other figures of `ServiceSummary`.
  */
 const KINDS = [
@@ -77,7 +67,6 @@ const KINDS = [
   'missing',
   'lowest',
   'missed',
-  'contact',
   'time',
   'falls',
   'firstFall',
@@ -122,7 +111,7 @@ export function compareOutcomes(moments: Both<TraceMoment>, divergesAtMs: number
     const sides = forBothSides((side) => {
       const inThisRun = inRuns[side]
       const run = lastsInBoth ? { ...moments[side], at: sharedEndMs } : moments[side]
-      return inThisRun ? outcomeOf(run, inThisRun, [divergesAtMs, sharedEndMs]) : null
+      return inThisRun ? outcomeOf(run, inThisRun, divergesAtMs) : null
     })
     const name = nameInBoth(moments, workload)
     return sides.left || sides.right ? [{ ...sides, workload, name, mainDifference: findMainDifference(sides) }] : []
@@ -160,11 +149,7 @@ function serviceGapMs({ left, right }: WorkloadComparison, key: 'downMs' | 'shor
   return left && right ? Math.abs(left.service[key] - right.service[key]) : 0
 }
 
-function outcomeOf(
-  run: TraceMoment,
-  workload: Workload,
-  [fromMs, untilMs]: readonly [number, number],
-): WorkloadOutcome | null {
+function outcomeOf(run: TraceMoment, workload: Workload, fromMs: number): WorkloadOutcome | null {
   const { ordinal, at } = run
   const steps = stepsUntil(workload.counts, ordinal)
   const counts = steps.at(-1)
@@ -176,10 +161,6 @@ function outcomeOf(
   const lastShortfallIndex = steps.findLastIndex(hasShortfall)
   const shortfallStartIndex = steps.findLastIndex((step, i) => i < lastShortfallIndex && !hasShortfall(step)) + 1
   const tasks = tasksUntil(workload, ordinal)
-  const outOfContact = stepsToSpans(steps, { ordinal, at })
-    .filter((span) => span.step.unconfirmed > 0)
-    .map((span) => ({ fromMs: Math.max(fromMs, span.fromMs), toMs: Math.min(untilMs, span.toMs) }))
-    .filter((period) => period.fromMs < period.toMs)
   const known = steps[lastShortfallIndex + 1]
   const [shortfallFromMs, shortfallUntilMs] = [(steps[shortfallStartIndex] as InstanceCounts).atMs, known?.atMs ?? null]
   const live = tasks.filter(({ steps }) => {
@@ -197,7 +178,6 @@ function outcomeOf(
     isFirstShortfall: shortfallStartIndex === steps.findIndex(hasShortfall),
     service: serviceSince(workload, fromMs, { ordinal, at }),
     periods: lostPeriods(serviceIn([workload], 0, at, ordinal)).filter(({ toMs }) => (toMs ?? Infinity) > fromMs),
-    outOfContactMs: durationOf(outOfContact),
     failures: tasks.filter((task) => (failureAt(task, ordinal)?.atMs ?? -1) >= fromMs).length,
     version: stepAt(workload.versions, ordinal)?.number ?? 1,
     typicalTasks: typicalTasksOf(run, workload),
@@ -235,7 +215,6 @@ function findMainDifference({ left, right }: Both<WorkloadOutcome | null>): Diff
     unconfirmed: left.counts.unconfirmed !== right.counts.unconfirmed,
     version: left.version !== right.version,
     failures: left.failures !== right.failures,
-    contact: areApart(left.outOfContactMs, right.outOfContactMs),
     time: isLater,
     report: isSameWait && areApart(left.shortfallUntilMs ?? 0, right.shortfallUntilMs ?? 0),
     agents: !sameJson(left.agents, right.agents),

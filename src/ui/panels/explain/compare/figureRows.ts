@@ -94,9 +94,8 @@ export function figureRows(words: CompareWords, app: WorkloadComparison): readon
   const failed = row(t('figure.failed'), ({ failures }) => ({ ...countCell(failures), harm: failures }))
   const most = row(t('figure.most'), ({ service }) => countCell(service.most))
   const typical = row(t('figure.typical'), ({ typicalTasks }) => countCell(typicalTasks ?? 0))
-  const contact = row(t('figure.contact'), ({ outOfContactMs }) => timeCell(outOfContactMs, false))
   const report = row(t('figure.report'), ({ shortfallUntilMs }) => momentCell(shortfallUntilMs))
-  const byKind: Partial<Record<DifferenceKind, FigureRow>> = { down, missing: short, time: since, contact, report }
+  const byKind: Partial<Record<DifferenceKind, FigureRow>> = { down, missing: short, time: since, report }
   const details = serviceRows(words, app)
   const leading = app.mainDifference && { ...byKind, ...details, failures: failed }[app.mainDifference]
   const ordered = (rows: readonly FigureRow[]) => differing([...new Set(leading ? [leading, ...rows] : rows)])

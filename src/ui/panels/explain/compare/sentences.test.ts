@@ -74,13 +74,6 @@ it('says that the master still counts the task of a crashed agent', () => {
   expect(sentences).toContain('agent-1 is down only in “mine”.')
 })
 
-it('tells only what differs after the branch: a time out of contact', () => {
-  const start = [LOSE_UPDATE, { atMs: 20_000, do: 'addAgent', agent: agents(4, 4)[1] }]
-  const run = (...more: object[]) => ({ ...marathonRun([...start, ...more], { untilMs: 150_000 }), at: 150_000 })
-  const [headline] = told(run({ atMs: 31_000, do: 'crashAgent', agent: 'agent-1' }), run())
-  expect(headline).toBe('/web was out of contact for 90 s in “mine”')
-})
-
 it('says that an app exists in one branch only', () => {
   const runs = [plain, marathonRun([submit(9000, { id: '/db' })])] as const
   expect(told(...runs)[0]).toBe('/db exists only in “main”')
@@ -183,4 +176,5 @@ it('states a loss that both runs have, although its figures are left out', () =>
     marathonRun([balanced, { atMs: 25_000, do: name, agent: 'agent-3' }], { agents: agents(4, 4, 4), untilMs: 120_000 })
   const text = told(runWith('drainAgent'), runWith('powerOff')).join('\n').replaceAll('\u00a0', ' ')
   expect(text).toContain('In both runs, /api had only 4 of 6 instances from 25 s on.')
+  expect(text).not.toContain('contact')
 })
