@@ -56,3 +56,26 @@ it('suggests the setting behind the largest part of an outage, not that of the l
   expect(now.lines.join(' ')).toContain('until the master noticed')
   expect(suggestedSetting(now, document, now.result)).toBe('missedPings')
 })
+
+it('does not suggest the missed ping limit if a constraint blocks the replacement', () => {
+  const app = {
+    id: '/web',
+    cmd: './serve',
+    cpus: 1,
+    mem: 128,
+    instances: 3,
+    constraints: [['hostname', 'GROUP_BY', '3']],
+  }
+  const document = {
+    version: 1,
+    agents: [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096' }],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }],
+    actions: [
+      { atMs: 10_000, do: 'submitApp', framework: 'marathon', app },
+      { atMs: 20_000, do: 'powerOff', agent: 'agent-3' },
+    ],
+  }
+  const now = pauseAfter(document, 20_000)
+  expect(now.result.waiting).not.toBeNull()
+  expect(suggestedSetting(now, document, now.result)).not.toBe('missedPings')
+})

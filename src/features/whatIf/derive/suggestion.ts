@@ -10,6 +10,7 @@ import type { Result } from '#derive/result/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { appAt } from '#derive/trace/seriesIndex.ts'
 import { waitCauseAt, waitsOf } from '#derive/waits/waits.ts'
+import { isMisfit } from '#derive/why/nextOffer.ts'
 import type { Subject } from '#features/whatIf/model/trial.ts'
 import { blockedDirections } from '#model/actions/cutWays.ts'
 import { actsOn, crashes, isNetworkFault, TRAITS } from '#model/actions/traits.ts'
@@ -156,7 +157,9 @@ export function situationsAt(now: TraceMoment, subject: Subject, result: Result 
     isLaunch && subject.workload.kind === 'process' && 'processLaunch',
     isLaunch && (obstacle ? situationOfCause(obstacle) : 'launch'),
   ]
-  return situations.filter((situation) => typeof situation === 'string')
+  // Noticing a lost host sooner does not help if the replacement then fits nowhere.
+  const fitsNowhere = Boolean(obstacle?.why && isMisfit(obstacle.why))
+  return situations.filter((one) => typeof one === 'string').filter((one) => !fitsNowhere || one !== 'silentHost')
 }
 
 /** Null if the result depends on none of the settings, as after a crash of the master. */
