@@ -1,7 +1,7 @@
 /** When a framework's roles were suppressed and revived, and what an UPDATE_FRAMEWORK changes about that. */
 import { asTexts, fieldOf, memberAt } from '#base/json.ts'
 import { RECORD } from '#model/trace/records.ts'
-import { suppressedSeries } from '#model/trace/series.ts'
+import { reviveSeries, suppressedSeries } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
@@ -26,6 +26,32 @@ export function lastSuppressionRecord(
   const index = series ? trace.pointIndexAt(series, ordinal) : -1
   if (!series || index < 0) return -1
   return series.ordinals[series.values.lastIndexOf(state === 'suppressed' ? 1 : 0, index)] ?? -1
+}
+
+/**
+ * When Marathon sent a request for offers that has not reached the allocator. Its forecast is then already about the
+ * request after that one. It writes a forecast when it sends a request, and the allocator a point when it gets one.
+ */
+export function unhandledReviveMs(
+  { trace, ordinal }: TraceMoment,
+  framework: string,
+  role: string,
+): number | undefined {
+  const lastPointOf = (name: string) => {
+    const series = trace.series.get(name)
+    const index = series ? trace.pointIndexAt(series, ordinal) : -1
+    return { ordinal: series?.ordinals[index] ?? -1, value: series?.values[index] }
+  }
+  const forecast = lastPointOf(reviveSeries(framework, role))
+  const handled = lastPointOf(suppressedSeries(framework, role))
+  const atMs = trace.at[forecast.ordinal]
+  for (let i = forecast.ordinal; i > handled.ordinal && trace.at[i] === atMs; i -= 1) {
+    if (trace.type[i] !== RECORD.sent || trace.fromAt(i) !== framework) continue
+    // An update that suppresses the role leaves no revive planned.
+    const endsSuppression = trace.nameAt(i) === 'updateFramework' && handled.value === 1 && forecast.value !== 0
+    if (endsSuppression || trace.nameAt(i) === 'reviveOffers') return atMs
+  }
+  return undefined
 }
 
 /** Whether a framework has subscribed to more than one role up to a record. */

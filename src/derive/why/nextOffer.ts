@@ -4,6 +4,7 @@ import { greatest, least } from 'd3'
 import { activeFilters, type DeclineFilter } from '../history/filters.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt, workloadsUntil } from '../history/steps.ts'
+import { unhandledReviveMs } from '../history/suppression.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { agentOffersUntil, offeredAgents } from '../trace/offers.ts'
 import { frameworksWithTurnover } from './leftovers.ts'
@@ -41,6 +42,7 @@ export function nextOfferAt(moment: TraceMoment, framework: string): NextOffer |
     .flatMap((agent) => standingFilter(moment, framework, agent) ?? [])
   const first = least(filters, ({ untilMs }) => untilMs)
   if (!first || isSuppressed(moment, framework, [first.declined.role])) return null
+  if (unhandledReviveMs(moment, framework, first.declined.role) !== undefined) return null
   const filterMs = first.untilMs - first.fromMs
   const { revivesAtMs } = reviveFacts(moment, framework, first.declined.role, first.untilMs)
   if (revivesAtMs !== undefined) return { atMs: revivesAtMs, reason: 'revived', filterMs }

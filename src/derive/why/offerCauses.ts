@@ -9,6 +9,8 @@ import { activeFilters, type DeclineFilter } from '../history/filters.ts'
 import { backoffCause, wasDelayedAt } from './backoff.ts'
 import { recordedStateAt } from './connections.ts'
 import { launchCause } from './launchCause.ts'
+import { unhandledReviveMs } from '../history/suppression.ts'
+import type { TraceMoment } from '../trace/moment.ts'
 import { isReviveLost, isSuppressed, reviveFacts } from './refusals.ts'
 import { returningAgent } from './agentSnapshots.ts'
 import { type AgentFit, canTakeInstance, type FitSearch } from './search.ts'
@@ -55,6 +57,14 @@ function recentBackoff(search: FitSearch, cause: Cause | null): Cause | null {
   return search.agentFits.filter(canTakeInstance).every(isFilteredAnyway) ? null : backoff
 }
 
+/** A request for offers that is on its way ends the wait before any that is planned. */
+function awaitedReviveFacts(moment: TraceMoment, framework: string, role: string, untilMs?: number): Cause['facts'] {
+  const revivesAtMs = unhandledReviveMs(moment, framework, role)
+  if (revivesAtMs === undefined || isReviveLost(moment, framework, role))
+    return reviveFacts(moment, framework, role, untilMs)
+  return { how: 'revives', revivesAtMs }
+}
+
 /** Cause if the scheduler itself holds the launch back: by a backoff, a lack of launch tokens, or suppressed offers. */
 export function schedulerThrottleCause({ moment, workload }: FitSearch): Cause | null {
   const { appState, kind, framework, roles } = workload
@@ -64,7 +74,7 @@ export function schedulerThrottleCause({ moment, workload }: FitSearch): Cause |
   if (isLaunchRateLimited) return { why: 'LaunchTokens', facts: { framework } }
   if (!isSuppressed(moment, framework, roles)) return null
   const [role = '*'] = roles
-  const facts = { framework, ...reviveFacts(moment, framework, role) }
+  const facts = { framework, ...awaitedReviveFacts(moment, framework, role) }
   return { why: 'OffersSuppressed', facts: isReviveLost(moment, framework, role) ? { ...facts, how: 'lost' } : facts }
 }
 
@@ -103,7 +113,10 @@ function hiddenByFilter(search: FitSearch): Cause | null {
     const filter = greatest(ofRole, ({ declined }) => declined.untilMs)
     if (!filter) continue
     const { agent, framework, role, untilMs } = filter.declined
-    return { why: 'Filtered', facts: { agent, framework, untilMs, ...reviveFacts(moment, framework, role, untilMs) } }
+    return {
+      why: 'Filtered',
+      facts: { agent, framework, untilMs, ...awaitedReviveFacts(moment, framework, role, untilMs) },
+    }
   }
   return null
 }

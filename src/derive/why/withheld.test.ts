@@ -159,3 +159,23 @@ it.each([
   const document = cluster(agents(3), [lose], { frameworks: [{ id: 'etl', kind: 'batch', tasks }] })
   expect(explain(momentOf(document, 30_500), { framework: 'etl' })).toMatchObject(cause)
 })
+
+it.each([
+  ['a submission', [web({}, 10_000)], 9000, 'OffersSuppressed'],
+  [
+    'a lost host',
+    [web({ cpus: 3, instances: 2 }), { atMs: 30_000, do: 'powerOff', agent: 'agent-1' }],
+    30_000,
+    'OffersSuppressed',
+  ],
+  ['a decline', [web({}, 1000)], 5000, 'Filtered'],
+])('names the request for offers that is on its way after %s, not the one after it', (_, actions, fromMs, why) => {
+  const { trace, scenario } = momentOf(cluster(agents(2), actions, { untilMs: 130_000 }), 130_000)
+  let sent = trace.ordinalAt(fromMs)
+  while (trace.typeOf(sent) !== 'sent' || !['UPDATE_FRAMEWORK', 'REVIVE'].includes(trace.nameAt(sent))) sent += 1
+  const at = trace.at[sent]
+  expect(explain({ trace, scenario, ordinal: sent, at }, { app: '/web' })).toMatchObject({
+    why,
+    facts: { revivesAtMs: at },
+  })
+})
