@@ -3,6 +3,7 @@ import { rollups } from 'd3'
 import { drfOrderAfter, drfOrderForGrant, explainPrecedence, type SorterNodeShare } from '../drf/order.ts'
 import type { AllocationRecord } from '#model/trace/records.ts'
 import { unique } from '#base/collections.ts'
+import { once } from '#base/once.ts'
 import { lacksInstances } from '../history/service.ts'
 import { stepsUntil, tasksUntil } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
@@ -57,6 +58,23 @@ function offerSentences(context: Context, tasks: readonly Task[], frameworks: re
   return rollups(offers, sentenceOf, ({ who, reason }) => `${who} ${reason}`).map(([, sentence]) => sentence)
 }
 
+/** The shares that the allocator compares, and its rule. Weights apply where the frameworks' roles differ. */
+function standingTexts({ now, phrases }: Context, frameworks: readonly string[]) {
+  const { t, words } = phrases
+  const entries = drfOrderAfter(now.trace, now.ordinal)?.entries ?? []
+  const [a, b] = frameworks.map((id) => entries.find(({ framework }) => framework === id))
+  const precedence = a && b && explainPrecedence(a, b)
+  const nodes = precedence ? [precedence.first, precedence.second] : []
+  const parts = frameworks.map((id, k) =>
+    t('split.part', { name: phrases.framework(id), n: phrases.percent((nodes[k] ?? [a, b][k])?.share ?? 0) }),
+  )
+  const shares = t('competition.shares', { parts: words.list(parts) })
+  if (nodes[0]?.weight === nodes[1]?.weight) return { shares, rule: t('tell.drf') }
+  const weights = words.list(nodes.map(({ weight }) => words.number(weight)))
+  const divided = words.list(nodes.map(({ share, weight }) => phrases.percent(share / weight)))
+  return { shares: shares + words.gap + t('split.weighted', { weights, divided }), rule: t('tell.weighted') }
+}
+
 export function competitionLead(context: Context, leadOfChapter: (chapter: Chapter) => Lead): Lead | null {
   const { now, scan, overview, phrases, change } = context
   const launches = change.actions.filter(({ kind }) => kind === 'launch')
@@ -77,14 +95,7 @@ export function competitionLead(context: Context, leadOfChapter: (chapter: Chapt
 
   const lead = leadOfChapter(chapter)
   const names = phrases.words.list(frameworks.map((id) => phrases.framework(id)))
-  const shares = (): string => {
-    const entries = drfOrderAfter(scan.trace, now.ordinal)?.entries ?? []
-    const parts = frameworks.map((id) => {
-      const share = entries.find(({ framework }) => framework === id)?.share ?? 0
-      return phrases.t('split.part', { name: phrases.framework(id), n: phrases.percent(share) })
-    })
-    return phrases.t('competition.shares', { parts: phrases.words.list(parts) })
-  }
+  const standing = once(() => standingTexts(context, frameworks))
   const launched = () =>
     workloads
       .flatMap((one) => tasksUntil(one, scan.trace.ordinalAt(chapter.toMs)))
@@ -93,12 +104,14 @@ export function competitionLead(context: Context, leadOfChapter: (chapter: Chapt
     ...lead,
     headline: phrases.t(isOver ? 'competition.over' : 'competition.open', { names }),
     isTrouble: false,
-    detail: isOver ? () => offerSentences(context, launched(), frameworks).join(phrases.words.gap) : shares,
+    detail: isOver
+      ? () => offerSentences(context, launched(), frameworks).join(phrases.words.gap)
+      : () => standing().shares,
     briefDetail: undefined,
     // The shares change with every offer, and Flow's boxes show them.
-    brief: () => [phrases.t('tell.drf')],
+    brief: () => [standing().rule],
     phases: () => [],
-    notes: () => (isOver ? [] : [phrases.t('tell.drf'), phrases.t('split.noKill')]),
+    notes: () => (isOver ? [] : [standing().rule, phrases.t('split.noKill')]),
     peers: [],
   }
 }
