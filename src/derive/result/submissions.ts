@@ -1,6 +1,6 @@
 /** The shared result of apps that are submitted or rolled back together, or of a job's killed tasks. It does not depend on their order. */
 import { greatest, max, sort } from 'd3'
-import { IN_FLIGHT_MS, stepAt } from '../history/steps.ts'
+import { IN_FLIGHT_MS, isProcessRunning, stepAt } from '../history/steps.ts'
 import type { Chapter } from '../overview/chapter.ts'
 import { hasEnded, memberChapters } from '../overview/facts.ts'
 import { tasksNamedBy } from '../overview/scan/actionTargets.ts'
@@ -11,21 +11,26 @@ import { isStuck, workloadOfChapter } from './subject.ts'
 
 const isRefused = ({ outcome }: Chapter): boolean => outcome === 'refused'
 
-/** For a stopped job whose tasks have all ended. */
+/** For a stopped job whose tasks have all ended for the master. A lost task's process may still be running. */
 function stoppedJobLead({ now, scan, phrases }: Context, { action, firstOrdinal }: ChapterLog) {
   if (action?.do !== 'stopJob' || action.impossible !== undefined) return null
   const job = String(action['job'])
-  const killed = tasksNamedBy(scan, action, firstOrdinal)
-  if (!killed.every((task) => hasEnded(task, now.ordinal))) return null
+  const tasks = tasksNamedBy(scan, action, firstOrdinal)
+  const ends = tasks.map((task) => stepAt(task.steps, now.ordinal))
+  if (!ends.every((step) => step?.state === 'ended')) return null
+  const killed = ends.filter(({ end }) => end.status === 'TASK_KILLED').length
+  const lost = ends.filter(({ end }) => end.status !== 'TASK_KILLED' && end.cause === 'lost').length
+  const running = tasks.filter((task) => isProcessRunning(task, now.ordinal)).length
   const counts = scan.history.workload(job, String(action['framework']))?.counts ?? []
-  const withdrawn = (stepAt(counts, firstOrdinal - 1)?.wanted ?? 0) - killed.length
+  const withdrawn = (stepAt(counts, firstOrdinal - 1)?.wanted ?? 0) - tasks.length
   const sentences = [
-    killed.length > 0 && phrases.t('stoppedJob.killed', { count: killed.length }),
+    killed > 0 && phrases.t('stoppedJob.killed', { count: killed }),
+    lost > 0 && phrases.t('stoppedJob.lost', { count: lost }),
     withdrawn > 0 && phrases.t('stoppedJob.withdrawn', { count: withdrawn }),
     phrases.t('stoppedJob.noMore'),
   ]
   return {
-    headline: phrases.t('stoppedJob.headline', { job }),
+    headline: phrases.t(running > 0 ? 'stoppedJob.running' : 'stoppedJob.headline', { job, count: running }),
     detail: () => sentences.filter(Boolean).join(phrases.words.gap),
   }
 }

@@ -8,6 +8,7 @@ import { endedTasksAt } from '../../history/endedTasks.ts'
 import { IN_FLIGHT_MS, tasksOf } from '../../history/steps.ts'
 import type { EndStep } from '../../history/types.ts'
 import { countStatement, countText } from '../../text/censusText.ts'
+import { shortCauseText } from '../../text/shortCauseText.ts'
 import { quoteMesosStatus } from '../endWording.ts'
 import { countsAt, taskStepAt, versionAt } from '../facts.ts'
 import { type EndReason, lostTask } from '../lostTasks.ts'
@@ -60,7 +61,20 @@ function wasCreatedEmpty({ workload, cursor, counts }: WorkloadContext): boolean
   )
 }
 
+/** A job that was stopped before any of its tasks was launched. */
+function describeWithdrawnJob({ phrases, chapter, workload, playbackOrdinal }: WorkloadContext): WorkloadLineParts {
+  const wait = phrases.words.hidesCauses ? null : chapter.waitAt(playbackOrdinal)
+  const result = phrases.t('stoppedJob.allWithdrawn')
+  return {
+    result,
+    statement: (name) => phrases.withDetail(phrases.t('head.ended', { name }), result),
+    remark: wait ? phrases.t('brief.waited', { why: shortCauseText(phrases, wait, workload) }) : '',
+    outcome: 'stopped',
+  }
+}
+
 export function describeStoppedApp(context: WorkloadContext): WorkloadLineParts {
+  if (!context.workload.isAppOrBcsProcess) return describeWithdrawnJob(context)
   const { phrases, scan, chapter, counts: app, moment, census } = context
   if (isForgotten(context)) return { ...textsFor(context, 'forgotten'), outcome: 'stopped' }
   if (chapter.kind === 'launch' && wasCreatedEmpty(context))
