@@ -137,3 +137,25 @@ it('stays on the waiting instance when a new agent does not help it', () => {
   const at = boardOf([submit(2000, { instances: 5 }), add])
   expect([19_000, 20_000, 25_000].map((ms) => at(ms)['marathon/instance'].state)).toEqual(Array(3).fill('Scheduled'))
 })
+
+it('does not light Marathon’s instance for an update that the Overview does not draw', () => {
+  const { trace, scenario, diagram } = runOf({
+    version: 1,
+    agents: [{ id: 'agent', count: 1, resources: RESOURCES }],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }],
+    actions: [submit(10_000)],
+    untilMs: 15_000,
+  })
+  const view = { ...VIEW, followsLaunch: true }
+  const model = diagram(view)
+  const lit = new Set<string>()
+  for (let stop = model.nextStop(trace.ordinalAt(9999)); stop; stop = model.nextStop(stop.ordinal)) {
+    const now = { trace, scenario, ordinal: stop.ordinal, at: trace.at[stop.ordinal] }
+    const moment = momentAt(now, view, WORDS)
+    const groups = groupsOfChain(now, chainAt(moment, view))
+    const lines = boardAt(now, groups, boardStepAt(now, model, moment.row, view), {}).groups.flatMap((one) => one.lines)
+    for (const { state, isLit } of lines.find(({ kind }) => kind === 'marathon/instance').stops)
+      if (isLit) lit.add(state)
+  }
+  expect([...lit]).toEqual(['Scheduled', 'Provisioned', 'Running'])
+})

@@ -15,6 +15,8 @@ export interface BoardStep {
   readonly recentAfter: number
   /** The changes that the marked row has made, by record, the most important first. */
   readonly rowChanges: ReadonlyMap<number, StateChange>
+  /** The status updates that the figure may not draw. Their changes are lit only if the marked row has made them. */
+  readonly hiddenUpdates: readonly string[]
 }
 
 /** Shorter than the allocator's default interval. */
@@ -41,5 +43,7 @@ export function boardStepAt(
     .map((record) => readStateRecord(trace, record))
     .filter(({ state, before }) => state !== before && state !== '')
     .sort((a, b) => stateChangeRank(run, b.ordinal) - stateChangeRank(run, a.ordinal))
-  return { previousStop, recentAfter, rowChanges: new Map(changes.map((change) => [change.ordinal, change])) }
+  const rowChanges = new Map(changes.map((change) => [change.ordinal, change]))
+  const hiddenUpdates = view.figure === 'overview' ? ['TASK_STAGING', 'TASK_STARTING'] : []
+  return { previousStop, recentAfter, rowChanges, hiddenUpdates }
 }

@@ -29,7 +29,15 @@ function stepThrough(document: unknown, viewOptions = VIEWS[0], options: BoardOp
     const chain = chainAt(moment, view)
     const step = boardStepAt(now, model, row, view)
     const { groups, others } = boardAt(now, groupsOfChain(now, chain), step, { task: chain.task, ...options })
-    return { ordinal, previous: stops[n - 1] ?? -1, row, chain, others, lines: groups.flatMap(({ lines }) => lines) }
+    return {
+      ordinal,
+      previous: stops[n - 1] ?? -1,
+      row,
+      chain,
+      others,
+      hiddenUpdates: step.hiddenUpdates,
+      lines: groups.flatMap(({ lines }) => lines),
+    }
   })
   return { trace, steps }
 }
@@ -44,7 +52,7 @@ function expectToMatchTrace({ trace, steps }: ReturnType<typeof stepThrough>) {
   const isExecutorExit = (i: number) => trace.machineAt(i).startsWith('executor:') && trace.oldStateAt(i) === 'ended'
   const stateAfter = (i: number) => trace.newStateAt(i) || (isExecutorExit(i) ? 'gone' : '')
   let read = 0
-  for (const { ordinal, previous, lines, others } of steps) {
+  for (const { ordinal, previous, lines, others, hiddenUpdates } of steps) {
     for (; read <= ordinal; read += 1) {
       if (trace.typeOf(read) !== 'state') continue
       newest.set(trace.machineAt(read), read)
@@ -65,7 +73,8 @@ function expectToMatchTrace({ trace, steps }: ReturnType<typeof stepThrough>) {
       }
       const shown = lastEnd.get(id) > record && isExecutorExit(lastEnd.get(id)) ? lastEnd.get(id) : record
       expect(current?.state, where).toBe(shown === undefined ? undefined : stateAfter(shown))
-      if (record > previous && !ROUND_KINDS.has(kind)) expect(current.isLit, where).toBe(true)
+      const mayBeHidden = kind === 'marathon/instance' && hiddenUpdates.includes(trace.nameAt(record))
+      if (record > previous && !ROUND_KINDS.has(kind) && !mayBeHidden) expect(current.isLit, where).toBe(true)
     }
     for (const { id, stops } of [...lines, ...others].filter((line) => line.id !== null))
       for (const { state, change } of stops.filter((stop) => stop.isLit && stop.state !== VANISHED)) {
