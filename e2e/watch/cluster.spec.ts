@@ -41,7 +41,7 @@ test('the cluster follows the cursor, backwards too', async ({ mesoscope, page }
   await expect(cluster.agent('agent-3')).toHaveAccessibleName(/Pulling nginx/)
   await expect(cluster.picture).not.toContainText('/db')
   await cluster.showTab('timing')
-  await expect(cluster.section('selected.title')).toContainText(cluster.word('phase.pulling'))
+  await expect(cluster.section('launch.title')).toContainText('pulling the image')
 })
 
 test('interrupted transitions end in the picture that reduced motion shows at once', async ({ mesoscope, page }) => {

@@ -8,14 +8,16 @@ import { ADDED_KINDS, withFramework } from '../additions.ts'
 import { historyOf } from '../history/history.ts'
 import { nextAgent } from './nextAgent.ts'
 import { agentViews, reachableAgents } from './agents.ts'
+import { tasksUntil } from '../history/steps.ts'
 import { sumAmounts } from './amounts.ts'
 import { declinedBy } from './declines.ts'
 import { groupAgents } from './groups.ts'
-import { launchOfTask, newestLaunch } from './launch.ts'
+import { launchOfTask } from './launch.ts'
 import { downloadOn, taskMarksAt, tasksOn } from './tasks.ts'
 import { waitingAt } from './waiting.ts'
 
 const submit = (atMs, app) => ({ atMs, do: 'submitApp', framework: 'marathon', app })
+const newestLaunch = (now) => launchOfTask(now, 'marathon', tasksUntil(historyOf(now), now.ordinal).at(-1).id)
 const web = { id: '/web', cmd: 'sleep 1000', cpus: 1, mem: 512, instances: 3 }
 const docker = { type: 'DOCKER', docker: { image: 'nginx' } }
 const CLUSTER = {
@@ -111,7 +113,7 @@ describe('the cluster with three apps', () => {
 
   it('divides a launch into phases, and reveals nothing after the moment', () => {
     const kinds = ({ phases }) => phases.map(({ kind }) => kind)
-    const during = newestLaunch(at(28_900), () => true)
+    const during = newestLaunch(at(28_900))
     expect(during).toMatchObject({ progress: 'underWay', states: ['TASK_STAGING'] })
     expect(kinds(during)).toEqual(['offer', 'sending', 'pulling'])
     expect(during.phases.at(-1).toMs).toBe(28_900)
@@ -153,25 +155,16 @@ describe('the cluster', () => {
     ])
   })
 
-  it('is that of the instance that was running last, even if a newer one was faster', () => {
-    const app = { ...web, cmd: undefined, instances: 6, container: docker }
-    const moments = [1, 2, 3, 4].map((seed) => run({ ...CLUSTER, seed, actions: [submit(3000, app)] })(69_000))
-    const endOf = ({ phases }) => phases.at(-1).toMs
-    const ends = moments.map((now) => historyOf(now).tasks.map(({ id }) => endOf(launchOfTask(now, 'marathon', id))))
-    expect(moments.map((now) => endOf(newestLaunch(now, () => true)))).toEqual(ends.map((all) => Math.max(...all)))
-    expect(ends.some((all) => all.at(-1) < Math.max(...all) - 500)).toBe(true)
-  })
-
   it('tells the backoff of a retry from its wait for an offer', () => {
     const app = { ...web, instances: 1, backoffSeconds: 10, env: { MESOSCOPE_EXIT: '1' } }
-    const { phases } = newestLaunch(run({ ...CLUSTER, actions: [submit(3000, app)] })(69_000), () => true)
+    const { phases } = newestLaunch(run({ ...CLUSTER, actions: [submit(3000, app)] })(69_000))
     expect(phases.slice(0, 2).map(({ kind }) => kind)).toEqual(['backoff', 'offer'])
     expect(phases[0].toMs - phases[0].fromMs).toBeGreaterThan(9000)
   })
 
   it('starts the launch of a retry at the end of the attempt before it', () => {
     const app = { ...web, instances: 1, env: { MESOSCOPE_EXIT: '1' } }
-    const { id, phases } = newestLaunch(run({ ...CLUSTER, actions: [submit(3000, app)] })(69_000), () => true)
+    const { id, phases } = newestLaunch(run({ ...CLUSTER, actions: [submit(3000, app)] })(69_000))
     expect(Number(id.split('.').at(-1))).toBeGreaterThan(5)
     expect(phases.at(-1).toMs - phases[0].fromMs).toBeLessThan(15_000)
   })
@@ -179,7 +172,7 @@ describe('the cluster', () => {
   it('counts the wait for the first health check as a phase of the launch', () => {
     const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 15 }]
     const at = run({ ...CLUSTER, actions: [submit(3000, { ...web, instances: 1, healthChecks })] })
-    const [during, after] = [15_000, 60_000].map((ms) => newestLaunch(at(ms), () => true))
+    const [during, after] = [15_000, 60_000].map((ms) => newestLaunch(at(ms)))
     expect([during.progress, during.phases.at(-1).kind]).toEqual(['underWay', 'health'])
     expect([after.progress, after.phases.at(-1).kind]).toEqual(['done', 'health'])
     expect(after.phases.at(-1).toMs - after.phases.at(-1).fromMs).toBeCloseTo(15_000, -3)
@@ -197,7 +190,7 @@ describe('the cluster', () => {
     })
     const { timesMs } = at(0).trace.series.get('app/marathon//web')
     expect(timesMs.filter((ms) => ms > 10_000 && ms < 33_000).length).toBeGreaterThan(500)
-    const progress = [20_000, 41_000, 20_000].map((ms) => newestLaunch(at(ms), () => true).progress)
+    const progress = [20_000, 41_000, 20_000].map((ms) => newestLaunch(at(ms)).progress)
     expect(progress).toEqual(['underWay', 'done', 'underWay'])
   })
 

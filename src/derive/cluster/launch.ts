@@ -3,9 +3,9 @@
  * run's summary. `moment` is the playback position. `ordinal` and `launchOrdinal` are indexes of trace records.
  */
 import { isTerminal } from '#model/taskState.ts'
-import { greatest, max } from 'd3'
+import { min } from 'd3'
 import { historyOf } from '../history/history.ts'
-import { workloadOwner, stepAt, taskAt, tasksUntil } from '../history/steps.ts'
+import { workloadOwner, stepsUntil, taskAt } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
 import type { Owner } from '../trace/owners.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
@@ -13,11 +13,6 @@ import type { TraceMoment } from '../trace/moment.ts'
 import { healthCheckPhases } from './checks.ts'
 import { awaitedTask, DOWNLOAD_PHASES, launchStateMachineIds, masterViewOfTask } from './tasks.ts'
 import { MAX_CHANGES_READ, phaseStartsBeforeLaunch } from './launchWait.ts'
-
-/** The answers to one round of health checks arrive within this time. */
-const SAME_CHECK_MS = 100
-/** The scheduler may hear last of another task than the master. */
-export const MAX_LAUNCHES_READ = 10
 
 /**
  * `sending`: the task travels to its agent. `reporting`: its TASK_RUNNING travels to the scheduler. A BCS process runs
@@ -68,49 +63,6 @@ export function launchOfTask(moment: TraceMoment, framework: string, id: string)
   return task ? launchOf(moment, task) : null
 }
 
-/** Of several launches, the one that has ended last. */
-export function lastToFinish<T>(
-  launches: readonly T[],
-  phasesOf: (launch: T) => readonly (Omit<Phase, 'kind'> & { readonly kind: string })[],
-): T | undefined {
-  const endMsOf = (launch: T): number => phasesOf(launch).at(-1)?.toMs ?? 0
-  // Marathon checks all instances at once. Of those that pass together, the last to start has decided when.
-  const lastMs = max(launches, endMsOf) ?? 0
-  const together = launches.filter((launch) => lastMs - endMsOf(launch) < SAME_CHECK_MS)
-  return greatest(
-    together,
-    (launch) => phasesOf(launch).find(({ kind }) => kind === 'health')?.fromMs ?? endMsOf(launch),
-  )
-}
-
-/** Of the live tasks of `newest`'s workload, the launch that is still under way or has ended last. */
-function lastLaunchBeside(moment: TraceMoment, newest: Task): Launch | null {
-  const changedAt = (task: Task): number => {
-    const step = stepAt(task.steps, moment.ordinal)
-    if (!step || step.state === 'ended') return -1
-    return step.state === 'launching' || step.state === 'checking' ? moment.ordinal : step.ordinal
-  }
-  if (changedAt(newest) < 0) return launchOf(moment, newest)
-  const live = tasksUntil(newest.workload, moment.ordinal).filter((task) => changedAt(task) >= 0)
-  const latest = live
-    .reverse()
-    .sort((a, b) => changedAt(b) - changedAt(a))
-    .slice(0, MAX_LAUNCHES_READ)
-  const launches = latest.flatMap((task) => launchOf(moment, task) ?? [])
-  return lastToFinish(launches, ({ phases }) => phases) ?? null
-}
-
-/**
- * The last launch to end in the workload that has launched most recently and whose owner (its framework and app)
- * matches, as in a result's headline. Of a pod, that of its slowest container.
- */
-export function newestLaunch(moment: TraceMoment, matches: (owner: Owner) => boolean): Launch | null {
-  const isCandidate = (task: Task) => matches(workloadOwner(task.workload)) && masterViewOfTask(moment, task)
-  const newest = tasksUntil(historyOf(moment), moment.ordinal).findLast(isCandidate)
-  const launch = newest ? lastLaunchBeside(moment, newest) : null
-  return launch && launch.awaited !== launch.id ? launchOfTask(moment, launch.owner.framework, launch.awaited) : launch
-}
-
 function launchOf(moment: TraceMoment, task: Task): Launch | null {
   const masterView = masterViewOfTask(moment, task)
   if (!masterView) return null
@@ -125,16 +77,21 @@ function launchOf(moment: TraceMoment, task: Task): Launch | null {
   const starts = phaseStarts(moment, task, agent, sightings)
   const runningInScheduler = sightings.find(({ state, seenBy }) => state === 'TASK_RUNNING' && seenBy === 'scheduler')
   if (!runningInScheduler) {
-    const terminal = sightings.find(({ state }) => isTerminal(state))
-    return {
-      ...summary,
-      phases: phasesUntil(starts, terminal?.at ?? moment.at),
-      progress: terminal ? 'failed' : 'underWay',
-    }
+    const endMs = min([sightings.find(({ state }) => isTerminal(state))?.at, powerLossMs(moment, task)], (ms) => ms)
+    const progress = endMs === undefined ? 'underWay' : 'failed'
+    return { ...summary, phases: phasesUntil(starts, endMs ?? moment.at), progress }
   }
   const checks = healthCheckPhases(moment, owner, id, runningInScheduler.ordinal) // Only for a task with checks.
   const phases = phasesUntil([...starts, ...(checks?.starts ?? [])], checks?.endMs ?? runningInScheduler.at)
   return { ...summary, phases, progress: checks?.progress ?? 'done' }
+}
+
+/** A launch dies with its host, although no status says so. */
+function powerLossMs(moment: TraceMoment, { agent, acceptOrdinal }: Task): number | undefined {
+  const steps = stepsUntil(historyOf(moment).component(agent)?.steps ?? [], moment.ordinal)
+  return steps.find(
+    ({ down, ordinal }, k) => down === 'powerOff' && ordinal > acceptOrdinal && steps[k - 1]?.down !== down,
+  )?.atMs
 }
 
 /** The starts of all phases before the task's checks. */

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { wordsFor } from '#content/locales/allLanguages.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
-import { newestLaunch } from '../cluster/launch.ts'
+import { launchOfTask } from '../cluster/launch.ts'
+import { historyOf } from '../history/history.ts'
 import { overviewOf } from './overview.ts'
 
 const framework = 'marathon'
@@ -47,7 +48,9 @@ describe('a pod with an image', () => {
     const ordinal = trace.count - 1
     const overview = overviewOf(trace, scenario, wordsFor('en', 'chapters'))
     const chapter = overview.chaptersAt(ordinal).find(({ title }) => title.includes('/pair'))
-    const { phases, progress } = newestLaunch({ trace, scenario, ordinal, at: untilMs }, () => true)
+    const now = { trace, scenario, ordinal, at: untilMs }
+    const { awaited } = launchOfTask(now, framework, historyOf(now).tasks.at(-1).id)
+    const { phases, progress } = launchOfTask(now, framework, awaited)
     const longest = phases
       .filter(({ kind }) => kind !== 'offer')
       .sort((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs))

@@ -1,10 +1,11 @@
 /**
  * Details and actions of the task that the user has selected in the cluster picture; `highlight` holds that
- * selection. `Timing` shows the latest launch of the app that is open in the sequence diagram. A `Launch` is one
+ * selection. `Timing` shows the phases of the app that is open in the sequence diagram. A `Launch` is one
  * task with its states and the phases of its start, up to the `moment` of playback. Its `owner` is an app or framework.
  */
-import { type Launch, launchOfTask, newestLaunch } from '#derive/cluster/launch.ts'
+import { type Launch, launchOfTask } from '#derive/cluster/launch.ts'
 import { taskMarksAt } from '#derive/cluster/tasks.ts'
+import { timingAt } from '#derive/result/timing.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
@@ -13,8 +14,9 @@ import type { ReactNode } from 'react'
 import { frameworkKindById } from '../../../acting/supportedActions.ts'
 import { performUserAction } from '../../../acting/perform.ts'
 import { taskActions, taskMenuEntries } from '../../../acting/workMenus.ts'
+import { ResultPhases } from '../../../caption/ResultView.tsx'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
-import { useApp } from '../../../widgets/context.ts'
+import { useApp, useWords } from '../../../widgets/context.ts'
 import { onSingleClick } from '../../../widgets/doubleClick.ts'
 import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
 import { shortTaskId } from '../../../widgets/names.ts'
@@ -54,13 +56,13 @@ export function Actions({
   )
 }
 
-function Head({ title, isSelected }: { readonly title: string; readonly isSelected: boolean }): ReactNode {
+function Head({ title }: { readonly title: string }): ReactNode {
   const { highlight } = useApp()
   const { t } = useSceneContext().words
   return (
     <header>
       <h2>{title}</h2>
-      {isSelected ? <IconButton icon="cross" label={t('selected.clear')} onClick={highlight.clear} /> : null}
+      <IconButton icon="cross" label={t('selected.clear')} onClick={highlight.clear} />
     </header>
   )
 }
@@ -105,34 +107,39 @@ function TaskDetails({ moment, launch }: LaunchProps): ReactNode {
   )
 }
 
-/** A chart of the phases of a task's launch. If the user selected the task, its details come first. */
+/** A task's details, and a chart of the phases of its launch. */
 function LaunchSection({ moment, launch }: LaunchProps): ReactNode {
   const context = useSceneContext()
   const { t } = context.words
   const { owner, phases, progress } = launch
-  const isSelected = context.highlight.task === launch.id
   const isBcsProcess = frameworkKindById(moment.scenario, owner.framework) === 'bcs' // Tencent's scheduler.
   const time = phaseTime(context.words, (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0))
   const title = t(owner.app === null ? 'selected.task' : 'selected.instance', { name: ownerName(owner) })
   const layout = (width: number) => phasesScene(launch, { ...context, width }, isBcsProcess)
   return (
     <section className={styles.section} aria-label={t('selected.title')}>
-      <Head title={isSelected ? title : t(`newest.${progress}`, { time })} isSelected={isSelected} />
-      {isSelected ? <TaskDetails moment={moment} launch={launch} /> : null}
-      {isSelected && phases.length > 0 ? <h3>{t(`launch.${progress}`, { time })}</h3> : null}
+      <Head title={title} />
+      <TaskDetails moment={moment} launch={launch} />
+      {phases.length > 0 ? <h3>{t(`launch.${progress}`, { time })}</h3> : null}
       {phases.length > 0 ? <SceneView label={t('launch.title')} layout={layout} /> : null}
     </section>
   )
 }
 
-/** The newest launch of the selected owner, else of the one in the diagram, else of any. */
+/** Where the time went for the selected owner, else for the one in the diagram, else for any. */
 export function Timing(): ReactNode {
   const moment = useArrivedMoment()
   const { words } = useSceneContext()
   const owner = useSubject(moment)
-  const launch = newestLaunch(moment.now, (candidate) => owner === null || isHighlighted(owner, candidate))
-  if (!launch || launch.phases.length === 0) return <p className="muted">{words.t('launch.none')}</p>
-  return <LaunchSection moment={moment.now} launch={launch} />
+  const timing = timingAt(moment.now, useWords(), (candidate) => owner === null || isHighlighted(owner, candidate))
+  if (!timing?.phases.length) return <p className="muted">{words.t('launch.none')}</p>
+  const { scope, name, time } = timing
+  return (
+    <section className={styles.section} aria-label={words.t('launch.title')}>
+      <h2>{words.t(`timing.${scope}`, { name, time })}</h2>
+      <ResultPhases result={timing} />
+    </section>
+  )
 }
 
 export function Selected(): ReactNode {
@@ -147,7 +154,7 @@ export function Selected(): ReactNode {
   // The cursor is before the launch. The head still leads back to the tabs.
   return (
     <section className={styles.section} aria-label={words.t('selected.title')}>
-      <Head title={shortTaskId(task)} isSelected />
+      <Head title={shortTaskId(task)} />
       <p>{words.t('state.notStarted')}</p>
     </section>
   )

@@ -1,0 +1,86 @@
+// @module-tag long
+import { interruptedRun } from '#ui/flow/busyRun.fixture.ts'
+import { simulate } from '#sim/simulate.ts'
+import { seeds } from '#verification/truth/seeds.fixture.ts'
+import { range, sum } from 'd3'
+import { expect, it } from 'vitest'
+import { launchOfTask } from '../cluster/launch.ts'
+import { historyOf } from '../history/history.ts'
+import { pageOverviewOf } from '../contest/pageOverview.ts'
+import { WORDS } from '../diagram/diagram.fixture.ts'
+import { scenarioOf } from '../overview/overview.fixture.ts'
+import { after, pauseAfter, START, submit } from './result.fixture.ts'
+import { resultAt } from './result.ts'
+import { timingAt } from './timing.ts'
+
+const DURATION = /[\d.]+\s(?:ms|s|min)\b.*$/
+const ofWeb = (now) => timingAt(now, WORDS, ({ app }) => app === '/web')
+const DOCKER = { instances: 6, cmd: undefined, container: { type: 'DOCKER', docker: { image: 'nginx' } } }
+
+function momentsOf(document) {
+  const scenario = scenarioOf(document)
+  const { trace } = simulate(scenario)
+  return (at: number) => ({ trace, scenario, at, ordinal: trace.ordinalAt(at) })
+}
+
+it.each(seeds(4, { nightly: 40 }))(
+  'has the headline’s total after a fault at each step of a launch: seed %i',
+  (seed) => {
+    let compared = 0
+    for (const step of range(4, 13)) {
+      const document = interruptedRun(seed, step)
+      const at = momentsOf(document)
+      const times = document.actions.slice(-2).flatMap(({ atMs }) => [900, 3000, 20_000].map((ms) => atMs + ms))
+      for (const now of [...times, document.untilMs].map(at)) {
+        const { headline, subject } = resultAt(now, WORDS)
+        const [time] = DURATION.exec(headline) ?? []
+        if (!subject || !time) continue
+        compared += 1
+        expect(
+          timingAt(now, WORDS, ({ app }) => app === subject.id)?.time,
+          `step ${step} at ${now.at}: ${headline}`,
+        ).toBe(time)
+      }
+    }
+    expect(compared).toBeGreaterThan(0)
+  },
+)
+
+it('does not follow an instance that has died with its host', () => {
+  const launch = { ...submit('/web', DOCKER), atMs: 10_000 }
+  const document = { ...START.document, actions: [launch, { atMs: 11_100, do: 'powerOff', agent: 'agent-1' }] }
+  const end = pauseAfter(document, 11_100)
+  expect(ofWeb(end).phases).toEqual(end.result.phases)
+  const { phases, scope } = ofWeb({ ...end, at: 60_000, ordinal: end.trace.ordinalAt(60_000) })
+  expect(scope).toBe('soFar')
+  expect(sum(phases, ({ ms }) => ms)).toBe(50_000)
+  expect(phases.find(({ ms }) => ms > 30_000).kind).toBe('strategy')
+  const dead = launchOfTask(end, 'marathon', historyOf(end).tasksOn('agent-1')[0].id)
+  expect([dead.progress, dead.phases.at(-1).toMs]).toEqual(['failed', 11_100])
+})
+
+it('keeps the total of a launch after a later result about another app', () => {
+  const launched = after(START, submit('/web', DOCKER))
+  expect(launched.result.headline).toContain(ofWeb(launched).time)
+  expect(ofWeb(after(launched, submit('/api')))).toEqual(ofWeb(launched))
+})
+
+it('shows a launch that is under way, and the last task of a finished job', () => {
+  const tasks = [{ id: 'etl', count: 2, cpus: 1, mem: 64, runMs: 2000 }]
+  const frameworks = [...START.document.frameworks, { id: 'batch', kind: 'batch', tasks }]
+  const actions = [{ ...submit('/web', DOCKER), atMs: 10_000 }]
+  const at = momentsOf({ ...START.document, frameworks, actions, untilMs: 30_000 })
+  expect(ofWeb(at(12_500))).toMatchObject({ scope: 'soFar', phases: [{ kind: 'offer' }, { kind: 'pulling' }] })
+  const { scope, phases } = timingAt(at(30_000), WORDS, ({ framework }) => framework === 'batch')
+  expect([scope, phases.at(-1).kind]).toEqual(['lastTask', 'starting'])
+})
+
+it('leaves a pull that has died with its host out of the other pulls’ row', () => {
+  const launch = { ...submit('/web', DOCKER), atMs: 10_000 }
+  const document = { ...START.document, actions: [launch, { atMs: 11_100, do: 'powerOff', agent: 'agent-1' }] }
+  const { trace, scenario, ordinal } = pauseAfter(document, 11_100)
+  const overview = pageOverviewOf(trace, scenario, WORDS)
+  const rows = overview.chaptersAt(ordinal).flatMap(({ id }) => overview.bodyAt(id, ordinal).rows)
+  const [first] = rows.map(({ label }) => label).filter((label) => label.includes('pull'))
+  expect(first).toMatch(/^agent-\d pulls nginx: [\d.]+\ss$/)
+})
