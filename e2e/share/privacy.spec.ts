@@ -132,18 +132,18 @@ async function printedText(page: Page): Promise<string> {
 }
 
 for (const view of ['overview', 'flow'])
-  test(`the screen names a changed variable, and no export of the view ${view} does`, async ({ mesoscope, page }) => {
-    const update = { ...submit({}), atMs: 8000, do: 'updateApp', app: { id: '/db', env: { [KEY]: '' } } }
-    const link = await encodeLink({ document: { ...FIRST_APP, actions: [submit({}), update] } }, deflate)
+  test(`the screen names a refused key, and no export of the view ${view} does`, async ({ mesoscope, page }) => {
+    const actions = [submit({}), { ...submit({ [KEY]: 5 }), atMs: 8000 }]
+    const link = await encodeLink({ document: { ...FIRST_APP, actions } }, deflate)
     await page.goto(`/${link.value}&view=${view}&at=9999&t=8500`)
-    await expect(page.locator('main')).toContainText(KEY)
+    await expect(page.locator('[data-caption]')).toContainText(KEY)
     await mesoscope.openExports()
     const picture = await saved(mesoscope, 'share.svg')
     expect(picture).toContain('redacted-1')
     const texts = [picture, await saved(mesoscope, 'share.mermaid'), await page.title(), await addresses(page)]
     expect(texts.join()).not.toContain(MARKER)
     await page.keyboard.press('Escape')
-    await expect(page.locator('main')).toContainText(KEY)
+    await expect(page.locator('[data-caption]')).toContainText(KEY)
   })
 
 test('the picture and the handout of a comparison omit a replaced key', async ({ mesoscope, page }) => {
