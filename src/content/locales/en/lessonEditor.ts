@@ -17,6 +17,7 @@ export default {
   'start.3': 'To point at something else, press “Pick” and click a row, task, agent, app or share.',
   parts: 'Parts',
   add: 'Add a part at {s} s',
+  addAfterGoal: 'Add a part after the goal',
   addAbout: 'The new part will point at: {subject}',
   addResult: 'The new part will show: {headline}',
   runChanged: 'You changed the run. Check that these parts still show what you meant: {parts}.',
@@ -62,7 +63,7 @@ export default {
   'part.move': 'Use the current moment and view',
   'part.show': 'Go to this part',
   'part.lost': 'The run does not reach this part’s moment. Go to another moment and use that.',
-  afterTask: 'This run already includes the tasks of earlier parts, so changes to it are not saved in the lesson.',
+  afterTask: 'This run already includes the solutions of earlier parts, so changes to it are not saved in the lesson.',
 
   subject: 'Points at',
   'subject.nth': 'Subject {n}',
@@ -160,7 +161,12 @@ export default {
   'problem.prediction': 'Part {n}: a prediction needs a later part that shows what happens.',
   'problem.unjudged': 'Part {n}: mark the correct answer, so that the prediction can be judged.',
   'problem.name': 'Part {n}: a condition of the goal lacks a name or a number.',
-  'problem.solution': 'Part {n}: the solution no longer fits the scenario. Record it again, or remove it.',
+  'problem.solution':
+    'Part {n}: the recorded solution no longer reaches the goal. Correct the goal, or record a new solution.',
+  'problem.noSolution':
+    'Part {n}: record a solution under “Hints and solution”, to show that the goal can be reached. If none reaches it, check the goal’s names and numbers.',
+  'problem.task':
+    'Part {n}: the task’s solution does not complete it in this run. Restore the run, or remove the task.',
   'problem.placeholder': 'Part {n}: {typed} is not a placeholder. Did you mean {meant}?',
   'problem.unreached':
     'The run never reaches part {n}, so nobody can finish this lesson. Give that part another moment, or restore the task that leads to it.',

@@ -16,6 +16,7 @@ export default {
   'start.3': '如需指向其他对象，点击“选取”，再点击一行消息、任务、代理节点、应用或份额。',
   parts: '各部分',
   add: '在 {s} 秒处添加一个部分',
+  addAfterGoal: '在目标之后添加一个部分',
   addAbout: '新的部分将指向：{subject}',
   addResult: '新的部分将显示：{headline}',
   runChanged: '你修改了运行。请检查第 {parts} 部分是否仍显示你想讲的内容。',
@@ -61,7 +62,7 @@ export default {
   'part.move': '改用当前时刻和视图',
   'part.show': '跳到这一部分',
   'part.lost': '运行中没有出现这一部分的时刻。请跳到另一个时刻并改用它。',
-  afterTask: '此运行已包含前面各部分的操作，因此对它的修改不会保存到课程中。',
+  afterTask: '此运行已包含前面各部分的解法，因此对它的修改不会保存到课程中。',
 
   subject: '指向',
   'subject.pick': '选取',
@@ -159,7 +160,10 @@ export default {
   'problem.prediction': '第 {n} 部分：预测题之后还需要一个展示结果的部分。',
   'problem.unjudged': '第 {n} 部分：请标出正确答案，预测才能判定。',
   'problem.name': '第 {n} 部分：目标的某个条件缺少名称或数量。',
-  'problem.solution': '第 {n} 部分：解法已不适用于当前场景。请重新录制或将其删除。',
+  'problem.solution': '第 {n} 部分：录制的解法已无法达成目标。请修改目标，或重新录制解法。',
+  'problem.noSolution':
+    '第 {n} 部分：请在“提示和解法”中录制一个解法，以证明目标可以达成。如果怎么都无法达成，请检查目标中的名称和数量。',
+  'problem.task': '第 {n} 部分：在此运行中，任务的解法无法完成该任务。请恢复运行，或删除该任务。',
   'problem.placeholder': '第 {n} 部分：{typed} 不是占位符。是否想写 {meant}？',
   'problem.unreached':
     '运行始终到不了第 {n} 部分，因此没有人能完成这门课程。请为该部分另选一个时刻，或恢复引出它的任务。',

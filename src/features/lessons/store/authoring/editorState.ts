@@ -30,7 +30,7 @@ export interface EditorState {
    * Which run is on the screen. This decides where an action of the author, such as crashing an agent, is kept:
    * - `scenario`: the lesson's own run. The action is added to the lesson's scenario.
    * - `solution`: the author records how to solve the open part's exercise. The action is added to that solution.
-   * - `afterTask`: the run as it continues once the exercises of earlier parts are solved. The lesson does not change.
+   * - `afterTask`: the run as it continues once the tasks and goals of earlier parts are solved. The lesson does not change.
    * - `detached`: a preview plays, or the editor is switching runs. The lesson does not change.
    */
   readonly run: 'scenario' | 'afterTask' | 'solution' | 'detached'

@@ -7,7 +7,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { editLesson, editPlayingLesson, previewLesson } from '../authoring/editorOpening.ts'
 import { lessonEditorStore } from '../authoring/editorState.ts'
 import { playLinkedLesson } from '../lessonLink.ts'
-import { presentSolution } from './goalResult.ts'
+import { continueAfterGoal } from './goalResult.ts'
 import { beginLesson } from './lessonOpening.ts'
 
 const solution = { text: 'Wait.', change: [{ op: 'add', path: '/seed', value: 2 }] }
@@ -24,7 +24,7 @@ async function presentedPastGoal(open) {
   await openLink(app.opener, '#/s/first-app?v=1', { restore: false })
   await open(app)
   vi.spyOn(app.workers, 'ask').mockResolvedValue({ ok: true, answer: { solved: true, items: [] } })
-  await presentSolution(app, app.panels.getState().lesson, 0)
+  await continueAfterGoal(app, app.panels.getState().lesson, 0)
   expect(app.panels.getState().lesson.parts[1].title).toBeUndefined()
   return app
 }

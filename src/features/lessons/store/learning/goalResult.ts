@@ -1,14 +1,15 @@
-/** Finds when a run reaches a goal, and continues the lesson from there in a handout or a presentation. */
+/** Finds when a run reaches a goal, and continues the lesson from there. */
 import type { Lesson, Part } from '#model/lesson/document.ts'
 import type { Goal, Verdict } from '#model/lesson/goal.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { App } from '#store/app.ts'
-import { markAsCopy } from '#store/links/playingLesson.ts'
+import { switchToDocument } from '#store/links/opening.ts'
+import { asWritten, markAsCopy } from '#store/links/playingLesson.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { waitForRecords } from '#store/session/waitForRecords.ts'
 import { dueMsOf } from './lessonRun.ts'
-import { openSampleSolution, solvedScenario } from './sampleSolution.ts'
+import { openSampleSolution, sampleTitle, solvedScenario } from './sampleSolution.ts'
 
 /** A goal holds as soon as a process runs. Its status updates should arrive too before playback pauses. */
 export const REPORT_MS = 200
@@ -27,16 +28,33 @@ export function endlessText(document: ScenarioDocument): string {
   return printScenario({ ...document, untilMs: null })
 }
 
-/** The editor takes a part's time, headline and row from the unsolved run. A pattern or `afterMs` fits any run. */
-function afterResult(part: Part, atMs: number, followsGoal: boolean): Part {
+/**
+ * Fits a part after a goal to any run that reaches the goal at `resultMs`. Its record, and the headline and row that
+ * the editor took from it, belong to one solution only. A pattern is searched in the run itself.
+ */
+export function partAfterResult(part: Part, resultMs: number): Part {
   const { moment, generated = [], title, subject, subjects, ...rest } = part
-  if (moment ? 'type' in moment || 'afterMs' in moment : !followsGoal) return part
+  if (!moment || 'type' in moment || 'afterMs' in moment) return part
   return {
     ...rest,
-    moment: { atMs: Math.max(atMs, dueMsOf(0, part)) },
+    moment: { atMs: Math.max(resultMs, dueMsOf(0, part)) },
+    ...(part.generated && { generated }),
     ...(generated.includes('title') ? { showsResult: true } : title && { title }),
     ...(!generated.includes('subject') && { ...(subject && { subject }), ...(subjects && { subjects }) }),
   }
+}
+
+/** The lesson with no part after a goal earlier than `resultMs`, the time at which the goal is reached. */
+export function fitToResult(lesson: Lesson, goalPart: number, resultMs: number): Lesson {
+  const goalMs = lesson.parts.slice(0, goalPart + 1).reduce(dueMsOf, 0)
+  const atMs = Math.ceil(Math.max(goalMs, resultMs))
+  const parts = lesson.parts.map((part, n) => {
+    if (n <= goalPart) return part
+    // A delay counts from the goal's own moment, so it may end before the learner has acted.
+    const isEarly = !part.moment || ('afterMs' in part.moment && goalMs + part.moment.afterMs < atMs)
+    return partAfterResult(n === goalPart + 1 && isEarly ? { ...part, moment: { atMs } } : part, atMs)
+  })
+  return { ...lesson, parts }
 }
 
 /** The lesson with the parts after a goal fitted to a run that reaches it. Null if `document` does not. */
@@ -46,22 +64,37 @@ export async function fitToSolution(app: App, lesson: Lesson, goalPart: number, 
   const question = { kind: 'goal', goal, text: endlessText(document), original: endlessText(lesson.scenario) } as const
   const reply = await app.workers.ask(question, { signal: app.store.getState().lifetime })
   if (!reply.ok || !reply.answer?.solved) return null
-  const atMs = lesson.parts.slice(0, goalPart + 1).reduce(dueMsOf, 0)
-  const resultMs = Math.ceil(Math.max(atMs, resultTimeMs(document, goal, reply.answer)))
-  const parts = lesson.parts.map((part, n) => (n > goalPart ? afterResult(part, resultMs, n === goalPart + 1) : part))
-  return { ...lesson, parts }
+  return fitToResult(lesson, goalPart, resultTimeMs(document, goal, reply.answer))
 }
 
-/** Opens a goal's recorded solution, unless the presenter has reached the goal. Returns the lesson to go on with. */
-export async function presentSolution(app: App, lesson: Lesson, goalPart: number): Promise<Lesson> {
+/** The index of the last part before `partIndex` whose goal has a recorded solution, or -1. */
+export function lastSolvedGoal({ parts }: Lesson, partIndex: number): number {
+  return parts.slice(0, partIndex).findLastIndex(({ goal }) => goal?.solution)
+}
+
+/** The lesson on the run of the last recorded solution before a part. Null if there is none that reaches its goal. */
+export async function onSolvedRun(app: App, lesson: Lesson, partIndex: number): Promise<Lesson | null> {
+  const goalPart = lastSolvedGoal(lesson, partIndex)
+  const solution = lesson.parts[goalPart]?.goal?.solution
+  const scenario = solution ? solvedScenario(lesson.scenario, solution) : null
+  const fitted = await fitToSolution(app, lesson, goalPart, scenario)
+  return fitted && scenario && { ...fitted, scenario }
+}
+
+/** Opens a goal's recorded solution, unless the user has reached the goal. Returns the lesson to go on with. */
+export async function continueAfterGoal(app: App, lesson: Lesson, goalPart: number): Promise<Lesson> {
   const { part } = app.panels.getState()
   const solution = lesson.parts[goalPart]?.goal?.solution
-  if (!solution) return lesson
-  const own = await fitToSolution(app, lesson, goalPart, currentBranch(app.store.getState()).document)
-  const fitted = own ?? (await fitToSolution(app, lesson, goalPart, solvedScenario(lesson.scenario, solution)))
+  const solved = solution ? solvedScenario(lesson.scenario, solution) : null
+  // The later parts may still be fitted to an earlier attempt.
+  const parts = asWritten(lesson).parts.map((written, n) => (n > goalPart ? written : (lesson.parts[n] ?? written)))
+  const fitTo = (document: ScenarioDocument | null) => fitToSolution(app, { ...lesson, parts }, goalPart, document)
+  const own = await fitTo(currentBranch(app.store.getState()).document)
+  const fitted = own ?? (await fitTo(solved))
   const latest = app.panels.getState()
   if (!fitted || latest.lesson !== lesson || latest.part !== part) return lesson
-  if (!own) openSampleSolution(app, lesson, solution)
+  if (!own && solution && solved && !switchToDocument(app.opener, { ...solved, title: sampleTitle(lesson) }))
+    openSampleSolution(app, lesson, solution)
   markAsCopy(fitted, lesson)
   app.panels.setState({ lesson: fitted })
   await waitForRecords(app.opener.writer, { atMs: 0 }) // A new branch begins with the records of the unsolved run.

@@ -118,13 +118,16 @@ async function playOnFrom(app: App, lesson: Lesson, partIndex: number): Promise<
   app.intents.setPlaying(false)
   undoAnswer(app) // Returns to the lesson's own run, if the user's answer to a quiz has changed it.
   uncoverWhatIsPointedAt(app, lesson.parts[partIndex + 1]) // Closes panels that hide what the next part points at.
-  const showsSolution = app.panels.getState().presenting && lesson.parts[partIndex]?.goal?.solution
-  if (showsSolution) return goToPart(app, partIndex + 1).then(() => 'handled')
+  const { goal } = lesson.parts[partIndex] ?? {}
+  if (goal) {
+    const isShownByPresenter = app.panels.getState().presenting && goal.solution
+    if (!isShownByPresenter) reportSkippedGoal(app)
+    return goToPart(app, partIndex + 1).then(() => 'handled') // Goes on with a run that reaches the goal.
+  }
   const { next: stopIfSimulated } = currentLessonProgress(app, lesson)
   const stop = stopIfSimulated ?? (await simulateToPart(app, lesson, partIndex + 1))
   if (stop === 'cancelled') return 'handled'
   if (stop === 'missing') return playToStrayAction(app, lesson)
-  reportSkippedGoal(app)
   if (wouldShowNextPart(app, lesson, partIndex, stop)) playOrSkipTo(app, stop)
   else await goToPart(app, partIndex + 1)
   return 'handled'

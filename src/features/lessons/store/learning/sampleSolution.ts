@@ -60,3 +60,12 @@ export function isSampleSolution(session: Session, { scenario }: Lesson): boolea
   const isMarked = lessonText(title, 'en').endsWith(MARK.en) && !sameJson(title, scenario.title)
   return isMarked || descendsFromSampleBranch(session)
 }
+
+/** Returns from the sample solution to the run from which it was opened, or else to the newest other one. */
+export function leaveSampleSolution({ store, intents }: App, lesson: Lesson): void {
+  const session = store.getState()
+  if (!isSampleSolution(session, lesson)) return
+  const ownIds = session.branchIds.filter((id) => !isSampleSolution({ ...session, current: id }, lesson))
+  const ownId = ownIds.find((id) => id === currentBranch(session).parent) ?? ownIds.at(-1)
+  if (ownId !== undefined) intents.switchBranch(ownId)
+}

@@ -8,7 +8,7 @@ import { type ReactNode, useMemo } from 'react'
 import { Button } from '#ui/widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '#ui/widgets/context.ts'
 import styles from './challenge.module.css'
-import { useIsSolved } from './useVerdict.ts'
+import { useSolvedVerdict } from './useVerdict.ts'
 
 export interface GoalProps {
   readonly lesson: Lesson
@@ -19,7 +19,7 @@ export interface GoalProps {
 function TooLate({ lesson, goal, early }: GoalProps & { readonly early: ScenarioDocument }): ReactNode {
   const app = useApp()
   const { t } = useWords('challenge')
-  if (!useIsSolved(goal, lesson.scenario, early)) return null
+  if (!useSolvedVerdict(goal, lesson.scenario, early)) return null
   const open = () => openBranch(app, early, t('goal.fromStart'), { atMs: app.store.getState().cursor.at })
   return (
     <p className={styles.help}>

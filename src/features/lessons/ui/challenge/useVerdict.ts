@@ -17,9 +17,9 @@ export function useVerdict(
   return useWorkerAnswer({ kind: 'goal', goal, ...texts })
 }
 
-/** False while the verdict is not known. The goal's texts are left out, so editing them starts no new check. */
-export function useIsSolved(goal: Goal, original: ScenarioDocument, other?: ScenarioDocument): boolean {
+/** Null unless the goal is known to be reached. The goal's texts are left out, so editing them starts no new check. */
+export function useSolvedVerdict(goal: Goal, original: ScenarioDocument, other?: ScenarioDocument): Verdict | null {
   const { conditions, rules = [], allow = [] } = goal
   const asked = useVerdict({ conditions, rules, allow }, original, other)
-  return asked.state === 'answered' && asked.answer?.solved === true
+  return asked.state === 'answered' && asked.answer?.solved ? asked.answer : null
 }

@@ -1,6 +1,6 @@
 /** The lesson editor's main buttons, which stay in view: add a part (a page of the lesson), preview, share. */
 import { previewLesson } from '#features/lessons/store/authoring/editorOpening.ts'
-import { isAtPart, openPart } from '#features/lessons/store/authoring/editorRun.ts'
+import { awaitsSolvedRun, isAtPart, openPart, showSolvedRun } from '#features/lessons/store/authoring/editorRun.ts'
 import { playableLesson } from '#features/lessons/store/authoring/lessonEdits.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
@@ -52,11 +52,17 @@ function AddPart({ lesson: { parts }, onShowForm }: FooterProps): ReactNode {
   const { t } = words
   const moment = useShownMoment()
   const hasMaxParts = parts.length >= LESSON_LIMITS.parts
-  const add = (): void => {
+  const isAfterGoal = useEditor(awaitsSolvedRun)
+  const addHere = (): void => {
     addPartHere(app, words)
     onShowForm()
     focusAfterRender('[name=text]')
   }
+  const add = (): void => {
+    if (isAfterGoal) void showSolvedRun(app).then((isShown) => isShown && addHere())
+    else addHere()
+  }
+  const label = isAfterGoal ? t('addAfterGoal') : t('add', { s: words.number(moment.at / 1000, 1) })
   // A shortcut can request a new part. The effect rereads the store so that it handles each request only once.
   const isAddRequested = useOpenPanels(({ isNewPartRequested }) => isNewPartRequested)
   useEffect(() => {
@@ -66,7 +72,7 @@ function AddPart({ lesson: { parts }, onShowForm }: FooterProps): ReactNode {
   })
   return (
     <>
-      <NewPartSummary />
+      {isAfterGoal ? null : <NewPartSummary />}
       <Button
         name="addPart"
         variant={parts.length === 0 ? 'primary' : 'outline'}
@@ -76,7 +82,7 @@ function AddPart({ lesson: { parts }, onShowForm }: FooterProps): ReactNode {
         onClick={add}
       >
         <Icon name="plus" small />
-        {hasMaxParts ? t('full', { max: LESSON_LIMITS.parts }) : t('add', { s: words.number(moment.at / 1000, 1) })}
+        {hasMaxParts ? t('full', { max: LESSON_LIMITS.parts }) : label}
       </Button>
     </>
   )

@@ -8,7 +8,7 @@ import { type ReactNode, useState } from 'react'
 import { CheckField } from '#ui/widgets/CheckField.tsx'
 import { useApp } from '#ui/widgets/context.ts'
 import { itemText } from '../challenge/goalText.ts'
-import { useIsSolved } from '../challenge/useVerdict.ts'
+import { useSolvedVerdict } from '../challenge/useVerdict.ts'
 import { ConditionForm } from './ConditionForm.tsx'
 import { isConditionComplete, namesInRun, newCondition } from './conditions.ts'
 import { AddButton, Folded, Section } from './fields.tsx'
@@ -70,7 +70,7 @@ function Rules({ goal, onChange }: Omit<GoalFormProps, 'lesson'>): ReactNode {
 /** Warns of a goal that needs no change of the run. */
 function AlreadySolvedWarning({ goal, lesson }: Omit<GoalFormProps, 'onChange'>): ReactNode {
   const { t } = useEditorWords()
-  const isSolved = useIsSolved(goal, lesson.scenario)
+  const isSolved = useSolvedVerdict(goal, lesson.scenario) !== null
   return <output className={styles.warning}>{isSolved ? t('verdict.trivial') : ''}</output>
 }
 

@@ -3,7 +3,7 @@ import { partTextFormatter } from '#features/lessons/derive/placeholders.ts'
 import { openPart } from '#features/lessons/store/authoring/editorRun.ts'
 import { lessonEditorStore } from '#features/lessons/store/authoring/editorState.ts'
 import { playableLesson } from '#features/lessons/store/authoring/lessonEdits.ts'
-import { findUnreachedPart } from '#features/lessons/store/authoring/unreachedPart.ts'
+import { findLessonFailure, type LessonFailure } from '#features/lessons/store/authoring/lessonCheck.ts'
 import { MAX_SEARCHED_RECORDS } from '#features/lessons/store/learning/lessonSearch.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { withoutNotes } from '#model/lesson/notes.ts'
@@ -24,11 +24,11 @@ import { DialogFrame } from '#ui/widgets/DialogFrame.tsx'
 import { CheckField } from '#ui/widgets/CheckField.tsx'
 import { useApp, useSession } from '#ui/widgets/context.ts'
 import { useResolved } from '#ui/widgets/useResolved.ts'
-import { branchKey, markSaved } from '#store/persistence/unsavedWork.ts'
+import { branchKey } from '#store/persistence/unsavedWork.ts'
 import { WEB_PAGE_LIMITS } from '#model/link/types.ts'
 import { sheetPicture } from '../handout/sheetPicture.ts'
 import { usePictures } from '../handout/usePictures.tsx'
-import { lessonFileName, saveLessonFile } from './lessonFiles.ts'
+import { lessonFileName, saveDraftAsFile } from './lessonFiles.ts'
 import { findDraftProblems } from './problems.ts'
 import { useEditorWords } from './useEditor.ts'
 
@@ -62,38 +62,46 @@ function SavePicture({ lesson, format, onDone }: SaveProps): ReactNode {
   return createPortal(offscreenRenderer, document.body)
 }
 
-/** The index of a part that no learner can reach, or null. Undefined until the check has ended. */
-function useUnreachedPart(lesson: Lesson): number | null | undefined {
-  const { makeWorker } = useApp()
-  const [unreached, setUnreached] = useState<number | null>()
+/** Why no learner can finish the lesson, or null. Undefined until the check has ended. */
+function useLessonFailure(lesson: Lesson): LessonFailure | null | undefined {
+  const app = useApp()
+  const [failure, setFailure] = useState<LessonFailure | null>()
   useEffect(() => {
-    const runs = new OffscreenRuns(makeWorker)
-    const check = findUnreachedPart(lesson, (document) => runs.run(document, MAX_SEARCHED_RECORDS))
-    void check.then(setUnreached).finally(() => runs.stop())
+    const runs = new OffscreenRuns(app.makeWorker)
+    const check = findLessonFailure(app, lesson, (document) => runs.run(document, MAX_SEARCHED_RECORDS))
+    void check.then(setFailure).finally(() => runs.stop())
     return () => runs.stop()
-  }, [makeWorker, lesson])
-  return unreached
+  }, [app, lesson])
+  return failure
 }
 
-function UnreachedPart({ index }: { readonly index: number }): ReactNode {
+/** A lesson with a problem gets no link, but its author can still keep it as a file. */
+function ProblemDialog({ text, part }: Readonly<{ text: string; part: number | null }>): ReactNode {
   const app = useApp()
   const { t } = useEditorWords()
   const open = (): void => {
     closeDialog(app.panels)
-    openPart(app, index)
+    openPart(app, part)
   }
-  return (
+  const actions = (
     <>
-      <p role="alert">{t('problem.unreached', { n: index + 1 })}</p>
-      <p>
-        <Button onClick={open}>{t('problem.open', { n: index + 1 })}</Button>
-      </p>
+      <Button onClick={() => saveDraftAsFile(app)}>{t('saveFile')}</Button>
+      {part === null ? null : (
+        <Button variant="primary" onClick={open}>
+          {t('problem.open', { n: part + 1 })}
+        </Button>
+      )}
     </>
+  )
+  return (
+    <DialogFrame isStack size="small" title={t('share.title')} actions={actions}>
+      <p role="alert">{text}</p>
+    </DialogFrame>
   )
 }
 
 function ShareDialog({ lesson, work }: { readonly lesson: Lesson } & Pick<WebPage, 'work'>): ReactNode {
-  const { store } = useApp()
+  const app = useApp()
   const { t } = useEditorWords()
   // Finds secrets in the lesson's scenario documents. The link redacts them unless the author includes them.
   const sharing = useSharing(lessonDocuments(lesson), useSession(isPrivate))
@@ -102,8 +110,8 @@ function ShareDialog({ lesson, work }: { readonly lesson: Lesson } & Pick<WebPag
   const shared = useMemo(() => (includesNotes ? lesson : withoutNotes(lesson)), [lesson, includesNotes])
   const createFragment = useCallback(() => linkOfLesson(shared, includesSecrets), [shared, includesSecrets])
   const link = useResolved(createFragment)
-  const unreached = useUnreachedPart(lesson)
-  const fragment = unreached === null ? link : undefined
+  const failure = useLessonFailure(lesson)
+  const fragment = failure === null ? link : undefined
   const hasNotes = lesson.parts.some(({ notes }) => notes)
   const webPage: WebPage = {
     fileName: `${lessonFileName(lesson)}.html`,
@@ -113,26 +121,23 @@ function ShareDialog({ lesson, work }: { readonly lesson: Lesson } & Pick<WebPag
     includesSecrets,
     omitsNotes: hasNotes && !includesNotes,
   }
-  const saveFile = (): void => void saveLessonFile(lesson).then(() => work.forEach((id) => markSaved(store, id)))
   const [savingFormat, setSavingFormat] = useState<Format | null>(null)
   const pictureButton = (format: Format): ReactNode => (
     <Button aria-disabled={savingFormat !== null} onClick={() => setSavingFormat(savingFormat ?? format)}>
       {t(format)}
     </Button>
   )
-  if (typeof unreached === 'number')
-    return (
-      <DialogFrame isStack size="small" title={t('share.title')}>
-        <UnreachedPart index={unreached} />
-      </DialogFrame>
-    )
+  if (failure) {
+    const text = t(`problem.${failure.problem}`, { n: failure.part + 1 })
+    return <ProblemDialog text={text} part={failure.part} />
+  }
   return (
     <DialogFrame
       isStack
       title={t('share.title')}
       actions={
         <>
-          <Button onClick={saveFile}>{t('saveFile')}</Button>
+          <Button onClick={() => saveDraftAsFile(app)}>{t('saveFile')}</Button>
           <CommandButton id="handout" variant="outline" />
           <CommandButton id="presentMoments" variant="outline">
             {t('share.present')}
@@ -162,13 +167,8 @@ export function ShareLesson(): ReactNode {
   // Until the lesson has a part, there is only the run to share.
   if (!draft || !lesson || lesson.parts.length === 0) return <Share />
   const problems = findDraftProblems(words, draft.lesson)
-  if (problems.length > 0)
-    return (
-      <DialogFrame size="small" title={words.t('share.title')}>
-        <p role="alert">
-          {words.t('problems')} {problems.map(({ text }) => text).join(words.gap)}
-        </p>
-      </DialogFrame>
-    )
-  return <ShareDialog lesson={lesson} work={[draft.id, branchKey(app.store.getState())]} />
+  const work = [draft.id, branchKey(app.store.getState())]
+  if (!problems[0]) return <ShareDialog lesson={lesson} work={work} />
+  const text = `${words.t('problems')} ${problems.map((problem) => problem.text).join(words.gap)}`
+  return <ProblemDialog text={text} part={problems[0].part} />
 }

@@ -12,7 +12,7 @@ import { IconButton } from '#ui/widgets/Button.tsx'
 import { MenuButton, type MenuGroup } from '#ui/widgets/Menu.tsx'
 import { useApp } from '#ui/widgets/context.ts'
 import styles from './editor.module.css'
-import { chooseLessonFile } from './lessonFiles.ts'
+import { chooseLessonFile, saveDraftAsFile } from './lessonFiles.ts'
 import { addParts, launchStepParts } from './newParts.ts'
 import { useEditor, useEditorWords } from './useEditor.ts'
 
@@ -39,6 +39,7 @@ export function Toolbar({ lesson }: { readonly lesson: Lesson }): ReactNode {
     const items = [
       { label: t('new'), run: () => void startNewDraft(app) },
       { label: t('openFile'), run: () => chooseLessonFile(app) },
+      ...(lesson.parts.length > 0 ? [{ label: t('saveFile'), run: () => saveDraftAsFile(app) }] : []),
     ]
     return steps.length > 0 ? [{ items: [addSteps] }, { items }] : [{ items }]
   }

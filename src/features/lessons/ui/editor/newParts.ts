@@ -13,6 +13,7 @@ import {
   withChangedKeys,
   withMomentAndView,
 } from '#features/lessons/store/authoring/lessonEdits.ts'
+import { lastSolvedGoal, partAfterResult } from '#features/lessons/store/learning/goalResult.ts'
 import type { Part, Subject } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -86,18 +87,22 @@ function openChartSubjects(): readonly Subject[] {
 function capturePart(app: App, words: Words, replacedIndex?: number): Part {
   app.intents.setPlaying(false)
   const session = app.store.getState()
-  const parts = lessonEditorStore(app).getState().draft?.lesson.parts ?? []
+  const { draft, part: openIndex } = lessonEditorStore(app).getState()
+  const parts = draft?.lesson.parts ?? []
   const usedTitles = parts.flatMap(({ title }, n) => (n === replacedIndex ? [] : documentText(title, words.lang)))
   const subjects = [...selectedSubjects(app, words), ...openChartSubjects()]
   const isPicked = subjects.some(({ kind }) => kind !== 'row')
   clearSelection(app)
-  return withChangedKeys<Part>(currentMomentAndView(session), {
+  const part = withChangedKeys<Part>(currentMomentAndView(session), {
     ...partFieldsFor(subjects),
     title: unusedHeadline(shownHeadline(words, session), usedTitles),
     showsResult: shownResult(session, words) ? true : undefined,
     showsIncident: session.view.figure === 'overview' || undefined,
     generated: isPicked ? ['title', 'showsResult'] : ['title', 'showsResult', 'subject'],
   })
+  const index = replacedIndex ?? (openIndex === null ? parts.length : openIndex + 1)
+  // Learners reach a goal in their own ways, so a later part keeps only what fits them all.
+  return draft && lastSolvedGoal(draft.lesson, index) >= 0 ? partAfterResult(part, 0) : part
 }
 
 /** Adds a part for what the page shows. The cursor and the selected row or chapter stay as they are. */
