@@ -155,7 +155,9 @@ class PartScanner {
 
   get strayActions(): readonly number[] {
     const solvingActions = this.positions.flatMap(({ done }) => (done === null ? [] : causingAction(this.trace, done)))
-    return this.userActions.filter((action) => !solvingActions.includes(action))
+    // From the first goal on, any action is allowed, also when the user goes back to an earlier part.
+    const freeAfter = this.positions[this.lesson.parts.findIndex(({ goal }) => goal)]?.stop?.ordinal ?? Infinity
+    return this.userActions.filter((action) => action <= freeAfter && !solvingActions.includes(action))
   }
 
   scanNewRecords(): void {

@@ -145,7 +145,14 @@ function goalWithoutBlanks(goal: Goal): Goal {
 }
 
 function partWithoutBlanks(part: Part): Part {
+  const callouts = (part.callouts ?? []).flatMap((callout) => {
+    const title = nonBlankText(callout.title)
+    return title ? [withChangedKeys(callout, { title, text: nonBlankText(callout.text) })] : []
+  })
   return withChangedKeys(part, {
+    button: nonBlankText(part.button),
+    progress: nonBlankText(part.progress),
+    callouts: callouts.length > 0 ? callouts : undefined,
     title: nonBlankText(part.title),
     text: nonBlankText(part.text),
     notes: nonBlankText(part.notes),
@@ -158,7 +165,12 @@ function partWithoutBlanks(part: Part): Part {
 /** The draft without its blank optional fields, as it is played and shared. */
 export function playableLesson(lesson: Lesson): Lesson {
   const takeaways = (lesson.takeaways ?? []).flatMap((text) => nonBlankText(text) ?? [])
+  const choices = (lesson.next?.choices ?? []).flatMap((choice) => {
+    const text = nonBlankText(choice.text)
+    return text ? [{ ...choice, text }] : []
+  })
   return withChangedKeys(lesson, {
+    next: lesson.next && withChangedKeys(lesson.next, { choices: choices.length > 0 ? choices : undefined }),
     title: nonBlankText(lesson.title) ?? UNTITLED,
     subtitle: nonBlankText(lesson.subtitle),
     summary: nonBlankText(lesson.summary),

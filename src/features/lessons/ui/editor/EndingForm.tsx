@@ -6,6 +6,7 @@ import type { Lesson } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import { isSettingId, SETTING_IDS } from '#model/settings/ids.ts'
 import type { ReactNode } from 'react'
+import { CheckField } from '#ui/widgets/CheckField.tsx'
 import { SelectField } from '#ui/widgets/Field.tsx'
 import { useWords } from '#ui/widgets/context.ts'
 import { AddButton, Folded, TextField } from './fields.tsx'
@@ -23,10 +24,10 @@ const optionsWith = (ids: readonly string[], value: string): readonly string[] =
 function NextFields({ lesson: { next = {}, parts }, onChange }: EndingFormProps): ReactNode {
   const { t, lang, colon } = useEditorWords()
   const settingWords = useWords('whatIf')
-  const { setting = '', challenge = '' } = next
-  const change = (changes: Changes<typeof next>): void => {
+  const { setting = '', challenge = '', choices = [] } = next
+  const change: OnChange<Changes<typeof next>> = (changes, field) => {
     const changed = withChangedKeys(next, changes)
-    onChange({ next: Object.keys(changed).length > 0 ? changed : undefined })
+    onChange({ next: Object.keys(changed).length > 0 ? changed : undefined }, field)
   }
   const settingName = (option: string): string => {
     const [id = '', ...subject] = option.split(':')
@@ -62,6 +63,17 @@ function NextFields({ lesson: { next = {}, parts }, onChange }: EndingFormProps)
         nameOf={(option) => challengeName(option) || t('next.none')}
         onChange={(option) => change({ challenge: option || undefined })}
       />
+      {choices.map((choice, index) => (
+        <TextField
+          key={index}
+          name={`choice${index}`}
+          label={t('next.choice', { n: index + 1 })}
+          placeholder={t('next.choiceHint')}
+          of={choice}
+          field="text"
+          onChange={({ text }, field) => change({ choices: choices.with(index, { ...choice, text }) }, field)}
+        />
+      ))}
     </>
   )
 }
@@ -88,6 +100,11 @@ export function EndingForm({ lesson, onChange }: EndingFormProps): ReactNode {
         />
       ))}
       {takeaways.length < LESSON_LIMITS.takeaways ? <AddButton label={t('takeaway.add')} onClick={add} /> : null}
+      <CheckField
+        label={t('showsScore')}
+        checked={lesson.showsScore !== false}
+        onChange={(isOn) => onChange({ showsScore: isOn ? undefined : false })}
+      />
       <NextFields lesson={lesson} onChange={onChange} />
     </Folded>
   )

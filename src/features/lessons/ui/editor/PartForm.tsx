@@ -12,6 +12,7 @@ import { CheckField } from '#ui/widgets/CheckField.tsx'
 import { useApp, useBranch, useSession } from '#ui/widgets/context.ts'
 import { newGoal } from './conditions.ts'
 import { AddButton, Folded, Section, TextField } from './fields.tsx'
+import { FlowFields } from './FlowFields.tsx'
 import styles from './form.module.css'
 import { GoalForm } from './GoalForm.tsx'
 import { movePartHere } from './newParts.ts'
@@ -33,10 +34,10 @@ function MomentControls({ lesson, index, stop }: PartFormProps): ReactNode {
   const { t } = words
   const isMomentMissing = useEditor((state) => state.isMomentMissing)
   // The kind of diagram and its level of detail, if the lesson prescribes them.
-  const { figure, depth } = viewOfPart(lesson, index)
+  const { figure, depth, isFlow = false } = viewOfPart(lesson, index)
   const isCursorAtPart = useSession((session) => {
     const { view } = session
-    const isSameFigure = (figure ?? view.figure) === view.figure
+    const isSameFigure = figure === undefined || (figure === view.figure && isFlow === Boolean(view.isFlow))
     const isSameDepth = view.figure !== 'sequence' || (depth ?? view.depth) === view.depth
     return shownCursor(session).ordinal === stop?.ordinal && isSameFigure && isSameDepth
   })
@@ -72,6 +73,23 @@ function ResultPreview({ moment }: { readonly moment: TraceMoment }): ReactNode 
   const words = useEditorWords()
   const result = useMemo(() => resultAt(moment, words), [moment, words])
   return <p className={result ? 'muted' : styles.warning}>{result?.headline ?? words.t('part.noResult')}</p>
+}
+
+function RareFields({ lesson, index }: Omit<PartFormProps, 'stop'>): ReactNode {
+  const { t } = useEditorWords()
+  const change = usePartChange(index)
+  const part = lesson.parts[index] as Part
+  return (
+    <>
+      <Folded title={t('part.labels')}>
+        <TextField of={part} field="button" onChange={change} label={t('part.button')} />
+        {viewOfPart(lesson, index).isFlow ? <FlowFields part={part} onChange={change} /> : null}
+      </Folded>
+      <Folded title={t('part.notes')}>
+        <TextField of={part} field="notes" onChange={change} label={t('part.notes')} isBare isLong />
+      </Folded>
+    </>
+  )
 }
 
 export function PartForm({ lesson, index, stop }: PartFormProps): ReactNode {
@@ -127,9 +145,7 @@ export function PartForm({ lesson, index, stop }: PartFormProps): ReactNode {
         {question ? null : <AddButton name="addQuestion" label={t('question.add')} onClick={addQuestion} />}
         {goal || task ? null : <AddButton name="addGoal" label={t('goal.add')} onClick={addGoal} />}
       </div>
-      <Folded title={t('part.notes')}>
-        <TextField of={part} field="notes" onChange={change} label={t('part.notes')} isBare isLong />
-      </Folded>
+      <RareFields lesson={lesson} index={index} />
     </div>
   )
 }

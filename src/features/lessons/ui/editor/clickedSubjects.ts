@@ -2,12 +2,15 @@
 import type { Words } from '#content/locales/words.ts'
 import type { DiagramBody } from '#derive/diagram/types.ts'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
+import { flowSheetOf } from '#derive/flow/sheet.ts'
 import { rowAt } from '#derive/subjects/lessonSubject.ts'
 import type { Subject } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
+import { selectedRowIndex } from '#store/playback/flowMoves.ts'
 import { momentOf } from '#store/playback/moment.ts'
 import { sessionAsShown } from '#store/playback/selectedRow.ts'
-import { selectsMoment, type Session } from '#store/session/session.ts'
+import { showsFlow } from '#store/session/flow.ts'
+import { currentBranch, selectsMoment, type Session } from '#store/session/session.ts'
 import { displayedRun } from '../lessons/markSubject.ts'
 
 /** The task, agent, app or component that was selected at the cursor. A framework is shown by its DRF share. */
@@ -24,6 +27,10 @@ export function selectedSubject({ store, highlight }: App): Subject | null {
 /** The selected row of the diagram, or the last row of the selected chapter. */
 export function selectedRowSubject(session: Session, words: Words): Subject | null {
   if (!selectsMoment(session.selection)) return null
+  if (showsFlow(session)) {
+    const ordinal = flowSheetOf(currentBranch(session)).rows[selectedRowIndex(session)]?.records[0]
+    return ordinal === undefined ? null : { kind: 'row', ordinal }
+  }
   const { now, view, chapter, row } = momentOf(session, words)
   if (!chapter || !row) return null
   const rows = diagramModelOf(now.trace, now.scenario, view, words).bodyAt(chapter.id, now.ordinal)
@@ -48,11 +55,23 @@ function trackAt(y: number): Subject | null {
   return track && isPickable ? { kind: 'track', id: track } : null
 }
 
+/** A task, a box, an app or a row of Flow. `valueOf` reads an attribute of the clicked element or one around it. */
+function flowSubject(valueOf: (name: string) => string | undefined): Subject | null {
+  const [task, host, box, app, records] = ['task', 'host', 'head', 'app', 'records'].map((name) =>
+    valueOf(`data-${name}`),
+  )
+  if (task) return { kind: 'task', id: task }
+  if (box) return { kind: host ? 'agent' : 'lane', id: box }
+  if (app) return { kind: 'app', id: app }
+  return records ? { kind: 'row', ordinal: Number.parseInt(records) } : null
+}
+
 /** The subject for a click on a row, a lane's head, a DRF share, a machine or its state, or a track at viewport `y`. */
 export function clickedSubject(session: Session, words: Words, target: Element, y: number | null): Subject | null {
   const valueOf = (name: string): string | undefined => target.closest(`[${name}]`)?.getAttribute(name) ?? undefined
   const [share, lane, machine, state] = ['data-share', 'data-lane', 'data-machine', 'data-chart-state'].map(valueOf)
   if (share) return { kind: 'share', id: share }
+  if (target.closest('[data-flow], [data-flow-apps]')) return flowSubject(valueOf)
   if (target.closest('main [data-chapter] [data-row]')) {
     const { model, cursor } = displayedRun(sessionAsShown(session), words)
     const records = (valueOf('data-records') ?? '').split(' ').filter(Boolean).map(Number)

@@ -1,6 +1,8 @@
 /** Creates parts (stops) of a lesson: one for what the page shows, or one for each of the twelve numbered steps of a launch. */
 import { documentText } from '#content/locales/documentText.ts'
 import type { Words } from '#content/locales/words.ts'
+import { explainFlowRow } from '#derive/flow/explain.ts'
+import { flowSheetOf } from '#derive/flow/sheet.ts'
 import { momentAt } from '#derive/moment/moment.ts'
 import type { Result } from '#derive/result/types.ts'
 import { headlineOf } from '#derive/steps/step.ts'
@@ -18,9 +20,12 @@ import type { Part, Subject } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { App } from '#store/app.ts'
+import { selectedRowIndex } from '#store/playback/flowMoves.ts'
 import { launchStepsIn, LAUNCH_STEP_NUMBERS, type LaunchStepNumber } from '#store/playback/launchSteps.ts'
 import { momentOf } from '#store/playback/moment.ts'
-import type { Session } from '#store/session/session.ts'
+import { showsFlow } from '#store/session/flow.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
+import { labelOf } from '#ui/flow/labels.ts'
 import { selectedRowSubject, selectedSubject } from './clickedSubjects.ts'
 import { clearSelection } from './useSubjectPicking.ts'
 
@@ -37,8 +42,17 @@ export function launchStepParts(words: Words, trace: TraceStore): readonly Part[
     }))
 }
 
+/** The headline of Flow's selected row, or else of its newest one. */
+function flowHeadline(words: Words, session: Session): string | undefined {
+  const sheet = flowSheetOf(currentBranch(session))
+  const row = sheet.rows[selectedRowIndex(session)] ?? sheet.rows[sheet.indexAt(session.cursor.ordinal)]
+  return row && explainFlowRow(sheet.run, words, row, labelOf(sheet.run, words, row, row.stop)).headline
+}
+
 function shownHeadline(words: Words, session: Session): string {
-  return headlineOf(momentOf(session, words), words) || words.with('lessonEditor').t('part.atStart')
+  const isFlowRow = showsFlow(session) && !shownResult(session, words)
+  const headline = isFlowRow ? flowHeadline(words, session) : headlineOf(momentOf(session, words), words)
+  return headline || words.with('lessonEditor').t('part.atStart')
 }
 
 /** Numbers a headline that other parts have already: "/web is running (2)". */
@@ -97,7 +111,7 @@ function capturePart(app: App, words: Words, replacedIndex?: number): Part {
     ...partFieldsFor(subjects),
     title: unusedHeadline(shownHeadline(words, session), usedTitles),
     showsResult: shownResult(session, words) ? true : undefined,
-    showsIncident: session.view.figure === 'overview' || undefined,
+    showsIncident: (session.view.figure === 'overview' && !showsFlow(session)) || undefined,
     generated: isPicked ? ['title', 'showsResult'] : ['title', 'showsResult', 'subject'],
   })
   const index = replacedIndex ?? (openIndex === null ? parts.length : openIndex + 1)

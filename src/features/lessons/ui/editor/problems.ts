@@ -25,9 +25,10 @@ function problemKeyOf(part: Part, { scenario, parts }: Lesson) {
 }
 
 /** The texts of a part that may contain placeholders, in both languages. */
-function textsOf({ title, text, question, task, goal }: Part): string {
+function textsOf({ title, text, button, progress, callouts, question, task, goal }: Part): string {
   const ofQuestion = [question, ...(question?.answers ?? [])].flatMap((one) => [one?.text, one?.explanation])
-  return JSON.stringify([title, text, ...ofQuestion, task?.text, task?.hint, goal?.cause, goal?.solution?.text])
+  const ofExercise = [task?.text, task?.hint, goal?.cause, goal?.solution?.text]
+  return JSON.stringify([title, text, button, progress, callouts, ...ofQuestion, ...ofExercise])
 }
 
 /** Each problem has the index of its `part`, or null if it concerns the lesson as a whole. */

@@ -9,12 +9,14 @@ import { tasksOn } from '#derive/cluster/tasks.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { troubledComponentsUntil, tasksUntil, workloadsUntil } from '#derive/history/steps.ts'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
+import { flowSheetOf } from '#derive/flow/sheet.ts'
 import { recordOfRow, rowAt } from '#derive/subjects/lessonSubject.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { LessonView, Subject } from '#model/lesson/document.ts'
 import { viewOfPart } from '#model/lesson/lessonView.ts'
+import { labelOf } from '#ui/flow/labels.ts'
 import { allMachineChoices, machineName } from '#ui/panels/inspect/machine/choices.ts'
 import { componentName, frameworkName, shortTaskId, stateText } from '#ui/widgets/names.ts'
 import type { EditorWords } from './useEditor.ts'
@@ -41,7 +43,7 @@ export function subjectKey(subject: Subject): string {
 export function subjectOptions(
   words: EditorWords,
   moment: TraceMoment,
-  view: LessonView = {},
+  view: LessonView & { readonly isFlow?: boolean } = {},
   chosen: readonly Subject[] = [],
 ): SubjectOption[] {
   const { trace, scenario, ordinal } = moment
@@ -63,7 +65,7 @@ export function subjectOptions(
   const tracks = [...fixedTracks, ...troubledComponentsUntil(history, ordinal), ...workloads]
   const bars = workloads.flatMap((workload) => tasksUntil(workload, ordinal))
   return [
-    ...rowOptions(words, moment, view, chosen),
+    ...(view.isFlow ? flowRowOptions(words, moment) : rowOptions(words, moment, view, chosen)),
     ...optionsFor('app', apps),
     ...optionsFor('agent', agents),
     ...tasks.slice(0, MAX_OPTIONS),
@@ -78,6 +80,16 @@ export function subjectOptions(
 export function subjectName(words: EditorWords, subject: Subject, options: readonly SubjectOption[]): string {
   const key = subjectKey(subject)
   return options.find((option) => subjectKey(option.subject) === key)?.label ?? defaultLabel(words, subject)
+}
+
+function flowRowOptions(words: EditorWords, moment: TraceMoment): SubjectOption[] {
+  const sheet = flowSheetOf(moment)
+  const rows = sheet.rows.slice(0, sheet.indexAt(moment.ordinal) + 1).slice(-MAX_OPTIONS)
+  // A subject names a row by its first record, which rows can share.
+  return [...new Map(rows.map((row) => [row.records[0] ?? row.stop, row]))].map(([ordinal, row]) => ({
+    subject: { kind: 'row', ordinal },
+    label: labelOf(sheet.run, words, row, moment.ordinal),
+  }))
 }
 
 /** The newest rows of the diagram's current chapter (section). Skips rows that no trace record identifies. */
