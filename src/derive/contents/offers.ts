@@ -4,9 +4,9 @@ import type { Operation, TaskInfo } from '#model/messages/objects.ts'
 import { appOfId } from '#model/taskOwner.ts'
 import { greatest } from 'd3'
 import { NO_AMOUNTS, parseAmounts, mapAmounts, subtractAmounts, sumAmounts } from '../cluster/amounts.ts'
-import { type DeclineReason, reasonsOfDeclines } from '../declineReason.ts'
+import { type DeclineReason, mainReason, reasonsOfDeclines } from '../declineReason.ts'
 import { filterDurations } from '../history/filters.ts'
-import { groupBy, unique } from '#base/collections.ts'
+import { groupBy } from '#base/collections.ts'
 import { findOffer } from '../trace/offers.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { reviveFacts } from '../why/refusals.ts'
@@ -114,14 +114,14 @@ function rankOf(reason: DeclineReason): number {
 }
 
 /** One reason for each app that has declined an agent's offers; only that of `app` if it is among them. */
-function reasonsOfAgent(all: readonly DeclineReason[], app: string | null): readonly (DeclineReason | null)[] {
+function reasonsOfAgent(all: readonly DeclineReason[], app: string | null): readonly DeclineReason[] {
   const byApp = groupBy(
     all.filter((reason) => reason.kind !== 'idle'),
     ({ subject }) => subject,
   )
-  if (byApp.size === 0) return [all[0] ?? null]
+  if (byApp.size === 0) return all.slice(0, 1)
   const own = byApp.get(app ?? '')
-  return (own ? [own] : [...byApp.values()]).map((reasons) => greatest(reasons, rankOf) ?? null)
+  return (own ? [own] : [...byApp.values()]).flatMap((reasons) => greatest(reasons, rankOf) ?? [])
 }
 
 /** When the scheduler plans to clear the filters of its declines. */
@@ -142,11 +142,12 @@ export function declineContents(
   const declined = reasonsOfDeclines(run, answers)
   if (declined.length === 0) return null
   const explained = groupBy(context.hidesCauses ? [] : declined, ({ agent }) => agent)
-  const offers = byAgent(declined).flatMap((offer) => {
+  const offers = byAgent(declined).map((offer) => {
     const all = (explained.get(offer.agent) ?? []).flatMap(({ reasons }) => reasons)
-    return reasonsOfAgent(all, app).map((reason) => ({ ...offer, reason }))
+    const reasons = reasonsOfAgent(all, app)
+    const reason = mainReason(reasons)
+    return { ...offer, reason, otherReasons: reasons.filter((one) => one !== reason) }
   })
-  const names = unique(offers.flatMap(({ reason }) => (reason && reason.kind !== 'idle' ? reason.subject : [])))
   const subjects = offers.flatMap(({ reason }) => (reason?.kind === 'misfit' ? reason.subject : []))
   const subject = greatest(groupBy(subjects, String).values(), (alike) => alike.length)?.[0]
   const isJob = context.scenario.frameworks.find(({ id }) => id === framework)?.kind === 'batch'
@@ -160,7 +161,8 @@ export function declineContents(
     offers,
     unread: messages.length - answers.length,
     unmet,
-    namesApps: names.length > 1 || (!isJob && names.some((one) => one !== app)),
+    namesApps:
+      offers.some(({ otherReasons }) => otherReasons.length > 0) || (!isJob && subjects.some((one) => one !== app)),
     filterDurationsMs: filterDurations(run, answers, ordinal),
     revivesAtMs: unmet && first === undefined ? plannedReviveMs(context, framework, answers) : undefined,
     taken: all.filter(({ groups }) => groups.every((group) => group.owner.app !== unmet?.app)),

@@ -88,6 +88,8 @@ export interface AcceptContents {
 export interface Declined extends Offered {
   /** Null if it is unknown or hidden. */
   readonly reason: DeclineReason | null
+  /** Those of the other waiting apps or jobs, unless the row is about one of them. */
+  readonly otherReasons: readonly DeclineReason[]
   /** Set if the reason is the agent's current shortage, which differs from that at the decline. */
   readonly hasChanged?: true
 }
