@@ -86,7 +86,9 @@ export function interruptedRun(seed: number, step: number): ScenarioDocument {
     framework: 'marathon',
     app: { ...app, cmd: './serve', instances, portDefinitions: [] },
   })
-  const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, intervalSeconds: 10 }]
+  const healthChecks = [
+    { protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 10 * (seed % 2), intervalSeconds: 10 },
+  ]
   const actions: object[] = [
     submit(7000, APPS.spread, 2),
     submit(nextInt(rng, 7000, 9000), APPS.wide, 1),

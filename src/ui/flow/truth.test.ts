@@ -7,6 +7,7 @@ import { makeWords } from '#content/locales/words.ts'
 import { explainFlowRow } from '#derive/flow/explain.ts'
 import { flowSheetOf } from '#derive/flow/sheet.ts'
 import { overviewIn, scenarioOf } from '#derive/overview/overview.fixture.ts'
+import { DOCKER } from '#derive/result/interrupted.fixture.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { simulate } from '#sim/simulate.ts'
 import { seeds } from '#verification/truth/seeds.fixture.ts'
@@ -152,17 +153,15 @@ function expectTrueDeclines(run): void {
   }
 }
 
-/** No row of the Overview joins the hops of a status update from before and after an outage. */
+/** A row of the Overview with an arrow from the master stands at the time at which the master forwarded an update. */
 function expectTimelyUpdates({ trace, scenario, records }): void {
   const overview = overviewIn('en', trace, scenario)
   const end = trace.count - 1
-  const taskOf = ({ i }) => trace.bodyString(i, 'taskId')
   for (const row of overview.chaptersAt(end).flatMap(({ id }) => overview.bodyAt(id, end).rows)) {
-    const hops = row.records.map((i) => records[i]).filter(({ type, step }) => type === 'sent' && step >= 9)
-    for (const hop of hops) {
-      const before = hops.findLast((one) => one.i < hop.i && one.step === hop.step - 1 && taskOf(one) === taskOf(hop))
-      expect(hop.at - (before ?? hop).at, row.label).toBeLessThanOrEqual(1000)
-    }
+    if (!/^(?:status|healthyUpdate)$/.test(row.events?.kind) || !row.hops.some(({ from }) => from === 'master'))
+      continue
+    const forwarded = row.records.findLast((i) => i <= row.completeOrdinal && records[i].step === 11)
+    expect(records[row.completeOrdinal].at - records[forwarded].at, row.label).toBeLessThanOrEqual(1000)
   }
 }
 
@@ -324,4 +323,20 @@ describe.each(seeds(2, { nightly: 20 }))('the rows of an interrupted launch of s
     expectTrueDeclines(run)
     expectTimelyUpdates(run)
   })
+})
+
+it.each(range(1, 6))('no health result passes through a master that has crashed %i ms after the last start', (ms) => {
+  const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 0, intervalSeconds: 5 }]
+  const app = { ...APPS.web, constraints: [], ...DOCKER, healthChecks, instances: 6 }
+  const submit = { atMs: 10_000, do: 'submitApp', framework: 'marathon', app }
+  const agents = [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }]
+  const plain = { version: 1, untilMs: 60_000, agents, frameworks: [{ id: 'marathon', kind: 'marathon' }] }
+  const { records } = read({ ...plain, actions: [submit] })
+  const isStart = (one) => one.type === 'sent' && one.step === 11 && statusOf(one).healthy === undefined
+  const atMs = records.findLast(isStart).at + ms
+  const outage = [
+    { atMs, do: 'crashMaster' },
+    { atMs: atMs + 800, do: 'restartMaster' },
+  ]
+  expectTimelyUpdates(read({ ...plain, actions: [submit, ...outage] }))
 })
