@@ -169,7 +169,8 @@ test('a picture has the open popover, and strikes dead tasks through', async ({ 
 
 test('a pod’s tasks are named after their containers', async ({ mesoscope, page }) => {
   const container = (name: string) => ({ name, resources: { cpus: 0.25, mem: 64 }, exec: { command: { shell: 'x' } } })
-  const body = { id: '/shop', containers: ['api', 'proxy'].map(container) }
+  const executorResources = { cpus: 0.1, mem: 32, disk: 0 }
+  const body = { id: '/shop', executorResources, containers: ['api', 'proxy'].map(container) }
   await openAt(
     mesoscope,
     20_000,

@@ -54,6 +54,35 @@ it('a phone’s tag for two apps has their whole names', async () => {
   expect(drawOnPhone(await pageAt(38_000, apps), 2000)('[data-tag=accepted]').join()).toContain('/search /mailer')
 })
 
+it('a decline’s tag names both waiting apps', async () => {
+  const apps = [
+    { id: '/a', cpus: 6 },
+    { id: '/b', mem: 6000 },
+  ].map((app) => submit(32_000, { cmd: './serve', ...app }))
+  expect(drawOnPhone(await pageAt(38_000, apps), 2000)('[data-tag=refused]').at(-1)).toMatch(/\/a.*\/b/)
+})
+
+it('a lost task gets no cross while its process is running', async () => {
+  const job = {
+    atMs: 32_000,
+    do: 'submitTasks',
+    framework: 'lone',
+    tasks: [{ id: 'mailer', cpus: 1, mem: 64, runMs: null }],
+  }
+  const scenario = scenarioOf({
+    version: 1,
+    agents: [{ id: 'node', resources: 'cpus:4;mem:4096' }],
+    frameworks: [{ id: 'lone', kind: 'batch', tasks: [] }],
+    actions: [job, { atMs: 40_000, do: 'cutLink', between: ['node', 'master'] }],
+    untilMs: 160_000,
+  })
+  const { trace } = simulate(scenario)
+  const figure = flowFigureAt({ trace, scenario, at: 140_000, ordinal: trace.ordinalAt(140_000) }, WORDS)
+  await renderInApp(<FlowFigureLayout figure={figure} width={900} />)
+  expect(document.body.textContent).toContain('mailer lost')
+  expect(document.querySelector('[data-look]').parentElement.querySelector('path')).toBeNull()
+})
+
 function figureAtEnd(untilMs, actions) {
   const scenario = scenarioOf(clusterWith(untilMs, actions))
   const { trace } = simulate(scenario)
