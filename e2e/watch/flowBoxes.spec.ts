@@ -108,6 +108,18 @@ test('competing schedulers show their shares, and a weight changes without playi
   expect(scenario.actions.filter((action) => action.do === 'setWeight')).toMatchObject([{ weight: 3 }])
 })
 
+test('a decline filter covers its host’s free CPUs only while work waits', async ({ mesoscope, page }) => {
+  await mesoscope.open('#/s/declined-offers?v=1&view=flow')
+  await expect(boxOf(page, 'master')).toBeVisible()
+  const filters = page.locator('[data-flow] [data-host] [data-filter]')
+  await goToTime(mesoscope, 20_000)
+  await expect(filters).toHaveText(Array(3).fill(/decline filter until 3[01](\.\d)?\ss/))
+  await expectAccessible(page, { name: 'decline filters' }, 'all')
+  await goToTime(mesoscope, 35_000)
+  await expect(filters).toHaveCount(0)
+  await expect(page.locator('[data-kind=filtered]')).toContainText('report is waiting')
+})
+
 for (const width of [1366, 390])
   test(`at ${width} px, a double click powers a host off once, and no notice covers it`, async ({
     mesoscope,

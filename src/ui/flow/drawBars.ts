@@ -7,7 +7,7 @@ import { stepsUntil, IN_FLIGHT_MS, isRealEnd, workloadOwner } from '#derive/hist
 import { select } from 'd3'
 import { fillOf, trackOpacityOf } from '../theme/fills.ts'
 import { type Lane, placeCpus, scaleFor } from './lanes.ts'
-import { barTop, leftOf, markY, OVERHANG_PX, rowDuring, type Scene } from './scene.ts'
+import { aboveView, barTop, belowView, hasChanged, leftOf, markY, rowDuring, type Scene } from './scene.ts'
 
 /** `old`: it serves, and its app has a newer version. */
 type BarLook = TaskLook | 'old'
@@ -16,9 +16,10 @@ type BarLook = TaskLook | 'old'
 const MIN_PART_PX = 4
 
 /** Where a record lies, or beyond the view if it has not been reached. */
-function yOrOpen({ sheet, known, nowY, bottomY }: Scene, ordinal: number): number {
+function yOrOpen(scene: Scene, ordinal: number): number {
+  const { sheet, known, nowY } = scene
   const y = ordinal <= known.ordinal ? markY(sheet, ordinal) : Infinity
-  return y <= nowY ? y : Math.max(nowY, bottomY) + OVERHANG_PX
+  return y <= nowY ? y : belowView(scene)
 }
 
 function partsOf(scene: Scene, bar: TaskBar) {
@@ -66,29 +67,30 @@ function drawBar(element: SVGGElement, bar: TaskBar, scene: Scene): void {
   const scale = scaleFor(host, Math.max(host.cpus, bar.hostCpus))
   const places = bar.ranges.map((range) => placeCpus(scene.lanes, scale, range))
   const parts = partsOf(scene, bar).filter(({ look, bottom }) => look !== 'ended' && bottom > scene.topY)
+  // A part that began hours ago would have thousands of dashes.
+  const rects = places.flatMap((place) =>
+    parts.map((part) => ({ ...place, ...part, top: Math.max(part.top, aboveView(scene)) })),
+  )
+  const [{ x, width } = { x: 0, width: 0 }] = places
+  const cross = crossOf(scene, bar, x + width / 2)
+  const left = leftOf(scene, host)
+  if (!hasChanged(element, [rects, cross, left, color])) return
   const group = select(element)
-    .attr('transform', `translate(${leftOf(scene, host)} 0)`)
+    .attr('transform', `translate(${left} 0)`)
     .style('color', color)
     .style('--fill', fillOf(color))
     .style('--opacity', trackOpacityOf(color))
-  // A part that began hours ago would have thousands of dashes.
-  const topOf = (top: number): number => Math.max(top, Math.floor(scene.topY / OVERHANG_PX - 1) * OVERHANG_PX)
   group
     .selectAll('rect')
-    .data(places.flatMap((place) => parts.map((part) => ({ ...place, ...part }))))
+    .data(rects)
     .join('rect')
     .attr('data-look', ({ look }) => look)
-    .attr('x', ({ x }) => x)
-    .attr('width', ({ width }) => width)
-    .attr('y', ({ top }) => topOf(top))
-    .attr('height', ({ top, bottom }) => bottom - topOf(top))
+    .attr('x', (rect) => rect.x)
+    .attr('width', (rect) => rect.width)
+    .attr('y', ({ top }) => top)
+    .attr('height', ({ top, bottom }) => bottom - top)
     .attr('rx', 3)
-  const [{ x, width } = { x: 0, width: 0 }] = places
-  group
-    .selectAll('path')
-    .data([crossOf(scene, bar, x + width / 2)].filter(Boolean))
-    .join('path')
-    .attr('d', String)
+  group.selectAll('path').data([cross].filter(Boolean)).join('path').attr('d', String)
 }
 
 export function drawBars(layer: SVGGElement, scene: Scene): void {

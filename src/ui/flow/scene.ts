@@ -1,4 +1,5 @@
 /** What the drawing of Flow's sheet needs to know, and the geometry that its parts share. */
+import { sameJson } from '#base/json.ts'
 import { type TaskBar, taskBarsOf } from '#derive/flow/bars.ts'
 import { bottomOf, firstRecordOf, type FlowSheet } from '#derive/flow/sheet.ts'
 import type { FlowRow } from '#derive/flow/types.ts'
@@ -28,14 +29,28 @@ export interface Scene {
   readonly earlierUntil?: number
 }
 
-/** What goes on reaches this far beyond the view, so that the sheet can move without being drawn again. */
-export const OVERHANG_PX = 200
+/** What goes on reaches at least this far beyond the view, so that the sheet can move without being drawn again. */
+const OVERHANG_PX = 200
 /** An arrow lies below its label, this far above the lower end of its row. */
 const ARROW_ABOVE_END_PX = { minor: 3, other: 7 }
 /** A launch is sent at most so many rows after the master has accepted its task. */
 const LAUNCH_SEARCH_ROWS = 30
 
 export const arrowY = (row: FlowRow): number => bottomOf(row) - ARROW_ABOVE_END_PX[row.isMinor ? 'minor' : 'other']
+
+/** These ends move in large steps, so that most frames change no bar and no lifeline. */
+export const aboveView = ({ topY }: Scene): number => Math.floor(topY / OVERHANG_PX - 1) * OVERHANG_PX
+export const belowView = ({ nowY, bottomY }: Scene): number =>
+  Math.ceil(Math.max(nowY, bottomY) / OVERHANG_PX + 1) * OVERHANG_PX
+
+const SHAPES = new WeakMap<Element, unknown>()
+
+/** Whether an element was last drawn for other shapes. Comparing them is cheaper than setting its attributes. */
+export function hasChanged(element: Element, shapes: unknown): boolean {
+  const isSame = sameJson(SHAPES.get(element), shapes)
+  SHAPES.set(element, shapes)
+  return !isSame
+}
 
 /** The left edge of a lane's box on the screen. */
 export function leftOf({ lanes, scrollX }: Pick<Scene, 'lanes' | 'scrollX'>, lane: Lane): number {

@@ -79,6 +79,7 @@ export default {
   'label.restarted': '{who} 重新启动',
   'tell.restarted': '它的监管程序启动了一个新进程。一旦有管理节点成为领导者，该进程就会订阅。',
   'turn.cpus': { other: '{count} 个 CPU 中占 {own} 个，对方 {other} 个' },
+  'turn.cpus.short': 'CPU 数 {own} 比 {other}',
   'label.waiting': '{name} 正在等待',
   'label.filtered': '{label}：拒绝过滤器持续到 {time}',
   'tell.filtered': '{scheduler} 之前拒绝了这些资源。拒绝过滤器结束后，管理节点才会再次发出邀约。',
