@@ -15,7 +15,7 @@ for (const lang of ['en', 'zh'] as const) {
         : { locale: 'en-US', colorScheme: 'light' },
     )
 
-    test('has all three buttons in view, and the second opens the running cluster', async ({ page }) => {
+    test('has all three buttons in view, and the second opens the demo', async ({ page }) => {
       const opening = new Opening(page, lang)
       await opening.open()
       for (const size of [LAPTOP, PHONE]) {
@@ -28,7 +28,7 @@ for (const lang of ['en', 'zh'] as const) {
         }
       }
       await page.locator('.go a').nth(1).click()
-      await expect.poll(async () => (await new Mesoscope(page, lang).state()).scenario).toBe('running-cluster')
+      await expect(page.locator('[data-flow] [data-callouts]')).toBeVisible()
       await page.goBack()
       await expect(opening.question).toBeVisible()
     })

@@ -16,7 +16,8 @@ import { expect, test } from '../test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-const lessons = await loadLessons()
+// `demo.spec.ts` has the lessons in Flow.
+const lessons = (await loadLessons()).filter(({ view }) => view.figure !== 'flow')
 
 async function expectSubjects(page: Page, pointing: HasSubjects, message: string): Promise<void> {
   const hidden = () => page.evaluate(hiddenSubjects, subjectsOf(pointing))

@@ -37,6 +37,11 @@ export class LessonPage {
     return this.region.getByRole('button', { name: this.mesoscope.word('narration.next'), exact: true })
   }
 
+  /** Next, by whatever label the part gives it. */
+  get mainButton(): Locator {
+    return this.region.locator('[data-lesson-next]')
+  }
+
   get doIt(): Locator {
     return this.region.getByRole('button', { name: this.mesoscope.word('lesson.do'), exact: true })
   }

@@ -27,7 +27,7 @@ import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { withAction } from '#model/scenario/edit.ts'
 import { CHALLENGES } from '../gallery/lessons.ts'
 import { taskStateSeenBy } from './events.ts'
-import { FIRST_COURSE, LESSONS, loadLessons } from './index.ts'
+import { DEMO_ID, FIRST_COURSE, LESSONS, loadLessons } from './index.ts'
 import { outcomeOf, played, scenarioOf, traceOf } from './runs.fixture.ts'
 import { TOPICS } from './topics.ts'
 
@@ -41,7 +41,7 @@ function shownAt(lesson: Lesson, { trace, partPositions: places, document }: Les
   return { trace, scenario, model, cursor: places[part].stop.ordinal, isOverview: view.figure === 'overview' }
 }
 
-function textsOf({ title, subtitle, summary, parts, takeaways, review = [] }: Lesson) {
+function textsOf({ title, subtitle, summary, parts, takeaways, view, review = [] }: Lesson) {
   const questions = [...parts.flatMap(({ question }) => question ?? []), ...review]
   return [
     title,
@@ -52,9 +52,10 @@ function textsOf({ title, subtitle, summary, parts, takeaways, review = [] }: Le
       part.title,
       part.text,
       part.notes,
-      ...[part.task?.text, part.task?.hint].filter(Boolean),
+      ...[part.task?.text, part.task?.hint, part.button, part.progress].filter(Boolean),
     ]),
-    ...questions.flatMap(({ text, answers, explanation }) =>
+    // In Flow, the part that judges a guess is its explanation.
+    ...questions.flatMap(({ text, answers, explanation = view.figure === 'flow' ? text : undefined }) =>
       answers
         ? [text, ...answers.flatMap((answer) => [answer.text, answer.explanation ?? explanation])]
         : [text, explanation],
@@ -144,14 +145,18 @@ describe.each(lessons)('lesson $id', (lesson) => {
       expect([en, zh]).toEqual([expect.stringContaining('DC/OS'), expect.stringContaining('DC/OS')])
   })
 
-  it('ends with a prediction that can be wrong, whose answers each have their outcome in the run', () => {
-    const { task, question } = lesson.parts.at(-1)
-    expect(task).toBeUndefined()
-    expect(new Set(question.answers.map(({ correct }) => correct === true))).toEqual(new Set([true, false]))
-    // The answers of a prediction share one experiment.
-    for (const answer of new Map(question.answers.map((one) => [one.moment, one])).values())
-      expect(outcomeOf(run, answer), answer.text.en).not.toBeNull()
-  })
+  // An ending with things to try takes the place of that experiment.
+  it.skipIf(lesson.next?.choices)(
+    'ends with a prediction that can be wrong, whose answers each have their outcome in the run',
+    () => {
+      const { task, question } = lesson.parts.at(-1)
+      expect(task).toBeUndefined()
+      expect(new Set(question.answers.map(({ correct }) => correct === true))).toEqual(new Set([true, false]))
+      // The answers of a prediction share one experiment.
+      for (const answer of new Map(question.answers.map((one) => [one.moment, one])).values())
+        expect(outcomeOf(run, answer), answer.text.en).not.toBeNull()
+    },
+  )
 })
 
 describe('the lessons', () => {
@@ -161,12 +166,12 @@ describe('the lessons', () => {
   })
 
   it('each belong to the first course or to one topic', () => {
-    const others = LESSONS.map(({ id }) => id).filter((id) => !FIRST_COURSE.includes(id))
+    const others = LESSONS.map(({ id }) => id).filter((id) => ![DEMO_ID, ...FIRST_COURSE].includes(id))
     expect(TOPICS.flatMap((topic) => topic.lessons)).toEqual(others)
   })
 
   it('keep the released numbers of their parts, which links and stored progress name', () => {
-    expect(lessons.map(({ parts }) => parts.length).join(' ')).toBe('14 10 9 7 11 12 7 8 10 7 6 5 9 8 13 10')
+    expect(lessons.map(({ parts }) => parts.length).join(' ')).toBe('14 10 9 7 11 12 7 8 10 7 6 5 9 8 13 10 11')
   })
 
   it('end with two or three takeaways, and lead only to challenges that exist', () => {

@@ -75,6 +75,10 @@ const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>) => un
     ['To the agent that started it', (r) => r.way('StatusUpdateMessage'), 'execdriver > agent-1'],
     ['It waits for a free CPU', (r) => [r.count(sent('201')), r.tasks('marathon'), r.states('master')], [1, 1, '']],
   ],
+  demo: [
+    ['About 90 seconds', (r) => 23 + r.seconds(taskStateSeenBy('TASK_RUNNING', 'scheduler')), 87],
+    ['batch: it uses less', (r) => r.values(OFFER, 'to'), 'driver:batch'],
+  ],
   'saying-no': [
     ['In 5 to 6 seconds', (r) => r.seconds(OFFER), 5],
     ['It is never launched', (r) => [r.tasks('batch'), r.count(sent('resourceOffers', { to: 'batch' }))], [0, 0]],
@@ -268,7 +272,7 @@ it('the position of a right answer on the screen follows no pattern', () => {
 it('keeps the released indexes of the right answers, which stored progress refers to', () => {
   const rightIndexes = ({ parts }: Lesson) =>
     parts.map(({ question }) => question?.answers.findIndex(({ correct }) => correct) ?? '').join('')
-  expect(lessons.map(rightIndexes).join(' ')).toBe('1201 20 1022 01 2011 120 21 012 201 201 120 10 2010 201 201 021')
+  expect(lessons.map(rightIndexes).join(' ')).toBe('1201 20 1022 01 2011 120 21 012 201 201 120 10 2010 201 201 021 11')
 })
 
 it('answers the question about "staging" at the ACCEPT’s stop, where the master’s task is lit', async () => {

@@ -4,6 +4,8 @@ import type { Action } from '#model/scenario/document.ts'
 import { expect, onTestFinished, vi } from 'vitest'
 import type { App } from '#store/app.ts'
 import { nearApp } from '#store/nearApp.fixture.ts'
+import { flowCodeStore } from '#store/playback/flowCode.ts'
+import { FLOW_CODE } from '#store/playback/flowMoves.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { beginLesson } from './lessonOpening.ts'
 import { syncLessonWithPlayback } from './lessonPace.ts'
@@ -32,6 +34,10 @@ export class ImpatientUser {
     this.app = app
     this.work = work
     this.lesson = lesson
+    // The page loads Flow's pace together with its drawing.
+    const { code } = flowCodeStore.getState()
+    flowCodeStore.setState({ code: FLOW_CODE })
+    onTestFinished(() => flowCodeStore.setState({ code }))
     onTestFinished(app.playback.start())
     beginLesson(app, lesson)
     onTestFinished(syncLessonWithPlayback(app, lesson, () => (this.held += 1)))

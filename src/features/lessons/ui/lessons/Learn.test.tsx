@@ -6,14 +6,14 @@ import { learnerProgressStore } from '#features/lessons/store/learning/learning.
 import { renderInApp } from '#ui/render.fixture.tsx'
 import { Learn } from './Learn.tsx'
 
-it('begins with the first course, and lists every lesson once, in the order of Next lesson', async () => {
+it('begins with the demo and the first course, and lists every lesson once, in the order of Next lesson', async () => {
   await renderInApp(<Learn about={null} />)
   const course = await screen.findByRole('region', { name: 'First course' }, { timeout: 20_000 })
   const idsIn = (root: Element) =>
     [...root.querySelectorAll('[data-lesson]')].map((one) => one.getAttribute('data-lesson'))
   expect(idsIn(course)).toEqual(FIRST_COURSE)
   expect(document.body.innerHTML).not.toMatch(/Lesson \d/)
-  expect(idsIn(document.body)).toEqual([...new Set([...FIRST_COURSE, ...LESSONS.map(({ id }) => id)])])
+  expect(idsIn(document.body)).toEqual([...new Set(['demo', ...FIRST_COURSE, ...LESSONS.map(({ id }) => id)])])
   expect(idsIn(document.body).map((id) => lessonAfter(id))).toEqual([...idsIn(document.body).slice(1), undefined])
 })
 
