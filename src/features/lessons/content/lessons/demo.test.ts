@@ -70,7 +70,7 @@ const FIGURES = [
     return [total(7) - used(7, 'marathon'), requested('/api'), Math.max(...offered)]
   },
   () => [used(10, 'batch'), used(8, 'marathon'), total(8), offersOf(9)[0][1]],
-  () => [used(9, 'marathon'), total(9)],
+  () => [total(9), used(9, 'marathon')],
   () => [used(10, 'batch')],
   () => [],
 ]
