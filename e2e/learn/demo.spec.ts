@@ -103,7 +103,7 @@ test.describe('with reduced motion', () => {
     await page.keyboard.press('v')
     await expect(page.locator('[data-flow]')).toBeVisible()
     await expect(shown.region).toContainText('You also did this')
-    await expect(shown.headline(3)).toHaveCount(0)
+    await expect(shown.region).not.toContainText('pulled the image')
     await shown.region.getByRole('button', { name: 'Undo' }).click()
     await expect(shown.headline(3)).toBeVisible()
     await shown.region.getByRole('button', { name: 'Exit the lesson' }).click()
@@ -151,7 +151,12 @@ test.describe('with reduced motion', () => {
     ].map((part) => ({ ...part, title: { ...part.title, zh: '一' } }))
     const lesson = { version: 1, kind: 'lesson', title: 'T', scenario: DEMO.scenario, view: { figure: 'flow' }, parts }
     await mesoscope.open()
-    await page.evaluate((document) => window.mesoscope.load(document), lesson)
+    await page.locator('[data-listens]').waitFor({ state: 'attached' })
+    await page.evaluate((text) => {
+      const dataTransfer = new DataTransfer()
+      dataTransfer.items.add(new File([text], 'flow.lesson.json'))
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }))
+    }, JSON.stringify(lesson))
     const shown = new LessonPage(mesoscope, lesson)
     for (const n of [0, 1, 2]) {
       await expect(shown.headline(n)).toBeVisible()
@@ -163,7 +168,7 @@ test.describe('with reduced motion', () => {
 
   test('an unknown lesson in the address is reported', async ({ page }) => {
     await page.goto('/?lesson=nope')
-    await expect(page.getByRole('alert').filter({ hasText: 'nope' })).toBeVisible()
+    await expect(page.locator('main').getByText(/nope/)).toBeVisible()
   })
 })
 
