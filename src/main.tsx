@@ -14,9 +14,12 @@ import { createRoot } from 'react-dom/client'
 import { takeSimulator } from './simulator.ts'
 import './ui/shell/base.css'
 import { Root } from './ui/shell/Root.tsx'
+import { type LabView, preloadView } from './ui/shell/views.ts'
 import { settleFont } from './ui/theme/font.ts'
 import { ignoreDoubleClicksBehindButtons } from './ui/widgets/doubleClick.ts'
 import { enableFocusRecovery } from './ui/widgets/focusRecovery.ts'
+
+export { preloadView }
 
 /** Returns the browser's storage. If it is forbidden, writing fails as on a full disk, and the page shows a notice. */
 function storage(): LocalStorage {
@@ -65,9 +68,9 @@ export function openLab(words: Words, handover: LabHandover | null): PageApi {
   return page
 }
 
-/** Opens the lab as the first page of a visit. `ui/shell/early.js` has chosen the language and requested its texts. */
+/** Opens the lab as the first page of a visit. `ui/shell/early.js` has chosen the language and the view, and requested their files. */
 export async function openLabFirst(): Promise<PageApi> {
-  const lang = document.documentElement.dataset['dictionary'] as Lang
-  const [words] = await Promise.all([loadInitialWords(lang), settleFont()])
+  const { dictionary, view } = document.documentElement.dataset
+  const [words] = await Promise.all([loadInitialWords(dictionary as Lang), preloadView(view as LabView), settleFont()])
   return openLab(words, null)
 }

@@ -36,7 +36,12 @@ function labAddress({ builtInId, record, actionAtMs, lesson, lessonId }: LabHand
 /** Opens the lab. Its address is a new entry in the browser's history, so that Back returns to the story. */
 async function leave(story: StoryPage, removeListeners: () => void, handover: LabHandover): Promise<PageApi> {
   story.stopTimers()
-  const [{ openLab }, words] = await Promise.all([import('./main.tsx'), loadInitialWords(currentLang()), settleFont()])
+  const isFlow = handover.lessonId === 'demo' || handover.builtInId === 'running-cluster'
+  // The view's files are requested together with the lab's, which would otherwise ask for them only once it runs.
+  const view = isFlow ? import('./ui/shell/flowView.ts') : import('./ui/shell/diagramView.ts')
+  const loading = [import('./main.tsx'), loadInitialWords(currentLang()), view, settleFont()] as const
+  const [{ openLab, preloadView }, words] = await Promise.all(loading)
+  await preloadView(isFlow ? 'flow' : 'diagram')
   removeListeners()
   leaveStoryAddress(labAddress(handover))
   const worker = story.run.release()

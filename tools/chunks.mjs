@@ -5,7 +5,10 @@ import path from 'node:path'
 
 const STORY = /\/src\/story\.ts$/
 const LAB = /\/src\/main\.tsx$/
-const LAB_AND_TEXTS = /\/src\/main\.tsx$|\/locales\/\w+\/initial\.ts$/
+const DIAGRAM = /\/shell\/diagramView\.ts$/
+const FLOW = /\/shell\/flowView\.ts$/
+const LAB_AND_VIEWS = /\/src\/main\.tsx$|\/shell\/(diagram|flow)View\.ts$/
+const LAB_AND_TEXTS = /\/src\/main\.tsx$|\/shell\/(diagram|flow)View\.ts$|\/locales\/\w+\/initial\.ts$/
 const PAGE = /\/src\/start\.ts$/
 const SIMULATOR = /\/src\/worker\/host\.ts$/
 /** Small modules that are kept separate from the page's chunks: those of start.ts. */
@@ -29,6 +32,8 @@ function isPartOf(entry, id, build, isLazy) {
 
 /** The modules that an entry needs at once. */
 const neededBy = (entry) => (id, build) => isPartOf(entry, id, build, false)
+const neededByEachView = (id, build) =>
+  neededBy(LAB)(id, build) || (neededBy(DIAGRAM)(id, build) && neededBy(FLOW)(id, build))
 /** The modules that an entry needs at once or later. */
 const usedBy = (entry) => (id, build) => isPartOf(entry, id, build, true)
 
@@ -47,25 +52,41 @@ export const CHUNKS = [
   chunk('base', usedBy(SIMULATOR), neededBy(STORY)),
   chunk('model', neededBy(SIMULATOR), usedBy(PAGE)),
   chunk('simulator', neededBy(SIMULATOR)),
-  chunk('history', usedBy(SIMULATOR), neededBy(LAB)),
+  chunk('history', usedBy(SIMULATOR), neededBy(LAB_AND_VIEWS)),
   // The lab's lazy texts include these, and must not import the story's code with them.
   { name: 'storyTexts', test: /\/locales\/\w+\/story\.ts$/ },
   chunk('common', neededBy(STORY), neededBy(LAB_AND_TEXTS)),
   chunk('story', neededBy(STORY)),
   { name: 'react', test: /\/node_modules\/(react|react-dom|scheduler)\// },
   // The lab is split so that its files load side by side, and it can start while the simulator arrives (`early.js`).
-  chunk('overview', neededBy(LAB), (id) => id.includes('/src/derive/overview/')),
-  chunk('derive', neededBy(LAB), (id) => id.includes('/src/derive/')),
-  chunk('store', neededBy(LAB), (id) => id.includes('/src/store/')),
-  chunk('lab', neededBy(LAB)),
+  chunk('derive', neededByEachView, (id) => id.includes('/src/derive/')),
+  chunk('store', neededByEachView, (id) => id.includes('/src/store/')),
+  chunk('lab', neededByEachView),
+  // Both views use it, but nothing else does. As a dependency, it would go to the first of them.
+  { name: 'easing', test: /\/node_modules\/d3-ease\// },
+  chunk('diagramView', neededBy(DIAGRAM)),
+  chunk('flowView', neededBy(FLOW)),
 ].map((group, place, all) => ({ ...group, priority: all.length - place }))
 
-/** The initial texts of each language are named after its code. */
-export const chunkName = ({ name, facadeModuleId }) =>
-  /\/locales\/(\w+)\/initial\.ts$/.exec(facadeModuleId)?.[1] ?? name
+/** The texts of each language are named after its code: `en` and `en-lazy`. */
+export function chunkName({ name, facadeModuleId }) {
+  const [, code, file] = /\/locales\/(\w+)\/(initial|lazyFeatures)\.ts$/.exec(facadeModuleId) ?? []
+  if (!code) return name
+  return file === 'initial' ? code : `${code}-lazy`
+}
 
 /** The large scripts of the lab's first screen. */
-const COMPILED_EARLY = new Set(['model', 'simulator', 'history', 'react', 'overview', 'derive', 'store', 'lab'])
+const COMPILED_EARLY = new Set([
+  'model',
+  'simulator',
+  'history',
+  'react',
+  'derive',
+  'store',
+  'lab',
+  'diagramView',
+  'flowView',
+])
 
 /**
  * Begins those files with V8's compile hint, so that Chrome compiles them in the background while they download, and

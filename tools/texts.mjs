@@ -24,7 +24,6 @@ const LAZY_FEATURES = [
   'dialogs',
   'editor',
   'explain',
-  'flow',
   'gallery',
   'handout',
   'import',

@@ -13,6 +13,10 @@ const SHARED_RESULT =
   '#/s/playground?v=1&at=2148&t=106034&n=TASK_RUNNING&view=overview&h=L3dlYiB3YXMgZG93biBmb3IgODYgcwpBZnRlciBhZ2VudC0xIGxvc3QgcG93ZXI&x=Nc7BCsIwDAbgV5GcK2snXnrzAcQHGD10W6pFm5a2Y8jYu5uKnkK-H5J_GKSAzk7VRyoghg1svRbQSkqpBMwRNJRlDL5eUgIBLtuAa8xP9mCzrY9IzJZDvYGfmbsVR6YptKW8ENPBk_Pk67txWtp5AQED6LPqBXgq1dKE7Kd9F_8KPVeQvwoprphvzrVXd6TK9J1HBbsx5gM'
 /** The headline in the first paint, or else in the computed result. */
 const HEADLINE = '[data-preview] strong, [data-caption] [data-impact]'
+const FLOW = '#/s/running-cluster?v=1'
+const FLOW_ROW = '[data-flow] [data-records]'
+/** How long a visitor looks at the opening page before clicking Watch. */
+const READING_MS = 15_000
 const NETWORK = { roundTripMs: 150, bytesPerSecond: (1.6 * 1024 * 1024) / 8 }
 
 async function phone(browser, { isServerSlow = false } = {}) {
@@ -31,27 +35,37 @@ async function phone(browser, { isServerSlow = false } = {}) {
   return page
 }
 
-/** The time at which a link with its own scenario shows its first chapter, and the scripts requested until then. */
-async function untilFirstChapter(browser, url) {
-  const page = await phone(browser)
-  const scripts = new Set()
-  page.context().on('request', (request) => request.url().endsWith('.js') && scripts.add(request.url()))
-  let requested = []
-  await page.exposeFunction('chapterDrawn', () => void (requested = [...scripts]))
-  await page.addInitScript(() => {
+/**
+ * Opens a link, and with `click` presses a button once the page has settled. Returns the time from then until an element
+ * matches `selector`, and the gzipped size of the scripts and styles that were first requested meanwhile.
+ */
+async function untilDrawn(browser, link, selector, { click, ...options } = {}) {
+  const page = await phone(browser, options)
+  const requested = new Set()
+  page.context().on('request', (request) => /\.(js|css)$/.test(request.url()) && requested.add(request.url()))
+  let needed = []
+  await page.exposeFunction('markDrawn', () => void (needed = [...requested]))
+  await page.addInitScript((wanted) => {
+    // As on a classroom's server, which has no https.
+    delete Navigator.prototype.serviceWorker
+    addEventListener('click', () => (window.startMs = performance.now()), { capture: true })
     const observer = new MutationObserver(() => {
-      if (!document.querySelector('[data-chapter]')) return
+      if (!document.querySelector(wanted)) return
       observer.disconnect()
-      const ms = performance.now()
-      void window.chapterDrawn().then(() => (window.drawnMs = ms))
+      const ms = performance.now() - (window.startMs ?? 0)
+      void window.markDrawn().then(() => (window.drawnMs = ms))
     })
     observer.observe(document, { childList: true, subtree: true })
-  })
-  await page.goto(url + OWN_SCENARIO)
+  }, selector)
+  await page.goto(link)
+  if (click) await page.waitForTimeout(READING_MS)
+  const earlier = new Set(click ? requested : [])
+  if (click) await page.locator(click).click()
   const drawn = await (await page.waitForFunction(() => window.drawnMs)).jsonValue()
   await page.context().close()
-  const files = await Promise.all(requested.map(async (file) => (await fetch(file)).arrayBuffer()))
-  return { drawn, bytes: files.reduce((sum, file) => sum + gzipSync(file, { level: 9 }).length, 0) }
+  const fresh = needed.filter((file) => !earlier.has(file))
+  const files = await Promise.all(fresh.map(async (file) => (await fetch(file)).arrayBuffer()))
+  return { drawn, kb: files.reduce((sum, file) => sum + gzipSync(file, { level: 9 }).length, 0) / 1000 }
 }
 
 /** The time at which a link on a slow server has painted a text in an element that matches `selector`. */
@@ -96,7 +110,9 @@ async function once(browser, url) {
 async function visit(browser, url, slowUrl) {
   const opening = await once(browser, url)
   const lab = await once(browser, `${url}#/s/first-app`)
-  const link = await untilFirstChapter(browser, url)
+  const link = await untilDrawn(browser, url + OWN_SCENARIO, '[data-chapter]')
+  const flow = await untilDrawn(browser, url + FLOW, FLOW_ROW)
+  const watch = await untilDrawn(browser, slowUrl, FLOW_ROW, { click: '[data-word=watch]', isServerSlow: true })
   const row = (name, value, unit = 'ms') => ({ bench: 'load', case: name, unit, value })
   return [
     row('first paint, mid phone', opening.paint),
@@ -104,7 +120,11 @@ async function visit(browser, url, slowUrl) {
     row('ready for interaction, mid phone', opening.ready),
     row('lab by a link: ready for interaction, mid phone', lab.ready),
     row('link with its own scenario: first chapter, mid phone', link.drawn),
-    row('link with its own scenario: script before the first chapter', link.bytes / 1000, 'kB gzip'),
+    row('link with its own scenario: files before the first chapter', link.kb, 'kB gzip'),
+    row('link to Flow: first row, mid phone', flow.drawn),
+    row('link to Flow: files before the first row', flow.kb, 'kB gzip'),
+    row('click on Watch: first row, mid phone, gzip', watch.drawn),
+    row('click on Watch: files that were not fetched before', watch.kb, 'kB gzip'),
     row('link to a step: its reason shown, mid phone, gzip', await untilText(browser, slowUrl + STEP, '[data-why]')),
     row(
       'shared link: its headline readable, mid phone, gzip',

@@ -4,7 +4,7 @@ import { ClosedLesson, useClosedLesson } from '#features/lessons/ui/lessons/Clos
 import { LessonSlot } from '#features/lessons/ui/lessons/LessonSlot.tsx'
 import { isPlayingRows } from '#store/playback/moment.ts'
 import { showsFlow } from '#store/session/flow.ts'
-import { Caption } from '../caption/Caption.tsx'
+import captionStyles from '../caption/caption.module.css'
 import { SharedRun } from '../caption/SharedRun.tsx'
 import { SkipButton } from '../caption/SkipButton.tsx'
 import { EditRemarkSlot } from '../editing/EditRemarkSlot.tsx'
@@ -17,6 +17,7 @@ import { useListener } from '../widgets/useListener.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { PreviewBar } from './lazyComponents.tsx'
+import { DiagramCaption, FlowCaption } from './views.ts'
 import styles from './words.module.css'
 import { DeferUntilRecordsArrive } from './DeferUntilDiagramDrawn.tsx'
 
@@ -25,10 +26,11 @@ const LOW_PX = 460
 
 /** An edit's remark resizes the box, which must not render the caption before the edited run has arrived. */
 const DeferredCaption = memo(function DeferredCaption(): ReactNode {
+  const isFlow = useSession(showsFlow)
   return (
     <Exportable>
       <DeferUntilRecordsArrive>
-        <Caption />
+        {isFlow ? <FlowCaption className={captionStyles.caption} /> : <DiagramCaption />}
       </DeferUntilRecordsArrive>
     </Exportable>
   )

@@ -45,8 +45,16 @@ const prefetch = ([, href]) =>
 // A link's language replaces the user's.
 const linked = /[?&]lang=(\w+)/.exec(fragment)?.[1]
 dataset.dictionary = Object.hasOwn(TAGS, linked) ? linked : language
-const pageFiles = opens === 'lab' ? [...FILES.lab, ...FILES.dictionaries[dataset.dictionary]] : FILES.story
-const workerFiles = FILES.worker.filter(([, file]) => !pageFiles.some(([, href]) => href === file))
+// A wrong guess at the view only costs time: the lab loads the other one when it needs it.
+const isDemo = fragment === '' && query.get('lesson') === 'demo'
+const linkedView = /[?&]view=(\w+)/.exec(fragment)?.[1] ?? (fragment.startsWith('#/s/running-cluster') ? 'flow' : '')
+dataset.view = isDemo || linkedView === 'flow' ? 'flow' : 'diagram'
+const labFiles = (view, code) => [...FILES.lab, ...FILES.views[view], ...FILES.dictionaries[code]]
+const demoFiles = (code) => [...labFiles('flow', code), ...FILES.demo, ...FILES.lazyDictionaries[code]]
+const linkFiles = isDemo ? demoFiles(dataset.dictionary) : labFiles(dataset.view, dataset.dictionary)
+const pageFiles = opens === 'lab' ? linkFiles : FILES.story
+const simulatorFiles = isDemo ? [...FILES.worker, ...FILES.demoWorker] : FILES.worker
+const workerFiles = simulatorFiles.filter(([, file]) => !pageFiles.some(([, href]) => href === file))
 if (opens === 'lab') {
   // The lab's largest files go first and the worker's last, so that the lab starts while the worker's still arrive.
   const files = [...pageFiles.toSorted(([, , a], [, , b]) => b - a), ...workerFiles]
@@ -61,4 +69,9 @@ if (opens === 'lab') {
   // The story moves without the worker, whose files follow when only one of the story's is pending.
   let missing = pageFiles.length
   for (const loaded of pageFiles.map(preload)) void loaded.then(() => (missing -= 1) === 1 && workerFiles.map(prefetch))
+  document.addEventListener('prefetchdemo', () => {
+    // The user may have chosen another language meanwhile.
+    const code = Object.keys(TAGS).find((one) => TAGS[one] === document.documentElement.lang)
+    if (!navigator.connection?.saveData) [...demoFiles(code), ...FILES.demoWorker].map(prefetch)
+  })
 }

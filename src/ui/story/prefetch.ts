@@ -14,7 +14,9 @@ function offerUpdate(activate: () => void): void {
 
 /** Loads the lab's files while the user is in the story, so that the lab opens quickly. */
 export function prefetchLab(): void {
-  if (!HAS_SERVICE_WORKER || !('serviceWorker' in navigator)) return
+  if (!HAS_SERVICE_WORKER) return
+  // Plain http, as in a classroom, allows no service worker. `early.js` knows the files of the demo.
+  if (!('serviceWorker' in navigator)) return void document.dispatchEvent(new Event('prefetchdemo'))
   // The service worker stores the whole page, which also makes it available offline.
   navigator.serviceWorker
     .register('./sw.js', { scope: './' })

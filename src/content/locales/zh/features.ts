@@ -19,6 +19,7 @@ import editing from './editing.ts'
 import examples from './examples.ts'
 import field from './field.ts'
 import fixes from './fixes.ts'
+import flow from './flow.ts'
 import glossary from './glossary.ts'
 import jsonErrors from './jsonErrors.ts'
 import lab from './lab.ts'
@@ -68,6 +69,7 @@ export default {
   examples,
   field,
   fixes,
+  flow,
   glossary,
   jsonErrors,
   lab,

@@ -8,7 +8,6 @@ import delivery from './delivery.ts'
 import dialogs from './dialogs.ts'
 import editor from './editor.ts'
 import explain from './explain.ts'
-import flow from './flow.ts'
 import gallery from './gallery.ts'
 import handout from './handout.ts'
 import importing from './import.ts'
@@ -40,7 +39,6 @@ export default {
   dialogs,
   editor,
   explain,
-  flow,
   gallery,
   handout,
   import: importing,

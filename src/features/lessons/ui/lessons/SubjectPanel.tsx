@@ -1,11 +1,13 @@
 /** Shows the DRF order or cluster inside a lesson's card, if the lesson needs it and the layout hides it. */
 import { hasSubjectKind, type Subject } from '#model/lesson/document.ts'
 import type { ReactNode } from 'react'
-import { ClusterStrip } from '#ui/panels/inspect/cluster/ClusterStrip.tsx'
-import { QuotedShares } from '#ui/panels/inspect/drf/FairShares.tsx'
+import { ClusterStrip } from '#ui/shell/views.ts'
 import { useOpenPanels, useSession } from '#ui/widgets/context.ts'
+import { lazily } from '#ui/widgets/lazily.tsx'
 import { useScreenSize } from '#ui/widgets/media.ts'
 import styles from './lesson.module.css'
+
+const QuotedShares = lazily(async () => (await import('#ui/panels/inspect/drf/FairShares.tsx')).QuotedShares)
 
 interface SubjectPanelsProps {
   /** What the lesson highlights now. */
