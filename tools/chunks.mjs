@@ -7,6 +7,8 @@ const STORY = /\/src\/story\.ts$/
 const LAB = /\/src\/main\.tsx$/
 const DIAGRAM = /\/shell\/diagramView\.ts$/
 const FLOW = /\/shell\/flowView\.ts$/
+/** The demo plays in Flow, so the lesson player must not need the diagram's file. */
+const FLOW_OR_PLAYER = /\/shell\/flowView\.ts$|\/lessons\/LessonRunner\.tsx$/
 const LAB_AND_VIEWS = /\/src\/main\.tsx$|\/shell\/(diagram|flow)View\.ts$/
 const LAB_AND_TEXTS = /\/src\/main\.tsx$|\/shell\/(diagram|flow)View\.ts$|\/locales\/\w+\/initial\.ts$/
 const PAGE = /\/src\/start\.ts$/
@@ -33,7 +35,7 @@ function isPartOf(entry, id, build, isLazy) {
 /** The modules that an entry needs at once. */
 const neededBy = (entry) => (id, build) => isPartOf(entry, id, build, false)
 const neededByEachView = (id, build) =>
-  neededBy(LAB)(id, build) || (neededBy(DIAGRAM)(id, build) && neededBy(FLOW)(id, build))
+  neededBy(LAB)(id, build) || (neededBy(DIAGRAM)(id, build) && neededBy(FLOW_OR_PLAYER)(id, build))
 /** The modules that an entry needs at once or later. */
 const usedBy = (entry) => (id, build) => isPartOf(entry, id, build, true)
 
@@ -68,8 +70,9 @@ export const CHUNKS = [
   chunk('flowView', neededBy(FLOW)),
 ].map((group, place, all) => ({ ...group, priority: all.length - place }))
 
-/** The texts of each language are named after its code: `en` and `en-lazy`. */
+/** The texts of each language are named after its code: `en` and `en-lazy`. The simulator's parts get a prefix. */
 export function chunkName({ name, facadeModuleId }) {
+  if (/\/sim\/components\/parts\//.test(facadeModuleId)) return `sim-${name}`
   const [, code, file] = /\/locales\/(\w+)\/(initial|lazyFeatures)\.ts$/.exec(facadeModuleId) ?? []
   if (!code) return name
   return file === 'initial' ? code : `${code}-lazy`
