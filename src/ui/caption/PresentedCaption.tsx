@@ -1,6 +1,6 @@
 /** The caption in large type, for a presentation, with the experiments that may follow a result. */
 import { showsFlow } from '#store/session/flow.ts'
-import { Exportable } from '../pictures/Exportable.tsx'
+import { Exportable } from '../shell/Exportable.tsx'
 import { FlowCaption } from '../shell/views.ts'
 import type { ReactNode } from 'react'
 import { useSession, useWords } from '../widgets/context.ts'

@@ -5,7 +5,7 @@ import { useCallback, useEffect } from 'react'
 import { useApp } from '../widgets/context.ts'
 import { useKeyedState } from '../widgets/useKeyedState.ts'
 import { useResolved } from '../widgets/useResolved.ts'
-import { redactedAppStore } from './Exportable.tsx'
+import { redactedAppStore } from '../shell/Exportable.tsx'
 import { whenDrawn } from './OffscreenRenderer.tsx'
 
 /**
