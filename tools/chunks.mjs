@@ -70,9 +70,8 @@ export const CHUNKS = [
   chunk('flowView', neededBy(FLOW)),
 ].map((group, place, all) => ({ ...group, priority: all.length - place }))
 
-/** The texts of each language are named after its code: `en` and `en-lazy`. The simulator's parts get a prefix. */
+/** The texts of each language are named after its code: `en` and `en-lazy`. */
 export function chunkName({ name, facadeModuleId }) {
-  if (/\/sim\/components\/parts\//.test(facadeModuleId)) return `sim-${name}`
   const [, code, file] = /\/locales\/(\w+)\/(initial|lazyFeatures)\.ts$/.exec(facadeModuleId) ?? []
   if (!code) return name
   return file === 'initial' ? code : `${code}-lazy`

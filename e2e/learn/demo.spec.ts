@@ -149,7 +149,8 @@ test.describe('with reduced motion', () => {
       },
       { moment: { afterMs: 3000 }, title: { en: 'Four' } },
     ].map((part) => ({ ...part, title: { ...part.title, zh: '一' } }))
-    const lesson = { version: 1, kind: 'lesson', title: 'T', scenario: DEMO.scenario, view: { figure: 'flow' }, parts }
+    const scenario = { ...DEMO.scenario, actions: DEMO.scenario.actions.slice(0, 1) }
+    const lesson = { version: 1, kind: 'lesson', title: 'T', scenario, view: { figure: 'flow' }, parts }
     await mesoscope.open()
     await page.locator('[data-listens]').waitFor({ state: 'attached' })
     await page.evaluate((text) => {

@@ -44,7 +44,7 @@ test('without a service worker, the opening page fetches what Watch the demo nee
   })
   await page.getByRole('link', { name: 'Watch the demo' }).click()
   await expect(page.locator('[data-callouts]')).toBeVisible()
-  const drawing = ['lab.js', 'flowView.js', 'LessonRunner.js', 'en.js', 'en-lazy.js', 'sim-batch.js']
+  const drawing = ['lab.js', 'flowView.js', 'LessonRunner.js', 'en.js', 'en-lazy.js', 'batch.js']
   expect([...ahead]).toEqual(expect.arrayContaining(drawing))
   expect(files).not.toContain('diagramView.js')
   expect(await page.evaluate(() => window.hasFlashed)).toBe(false)
