@@ -3,7 +3,7 @@ import { memberAt } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { isUnsafeToOverride } from '#derive/cluster/deployments.ts'
-import { effectText, priceText } from '#derive/text/fixText.ts'
+import { effectText, joinClauses, priceText } from '#derive/text/fixText.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
 import { type InstanceFindings, instanceFindings } from '#derive/why/instanceFindings.ts'
 import type { Subject } from '#model/explanation.ts'
@@ -95,7 +95,8 @@ export function fixChoice(app: App, words: Words, question: FixQuestion, fix: Fi
     applyFix(app, changed, branchName, atMs, Math.floor(cursor.at))
   }
   const effect = effectText(words, fix, cursor.at, now, { hasClockMoved: showsFlow(app.store.getState()) })
-  const price = [priceText(words, fix), overrideNote(app, words, question, fix)].filter(Boolean).join(words.gap) || null
+  const clauses = [priceText(words, fix), overrideNote(app, words, question, fix)]
+  const price = clauses.some(Boolean) ? joinClauses(words, clauses) : null
   const name = words.with('why').t('applyFix', { fix: words.series([text, effect, price ?? ''].filter(Boolean)) })
   return { label: text, name, effect, price, run: open }
 }
