@@ -181,20 +181,18 @@ test('a picture has the open popover, and strikes dead tasks through', async ({ 
 
 test('a pod’s tasks are named after their containers', async ({ mesoscope, page }) => {
   const container = (name: string) => ({ name, resources: { cpus: 0.25, mem: 64 }, exec: { command: { shell: 'x' } } })
-  const executorResources = { cpus: 0.1, mem: 32, disk: 0 }
-  const body = { id: '/shop', executorResources, containers: ['api', 'proxy'].map(container) }
-  await openAt(
-    mesoscope,
-    20_000,
-    [{ atMs: 12_000, do: 'request', framework: 'marathon', method: 'POST', path: '/v2/pods', body }],
-    1,
-  )
-  await boxOf(page, 'agent-1').getByRole('button', { name: 'agent-1', exact: true }).press('Enter')
+  const body = { id: '/shop', containers: ['api', 'proxy'].map(container) }
+  // A pod's executor needs disk, which the other hosts do not have.
+  await openAt(mesoscope, 20_000, [
+    { atMs: 9000, do: 'addAgent', agent: { id: 'agent-3', resources: 'cpus:4;mem:4096;disk:1000' } },
+    { atMs: 12_000, do: 'request', framework: 'marathon', method: 'POST', path: '/v2/pods', body },
+  ])
+  await boxOf(page, 'agent-3').getByRole('button', { name: 'agent-3', exact: true }).press('Enter')
   await expect(popoverOf(page)).toContainText('/shop (api)')
   await popoverOf(page)
     .getByRole('button', { name: /^\/shop \(proxy\)/ })
     .click()
-  await expect(popoverOf(page).getByRole('heading').first()).toHaveText('/shop (proxy) on agent-1')
+  await expect(popoverOf(page).getByRole('heading').first()).toHaveText('/shop (proxy) on agent-3')
 })
 
 test('on a phone, a popover is a sheet above the play buttons', async ({ mesoscope, page }) => {
