@@ -7,14 +7,13 @@ import { FULL_BUDGET } from '#analysis/why/budget.ts'
 import { findFixes } from '#analysis/why/fixes.ts'
 import { cluster, momentOf, submit } from '#analysis/why/incidents.fixture.ts'
 import { withoutActionsAfter } from '#analysis/why/laterActions.ts'
+import { NEXT_HORIZON_MS } from '#analysis/why/next.ts'
 import { act, agents, ask } from '#analysis/why/retold/table.fixture.ts'
 import { makeRng, nextInt } from '#base/rng.ts'
 import { wordsFor } from '#content/locales/allLanguages.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { lostPeriods } from '#derive/history/lostPeriods.ts'
 import { priceText } from '#derive/text/fixText.ts'
 import { nextText, withoutFixText } from '#derive/text/nextText.ts'
-import { serviceClause } from '#derive/text/serviceText.ts'
 import { explain } from '#derive/why/explain.ts'
 import { applyPatch } from '#model/patch.ts'
 import { min, sort, sum } from 'd3'
@@ -27,6 +26,9 @@ const BUDGET = { ...FULL_BUDGET, maxRuns: 3, horizonMs: 60_000, nextEvents: 30_0
 const QUESTION_MS = 31_000
 const AHEAD_MS = 900_000
 const END_MS = QUESTION_MS + AHEAD_MS + BUDGET.horizonMs
+const EXIT_AFTER_MS = 200_000
+/** A shorter gap does not divide a period. */
+const BRIEF_MS = 1000
 
 const update = (more: object) => ask(30_000, 'updateApp', { app: { id: '/web', instances: 5, ...more } })
 const stopsFirst = (minimumHealthCapacity: number) => ({
@@ -62,9 +64,11 @@ function drawRun(seed: number) {
   return cluster([agents(2, 'cpus:2;mem:4096;disk:1000')], inOrder, { seed, untilMs: END_MS })
 }
 
-/** The figures from the first drop after `afterMs` until `toMs`, or null. A deleted app counts as still wanted. */
-function countProcesses(document, afterMs: number, toMs: number) {
-  const app = historyOf(momentOf({ ...document, untilMs: toMs }, toMs)).workload('/web')
+const isShort = ({ serving, usual }) => serving < usual
+
+/** The count from the first drop after `afterMs` until the end of a new run. A deleted app counts as still wanted. */
+function countProcesses(document, afterMs: number, untilMs = END_MS) {
+  const app = historyOf(momentOf({ ...document, untilMs }, untilMs)).workload('/web')
   const changes = app.tasks.flatMap(({ processChanges }) => processChanges)
   const times = sort(new Set([...changes, ...app.counts].map(({ atMs }) => atMs)))
   const states = []
@@ -75,19 +79,62 @@ function countProcesses(document, afterMs: number, toMs: number) {
     const wanted = app.counts.findLast((step) => step.atMs <= atMs)?.wanted || before.wanted
     const usual = Math.min(wanted, Math.max(before.usual, serving))
     const isDrop = atMs > afterMs && serving < Math.min(before.serving, usual)
-    states.push({ atMs, ms: (times[index + 1] ?? toMs) - atMs, serving, wanted, usual, isDrop })
+    states.push({ atMs, endMs: times[index + 1] ?? untilMs, serving, wanted, usual, isDrop })
   }
   const drop = states.findIndex(({ isDrop }) => isDrop)
-  if (drop < 0) return null
-  const period = states.slice(drop)
-  const isShort = ({ serving, usual }) => serving < usual
+  const hasExit = app.tasks.some(({ processChanges: [start, end] }) => end?.atMs - start?.atMs === EXIT_AFTER_MS)
+  return { states: drop < 0 ? [] : states.slice(drop), hasExit }
+}
+
+/** The periods as docs/explain-format.md defines them: outages, the count that is left, and the degraded times between. */
+function periodsOf(states) {
+  const last = states.at(-1)
+  const isOpen = last && isShort(last)
+  const isOtherCount = ({ serving, atMs, endMs }) =>
+    serving < last.serving || (serving > last.serving && endMs - atMs >= BRIEF_MS)
+  const leftFromMs = isOpen ? (states.findLast(isOtherCount)?.endMs ?? 0) : Infinity
+  const outages = states.filter((state) => isShort(state) && state.serving === 0)
+  const isInOutage = ({ atMs, endMs }) =>
+    outages.some(
+      (one, k) =>
+        one.atMs <= atMs && endMs <= (outages[k + 1]?.atMs - one.endMs < BRIEF_MS ? outages[k + 1] : one).endMs,
+    )
+  const runs = []
+  for (const state of states.filter(isShort)) {
+    const kind = isInOutage(state)
+      ? 'down'
+      : state.atMs >= leftFromMs && state.serving === last.serving
+        ? 'left'
+        : 'degraded'
+    const run = runs.at(-1)
+    if (run?.kind === kind && state.atMs - run.toMs < BRIEF_MS) run.toMs = state.endMs
+    else runs.push({ kind, fromMs: state.atMs, toMs: state.endMs })
+  }
+  const touchesOther = (run) => runs.some((other) => other.toMs === run.fromMs || other.fromMs === run.toMs)
+  return runs
+    .filter((run) => run.kind !== 'degraded' || run.toMs - run.fromMs >= BRIEF_MS || !touchesOther(run))
+    .map(({ fromMs, toMs }) => ({
+      fromMs,
+      toMs: toMs === last.endMs ? null : toMs,
+      serving: min(
+        states.filter(({ atMs }) => atMs >= fromMs && atMs < toMs),
+        ({ serving }) => serving,
+      ),
+    }))
+}
+
+/** The totals until `toMs`, or null if nothing is lost by then. */
+function figuresOf({ states }, toMs: number) {
+  const period = states
+    .filter(({ atMs }) => atMs <= toMs)
+    .map((state) => ({ ...state, ms: Math.min(state.endMs, toMs) - state.atMs }))
+  if (period.length === 0) return null
   const fewest = min(period.filter(isShort), ({ serving }) => serving)
   const isLowest = (state) => isShort(state) && state.serving === fewest
   const timeOf = (holds) => sum(period.filter(holds), ({ ms }) => ms)
   const countOf = (holds) => period.filter((state, k) => holds(state) && (k === 0 || !holds(period[k - 1]))).length
   const { atMs: firstMs, wanted } = period.find(isLowest)
-  const levels = period.map((one) => ({ ...one, fromMs: one.atMs, toMs: one.atMs + one.ms, expected: one.usual }))
-  const service = {
+  return {
     lowest: { serving: fewest, wanted, firstMs, times: countOf(isLowest), totalMs: timeOf(isLowest) },
     firstFallMs: period[0].atMs,
     falls: countOf(isShort),
@@ -98,16 +145,28 @@ function countProcesses(document, afterMs: number, toMs: number) {
     serving: period.at(-1).serving,
     finalWanted: period.at(-1).wanted,
   }
-  return { service, periods: lostPeriods(levels) }
 }
 
 const seen = new Set<string>()
 
 function expectStated(source: string, text: string, harm, counted): void {
-  expect(harm?.service ?? null, source).toEqual(counted?.service ?? null)
-  if (!counted) return
-  const { service, periods } = counted
-  expect(text, source).toContain(serviceClause(WORDS, '/web', periods, { loopFromMs: harm.loopFromMs }))
+  const service = figuresOf(counted, harm?.service?.toMs ?? END_MS)
+  expect(harm?.service ?? null, source).toEqual(service)
+  if (!service) return
+  const expected = periodsOf(counted.states)
+  const stated = harm.periods.map(({ fromMs, toMs, serving }) => ({ fromMs, toMs, serving }))
+  // An app that keeps exiting loses service for ever, so an answer can have only its first periods.
+  if (counted.hasExit) expect(stated.slice(0, -1), source).toEqual(expected.slice(0, stated.length - 1))
+  else expect(stated, source).toEqual(expected)
+  expect(stated.at(-1).fromMs, source).toBe(expected[stated.length - 1].fromMs)
+  if (!counted.hasExit) expect(text, source).not.toContain('again and again')
+
+  const [, clause] = /\/web ((?:is down|has only|has as few as) .*?)(?:;|\. |\.$|$)/.exec(text)
+  const printed = [...clause.matchAll(/([\d,.]+)\ss\b/g)].map(([, seconds]) => seconds)
+  const times = expected.flatMap(({ fromMs, toMs }) => (toMs === null ? [fromMs] : [fromMs, toMs]))
+  const timeTexts = times.map((ms) => WORDS.number(ms / 1000, 1))
+  expect(timeTexts, source).toEqual(expect.arrayContaining(printed))
+  if (!counted.hasExit && expected.length <= 4) expect(new Set(printed), source).toEqual(new Set(timeTexts))
   seen.add(`${source} ${service.downMs > 0 ? 'outage' : 'drop'}`)
   if (service.falls > 1 || service.lowest.times > 1) seen.add(`${source} repeated`)
 }
@@ -122,29 +181,30 @@ it.each(seeds(20, { nightly: 200 }))('the stated service is that of the processe
 
   const unattended = withoutActionsAfter(document, QUESTION_MS)
   const forecast = remedies.harms?.[0]
-  const foreseen = countProcesses(unattended, QUESTION_MS, forecast?.service?.toMs ?? END_MS)
+  const foreseen = countProcesses(unattended, QUESTION_MS, QUESTION_MS + NEXT_HORIZON_MS)
   expectStated('forecast', nextText(WORDS, remedies, asked), forecast, foreseen)
 
   const later = remedies.laterHarms?.[0]
-  const counted = countProcesses(document, QUESTION_MS, END_MS)
-  if (later?.service || !counted) {
+  const counted = countProcesses(document, QUESTION_MS)
+  const service = figuresOf(counted, END_MS)
+  if (later?.service || !service) {
+    expect(later?.service?.toMs ?? END_MS).toBe(END_MS)
     expectStated('later', withoutFixText(WORDS, remedies, asked), later, counted)
   } else {
-    const anyway = countProcesses(unattended, QUESTION_MS, END_MS)?.service
+    const anyway = figuresOf(foreseen, END_MS)
     expect(anyway).toMatchObject({
-      lowest: { serving: counted.service.lowest.serving },
-      serving: counted.service.serving,
-      falls: counted.service.falls,
+      lowest: { serving: service.lowest.serving },
+      serving: service.serving,
+      falls: service.falls,
     })
-    expect(Math.abs(anyway.downMs - counted.service.downMs)).toBeLessThan(4000 + anyway.downMs / 10)
+    expect(Math.abs(anyway.downMs - service.downMs)).toBeLessThan(4000 + anyway.downMs / 10)
   }
 
   for (const fix of remedies.fixes) {
     const fixed = withoutActionsAfter(document, QUESTION_MS, applyPatch(document, fix.change).value)
     const price = fix.price.harms?.[0]
-    if (price?.service)
-      expectStated('fix', priceText(WORDS, fix), price, countProcesses(fixed, fix.fromMs - 1, price.service.toMs))
-    else expect(countProcesses(fixed, QUESTION_MS, fix.launchesAtMs)?.service.downMs ?? 0).toBe(0)
+    if (price?.service) expectStated('fix', priceText(WORDS, fix), price, countProcesses(fixed, fix.fromMs - 1))
+    else expect(figuresOf(countProcesses(fixed, QUESTION_MS), fix.launchesAtMs)?.downMs ?? 0).toBe(0)
   }
 })
 
