@@ -42,7 +42,6 @@ export function lossTimes(run: Replay, { at, scheduler }: Explanation, untilMs: 
 export function queueEnd(run: Replay, asked: Explanation, endMs: number, isWaiting: boolean) {
   const { at, scheduler } = asked
   const losses = lossTimes(run, asked, endMs)
-
   const queueEmptyAtMs = isWaiting ? undefined : startTimes(run, scheduler, at, endMs).at(-1)
   return {
     ...(queueEmptyAtMs !== undefined && { queueEmptyAtMs }),

@@ -3,16 +3,17 @@
  * because a cut may be one-way. An `ordinal` is the index of a trace record.
  */
 import { blockedDirections } from '#model/actions/cutWays.ts'
-import { getOrAdd, pushTo } from '#base/collections.ts'
-import { lastAtMost } from '#base/search.ts'
+import { pushTo } from '#base/collections.ts'
 import type { ComponentStep, UserAction } from './types.ts'
 
 /** One end of a link, as all names under which a cut affects it: a scheduler and its driver, for example. */
 type Endpoint = readonly string[]
 
+const wayKey = (from: string, to: string): string => `${from}\n${to}`
+
 export class CutLinks {
-  /** By sender and receiver, the records at which the way was cut and healed, in turn. */
-  private readonly changeOrdinals = new Map<string, Map<string, number[]>>()
+  /** For each way, the records at which it was cut and healed, in turn. */
+  private readonly changeOrdinals = new Map<string, number[]>()
 
   add({ action, ordinal }: UserAction): void {
     const isHealing = action.do === 'healLink'
@@ -21,12 +22,7 @@ export class CutLinks {
     for (const [from, to] of ways) {
       const wasCut = this.isCut(from, to, ordinal)
       const isChange = isHealing ? wasCut : !wasCut
-      if (isChange)
-        pushTo(
-          getOrAdd(this.changeOrdinals, from, () => new Map()),
-          to,
-          ordinal,
-        )
+      if (isChange) pushTo(this.changeOrdinals, wayKey(from, to), ordinal)
     }
   }
 
@@ -46,7 +42,7 @@ export class CutLinks {
 
   /** Every way that is cut at a record. */
   waysCutAt(ordinal: number): readonly (readonly [from: string, to: string])[] {
-    const ways = [...this.changeOrdinals].flatMap(([from, ways]) => [...ways.keys()].map((to) => [from, to] as const))
+    const ways = [...this.changeOrdinals.keys()].map((way) => way.split('\n') as [string, string])
     return ways.filter(([from, to]) => this.isCut(from, to, ordinal))
   }
 
@@ -56,13 +52,10 @@ export class CutLinks {
 
   /** Returns the ordinals of the cuts in effect. Cutting and healing alternate, so an odd count means "cut". */
   private activeCutOrdinals(senders: Endpoint, receivers: Endpoint, ordinal: number): readonly number[] {
-    const cuts: number[] = []
-    for (const from of senders)
-      for (const to of receivers) {
-        const changes = this.changeOrdinals.get(from)?.get(to) ?? []
-        const index = lastAtMost(changes, ordinal)
-        if (index % 2 === 0) cuts.push(changes[index] as number)
-      }
-    return cuts
+    const ways = senders.flatMap((from) => receivers.map((to) => wayKey(from, to)))
+    return ways.flatMap((way) => {
+      const changes = this.changeOrdinals.get(way)?.filter((changeOrdinal) => changeOrdinal <= ordinal) ?? []
+      return changes.length % 2 === 1 ? changes.slice(-1) : []
+    })
   }
 }
