@@ -59,7 +59,8 @@ describe('a status', { tags: 'long' }, () => {
     const { en, failures } = answer('finished-failed', 110, { framework: 'etl' })
     expect(failures).toBeNull()
     expect(en).toContain('2 of 8 running at 110 s.')
-    expect(summary('finished-failed')).toContain('2 tasks on agent-1 finished at 31 s, but etl still counts them.')
+    expect(summary('finished-failed')).toContain('6 finished, 2 lost')
+    expect(summary('finished-failed')).not.toContain('failed')
   })
 
   it('tells dead instances from those that are only cut off', () => {

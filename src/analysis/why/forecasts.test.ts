@@ -60,11 +60,11 @@ describe('a batch queue', () => {
   it.each([
     ['while its quota is used up', 28],
     ['between the end of one task and the start of the next', 22.9],
-  ])('gets no forecast while it moves: %s', { tags: 'long' }, (_, seconds) => {
+  ])('is told when it will be empty while it moves: %s', { tags: 'long' }, (_, seconds) => {
     const { tasksAtOnce, en } = answerAt(queue(40, [limit(1000)]), seconds, BUILDS)
     expect(tasksAtOnce).toBe(2)
     expect(en).toContain('The queue moves: its tasks start as others end, 2 at a time.')
-    expect(en).not.toContain('If you do nothing')
+    expect(en).toContain('If you do nothing, the queue is empty at 211.1 s.')
   })
 
   it('gets a forecast if it stands still', { tags: 'long' }, () => {
@@ -75,7 +75,7 @@ describe('a batch queue', () => {
   it.each([80, 24])('is helped by undoing a quota that came later: %i tasks', { tags: 'long' }, (count) => {
     const { fixes, en } = answerAt(queue(count, [limit(20_000)]), 48, BUILDS, FULL_BUDGET)
     expect(fixes).toMatchObject([{ does: 'raiseLimit', fromMs: 48_000, tasksAtOnce: 4 }])
-    expect(en).toContain('- Raise the limit of builds to 4 CPUs: if done now, 4 of ')
+    expect(en).toContain('- Raise the limit of builds to 4 CPUs: if done now, 4 tasks are running at 52.1 s')
   })
 
   it('gets one more agent in a full cluster, and not room for all its tasks', { tags: 'long' }, () => {
@@ -91,7 +91,7 @@ describe('a batch queue', () => {
 
   it.each([
     [5, null, /If you do nothing, 4 of 5 are running at 9\d\S* s\..*now, 5 of 5 are running at 4\d/s],
-    [40, 20_000, /4 of \d+ are running at 9\d\S* s; the wait ends at 2\d\d.*now, 8 of \d+ are running at 9\d/s],
+    [40, 20_000, /4 tasks are running at 9\d\S* s; the wait ends at 2\d\d.*now, 8 tasks are running at 9\d/s],
   ])('is followed beyond its first gain: %i tasks', { tags: 'long' }, (count, runMs, expected) => {
     const holders = [40_000, 90_000].map((ms) => ({ id: `t${ms}`, cpus: 2, runMs: ms }))
     const both = frameworks(batch('other', holders), batch('builds', [{ id: 't', count, cpus: 1, runMs, atMs: 5000 }]))

@@ -51,6 +51,8 @@ export function lastingLoop(end: TraceMoment, original: Explanation): Loop | nul
   if (!('app' in original) || !appState || appState.restartPolicy?.maxtimes) return null
   const { failures, instances, why } = explain(end, original)
   if (!failures || failures.kind === 'lost' || why === 'NotRescheduled') return null
+  // A command that ends only after the wait must not hide the recovery. The harms of the forecast state that loop.
+  if (failures.kind === 'finished' && original.failures?.kind !== 'finished') return null
   const count = failures.count - (original.failures?.count ?? 0)
   const roundMs = ((failures.atMs - original.at) * instances.wanted) / count
   const goesOn = count > instances.wanted && (why === 'Backoff' || end.at - failures.atMs < 2 * roundMs)

@@ -208,7 +208,7 @@ function lostTaskCount(document: ScenarioDocument, asked: Explanation, atMs: num
 }
 
 const STATED_EVENT =
-  /(?:(?:(\d+) of (\d+)(?: new instances)?|(the (?:\d+ )?(?:new instances?|replacements?)))(?: is| are)? (?:running|serving|healthy|ready)(?: on (?:a )?reachable agents?)?|wait ends|lost for good) at ([\d,.]+) s/
+  /(?:(?:(\d+) (?:of (\d+)(?: new instances)?|tasks?)|(the (?:\d+ )?(?:new instances?|replacements?)))(?: is| are)? (?:running|serving|healthy|ready)(?: on (?:a )?reachable agents?)?|(?:wait|deployment) ends|queue is empty|lost for good) at ([\d,.]+) s/
 
 const subjectOf = (asked: Explanation): Subject =>
   'app' in asked ? { app: asked.app } : { framework: asked.framework }
@@ -265,6 +265,11 @@ function happensAsStated({ text, document, asked, fromMs }: Statement): boolean 
   const [running, wanted] = complete ? [asked.instances.wanted, asked.instances.wanted] : [count, total]
   const atMs = Math.round(Number(seconds.replace(',', '')) * 1000)
   const answerAt = answersOf(document, subject, atMs + ROUNDING_MS)
+  if (text.includes('queue is empty')) {
+    const { tasks } = historyOf(momentOf({ ...document, untilMs: atMs + 60_000 }, atMs + 60_000))
+    const own = tasks.filter(({ framework }) => framework === asked.scheduler)
+    return Math.abs(Math.max(...own.map(({ launch }) => launch.service[0]?.atMs ?? 0)) - atMs) <= ROUNDING_MS
+  }
   const lost = /(\d+) tasks? \w+ lost for good/.exec(text)?.[1]
   const around = Array.from({ length: 2 * ROUNDING_MS }, (_, k) => atMs + ROUNDING_MS - 1 - k)
   // A repaired link adds no serving instance, so the time is that at which one more is within reach.
@@ -275,7 +280,7 @@ function happensAsStated({ text, document, asked, fromMs }: Statement): boolean 
     })
   const holdsAt = (ms: number): boolean => {
     const { instances, waiting, facts } = answerAt(ms)
-    if (running) return instances.running === Number(running) && instances.wanted === Number(wanted)
+    if (running) return instances.running === Number(running) && (!wanted || instances.wanted === Number(wanted))
     if (lost) return !waiting && lostTaskCount(document, asked, ms) === Number(lost)
     return !waiting || facts.how === 'deleted'
   }

@@ -4,7 +4,7 @@
  * we combine the members' lines. `cursor` is the playback position.
  */
 import type { LineContext } from '../context.ts'
-import { memberChapters } from '../facts.ts'
+import { countsAt, memberChapters } from '../facts.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import { actionText } from './actionText.ts'
 import type { ChapterLine } from './line.ts'
@@ -15,12 +15,15 @@ type LineOf = (member: ChapterLog) => ChapterLine
 
 /** Null if the chapter has no members so far. */
 export function groupLine(context: LineContext, lineOf: LineOf): ChapterLine | null {
-  const { phrases, cursor, chapter } = context
+  const { scan, phrases, cursor, chapter } = context
   const members = memberChapters(chapter, cursor).map((member) => chapterWithOutcome(member, cursor, lineOf))
   if (!chapter.action || members.length === 0) return null
   const lines = members.map(lineOf)
   const toMs = lines.reduce((latestMs, line) => Math.max(latestMs, line.toMs ?? 0), 0)
   const done = lines.filter(({ outcome }) => outcome === 'running' || outcome === 'stopped').length
+  // An app that was done early may have been removed before the last one had its outcome.
+  const lastOrdinal = Math.min(cursor, scan.trace.ordinalAt(toMs))
+  const isEmpty = members.every(({ workload }) => workload && countsAt(workload, lastOrdinal)?.wanted === 0)
   const troubled = lines.filter(({ isTrouble }) => isTrouble).slice(0, MAX_TROUBLED_APPS_IN_CAPTION)
   // If a chapter continues earlier ones, the user's action is in the first of them, its `root`.
   const isCancelled = members.some((member) => member.root.action?.do === 'cancelDeployment')
@@ -34,7 +37,7 @@ export function groupLine(context: LineContext, lineOf: LineOf): ChapterLine | n
     isResultTrouble: troubled.length > 0,
     title: phrases.paragraph([label, result]),
     toMs,
-    ...combinedOutcome(lines),
+    ...combinedOutcome(lines, isEmpty),
     // The members' lines change without any event in this chapter, so the line must not be cached.
     dependsOnTime: true,
     details: () => [], // Each app has its own line.
@@ -55,11 +58,14 @@ function chapterWithOutcome(chapter: ChapterLog, cursor: number, lineOf: LineOf)
 }
 
 /** One failing or waiting app decides the group's outcome. Otherwise the group has none until every app has one. */
-function combinedOutcome(lines: readonly ChapterLine[]): Pick<ChapterLine, 'outcome' | 'why' | 'isTrouble'> {
+function combinedOutcome(
+  lines: readonly ChapterLine[],
+  isEmpty: boolean,
+): Pick<ChapterLine, 'outcome' | 'why' | 'isTrouble'> {
   for (const outcome of ['failing', 'waiting'] as const) {
     const line = lines.find((member) => member.outcome === outcome)
     if (line) return { outcome, why: () => line.why?.() ?? null, isTrouble: true }
   }
   if (lines.some(({ outcome }) => !outcome)) return { outcome: null }
-  return { outcome: lines.some(({ outcome }) => outcome === 'running') ? 'running' : 'stopped' }
+  return { outcome: !isEmpty && lines.some(({ outcome }) => outcome === 'running') ? 'running' : 'stopped' }
 }
