@@ -274,8 +274,9 @@ describe.each(seeds(6, { nightly: 60 }))('the rows of a busy run of seed %i', (s
       const allocation = allocationOf(row)
       const winner = schedulerOf(own[0])
       const rival = winner === 'batch' ? 'marathon' : 'batch'
-      const figures = /(\d+)% [<=] (\d+)%/.exec(label)
-      if (!figures) {
+      const spelledOut = label.replace(/([\d.]+) vs\. ([\d.]+) of ([\d.]+)/, '$1 of $3, $2 of $3')
+      const amounts = [...spelledOut.matchAll(/([\d.]+) of ([\d.]+)/g)].map(([, held, total]) => held / total)
+      if (amounts.length === 0) {
         const isSkipped = (host) => allocation.refusals.some((one) => one.framework === rival && one.agent === host)
         if (/is asking|asked first/.test(label)) expect(label).toContain(` ${NAMES[winner]} `)
         else if (!label.includes('slightly'))
@@ -290,10 +291,13 @@ describe.each(seeds(6, { nightly: 60 }))('the rows of a busy run of seed %i', (s
       const undrawn = allocation.grants.filter(({ agent }) => !hostsOf(sameAllocation).includes(agent))
       const possible = subsetsOf(undrawn).map((more) => {
         const granted = [...allocation.grants.filter(({ agent }) => above.includes(agent)), ...more]
-        return [winner, rival].map((framework) => Math.round(100 * shareOf(framework, granted) + 1e-9)).join()
+        return [winner, rival].map((framework) => shareOf(framework, granted))
       })
-      expect(possible, label).toContain(`${figures[1]},${figures[2]}`)
-      expect(plain(explain().sentences[0])).toContain(figures[0])
+      // Sizes in GB are rounded.
+      const shares = possible.find((pair) => pair.every((share, i) => Math.abs(share - amounts[i]) < 0.001))
+      expect(shares, label).toBeDefined()
+      const [first, second] = shares.map((share) => Math.round(100 * share + 1e-9))
+      expect(plain(explain().sentences[0])).toMatch(new RegExp(`\\b${first}% [<=] ${second}%`))
     }
   })
 
