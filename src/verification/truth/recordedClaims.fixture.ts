@@ -163,8 +163,12 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   }),
   'all launches on an absent agent are counted': sentence(
     'why.Unreachable.launching',
-    ({ agent, count: told = '1' }, { toMs }, { count }) =>
-      Number(told) === count((task) => agent.includes(task.agent) && stateAt(task, toMs) === 'TASK_STAGING'),
+    // A cause that has changed by the end of the line is worded as it began.
+    ({ agent, count: told = '1' }, chapter, { count }) => {
+      const stagingAt = (ms: number) =>
+        count((task) => agent.includes(task.agent) && stateAt(task, ms) === 'TASK_STAGING')
+      return Number(told) === (stagingAt(chapter.toMs) || stagingAt(dateOf(chapter) + SAME_MOMENT_MS))
+    },
   ),
   'all old instances are counted': answer(({ instances, at }, { count, updateMs }) =>
     at > updateMs ? (instances.old ?? 0) === count((task) => task.launchMs < updateMs && isAliveAt(task, at)) : null,
