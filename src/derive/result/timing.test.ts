@@ -84,3 +84,16 @@ it('leaves a pull that has died with its host out of the other pulls’ row', ()
   const [first] = rows.map(({ label }) => label).filter((label) => label.includes('pull'))
   expect(first).toMatch(/^agent-\d pulls nginx: [\d.]+\ss$/)
 })
+
+it.each([
+  ['it is being destroyed', { do: 'destroyApp', app: '/web' }],
+  ['its scheduler is down', { do: 'crashScheduler' }],
+])('shows no wait for a running app while %s', (_, action) => {
+  const app = { instances: 3, env: { MESOSCOPE_SHUTDOWN: '20' }, taskKillGracePeriodSeconds: 30 }
+  const actions = [
+    { ...submit('/web', app), atMs: 10_000 },
+    { ...action, framework: 'marathon', atMs: 20_000 },
+  ]
+  const at = momentsOf({ ...START.document, actions, untilMs: 30_000 })
+  expect([20_005, 21_000, 30_000].map((ms) => ofWeb(at(ms)).scope)).not.toContain('soFar')
+})

@@ -2,6 +2,7 @@
 import { sum } from 'd3'
 import { launchOfTask } from '../cluster/launch.ts'
 import { pageOverviewOf } from '../contest/pageOverview.ts'
+import { lacksInstances } from '../history/service.ts'
 import { tasksUntil, workloadOwner } from '../history/steps.ts'
 import type { Workload } from '../history/types.ts'
 import { scanOf } from '../overview/overview.ts'
@@ -53,7 +54,8 @@ export function timingAt(now: TraceMoment, words: Formats, matches: (owner: Owne
     tasksUntil(scan.history, now.ordinal).findLast((task) => matches(workloadOwner(task.workload)))?.workload
   if (!workload) return null
   const worded = (phases: readonly Phase[]) => phases.map((phase) => wordedPhase(phrases, now, workload, phase))
-  if (chapter && (chapter.outcome === null || (isStuck(chapter) && workload.kind !== 'job')))
+  const isOpen = chapter && (chapter.outcome === null || (isStuck(chapter) && workload.kind !== 'job'))
+  if (isOpen && lacksInstances(workload, now.ordinal))
     return timingOf(workload, worded(phasesSoFar({ now, scan }, workload, chapter)), 'soFar')
   const phases = chapter ? launchPhases({ now, scan }, chapter) : []
   if (phases.length > 0) return timingOf(workload, worded(phases), 'total')
