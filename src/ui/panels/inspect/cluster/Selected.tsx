@@ -21,6 +21,7 @@ import { onSingleClick } from '../../../widgets/doubleClick.ts'
 import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
 import { shortTaskId } from '../../../widgets/names.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
+import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
 import { useArrivedMoment } from '../../../widgets/useMoment.ts'
 import { BranchNote } from '../../../widgets/BranchNote.tsx'
 import { TaskStrips } from '../machine/Strips.tsx'
@@ -132,6 +133,7 @@ export function Timing(): ReactNode {
   const { words } = useSceneContext()
   const owner = useSubject(moment)
   const timing = timingAt(moment.now, useWords(), (candidate) => owner === null || isHighlighted(owner, candidate))
+  if (useHidesCauses()) return <p className="muted">{words.t('timing.hidden')}</p>
   if (!timing?.phases.length) return <p className="muted">{words.t('launch.none')}</p>
   const { scope, name, time } = timing
   return (
