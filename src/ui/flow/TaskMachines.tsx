@@ -6,6 +6,7 @@ import type { ReactNode } from 'react'
 import { TaskActions, useTaskFacts } from '../panels/inspect/cluster/Selected.tsx'
 import { TaskStrips } from '../panels/inspect/machine/Strips.tsx'
 import { useWords } from '../widgets/context.ts'
+import { useShownMoment } from '../widgets/moment.ts'
 import styles from './popover.module.css'
 
 interface TaskProps {
@@ -18,14 +19,21 @@ export function TaskState({ task, now }: TaskProps): ReactNode {
   return facts.length > 0 ? <span className={styles.state}>{facts.join(' · ')}</span> : null
 }
 
+/** `now` is earlier than the present while a row is selected. Actions happen in the present. */
 export function TaskMachines({ task, now }: TaskProps): ReactNode {
   const { t } = useWords('flow')
-  const launch = launchOfTask(now, task.framework, task.id)
-  if (!launch) return <p>{t('notLaunched')}</p>
+  const present = useShownMoment()
+  const launch = launchOfTask(present, task.framework, task.id)
+  if (!launch || !launchOfTask(now, task.framework, task.id)) return <p>{t('notLaunched')}</p>
   return (
     <>
       <div className={styles.machines}>
-        <TaskStrips framework={task.framework} id={task.id} hasLinkToAll />
+        <TaskStrips
+          framework={task.framework}
+          id={task.id}
+          past={now.ordinal < present.ordinal ? now : null}
+          hasLinkToAll
+        />
       </div>
       <TaskActions launch={launch} />
     </>
