@@ -29,30 +29,22 @@ function stepThrough(document: unknown, viewOptions = VIEWS[0], options: BoardOp
     const chain = chainAt(moment, view)
     const step = boardStepAt(now, model, row, view)
     const { groups, others } = boardAt(now, groupsOfChain(now, chain), step, { task: chain.task, ...options })
-    return {
-      ordinal,
-      previous: stops[n - 1] ?? -1,
-      row,
-      chain,
-      others,
-      hiddenUpdates: step.hiddenUpdates,
-      lines: groups.flatMap(({ lines }) => lines),
-    }
+    return { ordinal, previous: stops[n - 1] ?? -1, row, chain, others, lines: groups.flatMap(({ lines }) => lines) }
   })
-  return { trace, steps }
+  return { trace, steps, view }
 }
 
 const currentOf = (line?: BoardLine) => line?.stops.find(({ phase }) => phase === 'current')
 const litOf = (lines: readonly BoardLine[]) =>
   lines.flatMap(({ kind, stops }) => stops.flatMap(({ isLit, state }) => (isLit ? `${kind} ${state}` : [])))
 
-function expectToMatchTrace({ trace, steps }: ReturnType<typeof stepThrough>) {
+function expectToMatchTrace({ trace, steps, view }: ReturnType<typeof stepThrough>) {
   const [newest, entered] = [new Map<string, number>(), new Map<string, number>()]
   const lastEnd = new Map<string, number>()
   const isExecutorExit = (i: number) => trace.machineAt(i).startsWith('executor:') && trace.oldStateAt(i) === 'ended'
   const stateAfter = (i: number) => trace.newStateAt(i) || (isExecutorExit(i) ? 'gone' : '')
   let read = 0
-  for (const { ordinal, previous, lines, others, hiddenUpdates } of steps) {
+  for (const { ordinal, previous, row, lines, others } of steps) {
     for (; read <= ordinal; read += 1) {
       if (trace.typeOf(read) !== 'state') continue
       newest.set(trace.machineAt(read), read)
@@ -73,8 +65,12 @@ function expectToMatchTrace({ trace, steps }: ReturnType<typeof stepThrough>) {
       }
       const shown = lastEnd.get(id) > record && isExecutorExit(lastEnd.get(id)) ? lastEnd.get(id) : record
       expect(current?.state, where).toBe(shown === undefined ? undefined : stateAfter(shown))
-      const mayBeHidden = kind === 'marathon/instance' && hiddenUpdates.includes(trace.nameAt(record))
-      if (record > previous && !ROUND_KINDS.has(kind) && !mayBeHidden) expect(current.isLit, where).toBe(true)
+      if (!(record > previous) || ROUND_KINDS.has(kind)) continue
+      // The Overview leaves out these updates. Marathon's reaction to one is lit only at a row that has it.
+      const event = trace.nameAt(record)
+      const mayBeLeftOut = view.figure === 'overview' && kind === 'marathon/instance' && /STAGING|STARTING/.test(event)
+      const isInRow = (i: number) => trace.typeOf(i) === 'sent' && trace.bodyString(i, 'state') === event
+      expect(current.isLit, where).toBe(!mayBeLeftOut || Boolean(row?.records.some(isInRow)))
     }
     for (const { id, stops } of [...lines, ...others].filter((line) => line.id !== null))
       for (const { state, change } of stops.filter((stop) => stop.isLit && stop.state !== VANISHED)) {
