@@ -8,35 +8,36 @@ import { useResolved } from '../widgets/useResolved.ts'
 import { redactedAppStore } from '../shell/Exportable.tsx'
 import { whenDrawn } from './OffscreenRenderer.tsx'
 
+const mainElement = () => document.querySelector('main')
+
 /**
  * The context from which to export a session: with the redacted run, which the page shows too for as long as the caller
- * is mounted. Undefined until the page has drawn that run, and null if it cannot be simulated.
+ * is mounted. Undefined until the page has drawn the run to export, and null if it cannot be simulated.
  */
 export function useExportedApp(session: Session, includesSecrets = false): App | null | undefined {
   const app = useApp()
-  const isOriginal = includesSecrets || !hasReplacedTexts(session)
-  const redacted = useResolved(
-    useCallback(async () => (isOriginal ? undefined : redactedSession(app, session)), [app, session, isOriginal]),
+  const shown = useResolved(
+    useCallback(
+      async () => (includesSecrets ? session : redactedSession(app, session)),
+      [app, session, includesSecrets],
+    ),
   )
-  const [drawn, setDrawn] = useKeyedState<App>(redacted)
+  const [drawn, setDrawn] = useKeyedState<App>(shown)
   useEffect(() => {
-    if (!redacted) return
-    const store = makeSession({ ...redacted, playing: false })
+    if (!shown) return
+    if (shown === session) return whenDrawn(mainElement, () => setDrawn(app))
+    const store = makeSession({ ...shown, playing: false })
     const follow = ({ drafts, notices, settings }: Session): void => store.setState({ drafts, notices, settings })
     follow(app.store.getState())
     const unsubscribe = app.store.subscribe(follow)
     const exported = { ...app, store }
     redactedAppStore.setState({ app: exported })
-    const stopWaiting = whenDrawn(
-      () => document.querySelector('main'),
-      () => setDrawn(exported),
-    )
+    const stopWaiting = whenDrawn(mainElement, () => setDrawn(exported))
     return () => {
       stopWaiting()
       unsubscribe()
       redactedAppStore.setState({ app: null })
     }
-  }, [app, redacted, setDrawn])
-  if (isOriginal) return app
-  return redacted && drawn
+  }, [app, session, shown, setDrawn])
+  return hasReplacedTexts(session) ? shown && drawn : app
 }

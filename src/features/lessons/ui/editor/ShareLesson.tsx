@@ -38,14 +38,15 @@ const BLANK_PICTURE = { svg: '', width: 860, height: 0 }
 
 interface SaveProps {
   readonly lesson: Lesson
+  readonly includesSecrets: boolean
   readonly format: Format
   readonly onDone: () => void
 }
 
 /** Draws each part (page) of the lesson off the screen, and then saves them all as one picture. */
-function SavePicture({ lesson, format, onDone }: SaveProps): ReactNode {
+function SavePicture({ lesson, includesSecrets, format, onDone }: SaveProps): ReactNode {
   const [app, words] = [useApp(), useEditorWords()]
-  const { printedLesson, runOf, pictures, isDone, offscreenRenderer } = usePictures(lesson)
+  const { printedLesson, runOf, pictures, isDone, offscreenRenderer } = usePictures(lesson, includesSecrets)
   const save = useEffectEvent(async () => {
     const frames = printedLesson.parts.map(({ title, text, picture: pictureFromFile }, index) => {
       const formatText = partTextFormatter(words, printedLesson, runOf(index).trace, index)
@@ -154,7 +155,9 @@ function ShareDialog({ lesson, work }: { readonly lesson: Lesson } & Pick<WebPag
         {pictureButton('png')}
         {pictureButton('svg')}
       </p>
-      {savingFormat ? <SavePicture lesson={lesson} format={savingFormat} onDone={() => setSavingFormat(null)} /> : null}
+      {savingFormat ? (
+        <SavePicture {...{ lesson, includesSecrets }} format={savingFormat} onDone={() => setSavingFormat(null)} />
+      ) : null}
     </DialogFrame>
   )
 }

@@ -8,7 +8,7 @@ import { linkOf, sharedDocuments } from '#store/links/writeLink.ts'
 import { shownMoment } from '#store/playback/selectedRow.ts'
 import { showsFlow } from '#store/session/flow.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
-import { type ReactNode, useCallback, useState } from 'react'
+import { type ReactNode, useCallback, useMemo, useState } from 'react'
 import { flowFigureAt, flowFigureOfPage, flowNotes } from '#ui/flow/flowFigure.ts'
 import { FlowFigureLayout } from '#ui/flow/FlowFigureLayout.tsx'
 import { ExportStatus, Privacy, useSharing } from '#ui/panels/share/dialog/Privacy.tsx'
@@ -71,26 +71,18 @@ function plansOf(session: Session): readonly SheetPlan[] {
 }
 
 export function RunHandout(): ReactNode {
-  const [session] = useState(useApp().store.getState)
-  const exported = useExportedApp(session)
-  if (!exported) return <ExportStatus hasFailed={exported === null} />
-  return (
-    <AppContext value={exported}>
-      <RunSheets session={session} />
-    </AppContext>
-  )
-}
-
-/** The figures show the context's redacted run. `session` is the original, whose values the link may include. */
-function RunSheets({ session }: { readonly session: Session }): ReactNode {
+  const app = useApp()
   const { t, lang, locale } = useWords('handout')
-  const [redacted] = useState(useApp().store.getState)
-  const [plans] = useState(() => plansOf(redacted))
-  const { sheets, isDone, renderer } = useFigureSheets(plans)
-  const [hasWritingLines, setWritingLines] = useState(false)
-  const address = useAddress()
+  const [session] = useState(app.store.getState)
   const sharing = useSharing(sharedDocuments(session, null), isPrivate(session))
   const { includesSecrets } = sharing
+  const exported = useExportedApp(session, includesSecrets)
+  const printed = useMemo(() => (exported === app ? session : exported?.store.getState()), [exported, app, session])
+  const plans = useMemo(() => (printed ? plansOf(printed) : []), [printed])
+  const { sheets, renderer } = useFigureSheets(plans, printed)
+  const isDone = printed !== undefined && !renderer
+  const [hasWritingLines, setWritingLines] = useState(false)
+  const address = useAddress()
   const fragment = useResolved(useCallback(() => linkOf(session, null, includesSecrets), [session, includesSecrets]))
   // A code for localhost is of no use on paper.
   const link = fragment && address.pageUrl && !isLocalAddress(address.pageUrl) ? address.pageUrl + fragment : ''
@@ -101,7 +93,7 @@ function RunSheets({ session }: { readonly session: Session }): ReactNode {
         <Qr text={link} sizePx={150} />
       </a>
     ) : null
-  const name = session.base === PLAYGROUND ? '' : titleOf(currentBranch(redacted).document, lang)
+  const name = !printed || session.base === PLAYGROUND ? '' : titleOf(currentBranch(printed).document, lang)
   // A comparison's summary shares a page with its first run.
   const summary = plans[0]?.isSummary ? sheets[0] : undefined
   const earlier = !summary && <h2>{t('earlier')}</h2>
@@ -115,13 +107,14 @@ function RunSheets({ session }: { readonly session: Session }): ReactNode {
   )
   return (
     <>
-      <Bar isDone={isDone} pictures={sheets.map(({ picture }) => picture)} total={plans.length}>
+      <Bar isDone={isDone} pictures={sheets.map(({ picture }) => picture)} total={plans.length || 1}>
         <CheckField label={t('lines')} checked={hasWritingLines} onChange={setWritingLines} />
       </Bar>
       <div className={styles.desk} aria-busy={!isDone}>
         <div className={styles.form}>
           <PublicAddress {...address} />
           {sharing.isSensitive ? <Privacy {...sharing} /> : null}
+          {exported ? null : <ExportStatus hasFailed={exported === null} />}
           {link.length > MAX_QR_LENGTH ? <p>{t('noRunQr')}</p> : null}
         </div>
         <article className={styles.paper} lang={locale}>
@@ -133,7 +126,7 @@ function RunSheets({ session }: { readonly session: Session }): ReactNode {
           ))}
         </article>
       </div>
-      {renderer}
+      {exported ? <AppContext value={exported}>{renderer}</AppContext> : null}
     </>
   )
 }

@@ -1,9 +1,10 @@
 /** Draws the figures of a handout off the screen, one by one. */
 import type { HandoutFigure } from '#derive/figure/runFigures.ts'
-import { type ReactNode, useState } from 'react'
+import type { ReactNode } from 'react'
 import { FigureLayout } from '#ui/pictures/FigureLayout.tsx'
 import { OffscreenRenderer } from '#ui/pictures/OffscreenRenderer.tsx'
 import type { Picture } from '#ui/pictures/picture.ts'
+import { useKeyedState } from '#ui/widgets/useKeyedState.ts'
 import { SHEET_FIGURE_PX, type Sheet } from './FigureSheet.tsx'
 
 export interface SheetPlan extends Omit<Sheet, 'picture'> {
@@ -20,9 +21,9 @@ export function planOfFigure({ figure, steps }: HandoutFigure, name?: string): S
   return { headline: figure.heading.headline, above: figure.heading.above, steps, layout }
 }
 
-/** `plans` may only grow. The caller must render `renderer`, or drawing stalls. */
-export function useFigureSheets(plans: readonly SheetPlan[]) {
-  const [pictures, setPictures] = useState<readonly (Picture | null)[]>([])
+/** `plans` may only grow while `key` stays the same. The caller must render `renderer`, or drawing stalls. */
+export function useFigureSheets(plans: readonly SheetPlan[], key?: unknown) {
+  const [pictures = [], setPictures] = useKeyedState<readonly (Picture | null)[]>(key)
   const next = plans[pictures.length]
   return {
     sheets: plans

@@ -45,3 +45,20 @@ it('says what an unfinished lesson lacks, instead of making its link', { tags: '
   expect((await screen.findByRole('alert')).textContent).toContain('Fix this before you preview or share')
   expect(screen.queryByRole('textbox')).toBeNull()
 })
+
+it('withholds the exports if a secret arrives while it is open, as in a live cluster', { tags: 'long' }, async () => {
+  const { app, branch } = await renderInApp(<Dialogs />)
+  act(() => openDialog(app.panels, 'share'))
+  await screen.findByText('Copy link')
+  const lines = screen.getByText<HTMLButtonElement>(/JSON lines/)
+  expect(lines.disabled).toBe(false)
+  const run = vi.spyOn(OffscreenRuns.prototype, 'run').mockResolvedValue(null)
+  onTestFinished(() => run.mockRestore())
+  const db = { id: '/db', cmd: 'sleep 9', env: { PIN: '1234' } }
+  const actions = [{ atMs: 0, do: 'submitApp', framework: 'marathon', app: db }] as const
+  act(() => app.opener.writer.setBranch(branch().id, { document: { ...FIRST_APP, actions } }))
+  expect(lines.disabled).toBe(true)
+  await screen.findByText(/cannot be exported/)
+  expect(lines.disabled).toBe(true)
+  expect(screen.queryByText(/PNG/)).toBeNull()
+})
