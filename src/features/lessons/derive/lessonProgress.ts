@@ -91,6 +91,12 @@ function partIndexAt(positions: readonly PartPosition[], ordinal: number, shownI
   return positions.findIndex(({ stop }) => stop?.ordinal === lastStopOrdinal)
 }
 
+/** Where the latest part stops that comes before a part in the run as well as in the lesson; -1 without one. */
+export function earlierStopOrdinal(positions: readonly PartPosition[], part: number): number {
+  const own = positions[part]?.stop?.ordinal ?? Infinity
+  return positions.slice(0, part).findLast(({ stop }) => stop && stop.ordinal < own)?.stop?.ordinal ?? -1
+}
+
 /** Whether the user may change the run at a part: at the last one, and from the first goal on. */
 export function isFreePlay(lesson: Lesson, partIndex: number): boolean {
   return partIndex === lesson.parts.length - 1 || isAtOrAfterGoal(lesson, partIndex)

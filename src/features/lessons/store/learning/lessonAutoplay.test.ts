@@ -45,3 +45,21 @@ it.each([
   await wait(user, 120_000)
   expect([user.progress.part, user.app.panels.getState().isAutoplaying]).toEqual([1, false])
 })
+
+const WITHOUT_ENDING = { ...DEMO, parts: DEMO.parts.slice(0, 2), takeaways: [], next: undefined }
+
+it.each([
+  ['after an action out of turn', DEMO],
+  ['in the last part of a lesson without an ending', WITHOUT_ENDING],
+])('plays the learner’s own run %s', async (_, lesson) => {
+  const user = new ImpatientUser(lesson, true)
+  await user.watch()
+  await user.press()
+  await user.watch()
+  user.act({ do: 'crashMaster' }, false)
+  await user.watch()
+  runCommand(user.app, 'play')
+  onTestFinished(autoplayLesson(user.app, lesson))
+  expect(user.app.panels.getState()).toMatchObject({ part: 1, isAutoplaying: false })
+  expect(user.app.store.getState().playing).toBe(true)
+})

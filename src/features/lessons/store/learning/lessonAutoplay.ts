@@ -9,10 +9,13 @@ import { setVisibleTimeout } from '#store/playback/visibleTimeout.ts'
 import { pressNext } from './lessonNext.ts'
 import { currentLessonProgress, goToPart } from './lessonPlay.ts'
 
-async function turnPage(app: App, lesson: Lesson): Promise<void> {
+function endsHere(app: App, lesson: Lesson): boolean {
   const { part, task } = currentLessonProgress(app, lesson)
-  const endsHere = part === lesson.parts.length - 1 && task !== 'open' && !hasEnding(lesson)
-  if (endsHere || app.panels.getState().isAtEnding) return goToPart(app, 0)
+  return part === lesson.parts.length - 1 && task !== 'open' && !hasEnding(lesson)
+}
+
+async function turnPage(app: App, lesson: Lesson): Promise<void> {
+  if (endsHere(app, lesson) || app.panels.getState().isAtEnding) return goToPart(app, 0)
   if ((await pressNext(app)) === 'missing') app.panels.setState({ isAutoplaying: false })
 }
 
@@ -27,6 +30,12 @@ function mustStop(app: App, lesson: Lesson): boolean {
 /** Moves on at once, because Play was just pressed. Returns a function that ends the autoplay. */
 export function autoplayLesson(app: App, lesson: Lesson): () => void {
   const { store, panels, intents } = app
+  // Off the script, and where a lesson ends, Play is for the learner's own run.
+  if (endsHere(app, lesson) || currentLessonProgress(app, lesson).strayActions.length > 0) {
+    panels.setState({ isAutoplaying: false })
+    intents.setPlaying(true)
+    return () => undefined
+  }
   let waiting: { readonly page: string; readonly cancel: () => void } | null = null
   const update = (): void => {
     if (!panels.getState().isAutoplaying) return waiting?.cancel()

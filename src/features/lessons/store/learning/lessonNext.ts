@@ -73,6 +73,7 @@ function reportSkippedGoal({ panels, intents }: App): void {
 function showEnding(app: App): NextResult {
   reportSkippedGoal(app)
   app.intents.setPlaying(false)
+  app.playback.deselectRow() // In Flow, its text would take the ending's place.
   undoAnswer(app)
   app.panels.setState({ isAtEnding: true })
   return 'handled'

@@ -7,7 +7,7 @@
 import type { Words } from '#content/locales/words.ts'
 import { linesOfSubjects, machineOfSubject, timelineTargets } from '#derive/subjects/lessonSubject.ts'
 import type { Figure } from '#derive/view.ts'
-import { findPartPositions } from '#features/lessons/derive/lessonProgress.ts'
+import { earlierStopOrdinal, findPartPositions } from '#features/lessons/derive/lessonProgress.ts'
 import { partTextFormatter } from '#features/lessons/derive/placeholders.ts'
 import { stopOfPart } from '#features/lessons/store/authoring/editorRun.ts'
 import { fitToSolution } from '#features/lessons/store/learning/goalResult.ts'
@@ -70,7 +70,7 @@ function flowOfPart(lesson: Lesson, part: number, { trace }: SimulatedLesson, wo
   const format = partTextFormatter(words, lesson, trace, part)
   const { callouts = [] } = lesson.parts[part] ?? {}
   return {
-    earlierUntil: part === 0 ? -1 : (stopOfPart(lesson, trace, part - 1)?.ordinal ?? -1),
+    earlierUntil: earlierStopOrdinal(findPartPositions(lesson, trace), part),
     callouts: callouts.map(({ lane, title, text }) => ({ lane, title: format(title), text: format(text) })),
   }
 }

@@ -1,11 +1,12 @@
 /** Connects a lesson's card with Flow: whether the part's text describes the picture, and what the sheet shows of it. */
 import { sameJson } from '#base/json.ts'
-import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
+import { earlierStopOrdinal, type LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
 import { advanceLesson } from '#features/lessons/store/learning/lessonNext.ts'
 import { dueMsOf } from '#features/lessons/store/learning/lessonRun.ts'
 import { usesLessonScenario } from '#features/lessons/store/learning/lessonUndo.ts'
 import type { Lesson, LessonAction, Part } from '#model/lesson/document.ts'
-import { showsFlow } from '#store/session/flow.ts'
+import { viewOfPart } from '#model/lesson/lessonView.ts'
+import { fitsFlow, showsFlow } from '#store/session/flow.ts'
 import { flowLessonStore } from '#store/session/lessonStores.ts'
 import { useLayoutEffect, useMemo } from 'react'
 import { useApp, useBranch, useOpenPanels, useSession } from '#ui/widgets/context.ts'
@@ -14,15 +15,21 @@ import { usePartTexts } from './useLesson.ts'
 /** `between`: the run is not at the part's moment. `offScript`: it is not the run that the lesson describes. */
 export type PartPlace = 'atPart' | 'between' | 'offScript'
 
-/** Outside Flow, the text always stays. So does that of an exercise, which the learner needs while the run moves. */
-export function usePartPlace(lesson: Lesson, { part, partPositions, task, strayActions }: LessonProgress): PartPlace {
-  const isFlow = useSession(showsFlow)
+function useIsAtStop({ part, partPositions }: LessonProgress): boolean {
+  return useSession(({ playing, cursor }) => !playing && cursor.ordinal === partPositions[part]?.stop?.ordinal)
+}
+
+/**
+ * The text always stays if the part is neither shown in Flow nor written for it. So does that of an exercise, which the
+ * learner needs while the run moves.
+ */
+export function usePartPlace(lesson: Lesson, progress: LessonProgress): PartPlace {
+  const { part, task, strayActions } = progress
+  const isFlow = useSession(viewOfPart(lesson, part).isFlow ? fitsFlow : showsFlow)
   const document = useBranch((branch) => branch.document)
   const isOwnScenario = useMemo(() => usesLessonScenario(lesson, document), [lesson, document])
   const isPinned = useOpenPanels(({ answer, isAtEnding }) => Boolean(answer?.from) || isAtEnding)
-  const isAtStop = useSession(
-    ({ playing, cursor }) => !playing && cursor.ordinal === partPositions[part]?.stop?.ordinal,
-  )
+  const isAtStop = useIsAtStop(progress)
   const { parts } = lesson
   if (!isFlow || isPinned || parts.length === 1 || parts[part]?.goal || task === 'open') return 'atPart'
   const followsGoal = parts.slice(0, part).some(({ goal }) => goal)
@@ -34,7 +41,7 @@ export function usePartPlace(lesson: Lesson, { part, partPositions, task, strayA
 function nextScriptedAction({ scenario, parts }: Lesson, { part, partPositions, next, task }: LessonProgress) {
   const stop = partPositions[part]?.stop
   const nextPart = parts[part + 1]
-  if (!stop || !nextPart || task === 'open') return null
+  if (!stop || !nextPart || task === 'open' || parts[part]?.goal) return null
   const untilMs = next?.at ?? dueMsOf(stop.at, nextPart)
   const action = scenario.actions?.find(({ atMs }) => atMs > stop.at && atMs <= untilMs)
   if (!action) return null
@@ -46,13 +53,14 @@ function earlierUntilOf({ parts }: Lesson, { part, partPositions }: LessonProgre
   if (parts[part]?.goal || place === 'offScript') return -1
   const stop = partPositions[part]?.stop?.ordinal ?? Infinity
   const hasLeft = ordinal > stop || (place === 'between' && ordinal === stop)
-  return hasLeft ? stop : (partPositions[part - 1]?.stop?.ordinal ?? -1)
+  return hasLeft ? stop : earlierStopOrdinal(partPositions, part)
 }
 
 export function useFlowSheet(lesson: Lesson, progress: LessonProgress, place: PartPlace): void {
   const app = useApp()
   const format = usePartTexts(lesson, progress.part)
-  const isShown = useOpenPanels(({ answer, isAtEnding }) => !answer?.from && !isAtEnding) && place === 'atPart'
+  const isAtMoment = useIsAtStop(progress) && place === 'atPart'
+  const isShown = useOpenPanels(({ answer, isAtEnding }) => !answer?.from && !isAtEnding) && isAtMoment
   const { callouts = [] } = lesson.parts[progress.part] as Part
   const earlierUntil = useSession(({ cursor }) => earlierUntilOf(lesson, progress, place, cursor.ordinal))
   const action = isShown ? nextScriptedAction(lesson, progress) : null
