@@ -3,6 +3,7 @@
  * Undo brings back the user's actions, and the moment that they left.
  */
 import { agentIdsOf } from '#model/scenario/agent.ts'
+import { viewOfPart } from '#model/lesson/lessonView.ts'
 import { withoutOrphans } from '#model/scenario/orphans.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Action, AgentDocument, ScenarioDocument } from '#model/scenario/document.ts'
@@ -71,6 +72,11 @@ export function startAgain(app: App): void {
   if (lesson?.parts[part]?.goal)
     return void import('#features/lessons/store/learning/challenge.ts').then(({ retryChallenge }) =>
       retryChallenge(app, lesson),
+    )
+  // A lesson in Flow has no text before its first part. It goes there once the run has been reset below.
+  if (lesson && viewOfPart(lesson, 0).isFlow)
+    void import('#features/lessons/store/learning/lessonOpening.ts').then(({ beginLesson }) =>
+      beginLesson(app, lesson, { keepWorkspace: true }),
     )
   const session = store.getState()
   const { id, name, made, parent, document, undo, trace } = currentBranch(session)

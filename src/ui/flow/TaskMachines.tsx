@@ -7,6 +7,7 @@ import { TaskActions, useTaskFacts } from '../panels/inspect/cluster/Selected.ts
 import { TaskStrips } from '../panels/inspect/machine/Strips.tsx'
 import { useWords } from '../widgets/context.ts'
 import { useShownMoment } from '../widgets/moment.ts'
+import { useMayAct } from '../widgets/useMayAct.ts'
 import styles from './popover.module.css'
 
 interface TaskProps {
@@ -21,6 +22,7 @@ export function TaskState({ task, now }: TaskProps): ReactNode {
 
 /** `now` is earlier than the present while a row is selected. Actions happen in the present. */
 export function TaskMachines({ task, now }: TaskProps): ReactNode {
+  const mayAct = useMayAct()
   const { t } = useWords('flow')
   const present = useShownMoment()
   const launch = launchOfTask(present, task.framework, task.id)
@@ -35,7 +37,7 @@ export function TaskMachines({ task, now }: TaskProps): ReactNode {
           hasLinkToAll
         />
       </div>
-      <TaskActions launch={launch} />
+      {mayAct ? <TaskActions launch={launch} /> : null}
     </>
   )
 }

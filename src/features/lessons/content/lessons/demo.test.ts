@@ -40,7 +40,7 @@ const used = (part, framework) =>
 const workload = (id, trace = run.trace, document = run.document) =>
   historyOf({ trace, scenario: scenarioOf(document) }).workload(id)
 const hostsOfTasks = (id) => workload(id).tasks.map(({ agent }) => agent)
-const requested = (id) => recordsOf(id === '/web' ? 2 : 7, sent('POST /v2/apps'))[0].body.app.cpus
+const requested = (id) => recordsOf(id === '/web' ? 2 : 7, sent('POST /v2/apps'))[0].body.body.cpus
 const outageSeconds = () => serviceOutagesOf(workload('/web'), stopOf(6))[0].downMs / 1000
 
 /** How long /web is down with the missed ping limit of DC/OS, in whole minutes. */

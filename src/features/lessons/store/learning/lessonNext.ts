@@ -125,7 +125,10 @@ async function playOnFrom(app: App, lesson: Lesson, partIndex: number): Promise<
     if (!isShownByPresenter) reportSkippedGoal(app)
     return goToPart(app, partIndex + 1).then(() => 'handled') // Goes on with a run that reaches the goal.
   }
-  const { next: stopIfSimulated } = currentLessonProgress(app, lesson)
+  const { next: stopIfSimulated, partPositions } = currentLessonProgress(app, lesson)
+  // Flow shows a part only at its stop, so the user has yet to see this one.
+  const isBeforeStop = app.store.getState().cursor.ordinal < (partPositions[partIndex]?.stop?.ordinal ?? -1)
+  if (isBeforeStop && showsFlow(app.store.getState())) return goToPart(app, partIndex).then(() => 'handled')
   const stop = stopIfSimulated ?? (await simulateToPart(app, lesson, partIndex + 1))
   if (stop === 'cancelled') return 'handled'
   if (stop === 'missing') return playToStrayAction(app, lesson)

@@ -1,11 +1,16 @@
 // @vitest-environment happy-dom
-import { act, screen, waitFor } from '@testing-library/react'
-import { expect, it } from 'vitest'
+import { act, render, screen, waitFor } from '@testing-library/react'
+import { expect, it, vi } from 'vitest'
 import { DEMO } from '#features/lessons/content/lessons/demo.ts'
-import { beginLesson } from '#features/lessons/store/learning/lessonOpening.ts'
+import { beginLesson, endLesson } from '#features/lessons/store/learning/lessonOpening.ts'
 import { pressNext } from '#features/lessons/store/learning/lessonNext.ts'
 import { goToPart } from '#features/lessons/store/learning/lessonPlay.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { runCommand } from '#store/commands/commands.ts'
 import { flowLessonStore } from '#store/session/lessonStores.ts'
+import { playbackMoment } from '#store/session/session.ts'
+import { TaskMachines } from '#ui/flow/TaskMachines.tsx'
+import { AppContext, WordsContext } from '#ui/widgets/context.ts'
 import { renderInApp } from '#ui/render.fixture.tsx'
 import { LessonRunner } from './LessonRunner.tsx'
 
@@ -86,4 +91,31 @@ it('skips no part after a double click with reduced motion', async () => {
   await until(() => expect(app.panels.getState().isSeekingPart).toBe(false))
   await user.dblClick(await screen.findByRole('button', { name: 'Submit /web' }))
   expect(app.panels.getState().part).toBe(1)
+})
+
+it.each([
+  ['Start again', ['startAgain']],
+  ['going to the start and continuing', ['toStart', 'next']],
+])('shows the first part after %s', async (_, steps) => {
+  const { app, until } = await openAt(DEMO, 2)
+  for (const step of steps) await act(async () => (step === 'next' ? pressNext(app) : runCommand(app, step)))
+  await act(() => vi.dynamicImportSettled())
+  await until(() => expect(app.panels.getState().isSeekingPart).toBe(false))
+  expect(screen.queryByText('A cluster with 10 CPUs')).not.toBeNull()
+})
+
+it('offers no action on a task between exercises', async () => {
+  const { app, branch } = await openAt(DEMO, 3)
+  const [task] = historyOf(branch()).workload('/web').tasks
+  const now = playbackMoment(app.store.getState())
+  render(
+    <AppContext value={app}>
+      <WordsContext value={app.store.getState().words}>
+        <TaskMachines task={task} now={now} />
+      </WordsContext>
+    </AppContext>,
+  )
+  expect(screen.queryByRole('button', { name: /^Kill/ })).toBeNull()
+  act(() => endLesson(app))
+  expect(screen.queryByRole('button', { name: /^Kill/ })).not.toBeNull()
 })
