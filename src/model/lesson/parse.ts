@@ -11,11 +11,17 @@ import { LESSON_LIMITS } from './limits.ts'
 import { LESSON } from './shape.ts'
 import { withAttributeObjects } from '../scenario/attributesFlag.ts'
 
+/** The editor saves a condition even if its name is blank, or its number is missing or too large. */
+function isUnfinishedCondition({ path, cause }: ParseIssue): boolean {
+  const key = /^\/parts\/\d+\/goal\/conditions\/\d+\/(\w+)$/.exec(path)?.[1] ?? ''
+  return ['count', 'byMs', 'fromMs'].includes(key) || (key !== '' && cause?.code === 'empty')
+}
+
 /**
  * Parses JSON text or a JSON value, and returns the lesson or its errors. Paths are JSON pointers. The id of a
- * built-in scenario is checked when the lesson is opened.
+ * built-in scenario is checked when the lesson is opened. A draft is only edited, so its goals may be unfinished.
  */
-export function parseLesson(input: unknown): Result<LessonDocument, readonly ParseIssue[]> {
+export function parseLesson(input: unknown, { isDraft = false } = {}): Result<LessonDocument, readonly ParseIssue[]> {
   const max = LESSON_LIMITS.megabytes
   if (typeof input === 'string' && input.length > max * 2 ** 20)
     return err([issueAt('/', coded('textTooLong', { max }))])
@@ -25,8 +31,9 @@ export function parseLesson(input: unknown): Result<LessonDocument, readonly Par
   if (!isPlainObject(value) || value['kind'] !== 'lesson') return err([issueAt('/', coded('notLesson'))])
   const newer = newerVersionError(value['version'])
   if (newer) return err([issueAt('/version', newer)])
-  const issues: Issues = []
-  read(LESSON, value, '', issues)
+  const shapeIssues: Issues = []
+  read(LESSON, value, '', shapeIssues)
+  const issues = shapeIssues.filter((issue) => !(isDraft && isUnfinishedCondition(issue)))
   const scenario = withAttributeObjects(value['scenario'])
   const lesson = (scenario === value['scenario'] ? value : { ...value, scenario }) as unknown as LessonDocument
   if (issues.length === 0) checkLesson(lesson, issues)

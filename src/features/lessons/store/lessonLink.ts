@@ -118,8 +118,11 @@ export async function playLessonFile(app: App, text: string, fileName: string): 
 }
 
 /** Validates JSON text or a JSON value, and loads the built-in scenario that it may name. */
-export async function readLessonInput(input: unknown): Promise<Result<Lesson, readonly ParseIssue[]>> {
-  const parsed = parseLesson(input)
+export async function readLessonInput(
+  input: unknown,
+  { isDraft = false } = {},
+): Promise<Result<Lesson, readonly ParseIssue[]>> {
+  const parsed = parseLesson(input, { isDraft })
   if (!parsed.ok) return parsed
   const lesson = await withScenarioLoaded(parsed.value)
   if (lesson) return { ok: true, value: lesson }
@@ -132,8 +135,9 @@ export async function readLessonOrReport(
   { intents }: App,
   input: unknown,
   fileName: string | null,
+  { isDraft = false } = {},
 ): Promise<Lesson | null> {
-  const read = await readLessonInput(input)
+  const read = await readLessonInput(input, { isDraft })
   if (read.ok) return read.value
   const key = fileName === null ? 'notice.link.lesson' : 'notice.import.lesson'
   intents.notify({ key, params: { name: fileName ?? '' }, tone: 'error', details: read.error })

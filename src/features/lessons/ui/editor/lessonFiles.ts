@@ -37,7 +37,7 @@ async function editLessonFile(app: App, file: File): Promise<void> {
   if (file.size > max * 2 ** 20)
     return app.intents.notify({ key: 'notice.import.lessonTooLarge', params: { name: file.name, max }, tone: 'error' })
   const text = textOfBytes(new Uint8Array(await file.arrayBuffer()))
-  const lesson = await readLessonOrReport(app, text.ok ? text.value : await file.text(), file.name)
+  const lesson = await readLessonOrReport(app, text.ok ? text.value : await file.text(), file.name, { isDraft: true })
   if (lesson) await editLesson(app, lesson, { isImported: true })
 }
 
