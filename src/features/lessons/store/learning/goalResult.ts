@@ -39,7 +39,7 @@ export function partAfterResult(part: Part, resultMs: number): Part {
     ...rest,
     moment: { atMs: Math.max(resultMs, dueMsOf(0, part)) },
     ...(part.generated && { generated }),
-    ...(generated.includes('title') ? { showsResult: true } : title && { title }),
+    ...(generated.includes('title') ? generated.includes('showsResult') && { showsResult: true } : title && { title }),
     ...(!generated.includes('subject') && { ...(subject && { subject }), ...(subjects && { subjects }) }),
   }
 }
