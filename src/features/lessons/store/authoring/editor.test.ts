@@ -225,6 +225,15 @@ describe('any lesson', () => {
     expect(playableLesson(draft).parts).toEqual([{ text: 'One', question: { text: 'Why?' } }])
     expect(parseLesson(playableLesson(draft)).ok).toBe(true)
   })
+
+  it('keeps the text of a callout that has no title', () => {
+    const callouts = [
+      { lane: 'master', title: '', text: 'It makes offers.' },
+      { lane: 'client', title: ' ' },
+    ]
+    const { parts } = playableLesson({ title: 'A', parts: [{ callouts }] })
+    expect(parts[0].callouts).toEqual([{ lane: 'master', title: 'It makes offers.' }])
+  })
 })
 
 describe('a draft whose scenario is still loading', () => {

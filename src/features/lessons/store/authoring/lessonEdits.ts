@@ -146,8 +146,9 @@ function goalWithoutBlanks(goal: Goal): Goal {
 
 function partWithoutBlanks(part: Part): Part {
   const callouts = (part.callouts ?? []).flatMap((callout) => {
-    const title = nonBlankText(callout.title)
-    return title ? [withChangedKeys(callout, { title, text: nonBlankText(callout.text) })] : []
+    // A callout needs a title, so a text without one takes its place.
+    const [title, text] = [callout.title, callout.text].map(nonBlankText).filter(Boolean)
+    return title ? [withChangedKeys(callout, { title, text })] : []
   })
   return withChangedKeys(part, {
     button: nonBlankText(part.button),
