@@ -61,7 +61,7 @@ export function isSameVariant(a: Diagnosis, b: Diagnosis): boolean {
 /** The facts that the short text of an obstacle states. A stretch is labelled with its last sample, so they must not change within it. */
 function obstacleOf({ why, facts }: Diagnosis): string {
   if (why === null || !(isObstacle(why) || facts.how === 'stuck')) return ''
-  const { needed, together, constraint, oldOn, turnover, unaccepted, withheld, gaveUp } = facts
+  const { needed, together, constraint, oldOn, turnover, unaccepted, withheld, unusable, gaveUp } = facts
   const agent = why === 'AgentsUnavailable' || why === 'Unreachable' || facts.how ? facts.agent : ''
   return [
     needed,
@@ -72,6 +72,7 @@ function obstacleOf({ why, facts }: Diagnosis): string {
     Boolean(oldOn && !turnover),
     Boolean(unaccepted),
     Boolean(withheld),
+    Boolean(unusable),
     gaveUp,
   ].join()
 }

@@ -70,6 +70,23 @@ describe('a summary', () => {
     ])
   })
 
+  it('words a shortage as it began in a run of over 100 apps', () => {
+    const document = saved('from-on')
+    const others = range(101).map((k) => submit(3_600_000, { id: `/other-${k}` }))
+    const [, line] = summary({ ...document, actions: [...document.actions, ...others] })
+    expect(line).toBe('5.0 s /web is waiting: no agent has 2 CPUs free (3 of 4 serving since 7.1 s) [5.0–60.0 s]')
+  })
+
+  it.each([
+    { do: 'cutLink', between: ['master', 'one'] },
+    { do: 'powerOff', agent: 'one' },
+  ])('does not date the loss of the only agent back to a shortage: $do', (fault) => {
+    const document = cluster([submit(5000, { id: '/web', cpus: 3, instances: 2 }), { atMs: 40_000, ...fault }])
+    const line = summary({ ...document, agents: [{ id: 'one', resources: 'cpus:4;mem:4096;ports:[31000-32000]' }] })[1]
+    expect(line).toContain('5.0 s /web is waiting: no agent has 3 CPUs free (from 7 s on;')
+    expect(line).not.toContain('available')
+  })
+
   it('ends with a deleted app that still serves', () => {
     expect(summary(saved('still-serves')).at(-1)).toMatch(
       /^300.0 s At the end, \/web has 1 instance serving, but should have none/,
