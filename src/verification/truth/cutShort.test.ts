@@ -30,8 +30,8 @@ function linesAt(document, untilMs: number) {
     const line = {
       heading: `${fromMs}–${toMs} ms ${chapterHeading(chapter)}`,
       details: overview.detailsAt(id, end),
-      // A crash loop is one chapter, so that of a failure goes on if the replacement fails too.
-      hasEnded: Boolean(log?.endAt(end)) && log.failures.length === 0,
+      hasEnded: Boolean(log?.endAt(end)),
+      failureCount: log?.failures.length,
       headingToMs: toMs,
       toMs: max([toMs, ...periods.map((period) => period.toMs ?? Infinity)]),
     }
@@ -51,8 +51,10 @@ it.each(seeds(20, { nightly: 200 }))('a finished line has the same text at all l
         const then = later.lines.get(id)
         const isPast = (ms = Infinity): boolean => ms + SETTLE_MS < untilMs
         const where = `cut at ${untilMs} and ${later.untilMs} ms`
+        // A crash loop is one line, which goes on for as long as the replacements fail too.
+        const hasEnded = line.hasEnded && !(line.failureCount > 0 && then?.failureCount > line.failureCount)
         // A chapter without an end, such as a fault's, is finished if the later run adds no event to it.
-        if (!isPast(line.headingToMs) || !(line.hasEnded || isPast(then?.headingToMs))) continue
+        if (!isPast(line.headingToMs) || !(hasEnded || isPast(then?.headingToMs))) continue
         expect(then?.heading, where).toBe(line.heading)
         if (isPast(line.toMs) && isPast(then.toMs))
           expect(then.details, `${line.heading}, ${where}`).toEqual(line.details)

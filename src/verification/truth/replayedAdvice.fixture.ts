@@ -268,6 +268,9 @@ function happensAsStated({ text, document, asked, fromMs }: Statement): boolean 
   if (text.includes('queue is empty')) {
     const { tasks } = historyOf(momentOf({ ...document, untilMs: atMs + 60_000 }, atMs + 60_000))
     const own = tasks.filter(({ framework }) => framework === asked.scheduler)
+    // Once the last start is reported, only the tasks of a dead host may still be missing.
+    const { waiting, why } = answersOf(document, subject, atMs + 1000)(atMs + 1000)
+    if (waiting && why !== 'Unreachable') return false
     return Math.abs(Math.max(...own.map(({ launch }) => launch.service[0]?.atMs ?? 0)) - atMs) <= ROUNDING_MS
   }
   const lost = /(\d+) tasks? \w+ lost for good/.exec(text)?.[1]

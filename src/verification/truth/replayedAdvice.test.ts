@@ -90,7 +90,7 @@ it('the replay rejects a time that is late or early, and another count', () => {
     const texts = [
       shifted(/(?<=(?:running|healthy) at )[\d.]+/, 2),
       shifted(/(?<=(?:running|healthy) at )[\d.]+/, -2),
-      shifted(/\d+(?= of)/, 1),
+      shifted(/\d+(?= of| task)/, 1),
     ]
     expect(texts.filter((text) => holdsInReplay({ ...statement, text }))).toEqual([])
   }
