@@ -49,6 +49,10 @@ export function isUnsafeToOverride(moment: TraceMoment, app: AppSnapshot, { isNe
   return !isNewVersion && isReplacingInstances(moment, workload, point)
 }
 
+/** Destroying an app is forced by default, as it leaves none of the app's own instances to upgrade. */
+export const isSafeToDestroy = (moment: TraceMoment, app: AppSnapshot): boolean =>
+  !isUnsafeToOverride(moment, app, { isNewVersion: true })
+
 export function isForcedByDefault(moment: TraceMoment, app: AppSnapshot, request?: Request): boolean {
   return app.point.deployments.length > 0 && !isUnsafeToOverride(moment, app, request)
 }

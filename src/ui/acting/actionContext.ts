@@ -3,7 +3,7 @@ import { agentsAt, type AppSnapshot, tasksAt } from '#derive/trace/seriesIndex.t
 import { stateInMaster } from '#derive/why/connections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
-import { isForcedByDefault } from '#derive/cluster/deployments.ts'
+import { isForcedByDefault, isSafeToDestroy } from '#derive/cluster/deployments.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepAt } from '#derive/history/steps.ts'
 import { isTerminal } from '#model/taskState.ts'
@@ -29,6 +29,7 @@ export function actionContextAt(moment: TraceMoment) {
     /** Marathon's apps and the processes of BCS. */
     apps: existingApps(trace, ordinal),
     isForcedByDefault: (app: AppSnapshot) => isForcedByDefault(moment, app),
+    isSafeToDestroy: (app: AppSnapshot) => isSafeToDestroy(moment, app),
     /** The jobs that have running or waiting tasks. */
     jobs: historyOf(moment)
       .workloads.filter(({ kind, counts }) => kind === 'job' && stepAt(counts, ordinal)?.wanted)

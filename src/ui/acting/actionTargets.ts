@@ -53,11 +53,11 @@ const findAgents: TargetFinder = (cluster) => cluster.agents.map((agent) => ({ a
 
 /** Creates a finder over all apps. `paramsOf` returns the action's parameters for an app, or null to skip it. */
 function appFinder(paramsOf: (app: AppPoint, force: boolean) => ActionTarget | null): TargetFinder {
-  return ({ apps, scenario, down, isForcedByDefault }, name) =>
+  return ({ apps, scenario, down, isForcedByDefault, isSafeToDestroy }, name) =>
     apps.flatMap((app) => {
       const { framework, point } = app
-      const params =
-        isActionSupportedBy(name, frameworkKindById(scenario, framework)) && paramsOf(point, isForcedByDefault(app))
+      const force = name === 'destroyApp' ? isSafeToDestroy(app) : isForcedByDefault(app)
+      const params = isActionSupportedBy(name, frameworkKindById(scenario, framework)) && paramsOf(point, force)
       return params && !down.has(framework) ? [{ framework, ...params }] : []
     })
 }
@@ -127,7 +127,7 @@ const FINDERS: Readonly<Partial<Record<ActionName, TargetFinder>>> = {
   updateApp: appFinder((app, force) => (isPod(app) ? null : { app: { id: app.id, instances: app.wanted + 1 }, force })),
   scaleApp: appFinder((app, force) => ({ app: app.id, instances: app.wanted + 1, force })),
   restartApp: appFinder((app, force) => (isPod(app) ? null : { app: app.id, force })),
-  destroyApp: appFinder(({ id }) => ({ app: id, force: true })),
+  destroyApp: appFinder(({ id }, force) => ({ app: id, force })),
   resetDelay: appFinder(({ id, queued }) => (queued > 0 ? { app: id } : null)),
   cancelDeployment: appFinder(({ id, deployments }) => (deployments.length > 0 ? { app: id } : null)),
   request: (cluster, name) => findFrameworks(cluster, name).map((params) => ({ ...params, ...SAMPLE_REQUEST })),

@@ -14,7 +14,7 @@ import { openDialog } from '#store/session/openPanels.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { brokenVersionOf } from '#derive/brokenVersion.ts'
-import { isForcedByDefault } from '#derive/cluster/deployments.ts'
+import { isForcedByDefault, isSafeToDestroy } from '#derive/cluster/deployments.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { countStepsUntil, stepAt } from '#derive/history/steps.ts'
 import type { Workload } from '#derive/history/types.ts'
@@ -42,8 +42,9 @@ export function appMenuEntries(page: App, words: Words, shown: AppSnapshot): rea
   const { t } = words.with('apps')
   const { id, app: definition, queued, delayUntilMs } = point
   const isInBackoff = queued > 0 && delayUntilMs !== null
-  const entryFor = (action: 'restartApp' | 'resetDelay' | 'destroyApp', force = false): MenuAction =>
+  const entryFor = (action: 'restartApp' | 'resetDelay', force = false): MenuAction =>
     actionMenuEntry(page, words, { do: action, framework, app: id, ...(force && { force }) })
+  const destroy = { do: 'destroyApp', framework, app: id } as const
   return [
     { label: t('apps.scale'), run: () => openDialog(page.panels, 'scale', id, framework) },
     { label: t('apps.edit'), run: () => openDialog(page.panels, 'submit', id, framework) },
@@ -51,7 +52,7 @@ export function appMenuEntries(page: App, words: Words, shown: AppSnapshot): rea
     // Marathon has no request that restarts a pod.
     ...(embeddedPod(definition) ? [] : [entryFor('restartApp', isForcedByDefault(moment, app))]),
     ...(isInBackoff ? [entryFor('resetDelay')] : []),
-    entryFor('destroyApp'),
+    actionMenuEntry(page, words, isSafeToDestroy(moment, app) ? destroy : { ...destroy, force: false }),
   ]
 }
 
