@@ -6,7 +6,7 @@
 import { makeRng, type RngState } from '#base/rng.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { frameworkIdsOfKind } from './actions.ts'
-import { chance, pick } from './cluster.ts'
+import { chance, pick, weighted } from './cluster.ts'
 import { podSteps } from './podSequence.ts'
 import { type Step, step, type TimedStep, withTimes } from './sequence.ts'
 
@@ -80,14 +80,53 @@ const stoppedJob: ExtraSequence['steps'] = (rng, framework) => {
   ]
 }
 
+/** Most of these need a running task or a message under way, which a random moment often lacks. */
+const SINGLE_ACTIONS = [
+  ...weighted(3, 'exceedMemory'),
+  ...(['failTask', 'finishTask', 'crashExecutor', 'loseMessage', 'deliverAt'] as const).flatMap((name) => [name, name]),
+  ...(['delayNext', 'duplicateNext', 'setWeight', 'setQuota', 'reconcile', 'teardown', 'unregisterAgent'] as const),
+] as const
+
+const singleActions: ExtraSequence['steps'] = (rng, framework) => [
+  step(rng, [500, 1500], 'submitApp', { framework, app: { id: '/target', ...APP, instances: 2 } }),
+  ...Array.from({ length: 5 }, () => step(rng, [2000, 4000], pick(rng, SINGLE_ACTIONS))),
+]
+
+const requests: ExtraSequence['steps'] = (rng, framework) => [
+  step(rng, [500, 1500], 'submitApp', { framework, app: { id: '/web', ...APP } }),
+  ...Array.from({ length: 8 }, () => step(rng, [500, 2000], 'request', { framework })),
+]
+
+/** An app with a health check ignores SIGTERM, and is destroyed. Then the deployment of one that cannot fit is cancelled. */
+const stubbornApp: ExtraSequence['steps'] = (rng, framework) => {
+  const healthChecks = [{ protocol: 'TCP', portIndex: 0 }]
+  const app = { id: '/stubborn', ...APP, cmd: "trap '' TERM; sleep 600", healthChecks }
+  return [
+    step(rng, [500, 1500], 'submitApp', { framework, app }),
+    step(rng, [5000, 7000], 'destroyApp', { framework, app: app.id }),
+    step(rng, [500, 1500], 'submitApp', { framework, app: { id: '/huge', ...APP, cpus: 1000 } }),
+    step(rng, [500, 1500], 'cancelDeployment', { framework, app: '/huge' }),
+  ]
+}
+
+const daemonRestart: ExtraSequence['steps'] = (rng, _framework, { agents }) => {
+  const agent = pick(rng, agents).id
+  return [step(rng, [2000, 6000], 'crashDaemon', { agent }), step(rng, [500, 3000], 'restartDaemon', { agent })]
+}
+
+/** The chances let each message and action occur in about 3% of the runs, three times the minimum of `coverage.ts`. */
 const SEQUENCES: Readonly<Record<string, ExtraSequence>> = {
   pods: { kind: 'marathon', percent: 20, steps: podSteps },
-  reregistration: { kind: 'marathon', percent: 40, steps: reregistration },
+  reregistration: { kind: 'marathon', percent: 100, steps: reregistration },
   failingChecks: { kind: 'marathon', percent: 10, steps: failingChecks },
   recovery: { kind: 'marathon', percent: 10, steps: recovery },
-  reload: { kind: 'bcs', percent: 12, steps: reload },
+  reload: { kind: 'bcs', percent: 25, steps: reload },
   pause: { kind: 'batch', percent: 5, steps: pause },
-  stoppedJob: { kind: 'batch', percent: 5, steps: stoppedJob },
+  stoppedJob: { kind: 'batch', percent: 12, steps: stoppedJob },
+  singleActions: { kind: 'marathon', percent: 12, steps: singleActions },
+  requests: { kind: 'marathon', percent: 10, steps: requests },
+  stubbornApp: { kind: 'marathon', percent: 5, steps: stubbornApp },
+  daemonRestart: { kind: 'bcs', percent: 5, steps: daemonRestart },
 }
 
 export function extraSteps(document: ScenarioDocument): readonly TimedStep[] {
