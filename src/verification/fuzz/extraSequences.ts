@@ -19,7 +19,7 @@ interface ExtraSequence {
 
 const APP = { cmd: 'sleep 600', cpus: 0.1, mem: 32 }
 
-/** The first answer of a new master is lost, so that Marathon re-registers. */
+/** The first answer of a new master is lost, so that a driver that has stayed alive re-registers. Marathon's does not. */
 const reregistration: ExtraSequence['steps'] = (rng, framework, { master, untilMs }) => {
   // A driver finds a new master only through ZooKeeper, and only after the old one's session has expired.
   if (master?.detector !== 'leader' || (untilMs ?? 0) < 30_000) return []
@@ -109,6 +109,16 @@ const stubbornApp: ExtraSequence['steps'] = (rng, framework) => {
   ]
 }
 
+/** All agents fall silent, and return while the rate limit still holds back the removal of some. */
+const lateReturn: ExtraSequence['steps'] = (rng, _framework, { agents, master = {} }) => {
+  const { agentRemovalRateLimit, agentPingTimeoutMs = 15_000, maxAgentPingTimeouts = 5 } = master
+  const timeoutMs = agentPingTimeoutMs * (maxAgentPingTimeouts + 1)
+  if (!agentRemovalRateLimit || agents.length < 2 || timeoutMs > 15_000) return []
+  const onAllLinks = (name: 'cutLink' | 'healLink', afterMs: number) =>
+    agents.map(({ id }, n) => step(rng, n === 0 ? [afterMs, afterMs] : [0, 0], name, { between: ['master', id] }))
+  return [...onAllLinks('cutLink', 3000), ...onAllLinks('healLink', timeoutMs + 1000)]
+}
+
 const daemonRestart: ExtraSequence['steps'] = (rng, _framework, { agents }) => {
   const agent = pick(rng, agents).id
   return [step(rng, [2000, 6000], 'crashDaemon', { agent }), step(rng, [500, 3000], 'restartDaemon', { agent })]
@@ -116,8 +126,8 @@ const daemonRestart: ExtraSequence['steps'] = (rng, _framework, { agents }) => {
 
 /** The chances let each message and action occur in about 3% of the runs, three times the minimum of `coverage.ts`. */
 const SEQUENCES: Readonly<Record<string, ExtraSequence>> = {
-  pods: { kind: 'marathon', percent: 20, steps: podSteps },
-  reregistration: { kind: 'marathon', percent: 100, steps: reregistration },
+  pods: { kind: 'marathon', percent: 24, steps: podSteps },
+  reregistration: { kind: 'batch', percent: 30, steps: reregistration },
   failingChecks: { kind: 'marathon', percent: 10, steps: failingChecks },
   recovery: { kind: 'marathon', percent: 10, steps: recovery },
   reload: { kind: 'bcs', percent: 25, steps: reload },
@@ -126,6 +136,7 @@ const SEQUENCES: Readonly<Record<string, ExtraSequence>> = {
   singleActions: { kind: 'marathon', percent: 12, steps: singleActions },
   requests: { kind: 'marathon', percent: 10, steps: requests },
   stubbornApp: { kind: 'marathon', percent: 5, steps: stubbornApp },
+  lateReturn: { kind: 'batch', percent: 100, steps: lateReturn },
   daemonRestart: { kind: 'bcs', percent: 5, steps: daemonRestart },
 }
 
