@@ -88,6 +88,7 @@ export default {
   'ending.noTakeaways': 'End of the lesson',
   'ending.noChallenge': 'There is no challenge “{id}”.',
   'lesson.seen': 'seen, {n} of {of} questions answered',
+  'learn.demo': 'Demo',
   'learn.course': 'First course',
   'learn.course.text': 'New to Mesos? Take these five lessons in order, in about {minutes} minutes.',
   'topic.offers': 'Launches and offers',

@@ -80,6 +80,7 @@ export default {
   'ending.noTakeaways': '本课结束',
   'ending.noChallenge': '没有名为“{id}”的挑战。',
   'lesson.seen': '已看完，回答了 {n}/{of} 个问题',
+  'learn.demo': '演示',
   'learn.course': '入门课程',
   'learn.course.text': '刚接触 Mesos？按顺序学这五课，共约 {minutes} 分钟。',
   'topic.offers': '启动与邀约',

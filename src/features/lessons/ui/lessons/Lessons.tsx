@@ -166,6 +166,7 @@ export function Lessons(): ReactNode {
   )
   return (
     <>
+      <h3 className="unseen">{t('learn.demo')}</h3>
       <ul className={styles.demo}>{lessons.filter(({ id }) => id === DEMO_ID).map(itemOf)}</ul>
       <section className={styles.course} aria-label={t('learn.course')}>
         <h3>{t('learn.course')}</h3>
