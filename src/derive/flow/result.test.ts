@@ -245,8 +245,10 @@ describe('the result while Flow plays', () => {
     expect(run.linesAt(49_000)[1]).toBe('/web is down')
   })
 
-  it('does not hide a request that is refused during an upgrade', () => {
+  it('shows a request that is refused during an upgrade, and then narrates the upgrade again', () => {
     const scale = { atMs: 46_000, do: 'scaleApp', framework, app: '/web', instances: 4 }
-    expect(playingCluster(70_000, upgrade(), scale).linesAt(54_000)[1]).toMatch(/rejects/)
+    const run = playingCluster(70_000, upgrade(), scale)
+    expect(run.linesAt(49_000)[1]).toMatch(/rejects/)
+    expect(run.linesAt(54_000)).toEqual(playingCluster(70_000, upgrade()).linesAt(54_000))
   })
 })

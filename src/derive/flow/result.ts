@@ -5,7 +5,7 @@ import { serviceAt } from '../history/service.ts'
 import { failureAt, stepAt } from '../history/steps.ts'
 import type { Task, Workload } from '../history/types.ts'
 import { findOutcomeRecord } from '../outcome.ts'
-import type { Change } from '../result/change.ts'
+import { type Change, refusalOf } from '../result/change.ts'
 import { resultAt } from '../result/result.ts'
 import type { Result } from '../result/types.ts'
 import type { Formats } from '../text/whyText.ts'
@@ -35,7 +35,8 @@ export function dueResultAt(now: TraceMoment, words: Formats, change: Change, is
   if (now.ordinal < ordinal) return null
   const isFault = actions.some(({ action }) => action && TRAITS[action.do].kind === 'fault')
   const isNarrated = now.at < atMs + MAX_NARRATION_MS || (isPlaying && isUpgradeProgressing(now, change))
-  if (!isFault && isNarrated) {
+  const isRefused = actions.some((chapter) => refusalOf(chapter, now.ordinal) !== undefined)
+  if (!isFault && !isRefused && isNarrated) {
     const overview = pageOverviewOf(now.trace, now.scenario, words)
     const outcome = findOutcomeRecord(overview, { ...now, at: Infinity }, { atMs })
     if (outcome === null || outcome > now.ordinal) return null
