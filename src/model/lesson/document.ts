@@ -106,3 +106,8 @@ export type LessonAction = { [A in ActionName]: { readonly do: A } & ActionKeys[
 export function hasSubjectKind(partOrAnswer: HasSubjects | undefined, ...kinds: Subject['kind'][]): boolean {
   return subjectsOf(partOrAnswer).some(({ kind }) => kinds.includes(kind))
 }
+
+/** Whether a closing page follows the last part. */
+export function hasEnding({ takeaways = [], next, parts }: Lesson): boolean {
+  return takeaways.length > 0 || next !== undefined || parts.some(({ question }) => question?.predicts)
+}

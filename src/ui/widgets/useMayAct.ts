@@ -1,4 +1,4 @@
-import { hasEnding } from '#features/lessons/derive/questions.ts'
+import { hasEnding } from '#model/lesson/document.ts'
 import { useOpenPanels } from './context.ts'
 
 /** Whether Flow offers its controls. A lesson has them only for a task or a goal, and once it has ended. */

@@ -54,8 +54,3 @@ export function scoreOf(lesson: Lesson, given: GivenAnswers): Score {
     skippedParts: parts.filter((part) => !chosen(part)),
   }
 }
-
-/** Whether a closing page follows the last part. */
-export function hasEnding({ takeaways = [], next, parts }: Lesson): boolean {
-  return takeaways.length > 0 || next !== undefined || parts.some(({ question }) => question?.predicts)
-}

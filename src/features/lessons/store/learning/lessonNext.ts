@@ -13,8 +13,8 @@
  * press Next again or go elsewhere during any `await` below.
  */
 import { lessonProgress, TASK_EFFECT_MS } from '#features/lessons/derive/lessonProgress.ts'
-import { hasEnding, judgingPart } from '#features/lessons/derive/questions.ts'
-import type { Lesson } from '#model/lesson/document.ts'
+import { judgingPart } from '#features/lessons/derive/questions.ts'
+import { hasEnding, type Lesson } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
 import { showsFlow } from '#store/session/flow.ts'
 import { failedNextCount, unsolvedGoal } from '#store/session/lessonStores.ts'
