@@ -55,7 +55,7 @@ for (const lang of ['en', 'zh'] as const) {
   test.describe(`the presentation, ${lang}${nightlyIf(lang === 'zh')}`, () => {
     test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US', colorScheme: lang === 'zh' ? 'dark' : 'light' })
 
-    test('a lesson is presented to its end, one beat for each key press, with the notes of each step; Esc ends it', async ({
+    test('a lesson is presented to its end, one beat for each key press, with the notes of each step; Esc closes the notes, and then ends it', async ({
       page,
     }) => {
       test.setTimeout(120_000)
@@ -77,6 +77,8 @@ for (const lang of ['en', 'zh'] as const) {
       await expect(lesson.headline(LAST - 1)).toBeVisible()
       const { violations } = await axeOn(page).analyze()
       expect(violations.map(({ id }) => id)).toEqual([])
+      await page.keyboard.press('Escape')
+      await expect(notes(mesoscope)).toHaveCount(0)
       await page.keyboard.press('Escape')
       await expect(bar(mesoscope)).toHaveCount(0)
       await expect(page.getByRole('banner')).toBeVisible()

@@ -122,6 +122,12 @@ function exportedTexts({ trace, scenario }) {
   ]
 }
 
+/** A request to an unknown route is named after its whole path, whose query or later lines are replaced. */
+const recordsOf = (trace, count) =>
+  Array.from({ length: count }, (_, i) =>
+    [trace.at[i], trace.typeOf(i), trace.nameAt(i).replace(/^([A-Z]+ \/[^?\s]*).*/s, '$1')].join(' '),
+  )
+
 const contentOf = async (fragment) => fragment + JSON.stringify(await decodeLink(fragment, inflate, builtIn))
 
 describe.each(Object.entries(SCENARIOS))('a marker in the %s', (_, scenario) => {
@@ -149,8 +155,8 @@ describe.each(Object.entries(SCENARIOS))('a marker in the %s', (_, scenario) => 
       const session = app.store.getState()
       const original = currentBranch(session).trace
       const redacted = currentBranch(await redactedSession({ ...app, makeWorker: workerInThisThread }, session))
-      const last = original.count - 1
-      expect(checksumOf(redacted.trace, last), `${path}: ${text}`).toBe(checksumOf(original, last))
+      const runOf = path === '/actions/n/path' ? recordsOf : (trace, count) => checksumOf(trace, count - 1)
+      expect(runOf(redacted.trace, original.count), `${path}: ${text}`).toEqual(runOf(original, original.count))
       const texts = [
         await contentOf(await addressBarFragment(session)),
         await contentOf(await sharedLinkOf(session, app.panels.getState())),

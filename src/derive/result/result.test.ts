@@ -243,6 +243,7 @@ it('a rollback says why it replaces the healthy instances', () => {
       "Version 3 of /web is running after 0.6 s",
       "3 instances: 2 on agent-1, 1 on agent-2.",
       "[63 ms until the old task was gone] [0.4 s waiting for an offer] [0.1 s starting]",
+      "Version 3 is a copy of version 1.",
       "Marathon stores a rollback as a new version, so it also replaces healthy instances that already run the restored definition.",
     ]
   `)
