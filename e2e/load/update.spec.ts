@@ -180,7 +180,7 @@ test('without a network, the palette and the submit form open, and other parts e
     await mesoscope.ready()
     await page.waitForLoadState('networkidle')
     await page.waitForFunction(() =>
-      ['/Palette', '/lazyFeatures', '/storyTexts'].every((file) =>
+      ['/Palette', '/en-lazy', '/storyTexts'].every((file) =>
         performance.getEntriesByType('resource').some(({ name }) => name.includes(file)),
       ),
     )

@@ -143,7 +143,9 @@ describe('an update that omits a key', () => {
     const volumes = [{ containerPath: 'data', mode: 'RW', persistent: { size: 10 } }]
     const app = { ...APP, container: { type: 'MESOS', volumes } }
     const frameworks = [{ id: 'marathon', kind: 'marathon', role: 'db' }]
-    expect(await summaryOf(cluster([submit(app), update(app)], { frameworks }))).toContain('The definition is unchanged')
+    expect(await summaryOf(cluster([submit(app), update(app)], { frameworks }))).toContain(
+      'The definition is unchanged',
+    )
   })
 
   it.each([
