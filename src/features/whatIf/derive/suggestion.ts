@@ -157,8 +157,8 @@ export function situationsAt(now: TraceMoment, subject: Subject, result: Result 
     isLaunch && subject.workload.kind === 'process' && 'processLaunch',
     isLaunch && (obstacle ? situationOfCause(obstacle) : 'launch'),
   ]
-  // Noticing a lost host sooner does not help if the replacement then fits nowhere.
-  const fitsNowhere = Boolean(obstacle?.why && isMisfit(obstacle.why))
+  // Noticing a lost host sooner does not help if the replacement then fits nowhere, unless another app gains.
+  const fitsNowhere = Boolean(obstacle?.why && isMisfit(obstacle.why)) && !result?.others.some((one) => one.affected)
   return situations.filter((one) => typeof one === 'string').filter((one) => !fitsNowhere || one !== 'silentHost')
 }
 
