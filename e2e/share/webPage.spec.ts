@@ -112,15 +112,17 @@ test('a lesson with a password continues after a reload @everywhere', async ({ m
   await expect(lessonOf(mesoscope)).toContainText(PART_TEXTS[1])
 })
 
-test('a built-in lesson is saved, even if Share opens before it has loaded', async ({ mesoscope, page }) => {
+test('a built-in lesson opens without another run before it, and is saved', async ({ mesoscope, page }) => {
   const held: Route[] = []
   await page.route('**/assets/quota-*.js', (route) => void held.push(route))
   await page.goto('/?lesson=quota', { waitUntil: 'commit' })
-  await mesoscope.button('top.share').click()
-  await expect(mesoscope.dialog).toContainText(mesoscope.word('share.holds'))
-  await expect(mesoscope.dialog).not.toContainText('your view')
   await expect.poll(() => held.length).toBe(1)
+  await expect(page.getByText(mesoscope.word('shell.opening'), { exact: true }).last()).toBeVisible()
+  await expect(mesoscope.button('top.share')).toHaveCount(0)
   await held[0]?.continue()
+  await expect(lessonOf(mesoscope)).toBeVisible()
+  await mesoscope.ready()
+  await mesoscope.button('top.share').click()
   await expect(mesoscope.dialog).toContainText(mesoscope.word('share.holdsLesson'))
   const url = await saveFromDialog(mesoscope, 'lesson.html')
   await page.keyboard.press('Escape')
@@ -184,7 +186,7 @@ test('the template starts at the opening page, has the licences, and links to no
   page,
   context,
 }) => {
-  const fileLinks = page.locator('a[href]:not([href^="#"], [href^="blob:"], [href^="https:"])')
+  const fileLinks = page.locator('a[href]:not([href^="#"], [href^="?"], [href^="blob:"], [href^="https:"])')
   await page.goto(pathToFileURL(TEMPLATE).href)
   await mesoscope.ready()
   await expect(fileLinks).toHaveCount(0)

@@ -175,7 +175,8 @@ test('a fix applies while it plays, and its result opens in the Overview', async
 
 test('it works in a presentation and in an embedded page', async ({ mesoscope, page }) => {
   const expectNextRow = async (): Promise<void> => {
-    await expect(page.locator('[data-host="agent-4"]')).toBeInViewport({ ratio: 1 })
+    // Present scales the page, which rounds the ratio.
+    await expect(page.locator('[data-host="agent-4"]')).toBeInViewport({ ratio: 0.9999 })
     const last = await rowsOf(page).last().getAttribute('data-records')
     await page.keyboard.press('ArrowRight')
     await expect(rowsOf(page).last()).not.toHaveAttribute('data-records', last)

@@ -109,7 +109,8 @@ test('competing schedulers show their shares, and a weight changes without playi
 })
 
 test('a decline filter covers its host’s free CPUs only while work waits', async ({ mesoscope, page }) => {
-  await mesoscope.open('#/s/declined-offers?v=1&view=flow')
+  await page.goto('/#/s/declined-offers?v=1&view=flow')
+  await mesoscope.ready()
   await expect(boxOf(page, 'master')).toBeVisible()
   const filters = page.locator('[data-flow] [data-host] [data-filter]')
   await goToTime(mesoscope, 20_000)
