@@ -58,6 +58,7 @@ async function untilDrawn(browser, link, selector, { click, ...options } = {}) {
     observer.observe(document, { childList: true, subtree: true })
   }, selector)
   await page.goto(link)
+  // The case is a visitor who reads for a fixed time: a build that fetches nothing ahead has no state to wait for.
   if (click) await page.waitForTimeout(READING_MS)
   const earlier = new Set(click ? requested : [])
   if (click) await page.locator(click).click()
