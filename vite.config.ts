@@ -9,7 +9,7 @@ import { contentPolicy } from './tools/policy.mjs'
 import { chunkName, CHUNKS, compileHints, preloadsOf, sharedWorker } from './tools/chunks.mjs'
 import { firstPaint } from './tools/firstPaint.mjs'
 import { font } from './tools/font.mjs'
-import { precompute } from './tools/precompute.mjs'
+import { EXAMPLE_CARDS, precompute, STATE_CHARTS } from './tools/precompute.mjs'
 import { previewPicture } from './tools/previewPicture.mjs'
 import { standaloneOnDemand } from './tools/standalone/build.mjs'
 
@@ -25,7 +25,7 @@ export default defineConfig({
     browserDotenv(),
     sharedWorker(),
     compileHints(),
-    precompute(),
+    precompute(EXAMPLE_CARDS, STATE_CHARTS),
     font(),
     firstPaint(),
     contentPolicy(),

@@ -1,6 +1,6 @@
 /**
- * The state chart of each kind of machine, as plain data. The page's build replaces this module with its value
- * (`tools/precompute.mjs`), so the page can import it without loading the simulator.
+ * The state chart of each kind of machine, as plain data. The served page's build replaces this module with its
+ * value (`tools/precompute.mjs`), so the page can import it without loading the simulator.
  */
 import type { Chart } from '#model/chart.ts'
 import type { AnyStateMachine } from 'xstate'
