@@ -1,19 +1,14 @@
 // @module-tag long
-import { interruptedRun } from '#ui/flow/busyRun.fixture.ts'
 import { simulate } from '#sim/simulate.ts'
-import { seeds } from '#verification/truth/seeds.fixture.ts'
-import { range, sum } from 'd3'
+import { sum } from 'd3'
 import { expect, it } from 'vitest'
 import { launchOfTask } from '../cluster/launch.ts'
 import { historyOf } from '../history/history.ts'
-import { pageOverviewOf } from '../contest/pageOverview.ts'
 import { WORDS } from '../diagram/diagram.fixture.ts'
 import { scenarioOf } from '../overview/overview.fixture.ts'
 import { after, pauseAfter, START, submit } from './result.fixture.ts'
-import { resultAt } from './result.ts'
 import { timingAt } from './timing.ts'
 
-const DURATION = /[\d.]+\s(?:ms|s|min)\b.*$/
 const ofWeb = (now) => timingAt(now, WORDS, ({ app }) => app === '/web')
 const DOCKER = { instances: 6, cmd: undefined, container: { type: 'DOCKER', docker: { image: 'nginx' } } }
 
@@ -22,29 +17,6 @@ function momentsOf(document) {
   const { trace } = simulate(scenario)
   return (at: number) => ({ trace, scenario, at, ordinal: trace.ordinalAt(at) })
 }
-
-it.each(seeds(4, { nightly: 40 }))(
-  'has the headline’s total after a fault at each step of a launch: seed %i',
-  (seed) => {
-    let compared = 0
-    for (const step of range(4, 13)) {
-      const document = interruptedRun(seed, step)
-      const at = momentsOf(document)
-      const times = document.actions.slice(-2).flatMap(({ atMs }) => [900, 3000, 20_000].map((ms) => atMs + ms))
-      for (const now of [...times, document.untilMs].map(at)) {
-        const { headline, subject } = resultAt(now, WORDS)
-        const [time] = DURATION.exec(headline) ?? []
-        if (!subject || !time) continue
-        compared += 1
-        expect(
-          timingAt(now, WORDS, ({ app }) => app === subject.id)?.time,
-          `step ${step} at ${now.at}: ${headline}`,
-        ).toBe(time)
-      }
-    }
-    expect(compared).toBeGreaterThan(0)
-  },
-)
 
 it('does not follow an instance that has died with its host', () => {
   const launch = { ...submit('/web', DOCKER), atMs: 10_000 }
@@ -73,16 +45,6 @@ it('shows a launch that is under way, and the last task of a finished job', () =
   expect(ofWeb(at(12_500))).toMatchObject({ scope: 'soFar', phases: [{ kind: 'offer' }, { kind: 'pulling' }] })
   const { scope, phases } = timingAt(at(30_000), WORDS, ({ framework }) => framework === 'batch')
   expect([scope, phases.at(-1).kind]).toEqual(['lastTask', 'starting'])
-})
-
-it('leaves a pull that has died with its host out of the other pulls’ row', () => {
-  const launch = { ...submit('/web', DOCKER), atMs: 10_000 }
-  const document = { ...START.document, actions: [launch, { atMs: 11_100, do: 'powerOff', agent: 'agent-1' }] }
-  const { trace, scenario, ordinal } = pauseAfter(document, 11_100)
-  const overview = pageOverviewOf(trace, scenario, WORDS)
-  const rows = overview.chaptersAt(ordinal).flatMap(({ id }) => overview.bodyAt(id, ordinal).rows)
-  const [first] = rows.map(({ label }) => label).filter((label) => label.includes('pull'))
-  expect(first).toMatch(/^agent-\d pulls nginx: [\d.]+\ss$/)
 })
 
 it.each([

@@ -6,18 +6,22 @@ import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { explainFlowRow } from '#derive/flow/explain.ts'
 import { flowSheetOf } from '#derive/flow/sheet.ts'
+import { workloadOwner } from '#derive/history/steps.ts'
 import { overviewIn, scenarioOf } from '#derive/overview/overview.fixture.ts'
 import { DOCKER } from '#derive/result/interrupted.fixture.ts'
+import { resultAt } from '#derive/result/result.ts'
+import { timingAt } from '#derive/result/timing.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { simulate } from '#sim/simulate.ts'
 import { seeds } from '#verification/truth/seeds.fixture.ts'
-import { range } from 'd3'
-import { describe, expect, it } from 'vitest'
+import { range, sum } from 'd3'
+import { afterAll, describe, expect, it } from 'vitest'
 import { amountOf, APPS, busyRun, interruptedRun, JOBS, sharesBefore } from './busyRun.fixture.ts'
 import { labelOf, verdictLines } from './labels.ts'
 
 const WORDS = makeWords('en', en)
 const NAMES = { marathon: 'Marathon', batch: 'batch' }
+const DURATION = /[\d.]+\s(?:ms|s|min)\b(?:\s\d+\ss\b)?/
 const STATE_WORDS = {
   TASK_RUNNING: /running$/,
   TASK_FINISHED: /finished$/,
@@ -165,6 +169,24 @@ function expectTimelyUpdates({ trace, scenario, records }): void {
   }
 }
 
+/** Compares Timing's total with the headline throughout a run. Returns how many headlines had a duration. */
+function compareTimingWithHeadlines({ trace, scenario }): number {
+  const afterActions = scenario.actions.flatMap(({ atMs }) => [900, 3000, 20_000].map((ms) => atMs + ms))
+  const times = [...range(0, scenario.untilMs, 5000), scenario.untilMs, ...afterActions].toSorted((a, b) => a - b)
+  let compared = 0
+  for (const at of times) {
+    const now = { trace, scenario, at, ordinal: trace.ordinalAt(at) }
+    const { headline = '', subject } = resultAt(now, WORDS) ?? {}
+    const [time] = DURATION.exec(headline) ?? []
+    if (!subject || !time) continue
+    compared += 1
+    const { framework, app } = workloadOwner(subject)
+    const timing = timingAt(now, WORDS, (owner) => owner.framework === framework && owner.app === app)
+    expect(timing?.time, `at ${at} ms: ${headline}`).toBe(time)
+  }
+  return compared
+}
+
 const subsetsOf = (items) => items.reduce((sets, item) => [...sets, ...sets.map((set) => [...set, item])], [[]])
 
 describe.each(seeds(6, { nightly: 60 }))('the rows of a busy run of seed %i', (seed) => {
@@ -245,6 +267,10 @@ describe.each(seeds(6, { nightly: 60 }))('the rows of a busy run of seed %i', (s
 
   it('show a status update in the Overview when it is sent', () => expectTimelyUpdates(run()))
 
+  it('come with a headline whose duration is Timing’s total', () => {
+    expect(compareTimingWithHeadlines(run())).toBeGreaterThan(0)
+  })
+
   it('count only whole rounds of declines, each once', () => {
     const { rowsOf, answeredBy, records } = run()
     const declined = answeredBy(records.filter(({ type, name }) => type === 'sent' && name === 'DECLINE'))
@@ -318,14 +344,23 @@ describe.each(seeds(6, { nightly: 60 }))('the rows of a busy run of seed %i', (s
   })
 })
 
-describe.each(seeds(2, { nightly: 20 }))('the rows of an interrupted launch of seed %i', (seed) => {
-  it.each(range(4, 13))('agree with the trace after a fault at step %i', (step) => {
+describe.each(seeds(4, { nightly: 40 }))('the rows of an interrupted launch of seed %i', (seed) => {
+  const steps = range(4, 13)
+  const timedHeadlines: number[] = []
+
+  it.each(steps)('agree with the trace after a fault at step %i', (step) => {
     const run = read(interruptedRun(seed, step))
     const lines = run.rowsOf('decline').flatMap((row) => row.lines)
     for (const reason of [/wide, .* CPUs short/, /deep, .*B.* short/, /spread, blocked by rack/])
       expect(lines).toContainEqual(expect.stringMatching(reason))
     expectTrueDeclines(run)
     expectTimelyUpdates(run)
+    timedHeadlines.push(compareTimingWithHeadlines(run))
+  })
+
+  // After some faults, no headline has a duration.
+  afterAll(() => {
+    if (timedHeadlines.length === steps.length) expect(sum(timedHeadlines)).toBeGreaterThan(0)
   })
 })
 
