@@ -101,14 +101,15 @@ function reasonsFinder(moment: TraceMoment, framework: string, candidate?: Candi
 /** For each of Marathon's logs of declines, the index of each offer's point. */
 const declineIndexes = memoizePerTrace(() => new Map<Series, Map<string, number>>())
 
-function waitingAppsAtDecline(trace: TraceStore, framework: string, offer: string): readonly WaitingApp[] {
+/** Null unless the framework is a Marathon that had a waiting app when it declined the offer. */
+export function recordedDecline(trace: TraceStore, framework: string, offer: string): DeclinePoint | null {
   const series = trace.series.get(declinesSeries(framework))
-  if (!series) return []
+  if (!series) return null
   const indexes = getOrAdd(declineIndexes(trace), series, () => new Map())
   for (let i = indexes.size; i < series.points.length; i += 1)
     indexes.set(trace.pointMember(series, i, 'offer') ?? '', i)
   const index = indexes.get(offer)
-  return index === undefined ? [] : (trace.pointBody(series, index) as DeclinePoint).apps
+  return index === undefined ? null : (trace.pointBody(series, index) as DeclinePoint)
 }
 
 function finderForMarathon(moment: TraceMoment, framework: string): ReasonsFinder {
@@ -119,10 +120,7 @@ function finderForMarathon(moment: TraceMoment, framework: string): ReasonsFinde
     const misfit = reasons.length > 1 ? mainMisfit(reasons, diagnosis()) : reasons[0]
     return misfit ? [{ ...misfit, kind: 'misfit', subject, ...(isOldVersion && { isOldVersion }) }] : []
   }
-  return (offer) => {
-    const apps = waitingAppsAtDecline(moment.trace, framework, offer.id)
-    return apps.length > 0 ? apps.flatMap(reasonOf) : IDLE
-  }
+  return (offer) => recordedDecline(moment.trace, framework, offer.id)?.apps.flatMap(reasonOf) ?? IDLE
 }
 
 /** The jobs or BCS processes that need an offer. Null if the trace does not show them. */

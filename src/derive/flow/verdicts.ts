@@ -1,19 +1,24 @@
 /** Why a scheduler accepted or declined the offer of each host. */
 import { groupBy } from '#base/collections.ts'
 import { demandOfApp } from '#model/demand.ts'
-import { reasonsOfDeclines } from '../declineReason.ts'
+import { reasonsOfDeclines, recordedDecline } from '../declineReason.ts'
 import { historyOf } from '../history/history.ts'
 import type { Task } from '../history/types.ts'
 import { answeredOffers } from '../records/offers.ts'
 import type { RunIndex } from '../records/runIndex.ts'
 import { appAt } from '../trace/seriesIndex.ts'
-import type { AcceptReason, Verdict } from './types.ts'
+import type { AcceptReason, FlowRow, Verdict } from './types.ts'
 
 /** One verdict for each offer and each app or job that was waiting. */
 export function declineVerdicts(run: RunIndex, sent: number): readonly Verdict[] {
   return reasonsOfDeclines(run, [sent]).flatMap(({ reasons, ...offer }) =>
     (reasons.length > 0 ? reasons : [null]).map((reason) => ({ ...offer, isAccepted: false, reason })),
   )
+}
+
+/** The number of apps that were waiting at the decline of an offer, but were too many to get a verdict. */
+export function omittedAppCount(run: RunIndex, row: FlowRow, verdict: Verdict): number {
+  return recordedDecline(run.trace, row.framework ?? '', verdict.id)?.omittedApps ?? 0
 }
 
 function acceptReason(run: RunIndex, sent: number, task: Task, isFirst: boolean): AcceptReason | null {

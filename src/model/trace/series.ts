@@ -186,6 +186,8 @@ export interface WaitingApp {
 export interface DeclinePoint {
   readonly offer: string
   readonly apps: readonly WaitingApp[]
+  /** The number of further waiting apps, if there were too many to record. */
+  readonly omittedApps?: number
 }
 
 /** A scheduler's snapshot of an app, a pod or a BCS process. */

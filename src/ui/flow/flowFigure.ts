@@ -18,7 +18,7 @@ import type { ExportFormat } from '#derive/text/diagramSyntax.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { selectedRowIndex } from '#store/playback/flowMoves.ts'
 import { playbackMoment, type Session } from '#store/session/session.ts'
-import { labelOf, verdictLines } from './labels.ts'
+import { labelOf, verdictNotes } from './labels.ts'
 
 export interface FlowFigure {
   readonly now: TraceMoment
@@ -110,8 +110,8 @@ export function flowText(
       const arrows = inOrderOfHops(row)
         .filter(({ from, to }) => ids.has(from) && ids.has(to))
         .map(({ from, to, isLost }) => syntax.arrow(idOf(from), idOf(to), { isDashed, isLost }, textOn(from, to)))
-      const verdicts = row.isMinor ? [] : verdictLines(sheet.run, words, row)
-      const notes = verdicts.map((line, i) => syntax.note(idOf(row.verdicts[i]?.agent), syntax.escaped(line)))
+      const verdicts = row.isMinor ? [] : verdictNotes(sheet.run, words, row)
+      const notes = verdicts.map(({ agent, text }) => syntax.note(idOf(agent), syntax.escaped(text)))
       if (arrows.length > 0) return [...new Set(arrows), ...notes]
       const over = row.kind === 'repeat' ? [] : row.lanes.filter((lane) => ids.has(lane))
       return (over.length > 0 ? over : ['master']).flatMap((lane) =>

@@ -120,6 +120,7 @@ export default {
   'verdict.unneeded.short': '不需要',
   'verdict.accepted': '已接受',
   'verdict.declined': '已拒绝',
+  'verdict.moreApps': { other: '还有 {count} 个应用在等待' },
   replaced: '已替换 {count}/{wanted} 个',
   'intro.title': '整个集群的运行过程',
   'intro.text': '随时可以提交工作负载或让主机断电。点击消息、方框或任务可查看详情。',

@@ -117,13 +117,15 @@ export function recordDecline(
   mismatches?: OfferRound['mismatches'],
 ): void {
   if (!api.recordsSeries || api.focus !== null) return
-  const apps = launchers
-    .filter(({ scheduled }) => scheduled.size > 0)
+  const waiting = launchers.filter(({ scheduled }) => scheduled.size > 0)
+  if (waiting.length === 0) return
+  const apps = waiting
     .slice(-MAX_APPS_PER_DECLINE)
     .map(({ app: id, launchable }): WaitingApp =>
       launchable.size > 0 ? { id, ...mismatches?.get(id) } : { id, isDelayed: true },
     )
-  if (apps.length > 0) api.recordPoint(declinesSeries(api.data.framework), 1, { offer, apps })
+  const omittedApps = waiting.length - apps.length
+  api.recordPoint(declinesSeries(api.data.framework), 1, { offer, apps, ...(omittedApps > 0 && { omittedApps }) })
 }
 
 function checkResultOf(api: MarathonApi, instance: InstanceRecord): CheckResult {
