@@ -83,6 +83,21 @@ it('a lost task gets no cross while its process is running', async () => {
   expect(document.querySelector('[data-look]').parentElement.querySelector('path')).toBeNull()
 })
 
+it('a job’s wait shows the decline filter that causes it', async () => {
+  const scenario = scenarioOf({
+    version: 1,
+    agents: [{ id: 'node', resources: 'cpus:4;mem:4096' }],
+    frameworks: [{ id: 'batch', kind: 'batch', refuseMs: 30_000, tasks: [{ id: 'report', atMs: 13_000, cpus: 1 }] }],
+    untilMs: 40_000,
+  })
+  const { trace } = simulate(scenario)
+  const figure = flowFigureAt({ trace, scenario, at: 32_000, ordinal: trace.ordinalAt(32_000) }, WORDS, {
+    minPx: Infinity,
+  })
+  await renderInApp(<FlowFigureLayout figure={figure} width={900} />)
+  expect(document.querySelector('[data-picture]').textContent).toContain('decline filter')
+})
+
 function figureAtEnd(untilMs, actions) {
   const scenario = scenarioOf(clusterWith(untilMs, actions))
   const { trace } = simulate(scenario)

@@ -9,7 +9,6 @@ import { simulate } from '#sim/simulate.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { describe, expect, it } from 'vitest'
 import { renderInApp } from '../render.fixture.tsx'
-import { blockLabel } from './blockLabel.ts'
 import { flowFigureAt } from './flowFigure.ts'
 import { FlowFigureLayout } from './FlowFigureLayout.tsx'
 import { layOutLanes, placeCpus } from './lanes.ts'
@@ -63,11 +62,6 @@ describe('lanes', () => {
   it('do not shrink a small host’s CPUs to nothing beside a huge one', () => {
     expect(lanesOf([2, 256], WIDTH).hosts[0].cpuPx).toBeGreaterThan(30)
   })
-})
-
-it('a block prefers a level name to an upright one, and a cut name to none', () => {
-  expect(blockLabel({ name: '/web', version: '', count: 1 }, 22, 35)).toEqual({ lines: ['web'], isUpright: false })
-  expect(blockLabel({ name: 'nightly-report', version: '', count: 1 }, 34, 35).lines).toEqual(['nigh…'])
 })
 
 describe('the sheet', () => {

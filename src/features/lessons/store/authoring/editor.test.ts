@@ -15,6 +15,7 @@ import { memoryStorage } from '#store/persistence/memoryStorage.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { deleteDraft, listDrafts } from './draftStorage.ts'
 import { closeEditor, editLesson, openDraft, previewLesson, openLessonEditor } from './editorOpening.ts'
+import { currentMomentAndView } from './editorRun.ts'
 import { lessonEditorStore } from './editorState.ts'
 import { changeLesson, undoOrRedoLesson } from './draftChanges.ts'
 import {
@@ -55,6 +56,11 @@ async function writing(browser = browserWith()) {
 
 const crash = (app) => app.intents.act({ do: 'crashMaster' }, 'Crash')
 const type = (app, text) => changeLesson(app, (lesson) => withPart(lesson, 0, { text }), { field: 'text' })
+
+it.each(['flow', 'overview'])('a part that is written in the view %s keeps that view', async (figure) => {
+  const { app } = await opened(browserWith(), `#/s/first-app?v=1&view=${figure}`)
+  expect(currentMomentAndView(app.store.getState()).view).toEqual({ figure })
+})
 
 describe('a draft', () => {
   it('is stored from its first change on, and found again by its run', async () => {

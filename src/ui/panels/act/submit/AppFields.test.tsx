@@ -73,3 +73,10 @@ it('makes a COMMAND check from an HTTP check, or from a command alone', async ()
   fill(screen.getByLabelText('Check command'), 'true')
   expect(form.doc.healthChecks).toEqual([{ protocol: 'COMMAND', command: { value: 'true' } }])
 })
+
+it('edits an app’s labels as rows', async () => {
+  const form = await formOf({ labels: { team: 'shop' } })
+  expect(screen.queryByDisplayValue('team')).not.toBeNull()
+  fill(screen.getByDisplayValue('shop'), 'billing')
+  expect(form.doc.labels).toEqual({ team: 'billing' })
+})
