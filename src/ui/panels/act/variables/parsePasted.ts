@@ -41,7 +41,7 @@ function fromYaml(yaml: string): readonly Variable[] | null {
 // dotenv would cut `PASSWORD=a#b` at the `#`, and skip `Logging:Level=Debug`. Words stand in for those characters.
 const HASH = '__mesoscope_hash__'
 const COLON = '__mesoscope_colon__'
-const mask = (text: string): string => text.replace(/(?<=[^\s"'`])#/g, HASH).replace(/(?<=\w):(?=\w)/g, COLON)
+const mask = (text: string): string => text.replace(/(?<=\S)#/g, HASH).replace(/(?<=\w):(?=\w)/g, COLON)
 const unmask = (text: string): string => text.replaceAll(HASH, '#').replaceAll(COLON, ':')
 
 function fromDotenv(text: string): readonly Variable[] | null {
