@@ -79,19 +79,20 @@ const FORMS = [
   (text) => text.replace(/\/(?!.*\/)|$/, `/${MARKER}/`),
 ]
 
-/** Copies of a value, each with the marker in one string or key, or in a new key. */
-function* plantings(value, path = '') {
-  if (typeof value === 'string') for (const text of FORMS.map((form) => form(value))) yield { path, text, value: text }
+/** Copies of a value, each with the marker in one string or key, or in a new key. `place` tells these apart. */
+function* plantings(value, path = '', place = '') {
+  if (typeof value === 'string')
+    for (const text of FORMS.map((form) => form(value))) yield { path, place, text, value: text }
   if (typeof value !== 'object' || value === null) return
   const entries = Object.entries(value)
   const isList = Array.isArray(value)
   const withEntry = (index, entry) =>
     isList ? value.with(index, entry[1]) : Object.fromEntries(entries.toSpliced(index, 1, entry))
-  if (!isList) yield { path: `${path}/KEY`, text: MARKER, value: withEntry(entries.length, [MARKER, 5]) }
+  if (!isList) yield { path: `${path}/KEY`, place, text: MARKER, value: withEntry(entries.length, [MARKER, 5]) }
   for (const [index, [key, member]] of entries.entries()) {
     for (const text of isList ? [] : FORMS.map((form) => form(key)))
-      yield { path: `${path}/KEY`, text, value: withEntry(index, [text, member]) }
-    for (const inner of plantings(member, `${path}/${isList ? 'n' : key}`))
+      yield { path: `${path}/KEY`, place: `${place}/${key}/KEY`, text, value: withEntry(index, [text, member]) }
+    for (const inner of plantings(member, `${path}/${isList ? 'n' : key}`, `${place}/${key}`))
       yield { ...inner, value: withEntry(index, [key, inner.value]) }
   }
 }
@@ -131,24 +132,20 @@ const recordsOf = (trace, count) =>
 const contentOf = async (fragment) => fragment + JSON.stringify(await decodeLink(fragment, inflate, builtIn))
 
 describe.each(Object.entries(SCENARIOS))('a marker in the %s', (_, scenario) => {
-  const secrets = () =>
-    plantings({ ...scenario, untilMs: UNTIL_MS })
-      .filter(({ path, text }) => !isListed(path, text))
-      .toArray()
-  const isValid = ({ value }) => parseScenario(value).ok
+  const secrets = plantings({ ...scenario, untilMs: UNTIL_MS })
+    .filter(({ path, text, value }) => !isListed(path, text) && parseScenario(value).ok)
+    .toArray()
 
   it('stays in the redacted scenario only at the listed places', () => {
     expect(parseScenario(scenario).error).toBeUndefined()
-    const leaks = secrets().filter(
-      (one) => isValid(one) && JSON.stringify(redactForSharing(one.value).document).includes(MARKER),
-    )
+    const leaks = secrets.filter(({ value }) => JSON.stringify(redactForSharing(value).document).includes(MARKER))
     expect(leaks.map(({ path, text }) => `${path}: ${text}`)).toEqual([])
   })
 
-  it('is in no link, address, title, branch name or export, and the run stays the same', async () => {
-    const sample = await Array.fromAsync(await fc.sample(fc.noBias(fc.constantFrom(...secrets().filter(isValid))), 8))
-    const { app, work } = nearApp()
-    for (const { path, text, value } of sample) {
+  const places = [...Map.groupBy(secrets, ({ place }) => place)]
+  it.each(places)('at %s is in no link, title, branch name or export, and the run stays the same', async (_, forms) => {
+    const holds = async ({ path, text, value }) => {
+      const { app, work } = nearApp()
       app.intents.openDocument(value, { name: '', base: null })
       app.playback.seekTime(UNTIL_MS)
       work()
@@ -166,6 +163,8 @@ describe.each(Object.entries(SCENARIOS))('a marker in the %s', (_, scenario) => 
       ]
       expect(texts.join().match(new RegExp(`.{0,60}${MARKER}`, 'i'))?.[0], `${path}: ${text}`).toBeUndefined()
     }
+    const seed = places.findIndex(([, one]) => one === forms)
+    await fc.assert(fc.asyncProperty(fc.noBias(fc.constantFrom(...forms)), holds), { seed, numRuns: 1 })
   })
 })
 
