@@ -95,7 +95,8 @@ function LessonItem({ lesson, progress, isNext }: LessonItemProps): ReactNode {
   const isBegun = progress !== undefined && !progress.done
   const action = t(isBegun ? 'goOn' : progress ? 'lesson.again' : 'lesson.begin')
   const status = {
-    new: t('minutes', { count: lessonMinutes(lesson) }),
+    // The demo's title has its duration.
+    new: lesson.id === DEMO_ID ? documentText(lesson.subtitle, lang) : t('minutes', { count: lessonMinutes(lesson) }),
     started: t('lesson.reached', { n: progress?.reached ?? 0, of: lesson.parts.length }),
     seen: t('lesson.seen', { n: progress?.answered?.length ?? 0, of: scoredParts(lesson).length }),
     completed: t('lesson.done'),
