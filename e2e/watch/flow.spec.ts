@@ -175,8 +175,12 @@ test('a fix applies while it plays, and its result opens in the Overview', async
 
 test('it works in a presentation and in an embedded page', async ({ mesoscope, page }) => {
   const expectNextRow = async (): Promise<void> => {
-    // Present scales the page, which rounds the ratio.
-    await expect(page.locator('[data-host="agent-4"]')).toBeInViewport({ ratio: 0.9999 })
+    const host = page.locator('[data-host="agent-4"]')
+    // In Present's scaled page, Chromium rounds a whole box's ratio to 0.9999997. Its edges are exact.
+    await expect(host).toBeInViewport({ ratio: 0.999_999 })
+    const { left, top, right, bottom } = await host.evaluate((box) => box.getBoundingClientRect().toJSON())
+    const { width, height } = page.viewportSize()
+    expect(Math.min(left, top, width - right, height - bottom)).toBeGreaterThanOrEqual(0)
     const last = await rowsOf(page).last().getAttribute('data-records')
     await page.keyboard.press('ArrowRight')
     await expect(rowsOf(page).last()).not.toHaveAttribute('data-records', last)
