@@ -7,17 +7,14 @@ import { makeWords } from '#content/locales/words.ts'
 import { explainFlowRow } from '#derive/flow/explain.ts'
 import { flowSheetOf } from '#derive/flow/sheet.ts'
 import { workloadOwner } from '#derive/history/steps.ts'
-import { overviewIn, scenarioOf } from '#derive/overview/overview.fixture.ts'
-import { DOCKER } from '#derive/result/interrupted.fixture.ts'
 import { resultAt } from '#derive/result/result.ts'
 import { timingAt } from '#derive/result/timing.ts'
-import { recordAt } from '#model/trace/decode.ts'
-import { simulate } from '#sim/simulate.ts'
 import { seeds } from '#verification/truth/seeds.fixture.ts'
 import { range, sum } from 'd3'
 import { afterAll, describe, expect, it } from 'vitest'
 import { amountOf, APPS, busyRun, interruptedRun, JOBS, sharesBefore } from './busyRun.fixture.ts'
 import { labelOf, verdictLines } from './labels.ts'
+import { expectTimelyUpdates, recordedRun } from './recordedRun.fixture.ts'
 
 const WORDS = makeWords('en', en)
 const NAMES = { marathon: 'Marathon', batch: 'batch' }
@@ -43,9 +40,7 @@ const statusOf = ({ body }) => body.update?.status
 const schedulerOf = ({ from, to }) => `${from} ${to}`.match(/driver:(\w+)/)[1]
 
 function read(document) {
-  const scenario = scenarioOf(document)
-  const { trace } = simulate(scenario)
-  const records = Array.from({ length: trace.count }, (_, i) => recordAt(trace, i))
+  const { scenario, trace, records } = recordedRun(document)
   const sent = (name: string) => records.filter((record) => record.type === 'sent' && record.name === name)
   const { run, rows } = flowSheetOf({ trace, scenario })
   const offers = sent('ResourceOffersMessage').flatMap(({ i, body }) => body.offers.map((offer) => ({ ...offer, i })))
@@ -154,18 +149,6 @@ function expectTrueDeclines(run): void {
     const [, common] = /: (not enough \w+)$/.exec(label) ?? []
     if (common)
       for (const line of lines) expect(line, label).toMatch(common.endsWith('CPUs') ? /CPUs? short$/ : /B.* short$/)
-  }
-}
-
-/** A row of the Overview with an arrow from the master stands at the time at which the master forwarded an update. */
-function expectTimelyUpdates({ trace, scenario, records }): void {
-  const overview = overviewIn('en', trace, scenario)
-  const end = trace.count - 1
-  for (const row of overview.chaptersAt(end).flatMap(({ id }) => overview.bodyAt(id, end).rows)) {
-    if (!/^(?:status|healthyUpdate)$/.test(row.events?.kind) || !row.hops.some(({ from }) => from === 'master'))
-      continue
-    const forwarded = row.records.findLast((i) => i <= row.completeOrdinal && records[i].step === 11)
-    expect(records[row.completeOrdinal].at - records[forwarded].at, row.label).toBeLessThanOrEqual(1000)
   }
 }
 
@@ -362,20 +345,4 @@ describe.each(seeds(4, { nightly: 40 }))('the rows of an interrupted launch of s
   afterAll(() => {
     if (timedHeadlines.length === steps.length) expect(sum(timedHeadlines)).toBeGreaterThan(0)
   })
-})
-
-it.each(range(1, 6))('no health result passes through a master that has crashed %i ms after the last start', (ms) => {
-  const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 0, intervalSeconds: 5 }]
-  const app = { ...APPS.web, constraints: [], ...DOCKER, healthChecks, instances: 6 }
-  const submit = { atMs: 10_000, do: 'submitApp', framework: 'marathon', app }
-  const agents = [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }]
-  const plain = { version: 1, untilMs: 60_000, agents, frameworks: [{ id: 'marathon', kind: 'marathon' }] }
-  const { records } = read({ ...plain, actions: [submit] })
-  const isStart = (one) => one.type === 'sent' && one.step === 11 && statusOf(one).healthy === undefined
-  const atMs = records.findLast(isStart).at + ms
-  const outage = [
-    { atMs, do: 'crashMaster' },
-    { atMs: atMs + 800, do: 'restartMaster' },
-  ]
-  expectTimelyUpdates(read({ ...plain, actions: [submit, ...outage] }))
 })
