@@ -8,7 +8,7 @@ export const LASTING_MS = 4000
 export const NORMAL_WAIT_MS = 7000
 
 /** Each waiting app is diagnosed, and that visits every agent. So a run with more of either is sampled less often. */
-export const SMALL_RUN_SIZE = 100
+const SMALL_RUN_SIZE = 100
 /** The visits that we spend on diagnosing everything once: while reading a run, and at each move of the cursor. */
 const MAX_AGENT_VISITS = { scan: 1000, cursor: 400 }
 

@@ -7,8 +7,8 @@ import { chapterFacts, scanOf } from '#derive/overview/overview.ts'
 import { chapterHeading } from '#derive/overview/summary.ts'
 import { simulate } from '#sim/simulate.ts'
 import { max } from 'd3'
-import { expect, it } from 'vitest'
-import { HAS_DEFAULT_SEEDS, seeds } from './seeds.fixture.ts'
+import { describe, expect, it } from 'vitest'
+import { HAS_DEFAULT_SEEDS, savedRun, seeds } from './seeds.fixture.ts'
 import { userRun } from './userRun.fixture.ts'
 
 const WORDS = wordsFor('en', 'chapters')
@@ -42,8 +42,7 @@ function linesAt(document, untilMs: number) {
 
 let comparedLines = 0
 
-it.each(seeds(20, { nightly: 200 }))('a finished line has the same text at all later cuts: seed %i', (seed) => {
-  const { document } = userRun(seed)
+function expectFinishedLinesToStay(document) {
   const cuts = CUTS.map((share) => linesAt(document, Math.round(share * document.untilMs)))
   for (const [index, { untilMs, lines }] of cuts.entries())
     for (const later of cuts.slice(index + 1))
@@ -60,8 +59,32 @@ it.each(seeds(20, { nightly: 200 }))('a finished line has the same text at all l
           expect(then.details, `${line.heading}, ${where}`).toEqual(line.details)
         comparedLines += 1
       }
+}
+
+it.each(seeds(20, { nightly: 200 }))('a finished line has the same text at all later cuts: seed %i', (seed) => {
+  expectFinishedLinesToStay(userRun(seed).document)
 })
 
 it.runIf(HAS_DEFAULT_SEEDS)('the runs have many finished lines', () => {
   expect(comparedLines).toBeGreaterThan(500)
+})
+
+describe('above 100 agents', () => {
+  /** The added agents are too small for most apps, which therefore still have to wait. */
+  const enlarged = (document) => ({
+    ...document,
+    agents: [...document.agents, { id: 'small', count: 101, resources: 'cpus:0.25;mem:64' }],
+  })
+
+  it.each(seeds(6, { nightly: 60 }))('a finished line has the same text at all later cuts: seed %i', (seed) => {
+    expectFinishedLinesToStay(enlarged(userRun(seed).document))
+  })
+
+  it('a later fault does not change the cause in the line of a wait', () => {
+    const document = enlarged(savedRun('sentences/from-on').document)
+    for (const untilMs of [30_000, 60_000]) {
+      const headings = [...linesAt(document, untilMs).lines.values()].map(({ heading }) => heading)
+      expect(headings.find((heading) => heading.includes('/web'))).toMatch(/is waiting: no agent has 2\sCPUs free/)
+    }
+  })
 })
