@@ -18,11 +18,11 @@ export interface Report {
 
 export const VAGUE_CAUSES: ReadonlySet<EndReason['cause']> = new Set(['failed', 'finished', 'invalid', 'lost'] as const)
 
-/** Never empty. */
-export function endReasonText(phrases: Phrases, why: EndReason): string {
+/** Never empty. `count` is the number of instances that the text refers to: "it finished", "they finished". */
+export function endReasonText(phrases: Phrases, why: EndReason, count = 1): string {
   const { task, cause, agent } = why
-  const reported = VAGUE_CAUSES.has(cause) && reportText(phrases, task, why, agent)
-  return reported || phrases.t(`end.${agent ?? (cause === 'unhealthy' ? 'health' : cause)}`)
+  const reported = VAGUE_CAUSES.has(cause) && reportText(phrases, task, why, agent, count)
+  return reported || phrases.t(`end.${agent ?? (cause === 'unhealthy' ? 'health' : cause)}`, { count })
 }
 
 /**
@@ -33,29 +33,35 @@ export function endReasonText(phrases: Phrases, why: EndReason): string {
  * 3. a reason for which we have a text: "its executor ended"
  * 4. the message: "exited with code 1"
  */
-export function reportText(phrases: Phrases, task: Task, report: Report, agent: AgentOutage | null): string {
+export function reportText(
+  phrases: Phrases,
+  task: Task,
+  report: Report,
+  agent: AgentOutage | null,
+  count: number,
+): string {
   // Mesos' v1 API says `REASON_AGENT_…` where v0 and our text keys say `REASON_SLAVE_…`.
   const reason = report.reason?.replace('_AGENT_', '_SLAVE_') ?? ''
   const kind = failureKind({ state: report.state, reason, message: report.message ?? '' })
   if (isHiddenByExercise(phrases, report)) return phrases.t('end.hidden')
-  if (isLaunchFailure(kind) || kind === 'memory') return phrases.t(`end.${kind}`, { image: task.image ?? '' })
+  if (isLaunchFailure(kind) || kind === 'memory') return phrases.t(`end.${kind}`, { image: task.image ?? '', count })
   if (reason === 'REASON_SLAVE_REMOVED' && agent) return phrases.t(`end.${agent}`)
   if (reason === 'REASON_INVALID_OFFERS' && report.message && !report.message.includes('no longer valid'))
     return phrases.t('end.invalid')
   // An agent reports REASON_EXECUTOR_TERMINATED even for a task that it never received. Source: slave.cpp, killTask.
-  if (report.message === 'Cannot find executor') return phrases.t('end.unknownToAgent')
+  if (report.message === 'Cannot find executor') return phrases.t('end.unknownToAgent', { count })
   const isLaunchAborted = task.steps.some((step) => step.state === 'ended' && step.end.isLaunchAborted)
-  if (isLaunchAborted && reason === 'REASON_EXECUTOR_TERMINATED') return phrases.t('end.launchAborted')
-  return phrases.tOrEmpty(`end.${reason}`) || messageText(phrases, task, report)
+  if (isLaunchAborted && reason === 'REASON_EXECUTOR_TERMINATED') return phrases.t('end.launchAborted', { count })
+  return phrases.tOrEmpty(`end.${reason}`, { count }) || messageText(phrases, task, report, count)
 }
 
 /** "Command exited with status 1" becomes "exited with code 1". Other errors are quoted by their first line. */
-function messageText(phrases: Phrases, task: Task, { state, message = '' }: Report): string {
+function messageText(phrases: Phrases, task: Task, { state, message = '' }: Report, count: number): string {
   // A task's id is too long for a label. So we use our own text for workloads of the kind 'process', whose
   // scheduler (Tencent's BCS) has the id in the message of an exit.
   const mentionsTaskId = message.includes(task.id)
   if (state === 'TASK_FAILED' && task.workload.kind === 'process' && mentionsTaskId)
-    return phrases.t('end.processExits')
+    return phrases.t('end.processExits', { count })
   const code = /exited with status (\d+)/.exec(message)?.[1]
   if (code !== undefined && state !== 'TASK_KILLED') return phrases.t('end.exit', { code })
   const hasUsefulMessage = /^TASK_(?:FAILED|ERROR|LOST|DROPPED)$/.test(state) && !mentionsTaskId

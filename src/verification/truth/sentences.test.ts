@@ -77,6 +77,14 @@ describe('a summary', () => {
     expect(line).toBe('5.0 s /web is waiting: no agent has 2 CPUs free (3 of 4 serving since 7.1 s) [5.0–60.0 s]')
   })
 
+  it.each([101, 600])('words a shortage as it began among %i more agents', { tags: 'long' }, (count) => {
+    const document = saved('from-on')
+    const agents = [...document.agents, { id: 'small', count, resources: 'cpus:1;mem:1024' }]
+    const [, line] = summary({ ...document, agents })
+    expect(line).toMatch(/^5.0 s \/web is waiting: no agent has 2 CPUs free \(.*3 of 4 serving/)
+    expect(line).not.toContain('40 s')
+  })
+
   it.each([
     { do: 'cutLink', between: ['master', 'one'] },
     { do: 'powerOff', agent: 'one' },
@@ -131,6 +139,25 @@ describe('a summary', () => {
       '30.9 s analytics has the lower share',
       '31.0 s Marathon has the lower share',
     ])
+  })
+})
+
+describe('the reason for an end', () => {
+  it.each([
+    [1, 'loses 1 instance on agent-1: it finished'],
+    [3, 'loses 3 instances on 3 agents: they finished'],
+  ])('agrees in number with %i lost instances', (instances, text) => {
+    const app = { id: '/web', cmd: 'sleep 40', cpus: 3, instances }
+    const lines = summary({ ...cluster([submit(5000, app)]), seed: 1 })
+    expect(lines.join('\n').replace(/agent-\d/g, 'agent-1')).toContain(text)
+  })
+
+  it('has a plural wherever it has a pronoun', () => {
+    const words = wordsFor('en', 'chapters')
+    const plurals = Object.entries({ ...words.sentencesOf('chapters'), ...words.sentencesOf('chapterRows') })
+      .filter(([key]) => key.startsWith('end.') && key !== 'end.user' && key !== 'end.overdue') // "it" is no instance.
+      .map(([, sentence]) => words.say(sentence, { count: 3, code: 1, image: 'nginx' }))
+    expect(plurals.filter((text) => /\bits?\b/.test(text))).toEqual([])
   })
 })
 

@@ -16,21 +16,17 @@ interface UpdateBody {
 }
 
 /** Why a status update ends a task. It is shown after the state ("failed: …"), and is empty if it would add nothing. */
-export function updateCauseText(context: OverviewContext, task: Task, update: TrackedUpdate): string {
+export function updateCauseText(context: OverviewContext, task: Task, update: TrackedUpdate, count: number): string {
   if (update.state === 'TASK_UNREACHABLE') return ''
   if (update.state === 'TASK_KILLED') {
     const cause = endCauseOfStep(taskStepAtUpdate(context, task, update))
     const saysMoreThanKilled = cause !== null && cause !== 'killed' && !VAGUE_CAUSES.has(cause)
-    if (saysMoreThanKilled) return context.phrases.t(`end.${cause}`)
+    if (saysMoreThanKilled) return context.phrases.t(`end.${cause}`, { count })
   }
   const report = statusReportOf(context, update)
   if (isHiddenByExercise(context.phrases, report)) return ''
-  return reportText(
-    context.phrases,
-    task,
-    report,
-    agentOutageAt(context.scan, task.agent, latestHopOrdinal(context, update)),
-  )
+  const outage = agentOutageAt(context.scan, task.agent, latestHopOrdinal(context, update))
+  return reportText(context.phrases, task, report, outage, count)
 }
 
 /** An update travels executor → agent → master → scheduler → the user's client. `messages` has each hop's ordinal. */

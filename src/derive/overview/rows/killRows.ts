@@ -35,9 +35,9 @@ function killExplanation({ phrases, scan, firstEvent: { ordinal } }: RowContext,
 }
 
 /** Empty if the cause is unknown. `killed` says no more than the label does. */
-function reasonText({ phrases }: RowContext, cause: EndCause | null): string {
+function reasonText({ phrases, tasks }: RowContext, cause: EndCause | null): string {
   if (cause === null || cause === 'killed') return ''
-  return phrases.t(cause === 'overdue' ? 'kill.overdue' : `end.${cause}`)
+  return phrases.t(cause === 'overdue' ? 'kill.overdue' : `end.${cause}`, { count: instanceCount(tasks) })
 }
 
 /** Whether the kills have reached an agent, or may yet. */

@@ -21,6 +21,7 @@ import { stillPullingText } from './pullRows.ts'
 import { type RowContext, rowTexts, type RowTexts } from './rowTexts.ts'
 import { isLaunchOnLostHost } from './similarEvents.ts'
 import { partOfRowsApp, taskTextParams } from './taskRows.ts'
+import { instanceCount } from '../../history/census.ts'
 
 const ACTIVE_STATES = new Set(['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING', 'TASK_KILLING'])
 const MAX_SAMPLED_UPDATES = 20
@@ -137,7 +138,8 @@ function inactiveStatusRow(context: RowContext, update: TrackedUpdate): RowTexts
 /** The distinct causes of a row's updates. A row may merge thousands, so we look at only the first ones. */
 function causesText(context: RowContext): string {
   const sample = context.plan.events.slice(0, MAX_SAMPLED_UPDATES)
-  const causes = sample.map(({ task, update }) => task && update && updateCauseText(context, task, update))
+  const count = instanceCount(context.tasks)
+  const causes = sample.map(({ task, update }) => task && update && updateCauseText(context, task, update, count))
   return context.phrases.truncatedList(unique(nonEmptyTexts(causes)))
 }
 
