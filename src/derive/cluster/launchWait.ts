@@ -12,6 +12,7 @@ import { stateIndex } from '../trace/stateIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { Cursor } from '../view.ts'
 import type { Phase, PhaseStart } from './launch.ts'
+import { appSummaryAt } from '../trace/seriesIndex.ts'
 
 type Interval = Pick<Phase, 'fromMs' | 'toMs'>
 
@@ -39,7 +40,9 @@ function wantedSinceMs(moment: TraceMoment, task: Task, owner: Owner, launchOrdi
   const stateMachine = `${owner.framework}/instance:${task.instance}`
   const newestFirst = stateIndex(trace).history(stateMachine, launchOrdinal, MAX_CHANGES_READ)
   const scheduled = newestFirst.find(({ state }) => state === 'Scheduled')
-  const since = scheduled ? (trace.at[scheduled.ordinal] as number) : queuedSinceMs(moment, owner, launchOrdinal)
+  const since = scheduled
+    ? (trace.at[scheduled.ordinal] as number)
+    : (appSummaryAt(trace, owner.framework, task.workload.id, launchOrdinal)?.since ?? null)
   return since === null ? null : Math.max(since, previousTaskEndMs(task, launchOrdinal))
 }
 
@@ -48,13 +51,6 @@ function jobGrewAtMs({ workload }: Task, launchOrdinal: number): number | null {
   const isRise = ({ wanted }: InstanceCounts, index: number): boolean =>
     wanted > (workload.counts[index - 1]?.wanted ?? 0)
   return stepsUntil(workload.counts, launchOrdinal).findLast(isRise)?.atMs ?? null
-}
-
-/** Virtual ms since which the app has been in its scheduler's launch queue. */
-function queuedSinceMs({ trace }: TraceMoment, { framework, app }: Owner, ordinal: number): number | null {
-  const series = app === null ? undefined : trace.series.get(appSeries(framework, app))
-  const index = series ? trace.pointIndexAt(series, ordinal) : -1
-  return series && index >= 0 ? (readAppSummary(trace, series, index)?.since ?? null) : null
 }
 
 /** Virtual ms at which the previous task of the same instance ended; 0 if there was none. */

@@ -17,6 +17,7 @@ import type { AllocationRecord, Grant } from '#model/trace/records.ts'
 import { type SorterEntry, type SortersPoint, sortersSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
+import { pointAt } from '../trace/seriesIndex.ts'
 
 /** Grants to one sorter entry: their turns, and in `sums[n]` the total amounts of the first n. */
 interface GrantsToEntry {
@@ -107,11 +108,9 @@ export function indexedAllocationAt(trace: TraceStore, ordinal: number): Indexed
   const cache = cacheOf(trace)
   const cached = cache.get(ordinal)
   if (cached) return cached
-  const series = trace.series.get(sortersSeries())
-  const snapshotIndex = series ? trace.pointIndexAt(series, ordinal) : -1
-  if (series?.ordinals[snapshotIndex] !== ordinal) return null // Only such allocations have a snapshot.
-  const sorters = trace.pointBody(series, snapshotIndex) as SortersPoint
-  const indexed = indexAllocation(trace.body(ordinal) as AllocationRecord, sorters)
+  const snapshot = pointAt<SortersPoint>(trace, sortersSeries(), ordinal)
+  if (snapshot?.ordinal !== ordinal) return null // Only such allocations have a snapshot.
+  const indexed = indexAllocation(trace.body(ordinal) as AllocationRecord, snapshot.body())
   if (cache.size >= MAX_CACHED) cache.delete(cache.keys().next().value as number)
   cache.set(ordinal, indexed)
   return indexed

@@ -14,30 +14,22 @@ import {
 } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { roleOfName } from './allocationIndex.ts'
-
-/** Returns the latest sample of the named time series at or before a record. */
-function lastPoint(trace: TraceStore, name: string, ordinal: number) {
-  const series = trace.series.get(name)
-  const index = series ? trace.pointIndexAt(series, ordinal) : -1
-  if (!series || index < 0) return null
-  const body = () => trace.pointBody(series, index)
-  return { ordinal: series.ordinals[index] as number, value: series.values[index], body }
-}
+import { pointAt } from '../trace/seriesIndex.ts'
 
 /** Starts from the last snapshot after a cluster change or an allocation. Null before any framework has subscribed. */
 export function sortersAt(trace: TraceStore, ordinal: number): Sorters | null {
   const [snapshot] = [changedSortersSeries(), sortersSeries()]
-    .flatMap((name) => lastPoint(trace, name, ordinal) ?? [])
+    .flatMap((name) => pointAt(trace, name, ordinal) ?? [])
     .sort((a, b) => b.ordinal - a.ordinal)
   if (!snapshot) return null
   const { resources, roles } = snapshot.body() as Sorters
 
   const currentFramework = (role: string, { idle, ...entry }: SorterEntry): SorterEntry => {
-    const share = lastPoint(trace, shareSeries(role, entry.name), ordinal)
+    const share = pointAt(trace, shareSeries(role, entry.name), ordinal)
     const newer = share && share.ordinal > snapshot.ordinal ? (share.body() as FrameworkSharePoint) : null
     const held = newer ? resources.map(({ name }) => newer.held[name] ?? 0) : entry.held
     if (idle === 'Inactive') return { ...entry, held, idle }
-    const isSuppressed = lastPoint(trace, suppressedSeries(entry.name, role), ordinal)?.value === 1
+    const isSuppressed = pointAt(trace, suppressedSeries(entry.name, role), ordinal)?.value === 1
     return isSuppressed ? { ...entry, held, idle: 'Suppressed' } : { ...entry, held }
   }
   const currentRole = (role: SorterEntry): SorterEntry => {

@@ -4,7 +4,7 @@ import { RECORD } from '#model/trace/records.ts'
 import { reviveSeries, suppressedSeries } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { seriesIndex } from '../trace/seriesIndex.ts'
+import { pointAt, seriesIndex } from '../trace/seriesIndex.ts'
 import { type Run } from './faults.ts'
 
 /** For each role of a framework, whether it is suppressed. */
@@ -37,18 +37,14 @@ export function unhandledReviveMs(
   framework: string,
   role: string,
 ): number | undefined {
-  const lastPointOf = (name: string) => {
-    const series = trace.series.get(name)
-    const index = series ? trace.pointIndexAt(series, ordinal) : -1
-    return { ordinal: series?.ordinals[index] ?? -1, value: series?.values[index] }
-  }
-  const forecast = lastPointOf(reviveSeries(framework, role))
-  const handled = lastPointOf(suppressedSeries(framework, role))
+  const forecast = pointAt(trace, reviveSeries(framework, role), ordinal)
+  if (!forecast) return undefined
+  const handled = pointAt(trace, suppressedSeries(framework, role), ordinal)
   const atMs = trace.at[forecast.ordinal]
-  for (let i = forecast.ordinal; i > handled.ordinal && trace.at[i] === atMs; i -= 1) {
+  for (let i = forecast.ordinal; i > (handled?.ordinal ?? -1) && trace.at[i] === atMs; i -= 1) {
     if (trace.type[i] !== RECORD.sent || trace.fromAt(i) !== framework) continue
     // An update that suppresses the role leaves no revive planned.
-    const endsSuppression = trace.nameAt(i) === 'updateFramework' && handled.value === 1 && forecast.value !== 0
+    const endsSuppression = trace.nameAt(i) === 'updateFramework' && handled?.value === 1 && forecast.value !== 0
     if (endsSuppression || trace.nameAt(i) === 'reviveOffers') return atMs
   }
   return undefined

@@ -7,7 +7,7 @@ import { getOrAdd } from '#base/collections.ts'
 import { type AgentPoint, type AppPoint, appSeries, type TaskPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import { memoizePerTrace } from './perTrace.ts'
-import { appDocument, readAppPoint, readAppSummary } from '#model/trace/appPoints.ts'
+import { appDocument, type AppSummary, readAppPoint, readAppSummary } from '#model/trace/appPoints.ts'
 
 const TOPICS = ['app', 'offer', 'agent', 'task', 'share', 'updates', 'quota', 'suppressed', 'filter'] as const
 type Topic = (typeof TOPICS)[number]
@@ -43,11 +43,13 @@ const cachesOf = memoizePerTrace(() => ({
   agentPoints: new Map<number, AgentPoint | null>(),
 }))
 
-/** Value and body of a series at a record, or null before its first point. */
-export function readSeriesAt<T>(trace: TraceStore, series: Series, ordinal: number): { value: number; body: T } | null {
-  const pointIndex = trace.pointIndexAt(series, ordinal)
-  if (pointIndex < 0) return null
-  return { value: series.values[pointIndex] as number, body: trace.pointBody(series, pointIndex) as T }
+/** The latest point of the named series at a record, or null before its first. The body is decoded on demand. */
+export function pointAt<T>(trace: TraceStore, name: string, ordinal: number) {
+  const series = trace.series.get(name)
+  const index = series ? trace.pointIndexAt(series, ordinal) : -1
+  if (!series || index < 0) return null
+  const body = () => trace.pointBody(series, index) as T
+  return { ordinal: series.ordinals[index] as number, value: series.values[index] as number, body }
 }
 
 export interface AppSnapshot {
@@ -158,6 +160,13 @@ export function appDefinitionAt(trace: TraceStore, framework: string, id: string
   return exists ? definitionAt(trace, series, pointIndex) : undefined
 }
 
+/** Only the counts and flags of an app. Null if the framework does not have it. */
+export function appSummaryAt(trace: TraceStore, framework: string, id: string, ordinal: number): AppSummary | null {
+  const series = trace.series.get(appSeries(framework, id))
+  const pointIndex = series ? trace.pointIndexAt(series, ordinal) : -1
+  return series && pointIndex >= 0 ? readAppSummary(trace, series, pointIndex) : null
+}
+
 /** Cheaper than `appAt`, which reads all earlier points until it finds the definition. */
 export function appWithoutDefinitionAt(
   trace: TraceStore,
@@ -210,9 +219,9 @@ export function agentsAt(trace: TraceStore, ordinal: number, limit = Infinity): 
   const agents: RegisteredAgentSnapshot[] = []
   for (const series of seriesIndex(trace).withTopic('agent')) {
     if (agents.length >= limit) break
-    const found = readSeriesAt<AgentPoint | null>(trace, series, ordinal)
-    if (found?.body)
-      agents.push({ agent: series.name.slice('agent/'.length), active: found.value > 0, point: found.body })
+    const found = pointAt<AgentPoint | null>(trace, series.name, ordinal)
+    const point = found?.body()
+    if (found && point) agents.push({ agent: series.name.slice('agent/'.length), active: found.value > 0, point })
   }
   return agents
 }

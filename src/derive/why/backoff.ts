@@ -10,6 +10,7 @@ import { hasOutlivedFailures } from './failures.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 import { reviveFacts } from './refusals.ts'
 import type { Cause } from './cause.ts'
+import { appSummaryAt } from '../trace/seriesIndex.ts'
 
 /** Interval at which the other scheduler, Tencent's BCS, looks for an offer to replace an instance. */
 const BCS_RETRY_MS = 3000
@@ -33,10 +34,8 @@ export function wasDelayedAt(
   { framework, appState }: PendingWorkload,
   ordinal: number,
 ): boolean {
-  const series = appState && trace.series.get(appSeries(framework, appState.id))
-  const index = series ? trace.pointIndexAt(series, ordinal) : -1
-  if (!series || index < 0) return false
-  return (readAppSummary(trace, series, index)?.delayUntilMs ?? 0) > (trace.at[ordinal] as number)
+  const summary = appState && appSummaryAt(trace, framework, appState.id, ordinal)
+  return (summary?.delayUntilMs ?? 0) > (trace.at[ordinal] as number)
 }
 
 /**

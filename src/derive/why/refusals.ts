@@ -10,6 +10,7 @@ import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { Findings } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
+import { pointAt } from '../trace/seriesIndex.ts'
 
 /** How many allocation runs we search for the last periodic (batch) one, which considers every agent. */
 const MAX_RUNS = 30
@@ -51,14 +52,10 @@ export function allocatorRefusals(moment: TraceMoment, framework: string): Findi
   return [...newest.values()].sort((a, b) => (a.agent < b.agent ? -1 : 1))
 }
 
-/** The value of the named series at the moment; 0 before its first point. */
-function valueAt({ trace, ordinal }: TraceMoment, name: string): number {
-  const series = trace.series.get(name)
-  return series?.values[trace.pointIndexAt(series, ordinal)] ?? 0
-}
-
-export function isSuppressed(moment: TraceMoment, framework: string, roles: readonly string[]): boolean {
-  return roles.length > 0 && roles.every((role) => valueAt(moment, suppressedSeries(framework, role)) === 1)
+export function isSuppressed({ trace, ordinal }: TraceMoment, framework: string, roles: readonly string[]): boolean {
+  return (
+    roles.length > 0 && roles.every((role) => pointAt(trace, suppressedSeries(framework, role), ordinal)?.value === 1)
+  )
 }
 
 /** Whether a request for offers was lost since the scheduler suppressed the role. It must still be suppressed. */
@@ -74,6 +71,6 @@ export function isReviveLost({ trace, ordinal }: TraceMoment, framework: string,
 
 /** The scheduler's next request for offers, if it plans one before `untilMs`. */
 export function reviveFacts(moment: TraceMoment, framework: string, role: string, untilMs = Infinity): WhyFacts {
-  const revivesAtMs = valueAt(moment, reviveSeries(framework, role))
+  const revivesAtMs = pointAt(moment.trace, reviveSeries(framework, role), moment.ordinal)?.value ?? 0
   return revivesAtMs > moment.at && revivesAtMs < untilMs ? { how: 'revives', revivesAtMs } : {}
 }

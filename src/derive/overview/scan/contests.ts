@@ -16,6 +16,7 @@ import { createChapter } from './chapters.ts'
 import { demandAt, isLargeEnough, type OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
 import type { ChapterLog, WorkloadLog } from './types.ts'
+import { pointAt } from '../../trace/seriesIndex.ts'
 
 /** We assume that the user watches the effects of an action for this long, so Next skips unrelated offers. */
 export const USER_ATTENTION_MS = 15_000
@@ -136,13 +137,9 @@ export function addRoundToChapter(chapter: ChapterLog, round: OfferRound, { isSk
 
 /** How many frameworks compete in an allocation, by the snapshot (point) of the DRF sorters that the trace has for it. */
 export function contenderCount({ trace, frameworks }: Scan, allocationOrdinal: number): number {
-  const snapshots = frameworks.size > 1 ? trace.series.get(sortersSeries()) : undefined
-  if (!snapshots) return 0
-  const index = trace.pointIndexAt(snapshots, allocationOrdinal)
-  const hasOwnSnapshot = snapshots.ordinals[index] === allocationOrdinal
-  if (!hasOwnSnapshot) return 0
-  const { roles } = trace.pointBody(snapshots, index) as SortersPoint
-  return new Set(roles.flatMap(contendersIn)).size
+  const snapshot = frameworks.size > 1 ? pointAt<SortersPoint>(trace, sortersSeries(), allocationOrdinal) : null
+  if (snapshot?.ordinal !== allocationOrdinal) return 0
+  return new Set(snapshot.body().roles.flatMap(contendersIn)).size
 }
 
 /** The frameworks that want offers, below an entry of the allocator's tree of roles. */

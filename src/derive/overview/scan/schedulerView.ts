@@ -3,10 +3,9 @@
  * cause. A scheduler records a snapshot of an app at each change. A moment is a time and the index (`ordinal`) of a
  * trace record.
  */
-import { readAppSummary } from '#model/trace/appPoints.ts'
 import { troubledComponentsUntil } from '../../history/steps.ts'
 import { STUCK_MS } from '../../history/thresholds.ts'
-import { servingCountsAt } from '../../trace/seriesIndex.ts'
+import { appSummaryAt, servingCountsAt } from '../../trace/seriesIndex.ts'
 import { pendingWorkloadOf } from '../../why/explain.ts'
 import { isWaiting } from '../../why/instances.ts'
 import { appSnapshotsOf, countsAt } from '../facts.ts'
@@ -17,9 +16,7 @@ import type { Moment, WorkloadLog } from './types.ts'
 /** The time since which a deployment hangs because an old instance does not stop; null if it does not hang. */
 export function deploymentHangsSinceMs(scan: Scan, workload: WorkloadLog, moment: Moment): number | null {
   if (!countsAt(workload, moment.ordinal)?.deploying) return null
-  const snapshots = appSnapshotsOf(scan, workload)
-  if (!snapshots) return null
-  const snapshot = readAppSummary(scan.trace, snapshots, scan.trace.pointIndexAt(snapshots, moment.ordinal))
+  const snapshot = appSummaryAt(scan.trace, workload.framework, workload.id, moment.ordinal)
   if (snapshot?.stopSinceMs === undefined) return null
   const hangsFromMs = snapshot.stopSinceMs + STUCK_MS // Since `stopSinceMs`, it waits only for old instances.
   return hangsFromMs <= moment.atMs ? hangsFromMs : null
