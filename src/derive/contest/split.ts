@@ -1,7 +1,7 @@
 /** Measures how the teams split the cluster in a phase, and puts that into words. */
 import { SCALARS } from '#model/shortages.ts'
 import { serviceIn } from '../history/service.ts'
-import { stepAt } from '../history/steps.ts'
+import { hasTooFewTasks } from '../history/steps.ts'
 import { LASTING_MS } from '../history/thresholds.ts'
 import type { Task } from '../history/types.ts'
 import type { Caption, Phrases } from '../text/phrases.ts'
@@ -226,9 +226,6 @@ export function noRivalSentence(scan: Scan, phrases: Phrases, chapterId: string,
   if (action?.do !== 'setWeight' || action.impossible !== undefined) return null
   // A scheduler outside the simulator does not reveal what it waits for.
   if (scan.scenario.frameworks.some(({ kind }) => kind === 'external')) return null
-  const waiting = scan.history.workloads.filter(({ counts }) => {
-    const { wanted = 0, running = 0 } = stepAt(counts, ordinal) ?? {}
-    return running < wanted
-  })
+  const waiting = scan.history.workloads.filter((workload) => hasTooFewTasks(workload, ordinal))
   return new Set(waiting.map(({ framework }) => framework)).size < 2 ? phrases.t('unmoved.noRival') : null
 }

@@ -2,7 +2,7 @@ import { groupBy } from '#base/collections.ts'
 import type { Why } from '#model/explanation.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { stepAt } from '../history/steps.ts'
+import { hasTooFewTasks } from '../history/steps.ts'
 import { LASTING_MS } from '../history/thresholds.ts'
 import { isTransient } from '../waits/causeClasses.ts'
 import type { Chapter, Overview } from '../overview/chapter.ts'
@@ -17,14 +17,9 @@ const isBriefWait = ({ outcome, why, fromMs, toMs }: Chapter): boolean =>
 
 /** Whether two frameworks lack tasks. What a hoarder or an outside scheduler wants is unknown, so these always count. */
 function isContested({ history, scenario }: Scan, ordinal: number): boolean {
-  const frameworks = new Set(
-    scenario.frameworks.filter(({ kind }) => kind === 'hoarder' || kind === 'external').map(({ id }) => id),
-  )
-  for (const { counts, framework } of history.workloads) {
-    const { running = 0, wanted = 0 } = stepAt(counts, ordinal) ?? {}
-    if (running < wanted) frameworks.add(framework)
-  }
-  return frameworks.size > 1
+  const unknown = scenario.frameworks.filter(({ kind }) => kind === 'hoarder' || kind === 'external')
+  const waiting = history.workloads.filter((workload) => hasTooFewTasks(workload, ordinal))
+  return new Set([...unknown.map(({ id }) => id), ...waiting.map(({ framework }) => framework)]).size > 1
 }
 
 /** The page's chapters. A summary has no tracks beside it, so a team that has ended or waits keeps its last chapter. */

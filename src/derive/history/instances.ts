@@ -45,8 +45,8 @@ export function masterStateAt(trace: TraceStore, { steps, records }: Task, ordin
 }
 
 /** `tasks` must be in that state at that time. */
-export function instancesInMaster(tasks: readonly Task[], state: string, atMs: number, selection = SOME): Instances {
-  return { kind: 'instances', tasks, view: 'master', state, ...selection, fromMs: atMs, toMs: atMs }
+export function instancesInMaster(tasks: readonly Task[], state: string, atMs: number): Instances {
+  return { kind: 'instances', tasks, view: 'master', state, ...SOME, fromMs: atMs, toMs: atMs }
 }
 
 /** Those of `candidates` whose processes run at a record. */

@@ -97,6 +97,12 @@ export function workloadsUntil({ workloads }: History, ordinal: number): readonl
   return begunUntil(workloads, ({ counts }) => counts[0], ordinal)
 }
 
+/** Whether fewer instances run than are wanted, as the master counts them. */
+export function hasTooFewTasks({ counts }: Workload, ordinal: number): boolean {
+  const { running = 0, wanted = 0 } = stepAt(counts, ordinal) ?? {}
+  return running < wanted
+}
+
 /** Tasks that were launched up to a record, also those that have ended. */
 export function tasksUntil({ tasks }: Pick<Workload, 'tasks'>, ordinal: number): readonly Task[] {
   return begunUntil(tasks, ({ steps }) => steps[0], ordinal)

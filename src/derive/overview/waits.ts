@@ -11,7 +11,7 @@ import type { Explanation, Subject, Why } from '#model/explanation.ts'
 import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
 import { isObstacle, isTransient } from '../waits/causeClasses.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
-import { stepAt } from '../history/steps.ts'
+import { hasTooFewTasks } from '../history/steps.ts'
 import type { Span, Wait, Workload as WorkloadHistory } from '../history/types.ts'
 import { lastingWaitsOf, stretchesSince, waitCauseAt } from '../waits/waits.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -39,11 +39,7 @@ export interface SampledWait extends Diagnosis {
  */
 function historyToDiagnose(workload: WorkloadLog, { ordinal }: Moment): WorkloadHistory | undefined {
   const partHistories = historiesOf(workload)
-  const lacksTasks = (part: WorkloadHistory): boolean => {
-    const counts = stepAt(part.counts, ordinal)
-    return counts !== undefined && counts.running < counts.wanted
-  }
-  return partHistories.findLast(lacksTasks) ?? partHistories.at(-1)
+  return partHistories.findLast((part) => hasTooFewTasks(part, ordinal)) ?? partHistories.at(-1)
 }
 
 /** The obstacle for which a workload waits at a moment, however new it is. */

@@ -1,6 +1,5 @@
 /** Reads what has come of a lost message up to a moment: what repaired it, and what stays broken. */
 import type { Launch, LossEffects, Stall } from '#model/loss.ts'
-import { isTerminal } from '#model/taskState.ts'
 import { instancesInMessage } from '../records/instances.ts'
 import { toInstanceId } from '../records/participants.ts'
 import { runIndex } from '../records/runIndex.ts'
@@ -11,6 +10,7 @@ import { isLost } from './messages.ts'
 import { offersOfMessage } from '../records/offers.ts'
 import { repairOf, repeatedUpdate } from './repair.ts'
 import { appAt } from '../trace/seriesIndex.ts'
+import { isEndStatus } from '../history/records.ts'
 
 /** A message counts as unanswered after this time. */
 export const ANSWER_WITHIN_MS = 5000
@@ -46,7 +46,7 @@ function stallAt(moment: TraceMoment, sent: number, launch: Launch): Stall | nul
   const end = [...taskRecordsOf(trace, launch, ordinal)].find(
     (record) =>
       record > sent &&
-      hasEnded(trace.nameAt(record)) &&
+      isEndStatus(trace.nameAt(record)) &&
       trace.seenBy(record) === 'scheduler' &&
       instances.includes(toInstanceId(trace.taskIdAt(record))),
   )
@@ -57,8 +57,6 @@ function stallAt(moment: TraceMoment, sent: number, launch: Launch): Stall | nul
   const unanswered = end === undefined ? unansweredKill(moment, sent, instances) : null
   return { kind: 'waits', cause: { why, facts }, unanswered }
 }
-
-const hasEnded = (state: string): boolean => isTerminal(state) || state === 'TASK_UNKNOWN'
 
 /** A scheduler gives a launch up by killing its task. Returns the last hop that such a kill has taken. */
 function unansweredKill({ trace, scenario, at }: TraceMoment, sent: number, instances: readonly string[]) {

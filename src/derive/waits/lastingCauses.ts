@@ -103,7 +103,7 @@ function endBriefCauses({ waits, brief }: Joined, count = brief.length): Joined 
   }
 }
 
-const lengthOf = ({ fromMs, toMs }: Span<Wait>): number => toMs - fromMs
+export const lengthOf = ({ fromMs, toMs }: Span<Wait>): number => toMs - fromMs
 
 function startingWith<S extends Span<Wait>>({ fromMs, step: { ordinal, atMs } }: Span<Wait>, span: S): S {
   return { ...span, fromMs, step: { ...span.step, ordinal, atMs } }

@@ -5,15 +5,14 @@ import type { Task } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { StateChange } from '../trace/stateIndex.ts'
 import { recordedStateAt } from './connections.ts'
+import { findFrameworkTask } from '../history/taskLookup.ts'
 
 const MAX_DELIVERY_MS = 1000
 /** The master sends a launch within so many records of its first record of the task. */
 const MAX_RECORDS_TO_LAUNCH = 8
 
 export function launchedTask(moment: TraceMoment, framework: string, id: string): Task | undefined {
-  return historyOf(moment)
-    .tasksWithId(id, moment.ordinal)
-    .findLast((task) => task.framework === framework)
+  return findFrameworkTask(historyOf(moment), moment.ordinal, framework, id)
 }
 
 /** Whether what follows from a record should have arrived by now. */

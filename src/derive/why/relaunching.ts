@@ -29,7 +29,7 @@ export function isQueue(moment: TraceMoment, workload: Workload): boolean {
 }
 
 /** Whether an app has failed again and again, and has not recovered, even if it runs at the moment. */
-export function keepsFailing(moment: TraceMoment, { framework, id }: Workload): boolean {
+export function keepsFailing(moment: TraceMoment, { framework, id }: Pick<Workload, 'framework' | 'id'>): boolean {
   const app = appAt(moment.trace, framework, id, moment.ordinal)
   return app ? isCrashLooping(moment, app) : false
 }

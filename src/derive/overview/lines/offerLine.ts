@@ -137,8 +137,8 @@ function shareChange(context: OverviewContext, round: OfferRound) {
   const { scan, phrases, cursor } = context
   const { trace } = scan
   // A scheduler that holds its other offers need never decline them, so only its ACCEPTs count.
-  const answerLists = mayHoldOffers(scan, round) ? [round.accepts] : [round.accepts, round.declines]
-  const arrivalOrdinal = scan.arrivalOrLoss(latestOrdinal(answerLists, cursor))
+  const lastDecline = mayHoldOffers(scan, round) ? 0 : latestUntil(round.declines, cursor)
+  const arrivalOrdinal = scan.arrivalOrLoss(Math.max(latestUntil(round.accepts, cursor), lastDecline))
   // The new share is final once the millisecond of that arrival is over.
   if (arrivalOrdinal > cursor || scan.timeOf(arrivalOrdinal) === scan.timeOf(cursor)) return null
   const series = trace.series.get(shareSeries(order.grant.role, order.grant.framework))
@@ -157,11 +157,6 @@ function agentsWhileJoining(scan: Scan, ordinal: number): number {
   const agents = seriesIndex(scan.trace).withTopic('agent')
   const count = partitionPoint(0, agents.length, (k) => (agents[k]?.ordinals[0] as number) <= ordinal)
   return count < scan.scenario.agents.filter(({ startAtMs }) => startAtMs <= scan.timeOf(ordinal)).length ? count : 0
-}
-
-/** The latest message up to the cursor in any of these lists. */
-function latestOrdinal(lists: readonly (readonly number[])[], cursor: number): number {
-  return lists.reduce((latest, ordinals) => Math.max(latest, latestUntil(ordinals, cursor)), 0)
 }
 
 function latestMessageOf({ sentOrdinal, accepts, declines, rescinds }: OfferRound, cursor: number): number {

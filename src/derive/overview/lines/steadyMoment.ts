@@ -7,6 +7,7 @@ import { serviceAt } from '../../history/service.ts'
 import { IN_FLIGHT_MS } from '../../history/steps.ts'
 import { LASTING_MS } from '../../history/thresholds.ts'
 import { hasSameCause, isSameVariant } from '../../waits/stretches.ts'
+import type { Diagnosis } from '../../why/explain.ts'
 import { countsAt, historiesOf } from '../facts.ts'
 import type { Moment } from '../scan/types.ts'
 import { diagnoseAt, stretchesBetween } from '../waits.ts'
@@ -15,9 +16,10 @@ import type { ChapterQuery } from './reportedWait.ts'
 /** The last moment before anything changed in the final half second of the wait. Its cause is the one at `end`. */
 export function lastSteadyMoment(query: ChapterQuery, end: Moment): Moment {
   const { scan, chapter, workload } = query
-  const last = endOfLastingVariant(query, end)
+  const cause = diagnoseAt(scan, workload, end)
+  const last = endOfLastingVariant(query, cause, end)
   const earlier = scan.momentAtTime(last.atMs - IN_FLIGHT_MS)
-  if (earlier.ordinal < chapter.firstOrdinal || !hasCauseOf(query, end, earlier)) return last
+  if (earlier.ordinal < chapter.firstOrdinal || !hasSameCause(cause, diagnoseAt(scan, workload, earlier))) return last
   const factsAt = (moment: Moment): string =>
     JSON.stringify([
       diagnoseAt(scan, workload, moment),
@@ -32,9 +34,7 @@ export function lastSteadyMoment(query: ChapterQuery, end: Moment): Moment {
 }
 
 /** The variants of a cause have different texts, so a brief one must not stand for one that lasted. */
-function endOfLastingVariant(query: ChapterQuery, end: Moment): Moment {
-  const { scan, chapter, workload } = query
-  const cause = diagnoseAt(scan, workload, end)
+function endOfLastingVariant({ scan, chapter, workload }: ChapterQuery, cause: Diagnosis, end: Moment): Moment {
   const wait = chapter.recordedWait
   if (!wait || isSameVariant(wait, cause)) return end
   const stretches = stretchesBetween(scan, workload, wait.diagnosedAt.atMs, end)
@@ -42,9 +42,5 @@ function endOfLastingVariant(query: ChapterQuery, end: Moment): Moment {
     stretches.findLast(({ step, fromMs, toMs }) => hasSameCause(wait, step) && toMs - fromMs > minMs)
   const lasting = lastOver(LASTING_MS) ?? lastOver(IN_FLIGHT_MS)
   const moment = lasting && lasting !== stretches.at(-1) ? lasting.step.diagnosedAt : end
-  return moment.atMs >= wait.diagnosedAt.atMs && hasCauseOf(query, end, moment) ? moment : end
-}
-
-function hasCauseOf({ scan, workload }: ChapterQuery, reference: Moment, moment: Moment): boolean {
-  return hasSameCause(diagnoseAt(scan, workload, reference), diagnoseAt(scan, workload, moment))
+  return moment.atMs >= wait.diagnosedAt.atMs && hasSameCause(cause, diagnoseAt(scan, workload, moment)) ? moment : end
 }
