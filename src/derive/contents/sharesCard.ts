@@ -13,10 +13,10 @@ import { frameworkName } from '../text/names.ts'
 import * as card from './card.ts'
 import type { Card, CardWords, Line, Piece } from './card.ts'
 import type { Rival, SharesContents } from './types.ts'
+import { SCALARS } from '#model/shortages.ts'
 
 /** The bars do not grow to full length while all shares are small. */
 const MIN_FULL_SHARE = 0.5
-const RESOURCES = ['cpus', 'mem', 'disk', 'gpus'] as const
 const SKIP_REASONS = ['Filtered', 'UnusedRest', 'QuotaLimit', 'Served', 'NoGuarantee'] as const
 
 const percent = (words: CardWords, share: number): string =>
@@ -26,7 +26,7 @@ const rivalName = ({ t }: CardWords, { role, framework }: Rival): string =>
   role === null ? frameworkName(framework) : t('role', { name: role })
 
 function resourceName({ t }: CardWords, resource: string): string {
-  const known = RESOURCES.find((one) => one === resource)
+  const known = SCALARS.find((one) => one === resource)
   return known ? t(`of.${known}`) : resource
 }
 

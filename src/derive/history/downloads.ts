@@ -13,7 +13,8 @@ import type { Download, DownloadWait, History, Task } from './types.ts'
 
 /** An agent's state machine for an executor, and a default executor's for one container of a pod. */
 const EXECUTOR_MACHINE = /^([^/]+)\/executor:(.+)$/
-const CONTAINER_MACHINE = /@([^@/]+)\/container:(.+)$/
+/** The id of the state machine of a pod's container: `…@AGENT/container:TASK`. */
+export const CONTAINER_MACHINE = /@([^@/]+)\/container:(.+)$/
 
 const KIND_BY_STATE: ReadonlyMap<string, Download['kind']> = new Map([
   ['registering.pulling', 'pull'],

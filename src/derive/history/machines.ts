@@ -19,7 +19,8 @@ import type { Frameworks } from './frameworks.ts'
 import type { HistoryLog } from './log.ts'
 import type { ProcessId, ProcessTracker } from './processes.ts'
 import type { ProgramTracker } from './programs.ts'
-import { NOT_RUNNING, type StateChange, stateChangeAt } from './records.ts'
+import { NOT_RUNNING } from './records.ts'
+import { readStateRecord, type StateChange } from '../trace/stateIndex.ts'
 
 /** Numbered from 1, so that a typed array can cache them and 0 means "not classified yet". */
 const KIND = {
@@ -77,18 +78,14 @@ export class StateChangeReader {
     const kind = this.kindAt(ordinal)
     if (kind === KIND.other) return
     if (kind === KIND.container) return this.downloads.onStateChange()
-    const change = stateChangeAt(this.trace, ordinal)
+    const change = readStateRecord(this.trace, ordinal)
     if (kind === KIND.taskProcess) this.readTaskProcess(change)
     else if (kind === KIND.master) this.readMaster(change)
     else if (kind === KIND.agent) this.readAgent(change)
     else if (kind === KIND.scheduler) this.readScheduler(change)
     else if (kind === KIND.frameworkView) this.readFrameworkView(change)
     else if (kind === KIND.agentView)
-      this.writers.components.onMasterViewChange(
-        change.machine.slice(AGENT_VIEW_PREFIX.length),
-        'agent',
-        change.newState,
-      )
+      this.writers.components.onMasterViewChange(change.of.slice(AGENT_VIEW_PREFIX.length), 'agent', change.state)
   }
 
   private kindAt(ordinal: number): number {
@@ -108,16 +105,16 @@ export class StateChangeReader {
     return KIND[this.log.componentKind(component) ?? 'other']
   }
 
-  private readTaskProcess({ machine, oldState, newState }: StateChange): void {
-    const wasAlive = ALIVE_STATES.has(oldState)
-    const isAlive = ALIVE_STATES.has(newState)
+  private readTaskProcess({ of: machine, before, state }: StateChange): void {
+    const wasAlive = ALIVE_STATES.has(before)
+    const isAlive = ALIVE_STATES.has(state)
     if (!wasAlive && !isAlive) return
     const { processes, programs } = this.writers
     const id = this.parseProcessId(machine)
     if (!wasAlive) processes.onStart(id, machine)
     if (!isAlive) processes.onExit(id, machine)
-    if (isProgramUp(newState) && !isProgramUp(oldState)) programs.onStart(machine, id)
-    if (isProgramUp(oldState) && !isProgramUp(newState)) programs.onExit(machine, id)
+    if (isProgramUp(state) && !isProgramUp(before)) programs.onStart(machine, id)
+    if (isProgramUp(before) && !isProgramUp(state)) programs.onExit(machine, id)
   }
 
   /** The machine is `task:KEY`. */
@@ -127,41 +124,41 @@ export class StateChangeReader {
   }
 
   /** A master that does not lead yet counts as recovering only after a crash, not at its first start. */
-  private readMaster({ machine, newState }: StateChange): void {
+  private readMaster({ of: machine, state }: StateChange): void {
     const { components } = this.writers
-    if (newState === NOT_RUNNING) components.onProcessDown(machine, 'master', 'crash')
-    else if (newState !== 'leading' && components.hasOutage(machine))
+    if (state === NOT_RUNNING) components.onProcessDown(machine, 'master', 'crash')
+    else if (state !== 'leading' && components.hasOutage(machine))
       components.onProcessDown(machine, 'master', 'recovering')
     else components.onProcessUp(machine, 'master')
   }
 
-  private readAgent({ machine, newState }: StateChange): void {
+  private readAgent({ of: machine, state }: StateChange): void {
     const { components } = this.writers
-    if (newState !== NOT_RUNNING) return components.onProcessUp(machine, 'agent')
+    if (state !== NOT_RUNNING) return components.onProcessUp(machine, 'agent')
     this.downloads.onAgentStop(machine)
     if (!components.isPoweredOff(machine))
       components.onProcessDown(machine, 'agent', this.isCausedByCrashAction() ? 'crash' : 'shutdown')
   }
 
-  private readScheduler({ machine, oldState, newState }: StateChange): void {
+  private readScheduler({ of: machine, before, state }: StateChange): void {
     const { components } = this.writers
     const framework = baseComponentOf(machine)
-    const hasJustStarted = oldState === NOT_RUNNING
+    const hasJustStarted = before === NOT_RUNNING
     if (hasJustStarted) this.finishedFrameworks.delete(framework)
-    if (newState !== NOT_RUNNING) return components.onProcessUp(machine, 'scheduler')
+    if (state !== NOT_RUNNING) return components.onProcessUp(machine, 'scheduler')
     if (this.isCausedByCrashAction()) return components.onProcessDown(machine, 'scheduler', 'crash')
     // Marathon exits when the leading master changes, and its supervisor starts it again.
-    if (oldState === 'abdicating') return components.onProcessDown(machine, 'scheduler', 'restarting')
+    if (before === 'abdicating') return components.onProcessDown(machine, 'scheduler', 'restarting')
     if (this.isFinished(framework)) this.finishedFrameworks.add(framework)
     else components.onProcessDown(machine, 'scheduler', 'shutdown')
   }
 
-  private readFrameworkView({ machine, newState }: StateChange): void {
+  private readFrameworkView({ of: machine, state }: StateChange): void {
     const registration = machine.slice(FRAMEWORK_VIEW_PREFIX.length) // Has a `~` suffix if it has registered anew.
     const framework = componentOfRegistration(registration)
-    const isLeaving = newState === 'completed' || newState === 'disconnected' || newState === 'connected.inactive'
+    const isLeaving = state === 'completed' || state === 'disconnected' || state === 'connected.inactive'
     if (isLeaving && this.isFinished(framework)) this.finishedFrameworks.add(framework)
-    else this.writers.components.onMasterViewChange(registration, 'scheduler', newState)
+    else this.writers.components.onMasterViewChange(registration, 'scheduler', state)
   }
 
   /** Whether a framework leaves because its work is done. One that is already in an outage does not. */

@@ -1,5 +1,5 @@
 /**
- * Decodes two types of trace records. The trace stores all records in the same columns (`from`, `to`, `name`, `link`),
+ * Decodes the trace's `task` records. The trace stores all records in the same columns (`from`, `to`, `name`, `link`),
  * whose meaning depends on the record's type. An `ordinal` is the index of a record.
  */
 import { isTerminal } from '#model/taskState.ts'
@@ -7,18 +7,6 @@ import type { TraceStore } from '#model/trace/store.ts'
 
 /** The old state of a state machine that starts, and the new state of one whose process ends. */
 export const NOT_RUNNING = ''
-
-/** A `state` record: a transition of one of the simulator's state machines. */
-export interface StateChange {
-  /** For example `agent-1`, or `master/agent:agent-1` for the master's view of that agent. */
-  readonly machine: string
-  readonly oldState: string
-  readonly newState: string
-}
-
-export function stateChangeAt(trace: TraceStore, ordinal: number): StateChange {
-  return { machine: trace.machineAt(ordinal), oldState: trace.oldStateAt(ordinal), newState: trace.newStateAt(ordinal) }
-}
 
 /** A `task` record: a component learns the Mesos state of a task. */
 export interface TaskStatusRecord {

@@ -35,7 +35,7 @@ type Cargo = keyof typeof NAMES | 'request'
 const CARGO_BY_NAME = new Map(
   Object.entries(NAMES).flatMap(([cargo, names]) => names.map((name): [string, Cargo] => [name, cargo as Cargo])),
 )
-const CHANGING_REQUEST = /^(?:POST|PUT|PATCH|DELETE) /
+export const CHANGING_REQUEST = /^(?:POST|PUT|PATCH|DELETE) /
 
 /** The library of the HTTP API wraps a call in `send`, and its events in `received`. */
 function wrappedIn({ trace }: RunIndex, sent: number): unknown {

@@ -3,12 +3,6 @@ import { RECORD, type RecordType } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { appOfId } from '#model/taskOwner.ts'
 import type { History } from '../history/types.ts'
-import type { Scenario } from '#model/scenario/types.ts'
-
-export interface SearchedRun {
-  readonly trace: TraceStore
-  readonly scenario: Scenario
-}
 
 /** Whether the record with this index in the trace matches. */
 export type Matcher = (ordinal: number) => boolean

@@ -10,9 +10,10 @@ import { DEPTH } from '../records/depths.ts'
 import { laneIdAtDepth, type TraceParticipant } from '../records/participants.ts'
 import { runIndex } from '../records/runIndex.ts'
 import { openOffersAt } from '../trace/offers.ts'
-import { type Matcher, type SearchedRun, workloadOfId } from './matchers.ts'
+import { type Matcher, workloadOfId } from './matchers.ts'
 import { historyOf } from '../history/history.ts'
 import { safePath } from '#model/marathon/ids.ts'
+import type { Run } from '../history/faults.ts'
 
 export interface Query {
   /** Text in names of components and messages, or in bodies; case-insensitive. */
@@ -30,7 +31,7 @@ export interface Query {
 }
 
 /** Returns the matcher of a query. Cheap conditions are checked first: a body is decoded only if all others hold. */
-export function queryMatcher(run: SearchedRun, query: Query): Matcher {
+export function queryMatcher(run: Run, query: Query): Matcher {
   const { trace } = run
   const matchers: Matcher[] = []
   const { types, kinds, text, app, field } = query
@@ -43,7 +44,7 @@ export function queryMatcher(run: SearchedRun, query: Query): Matcher {
   return (i) => matchers.every((matches) => matches(i))
 }
 
-function laneMatcher({ trace, scenario }: SearchedRun, ids: ReadonlySet<string>): Matcher {
+function laneMatcher({ trace, scenario }: Run, ids: ReadonlySet<string>): Matcher {
   const index = runIndex(trace, scenario)
   // A lane stands for a whole program (`agent-1`), a kind of component (`executor`), or a part (`driver:marathon`).
   const isOnWantedLane = (part: TraceParticipant): boolean =>
@@ -56,7 +57,7 @@ function laneMatcher({ trace, scenario }: SearchedRun, ids: ReadonlySet<string>)
   }
 }
 
-function kindMatcher({ trace, scenario }: SearchedRun, kinds: readonly MessageKind[]): Matcher {
+function kindMatcher({ trace, scenario }: Run, kinds: readonly MessageKind[]): Matcher {
   const index = runIndex(trace, scenario)
   return (i) =>
     (trace.typeOf(i) === 'lost' && kinds.includes('fault')) ||
@@ -67,7 +68,7 @@ function kindMatcher({ trace, scenario }: SearchedRun, kinds: readonly MessageKi
 const ID_IN_NAME = /:([^@~]+)/
 const JSON_STRING = /"((?:[^"\\]|\\.)*)"/g
 
-function appMatcher(run: SearchedRun, app: string): Matcher {
+function appMatcher(run: Run, app: string): Matcher {
   const { trace } = run
   // Every id that belongs to the app contains one of these: `/prod/web`, or `prod_web` as in a task id.
   const spellings = [app, safePath(app)]

@@ -4,8 +4,9 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { historyOf } from '../history/history.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
 import { shareOwner } from '../trace/shareOwner.ts'
-import { type Matcher, recordTypeMatcher, type SearchedRun, workloadOfId } from './matchers.ts'
+import { type Matcher, recordTypeMatcher, workloadOfId } from './matchers.ts'
 import { queryMatcher } from './select.ts'
+import type { Run } from '../history/faults.ts'
 
 export type Condition =
   /** An instance of an app, a task, or any task (`what` is null) is reported as running. */
@@ -24,17 +25,13 @@ export const CONDITIONS: readonly Condition['kind'][] = ['running', 'declined', 
  * Returns the index (ordinal) of the first record in [from, to) at which the condition holds, or -1. Call it in slices
  * for long runs. A share condition scans the share's whole time series in every call.
  */
-export function findFirstRecordWhere(
-  run: SearchedRun,
-  condition: Condition,
-  [from, to]: readonly [number, number],
-): number {
+export function findFirstRecordWhere(run: Run, condition: Condition, [from, to]: readonly [number, number]): number {
   const holds = conditionMatcher(run, condition)
   for (let ordinal = from; ordinal < Math.min(to, run.trace.count); ordinal += 1) if (holds(ordinal)) return ordinal
   return -1
 }
 
-function conditionMatcher(run: SearchedRun, condition: Condition): Matcher {
+function conditionMatcher(run: Run, condition: Condition): Matcher {
   switch (condition.kind) {
     case 'running':
       return runningMatcher(run, condition.what)
@@ -52,7 +49,7 @@ function conditionMatcher(run: SearchedRun, condition: Condition): Matcher {
 }
 
 /** `what`: the id of a workload (an app or job) or of a task; null for any task. */
-function runningMatcher(run: SearchedRun, what: string | null): Matcher {
+function runningMatcher(run: Run, what: string | null): Matcher {
   const { trace } = run
   const history = historyOf(run)
   const isRunning = recordTypeMatcher(trace, 'task', 'TASK_RUNNING')

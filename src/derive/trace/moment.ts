@@ -1,4 +1,6 @@
 /** A point in a simulated run, which most derived data takes as its input. */
+import { getOrAdd } from '#base/collections.ts'
+import { lastValueCache } from '#base/once.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
@@ -28,15 +30,11 @@ export function lastMomentBefore(now: TraceMoment, toMs: number): TraceMoment {
 export function memoizePerMoment<A extends readonly (string | null)[], T>(
   compute: (moment: TraceMoment, ...args: A) => T,
 ): (moment: TraceMoment, ...args: A) => T {
-  const newest = new WeakMap<TraceStore, { readonly key: readonly unknown[]; readonly result: T }>()
+  const newest = new WeakMap<TraceStore, ReturnType<typeof lastValueCache<T>>>()
   return (moment, ...args) => {
     const { trace, scenario, ordinal, at } = moment
     // `trace.truncationCount` counts how often an edit has truncated the trace.
     const key = [scenario, trace.truncationCount, Math.min(ordinal, trace.count - 1), at, ...args]
-    const cached = newest.get(trace)
-    if (cached?.key.length === key.length && cached.key.every((part, k) => part === key[k])) return cached.result
-    const result = compute(moment, ...args)
-    newest.set(trace, { key, result })
-    return result
+    return getOrAdd(newest, trace, lastValueCache<T>)(key, () => compute(moment, ...args))
   }
 }

@@ -8,7 +8,6 @@
  */
 import { baseComponentOf } from '#model/roles.ts'
 import { hasOtherRegistration, registrationAt } from '../../why/registrations.ts'
-import { type StateChange, stateChangeAt } from '../../history/records.ts'
 import { stepAt } from '../../history/steps.ts'
 import { drainsOf } from '../../history/causes.ts'
 import { lastContactChange } from '../../history/contact.ts'
@@ -16,6 +15,7 @@ import { chapterOfAgent, chapterOfCause, chapterOfOutage, chapterOfReturn } from
 import { openDepartureChapter, addEventToChapter } from './cluster.ts'
 import type { ClusterEventKind } from './eventKinds.ts'
 import type { Scan } from './scan.ts'
+import { readStateRecord, type StateChange } from '../../trace/stateIndex.ts'
 
 /** The master's state machine for an agent or a framework: `master/agent:agent-1`, with `~2` if registered anew. */
 const MASTER_VIEW_MACHINE = /^master\/(agent|framework):([^~]+)/
@@ -42,25 +42,25 @@ const isConnected = (agentState: string): boolean => agentState.startsWith('regi
 
 /** Called when any state machine enters one of `MASTER_VIEW_STATES`. */
 export function scanMasterView(scan: Scan, ordinal: number): void {
-  const change = stateChangeAt(scan.trace, ordinal)
-  const [, memberKind, name = ''] = MASTER_VIEW_MACHINE.exec(change.machine) ?? []
+  const change = readStateRecord(scan.trace, ordinal)
+  const [, memberKind, name = ''] = MASTER_VIEW_MACHINE.exec(change.of) ?? []
   if (memberKind === 'agent') scanAgentState(scan, ordinal, name, change)
   if (memberKind === 'framework') scanFrameworkState(scan, ordinal, scan.history.frameworkIdOfName(name), change)
 }
 
 function scanAgentState(scan: Scan, ordinal: number, agent: string, change: StateChange): void {
-  const { oldState, newState } = change
+  const { before, state } = change
   const kind = agentEventKind(scan, ordinal, agent, change)
-  const isFirstRegistration = oldState === 'registering' || oldState === 'unknown'
-  if (oldState === 'registering' && isConnected(newState)) scanNewAgentId(scan, ordinal, agent)
+  const isFirstRegistration = before === 'registering' || before === 'unknown'
+  if (before === 'registering' && isConnected(state)) scanNewAgentId(scan, ordinal, agent)
   if (kind === undefined || isFirstRegistration) return
-  const causeChapter = isConnected(newState)
+  const causeChapter = isConnected(state)
     ? chapterOfReturn(scan, agent, ordinal)
     : chapterOfOutage(scan, agent, ordinal)
   const event = { ordinal, kind, subject: agent }
-  if (!isConnected(newState)) {
+  if (!isConnected(state)) {
     addEventToChapter(scan, causeChapter ?? openDepartureChapter(scan, ordinal, agent), event)
-  } else if (isConnected(oldState)) {
+  } else if (isConnected(before)) {
     // An operator has drained, deactivated or reactivated the agent.
     const drain = kind === 'agentDrained' ? chapterOfCause(scan, drainsOf(scan, agent, ordinal)) : null
     addEventToChapter(scan, drain ?? scan.latest.chapterAbout('operatorCall', agent) ?? causeChapter, event)
@@ -76,8 +76,8 @@ function isCutFromMaster({ history }: Scan, agent: string, ordinal: number): boo
 }
 
 /** An agent that returns without its id has two state machines in the master, until the former one leaves. */
-function agentEventKind(scan: Scan, ordinal: number, agent: string, { machine, newState }: StateChange) {
-  const kind = EVENT_BY_AGENT_STATE[newState]
+function agentEventKind(scan: Scan, ordinal: number, agent: string, { of: machine, state }: StateChange) {
+  const kind = EVENT_BY_AGENT_STATE[state]
   if (kind !== 'agentUnreachable' && kind !== 'agentRemoved') return kind
   if (!hasOtherRegistration(scan.trace, agent, machine, ordinal)) return kind
   return kind === 'agentRemoved' ? 'formerIdRemoved' : 'formerIdUnreachable'
@@ -90,13 +90,13 @@ function scanNewAgentId(scan: Scan, ordinal: number, agent: string): void {
     addEventToChapter(scan, chapter, { ordinal, kind: 'agentNew', subject: agent })
 }
 
-function scanFrameworkState(scan: Scan, ordinal: number, framework: string, { oldState, newState }: StateChange): void {
-  const kind = EVENT_BY_FRAMEWORK_STATE[newState]
+function scanFrameworkState(scan: Scan, ordinal: number, framework: string, { before, state }: StateChange): void {
+  const kind = EVENT_BY_FRAMEWORK_STATE[state]
   if (kind === undefined) return
   const causeChapter =
     kind === 'frameworkBack' ? chapterOfReturn(scan, framework, ordinal) : chapterOfOutage(scan, framework, ordinal)
   if (kind === 'frameworkBack') {
-    const isFirstSubscription = oldState === 'absent'
+    const isFirstSubscription = before === 'absent'
     if (!isFirstSubscription) addEventToChapter(scan, causeChapter, { ordinal, kind, subject: framework })
   } else {
     // A chapter of the kind `other`, such as a join, cannot explain why the framework has left. The

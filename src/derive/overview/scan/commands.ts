@@ -5,13 +5,13 @@
  * create at the first hop. To add the later hops to that event, we keep its array of `messages` in the task's log.
  * A message is given by its `ordinal`, the index of the trace record that sends it.
  */
-import { stateChangeAt } from '../../history/records.ts'
 import type { Task } from '../../history/types.ts'
 import { findCauseChapter } from './causeChapters.ts'
 import { beginNextChapter } from './chapters.ts'
 import type { Scan } from './scan.ts'
 import { addTaskEvent } from './taskEvents.ts'
 import { addressedTasks, tasksOfExecutorMachine } from './tasks.ts'
+import { readStateRecord } from '../../trace/stateIndex.ts'
 
 const isFirstHop = (scan: Scan, ordinal: number): boolean => scan.receiverOf(ordinal) === 'master'
 
@@ -66,8 +66,8 @@ export function scanFrameworkMessage(scan: Scan, ordinal: number): void {
 
 /** An agent destroys an executor. We show that only if a task's kill had asked the executor to shut down. */
 export function scanExecutorDestroyed(scan: Scan, ordinal: number): void {
-  const { machine: stateMachineId, oldState } = stateChangeAt(scan.trace, ordinal)
-  if (oldState !== 'terminating.asked') return
+  const { of: stateMachineId, before } = readStateRecord(scan.trace, ordinal)
+  if (before !== 'terminating.asked') return
   for (const task of tasksOfExecutorMachine(scan, ordinal, stateMachineId))
     if (scan.taskLog(task).killOrdinals) addTaskEvent(scan, { ordinal, kind: 'destroyed', task })
 }

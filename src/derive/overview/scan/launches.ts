@@ -16,7 +16,6 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Operation } from '#model/messages/objects.ts'
 import { appOfId } from '#model/taskOwner.ts'
 import { findTaskOnAgent } from '../../history/taskLookup.ts'
-import { stateChangeAt } from '../../history/records.ts'
 import { unplacedCountAt } from '../facts.ts'
 import { LAUNCH_STEP } from '../../trace/launchStep.ts'
 import { beginNextChapter } from './chapters.ts'
@@ -25,13 +24,13 @@ import type { Scan } from './scan.ts'
 import { addLaunchEvent, type TaskEvent } from './taskEvents.ts'
 import { tasksOfExecutorMachine } from './tasks.ts'
 import type { ChapterLog, NewEvent, WorkloadLog } from './types.ts'
+import { readStateRecord } from '../../trace/stateIndex.ts'
+import { CONTAINER_MACHINE } from '../../history/downloads.ts'
 
 type Accept = MessageBodies['ACCEPT']
 
 /** The id of a Marathon instance, such as `db.instance-UUID`. */
 const INSTANCE_ID = /[\w.-]+\.(?:instance|marathon)-[0-9a-f-]{36}/
-/** The id of the state machine of a pod's container: `…@AGENT/container:TASK`. */
-const CONTAINER_MACHINE_ID = /@([^@/]+)\/container:(.+)$/
 
 /** Adds an 'accept' event for each task that an ACCEPT launches. */
 export function scanLaunches(scan: Scan, ordinal: number, round?: OfferRound): void {
@@ -112,15 +111,15 @@ function taskIdsOfRunMessage({ trace }: Scan, ordinal: number): readonly string[
 
 /** An agent pulls the image or fetches the files of an executor. */
 export function scanExecutorPull(scan: Scan, ordinal: number): void {
-  const { machine, newState } = stateChangeAt(scan.trace, ordinal)
-  const kind = newState === 'registering.pulling' ? 'pull' : 'fetch'
+  const { of: machine, state } = readStateRecord(scan.trace, ordinal)
+  const kind = state === 'registering.pulling' ? 'pull' : 'fetch'
   for (const task of tasksOfExecutorMachine(scan, ordinal, machine)) addLaunchEvent(scan, { ordinal, kind, task })
 }
 
 /** An agent pulls the image or fetches the files of one container of a pod. */
 export function scanContainerPull(scan: Scan, ordinal: number): void {
-  const { machine, newState } = stateChangeAt(scan.trace, ordinal)
-  const [, agent, taskId = ''] = CONTAINER_MACHINE_ID.exec(machine) ?? []
+  const { of: machine, state } = readStateRecord(scan.trace, ordinal)
+  const [, agent, taskId = ''] = CONTAINER_MACHINE.exec(machine) ?? []
   const task = scan.history.tasksWithId(taskId, ordinal).findLast((candidate) => candidate.agent === agent)
-  if (task) addLaunchEvent(scan, { ordinal, kind: newState === 'pulling' ? 'pull' : 'fetch', task })
+  if (task) addLaunchEvent(scan, { ordinal, kind: state === 'pulling' ? 'pull' : 'fetch', task })
 }

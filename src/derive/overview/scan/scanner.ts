@@ -42,10 +42,10 @@ import {
   scanLauncher,
 } from './schedulers.ts'
 import { scanStatusMessage } from './statuses.ts'
+import { CHANGING_REQUEST } from '../../records/cargo.ts'
 
 type Rule = readonly [names: readonly string[] | RegExp, handler: Handler]
 
-const HTTP_REQUEST = /^(?:POST|PUT|PATCH|DELETE) /
 /** An HTTP answer is named by its status code. */
 const HTTP_ANSWER = /^\d{3}$/
 
@@ -152,7 +152,7 @@ function newDispatchers(offerScan: OfferScan) {
   return {
     sent: dispatcherFor(sentMessageRules(offerScan)),
     arrival: dispatcherFor([
-      [HTTP_REQUEST, scanRequestArrival],
+      [CHANGING_REQUEST, scanRequestArrival],
       [['updateWeights', 'updateQuota'], scanRoleChangeArrival],
     ]),
     enteredState: dispatcherFor(enteredStateRules(offerScan)),
@@ -176,7 +176,7 @@ function dispatcherFor(rules: readonly Rule[]): Dispatch {
 function sentMessageRules(offerScan: OfferScan): readonly Rule[] {
   return [
     ...Object.entries(CLUSTER_MESSAGES).map(([name, handler]): Rule => [[name], handler]),
-    [HTTP_REQUEST, scanRequest],
+    [CHANGING_REQUEST, scanRequest],
     [HTTP_ANSWER, scanHttpAnswer],
     [['ResourceOffersMessage', 'OFFERS'], (_, ordinal) => offerScan.onOffers(ordinal)],
     [['DECLINE'], (_, ordinal) => offerScan.onDecline(ordinal)],

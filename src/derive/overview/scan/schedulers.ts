@@ -10,7 +10,6 @@ import { baseComponentOf } from '#model/roles.ts'
 import { isRecurring } from '#model/scenario/arrivals.ts'
 import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
 import type { Series } from '#model/trace/store.ts'
-import { stateChangeAt } from '../../history/records.ts'
 import { isForgotten } from '../../history/steps.ts'
 import { taskOfFirstGraceFailure } from '../../trace/failedChecks.ts'
 import { groupBy } from '#base/collections.ts'
@@ -20,6 +19,7 @@ import { ensureRegistrationChapter } from './cluster.ts'
 import type { Scan } from './scan.ts'
 import { addMinorTaskEvent } from './taskEvents.ts'
 import type { WorkloadLog } from './types.ts'
+import { readStateRecord } from '../../trace/stateIndex.ts'
 
 /** The ids of Marathon's state machines for one app: `marathon/launcher:/web` and `marathon/app:/web`. */
 const APP_MACHINE_ID = /^([^/]+)\/(?:launcher|app):(.+)$/
@@ -31,10 +31,10 @@ function appOfMachine(scan: Scan, machine: string): WorkloadLog | null {
 
 /** Marathon's launcher for an app begins or ceases to match offers. */
 export function scanLauncher(scan: Scan, ordinal: number): void {
-  const { machine, newState } = stateChangeAt(scan.trace, ordinal)
+  const { of: machine, state } = readStateRecord(scan.trace, ordinal)
   const workload = appOfMachine(scan, machine)
   if (!workload) return
-  const needsOffers = newState === 'matching'
+  const needsOffers = state === 'matching'
   scan.workloads.setNeedsOffers(workload, needsOffers)
   if (!needsOffers) return
   const currentChapter = resolveCurrentChapter(scan, workload, ordinal)
