@@ -125,15 +125,18 @@ export function statesAt(history: History, component: string, ordinal: number): 
   return stepAt(history.component(component)?.steps ?? [], ordinal)?.states ?? []
 }
 
+/** Whether a cut link keeps the master's messages from the component. */
+export const isCutFromMaster = (step?: ComponentStep): boolean => step?.cut === 'both' || step?.cut === 'fromMaster'
+
 export interface Outage extends Span<ComponentStep> {
   readonly state: ComponentState
 }
 
 /** Returns the periods in which each state held, ordered by start. They may overlap, as `down` and `unreachable` do. */
-export function outagesOf({ steps }: Component, cursor: Cursor): readonly Outage[] {
+export function outagesOf(component: Component | undefined, cursor: Cursor): readonly Outage[] {
   const outages: Outage[] = []
   let ongoing: Outage[] = []
-  for (const span of stepsToSpans(steps, cursor)) {
+  for (const span of stepsToSpans(component?.steps ?? [], cursor)) {
     ongoing = ongoing.filter(({ state }) => span.step.states.includes(state))
     // `outages` holds the same objects, so this extends them there too.
     for (const outage of ongoing) Object.assign(outage, { toMs: span.toMs, open: span.open })

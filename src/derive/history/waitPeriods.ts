@@ -105,7 +105,7 @@ function disconnectedAgentOf(history: History, workload: Workload, ordinal: numb
 }
 
 function lacksInSchedulerView(trace: TraceStore, snapshots: Series | undefined, index: number): boolean {
-  const counts = snapshots && index >= 0 ? servingCountsAt(trace, snapshots, index) : null
+  const counts = snapshots ? servingCountsAt(trace, snapshots, index) : null
   return counts !== null && counts.serving < counts.wanted
 }
 

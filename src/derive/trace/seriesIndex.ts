@@ -112,7 +112,7 @@ export interface ServingCounts {
 /** Wanted and serving instances at a point of an app; null if the app does not exist. */
 export function servingCountsAt(trace: TraceStore, series: Series, pointIndex: number): ServingCounts | null {
   // `readAppSummary` decodes only the counts and flags at the start of the body.
-  const summary = readAppSummary(trace, series, pointIndex)
+  const summary = pointIndex < 0 ? null : readAppSummary(trace, series, pointIndex)
   return summary && summary.gone !== true
     ? { wanted: summary.wanted, serving: summary.serving ?? summary.running }
     : null

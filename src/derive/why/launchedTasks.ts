@@ -5,7 +5,7 @@
  *     build-0 … build-41    build-42 … build-49    build-50 … build-999
  *     finished: counted     looked up              not launched: unseen
  */
-import { getOrAdd } from '#base/collections.ts'
+import { getOrAdd, groupBy } from '#base/collections.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
 import type { TaskPoint } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
@@ -67,8 +67,7 @@ function splitTasks(moment: TraceMoment, workload: Workload, key: string, isFini
 
 /** `others`: tasks of no job, which ran on agents before the scenario began. */
 export function launchedTasks(moment: TraceMoment, framework: string, jobs: readonly TaskSpec[], lookup: Lookup) {
-  const jobsById = new Map<string, TaskSpec[]>()
-  for (const job of jobs) getOrAdd(jobsById, job.id, () => []).push(job)
+  const jobsById = groupBy(jobs, ({ id }) => id)
   const generation = generationAt(moment, framework)
   const skippedByJob = new Map<string, number>()
   const idsByJob = new Map<TaskSpec, Map<number, string>>(jobs.map((job) => [job, new Map()]))

@@ -12,10 +12,10 @@
  */
 import { shareSeries } from '#model/trace/series.ts'
 import { partitionPoint } from '#base/search.ts'
-import { seriesIndex } from '../../trace/seriesIndex.ts'
+import { pointAt, seriesIndex } from '../../trace/seriesIndex.ts'
 import type { Scan } from '../scan/scan.ts'
 import { type GrantOrder, QUOTA_STAGE } from '../../drf/order.ts'
-import { IN_FLIGHT_MS, stepAt } from '../../history/steps.ts'
+import { IN_FLIGHT_MS, isCutFromMaster, stepAt } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
 import { acceptedTasks, type LineContext, type OverviewContext } from '../context.ts'
 import { nonEmptyTexts } from '../../text/phrases.ts'
@@ -112,10 +112,8 @@ function launchOutcome({ scan, cursor }: OverviewContext, tasks: readonly Task[]
   const wasRefused = ({ steps: [first] }: Task): boolean => first?.state === 'ended' && first.ordinal <= cursor
   if (tasks.every(wasRefused)) return 'launchRefused'
   const isLost = ({ agent, acceptOrdinal }: Task): boolean => {
-    const { down, cut } = stepAt(scan.history.component(agent)?.steps ?? [], acceptOrdinal) ?? {}
-    // `cut` is the direction in which the network between master and agent is cut.
-    const isCutTowardsAgent = cut !== undefined && cut !== 'toMaster'
-    return down !== undefined || isCutTowardsAgent
+    const step = stepAt(scan.history.component(agent)?.steps ?? [], acceptOrdinal)
+    return step?.down !== undefined || isCutFromMaster(step)
   }
   return tasks.every(isLost) ? 'launchLost' : 'starts'
 }
@@ -141,9 +139,8 @@ function shareChange(context: OverviewContext, round: OfferRound) {
   const arrivalOrdinal = scan.arrivalOrLoss(Math.max(latestUntil(round.accepts, cursor), lastDecline))
   // The new share is final once the millisecond of that arrival is over.
   if (arrivalOrdinal > cursor || scan.timeOf(arrivalOrdinal) === scan.timeOf(cursor)) return null
-  const series = trace.series.get(shareSeries(order.grant.role, order.grant.framework))
   const lastOrdinalOfMs = trace.ordinalAt(scan.timeOf(arrivalOrdinal))
-  const newShare = series?.values[trace.pointIndexAt(series, lastOrdinalOfMs)]
+  const newShare = pointAt(trace, shareSeries(order.grant.role, order.grant.framework), lastOrdinalOfMs)?.value
   if (newShare === undefined) return null
   const { framework = '', share = 0 } = order.entries[order.winner] ?? {}
   const params = { share: phrases.percent(newShare), count: agentsWhileJoining(scan, lastOrdinalOfMs) }

@@ -2,7 +2,7 @@
  * Writes the texts for the rows of the Overview in which a scheduler asks to kill tasks: why it does, and what became of
  * the request if it never reaches an executor. An ordinal is the index of a trace record.
  */
-import { ordinalsUntil, stepAt } from '../../history/steps.ts'
+import { isCutFromMaster, ordinalsUntil, stepAt } from '../../history/steps.ts'
 import type { EndCause, Task } from '../../history/types.ts'
 import { countsAt, endCauseOf, isKilledOnReturn, isServing, taskStepAt } from '../facts.ts'
 import { instanceCount } from '../../history/census.ts'
@@ -30,8 +30,8 @@ function killExplanation({ phrases, scan, firstEvent: { ordinal } }: RowContext,
   if (!hasExecutor && task.acceptOrdinal >= 0) return phrases.t('tell.kill.unstarted')
   const isRestored = stepAt(task.workload.versions, ordinal)?.restores === task.version
   if (isRestored && endCauseOf(task, ordinal) === 'upgrade') return phrases.t('tell.rollback')
-  const { down, cut } = stepAt(scan.history.component(task.agent)?.steps ?? [], ordinal) ?? {}
-  return down || (cut && cut !== 'toMaster') ? '' : phrases.t('tell.kill')
+  const step = stepAt(scan.history.component(task.agent)?.steps ?? [], ordinal)
+  return step?.down || isCutFromMaster(step) ? '' : phrases.t('tell.kill')
 }
 
 /** Empty if the cause is unknown. `killed` says no more than the label does. */

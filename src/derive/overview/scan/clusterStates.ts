@@ -8,7 +8,7 @@
  */
 import { baseComponentOf } from '#model/roles.ts'
 import { hasOtherRegistration, registrationAt } from '../../why/registrations.ts'
-import { stepAt } from '../../history/steps.ts'
+import { isCutFromMaster, stepAt } from '../../history/steps.ts'
 import { drainsOf } from '../../history/causes.ts'
 import { lastContactChange } from '../../history/contact.ts'
 import { chapterOfAgent, chapterOfCause, chapterOfOutage, chapterOfReturn } from './causeChapters.ts'
@@ -64,15 +64,11 @@ function scanAgentState(scan: Scan, ordinal: number, agent: string, change: Stat
     // An operator has drained, deactivated or reactivated the agent.
     const drain = kind === 'agentDrained' ? chapterOfCause(scan, drainsOf(scan, agent, ordinal)) : null
     addEventToChapter(scan, drain ?? scan.latest.chapterAbout('operatorCall', agent) ?? causeChapter, event)
-  } else if (!isCutFromMaster(scan, agent, ordinal)) {
+  } else if (!isCutFromMaster(stepAt(scan.history.component(agent)?.steps ?? [], ordinal))) {
+    // Behind such a cut, the master would readmit an agent that never hears of it.
     // The agent may return as deactivated or draining, but we only show that it is back.
     addEventToChapter(scan, causeChapter, { ordinal, kind: 'agentBack', subject: agent })
   }
-}
-
-/** The master then readmits an agent that never hears of it. */
-function isCutFromMaster({ history }: Scan, agent: string, ordinal: number): boolean {
-  return (stepAt(history.component(agent)?.steps ?? [], ordinal)?.cut ?? 'toMaster') !== 'toMaster'
 }
 
 /** An agent that returns without its id has two state machines in the master, until the former one leaves. */

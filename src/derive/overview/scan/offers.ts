@@ -3,12 +3,12 @@
  * the Overview lists. A round is one message with offers to a framework, together with the answers. An ordinal is the
  * index of a trace record.
  */
+import { taskIdOf } from '#model/jobTasks.ts'
 import { lastAtMost } from '#base/search.ts'
 import { type Demand, demandOfApp, demandOfTask, insufficientScalars } from '#model/demand.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import { resourcesOf } from '#model/resources.ts'
 import { arrivedJobs, isRecurring } from '#model/scenario/arrivals.ts'
-import type { TaskSpec } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { isForgotten } from '../../history/steps.ts'
 import { appDefinitionAt } from '../../trace/seriesIndex.ts'
@@ -108,11 +108,6 @@ export function isLargeEnough({ resources }: OfferSummary, demand: Demand): bool
   return insufficientScalars(demand, resourcesOf(resources)).length === 0
 }
 
-/** The spec `build` with a count of 3 stands for the tasks `build-0` to `build-2`. */
-function lastTaskIdOf({ id, count }: TaskSpec): string {
-  return count === null ? id : `${id}-${count - 1}`
-}
-
 /** What one more instance of a workload needs at a record; null if only its scheduler knows. */
 export function demandAt(scan: Scan, workload: WorkloadLog, ordinal: number): Demand | null {
   const { kind, framework, id, jobParts, tasks } = workload
@@ -128,6 +123,6 @@ export function demandAt(scan: Scan, workload: WorkloadLog, ordinal: number): De
   const specs = jobParts
     .filter(({ isStopped }) => !isStopped)
     .flatMap(({ spec }) => (isRecurring(spec) ? arrivedJobs([spec], scan.timeOf(ordinal)) : spec))
-  const nextSpec = specs.find((spec) => !launchedIds.has(lastTaskIdOf(spec)))
+  const nextSpec = specs.find((spec) => !launchedIds.has(taskIdOf(spec, (spec.count ?? 1) - 1)))
   return nextSpec ? demandOfTask(nextSpec, nextSpec.count ?? 1) : null
 }

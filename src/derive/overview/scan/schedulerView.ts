@@ -25,9 +25,7 @@ export function deploymentHangsSinceMs(scan: Scan, workload: WorkloadLog, moment
 /** The instance counts in the scheduler's newest snapshot, read without parsing the instances; null without one. */
 export function schedulerCountsAt(scan: Scan, workload: WorkloadLog, ordinal: number) {
   const snapshots = appSnapshotsOf(scan, workload)
-  if (!snapshots) return null
-  const index = scan.trace.pointIndexAt(snapshots, ordinal)
-  return index < 0 ? null : servingCountsAt(scan.trace, snapshots, index)
+  return snapshots ? servingCountsAt(scan.trace, snapshots, scan.trace.pointIndexAt(snapshots, ordinal)) : null
 }
 
 /** Whether instances are missing or a deployment hangs, as far as the scheduler has heard. Always false for a job. */
