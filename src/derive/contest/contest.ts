@@ -4,6 +4,7 @@
  *     Overview   builds has tasks, reports has tasks, turn, turn, …   Set the weight   turn, …   Add agent   turn, …
  *     page       builds and reports compete                           Set the weight             Add agent   … compete
  */
+import { lastValueCache } from '#base/once.ts'
 import { once } from '#base/once.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
@@ -127,17 +128,12 @@ function findContest(scan: Scan): Contest | null {
   return { firstOrdinal, phases, kept: scan.chapters.filter((chapter) => !isReplaced(chapter)), isTakenOver }
 }
 
-const cacheOf = memoizePerTrace(
-  () => new WeakMap<Scan, { readonly recordCount: number; readonly contest: Contest | null }>(),
-)
+const cacheOf = memoizePerTrace(() => ({ memoize: lastValueCache<Contest | null>() }))
 
 /** The contest in the trace so far. The result is the same object until the trace grows. */
 export function contestOf(scan: Scan): Contest | null {
-  const recordCount = scan.trace.count
-  const cached = cacheOf(scan.trace).get(scan)
-  if (cached?.recordCount === recordCount) return cached.contest
-  const batchCount = [...scan.frameworks.values()].filter(({ kind }) => kind === 'batch').length
-  const contest = batchCount >= 2 && batchCount <= MAX_TEAMS ? findContest(scan) : null
-  cacheOf(scan.trace).set(scan, { recordCount, contest })
-  return contest
+  return cacheOf(scan.trace).memoize([scan, scan.trace.count], () => {
+    const batchCount = [...scan.frameworks.values()].filter(({ kind }) => kind === 'batch').length
+    return batchCount >= 2 && batchCount <= MAX_TEAMS ? findContest(scan) : null
+  })
 }

@@ -69,6 +69,6 @@ function endOf(history: History, task: Task, { ordinal, at }: TraceMoment): Ende
 }
 
 /** The step since which the master has had the task as ended. A lost task that returns has not ended after all. */
-function knownEnd(steps: readonly TaskStep[]): EndStep | undefined {
+export function knownEnd(steps: readonly TaskStep[]): EndStep | undefined {
   return steps[steps.findLastIndex(({ state }) => state !== 'ended') + 1] as EndStep | undefined
 }

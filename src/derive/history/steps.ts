@@ -168,7 +168,7 @@ export function ordinalsUntil(ordinals: readonly number[], cursor: number): read
 }
 
 export function eventsUntil<T extends { ordinal: number }>(events: readonly T[], cursor: number): readonly T[] {
-  const count = partitionPoint(0, events.length, (index) => (events[index] as T).ordinal <= cursor)
+  const count = countStepsUntil(events, cursor)
   return count === events.length ? events : events.slice(0, count)
 }
 

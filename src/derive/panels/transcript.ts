@@ -3,6 +3,7 @@
  * of detail; `DEPTH.inside` adds the calls within a program. A message gets a row only if the sequence diagram
  * would show it: between two different lanes (lifelines), neither of which the user has hidden.
  */
+import { lastValueCache } from '#base/once.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -11,6 +12,7 @@ import { laneIdAtDepth } from '../records/participants.ts'
 import { type RunIndex, runIndex } from '../records/runIndex.ts'
 import { IntColumn } from '../trace/columns.ts'
 import type { ViewOptions } from '../view.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
 
 /** Lists the indexes (ordinals) of the trace records that are rows in one view. */
 export class Transcript {
@@ -60,19 +62,14 @@ export class Transcript {
   }
 }
 
-const CACHE = new WeakMap<TraceStore, { key: string; transcript: Transcript }>()
+const cacheOf = memoizePerTrace(() => ({ memoize: lastValueCache<Transcript>() }))
 
 /** The transcript of a run in a view. The last one of each trace is memoized, and extended with new records. */
 export function transcriptOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): Transcript {
-  // An edit of the run truncates the trace, which invalidates the rows.
-  const key = JSON.stringify([trace.truncationCount, view.depth, view.hidden, view.dialect])
-  let cached = CACHE.get(trace)
-  if (cached?.key !== key || cached.transcript.scenario !== scenario) {
-    cached = { key, transcript: new Transcript(trace, scenario, view) }
-    CACHE.set(trace, cached)
-  }
-  cached.transcript.grow()
-  return cached.transcript
+  const viewKey = JSON.stringify([view.depth, view.hidden, view.dialect])
+  const transcript = cacheOf(trace).memoize([viewKey, scenario], () => new Transcript(trace, scenario, view))
+  transcript.grow()
+  return transcript
 }
 
 /** Markdown table for documents and tickets. Bars and line ends in cells are escaped. */

@@ -13,6 +13,7 @@ import type { EndStep, Task, TaskState, TaskStep } from '../history/types.ts'
 import { believerName } from '../text/beliefText.ts'
 import { lastMomentBefore } from '../trace/moment.ts'
 import type { Bar, BarVariant, ItemText, Mark, SeenRun } from './types.ts'
+import { knownEnd } from '../history/endedTasks.ts'
 
 const VARIANT_BY_STATE: Readonly<Record<TaskState, BarVariant>> = {
   launching: 'starting',
@@ -100,9 +101,7 @@ function tooltipText({ words, names }: SeenRun, { id, version, agent }: Task, st
 
 /** The step at which the task last changed to `ended`; undefined if the master considers it alive at `ordinal`. */
 export function taskEndAsOf({ steps }: Task, ordinal: number): EndStep | undefined {
-  const lastAliveIndex = steps.findLastIndex((step) => step.ordinal <= ordinal && step.state !== 'ended')
-  const next = steps[lastAliveIndex + 1]
-  return next?.state === 'ended' && next.ordinal <= ordinal ? next : undefined
+  return knownEnd(stepsUntil(steps, ordinal))
 }
 
 /** Why a task ended; for a failure with Mesos' message, unless an exercise asks the learner to find the cause. */

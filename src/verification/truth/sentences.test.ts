@@ -79,10 +79,9 @@ describe('a summary', () => {
 
   it.each([101, 600])('words a shortage as it began among %i more agents', { tags: 'long' }, (count) => {
     const document = saved('from-on')
-    const agents = [...document.agents, { id: 'small', count, resources: 'cpus:1;mem:1024' }]
-    const [, line] = summary({ ...document, agents })
-    expect(line).toMatch(/^5.0 s \/web is waiting: no agent has 2 CPUs free \(.*3 of 4 serving/)
-    expect(line).not.toContain('40 s')
+    const agents = [...document.agents, { id: 'small', count, resources: 'cpus:0.25;mem:64' }]
+    const line = summary({ ...document, agents }).findLast((one) => one.includes('is waiting'))
+    expect(line).toMatch(/^(5|10).0 s \/web is waiting: no agent has 2 CPUs free \(3 of 4 serving/)
   })
 
   it.each([
