@@ -18,14 +18,12 @@ import { memoizePerTrace } from '../trace/perTrace.ts'
 export class Transcript {
   readonly ordinals = new IntColumn()
   readonly trace: TraceStore
-  readonly scenario: Scenario
   readonly view: ViewOptions
   readonly run: RunIndex
   private recordsRead = 0
 
   constructor(trace: TraceStore, scenario: Scenario, view: ViewOptions) {
     this.trace = trace
-    this.scenario = scenario
     this.view = view
     this.run = runIndex(trace, scenario)
     this.grow()
