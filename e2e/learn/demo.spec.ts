@@ -21,6 +21,16 @@ async function demoAt(mesoscope: Mesoscope, part: number, search = '') {
 test.describe('with reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
+  test('the address of a part shows its newest row, also after an outage', async ({ mesoscope, page, context }) => {
+    await demoAt(mesoscope, 5)
+    await expect(page).toHaveURL(/t=127000/)
+    const other = new Mesoscope(await context.newPage())
+    await other.page.goto(page.url())
+    await expect(new LessonPage(other, DEMO).headline(5)).toBeVisible()
+    await expect(other.page.locator('[data-flow] [data-records]').last()).toBeVisible()
+    await expect(other.page.getByText('Back to the newest message')).toHaveCount(0)
+  })
+
   for (const [lang, viewport, isPresented] of [
     ['en', LAPTOP, false],
     ['en', LAPTOP, true],
