@@ -41,7 +41,9 @@ function fromYaml(yaml: string): readonly Variable[] | null {
 // dotenv would cut `PASSWORD=a#b` at the `#`, and skip `Logging:Level=Debug`. Words stand in for those characters.
 const HASH = '__mesoscope_hash__'
 const COLON = '__mesoscope_colon__'
-const mask = (text: string): string => text.replace(/(?<=\S)#/g, HASH).replace(/(?<=\w):(?=\w)/g, COLON)
+/** A `#` begins a comment only after a space, or after a quoted value. */
+const HASH_IN_VALUE = /#(?<=\S#)(?<!^[^=\n]*= *(?:"[^"]*"|'[^']*')#)/gm
+const mask = (text: string): string => text.replace(HASH_IN_VALUE, HASH).replace(/(?<=\w):(?=\w)/g, COLON)
 const unmask = (text: string): string => text.replaceAll(HASH, '#').replaceAll(COLON, ':')
 
 function fromDotenv(text: string): readonly Variable[] | null {
