@@ -3,6 +3,7 @@
 /** What Flow's sheet and its exports show of the running cluster. */
 import { RUNNING_CLUSTER } from '#content/scenarios/running-cluster.ts'
 import { hostsAt } from '#derive/flow/bars.ts'
+import { flowSheetOf } from '#derive/flow/sheet.ts'
 import { scenarioOf } from '#derive/overview/overview.fixture.ts'
 import { placeOf } from '#store/links/arrival.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
@@ -33,11 +34,13 @@ async function pageAt(atMs, actions) {
   return app
 }
 
-function drawOnPhone(app, height) {
+/** Each of the `changes` is applied to the options in turn. */
+function drawOnPhone(app, height, changes = [{}]) {
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg')
   const lanes = layOutLanes(['marathon', 'batch'], hostsAt(playbackMoment(app.store.getState())), 390, () => 50)
   const options = { lanes, words: WORDS, colorOf: () => 'red', width: 390, height, scrollX: 0 }
-  new SheetView(app, svg, () => undefined).setOptions(options)
+  const view = new SheetView(app, svg, () => undefined)
+  for (const change of changes) view.setOptions({ ...options, ...change })
   return (selector) => [...svg.querySelectorAll(selector)].map(({ textContent }) => textContent.trim())
 }
 
@@ -46,6 +49,16 @@ it('a link to the result of an outage shows the last ping on a phone', async () 
   expect(drawOnPhone(app, 250)('[data-kind=ping]')).toEqual([])
   app.store.setState((session) => ({ arrival: { headline: '', note: '', place: placeOf(session) } }))
   expect(drawOnPhone(app, 250)('[data-kind=ping]')).toContain('ping 5 of 5: no answer')
+})
+
+it('a link’s selected row stays in view when the part of its lesson arrives', async () => {
+  const app = await pageAt(170_000, [{ atMs: 36_000, do: 'powerOff', agent: 'agent-1' }])
+  const { rows } = flowSheetOf(playbackMoment(app.store.getState()))
+  const [ordinal] = rows.find(({ kind }) => kind === 'ping').records
+  app.intents.select({ kind: 'record', ordinal })
+  const pingsAfter = (changes) => drawOnPhone(app, 250, changes)('[data-kind=ping]')
+  expect(pingsAfter([{ earlierUntil: -1 }])).toContain('ping 1 of 5: no answer')
+  expect(pingsAfter([{ earlierUntil: -1 }, { earlierUntil: ordinal }])).toContain('ping 1 of 5: no answer')
 })
 
 it('a phone’s tag for two apps has their whole names', async () => {
