@@ -15,8 +15,9 @@
 import { lessonProgress, TASK_EFFECT_MS } from '#features/lessons/derive/lessonProgress.ts'
 import { judgingPart } from '#features/lessons/derive/questions.ts'
 import { hasEnding, type Lesson } from '#model/lesson/document.ts'
+import { viewOfPart } from '#model/lesson/lessonView.ts'
 import type { App } from '#store/app.ts'
-import { showsFlow } from '#store/session/flow.ts'
+import { fitsFlow, showsFlow } from '#store/session/flow.ts'
 import { failedNextCount, unsolvedGoal } from '#store/session/lessonStores.ts'
 import { currentBranch, type Cursor, cursorAtRecord } from '#store/session/session.ts'
 import { hasHiddenAnswer, revealAnswer, undoAnswer } from './lessonAnswer.ts'
@@ -126,9 +127,11 @@ async function playOnFrom(app: App, lesson: Lesson, partIndex: number): Promise<
     return goToPart(app, partIndex + 1).then(() => 'handled') // Goes on with a run that reaches the goal.
   }
   const { next: stopIfSimulated, partPositions } = currentLessonProgress(app, lesson)
-  // Flow shows a part only at its stop, so the user has yet to see this one.
-  const isBeforeStop = app.store.getState().cursor.ordinal < (partPositions[partIndex]?.stop?.ordinal ?? -1)
-  if (isBeforeStop && showsFlow(app.store.getState())) return goToPart(app, partIndex).then(() => 'handled')
+  // A part that is shown in Flow, or written for it, has its text only at its stop. So the user has yet to see this one.
+  const session = app.store.getState()
+  const isFlow = viewOfPart(lesson, partIndex).isFlow ? fitsFlow(session) : showsFlow(session)
+  const isBeforeStop = session.cursor.ordinal < (partPositions[partIndex]?.stop?.ordinal ?? -1)
+  if (isBeforeStop && isFlow) return goToPart(app, partIndex).then(() => 'handled')
   const stop = stopIfSimulated ?? (await simulateToPart(app, lesson, partIndex + 1))
   if (stop === 'cancelled') return 'handled'
   if (stop === 'missing') return playToStrayAction(app, lesson)

@@ -104,6 +104,16 @@ it.each([
   expect(screen.queryByText('A cluster with 10 CPUs')).not.toBeNull()
 })
 
+it('does not skip the first part of a lesson in Flow that is watched in the Overview', async () => {
+  const { app, until } = await openAt(DEMO, 2)
+  act(() => app.intents.setView({ figure: 'overview' }))
+  await act(async () => runCommand(app, 'toStart'))
+  expect(screen.queryByText('A cluster with 10 CPUs')).toBeNull()
+  await act(() => pressNext(app))
+  await until(() => expect(app.panels.getState().isSeekingPart).toBe(false))
+  expect(screen.queryByText('A cluster with 10 CPUs')).not.toBeNull()
+})
+
 it('offers no action on a task between exercises', async () => {
   const { app, branch } = await openAt(DEMO, 3)
   const [task] = historyOf(branch()).workload('/web').tasks
