@@ -2,7 +2,6 @@
 import { quantities, resourcesOf } from '#model/resources.ts'
 import { agentSeries, type AgentPoint } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { pointAt } from '../trace/seriesIndex.ts'
 
 export interface CpusAndMemory {
   readonly cpus: number
@@ -16,7 +15,9 @@ export function parseCpusAndMemory(resources: string): CpusAndMemory {
 
 /** Unused resources of an agent at a record, as the master counts them; null if the agent is not registered. */
 export function freeOnAgent(trace: TraceStore, agent: string, ordinal: number): CpusAndMemory | null {
-  const point = pointAt<AgentPoint | null>(trace, agentSeries(agent), ordinal)?.body()
+  const series = trace.series.get(agentSeries(agent))
+  const k = series ? trace.pointIndexAt(series, ordinal) : -1
+  const point = series && k >= 0 ? (trace.pointBody(series, k) as AgentPoint | null) : null
   if (!point) return null
   const used = Object.values(point.used).map(parseCpusAndMemory)
   const free = (name: keyof CpusAndMemory): number =>
