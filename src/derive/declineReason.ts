@@ -4,6 +4,7 @@
  * Marathon records its own reasons while it matches an offer. Those of other schedulers are computed here.
  */
 import { getOrAdd } from '#base/collections.ts'
+import { once } from '#base/once.ts'
 import { partitionPoint } from '#base/search.ts'
 import { resourcesOf } from '#model/resources.ts'
 import { initialCount } from '#model/scenario/arrivals.ts'
@@ -98,18 +99,19 @@ function reasonsFinder(moment: TraceMoment, framework: string, candidate?: Candi
     })
 }
 
-/** For each of Marathon's logs of declines, the index of each offer's point. */
-const declineIndexes = memoizePerTrace(() => new Map<Series, Map<string, number>>())
+/** For each of Marathon's logs of declines, each offer's point, which is decoded when it is first read. */
+const declinesByOffer = memoizePerTrace(() => new Map<Series, Map<string, () => DeclinePoint>>())
 
 /** Null unless the framework is a Marathon that had a waiting app when it declined the offer. */
 export function recordedDecline(trace: TraceStore, framework: string, offer: string): DeclinePoint | null {
   const series = trace.series.get(declinesSeries(framework))
   if (!series) return null
-  const indexes = getOrAdd(declineIndexes(trace), series, () => new Map())
-  for (let i = indexes.size; i < series.points.length; i += 1)
-    indexes.set(trace.pointMember(series, i, 'offer') ?? '', i)
-  const index = indexes.get(offer)
-  return index === undefined ? null : (trace.pointBody(series, index) as DeclinePoint)
+  const points = getOrAdd(declinesByOffer(trace), series, () => new Map<string, () => DeclinePoint>())
+  for (let i = points.size; i < series.points.length; i += 1) {
+    const decode = once(() => trace.pointBody(series, i) as DeclinePoint)
+    points.set(trace.pointMember(series, i, 'offer') ?? '', decode)
+  }
+  return points.get(offer)?.() ?? null
 }
 
 function finderForMarathon(moment: TraceMoment, framework: string): ReasonsFinder {
