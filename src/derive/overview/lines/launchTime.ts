@@ -13,7 +13,7 @@ import { isSampledCoarsely } from '../../history/thresholds.ts'
 
 import { acceptedTasks } from '../context.ts'
 import { runningTasks, taskStepAt } from '../facts.ts'
-import { stretchesBetween } from '../waits.ts'
+import { diagnoseAt, stretchesBetween } from '../waits.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** A shorter time needs no explanation. */
@@ -45,6 +45,8 @@ export function describeLaunchTime(context: WorkloadContext): LaunchTime | null 
 /** Names the apps that a group's deployment has started first, if that took more than half of `totalMs`. */
 function dependencyText({ scan, phrases, workload, chapter, moment }: WorkloadContext, totalMs: number): string {
   if (chapter.events[0]?.kind !== 'member' || phrases.words.hidesCauses) return ''
+  // That wait comes first, so it includes the middle if it takes more than half.
+  if (diagnoseAt(scan, workload, scan.momentAtTime(moment.atMs - totalMs / 2)).why !== 'DeploymentWaits') return ''
   const waits = stretchesBetween(scan, workload, moment.atMs - totalMs, moment).filter(
     ({ step }) => step.why === 'DeploymentWaits' && step.facts.app,
   )
