@@ -135,10 +135,10 @@ export function hangingKillFacts(search: FitSearch): WhyFacts {
   if (schedulerThrottleCause(search) || agentFits.filter(isActive).some(fitsIfOffersReturn)) return {}
   const history = historyOf(moment)
   const hangs = (task: Task): boolean => {
-    if (task.app === '' || task.app === workload.appState?.id) return false
+    const isOverdue = (stopDecisionOf(task, moment.ordinal)?.atMs ?? Infinity) + LASTING_MS <= moment.at
+    if (!isOverdue || task.app === '' || task.app === workload.appState?.id) return false
     const step = stepAt(task.steps, moment.ordinal)
-    if (step?.state === 'ended' || step?.state === 'unreachable' || hasDied(step)) return false
-    return (stopDecisionOf(task, moment.ordinal)?.atMs ?? Infinity) + LASTING_MS <= moment.at
+    return step?.state !== 'ended' && step?.state !== 'unreachable' && !hasDied(step)
   }
   const usedBy = ({ framework, id }: Task) => resourcesOf(masterTaskLookup(moment, framework)(id)?.resources ?? '')
   for (const fit of agentFits) {

@@ -118,7 +118,8 @@ export function scalarMilli(resources: Resources, name: string): number {
 }
 
 export function portRanges(resources: Resources): readonly Range[] {
-  return mergeRanges(resources.flatMap((entry) => (entry.name === 'ports' && entry.ranges ? entry.ranges : [])))
+  const lists = resources.flatMap(({ name, ranges }) => (name === 'ports' && ranges ? [ranges] : []))
+  return lists.length > 1 ? mergeRanges(lists.flat()) : (lists[0] ?? [])
 }
 
 /** The same amounts in another role and without labels, as RESERVE and UNRESERVE create them. */
