@@ -39,11 +39,11 @@ function submitChecked(index: number) {
   return { atMs: 5000 + 150 * index, do: 'submitApp', framework: marathon.id, app } as const
 }
 
-/** 400 apps with health checks, and ten actions. */
+/** 400 apps with health checks, and ten actions. They fill the cluster, so each fault makes many of them wait. */
 const MANY_APPS: ScenarioDocument = {
   version: 1,
   seed: 1,
-  agents: [{ id: 'agent', count: 100, resources: 'cpus:32;mem:32768;disk:20000;ports:[31000-32000]' }],
+  agents: [{ id: 'agent', count: 63, resources: 'cpus:32;mem:32768;disk:20000;ports:[31000-32000]' }],
   frameworks: [marathon],
   actions: [
     ...Array.from({ length: 400 }, (_, index) => submitChecked(index)),
