@@ -70,10 +70,11 @@ describe('a summary', () => {
     ])
   })
 
-  it('words a shortage as it began in a run of over 100 apps', () => {
+  it.each([8000, 40_000])('words a shortage as it began in a run of over 100 apps, with a cut at %i ms', (atMs) => {
     const document = saved('from-on')
+    const [web, cut] = document.actions
     const others = range(101).map((k) => submit(3_600_000, { id: `/other-${k}` }))
-    const [, line] = summary({ ...document, actions: [...document.actions, ...others] })
+    const [, line] = summary({ ...document, actions: [web, { ...cut, atMs }, ...others] })
     expect(line).toBe('5.0 s /web is waiting: no agent has 2 CPUs free (3 of 4 serving since 7.1 s) [5.0–60.0 s]')
   })
 
@@ -120,6 +121,18 @@ describe('a summary', () => {
   it('names the dependency for which an app has waited', () => {
     expect(summary(saved('dependent'))).toContain(
       '5.0 s /g/web is running: 1 instance on agent-1 (took 97.1 s, mostly waiting for /g/db) [5.0–102.1 s]',
+    )
+  })
+
+  it('names the dependency even if the scheduler was cut off in the middle of the wait', () => {
+    const document = saved('dependent')
+    const between = ['master', 'marathon']
+    const cut = [
+      { atMs: 53_000, do: 'cutLink', between },
+      { atMs: 54_000, do: 'healLink', between },
+    ]
+    expect(summary({ ...document, actions: [...document.actions, ...cut] }).join()).toContain(
+      'mostly waiting for /g/db',
     )
   })
 

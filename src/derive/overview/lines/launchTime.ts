@@ -12,7 +12,7 @@ import type { Task } from '../../history/types.ts'
 import { isSampledCoarsely } from '../../history/thresholds.ts'
 
 import { acceptedTasks } from '../context.ts'
-import { runningTasks, taskStepAt } from '../facts.ts'
+import { faultBetween, runningTasks, taskStepAt } from '../facts.ts'
 import { diagnoseAt, stretchesBetween } from '../waits.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
@@ -45,8 +45,10 @@ export function describeLaunchTime(context: WorkloadContext): LaunchTime | null 
 /** Names the apps that a group's deployment has started first, if that took more than half of `totalMs`. */
 function dependencyText({ scan, phrases, workload, chapter, moment }: WorkloadContext, totalMs: number): string {
   if (chapter.events[0]?.kind !== 'member' || phrases.words.hidesCauses) return ''
-  // That wait comes first, so it includes the middle if it takes more than half.
-  if (diagnoseAt(scan, workload, scan.momentAtTime(moment.atMs - totalMs / 2)).why !== 'DeploymentWaits') return ''
+  // That wait comes first. Unless a fault interrupts it, it includes the middle if it takes more than half.
+  const middle = scan.momentAtTime(moment.atMs - totalMs / 2)
+  const fault = faultBetween(scan, chapter.firstOrdinal, middle.ordinal)
+  if (!fault && diagnoseAt(scan, workload, middle).why !== 'DeploymentWaits') return ''
   const waits = stretchesBetween(scan, workload, moment.atMs - totalMs, moment).filter(
     ({ step }) => step.why === 'DeploymentWaits' && step.facts.app,
   )
