@@ -128,6 +128,7 @@ export default {
   'key.time': '最新的消息在最下方。有消息在传输时，时钟会放慢。',
   'key.free': '空闲的 CPU；下方的细条是内存',
   'key.offered': '邀约给调度器的资源',
+  'key.filter': '拒绝过滤器：暂时不再邀约',
   'key.starting': '尚未提供服务的任务',
   'key.serving': '正在提供服务的任务，宽度对应其 CPU 数',
   'key.dead': '已终止但管理节点仍计算在内的任务',
