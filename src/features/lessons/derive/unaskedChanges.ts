@@ -33,6 +33,12 @@ function isTooLarge(trace: TraceStore, ordinal: number, app: Fields): boolean {
   return sizes.every(({ cpus, mem }) => Number(app['cpus']) > cpus || Number(app['mem']) > mem)
 }
 
+/** The first simulation variable whose value in `app` is in none of the `expected` definitions. */
+function changedSimulationVariable(app: Fields, expected: readonly Fields[]): string | undefined {
+  const valueIn = (definition: Fields, name: string) => memberAt(definition, ['env', name])
+  return SIMULATION_VARIABLES.find((name) => expected.every((one) => valueIn(one, name) !== valueIn(app, name)))
+}
+
 /** How an action differs from the one that an exercise asks for. */
 export type Difference =
   | { readonly is: 'value'; readonly key: string; readonly given: string; readonly asked: string }
@@ -55,10 +61,9 @@ export function findUnaskedChange(trace: TraceStore, ordinal: number, solution: 
     return key ? otherValue(key, action[key], solution[key]) : null
   }
   const app = asObject(action['app']) ?? {}
-  const env = asObject(app['env']) ?? {}
-  const variable = SIMULATION_VARIABLES.find((name) => name in env)
-  if (variable) return unasked(variable)
   if (solution.do === 'submitApp') {
+    const variable = changedSimulationVariable(app, [solution.app])
+    if (variable) return unasked(variable)
     const { runMs } = parseCommand(asText(app['cmd']) ?? 'sleep infinity')
     if (app['instances'] === 0 || (runMs !== null && runMs < MIN_RUN_MS)) return { is: 'notRunning' }
     return isTooLarge(trace, ordinal, app) ? { is: 'tooLarge' } : null
@@ -68,6 +73,8 @@ export function findUnaskedChange(trace: TraceStore, ordinal: number, solution: 
   const stored = asObject(appDefinitionAt(trace, solution.framework, String(app['id']), ordinal - 1)) ?? {}
   const omitted = (action['replace'] ? replacedDefinition(stored, app) : null) ?? stored
   const after = { ...omitted, ...app }
+  const variable = changedSimulationVariable(after, [stored, { ...stored, ...solution.app }])
+  if (variable) return unasked(variable)
   if (isTooLarge(trace, ordinal, after)) return { is: 'tooLarge' }
   const keys = Object.keys({ ...app, ...stored })
   return unasked(keys.find((key) => !(key in solution.app) && !sameJson(after[key], stored[key])))

@@ -14,7 +14,7 @@ import { minimalDocument } from '#model/scenario/print.ts'
 import type { App } from '#store/app.ts'
 import type { BranchName } from '#store/session/branchName.ts'
 import { currentBranch, cursorAtRecord } from '#store/session/session.ts'
-import { currentLessonProgress } from './lessonPlay.ts'
+import { currentLessonProgress, goToPart } from './lessonPlay.ts'
 
 /**
  * If the cluster was edited and another branch still has the original, switches to that branch. Otherwise rewinds the
@@ -29,10 +29,12 @@ export function returnToLesson(app: App, lesson: Lesson, newBranchName: BranchNa
     )
     if (lessonBranch !== undefined) return app.intents.switchBranch(lessonBranch)
   }
-  const { stop, undoFromMs } = returnPoint(app, lesson)
+  const { part, stop, undoFromMs } = returnPoint(app, lesson)
   const actions = (document.actions ?? []).filter((action) => action.atMs < undoFromMs || isScripted(lesson, action))
   app.playback.pauseAt(stop)
   app.intents.edit({ ...lesson.scenario, actions }, newBranchName)
+  // Without these actions the run may end at the part's moment, which moves its stop to another record.
+  if (part >= 0) void goToPart(app, part)
 }
 
 /** Whether a document equals the lesson's scenario, apart from the learner's actions and the run's end time. */
@@ -42,17 +44,22 @@ export function usesLessonScenario(lesson: Lesson, document: ScenarioDocument): 
   return sameJson(withoutEnd(lesson.scenario), withoutEnd({ ...document, actions }))
 }
 
-/** The stop to rewind to, and the time from which the learner's actions are undone. */
+/** The part and stop to rewind to (-1: the start of the run), and the time from which the learner's actions are undone. */
 function returnPoint(app: App, lesson: Lesson) {
   const { strayActions, partPositions } = currentLessonProgress(app, lesson)
   const [firstStrayOrdinal] = strayActions
   if (firstStrayOrdinal !== undefined) {
     const { trace } = currentBranch(app.store.getState())
-    const partBeforeStray = partPositions.findLast(({ stop }) => stop && stop.ordinal < firstStrayOrdinal)
-    return { stop: partBeforeStray?.stop ?? RUN_START, undoFromMs: cursorAtRecord(trace, firstStrayOrdinal).at }
+    const part = partPositions.findLastIndex(({ stop }) => stop && stop.ordinal < firstStrayOrdinal)
+    return {
+      part,
+      stop: partPositions[part]?.stop ?? RUN_START,
+      undoFromMs: cursorAtRecord(trace, firstStrayOrdinal).at,
+    }
   }
   // Without a stray action, we undo the last solved exercise, by dropping all actions that are later than its stop.
-  const stop = partPositions.findLast((part) => part.stop && part.done !== null)?.stop ?? RUN_START
+  const part = partPositions.findLastIndex(({ stop, done }) => stop && done !== null)
+  const stop = partPositions[part]?.stop ?? RUN_START
   const isAtStart = stop.ordinal === RUN_START.ordinal
-  return { stop, undoFromMs: isAtStart ? 0 : stop.at + 1 }
+  return { part, stop, undoFromMs: isAtStart ? 0 : stop.at + 1 }
 }
