@@ -2,6 +2,7 @@
 import { expect, type Locator } from '@playwright/test'
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import type { Lesson, LessonAction } from '#model/lesson/document.ts'
+import { SECTIONS } from '#ui/panels/act/submit/appForm.ts'
 import type { Mesoscope } from './mesoscope.ts'
 
 /** Matches a lesson's text with any values in its placeholders. */
@@ -89,25 +90,32 @@ export class LessonPage {
     }
   }
 
+  private async fillMarked(field: Locator, text: string): Promise<void> {
+    if ((await field.inputValue()) === text) return
+    await expect(field.and(this.control)).toBeInViewport()
+    await field.fill(text)
+  }
+
+  private async addVariables(variables: object): Promise<void> {
+    const { keyboard } = this.mesoscope.page
+    for (const [name, value] of Object.entries(variables)) {
+      await this.control.click()
+      await keyboard.type(name)
+      await keyboard.press('Tab')
+      await keyboard.type(String(value))
+    }
+  }
+
   private async fillForm(solution: LessonAction): Promise<void> {
     const { dialog, lang } = this.mesoscope
     await expect(dialog).toContainText(this.mesoscope.word('lesson.goal'))
     const { newApp, work, submit } = TEXTS[lang]
     if (solution.do === 'updateApp') {
-      const { env, cmd, cpus, acceptedResourceRoles } = solution.app
       await expect(this.control).toBeFocused()
-      await expect(this.control).toBeInViewport()
-      if (env) {
-        await dialog.locator('summary[data-task-control]').click()
-        await dialog.locator('button[data-task-control]').click()
-        const [name, value] = Object.entries(env)[0]
-        const { keyboard } = this.mesoscope.page
-        await keyboard.type(name)
-        await keyboard.press('Tab')
-        await keyboard.type(String(value))
-      } else {
-        const value = String(cmd ?? cpus ?? acceptedResourceRoles)
-        await dialog.locator(':is(input, textarea)[data-task-control]').fill(value)
+      for (const { id, read } of SECTIONS.flatMap(({ fields }) => fields)) {
+        if (id === 'id' || read(solution.app) === read({})) continue
+        if (id === 'variables') await this.addVariables(solution.app.env)
+        else await this.fillMarked(dialog.getByLabel(submit[`submit.${id}`], { exact: true }), read(solution.app))
       }
       if (solution.force) await dialog.getByLabel(submit['submit.force']).check()
     } else if (solution.do === 'submitApp') {

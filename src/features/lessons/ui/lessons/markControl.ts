@@ -3,17 +3,33 @@ import type { Control } from './taskRoute.ts'
 
 const ATTRIBUTE = 'data-task-control'
 
+const FOLDED = 'details:not([open]) > :not(summary)'
+
 function isVisible(element: Element): boolean {
-  const isFolded = element.closest('details:not([open]) > :not(summary)') !== null
-  return !isFolded && element.getClientRects().length > 0
+  return element.closest(FOLDED) === null && element.getClientRects().length > 0
 }
 
-function find({ selector, labels, legend }: Control): Element | undefined {
+function elementsOf({ selector, labels, legend }: Control): readonly Element[] {
   return [...document.querySelectorAll(selector)]
     .filter((one) => !labels || labels.some((label) => one.textContent.trim() === label || one.ariaLabel === label))
     .filter((one) => !legend || one.closest('fieldset')?.querySelector('legend')?.textContent === legend)
     .map((one) => (one instanceof HTMLLabelElement && one.control) || one)
-    .find(isVisible)
+}
+
+function find(control: Control): Element | undefined {
+  const elements = elementsOf(control)
+  if (control.wanted === undefined) return elements.find(isVisible)
+  // A field counts in a closed section too, because marking it opens the section.
+  const [field] = elements
+  if (!field) return control.fallback && elementsOf(control.fallback)[0]
+  return 'value' in field && field.value === control.wanted ? undefined : field
+}
+
+function reveal(element: Element): void {
+  element.closest(FOLDED)?.parentElement?.setAttribute('open', '')
+  // A field's label and hint must be in view with it.
+  const block = element.closest('[role=dialog] form') ? 'center' : 'nearest'
+  requestAnimationFrame(() => element.scrollIntoView({ block }))
 }
 
 /** Returns a function that removes the mark. */
@@ -28,7 +44,7 @@ export function markNextControl(controls: readonly Control[]): () => void {
     if (next === marked) return
     marked?.removeAttribute(ATTRIBUTE)
     marked = next
-    requestAnimationFrame(() => next?.scrollIntoView({ block: 'nearest' }))
+    if (next) reveal(next)
     resizes.disconnect()
     for (const panel of next?.closest('aside')?.querySelectorAll('section') ?? []) resizes.observe(panel)
   }
@@ -39,8 +55,10 @@ export function markNextControl(controls: readonly Control[]): () => void {
     subtree: true,
     attributeFilter: [ATTRIBUTE, 'open', 'data-placed'],
   })
+  document.addEventListener('input', update)
   update()
   return () => {
+    document.removeEventListener('input', update)
     observer.disconnect()
     resizes.disconnect()
     // A section that was unfolded for the task would push the next part's subjects out of view.

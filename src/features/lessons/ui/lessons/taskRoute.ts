@@ -14,6 +14,7 @@ import { submittableKinds } from '#store/session/work.ts'
 import { actionLabel } from '#ui/acting/actionLabel.ts'
 import { frameworkKindById } from '#ui/acting/supportedActions.ts'
 import { frameworkName } from '#ui/widgets/names.ts'
+import { appFormControls } from './appFormControls.ts'
 import { attributeSelector } from './selectors.ts'
 
 export interface Control {
@@ -22,6 +23,10 @@ export interface Control {
   readonly labels?: readonly string[]
   /** If given, the element lies in a fieldset with this legend. */
   readonly legend?: string
+  /** For a field of a form: the text that the task asks for. Once the field has it, the next control is marked. */
+  readonly wanted?: string
+  /** Marked while the field does not exist. */
+  readonly fallback?: Control
   /** How the directions call it. They leave out a control without a name. */
   readonly name?: string
 }
@@ -122,21 +127,10 @@ function onLink(page: Page, action: LessonAction & { readonly do: 'cutLink' | 'h
 
 const inAllActions = (page: Page): TaskRoute => inBreakMenu(page, menuItem(page.words.t('act.more')))
 
-/** The section and the field of the app's form, for the keys whose field is not named after them. */
-const APP_FIELDS: Readonly<Record<string, readonly string[]>> = {
-  env: ['submit.env', 'rows.add.variable'],
-  acceptedResourceRoles: ['submit.placement', 'submit.acceptedRoles'],
-}
-
 function inAppForm(page: Page, app: Readonly<Record<string, unknown>>): TaskRoute {
   const { words } = page
-  const [key = '', ...otherKeys] = Object.keys(app).filter((one) => one !== 'id')
-  const ids = otherKeys.length > 0 ? [] : Object.hasOwn(APP_FIELDS, key) ? (APP_FIELDS[key] ?? []) : [`submit.${key}`]
-  const fields = ids.map((id) => ({
-    selector: '[role=dialog] :is(summary, label, fieldset button)',
-    labels: [words.with('submit').maybe(id, {}, key)],
-  }))
-  return onTrack(page, trackMenu(page, String(app['id'])), menuItem(words.with('apps').t('apps.edit')), ...fields)
+  const edit = menuItem(words.with('apps').t('apps.edit'))
+  return onTrack(page, trackMenu(page, String(app['id'])), edit, ...appFormControls(words, app))
 }
 
 function inShares(page: Page, action: LessonAction & { readonly do: 'setWeight' | 'setQuota' }): TaskRoute {
