@@ -29,6 +29,8 @@ const results = `test-results/${process.env['E2E_PORT'] ? `pw-${port}` : 'pw'}`
 /** Builds and serves the page, and tests it by roles and names. Firefox is tested if Debian's firefox-esr is installed. */
 export default defineConfig({
   testDir: 'e2e',
+  // Node reads the TypeScript that the tests import from there three times as fast as Playwright's Babel.
+  build: { external: ['**/src/**', '**/tools/**'] },
   // The tests in `webkit/` run in Vitest.
   testMatch: '*.spec.ts',
   outputDir: results,
