@@ -18,7 +18,7 @@ import { randomTimeline } from './sequences.ts'
 
 /** Checks invariants after every event, and stops at `budget` trace records, which is no failure. */
 const OPTIONS = { checkEvery: 1, budget: 60_000 }
-const MAX_SEQUENCES = 7
+export const MAX_SEQUENCES = 7
 
 export interface FuzzRun {
   readonly document: ScenarioDocument

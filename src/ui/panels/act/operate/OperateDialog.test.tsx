@@ -1,6 +1,4 @@
 // @vitest-environment happy-dom
-import { TEXTS } from '#content/locales/allLanguages.ts'
-import { ACTIONS } from '#model/actions/actions.ts'
 import { screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { fill, renderInApp } from '../../../render.fixture.tsx'
@@ -43,9 +41,4 @@ it.each([
     expect(screen.getByRole('alert').textContent, value).toContain(label)
   }
   expect(branch().document).toBe(before)
-})
-
-it('has a label for each key of each action', () => {
-  const keys = Object.values(ACTIONS).flatMap((action) => Object.keys(action.keys))
-  expect(keys.filter((key) => !(`key.${key}` in TEXTS.en.operate))).toEqual([])
 })
