@@ -46,7 +46,7 @@ export default {
   'submit.hint.healthyAfter': 'Enter seconds or “never”. Needs a health check.',
   'submit.shutdown': 'Time to shut down, s',
   'submit.health': 'Health check',
-  'submit.upgrade': 'Upgrade and backoff',
+  'submit.upgrade': 'Upgrade and recovery',
   'submit.id': 'ID',
   'submit.cmd': 'Command',
   'submit.args': 'Arguments, one per line',
@@ -91,6 +91,8 @@ export default {
   'submit.backoff': 'Backoff, s',
   'submit.backoffFactor': 'Backoff factor',
   'submit.maxDelay': 'Maximum launch delay, s',
+  'submit.unreachableWait': 'Wait if unreachable, s',
+  'submit.hint.unreachableWait': 'Marathon starts no replacement during this time (unreachableStrategy).',
   'submit.hint.cmd':
     'sleep N, exit N and echo, joined by ; or &&, are simulated. Any other command runs until it is killed.',
   'submit.example': 'Use an example',

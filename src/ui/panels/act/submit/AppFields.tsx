@@ -18,7 +18,7 @@ interface AppFieldsProps {
 
 const WIDE_FIELDS = new Set(['id', 'image'])
 
-const WHOLE_NUMBERS = new Set(['gpus', 'instances', 'interval', 'timeout', 'grace', 'failures'])
+const WHOLE_NUMBERS = new Set(['gpus', 'instances', 'interval', 'timeout', 'grace', 'failures', 'unreachableWait'])
 
 /** Returns the key of the hint about a refused field's expected value, which is shown before Marathon's message. */
 function adviceKey({ id, kind }: AppFormField) {

@@ -131,3 +131,14 @@ it('edits the port mappings of an app with bridge networking', () => {
   expect([field('ports').read(required), hostPorts(required)]).toEqual(['80, 443', [80, 443]])
   expect(hostPorts(field('requirePorts').write(required, 'false'))).toEqual([0, 0])
 })
+
+it.each([
+  [undefined, '120', [120, 120]],
+  [{ inactiveAfterSeconds: 120, expungeAfterSeconds: 120 }, '12', [12, 12]],
+  [{ inactiveAfterSeconds: 60, expungeAfterSeconds: 600 }, '120', [120, 600]],
+  [{ inactiveAfterSeconds: 60, expungeAfterSeconds: 90 }, '120', [120, 120]],
+  [{ inactiveAfterSeconds: 60, expungeAfterSeconds: 60 }, '', []],
+])('the wait of the unreachable strategy %j, set to %j, keeps it valid', (unreachableStrategy, text, seconds) => {
+  const after = field('unreachableWait').write({ id: '/a', unreachableStrategy }, text)
+  expect(Object.values(after['unreachableStrategy'] ?? {})).toEqual(seconds)
+})

@@ -299,6 +299,23 @@ function capacityField(id: string, key: 'minimumHealthCapacity' | 'maximumOverCa
   }
 }
 
+const INACTIVE_AFTER = ['unreachableStrategy', 'inactiveAfterSeconds']
+const EXPUNGE_AFTER = ['unreachableStrategy', 'expungeAfterSeconds']
+
+/** Marathon refuses an `expungeAfterSeconds` below `inactiveAfterSeconds`, so it follows, unless it was set higher. */
+const UNREACHABLE_WAIT: AppFormField = {
+  ...numberField('unreachableWait', INACTIVE_AFTER),
+  paths: ['/unreachableStrategy'],
+  needsJson: ({ unreachableStrategy }) => !isPlainObject(unreachableStrategy ?? {}),
+  write: (doc, text) => {
+    const seconds = parseNumber(text)
+    const expungeAfter = Number(memberAt(doc, EXPUNGE_AFTER))
+    const isHigher = expungeAfter > Math.max(Number(memberAt(doc, INACTIVE_AFTER)) || 0, Number(seconds) || 0)
+    const changed = withValue(doc, INACTIVE_AFTER, seconds)
+    return isHigher ? changed : withValue(changed, EXPUNGE_AFTER, seconds)
+  },
+}
+
 const PLAIN_APP = parseApp({ id: '/plain', cmd: 'true' })
 
 function resourceField(id: 'cpus' | 'mem' | 'disk' | 'gpus' | 'instances'): AppFormField {
@@ -348,6 +365,7 @@ export const SECTIONS: readonly Section[] = [
       numberField('backoff', ['backoffSeconds']),
       numberField('backoffFactor'),
       numberField('maxDelay', ['maxLaunchDelaySeconds']),
+      UNREACHABLE_WAIT,
     ],
   },
 ]
