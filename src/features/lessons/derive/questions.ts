@@ -27,16 +27,18 @@ export function scoredParts({ parts }: Lesson): readonly number[] {
   return parts.flatMap(({ question }, part) => (hasRightAnswer(question) ? part : []))
 }
 
-/** Any seed will do that spreads the right answers evenly, which `predictions.test.ts` checks. */
+/** Any seed will do that spreads the right answers evenly, which `lessons.test.ts` checks. */
 const ANSWER_ORDER_SEED = 27
 
 /**
  * A part's answers in display order, each with its index in the document, which stored progress refers to. Built-in
- * lessons are shuffled, the same way for everyone. Other lessons keep their author's order.
+ * lessons in the Overview are shuffled, the same way for everyone, because their released order has a pattern. Other
+ * lessons keep their author's order.
  */
-export function displayedAnswers({ id, parts }: Lesson, part: number): readonly (readonly [number, Answer])[] {
+export function displayedAnswers({ id, view, parts }: Lesson, part: number): readonly (readonly [number, Answer])[] {
   const answers = [...(parts[part]?.question?.answers ?? []).entries()]
-  return id === undefined ? answers : shuffle(makeRng(ANSWER_ORDER_SEED, `${id}/${part}`), answers)
+  const keepsOrder = id === undefined || view?.figure === 'flow'
+  return keepsOrder ? answers : shuffle(makeRng(ANSWER_ORDER_SEED, `${id}/${part}`), answers)
 }
 
 export interface Score {

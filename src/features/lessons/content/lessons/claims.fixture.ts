@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+/** The evidence in the run for the right answer to each question of the built-in lessons. */
 import { loadDictionary } from '#content/locales/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
@@ -8,24 +8,29 @@ import { workloadsUntil } from '#derive/history/steps.ts'
 import { matchesRecord } from '#derive/subjects/recordPattern.ts'
 import { tasksAt } from '#derive/trace/seriesIndex.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
-import { displayedAnswers, judgingPart, scoredParts } from '#features/lessons/derive/questions.ts'
+import { withoutUserActionsAfter } from '#features/lessons/derive/lessonProgress.ts'
+import { judgingPart } from '#features/lessons/derive/questions.ts'
 import type { LessonRun } from '#features/lessons/store/learning/lessonRun.ts'
 import type { Lesson, RecordPattern } from '#model/lesson/document.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { arrived, sent, taskStateSeenBy } from './events.ts'
-import { loadLessons } from './index.ts'
-import { outcomeOf, played, scenarioOf } from './runs.fixture.ts'
+import { outcomeOf, scenarioOf } from './runs.fixture.ts'
 
-const lessons = await loadLessons()
 const ENGLISH = makeWords('en', await loadDictionary('en'))
 
+/** The run without the tasks of later parts. */
+function asItWasAt(lesson: Lesson, run: LessonRun, part: number): LessonRun {
+  const partPositions = run.partPositions.slice(0, part + 1)
+  return { ...run, partPositions, document: withoutUserActionsAfter(lesson, run.document, partPositions[part].stop.at) }
+}
+
 /** What the run shows between the question of a part and its verdict. */
-function evidenceOf(lesson: Lesson, run: LessonRun, part: number) {
+export function evidenceOf(lesson: Lesson, run: LessonRun, part: number) {
   const right = lesson.parts[part].question.answers.find(({ correct }) => correct)
   const asked = run.partPositions[part].stop
   const { trace, document, stop } = right.moment
-    ? outcomeOf(run, right)
+    ? outcomeOf(asItWasAt(lesson, run, part), right)
     : { ...run, ...run.partPositions[judgingPart(lesson, part)] }
   const ordinals = Array.from({ length: stop.ordinal - asked.ordinal }, (_, n) => asked.ordinal + 1 + n)
   const all = (pattern: RecordPattern) => ordinals.filter((i) => matchesRecord(trace, i, pattern))
@@ -64,7 +69,7 @@ const ACK = 'StatusUpdateAcknowledgementMessage'
 const lost = (where): RecordPattern => ({ type: 'lost', where })
 
 /** For each question of a lesson: its right answer, an observation, and the value that makes the answer true. */
-const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>) => unknown, unknown][]> = {
+export const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>) => unknown, unknown][]> = {
   'twelve-steps': [
     [
       'It waits to be offered some',
@@ -77,7 +82,30 @@ const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>) => un
   ],
   demo: [
     ['About 90 seconds', (r) => 23 + r.seconds(taskStateSeenBy('TASK_RUNNING', 'scheduler')), 87],
-    ['batch: it uses less', (r) => r.values(OFFER, 'to'), 'driver:batch'],
+    ['batch gets it', (r) => r.values(OFFER, 'to'), 'driver:batch'],
+  ],
+  'three-reasons': [
+    ['It accepts /db, and waits', (r) => [r.count(sent('201')), r.tasks('marathon')], [1, 0]],
+    ['Two of them', (r) => r.values(taskStateSeenBy('TASK_RUNNING', 'master'), 'agent'), 'agent-2 agent-1'],
+    ['None of the idle CPUs', (r) => [r.count(sent('201')), r.count(OFFER)], [1, 0]],
+  ],
+  upgrade: [
+    ['It starts two new instances', (r) => [r.tasks('marathon'), r.count(sent('KILL'))], [4, 0]],
+    [
+      'Marathon retries for ever',
+      (r) => [r.count(sent('ACCEPT')) > 3, r.count(sent('KILL')), r.service().fewest],
+      [true, 0, 2],
+    ],
+    ['The upgrade waits for ever', (r) => [sent('200'), sent('ACCEPT'), sent('KILL')].map(r.count), [1, 0, 0]],
+  ],
+  duplicate: [
+    ['It keeps running', (r) => [r.count(lost({ name: 'PingSlaveMessage' })), r.count(sent('SIGTERM'))], [3, 0]],
+    [
+      'It starts a second /mailer',
+      (r) => [r.values(taskStateSeenBy('TASK_RUNNING', 'scheduler'), 'agent'), r.count(sent('KILL'))],
+      ['agent-2', 0],
+    ],
+    ['After more than 3 minutes', (r) => Math.floor(r.seconds(sent('ACCEPT')) / 60), 3],
   ],
   'saying-no': [
     ['In 5 to 6 seconds', (r) => r.seconds(OFFER), 5],
@@ -232,52 +260,3 @@ const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>) => un
     ],
   ],
 }
-
-describe.each(lessons)('lesson $id', (lesson) => {
-  it('calls those answers right that its run shows by the time of the verdict', { tags: 'long' }, async () => {
-    const run = await played(lesson)
-    const claims = CLAIMS[lesson.id]
-    const found = scoredParts(lesson).map((part, n) => {
-      const evidence = evidenceOf(lesson, run, part)
-      return [evidence.answer, claims[n][1](evidence)]
-    })
-    expect(found).toEqual(claims.map(([answer, , value]) => [answer, value]))
-  })
-
-  it('asks for a prediction before its last part, and never only for Next five times in a row', () => {
-    expect(lesson.parts.some((_, part) => judgingPart(lesson, part) !== null)).toBe(true)
-    expect(lesson.parts.map(({ task, question }) => (task || question ? '?' : '.')).join('')).not.toContain('.....')
-  })
-})
-
-it.each(['en', 'zh'])('no rule of thumb finds the right answers much more often than chance: %s', (lang) => {
-  const questions = lessons.flatMap(({ parts }) => parts.flatMap(({ question }) => question ?? []))
-  const byLength = (answers) => answers.toSorted((a, b) => a.text[lang].length - b.text[lang].length)
-  const hitRates = [(answers) => answers, byLength].flatMap((order) =>
-    [0, 1, -1].map((n) => questions.filter(({ answers }) => order(answers).at(n).correct).length / questions.length),
-  )
-  expect(Math.max(...hitRates), hitRates.join(' ')).toBeLessThan(0.42)
-})
-
-it('the position of a right answer on the screen follows no pattern', () => {
-  const positions = lessons.flatMap((lesson) =>
-    scoredParts(lesson).map((part) => displayedAnswers(lesson, part).findIndex(([, { correct }]) => correct)),
-  )
-  const steps = positions.slice(1).map((position, n) => (position - positions[n] + 3) % 3)
-  for (const values of [positions, steps])
-    for (const guess of [0, 1, 2])
-      expect(values.filter((value) => value === guess).length / values.length).toBeLessThan(0.42)
-})
-
-it('keeps the released indexes of the right answers, which stored progress refers to', () => {
-  const rightIndexes = ({ parts }: Lesson) =>
-    parts.map(({ question }) => question?.answers.findIndex(({ correct }) => correct) ?? '').join('')
-  expect(lessons.map(rightIndexes).join(' ')).toBe('1201 20 1022 01 2011 120 21 012 201 201 120 10 2010 201 201 021 11')
-})
-
-it('answers the question about "staging" at the ACCEPT’s stop, where the master’s task is lit', async () => {
-  const { trace, document, partPositions } = await played(lessons.find(({ id }) => id === 'state-machines'))
-  const model = diagramModelOf(trace, scenarioOf(document), { ...DEFAULT_VIEW, figure: 'overview' }, ENGLISH)
-  const accept = trace.at.findIndex((_, ordinal) => matchesRecord(trace, ordinal, arrived('ACCEPT')))
-  expect(partPositions[2].stop.ordinal).toBe(model.nextStop(accept).ordinal)
-})

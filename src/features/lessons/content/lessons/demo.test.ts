@@ -37,6 +37,7 @@ const hostsAt = (part) => agentsAt(run.trace, stopOf(part).ordinal).filter(({ ac
 const total = (part) => sumAmounts(hostsAt(part).map(({ point }) => parseAmounts(point.total))).cpus
 const used = (part, framework) =>
   sumAmounts(hostsAt(part).map(({ point }) => parseAmounts(point.used[framework] ?? ''))).cpus
+const share = (part, framework) => (100 * used(part, framework)) / total(part)
 const workload = (id, trace = run.trace, document = run.document) =>
   historyOf({ trace, scenario: scenarioOf(document) }).workload(id)
 const hostsOfTasks = (id) => workload(id).tasks.map(({ agent }) => agent)
@@ -71,7 +72,7 @@ const FIGURES = [
   },
   () => [used(10, 'batch'), used(8, 'marathon'), total(8), offersOf(9)[0][1]],
   () => [total(9), used(9, 'marathon')],
-  () => [used(10, 'batch')],
+  () => [used(10, 'batch'), share(10, 'batch'), share(10, 'marathon')],
   () => [],
 ]
 
@@ -86,7 +87,7 @@ it('takes every figure in its texts from the run, in both languages', { tags: 'l
     const expected = FIGURES[n]()
     expect(figuresOf(en, title, text, question?.text), title.en).toEqual(expected)
     expect(ascending(figuresOf(zh, title, text, question?.text)), title.zh).toEqual(ascending(expected))
-    const inNotes = { 8: [1, 13], 9: [(100 * used(10, 'batch')) / total(10)] }[n] ?? [] // DC/OS 1.13, and a share.
+    const inNotes = n === 8 ? [1, 13] : [] // DC/OS 1.13.
     for (const words of [en, zh]) {
       expect(figuresOf(words, progress), title.en).toEqual(n === 6 ? [requested('/api')] : [])
       expect(figuresOf(words, notes), title.en).toEqual(inNotes)
@@ -117,7 +118,7 @@ it('gives each offer of the competition to the smaller share', () => {
   expect([used(9, 'batch'), used(9, 'marathon')]).toEqual([0, 2])
   expect(offersOf(9)).toEqual([['batch', 6]])
   expect(offersOf(10)).toEqual([['marathon', 2]])
-  expect([used(10, 'batch'), used(10, 'marathon')]).toEqual([4, 4])
+  expect([share(10, 'batch'), share(10, 'marathon')]).toEqual([40, 20])
   expect([used(11, 'batch'), used(11, 'marathon')]).toEqual([0, 4])
   expect(hostsOfTasks('train')).toEqual(['agent-2', 'agent-2'])
 })
@@ -137,4 +138,9 @@ it.each(DEMO.next.choices)('leaves both apps serving after $text.en', { tags: 'l
   const apps = ['/web', '/api'].map((id) => workload(id, trace, document))
   expect(apps.map((app) => serviceAt(app, trace.count - 1))).toEqual([1, 1])
   expect(apps[0].tasks).toHaveLength(action.do === 'crashMaster' ? 2 : 3)
+})
+
+it('gives no answer away, and says in its ending that DC/OS orders offers differently', () => {
+  expect(JSON.stringify(DEMO.parts[7].question.answers)).not.toMatch(/less|first|share/)
+  expect([DEMO.takeaways[2].en, DEMO.review[2].explanation.en].join()).toMatch(/plain Mesos.*plain Mesos/)
 })

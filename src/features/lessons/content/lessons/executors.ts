@@ -147,8 +147,8 @@ export const EXECUTORS = lesson({
         },
       },
       notes: both(
-        'Holding offers makes one framework fast at the expense of all others. The lesson “Why is it waiting?” comes back to that.',
-        '留住邀约对自己快，代价由别人承担。“它为什么在等待？”一课会回到这个话题。',
+        'Holding offers makes one framework fast at the expense of all others. The lesson “Three reasons to wait” shows that.',
+        '留住邀约对自己快，代价由别人承担。“等待的三个原因”一课演示了这一点。',
       ),
     },
     {

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { TERMS } from '#content/glossary/terms.ts'
 import { loadDictionary } from '#content/locales/index.ts'
@@ -15,6 +16,8 @@ import {
 } from '#derive/subjects/lessonSubject.ts'
 import { taskOfSubjects } from '#features/lessons/derive/subjectTask.ts'
 import { termsOfParts } from '#features/lessons/derive/lessonTerms.ts'
+import { displayedAnswers, judgingPart, scoredParts } from '#features/lessons/derive/questions.ts'
+import { matchesRecord } from '#derive/subjects/recordPattern.ts'
 import { laneFacts } from '#derive/panels/laneFacts.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { diagnose } from '#derive/why/explain.ts'
@@ -26,7 +29,8 @@ import { parseLesson } from '#model/lesson/parse.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { withAction } from '#model/scenario/edit.ts'
 import { CHALLENGES } from '../gallery/lessons.ts'
-import { taskStateSeenBy } from './events.ts'
+import { CLAIMS, evidenceOf } from './claims.fixture.ts'
+import { arrived, taskStateSeenBy } from './events.ts'
 import { DEMO_ID, FIRST_COURSE, LESSONS, loadLessons } from './index.ts'
 import { outcomeOf, played, scenarioOf, traceOf } from './runs.fixture.ts'
 import { TOPICS } from './topics.ts'
@@ -41,7 +45,8 @@ function shownAt(lesson: Lesson, { trace, partPositions: places, document }: Les
   return { trace, scenario, model, cursor: places[part].stop.ordinal, isOverview: view.figure === 'overview' }
 }
 
-function textsOf({ title, subtitle, summary, parts, takeaways, view, review = [] }: Lesson) {
+function textsOf(lesson: Lesson) {
+  const { title, subtitle, summary, parts, takeaways, review = [] } = lesson
   const questions = [...parts.flatMap(({ question }) => question ?? []), ...review]
   return [
     title,
@@ -53,14 +58,21 @@ function textsOf({ title, subtitle, summary, parts, takeaways, view, review = []
       part.text,
       part.notes,
       ...[part.task?.text, part.task?.hint, part.button, part.progress].filter(Boolean),
+      ...(part.goal ? [...part.goal.hints, part.goal.cause, part.goal.solution.text] : []),
     ]),
-    // In Flow, the part that judges a guess is its explanation.
-    ...questions.flatMap(({ text, answers, explanation = view.figure === 'flow' ? text : undefined }) =>
-      answers
-        ? [text, ...answers.flatMap((answer) => [answer.text, answer.explanation ?? explanation])]
-        : [text, explanation],
-    ),
+    ...questions.flatMap(({ text, answers = [] }) => [text, ...answers.map((answer) => answer.text)]),
+    ...explanationsOf(lesson),
   ]
+}
+
+/** What explains each answer and each review question. In Flow, the part that judges a guess does. */
+function explanationsOf(lesson: Lesson) {
+  const { parts, view, review = [] } = lesson
+  const ofAnswers = parts.flatMap(({ question }, n) => {
+    const ofJudgingPart = view.figure === 'flow' ? parts[judgingPart(lesson, n)]?.text : undefined
+    return (question?.answers ?? []).map((answer) => answer.explanation ?? question.explanation ?? ofJudgingPart)
+  })
+  return [...ofAnswers, ...review.map(({ explanation }) => explanation)]
 }
 
 describe.each(lessons)('lesson $id', (lesson) => {
@@ -89,6 +101,24 @@ describe.each(lessons)('lesson $id', (lesson) => {
       expect(en).not.toMatch(/\p{Script=Han}/u)
       expect(zh).toMatch(/\p{Script=Han}/u)
     }
+  })
+
+  it('explains every answer and every review question', () => {
+    expect(explanationsOf(lesson)).not.toContain(undefined)
+  })
+
+  it('calls those answers right that its run shows by the time of the verdict', { tags: 'long' }, () => {
+    const claims = CLAIMS[lesson.id]
+    const found = scoredParts(lesson).map((part, n) => {
+      const evidence = evidenceOf(lesson, run, part)
+      return [evidence.answer, claims[n][1](evidence)]
+    })
+    expect(found).toEqual(claims.map(([answer, , value]) => [answer, value]))
+  })
+
+  it('asks for a prediction before its last part, and never only for Next five times in a row', () => {
+    expect(lesson.parts.some((_, part) => judgingPart(lesson, part) !== null)).toBe(true)
+    expect(lesson.parts.map(({ task, question }) => (task || question ? '?' : '.')).join('')).not.toContain('.....')
   })
 
   it('opens on a picture, and has a value for each placeholder', async () => {
@@ -141,12 +171,12 @@ describe.each(lessons)('lesson $id', (lesson) => {
 
   it('names DC/OS wherever it teaches the number of missed pings', () => {
     const texts = textsOf(lesson).filter((text) => !lesson.parts.some(({ notes }) => notes === text))
-    for (const { en, zh } of texts.filter((text) => /\bpings?\b/.test(text.en) && /\bfive\b/i.test(text.en)))
+    for (const { en, zh } of texts.filter((text) => /\bpings?\b/.test(text.en) && /\b(five|5)\b/i.test(text.en)))
       expect([en, zh]).toEqual([expect.stringContaining('DC/OS'), expect.stringContaining('DC/OS')])
   })
 
-  // An ending with things to try takes the place of that experiment.
-  it.skipIf(lesson.next?.choices)(
+  // A lesson in Flow is a story, and ends with its outcome.
+  it.skipIf(lesson.view.figure === 'flow')(
     'ends with a prediction that can be wrong, whose answers each have their outcome in the run',
     () => {
       const { task, question } = lesson.parts.at(-1)
@@ -171,7 +201,7 @@ describe('the lessons', () => {
   })
 
   it('keep the released numbers of their parts, which links and stored progress name', () => {
-    expect(lessons.map(({ parts }) => parts.length).join(' ')).toBe('14 10 9 7 11 12 7 8 10 7 6 5 9 8 13 10 11')
+    expect(lessons.map(({ parts }) => parts.length).join(' ')).toBe('14 10 9 7 11 12 7 8 10 7 6 5 9 8 13 10 11 8 8 8')
   })
 
   it('end with two or three takeaways, and lead only to challenges that exist', () => {
@@ -186,22 +216,29 @@ describe('the lessons', () => {
       expect(JSON.stringify(lesson), lesson.id).not.toMatch(/(lesson|misconception|误解) \d|第 \d+ 课/i)
   })
 
-  // Source: docs/reference/mesos.md#misconceptions.
-  it.each([
-    [1, 'the scheduler asks for resources', 'twelve-steps'],
-    [2, 'the scheduler tells the agent to run the task', 'twelve-steps'],
-    [3, 'an offer is free until it is accepted', 'why-waiting'],
-    [4, 'declining is free and immediate', 'saying-no'],
-    [5, 'DRF hands out task-sized slices', 'who-is-next'],
-    [6, 'the scheduler acknowledges to the executor', 'two-acknowledgements'],
-    [7, 'resources are freed when the scheduler acknowledges', 'two-acknowledgements'],
-    [8, 'messages are reliable', 'two-acknowledgements'],
-    [9, 'lost means dead', 'lost-and-found'],
-    [10, 'a crash of the master or of the scheduler kills the apps', 'crashes'],
-  ])('correct misconception %i, that %s, in %s, and its notes name the step', (_n, _, id) => {
-    const notes = lessons.find((lesson) => lesson.id === id).parts.map((part) => part.notes)
-    expect(notes.filter(({ en }) => en.startsWith('A common misconception:'))).not.toEqual([])
-    expect(notes.filter(({ zh }) => zh.startsWith('常见误解：'))).not.toEqual([])
+  // In the order of docs/reference/mesos.md#misconceptions, with the part whose notes name each.
+  const MISCONCEPTIONS = [
+    ['the scheduler asks for resources', 'twelve-steps', 3],
+    ['the scheduler tells the agent', 'twelve-steps', 8],
+    ['an offer is free until it is accepted', 'why-waiting', 5],
+    ['declining is free', 'saying-no', 3],
+    ['DRF hands out task-sized slices', 'who-is-next', 2],
+    ['the scheduler acknowledges to the executor', 'two-acknowledgements', 3],
+    ['resources are free when the scheduler acknowledges', 'two-acknowledgements', 6],
+    ['messages are reliable', 'two-acknowledgements', 9],
+    ['lost means dead', 'lost-and-found', 5],
+    ['a crash of the master kills the apps', 'crashes', 3],
+  ] as const
+
+  it('correct as many misconceptions as the reference lists', () => {
+    const section = readFileSync('docs/reference/mesos.md', 'utf8').split('## Misconceptions')[1].split('\n## ')[0]
+    expect(section.match(/^\| \d+ \|/gm)).toHaveLength(MISCONCEPTIONS.length)
+  })
+
+  it.each(MISCONCEPTIONS)('correct the misconception that %s in %s, part %i', (idea, id, part) => {
+    const { en, zh } = lessons.find((lesson) => lesson.id === id).parts[part - 1].notes
+    expect(en).toContain(`A common misconception: “${idea}”.`)
+    expect(zh).toMatch(/^常见误解：“/)
   })
 
   it('explain terms at their first use', () => {
@@ -413,4 +450,44 @@ describe('lesson 1', () => {
     expect(count('zh')).toBeGreaterThan(400)
     expect(count('zh')).toBeLessThanOrEqual(1200)
   })
+})
+
+it.each(['en', 'zh'])('no rule of thumb finds the right answers much more often than chance: %s', (lang) => {
+  const questions = lessons.flatMap(({ parts }) => parts.flatMap(({ question }) => question ?? []))
+  const byLength = (answers) => answers.toSorted((a, b) => a.text[lang].length - b.text[lang].length)
+  const hitRates = [(answers) => answers, byLength].flatMap((order) =>
+    [0, 1, -1].map((n) => questions.filter(({ answers }) => order(answers).at(n).correct).length / questions.length),
+  )
+  expect(Math.max(...hitRates), hitRates.join(' ')).toBeLessThan(0.42)
+})
+
+it('the position of a right answer on the screen follows no pattern', () => {
+  const positions = lessons.flatMap((lesson) =>
+    scoredParts(lesson).map((part) => displayedAnswers(lesson, part).findIndex(([, { correct }]) => correct)),
+  )
+  const steps = positions.slice(1).map((position, n) => (position - positions[n] + 3) % 3)
+  for (const values of [positions, steps])
+    for (const guess of [0, 1, 2])
+      expect(values.filter((value) => value === guess).length / values.length).toBeLessThan(0.42)
+})
+
+it('the demo shows its answers in their written order, so that durations ascend', () => {
+  const demo = lessons.find(({ id }) => id === DEMO_ID)
+  const orders = scoredParts(demo).map((part) => displayedAnswers(demo, part).map(([index]) => index))
+  expect(orders.map((order) => order.join(''))).toEqual(['012', '01'])
+})
+
+it('keeps the released indexes of the right answers, which stored progress refers to', () => {
+  const rightIndexes = ({ parts }: Lesson) =>
+    parts.map(({ question }) => question?.answers.findIndex(({ correct }) => correct) ?? '').join('')
+  expect(lessons.map(rightIndexes).join(' ')).toBe(
+    '1201 20 1022 01 2011 120 21 012 201 201 120 10 2010 201 201 021 11 012 201 102',
+  )
+})
+
+it('answers the question about "staging" at the ACCEPT’s stop, where the master’s task is lit', async () => {
+  const { trace, document, partPositions } = await played(lessons.find(({ id }) => id === 'state-machines'))
+  const model = diagramModelOf(trace, scenarioOf(document), { ...DEFAULT_VIEW, figure: 'overview' }, ENGLISH)
+  const accept = trace.at.findIndex((_, ordinal) => matchesRecord(trace, ordinal, arrived('ACCEPT')))
+  expect(partPositions[2].stop.ordinal).toBe(model.nextStop(accept).ordinal)
 })

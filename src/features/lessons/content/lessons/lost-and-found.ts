@@ -18,8 +18,8 @@ const PATIENT = {
 /** A partition of the network, from both sides, until it heals. Source: docs/reference/mesos.md#lost-agent, #misconceptions. */
 export const LOST_AND_FOUND = lesson({
   id: 'lost-and-found',
-  title: both('Lost and found', '失而复得'),
-  subtitle: both('Is a lost task dead?', '丢失的任务真的结束了吗？'),
+  title: both('Lost or unreachable?', '丢失还是不可达？'),
+  subtitle: both('What does each framework hear in a partition?', '网络分区时，各个框架会收到什么？'),
   summary: both('A partition, and the TASK_LOST that comes back.', '网络分区，以及会回来的 TASK_LOST。'),
   scenario: {
     version: 1,

@@ -46,3 +46,13 @@ export function prediction({ answers, correct, experiment, ...question }: Predic
     answers: answers.map((text, n) => ({ text, correct: n === correct, ...experiment })),
   }
 }
+
+/** A host for a lesson in Flow: 1 GB for each CPU, and no disk, so that CPUs alone decide the shares. */
+export function host(id: string, cpus: number, imagePullMs = 3000) {
+  return { id, resources: `cpus:${cpus};mem:${cpus * 1024};ports:[31000-32000]`, imagePullMs }
+}
+
+/** An app's `container`. */
+export function docker(image: string) {
+  return { type: 'DOCKER', docker: { image } }
+}

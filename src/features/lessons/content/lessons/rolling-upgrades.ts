@@ -5,8 +5,8 @@ import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './p
 /** Health, a rolling upgrade, and backoff. Source: docs/reference/marathon.md#apps, #backoff. */
 export const ROLLING_UPGRADES = lesson({
   id: 'rolling-upgrades',
-  title: both('Upgrades, health and backoff', '升级、健康与退避'),
-  subtitle: both('How is an app upgraded without downtime?', '怎样升级才不中断服务？'),
+  title: both('Health checks and backoff', '健康检查与退避'),
+  subtitle: both('What does a deployment wait for, and how long?', '部署在等什么？要等多久？'),
   summary: both(
     'How Marathon replaces running instances and slows down failing ones.',
     'Marathon 如何替换运行中的实例，应用反复失败时又如何退避。',

@@ -1,4 +1,5 @@
 /** Simulates the built-in lessons for their tests. */
+import { getOrAdd } from '#base/collections.ts'
 import { searchMoment } from '#derive/subjects/momentSearch.ts'
 import { type LessonRun, simulateLesson } from '#features/lessons/store/learning/lessonRun.ts'
 import type { Answer, Lesson } from '#model/lesson/document.ts'
@@ -19,11 +20,16 @@ export function scenarioOf(document: ScenarioDocument) {
 
 export const traceOf = (document: ScenarioDocument): TraceStore => simulate(scenarioOf(document), {}).trace
 
-export async function played(lesson: Lesson): Promise<LessonRun> {
+async function play(lesson: Lesson): Promise<LessonRun> {
   const run = await simulateLesson(lesson, (document) => Promise.resolve(traceOf(document)))
   if (!run) throw new Error(`a part of ${lesson.id} is never reached`)
   return run
 }
+
+const RUNS = new Map<Lesson, Promise<LessonRun>>()
+
+/** A lesson's run to its last part. The tests of a file share it. */
+export const played = (lesson: Lesson): Promise<LessonRun> => getOrAdd(RUNS, lesson, () => play(lesson))
 
 /** The run that an answer to the last part's question plays, and where it stops. */
 export function outcomeOf(run: LessonRun, { actions = [], delayMs = 0, moment }: Answer) {

@@ -3,7 +3,7 @@ export const TOPICS = [
   { id: 'offers', lessons: ['saying-no'] },
   { id: 'sharing', lessons: ['quota'] },
   { id: 'tasks', lessons: ['two-acknowledgements', 'executors'] },
-  { id: 'failures', lessons: ['crashes'] },
-  { id: 'operations', lessons: ['outside-marathon', 'draining', 'tickets'] },
+  { id: 'failures', lessons: ['lost-and-found', 'crashes'] },
+  { id: 'operations', lessons: ['rolling-upgrades', 'why-waiting', 'outside-marathon', 'draining', 'tickets'] },
   { id: 'internals', lessons: ['driver-path', 'bcs-process', 'state-machines'] },
 ] as const

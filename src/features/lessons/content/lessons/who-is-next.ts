@@ -19,8 +19,8 @@ export const WHO_IS_NEXT = lesson({
       subjects: [highlight('agent', 'agent-1')],
       title: both('9 CPUs, 18 GB, two frameworks', '9 个 CPU、18 GB、两个框架'),
       text: both(
-        'Mesos divides resources among roles, by default with Dominant Resource Fairness (DRF). Each task of memory-hungry (role A) needs 1 CPU and 4 GB; each of cpu-hungry (role B), 3 CPUs and 1 GB.',
-        'Mesos 默认按主导资源公平（DRF）算法在角色之间分配资源。memory-hungry（角色 A）每个任务要 1 个 CPU 和 4 GB；cpu-hungry（角色 B）要 3 个 CPU 和 1 GB。',
+        'Each offer goes to the role with the lowest dominant share: its largest fraction of any resource. A task of memory-hungry (role A) needs 1 CPU and 4 GB; one of cpu-hungry (role B), 3 CPUs and 1 GB.',
+        '每份邀约都给主导份额最低的角色。主导份额是它在各种资源中的最高占比。memory-hungry（角色 A）每个任务要 1 个 CPU 和 4 GB；cpu-hungry（角色 B）要 3 个 CPU 和 1 GB。',
       ),
       question: prediction({
         text: both(
@@ -34,7 +34,10 @@ export const WHO_IS_NEXT = lesson({
         ],
         correct: 1,
         judgedAt: 6,
-        explanation: both('DRF evens out shares, not tasks.', 'DRF 拉平的是份额，不是任务数。'),
+        explanation: both(
+          'Dominant Resource Fairness (DRF) evens out shares, not tasks.',
+          '主导资源公平（DRF）拉平的是份额，不是任务数。',
+        ),
       }),
       notes: both(
         'This is the example from the DRF paper. Both frameworks have more tasks than fit. Let everybody write down how many tasks each framework should get.',

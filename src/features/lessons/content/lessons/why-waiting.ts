@@ -10,8 +10,8 @@ const AGENT_RESOURCES = 'cpus:4;mem:4096;disk:10240;ports:[31000-32000]'
  */
 export const WHY_WAITING = lesson({
   id: 'why-waiting',
-  title: both('Why is it waiting?', '它为什么在等待？'),
-  subtitle: both('Why is my app waiting while CPUs are free?', 'CPU 明明空闲，应用为什么还在等？'),
+  title: both('Declines, filters and held offers', '拒绝、过滤器与被占用的邀约'),
+  subtitle: both('Which messages are behind a waiting app?', '应用等待的背后有哪些消息？'),
   summary: both(
     'An app that fits no offer, and offers that are never returned.',
     '任何邀约都放不下的应用，以及一直不归还的邀约。',

@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { act, screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
+import { DUPLICATE } from '#features/lessons/content/lessons/duplicate.ts'
 import { FIRST_COURSE } from '#features/lessons/content/lessons/index.ts'
 import { WHO_IS_NEXT } from '#features/lessons/content/lessons/who-is-next.ts'
-import { WHY_WAITING } from '#features/lessons/content/lessons/why-waiting.ts'
 import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { renderInApp } from '#ui/render.fixture.tsx'
@@ -23,14 +23,14 @@ async function showEnding(lesson: Lesson) {
 }
 
 it('continues the first course with the main button', async () => {
-  await showEnding(WHO_IS_NEXT)
-  expect((await screen.findByText(/^Next lesson/)).textContent).toBe('Next lesson: Lost and found')
+  await showEnding(DUPLICATE)
+  expect((await screen.findByText(/^Next lesson/)).textContent).toBe('Next lesson: Who is next')
   expect(screen.queryByText(/first course/)).toBeNull()
 })
 
 it('names the lessons left in the first course, until it is finished', async () => {
-  const app = await showEnding(WHY_WAITING)
-  expect((await screen.findByText(/first course/)).textContent).toContain('“Lost and found”')
+  const app = await showEnding(WHO_IS_NEXT)
+  expect((await screen.findByText(/first course/)).textContent).toContain('“A task that runs twice”')
   const lessons = Object.fromEntries(FIRST_COURSE.map((id) => [id, { reached: 1, done: true }]))
   act(() => learnerProgressStore(app).setState({ lessons }))
   expect((await screen.findByText(/first course/)).textContent).toContain('finished')

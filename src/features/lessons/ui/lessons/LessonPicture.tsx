@@ -76,6 +76,35 @@ const PICTURE_BY_LESSON_ID: Readonly<Record<string, ReactNode>> = {
     block('capacity', 67, 18, 22, 24),
     block('firstShare', 69, 20, 13, 20),
   ],
+  // Three hosts: one too small, one ruled out, one offered to another scheduler.
+  'three-reasons': [
+    block('capacity', 7, 18, 24, 24),
+    block('shortage', 9, 26, 26, 14),
+    block('capacity', 38, 18, 24, 24),
+    <path key="no" data-paint="cross" d="M45 25l10 10m0-10l-10 10" />,
+    block('capacity', 66, 18, 24, 24),
+    block('guaranteed', 68, 20, 20, 20),
+  ],
+  // Two old instances on one host, and two new ones on the other.
+  upgrade: [
+    block('capacity', 6, 18, 32, 24),
+    block('stoppedTask', 8, 20, 13, 20),
+    block('stoppedTask', 23, 20, 13, 20),
+    <path key="on" data-paint="arrow" d="M42 30h12m-4-4l4 4-4 4" />,
+    block('capacity', 58, 18, 32, 24),
+    block('task', 60, 20, 13, 20),
+    block('task', 75, 20, 13, 20),
+  ],
+  // The same task on two hosts, one of which is cut off from the master.
+  duplicate: [
+    <circle key="master" data-paint="master" cx={48} cy={11} r={5} />,
+    <path key="links" data-paint="line" d="M41 14l-16 14M55 14l16 14" />,
+    <path key="cut" data-paint="cross" d="M28 21h10m-5-5v10" />,
+    block('capacity', 8, 31, 34, 22),
+    block('task', 12, 35, 20, 14),
+    block('capacity', 54, 31, 34, 22),
+    block('task', 58, 35, 20, 14),
+  ],
   'twelve-steps': sequenceDiagram(ALL_LANES, [...LAUNCH, message('status', 3, 2)]),
   'saying-no': sequenceDiagram(['scheduler', 'master'], [...REFUSAL, ...REFUSAL]),
   // An app on its way into an offer.
