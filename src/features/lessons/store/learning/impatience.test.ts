@@ -86,9 +86,10 @@ describe.each(lessons.filter(({ parts }) => parts.some(({ task }) => task)))('a 
     user.act(task?.solution as Omit<Action, 'atMs'>, true)
     await user.watch(FRAMES)
     expect(user.progress.strayActions).toHaveLength(1)
+    const { part } = user.progress
     returnToLesson(user.app, lesson, 'back to the lesson')
     await user.watch()
-    expect(user.progress).toMatchObject({ part: 0, strayActions: [] })
+    expect(user.progress).toMatchObject({ part, strayActions: [] })
     for (let presses = 0; user.progress.part < lesson.parts.length - 1; presses += 1) {
       expect(presses).toBeLessThan(3 * lesson.parts.length)
       void user.press()

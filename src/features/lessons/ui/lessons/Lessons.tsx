@@ -157,7 +157,7 @@ export function Lessons(): ReactNode {
   const { t } = useWords('lessons')
   const saved = useStore(learnerProgressStore(useApp()), (state) => state.lessons)
   const lessons = use(loadAllOnce())
-  const course = lessons.filter(({ id }) => FIRST_COURSE.includes(id))
+  const course = FIRST_COURSE.flatMap((courseId) => lessons.filter(({ id }) => id === courseId))
   const others = lessons.filter((lesson) => !course.includes(lesson) && lesson.id !== DEMO_ID)
   const firstIn = (state: ProgressState) =>
     [...course, ...others].find((lesson) => progressStateOf(lesson, saved[lesson.id]) === state)
