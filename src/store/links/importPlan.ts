@@ -22,6 +22,8 @@ export interface ImportPlan {
   /** Ids of apps that were submitted. */
   readonly apps: readonly string[]
   readonly refused: readonly RefusedApp[]
+  /** Id of the refused app that the user has last chosen to correct. */
+  readonly correctedId: string | null
   readonly unknownFiles: readonly UnknownFile[]
   /** Apps of `apps` that were already running and were updated, and the time of the update. */
   readonly changed: ReadonlySet<string>
@@ -33,6 +35,7 @@ export interface ImportPlan {
 export const importPlanStore = createStore<ImportPlan>(() => ({
   apps: [],
   refused: [],
+  correctedId: null,
   unknownFiles: [],
   changed: new Set(),
   changedAtMs: 0,

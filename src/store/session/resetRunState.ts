@@ -2,6 +2,7 @@
 import type { App } from '../app.ts'
 import { comparisonStore } from '../compare/comparing.ts'
 import { RUNNING_CLUSTER_ID } from '../links/builtIn.ts'
+import { importPlanStore } from '../links/importPlan.ts'
 import { machineChoice } from './machineChoice.ts'
 import type { DialogName } from './openPanels.ts'
 import { timelineView } from './timelineView.ts'
@@ -25,6 +26,7 @@ export function resetRunState({ highlight, panels, playback, store, intents }: A
   else if (base !== null && view.isFlow && !embed) intents.setView({ isFlow: false })
   highlight.clear()
   comparisonStore.setState({ side: 'left', seeksOutcome: false, selection: null, origin: null })
+  importPlanStore.setState(importPlanStore.getInitialState())
   machineChoice.setState(machineChoice.getInitialState())
   timelineView.setState({ zoom: null, chosen: {} })
   playback.status.setState(playback.status.getInitialState())

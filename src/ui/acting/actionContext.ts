@@ -1,9 +1,8 @@
 /** Collects what a user's action can refer to at a moment of the run: apps, tasks, agents and frameworks. */
-import { agentsAt, type AppSnapshot, tasksAt } from '#derive/trace/seriesIndex.ts'
+import { agentsAt, tasksAt } from '#derive/trace/seriesIndex.ts'
 import { stateInMaster } from '#derive/why/connections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
-import { isForcedByDefault, isSafeToDestroy } from '#derive/cluster/deployments.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepAt } from '#derive/history/steps.ts'
 import { isTerminal } from '#model/taskState.ts'
@@ -26,10 +25,9 @@ export function actionContextAt(moment: TraceMoment) {
   return {
     ...clusterStatusAt(moment),
     at,
+    moment,
     /** Marathon's apps and the processes of BCS. */
     apps: existingApps(trace, ordinal),
-    isForcedByDefault: (app: AppSnapshot) => isForcedByDefault(moment, app),
-    isSafeToDestroy: (app: AppSnapshot) => isSafeToDestroy(moment, app),
     /** The jobs that have running or waiting tasks. */
     jobs: historyOf(moment)
       .workloads.filter(({ kind, counts }) => kind === 'job' && stepAt(counts, ordinal)?.wanted)

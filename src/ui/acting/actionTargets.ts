@@ -3,9 +3,11 @@
  * In `cluster`, `at` is the time in ms, `down` has the ids of the components that do not run, and a `point` is the
  * latest recorded state of an app or agent. An app's `wanted` is its target number of instances.
  */
+import { decideForceAlone } from '#derive/cluster/force.ts'
 import { canHaveQuota } from '#derive/drf/settings.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
+import { isForced } from '#model/marathon/appRequest.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
 import {
   addResources,
@@ -52,13 +54,14 @@ const noTarget: TargetFinder = () => [{}]
 const findAgents: TargetFinder = (cluster) => cluster.agents.map((agent) => ({ agent }))
 
 /** Creates a finder over all apps. `paramsOf` returns the action's parameters for an app, or null to skip it. */
-function appFinder(paramsOf: (app: AppPoint, force: boolean) => ActionTarget | null): TargetFinder {
-  return ({ apps, scenario, down, isForcedByDefault, isSafeToDestroy }, name) =>
-    apps.flatMap((app) => {
-      const { framework, point } = app
-      const force = name === 'destroyApp' ? isSafeToDestroy(app) : isForcedByDefault(app)
-      const params = isActionSupportedBy(name, frameworkKindById(scenario, framework)) && paramsOf(point, force)
-      return params && !down.has(framework) ? [{ framework, ...params }] : []
+function appFinder(paramsOf: (app: AppPoint) => ActionTarget | null): TargetFinder {
+  return ({ apps, scenario, down, moment }, name) =>
+    apps.flatMap(({ framework, point }) => {
+      const params = isActionSupportedBy(name, frameworkKindById(scenario, framework)) && paramsOf(point)
+      if (!params || down.has(framework)) return []
+      if (!('force' in ACTIONS[name].keys)) return [{ framework, ...params }]
+      const { request } = decideForceAlone(moment, { do: name, framework, ...params })
+      return [{ framework, ...params, force: isForced(request) }]
     })
 }
 
@@ -124,10 +127,10 @@ function rolesOf({ scenario }: ActionContext): readonly string[] {
 
 /** Some finders also propose form values, such as one more instance. `defaultFinder` covers the rest. */
 const FINDERS: Readonly<Partial<Record<ActionName, TargetFinder>>> = {
-  updateApp: appFinder((app, force) => (isPod(app) ? null : { app: { id: app.id, instances: app.wanted + 1 }, force })),
-  scaleApp: appFinder((app, force) => ({ app: app.id, instances: app.wanted + 1, force })),
-  restartApp: appFinder((app, force) => (isPod(app) ? null : { app: app.id, force })),
-  destroyApp: appFinder(({ id }, force) => ({ app: id, force })),
+  updateApp: appFinder((app) => (isPod(app) ? null : { app: { id: app.id, instances: app.wanted + 1 } })),
+  scaleApp: appFinder((app) => ({ app: app.id, instances: app.wanted + 1 })),
+  restartApp: appFinder((app) => (isPod(app) ? null : { app: app.id })),
+  destroyApp: appFinder(({ id }) => ({ app: id })),
   resetDelay: appFinder(({ id, queued }) => (queued > 0 ? { app: id } : null)),
   cancelDeployment: appFinder(({ id, deployments }) => (deployments.length > 0 ? { app: id } : null)),
   request: (cluster, name) => findFrameworks(cluster, name).map((params) => ({ ...params, ...SAMPLE_REQUEST })),

@@ -15,7 +15,7 @@ import { currentBranch } from '#store/session/session.ts'
 import { withActionAfter } from '#store/session/userEdits.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
 import { branchNameFromGroup } from './branchName.ts'
-import { followAction, performUserAction, unnoticedMs } from './perform.ts'
+import { followAction, performUserAction, reportRefusal, unnoticedMs } from './perform.ts'
 
 /** A live cluster takes one action at a time, and a lesson's task asks for a single one. A goal may forbid the action. */
 export function allowsGroupAction({ store, panels }: App, name: ActionName): boolean {
@@ -41,7 +41,8 @@ export function performGroupAction(
   const [first] = drafts
   if (drafts.length === 1) return void performUserAction(app, words, first)
   const { send } = liveStore.getState()
-  if (send && isAtPresent(app.store.getState())) return void send(drafts as readonly Omit<Action, 'atMs'>[])
+  const report = (atMs: number): void => void reportRefusal(app, words, first, atMs, label)
+  if (send && isAtPresent(app.store.getState())) return void send(drafts as readonly Omit<Action, 'atMs'>[], report)
   const { document } = currentBranch(app.store.getState())
   const { actions: earlier = [] } = document
   if (earlier.length + drafts.length > MAX_ACTIONS) {
@@ -53,7 +54,8 @@ export function performGroupAction(
     const extended = withActionAfter(document, first as Omit<Action, 'atMs'>, atMs - 1, unnoticedMs(app, first))
     const actions = [...earlier, ...drafts.map((draft) => ({ ...draft, atMs }) as Action)]
     if (!app.intents.applyAction({ ...extended, actions }, name)) return false
-    followAction(app, words, first, atMs, label)
+    followAction(app, first, atMs)
+    report(atMs)
     return true
   }
   afterSettling(app, words, act, first)

@@ -8,6 +8,7 @@ import { currentBranch } from '#store/session/session.ts'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { removalMenuEntry } from '../editing/removals.ts'
 import { openText } from '../panels/edit/import/openFiles.ts'
+import { fixChoice } from '../panels/explain/why/fixSearch.ts'
 import { performUserAction } from './perform.ts'
 
 const WORDS = makeWords('en', await loadDictionary('en'))
@@ -56,4 +57,39 @@ it('says that a removal has left the live cluster, beside what else it has remov
   removalMenuEntry(app, WORDS, 'agent-1').run()
   await vi.waitFor(() => expect(noticeKeys()).toHaveLength(2))
   expect(noticeKeys()[0]).toBe('notice.branchedFromLive')
+})
+
+function liveFix(app, change) {
+  const { cursor } = app.store.getState()
+  const question = { subject: { app: '/web' }, document: currentBranch(app.store.getState()).document, cursor }
+  return fixChoice(
+    app,
+    WORDS,
+    question,
+    {
+      does: 'force',
+      facts: {},
+      price: { safeguards: [], missing: 0, outageMs: 0 },
+      displacesTasksOf: [],
+      change,
+      launchesAtMs: 1000,
+    },
+    null,
+  )
+}
+
+it('sends a fix to the live cluster', () => {
+  const { app, send } = openLive()
+  const action = { do: 'addAgent', agent: { id: 'big', resources: 'cpus:16;mem:4096' } }
+  liveFix(app, [{ op: 'add', path: '/actions', value: [{ ...action, atMs: 0 }] }]).run()
+  expect(send.mock.calls[0][0]).toEqual([action])
+  expect(app.store.getState().branchIds).toHaveLength(1)
+})
+
+it('says beforehand that a fix of the setup does not change the live cluster', () => {
+  const { app, send } = openLive()
+  const choice = liveFix(app, [{ op: 'add', path: '/seed', value: 7 }])
+  expect(choice.price).toMatch(/does not change the live cluster/)
+  choice.run()
+  expect(send).not.toHaveBeenCalled()
 })

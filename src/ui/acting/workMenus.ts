@@ -14,7 +14,7 @@ import { openDialog } from '#store/session/openPanels.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { brokenVersionOf } from '#derive/brokenVersion.ts'
-import { isForcedByDefault, isSafeToDestroy } from '#derive/cluster/deployments.ts'
+import { decideForceAlone } from '#derive/cluster/force.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { countStepsUntil, stepAt } from '#derive/history/steps.ts'
 import type { Workload } from '#derive/history/types.ts'
@@ -42,17 +42,16 @@ export function appMenuEntries(page: App, words: Words, shown: AppSnapshot): rea
   const { t } = words.with('apps')
   const { id, app: definition, queued, delayUntilMs } = point
   const isInBackoff = queued > 0 && delayUntilMs !== null
-  const entryFor = (action: 'restartApp' | 'resetDelay', force = false): MenuAction =>
-    actionMenuEntry(page, words, { do: action, framework, app: id, ...(force && { force }) })
-  const destroy = { do: 'destroyApp', framework, app: id } as const
+  const entryFor = (action: 'restartApp' | 'resetDelay' | 'destroyApp'): MenuAction =>
+    actionMenuEntry(page, words, decideForceAlone(moment, { do: action, framework, app: id }).request)
   return [
     { label: t('apps.scale'), run: () => openDialog(page.panels, 'scale', id, framework) },
     { label: t('apps.edit'), run: () => openDialog(page.panels, 'submit', id, framework) },
     ...versionEntries(page, words, app),
     // Marathon has no request that restarts a pod.
-    ...(embeddedPod(definition) ? [] : [entryFor('restartApp', isForcedByDefault(moment, app))]),
+    ...(embeddedPod(definition) ? [] : [entryFor('restartApp')]),
     ...(isInBackoff ? [entryFor('resetDelay')] : []),
-    actionMenuEntry(page, words, isSafeToDestroy(moment, app) ? destroy : { ...destroy, force: false }),
+    entryFor('destroyApp'),
   ]
 }
 

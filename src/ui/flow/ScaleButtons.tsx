@@ -1,5 +1,5 @@
 /** − and + beside an app in Flow. */
-import { isUnsafeToOverride } from '#derive/cluster/deployments.ts'
+import { decideForceAlone } from '#derive/cluster/force.ts'
 import { IN_FLIGHT_MS } from '#derive/history/steps.ts'
 import { appAt, type AppSnapshot } from '#derive/trace/seriesIndex.ts'
 import { targetFrameworkOf } from '#model/actions/traits.ts'
@@ -22,24 +22,18 @@ function pendingRequests(session: Session, framework: string): readonly Action[]
     .toSorted((a, b) => a.atMs - b.atMs)
 }
 
-const mayUpgrade = (action: Action): boolean =>
-  action.do === 'request' ? action.method !== 'POST' : ['updateApp', 'restartApp', 'submitGroup'].includes(action.do)
-
 export function ScaleButtons({ snapshot, name }: Readonly<{ snapshot: AppSnapshot; name: string }>): ReactNode {
   const page = useApp()
   const words = useWords('flow')
   const scale = (by: 1 | -1): void => {
     const moment = actionMoment(page)
     const app = appAt(moment.trace, snapshot.framework, snapshot.point.id, moment.ordinal) ?? snapshot
-    const { id, wanted, deployments } = app.point
+    const { id, wanted } = app.point
     const requests = pendingRequests(page.store.getState(), app.framework)
     const pending = requests.filter((one) => one.do === 'scaleApp').findLast((one) => one.app === id)?.instances
     const instances = (pending ?? wanted) + by
-    // Only a launch or a scaling is overridden. During an upgrade, Marathon refuses the request and says why.
-    const isUnsafe = requests.some(mayUpgrade) || isUnsafeToOverride(moment, app)
-    const force = (pending !== undefined || deployments.length > 0) && !isUnsafe
     const request = { do: 'scaleApp', framework: app.framework, app: id, instances } as const
-    if (instances >= 0) performUserAction(page, words, force ? { ...request, force } : request)
+    if (instances >= 0) performUserAction(page, words, decideForceAlone(moment, request, requests).request)
   }
   return (
     <>

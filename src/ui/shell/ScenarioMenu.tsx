@@ -3,6 +3,7 @@ import { PLAYGROUND as PLAYGROUND_DOCUMENT } from '#content/scenarios/playground
 import { PLAYGROUND, titleOf } from '#store/links/builtIn.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { App } from '#store/app.ts'
+import { importPlanStore } from '#store/links/importPlan.ts'
 import { resumeOrOpenBuiltIn, openStoredWorkspace } from '#store/links/opening.ts'
 import { offerLatestRun } from '#store/links/navigationNotices.ts'
 import { liveStore } from '#store/live/live.ts'
@@ -67,6 +68,13 @@ function liveClusterEntry({ t }: Words): readonly MenuAction[] {
   return watch ? [{ label: t('scenario.live'), run: watch }] : []
 }
 
+function importedAppsEntry({ panels }: App, { t }: Words): readonly MenuAction[] {
+  const { apps, refused } = importPlanStore.getState()
+  return apps.length + refused.length > 0
+    ? [{ label: t('scenario.imported'), run: () => openDialog(panels, 'plan') }]
+    : []
+}
+
 export function ScenarioMenu(): ReactNode {
   const app = useApp()
   const words = useWords()
@@ -88,6 +96,7 @@ export function ScenarioMenu(): ReactNode {
         ...(openBuiltInId === null
           ? []
           : [{ label: t('scenario.about'), run: () => openDialog(app.panels, 'premise') }]),
+        ...importedAppsEntry(app, words),
         dcosTimeoutsEntry(app, words),
         ...commandEntry(app, words, 'editor'),
         { label: t('scenario.file'), run: () => chooseFiles(app, words) },

@@ -3,6 +3,7 @@ import { asObject, type Fields, listOf } from '#base/json.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
 import { canRollBack, updateToDefinition } from '#derive/repairs.ts'
+import { withForce } from '#model/marathon/appRequest.ts'
 import { appAt } from '#derive/trace/seriesIndex.ts'
 import { instanceBehavior } from '#derive/why/behavior.ts'
 import type { FixKind } from '#model/fixes.ts'
@@ -67,7 +68,7 @@ function redeployGoodVersion(problem: WaitProblem): readonly Change[] {
   const good = isVersionFailing(problem) ? lastGoodVersion(problem) : null
   if (!good) return []
   const app = appIdOf(workload)
-  const action = updateToDefinition(framework, good.definition, wanted)
+  const action = withForce(updateToDefinition(framework, good.definition, wanted), true)
   const options = { cost: 1.1, supersededBy: ROLLBACKS }
   return [makeChange([addActionOp(problem, action)], 'rollBack', { app, version: good.version }, options)]
 }

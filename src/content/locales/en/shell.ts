@@ -97,6 +97,7 @@ export default {
   'branch.save': 'Save',
   'scenario.about': 'About this scenario',
   'scenario.live': 'Live cluster',
+  'scenario.imported': 'Show the imported apps',
   'scenario.dcos': 'Use DC/OS timeouts',
   'scenario.dcos.inLesson': 'Close the lesson first: its figures depend on its timeouts.',
   'scenario.file': 'Open a file: scenario, app or cluster…',

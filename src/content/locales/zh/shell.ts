@@ -96,6 +96,7 @@ export default {
   'branch.save': '保存',
   'scenario.about': '关于此场景',
   'scenario.live': '实时集群',
+  'scenario.imported': '查看导入的应用',
   'scenario.dcos': '使用 DC/OS 的超时设置',
   'scenario.dcos.inLesson': '请先关闭课程：课程中的数字取决于它的超时设置。',
   'scenario.file': '打开文件：场景、应用或集群…',

@@ -1,8 +1,9 @@
 /** Dialog that scales a Marathon app. An app's `point` is its recorded state at the simulated time that is shown. */
 import { existingApps } from '#derive/cluster/apps.ts'
-import { isUnsafeToOverride } from '#derive/cluster/deployments.ts'
+import { decideForceAlone } from '#derive/cluster/force.ts'
 import { appName } from '#derive/trace/appName.ts'
 import type { ActionKeys } from '#model/actions/actions.ts'
+import { isForced, withForce } from '#model/marathon/appRequest.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -27,11 +28,10 @@ function useScaleDraft(
   name: string,
   point: AppPoint | undefined,
   earlier: ActionKeys['scaleApp'] | null,
-  isUnsafe: boolean,
+  isForcedByDefault: boolean,
 ) {
-  const { wanted = 0, deployments = [] } = point ?? {}
-  // Marathon refuses to change an app during a deployment, unless the request is forced.
-  const proposal = { count: String(wanted + 1), force: deployments.length > 0 && !isUnsafe }
+  const { wanted = 0 } = point ?? {}
+  const proposal = { count: String(wanted + 1), force: isForcedByDefault }
   const base = JSON.stringify(proposal)
   const draft = useFieldsDraft(earlier ? null : `scale ${name}`, () => ({
     count: String(earlier?.instances ?? ''),
@@ -60,8 +60,9 @@ export function ScaleDialog({ about, framework: frameworkOfApp }: DialogProps): 
   const requested = about === null ? apps[0] : findAppAtCursor(session, about, frameworkOfApp)
   const name = chosenName ?? (requested ? appName(scenario, requested.framework, requested.point.id) : '')
   const chosen = apps[names.indexOf(name)]
-  const isUnsafe = chosen !== undefined && isUnsafeToOverride({ trace, scenario, ...session.cursor }, chosen)
-  const { count, force, change, clear } = useScaleDraft(name, chosen?.point, earlier, isUnsafe)
+  const scaling = { do: 'scaleApp', framework: chosen?.framework ?? '', app: chosen?.point.id ?? '' } as const
+  const decision = decideForceAlone({ trace, scenario, ...session.cursor }, scaling)
+  const { count, force, change, clear } = useScaleDraft(name, chosen?.point, earlier, isForced(decision.request))
   if (!chosen) {
     return (
       <DialogFrame title={t('scale.title')} size="small">
@@ -69,10 +70,8 @@ export function ScaleDialog({ about, framework: frameworkOfApp }: DialogProps): 
       </DialogFrame>
     )
   }
-  const { id } = chosen.point
   const send = (): void => {
-    const flag = force ? { force: true } : {}
-    const request = { do: 'scaleApp', framework: chosen.framework, app: id, instances: Number(count), ...flag } as const
+    const request = withForce({ ...scaling, instances: Number(count) }, force)
     if (edited) return void edited.save(request)
     if (!performUserAction(app, words, request)) return
     clear()
@@ -100,7 +99,7 @@ export function ScaleDialog({ about, framework: frameworkOfApp }: DialogProps): 
         data-first
       />
       <CheckField label={t('scale.force')} checked={force} onChange={(next) => change({ force: next })} />
-      {isUnsafe ? <small>{t('notice.unsafeToOverride', { name })}</small> : null}
+      {decision.abandons ? <small>{t('notice.unsafeToOverride', { name })}</small> : null}
     </FormDialog>
   )
 }

@@ -10,7 +10,6 @@ import { describeJsonError, isObject, parseJson } from '#model/marathon/jsonText
 import { parsePod } from '#model/marathon/pod.ts'
 import { isPodDocument, embeddedPod } from '#model/marathon/podDocument.ts'
 import type { App } from '#model/marathon/shape.ts'
-import { isConfigChange } from '#model/marathon/update.ts'
 import { appJson } from '#model/marathon/write.ts'
 import { podJson } from '#model/marathon/writePod.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
@@ -133,10 +132,4 @@ export function changesNothing({ app }: PredictedResponse, cluster: MarathonClus
   const old = findDefinition(cluster, id)
   const write = old?.pod ? podJson : appJson
   return old !== undefined && app !== null && sameJson(write(old), write(app))
-}
-
-/** Whether the update changes more than the number of instances, so that Marathon would replace them all. */
-export function isNewVersion({ app }: PredictedResponse, cluster: MarathonClusterView, id: string): boolean {
-  const old = findDefinition(cluster, id)
-  return old !== undefined && app !== null && isConfigChange(old, app)
 }

@@ -1,5 +1,6 @@
 /** State of the submit dialog: the JSON text of an app or pod, Marathon's predicted response to it, and sending it. */
 import { replacementOf } from '#derive/repairs.ts'
+import { withForce } from '#model/marathon/appRequest.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { ClusterView } from '#model/marathon/answer.ts'
 import { isPodDocument, podOfAction, podRequest } from '#model/marathon/podDocument.ts'
@@ -40,27 +41,23 @@ function useMarathonView(framework: string): ClusterView {
 
 /** What the dialog shows of an earlier request. */
 function requestOf(draft: ActionDraft | undefined) {
-  if (draft?.do === 'submitApp' || draft?.do === 'updateApp') return { ...draft, force: draft.force === true }
-  return draft?.do === 'request'
-    ? { ...draft, app: podOfAction(draft), force: draft.query?.['force'] === 'true' }
-    : null
+  if (draft?.do === 'submitApp' || draft?.do === 'updateApp') return draft
+  return draft?.do === 'request' ? { ...draft, app: podOfAction(draft) } : null
 }
 
 interface RequestOptions {
   readonly framework: string
   /** Null for a new app or pod. */
   readonly id: string | null
-  readonly force: boolean
   readonly isPartial: boolean
   readonly isPod: boolean
 }
 
-function buildRequest(definition: AppJson, { framework, id, force, isPartial, isPod }: RequestOptions): ActionDraft {
-  const flag = force ? { force } : {}
-  if (id === null && isPod) return { ...podRequest(definition, null, force), framework }
-  if (id === null) return { do: 'submitApp', framework, app: definition, ...flag }
-  if (isPartial) return { do: 'updateApp', framework, app: { ...definition, id }, ...flag }
-  return replacementOf({ framework, id, kind: isPod ? 'pod' : 'app' }, definition, force)
+function buildRequest(definition: AppJson, { framework, id, isPartial, isPod }: RequestOptions): ActionDraft {
+  if (id === null && isPod) return { ...podRequest(definition), framework }
+  if (id === null) return { do: 'submitApp', framework, app: definition }
+  if (isPartial) return { do: 'updateApp', framework, app: { ...definition, id } }
+  return replacementOf({ framework, id, kind: isPod ? 'pod' : 'app' }, definition)
 }
 
 /** A lesson plays on to its next part. Its card replaces the caption, so a notice reports an update without effect. */
@@ -108,7 +105,9 @@ export function useAppDraft(idToUpdate: string | null, frameworkOfApp?: string) 
     [draft.text, cluster, updatedId, isPartial],
   )
   const changesId = !isNew && canonicalPath(String(parsed.doc?.['id'] ?? idToUpdate)) !== idToUpdate
-  const forceField = useForce({ framework, id: updatedId, response, cluster }, earlier?.force)
+  const unforced = buildRequest(parsed.doc ?? {}, { framework, id: updatedId, isPartial, isPod })
+  const isUnchanged = updatedId !== null && changesNothing(response, cluster, updatedId)
+  const forceField = useForce(unforced, response.app !== null && !isUnchanged)
   const isAccepted = response.app !== null && !changesId && !forceField.isLocked
   // Only the short form's Balance list asks for new racks; a constraint typed here is taken as it is.
   const addsRacks = [parseAppJson(prefill ?? '').doc, parsed.doc].every(hasRackConstraint) && canAddRacks(session)
@@ -116,15 +115,15 @@ export function useAppDraft(idToUpdate: string | null, frameworkOfApp?: string) 
   /** Sends the request, even one that Marathon will refuse, and closes the dialog. */
   const send = (): void => {
     if (!parsed.doc || changesId) return
-    const request = buildRequest(parsed.doc, { framework, id: updatedId, force: forceField.force, isPartial, isPod })
+    const request = withForce(unforced, forceField.force)
     if (edited) return void edited.save(request)
     const prepare = addsRacks && isAccepted ? withTwoRacks : undefined
-    if (!performUserAction(page, words, request, { prepare })) return
+    if (!performUserAction(page, words, request, { prepare, isRefusalKnown: !isAccepted })) return
     // A refused text is kept as a draft, so that it can be corrected.
     if (isAccepted && isNew) clearSubmittedDrafts(page, 'full')
     else if (isAccepted) draft.clear()
     closeDialog(page.panels)
-    if (isAccepted) resumeLesson(page, !isNew && changesNothing(response, cluster, idToUpdate) ? idToUpdate : null)
+    if (isAccepted) resumeLesson(page, isUnchanged ? idToUpdate : null)
   }
   return {
     ...draft,

@@ -12,7 +12,10 @@ const idOf = (doc: AppJson | null): string | null => (typeof doc?.['id'] === 'st
 /** The id also matches a correction that was begun before the dialog was last closed. */
 function isRefusedImport(draft: string): boolean {
   const draftId = idOf(parseAppJson(draft).doc)
-  return importPlanStore.getState().refused.some(({ id, text }) => text === draft || id === draftId)
+  const { refused, correctedId } = importPlanStore.getState()
+  return (
+    (draftId !== null && draftId === correctedId) || refused.some(({ id, text }) => text === draft || id === draftId)
+  )
 }
 
 /** The id of the app or pod that `doc` updates, or null. `storedDraft`: the saved text of the dialog for a new app. */

@@ -19,6 +19,7 @@ import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { markImported } from '#store/session/branches.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch, type Notice } from '#store/session/session.ts'
+import { reportRefusal } from '../../../acting/perform.ts'
 import { replaceFullDraft } from '../../act/submit/newAppDrafts.ts'
 import { notifyOfWarnings } from './warnings.ts'
 import {
@@ -77,11 +78,14 @@ function submitToOpenCluster(page: App, words: Words, files: readonly ReadFile[]
     return page.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', button })
   const submissions = prepareSubmissions(sessionForAction(page), marathon?.id ?? '', files, notes)
   markImported(page.opener.writer) // Imported apps may be private, and this mark keeps them out of the URL.
-  submitAll(page, words, marathon?.id ?? '', submissions, (changedAtMs) => {
+  submitAll(page, words, marathon?.id ?? '', submissions, ({ actions, atMs }) => {
     notifyOfWarnings(page, words)
     if (marathon && otherMarathon && submissions.accepted.length > 0)
       page.intents.notify({ key: 'notice.import.firstMarathon', params: { name: marathon.id }, tone: 'warning' })
-    showImportResult(page, submissions, { openInNewCluster, changedAtMs })
+    showImportResult(page, submissions, { openInNewCluster, changedAtMs: atMs - 1 })
+    // The list of imported apps shows refusals itself.
+    const [first] = actions
+    if (first && page.panels.getState().dialog?.name !== 'plan') void reportRefusal(page, words, first, atMs)
   })
 }
 
@@ -124,7 +128,15 @@ function showImportResult(
   ]
   const updatedApps = new Set(accepted.flatMap(({ ids, isUpdate }) => (isUpdate ? ids : [])))
   // The dialog `plan` reads this store, and lists what became of each app and file.
-  importPlanStore.setState({ openInNewCluster, changedAtMs, apps, refused, unknownFiles, changed: updatedApps })
+  importPlanStore.setState({
+    openInNewCluster,
+    changedAtMs,
+    apps,
+    refused,
+    correctedId: null,
+    unknownFiles,
+    changed: updatedApps,
+  })
   const hasSeveralResults = apps.length + refused.length + unknownFiles.length > 1
   if (hasSeveralResults || updatedApps.size > 0) return openDialog(panels, 'plan')
 

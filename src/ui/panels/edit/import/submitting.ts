@@ -3,9 +3,8 @@
  * those that Marathon would accept and those that it would refuse; `submitAll` then adds the accepted ones to the run.
  * A file's `found` is its parsed content, and `framework` is the id of the Marathon.
  */
-import { fieldOf } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
-import { isForcedByDefault } from '#derive/cluster/deployments.ts'
+import { decideForce } from '#derive/cluster/force.ts'
 import { appsInGroup } from '#model/import/apps.ts'
 import type { ReadFile } from '#model/import/files.ts'
 import { lastVersions, submitsOf, type Submit, withCapacityForDeployments } from '#model/import/submits.ts'
@@ -32,9 +31,8 @@ import { withActionAfter } from '#store/session/userEdits.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch, playbackMoment, type Session } from '#store/session/session.ts'
 import { branchNameFromAction } from '../../../acting/branchName.ts'
-import { findAppAtCursor } from '../../act/submit/documents.ts'
 import { toIndentedJson } from '../../act/submit/indentedJson.ts'
-import { isNewVersion, marathonViewAtCursor, predictResponse } from '../../act/submit/predictResponse.ts'
+import { marathonViewAtCursor } from '../../act/submit/predictResponse.ts'
 
 export interface Submission {
   /** Ids of the app, the pod, or the apps of a group. */
@@ -202,57 +200,65 @@ function groupOutcomes(file: ImportedFile, group: JsonDocument, cluster: Cluster
   return [...refused, ...accepted.map((app) => appSubmission(app, { isUpdate: isValidUpdate(app, cluster) }))]
 }
 
-/** Whether the update of an existing app or pod overrides its deployment. */
-function isForced(session: Session, framework: string, id: string, definition: unknown): boolean {
-  const app = findAppAtCursor(session, id, framework)
-  if (!app || app.point.deployments.length === 0) return false
-  const cluster = marathonViewAtCursor(session, framework)
-  const response = predictResponse(JSON.stringify(definition), cluster, id, !cluster.pods.includes(id))
-  return isForcedByDefault(playbackMoment(session), app, { isNewVersion: isNewVersion(response, cluster, id) })
-}
-
-function actionsOf(session: Session, framework: string, { accepted, processes }: ValidatedImport) {
+function actionsOf(
+  session: Session,
+  framework: string,
+  { accepted, processes }: ValidatedImport,
+): readonly ActionDraft[] {
   const { document } = currentBranch(session)
   const bcs = document.frameworks.find(({ kind }) => kind === 'bcs')?.id ?? ''
-  const requests = accepted.map(({ ids: [id = ''], request, isUpdate }) => {
-    if (!isUpdate) return { ...request, framework }
-    const force = isForced(session, framework, id, fieldOf(request, request.do === 'request' ? 'body' : 'app'))
-    if (request.do === 'request') return { ...podRequest(request.body, id, force), framework }
-    return { ...request, do: 'updateApp', framework, ...(force && { force }) } as const
-  })
+  const unforced = accepted.map(({ request, isUpdate }) =>
+    isUpdate && request.do === 'submitApp'
+      ? ({ ...request, do: 'updateApp', framework } as const)
+      : { ...request, framework },
+  )
+  const requests = decideForce(playbackMoment(session), unforced).map(({ request }) => request)
   return [...requests, ...processes.map((process) => ({ do: 'submitProcess', framework: bcs, process }) as const)]
 }
 
-/**
- * Submits all requests as the user's next action, and then calls `onSubmitted` with the time just before them. If that
- * fails, a notice says why.
- */
+/** An import's actions, in the order of its accepted definitions and then its processes. */
+export interface SentImport {
+  readonly actions: readonly ActionDraft[]
+  readonly atMs: number
+}
+
+/** Submits all requests as the user's next action, and then calls `onSubmitted`. If that fails, a notice says why. */
 export function submitAll(
   page: App,
   words: Words,
   framework: string,
   validated: ValidatedImport,
-  onSubmitted: (beforeMs: number) => void,
+  onSubmitted: (sent: SentImport) => void,
 ): void {
   const session = sessionForAction(page)
-  const actions = actionsOf(session, framework, validated)
-  if (actions.length === 0) return onSubmitted(session.cursor.at)
+  let actions = actionsOf(session, framework, validated)
+  let atMs = session.cursor.at + 1
+  if (actions.length === 0) return onSubmitted({ actions, atMs })
   const { send } = liveStore.getState()
   if (send && isAtPresent(session)) {
-    if (send(actions, (atMs) => onSubmitted(atMs - 1))) playToOutcome(page)
-  } else if (afterSettling(page, words, () => submitAfterCursor(page, words, framework, validated))) {
-    onSubmitted(session.cursor.at)
+    if (send(actions, (performedAtMs) => onSubmitted({ actions, atMs: performedAtMs }))) playToOutcome(page)
+    return
   }
+  const submit = (settledMs: number): boolean => {
+    // A deployment may end while the cluster settles.
+    actions = actionsOf(page.store.getState(), framework, validated)
+    atMs = settledMs
+    return submitAt(page, words, framework, validated, { actions, atMs })
+  }
+  if (afterSettling(page, words, submit)) onSubmitted({ actions, atMs })
 }
 
-function submitAfterCursor(page: App, words: Words, framework: string, validated: ValidatedImport): boolean {
+function submitAt(
+  page: App,
+  words: Words,
+  framework: string,
+  validated: ValidatedImport,
+  { actions, atMs }: SentImport,
+): boolean {
   const { store, intents } = page
   const { accepted, processes } = validated
-  const session = store.getState()
-  const atMs = Math.floor(session.cursor.at) + 1
-  let { document } = currentBranch(session)
-  for (const action of actionsOf(session, framework, validated))
-    document = withActionAfter(document, action, session.cursor.at)
+  let { document } = currentBranch(store.getState())
+  for (const action of actions) document = withActionAfter(document, action, atMs - 1)
   document = withCapacityForDeployments(document, framework) // Raises Marathon's limit of running deployments.
   // If the edit forks the run, the new branch is named as if only the first app had been submitted.
   const firstSubmit = {

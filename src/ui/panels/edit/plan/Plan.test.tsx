@@ -2,6 +2,7 @@
 import { PLAYGROUND } from '#content/scenarios/playground.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { openScenarioInput } from '#store/links/opening.ts'
+import { actionMoment } from '#store/playback/selectedRow.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { act, fireEvent, screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
@@ -86,6 +87,10 @@ it('counts the instances serving from the start of a forced update', { tags: 'lo
   expect(screen.getByRole('dialog').textContent).toContain('with 0 to 2 instances serving')
 })
 
+function OpenPlan() {
+  return useOpenPanels(({ dialog }) => dialog?.name === 'plan') && <Plan />
+}
+
 function OpenSubmitDialog() {
   return useOpenPanels(({ dialog }) => dialog?.name === 'submit') && <SubmitDialog about={null} />
 }
@@ -103,4 +108,33 @@ it.each([
   await act(async () => work())
   expect(branch().document.actions.at(-1)).toMatchObject(update)
   expect(branch().document.actions.at(-1)).not.toHaveProperty('replace')
+})
+
+it(
+  'lists an import that a deployment locks out as rejected, and lets the user force it',
+  { tags: 'long' },
+  async () => {
+    const healthChecks = [{ protocol: 'MESOS_HTTP', gracePeriodSeconds: 900 }]
+    const slow = { ...web(1), healthChecks, env: { MESOSCOPE_HEALTHY_AFTER: '50' } }
+    const ui = (
+      <>
+        <OpenPlan />
+        <OpenSubmitDialog />
+      </>
+    )
+    const { user, branch } = await importInTurn([web(1), slow, { ...slow, instances: 2 }], {}, ui)
+    expect(screen.getByRole('dialog').textContent).toMatch(/Rejected: 1.*A deployment is upgrading \/web/)
+    await user.click(screen.getByRole('button', { name: 'Fix' }))
+    await user.click(screen.getByLabelText(/force/))
+    await user.click(screen.getByRole('button', { name: 'Update app' }))
+    expect(branch().document.actions.at(-1)).toMatchObject({ do: 'updateApp', app: { instances: 2 }, force: true })
+  },
+)
+
+it('asks why at the moment that the list describes', { tags: 'long' }, async () => {
+  const { app } = await importInTurn([web(99)])
+  fireEvent.click(screen.getByRole('button', { name: 'Why?' }))
+  const { trace, ordinal, at } = actionMoment(app)
+  expect(at).toBeGreaterThan(21_000)
+  expect(existingApps(trace, ordinal).map(({ point }) => point.id)).toEqual(['/web'])
 })

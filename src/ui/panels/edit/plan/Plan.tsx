@@ -1,6 +1,7 @@
 /** The dialog shown after an import. It simulates ahead and says for each app where it runs, or why it does not. */
 import { instancesOfKind } from '#derive/why/appState.ts'
 import { importPlanStore, type RefusedApp } from '#store/links/importPlan.ts'
+import { isLive } from '#store/live/live.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
@@ -14,9 +15,15 @@ import { type AppOutcome, isDeployed, useOutcomes } from './useOutcomes.ts'
 
 const MAX_LISTED_AGENTS = 4
 
-/** `cause`: why the app waits, as text. `settled`: the simulation ahead has finished, so the outcome is final. */
-function ImportedAppRow({ id, app, cause, upgrade, settled }: AppOutcome & { settled: boolean }): ReactNode {
-  const { panels } = useApp()
+interface ImportedAppProps extends AppOutcome {
+  /** Whether the simulation ahead has finished, so that the outcome is final. */
+  readonly settled: boolean
+  /** The time that the outcome describes. */
+  readonly atMs: number
+}
+
+function ImportedAppRow({ id, app, cause, upgrade, settled, atMs }: ImportedAppProps): ReactNode {
+  const { panels, playback, store } = useApp()
   const words = useWords('import')
   const { running: fresh = 0, wanted = 0 } = app?.counts ?? {}
   const running = app?.serving ?? 0
@@ -38,13 +45,17 @@ function ImportedAppRow({ id, app, cause, upgrade, settled }: AppOutcome & { set
     if (tookMs !== null) return words.t('plan.upgraded', { seconds: Math.ceil(tookMs / 1000), least, most })
     return words.t(settled ? 'plan.upgradeStuck' : 'plan.upgrades', { fresh, wanted })
   }
-  const openWhy = (): void => openDialog(panels, 'why', id, app?.workload.framework)
+  const openWhy = (): void => {
+    // Why? explains the moment at the cursor. A live cluster's outcome is its present, which the cursor follows.
+    if (!isLive(store.getState())) playback.seekTime(atMs)
+    openDialog(panels, 'why', id, app?.workload.framework)
+  }
   return (
     <li className={styles.row} data-state={state}>
       <Icon name={state === 'runs' ? 'check' : state === 'waits' ? 'warning' : 'info'} />
       <b>{id}</b>
       <span>{[upgradeText(), statusText()].filter(Boolean).join(' ')}</span>
-      {state === 'waits' ? <Button onClick={openWhy}>{words.t('apps.why')}</Button> : null}
+      {state === 'waits' && app ? <Button onClick={openWhy}>{words.t('apps.why')}</Button> : null}
     </li>
   )
 }
@@ -53,6 +64,7 @@ function RefusedAppRow({ app: { id, text, problems } }: { readonly app: RefusedA
   const page = useApp()
   const { t, maybe } = useWords('import')
   const openInSubmitDialog = (): void => {
+    importPlanStore.setState({ correctedId: id })
     replaceFullDraft(page, text)
     openDialog(page.panels, 'submit')
   }
@@ -75,8 +87,9 @@ function RefusedAppRow({ app: { id, text, problems } }: { readonly app: RefusedA
 export function Plan(): ReactNode {
   const { t, maybe } = useWords('import')
   const plan = useStore(importPlanStore)
-  const { refused, unknownFiles, openInNewCluster } = plan
-  const { outcomes, settled } = useOutcomes(plan)
+  const { unknownFiles, openInNewCluster } = plan
+  const { outcomes, refusals, settled, atMs } = useOutcomes(plan)
+  const refused = [...plan.refused, ...refusals]
   const running = outcomes.filter(isDeployed).length
   const problemsFirst = settled ? outcomes.toSorted((a, b) => Number(isDeployed(a)) - Number(isDeployed(b))) : outcomes
   return (
@@ -100,7 +113,7 @@ export function Plan(): ReactNode {
           </li>
         ))}
         {problemsFirst.map((outcome) => (
-          <ImportedAppRow key={outcome.id} {...outcome} settled={settled} />
+          <ImportedAppRow key={outcome.id} {...outcome} settled={settled} atMs={atMs} />
         ))}
       </ul>
     </DialogFrame>

@@ -14,6 +14,7 @@ import { useEffect } from 'react'
 import { useApp, useGrowingBranch, useWords } from '../../../widgets/context.ts'
 import { useIsLive } from '../../../widgets/useIsLive.ts'
 import { causeText } from '../../inspect/apps/causeText.ts'
+import { refusalsById } from './refusals.ts'
 import { waitForRecords } from '#store/session/waitForRecords.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { isSimulatedPast } from '#store/session/simulated.ts'
@@ -42,7 +43,8 @@ export function isDeployed({ app }: Pick<AppOutcome, 'app'>): boolean {
 /** `settled`: whether the simulation has reached the horizon. Until then the outcomes are provisional. */
 export function useOutcomes({ apps: appIds, changed: updatedIds, changedAtMs: updateMs }: ImportPlan) {
   const words = useWords()
-  const { trace, scenario, document } = useGrowingBranch()
+  const branch = useGrowingBranch()
+  const { trace, scenario, document } = branch
   const history = historyOf({ trace, scenario })
   const [, ...otherMarathons] = frameworksOf(scenario, 'marathon') // An import goes to the first one.
   const isTarget = ({ framework }: { readonly framework: string }): boolean => !otherMarathons.includes(framework)
@@ -65,19 +67,22 @@ export function useOutcomes({ apps: appIds, changed: updatedIds, changedAtMs: up
   const moment = { trace, scenario, at: atMs, ordinal: trace.ordinalAt(atMs) }
   const snapshots = appsAt(trace, moment.ordinal).filter(isTarget)
   const stateById = new Map(snapshots.map((snapshot) => [snapshot.point.id, appStateAt(moment, snapshot)]))
-  const outcomes = appIds.map((id): AppOutcome => {
-    const app = stateById.get(id) ?? null
-    const cause =
-      (settled || isLive) && !isDeployed({ app })
-        ? causeText(
-            words,
-            moment,
-            history.workloads.find((one) => one.id === id && isTarget(one)),
-          )
-        : null
-    return { id, app, cause, upgrade: upgradeById.get(id) ?? null }
-  })
-  return { outcomes, settled }
+  const refusals = refusalsById(words, branch, appIds, updateMs)
+  const outcomes = appIds
+    .filter((id) => !refusals.has(id))
+    .map((id): AppOutcome => {
+      const app = stateById.get(id) ?? null
+      const cause =
+        (settled || isLive) && !isDeployed({ app })
+          ? causeText(
+              words,
+              moment,
+              history.workloads.find((one) => one.id === id && isTarget(one)),
+            )
+          : null
+      return { id, app, cause, upgrade: upgradeById.get(id) ?? null }
+    })
+  return { outcomes, refusals: [...refusals.values()], settled, atMs }
 }
 
 const lastRecordMs = (trace: TraceStore): number => trace.at[trace.count - 1] ?? 0

@@ -1,22 +1,26 @@
 /** The search for fixes, which the caption and the Why? dialog share. A worker simulates one change after another. */
-import { memberAt } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
-import { existingApps } from '#derive/cluster/apps.ts'
-import { isUnsafeToOverride } from '#derive/cluster/deployments.ts'
+import { decideForce } from '#derive/cluster/force.ts'
+import { type Edits, editsBetween } from '#derive/compare/edits.ts'
+import type { ActionGroup } from '#derive/repairGroups.ts'
+import type { UntimedAction } from '#derive/repairs.ts'
 import { effectText, joinClauses, priceText } from '#derive/text/fixText.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
 import { type InstanceFindings, instanceFindings } from '#derive/why/instanceFindings.ts'
 import type { Subject } from '#model/explanation.ts'
 import type { Fix } from '#model/fixes.ts'
+import { isForced } from '#model/marathon/appRequest.ts'
 import { applyPatch } from '#model/patch.ts'
-import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { App } from '#store/app.ts'
+import { isAtPresent, isLive } from '#store/live/live.ts'
 import { applyFix } from '#store/session/applyFix.ts'
 import { showsFlow } from '#store/session/flow.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { currentBranch, type Cursor, runAt } from '#store/session/session.ts'
 import { useMemo } from 'react'
+import { performGroupAction } from '../../../acting/groupActions.ts'
 import type { Choice } from '../../../widgets/ChoiceList.tsx'
 import { useApp } from '../../../widgets/context.ts'
 import { useKeyedState } from '../../../widgets/useKeyedState.ts'
@@ -65,28 +69,37 @@ function useInstancesAt(subject: Subject, { ordinal, at }: Cursor): InstanceFind
   }, [trace, scenario, ordinal, at, subject])
 }
 
-/** Says that a fix's forced request would leave the other apps of a group's deployment unfinished. */
-function overrideNote(app: App, words: Words, { subject, cursor }: FixQuestion, fix: Fix): string | null {
-  const isForced = fix.change.some(
-    (op) => memberAt(op, ['value', 'force']) || memberAt(op, ['value', 'query', 'force']),
-  )
-  if (!isForced || !('app' in subject)) return null
-  const moment = runAt(app.store.getState(), cursor)
-  const waiting = existingApps(moment.trace, moment.ordinal).find(
-    ({ framework, point }) => point.id === subject.app && framework === (subject.scheduler ?? framework),
-  )
-  const isUnsafe = waiting && isUnsafeToOverride(moment, waiting, { isNewVersion: true })
-  return isUnsafe ? words.with('why').t('cancelsGroup') : null
+/** A fix is forced, so that it also works during a deployment. This says what that would leave unfinished. */
+function overrideNote(app: App, words: Words, cursor: Cursor, { left: added }: Edits): string | null {
+  const forced = added.filter((action) => isForced(action) && (action.atMs ?? 0) >= Math.floor(cursor.at))
+  const abandoned = decideForce(runAt(app.store.getState(), cursor), forced).find(({ abandons }) => abandons)?.abandons
+  return abandoned ? words.with('why').t(abandoned === 'group' ? 'cancelsGroup' : 'cancelsUpgrade') : null
+}
+
+function withoutTime(action: Action): UntimedAction {
+  const { atMs: _, ...untimed } = action
+  return untimed as UntimedAction
+}
+
+/** The fix as actions to perform right now. Null if it changes the past or the setup, or waits between its actions. */
+function immediateActions(cursor: Cursor, { left: added, right: replaced, keys }: Edits): ActionGroup | null {
+  const areImmediate = added.every(({ atMs = 0 }) => Math.abs(atMs - cursor.at) <= 1)
+  const [first, ...others] = added.map(withoutTime)
+  return first && areImmediate && replaced.length + keys.length === 0 ? [first, ...others] : null
 }
 
 /** A list entry that applies the fix. */
 export function fixChoice(app: App, words: Words, question: FixQuestion, fix: Fix, now: InstanceFindings): Choice {
   const { document, cursor } = question
   const text = fixText(words, fix)
+  const patched = applyPatch(document, fix.change)
+  const edits = editsBetween(patched.ok ? (patched.value as ScenarioDocument) : document, document)
+  const liveActions = () => (isAtPresent(app.store.getState()) ? immediateActions(cursor, edits) : null)
   const open = (): void => {
-    const patched = applyPatch(document, fix.change)
     if (!patched.ok) return
+    const actions = liveActions()
     closeDialog(app.panels)
+    if (actions) return performGroupAction(app, words, actions, text)
     const atMs = fix.observed?.atMs ?? fix.launchesAtMs
     const changed = extendPastLaunch(patched.value as ScenarioDocument, atMs)
     // A new branch is named after the fix. We keep what `fixText` needs, to write the name again in another language.
@@ -95,7 +108,8 @@ export function fixChoice(app: App, words: Words, question: FixQuestion, fix: Fi
     applyFix(app, changed, branchName, atMs, Math.floor(cursor.at))
   }
   const effect = effectText(words, fix, cursor.at, now, { hasClockMoved: showsFlow(app.store.getState()) })
-  const clauses = [priceText(words, fix), overrideNote(app, words, question, fix)]
+  const pageOnlyNote = isLive(app.store.getState()) && !liveActions() ? words.with('why').t('pageOnly') : null
+  const clauses = [priceText(words, fix), overrideNote(app, words, cursor, edits), pageOnlyNote]
   const price = clauses.some(Boolean) ? joinClauses(words, clauses) : null
   const name = words.with('why').t('applyFix', { fix: words.series([text, effect, price ?? ''].filter(Boolean)) })
   return { label: text, name, effect, price, run: open }
