@@ -13,7 +13,7 @@ const WEB = { id: '/web', cmd: './serve', cpus: 1, mem: 512, instances: 3 }
 const SUBMIT = { atMs: 7000, do: 'submitApp', framework: 'marathon', app: WEB }
 
 function runOf(actions, untilMs, framework = MARATHON) {
-  const agents = [{ id: 'node', resources: 'cpus:8;mem:4096;ports:[31000-32000]' }]
+  const agents = [{ id: 'node', resources: 'cpus:8;mem:4096;disk:1000;ports:[31000-32000]' }]
   const scenario = scenarioOf({ version: 1, agents, frameworks: [framework], actions, untilMs })
   const run = runIndex(simulate(scenario).trace, scenario)
   const at = (ms) => {
@@ -23,7 +23,7 @@ function runOf(actions, untilMs, framework = MARATHON) {
       blocks: blocksOf(run, bars, ordinal),
       use: hostUseOf(run, bars, ordinal),
       beliefs: wrongBeliefsAt({ ...momentOfRecord(run, ordinal), at: ms }).map(
-        ({ holder, thinks, name }) => `${holder} ${thinks} ${name}`,
+        ({ holder, thinks, names }) => `${holder} ${thinks} ${names.join()}`,
       ),
     }
   }
@@ -37,10 +37,10 @@ describe('the blocks of a host', () => {
     const { at } = runOf([SUBMIT, update], 90_000)
     expect(at(19_000).blocks).toMatchObject([{ name: '/web', count: 3, mem: 1536, version: '', look: 'serving' }])
     expect(at(26_000).blocks).toMatchObject([
-      { count: 3, version: 'v1', isOld: true, look: 'serving' },
-      { count: 3, version: 'v2', isOld: false, look: 'starting' },
+      { count: 3, version: 'v1', look: 'serving' },
+      { count: 3, version: 'v2', look: 'starting' },
     ])
-    expect(at(89_000).blocks).toMatchObject([{ count: 3, version: '', isOld: false, look: 'serving' }])
+    expect(at(89_000).blocks).toMatchObject([{ count: 3, version: '', look: 'serving' }])
   })
 
   it.each([
@@ -55,7 +55,24 @@ describe('the blocks of a host', () => {
   })
 })
 
+it('a pod’s block includes its executor, once', () => {
+  const container = (name) => ({ name, resources: { cpus: 0.25, mem: 64 }, exec: { command: { shell: 'x' } } })
+  const body = { id: '/shop', containers: ['api', 'proxy'].map(container) }
+  const { at } = runOf(
+    [{ atMs: 7000, do: 'request', framework: 'marathon', method: 'POST', path: '/v2/pods', body }],
+    15_000,
+  )
+  expect(at(14_000).blocks).toMatchObject([{ count: 1, mem: 128, executorMem: 32, ranges: [{ from: 0, to: 0.6 }] }])
+  expect(at(14_000).use.counted).toEqual({ cpus: 0.6, mem: 160 })
+})
+
 describe('truth and belief', () => {
+  it('name every app of a dead host', () => {
+    const db = { ...SUBMIT, app: { ...WEB, id: '/db', instances: 1 } }
+    const { at } = runOf([SUBMIT, db, { atMs: 20_000, do: 'powerOff', agent: 'node' }], 60_000)
+    expect(at(50_000).beliefs).toEqual(['master runs /web,/db', 'marathon runs /web,/db'])
+  })
+
   it('differ from a power failure until the master notices it', () => {
     const { at } = runOf([SUBMIT, { atMs: 20_000, do: 'powerOff', agent: 'node' }], 130_000)
     expect(at(19_000).beliefs).toEqual([])

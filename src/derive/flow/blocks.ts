@@ -1,6 +1,5 @@
 /** What a host's box shows: its tasks in blocks of equal neighbours, and how much of the host they use. */
 import { sum } from 'd3'
-import { versionOf } from '../cluster/tasks.ts'
 import { realEndOf } from '../history/census.ts'
 import { reallyServes } from '../history/service.ts'
 import { IN_FLIGHT_MS, stepAt, workloadOwner } from '../history/steps.ts'
@@ -8,7 +7,7 @@ import type { Task } from '../history/types.ts'
 import type { RunIndex } from '../records/runIndex.ts'
 import { momentOfRecord } from '../trace/moment.ts'
 import type { Owner } from '../trace/owners.ts'
-import type { CpuRange, TaskBar } from './bars.ts'
+import { type CpuRange, isCountedAt, type TaskBar } from './bars.ts'
 import { versionLabel } from './versions.ts'
 
 /** The master still counts a task that is `dead` or `ended`. An ended one has finished, or its end is being reported. */
@@ -32,10 +31,10 @@ export interface Block {
   readonly owner: Owner
   readonly look: TaskLook
   readonly version: string
-  readonly isOld: boolean
   /** The containers of a pod's instance count once. */
   readonly count: number
   readonly mem: number
+  readonly executorMem: number
   readonly ranges: readonly CpuRange[]
   readonly tasks: readonly { readonly id: string; readonly ranges: readonly CpuRange[] }[]
 }
@@ -63,9 +62,9 @@ export function blocksOf(run: RunIndex, bars: readonly TaskBar[], ordinal: numbe
       owner: workloadOwner(task.workload),
       look,
       version: versionLabel(task, ordinal),
-      isOld: versionOf(task, ordinal) === 'old',
       count: new Set(members.map((bar) => bar.task.launch)).size,
       mem: sum(members, ({ mem }) => mem),
+      executorMem: sum(members, ({ executorMem }) => executorMem),
       ranges: members.length > 1 ? [whole] : ranges,
       tasks: members.map((bar) => ({ id: bar.task.id, ranges: bar.ranges })),
     }
@@ -76,9 +75,8 @@ export function blocksOf(run: RunIndex, bars: readonly TaskBar[], ordinal: numbe
 export function hostUseOf(run: RunIndex, bars: readonly TaskBar[], ordinal: number) {
   const totalOf = (some: readonly TaskBar[]) => ({
     cpus: Math.round(1000 * sum(some, ({ cpus }) => cpus)) / 1000,
-    mem: sum(some, ({ mem }) => mem),
+    mem: sum(some, ({ mem, executorMem }) => mem + executorMem),
   })
   const isReal = ({ task }: TaskBar): boolean => usesResources(lookAt(run, task, ordinal))
-  const isCounted = ({ task }: TaskBar): boolean => stepAt(task.steps, ordinal)?.discrepancy !== 'stillRunning'
-  return { real: totalOf(bars.filter(isReal)), counted: totalOf(bars.filter(isCounted)) }
+  return { real: totalOf(bars.filter(isReal)), counted: totalOf(bars.filter((bar) => isCountedAt(bar, ordinal))) }
 }

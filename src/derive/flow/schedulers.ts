@@ -1,5 +1,7 @@
-/** What the boxes of the schedulers and the master show: the work that waits, and what they wrongly believe. */
+/** What the boxes of the schedulers and the master show: waiting work, upgrades, and what they wrongly believe. */
+import { unique } from '#base/collections.ts'
 import { groups } from 'd3'
+import { isUpgrading } from '../cluster/deployments.ts'
 import { type Mistake, mistakesAt } from '../history/belief.ts'
 import { historyOf } from '../history/history.ts'
 import { serviceAt } from '../history/service.ts'
@@ -35,28 +37,44 @@ export function queuedIn(now: TraceMoment, framework: string): readonly QueuedWo
     .filter(({ count }) => count > 0)
 }
 
+export interface Upgrade {
+  readonly framework: string
+  readonly app: string
+  /** Instances of all versions. */
+  readonly serving: number
+}
+
+export function upgradesAt(now: TraceMoment): readonly Upgrade[] {
+  return workloadsUntil(historyOf(now), now.ordinal)
+    .filter((app) => isUpgrading(app, now.ordinal))
+    .map((app) => ({ framework: app.framework, app: app.id, serving: serviceAt(app, now.ordinal) }))
+}
+
 export interface WrongBelief {
   /** `master`, or the id of a framework. */
   readonly holder: string
   readonly thinks: Mistake['thinks']
-  readonly name: string
+  /** The apps, or the jobs, that it holds this belief about. */
+  readonly names: readonly string[]
+  readonly areApps: boolean
   readonly hosts: readonly string[]
 }
 
-/** A box has room for the first only. That is an app's before a job's, and of those the one that serves least. */
+/** A box has room for the first only. That is about apps rather than jobs, and about the app that serves least. */
 export function wrongBeliefsAt(now: TraceMoment): readonly WrongBelief[] {
   const servingOf = (workload: Workload): number => serviceAt(workload, now.ordinal)
-  return workloadsUntil(historyOf(now), now.ordinal)
+  const mistakes = workloadsUntil(historyOf(now), now.ordinal)
     .toSorted((a, b) => Number(isApp(b)) - Number(isApp(a)) || servingOf(a) - servingOf(b))
-    .flatMap((workload) =>
-      groups(mistakesAt(now, workload), ({ holder, thinks }) => `${holder} ${thinks}`).map(([, alike]) => {
-        const { holder, thinks, task } = alike[0] as Mistake
-        return {
-          holder: holder === 'master' ? holder : workload.framework,
-          thinks,
-          name: workload.id || task.id,
-          hosts: [...new Set(alike.map((mistake) => mistake.task.agent))],
-        }
-      }),
-    )
+    .flatMap((workload) => mistakesAt(now, workload))
+  const holderOf = ({ holder, task }: Mistake): string => (holder === 'master' ? holder : task.framework)
+  return groups(mistakes, (one) => `${holderOf(one)} ${one.thinks} ${isApp(one.task.workload)}`).map(([, alike]) => {
+    const first = alike[0] as Mistake
+    return {
+      holder: holderOf(first),
+      thinks: first.thinks,
+      names: unique(alike.map(({ task }) => task.workload.id || task.id)),
+      areApps: isApp(first.task.workload),
+      hosts: unique(alike.map(({ task }) => task.agent)),
+    }
+  })
 }

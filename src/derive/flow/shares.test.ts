@@ -51,11 +51,7 @@ function competitionOf(seed) {
   return { hosts, trace, pointAt, sheet: flowSheetOf({ trace, scenario }) }
 }
 
-/** Reads `1 vs. 2 of 8 CPUs` and `1 of 8 CPUs < 2 of 8 GB`. */
-function percentagesIn(label) {
-  const spelledOut = label.replace(/([\d.]+) vs\. ([\d.]+) of (\d+)/, '$1 of $3, $2 of $3')
-  return [...spelledOut.matchAll(/([\d.]+) of (\d+)/g)].map(([, held, total]) => Math.round((100 * held) / total))
-}
+const percentagesIn = (label) => [...label.matchAll(/(\d+)%/g)].map(([, percent]) => Number(percent))
 
 describe.each(seeds(6, { nightly: 60 }))('the shares in the competition of seed %i', (seed) => {
   const competition = once(() => competitionOf(seed))
@@ -64,8 +60,8 @@ describe.each(seeds(6, { nightly: 60 }))('the shares in the competition of seed 
     const { trace, pointAt, sheet } = competition()
     const settled = Array.from({ length: trace.count - 1 }, (_, i) => i).filter((i) => trace.at[i] < trace.at[i + 1])
     const shown = settled.flatMap((i) => contestedSharesAt(momentOfRecord(sheet.run, i)).map((box) => ({ ...box, i })))
-    for (const { framework, share, amount, offered, weight, i } of shown) {
-      expect(amount.held / amount.total).toBeCloseTo(share, 9)
+    for (const { framework, share, used, offered, weight, i } of shown) {
+      expect(used.held / used.total + offered).toBeCloseTo(share, 9)
       expect(share).toBeCloseTo(pointAt(shareSeries(ROLES[framework], framework), i)?.value ?? 0, 9)
       expect(weight).toBe(pointAt(shareSeries(ROLES[framework]), i)?.weight ?? 1)
       expect(offered).toBeGreaterThanOrEqual(0)
@@ -87,17 +83,18 @@ describe.each(seeds(6, { nightly: 60 }))('the shares in the competition of seed 
       const partOf = (name, total) =>
         earlier.reduce((sum, { resources }) => sum + parseAmounts(resources)[name], (held[name] ?? 0) / 1000) /
         (hosts * total)
-      return Math.round(100 * Math.max(partOf('cpus', 4), partOf('mem', 4096)))
+      const weight = pointAt(shareSeries(ROLES[framework]), allocation)?.weight ?? 1
+      return Math.round((100 * Math.max(partOf('cpus', 4), partOf('mem', 4096))) / weight)
     }
     const labelled = sheet.rows
       .filter(({ turn }) => turn)
       .map((row) => ({ row, figures: percentagesIn(rowLabel(sheet.run, WORDS, row, Infinity)) }))
       .filter(({ figures }) => figures.length > 0)
     expect(labelled.length).toBeGreaterThan(0)
-    for (const { row, figures } of labelled.filter(({ row: { fromMs } }) => fromMs < 25_000)) {
+    for (const { row, figures } of labelled) {
       const rival = row.framework === 'batch' ? 'marathon' : 'batch'
       const expected = [figureOf(row.framework, row.turn), figureOf(rival, row.turn)]
-      expect(figures).toEqual(expected.slice(0, figures.length))
+      expect(figures).toEqual(expected)
     }
   })
 })

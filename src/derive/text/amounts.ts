@@ -26,6 +26,13 @@ export function sizeText(words: AmountWords, mb: number, options?: Options): str
     : words.say(texts['unit.mb'], { n: mb })
 }
 
+/** For sizes that stand side by side: always in GB, and rounded down unless `round` says otherwise. */
+export function gigabytesText(words: AmountWords, mb: number, round = Math.floor): string {
+  const steps = mb < ROUNDED_FROM_MB ? 100 : 10
+  const n = words.number(round((mb * steps) / MB_PER_GB) / steps, 2)
+  return words.say(words.sentencesOf('units')['unit.gb'], { n })
+}
+
 /** `2 CPUs`, `512 MB`, `1 GB of disk`, `3 ports`; a custom resource with its name. Sizes are given in MB. */
 export function amountText(words: AmountWords, resource: string, amount: number, options?: Options): string {
   const texts = words.sentencesOf('units')

@@ -31,6 +31,9 @@ import { useOwnerColor } from '../widgets/useOwnerColor.ts'
 import { ScaleButtons } from './ScaleButtons.tsx'
 import styles from './side.module.css'
 
+/** A longer name may be cut. */
+const MAX_WHOLE_NAME = 12
+
 interface LineProps extends ComponentProps<'li'> {
   readonly workload: Workload
   readonly facts: HeadFacts
@@ -52,7 +55,9 @@ function Line({ workload, facts, status, problem, menu, children, ...item }: Lin
   return (
     <li {...item} data-routine={status === null || undefined}>
       <i style={blockStyle(useOwnerColor()(owner))} />
-      <strong>{name}</strong>
+      <strong data-tip={name.length > MAX_WHOLE_NAME ? name : undefined}>
+        <bdi>{name}</bdi>
+      </strong>
       {status === null ? null : <span className={styles.status}>{status}</span>}
       {status === null ? null : <span className={styles.count}>{state.numbers ?? state.short}</span>}
       {problem === undefined ? why : null}

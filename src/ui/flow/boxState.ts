@@ -7,6 +7,8 @@ import type { ComponentStep } from '#derive/history/types.ts'
 import { Phrases } from '#derive/text/phrases.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { type ActionDraft, type clusterStatusAt, noEffectReason } from '#store/session/possible.ts'
+import { wrap } from '../diagram/wrap.ts'
+import { textMeasurer, truncate } from '../widgets/textWidth.ts'
 import type { Lane } from './lanes.ts'
 
 type ClusterStatus = ReturnType<typeof clusterStatusAt>
@@ -53,9 +55,37 @@ export function boxStateAt(lane: Lane, now: TraceMoment, status: ClusterStatus |
 }
 
 /** `thinks /db runs on agent-1` */
-export function beliefText(words: FeatureWords<'flow'>, { thinks, name, hosts }: WrongBelief): string {
+export function beliefText(words: FeatureWords<'flow'>, { thinks, names, hosts }: WrongBelief): string {
+  const params = { name: words.list(names), count: names.length }
   return words.t('thinks.where', {
-    belief: words.t(`thinks.${thinks}`, { name }),
+    belief: words.t(`thinks.${thinks}`, params),
     hosts: new Phrases(words).agentOrCount(hosts),
   })
+}
+
+/** The lines of the fullest form of a belief that fits its box. Long names and long lists give way to the verb. */
+export function fittedBelief(
+  words: FeatureWords<'flow'>,
+  belief: WrongBelief,
+  width: number,
+  maxLines: number,
+): readonly string[] {
+  const { thinks, names, areApps } = belief
+  const count = names.length
+  const widthOf = textMeasurer('500 12px')
+  const shortened = names.map((name) =>
+    widthOf(name) <= width ? name : truncate(name.slice(name.lastIndexOf('/') + 1), width - 4),
+  )
+  const verb = thinks === 'unreachable' && widthOf(words.t('is.unreachable')) > width ? 'noContact' : thinks
+  const about = (name: string): string => {
+    const params = { name, count }
+    return words.t(`thinks.${verb}`, params)
+  }
+  const choices = [
+    ...(verb === thinks ? [beliefText(words, { ...belief, names: shortened })] : []),
+    about(words.list(shortened)),
+    about(words.series(shortened)),
+  ]
+  const counted = about(words.t(areApps ? 'count.apps' : 'count.jobs', { count }))
+  return wrap(choices.find((text) => wrap(text, width, widthOf).length <= maxLines) ?? counted, width, widthOf)
 }

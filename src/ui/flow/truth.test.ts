@@ -5,13 +5,16 @@ import { once } from '#base/once.ts'
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { explainFlowRow } from '#derive/flow/explain.ts'
+import { contestedSharesAt, decisionShownAt } from '#derive/flow/shares.ts'
 import { flowSheetOf } from '#derive/flow/sheet.ts'
 import { workloadOwner } from '#derive/history/steps.ts'
 import { resultAt } from '#derive/result/result.ts'
 import { timingAt } from '#derive/result/timing.ts'
+import { momentOfRecord } from '#derive/trace/moment.ts'
 import { seeds } from '#verification/truth/seeds.fixture.ts'
 import { range, sum } from 'd3'
 import { afterAll, describe, expect, it } from 'vitest'
+import { expectTrueBoxes } from './boxes.fixture.ts'
 import { amountOf, APPS, busyRun, interruptedRun, JOBS, sharesBefore } from './busyRun.fixture.ts'
 import { labelOf, verdictLines } from './labels.ts'
 import { expectTimelyUpdates, recordedRun } from './recordedRun.fixture.ts'
@@ -34,6 +37,7 @@ const STATE_WORDS = {
 const plain = (text: string): string =>
   text.replace(/\s/g, ' ').replace(/ \((?:(?:\d+ )?messages? lost|delayed)\)$/, '')
 const workOf = (taskId: string) => APPS[taskId.split('.')[0]] ?? JOBS[taskId.split('-')[0]]
+const percentOf = (share: number): number => Math.round(100 * share + 1e-9)
 const hostsText = (hosts) => (unique(hosts).length === 1 ? hosts[0] : `${unique(hosts).length} agents`)
 const launchedBy = ({ body }) => body.operations.flatMap(({ taskInfos }) => taskInfos)
 const statusOf = ({ body }) => body.update?.status
@@ -56,6 +60,8 @@ function read(document) {
     return {
       index,
       kind: row.kind,
+      stop: row.stop,
+      isNewest: row.stop !== rows[index + 1]?.stop,
       hosts: row.lanes,
       rounds: row.rounds.map((i) => records.find(({ id }) => id === records[i].id)),
       label: plain(label),
@@ -69,6 +75,10 @@ function read(document) {
     trace,
     records,
     launches,
+    sharesAt: (ordinal: number) => {
+      const now = momentOfRecord(run, ordinal)
+      return contestedSharesAt(now, decisionShownAt(now))
+    },
     rowsOf: (...kinds) => shown.filter(({ kind }) => kinds.includes(kind)),
     answeredBy: (calls) => calls.flatMap(({ body }) => offers.filter(({ id }) => body.offerIds?.includes(id))),
     /** Each task's last state in the view of its scheduler. */
@@ -248,6 +258,8 @@ describe.each(seeds(6, { nightly: 60 }))('the rows of a busy run of seed %i', (s
 
   it('give each waiting app a reason for a decline that holds for that offer', () => expectTrueDeclines(run()))
 
+  it('agree with the hosts’ hatching, cells and memory', () => expectTrueBoxes(run()))
+
   it('show a status update in the Overview when it is sent', () => expectTimelyUpdates(run()))
 
   it('come with a headline whose duration is Timing’s total', () => {
@@ -283,8 +295,7 @@ describe.each(seeds(6, { nightly: 60 }))('the rows of a busy run of seed %i', (s
       const allocation = allocationOf(row)
       const winner = schedulerOf(own[0])
       const rival = winner === 'batch' ? 'marathon' : 'batch'
-      const spelledOut = label.replace(/([\d.]+) vs\. ([\d.]+) of ([\d.]+)/, '$1 of $3, $2 of $3')
-      const amounts = [...spelledOut.matchAll(/([\d.]+) of ([\d.]+)/g)].map(([, held, total]) => held / total)
+      const amounts = [...label.matchAll(/(\d+)%/g)].map(([, percent]) => Number(percent))
       if (amounts.length === 0) {
         const isSkipped = (host) => allocation.refusals.some((one) => one.framework === rival && one.agent === host)
         if (/is asking|asked first/.test(label)) expect(label).toContain(` ${NAMES[winner]} `)
@@ -302,10 +313,20 @@ describe.each(seeds(6, { nightly: 60 }))('the rows of a busy run of seed %i', (s
         const granted = [...allocation.grants.filter(({ agent }) => above.includes(agent)), ...more]
         return [winner, rival].map((framework) => shareOf(framework, granted))
       })
-      // Sizes in GB are rounded.
-      const shares = possible.find((pair) => pair.every((share, i) => Math.abs(share - amounts[i]) < 0.001))
-      expect(shares, label).toBeDefined()
-      const [first, second] = shares.map((share) => Math.round(100 * share + 1e-9))
+      expect(
+        possible.map((pair) => pair.map(percentOf)),
+        label,
+      ).toContainEqual(amounts)
+      const [first, second] = amounts
+      const boxes = run().sharesAt(row.stop)
+      if (row.isNewest && boxes.length > 0)
+        expect(
+          boxes.map(({ framework, share, turn }) => [framework, percentOf(share), turn !== null]),
+          label,
+        ).toEqual([
+          [winner, first, true],
+          [rival, second, false],
+        ])
       expect(plain(explain().sentences[0])).toMatch(new RegExp(`\\b${first}% [<=] ${second}%`))
     }
   })
@@ -337,6 +358,7 @@ describe.each(seeds(4, { nightly: 40 }))('the rows of an interrupted launch of s
     for (const reason of [/wide, .* CPUs short/, /deep, .*B.* short/, /spread, blocked by rack/])
       expect(lines).toContainEqual(expect.stringMatching(reason))
     expectTrueDeclines(run)
+    expectTrueBoxes(run)
     expectTimelyUpdates(run)
     timedHeadlines.push(compareTimingWithHeadlines(run))
   })

@@ -1,0 +1,71 @@
+/** The figure in a scheduler's box: its dominant share while it competes, or else what serves during an upgrade. */
+import type { Upgrade } from '#derive/flow/schedulers.ts'
+import { heldText, type SchedulerShare, shareText } from '#derive/flow/shares.ts'
+import type { ReactNode } from 'react'
+import { useWords } from '../widgets/context.ts'
+import { textWidth, truncate } from '../widgets/textWidth.ts'
+import { useOwnerColor } from '../widgets/useOwnerColor.ts'
+import { Hatched } from './Hatched.tsx'
+import styles from './heads.module.css'
+
+interface FigureProps {
+  /** Of the box. */
+  readonly width: number
+  /** Otherwise it has one line, below the name. */
+  readonly isLarge: boolean
+  readonly isNarrow: boolean
+}
+
+/** The percentage and the bar are divided by the weight, as the allocator does before it compares them. */
+export function Share(props: SchedulerShare & FigureProps): ReactNode {
+  const { framework, share, used, offered, weight, turn, width, isLarge, isNarrow } = props
+  const words = useWords('flow')
+  const { t } = words
+  const color = useOwnerColor()({ framework, app: null })
+  const insetPx = isNarrow ? 4 : 9
+  const height = isLarge ? 9 : 5
+  const barPx = width - 2 * insetPx
+  // A weight below 1 can take a share beyond 100%.
+  const pxOf = (part: number): number => barPx * Math.min(1, part / weight)
+  const usedPx = pxOf(share - offered)
+  const offeredPx = pxOf(share) - usedPx
+  const percent = shareText(words, share / weight)
+  const divisor = weight === 1 ? '' : ` ÷ ${words.number(weight)}`
+  // An offer's dominant resource need not be the CPUs, so “0 of 12 CPUs” would make it seem so.
+  const amount = used.held === 0 && offered > 0 ? t('share.unused') : heldText(words, used) + divisor
+  const hasDetails = isLarge && !isNarrow
+  const label = turn === 'lowest' && isLarge ? t(isNarrow ? 'share.lowest.short' : 'share.lowest') : t('share')
+  return (
+    <span className={styles.figure} data-large={isLarge || undefined}>
+      <span>
+        <b style={{ color }}>{percent}</b>{' '}
+        <small className={isNarrow && !isLarge ? 'unseen' : undefined}>{label}</small>
+      </span>
+      <svg width={width} height={height + 2} style={{ color }} data-picture aria-hidden>
+        <rect x={insetPx} y={1} width={barPx} height={height} rx={3} />
+        <rect x={insetPx} y={1} width={usedPx} height={height} rx={3} data-used />
+        {offeredPx >= 1 ? <Hatched x={insetPx + usedPx} y={1} width={offeredPx} height={height} /> : null}
+      </svg>
+      {hasDetails ? (
+        <small>{textWidth(amount) <= width ? amount : shareText(words, share - offered) + divisor}</small>
+      ) : null}
+      {hasDetails && offeredPx >= 1 ? (
+        <small>{t('share.offered', { share: shareText(words, offered / weight) })}</small>
+      ) : null}
+    </span>
+  )
+}
+
+export function Serving({ framework, app, serving, width, isLarge, isNarrow }: Upgrade & FigureProps): ReactNode {
+  const { t, number } = useWords('flow')
+  const color = useOwnerColor()({ framework, app })
+  return (
+    <span className={styles.figure} data-large={isLarge || undefined}>
+      {isLarge ? <strong style={{ color }}>{truncate(app, width - 4)} </strong> : null}
+      <span>
+        <b style={{ color }}>{number(serving)}</b> <small>{t('serving')}</small>
+      </span>
+      {isLarge && !isNarrow ? <small> {t('upgrading')}</small> : null}
+    </span>
+  )
+}

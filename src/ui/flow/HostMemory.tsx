@@ -1,0 +1,92 @@
+/**
+ * A host's memory: a bar in the colours of its tasks, and below it the free amount. A request that does not fit ends
+ * where the bar does, and what is missing lies on the used part, in solid red:
+ *
+ *     [ /db  ][ /web [###]        ]
+ *            1 GB free; needs 2 GB
+ */
+import type { FeatureWords } from '#content/locales/words.ts'
+import { usesResources } from '#derive/flow/blocks.ts'
+import { gigabytesText, partOfTotalText } from '#derive/text/amounts.ts'
+import { cumsum, sum } from 'd3'
+import type { ReactNode } from 'react'
+import { fillOf } from '../theme/fills.ts'
+import { useWords } from '../widgets/context.ts'
+import { textWidth } from '../widgets/textWidth.ts'
+import { useOwnerColor } from '../widgets/useOwnerColor.ts'
+import { Hatched } from './Hatched.tsx'
+import type { HostContents } from './hostContents.ts'
+import { type Lane, placeCpus, scaleFor } from './lanes.ts'
+
+/** The baseline of the label lies this far below the bar. */
+const LABEL_PX = 13
+
+interface HostMemoryProps extends HostContents {
+  readonly host: Lane
+  readonly isNarrow: boolean
+  readonly y: number
+  readonly height: number
+}
+
+/** From the longest to the shortest. */
+function labelsOf(words: FeatureWords<'flow'>, { freeMem, offers, request }: HostContents): readonly string[] {
+  const { t } = words
+  const size = gigabytesText(words, freeMem)
+  const isOffered = freeMem > 0 && sum(offers, ({ mem }) => mem) >= freeMem
+  const free = t(isOffered ? 'memory.offered' : 'memory.free', { size })
+  if (!request) return [free, size]
+  const needed = gigabytesText(words, request.mem, Math.ceil)
+  const needs = t('memory.needs', { size: needed })
+  return [words.series([free, `${request.name} ${needs}`]), words.series([free, needs]), needs, `< ${needed}`]
+}
+
+export function HostMemory(props: HostMemoryProps): ReactNode {
+  const { host, isNarrow, y, height, blocks, reserved, offers, freeMem, request } = props
+  const words = useWords('flow')
+  const colorOf = useOwnerColor()
+  const using = blocks.filter(({ look }) => usesResources(look))
+  const parts = [
+    ...[...using, ...reserved].map(({ owner, mem, executorMem }) => ({ owner, mem: mem + executorMem })),
+    ...offers.map(({ framework, mem }) => ({ owner: { framework, app: null }, mem })),
+  ]
+  const ends = cumsum(parts, ({ mem }) => mem)
+  // A host can be overcommitted.
+  const totalMb = Math.max(host.mem, ...ends)
+  const rectOf = (mb: number, to: number) => {
+    const place = placeCpus({ isNarrow }, scaleFor(host, totalMb), { from: Math.max(0, to - mb), to })
+    return { ...place, y, height }
+  }
+  const bar = rectOf(totalMb, totalMb)
+  const labels = labelsOf(words, props)
+  const label = labels.find((one) => textWidth(one) <= host.width - (isNarrow ? 0 : bar.x)) ?? labels.at(-1)
+  // Below the free end of the bar, if the bar is long enough.
+  const labelEnd = Math.max(bar.x + bar.width, Math.min(host.width, bar.x + textWidth(label ?? '')))
+  const usedMb = sum(using, ({ mem }) => mem)
+  const used = words.t('memory', { used: partOfTotalText(words, 'mem', usedMb, host.mem) })
+  const description = words.series([used, labels[0] ?? ''])
+  return (
+    // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- it is a part of a drawing
+    <g role="img" aria-label={description} data-memory={usedMb}>
+      <rect {...bar} rx={3} />
+      {parts.map(({ owner, mem }, index) => {
+        if (mem === 0) return null
+        const rect = rectOf(mem, ends[index] ?? 0)
+        const color = colorOf(owner)
+        return (
+          <g key={index} style={{ color, fill: fillOf(color) }}>
+            {index < using.length ? <rect {...rect} rx={3} /> : <Hatched {...rect} />}
+          </g>
+        )
+      })}
+      {request ? (
+        <g data-request={request.mem}>
+          <rect {...rectOf(request.mem, totalMb)} rx={3} />
+          <rect {...rectOf(request.mem - freeMem, totalMb - freeMem)} rx={3} data-missing />
+        </g>
+      ) : null}
+      <text x={labelEnd} y={y + height + LABEL_PX}>
+        {label}
+      </text>
+    </g>
+  )
+}
