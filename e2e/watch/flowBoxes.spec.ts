@@ -1,4 +1,4 @@
-/** Flow's boxes and their popovers. `derive/flow/blocks.test.ts` and `shares.test.ts` check their facts. */
+/** Flow's boxes and their popovers. `ui/flow/Heads.test.tsx` and `truth.test.ts` check what the boxes say. */
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { expectAccessible } from '../pages/accessible.ts'
@@ -41,11 +41,8 @@ async function openAt(mesoscope: Mesoscope, atMs: number, actions: readonly obje
   await goToTime(mesoscope, atMs)
 }
 
-test('the boxes and a host’s popover tell truth from belief', async ({ mesoscope, page }) => {
+test('a host’s popover tells truth from belief, and takes and returns the focus', async ({ mesoscope, page }) => {
   await openAt(mesoscope, 15_000, [POWER_OFF])
-  await expect(boxOf(page, 'agent-1')).toContainText('/web× 3')
-  await expect(boxOf(page, 'agent-1').locator('[data-memory]')).toHaveAttribute('data-memory', '1536')
-  await expect(boxOf(page, 'master')).not.toContainText(/thinks|share/)
   await boxOf(page, 'agent-1').getByRole('button', { name: 'agent-1', exact: true }).press('Enter')
   await expect(popoverOf(page)).toBeFocused()
   await expect(popoverOf(page)).not.toContainText('Master’s view')
@@ -53,7 +50,6 @@ test('the boxes and a host’s popover tell truth from belief', async ({ mesosco
   await mesoscope.button('narration.next').click()
   await expect(popoverOf(page)).toContainText('powered off')
   await expect(popoverOf(page)).toContainText('Used by tasks0 CPUs, 0 MBMaster’s view3 CPUs, 1.5 GB')
-  for (const id of ['marathon', 'master']) await expect(boxOf(page, id)).toContainText('thinks /web runs')
   await expectAccessible(page, { name: 'a host’s popover' }, 'all')
 
   await popoverOf(page)
@@ -90,35 +86,16 @@ test('a task keeps its state machines while it plays, and in a link', async ({ m
   expect((await chart.boundingBox()).x).toBeGreaterThanOrEqual(flow.x + flow.width)
 })
 
-test('competing schedulers show their shares, and a weight changes without playing', async ({ mesoscope, page }) => {
+test('the master’s popover changes a weight without playing', async ({ mesoscope, page }) => {
   await openAt(mesoscope, 28_000, COMPETITION)
   await boxOf(page, 'master').click()
-  for (const [id, cpus, share] of [
-    ['marathon', 3, '38%'],
-    ['batch', 5, '63%'],
-  ] as const) {
-    await expect(boxOf(page, id)).toContainText(`waitingshare ${cpus} of 8 CPUs`)
-    await expect(popoverOf(page).locator(`[data-share=${id}]`)).toContainText(`${share} dominant`)
-  }
+  await expect(popoverOf(page).locator('[data-share=batch]')).toContainText('63% dominant')
   await expectAccessible(page, { name: 'the master’s popover' }, 'all')
   await popoverOf(page).locator('[data-share=batch]').getByRole('button').last().dblclick()
-  await expect(boxOf(page, 'batch')).toContainText(/5 of 8( CPUs)? ÷ 3/)
+  await expect(boxOf(page, 'batch')).toContainText('÷ 3')
   const { playing, scenario } = await mesoscope.state()
   expect(playing).toBe(false)
   expect(scenario.actions.filter((action) => action.do === 'setWeight')).toMatchObject([{ weight: 3 }])
-})
-
-test('a decline filter covers its host’s free CPUs only while work waits', async ({ mesoscope, page }) => {
-  await page.goto('/#/s/declined-offers?v=1&view=flow')
-  await mesoscope.ready()
-  await expect(boxOf(page, 'master')).toBeVisible()
-  const filters = page.locator('[data-flow] [data-host] [data-filter]')
-  await goToTime(mesoscope, 20_000)
-  await expect(filters).toHaveText(Array(3).fill(/decline filter until 3[01](\.\d)?\ss/))
-  await expectAccessible(page, { name: 'decline filters' }, 'all')
-  await goToTime(mesoscope, 35_000)
-  await expect(filters).toHaveCount(0)
-  await expect(page.locator('[data-kind=filtered]')).toContainText('report is waiting')
 })
 
 for (const width of [1366, 390])
@@ -178,22 +155,6 @@ test('a picture has the open popover, and strikes dead tasks through', async ({ 
   expect(svg).not.toContain('Restart agent-1')
   // The host's block, and the three tasks in the popover.
   expect(svg.match(/text-decoration="line-through"[^>]*>\/web</g)).toHaveLength(4)
-})
-
-test('a pod’s tasks are named after their containers', async ({ mesoscope, page }) => {
-  const container = (name: string) => ({ name, resources: { cpus: 0.25, mem: 64 }, exec: { command: { shell: 'x' } } })
-  const body = { id: '/shop', containers: ['api', 'proxy'].map(container) }
-  // A pod's executor needs disk, which the other hosts do not have.
-  await openAt(mesoscope, 20_000, [
-    { atMs: 9000, do: 'addAgent', agent: { id: 'agent-3', resources: 'cpus:4;mem:4096;disk:1000' } },
-    { atMs: 12_000, do: 'request', framework: 'marathon', method: 'POST', path: '/v2/pods', body },
-  ])
-  await boxOf(page, 'agent-3').getByRole('button', { name: 'agent-3', exact: true }).press('Enter')
-  await expect(popoverOf(page)).toContainText('/shop (api)')
-  await popoverOf(page)
-    .getByRole('button', { name: /^\/shop \(proxy\)/ })
-    .click()
-  await expect(popoverOf(page).getByRole('heading').first()).toHaveText('/shop (proxy) on agent-3')
 })
 
 test('on a phone, a popover is a sheet above the play buttons', async ({ mesoscope, page }) => {

@@ -13,6 +13,7 @@ import { describe, expect, it } from 'vitest'
 import { parseAmounts } from '../cluster/amounts.ts'
 import { scenarioOf } from '../overview/overview.fixture.ts'
 import { agentViews } from '../cluster/agents.ts'
+import { launchInfoOf } from '../history/launches.ts'
 import { momentOfRecord } from '../trace/moment.ts'
 import { taskBarsOf } from './bars.ts'
 import { explainFlowRow } from './explain.ts'
@@ -99,7 +100,9 @@ describe.each(Object.keys(GENERATORS))('Flow in a %s run', (kind) => {
           (one) => one !== bar && one.task.agent === task.agent && one.from <= from && from < one.to,
         )
         const sizeOf = (one) => one.ranges.reduce((sum, range) => sum + range.to - range.from, 0)
-        const wantedCpus = parseAmounts(task.resources).cpus
+        const isFirst = !others.some((one) => one.task.executor === task.executor)
+        const executor = isFirst ? launchInfoOf(sheet.run.trace, task)?.executor : undefined
+        const wantedCpus = parseAmounts(task.resources).cpus + parseAmounts(executor?.resources ?? '').cpus
         if (task.resources === '' || others.reduce((sum, one) => sum + sizeOf(one), wantedCpus) > cpus + 1e-6) continue
         expect(sizeOf(bar)).toBeCloseTo(wantedCpus)
         const overlaps = (a, b) => a.from < b.to && b.from < a.to

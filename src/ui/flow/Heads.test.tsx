@@ -1,10 +1,13 @@
 // @vitest-environment happy-dom
 // @module-tag long
 import { flowSheetOf } from '#derive/flow/sheet.ts'
+import { podTaskId } from '#model/marathon/ids.ts'
+import { builtIn } from '#store/links/builtIn.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { act } from '@testing-library/react'
 import { describe, expect, it } from 'vitest'
 import { renderInApp } from '../render.fixture.tsx'
+import { taskName } from './ComponentDetails.tsx'
 import { Heads } from './Heads.tsx'
 import { useLanes } from './useLanes.ts'
 
@@ -19,7 +22,7 @@ function Boxes({ width }) {
 const boxOf = (id: string) => document.querySelector(`[data-head="${id}"]`)
 const textOf = (id: string) => boxOf(id).textContent.replace(/\s+/g, ' ')
 
-async function boxesOf(actions, { width = 1050, batch = BATCH, hidesCauses = false } = {}) {
+async function boxesOf(actions, { width = 1050, batch = BATCH, hidesCauses = false, scenario = {} } = {}) {
   const { app, work } = await renderInApp(<Boxes width={width} />)
   const agents = [{ id: 'agent', count: 2, resources: 'cpus:4;mem:4096;disk:1000;ports:[31000-32000]' }]
   const frameworks = [{ id: 'marathon', kind: 'marathon' }, batch]
@@ -32,7 +35,10 @@ async function boxesOf(actions, { width = 1050, batch = BATCH, hidesCauses = fal
       }
     })
   act(() =>
-    app.intents.openDocument({ version: 1, untilMs: 200_000, agents, frameworks, actions }, { name: '', base: null }),
+    app.intents.openDocument(
+      { version: 1, untilMs: 200_000, agents, frameworks, actions, ...scenario },
+      { name: '', base: null },
+    ),
   )
   seek(40_000)
   if (hidesCauses)
@@ -74,6 +80,20 @@ describe('a host', () => {
   })
 })
 
+it('a decline filter covers its host’s free CPUs only while work waits', async () => {
+  const { seek } = await boxesOf([], { scenario: builtIn('declined-offers') })
+  const filters = () => [...document.querySelectorAll('[data-host] [data-filter]')].map((one) => one.textContent)
+  seek(20_000)
+  expect(filters()).toEqual(Array(3).fill(expect.stringMatching(/decline filter until 3[01](\.\d)?\ss/)))
+  seek(35_000)
+  expect(filters()).toEqual([])
+})
+
+it('a pod’s tasks are named after their containers', () => {
+  const id = podTaskId('shop.instance-00000000-0000-0000-0000-000000000000', 'proxy', 1)
+  expect(taskName({ name: '/shop', version: '' }, id)).toBe('/shop (proxy)')
+})
+
 describe('a scheduler', () => {
   it('says how much of its share is only offered, and not that it uses disk', async () => {
     const batch = { id: 'batch', kind: 'hoarder', role: 'batch', startAtMs: 15_000 }
@@ -91,10 +111,10 @@ describe('a scheduler', () => {
       { atMs: 20_000, do: 'submitTasks', framework: 'batch', tasks },
       submit(22_000, { id: '/api', instances: 3 }),
     ])
-    seek(26_000)
+    seek(26_500)
     expect(textOf('batch')).toContain('21% share5 of 8 CPUs ÷ 3')
     expect(document.querySelector('[data-winner]')).toBeNull()
-    seekRow(({ kind, turn, fromMs }) => kind === 'offer' && turn && fromMs > 26_000)
+    seekRow(({ kind, turn, fromMs }) => kind === 'offer' && turn && fromMs > 26_500)
     expect(document.querySelector('[data-winner]')).toBe(boxOf('batch'))
     expect(textOf('batch')).toContain('lowest share')
   })
