@@ -84,12 +84,13 @@ describe.each(lessons.filter(({ parts }) => parts.some(({ task }) => task)))('a 
     // The first two parts may stop within the same millisecond.
     user.app.playback.jumpToRecord(-1)
     user.act(task?.solution as Omit<Action, 'atMs'>, true)
+    // Playing pauses while the simulator searches for the next stop.
+    for (let n = 0; n < 3; n += 1) await user.breathe()
     await user.watch(FRAMES)
     expect(user.progress.strayActions).toHaveLength(1)
-    const { part } = user.progress
     returnToLesson(user.app, lesson, 'back to the lesson')
     await user.watch()
-    expect(user.progress).toMatchObject({ part, strayActions: [] })
+    expect(user.progress).toMatchObject({ part: 0, strayActions: [] })
     for (let presses = 0; user.progress.part < lesson.parts.length - 1; presses += 1) {
       expect(presses).toBeLessThan(3 * lesson.parts.length)
       void user.press()
