@@ -58,7 +58,7 @@ test('a launch expands under the pointer, and keeps its records and marks while 
   await expect.poll(() => topOf(launch)).toBe(top)
   expect([await values('data-records'), await values('data-transition')]).toEqual([records, marks])
   // Selecting a row removes the card of the pings above it.
-  const revive = row(page, /asks for offers again/)
+  const revive = row(page, /asks for offers/)
   const reviveTop = await topOf(revive)
   await revive.locator('[data-row-label]').click()
   await expect(page.getByRole('img', { name: /pings missed/ })).toHaveCount(0)

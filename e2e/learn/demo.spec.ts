@@ -117,7 +117,7 @@ test.describe('with reduced motion', () => {
     await shown.region.getByRole('button', { name: 'Undo' }).click()
     await expect(shown.headline(3)).toBeVisible()
     await shown.region.getByRole('button', { name: 'Exit the lesson' }).click()
-    await expect(page.locator('[data-earlier], [data-subject]')).toHaveCount(0)
+    await expect(page.locator('[data-subject]')).toHaveCount(0)
   })
 
   test('ends with the cluster at the end of the story, also after What if', async ({ mesoscope, page }) => {

@@ -59,7 +59,7 @@ test('rows are selected and explained, and open in the Overview @everywhere', as
   await openFlow(mesoscope)
   const { record } = await mesoscope.state()
   await page
-    .getByRole('option', { name: /^declines 3 agents/ })
+    .getByRole('option', { name: /^declines 3 offers/ })
     .last()
     .click()
   await expect(selectedRowOf(page)).toHaveCount(1)

@@ -220,7 +220,7 @@ describe('rows of the Overview', () => {
     const rows = lastChapter(cluster([submit('/web', 1), submit('/api', 1, 12_000)], 20_000)).rows({ figure })
     expect(rows.slice(1, 5).map(({ shape }) => shape)).toEqual(['pause', 'message', 'pause', 'message'])
     expect(rows[1].label).toContain('until Marathon revives offers')
-    expect(rows[2].label).toBe('Marathon asks for offers again')
+    expect(rows[2].label).toBe('Marathon asks for offers')
     expect(rows.flatMap(({ marks = [] }) => marks.map(({ state }) => state))).not.toContain('offered')
   })
 

@@ -12,7 +12,15 @@ import { momentOfRecord } from '../trace/moment.ts'
 import { DEFAULT_VIEW } from '../view.ts'
 import { firstRecordOf } from './sheet.ts'
 import { NO_CPUS } from './repeats.ts'
-import { awaitedCheckOf, checkResultOf, explainTurn, stateOfRow, textParamsOf, waitingText } from './texts.ts'
+import {
+  awaitedCheckOf,
+  checkResultOf,
+  crashLoopTexts,
+  explainTurn,
+  stateOfRow,
+  textParamsOf,
+  waitingText,
+} from './texts.ts'
 import type { FlowRow } from './types.ts'
 
 /** The Overview's row for the same event, if it has one. */
@@ -62,6 +70,10 @@ function ownExplanation(run: RunIndex, words: Words, row: FlowRow, label: string
   if (row.key === NO_CPUS) return phrases.caption(t('head.noCpus'), t('tell.noCpus'))
   if (row.kind === 'repeat') return phrases.caption(t('head.repeat', params), t('tell.repeat'))
   if (row.kind === 'filtered') return phrases.caption(waitingText(run, words, row), t('tell.filtered', params))
+  if (row.kind === 'noOffers') return phrases.caption(t('head.noOffers'), t('tell.noOffers', params))
+  if (row.kind === 'crashLoop')
+    return phrases.caption(crashLoopTexts(run, words, row, row.stop).title, t('tell.crashLoop'))
+  if (row.kind === 'recovered') return phrases.caption(label, t('tell.recovered'))
   if (row.kind === 'restarted') return phrases.caption(label, t('tell.restarted'))
   if (row.kind === 'healthy') {
     const headline = checkResultOf(run, row) === 'ready' ? t('head.ready', params) : phrases.t('head.healthy', params)

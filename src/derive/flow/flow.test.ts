@@ -21,7 +21,25 @@ import { bottomOf, flowSheetOf, referenceOf } from './sheet.ts'
 import { rowLabel, verdictText } from './texts.ts'
 
 const LANGUAGES = [makeWords('en', en), makeWords('zh', zh)]
-const GENERATORS = { user: (seed) => userRun(seed).document, random: (seed) => fuzzRun(seed).document }
+
+/** An app that keeps crashing, and another that is submitted meanwhile. */
+function withCrashLoop(seed) {
+  const submit = (atMs, app) => ({ atMs, do: 'submitApp', framework: 'marathon', app: { cpus: 1, mem: 32, ...app } })
+  const crash = { id: '/crash', cmd: `sleep ${seed % 3}; exit 1`, instances: 1 + (seed % 2) }
+  return {
+    version: 1,
+    seed,
+    agents: [{ id: 'agent', count: 2, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }],
+    actions: [submit(2000, crash), submit(40_000, { id: '/web', cmd: './serve', cpus: 1 + (seed % 5) })],
+    untilMs: 80_000,
+  }
+}
+const GENERATORS = {
+  user: (seed) => userRun(seed).document,
+  random: (seed) => fuzzRun(seed).document,
+  crashing: withCrashLoop,
+}
 
 function flowOf(document) {
   const scenario = scenarioOf(document)
@@ -73,7 +91,10 @@ describe.each(Object.keys(GENERATORS))('Flow in a %s run', (kind) => {
       const lastDrawn = records.findLast(({ at }) => at < records.at(-1).at - 1000).i
       const isAction = (record) => record.type === 'action' && record.do !== 'call'
       const wanted = records.filter((record) => record.i <= lastDrawn && (isAction(record) || isLaunch(record)))
-      expect(wanted.filter(({ i }) => sheet.indexOfRecord(i) < 0)).toEqual([])
+      const isCounted = ({ i, type }) =>
+        type === 'sent' &&
+        sheet.rows.some((row) => row.kind === 'crashLoop' && row.records[0] < i && i < row.rounds.at(-1))
+      expect(wanted.filter((record) => sheet.indexOfRecord(record.i) < 0 && !isCounted(record))).toEqual([])
       for (const row of sheet.rows.filter((one) => one.kind === 'launch')) {
         const sent = row.records.map((i) => records[i])
         expect(new Set(row.lanes)).toEqual(new Set(sent.map(({ to }) => to)))

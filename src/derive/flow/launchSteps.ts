@@ -9,7 +9,7 @@ import type { Download, Task } from '../history/types.ts'
 import type { RunIndex } from '../records/runIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import type { Cursor } from '../view.ts'
-import { stateOfRow, tasksOfRow } from './texts.ts'
+import { tasksOfRow } from './texts.ts'
 import type { FlowRow } from './types.ts'
 
 /** An executor reports a new process within this time. A later status update is about something else. */
@@ -56,17 +56,18 @@ function stepsFromDownload(run: RunIndex, row: FlowRow, task: Task, cursor: Curs
   return [download, ...startSteps(run, task, cursor)].sort((a, b) => a.endMs - b.endMs || 0)
 }
 
-/** For each host of a download's row. A launch without a download has its steps in the row that reports it as running. */
+/** For each host of a download's row. A launch without a download has its steps in the first row after its start. */
 export function launchesOfRow(run: RunIndex, row: FlowRow, cursor: Cursor): readonly HostLaunch[] {
-  if (row.isMinor || (!isDownloadRow(row) && stateOfRow(row) !== 'TASK_RUNNING')) return []
+  if (row.isMinor) return []
   const stepsOf = (task: Task): readonly LaunchStep[] => {
     if (isDownloadRow(row)) return stepsFromDownload(run, row, task, cursor)
     const isNew = task.acceptOrdinal >= 0 && row.fromMs - (task.processChanges[0]?.atMs ?? -Infinity) <= REPORT_MS
-    const isFromHost = row.arrows.some(({ from }) => from === task.agent)
+    const isFromHost = row.kind !== 'status' || row.arrows.some(({ from }) => from === task.agent)
     const hasDownload = task.launch.tasks.some((one) => historyOf(run).downloadWaitsOf(one).length > 0)
     return isNew && isFromHost && !hasDownload ? startSteps(run, task, cursor) : []
   }
-  return [...group(tasksOfRow(run, row), ({ agent }) => agent).values()]
+  const tasks = tasksOfRow(run, row, isDownloadRow(row) ? row.tasks : row.started)
+  return [...group(tasks, ({ agent }) => agent).values()]
     .map(([task]) => ({ task: task as Task, steps: stepsOf(task as Task) }))
     .filter(({ steps }) => steps.length > 0)
 }

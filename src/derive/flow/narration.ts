@@ -44,7 +44,7 @@ export function narratedRows(sheet: FlowSheet): readonly number[] {
 
 /** These rows usually stay the newest for long enough to be read. */
 const LASTING_KINDS =
-  /ping|pull|fetch|status|healthy|checkFails|Unreachable|Disconnected|Removed|abdicates|masterLeads|repeat|filtered/
+  /ping|pull|fetch|status|healthy|checkFails|Unreachable|Disconnected|Removed|abdicates|masterLeads|repeat|filtered|noOffers|crashLoop|recovered/
 
 /** How far the change's upgrade has come. Null unless it upgrades one app, and is still under way. */
 export function upgradeProgressAt(now: TraceMoment, change: Change) {

@@ -1,22 +1,17 @@
-/** The rows of Flow that come from the history: actions, changes of components, downloads, checks and decline filters. */
-import { getOrAdd } from '#base/collections.ts'
-import { partitionPoint } from '#base/search.ts'
+/** The rows of Flow that come from the history: actions, changes of components, downloads and checks. */
 import { targetFrameworkOf } from '#model/actions/traits.ts'
 import { failedChecksSeries } from '#model/trace/series.ts'
 import { hostOf, isSameButForHost } from '../cluster/hostGroups.ts'
 import { historyOf } from '../history/history.ts'
 import { countStepsUntil, stepAt, workloadOwner } from '../history/steps.ts'
-import type { Component, ComponentStep, Task, TaskStep, UserAction, Workload } from '../history/types.ts'
+import type { Component, ComponentStep, Task, TaskStep, UserAction } from '../history/types.ts'
 import type { RunIndex } from '../records/runIndex.ts'
 import { taskOfFirstGraceFailure } from '../trace/failedChecks.ts'
-import { momentOfRecord } from '../trace/moment.ts'
 import { ownerKey } from '../trace/owners.ts'
-import { diagnoseWorkload } from '../why/explain.ts'
 import { isBackgroundTask } from './background.ts'
-import { filtersOfRow } from './filters.ts'
+import { MAX_RECOVERY_MS, recoveryMsOf } from './crashLoops.ts'
 import type { CheckKind, NoteKind, RowPart } from './types.ts'
-
-const noteAt = (record: number) => ({ record, last: record, framework: null, owner: null, isMinor: false })
+import { itemsFrom, noteAt, waitsFrom } from './waits.ts'
 
 function laneOfAction({ action }: UserAction): string {
   if (action.do === 'addAgent') return action.agent.id
@@ -84,41 +79,22 @@ function graceFailuresFrom(run: RunIndex, first: number): RowPart[] {
   return parts
 }
 
-function itemsFrom<T>(items: readonly T[], ordinalOf: (item: T) => number, first: number): readonly T[] {
-  return items.slice(partitionPoint(0, items.length, (index) => ordinalOf(items[index] as T) < first))
-}
-
-/** Work that has arrived since the allocation before, and gets no offer only because of a decline filter. */
-function filteredParts(run: RunIndex, allocation: number, arrived: ReadonlySet<Workload>): RowPart[] {
-  const moment = momentOfRecord(run, allocation)
-  return [...arrived].flatMap((workload) => {
-    const { id, framework } = workload
-    const lanes = filtersOfRow(run, { last: allocation, framework }).map(({ agent }) => agent)
-    const diagnosis = lanes.length > 0 ? diagnoseWorkload(moment, workload) : null
-    if (diagnosis?.why !== 'Filtered') return []
-    return { ...noteAt(allocation), kind: 'filtered', key: id, framework, owner: workloadOwner(workload), lanes }
+/** The retries of a crash loop that have lasted. Each has its note at the first record after its time of recovery. */
+function recoveriesFrom(run: RunIndex, first: number): RowPart[] {
+  const earliestMs = run.timeOf(Math.max(0, first - 1)) - MAX_RECOVERY_MS
+  return itemsFrom(historyOf(run).tasks, ({ steps }) => steps[0]?.atMs ?? 0, earliestMs).flatMap((task) => {
+    const recoveryMs = recoveryMsOf(run, task)
+    const record = recoveryMs === null ? -1 : run.trace.ordinalAt(recoveryMs - 1) + 1
+    if (record < first || record >= run.trace.count) return []
+    const hasEnded = stepAt(task.steps, record)?.state === 'ended'
+    return hasEnded ? [] : taskParts(run, 'recovered', task, record)
   })
-}
-
-/** A scheduler that revives offers for new work has usually done so by the next allocation. */
-function filteredFrom(run: RunIndex, first: number): RowPart[] {
-  const { allocations, events } = historyOf(run)
-  const arrivals = new Map<number, Set<Workload>>()
-  const since = stepAt(allocations, first - 1)?.ordinal ?? 0
-  for (const event of itemsFrom(events, ({ step }) => step.ordinal, since + 1)) {
-    if (event.kind !== 'counts') continue
-    const { workload, step } = event
-    const next = allocations[countStepsUntil(allocations, step.ordinal - 1)]
-    if (next && step.wanted > (stepAt(workload.counts, step.ordinal - 1)?.wanted ?? 0))
-      getOrAdd(arrivals, next.ordinal, () => new Set()).add(workload)
-  }
-  return [...arrivals].flatMap(([allocation, arrived]) => filteredParts(run, allocation, arrived))
 }
 
 /** The notes from the record `first` on, in order. */
 export function notesFrom(run: RunIndex, first: number): RowPart[] {
   const history = historyOf(run)
-  const parts = [...graceFailuresFrom(run, first), ...filteredFrom(run, first)]
+  const parts = [...graceFailuresFrom(run, first), ...recoveriesFrom(run, first), ...waitsFrom(run, first)]
   for (const event of itemsFrom(history.events, ({ step }) => step.ordinal, first)) {
     // A `call` stands for a message of an outside scheduler, which has its own row.
     if (event.kind === 'action' && event.step.action.do !== 'call') parts.push(actionPart(run, event.step))

@@ -2,9 +2,10 @@
 import { groupBy, unique } from '#base/collections.ts'
 import { parseAmounts } from '../cluster/amounts.ts'
 import type { FlowRow, Verdict } from './types.ts'
+import { causeOf } from './verdicts.ts'
 
 /** Rounds get a new row once the last one has moved this far up. */
-const REPEAT_PX = 320
+export const REPEAT_PX = 320
 /** What an accept leaves over is offered again within this time. */
 const LEFTOVER_MS = 2000
 /** What has been said so many rows earlier is said again. */
@@ -16,10 +17,9 @@ export const NO_CPUS = 'noCpus'
 export const isUnneeded = ({ verdicts }: FlowRow): boolean =>
   verdicts.length > 0 && verdicts.every(({ reason }) => reason?.kind === 'idle')
 
-/** Two declines with the same cause may differ in the missing amount. */
-function causeOf({ reason }: Verdict): string {
-  if (reason?.kind === 'misfit') return `${reason.subject} ${reason.reason}`
-  return reason?.kind === 'backoff' ? `${reason.subject} backoff` : (reason?.kind ?? '')
+function appAndCause(verdict: Verdict): string {
+  const { reason } = verdict
+  return reason && 'subject' in reason ? `${reason.subject} ${causeOf(verdict)}` : causeOf(verdict)
 }
 
 /** The rows above an index, nearest first, back to the last action. */
@@ -29,7 +29,7 @@ export function rowsSinceAction(rows: readonly FlowRow[], end: number): readonly
   return action < 0 ? above : above.slice(0, action)
 }
 
-const causesOf = (verdicts: readonly Verdict[]): string => unique(verdicts.map(causeOf)).sort().join()
+const causesOf = (verdicts: readonly Verdict[]): string => unique(verdicts.map(appAndCause)).sort().join()
 const byHost = ({ verdicts }: FlowRow) => [...groupBy(verdicts, ({ agent }) => agent)]
 
 /** Whether each host has been declined for the same causes before, in or after the last round with an accept. */
@@ -45,10 +45,19 @@ function wasDeclinedBefore(above: readonly FlowRow[], declines: FlowRow): boolea
   return byHost(declines).every(([host, verdicts]) => causes.get(host) === causesOf(verdicts))
 }
 
+/** Whether the user has just given a scheduler work, and it has not answered any offer since. */
+function isFirstAnswer(rows: readonly FlowRow[], index: number, framework: string | null): boolean {
+  const above = rowsSinceAction(rows, index)
+  const action = rows[index - above.length - 1]
+  const hasAnswered = above.some((row) => row.framework === framework && row.verdicts.length > 0)
+  return action?.kind === 'action' && action.owner?.framework === framework && !hasAnswered
+}
+
 /** Null if the round is worth its own rows, as the unneeded offers of the start are. */
 function counterKeyOf(rows: readonly FlowRow[], index: number, declines: FlowRow): string | null {
   const { verdicts, framework } = declines
-  if (!isUnneeded(declines) && verdicts.every(({ resources }) => parseAmounts(resources).cpus === 0)) return NO_CPUS
+  const hasNoCpus = !isUnneeded(declines) && verdicts.every(({ resources }) => parseAmounts(resources).cpus === 0)
+  if (hasNoCpus) return isFirstAnswer(rows, index, framework) ? null : NO_CPUS
   const above = rowsSinceAction(rows, index)
   const followsAction = above.length < index
   if (!(isUnneeded(declines) && followsAction) && !wasDeclinedBefore(above, declines)) return null

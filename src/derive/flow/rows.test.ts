@@ -3,6 +3,8 @@ import { makeWords } from '#content/locales/words.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
 import { pageOverviewOf } from '../contest/pageOverview.ts'
+import { historyOf } from '../history/history.ts'
+import { failureAt } from '../history/steps.ts'
 import { momentAt } from '../moment/moment.ts'
 import { scenarioOf } from '../overview/overview.fixture.ts'
 import { findOutcomeRecord } from '../outcome.ts'
@@ -25,7 +27,7 @@ function submit(atMs, id, fields) {
 }
 
 function flowOf(actions, { untilMs = 60_000, frameworks = [] } = {}) {
-  const agents = [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }]
+  const agents = [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;disk:1000;ports:[31000-32000]' }]
   const marathon = { id: 'marathon', kind: 'marathon' }
   const scenario = scenarioOf({ version: 1, agents, frameworks: [marathon, ...frameworks], actions, untilMs })
   const { trace } = simulate(scenario)
@@ -60,14 +62,14 @@ describe('the rows of Flow', () => {
     const { sheet, rows, labelOf } = flowOf([submit(7000, '/web', SPREAD)])
     const start = rows.filter(({ fromMs }) => fromMs < 7000).map(labelOf)
     expect(start.filter((label) => /offers|declines/.test(label))).toEqual([
-      'offers 3 agents',
-      'declines 3 agents: not needed',
+      'sends 3 offers',
+      'declines 3 offers: not needed',
     ])
     expect(narratedRows(sheet).map((index) => labelOf(rows[index]))).toEqual([
       'action',
-      'asks for offers again',
-      'offers 3 agents',
-      'accepts 3 agents',
+      'asks for offers',
+      'sends 3 offers',
+      'accepts 3 offers',
       'launch /web × 3',
       '/web × 3 running',
     ])
@@ -134,6 +136,115 @@ describe('the rows of Flow', () => {
     expect(labels).toContain('marks agent-1 unreachable')
     expect(labels).toContain('1 old instance of /web had died')
     expect(labels).not.toContain('/web failed')
+  })
+})
+
+describe('a crash loop in Flow', () => {
+  const pod = {
+    id: '/crash',
+    containers: ['exit 1', './serve'].map((shell, n) => ({
+      name: `c${n}`,
+      resources: { cpus: 1, mem: 64 },
+      exec: { command: { shell } },
+    })),
+  }
+  const crashing = submit(7000, '/crash', { cmd: 'exit 1' })
+  const kindsOf = (rows, kind) => rows.filter((row) => row.kind === kind)
+
+  it.each([
+    ['an app', [crashing]],
+    ['an app that runs for a while', [submit(7000, '/crash', { cmd: 'sleep 3; exit 1', ...SPREAD })]],
+    ['an app beside one that waits', [submit(3000, '/big', { cpus: 5 }), crashing]],
+    ['a pod', [{ atMs: 7000, do: 'request', framework: 'marathon', method: 'POST', path: '/v2/pods', body: pod }]],
+  ])('of %s has two attempts, and then one row', (_name, actions) => {
+    const { rows, labelOf } = flowOf(actions, { untilMs: 90_000 })
+    expect(kindsOf(rows, 'launch')).toHaveLength(2)
+    expect(kindsOf(rows, 'crashLoop')).toEqual([rows.at(-1)])
+    expect(labelOf(rows.at(-1))).toMatch(/^Marathon keeps relaunching \/crash: \d+ failures, launch delay 1\S*\ss → /)
+  })
+
+  it('includes the attempts that fail their health checks', () => {
+    const healthChecks = [
+      { protocol: 'MESOS_HTTP', path: '/', delaySeconds: 0, intervalSeconds: 2, gracePeriodSeconds: 5 },
+    ]
+    const app = submit(7000, '/sick', {
+      healthChecks,
+      portDefinitions: [{ port: 0 }],
+      env: { MESOSCOPE_HEALTHY_AFTER: 'never' },
+    })
+    const { rows } = flowOf([app], { untilMs: 90_000 })
+    expect(rows.filter(({ fromMs }) => fromMs > 35_000)).toEqual([])
+    expect(rows.at(-1).kind).toBe('crashLoop')
+  })
+
+  it('counts only the failures up to the cursor, with the delay after the last one', () => {
+    const { run, rows } = flowOf([submit(7000, '/crash', { cmd: 'exit 1', backoffSeconds: 2, backoffFactor: 2 })])
+    const labelAt = (ms) => rowLabel(run, WORDS, rows.at(-1), run.trace.ordinalAt(ms)).replaceAll('\u00a0', ' ')
+    const failures = run.trace.ordinalAt(59_000)
+    const ends = historyOf(run).tasks.map((task) => failureAt(task, failures).atMs)
+    expect(labelAt(ends[2] - 1000)).toContain('2 failures, launch delay 2 s → 4 s')
+    expect(labelAt(ends[2] + 1000)).toContain('3 failures, launch delay 2 s → 8 s')
+  })
+
+  it('shows the next attempt after an action in full, and so the launch of a repaired version', () => {
+    const repair = {
+      atMs: 60_000,
+      do: 'updateApp',
+      framework: 'marathon',
+      force: true,
+      app: { id: '/crash', cmd: './a' },
+    }
+    const { rows, labelOf } = flowOf([crashing, submit(30_000, '/web', {}), repair], { untilMs: 90_000 })
+    const main = rows.filter(({ kind, fromMs }) => fromMs > 30_000 && /launch|crashLoop/.test(kind)).map(labelOf)
+    expect(main).toEqual([
+      'launch /web, /crash',
+      expect.stringContaining('keeps'),
+      expect.stringContaining('launch /crash v2'),
+    ])
+  })
+
+  it('ends with a row for an attempt that lasts', () => {
+    const broken = { atMs: 1000, do: 'failLaunches', step: 'fetch' }
+    const app = submit(7000, '/web', { fetch: [{ uri: 'https://example.com/web.tgz' }] })
+    const { run } = flowOf([broken, app])
+    const repair = { atMs: run.timeOf(historyOf(run).tasks[2].acceptOrdinal) + 20, do: 'repairLaunches' }
+    const { rows, labelOf } = flowOf([broken, app, repair])
+    expect(kindsOf(rows, 'launch')).toHaveLength(2)
+    expect(labelOf(rows.at(-1))).toBe('/web: no new failure')
+  })
+})
+
+describe('work that gets no usable offer', () => {
+  const fill = (mem) => submit(7000, '/all', { cpus: 4, mem, instances: 3 })
+  const labelsAfter = ({ rows, labelOf }) => rows.filter(({ fromMs }) => fromMs >= 20_000).map(labelOf)
+
+  it.each([
+    ['the cluster is full', [fill(4096)], []],
+    ['hoarder is holding the offers', [], [{ id: 'hoarder', kind: 'hoarder', startAtMs: 5000 }]],
+  ])('is told once that %s', (cause, actions, frameworks) => {
+    const flow = flowOf([...actions, submit(20_000, '/web', {})], { frameworks })
+    expect(labelsAfter(flow)).toEqual(['action', 'asks for offers', `nothing to offer: ${cause}`])
+    expect(rowLabel(flow.run, { ...WORDS, hidesCauses: true }, flow.rows.at(-1), Infinity)).toBe('nothing to offer')
+  })
+
+  it('is told so if it is a job', () => {
+    const frameworks = [{ id: 'batch', kind: 'batch', tasks: [{ id: 'job', atMs: 20_000, cpus: 1 }] }]
+    expect(labelsAfter(flowOf([fill(4096)], { frameworks }))).toEqual(['nothing to offer: the cluster is full'])
+  })
+
+  it('has a reason on each host that is offered without CPUs', () => {
+    const { rows, verdictsOf } = flowOf([fill(128), submit(20_000, '/web', {})])
+    const declines = rows.findLast(({ kind }) => kind === 'decline')
+    expect(verdictsOf(declines).toSorted()).toEqual([1, 2, 3].map((n) => `agent-${n} /web: 1 CPU short`))
+    expect(rows.filter(({ kind }) => kind === 'noOffers')).toEqual([])
+  })
+
+  it('says that a decline is for a replaced version', () => {
+    const update = { atMs: 20_000, do: 'updateApp', framework: 'marathon', force: true, app: { id: '/db', mem: 64 } }
+    const { rows, verdictsOf } = flowOf([submit(7000, '/db', { mem: 6144 }), update])
+    const later = rows.filter(({ kind, fromMs }) => kind === 'decline' && fromMs > 20_000).flatMap(verdictsOf)
+    expect(later.length).toBeGreaterThan(0)
+    for (const line of later) expect(line).toMatch(/\/db: old version: .*B short$/)
   })
 })
 

@@ -3,6 +3,9 @@ import { partitionPoint } from '#base/search.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { historyOf } from '../history/history.ts'
+import { countStepsUntil } from '../history/steps.ts'
+import type { UserAction } from '../history/types.ts'
 import type { RowReference } from '../moment/selectedRow.ts'
 import { type RunIndex, runIndex } from '../records/runIndex.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
@@ -12,8 +15,10 @@ import { notesFrom } from './notes.ts'
 import { isUnneeded } from './repeats.ts'
 import { addPart, SAME_ROUTINE_MS } from './rows.ts'
 import type { FlowRow, RowPart } from './types.ts'
+import { cardsByHost } from './verdicts.ts'
 
-const ROW_PX = { minor: 18, ping: 24, plain: 28, tags: 42, download: 54 }
+/** `card`: for each further card on a host. `started`: for the tag of a task's start above a card. */
+export const ROW_PX = { minor: 18, ping: 24, plain: 28, tags: 42, card: 46, started: 18, download: 54, crashLoop: 50 }
 const QUIET_PX_PER_MS = 0.0005
 /** Quiet time is drawn in proportion up to here, and then more and more compressed. */
 export const PROPORTIONAL_MS = 60_000
@@ -27,7 +32,7 @@ function quietPx(ms: number): number {
 }
 
 export const isCheckRow = ({ kind }: FlowRow): boolean =>
-  kind === 'checkFails' || kind === 'unhealthy' || kind === 'healthy'
+  kind === 'checkFails' || kind === 'unhealthy' || kind === 'healthy' || kind === 'recovered'
 
 /** Whether a row has a tag with a verdict, a download, a filter or the result of a check on each of its hosts. */
 export function hasTags(row: FlowRow): boolean {
@@ -39,7 +44,10 @@ function heightOf(row: FlowRow): number {
   if (row.isMinor) return ROW_PX.minor
   if (row.kind === 'ping') return ROW_PX.ping
   if (row.kind === 'pull' || row.kind === 'fetch') return ROW_PX.download
-  return hasTags(row) && row.kind !== 'healthy' ? ROW_PX.tags : ROW_PX.plain
+  if (row.kind === 'crashLoop') return ROW_PX.crashLoop
+  if (!hasTags(row) || row.kind === 'healthy') return ROW_PX.plain
+  const cards = Math.max(1, ...cardsByHost(row).map(({ length }) => length))
+  return ROW_PX.tags + (cards - 1) * ROW_PX.card + (row.started.length > 0 ? ROW_PX.started : 0)
 }
 
 export const firstRecordOf = ({ records }: FlowRow): number => records[0] as number
@@ -143,6 +151,19 @@ export class FlowSheet {
       found = index
     }
     return found
+  }
+
+  /** The stop of the last row before the newest action; -1 if there is none. */
+  stopBeforeLastAction(ordinal: number): number {
+    const { actions } = historyOf(this.run)
+    for (let index = countStepsUntil(actions, ordinal) - 1; index >= 0; index -= 1) {
+      const { action, ordinal: record, atMs } = actions[index] as UserAction
+      const previousMs = actions[index - 1]?.atMs ?? -Infinity
+      // Actions in quick succession have one result.
+      if (action.do !== 'call' && atMs - previousMs > SAME_ROUTINE_MS)
+        return this.rows[this.lastIndex((row) => firstRecordOf(row) < record)]?.stop ?? -1
+    }
+    return -1
   }
 
   /** The lower end of the sheet at a cursor. */

@@ -31,7 +31,10 @@ export type MessageKind =
 /** The results of a task's checks, named like the Overview's texts. `checkFails` is in the grace period. */
 export type CheckKind = 'checkFails' | 'unhealthy' | 'healthy'
 
-/** `repeat` counts declined rounds of offers that tell nothing new. `filtered`: new work waits for a decline filter. */
+/**
+ * `repeat` counts declined rounds of offers that tell nothing new, and `crashLoop` an app's failed attempts, until it
+ * has `recovered`. `filtered`: new work waits for a decline filter. `noOffers`: the master has nothing to offer for it.
+ */
 export type FlowRowKind =
   | MessageKind
   | NoteKind
@@ -42,6 +45,9 @@ export type FlowRowKind =
   | 'pull'
   | 'fetch'
   | 'filtered'
+  | 'noOffers'
+  | 'crashLoop'
+  | 'recovered'
 
 /** A lane is `client`, `master`, or the id of a framework or an agent. */
 export interface FlowArrow {
@@ -101,7 +107,9 @@ export interface FlowRow extends Pick<RowPart, 'kind' | 'key' | 'framework' | 'i
   readonly tasks: string[]
   readonly offers: AnsweredOffer[]
   readonly verdicts: Verdict[]
-  /** For a `repeat`: the last record of each round that it counts. */
+  /** The tasks whose start it is the first row to show. */
+  readonly started: string[]
+  /** For a `repeat`: the last record of each round that it counts. For a `crashLoop`: of each part that it replaces. */
   readonly rounds: number[]
   readonly fromMs: number
   last: number

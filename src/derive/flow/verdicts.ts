@@ -16,6 +16,22 @@ export function declineVerdicts(run: RunIndex, sent: number): readonly Verdict[]
   )
 }
 
+/** Two declines with the same cause may differ in the missing amount. */
+export function causeOf({ reason }: Verdict): string {
+  if (reason?.kind !== 'misfit') return reason?.kind ?? ''
+  return reason.isOldVersion ? 'oldVersion' : reason.reason
+}
+
+/** For each host, the verdicts that share a card: those of an accept, or of a decline with the same cause. */
+export function cardsByHost({ kind, verdicts }: FlowRow): readonly (readonly (readonly Verdict[])[])[] {
+  return [...groupBy(verdicts, ({ agent }) => agent).values()].map((own) => {
+    if (kind === 'accept') return [own]
+    // A host can be declined twice in a row, for the parts of its resources that two roles may use.
+    const ofLastOffer = own.filter(({ id }) => id === own.at(-1)?.id)
+    return [...groupBy(ofLastOffer, causeOf).values()]
+  })
+}
+
 /** The number of apps that were waiting at the decline of an offer, but were too many to get a verdict. */
 export function omittedAppCount(run: RunIndex, row: FlowRow, verdict: Verdict): number {
   return recordedDecline(run.trace, row.framework ?? '', verdict.id)?.omittedApps ?? 0

@@ -9,7 +9,7 @@ it('a launch is drawn with short labels, and keeps the whole ones', () => {
   expect(messages.map(drawn).toSorted()).toEqual(
     [
       'run /web × 3',
-      'asks for offers again',
+      'asks for offers',
       'offers 3 agents',
       'accepts agent-1',
       'declines 2 offers: not needed',

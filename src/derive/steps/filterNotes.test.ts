@@ -149,7 +149,7 @@ describe('UPDATE_FRAMEWORK', () => {
     const run = playground([submit(app('/prod/api', 1, { role: 'prod' })), scale(30_000, '/prod/api', 2)], 40_000)
     expect(textIds(run)).toEqual(['suppress', 'updateAddsRole', 'suppress', 'updateWants', 'suppress'])
     expect(labels(run, MESSAGES).match(/wants offers for role prod/g)).toHaveLength(2)
-    expect(labels(run, DEPTHS.overview).match(/asks for offers again/g)).toHaveLength(2)
+    expect(labels(run, DEPTHS.overview).match(/asks for offers/g)).toHaveLength(2)
   })
 
   it('clears no filter of a role that was never suppressed', () => {

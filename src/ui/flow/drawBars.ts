@@ -1,6 +1,5 @@
 /** Draws what lies behind Flow's rows: the tasks as bars on their hosts' CPUs, and the times in which a component is down. */
 import type { TaskBar } from '#derive/flow/bars.ts'
-import { versionOf } from '#derive/cluster/tasks.ts'
 import { lookAt, type TaskLook } from '#derive/flow/blocks.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil, IN_FLIGHT_MS, isRealEnd, workloadOwner } from '#derive/history/steps.ts'
@@ -8,9 +7,6 @@ import { select } from 'd3'
 import { fillOf, trackOpacityOf } from '../theme/fills.ts'
 import { type Lane, placeCpus, scaleFor } from './lanes.ts'
 import { aboveView, barTop, belowView, hasChanged, leftOf, markY, rowDuring, type Scene } from './scene.ts'
-
-/** `old`: it serves, and its app has a newer version. */
-type BarLook = TaskLook | 'old'
 
 /** A shorter part of a bar is left to the next one. */
 const MIN_PART_PX = 4
@@ -25,20 +21,17 @@ function yOrOpen(scene: Scene, ordinal: number): number {
 function partsOf(scene: Scene, bar: TaskBar) {
   const { task, from, to } = bar
   const { run } = scene.sheet
-  const changes = [...task.launch.service, ...task.steps, ...task.processChanges, ...task.workload.versions].map(
-    ({ ordinal }) => ordinal,
-  )
+  const changes = [...task.launch.service, ...task.steps, ...task.processChanges].map(({ ordinal }) => ordinal)
   // A process ends a moment before the master hears of it. That moment gets no part of its own.
   const isLasting = (ordinal: number): boolean => to === Infinity || run.timeOf(to) - run.timeOf(ordinal) > IN_FLIGHT_MS
   const later = changes.filter((ordinal) => ordinal > from && ordinal < to && isLasting(ordinal))
   const records = [from, ...later.sort((a, b) => a - b)]
   const top = barTop(scene.sheet, bar)
   const bottom = Math.max(top + MIN_PART_PX, yOrOpen(scene, to))
-  const parts: { look: BarLook; top: number; bottom: number }[] = []
+  const parts: { look: TaskLook; top: number; bottom: number }[] = []
   for (const record of records) {
     const y = record === from ? top : Math.max(top, yOrOpen(scene, record))
-    const plain = lookAt(run, task, record)
-    const look = plain === 'serving' && versionOf(task, record) === 'old' ? 'old' : plain
+    const look = lookAt(run, task, record)
     const last = parts.at(-1)
     if (last && (last.look === look || bottom - y < MIN_PART_PX || y > scene.nowY)) continue
     if (last) last.bottom = y

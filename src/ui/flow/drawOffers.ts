@@ -28,7 +28,7 @@ export function freePlaces({ sheet, lanes }: Scene, row: FlowRow, host: Lane, cp
   return freeCpusAt(sheet.run, host, firstRecordOf(row), cpus).map((range) => placeCpus(lanes, host, range))
 }
 
-function drawHatched(parent: TagGroup, { x, width }: Place, y: number, height: number): void {
+export function drawHatched(parent: TagGroup, { x, width }: Place, y: number, height: number): void {
   let path = ''
   for (let start = HATCH_STEP_PX - height; start < width; start += HATCH_STEP_PX) {
     const from = Math.max(0, start)

@@ -61,18 +61,43 @@ it('a link’s selected row stays in view when the part of its lesson arrives', 
   expect(pingsAfter([{ earlierUntil: -1 }, { earlierUntil: ordinal }])).toContain('ping 1 of 5: no answer')
 })
 
-it('a phone’s tag for two apps has their whole names', async () => {
+it('a phone’s tag for two apps has a mark and their whole names', async () => {
   const app = { id: '/mailer', cmd: './serve', cpus: 0.1, mem: 32 }
   const apps = [app, { ...app, id: '/search', constraints: [['hostname', 'UNIQUE']] }].map((one) => submit(32_000, one))
-  expect(drawOnPhone(await pageAt(38_000, apps), 2000)('[data-tag=accepted]').join()).toContain('/search /mailer')
+  expect(drawOnPhone(await pageAt(38_000, apps), 2000)('[data-tag=accepted]').join()).toContain('✓ /search /mailer')
 })
 
-it('a decline’s tag names both waiting apps', async () => {
+it('a declined host has a mark and a reason for each waiting app', async () => {
   const apps = [
     { id: '/a', cpus: 6 },
     { id: '/b', mem: 6000 },
   ].map((app) => submit(32_000, { cmd: './serve', ...app }))
-  expect(drawOnPhone(await pageAt(38_000, apps), 2000)('[data-tag=refused]').at(-1)).toMatch(/\/a.*\/b/)
+  const [a, b] = drawOnPhone(await pageAt(38_000, apps), 2000)('[data-tag=refused]').slice(-2)
+  expect(a).toMatch(/^✕ \/a \d\sCPUs short$/)
+  expect(b).toMatch(/^✕ \/b [\d.,]+\s[MG]B/)
+})
+
+it('a task’s start stands above its failed health check', async () => {
+  const healthChecks = [{ protocol: 'MESOS_HTTP', path: '/', delaySeconds: 0, gracePeriodSeconds: 60 }]
+  const app = {
+    id: '/sick',
+    cmd: './serve',
+    cpus: 0.1,
+    mem: 32,
+    healthChecks,
+    portDefinitions: [{ port: 0 }],
+    env: { MESOSCOPE_HEALTHY_AFTER: 'never' },
+  }
+  const textsOf = drawOnPhone(await pageAt(40_000, [submit(32_000, app)]), 2000)
+  const tags = textsOf('[data-tag]')
+  expect(tags.slice(-2)).toEqual([expect.stringMatching(/^exe/), expect.stringMatching(/^\/sick/)])
+})
+
+it('free play fades the rows before the last action', async () => {
+  const app = await pageAt(40_000, [submit(32_000, { id: '/new', cmd: './serve', cpus: 0.1, mem: 32 })])
+  const textsOf = drawOnPhone(app, 2000)
+  expect(textsOf('.rows > [data-earlier]').join()).toContain('launch /web')
+  expect(textsOf('.rows > :not([data-earlier])')[0]).toBe('Submit /new')
 })
 
 it('a lost task gets no cross while its process is running', async () => {
@@ -118,9 +143,12 @@ function figureAtEnd(untilMs, actions) {
 }
 
 it('a long export keeps its cause and its newest rows', async () => {
-  const app = { id: '/crash', cmd: 'exit 1', cpus: 0.1, mem: 32, backoffFactor: 1 }
-  const figure = figureAtEnd(200_000, [submit(40_000, app)])
-  expect(flowText('mermaid', figure, {}, WORDS)).toMatch(/Submit \/crash[^]*: \d+ rows hidden\n[^]*: 19\d(\.\d)?\ss: /)
+  // Each instance lasts too long to be part of a crash loop.
+  const app = { id: '/crash', cmd: 'sleep 61; exit 1', cpus: 0.1, mem: 32, backoffFactor: 1 }
+  const figure = figureAtEnd(1_500_000, [submit(40_000, app)])
+  expect(flowText('mermaid', figure, {}, WORDS)).toMatch(
+    /Submit \/crash[^]*: \d+ rows hidden\n[^]*: 1,?4\d\d(\.\d)?\ss: /,
+  )
   await renderInApp(<FlowFigureLayout figure={figure} width={900} />)
   expect(document.querySelectorAll('[data-records]')).toHaveLength(200)
   expect(document.body.textContent).toMatch(/Submit \/crash.*rows hidden/)

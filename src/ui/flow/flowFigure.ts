@@ -76,7 +76,7 @@ export function flowNotes({ sheet, parts }: FlowFigure, words: MomentWords, expl
 /** The text formats label each arrow and note, so one on a host counts only what that host has. */
 function rowOnHost({ run }: FlowSheet, row: FlowRow, ends: readonly string[]): FlowRow {
   const lanes = row.lanes.filter((id) => ends.includes(id))
-  if (lanes.length === 0 || row.kind === 'action') return row
+  if (lanes.length === 0 || row.kind === 'action' || row.kind === 'crashLoop') return row
   const tasks = tasksOfRow(run, row).flatMap(({ id, agent }) => (lanes.includes(agent) ? id : []))
   const arrows = row.arrows.filter(({ from, to }) => lanes.includes(from) || lanes.includes(to))
   return { ...row, lanes, tasks, arrows }

@@ -1,6 +1,7 @@
 /** What the drawing of Flow's sheet needs to know, and the geometry that its parts share. */
 import { sameJson } from '#base/json.ts'
 import { type TaskBar, taskBarsOf } from '#derive/flow/bars.ts'
+import { hasCrashedInLoop } from '#derive/flow/crashLoops.ts'
 import { bottomOf, firstRecordOf, type FlowSheet } from '#derive/flow/sheet.ts'
 import type { FlowRow } from '#derive/flow/types.ts'
 import type { MomentWords } from '#derive/moment/moment.ts'
@@ -25,7 +26,7 @@ export interface Scene {
   readonly topY: number
   readonly bottomY: number
   readonly selected: FlowRow | undefined
-  /** In a lesson, the rows up to this record belong to earlier parts. */
+  /** The rows up to this record fade: they belong to a lesson's earlier parts, or precede the last action. */
   readonly earlierUntil?: number
 }
 
@@ -111,6 +112,7 @@ export function barsInView(view: Pick<Scene, 'sheet' | 'lanes' | 'known' | 'topY
       bar.from <= known.ordinal &&
       lanes.byId.has(bar.task.agent) &&
       (bar.to > known.ordinal || markY(sheet, bar.to) > topY) &&
-      barTop(sheet, bar) <= nowY,
+      barTop(sheet, bar) <= nowY &&
+      !hasCrashedInLoop(sheet.run, bar.task, known.ordinal),
   )
 }

@@ -38,7 +38,8 @@ const plain = (text: string): string =>
   text.replace(/\s/g, ' ').replace(/ \((?:(?:\d+ )?messages? lost|delayed)\)$/, '')
 const workOf = (taskId: string) => APPS[taskId.split('.')[0]] ?? JOBS[taskId.split('-')[0]]
 const percentOf = (share: number): number => Math.round(100 * share + 1e-9)
-const hostsText = (hosts) => (unique(hosts).length === 1 ? hosts[0] : `${unique(hosts).length} agents`)
+const offersText = (verb, hosts, verbOfSeveral = verb) =>
+  unique(hosts).length === 1 ? `${verb} ${hosts[0]}` : `${verbOfSeveral} ${hosts.length} offers`
 const launchedBy = ({ body }) => body.operations.flatMap(({ taskInfos }) => taskInfos)
 const statusOf = ({ body }) => body.update?.status
 const schedulerOf = ({ from, to }) => `${from} ${to}`.match(/driver:(\w+)/)[1]
@@ -207,10 +208,15 @@ describe.each(seeds(6, { nightly: 60 }))('the rows of a busy run of seed %i', (s
       expect(own.flatMap(({ body }) => body.offers.map(({ hostname }) => hostname))).toEqual(
         expect.arrayContaining(hosts),
       )
-      expect(label.split(':')[0]).toBe(`offers ${hostsText(hosts)}`)
+      expect(label.split(':')[0]).toBe(offersText('offers', hosts, 'sends'))
     }
     for (const { kind, label, own } of rowsOf('accept', 'decline'))
-      expect(label.split(':')[0]).toBe(`${kind}s ${hostsText(answeredBy(own).map(({ hostname }) => hostname))}`)
+      expect(label.split(':')[0]).toBe(
+        offersText(
+          `${kind}s`,
+          answeredBy(own).map(({ hostname }) => hostname),
+        ),
+      )
     for (const { label, lines, own } of rowsOf('accept', 'decline', 'repeat'))
       expect(new Set(lines.map((line) => line.split(':')[0])), label).toEqual(
         new Set(answeredBy(own).map(({ hostname }) => hostname)),

@@ -57,10 +57,10 @@ export function textWidth(text: string): number {
 }
 
 /** Shortens a text in its middle, because names differ at either end. */
-export function truncate(text: string, width: number): string {
+export function truncate(text: string, width: number, measure: WidthOf = textWidth): string {
   let short = text
   const maxKept = Math.min(text.length - 1, Math.ceil(width / MIN_LETTER_PX))
-  for (let kept = maxKept; kept > 1 && textWidth(short) > width; kept -= 1)
+  for (let kept = maxKept; kept > 1 && measure(short) > width; kept -= 1)
     short = `${text.slice(0, Math.floor(kept / 2))}…${text.slice(-Math.ceil(kept / 2))}`
   return short
 }

@@ -72,10 +72,10 @@ describe('a lesson’s picture', { tags: 'long' }, () => {
   })
 
   it.each([
-    [1, 6, /asks for offers again\|.*offers/],
+    [1, 6, /asks for offers\|.*offers/],
     [11, 4, /offers.*2 CPUs/],
     [2, 9, /a filter is set for 120 s/],
-    [2, 10, /wants offers\|Marathon asks for offers again/],
+    [2, 10, /wants offers\|Marathon asks for offers/],
     [8, 7, /^Marathon subscribes\|.*cancel/],
     [10, 3, /a filter is set for 120 s/],
     [8, 3, /^learns after 10\ss that the master’s ZooKeeper session expired/],
