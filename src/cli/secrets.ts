@@ -41,8 +41,8 @@ export function redactAndReport(document: ScenarioDocument, heading = 'note: rep
   // A replaced key may be a secret, and standard error often ends up in a log.
   const places = new Map(replaced.map(({ redactedPath: path, owner }) => [path, { path, owner, name: '' }]))
   printPlaces(heading, [...places.values()])
-  const { hosts, apps, images, uris } = remaining
-  for (const [what, names] of Object.entries({ 'host names': hosts, 'app ids': apps, images, addresses: uris }))
+  const { hosts, apps, images } = remaining
+  for (const [what, names] of Object.entries({ 'host names': hosts, 'app ids': apps, images }))
     if (names.length > 0) printNote(`note: ${what} remain: ${abbreviateNames(names, MAX_NAMES)}`)
   return redacted
 }

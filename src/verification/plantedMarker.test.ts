@@ -1,7 +1,7 @@
 // @module-tag long
 /** Puts a marker into every key and every string of a scenario, in turn, and looks for it in all that is shared. */
-import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { getOrAdd } from '#base/collections.ts'
 import { inflate } from '#cli/deflate.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { figureText, singleFigure } from '#derive/figure/figureText.ts'
@@ -12,6 +12,7 @@ import { decodeLink } from '#model/link/decode.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { KINDS, REMAINING_PATHS } from '#model/secrets/kinds.fixture.ts'
 import { CLUSTER } from '#sim/components/index.ts'
+import { simulate } from '#sim/simulate.ts'
 import { traceAsJsonLines } from '#store/api/jsonLines.ts'
 import { builtIn } from '#store/links/builtIn.ts'
 import { sharedBranchName } from '#store/links/privacy.ts'
@@ -53,45 +54,68 @@ const SCENARIOS = {
 
 /** The places that docs/privacy.md lists besides `REMAINING_PATHS`. */
 const OF_CLUSTER = /^\/(?:title|(?:agents|frameworks)\/n\/(?:id|hostname|attributes\/.*|tasks\/n\/(?:id|image)))$/
-const IS_URI = /(?:uri|uris\/n|uris\/n\/value|webui_url|path)$/
 
-function isListed(path, text) {
-  if (text.includes('://') || IS_URI.test(path)) {
-    // Only the host and the file's name remain, but a request to Marathon keeps its path.
-    const remaining = path === '/actions/n/path' ? /^[^?\s]*/ : /^(?:\w+:\/\/[^/@]*(?=\/)|[^/]*$)|[^/]*$/g
-    return (
-      !text
-        .replace(/[?#;\s].*/s, '')
-        .replace(remaining, '')
-        .includes(MARKER) && !/[?#;\s].*lavender/s.test(text)
-    )
-  }
-  return REMAINING_PATHS.test(path) || OF_CLUSTER.test(path) || path.endsWith('enableFeatures/n')
-}
+const isListed = (path) => REMAINING_PATHS.test(path) || OF_CLUSTER.test(path) || path.endsWith('enableFeatures/n')
 
-/** Ways in which a secret gets into a text: alone, pasted after it, or as a part of a URI. */
-const FORMS = [
+/** Ways in which a secret gets into a text: alone, or pasted after it. */
+const TEXT_FORMS = [
   () => MARKER,
   (text) => `${text}-${MARKER}`,
   (text) => `${text}=${MARKER}`,
   (text) => `${text}\n  PIN: ${MARKER}`,
   (text) => `${text}?token=${MARKER}`,
-  (text) => text.replace(/\/(?!.*\/)|$/, `/${MARKER}/`),
 ]
+
+/** The marker in each part of an address. A URL is replaced even within a name that stays. */
+const ADDRESSES = [
+  `${MARKER}://files.example/a.tgz`,
+  `https://${MARKER}:2024/x9@files.example/a.tgz`,
+  `https://ann:${MARKER}@files.example/a.tgz`,
+  `https://ann:2024/${MARKER}@files.example/a.tgz`,
+  `https://${MARKER}.example/a.tgz`,
+  `https://files.example:${MARKER}/a.tgz`,
+  `https://files.example/${MARKER}/a.tgz`,
+  `https://files.example/download/${MARKER}`,
+  `https://files.example/${MARKER}.tar.gz`,
+  `https://files.example/a.${MARKER}`,
+  `https://files.example/a.tgz;id=${MARKER}`,
+  `https://files.example/a.tgz?${MARKER}`,
+  `https://files.example/a.tgz#${MARKER}`,
+  `${MARKER}:2024/x9@files.example/a`,
+  `${MARKER}/health`,
+  `/health/${MARKER}`,
+  `/v2/other/${MARKER}`,
+]
+const IS_ADDRESS = /\/(?:uri|uris\/n|uris\/n\/value|webui_url|path|image|image\/id)$/
+
+/** Every part of an address is tried where addresses belong, and one address with the marker throughout elsewhere. */
+function formsOf(text, path) {
+  const throughout = `${MARKER}://${MARKER}@${MARKER}/${MARKER}/${MARKER}`
+  return [...TEXT_FORMS.map((form) => form(text)), throughout, ...(IS_ADDRESS.test(path) ? ADDRESSES : [])]
+}
+
+/** A marker may stay as part of a listed name, or of the id in the path of a request. */
+function mayStay(path, text) {
+  if (text.includes('://')) return false
+  if (path === '/actions/n/path') return /^\/v2\/apps\/[\w/-]+$/.test(text)
+  if (IS_ADDRESS.test(path)) return isListed(path) && /^[\w/-]+$/.test(text)
+  return isListed(path)
+}
 
 /** Copies of a value, each with the marker in one string or key, or in a new key. `place` tells these apart. */
 function* plantings(value, path = '', place = '') {
   if (typeof value === 'string')
-    for (const text of FORMS.map((form) => form(value))) yield { path, place, text, value: text }
+    for (const [form, text] of formsOf(value, path).entries()) yield { path, place, form, text, value: text }
   if (typeof value !== 'object' || value === null) return
   const entries = Object.entries(value)
   const isList = Array.isArray(value)
   const withEntry = (index, entry) =>
     isList ? value.with(index, entry[1]) : Object.fromEntries(entries.toSpliced(index, 1, entry))
-  if (!isList) yield { path: `${path}/KEY`, place, text: MARKER, value: withEntry(entries.length, [MARKER, 5]) }
+  if (!isList)
+    yield { path: `${path}/KEY`, place, form: 0, text: MARKER, value: withEntry(entries.length, [MARKER, 5]) }
   for (const [index, [key, member]] of entries.entries()) {
-    for (const text of isList ? [] : FORMS.map((form) => form(key)))
-      yield { path: `${path}/KEY`, place: `${place}/${key}/KEY`, text, value: withEntry(index, [text, member]) }
+    for (const [form, text] of isList ? [] : formsOf(key, '').entries())
+      yield { path: `${path}/KEY`, place: `${place}/${key}/KEY`, form, text, value: withEntry(index, [text, member]) }
     for (const inner of plantings(member, `${path}/${isList ? 'n' : key}`, `${place}/${key}`))
       yield { ...inner, value: withEntry(index, [key, inner.value]) }
   }
@@ -123,49 +147,85 @@ function exportedTexts({ trace, scenario }) {
   ]
 }
 
-/** A request to an unknown route is named after its whole path, whose query or later lines are replaced. */
-const recordsOf = (trace, count) =>
-  Array.from({ length: count }, (_, i) =>
-    [trace.at[i], trace.typeOf(i), trace.nameAt(i).replace(/^([A-Z]+ \/[^?\s]*).*/s, '$1')].join(' '),
-  )
-
 const contentOf = async (fragment) => fragment + JSON.stringify(await decodeLink(fragment, inflate, builtIn))
+
+function open(document) {
+  const { app, work } = nearApp()
+  app.intents.openDocument(document, { name: '', base: null })
+  app.playback.seekTime(UNTIL_MS)
+  work()
+  return app
+}
+
+/** `path`: the place of the marker. A replaced route, or a URL within a name, also changes the names of records. */
+function runOf(document, path) {
+  const { trace } = simulate(parseScenario(document).value)
+  if (path !== '/actions/n/path' && !isListed(path)) return checksumOf(trace, trace.count - 1)
+  return Array.from({ length: trace.count }, (_, i) => `${trace.at[i]} ${trace.typeOf(i)}`).join()
+}
+
+/** Many plantings have the same redacted document. */
+const REDACTED_RUNS = new Map()
+
+function expectSameRun({ path, text, value }) {
+  const { document } = redactForSharing(value)
+  const redactedRun = getOrAdd(REDACTED_RUNS, path + JSON.stringify(document), () => runOf(document, path))
+  expect(redactedRun, `${path}: ${text}`).toEqual(runOf(value, path))
+}
+
+async function expectNoLeak({ path, text, value }) {
+  const app = open(value)
+  const session = app.store.getState()
+  const redacted = currentBranch(await redactedSession({ ...app, makeWorker: workerInThisThread }, session))
+  const texts = [
+    await contentOf(await addressBarFragment(session)),
+    await contentOf(await sharedLinkOf(session, app.panels.getState())),
+    path === '/title' ? '' : tabTitle(app), // The user's own tab shows their title.
+    ...exportedTexts(redacted),
+  ]
+  expect(texts.join().match(new RegExp(`.{0,60}${MARKER}`, 'i'))?.[0], `${path}: ${text}`).toBeUndefined()
+}
+
+/** One planting of each group. The groups take turns, so that they do not all try their first. */
+function oneOfEach(plantingsByKey) {
+  return [...plantingsByKey.values()].map((group, index) => group[(7 * index) % group.length])
+}
 
 describe.each(Object.entries(SCENARIOS))('a marker in the %s', (_, scenario) => {
   const secrets = plantings({ ...scenario, untilMs: UNTIL_MS })
-    .filter(({ path, text, value }) => !isListed(path, text) && parseScenario(value).ok)
+    .filter(({ path, text, value }) => !mayStay(path, text) && parseScenario(value).ok)
     .toArray()
 
-  it('stays in the redacted scenario only at the listed places', () => {
+  it('stays in the redacted scenario and in branch names only at the listed places, in any form', () => {
     expect(parseScenario(scenario).error).toBeUndefined()
-    const leaks = secrets.filter(({ value }) => JSON.stringify(redactForSharing(value).document).includes(MARKER))
+    const sharedTexts = (document) => [
+      JSON.stringify(redactForSharing(document).document),
+      ...document.actions.map((action) => sharedBranchName({ name: branchNameFromAction(WORDS, action).text })),
+    ]
+    const leaks = secrets.filter(({ value }) => sharedTexts(value).join().includes(MARKER))
     expect(leaks.map(({ path, text }) => `${path}: ${text}`)).toEqual([])
   })
 
-  const places = [...Map.groupBy(secrets, ({ place }) => place)]
-  it.each(places)('at %s is in no link, title, branch name or export, and the run stays the same', async (_, forms) => {
-    const holds = async ({ path, text, value }) => {
-      const { app, work } = nearApp()
-      app.intents.openDocument(value, { name: '', base: null })
-      app.playback.seekTime(UNTIL_MS)
-      work()
-      const session = app.store.getState()
-      const original = currentBranch(session).trace
-      const redacted = currentBranch(await redactedSession({ ...app, makeWorker: workerInThisThread }, session))
-      const runOf = path === '/actions/n/path' ? recordsOf : (trace, count) => checksumOf(trace, count - 1)
-      expect(runOf(redacted.trace, original.count), `${path}: ${text}`).toEqual(runOf(original, original.count))
-      const texts = [
-        await contentOf(await addressBarFragment(session)),
-        await contentOf(await sharedLinkOf(session, app.panels.getState())),
-        tabTitle(app),
-        ...value.actions.map((action) => branchNameFromAction(WORDS, action).text),
-        ...exportedTexts(redacted),
-      ]
-      expect(texts.join().match(new RegExp(`.{0,60}${MARKER}`, 'i'))?.[0], `${path}: ${text}`).toBeUndefined()
-    }
-    const seed = places.findIndex(([, one]) => one === forms)
-    await fc.assert(fc.asyncProperty(fc.noBias(fc.constantFrom(...forms)), holds), { seed, numRuns: 1 })
-  })
+  it.each(oneOfEach(Map.groupBy(secrets, ({ place }) => place)))('at $place leaves the run the same', expectSameRun)
+
+  // Exports are made from the redacted scenario, which the first test has searched for each place and form.
+  it.each(oneOfEach(Map.groupBy(secrets, ({ form }) => form)))(
+    'in form $form at $place is in no link, title or export, and leaves the run the same',
+    async (planting) => {
+      expectSameRun(planting)
+      await expectNoLeak(planting)
+    },
+  )
+})
+
+it('a link to the moment of a request does not name its unknown route', async () => {
+  const app = open({ ...KINDS.app, actions: [at(3000, { do: 'request', method: 'POST', path: `/v2/${MARKER}` })] })
+  const { trace } = currentBranch(app.store.getState())
+  const ordinal = trace.at.findIndex((_, i) => trace.nameAt(i).includes(MARKER))
+  app.intents.seek({ ordinal, at: trace.at[ordinal] })
+  const link = await sharedLinkOf(app.store.getState(), app.panels.getState())
+  expect(link).toContain(`at=${ordinal}`)
+  expect(await contentOf(link)).not.toContain(MARKER)
 })
 
 it.each([

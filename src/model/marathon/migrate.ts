@@ -101,7 +101,7 @@ export function withDefaultPortIndex(check: HealthCheck): HealthCheck {
   return lacksPort(check) ? { ...check, portIndex: 0 } : check
 }
 
-const ARCHIVE_SUFFIXES = ['.tgz', '.tar.gz', '.tbz2', '.tar.bz2', '.txz', '.tar.xz', '.zip']
+export const ARCHIVE_SUFFIXES = ['.tgz', '.tar.gz', '.tbz2', '.tar.bz2', '.txz', '.tar.xz', '.zip']
 
 /** Converts `uris` to fetched artifacts; archives are unpacked. Source: FetchUri.scala. */
 function migrateFetch(app: RawApp): readonly Artifact[] {

@@ -170,6 +170,6 @@ export const REMAINING_PATHS = new RegExp(
     '(?:body/volumes/n|volumeMounts/n|readinessChecks/n|resources/n|framework_info|task_infos/n)/name',
     'namespace|procName|portName|endpoint|networkNames/n|dvdi/driver|task_id/value|lastTaskFailure/host',
     'role|acceptedResourceRoles/n|constraints/n/(?:n|fieldName|operator|value)',
-    'docker/image|image/id|uri|uris/n|uris/n/value|webui_url|(?:healthChecks/n|readinessChecks/n|http)/path',
+    'docker/image|image/id',
   ].join('|')})$`,
 )

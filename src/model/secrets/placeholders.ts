@@ -1,19 +1,13 @@
 /** Replaces possibly secret strings by `redacted-N`, in such a way that the redacted scenario simulates the same. */
 import { getOrAdd } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
-import { isUri } from '../marathon/rulesDeprecated.ts'
 import { echoedWords, HEALTH_COMMAND, isShellCall, parseCommand, splitCommand } from '../process.ts'
 
 const PLACEHOLDER = /redacted-(\d{1,9})/g
 /** A placeholder may end in slashes and spaces, which make it as invalid as the value that it replaced. */
 const WHOLE_PLACEHOLDER = /^redacted-\d{1,9}[/ ]*$/
-const SCHEME = /^[A-Za-z][\w+.:-]{0,40}:\/\//
-const IPV6_ADDRESS = /\[[^[]*\]/
-const COLON_WITHOUT_PORT = /:(?!\d+$)/
-/** A query, a fragment, a parameter such as `;jsessionid=1`, or a further word. */
-const AFTER_FILE_NAME = /(?<=[?#;\s]).+/s
-/** What lies between the first and the last slash of the path. */
-const DIRECTORIES = /(?<=^[^/?#;\s]*\/)[^?#;\s]+(?=\/)/
+
+export const isPlaceholder = (text: string): boolean => WHOLE_PLACEHOLDER.test(text)
 
 /** The command of a task whose real command an import does not know. It runs until it is killed. */
 export const UNKNOWN_COMMAND = '# the command is not in the dump'
@@ -29,23 +23,6 @@ function isSimulated(step: string): boolean {
   if (echoedWords(step)) return false
   const endsByItself = parseCommand(step).runMs !== null // An unknown command runs forever.
   return endsByItself || /^sleep\s+infinity$/.test(step)
-}
-
-/**
- * The user and password at the start of an address without its scheme, or '':
- *
- *     ann:secret@host/a?b@c   ann:secret
- *     ann:se/cret@host/a      ann:se/cret, although an unescaped `/`, `?` or `#` should end the authority
- *     host:80/a@b             none
- */
-function userInfoOf(address: string): string {
-  const beforeLastAt = (text: string): string => text.slice(0, Math.max(0, text.lastIndexOf('@')))
-  const [beforeQuery = ''] = address.split(/[?#]/, 1)
-  const [authority = ''] = beforeQuery.split('/', 1)
-  if (authority.includes('@')) return beforeLastAt(beforeQuery) // The password may go on, as in `ann:a@b/c@host`.
-  // In the second example the authority seems to be `ann:se`. As `se` is no port, it must be the start of a password.
-  const endsWithinPassword = COLON_WITHOUT_PORT.test(authority.replace(IPV6_ADDRESS, ''))
-  return endsWithinPassword ? beforeLastAt(address) : ''
 }
 
 /**
@@ -70,7 +47,7 @@ export class Placeholders {
 
   /** Replaces an entire value. An existing placeholder stays. */
   replace(value: string): string {
-    if (value === '' || WHOLE_PLACEHOLDER.test(value) || this.#publicValues.has(value)) return value
+    if (value === '' || isPlaceholder(value) || this.#publicValues.has(value)) return value
     const number = this.#numbers.get(value) ?? this.#firstNumber + this.#numbers.size
     this.#numbers.set(value, number)
     return `redacted-${number}`
@@ -102,39 +79,5 @@ export class Placeholders {
     const wordByWord = words.map((word) => this.redactCommand(word))
     const behavesTheSame = sameJson(parseCommand(wordByWord.join(' ')), parseCommand(line))
     return behavesTheSame ? wordByWord : [this.redactCommand(line)]
-  }
-
-  /** Keeps only a URI's scheme, host and file name. A trailing space keeps an invalid URI invalid. */
-  redactUri(uri: string): string {
-    const [scheme = ''] = SCHEME.exec(uri) ?? []
-    const replaced = scheme + this.#redactAfterScheme(uri.slice(scheme.length))
-    return isUri(replaced) && !isUri(uri) ? `${replaced} ` : replaced
-  }
-
-  redactRequestPath(path: string): string {
-    return this.#redactCredentials(path)
-  }
-
-  /** Replaces credentials before the registry of an image, and text after it. `name:tag@sha256:…` has none. */
-  redactImage(image: string): string {
-    const [, name = '', digest = ''] = /^(.*?)(@sha\d+:[\da-f]+)?$/s.exec(image) ?? []
-    const [scheme = ''] = SCHEME.exec(name) ?? []
-    return scheme + this.#redactCredentials(name.slice(scheme.length)) + digest
-  }
-
-  /** Redacts all URIs within a text. */
-  redactUrisInText(text: string): string {
-    return text.replace(/:\/\/(\S+)/g, (_, address: string) => `://${this.#redactAfterScheme(address)}`)
-  }
-
-  /** `ann:secret@host/a/b/c.tgz?token=1` becomes `redacted-1@host/redacted-3/c.tgz?redacted-2`. */
-  #redactAfterScheme(address: string): string {
-    return this.#redactCredentials(address).replace(DIRECTORIES, (text) => this.replace(text))
-  }
-
-  #redactCredentials(address: string): string {
-    const userInfo = userInfoOf(address)
-    const rest = address.slice(userInfo.length)
-    return this.replace(userInfo) + rest.replace(AFTER_FILE_NAME, (text) => this.replace(text))
   }
 }

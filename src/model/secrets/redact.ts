@@ -18,6 +18,7 @@ import {
   APP_ID,
   ARGUMENTS,
   CREDENTIAL,
+  KEEP,
   KEYS,
   NAME,
   type ObjectRules,
@@ -58,9 +59,9 @@ export function redact(document: ScenarioDocument, publicValues: ReadonlySet<str
   const redactor = new Redactor([document], publicValues)
   const redacted = redactor.redact(document)
   const { replaced } = redactor
-  const { apps, images, uris } = redactor.remaining
+  const { apps, images } = redactor.remaining
   const hosts = redacted.agents.map(({ id, hostname }) => hostname ?? id)
-  const remaining = { hosts, apps: [...apps], images: [...images], uris: [...uris] }
+  const remaining = { hosts, apps: [...apps], images: [...images] }
   return { document: replaced.length === 0 ? document : redacted, replaced, remaining }
 }
 
@@ -98,9 +99,8 @@ function fallbackRule(expected: Rule, at: Position): TextRule {
   if (expected === CREDENTIAL || isSecretName(at.key)) return CREDENTIAL
   if (Array.isArray(expected)) return fallbackRule(expected[0], at)
   if (!(expected instanceof TextRule)) return REDACT
-  // A rule such as `URI` reports the password that it cuts out as a credential, but the value as a whole is none.
-  const cutsOutPasswords = expected.kind === 'credential'
-  return cutsOutPasswords ? REDACT : redactAs(expected.kind)
+  // A rule such as `KEEP` reports the addresses that it cuts out, but the value as a whole is none.
+  return expected.kind === KEEP.kind ? REDACT : redactAs(expected.kind)
 }
 
 function inside(at: Position, key: string | number, redactedKey: string | number): Position {
@@ -132,7 +132,7 @@ function reportedName(parent: Fields, key: string, parentName: string): string {
 
 class Redactor {
   readonly replaced: Replacement[] = []
-  readonly remaining = { apps: new Set<string>(), images: new Set<string>(), uris: new Set<string>() }
+  readonly remaining = { apps: new Set<string>(), images: new Set<string>() }
   readonly placeholders: Placeholders
   readonly #bcsConstraints: string
 
@@ -174,7 +174,7 @@ class Redactor {
     const { id } = object
     const isAppOrGroup = rules['id'] === APP_ID && typeof id === 'string'
     // The report shows the owner's id, so even that is cleared of passwords.
-    const owner = isAppOrGroup ? this.placeholders.redactUrisInText(id) : at.owner
+    const owner = isAppOrGroup ? APP_ID.clean(id, this.placeholders) : at.owner
     const inObject = { ...at, owner, parent: object }
     return Object.fromEntries(Object.keys(object).map((key) => this.#redactMember(key, rules, inObject)))
   }
@@ -194,7 +194,6 @@ class Redactor {
     const cleaned = clean(text, this.placeholders)
     if (cleaned !== text) this.#addReplacement(kind, at, text)
     if (remainingKind === 'apps' || remainingKind === 'images') this.remaining[remainingKind].add(cleaned)
-    if (remainingKind === 'uris' && cleaned.includes('://')) this.remaining.uris.add(cleaned)
     return cleaned
   }
 

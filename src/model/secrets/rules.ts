@@ -6,14 +6,24 @@
 import type { Fields } from '#base/json.ts'
 import { mesosTaskName, parsePodTaskId, parseTaskId } from '../marathon/ids.ts'
 import { closestName } from '../scenario/closest.ts'
+import { redactAddress, redactAddressesInText, redactUri } from './addresses.ts'
 import type { Placeholders } from './placeholders.ts'
 
 /** The categories under which replaced values are reported to the user. */
-export const SECRET_KINDS = ['environment', 'label', 'credential', 'command', 'parameter', 'name', 'other'] as const
+export const SECRET_KINDS = [
+  'environment',
+  'label',
+  'credential',
+  'address',
+  'command',
+  'parameter',
+  'name',
+  'other',
+] as const
 export type SecretKind = (typeof SECRET_KINDS)[number]
 
 /** The categories under which the user is shown the names that were not redacted. */
-export const REMAINING_KINDS = ['hosts', 'apps', 'images', 'uris'] as const
+export const REMAINING_KINDS = ['hosts', 'apps', 'images'] as const
 export type RemainingKind = (typeof REMAINING_KINDS)[number]
 
 type Clean = (text: string, placeholders: Placeholders) => string
@@ -74,17 +84,21 @@ export const COMMAND = new TextRule('command', (text, placeholders) => placehold
  */
 export const ARGUMENTS: readonly [TextRule] = [COMMAND]
 
-/** A rule that keeps a string, except for the credentials that `clean` finds in it, such as a URL's password. */
-function keepExceptCredentials(clean: Clean, remainingKind?: RemainingKind): TextRule {
-  return new TextRule('credential', clean, remainingKind)
-}
+/** Keeps a string, except for the addresses in it. */
+export const KEEP = new TextRule('address', redactAddressesInText)
+export const APP_ID = new TextRule('address', redactAddressesInText, 'apps')
+/** A URL, or the path of a check. */
+export const ADDRESS = new TextRule('address', redactAddress)
+/** An address that Marathon validates. */
+export const URI = new TextRule('address', redactUri)
 
-export const KEEP = keepExceptCredentials((text, placeholders) => placeholders.redactUrisInText(text))
-export const APP_ID = keepExceptCredentials(KEEP.clean, 'apps')
-export const URI = keepExceptCredentials((text, placeholders) => placeholders.redactUri(text), 'uris')
-/** The path of a request to Marathon names its route and its app, so only its query is replaced. */
-export const REQUEST_PATH = keepExceptCredentials((text, placeholders) => placeholders.redactRequestPath(text))
-export const IMAGE = keepExceptCredentials((text, placeholders) => placeholders.redactImage(text), 'images')
+/** Docker's `[registry/]name[:tag][@digest]`, which has no place for credentials. It may contain a template's `${TAG}`. */
+const IMAGE_NAME = /^(?!.*:\/\/)[\w./:${}<>%-]+(?:@sha\d+:[\da-f]+)?$/
+export const IMAGE = new TextRule(
+  'address',
+  (text, placeholders) => (IMAGE_NAME.test(text) ? text : redactAddress(text, placeholders)),
+  'images',
+)
 
 /** Keeps a text that passes the test; otherwise `rule` applies. */
 export function keepIf(test: (text: string) => boolean, rule: TextRule = REDACT): TextRule {

@@ -10,6 +10,7 @@
  * - `lesson`: the guided lesson that is playing. Its `source` is the id of a built-in lesson, or a whole custom lesson.
  */
 import { must } from '#base/assert.ts'
+import { sameJson } from '#base/json.ts'
 import { redactForSharing, redactTogether } from '#content/scenarios/redaction.ts'
 import { memoizePerTrace } from '#derive/trace/perTrace.ts'
 import { viewOfPart } from '#model/lesson/lessonView.ts'
@@ -80,7 +81,15 @@ function isCustomLesson(lesson: LinkParts['lesson']): lesson is LinkLesson<Lesso
 /** Replaces the link's own document and, if there is one, the compared document. */
 function withDocuments(parts: LinkParts, [own, other]: readonly ScenarioDocument[]): LinkParts {
   const compared = parts.compared && other ? { ...parts.compared, document: other } : null
-  return { ...parts, document: must(own, 'a link has a document'), compared }
+  const document = must(own, 'a link has a document')
+  // A request to an unknown route is named after its path, which the position's name and checksum would give away.
+  const hasSameNames = sameJson(requestPathsOf(document), requestPathsOf(parts.document))
+  const position = parts.position && !hasSameNames ? { position: { ...parts.position, name: '', checksum: null } } : {}
+  return { ...parts, ...position, document, compared }
+}
+
+function requestPathsOf({ actions = [] }: ScenarioDocument): readonly string[] {
+  return actions.filter((action) => action.do === 'request').map(({ path }) => path)
 }
 
 /**

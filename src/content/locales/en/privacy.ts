@@ -16,6 +16,7 @@ export default {
   'kind.environment': 'Environment',
   'kind.label': 'Labels',
   'kind.credential': 'Credentials',
+  'kind.address': 'Addresses',
   'kind.command': 'Commands',
   'kind.parameter': 'Docker parameters',
   'kind.name': 'Names and keys',
@@ -24,9 +25,8 @@ export default {
   'remains.hosts': 'Host names',
   'remains.apps': 'App ids',
   'remains.images': 'Images',
-  'remains.uris': 'Addresses',
   remainsToo:
-    'Also titles, your markers, lesson texts, roles, attributes, constraints, paths of requests and persistent volumes, and the names of frameworks, tasks, containers, ports, networks, checks and volumes.',
+    'Also titles, your markers, lesson texts, roles, attributes, constraints, paths of persistent volumes, and the names of frameworks, tasks, containers, ports, networks, checks and volumes.',
   fileWarning: 'The scenario file is your own complete copy: it keeps the original values, including any passwords.',
   preparing: 'Simulating the run without its secrets…',
   exportFailed: 'The run could not be simulated without its secrets, so it cannot be exported.',

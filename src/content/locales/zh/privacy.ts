@@ -9,6 +9,7 @@ export default {
   'kind.environment': '环境变量',
   'kind.label': '标签',
   'kind.credential': '凭据',
+  'kind.address': '地址',
   'kind.command': '命令',
   'kind.parameter': 'Docker 参数',
   'kind.name': '名称和键',
@@ -17,9 +18,8 @@ export default {
   'remains.hosts': '主机名',
   'remains.apps': '应用 ID',
   'remains.images': '镜像',
-  'remains.uris': '地址',
   remainsToo:
-    '还有标题、你的标记、课程文字、角色、属性、约束、请求和持久卷的路径，以及框架、任务、容器、端口、网络、检查和卷的名称。',
+    '还有标题、你的标记、课程文字、角色、属性、约束、持久卷的路径，以及框架、任务、容器、端口、网络、检查和卷的名称。',
   fileWarning: '场景文件是你自己的完整副本：保留所有原始值，包括密码。',
   preparing: '正在模拟不含敏感信息的运行…',
   exportFailed: '无法模拟不含敏感信息的运行，因此无法导出。',

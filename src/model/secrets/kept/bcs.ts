@@ -1,5 +1,6 @@
 /** Redaction allowlist for a BCS Process document: strings without a rule (`../rules.ts`) become placeholders. */
 import { isPlainObject } from '#base/json.ts'
+import { redactPackageUrl } from '../addresses.ts'
 import type { Allowlist } from '../allowlist.ts'
 import { fieldInAnyCase, keyInAnyCase } from '../../bcs/keyCase.ts'
 import {
@@ -10,6 +11,7 @@ import {
   type ParsedShortDocument,
 } from '../../bcs/shape.ts'
 import {
+  ADDRESS,
   APP_ID,
   type Rule,
   type RuleSelector,
@@ -23,7 +25,6 @@ import {
   NUMBER,
   oneOf,
   redactAs,
-  URI,
 } from '../rules.ts'
 import { rulesFromSchema } from './shapes.ts'
 import { VARIABLE_NAME, variableValueRule } from './variables.ts'
@@ -41,7 +42,7 @@ const variable: RuleSelector = (_, { parent }) => variableValueRule(fieldInAnyCa
 const PROCESS = {
   procName: KEEP,
   ports: [{ name: KEEP, protocol: oneOf('TCP', 'UDP', 'HTTP') }],
-  uris: [{ value: URI, user: CREDENTIAL, pwd: CREDENTIAL }],
+  uris: [{ value: ADDRESS.withClean(redactPackageUrl), user: CREDENTIAL, pwd: CREDENTIAL }],
   startCmd: COMMAND,
   stopCmd: COMMAND,
   restartCmd: COMMAND,
@@ -49,7 +50,11 @@ const PROCESS = {
   killCmd: COMMAND,
   checkCmd: COMMAND,
   healthChecks: [
-    { command: { value: COMMAND }, http: { portName: KEEP, path: URI, headers: CREDENTIAL }, tcp: { portName: KEEP } },
+    {
+      command: { value: COMMAND },
+      http: { portName: KEEP, path: ADDRESS, headers: CREDENTIAL },
+      tcp: { portName: KEEP },
+    },
   ],
   resources: { limits: { cpu: NUMBER, memory: NUMBER, storage: NUMBER } },
   env: [{ name: VARIABLE_NAME, value: variable }],

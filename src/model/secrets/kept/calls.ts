@@ -9,6 +9,7 @@ import { CAPABILITIES } from '../../scenario/framework.ts'
 import { textFromBytes, uuidFromBytes } from '../../scheduler/bytes.ts'
 import { CALL_TYPES } from '../../scheduler/calls.ts'
 import {
+  ADDRESS,
   ARGUMENTS,
   BOOLEAN,
   type RuleSelector,
@@ -25,7 +26,6 @@ import {
   type Rule,
   taskNameRule,
   TextRule,
-  URI,
 } from '../rules.ts'
 import { APP_ID_VARIABLE, RESERVATION_LABEL, VARIABLE_NAME, variableValueRule } from './variables.ts'
 
@@ -72,7 +72,7 @@ const COMMAND_INFO: Rule = {
   shell: BOOLEAN,
   user: REDACT,
   arguments: ARGUMENTS,
-  uris: [{ value: URI }],
+  uris: [{ value: ADDRESS }],
   environment: {
     variables: [{ name: VARIABLE_NAME, type: oneOf('VALUE', 'SECRET'), value: ruleByVariableName, secret: CREDENTIAL }],
   },
@@ -106,7 +106,7 @@ const TASK: Rule = {
   health_check: {
     type: oneOf('COMMAND', 'HTTP', 'TCP'),
     command: COMMAND_INFO,
-    http: { path: URI },
+    http: { path: ADDRESS },
     delay_seconds: NUMBER,
     interval_seconds: NUMBER,
     timeout_seconds: NUMBER,
@@ -138,7 +138,7 @@ const ANY_PAYLOAD: Rule = {
     user: REDACT,
     principal: REDACT,
     checkpoint: BOOLEAN,
-    webui_url: URI,
+    webui_url: ADDRESS,
     role: KEEP,
     roles: [KEEP],
     capabilities: [{ type: oneOf(...CAPABILITIES) }],

@@ -19,6 +19,7 @@ import { TASK_STATES } from '../../taskState.ts'
 import { NO_MATCH_REASONS } from '../../trace/series.ts'
 import { type Allowlist, type CompleteAllowlist, untyped } from '../allowlist.ts'
 import {
+  ADDRESS,
   APP_ID,
   ARGUMENTS,
   preserveTooLong,
@@ -46,6 +47,7 @@ import { APP_LABEL, VARIABLE_NAME, variableValueRule } from './variables.ts'
 const MAX_PATH_LENGTH = 1024
 const REDACTED_PATH = preserveTooLong(MAX_PATH_LENGTH, REDACT)
 const BOUNDED_URI = preserveTooLong(MAX_PATH_LENGTH, URI)
+const CHECK_PATH = preserveTooLong(MAX_PATH_LENGTH, ADDRESS)
 const REDACTED_NAME = preserveInvalidity(isName, REDACT)
 /** A name by which one part of a document refers to another, such as that of a port. */
 const KEPT_NAME = keepIf(isName, REDACTED_NAME)
@@ -168,16 +170,16 @@ const APP_MEMBERS = {
     {
       protocol: oneOf('HTTP', 'HTTPS', 'TCP', 'COMMAND', 'MESOS_TCP', 'MESOS_HTTP', 'MESOS_HTTPS'),
       ipProtocol: oneOf('IPv4', 'IPv6'),
-      path: URI,
+      path: ADDRESS,
       command: { value: COMMAND },
     },
   ],
-  check: { http: { path: BOUNDED_URI, scheme: SCHEME }, exec: { command: SHELL_OR_ARGV } },
+  check: { http: { path: CHECK_PATH, scheme: SCHEME }, exec: { command: SHELL_OR_ARGV } },
   readinessChecks: [
     {
       name: keepIf((name) => name === 'readinessCheck' || isName(name)),
       protocol: SCHEME,
-      path: BOUNDED_URI,
+      path: CHECK_PATH,
       portName: KEPT_NAME,
     },
   ],
@@ -193,7 +195,7 @@ export const APP: Rule = {
 }
 
 const POD_CHECK: Allowlist<PodCheck> = {
-  http: { endpoint: KEPT_NAME, path: BOUNDED_URI, scheme: SCHEME },
+  http: { endpoint: KEPT_NAME, path: CHECK_PATH, scheme: SCHEME },
   tcp: { endpoint: KEPT_NAME },
   exec: { command: SHELL_OR_ARGV },
 }
@@ -202,7 +204,12 @@ const POD_CONTAINER: CompleteAllowlist<PodContainer> = {
   name: KEPT_NAME,
   user: REDACT,
   exec: { command: SHELL_OR_ARGV },
-  image: { kind: oneOf('DOCKER', 'APPC'), id: IMAGE, pullConfig: SECRET_REFERENCE, labels: LABELS },
+  image: {
+    kind: oneOf('DOCKER', 'APPC'),
+    id: preserveTooLong(MAX_PATH_LENGTH, IMAGE),
+    pullConfig: SECRET_REFERENCE,
+    labels: LABELS,
+  },
   environment: ENVIRONMENT,
   labels: LABELS,
   resourceLimits: LIMITS,
@@ -244,22 +251,3 @@ export const GROUP: Rule = {
   dependencies: [KEEP],
   version: VERSION,
 }
-
-/** Rule for the body of a request to Marathon, or for an entry of a body that is a list. */
-export function requestBodyRule(path: unknown): Rule {
-  const [, resource] = /^\/v2\/(\w+)/.exec(String(path)) ?? []
-  if (resource === 'tasks') return { ids: [KEEP] }
-  // The body of `/v2/pods/ID::instances` is a list of instance ids.
-  if (resource === 'pods') return String(path).includes('::instances') ? KEEP : POD
-  if (resource === 'apps') return APP
-  return resource === 'groups' ? GROUP : REDACT
-}
-
-export const QUERY: ReadonlyMap<string, Rule> = new Map([
-  ['force', BOOLEAN],
-  ['scale', BOOLEAN],
-  ['wipe', BOOLEAN],
-  ['partialUpdate', BOOLEAN],
-  ['dryRun', BOOLEAN],
-  ['host', KEEP],
-])

@@ -13,6 +13,7 @@
 import { sameJson } from '#base/json.ts'
 import type { ActionKeys, ActionName } from '../../actions/actions.ts'
 import type { Noun } from '../../errors/coded.ts'
+import { MESSAGE_ENTRIES } from '../../messages/index.ts'
 import { parseLabels, labelsText } from '../../resources.ts'
 import type { AgentDocument, FrameworkDocument } from '../../scenario/document.ts'
 import type { SpecOfKind } from '../../scenario/shape.ts'
@@ -26,14 +27,14 @@ import {
   KEYS,
   NAME,
   REDACT,
-  REQUEST_PATH,
   type Rule,
   taskNameRule,
   TextRule,
 } from '../rules.ts'
 import { BCS_PROCESS } from './bcs.ts'
 import { CALL } from './calls.ts'
-import { APP, requestBodyRule, GROUP, POD, QUERY } from './marathon.ts'
+import { APP, GROUP, POD } from './marathon.ts'
+import { QUERY, REQUEST_PATH, requestBodyRule } from './requests.ts'
 import { rulesFromSchema } from './shapes.ts'
 import { RESERVATION_LABEL } from './variables.ts'
 
@@ -63,9 +64,10 @@ const KEPT_TEXT_KINDS: ReadonlySet<Noun> = new Set<Noun>([
   'featureNames',
 ])
 
-/** A request to an unknown route is named after its whole path, as in `POST /v2/other?token=x`. */
-const MESSAGE_NAME = KEEP.withClean((name, placeholders) =>
-  name.replace(/\/.*/s, (path) => placeholders.redactRequestPath(path)),
+/** The names of known requests are templates. Another is named after its path, as in `POST /v2/other`. */
+const MESSAGE_NAME = keepIf(
+  (name) => MESSAGE_ENTRIES.some((entry) => entry.name === name),
+  KEEP.withClean((name, placeholders) => name.replace(/\/.*/s, (path) => REQUEST_PATH.clean(path, placeholders))),
 )
 
 const LABELS_IN_BRACES = /\{([^{}]*:[^{}]*)\}/g

@@ -4,12 +4,3 @@ export const DAEMON_ERROR_CODES = { create: 1_405_260, inspect: 1_405_261, stop:
 
 export const daemonId = (agent: string): string => `daemon:${agent}`
 export const processId = (id: string): string => `process:${id}`
-
-/** The path of a package in the registry. */
-export function packagePath(url: string): string {
-  return url.replace(/^[a-z]+:\/\/[^/]*/i, '')
-}
-
-export function packageFileName(url: string): string {
-  return url.slice(url.lastIndexOf('/') + 1)
-}

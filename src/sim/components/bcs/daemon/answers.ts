@@ -2,10 +2,11 @@
  * Handles executors' requests to BCS' per-host daemon. The response is always an HTTP 200 with the result in its body.
  * With `asImplemented`, we follow BCS' code where it differs from its design. Source: docs/reference/bcs.md#daemon.
  */
+import { packageFileName, packagePath } from '#model/bcs/packageUrl.ts'
 import type { DaemonAnswer, ProcessInfo } from '#model/messages/bcsBodies.ts'
 import { type Effects } from '../../../kernel/definition.ts'
 import { type MessageEvent, type Received, receiver } from '../../../kernel/handlers.ts'
-import { DAEMON_ERROR_CODES, packageFileName, packagePath } from '../info.ts'
+import { DAEMON_ERROR_CODES } from '../info.ts'
 import { md5Of } from '../registry.ts'
 import {
   processMachineId,

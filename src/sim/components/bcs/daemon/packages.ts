@@ -6,9 +6,9 @@
  * Source: docs/reference/bcs.md#packages.
  */
 import { getOrAdd } from '#base/collections.ts'
+import { packagePath } from '#model/bcs/packageUrl.ts'
 import type { PackageUri, ProcessInfo } from '#model/messages/bcsBodies.ts'
 import type { Received } from '../../../kernel/handlers.ts'
-import { packagePath } from '../info.ts'
 import { md5Of } from '../registry.ts'
 import { processMachineId, ownProcess, cachedPackages, type DaemonApi } from './data.ts'
 
