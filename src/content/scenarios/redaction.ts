@@ -4,25 +4,35 @@ import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { redact, type Redacted, redactVersions, replaceableValues } from '#model/secrets/redact.ts'
 import { BUILT_IN } from './index.ts'
 
-let known: ReadonlySet<string> | null = null
-/** Cached because the page redacts at every move of the cursor. Documents are immutable. */
-const CACHE = new WeakMap<ScenarioDocument, Redacted>()
+type PublicValues = ReadonlySet<string>
 
-function publicValues(): ReadonlySet<string> {
-  return (known ??= replaceableValues(BUILT_IN.map((scenario) => scenario.document)))
+/** The built-in lessons load on demand, so the names that their tasks wait for are listed here. */
+const NAMES_IN_LESSONS = ['RELEASE']
+
+let known: PublicValues | null = null
+/** Cached because the page redacts at every move of the cursor. Documents are immutable. */
+const CACHE = new WeakMap<PublicValues, WeakMap<ScenarioDocument, Redacted>>()
+
+export function builtInValues(): PublicValues {
+  known ??= new Set([...replaceableValues(BUILT_IN.map(({ document }) => document)), ...NAMES_IN_LESSONS])
+  return known
 }
 
-export function redactForSharing(document: ScenarioDocument): Redacted {
-  return getOrAdd(CACHE, document, () => redact(document, publicValues()))
+export function redactForSharing(document: ScenarioDocument, publicValues = builtInValues()): Redacted {
+  const results = getOrAdd(CACHE, publicValues, () => new WeakMap<ScenarioDocument, Redacted>())
+  return getOrAdd(results, document, () => redact(document, publicValues))
 }
 
 /** Redacts the documents of branches that are compared with each other. */
-export function redactTogether(documents: readonly ScenarioDocument[]): readonly ScenarioDocument[] {
-  return redactVersions(documents, publicValues())
+export function redactTogether(
+  documents: readonly ScenarioDocument[],
+  publicValues = builtInValues(),
+): readonly ScenarioDocument[] {
+  return redactVersions(documents, publicValues)
 }
 
 /** Redacts an action that is not in a scenario yet. */
 export function redactAction<A extends Omit<Action, 'atMs'>>(action: A): A {
   const document: ScenarioDocument = { version: 1, agents: [], frameworks: [], actions: [action as unknown as Action] }
-  return redact(document, publicValues()).document.actions?.[0] as unknown as A
+  return redact(document, builtInValues()).document.actions?.[0] as unknown as A
 }

@@ -10,12 +10,14 @@
  * variants together, and read the actions or the patch back from each redacted variant.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { redactTogether } from '#content/scenarios/redaction.ts'
+import { builtInValues, redactTogether } from '#content/scenarios/redaction.ts'
 import type { Answer, EndingChoice, Lesson, LessonAction, Part, Question, Task } from '#model/lesson/document.ts'
 import type { Goal } from '#model/lesson/goal.ts'
 import { applyPatch, makePatch } from '#model/patch.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
+import { replaceableValues } from '#model/secrets/redact.ts'
+import { redactPatterns } from './lessonPatterns.ts'
 
 type SecretHolder = Answer | Task | Goal | EndingChoice
 type Variants = ReadonlyMap<SecretHolder, ScenarioDocument>
@@ -29,18 +31,43 @@ interface RedactedScenarios {
 /** Redacts a lesson and the scenarios of further `runs` that are shared with it, all with the same placeholders. */
 export function redactLesson(lesson: Lesson, otherScenarios: readonly ScenarioDocument[]) {
   const documents = [...otherScenarios, ...lessonDocuments(lesson)]
-  const results = redactTogether(documents)
+  const results = redactTogether(documents, publicValuesOf(lesson))
   const resultFor = (document: ScenarioDocument) => results[documents.indexOf(document)] as ScenarioDocument
   const redacted: RedactedScenarios = {
     scenario: resultFor(lesson.scenario),
     variants: new Map([...variantsOf(lesson)].map(([holder, variant]) => [holder, resultFor(variant)])),
     hadSecrets: results !== documents, // The redactor returns its input if it finds nothing.
   }
-  return { lesson: rebuildLesson(lesson, redacted), runs: otherScenarios.map(resultFor) }
+  const rebuilt = rebuildLesson(lesson, redacted)
+  return {
+    lesson: redacted.hadSecrets ? redactPatterns(rebuilt, documents, results) : rebuilt,
+    runs: otherScenarios.map(resultFor),
+  }
+}
+
+/** Whether `value` occurs in `text`, and not just within a longer word. */
+function spellsOut(text: string, value: string): boolean {
+  const pieces = text.split(value)
+  return pieces.slice(1).some((after, index) => !/\w$/.test(pieces[index] ?? '') && !/^\w/.test(after))
+}
+
+function valuesToType({ text, hint = '', solution }: Task): readonly string[] {
+  const texts = [text, hint].flatMap((one) => (typeof one === 'string' ? one : Object.values(one)))
+  const values = replaceableValues([withActions({ version: 1, agents: [], frameworks: [] }, [solution])])
+  return [...values].filter((value) => texts.some((one) => spellsOut(one, value)))
+}
+
+/** The learner types what a task's text asks for, as in "Set MODE to fast". Those values stay, as the text does. */
+export function publicValuesOf(lesson: Lesson): ReadonlySet<string> {
+  return getOrAdd(PUBLIC_VALUES, lesson, () => {
+    const typed = lesson.parts.flatMap(({ task }) => (task ? valuesToType(task) : []))
+    return new Set([...builtInValues(), ...typed])
+  })
 }
 
 // Caches, because `lessonDocuments` is called again at each step of playback.
 const DOCUMENTS = new WeakMap<Lesson, readonly ScenarioDocument[]>()
+const PUBLIC_VALUES = new WeakMap<Lesson, ReadonlySet<string>>()
 const VARIANTS = new WeakMap<Lesson, Variants>()
 
 /** The lesson's scenario, followed by its variants. */

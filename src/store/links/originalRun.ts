@@ -6,7 +6,7 @@
  * An original is used only if the link is its redacted form, so that an address opens the same run in every browser.
  * The reference has nothing of the original: with its hash, a recipient could test guesses of a password.
  */
-import { redactTogether } from '#content/scenarios/redaction.ts'
+import { builtInValues, redactTogether } from '#content/scenarios/redaction.ts'
 import { parseFragment } from '#model/link/fragment.ts'
 import type { DecodedLink } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -35,23 +35,30 @@ async function branchesOf({ writer, persistence }: Opener, workspace: string) {
   return [...branches, ...closed.map(({ branch }) => branch)]
 }
 
+const NO_PUBLIC_VALUES: ReadonlySet<string> = new Set()
+
 /** `before`: the documents that the link has redacted before this one. */
 function findOriginal(
   linked: ScenarioDocument,
   versions: readonly ScenarioDocument[],
   before: readonly ScenarioDocument[] = [],
 ): ScenarioDocument | undefined {
-  const redacted = (document: ScenarioDocument) => redactTogether([...before, document]).at(-1) as ScenarioDocument
-  // An address from an earlier release has fewer placeholders, so it is redacted again.
-  const linkedText = withRenumberedPlaceholders(printScenario(redacted(linked)))
-  const isOriginal = (version: ScenarioDocument): boolean => {
-    const shared = redacted(version)
-    return sameDocument(shared, linked) || withRenumberedPlaceholders(printScenario(shared)) === linkedText
-  }
   // A user can add `seed=` to an address.
   const withSeed = ({ seed: _seed, ...version }: ScenarioDocument): ScenarioDocument =>
     linked.seed === undefined ? version : { ...version, seed: linked.seed }
-  return versions.find(isOriginal) ?? versions.map(withSeed).find(isOriginal)
+  const findWith = (publicValues: ReadonlySet<string>): ScenarioDocument | undefined => {
+    const redacted = (document: ScenarioDocument) =>
+      redactTogether([...before, document], publicValues).at(-1) as ScenarioDocument
+    // An address from an earlier release has fewer placeholders, so it is redacted again.
+    const linkedText = withRenumberedPlaceholders(printScenario(redacted(linked)))
+    const isOriginal = (version: ScenarioDocument): boolean => {
+      const shared = redacted(version)
+      return sameDocument(shared, linked) || withRenumberedPlaceholders(printScenario(shared)) === linkedText
+    }
+    return versions.find(isOriginal) ?? versions.map(withSeed).find(isOriginal)
+  }
+  // An earlier release also replaced the values that have become built-in since.
+  return findWith(builtInValues()) ?? findWith(NO_PUBLIC_VALUES)
 }
 
 /** `lacksOriginals`: this browser has the workspace, but no longer the run that the link contains. */

@@ -1,9 +1,11 @@
 /** Says what sharing replaces and what remains, lists both on request, and offers the original values. */
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { abbreviateNames } from '#model/import/note.ts'
+import type { Lesson } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Replacement } from '#model/secrets/redact.ts'
 import { REMAINING_KINDS, SECRET_KINDS } from '#model/secrets/rules.ts'
+import { publicValuesOf } from '#store/links/lessonSecrets.ts'
 import { type ReactNode, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { CheckField } from '../../../widgets/CheckField.tsx'
@@ -13,11 +15,11 @@ const MAX_NAMES = 12
 
 /**
  * The user's choice between redacted and original values, which holds until the dialog is closed. `isPrivate`: whether
- * the documents were imported, and so name real hosts and apps.
+ * the documents were imported, and so name real hosts and apps. `lesson`: one that is shared with them.
  */
-export function useSharing(documents: readonly ScenarioDocument[], isPrivate: boolean) {
+export function useSharing(documents: readonly ScenarioDocument[], isPrivate: boolean, lesson?: Lesson) {
   const [includesSecrets, setIncludesSecrets] = useState(false)
-  const redacted = documents.map(redactForSharing)
+  const redacted = documents.map((document) => redactForSharing(document, lesson && publicValuesOf(lesson)))
   // False for a built-in scenario, which needs no privacy notice.
   const isSensitive = redacted.some(({ replaced }) => replaced.length > 0) || isPrivate
   return { redacted, isSensitive, includesSecrets, setIncludesSecrets }

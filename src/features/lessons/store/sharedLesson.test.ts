@@ -1,0 +1,76 @@
+// @module-tag long
+import { redactForSharing } from '#content/scenarios/redaction.ts'
+import { PLAYGROUND } from '#content/scenarios/playground.ts'
+import { LESSONS } from '#features/lessons/content/lessons/index.ts'
+import { played, traceOf } from '#features/lessons/content/lessons/runs.fixture.ts'
+import { findPartPositions } from '#features/lessons/derive/lessonProgress.ts'
+import { decodeFragment } from '#store/links/link.ts'
+import { linkOfLesson } from '#store/links/writeLink.ts'
+import { describe, expect, it } from 'vitest'
+import { readLessonInput } from './lessonLink.ts'
+
+const MARKER = 'lavender'
+
+/** The lesson that the recipient of its link gets. */
+async function received(lesson) {
+  const link = await decodeFragment(await linkOfLesson(lesson, false))
+  return (await readLessonInput(link.lesson.source)).value
+}
+
+describe.each(LESSONS)('the built-in lesson $id', ({ load }) => {
+  it('plays the same from the link of a copy, and in the link of a learner’s run', async () => {
+    const lesson = await load()
+    const { id: _id, ...copy } = lesson
+    const { document, trace, partPositions } = await played(lesson)
+    expect((await played(await received(copy))).partPositions).toEqual(partPositions)
+
+    const shared = redactForSharing(document).document
+    if (shared === document) return
+    const sharedTrace = traceOf({ ...shared, untilMs: trace.at[trace.count - 1] })
+    expect(findPartPositions(lesson, sharedTrace)).toEqual(partPositions)
+  })
+})
+
+describe('a lesson of one’s own', () => {
+  const app = { id: '/web', cmd: `./serve ${MARKER}`, cpus: 0.1, labels: { app: '/web', owner: 'marathon' } }
+  const scenario = { ...PLAYGROUND, actions: [{ atMs: 2000, do: 'submitApp', framework: 'marathon', app }] }
+  const update = (env) => ({ do: 'updateApp', framework: 'marathon', app: { id: '/web', env } })
+  const lessonOf = (...parts) => ({ version: 1, kind: 'lesson', title: 'Mine', scenario, parts })
+  const taskOf = (text, env, event) => ({ moment: { atMs: 9000 }, task: { text, solution: update(env), event } })
+  const SECRET = { [`PIN_${MARKER}`]: `${MARKER}-1` }
+
+  it.each([
+    { type: 'action', where: { [`app.env.PIN_${MARKER}`]: '*' } },
+    { type: 'action', where: { framework: 'marathon', 'app.id': '/web', [`app.env.PIN_${MARKER}`]: `${MARKER}-1` } },
+    { type: 'action', where: { [`app.env.PIN_${MARKER}`]: `${MARKER}*` } },
+    { type: 'sent', where: { to: 'marathon', [`body.body.env.PIN_${MARKER}`]: `${MARKER}-1` } },
+  ])('can be finished without the secret that its task waits for: %j', async (event) => {
+    const lesson = lessonOf(taskOf('Change the PIN.', SECRET, event), { moment: { afterMs: 1000 } })
+    const shared = await received(lesson)
+    expect(JSON.stringify(shared)).not.toContain(MARKER)
+    expect((await played(shared)).partPositions).toEqual((await played(lesson)).partPositions)
+  })
+
+  it('has the replacements in every kind of pattern', async () => {
+    const match = { type: 'action', where: { 'app.cmd': app.cmd, 'app.labels.app': '/web' } }
+    const stop = { moment: match, subject: { kind: 'row', match }, subjects: [{ kind: 'row', match }] }
+    const question = { text: 'Why?', answers: [{ text: 'So', ...stop }, { text: 'No' }] }
+    const lesson = { ...lessonOf({ ...stop, question }), review: [{ text: 'Why?' }] }
+    const shared = await received(lesson)
+    expect(JSON.stringify(shared)).not.toContain(MARKER)
+    expect((await played(shared)).partPositions).toEqual((await played(lesson)).partPositions)
+  })
+
+  it('keeps the values that a task tells the learner to type, and no others', async () => {
+    const event = { type: 'action', where: { 'app.env.MODE': 'quick' } }
+    const lesson = lessonOf(taskOf('Set MODE to quick.', { MODE: 'quick', MOD: 'uic' }, event))
+    const { task } = (await received(lesson)).parts[0]
+    expect(task.event).toEqual(event)
+    expect(Object.entries(task.solution.app.env).flat()).toEqual([
+      'MODE',
+      'quick',
+      expect.stringMatching(/^redacted/),
+      expect.stringMatching(/^redacted/),
+    ])
+  })
+})
