@@ -1,9 +1,11 @@
 /** Default names and settings for the agent or framework that the "Add agent" and "Add framework" buttons create. */
+import { DCOS_FLAGS } from '#model/import/dcos.ts'
 import { AGENT_FLAGS } from '#model/scenario/agent.ts'
 import { canonical } from '#model/scenario/canonical.ts'
 import type { AgentDocument, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import { team } from '#model/scenario/team.ts'
 import type { Scenario } from '#model/scenario/types.ts'
+import { hasDcosTimeouts, withTimeoutsOfCluster } from '#model/settings/dcosTimeouts.ts'
 import { componentsOf } from './trace/components.ts'
 
 export const ADDED_KINDS = ['batch', 'marathon', 'bcs'] as const
@@ -51,7 +53,9 @@ export function nextAgentIdInRack(scenario: Scenario, members: readonly string[]
 }
 
 /** Empty if they are the defaults. */
-export function flagsOfFirstAgent({ agents: [first] }: Scenario): Pick<AgentDocument, 'flags'> {
+export function flagsOfFirstAgent(scenario: Scenario): Pick<AgentDocument, 'flags'> {
+  const [first] = scenario.agents
+  if (!first && hasDcosTimeouts(scenario)) return { flags: DCOS_FLAGS.agent }
   const flags = canonical(AGENT_FLAGS, first?.flags ?? {}) as NonNullable<AgentDocument['flags']>
   return Object.keys(flags).length > 0 ? { flags } : {}
 }
@@ -82,5 +86,5 @@ export function withLateFramework(
 ): ScenarioDocument {
   const minEndMs = (framework.startAtMs ?? 0) + minRunMs
   const end = typeof document.untilMs === 'number' ? { untilMs: Math.max(document.untilMs, minEndMs) } : {}
-  return { ...document, frameworks: [...document.frameworks, framework], ...end }
+  return { ...document, frameworks: [...document.frameworks, withTimeoutsOfCluster(document, framework)], ...end }
 }

@@ -7,6 +7,7 @@ import { viewOfPart } from '#model/lesson/lessonView.ts'
 import { withoutOrphans } from '#model/scenario/orphans.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Action, AgentDocument, ScenarioDocument } from '#model/scenario/document.ts'
+import { withDcosTimeoutsAsIn } from '#model/settings/dcosTimeouts.ts'
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
 import { initialCursorOf, reopeningCursorOf } from '../links/builtIn.ts'
@@ -56,7 +57,9 @@ function withAgentsOf(edited: ScenarioDocument, opened: ScenarioDocument): Scena
     return versions.map(({ agent }) => ({ ...action, agent }))
   })
   const agents = [...withTasksOfRemovedFrameworks(edited, opened), ...[...additions].map(({ agent }) => agent)]
-  const { document } = withoutOrphans({ ...opened, agents, ...(actions && { actions }) })
+  const rebuilt = withoutOrphans({ ...opened, agents, ...(actions && { actions }) })
+  // The agents bring their timeouts along, so the master and the frameworks must match them.
+  const document = withDcosTimeoutsAsIn(edited, rebuilt.document)
   return sameDocument(document, opened) ? opened : document
 }
 

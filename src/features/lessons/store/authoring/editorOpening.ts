@@ -12,6 +12,7 @@
  */
 import { combineCallbacks } from '#base/collections.ts'
 import type { Lesson } from '#model/lesson/document.ts'
+import { withScenario } from './withScenario.ts'
 import { beginLesson, endLesson, restoreStepNumbers } from '../learning/lessonOpening.ts'
 import type { App } from '#store/app.ts'
 import { asWritten } from '#store/links/playingLesson.ts'
@@ -139,7 +140,7 @@ function onSessionChange(app: App, session: Session, before: Session): void {
   const { document } = currentBranch(session)
   const isScenarioEdited = runMode === 'scenario' && document !== currentBranch(before).document
   if (!isScenarioEdited) return
-  const lesson = { ...draft.lesson, scenario: document }
+  const lesson = withScenario(draft.lesson, document, currentBranch(before).trace)
   // A draft without parts is not worth storing yet, so it changes only in memory.
   if (!hasParts) return lessonEditorStore(app).setState({ draft: { ...draft, lesson } })
   // A live cluster changes its document every second. Naming a `field` merges these changes into one undo step.
