@@ -15,8 +15,12 @@ export function compareWithout(app: App, actions: readonly Action[], name: strin
   compareWithDocument(app, { ...document, actions: remaining }, name)
 }
 
+/** Compares with an older version of the current branch. */
 export function compareWithDocument(app: App, document: ScenarioDocument, name: string): void {
   const session = app.store.getState()
   const id = findBranchByDocument(session, document) ?? addBranch(app.opener.writer, document, name)
-  if (id !== null && id !== session.current) startComparison(app, id)
+  if (id === null || id === session.current) return
+  if (app.store.getState().branches[id]?.parent === session.current)
+    app.opener.writer.setBranch(id, { relation: 'older' })
+  startComparison(app, id)
 }

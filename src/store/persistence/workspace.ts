@@ -10,6 +10,7 @@ import { getOrAdd } from '#base/collections.ts'
 import { asList, asObject, asObjects, asText, type Fields, isPlainObject } from '#base/json.ts'
 import type { Change } from '#derive/outcome.ts'
 import { workloadNames } from '#derive/trace/owners.ts'
+import { parseRelation } from '#model/link/relation.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { builtIn } from '../links/builtIn.ts'
@@ -35,7 +36,7 @@ export const MAX_LISTED_APPS = 3
 /** The fields of a branch that simulation cannot recompute. Entries of the first release lack the optional ones. */
 export interface SavedBranch extends Pick<
   Branch,
-  'id' | 'name' | 'parent' | 'forkedAtMs' | 'document' | 'markers' | 'frames' | 'restarts' | 'leftOut'
+  'id' | 'name' | 'parent' | 'relation' | 'forkedAtMs' | 'document' | 'markers' | 'frames' | 'restarts' | 'leftOut'
 > {
   /** Whether the user typed the name. */
   readonly isNamed?: boolean
@@ -139,6 +140,7 @@ function toSavedBranch(branch: Branch, { ordinal, at }: Cursor): SavedBranch {
     ...(target?.change && (target.ordinal ?? Infinity) > ordinal && { pendingChange: target.change }),
     ...(restarts.length > 0 && { restarts }),
     ...(branch.leftOut?.length ? { leftOut: branch.leftOut } : {}),
+    ...(branch.relation && { relation: branch.relation }),
     ...(frames ? { frames } : {}),
     ...(made ? { made } : {}),
   }
@@ -238,6 +240,7 @@ function parseBranch(value: unknown): SavedBranch | null {
     name: name.slice(0, MAX_BRANCH_NAME_LENGTH),
     isNamed: isNamed === true,
     ...(made ? { made } : {}),
+    ...parseRelation(value['relation'], name),
     parent: asText(parent) ?? null,
     forkedAtMs: typeof forkedAtMs === 'number' ? forkedAtMs : null,
     document: document as ScenarioDocument,

@@ -5,6 +5,7 @@ import { agents, LOSE_UPDATE, marathonRun, submit } from '#derive/compare/compar
 import { compareOutcomes } from '#derive/compare/outcomes.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { compareWithout } from '#store/compare/without.ts'
+import { withDcosTimeouts } from '#model/settings/dcosTimeouts.ts'
 import { expect, it } from 'vitest'
 import { userOf, WEB } from '../../../acting/user.fixture.ts'
 import { compareWords } from './compareWords.ts'
@@ -40,7 +41,7 @@ it('says that an app runs in one branch, and why it waits in the other', () => {
     '/big is running only in “mine”',
     expect.stringMatching(/^\/big is waiting in “main”: .*6 CPUs/),
     '/web is the same in both.',
-    'The branches differ in agents.agent-1.resources.',
+    'agent-1 has 13 CPUs in “mine” and 4 CPUs in “main”.',
   ])
   expect(told(...runs, compareWords(makeWords('zh', zh).with('compare'), NAMES))[0]).toBe('/big 只在“mine”中运行')
 })
@@ -177,4 +178,15 @@ it('states a loss that both runs have, although its figures are left out', () =>
   const text = told(runWith('drainAgent'), runWith('powerOff')).join('\n').replaceAll('\u00a0', ' ')
   expect(text).toContain('In both runs, /api had only 4 of 6 instances from 25 s on.')
   expect(text).not.toContain('contact')
+})
+
+it('names the DC/OS timeouts as one difference, and a single one of them by itself', () => {
+  const dcos = withDcosTimeouts(plain.document)
+  expect(told(marathonRun([], dcos), plain).at(-1)).toBe(
+    'Only “mine” has the DC/OS timeouts. The missed ping limit is 20 in “mine” and 5 in “main”.',
+  )
+  const onePing = { ...dcos, master: { ...dcos.master, maxAgentPingTimeouts: 1 } }
+  expect(told(marathonRun([], dcos), marathonRun([], onePing)).at(-1)).toBe(
+    'master.maxAgentPingTimeouts is 20 in “mine” and 1 in “main”.',
+  )
 })

@@ -1,0 +1,62 @@
+import { en } from '#content/locales/en/index.ts'
+import { makeWords } from '#content/locales/words.ts'
+import { PLAYGROUND } from '#content/scenarios/playground.ts'
+import { packedCompared, readCompared } from '#model/link/compared.ts'
+import { URL_LIMITS } from '#model/link/types.ts'
+import { withDcosTimeouts } from '#model/settings/dcosTimeouts.ts'
+import { compareWithDocument } from '#store/compare/without.ts'
+import { deflate, inflate } from '#store/links/deflate.ts'
+import { nearApp } from '#store/nearApp.fixture.ts'
+import { parseWorkspace, savedWork } from '#store/persistence/workspace.ts'
+import { openBranch } from '#store/session/openBranch.ts'
+import { revise } from '#store/session/revise.ts'
+import { expect, it } from 'vitest'
+import { sideNames } from './sideNames.ts'
+
+const words = makeWords('en', en)
+const OPENED = { ...PLAYGROUND, actions: [{ atMs: 20_000, do: 'powerOff', agent: 'agent-1' }] }
+
+function open() {
+  const { app } = nearApp()
+  app.intents.openDocument(OPENED, { name: 'main', base: null })
+  const names = () => {
+    const { branches } = app.store.getState()
+    return Object.values(sideNames(words, branches, { left: 'b0', right: 'b1' }, (id) => branches[id].name))
+  }
+  return { app, names }
+}
+
+it.each([
+  ['the DC/OS timeouts', withDcosTimeouts(OPENED)],
+  ['a weight', { ...OPENED, roles: { prod: { weight: 3 } } }],
+  ['a removed action', { ...OPENED, actions: [] }],
+])('calls the edited run After: %s', (_, edited) => {
+  const { app, names } = open()
+  revise(app.opener.writer, edited)
+  compareWithDocument(app, OPENED, 'Before the edit')
+  expect(names()).toEqual(['After', 'Before the edit'])
+})
+
+it('calls a parent Before only until its own past is edited', () => {
+  const { app, names } = open()
+  openBranch(app, { ...OPENED, seed: 7 }, 'Seed 7', { pausedAtMs: 0 })
+  expect(names()).toEqual(['Before', 'Seed 7'])
+  app.intents.switchBranch('b0')
+  revise(app.opener.writer, withDcosTimeouts(OPENED))
+  expect(names()).toEqual(['main', 'Seed 7'])
+})
+
+it('stores which branch is older, and recognises that of an earlier release', () => {
+  const { app } = open()
+  compareWithDocument(app, { ...OPENED, seed: 7 }, 'Renamed')
+  const saved = { version: 1, ...savedWork(app.store.getState()) }
+  expect(parseWorkspace(saved, 'id').branches[1].relation).toBe('older')
+  const branches = [saved.branches[0], { ...saved.branches[1], relation: undefined, name: 'Before the edit' }]
+  expect(parseWorkspace({ ...saved, branches }, 'id').branches[1].relation).toBe('older')
+})
+
+it('keeps in a link which branch is older', async () => {
+  const compared = { document: { ...OPENED, seed: 7 }, names: [null, 'Renamed'], relation: 'older' }
+  const packed = await packedCompared(OPENED, compared, deflate, URL_LIMITS)
+  expect((await readCompared(OPENED, packed, inflate, URL_LIMITS)).value).toMatchObject(compared)
+})
