@@ -1,4 +1,5 @@
 /** Describes how the agents of two compared runs differ. It reads the parsed agents, as an edit may split a group. */
+import { groupBy } from '#base/collections.ts'
 import { forBothSides, SIDES } from '#derive/compare/chapters.ts'
 import { type ChangedValue, changedValues } from '#derive/compare/edits.ts'
 import { amountText } from '#derive/text/amounts.ts'
@@ -29,14 +30,11 @@ export function agentEdits(words: CompareWords, runs: Runs) {
     const own = [...agents[side].keys()].filter((id) => !agents.left.has(id) || !agents.right.has(id))
     return own.length > 0 ? words.t('edit.agents', { side: words.quoted[side], agents: shortList(words, own) }) : []
   })
-  for (const alike of Map.groupBy(resized, ({ a, b }) => `${a} ${b}`).values()) {
+  for (const alike of groupBy(resized, ({ a, b }) => `${a} ${b}`).values()) {
     const ids = alike.map(({ id }) => id)
-    const { a = '', b = '' } = alike[0] ?? {}
+    const [{ a, b }] = alike
     if (sentences.length >= MAX_LISTED) others.push(...ids.map((name) => ({ path: [name], name, left: a, right: b })))
-    else
-      sentences.push(
-        words.t('edit.resource', { agents: shortList(words, ids), count: ids.length, a, b, ...words.quoted }),
-      )
+    else sentences.push(words.t('edit.resource', { agents: shortList(words, ids), a, b, ...words.quoted }))
   }
   return { sentences, others }
 }

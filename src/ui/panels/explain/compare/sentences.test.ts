@@ -41,7 +41,7 @@ it('says that an app runs in one branch, and why it waits in the other', () => {
     '/big is running only in “mine”',
     expect.stringMatching(/^\/big is waiting in “main”: .*6 CPUs/),
     '/web is the same in both.',
-    'agent-1 has 13 CPUs in “mine” and 4 CPUs in “main”.',
+    'agent-1: 13 CPUs in “mine”, 4 CPUs in “main”.',
   ])
   expect(told(...runs, compareWords(makeWords('zh', zh).with('compare'), NAMES))[0]).toBe('/big 只在“mine”中运行')
 })
