@@ -80,3 +80,33 @@ it('edits an app’s labels as rows', async () => {
   fill(screen.getByDisplayValue('shop'), 'billing')
   expect(form.doc.labels).toEqual({ team: 'billing' })
 })
+
+it('adds a line on Enter in Command', async () => {
+  const form = await formOf({})
+  await form.user.type(screen.getByLabelText('Command'), 'set -e{Enter}sleep 9')
+  expect(form.doc.cmd).toBe('set -e\nsleep 9')
+})
+
+it.each([
+  ['deleting the first at once', [80, 443], [0, 4], '{Delete}', ['443 admin']],
+  ['deleting the first key by key', [80, 443], [0, 0], '{Delete>4/}', ['443 admin']],
+  ['deleting the first of equal ones', [0, 0], [0, 3], '{Delete}', ['0 admin']],
+  ['deleting the first of equal ones key by key', [0, 0], [0, 0], '{Delete>3/}', ['0 admin']],
+  ['deleting the last of equal ones', [0, 0], [4, 4], '{Backspace>3/}', ['0 http']],
+  ['adding one in front of equal ones', [0, 0], [0, 0], ',{Home}8', ['8 undefined', '0 http', '0 admin']],
+  ['retyping the first', [80, 443], [0, 2], '{Delete}81', ['81 http', '443 admin']],
+  ['inserting one', [80, 443], [2, 2], ', 22', ['80 http', '22 undefined', '443 admin']],
+])('keeps the name of each port on %s', async (_, ports, [start, end], keys, expected) => {
+  const form = await formOf({ portDefinitions: ports.map((port, n) => ({ port, name: ['http', 'admin'][n] })) })
+  const selection = { initialSelectionStart: start, initialSelectionEnd: end }
+  await form.user.type(screen.getByLabelText(/^Ports/), keys, selection)
+  expect(form.doc.portDefinitions.map(({ port, name }) => `${port} ${name}`)).toEqual(expected)
+})
+
+it('keeps a port mapping and its health check together', async () => {
+  const portMappings = [{ containerPort: 80 }, { containerPort: 443, hostPort: 8443 }]
+  const networks = [{ mode: 'container/bridge' }]
+  const form = await formOf({ container: { portMappings }, networks, healthChecks: [{ portIndex: 1 }] })
+  fill(screen.getByLabelText(/^Ports/), '443')
+  expect(form.doc).toMatchObject({ container: { portMappings: [portMappings[1]] }, healthChecks: [{ portIndex: 0 }] })
+})

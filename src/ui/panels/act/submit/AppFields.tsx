@@ -1,10 +1,11 @@
 /** The fields of an app's form, in sections, each with Marathon's original error message. */
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
-import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
+import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { rowsFor, SelectField, TextField } from '../../../widgets/Field.tsx'
 import { VariableRows } from '../variables/VariableRows.tsx'
 import { type AppJson, type AppFormField, type Section, SECTIONS } from './appForm.ts'
+import { hasGap, withGapsAtCaret } from './portList.ts'
 import styles from './submit.module.css'
 
 interface AppFieldsProps {
@@ -28,6 +29,9 @@ function adviceKey({ id, kind }: AppFormField) {
   return kind === 'number' ? 'number' : 'other'
 }
 
+const caretInFocusedField = (): number | null =>
+  document.activeElement instanceof HTMLInputElement ? document.activeElement.selectionStart : null
+
 /** The text of a field. It stays as typed (`0.50`) while the document has the value that the text stands for (`0.5`). */
 function useFieldText(field: AppFormField, { doc, isUpdate, onChange }: AppFieldsProps) {
   const [typed, setTyped] = useState<{ readonly text: string; readonly normalized: string } | null>(null)
@@ -36,26 +40,20 @@ function useFieldText(field: AppFormField, { doc, isUpdate, onChange }: AppField
   const [removal, setRemoval] = useState<{ readonly before: AppJson; readonly after: string } | null>(null)
   const documentText = field.read(doc)
   const restored = (app: AppJson): AppJson => (removal && JSON.stringify(app) === removal.after ? removal.before : app)
+  const value = typed?.normalized === documentText ? typed.text : documentText
   return {
-    value: typed?.normalized === documentText ? typed.text : documentText,
+    value,
     onChange: (text: string): void => {
-      const write = (app: AppJson): AppJson => field.write(restored(app), text, isUpdate)
+      const isPorts = field.id === 'ports'
+      const written = isPorts ? withGapsAtCaret(value, text, caretInFocusedField() ?? text.length) : text
+      const write = (app: AppJson): AppJson => field.write(restored(app), written, isUpdate, value)
       const after = write(doc)
       setTyped({ text, normalized: field.read(after) })
-      setRemoval(
-        text === '' || field.id === 'protocol' ? { before: restored(doc), after: JSON.stringify(after) } : null,
-      )
+      const removes = text === '' || field.id === 'protocol' || (isPorts && written === text && hasGap(text))
+      setRemoval(removes ? { before: restored(doc), after: JSON.stringify(after) } : null)
       onChange(write)
     },
   }
-}
-
-/** Enter submits a command of one line, as in the other fields. Shift+Enter begins a second line. */
-function submitOnEnter(event: KeyboardEvent<HTMLInputElement>): void {
-  const { value, form } = event.currentTarget
-  if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing || value.includes('\n')) return
-  event.preventDefault()
-  form?.requestSubmit()
 }
 
 function FormField({ field, ...form }: AppFieldsProps & { readonly field: AppFormField }): ReactNode {
@@ -73,7 +71,7 @@ function FormField({ field, ...form }: AppFieldsProps & { readonly field: AppFor
   if (field.isUnused?.(form.doc) && control.value === '' && errors.length === 0) return null
   if (field.needsJson?.(form.doc)) return <TextField {...control} size="wide" rows={2} readOnly hint={t('needsJson')} />
   if (kind === 'rows') return <VariableRows {...control} kind={id === 'labels' ? 'label' : 'variable'} />
-  if (kind === 'script') return <TextField {...control} rows={rowsFor(control.value)} onKeyDown={submitOnEnter} />
+  if (kind === 'script') return <TextField {...control} rows={rowsFor(control.value)} />
   if (kind === 'lines') return <TextField {...control} rows={2} />
   if (kind !== 'choice')
     return (

@@ -17,8 +17,10 @@ import { parseApp } from '#model/marathon/answer.ts'
 import { defaultUpgrade } from '#model/marathon/normalise.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
 import { greatest } from 'd3'
-import { type Path, replaceAt } from '../../edit/editor/replaceAt.ts'
+import type { Path } from '../../edit/editor/replaceAt.ts'
 import { bridgePortsOf, containerKeys, withBridgePorts } from './bridgePorts.ts'
+import { parseNumber, textOf, withValue } from './fieldValues.ts'
+import { readPorts, writePorts } from './portList.ts'
 
 export type AppJson = Readonly<Record<string, unknown>>
 
@@ -31,32 +33,11 @@ export interface AppFormField {
   /** The default that applies while the field is empty. */
   readonly placeholder?: (doc: AppJson) => string
   readonly read: (doc: AppJson) => string
-  readonly write: (doc: AppJson, text: string, isUpdate?: boolean) => AppJson
+  readonly write: (doc: AppJson, text: string, isUpdate?: boolean, previousText?: string) => AppJson
   /** Whether an edit in the field would damage the rest of its value. The field is then read-only. */
   readonly needsJson?: (doc: AppJson) => boolean
   /** Whether another field's value rules this one out. It is then hidden while it is empty. */
   readonly isUnused?: (doc: AppJson) => boolean
-}
-
-/** Returns a copy with a value at a path; undefined or [] removes the value and objects that become empty. */
-function withValue(doc: AppJson, path: Path, value: unknown): AppJson {
-  const isEmptyList = Array.isArray(value) && value.length === 0
-  const changed = asObject(replaceAt(doc, path, isEmptyList ? undefined : value)) ?? {}
-  const parent = path.slice(0, -1)
-  const isParentEmpty = parent.length > 0 && Object.keys(memberAt(changed, parent) ?? {}).length === 0
-  return isParentEmpty ? withValue(changed, parent, undefined) : changed
-}
-
-function textOf(value: unknown): string {
-  if (value === undefined || value === null) return ''
-  return typeof value === 'object' ? JSON.stringify(value) : String(value)
-}
-
-function parseNumber(text: string): unknown {
-  const trimmed = text.trim()
-  if (trimmed === '') return undefined
-  const number = Number(trimmed)
-  return Number.isFinite(number) ? number : text
 }
 
 function textField(id: string, path: Path = [id]): AppFormField {
@@ -123,27 +104,12 @@ function rowsField(id: string, key: 'env' | 'labels'): AppFormField {
   }
 }
 
-/** Port numbers of `portDefinitions`; the other properties of a definition are kept by position. */
 const PORTS: AppFormField = {
   id: 'ports',
   paths: ['/portDefinitions', '/ports', '/container/portMappings'],
   kind: 'line',
-  read: (doc) => {
-    const { portDefinitions, ports = bridgePortsOf(doc) } = doc
-    if (Array.isArray(portDefinitions))
-      return portDefinitions.map((item) => textOf(memberAt(item, ['port']) ?? 0)).join(', ')
-    return Array.isArray(ports) ? ports.map(textOf).join(', ') : textOf(ports)
-  },
-  write: (doc, text, isUpdate) => {
-    const numbers = text.split(',').flatMap((part) => parseNumber(part.trim()) ?? [])
-    if (doc['ports'] !== undefined) return withValue(doc, ['ports'], numbers)
-    if (bridgePortsOf(doc) && !doc['portDefinitions'])
-      return withBridgePorts(doc, numbers, doc['requirePorts'] ? 'same' : 'unchanged')
-    const old = asList(doc['portDefinitions'])
-    const definitions = numbers.map((port, i) => ({ ...(isPlainObject(old[i]) ? old[i] : { protocol: 'tcp' }), port }))
-    // Without the key an app gets one port, so an update needs the empty list to remove its ports.
-    return isUpdate ? { ...doc, portDefinitions: definitions } : withValue(doc, ['portDefinitions'], definitions)
-  },
+  read: readPorts,
+  write: writePorts,
 }
 
 const REQUIRE_PORTS: AppFormField = {
@@ -154,7 +120,7 @@ const REQUIRE_PORTS: AppFormField = {
   read: (doc) => (doc['requirePorts'] === true ? 'true' : ''),
   write: (doc, text) => {
     const changed = withValue(doc, ['requirePorts'], text === 'true')
-    const ports = bridgePortsOf(doc)
+    const ports = bridgePortsOf(doc)?.map((port, from) => ({ port, from }))
     return ports ? withBridgePorts(changed, ports, text === 'true' ? 'same' : 'any') : changed
   },
 }

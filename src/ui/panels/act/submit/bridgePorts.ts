@@ -20,11 +20,17 @@ export function bridgePortsOf(app: App): readonly unknown[] | null {
   )
 }
 
+export interface EditedPort {
+  readonly port: unknown
+  /** Its index before the edit, or -1 if it is new. */
+  readonly from: number
+}
+
 /** `hostPorts`: the same numbers as the container's, any from the offer, or as they are. */
-export function withBridgePorts(app: App, ports: readonly unknown[], hostPorts: 'same' | 'any' | 'unchanged'): App {
+export function withBridgePorts(app: App, ports: readonly EditedPort[], hostPorts: 'same' | 'any' | 'unchanged'): App {
   const container = asObject(app['container'])
-  const portMappings = ports.map((containerPort, i) => {
-    const old = asObject(asList(container?.['portMappings'])[i])
+  const portMappings = ports.map(({ port: containerPort, from }) => {
+    const old = asObject(asList(container?.['portMappings'])[from])
     const hostPort = { same: containerPort, any: 0, unchanged: old?.['hostPort'] ?? 0 }[hostPorts]
     return { ...old, containerPort, hostPort }
   })
