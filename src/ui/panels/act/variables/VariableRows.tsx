@@ -36,21 +36,21 @@ function useRows({ value, onChange }: VariableRowsProps) {
   return [state.rows, setRows] as const
 }
 
-interface RowProps {
+interface RowProps extends Pick<VariableRowsProps, 'kind'> {
   readonly row: Row
   readonly rows: readonly Row[]
   readonly setRows: (rows: readonly Row[]) => void
   readonly onRemove: () => void
 }
 
-function VariableRow({ row, rows, setRows, onRemove }: RowProps): ReactNode {
+function VariableRow({ kind, row, rows, setRows, onRemove }: RowProps): ReactNode {
   const { t } = useWords('submit')
   const index = rows.indexOf(row)
   const name = row.name || t('rows.unnamed', { n: index + 1 })
   const error = isDuplicate(rows, row) ? t('rows.duplicate') : ''
   const paste = (event: ClipboardEvent): void => {
     const text = event.clipboardData.getData('text')
-    const variables = parsePasted(text)
+    const variables = parsePasted(text, kind)
     if (!variables && !text.trim().includes('\n')) return
     event.preventDefault()
     // A name field would join the lines, so they go into the value field.
@@ -99,7 +99,7 @@ export function VariableRows(props: VariableRowsProps): ReactNode {
     <fieldset className={styles.rows} ref={group} tabIndex={-1} aria-invalid={errors.length > 0 || undefined}>
       <legend>{label}</legend>
       {rows.map((row) => (
-        <VariableRow key={row.key} {...{ row, rows, setRows }} onRemove={() => remove(row)} />
+        <VariableRow key={row.key} {...{ kind, row, rows, setRows }} onRemove={() => remove(row)} />
       ))}
       <ErrorList errors={errors} />
       <p className="flex-wrap">

@@ -1,11 +1,20 @@
 /** Reads variables from pasted `.env` lines, YAML or JSON. */
 import { parse as parseDotenv } from 'dotenv'
-import { isMap, isScalar, isSeq, parseDocument } from 'yaml'
+import { isMap, isScalar, isSeq, parseDocument, type YAMLMap } from 'yaml'
 
 /** A value is a text, or a reference such as `{ secret: 'db' }`. */
 type Variable = readonly [name: string, value: unknown]
 
-const LIST_KEYS = new Set<unknown>(['env', 'environment', 'labels'])
+type Kind = 'variable' | 'label'
+
+/** The keys under which a definition lists its variables or labels. */
+const LIST_KINDS: ReadonlyMap<string | null, Kind> = new Map([
+  ['env', 'variable'],
+  ['environment', 'variable'],
+  ['labels', 'label'],
+])
+
+const isSecret = (node: unknown): node is YAMLMap => isMap(node) && node.has('secret')
 
 /** Null if YAML would drop a part of the text as a tag or an anchor, or would join unquoted lines. */
 function textOf(node: unknown, yaml: string): string | null {
@@ -22,20 +31,35 @@ function variablesOf(node: unknown, yaml: string): readonly (Variable | null)[] 
       return name ? [name, value] : null
     })
   if (!isMap(node)) return []
-  return node.items.flatMap(({ key, value }) => {
+  return node.items.map(({ key, value }) => {
     const name = textOf(key, yaml) ?? ''
-    if (LIST_KEYS.has(name) && !isScalar(value)) return value ? variablesOf(value, yaml) : [null]
-    const isSecret = isMap(value) && value.has('secret')
-    const content: unknown = isSecret ? value.toJSON() : textOf(value, yaml)
-    return [/^[^\s=]+$/.test(name) && content !== null ? [name, content] : null]
+    const content: unknown = isSecret(value) ? value.toJSON() : textOf(value, yaml)
+    return /^[^\s=]+$/.test(name) && content !== null ? [name, content] : null
   })
 }
 
-/** JSON is YAML too. The failsafe schema keeps `3.10` and `0755` as they are written. */
-function fromYaml(yaml: string): readonly Variable[] | null {
+/** The lists of one kind in a whole or partial definition. Null if the node is no definition, but a list itself. */
+function listsIn(node: unknown, yaml: string, kind: Kind): readonly unknown[] | null {
+  if (!isMap(node)) return null
+  const lists = node.items.filter(
+    ({ key, value }) => LIST_KINDS.has(textOf(key, yaml)) && !isScalar(value) && !isSecret(value),
+  )
+  const isApp = node.has('id') && ['cmd', 'args', 'container', 'cpus'].some((key) => node.has(key))
+  if (lists.length === 0 && !isApp) return null
+  return lists.filter(({ key }) => LIST_KINDS.get(textOf(key, yaml)) === kind).map(({ value }) => value)
+}
+
+/**
+ * JSON is YAML too. The failsafe schema keeps `3.10` and `0755` as they are written. Empty for a definition without a
+ * readable list, so that no other format is tried.
+ */
+function fromYaml(yaml: string, kind: Kind): readonly Variable[] | null {
   const { contents, errors } = parseDocument(yaml, { schema: 'failsafe' })
-  const variables = errors.length === 0 ? variablesOf(contents, yaml) : []
-  return variables.length > 0 && variables.every((variable) => variable !== null) ? variables : null
+  if (errors.length > 0) return null
+  const lists = listsIn(contents, yaml, kind)
+  const variables = (lists ?? [contents]).flatMap((list) => variablesOf(list, yaml))
+  if (variables.length > 0 && variables.every((variable) => variable !== null)) return variables
+  return lists && []
 }
 
 // dotenv would cut `PASSWORD=a#b` at the `#`, and skip `Logging:Level=Debug`. Words stand in for those characters.
@@ -65,10 +89,12 @@ function fromDotenv(text: string): readonly Variable[] | null {
 }
 
 /** Null unless one format accounts for every line. */
-export function parsePasted(pasted: string): readonly Variable[] | null {
+export function parsePasted(pasted: string, kind: Kind = 'variable'): readonly Variable[] | null {
   const text = pasted.replace(/\r\n?/g, '\n')
   // A selection that starts at the first name lacks that line's indentation.
   const indent = /\n( *)\S/.exec(text)?.[1] ?? ''
   const isJsonWithoutBraces = text.trimStart().startsWith('"')
-  return fromYaml(text) ?? fromYaml(isJsonWithoutBraces ? `{${text}}` : indent + text) ?? fromDotenv(text)
+  const completed = isJsonWithoutBraces ? `{${text}}` : indent + text
+  const variables = fromYaml(text, kind) ?? fromYaml(completed, kind) ?? fromDotenv(text)
+  return variables?.length ? variables : null
 }
