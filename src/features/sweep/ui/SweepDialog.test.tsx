@@ -79,3 +79,14 @@ it.each([
   fill(field(label), '2.5')
   expect(start().disabled).toBe(false)
 })
+
+it('forgets its results when another run is opened', { tags: 'long' }, async () => {
+  const { app, user } = await renderInApp(<SweepDialog about={null} />, { link: '#/s/docker-app?v=1' })
+  vi.spyOn(app.workers, 'ask').mockReturnValue(new Promise(() => {}))
+  fill(field(en.expression), 'lost')
+  await user.click(start())
+  screen.getByRole('progressbar')
+  act(() => void app.intents.openDocument(currentBranch(app.store.getState()).document, { name: '', base: null }))
+  expect(screen.queryByRole('progressbar')).toBeNull()
+  expect(start().disabled).toBe(false)
+})

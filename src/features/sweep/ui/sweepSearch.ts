@@ -1,4 +1,4 @@
-/** State of a sweep: a search over many seeds for runs that meet a condition (hits). Outlives the dialog. */
+/** State of a sweep: a search over many seeds for runs that meet a condition (hits). Outlives the dialog, but not the run. */
 import type { HitFound } from '#features/sweep/model/answers.ts'
 import { readPredicate } from '#features/sweep/model/measures.ts'
 import { readParameters, variantOf } from '#features/sweep/model/parameters.ts'
@@ -83,6 +83,7 @@ export function startSearch(app: App, draft: SweepDraft, document: ScenarioDocum
   searching = new AbortController()
   shrinking = new AbortController()
   const { signal } = searching
+  app.store.getState().lifetime.addEventListener('abort', forgetSearch)
   const [from, to] = [parseSeed(draft.from), parseSeed(draft.to)]
   const [find, vary] = [conditionExpression(draft), parametersExpression(draft)]
   const search = { document: withDefaultEnd(document), find, vary, from, to }
@@ -92,6 +93,13 @@ export function startSearch(app: App, draft: SweepDraft, document: ScenarioDocum
   void sweep(search, app.workers, workerCountFor(navigator.hardwareConcurrency), onProgress, signal).then(() => {
     if (!signal.aborted) searchStore.setState({ running: false })
   })
+}
+
+/** The results belong to the run that was searched. The form's values are adapted to the next one. */
+function forgetSearch(): void {
+  searching.abort()
+  shrinking.abort()
+  searchStore.setState(({ draft }) => ({ ...NO_SEARCH, draft }))
 }
 
 /** Stops the search and keeps its results. */
