@@ -102,3 +102,17 @@ describe('the forecast', () => {
     await fc.assert(property, { seed: 33, numRuns: 120 })
   })
 })
+
+it('leaves the resources of a launch under way to that launch, at each of its steps', () => {
+  const first = submit(7000, { id: '/first', cpus: 3, mem: 128 })
+  const document = cluster([{ id: 'a', resources: 'cpus:4;mem:4096' }], [first], { untilMs: 12_000 })
+  const end = momentOf(document, 12_000)
+  const app = appJson(parseApp({ id: '/next', cmd: 'sleep 9', cpus: 1, instances: 2 }).value)
+  const fits = new Set()
+  for (let ordinal = end.trace.ordinalAt(6999) + 1; ordinal <= end.ordinal; ordinal += 1) {
+    const moment = { ...end, ordinal, at: end.trace.at[ordinal] }
+    const candidates = forecastCandidates(moment, 'marathon')
+    fits.add(forecast(moment, { framework: 'marathon', app, candidates }, document).fit)
+  }
+  expect([...fits]).toEqual([1])
+})

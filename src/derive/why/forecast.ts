@@ -9,6 +9,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { formatDemand, acceptedResources } from '#model/demand.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { afterLaunches } from './afterLaunches.ts'
+import { afterLaunchesUnderWay } from './launchesUnderWay.ts'
 import { designAgent, type NewAgent } from './newAgent.ts'
 import { bestFittingAgents } from './nearest.ts'
 import { demandOfMany, type Packing, packings, packedInstanceCount } from './packing.ts'
@@ -99,4 +100,4 @@ function causeAfterPacking({ moment, workload, demand, agentFits }: FitSearch, p
 
 /** Agents at a moment, including those that are registering. Can be reused for several forecasts. */
 export const forecastCandidates = (moment: TraceMoment, framework: string) =>
-  agentSnapshots(moment, framework, 'alsoRegistering')
+  afterLaunchesUnderWay(moment, agentSnapshots(moment, framework, 'alsoRegistering'))

@@ -1,0 +1,58 @@
+/** Subtracts what launches will take that the master does not know of yet, so that a forecast does not promise it. */
+import { emptyClusterOf } from '#model/marathon/answer.ts'
+import { parseRunSpec } from '#model/marathon/pod.ts'
+import { definitionOfAction } from '#model/marathon/appRequest.ts'
+import { appJson } from '#model/marathon/write.ts'
+import { IN_FLIGHT_MS } from '../history/steps.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import { appAt, appsAt, tasksAt } from '../trace/seriesIndex.ts'
+import { afterLaunches } from './afterLaunches.ts'
+import type { AgentSnapshot } from './agentSnapshots.ts'
+import { packings } from './packing.ts'
+import { appPendingWorkload, emptyWorkloadOf, marathonNeeds, type PendingWorkload } from './pendingWorkload.ts'
+import { makeFitSearch } from './search.ts'
+
+export function afterLaunchesUnderWay(moment: TraceMoment, agents: readonly AgentSnapshot[]): readonly AgentSnapshot[] {
+  const queued = appsAt(moment.trace, moment.ordinal).filter(({ point }) => point.queued > 0 && !point.gone)
+  const workloads = [...queued.map((app) => appPendingWorkload(moment, app)), ...submissionsInFlight(moment)]
+  if (workloads.length === 0) return agents
+  const knownToMaster = new Set(tasksAt(moment.trace, moment.ordinal).map(({ task }) => task))
+  let remaining = agents
+  for (const workload of workloads) {
+    const { demand, placed, awaitingOfferCount, instanceWithReservation } = workload
+    // An instance with a reservation takes nothing that is free.
+    if (!demand || instanceWithReservation) continue
+    const accepted = placed.filter(({ stage, task }) => stage === 'launching' && !knownToMaster.has(task))
+    const search = (on: readonly AgentSnapshot[]) =>
+      makeFitSearch(moment, workload, { ...demand, instances: awaitingOfferCount }, on)
+    const afterAccepts = search(
+      search(remaining).agentFits.map((fit) =>
+        afterLaunches(demand, fit, accepted.filter(({ agent }) => agent === fit.snapshot.agent).length),
+      ),
+    )
+    const { best } = packings(afterAccepts)
+    const free = new Map(
+      afterAccepts.agentFits.map((fit) => [
+        fit.snapshot.agent,
+        afterLaunches(demand, fit, best.get(fit.snapshot) ?? 0),
+      ]),
+    )
+    // A search marks the agents that its own scheduler avoids, so only the resources are taken from it.
+    remaining = remaining.map((one) => ({ ...one, freeInAnyRole: (free.get(one.agent) ?? one).freeInAnyRole }))
+  }
+  return remaining
+}
+
+/** New apps and pods whose request has not reached Marathon yet. */
+function submissionsInFlight({ scenario, trace, ordinal, at }: TraceMoment): readonly PendingWorkload[] {
+  const recent = scenario.actions.filter(({ atMs }) => atMs > at - IN_FLIGHT_MS && atMs <= at)
+  return recent.flatMap((action) => {
+    const spec = scenario.frameworks.find(({ id }) => 'framework' in action && id === action.framework)
+    const definition = definitionOfAction(action)
+    if (spec?.kind !== 'marathon' || !definition) return []
+    const parsed = parseRunSpec(definition, emptyClusterOf(spec))
+    if (!parsed.ok || appAt(trace, spec.id, parsed.value.id, ordinal)) return []
+    const { roles, demand } = marathonNeeds(spec, appJson(parsed.value))
+    return { ...emptyWorkloadOf(spec), roles, demand, wanted: demand.instances, awaitingOfferCount: demand.instances }
+  })
+}
