@@ -3,6 +3,7 @@ import { asList, memberAt } from '#base/json.ts'
 import { agentIdsOf, expandedIds } from '#model/scenario/agent.ts'
 import type { FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import { team } from '#model/scenario/team.ts'
+import { withTimeoutsOfCluster } from '#model/settings/dcosTimeouts.ts'
 import { sum } from 'd3'
 import { type Path, replaceAt } from './replaceAt.ts'
 
@@ -101,7 +102,8 @@ export function withKind(
 ): ScenarioDocument {
   const kept = Object.entries(document.frameworks[index] ?? {}).filter(([key]) => KEYS_KEPT_ACROSS_KINDS.includes(key))
   const restored = Object.entries(former ?? {}).filter(([key]) => !KEYS_KEPT_ACROSS_KINDS.includes(key))
-  return withValue(document, ['frameworks', index], { ...Object.fromEntries([...kept, ...restored]), kind })
+  const framework = { ...Object.fromEntries([...kept, ...restored]), kind } as FrameworkDocument
+  return withValue(document, ['frameworks', index], former ? framework : withTimeoutsOfCluster(document, framework))
 }
 
 /** Sets a framework's `role`, or its `roles` if the text is a list: `dev, prod`. An empty text gives the default role. */
