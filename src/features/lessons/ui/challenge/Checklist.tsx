@@ -50,11 +50,16 @@ interface ChecklistProps {
   readonly verdict: Verdict | null
 }
 
-/** Renders every item. On a phone, the style sheet hides the unbroken rules until the button is `aria-expanded`. */
+/** A rule that nobody has broken can read as if it forbade the solution, so it is listed only on request. */
 export function Checklist({ goal, verdict }: ChecklistProps): ReactNode {
   const { t } = useWords('challenge')
   const [isOpen, setOpen] = useState(false)
-  const ruleCount = goalItems(goal).length - goal.conditions.length
+  const lines = goalItems(goal).map((item, i) => ({
+    item,
+    isRule: i >= goal.conditions.length,
+    verdict: verdict?.items[i],
+  }))
+  const ruleCount = lines.length - goal.conditions.length
   return (
     <>
       {ruleCount > 0 ? (
@@ -64,9 +69,9 @@ export function Checklist({ goal, verdict }: ChecklistProps): ReactNode {
         </button>
       ) : null}
       <ul className={styles.checklist} aria-label={t('goal.title')} aria-busy={verdict === null}>
-        {goalItems(goal).map((item, i) => (
-          <Line key={i} item={item} isRule={i >= goal.conditions.length} verdict={verdict?.items[i]} />
-        ))}
+        {lines.map((line, i) =>
+          isOpen || !line.isRule || line.verdict?.met === false ? <Line key={i} {...line} /> : null,
+        )}
       </ul>
     </>
   )

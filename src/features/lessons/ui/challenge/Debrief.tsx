@@ -4,6 +4,7 @@ import { editsBetween } from '#derive/compare/edits.ts'
 import { OTHER_SOLUTIONS, type OtherSolution } from '#features/lessons/content/gallery/challenges/otherSolutions.ts'
 import { type ReactNode, useMemo } from 'react'
 import { useBranch, useWords } from '#ui/widgets/context.ts'
+import { useShownPartTexts } from '../lessons/useLesson.ts'
 import styles from './challenge.module.css'
 import { changeTexts } from './changeText.ts'
 import type { GoalProps } from './Diagnosis.tsx'
@@ -33,7 +34,8 @@ function Explanation({ lesson, goal, other }: GoalProps & { readonly other: Othe
 
 export function Debrief({ lesson, goal }: GoalProps): ReactNode {
   const words = useWords('challenge')
-  const { t, lang } = words
+  const { t } = words
+  const formatText = useShownPartTexts(lesson)
   const changes = useBranch(({ document, trace }) => changeTexts(words, lesson.scenario, document, trace).join('\n'))
   return (
     <>
@@ -41,8 +43,8 @@ export function Debrief({ lesson, goal }: GoalProps): ReactNode {
       {OTHER_SOLUTIONS[lesson.id ?? '']?.map((other, i) => (
         <Explanation key={i} {...{ lesson, goal, other }} />
       ))}
-      <Section title={t('goal.solution')} text={documentText(goal.solution?.text, lang)} />
-      <Section title={t('goal.cause')} text={documentText(goal.cause, lang)} />
+      <Section title={t('goal.solution')} text={formatText(goal.solution?.text)} />
+      <Section title={t('goal.cause')} text={formatText(goal.cause)} />
     </>
   )
 }

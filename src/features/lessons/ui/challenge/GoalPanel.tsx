@@ -2,7 +2,6 @@
  * A challenge in a lesson: the learner edits the run until it meets a goal, which is checked after each edit. Shows the
  * `verdict` on each condition, the overall `outcome` (`watched`: solved by the sample solution), and help on request.
  */
-import { documentText } from '#content/locales/documentText.ts'
 import { openNextChallenge, playToTime } from '#features/lessons/store/learning/challenge.ts'
 import { revealedHelp, saveRevealedHelp } from '#features/lessons/store/learning/revealedHelp.ts'
 import { isSampleSolution, openSampleSolution } from '#features/lessons/store/learning/sampleSolution.ts'
@@ -17,6 +16,7 @@ import { Button, CommandButton } from '#ui/widgets/Button.tsx'
 import { Icon } from '#ui/widgets/Icon.tsx'
 import { useApp, useSession, useWords } from '#ui/widgets/context.ts'
 import { useScrollIntoView } from '#ui/widgets/useScrollIntoView.ts'
+import { useShownPartTexts } from '../lessons/useLesson.ts'
 import styles from './challenge.module.css'
 import { Checklist } from './Checklist.tsx'
 import { Debrief } from './Debrief.tsx'
@@ -67,12 +67,13 @@ function keepInView(help: HTMLElement | null): () => void {
 }
 
 /** The newest help is at the end, and is scrolled into view. */
-function HelpList({ shown }: { readonly shown: readonly Help[] }): ReactNode {
-  const { t, colon, lang } = useWords('challenge')
+function HelpList({ lesson, shown }: { readonly lesson: Lesson; readonly shown: readonly Help[] }): ReactNode {
+  const { t, colon } = useWords('challenge')
+  const formatText = useShownPartTexts(lesson)
   return shown.map(({ kind, text }, i) => (
     <p key={i} ref={i === shown.length - 1 ? keepInView : null} className={styles.help} data-help>
       <b>{`${kind === 'hint' ? t('goal.hintLabel', { n: i + 1 }) : t(`goal.${kind}`)}${colon}`}</b>
-      {documentText(text, lang)}
+      {formatText(text)}
     </p>
   ))
 }
@@ -192,7 +193,7 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
     >
       <div className={styles.story}>
         {isSolved && lesson.difficulty ? null : children}
-        {isSolved ? null : <HelpList shown={help.shown} />}
+        {isSolved ? null : <HelpList lesson={lesson} shown={help.shown} />}
         {sample.isInvalid ? <p role="alert">{t('goal.badSolution')}</p> : null}
       </div>
       <div className={styles.judged}>

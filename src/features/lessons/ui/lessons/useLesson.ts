@@ -20,6 +20,11 @@ export function usePartTexts(lesson: Lesson, part: number): LessonTextFormatter 
   return partTextFormatter(useWords(), lesson, useGrowingBranch().trace, part)
 }
 
+export function useShownPartTexts(lesson: Lesson): LessonTextFormatter {
+  const part = useOpenPanels((panels) => panels.part)
+  return usePartTexts(lesson, part)
+}
+
 /** The learner's answer to the part's question, once it has moved the run on to show its outcome; else null. */
 export function usePlayedAnswer() {
   return useOpenPanels(({ answer }) => (answer?.from ? answer : null))

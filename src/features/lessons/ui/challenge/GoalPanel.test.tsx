@@ -1,0 +1,49 @@
+// @vitest-environment happy-dom
+import { askJudge, fixAt, GOAL, GOAL_LESSON } from '#features/lessons/store/learning/goalLesson.fixture.ts'
+import { beginLesson } from '#features/lessons/store/learning/lessonOpening.ts'
+import { renderInApp } from '#ui/render.fixture.tsx'
+import { act, screen, waitFor } from '@testing-library/react'
+import { expect, it, vi } from 'vitest'
+import { GoalPanel } from './GoalPanel.tsx'
+
+const goal = {
+  ...GOAL,
+  rules: [{ kind: 'noNewAgents' }],
+  hints: ['Look at {app}.'],
+  cause: '{app} is too big.',
+  solution: { ...GOAL.solution, text: 'Shrink {app}.' },
+}
+const lesson = { ...GOAL_LESSON, parts: [{ moment: { atMs: 6000 }, goal }] }
+
+async function openGoal() {
+  const page = await renderInApp(<GoalPanel lesson={lesson} goal={goal} />)
+  const { app, work, branch } = page
+  vi.spyOn(app.workers, 'ask').mockImplementation(askJudge)
+  const until = (check) => waitFor(() => (act(work), check()))
+  act(() => void beginLesson(app, lesson))
+  await until(() => screen.getByText('Not solved yet'))
+  const add = (action) =>
+    act(() => void app.intents.edit({ ...branch().document, actions: [...lesson.scenario.actions, action] }, 'Mine'))
+  return { ...page, until, add }
+}
+
+const listedRules = () => [...document.querySelectorAll('[data-rule]')].map((rule) => rule.textContent)
+
+it('lists a rule once it is broken, and the others on request', async () => {
+  const { user, until, add } = await openGoal()
+  expect(listedRules()).toEqual([])
+  add({ atMs: 7000, do: 'addAgent', agent: { id: 'big', resources: 'cpus:8;mem:4096' } })
+  await until(() => expect(listedRules()).toEqual([expect.stringMatching(/^Broken: No new/)]))
+  await user.click(screen.getByRole('button', { name: '3 rules' }))
+  expect(listedRules()).toHaveLength(3)
+})
+
+it('fills the placeholders of hints, the cause and the solution', async () => {
+  const { app, user, until, add } = await openGoal()
+  app.intents.setSettings({ reducedMotion: true })
+  await user.click(screen.getByRole('button', { name: 'Hint 1 of 1' }))
+  await until(() => screen.getByText('Look at /web.'))
+  add(fixAt(7000))
+  await until(() => screen.getByText('Shrink /web.'))
+  expect(screen.queryByText('/web is too big.')).not.toBeNull()
+})
