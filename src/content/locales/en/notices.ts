@@ -48,6 +48,7 @@ export default {
   'notice.link.view': 'Some view settings in this link cannot be read: {about}.',
   'notice.stuck':
     'The simulator hung at event {event}, after {seconds} s, and was stopped. Undo your last change, or open another scenario.',
+  'notice.notesBlocked': 'The browser blocked the notes window. Allow pop-ups, or press S to show the notes here.',
   'notice.notCopied': 'The browser blocked access to the clipboard. Use Share instead.',
   'notice.undone': {
     one: 'Undid your last action. Redo restores it.',

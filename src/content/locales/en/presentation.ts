@@ -3,7 +3,6 @@ export default {
   name: 'Presentation',
   notes: 'Notes',
   window: 'Notes window',
-  blocked: 'The browser blocked the window, so the notes are shown here.',
   blank: 'Blank',
   qrCode: 'QR code',
   blanked: 'The screen is blank. Press B to continue.',

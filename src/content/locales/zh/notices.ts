@@ -42,6 +42,7 @@ export default {
   'notice.link.unknownLesson': '没有名为“{about}”的内置课程。',
   'notice.link.view': '此链接中的部分视图设置无法读取：{about}。',
   'notice.stuck': '模拟器卡在事件 {event}（{seconds} 秒之后），已被停止。请撤销上一次更改，或打开其他场景。',
+  'notice.notesBlocked': '浏览器拦截了备注窗口。请允许弹出窗口，或按 S 在这里显示备注。',
   'notice.notCopied': '浏览器禁止访问剪贴板，请改用“分享”。',
   'notice.undone': '已撤销最近 {count} 个操作。可以用“重做”恢复。',
   'notice.leftBranch': '已离开分支“{name}”。可以从分支菜单重新打开它。',

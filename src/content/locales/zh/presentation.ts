@@ -2,7 +2,6 @@ export default {
   name: '演示',
   notes: '备注',
   window: '备注窗口',
-  blocked: '浏览器拦截了弹出窗口，备注改为显示在这里。',
   blank: '黑屏',
   qrCode: '二维码',
   blanked: '屏幕已黑。按 B 继续。',

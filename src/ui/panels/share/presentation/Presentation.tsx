@@ -151,7 +151,7 @@ export function Presentation(): ReactNode {
   }
   usePresenterKeys(notesWindow.popup, onPress)
   const openNotesWindow = (): void => {
-    notesWindow.open(t('notes'))
+    if (!notesWindow.open(t('notes'))) app.intents.notify({ key: 'notice.notesBlocked', params: {}, tone: 'warning' })
     setShowsNotesOverlay(false)
   }
   const notesContent = <Notes lesson={lesson} startedAtMs={startedAtMs} />
@@ -173,8 +173,7 @@ export function Presentation(): ReactNode {
           {lesson ? null : <StepButtons onPress={onPress} />}
         </div>
       ) : null}
-      {notesWindow.blocked ? <output className={styles.blocked}>{t('blocked')}</output> : null}
-      {showsNotesOverlay || notesWindow.blocked ? <div className={styles.notesOverlay}>{notesContent}</div> : null}
+      {showsNotesOverlay ? <div className={styles.notesOverlay}>{notesContent}</div> : null}
       {notesWindow.popup ? createPortal(notesContent, notesWindow.popup.document.body) : null}
       {isBlank ? <output className={styles.blank} aria-label={t('blanked')} /> : null}
     </>

@@ -24,12 +24,11 @@ function copyStyles(popup: Window, title: string): void {
 export type NotesWindow = ReturnType<typeof useNotesWindow>
 
 /**
- * `blocked`: whether the browser blocked the window. A browser leaves full screen in order to open a window, so
+ * `open` returns false if the browser blocks the window. A browser leaves full screen in order to open a window, so
  * `onUserLeavesFullScreen` is not called for the first exit after `open`.
  */
 export function useNotesWindow(onUserLeavesFullScreen: () => void) {
   const [popup, setPopup] = useState<Window | null>(null)
-  const [blocked, setBlocked] = useState(false)
   useListener(popup, 'pagehide', () => setPopup(null))
   useListener(window, 'pagehide', () => popup?.close())
   useEffect(() => () => popup?.close(), [popup])
@@ -44,14 +43,14 @@ export function useNotesWindow(onUserLeavesFullScreen: () => void) {
   useListener(window, 'keydown', expectNoExit, { capture: true })
   useListener(window, 'pointerdown', expectNoExit, { capture: true })
   useListener(popup, 'keydown', expectNoExit, { capture: true })
-  const open = (title: string): void => {
+  const open = (title: string): boolean => {
     // The exit may come before `window.open` returns.
     expectsExit.current = true
     const opened = window.open('', 'mesoscope-notes', WINDOW_FEATURES)
-    setBlocked(opened === null)
     if (opened) copyStyles(opened, title)
     else expectsExit.current = false
     setPopup(opened)
+    return opened !== null
   }
-  return { popup, blocked, open }
+  return { popup, open }
 }

@@ -52,7 +52,11 @@ export function usePresenterKeys(notesWindow: Window | null, onPress: (press: Pr
     event.stopPropagation()
     onPress(press)
   }
-  const onPageKey = (event: KeyboardEvent): void => handle(event, presenterCommandForKey(event))
+  const onPageKey = (event: KeyboardEvent): void => {
+    // A lesson keeps the focus on its main button, which Space would press.
+    const isOnMainButton = event.target instanceof Element && event.target.matches('[data-lesson-next]')
+    handle(event, event.key === ' ' && isOnMainButton ? 'play' : presenterCommandForKey(event))
+  }
   // The page's own shortcut for Play does not reach the notes window.
   const onNotesKey = (event: KeyboardEvent): void =>
     handle(event, event.key === ' ' ? 'play' : presenterCommandForKey(event))
