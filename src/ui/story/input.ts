@@ -14,7 +14,7 @@ import { hasSingleKeys, saveSetting, toggleTheme } from './settings.ts'
 import { focusMainContent } from '../widgets/focusRecovery.ts'
 import { LAB_LINKS, NOW_YOU_DECIDE, WAITING_APP } from './labLinks.ts'
 import { scrollToGallery, writeCards } from './opening/gallery.ts'
-import type { StoryEvent } from './player.ts'
+import type { StoryEvent, StoryState } from './player.ts'
 import type { StoryPage } from './storyPage.ts'
 
 /** `handover` tells the lab what to show. */
@@ -140,12 +140,18 @@ function isForOpeningPage({ key, target }: KeyboardEvent): boolean {
   return target instanceof HTMLInputElement || [' ', 'PageDown', 'PageUp', 'Home', 'End'].includes(key)
 }
 
+function storyEventOf({ phase, isCardExpanded }: StoryState, event: KeyboardEvent): StoryEvent | undefined {
+  if (event.key === 'Escape' && isCardExpanded) return { do: 'more' }
+  return phase === 'opening' && isForOpeningPage(event) ? undefined : STORY_KEYS[event.key]
+}
+
 /** Adds listeners for buttons and keys; returns a function that removes them. */
 export function addStoryListeners(story: StoryPage, openLab: OpenLab): () => void {
   const { host } = story
   const handlers = buttonHandlers(story, openLab)
   const listening = new AbortController()
   const { signal } = listening
+  story.onTimer = (event) => dispatch(story, event)
   const onClick = (event: MouseEvent): void => {
     const button = (event.target as Element).closest<HTMLElement>('[data-do], [data-scenario]')
     const handler = handlers[button?.dataset['do'] ?? 'scenario']
@@ -158,7 +164,7 @@ export function addStoryListeners(story: StoryPage, openLab: OpenLab): () => voi
     const opensPalette = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'k'
     if (!opensPalette && isLeftToBrowser(event)) return
     const command = opensPalette ? 'palette' : LAB_KEYS[event.key]
-    const storyEvent = story.state.phase === 'opening' && isForOpeningPage(event) ? undefined : STORY_KEYS[event.key]
+    const storyEvent = storyEventOf(story.state, event)
     if (command) openLab({ ...story.currentHandover(), command })
     else if (storyEvent) dispatch(story, storyEvent)
     else return

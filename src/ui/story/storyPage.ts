@@ -31,6 +31,8 @@ export class StoryPage {
   words: StoryWords
   /** The messages that the tour explains. Only the first is known until the launch is simulated. */
   narrated: readonly StoryMessage[] = [FIRST_MESSAGE]
+  /** Gets the events of autoplay. `input.ts` replaces it, so that they update the address as a click does. */
+  onTimer = (event: StoryEvent): void => this.send(event)
   private cancelTimer: (() => void) | undefined
   readonly scene: OpeningScene
   readonly host: HTMLElement
@@ -90,7 +92,7 @@ export class StoryPage {
     this.cancelTimer?.()
     const { isMoving, isPlaying, n } = this.state
     const sendAfter = (ms: number, event: StoryEvent): void => {
-      this.cancelTimer = setVisibleTimeout(() => this.send(event), ms)
+      this.cancelTimer = setVisibleTimeout(() => this.onTimer(event), ms)
     }
     const message = this.narrated[n - 1]
     const newcomer = newcomerOf(this.narrated, n)
