@@ -33,6 +33,7 @@ it.each([true, false])(
     await wait(user, readingMs(DEMO, 'ending', 'en'))
     expect(user.shownParts).toEqual([...DEMO.parts.keys(), 0])
     expect(user.app.panels.getState()).toMatchObject({ isAutoplaying: true, isAtEnding: false })
+    expect(user.app.panels.getState().givenAnswers).toEqual({})
   },
 )
 

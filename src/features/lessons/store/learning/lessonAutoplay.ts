@@ -13,8 +13,14 @@ function endsHere(app: App, lesson: Lesson): boolean {
   return part === lesson.parts.length - 1 && task !== 'open' && !hasEnding(lesson)
 }
 
+/** The next visitor must not see the last one's answers. */
+function startAgain(app: App): void {
+  void goToPart(app, 0)
+  app.panels.setState({ givenAnswers: {} })
+}
+
 async function turnPage(app: App, lesson: Lesson): Promise<void> {
-  if (endsHere(app, lesson) || app.panels.getState().isAtEnding) return goToPart(app, 0)
+  if (endsHere(app, lesson) || app.panels.getState().isAtEnding) return startAgain(app)
   if ((await pressNext(app)) === 'missing') app.panels.setState({ isAutoplaying: false })
 }
 

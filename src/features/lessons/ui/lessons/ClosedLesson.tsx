@@ -19,7 +19,8 @@ const closedLessonStore = createStore<Closed | null>(() => null)
 export function rememberClosedLessons({ panels, store }: App): void {
   let { lifetime } = store.getState()
   panels.subscribe((now, { lesson }) => {
-    if (now.lesson) lifetime = store.getState().lifetime
+    // Panels also change while the lesson's run is being replaced, so only a new lesson sets the lifetime.
+    if (now.lesson && now.lesson !== lesson) lifetime = store.getState().lifetime
     if (now.lesson || !lesson) return
     const url = new URL(location.href) // The address still names the lesson.
     url.searchParams.delete('embed')

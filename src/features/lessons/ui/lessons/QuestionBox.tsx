@@ -9,6 +9,7 @@ import { Button } from '#ui/widgets/Button.tsx'
 import { Icon } from '#ui/widgets/Icon.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '#ui/widgets/context.ts'
 import { useScrollIntoView } from '#ui/widgets/useScrollIntoView.ts'
+import { isRepeatedClick } from './LessonButtons.tsx'
 import styles from './question.module.css'
 import { usePlayedAnswer } from './useLesson.ts'
 import { Verdict } from './Verdict.tsx'
@@ -64,7 +65,7 @@ export function QuestionBox(props: QuestionProps): ReactNode {
               aria-pressed={n === index}
               aria-description={mark && t(`mark.${mark}`)}
               data-mark={mark}
-              onClick={() => void choose(n)}
+              onClick={({ detail }) => isRepeatedClick(detail) || void choose(n)}
             >
               {formatText(answer.text)}
               {mark === 'guess' ? <small aria-hidden="true">{t('mark.guess')}</small> : null}
