@@ -16,7 +16,8 @@ import { useApp, useOpenPanels, useSession, useWords } from '#ui/widgets/context
 import { useRunningMs } from '#ui/widgets/useRunningMs.ts'
 import styles from './flowPart.module.css'
 import lessonStyles from './lesson.module.css'
-import type { PartPlace } from './useFlowPart.ts'
+import questionStyles from './question.module.css'
+import { type PartPlace, useComingPart } from './useFlowPart.ts'
 import { usePartTexts } from './useLesson.ts'
 
 const COUNTER_INTERVAL_MS = 100
@@ -43,18 +44,54 @@ interface FlowPartProps {
   readonly children: ReactNode
 }
 
-function WhatIsGoingOn({ lesson, progress: { part, partPositions }, place }: FlowPartProps): ReactNode {
+interface ComingProps {
+  readonly lesson: Lesson
+  readonly part: number
+  readonly headline: string
+}
+
+/**
+ * A headline above the space that the coming part needs, so that it stays in place when the text arrives. The style
+ * sheet lays out `data-space` invisibly: as text of the page, it would give the part away.
+ */
+function ComingPart({ lesson, part, headline }: ComingProps): ReactNode {
+  const format = usePartTexts(lesson, part)
+  const { title, text, question, showsResult } = lesson.parts[part] ?? {}
+  return (
+    <div className={lessonStyles.coming}>
+      <h3 className={lessonStyles.headline}>{headline}</h3>
+      <div className={lessonStyles.space} aria-hidden="true" data-has-result={showsResult || undefined}>
+        <p className={lessonStyles.headline} data-space={format(title)} />
+        <p className={lessonStyles.text} data-space={format(text)} />
+        {question ? (
+          <div className={questionStyles.question}>
+            <p data-space={format(question.text)} />
+            <div className={questionStyles.answers}>
+              {question.answers?.map((answer, n) => (
+                <p key={n} data-space={format(answer.text)} />
+              ))}
+            </div>
+          </div>
+        ) : null}
+      </div>
+    </div>
+  )
+}
+
+function WhatIsGoingOn({ lesson, progress, place }: FlowPartProps): ReactNode {
   const words = useWords()
   const { sheet, last, ordinal } = useNow()
   const isPlaying = useSession(({ playing }) => playing)
   const isSeeking = useOpenPanels(({ isSeekingPart }) => isSeekingPart)
-  const coming = ordinal < (partPositions[part]?.stop?.ordinal ?? -1) ? part : part + 1
-  const headline = usePartTexts(lesson, part)(place === 'between' ? lesson.parts[coming]?.progress : undefined)
+  const coming = useComingPart(progress, place)
+  const own = usePartTexts(lesson, progress.part)(place === 'between' ? lesson.parts[coming]?.progress : undefined)
   const row = sheet.rows.slice(0, last + 1).findLast(({ isMinor }) => !isMinor)
   if (isSeeking) return null
-  if (isPlaying && headline) return <h3 className={lessonStyles.headline}>{headline}</h3>
+  if (isPlaying) {
+    const headline = own || (row ? labelOf(sheet.run, words, row, ordinal) : '')
+    return headline ? <ComingPart lesson={lesson} part={coming} headline={headline} /> : null
+  }
   if (!row) return null
-  if (isPlaying) return <h3 className={lessonStyles.headline}>{labelOf(sheet.run, words, row, ordinal)}</h3>
   return (
     <div className={styles.row}>
       <RowText {...{ sheet, row }} context={new Phrases(words).timestamp(row.fromMs)} detail="sentences" />

@@ -12,9 +12,8 @@ interface VerdictProps {
   /** Index of the chosen answer; null without one. */
   readonly index: number | null
   readonly formatText: LessonTextFormatter
-  /** Whether it stands in a later part than its question. It then begins by quoting the answer. */
+  /** Whether it stands in a later part than its question. It then repeats the question, and quotes the answer. */
   readonly isLater?: boolean
-  readonly repeatsQuestion?: boolean
 }
 
 /** Whether an answer's explanation describes a run that choosing the other answer does not show. */
@@ -24,7 +23,7 @@ function hasOwnRun(answer: Answer, other: Answer): boolean {
   return !sameJson(runOf(answer), runOf(other))
 }
 
-export function Verdict({ question, index, formatText, isLater, repeatsQuestion }: VerdictProps): ReactNode {
+export function Verdict({ question, index, formatText, isLater }: VerdictProps): ReactNode {
   const { t, gap } = useWords('lessons')
   const { answers = [], explanation } = question
   const chosen = answers[index ?? -1]
@@ -40,7 +39,7 @@ export function Verdict({ question, index, formatText, isLater, repeatsQuestion 
   )
   return (
     <p className={styles.verdict} data-verdict={verdict}>
-      {repeatsQuestion ? <span className="secondary">{`${formatText(question.text)}\n`}</span> : null}
+      {isLater ? <span className={styles.asked}>{`${formatText(question.text)} `}</span> : null}
       {verdict ? <strong>{`${t(verdict)}${gap}`}</strong> : null}
       {sentences.join(gap)}
     </p>
@@ -50,24 +49,17 @@ export function Verdict({ question, index, formatText, isLater, repeatsQuestion 
 interface GuessVerdictProps {
   readonly lesson: Lesson
   readonly askedAt: number
-  readonly repeatsQuestion: boolean
 }
 
 /** The verdict on the prediction of an earlier part. There is none in a part that a link has just opened. */
-export function GuessVerdict({ lesson, askedAt, repeatsQuestion }: GuessVerdictProps): ReactNode {
+export function GuessVerdict({ lesson, askedAt }: GuessVerdictProps): ReactNode {
   const given = useOpenPanels(({ givenAnswers, isSeekingPart }) => (isSeekingPart ? null : givenAnswers[askedAt]))
   const formatText = usePartTexts(lesson, askedAt)
   const question = lesson.parts[askedAt]?.question
   if (!given || !question) return null
   return (
     <div className={styles.guess}>
-      <Verdict
-        question={question}
-        index={given.index}
-        formatText={formatText}
-        isLater
-        repeatsQuestion={repeatsQuestion}
-      />
+      <Verdict question={question} index={given.index} formatText={formatText} isLater />
     </div>
   )
 }

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { act, render, screen, waitFor } from '@testing-library/react'
+import { act, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
 import { DEMO } from '#features/lessons/content/lessons/demo.ts'
 import { beginLesson, endLesson } from '#features/lessons/store/learning/lessonOpening.ts'
@@ -128,4 +128,29 @@ it('offers no action on a task between exercises', async () => {
   expect(screen.queryByRole('button', { name: /^Kill/ })).toBeNull()
   act(() => endLesson(app))
   expect(screen.queryByRole('button', { name: /^Kill/ })).not.toBeNull()
+})
+
+it('fades the rows that set up the first part', async () => {
+  const { branch } = await openAt(withParts({ moment: { atMs: 61_000 } }, {}), 0)
+  const powerOff = DEMO.scenario.actions.find((action) => action.do === 'powerOff')
+  expect(flowLessonStore.getState().earlierUntil).toBe(branch().trace.ordinalAt(powerOff.atMs - 1))
+})
+
+const GUESS = { text: 'How long?', predicts: true, answers: [{ text: 'Long', correct: true }, { text: 'Short' }] }
+const WITH_GUESS = withParts(
+  { moment: { atMs: 20_000 }, title: 'Before', question: GUESS },
+  { moment: { atMs: 127_000 }, title: 'After' },
+)
+
+it('repeats the question beside its verdict, below the earlier titles', async () => {
+  const { user, until } = await openAt(WITH_GUESS, 0)
+  await user.click(await screen.findByRole('button', { name: 'Short' }))
+  await until(() => expect(document.querySelector('[data-verdict]')?.textContent).toMatch(/^How long\? Not quite/))
+  expect(document.querySelector('[data-earlier-titles]').textContent).toBe('Before')
+})
+
+it('ignores the second click of a double click on an answer', async () => {
+  const { app } = await openAt(WITH_GUESS, 0)
+  fireEvent.click(await screen.findByRole('button', { name: 'Short' }), { detail: 2 })
+  expect(app.panels.getState().givenAnswers).toEqual({})
 })

@@ -6,8 +6,10 @@ import { dueMsOf } from '#features/lessons/store/learning/lessonRun.ts'
 import { usesLessonScenario } from '#features/lessons/store/learning/lessonUndo.ts'
 import type { Lesson, LessonAction, Part } from '#model/lesson/document.ts'
 import { viewOfPart } from '#model/lesson/lessonView.ts'
+import type { TraceStore } from '#model/trace/store.ts'
 import { fitsFlow, showsFlow } from '#store/session/flow.ts'
 import { flowLessonStore } from '#store/session/lessonStores.ts'
+import { currentBranch, type Cursor, type Session } from '#store/session/session.ts'
 import { useLayoutEffect, useMemo } from 'react'
 import { useApp, useBranch, useOpenPanels, useSession } from '#ui/widgets/context.ts'
 import { usePartTexts } from './useLesson.ts'
@@ -37,6 +39,12 @@ export function usePartPlace(lesson: Lesson, progress: LessonProgress): PartPlac
   return isAtStop ? 'atPart' : 'between'
 }
 
+/** The part whose text is on the screen, or else the one that the run is on its way to. */
+export function useComingPart({ part, partPositions }: LessonProgress, place: PartPlace): number {
+  const isBeforeStop = useSession(({ cursor }) => cursor.ordinal < (partPositions[part]?.stop?.ordinal ?? -1))
+  return place === 'between' && !isBeforeStop ? part + 1 : part
+}
+
 /** The first action that the scenario performs on the way to the next part. */
 function nextScriptedAction({ scenario, parts }: Lesson, { part, partPositions, next, task }: LessonProgress) {
   const stop = partPositions[part]?.stop
@@ -49,11 +57,19 @@ function nextScriptedAction({ scenario, parts }: Lesson, { part, partPositions, 
   return untimed as LessonAction
 }
 
-function earlierUntilOf({ parts }: Lesson, { part, partPositions }: LessonProgress, place: PartPlace, ordinal: number) {
-  if (parts[part]?.goal || place === 'offScript') return -1
-  const stop = partPositions[part]?.stop?.ordinal ?? Infinity
-  const hasLeft = ordinal > stop || (place === 'between' && ordinal === stop)
-  return hasLeft ? stop : earlierStopOrdinal(partPositions, part)
+/** The first part is about the last action before it. What comes before that only sets the scene. */
+function setupUntil({ scenario }: Lesson, trace: TraceStore, stop: Cursor): number {
+  const action = scenario.actions?.findLast(({ atMs }) => atMs <= stop.at)
+  return action ? trace.ordinalAt(action.atMs - 1) : -1
+}
+
+function earlierUntilOf(lesson: Lesson, { part, partPositions }: LessonProgress, place: PartPlace, session: Session) {
+  if (lesson.parts[part]?.goal || place === 'offScript') return -1
+  const { ordinal } = session.cursor
+  const stop = partPositions[part]?.stop
+  if (stop && (ordinal > stop.ordinal || (place === 'between' && ordinal === stop.ordinal))) return stop.ordinal
+  if (stop && part === 0) return setupUntil(lesson, currentBranch(session).trace, stop)
+  return earlierStopOrdinal(partPositions, part)
 }
 
 export function useFlowSheet(lesson: Lesson, progress: LessonProgress, place: PartPlace): void {
@@ -62,7 +78,7 @@ export function useFlowSheet(lesson: Lesson, progress: LessonProgress, place: Pa
   const isAtMoment = useIsAtStop(progress) && place === 'atPart'
   const isShown = useOpenPanels(({ answer, isAtEnding }) => !answer?.from && !isAtEnding) && isAtMoment
   const { callouts = [] } = lesson.parts[progress.part] as Part
-  const earlierUntil = useSession(({ cursor }) => earlierUntilOf(lesson, progress, place, cursor.ordinal))
+  const earlierUntil = useSession((session) => earlierUntilOf(lesson, progress, place, session))
   const action = isShown ? nextScriptedAction(lesson, progress) : null
   const labels = isShown
     ? callouts.map(({ lane, title, text }) => ({ lane, title: format(title), text: format(text) }))
