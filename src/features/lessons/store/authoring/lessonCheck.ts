@@ -3,9 +3,9 @@ import { findPartPositions } from '#features/lessons/derive/lessonProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { App } from '#store/app.ts'
-import { fitToSolution } from '../learning/goalResult.ts'
+import { judgeSolution } from '../learning/goalResult.ts'
 import { type RunScenario, simulateLesson } from '../learning/lessonRun.ts'
-import { solvedScenario } from '../learning/sampleSolution.ts'
+import { solvedRun } from '../learning/sampleSolution.ts'
 
 export interface LessonFailure {
   /** The index of the part. */
@@ -31,7 +31,7 @@ async function playParts(lesson: Lesson, last: number, run: RunScenario) {
   const part = positions.findIndex(({ stop, done }, n) => !stop || (played.parts[n]?.task && done === null))
   const failure: LessonFailure | null =
     part < 0 ? null : { part, problem: positions[part]?.stop ? 'task' : 'unreached' }
-  return { document: finished?.document ?? lesson.scenario, failure }
+  return { document: finished?.document ?? lesson.scenario, positions: finished?.partPositions ?? [], failure }
 }
 
 /** The first part or goal that fails, or null. */
@@ -40,12 +40,18 @@ export async function findLessonFailure(app: App, lesson: Lesson, run: RunScenar
   let firstOfRun = 0
   for (const [part, { goal }] of lesson.parts.entries()) {
     if (!goal && part < lesson.parts.length - 1) continue
-    const { document, failure } = await playParts(played, part, run)
+    const { document, positions, failure } = await playParts(played, part, run)
     // If a solution removes the moment of an earlier part, the learner is stuck at the part after its goal.
     if (failure) return failure.part < firstOfRun ? { part: firstOfRun, problem: 'unreached' } : failure
     if (!goal) break
-    const scenario = goal.solution ? solvedScenario(lesson.scenario, goal.solution) : document
-    const fitted = await fitToSolution(app, { ...played, scenario: lesson.scenario }, part, scenario)
+    const scenario = goal.solution ? solvedRun(lesson, part, positions) : document
+    const { fitted, hasJudgeFailed } = await judgeSolution(
+      app,
+      { ...played, scenario: lesson.scenario },
+      part,
+      scenario,
+    )
+    if (hasJudgeFailed) return null // Like a simulation that fails, it blames no part.
     if (!fitted || !scenario) return { part, problem: goal.solution ? 'solution' : 'noSolution' }
     played = { ...fitted, scenario }
     firstOfRun = part + 1

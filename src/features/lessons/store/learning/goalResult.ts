@@ -9,7 +9,7 @@ import { asWritten, markAsCopy } from '#store/links/playingLesson.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { waitForRecords } from '#store/session/waitForRecords.ts'
 import { dueMsOf } from './lessonRun.ts'
-import { openSampleSolution, sampleTitle, solvedScenario } from './sampleSolution.ts'
+import { openSampleSolution, sampleTitle, solvedRunOf, solvedScenario } from './sampleSolution.ts'
 
 /** A goal holds as soon as a process runs. Its status updates should arrive too before playback pauses. */
 export const REPORT_MS = 200
@@ -57,14 +57,18 @@ export function fitToResult(lesson: Lesson, goalPart: number, resultMs: number):
   return { ...lesson, parts }
 }
 
-/** The lesson with the parts after a goal fitted to a run that reaches it. Null if `document` does not. */
-export async function fitToSolution(app: App, lesson: Lesson, goalPart: number, document: ScenarioDocument | null) {
+/** `fitted`: the lesson with the parts after a goal fitted to `document`, if that is known to reach the goal. */
+export async function judgeSolution(app: App, lesson: Lesson, goalPart: number, document: ScenarioDocument | null) {
   const goal = lesson.parts[goalPart]?.goal
-  if (!goal || !document) return null
+  if (!goal || !document) return { fitted: null, hasJudgeFailed: false }
   const question = { kind: 'goal', goal, text: endlessText(document), original: endlessText(lesson.scenario) } as const
   const reply = await app.workers.ask(question, { signal: app.store.getState().lifetime })
-  if (!reply.ok || !reply.answer?.solved) return null
-  return fitToResult(lesson, goalPart, resultTimeMs(document, goal, reply.answer))
+  if (!reply.ok || !reply.answer?.solved) return { fitted: null, hasJudgeFailed: !reply.ok }
+  return { fitted: fitToResult(lesson, goalPart, resultTimeMs(document, goal, reply.answer)), hasJudgeFailed: false }
+}
+
+export async function fitToSolution(app: App, lesson: Lesson, goalPart: number, document: ScenarioDocument | null) {
+  return (await judgeSolution(app, lesson, goalPart, document)).fitted
 }
 
 /** The index of the last part before `partIndex` whose goal has a recorded solution, or -1. */
@@ -85,7 +89,7 @@ export async function onSolvedRun(app: App, lesson: Lesson, partIndex: number): 
 export async function continueAfterGoal(app: App, lesson: Lesson, goalPart: number): Promise<Lesson> {
   const { part } = app.panels.getState()
   const solution = lesson.parts[goalPart]?.goal?.solution
-  const solved = solution ? solvedScenario(lesson.scenario, solution) : null
+  const solved = solvedRunOf(app, lesson, goalPart)
   // The later parts may still be fitted to an earlier attempt.
   const parts = asWritten(lesson).parts.map((written, n) => (n > goalPart ? written : (lesson.parts[n] ?? written)))
   const fitTo = (document: ScenarioDocument | null) => fitToSolution(app, { ...lesson, parts }, goalPart, document)

@@ -76,7 +76,7 @@ interface Attempt {
 
 /** The first action after the stop counts as an attempt if it is of the same kind as the solution. */
 function findAttempt({ actions }: ScenarioDocument, exercise: Task, stop: Cursor): Attempt | null {
-  const nextAction = actions?.find(({ atMs }) => atMs > stop.at)
+  const nextAction = actions?.toSorted((a, b) => a.atMs - b.atMs).find(({ atMs }) => atMs > stop.at)
   return nextAction?.do === exercise.solution.do ? { stop, atMs: nextAction.atMs } : null
 }
 

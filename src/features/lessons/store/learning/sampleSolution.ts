@@ -3,15 +3,16 @@
  * Undo, links and files, and goes when the learner starts again. A learner can remove it: it is no protection.
  */
 import { sameJson } from '#base/json.ts'
+import { findPartPositions, type PartPosition } from '#features/lessons/derive/lessonProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { type Bilingual, lessonText } from '#model/lesson/text.ts'
 import { documentLang } from '#content/locales/languages.ts'
 import type { GoalSolution } from '#model/lesson/goal.ts'
 import { applyPatch } from '#model/patch.ts'
-import { identicalUntilMs } from '#model/scenario/edit.ts'
+import { identicalUntilMs, withAction } from '#model/scenario/edit.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { openBranch } from '#store/session/openBranch.ts'
-import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
 import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
 
@@ -29,10 +30,38 @@ export function solvedScenario(scenario: ScenarioDocument, { change }: GoalSolut
   return patched.ok && parseScenario(patched.value).ok ? (patched.value as ScenarioDocument) : null
 }
 
+/**
+ * The solved scenario of the goal in part `goalPart`, with the tasks before it done: a solution that was written by hand
+ * may contain only its own fix. `positions` are those of a run that has reached the goal.
+ */
+export function solvedRun(
+  lesson: Lesson,
+  goalPart: number,
+  positions: readonly PartPosition[],
+): ScenarioDocument | null {
+  const solution = lesson.parts[goalPart]?.goal?.solution
+  let solved = solution ? solvedScenario(lesson.scenario, solution) : null
+  const goalMs = positions[goalPart]?.stop?.at ?? Infinity
+  for (const [part, { task }] of lesson.parts.slice(0, goalPart).entries()) {
+    const stop = positions[part]?.stop
+    if (!solved || !task || !stop) continue
+    const doesTask = (action: Action): boolean =>
+      action.do === task.solution.do && action.atMs > stop.at && action.atMs <= goalMs
+    if (!solved.actions?.some(doesTask)) solved = withAction(solved, { ...task.solution, atMs: stop.at + 1 } as Action)
+  }
+  return solved
+}
+
+/** The same, for the open run. */
+export function solvedRunOf({ store }: App, lesson: Lesson, goalPart: number): ScenarioDocument | null {
+  return solvedRun(lesson, goalPart, findPartPositions(lesson, currentBranch(store.getState()).trace))
+}
+
 /** Opens the sample solution as a new branch. Returns false if the solution does not apply to the scenario. */
 export function openSampleSolution(app: App, lesson: Lesson, solution: GoalSolution): boolean {
   const { scenario } = lesson
-  const solved = solvedScenario(scenario, solution)
+  const goalPart = lesson.parts.findIndex(({ goal }) => goal?.solution === solution)
+  const solved = solvedRunOf(app, lesson, goalPart)
   if (!solved) return false
   const { lang, cursor } = app.store.getState()
   const changeAtMs = identicalUntilMs(scenario, solved)

@@ -10,16 +10,18 @@ interface SaveWebPageProps {
   readonly label: string
   readonly createPage: () => WebPage
   readonly isPrimary?: boolean
+  /** Whether it is not known yet if there is something to share, as while the editor checks a lesson. */
+  readonly isWaiting?: boolean
 }
 
-export function SaveWebPage({ label, createPage, isPrimary }: SaveWebPageProps): ReactNode {
+export function SaveWebPage({ label, createPage, isPrimary, isWaiting }: SaveWebPageProps): ReactNode {
   const { store } = useApp()
   const { maybe } = useWords('share')
   const [status, setStatus] = useState<SaveResult | 'saving' | null>(null)
   const [name, setName] = useState('')
   const onClick = ({ detail: clickCount }: MouseEvent): void => {
     // Saving can finish between the two clicks of a double click.
-    if (status === 'saving' || (status === 'saved' && clickCount > 1)) return
+    if (isWaiting || status === 'saving' || (status === 'saved' && clickCount > 1)) return
     const page = createPage()
     setName(page.fileName)
     setStatus('saving')
@@ -30,7 +32,7 @@ export function SaveWebPage({ label, createPage, isPrimary }: SaveWebPageProps):
       <Button
         variant={isPrimary ? 'primary' : 'outline'}
         data-first={isPrimary || undefined}
-        aria-disabled={status === 'saving'}
+        aria-disabled={isWaiting || status === 'saving'}
         onClick={onClick}
       >
         {label}
