@@ -19,9 +19,10 @@ export function lessonForSharedLink({ lesson, part }: OpenPanels): LinkLesson<Le
 }
 
 /**
- * The lesson that a reload must restore, from the address or else from `sessionStorage`. Null for built-in lessons and
- * while the editor is open: those are restored separately.
+ * The lesson that a reload must restore. Its ending counts as the part after the last. Null while the editor is open,
+ * which is restored separately.
  */
-export function lessonForAddressBar({ editor, lesson, part }: OpenPanels): LinkLesson<Lesson> | null {
-  return editor === null && lesson && lesson.id === undefined ? { source: asWritten(lesson), part } : null
+export function lessonForAddressBar({ editor, lesson, part, isAtEnding }: OpenPanels): LinkLesson<Lesson> | null {
+  if (editor !== null || !lesson) return null
+  return { source: lesson.id ?? asWritten(lesson), part: isAtEnding ? lesson.parts.length : part }
 }

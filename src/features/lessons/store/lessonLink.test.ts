@@ -1,4 +1,5 @@
 import { PLAYGROUND } from '#content/scenarios/playground.ts'
+import { DEMO } from '#features/lessons/content/lessons/demo.ts'
 import { findPartPositions } from '#features/lessons/derive/lessonProgress.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
 import { applyPatch, makePatch } from '#model/patch.ts'
@@ -21,13 +22,14 @@ const submit = (id, password) => ({
 const lessonOf = (parts, scenario = PLAYGROUND) => ({ version: 1, kind: 'lesson', title: 'Mine', scenario, parts })
 
 /** Opens a link and waits for its lesson or its notice. */
-async function opened(link: string, { stopsAtNotice = true } = {}) {
+async function opened(link: string, { stopsAtNotice = true, until = (_panels) => true } = {}) {
   const { app, work } = nearApp()
   await openLink(app.opener, link, { restore: false })
   await vi.waitFor(
     () => {
       work()
       const { lesson, isSeekingPart } = app.panels.getState()
+      expect(until(app.panels.getState())).toBe(true)
       expect((lesson !== null && !isSeekingPart) || (stopsAtNotice && app.store.getState().notices.length > 0)).toBe(
         true,
       )
@@ -153,4 +155,12 @@ it.each(RELEASED_LINKS)('opens a link of $release at the moment of part $part of
   expect([shown.lesson.id, shown.part + 1]).toEqual([id, part])
   const { stop } = findPartPositions(shown.lesson, shown.branches[shown.current].trace)[shown.part]
   expect(shown.cursor.ordinal).toBe(stop.ordinal)
+})
+
+it('names a built-in lesson in the address, and opens its ending again', async () => {
+  const page = await opened(`${await linkOfLesson({ ...DEMO, id: undefined }, true)}&p=${DEMO.parts.length}`)
+  const address = await addressBarFragment(page, lessonForAddressBar({ ...page, lesson: DEMO, isAtEnding: true }))
+  expect(address).toContain('lesson=demo')
+  const { lesson, part } = await opened(address, { until: ({ isAtEnding }) => isAtEnding })
+  expect([lesson, part]).toEqual([DEMO, DEMO.parts.length - 1])
 })

@@ -8,7 +8,7 @@ import { sameJson } from '#base/json.ts'
 import type { Result } from '#base/result.ts'
 import { lessonProgress } from '#features/lessons/derive/lessonProgress.ts'
 import { coded } from '#model/errors/coded.ts'
-import type { Lesson } from '#model/lesson/document.ts'
+import { hasEnding, type Lesson } from '#model/lesson/document.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
 import { briefingLesson } from '#model/link/briefingLesson.ts'
 import { issueAt } from '#model/scenario/read.ts'
@@ -53,11 +53,11 @@ async function storeRunOfPrivateLesson({ opener, store, panels }: App): Promise<
 }
 
 /**
- * The page keeps a custom lesson in the address bar while it plays, so going to a URL without it ends the lesson. The
- * page does not write a built-in lesson there (only shared links name one), so its absence means nothing.
+ * The page keeps a lesson in the address bar while it plays, so going to a URL without it ends the lesson. A built-in
+ * one stays: the addresses of earlier releases and of private runs do not name it.
  */
 function endLessonOfPreviousUrl(app: App): void {
-  if (lessonForAddressBar(app.panels.getState()) !== null) endLesson(app)
+  if (typeof lessonForAddressBar(app.panels.getState())?.source === 'object') endLesson(app)
 }
 
 /** A link holds a whole lesson, the id of a built-in one, or a briefing (the sender's note), made into a lesson. */
@@ -79,14 +79,16 @@ export async function playLessonOnOpenRun(app: App, lesson: Lesson, partIndex: n
   const { cursor, selection, view } = store.getState()
   beginLesson(app, lesson, { part: partIndex, keepWorkspace: true })
   // `beginLesson` starts moving to the part, but returns no promise. We repeat the move so that we can await its end.
-  const clampedPartIndex = panels.getState().part
-  await goToPart(app, clampedPartIndex)
-  if (panels.getState().lesson !== lesson) return // The user has left the lesson meanwhile.
+  await goToPart(app, panels.getState().part)
+  // After a goal, a copy that is fitted to the run is playing.
+  const playing = panels.getState().lesson
+  if (!playing || asWritten(playing) !== asWritten(lesson)) return // The user has left the lesson meanwhile.
   intents.setView(view)
   // A link of an older release may name part 3, but a position that now lies in part 2. Seeking there would show
   // part 2, so the position is then ignored.
-  if (!liesBeforeShownPart(app, lesson, cursor)) intents.seek(cursor)
+  if (!liesBeforeShownPart(app, playing, cursor)) intents.seek(cursor)
   intents.select(selection)
+  if (partIndex === lesson.parts.length && hasEnding(lesson)) panels.setState({ isAtEnding: true })
 }
 
 function liesBeforeShownPart({ store, panels }: App, lesson: Lesson, { ordinal }: Cursor): boolean {

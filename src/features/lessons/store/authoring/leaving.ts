@@ -21,7 +21,8 @@ function draftSnapshot(app: App): object | null {
 function playingSnapshot(app: App, { hash }: Location): object | null {
   const playing = lessonForAddressBar(app.panels.getState())
   const isShareLink = workspaceIdInFragment(hash) === null
-  if (!playing || (isShareLink && LESSON_PARAMETER.test(hash))) return null
+  // The stored progress restores a built-in lesson.
+  if (typeof playing?.source !== 'object' || (isShareLink && LESSON_PARAMETER.test(hash))) return null
   return { lesson: playing.source, part: playing.part, workspace: app.store.getState().workspace }
 }
 
