@@ -13,6 +13,7 @@ import { currentLang } from './ui/story/settings.ts'
 import { prefetchLab } from './ui/story/prefetch.ts'
 import { startRun } from './ui/story/engine.ts'
 import { showAddressedPage, addStoryListeners } from './ui/story/input.ts'
+import { showCourseProgress } from './ui/story/opening/course.ts'
 import { writeCards } from './ui/story/opening/gallery.ts'
 import { offerToResume } from './ui/story/opening/resume.ts'
 import { storyApi } from './ui/story/storyApi.ts'
@@ -36,7 +37,7 @@ function labAddress({ builtInId, record, actionAtMs, lesson, lessonId }: LabHand
 /** Opens the lab. Its address is a new entry in the browser's history, so that Back returns to the story. */
 async function leave(story: StoryPage, removeListeners: () => void, handover: LabHandover): Promise<PageApi> {
   story.stopTimers()
-  const isFlow = handover.lessonId === 'demo' || handover.builtInId === 'running-cluster'
+  const isFlow = handover.isFlowLesson || handover.builtInId === 'running-cluster'
   // The view's files are requested together with the lab's, which would otherwise ask for them only once it runs.
   const view = isFlow ? import('./ui/shell/flowView.ts') : import('./ui/shell/diagramView.ts')
   const loading = [import('./main.tsx'), loadInitialWords(currentLang()), view, settleFont()] as const
@@ -76,6 +77,7 @@ export function openStory(): PageApi {
     offerToResume(host, () => phaseInAddress() === 'opening' && void openLab({ resumes: 'liveCluster' })),
   )
   enableFocusRecovery()
+  showCourseProgress(host)
   const api = storyApi(story, () => openLab(story.currentHandover()))
   // In a task of its own, so that programs see the story after it has drawn the finished run.
   const page = { ...api, ready: api.ready.then(() => new Promise<void>((resolve) => setTimeout(resolve))) }

@@ -11,7 +11,6 @@ import { ScreenCheck } from '../pages/screen.ts'
 import { hiddenSubjects } from '../pages/subjects.ts'
 import { notWhole } from '../pages/whole.ts'
 import { LAPTOP, PHONE } from '../pages/windows.ts'
-import { written } from '../pages/words.ts'
 import { expect, test } from '../test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -63,7 +62,7 @@ for (const { lang, ...screen } of SCREENS) {
   test.describe(`each part is whole and has its subjects in view, ${lang}, ${screen.viewport.width} px`, () => {
     test.use(screen)
 
-    for (const [index, lesson] of lessons.entries()) {
+    for (const lesson of lessons) {
       const isRepeat = lang === 'zh' || (isPhone && !ON_A_PHONE.includes(lesson.id))
       test(`${lesson.id}${nightlyIf(isRepeat)}`, async ({ page }) => {
         test.setTimeout(180_000)
@@ -100,9 +99,7 @@ for (const { lang, ...screen } of SCREENS) {
         await shown.region.getByRole('button', { name: answer.text[lang], exact: true }).click()
         await expect(shown.region).toContainText((answer.explanation ?? explanation)[lang])
         await expectSubjects(page, answer, 'the answer')
-        const name =
-          index === lessons.length - 1 ? written(lang, TEXTS[lang].lessons.real) : mesoscope.word('lesson.following')
-        const next = shown.region.getByRole('button', { name })
+        const next = shown.region.locator('[data-lesson-next=exit]')
         await check.look('the answer', [shown.region.locator('[data-verdict=wrong]'), shown.next])
         await shown.next.click()
         await expect(next).toBeVisible()

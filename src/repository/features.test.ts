@@ -18,6 +18,8 @@ const IMPORTERS = {
     'ui/shell/Dialogs.tsx',
     'ui/shell/lazyComponents.tsx',
     'ui/story/labLinks.ts',
+    'ui/story/opening/cards.ts',
+    'ui/story/opening/courseHtml.ts',
     'worker/questions.ts',
   ],
   logs: [

@@ -59,10 +59,11 @@ async function openInitialLink(
   window.addEventListener('pagehide', () => savePosition(window, app.store.getState()))
   void app.page.ready.then(() => clearSavedPosition(window))
   const lessonId = handover ? handover.lessonId : lessonInAddress(window.location)
-  const openLesson = lessonId && (await app.opener.writer.lifetimes.loadForOpening(fetchLesson(app, lessonId)))
+  const fetching = lessonId && fetchLesson(app, lessonId, { continues: handover?.continuesLesson === true })
+  const openLesson = fetching && (await app.opener.writer.lifetimes.loadForOpening(fetching))
   if (openLesson === 'superseded') return openLesson
   if (openLesson) {
-    openLesson()
+    await openLesson()
     return 'opened'
   }
   const result = await openLink(app.opener, window.location.hash, {

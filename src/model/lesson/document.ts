@@ -109,5 +109,9 @@ export function hasSubjectKind(partOrAnswer: HasSubjects | undefined, ...kinds: 
 
 /** Whether a closing page follows the last part. */
 export function hasEnding({ takeaways = [], next, parts }: Lesson): boolean {
-  return takeaways.length > 0 || next !== undefined || parts.some(({ question }) => question?.predicts)
+  return (
+    takeaways.length > 0 ||
+    next !== undefined ||
+    parts.some(({ question }) => question?.predicts || question?.answers?.length)
+  )
 }

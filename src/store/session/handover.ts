@@ -19,6 +19,10 @@ export interface LabHandover {
   readonly lesson?: () => Promise<Lesson>
   /** A built-in lesson to open in place of any other run. */
   readonly lessonId?: string
+  /** Whether that lesson continues where the learner left it. */
+  readonly continuesLesson?: boolean
+  /** Whether it opens in Flow, whose files are then requested early. */
+  readonly isFlowLesson?: boolean
   /** A built-in scenario to open in place of the story's. */
   readonly builtInId?: string
   /** Continues with the latest stored run, or with the cluster of `mesoscope serve`. */

@@ -45,5 +45,6 @@ export function writeEnd(host: HTMLElement, progress: Progress, words: StoryWord
   const again = element('div', 'again')
   again.append(...(['back', 'again', 'share'] as const).map((action) => button('quiet', action, say(action))))
   const [levels, kubernetes] = [element('p', 'levels', say('levels')), element('p', 'kubernetes', say('kubernetes'))]
-  host.replaceChildren(thought, levels, spokenRows(progress, words), doors, kubernetes, again)
+  const course = button('button main', 'course', say('course.take'))
+  host.replaceChildren(thought, levels, spokenRows(progress, words), course, doors, kubernetes, again)
 }

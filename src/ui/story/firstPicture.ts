@@ -28,6 +28,7 @@ const template = pageHtml
   .replace('<!-- scene -->', SCENE_HTML)
   .replace(/<!-- icon:(\w+) -->/g, iconHtml)
   .replace('<!-- cards -->', () => CARDS.en.featured)
+  .replace('<!-- course -->', () => CARDS.en.course)
 const PLACEHOLDER = /\{\{([\w.]+)\}\}/g
 
 /** One value per language, by its BCP 47 tag. */
@@ -50,6 +51,7 @@ export function firstPicture() {
     translations: byTag(others, (lang) => ({
       ...Object.fromEntries(keys.map((key) => [key, textOf(lang)(key)])),
       cards: CARDS[lang].featured,
+      courseRow: CARDS[lang].course,
     })),
     loadErrors: byTag(LANGS, (lang) => TEXTS[lang].loadErrors),
     preview: Object.fromEntries(LANGS.map((lang) => [lang, previewTexts(lang)])),

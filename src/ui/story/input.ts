@@ -13,6 +13,7 @@ import { embeddedLink, HAS_SHAREABLE_ADDRESS } from '#store/standalone.ts'
 import { hasSingleKeys, saveSetting, toggleTheme } from './settings.ts'
 import { focusMainContent } from '../widgets/focusRecovery.ts'
 import { LAB_LINKS, NOW_YOU_DECIDE, WAITING_APP } from './labLinks.ts'
+import { lessonOfLink, nextOfCourse } from './opening/course.ts'
 import { scrollToGallery, writeCards } from './opening/gallery.ts'
 import type { StoryEvent, StoryState } from './player.ts'
 import type { StoryPage } from './storyPage.ts'
@@ -89,7 +90,8 @@ function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<str
     // A card. The story itself tells the first app.
     scenario: ({ dataset: { scenario: builtInId = '' } }) =>
       builtInId === 'first-app' ? dispatch(story, { do: 'next' }) : openLab({ builtInId }),
-    lesson: ({ dataset: { lesson: lessonId = '' } }) => openLab({ lessonId }),
+    lesson: (link) => openLab(lessonOfLink(link)),
+    course: () => openLab(nextOfCourse(story.host) ?? OPEN_LESSON_LIST),
     waiting: () => openLab(WAITING_APP),
     lab: () => openLab(story.state.phase === 'told' ? story.currentHandover() : OPEN_PLAYGROUND),
     submit: () => openLab(OPEN_APP_FORM),

@@ -6,6 +6,7 @@ const texts = TRANSLATIONS[lang]
 const featured = document.querySelector('#story .featured')
 if (texts && featured) {
   Object.assign(featured, { lang, innerHTML: texts.cards })
+  Object.assign(document.querySelector('#story .course'), { lang, innerHTML: texts.courseRow })
   for (const element of document.querySelectorAll('#story [data-word], #story [data-name]')) {
     const { word, name } = element.dataset
     if (name) element.setAttribute('aria-label', texts[name])

@@ -30,3 +30,12 @@ export function lessonMinutes({ parts }: Lesson): number {
   const tasks = parts.flatMap(({ task, question }) => [task, question]).filter(Boolean).length
   return Math.max(1, Math.round(words / WORDS_A_MINUTE + parts.length * PART_MINUTES + tasks * TASK_MINUTES))
 }
+
+/** Time to find and try a fix for an easy challenge. */
+const CHALLENGE_MINUTES = 5
+
+/** Rounded to five minutes. */
+export function courseMinutes(course: readonly Lesson[]): number {
+  const minutes = course.map((lesson) => (lesson.difficulty ? CHALLENGE_MINUTES : lessonMinutes(lesson)))
+  return 5 * Math.round(minutes.reduce((total, one) => total + one, 0) / 5)
+}

@@ -5,7 +5,7 @@ import { nearApp } from '#store/nearApp.fixture.ts'
 import { expect, it, vi } from 'vitest'
 import { learnerProgressStore, parseLearning } from './learning/learning.ts'
 import { continueLesson, loadBuiltInLesson } from './learning/lessonOpening.ts'
-import { progressStateOf } from './learning/saveProgress.ts'
+import { progressStateOf } from '#model/lesson/progress.ts'
 import LINKS from './links-of-1.11.fixture.json'
 
 const eventually = (check: () => void) => vi.waitFor(check, { timeout: 60_000 })
@@ -27,7 +27,7 @@ it.each([
   ['demo', 11],
 ])('the progress in %s is kept, and continues at the part reached', async (id, partCount) => {
   const lesson = await loadBuiltInLesson(id)
-  const stateAt = (reached: number) => progressStateOf(lesson, { reached, done: false })
+  const stateAt = (reached: number) => progressStateOf(lesson.parts.length, { reached, done: false })
   expect([stateAt(partCount - 1), stateAt(partCount)]).toEqual(['started', 'seen'])
   const { app, work } = nearApp()
   const stored = { version: 1, lessons: { [id]: { reached: 3, done: false, answered: [0] } } }

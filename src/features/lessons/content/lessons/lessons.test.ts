@@ -31,7 +31,7 @@ import { withAction } from '#model/scenario/edit.ts'
 import { CHALLENGES } from '../gallery/lessons.ts'
 import { CLAIMS, evidenceOf } from './claims.fixture.ts'
 import { arrived, taskStateSeenBy } from './events.ts'
-import { DEMO_ID, FIRST_COURSE, LESSONS, loadLessons } from './index.ts'
+import { COURSE, DEMO_ID, LESSONS, loadLessons } from './index.ts'
 import { outcomeOf, played, scenarioOf, traceOf } from './runs.fixture.ts'
 import { TOPICS } from './topics.ts'
 
@@ -196,7 +196,7 @@ describe('the lessons', () => {
   })
 
   it('each belong to the first course or to one topic', () => {
-    const others = LESSONS.map(({ id }) => id).filter((id) => ![DEMO_ID, ...FIRST_COURSE].includes(id))
+    const others = LESSONS.map(({ id }) => id).filter((id) => !COURSE.includes(id))
     expect(TOPICS.flatMap((topic) => topic.lessons)).toEqual(others)
   })
 

@@ -1,4 +1,4 @@
-/** The topics by which Learn groups the lessons after the first course, given by their ids. */
+/** The topics by which Learn groups the lessons after the course, given by their ids. */
 export const TOPICS = [
   { id: 'offers', lessons: ['saying-no'] },
   { id: 'sharing', lessons: ['quota'] },

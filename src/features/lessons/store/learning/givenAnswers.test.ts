@@ -8,7 +8,8 @@ import { mergedLearning } from './learningMerge.ts'
 import { chooseAnswer } from './lessonAnswer.ts'
 import { beginLesson } from './lessonOpening.ts'
 import { goToPart, pressBack } from './lessonPlay.ts'
-import { progressStateOf, saveProgress } from './saveProgress.ts'
+import { progressStateOf } from '#model/lesson/progress.ts'
+import { saveProgress } from './saveProgress.ts'
 
 async function learner(lesson = DRAINING) {
   const user = new ImpatientUser(lesson, true)
@@ -84,7 +85,7 @@ it('calls a lesson seen at its end, and completed once each question was answere
   const stateAfter = (part: number, answers) => {
     saveProgress(store, DRAINING, part, answers)
     expect(parseLearning(printLearning(store.getState()))).toEqual(store.getState())
-    return progressStateOf(DRAINING, store.getState().lessons['draining'])
+    return progressStateOf(DRAINING.parts.length, store.getState().lessons['draining'])
   }
   expect(stateAfter(1, {})).toBe('started')
   expect(stateAfter(4, { 1: { index: null, isJudged: false }, 4: ANSWER })).toBe('seen')
@@ -95,7 +96,7 @@ it('keeps a lesson completed that an earlier release has ticked', async () => {
   const store = learnerProgressStore((await learner()).app)
   store.setState({ lessons: { draining: { reached: 5, done: true } } })
   saveProgress(store, DRAINING, 0)
-  expect(progressStateOf(DRAINING, store.getState().lessons['draining'])).toBe('completed')
+  expect(progressStateOf(DRAINING.parts.length, store.getState().lessons['draining'])).toBe('completed')
 })
 
 it('does not let an idle tab undo the answers of another', () => {

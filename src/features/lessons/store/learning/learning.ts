@@ -5,14 +5,14 @@
 import { getOrAdd } from '#base/collections.ts'
 import { asObject, asTexts, isPlainObject, parseOrUndefined } from '#base/json.ts'
 import type { GivenAnswers } from '#model/lesson/givenAnswers.ts'
+import { PROGRESS_ENTRY } from '#model/lesson/progress.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { App } from '#store/app.ts'
 import type { StorageFailure } from '#store/persistence/failure.ts'
 import { readVersioned, type LocalStorage, writeVersioned } from '#store/persistence/versioned.ts'
 import { mergedLearning } from './learningMerge.ts'
 
-const STORAGE_KEY = 'mesoscope.learning'
-const FORMAT_VERSION = 1
+const { key: STORAGE_KEY, version: FORMAT_VERSION } = PROGRESS_ENTRY
 const MAX_ENTRIES = 500
 const MAX_ID_LENGTH = 120
 

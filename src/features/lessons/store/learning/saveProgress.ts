@@ -5,14 +5,6 @@ import type { Lesson } from '#model/lesson/document.ts'
 import type { GivenAnswers } from '#model/lesson/givenAnswers.ts'
 import { type LearningStore, type LessonRecord, NOTHING_LEARNT } from './learning.ts'
 
-export type ProgressState = 'new' | 'started' | 'seen' | 'completed'
-
-export function progressStateOf({ parts }: Lesson, record: LessonRecord | undefined): ProgressState {
-  if (!record) return 'new'
-  if (record.done) return 'completed'
-  return record.reached >= parts.length ? 'seen' : 'started'
-}
-
 function updateRecord(store: LearningStore, id: string, change: (before: LessonRecord) => Partial<LessonRecord>): void {
   const { lessons } = store.getState()
   const before = lessons[id] ?? { reached: 0, done: false }

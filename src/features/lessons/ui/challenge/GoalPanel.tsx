@@ -2,6 +2,7 @@
  * A challenge in a lesson: the learner edits the run until it meets a goal, which is checked after each edit. Shows the
  * `verdict` on each condition, the overall `outcome` (`watched`: solved by the sample solution), and help on request.
  */
+import { COURSE } from '#features/lessons/content/lessons/index.ts'
 import { openNextChallenge, playToTime } from '#features/lessons/store/learning/challenge.ts'
 import { revealedHelp, saveRevealedHelp } from '#features/lessons/store/learning/revealedHelp.ts'
 import { isSampleSolution, openSampleSolution } from '#features/lessons/store/learning/sampleSolution.ts'
@@ -16,6 +17,7 @@ import { Button, CommandButton } from '#ui/widgets/Button.tsx'
 import { Icon } from '#ui/widgets/Icon.tsx'
 import { useApp, useSession, useWords } from '#ui/widgets/context.ts'
 import { useScrollIntoView } from '#ui/widgets/useScrollIntoView.ts'
+import { CourseResult } from '../lessons/CourseResult.tsx'
 import { useShownPartTexts } from '../lessons/useLesson.ts'
 import styles from './challenge.module.css'
 import { Checklist } from './Checklist.tsx'
@@ -93,7 +95,7 @@ function SolvedButtons({ lesson, atMs }: { readonly lesson: Lesson; readonly atM
       {isSample ? null : <HandIn />}
       <CommandButton id="startAgain" variant="outline" />
       {isBuiltInChallenge ? (
-        <Button variant="primary" onClick={() => void openNextChallenge(app, id)}>
+        <Button variant="primary" data-lesson-next="exit" onClick={() => void openNextChallenge(app, id)}>
           {t('goal.next')}
         </Button>
       ) : null}
@@ -182,6 +184,7 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
   const sample = useSampleSolution({ lesson, goal }, attempt)
   const panel = useOpeningFocus(lesson)
   const help = useHelp(goal, isSolved || sample.goBack !== null, sample.open)
+  const hasQuestion = lesson.parts.some((part) => part.goal === goal && part.question)
   const sampleStatus = sample.goBack && outcome === 'watched' ? t('goal.watchingSample') : null
   return (
     <div
@@ -192,7 +195,7 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
       data-solved={isSolved || undefined}
     >
       <div className={styles.story}>
-        {isSolved && lesson.difficulty ? null : children}
+        {isSolved && !hasQuestion ? null : children}
         {isSolved ? null : <HelpList lesson={lesson} shown={help.shown} />}
         {sample.isInvalid ? <p role="alert">{t('goal.badSolution')}</p> : null}
       </div>
@@ -202,6 +205,7 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
           outcome={outcome}
           text={result.isPlaying ? t('goal.playing') : (failed?.text ?? sampleStatus)}
         />
+        {isSolved && lesson.id === COURSE.at(-1) ? <CourseResult /> : null}
         {isSolved ? <Debrief lesson={lesson} goal={goal} /> : null}
         <Checklist goal={goal} verdict={verdict} />
       </div>

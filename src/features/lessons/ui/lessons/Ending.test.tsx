@@ -1,50 +1,122 @@
 // @vitest-environment happy-dom
-import { act, screen } from '@testing-library/react'
+import { act, screen, waitFor } from '@testing-library/react'
 import { expect, it } from 'vitest'
-import { DUPLICATE } from '#features/lessons/content/lessons/duplicate.ts'
-import { FIRST_COURSE } from '#features/lessons/content/lessons/index.ts'
+import { DEMO } from '#features/lessons/content/lessons/demo.ts'
+import { COURSE, loadCourse } from '#features/lessons/content/lessons/index.ts'
 import { WHO_IS_NEXT } from '#features/lessons/content/lessons/who-is-next.ts'
 import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'
-import type { Lesson } from '#model/lesson/document.ts'
+import { hasEnding, type Lesson } from '#model/lesson/document.ts'
 import { renderInApp } from '#ui/render.fixture.tsx'
 import { Ending } from './Ending.tsx'
 import { LessonButtons } from './LessonButtons.tsx'
 
-async function showEnding(lesson: Lesson) {
+const course = await loadCourse()
+
+async function showEnding(lesson: Lesson, givenAnswers = {}) {
   const progress = { part: 0, partPositions: [], task: 'none', next: null, strayActions: [] } as const
-  const { app } = await renderInApp(
+  const page = await renderInApp(
     <>
       <Ending lesson={lesson} progress={progress} />
       <LessonButtons lesson={lesson} progress={progress} awaited="next" />
     </>,
   )
-  act(() => app.panels.setState({ isAtEnding: true }))
-  return app
+  act(() => page.app.panels.setState({ isAtEnding: true, givenAnswers }))
+  return page
 }
 
-it('continues the first course with the main button', async () => {
-  await showEnding(DUPLICATE)
-  expect((await screen.findByText(/^Next lesson/)).textContent).toBe('Next lesson: Who is next')
-  expect(screen.queryByText(/first course/)).toBeNull()
+async function copiedResult(user): Promise<string> {
+  await user.click(await screen.findByRole('button', { name: 'Copy my result' }))
+  return navigator.clipboard.readText()
+}
+
+it.each(course.slice(0, -1))('leads from $id to the next step of the course', async (lesson) => {
+  const { app, user } = await showEnding(lesson)
+  await waitFor(() => expect(document.querySelector('[data-lesson-next=exit]')).not.toBeNull())
+  await user.click(document.querySelector('[data-lesson-next]'))
+  expect(app.panels.getState().lesson.id).toBe(COURSE[COURSE.indexOf(lesson.id) + 1])
 })
 
-it('names the lessons left in the first course, until it is finished', async () => {
-  const app = await showEnding(WHO_IS_NEXT)
-  expect((await screen.findByText(/first course/)).textContent).toContain('“A task that runs twice”')
-  const lessons = Object.fromEntries(FIRST_COURSE.map((id) => [id, { reached: 1, done: true }]))
+it('keeps the demo’s three things to try', async () => {
+  await showEnding(DEMO)
+  for (const { text } of DEMO.next.choices) await screen.findByRole('button', { name: text.en })
+})
+
+const ask = (text: string, isScored = true) => ({
+  question: { text, answers: [{ text: '<b>Yes</b>', correct: isScored }, { text: 'No' }] },
+})
+const OWN = {
+  ...WHO_IS_NEXT,
+  id: undefined,
+  title: 'Mine',
+  takeaways: [],
+  next: undefined,
+  parts: [ask('A?'), ask('B?'), ask('C?'), ask('D?'), ask('Poll?', false), { question: { text: 'Open?' } }],
+}
+const judged = (index: number | null) => ({ index, isJudged: true })
+
+it('lists and copies the first answers in a trainer’s own lesson', async () => {
+  expect(hasEnding(OWN)).toBe(true)
+  const { user } = await showEnding(OWN, {
+    0: judged(0),
+    1: judged(1),
+    3: { ...judged(0), isLate: true },
+    4: judged(1),
+  })
+  expect(screen.getAllByRole('listitem').map((item) => item.textContent)).toEqual([
+    'A? <b>Yes</b> (the right answer)',
+    'B? No (a wrong answer)',
+    'C? Skipped. Answer it now',
+    'D? <b>Yes</b> (after seeing the outcome)',
+    'Poll? No',
+  ])
+  expect((await copiedResult(user)).split('\n')).toEqual([
+    'Mine: 1 of 4 questions right on the first try',
+    '1. A?',
+    '   Correct: <b>Yes</b>',
+    '2. B?',
+    '   Wrong: No',
+    '3. C?',
+    '   Skipped',
+    '4. D?',
+    '   Answered after seeing the outcome: <b>Yes</b>',
+    '5. Poll?',
+    '   Answer: No',
+  ])
+})
+
+it('copies the whole course at its last ending, and names the lessons that are left', async () => {
+  const { app, user } = await showEnding(WHO_IS_NEXT)
+  const finished = course.slice(0, -1).filter(({ id }) => id !== 'upgrade')
+  const recordOf = ({ parts }: Lesson) => ({
+    reached: parts.length,
+    done: true,
+    answers: { ...parts.map(() => judged(0)) },
+  })
+  const lessons = Object.fromEntries(finished.map((lesson) => [lesson.id, recordOf(lesson)]))
   act(() => learnerProgressStore(app).setState({ lessons }))
-  expect((await screen.findByText(/first course/)).textContent).toContain('finished')
+  await screen.findByText(/^Lessons left in the course: “Upgrade[^”]*”\.$/)
+  const text = await copiedResult(user)
+  for (const { question } of finished.flatMap(({ parts }) => parts).filter((part) => part.question))
+    expect(text).toContain(question.text.en)
+  expect(text).toMatch(/Upgrade.*: not started[^]*Challenge “.*”: not solved yet$/)
+  expect(text).not.toContain('Skipped')
+})
+
+it('has no placeholder in a question of the course, whose result is copied without its run', () => {
+  const questions = course.flatMap(({ parts }) => parts).map(({ question }) => question ?? {})
+  const texts = questions.flatMap(({ text, answers = [] }) => [text, ...answers.map((answer) => answer.text)])
+  expect(texts.flatMap((text) => Object.values(text ?? {})).filter((text) => text.includes('{'))).toEqual([])
 })
 
 it('announces no takeaways in a lesson without any', async () => {
-  await showEnding({ ...WHO_IS_NEXT, id: undefined, takeaways: [] })
+  await showEnding(OWN)
   expect((await screen.findByRole('heading', { level: 3 })).textContent).toBe('End of the lesson')
   expect(document.querySelector('[data-lesson-ending] > ul')).toBeNull()
 })
 
 it('calls no question skipped in a presentation', async () => {
-  const app = await showEnding(WHO_IS_NEXT)
-  await screen.findByText(/skipped/)
+  const { app } = await showEnding(WHO_IS_NEXT)
+  await screen.findAllByText(/Skipped/)
   act(() => app.panels.setState({ presenting: true }))
-  expect(screen.queryByText(/skipped/)).toBeNull()
+  expect(screen.queryByText(/Skipped/)).toBeNull()
 })

@@ -1,20 +1,21 @@
 // @vitest-environment happy-dom
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { FIRST_COURSE, lessonAfter, LESSONS } from '#features/lessons/content/lessons/index.ts'
+import { COURSE, lessonAfter, LESSONS } from '#features/lessons/content/lessons/index.ts'
 import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'
 import { renderInApp } from '#ui/render.fixture.tsx'
 import { Learn } from './Learn.tsx'
 
-it('begins with the demo and the first course, and lists every lesson once, in the order of Next lesson', async () => {
+it('begins with the course, and lists every lesson once, in the order of Next lesson', async () => {
   await renderInApp(<Learn about={null} />)
-  const course = await screen.findByRole('region', { name: 'First course' }, { timeout: 20_000 })
+  const course = await screen.findByRole('region', { name: 'The course' }, { timeout: 20_000 })
   const idsIn = (root: Element) =>
     [...root.querySelectorAll('[data-lesson]')].map((one) => one.getAttribute('data-lesson'))
-  expect(idsIn(course)).toEqual(FIRST_COURSE)
+  expect(idsIn(course)).toEqual(COURSE)
   expect(document.body.innerHTML).not.toMatch(/Lesson \d/)
-  expect(idsIn(document.body)).toEqual([...new Set(['demo', ...FIRST_COURSE, ...LESSONS.map(({ id }) => id)])])
-  expect(idsIn(document.body).map((id) => lessonAfter(id))).toEqual([...idsIn(document.body).slice(1), undefined])
+  const further = idsIn(document.body).slice(COURSE.length)
+  expect(further).toEqual(LESSONS.map(({ id }) => id).filter((id) => !COURSE.includes(id)))
+  for (const ids of [COURSE, further]) expect(ids.map((id) => lessonAfter(id))).toEqual([...ids.slice(1), undefined])
 })
 
 it('exports, clears and imports the progress, and refuses other files', async () => {

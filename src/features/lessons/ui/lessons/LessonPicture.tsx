@@ -180,6 +180,11 @@ const PICTURE_BY_LESSON_ID: Readonly<Record<string, ReactNode>> = {
     block('task', 10, 32, 26, 20),
     block('shortage', 36, 32, 50, 20),
   ],
+  // The course's challenge: an app above three hosts that are half full.
+  'half-the-cluster-free': [
+    block('shortage', 36, 8, 24, 14),
+    ...[8, 36, 64].flatMap((x) => [block('capacity', x, 32, 24, 18), block('task', x + 2, 34, 9, 14)]),
+  ],
   // Two tasks below a limit, and a scheduler with a question mark.
   'outside-marathon': [
     block('capacity', 10, 10, 40, 40),

@@ -1,8 +1,8 @@
-/** Lists the first course, the other lessons by topic and the user's own, with buttons that manage the progress. */
-import { type BuiltInLesson, DEMO_ID, FIRST_COURSE, loadLessons } from '#features/lessons/content/lessons/index.ts'
+/** Lists the course, the other lessons by topic and the user's own, with buttons that manage the progress. */
+import { type BuiltInLesson, DEMO_ID, loadCourse, loadLessons } from '#features/lessons/content/lessons/index.ts'
 import { documentText } from '#content/locales/documentText.ts'
 import { TOPICS } from '#features/lessons/content/lessons/topics.ts'
-import { lessonMinutes } from '#features/lessons/derive/lessonMinutes.ts'
+import { courseMinutes, lessonMinutes } from '#features/lessons/derive/lessonMinutes.ts'
 import { scoredParts } from '#features/lessons/derive/questions.ts'
 import {
   learnerProgressStore,
@@ -12,10 +12,10 @@ import {
 } from '#features/lessons/store/learning/learning.ts'
 import { withProgress } from '#features/lessons/store/learning/learningMerge.ts'
 import { beginLesson, continueLesson } from '#features/lessons/store/learning/lessonOpening.ts'
-import { clearLearning, type ProgressState, progressStateOf } from '#features/lessons/store/learning/saveProgress.ts'
+import { clearLearning } from '#features/lessons/store/learning/saveProgress.ts'
+import { continueAt, progressStateOf } from '#model/lesson/progress.ts'
 import { applyHandover } from '#store/session/handover.ts'
 import { openDialog } from '#store/session/openPanels.ts'
-import { sum } from 'd3'
 import { type ReactNode, use, useState } from 'react'
 import { useStore } from 'zustand'
 import { saveText } from '#ui/panels/share/dialog/files.ts'
@@ -30,8 +30,8 @@ import styles from './learn.module.css'
 import { LessonPicture } from './LessonPicture.tsx'
 
 /** Loaded when the list is first opened. */
-let allLessons: Promise<readonly BuiltInLesson[]> | undefined
-const loadAllOnce = () => (allLessons ??= loadLessons())
+let allLessons: Promise<[course: readonly BuiltInLesson[], all: readonly BuiltInLesson[]]> | undefined
+const loadAllOnce = () => (allLessons ??= Promise.all([loadCourse(), loadLessons()]))
 
 const MAX_FILE_BYTES = 200_000
 
@@ -82,7 +82,7 @@ function ProgressButtons(): ReactNode {
 interface LessonItemProps {
   readonly lesson: BuiltInLesson
   readonly progress: LessonRecord | undefined
-  /** Whether this is the recommended lesson: one in progress, else the first unfinished one. */
+  /** Whether this is the recommended lesson. */
   readonly isNext: boolean
 }
 
@@ -91,7 +91,7 @@ function LessonItem({ lesson, progress, isNext }: LessonItemProps): ReactNode {
   const app = useApp()
   const { t, lang, colon } = useWords('lessons')
   const title = documentText(lesson.title, lang)
-  const state = progressStateOf(lesson, progress)
+  const state = progressStateOf(lesson.parts.length, progress)
   const isBegun = progress !== undefined && !progress.done
   const action = t(isBegun ? 'goOn' : progress ? 'lesson.again' : 'lesson.begin')
   const status = {
@@ -107,7 +107,7 @@ function LessonItem({ lesson, progress, isNext }: LessonItemProps): ReactNode {
       <div className={styles.about}>
         <h4>{title}</h4>
         <p>
-          {status}
+          {lesson.difficulty && state !== 'completed' ? t('learn.challenge') : status}
           {state === 'completed' ? <Icon name="check" /> : null}
         </p>
       </div>
@@ -156,22 +156,19 @@ function DecideEntry(): ReactNode {
 export function Lessons(): ReactNode {
   const { t } = useWords('lessons')
   const saved = useStore(learnerProgressStore(useApp()), (state) => state.lessons)
-  const lessons = use(loadAllOnce())
-  const course = FIRST_COURSE.flatMap((courseId) => lessons.filter(({ id }) => id === courseId))
-  const others = lessons.filter((lesson) => !course.includes(lesson) && lesson.id !== DEMO_ID)
-  const firstIn = (state: ProgressState) =>
-    [...course, ...others].find((lesson) => progressStateOf(lesson, saved[lesson.id]) === state)
-  const next = firstIn('started') ?? firstIn('new') ?? firstIn('seen')
+  const [course, lessons] = use(loadAllOnce())
+  const others = TOPICS.flatMap((topic) => topic.lessons).flatMap((id) => lessons.filter((one) => one.id === id))
+  const nextIn = (list: readonly BuiltInLesson[]) =>
+    list[continueAt(list.map(({ id, parts }) => progressStateOf(parts.length, saved[id])))]
+  const next = nextIn(course) ?? nextIn(others)
   const itemOf = (lesson: BuiltInLesson): ReactNode => (
     <LessonItem key={lesson.id} lesson={lesson} progress={saved[lesson.id]} isNext={lesson === next} />
   )
   return (
     <>
-      <h3 className="unseen">{t('learn.demo')}</h3>
-      <ul className={styles.demo}>{lessons.filter(({ id }) => id === DEMO_ID).map(itemOf)}</ul>
       <section className={styles.course} aria-label={t('learn.course')}>
         <h3>{t('learn.course')}</h3>
-        <p>{t('learn.course.text', { minutes: sum(course, lessonMinutes) })}</p>
+        <p>{t('learn.course.text', { minutes: courseMinutes(course) })}</p>
         <ol>{course.map(itemOf)}</ol>
       </section>
       <div className={styles.topics}>

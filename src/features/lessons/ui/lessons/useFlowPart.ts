@@ -57,10 +57,10 @@ function nextScriptedAction({ scenario, parts }: Lesson, { part, partPositions, 
   return untimed as LessonAction
 }
 
-/** The first part is about the last action before it. What comes before that only sets the scene. */
+/** The first part is about the last action before it, if there is one. Earlier rows only set the scene. */
 function setupUntil({ scenario }: Lesson, trace: TraceStore, stop: Cursor): number {
-  const action = scenario.actions?.findLast(({ atMs }) => atMs <= stop.at)
-  return action ? trace.ordinalAt(action.atMs - 1) : -1
+  const times = (scenario.actions ?? []).map(({ atMs }) => atMs).filter((atMs) => atMs <= stop.at)
+  return times.length > 0 ? trace.ordinalAt(Math.max(...times) - 1) : stop.ordinal
 }
 
 function earlierUntilOf(lesson: Lesson, { part, partPositions }: LessonProgress, place: PartPlace, session: Session) {

@@ -27,7 +27,8 @@ export function useLessonFocus(lesson: Lesson, page: string, awaited: AwaitedInp
     // An embedded lesson must not take the focus from its host page.
     const mayFocus = store.getState().embed ? !isNew && isFree && document.hasFocus() : isNew || isFree
     const find = (selector: string) => card.current?.querySelector<HTMLElement>(selector)
-    const target = (awaited === 'next' && find('[data-lesson-next]')) || find('[data-lesson-text]')
+    const target =
+      (awaited === 'next' && find('[data-lesson-next]:not([data-lesson-next=exit])')) || find('[data-lesson-text]')
     // Deferred, because a dialog that has just closed returns the focus to its opener in the same way.
     if (mayFocus) queueMicrotask(() => target?.focus({ preventScroll: true }))
   }, [store, lesson, page, awaited])

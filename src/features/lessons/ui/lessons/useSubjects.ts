@@ -14,7 +14,7 @@ import { usePlayedAnswer } from './useLesson.ts'
  */
 export function useShowSubjectPanels(
   lesson: Lesson,
-  { goal }: Part,
+  goal: Part['goal'],
   subjects: readonly Subject[],
   taskPanel: TaskRoute['panel'],
 ): void {

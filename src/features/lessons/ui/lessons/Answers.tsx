@@ -1,0 +1,62 @@
+/** An ending's list of questions, each with the learner's first answer, and a button that copies it. */
+import { COURSE } from '#features/lessons/content/lessons/index.ts'
+import { partTextFormatter } from '#features/lessons/derive/placeholders.ts'
+import { scoreOf } from '#features/lessons/derive/questions.ts'
+import { questionResults, resultText, scoreText } from '#features/lessons/derive/results.ts'
+import { goToPart } from '#features/lessons/store/learning/lessonPlay.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import type { ReactNode } from 'react'
+import { Button } from '#ui/widgets/Button.tsx'
+import { CopyButton } from '#ui/widgets/CopyButton.tsx'
+import { Icon } from '#ui/widgets/Icon.tsx'
+import { useApp, useGrowingBranch, useOpenPanels, useWords } from '#ui/widgets/context.ts'
+import { CourseResult } from './CourseResult.tsx'
+import styles from './ending.module.css'
+
+const ICONS = { right: 'check', wrong: 'cross', late: 'more', given: 'more', skipped: 'more' } as const
+
+export function Answers({ lesson }: { readonly lesson: Lesson }): ReactNode {
+  const app = useApp()
+  const words = useWords('lessons')
+  const { t } = words
+  const given = useOpenPanels(({ givenAnswers }) => givenAnswers)
+  const { trace } = useGrowingBranch()
+  const formatterOf = (part: number) => partTextFormatter(words, lesson, trace, part)
+  const results = questionResults(lesson, given)
+  if (results.length === 0) return null
+  const { total, skippedParts } = scoreOf(lesson, given)
+  const score = skippedParts.length < total ? scoreText(words, lesson, given) : ''
+  const endsCourse = lesson.id === COURSE.at(-2) // Only the challenge follows.
+  return (
+    <section className={styles.answers} aria-label={t('ending.answers')}>
+      <div className={styles.line}>
+        <h4>{score || t('ending.answers')}</h4>
+        {endsCourse ? null : (
+          <CopyButton label={t('ending.copy')} text={() => resultText(words, lesson, given, formatterOf)} />
+        )}
+      </div>
+      <ol>
+        {results.map(({ part, question, answer, mark }) => (
+          <li key={part} data-mark={mark}>
+            <Icon name={ICONS[mark]} />
+            <p>
+              {formatterOf(part)(question.text)}{' '}
+              {answer ? (
+                <b>{formatterOf(part)(answer.text)}</b>
+              ) : (
+                <Button variant="link" onClick={() => void goToPart(app, part)}>
+                  {t('ending.skipped')}
+                </Button>
+              )}
+              {mark === 'right' || mark === 'wrong' ? (
+                <span className="unseen">{` (${t(`mark.${mark}`)})`}</span>
+              ) : null}
+              {mark === 'late' ? ` ${t('ending.late')}` : null}
+            </p>
+          </li>
+        ))}
+      </ol>
+      {endsCourse ? <CourseResult /> : null}
+    </section>
+  )
+}
