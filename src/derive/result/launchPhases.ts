@@ -1,5 +1,6 @@
 /** The duration and the phases of a chapter's launch, for the headline and for the Timing tab. */
 import { launchOfTask } from '../cluster/launch.ts'
+import { censusAt } from '../history/census.ts'
 import { serviceSince } from '../history/service.ts'
 import { isApp, stepAt, tasksUntil } from '../history/steps.ts'
 import { LASTING_MS } from '../history/thresholds.ts'
@@ -8,8 +9,9 @@ import type { Chapter } from '../overview/chapter.ts'
 import { onlyAddsInstances } from '../overview/facts.ts'
 import { launchPeriod } from '../overview/lines/launchTime.ts'
 import type { TraceMoment } from '../trace/moment.ts'
+import { stretchesOf } from '../waits/waits.ts'
 import type { Context } from './context.ts'
-import { isWaiting, type Phase, phasesOfLaunch } from './phases.ts'
+import { awaitsLaunch, isOutage, isWaiting, kindOfWait, type Phase, phasesOfLaunch } from './phases.ts'
 import { workloadOfChapter } from './subject.ts'
 
 type RunAt = Pick<Context, 'now' | 'scan'>
@@ -57,10 +59,21 @@ export function launchPhases(context: RunAt, chapter: Chapter): readonly Phase[]
   return hasServed ? [] : phases
 }
 
-/** For a chapter that has no outcome yet, or is stuck. The causes of its wait then say more than any task. */
+/** Whether the master or the scheduler has gone down after all instances were launched, and before the last was up. */
+export function isLaunchedBeforeOutage(now: TraceMoment, workload: Workload): boolean {
+  const stretch = stretchesOf(now, workload).at(-1)
+  if (!stretch?.open || !isOutage(kindOfWait(stretch, workload)) || awaitsLaunch(now, workload)) return false
+  return censusAt(now, workload).some(
+    ({ tasks: [task] }) => launchOfTask(now, task.framework, task.id)?.progress === 'underWay',
+  )
+}
+
+/** For a chapter that has no outcome yet, or is stuck. */
 export function phasesSoFar({ now, scan }: RunAt, workload: Workload, { id, outcome }: Chapter): readonly Phase[] {
   const firstOrdinal = scan.chaptersById.get(id)?.root.firstOrdinal ?? now.ordinal
-  const newest = outcome === null ? tasksUntil(workload, now.ordinal).slice(-MAX_LAUNCHES_READ) : []
+  // For a stuck chapter, the causes of its wait say more than any task, unless the agents are still launching them all.
+  const followsTasks = outcome === null || isLaunchedBeforeOutage(now, workload)
+  const newest = followsTasks ? tasksUntil(workload, now.ordinal).slice(-MAX_LAUNCHES_READ) : []
   const underWay = newest.filter(
     (task) => task.acceptOrdinal >= firstOrdinal && launchOfTask(now, task.framework, task.id)?.progress === 'underWay',
   )

@@ -59,3 +59,29 @@ it.each([
   const at = momentsOf({ ...START.document, actions, untilMs: 30_000 })
   expect([20_005, 21_000, 30_000].map((ms) => ofWeb(at(ms)).scope)).not.toContain('soFar')
 })
+
+const CHECKED = { ...DOCKER, healthChecks: [{ protocol: 'COMMAND', command: { value: 'true' }, intervalSeconds: 5 }] }
+const secondsOf = ({ phases }) => Object.fromEntries(phases.map(({ kind, ms }) => [kind, Math.round(ms / 1000)]))
+
+it.each([
+  ['master', { do: 'crashMaster' }],
+  ['scheduler', { do: 'crashScheduler', framework: 'marathon' }],
+])('keeps the time of a pull that goes on without the %s', (kind, crash) => {
+  const actions = [
+    { ...submit('/web', DOCKER), atMs: 10_000 },
+    { ...crash, atMs: 11_020 },
+  ]
+  const at = momentsOf({ ...START.document, actions, untilMs: 30_000 })
+  expect(secondsOf(ofWeb(at(15_000)))).toEqual({ offer: 1, pulling: 4 })
+  expect(secondsOf(ofWeb(at(26_800)))).toMatchObject({ offer: 1, pulling: 6, [kind]: 10 })
+})
+
+it('does not blame a health check for the time after it has passed', () => {
+  const actions = [
+    { ...submit('/web', CHECKED), atMs: 10_000 },
+    { do: 'crashMaster', atMs: 17_300 },
+    { do: 'restartMaster', atMs: 60_000 },
+  ]
+  const end = pauseAfter({ ...START.document, actions }, 60_000)
+  expect(secondsOf(ofWeb(end))).toMatchObject({ health: 15, master: 31 })
+})

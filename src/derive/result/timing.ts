@@ -10,7 +10,7 @@ import { Phrases, roundedMs } from '../text/phrases.ts'
 import type { Formats } from '../text/whyText.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { Owner } from '../trace/owners.ts'
-import { launchPhases, phasesSoFar } from './launchPhases.ts'
+import { isLaunchedBeforeOutage, launchPhases, phasesSoFar } from './launchPhases.ts'
 import { type Phase, phasesOfLaunch } from './phases.ts'
 import { resultAt, wordedPhase } from './result.ts'
 import { isStuck, workloadOfChapter } from './subject.ts'
@@ -55,7 +55,7 @@ export function timingAt(now: TraceMoment, words: Formats, matches: (owner: Owne
   if (!workload) return null
   const worded = (phases: readonly Phase[]) => phases.map((phase) => wordedPhase(phrases, now, workload, phase))
   const isOpen = chapter && (chapter.outcome === null || (isStuck(chapter) && workload.kind !== 'job'))
-  if (isOpen && lacksInstances(workload, now.ordinal))
+  if (isOpen && (lacksInstances(workload, now.ordinal) || isLaunchedBeforeOutage(now, workload)))
     return timingOf(workload, worded(phasesSoFar({ now, scan }, workload, chapter)), 'soFar')
   const phases = chapter ? launchPhases({ now, scan }, chapter) : []
   if (phases.length > 0) return timingOf(workload, worded(phases), 'total')
