@@ -24,7 +24,7 @@ describe('a launch that had to wait', () => {
 
   it('does not say so if it only waited for its health check', () => {
     const healthChecks = [{ protocol: 'MESOS_HTTP', portIndex: 0, intervalSeconds: 5, timeoutSeconds: 3 }]
-    expect(ended(cluster([web({ healthChecks })])).lines[1]).toBe('/web is running after 16.1 s')
+    expect(ended(cluster([web({ healthChecks })])).lines[1]).toBe('/web is running and healthy after 16.1 s')
   })
 })
 

@@ -295,7 +295,7 @@ describe('a run without an end, in which no decline filter is left to wait for',
 
   it.each(['HTTP', 'MESOS_HTTP'])('waits for the results of a %s check', (protocol) => {
     const app = { healthChecks: [{ portIndex: 0, protocol }] }
-    expect(after(oneAgent, submit('/one', app)).result.headline).toMatch(/^\/one is running after \d/)
+    expect(after(oneAgent, submit('/one', app)).result.headline).toMatch(/^\/one is running and healthy after \d/)
     expect(runToHalt({ ...app, env: { MESOSCOPE_HEALTHY_AFTER: '200' } }).healthy).toBe(true)
     const replacement = runToHalt(app, { atMs: 400_000, do: 'setHealth', task: '/one', healthy: false })
     expect(replacement.since).toBeGreaterThan(400_000)
