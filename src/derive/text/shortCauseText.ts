@@ -52,10 +52,16 @@ export function briefCauseText(phrases: Phrases, { why, facts }: Diagnosis): str
 
 /** `agent-1 is unavailable, and no other agent offers 2 CPUs and 2 GB together` */
 function unavailableAgentText(phrases: Phrases, why: Why, facts: WhyFacts): string | null {
-  const { agents = [facts.agent ?? ''], how, constraint, together } = facts
+  const { agents = [facts.agent ?? ''], how, constraint, together, standing, framework = '' } = facts
   // If the instance's volume is on the unavailable agent, the other agents do not matter.
   if (why !== 'AgentsUnavailable' || how === 'volume') return null
   const subject = { agent: phrases.agents(agents), count: agents.length }
+  // Such an agent is offered, so only the scheduler keeps away from it.
+  if (standing === 'avoided' || standing === 'maintenance')
+    return phrases.t(`why.avoids.${standing}`, {
+      ...subject,
+      framework: phrases.namesOrCount([framework], 'frameworks'),
+    })
   if (constraint) return phrases.t('why.AgentsUnavailable.constraint', { ...subject, constraint })
   if (!together) return null
   return phrases.t('why.AgentsUnavailable.together', { ...subject, needed: togetherText(phrases.words, together) })
