@@ -159,3 +159,28 @@ it('does not light Marathon’s instance for an update that the Overview does no
   }
   expect([...lit]).toEqual(['Scheduled', 'Provisioned', 'Running'])
 })
+
+it('does not light a matched offer on the step of a decline', () => {
+  const { trace, scenario, diagram } = runOf({
+    version: 1,
+    agents: [
+      { id: 'a', count: 3, resources: 'cpus:0.5;mem:4096' },
+      { id: 'b', resources: RESOURCES },
+    ],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }],
+    actions: [submit(10_000)],
+    untilMs: 12_000,
+  })
+  const litOnDeclines = []
+  for (let ordinal = trace.ordinalAt(10_000); ordinal < trace.count; ordinal += 1) {
+    const now = { trace, scenario, ordinal, at: trace.at[ordinal] }
+    const moment = momentAt(now, VIEW, WORDS)
+    if (!moment.row?.label.startsWith('declines')) continue
+    const groups = groupsOfChain(now, chainAt({ ...moment, result: null }, VIEW))
+    const board = boardAt(now, groups, boardStepAt(now, diagram(VIEW), moment.row, VIEW), {})
+    const stops = [...board.groups.flatMap(({ lines }) => lines), ...board.others].flatMap((line) => line.stops)
+    litOnDeclines.push(...stops.filter(({ isLit }) => isLit).map(({ change }) => change.event))
+  }
+  expect(litOnDeclines).toContain('decline')
+  expect(litOnDeclines).not.toContain('provision')
+})

@@ -15,8 +15,8 @@ export interface BoardStep {
   readonly recentAfter: number
   /** The changes that the marked row has made, by record, the most important first. */
   readonly rowChanges: ReadonlyMap<number, StateChange>
-  /** The status updates that the figure may not draw. Their changes are lit only if the marked row has made them. */
-  readonly hiddenUpdates: readonly string[]
+  /** The events of Marathon's instances that belong to other rows. They are lit only if the marked row has made them. */
+  readonly otherRowsEvents: readonly string[]
 }
 
 /** Shorter than the allocator's default interval. */
@@ -45,5 +45,8 @@ export function boardStepAt(
     .sort((a, b) => stateChangeRank(run, b.ordinal) - stateChangeRank(run, a.ordinal))
   const rowChanges = new Map(changes.map((change) => [change.ordinal, change]))
   const hiddenUpdates = view.figure === 'overview' ? ['TASK_STAGING', 'TASK_STARTING'] : []
-  return { previousStop, recentAfter, rowChanges, hiddenUpdates }
+  // Marathon matches all offers of a round at once, and may decline one before it accepts another.
+  const isDecline = records.length > 0 && records.every((record) => trace.nameAt(record) === 'DECLINE')
+  const otherRowsEvents = isDecline ? [...hiddenUpdates, 'provision'] : hiddenUpdates
+  return { previousStop, recentAfter, rowChanges, otherRowsEvents }
 }
