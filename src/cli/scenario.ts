@@ -7,6 +7,7 @@ import { type WrittenText, writtenTextIn } from '#model/import/writtenValues.ts'
 import { decodeLink } from '#model/link/decode.ts'
 import { type LinkProblem, URL_LIMITS, WEB_PAGE_LIMITS } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { DEFAULT_END_MS } from '#model/scenario/edit.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { withAttributeObjects } from '#model/scenario/attributesFlag.ts'
@@ -24,6 +25,8 @@ export interface LoadedScenario {
   readonly isImported?: true
   /** Set if the document was read from files. */
   readonly writtenText?: WrittenText
+  /** The time at which a link or a saved web page opens. */
+  readonly momentMs?: number
 }
 
 const builtIn = (id: string | null) => BUILT_IN.find((scenario) => scenario.id === id) ?? null
@@ -31,9 +34,10 @@ const builtIn = (id: string | null) => BUILT_IN.find((scenario) => scenario.id =
 /** `webPage`: the name of the saved web page that contains the link. */
 async function fromLink(link: string, webPage: string | null = null): Promise<LoadedScenario> {
   const limits = webPage === null ? URL_LIMITS : WEB_PAGE_LIMITS
-  const { scenario, problems } = await decodeLink(link, inflate, (id) => builtIn(id)?.document, limits)
+  const { scenario, position, problems } = await decodeLink(link, inflate, (id) => builtIn(id)?.document, limits)
   if (!scenario || problems.length > 0) throw new CliError(problems.flatMap((one) => linesOf(one, webPage ?? 'link')))
-  return { document: scenario.document, base: builtIn(scenario.base) }
+  const momentMs = position && Math.ceil(position.at + (position.afterMs ?? 0))
+  return { document: scenario.document, base: builtIn(scenario.base), ...(momentMs && { momentMs }) }
 }
 
 function linesOf({ message, issues }: LinkProblem, source: string): string[] {
@@ -82,6 +86,14 @@ export async function loadScenarioArg(name: string, context: CliContext): Promis
   if (name.includes('#')) return fromLink(name) // Probably a damaged link: the decoder says what is wrong.
   const known = BUILT_IN.map((scenario) => scenario.id).join(', ')
   throw new CliError(`${argumentInError(name)}: neither a file, nor a link, nor a built-in scenario (${known})`)
+}
+
+/** For the commands that simulate to the end: the default end does not cut off the moment of a link. */
+export async function loadScenarioToRun(name: string, context: CliContext): Promise<LoadedScenario> {
+  const given = await loadScenarioArg(name, context)
+  const { document, momentMs = 0 } = given
+  if (document.untilMs !== undefined || momentMs <= DEFAULT_END_MS) return given
+  return { ...given, document: { ...document, untilMs: momentMs } }
 }
 
 /** Shortens an argument. A document that was passed in place of its file name is hidden: it may hold passwords. */

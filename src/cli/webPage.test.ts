@@ -2,12 +2,14 @@ import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import * as fc from 'fast-check'
 import { beforeEach, expect, it } from 'vitest'
+import { submitApp } from '#content/appActions.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { decodeLink } from '#model/link/decode.ts'
+import { encodeLink } from '#model/link/encode.ts'
 import { MAX_WEB_PAGE_MB, WEB_PAGE_LIMITS } from '#model/link/types.ts'
 import { webPageWithLink } from '#model/link/webPage.ts'
 import { MARKER, SECRET_APP } from '#model/secrets/secrets.fixture.ts'
-import { inflate } from './deflate.ts'
+import { deflate, inflate } from './deflate.ts'
 import { writeTemplate } from './documents.fixture.ts'
 import { shellForEach } from './shell.fixture.ts'
 
@@ -88,4 +90,13 @@ it('refuses a truncated template', async () => {
   expect(await shell.run('link', 'first-app', '--html', 'run.html')).toBe(2)
   expect(shell.problems.join()).toContain('missing or incomplete')
   expect(existsSync(path.join(shell.folder, 'run.html'))).toBe(false)
+})
+
+it('runs a link up to its moment, if that is after the default end', async () => {
+  const app = { id: '/late', cmd: 'sleep 600' }
+  const document = { ...FIRST_APP, untilMs: undefined, actions: [submitApp(90_000, app)] }
+  const position = { ordinal: 0, at: 95_000, name: '', checksum: null }
+  const link = await encodeLink({ document, base: null, position }, deflate)
+  expect(await shell.run('run', link.value, '--format', 'summary')).toBe(0)
+  expect(shell.out).toContain('/late is running')
 })

@@ -17,7 +17,7 @@ import type { Command } from '../command.ts'
 import { searchWithProgress } from '../findFixes.ts'
 import { plainLines } from '../overviewText.ts'
 import { CliError } from '../cliError.ts'
-import { type LoadedScenario, loadScenarioArg, parseScenarioOrFail } from '../scenario.ts'
+import { type LoadedScenario, loadScenarioToRun, parseScenarioOrFail } from '../scenario.ts'
 import { printWarnings } from '../warnings.ts'
 import { print, type CliContext } from '../io.ts'
 
@@ -66,7 +66,7 @@ async function computeExplanation(args: Args, given: LoadedScenario, subject: Su
 }
 
 async function explain(args: Args, context: CliContext): Promise<number> {
-  const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO', context), context)
+  const given = await loadScenarioToRun(onlyPositional(args, 'SCENARIO', context), context)
   const format = choiceOption(args, 'format', ['json', 'text'], 'json')
   const words = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), 'chapters')
   const subject = subjectOf(args, given.document)

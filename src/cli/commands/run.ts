@@ -23,7 +23,7 @@ import { TextLog } from '#derive/text/text.ts'
 import { choiceOption, onlyPositional, secondsOption, integerOption, type Args } from '../args.ts'
 import { streamTraceChunks } from '../chunks.ts'
 import type { Command } from '../command.ts'
-import { loadScenarioArg, parseScenarioOrFail } from '../scenario.ts'
+import { loadScenarioToRun, parseScenarioOrFail } from '../scenario.ts'
 import { translatedLabels, type TranslatedLabels } from '../translatedLabels.ts'
 import { type OverviewFormat, overviewText } from '../overviewText.ts'
 import { CliError, printNote } from '../cliError.ts'
@@ -55,7 +55,7 @@ function overviewFormatOf(args: Args, format: (typeof FORMATS)[number]): Overvie
 }
 
 async function printRun(args: Args, context: CliContext): Promise<number> {
-  const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO', context), context)
+  const given = await loadScenarioToRun(onlyPositional(args, 'SCENARIO', context), context)
   const format = choiceOption(args, 'format', FORMATS, 'text')
   const overviewFormat = overviewFormatOf(args, format)
   const depth = Number(choiceOption(args, 'depth', ['1', '2', '3'], '3')) as Depth
@@ -157,7 +157,10 @@ export const RUN: Command = {
   purpose: 'runs a scenario and prints its trace, or a summary of it',
   values: 'SCENARIO',
   options: {
-    until: { value: 'S', about: 'seconds of virtual time; default: the end of the scenario, or 60' },
+    until: {
+      value: 'S',
+      about: 'seconds of virtual time; default: the end of the scenario, or else 60 or a link’s later moment',
+    },
     seed: { value: 'N', about: 'replaces the seed of the scenario' },
     depth: {
       value: '1|2|3',

@@ -6,7 +6,7 @@ import { startRun } from '#sim/simulate.ts'
 import { onlyPositional, secondsOption, type Args } from '../args.ts'
 import type { Command } from '../command.ts'
 import { CliError } from '../cliError.ts'
-import { loadScenarioArg, parseScenarioOrFail } from '../scenario.ts'
+import { loadScenarioToRun, parseScenarioOrFail } from '../scenario.ts'
 import { printWarnings } from '../warnings.ts'
 import { print, type CliContext } from '../io.ts'
 
@@ -14,7 +14,7 @@ import { print, type CliContext } from '../io.ts'
 const RECORDS_PER_CHUNK = 50_000
 
 async function printState(args: Args, context: CliContext): Promise<number> {
-  const { document } = await loadScenarioArg(onlyPositional(args, 'SCENARIO', context), context)
+  const { document } = await loadScenarioToRun(onlyPositional(args, 'SCENARIO', context), context)
   const at = secondsOption(args, 'at') ?? document.untilMs ?? DEFAULT_END_MS
   const scenario = parseScenarioOrFail({ ...document, untilMs: at })
   const run = startRun(scenario, {
