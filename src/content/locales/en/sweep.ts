@@ -51,6 +51,7 @@ export default {
   },
   stopped: 'Stopped.',
   nothing: 'No run matches. Try more seeds, a wider range, or a looser expression.',
+  unseen: 'No run has {names}. Check the spelling.',
   list: 'Matching runs, without duplicates',
   more: { one: '{count} more run is not shown.', other: '{count} more runs are not shown.' },
   seed: 'Seed {seed}',

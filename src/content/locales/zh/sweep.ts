@@ -44,6 +44,7 @@ export default {
   failed: '中止 {count} 次：模拟器出错',
   stopped: '已停止。',
   nothing: '没有匹配的运行。请增加种子、扩大范围或放宽条件。',
+  unseen: '所有运行中都没有 {names}。请检查拼写。',
   list: '匹配的运行（已去重）',
   more: '另有 {count} 种运行未显示。',
   seed: '种子 {seed}',

@@ -4,6 +4,7 @@
  */
 import { shrinkInSteps } from '#analysis/shrink/shrink.ts'
 import { Replay } from '#analysis/why/replay.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
 import { positionOf } from '#model/link/moment.ts'
 import type { LinkPosition } from '#model/link/types.ts'
 import { DEFAULT_END_MS } from '#model/scenario/edit.ts'
@@ -11,6 +12,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Predicate } from './predicate.ts'
+import { waitCauses } from './waitCauses.ts'
 
 export interface Hit {
   /** The scenario of the run, with its seed and the values of its parameters. */
@@ -21,6 +23,8 @@ export interface Hit {
   /** Virtual ms of that record. */
   readonly at: number
   readonly trace: TraceStore
+  /** The moment of that record. */
+  readonly moment: TraceMoment
   /** Equal for runs with the same sequence of events up to the hit. */
   readonly groupKey: string
 }
@@ -72,13 +76,22 @@ export function* runTrial(document: ScenarioDocument, predicate: Predicate): Gen
   const { holds, ordinal } = predicate(trace)
   if (!holds) return 'none'
   const { seed } = parsed.value
-  return { document, seed, ordinal, at: trace.at[ordinal] as number, trace, groupKey: groupKeyOf(trace, ordinal) }
+  const at = trace.at[ordinal] as number
+  const moment = { trace, scenario: parsed.value, ordinal, at }
+  return { document, seed, ordinal, at, trace, moment, groupKey: groupKeyOf(trace, ordinal) }
 }
 
-/** The smallest document that still matches with the same seed, as a new hit. */
-export function* shrinkHit(hit: Hit, predicate: Predicate): Generator<void, Hit> {
+/**
+ * The smallest document that still matches with the same seed, as a new hit. `find` is the text of the predicate. An app
+ * that it names must wait for the same causes as before: without any agents, every app waits.
+ */
+export function* shrinkHit(hit: Hit, predicate: Predicate, find: string): Generator<void, Hit> {
+  const causes = waitCauses(hit.moment, find)
   const smallest = yield* shrinkInSteps(hit.document, function* (smaller) {
-    return isHit(yield* runTrial(smaller, predicate))
+    const outcome = yield* runTrial(smaller, predicate)
+    if (!isHit(outcome)) return false
+    const kept = waitCauses(outcome.moment, find)
+    return [...causes].every((cause) => kept.has(cause))
   })
   const rerun = yield* runTrial(smallest, predicate)
   return isHit(rerun) ? rerun : hit

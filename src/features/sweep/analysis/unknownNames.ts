@@ -8,6 +8,7 @@ import { MESSAGE_ENTRIES } from '#model/messages/index.ts'
 import { closestName } from '#model/scenario/closest.ts'
 import { TASK_STATES } from '#model/taskState.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import type { Predicate } from './predicate.ts'
 import { seriesOfApp } from './waits.ts'
 
 const KNOWN_NAMES: readonly string[] = [...new Set(MESSAGE_ENTRIES.map(({ name }) => name)), ...TASK_STATES]
@@ -28,9 +29,17 @@ export class TypoFinder {
     this.unseenCalls = parsed.ok ? callsIn(parsed.value).filter(mayHaveTypo) : []
   }
 
-  /** Call with the trace of each run: the names that occur in it are no longer missing. */
-  addTrace(trace: TraceStore): void {
-    this.unseenCalls = this.unseenCalls.filter((call) => !occursIn(trace, call))
+  /** The same predicate, which also notes the names that occur in each trace that it is given. */
+  watching(predicate: Predicate): Predicate {
+    return (trace) => {
+      this.unseenCalls = this.unseenCalls.filter((call) => !occursIn(trace, call))
+      return predicate(trace)
+    }
+  }
+
+  /** The arguments that were in no run, as they were written. */
+  unseenArguments(): readonly string[] {
+    return this.unseenCalls.map(({ words }) => words.join(','))
   }
 
   /** Descriptions of the names that were in no run, with a similar known one. */

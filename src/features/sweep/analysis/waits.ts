@@ -9,12 +9,16 @@ interface Period {
   readonly ordinal: number
 }
 
+/** Whether the arguments of `waits` name an app. The leading slash of a Marathon id may be left out. */
+export function namesApp([app, framework]: readonly string[], owner: string, id: string): boolean {
+  return (id === app || id === `/${app}`) && owner === (framework ?? owner)
+}
+
 /** The recorded states of an app, under one framework or each that has it. They are named `app/<framework>/<app id>`. */
-export function seriesOfApp(trace: TraceStore, [app, framework]: readonly string[]): readonly Series[] {
+export function seriesOfApp(trace: TraceStore, args: readonly string[]): readonly Series[] {
   return [...trace.series.values()].filter(({ name }) => {
     const [, owner, id] = /^app\/([^/]+)\/(.*)/.exec(name) ?? []
-    // The leading slash of a Marathon id may be left out.
-    return (id === app || id === `/${app}`) && owner === (framework ?? owner)
+    return owner !== undefined && id !== undefined && namesApp(args, owner, id)
   })
 }
 

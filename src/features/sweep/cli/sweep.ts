@@ -9,7 +9,7 @@ import type { Command } from '#cli/command.ts'
 import { deflate } from '#cli/deflate.ts'
 import { print, type CliContext } from '#cli/io.ts'
 import { Progress } from '#cli/progress.ts'
-import { loadScenarioArg, parseScenarioOrFail, type LoadedScenario } from '#cli/scenario.ts'
+import { loadScenarioToRun, parseScenarioOrFail, type LoadedScenario } from '#cli/scenario.ts'
 import { documentToShare, LINK_REDACTION } from '#cli/secrets.ts'
 import { printWarnings } from '#cli/warnings.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
@@ -54,17 +54,14 @@ async function reportHit({ base }: LoadedScenario, hit: Hit, { flags }: Args): P
 }
 
 async function sweep(args: Args, context: CliContext): Promise<number> {
-  const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO', context), context)
+  const given = await loadScenarioToRun(onlyPositional(args, 'SCENARIO', context), context)
   const document = withDefaultEnd(given.document)
   printWarnings(document, parseScenarioOrFail(document))
   documentToShare(document, args) // Reports the replaced values once. The search itself uses the original ones.
   const { size, seeds } = seedsOf(args)
-  const typoCheck = new TypoFinder(args.options.get('find') ?? '')
-  const evaluate = predicateOf(args)
-  const predicate: Predicate = (trace) => {
-    typoCheck.addTrace(trace)
-    return evaluate(trace)
-  }
+  const find = args.options.get('find') ?? ''
+  const typoCheck = new TypoFinder(find)
+  const predicate = typoCheck.watching(predicateOf(args))
   const parameters = parametersOf(args, document)
   const hitGroups = new Set<string>() // Similar runs have the same `groupKey`.
   let hits = 0
@@ -82,7 +79,8 @@ async function sweep(args: Args, context: CliContext): Promise<number> {
     hitGroups.add(outcome.groupKey)
     if (isDuplicate && args.flags.has('distinct')) continue
     progress.clear()
-    await reportHit(given, args.flags.has('shrink') ? runToCompletion(shrinkHit(outcome, predicate)) : outcome, args)
+    const hit = args.flags.has('shrink') ? runToCompletion(shrinkHit(outcome, predicate, find)) : outcome
+    await reportHit(given, hit, args)
   }
   progress.clear()
   for (const word of typoCheck.unknownNames()) printNote(`note: --find: no run has ${word}`)

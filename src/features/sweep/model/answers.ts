@@ -23,6 +23,8 @@ export interface TrialsAnswer {
   readonly tried: number
   readonly impossible: number
   readonly hits: readonly HitFound[]
+  /** The names in the predicate that occur in none of these runs. */
+  readonly unseen: readonly string[]
 }
 
 /** Result of minimising a scenario while its run still matches the predicate. */

@@ -109,3 +109,20 @@ describe('a sweep in the page', () => {
     expect(found.impossible).toBeGreaterThan(0)
   })
 })
+
+it.each([
+  ['the next offer', 5],
+  ['a pull', 6],
+])('keeps the agent when it minimizes a wait for %s', async (_, seconds) => {
+  const app = { id: '/web', cpus: 1, container: { type: 'DOCKER', docker: { image: 'nginx' } } }
+  const document = { ...DOCUMENT, actions: [{ ...DOCUMENT.actions[0], app }], untilMs: 20_000 }
+  const job = { ...SWEEP, document, find: `waits(/web) > ${seconds}s`, vary: '' }
+  const { answer } = await shrink(job, 1, fakeWorkers(), signal)
+  expect(answer.document.agents).toEqual(DOCUMENT.agents)
+  expect(answer.document.untilMs).toBeLessThan(12_000)
+})
+
+it('reports a name that no run has', async () => {
+  const job = { ...SWEEP, find: 'waits(/wbe) > 1s or waits(/web) > 1s', to: 3 }
+  expect((await inPage(2, job)).unseen).toEqual(['/wbe'])
+})

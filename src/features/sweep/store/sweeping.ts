@@ -31,6 +31,8 @@ export interface SweepFindings {
   /** `impossible`: the varied values make no valid scenario. `failed`: the run crashed each worker that tried it. */
   readonly impossible: number
   readonly failed: number
+  /** The names in the predicate that no run has had so far. Absent before the first answer. */
+  readonly unseen?: readonly string[]
   /** Ascending by seed. */
   readonly hitGroups: readonly HitGroup[]
 }
@@ -49,7 +51,7 @@ function batchSize(total: number, workerCount: number): number {
   return Math.max(1, Math.min(maxSize, MAX_SEEDS_ASKED, Math.floor(total / (workerCount * batchesPerWorker))))
 }
 
-function withAnswer(findings: SweepFindings, { tried, impossible, hits }: TrialsAnswer): SweepFindings {
+function withAnswer(findings: SweepFindings, { tried, impossible, hits, unseen }: TrialsAnswer): SweepFindings {
   const hitGroups = new Map(findings.hitGroups.map((group) => [group.hit.likeness, group]))
   for (const hit of hits) {
     const group = hitGroups.get(hit.likeness)
@@ -61,6 +63,7 @@ function withAnswer(findings: SweepFindings, { tried, impossible, hits }: Trials
     tried: findings.tried + tried,
     impossible: findings.impossible + impossible,
     hits: findings.hits + hits.length,
+    unseen: findings.unseen?.filter((name) => unseen.includes(name)) ?? unseen,
     hitGroups: [...hitGroups.values()].sort((a, b) => a.hit.seed - b.hit.seed),
   }
 }

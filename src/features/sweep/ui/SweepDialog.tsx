@@ -33,7 +33,8 @@ function Progress(): ReactNode {
   const { found, running, stopped } = useStore(searchStore)
   const container = useScrollIntoView<HTMLDivElement>(running)
   if (!found) return null
-  const { tried, total, hits, hitGroups, impossible, failed } = found
+  const { tried, total, hits, hitGroups, impossible, failed, unseen = [] } = found
+  const hasUnknownName = !running && tried > impossible + failed && unseen.length > 0
   const parts = [
     t('tried', { tried: number(tried), count: total }),
     t('hits', { count: hits }),
@@ -41,7 +42,8 @@ function Progress(): ReactNode {
     impossible > 0 && t('impossible', { count: impossible }),
     failed > 0 && t('failed', { count: failed }),
     stopped && t('stopped'),
-    !running && !stopped && hits === 0 && t('nothing'),
+    hasUnknownName && t('unseen', { names: unseen.join(', ') }),
+    !running && !stopped && !hasUnknownName && hits === 0 && t('nothing'),
   ]
   return (
     <div className="stack" ref={container}>
