@@ -8,10 +8,10 @@ import { durationOf, type Level, serviceIn, summarize } from '#derive/history/se
 import { isProcessRunning, stepsUntil, workloadsUntil } from '#derive/history/steps.ts'
 import type { Workload } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import type { Circumstances, ServiceTimes, Trial } from '#features/whatIf/model/trial.ts'
+import type { Circumstances, Outcome, ServiceTimes, Trial } from '#features/whatIf/model/trial.ts'
 import { losesMessage } from '#model/actions/traits.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
-import { greatest, max, min, sum } from 'd3'
+import { extent, greatest, max, min, sum } from 'd3'
 import { isTeam, workloadsOf } from './subjects.ts'
 import { hostHitBy } from './suggestion.ts'
 
@@ -107,6 +107,15 @@ export function notesOf(row: Circumstances, own: Circumstances): readonly Note[]
     idle !== undefined && { kind: 'idle', action: idle },
   ]
   return notes.filter((note) => note !== false)
+}
+
+/** Whether the subject was down and degraded for about equally long in all rows, and for some time. */
+export function hasSameLoss(rows: readonly Outcome[]): boolean {
+  const isSame = (measure: 'downMs' | 'shortMs'): boolean => {
+    const [least = 0, most = 0] = extent(rows, ({ service }) => service[measure])
+    return !differs(measure, least, most)
+  }
+  return isSame('downMs') && isSame('shortMs') && rows.some(({ service }) => service.downMs + service.shortMs > 0)
 }
 
 /** The other app whose service differs most between some rows. */

@@ -59,6 +59,12 @@ export function mainSubject(now: TraceMoment, result: Result | null): Subject | 
   return workload ? subjectOf(now, workload) : null
 }
 
+/** The subject's last wait in a period for an agent on which it fits. Noticing a fault sooner does not shorten it. */
+export function lastMisfitWait(now: TraceMoment, subject: Subject, fromMs: number): Wait | undefined {
+  const waits = workloadsOf(now, subject).flatMap((workload) => waitsOf(now, workload))
+  return waits.findLast(({ toMs, step: { why } }) => toMs > fromMs && why !== null && isMisfit(why))?.step
+}
+
 function longestWait(now: TraceMoment, subject: Subject, fromMs: number): Span<Wait> | undefined {
   const waits = workloadsOf(now, subject).flatMap((workload) => waitsOf(now, workload))
   return greatest(

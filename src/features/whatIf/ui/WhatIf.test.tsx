@@ -34,7 +34,7 @@ const ownRow = () => document.querySelector('[data-tag=own]').closest('tr')
 const field = () => screen.getByRole('spinbutton', { name: 'Value' })
 
 /** Opens the view at 30 s. The worker answers when the test tells it to. */
-async function open(link, scenario = DEAD_HOST) {
+async function open(link, scenario = DEAD_HOST, atMs = 30_000) {
   const page = await renderInApp(<Slot />)
   const { app, work } = page
   const asked = []
@@ -44,7 +44,7 @@ async function open(link, scenario = DEAD_HOST) {
   await act(async () => {
     expect(openScenarioInput(app.opener, { ...PLAYGROUND, ...scenario })).toBe(true)
     work()
-    app.playback.seekTime(30_000)
+    app.playback.seekTime(atMs)
     work()
   })
   await act(async () => app.intents.select(parseSelection(link)))
@@ -275,4 +275,17 @@ it('tells apart the apps of two Marathons that have one id, also in a watched ro
   const { branches, current } = app.store.getState()
   expect(branches[current].document.actions.map((action) => action.app.cpus)).toEqual([0.25, 1])
   expect(watchedRowOf(branches[current])).toMatchObject({ setting: 'cpus', subject: '/web (second)' })
+})
+
+it('gives the cause of the wait if the values make no difference', { tags: 'long' }, async () => {
+  const actions = [
+    web({ constraints: [['hostname', 'UNIQUE']] }),
+    { atMs: 20_000, do: 'powerOff', agent: 'agent-1' },
+    { atMs: 110_000, do: 'restartAgent', agent: 'agent-1' },
+  ]
+  const { answerAll } = await open('what-if:missedPings', { actions }, 130_000)
+  await answerAll()
+  expect(view().querySelector('output').textContent).toMatch(
+    /\/web had to wait in this run: its constraint hostname:UNIQUE/,
+  )
 })
