@@ -62,3 +62,10 @@ it('withholds the exports if a secret arrives while it is open, as in a live clu
   expect(lines.disabled).toBe(true)
   expect(screen.queryByText(/PNG/)).toBeNull()
 })
+
+it('says that the handout leaves out the rows of What if', { tags: 'long' }, async () => {
+  const { app } = await renderInApp(<Dialogs />)
+  act(() => app.intents.select({ kind: 'whatIf', setting: 'missedPings' }))
+  act(() => openDialog(app.panels, 'share'))
+  expect(await screen.findByText('The handout shows your run, not the rows of What if.')).toBeTruthy()
+})
