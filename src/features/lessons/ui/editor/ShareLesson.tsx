@@ -7,7 +7,7 @@ import { findLessonFailure, type LessonFailure } from '#features/lessons/store/a
 import { MAX_SEARCHED_RECORDS } from '#features/lessons/store/learning/lessonSearch.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { withoutNotes } from '#model/lesson/notes.ts'
-import { lessonDocuments } from '#store/links/lessonSecrets.ts'
+import { lessonDocuments, redactLesson } from '#store/links/lessonSecrets.ts'
 import { isPrivate } from '#store/links/privacy.ts'
 import { linkOfLesson } from '#store/links/writeLink.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -23,6 +23,7 @@ import { Button, CommandButton } from '#ui/widgets/Button.tsx'
 import { DialogFrame } from '#ui/widgets/DialogFrame.tsx'
 import { CheckField } from '#ui/widgets/CheckField.tsx'
 import { useApp, useSession } from '#ui/widgets/context.ts'
+import { useKeyedState } from '#ui/widgets/useKeyedState.ts'
 import { useResolved } from '#ui/widgets/useResolved.ts'
 import { branchKey } from '#store/persistence/unsavedWork.ts'
 import { WEB_PAGE_LIMITS } from '#model/link/types.ts'
@@ -66,18 +67,26 @@ function SavePicture({ lesson, includesSecrets, format, onDone }: SaveProps): Re
 /** Why no learner can finish the lesson, or null. Undefined until the check has ended. */
 function useLessonFailure(lesson: Lesson): LessonFailure | null | undefined {
   const app = useApp()
-  const [failure, setFailure] = useState<LessonFailure | null>()
+  const [failure, setFailure] = useKeyedState<LessonFailure | null>(lesson)
   useEffect(() => {
     const runs = new OffscreenRuns(app.makeWorker)
     const check = findLessonFailure(app, lesson, (document) => runs.run(document, MAX_SEARCHED_RECORDS))
-    void check.then(setFailure).finally(() => runs.stop())
-    return () => runs.stop()
-  }, [app, lesson])
+    let isWanted = true
+    void check.then((found) => isWanted && setFailure(found)).finally(() => runs.stop())
+    return () => {
+      isWanted = false
+      runs.stop()
+    }
+  }, [app, lesson, setFailure])
   return failure
 }
 
 /** A lesson with a problem gets no link, but its author can still keep it as a file. */
-function ProblemDialog({ text, part }: Readonly<{ text: string; part: number | null }>): ReactNode {
+function ProblemDialog({
+  text,
+  part,
+  children,
+}: Readonly<{ text: string; part: number | null; children?: ReactNode }>): ReactNode {
   const app = useApp()
   const { t } = useEditorWords()
   const open = (): void => {
@@ -97,6 +106,7 @@ function ProblemDialog({ text, part }: Readonly<{ text: string; part: number | n
   return (
     <DialogFrame isStack size="small" title={t('share.title')} actions={actions}>
       <p role="alert">{text}</p>
+      {children}
     </DialogFrame>
   )
 }
@@ -105,13 +115,18 @@ function ShareDialog({ lesson, work }: { readonly lesson: Lesson } & Pick<WebPag
   const app = useApp()
   const { t } = useEditorWords()
   // Finds secrets in the lesson's scenario documents. The link redacts them unless the author includes them.
-  const sharing = useSharing(lessonDocuments(lesson), useSession(isPrivate))
+  const sharing = useSharing(lessonDocuments(lesson), useSession(isPrivate), lesson)
   const { includesSecrets } = sharing
+  const isRedacted = sharing.redacted.some(({ replaced }) => replaced.length > 0)
   const [includesNotes, setIncludesNotes] = useState(false)
   const shared = useMemo(() => (includesNotes ? lesson : withoutNotes(lesson)), [lesson, includesNotes])
   const createFragment = useCallback(() => linkOfLesson(shared, includesSecrets), [shared, includesSecrets])
   const link = useResolved(createFragment)
-  const failure = useLessonFailure(lesson)
+  const received = useMemo(
+    () => (includesSecrets ? lesson : redactLesson(lesson, []).lesson),
+    [lesson, includesSecrets],
+  )
+  const failure = useLessonFailure(received)
   const fragment = failure === null ? link : undefined
   const hasNotes = lesson.parts.some(({ notes }) => notes)
   const webPage: WebPage = {
@@ -130,7 +145,12 @@ function ShareDialog({ lesson, work }: { readonly lesson: Lesson } & Pick<WebPag
   )
   if (failure) {
     const text = t(`problem.${failure.problem}`, { n: failure.part + 1 })
-    return <ProblemDialog text={text} part={failure.part} />
+    // The lesson may work with its original values.
+    return (
+      <ProblemDialog text={text} part={failure.part}>
+        {isRedacted ? <Privacy {...sharing} /> : null}
+      </ProblemDialog>
+    )
   }
   return (
     <DialogFrame
@@ -150,7 +170,7 @@ function ShareDialog({ lesson, work }: { readonly lesson: Lesson } & Pick<WebPag
       <Link label={t('share.link')} fragment={fragment} webPage={webPage} note={t('share.holds')} />
       {hasNotes ? <CheckField label={t('share.notes')} checked={includesNotes} onChange={setIncludesNotes} /> : null}
       {lesson.parts.some(({ picture }) => picture) ? <p className="muted">{t('share.pictures')}</p> : null}
-      {sharing.redacted.some(({ replaced }) => replaced.length > 0) ? <p>{t('share.fileWarning')}</p> : null}
+      {isRedacted ? <p>{t('share.fileWarning')}</p> : null}
       <p className="flex-wrap">
         {pictureButton('png')}
         {pictureButton('svg')}
