@@ -7,6 +7,7 @@ const PLACEHOLDER = /redacted-(\d{1,9})/g
 /** A placeholder may end in slashes and spaces, which make it as invalid as the value that it replaced. */
 const WHOLE_PLACEHOLDER = /^redacted-\d{1,9}[/ ]*$/
 
+export const hasPlaceholders = (text: string): boolean => text.search(PLACEHOLDER) >= 0
 export const isPlaceholder = (text: string): boolean => WHOLE_PLACEHOLDER.test(text)
 
 /** The command of a task whose real command an import does not know. It runs until it is killed. */

@@ -37,7 +37,7 @@ export async function offerLatestRun(opener: Opener): Promise<void> {
   const { lifetime } = writer.session
   const runs = await (await persistence.workspaceStore()).list()
   const { workspace, words } = writer.session
-  const latest = runs.find(({ id }) => id !== workspace)
+  const latest = runs.find(({ id, isOnlyReceived }) => id !== workspace && !isOnlyReceived)
   if (!latest || lifetime.aborted) return
   const name = runTitle(words, latest)
   const button = { label: 'notice.latestRun.open', run: () => void openStoredWorkspace(opener, latest.id) } as const

@@ -52,7 +52,9 @@ export async function openDefaultIfEmpty(opener: Opener): Promise<void> {
 
 async function openScenarioLink(opener: Opener, fragment: string, options: OpenLinkOptions): Promise<OpeningResult> {
   const loading = Promise.all([
-    decodeFragment(fragment, options.isFromWebPage).then((link) => withOriginals(opener, link, fragment)),
+    decodeFragment(fragment, options.isFromWebPage).then((link) =>
+      withOriginals(opener, link, fragment, options.workspace),
+    ),
     options.workspace ? currentIdOf(opener, options.workspace) : null,
   ])
   const loaded = await opener.writer.lifetimes.loadForOpening(loading)

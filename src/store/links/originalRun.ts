@@ -61,16 +61,24 @@ function findOriginal(
   return findWith(builtInValues()) ?? findWith(NO_PUBLIC_VALUES)
 }
 
-/** `lacksOriginals`: this browser has the workspace, but no longer the run that the link contains. */
+/** `lacksOriginals`: the workspace is the user's own, but the run that the link contains is not stored. */
 type LinkWithOriginals = DecodedLink & { readonly lacksOriginals?: true }
 
-/** The link with the original documents, if this browser has them. Never in an embed, whose parent could read them. */
-export async function withOriginals(opener: Opener, link: DecodedLink, fragment: string): Promise<LinkWithOriginals> {
+/**
+ * The link with the original documents, if this browser has them. Never in an embed, whose parent could read them.
+ * `ownWorkspace`: the one that the history entry names, after a reload or Back.
+ */
+export async function withOriginals(
+  opener: Opener,
+  link: DecodedLink,
+  fragment: string,
+  ownWorkspace?: string | null,
+): Promise<LinkWithOriginals> {
   const [workspace, branchId, ...rest] = referenceIn(fragment)?.split('.') ?? []
   const { scenario, compared } = link
   if (!workspace || !scenario || opener.writer.session.embed) return link
   const branches = await branchesOf(opener, workspace)
-  if (branches.length === 0) return link
+  if (branches.length === 0 && workspace !== ownWorkspace) return link
   // Edits that differ only in a redacted value have one link. The newest is the one that the address was written for.
   const versionsOf = (wanted?: string) =>
     branches

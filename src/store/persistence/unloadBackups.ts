@@ -38,6 +38,10 @@ export class UnloadBackups {
     if (others.length < all.length) this.write(others)
   }
 
+  removeOfAllTabs(workspaceId: string): void {
+    this.write(this.read().filter((backup) => backup['id'] !== workspaceId))
+  }
+
   /** Moves each backup into its workspace, or into a new one if another tab has changed that workspace. */
   async recoverInto(database: KeyValueStorage): Promise<void> {
     for (const backup of this.read()) {
@@ -53,7 +57,9 @@ export class UnloadBackups {
           const isUnchanged = stored === undefined || editionOf(stored) === workspace.edition
           const isChangedBySameTab = asObject(stored)?.['tab'] === backup['tab']
           const idAndEdition =
-            isUnchanged || isChangedBySameTab ? { edition: editionOf(stored) + 1 } : { id: forkId, edition: 1 }
+            isUnchanged || isChangedBySameTab
+              ? { edition: editionOf(stored) + 1 }
+              : { id: forkId, edition: 1, isFork: true }
           return entriesOf({ ...workspace, ...idAndEdition, tab: this.tab })
         })
       }

@@ -6,10 +6,8 @@
  * history, markers (bookmarks in its run), and possibly frames (captioned pictures of the diagram, which form a
  * storyboard). A parser that returns a list gives one item, or none for invalid input, for use with `flatMap`.
  */
-import { getOrAdd } from '#base/collections.ts'
 import { asList, asObject, asObjects, asText, type Fields, isPlainObject } from '#base/json.ts'
 import type { Change } from '#derive/outcome.ts'
-import { workloadNames } from '#derive/trace/owners.ts'
 import { parseRelation } from '#model/link/relation.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
@@ -18,7 +16,7 @@ import { parseGeneratedName } from '../session/branchName.ts'
 import { MAX_MARKER_NAME_LENGTH, MAX_MARKERS } from '../session/markers.ts'
 import type { Branch, Cursor, Marker, Restart, SavedFrame, Session } from '../session/session.ts'
 import type { Puts } from './storage.ts'
-import { documentHash } from './documentHash.ts'
+import { summaryOf } from './summary.ts'
 
 /** The version of this format, as opposed to the `edition` of one workspace. */
 export const WORKSPACE_VERSION = 1
@@ -30,8 +28,6 @@ const BRANCH_ID = /^b\d{1,6}$/
 const MAX_FRAME_PX = 20_000
 /** Number of edits that can be undone after a reload. */
 const MAX_UNDO_EDITS = 50
-/** Number of apps in a run's name. A summary has one more, which shows that the list is cut. */
-export const MAX_LISTED_APPS = 3
 
 /** The fields of a branch that simulation cannot recompute. Entries of the first release lack the optional ones. */
 export interface SavedBranch extends Pick<
@@ -79,52 +75,15 @@ export interface Workspace {
   readonly drafts: Readonly<Record<string, string>>
   /** Whether the scenario comes from the user's files or from a live session, and must thus stay out of the URL. */
   readonly isImported?: boolean
+  /** Whether it began as a link. */
+  readonly isReceived?: boolean
+  /** Whether it was saved beside another tab's version of the same workspace. */
+  readonly isFork?: boolean
   readonly closed?: readonly ClosedBranch[]
   /** The branches that the browser's Back has left, and to which Redo returns. */
   readonly left?: readonly { readonly id: string; readonly edits: ClosedBranch['edits'] }[]
   /** Stored branches that this release cannot parse. They are written back unchanged, so that no work is lost. */
   readonly unread: readonly unknown[]
-}
-
-/** Summary of a workspace, for lists and look-ups that need no documents. */
-export interface WorkspaceSummary {
-  readonly id: string
-  readonly title: ScenarioDocument['title'] | null
-  readonly base: string | null
-  readonly savedAtMs: number
-  /** Counts of its branches and markers. */
-  readonly branches: number
-  readonly markers: number
-  /** Hashes of the branches' documents. */
-  readonly hashes: readonly number[]
-  /** The first apps and the number of actions of the current branch. Absent in entries of earlier releases. */
-  readonly apps?: readonly string[]
-  readonly actions?: number
-}
-
-/** Cached, because every move of the cursor saves the workspace. */
-const FIRST_APPS = new WeakMap<ScenarioDocument, readonly string[]>()
-
-function firstAppsOf(document: ScenarioDocument): readonly string[] {
-  return getOrAdd(FIRST_APPS, document, () => {
-    const parsed = parseScenario(document)
-    return parsed.ok ? workloadNames(parsed.value).slice(0, MAX_LISTED_APPS + 1) : []
-  })
-}
-
-export function summaryOf({ id, base, savedAtMs, current, branches }: Workspace): WorkspaceSummary {
-  const shown = branches.find((branch) => branch.id === current) ?? branches[0]
-  return {
-    id,
-    title: shown?.document.title ?? null,
-    base,
-    savedAtMs,
-    branches: branches.length,
-    markers: branches.reduce((sum, { markers }) => sum + markers.length, 0),
-    hashes: branches.map(({ document }) => documentHash(document)),
-    apps: shown ? firstAppsOf(shown.document) : [],
-    actions: shown?.document.actions?.length ?? 0,
-  }
 }
 
 function toSavedBranch(branch: Branch, { ordinal, at }: Cursor): SavedBranch {
@@ -157,7 +116,7 @@ export function impliedOpened({
 
 /** The parts of a workspace that come from the session, in their stored form. */
 export function savedWork(session: Session): Omit<Workspace, 'id' | 'edition' | 'savedAtMs' | 'unread'> {
-  const { base, opened, current, drafts, branchIds, cursor, isImported = false, branchSteps = [] } = session
+  const { base, opened, current, drafts, branchIds, cursor, isImported = false, isReceived, branchSteps = [] } = session
   const openBranches = branchIds.flatMap((id) => session.branches[id] ?? [])
   const branches = openBranches.map((branch) => toSavedBranch(branch, branch.id === current ? cursor : branch.cursor))
   // The session keeps each closed branch inside the undo or redo step that would reopen it.
@@ -174,6 +133,7 @@ export function savedWork(session: Session): Omit<Workspace, 'id' | 'edition' | 
     branches,
     drafts,
     isImported,
+    ...(isReceived && { isReceived }),
     closed,
     ...(left.length > 0 && { left }),
   }
@@ -296,6 +256,8 @@ export function parseWorkspace(value: unknown, id: string): Workspace | null {
     branches,
     drafts: Object.fromEntries(drafts.filter((entry): entry is [string, string] => typeof entry[1] === 'string')),
     isImported: value['isImported'] === true,
+    ...(value['isReceived'] === true && { isReceived: true }),
+    ...(value['isFork'] === true && { isFork: true }),
     closed: asObjects(value['closed']).flatMap(parseClosedBranch),
     left: asObjects(value['left']).map((step) => ({ id: String(step['id']), edits: parseEditCounts(step['edits']) })),
     unread: [...asList(value['unread']), ...unreadable],

@@ -18,22 +18,14 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { sameDocument } from '../links/opening.ts'
 import type { Session } from '../session/session.ts'
 import { HAS_WORKSPACES_KEY, tombstoneKey } from './workspaceKeys.ts'
-import type { KeyValueStorage } from './storage.ts'
+import type { KeyValueStorage, Puts } from './storage.ts'
 import { isSameWork, isWorthKeeping, type UserWork, userWork } from './userWork.ts'
 import { type StorageFailure, failureOf, tryStorage } from './failure.ts'
 import { migrateLegacyWorkspace } from './legacyWorkspace.ts'
 import { UnloadBackups } from './unloadBackups.ts'
 import type { LocalStorage } from './versioned.ts'
-import {
-  editionOf,
-  entriesOf,
-  isFromNewerVersion,
-  parseWorkspace,
-  savedWork,
-  type WorkspaceSummary,
-  summaryOf,
-  type Workspace,
-} from './workspace.ts'
+import { editionOf, entriesOf, isFromNewerVersion, parseWorkspace, savedWork, type Workspace } from './workspace.ts'
+import { inOrderOfRecency, summaryOf, type WorkspaceSummary } from './summary.ts'
 import { documentHash } from './documentHash.ts'
 
 /** `unread`: some stored branches cannot be parsed. `aside`: an unreadable entry was set aside under a backup key. */
@@ -44,8 +36,13 @@ interface LastSeen {
   readonly edition: number
   /** Stored branches that this version cannot parse; they are written back unchanged. */
   readonly unread: readonly unknown[]
+  readonly isFork: boolean | undefined
   /** Null between `open` and `recordOpenedState`, because a snapshot can only be taken of a session. */
   readonly snapshot: UserWork | null
+}
+
+function lastSeenOf({ edition, unread, isFork }: Workspace, snapshot: UserWork | null): LastSeen {
+  return { edition, unread, isFork, snapshot }
 }
 
 interface PendingWrite {
@@ -75,6 +72,8 @@ export class WorkspaceStore {
   private readonly failedWrites = new Map<string, PendingWrite>()
   /** For each workspace, the snapshot that was last passed to `save` or backed up. */
   private readonly newestWork = new Map<string, UserWork>()
+  /** The workspaces that this tab has deleted, for which storage may have refused a tombstone. */
+  private readonly deletedIds = new Set<string>()
   private queueTail: Promise<unknown> = Promise.resolve()
   private readonly options: WorkspaceStoreOptions
   private readonly migration: Promise<void>
@@ -121,8 +120,8 @@ export class WorkspaceStore {
   }
 
   private workspaceOf(id: string, session: Session): Workspace {
-    const { unread = [], edition = 0 } = this.lastSeen.get(id) ?? {}
-    return { id, edition, savedAtMs: this.options.nowMs(), unread, ...savedWork(session) }
+    const { unread = [], edition = 0, isFork } = this.lastSeen.get(id) ?? {}
+    return { id, edition, savedAtMs: this.options.nowMs(), unread, ...(isFork && { isFork }), ...savedWork(session) }
   }
 
   /** Copies an unwritten change to `localStorage` as the page closes, when asynchronous writes may not finish. */
@@ -146,7 +145,7 @@ export class WorkspaceStore {
       const found = failed?.workspace ?? parseWorkspace(await this.readEntry(`workspace/${id}`), id)
       if (!found) return null
       this.forkedIds.delete(id) // The user has opened the original, so saves no longer go to its fork.
-      if (!failed) this.lastSeen.set(id, { edition: found.edition, unread: found.unread, snapshot: null })
+      if (!failed) this.lastSeen.set(id, lastSeenOf(found, null))
       if (found.unread.length > 0) this.options.reportProblem('unread', found.unread.length)
       return found
     })
@@ -169,20 +168,20 @@ export class WorkspaceStore {
     return null
   }
 
-  /** Summaries of all workspaces, the newest first. */
+  /** Summaries of all workspaces, the user's latest first. */
   list(): Promise<readonly WorkspaceSummary[]> {
     return this.readWhenUpToDate(async () => {
       const saved = (await this.options.entryStorage.list('summary/').catch(() => [])) as readonly WorkspaceSummary[]
       const unsaved = [...this.failedWrites.values()].map(({ workspace }) => summaryOf(workspace))
       const written = saved.filter(({ id }) => !this.failedWrites.has(id))
       const others = await Promise.all(
-        written.map(async (summary) => (summary.apps ? summary : this.completeSummary(summary))),
+        written.map(async (summary) => ('isRedacted' in summary ? summary : this.completeSummary(summary))),
       )
-      return [...unsaved, ...others].toSorted((a, b) => b.savedAtMs - a.savedAtMs)
+      return inOrderOfRecency([...unsaved, ...others])
     })
   }
 
-  /** Rewrites the summary that an earlier release has stored without the apps. */
+  /** Rewrites the summary that an earlier release has stored with fewer keys. */
   private async completeSummary(summary: WorkspaceSummary): Promise<WorkspaceSummary> {
     const { id } = summary
     let completed = summary
@@ -196,21 +195,38 @@ export class WorkspaceStore {
     return completed
   }
 
-  /** Deletes a workspace at the user's request. */
+  /** Deletes a workspace at the user's request. Rejects if it is still stored. */
   forget(id: string): Promise<void> {
     return this.enqueue(async () => {
+      const isOnlyInMemory = this.failedWrites.has(id) && !this.lastSeen.has(id)
+      await this.deleteEntries(id).catch((error: unknown) => {
+        if (!isOnlyInMemory) throw error
+      })
+      this.deletedIds.add(id)
       this.failedWrites.delete(id)
-      const deletions = { [`workspace/${id}`]: undefined, [`summary/${id}`]: undefined }
-      await this.options.entryStorage.change([], () => ({ ...deletions, [tombstoneKey(id)]: true }))
+      tryStorage(() => this.unloadBackups.removeOfAllTabs(id))
       const left = await this.options.entryStorage.list('summary/').catch(() => null)
       if (left?.length === 0 && this.failedWrites.size === 0)
         tryStorage(() => this.options.storage.removeItem(HAS_WORKSPACES_KEY))
     })
   }
 
+  private async deleteEntries(id: string): Promise<void> {
+    const write = (puts: Puts): Promise<void> => this.options.entryStorage.change([], () => puts)
+    const deletions = { [`workspace/${id}`]: undefined, [`summary/${id}`]: undefined }
+    const tombstone = { [tombstoneKey(id)]: true }
+    try {
+      await write({ ...deletions, ...tombstone })
+    } catch {
+      // Full storage refuses a transaction that adds anything. The deletion alone may make space for the tombstone.
+      await write(deletions)
+      await write(tombstone).catch(() => undefined)
+    }
+  }
+
   /** Whether the user has deleted a workspace, in any tab. */
   isDeleted(id: string): Promise<boolean> {
-    return this.enqueue(async () => (await this.readEntry(tombstoneKey(id))) !== undefined)
+    return this.enqueue(async () => this.deletedIds.has(id) || (await this.readEntry(tombstoneKey(id))) !== undefined)
   }
 
   /** Runs reads and writes one after the other, so that reads see all earlier writes. */
@@ -272,7 +288,7 @@ export class WorkspaceStore {
     const isConflict = stored !== undefined && (isFromNewerVersion(stored) || editionOf(stored) !== edition)
     if (!isConflict) return { ...workspace, edition: isEdited ? edition + 1 : edition }
     // Another tab has changed the entry. An edit is saved as a fork; a new playback position is not worth one.
-    return isEdited ? { ...workspace, id: this.options.freshId(), edition: 1 } : null
+    return isEdited ? { ...workspace, id: this.options.freshId(), edition: 1, isFork: true } : null
   }
 
   private async commit(write: PendingWrite): Promise<void> {
@@ -280,14 +296,14 @@ export class WorkspaceStore {
     let saved = null as Workspace | null // The cast is needed because TypeScript misses the callback's assignment.
     let isDeleted = false
     await this.options.entryStorage.change([`workspace/${formerId}`, tombstoneKey(formerId)], ([stored, tombstone]) => {
-      isDeleted = tombstone !== undefined
+      isDeleted = tombstone !== undefined || this.deletedIds.has(formerId)
       saved = isDeleted ? null : this.workspaceToWrite(write, stored)
       return saved ? entriesOf({ ...saved, tab: this.tabId }) : {}
     })
     if (isDeleted) this.options.onDeleted?.(formerId)
     if (!saved) return
     this.markHasWorkspaces()
-    this.lastSeen.set(saved.id, { edition: saved.edition, unread: saved.unread, snapshot: write.snapshot })
+    this.lastSeen.set(saved.id, lastSeenOf(saved, write.snapshot))
     if (saved.id !== formerId) this.forkedIds.set(formerId, saved.id)
   }
 }

@@ -8,7 +8,7 @@ import { resumeOrOpenBuiltIn, openStoredWorkspace } from '#store/links/opening.t
 import { offerLatestRun } from '#store/links/navigationNotices.ts'
 import { liveStore } from '#store/live/live.ts'
 import { runTitle } from '#store/persistence/runTitle.ts'
-import type { WorkspaceSummary } from '#store/persistence/workspace.ts'
+import type { WorkspaceSummary } from '#store/persistence/summary.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { STORES_WORK } from '#store/standalone.ts'
 import { type ReactNode, useState } from 'react'

@@ -11,5 +11,6 @@ export default {
   'runs.open': 'currently open',
   'runs.delete': 'Delete {name}',
   'runs.delete.question': 'Delete “{name}”? This cannot be undone.',
+  'runs.delete.failed': 'The browser refused to delete the run. To remove it, clear this site’s data in the browser.',
   'runs.delete.confirm': 'Delete',
 } as const

@@ -8,5 +8,6 @@ export default {
   'runs.open': '当前打开',
   'runs.delete': '删除 {name}',
   'runs.delete.question': '删除“{name}”？此操作无法撤销。',
+  'runs.delete.failed': '浏览器拒绝删除该运行。如需删除，请在浏览器中清除本站的数据。',
   'runs.delete.confirm': '删除',
 }

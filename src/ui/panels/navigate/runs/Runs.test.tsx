@@ -30,3 +30,15 @@ it('names a run by its apps, and deletes the open one after a confirmation', asy
   await vi.waitFor(async () => expect(await isStored()).toBe(false))
   expect(app.page.getState().scenario).toBe('playground')
 })
+
+it('keeps the row of a run that the browser refuses to delete, and says so', async () => {
+  const { app, user } = await renderInApp(<RunsWhenOpen />, { link: '#/s/playground?v=1' })
+  const workspaceStore = await app.opener.persistence.workspaceStore()
+  await workspaceStore.save(app.store.getState(), { always: true })
+  vi.spyOn(workspaceStore, 'forget').mockRejectedValue(new Error('refused'))
+  act(() => app.panels.setState({ dialog: { name: 'runs', about: null } }))
+  await user.click(await screen.findByRole('button', { name: 'Delete Playground' }))
+  await user.click(screen.getByRole('button', { name: 'Delete' }))
+  await screen.findByText(/refused to delete/)
+  expect(screen.getAllByRole('listitem')).toHaveLength(1)
+})

@@ -2,7 +2,7 @@
 import { PLAYGROUND } from '#store/links/builtIn.ts'
 import { openBuiltIn, openStoredWorkspace } from '#store/links/opening.ts'
 import { runTitle } from '#store/persistence/runTitle.ts'
-import type { WorkspaceSummary } from '#store/persistence/workspace.ts'
+import type { WorkspaceSummary } from '#store/persistence/summary.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { STORES_WORK } from '#store/standalone.ts'
 import { type ReactNode, useEffect, useState } from 'react'
@@ -13,7 +13,14 @@ import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { runNote } from './runText.ts'
 import styles from './runs.module.css'
 
-function Row({ run, forget }: { readonly run: WorkspaceSummary; readonly forget: (id: string) => void }): ReactNode {
+interface RowProps {
+  readonly run: WorkspaceSummary
+  /** Another run has the same title. */
+  readonly hasTwin: boolean
+  readonly forget: (id: string) => void
+}
+
+function Row({ run, hasTwin, forget }: RowProps): ReactNode {
   const { opener, panels } = useApp()
   const words = useWords('runs')
   const isOpen = useSession((session) => session.workspace === run.id)
@@ -38,7 +45,7 @@ function Row({ run, forget }: { readonly run: WorkspaceSummary; readonly forget:
     <li className={styles.row}>
       <button type="button" className={styles.open} onClick={open}>
         <span>{name}</span>
-        <small>{runNote(words, run, isOpen)}</small>
+        <small>{runNote(words, run, { isOpen, hasTwin })}</small>
       </button>
       <IconButton icon="trash" label={words.t('runs.delete', { name })} onClick={() => setConfirming(true)} />
     </li>
@@ -46,27 +53,43 @@ function Row({ run, forget }: { readonly run: WorkspaceSummary; readonly forget:
 }
 
 export function Runs(): ReactNode {
-  const { t } = useWords('runs')
+  const words = useWords('runs')
+  const { t } = words
   const { opener } = useApp()
   const [runs, setRuns] = useState<readonly WorkspaceSummary[] | null>(null) // Null until they are loaded.
   useEffect(() => {
     void opener.persistence.workspaceStore().then(async (workspaceStore) => setRuns(await workspaceStore.list()))
   }, [opener])
-  const forget = (id: string): void => {
+  const [hasFailed, setFailed] = useState(false)
+  const forget = async (id: string): Promise<void> => {
     const { writer } = opener
     if (id === writer.session.workspace) openBuiltIn(opener, PLAYGROUND)
     // That notice may offer the deleted run.
     writer.set({ notices: writer.session.notices.filter(({ key }) => key !== 'notice.latestRun') })
-    setRuns((before) => before?.filter((run) => run.id !== id) ?? null)
-    void opener.persistence.workspaceStore().then((workspaceStore) => workspaceStore.forget(id))
+    const workspaceStore = await opener.persistence.workspaceStore()
+    try {
+      await workspaceStore.forget(id)
+      setFailed(false)
+      setRuns((before) => before?.filter((run) => run.id !== id) ?? null)
+    } catch {
+      setFailed(true)
+    }
   }
+  const titles = (runs ?? []).map((run) => runTitle(words, run))
+  const hasTwin = (run: WorkspaceSummary): boolean =>
+    titles.filter((title) => title === runTitle(words, run)).length > 1
   const storedNote = runs?.length === 0 ? 'runs.none' : 'runs.note'
   return (
     <DialogFrame title={t('command.runs')} isStack>
       <p className="secondary">{t(STORES_WORK ? storedNote : 'runs.inMemory')}</p>
+      {hasFailed ? (
+        <p role="alert" className="error-bar">
+          {t('runs.delete.failed')}
+        </p>
+      ) : null}
       <ol aria-label={t('command.runs')} aria-busy={runs === null}>
         {(runs ?? []).map((run) => (
-          <Row key={run.id} run={run} forget={forget} />
+          <Row key={run.id} run={run} hasTwin={hasTwin(run)} forget={(id) => void forget(id)} />
         ))}
       </ol>
     </DialogFrame>

@@ -1,15 +1,15 @@
 /** Description of a stored run in a list. */
 import type { Words } from '#content/locales/words.ts'
-import type { WorkspaceSummary } from '#store/persistence/workspace.ts'
+import type { WorkspaceSummary } from '#store/persistence/summary.ts'
 
-/** Size of a run and the time of its last change. */
+/** Size of a run and the time of its last change, to the second if another run has the same title. */
 export function runNote(
   words: Words,
   { actions = 0, branches, markers, savedAtMs }: WorkspaceSummary,
-  isOpen: boolean,
+  { isOpen, hasTwin }: Readonly<{ isOpen: boolean; hasTwin: boolean }>,
 ): string {
   const { t, locale } = words.with('runs')
-  const time = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' })
+  const time = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: hasTwin ? 'medium' : 'short' })
   const sizes = [
     actions > 0 ? t('runs.actions', { count: actions }) : '',
     branches > 1 ? t('runs.size', { count: branches }) : '',
