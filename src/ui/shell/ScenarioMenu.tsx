@@ -52,7 +52,7 @@ function recentGroup(app: App, words: Words, runs: readonly WorkspaceSummary[]):
   const others = runs.filter(({ id }) => id !== app.store.getState().workspace)
   const items = others.slice(0, MAX_RECENT).map((run) => ({
     label: runTitle(words, run),
-    note: runNote(words, run, /* isOpen */ false),
+    note: runNote(words, run, runs, /* isOpen */ false),
     run: () => void openStoredWorkspace(app.opener, run.id),
   }))
   const all = { label: words.t('runs.all'), run: () => openDialog(app.panels, 'runs') }

@@ -15,12 +15,11 @@ import styles from './runs.module.css'
 
 interface RowProps {
   readonly run: WorkspaceSummary
-  /** Another run has the same title. */
-  readonly hasTwin: boolean
+  readonly runs: readonly WorkspaceSummary[]
   readonly forget: (id: string) => void
 }
 
-function Row({ run, hasTwin, forget }: RowProps): ReactNode {
+function Row({ run, runs, forget }: RowProps): ReactNode {
   const { opener, panels } = useApp()
   const words = useWords('runs')
   const isOpen = useSession((session) => session.workspace === run.id)
@@ -45,7 +44,7 @@ function Row({ run, hasTwin, forget }: RowProps): ReactNode {
     <li className={styles.row}>
       <button type="button" className={styles.open} onClick={open}>
         <span>{name}</span>
-        <small>{runNote(words, run, { isOpen, hasTwin })}</small>
+        <small>{runNote(words, run, runs, isOpen)}</small>
       </button>
       <IconButton icon="trash" label={words.t('runs.delete', { name })} onClick={() => setConfirming(true)} />
     </li>
@@ -53,8 +52,7 @@ function Row({ run, hasTwin, forget }: RowProps): ReactNode {
 }
 
 export function Runs(): ReactNode {
-  const words = useWords('runs')
-  const { t } = words
+  const { t } = useWords('runs')
   const { opener } = useApp()
   const [runs, setRuns] = useState<readonly WorkspaceSummary[] | null>(null) // Null until they are loaded.
   useEffect(() => {
@@ -75,9 +73,6 @@ export function Runs(): ReactNode {
       setFailed(true)
     }
   }
-  const titles = (runs ?? []).map((run) => runTitle(words, run))
-  const hasTwin = (run: WorkspaceSummary): boolean =>
-    titles.filter((title) => title === runTitle(words, run)).length > 1
   const storedNote = runs?.length === 0 ? 'runs.none' : 'runs.note'
   return (
     <DialogFrame title={t('command.runs')} isStack>
@@ -89,7 +84,7 @@ export function Runs(): ReactNode {
       ) : null}
       <ol aria-label={t('command.runs')} aria-busy={runs === null}>
         {(runs ?? []).map((run) => (
-          <Row key={run.id} run={run} hasTwin={hasTwin(run)} forget={(id) => void forget(id)} />
+          <Row key={run.id} run={run} runs={runs ?? []} forget={(id) => void forget(id)} />
         ))}
       </ol>
     </DialogFrame>
