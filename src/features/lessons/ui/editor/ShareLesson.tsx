@@ -64,6 +64,25 @@ function SavePicture({ lesson, includesSecrets, format, onDone }: SaveProps): Re
   return createPortal(offscreenRenderer, document.body)
 }
 
+function PictureButtons(props: Pick<SaveProps, 'lesson' | 'includesSecrets'>): ReactNode {
+  const { t } = useEditorWords()
+  const [savingFormat, setSavingFormat] = useState<Format | null>(null)
+  const pictureButton = (format: Format): ReactNode => (
+    <Button aria-disabled={savingFormat !== null} onClick={() => setSavingFormat(savingFormat ?? format)}>
+      {t(format)}
+    </Button>
+  )
+  return (
+    <>
+      <p className="flex-wrap">
+        {pictureButton('png')}
+        {pictureButton('svg')}
+      </p>
+      {savingFormat ? <SavePicture {...props} format={savingFormat} onDone={() => setSavingFormat(null)} /> : null}
+    </>
+  )
+}
+
 /** Why no learner can finish the lesson, or null. Undefined until the check has ended. */
 function useLessonFailure(lesson: Lesson): LessonFailure | null | undefined {
   const app = useApp()
@@ -137,12 +156,6 @@ function ShareDialog({ lesson, work }: { readonly lesson: Lesson } & Pick<WebPag
     includesSecrets,
     omitsNotes: hasNotes && !includesNotes,
   }
-  const [savingFormat, setSavingFormat] = useState<Format | null>(null)
-  const pictureButton = (format: Format): ReactNode => (
-    <Button aria-disabled={savingFormat !== null} onClick={() => setSavingFormat(savingFormat ?? format)}>
-      {t(format)}
-    </Button>
-  )
   if (failure) {
     const text = t(`problem.${failure.problem}`, { n: failure.part + 1 })
     // The lesson may work with its original values.
@@ -171,13 +184,7 @@ function ShareDialog({ lesson, work }: { readonly lesson: Lesson } & Pick<WebPag
       {hasNotes ? <CheckField label={t('share.notes')} checked={includesNotes} onChange={setIncludesNotes} /> : null}
       {lesson.parts.some(({ picture }) => picture) ? <p className="muted">{t('share.pictures')}</p> : null}
       {isRedacted ? <p>{t('share.fileWarning')}</p> : null}
-      <p className="flex-wrap">
-        {pictureButton('png')}
-        {pictureButton('svg')}
-      </p>
-      {savingFormat ? (
-        <SavePicture {...{ lesson, includesSecrets }} format={savingFormat} onDone={() => setSavingFormat(null)} />
-      ) : null}
+      <PictureButtons lesson={lesson} includesSecrets={includesSecrets} />
     </DialogFrame>
   )
 }
