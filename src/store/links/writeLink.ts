@@ -18,9 +18,10 @@ import { TraceChecksums } from '#model/link/checksum.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import { positionOf } from '#model/link/moment.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import type { LinkLesson, LinkLimits, LinkParts } from '#model/link/types.ts'
+import type { LinkCompared, LinkLesson, LinkLimits, LinkParts } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { branchInComparison } from '../compare/comparing.ts'
+import { relationTo } from '../compare/relation.ts'
 import { currentBranch, type Branch, type Session } from '../session/session.ts'
 import { STORES_WORK } from '../standalone.ts'
 import { findBuiltInOrigin, builtIn } from './builtIn.ts'
@@ -52,9 +53,14 @@ function linkPartsOf(session: Session, lesson: PlayingLesson): LinkParts {
         ? { ...position, ...positionOf(trace, position.ordinal, checksumsOf(trace)) }
         : position,
     view: linkViewOf(session),
-    compared: other ? { document: other.document, names: [customNameOf(branch), customNameOf(other)] } : null,
+    compared: other ? comparedPart(session, branch, other) : null,
     lesson,
   }
+}
+
+function comparedPart({ branches }: Session, own: Branch, other: Branch): LinkCompared {
+  const relation = other.parent ? relationTo(branches, other, own.id) : relationTo(branches, own, other.id)
+  return { document: other.document, names: [customNameOf(own), customNameOf(other)], ...(relation && { relation }) }
 }
 
 /** Null for the main branch unless the user has renamed it, because each reader sees its default name translated. */
