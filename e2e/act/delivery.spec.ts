@@ -18,7 +18,10 @@ async function behindLaunch(mesoscope: Mesoscope): Promise<{ readonly sentAt: nu
 }
 
 test.describe('a delivery', () => {
-  test('is changed by keyboard, and the former run stays as another branch', async ({ mesoscope, page }) => {
+  test('is changed by keyboard, its row slopes, and the former run stays as another branch', async ({
+    mesoscope,
+    page,
+  }) => {
     const delivery = new DeliveryPage(mesoscope)
     const { sentAt, arrivedAt } = await behindLaunch(mesoscope)
     await mesoscope.diagram.focus()
@@ -40,31 +43,27 @@ test.describe('a delivery', () => {
     expect(await delivery.requests()).toEqual([{ atMs: sentAt, deliverMs: sentAt + 4000 }])
     await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'RunTaskMessage' }))
     expect((await mesoscope.state()).at).toBe(sentAt + 4000)
-  })
-
-  test('is changed from the menu of its row, which then slopes and says so', async ({ mesoscope, page }) => {
-    const delivery = new DeliveryPage(mesoscope)
-    await behindLaunch(mesoscope)
-    await mesoscope.message('RunTaskMessage', { from: 'Master', to: 'agent-1' }).click({ button: 'right' })
-    await mesoscope.menuItem(new RegExp(`^${mesoscope.word('act.deliver')}`)).click()
-    await delivery.field('delay').fill('4000')
-    await delivery.send.click()
-    await expect(page.getByRole('button', { name: /^Branch: Deliver launch task at/ })).toBeVisible()
-    await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'RunTaskMessage' }))
     await expect(mesoscope.message('RunTaskMessage', { from: 'Master', to: 'agent-1' })).toContainText('delayed')
     await expect(mesoscope.diagram.locator('.slope')).toHaveCount(1)
+    await expect(page.getByRole('button', { name: /^Branch: Deliver launch task at/ })).toBeVisible()
   })
 
-  test('of a lost message cannot be changed, and the menu gives the reason', async ({ mesoscope, page }) => {
+  test('is offered in the menu of its row, except for a lost message', async ({ mesoscope, page }) => {
     await behindLaunch(mesoscope)
+    const entry = mesoscope.menuItem(new RegExp(`^${mesoscope.word('act.deliver')}`))
+    await mesoscope.message('RunTaskMessage', { from: 'Master', to: 'agent-1' }).click({ button: 'right' })
+    await entry.click()
+    await expect(new DeliveryPage(mesoscope).dialog).toBeVisible()
+    await page.keyboard.press('Escape')
     await mesoscope.breakIt({ label: 'Lose this message' })
     await expect.poll(() => mesoscope.find({ type: 'lost' }).catch(() => -1)).toBeGreaterThan(0)
     await mesoscope.goto(await mesoscope.find({ type: 'lost' }))
     await mesoscope.drawn()
     await mesoscope.diagram.focus()
     await page.keyboard.press('ArrowUp')
+    await page.keyboard.press('i')
+    await expect(mesoscope.inspector).toContainText('your action dropped it')
     await page.keyboard.press('x')
-    const entry = mesoscope.menuItem(new RegExp(`^${mesoscope.word('act.deliver')}`))
     await expect(entry).toContainText(mesoscope.word('refusal.isLost'))
     await expect(entry).toHaveAttribute('aria-disabled', 'true')
   })

@@ -57,6 +57,7 @@ for (const input of ['mouse', 'keyboard', 'phone'] as const)
     test.use({
       viewport: input === 'phone' ? PHONE : LAPTOP,
       hasTouch: input === 'phone',
+      contextOptions: { reducedMotion: 'reduce' },
     })
 
     test('a cluster is built, changed, undone and shared without JSON', async ({ page, mesoscope, browser }) => {
@@ -76,7 +77,7 @@ for (const input of ['mouse', 'keyboard', 'phone'] as const)
       }
       await mesoscope.open('#/s/playground?v=1')
       const original = await scenario()
-      await mesoscope.setSpeed('4×')
+      await mesoscope.setSpeed('16×')
       for (const [id, by, rack] of [
         ['agent-1', -2, 'a'],
         ['agent-2', 0, 'a'],
@@ -141,6 +142,8 @@ for (const input of ['mouse', 'keyboard', 'phone'] as const)
       }
       expect(await scenario()).toEqual(original)
 
+      // A link does not depend on the kind of input.
+      if (input === 'phone') return
       const reader = new Mesoscope(await browser.newPage())
       for (const [link, expected] of shared) {
         await reader.page.goto(link)

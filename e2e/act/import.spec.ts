@@ -64,7 +64,10 @@ test('an app dropped on a scenario without Marathon opens in a cluster with Mara
   await expect(mesoscope.apps).toContainText('/web')
 })
 
-test('a task of an app with a long name has its state on one line', async ({ mesoscope, page }) => {
+test('an app with a long name has a task’s state on one line, and its update shows the rolling upgrade', async ({
+  mesoscope,
+  page,
+}) => {
   const id = '/platform/payments/payments-gateway-reconciliation-service-worker'
   await mesoscope.open()
   await page.evaluate((app) => window.mesoscope.load(app), { id, cmd: 'sleep 600', cpus: 0.1, mem: 32 })
@@ -77,15 +80,7 @@ test('a task of an app with a long name has its state on one line', async ({ mes
     (it) => it.getBoundingClientRect().height / parseFloat(getComputedStyle(it).lineHeight),
   )
   expect(lines).toBeLessThan(1.5)
-})
-
-test('the updated document of a running app shows the effects of its rolling upgrade', async ({ mesoscope, page }) => {
-  const web = { id: '/web', cmd: 'sleep 600', cpus: 1, mem: 64, instances: 3 }
-  await mesoscope.open()
-  await page.evaluate((app) => window.mesoscope.load(app), web)
-  // All instances are running at this record.
-  await page.evaluate(() => window.mesoscope.goto(1100))
-  await drop(page, { 'web.json': JSON.stringify({ ...web, mem: 128 }) })
-  const row = mesoscope.dialog.getByRole('listitem').filter({ hasText: '/web' })
-  await expect(row).toContainText(/Upgraded in \d+ s, with 3 to [56] instances serving\. Running on private/)
+  await drop(page, { 'web.json': JSON.stringify({ id, cmd: 'sleep 600', cpus: 0.1, mem: 64 }) })
+  const row = mesoscope.dialog.getByRole('listitem').filter({ hasText: id })
+  await expect(row).toContainText(/Upgraded in \d+ s, with 1 to 2 instances serving\. Running on private/)
 })

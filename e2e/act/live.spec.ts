@@ -135,7 +135,7 @@ test.describe('a live cluster', () => {
     await expect(mesoscope.button('transport.pause')).toBeVisible()
   })
 
-  test('keeps the fixes in Why? while its clock is running, and applies one in a branch', async ({
+  test('keeps the fixes in Why? while its clock is running, and applies one on the server', async ({
     page,
     mesoscope,
   }) => {
@@ -150,7 +150,7 @@ test.describe('a live cluster', () => {
     const { at } = await mesoscope.state()
     await expect.poll(async () => (await mesoscope.state()).at).toBeGreaterThan(at + 3000)
     await fix.click() // This fails if a new search has replaced the button.
-    await expect(mesoscope.notices).toContainText('The live cluster is unchanged')
+    await expect.poll(() => server.get('v2/apps/big')).toMatchObject({ app: { tasksRunning: 1 } })
   })
 
   test('is offered to a user who is busy, continues while the user looks back, and returns to the present', async ({

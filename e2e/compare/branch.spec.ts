@@ -21,41 +21,6 @@ test.describe('actions', () => {
     expect((await mesoscope.state()).scenario).toBe('first-app')
   })
 
-  test('at the last seen record edit the branch in place, and can be undone', async ({ mesoscope, submit }) => {
-    await mesoscope.open()
-    await submit.open()
-    await submit.send()
-    expect(JSON.stringify((await mesoscope.state()).scenario)).toContain('/hello')
-    await mesoscope.page.keyboard.press('ControlOrMeta+z')
-    await expect.poll(async () => (await mesoscope.state()).scenario).toBe('first-app')
-  })
-
-  test('create branches that survive a reload', async ({ mesoscope, page }) => {
-    await mesoscope.open()
-    await mesoscope.more('command.toEnd')
-    await mesoscope.page.keyboard.press('Shift+ArrowLeft')
-    await mesoscope.breakIt('act.crash')
-    await mesoscope.menuItem(/^Crash agent-1’s process/).click()
-    await expect(page).toHaveURL(/x=/)
-    await page.reload()
-    await mesoscope.ready()
-    await page.getByRole('button', { name: 'Branch: Crash agent-1’s process, 2 in total' }).click()
-    await expect(page.getByRole('menuitemradio')).toHaveCount(2)
-  })
-
-  test('lose a message, which is shown as lost with the reason', async ({ mesoscope }) => {
-    await mesoscope.open()
-    await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'POST /v2/apps' }))
-    await mesoscope.page.getByRole('radio', { name: mesoscope.word('depth.1') }).check()
-    await mesoscope.breakIt({ label: 'Lose this message' })
-    await expect.poll(() => mesoscope.find({ type: 'lost' }).catch(() => -1)).toBeGreaterThan(0)
-    const lost = await mesoscope.find({ type: 'lost' })
-    await mesoscope.goto(lost)
-    await mesoscope.show('inspector')
-    await mesoscope.drawn()
-    await expect(mesoscope.inspector).toContainText('your action dropped it')
-  })
-
   test('create branches that can be renamed, switched and closed by keyboard and survive a reload', async ({
     mesoscope,
     page,
@@ -81,6 +46,10 @@ test.describe('actions', () => {
       await page.keyboard.press('Enter')
       await expect(menu).toHaveAccessibleName(new RegExp(`^Branch: ${name}`))
     }
+    await expect(page).toHaveURL(/x=/)
+    await page.reload()
+    await mesoscope.ready()
+    await expect(menu).toHaveAccessibleName('Branch: Crash agent-1’s process, 2 in total')
     await rename('without agent')
     await open()
     await page.keyboard.press('ArrowUp')
@@ -128,8 +97,9 @@ async function backBeforePowerOff(overview: Overview): Promise<void> {
   await overview.example('plain')
   const { record } = await mesoscope.state()
   await overview.experiment('Power off agent-1').click()
-  await expect(overview.caption).toContainText('was down', { timeout: 50_000 })
+  await expect(overview.experiment('Power off agent-1')).toBeHidden()
   await overview.skipToResult()
+  await expect(overview.caption).toContainText('was down')
   await mesoscope.goto(record)
 }
 

@@ -11,6 +11,10 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 /** A branch in which the agent crashes just when the master sends it the task. The cursor is at that moment. */
 async function crashedBranch(mesoscope: Mesoscope): Promise<void> {
   await mesoscope.open()
+  await crashAgent(mesoscope)
+}
+
+async function crashAgent(mesoscope: Mesoscope): Promise<void> {
   const sent = await mesoscope.find({ type: 'sent', name: 'RunTaskMessage' })
   await mesoscope.goto((await mesoscope.state()).records - 1)
   await mesoscope.goto(sent)
@@ -40,7 +44,7 @@ async function violations(page: Page, rules: readonly string[] = []): Promise<re
 }
 
 test.describe('comparing two branches', () => {
-  test('begins with the outcomes and causes, and steps through the differing rows by key', async ({
+  test('begins with the outcomes and causes, has no axe violations, and steps through the differing rows by key', async ({
     mesoscope,
     page,
   }) => {
@@ -49,6 +53,11 @@ test.describe('comparing two branches', () => {
     await expect(compare.outcomes).not.toContainText(/agent-1 is down|one more action/)
     await expect(compare.outcomes.locator('[data-cause]').first()).toContainText('agent-1')
     await expect(compare.region.locator('[data-marked]')).toHaveCount(0)
+    expect(await violations(page)).toEqual([])
+    for (const media of [{ colorScheme: 'dark' }, { forcedColors: 'active' }] as const) {
+      await page.emulateMedia(media)
+      expect(await violations(page, ['color-contrast', 'link-in-text-block']), JSON.stringify(media)).toEqual([])
+    }
     await page.keyboard.press('J')
     for (const side of [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'Before')]) {
       await expect(side.locator('[data-chapter] > [aria-expanded=true]')).toContainText('/my-app')
@@ -68,7 +77,10 @@ test.describe('comparing two branches', () => {
     await expect(page.locator('[data-diagram]')).toBeVisible()
   })
 
-  test('has its chapters in line, and closes at the moment from which it began', async ({ mesoscope, page }) => {
+  test('has its chapters and lanes in line at every depth, and closes at the moment from which it began', async ({
+    mesoscope,
+    page,
+  }) => {
     const compare = new ComparePage(mesoscope)
     await crashedBranch(mesoscope)
     await page.evaluate(() => window.mesoscope.pause())
@@ -87,10 +99,8 @@ test.describe('comparing two branches', () => {
     await expect(async () => expect(await topsIn(0)).toEqual(await topsIn(1))).toPass()
     await compare.button('close').click()
     expect((await mesoscope.state()).at).toBe(at)
-  })
 
-  test('stays open at every depth, with the same lanes and chapter on both sides', async ({ mesoscope, page }) => {
-    const compare = await openComparison(mesoscope)
+    await page.keyboard.press('c')
     const sides = [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'Before')] as const
     const lanesOf = (side: Locator) =>
       side.locator('[data-lane]').evaluateAll((all) => all.map(({ dataset }) => dataset['lane']))
@@ -129,19 +139,7 @@ test.describe('comparing two branches', () => {
     await expect(left).toBeVisible()
   })
 
-  test('is opened from the menu, and swapped', async ({ mesoscope, page }) => {
-    const compare = new ComparePage(mesoscope)
-    await crashedBranch(mesoscope)
-    await page.getByRole('button', { name: /^Branch:/ }).click()
-    await mesoscope.menuItem(mesoscope.word('command.compare')).click()
-    await expect(compare.side('left', 'Crash agent-1’s process')).toBeVisible()
-    await compare.button('swap').click()
-    await expect(compare.side('left', 'Before')).toBeVisible()
-    await expect(compare.region).toContainText('only in “Before”')
-    expect((await mesoscope.state()).scenario).toBe('first-app')
-  })
-
-  test("is part of the link and of the page's state, and is restored in another browser", async ({
+  test("is opened from the menu, is part of the link and of the page's state, and is swapped", async ({
     mesoscope,
     page,
     browser,
@@ -149,8 +147,9 @@ test.describe('comparing two branches', () => {
     const compare = new ComparePage(mesoscope)
     await crashedBranch(mesoscope)
     expect((await mesoscope.state()).compared).toBeNull()
-    await page.keyboard.press('c')
-    await expect(compare.region).toBeVisible()
+    await page.getByRole('button', { name: /^Branch:/ }).click()
+    await mesoscope.menuItem(mesoscope.word('command.compare')).click()
+    await expect(compare.side('left', 'Crash agent-1’s process')).toBeVisible()
     await expect(page).toHaveURL(/[?&]c=/)
     expect((await mesoscope.state()).compared).toMatchObject({ scenario: 'first-app' })
 
@@ -169,7 +168,10 @@ test.describe('comparing two branches', () => {
     await expect(compare.region).toBeHidden()
     await expect(page).not.toHaveURL(/[?&]c=/)
     await page.goForward()
-    await expect(compare.region).toBeVisible()
+    await compare.button('swap').click()
+    await expect(compare.side('left', 'Before')).toBeVisible()
+    await expect(compare.region).toContainText('only in “Before”')
+    expect((await mesoscope.state()).scenario).toBe('first-app')
   })
 
   test('runs until one of two lost messages is repaired, five minutes later', async ({ mesoscope, page }) => {
@@ -199,30 +201,18 @@ test.describe('comparing two branches', () => {
     await expect.poll(async () => (await mesoscope.state()).at).toBeGreaterThan(315_000)
   })
 
-  test('reports that there is only one branch', async ({ mesoscope, page }) => {
-    await mesoscope.open()
+  test('needs a second branch, and has no axe violations in Chinese', async ({ page }) => {
+    const mesoscope = new Mesoscope(page, 'zh')
+    const compare = new ComparePage(mesoscope)
+    await mesoscope.open('#/s/first-app?v=1&lang=zh')
     await page.keyboard.press('c')
     await expect(mesoscope.notices).toContainText(mesoscope.word('notice.onlyBranch'))
-    await expect(new ComparePage(mesoscope).region).toBeHidden()
+    await expect(compare.region).toBeHidden()
+    await crashAgent(mesoscope)
+    await page.keyboard.press('c')
+    await expect(compare.region).toContainText(/只在“.+”中运行/)
+    expect(await violations(page)).toEqual([])
   })
-
-  for (const lang of ['en', 'zh'] as const) {
-    test.describe(lang, () => {
-      test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US' })
-
-      test('has no axe violations', async ({ page }) => {
-        const compare = await openComparison(new Mesoscope(page, lang))
-        if (lang === 'zh') await expect(compare.region).toContainText(/只在“.+”中运行/)
-        expect(await violations(page)).toEqual([])
-        // The colours do not depend on the language.
-        if (lang === 'zh') return
-        for (const media of [{ colorScheme: 'dark' }, { forcedColors: 'active' }] as const) {
-          await page.emulateMedia(media)
-          expect(await violations(page, ['color-contrast', 'link-in-text-block']), JSON.stringify(media)).toEqual([])
-        }
-      })
-    })
-  }
 })
 
 test.describe('comparing on a phone', () => {

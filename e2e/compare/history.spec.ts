@@ -32,8 +32,9 @@ async function causeOutage(mesoscope: Mesoscope): Promise<void> {
   await addEntry(page, () => page.locator('form [type=submit]').click())
   await overview.skipToResult()
   await addEntry(page, () => overview.experiment('Power off').click())
-  await expect(caption).toContainText('was down', { timeout: 30_000 })
+  await expect(overview.experiment('Power off agent-1')).toBeHidden()
   await overview.skipToResult()
+  await expect(caption).toContainText('was down')
 }
 
 test('Back closes What if, a dialog and a presentation before it undoes an action', async ({ mesoscope, page }) => {
