@@ -52,12 +52,17 @@ function withoutSentenceEnd(link: string): string {
   return link.slice(0, lastPairAt) + kept.replace(FINAL_PUNCTUATION, '')
 }
 
+/** Mail and wiki programs turn `&` into `&amp;`, sometimes twice. No key begins with `amp;`, and values escape `&`. */
+function withoutHtmlEscapes(link: string): string {
+  return link.replace(/&(?:amp(?:;|%3B))+/gi, '&')
+}
+
 /** Keys whose value is base64url that `intro.ts` checks, so that no damage to it can keep the run from opening. */
 const INTRO_KEY = /^(?:h|say)$/
 
 /** Parses a fragment with or without `#`, or a whole address. Null if it is not in our format. */
 export function parseFragment(text: string): RawLink | null {
-  const match = /^(?:[^#]*#)?\/?([sd])\/([^?#]+)(?:\?(.*))?$/s.exec(withoutSentenceEnd(text.trim()))
+  const match = /^(?:[^#]*#)?\/?([sd])\/([^?#]+)(?:\?(.*))?$/s.exec(withoutSentenceEnd(withoutHtmlEscapes(text.trim())))
   if (!match) return null
   const [, kind, head = '', query = ''] = match
   const pairs = query.split('&').flatMap((pair) => (pair === '' ? [] : [pair.split(/=(.*)/s)])) // at the first `=`

@@ -95,6 +95,16 @@ describe('a link in a sentence', () => {
     )
   })
 
+  it.each(['&amp;', '&amp;amp;', '&amp%3B'])('opens unchanged if its & has become %s', async (escaped) => {
+    const link = await linkOf({
+      document: crashedAt(5),
+      base: BASE,
+      position: POSITION,
+      view: { markers: '3@9:&amp;' },
+    })
+    expect(await open(link.replaceAll('&', escaped))).toEqual(await open(link))
+  })
+
   it('keeps a Chinese name at its end', async () => {
     expect((await open('#/s/first-app?v=1&sel=of:task:任务')).view.selection).toBe('of:task:任务')
   })
