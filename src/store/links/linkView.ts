@@ -10,8 +10,15 @@ import { DEFAULT_VIEW, nameOfView, type ViewName, viewNamed, type ViewOptions } 
 import type { LinkView, DecodedLink } from '#model/link/types.ts'
 import { markersOf, markersText } from '../session/markers.ts'
 import { openBoxText, shownBox } from '../session/openBox.ts'
-import type { Selection, Session } from '../session/session.ts'
+import type { Selection, Session, WhatIfSelection } from '../session/session.ts'
 import { panelText } from './linkPanel.ts'
+
+/** `what-if:SETTING@VALUE:SUBJECT`, in which each of the three may be absent. */
+function whatIfText({ setting, value, subject }: WhatIfSelection): string {
+  const choice = value === undefined ? setting : `${setting}@${value ?? 'none'}`
+  if (subject) return `what-if:${choice}:${subject}`
+  return choice === '' ? 'what-if' : `what-if:${choice}`
+}
 
 /**
  * `ev:37` selects the event (trace record) with index 37, `of:master` a component, and `lost:action-302.0` a map.
@@ -22,7 +29,7 @@ import { panelText } from './linkPanel.ts'
 export function selectionText(selection: Selection | null): string | undefined {
   if (selection === null) return undefined
   if (selection.kind === 'losses') return `lost:${selection.chapter}.${selection.instance}`
-  if (selection.kind === 'whatIf') return ['what-if', selection.setting, selection.subject].filter(Boolean).join(':')
+  if (selection.kind === 'whatIf') return whatIfText(selection)
   if (selection.kind === 'component') return `of:${selection.id}`
   if (selection.kind === 'chapter')
     return `ch:${selection.ordinal}${selection.chapterId ? `:${selection.chapterId}` : ''}`
@@ -33,8 +40,9 @@ export function selectionText(selection: Selection | null): string | undefined {
 export function parseSelection(text: string | undefined): Selection | null {
   const [, chapter, instance] = /^lost:(.+)\.(\d{1,9})$/.exec(text ?? '') ?? []
   if (chapter !== undefined) return { kind: 'losses', chapter, instance: Number(instance) }
-  const [whatIf, setting = '', subject] = /^what-if(?::([^:]*)(?::(.*))?)?$/.exec(text ?? '') ?? []
-  if (whatIf) return { kind: 'whatIf', setting, ...(subject && { subject }) }
+  const [whatIf, setting = '', value, subject] = /^what-if(?::([^:@]*)(?:@([^:]+))?(?::(.*))?)?$/.exec(text ?? '') ?? []
+  const chosen = value === undefined ? {} : { value: value === 'none' ? null : Number(value) }
+  if (whatIf) return { kind: 'whatIf', setting, ...(subject && { subject }), ...chosen }
   const [, outcome, chapterId] = /^ch:(\d{1,9})(?::(.+))?$/.exec(text ?? '') ?? []
   if (outcome !== undefined) return { kind: 'chapter', ordinal: Number(outcome), ...(chapterId && { chapterId }) }
   const match = /^(ev|of):(.+)$/.exec(text ?? '')

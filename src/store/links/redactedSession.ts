@@ -4,6 +4,7 @@ import { redactTogether } from '#content/scenarios/redaction.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { App } from '../app.ts'
 import { branchInComparison } from '../compare/comparing.ts'
+import { advanceFurthestPosition } from '../session/seen.ts'
 import { type Branch, currentBranch, type Session } from '../session/session.ts'
 import { OffscreenRuns } from '../simulator/offscreenRuns.ts'
 import { isRedacted } from './writeLink.ts'
@@ -37,5 +38,7 @@ export async function redactedSession({ makeWorker }: App, session: Session): Pr
   } finally {
     runs.stop()
   }
+  // The timeline reaches the furthest time seen, which is remembered by trace.
+  advanceFurthestPosition({ ...session, branches, cursor: advanceFurthestPosition(session) })
   return { ...session, branches }
 }

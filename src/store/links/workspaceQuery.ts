@@ -42,7 +42,7 @@ export function workspaceAddressOf(session: Session): string {
   const publicPanel = panel ? { panel: panel.replace(/^chart:.*/s, 'machines') } : {}
   const publicSelection =
     selection && !selection.startsWith('of:')
-      ? { selection: selection.replace(/^(what-if:\w*|(?:ev|ch):[^:]*):.*/, '$1') }
+      ? { selection: selection.replace(/^(what-if:[\w@.-]*|(?:ev|ch):[^:]*):.*/, '$1') }
       : {}
   const compared = branchInComparison(session)
   const query = new URLSearchParams({

@@ -4,6 +4,7 @@ export default {
   'notice.dismiss': 'Dismiss',
   'notice.whatIf.unknownSetting': 'What if has no setting “{setting}”. It has {known}.',
   'notice.whatIf.unknownSubject': 'At this moment the run has no app, framework or role “{subject}”.',
+  'notice.whatIf.badValue': 'This setting cannot have the link’s value, so What if shows the run’s own value.',
   'notice.whatIf.noSubject': 'The setting “{setting}” does not apply to this app, framework or role.',
   'notice.whatIf.nothingRuns': 'What if needs an app or a job. Submit one, or play the run until it has one.',
   'notice.whatIf.noCrash': 'To try another step, crash the master, the scheduler or an agent during a launch.',

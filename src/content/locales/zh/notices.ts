@@ -3,6 +3,7 @@ export default {
   'notice.dismiss': '关闭',
   'notice.whatIf.unknownSetting': '“如果……”没有设置“{setting}”。可用的有 {known}。',
   'notice.whatIf.unknownSubject': '此刻的运行中没有名为“{subject}”的应用、框架或角色。',
+  'notice.whatIf.badValue': '该设置不能取链接中的值，因此显示此运行自己的值。',
   'notice.whatIf.noSubject': '设置“{setting}”不适用于这个应用、框架或角色。',
   'notice.whatIf.nothingRuns': '“如果……”需要一个应用或作业。请先提交一个，或播放到它出现。',
   'notice.whatIf.noCrash': '要尝试其他步骤，请先在启动过程中让管理节点、调度器或代理进程崩溃。',

@@ -17,12 +17,15 @@ const FIELD_UNITS: Partial<Record<Setting['unit'], { key: 'unit.s' | 'unit.mb' |
 
 const scaleOf = ({ unit }: Setting): number => FIELD_UNITS[unit]?.scale ?? 1
 
+export function isAllowed({ range }: Setting, value: SettingValue): boolean {
+  if (value === null) return Boolean(range.allowsNone)
+  return value >= range.min && value <= range.max && (!range.isWhole || Number.isInteger(value))
+}
+
 /** Undefined if the setting cannot have the typed value. */
 function parse(setting: Setting, { value: text, validity }: HTMLInputElement): SettingValue | undefined {
-  const { min, max, isWhole, allowsNone } = setting.range
-  if (text === '') return allowsNone && !validity.badInput ? null : undefined
-  const value = Number((Number(text) * scaleOf(setting)).toFixed(3))
-  return value >= min && value <= max && (!isWhole || Number.isInteger(value)) ? value : undefined
+  const value = text === '' ? null : Number((Number(text) * scaleOf(setting)).toFixed(3))
+  return !validity.badInput && isAllowed(setting, value) ? value : undefined
 }
 
 function rangeText({ t }: WhatIfWords, setting: Setting): string {

@@ -1,13 +1,16 @@
 // @vitest-environment happy-dom
 import { submitApp } from '#content/appActions.ts'
 import { PLAYGROUND } from '#content/scenarios/playground.ts'
+import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { runWhatIf } from '#features/whatIf/analysis/runTrial.ts'
-import { parseSelection } from '#store/links/linkView.ts'
+import { linkViewOf, parseSelection } from '#store/links/linkView.ts'
 import { openScenarioInput } from '#store/links/opening.ts'
+import { currentBranch, makeSession } from '#store/session/session.ts'
 import { watchedRowOf } from '#store/session/watchedRow.ts'
 import { act, screen, waitFor } from '@testing-library/react'
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { descriptionOf, fill, renderInApp } from '#ui/render.fixture.tsx'
+import { redactedAppStore } from '#ui/shell/Exportable.tsx'
 import { useSession } from '#ui/widgets/context.ts'
 import { WhatIf } from './WhatIf.tsx'
 
@@ -288,4 +291,33 @@ it('gives the cause of the wait if the values make no difference', { tags: 'long
   expect(view().querySelector('output').textContent).toMatch(
     /\/web had to wait in this run: its constraint hostname:UNIQUE/,
   )
+})
+
+it('keeps the chosen value and its rows for a redacted picture, and in a link', { tags: 'long' }, async () => {
+  const { app, asked, answerAll } = await open('what-if:missedPings')
+  await fill(field(), '7')
+  await answerAll()
+  const [text, questions] = [view().textContent, asked.length]
+  const session = app.store.getState()
+  const { document: redacted } = redactForSharing(currentBranch(session).document)
+  const branch = { ...currentBranch(session), document: redacted }
+  const store = makeSession({ ...session, branches: { [branch.id]: branch } })
+  onTestFinished(() => redactedAppStore.setState({ app: null }))
+  for (const exported of [{ ...app, store }, null]) {
+    await act(async () => redactedAppStore.setState({ app: exported }))
+    expect(view().textContent).toBe(text)
+  }
+  expect(asked).toHaveLength(questions)
+  expect(linkViewOf(session).selection).toBe('what-if:missedPings@7')
+})
+
+it.each([
+  ['what-if:missedPings@7:/web', '7', []],
+  ['what-if:missedPings@0.5', '5', ['notice.whatIf.badValue']],
+  ['what-if:missedPings@none', '5', ['notice.whatIf.badValue']],
+  ['what-if:missedPings@many', '5', ['notice.whatIf.badValue']],
+])('opens %s with the value %s', async (link, value, notices) => {
+  const { app } = await open(link)
+  expect(field().value).toBe(value)
+  expect(app.store.getState().notices.map(({ key }) => key)).toEqual(notices)
 })
