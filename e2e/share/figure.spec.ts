@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import type { Locator } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
 import type { Key } from '../pages/dictionary.ts'
 import type { Mesoscope } from '../pages/mesoscope.ts'
 import { Overview } from '../pages/overview.ts'
@@ -15,51 +15,10 @@ async function saved(mesoscope: Mesoscope, key: Key) {
 
 const textsOf = (svg: string): string => svg.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ')
 
-async function openDeadHost(mesoscope: Mesoscope): Promise<Overview> {
-  const overview = new Overview(mesoscope)
-  await overview.open('#/s/dead-host?v=1')
-  await overview.caption.getByRole('button', { name: 'Watch', exact: true }).click()
-  await overview.skipToResult()
-  return overview
-}
-
-test('the figure is named after its headline, and is the same from a dark phone', async ({ mesoscope, page }) => {
-  await openDeadHost(mesoscope)
-  await mesoscope.openExports()
-  const { name, text } = await saved(mesoscope, 'share.svg')
-  expect(name).toBe('web-was-down-for-86-s.svg')
-  expect(textsOf(text)).toMatch(
-    /down for 86 s.*5 of 5 pings missed.*launch \/web × 3 on agent-2.*Simulated with Mesoscope/,
-  )
-  await page.emulateMedia({ colorScheme: 'dark' })
-  await page.setViewportSize(PHONE)
-  const onPhone = (await saved(mesoscope, 'share.svg')).text
-  expect(textsOf(onPhone)).toBe(textsOf(text))
-  // The size and the background.
-  expect(onPhone.split('/>')[0]).toBe(text.split('/>')[0])
-})
-
-test('the picture has the note as text, the setup and the collapsed relaunch, and is wide', async ({ mesoscope }) => {
-  await openDeadHost(mesoscope)
-  await mesoscope.openExports()
-  await mesoscope.dialog.getByRole('textbox', { name: mesoscope.word('share.note') }).fill('<b>Look</b> & see')
-  const { text } = await saved(mesoscope, 'share.svg')
-  expect(textsOf(text)).toMatch(
-    /&lt;b&gt;Look&lt;\/b&gt; &amp; see.*launch \/web × 3 on agent-2.*3 agents; Mesos. default/,
-  )
-  expect(text).not.toContain('accepts agent-2')
-  const [, width, height] = /viewBox="0 0 (\d+) (\d+)"/.exec(text)
-  expect(Number(width) / Number(height)).toBeGreaterThan(16 / 9)
-  expect((await saved(mesoscope, 'share.mermaid')).text).toContain('Note: #60;b#62;Look#60;/b#62; #38; see')
-})
-
-test('the figure stays whole in a viewer that has only a wider font', async ({ mesoscope, page }) => {
-  await openDeadHost(mesoscope)
-  await mesoscope.openExports()
-  const { text } = await saved(mesoscope, 'share.svg')
-  const viewer = await page.context().newPage()
+/** Checks that no text leaves its box in a viewer that has only a wider font. */
+async function expectWholeInWiderFont(viewer: Page, svg: string): Promise<void> {
   // Like librsvg, this viewer ignores `textLength`. The spacing makes the letters as wide as those of DejaVu Sans.
-  await viewer.setContent(text.replace(/ textLength="[^"]*"/g, ''))
+  await viewer.setContent(svg.replace(/ textLength="[^"]*"/g, ''))
   const { checked, escaped } = await viewer.evaluate(async () => {
     await document.fonts.load('12px Geist')
     const contains = (outer, inner) =>
@@ -77,17 +36,49 @@ test('the figure stays whole in a viewer that has only a wider font', async ({ m
   })
   expect(checked).toBeGreaterThan(30)
   expect(escaped).toEqual([])
-})
+}
 
-test('the figure is copied as an image and as Mermaid', async ({ mesoscope, page, context }) => {
+test('the figure of an outage is saved and copied', async ({ mesoscope, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
-  await openDeadHost(mesoscope)
+  const overview = new Overview(mesoscope)
+  await overview.open('#/s/dead-host?v=1')
+  await overview.caption.getByRole('button', { name: 'Watch', exact: true }).click()
+  await overview.skipToResult()
   await mesoscope.openExports()
-  await mesoscope.button('share.copyImage').click()
-  await expect(mesoscope.button('share.copied')).toBeVisible()
-  expect(await page.evaluate(async () => (await navigator.clipboard.read())[0].types)).toEqual(['image/png'])
-  await mesoscope.button('share.copyMermaid').click()
-  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/^sequenceDiagram\n {2}title /)
+
+  await test.step('as an image and as Mermaid', async () => {
+    await mesoscope.button('share.copyImage').click()
+    await expect(mesoscope.button('share.copied')).toBeVisible()
+    expect(await page.evaluate(async () => (await navigator.clipboard.read())[0].types)).toEqual(['image/png'])
+    await mesoscope.button('share.copyMermaid').click()
+    await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/^sequenceDiagram\n {2}title /)
+  })
+
+  await mesoscope.dialog.getByRole('textbox', { name: mesoscope.word('share.note') }).fill('<b>Look</b> & see')
+  const { name, text } = await saved(mesoscope, 'share.svg')
+
+  await test.step('named after its headline, with the note as text, the setup and the collapsed relaunch', async () => {
+    expect(name).toBe('web-was-down-for-86-s.svg')
+    expect(textsOf(text)).toMatch(
+      /down for 86 s.*5 of 5 pings missed.*launch \/web × 3 on agent-2.*Simulated with Mesoscope/,
+    )
+    expect(textsOf(text)).toMatch(/&lt;b&gt;Look&lt;\/b&gt; &amp; see.*3 agents; Mesos. default/)
+    expect(text).not.toContain('accepts agent-2')
+    const [, width, height] = /viewBox="0 0 (\d+) (\d+)"/.exec(text)
+    expect(Number(width) / Number(height)).toBeGreaterThan(16 / 9)
+    expect((await saved(mesoscope, 'share.mermaid')).text).toContain('Note: #60;b#62;Look#60;/b#62; #38; see')
+  })
+
+  await test.step('the same from a dark phone', async () => {
+    await page.emulateMedia({ colorScheme: 'dark' })
+    await page.setViewportSize(PHONE)
+    const onPhone = (await saved(mesoscope, 'share.svg')).text
+    expect(textsOf(onPhone)).toBe(textsOf(text))
+    // The size and the background.
+    expect(onPhone.split('/>')[0]).toBe(text.split('/>')[0])
+  })
+
+  await test.step('whole in a wider font', async () => expectWholeInWiderFont(await context.newPage(), text))
 })
 
 test('a narrow laptop exports its collapsed launch, and Mermaid has the next offer', async ({ mesoscope, page }) => {

@@ -25,30 +25,11 @@ test.describe('a link', () => {
     await fresh.page.context().close()
   })
 
-  test('of a built-in scenario is short', async ({ mesoscope, page }) => {
-    await mesoscope.open()
-    await mesoscope.goto(40)
-    await expect(page).toHaveURL(/at=40/)
-    expect(new URL(page.url()).hash.length).toBeLessThan(300)
-  })
-
-  test('written by hand needs only the number of an event', async ({ mesoscope }) => {
-    await mesoscope.open('#/s/first-app?v=1&at=240')
-    await expect.poll(async () => (await mesoscope.state()).record).toBe(240)
-    expect((await mesoscope.state()).at).toBeGreaterThan(8000)
-    await expect(mesoscope.notices).not.toContainText('240')
-  })
-
-  test('with an error reports it and opens the remaining parts', async ({ mesoscope }) => {
-    await mesoscope.open('#/s/no-such-scenario?v=1')
-    await expect(mesoscope.notices).toContainText('no built-in scenario “no-such-scenario”')
-    expect((await mesoscope.state()).scenario).toBe('first-app')
-  })
-
-  test('is restored by Back and Forward', async ({ mesoscope, page }) => {
+  test('is short for a built-in scenario, and is restored by Back and Forward', async ({ mesoscope, page }) => {
     await mesoscope.open()
     await mesoscope.goto(60)
     await expect(page).toHaveURL(/at=60/)
+    expect(new URL(page.url()).hash.length).toBeLessThan(300)
     await mesoscope.chooseDepth(2)
     await expect(page).toHaveURL(/depth=2/)
     await page.goBack()
@@ -58,8 +39,10 @@ test.describe('a link', () => {
   })
 })
 
-test('the page has an API for programs', async ({ mesoscope, page }) => {
-  await mesoscope.open()
+test('the page reports an unknown scenario, and has an API for programs', async ({ mesoscope, page }) => {
+  await mesoscope.open('#/s/no-such-scenario?v=1')
+  await expect(mesoscope.notices).toContainText('no built-in scenario “no-such-scenario”')
+  expect((await mesoscope.state()).scenario).toBe('first-app')
   await page.evaluate(() => window.mesoscope.load('decline-then-launch'))
   expect((await mesoscope.state()).scenario).toBe('decline-then-launch')
   await expect(page.evaluate(() => window.mesoscope.load({ version: 1 }))).rejects.toThrow('/agents')

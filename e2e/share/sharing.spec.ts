@@ -43,14 +43,6 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
   )
 }
 
-async function run(mesoscope: Mesoscope, key: Key): Promise<void> {
-  await mesoscope.page.keyboard.press('ControlOrMeta+k')
-  const search = mesoscope.dialog.getByRole('searchbox', { name: mesoscope.word('palette.label') })
-  await search.fill(mesoscope.word(key))
-  await search.press('Enter')
-  await expect(search).toHaveCount(0)
-}
-
 for (const lang of ['en', 'zh'] as const) {
   test(`a moment is exported as pictures and texts (${lang})${nightlyIf(lang === 'zh')}`, async ({ page }) => {
     const mesoscope = new Mesoscope(page, lang)
@@ -76,7 +68,10 @@ for (const lang of ['en', 'zh'] as const) {
   })
 }
 
-test('a dropped scenario opens; a pasted app is submitted', async ({ mesoscope, page }) => {
+test('a dropped scenario opens, a pasted app is submitted, and a pasted template is filled in', async ({
+  mesoscope,
+  page,
+}) => {
   await mesoscope.open()
   const scenario = { version: 1, title: 'Dropped', agents: [{ id: 'a' }], frameworks: [{ id: 'm', kind: 'marathon' }] }
   await drop(page, 'mine.json', JSON.stringify(scenario))
@@ -86,10 +81,7 @@ test('a dropped scenario opens; a pasted app is submitted', async ({ mesoscope, 
   await expect(mesoscope.notices).toContainText(mesoscope.word('notice.import.submitted', { name: '/pasted' }))
   await page.evaluate(() => window.mesoscope.goto(300))
   await expect(mesoscope.apps).toContainText('/pasted')
-})
 
-test('a pasted YAML template is filled in', async ({ mesoscope, page }) => {
-  await mesoscope.open('#/s/playground?v=1')
   await paste(page, 'id: /ledger\ncmd: ./ledger\nmem: {{ram}}\nenv:\n  WORKERS: {{workers}}')
   await expect(mesoscope.notices).toContainText(':5 {{workers}} is a placeholder')
   for (const name of ['ram', 'workers']) await mesoscope.dialog.getByRole('textbox', { name, exact: true }).fill('64')
@@ -121,7 +113,7 @@ test('a pasted post gives its last app, with its warnings and the cause of its w
     await expect(mesoscope.dialog).toContainText(text)
 })
 
-test('hostile files, texts and links are reported as plain text and never become markup', async ({
+test('hostile files, texts and links are reported as plain text, and only scripts of the build run', async ({
   mesoscope,
   page,
 }) => {
@@ -135,11 +127,7 @@ test('hostile files, texts and links are reported as plain text and never become
   await expect(mesoscope.button('scenario.menu', { title: attack })).toBeVisible()
   await page.evaluate((text) => window.mesoscope.load(`#/s/${encodeURIComponent(text)}?v=1`).catch(() => 0), attack)
   await expect(mesoscope.notices.getByRole('img')).toHaveCount(0)
-  expect(await page.evaluate(() => 'hurt' in window)).toBe(false)
-})
 
-test('only scripts of the build are allowed to run', async ({ mesoscope, page }) => {
-  await mesoscope.open()
   const blocked = await page.evaluateHandle(async () => {
     // The test's own server, under a name that makes it another origin.
     const otherOrigin = `http://127.0.0.1:${location.port}`
@@ -166,11 +154,14 @@ test('only scripts of the build are allowed to run', async ({ mesoscope, page })
   expect(await page.evaluate(() => 'hurt' in window)).toBe(false)
 })
 
-test('an edited scenario runs immediately, at the same moment', async ({ mesoscope, page }) => {
+test('an edited scenario runs immediately, at the same moment, and the editor completes keys', async ({
+  mesoscope,
+  page,
+}) => {
   await mesoscope.open()
   await mesoscope.goto(150)
   const { at } = await mesoscope.state()
-  await run(mesoscope, 'command.editor')
+  await mesoscope.run('command.editor')
   const editor = page.getByRole('dialog', { name: mesoscope.word('editor.title') })
   await editor.getByRole('button', { name: mesoscope.word('editor.addAgent') }).click()
   const agents = async () => (await mesoscope.state()).scenario as { agents?: { id: string }[] }
@@ -187,14 +178,7 @@ test('an edited scenario runs immediately, at the same moment', async ({ mesosco
   await page.keyboard.press('Backspace')
   await expect(editor.getByRole('status')).toContainText(mesoscope.word('editor.good'))
   expect((await mesoscope.state()).at).toBe(at)
-})
 
-test('the editor completes keys of the schema', async ({ mesoscope, page }) => {
-  await mesoscope.open()
-  await run(mesoscope, 'command.editor')
-  const editor = page.getByRole('dialog', { name: mesoscope.word('editor.title') })
-  await page.getByRole('radio', { name: mesoscope.word('editor.json') }).check()
-  await editor.getByRole('textbox', { name: mesoscope.word('editor.label') }).click()
   await page.keyboard.press('ControlOrMeta+Home')
   await page.keyboard.press('ArrowRight')
   await page.keyboard.type('"net')
@@ -226,29 +210,25 @@ test.describe('with its service worker', () => {
   })
 })
 
-test('Share opens a dialog with a preview and the link on one line', async ({ mesoscope }) => {
-  await mesoscope.open('#/s/first-app?v=1')
-  await mesoscope.button('top.share').click()
-  await expect(mesoscope.dialog.locator('input[readonly]')).toHaveValue(/#\/s\/first-app/)
-  await expect(mesoscope.dialog.getByRole('img', { name: mesoscope.word('share.preview') })).toHaveJSProperty(
-    'naturalWidth',
-    1132,
-  )
-  await expect(mesoscope.dialog).toContainText('The recipient needs Mesoscope running at')
-})
-
-test('Share says when a link leaves out a branch or is long, and only then', async ({ mesoscope, page }) => {
+test('Share has a preview, and says when a link leaves out a branch or is long', async ({ mesoscope, page }) => {
   const { dialog } = mesoscope
   const share = async (): Promise<void> => {
     await page.getByRole('button', { name: 'Share', exact: true }).click()
     await expect(dialog.getByRole('textbox', { name: 'Link' })).toHaveValue(/#\//)
   }
-  await mesoscope.open('#/s/first-app?v=1&at=120')
+  await mesoscope.open('#/s/first-app?v=1')
   await share()
+  await expect(dialog.locator('input[readonly]')).toHaveValue(/#\/s\/first-app/)
+  await expect(dialog.getByRole('img', { name: mesoscope.word('share.preview') })).toHaveJSProperty(
+    'naturalWidth',
+    1132,
+  )
+  await expect(dialog).toContainText('The recipient needs Mesoscope running at')
   await expect(dialog).not.toContainText(/branch|characters/)
   await page.keyboard.press('Escape')
 
-  await run(mesoscope, 'command.branch')
+  await mesoscope.goto(120)
+  await mesoscope.run('command.branch')
   await share()
   await expect(dialog).toContainText('Your other branch is not included.')
   await dialog.getByRole('button', { name: 'Compare side by side' }).click()

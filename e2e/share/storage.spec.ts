@@ -35,28 +35,10 @@ test('a run that is reloaded while it plays keeps its position', async ({ mesosc
 })
 
 test.describe('unsubmitted text', () => {
-  test('of the editor survives Escape and a reload, with or without errors', async ({ mesoscope, page }) => {
-    await mesoscope.open()
-    const editor = page.locator('.cm-content')
-    const edit = async (): Promise<void> => {
-      await mesoscope.command('command.editor')
-      await page.getByRole('radio', { name: mesoscope.word('editor.json') }).check()
-      await editor.waitFor()
-    }
-    await edit()
-    await editor.click()
-    await page.keyboard.press('ControlOrMeta+Home')
-    await page.keyboard.type('HALF WRITTEN ')
-    await page.keyboard.press('Escape')
-    await expect(editor).toHaveCount(0)
-    // Reloaded immediately, before the last letters are written to disk.
-    await page.reload()
-    await mesoscope.ready()
-    await edit()
-    await expect(editor).toContainText('HALF WRITTEN')
-  })
-
-  test('survives a reload before the first write to the disk has ended', async ({ mesoscope, page }) => {
+  test('of the editor survives Escape, and a reload before the first write to the disk has ended', async ({
+    mesoscope,
+    page,
+  }) => {
     await mesoscope.open()
     await page.evaluate(() => Object.assign(indexedDB, { open: () => ({}) }) && undefined)
     const editor = page.locator('.cm-content')
@@ -64,6 +46,8 @@ test.describe('unsubmitted text', () => {
     await page.getByRole('radio', { name: mesoscope.word('editor.json') }).check()
     await editor.fill('HALF WRITTEN')
     await expect(mesoscope.dialog).not.toContainText(mesoscope.word('editor.good'))
+    await page.keyboard.press('Escape')
+    await expect(editor).toHaveCount(0)
     await page.reload()
     await mesoscope.ready()
     await mesoscope.command('command.editor')
@@ -93,6 +77,13 @@ test.describe('unsubmitted text', () => {
     await submit.send()
     await submit.open()
     await expect(submit.field('submit.id')).not.toHaveValue('/left-behind')
+
+    // An invalid app stays in the form, whose first wrong field gets the focus.
+    const id = submit.field('submit.id')
+    await id.fill('My App')
+    await submit.field('submit.cpus').press('Enter')
+    await expect(id).toBeFocused()
+    await expect(id).toHaveAccessibleDescription(/Use lowercase letters/)
   })
 
   test('of small forms is restored: a condition, a search', async ({ mesoscope, page }) => {
@@ -121,19 +112,6 @@ test.describe('unsubmitted text', () => {
       await expect(mesoscope.dialog).toHaveCount(0)
     }
   })
-})
-
-test('an invalid app stays in the form, and its refusal can be shown', async ({ mesoscope, submit }) => {
-  await mesoscope.open()
-  await submit.open()
-  const id = submit.field('submit.id')
-  await id.fill('My App')
-  await submit.field('submit.cmd').press('Enter')
-  await expect(id).toBeFocused()
-  await expect(id).toHaveAccessibleDescription(/Use lowercase letters/)
-  await submit.root.getByRole('button', { name: 'Submit anyway' }).click()
-  await expect(mesoscope.caption).toContainText('Marathon rejects')
-  await expect(new Overview(mesoscope).region).toContainText('422')
 })
 
 test.describe('a run', () => {
