@@ -1,7 +1,7 @@
 /** A field that edits the run: a step applies at once, a typed value on Enter or on leaving the field. */
 import { currentBranch } from '#store/session/session.ts'
 import { isCatchingUpTo } from '#store/session/simulated.ts'
-import { type ReactNode, useId, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useEffectEvent, useId, useRef, useState } from 'react'
 import { useApp } from '../widgets/context.ts'
 import { Stepper } from '../widgets/Stepper.tsx'
 import { useListener } from '../widgets/useListener.ts'
@@ -26,7 +26,7 @@ interface Typed {
 }
 
 export function EditField({ value, unit, steps, apply, ...field }: EditFieldProps): ReactNode {
-  const { store } = useApp()
+  const { store, intents } = useApp()
   const isReplaying = (): boolean => isCatchingUpTo(currentBranch(store.getState()), store.getState().cursor.at)
   const errorId = useId()
   const input = useRef<HTMLInputElement>(null)
@@ -37,6 +37,12 @@ export function EditField({ value, unit, steps, apply, ...field }: EditFieldProp
     const refusal = next === value ? null : apply(next, series)
     setTyped(refusal === null ? null : { text: next, replaces: value, error: refusal })
   }
+  // The error would disappear with the field, so a notice repeats it.
+  const reportRefusal = useEffectEvent(() => {
+    if (error)
+      intents.notify({ key: 'notice.edit.value', params: { label: field.label, text, why: error }, tone: 'warning' })
+  })
+  useEffect(() => () => reportRefusal(), [])
   // A click on a picture takes no focus, yet may close the field's card.
   useListener(document, 'pointerdown', ({ target }) => typed && !error && target !== input.current && commit(text))
   return (

@@ -18,6 +18,7 @@ export default {
   'notice.edit.removed': 'Also removed: {list}. Undo restores everything.',
   'notice.edit.noSubject': 'These actions were kept, but their target no longer exists: {list}.',
   'notice.edit.refused': 'These actions are now rejected or have no effect: {list}.',
+  'notice.edit.value': '{label}: “{text}” was not applied. {why}',
   'notice.edit.noMessage': 'These actions no longer match a message, at least up to {s} s: {list}.',
   'notice.crashed': 'The simulation stopped here: {message}. Everything up to this point is kept.',
   'notice.loadFailed': 'A file that this run needs could not be loaded. Check the network and reload the page.',

@@ -17,6 +17,7 @@ export default {
   'notice.edit.removed': '一并移除：{list}。撤销可全部恢复。',
   'notice.edit.noSubject': '已保留，但不再有作用对象：{list}。',
   'notice.edit.refused': '现在被拒绝或没有作用：{list}。',
+  'notice.edit.value': '{label}：“{text}”没有生效。{why}',
   'notice.edit.noMessage': '现在没有匹配的消息（至少到 {s} 秒为止）：{list}。',
   'notice.crashed': '模拟在此处停止：{message}。已计算的部分保留。',
   'notice.loadFailed': '无法加载本次运行所需的文件。请检查网络，然后重新加载页面。',
