@@ -1,15 +1,19 @@
 /** The explanation of a row in Flow's left column. */
 import type { Words } from '#content/locales/words.ts'
-import { pageOverviewOf } from '../contest/pageOverview.ts'
+import { sort } from 'd3'
+import { contestOf } from '../contest/contest.ts'
 import { TRANSIT_MS } from '../history/steps.ts'
-import { momentAt } from '../moment/moment.ts'
 import type { RowReference } from '../moment/selectedRow.ts'
 import type { OverviewRow } from '../overview/chapter.ts'
+import { defaultOpenChapter } from '../overview/openChapter.ts'
+import { scanOf } from '../overview/overview.ts'
+import { buildChapterRows } from '../overview/rows/rows.ts'
+import type { Scan } from '../overview/scan/scan.ts'
+import type { ChapterLog } from '../overview/scan/types.ts'
 import type { RunIndex } from '../records/runIndex.ts'
 import { explainEvent } from '../steps/explainRow.ts'
 import { type Caption, nonEmptyTexts, Phrases } from '../text/phrases.ts'
-import { momentOfRecord } from '../trace/moment.ts'
-import { DEFAULT_VIEW } from '../view.ts'
+import { SAME_ROUTINE_MS } from './rows.ts'
 import { firstRecordOf } from './sheet.ts'
 import { NO_CPUS } from './repeats.ts'
 import {
@@ -23,22 +27,44 @@ import {
 } from './texts.ts'
 import type { FlowRow } from './types.ts'
 
-/** The Overview's row for the same event, if it has one. */
+const SEARCHED_CHAPTERS = 4
+
+/** The newest chapters that were under way at a row, but first the one that the Overview opens at the cursor. */
+function chaptersDuring(scan: Scan, row: FlowRow, cursor: number): readonly ChapterLog[] {
+  const isUnderWay = ({ visibleFromOrdinal, events }: ChapterLog): boolean =>
+    visibleFromOrdinal <= cursor && scan.timeOf(events.at(-1)?.ordinal ?? 0) >= row.fromMs - SAME_ROUTINE_MS
+  const open = defaultOpenChapter(scan, cursor)
+  const contest = contestOf(scan)
+  // The Overview sums up the rounds of a contest, instead of listing them in the chapters of its jobs.
+  const isListed = (chapter: ChapterLog): boolean =>
+    !contest ||
+    firstRecordOf(row) < contest.firstOrdinal ||
+    (contest.kept.includes(chapter) && !contest.isTakenOver(chapter))
+  const chapters = scan.chapters.filter(isUnderWay).filter(isListed).slice(-SEARCHED_CHAPTERS).reverse()
+  return sort(chapters, ({ id }) => id !== open)
+}
+
+/** The Overview's row for the same event, if it has one. The chapters' summaries are costly, so it builds only rows. */
 function rowInOverview(run: RunIndex, words: Words, row: FlowRow): OverviewRow | null {
   const ordinal = run.trace.sentRecordOf(firstRecordOf(row))
-  const now = momentOfRecord(run, run.trace.ordinalAt(run.timeOf(row.stop) + TRANSIT_MS))
-  const view = { ...DEFAULT_VIEW, figure: 'overview', followsLaunch: true } as const
-  const { isSelected, overviewRow, chapter } = momentAt(now, view, words, { selection: { ordinal } })
-  if (!isSelected || !chapter) return null
-  if (overviewRow?.events?.kind === row.kind) return overviewRow
-  // A record that is no message selects the row of its cause, as a pull does that of its launch.
-  const isSame = ({ events, tasks }: OverviewRow): boolean =>
-    events?.kind === row.kind &&
-    row.arrows.length === 0 &&
-    row.tasks.length > 0 &&
-    row.tasks.every((id) => tasks.includes(id))
-  const { rows } = pageOverviewOf(run.trace, run.scenario, words).bodyAt(chapter.id, run.trace.count - 1)
-  return rows.find((one) => isSame(one) && (one.records[0] ?? -1) >= ordinal) ?? null
+  const cursor = run.trace.ordinalAt(run.timeOf(row.stop) + TRANSIT_MS)
+  const scan = scanOf(run.trace, run.scenario)
+  const phrases = new Phrases(words, run.scenario)
+  // A note about tasks, such as a pull, may have other records in the Overview, and be complete only later.
+  const isAboutTasks = row.arrows.length === 0 && row.tasks.length > 0
+  const hasSameTasks = ({ tasks, records }: OverviewRow): boolean =>
+    row.tasks.every((id) => tasks.includes(id)) && (records[0] ?? -1) >= ordinal
+  for (const chapter of chaptersDuring(scan, row, cursor)) {
+    const rowsAt = (last: number): readonly OverviewRow[] =>
+      buildChapterRows({ scan, phrases, chapter, cursor: last }).filter(({ events }) => events?.kind === row.kind)
+    const found = rowsAt(cursor).find(({ records }) => records.includes(ordinal))
+    // Its sentences are those of the moment at which it was complete.
+    if (found && found.completeOrdinal < cursor)
+      return rowsAt(found.completeOrdinal).find(({ id }) => id === found.id) ?? found
+    const later = found ?? (isAboutTasks ? rowsAt(run.trace.count - 1).find(hasSameTasks) : undefined)
+    if (later) return later
+  }
+  return null
 }
 
 /** Whether a row of the Overview is about nothing but a row's own messages, hosts and tasks. */

@@ -91,9 +91,7 @@ describe.each(Object.keys(GENERATORS))('Flow in a %s run', (kind) => {
       const lastDrawn = records.findLast(({ at }) => at < records.at(-1).at - 1000).i
       const isAction = (record) => record.type === 'action' && record.do !== 'call'
       const wanted = records.filter((record) => record.i <= lastDrawn && (isAction(record) || isLaunch(record)))
-      const isCounted = ({ i, type }) =>
-        type === 'sent' &&
-        sheet.rows.some((row) => row.kind === 'crashLoop' && row.records[0] < i && i < row.rounds.at(-1))
+      const isCounted = ({ i }) => sheet.indexOfLoop(sheet.run.arrivalOrLossOf(i)) >= 0
       expect(wanted.filter((record) => sheet.indexOfRecord(record.i) < 0 && !isCounted(record))).toEqual([])
       for (const row of sheet.rows.filter((one) => one.kind === 'launch')) {
         const sent = row.records.map((i) => records[i])
@@ -173,9 +171,12 @@ describe.each(Object.keys(GENERATORS))('Flow in a %s run', (kind) => {
         expect(after.bars).toEqual(before.bars)
 
         const resumed = flowSheetOf({ trace: trace.fork(trace.count), scenario })
+        const kept = resumed.rows.filter((row) => row.stop <= stop)
         resumed.resume(edited.trace, stop + 1)
         resumed.read(edited.trace, edited.scenario)
         expect(resumed.rows).toEqual(edited.sheet.rows)
+        // A row that is the same object is not drawn again.
+        expect(kept.filter((row, index) => row !== resumed.rows[index])).toEqual([])
       }
     })
   })

@@ -67,12 +67,14 @@ export class FlowSheet {
   private lastPartMs = -Infinity
   /** Records before which all rows are finished. */
   private readonly resumePoints = [{ ordinal: 0, rowCount: 0 }]
+  /** The rows between the resume point and an edit. They are read again, but keep their objects and so their drawings. */
+  private rowsToReuse: FlowRow[] = []
 
   resume(_trace: TraceStore, keptCount: number): boolean {
     const { resumePoints, rows } = this
     while (resumePoints.length > 1 && (resumePoints.at(-1)?.ordinal as number) >= keptCount) resumePoints.pop()
     const { ordinal = 0, rowCount = 0 } = resumePoints.at(-1) ?? {}
-    rows.length = rowCount
+    this.rowsToReuse = [...rows.splice(rowCount), ...this.rowsToReuse].filter(({ stop }) => stop < keptCount)
     for (const { rounds } of rows) while ((rounds.at(-1) ?? -1) >= ordinal) rounds.pop()
     this.recordsRead = ordinal
     this.lastPartMs = -Infinity
@@ -85,6 +87,23 @@ export class FlowSheet {
     const run = runIndex(trace, scenario)
     this.run = run
     if (this.recordsRead >= trace.count) return
+    this.readRecords(run)
+    this.reuseRows()
+  }
+
+  private reuseRows(): void {
+    const { rows } = this
+    for (const old of this.rowsToReuse) {
+      const { ordinal, rowId } = referenceOf(old)
+      const index = this.indexOfRecord(ordinal, rowId)
+      const row = rows[index]
+      if (row?.kind === old.kind && row.stop === old.stop) rows[index] = Object.assign(old, row)
+    }
+    this.rowsToReuse = this.rowsToReuse.filter(({ stop }) => stop >= this.recordsRead)
+  }
+
+  private readRecords(run: RunIndex): void {
+    const { trace } = run
     const notes = notesFrom(run, this.recordsRead).reverse()
     for (; this.recordsRead < trace.count; this.recordsRead += 1) {
       const record = this.recordsRead
@@ -151,6 +170,11 @@ export class FlowSheet {
       found = index
     }
     return found
+  }
+
+  /** The index of the crash loop's row that stands for a message, by the record of its arrival; otherwise -1. */
+  indexOfLoop(arrival: number): number {
+    return this.rows.findLastIndex(({ kind, rounds }) => kind === 'crashLoop' && rounds.includes(arrival))
   }
 
   /** The stop of the last row before the newest action; -1 if there is none. */

@@ -122,6 +122,21 @@ it('a task’s new status renews the result at once', async () => {
   await expect.poll(pageText, PATIENT).toContain('/db is running')
 })
 
+it('a result knows an accept from the moment that it is drawn', async () => {
+  const { app, now } = await flowAt(30_000, [WEB, { atMs: 20_000, do: 'drainAgent', agent: 'agent-1' }])
+  const intervals = vi.spyOn(globalThis, 'setInterval').mockReturnValue(0)
+  onTestFinished(() => intervals.mockRestore())
+  const { rows } = flowSheetOf(now)
+  const accept = rows.findLastIndex(({ kind }) => kind === 'accept')
+  const playTo = ({ stop: ordinal }) =>
+    act(async () => app.store.setState({ playing: true, cursor: { ordinal, at: now.trace.at[ordinal] } }))
+  await playTo(rows[accept - 2])
+  await expect.poll(pageText, PATIENT).toContain('/web is down')
+  await playTo(rows[accept - 1])
+  act(() => app.playback.status.setState({ flight: { stop: { ordinal: rows[accept].stop }, durationMs: 750 } }))
+  await expect.poll(pageText, PATIENT).toContain('An offer was accepted')
+})
+
 it('a selected row offers Continue only while paused, which a live cluster is not', async () => {
   const { app, user, selectLaunch } = await flowAt(20_000, [WEB])
   await selectLaunch()

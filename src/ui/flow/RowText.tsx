@@ -1,8 +1,8 @@
-/** Explains one row of Flow. */
+/** Explains one row of Flow. The row is drawn first, and its text follows in a later task. */
 import { explainFlowRow } from '#derive/flow/explain.ts'
 import type { FlowSheet } from '#derive/flow/sheet.ts'
 import type { FlowRow } from '#derive/flow/types.ts'
-import { memo, type ReactNode, useMemo } from 'react'
+import { memo, type ReactNode, useDeferredValue, useMemo } from 'react'
 import captionStyles from '../caption/caption.module.css'
 import { WithTerms } from '../caption/WithTerms.tsx'
 import { useWords } from '../widgets/context.ts'
@@ -19,7 +19,7 @@ export interface RowTextProps {
   readonly detail: 'none' | 'sentences' | 'verdicts'
 }
 
-export const RowText = memo(function RowText({ sheet, row, context, detail }: RowTextProps): ReactNode {
+const Explanation = memo(function Explanation({ sheet, row, context, detail }: RowTextProps): ReactNode {
   const words = useWords()
   const { headline, sentences } = useMemo(
     () => explainFlowRow(sheet.run, words, row, labelOf(sheet.run, words, row, row.stop)),
@@ -49,3 +49,10 @@ export const RowText = memo(function RowText({ sheet, row, context, detail }: Ro
     </>
   )
 })
+
+export function RowText(props: RowTextProps): ReactNode {
+  const deferred = useDeferredValue(props)
+  // The row of another run, or a selected one, must not outlive its records.
+  const isKept = deferred.sheet === props.sheet && deferred.detail !== 'verdicts'
+  return <Explanation {...(isKept ? deferred : props)} />
+}

@@ -9,17 +9,18 @@ import { parseAmounts, sumAmounts } from '#derive/cluster/amounts.ts'
 import { freeCpusAt } from '#derive/flow/bars.ts'
 import { firstRecordOf } from '#derive/flow/sheet.ts'
 import type { FlowRow } from '#derive/flow/types.ts'
-import { cpusAndMemoryText } from '#derive/text/amounts.ts'
+import { gigabytesText } from '#derive/text/amounts.ts'
 import { greatest, type Selection } from 'd3'
 import { textWidth, truncate } from '../widgets/textWidth.ts'
+import { hatchPath } from './Hatched.tsx'
 import { type Lane, type Place, placeCpus } from './lanes.ts'
 import { arrowY, type Scene } from './scene.ts'
+import { type CpuRequest, headingWidth } from './tag.ts'
 
 /** Its origin is at the left edge of the host's lane, and at the top of the row. */
 export type TagGroup = Selection<SVGGElement, unknown, null, undefined>
 
 const HEIGHT_PX = { offer: 20, minor: 7, request: 13, narrowRequest: 6 }
-const HATCH_STEP_PX = 6
 const TEXT_MARGIN_PX = 3
 const LINE_PX = 13
 
@@ -29,14 +30,8 @@ export function freePlaces({ sheet, lanes }: Scene, row: FlowRow, host: Lane, cp
 }
 
 export function drawHatched(parent: TagGroup, { x, width }: Place, y: number, height: number): void {
-  let path = ''
-  for (let start = HATCH_STEP_PX - height; start < width; start += HATCH_STEP_PX) {
-    const from = Math.max(0, start)
-    const to = Math.min(width, start + height)
-    path += `M${x + from} ${y + height - (from - start)}l${to - from} ${from - to}`
-  }
   drawBox(parent, { x, width }, y, height)
-  parent.append('path').attr('d', path)
+  parent.append('path').attr('d', hatchPath({ x, y, width, height }))
 }
 
 function drawBox(parent: TagGroup, { x, width }: Place, y: number, height: number) {
@@ -64,16 +59,11 @@ export function drawOffer(tag: TagGroup, host: Lane, row: FlowRow, scene: Scene)
   const short = words.with('flow').t('tag.cpus', { count: cpus })
   const widest = greatest(places, ({ width }) => width) ?? { x: 0, width: host.width }
   const fits = (text: string): boolean => textWidth(text) + TEXT_MARGIN_PX + 1 <= widest.width
-  const inside = [cpusAndMemoryText(words, cpus, mem), short].find(fits)
+  const inside = [words.series([short, gigabytesText(words, mem)]), short].find(fits)
   const width = textWidth(short) + 2 * TEXT_MARGIN_PX
   const hasRoomOnRight = host.width - widest.x - widest.width > widest.x
   const beside = { x: hasRoomOnRight ? widest.x + widest.width : widest.x - width, width }
   drawText(tag, host, inside ? widest : beside, top + height / 2 + 4, inside ?? short)
-}
-
-export interface CpuRequest {
-  readonly neededCpus: number
-  readonly offeredCpus: number
 }
 
 /** A request begins where its offer does, unless it would then reach the next lane. It is cut to the width of its own. */
@@ -105,7 +95,8 @@ export function drawRequest(
   const offerColor = scene.colorOf({ framework: row.framework ?? '', app: null })
   if (offer) drawHatched(tag.append('g').attr('class', 'offered').style('color', offerColor), offer, top, height)
   for (const [index, line] of lines.entries()) {
-    const text = drawText(tag, host, request, top + height + linePx * (index + 1), truncate(line, host.width))
+    const shown = truncate(line, host.width - 2, index === 0 ? headingWidth : textWidth)
+    const text = drawText(tag, host, request, top + height + linePx * (index + 1), shown)
     text.attr('data-heading', index === 0 || null)
   }
 }

@@ -3,7 +3,8 @@
 /** What Flow's sheet and its exports show of the running cluster. */
 import { RUNNING_CLUSTER } from '#content/scenarios/running-cluster.ts'
 import { hostsAt } from '#derive/flow/bars.ts'
-import { flowSheetOf } from '#derive/flow/sheet.ts'
+import { bottomOf, flowSheetOf } from '#derive/flow/sheet.ts'
+import { historyOf } from '#derive/history/history.ts'
 import { scenarioOf } from '#derive/overview/overview.fixture.ts'
 import { placeOf } from '#store/links/arrival.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
@@ -11,6 +12,7 @@ import { playbackMoment } from '#store/session/session.ts'
 import { simulate } from '#sim/simulate.ts'
 import { expect, it } from 'vitest'
 import { renderInApp } from '../render.fixture.tsx'
+import { drawSheet, idOfRow } from './drawSheet.ts'
 import { flowFigureAt, flowText } from './flowFigure.ts'
 import { FlowFigureLayout } from './FlowFigureLayout.tsx'
 import { layOutLanes } from './lanes.ts'
@@ -98,6 +100,33 @@ it('free play fades the rows before the last action', async () => {
   const textsOf = drawOnPhone(app, 2000)
   expect(textsOf('.rows > [data-earlier]').join()).toContain('launch /web')
   expect(textsOf('.rows > :not([data-earlier])')[0]).toBe('Submit /new')
+})
+
+it('a link to a late attempt of a crash loop selects the loop’s row', async () => {
+  const app = await pageAt(70_000, [submit(32_000, { id: '/crash', cmd: 'exit 1', cpus: 0.1, mem: 32 })])
+  const { acceptedTasks } = historyOf(playbackMoment(app.store.getState())).workload('/crash')
+  app.intents.select({ kind: 'record', ordinal: acceptedTasks[3].acceptOrdinal })
+  expect(drawOnPhone(app, 400)('[aria-selected=true]').join()).toContain('keeps relaunching /crash')
+})
+
+it('an app rides below its arrows, and offers as one bundle for each host', async () => {
+  const app = await pageAt(40_000, [submit(32_000, { id: '/new', cmd: './serve', cpus: 0.1, mem: 32 })])
+  const known = playbackMoment(app.store.getState())
+  const sheet = flowSheetOf(known)
+  const lanes = layOutLanes(['marathon', 'batch'], hostsAt(known), 1200, () => 50)
+  const cargoAt = (row, nowY) => {
+    const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg')
+    const view = { sheet, lanes, known, nowY, topY: nowY - 300, bottomY: nowY + 36, width: 1200, scrollX: 0 }
+    drawSheet(svg, { ...view, bars: [], words: WORDS, colorOf: () => 'red' })
+    return svg.querySelector(`#${idOfRow(row)} > .cargo`)
+  }
+  const newest = (kind) => sheet.rows.findLast((row) => row.kind === kind && !row.isMinor)
+  for (const row of ['action', 'accept', 'launch'].map(newest)) {
+    expect(cargoAt(row, bottomOf(row) - 14).textContent).toBe('/new')
+    expect(cargoAt(row, bottomOf(row))).toBeNull()
+  }
+  const offer = newest('offer')
+  expect(cargoAt(offer, bottomOf(offer) - 14).querySelectorAll('rect')).toHaveLength(offer.lanes.length)
 })
 
 it('a lost task gets no cross while its process is running', async () => {

@@ -2,10 +2,14 @@
 import type { LaunchStep } from '#derive/flow/launchSteps.ts'
 import { least, sum } from 'd3'
 import { wrap } from '../diagram/wrap.ts'
-import { textWidth } from '../widgets/textWidth.ts'
-import type { CpuRequest } from './drawOffers.ts'
+import { textWidth, widthOf } from '../widgets/textWidth.ts'
 import type { Place } from './lanes.ts'
 import type { Scene } from './scene.ts'
+
+export interface CpuRequest {
+  readonly neededCpus: number
+  readonly offeredCpus: number
+}
 
 export interface Tag {
   readonly host: string
@@ -34,6 +38,8 @@ export const SIDE_PADDING_PX = 2
 /** The width that a tag's text may have. */
 export const roomOn = ({ lanes }: Scene, host: string): number =>
   (lanes.byId.get(host)?.width ?? 0) - 2 * SIDE_PADDING_PX
+
+export const headingWidth = (text: string): number => widthOf(text, '600 12px')
 
 export function onTwoLines(text: string, width: number): readonly string[] {
   const [first = '', ...rest] = wrap(text, width, textWidth)

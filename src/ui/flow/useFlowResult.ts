@@ -1,18 +1,19 @@
 /**
  * Keeps Flow's result up to date. A result is too costly for every frame, so during playback it is renewed once a
- * second, and only if it is open or an important row has arrived. A task's new status renews it at once, and an
- * outage follows the clock.
+ * second, and only if it is open or an important row has arrived. A row that may contradict it renews it at once,
+ * and an outage follows the clock. During playback, the picture is drawn first, and the result in a later task.
  */
 import { dueResultAt, isOpen, isUnfinished } from '#derive/flow/result.ts'
 import { type FlowSheet, isCheckRow } from '#derive/flow/sheet.ts'
+import type { FlowRow } from '#derive/flow/types.ts'
 import { scanOf } from '#derive/overview/overview.ts'
 import { lastChangeAt } from '#derive/result/change.ts'
 import type { Result } from '#derive/result/types.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import { momentOfRecord, type TraceMoment } from '#derive/trace/moment.ts'
 import { isLive } from '#store/live/live.ts'
 import { LOOK_AHEAD_MS } from '#store/session/lookAhead.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { useEffect, useState } from 'react'
+import { useDeferredValue, useEffect, useState } from 'react'
 import { useSession, useWords } from '../widgets/context.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 
@@ -22,6 +23,7 @@ export interface FlowResult {
 }
 
 interface Kept {
+  readonly branch: string
   /** Another topic is shown at once. */
   readonly topic: string
   readonly renewal: string
@@ -50,39 +52,55 @@ function importantRowsBetween(sheet: FlowSheet, from: TraceMoment, to: TraceMome
   return rows.filter(({ isMinor }) => !isMinor)
 }
 
+/** An answer's verdicts are drawn from the moment that it sets off, so a result must know it from then on. */
+function shownMoment(now: TraceMoment, sheet: FlowSheet, ordinal: number): TraceMoment {
+  const isAnswerInFlight = ordinal > now.ordinal && sheet.rows[sheet.indexAt(ordinal)]?.verdicts.length
+  return isAnswerInFlight ? momentOfRecord(now, ordinal) : now
+}
+
+/** Whether playback has left a result behind. `isDue`: its second has passed. */
+function isOutdated(last: FlowResult, now: TraceMoment, sheet: FlowSheet, isDue: boolean): boolean {
+  const { result } = last
+  const news = importantRowsBetween(sheet, last.now, now)
+  if (!isOpen(result) && last.now.at <= now.at && news.length === 0) return false
+  const isAboutWait = ({ framework }: FlowRow): boolean =>
+    isUnfinished(result) && framework === result.subject?.framework
+  const isContradicted = news.some((row) => row.kind === 'status' || isCheckRow(row) || isAboutWait(row))
+  const isOutage = Boolean(result.affected) && isUnfinished(result)
+  return isDue || isContradicted || (isOutage && now.at - last.now.at >= MAX_LAG_MS)
+}
+
 /** `ordinal` includes the row in flight, so that an action ends the last result as soon as it sets off. */
-export function useFlowResult(now: TraceMoment, sheet: FlowSheet, ordinal: number) {
+export function useFlowResult(cursor: TraceMoment, sheet: FlowSheet, ordinal: number) {
   const words = useWords()
   const hidesCauses = useHidesCauses()
   const isPlaying = useSession(({ playing }) => playing)
+  const now = isPlaying ? shownMoment(cursor, sheet, ordinal) : cursor
   // Whether a chapter is complete shows only in the records that follow it.
   const knownMs = useSession(
     (session) => session.playing || Math.min(currentBranch(session).simulatedUntilMs, now.at + LOOK_AHEAD_MS),
   )
+  const branch = useSession((session) => `${session.workspace} ${session.current}`)
   // A live cluster's document grows every second, but its past stays as it is.
-  const run = useSession(
-    (session) => `${session.workspace} ${session.current} ${isLive(session) || currentBranch(session).epoch}`,
-  )
+  const epoch = useSession((session) => isLive(session) || currentBranch(session).epoch)
   const seconds = useSeconds(isPlaying)
-  const [kept, setKept] = useState<Kept>({ topic: '', renewal: '', current: null, announced: null })
+  const [kept, setKept] = useState<Kept>({ branch, topic: '', renewal: '', current: null, announced: null })
   const change = lastChangeAt(scanOf(now.trace, now.scenario), ordinal)
   const position = `${now.ordinal} ${now.at}`
-  const topic = [run, words.lang, hidesCauses, change.ordinal, knownMs, isPlaying || position].join()
+  const topic = [branch, epoch, words.lang, hidesCauses, change.ordinal, knownMs, isPlaying || position].join()
   const last = kept.current
-  const news = last ? importantRowsBetween(sheet, last.now, now) : []
-  const hasNewStatus = news.some((row) => row.kind === 'status' || isCheckRow(row))
-  const isOutage = last?.result.affected && isUnfinished(last.result)
-  const isBehindClock = isOutage && now.at - last.now.at >= MAX_LAG_MS
-  const renewal = last ? String(seconds) : position
   const isSameTopic = kept.topic === topic
-  if (isSameTopic && kept.renewal === renewal && !hasNewStatus && !isBehindClock) return { change, ...kept }
-  const isSettled = last && !isOpen(last.result) && last.now.at <= now.at && news.length === 0
-  if (isSameTopic && isSettled) return { change, ...kept }
+  const isStale =
+    !isSameTopic || (last ? isOutdated(last, now, sheet, kept.renewal !== String(seconds)) : kept.renewal !== position)
+  const request = isStale && `${topic} ${position} ${seconds}`
+  const isDeferred = useDeferredValue(request) !== request && isPlaying && kept.branch === branch
+  if (!isStale || isDeferred) return { change, ...kept }
 
   const result = dueResultAt(now, hidesCauses ? { ...words, hidesCauses } : words, change, isPlaying)
   const current = result && { now, result }
   const isCounting = isSameTopic && last && last.now.at <= now.at && last.result.headline === result?.headline
   const next = {
+    branch,
     topic,
     renewal: result ? String(seconds) : position,
     current,

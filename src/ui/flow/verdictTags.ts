@@ -7,10 +7,10 @@ import { cardsByHost } from '#derive/flow/verdicts.ts'
 import { workloadOwner } from '#derive/history/steps.ts'
 import { sum } from 'd3'
 import { textWidth } from '../widgets/textWidth.ts'
-import { type CpuRequest, freePlaces } from './drawOffers.ts'
+import { freePlaces } from './drawOffers.ts'
 import type { Lane } from './lanes.ts'
 import type { Scene } from './scene.ts'
-import { markedLines, MAX_LINES, MIN_FULL_PX, overflowOf, roomOn, type Tag } from './tag.ts'
+import { type CpuRequest, markedLines, MAX_LINES, MIN_FULL_PX, overflowOf, roomOn, type Tag } from './tag.ts'
 
 /** Undefined unless the offer had too few CPUs. */
 function requestOf({ reason }: Verdict): CpuRequest | undefined {
