@@ -1,19 +1,12 @@
 /** The explanation of a row in Flow's left column. */
 import type { Words } from '#content/locales/words.ts'
-import { sort } from 'd3'
-import { contestOf } from '../contest/contest.ts'
+import { pageChapterStarts, pageOverviewOf } from '../contest/pageOverview.ts'
 import { TRANSIT_MS } from '../history/steps.ts'
 import type { RowReference } from '../moment/selectedRow.ts'
-import type { OverviewRow } from '../overview/chapter.ts'
-import { defaultOpenChapter } from '../overview/openChapter.ts'
-import { scanOf } from '../overview/overview.ts'
-import { buildChapterRows } from '../overview/rows/rows.ts'
-import type { Scan } from '../overview/scan/scan.ts'
-import type { ChapterLog } from '../overview/scan/types.ts'
+import type { Overview, OverviewRow } from '../overview/chapter.ts'
 import type { RunIndex } from '../records/runIndex.ts'
 import { explainEvent } from '../steps/explainRow.ts'
 import { type Caption, nonEmptyTexts, Phrases } from '../text/phrases.ts'
-import { SAME_ROUTINE_MS } from './rows.ts'
 import { firstRecordOf } from './sheet.ts'
 import { NO_CPUS } from './repeats.ts'
 import {
@@ -27,36 +20,30 @@ import {
 } from './texts.ts'
 import type { FlowRow } from './types.ts'
 
-const SEARCHED_CHAPTERS = 4
+const SEARCHED_CHAPTERS = 8
 
-/** The newest chapters that were under way at a row, but first the one that the Overview opens at the cursor. */
-function chaptersDuring(scan: Scan, row: FlowRow, cursor: number): readonly ChapterLog[] {
-  const isUnderWay = ({ visibleFromOrdinal, events }: ChapterLog): boolean =>
-    visibleFromOrdinal <= cursor && scan.timeOf(events.at(-1)?.ordinal ?? 0) >= row.fromMs - SAME_ROUTINE_MS
-  const open = defaultOpenChapter(scan, cursor)
-  const contest = contestOf(scan)
-  // The Overview sums up the rounds of a contest, instead of listing them in the chapters of its jobs.
-  const isListed = (chapter: ChapterLog): boolean =>
-    !contest ||
-    firstRecordOf(row) < contest.firstOrdinal ||
-    (contest.kept.includes(chapter) && !contest.isTakenOver(chapter))
-  const chapters = scan.chapters.filter(isUnderWay).filter(isListed).slice(-SEARCHED_CHAPTERS).reverse()
-  return sort(chapters, ({ id }) => id !== open)
+/** The chapter that is open at the cursor, and then the newest ones that had begun at a record. */
+function* chapterIdsFor({ trace, scenario }: RunIndex, overview: Overview, record: number, cursor: number) {
+  const open = overview.defaultChapterAt(cursor)
+  if (open !== null) yield open
+  const begun = pageChapterStarts(trace, scenario).filter(
+    ({ id, firstOrdinal, visibleFromOrdinal }) => id !== open && firstOrdinal <= record && visibleFromOrdinal <= cursor,
+  )
+  for (const { id } of begun.slice(-SEARCHED_CHAPTERS).reverse()) yield id
 }
 
-/** The Overview's row for the same event, if it has one. The chapters' summaries are costly, so it builds only rows. */
+/** The Overview's row for the same event, if it has one. The chapters' summaries are costly, so it reads only rows. */
 function rowInOverview(run: RunIndex, words: Words, row: FlowRow): OverviewRow | null {
   const ordinal = run.trace.sentRecordOf(firstRecordOf(row))
   const cursor = run.trace.ordinalAt(run.timeOf(row.stop) + TRANSIT_MS)
-  const scan = scanOf(run.trace, run.scenario)
-  const phrases = new Phrases(words, run.scenario)
+  const overview = pageOverviewOf(run.trace, run.scenario, words)
   // A note about tasks, such as a pull, may have other records in the Overview, and be complete only later.
   const isAboutTasks = row.arrows.length === 0 && row.tasks.length > 0
   const hasSameTasks = ({ tasks, records }: OverviewRow): boolean =>
     row.tasks.every((id) => tasks.includes(id)) && (records[0] ?? -1) >= ordinal
-  for (const chapter of chaptersDuring(scan, row, cursor)) {
+  for (const chapterId of chapterIdsFor(run, overview, ordinal, cursor)) {
     const rowsAt = (last: number): readonly OverviewRow[] =>
-      buildChapterRows({ scan, phrases, chapter, cursor: last }).filter(({ events }) => events?.kind === row.kind)
+      overview.bodyAt(chapterId, last).rows.filter(({ events }) => events?.kind === row.kind)
     const found = rowsAt(cursor).find(({ records }) => records.includes(ordinal))
     // Its sentences are those of the moment at which it was complete.
     if (found && found.completeOrdinal < cursor)

@@ -2,6 +2,7 @@
 import { sameJson } from '#base/json.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { Lifetimes } from './lifetime.ts'
+import { showsFlow } from './flow.ts'
 import { LookAhead } from './lookAhead.ts'
 import type { Branch, Cursor, Notice, Session, SessionStore } from './session.ts'
 import type { SimClient } from '../simulator/simClient.ts'
@@ -67,8 +68,9 @@ export class SessionWriter {
     if (resumeFrom === branch.id && validRecords < cursor.ordinal) this.client().holdReplay(branch.id, 'goal')
     // Only the record at the cursor is replaced, as when a run that has ended goes on.
     else if (resumeFrom === branch.id && validRecords === cursor.ordinal) this.client().holdReplay(branch.id, cursor.at)
-    // The cut and the first new records come together, so that the page draws once.
-    else if (validRecords > 0) this.client().holdReplay(branch.id, 0)
+    // The cut and the first new records come together, so that the page draws once. Flow is moving, and needs
+    // short tasks instead.
+    else if (validRecords > 0 && !showsFlow(this.session)) this.client().holdReplay(branch.id, 0)
     this.lookAhead.update()
   }
 

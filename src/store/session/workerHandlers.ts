@@ -9,6 +9,7 @@
 import { scanOf } from '#derive/overview/overview.ts'
 import type { Halt } from '#model/protocol.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { showsFlow } from './flow.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 import { type Branch, type Cursor, isAwaitingLink } from './session.ts'
 import type { SimHandlers } from '../simulator/simClient.ts'
@@ -27,7 +28,13 @@ export function makeWorkerHandlers(writer: SessionWriter): SimHandlers {
       writer.setBranch(branchId, { halted: null, seen, revision: branch.revision + 1 })
     },
     // The revision is raised by `onProgress`, which follows each chunk immediately.
-    onChunk: (branchId, chunk) => writer.session.branches[branchId]?.trace.append(chunk),
+    onChunk: (branchId, chunk) => {
+      const { branches, current } = writer.session
+      const branch = branches[branchId]
+      branch?.trace.append(chunk)
+      // Flow is moving. Reading the records here leaves less for the task that draws them.
+      if (branch && branchId === current && showsFlow(writer.session)) scanOf(branch.trace, branch.scenario)
+    },
     onProgress: (branchId, simulatedUntilMs, halted) => onProgress(writer, branchId, simulatedUntilMs, halted),
     onIssues: (branchId, issues) => {
       markFailed(branchId)

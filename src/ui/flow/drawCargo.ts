@@ -91,24 +91,25 @@ export const hasCargo = ({ kind, isMinor }: FlowRow): boolean => !isMinor && kin
 
 const WIDTHS = new WeakMap<Element, number>()
 
-/** At either end of its trip, the cargo is not drawn. */
-export function drawCargo(element: SVGGElement, row: FlowRow, scene: Scene, trip: Trip): void {
-  const isInFlight = trip.part > 0 && trip.part < 1
-  const node = select(element)
-    .selectAll<SVGGElement, unknown>(':scope > .cargo')
-    .data(isInFlight ? [null] : [])
-    .join((enter) => enter.append('g').attr('class', 'cargo').attr('aria-hidden', true))
-    .node()
-  if (!node) return
+/** At either end of its trip, the cargo is not drawn. Returns what is drawn, `app` or `offers`, if anything. */
+export function drawCargo(element: SVGGElement, row: FlowRow, scene: Scene, trip: Trip): string | null {
+  const { fromX, toX, part, ahead } = trip
+  const drawn = element.querySelector<SVGGElement>('.cargo')
+  if (part === 0 || part === 1) {
+    drawn?.remove()
+    return null
+  }
+  const node =
+    drawn ?? (select(element).append('g').attr('class', 'cargo').attr('aria-hidden', true).node() as SVGGElement)
   const cargo = select(node)
-  if (hasChanged(node, trip.ahead)) {
+  if (hasChanged(node, ahead)) {
     node.replaceChildren()
     WIDTHS.set(node, DRAWERS[row.kind]?.(cargo, row, scene, trip) ?? 0)
   }
-  const { fromX, toX, part } = trip
   const width = WIDTHS.get(node) ?? 0
   const left = clamp(fromX + (toX - fromX) * part - width / 2, 1, Math.max(1, scene.width - width - 1))
   cargo
     .attr('transform', `translate(${left} ${arrowY(row) - row.top})`)
     .attr('opacity', Math.min(1, part / FADE_SHARE, (1 - part) / FADE_SHARE))
+  return node.getAttribute('data-cargo')
 }

@@ -59,8 +59,10 @@ export function drawOffer(tag: TagGroup, host: Lane, row: FlowRow, scene: Scene)
   const short = words.with('flow').t('tag.cpus', { count: cpus })
   const widest = greatest(places, ({ width }) => width) ?? { x: 0, width: host.width }
   const fits = (text: string): boolean => textWidth(text) + TEXT_MARGIN_PX + 1 <= widest.width
-  const inside = [words.series([short, gigabytesText(words, mem)]), short].find(fits)
   const width = textWidth(short) + 2 * TEXT_MARGIN_PX
+  const fitsBeside = Math.max(widest.x, host.width - widest.x - widest.width) + TEXT_MARGIN_PX >= width
+  const texts = [words.series([short, gigabytesText(words, mem)]), short, ...(fitsBeside ? [] : [words.number(cpus)])]
+  const inside = texts.find(fits)
   const hasRoomOnRight = host.width - widest.x - widest.width > widest.x
   const beside = { x: hasRoomOnRight ? widest.x + widest.width : widest.x - width, width }
   drawText(tag, host, inside ? widest : beside, top + height / 2 + 4, inside ?? short)

@@ -63,9 +63,8 @@ function isOutdated(last: FlowResult, now: TraceMoment, sheet: FlowSheet, isDue:
   const { result } = last
   const news = importantRowsBetween(sheet, last.now, now)
   if (!isOpen(result) && last.now.at <= now.at && news.length === 0) return false
-  const isAboutWait = ({ framework }: FlowRow): boolean =>
-    isUnfinished(result) && framework === result.subject?.framework
-  const isContradicted = news.some((row) => row.kind === 'status' || isCheckRow(row) || isAboutWait(row))
+  const endsWait = ({ kind }: FlowRow): boolean => result.waiting !== null && (kind === 'offer' || kind === 'accept')
+  const isContradicted = news.some((row) => row.kind === 'status' || isCheckRow(row) || endsWait(row))
   const isOutage = Boolean(result.affected) && isUnfinished(result)
   return isDue || isContradicted || (isOutage && now.at - last.now.at >= MAX_LAG_MS)
 }
