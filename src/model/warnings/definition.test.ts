@@ -35,6 +35,7 @@ const mapping = (protocol, hostPort = 5353) => ({ containerPort: 53, hostPort, p
 const BRIDGE = { networks: [{ mode: 'container/bridge' }] }
 const TWICE = { portMappings: [mapping('tcp'), mapping('udp')] }
 const ONCE = { portMappings: [mapping('udp,tcp')] }
+const MAPPED = { ...BRIDGE, ...docker({}, { portMappings: [{ containerPort: 80, hostPort: 0, servicePort: 10_001 }] }) }
 const zero = (protocol) => ({ healthChecks: [{ protocol, portIndex: 0, maxConsecutiveFailures: 0 }] })
 
 it.each([
@@ -44,6 +45,10 @@ it.each([
   [[update(docker({}, ONCE))], /^\/container\/portMappings: Marathon deletes/],
   [[group({ apps: [app(BRIDGE)] }), update({ id: '/shop/web', ...docker({}, TWICE) })], /host port 5353/],
   [[group({ apps: [app(docker({}, ONCE))] })], /^\/apps\/0\/container\/portMappings: Marathon deletes/],
+  [[submit({ ...MAPPED, portDefinitions: [{ port: 8088 }], requirePorts: true })], /^\/portDefinitions: .*"hostPort"/],
+  [[submit({ ...docker({ network: 'BRIDGE' }), ports: [8088] })], /^\/ports: outside host networking/],
+  [[submit(MAPPED), update({ requirePorts: true })], /^\/requirePorts: outside host networking/],
+  [[group({ apps: [app({ ...MAPPED, ports: [80] })] })], /^\/apps\/0\/ports: outside host networking/],
   [[submit({ dependencies: ['/db'] })], /^\/dependencies\/0: no app or group here has the id "\/db"/],
   [
     [group({ apps: [app({ id: 'database' }), app({ dependencies: ['databse'] })] })],
@@ -82,6 +87,8 @@ it.each([
   [[submit({ ...docker({}, { portMappings: [mapping('tcp', 0), mapping('udp', 0)] }), ...BRIDGE })]],
   [[submit({ dependencies: ['/shop', '/shop/web'] }), group({ apps: [app()] })]],
   [[submit(zero('TCP'))]],
+  [[submit({ ...MAPPED, ports: [10_001], portDefinitions: [{ port: 10_001 }], requirePorts: true })]],
+  [[submit({ ...MAPPED, portDefinitions: [], requirePorts: false })]],
 ])('does not warn: %#', (actions) => expect(warningsOf(...actions)).toEqual([]))
 
 it('finds the constraint that names an agent’s id for as long as the app has it', () => {

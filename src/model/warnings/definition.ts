@@ -46,11 +46,26 @@ function writtenPorts({ ports, portDefinitions }: JsonDocument): readonly unknow
   return portDefinitions ? asObjects(portDefinitions).map(({ port }) => port ?? 0) : asList(ports ?? [0])
 }
 
+/**
+ * The key that asks in vain for a port outside host networking. Apps that an old Marathon has saved repeat their
+ * mappings' service ports there, and ask for nothing. Source: AppNormalization.scala, forDeprecated and apply.
+ */
+function ignoredPortKey(document: JsonDocument, { pod }: App): string | undefined {
+  if (pod) return undefined
+  const mappings = PORT_MAPPING_PATHS.flatMap((path) => asObjects(valueAt(document, path)))
+  const fixedPorts = writtenPorts(document).filter((port) => port !== 0)
+  if (fixedPorts.some((port) => !mappings.some(({ servicePort }) => servicePort === port)))
+    return document['portDefinitions'] ? 'portDefinitions' : 'ports'
+  return document['requirePorts'] === true && fixedPorts.length === 0 ? 'requirePorts' : undefined
+}
+
 /** Source: AppNormalization.scala, maybeDropPortMappings; PortsMatcher.scala, createPortsResources. */
 function* portWarnings(document: JsonDocument, app: App): Generator<Warning> {
   // The app seems to listen on its fixed service port, while the task gets a random host port.
   const servicePort = servicePortOnly(app, writtenPorts(document))
   if (servicePort !== null) yield warning('servicePort', '', { port: String(servicePort) })
+  const ignoredKey = isHostMode(app.networks) ? undefined : ignoredPortKey(document, app)
+  if (ignoredKey) yield warning('portsIgnored', pointer(ignoredKey))
   const keys = PORT_MAPPING_PATHS.find((path) => asObjects(valueAt(document, path)).length > 0)
   if (!keys) return
   const port = repeatedHostPort(app)
@@ -199,7 +214,7 @@ export function definitionWarnings(document: JsonDocument, app: App | null): rea
       ? [...portWarnings(document, app), ...checkPortWarnings(document, app), ...groupRoleWarnings(document, app)]
       : []),
     ...imageWarnings(document),
-    ...requiredPortWarnings(document),
+    ...(app && !isHostMode(app.networks) ? [] : requiredPortWarnings(document)),
     ...healthCheckWarnings(document),
     ...(app ? [...residencyWarnings(document, app), ...realClusterWarnings(document, app)] : []),
   ]

@@ -30,6 +30,7 @@ export type WarningCode =
   | 'servicePort' // The port is only a service port; the task gets a random host port.
   | 'portMappedTwice'
   | 'mappingsDropped' // Marathon deletes port mappings with host networking.
+  | 'portsIgnored' // Outside host networking, `ports`, `portDefinitions` and `requirePorts` give no host port.
   | 'unknownDependency'
   | 'dependencyOnApp' // A group depends on an app, which Marathon ignores.
   | 'killsAtOnce' // In a health check that Mesos runs, a limit of 0 failures does not mean "never kill".

@@ -30,6 +30,8 @@ export default {
     'host port {port} is mapped twice, so the master rejects every task; for both protocols write one mapping with "protocol": "udp,tcp"',
   'warning.mappingsDropped':
     'Marathon deletes port mappings with host networking; to keep them, replace the host network by "networks": [{"mode": "container/bridge"}]',
+  'warning.portsIgnored':
+    'outside host networking, Marathon ignores "requirePorts" and the port numbers in "ports" and "portDefinitions"; for a fixed port on the host, set "hostPort" in a port mapping',
   'warning.unknownDependency': 'no app or group here has the id "{id}", so Marathon ignores this dependency',
   'warning.dependencyOnApp':
     'Marathon ignores this dependency: "{id}" is an app, and a group can depend only on groups',

@@ -28,6 +28,8 @@ export default {
     '主机端口 {port} 被映射了两次，管理节点会拒绝每个任务；要同时使用两种协议，请只写一个映射并设置 "protocol": "udp,tcp"',
   'warning.mappingsDropped':
     '使用主机网络时 Marathon 会删除端口映射；要保留它们，请把主机网络改为 "networks": [{"mode": "container/bridge"}]',
+  'warning.portsIgnored':
+    '不使用主机网络时，Marathon 会忽略 "requirePorts" 以及 "ports" 和 "portDefinitions" 中的端口号；要使用固定的主机端口，请在端口映射中设置 "hostPort"',
   'warning.unknownDependency': '这里没有 ID 为 "{id}" 的应用或组，而 Marathon 会忽略不存在的依赖',
   'warning.dependencyOnApp': 'Marathon 会忽略此依赖："{id}" 是应用，而组只能依赖组',
   'warning.checkWithoutPort': '这个检查没有指定端口，所以永远不会通过；请加上 "portIndex": 0',
