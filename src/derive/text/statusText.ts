@@ -1,6 +1,6 @@
 /** Chooses how the status of an answer begins, for `explain` and the Why? dialog. */
 import type { Findings, OutsideScheduler } from '#model/explanation.ts'
-import { oldServingCount } from '#model/headcount.ts'
+import { oldServingCount, versionsBeforeRollback } from '#model/headcount.ts'
 import { censusClauses, statusIn } from './censusText.ts'
 import { censusTranslator } from './factText.ts'
 import { type NamingFormats, whyText } from './whyText.ts'
@@ -22,7 +22,8 @@ export function statusDetails(words: NamingFormats, findings: Findings): readonl
   if (outside) return [...clauses, ...outsideSentences(words, findings, outside)]
   const lacksNewVersion = status.serving - oldServingCount(status) < status.wanted
   if (!findings.waiting || !lacksNewVersion || !leadsWithCount(findings)) return clauses
-  return [...clauses, censusTranslator(words)('census.newWaits')]
+  const isRollback = versionsBeforeRollback(status).length > 0
+  return [...clauses, censusTranslator(words)(isRollback ? 'census.rollbackWaits' : 'census.newWaits')]
 }
 
 function outsideSentences(words: NamingFormats, { scheduler, waiting }: Findings, outside: OutsideScheduler) {

@@ -127,6 +127,7 @@ function unusualLabels(run: SeenRun, segment: Segment, instances: readonly Censu
       : [long, plain]
   const [count, old] = [instancesOfKind({ instances }, 'cutOff').length, instancesOfKind({ instances }, 'old').length]
   if (count > 0) return [t('count.cutOff', { counts, count }), t('count.cutOff', { counts: short, count }), short]
+  if (instances.some(({ awaitsRollback }) => awaitsRollback)) return [counts, short]
   if (old > 0)
     return [t(old < serving ? 'count.someOld' : 'count.allOld', { counts, old, fresh: serving - old }), short]
   return believed === serving ? null : [short]

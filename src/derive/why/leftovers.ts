@@ -135,8 +135,9 @@ export function hangingKillFacts(search: FitSearch): WhyFacts {
   if (schedulerThrottleCause(search) || agentFits.filter(isActive).some(fitsIfOffersReturn)) return {}
   const history = historyOf(moment)
   const hangs = (task: Task): boolean => {
+    if (task.app === '' || task.app === workload.appState?.id) return false
     const isOverdue = (stopDecisionOf(task, moment.ordinal)?.atMs ?? Infinity) + LASTING_MS <= moment.at
-    if (!isOverdue || task.app === '' || task.app === workload.appState?.id) return false
+    if (!isOverdue) return false
     const step = stepAt(task.steps, moment.ordinal)
     return step?.state !== 'ended' && step?.state !== 'unreachable' && !hasDied(step)
   }

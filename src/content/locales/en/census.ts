@@ -23,6 +23,12 @@ export default {
   'census.allOld': '{all}, still the old version',
   'census.noneRestarted': '{all}, not restarted yet',
   'census.someOld': '{all}, {old} old and {newest} new',
+  'census.allOnVersion': { one: '{all}, still on version {versions}', other: '{all}, still on versions {versions}' },
+  'census.someOnVersion': {
+    one: '{all}, {old} still on version {versions}',
+    other: '{all}, {old} still on versions {versions}',
+  },
+  'census.rollbackWaits': 'The rollback is still waiting.',
   'census.newWaits': 'The new version is still waiting.',
   'census.only': 'That instance is',
   'census.onlyTask': 'That task is',

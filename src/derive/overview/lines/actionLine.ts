@@ -9,8 +9,10 @@
  *
  * A consequence has a full `text` and a `brief` one. A chapter's `origin` says what began it.
  */
+import { killsHost } from '#model/actions/traits.ts'
 import { whyImpossibleAt } from '#model/errors/refusal.ts'
 import { isAlive } from '../../history/instances.ts'
+import { stepsUntil } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
 import { actionText, chapterRemark } from './actionText.ts'
 import type { Caption } from '../../text/phrases.ts'
@@ -83,7 +85,7 @@ export function actionLine(context: LineContext): ChapterLine {
     details: () => [
       ...skippedActionSentences(context),
       ...duplicateProcessSentences(context),
-      generalExplanation(context),
+      !hasReturnedUnnoticed(context) && generalExplanation(context),
     ],
     facts: () => [...consequences.flatMap(({ facts = [] }) => facts), ...duplicateProcesses(context)],
   }
@@ -173,6 +175,17 @@ function captionOf(context: LineContext, consequences: readonly Consequence[]): 
   const headline = (masterLeads ?? main)?.headline || generalText(context, 'headline') || phrases.t('after.other')
   const rule = duplicatesRule ?? ((!masterLeads && main?.explanation) || generalExplanation(context))
   return { ...phrases.caption(headline, sentences.join(phrases.words.gap)), ...(rule && { rule }) }
+}
+
+/** Whether the hosts that lost power came back before the master missed them, so that its pings played no part. */
+function hasReturnedUnnoticed({ scan, chapter, cursor }: LineContext): boolean {
+  if (!killsHost(chapter.action)) return false
+  return chapter.subjectsAt(cursor).every((agent) => {
+    const steps = stepsUntil(scan.history.component(agent)?.steps ?? [], cursor)
+    const since = steps.filter(({ ordinal }) => ordinal >= chapter.firstOrdinal)
+    const end = since.find(({ states }) => states.length === 0 || states.includes('unreachable'))
+    return end?.states.length === 0
+  })
 }
 
 /** What this kind of action does in general; may be empty. */

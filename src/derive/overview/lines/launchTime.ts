@@ -12,8 +12,9 @@ import type { Task } from '../../history/types.ts'
 import { isSampledCoarsely } from '../../history/thresholds.ts'
 
 import { acceptedTasks } from '../context.ts'
-import { faultBetween, runningTasks, taskStepAt } from '../facts.ts'
+import { countsAt, faultBetween, runningTasks, taskStepAt } from '../facts.ts'
 import { diagnoseAt, stretchesBetween } from '../waits.ts'
+import { finishesEarlierUpgrade } from './versions.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** A shorter time needs no explanation. */
@@ -28,11 +29,22 @@ export interface LaunchTime {
   readonly remark: string
 }
 
-/** Null if nothing was launched, and after a wait, which the chapter before has timed. */
+/** Whether the chapter began in the middle of a deployment, as with the loss of an instance during an upgrade. */
+export function continuesDeployment(context: WorkloadContext): boolean {
+  const {
+    chapter: { root },
+    workload,
+  } = context
+  if (finishesEarlierUpgrade(context)) return true
+  const isAboutLostTask = root.origin === 'loss' || root.events[0]?.task !== undefined
+  return isAboutLostTask && countsAt(workload, root.firstOrdinal - 1)?.deploying === true
+}
+
+/** Null if nothing was launched, or the launch began in an earlier chapter, so that this one has only a part of it. */
 export function describeLaunchTime(context: WorkloadContext): LaunchTime | null {
   const { phrases, chapter } = context
   const lastToRun = newRunningTasks(context).at(-1)
-  if (!lastToRun || chapter.isSequel) return null
+  if (!lastToRun || chapter.isSequel || continuesDeployment(context)) return null
   const { fromMs, toMs } = launchPeriod(context)
   const durationMs = toMs - fromMs
   const time = phrases.duration(durationMs)

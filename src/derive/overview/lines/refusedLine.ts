@@ -33,14 +33,15 @@ function schedulerRefusalLine(context: LineContext, responseOrdinal: number): Ch
   const { phrases, chapter } = context
   const scheduler = phrases.framework(String(chapter.action?.['framework']))
   const fullMessage = refusalText(context, responseOrdinal)
-  const statement = phrases.t('line.refused', { scheduler, message: briefRefusal(context, responseOrdinal) })
+  const briefMessage = briefRefusal(context, responseOrdinal)
+  const statement = phrases.t('line.refused', { scheduler, message: briefMessage })
   const keptKey = keptKeysText(context, conflictingKeys)
   return {
     ...sharedFields(context, statement, responseOrdinal),
     result: phrases.t('brief.rejected'),
     caption: () => phrases.caption(phrases.t('head.rejected', { scheduler }), phrases.sentence(fullMessage), keptKey),
-    // The statement may have shortened the scheduler's message, which we then add in full.
-    details: () => [!statement.includes(fullMessage) && fullMessage, keptKey],
+    // The statement has only the first sentence of the scheduler's message.
+    details: () => [fullMessage.slice(briefMessage.length).replace(/^\.?\s*/, ''), keptKey],
   }
 }
 

@@ -83,7 +83,9 @@ export function describeStoppedApp(context: WorkloadContext): WorkloadLineParts 
   const hasProcesses = census.rows.some(({ hasProcess }) => hasProcess)
   const last = ends.findLast(({ step }) => step.ordinal >= chapter.firstOrdinal)
   const failed = last?.step.end.status === 'TASK_FAILED' ? [lostTask(scan, last.task, last.step)] : []
-  const time = phrases.duration(moment.atMs - scan.timeOf(chapter.root.firstOrdinal))
+  // Without a request of its own, as when a group's update removes the app, the chapter may end up to a second late.
+  const endMs = last && !chapter.root.action ? last.step.atMs : moment.atMs
+  const time = phrases.duration(endMs - scan.timeOf(chapter.root.firstOrdinal))
   const wordingIfAllEnded = app.presence === 'present' ? 'stopped' : 'gone'
   return {
     ...textsFor(context, hasProcesses ? 'stopping' : wordingIfAllEnded),

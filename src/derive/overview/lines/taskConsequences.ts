@@ -3,6 +3,7 @@
  * action's chapter say which tasks it concerns, and the history says what holds for them.
  */
 import { isTerminal } from '#model/taskState.ts'
+import { hasEndedOtherwise } from '../../history/causes.ts'
 import { type EndedTasks, endedTasksAt } from '../../history/endedTasks.ts'
 import { type Instances, instancesInMaster, masterStateAt } from '../../history/instances.ts'
 import type { Task } from '../../history/types.ts'
@@ -41,7 +42,9 @@ export function statusConsequences(context: LineContext): readonly Consequence[]
   // The master answers a reconciliation with the last state that it has forwarded, even if it knows of an end.
   const reportedEnds = new Set(tasksOf(reports.filter(({ update }) => !update || isTerminal(update.state))))
   const tasks = unique(tasksOf(reports)).filter((task) =>
-    isTerminal(stateOf(task)) ? reportedEnds.has(task) : stateOf(task) !== '',
+    isTerminal(stateOf(task))
+      ? reportedEnds.has(task) && !hasEndedOtherwise(scan, task, chapter.firstOrdinal, ordinal)
+      : stateOf(task) !== '',
   )
   const earlier = earlierEnds(
     context,

@@ -81,7 +81,8 @@ function countText(words: Words, app: AppState): string {
 
 export function withOldCount(words: Words, app: AppState, all: string): string {
   const count = countOf(app, 'old')
-  return count === 0 ? all : words.with('apps').t(count === app.serving ? 'allOld' : 'someOld', { all, count })
+  if (count === 0 || app.instances.some(({ awaitsRollback }) => awaitsRollback)) return all
+  return words.with('apps').t(count === app.serving ? 'allOld' : 'someOld', { all, count })
 }
 
 const agentsOf = (app: AppState, kind: InstanceKind): readonly string[] => [
