@@ -95,11 +95,12 @@ describe('an answer', () => {
 
   it('counts and ranks fixes by serving instances', () => {
     const { en, fixes } = answer(read('equal-fixes'), 40, WEB, ONLY_FIXES)
-    expect(en.split('\n').slice(-2)).toEqual([
+    expect(en.split('\n').slice(-3)).toEqual([
+      '- Repair the link between master and agent-1, and restart agent-2: if done now, 3 of 3 are serving at 44.1 s',
       '- Restart agent-2: if done now, 3 of 3 are serving at 44.1 s; 1 instance stays cut off',
       '- Repair the link between master and agent-1: if done now, 2 of 3 are serving at 40 s; it leaves 1 instance missing',
     ])
-    expect(fixes[0]).toMatchObject({ observed: { running: 2, serving: 3 }, price: { missing: 1, cutOff: 1 } })
+    expect(fixes[1]).toMatchObject({ observed: { running: 2, serving: 3 }, price: { missing: 1, cutOff: 1 } })
   })
 
   it('does not call the cluster full if a task group fits on no single agent', () => {

@@ -2,6 +2,7 @@
 import { historyOf } from '#derive/history/history.ts'
 import { serviceIn, summarize } from '#derive/history/service.ts'
 import { isApp, stepAt } from '#derive/history/steps.ts'
+import type { EndCause } from '#derive/history/types.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { Explanation } from '#model/explanation.ts'
 import type { Course, Forecast } from '#model/fixes.ts'
@@ -30,18 +31,23 @@ export function startTimes(run: Replay, scheduler: string | null, afterMs: numbe
 const startsTask = (...args: Parameters<typeof startTimes>): boolean => startTimes(...args).length > 0
 
 /** When the tasks of a batch framework are lost, between the question and a time. */
-export function lossTimes(run: Replay, { at, scheduler }: Explanation, untilMs: number): number[] {
+export function lossTimes(
+  run: Replay,
+  { at, scheduler }: Explanation,
+  untilMs: number,
+  causes: readonly EndCause[] = ['lost'],
+): number[] {
   const { ordinal } = run.momentAt(untilMs)
   return historyOf(run).tasks.flatMap(({ framework, workload, steps }) => {
     const step = framework === scheduler && !isApp(workload) ? stepAt(steps, ordinal) : undefined
-    return step?.state === 'ended' && step.end.cause === 'lost' && step.atMs > at ? step.atMs : []
+    return step?.state === 'ended' && causes.includes(step.end.cause) && step.atMs > at ? step.atMs : []
   })
 }
 
 /** What has become of a queue by `endMs`. */
 export function queueEnd(run: Replay, asked: Explanation, endMs: number, isWaiting: boolean) {
   const { at, scheduler } = asked
-  const losses = lossTimes(run, asked, endMs)
+  const losses = lossTimes(run, asked, endMs, ['lost', 'teardown'])
   const queueEmptyAtMs = isWaiting ? undefined : startTimes(run, scheduler, at, endMs).at(-1)
   return {
     ...(queueEmptyAtMs !== undefined && { queueEmptyAtMs }),

@@ -22,8 +22,10 @@ export function withFixes<S extends Subject>(explanation: Explanation<S>, remedi
 }
 
 /** The documented keys of an answer, without those that only its text needs. */
-export function publicAnswer<Answer extends Findings & Remedies>(answer: Answer): Omit<Answer, 'census' | 'course'> {
-  const { census: _census, course: _course, ...documented } = answer
+export function publicAnswer<Answer extends Findings & Remedies>(
+  answer: Answer,
+): Omit<Answer, 'census' | 'course' | 'tried'> {
+  const { census: _census, course: _course, tried: _tried, ...documented } = answer
   return documented
 }
 

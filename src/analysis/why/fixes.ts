@@ -148,8 +148,9 @@ function* outlookWithoutFix(plan: Plan, unchanged: Trial): Generator<void, Parti
 /** Tries the candidates, and then finds out when the wait would end without them. */
 function* resultOfTrials(search: Search): Generator<Remedies | void, Remedies> {
   const { waiting, at } = search.plan.problem.explanation
-  const { fixes, changesTried, changesSkipped, lastFailure } = yield* tryCandidates(search)
-  const result = { ...search.baseResult, fixes, changesTried }
+  const { fixes, tried, changesSkipped, lastFailure } = yield* tryCandidates(search)
+  const changesTried = tried.length
+  const result = { ...search.baseResult, fixes, changesTried, ...(fixes.length === 0 && changesTried > 0 && { tried }) }
   // Report the fixes now, because the unchanged run may take long. `changesPlanned` marks a result as not yet final.
   yield { ...result, changesPlanned: changesTried }
   const unchangedLaunchMs = yield* search.unchanged.findLaunch(search.isBudgetSpent)

@@ -103,7 +103,7 @@ describe('a batch queue', () => {
     const document = queue(10, actions, { cpus: 2, runMs: 30_000 }, { failoverTimeoutMs: 100_000 })
     const { tasksAtOnce, en } = answerAt({ ...document, agents: [{ ...AGENT, id: 'n', count: 2 }] }, 20, BUILDS)
     expect(tasksAtOnce).toBeUndefined()
-    expect(en).toContain('it will still be waiting')
+    expect(en).toMatch(/2 tasks are lost for good at 90.5\ss. Why it is still waiting then/)
   })
 
   it('does not wait for a task that the master has rejected', () => {

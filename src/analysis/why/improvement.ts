@@ -13,6 +13,7 @@
  * 3. `improvementStart` searches that period for the first millisecond of the improvement.
  */
 import { partitionPoint } from '#base/search.ts'
+import { knownEnd } from '#derive/history/endedTasks.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { isSchedulerGone } from '#derive/why/connections.ts'
 import { isWaiting } from '#derive/why/instances.ts'
@@ -98,7 +99,15 @@ function finishedOrReconnectedStart(run: Replay, baseline: Baseline, periods: re
   const earlierPeriod = periods.find(({ startMs }) => isFixedAt(run, baseline, startMs))
   if (earlierPeriod) return earlierPeriod.startMs
   // Case 2. A framework also stops waiting when its tasks are lost, so we check that it still has them.
-  const atEnd = confirmedWorkloadOf(run.momentAt(endMs), baseline.subject)
-  const hasKeptTasks = atEnd !== null && atEnd.serving > 0 && atEnd.wanted === baseline.workload.wanted
+  const { wanted = 0 } = confirmedWorkloadOf(run.momentAt(endMs), baseline.subject) ?? {}
+  const kept = wanted + finishedSinceQuestion(run, baseline)
+  const hasKeptTasks = kept > 0 && kept === baseline.workload.wanted
   return hasKeptTasks ? improvementStart(run, baseline, baseline.questionMs, endMs) : null
+}
+
+function finishedSinceQuestion(run: Replay, { workload, questionMs }: Baseline): number {
+  return historyOf(run).tasks.filter(({ framework, steps }) => {
+    const end = knownEnd(steps)
+    return framework === workload.framework && end?.end.cause === 'finished' && end.atMs > questionMs
+  }).length
 }

@@ -8,7 +8,7 @@ import type { Why } from '#model/explanation.ts'
 import type { Fix, FixKind, FixLabel, Price, RemovedSetting, Safeguard } from '#model/fixes.ts'
 import { DOCKER_ONLY_SETTINGS } from '#model/marathon/dockerOnly.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
-import { type Comparison, type Displaced, workloadsOf } from './displaced.ts'
+import { type Comparison, type Displaced, wantedBy, workloadsOf } from './displaced.ts'
 import type { Ending } from './ending.ts'
 import { lostService } from './fixHarm.ts'
 import type { Plan } from './plan.ts'
@@ -74,6 +74,17 @@ function missingForGood(
   return NO_ROOM.has(diagnose(moment, goal.subject).why) ? workload.awaitingOfferCount : 0
 }
 
+/** BCS does not stop a process that it no longer lists, such as one that was starting when it was deleted. */
+function orphanCount({ owner }: Plan, { changed }: Comparison): number {
+  const { moment } = changed
+  const apps = owner.app === null ? [] : workloadsOf(moment, owner)
+  const serving = apps
+    .flatMap((app) => censusAt(moment, app))
+    .filter(({ state, reach }) => state === 'serving' && !reach)
+  const unlisted = serving.filter(({ belief, mustStop }) => belief === 'unlisted' && !mustStop)
+  return Math.min(unlisted.length, serving.length - wantedBy(moment, owner))
+}
+
 export function priceOf(
   plan: Plan,
   label: FixLabel,
@@ -93,6 +104,7 @@ export function priceOf(
   const serving = rows.filter(({ state }) => state === 'serving')
   const cutOff = Math.min(serving.filter(({ reach, isOld }) => reach && !isOld).length, missing)
   const old = Math.min(serving.filter(({ isOld }) => isOld).length, missing - cutOff)
+  const orphans = orphanCount(plan, comparison)
   return {
     ...lost,
     safeguards: [...safeguards],
@@ -101,6 +113,7 @@ export function priceOf(
     missing,
     ...(cutOff > 0 && { cutOff }),
     ...(old > 0 && { old }),
+    ...(orphans > 0 && { orphans }),
   }
 }
 

@@ -18,6 +18,7 @@ import { actsOn, takesDown } from '#model/actions/traits.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { AppFailures } from '#model/trace/series.ts'
 import { isFixedAt, improvedSinceMs } from './improvement.ts'
+import { markedAnywayAtMs, pendingPingEndMs } from './lateRepair.ts'
 import type { Replay } from './replay.ts'
 import { requiredUptimeMs } from './trialDurations.ts'
 import type { Baseline } from './betterCounts.ts'
@@ -40,8 +41,10 @@ export class Trial {
   launchesAtMs: number | null = null
   /** The last failure that followed a launch. */
   failureAfterLaunch: AppFailures | null = null
+  /** Whether the master has marked an agent unreachable that a repair had brought back. Only a later launch counts. */
+  wasRepairTooLate = false
   readonly replay: Replay
-  /** Replaced by `restartSearchAfter` whenever a launch does not last. */
+  /** Replaced whenever a launch does not last. */
   private goal: TrialGoal
   private simulatedUntilMs = 0
   private hasRunEnded = false
@@ -91,7 +94,7 @@ export class Trial {
   private *checkForLaunchAt(untilMs: number): Generator<void, void> {
     yield* this.advance(untilMs)
     const launchMs = improvedSinceMs(this.replay, this.goal)
-    if (launchMs === null) return
+    if (launchMs === null || !(yield* this.outlastsLostPings(launchMs))) return
     const { subject } = this.goal
     // A rollback or a forced update launches another definition, which may fail in its own way.
     const moment = this.replay.momentAt(Math.max(launchMs, this.goal.questionMs))
@@ -99,6 +102,20 @@ export class Trial {
     const minUptimeMs = Math.max(this.goal.minUptimeMs, workload ? requiredUptimeMs({ moment, workload }) : 0)
     if (minUptimeMs > 0 && 'app' in subject) yield* this.recordLaunchIfLasting(subject.app, launchMs, minUptimeMs)
     else this.launchesAtMs = launchMs
+  }
+
+  /** Whether a launch holds beyond the timeout of a ping that was lost before a repair. If not, the search goes on. */
+  private *outlastsLostPings(launchMs: number): Generator<void, boolean> {
+    const { goal, replay } = this
+    const fromMs = Math.max(launchMs, goal.questionMs)
+    const untilMs = pendingPingEndMs(replay, fromMs)
+    if (untilMs === null) return true
+    yield* this.advance(untilMs)
+    const markedMs = markedAnywayAtMs(replay, goal, fromMs, untilMs)
+    if (markedMs === null) return true
+    this.wasRepairTooLate = true
+    this.goal = { ...goal, waitStartMs: markedMs + 1, questionMs: markedMs + 1 }
+    return false
   }
 
   private *recordLaunchIfLasting(app: string, launchMs: number, minUptimeMs: number): Generator<void, void> {

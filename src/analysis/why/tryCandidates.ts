@@ -2,7 +2,7 @@
  * Tests proposed changes of a scenario (candidates), to find those that help a waiting app or framework (fixes).
  * A `Trial` simulates one run and watches it for the wanted launch. `fixOf` compares that with waiting.
  */
-import type { Fix, Remedies } from '#model/fixes.ts'
+import type { Fix, FixLabel, Remedies } from '#model/fixes.ts'
 import type { Change } from './changes/change.ts'
 import type { Plan } from './plan.ts'
 import { compareHarm, isHarmless } from './price.ts'
@@ -25,27 +25,28 @@ export interface Search extends Controls {
 export function* tryCandidates(search: Search) {
   const { plan, runs, waiting, isBudgetSpent, baseResult } = search
   const fixes = new Map<Fix, Change>()
-  let changesTried = 0
+  const tried: FixLabel[] = []
   let changesSkipped = plan.skipped
   let lastFailure: string | undefined // Why a task that a candidate had launched did not stay up.
   for (const [index, candidate] of plan.candidates.entries()) {
     if (isRedundant(candidate.change, fixes)) continue
     const candidatesLeft = plan.candidates.length - index
-    if (changesTried > 0 && isBudgetSpent()) {
+    if (tried.length > 0 && isBudgetSpent()) {
       changesSkipped += candidatesLeft
       break
     }
     // A drastic change (a last resort) is not proposed if waiting leads to a launch too, only later.
     if (candidate.change.isLastResort && (yield* waiting.findLaunch(isBudgetSpent)) !== null) continue
+    const changesTried = tried.length
     yield { ...baseResult, fixes: leastHarmful(fixes), changesTried, changesPlanned: changesTried + candidatesLeft }
     const trial = yield* startTrial(plan, runs, candidate.document)
     if (!trial) continue
-    changesTried += 1
+    tried.push(candidate.change.label)
     lastFailure = trial.failureAfterLaunch?.message || lastFailure
     const fix = yield* fixOf(plan, candidate, trial, search)
     if (fix && isWorthListing(fix, candidate.change, fixes)) fixes.set(fix, candidate.change)
   }
-  return { fixes: leastHarmful(fixes), changesTried, changesSkipped, lastFailure }
+  return { fixes: leastHarmful(fixes), tried, changesSkipped, lastFailure }
 }
 
 /** Each fix with the change that was proposed for it. */

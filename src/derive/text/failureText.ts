@@ -67,7 +67,8 @@ export function failureSentences(
 /** What to check if the scenario itself makes the app fail. The run does not show why a real one would. */
 export function brokenText(words: Formats, { kind, container }: Failures): string {
   if (kind === 'fetch' && container) return words.say(words.sentencesOf('why')['broken.artifacts'], { container })
-  const hasOwnText = kind === 'pull' || kind === 'fetch' || kind === 'health' || kind === 'finished'
+  const hasOwnText =
+    kind === 'pull' || kind === 'fetch' || kind === 'health' || kind === 'finished' || kind === 'memory'
   return words.say(words.sentencesOf('why')[hasOwnText ? (`broken.${kind}` as const) : 'broken'], {})
 }
 

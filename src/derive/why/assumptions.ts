@@ -1,5 +1,7 @@
-/** The simulator executes neither commands nor checks, so "it is running" rests on assumptions that we must state. */
+/** The simulator executes no images, commands or checks, so "it is running" rests on assumptions that we must state. */
+import { fieldOf, listOf, memberAt } from '#base/json.ts'
 import type { AssumedCheck, Findings } from '#model/explanation.ts'
+import { embeddedPod } from '#model/marathon/podDocument.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import { hostWarningsAt } from '#model/warnings/hosts.ts'
@@ -57,12 +59,19 @@ export function assumedChecksOf(
   return assumedChecks.length > 0 ? { assumedChecks } : {}
 }
 
+function hasImage({ app }: AppPoint): boolean {
+  const pod = embeddedPod(app)
+  if (pod) return listOf(pod, 'containers').some((container) => fieldOf(container, 'image'))
+  return Boolean(memberAt(app, ['container', 'docker', 'image']))
+}
+
 export function assumptionsOf(
   moment: TraceMoment,
   pending: PendingWorkload,
-): Pick<Findings, 'assumesRunning' | 'assumedChecks'> {
+): Pick<Findings, 'assumesImage' | 'assumesRunning' | 'assumedChecks'> {
   const { appState, kind } = pending
   return {
+    ...(kind === 'marathon' && appState && hasImage(appState) && { assumesImage: true }),
     ...(kind === 'marathon' && appState && hasUnsimulatedCommand(appState) && { assumesRunning: true }),
     ...assumedChecksOf(moment, pending),
   }

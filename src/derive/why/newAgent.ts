@@ -3,7 +3,8 @@
  * scenario's JSON as the user writes it, and `scenario` its parsed form. A `demand` is resources and constraints.
  */
 import { isHostnameField } from '#model/marathon/hosts.ts'
-import { rollups } from 'd3'
+import { partitionPoint } from '#base/search.ts'
+import { greatest, rollups } from 'd3'
 import { type PreparedConstraint, fieldAttribute, meetsConstraint, type Site } from '#model/marathon/constraints.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import type { FixKind, FixFacts } from '#model/fixes.ts'
@@ -20,6 +21,8 @@ import { allocatableToRoles } from './search.ts'
 
 /** The value for a field that only has to differ from those of the other agents, as for `rack UNIQUE`. */
 const NEW_VALUE = 'new'
+/** Rather than one agent that is more than this many times as large as any other, we add several of the usual size. */
+const MAX_SIZE_FACTOR = 3
 const DEFAULT_PORTS = [31_000, 32_000] as const
 
 export interface NewAgent {
@@ -40,7 +43,7 @@ export interface Shortage {
   readonly roles: readonly string[]
 }
 
-/** Returns a copy of an existing agent if it is sufficient for all waiting instances, else a custom one. */
+/** Returns copies of an existing agent, or a custom one if none fits an instance or a slightly larger one fits all. */
 export function designAgent(shortage: Shortage, scenario: Scenario, document: ScenarioDocument): NewAgent {
   const valuesByField = differingValues(shortage)
   const valueCounts = [...valuesByField.values()].map(({ length }) => length)
@@ -51,14 +54,23 @@ export function designAgent(shortage: Shortage, scenario: Scenario, document: Sc
   if (valuesByField.size > 0)
     return differingAgents({ ...shortage, demand: demandPerAgent }, valuesByField, count, scenario)
   const specs = new Map(scenario.agents.map((spec) => [spec.id, spec]))
-  for (const entry of document.agents) {
+  const models = document.agents.flatMap((entry) => {
     const [agentDocument = entry] = expandAgent(entry)
     const existing = specs.get(agentDocument.id)
-    if (!existing || !copyFits(shortage, demandPerAgent, existing, scenario)) continue
-    const agent = { id: nextAgentId(scenario, count), ...(count !== 1 && { count }), ...copyableFields(agentDocument) }
-    return { agents: [agent], does: 'addAgentLike', facts: { agent: existing.id, count } }
-  }
-  return customAgent(demandPerAgent, traitsFor(shortage, scenario), count, scenario)
+    if (!existing) return []
+    const fits = (instances: number) => copyFits(shortage, demandOfMany(shortage.demand, instances), existing, scenario)
+    return { agentDocument, capacity: fits(1) ? partitionPoint(1, perAgent, (instances) => fits(instances + 1)) : 0 }
+  })
+  const { agentDocument, capacity = 0 } = greatest(models, (model) => model.capacity) ?? {}
+  const isCustomOneModest = capacity < perAgent && perAgent <= MAX_SIZE_FACTOR * capacity
+  if (!agentDocument || capacity === 0 || isCustomOneModest)
+    return customAgent(demandPerAgent, traitsFor(shortage, scenario), count, scenario)
+  return copiesOf(agentDocument, Math.max(count, Math.ceil(shortage.missing / capacity)), scenario)
+}
+
+function copiesOf(model: AgentDocument, count: number, scenario: Scenario): NewAgent {
+  const agent = { id: nextAgentId(scenario, count), ...(count !== 1 && { count }), ...copyableFields(model) }
+  return { agents: [agent], does: 'addAgentLike', facts: { agent: model.id, count } }
 }
 
 const valuesOf = (field: string, sites: readonly Site[]) =>

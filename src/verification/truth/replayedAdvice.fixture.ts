@@ -7,6 +7,7 @@ import { act, agents, ask, batch, frameworks, quota } from '#analysis/why/retold
 import { makeRng, nextInt, type RngState } from '#base/rng.ts'
 import { wordsFor } from '#content/locales/allLanguages.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
+import type { Remedies } from '#model/fixes.ts'
 import { applyPatch } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { effectText } from '#derive/text/fixText.ts'
@@ -15,6 +16,7 @@ import { whyText } from '#derive/text/whyText.ts'
 import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { endCauseOfStep, stepAt } from '#derive/history/steps.ts'
+import type { ComponentStep } from '#derive/history/types.ts'
 import { chance, pick } from '../fuzz/cluster.ts'
 import { answersOf } from './experiments.fixture.ts'
 import { userRun } from './userRun.fixture.ts'
@@ -96,6 +98,24 @@ export const shrinkingCluster: Draw = (rng, seed) => {
   return [{ ...document, actions }, ...subjects]
 }
 
+/**
+ * An agent is lost shortly before the run ends, and the master waits for a single ping. So most questions come after
+ * that ping was lost, when a repair is too late to keep the agent from being marked unreachable.
+ */
+export const lateRepair: Draw = (rng, seed) => {
+  const instances = nextInt(rng, 2, 4)
+  const plain: Draw = () => [cluster([agents(2, 'cpus:4;mem:4096')], [web(rng, { cpus: 2, instances })]), WEB]
+  const [document, ...subjects] = pick(rng, [plain, plain, plain, teams, bcs])(rng, seed)
+  const fault = pick(rng, [
+    act(31_000, 'cutLink', { between: ['n-1', 'master'] }),
+    act(31_000, 'cutLink', { between: ['n-2', 'master'] }),
+    act(31_000, 'cutOneWay', { from: 'master', to: 'n-1' }),
+    act(31_000, 'powerOff', { agent: 'n-1' }),
+  ])
+  const actions = [...(document.actions ?? []).filter(({ atMs }) => atMs < 25_000), fault]
+  return [{ ...document, actions, master: { agentPingTimeoutMs: 20_000, maxAgentPingTimeouts: 1 } }, ...subjects]
+}
+
 export const appsOf =
   (generate: typeof userRun): Draw =>
   (_, seed) => {
@@ -125,8 +145,14 @@ export interface Statement {
   readonly minutes?: number | undefined
 }
 
-/** The forecast and the first fix at a random moment of a generated run at which something waits. */
-export function statementsOf(seed: number, draw = DRAWS[seed % DRAWS.length] as Draw): readonly Statement[] {
+interface Advice {
+  readonly document: ScenarioDocument
+  readonly asked: Explanation
+  readonly remedies: Remedies
+}
+
+/** The answer at a random moment of a generated run at which something waits. Null if nothing does. */
+export function adviceOf(seed: number, draw = DRAWS[seed % DRAWS.length] as Draw): Advice | null {
   const rng = makeRng(seed, 'replayed advice')
   const [drawn, ...subjects] = draw(rng, seed)
   const document = { ...drawn, seed, untilMs: 70_000 }
@@ -136,34 +162,42 @@ export function statementsOf(seed: number, draw = DRAWS[seed % DRAWS.length] as 
     const at = nextInt(rng, 4000, end.at)
     const moment = { ...end, at, ordinal: end.trace.ordinalAt(at) }
     const asked = explain(moment, pick(rng, subjects))
-    if (asked.since === null) continue
-    const remedies = findFixes(document, moment, asked, BUDGET)
-    const words = wordsFor('en', 'chapters')
-    const forecast = hasForecast(remedies) ? nextText(words, remedies, asked) : ''
-    const fixes = remedies.fixes.slice(0, 1).map((fix) => {
-      const patched = applyPatch(document, fix.change)
-      if (!patched.ok) throw new Error(patched.error.message)
-      return {
-        text: `${fix.does}: ${effectText(words, fix, at, asked)}`,
-        document: withoutActionsAfter(document, at, patched.value as ScenarioDocument),
-        asked,
-        fromMs: fix.fromMs,
-      }
-    })
-    return [
-      {
-        text: forecast,
-        minutes: remedies.course?.minutes,
-        document: withoutActionsAfter(document, at),
-        asked,
-        fromMs: at,
-      },
-      { text: withoutFixText(words, remedies, asked) ?? '', document, asked, fromMs: at },
-      ...fixes,
-    ].filter(({ text }) => / (?:at|from) [\d,.]+ s|again and again|waiting then|ends up|still be waiting/.test(text))
+    if (asked.since !== null) return { document, asked, remedies: findFixes(document, moment, asked, BUDGET) }
   }
-  return []
+  return null
 }
+
+/** The forecast and the first fix. */
+export function statementsIn(advice: Advice | null): readonly Statement[] {
+  if (!advice) return []
+  const { document, asked, remedies } = advice
+  const { at } = asked
+  const words = wordsFor('en', 'chapters')
+  const forecast = hasForecast(remedies) ? nextText(words, remedies, asked) : ''
+  const fixes = remedies.fixes.slice(0, 1).map((fix) => {
+    const patched = applyPatch(document, fix.change)
+    if (!patched.ok) throw new Error(patched.error.message)
+    return {
+      text: `${fix.does}: ${effectText(words, fix, at, asked)}`,
+      document: withoutActionsAfter(document, at, patched.value as ScenarioDocument),
+      asked,
+      fromMs: fix.fromMs,
+    }
+  })
+  return [
+    {
+      text: forecast,
+      minutes: remedies.course?.minutes,
+      document: withoutActionsAfter(document, at),
+      asked,
+      fromMs: at,
+    },
+    { text: withoutFixText(words, remedies, asked) ?? '', document, asked, fromMs: at },
+    ...fixes,
+  ].filter(({ text }) => / (?:at|from) [\d,.]+ s|again and again|waiting then|ends up|still be waiting/.test(text))
+}
+
+export const statementsOf = (seed: number, draw?: Draw): readonly Statement[] => statementsIn(adviceOf(seed, draw))
 
 /** By then all new instances serve, and just before, the deployment was still under way or one was missing. */
 function endsUpgradeAt(atMs: number, document: ScenarioDocument, asked: Explanation): boolean {
@@ -205,6 +239,15 @@ function lostTaskCount(document: ScenarioDocument, asked: Explanation, atMs: num
     const step = stepAt(steps, moment.ordinal)
     return framework === asked.scheduler && step?.state === 'ended' && step.end.cause === 'lost' && step.atMs > asked.at
   }).length
+}
+
+function lastMarkingMs(document: ScenarioDocument, untilMs: number): number {
+  const { components } = historyOf(momentOf({ ...document, untilMs }, untilMs))
+  const isMarked = (step?: ComponentStep): boolean => step?.states.includes('unreachable') ?? false
+  const markings = components.flatMap(({ steps }) =>
+    steps.filter((step, k) => isMarked(step) && !isMarked(steps[k - 1])),
+  )
+  return Math.max(0, ...markings.map(({ atMs }) => atMs))
 }
 
 const STATED_EVENT =
@@ -288,6 +331,8 @@ function happensAsStated({ text, document, asked, fromMs }: Statement): boolean 
     return !waiting || facts.how === 'deleted'
   }
   const heldAt = (ms: number): boolean => (running ? answerAt(ms).instances.running >= Number(running) : holdsAt(ms))
-  const before = EARLIER_MS.map((ms) => atMs - ms).filter((ms) => ms > fromMs)
+  // After a late repair, the count holds for a moment before the master marks the agent unreachable all the same.
+  const sinceMs = /^(?:healLink|restartAgent)/.test(text) ? Math.max(fromMs, lastMarkingMs(document, atMs)) : fromMs
+  const before = EARLIER_MS.map((ms) => atMs - ms).filter((ms) => ms > sinceMs)
   return around.some((ms) => holdsAt(ms) && !heldAt(ms - 1)) && !before.some(heldAt)
 }

@@ -6,21 +6,48 @@ import { FULL_BUDGET } from '#analysis/why/budget.ts'
 import { findFixes } from '#analysis/why/fixes.ts'
 import { momentOf } from '#analysis/why/incidents.fixture.ts'
 import { explain } from '#derive/why/explain.ts'
-import { appsOf, holdsInReplay, shrinkingCluster, statementsOf } from './replayedAdvice.fixture.ts'
+import { relapseAfter } from './lastingFixes.fixture.ts'
+import {
+  adviceOf,
+  appsOf,
+  holdsInReplay,
+  lateRepair,
+  shrinkingCluster,
+  statementsIn,
+  statementsOf,
+} from './replayedAdvice.fixture.ts'
 import { savedRun, seeds } from './seeds.fixture.ts'
 
 const SEEDS = seeds(12, { nightly: 24 })
 /** 40: a loop with pauses of minutes. 62: a queue refills a gap. 90: an update brings the failure. */
 const RARE_SEEDS = [40, 62, 90]
 
-it.each([...SEEDS, ...RARE_SEEDS])('the forecast and the first fix hold in a replay: seed %i', (seed) => {
-  const wrong = statementsOf(seed).filter((statement) => !holdsInReplay(statement))
-  expect(wrong.map(({ text }) => text)).toEqual([])
+/** The statements that a replay refutes, and the fixes whose effect does not last. */
+function faultsOf(advice: ReturnType<typeof adviceOf>): readonly string[] {
+  const wrong = statementsIn(advice).filter((statement) => !holdsInReplay(statement))
+  const relapses = advice?.remedies.fixes.map((fix) => relapseAfter(fix, advice.document, advice.asked)) ?? []
+  return [...wrong.map(({ text }) => text), ...relapses.filter((text) => text !== null)]
+}
+
+it.each([...SEEDS, ...RARE_SEEDS])('the forecast and the fixes hold in a replay: seed %i', (seed) => {
+  expect(faultsOf(adviceOf(seed))).toEqual([])
 })
 
 it.each(SEEDS.slice(0, SEEDS.length / 4 + 1))('they hold after overlapping faults: seed %i', (seed) => {
-  const wrong = statementsOf(seed, shrinkingCluster).filter((statement) => !holdsInReplay(statement))
-  expect(wrong.map(({ text }) => text)).toEqual([])
+  expect(faultsOf(adviceOf(seed, shrinkingCluster))).toEqual([])
+})
+
+it.each(SEEDS.slice(0, SEEDS.length / 2 + 1))('they hold if a repair comes late: seed %i', (seed) => {
+  expect(faultsOf(adviceOf(seed, lateRepair))).toEqual([])
+})
+
+it('the replay rejects a repair that comes after the last ping was lost', () => {
+  const { document } = savedRun('fixes/late-repair')
+  const inTime = answerAt(document, 85, { app: '/web' }, FULL_BUDGET)
+  const [repair] = inTime.fixes
+  expect(relapseAfter(repair, document, inTime)).toBeNull()
+  const late = JSON.parse(JSON.stringify(repair).replaceAll('85000', '95000'))
+  expect(relapseAfter(late, document, { ...inTime, at: 95_000 })).toMatch(/^healLink: a task is given up at 1058\d\d/)
 })
 
 it('the replay rejects another final cause or count, and a loop that does not happen', () => {

@@ -3,6 +3,7 @@
  * (`explanation.why`, variant `facts.how`) come before those about capacity. `../fixes.ts` simulates them.
  * A proposer is a function that returns the changes of one kind, or none if they do not apply to the problem.
  */
+import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { withResubmissions } from './bcs.ts'
 import { relaxBcsConstraints } from './bcsConstraints.ts'
 import { combineChanges, type WaitProblem, type Change } from './change.ts'
@@ -50,6 +51,16 @@ function preventFailures(problem: WaitProblem): readonly Change[] {
   ]
 }
 
+/** A rollback gives up the update, so it comes after the changes that complete it. */
+const ROLLBACK_COST = 5
+
+/** For a new version that fits on no agent, unless only the app's own old instances are in its way. */
+function rollBackMisfit(problem: WaitProblem): readonly Change[] {
+  const { why, facts, failures } = problem.explanation
+  if (failures || facts.oldOn || !NO_MATCH_REASONS.some((reason) => reason === why)) return []
+  return rollBack(problem).map((change) => ({ ...change, cost: ROLLBACK_COST, isLastResort: true }))
+}
+
 const CAPACITY_PROPOSERS = [
   releaseLeftovers,
   lowerDemands,
@@ -61,6 +72,7 @@ const CAPACITY_PROPOSERS = [
   fewestAgents,
   raiseLimit, // Of the role's quota.
   addAgentAndRelaxChecks,
+  rollBackMisfit,
 ]
 
 export function proposeChanges(problem: WaitProblem): readonly Change[] {

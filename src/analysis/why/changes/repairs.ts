@@ -7,7 +7,7 @@
  * `explanation.why` is the diagnosed cause of the wait, and `facts.how` its variant (listed in model/whyFacts.ts).
  */
 import { historyOf } from '#derive/history/history.ts'
-import { stateInMaster, runningScheduler, hasExited } from '#derive/why/connections.ts'
+import { stateInMaster, runningScheduler, hasExited, isSchedulerGone } from '#derive/why/connections.ts'
 import { maintenanceOf } from '#derive/why/maintenance.ts'
 import { agentsStartedBy, hasLeftCluster, agentSnapshots } from '#derive/why/agentSnapshots.ts'
 import type { Site } from '#model/marathon/constraints.ts'
@@ -36,7 +36,38 @@ export function repairs(problem: WaitProblem): readonly Change[] {
     ...recoverLostLaunch(problem),
     ...withLinkRepairs(problem, restartDepartedAgents(problem)),
     ...restartDaemons(problem),
+    ...repairAllFaults(problem),
   ]
+}
+
+/** More faults than this would make the label of their repair unreadable. */
+const MAX_JOINT_REPAIRS = 5
+/** A drain ends only once the scheduler has acknowledged its kills, and until then a reactivation is refused. */
+const RECONNECT_MS = 2 * ACTION_GAP_MS
+
+/** Faults that overlap may each keep the app waiting, so that only the repair of all helps. */
+function repairAllFaults(problem: WaitProblem): readonly Change[] {
+  const { moment, workload } = problem
+  const { framework } = workload
+  const scheduler = isSchedulerGone(moment, framework) ? schedulerRestart(problem) : null
+  const contact = [
+    ...(hasExited(moment, 'master') ? [masterRestart(problem)] : []),
+    ...(scheduler ? [scheduler] : []),
+    ...linkRepairs(problem),
+  ]
+  const agents = agentSnapshots(moment, framework, 'registered').flatMap(({ agent, availability }) => {
+    if (availability === 'down') return endMaintenance(problem, agent)
+    if (availability === 'unreachable' && hasExited(moment, agent)) return restartAgent(problem, agent)
+    if (availability !== 'deactivated' && availability !== 'draining') return []
+    const reactivate = addActionOp(problem, { do: 'reactivateAgent', agent }, contact.length > 0 ? RECONNECT_MS : 0)
+    return makeChange([reactivate], 'reactivateAgent', { agent })
+  })
+  const parts = [...contact, ...agents, ...restartDaemons(problem)]
+  // A reactivation may still come too early. It is listed only if it brings more than the other repairs alone.
+  const withoutReactivations = parts.filter(({ label }) => label.does !== 'reactivateAgent')
+  return [withoutReactivations, parts]
+    .filter(({ length }) => length >= 2 && length <= MAX_JOINT_REPAIRS)
+    .map((joint) => ({ ...combineChanges(joint), supersededBy: joint.map(({ label }) => label.does) }))
 }
 
 /** A failing new version on an unavailable agent needs both: neither the repair nor the rollback helps alone. */
@@ -50,7 +81,7 @@ export function rollBackAndRestoreCluster(problem: WaitProblem): readonly Change
 
 /** Repairs links and agents. If the master or the scheduler is down, each of these repairs includes its restart. */
 function restoreCluster(problem: WaitProblem): readonly Change[] {
-  const restart = controlPlaneRestart(problem)
+  const restart = problem.explanation.why === 'MasterGone' ? masterRestart(problem) : schedulerRestart(problem)
   const changes = [...linkRepairs(problem), ...withLinkRepairs(problem, makeAgentsAvailable(problem))]
   if (!restart) return changes
   // A batch framework may have filled the cluster already. Its queued tasks then need a new agent besides the restart.
@@ -68,11 +99,12 @@ function withLinkRepairs(problem: WaitProblem, agentRepairs: readonly Change[]):
   })
 }
 
-/** Restarts the master or the scheduler, if one is down. */
-function controlPlaneRestart(problem: WaitProblem): Change | null {
+const masterRestart = (problem: WaitProblem): Change => actionChange(problem, 'restartMaster', { do: 'restartMaster' })
+
+/** Null if the scheduler is running, or cannot return. */
+function schedulerRestart(problem: WaitProblem): Change | null {
   const { moment, workload, explanation } = problem
   const { framework } = workload
-  if (explanation.why === 'MasterGone') return actionChange(problem, 'restartMaster', { do: 'restartMaster' })
   // Marathon refuses to register anew while it has instances in its store. Source: MesosSchedulerDriverFactory.scala.
   const isRemovedMarathon = workload.kind === 'marathon' && explanation.facts.how === 'removed'
   if (isRemovedMarathon || runningScheduler(moment, framework) !== null) return null

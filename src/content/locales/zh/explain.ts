@@ -13,6 +13,5 @@ export default {
   fixes: '以下改动有效，每一项都在这次运行上试过：',
   optionalFixes: '如果不想等待，以下改动有效，每一项都在这次运行上试过：',
   fix: '{fix}：{effect}',
-  noFix: '试过的 {count} 项改动都没有帮助。',
   skipped: '还有 {count} 项改动没有尝试；可以用 --thorough 尝试。',
 }

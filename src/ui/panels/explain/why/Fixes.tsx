@@ -6,6 +6,7 @@
  * `next` if nothing is changed, which we show above the list.
  */
 import type { Words } from '#content/locales/words.ts'
+import { triedText } from '#derive/text/fixText.ts'
 import { endsByItself, hasForecast, nextText, toldChange, withoutFixText } from '#derive/text/nextText.ts'
 import { diagnose } from '#derive/why/explain.ts'
 import type { InstanceFindings } from '#derive/why/instanceFindings.ts'
@@ -92,17 +93,15 @@ export function Forecast({ subject, cursor, remedies, now }: ForecastProps): Rea
   )
 }
 
-/** Says that the wait ends by itself, or that no change helped. */
+/** Says that the wait ends by itself, or what was tried in vain. */
 function resultNote(words: Words, remedies: Remedies, now: InstanceFindings, isFailureQuotedAbove: boolean): string {
   const { t, gap } = words.with('why')
-  const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway: failureMessage } = remedies
+  const { launchesAnywayAtMs, tried, changesSkipped = 0, failsAnyway: failureMessage } = remedies
   const outlook = withoutFixText(words, remedies, now)
   if (launchesAnywayAtMs !== null || endsByItself(remedies)) return outlook ?? ''
   const notes = outlook === null ? [] : [outlook]
-  if (fixes.length === 0 && changesTried > 0) {
-    const quotesFailure = failureMessage !== undefined && !isFailureQuotedAbove
-    notes.push(quotesFailure ? t('noneLasts', { message: failureMessage }) : t('none', { count: changesTried }))
-  }
+  if (tried) notes.push(triedText(words, tried))
+  if (failureMessage !== undefined && !isFailureQuotedAbove) notes.push(t('noneLasts', { message: failureMessage }))
   if (changesSkipped > 0) notes.push(t('skipped', { count: changesSkipped }))
   return notes.join(gap)
 }

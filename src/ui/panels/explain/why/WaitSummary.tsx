@@ -35,6 +35,7 @@ export function WaitSummary({ explanation, owner }: Readonly<{ explanation: Expl
   const status = statusIn(explanation)
   const [all, details] = [countText(words, status), statusDetails(words, explanation)]
   const isFailing = explanation.failures?.looping === true
+  const failingText = words.t(explanation.failures?.kind === 'finished' ? 'finishing' : 'failing', { name })
   const statement = leadsWithCount(explanation) ? countStatement(words, status, name) : null
   if (hasNoTasksLeft(explanation) && statement === null) return <Heading text={words.t('noTasksLeft', { name })} />
   const { why, since } = explanation
@@ -46,14 +47,14 @@ export function WaitSummary({ explanation, owner }: Readonly<{ explanation: Expl
     const sentences = isFailing && statement === null ? [] : [count, ...details, ...assumptionTexts(words, explanation)]
     return (
       <>
-        {isFailing ? <Heading text={words.t('failing', { name })} /> : null}
+        {isFailing ? <Heading text={failingText} /> : null}
         {sentences.length > 0 ? <Paragraph text={sentences.join(words.gap)} /> : null}
       </>
     )
   }
   const facts = factsWithoutFailureMessage(explanation)
   const obstacles = obstaclesText(words, explanation)
-  const headline = isFailing ? words.t('failing', { name }) : (statement ?? words.t('waits', { name }))
+  const headline = isFailing ? failingText : (statement ?? words.t('waits', { name }))
   const count =
     statement === null && since !== null && !facts.deleting
       ? words.t('since', { s: words.number(since / 1000, 1), all })
