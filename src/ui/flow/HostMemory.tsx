@@ -12,7 +12,7 @@ import { cumsum, sum } from 'd3'
 import type { ReactNode } from 'react'
 import { fillOf } from '../theme/fills.ts'
 import { useWords } from '../widgets/context.ts'
-import { textWidth } from '../widgets/textWidth.ts'
+import { widthOf } from '../widgets/textWidth.ts'
 import { useOwnerColor } from '../widgets/useOwnerColor.ts'
 import { Hatched } from './Hatched.tsx'
 import type { HostContents } from './hostContents.ts'
@@ -58,9 +58,10 @@ export function HostMemory(props: HostMemoryProps): ReactNode {
   }
   const bar = rectOf(totalMb, totalMb)
   const labels = labelsOf(words, props)
-  const label = labels.find((one) => textWidth(one) <= host.width - (isNarrow ? 0 : bar.x)) ?? labels.at(-1)
-  // Below the free end of the bar, if the bar is long enough.
-  const labelEnd = Math.max(bar.x + bar.width, Math.min(host.width, bar.x + textWidth(label ?? '')))
+  const roomPx = host.width - (isNarrow ? 2 : bar.x + 2)
+  const label = labels.find((one) => widthOf(one, '12px') <= roomPx) ?? labels.at(-1) ?? ''
+  // Below the free end of the bar, if that is long enough.
+  const labelX = isNarrow ? host.width / 2 : bar.x + Math.max(bar.width, widthOf(label, '12px'))
   const usedMb = sum(using, ({ mem }) => mem)
   const used = words.t('memory', { used: partOfTotalText(words, 'mem', usedMb, host.mem) })
   const description = words.series([used, labels[0] ?? ''])
@@ -84,7 +85,7 @@ export function HostMemory(props: HostMemoryProps): ReactNode {
           <rect {...rectOf(request.mem - freeMem, totalMb - freeMem)} rx={3} data-missing />
         </g>
       ) : null}
-      <text x={labelEnd} y={y + height + LABEL_PX}>
+      <text x={labelX} y={y + height + LABEL_PX}>
         {label}
       </text>
     </g>

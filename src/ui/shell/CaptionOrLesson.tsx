@@ -60,6 +60,13 @@ function CaptionBox(): ReactNode {
   useListener(view, 'click', ({ target }) => {
     if (target instanceof Element && target.closest('[data-step-through]')) setOpen(false)
   })
+  // The sender's note says what to look for, so it comes before the result.
+  const hasNote = useSession(({ arrival }) => Boolean(arrival?.note))
+  const introduction = (
+    <ErrorBoundary>
+      <SharedRun hasRoom={!isPhone || isOpen} isCut={isCut} />
+    </ErrorBoundary>
+  )
   return (
     <div
       className={styles.words}
@@ -69,6 +76,7 @@ function CaptionBox(): ReactNode {
       data-cut={isCut || undefined}
     >
       <ClosedLesson />
+      {hasNote ? introduction : null}
       <div
         ref={view}
         className={styles.captionView}
@@ -83,9 +91,7 @@ function CaptionBox(): ReactNode {
         </div>
       </div>
       <SkipButton />
-      <ErrorBoundary>
-        <SharedRun hasRoom={!isPhone || isOpen} isCut={isCut} />
-      </ErrorBoundary>
+      {hasNote ? null : introduction}
       {isPhone && (isFlow || !isPlaying) ? (
         <Button variant="link" className={styles.more} aria-expanded={isOpen} onClick={toggle}>
           {t(isOpen ? 'shell.less' : 'shell.more')}
