@@ -13,7 +13,7 @@ async function newVisitor(browser: Browser, options: BrowserContextOptions): Pro
   return (await browser.newContext(options)).newPage()
 }
 
-test('a note reaches its recipient, below the result, and survives a reload', async ({ mesoscope, page, browser }) => {
+test('a note reaches its recipient, above the result, and survives a reload', async ({ mesoscope, page, browser }) => {
   const overview = new Overview(mesoscope)
   await overview.open()
   await overview.example('plain')

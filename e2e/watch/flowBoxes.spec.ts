@@ -23,7 +23,13 @@ async function goToTime(mesoscope: Mesoscope, atMs: number): Promise<void> {
 }
 
 /** Opens Flow, paused at a time, on a cluster whose first host has three instances of /web. */
-async function openAt(mesoscope: Mesoscope, atMs: number, actions: readonly object[] = [], hosts = 2): Promise<void> {
+async function openAt(
+  mesoscope: Mesoscope,
+  atMs: number,
+  actions: readonly object[] = [],
+  hosts = 2,
+  frameworks: readonly object[] = [],
+): Promise<void> {
   const { page } = mesoscope
   await mesoscope.open('#/s/playground?v=1')
   await page.evaluate((scenario) => window.mesoscope.load(scenario), {
@@ -32,6 +38,7 @@ async function openAt(mesoscope: Mesoscope, atMs: number, actions: readonly obje
     frameworks: [
       { id: 'marathon', kind: 'marathon' },
       { id: 'batch', kind: 'batch', role: 'batch', suppressWhenIdle: true, tasks: [] },
+      ...frameworks,
     ],
     actions: [{ atMs: 7000, do: 'submitApp', framework: 'marathon', app: WEB }, ...actions],
     untilMs: 120_000,
@@ -155,6 +162,58 @@ test('a picture has the open popover, and strikes dead tasks through', async ({ 
   expect(svg).not.toContain('Restart agent-1')
   // The host's block, and the three tasks in the popover.
   expect(svg.match(/text-decoration="line-through"[^>]*>\/web</g)).toHaveLength(4)
+})
+
+test.describe('on a phone, Flow has 45% of the height', () => {
+  test.use({ viewport: { width: 390, height: 664 } })
+
+  async function expectRoom(page: Page): Promise<void> {
+    await expect(page.getByRole('option', { name: /^ping \d of 5/ }).last()).toBeInViewport()
+    expect((await page.locator('[data-flow]').boundingBox()).height).toBeGreaterThanOrEqual(0.45 * 664)
+  }
+
+  test('in a shared link, whose note comes before the result', async ({ mesoscope, page }) => {
+    await openAt(mesoscope, 115_000, [POWER_OFF])
+    await expect(page).toHaveURL(/at=\d{3}/)
+    const say = Buffer.from('agent-1 lost power. Why does it take so long until /web is back?').toString('base64url')
+    const link = `${page.url()}&h=${say}&say=${say}`
+    await page.goto('about:blank')
+    await page.goto(link)
+    await expectRoom(page)
+    const headline = page.locator('[data-caption] h2')
+    for (const one of [headline, page.getByRole('button', { name: 'Watch how it happened' })])
+      await expect(one).toBeInViewport({ ratio: 0.99 })
+    const note = await page.locator('[data-shared-note]').boundingBox()
+    expect(note.y).toBeLessThan((await headline.boundingBox()).y)
+  })
+
+  test('in the demo, with its answers, the pings and the outage’s figures', async ({ page }) => {
+    await page.goto('/?lesson=demo&p=5')
+    const answers = page.locator('[data-question] button')
+    await expect(answers.last()).toBeInViewport({ ratio: 0.99 })
+    await expectRoom(page)
+    await answers.first().click()
+    await expect(page.getByText('pulling the image')).toBeInViewport({ ratio: 0.99 })
+    await expectRoom(page)
+  })
+})
+
+test('the boxes of three schedulers and nine hosts cut no text at 1366×650', async ({ mesoscope, page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  const hoarder = { id: 'reports', kind: 'hoarder', role: 'reports', startAtMs: 15_000 }
+  await openAt(mesoscope, 28_500, COMPETITION, 9, [hoarder])
+  await expect(page.locator('[data-head]', { hasText: 'share' })).toHaveCount(3)
+  await expect(page.locator('[data-offered-to=reports]')).toHaveCount(9)
+  const outside = await page.locator('[data-flow] [data-head] :is(text, b, small, strong)').evaluateAll((texts) =>
+    texts.flatMap((text) => {
+      const range = document.createRange()
+      range.selectNodeContents(text)
+      const { left, right, top, bottom } = range.getBoundingClientRect()
+      const box = text.closest('[data-head]').getBoundingClientRect()
+      return left < box.left || right > box.right || top < box.top || bottom > box.bottom ? text.textContent : []
+    }),
+  )
+  expect(outside).toEqual([])
 })
 
 test('on a phone, a popover is a sheet above the play buttons', async ({ mesoscope, page }) => {

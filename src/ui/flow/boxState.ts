@@ -63,6 +63,9 @@ export function beliefText(words: FeatureWords<'flow'>, { thinks, names, hosts }
   })
 }
 
+/** A narrower belief leaves out its hosts. */
+const MIN_HOST_NAME_PX = 80
+
 /** The lines of the fullest form of a belief that fits its box. Long names and long lists give way to the verb. */
 export function fittedBelief(
   words: FeatureWords<'flow'>,
@@ -82,7 +85,7 @@ export function fittedBelief(
     return words.t(`thinks.${verb}`, params)
   }
   const choices = [
-    ...(verb === thinks ? [beliefText(words, { ...belief, names: shortened })] : []),
+    ...(width >= MIN_HOST_NAME_PX ? [beliefText(words, { ...belief, names: shortened })] : []),
     about(words.list(shortened)),
     about(words.series(shortened)),
   ]

@@ -77,8 +77,9 @@ export function useFlowSheet(lesson: Lesson, progress: LessonProgress, place: Pa
   const format = usePartTexts(lesson, progress.part)
   const isAtMoment = useIsAtStop(progress) && place === 'atPart'
   const isShown = useOpenPanels(({ answer, isAtEnding }) => !answer?.from && !isAtEnding) && isAtMoment
-  const { callouts = [] } = lesson.parts[progress.part] as Part
+  const { callouts = [], showsResult = false } = lesson.parts[progress.part] as Part
   const earlierUntil = useSession((session) => earlierUntilOf(lesson, progress, place, session))
+  const isAtResult = isShown && showsResult
   const action = isShown ? nextScriptedAction(lesson, progress) : null
   const labels = isShown
     ? callouts.map(({ lane, title, text }) => ({ lane, title: format(title), text: format(text) }))
@@ -86,10 +87,10 @@ export function useFlowSheet(lesson: Lesson, progress: LessonProgress, place: Pa
   // The card renders at each move of the cursor, and Flow must not follow unless something has changed.
   useLayoutEffect(() => {
     const shown = flowLessonStore.getState()
-    if (sameJson([shown.earlierUntil, shown.callouts, shown.next?.action ?? null], [earlierUntil, labels, action]))
-      return
+    const before = [shown.earlierUntil, shown.isAtResult, shown.callouts, shown.next?.action ?? null]
+    if (sameJson(before, [earlierUntil, isAtResult, labels, action])) return
     const next = action && { action, press: () => void advanceLesson(app) }
-    flowLessonStore.setState({ earlierUntil, callouts: labels, next })
+    flowLessonStore.setState({ earlierUntil, isAtResult, callouts: labels, next })
   })
   useLayoutEffect(() => () => flowLessonStore.setState(flowLessonStore.getInitialState()), [])
 }
