@@ -36,12 +36,11 @@ export function Share(props: SchedulerShare & FigureProps): ReactNode {
   const hasDetails = isLarge && !isNarrow
   const label = turn === 'lowest' && isLarge ? t(isNarrow ? 'share.lowest.short' : 'share.lowest') : t('share')
   return (
-    <span className={styles.figure} data-large={isLarge || undefined}>
+    <span className={styles.figure} data-large={isLarge || undefined} style={{ color }}>
       <span>
-        <b style={{ color }}>{percent}</b>{' '}
-        <small className={isNarrow && !isLarge ? 'unseen' : undefined}>{label}</small>
+        <b>{percent}</b> <small className={isNarrow && !isLarge ? 'unseen' : undefined}>{label}</small>
       </span>
-      <svg width={width} height={height + 2} style={{ color }} data-picture aria-hidden>
+      <svg width={width} height={height + 2} data-picture aria-hidden>
         <rect x={insetPx} y={1} width={barPx} height={height} rx={3} />
         <rect x={insetPx} y={1} width={usedPx} height={height} rx={3} data-used />
         {offeredPx >= 1 ? <Hatched x={insetPx + usedPx} y={1} width={offeredPx} height={height} /> : null}
@@ -60,10 +59,10 @@ export function Serving({ framework, app, serving, width, isLarge, isNarrow }: U
   const { t, number } = useWords('flow')
   const color = useOwnerColor()({ framework, app })
   return (
-    <span className={styles.figure} data-large={isLarge || undefined}>
-      {isLarge ? <strong style={{ color }}>{truncate(app, width - 4)} </strong> : null}
+    <span className={styles.figure} data-large={isLarge || undefined} style={{ color }}>
+      {isLarge ? <strong>{truncate(app, width - 4)} </strong> : null}
       <span>
-        <b style={{ color }}>{number(serving)}</b> <small>{t('serving')}</small>
+        <b>{number(serving)}</b> <small>{t('serving')}</small>
       </span>
       {isLarge && !isNarrow ? <small> {t('upgrading')}</small> : null}
     </span>
