@@ -1,7 +1,9 @@
 /** Flow's boxes and their popovers. `ui/flow/Heads.test.tsx` and `truth.test.ts` check what the boxes say. */
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
+import { DEMO } from '#features/lessons/content/lessons/demo.ts'
 import { expectAccessible } from '../pages/accessible.ts'
+import { withAnyValues } from '../pages/lesson.ts'
 import type { Mesoscope } from '../pages/mesoscope.ts'
 import { expect, test } from '../test.ts'
 
@@ -188,7 +190,11 @@ test.describe('on a phone, Flow has 45% of the height', () => {
   })
 
   test('in the demo, with its answers, the pings and the outage’s figures', async ({ page }) => {
-    await page.goto('/?lesson=demo&p=5')
+    await page.goto('/?lesson=demo')
+    for (const { title } of DEMO.parts.slice(0, 4)) {
+      await expect(page.getByRole('heading', { name: withAnyValues(title.en) }).last()).toBeVisible()
+      await page.keyboard.press('PageDown')
+    }
     const answers = page.locator('[data-question] button')
     await expect(answers.last()).toBeInViewport({ ratio: 0.99 })
     await expectRoom(page)
