@@ -1,5 +1,5 @@
 /** The box with the caption or the lesson. On a phone it is low, and More opens the rest of a caption that it cuts. */
-import { type ReactNode, useEffect, useRef, useState, memo } from 'react'
+import { type ComponentProps, type ReactNode, useEffect, useRef, useState, memo } from 'react'
 import { ClosedLesson, useClosedLesson } from '#features/lessons/ui/lessons/ClosedLesson.tsx'
 import { LessonSlot } from '#features/lessons/ui/lessons/LessonSlot.tsx'
 import { isPlayingRows } from '#store/playback/moment.ts'
@@ -36,6 +36,14 @@ const DeferredCaption = memo(function DeferredCaption(): ReactNode {
   )
 })
 
+function Introduction(props: ComponentProps<typeof SharedRun>): ReactNode {
+  return (
+    <ErrorBoundary>
+      <SharedRun {...props} />
+    </ErrorBoundary>
+  )
+}
+
 function CaptionBox(): ReactNode {
   const { t } = useWords()
   const view = useRef<HTMLDivElement>(null)
@@ -62,11 +70,7 @@ function CaptionBox(): ReactNode {
   })
   // The sender's note says what to look for, so it comes before the result.
   const hasNote = useSession(({ arrival }) => Boolean(arrival?.note))
-  const introduction = (
-    <ErrorBoundary>
-      <SharedRun hasRoom={!isPhone || isOpen} isCut={isCut} />
-    </ErrorBoundary>
-  )
+  const introduction = <Introduction hasRoom={!isPhone || isOpen} isCut={isCut} />
   return (
     <div
       className={styles.words}
