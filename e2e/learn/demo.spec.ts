@@ -135,7 +135,10 @@ test.describe('with reduced motion', () => {
     expect([view, scenario.actions.at(-1)]).toMatchObject(['flow', { do: 'updateApp', atMs: at + 1 }])
   })
 
-  test('plays in an embedded page, and prints Flow in its handout', async ({ mesoscope, page }) => {
+  test('plays in an embedded page, and prints each box under its lane, and each callout’s line', async ({
+    mesoscope,
+    page,
+  }) => {
     await demoAt(mesoscope, 1, '&embed=1')
     await expect(page.locator('[data-kind=offer]:not([data-earlier])')).toBeVisible()
     const shown = await demoAt(mesoscope, 0)
@@ -145,6 +148,24 @@ test.describe('with reduced motion', () => {
     await expect(page.getByRole('img', { name: 'Nothing is waiting any more' })).toBeAttached({ timeout: 60_000 })
     const svg = await picture.evaluate(async ({ src }) => decodeURIComponent(src))
     for (const text of ['ping 2 of 5', 'powered off']) expect(svg).toContain(text)
+
+    const first = await page.getByRole('img', { name: /^A cluster with/ }).evaluate(({ src }) => {
+      const drawing = new DOMParser().parseFromString(decodeURIComponent(src.replace(/^[^,]*,/, '')), 'image/svg+xml')
+      const xOf = (element: Element) => Number(element.getAttribute('x'))
+      const names = [...drawing.querySelectorAll('text')].filter((one) =>
+        /^(You|Marathon|Master|agent-\d)$/.test(one.textContent),
+      )
+      const lines = [...drawing.querySelectorAll('rect[width="1.5"]')].map(xOf)
+      const nearestName = (x: number) => names.toSorted((a, b) => Math.abs(xOf(a) - x) - Math.abs(xOf(b) - x))[0]
+      return {
+        boxes: names.toSorted((a, b) => xOf(a) - xOf(b)).map((one) => one.textContent),
+        callouts: lines.map((x) => nearestName(x).textContent),
+      }
+    })
+    expect(first).toEqual({
+      boxes: ['You', 'Marathon', 'Master', 'agent-1', 'agent-2', 'agent-3'],
+      callouts: ['Marathon', 'Master', 'agent-2'],
+    })
   })
 
   test('a trainer’s lesson in Flow leads to the controls of its tasks', async ({ mesoscope, page }) => {

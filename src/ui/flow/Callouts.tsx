@@ -20,8 +20,11 @@ export function Callouts({ callouts, ...view }: CalloutsProps): ReactNode {
   return (
     <dl className={styles.callouts} data-callouts>
       {placed.map(({ x, title, text }, index) => (
-        <div key={index} style={{ marginLeft: x }} data-without-box={x === 0 || undefined}>
-          <dt>{title}</dt>
+        <div key={index} style={{ marginLeft: x }}>
+          <dt>
+            {x === 0 ? null : <i className={styles.line} />}
+            {title}
+          </dt>
           <dd>{text}</dd>
         </div>
       ))}

@@ -26,7 +26,8 @@ export function FlowShot({ earlierUntil, callouts, width: available }: FlowShotP
   const now = playbackMoment(useApp().store.getState())
   const words = { ...useWords(), hidesCauses: useHidesCauses() }
   const colorOf = useOwnerColor()
-  const lanes = useLanes(available)
+  // A picture is drawn off the screen, where sticky boxes would move to the window's edge.
+  const lanes = { ...useLanes(available), isSticky: false }
   const width = lanes.totalWidth
   const sheet = flowSheetOf(now)
   const nowY = sheet.yAt(now)
