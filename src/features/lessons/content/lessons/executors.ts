@@ -113,8 +113,8 @@ export const EXECUTORS = lesson({
       subjects: [lastRowOf(arrived('StatusUpdateMessage', { to: 'driver:custom' })), highlight('agent', 'agent-1')],
       title: both('Two tasks in one executor', '一个执行器，两个任务'),
       text: both(
-        'The frame around the two blocks on agent-1 is their executor. Neither task reported TASK_STARTING: the executor decides which states to report. Next comes BCS, Tencent’s BlueKing Container Service, which goes a step further.',
-        'agent-1 上框住两个方块的边框就是它们的执行器。两个任务都没有上报 TASK_STARTING：上报哪些状态由执行器决定。接下来是更进一步的 BCS（腾讯蓝鲸容器服务）。',
+        'In the cluster picture, the frame around these tasks is their executor. Neither task reported TASK_STARTING: the executor decides which states to report. Next comes BCS, Tencent’s BlueKing Container Service, which goes a step further.',
+        '在集群图中，框住这些任务的边框就是它们的执行器。两个任务都没有上报 TASK_STARTING：上报哪些状态由执行器决定。接下来是更进一步的 BCS（腾讯蓝鲸容器服务）。',
       ),
       notes: both(
         'Compare the states with those of the first task: no executor reports TASK_STAGING, and TASK_STARTING may be missing.',

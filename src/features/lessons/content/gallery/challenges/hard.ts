@@ -38,8 +38,8 @@ export const HARD: readonly ChallengeSource[] = [
     incidentId: 'dead-node',
     title: { en: 'Killed, but not replaced', zh: '已发出终止，却迟迟不替换' },
     text: {
-      en: 'agent-1 dropped off the network at 20 s and will not come back. Marathon noticed within seconds, but starts no replacement for /web. Shorten the outage.',
-      zh: 'agent-1 在第 20 秒掉线，而且不会恢复。Marathon 几秒内就发现了，却没有为 /web 启动替代实例。请缩短服务中断的时间。',
+      en: 'At 20 s, agent-1 lost its links to the master and Marathon for good. /web is still serving there, but Marathon cannot check it. Marathon has sent a kill, yet starts no replacement. Get one running sooner.',
+      zh: '第 20 秒，agent-1 与管理节点和 Marathon 的链路永久中断。/web 仍在上面提供服务，但 Marathon 无法检查它。Marathon 已发出终止，却没有启动替代实例。请让替代实例更早运行。',
     },
     moment: { atMs: 40_000 },
     subject: { kind: 'app', id: '/web' },
