@@ -201,8 +201,8 @@ export const DUPLICATE = lesson({
       progress: both('No bills are sent, and Marathon waits', '账单发不出去，Marathon 还在等'),
       title: both('Waiting has a price', '等待是有代价的'),
       text: both(
-        'A dead host looks like a cut link, so Marathon waited again, and no bills went out. It can take longer still: Marathon checks such waits only every 10 minutes.',
-        '主机宕机看起来和链路中断一样，所以 Marathon 又等了一次，其间一份账单也没发出。实际还可能更久：Marathon 每 10 分钟才检查一次等待是否到期。',
+        'A dead host looks like a cut link, so Marathon waited again. It can take longer still: Marathon checks only every 10 minutes.',
+        '主机宕机看起来和链路中断一样，所以 Marathon 又等了一次。实际还可能更久：Marathon 每 10 分钟才检查一次。',
       ),
       showsResult: true,
       notes: both(

@@ -81,6 +81,7 @@ function threeReasonsFigures({ document, hosts, app, variant }: Facts): Figures 
     '6.text': [minutes(rescind.at - offer.at)],
     '8.goal.cause': [app('/api', 8).portDefinitions[0].port],
     '8.notes': /\[(\d+)-(\d+)\]/.exec(hosts(8)[0].total).slice(1).map(Number),
+    '9.text': [app('/api', 8).portDefinitions[0].port],
     'review.0.text': [hostGb, dbGb],
   }
 }
@@ -109,7 +110,7 @@ function upgradeFigures({ document, stop, workload, hosts, app, serving, variant
     '7.text': [capacityAt(7)],
     '7.task.text': [capacityAt(8)],
     '7.notes': [0], // The value that the note asks about; a test below runs it.
-    '8.text': [fewestServing(7, 8)],
+    '8.text': [serving('/shop', 8)],
     'takeaways.2': [capacityAt(8)],
   }
 }
@@ -194,7 +195,7 @@ it('the shop opens app by app, and the puzzle is solved by another port, but not
   ]
   expect(counts.join(' ')).toBe('0,1 2,3 0,3')
   const { scenario, parts } = THREE_REASONS
-  const { goal } = parts.at(-1)
+  const { goal } = parts[7]
   const edit = (keys: object) => [update(110_000, { id: '/admin', ...keys })]
   const changes = [
     [],
@@ -207,10 +208,11 @@ it('the shop opens app by app, and the puzzle is solved by another port, but not
 })
 
 it('the shop is upgraded as its texts say, and is down only with a minimum health capacity of 0', async () => {
-  const { document, before, serving, app, variant } = await factsOf(UPGRADE)
+  const { document, stop, workload, before, serving, app, variant } = await factsOf(UPGRADE)
   expect([2, 3, 4, 5, 8].map((part) => before(part, sent('KILL')).length > 0)).toEqual([false, true, false, true, true])
   expect(before(2, taskStateSeenBy('TASK_RUNNING', 'scheduler'))).toHaveLength(2)
-  expect([2, 3, 4, 5, 8].map((part) => serving('/shop', part))).toEqual([2, 2, 2, 2, 2])
+  expect([2, 3, 4, 5, 9].map((part) => serving('/shop', part))).toEqual([2, 2, 2, 2, 2])
+  expect(serviceOutagesOf(workload('/shop'), stop(9))).toEqual([])
   expect([5, 8].map((part) => app('/shop', part).container.docker.image)).toEqual(['shop:may', 'shop:july'])
   const edit = structuredClone(document.actions.at(-1))
   edit.app.upgradeStrategy.minimumHealthCapacity = 0

@@ -200,8 +200,14 @@ describe('the lessons', () => {
     expect(TOPICS.flatMap((topic) => topic.lessons)).toEqual(others)
   })
 
+  it.each(['teach', 'teach.zh-CN'])('of the course are the plan for one hour in docs/%s.md', (page) => {
+    const rows = [...readFileSync(`docs/${page}.md`, 'utf8').matchAll(/^\| (\d+) \| .*\?lesson=([\w-]+)/gm)]
+    expect(rows.map(([, , id]) => id)).toEqual(COURSE)
+    expect(rows.reduce((sum, [, minutes]) => sum + Number(minutes), 0)).toBe(60)
+  })
+
   it('keep the released numbers of their parts, which links and stored progress name', () => {
-    expect(lessons.map(({ parts }) => parts.length).join(' ')).toBe('14 10 9 7 11 12 7 8 10 7 6 5 9 8 13 10 11 8 8 8')
+    expect(lessons.map(({ parts }) => parts.length).join(' ')).toBe('14 10 9 7 11 12 7 8 10 7 6 5 9 8 13 10 11 9 9 8')
   })
 
   it('end with two or three takeaways, and lead only to challenges that exist', () => {

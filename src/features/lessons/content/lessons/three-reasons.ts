@@ -4,6 +4,13 @@ import { both, highlight, host, lesson, prediction } from './parts.ts'
 const HOSTS = [highlight('agent', 'agent-1'), highlight('agent', 'agent-2')]
 const MARATHON = highlight('lane', 'marathon')
 const FIXED_PORT = { portDefinitions: [{ port: 31_080 }], requirePorts: true }
+const TAKE_ANY_PORT = {
+  atMs: 109_000,
+  do: 'updateApp',
+  framework: 'marathon',
+  app: { id: '/admin', requirePorts: false },
+  force: true,
+}
 
 /** An app that fits no host, a constraint, held offers, and a puzzle. `figures.test.ts` checks its figures. */
 export const THREE_REASONS = lesson({
@@ -192,17 +199,31 @@ export const THREE_REASONS = lesson({
           ),
         ],
         cause: both(
-          '/admin requires host port 31080, which /api is using on every host. A port is a resource too.',
-          '/admin 必须使用主机端口 31080，而每台主机上的这个端口都被 /api 占用了。端口也是一种资源。',
+          '/admin requires host port 31080, which /api is using on every host.',
+          '/admin 必须使用主机端口 31080，而每台主机上的这个端口都被 /api 占用了。',
         ),
         solution: {
           text: both('Let /admin take any port from the offer.', '让 /admin 使用邀约中的任意端口。'),
-          change: [{ op: 'replace', path: '/actions/6/app/requirePorts', value: false }],
+          change: [{ op: 'add', path: '/actions/-', value: TAKE_ANY_PORT }],
         },
       },
       notes: both(
         'Let learners work in pairs. Another fixed port works too, if the hosts offer it: theirs are 31000 to 32000.',
         '请学员两人一组解决。换一个固定端口也可以，但必须是主机提供的端口：31000 到 32000。',
+      ),
+    },
+    {
+      moment: { afterMs: 5000 },
+      subject: MARATHON,
+      progress: both('/admin starts', '/admin 正在启动'),
+      title: both('A port is a resource too', '端口也是一种资源'),
+      text: both(
+        '/admin required port 31080, which /api was using on every host. That was the first reason again: it fit no host.',
+        '/admin 必须使用端口 31080，而每台主机上的这个端口都被 /api 占着。这仍然是第一个原因：哪台主机都放不下。',
+      ),
+      notes: both(
+        'A fixed port also limits an app to one instance on each host, which is why /api was spread out.',
+        '固定端口还会限制每台主机只能运行一个实例，/api 正是因此分散在各台主机上。',
       ),
     },
   ],

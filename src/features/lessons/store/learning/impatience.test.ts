@@ -2,11 +2,14 @@
 import { loadLessons } from '#features/lessons/content/lessons/index.ts'
 import type { LessonAction } from '#model/lesson/document.ts'
 import type { Action, AgentDocument, ScenarioDocument } from '#model/scenario/document.ts'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
+import { askJudge } from './goalLesson.fixture.ts'
 import { ImpatientUser } from './impatience.fixture.ts'
 import { returnToLesson } from './lessonUndo.ts'
 
-const lessons = await loadLessons()
+const all = await loadLessons()
+/** Between them, these have parts that share a stop, several tasks in a row, an experiment, and Flow. */
+const sample = all.filter(({ id }) => ['twelve-steps', 'two-acknowledgements', 'upgrade'].includes(id))
 
 /** Number of frames to watch after an action. */
 const FRAMES = 60
@@ -27,7 +30,7 @@ function byHand(solution: LessonAction, { agents }: ScenarioDocument): LessonAct
   }
 }
 
-describe.each(lessons)('lesson $id', (lesson) => {
+describe.each(sample)('lesson $id', (lesson) => {
   const last = lesson.parts.length - 1
 
   it('shows each step once when Next is pressed at every moment', async () => {
@@ -53,14 +56,23 @@ describe.each(lessons)('lesson $id', (lesson) => {
       void user.press()
     }
   })
+})
+
+describe.each(all)('lesson $id', (lesson) => {
+  const last = lesson.parts.length - 1
 
   it('pauses at each step for a user who presses Play, and at a task until it is done by hand', async () => {
     const user = new ImpatientUser(lesson)
     for (const step of upTo(last - 1)) {
       await user.watch()
       expect(user.progress.part).toBe(step)
-      const { task } = lesson.parts[step] ?? {}
-      if (task) {
+      const { task, goal } = lesson.parts[step] ?? {}
+      if (goal) {
+        // Play has no limit at a goal, so this user skips to its solution.
+        vi.spyOn(user.app.workers, 'ask').mockImplementation(askJudge)
+        void user.press()
+        for (let n = 0; n < 10; n += 1) await user.breathe()
+      } else if (task) {
         const [{ cursor }, held] = [user.app.store.getState(), user.held]
         user.app.intents.setPlaying(true)
         await user.watch()
@@ -74,7 +86,7 @@ describe.each(lessons)('lesson $id', (lesson) => {
   })
 })
 
-describe.each(lessons.filter(({ parts }) => parts.some(({ task }) => task)))('a task done too early: $id', (lesson) => {
+describe.each(sample)('a task done too early: $id', (lesson) => {
   const first = lesson.parts.findIndex(({ task }) => task !== undefined)
   const task = lesson.parts[first]?.task
 

@@ -62,6 +62,7 @@ interface PartProps {
   readonly result: Result | null
   readonly format: LessonTextFormatter
   readonly hasWritingLines: boolean
+  readonly isLast: boolean
 }
 
 /** Leaves out a headline that the part's heading has already. */
@@ -77,13 +78,14 @@ function PrintedResult({ result, heading }: { readonly result: Result; readonly 
   )
 }
 
-function PartSheet({ part, heading, answered, picture, stop, result, format, hasWritingLines }: PartProps): ReactNode {
+function PartSheet(props: PartProps): ReactNode {
+  const { part, heading, answered, picture, stop, result, format, hasWritingLines, isLast } = props
   const { t, seconds } = useWords('handout')
   return (
     <section
       className={styles.step}
       data-beside={(picture && format(part.text).length <= MAX_TEXT_BESIDE) || undefined}
-      data-predicts={part.question?.predicts || undefined}
+      data-ends-page={part.question?.predicts || (part.goal && !isLast) || undefined}
     >
       <header>
         <h2>{heading}</h2>
@@ -165,6 +167,7 @@ export function Sheets(props: SheetsProps): ReactNode {
           stop={stopOfPart(lesson, runOf(index).trace, index)}
           result={results[index] ?? null}
           format={formatOf(index)}
+          isLast={index === parts.length - 1}
         />
       ))}
       {lesson.review?.length ? (
