@@ -15,7 +15,7 @@ import { expect, test } from '../test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-// `demo.spec.ts` has the lessons in Flow.
+// `demo.spec.ts` and `stories.spec.ts` have the lessons in Flow.
 const lessons = (await loadLessons()).filter(({ view }) => view.figure !== 'flow')
 
 async function expectSubjects(page: Page, pointing: HasSubjects, message: string): Promise<void> {
@@ -47,8 +47,9 @@ function essentials({ region, lesson, mesoscope }: LessonPage, n: number): Locat
   ]
 }
 
-/** Between them, these point at everything that a phone places differently. */
-const ON_A_PHONE = ['two-acknowledgements', 'who-is-next', 'rolling-upgrades', 'state-machines']
+/** Between them, these point at every panel. `lessons.test.ts` finds the subjects of all lessons. */
+const ON_A_LAPTOP = ['twelve-steps', 'who-is-next', 'rolling-upgrades', 'state-machines']
+const ON_A_PHONE = ['who-is-next', 'two-acknowledgements', 'state-machines']
 
 const SCREENS = [
   { lang: 'en', locale: 'en-US', viewport: LAPTOP },
@@ -63,7 +64,7 @@ for (const { lang, ...screen } of SCREENS) {
     test.use(screen)
 
     for (const lesson of lessons) {
-      const isRepeat = lang === 'zh' || (isPhone && !ON_A_PHONE.includes(lesson.id))
+      const isRepeat = lang === 'zh' || !(isPhone ? ON_A_PHONE : ON_A_LAPTOP).includes(lesson.id)
       test(`${lesson.id}${nightlyIf(isRepeat)}`, async ({ page }) => {
         test.setTimeout(180_000)
         const mesoscope = new Mesoscope(page, lang)

@@ -12,7 +12,9 @@ import { ImpatientUser } from './impatience.fixture.ts'
 import { chooseAnswer } from './lessonAnswer.ts'
 import { goToPart } from './lessonPlay.ts'
 
-const lessons = [...(await loadLessons()), LOST_REPORT]
+/** These have tasks whose effects depend on when they are done. `impatience.test.ts` plays every lesson. */
+const SAMPLE = ['twelve-steps', 'two-acknowledgements', 'rolling-upgrades', 'crashes', 'duplicate']
+const lessons = [...(await loadLessons()).filter(({ id }) => SAMPLE.includes(id)), LOST_REPORT]
 const MAX_JUMP_MS = 30_000
 
 async function settle(user: ImpatientUser): Promise<void> {

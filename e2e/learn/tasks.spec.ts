@@ -1,0 +1,22 @@
+/** The outlined controls lead through each kind of task that a built-in lesson sets. */
+import { loadLessons } from '#features/lessons/content/lessons/index.ts'
+import { linkOfLesson } from '#store/links/writeLink.ts'
+import { LessonPage } from '../pages/lesson.ts'
+import { expect, test } from '../test.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+// `stories.spec.ts` does the tasks in Flow.
+const tasks = (await loadLessons())
+  .filter(({ view }) => view.figure !== 'flow')
+  .flatMap((lesson) => lesson.parts.flatMap(({ task }, part) => (task ? { lesson, part, task } : [])))
+
+for (const [kind, [{ lesson, part }]] of Map.groupBy(tasks, ({ task }) => task.solution.do))
+  test(`${kind}, in part ${part + 1} of ${lesson.id}`, async ({ mesoscope, page }) => {
+    const shown = new LessonPage(mesoscope, lesson)
+    await page.goto(`/${await linkOfLesson(lesson, true)}&p=${part + 1}`)
+    await expect(shown.headline(part)).toBeVisible()
+    if (lesson.parts[part].question) await shown.answer(part, { isRight: true }).click()
+    await shown.doByHand(part)
+    await expect(shown.headline(part + 1)).toBeVisible()
+  })
