@@ -1,5 +1,6 @@
 /** The outlined controls lead through each kind of task that a built-in lesson sets. */
 import { loadLessons } from '#features/lessons/content/lessons/index.ts'
+import { played } from '#features/lessons/content/lessons/runs.fixture.ts'
 import { linkOfLesson } from '#store/links/writeLink.ts'
 import { LessonPage } from '../pages/lesson.ts'
 import { expect, test } from '../test.ts'
@@ -16,6 +17,9 @@ for (const [kind, [{ lesson, part }]] of Map.groupBy(tasks, ({ task }) => task.s
     const shown = new LessonPage(mesoscope, lesson)
     await page.goto(`/${await linkOfLesson(lesson, true)}&p=${part + 1}`)
     await expect(shown.headline(part)).toBeVisible()
+    // The page shows the part while it is still doing the earlier tasks.
+    const { stop } = (await played(lesson)).partPositions[part]
+    await expect.poll(() => mesoscope.state()).toMatchObject({ at: stop.at, playing: false })
     if (lesson.parts[part].question) await shown.answer(part, { isRight: true }).click()
     await shown.doByHand(part)
     await expect(shown.headline(part + 1)).toBeVisible()

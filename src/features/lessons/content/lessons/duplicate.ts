@@ -104,8 +104,8 @@ export const DUPLICATE = lesson({
       progress: both('The master counts missed pings', '管理节点在统计没有应答的 ping'),
       title: both('Every customer gets two bills', '每位顾客都收到两份账单'),
       text: both(
-        'After 5 missed pings, the master reported /mailer as unreachable, and Marathon replaced it. Now both are running.\n\nDC/OS waits for 20 pings, about 5 minutes.',
-        '连续 5 次 ping 没有应答后，管理节点报告 /mailer 不可达，Marathon 随即替换了它。现在两个都在运行。\n\nDC/OS 会等 20 次，大约 5 分钟。',
+        'After 5 missed pings, the master reported /mailer as unreachable, and Marathon replaced it. Now both are running. DC/OS waits for 20 pings, about 5 minutes.',
+        '连续 5 次 ping 没有应答后，管理节点报告 /mailer 不可达，Marathon 随即替换了它。现在两个都在运行。DC/OS 会等 20 次，大约 5 分钟。',
       ),
       button: both('Repair the link', '恢复链路'),
       notes: both(

@@ -78,13 +78,13 @@ export const THREE_REASONS = lesson({
       progress: both('Marathon checks each offer', 'Marathon 逐一检查邀约'),
       title: both('Reason 1: it fits no host', '原因 1：哪台主机都放不下'),
       text: both(
-        'An instance must fit on one host. Marathon reports no error: it declines the offers, and waits.\n\nThe unfinished deployment locks /db, so your fix needs force=true.',
-        '一个实例必须放在同一台主机上。Marathon 不会报错，只是拒绝邀约并继续等待。\n\n未完成的部署锁住了 /db，所以修改时要加上 force=true。',
+        'An instance must fit on one host, so Marathon declines and waits. The unfinished deployment locks /db, so your fix needs force=true.',
+        '一个实例必须放在同一台主机上，所以 Marathon 拒绝邀约并继续等待。未完成的部署锁住了 /db，所以修改时要加上 force=true。',
       ),
       button: both('Ask for 2 GB', '改为申请 2 GB'),
       notes: both(
-        'Marathon cannot know that no larger host will join. Without force, it refuses the update with 409 Conflict.',
-        'Marathon 无法知道以后会不会有更大的主机加入。不加 force，它会以 409 Conflict 拒绝这次更新。',
+        'Marathon reports no error: it cannot know that no larger host will join. Without force, it refuses the update with 409 Conflict.',
+        'Marathon 不会报错：它无法知道以后会不会有更大的主机加入。不加 force，它会以 409 Conflict 拒绝这次更新。',
       ),
     },
     {
@@ -182,8 +182,8 @@ export const THREE_REASONS = lesson({
       progress: both('Marathon checks the offers for /admin', 'Marathon 为 /admin 检查邀约'),
       title: both('Why is /admin waiting?', '/admin 为什么在等待？'),
       text: both(
-        'A colleague wrote /admin by copying /api. Find out why it is waiting, and get it running.',
-        '同事照着 /api 写出了 /admin。找出它等待的原因，并让它运行起来。',
+        'A colleague copied it from /api. Get it running.',
+        '它是同事照着 /api 写的。请让它运行起来。',
       ),
       goal: {
         conditions: [{ kind: 'instances', app: '/admin', count: 1 }],

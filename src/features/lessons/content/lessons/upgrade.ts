@@ -122,8 +122,8 @@ export const UPGRADE = lesson({
       progress: both('shop:june keeps crashing', 'shop:june 不断崩溃'),
       title: both('Marathon never gives up', 'Marathon 从不放弃'),
       text: both(
-        'No new instance became healthy, so the old ones keep serving. After each crash, Marathon waits longer, and declines even offers that fit: “launch delayed”. Rolling back is your job.',
-        '没有新实例变得健康，所以旧实例继续提供服务。每崩溃一次，Marathon 就等得更久，连放得下的邀约也会拒绝：“启动被推迟”。回滚要由你来做。',
+        'No new instance became healthy, so the old ones keep serving. After each crash, Marathon declines offers for longer: “launch delayed”. Rolling back is your job.',
+        '没有新实例变得健康，所以旧实例继续提供服务。每崩溃一次，Marathon 拒绝邀约的时间就更长：“启动被推迟”。回滚要由你来做。',
       ),
       button: both('Roll back', '回滚'),
       notes: both(
