@@ -30,8 +30,8 @@ export const TWELVE_STEPS = lesson({
       subjects: [highlight('lane', 'master')],
       title: both('Five columns, one launch', '参与启动的五方'),
       text: both(
-        'This view, the Overview, has a column for each program and a row for each message. The columns are you (the client), the scheduler (Marathon), the master, the agents, and the executors that run your processes. The master keeps track of what each agent has free.',
-        '这个视图叫“概览”：每个程序占一列，每条消息占一行。各列依次是你（客户端）、调度器（Marathon）、管理节点、代理节点，以及运行进程的执行器。管理节点记录着每个代理节点的空闲资源。',
+        'This view, the Overview, has a column for each kind of program and a row for each message. The columns are you (the client), the scheduler (Marathon), the master, the agents, and the executors that run your processes. The master keeps track of what each agent has free.',
+        '这个视图叫“概览”：每类程序占一列，每条消息占一行。各列依次是你（客户端）、调度器（Marathon）、管理节点、代理节点，以及运行进程的执行器。管理节点记录着每个代理节点的空闲资源。',
       ),
       notes: both(
         'Point at the five columns from left to right. Ask which of them will talk to each other, and collect the guesses.',
