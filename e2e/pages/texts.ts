@@ -102,6 +102,8 @@ export function textProblems(scope: Locator): Promise<readonly string[]> {
           const scrolls = /auto|scroll/.test(overflowY)
           // Lines outside of a scrolling element can be reached by scrolling.
           if (scrolls && (rect.bottom > box.bottom + 1 || rect.top < box.top - 1)) isAway = true
+          // A line that is clipped away at the top is not painted, so it overlaps nothing.
+          else if (rect.top + rect.height / 2 < box.top) isAway = true
           else if (/auto|scroll/.test(overflowX) && (rect.right > box.right + 1 || rect.left < box.left - 1))
             isAway = true
           else if (rect.right > box.right + 1 || rect.left < box.left - 1 || rect.bottom > box.bottom + SLACK_PX)

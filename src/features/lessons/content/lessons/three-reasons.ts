@@ -181,10 +181,7 @@ export const THREE_REASONS = lesson({
       subject: MARATHON,
       progress: both('Marathon checks the offers for /admin', 'Marathon 为 /admin 检查邀约'),
       title: both('Why is /admin waiting?', '/admin 为什么在等待？'),
-      text: both(
-        'A colleague copied it from /api. Get it running.',
-        '它是同事照着 /api 写的。请让它运行起来。',
-      ),
+      text: both('A colleague copied it from /api. Get it running.', '它是同事照着 /api 写的。请让它运行起来。'),
       goal: {
         conditions: [{ kind: 'instances', app: '/admin', count: 1 }],
         rules: [{ kind: 'noNewAgents' }],
