@@ -1,8 +1,9 @@
 /** Flow at a part of a lesson, for its handout: the part's own rows above the boxes. */
 import { flowSheetOf } from '#derive/flow/sheet.ts'
+import type { FlowRow } from '#derive/flow/types.ts'
 import type { FlowLesson } from '#store/session/lessonStores.ts'
 import { playbackMoment } from '#store/session/session.ts'
-import { clamp } from '#base/clamp.ts'
+import { select } from 'd3'
 import type { ReactNode } from 'react'
 import { useApp, useWords } from '../widgets/context.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
@@ -31,8 +32,9 @@ export function FlowShot({ earlierUntil, callouts, width: available }: FlowShotP
   const width = lanes.totalWidth
   const sheet = flowSheetOf(now)
   const nowY = sheet.yAt(now)
-  const firstY = sheet.rows[sheet.indexAt(earlierUntil) + 1]?.top ?? nowY
-  const rowsPx = callouts.length > 0 ? ROWS_PX.callouts : clamp(nowY - firstY, ROWS_PX.least, ROWS_PX.most)
+  const lastTooHigh = sheet.lastIndex(({ top }) => top < nowY - ROWS_PX.most)
+  const firstY = sheet.rows[Math.max(sheet.indexAt(earlierUntil), lastTooHigh) + 1]?.top ?? nowY
+  const rowsPx = callouts.length > 0 ? ROWS_PX.callouts : Math.max(nowY - firstY, ROWS_PX.least)
   const height = rowsPx + 2 * MARGIN_PX
   const view = { sheet, lanes, known: now, nowY, topY: nowY + MARGIN_PX - height, bottomY: nowY + MARGIN_PX }
   const scene = {
@@ -45,13 +47,22 @@ export function FlowShot({ earlierUntil, callouts, width: available }: FlowShotP
     selected: undefined,
     earlierUntil,
   }
+  const draw = (svg: SVGSVGElement | null): void => {
+    if (!svg) return
+    drawSheet(svg, scene)
+    // The picture's edge would cut a row that begins above it.
+    select(svg)
+      .selectAll<SVGGElement, FlowRow>('.rows > g')
+      .filter(({ top }) => top < view.topY)
+      .remove()
+  }
   return (
     <div style={{ width }} data-flow>
       <div className={styles.paper} style={{ height }}>
         {callouts.length > 0 ? (
           <Callouts {...{ callouts, lanes }} scrollX={0} />
         ) : (
-          <svg data-picture ref={(svg) => void (svg && drawSheet(svg, scene))} width={width} height={height} />
+          <svg data-picture ref={draw} width={width} height={height} />
         )}
       </div>
       <Heads lanes={lanes} />

@@ -18,8 +18,8 @@ export const DUPLICATE = lesson({
   title: both('A task that runs twice', '跑了两份的任务'),
   subtitle: both('Is an unreachable task dead?', '不可达的任务真的结束了吗？'),
   summary: both(
-    'A cut link sends every customer two bills. Prevent it, and see the price.',
-    '一条链路中断，每位顾客都收到两份账单。阻止它，再看看代价。',
+    'A mailer that must run only once, a cut link, and the price of waiting.',
+    '一个只能跑一份的邮件程序、一条中断的链路，以及等待的代价。',
   ),
   scenario: {
     version: 1,

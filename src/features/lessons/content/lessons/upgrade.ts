@@ -179,8 +179,8 @@ export const UPGRADE = lesson({
       subject: MARATHON,
       title: both('Let an old instance stop first', '让一个旧实例先停止'),
       text: both(
-        'Try that upgrade again. minimumHealthCapacity is the fraction of instances that must stay healthy. Its default is 1: all of them.',
-        '重新来一次。minimumHealthCapacity 是必须保持健康的实例比例，默认值为 1，即全部实例。',
+        'That upgrade would wait for ever. minimumHealthCapacity is the fraction of instances that must stay healthy, by default 1.',
+        '这样升级会一直等下去。minimumHealthCapacity 是必须保持健康的实例比例，默认值为 1。',
       ),
       task: {
         text: both(

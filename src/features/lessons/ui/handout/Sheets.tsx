@@ -80,12 +80,13 @@ function PrintedResult({ result, heading }: { readonly result: Result; readonly 
 
 function PartSheet(props: PartProps): ReactNode {
   const { part, heading, answered, picture, stop, result, format, hasWritingLines, isLast } = props
+  const isAnsweredByRun = part.goal !== undefined || part.question?.answers?.some(({ actions }) => actions)
   const { t, seconds } = useWords('handout')
   return (
     <section
       className={styles.step}
       data-beside={(picture && format(part.text).length <= MAX_TEXT_BESIDE) || undefined}
-      data-ends-page={part.question?.predicts || (part.goal && !isLast) || undefined}
+      data-ends-page={part.question?.predicts || (isAnsweredByRun && !isLast) || undefined}
     >
       <header>
         <h2>{heading}</h2>
