@@ -1,12 +1,13 @@
 import { defineConfig } from 'vite'
 
-/** Serves the built page to the tests. Every test loads it anew, so it is not compressed each time. */
+/** Serves the built page to the tests. It is not compressed each time, and a reused tab keeps its assets. */
 export default defineConfig({
   plugins: [
     {
       name: 'uncompressed',
       configurePreviewServer({ middlewares }) {
-        middlewares.use((request, _response, next) => {
+        middlewares.use((request, response, next) => {
+          if (request.url?.startsWith('/assets/')) response.setHeader('Cache-Control', 'max-age=86400, immutable')
           delete request.headers['accept-encoding']
           next()
         })

@@ -3,6 +3,7 @@ import { test as base } from '@playwright/test'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { SubmitDialog } from './pages/submit.ts'
 import { PATIENCE, slowPagesOf } from './slow.ts'
+import { Tabs } from './tabs.ts'
 
 interface Pages {
   readonly mesoscope: Mesoscope
@@ -20,12 +21,16 @@ function preferDetails(): void {
   }
 }
 
-export const test = base.extend<Pages, { readonly pace: void }>({
+export const test = base.extend<Pages, { readonly pace: void; readonly tabs: Tabs }>({
   prefersDetails: [false, { option: true }],
-  context: async ({ context, prefersDetails }, provide) => {
-    if (prefersDetails) await context.addInitScript(preferDetails)
-    await provide(context)
+  tabs: [async ({ browser }, provide) => provide(new Tabs(browser)), { scope: 'worker' }],
+  // Playwright has no public fixture with all the options of a test's context.
+  context: async ({ tabs, _combinedContextOptions: options, prefersDetails, browserName }, provide, { retry }) => {
+    const isWanted = retry === 0 && process.env['E2E_REUSE'] !== '0'
+    const mayReuse = isWanted && browserName === 'chromium' && options.serviceWorkers === 'block'
+    await tabs.lend(options, { initScript: prefersDetails ? preferDetails : undefined, mayReuse }, provide)
   },
+  page: async ({ context }, provide) => provide(context.pages()[0]),
   mesoscope: async ({ page }, provide) => provide(new Mesoscope(page)),
   submit: async ({ mesoscope }, provide) => provide(new SubmitDialog(mesoscope)),
   pace: [
