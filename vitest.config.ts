@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import react from '@vitejs/plugin-react'
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
@@ -5,18 +6,19 @@ import { testFiles } from './tools/testFiles.mjs'
 
 const { long } = testFiles()
 
-const isComponentTest = ({ moduleId }: TestSpecification): boolean => moduleId.endsWith('.tsx')
+const needsDom = ({ moduleId }: TestSpecification): boolean =>
+  readFileSync(moduleId, 'utf8').includes('@vitest-environment')
 const isLong = ({ moduleId }: TestSpecification): boolean => long.some((file) => moduleId.endsWith(file))
 
-/** 0: other projects; then the unit tests: long, short, and components. */
+/** 0: other projects; then the unit tests: long, short, and those with a DOM. */
 function rankOf(file: TestSpecification): number {
   if (file.project.name !== 'unit') return 0
-  return isComponentTest(file) ? 3 : isLong(file) ? 1 : 2
+  return needsDom(file) ? 3 : isLong(file) ? 1 : 2
 }
 
 /**
  * Starts the long tests first, so that no core waits for the last one: without the times of an earlier run, Vitest goes
- * by the size of the files. Runs the component tests last. Vitest replaces a worker whenever the next file needs another environment, and a new
+ * by the size of the files. Runs the tests with a DOM last. Vitest replaces a worker whenever the next file needs another environment, and a new
  * worker loads and optimises the simulator again.
  */
 class LongFirst extends BaseSequencer {
@@ -26,6 +28,15 @@ class LongFirst extends BaseSequencer {
     return sorted.toSorted((a, b) => (ranks.get(a) ?? 0) - (ranks.get(b) ?? 0))
   }
 }
+
+/**
+ * The source files of the layers without a DOM. `npm test` lets Node import them itself, which saves their transform,
+ * and a getter at each use of an import. Vitest then cannot trace their imports, as `--changed` and watching need.
+ */
+const PURE_LAYERS = new RegExp(
+  `^${RegExp.escape(import.meta.dirname.replaceAll('\\', '/'))}/src/(?:features/\\w+/)?` +
+    String.raw`(?:base|model|sim|derive|analysis|content|verification|live)/.*(?<!\.test|\.fixture)\.ts$`,
+)
 
 /** The tier is an argument, because a project that extends this file does not see `--mode`. */
 const unitProject = (tier: 'quick' | 'all'): TestProjectConfiguration => ({
@@ -65,6 +76,7 @@ export default defineConfig(({ mode }) => ({
     // Simulations make many short-lived objects; a larger young generation halves the time of garbage collection.
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
     sequence: { sequencer: LongFirst },
+    server: { deps: { external: process.env['NATIVE_IMPORTS'] === '1' ? [PURE_LAYERS] : [] } },
     slowTestThreshold: 5000,
     projects: mode === 'all' ? ALL_PROJECTS : [unitProject('quick')],
   },

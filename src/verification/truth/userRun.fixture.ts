@@ -1,4 +1,5 @@
 /** Seeded runs as users make them: some workloads on a few agents, then changes, faults and repairs that overlap. */
+import { getOrAdd } from '#base/collections.ts'
 import { makeRng, nextInt } from '#base/rng.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import { scenarioOf } from '#derive/overview/overview.fixture.ts'
@@ -24,26 +25,41 @@ interface Options {
   readonly isVaried?: boolean
 }
 
+const schedulerOf = (seed: number, { scheduler, isVaried }: Options) =>
+  scheduler ?? (seed % 5 === 0 && !isVaried ? 'bcs' : 'marathon')
+
 function startUser(seed: number, { scheduler, isVaried }: Options = {}) {
   const rng = makeRng(seed, 'user run')
-  const cluster = { ...userCluster(rng, scheduler ?? (seed % 5 === 0 && !isVaried ? 'bcs' : 'marathon')), seed }
+  const cluster = { ...userCluster(rng, schedulerOf(seed, { scheduler, isVaried })), seed }
   const user = new User(rng, isVaried ? withVariations(rng, cluster) : cluster)
   return { rng, user, submittedMs: cluster.actions.at(-1).atMs }
 }
 
-function finish(seed: number, user: User, tailMs: number) {
-  const document = { ...user.document, untilMs: user.document.actions.at(-1).atMs + tailMs }
+const documentOf = ({ document }: User, tailMs: number) => ({
+  ...document,
+  untilMs: document.actions.at(-1).atMs + tailMs,
+})
+
+function finish(seed: number, document) {
   generatedRuns.set(seed, document)
   return { document, scenario: scenarioOf(document) }
 }
 
-/** The user acts at random times, whether the cluster has settled or not. */
-export function userRun(seed: number, options: Options = {}) {
+function generate(seed: number, options: Options) {
   const { actions, seconds, tailMs } = PACES[options.pace ?? 'patient']
   const { rng, user, submittedMs } = startUser(seed, options)
   let atMs = submittedMs
   for (let left = nextInt(rng, ...actions); left > 0; left -= 1) user.act((atMs += 1000 * nextInt(rng, ...seconds)))
-  return finish(seed, user, tailMs)
+  return documentOf(user, tailMs)
+}
+
+/** Generating a run simulates it up to its last action, so the test files of a worker share the documents. */
+const documents = new Map<string, ReturnType<typeof generate>>()
+
+/** The user acts at random times, whether the cluster has settled or not. */
+export function userRun(seed: number, options: Options = {}) {
+  const key = [seed, options.pace ?? 'patient', schedulerOf(seed, options), Boolean(options.isVaried)].join()
+  return finish(seed, structuredClone(getOrAdd(documents, key, () => generate(seed, options))))
 }
 
 const lastResult = ({ document }: User) => pauseAfter(document, document.actions.at(-1).atMs)
@@ -81,7 +97,7 @@ export function userRunWith(name: ActionName, seed: number) {
     if (!takeInOrder(user, name)) continue
     user.act(nextTime(user))
     user.followUp(nextTime(user))
-    return finish(seed, user, 1000 * nextInt(rng, 1, 60))
+    return finish(seed, documentOf(user, 1000 * nextInt(rng, 1, 60)))
   }
   throw new Error(`${name} is possible in none of ${MAX_CLUSTERS} clusters`)
 }
