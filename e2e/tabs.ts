@@ -7,6 +7,8 @@ import type { Browser, BrowserContext, BrowserContextOptions, Page } from '@play
 
 /** Each set of options needs its own context, and each context keeps a process. */
 const MAX_IDLE_TABS = 4
+/** A page that takes longer to leave is stuck. */
+const LEAVE_MS = 10_000
 
 /** Methods of a page, its keyboard and mouse, a context or its clock whose effects `reset` does not undo. */
 const LASTING = [
@@ -67,7 +69,7 @@ async function reset(page: Page, options: BrowserContextOptions): Promise<void> 
   const { baseURL: origin, viewport, colorScheme = 'light', reducedMotion = 'no-preference' } = options
   const { forcedColors = 'none', contrast = 'no-preference' } = options
   // The page saves its state when it is left. A file of its origin then gives access to the tab's own storage.
-  await page.goto('/icon.svg')
+  await page.goto('/icon.svg', { timeout: LEAVE_MS })
   await page.evaluate(() => {
     sessionStorage.clear()
     window.name = ''
@@ -105,7 +107,7 @@ export class Tabs {
     const stopWatching = watch(page, options.baseURL)
     await runTest(page.context())
     if (stopWatching() && mayReuse) {
-      // A page that is still navigating can interrupt the reset. Its tab is then closed.
+      // A page that is stuck or still navigating can interrupt the reset. Its tab is then closed.
       await reset(page, options).then(
         () => this.idle.set(key, page),
         () => undefined,

@@ -79,7 +79,7 @@ test.describe('by keyboard alone', () => {
     await keyboard.press('Enter')
     await expect(mesoscope.dialog).toBeHidden()
     await keyboard.keepsFocus()
-    await page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
+    await mesoscope.computed()
     await keyboard.press('End')
     await keyboard.press('u')
     await expect(mesoscope.dialog).toContainText(TEXTS.en.why.waits.replace('{name}', '/my-app'))

@@ -46,7 +46,7 @@ for (const [title, later] of [
       ...CUT_OFF,
       actions: [...CUT_OFF.actions, ...later],
     })
-    await page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
+    await mesoscope.computed()
     await mesoscope.goto((await mesoscope.state()).records - 1)
     await expect(mesoscope.caption).toContainText('its next reconciliation, and the replacement is running at 616', {
       timeout: 20_000,
@@ -66,7 +66,7 @@ for (const lang of ['en', 'zh'] as const) {
     await mesoscope.open(`${FULL}&lang=${lang}`)
     // The fix plays every message of the launch, which takes over 15 s at normal speed.
     await mesoscope.setSpeed('16×')
-    await page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
+    await mesoscope.computed()
     await mesoscope.goto((await mesoscope.state()).records - 1)
     const { caption, dialog } = mesoscope
     const fixes = caption.getByRole('group').getByRole('listitem')
@@ -86,7 +86,7 @@ for (const lang of ['en', 'zh'] as const) {
     await expect
       .poll(async () => JSON.stringify((await mesoscope.state()).scenario))
       .toContain('{"id":"/big","cpus":1}')
-    await page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
+    await mesoscope.computed()
     await expect(mesoscope.apps).toContainText(written(lang, TEXTS[lang].apps.running, { running: 1, wanted: 1 }))
   })
 
@@ -109,7 +109,7 @@ async function openAtEnd(mesoscope: Mesoscope, name: string): Promise<void> {
   const scenario = JSON.parse(readFileSync(`src/analysis/why/__cases__/statements/${name}.json`, 'utf8'))
   await mesoscope.open('#/s/playground?v=1')
   await mesoscope.page.evaluate((document) => window.mesoscope.load(document), { untilMs: 60_000, ...scenario })
-  await mesoscope.page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
+  await mesoscope.computed()
   await mesoscope.goto((await mesoscope.state()).records - 1)
 }
 

@@ -68,7 +68,7 @@ export class Mesoscope {
 
   /** The run is computed to its end: the number of records stays. */
   async computed(): Promise<void> {
-    await this.page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER).then(() => undefined))
+    await this.page.evaluate((last) => window.mesoscope.lines(last, last), Number.MAX_SAFE_INTEGER)
   }
 
   state(): Promise<PageState> {
@@ -274,14 +274,17 @@ export class Mesoscope {
     readonly step?: number
     readonly state?: string
   }): Promise<number> {
-    const text = await this.page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
-    const lines = text
-      .trim()
-      .split('\n')
-      .map((line) => JSON.parse(line) as Record<string, unknown>)
-    const found = lines.find((line) => Object.entries(test).every(([key, value]) => line[key] === value))
-    if (!found) throw new Error(`no record is ${JSON.stringify(test)}`)
-    return found['i'] as number
+    await this.computed()
+    return this.page.evaluate(async (wanted) => {
+      for (let from = 0; ; from += 200) {
+        const text = await window.mesoscope.lines(from, from + 199)
+        if (text === '') throw new Error(`no record is ${JSON.stringify(wanted)}`)
+        for (const line of text.trim().split('\n')) {
+          const record = JSON.parse(line) as Record<string, unknown>
+          if (Object.entries(wanted).every(([key, value]) => record[key] === value)) return record['i'] as number
+        }
+      }
+    }, test)
   }
 
   /** Opens Share and unfolds all its parts. */
