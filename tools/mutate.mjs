@@ -80,6 +80,7 @@ function nearestTests(file) {
     const relative = path.posix.relative(path.posix.dirname(test), file)
     const text = readFileSync(path.join(root, test), 'utf8')
     if (test.replace('.test.', '.') === file) return 3
+    if (test.endsWith('/newAction.test.ts')) return 0 // It imports the source only for its names.
     if ([`#${file.slice('src/'.length)}'`, `'./${relative}'`, `'${relative}'`].some((name) => text.includes(name)))
       return 2
     return relative.includes('/') ? 0 : 1

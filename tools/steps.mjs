@@ -1,6 +1,7 @@
 // Steps of `npm test` and `npm run check`. Steps may run in parallel: the output of each is printed as a whole when it
 // ends.
 import { spawn } from 'node:child_process'
+import { getPriority, setPriority } from 'node:os'
 import path from 'node:path'
 import { root } from './ensure.mjs'
 
@@ -8,9 +9,9 @@ export const seconds = (since) => `${((Date.now() - since) / 1000).toFixed(1)} s
 
 /**
  * Runs a script of the project or of a package, given by its path from the root; resolves to whether it succeeded.
- * `show`: when its output is printed.
+ * `show`: when its output is printed. `nice`: how much lower its priority is.
  */
-export function step(name, script, args, { show = 'ended', env = process.env } = {}) {
+export function step(name, script, args, { show = 'ended', env = process.env, nice = 0 } = {}) {
   const since = Date.now()
   const output = []
   const live = show === 'live'
@@ -20,6 +21,7 @@ export function step(name, script, args, { show = 'ended', env = process.env } =
     env,
     stdio: live ? 'inherit' : ['ignore', 'pipe', 'pipe'],
   })
+  if (nice > 0 && child.pid) setPriority(child.pid, Math.min(19, getPriority() + nice))
   child.stdout?.on('data', (bytes) => output.push(bytes))
   child.stderr?.on('data', (bytes) => output.push(bytes))
   return new Promise((resolve) => {
