@@ -29,13 +29,14 @@ class LongFirst extends BaseSequencer {
   }
 }
 
+const ROOT_PATTERN = import.meta.dirname.replaceAll('\\', '/').replaceAll(/[$()*+.?[\]^{|}]/g, '\\$&')
+
 /**
  * The source files of the layers without a DOM. `npm test` lets Node import them itself, which saves their transform,
  * and a getter at each use of an import. Vitest then cannot trace their imports, as `--changed` and watching need.
  */
 const PURE_LAYERS = new RegExp(
-  `^${RegExp.escape(import.meta.dirname.replaceAll('\\', '/'))}/src/(?:features/\\w+/)?` +
-    String.raw`(?:base|model|sim|derive|analysis|content|verification|live)/.*(?<!\.test|\.fixture)\.ts$`,
+  String.raw`^${ROOT_PATTERN}/src/(?:features/\w+/)?(?:base|model|sim|derive|analysis|content|verification|live)/.*(?<!\.test|\.fixture)\.ts$`,
 )
 
 /** The tier is an argument, because a project that extends this file does not see `--mode`. */
