@@ -137,6 +137,14 @@ it('a result knows an accept from the moment that it is drawn', async () => {
   await expect.poll(pageText, PATIENT).toContain('An offer was accepted')
 })
 
+it('a step to an awaited offer explains it, instead of saying that it has not come', async () => {
+  const { app, now } = await flowAt(30_000, [WEB, { atMs: 20_000, do: 'drainAgent', agent: 'agent-1' }])
+  const { stop: ordinal } = flowSheetOf(now).rows.findLast(({ kind }) => kind === 'offer')
+  await act(async () => app.intents.seek({ ordinal, at: now.trace.at[ordinal] }))
+  await expect.poll(pageText, PATIENT).toContain('The master offers agent-2')
+  expect(pageText()).not.toContain('has not come yet')
+})
+
 it('a selected row offers Continue only while paused, which a live cluster is not', async () => {
   const { app, user, selectLaunch } = await flowAt(20_000, [WEB])
   await selectLaunch()

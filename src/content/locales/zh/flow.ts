@@ -75,7 +75,7 @@ export default {
   'noOffers.held': '{who} 占着邀约',
   'noOffers.quota': '{who} 已达配额上限',
   'head.noOffers': '管理节点没有可邀约的资源',
-  'tell.noOffers': '{scheduler} 需要邀约，但管理节点没有可以给它的空闲资源。Mesos 不会为了腾出资源而终止任务。',
+  'tell.noOffers': '{scheduler} 需要邀约。管理节点只能提供未被使用、未邀约给其他框架且不超出配额的资源。',
   'loop.title': '{scheduler} 不断重新启动 {name}',
   'loop.failures': { other: '失败 {count} 次' },
   'loop.delay': '{failures}，启动延迟 {delays}',
