@@ -80,8 +80,7 @@ export function ScenarioMenu(): ReactNode {
   const words = useWords()
   const { t, lang } = words
   const openBuiltInId = useSession((session) => session.base)
-  const document = useBranch((branch) => branch.document)
-  const title = titleOf(document, lang) || t('scenario.untitled')
+  const title = useBranch(({ document }) => titleOf(document, lang)) || t('scenario.untitled')
   const [runs, refreshRuns] = useRecentRuns()
   const playground = {
     label: titleOf(PLAYGROUND_DOCUMENT, lang),

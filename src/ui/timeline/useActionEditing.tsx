@@ -3,7 +3,7 @@ import { momentText } from '#derive/timeline/times.ts'
 import { documentIndexes, type TimedEntry, timedEntries, timeOfEntry } from '#model/scenario/timedEntries.ts'
 import { isLive } from '#store/live/live.ts'
 import { advanceFurthestPosition } from '#store/session/seen.ts'
-import { currentBranch } from '#store/session/session.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
 import { shownCursor } from '#store/playback/selectedRow.ts'
 import { type RefObject, useState } from 'react'
 import type { PointedEntries } from '../editing/ActionCard.tsx'
@@ -19,18 +19,20 @@ const ActionCard = lazily(async () => (await import('../editing/ActionCard.tsx')
 /** Of more actions, the menu lists those around the cursor. */
 const MAX_LISTED = 100
 
+/** Entries are indexes, which mean something else once one is added or removed. A live cluster only appends. */
+function listsKeyOf(session: Session): string {
+  const { actions, frameworks } = currentBranch(session).document
+  return [session.workspace, session.current, isLive(session) || actions?.length, frameworks.length].join()
+}
+
 /** A card that is opened from the menu stands above the middle of `anchor`. */
 export function useActionEditing(anchor: RefObject<HTMLElement | null>) {
   const { store, panels } = useApp()
   const words = useWords('timeline')
   const names = useNames(words)
-  // Entries are indexes, which mean something else once one is added or removed. A live cluster only appends.
-  const listsKey = useSession((session) => {
-    const { actions, frameworks } = currentBranch(session).document
-    return [session.workspace, session.current, isLive(session) || actions?.length, frameworks.length].join()
-  })
   const [open, setOpen] = useState<(PointedEntries & { readonly listsKey: string }) | null>(null)
-  if (open && open.listsKey !== listsKey) setOpen(null)
+  const isOutdated = useSession((session) => open !== null && open.listsKey !== listsKeyOf(session))
+  if (open && isOutdated) setOpen(null)
   const onEdit = ({ item, row, x, y }: PointedItem): boolean => {
     const session = store.getState()
     const isOfOtherRun = row.branchId !== undefined && row.branchId !== session.current
@@ -44,12 +46,12 @@ export function useActionEditing(anchor: RefObject<HTMLElement | null>) {
       ),
     )
     const [first, ...others] = timedEntries(document).filter(({ list, index }) => pointed.has(`${list} ${index}`))
-    if (first) setOpen({ entries: [first, ...others], x, y, listsKey })
+    if (first) setOpen({ entries: [first, ...others], x, y, listsKey: listsKeyOf(session) })
     return first !== undefined
   }
   const openFromMenu = (entry: TimedEntry): void => {
     const { left = 0, top = 0, width = 0 } = anchor.current?.getBoundingClientRect() ?? {}
-    setOpen({ entries: [entry], x: left + width / 2, y: top, listsKey })
+    setOpen({ entries: [entry], x: left + width / 2, y: top, listsKey: listsKeyOf(store.getState()) })
   }
   /** The submenu “Actions”; none if there is no action to edit. */
   const menuEntries = (): readonly MenuAction[] => {

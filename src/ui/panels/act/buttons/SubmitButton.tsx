@@ -1,9 +1,10 @@
 /** The main button: it submits an app, a job or a process. A scenario with several kinds of framework has several. */
 import { openDialog } from '#store/session/openPanels.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { openSubmitForm, type SubmittableKind, submittableKinds } from '#store/session/work.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
-import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
+import { useApp, useSessionShallow, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
 
 export function SubmitButton({ work, isMain }: { work: SubmittableKind; isMain: boolean }): ReactNode {
@@ -21,5 +22,5 @@ export function SubmitButton({ work, isMain }: { work: SubmittableKind; isMain: 
 
 /** The kinds of work that the open scenario takes, the main one first. */
 export function useSubmittableWork(): ReturnType<typeof submittableKinds> {
-  return submittableKinds(useBranch((branch) => branch.scenario))
+  return useSessionShallow((session) => submittableKinds(currentBranch(session).scenario))
 }
