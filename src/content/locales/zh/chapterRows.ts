@@ -340,7 +340,7 @@ export default {
   'head.reconcile': '开始核对任务状态',
   'row.revive': '{who} 请求邀约',
   'short.revive': '请求邀约',
-  'head.revive': '{who} 请求邀约',
+  'head.revive': '{who} 需要邀约',
   'tell.revive': '调度器不能索要特定的资源，只能重新请求邀约：分配器重新考虑它，并清除它此前的拒绝。',
   'row.suppress': '{who} 暂停接收邀约',
   'short.suppress': '暂停接收邀约',
