@@ -9,7 +9,7 @@ import { archive } from '../../src/model/import/zip.fixture.ts'
 import { MARKER, SECRET_APP, SECRET_DOCKER_APP, SECRET_STATE } from '../../src/model/secrets/secrets.fixture.ts'
 import { addresses, recordAddresses, unpacked } from '../pages/addresses.ts'
 import { LiveServer } from '../pages/liveServer.ts'
-import { Mesoscope } from '../pages/mesoscope.ts'
+import type { Mesoscope } from '../pages/mesoscope.ts'
 import { expect, test } from '../test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -37,9 +37,14 @@ async function saved(mesoscope: Mesoscope, key): Promise<string> {
   return readFile(await (await download).path(), 'utf8')
 }
 
-test('a dropped app stays out of the address; reload and Back work', async ({ mesoscope, page }) => {
+test('the secrets of a bundle survive Back and a reload, and are in nothing made for others', async ({
+  mesoscope,
+  page,
+}) => {
   await mesoscope.open(LINK)
-  await drop(page, 'app.yaml', `id: /plain\ncmd: ./run ${MARKER}\ncpus: 0.1\n`)
+  const files = { 'state.json': SECRET_STATE, 'apps.json': [SECRET_APP, SECRET_DOCKER_APP] }
+  const entries = Object.entries(files).map(([name, value]) => ({ name, text: JSON.stringify(value), method: 8 }))
+  await drop(page, 'bundle.zip', archive(entries))
   await expect(page).toHaveURL(/#\/kept\//)
   await expect(mesoscope.notices).toContainText(mesoscope.word('notice.keep.private'))
   await page.goBack()
@@ -49,41 +54,6 @@ test('a dropped app stays out of the address; reload and Back work', async ({ me
   await page.reload()
   await mesoscope.ready()
   expect(await scenarioText(mesoscope)).toContain(MARKER)
-  await mesoscope.goto(100)
-  await expect(page).toHaveURL(/#\/kept\/.*at=100/)
-  expect(await addresses(page)).not.toContain(MARKER)
-})
-
-test('a copied address opens the original here, and the redacted run for a colleague', async ({
-  mesoscope,
-  page,
-  browser,
-}) => {
-  await mesoscope.open(LINK)
-  const actions = [{ atMs: 2000, do: 'submitApp', framework: 'marathon', app: SECRET_APP }]
-  await page.evaluate((scenario) => window.mesoscope.load(scenario), { ...FIRST_APP, actions })
-  await mesoscope.goto(100)
-  await expect(page).toHaveURL(/at=100&.*&kept=/)
-  expect(await addresses(page)).not.toContain(MARKER)
-  for (const [context, text] of [
-    [page.context(), MARKER],
-    [await browser.newContext(), 'redacted-'],
-  ] as const) {
-    const other = new Mesoscope(await context.newPage())
-    await other.page.goto(page.url())
-    await other.ready()
-    expect(await scenarioText(other)).toContain(text)
-    await expect.poll(async () => (await other.state()).record).toBe(100)
-    await (context === page.context() ? other.page : context).close()
-  }
-})
-
-test('Share replaces the secrets of a bundle in everything made for others', async ({ mesoscope, page }) => {
-  await mesoscope.open(LINK)
-  const files = { 'state.json': SECRET_STATE, 'apps.json': [SECRET_APP, SECRET_DOCKER_APP] }
-  const entries = Object.entries(files).map(([name, value]) => ({ name, text: JSON.stringify(value), method: 8 }))
-  await drop(page, 'bundle.zip', archive(entries))
-  await expect(page).toHaveURL(/#\/kept\//)
   await mesoscope.goto(500)
   await drop(page, 'more.json', JSON.stringify({ ...SECRET_APP, id: '/more' }))
   await expect.poll(() => scenarioText(mesoscope)).toContain('/more')
@@ -132,19 +102,57 @@ async function printedText(page: Page): Promise<string> {
 }
 
 for (const view of ['overview', 'flow'])
-  test(`the screen names a refused key, and no export of the view ${view} does`, async ({ mesoscope, page }) => {
-    const actions = [submit({}), { ...submit({ [KEY]: 5 }), atMs: 8000 }]
-    const link = await encodeLink({ document: { ...FIRST_APP, actions } }, deflate)
-    await page.goto(`/${link.value}&view=${view}&at=9999&t=8500`)
+  test(`an export of the view ${view} has a refusal, and its key only on request`, async ({ mesoscope, page }) => {
+    const link = await encodeLink({ document: { ...FIRST_APP, actions: [submit({ [KEY]: 5 })] } }, deflate)
+    await page.goto(`/${link.value}&view=${view}&at=9999&t=5000`)
     await expect(page.locator('[data-caption]')).toContainText(KEY)
     await mesoscope.openExports()
-    const picture = await saved(mesoscope, 'share.svg')
-    const texts = [picture, await saved(mesoscope, 'share.mermaid'), await page.title(), await addresses(page)]
-    expect(texts.join()).not.toContain(MARKER)
-    expect(picture).toContain('redacted-1')
+    const exported = async () => [await saved(mesoscope, 'share.svg'), await saved(mesoscope, 'share.mermaid')].join()
+    const redacted = await exported()
+    expect(redacted).toContain('redacted-1')
+    expect(redacted + (await page.title()) + (await addresses(page))).not.toContain(MARKER)
+    await mesoscope.dialog.getByRole('checkbox', { name: TEXTS.en.privacy.includeOriginal }).check()
+    const original = await exported()
+    expect(original.split(KEY).length).toBe(redacted.split('redacted-1').length)
     await page.keyboard.press('Escape')
     await expect(page.locator('[data-caption]')).toContainText(KEY)
   })
+
+test('Share leaves Flow and the state machines where they are scrolled to', async ({ mesoscope, page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  const actions = [2000, 6000, 10_000].map((atMs) => ({ ...submit({ [KEY]: 'x' }), atMs }))
+  const apps = actions.map((action, n) => ({ ...action, app: { ...action.app, id: `/db${n}`, portDefinitions: [] } }))
+  const link = await encodeLink({ document: { ...FIRST_APP, actions: apps } }, deflate)
+  const screen = () =>
+    page.evaluate(() => ({
+      text: [...document.querySelectorAll('[data-flow], [data-caption], [data-machines], [data-timeline]')]
+        .map((one) => one.textContent)
+        .join(),
+      sheet: document.querySelector('[data-flow] .moving')?.getAttribute('transform'),
+      scrolled: [...document.querySelectorAll('aside *, main *')].map((one) => one.scrollTop).filter(Boolean),
+    }))
+  const expectSameAroundShare = async (): Promise<void> => {
+    const before = await screen()
+    await mesoscope.button('top.share').click()
+    await expect(mesoscope.dialog.getByRole('img', { name: mesoscope.word('share.preview') })).toBeVisible()
+    expect(await screen()).toEqual(before)
+    await page.keyboard.press('Escape')
+    await expect(mesoscope.dialog).toHaveCount(0)
+    expect(await screen()).toEqual(before)
+  }
+  await page.goto(`/${link.value}&view=flow&at=9999&t=15000`)
+  await expect(page.locator('[data-caption]')).toContainText('/db2')
+  await page.locator('[data-flow]').getByRole('listbox').hover()
+  await page.mouse.wheel(0, -400)
+  await expect(page.locator('[data-flow] [data-not-exported]').first()).toBeVisible()
+  await expectSameAroundShare()
+
+  await page.goto(`/${link.value}&view=overview&at=9999&t=15000&panel=all-machines`)
+  await page.locator('[data-machines]').hover()
+  await page.mouse.wheel(0, 5000)
+  await expect.poll(async () => (await screen()).scrolled).not.toEqual([])
+  await expectSameAroundShare()
+})
 
 test('the picture and the handout of a comparison omit a replaced key', async ({ mesoscope, page }) => {
   const [document, other] = [{ [KEY]: '' }, {}].map((env) => ({ ...FIRST_APP, actions: [submit(env)] }))

@@ -88,7 +88,8 @@ export function useFlowResult(cursor: TraceMoment, sheet: FlowSheet, ordinal: nu
   const position = `${now.ordinal} ${now.at}`
   const topic = [branch, epoch, words.lang, hidesCauses, change.ordinal, knownMs, isPlaying || position].join()
   const last = kept.current
-  const isSameTopic = kept.topic === topic
+  // Share swaps in the redacted trace, and its picture must not have a text of the original.
+  const isSameTopic = kept.topic === topic && (!last || last.now.trace === now.trace)
   const isStale =
     !isSameTopic || (last ? isOutdated(last, now, sheet, kept.renewal !== String(seconds)) : kept.renewal !== position)
   const request = isStale && `${topic} ${position} ${seconds}`

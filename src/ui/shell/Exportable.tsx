@@ -8,22 +8,16 @@ import { AppContext, SessionContext } from '../widgets/context.ts'
 /** The page's context with the redacted run (`useExportedApp.ts`). Null: the page shows the original. */
 export const redactedAppStore = createStore<{ readonly app: App | null }>(() => ({ app: null }))
 
-interface ExportableProps {
-  readonly children: ReactNode
-  /**
-   * A region is mounted anew, so that it remembers no text of the original run. The diagram keeps what the user has
-   * opened, so it must renew its texts whenever its trace is another.
-   */
-  readonly keepsState?: boolean
-}
-
-/** Wraps each region that `slide.ts` copies. Forms and editors stay outside, because they would store what they read. */
-export function Exportable({ children, keepsState = false }: ExportableProps): ReactNode {
+/**
+ * Wraps each region that `slide.ts` copies. The region keeps its state, such as its scroll position, so it must renew
+ * any text that it remembers when its trace is another. Forms and editors stay outside: they would store what they read.
+ */
+export function Exportable({ children }: { readonly children: ReactNode }): ReactNode {
   const redacted = useStore(redactedAppStore, ({ app }) => app)
   const app = use(AppContext)
   const store = use(SessionContext)
   return (
-    <AppContext key={String(keepsState || !redacted)} value={redacted ?? app}>
+    <AppContext value={redacted ?? app}>
       <SessionContext value={redacted ? null : store}>{children}</SessionContext>
     </AppContext>
   )
