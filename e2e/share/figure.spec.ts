@@ -121,7 +121,7 @@ test('an export keeps the chapters above a selected row, and ends at that row', 
   expect(earlier).not.toMatch(/accepts|replaced on/)
 })
 
-test('a comparison is exported with both runs', async ({ mesoscope, page }) => {
+test('a comparison is exported with both runs, and its link fits a phone', async ({ mesoscope, page, browser }) => {
   const overview = new Overview(mesoscope)
   await overview.open()
   await overview.example('plain')
@@ -138,4 +138,23 @@ test('a comparison is exported with both runs', async ({ mesoscope, page }) => {
   for (const text of [textsOf(svg), (await saved(mesoscope, 'share.mermaid')).text])
     for (const part of ['an operator drains agent-1', 'the host dies', '5 of 5 pings missed'])
       expect(text).toContain(part)
+
+  // Its cluster keeps a margin, and a phone shows the whole explanation below a note.
+  await page.keyboard.press('Escape')
+  await page
+    .getByRole('button', { name: /^Cluster of/ })
+    .first()
+    .click()
+  expect((await page.locator('[data-agent=agent-2]').first().boundingBox()).x).toBeGreaterThan(4)
+  await mesoscope.button('top.share').click()
+  await mesoscope.dialog
+    .getByRole('textbox', { name: mesoscope.word('share.note') })
+    .fill('This hit us on Tuesday, and again on Friday, when nobody was there.')
+  const field = mesoscope.dialog.getByRole('textbox', { name: 'Link', exact: true })
+  await expect(field).toHaveValue(/&say=/)
+
+  const phone = await (await browser.newContext({ viewport: PHONE, hasTouch: true })).newPage()
+  await phone.goto(await field.inputValue())
+  await expect(phone.locator('[data-cause]').last()).toBeInViewport({ ratio: 0.99 })
+  await phone.context().close()
 })

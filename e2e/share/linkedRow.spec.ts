@@ -1,7 +1,7 @@
 import { deflateRawSync } from 'node:zlib'
-import type { Browser, Locator, Page } from '@playwright/test'
+import type { Locator } from '@playwright/test'
 import { nightlyIf } from '../nightly.ts'
-import { Mesoscope } from '../pages/mesoscope.ts'
+import type { Mesoscope } from '../pages/mesoscope.ts'
 import { expect, test } from '../test.ts'
 
 const WINDOWS = [
@@ -22,14 +22,11 @@ const isInView = (row: Locator): Promise<boolean> =>
     return element.closest('svg')?.contains(document.elementFromPoint(x + width / 2, y + height / 2)) === true
   })
 
-/** Opens a link in a new browser with the sender's window, and expects the last of some rows to be in view. */
-async function expectInLink(browser: Browser, page: Page, hash: string, rows: string): Promise<void> {
-  const { origin } = new URL(page.url())
-  const context = await browser.newContext({ baseURL: origin, viewport: page.viewportSize(), reducedMotion: 'reduce' })
-  const fresh = new Mesoscope(await context.newPage())
-  await fresh.open(hash)
-  await expect.poll(() => isInView(fresh.page.locator(rows).last()), { message: hash }).toBe(true)
-  await context.close()
+/** Loads the page anew with a link, and expects the last of some rows to be in view. */
+async function expectInLink(mesoscope: Mesoscope, hash: string, rows: string): Promise<void> {
+  await mesoscope.page.goto('about:blank')
+  await mesoscope.open(hash)
+  await expect.poll(() => isInView(mesoscope.page.locator(rows).last()), { message: hash }).toBe(true)
 }
 
 for (const viewport of WINDOWS)
@@ -37,13 +34,14 @@ for (const viewport of WINDOWS)
     test.use({ viewport })
 
     for (const [depth, query] of Object.entries(DEPTHS))
-      test(`shows its selected row at ${depth}`, async ({ mesoscope, page, browser }) => {
+      test(`shows its selected row at ${depth}`, async ({ mesoscope, page }) => {
         await mesoscope.open(`#/s/docker-app?v=1&${query}`)
         const [request, accept] = [
           await mesoscope.find({ type: 'sent', step: 4 }),
           await mesoscope.find({ type: 'sent', step: 6 }),
         ]
         await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'deployment_success' }))
+        const links = new Map<number, string>()
         for (const record of [accept, request]) {
           const row = mesoscope.rowOf(record).first()
           // Rows far from the view are not drawn.
@@ -53,15 +51,13 @@ for (const viewport of WINDOWS)
           }).toPass({ intervals: [100] })
           await row.dispatchEvent('click')
           await expect(page).toHaveURL(new RegExp(`sel=ev:${record}\\b`))
-          await expectInLink(browser, page, new URL(page.url()).hash, `${SELECTED}[data-records~="${record}"]`)
+          links.set(record, new URL(page.url()).hash)
         }
+        for (const [record, hash] of links)
+          await expectInLink(mesoscope, hash, `${SELECTED}[data-records~="${record}"]`)
       })
 
-    test('shows an earlier chapter, its row with details, and its row in a comparison', async ({
-      mesoscope,
-      page,
-      browser,
-    }) => {
+    test('shows an earlier chapter, its row with details, and its row in a comparison', async ({ mesoscope }) => {
       await mesoscope.open('#/s/dead-host?v=1&depth=2')
       const submit = await mesoscope.find({ type: 'action' })
       const request = await mesoscope.find({ type: 'sent', step: 4 })
@@ -69,8 +65,8 @@ for (const viewport of WINDOWS)
       const at = await mesoscope.find({ type: 'task', state: 'TASK_UNREACHABLE' })
       const link = `#/s/dead-host?v=1&at=${at}&depth=2`
       const chapter = `action-${submit}`
-      await expectInLink(browser, page, `${link}&sel=ch:${outcome}:${chapter}`, `[data-chapter=${chapter}] [data-row]`)
-      await expectInLink(browser, page, `${link}&sel=ev:${request}.details`, SELECTED)
-      await expectInLink(browser, page, `${link}&sel=ev:${request}&c=${COMPARED}`, SELECTED)
+      await expectInLink(mesoscope, `${link}&sel=ch:${outcome}:${chapter}`, `[data-chapter=${chapter}] [data-row]`)
+      await expectInLink(mesoscope, `${link}&sel=ev:${request}.details`, SELECTED)
+      await expectInLink(mesoscope, `${link}&sel=ev:${request}&c=${COMPARED}`, SELECTED)
     })
   })

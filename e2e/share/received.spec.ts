@@ -91,33 +91,3 @@ test('the QR code fills the window, from Share and from a presentation', async (
   await expectLargeCode(480)
   await expect(page.locator('[data-presenting]')).toBeVisible()
 })
-
-test('a comparison’s cluster keeps a margin, and a phone shows its whole explanation', async ({
-  mesoscope,
-  page,
-  browser,
-}) => {
-  const overview = new Overview(mesoscope)
-  await overview.open()
-  await overview.example('plain')
-  for (const label of ['Power off agent-1', 'Drain it instead']) {
-    await overview.experiment(label).click()
-    await expect(overview.experiment(label)).toBeHidden()
-    await overview.skipToResult()
-  }
-  await overview.experiment('Compare with the power-off').click()
-  await page
-    .getByRole('button', { name: /^Cluster of/ })
-    .first()
-    .click()
-  expect((await page.locator('[data-agent=agent-2]').first().boundingBox()).x).toBeGreaterThan(4)
-  await mesoscope.button('top.share').click()
-  await mesoscope.dialog.getByRole('textbox', { name: mesoscope.word('share.note') }).fill(`${NOTE} ${NOTE}`)
-  const field = mesoscope.dialog.getByRole('textbox', { name: 'Link', exact: true })
-  await expect(field).toHaveValue(/&say=/)
-
-  const phone = await newVisitor(browser, { viewport: { width: 390, height: 664 }, hasTouch: true })
-  await phone.goto(await field.inputValue())
-  await expect(phone.locator('[data-cause]').last()).toBeInViewport({ ratio: 0.99 })
-  await phone.context().close()
-})

@@ -181,12 +181,14 @@ test('a run that is too large for a link opens from a file', async ({ mesoscope 
   expect((await scenarioText(mesoscope)).length).toBeGreaterThan(2 ** 21)
 })
 
-test('the template starts at the opening page, has the licences, and links to no other file', async ({
+test('the template starts at the opening page, has the licences and charts, and links to no other file', async ({
   mesoscope,
   page,
   context,
 }) => {
-  const fileLinks = page.locator('a[href]:not([href^="#"], [href="?lesson=demo"], [href^="blob:"], [href^="https:"])')
+  const fileLinks = page.locator(
+    'a[href]:not([href^="#"], [href^="?lesson="][data-do], [href^="blob:"], [href^="https:"])',
+  )
   await page.goto(pathToFileURL(TEMPLATE).href)
   await mesoscope.ready()
   await expect(fileLinks).toHaveCount(0)
@@ -198,6 +200,14 @@ test('the template starts at the opening page, has the licences, and links to no
   await mesoscope.command('command.help')
   await expect(page.getByRole('link', { name: mesoscope.word('help.licenses') })).toHaveAttribute('href', /^blob:/)
   await expect(fileLinks).toHaveCount(0)
+
+  await page.keyboard.press('Escape')
+  await open(mesoscope, `${pathToFileURL(TEMPLATE).href}#/s/first-app?v=1&at=0&view=overview`)
+  await page.keyboard.press('End')
+  await page.keyboard.press('M')
+  const panel = page.getByRole('region', { name: mesoscope.word('beside.title') })
+  await panel.getByRole('button', { name: 'Instance', exact: true }).click()
+  await expect(panel.locator('[data-chart] [aria-current]')).toHaveAttribute('data-chart-state', 'Running')
 })
 
 test('the template opens the demo, also from its address, without a request', async ({ mesoscope, page }) => {
@@ -210,15 +220,6 @@ test('the template opens the demo, also from its address, without a request', as
   await page.goto(`${pathToFileURL(TEMPLATE).href}?lesson=demo`)
   await expect(lessonOf(mesoscope)).toBeVisible()
   expect(errors).toEqual([])
-})
-
-test('the template draws a state chart', async ({ mesoscope, page }) => {
-  await open(mesoscope, `${pathToFileURL(TEMPLATE).href}#/s/first-app?v=1&at=0&view=overview`)
-  await page.keyboard.press('End')
-  await page.keyboard.press('M')
-  const panel = page.getByRole('region', { name: mesoscope.word('beside.title') })
-  await panel.getByRole('button', { name: 'Instance', exact: true }).click()
-  await expect(panel.locator('[data-chart] [aria-current]')).toHaveAttribute('data-chart-state', 'Running')
 })
 
 test('a truncated file says so', async ({ page }) => {

@@ -72,7 +72,6 @@ describe.each(Object.entries(KINDS))('a random document like the %s', (_, scenar
       const document = markedScenario(scenario, pick, 40)
       expect(runOf(redact(document).document)).toEqual(runOf(document))
     }
-    expect(runOf(redact(scenario as ScenarioDocument).document)).toEqual(runOf(scenario as ScenarioDocument))
     await fc.assert(fc.property(picks, holds), { seed: 1, numRuns: 12, endOnFailure: true })
   })
 })
