@@ -17,12 +17,13 @@ const LOSE_ACCEPT = lose('driver:marathon', 'master', 'ACCEPT')
 const LOSE_OFFERS = lose('master', 'driver:marathon', 'ResourceOffersMessage')
 
 /** The ends that are reported when the runs with these actions are compared from 12 s on. */
-async function endsOf(left: readonly object[], right: readonly object[], end = {}) {
+async function endsOf(left: readonly object[], right: readonly object[], end = {}, setupOfRight = {}) {
   const { app, work, at } = await watching()
   app.intents.openDocument({ ...PLAYGROUND, ...end, actions: left }, { name: 'left', base: null })
   work()
   app.playback.seekTime(12_000)
-  const ids = { left: 'b0', right: addBranch(app.opener.writer, { ...PLAYGROUND, ...end, actions: right }, 'right') }
+  const other = { ...PLAYGROUND, ...end, ...setupOfRight, actions: right }
+  const ids = { left: 'b0', right: addBranch(app.opener.writer, other, 'right') }
   startComparison(app, ids.right)
   const ends = []
   onTestFinished(simulateComparedBranch(app, ids.right))
@@ -52,6 +53,13 @@ it('runs until a power-off is noticed and its tasks are replaced', async () => {
   const { endS } = await endsOf([submit(), { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }], [submit()])
   expect(endS).toBeGreaterThan(95)
   expect(endS).toBeLessThan(115)
+})
+
+it('runs past a later fault of both runs if their setups differ', async () => {
+  const actions = [submit(), { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }]
+  const { endS } = await endsOf(actions, actions, {}, { master: { maxAgentPingTimeouts: 20 } })
+  expect(endS).toBeGreaterThan(320)
+  expect(endS).toBeLessThan(345)
 })
 
 it('simulates as far as a comparison asks while the run is being extended', { tags: 'long' }, async () => {

@@ -70,7 +70,7 @@ function resultSearch(words: Words, { scenario }: Branch, changesUntilMs: number
 /** Calls `onEnd` with the first end, and with each later one. Returns a function that stops watching. */
 export function watchComparisonEnd(app: App, words: Words, ids: Both<string>, onEnd: (ms: number) => void): () => void {
   const initial = app.store.getState()
-  const lastEditMs = lastRelevantActionMs(branchesOf(initial, ids), initial.cursor.at)
+  const lastEditMs = lastRelevantActionMs(branchesOf(initial, ids))
   const changesUntilMs = Math.max(lastEditMs, initial.cursor.at)
   // An hour of a large cluster would take minutes, so its results are not searched for.
   const isLarge = SIDES.some((side) => isLargeCluster(branchesOf(initial, ids)[side].scenario))
@@ -137,13 +137,13 @@ function simulationRequests({ opener: { writer } }: App) {
 
 /**
  * Time of the last action that only one branch has. If the branches differ in their setup, a shared action can have
- * different effects too, so all actions up to the cursor count as well.
+ * different effects too, so all actions count, including those that the user has yet to watch.
  */
-function lastRelevantActionMs({ left, right }: Both<Branch>, cursorMs: number): number {
+function lastRelevantActionMs({ left, right }: Both<Branch>): number {
   const edits = editsBetween(left.document, right.document)
   const differInSetup = edits.keys.length > 0 // Keys other than `actions`, such as `seed` or `agents`.
-  const past = differInSetup ? (left.document.actions ?? []).filter(({ atMs = 0 }) => atMs <= cursorMs) : []
-  return [...edits.left, ...edits.right, ...past].reduce((last, { atMs = 0 }) => Math.max(last, atMs), 0)
+  const shared = differInSetup ? (left.document.actions ?? []) : []
+  return [...edits.left, ...edits.right, ...shared].reduce((last, { atMs = 0 }) => Math.max(last, atMs), 0)
 }
 
 /** How far towards `wantedMs` both runs can be compared now, and whether more simulation will extend that. */

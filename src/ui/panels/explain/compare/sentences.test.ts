@@ -126,6 +126,12 @@ it('says that equal runs end the same way', () => {
   ])
 })
 
+it('does not say how the runs end while actions lie ahead', () => {
+  const run = marathonRun([{ atMs: 90_000, do: 'powerOff', agent: 'agent-1' }], { untilMs: 100_000 })
+  const early = { ...run, ordinal: run.trace.ordinalAt(run.at) }
+  expect(told(early, early)[0]).toBe('Both runs have the same outcome up to 40 s')
+})
+
 it('names a changed flag with both values, and counts the duplicates that it causes', () => {
   const cut = [
     { atMs: 10_000, do: 'addAgent', agent: agents(4, 4)[1] },
