@@ -1,17 +1,22 @@
 /** What a fix costs: an outage, a safeguard, or instances that stop serving for a while. */
+import { decideForce } from '#derive/cluster/force.ts'
 import { censusAt } from '#derive/history/census.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepAt } from '#derive/history/steps.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { Why } from '#model/explanation.ts'
 import type { Fix, FixKind, FixLabel, Price, RemovedSetting, Safeguard } from '#model/fixes.ts'
+import { isForced } from '#model/marathon/appRequest.ts'
 import { DOCKER_ONLY_SETTINGS } from '#model/marathon/dockerOnly.ts'
+import type { Action } from '#model/scenario/document.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
+import { actionAddedBy } from './changes/update.ts'
 import { type Comparison, type Displaced, wantedBy, workloadsOf } from './displaced.ts'
 import type { Ending } from './ending.ts'
 import { lostService } from './fixHarm.ts'
-import type { Plan } from './plan.ts'
+import type { Candidate, Plan } from './plan.ts'
 
 const SAFEGUARD_BY_KIND: Readonly<Partial<Record<FixKind, Safeguard>>> = {
   dropHealthChecks: 'healthCheck',
@@ -58,6 +63,13 @@ function otherAppsOfRollback({ problem: { moment, workload } }: Plan, parts: rea
   return { ...(reverts.length > 0 && { reverts }), ...(deletes.length > 0 && { deletes }) }
 }
 
+/** A fix is forced, so that it also works during a deployment. A trial does not show what that deployment had left to do. */
+export function abandonedWork(moment: TraceMoment, operations: Fix['change']): Pick<Price, 'abandons'> {
+  const forced = operations.flatMap((operation) => (actionAddedBy(operation) as Action | null) ?? []).filter(isForced)
+  const abandons = decideForce(moment, forced).find((decision) => decision.abandons)?.abandons
+  return abandons ? { abandons } : {}
+}
+
 const NO_ROOM: ReadonlySet<Why | null> = new Set([...NO_MATCH_REASONS, 'QuotaLimit', 'Headroom', 'OtherRole'])
 
 /** Queued batch tasks are no price. A large cluster's trial is short, so there only those count that fit nowhere. */
@@ -87,7 +99,7 @@ function orphanCount({ owner }: Plan, { changed }: Comparison): number {
 
 export function priceOf(
   plan: Plan,
-  label: FixLabel,
+  { change: { label }, operations }: Candidate,
   comparison: Comparison,
   displaced: readonly Displaced[],
   ending: Ending,
@@ -110,6 +122,7 @@ export function priceOf(
     safeguards: [...safeguards],
     ...(removes.length > 0 && { removes }),
     ...otherAppsOfRollback(plan, parts),
+    ...abandonedWork(plan.problem.moment, operations),
     missing,
     ...(cutOff > 0 && { cutOff }),
     ...(old > 0 && { old }),

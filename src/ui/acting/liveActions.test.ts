@@ -86,6 +86,14 @@ it('sends a fix to the live cluster', () => {
   expect(app.store.getState().branchIds).toHaveLength(1)
 })
 
+it('sends a fix to the live cluster after its clock has moved on', () => {
+  const { app, send } = openLive()
+  app.playback.seekTime(4000)
+  const action = { do: 'addAgent', agent: { id: 'big', resources: 'cpus:16;mem:4096' } }
+  liveFix(app, [{ op: 'add', path: '/actions', value: [{ ...action, atMs: 1000 }] }]).run()
+  expect(send).toHaveBeenCalledWith([action], expect.anything())
+})
+
 it('says beforehand that a fix of the setup does not change the live cluster', () => {
   const { app, send } = openLive()
   const choice = liveFix(app, [{ op: 'add', path: '/seed', value: 7 }])

@@ -65,7 +65,7 @@ function resubmissionWith(problem: WaitProblem, edits: Change['operations']): Ch
 }
 
 /** The action that an operation adds, or null. */
-function actionAddedBy(operation: PatchOperation): Fields | null {
+export function actionAddedBy(operation: PatchOperation): Fields | null {
   if (operation.op !== 'add') return null
   // In a document without actions, `addActionOp` creates the list with its one action.
   if (operation.path === '/actions') return (operation.value as readonly Fields[])[0] ?? null

@@ -1,6 +1,5 @@
 /** The search for fixes, which the caption and the Why? dialog share. A worker simulates one change after another. */
 import type { Words } from '#content/locales/words.ts'
-import { decideForce } from '#derive/cluster/force.ts'
 import { type Edits, editsBetween } from '#derive/compare/edits.ts'
 import type { ActionGroup } from '#derive/repairGroups.ts'
 import type { UntimedAction } from '#derive/repairs.ts'
@@ -9,7 +8,6 @@ import { pendingWorkloadOf } from '#derive/why/explain.ts'
 import { type InstanceFindings, instanceFindings } from '#derive/why/instanceFindings.ts'
 import type { Subject } from '#model/explanation.ts'
 import type { Fix } from '#model/fixes.ts'
-import { isForced } from '#model/marathon/appRequest.ts'
 import { applyPatch } from '#model/patch.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
@@ -18,7 +16,7 @@ import { isAtPresent, isLive } from '#store/live/live.ts'
 import { applyFix } from '#store/session/applyFix.ts'
 import { showsFlow } from '#store/session/flow.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
-import { currentBranch, type Cursor, runAt } from '#store/session/session.ts'
+import { currentBranch, type Cursor } from '#store/session/session.ts'
 import { useMemo } from 'react'
 import { performGroupAction } from '../../../acting/groupActions.ts'
 import type { Choice } from '../../../widgets/ChoiceList.tsx'
@@ -69,13 +67,6 @@ function useInstancesAt(subject: Subject, { ordinal, at }: Cursor): InstanceFind
   }, [trace, scenario, ordinal, at, subject])
 }
 
-/** A fix is forced, so that it also works during a deployment. This says what that would leave unfinished. */
-function overrideNote(app: App, words: Words, cursor: Cursor, { left: added }: Edits): string | null {
-  const forced = added.filter((action) => isForced(action) && (action.atMs ?? 0) >= Math.floor(cursor.at))
-  const abandoned = decideForce(runAt(app.store.getState(), cursor), forced).find(({ abandons }) => abandons)?.abandons
-  return abandoned ? words.with('why').t(abandoned === 'group' ? 'cancelsGroup' : 'cancelsUpgrade') : null
-}
-
 function withoutTime(action: Action): UntimedAction {
   const { atMs: _, ...untimed } = action
   return untimed as UntimedAction
@@ -83,7 +74,9 @@ function withoutTime(action: Action): UntimedAction {
 
 /** The fix as actions to perform right now. Null if it changes the past or the setup, or waits between its actions. */
 function immediateActions(cursor: Cursor, { left: added, right: replaced, keys }: Edits): ActionGroup | null {
-  const areImmediate = added.every(({ atMs = 0 }) => Math.abs(atMs - cursor.at) <= 1)
+  // A live cluster's clock may have moved on since the fix was tested.
+  const testedAtMs = Math.min(cursor.at, added[0]?.atMs ?? 0)
+  const areImmediate = added.every(({ atMs = 0 }) => atMs - testedAtMs <= 1)
   const [first, ...others] = added.map(withoutTime)
   return first && areImmediate && replaced.length + keys.length === 0 ? [first, ...others] : null
 }
@@ -109,7 +102,7 @@ export function fixChoice(app: App, words: Words, question: FixQuestion, fix: Fi
   }
   const effect = effectText(words, fix, cursor.at, now, { hasClockMoved: showsFlow(app.store.getState()) })
   const pageOnlyNote = isLive(app.store.getState()) && !liveActions() ? words.with('why').t('pageOnly') : null
-  const clauses = [priceText(words, fix), overrideNote(app, words, cursor, edits), pageOnlyNote]
+  const clauses = [priceText(words, fix), pageOnlyNote]
   const price = clauses.some(Boolean) ? joinClauses(words, clauses) : null
   const name = words.with('why').t('applyFix', { fix: words.series([text, effect, price ?? ''].filter(Boolean)) })
   return { label: text, name, effect, price, run: open }
