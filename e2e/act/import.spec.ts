@@ -5,6 +5,8 @@ import { STATE_1_11 } from '../../src/model/import/dumps.fixture.ts'
 import { FORTY } from '../../src/model/import/fortyApps.fixture.ts'
 import { expect, test } from '../test.ts'
 
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
 /** Drops several files on the diagram at once. */
 async function drop(page: Page, files: Readonly<Record<string, string>>): Promise<void> {
   await expect(page.locator('[data-listens]')).toBeAttached()

@@ -2,6 +2,8 @@ import { Cluster } from '../pages/cluster.ts'
 import { Mesoscope } from '../pages/mesoscope.ts'
 import { expect, test } from '../test.ts'
 
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
 test('two taps on a phone power off a rack, and its heading in the sheet has the repair', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 })
   await page.goto('./')

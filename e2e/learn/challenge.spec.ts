@@ -4,6 +4,8 @@ import { Mesoscope } from '../pages/mesoscope.ts'
 import { LAPTOP, PHONE } from '../pages/windows.ts'
 import { expect, test } from '../test.ts'
 
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
 const TITLE = /Waiting with half the cluster free/
 
 function cardOf(mesoscope: Mesoscope): Locator {
@@ -154,6 +156,7 @@ test('an embedded challenge can be started again after it was closed', async ({ 
 })
 
 test('a revealed sample solution stays in view when the checklist grows', async ({ mesoscope, page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' }) // Scrolling is then smooth.
   await page.setViewportSize(LAPTOP)
   const card = await open(mesoscope, 'quota-is-a-limit')
   for (const name of [/^Hint 1/, /^Hint 2/, 'Show cause', 'Watch solution'])
@@ -163,6 +166,7 @@ test('a revealed sample solution stays in view when the checklist grows', async 
 })
 
 test('a wrong attempt plays to its outcome, and is named', async ({ mesoscope, page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' }) // Scrolling is then smooth.
   const card = await open(mesoscope, 'impossible-spread')
   await new Cluster(mesoscope).add('do.addAgent')
   await mesoscope.menuItem(/Rack b/).click()
